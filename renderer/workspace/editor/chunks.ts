@@ -2,7 +2,7 @@
 import { chunk } from '../../ui/lazy-import.ts';
 import { noteBar, textEditor } from './text/text-chunks.ts';
 
-export const formArea = chunk(() => import('./forms/FormArea.svelte'));
+export const formArea = chunk(() => import('./forms/form-chunk.ts'));
 
 /** Prefetches the editors when the window is idle, so that opening a key does not wait for code. */
 export function prefetchEditors(): void {

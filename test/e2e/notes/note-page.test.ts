@@ -7,7 +7,7 @@ import type { Locator } from 'playwright-core';
 import { soon } from '../../cluster/harness/member-harness.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { pathOf } from '../harness/apart.ts';
-import { assertAccessible, assertUsable, close, goTo, runCommand } from '../harness/browser.ts';
+import { assertAccessible, assertUsable, close, goTo, runCommand, chooseCompletion } from '../harness/browser.ts';
 import { setStage } from '../harness/stage.ts';
 import { screenshotThemes } from '../harness/story.ts';
 
@@ -144,7 +144,7 @@ test('tags are completed, opened by a click and found by the palette', TIMEOUT, 
   await soon(async () => assert.equal((await stage.member().ask('GET', '/v1/search?q=urgent')).json().hits.length, 1));
   await page.keyboard.press('Control+End');
   await page.keyboard.type(' #ur');
-  await page.getByRole('option', { name: '#urgent' }).click();
+  await chooseCompletion(page, '#urgent');
   await page.keyboard.type(' today');
   await page.locator('.cm-tag').click();
   const notes = page.getByTestId('tagged').locator('strong');

@@ -7,7 +7,7 @@ import { test } from 'node:test';
 import type { Page } from 'playwright-core';
 import { soon } from '../../cluster/harness/member-harness.ts';
 import { TIMEOUT } from '../../patience.ts';
-import { assertAccessible, close } from '../harness/browser.ts';
+import { assertAccessible, close, chooseCompletion } from '../harness/browser.ts';
 import { setStage } from '../harness/stage.ts';
 import { screenshotThemes } from '../harness/story.ts';
 
@@ -230,7 +230,7 @@ test('a link is suggested, opens its note, and follows a rename', TIMEOUT, async
   const text = page.getByTestId('editor-text');
   await text.click();
   await page.keyboard.type('See [[pla');
-  await page.locator('.cm-tooltip-autocomplete li').getByText('plan', { exact: true }).click();
+  await chooseCompletion(page, 'plan');
   await page.keyboard.type(' now');
   await becomes('links.md', 'See [[plan]] now');
   await page.locator('[data-testid=key-row][data-key="plan.md"]').click({ button: 'right' });

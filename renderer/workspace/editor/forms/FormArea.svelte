@@ -1,9 +1,3 @@
-<script lang="ts" module>
-  // The bars of a JSON value load with its form, which keeps them out of the startup code.
-  export { default as FormBar } from './FormBar.svelte';
-  export { default as JsonErrorBar } from './JsonErrorBar.svelte';
-</script>
-
 <script lang="ts">
   import { tick } from 'svelte';
   import { getApp } from '../../../context/app.svelte.ts';

@@ -16,7 +16,6 @@ import { plainExport } from '../../../../../../main/exchange/exports/index.ts';
 import { moveKey } from '../../../../../../main/data/moves/moving/move-key.ts';
 import { movePortsOf } from '../../../../../../main/data/moves/ports.ts';
 import { exportTable } from '../../../../../../main/exchange/sheets/index.ts';
-import type { CopyTeam } from '../../../../../../main/exchange/other-teams/ports.ts';
 import { CopySelection } from '../../../../../../main/exchange/other-teams/selection.ts';
 import { MOVES_BUCKET, type Command } from '../../../../../../p2p/index.ts';
 import { restoreBucket } from '../../history/restoring.ts';
@@ -201,7 +200,7 @@ test('a copy to another team reports the keys that moved while it read them', as
   const bucket = await filledBucket();
   const engine = interrupted(reading(`${bucket}/m/1`), () => team.move(`${bucket}/m/3`, `${bucket}/a`));
   const selected = { bucket, toBucket: bucket, keys: [], folders: ['m/'] };
-  const selection = new CopySelection({ engine, files: FILES } as unknown as CopyTeam, selected, SIGNAL);
+  const selection = new CopySelection({ engine, files: FILES }, selected, SIGNAL);
   assert.equal((await Readable.from(selection.items()).toArray()).length, 3);
   assert.deepEqual(
     selection.failures.map(({ key }) => key),
