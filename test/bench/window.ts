@@ -18,7 +18,7 @@ const KEYS = Number(process.env['RINGLEAF_BENCH_KEYS'] ?? 100_000);
 const AT_ONCE = 64;
 const OPENINGS = 9;
 /** Chunks that load after the first rows; users read a list before they click in it. */
-const EDITORS = ['codemirror', 'NoteBar', 'FormArea'];
+const EDITORS = ['codemirror', 'NoteBar', 'form-chunk'];
 const FRAMES = 300;
 const VIEWPORT = { width: 1280, height: 800 };
 const SEARCHES = 25;

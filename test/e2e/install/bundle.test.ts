@@ -45,7 +45,7 @@ test('the first bundle is below 250 kB; screens load later', () => {
     'RingView',
     'SettingsView',
     'HomeView',
-    'FormArea',
+    'form-chunk',
     'HistoryDrawer',
     'TrashView',
     'QrCode',
