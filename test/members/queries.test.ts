@@ -65,7 +65,7 @@ test('bad input is refused with its name', TIMEOUT, async (t) => {
     [{ fields: 'Typo', limit: 1 }, /^fields: .*“Typo”/],
     [{ fields: 'n,' }, /^fields: .*“”/],
     [{ view: 'Typo' }, /^view: .*“Typo”/],
-    [{ view: 'twice' }, /ids: deleted, absent, kind$/],
+    [{ view: 'twice' }, /IDs: deleted, absent, kind$/],
     [{ view: 'deleted' }, /column “Former”/],
     [{ view: 'absent' }, /column “lost”/],
     [{ view: 'kind' }, /column “n”/],

@@ -46,7 +46,8 @@ const ON_COMPUTERS = [
   'takeReminders',
 ];
 
-const IMPORTED = /\bimport (?!type\b)[^;]*?'(\.[^']+\.(?:ts|svelte))'|\bimport\('(\.[^']+)'\)/g;
+const IMPORTED =
+  /\b(?:import (?!type\b)[^;]*?|export \{[^}]*\} from )'(\.[^']+\.(?:ts|svelte))'|\bimport\('(\.[^']+)'\)/g;
 const CALLED = /\b(?:client|api)\.(\w+)\(/gi;
 
 /** The sources that a phone can load, found by following imports from the entry point. */
