@@ -109,7 +109,7 @@ test('a refused, discarded or abandoned import leaves no key and no file', async
   };
   const damaged = await upload(zipOf([{ name: 'a.md' }, { name: 'b.md', content: 'b', checksum: 1 }]));
   damaged.run();
-  assert.match((await damaged.ended()).error?.message ?? '', /checksum of b\.md/);
+  assert.match((await damaged.ended()).error?.message ?? '', /b\.md has an incorrect checksum/);
   await (await upload(zipOf([]))).job.stop();
   assert.deepEqual([puts, readdirSync(join(office.dataDir, 'imports'))], [[], []]);
   await upload(zipOf([]));
