@@ -178,7 +178,7 @@ test('a phone on a colleague’s computer is changed and removed with its person
   assert.equal(await page.getByTestId('grant-admin').count(), 0);
   await page.getByTestId('grant-reader').click();
   await page.getByTestId('confirm-grant').click();
-  await dana.getByText('Read-only').waitFor();
+  await dana.getByText('Read-only', { exact: true }).waitFor();
   assert.equal((await office.ask('GET', '/v1/phones')).json().phones[0].readOnly, true);
 
   await office.kill();

@@ -36,7 +36,7 @@ test('files that were added show in the status, and need no keeping where all is
   await page.getByTestId('status-footer').getByText('1 file added').waitFor();
   assert.equal(await page.getByTestId('uploads').count(), 0);
   await page.getByTestId('key-row').filter({ hasText: 'Saw.bin' }).click();
-  await page.getByTestId('local-line').getByText('On this device').waitFor();
+  await page.getByTestId('local-line').getByText('Downloaded to this device').waitFor();
   assert.equal(await page.getByTestId('keep-file').count(), 0);
   await look(page, 'file-added');
   await page.getByTestId('bucket-menu').click();
