@@ -53,7 +53,7 @@ test('the window shows which files are here, keeps them, and opens them alone', 
 
   await stage.member(1).stop();
   await page.reload();
-  await marked(roof, 'Kept here');
+  await marked(roof, 'Kept offline');
   await page.getByTestId('keep-file').filter({ hasText: 'Stop keeping' }).click();
   await page.getByTestId('local-line').filter({ hasText: 'Downloaded to this device and available offline' }).waitFor();
   const [download] = await Promise.all([page.waitForEvent('download'), page.getByTestId('save-file').click()]);

@@ -188,8 +188,8 @@ test('two people each take one while one of them types in another field', TIMEOU
   for (const { page } of [anna, ben])
     await soon(async () =>
       assert.deepEqual((await page.getByTestId('movement-text').allInnerTexts()).toSorted(), [
-        'Anna Berg took 1',
-        'Ben Ito took 1',
+        'Anna Berg subtracted 1',
+        'Ben Ito subtracted 1',
       ]),
     );
 

@@ -8,7 +8,7 @@ export default {
     findRecord: '{ $folder } durchsuchen',
     addChoice: '„{ $text }“ hinzufügen',
     useName: '„{ $text }“ verwenden',
-    me: 'Sie',
+    me: 'ich',
     clear: 'Leeren',
     done: 'Fertig',
     noChoices: 'Geben Sie die erste Option ein.',

@@ -6,7 +6,8 @@ export const t = translator('columnControls', {
   findRecord: 'Search { $folder }',
   addChoice: 'Add “{ $text }”',
   useName: 'Use “{ $text }”',
-  me: 'you',
+  /** Typing this word chooses the user. */
+  me: 'me',
   clear: 'Clear',
   done: 'Done',
   noChoices: 'Type to add the first choice.',
