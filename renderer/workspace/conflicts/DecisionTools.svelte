@@ -17,11 +17,9 @@
   const choice = $derived(merge.choiceOf(decision));
   const columns = $derived(merge.model?.columns ?? []);
   const both = $derived(bothOf(decision) !== undefined);
-  /** Hide Remove if a version lacks the field; choosing that version removes it. */
+  /** Hide Clear if a version lacks the field; choosing that version removes it. */
   const removable = $derived(
-    decision.kind === 'field' &&
-      merge.focused === decision.id &&
-      ![decision.base, ...decision.cells].some((cell) => cell?.is === 'absent'),
+    decision.kind === 'field' && ![decision.base, ...decision.cells].some((cell) => cell?.is === 'absent'),
   );
 </script>
 
@@ -48,7 +46,6 @@
     {#if decision.sum !== undefined}{@render tool('sum', Sigma, sumEquationText(decision))}{/if}
     {#if both}{@render tool('both', Combine, t(columns.length > 2 ? 'keepAll' : 'keepBoth'))}{/if}
     {#if decision.kind === 'whole'}{@render tool('all', Combine, t('keepAllSplit'))}{/if}
-    {#if removable}{@render tool('absent', Minus, t('leaveOut'))}{/if}
     {#if choice !== undefined}
       <button
         class="fine-print"
@@ -60,6 +57,9 @@
         <RotateCcw aria-hidden="true" />{decision.verdict.state === 'auto' ? t('resetToAuto') : t('clearChoice')}
       </button>
     {/if}
+    {#if removable}
+      <span class={{ unfocused: merge.focused !== decision.id }}>{@render tool('absent', Minus, t('leaveOut'))}</span>
+    {/if}
   </div>
 {/if}
 
@@ -69,6 +69,13 @@
   }
   .tools {
     gap: var(--space-1);
+  }
+  span {
+    display: flex;
+  }
+  /* The button keeps its space. Otherwise a click would move the focus, shift the rows, and miss its target. */
+  .unfocused {
+    visibility: hidden;
   }
   button {
     display: inline-flex;
