@@ -144,6 +144,7 @@ test('a person switches encryption on and off, a teammate sees it, and words ope
   });
 
   await inspect(page, 'on', assertAccessible);
+  await teammate.page.locator(`[data-member="${memberId}"]`).getByTestId('member-details').click();
   await report.click();
   await inspect(teammate.page, 'team');
   await teammate.page.keyboard.press('Escape');

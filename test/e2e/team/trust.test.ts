@@ -350,7 +350,7 @@ test('the window shows pending changes and unreachable devices', TIMEOUT, async 
   await page.getByTestId('toggle-copies').click();
   await page
     .locator('[data-testid=copy][data-state=unknown]')
-    .filter({ hasText: 'Will sync when it’s back online' })
+    .filter({ hasText: 'will send the latest version' })
     .waitFor();
   await screenshotThemes(page, 'copies-away');
   await assertAccessible(page, 'copies with a member away');
