@@ -76,6 +76,7 @@ async function recoverFurtherTeam(): Promise<void> {
   await page.getByLabel('Confirm passphrase').press('Enter');
   await page.getByTestId('nav-keys').waitFor();
   await teamMenu(page, 'nav-team');
+  await page.getByTestId('member-details').first().click();
   await page.getByRole('button', { name: 'Data encrypted' }).waitFor();
   await close(opened);
 }
