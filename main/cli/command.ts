@@ -31,7 +31,7 @@ interface Declaration extends Description {
   readonly load: () => Promise<(call: Invocation) => Promise<ExitCode>>;
 }
 
-/** What help and completions know of a command. */
+/** The description of a command that help and completions use. */
 export interface CommandHelp extends Description {
   readonly name: string;
   readonly words: string;

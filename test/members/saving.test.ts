@@ -1,4 +1,4 @@
-/** What saving a note again and again costs, counted in indexed documents and reads of history. */
+/** Counts the indexed documents and history reads that repeated saves of a note cause. */
 import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
 import { Links } from '../../main/data/links/links.ts';

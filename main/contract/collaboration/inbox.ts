@@ -40,11 +40,11 @@ export interface InboxNotice extends KeyName {
   readonly isRead: boolean;
 }
 
-/** A booking of the user's that overlaps another one of the same resource. It is listed until it no longer does. */
+/** A booking of the user's that overlaps another one of the same resource. It is listed while they overlap. */
 export interface InboxClash extends KeyName {
   /** The id of the calendar view that marks the overlap. */
   readonly view: string;
-  /** What is booked. Absent if that is a linked record. */
+  /** The booked resource. Absent if the resource is a linked record. */
   readonly resource?: string;
   /** The dates, as the row has them. */
   readonly start: string;

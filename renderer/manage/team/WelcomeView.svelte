@@ -20,7 +20,7 @@
   const welcome = new Welcome(app);
   const neighbours = new Neighbours(app);
   $effect(() => {
-    // Whoever starts a team has no names to choose from.
+    // A new team has no existing names to choose from.
     app.people.isNewcomer = !(welcome.mode === 'create' && welcome.submission.isBusy);
   });
   onDestroy(() => neighbours.query.close());

@@ -1,6 +1,6 @@
 // @tier ci
 // @needs browser
-/** What History, Home and the Inbox say about work that was done apart, while one device is off. */
+/** Tests History, Home and the Inbox after concurrent edits, with one device offline. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { addDays, dayAt } from '../../../main/shared/days.ts';

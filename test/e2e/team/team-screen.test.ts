@@ -1,6 +1,6 @@
 // @tier ci
 // @needs browser
-/** What Team, Invite, joining and uploads show and fold away, in a team of three with one device off. */
+/** Tests Team, Invite, joining and uploads in a team of three, with one device offline. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Page } from 'playwright-core';

@@ -252,7 +252,7 @@
     },
   };
 
-  /** Of a booking that has several cards, only the last can be resized. */
+  /** If a booking has several cards, only its last card can be resized. */
   function endEdge(day: string, { booking, width }: CardBox): 'bottom' | 'right' | undefined {
     if (!hasRanges) return undefined;
     if (isWeek && isHourly(booking)) return day === booking.lastDay ? 'bottom' : undefined;
