@@ -1,6 +1,6 @@
 /**
  * The access log: a grow-only set of signed statements, from which everybody's access follows (`standings.ts`). While
- * it is empty, access is off and every member may do everything. See docs/design/access.md.
+ * it is empty, access is off and every member may do everything. See main/team/access/README.md.
  *
  *     enable by Ada ◄── grant by Ada: Ben is an administrator ◄── grant by Ben: Cleo is a reader ◄── confirm by Cleo
  *

@@ -1,6 +1,6 @@
 /**
  * Finds the recovery keys in the access log. A recovery key derives from words on paper, and is an administrator without
- * a device. See docs/design/access.md.
+ * a device. See main/team/access/README.md.
  *
  * A device enters the log by an `enable`, a forced grant or a grant of `editor`. Only a recovery key enters it by an
  * unforced grant of `admin`, so a device whose record has not arrived yet is never mistaken for one.

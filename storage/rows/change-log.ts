@@ -1,4 +1,4 @@
-/** Implements the `ChangeLog` port; see docs/design/changes.md. Its rows are written in the batches of the store. */
+/** Implements the `ChangeLog` port (main/data/changes/README.md). Its rows are written in the store's batches. */
 import { createHash } from 'node:crypto';
 import { isInternalBucket } from '../../p2p/buckets.ts';
 import type { ChangeLog, ChangesQuery, LoggedChange, LoggedChanges } from '../../p2p/ports.ts';

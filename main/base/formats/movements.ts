@@ -6,7 +6,7 @@
  *     Ben's line "taken"    ●●          took 2                                                 sum: −6
  *
  * A union of contexts is a union of sets, so a movement counts once however often it is merged. A context grows with
- * the number of devices, not of movements. docs/design/counts.md explains the design.
+ * the number of devices, not of movements. main/data/counts/README.md explains the design.
  *
  *     @#  unit 1 │ field 8 │ line 11 │ stay 8
  *

@@ -1,6 +1,6 @@
 /**
  * The job that renames choices. It lists the records to rewrite, renames the choices in the schema, changes the formulas
- * of linking tables, and then rewrites the records. The reverse rename undoes it. See docs/design/choices.md.
+ * of linking tables, and then rewrites the records. The reverse rename undoes it. See main/data/columns/README.md.
  */
 import * as v from 'valibot';
 import { ApiError } from '../../contract/api-error.ts';

@@ -5,7 +5,7 @@
  *     column FIELD colour NAME        its colour; it outlives a removal, which may be undone
  *     column FIELD renamed OLD NEW    true while OLD is a former name of NEW
  *
- * See docs/design/choices.md.
+ * See main/data/columns/README.md.
  */
 import * as v from 'valibot';
 import type { ColumnSpec } from '../../contract/index.ts';

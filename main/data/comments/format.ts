@@ -1,5 +1,5 @@
 /**
- * The stored form of comments, in the bucket `.ringleaf-comments`. docs/design/comments.md explains the design.
+ * The stored form of comments, in the bucket `.ringleaf-comments`. main/data/comments/README.md explains the design.
  *
  *     RECORD-ID/COMMENT-ID    {version: 1, text, by, at, mentions, quote?, edited?, otherTexts?}
  */

@@ -1,7 +1,7 @@
 /**
  * Keeps a link leading to the record that its writer saw. A move rewrites only the links that its device has, so each
  * device remembers the targets of the links that it writes, and rewrites those that a move has missed.
- * docs/design/notes.md explains the design.
+ * renderer/content/notes/README.md explains the design.
  */
 import * as v from 'valibot';
 import { covers, isInternalBucket, MOVES_BUCKET, type ReadSibling, type Store } from '../../../p2p/index.ts';

@@ -1,6 +1,6 @@
 /**
  * Keeps the parsed rows and the keys of recently read buckets, for queries and tables. Each use is checked by a hash:
- * a row against its listed version, and the keys against the owners' Merkle trees. See docs/design/row-cache.md.
+ * a row against its listed version, and the keys against the owners' Merkle trees. See main/data/records/README.md.
  */
 import type { BucketSettings, ListOutcome, Store } from '../../../p2p/index.ts';
 import { expectWithRetry } from '../../base/engine/backoff.ts';

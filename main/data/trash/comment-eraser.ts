@@ -1,4 +1,4 @@
-/** Deletes the comments of records that were emptied from the Trash. docs/design/trash.md explains the design. */
+/** Deletes the comments of records that were emptied from the Trash. main/data/trash/README.md explains the design. */
 import { randomUUID } from 'node:crypto';
 import { covers, IDS_BUCKET, type Store, TRASH_BUCKET } from '../../../p2p/index.ts';
 import { createWriteId } from '../../../p2p/write-id.ts';

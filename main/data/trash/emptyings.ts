@@ -1,5 +1,5 @@
 /**
- * Carries out the emptyings of the Trash that any member has started. docs/design/trash.md explains the design.
+ * Carries out the emptyings of the Trash that any member has started. main/data/trash/README.md explains the design.
  *
  *     marker arrives ─► forget its versions ─► writes delivered ─► confirm
  *     all have confirmed ─► one member frees the files' parts ─► deletes the marker, then the confirmations

@@ -1,6 +1,6 @@
 /**
  * One folder and one bucket, and the pass that brings them into step. It has no timers, and reaches the disk and the team
- * only through ports. docs/design/mirror.md explains the design.
+ * only through ports. main/exchange/mirror/README.md explains the design.
  *
  *     marker ─► recover ─► scan ─► renames ─► deletions ─► store saves ─► move keys ─► fetch changes
  */

@@ -1,4 +1,4 @@
-/** Keeps this device's working copies, from opening a file until its copy is deleted. See docs/design/editing.md. */
+/** Keeps this device's working copies, from opening a file until its copy is deleted. See README.md. */
 import { readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { ReadOutcome } from '../../../p2p/index.ts';

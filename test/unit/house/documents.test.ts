@@ -16,6 +16,7 @@ interface Link {
 
 const read = (path: string): string => readFileSync(join(ROOT, path), 'utf8');
 const readAll = (pattern: string): string => globSync(pattern, { cwd: ROOT }).map(read).join('\n');
+const isFolderReadme = (path: string): boolean => /^(?!docs\/).+\/README\.md$/.test(path);
 const unique = (texts: Iterable<string>): readonly string[] => [...new Set(texts)].sort();
 const missingIn = ({ text }: Page, names: readonly string[]): readonly string[] =>
   names.filter((name) => !text.includes(name));
@@ -50,11 +51,11 @@ test('every link leads to a file and an existing heading', () => {
   assert.deepEqual(broken, []);
 });
 
-test('every page can be reached from the README', () => {
+test('every page of the manual can be reached from the README', () => {
   const reached = new Set(['README.md']);
   for (const path of reached) for (const { from, to } of links) if (from === path) reached.add(to);
   assert.deepEqual(
-    pages.filter(({ path }) => !reached.has(path)).map(({ path }) => path),
+    pages.map(({ path }) => path).filter((path) => !reached.has(path) && !isFolderReadme(path)),
     [],
   );
 });

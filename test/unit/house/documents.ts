@@ -1,4 +1,4 @@
-/** Loads and parses the pages of the manual for the tests that check them. */
+/** Loads and parses the manual and the folders' READMEs for the tests that check them. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { findFiles } from '../../runner/project.ts';
@@ -17,7 +17,9 @@ export interface Block {
   readonly text: string;
 }
 
-export const pages: readonly Page[] = findFiles(['*.md', 'docs/**/*.md', 'test/rules/*.md']).map((path) => ({
+const PAGES = ['*.md', 'docs/**/*.md', 'test/rules/*.md', '{main,p2p,renderer,storage,test}/**/README.md'];
+
+export const pages: readonly Page[] = findFiles(PAGES).map((path) => ({
   path,
   text: readFileSync(join(ROOT, path), 'utf8'),
 }));

@@ -1,6 +1,6 @@
 /**
  * Places the notes that decide a file's garbage collection in one partition, its home. The collector then needs a
- * quorum of that partition, instead of all partitions at once. docs/design/files.md explains the design.
+ * quorum of that partition, instead of all partitions at once. main/data/files/README.md explains the design.
  */
 import { partitionOfKey, PARTS_BUCKET } from '../../../../p2p/index.ts';
 import { newId } from '../file-ids.ts';

@@ -5,7 +5,7 @@
  *     old key read before the move, new key after it     the second read is dropped
  *     old key read after the move, new key not after it  `catchUp` reads the key that has the note now
  *
- * docs/design/identity.md explains the design.
+ * main/data/moves/README.md explains the design.
  */
 import { contextOfToken, covers, EMPTY_CONTEXT, MOVES_BUCKET } from '../../../../p2p/index.ts';
 import type { CausalContext, ExportOutcome, ReadOutcome } from '../../../../p2p/index.ts';

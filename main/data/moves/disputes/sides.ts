@@ -1,6 +1,6 @@
 /**
  * Reduces the siblings of an amended conflict to its *sides*: one version for each person's change, with the latest
- * amendment of every field. The result depends only on the versions. docs/design/merging.md explains the rules.
+ * amendment of every field. The result depends only on the versions. main/shared/merge/README.md explains the rules.
  *
  *     base ──┬── Ada ──┬── amended by Cem ──┐
  *            │         └── amended by Dana ─┴──▶ Ada's side, with both amendments
