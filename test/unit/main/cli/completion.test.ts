@@ -61,7 +61,8 @@ async function run(t: TestContext, shell: string, program: string, args: readonl
   mkdirSync(join(cwd, 'records'));
   for (const name of ['report.csv', 'my plan.md']) writeFileSync(join(cwd, name), '');
   writeFileSync(join(cwd, '_ringleaf'), completionScript(shell) ?? '');
-  const env = { PATH: process.env['PATH'], HOME: cwd, TERM: 'dumb' };
+  // bash outlives its terminal, and would write its history into the folder while that is being deleted.
+  const env = { PATH: process.env['PATH'], HOME: cwd, TERM: 'dumb', HISTFILE: '' };
   const { stdout, stderr } = await promisify(execFile)(program, args, { cwd, env, timeout: PATIENCE_MS });
   assert.equal(stderr, '');
   return stdout;
