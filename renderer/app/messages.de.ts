@@ -157,7 +157,7 @@ export default {
     openInvitations: 'Offene Einladungen',
     connectionHelp: 'Verbindungshilfe',
     connectionHelpDetail: 'Probleme beim Synchronisieren beheben',
-    openGuide: 'Anleitung öffnen',
+    openGuide: 'Hilfe öffnen',
     shortcuts: 'Tastenkürzel',
   },
 } satisfies Translation<typeof t>;

@@ -150,6 +150,6 @@ export const t = translator('app', {
   openInvitations: 'Pending invites',
   connectionHelp: 'Connection help',
   connectionHelpDetail: 'Troubleshoot sync',
-  openGuide: 'Open the guide',
+  openGuide: 'Open Help',
   shortcuts: 'Keyboard shortcuts',
 });

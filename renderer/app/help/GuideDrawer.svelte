@@ -6,7 +6,7 @@
   import { draw, type DrawParts } from '../../content/notes/draw.ts';
   import { piecesOf } from '../../content/notes/pieces.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import { CONTENTS, guidePageNameOf, pagesByName, splitTitle } from './guide-pages.ts';
+  import { anchorOf, CONTENTS, type GuidePlace, pagesByName, resolveGuideLink, splitTitle } from './guide-pages.ts';
   import { languageTag } from '../../../main/shared/i18n/translator.ts';
   import { t } from './messages.ts';
 
@@ -14,19 +14,21 @@
   const pages = pagesByName(
     import.meta.glob<string>('../../../docs/guide/*.md', { query: '?raw', import: 'default', eager: true }),
   );
-  let name = $state(app.overlays.guidePage ?? CONTENTS);
+  let place = $state.raw<GuidePlace>({ page: app.overlays.guidePage ?? CONTENTS });
+  const name = $derived(place.page);
   const page = $derived(splitTitle(pages.get(name) ?? ''));
 
   /** The guide tells readers to drop files, so the drawer must not block a drop. */
   $effect(() => app.overlays.allowFileDrop());
 
   const link: DrawParts['link'] = (element, { target }) => {
-    const to = guidePageNameOf(target);
-    if (to === null || !pages.has(to)) return;
+    const to = resolveGuideLink(target, name);
+    // Only the guide is bundled, so a link to another part of the manual stays plain text.
+    if (to === null) return;
     element.href = window.location.hash || '#';
     element.addEventListener('click', (event) => {
       event.preventDefault();
-      name = to;
+      place = to;
     });
   };
 
@@ -34,6 +36,8 @@
     article.replaceChildren(...draw(piecesOf(page.body), { link, picture: () => null }));
     article.scrollTop = 0;
     article.focus();
+    const headings = [...article.querySelectorAll('h2, h3')];
+    headings.find(({ textContent }) => anchorOf(textContent) === place.anchor)?.scrollIntoView();
   }
 </script>
 
@@ -61,7 +65,7 @@
         <Keyboard aria-hidden="true" />{t('shortcuts')}
       </Button>
     {:else}
-      <Button variant="ghost" data-testid="guide-back" onclick={() => (name = CONTENTS)}>
+      <Button variant="ghost" data-testid="guide-back" onclick={() => (place = { page: CONTENTS })}>
         <ChevronLeft aria-hidden="true" />{t('allQuestions')}
       </Button>
     {/if}

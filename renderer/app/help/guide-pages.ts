@@ -3,9 +3,23 @@
 /** The table of contents. */
 export const CONTENTS = 'README';
 
-/** The page name in a link target such as `joining.md#invite-someone`, or `null` for a link out of the guide. */
-export function guidePageNameOf(target: string): string | null {
-  return /^([\w-]+)\.md(?:#.*)?$/.exec(target)?.[1] ?? null;
+export interface GuidePlace {
+  readonly page: string;
+  readonly anchor?: string | undefined;
+}
+
+/** Resolves a link such as `joining.md#invite-someone` on the page `from`. Returns `null` if it leaves the guide. */
+export function resolveGuideLink(target: string, from: string): GuidePlace | null {
+  const match = /^(?:([\w-]+)\.md)?(?:#(.+))?$/.exec(target);
+  return match === null ? null : { page: match[1] ?? from, anchor: match[2] };
+}
+
+/** The anchor that GitHub generates for a heading. */
+export function anchorOf(heading: string): string {
+  return heading
+    .toLowerCase()
+    .replaceAll(/[^\p{L}\p{N} _-]/gu, '')
+    .replaceAll(' ', '-');
 }
 
 /** Indexes files by their base name: `docs/guide/joining.md` becomes `joining`. */

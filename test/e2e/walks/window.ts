@@ -1,4 +1,5 @@
-/** Walks through the sidebar, Home and the language setting. */
+/** Walks through the sidebar, Home, the language setting and Help. */
+import assert from 'node:assert/strict';
 import { teamMenu } from '../harness/browser.ts';
 import { click, seedNote, walk } from './walk.ts';
 
@@ -26,4 +27,14 @@ walk('the window stays German after a reload, and opens the guide', async (page)
   await page.keyboard.press('Escape');
   await click(page, 'language-en');
   await page.locator('html[lang=en]').waitFor();
+});
+
+walk('a link in Help leads to its heading', async (page) => {
+  await teamMenu(page, 'open-guide');
+  const guide = page.getByTestId('guide-page');
+  await guide.getByRole('link', { name: 'automatic deletion' }).click();
+  const heading = guide.getByRole('heading', { name: 'Delete old items automatically' });
+  assert.ok(await heading.evaluate((element) => element.getBoundingClientRect().bottom < window.innerHeight));
+  assert.ok(await guide.evaluate(({ scrollTop }) => scrollTop > 0));
+  await page.keyboard.press('Escape');
 });

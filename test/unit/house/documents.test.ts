@@ -5,6 +5,8 @@ import { join, posix } from 'node:path';
 import { test } from 'node:test';
 import { pathToFileURL } from 'node:url';
 import { helpOf } from '../../../main/cli/output/help.ts';
+import { anchorOf, resolveGuideLink } from '../../../renderer/app/help/guide-pages.ts';
+import { findFiles } from '../../runner/project.ts';
 import { blocksOf, pageAt, pages, proseOf, ROOT, type Page } from './documents.ts';
 
 interface Link {
@@ -12,6 +14,8 @@ interface Link {
   /** Relative to the project root. */
   readonly to: string;
   readonly heading: string | undefined;
+  /** As written in a Markdown link. */
+  readonly target?: string;
 }
 
 const read = (path: string): string => readFileSync(join(ROOT, path), 'utf8');
@@ -27,28 +31,65 @@ function linksOf(page: Page): readonly Link[] {
     .filter((target) => !/^[a-z]+:/.test(target))
     .map((target) => {
       const [path = '', heading] = target.split('#');
-      return { from: page.path, to: path === '' ? page.path : posix.join(posix.dirname(page.path), path), heading };
+      const to = path === '' ? page.path : posix.join(posix.dirname(page.path), path);
+      return { from: page.path, to, heading, target };
     });
 }
 
-/** The anchors that GitHub generates for headings. */
 function anchorsOf(page: Page): readonly string[] {
-  return [...proseOf(page).matchAll(/^#+ (.+)$/gm)].map(([, title = '']) =>
-    title
-      .toLowerCase()
-      .replaceAll(/[^\p{L}\p{N} _-]/gu, '')
-      .replaceAll(' ', '-'),
-  );
+  return [...proseOf(page).matchAll(/^#+ (.+)$/gm)].map(([, title = '']) => anchorOf(title));
+}
+
+function isDead({ to, heading }: Link): boolean {
+  return !existsSync(join(ROOT, to)) || (heading !== undefined && !anchorsOf(pageAt(to)).includes(heading));
 }
 
 const links = pages.flatMap(linksOf);
+const sources = findFiles(['{main,p2p,renderer,storage}/**/*.{ts,svelte}', '*.{ts,yml}']);
 
 test('every link leads to a file and an existing heading', () => {
-  const broken = links.filter(({ to, heading }) => {
-    if (!existsSync(join(ROOT, to))) return true;
-    return heading !== undefined && !anchorsOf(pageAt(to)).includes(heading);
-  });
-  assert.deepEqual(broken, []);
+  assert.deepEqual(links.filter(isDead), []);
+});
+
+test('every page and heading that the source names exists', () => {
+  const named = sources.flatMap((from) =>
+    [...read(from).matchAll(/\b((?:docs|main|p2p|renderer|storage|test)\/[\w/-]+\.md)(?:#([\w-]+))?/g)].map(
+      ([, to = '', heading]) => ({ from, to, heading }),
+    ),
+  );
+  assert.ok(named.length > 20);
+  assert.deepEqual(named.filter(isDead), []);
+});
+
+test('every page of the guide that the window opens exists', () => {
+  const opened = sources.flatMap((from) =>
+    [...read(from).matchAll(/\.showGuide\('?([^')]*)/g)].map(([, page = '']) => ({
+      from,
+      to: `docs/guide/${page}.md`,
+      heading: undefined,
+    })),
+  );
+  assert.ok(opened.length > 0);
+  assert.deepEqual(opened.filter(isDead), []);
+});
+
+test('the window follows every link within the guide to its heading', () => {
+  const inGuide = links.filter(({ from, to }) => [from, to].every((path) => path.startsWith('docs/guide/')));
+  assert.ok(inGuide.length > 100);
+  assert.deepEqual(
+    inGuide.map(({ from, target = '' }) => resolveGuideLink(target, posix.basename(from, '.md'))),
+    inGuide.map(({ to, heading }) => ({ page: posix.basename(to, '.md'), anchor: heading })),
+  );
+});
+
+test('every page of the reference begins with an example', () => {
+  const without = pages
+    .filter(({ path }) => path.startsWith('docs/reference/') && path !== 'docs/reference/README.md')
+    .filter(({ text }) => !/^```/m.test(text.split(/^## /m)[0] ?? ''));
+  assert.deepEqual(
+    without.map(({ path }) => path),
+    [],
+  );
 });
 
 test('every page of the manual can be reached from the README', () => {
