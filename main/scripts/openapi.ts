@@ -1,4 +1,4 @@
-/** `npm run openapi`: generates files from the types in `main/contract/` and the declarations of routes and commands. */
+/** `npm run openapi`: generates files from the types in `main/contract/`, the routes, the commands and the limits. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { basename, dirname, resolve, sep } from 'node:path';
 import ts from 'typescript';
@@ -7,6 +7,7 @@ import { allRoutes } from '../server/api/http/routes/index.ts';
 import type { Route } from '../server/api/http/router.ts';
 import type { CallSchemas, ContractSchemas } from '../server/api/openapi/contract.ts';
 import { isEntryPoint } from './entry-point.ts';
+import { LIMIT_PAGES, withLimits } from './limits.ts';
 import { withArchitecture, withCommands, withRoutes } from './reference.ts';
 import { TypeSchemas } from './type-schemas.ts';
 
@@ -32,6 +33,7 @@ export function generatedFiles(): Readonly<Record<string, string>> {
     [HTTP_PAGE]: withRoutes(read(HTTP_PAGE), routes, contract.calls),
     [COMMANDS_PAGE]: withCommands(read(COMMANDS_PAGE)),
     [ARCHITECTURE_PAGE]: withArchitecture(read(ARCHITECTURE_PAGE), read('p2p/write-id.ts')),
+    ...Object.fromEntries(LIMIT_PAGES.map((path) => [path, withLimits(path, read)])),
   };
 }
 

@@ -12,6 +12,8 @@ import { USUAL_BUFFER_BYTES } from './level.ts';
 
 const PROBE_FILE = 'ringleaf-probe';
 const PROBE_CHUNK = Buffer.alloc(1024 * 1024);
+/** Space for the manifest that LevelDB writes when it opens. */
+const MANIFEST_BYTES = 1024 * 1024;
 
 export interface ReadOnlyOptions {
   readonly dir: string;
@@ -89,7 +91,7 @@ export function bytesToOpen(dir: string): number {
   const logBytes = readdirSync(dir)
     .filter((name) => /^\d+\.log$/.test(name))
     .reduce((sum, name) => sum + (statSync(join(dir, name), { throwIfNoEntry: false })?.size ?? 0), 0);
-  return Math.max(USUAL_BUFFER_BYTES, logBytes) + PROBE_CHUNK.length;
+  return Math.max(USUAL_BUFFER_BYTES, logBytes) + MANIFEST_BYTES;
 }
 
 function probe(dir: string): void {

@@ -18,13 +18,17 @@ import { EXPIRY_BUCKET } from '../../base/formats/internal-buckets.ts';
 export const RULES = new RegisterBucket(EXPIRY_BUCKET);
 
 const FIELD_CHARS_MAX = 256;
+const AFTER_S_MIN = 1;
 /** A hundred years. */
 const AFTER_S_MAX = 100 * 365 * 86_400;
 const PATH = ['rule'];
 const DATE_PATH = ['dateField'];
 
 export const field = v.pipe(text(FIELD_CHARS_MAX), v.nonEmpty('the name of a field'));
-export const afterS = v.pipe(v.number('a number of seconds, such as 86400 for a day'), integer(1, AFTER_S_MAX));
+export const afterS = v.pipe(
+  v.number('a number of seconds, such as 86400 for a day'),
+  integer(AFTER_S_MIN, AFTER_S_MAX),
+);
 /** Strict, so that a rule that a later release has narrowed deletes nothing here. `team` is the team that set it. */
 const stored = v.union([v.strictObject({ field, team: v.string() }), v.strictObject({ afterS, team: v.string() })]);
 

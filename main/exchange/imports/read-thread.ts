@@ -28,11 +28,12 @@ export interface ReadOptions {
 
 /** The worker is ended if it reads no byte and yields no item for this long. */
 const SILENT_MS_MAX = 120_000;
+const HEAP_MIB_MAX = 1_024;
 const SCRIPT = threadScript(import.meta.url, './read-worker.ts', 'import-worker');
 
 /** Resolves once the worker has ended. @throws ApiError `BAD_REQUEST`, `VALUE_TOO_LARGE`, or the signal's reason. */
 export async function readInWorker(files: DataFiles, job: ReadJob, options: ReadOptions): Promise<PlanSummary> {
-  const { signal, onSteps, heapMibMax = 1_024 } = options;
+  const { signal, onSteps, heapMibMax = HEAP_MIB_MAX } = options;
   const thread = openThread<ReadCalls>(SCRIPT, {
     heapMib: heapMibMax,
     silentMs: SILENT_MS_MAX,
