@@ -35,10 +35,14 @@ const NOT_HERE: Readonly<Record<string, string>> = {
   'ringleaf start --new-identity': 'replaces a member: test/cluster/faults/copies.test.ts and key-protection.test.ts',
 };
 
-/** test/cluster/team/containers.test.ts runs the blocks of this page. */
-const OPERATOR_PAGE = 'docs/reference/service.md';
+/** Pages whose blocks another test runs, with that test. */
+const TESTED_ELSEWHERE: Readonly<Record<string, string>> = {
+  'docs/reference/service.md': 'test/cluster/team/containers.test.ts',
+  'docs/start/operator.md': 'test/cluster/api/newcomer-paths.test.ts',
+  'docs/start/programmer.md': 'test/cluster/api/newcomer-paths.test.ts',
+};
 
-const blocks = pages.flatMap(blocksOf).filter(({ language, page }) => language === 'sh' && page !== OPERATOR_PAGE);
+const blocks = pages.flatMap(blocksOf).filter(({ language, page }) => language === 'sh' && !(page in TESTED_ELSEWHERE));
 
 const reasonOf = (line: string): string | undefined =>
   Object.keys(NOT_HERE).find((start) => line === start || line.startsWith(`${start} `));
