@@ -103,9 +103,12 @@ async function follow(
   return saved;
 }
 
-/** In `shown`, `…` stands for an id or a time. */
+/** In `shown`, `…` stands for an id or a time. A write's third copy may be confirmed together with the second. */
 function assertShown(printed: string, shown: string, commands: string): void {
-  const masked = printed.replaceAll(/^context \S+$/gm, 'context …').replaceAll(/^--- \S+( +\S+ +)\S+/gm, '--- …$1…');
+  const masked = printed
+    .replaceAll(/^kept by 3 \(2 needed\), [23]/gm, 'kept by 2 (2 needed), 2')
+    .replaceAll(/^context \S+$/gm, 'context …')
+    .replaceAll(/^--- \S+( +\S+ +)\S+/gm, '--- …$1…');
   const [actual, expected] = [masked, shown].map((text) => sortSiblings(text.trimEnd()));
   assert.equal(actual, expected, `${commands}\nprinted:\n${printed}\n\nThe page shows:\n${shown}`);
 }
