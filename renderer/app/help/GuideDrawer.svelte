@@ -36,7 +36,7 @@
     article.replaceChildren(...draw(piecesOf(page.body), { link, picture: () => null }));
     article.scrollTop = 0;
     article.focus();
-    const headings = [...article.querySelectorAll('h2, h3')];
+    const headings = [...article.querySelectorAll('h2, h3, h4, h5, h6')];
     headings.find(({ textContent }) => anchorOf(textContent) === place.anchor)?.scrollIntoView();
   }
 </script>

@@ -34,7 +34,8 @@ walk('a link in Help leads to its heading', async (page) => {
   const guide = page.getByTestId('guide-page');
   await guide.getByRole('link', { name: 'automatic deletion' }).click();
   const heading = guide.getByRole('heading', { name: 'Delete old items automatically' });
-  assert.ok(await heading.evaluate((element) => element.getBoundingClientRect().bottom < window.innerHeight));
+  const top = await heading.evaluate((element) => element.getBoundingClientRect().top / window.innerHeight);
+  assert.ok(top > 0 && top < 1, 'the heading is in view');
   assert.ok(await guide.evaluate(({ scrollTop }) => scrollTop > 0));
   await page.keyboard.press('Escape');
 });
