@@ -144,7 +144,7 @@ test('a move goes on after a restart, and a stopped one can be undone', async (t
 test('a copy without a source or a target is refused with its cause', async (t) => {
   const { office, copy } = await twoTeams(t, { 'a.md': 'a' });
   const keys = ['a.md'];
-  await assert.rejects(copy({ keys, team: 'Office' }), /another team/);
+  await assert.rejects(copy({ keys, team: 'Office' }), /different team/);
   await assert.rejects(copy({ keys, team: 'Nobody' }), { code: 'NOT_FOUND' });
   await assert.rejects(copy({ keys, team: (await office('addTeam', {})).id }), { code: 'NO_TEAM' });
   await assert.rejects(copy({}), { code: 'BAD_REQUEST' });
