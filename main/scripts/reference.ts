@@ -90,7 +90,7 @@ function requestOf({ method, path, operation }: Route): string {
 }
 
 /** @param rowsOf Returns the heading and the rows of a block's table. */
-function filled(page: string, rowsOf: (names: readonly string[]) => readonly (readonly string[])[]): string {
+export function filled(page: string, rowsOf: (names: readonly string[]) => readonly (readonly string[])[]): string {
   return page.replaceAll(BLOCK, (_, start: string, names: string) => {
     const [head = [], ...rows] = rowsOf(names.split(' '));
     const lines = [head, head.map(() => '---'), ...rows].map((row) => row.map((cell) => cell.replaceAll('|', '\\|')));

@@ -1,13 +1,15 @@
 /**
  * `npm run bench -- beside DIR`: compares this checkout's members and typed client with those built in DIR.
  * Both teams run at once and take turns. A second pass starts new teams in the opposite order.
- * docs/benchmarks.md has the method and the options.
+ * test/bench/README.md has the method and the options.
  */
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { build, PROJECT_ROOT } from '../../main/scripts/build.ts';
 import { removeDir, temporaryDir } from '../cluster/harness/member-harness.ts';
-import { chosen, percentiles, positive, printHeader, printRow } from './peer-cli.ts';
+import { chosen, percentiles, positive } from './peer-cli.ts';
+import { formatRatio } from './ratios.ts';
+import { printTable } from './results.ts';
 import { RINGLEAF_CLIENTS, startRingleaf, type Ringleaf } from './ringleaf.ts';
 import { runLine, runPreload, timeRatio, total, turnsOf, type Contender, type Round, type Turn } from './turns.ts';
 import { workloads } from './workloads.ts';
@@ -58,17 +60,18 @@ await build({ only: ['main', 'client'] });
 const sides = Object.entries({ our: PROJECT_ROOT, their: resolve(other) });
 await runPass(sides);
 await runPass(sides.toReversed());
-printHeader(['requests', 'through', 'time ratio (range)', 'CPU ratio', 'p50, p99 (ms): this · other', 'rounds']);
+const rows = [['requests', 'through', 'time ratio (range)', 'CPU ratio', 'p50, p99 (ms): this · other', 'rounds']];
 for (const [line, rounds] of roundsByLine)
   for (const { name, title } of clients) {
     const [ours, theirs] = [turnsOf(rounds, `our ${name}`), turnsOf(rounds, `their ${name}`)];
     if (ours.length === 0) continue;
-    printRow([
+    rows.push([
       line,
       title,
-      timeRatio(rounds, `our ${name}`, `their ${name}`),
+      formatRatio(timeRatio(rounds, `our ${name}`, `their ${name}`)),
       (cpuOf(ours) / cpuOf(theirs)).toFixed(2),
       `${percentiles(ours)} · ${percentiles(theirs)}`,
       String(rounds.length),
     ]);
   }
+printTable('beside', rows);

@@ -2,6 +2,7 @@
  * `npm run bench -- start`: time from launch to the first usable screen, compared with the same Electron showing an
  * empty page. Wall time depends on other load; CPU time hardly does.
  */
+import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -22,6 +23,7 @@ const PATIENCE_MS = 60_000;
 /** Injected code that logs startup milestones and quits once the awaited element appears. */
 const WATCHER = `
 import { app } from 'electron';
+import { type Cells, figure, printTable } from './results.ts';
 const say = (what) => console.log('@' + JSON.stringify({ what, at: Date.now() }));
 say('main');
 void app.whenReady().then(() => say('ready'));
@@ -59,6 +61,8 @@ try {
     'desktop',
     `await import(${JSON.stringify(pathToFileURL(join(DESKTOP_APP, 'index.js')).href)});`,
   );
+  const rows: Cells[] = [[`Electron ${electron.version}`, 'usable after', 'CPU time', 'the first start: usable after']];
+  const usable: string[] = [];
   for (const [name, app, awaited] of [
     ['an empty page', floor, '#there'],
     ['Ringleaf', desktop, '[data-testid=key-row]'],
@@ -68,7 +72,12 @@ try {
     for (let run = 0; run <= STARTS; run += 1) starts.push(await start(app, dataDir, awaited));
     tell(`${name}, first start`, starts.slice(0, 1));
     tell(name, starts.slice(1));
+    const later = starts.slice(1);
+    usable.push(seconds(later, usableMs));
+    rows.push([name, seconds(later, usableMs), seconds(later, cpuMs), seconds(starts.slice(0, 1), usableMs)]);
   }
+  const [empty, ours] = usable;
+  printTable('start', rows, [['desktop start to its first list', `${ours}; an empty Electron page takes ${empty}`]]);
 } finally {
   await xvfb.stop();
   await rm(dir, { recursive: true, force: true });
@@ -149,12 +158,24 @@ async function processorTimes(main: number, dataDir: string): Promise<ReadonlyMa
   return times;
 }
 
+function usableMs({ steps }: Start): number {
+  return steps.get('usable') ?? assert.fail('The window did not show the awaited element.');
+}
+
+function cpuMs({ cpu }: Start): number {
+  return [...cpu.values()].reduce((sum, ms) => sum + ms, 0);
+}
+
+function seconds(starts: readonly Start[], msOf: (one: Start) => number): string {
+  return `${figure(median(starts.map(msOf)) / 1_000, 1)} s`;
+}
+
 function tell(name: string, starts: readonly Start[]): void {
   const medians = (of: (one: Start) => ReadonlyMap<string, number>): string =>
     [...new Set(starts.flatMap((one) => [...of(one).keys()]))]
       .map((key) => `${key} ${median(starts.map((one) => of(one).get(key) ?? NaN)).toFixed(0)}`)
       .join(', ');
-  const all = median(starts.map(({ cpu }) => [...cpu.values()].reduce((sum, ms) => sum + ms, 0)));
+  const all = median(starts.map(cpuMs));
   console.log(
     `${name}\n  ms from the start: ${medians(({ steps }) => steps)}\n  processor time, ms: ${all.toFixed(0)} in all; ${medians(({ cpu }) => cpu)}`,
   );

@@ -15,10 +15,11 @@ import { openStore } from '../../storage/index.ts';
 import { protectKey, setEncryption, UNLOCKING_NODE } from '../cluster/harness/encryption-steps.ts';
 import { removeDir, type RunningMember, soon, startMember, temporaryDir } from '../cluster/harness/member-harness.ts';
 import { allSeeAll } from '../cluster/harness/team-steps.ts';
-import { chosen, positive, printHeader, printRow } from './peer-cli.ts';
+import { chosen, positive } from './peer-cli.ts';
 import { cpuMicros } from './processes.ts';
 import { enableProfiles, profiled } from './profiles.ts';
 import { median } from './ratios.ts';
+import { figure, printTable } from './results.ts';
 import { type Ringleaf, startRingleaf } from './ringleaf.ts';
 import { BUCKET, mutation, PARTITIONS, recordText } from './search/corpus.ts';
 import { type Round, runLine, runPreload, total, turnsOf } from './turns.ts';
@@ -48,12 +49,13 @@ const { values: options } = parseArgs({
 const keys = positive('keys', options.keys);
 const starts = positive('starts', options.starts);
 const seconds = positive('seconds', options.seconds);
+const rows = [['figure', ...SIDES, 'ratio', 'target']];
 
 function report(title: string, figureOf: (side: Side) => number, mark?: number): void {
   const [plain, encrypted] = [figureOf('plain'), figureOf('encrypted')];
   const ratio = encrypted / plain;
-  const verdict = mark === undefined ? '' : `${mark}: ${ratio <= mark ? 'met' : 'missed'}`;
-  printRow([title, plain.toFixed(0), encrypted.toFixed(0), ratio.toFixed(2), verdict]);
+  const verdict = mark === undefined ? '' : `at most ${mark}: ${ratio <= mark ? 'met' : 'missed'}`;
+  rows.push([title, figure(plain), figure(encrypted), ratio.toFixed(2), verdict]);
 }
 
 async function compareRequests(dir: string): Promise<void> {
@@ -119,7 +121,7 @@ function convert(dir: string, enabled: boolean): Promise<void> {
     const startMs = performance.now();
     await setEncryption(member, enabled, CONVERSION_MS_MAX);
     const took = ((performance.now() - startMs) / 1_000).toFixed(1);
-    printRow([`${enabled ? 'encrypting' : 'decrypting'} ${keys.toLocaleString('en')} records: s`, '', took, '', '']);
+    rows.push([`${enabled ? 'encrypting' : 'decrypting'} ${keys.toLocaleString('en')} records: s`, '', took, '', '']);
   });
 }
 
@@ -172,8 +174,8 @@ const parts = chosen(
   options.only,
 );
 await build({ only: ['main'] });
-printHeader(['figure', ...SIDES, 'ratio', 'mark']);
 for (const { compare } of parts) {
   const dir = await temporaryDir();
   await compare(dir).finally(() => removeDir(dir));
 }
+printTable('encryption', rows);

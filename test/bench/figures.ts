@@ -18,6 +18,7 @@ import type { Mutation } from '../../p2p/ports.ts';
 import { keyRef } from '../../p2p/ring/position.ts';
 import { openStore } from '../../storage/index.ts';
 import { removeDir, startMember, temporaryDir, until, type RunningMember } from '../cluster/harness/member-harness.ts';
+import { figure, printTable } from './results.ts';
 
 const KEYS = 100_000;
 const KEYS_A_BATCH = 2_000;
@@ -164,6 +165,8 @@ async function idleCpu(): Promise<void> {
 }
 
 async function siblingBytes(): Promise<void> {
+  const rows = [['members', 'MB written by each', 'MB if each write stored all values', 'ms a write']];
+  const wholeBytes = (VALUE_BYTES * SIBLINGS * (SIBLINGS + 1)) / 2;
   for (const count of [1, 3]) {
     const dir = await temporaryDir();
     let members: RunningMember[] = [];
@@ -182,14 +185,13 @@ async function siblingBytes(): Promise<void> {
       const megabytes = members.map((member, index) =>
         ((writtenBytes(member) - (before[index] ?? 0)) / 1e6).toFixed(1),
       );
-      console.log(
-        `${SIBLINGS} siblings of ${VALUE_BYTES} bytes, ${count} members: ${megabytes.join(', ')} MB written, ${tookMs.toFixed(1)} ms a write`,
-      );
+      rows.push([String(count), megabytes.join(', '), figure(wholeBytes / 1e6), figure(tookMs, 1)]);
     } finally {
       await Promise.all(members.map((member) => member.kill()));
       await removeDir(dir);
     }
   }
+  printTable('siblings', rows);
 }
 
 /** Bytes that the process has written to disk, counted in whole pages. */

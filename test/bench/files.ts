@@ -1,6 +1,6 @@
 /**
  * `npm run bench -- files`: measures two built members, and then two Syncthing devices, with the same steps. The
- * benchmark runs itself in a new network namespace that has only a loopback. docs/benchmarks.md describes the method.
+ * benchmark runs itself in a new network namespace that has only a loopback. test/bench/README.md has the method.
  *
  *     --phases new,edit   some of: new, edit, memory, read, latency, crash
  *     --mib 256           the file's size
@@ -14,9 +14,10 @@ import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { requireProgram } from '../provide/programs.ts';
 import type { Pair } from './files/pair.ts';
-import { Phases, PHASES, type Row } from './files/phases.ts';
+import { CHANGED, Phases, PHASES, type Row, wireLabel } from './files/phases.ts';
 import { startRingleafPair } from './files/ringleaf-pair.ts';
 import { startSyncthingPair } from './files/syncthing-pair.ts';
+import { printTable } from './results.ts';
 
 const SIGNALS = ['SIGINT', 'SIGTERM'] as const;
 const { values: options } = parseArgs({
@@ -48,12 +49,17 @@ async function compare(): Promise<void> {
   execFileSync(ip, ['link', 'set', 'lo', 'up']);
   const ours = await measure((dir) => startRingleafPair(dir, launcher));
   const theirs = syncthing === undefined ? [] : await measure((dir) => startSyncthingPair(dir, syncthing));
-  if (syncthing !== undefined) console.log(execFileSync(syncthing, ['--version']).toString());
-  console.log(`| ${options.mib} MiB | Ringleaf | Syncthing | mark |\n| --- | --- | --- | --- |`);
-  for (const row of ours) {
+  const version = syncthing && /v([\d.]+)/.exec(execFileSync(syncthing, ['--version']).toString())?.[1];
+  const rows = ours.map((row) => {
     const other = theirs.find(({ label }) => label === row.label)?.value;
-    console.log(`| ${row.label} | ${shown(row.value)} | ${shown(other)} | ${verdict(row, other)} |`);
-  }
+    return [row.label, shown(row.value), shown(other), verdict(row, other)];
+  });
+  const sent = ours.filter(({ label }) => label === wireLabel(CHANGED));
+  printTable(
+    'files',
+    [[`a file of ${options.mib} MiB`, 'Ringleaf', `Syncthing ${version ?? ''}`.trim(), 'target'], ...rows],
+    sent.map(({ value }) => [`${CHANGED} in a file of ${options.mib} MiB`, `${shown(value)} MiB sent`]),
+  );
 }
 
 async function measure(start: (dir: string) => Promise<Pair>): Promise<readonly Row[]> {
@@ -85,9 +91,10 @@ async function measure(start: (dir: string) => Promise<Pair>): Promise<readonly 
 
 function verdict({ value, mark }: Row, other: number | undefined): string {
   if (mark === undefined) return '';
-  if ('most' in mark) return `${mark.most}: ${value <= mark.most ? 'met' : 'missed'}`;
-  if (other === undefined) return `${mark.times} ×`;
-  return `${mark.times} ×: ${value <= mark.times * other ? 'met' : 'missed'}, ${shown(value / other)} ×`;
+  if ('most' in mark) return `at most ${mark.most}: ${value <= mark.most ? 'met' : 'missed'}`;
+  if (other === undefined) return `at most ${mark.times} × Syncthing`;
+  const outcome = value <= mark.times * other ? 'met' : 'missed';
+  return `at most ${mark.times} × Syncthing: ${outcome} (${shown(value / other)} ×)`;
 }
 
 function shown(value: number | undefined): string {

@@ -8,6 +8,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { mergeOf, violationIn } from '../property/merge-oracle.ts';
 import { KINDS, sampleOf, textOf, type Sample } from '../property/random-edits.ts';
+import { figure, printTable } from './results.ts';
 
 const SEEDS = Number(process.argv[2] ?? 300);
 const dir = mkdtempSync(join(tmpdir(), 'ringleaf-merges-'));
@@ -49,11 +50,12 @@ rmSync(dir, { recursive: true });
 
 const sum = (column: 'samples' | 'merged' | 'wrong' | 'git'): number =>
   rows.reduce((total, row) => total + row[column], 0);
-console.log('| edits | merged | against the law | `git merge-file` |\n| --- | --- | --- | --- |');
-for (const { name, samples, merged, wrong, git } of [
-  ...rows,
-  { name: 'all', samples: sum('samples'), merged: sum('merged'), wrong: sum('wrong'), git: sum('git') },
-]) {
-  const percent = (count: number): string => `${((100 * count) / samples).toFixed(1)} %`;
-  console.log(`| ${name} | ${percent(merged)} | ${wrong} | ${percent(git)} |`);
-}
+const all = { name: 'all', samples: sum('samples'), merged: sum('merged'), wrong: sum('wrong'), git: sum('git') };
+printTable('merges', [
+  ['document', 'Ringleaf', '`git merge-file`', 'wrong merges by Ringleaf'],
+  ...[...rows, all].map(({ name, samples, merged, wrong, git }) => [
+    name,
+    ...[merged, git].map((count) => `${figure((100 * count) / samples)} %`),
+    figure(wrong),
+  ]),
+]);

@@ -5,7 +5,8 @@
 import { parseArgs } from 'node:util';
 import { withRealOffice } from './office/real.ts';
 import { simulatedOffice } from './office/simulated.ts';
-import { workday } from './office/workday.ts';
+import { type Office, type Traffic, workday } from './office/workday.ts';
+import { figure, printTable } from './results.ts';
 
 const { values } = parseArgs({
   options: {
@@ -22,11 +23,42 @@ const sizesIn = (list: string): number[] =>
     .map(Number)
     .filter((size) => size > 0);
 
+const aged = `edited in ${workload.boots.toLocaleString('en')} boots`;
+const ROWS = [
+  ['idle, per member and second', 'idle', 'messages'],
+  ['the same, as packets', 'idle', 'packets'],
+  ['history of a 50 kB note that the device has', 'history', 'messages'],
+  ['saving a 2 kB note', 'save, new', 'messages'],
+  [`the same, ${aged}`, 'save, aged', 'messages'],
+  ['renaming a 2 kB note', 'rename, new', 'messages'],
+  ['the same, as packets', 'rename, new', 'packets'],
+  [`renaming one that was ${aged}`, 'rename, aged', 'messages'],
+] as const;
+const columns = new Map<string, Traffic>();
+
+async function addColumns(office: Office, title: string): Promise<void> {
+  const { day, evening } = await workday(office, workload);
+  columns.set(title, day);
+  if (office.running() > 1) columns.set(`${office.running()} of ${title}`, evening);
+}
+
+function kilobytes(bytes: number | undefined): string {
+  if (bytes === undefined) return '';
+  return figure(bytes / 1_000, bytes < 10_000 ? 1 : 0);
+}
+
 for (const size of sizesIn(values.real)) {
   console.log(`\n# ${size} real members`);
-  await withRealOffice(size, (office) => workday(office, workload));
+  await withRealOffice(size, (office) => addColumns(office, String(size)));
 }
 for (const size of sizesIn(values.simulated)) {
   console.log(`\n# ${size} simulated members`);
-  await workday(simulatedOffice(size), workload);
+  await addColumns(simulatedOffice(size), `${size} simulated`);
 }
+printTable('office', [
+  ['kB of messages sent, by members running', ...columns.keys()],
+  ...ROWS.map(([title, step, field]) => [
+    title,
+    ...[...columns.values()].map((traffic) => kilobytes(traffic.get(step)?.[field])),
+  ]),
+]);

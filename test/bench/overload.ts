@@ -1,14 +1,16 @@
 /**
- * `npm run bench -- overload`: offers a member ten times its write capacity. Accepted writes should be about as fast as
- * at full capacity, memory should stay flat, and the excess should be refused.
+ * `npm run bench -- overload [SECONDS]`: offers a member ten times its write capacity. Accepted writes should be about
+ * as fast as at full capacity, memory should stay flat, and the excess should be refused.
  */
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { figure, printTable } from './results.ts';
 import { System } from './system.ts';
 
 const VALUE_BYTES = 1024;
-const SECONDS = 8;
+const SECONDS = Number(process.argv[2] ?? 8);
+const CAPACITY_WRITES = 1_500 * SECONDS;
 const MEBIBYTE = 1024 * 1024;
 
 const dir = await mkdtemp(join(tmpdir(), 'ringleaf-overload-'));
@@ -17,12 +19,21 @@ try {
   const { opsPerSecond } = await system.run({
     op: 'put',
     inFlight: 256,
-    operations: 12_000,
-    keys: 12_000,
+    operations: CAPACITY_WRITES,
+    keys: CAPACITY_WRITES,
     valueBytes: VALUE_BYTES,
   });
-  console.log(`It carries ${opsPerSecond.toFixed(0)} writes a second (1 KiB, 2 of 3, fsynced, 256 in flight).`);
-  console.log('load     offered/s  accepted/s  refused/s  failed  p50 ms  p99 ms  memory MiB (start, most)');
+  const rows = [
+    [
+      'load',
+      'offered a second',
+      'accepted',
+      'refused',
+      'failed',
+      'p50, p99 of accepted writes (ms)',
+      'memory: start, peak (MiB)',
+    ],
+  ];
   for (const times of [0.5, 1, 10]) {
     const perSecond = Math.round(opsPerSecond * times);
     const { accepted, refused, failed, p50Ms, p99Ms, rssStartBytes, rssMaxBytes } = await system.flood({
@@ -30,13 +41,16 @@ try {
       seconds: SECONDS,
       valueBytes: VALUE_BYTES,
     });
-    const cells = [perSecond, accepted / SECONDS, refused / SECONDS, failed, p50Ms, p99Ms].map((cell) =>
-      cell.toFixed(0).padStart(9),
-    );
-    console.log(
-      `${`${times}×`.padEnd(6)}${cells.join(' ')}   ${(rssStartBytes / MEBIBYTE).toFixed(0)}, ${(rssMaxBytes / MEBIBYTE).toFixed(0)}`,
-    );
+    rows.push([
+      `${times} ×`,
+      figure(perSecond),
+      ...[accepted, refused].map((count) => figure(count / SECONDS)),
+      (failed / SECONDS).toLocaleString('en'),
+      `${figure(p50Ms)}, ${figure(p99Ms)}`,
+      `${figure(rssStartBytes / MEBIBYTE)}, ${figure(rssMaxBytes / MEBIBYTE)}`,
+    ]);
   }
+  printTable('overload', rows);
 } finally {
   await system.stop();
   await rm(dir, { recursive: true, force: true });

@@ -1,4 +1,4 @@
-/** Option parsing and Markdown output for `npm run bench -- peers` and `npm run bench -- beside`. */
+/** Option parsing and formatting for `npm run bench -- peers` and `npm run bench -- beside`. */
 import { quantile } from './ratios.ts';
 import type { Turn } from './turns.ts';
 
@@ -14,15 +14,6 @@ export function positive(option: string, text: string): number {
   const value = Number(text);
   if (!Number.isFinite(value) || value <= 0) throw new Error(`--${option} must be a positive number`);
   return value;
-}
-
-export function printHeader(cells: readonly string[]): void {
-  printRow(cells);
-  printRow(cells.map(() => '---'));
-}
-
-export function printRow(cells: readonly string[]): void {
-  console.log(`| ${cells.join(' | ')} |`);
 }
 
 /** Formats the p50 and p99 of all requests, in ms. */

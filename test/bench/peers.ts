@@ -1,15 +1,17 @@
 /**
  * `npm run bench -- peers`: compares Ringleaf, through its typed client and plain HTTP, with etcd over gRPC, and prints
- * a Markdown table. docs/benchmarks.md has the method and the options.
+ * a Markdown table. test/bench/README.md has the method and the options.
  */
 import { parseArgs } from 'node:util';
 import { build, PROJECT_ROOT } from '../../main/scripts/build.ts';
 import { removeDir, temporaryDir } from '../cluster/harness/member-harness.ts';
 import { startEtcd } from './etcd.ts';
 import { startFloor } from './floor-over-http.ts';
-import { chosen, percentiles, positive, printHeader, printRow } from './peer-cli.ts';
+import { chosen, percentiles, positive } from './peer-cli.ts';
 import type { PeerSystem } from './peer-system.ts';
 import { enableProfiles, profiled } from './profiles.ts';
+import { bestAndWorst, formatRatio, type Ratio } from './ratios.ts';
+import { type Cells, figure, printTable } from './results.ts';
 import { RINGLEAF_CLIENTS, startRingleaf, type Ringleaf } from './ringleaf.ts';
 import { runLine, runPreload, timeRatio, total, turnsOf, type Contender, type Round } from './turns.ts';
 import { workloads } from './workloads.ts';
@@ -17,6 +19,15 @@ import { workloads } from './workloads.ts';
 const OTHER_SYSTEMS = [
   { name: 'etcd', title: 'etcd', start: startEtcd },
   { name: 'floor', title: 'floor', start: startFloor },
+];
+const HEAD = [
+  'requests',
+  'through',
+  'keys a second',
+  'ratio to etcd (range)',
+  'p50, p99 (ms)',
+  'CPU ms a key: answered, indexed, client',
+  'rounds',
 ];
 const CPU_FIELDS = ['answeredMicros', 'settledMicros', 'clientMicros'] as const;
 
@@ -37,17 +48,22 @@ const workload = workloads(positive('scale', options.scale), options.text);
 const lines = chosen(workload.lines, options.lines);
 const selected = chosen([...RINGLEAF_CLIENTS, ...OTHER_SYSTEMS], options.only);
 
-function printLine(line: string, rounds: readonly Round[]): void {
+const rows: Cells[] = [];
+const ratios = new Map<string, Ratio>();
+
+function addLine(line: string, rounds: readonly Round[]): void {
   const hasEtcd = turnsOf(rounds, 'etcd').length > 0;
   for (const { name, title } of selected) {
     const turns = turnsOf(rounds, name);
     if (turns.length === 0) continue;
     const keys = total(turns, 'keys');
-    printRow([
+    const ratio = hasEtcd && name !== 'etcd' ? timeRatio(rounds, 'etcd', name) : undefined;
+    if (ratio !== undefined) ratios.set(`${line} (${title})`, ratio);
+    rows.push([
       line,
       title,
-      Math.round(keys / total(turns, 'seconds')).toLocaleString('en'),
-      hasEtcd && name !== 'etcd' ? timeRatio(rounds, 'etcd', name) : '',
+      figure(keys / total(turns, 'seconds')),
+      ratio === undefined ? '' : formatRatio(ratio),
       percentiles(turns),
       CPU_FIELDS.map((field) => (total(turns, field) / keys / 1_000).toFixed(2)).join(', '),
       String(turns.length),
@@ -72,19 +88,12 @@ async function main(): Promise<void> {
         contenders.push({ name: entry.name, system, client: system.client });
       }
     await runPreload(contenders, workload.preload);
-    printHeader([
-      'requests',
-      'through',
-      'keys a second',
-      'ratio to etcd (range)',
-      'p50, p99 (ms)',
-      'CPU ms a key: answered, indexed, client',
-      'rounds',
-    ]);
     for (const line of lines) {
+      console.error(`${line.title}…`);
       const run = (): Promise<Round[]> => runLine(contenders, line, seconds, options['one-member'] ? 1 : undefined);
-      printLine(line.title, await (profile !== undefined && team ? profiled(profile, line.name, team, run) : run()));
+      addLine(line.title, await (profile !== undefined && team ? profiled(profile, line.name, team, run) : run()));
     }
+    printTable('peers', [HEAD, ...rows], bestAndWorst(ratios));
   } finally {
     await Promise.all([team?.stop(), ...others.map((system) => system.stop())]);
     await removeDir(dir);

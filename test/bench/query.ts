@@ -16,6 +16,7 @@ import { removeDir, type RunningMember, startMember, temporaryDir } from '../clu
 import { allSeeAll } from '../cluster/harness/team-steps.ts';
 import { cpuMicros, untilQuiet } from './processes.ts';
 import { median } from './ratios.ts';
+import { type Cells, figure, printTable } from './results.ts';
 
 const { values: options, positionals } = parseArgs({
   options: { members: { type: 'string', default: '1' }, n: { type: 'string' }, beside: { type: 'string' } },
@@ -58,9 +59,15 @@ for (const rows of positionals.length > 0 ? positionals.map(Number) : [20_000, 2
   const other = options.beside === undefined ? undefined : await withTeam(options.beside, rows, serveTable);
   await withTeam(PROJECT_ROOT, rows, async (team) => {
     const own = await serveTable(team);
-    for (const name of ['first', 'again'] as const)
-      report(`table, ${name}`, own[name], other && [options.beside ?? '', other[name]]);
-    await runQueries(team);
+    const served = (['first', 'again'] as const).map((name) =>
+      rowOf(`serving the table, ${name}`, own[name], other && [options.beside ?? '', other[name]]),
+    );
+    const queried = await runQueries(team);
+    printTable(
+      'query',
+      [[`${figure(rows)} rows`, 'CPU time', 'beside'], ...served, ...queried.rows],
+      [queried.headline],
+    );
   });
 }
 
@@ -147,7 +154,7 @@ async function serveTable(team: Team): Promise<Record<'first' | 'again', number>
   return { first, again: median(again) };
 }
 
-async function runQueries(team: Team): Promise<void> {
+async function runQueries(team: Team): Promise<{ readonly rows: readonly Cells[]; readonly headline: Cells }> {
   const { rows, member } = team;
   const sqlite = new DatabaseSync(':memory:');
   sqlite.exec('CREATE TABLE stock (key TEXT PRIMARY KEY, value TEXT) WITHOUT ROWID');
@@ -169,13 +176,16 @@ async function runQueries(team: Team): Promise<void> {
     await query(QUERIES.filter),
     scan.all().map(({ key }) => key),
   );
+  const lines: Cells[] = [];
+  let filter = '';
   for (const [name, params] of Object.entries(QUERIES)) {
     const [own, other]: [number[], number[]] = [[], []];
     while (own.length < TURNS) {
       own.push(await timed(team, () => query(params)));
       if (name === 'filter') other.push(await timed(self, () => scan.all()));
     }
-    report(name, median(own), other.length > 0 ? ['SQLite', median(other)] : undefined);
+    lines.push(rowOf(`a ${name}`, median(own), other.length > 0 ? ['SQLite', median(other)] : undefined));
+    if (name === 'filter') filter = `${figure(median(own))} ms of CPU time; SQLite takes ${figure(median(other))} ms`;
   }
   sqlite.close();
   let added = rows;
@@ -183,7 +193,8 @@ async function runQueries(team: Team): Promise<void> {
     await ask(member, 'POST', '/batch', { puts: [putOf((added += 1), rows)] });
     await query(QUERIES.filter);
   };
-  report('a write, then the filter', await timed(team, writeAndFilter, TURNS));
+  lines.push(rowOf('a write, then the filter', await timed(team, writeAndFilter, TURNS)));
+  return { rows: lines, headline: [`a repeated filter over ${figure(rows)} rows`, filter] };
 }
 
 /** Returns the mean processor time of `work`, in ms. */
@@ -197,9 +208,9 @@ async function timed(
   return (cpuMs() - before) / times;
 }
 
-function report(what: string, ms: number, other?: readonly [name: string, ms: number]): void {
-  const ratio = other ? `  ${(ms / other[1]).toFixed(2)} × ${other[0]} (${other[1].toFixed(0)})` : '';
-  console.log(`  ${what.padEnd(30)}${ms.toFixed(0).padStart(6)}${ratio}`);
+function rowOf(what: string, ms: number, other?: readonly [name: string, ms: number]): Cells {
+  const beside = other ? `${other[0]}: ${figure(other[1])} ms, a ratio of ${figure(ms / other[1], 2)}` : '';
+  return [what, `${figure(ms)} ms`, beside];
 }
 
 /** Fifty rows are below their minimum. They do not fill a page, so the filter reads every row. */

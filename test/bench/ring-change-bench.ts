@@ -2,17 +2,26 @@
  * `npm run bench -- ringchange [KEYS]`: request latency during ring changes, on loopback. Four members hold 20,000 keys
  * by default and serve a quarter of one member's capacity. Then two members join, one of which is killed halfway, and
  * two leave. Fails if latency exceeds `RATIO_MAX` times that of the quiet phase, or if an acknowledged write is lost.
+ *
+ *     --quiet-s 60    the length of the quiet phase, which by default spans several anti-entropy rounds
+ *     --any-latency   high latency is no failure; the report publishes it
  */
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
+import { parseArgs } from 'node:util';
 import { startMember, removeDir, temporaryDir, until, type RunningMember } from '../cluster/harness/member-harness.ts';
 import type { ChangingTeam } from '../cluster/team/ring-change-steps.ts';
 import { CHANGES, ringChanges, settled } from '../cluster/team/ring-change-steps.ts';
 import type { Stretch } from '../cluster/harness/steady-load.ts';
 import { percentile, SteadyLoad } from '../cluster/harness/steady-load.ts';
+import { type Cells, figure, printTable } from './results.ts';
 
+const { values: options, positionals } = parseArgs({
+  allowPositionals: true,
+  options: { 'quiet-s': { type: 'string', default: '60' }, 'any-latency': { type: 'boolean', default: false } },
+});
 const MEMBERS = 4;
-const KEYS = Number(process.argv[2] ?? 20_000);
+const KEYS = Number(positionals[0] ?? 20_000);
 const VALUE_BYTES = 200;
 const PARTITIONS = 256;
 /**
@@ -23,8 +32,7 @@ const SHARE = 0.25;
 const LANES = 64;
 const CAPACITY_MS = 6_000;
 const WARM_UP_MS = 3_000;
-/** Spans several anti-entropy rounds, so that the baseline is representative. */
-const QUIET_MS = 60_000;
+const QUIET_MS = 1_000 * Number(options['quiet-s']);
 const KEYS_AT_KILL = KEYS / 20;
 const RATIO_MAX = 3;
 
@@ -64,19 +72,28 @@ async function measured(team: ChangingTeam): Promise<number> {
   const lost = await load.lost(LANES);
   load.close();
   const all = joined(changing);
-  console.log(
-    '| | s | answered/s | refused | failed | get p50, p99 ms | put p50, p99 ms |\n| --- | --- | --- | --- | --- | --- | --- |',
-  );
-  print('quiet', quiet);
-  for (const [index, stretch] of changing.entries()) print(CHANGES[index] ?? '', stretch);
-  print('all changes', all);
+  printTable('ringchange', [
+    [
+      `${figure(KEYS)} keys`,
+      'seconds',
+      'answered a second',
+      'refused',
+      'failed',
+      'get p50, p99 (ms)',
+      'put p50, p99 (ms)',
+    ],
+    rowOf('no change', quiet),
+    ...changing.map((stretch, index) => rowOf(CHANGES[index] ?? '', stretch)),
+    rowOf('all changes', all),
+  ]);
   for (const { failures } of changing) for (const [words, times] of failures) console.log(`${times} × ${words}`);
   const ratios = (['get', 'put'] as const).map((kind) => p99(all, kind) / p99(quiet, kind));
   console.log(
     `\np99 to quiet: get ${ratios[0]?.toFixed(1)}, put ${ratios[1]?.toFixed(1)} (at most ${RATIO_MAX}). Acknowledged keys ${load.acknowledged}, lost ${lost.length}.`,
   );
   for (const key of lost.slice(0, 10)) console.log(key);
-  return lost.length > 0 || ratios.some((ratio) => ratio > RATIO_MAX) ? 1 : 0;
+  const isSlow = !options['any-latency'] && ratios.some((ratio) => ratio > RATIO_MAX);
+  return lost.length > 0 || isSlow ? 1 : 0;
 }
 
 async function startTeam(): Promise<void> {
@@ -119,14 +136,12 @@ function p99({ tookMs }: Stretch, kind: 'get' | 'put'): number {
   );
 }
 
-function print(name: string, { startMs, endMs, tookMs, refused, failed }: Stretch): void {
+function rowOf(name: string, { startMs, endMs, tookMs, refused, failed }: Stretch): Cells {
   const seconds = (endMs - startMs) / 1_000;
   const times = (['get', 'put'] as const).map((kind) => {
     const sorted = tookMs[kind].toSorted((a, b) => a - b);
     return `${percentile(sorted, 0.5).toFixed(1)}, ${percentile(sorted, 0.99).toFixed(1)}`;
   });
   const answered = (tookMs.get.length + tookMs.put.length) / seconds;
-  console.log(
-    `| ${name} | ${seconds.toFixed(0)} | ${answered.toFixed(0)} | ${refused} | ${failed} | ${times.join(' | ')} |`,
-  );
+  return [name, ...[seconds, answered, refused, failed].map((value) => figure(value)), ...times];
 }

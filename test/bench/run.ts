@@ -7,6 +7,7 @@ import { join } from 'node:path';
 
 /** The script and subject of each benchmark. The script's first comment describes its arguments. */
 const BENCHMARKS = new Map<string, readonly [script: string, subject: string]>([
+  ['report', ['report.ts', 'the figures of docs/benchmarks.md and the README, which it rewrites']],
   ['requests', ['requests.ts', 'puts and gets, beside a minimal replicated store']],
   ['peers', ['peers.ts', 'puts, gets and YCSB, beside etcd']],
   ['beside', ['beside.ts', 'puts, gets and YCSB, beside another checkout']],
@@ -17,6 +18,7 @@ const BENCHMARKS = new Map<string, readonly [script: string, subject: string]>([
   ['store', ['store-bench.ts', 'operations of the local store']],
   ['rewrites', ['rewrites.ts', "LevelDB's write amplification"]],
   ['figures', ['figures.ts', 'start, prefix search, idle CPU time and many siblings']],
+  ['scale', ['scale.ts', 'disk, memory and puts for each key, and filling a new member']],
   ['ringchange', ['ring-change-bench.ts', 'latency while members join and leave']],
   ['sync', ['sync.ts', 'imports, catching up and filling a new device']],
   ['office', ['office.ts', 'the traffic of teams with aged data']],

@@ -12,8 +12,9 @@ import { build, PROJECT_ROOT } from '../../main/scripts/build.ts';
 import { removeDir, type RunningMember, temporaryDir } from '../cluster/harness/member-harness.ts';
 import { provideChromium } from '../provide/index.ts';
 import { SeededRandom } from '../sim/world/random.ts';
-import { positive, printHeader, printRow } from './peer-cli.ts';
+import { positive } from './peer-cli.ts';
 import { cpuMicros } from './processes.ts';
+import { type Cells, figure, printTable } from './results.ts';
 import { type Ringleaf, startRingleaf } from './ringleaf.ts';
 
 const NOTE_CHARS = 20_000;
@@ -93,10 +94,10 @@ async function measure(writers: readonly Writer[], count: number): Promise<reado
   return writers.map(({ team }, at) => (cpuMicros(team.pids) - (before[at] ?? 0)) / 1_000);
 }
 
-function printTimes(title: string, totalsMs: readonly number[], seconds: number): void {
+function rowOf(title: string, totalsMs: readonly number[], seconds: number): Cells {
   const [ours = 0, theirs] = totalsMs;
-  const beside = theirs === undefined ? ['', ''] : [(theirs / seconds).toFixed(0), (ours / theirs).toFixed(2)];
-  printRow([title, (ours / seconds).toFixed(0), ...beside]);
+  const beside = theirs === undefined ? [] : [figure(theirs / seconds), figure(ours / theirs, 2)];
+  return [title, figure(ours / seconds), ...beside];
 }
 
 await build();
@@ -108,13 +109,16 @@ try {
     writers.push(new Writer(await startRingleaf(join(dir, String(at)), resolve(checkout))));
   for (const writer of writers) await writer.prepare();
   await measure(writers, WARM_UP_SAVES);
-  printHeader(['CPU time of all members, ms', 'this', 'other', 'ratio']);
-  printTimes('an idle second', await measure(writers, 0), AFTER_SECONDS);
-  printTimes('a save, without a window', await measure(writers, saves), saves);
+  const rows = [
+    ['step', 'CPU time of all members, ms', ...(writers.length > 1 ? ['the other checkout', 'ratio'] : [])],
+    rowOf('an idle second', await measure(writers, 0), AFTER_SECONDS),
+    rowOf(`each of ${saves} saves, without a window`, await measure(writers, saves), saves),
+  ];
   const { executablePath, args } = await provideChromium();
   browser = await chromium.launch({ executablePath, args: [...args] });
   for (const writer of writers) await writer.openWindow(browser);
-  printTimes('a save, with a window', await measure(writers, saves), saves);
+  rows.push(rowOf(`each of ${saves} saves, with a window`, await measure(writers, saves), saves));
+  printTable('saving', rows);
 } finally {
   await browser?.close();
   await Promise.all(writers.map(({ team }) => team.stop()));

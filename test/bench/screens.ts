@@ -1,7 +1,7 @@
 /**
- * `npm run bench -- screens [DIR] [--data-dir DIR]`: the first requests of every screen of the window, on one built
- * member with 20,000 and with 200,000 table rows. `DIR` is another built checkout, which lists the Trash of a copy of
- * the same data. `--data-dir` keeps the filled folders, and reuses them in later runs. Linux only.
+ * `npm run bench -- screens [DIR] [--rows 200000] [--data-dir DIR]`: the first requests of every screen of the window,
+ * on one built member with that many table rows, and with a tenth of them. `DIR` is another built checkout, which lists
+ * the Trash of a copy of the same data. `--data-dir` keeps the filled folders, and reuses them in later runs. Linux only.
  *
  * Targets for the Trash at 200,000 rows: 1.5 times its CPU time at 20,000, and 0.02 of that of release b5f3b76e.
  */
@@ -15,12 +15,13 @@ import { WebSocket } from 'ws';
 import type { TrashPage } from '../../main/contract/index.ts';
 import { build } from '../../main/scripts/build.ts';
 import { removeDir, startMember, temporaryDir, type RunningMember } from '../cluster/harness/member-harness.ts';
+import { positive } from './peer-cli.ts';
 import { untilQuiet } from './processes.ts';
 import { median } from './ratios.ts';
+import { type Cells, figure, printTable } from './results.ts';
 import { fill, linkedIds, TRASH_ITEMS, untilIndexed } from './screens/fill.ts';
-import { requestsOf, TRASH, type Request } from './screens/requests.ts';
+import { requestsOf, titleOf, TRASH, type Request } from './screens/requests.ts';
 
-const SIZES = [20_000, 200_000] as const;
 const REPEATS = 9;
 /** A request is repeated at least once, and no more after it has taken this long in all. */
 const REPEAT_MS_MAX = 2_000;
@@ -35,16 +36,20 @@ interface Cost {
 
 interface Line extends Cost {
   readonly name: string;
+  /** The title of the table's row that includes this request. */
+  readonly title: string;
   /** The median CPU time of the repeats. */
   readonly againMs: number;
   readonly isTrash: boolean;
 }
 
 const { values: options, positionals } = parseArgs({
-  options: { 'data-dir': { type: 'string' } },
+  options: { 'data-dir': { type: 'string' }, rows: { type: 'string', default: '200000' } },
   allowPositionals: true,
 });
 const [other] = positionals;
+const manyRows = positive('rows', options.rows);
+const SIZES = [Math.ceil(manyRows / 10), manyRows] as const;
 const dir = options['data-dir'] ?? (await temporaryDir());
 await build();
 try {
@@ -58,6 +63,7 @@ try {
   const [small, large] = [few, many].map((lines) => lines.find(({ isTrash }) => isTrash));
   compare('The Trash, beside the smaller table', large, small, 1.5);
   compare('The Trash, beside the other checkout', large, before[1], 0.02);
+  printTable('screens', screenRows(few, many));
 } finally {
   if (options['data-dir'] === undefined) await removeDir(dir);
 }
@@ -123,7 +129,13 @@ async function measure(member: RunningMember, screens: Record<string, readonly R
       do repeats.push((await cost(request)).cpuMs);
       while (repeats.length < REPEATS && performance.now() < endMs);
       const name = `${screen}: ${request[0]} ${Object.values(request[1]).filter(isShown).join(' ')}`;
-      lines.push({ ...first, name, againMs: median(repeats), isTrash: request === TRASH });
+      lines.push({
+        ...first,
+        name,
+        title: titleOf(screen, request),
+        againMs: median(repeats),
+        isTrash: request === TRASH,
+      });
     }
   socket.close();
   return lines;
@@ -172,6 +184,21 @@ async function listTrash(socket: WebSocket): Promise<number> {
   }
   assert.equal(all.items, TRASH_ITEMS);
   return all.bytes;
+}
+
+function screenRows(few: readonly Line[], many: readonly Line[]): readonly Cells[] {
+  const rows = [...new Set(few.map(({ title }) => title))].map((title) => {
+    const sum = (lines: readonly Line[], field: keyof Cost): number =>
+      lines.filter((line) => line.title === title).reduce((total, line) => total + line[field], 0);
+    const [small, large] = [sum(few, 'cpuMs'), sum(many, 'cpuMs')];
+    const cells = [small, large, large / small, sum(many, 'wallMs'), sum(many, 'bytes') / 1_000];
+    return [title, ...cells.map((value) => figure(value, value < 10 ? 1 : 0))];
+  });
+  const [small, large] = SIZES.map((size) => figure(size));
+  return [
+    ['screen', `CPU ms at ${small} rows`, `at ${large}`, 'ratio', `elapsed ms at ${large}`, 'responses, kB'],
+    ...rows,
+  ];
 }
 
 function print(few: Line | undefined, many: Line | undefined): void {

@@ -1,6 +1,6 @@
 /**
  * `npm run bench -- slow-link`: measures two wired members and a laptop on a slow link, while a file goes to the laptop
- * and while one comes from it. The benchmark makes its own network namespaces. docs/benchmarks.md describes the method.
+ * and while one comes from it. The benchmark makes its own network namespaces. test/bench/README.md has the method.
  *
  *     --mb 20                  the file's size, in millions of bytes
  *     --directions to,from     one of them, or both
@@ -22,6 +22,7 @@ import type { LinkShape } from '../cluster/harness/shaped-wire.ts';
 import { openOffice, watchTransfer, writeNote } from '../cluster/harness/slow-office.ts';
 import { checkNamespaces, namespacePrefix } from '../provide/namespaces.ts';
 import { median, quantile } from './ratios.ts';
+import { figure, printTable } from './results.ts';
 
 const DIRECTIONS = ['to', 'from'] as const;
 const QUIET_NOTES = 60;
@@ -60,7 +61,13 @@ if (![fileBytes, ...Object.values(shape)].every((figure) => figure >= 0)) throw 
 const deskLauncher = resolve(options.launcher ?? join(import.meta.dirname, '../../dist/main/cli.js'));
 const laptopLauncher = resolve(options['laptop-launcher'] ?? deskLauncher);
 
-type Row = readonly [label: string, figure: string, mark: string];
+type Row = readonly [label: string, figure: string, target: string];
+
+interface Column {
+  readonly rows: readonly Row[];
+  readonly laptopP95Ms: number;
+  readonly share: number;
+}
 
 if (options.inside) await report();
 else await restartInside();
@@ -73,21 +80,34 @@ async function restartInside(): Promise<void> {
 }
 
 async function report(): Promise<void> {
-  const columns: (readonly Row[])[] = [];
+  const columns: Column[] = [];
   for (const direction of directions) {
     console.error(`Measuring a file ${direction} the laptop…`);
     columns.push(await measure(direction));
   }
-  const print = (cells: readonly string[]): void => console.log(`| ${cells.join(' | ')} |`);
-  const head = [`${options.mb} MB`, ...directions.map((direction) => `${direction} the laptop`), 'mark'];
-  print(head);
-  print(head.map(() => '---'));
-  for (const [index, [label, , mark]] of (columns[0] ?? []).entries())
-    print([label, ...columns.map((rows) => rows[index]?.[1] ?? ''), mark]);
-  console.log('\nFor a file on loopback, run: npm run bench -- files --alone --phases new');
+  const head = [`a file of ${options.mb} MB`, ...directions.map((direction) => `${direction} the laptop`), 'target'];
+  const rows = (columns[0]?.rows ?? []).map(([label, , target], index) => [
+    label,
+    ...columns.map((column) => column.rows[index]?.[1] ?? ''),
+    target,
+  ]);
+  // The README has the worse of the two directions.
+  const p95Ms = Math.max(...columns.map(({ laptopP95Ms }) => laptopP95Ms));
+  const share = Math.min(...columns.map((column) => column.share));
+  printTable(
+    'slow-link',
+    [head, ...rows],
+    [
+      [
+        `saving a note while a file crosses a link of ${shape.kbitPerSecond / 1_000} Mbit/s`,
+        `p95 ${figure(p95Ms)} ms; the file gets ${figure(100 * share)} % of the link`,
+      ],
+    ],
+  );
+  console.log('For a file on loopback, run: npm run bench -- files --alone --phases new');
 }
 
-async function measure(direction: (typeof DIRECTIONS)[number]): Promise<readonly Row[]> {
+async function measure(direction: (typeof DIRECTIONS)[number]): Promise<Column> {
   const office = await openOffice({ isRelayed: options.relay, deskLauncher, laptopLauncher });
   const interrupted = (): void => void office.close().finally(() => process.exit(1));
   process.once('SIGINT', interrupted).once('SIGTERM', interrupted);
@@ -105,20 +125,22 @@ async function measure(direction: (typeof DIRECTIONS)[number]): Promise<readonly
     // The laptop sends one copy to each desk, except for the parts that the desks give each other.
     const usefulBytes = direction === 'to' ? fileBytes : Math.min(2 * fileBytes, sent * PAYLOAD_SHARE);
     const share = (usefulBytes * 8) / shape.kbitPerSecond / transfer.everywhereMs;
-    return [
-      ['new note at a desk, p95, and without the file', ratio(p95(transfer.deskNotesMs), deskQuietMs), '1.5 ×'],
+    const laptopP95Ms = p95(transfer.laptopNotesMs);
+    const rows: Row[] = [
+      ['new note at a desk, p95: with and without the file', ratio(p95(transfer.deskNotesMs), deskQuietMs), '1.5 ×'],
       [
-        "a desk's upload, and without the slow link",
+        "a desk's upload: with and without the slow link",
         direction === 'to' ? ratio(transfer.uploadMs, median(fastUploadsMs)) : '–',
         '2 ×',
       ],
-      ['new note on the laptop, p95, and without the file', pair(p95(transfer.laptopNotesMs), laptopQuietMs), '600 ms'],
+      ['new note on the laptop, p95: with and without the file', pair(laptopP95Ms, laptopQuietMs), '600 ms'],
       ['samples with a suspected member', `${transfer.suspected} of ${transfer.samples}`, '0'],
       ["resets of the laptop's connections", String(transfer.resets), '0'],
       ["the file's share of the link's rate", `${(100 * share).toFixed(0)} %`, '80 %'],
       ['until every member has the file', `${(transfer.everywhereMs / 1_000).toFixed(0)} s`, ''],
-      ['the laptop received, and sent', `${(received / 1e6).toFixed(1)}, ${(sent / 1e6).toFixed(1)} MB`, ''],
+      ['the laptop received and sent', `${(received / 1e6).toFixed(1)}, ${(sent / 1e6).toFixed(1)} MB`, ''],
     ];
+    return { rows, laptopP95Ms, share };
   } finally {
     process.off('SIGINT', interrupted).off('SIGTERM', interrupted);
     await office.close();

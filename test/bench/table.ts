@@ -15,6 +15,7 @@ import { ALL_VIEW } from '../../main/shared/table/colour-rules.ts';
 import { startMember, temporaryDir } from '../cluster/harness/member-harness.ts';
 import { provideChromium } from '../provide/index.ts';
 import { median, quantile } from './ratios.ts';
+import { figure, printTable } from './results.ts';
 
 const { values: options, positionals } = parseArgs({
   options: { 'data-dir': { type: 'string' }, short: { type: 'boolean', default: false } },
@@ -53,6 +54,7 @@ const COLOURS: readonly ColourRule[] = [
   { name: 'Upstairs', colour: 'blue', filter: { field: 'Room', kind: 'values', values: ['B12', 'D207'] } },
 ];
 
+const steps = [[`${figure(ROWS)} rows`, 'p50 (ms)', 'p99 (ms)']];
 const dir = options['data-dir'] ?? (await temporaryDir());
 if (process.env['TEST_LAUNCHER'] === undefined) await build();
 const { executablePath, args } = await provideChromium();
@@ -70,17 +72,15 @@ try {
     await send('PUT', 'Inventory/columns', { columns: COLUMNS });
   }
   await send('PUT', 'Inventory/views', { views: [{ id: ALL_VIEW, name: 'All', colours: COLOURS }] });
-  console.log(
-    `${ROWS.toLocaleString('en')} records as a table with three formulas, two colour rules and a sum over links`,
-  );
   await opening(page);
   await page.getByTestId('rule-mark').first().waitFor();
   if (!options.short) {
     await filteringFormulas(page);
     await filtering(page);
   }
-  await scrolling(page);
+  await scrolling(page, 'a frame while scrolling');
   if (!options.short) await viewing(page);
+  printTable('table', steps);
 } finally {
   await browser.close();
   await member.stop();
@@ -124,12 +124,14 @@ async function importing(page: Page): Promise<void> {
   await page.locator('[data-testid=sheet-import]:enabled').click({ timeout: MADE_MS_MAX });
   const asked = performance.now();
   await page.getByText('rows imported').waitFor({ timeout: MADE_MS_MAX });
-  const seconds = (from: number, to: number): string => `${((to - from) / 1_000).toFixed(1)} s`;
+  const written = performance.now();
   const frames = await page.evaluate(framesSeen);
-  console.log(
-    `import of ${ROWS.toLocaleString('en')} rows: columns after ${seconds(began, seen)}, compared after ${seconds(began, asked)}, written in ${seconds(asked, performance.now())}`,
+  steps.push(
+    ['import: the columns are shown', figure(seen - began), ''],
+    ['import: the preview is shown', figure(asked - began), ''],
+    ['import: writing the rows', figure(written - asked), ''],
   );
-  tell('a frame meanwhile', frames);
+  tell('a frame during the import', frames);
 }
 
 async function addOrders(): Promise<void> {
@@ -178,7 +180,7 @@ async function opening(page: Page): Promise<void> {
     all.push(took.all);
     sums.push(took.sums);
   }
-  tell('first rows', first);
+  tell('first rows after a click on the table', first);
   tell('all rows', all);
   tell('all rows with their sums over links', sums);
 }
@@ -215,7 +217,7 @@ async function filtering(page: Page): Promise<void> {
 }
 
 /** Also reports the processor time of the page's main thread, which depends less on the machine's load. */
-async function scrolling(page: Page): Promise<void> {
+async function scrolling(page: Page, what: string): Promise<void> {
   const session = await page.context().newCDPSession(page);
   await session.send('Performance.enable', { timeDomain: 'threadTicks' });
   const frames = await page.evaluate(
@@ -235,13 +237,13 @@ async function scrolling(page: Page): Promise<void> {
       }),
     { count: FRAMES, px: WHEEL_PX },
   );
-  tell('a frame of scrolling', frames);
+  tell(what, frames);
   const { metrics } = await session.send('Performance.getMetrics');
   await session.detach();
   const ms = (part: string): string =>
     (((metrics.find(({ name }) => name === `${part}Duration`)?.value ?? NaN) * 1_000) / FRAMES).toFixed(1);
   console.log(
-    `    processor time ${ms('Task')} ms: script ${ms('Script')}, style ${ms('RecalcStyle')}, layout ${ms('Layout')}`,
+    `${what}: CPU time ${ms('Task')} ms: script ${ms('Script')}, style ${ms('RecalcStyle')}, layout ${ms('Layout')}`,
   );
 }
 
@@ -251,7 +253,7 @@ async function viewing(page: Page): Promise<void> {
   const groupings: number[] = [];
   for (const column of ['Room', 'Next service', 'Place']) groupings.push(await page.evaluate(timeGrouping, column));
   tell('rows grouped, with sums', groupings);
-  await scrolling(page);
+  await scrolling(page, 'a frame while scrolling grouped rows');
   const layouts: number[] = [];
   for (const layout of ['board', 'calendar', 'board', 'calendar']) {
     const began = performance.now();
@@ -263,7 +265,7 @@ async function viewing(page: Page): Promise<void> {
 }
 
 function tell(what: string, times: readonly number[]): void {
-  console.log(`  ${what.padEnd(42)} p50 ${median(times).toFixed(1)}, p99 ${quantile(times, 0.99).toFixed(1)} ms`);
+  steps.push([what, ...[median(times), quantile(times, 0.99)].map((ms) => figure(ms, ms < 100 ? 1 : 0))]);
 }
 
 /* The functions below run in the page. */

@@ -6,9 +6,11 @@ import type { TeamList } from '../../main/contract/index.ts';
 import { build, PROJECT_ROOT } from '../../main/scripts/build.ts';
 import { ask, removeDir, startMember, temporaryDir } from '../cluster/harness/member-harness.ts';
 import { launchDesktop } from '../e2e/desktop/electron-harness.ts';
+import { figure, printTable } from './results.ts';
 
 const MARK_MIB = 100;
 const FURTHER_TEAMS = 3;
+const COUNTS = [1, FURTHER_TEAMS + 1];
 const NOTES = 200;
 /** The member returns its startup garbage after ten idle seconds. */
 const IDLE_MS = 25_000;
@@ -16,22 +18,23 @@ const BUILT = join(PROJECT_ROOT, 'dist/main/cli.js');
 
 await build();
 const dir = await temporaryDir();
-const [one, several] = [join(dir, 'one'), join(dir, 'several')];
 try {
-  await prepare(one, 0);
-  await prepare(several, FURTHER_TEAMS);
-  for (const [name, measure] of [
-    ['ringleaf start', ofMember],
-    ['desktop app', ofDesktop],
-  ] as const) {
-    const [base, all] = [await measure(one), await measure(several)];
+  for (const teams of COUNTS) await prepare(join(dir, String(teams)), teams - 1);
+  const programs = [
+    ['`ringleaf start`', ofMember],
+    ['the desktop app', ofDesktop],
+  ] as const;
+  const rows = [['resident memory, MiB', '1 team', `${FURTHER_TEAMS + 1} teams`, 'each further team']];
+  for (const [name, measure] of programs) {
+    // The two devices mostly wait, so they run at the same time.
+    const [base = NaN, all = NaN] = await Promise.all(COUNTS.map((teams) => measure(join(dir, String(teams)), teams)));
     const each = (all - base) / FURTHER_TEAMS;
-    console.log(
-      `${name}: one team ${base.toFixed(0)} MiB, ${FURTHER_TEAMS + 1} teams ${all.toFixed(0)} MiB, ` +
-        `each further team ${each.toFixed(0)} MiB (mark: ${MARK_MIB})`,
-    );
-    if (each > MARK_MIB) process.exitCode = 1;
+    rows.push([name, figure(base), figure(all), figure(each)]);
+    if (each <= MARK_MIB) continue;
+    console.error(`${name}: each further team takes more than ${MARK_MIB} MiB.`);
+    process.exitCode = 1;
   }
+  printTable('teams', rows);
 } finally {
   await removeDir(dir);
 }
@@ -62,20 +65,20 @@ async function inEveryTeam(dataDir: string, count: number, method: string, path:
 }
 
 /** A search opens each team's index, as a day's work would. */
-async function idleMib(dataDir: string, pids: () => readonly number[]): Promise<number> {
+async function idleMib(dataDir: string, teams: number, pids: () => readonly number[]): Promise<number> {
   await sleep(IDLE_MS / 2);
-  await inEveryTeam(dataDir, dataDir === one ? 1 : FURTHER_TEAMS + 1, 'GET', '/v1/search?q=said');
+  await inEveryTeam(dataDir, teams, 'GET', '/v1/search?q=said');
   await sleep(IDLE_MS);
   const kib = pids().map((pid) => Number(/VmRSS:\s*(\d+)/.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1] ?? 0));
   return kib.reduce((sum, each) => sum + each, 0) / 1024;
 }
 
-async function ofMember(dataDir: string): Promise<number> {
+async function ofMember(dataDir: string, teams: number): Promise<number> {
   const member = await startMember(dataDir, 'bench', [], BUILT);
-  return idleMib(dataDir, () => [member.child.pid ?? 0]).finally(() => member.stop());
+  return idleMib(dataDir, teams, () => [member.child.pid ?? 0]).finally(() => member.stop());
 }
 
-async function ofDesktop(dataDir: string): Promise<number> {
+async function ofDesktop(dataDir: string, teams: number): Promise<number> {
   const desktop = await launchDesktop({ dataDir, env: { RINGLEAF_MACHINE: 'bench', RINGLEAF_NO_DHT: '1' } });
-  return idleMib(dataDir, () => desktop.processes().map(({ pid }) => pid)).finally(() => desktop.stop());
+  return idleMib(dataDir, teams, () => desktop.processes().map(({ pid }) => pid)).finally(() => desktop.stop());
 }

@@ -7,7 +7,7 @@ import { until } from '../cluster/harness/member-harness.ts';
 import { cpuMicros as ownCpuMicros } from './load.ts';
 import { MEMBERS, type PeerClient, type PeerSystem } from './peer-system.ts';
 import { cpuMicros } from './processes.ts';
-import { median } from './ratios.ts';
+import { median, type Ratio } from './ratios.ts';
 import type { Line, Request } from './workloads.ts';
 
 export interface Contender {
@@ -121,10 +121,10 @@ export function total(turns: readonly Turn[], field: Exclude<keyof Turn, 'latenc
   return turns.reduce((sum, turn) => sum + turn[field], 0);
 }
 
-/** Formats the median and range of one contender's time divided by another's in the same round. */
-export function timeRatio(rounds: readonly Round[], dividend: string, divisor: string): string {
+/** The median and range of one contender's time divided by another's in the same round. */
+export function timeRatio(rounds: readonly Round[], dividend: string, divisor: string): Ratio {
   const ratios = rounds.map((round) => (round.get(dividend)?.seconds ?? NaN) / (round.get(divisor)?.seconds ?? NaN));
   // `median` takes the upper of two middle values, which would favour one side.
   const middle = (median(ratios) - median(ratios.map((ratio) => -ratio))) / 2;
-  return `${middle.toFixed(2)} (${Math.min(...ratios).toFixed(2)}–${Math.max(...ratios).toFixed(2)})`;
+  return { middle, least: Math.min(...ratios), most: Math.max(...ratios) };
 }

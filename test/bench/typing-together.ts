@@ -1,7 +1,7 @@
 /**
  * `npm run bench -- typing`: latency from a keystroke in one window to the frame that shows it in a teammate's, for a
  * note and a checklist on two local members. The baseline is a bare WebSocket relay between two pages of the same
- * browser. The cases alternate, so that other load affects them equally.
+ * browser. The cases alternate, so that other load affects them equally. Target: a p99 below 300 ms.
  */
 import { createServer, type Server } from 'node:http';
 import { rm } from 'node:fs/promises';
@@ -11,7 +11,8 @@ import { WebSocketServer } from 'ws';
 import { build } from '../../main/scripts/build.ts';
 import { startTeam, temporaryDir } from '../cluster/harness/member-harness.ts';
 import { provideChromium } from '../provide/index.ts';
-import { line, median, quantile } from './ratios.ts';
+import { median, quantile } from './ratios.ts';
+import { figure, printTable } from './results.ts';
 
 const ROUNDS = Number(process.env['RINGLEAF_BENCH_ROUNDS'] ?? 10);
 const KEYSTROKES_A_ROUND = 50;
@@ -54,13 +55,18 @@ try {
     for (const [at, pair] of pairs.entries()) times[at]?.push(...(await type(pair)));
   }
   const [floor, typed, listed] = times;
-  console.log(
-    `${(ROUNDS * KEYSTROKES_A_ROUND).toLocaleString('en')} letters each                                         relay    Ringleaf    ratio   wanted`,
+  const percentiles = (ms: readonly number[]) => [median(ms), quantile(ms, 0.99)].map((one) => `${figure(one)} ms`);
+  const [p50, p99] = percentiles(typed);
+  printTable(
+    'typing',
+    [
+      [`${figure(typed.length)} keystrokes`, 'p50', 'p99'],
+      ['in a note', ...percentiles(typed)],
+      ['in a checklist', ...percentiles(listed)],
+      ['through a bare WebSocket relay', ...percentiles(floor)],
+    ],
+    [["a keystroke on a teammate's screen", `p50 ${p50}, p99 ${p99}`]],
   );
-  line('a key to a teammate’s screen, ms, p50', median(floor), median(typed), '< 300');
-  line('the same, p99', quantile(floor, 0.99), quantile(typed, 0.99), '< 300');
-  line('in an item of a checklist, p50', median(floor), median(listed), '< 300');
-  line('the same, p99', quantile(floor, 0.99), quantile(listed, 0.99), '< 300');
 } finally {
   await browser.close();
   relay.close();

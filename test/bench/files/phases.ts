@@ -23,6 +23,7 @@ export interface Row {
   readonly mark?: { readonly most: number } | { readonly times: number };
 }
 
+export const CHANGED = '1 KiB changed';
 export const PHASES = ['new', 'edit', 'memory', 'read', 'latency', 'crash'] as const;
 export type Phase = (typeof PHASES)[number];
 
@@ -53,7 +54,7 @@ export class Phases {
     this.#restedMs = performance.now();
     const perByte = usage.writtenBytes / this.#pair.copiesWritten / this.#bytes;
     return [
-      { label: 'new file: processor, s', value: usage.cpuSeconds, mark: { times: 2 } },
+      { label: 'new file: CPU time, s', value: usage.cpuSeconds, mark: { times: 2 } },
       { label: 'new file: bytes written for each byte of a copy', value: perByte, mark: { most: 1.1 } },
       ...transferRows('new file', usage),
     ];
@@ -62,7 +63,7 @@ export class Phases {
   async edit(): Promise<readonly Row[]> {
     await this.#haveFiles(1);
     return [
-      ...(await this.#edit('1 KiB changed', Math.floor(this.#bytes / 2), EDIT_BYTES)),
+      ...(await this.#edit(CHANGED, Math.floor(this.#bytes / 2), EDIT_BYTES)),
       ...(await this.#edit('1 KiB inserted', Math.floor(this.#bytes / 3), 0)),
     ];
   }
@@ -76,7 +77,7 @@ export class Phases {
   async read(): Promise<readonly Row[]> {
     await this.#haveFiles(1);
     const usage = await usageOf(this.#pair, () => this.#verify());
-    return 'members' in this.#pair ? [{ label: 'reading the file: processor, s', value: usage.cpuSeconds }] : [];
+    return 'members' in this.#pair ? [{ label: 'reading the file: CPU time, s', value: usage.cpuSeconds }] : [];
   }
 
   async latency(): Promise<readonly Row[]> {
@@ -99,10 +100,10 @@ export class Phases {
     await untilSettled(this.#pair);
     this.#restedMs = performance.now();
     const restarted = this.#pair.pids().slice(1);
-    const label = `start after kill -9 with ${(this.#files * this.#bytes) / MEBIBYTE} MiB: processor, s`;
+    const label = `start after kill -9 with ${(this.#files * this.#bytes) / MEBIBYTE} MiB: CPU time, s`;
     const start = { label, value: cpuSeconds(restarted), mark: { most: 1 } };
     const memory = await this.#memoryRows('that start', restarted);
-    const minute = { label: 'the first minute of that start: processor, s', value: cpuSeconds(restarted) };
+    const minute = { label: 'the first minute of that start: CPU time, s', value: cpuSeconds(restarted) };
     await this.#verify();
     return [start, minute, ...memory];
   }
@@ -131,7 +132,7 @@ export class Phases {
     const usage = await usageOf(this.#pair, await this.#pair.save(this.#name, this.#source));
     this.#restedMs = performance.now();
     return [
-      { label: `${label}: processor, s`, value: usage.cpuSeconds, mark: { times: 1 } },
+      { label: `${label}: CPU time, s`, value: usage.cpuSeconds, mark: { times: 1 } },
       ...transferRows(label, usage, { mark: { most: 2 } }),
     ];
   }
@@ -155,10 +156,14 @@ export class Phases {
   }
 }
 
+export function wireLabel(step: string): string {
+  return `${step}: on the wire, MiB`;
+}
+
 function transferRows(label: string, usage: Usage, mark: Pick<Row, 'mark'> = {}): readonly Row[] {
   return [
     { label: `${label}: written by both devices, MiB`, value: usage.writtenBytes / MEBIBYTE },
-    { label: `${label}: on the wire, MiB`, value: usage.wireBytes / MEBIBYTE, ...mark },
+    { label: wireLabel(label), value: usage.wireBytes / MEBIBYTE, ...mark },
     ...usage.storedBytes.map((bytes, device) => ({
       label: `${label}: growth of the ${device === 0 ? 'sender' : 'receiver'}'s folder, MiB`,
       value: bytes / MEBIBYTE,

@@ -39,7 +39,13 @@ const SETTLE_MS = 35_000;
 const AFTERMATH_MS = 3_000;
 const BACKGROUND = /^(gossip-beat|about|tree-top)/;
 
-export async function workday(office: Office, { boots, idleMs }: Workload): Promise<void> {
+/** The bytes of each step's messages and packets, by the step's name. Idle traffic is per member and second. */
+export type Traffic = ReadonlyMap<string, { readonly messages: number; readonly packets: number | undefined }>;
+
+export async function workday(
+  office: Office,
+  { boots, idleMs }: Workload,
+): Promise<Record<'day' | 'evening', Traffic>> {
   const size = office.running();
   for (const time of ['day', 'evening']) await office.importAged(`aged ${time}`, boots);
   for (let version = 0; version <= VERSIONS; version += 1) {
@@ -50,16 +56,20 @@ export async function workday(office: Office, { boots, idleMs }: Workload): Prom
   // A team's first rename also creates the move log.
   await office.save('draft', textOf(0, NOTE_BYTES));
   await office.rename?.('draft', 'final');
-  await measureSteps(office, 'day', idleMs);
+  const day = await measureSteps(office, 'day', idleMs);
   await office.stopAllBut(Math.ceil(size / 3));
-  await measureSteps(office, 'evening', idleMs);
+  return { day, evening: await measureSteps(office, 'evening', idleMs) };
 }
 
-async function measureSteps(office: Office, time: string, idleMs: number): Promise<void> {
+async function measureSteps(office: Office, time: string, idleMs: number): Promise<Traffic> {
   await office.pass(SETTLE_MS);
   console.log(`\n${time}, ${office.running()} running\nstep | result | packets, kB | messages, kB | by kind, kB`);
   const idle = await measure(office, async () => office.pass(idleMs));
-  print('idle | per member and second', idle.packets, idle.kinds, (office.running() * idle.ms) / 1_000);
+  const memberSeconds = (office.running() * idle.ms) / 1_000;
+  print('idle | per member and second', idle.packets, idle.kinds, memberSeconds);
+  const traffic = new Map([
+    ['idle', { messages: total(idle.kinds) / memberSeconds, packets: idle.packets && idle.packets / memberSeconds }],
+  ]);
 
   const step = async (name: string, act: () => Promise<string | void>): Promise<void> => {
     let result = '';
@@ -69,11 +79,9 @@ async function measureSteps(office: Office, time: string, idleMs: number): Promi
       await office.pass(AFTERMATH_MS);
     });
     const beyondIdle = packets && Math.max(0, packets - ((idle.packets ?? 0) * ms) / idle.ms);
-    print(
-      `${name} | ${result}`,
-      beyondIdle,
-      kinds.filter(([kind]) => !BACKGROUND.test(kind)),
-    );
+    const caused = kinds.filter(([kind]) => !BACKGROUND.test(kind));
+    print(`${name} | ${result}`, beyondIdle, caused);
+    traffic.set(name, { messages: total(caused), packets: beyondIdle });
   };
   const { rename, openFiles } = office;
   await step('history', async () => `${await office.history('long')} versions`);
@@ -83,6 +91,7 @@ async function measureSteps(office: Office, time: string, idleMs: number): Promi
     if (rename) await step(`rename, ${age}`, () => rename(key, `${key} renamed`));
   }
   if (openFiles) await step('files', openFiles);
+  return traffic;
 }
 
 type Rows = readonly (readonly [name: string, bytes: number])[];

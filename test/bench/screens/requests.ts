@@ -15,11 +15,39 @@ const note = { ...notes, key: 'Handbook.md' };
 const conflict = { ...notes, key: 'Plan.md' };
 
 export const TRASH: Request = ['trashItems', inventory];
+const NEXT_PAGE: Request = ['rows', { ...inventory, limit: 1_000, after: 'INV-000100' }];
+
+type Name = Exclude<Screen, 'welcome'> | 'shell' | 'note' | 'table' | 'large' | 'row' | 'search';
+
+const OTHERS = 'Team, Settings, Advanced and Ring';
+/** Screens with the same title share a row of the table. */
+const TITLES: Readonly<Record<string, string>> = {
+  shell: 'the window, at start',
+  home: 'Home, with activity',
+  inbox: 'Inbox',
+  merge: 'a conflict',
+  keys: 'a folder of notes',
+  note: 'a note with backlinks',
+  table: 'the table of 30 tasks',
+  large: 'the large table: first 100 rows',
+  row: "a row's page",
+  search: 'three searches',
+  tags: 'tags',
+  team: OTHERS,
+  trash: 'Trash',
+  folder: "the large table's settings",
+  settings: OTHERS,
+  space: 'Disk space',
+  advanced: OTHERS,
+  ring: OTHERS,
+} satisfies Record<Name, string>;
+
+export function titleOf(screen: string, request: Request): string {
+  return request === NEXT_PAGE ? 'the large table: next 1,000 rows' : (TITLES[screen] ?? screen);
+}
 
 /** @param ids The ids of the rows that the small table links to. */
-export function requestsOf(
-  ids: readonly string[],
-): Record<Exclude<Screen, 'welcome'> | 'shell' | 'note' | 'table' | 'large' | 'row' | 'search', readonly Request[]> {
+export function requestsOf(ids: readonly string[]): Record<Name, readonly Request[]> {
   return {
     shell: [
       ['status', {}],
@@ -81,7 +109,7 @@ export function requestsOf(
       ['localExpiry', inventory],
       ['titles', { ...inventory, order: 'changed', limit: 200 }],
       ['rows', { ...inventory, limit: 100 }],
-      ['rows', { ...inventory, limit: 1_000, after: 'INV-000100' }],
+      NEXT_PAGE,
     ],
     row: [
       ['get', { ...row, here: true }],

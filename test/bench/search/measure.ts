@@ -10,6 +10,7 @@ import { openSearch, type Search } from '../../../main/data/search/search.ts';
 import { DEFAULT_SETTINGS, keyRef, LEAVES_PER_PARTITION, type Notice } from '../../../p2p/index.ts';
 import { openStore } from '../../../storage/index.ts';
 import { median, quantile } from '../ratios.ts';
+import { figure, printTable } from '../results.ts';
 import { systemClock } from '../../../main/base/runtime/clock.ts';
 import { DataFiles } from '../../../main/base/runtime/data-files.ts';
 import { Scope } from '../../../main/base/runtime/scope.ts';
@@ -50,9 +51,8 @@ let search = open();
 await untilWhole();
 const [builtMs, builtCpuMs] = [performance.now() - beganMs, cpuMs() - beganCpuMs];
 const builtBytes = residentBytes() - beforeBytes;
-console.log(`${keys.toLocaleString('en')} records, ${mb(dataBytes)}`);
-console.log(`  built in ${seconds(builtMs)} beside other work, with ${seconds(builtCpuMs)} of CPU time`);
 
+const queries = [['query', 'p50, p95, p99 (ms)', 'with a hit', 'cut short']];
 let [slowestMs, queriedBytes] = [0, 0];
 for (const loose of [false, true]) {
   for (const [name, question] of Object.entries(loose ? LOOSE : EXACT)) {
@@ -61,9 +61,9 @@ for (const loose of [false, true]) {
     const best = (of: number): number => Math.min(...rounds.map(({ times }) => quantile(times, of)));
     slowestMs = Math.max(slowestMs, best(0.95));
     queriedBytes = Math.max(queriedBytes, residentBytes() - beforeBytes);
-    const times = [0.5, 0.95, 0.99].map((of) => `p${100 * of} ${best(of).toFixed(1)}`).join(', ');
-    const counts = `${rounds[0]?.found} of ${QUESTIONS} found, ${rounds[0]?.cut} cut`;
-    console.log(`  ${`${loose ? 'loose: ' : ''}${name}`.padEnd(30)} ${times} ms; ${counts}`);
+    const times = [0.5, 0.95, 0.99].map((of) => figure(best(of), 1)).join(', ');
+    const shares = [rounds[0]?.found, rounds[0]?.cut].map((count = NaN) => `${figure((100 * count) / QUESTIONS)} %`);
+    queries.push([`${loose ? 'loose: ' : ''}${name}`, times, ...shares]);
   }
 }
 
@@ -88,11 +88,15 @@ const comparedMs = performance.now() - againMs;
 await scope.stop();
 await store.close();
 
-console.log(`  on disk ${mb(indexBytes)}, ${((100 * indexBytes) / dataBytes).toFixed(0)} % of the data`);
-console.log(
-  `  a change is found after ${median(foundMs).toFixed(0)} ms; opened again in ${openedMs.toFixed(0)} ms, compared in ${seconds(comparedMs)}`,
-);
-console.log(`  memory ${mb(builtBytes)} after building, at most ${mb(queriedBytes)} between queries`);
+printTable('search', queries);
+printTable('search-index', [
+  [`${figure(keys)} records, ${mb(dataBytes)}`, 'figure'],
+  ['index on disk', `${mb(indexBytes)}, ${figure((100 * indexBytes) / dataBytes)} % of the records`],
+  ['building it: elapsed, CPU time', `${seconds(builtMs)}, ${seconds(builtCpuMs)}`],
+  ['a change is found after', `${figure(median(foundMs))} ms`],
+  ['after a restart: first answer, index checked', `${figure(openedMs)} ms, ${seconds(comparedMs)}`],
+  ['added memory: after building, peak between queries', `${mb(builtBytes)}, ${mb(queriedBytes)}`],
+]);
 console.log(`  p95 within ${P95_MS_MAX} ms: ${slowestMs <= P95_MS_MAX ? 'met' : 'MISSED'}`);
 console.log(
   `  memory within ${mb(MEMORY_BYTES_MAX)}: ${Math.max(builtBytes, queriedBytes) <= MEMORY_BYTES_MAX ? 'met' : 'MISSED'}`,

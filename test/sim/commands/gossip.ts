@@ -1,10 +1,11 @@
 /**
  * `npm run sim -- gossip [--sizes 10,100,1000,10000] [--losses 0,0.01,0.1] [--seed 1]` prints the measurements of
- * `gossip-scale.ts`, one row per team size and message loss rate.
+ * `gossip-scale.ts`, one row per team size and message loss rate, and then a summary.
  */
 import { parseArgs } from 'node:util';
 import { measureGossip } from '../reports/gossip-scale.ts';
 import type { GossipFigures } from '../reports/gossip-scale.ts';
+import { figure, printTable } from '../../bench/results.ts';
 
 const HEAD =
   '| members | loss | at rest after | join, rounds | ÷ log₂ N | death, rounds | ÷ log₂ N | sent, messages/s | sent, B/s | received, B/s | most received | watched ÷ silence | false alarms |';
@@ -41,14 +42,37 @@ export function main(args: readonly string[]): number {
   });
   console.log(HEAD);
   console.log(HEAD.replaceAll(/[^|]+/g, ' --- '));
+  const losses = values.losses.split(',').map(Number);
+  const lost = losses.map((loss) => loss * 100).join(', ');
+  const rows = [
+    [
+      'members',
+      `rounds until all know of a join, at ${lost} % loss`,
+      'of a failure',
+      'messages sent',
+      'kB sent',
+      'false suspicions',
+    ],
+  ];
   for (const members of values.sizes.split(',').map(Number)) {
-    for (const loss of values.losses.split(',').map(Number)) {
+    const runs: GossipFigures[] = [];
+    for (const loss of losses) {
       const figures = measureGossip({ members, loss, seed: Number(values.seed) });
+      runs.push(figures);
       console.log(rowOf(figures));
       console.error(
         `${members} members in ${figures.seconds.toFixed(1)} s, ${Math.round(process.memoryUsage().rss / 2 ** 20)} MiB`,
       );
     }
+    rows.push([
+      figure(members),
+      runs.map(({ joinRounds }) => joinRounds).join(', '),
+      runs.map(({ deathRounds }) => deathRounds).join(', '),
+      figure(runs[0]?.sentMessages ?? NaN, 1),
+      figure((runs[0]?.sentBytes ?? NaN) / 1_000, 1),
+      figure(runs.reduce((sum, { falseAlarms }) => sum + falseAlarms, 0)),
+    ]);
   }
+  printTable('gossip', rows);
   return 0;
 }

@@ -9,6 +9,7 @@ import type { Cost } from './coverage-team.ts';
 import { CoverageTeam } from './coverage-team.ts';
 import type { Row } from '../disk/row-store.ts';
 import { makeRow } from '../disk/row-store.ts';
+import { figure, printTable } from '../../bench/results.ts';
 
 const PARTITIONS = 1_024;
 const PAGE = 100;
@@ -24,19 +25,30 @@ export interface PageCost extends Cost {
 
 /** @param counts Numbers of keys. @param teams Team sizes. */
 export function printCoverageReport(counts: readonly number[], teams: readonly number[]): void {
-  console.log('| keys | members | page | shown | rows read (most at one) | asked | frames | bytes | round trips |');
-  console.log('| --- | --- | --- | --- | --- | --- | --- | --- | --- |');
+  const table = [
+    [
+      'keys',
+      'members',
+      'page',
+      'keys shown',
+      'rows read (most at one member)',
+      'members asked',
+      'messages',
+      'bytes',
+      'round trips',
+    ],
+  ];
   for (const count of counts) {
     const rows = manyRows(count);
     for (const members of teams) {
       for (const cost of pageCosts(rows, members)) {
         const { name, shown, rows: read, rowsMost, asked, frames, bytes, tookMs } = cost;
-        console.log(
-          `| ${[count, members, name, shown, `${read} (${rowsMost})`, asked, frames, bytes, Math.ceil(tookMs / 2)].join(' | ')} |`,
-        );
+        const costs = [asked, frames, bytes, Math.ceil(tookMs / 2)].map((value) => figure(value));
+        table.push([figure(count), figure(members), name, figure(shown), `${read} (${rowsMost})`, ...costs]);
       }
     }
   }
+  printTable('coverage', table);
 }
 
 /** Spreads the keys evenly over fifty folders: `folder-07/key-000123`. */

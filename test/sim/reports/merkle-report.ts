@@ -17,6 +17,7 @@ import { decodeMessage, encodeMessage } from '../../../p2p/wire/codec.ts';
 import { fakeSigner } from '../world/fake-signer.ts';
 import { LightStore, ManyKeys } from '../disk/light-store.ts';
 import { EventQueue } from '../world/queue.ts';
+import { figure, printTable } from '../../bench/results.ts';
 
 const PARTITIONS = 1_024;
 const HOP_MS = 1;
@@ -38,24 +39,34 @@ export interface ExchangeCost {
 }
 
 export function printMerkleReport(counts: readonly number[]): void {
+  const rows = [['keys', ...DIFFERING.map((k) => `${figure(k)} different`)]];
+  const headlines: string[][] = [];
   console.log('n keys     k differ  compared, bytes  objects, bytes  frames  round trips');
   for (const n of counts) {
     const keys = new ManyKeys(n, PARTITIONS);
-    for (const k of DIFFERING) {
-      const cost = exchangeCost(keys, k);
+    const costs = DIFFERING.map((k) => exchangeCost(keys, k));
+    for (const cost of costs) {
       console.log(
         [
           String(n).padEnd(10),
-          String(k).padStart(8),
+          String(cost.k).padStart(8),
           String(cost.treeBytes).padStart(16),
           String(cost.objectBytes).padStart(15),
           String(cost.frames).padStart(7),
           String(cost.roundTrips).padStart(12),
         ].join(' '),
       );
-      if (cost.repaired !== k || !cost.isSameAfter) throw new Error(`${cost.repaired} of ${k} keys were repaired`);
+      if (cost.repaired !== cost.k || !cost.isSameAfter)
+        throw new Error(`${cost.repaired} of ${cost.k} keys were repaired`);
     }
+    const bytes = costs.map(({ treeBytes }) => figure(treeBytes));
+    rows.push([figure(n), ...costs.map(({ roundTrips }, at) => `${bytes[at]} (${figure(roundTrips)})`)]);
+    headlines.push([
+      `comparing ${figure(n)} keys between two members`,
+      `${bytes[0]} bytes if all are equal, ${bytes[1]} if one differs`,
+    ]);
   }
+  printTable('merkle', rows, headlines.slice(-1));
 }
 
 /** ada has n keys; ben has newer versions of k of them; ada repairs. */

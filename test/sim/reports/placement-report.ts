@@ -4,7 +4,7 @@
  * Compares Ringleaf's placement with the usual schemes: how evenly copies are spread, and how many move when a member
  * joins or leaves. Q = 1,024 partitions, N = 3 copies.
  *
- *     plain T     T random tokens per member and a plain ring walk (Dynamo's strategy 2)
+ *     T tokens    T random tokens per member and a plain ring walk (Dynamo's strategy 2)
  *     strategy 1  128 random tokens per member, with arcs between tokens instead of equal partitions
  *     strategy 3  Q/S of Q equal partitions per member, reassigned at random on join and leave
  *                 (Dynamo, 2007, section 6.2)
@@ -15,6 +15,7 @@ import type { RingMember } from '../../../p2p/ring/ring-member.ts';
 import { chooseSeed } from '../../../p2p/ring/seed-choice.ts';
 import { SeededRandom } from '../world/random.ts';
 import { TokenRing } from './token-ring.ts';
+import { figure, printTable } from '../../bench/results.ts';
 
 export const PARTITIONS = 1_024;
 export const COPIES = 3;
@@ -23,6 +24,7 @@ export const COPIES = 3;
  */
 const GROWN_MAX = 100;
 const LEAVERS_TRIED = 5;
+const PLAIN_TOKENS = [32, 128, 512];
 
 export interface Evenness {
   /** Load of the most and least loaded member, relative to a fair share. */
@@ -35,20 +37,31 @@ export interface Evenness {
 }
 
 export function printPlacementReport(sizes: readonly number[]): void {
-  console.log('members  method        most/mean  least/mean  join moves  leave moves   (moves in fair shares)');
+  const rows = [
+    [
+      'members',
+      'Ringleaf: most, least, join, leave',
+      ...PLAIN_TOKENS.map((tokens) => `${tokens} random tokens`),
+      'strategy 1',
+      'strategy 3',
+    ],
+  ];
+  const headlines: string[][] = [];
   for (const size of sizes) {
-    print(size, 'Ringleaf', ours(size));
-    for (const tokens of [32, 128, 512]) print(size, `plain ${tokens}`, plain(size, tokens));
-    print(size, 'strategy 1', arcs(size, 128));
-    print(size, 'strategy 3', equalShares(size));
+    const own = ours(size);
+    const others = [...PLAIN_TOKENS.map((tokens) => plain(size, tokens)), arcs(size, 128), equalShares(size)];
+    rows.push([figure(size), ...[own, ...others].map(cellOf)]);
+    if (size === GROWN_MAX)
+      headlines.push([
+        `data moved by a join among ${size} members`,
+        `${figure(own.joinMoves, 2)} × the new member's fair share`,
+      ]);
   }
+  printTable('placement', rows, headlines);
 }
 
-function print(size: number, method: string, { most, least, joinMoves, leaveMoves }: Evenness): void {
-  const cells = [most, least, joinMoves, leaveMoves].map((value, at) =>
-    value.toFixed(2).padStart([9, 10, 10, 11][at] ?? 9),
-  );
-  console.log(`${String(size).padStart(7)}  ${method.padEnd(12)}  ${cells.join('  ')}`);
+function cellOf({ most, least, joinMoves, leaveMoves }: Evenness): string {
+  return [most, least, joinMoves, leaveMoves].map((value) => figure(value, value < 10 ? 2 : 1)).join(', ');
 }
 
 const grown: RingMember[] = [];

@@ -13,6 +13,7 @@ import { keyRef } from '../../../p2p/ring/position.ts';
 import type { Mutation } from '../../../p2p/ports.ts';
 import { isGossip } from '../../../p2p/wire/message.ts';
 import { Lab } from '../world/lab.ts';
+import { figure, printTable } from '../../bench/results.ts';
 
 const VALUE_BYTES = 1_024;
 const SAVES = 20;
@@ -163,6 +164,14 @@ export function printTeamCosts(counts: readonly number[], changes: number): void
     'cpu ms',
   ];
   console.log(columns.join(' | '));
+  const rows = [
+    [
+      'members',
+      'a save: messages; kB',
+      'with two fifths offline: messages; kB; hints',
+      `catching up on ${figure(changes)} changes: messages; MB; seconds`,
+    ],
+  ];
   for (const count of counts) {
     const startMs = performance.now();
     const { members, save, saveUnderAbsence: away, idleMinute: idle, back } = teamCost(count, changes);
@@ -186,5 +195,12 @@ export function printTeamCosts(counts: readonly number[], changes: number): void
       figures.map((figure) => String(Math.round(figure * 10) / 10)).join(' | '),
       `(${Math.round((performance.now() - startMs) / 1_000)} s)`,
     );
+    rows.push([
+      figure(members),
+      `${figure(save.messages)}; ${figure(save.bytes / 1e3, 1)}`,
+      `${figure(away.messages)}; ${figure(away.bytes / 1e3, 1)}; ${figure(away.hints)}`,
+      `${figure(back.messages)}; ${figure(back.bytes / 1e6, 1)}; ${figure(back.tookMs / 1_000)}`,
+    ]);
   }
+  printTable('team', rows);
 }

@@ -1,0 +1,84 @@
+/**
+ * `npm run bench -- report [NAME…]` runs the named benchmarks of `report/runs.ts`, or all short ones, and writes their
+ * tables into docs/benchmarks.md and the README. `short`, `long` and `counts` each name all benchmarks of that kind.
+ * The pages are written after each benchmark. One that fails keeps its earlier tables.
+ */
+import { spawnSync } from 'node:child_process';
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { availableParallelism, cpus, release, tmpdir, totalmem, type } from 'node:os';
+import { join } from 'node:path';
+import { build, PROJECT_ROOT } from '../../main/scripts/build.ts';
+import { isFromOtherMachine, readResults, saveResults } from './report/pages.ts';
+import { RUNS, tablesOf, type Run } from './report/runs.ts';
+import { figure, TABLES_FILE } from './results.ts';
+
+/** Linux has this file where the clock varies. Node reports the current clock, which would differ between runs. */
+const KILOHERTZ_MAX = '/sys/devices/system/cpu/cpu0/cpufreq/cpuinfo_max_freq';
+
+function describeMachine(): string {
+  const [cpu] = cpus();
+  const megahertz = existsSync(KILOHERTZ_MAX) ? Number(readFileSync(KILOHERTZ_MAX, 'utf8')) / 1_000 : (cpu?.speed ?? 0);
+  return [
+    `${cpu?.model.replaceAll(/\((?:R|TM)\)/g, '').trim()} at ${figure(megahertz)} MHz`,
+    `${availableParallelism()} cores`,
+    `${figure(totalmem() / 2 ** 30)} GiB`,
+    `${type()} ${release().split('.', 2).join('.')}`,
+    `Node ${process.versions.node}`,
+  ].join(', ');
+}
+
+/** @returns why the run failed, or `undefined` once its tables are saved. */
+function measure(run: Run, machine: string): string | undefined {
+  const dir = mkdtempSync(join(tmpdir(), 'ringleaf-report-'));
+  const file = join(dir, 'tables.jsonl');
+  try {
+    writeFileSync(file, '');
+    const [script = '', ...args] = run.command.split(' ');
+    const { status, signal, error } = spawnSync(
+      process.execPath,
+      [join(PROJECT_ROOT, 'test', script, 'run.ts'), ...args],
+      {
+        cwd: PROJECT_ROOT,
+        stdio: 'inherit',
+        env: { ...process.env, ...run.env, [TABLES_FILE]: file, TEST_LAUNCHER: join(PROJECT_ROOT, 'dist/main/cli.js') },
+      },
+    );
+    if (status !== 0) return error?.message ?? signal ?? `exit code ${status}`;
+    const printed = readResults(file);
+    const tables = tablesOf(run).flatMap((name) => printed.get(name) ?? []);
+    if (tables.length < tablesOf(run).length) return 'a table is missing';
+    if (tables.some((table) => /\bNaN\b|\bundefined\b/.test(JSON.stringify(table)))) return 'a figure is missing';
+    saveResults(tables.map((table) => (run.kind === 'counts' ? table : { ...table, machine })));
+    return undefined;
+  } finally {
+    rmSync(dir, { recursive: true, force: true });
+  }
+}
+
+async function main(names: readonly string[]): Promise<number> {
+  const runsOf = (word: string): Run[] => RUNS.filter(({ name, kind }) => word === name || word === kind);
+  const unknown = names.find((name) => runsOf(name).length === 0);
+  if (unknown !== undefined) {
+    console.error(`The report has no benchmark "${unknown}". It has: ${RUNS.map(({ name }) => name).join(', ')}`);
+    return 1;
+  }
+  const runs = new Set(names.flatMap(runsOf));
+  const machine = describeMachine();
+  const failures: string[] = [];
+  await build();
+  for (const run of runs) {
+    console.error(`\n# ${run.name} (about ${run.minutes} min) on ${machine}`);
+    const beganMs = performance.now();
+    const failure = measure(run, machine);
+    if (failure !== undefined) failures.push(`${run.name} (${failure})`);
+    console.error(`# ${run.name}: ${failure ?? 'written'} after ${figure((performance.now() - beganMs) / 1_000)} s`);
+  }
+  const results = readResults();
+  const others = [...results.values()].filter((result) => isFromOtherMachine(result, results));
+  if (others.length > 0)
+    console.error(`\nLabelled as from another machine: ${others.map(({ name }) => name).join(', ')}`);
+  if (failures.length > 0) console.error(`\nFailed, and not written: ${failures.join(', ')}`);
+  return failures.length > 0 ? 1 : 0;
+}
+
+process.exitCode = await main(process.argv.length > 2 ? process.argv.slice(2) : ['short']);

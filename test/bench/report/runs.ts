@@ -1,0 +1,49 @@
+/** The benchmarks whose tables are in docs/benchmarks.md, at the sizes that the page shows. */
+
+export interface Run {
+  readonly name: string;
+  /** `short` ones run by default. The figures of `counts` do not depend on the machine. */
+  readonly kind: 'short' | 'long' | 'counts';
+  /** The approximate duration on two idle cores. */
+  readonly minutes: number;
+  /** The npm script and its arguments. */
+  readonly command: `${'bench' | 'sim'} ${string}`;
+  readonly env?: Readonly<Record<string, string>>;
+  /** The tables that it must print. By default one, with the run's name. */
+  readonly tables?: readonly string[];
+}
+
+export const RUNS: readonly Run[] = [
+  { name: 'peers', kind: 'short', minutes: 6, command: 'bench peers --seconds 28' },
+  { name: 'start', kind: 'short', minutes: 1, command: 'bench start' },
+  { name: 'typing', kind: 'short', minutes: 1, command: 'bench typing', env: { RINGLEAF_BENCH_ROUNDS: '3' } },
+  { name: 'query', kind: 'short', minutes: 0.5, command: 'bench query 20000' },
+  { name: 'scale', kind: 'short', minutes: 1.5, command: 'bench scale 20000' },
+  { name: 'saving', kind: 'short', minutes: 2, command: 'bench saving --seconds 30' },
+  { name: 'overload', kind: 'short', minutes: 0.5, command: 'bench overload 6' },
+  { name: 'siblings', kind: 'short', minutes: 0.5, command: 'bench figures siblings' },
+  { name: 'slow-link', kind: 'long', minutes: 2.5, command: 'bench slow-link --mb 6' },
+  { name: 'files', kind: 'long', minutes: 2, command: 'bench files --phases new,edit' },
+  { name: 'screens', kind: 'long', minutes: 1.5, command: 'bench screens --rows 50000' },
+  {
+    name: 'encryption',
+    kind: 'long',
+    minutes: 1.5,
+    command: 'bench encryption --keys 50000 --starts 3 --seconds 10 --scale 0.5',
+  },
+  { name: 'search', kind: 'long', minutes: 1, command: 'bench search 20000', tables: ['search', 'search-index'] },
+  { name: 'ringchange', kind: 'long', minutes: 1.5, command: 'bench ringchange 4000 --quiet-s 15 --any-latency' },
+  { name: 'table', kind: 'long', minutes: 1.5, command: 'bench table' },
+  { name: 'teams', kind: 'long', minutes: 1.5, command: 'bench teams' },
+  { name: 'merges', kind: 'counts', minutes: 0.5, command: 'bench merges' },
+  { name: 'office', kind: 'counts', minutes: 25, command: 'bench office --idle-s 15' },
+  { name: 'gossip', kind: 'counts', minutes: 25, command: 'sim gossip' },
+  { name: 'team', kind: 'counts', minutes: 0.5, command: 'sim team' },
+  { name: 'placement', kind: 'counts', minutes: 2, command: 'sim placement 5 10 30 100 1000 10000' },
+  { name: 'merkle', kind: 'counts', minutes: 1, command: 'sim merkle' },
+  { name: 'coverage', kind: 'counts', minutes: 0.5, command: 'sim coverage 10000' },
+];
+
+export function tablesOf({ name, tables = [name] }: Run): readonly string[] {
+  return tables;
+}

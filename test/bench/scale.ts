@@ -1,0 +1,124 @@
+/**
+ * `npm run bench -- scale [KEYS]`: the costs from which a larger team can be estimated. Three built members store the
+ * search benchmark's records of 1 KiB, and then a fourth joins. Linux only.
+ */
+import assert from 'node:assert/strict';
+import { statSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import { build, filesBelow, PROJECT_ROOT } from '../../main/scripts/build.ts';
+import { eachLimit } from '../../main/shared/each-limit.ts';
+import {
+  removeDir,
+  type RunningMember,
+  samePlace,
+  startMember,
+  temporaryDir,
+  until,
+} from '../cluster/harness/member-harness.ts';
+import { allSeeAll } from '../cluster/harness/team-steps.ts';
+import { memoryOf } from './files/usage.ts';
+import { positive } from './peer-cli.ts';
+import { MEMBERS } from './peer-system.ts';
+import { cpuMicros, untilQuiet } from './processes.ts';
+import { type Cells, figure, printTable } from './results.ts';
+import { type Ringleaf, startRingleaf } from './ringleaf.ts';
+import { nameOf, recordText } from './search/corpus.ts';
+
+const KEYS = positive('keys', process.argv[2] ?? '20000');
+const IN_FLIGHT = 64;
+const MEBIBYTE = 1_024 * 1_024;
+const BUILT = join(PROJECT_ROOT, 'dist/main/cli.js');
+
+const values = Array.from({ length: KEYS }, (_, at) => Buffer.from(recordText(at)));
+const valueBytes = values.reduce((sum, { length }) => sum + length, 0) / KEYS;
+
+async function untilIdle(team: Ringleaf): Promise<void> {
+  await until('the search indexes are complete', async () => (await team.isIndexed?.()) === true);
+  await untilQuiet(() => team.pids);
+}
+
+function memory({ pids }: Ringleaf): string {
+  const all = pids.map(memoryOf);
+  const most = (field: 'residentBytes' | 'ownBytes') => figure(Math.max(...all.map((one) => one[field])) / MEBIBYTE);
+  return `${most('residentBytes')}, ${most('ownBytes')} MiB`;
+}
+
+async function load(team: Ringleaf): Promise<readonly Cells[]> {
+  await untilIdle(team);
+  const empty = memory(team);
+  const [beganMs, beganMicros] = [performance.now(), cpuMicros(team.pids)];
+  await eachLimit([...values.entries()], IN_FLIGHT, ([at, value]) => team.client.put(at % MEMBERS, nameOf(at), value));
+  const perSecond = (): string => figure((1_000 * KEYS) / (performance.now() - beganMs));
+  const answered = perSecond();
+  await untilIdle(team);
+  return [
+    ['puts a second', answered],
+    ['puts a second, until all are indexed', perSecond()],
+    [
+      'CPU time of a put on three members, with indexing',
+      `${figure((cpuMicros(team.pids) - beganMicros) / KEYS / 1_000, 1)} ms`,
+    ],
+    ["an empty member's memory: resident, without mapped files", empty],
+    ['the same after the puts', memory(team)],
+  ];
+}
+
+async function fill(inviter: RunningMember, joiner: RunningMember): Promise<readonly Cells[]> {
+  const { invite } = (await inviter.ask('POST', '/v1/invites')).json();
+  const beganMs = performance.now();
+  const answer = await joiner.ask('POST', '/v1/join', { body: JSON.stringify({ invite }) });
+  assert.equal(answer.status, 200, answer.text);
+  const status = async () => (await joiner.ask('GET', '/v1/status')).json();
+  await until('the new member is up', async () => (await status()).membership.status === 'up');
+  const seconds = (performance.now() - beganMs) / 1_000;
+  const keys: number = (await status()).counts.keys;
+  assert.ok(keys > KEYS / 2, `The new member has only ${keys} keys.`);
+  return [
+    ['a new member fills', `${figure(keys)} keys in ${figure(seconds, 1)} s`],
+    [
+      'the same, a second',
+      `${figure(keys / seconds)} keys, ${figure((keys * valueBytes) / seconds / 1e6, 2)} MB of values`,
+    ],
+  ];
+}
+
+/** A stop empties the index's write-ahead log, and a start turns LevelDB's log into a compressed table. */
+async function measureDisk(member: RunningMember, started: RunningMember[]): Promise<readonly Cells[]> {
+  const perKey = (folder: string): string => {
+    const bytes = filesBelow(join(member.dataDir, folder)).reduce((sum, file) => sum + statSync(file).size, 0);
+    return `${figure(bytes / KEYS)} bytes`;
+  };
+  await member.stop();
+  const index = perKey('search');
+  const again = await startMember(member.dataDir, basename(member.dataDir), samePlace(member), BUILT);
+  started.push(again);
+  await untilQuiet(() => [again.child.pid ?? 0]);
+  return [
+    ['store on disk, for each copy of a key', perKey('store')],
+    ['search index on disk, for each copy of a key', index],
+  ];
+}
+
+await build({ only: ['main'] });
+const dir = await temporaryDir();
+const others: RunningMember[] = [];
+let team: Ringleaf | undefined;
+try {
+  team = await startRingleaf(dir, PROJECT_ROOT, 'application/json');
+  const [first, second, last] = team.members;
+  assert.ok(first && second && last);
+  const loaded = await load(team);
+  const disk = await measureDisk(last, others);
+  await allSeeAll([first, second, ...others]);
+  const joiner = await startMember(join(dir, 'joiner'), 'joiner', [], BUILT);
+  others.push(joiner);
+  printTable('scale', [
+    [`${figure(KEYS)} keys with values of ${figure(valueBytes)} bytes`, 'figure'],
+    ...disk,
+    ...loaded,
+    ...(await fill(first, joiner)),
+  ]);
+} finally {
+  await Promise.all([team?.stop(), ...others.map((member) => member.stop())]);
+  await removeDir(dir);
+}
