@@ -14,6 +14,7 @@ import { startMember } from '../cluster/harness/member-harness.ts';
 import { orphansAfter, processesMarked } from '../e2e/desktop/orphans.ts';
 import { provideElectron, provideXvfb } from '../provide/index.ts';
 import { median } from './ratios.ts';
+import { type Cells, figure, printTable } from './results.ts';
 
 const STARTS = Number(process.env['RINGLEAF_BENCH_STARTS'] ?? 5);
 const NOTES = 200;
@@ -23,7 +24,6 @@ const PATIENCE_MS = 60_000;
 /** Injected code that logs startup milestones and quits once the awaited element appears. */
 const WATCHER = `
 import { app } from 'electron';
-import { type Cells, figure, printTable } from './results.ts';
 const say = (what) => console.log('@' + JSON.stringify({ what, at: Date.now() }));
 say('main');
 void app.whenReady().then(() => say('ready'));

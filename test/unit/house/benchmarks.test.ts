@@ -3,7 +3,10 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { pages, ROOT } from './documents.ts';
+import { bestAndWorst } from '../../bench/ratios.ts';
+import { PAGES, readResults, withResults } from '../../bench/report/pages.ts';
+import { RUNS, tablesOf } from '../../bench/report/runs.ts';
+import { pageAt, pages, ROOT } from './documents.ts';
 
 const RUNNER = join(ROOT, 'test/bench/run.ts');
 const bench = (...args: readonly string[]) => spawnSync(process.execPath, [RUNNER, ...args], { encoding: 'utf8' });
@@ -28,4 +31,46 @@ test('an unknown benchmark is an error that lists the names', () => {
   const { status, stderr } = bench('speed');
   assert.equal(status, 1);
   assert.match(stderr, /no benchmark "speed"[^]*\n {2}requests /);
+});
+
+test('the page has a block for each table of the report, and names the command of each long run', () => {
+  const { text } = pageAt('docs/benchmarks.md');
+  const tables = RUNS.flatMap(tablesOf).toSorted();
+  assert.deepEqual(captures(text, /<!-- generated: (.*) -->/g).toSorted(), [...tables, 'machine', 'runs'].toSorted());
+  assert.deepEqual([...readResults().keys()].toSorted(), tables);
+  assert.deepEqual(
+    captures(text, /npm run bench -- report ([a-z-]+)/g).toSorted(),
+    RUNS.flatMap(({ name, kind }) => (kind === 'short' ? [] : name)).toSorted(),
+  );
+});
+
+test('the pages show the saved results', () => {
+  for (const { text } of PAGES.map(pageAt)) assert.equal(withResults(text, readResults()), text);
+});
+
+test('both pages label a result from another machine, but no counts', () => {
+  const measuredOn = (machineOf: (name: string) => string): readonly string[] => {
+    const results = new Map(readResults());
+    for (const [name, result] of results)
+      if (result.machine !== undefined) results.set(name, { ...result, machine: machineOf(name) });
+    const lines = PAGES.flatMap((page) => withResults(pageAt(page).text, results).split('\n'));
+    return lines.filter((line) => line.includes('another machine'));
+  };
+  assert.deepEqual(measuredOn(() => 'desk'), []);
+  const labelled = measuredOn((name) => (name === 'typing' ? 'laptop' : 'desk'));
+  assert.match(labelled.join('\n'), /^\| \*\*Measured on another machine:\*\* laptop .*\n\| a keystroke .*$/);
+});
+
+test('the best and the worst ratio are chosen by their medians', () => {
+  const ratios = new Map([
+    ['puts', { middle: 0.8, least: 0.1, most: 12 }],
+    ['gets', { middle: 10, least: 9, most: 11 }],
+    ['YCSB A', { middle: 0.27, least: 0.2, most: 0.3 }],
+    ['batches', { middle: 2, least: 1, most: 3 }],
+  ]);
+  assert.deepEqual(bestAndWorst(ratios), [
+    ['best throughput relative to etcd', '10.00 × for gets'],
+    ['worst throughput relative to etcd', '0.27 × for YCSB A'],
+  ]);
+  assert.deepEqual(bestAndWorst(new Map()), []);
 });
