@@ -12,14 +12,20 @@ import { isFromOtherMachine, readResults, saveResults } from './report/pages.ts'
 import { RUNS, tablesOf, type Run } from './report/runs.ts';
 import { figure, TABLES_FILE } from './results.ts';
 
-/** Linux has this file where the clock varies. Node reports the current clock, which would differ between runs. */
 const KILOHERTZ_MAX = '/sys/devices/system/cpu/cpu0/cpufreq/cpuinfo_max_freq';
+const CPU_INFO = '/proc/cpuinfo';
+
+/** Node reports Linux's current clock, which differs between runs, and 0 in a virtual machine. */
+function megahertz(): number {
+  if (existsSync(KILOHERTZ_MAX)) return Number(readFileSync(KILOHERTZ_MAX, 'utf8')) / 1_000;
+  const fixed = existsSync(CPU_INFO) ? /^cpu MHz\s*: (.+)$/m.exec(readFileSync(CPU_INFO, 'utf8'))?.[1] : undefined;
+  return Number(fixed ?? cpus()[0]?.speed ?? 0);
+}
 
 function describeMachine(): string {
   const [cpu] = cpus();
-  const megahertz = existsSync(KILOHERTZ_MAX) ? Number(readFileSync(KILOHERTZ_MAX, 'utf8')) / 1_000 : (cpu?.speed ?? 0);
   return [
-    `${cpu?.model.replaceAll(/\((?:R|TM)\)/g, '').trim()} at ${figure(megahertz)} MHz`,
+    `${cpu?.model.replaceAll(/\((?:R|TM)\)/g, '').trim()} at ${figure(megahertz())} MHz`,
     `${availableParallelism()} cores`,
     `${figure(totalmem() / 2 ** 30)} GiB`,
     `${type()} ${release().split('.', 2).join('.')}`,
@@ -65,9 +71,10 @@ async function main(names: readonly string[]): Promise<number> {
   const runs = new Set(names.flatMap(runsOf));
   const machine = describeMachine();
   const failures: string[] = [];
+  console.error(`Machine: ${machine}`);
   await build();
   for (const run of runs) {
-    console.error(`\n# ${run.name} (about ${run.minutes} min) on ${machine}`);
+    console.error(`\n# ${run.name} (about ${run.minutes} min): ${run.command}`);
     const beganMs = performance.now();
     const failure = measure(run, machine);
     if (failure !== undefined) failures.push(`${run.name} (${failure})`);

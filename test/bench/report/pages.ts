@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { filled } from '../../../main/scripts/reference.ts';
 import type { Cells, Table } from '../results.ts';
-import { RUNS, type Run } from './runs.ts';
+import { KINDS, RUNS, type Run } from './runs.ts';
 
 const ROOT = join(import.meta.dirname, '../../..');
 const RESULTS_FILE = join(import.meta.dirname, 'results.jsonl');
@@ -49,7 +49,7 @@ export function withResults(page: string, results: Results): string {
   const machine = resultOf('peers').machine ?? '';
   return filled(page, ([name = '']) => {
     if (name === 'machine') return [['machine'], [machine]];
-    if (name === 'runs') return [['name', 'kind', 'minutes', 'what it runs'], ...RUNS.map(runRow)];
+    if (name === 'runs') return [['kind', 'minutes in all', 'benchmarks, with their minutes'], ...KINDS.map(runRow)];
     if (name === 'figures')
       return [
         ['what', 'figure'],
@@ -71,7 +71,12 @@ function headlinesOf(result: Result, results: Results): readonly Cells[] {
   return result.headlines.map(([what = '', value]) => [what, `${value} (on another machine)`]);
 }
 
-function runRow({ name, kind, minutes, command, env = {} }: Run): Cells {
-  const variables = Object.entries(env).map(([variable, value]) => `${variable}=${value} `);
-  return [`\`${name}\``, kind, String(minutes), `\`${variables.join('')}npm run ${command.replace(' ', ' -- ')}\``];
+function runRow(kind: Run['kind']): Cells {
+  const runs = RUNS.filter((run) => run.kind === kind);
+  const total = runs.reduce((sum, { minutes }) => sum + minutes, 0);
+  return [
+    `\`${kind}\``,
+    String(Math.ceil(total)),
+    runs.map(({ name, minutes }) => `\`${name}\` ${minutes}`).join(', '),
+  ];
 }

@@ -1,9 +1,11 @@
 /** The benchmarks whose tables are in docs/benchmarks.md, at the sizes that the page shows. */
 
+/** `short` ones run by default. The figures of `counts` do not depend on the machine. */
+export const KINDS = ['short', 'long', 'counts'] as const;
+
 export interface Run {
   readonly name: string;
-  /** `short` ones run by default. The figures of `counts` do not depend on the machine. */
-  readonly kind: 'short' | 'long' | 'counts';
+  readonly kind: (typeof KINDS)[number];
   /** The approximate duration on two idle cores. */
   readonly minutes: number;
   /** The npm script and its arguments. */
@@ -14,8 +16,8 @@ export interface Run {
 }
 
 export const RUNS: readonly Run[] = [
-  { name: 'peers', kind: 'short', minutes: 6, command: 'bench peers --seconds 28' },
-  { name: 'start', kind: 'short', minutes: 1, command: 'bench start' },
+  { name: 'peers', kind: 'short', minutes: 5.5, command: 'bench peers --seconds 25' },
+  { name: 'start', kind: 'short', minutes: 0.5, command: 'bench start' },
   { name: 'typing', kind: 'short', minutes: 1, command: 'bench typing', env: { RINGLEAF_BENCH_ROUNDS: '3' } },
   { name: 'query', kind: 'short', minutes: 0.5, command: 'bench query 20000' },
   { name: 'scale', kind: 'short', minutes: 1.5, command: 'bench scale 20000' },
@@ -37,10 +39,10 @@ export const RUNS: readonly Run[] = [
   { name: 'teams', kind: 'long', minutes: 1.5, command: 'bench teams' },
   { name: 'merges', kind: 'counts', minutes: 0.5, command: 'bench merges' },
   { name: 'office', kind: 'counts', minutes: 25, command: 'bench office --idle-s 15' },
-  { name: 'gossip', kind: 'counts', minutes: 25, command: 'sim gossip' },
+  { name: 'gossip', kind: 'counts', minutes: 10, command: 'sim gossip' },
   { name: 'team', kind: 'counts', minutes: 0.5, command: 'sim team' },
   { name: 'placement', kind: 'counts', minutes: 2, command: 'sim placement 5 10 30 100 1000 10000' },
-  { name: 'merkle', kind: 'counts', minutes: 1, command: 'sim merkle' },
+  { name: 'merkle', kind: 'counts', minutes: 0.5, command: 'sim merkle' },
   { name: 'coverage', kind: 'counts', minutes: 0.5, command: 'sim coverage 10000' },
 ];
 

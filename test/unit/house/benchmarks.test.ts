@@ -56,7 +56,10 @@ test('both pages label a result from another machine, but no counts', () => {
     const lines = PAGES.flatMap((page) => withResults(pageAt(page).text, results).split('\n'));
     return lines.filter((line) => line.includes('another machine'));
   };
-  assert.deepEqual(measuredOn(() => 'desk'), []);
+  assert.deepEqual(
+    measuredOn(() => 'desk'),
+    [],
+  );
   const labelled = measuredOn((name) => (name === 'typing' ? 'laptop' : 'desk'));
   assert.match(labelled.join('\n'), /^\| \*\*Measured on another machine:\*\* laptop .*\n\| a keystroke .*$/);
 });
