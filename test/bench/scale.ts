@@ -63,14 +63,15 @@ async function load(team: Ringleaf): Promise<readonly Cells[]> {
   ];
 }
 
-async function fill(inviter: RunningMember, joiner: RunningMember): Promise<readonly Cells[]> {
+async function fill(inviter: RunningMember, joiner: RunningMember, pids: readonly number[]): Promise<readonly Cells[]> {
   const { invite } = (await inviter.ask('POST', '/v1/invites')).json();
-  const beganMs = performance.now();
+  const [beganMs, beganMicros] = [performance.now(), cpuMicros(pids)];
   const answer = await joiner.ask('POST', '/v1/join', { body: JSON.stringify({ invite }) });
   assert.equal(answer.status, 200, answer.text);
   const status = async () => (await joiner.ask('GET', '/v1/status')).json();
   await until('the new member is up', async () => (await status()).membership.status === 'up');
   const seconds = (performance.now() - beganMs) / 1_000;
+  const cpuMs = (cpuMicros(pids) - beganMicros) / 1_000;
   const keys: number = (await status()).counts.keys;
   assert.ok(keys > KEYS / 2, `The new member has only ${keys} keys.`);
   return [
@@ -79,6 +80,7 @@ async function fill(inviter: RunningMember, joiner: RunningMember): Promise<read
       'the same, a second',
       `${figure(keys / seconds)} keys, ${figure((keys * valueBytes) / seconds / 1e6, 2)} MB of values`,
     ],
+    ['CPU time of all members meanwhile, for each key', `${figure(cpuMs / keys, 2)} ms`],
   ];
 }
 
@@ -112,11 +114,12 @@ try {
   await allSeeAll([first, second, ...others]);
   const joiner = await startMember(join(dir, 'joiner'), 'joiner', [], BUILT);
   others.push(joiner);
+  const pids = [first, second, ...others].flatMap(({ child }) => child.pid ?? []);
   printTable('scale', [
     [`${figure(KEYS)} keys with values of ${figure(valueBytes)} bytes`, 'figure'],
     ...disk,
     ...loaded,
-    ...(await fill(first, joiner)),
+    ...(await fill(first, joiner, pids)),
   ]);
 } finally {
   await Promise.all([team?.stop(), ...others.map((member) => member.stop())]);

@@ -1,7 +1,7 @@
 /**
  * `npm run bench -- screens [DIR] [--rows 200000] [--data-dir DIR]`: the first requests of every screen of the window,
  * on one built member with that many table rows, and with a tenth of them. `DIR` is another built checkout, which lists
- * the Trash of a copy of the same data. `--data-dir` keeps the filled folders, and reuses them in later runs. Linux only.
+ * the Trash of a copy of the same data. `--data-dir` keeps the filled folders, and reuses them later. Linux only.
  *
  * Targets for the Trash at 200,000 rows: 1.5 times its CPU time at 20,000, and 0.02 of that of release b5f3b76e.
  */
