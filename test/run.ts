@@ -13,7 +13,6 @@
  * Further arguments limit the run to folders or files: `npm test -- unit test/e2e/tables/table.test.ts`.
  */
 import { parseArgs } from 'node:util';
-import { build } from '../main/scripts/build.ts';
 import { ALLOW_SUBSTITUTE } from './provide/electron.ts';
 import { surveyNeeds } from './provide/survey.ts';
 import { leaveOutUnmet, needsOf } from './runner/needs.ts';
@@ -47,7 +46,11 @@ async function main(): Promise<boolean> {
   const needs = new Set([...selection.parts].flatMap(([file, part]) => needsOf(file, part)));
   const { unmet, substitute } = await surveyNeeds(needs, values.provide);
   const { parts, omissions } = leaveOutUnmet(selection.parts, unmet);
-  if (parts.size > 0) await build([...parts.keys()].some(usesProcesses) ? {} : { only: ['main'] });
+  if (parts.size > 0) {
+    // The bundler is a native module, which the runner's own tests cannot load under Wine.
+    const { build } = await import('../main/scripts/build.ts');
+    await build([...parts.keys()].some(usesProcesses) ? {} : { only: ['main'] });
+  }
 
   console.log(`Running ${parts.size} test ${parts.size === 1 ? 'file' : 'files'}…`);
   const report = new Report(parts.size, values.verbose);

@@ -30,6 +30,7 @@ const NOT_HERE: Readonly<Record<string, string>> = {
   'npm run test:full': 'runs this test',
   'npm run test:changed': 'may run this test',
   'npm run dev': 'runs until it is stopped: test/e2e/install/dev.test.ts',
+  'npm run sim -- product --first': 'sweeps for a quarter of an hour: test/sim/product runs a few seeds',
   'npm run format': 'rewrites the sources',
   'npm run check': 'takes minutes and has no use for a member',
   'ringleaf start --new-identity': 'replaces a member: test/cluster/faults/copies.test.ts and key-protection.test.ts',
