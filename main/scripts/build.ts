@@ -166,12 +166,15 @@ async function buildPart(part: Part, root: string, force: boolean): Promise<bool
   return true;
 }
 
-/** mammoth needs JSZip only to open an archive itself, and `docx.ts` passes it an open one. */
-const withoutJsZip: Plugin = {
-  name: 'ringleaf-without-jszip',
+/** mammoth needs these only to open an archive itself, and to write one. `docx.ts` passes it an open one to read. */
+const UNUSED_BY_MAMMOTH: ReadonlySet<string> = new Set(['jszip', 'xmlbuilder']);
+
+const trimMammoth: Plugin = {
+  name: 'ringleaf-trim-mammoth',
   enforce: 'pre',
-  resolveId: (id, importer) => (id === 'jszip' && /[\\/]mammoth[\\/]/.test(importer ?? '') ? '\0no-jszip' : null),
-  load: (id) => (id === '\0no-jszip' ? 'export {};' : null),
+  resolveId: (id, importer) =>
+    UNUSED_BY_MAMMOTH.has(id) && /[\\/]mammoth[\\/]/.test(importer ?? '') ? '\0unused' : null,
+  load: (id) => (id === '\0unused' ? 'export {};' : null),
 };
 
 interface Bundle {
@@ -193,8 +196,10 @@ export async function bundle({ entries, folder, outDir, format, packages, isComp
   await viteBuild({
     configFile: false,
     publicDir: false,
-    plugins: [packageCollector(packages), withoutJsZip, stripSpaces],
+    plugins: [packageCollector(packages), trimMammoth, stripSpaces],
     logLevel: 'warn',
+    // An object literal is smaller than its JSON in a string, which escapes every quote.
+    json: { stringify: false, namedExports: false },
     resolve: { alias: { '@modelcontextprotocol/server/_shims': join(import.meta.dirname, 'mcp-shims.ts') } },
     ssr: { noExternal: true, external: [...EXTERNAL] },
     build: {
