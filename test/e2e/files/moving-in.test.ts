@@ -168,7 +168,7 @@ test('an import of many files outlasts the window', TIMEOUT, async () => {
   const notice = page.getByRole('listitem').filter({ hasText: result });
   await keepNotice(page, result);
   await screenshotThemes(page, 'moving-in-notice');
-  await notice.getByRole('button', { name: 'View' }).click();
+  await notice.getByRole('button', { name: 'Show' }).click();
   await runIn(page, 'done').waitFor();
   await assertUsable(page, 'result of an import');
   await page.getByTestId('import-open').click();

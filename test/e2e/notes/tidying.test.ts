@@ -162,7 +162,7 @@ test('an empty folder is renamed, filled and deleted, each with an undo', TIMEOU
   await folder('Ideas').and(page.locator('[aria-current]')).waitFor();
   await folder('Drafts').waitFor({ state: 'detached' });
   assert.equal((await stage.member().ask('GET', '/v1/buckets/Drafts/title')).json().title, 'Ideas');
-  await undo('Drafts is now Ideas');
+  await undo('Renamed Drafts to Ideas');
   await folder('Ideas').waitFor({ state: 'detached' });
   await runCommand(page, 'Delete folder');
   await page.getByTestId('confirm-delete').click();
