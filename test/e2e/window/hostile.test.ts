@@ -366,7 +366,7 @@ test('names in team, ring, activity, settings and palette stay distinct', TIMEOU
   await calm('how a folder is kept');
   await page.getByTestId('setting-history-versions').fill('7');
   await page.getByTestId('settings-save').click();
-  await page.getByText(/Settings for <b onclick.* saved/).waitFor();
+  await page.getByText(/Settings for <b onclick.*fdp saved for the whole team/).waitFor();
   await calm('settings that were saved');
 
   await page.keyboard.press('Control+k');
