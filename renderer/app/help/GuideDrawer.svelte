@@ -95,6 +95,9 @@
     padding-left: var(--space-5);
     list-style: revert;
   }
+  article :global(a:not([href])) {
+    color: inherit;
+  }
   article :global(table) {
     width: 100%;
     border-collapse: collapse;

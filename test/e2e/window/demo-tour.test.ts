@@ -92,7 +92,7 @@ test('the tour leads through a cut, two edits, a restart and hinted handoff to a
   await allShow('None');
 
   const merge = await follow(page.getByRole('link', { name: 'Open conflict' }));
-  await merge.getByTestId('merge-cell').filter({ hasText: '4,600' }).click();
+  await merge.getByTestId('merge-cell').filter({ hasText: '4,600' }).getByRole('button').click();
   await merge.getByTestId('merge-save').click();
   await merge.getByTestId('merge-saved').waitFor();
   const back = merge.getByRole('button', { name: 'Back to tour' });
