@@ -4,7 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { piecesOf, type Piece } from '../../../../renderer/content/notes/pieces.ts';
-import { CONTENTS, guidePageNameOf, pagesByName, splitTitle } from '../../../../renderer/app/help/guide-pages.ts';
+import { CONTENTS, pagesByName, resolveGuideLink, splitTitle } from '../../../../renderer/app/help/guide-pages.ts';
 
 const FOLDER = join(import.meta.dirname, '../../../../docs/guide');
 const pages = pagesByName(
@@ -22,7 +22,9 @@ function linksIn(parts: readonly (Piece | string)[]): readonly string[] {
 }
 
 test('the contents of the guide lead to each of its pages', () => {
-  const led = linksIn(piecesOf(splitTitle(pages.get(CONTENTS) ?? '').body)).map(guidePageNameOf);
+  const led = linksIn(piecesOf(splitTitle(pages.get(CONTENTS) ?? '').body)).map(
+    (target) => resolveGuideLink(target, CONTENTS)?.page,
+  );
   assert.deepEqual([...new Set(led)].sort(), [...pages.keys()].filter((name) => name !== CONTENTS).sort());
 });
 
@@ -32,7 +34,11 @@ test('a page of the guide has a title, and text without pictures', () => {
     assert.match(title, /^[A-Z][^#]+$/, name);
     assert.doesNotMatch(body.replaceAll(/`[^`]*`/g, ''), /!\[/, name);
   }
-  assert.equal(guidePageNameOf('joining.md#invite-someone'), 'joining');
-  assert.equal(guidePageNameOf('../limits.md'), null);
-  assert.equal(guidePageNameOf('https://example.org/joining.md'), null);
+});
+
+test('a link leads to a page and a heading of the guide, or out of it', () => {
+  assert.deepEqual(resolveGuideLink('joining.md#invite', 'people'), { page: 'joining', anchor: 'invite' });
+  assert.deepEqual(resolveGuideLink('#phones', 'people'), { page: 'people', anchor: 'phones' });
+  assert.equal(resolveGuideLink('../limits.md', 'people'), null);
+  assert.equal(resolveGuideLink('https://example.org/joining.md', 'people'), null);
 });
