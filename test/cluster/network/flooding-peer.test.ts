@@ -47,8 +47,15 @@ const REQUESTS = 100_000;
 const REQUESTS_A_SEND = 500;
 const STREAMS = 1_000;
 const CRUMBS = 20_000;
-/** Memory grows by about 150 MiB on an idle machine, and by 195 MiB with thirty processes competing for the CPU. */
-const GROWTH_MAX_BYTES = 256 * 1024 * 1024;
+/** `resident` grows by 160 to 210 MiB, much of it in LevelDB and the allocator, and `retained` by about 60 MiB. */
+const GROWTH_MAX_BYTES: Memory = { resident: 256 * 1024 * 1024, retained: 112 * 1024 * 1024 };
+
+/** Neither counts V8's young generation, which grows to its own bound of 128 MiB on some machines only. */
+interface Memory {
+  readonly resident: number;
+  /** The rest of the JavaScript heap, and buffers. Queued requests and replies would be here. */
+  readonly retained: number;
+}
 
 /** A bare libp2p node that is admitted to both lanes and then never reads from them. */
 class Hostile {
@@ -193,10 +200,18 @@ async function flood(dataDir: string, victim: RunningMember): Promise<void> {
   }
 }
 
-async function metric(member: RunningMember, name: string): Promise<number> {
-  const { text } = await member.ask('GET', '/metrics');
-  const line = text.split('\n').find((one) => one.startsWith(`${name} `));
-  return Number(line?.slice(name.length + 1) ?? 0);
+async function scrape(member: RunningMember): Promise<(name: string) => number> {
+  const lines = (await member.ask('GET', '/metrics')).text.split('\n');
+  return (name) => Number(lines.find((one) => one.startsWith(`${name} `))?.slice(name.length + 1) ?? 0);
+}
+
+async function measureMemory(member: RunningMember): Promise<Memory> {
+  const metric = await scrape(member);
+  const young = metric('nodejs_heap_space_size_total_bytes{space="new"}');
+  return {
+    resident: metric('process_resident_memory_bytes') - young,
+    retained: metric('nodejs_heap_size_total_bytes') - young + metric('nodejs_external_memory_bytes'),
+  };
 }
 
 test('a flooding member exhausts only its own budget', TIMEOUT, async () => {
@@ -208,9 +223,8 @@ test('a flooding member exhausts only its own budget', TIMEOUT, async () => {
     for (let number = 0; number < 24; number += 1)
       assert.equal((await victim.ask('PUT', `${KEYS}/k${number}`, { body: `${number}` })).status, 200);
     await third.stop();
-    const memory = (): Promise<number> => metric(victim, 'process_resident_memory_bytes');
-    const before = await memory();
-    let most = before;
+    const before = await measureMemory(victim);
+    const samples: Memory[] = [];
     let isFlooding = true;
     const floods = flood(join(dir, 'm3'), victim).finally(() => (isFlooding = false));
     let served = 0;
@@ -220,12 +234,15 @@ test('a flooding member exhausts only its own budget', TIMEOUT, async () => {
         const got = await answered(() => member.ask('GET', `${KEYS}/k${served % 24}`));
         assert.deepEqual([put.status, got.status, got.text], [200, 200, `${served % 24}`]);
       }
-      most = Math.max(most, await memory());
+      samples.push(await measureMemory(victim));
     }
     await floods;
     const refused = 'ringleaf_events_total{kind="overloaded"}';
-    await until('it was told that it is too much', async () => (await metric(victim, refused)) > 0);
-    assert.ok(most - before < GROWTH_MAX_BYTES, `from ${before} to ${most} bytes`);
+    await until('it was told that it is too much', async () => (await scrape(victim))(refused) > 0);
+    for (const kind of ['resident', 'retained'] as const) {
+      const most = Math.max(...samples.map((sample) => sample[kind]));
+      assert.ok(most - before[kind] < GROWTH_MAX_BYTES[kind], `${kind}: from ${before[kind]} to ${most} bytes`);
+    }
   } finally {
     await Promise.all(members.map((member) => member.kill()));
     await removeDir(dir);
