@@ -14,10 +14,12 @@ import { figure, printTable } from '../results.ts';
 import { systemClock } from '../../../main/base/runtime/clock.ts';
 import { DataFiles } from '../../../main/base/runtime/data-files.ts';
 import { Scope } from '../../../main/base/runtime/scope.ts';
+import { memoryOf } from '../files/usage.ts';
 import { BUCKET, EXACT, LOOSE, mutation, nameOf, PARTITIONS } from './corpus.ts';
 
 setFlagsFromString('--expose-gc');
-const collect = runInNewContext('gc') as () => void;
+/** This flavour also shrinks the heap, which reading the records has enlarged. */
+const collect = runInNewContext("() => gc({ type: 'major', execution: 'sync', flavor: 'last-resort' })") as () => void;
 // A member collects garbage under these settings.
 tuneHeap();
 
@@ -38,7 +40,7 @@ const engine: Pick<Engine, 'onNotice' | 'bucketSettings'> = {
   onNotice: (handler) => (handlers.add(handler), () => handlers.delete(handler)),
 };
 
-// Reading every record first puts the store's cache and its mapped files into the baseline.
+// Reading every record first puts the store's cache into the baseline.
 for (let partition = 0; partition < PARTITIONS; partition += 1) {
   await store.leaves(partition);
   await store.leafEntries(partition, { first: 0, last: LEAVES_PER_PARTITION - 1 });
@@ -95,7 +97,7 @@ printTable('search-index', [
   ['building it: elapsed, CPU time', `${seconds(builtMs)}, ${seconds(builtCpuMs)}`],
   ['a change is found after', `${figure(median(foundMs))} ms`],
   ['after a restart: first answer, index checked', `${figure(openedMs)} ms, ${seconds(comparedMs)}`],
-  ['added memory: after building, peak between queries', `${mb(builtBytes)}, ${mb(queriedBytes)}`],
+  ['added memory without mapped files: after building, peak between queries', `${mb(builtBytes)}, ${mb(queriedBytes)}`],
 ]);
 console.log(`  p95 within ${P95_MS_MAX} ms: ${slowestMs <= P95_MS_MAX ? 'met' : 'MISSED'}`);
 console.log(
@@ -148,10 +150,10 @@ function seconds(ms: number): string {
   return `${(ms / 1e3).toFixed(1)} s`;
 }
 
-/** Collects garbage first, since the store and the queries also produce some. */
+/** Omits mapped files, which LevelDB unmaps as it compacts. Collects the garbage of the store and the queries first. */
 function residentBytes(): number {
   collect();
-  return process.memoryUsage().rss;
+  return memoryOf(process.pid).ownBytes;
 }
 
 async function sizeOf(dir: string): Promise<number> {
