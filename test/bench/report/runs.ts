@@ -16,7 +16,7 @@ export interface Run {
 }
 
 export const RUNS: readonly Run[] = [
-  { name: 'peers', kind: 'short', minutes: 5.5, command: 'bench peers --seconds 25' },
+  { name: 'peers', kind: 'short', minutes: 5, command: 'bench peers --seconds 25' },
   { name: 'start', kind: 'short', minutes: 0.5, command: 'bench start' },
   { name: 'typing', kind: 'short', minutes: 1, command: 'bench typing', env: { RINGLEAF_BENCH_ROUNDS: '3' } },
   { name: 'query', kind: 'short', minutes: 0.5, command: 'bench query 20000' },
@@ -24,18 +24,18 @@ export const RUNS: readonly Run[] = [
   { name: 'saving', kind: 'short', minutes: 2, command: 'bench saving --seconds 30' },
   { name: 'overload', kind: 'short', minutes: 0.5, command: 'bench overload 6' },
   { name: 'siblings', kind: 'short', minutes: 0.5, command: 'bench figures siblings' },
-  { name: 'slow-link', kind: 'long', minutes: 2.5, command: 'bench slow-link' },
+  { name: 'slow-link', kind: 'long', minutes: 5.5, command: 'bench slow-link' },
   { name: 'files', kind: 'long', minutes: 2, command: 'bench files --phases new,edit' },
-  { name: 'screens', kind: 'long', minutes: 1.5, command: 'bench screens' },
+  { name: 'screens', kind: 'long', minutes: 2, command: 'bench screens' },
   {
     name: 'encryption',
     kind: 'long',
     minutes: 1.5,
     command: 'bench encryption --keys 50000 --starts 3 --seconds 10 --scale 0.5',
   },
-  { name: 'search', kind: 'long', minutes: 1, command: 'bench search 100000', tables: ['search', 'search-index'] },
-  { name: 'ringchange', kind: 'long', minutes: 1.5, command: 'bench ringchange 4000 --quiet-s 15 --any-latency' },
-  { name: 'table', kind: 'long', minutes: 1.5, command: 'bench table' },
+  { name: 'search', kind: 'long', minutes: 2, command: 'bench search 100000', tables: ['search', 'search-index'] },
+  { name: 'ringchange', kind: 'long', minutes: 3.5, command: 'bench ringchange 4000 --quiet-s 15 --any-latency' },
+  { name: 'table', kind: 'long', minutes: 1, command: 'bench table' },
   { name: 'teams', kind: 'long', minutes: 1.5, command: 'bench teams' },
   { name: 'merges', kind: 'counts', minutes: 0.5, command: 'bench merges' },
   { name: 'office', kind: 'counts', minutes: 25, command: 'bench office --idle-s 15' },
