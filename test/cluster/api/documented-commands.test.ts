@@ -30,15 +30,20 @@ const NOT_HERE: Readonly<Record<string, string>> = {
   'npm run test:full': 'runs this test',
   'npm run test:changed': 'may run this test',
   'npm run dev': 'runs until it is stopped: test/e2e/install/dev.test.ts',
+  'npm run sim -- product --first': 'sweeps for a quarter of an hour: test/sim/product runs a few seeds',
   'npm run format': 'rewrites the sources',
   'npm run check': 'takes minutes and has no use for a member',
   'ringleaf start --new-identity': 'replaces a member: test/cluster/faults/copies.test.ts and key-protection.test.ts',
 };
 
-/** test/cluster/team/containers.test.ts runs the blocks of this page. */
-const OPERATOR_PAGE = 'docs/reference/service.md';
+/** Pages whose blocks another test runs, with that test. */
+const TESTED_ELSEWHERE: Readonly<Record<string, string>> = {
+  'docs/reference/service.md': 'test/cluster/team/containers.test.ts',
+  'docs/start/operator.md': 'test/cluster/api/newcomer-paths.test.ts',
+  'docs/start/programmer.md': 'test/cluster/api/newcomer-paths.test.ts',
+};
 
-const blocks = pages.flatMap(blocksOf).filter(({ language, page }) => language === 'sh' && page !== OPERATOR_PAGE);
+const blocks = pages.flatMap(blocksOf).filter(({ language, page }) => language === 'sh' && !(page in TESTED_ELSEWHERE));
 
 const reasonOf = (line: string): string | undefined =>
   Object.keys(NOT_HERE).find((start) => line === start || line.startsWith(`${start} `));
