@@ -32,7 +32,7 @@ export function printCoverageReport(counts: readonly number[], teams: readonly n
       'page',
       'keys shown',
       'rows read (most at one member)',
-      'members asked',
+      'other members asked',
       'messages',
       'bytes',
       'round trips',
