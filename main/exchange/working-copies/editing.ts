@@ -1,4 +1,7 @@
-/** Keeps this device's working copies, from opening a file until its copy is deleted. See README.md. */
+/**
+ * Keeps this device's working copies, from opening a file until its copy is deleted.
+ * main/exchange/working-copies/README.md explains the design.
+ */
 import { readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { ReadOutcome } from '../../../p2p/index.ts';

@@ -1,4 +1,7 @@
-/** Assembles the local copies of files, and runs their background work. README.md has the design. */
+/**
+ * Assembles the local copies of files, and runs their background work.
+ * main/data/files/local/README.md explains the design.
+ */
 import { type CausalContext, isActive, isInternalBucket, PARTS_BUCKET, type Store } from '../../../../p2p/index.ts';
 import { ApiError } from '../../../contract/api-error.ts';
 import type {

@@ -1,4 +1,7 @@
-/** Finds the deleted records of a key, and their versions at every key that they have had. See README.md. */
+/**
+ * Finds the deleted records of a key, and their versions at every key that they have had.
+ * main/data/trash/README.md explains the design.
+ */
 import { covers, difference, EMPTY_CONTEXT, intersection, only, unionOf } from '../../../../p2p/index.ts';
 import type { CausalContext, EarlierVersion, HistoryOutcome, ReadSibling } from '../../../../p2p/index.ts';
 import { isByMember, writeKind } from '../../../../p2p/write-id.ts';
