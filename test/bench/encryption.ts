@@ -121,7 +121,7 @@ function convert(dir: string, enabled: boolean): Promise<void> {
     const startMs = performance.now();
     await setEncryption(member, enabled, CONVERSION_MS_MAX);
     const took = ((performance.now() - startMs) / 1_000).toFixed(1);
-    rows.push([`${enabled ? 'encrypting' : 'decrypting'} ${keys.toLocaleString('en')} records: s`, '', took, '', '']);
+    rows.push([`${enabled ? 'encrypting' : 'decrypting'} ${figure(keys)} records: s`, '', took, '', '']);
   });
 }
 

@@ -23,7 +23,7 @@ const sizesIn = (list: string): number[] =>
     .map(Number)
     .filter((size) => size > 0);
 
-const aged = `edited in ${workload.boots.toLocaleString('en')} boots`;
+const aged = `edited in ${figure(workload.boots)} boots`;
 const ROWS = [
   ['idle, per member and second', 'idle', 'messages'],
   ['the same, as packets', 'idle', 'packets'],

@@ -55,7 +55,7 @@ await build();
 try {
   const [few, many] = [await measureHere(SIZES[0]), await measureHere(SIZES[1])];
   const before = other === undefined ? [] : [await measureOther(other, SIZES[0]), await measureOther(other, SIZES[1])];
-  console.log(`Each group: at ${SIZES.map((rows) => rows.toLocaleString('en')).join(' rows, at ')} rows, ratio.`);
+  console.log(`Each group: at ${SIZES.map((rows) => figure(rows)).join(' rows, at ')} rows, ratio.`);
   const titles = ['first CPU ms', 'first wall ms', 'repeated CPU ms', 'answer bytes'];
   console.log(''.padEnd(48) + titles.map((title) => title.padStart(25)).join(''));
   for (const [at, line] of few.entries()) print(line, many[at]);
@@ -87,7 +87,7 @@ async function measureHere(rows: number): Promise<readonly Line[]> {
   // This file is written last, so it also marks a filled folder.
   const idsFile = `${dataDir}.json`;
   if (!existsSync(idsFile)) {
-    console.error(`Filling ${rows.toLocaleString('en')} rows…`);
+    console.error(`Filling ${figure(rows)} rows…`);
     await removeDir(dataDir);
     const ids = await withMember(HERE, dataDir, (member) => fill(member, rows).then(() => linkedIds(member)));
     await writeFile(idsFile, JSON.stringify(ids));
