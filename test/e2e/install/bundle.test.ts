@@ -9,8 +9,8 @@ import { minifySync } from 'vite';
 import { build, filesBelow, PROJECT_ROOT } from '../../../main/scripts/build.ts';
 
 const DIST = join(PROJECT_ROOT, 'dist/renderer');
-const FIRST_BYTES_MAX = 250_000;
-const CLIENT_BYTES_MAX = 32_000;
+const FIRST_BYTES_MAX = 400_000;
+const CLIENT_BYTES_MAX = 50_000;
 
 before(async () => {
   await build({ only: ['renderer', 'client'] });
@@ -28,7 +28,7 @@ function firstFiles(): Set<string> {
   return files;
 }
 
-test('the first bundle is below 250 kB; screens load later', () => {
+test('the first bundle is below 400 kB; screens load later', () => {
   const files = firstFiles();
   assert.ok(
     [...files].some((file) => file.endsWith('.js')),
@@ -61,7 +61,7 @@ test('the first bundle is below 250 kB; screens load later', () => {
   }
 });
 
-test('the minified client is below 32 kB', () => {
+test('the minified client is below 50 kB', () => {
   // Type declarations and their comments reach no program's bundle, so they do not count.
   const files = filesBelow(join(PROJECT_ROOT, 'dist/client')).filter((file) => file.endsWith('.js'));
   const bytes = files

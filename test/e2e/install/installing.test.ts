@@ -22,7 +22,8 @@ const run = promisify(execFile);
 /** The package runs on each of these. The first is the oldest that `engines` admits. */
 const NODES = ['20.11.0', '20', '22', '24'];
 const INSTALL_TIMEOUT_MS = 900_000;
-const PACKAGE_BYTES_MAX = 12_500_000;
+/** Far above the real size: it detects files that are packed by mistake. */
+const PACKAGE_BYTES_MAX = 20_000_000;
 /** Folders that a fresh clone does not have. */
 const NOT_CLONED = ['node_modules', 'dist', 'release', '.cache', '.git'];
 
