@@ -6,7 +6,7 @@
   import DueView from '../content/due/DueView.svelte';
   import { getApp } from '../context/app.svelte.ts';
   import { SCREENS } from '../context/screens.ts';
-  import ConflictsView from '../workspace/conflicts/ConflictsView.svelte';
+  import ConflictsView from '../workspace/conflicts/list/ConflictsView.svelte';
   import HistoryDrawer from '../workspace/history/HistoryDrawer.svelte';
   import ClashesView from './ClashesView.svelte';
   import { getFolderTables } from './folder-tables.svelte.ts';

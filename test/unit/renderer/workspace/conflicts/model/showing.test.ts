@@ -8,7 +8,7 @@ import { columnNames } from '../../../../../../renderer/workspace/conflicts/mode
 import { choicesForColumn } from '../../../../../../renderer/workspace/conflicts/model/resolution.ts';
 import { mergeModel } from '../../../../../../renderer/workspace/conflicts/model/merge-model.ts';
 import { variantsOf } from '../../../../../../renderer/workspace/conflicts/model/variants.ts';
-import { summarizeConflict } from '../../../../../../renderer/workspace/conflicts/model/conflict-summary.ts';
+import { summarizeConflict } from '../../../../../../renderer/workspace/conflicts/list/conflict-summary.ts';
 import { isClockOff, clockOffsetText } from '../../../../../../renderer/workspace/conflicts/labels.ts';
 import type { Merge } from '../../../../../../renderer/workspace/conflicts/merge.svelte.ts';
 import {

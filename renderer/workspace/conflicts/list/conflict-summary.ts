@@ -4,8 +4,8 @@
 import type { ColumnSpec, ConflictRow, ReadResult } from '../../../../main/contract/index.ts';
 import { writersShort, writersText } from '../../../client/writer-lists.ts';
 import { isFullyAutomatic } from '../../../../main/shared/merge/merge-model.ts';
-import { mergeModel, mergeTitle, type MergeModel } from './merge-model.ts';
-import { computeMergeOutcome, type Plan } from './outcome.ts';
+import { mergeModel, mergeTitle, type MergeModel } from '../model/merge-model.ts';
+import { computeMergeOutcome, type Plan } from '../model/outcome.ts';
 import type { Decision } from '../../../../main/shared/merge/decision.ts';
 
 export interface ConflictSummary {

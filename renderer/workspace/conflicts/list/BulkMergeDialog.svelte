@@ -1,14 +1,14 @@
 <script lang="ts">
   /** The bulk merge dialog: a preview before saving, then the outcome and Undo. */
   import { Undo2 } from '@lucide/svelte';
-  import type { Job } from '../../../main/contract/index.ts';
-  import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
-  import { action } from '../../client/action.svelte.ts';
-  import { errorText } from '../../client/error-text.ts';
-  import Button from '../../ui/controls/Button.svelte';
-  import Dialog from '../../ui/dialogs/Dialog.svelte';
-  import ErrorText from '../../ui/feedback/ErrorText.svelte';
-  import { rowId } from './model/conflict-summary.ts';
+  import type { Job } from '../../../../main/contract/index.ts';
+  import { visibleTitle } from '../../../../main/shared/meaning/rows.ts';
+  import { action } from '../../../client/action.svelte.ts';
+  import { errorText } from '../../../client/error-text.ts';
+  import Button from '../../../ui/controls/Button.svelte';
+  import Dialog from '../../../ui/dialogs/Dialog.svelte';
+  import ErrorText from '../../../ui/feedback/ErrorText.svelte';
+  import { rowId } from './conflict-summary.ts';
   import type { Bulk } from './bulk-merge.svelte.ts';
   import SafeItem from './BulkMergeItem.svelte';
   import { t } from './messages.ts';

@@ -1,11 +1,11 @@
 <script lang="ts">
   /** One key in the bulk merge preview: the value chosen for each decision, and the reason. */
-  import type { ConflictSummary } from './model/conflict-summary.ts';
+  import type { ConflictSummary } from './conflict-summary.ts';
   import type { Bulk } from './bulk-merge.svelte.ts';
-  import ValueText from './ValueText.svelte';
-  import { verdictText } from './labels.ts';
+  import ValueText from '../ValueText.svelte';
+  import { verdictText } from '../labels.ts';
   import { t } from './messages.ts';
-  import { visibleFolder } from '../../client/folder-names.ts';
+  import { visibleFolder } from '../../../client/folder-names.ts';
 
   interface Props {
     look: ConflictSummary;

@@ -2,13 +2,13 @@
   /** The virtualized list of conflicts. */
   import { tick } from 'svelte';
   import { Virtualizer } from 'virtua/svelte';
-  import type { ConflictRow } from '../../../main/contract/index.ts';
-  import { rowId } from './model/conflict-summary.ts';
+  import type { ConflictRow } from '../../../../main/contract/index.ts';
+  import { rowId } from './conflict-summary.ts';
   import type { ConflictInbox } from './inbox.svelte.ts';
-  import { notify } from '../../ui/feedback/notices.ts';
-  import { displayMessageOf } from '../../client/client.ts';
-  import { getApp } from '../../context/app.svelte.ts';
-  import { isForScreen } from '../../context/shortcuts.ts';
+  import { notify } from '../../../ui/feedback/notices.ts';
+  import { displayMessageOf } from '../../../client/client.ts';
+  import { getApp } from '../../../context/app.svelte.ts';
+  import { isForScreen } from '../../../context/shortcuts.ts';
   import ConflictItem from './ConflictItem.svelte';
   import { t } from './messages.ts';
 

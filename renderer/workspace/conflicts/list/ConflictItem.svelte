@@ -2,19 +2,19 @@
   /** A row of the conflict list. Its summary is fetched when the row scrolls into view. */
   import { CircleHelp, CloudOff, Sparkles } from '@lucide/svelte';
   import { untrack } from 'svelte';
-  import type { ConflictRow } from '../../../main/contract/index.ts';
-  import Badge from '../../ui/feedback/Badge.svelte';
-  import RelativeTime from '../../context/RelativeTime.svelte';
-  import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
-  import { writerShort, writerText } from '../../client/writer.ts';
-  import { writersShort } from '../../client/writer-lists.ts';
-  import { getApp } from '../../context/app.svelte.ts';
+  import type { ConflictRow } from '../../../../main/contract/index.ts';
+  import Badge from '../../../ui/feedback/Badge.svelte';
+  import RelativeTime from '../../../context/RelativeTime.svelte';
+  import { visibleTitle } from '../../../../main/shared/meaning/rows.ts';
+  import { writerShort, writerText } from '../../../client/writer.ts';
+  import { writersShort } from '../../../client/writer-lists.ts';
+  import { getApp } from '../../../context/app.svelte.ts';
   import { isAutoMergeable, type ConflictInbox } from './inbox.svelte.ts';
   import OpenQuestion from './OpenQuestion.svelte';
-  import { hrefOf } from '../../context/router.svelte.ts';
-  import { getMergePresence } from './merge-presence.svelte.ts';
+  import { hrefOf } from '../../../context/router.svelte.ts';
+  import { getMergePresence } from '../merge-presence.svelte.ts';
   import { t } from './messages.ts';
-  import { visibleFolder } from '../../client/folder-names.ts';
+  import { visibleFolder } from '../../../client/folder-names.ts';
 
   interface Props {
     row: ConflictRow;

@@ -1,11 +1,11 @@
 <script lang="ts">
   /** An open decision in one line, as in `Room: Hall or Lab`. */
-  import { visibleText } from '../../../main/shared/visible.ts';
+  import { visibleText } from '../../../../main/shared/visible.ts';
   import { t } from './messages.ts';
-  import { variantsOf } from './model/variants.ts';
-  import type { NamedDecision } from './model/merge-model.ts';
-  import { phraseOf, plainTextOf } from './passages/excerpt.ts';
-  import ValueText from './ValueText.svelte';
+  import { variantsOf } from '../model/variants.ts';
+  import type { NamedDecision } from '../model/merge-model.ts';
+  import { phraseOf, plainTextOf } from '../passages/excerpt.ts';
+  import ValueText from '../ValueText.svelte';
 
   let { decision }: { decision: NamedDecision } = $props();
 

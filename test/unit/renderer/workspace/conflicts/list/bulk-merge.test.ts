@@ -1,13 +1,13 @@
 /** The conflict list and the bulk merge, against a fake member. */
-import '../../svelte-modules.ts';
+import '../../../svelte-modules.ts';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { ApiEvent, ConflictPage, ConflictRow, Job, Params } from '../../../../../main/contract/index.ts';
-import { FakeApi } from './fake-api.ts';
-import { json } from './support.ts';
+import type { ApiEvent, ConflictPage, ConflictRow, Job, Params } from '../../../../../../main/contract/index.ts';
+import { FakeApi } from '../fake-api.ts';
+import { json } from '../support.ts';
 
-const { ConflictInbox } = await import('../../../../../renderer/workspace/conflicts/inbox.svelte.ts');
-const { Bulk } = await import('../../../../../renderer/workspace/conflicts/bulk-merge.svelte.ts');
+const { ConflictInbox } = await import('../../../../../../renderer/workspace/conflicts/list/inbox.svelte.ts');
+const { Bulk } = await import('../../../../../../renderer/workspace/conflicts/list/bulk-merge.svelte.ts');
 
 const BASE = json('r:1', { a: 1, b: 1 });
 const safe = (): FakeApi => new FakeApi([json('ada:1', { a: 2, b: 1 }), json('bo:1', { a: 1, b: 5 })], BASE);

@@ -7,10 +7,10 @@
  * Invariant: each key is saved with the context of the read that its preview was built from.
  */
 import { SvelteSet } from 'svelte/reactivity';
-import type { Api, Job, RecordMerge } from '../../../main/contract/index.ts';
-import { CALL_CHARS, startInPieces } from '../../../main/shared/table-change.ts';
-import type { FollowJob } from '../../client/follow-job.ts';
-import { rowId, type ConflictSummary } from './model/conflict-summary.ts';
+import type { Api, Job, RecordMerge } from '../../../../main/contract/index.ts';
+import { CALL_CHARS, startInPieces } from '../../../../main/shared/table-change.ts';
+import type { FollowJob } from '../../../client/follow-job.ts';
+import { rowId, type ConflictSummary } from './conflict-summary.ts';
 import { isAutoMergeable, type ConflictInbox } from './inbox.svelte.ts';
 
 export type BulkPhase = 'looking' | 'review' | 'saving' | 'done' | 'undoing' | 'undone';

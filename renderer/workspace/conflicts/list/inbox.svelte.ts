@@ -1,9 +1,9 @@
 /** The paged list of keys in conflict. Summaries are fetched on demand, a few at a time, and cached. */
 import { SvelteMap } from 'svelte/reactivity';
-import type { Api, ApiEvent, ConflictPage, ConflictRow } from '../../../main/contract/index.ts';
-import { keyId } from '../../../main/shared/same-key.ts';
-import { summarizeConflict, rowId, type ConflictSummary } from './model/conflict-summary.ts';
-import { withColumns } from './model/merge-model.ts';
+import type { Api, ApiEvent, ConflictPage, ConflictRow } from '../../../../main/contract/index.ts';
+import { keyId } from '../../../../main/shared/same-key.ts';
+import { summarizeConflict, rowId, type ConflictSummary } from './conflict-summary.ts';
+import { withColumns } from '../model/merge-model.ts';
 
 export interface InboxPorts {
   readonly api: Pick<Api, 'get' | 'conflicts' | 'schema'>;

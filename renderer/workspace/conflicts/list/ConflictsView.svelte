@@ -2,20 +2,20 @@
   /** The Inbox's section "Conflicts": all keys that have more than one version. */
   import { CircleCheck, Sparkles } from '@lucide/svelte';
   import { onDestroy } from 'svelte';
-  import Banner from '../../ui/feedback/Banner.svelte';
-  import Button from '../../ui/controls/Button.svelte';
-  import EmptySection from '../../ui/feedback/EmptySection.svelte';
-  import Kbd from '../../ui/keyboard/Kbd.svelte';
-  import { followJob } from '../../client/follow-job.ts';
-  import { getApp } from '../../context/app.svelte.ts';
-  import { provideFieldLabels } from '../../content/columns/field-labels.ts';
+  import Banner from '../../../ui/feedback/Banner.svelte';
+  import Button from '../../../ui/controls/Button.svelte';
+  import EmptySection from '../../../ui/feedback/EmptySection.svelte';
+  import Kbd from '../../../ui/keyboard/Kbd.svelte';
+  import { followJob } from '../../../client/follow-job.ts';
+  import { getApp } from '../../../context/app.svelte.ts';
+  import { provideFieldLabels } from '../../../content/columns/field-labels.ts';
   import { Bulk } from './bulk-merge.svelte.ts';
   import { ConflictInbox } from './inbox.svelte.ts';
-  import { isForScreen } from '../../context/shortcuts.ts';
+  import { isForScreen } from '../../../context/shortcuts.ts';
   import ConflictRows from './ConflictRows.svelte';
   import MergedLately from './RecentAutoMerges.svelte';
   import SafeDialog from './BulkMergeDialog.svelte';
-  import Unanswered from '../../context/LoadingState.svelte';
+  import Unanswered from '../../../context/LoadingState.svelte';
   import { t } from './messages.ts';
 
   /** `showsEmpty` keeps the section when there is nothing to merge. */
