@@ -62,6 +62,8 @@ export interface Decision {
   readonly declared?: DeclaredField;
   /** A count's base plus every version's difference from it. It is offered, but never chosen automatically. */
   readonly sum?: number;
+  /** The ids of the decisions about a start and an end that are one question. Both decisions have it. */
+  readonly period?: { readonly start: string; readonly end: string };
 }
 
 export const ABSENT: Cell = { is: 'absent' };

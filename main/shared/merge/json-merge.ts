@@ -37,6 +37,7 @@ import {
 } from './json-value.ts';
 import { collectArrayEntries, joinedList, joinedOrder } from './list-merge.ts';
 import { movedApart, withOtherNumbers } from './merge-law.ts';
+import { type Period, withPeriodsAsked } from './periods.ts';
 import { splitLinesWithEndings } from './text-diff.ts';
 import { buildText, decisionsAmong, joinedTexts, mergeText, textIn, type Passage } from './text-merge.ts';
 import type { Column, MergeInput } from './versions.ts';
@@ -50,6 +51,7 @@ export interface Fields {
   readonly declared: ReadonlyMap<string, DeclaredField>;
   /** The field that merges as a note does. Default: the body that `declared` implies. */
   readonly body?: string;
+  readonly periods?: readonly Period[] | undefined;
 }
 
 interface Path extends Fields {
@@ -81,6 +83,20 @@ interface Versions {
 }
 
 export function mergeJson(input: MergeInput, fields: Fields): Tree {
+  const tree = walkRecord(input, fields);
+  if (tree.is !== 'object' || fields.periods === undefined) return tree;
+  const decisions = withPeriodsAsked(
+    new Map(tree.members.flatMap(([field, child]) => (child.is === 'decision' ? [[field, child.decision]] : []))),
+    fields.periods,
+  );
+  const members = tree.members.map(([field, child]): [string, Tree] => {
+    const decision = decisions.get(field);
+    return [field, decision === undefined ? child : { is: 'decision', decision }];
+  });
+  return { ...tree, members };
+}
+
+function walkRecord(input: MergeInput, fields: Fields): Tree {
   const cells = input.columns.map((column) => (column.deleted ? DELETED_CELL : cellOf(column.json)));
   const base = input.base === undefined ? undefined : input.base.deleted ? ABSENT : cellOf(input.base.json);
   const root = { ...fields, body: fields.body ?? bodyFieldOf(specsOf(fields.declared)), names: [] };
