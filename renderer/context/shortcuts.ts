@@ -1,6 +1,7 @@
 /** Shortcuts that work on every screen. Single-letter shortcuts are disabled while typing. */
 import type { App } from './app.svelte.ts';
 import { isTyping } from '../ui/dialogs/layers.ts';
+import { shortcutKey } from '../ui/keyboard/shortcut-key.ts';
 import { ALL_SCREENS, routeTo } from './screens.ts';
 
 const SEQUENCE_MS = 1_200;
@@ -9,7 +10,8 @@ export function globalShortcuts(app: App): (event: KeyboardEvent) => void {
   let goUntilMs = 0;
   return (event) => {
     if (event.defaultPrevented || (app.status?.team ?? null) === null) return;
-    const letter = (event.ctrlKey || event.metaKey) && !event.altKey ? event.key.toLowerCase() : '';
+    const key = shortcutKey(event);
+    const letter = (event.ctrlKey || event.metaKey) && !event.altKey ? key : '';
     if (letter === 'k') {
       event.preventDefault();
       if (app.overlays.open === 'help' || !app.layers.wasCovered(event)) app.overlays.show('palette');
@@ -23,12 +25,12 @@ export function globalShortcuts(app: App): (event: KeyboardEvent) => void {
     if (!isForScreen(app, event)) return;
     const target =
       event.timeStamp < goUntilMs
-        ? ALL_SCREENS.find(({ letter, former }) => [letter, former?.letter].includes(event.key))
+        ? ALL_SCREENS.find(({ letter, former }) => [letter, former?.letter].includes(key))
         : undefined;
     const route = target === undefined ? null : routeTo(target.screen);
-    goUntilMs = event.key === 'g' ? event.timeStamp + SEQUENCE_MS : 0;
+    goUntilMs = key === 'g' ? event.timeStamp + SEQUENCE_MS : 0;
     if (route !== null) app.router.go(route);
-    else if (event.key === '?') app.overlays.show('help');
+    else if (key === '?') app.overlays.show('help');
     else return;
     event.preventDefault();
   };

@@ -7,13 +7,14 @@ import { mapOffset } from '../text/rebase.ts';
 import { applySplices, typedSplices } from '../text/unsaved.ts';
 import { colorOf } from '../../ui/people/hue.ts';
 import { markTracked } from '../../ui/keyboard/undo-command.ts';
+import { shortcutKey } from '../../ui/keyboard/shortcut-key.ts';
 
 /** The scope of the key bindings that work in a table. The editor's others would edit its hidden Markdown. */
 export const CELL_SCOPE = 'note-cell';
 
 /** Runs a shortcut that was pressed in a table. Undo and redo cover the whole note. */
 export function runShortcut(view: EditorView, event: KeyboardEvent): boolean {
-  const isUndo = !event.altKey && ['z', 'y'].includes(event.key.toLowerCase());
+  const isUndo = !event.altKey && ['z', 'y'].includes(shortcutKey(event));
   return runScopeHandlers(view, event, isUndo ? 'editor' : CELL_SCOPE);
 }
 

@@ -27,6 +27,7 @@
   import PhoneRow from './PhoneRow.svelte';
   import PhoneSection from './PhoneSection.svelte';
   import Unanswered from '../../context/LoadingState.svelte';
+  import { shortcutKey } from '../../ui/keyboard/shortcut-key.ts';
   import { t } from './messages.ts';
 
   const app = getApp();
@@ -58,9 +59,10 @@
 
   function onkeydown(event: KeyboardEvent): void {
     if (!isForScreen(app, event)) return;
-    if (event.key === 'i' && canAdmit) app.overlays.show('invite');
-    else if (event.key === 'a' && canAdmit) app.overlays.show('invitations');
-    else if (event.key === 'd') app.overlays.show('doctor');
+    const key = shortcutKey(event);
+    if (key === 'i' && canAdmit) app.overlays.show('invite');
+    else if (key === 'a' && canAdmit) app.overlays.show('invitations');
+    else if (key === 'd') app.overlays.show('doctor');
     else return;
     event.preventDefault();
   }

@@ -17,6 +17,7 @@
   import { fileWriteError } from '../../client/transfer-text.ts';
   import ActivityLine from './ActivityLine.svelte';
   import Unanswered from '../../context/LoadingState.svelte';
+  import { shortcutKey } from '../../ui/keyboard/shortcut-key.ts';
   import { t } from './messages.ts';
 
   interface Props extends Pick<ComponentProps<typeof ActivityLine>, 'changes'> {
@@ -38,7 +39,7 @@
   let field = $state<HTMLInputElement>();
 
   function onkeydown(event: KeyboardEvent): void {
-    if (event.key !== 'f' || !isForScreen(app, event)) return;
+    if (shortcutKey(event) !== 'f' || !isForScreen(app, event)) return;
     event.preventDefault();
     field?.focus();
     field?.select();

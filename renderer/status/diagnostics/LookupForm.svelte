@@ -6,6 +6,7 @@
   import { isForScreen } from '../../context/shortcuts.ts';
   import { t } from './messages.ts';
   import { folderName } from '../../client/folder-names.ts';
+  import { shortcutKey } from '../../ui/keyboard/shortcut-key.ts';
 
   interface Props {
     bucket: string | undefined;
@@ -43,7 +44,7 @@
   }
 
   function onkeydown(event: KeyboardEvent): void {
-    if (event.key !== '/' || !isForScreen(app, event)) return;
+    if (shortcutKey(event) !== '/' || !isForScreen(app, event)) return;
     event.preventDefault();
     field?.focus();
     field?.select();

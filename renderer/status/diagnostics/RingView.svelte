@@ -17,6 +17,7 @@
   import RingTables from './RingTables.svelte';
   import Traffic from './Traffic.svelte';
   import Unanswered from '../../context/LoadingState.svelte';
+  import { shortcutKey } from '../../ui/keyboard/shortcut-key.ts';
   import { t } from './messages.ts';
 
   interface Props {
@@ -56,7 +57,7 @@
   });
 
   function onkeydown(event: KeyboardEvent): void {
-    if (event.key !== 't' || !isForScreen(app, event)) return;
+    if (shortcutKey(event) !== 't' || !isForScreen(app, event)) return;
     event.preventDefault();
     screen.showsTable = !screen.showsTable;
   }

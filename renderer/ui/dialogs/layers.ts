@@ -2,6 +2,7 @@
  * Tracks whether a dialog, popover or menu was open when a key was pressed, in which case the screen must ignore the
  * key. The check runs in the capture phase, because Esc closes the layer before the screen's handler runs.
  */
+import { hasCommandModifier } from '../keyboard/shortcut-key.ts';
 
 export const OPEN_LAYER = '[role="dialog"], [role="menu"]';
 
@@ -30,7 +31,7 @@ export class Layers {
 
 /** Whether the key was pressed in a form field, or with a modifier. */
 export function isTyping(event: KeyboardEvent): boolean {
-  if (event.ctrlKey || event.metaKey || event.altKey) return true;
+  if (hasCommandModifier(event)) return true;
   const target = event.target;
   if (!(target instanceof HTMLElement)) return false;
   return target.isContentEditable || ['INPUT', 'TEXTAREA', 'SELECT'].includes(target.tagName);

@@ -1,3 +1,5 @@
+import { shortcutKey } from './shortcut-key.ts';
+
 export type Direction = 'undo' | 'redo';
 
 const trackedFields = new WeakSet<EventTarget>();
@@ -16,7 +18,7 @@ export function undoCommandOf(event: KeyboardEvent | InputEvent): Direction | un
   if (event instanceof InputEvent)
     return event.inputType === 'historyUndo' ? 'undo' : event.inputType === 'historyRedo' ? 'redo' : undefined;
   if (!(event.ctrlKey || event.metaKey) || event.altKey) return undefined;
-  const letter = event.key.toLowerCase();
+  const letter = shortcutKey(event);
   if (letter === 'y' || (letter === 'z' && event.shiftKey)) return 'redo';
   return letter === 'z' ? 'undo' : undefined;
 }

@@ -20,6 +20,7 @@
   import { leavePage } from './leave-page.ts';
   import { focusFirstOf, recoverFocus } from '../../ui/keyboard/focus.ts';
   import { getPanes } from '../../context/panes.svelte.ts';
+  import { shortcutKey } from '../../ui/keyboard/shortcut-key.ts';
   import { t } from './messages.ts';
 
   interface Props {
@@ -68,7 +69,7 @@
     if (event.key === 'Escape' && !event.defaultPrevented && !event.isComposing && !app.layers.wasCovered(event))
       return leavePage(app, entry);
     if (event.defaultPrevented || !(event.ctrlKey || event.metaKey)) return;
-    const key = event.key.toLowerCase();
+    const key = shortcutKey(event);
     // ⌘H hides the window on a Mac, so history is Ctrl+H there too.
     const isHistory = key === 'h' && event.ctrlKey;
     const isWide = key === 'f' && event.shiftKey;

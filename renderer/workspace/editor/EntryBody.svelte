@@ -14,6 +14,7 @@
   import { picturesOf } from '../../content/notes/links.ts';
   import WithSidePanel from '../../content/outline/WithSidePanel.svelte';
   import Later from '../../ui/Lazy.svelte';
+  import { shortcutKey } from '../../ui/keyboard/shortcut-key.ts';
   import { formArea } from './chunks.ts';
   import { noteBar } from './text/text-chunks.ts';
   import type { TextEditor } from './text/codemirror.ts';
@@ -40,7 +41,7 @@
   const fault = $derived(form.shape?.form === 'none' && form.shape.is === 'fault' ? form.shape.fault : null);
 
   function onkeydown(event: KeyboardEvent): void {
-    const letter = event.key.toLowerCase();
+    const letter = shortcutKey(event);
     if (
       !(event.ctrlKey || event.metaKey) ||
       event.altKey ||

@@ -27,6 +27,7 @@
   import { t } from './messages.ts';
   import { visibleFolder } from '../../client/folder-names.ts';
   import { windowStorage } from '../../client/window-storage.ts';
+  import { shortcutKey } from '../../ui/keyboard/shortcut-key.ts';
 
   interface Props {
     bucket: string;
@@ -93,11 +94,12 @@
     if (!(target instanceof Element) || !isInList(target)) return false;
     if (event.defaultPrevented || event.altKey || app.layers.wasCovered(event)) return false;
     const hasModifier = event.ctrlKey || event.metaKey;
-    const by = STEPS[event.key];
-    if (hasModifier && event.key.toLowerCase() === 'a') void selection.chooseAll();
+    const key = shortcutKey(event);
+    const by = STEPS[key];
+    if (hasModifier && key === 'a') void selection.chooseAll();
     else if (event.shiftKey && by !== undefined) selection.extendTo(browser.selectedIndex + by);
-    else if (event.key === ' ' && target.closest('button, a') === null) selection.toggle(browser.selectedIndex);
-    else if (event.key === 'Escape' && selection.isActive) selection.clear();
+    else if (key === ' ' && target.closest('button, a') === null) selection.toggle(browser.selectedIndex);
+    else if (key === 'Escape' && selection.isActive) selection.clear();
     else return false;
     return true;
   }
@@ -111,23 +113,24 @@
   function act(event: KeyboardEvent): boolean {
     const elsewhere = event.target instanceof Element && event.target.closest('button, a') !== null;
     const { selected } = browser;
-    const by = STEPS[event.key];
+    const key = shortcutKey(event);
+    const by = STEPS[key];
     // Enter must then open the entry, rather than enter the open page.
     if (by !== undefined && document.activeElement?.matches('[data-open-page]') === true) focusFirstOf(LIST);
     if (by !== undefined) browser.select(browser.selectedIndex + by);
-    else if (event.key === 'Home') browser.select(0);
-    else if (event.key === 'End') void browser.selectLast();
-    else if (event.key === '/') searchField?.focus();
-    else if (event.key === 'd') app.router.go({ screen: 'trash', bucket });
-    else if (event.key === 'c' && selectedKey !== null) copiesOf = selectedKey;
-    else if (event.key === 'Backspace' && browser.folder !== '') browser.leave();
-    else if (event.key === 'Enter' && selected !== null && !elsewhere) open(selected);
-    else return !app.isReader && change(event);
+    else if (key === 'Home') browser.select(0);
+    else if (key === 'End') void browser.selectLast();
+    else if (key === '/') searchField?.focus();
+    else if (key === 'd') app.router.go({ screen: 'trash', bucket });
+    else if (key === 'c' && selectedKey !== null) copiesOf = selectedKey;
+    else if (key === 'Backspace' && browser.folder !== '') browser.leave();
+    else if (key === 'Enter' && selected !== null && !elsewhere) open(selected);
+    else return !app.isReader && change(key);
     return true;
   }
 
   /** Handles the keys that write. Returns true if the key was handled. */
-  function change({ key }: KeyboardEvent): boolean {
+  function change(key: string): boolean {
     if (key === 'n') app.overlays.showNewKey(bucket, null, browser.folder);
     else if (key === 'F2' && openKey === undefined) commands.move();
     else if (key === 'Delete' && commands.items.length > 0) commands.delete();

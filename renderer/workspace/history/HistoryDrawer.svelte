@@ -21,6 +21,7 @@
   import { t } from './messages.ts';
   import Message from '../../ui/Message.svelte';
   import { visibleFolder } from '../../client/folder-names.ts';
+  import { shortcutKey } from '../../ui/keyboard/shortcut-key.ts';
 
   interface Props {
     bucket: string;
@@ -77,14 +78,15 @@
   };
 
   function onkeydown(event: KeyboardEvent): void {
+    const key = shortcutKey(event);
     // E toggles the source view with or without Ctrl, as in the editor.
-    const isTurn = event.key.toLowerCase() === 'e' && !event.altKey && !event.defaultPrevented;
+    const isTurn = key === 'e' && !event.altKey && !event.defaultPrevented;
     if (!isTurn && (event.ctrlKey || event.metaKey || event.altKey || event.defaultPrevented)) return;
-    const by = STEPS[event.key];
+    const by = STEPS[key];
     const isInText = event.target instanceof Element && event.target.closest('[data-scrolls]') !== null;
     if (isTurn) history.isPage = !history.isPage;
-    else if (by !== undefined && !(isInText && event.key.length > 1)) history.choose(history.index + by);
-    else if (event.key === 'r' && !app.isReader) void restore();
+    else if (by !== undefined && !(isInText && key.length > 1)) history.choose(history.index + by);
+    else if (key === 'r' && !app.isReader) void restore();
     else return;
     event.preventDefault();
   }

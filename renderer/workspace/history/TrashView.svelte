@@ -23,6 +23,7 @@
   import Message from '../../ui/Message.svelte';
   import { visibleFolder } from '../../client/folder-names.ts';
   import { liveQuery } from '../../client/live-query.svelte.ts';
+  import { shortcutKey } from '../../ui/keyboard/shortcut-key.ts';
 
   interface Props {
     /** `undefined` for all folders. */
@@ -55,11 +56,12 @@
   function act(event: KeyboardEvent): boolean {
     const elsewhere = event.target instanceof Element && event.target.closest('button, a') !== null;
     const row = trash.rows[trash.selected];
-    if (event.key === 'j' || event.key === 'ArrowDown') trash.select(trash.selected + 1);
-    else if (event.key === 'k' || event.key === 'ArrowUp') trash.select(trash.selected - 1);
-    else if (event.key === 'r' && !app.isReader && row !== undefined) void trash.undelete(row);
-    else if (event.key === 'Enter' && row !== undefined && !elsewhere) looking = row;
-    else if (event.key === 'd' || event.key === 'Escape') app.router.go(back);
+    const key = shortcutKey(event);
+    if (key === 'j' || key === 'ArrowDown') trash.select(trash.selected + 1);
+    else if (key === 'k' || key === 'ArrowUp') trash.select(trash.selected - 1);
+    else if (key === 'r' && !app.isReader && row !== undefined) void trash.undelete(row);
+    else if (key === 'Enter' && row !== undefined && !elsewhere) looking = row;
+    else if (key === 'd' || key === 'Escape') app.router.go(back);
     else return false;
     return true;
   }

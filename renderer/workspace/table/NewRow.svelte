@@ -7,6 +7,7 @@
   import ErrorText from '../../ui/feedback/ErrorText.svelte';
   import { NewRowState } from './saving/new-row.svelte.ts';
   import { blockIn } from '../../ui/platform/clipboard-blocks.ts';
+  import { shortcutKey } from '../../ui/keyboard/shortcut-key.ts';
   import { TypeAhead } from './cells/type-ahead.ts';
   import { t } from './messages.ts';
 
@@ -71,8 +72,8 @@
   }
 
   /** The empty input has no typing to undo, so the shortcut takes back the last row. */
-  function isUndo({ key, ctrlKey, metaKey, shiftKey }: KeyboardEvent): boolean {
-    return key === 'z' && (ctrlKey || metaKey) && !shiftKey && row.name === '';
+  function isUndo(event: KeyboardEvent): boolean {
+    return shortcutKey(event) === 'z' && (event.ctrlKey || event.metaKey) && !event.shiftKey && row.name === '';
   }
 
   function onkeydown(event: KeyboardEvent): void {

@@ -26,6 +26,7 @@
   import { t } from './messages.ts';
   import { visibleFolder } from '../../client/folder-names.ts';
   import type { RowGroup } from '../../../main/shared/table/row-order.ts';
+  import { shortcutKey } from '../../ui/keyboard/shortcut-key.ts';
   import { groupPreset } from './adding/presets.ts';
   import { columnsInSight, indexesOf, linesInSight, Slots } from './model/viewport.ts';
 
@@ -267,7 +268,7 @@
     const hasModifier = event.ctrlKey || event.metaKey;
     if (mark.row === undefined) return false;
     if (addsToGroup(event)) return true;
-    if (hasModifier && event.key.toLowerCase() === 'd') void records.report(editing.fillDown());
+    if (hasModifier && shortcutKey(event) === 'd') void records.report(editing.fillDown());
     else if (hasModifier) return false;
     else if (event.key === 'Enter') records.enter();
     else if (event.key === 'F2') records.edit();

@@ -10,6 +10,7 @@
   import type { FolderView } from './folder-view.svelte.ts';
   import type { RecordTable } from './record-table.svelte.ts';
   import { NAME_COLUMN } from '../../../main/shared/table/rows.ts';
+  import { shortcutKey } from '../../ui/keyboard/shortcut-key.ts';
   import ColumnFilterButton from './ColumnFilterButton.svelte';
   import { getColumnCommands } from './heading/column-commands.svelte.ts';
   import ColumnMenu from './heading/ColumnMenu.svelte';
@@ -71,9 +72,8 @@
       openMenu(event, event.target.closest<HTMLElement>('[role=columnheader]')?.dataset['name']);
   }
 
-  /** Compares the code, because Option+M types µ on a Mac. So does AltGr+M, which includes Ctrl, on German keyboards. */
-  function isMenuKey({ altKey, ctrlKey, code }: KeyboardEvent): boolean {
-    return altKey && !ctrlKey && code === 'KeyM';
+  function isMenuKey(event: KeyboardEvent): boolean {
+    return event.altKey && !event.ctrlKey && shortcutKey(event) === 'm';
   }
 
   function onGridKey(event: KeyboardEvent): void {

@@ -40,6 +40,7 @@
   import NewRowDialog from './adding/NewRowDialog.svelte';
   import PasteOfferDialog from './pasting/PasteOfferDialog.svelte';
   import { windowStorage } from '../../client/window-storage.ts';
+  import { shortcutKey } from '../../ui/keyboard/shortcut-key.ts';
 
   interface Props {
     bucket: string;
@@ -113,10 +114,11 @@
       !event.defaultPrevented &&
       !app.layers.wasCovered(event) &&
       openKey === undefined;
-    const isFind = hasModifier && event.key.toLowerCase() === 'f';
+    const key = shortcutKey(event);
+    const isFind = hasModifier && key === 'f';
     if (!isFind && !isForScreen(app, event)) return;
-    if (isFind || event.key === '/') filterField?.focus();
-    else if (event.key === 'n') records.create();
+    if (isFind || key === '/') filterField?.focus();
+    else if (key === 'n') records.create();
     else return;
     event.preventDefault();
   }

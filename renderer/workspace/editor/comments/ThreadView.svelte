@@ -13,6 +13,7 @@
   import ErrorText from '../../../ui/feedback/ErrorText.svelte';
   import { modifierKey } from '../../../ui/keyboard/modifier-key.ts';
   import { notify } from '../../../ui/feedback/notices.ts';
+  import { shortcutKey } from '../../../ui/keyboard/shortcut-key.ts';
   import CommentItem from './CommentItem.svelte';
   import Composer from './Composer.svelte';
   import { Thread } from './thread.svelte.ts';
@@ -101,7 +102,7 @@
   }
 
   function onkeydown(event: KeyboardEvent): void {
-    if (!(event.ctrlKey || event.metaKey) || !event.shiftKey || event.altKey || event.key.toLowerCase() !== 'm') return;
+    if (!(event.ctrlKey || event.metaKey) || !event.shiftKey || event.altKey || shortcutKey(event) !== 'm') return;
     event.preventDefault();
     if (!app.layers.wasCovered(event)) void (app.isReader ? show() : compose());
   }

@@ -10,6 +10,7 @@
   import RecordPage from '../page/RecordPage.svelte';
   import type { LiveTyping } from '../remote/live-typing.svelte.ts';
   import type { Pictures } from '../../../content/files/picture-store.ts';
+  import { shortcutKey } from '../../../ui/keyboard/shortcut-key.ts';
 
   interface Props {
     form: Form;
@@ -57,7 +58,7 @@
   }
 
   function command(event: KeyboardEvent): boolean {
-    if (event.key.toLowerCase() !== 's' || form.entry.invalidReason === null) return handleUndo(event);
+    if (shortcutKey(event) !== 's' || form.entry.invalidReason === null) return handleUndo(event);
     area?.querySelector<HTMLElement>('[aria-invalid="true"]')?.focus();
     return true;
   }

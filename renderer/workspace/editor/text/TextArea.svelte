@@ -25,6 +25,7 @@
   import { getTypedAhead } from './typed-ahead.ts';
   import type { BodyText } from '../page/body-text.svelte.ts';
   import { t } from '../messages.ts';
+  import { shortcutKey } from '../../../ui/keyboard/shortcut-key.ts';
 
   interface Props {
     entry: Entry;
@@ -88,7 +89,7 @@
 
   /** Ctrl+F searches the open text, wherever the focus is. Beside a table, a body is searched only from its page. */
   function onkeydown(event: KeyboardEvent): void {
-    if (!(event.ctrlKey || event.metaKey) || event.altKey || event.shiftKey || event.key.toLowerCase() !== 'f') return;
+    if (!(event.ctrlKey || event.metaKey) || event.altKey || event.shiftKey || shortcutKey(event) !== 'f') return;
     if (event.defaultPrevented || editor === null || app.layers.wasCovered(event)) return;
     if (body !== undefined && document.activeElement?.closest('[data-testid="editor"]') === null) return;
     event.preventDefault();

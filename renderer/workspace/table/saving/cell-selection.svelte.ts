@@ -4,6 +4,7 @@
  */
 import { NAME_COLUMN } from '../../../../main/shared/table/rows.ts';
 import type { RecordTable } from '../record-table.svelte.ts';
+import { shortcutKey } from '../../../ui/keyboard/shortcut-key.ts';
 
 const STEPS: Readonly<Record<string, readonly [rows: number, columns: number]>> = {
   ArrowDown: [1, 0],
@@ -115,7 +116,7 @@ export class CellSelection {
     const from = event.shiftKey ? this.head : this;
     if (rows !== 0 || columns !== 0)
       this.step(isFar ? rows * last : rows, isFar ? columns * this.#table.columns.length : columns, event.shiftKey);
-    else if (isFar && event.key.toLowerCase() === 'a') this.selectAll();
+    else if (isFar && shortcutKey(event) === 'a') this.selectAll();
     else if (isFar && event.key === ' ') this.#select({ ...this.area, top: 0, bottom: last });
     else if (event.shiftKey && event.key === ' ')
       this.#select({ ...this.area, left: 0, right: this.#table.columns.length - 1 });

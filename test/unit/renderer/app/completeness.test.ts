@@ -92,8 +92,8 @@ const WRITTEN: Readonly<Record<string, string>> = {
 
 /** Extracts the key names that the source compares, switches on or looks up. */
 function keysIn(text: string): readonly string[] {
-  const compared = [...text.matchAll(/\b(?:key|letter)(?:\.toLowerCase\(\))?\s*[!=]==\s*'([^']+)'/g)];
-  const cases = text.includes('event.key') ? [...text.matchAll(/case '([^' ]{1,12})':/g)] : [];
+  const compared = [...text.matchAll(/\b(?:key|letter|shortcutKey\(event\))\s*[!=]==\s*'([^']+)'/g)];
+  const cases = /event\.key|shortcutKey\(/.test(text) ? [...text.matchAll(/case '([^' ]{1,12})':/g)] : [];
   const tables = [...text.matchAll(/(?:STEPS|steps)\b[^=]*= \{([^;]*?)\}\s*;/g)].flatMap(([, body]) => [
     ...(body ?? '').matchAll(/(?:^|[{,\s])([A-Za-z]+):/g),
   ]);

@@ -16,6 +16,7 @@
   import { t } from '../messages.ts';
   import { syncText } from '../sync-text.ts';
   import ErrorText from '../../../../ui/feedback/ErrorText.svelte';
+  import { shortcutKey } from '../../../../ui/keyboard/shortcut-key.ts';
   import type { DeclaredRecord } from './declared-record.svelte.ts';
 
   interface Props {
@@ -80,7 +81,7 @@
 
   function onkeydown(event: KeyboardEvent): void {
     if (typed === undefined || event.isComposing) return;
-    if (event.key === 'Enter' || ((event.ctrlKey || event.metaKey) && event.key.toLowerCase() === 's')) takeStock();
+    if (event.key === 'Enter' || ((event.ctrlKey || event.metaKey) && shortcutKey(event) === 's')) takeStock();
     else if (event.key === 'Escape' || undoCommandOf(event) === 'undo') {
       event.preventDefault();
       typed = undefined;

@@ -6,6 +6,7 @@
   import { CardDrag, type Dragged } from './card-drag.svelte.ts';
   import type { CardMoves } from './card-moves.svelte.ts';
   import type { RecordTable } from '../../record-table.svelte.ts';
+  import { shortcutKey } from '../../../../ui/keyboard/shortcut-key.ts';
 
   interface Props {
     label: string;
@@ -77,7 +78,7 @@
     const row = rows.find((other) => other.key === key);
     if (event.ctrlKey || event.metaKey) {
       // The window undoes or redoes a move after this handler has run.
-      if (row !== undefined && /^[yz]$/i.test(event.key)) setTimeout(() => void focusCard(row.key));
+      if (row !== undefined && /^[yz]$/.test(shortcutKey(event))) setTimeout(() => void focusCard(row.key));
       return;
     }
     // The arrow keys scroll a focused scroller.
