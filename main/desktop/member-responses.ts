@@ -3,6 +3,7 @@ import * as v from 'valibot';
 import { parseJsonOrNull, parseOrNull } from '../base/formats/parse.ts';
 import { titleOfRow } from '../shared/meaning/rows.ts';
 import { autoMerge } from '../shared/merge/auto-merge.ts';
+import { periodsOf } from '../shared/merge/periods.ts';
 import type { Waiting } from './quit-plan.ts';
 import type { DesktopFacts, MemberPhase } from './tray-model.ts';
 import { t } from './messages.ts';
@@ -129,14 +130,20 @@ const versionsSchema = v.object({
   movedTo: v.optional(v.unknown()),
 });
 
-/** Whether a conflict needs manual merging. An unreadable response counts as one that does. */
-export function needsManualMerge(answer: unknown): boolean {
+const calendarsSchema = v.object({
+  columns: v.array(v.object({ field: v.string(), kind: v.string(), deleted: v.exactOptional(v.boolean()) })),
+  views: v.array(v.looseObject({ layout: v.string() })),
+});
+
+/** Whether a conflict needs manual merging, given the results of `get` and `schema`. An unreadable conflict does. */
+export function needsManualMerge(answer: unknown, schema: unknown): boolean {
   const parsed = v.safeParse(versionsSchema, answer);
   if (!parsed.success) return true;
   const { siblings, base, baseIsOld, movedTo } = parsed.output;
   // The member carries a late edit over to the moved note.
   if (movedTo !== undefined) return false;
-  return siblings.length > 1 && autoMerge(siblings, baseIsOld === true ? undefined : base) === undefined;
+  const periods = periodsOf(parseOrNull(calendarsSchema, schema) ?? undefined);
+  return siblings.length > 1 && autoMerge(siblings, baseIsOld === true ? undefined : base, [], periods) === undefined;
 }
 
 const columnsSchema = v.object({ columns: v.array(v.unknown()) });

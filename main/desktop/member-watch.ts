@@ -205,7 +205,10 @@ export class MemberWatch {
       try {
         const isLeft =
           isAutoMergeOn(await this.#link?.call('getBucket', { bucket: one.bucket })) &&
-          !needsManualMerge(await this.#link?.call('get', { ...one, r: 'one' }));
+          !needsManualMerge(
+            await this.#link?.call('get', { ...one, r: 'one' }),
+            await this.#link?.call('schema', { bucket: one.bucket }),
+          );
         if (!isLeft) questions.push(one);
       } catch {
         // After one failure, skip the remaining lookups, which could each time out.

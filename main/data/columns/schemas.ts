@@ -7,9 +7,11 @@ import { listPages } from '../../base/engine/every-key.ts';
 import { EMPTY_SCHEMA } from '../../shared/columns/changes.ts';
 import { conditionColumn, intervalColumn } from '../../shared/columns/reminder-rules.ts';
 import { isSymbol, tokenize } from '../../shared/formula/tokens.ts';
+import { type Period, periodsOf } from '../../shared/merge/periods.ts';
 import { colourRules } from '../../shared/table/colour-rules.ts';
 import type { Access } from '../../base/engine/register-bucket.ts';
 import { isSetUp } from '../../base/engine/internal-buckets.ts';
+import { unlessRefused } from '../../base/engine/outcomes.ts';
 import type { KeyEngine } from '../../base/engine/steps.ts';
 import { encode, type Registers } from '../../base/formats/registers.ts';
 import { SchemaDraft, tableSchemaOf } from './schema-draft.ts';
@@ -37,6 +39,11 @@ const DECODED = new WeakMap<object, Map<string, DecodedSchema>>();
 
 export async function readSchema(engine: KeyEngine, bucket: string, access: Access = {}): Promise<TableSchema> {
   return tableSchemaOf((await SCHEMAS.read(engine, bucket, access)).registers);
+}
+
+/** The periods of a folder's calendars. A schema that cannot be read has none. */
+export async function readPeriods(engine: KeyEngine, bucket: string): Promise<readonly Period[]> {
+  return isSetUp(engine, COLUMNS_BUCKET) ? periodsOf(await unlessRefused(readSchema(engine, bucket))) : [];
 }
 
 /**

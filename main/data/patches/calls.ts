@@ -12,7 +12,7 @@ import { amendRecord } from '../records/disputes/amend.ts';
 import { titleOfRow } from '../../shared/meaning/rows.ts';
 import { defaultsOf, withFields } from '../../shared/columns/auto-values.ts';
 import { type ActorHost, autoContext } from '../columns/auto-context.ts';
-import { readSchema } from '../columns/schemas.ts';
+import { readPeriods, readSchema } from '../columns/schemas.ts';
 import { hasAddition } from '../counts/add.ts';
 import type { CountsHost } from '../counts/calls.ts';
 import { toAddition } from '../counts/counts.ts';
@@ -154,8 +154,9 @@ async function patchAndAdd(
     ? await amendOrRead(host, params, names.slice(fields.length), base?.shown)
     : {};
   const api = { ...recordApi(host), ...(shown && { get: () => Promise.resolve(shown) }) };
-  if (add.length === 0) return amended ?? applyRecordPatch(api, params);
-  const set = fields.length === 0 ? [] : (amended ?? (await applyRecordPatch(api, params))).applied;
+  const periods = params.seen && (await readPeriods(engineOf(host), params.bucket));
+  if (add.length === 0) return amended ?? applyRecordPatch(api, params, periods);
+  const set = fields.length === 0 ? [] : (amended ?? (await applyRecordPatch(api, params, periods))).applied;
   const isFirstWrite = fields.length === 0 && amended === undefined;
   const added = await host.session.counts.add(write, add, isFirstWrite ? base?.stored : undefined);
   return { ...withDispute(added, amended), applied: [...set, ...added.applied] };

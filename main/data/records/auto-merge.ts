@@ -36,7 +36,7 @@ export class AutoMerge {
       ownersOf: (bucket, key) => engine.ownersOf(bucket, key),
       clock: scope.clock,
       settleMoves: (name, read) => settle(moves, name, read),
-      readDeclaredColumns: async (bucket) => (await unlessRefused(readSchema(moves.keys.engine, bucket)))?.columns,
+      readSchema: (bucket) => unlessRefused(readSchema(moves.keys.engine, bucket)),
       failed,
     });
     scope.onStop(() => this.#merges.stop());

@@ -12,6 +12,7 @@ import { optional } from '../../base/formats/schemas.ts';
 import { encodeValue } from '../../base/formats/values.ts';
 import { readRecord, withField } from '../../shared/fields/record.ts';
 import { parseSource } from '../../shared/merge/json-source.ts';
+import { type Period, reversedByMerge } from '../../shared/merge/periods.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { readForWrite, readOptionsOf } from '../../shared/reads.ts';
 
@@ -36,11 +37,15 @@ export const fieldPatches = v.pipe(
 
 /**
  * A field whose condition fails is skipped. With `seen`, it is written anyway, but only `seen.context` is replaced:
- * the other person's edit of that field survives as a sibling.
+ * the other person's edit of that field survives as a sibling. So does an edit that would reverse one of `periods`.
  *
  * @throws ApiError if a change is unconditional and the key does not hold exactly one record.
  */
-export async function applyRecordPatch(api: Pick<Api, 'get' | 'put'>, params: Params<'patch'>): Promise<PatchResult> {
+export async function applyRecordPatch(
+  api: Pick<Api, 'get' | 'put'>,
+  params: Params<'patch'>,
+  periods: readonly Period[] = [],
+): Promise<PatchResult> {
   const { bucket, key, fields, seen, ...options } = params;
   const read = await readForWrite(options, (choice) => api.get({ bucket, key, ...readOptionsOf(options), ...choice }));
   const current = recordIn(read);
@@ -51,7 +56,10 @@ export async function applyRecordPatch(api: Pick<Api, 'get' | 'put'>, params: Pa
     current !== undefined && (ifOneOf?.includes(current.fields.get(field) ?? null) ?? true);
   const applied = seen === undefined ? fields.filter(holds) : fields;
   // A sibling must continue the text that its context stands for, or a count would get later movements twice.
-  const isCurrent = current !== undefined && (seen === undefined || fields.every(holds));
+  const isCurrent =
+    current !== undefined &&
+    (seen === undefined || fields.every(holds)) &&
+    reversedUnseen(current.text, params, periods).length === 0;
   const base = isCurrent ? current : seen && parseRecord(seen.text, seen.context);
   if (base === undefined) return { applied: [], text: null, context: read.context };
 
@@ -59,7 +67,7 @@ export async function applyRecordPatch(api: Pick<Api, 'get' | 'put'>, params: Pa
   const result = { applied: applied.map(({ field }) => field), text: base.text, context: base.context };
   if (changes.length === 0 && isConditional) return result;
 
-  const text = changes.reduce((source, { field, to }) => withField(source, field, to ?? undefined), base.text);
+  const text = withChanges(base.text, changes);
   const { context } = base;
   const contentType = read.siblings[0]?.contentType || 'application/json';
   /** @param identity Together with the caller's write id, identifies the write across retries. */
@@ -89,6 +97,21 @@ export async function applyRecordPatch(api: Pick<Api, 'get' | 'put'>, params: Pa
       write: { context: base.context, acks: 0, needed: 0, copies: [], siblings: 1, hereOnly: false },
     };
   }
+}
+
+export function withChanges(text: string, changes: readonly FieldPatch[]): string {
+  return changes.reduce((source, { field, to }) => withField(source, field, to ?? undefined), text);
+}
+
+/** The fields of the periods that a patch reverses in the current record, but not in the version that its user saw. */
+export function reversedUnseen(
+  current: string,
+  { fields, seen }: Pick<Params<'patch'>, 'fields' | 'seen'>,
+  periods: readonly Period[],
+): readonly string[] {
+  if (seen === undefined || periods.length === 0 || parseRecord(seen.text) === undefined) return [];
+  const versions = [current, withChanges(seen.text, fields)];
+  return reversedByMerge(withChanges(current, fields), versions, periods).flatMap(({ start, end }) => [start, end]);
 }
 
 /** The id under which the engine knows the write of a patch. */

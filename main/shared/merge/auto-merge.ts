@@ -11,6 +11,7 @@ import { withCurrentNames } from '../columns/renamed-record.ts';
 import { bodyFieldOf } from './body-field.ts';
 import { ABSENT, type Cell, type Decision } from './decision.ts';
 import { modelOf, buildMergedText, UNDECLARED, type MergeModel } from './merge-model.ts';
+import type { Period } from './periods.ts';
 import { groupAgreeing } from './stocktakings.ts';
 import { columnOf, mergeKindOf, representativeOf, type Version } from './versions.ts';
 
@@ -34,9 +35,10 @@ export function autoMerge(
   versions: readonly Version[],
   base: Version | undefined,
   specs: readonly ColumnSpec[] = [],
+  periods: readonly Period[] = [],
 ): Merged | undefined {
   if (versions.length < 2 || base === undefined || [base, ...versions].some(({ deleted }) => deleted)) return undefined;
-  const model = automaticModelOf(versions, base, specs);
+  const model = automaticModelOf(versions, base, specs, periods);
   const contentType = typeIn(model);
   const isNote = model.kind === 'text' && [base, ...versions].every((version) => isProse(version.contentType));
   const text = textIn(model, isNote);
@@ -47,6 +49,7 @@ export function automaticModelOf(
   versions: readonly Version[],
   base: Version,
   specs: readonly ColumnSpec[],
+  periods: readonly Period[],
 ): MergeModel {
   const kind = mergeKindOf([base, ...versions]);
   const current = (version: Version): Version => (kind === 'json' ? withCurrentNames(version, specs) : version);
@@ -54,7 +57,7 @@ export function automaticModelOf(
   const columns = groupAgreeing(versions.map(current), kind, before, specs).map((group) =>
     columnOf(representativeOf(group, before), kind),
   );
-  return modelOf({ kind, columns, base: columnOf(before, kind) }, { ...UNDECLARED, body: bodyFieldOf(specs) });
+  return modelOf({ kind, columns, base: columnOf(before, kind) }, { ...UNDECLARED, body: bodyFieldOf(specs), periods });
 }
 
 /** The result of each decision; `undefined` if a user has to decide. */

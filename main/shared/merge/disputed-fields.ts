@@ -8,6 +8,7 @@ import { ABSENT } from './decision.ts';
 import { decisionsIn } from './json-merge.ts';
 import { canonical, parseLossless } from './json-value.ts';
 import { buildMergedText } from './merge-model.ts';
+import type { Period } from './periods.ts';
 import type { Version } from './versions.ts';
 
 /**
@@ -18,8 +19,9 @@ export function disputedFieldsOf(
   versions: readonly Version[],
   base: Version,
   specs: readonly ColumnSpec[] = [],
+  periods: readonly Period[] = [],
 ): DisputedFields | undefined {
-  const model = automaticModelOf(versions, base, specs);
+  const model = automaticModelOf(versions, base, specs, periods);
   const { body, contentType } = model;
   const newest = versions.at(-1)?.value;
   if (body.kind !== 'json' || typeof newest !== 'string' || contentType?.verdict.state === 'choose') return undefined;

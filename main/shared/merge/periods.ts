@@ -2,7 +2,7 @@
  * Keeps a merge from putting the end of a period before its start. If 9:00–17:00 becomes 14:00–17:00 in one version and
  * 9:00–12:00 in another, each field has one change, but nobody has written 14:00–12:00.
  */
-import type { TableSchema } from '../../contract/data/tables.ts';
+import { fieldsOfText } from '../fields/resolved-record.ts';
 import { byStart, spanOf } from '../table/bookings.ts';
 import type { Cell, Decision } from './decision.ts';
 
@@ -12,18 +12,52 @@ export interface Period {
   readonly end: string;
 }
 
-export function periodsOf(schema: TableSchema | undefined): readonly Period[] {
+/** The part of a `TableSchema` that determines its periods. */
+interface Calendars {
+  readonly columns: readonly { readonly field: string; readonly kind: string; readonly deleted?: boolean }[];
+  readonly views: readonly { readonly layout: string; readonly by?: unknown; readonly until?: unknown }[];
+}
+
+/** A calendar that names no start uses the first date column. */
+export function periodsOf(schema: Calendars | undefined): readonly Period[] {
   const { columns = [], views = [] } = schema ?? {};
-  const isStored = (field: string | undefined): field is string =>
-    field !== undefined &&
+  const isStored = (field: unknown): field is string =>
+    typeof field === 'string' &&
     !columns.some((spec) => spec.field === field && (spec.deleted === true || spec.kind === 'formula'));
-  return views.flatMap(({ layout, by: start, until: end }) =>
+  const firstDate = columns.find(({ kind, deleted }) => kind === 'date' && deleted !== true)?.field;
+  return views.flatMap(({ layout, by: start = firstDate, until: end }) =>
     layout === 'calendar' && isStored(start) && isStored(end) && start !== end ? [{ start, end }] : [],
   );
 }
 
 export function isReversed(start: unknown, end: unknown): boolean {
   return spanOf(start, end)?.isReversed === true;
+}
+
+/**
+ * The periods that are reversed in a merged record, unless a version with the same start or end is reversed too.
+ * @param versions The JSON texts that `merged` combines.
+ */
+export function reversedByMerge(
+  merged: string,
+  versions: readonly string[],
+  periods: readonly Period[],
+): readonly Period[] {
+  return periods.filter((period) => {
+    const [start, end] = datesIn(merged, period);
+    const isCause = (version: string): boolean => {
+      const [ownStart, ownEnd] = datesIn(version, period);
+      return (ownStart === start || ownEnd === end) && isReversed(ownStart, ownEnd);
+    };
+    return isReversed(start, end) && !versions.some(isCause);
+  });
+}
+
+function datesIn(record: string, { start, end }: Period): readonly unknown[] {
+  const fields = fieldsOfText(record);
+  return [start, end].map((field): unknown =>
+    JSON.parse(fields?.find(({ name }) => name === field)?.written ?? 'null'),
+  );
 }
 
 /**

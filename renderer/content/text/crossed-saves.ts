@@ -27,7 +27,7 @@ export function joinSaves(
   { siblings, base, baseIsOld }: ReadResult,
   savedText: string,
   findSave: (version: Sibling, text: string) => PublishedSave | undefined,
-  declared?: Sides['declared'],
+  { declared, periods }: Pick<Sides, 'declared' | 'periods'> = {},
 ): JoinedSaves | undefined {
   if (base?.encoding !== 'utf8' || base.value === null || baseIsOld === true) return undefined;
   const { value: common, contentType, writtenBy: author } = base;
@@ -45,7 +45,7 @@ export function joinSaves(
   let [text, own] = [first.text, first.edits];
   let splices: readonly TypedSplice[] = [];
   for (const save of saves.filter((one) => one !== first)) {
-    const sides = { common, mine: text, theirs: save.text, contentType, declared };
+    const sides = { common, mine: text, theirs: save.text, contentType, declared, periods };
     const typed = { own, others: save.edits, isFirst: goesFirst(save, first, author) };
     const next = mergeEditorText(sides) ?? interleave(sides, typed);
     if (next === undefined) return undefined;

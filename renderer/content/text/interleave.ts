@@ -72,12 +72,12 @@ function withBodyInterleaved(sides: Sides, { own, others, isFirst }: Typed): Sid
   });
 }
 
-function interleaveJson({ common, mine, theirs, declared = new Map() }: Sides): string | undefined {
+function interleaveJson({ common, mine, theirs, declared = new Map(), periods }: Sides): string | undefined {
   const [base, ...columns] = [common, mine, theirs].map((value) =>
     columnOf({ value, contentType: 'application/json', encoding: 'utf8', deleted: false, dot: '' }, 'json'),
   );
   if (base === undefined || [base, ...columns].some(({ json }) => json === undefined)) return undefined;
-  const model = modelOf({ kind: 'json', columns, base }, { shown: (name) => name, declared });
+  const model = modelOf({ kind: 'json', columns, base }, { shown: (name) => name, declared, periods });
   const cells = new Map(
     model.decisions.map((decision) => [decision, joinedOf(decision.verdict) ?? interleaveCell(decision)]),
   );

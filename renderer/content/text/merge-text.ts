@@ -4,6 +4,7 @@ import { autoMerge } from '../../../main/shared/merge/auto-merge.ts';
 import type { DeclaredField } from '../../../main/shared/merge/decision.ts';
 import { bodyFieldOf } from '../../../main/shared/merge/body-field.ts';
 import { specsOf } from '../../../main/shared/merge/json-merge.ts';
+import type { Period } from '../../../main/shared/merge/periods.ts';
 import type { Version } from '../../../main/shared/merge/versions.ts';
 import { bodyIn, withBody } from './record-body.ts';
 import { withTablesMerged, type Texts } from './table-merge.ts';
@@ -13,6 +14,7 @@ export interface Sides extends Texts {
   readonly contentType: string;
   /** The declared columns of a record's folder. */
   readonly declared?: ReadonlyMap<string, DeclaredField> | undefined;
+  readonly periods?: readonly Period[] | undefined;
 }
 
 /**
@@ -48,7 +50,7 @@ export function withBodyMerged(
   return { ...sides, common: merged(sides.common), mine: merged(sides.mine), theirs: merged(sides.theirs) };
 }
 
-export function mergeAsMember({ common, mine, theirs, contentType, declared }: Sides): string | undefined {
+export function mergeAsMember({ common, mine, theirs, contentType, declared, periods }: Sides): string | undefined {
   if (mine === common || mine === theirs) return theirs;
   if (theirs === common) return mine;
   const [base, ...sides] = [common, theirs, mine].map((value, at): Version => ({
@@ -58,7 +60,7 @@ export function mergeAsMember({ common, mine, theirs, contentType, declared }: S
     deleted: false,
     dot: `side:${at}`,
   }));
-  return autoMerge(sides, base, specsOf(declared))?.value;
+  return autoMerge(sides, base, specsOf(declared), periods)?.value;
 }
 
 /** Three-way merge of a single value. Returns `undefined` if both sides changed it differently. */

@@ -9,6 +9,8 @@ import type { CountedRead } from '../../../base/formats/entity-tags.ts';
 import { contextOf, covering, dotOf, hashOfParts } from '../../../base/formats/versions.ts';
 import type { KeyName } from '../../../contract/index.ts';
 import { fieldsOfText } from '../../../shared/fields/resolved-record.ts';
+import { reversedByMerge } from '../../../shared/merge/periods.ts';
+import { readPeriods } from '../../columns/schemas.ts';
 import { isOneNote, needsFollowing } from '../late/follow.ts';
 import { isFollowedIn, type MovePorts } from '../ports.ts';
 import { aligned, counted, isSameRecord, marksFor, utf8TextOf } from '../record/counted.ts';
@@ -33,7 +35,8 @@ export interface Dispute extends Sides {
 }
 
 /**
- * @returns `undefined` unless the siblings are one record with a base. `unclear` if that base cannot be used.
+ * @returns `undefined` unless the siblings are one record with a base. `unclear` if that base cannot be used, or if
+ * joining the amendments would put an end before its start.
  * @throws ApiError if the log of moves or the history cannot be read.
  */
 export async function readDispute(
@@ -63,7 +66,10 @@ export async function readDispute(
   const later = history.filter((one) => isRecord(one) && beyond(only(dotOf(one.dot)), base).upper.size > 0);
   const members = (ports.keys.engine.members?.() ?? []).map(({ record }) => record.member);
   const sides = sidesOf({ siblings, base, earlier: await Promise.all(later.map(align)), members });
-  return sides === undefined ? 'unclear' : { ...found, ...sides };
+  if (sides === undefined) return 'unclear';
+  const [periods, texts] = [await readPeriods(ports.keys.engine, name.bucket), siblings.map(textOf)];
+  const reversesPeriod = sides.sides.some(({ text }) => reversedByMerge(text, texts, periods).length > 0);
+  return reversesPeriod ? 'unclear' : { ...found, ...sides };
 }
 
 export function oldestFirst(sides: readonly Side[]): readonly Side[] {

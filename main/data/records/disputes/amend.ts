@@ -23,13 +23,14 @@ import type {
   ReadResult,
   WriteResult,
 } from '../../../contract/index.ts';
-import { withField } from '../../../shared/fields/record.ts';
 import { isSameJson } from '../../../shared/merge/disputed-fields.ts';
+import { type Period, reversedByMerge } from '../../../shared/merge/periods.ts';
 import { t } from '../../../shared/messages/errors.ts';
 import { readForWrite, readOptionsOf } from '../../../shared/reads.ts';
+import { readPeriods } from '../../columns/schemas.ts';
 import { type MovePorts, movePortsOf } from '../../moves/ports.ts';
 import { hasWrite } from '../conditions.ts';
-import { parseRecord, patchWriteId } from '../patch.ts';
+import { parseRecord, patchWriteId, reversedUnseen, withChanges } from '../patch.ts';
 import {
   amendmentMarks,
   beyond,
@@ -102,7 +103,8 @@ export async function amendRecord(
     );
   const attempt = { patch, patchId, shown, put, self, nowMs: engine.clock.wallMs() };
   if (isRetry) return repeat(attempt, read, state);
-  if (dispute !== undefined && state !== undefined) return amend(attempt, dispute, state, counts);
+  if (dispute !== undefined && state !== undefined)
+    return amend(attempt, dispute, state, counts, await readPeriods(engine, bucket));
   // A write with such a context would decide the conflict.
   if (read.siblings.filter(({ dot }) => covers(seenBy(patch), dotOf(dot))).length > 1)
     throw new ApiError('HAS_SIBLINGS', t.phrase('mergeFirst'));
@@ -141,14 +143,21 @@ async function amend(
   dispute: Dispute,
   { disputed, merged }: DisputedFields,
   counts: readonly string[],
+  periods: readonly Period[],
 ): Promise<PatchResult | undefined> {
   const { fields, seen } = attempt.patch;
   const [now, before] = [merged, textOf(dispute.base)].map((text) => parseRecord(text)?.fields);
-  const holds = ({ field, ifOneOf }: FieldPatch): boolean => ifOneOf?.includes(now?.get(field) ?? null) ?? true;
+  const reversed = reversedUnseen(merged, attempt.patch, periods);
+  const holds = ({ field, ifOneOf }: FieldPatch): boolean =>
+    !reversed.includes(field) && (ifOneOf?.includes(now?.get(field) ?? null) ?? true);
   const isChange = ({ field, to }: FieldPatch): boolean => (now?.get(field) ?? null) !== to;
   const rivals = seen === undefined ? [] : fields.filter((one) => !holds(one) && isChange(one));
   const refused = [
     ...[...fields.map(({ field }) => field), ...counts].filter((field) => disputed.includes(field)),
+    ...periods
+      .filter(({ start, end }) => disputed.includes(start) !== disputed.includes(end))
+      .filter((period) => reversesSomeSides(dispute, fields.filter(holds), period))
+      .flatMap(({ start, end }) => [start, end]),
     // A sibling with the value of the base would look like no change.
     ...rivals.filter(({ field, to }) => isSameJson(before?.get(field), to ?? undefined)).map(({ field }) => field),
   ];
@@ -212,8 +221,10 @@ function amendmentsOf(
     });
 }
 
-function withChanges(text: string, changes: readonly FieldPatch[]): string {
-  return changes.reduce((source, { field, to }) => withField(source, field, to ?? undefined), text);
+/** Whether the changes would reverse the period in some sides, but not in all. */
+function reversesSomeSides({ sides }: Dispute, changes: readonly FieldPatch[], period: Period): boolean {
+  const reversed = sides.filter(({ text }) => reversedByMerge(withChanges(text, changes), [text], [period]).length > 0);
+  return reversed.length > 0 && reversed.length < sides.length;
 }
 
 /** The number of sides of which the context has any write. */

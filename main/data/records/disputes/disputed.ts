@@ -4,6 +4,7 @@ import { unlessRefused } from '../../../base/engine/outcomes.ts';
 import { mergeVersionOf } from '../../../base/formats/values.ts';
 import type { DisputedFields, KeyName } from '../../../contract/index.ts';
 import { disputedFieldsOf } from '../../../shared/merge/disputed-fields.ts';
+import { periodsOf } from '../../../shared/merge/periods.ts';
 import { readSchema } from '../../columns/schemas.ts';
 import { type Dispute, oldestFirst, readDispute } from '../../moves/disputes/dispute.ts';
 import type { MovePorts } from '../../moves/ports.ts';
@@ -25,5 +26,5 @@ export async function disputedFieldsIn(
 ): Promise<DisputedFields | undefined> {
   const schema = await unlessRefused(readSchema(ports.keys.engine, bucket));
   const versions = oldestFirst(sides).map(({ head, text }) => ({ ...mergeVersionOf(head), value: text }));
-  return disputedFieldsOf(versions, { ...mergeVersionOf(base), value: baseText }, schema?.columns);
+  return disputedFieldsOf(versions, { ...mergeVersionOf(base), value: baseText }, schema?.columns, periodsOf(schema));
 }

@@ -4,7 +4,6 @@
    * input is replaced while the user types.
    */
   import { onDestroy, untrack } from 'svelte';
-  import { declaredFields } from '../../../../main/shared/fields/column-types.ts';
   import type { RecordField } from '../../../../main/shared/fields/record.ts';
   import { keyId } from '../../../../main/shared/same-key.ts';
   import { getApp } from '../../../context/app.svelte.ts';
@@ -33,7 +32,7 @@
   const record = untrack(() => new DeclaredRecord(app, entry));
   onDestroy(() => record.close());
   $effect(() => {
-    if (record.schema.isLoaded) record.entry.declared = declaredFields(record.schema.columns);
+    if (record.schema.isLoaded) record.entry.setSchema(record.schema);
   });
   $effect(() => form.printAs(printedRecord(record, () => fields, pictures)));
 </script>
