@@ -139,7 +139,7 @@ export function toReadResult(outcome: CountedRead, whoIs: WhoIs): ReadResult {
     ...(etag !== undefined && { etag }),
     siblings: siblings.map((sibling) => toSibling(sibling, whoIs, asLastChanged(sibling))),
     ...(base === undefined ? {} : { base: toSibling(base, whoIs, asLastChanged(base)) }),
-    ...(isBaseOld === true && { baseIsOld: true }),
+    ...(isBaseOld === true && { baseIsOld: true, ...(outcome.hasResolutions && { hasResolutions: true }) }),
     replies: replies.map(({ member, role }) => ({ member, role })),
     needed,
     acks,

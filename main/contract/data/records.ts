@@ -243,6 +243,8 @@ export interface ReadResult {
   readonly base?: Sibling;
   /** Some siblings share a later ancestor than `base`. Compared with `base`, a reverted change looks like no change. */
   readonly baseIsOld?: true;
+  /** With `baseIsOld`: the siblings are different resolutions of one conflict, and `base` is one of its versions. */
+  readonly hasResolutions?: true;
   /** The record has moved to this key. A value among `siblings` is a late edit that is about to follow it. */
   readonly movedTo?: KeyName;
   /** Two people moved the record at the same time, and this was the other key. `keepTitle` or a move decides. */

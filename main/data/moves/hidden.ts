@@ -38,7 +38,7 @@ export async function readWithin<T extends object>(
   params: Params<'get'>,
 ): Promise<T> {
   const shown = withoutHiddenKeys(result, grant);
-  const { base, baseIsOld: _, ...rest }: Pick<ReadResult, 'base' | 'baseIsOld'> = shown;
+  const { base, baseIsOld: _, hasResolutions: __, ...rest }: Partial<ReadResult> = shown;
   if (base === undefined) return shown;
   const isShown = await unlessRefused(
     shownAt(movePortsOf(openKeys(engine, { timeoutMs: params.timeoutMs })), params, grant),
