@@ -256,7 +256,7 @@ test('a draft’s choices are never applied to other decisions', () => {
   fc.assert(
     fc.property(record, records, records, fc.nat(4), (base, before, after, column) => {
       const model = mergeModel(jsonReading(base, before));
-      const state = { choices: allFrom(model, column % model.columns.length), past: [], typing: null };
+      const state = { choices: allFrom(model, column % model.columns.length), past: [], typing: null, unplaced: [] };
       const draft = readDraft(writeDraft('c0', model, state)) ?? assert.fail();
       assert.deepEqual(restoreMergeDraft(draft, 'c0', model), { resolution: state, lost: 0 });
       const other = mergeModel(jsonReading(base, after));

@@ -17,20 +17,29 @@ import {
   onlyEditOf,
   withColumns,
   withoutImplied,
+  withSchema,
   type MergeModel,
   type MergeRead,
 } from './model/merge-model.ts';
 import { computeMergeOutcome } from './model/outcome.ts';
 import { inDisplayOrder } from './model/display-order.ts';
+import { chosenCell, reduce, UNTOUCHED, type Action, type Choice, type Choices } from './model/resolution.ts';
+import { carryOver, snapshotOf } from './model/carry-over.ts';
 import {
-  choicesForColumn,
-  carryOver,
-  chosenCell,
-  reduce,
-  UNTOUCHED,
-  type Action,
-  type Choice,
-} from './model/resolution.ts';
+  answersFrom,
+  countsOf,
+  discardedBy,
+  isSelected,
+  optionsOf,
+  questionsOf,
+  stateOf,
+  wholeVersion,
+  type Discarded,
+  type MergeCounts,
+  type Option,
+  type Question,
+  type QuestionState,
+} from './model/questions.ts';
 import { isUndone, undoOf, undoStep, type Saved, type Undo, type WriteApi } from './model/saving.ts';
 import { savePlan } from './model/save-plan.ts';
 import { isChange, displayMessageOf } from '../../client/client.ts';
@@ -63,6 +72,8 @@ export type DecisionState = 'auto' | 'chosen' | 'open' | 'invalid';
 /** With more versions than this, the default layout is `variants`. */
 const COLUMNS_MAX = 5;
 
+const NO_COUNTS: MergeCounts = { questions: 0, resolved: 0, automatic: 0, overruled: 0 };
+
 export class Merge {
   readonly name: KeyName;
   readonly #ports: MergePorts;
@@ -94,17 +105,23 @@ export class Merge {
 
   /** The model in dot order. Results are built from it, so they are the same on every device. */
   readonly #dotOrdered: MergeModel | null = $derived(
-    this.read === null ? null : mergeModel(this.read, this.read.specs),
+    this.read === null ? null : withoutImplied(mergeModel(this.read, this.read.specs, this.read.periods)),
   );
   readonly #dotOrderedById: ReadonlyMap<string, Decision> = $derived(
     new Map(this.#dotOrdered?.decisions.map((decision) => [decision.id, decision])),
   );
   /** The model in display order. */
   readonly model: MergeModel | null = $derived.by(() =>
-    this.#dotOrdered === null
-      ? null
-      : inDisplayOrder(withoutImplied(this.#dotOrdered), this.#ports.self, this.#shownAuthors),
+    this.#dotOrdered === null ? null : inDisplayOrder(this.#dotOrdered, this.#ports.self, this.#shownAuthors),
   );
+  readonly #allQuestions = $derived(this.model === null ? [] : questionsOf(this.model));
+  readonly #questionByDecision: ReadonlyMap<string, Question> = $derived(
+    new Map(this.#allQuestions.flatMap((question) => question.decisions.map(({ id }) => [id, question]))),
+  );
+  readonly questions = $derived(this.#allQuestions.filter(({ isAutomatic }) => !isAutomatic));
+  readonly automatic = $derived(this.#allQuestions.filter(({ isAutomatic }) => isAutomatic));
+  readonly counts = $derived(this.model === null ? NO_COUNTS : countsOf(this.model, this.resolution.choices));
+  readonly unplaced = $derived(this.resolution.unplaced);
   readonly onlyEdit = $derived(this.model === null ? undefined : onlyEditOf(this.model));
   /** Display names: the base first, then each column. */
   readonly names: readonly string[] = $derived.by(() => [
@@ -122,7 +139,7 @@ export class Merge {
     this.#layout ??
       ((this.model?.columns.length ?? 0) > Math.min(this.fittingColumns, COLUMNS_MAX) ? 'variants' : 'columns'),
   );
-  readonly openCount = $derived(this.outcome?.ready === false ? this.outcome.open.length : 0);
+  readonly openCount = $derived(this.counts.questions - this.counts.resolved);
   readonly canSave = $derived(this.phase === 'merging' && this.outcome?.ready === true);
   readonly touched = $derived(Object.keys(this.resolution.choices).length > 0);
 
@@ -143,23 +160,27 @@ export class Merge {
     this.error = null;
     try {
       const read = await this.#fetch();
-      if (!this.#isClosed) this.#show(read);
+      if (this.#isClosed) return;
+      this.#show(read);
+      this.#restoreDraft(read);
+      this.focused = this.#firstOpen();
     } catch (error) {
       this.phase = 'failed';
       this.error = displayMessageOf(error);
     }
   }
 
-  /** Switches to the newer versions, keeping the choices for decisions that did not change. */
   loadNewer(): void {
-    const { newer, model, resolution } = this;
-    if (newer === null || model === null || this.phase !== 'merging') return;
-    this.#show(newer);
-    if (this.model === null || newer.siblings.length < 2) return;
-    this.resolution = carryOver(model, this.model, resolution);
+    const { newer } = this;
+    if (newer === null || this.phase !== 'merging') return;
+    this.#keepChoices(() => this.#show(newer));
     this.draftRestored = false;
-    this.#storeDraft();
     this.focused = this.#firstOpen();
+  }
+
+  /** Makes several choices as one undo step. */
+  chooseAll(choices: Choices): void {
+    this.#act({ type: 'choose-all', choices });
   }
 
   choose(id: string, choice: Choice): void {
@@ -178,23 +199,48 @@ export class Merge {
 
   /** Chooses one version for every decision. `number` is its shortcut key; 0 is the base. */
   takeAll(number: number): void {
-    if (this.model !== null) this.#act({ type: 'choose-all', choices: choicesForColumn(this.model, number - 1) });
+    this.takeVersion(number - 1);
+  }
+
+  /** Answers the unanswered questions from one version. Other choices and automatic changes stay. */
+  answerFrom(column: number): void {
+    if (this.model !== null) this.chooseAll(answersFrom(this.model, this.resolution.choices, column));
+  }
+
+  /** Makes one version the whole result. `discardedBy` lists the changes that this drops. */
+  takeVersion(column: number): void {
+    if (this.model !== null) this.chooseAll(wholeVersion(this.model, column));
+  }
+
+  /** Accepts a typed result that is marked for review. */
+  confirm({ decisions }: Question): void {
+    this.#act({ type: 'confirm', ids: decisions.map(({ id }) => id) });
+  }
+
+  /** Resets a question to its automatic result, or to unanswered. */
+  reset({ decisions }: Question): void {
+    this.#act({ type: 'reset', ids: decisions.map(({ id }) => id) });
+  }
+
+  dismissUnplaced(): void {
+    this.resolution = { ...this.resolution, unplaced: [] };
+    this.#storeDraft();
   }
 
   /** Resets a decision to its automatic result, or to undecided. */
   clear(id: string): void {
-    this.#act({ type: 'clear', id });
+    this.#act({ type: 'reset', ids: [id] });
   }
 
   /** Resets every decision that has an automatic result. Other choices stay. */
   resetToAutomatic(): void {
     const safe = this.model?.decisions.filter(({ verdict }) => verdict.state === 'auto') ?? [];
-    this.#act({ type: 'clear-all', ids: safe.map(({ id }) => id) });
+    this.#act({ type: 'reset', ids: safe.map(({ id }) => id) });
   }
 
   /** Clears all choices, as one undoable step. */
   startOver(): void {
-    this.#act({ type: 'clear-all', ids: Object.keys(this.resolution.choices) });
+    this.#act({ type: 'reset', ids: Object.keys(this.resolution.choices) });
     this.draftRestored = false;
   }
 
@@ -215,6 +261,26 @@ export class Merge {
 
   choiceOf(decision: Decision): Choice | undefined {
     return this.resolution.choices[decision.id];
+  }
+
+  questionOf(decisionId: string): Question | undefined {
+    return this.#questionByDecision.get(decisionId);
+  }
+
+  optionsOf(question: Question): readonly Option[] {
+    return this.model === null ? [] : optionsOf(this.model, question);
+  }
+
+  isSelected(question: Question, option: Option): boolean {
+    return this.model !== null && isSelected(this.model, question, option, this.resolution.choices);
+  }
+
+  stateOf(question: Question): QuestionState {
+    return this.model === null ? 'open' : stateOf(this.model, question, this.resolution.choices);
+  }
+
+  discardedBy(column: number): readonly Discarded[] {
+    return this.model === null ? [] : discardedBy(this.model, column);
   }
 
   markOf(decision: Decision): DecisionState {
@@ -288,16 +354,25 @@ export class Merge {
     this.isNewerDismissed = false;
     this.saved = null;
     this.phase = read.siblings.length > 1 ? 'merging' : 'calm';
-    this.#restoreDraft(read);
-    this.focused = this.#firstOpen();
   }
 
-  /** The decision to focus: the first open one, or else the first manual one, which the user may want to revise. */
+  /** Runs a function that changes the model, and carries the choices over. */
+  #keepChoices(changeModel: () => void): void {
+    if (this.#dotOrdered === null) return;
+    const before = snapshotOf(this.#dotOrdered, this.resolution.choices);
+    changeModel();
+    this.resolution = carryOver(before, this.resolution, this.#conflict()).resolution;
+    this.#storeDraft();
+  }
+
+  #conflict(): MergeModel | null {
+    return this.phase === 'calm' ? null : this.#dotOrdered;
+  }
+
+  /** The question to focus: the first open one, or else the first, which the user may want to revise. */
   #firstOpen(): string | null {
-    const openIds = new Set(this.outcome?.ready === false ? this.outcome.open : []);
-    const decisions = this.model?.decisions ?? [];
-    const open = decisions.find(({ id }) => openIds.has(id))?.id;
-    return open ?? (decisions.find(({ verdict }) => verdict.state === 'choose') ?? decisions[0])?.id ?? null;
+    const open = this.questions.find((question) => this.stateOf(question) !== 'chosen');
+    return (open ?? this.questions[0] ?? this.automatic[0])?.id ?? null;
   }
 
   #act(action: Action): void {
@@ -323,13 +398,12 @@ export class Merge {
   /** Applies the folder's current columns, and drops the choices that they no longer offer. */
   readonly #refreshColumns = oneAtATime(async () => {
     const schema = await this.#ports.api.schema({ bucket: this.name.bucket }).catch(() => null);
-    if (this.#isClosed || schema === null) return;
-    const [specs, { read, model }] = [schema.columns, this];
-    if (read === null || model === null || JSON.stringify(specs) === JSON.stringify(read.specs)) return;
-    this.read = { ...read, specs };
-    this.newer &&= { ...this.newer, specs };
-    if (this.model !== null) this.resolution = carryOver(model, this.model, this.resolution);
-    if (this.phase === 'merging') this.#storeDraft();
+    const { read } = this;
+    if (this.#isClosed || schema === null || read === null) return;
+    const next = withSchema(read, schema);
+    if (JSON.stringify([next.specs, next.periods]) === JSON.stringify([read.specs, read.periods])) return;
+    this.newer &&= withSchema(this.newer, schema);
+    this.#keepChoices(() => (this.read = next));
   });
 
   #onEvent(event: ApiEvent): void {
@@ -352,19 +426,18 @@ export class Merge {
   }
 
   #restoreDraft(read: ReadResult): void {
-    const { model } = this;
-    const draft = model === null || this.phase === 'calm' ? undefined : this.#draft.read();
-    const restored = draft === undefined || model === null ? undefined : restoreMergeDraft(draft, read.context, model);
+    const draft = this.#draft.read();
+    const restored = draft && restoreMergeDraft(draft, read.context, this.#conflict());
     this.resolution = restored?.resolution ?? UNTOUCHED;
-    this.draftRestored = this.touched || restored !== undefined;
     this.draftLost = restored?.lost ?? 0;
+    this.draftRestored = this.touched || this.draftLost > 0;
   }
 
   #storeDraft(): void {
-    const { read, model, resolution } = this;
-    if (read === null || model === null) return;
+    const { read, resolution } = this;
+    if (read === null || this.#dotOrdered === null || this.phase === 'saved') return;
     try {
-      this.#draft.keep(read.context, model, resolution);
+      this.#draft.keep(read.context, this.#dotOrdered, resolution);
     } catch {
       this.error = t('draftStorageFull');
     }

@@ -1,11 +1,12 @@
 /** The shared merge model, with author details and with field names that are safe to display. */
-import type { Api, ColumnSpec, ReadResult } from '../../../../main/contract/index.ts';
+import type { Api, ColumnSpec, ReadResult, TableSchema } from '../../../../main/contract/index.ts';
 import { declaredFields } from '../../../../main/shared/fields/column-types.ts';
 import { withCurrentNames } from '../../../../main/shared/columns/renamed-record.ts';
 import { itemText, rowsById } from '../../../../main/shared/merge/array-rows.ts';
 import { bodyFieldOf } from '../../../../main/shared/merge/body-field.ts';
 import type { Decision } from '../../../../main/shared/merge/decision.ts';
 import { isObject, member, type Json } from '../../../../main/shared/merge/json-value.ts';
+import { periodsOf, type Period } from '../../../../main/shared/merge/periods.ts';
 import type { Passage } from '../../../../main/shared/merge/text-merge.ts';
 import { titleOfRow } from '../../../../main/shared/meaning/rows.ts';
 import { modelOf, type MergeModel as Model } from '../../../../main/shared/merge/merge-model.ts';
@@ -26,8 +27,13 @@ export interface NamedDecision extends Decision {
 
 const ITEM_CHARS_MAX = 60;
 
-export function mergeModel(read: Pick<ReadResult, 'siblings' | 'base'>, specs: readonly ColumnSpec[] = []): MergeModel {
+export function mergeModel(
+  read: Pick<ReadResult, 'siblings' | 'base' | 'baseIsOld'>,
+  specs: readonly ColumnSpec[] = [],
+  periods: readonly Period[] = [],
+): MergeModel {
   const input = mergeInput({
+    ...read,
     siblings: read.siblings.map((sibling) => withCurrentNames(sibling, specs)),
     ...(read.base && { base: withCurrentNames(read.base, specs) }),
   });
@@ -35,7 +41,11 @@ export function mergeModel(read: Pick<ReadResult, 'siblings' | 'base'>, specs: r
   const body = bodyFieldOf(specs);
   const names = new Map(itemNames);
   if (!specs.some(({ field }) => field === body)) names.set(body, t('pageText'));
-  const model = modelOf(input, { shown: (name) => visible(names.get(name) ?? name), declared: declaredFields(specs) });
+  const model = modelOf(input, {
+    shown: (name) => visible(names.get(name) ?? name),
+    declared: declaredFields(specs),
+    periods,
+  });
   const located = locatedPassages(model);
   const named = (one: Decision): NamedDecision =>
     one.kind === 'order' ? { ...one, itemNames } : (located.get(one.id) ?? one);
@@ -100,6 +110,7 @@ export function passagesOf({ body, decisions }: MergeModel): readonly Passage[] 
 /** The versions of a key, and the declared columns of its folder. */
 export interface MergeRead extends ReadResult {
   readonly specs: readonly ColumnSpec[];
+  readonly periods: readonly Period[];
 }
 
 export async function withColumns(
@@ -109,8 +120,11 @@ export async function withColumns(
 ): Promise<MergeRead> {
   const read = await reading;
   // The versions may take seconds to arrive, so the columns are read last.
-  const { columns } = await api.schema({ bucket });
-  return { ...read, specs: columns };
+  return withSchema(read, await api.schema({ bucket }));
+}
+
+export function withSchema(read: ReadResult, schema: TableSchema): MergeRead {
+  return { ...read, specs: schema.columns, periods: periodsOf(schema) };
 }
 
 /** The version that stands alone against a deletion, if whether to keep it is the only question. */

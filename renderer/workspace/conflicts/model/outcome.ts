@@ -4,7 +4,7 @@ import { cellOf, type Cell, type Decision } from '../../../../main/shared/merge/
 import type { Json } from '../../../../main/shared/merge/json-value.ts';
 import { buildMergedText } from '../../../../main/shared/merge/merge-model.ts';
 import type { MergeModel } from './merge-model.ts';
-import { chosenCell, type Choices } from './resolution.ts';
+import { chosenCell, needsReview, type Choices } from './resolution.ts';
 import type { Column } from './siblings.ts';
 
 export interface Value {
@@ -21,7 +21,7 @@ export type Plan =
 
 export type Outcome =
   | { readonly ready: true; readonly plan: Plan; readonly preview: string }
-  /** `open` has the ids of decisions without a valid choice, in document order. */
+  /** `open` has the ids of decisions whose choice is missing, invalid or marked for review, in document order. */
   | { readonly ready: false; readonly open: readonly string[]; readonly preview: string };
 
 /** Marks an open decision in a preview. The view replaces it with a translated label. */
@@ -34,7 +34,9 @@ export function computeMergeOutcome(model: MergeModel, choices: Choices): Outcom
   }
   const split = splitOf(model, choices);
   if (split !== undefined) return split;
-  const open = model.decisions.filter((decision) => chosen(decision) === undefined).map(({ id }) => id);
+  const open = model.decisions
+    .filter((decision) => chosen(decision) === undefined || needsReview(choices[decision.id]))
+    .map(({ id }) => id);
   const value = valueOf(model, (decision) => chosen(decision) ?? cellOf(markFor(decision)));
   if (open.length > 0) return { ready: false, open, preview: value?.value ?? '' };
   if (value === undefined) return { ready: true, plan: { do: 'delete' }, preview: '' };

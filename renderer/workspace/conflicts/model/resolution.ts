@@ -5,10 +5,9 @@ import { columnTypeOf, type ColumnType } from '../../../../main/shared/fields/co
 import { fieldKindOfValue } from '../../../../main/shared/fields/kinds.ts';
 import { systemNotation } from '../../../../main/shared/fields/notation.ts';
 import { valueJson, valueText } from '../../../../main/shared/meaning/values.ts';
-import { ABSENT, cellKey, cellOf, type Cell, type Decision } from '../../../../main/shared/merge/decision.ts';
-import { fingerprint } from '../../../client/fingerprint.ts';
+import { ABSENT, cellOf, type Cell, type Decision } from '../../../../main/shared/merge/decision.ts';
 import { parseLossless, type Json } from '../../../../main/shared/merge/json-value.ts';
-import { phrasingOf, pickedCell } from '../passages/phrases.ts';
+import { pickedCell } from '../passages/phrases.ts';
 import { bothOf } from './keep-both.ts';
 import type { MergeModel } from './merge-model.ts';
 import { columnByDot } from './siblings.ts';
@@ -17,12 +16,17 @@ export const choiceSchema = v.variant('take', [
   v.strictObject({ take: v.picklist(['base', 'sum', 'both', 'absent', 'all']) }),
   v.strictObject({ take: v.literal('sibling'), dot: v.string() }),
   v.strictObject({ take: v.literal('phrases'), picks: v.array(v.nullable(v.number())) }),
-  v.strictObject({ take: v.literal('edit'), text: v.string(), json: v.optional(v.string()) }),
+  v.strictObject({
+    take: v.literal('edit'),
+    text: v.string(),
+    json: v.optional(v.string()),
+    review: v.optional(v.literal(true)),
+  }),
 ]);
 
 /**
  * `all` applies to binary values only, and keeps each version under its own key. An `edit` has `json` if its text alone
- * does not give the value: it was picked, or typed as `tomorrow`.
+ * does not give the value: it was picked, or typed as `tomorrow`. It has `review` if the versions have changed since.
  */
 export type Choice = v.InferOutput<typeof choiceSchema>;
 export type Choices = Readonly<Record<string, Choice>>;
@@ -33,37 +37,40 @@ export interface Resolution {
   readonly past: readonly Choices[];
   /** The id of the decision being edited. Consecutive keystrokes in it form one undo step. */
   readonly typing: string | null;
+  /** Typed results whose question no longer exists. */
+  readonly unplaced: readonly { readonly label: string; readonly text: string }[];
 }
 
 export type Action =
   | { readonly type: 'choose'; readonly id: string; readonly choice: Choice }
   /** Several choices as one undo step. */
   | { readonly type: 'choose-all'; readonly choices: Choices }
-  /** Resets a decision to its automatic result, or to undecided. */
-  | { readonly type: 'clear'; readonly id: string }
-  | { readonly type: 'clear-all'; readonly ids: readonly string[] }
+  /** Resets decisions to their automatic results, or to undecided. */
+  | { readonly type: 'reset'; readonly ids: readonly string[] }
+  /** Accepts typed results that were marked for review. */
+  | { readonly type: 'confirm'; readonly ids: readonly string[] }
   | { readonly type: 'undo' };
 
 const UNDO_MAX = 100;
 
-export const UNTOUCHED: Resolution = { choices: {}, past: [], typing: null };
+export const UNTOUCHED: Resolution = { choices: {}, past: [], typing: null, unplaced: [] };
 
 export function reduce(state: Resolution, action: Action): Resolution {
   switch (action.type) {
     case 'choose': {
       const typing = action.choice.take === 'edit' && !isPicked(action.choice) ? action.id : null;
       const past = typing !== null && typing === state.typing ? state.past : remember(state);
-      return { choices: { ...state.choices, [action.id]: action.choice }, past, typing };
+      return { ...state, choices: { ...state.choices, [action.id]: action.choice }, past, typing };
     }
     case 'choose-all':
-      return { choices: { ...state.choices, ...action.choices }, past: remember(state), typing: null };
-    case 'clear':
-      return without(state, [action.id]);
-    case 'clear-all':
+      return withChoices(state, action.choices);
+    case 'confirm':
+      return withChoices(state, confirmed(state.choices, action.ids));
+    case 'reset':
       return without(state, action.ids);
     case 'undo': {
       const last = state.past.at(-1);
-      return last === undefined ? state : { choices: last, past: state.past.slice(0, -1), typing: null };
+      return last === undefined ? state : { ...state, choices: last, past: state.past.slice(0, -1), typing: null };
     }
   }
 }
@@ -92,17 +99,8 @@ export function chosenCell(model: MergeModel, decision: Decision, choices: Choic
   }
 }
 
-/**
- * Returns the choices that select one version for every decision. For a deleted version, the only choice is to delete.
- * @param column -1 is the base.
- */
-export function choicesForColumn(model: MergeModel, column: number): Choices {
-  const dot = model.columns[column]?.authors[0].dot;
-  const isThere = ({ kind, base, cells }: Decision): boolean =>
-    column < 0 ? base !== undefined : kind === 'existence' || cells[column]?.is !== 'deleted';
-  const choice: Choice | undefined =
-    column < 0 ? { take: 'base' } : dot === undefined ? undefined : { take: 'sibling', dot };
-  return choice === undefined ? {} : Object.fromEntries(model.decisions.filter(isThere).map(({ id }) => [id, choice]));
+export function needsReview(choice: Choice | undefined): boolean {
+  return choice?.take === 'edit' && choice.review === true;
 }
 
 /** Whether the user can give a result that no version has. */
@@ -172,79 +170,31 @@ export function isEditedAsText(decision: Decision): boolean {
   return valuesOf(decision).every((value) => (isText ? typeof value !== 'object' : typeof value === 'string'));
 }
 
-/** A choice, with the fingerprints needed to check that it still applies to a later read. */
-export interface Answer {
-  readonly choice: Choice;
-  /** Fingerprint of the decision. */
-  readonly question: string;
-  /** Fingerprint of the chosen value. It finds the version again after a rewrite has changed its dot. */
-  readonly taken?: string;
-}
-
-export function answersOf(model: MergeModel, choices: Choices): ReadonlyMap<string, Answer> {
-  const asked = model.decisions.flatMap((decision) => {
-    const choice = choices[decision.id];
-    if (choice === undefined) return [];
-    const cell = choice.take === 'sibling' ? chosenCell(model, decision, choices) : undefined;
-    return [
-      [
-        decision.id,
-        {
-          choice,
-          question: decisionFingerprint(decision),
-          ...(cell !== undefined && { taken: fingerprint(cellKey(cell)) }),
-        },
-      ] as const,
-    ];
-  });
-  return new Map(asked);
-}
-
-/** Keeps the choices that still apply to a newer read. */
-export function carryOver(before: MergeModel, after: MergeModel, { choices }: Resolution): Resolution {
-  return stillAnswered(answersOf(before, choices), after);
-}
-
-/** Keeps the answers whose decision has the same id and the same variants in `after`. */
-export function stillAnswered(answers: ReadonlyMap<string, Answer>, after: MergeModel): Resolution {
-  const kept = after.decisions.flatMap((decision) => {
-    const answer = answers.get(decision.id);
-    const choice = answer?.question === decisionFingerprint(decision) ? choiceOn(after, decision, answer) : undefined;
-    return choice === undefined || !isOffered(decision, choice) ? [] : [[decision.id, choice] as const];
-  });
-  return { choices: Object.fromEntries(kept), past: [], typing: null };
-}
-
-/** A stored "Keep both" or choice of phrases no longer applies if the field's kind does not offer it. */
-export function isOffered(decision: Decision, choice: Choice | undefined): boolean {
-  if (choice?.take === 'phrases') return phrasingOf(decision)?.phrases.length === choice.picks.length;
-  return choice?.take !== 'both' || bothOf(decision) !== undefined;
-}
-
-/** If the chosen version was rewritten under a new dot, finds it by its value in this decision. */
-function choiceOn({ columns }: MergeModel, { cells }: Decision, { choice, taken }: Answer): Choice | undefined {
-  if (choice.take !== 'sibling' || columnByDot(columns, choice.dot) >= 0) return choice;
-  const again = cells.findIndex((cell) => fingerprint(cellKey(cell)) === taken);
-  const dot = columns[again]?.authors[0].dot;
-  return dot === undefined ? undefined : { take: 'sibling', dot };
-}
-
-/** Fingerprints a decision by its base, its distinct changed values and the offered sum. */
-export function decisionFingerprint({ base, cells, sum }: Decision): string {
-  const before = base === undefined ? null : cellKey(base);
-  const changes = new Set(cells.map(cellKey).filter((key) => key !== before));
-  return fingerprint(JSON.stringify([before, [...changes].sort(), sum ?? null]));
-}
-
 function fromSibling(decision: Decision, cell: Cell | undefined): Cell | undefined {
   return cell?.is === 'deleted' && decision.kind !== 'existence' ? undefined : cell;
+}
+
+function withChoices(state: Resolution, choices: Choices): Resolution {
+  if (Object.keys(choices).length === 0) return state;
+  return { ...state, choices: { ...state.choices, ...choices }, past: remember(state), typing: null };
+}
+
+function confirmed(choices: Choices, ids: readonly string[]): Choices {
+  return Object.fromEntries(
+    ids.flatMap((id) => {
+      const choice = choices[id];
+      if (choice?.take !== 'edit') return [];
+      const { review, ...accepted } = choice;
+      return review ? [[id, accepted]] : [];
+    }),
+  );
 }
 
 function without(state: Resolution, ids: readonly string[]): Resolution {
   const gone = new Set(ids);
   const kept = Object.entries(state.choices).filter(([id]) => !gone.has(id));
   if (kept.length === Object.keys(state.choices).length) return state;
-  return { choices: Object.fromEntries(kept), past: remember(state), typing: null };
+  return { ...state, choices: Object.fromEntries(kept), past: remember(state), typing: null };
 }
 
 function remember({ past, choices }: Resolution): readonly Choices[] {

@@ -48,7 +48,7 @@ test('this device’s version comes first, the others by name', async () => {
     const { merge } = setUp(undefined, new FakeApi(versions, json('r:1', { a: 1 })), `id-${self}`);
     await merge.load();
     assert.deepEqual(numbers(merge), [[`${self} (you)`, `${self}:1`], ...others.map((name) => [name, `${name}:1`])]);
-    merge.takeAll(1);
+    merge.takeVersion(0);
     await merge.save();
     assert.deepEqual(merge.saved?.newKeys, []);
     assert.deepEqual(merge.cellOf(merge.model?.decisions[0] ?? assert.fail()), {
@@ -119,7 +119,7 @@ test('undoing a saved merge restores its choices', async () => {
     [merge.draftRestored, merge.draftLost, merge.focused, merge.outcome?.preview],
     [true, 0, A, '{"a":3,"b":5}'],
   );
-  merge.takeAll(1);
+  merge.takeVersion(0);
   await merge.save();
   api.failures = [undefined, undefined, { code: 'OVERLOADED', message: 'busy' }];
   await merge.undoSave();
@@ -169,7 +169,7 @@ test('a newer sibling is loaded only on request', async () => {
   await announce();
   merge.loadNewer();
   assert.equal(merge.model?.columns.length, 3);
-  assert.equal(merge.markOf(merge.model.decisions[0] ?? assert.fail()), 'open');
+  assert.equal(merge.stateOf(merge.questions[0] ?? assert.fail()), 'open');
 });
 
 test('a failed save loses nothing and can be tried again', async () => {
@@ -212,10 +212,10 @@ test('a draft survives the arrival of newer versions', async () => {
   api.intrude('{"a":9,"c":1}', json('r:1', { a: 1, c: 1 }));
   const second = setUp(first.storage, api);
   await second.merge.load();
-  assert.deepEqual([second.merge.draftRestored, second.merge.draftLost], [true, 1]);
+  assert.deepEqual([second.merge.draftRestored, second.merge.draftLost], [true, 0]);
   assert.deepEqual(
-    second.merge.model?.decisions.map((decision) => second.merge.markOf(decision)),
-    ['open', 'chosen'],
+    second.merge.questions.map((question) => second.merge.stateOf(question)),
+    ['review', 'chosen'],
   );
   second.merge.startOver();
   assert.equal(second.merge.touched, false);

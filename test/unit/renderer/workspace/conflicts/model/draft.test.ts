@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import {
   readDraft,
@@ -36,9 +37,10 @@ test('choices for unchanged decisions survive a change of versions', () => {
     ]),
     counts('b'),
   );
+  const typed = { [A]: { ...two.choices[A], review: true } };
   assert.deepEqual(restoreMergeDraft(draft, 'c1', later), {
-    resolution: { choices: { [B]: two.choices[B] }, past: [], typing: null },
-    lost: 1,
+    resolution: { ...UNTOUCHED, choices: { ...two.choices, ...typed }, past: [{}, typed] },
+    lost: 0,
   });
   const again = mergeModel(
     jsonReading({ a: 1, b: 1 }, [
@@ -61,7 +63,7 @@ test('choices for unchanged decisions survive a change of versions', () => {
     counts('b'),
   );
   assert.deepEqual(restoreMergeDraft(draft, 'c1', same), {
-    resolution: { choices: { [A]: two.choices[A] }, past: [], typing: null },
+    resolution: { ...UNTOUCHED, choices: { [A]: two.choices[A] }, past: [{}] },
     lost: 1,
   });
 });
@@ -80,13 +82,28 @@ test('a choice stays with its decision when the base becomes available', () => {
   });
   const restored = (resolution: typeof answered) =>
     restoreMergeDraft(readDraft(writeDraft('c0', first, resolution)) ?? assert.fail(), 'c0', later);
-  assert.deepEqual(restored(answered), { resolution: UNTOUCHED, lost: 1 });
+  const { choices, unplaced } = restored(answered).resolution;
+  assert.deepEqual([choices, unplaced.map(({ text }) => text)], [{}, ['Alarm: 7\n']]);
   assert.deepEqual(restored(reduce(answered, { type: 'undo' })), { resolution: UNTOUCHED, lost: 0 });
   assert.deepEqual(
-    restored(reduce(answered, { type: 'clear', id: idOf(first, 'Alarm') })),
+    restored(reduce(answered, { type: 'reset', ids: [idOf(first, 'Alarm')] })),
     { resolution: UNTOUCHED, lost: 0 },
     'nor is it one step back',
   );
+});
+
+test('a draft of release 0.6 is restored', () => {
+  const stored = readFileSync(new URL('../../../../../fixtures/merge-draft-fcc70895.json', import.meta.url), 'utf8');
+  const same = mergeModel(jsonReading({ a: 1, b: 1 }, [{ a: 2, b: 2 }, { a: 3, b: 3 }, undefined]));
+  const choices = {
+    existence: { take: 'sibling', dot: 'cy:1' },
+    [A]: { take: 'edit', text: '7' },
+    [B]: { take: 'edit', text: '' },
+  };
+  assert.deepEqual(restoreMergeDraft(readDraft(stored) ?? assert.fail(), 'c0', same), {
+    resolution: { ...UNTOUCHED, choices, past: [{}] },
+    lost: 0,
+  });
 });
 
 test('invalid stored text is not accepted as a draft', () => {

@@ -3,7 +3,6 @@ import { test } from 'node:test';
 import { mergeModel } from '../../../../../../renderer/workspace/conflicts/model/merge-model.ts';
 import { computeMergeOutcome, type Outcome } from '../../../../../../renderer/workspace/conflicts/model/outcome.ts';
 import {
-  carryOver,
   reduce,
   UNTOUCHED,
   type Choice,
@@ -57,17 +56,4 @@ test('undo goes back a step; typing is one step', () => {
   const once = reduce(typed, { type: 'undo' });
   assert.deepEqual(once.choices, { [N]: { take: 'base' } });
   assert.deepEqual(reduce(once, { type: 'undo' }).choices, {});
-});
-
-test('a newer read keeps the choices whose variants are unchanged', () => {
-  const state = choose(choose(UNTOUCHED, N, { take: 'sum' }), S, { take: 'base' });
-  const after = mergeModel(
-    jsonReading({ n: 10, s: 'x', t: null }, [
-      { n: 12, s: 'y', t: ['a', 'b'] },
-      { n: 9, s: 'z', t: ['a', 'c'] },
-      { n: 50, s: 'y', t: null },
-    ]),
-    counts('n'),
-  );
-  assert.deepEqual(carryOver(model, after, state).choices, { [S]: { take: 'base' } });
 });

@@ -5,7 +5,6 @@ import { RANDOM_LETTERS, spellRecordId } from '../../../../../../main/shared/rec
 import { variantDetail, variantView } from '../../../../../../renderer/workspace/conflicts/decision-view.ts';
 import { clockEvidence } from '../../../../../../renderer/workspace/conflicts/model/clock-evidence.ts';
 import { columnNames } from '../../../../../../renderer/workspace/conflicts/model/column-names.ts';
-import { choicesForColumn } from '../../../../../../renderer/workspace/conflicts/model/resolution.ts';
 import { mergeModel } from '../../../../../../renderer/workspace/conflicts/model/merge-model.ts';
 import { variantsOf } from '../../../../../../renderer/workspace/conflicts/model/variants.ts';
 import { summarizeConflict } from '../../../../../../renderer/workspace/conflicts/list/conflict-summary.ts';
@@ -204,15 +203,4 @@ test('versions of one author get letters by their time, in any display order', (
   assert.deepEqual(columnNames([early, late, second], 'a'), ['Ada (you), version A', 'Ada (you), version B', 'bo']);
   const many = Array.from({ length: 28 }, (_, at) => ({ ...first, authors: [author(`${100 + at}`)] }) as const);
   assert.deepEqual(columnNames(many, '').slice(25), ['Ada, version Z', 'Ada, version AA', 'Ada, version AB']);
-});
-
-test('versions and deletions can be taken as a whole', () => {
-  const model = mergeModel(jsonReading({ a: 1, b: 1 }, [{ a: 2, b: 2 }, undefined]));
-  assert.deepEqual(
-    new Set(Object.values(choicesForColumn(model, 0)).map((choice) => JSON.stringify(choice))),
-    new Set(['{"take":"sibling","dot":"ada:1"}']),
-  );
-  assert.equal(Object.keys(choicesForColumn(model, 0)).length, model.decisions.length);
-  assert.deepEqual(Object.values(choicesForColumn(model, 1)), [{ take: 'sibling', dot: 'bo:1' }]);
-  assert.deepEqual(new Set(Object.values(choicesForColumn(model, -1)).map(({ take }) => take)), new Set(['base']));
 });

@@ -1,0 +1,53 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { carryOver, snapshotOf } from '../../../../../../renderer/workspace/conflicts/model/carry-over.ts';
+import { mergeModel, type MergeModel } from '../../../../../../renderer/workspace/conflicts/model/merge-model.ts';
+import { computeMergeOutcome } from '../../../../../../renderer/workspace/conflicts/model/outcome.ts';
+import { reduce, UNTOUCHED, type Choices } from '../../../../../../renderer/workspace/conflicts/model/resolution.ts';
+import { counts, jsonReading, textReading } from '../support.ts';
+
+function carried(before: MergeModel, choices: Choices, after: MergeModel | null) {
+  return carryOver(snapshotOf(before, choices), reduce(UNTOUCHED, { type: 'choose-all', choices }), after);
+}
+
+const BASE = 'a\nb\nc\nd\ne\n';
+const VERSIONS = ['a\nAda\nc\nD\ne\n', 'a\nBo\nc\nd\ne\n'];
+const note = (...late: string[]): MergeModel => mergeModel(textReading(BASE, [...VERSIONS, ...late]));
+const TYPED: Choices = { 'text[1,2]': { take: 'edit', text: 'typed\n' } };
+
+test('a newer read keeps the choices whose options are unchanged', () => {
+  const row = (...late: object[]) =>
+    mergeModel(jsonReading({ n: 10, s: 'x' }, [{ n: 12, s: 'y' }, { n: 9, s: 'z' }, ...late]), counts('n'));
+  const choices: Choices = { 'field["n"]': { take: 'sum' }, 'field["s"]': { take: 'base' } };
+  const { resolution, lost } = carried(row(), choices, row({ n: 50, s: 'y' }));
+  assert.deepEqual([resolution.choices, lost], [{ 'field["s"]': { take: 'base' } }, 1]);
+});
+
+test('a typed passage outlives a third version, needs a review, and can be undone', () => {
+  const after = note('a\nCy\nc\nd\ne\n');
+  const { resolution } = carried(note(), TYPED, after);
+  const preview = 'a\ntyped\nc\nD\ne\n';
+  assert.deepEqual(computeMergeOutcome(after, resolution.choices), { ready: false, open: ['text[1,2]'], preview });
+  assert.deepEqual(reduce(resolution, { type: 'confirm', ids: ['text[1,2]'] }).choices, TYPED);
+  assert.deepEqual(reduce(resolution, { type: 'undo' }).choices, {});
+});
+
+test('a typed passage that grows keeps the automatic change that it absorbs', () => {
+  assert.deepEqual(carried(note(), TYPED, note('a\nb\nCy\nd\ne\n')).resolution.choices, {
+    'text[1,4]': { take: 'edit', text: 'typed\nc\nD\n', review: true },
+  });
+});
+
+test('typed text is kept apart if its lines or its conflict are gone', () => {
+  for (const after of [mergeModel(textReading(undefined, VERSIONS)), null]) {
+    const { choices, unplaced } = carried(note(), TYPED, after).resolution;
+    assert.deepEqual([choices, unplaced.map(({ text }) => text)], [{}, ['typed\n']]);
+  }
+});
+
+test('a deletion is asked again after a late edit', () => {
+  const deleted = (...late: (string | null)[]) => mergeModel(textReading('a', [null, 'b', ...late]));
+  const choices: Choices = { existence: { take: 'sibling', dot: 'ada:1' } };
+  assert.deepEqual(carried(deleted(), choices, deleted('c')).resolution.choices, {});
+  assert.deepEqual(carried(deleted(), choices, deleted(null)).resolution.choices, choices);
+});
