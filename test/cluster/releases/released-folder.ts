@@ -60,10 +60,15 @@ export interface Expected {
     readonly asks: readonly Exchange[];
   };
   /**
-   * The requests that undo a job that has ended. They follow `asks`. `file` is the job's record; an encrypted folder has
-   * `until` instead.
+   * The requests that undo jobs that have ended. They follow `asks`. `file` and `files` are the jobs' records; an
+   * encrypted folder has `until` instead.
    */
-  readonly job?: { readonly file?: string; readonly until?: string; readonly asks: readonly Exchange[] };
+  readonly job?: {
+    readonly file?: string;
+    readonly files?: readonly string[];
+    readonly until?: string;
+    readonly asks: readonly Exchange[];
+  };
   /** A cursor of the change feed, and all changes after it. */
   readonly feed?: { readonly bucket: string; readonly cursor: string; readonly changes: Json[] };
   /** The passphrase and the unlock words of an encrypted folder. */
@@ -100,8 +105,8 @@ export class ReleasedFolder {
     const nowMs = Date.now() + folder.#clockOffsetMs;
     for (const until of [dated?.until, job?.until]) assert.ok(until === undefined || nowMs < Date.parse(until), until);
     // A member forgets a job seven days after its end.
-    if (job?.file !== undefined)
-      await edit(join(root, job.file), (text) => JSON.stringify({ ...(JSON.parse(text) as object), endedAt: nowMs }));
+    for (const file of [job?.file ?? [], job?.files ?? []].flat())
+      await edit(join(root, file), (text) => JSON.stringify({ ...(JSON.parse(text) as object), endedAt: nowMs }));
     if (backup !== undefined)
       await edit(join(folder.dataDir, 'backups.json'), (text) =>
         text.replaceAll(backup.root, JSON.stringify(root).slice(1, -1)),

@@ -22,7 +22,7 @@ const CORRECTIONS: Readonly<Record<string, Partial<Exchange>>> = {
 
 const sha256 = (bytes: Uint8Array): string => createHash('sha256').update(bytes).digest('hex');
 
-for (const release of ['4a5ccde', '8983cfe2', 'b48c349a', 'd6e6b334', 'b5f3b76e']) {
+for (const release of ['4a5ccde', '8983cfe2', 'b48c349a', 'd6e6b334', 'b5f3b76e', 'fcc70895']) {
   test(`ST-129 a data folder from release ${release} opens without loss`, (t) => opensWithoutLoss(t, release));
 
   // @tier full
@@ -36,7 +36,7 @@ test('the contexts, write ids and undo of 0.4 work in an encrypted folder', (t) 
 test('an encrypted folder of 0.5 opens without loss by its passphrase, and by its unlock words', (t) =>
   opensWithoutLoss(t, 'b5f3b76e-encrypted', ['open', 'recover']));
 
-for (const name of ['b5f3b76e', 'b5f3b76e-encrypted'])
+for (const name of ['b5f3b76e', 'b5f3b76e-encrypted', 'fcc70895'])
   test(`a cursor of the change feed stays valid when the folder ${name} is upgraded in place`, async (t) => {
     const folder = await ReleasedFolder.unpack(t, name);
     const { bucket, cursor, changes } = folder.expected.feed ?? assert.fail('the fixture has no cursor');
@@ -89,12 +89,14 @@ async function assertRecords(member: RunningMember, { expected, machine }: Relea
   // Releases before 0.4.0 did not export origins.
   const hasOrigins = JSON.stringify(expected.export).includes('"record":');
   const revive = (name: string, value: unknown): unknown => (name === 'record' && !hasOrigins ? undefined : value);
+  // A fixture sorts its buckets by name, but an export lists the buckets without keys last.
+  const isEmpty = (name: string): boolean => !expected.export.some((line) => line.bucket === name && 'key' in line);
   const lines = (await member.ask('GET', '/v1/export')).text.trimEnd().split('\n');
   assert.deepEqual(
     lines
       .map((line) => JSON.parse(line, revive) as { bucket: string })
       .filter(({ bucket }) => !bucket.startsWith('.ringleaf-') && !FILE_BUCKETS.has(bucket)),
-    expected.export,
+    expected.export.toSorted((a, b) => Number(isEmpty(a.bucket)) - Number(isEmpty(b.bucket))),
   );
   for (const [key, values] of Object.entries(expected.history)) {
     const { versions } = (await member.ask('GET', `/v1/buckets/notes/keys/${key}/history`)).json() as {
