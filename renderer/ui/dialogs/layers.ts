@@ -29,10 +29,11 @@ export class Layers {
   }
 }
 
-/** Whether the key was pressed in a form field, or with a modifier. */
+/** Whether the key was pressed in a form field, or with a modifier. A radio button takes only its own keys. */
 export function isTyping(event: KeyboardEvent): boolean {
   if (hasCommandModifier(event)) return true;
   const target = event.target;
   if (!(target instanceof HTMLElement)) return false;
+  if (target.matches('[type="radio"]')) return /^(?:Arrow|Enter| )/.test(event.key);
   return target.isContentEditable || ['INPUT', 'TEXTAREA', 'SELECT'].includes(target.tagName);
 }

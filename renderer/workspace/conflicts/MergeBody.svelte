@@ -1,47 +1,75 @@
 <script lang="ts">
-  import FileVersions from '../../content/files/editing/FileVersions.svelte';
+  /** The questions of a merge, followed by its automatic changes and its text. */
+  import type { DecisionKind } from '../../../main/shared/merge/decision.ts';
+  import { writerShort } from '../../client/writer.ts';
+  import { writersShort, writersText } from '../../client/writer-lists.ts';
+  import FileQuestion from './documents/FileQuestion.svelte';
   import { getMerge } from './merge.svelte.ts';
-  import { passagesOf } from './model/merge-model.ts';
-  import ColumnLegend from './ColumnLegend.svelte';
-  import FieldMatrix from './FieldMatrix.svelte';
-  import KeepOrDelete from './KeepOrDelete.svelte';
-  import { setNoteName } from './passages/note-context.ts';
-  import TextCards from './TextCards.svelte';
   import { t } from './messages.ts';
+  import { passagesOf, type MergeModel } from './model/merge-model.ts';
+  import type { Question } from './model/questions.ts';
+  import { setNoteName } from './passages/note-context.ts';
+  import KeepOrDelete from './questions/KeepOrDelete.svelte';
+  import AutomaticChanges from './rows/AutomaticChanges.svelte';
+  import FieldQuestion from './rows/FieldQuestion.svelte';
+  import TextCards from './TextCards.svelte';
 
+  let { model }: { model: MergeModel } = $props();
   const merge = getMerge();
   setNoteName(merge.name);
-  const model = $derived(merge.model);
-  const inGrid = $derived(model?.decisions.filter(({ kind }) => kind !== 'text' && kind !== 'existence') ?? []);
-  const passages = $derived(model === null ? [] : passagesOf(model));
+
+  const FIELD_KINDS: readonly DecisionKind[] = ['field', 'order', 'type'];
+  const NAMES_MAX = 5;
+  const isField = ({ decisions }: Question): boolean => FIELD_KINDS.includes(decisions[0].kind);
+  const automatic = $derived(merge.automatic.filter(isField));
+  const passages = $derived(passagesOf(model));
+  const file = $derived(model.decisions.find(({ kind }) => kind === 'whole'));
+  const authors = $derived(model.columns.flatMap((column) => column.authors));
+  const existence = $derived(merge.questions.find(({ decisions }) => decisions[0].kind === 'existence'));
+  const isDeleted = $derived(model.existence !== undefined && merge.cellOf(model.existence)?.is === 'deleted');
+
+  /** Says how the conflict arose. */
+  function story(): string {
+    const { subject } = merge;
+    const names = writersShort(authors, NAMES_MAX);
+    if (existence === undefined && isDeleted) return t('staysDeleted', { subject });
+    if (model.decisions.length === 0) return t('nothingDiffers');
+    if (merge.read?.hasResolutions === true) return t('resolvedDifferently', { names });
+    if (existence !== undefined) return deletionStory();
+    const [name = '', other] = new Set(authors.map(writerShort));
+    const edits = other === undefined ? t('oneAuthor', { name }) : t('severalAuthors', { names, subject });
+    return model.base === undefined ? `${edits} ${t('noOriginal')}` : edits;
+  }
+
+  function deletionStory(): string {
+    const { subject } = merge;
+    const namesOf = (isDeletion: boolean): string =>
+      writersShort(model.columns.filter(({ deleted }) => deleted === isDeletion).flatMap((column) => column.authors));
+    const own = model.columns[merge.ownColumn];
+    if (own === undefined || model.columns.length > 2)
+      return t('deletedAndEdited', { deleters: namesOf(true), editors: namesOf(false), subject });
+    return t(own.deleted ? 'youDeleted' : 'youEdited', { names: namesOf(!own.deleted), subject });
+  }
 </script>
 
-{#if model !== null}
-  {#if model.kind === 'binary' && merge.read !== null && merge.phase === 'merging'}
-    <FileVersions name={merge.name} read={merge.read} canResolve={false} />
+<div class="one-column">
+  <p data-testid="merge-people" title={writersText(authors, NAMES_MAX)}>{story()}</p>
+  {#if existence !== undefined}<KeepOrDelete {model} question={existence} />{/if}
+  {#if !isDeleted}
+    {#if file !== undefined}<FileQuestion decision={file} />{/if}
+    {#each merge.questions.filter(isField) as question (question.id)}<FieldQuestion {question} />{/each}
+    {#if automatic.length > 0}<AutomaticChanges questions={automatic} />{/if}
+    {#if passages.length > 0 && merge.onlyEdit === undefined}<TextCards {passages} />{/if}
   {/if}
-  {#if model.existence?.verdict.state === 'auto'}
-    <p class="alike">{t('staysDeleted')}</p>
-  {:else if model.existence !== undefined}
-    <KeepOrDelete {model} decision={model.existence} />
-  {:else if model.decisions.length === 0}
-    <p class="alike" data-testid="merge-alike">{t('nothingDiffers')}</p>
-  {/if}
-  {#if inGrid.length > 0}<FieldMatrix decisions={inGrid} />{/if}
-  {#if passages.length > 0 && merge.onlyEdit === undefined}
-    {#if inGrid.length === 0}<ColumnLegend />{/if}
-    <div class={{ below: inGrid.length > 0 }}><TextCards {passages} /></div>
-  {/if}
-{/if}
+</div>
 
 <style>
-  .below {
-    margin-top: var(--space-4);
+  div {
+    gap: var(--space-5);
+    max-width: 72rem;
   }
-  .alike {
-    padding: var(--space-4);
-    border: 1px solid var(--line);
-    border-radius: var(--radius-l);
+  p {
     color: var(--text-muted);
+    overflow-wrap: anywhere;
   }
 </style>

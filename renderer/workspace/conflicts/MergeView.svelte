@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The screen for merging one key: a field grid, passage cards or documents, beside the key's comments. */
+  /** The screen for merging one key: its questions, beside the key's comments. */
   import { CircleCheck } from '@lucide/svelte';
   import { onDestroy, onMount, tick, untrack, type Snippet } from 'svelte';
   import Button from '../../ui/controls/Button.svelte';
@@ -8,13 +8,12 @@
   import { getApp } from '../../context/app.svelte.ts';
   import { provideFieldLabels } from '../../content/columns/field-labels.ts';
   import { Merge, setMerge } from './merge.svelte.ts';
-  import { editResult, focusBeside, focusPlace, mergeKeys, nextOpen, type MergeNavigation } from './merge-keys.ts';
-  import Documents from './documents/Documents.svelte';
-  import MergeBanners from './MergeBanners.svelte';
+  import { focusPlace, mergeKeys, nextOpen, type MergeNavigation } from './merge-keys.ts';
+  import MergeBanners from './frame/MergeBanners.svelte';
   import MergeBody from './MergeBody.svelte';
-  import MergeFooter from './MergeFooter.svelte';
-  import MergeHeader from './MergeHeader.svelte';
-  import MergeSaved from './MergeSaved.svelte';
+  import MergeFooter from './frame/MergeFooter.svelte';
+  import MergeHeader from './frame/MergeHeader.svelte';
+  import MergeSaved from './frame/MergeSaved.svelte';
   import Unanswered from '../../context/LoadingState.svelte';
   import { getMergePresence } from './merge-presence.svelte.ts';
   import { t } from './messages.ts';
@@ -51,14 +50,6 @@
     untrack(() => bucket),
   );
 
-  /** The combined width of the field and result columns. */
-  const BESIDE_PX = 360;
-  const VERSION_PX = 108;
-  let width = $state(0);
-  $effect(() => {
-    if (width > 0) merge.fittingColumns = Math.max(1, Math.floor((width - BESIDE_PX) / VERSION_PX) - 1);
-  });
-
   const rows = $derived(app.conflicts?.conflicts ?? []);
   const place = $derived(rows.findIndex((row) => row.bucket === bucket && row.key === key));
   const waiting = $derived(rows.length - (place < 0 ? 0 : 1));
@@ -79,7 +70,7 @@
   const merges = $derived(merge.phase === 'merging' || merge.phase === 'saving');
   $effect(() => (merges ? mergingNow.announce({ bucket, key }) : undefined));
 
-  /** Loads the merge and focuses the first open decision, unless something else has the focus. */
+  /** Loads the merge and focuses the first open question, unless something else has the focus. */
   async function begin(): Promise<void> {
     await merge.load();
     await tick();
@@ -109,12 +100,11 @@
   }
 
   const moves: MergeNavigation = {
+    root: () => root,
     leave,
     next,
     focus: (id) => void focus(id),
     focusSave: () => void focusButton('merge-save'),
-    beside: (id, by) => focusBeside(root, id, by),
-    edit: (id) => editResult(root, id),
     isCovered: (event) => app.layers.wasCovered(event),
   };
   const onkeydown = mergeKeys(merge, moves);
@@ -123,16 +113,10 @@
     app.actions.offerGroup(t('commandGroup'), [
       { id: 'merge-save', label: t('commandSave'), can: () => merge.canSave, run: () => void merge.save() },
       {
-        id: 'merge-safe',
-        label: t('resetAllToAuto'),
-        can: () => merge.phase === 'merging',
-        run: () => merge.resetToAutomatic(),
-      },
-      {
         id: 'merge-question',
         label: t('nextQuestion'),
         can: () => merge.openCount > 0,
-        run: () => void nextOpen(merge, moves),
+        run: () => nextOpen(merge, moves),
       },
       {
         id: 'merge-undo',
@@ -140,7 +124,6 @@
         can: () => open && !followsKeptRows,
         run: () => void (merge.phase === 'saved' ? merge.undoSave() : merge.undoChoice()),
       },
-      { id: 'merge-layout', label: t('commandLayout'), can: () => open, run: () => merge.switchLayout() },
       { id: 'merge-previous', label: t('commandPrevious'), can: () => rows.length > 1, run: () => next(-1) },
       { id: 'merge-next', label: t('commandNext'), can: () => waiting > 0, run: () => next(1) },
     ]),
@@ -150,9 +133,9 @@
 <svelte:window {onkeydown} />
 
 <div class="merge pane-column" bind:this={root} data-testid="merge-view">
-  {#if open}
+  <MergeHeader place={place + 1} count={rows.length} onNext={next} {onAsk} />
+  {#if open && merge.model !== null}
     <div class="middle pane-column">
-      <MergeHeader place={place + 1} count={rows.length} onNext={next} {onAsk} />
       <MergeBanners />
       <div class="panes">
         <div class="comments" data-scrolls>
@@ -160,31 +143,18 @@
           {@render comments(() => void focusButton('merge-ask'))}
         </div>
         <!-- svelte-ignore a11y_no_noninteractive_tabindex (scrolls by keyboard) -->
-        <div
-          class="work scroll-region"
-          tabindex="0"
-          role="region"
-          aria-label={t('differences')}
-          bind:offsetWidth={width}
-        >
-          <MergeBody />
-          {#if merge.model?.kind === 'binary'}
-            {#key merge.read?.context}<Documents
-                name={merge.name}
-                model={merge.model}
-                labels={merge.names.slice(1)}
-              />{/key}
-          {/if}
+        <div class="work scroll-region" tabindex="0" role="region" aria-label={t('differences')}>
+          <MergeBody model={merge.model} />
         </div>
       </div>
     </div>
     {#if merge.phase === 'saved' || merge.phase === 'undoing'}
       <MergeSaved {waiting} onNext={() => next(1)} onLeave={leave} />
     {:else}
-      <MergeFooter onLeave={leave} onQuestion={() => void nextOpen(merge, moves)} />
+      <MergeFooter onLeave={leave} onQuestion={() => nextOpen(merge, moves)} />
     {/if}
   {:else}
-    <MergeHeader place={place + 1} count={rows.length} onNext={next} {onAsk} />
+    <MergeBanners />
     {#if merge.phase === 'calm'}
       <EmptyState title={t('noConflict')} text={t('noConflictText')}>
         {#snippet icon()}<CircleCheck />{/snippet}
@@ -203,32 +173,32 @@
 
 <style>
   .merge {
+    --gutter: var(--space-5);
     height: 100%;
+    overflow: auto;
     min-width: 0;
   }
   .middle {
     flex: 1;
+    overflow: auto;
   }
   .work {
     position: relative;
     container: merge / inline-size;
     flex: 1;
-    padding: var(--space-1) var(--space-5) var(--space-5);
+    padding: 0 var(--gutter) var(--space-5);
     overflow: auto;
-  }
-  .work > :global([data-testid='file-versions']) {
-    margin-bottom: var(--space-3);
   }
   .panes {
     display: flex;
     flex: 1;
     flex-direction: row-reverse;
-    min-height: 0;
+    min-height: 12rem;
   }
   .comments {
     position: relative;
     width: 19rem;
-    padding: var(--space-1) var(--space-5) var(--space-4) 0;
+    padding: var(--space-1) var(--gutter) var(--space-4) 0;
     overflow: auto;
   }
   .comments:not(:has(:global(:is(ol, form)))) {
@@ -245,14 +215,21 @@
     }
     .comments {
       width: auto;
-      padding-left: var(--space-5);
+      padding-left: var(--gutter);
     }
   }
-  /* Small windows scroll as a whole, because separate panes would show only a few lines each. */
+  @media (max-width: 52rem) {
+    .merge {
+      --gutter: var(--space-4);
+    }
+    .work {
+      padding-top: var(--space-3);
+    }
+  }
+  /* In small windows everything below the title scrolls together, because separate panes would be too short. */
   @media (max-height: 40rem), (max-width: 37.4375rem) {
     .middle {
       display: block;
-      overflow: auto;
     }
     .panes,
     .work {

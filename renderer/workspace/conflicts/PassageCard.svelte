@@ -4,7 +4,7 @@
   import { getMerge } from './merge.svelte.ts';
   import DecisionTools from './DecisionTools.svelte';
   import PhraseChooser from './passages/PhraseChooser.svelte';
-  import ResultEdit from './ResultEdit.svelte';
+  import ResultEdit from './questions/ResultEdit.svelte';
   import StateMark from './StateMark.svelte';
   import ValueText from './ValueText.svelte';
   import VariantList from './VariantList.svelte';

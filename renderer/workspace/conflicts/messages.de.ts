@@ -5,17 +5,24 @@ export default {
   conflicts: {
     title: 'Konflikte',
     versionCount: '{ $count } Versionen',
-    staysDeleted: 'Dieses Element wurde in allen Versionen gelöscht und bleibt gelöscht.',
+    staysDeleted: 'Alle haben { $subject } gelöscht. Die Löschung bleibt bestehen.',
     moreRows: 'und { $count } weitere',
     progress: '{ $done } von { $total }',
     mergeLoading: 'Versionen werden geladen…',
     mergeFailed: 'Versionen konnten nicht geladen werden',
     readerVersions: 'Diese Versionen stehen im Konflikt. Bearbeiter und Administratoren können sie zusammenführen.',
     noConflict: 'Kein Konflikt',
-    noConflictText: 'Dieses Element hat nur eine Version. Möglicherweise hat jemand den Konflikt bereits gelöst.',
+    noConflictText: 'Es gibt nur eine Version. Möglicherweise hat jemand den Konflikt bereits gelöst.',
     backToList: 'Zurück zu den Konflikten',
     breadcrumb: 'Navigationspfad',
-    kindRecord: 'Zeile',
+    subject: `{ $kind ->
+      [Note] diese Notiz
+      [Checklist] diese Checkliste
+      [Record] diese Zeile
+      [Picture] dieses Bild
+      [File] diese Datei
+     *[other] dieses Element
+    }`,
     kindText: 'Text',
     kindFile: 'Datei',
     waitingCount: `{ $count ->
@@ -25,8 +32,10 @@ export default {
     previousWithKey: 'Vorheriger Konflikt ( [ )',
     nextWithKey: 'Nächster Konflikt ( ] )',
     oneAuthor: '{ $name } hat diese Versionen getrennt gespeichert, bevor sie synchronisiert wurden.',
-    severalAuthors: '{ $names } haben dieses Element unabhängig voneinander bearbeitet.',
-    noBaseNothingChosen: 'Das Original ist nicht verfügbar, daher ist nichts vorausgewählt.',
+    severalAuthors: '{ $names } haben { $subject } unabhängig voneinander bearbeitet.',
+    noOriginal: 'Das Original ist nicht verfügbar.',
+    resolvedDifferently: 'Derselbe Konflikt wurde von { $names } unterschiedlich gelöst.',
+    chose: '{ $value } gewählt von { $names }',
     nothingLost: 'Es ging nichts verloren. Ihre Auswahl bleibt als Entwurf erhalten.',
     draftStorageFull:
       'Der Entwurf konnte nicht gespeichert werden, da der Gerätespeicher voll ist. Speichern Sie das Ergebnis, bevor Sie die Ansicht verlassen.',
@@ -37,7 +46,7 @@ export default {
     resolvedElsewhere:
       'Jemand hat diesen Konflikt inzwischen gelöst. Wenn Sie trotzdem speichern, bleiben beide Ergebnisse erhalten.',
     changedElsewhere:
-      'Jemand hat dieses Element inzwischen bearbeitet. Wenn Sie trotzdem speichern, bleibt diese Version als Konflikt erhalten.',
+      'Jemand hat { $subject } inzwischen bearbeitet. Wenn Sie trotzdem speichern, bleibt die neue Version als Konflikt erhalten.',
     loadNewer: 'Aktuellen Stand laden',
     ignoreNewer: 'Trotzdem fortfahren',
     draftKept: 'Entwurf wiederhergestellt. Machen Sie dort weiter, wo Sie aufgehört haben.',
@@ -55,10 +64,19 @@ export default {
       [one] { $name } und eine weitere Person
      *[other] { $name } und { $count } weitere
     }`,
-    legend: `{ $count ->
-      [one] Verfasser von { $count } Version
-     *[other] Verfasser von { $count } verschiedenen Versionen
+    you: 'Sie',
+    moreActions: 'Weitere Aktionen',
+    answerFrom: 'Rest mit Änderungen von { $name } lösen',
+    wholeVersionOpen: 'Ganze Version übernehmen…',
+    wholeVersion: 'Ganze Version übernehmen',
+    useVersion: 'Version übernehmen',
+    discards: `{ $count ->
+      [0] Es werden keine Änderungen verworfen.
+      [one] { $count } Änderung wird verworfen:
+     *[other] { $count } Änderungen werden verworfen:
     }`,
+    deletion: 'Löschung',
+    editedVersion: 'Bearbeitete Version',
     deletedBy: '<deletion>gelöscht</deletion> von { $name }',
     alikeCount: '{ $count } identisch',
     takeAllTitle: 'Ganze Version übernehmen (Umschalt+{ $number })',
@@ -99,10 +117,10 @@ export default {
     leftOut: 'geleert',
     noSuchField: 'nicht gesetzt',
     deletedHere: 'in dieser Version gelöscht',
-    keepOrDelete: 'Element behalten oder löschen?',
-    youDeleted: 'Sie haben dieses Element gelöscht. Gleichzeitig wurde es von { $names } bearbeitet.',
-    youEdited: 'Sie haben dieses Element bearbeitet. Gleichzeitig wurde es von { $names } gelöscht.',
-    deletedAndEdited: 'Dieses Element wurde von { $deleters } gelöscht und gleichzeitig von { $editors } bearbeitet.',
+    keepOrDelete: 'Möchten Sie { $subject } behalten oder löschen?',
+    youDeleted: 'Sie haben { $subject } gelöscht. Gleichzeitig gab es Änderungen von { $names }.',
+    youEdited: 'Während Ihrer Bearbeitung wurde { $subject } von { $names } gelöscht.',
+    deletedAndEdited: 'Während der Bearbeitung durch { $editors } wurde { $subject } von { $deleters } gelöscht.',
     keepIt: 'Behalten',
     deleteIt: 'Löschen',
     bothChanged: 'in beiden Versionen geändert',
@@ -116,13 +134,13 @@ export default {
     whyChangedDifferently: 'widersprüchliche Änderungen',
     whyEditedRemoved: 'bearbeitet und entfernt',
     whyEditedDeleted: 'bearbeitet und gelöscht',
-    whySameNumber: 'gleiche Zahl eingegeben (Änderung einmal oder je Person zählen?)',
-    whyInterdependent: 'widerspricht möglicherweise einer Änderung in der anderen Version',
+    whySameNumber: 'Dieselbe Zahl wurde mehrfach eingegeben. Soll die Änderung einmal oder je Person zählen?',
+    whyInterdependent: 'Diese Änderung widerspricht möglicherweise einer Änderung in einer anderen Version.',
     whyNoBase: 'Versionen unterscheiden sich',
     taken: 'ausgewählt: { $name }',
     anotherVersion: 'eine andere Version',
     choseBase: 'Original behalten',
-    choseSum: 'Original plus alle Änderungen',
+    allChanges: 'Alle Änderungen zählen',
     choseBoth: 'beide behalten',
     choseEdit: 'manuell bearbeitet',
     choseSplit: 'als einzelne Elemente behalten',
@@ -135,7 +153,17 @@ export default {
     clearChoice: 'Zurücksetzen',
     resultAll: 'Alle Versionen',
     resultOne: 'Ausgewählte Version',
-    resultOpen: 'Nichts ausgewählt',
+    anotherValue: 'Anderer Wert…',
+    anotherText: 'Eigener Text…',
+    typedValue: 'Ihre Eingabe',
+    reviewTyped: 'Seit Ihrer Eingabe ist eine neue Version eingetroffen.',
+    confirmTyped: 'Eingabe behalten',
+    endBeforeStart: 'Das Ende darf nicht vor dem Beginn liegen.',
+    unplaced:
+      'Die Versionen haben sich geändert, und Ihre Eingabe ist nicht mehr Teil des Ergebnisses. Kopieren Sie sie bei Bedarf.',
+    copy: 'Kopieren',
+    copied: 'Kopiert.',
+    copyFailed: 'Kopieren fehlgeschlagen. Markieren Sie den Text und kopieren Sie ihn manuell.',
     resultInvalid: 'Ungültiger Wert',
     resultOf: 'Ergebnis für { $label }',
     resultOfAsJson: 'Ergebnis für { $label }, als JSON',
@@ -143,7 +171,7 @@ export default {
     cannotAdd: 'Beim Zusammenführen können Sie nicht addieren oder subtrahieren. Geben Sie den Endwert ein.',
     invalidJson: 'Geben Sie gültiges JSON ein. Setzen Sie Text in "Anführungszeichen".',
     preview: 'Ergebnisvorschau',
-    previewDelete: 'Dieses Element wird gelöscht. Sie können das nach dem Speichern rückgängig machen.',
+    previewDelete: 'Beim Speichern wird { $subject } gelöscht. Sie können das danach rückgängig machen.',
     ask: `{ $count ->
       [0] Jemanden fragen
       [one] { $name } fragen
@@ -160,7 +188,16 @@ export default {
     allAlike: 'Alle Versionen sind identisch',
     allDecided: 'Alles gelöst',
     openCount: '{ $count } offen',
-    openOfTotal: '{ $count } von { $total } offen',
+    resolvedOfTotal: '{ $count } von { $total } gelöst',
+    autoMerged: `{ $count ->
+      [one] { $count } Änderung automatisch zusammengeführt
+     *[other] { $count } Änderungen automatisch zusammengeführt
+    }`,
+    overruled: '{ $count } überschrieben',
+    allOverruled: `{ $count ->
+      [one] { $count } automatische Änderung überschrieben
+     *[other] { $count } automatische Änderungen überschrieben
+    }`,
     autoMergedCount: '{ $count } automatisch zusammengeführt',
     keyTake: 'auswählen',
     keyBefore: 'Original',

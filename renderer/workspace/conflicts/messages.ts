@@ -3,17 +3,24 @@ import { translator } from '../../../main/shared/i18n/translator.ts';
 export const t = translator('conflicts', {
   title: 'Conflicts',
   versionCount: '{ $count } versions',
-  staysDeleted: 'Deleted in every version, so this item stays deleted.',
+  staysDeleted: 'Everyone deleted { $subject }, so it stays deleted.',
   moreRows: 'and { $count } more',
   progress: '{ $done } of { $total }',
   mergeLoading: 'Loading versions…',
   mergeFailed: 'Couldn’t load versions',
   readerVersions: 'These versions conflict. An Editor or Admin can merge them.',
   noConflict: 'No conflict',
-  noConflictText: 'This item has only one version. Someone may have already resolved the conflict.',
+  noConflictText: 'There is only one version. Someone may have already resolved the conflict.',
   backToList: 'Back to Conflicts',
   breadcrumb: 'Breadcrumb',
-  kindRecord: 'Row',
+  subject: `{ $kind ->
+    [Note] this note
+    [Checklist] this checklist
+    [Record] this row
+    [Picture] this image
+    [File] this file
+   *[other] this item
+  }`,
   kindText: 'Text',
   kindFile: 'File',
   waitingCount: `{ $count ->
@@ -23,8 +30,10 @@ export const t = translator('conflicts', {
   previousWithKey: 'Previous conflict ( [ )',
   nextWithKey: 'Next conflict ( ] )',
   oneAuthor: '{ $name } saved these versions separately, before they synced.',
-  severalAuthors: '{ $names } edited this item without seeing each other’s changes.',
-  noBaseNothingChosen: 'The original version isn’t available, so nothing is preselected.',
+  severalAuthors: '{ $names } edited { $subject } without seeing each other’s changes.',
+  noOriginal: 'The original version isn’t available.',
+  resolvedDifferently: '{ $names } resolved the same conflict in different ways.',
+  chose: '{ $names } chose { $value }',
   nothingLost: 'Nothing was lost. Your choices are kept as a draft.',
   draftStorageFull: 'Couldn’t save a draft because this device’s storage is full. Save the merge before you leave.',
   othersMerging: `{ $count ->
@@ -32,7 +41,8 @@ export const t = translator('conflicts', {
    *[other] { $names } are also resolving this conflict. Saving different results will create a new conflict.
   }`,
   resolvedElsewhere: 'Someone else just resolved this conflict. If you save anyway, both results will be kept.',
-  changedElsewhere: 'Someone else just edited this item. If you save anyway, their version will remain as a conflict.',
+  changedElsewhere:
+    'Someone else just edited { $subject }. If you save anyway, their version will remain as a conflict.',
   loadNewer: 'Load latest',
   ignoreNewer: 'Continue anyway',
   draftKept: 'Draft restored. Continue where you left off.',
@@ -47,10 +57,19 @@ export const t = translator('conflicts', {
   letteredVersion: '{ $name }, version { $letter }',
   twoNames: '{ $first } and { $second }',
   nameAndMore: '{ $name } and { $count } more',
-  legend: `{ $count ->
-    [one] Authors of { $count } version
-   *[other] Authors of { $count } different versions
+  you: 'you',
+  moreActions: 'More actions',
+  answerFrom: 'Resolve the rest with changes by { $name }',
+  wholeVersionOpen: 'Use an entire version…',
+  wholeVersion: 'Use an entire version',
+  useVersion: 'Use this version',
+  discards: `{ $count ->
+    [0] No changes will be discarded.
+    [one] { $count } change will be discarded:
+   *[other] { $count } changes will be discarded:
   }`,
+  deletion: 'Deletion',
+  editedVersion: 'Edited version',
   deletedBy: '<deletion>deleted</deletion> by { $name }',
   alikeCount: '{ $count } identical',
   takeAllTitle: 'Use this entire version (Shift+{ $number })',
@@ -91,10 +110,10 @@ export const t = translator('conflicts', {
   leftOut: 'cleared',
   noSuchField: 'not set',
   deletedHere: 'deleted in this version',
-  keepOrDelete: 'Keep or delete this item?',
-  youDeleted: 'You deleted this item while { $names } edited it.',
-  youEdited: 'You edited this item while { $names } deleted it.',
-  deletedAndEdited: '{ $deleters } deleted this item while { $editors } edited it.',
+  keepOrDelete: 'Keep or delete { $subject }?',
+  youDeleted: 'You deleted { $subject } while { $names } edited it.',
+  youEdited: 'You edited { $subject } while { $names } deleted it.',
+  deletedAndEdited: '{ $deleters } deleted { $subject } while { $editors } edited it.',
   keepIt: 'Keep',
   deleteIt: 'Delete',
   bothChanged: 'changed in both versions',
@@ -108,13 +127,13 @@ export const t = translator('conflicts', {
   whyChangedDifferently: 'conflicting changes',
   whyEditedRemoved: 'edited and removed',
   whyEditedDeleted: 'edited and deleted',
-  whySameNumber: 'same number entered (count the change once or for each person?)',
-  whyInterdependent: 'may conflict with a change in the other version',
+  whySameNumber: 'The same number was entered more than once. Count the change once, or for each person?',
+  whyInterdependent: 'This change may conflict with a change in another version.',
   whyNoBase: 'versions differ',
   taken: 'selected: { $name }',
   anotherVersion: 'another version',
   choseBase: 'original kept',
-  choseSum: 'original plus all changes',
+  allChanges: 'Count all changes',
   choseBoth: 'both kept',
   choseEdit: 'edited manually',
   choseSplit: 'kept as separate items',
@@ -127,7 +146,17 @@ export const t = translator('conflicts', {
   clearChoice: 'Reset',
   resultAll: 'All versions',
   resultOne: 'Selected version',
-  resultOpen: 'Nothing selected',
+  anotherValue: 'Another value…',
+  anotherText: 'Write your own…',
+  typedValue: 'Your entry',
+  reviewTyped: 'A new version arrived after you entered this.',
+  confirmTyped: 'Keep my entry',
+  endBeforeStart: 'The end can’t be before the start.',
+  unplaced:
+    'The versions have changed, and what you entered is no longer part of the result. Copy it if you still need it.',
+  copy: 'Copy',
+  copied: 'Copied.',
+  copyFailed: 'Couldn’t copy. Select the text and copy it manually.',
   resultInvalid: 'Invalid value',
   resultOf: 'Result for { $label }',
   resultOfAsJson: 'Result for { $label }, as JSON',
@@ -135,7 +164,7 @@ export const t = translator('conflicts', {
   cannotAdd: 'You can’t add or subtract while merging. Enter the final number.',
   invalidJson: 'Enter valid JSON. Put text in "double quotes".',
   preview: 'Result preview',
-  previewDelete: 'This item will be deleted. You can undo this after saving.',
+  previewDelete: 'Saving deletes { $subject }. You can undo this afterwards.',
   ask: `{ $count ->
     [0] Ask someone
     [one] Ask { $name }
@@ -152,7 +181,16 @@ export const t = translator('conflicts', {
   allAlike: 'All versions are identical',
   allDecided: 'All resolved',
   openCount: '{ $count } unresolved',
-  openOfTotal: '{ $count } of { $total } unresolved',
+  resolvedOfTotal: '{ $count } of { $total } resolved',
+  autoMerged: `{ $count ->
+    [one] { $count } change merged automatically
+   *[other] { $count } changes merged automatically
+  }`,
+  overruled: '{ $count } overridden',
+  allOverruled: `{ $count ->
+    [one] { $count } automatic change overridden
+   *[other] { $count } automatic changes overridden
+  }`,
   autoMergedCount: '{ $count } merged automatically',
   keyTake: 'select',
   keyBefore: 'original',

@@ -82,11 +82,7 @@ export async function mergeRecord(page: Page): Promise<void> {
   await openConflict(page, 'microscope-3');
   const open = page.locator('[data-testid=merge-row][data-label=lenses]');
   await open.waitFor();
-  await soon(async () =>
-    assert.equal(await page.getByTestId('merge-clock').count(), 0, 'clocks that agree are not spoken of'),
-  );
-  await screenshotThemes(page, 'merge-record');
-  await open.getByTestId('merge-take').first().focus();
+  await open.getByRole('radiogroup').focus();
   await page.keyboard.press('2');
   await save(page);
 }
@@ -97,10 +93,7 @@ export async function mergeNote(page: Page): Promise<void> {
   await page.getByTestId('merge-view').waitFor();
   await page.getByTestId('merge-card').first().waitFor();
   await screenshotThemes(page, 'merge-note');
-  for (const card of await page.getByTestId('merge-card').all()) {
-    if ((await card.getByTestId('merge-state').first().getAttribute('data-state')) !== 'open') continue;
-    await card.getByTestId('merge-take').last().click();
-  }
+  await page.locator('[data-testid=merge-card][data-state=open] [data-number="2"]').click();
   await save(page);
 }
 

@@ -3,12 +3,12 @@
 /** Tests merging conflicts in Chromium with real members, mostly by keyboard. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Page } from 'playwright-core';
+import type { Locator, Page } from 'playwright-core';
 import type { RunningMember } from '../../cluster/harness/member-harness.ts';
 import { soon, until } from '../../cluster/harness/member-harness.ts';
 import { answered, writeToAll } from '../../cluster/harness/team-steps.ts';
 import { TIMEOUT } from '../../patience.ts';
-import { siblingsOf, writeApart, type Apart } from '../harness/apart.ts';
+import { pathOf, siblingsOf, writeApart, type Apart } from '../harness/apart.ts';
 import { assertUsable, close, goTo, type OpenWindow } from '../harness/browser.ts';
 import { setStage } from '../harness/stage.ts';
 import { screenshotThemes } from '../harness/story.ts';
@@ -51,6 +51,180 @@ async function only(bucket: string, key: string): Promise<Record<string, unknown
   return JSON.parse(value ?? 'null') as Record<string, unknown>;
 }
 
+/** Checks the screen's accessibility and its small sizes, and takes its screenshots. */
+async function inspect(page: Page, name: string): Promise<void> {
+  const size = page.viewportSize() ?? assert.fail('the page has no size');
+  await screenshotThemes(page, name);
+  await page.setViewportSize({ width: 390, height: 844 });
+  await screenshotThemes(page, `${name}-phone`);
+  await page.setViewportSize(size);
+  await assertUsable(page, name);
+}
+
+const BOOKING = {
+  Price: 900,
+  Start: '2027-02-01',
+  End: '2027-02-03',
+  Customer: 'Mrs Brown',
+  Resource: 'Bench 1',
+  Status: 'Requested',
+};
+
+/** Opens a conflict in a table with a calendar. Ben, Cleo and Anna make the changes, in this order. */
+async function openBooking(key: string, changes: readonly Partial<typeof BOOKING>[]): Promise<OpenWindow> {
+  const columns = [
+    { field: 'Price', kind: 'money', currency: 'EUR' },
+    { field: 'Start', kind: 'date' },
+    { field: 'End', kind: 'date' },
+  ].map((column) => ({ ...column, label: column.field }));
+  const views = [{ id: 'week', name: 'Week', layout: 'calendar', by: 'Start', until: 'End' }];
+  for (const [part, value] of Object.entries({ columns, views })) {
+    const request = { headers: { 'content-type': JSON_TYPE }, body: JSON.stringify({ [part]: value }) };
+    await answered(() => first().ask('PUT', `/v1/buckets/Bookings/${part}`, request));
+  }
+  const versions = changes.map((change) => JSON.stringify({ ...BOOKING, ...change }));
+  return openMerge({ bucket: 'Bookings', key, contentType: JSON_TYPE, base: JSON.stringify(BOOKING), versions });
+}
+
+async function saveBooking(page: Page, key: string, change: object): Promise<void> {
+  await saved(page);
+  await soon(async () => assert.deepEqual(await only('Bookings', key), { ...BOOKING, ...change }));
+}
+
+const question = (page: Page, name: string): Locator => page.getByRole('radiogroup', { name });
+const option = (page: Page, name: string | RegExp): Locator => page.getByRole('radio', { name });
+const shows = (page: Page, testid: string, hasText: string | RegExp): Promise<void> =>
+  page.getByTestId(testid).filter({ hasText }).waitFor();
+
+test('a start and its end are one question, and can be typed', TIMEOUT, async () => {
+  const later = { Start: '2027-02-02', End: '2027-02-04' };
+  const opened = await openBooking('Kitchen', [
+    { Price: 950, ...later, Customer: 'Mr and Mrs Brown', Resource: 'Bench 2' },
+    { Price: 880, ...later, Customer: 'Brown family' },
+    { Price: 910, End: '2027-02-05', Status: 'Confirmed' },
+  ]);
+  const { page } = opened;
+  const period = question(page, 'Start and End');
+  await option(page, '€950.00 Ben Ito').check();
+  await shows(page, 'merge-progress', '1 of 3 resolved');
+  assert.equal(await period.getByRole('radio').count(), 3);
+  await inspect(page, 'merge-record');
+  await option(page, /^Brown family/).check();
+  await period.getByRole('button', { name: 'Another value…' }).click();
+  await period.getByRole('textbox', { name: 'Start' }).fill('2027-02-09');
+  await period.getByText('The end can’t be before the start.').waitFor();
+  assert.ok(await page.getByTestId('merge-save').isDisabled());
+  await period.getByRole('button', { name: 'Edit result for End' }).click();
+  await period.getByRole('textbox', { name: 'End' }).fill('2027-02-11');
+  await inspect(page, 'merge-period');
+  await saveBooking(page, 'Kitchen', {
+    Price: 950,
+    Start: '2027-02-09',
+    End: '2027-02-11',
+    Customer: 'Brown family',
+    Resource: 'Bench 2',
+    Status: 'Confirmed',
+  });
+  await screenshotThemes(page, 'merge-saved');
+  await close(opened);
+});
+
+test('one of four versions answers the rest, and a whole version says what it discards', TIMEOUT, async () => {
+  const opened = await openBooking('Stairs', [
+    { Price: 950, Customer: 'Mr Green' },
+    { Price: 990, Customer: 'Ms White' },
+    { Price: 950, Status: 'Confirmed' },
+    { Price: 970, Resource: 'Bench 2' },
+  ]);
+  const { page } = opened;
+  assert.equal(await question(page, 'Price').getByRole('radio').count(), 4);
+  await inspect(page, 'merge-four');
+  await page.getByTestId('merge-menu').click();
+  await screenshotThemes(page, 'merge-menu');
+  await page.getByTestId('menu-whole-version').click();
+  await page.getByTestId('merge-whole').getByRole('radio', { name: 'Cleo Diaz' }).check();
+  await shows(page, 'merge-discarded', /Status: Confirmed\s+Anna Berg/);
+  assert.doesNotMatch(await page.getByTestId('merge-whole').innerText(), /clock/);
+  await inspect(page, 'merge-whole');
+  await page.getByTestId('merge-whole-confirm').click();
+  await shows(page, 'merge-automatic', '2 automatic changes overridden');
+  await page.getByTestId('merge-undo').click();
+  await option(page, '€970.00').check();
+  await page.getByTestId('merge-menu').click();
+  await page.getByRole('menuitem', { name: 'Cleo Diaz' }).click();
+  await page.getByRole('menu').waitFor({ state: 'detached' });
+  await shows(page, 'merge-automatic', /2 changes merged automatically.*Status: Confirmed \(you\)/s);
+  await page.getByTestId('merge-automatic').click();
+  await option(page, 'Original: Bench 1').check();
+  await shows(page, 'merge-automatic', '1 change merged automatically, 1 overridden');
+  await inspect(page, 'merge-overruled');
+  await saveBooking(page, 'Stairs', { Price: 970, Customer: 'Ms White', Status: 'Confirmed' });
+  await close(opened);
+});
+
+test('a shifted digit answers one question, arrows choose, and an empty value is typed', TIMEOUT, async () => {
+  const opened = await openBooking('Porch', [
+    { Price: 950, Customer: 'Mr Green' },
+    { Price: 990, Customer: 'Ms White' },
+  ]);
+  const { page } = opened;
+  const assertChosen = (name: string): Promise<void> => option(page, name).and(page.locator(':checked')).waitFor();
+  // A French keyboard needs Shift for digits.
+  await question(page, 'Price').dispatchEvent('keydown', { key: '2', code: 'Digit2', shiftKey: true });
+  await assertChosen('€990.00');
+  await shows(page, 'merge-progress', '1 of 2 resolved');
+  for (const key of ['ArrowRight', 'Space', 'ArrowDown']) await page.keyboard.press(key);
+  await assertChosen('Ms White Cleo');
+  await page.keyboard.press('ControlOrMeta+z');
+  await assertChosen('Mr Green Ben');
+  await inspect(page, 'merge-two');
+  for (const key of ['k', 'e', 'Backspace', 'Enter']) await page.keyboard.press(key);
+  await saveBooking(page, 'Porch', { Price: null, Customer: 'Mr Green' });
+  await close(opened);
+});
+
+test('two different resolutions are a question, and neither is the original', TIMEOUT, async () => {
+  const anna = await openBooking('Attic', [{ Price: 990 }, { Price: 950 }]);
+  const ben = await stage.open('#/conflicts/Bookings/Attic', stage.member(1));
+  const { page } = anna;
+  await option(page, '€950.00').check();
+  await option(ben.page, '€990.00').check();
+  await saved(ben.page);
+  await close(ben);
+  await saved(page);
+  await page.getByTestId('merge-again').click();
+  await shows(page, 'merge-row', 'Anna Berg (you) chose €950.00, Ben Ito chose €990.00');
+  await shows(page, 'merge-progress', '0 of 1 resolved');
+  assert.doesNotMatch(await page.getByTestId('merge-view').innerText(), /Original|Keep both rows/);
+  await inspect(page, 'merge-resolutions');
+  await option(page, '€990.00').check();
+  await saveBooking(page, 'Attic', { Price: 990 });
+  await close(anna);
+});
+
+test('a typed value outlasts a late version and a teammate’s resolution', TIMEOUT, async () => {
+  const opened = await openBooking('Shed', [{ Price: 950 }, { Price: 990 }]);
+  const { page } = opened;
+  const path = pathOf('Bookings', 'Shed');
+  const writeLate = async (context?: string): Promise<void> => {
+    const headers = { 'content-type': JSON_TYPE, 'x-causal-context': context };
+    await writeToAll(stage.member(2), path, { headers, body: JSON.stringify({ ...BOOKING, Price: 800 }) });
+    await page.getByTestId('merge-load-newer').click();
+  };
+  await page.getByTestId('result-cell').click();
+  await page.getByTestId('result-edit').fill('975');
+  await writeLate();
+  await shows(page, 'merge-result-cell', /975.*A new version arrived/s);
+  assert.ok(await page.getByTestId('merge-save').isDisabled());
+  await inspect(page, 'merge-review');
+  await page.getByTestId('merge-confirm').click();
+  await shows(page, 'merge-progress', 'All resolved');
+  await writeLate(String((await answered(() => first().ask('GET', path))).json().context));
+  await shows(page, 'merge-unplaced', 'Price: 975');
+  await inspect(page, 'merge-unplaced');
+  await close(opened);
+});
+
 test('two versions can be merged and the merge undone by keyboard', TIMEOUT, async () => {
   const name = { bucket: 'two', key: 'lamp' };
   await declareCount(name.bucket);
@@ -85,9 +259,9 @@ test('two versions can be merged and the merge undone by keyboard', TIMEOUT, asy
   );
   await page.getByTestId('merge-progress').filter({ hasText: 'All resolved' }).waitFor();
   await screenshotThemes(page, 'merge-undone');
-  await page.keyboard.press('x');
+  await page.keyboard.press('2');
   await saved(page);
-  await soon(async () => assert.deepEqual(await only('two', 'lamp'), { room: 2 }));
+  await soon(async () => assert.deepEqual(await only('two', 'lamp'), { room: 2, count: 3 }));
   await close(opened);
 });
 
@@ -112,7 +286,7 @@ test('teammates see who is merging a key until the merge is saved', TIMEOUT, asy
   await second.page.keyboard.press('1');
   await saved(second.page);
   // The choices already made stay visible.
-  await second.page.getByTestId('merge-card').getByTestId('merge-result-cell').filter({ hasText: 'two' }).waitFor();
+  await second.page.getByTestId('merge-card').getByRole('radio', { name: 'two', checked: true }).waitFor();
   await close(second);
   await close(opened);
 });
@@ -133,7 +307,7 @@ test('five versions of twenty fields can be merged by keyboard', TIMEOUT, async 
     versions: [1, 2, 3, 4, 5].map(version),
   });
   const { page } = opened;
-  await soon(async () => assert.equal(await page.getByTestId('merge-column').count(), 6));
+  await soon(async () => assert.equal(await page.getByRole('radiogroup').count(), 15));
   await screenshotThemes(page, 'merge-five');
   await assertUsable(page, 'merge of five');
   for (let left = 15; left > 0; left -= 1) await page.keyboard.press('3');
@@ -168,25 +342,22 @@ test('a merge of twenty-five versions shows each variant once', TIMEOUT, async (
   });
   const { page } = opened;
   const row = (label: string) => page.locator(`[data-testid=merge-row][data-label="${label}"]`);
-  await soon(async () => assert.equal(await row('shelf').getByTestId('merge-variant').count(), 2));
-  await soon(async () => assert.equal(await row('count').getByTestId('merge-variant').count(), 26));
-  await soon(async () =>
-    assert.equal(await row('shelf').getByTestId('merge-state').getAttribute('data-state'), 'auto'),
-  );
+  await page.getByTestId('merge-automatic').click();
+  await soon(async () => assert.equal(await row('shelf').getByTestId('merge-take').count(), 2));
+  assert.equal(await row('count').getByTestId('merge-take').count(), 26);
+  assert.equal(await row('shelf').getAttribute('data-state'), 'auto');
   await screenshotThemes(page, 'merge-many');
   await assertUsable(page, 'merge of twenty-five');
   await row('by').locator('[data-decision]').focus();
   for (const key of ['1', '2']) await page.keyboard.press(key);
   await soon(async () =>
     assert.equal(
-      await row('by').getByTestId('merge-take').and(page.locator('[aria-pressed=true]')).getAttribute('data-number'),
+      await row('by').getByTestId('merge-take').and(page.locator(':has(:checked)')).getAttribute('data-number'),
       '12',
     ),
   );
   await row('count').locator('[data-decision]').focus();
   await page.keyboard.press('s');
-  await page.keyboard.press('v');
-  await page.getByTestId('merge-column').nth(25).waitFor();
   await saved(page);
   const { count, shelf } = await only('many', 'stock');
   assert.deepEqual([count, shelf], [100 + (25 * 26) / 2, 'B']);
@@ -199,20 +370,20 @@ test('an edit against a deletion is one question, with the text shown once', TIM
     key: 'chair',
     contentType: JSON_TYPE,
     base: '{"legs":4}',
-    versions: ['{"legs":3}', null],
+    versions: [null, '{"legs":3}'],
   });
   const { page } = opened;
   await page
-    .getByTestId('keep-or-delete')
-    .filter({ hasText: /Cleo Diaz deleted/ })
+    .getByTestId('merge-people')
+    .filter({ hasText: /Ben Ito deleted this row/ })
     .waitFor();
   assert.deepEqual(await page.getByTestId('merge-edited').locator('dt, dd').allInnerTexts(), ['legs', '3']);
   assert.equal((await page.getByTestId('merge-view').innerText()).match(/legs/g)?.length, 1);
   await soon(async () => assert.equal(await page.getByTestId('merge-save').isDisabled(), true));
-  await screenshotThemes(page, 'merge-deleted');
-  await assertUsable(page, 'merge with a deletion');
+  assert.match(await page.getByRole('radiogroup').ariaSnapshot(), /radio "Keep Cleo Diaz"[^]*radio "Delete Ben Ito"/);
+  await inspect(page, 'merge-deleted');
   await page.keyboard.press('2');
-  await page.locator('[data-testid=merge-delete][aria-pressed=true]').waitFor();
+  await page.locator('[data-testid=merge-delete] :checked').waitFor();
   await page.getByTestId('merge-keep').click();
   await saved(page);
   await soon(async () => assert.deepEqual(await only('gone', 'chair'), { legs: 3 }));

@@ -92,7 +92,7 @@ test('the tour leads through a cut, two edits, a restart and hinted handoff to a
   await allShow('None');
 
   const merge = await follow(page.getByRole('link', { name: 'Open conflict' }));
-  await merge.getByTestId('merge-cell').filter({ hasText: '4,600' }).getByRole('button').click();
+  await merge.getByRole('radio', { name: '4,600' }).check();
   await merge.getByTestId('merge-save').click();
   await merge.getByTestId('merge-saved').waitFor();
   const back = merge.getByRole('button', { name: 'Back to tour' });
@@ -132,7 +132,7 @@ test('toasts wait for a merge, other merges lead on as usual, and every table fi
     tour.context().waitForEvent('page'),
     link.evaluate(({ href, target }: HTMLAnchorElement) => void open(`${href}#/conflicts/inventory/desk-lamp`, target)),
   ]);
-  await page.getByTestId('merge-cell').getByText('10').click();
+  await page.getByRole('radio', { name: /^10 / }).check();
   await page.getByTestId('merge-save').click();
   await page.getByTestId('merge-go-next').waitFor();
   assert.equal(await page.locator(TOAST).count(), 0);

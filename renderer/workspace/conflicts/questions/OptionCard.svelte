@@ -41,7 +41,7 @@
 
 <div class={['option', isPlain ? 'plain' : 'card', { checked, disabled }]}>
   <label data-testid={testid} data-number={shortcut}>
-    <input type="radio" {name} {checked} {disabled} data-shortcut={shortcut} onclick={onChoose} />
+    <input class="merge-radio" type="radio" {name} {checked} {disabled} data-shortcut={shortcut} onclick={onChoose} />
     <span class="content">
       <span class="shown">{@render children()}</span>
       {#if caption !== undefined || columns.length > 0}
@@ -90,19 +90,6 @@
   .disabled label {
     --shortcut-visibility: hidden;
     cursor: default;
-  }
-  input {
-    flex: none;
-    width: 1rem;
-    height: 1rem;
-    margin: 0.1875rem 0 0;
-    border: 1px solid var(--line-strong);
-    border-radius: 50%;
-    appearance: none;
-    cursor: inherit;
-  }
-  input:checked {
-    border: 0.3125rem solid var(--accent);
   }
   .content {
     display: grid;

@@ -33,12 +33,14 @@
   }: Props = $props();
   const merge = getMerge();
   const uid = $props.id();
+  const question = $derived(merge.questionOf(id));
 </script>
 
 <div
   class={['question', { current: merge.focused === id }]}
   data-testid={testid}
   data-label={label}
+  data-state={question && merge.stateOf(question)}
   data-place={id}
   onfocusin={() => (merge.focused = id)}
 >

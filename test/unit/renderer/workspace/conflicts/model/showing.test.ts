@@ -155,6 +155,11 @@ test('two digits choose one of many versions', () => {
   assert.deepEqual([numbers.read(1, 5_000, 25), numbers.read(2, 6_000, 25)], [1, 2]);
   assert.deepEqual([numbers.read(2, 9_000, 25), numbers.read(7, 9_100, 25)], [2, 7]);
   assert.deepEqual([numbers.read(1, 20_000, 5), numbers.read(0, 20_100, 5)], [1, 0]);
+  assert.deepEqual(
+    [numbers.read(1, 30_000, 2), numbers.read(2, 30_100, 25)],
+    [1, 2],
+    'the next question starts afresh',
+  );
 });
 
 test('after a save, n goes on to the next record', () => {
@@ -164,16 +169,16 @@ test('after a save, n goes on to the next record', () => {
     next: (step) => asked.push(`record ${step}`),
     focus: (id) => asked.push(id),
     focusSave: () => undefined,
-    beside: () => false,
-    edit: () => false,
+    root: () => undefined,
     isCovered: () => false,
   };
   const press = (phase: Merge['phase']): void => {
     const merge = {
       phase,
       focused: null,
-      model: { columns: [], decisions: [{ id: 'room' }] },
-      markOf: () => 'open',
+      questions: [{ id: 'room' }],
+      automatic: [],
+      isOpen: () => true,
     } as unknown as Merge;
     mergeKeys(
       merge,

@@ -1,14 +1,14 @@
 <script lang="ts">
   /** A button that shows the whole note or record as it would be saved. */
   import { Eye } from '@lucide/svelte';
-  import { languageOf } from '../../../main/shared/content-type.ts';
-  import Dialog from '../../ui/dialogs/Dialog.svelte';
-  import IconButton from '../../ui/controls/IconButton.svelte';
-  import { getMerge } from './merge.svelte.ts';
-  import RecordFields from './RecordFields.svelte';
-  import NoteText from './passages/NoteText.svelte';
-  import { setNoteName } from './passages/note-context.ts';
-  import { t } from './messages.ts';
+  import { languageOf } from '../../../../main/shared/content-type.ts';
+  import Dialog from '../../../ui/dialogs/Dialog.svelte';
+  import IconButton from '../../../ui/controls/IconButton.svelte';
+  import { getMerge } from '../merge.svelte.ts';
+  import RecordFields from '../RecordFields.svelte';
+  import NoteText from '../passages/NoteText.svelte';
+  import { setNoteName } from '../passages/note-context.ts';
+  import { t } from '../messages.ts';
 
   const merge = getMerge();
   setNoteName(merge.name);

@@ -1,13 +1,13 @@
 <script lang="ts">
   /** Replaces the footer after saving: the outcome, Undo, and a link to the merged record. */
   import { ArrowUpRight, CircleCheck, Undo2 } from '@lucide/svelte';
-  import Button from '../../ui/controls/Button.svelte';
-  import Kbd from '../../ui/keyboard/Kbd.svelte';
-  import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
-  import { getMerge } from './merge.svelte.ts';
-  import { hrefOf } from '../../context/router.svelte.ts';
-  import { t } from './messages.ts';
-  import { isTourMerge } from './tour.ts';
+  import Button from '../../../ui/controls/Button.svelte';
+  import Kbd from '../../../ui/keyboard/Kbd.svelte';
+  import { visibleTitle } from '../../../../main/shared/meaning/rows.ts';
+  import { getMerge } from '../merge.svelte.ts';
+  import { hrefOf } from '../../../context/router.svelte.ts';
+  import { t } from '../messages.ts';
+  import { isTourMerge } from '../tour.ts';
 
   interface Props {
     /** The number of other conflicts. */
@@ -57,7 +57,7 @@
 <style>
   .saved {
     flex-wrap: wrap;
-    padding: var(--space-3) var(--space-5);
+    padding: var(--space-3) var(--gutter);
     background: var(--ok-soft);
   }
   .saved > :global(svg) {

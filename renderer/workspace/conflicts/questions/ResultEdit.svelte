@@ -1,30 +1,31 @@
 <script lang="ts">
-  /** The result of one decision. Clicking it opens the control of its column. */
-  import { Pencil } from '@lucide/svelte';
+  /** The value that the user enters for one decision. Clicking it opens the control of its column. */
   import { tick } from 'svelte';
-  import type { Decision } from '../../../main/shared/merge/decision.ts';
-  import { systemNotation } from '../../../main/shared/fields/notation.ts';
-  import { readDate } from '../../../main/shared/meaning/values.ts';
-  import { dayPart, ISO_DATE, timePart } from '../../../main/shared/time-of-day.ts';
-  import CalendarButton from '../../content/columns/controls/CalendarButton.svelte';
-  import ValuePicker from '../../content/columns/controls/ValuePicker.svelte';
-  import { getFieldLabels } from '../../content/columns/field-labels.ts';
-  import { today } from '../../content/forms/today.ts';
-  import ErrorText from '../../ui/feedback/ErrorText.svelte';
-  import { editText, inputTypeOf, isAddition, isEditedAsText, type Choice } from './model/resolution.ts';
-  import { getMerge } from './merge.svelte.ts';
-  import { EditedText } from '../../content/text/edited-text.svelte.ts';
-  import { undoCommandOf } from '../../ui/keyboard/undo-command.ts';
-  import ValueText from './ValueText.svelte';
-  import { t } from './messages.ts';
+  import type { Cell, Decision } from '../../../../main/shared/merge/decision.ts';
+  import { systemNotation } from '../../../../main/shared/fields/notation.ts';
+  import { readDate } from '../../../../main/shared/meaning/values.ts';
+  import { dayPart, ISO_DATE, timePart } from '../../../../main/shared/time-of-day.ts';
+  import CalendarButton from '../../../content/columns/controls/CalendarButton.svelte';
+  import ValuePicker from '../../../content/columns/controls/ValuePicker.svelte';
+  import { getFieldLabels } from '../../../content/columns/field-labels.ts';
+  import { today } from '../../../content/forms/today.ts';
+  import ErrorText from '../../../ui/feedback/ErrorText.svelte';
+  import { editText, inputTypeOf, isAddition, isEditedAsText, type Choice } from '../model/resolution.ts';
+  import { getMerge } from '../merge.svelte.ts';
+  import { EditedText } from '../../../content/text/edited-text.svelte.ts';
+  import { undoCommandOf } from '../../../ui/keyboard/undo-command.ts';
+  import ValueText from '../ValueText.svelte';
+  import { t } from '../messages.ts';
 
   interface Props {
     decision: Decision;
-    tabindex?: 0 | -1;
+    /** The value that editing starts from. */
+    initial: Cell | undefined;
     /** Uses a taller text field, for passages. */
-    large?: boolean;
+    large: boolean;
+    onStart: () => void;
   }
-  let { decision, tabindex = 0, large = false }: Props = $props();
+  let { decision, initial, large, onStart }: Props = $props();
   const label = $derived(decision.label);
   const merge = getMerge();
   const { schema, links } = getFieldLabels();
@@ -34,6 +35,8 @@
   /** The choice before editing began, restored when all typing is undone. */
   let before: Choice | undefined;
   let editing = $state(false);
+  /** The field lost the focus with an invalid value, and stays open until that changes. */
+  let wasInvalid = $state(false);
   let box = $state<HTMLTextAreaElement>();
   let button = $state<HTMLElement>();
   let calendar = $state<CalendarButton>();
@@ -44,16 +47,17 @@
   const column = $derived(inputTypeOf(decision));
   const cell = $derived(merge.cellOf(decision));
   const value = $derived(cell?.is === 'value' ? cell.value : undefined);
-  const date = $derived(typeof value === 'string' && ISO_DATE.test(value) ? value : '');
+  const date = $derived(
+    initial?.is === 'value' && typeof initial.value === 'string' && ISO_DATE.test(initial.value) ? initial.value : '',
+  );
   const choice = $derived(merge.choiceOf(decision));
-  const text = $derived(choice?.take === 'edit' ? choice.text : editText(decision, cell));
-  const invalid = $derived(merge.markOf(decision) === 'invalid');
+  const text = $derived(choice?.take === 'edit' ? choice.text : editText(decision, initial));
+  const invalid = $derived(choice?.take === 'edit' && cell === undefined);
   const error = $derived(isAddition(decision, text) ? t('cannotAdd') : (column?.misfit() ?? t('invalidJson')));
   const rows = $derived(Math.min(12, Math.max(large ? 3 : 1, text.split('\n').length)));
 
   async function start(): Promise<void> {
-    merge.focused = decision.id;
-    if (column?.control === 'switch') return pick(String(value !== true));
+    onStart();
     time = timePart(date);
     typed.open(text);
     before = choice;
@@ -61,6 +65,7 @@
     wasPicking = false;
     await tick();
     box?.focus();
+    if (!large) box?.select();
   }
 
   /** Adopts a choice made with another control, without adding it to this field's undo history. */
@@ -97,6 +102,7 @@
     if (event.altKey && event.key === 'ArrowDown') return calendar?.open();
     if (event.key !== 'Enter' || column === undefined || event.ctrlKey || event.metaKey) return onUndoRedo(event);
     event.preventDefault();
+    if (choice?.take !== 'edit') chooseText(text);
     if (!invalid) void close();
   }
 
@@ -107,13 +113,14 @@
     event.preventDefault();
     adoptChoice();
     if ((way === 'undo' ? typed.undo() : typed.redo()) === undefined) return;
+    const question = merge.questionOf(decision.id);
     if (typed.canUndo) chooseText(typed.text);
-    else if (before === undefined) merge.clear(decision.id);
-    else merge.choose(decision.id, before);
+    else if (before !== undefined) merge.choose(decision.id, before);
+    else if (question !== undefined) merge.reset(question);
   }
 </script>
 
-{#if editing && column?.control !== 'picker'}
+{#if (editing || (wasInvalid && invalid)) && column?.control !== 'picker'}
   <div class={{ dated: column?.control === 'calendar' }}>
     <textarea
       class={['inset-focus', { source: !isEditedAsText(decision) }]}
@@ -128,7 +135,8 @@
       oninput={(event) => type(event.currentTarget.value)}
       {onkeydown}
       onbeforeinput={onUndoRedo}
-      onblur={() => (editing = invalid)}></textarea>
+      onfocus={() => (editing = true)}
+      onblur={() => ([editing, wasInvalid] = [false, invalid])}></textarea>
     {#if column?.control === 'calendar'}
       <CalendarButton bind:this={calendar} day={dayPart(date)} onPick={(day) => type(day && day + time)} />
     {/if}
@@ -139,21 +147,18 @@
     bind:this={button}
     aria-haspopup={column?.control === 'picker' ? 'dialog' : undefined}
     onpointerdown={() => (wasPicking = editing)}
-    class="merge-choice"
-    {tabindex}
+    class={{ blank: choice?.take !== 'edit' }}
+    disabled={merge.phase !== 'merging'}
     type="button"
     data-testid="result-cell"
     onclick={start}
   >
-    <span class="visually-hidden">{t('editResult', { label })}</span>
-    <span class="shown">
-      {#if cell === undefined}
-        <span class="open">{invalid ? t('resultInvalid') : t('resultOpen')}</span>
-      {:else}
-        <ValueText {decision} {cell} against={large ? undefined : decision.base} absentWords={t('leftOut')} />
-      {/if}
-    </span>
-    <Pencil size={13} aria-hidden="true" />
+    {#if choice?.take === 'edit'}
+      <span class="visually-hidden">{t('editResult', { label })}</span>
+      {#if cell === undefined}{t('resultInvalid')}{:else}<ValueText {decision} {cell} absentWords={t('empty')} />{/if}
+    {:else}
+      {t(large ? 'anotherText' : 'anotherValue')}
+    {/if}
   </button>
   {#if editing && button && schema && decision.declared}
     <ValuePicker
@@ -172,39 +177,31 @@
 
 <style>
   button {
-    display: flex;
-    align-items: flex-start;
-    justify-content: space-between;
-    gap: var(--space-2);
+    min-height: 1.5rem;
+    margin-block: -0.09375rem;
+    padding: 0;
+    border: 0;
+    border-radius: var(--radius-s);
+    background: none;
+    color: var(--text);
+    text-align: left;
     cursor: text;
   }
-  button > :global(svg) {
-    flex: none;
-    margin-top: 0.25rem;
-    color: var(--text-faint);
-    opacity: 0;
+  .blank {
+    color: var(--text-muted);
+    cursor: pointer;
   }
-  button:hover,
-  button:focus-visible {
-    border-color: var(--line-strong);
-  }
-  button:hover > :global(svg),
-  button:focus-visible > :global(svg) {
-    opacity: 1;
+  /* The whole empty card is the button's target. */
+  .blank::after {
+    content: '';
+    position: absolute;
+    inset: 0;
   }
   @media (max-width: 37.4375rem) and (min-height: 30rem) {
-    button > :global(svg) {
-      opacity: 1;
+    button {
+      min-height: 2.5rem;
+      margin-block: -0.59375rem;
     }
-  }
-  .shown {
-    max-height: 14rem;
-    overflow: hidden;
-  }
-  .open {
-    color: var(--conflict);
-    font-size: var(--size-s);
-    font-style: italic;
   }
   textarea {
     display: block;

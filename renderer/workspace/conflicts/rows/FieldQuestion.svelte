@@ -1,0 +1,130 @@
+<script lang="ts">
+  /** Asks for the value of a field, or of a start and its end. Each distinct value is offered once. */
+  import { sameCell, type Cell } from '../../../../main/shared/merge/decision.ts';
+  import { formatNames } from '../../../client/format-names.ts';
+  import { getFieldLabels } from '../../../content/columns/field-labels.ts';
+  import { cellsText, questionLabel, reasonText, sumEquationText } from '../labels.ts';
+  import { getMerge } from '../merge.svelte.ts';
+  import { t } from '../messages.ts';
+  import { bothOf } from '../model/keep-both.ts';
+  import type { Option, Question as Asked } from '../model/questions.ts';
+  import { inputTypeOf, isEditable } from '../model/resolution.ts';
+  import PhraseChooser from '../passages/PhraseChooser.svelte';
+  import OptionCard from '../questions/OptionCard.svelte';
+  import Question from '../questions/Question.svelte';
+  import TypedOption from '../questions/TypedOption.svelte';
+  import ValueText from '../ValueText.svelte';
+  import { variantView } from '../decision-view.ts';
+
+  let { question }: { question: Asked } = $props();
+  const merge = getMerge();
+  const { links } = getFieldLabels();
+
+  /** Longer values get wide cards. */
+  const SHORT_CHARS_MAX = 60;
+  const { id, decisions } = $derived(question);
+  const decision = $derived(decisions[0]);
+  const options = $derived(merge.optionsOf(question));
+  const changes = $derived(options.filter(({ isOriginal }) => !isOriginal));
+  const original = $derived(options.find(({ isOriginal }) => isOriginal));
+  const take = $derived(merge.choiceOf(decision)?.take);
+  const both = $derived(question.isAutomatic || decisions.length > 1 ? undefined : bothOf(decision));
+  /** The automatic result, if it combines several versions and equals none of them. */
+  const combined = $derived.by(() => {
+    const { verdict, cells } = decision;
+    return verdict.state === 'auto' && !cells.some((cell) => sameCell(cell, verdict.take)) ? verdict : undefined;
+  });
+  const isLong = $derived(
+    options.some(
+      ({ cells: [cell] }) =>
+        cell?.is === 'value' && variantView(cell.value, decision, links).text.length > SHORT_CHARS_MAX,
+    ),
+  );
+  const hint = $derived(merge.read?.hasResolutions === true ? changes.map(whoChose).join(', ') : reasonText(question));
+
+  function whoChose({ columns, cells }: Option): string {
+    const names = formatNames(columns.map((column) => merge.names[column + 1] ?? ''));
+    return t('chose', { names, value: cellsText(question, cells, links) });
+  }
+</script>
+
+{#snippet values(cells: readonly Cell[])}
+  {#each decisions as decision, at (decision.id)}
+    {const cell = $derived(cells[at])}
+    {at > 0 ? ' – ' : ''}{#if cell !== undefined}
+      <ValueText
+        {decision}
+        {cell}
+        against={decision.base}
+        marksWhole={decisions.length > 1}
+        absentWords={t(decision.base?.is === 'value' ? 'removed' : decision.declared ? 'empty' : 'noSuchField')}
+      />
+    {/if}
+  {/each}
+{/snippet}
+
+<Question {id} label={questionLabel(question)} {hint} layout={isLong ? 'large' : 'small'}>
+  {#snippet aside()}
+    {#if original !== undefined}
+      <OptionCard
+        name={id}
+        shortcut={0}
+        isPlain
+        checked={merge.isSelected(question, original)}
+        onChoose={() => merge.chooseAll(original.choices)}
+      >
+        {t('before')}: {@render values(original.cells)}
+      </OptionCard>
+    {/if}
+  {/snippet}
+  {#each changes as option, index (index)}
+    <OptionCard
+      name={id}
+      shortcut={index + 1}
+      columns={option.columns}
+      checked={merge.isSelected(question, option)}
+      onChoose={() => merge.chooseAll(option.choices)}
+    >
+      {@render values(option.cells)}
+    </OptionCard>
+  {/each}
+  {#if combined !== undefined}
+    <OptionCard
+      name={id}
+      shortcut="b"
+      testid="take-both"
+      columns={combined.by}
+      checked={take === undefined}
+      onChoose={() => merge.reset(question)}
+    >
+      {@render values([combined.take])}
+    </OptionCard>
+  {:else if both !== undefined}
+    <OptionCard
+      name={id}
+      shortcut="b"
+      testid="take-both"
+      caption={t(changes.length > 2 ? 'keepAll' : 'keepBoth')}
+      checked={take === 'both'}
+      onChoose={() => merge.choose(id, { take: 'both' })}
+    >
+      {@render values([both])}
+    </OptionCard>
+  {/if}
+  {#if decision.sum !== undefined}
+    <OptionCard
+      name={id}
+      shortcut="s"
+      testid="take-sum"
+      caption={t('allChanges')}
+      checked={take === 'sum'}
+      onChoose={() => merge.choose(id, { take: 'sum' })}
+    >
+      {sumEquationText(decision)}
+    </OptionCard>
+  {/if}
+  {#if isEditable(decision) && inputTypeOf(decision)?.control !== 'switch'}<TypedOption {decision} />{/if}
+  {#snippet below()}
+    {#if decisions.length === 1 && isEditable(decision)}<PhraseChooser {decision} />{/if}
+  {/snippet}
+</Question>
