@@ -50,7 +50,6 @@ export default {
     pdfPictureLeftOut:
       'Ein Bild auf Seite { $page } ist beschädigt oder zu groß für die Anzeige (über { $imageMax } Megapixel oder { $pageMax } je Seite). Speichern Sie die Datei oder öffnen Sie sie in einer anderen App.',
     tryAgain: 'Erneut versuchen',
-    thumbnail: 'Bild: { $label }',
     loadingPicture: 'Bild wird geladen…',
     loadingNamed: '{ $name } wird geladen…',
     severalPictures: '{ $count } verschiedene Bilder heißen „{ $name }“:',

@@ -47,7 +47,6 @@ export const t = translator('files', {
   pdfPictureLeftOut:
     'An image on page { $page } is damaged or too large to display (over { $imageMax } megapixels, or { $pageMax } per page). Save the file or open it in another app.',
   tryAgain: 'Try again',
-  thumbnail: 'Image: { $label }',
   loadingPicture: 'Loading image…',
   loadingNamed: 'Loading { $name }…',
   severalPictures: '{ $count } images are named “{ $name }”:',

@@ -1,6 +1,6 @@
 // @tier full
 // @needs browser
-/** Comparing documents, answering many questions and asking a colleague, in a team of three with one device off. */
+/** Comparing images and documents, answering many questions and asking a colleague, in a team of three. */
 import assert from 'node:assert/strict';
 import { buffer } from 'node:stream/consumers';
 import { test } from 'node:test';
@@ -16,7 +16,7 @@ import { setStage } from '../harness/stage.ts';
 import { screenshot, screenshotThemes } from '../harness/story.ts';
 
 const OFFICE = 'application/vnd.openxmlformats-officedocument';
-const stage = setStage(3, async () => void (await stage.member(2).kill()));
+const stage = setStage(3);
 
 type Body = string | Uint8Array;
 
@@ -45,7 +45,63 @@ async function pictures(page: Page, name: string): Promise<void> {
 
 const focused = (page: Page, testid: string) => page.locator(`[data-testid=${testid}]:focus`);
 
+/** Draws a price tag as a PNG. */
+async function priceTag(page: Page, price: number): Promise<Buffer> {
+  const url = await page.evaluate((amount) => {
+    const canvas = Object.assign(document.createElement('canvas'), { width: 1200, height: 900 });
+    const pen = canvas.getContext('2d')!;
+    pen.fillStyle = `hsl(${amount * 40} 45% 45%)`;
+    pen.fillRect(0, 0, 1200, 900);
+    Object.assign(pen, { fillStyle: 'white', font: 'bold 320px sans-serif', textAlign: 'center' });
+    pen.fillText(`€${amount}`, 600, 560);
+    return canvas.toDataURL();
+  }, price);
+  return Buffer.from(url.slice(url.indexOf(',') + 1), 'base64');
+}
+
+// @tier ci
+test('two images are large cards, each with Keep and Download', TIMEOUT, async () => {
+  const opened = await stage.open();
+  const { page } = opened;
+  // The padding makes Ben's version a file that is stored in parts.
+  const bens = Buffer.concat([await priceTag(page, 99), Buffer.alloc(1_200_000)]);
+  await goTo(page, await conflict('Tag.png', 'image/png', (price) => (price === 99 ? bens : priceTag(page, price))));
+  await page.getByText('1200 × 900').nth(1).waitFor();
+  const images = page.getByTestId('merge-view').locator('img');
+  assert.deepEqual(await images.evaluateAll((all) => all.map(({ clientWidth }) => clientWidth > 350)), [true, true]);
+  const [download] = await Promise.all([
+    page.waitForEvent('download'),
+    page.getByRole('button', { name: 'Download' }).last().click(),
+  ]);
+  assert.ok(bens.equals(await buffer(await download.createReadStream())));
+  assert.ok(await page.getByTestId('merge-save').isDisabled(), 'a download chooses nothing');
+
+  await page.getByRole('radio', { name: 'Keep the original' }).click();
+  await page.getByAltText('Image: Original').waitFor();
+  await page.getByAltText('Image: Ben Ito').click();
+  await page.getByRole('radio', { name: /^Keep Ben Ito/, checked: true }).waitFor();
+  await pictures(page, 'images');
+  await assertUsable(page, 'two images');
+  await page.getByTestId('merge-save').click();
+  await page.getByTestId('merge-saved').waitFor();
+  await soon(async () => {
+    const { status, headers } = await stage.member(2).ask('GET', pathOf('Lab', 'Tag.png'));
+    assert.deepEqual([status, Number(headers['content-length'])], [200, bens.length]);
+  });
+
+  await goTo(page, await conflict('Sign.png', 'image/png', (price) => priceTag(page, price)));
+  await page.getByTestId('merge-key').getByText('Sign.png').waitFor();
+  await page.getByRole('radio', { name: 'Keep both' }).click();
+  await page.getByTestId('merge-save').click();
+  await page
+    .getByTestId('merge-saved')
+    .filter({ hasText: /Also kept: Sign \(.+\)\.png/ })
+    .waitFor();
+  await close(opened);
+});
+
 test('documents are previewed and compared by their text', TIMEOUT, async () => {
+  await stage.member(2).kill();
   const lines = (price: number) => ['Quote for antibodies', `One vial costs ${price} euros.`];
   const word = (price: number) =>
     wordWith(
@@ -69,7 +125,7 @@ test('documents are previewed and compared by their text', TIMEOUT, async () => 
     await page.getByTestId('merge-key').getByText(key).waitFor();
     const marks = page.getByTestId('document-difference').locator('mark');
     await soon(async () => assert.deepEqual(await marks.allTextContents(), ['89', '95', '99'], key));
-    const bens = page.getByTestId('document-preview').filter({ hasText: 'Ben Ito' });
+    const bens = page.getByTestId('document-preview').nth(1);
     await (key.endsWith('.pdf') ? bens.locator('canvas[data-state=drawn]').first() : bens.getByText('99')).waitFor();
   }
   await pictures(page, 'pdf');
@@ -106,7 +162,6 @@ test('a question leads a colleague to the merge, where number keys move on', TIM
   await ben.getByTestId('comment-send').click();
   await anna.getByTestId('comment-text').getByText('Mine for the even lots.').waitFor();
 
-  assert.equal(await anna.getByText('Result', { exact: true }).filter({ visible: true }).count(), 1);
   // There is no version 7, and u returns to the question that it reopens.
   await anna.keyboard.type('1722u1212121');
   await focused(anna, 'merge-save').waitFor();

@@ -1,8 +1,9 @@
 // @tier full
 // @needs browser
-/** Tests merging formatted passages and the single changes of a sentence, in a team of three with one device off. */
+/** Tests merging a long note, formatted passages and the single changes of a sentence, in a team of three. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import type { Page } from 'playwright-core';
 import { BODY_FIELD } from '../../../main/shared/merge/body-field.ts';
 import { soon } from '../../cluster/harness/member-harness.ts';
 import { answered } from '../../cluster/harness/team-steps.ts';
@@ -36,15 +37,139 @@ const row = (day: string, who: string): string =>
     [BODY_FIELD]: `## Care\n\n- Ask *only* ${who} to clean it each ${day}.\n`,
   });
 
-/** Writes the base, and then one version over it through each running member. */
-async function conflict(key: string, type: string, base: string, versions: readonly string[]): Promise<void> {
-  const put = (index: number, body: string, seen?: string) => {
-    const headers = { 'content-type': type, 'x-causal-context': seen, 'idempotency-key': crypto.randomUUID() };
-    return answered(() => stage.member(index).ask('PUT', pathOf('Lab', key), { headers, body }));
-  };
-  const seen = String((await put(0, base)).headers['x-causal-context']);
-  for (const [index, version] of versions.entries()) await put(index, version, seen);
+function put(index: number, key: string, type: string, body: string, seen?: string) {
+  const headers = { 'content-type': type, 'x-causal-context': seen, 'idempotency-key': crypto.randomUUID() };
+  return answered(() => stage.member(index).ask('PUT', pathOf('Lab', key), { headers, body }));
 }
+
+/** Writes the base, and then each version over it through another member. Returns the base's context. */
+async function conflict(key: string, type: string, base: string, versions: readonly string[]): Promise<string> {
+  const seen = String((await put(0, key, type, base)).headers['x-causal-context']);
+  for (const [index, version] of versions.entries()) await put(index, key, type, version, seen);
+  return seen;
+}
+
+function stepsOn(page: Page) {
+  return {
+    card: (heading: string) => page.locator(`[data-testid=merge-card][data-label="${heading}"]`),
+    check: async (name: string): Promise<void> => {
+      for (const width of [390, 1_280]) {
+        await page.setViewportSize({ width, height: width === 390 ? 1_700 : 1_300 });
+        await screenshotThemes(page, `passages-${name}-${width}`);
+      }
+      await assertUsable(page, name);
+    },
+    save: async (key: string, result: string): Promise<void> => {
+      await page.getByTestId('merge-save').click();
+      await page.getByTestId('merge-saved').waitFor();
+      await soon(async () => assert.deepEqual(await siblingsOf(stage.member(1), 'Lab', key), [result]));
+    },
+  };
+}
+
+const checks = (of: string): string =>
+  Array.from({ length: 20 }, (_, at) => `- Check ${of} ${at + 1}, and sign its log.`).join('\n');
+
+const visitors = (rule: string): string =>
+  `Visitors sign in at the front desk and wear a badge at all times. They ${rule}, and never work alone.\n`;
+
+const handbook = ({
+  opens = '8:00',
+  rule = 'leave by 17:00',
+  p1 = 'Shelf | Cleo',
+  n3 = 'Shelf',
+  extra = '',
+}): string => `# Handbook
+
+${checks('bench')}
+
+## Hours
+
+The lab opens at ${opens} on weekdays.
+
+## Visitors
+
+${visitors(rule)}
+Tours are booked a week ahead.
+
+${checks('freezer')}
+
+## Storage
+
+| Buffer | Place | Owner |
+| --- | --- | --- |
+| TE | Bench | Anna |
+| P1 | ${p1} |
+| P2 | Cabinet | Ben |
+| N3 | ${n3} | Ben |
+| EB | Bench | Cleo |
+
+## Closing
+
+- Shut the windows.
+${extra}${checks('hood')}
+`;
+
+// @tier ci
+test('a long note shows each version once, and keeps a typed result for review', TIMEOUT, async () => {
+  const extra = '- Turn off the gas.\n';
+  const seen = await conflict('Handbook.md', 'text/markdown', handbook({}), [
+    handbook({ rule: 'leave by 18:00', p1: 'Fridge | Anna', extra }),
+    handbook({ rule: 'stay with their host', p1: 'Cold room | Ben', opens: '7:30', n3: 'Hood' }),
+  ]);
+  const opened = await stage.open('#/conflicts/Lab/Handbook.md');
+  const { page } = opened;
+  const { card, check, save } = stepsOn(page);
+  const text = page.getByTestId('merge-text');
+  const automatic = page.getByTestId('automatic-passage');
+
+  await card('Visitors')
+    .getByRole('radio', { name: /stay with their host.*Ben Ito/ })
+    .waitFor();
+  assert.equal(await text.getByText('Visitors sign in').count(), 2);
+  assert.equal(await automatic.count(), 3);
+  assert.deepEqual(await automatic.filter({ hasText: 'Ben Ito' }).locator('del, ins').allInnerTexts(), [
+    '8:00',
+    '7:30',
+    'Shelf',
+    'Hood',
+  ]);
+  assert.doesNotMatch(await text.innerText(), /\||hood 10/);
+  await check('long');
+
+  await automatic.first().getByRole('button').press('Enter');
+  await card('Hours').locator(':focus').press('0');
+  await card('Storage').getByTestId('combine-changes').click();
+  for (const name of [/Fridge/, /: Ben$/])
+    await card('Storage').getByRole('cell').getByRole('button', { name }).click();
+  const rule = 'stay with their host until 18:00';
+  await card('Visitors').getByTestId('result-cell').click();
+  await card('Visitors').getByRole('textbox').fill(visitors(rule));
+  await put(2, 'Handbook.md', 'text/markdown', handbook({ rule: 'leave by 16:00' }), seen);
+  await page.getByRole('button', { name: 'Load latest' }).click();
+  await card('Visitors')
+    .getByRole('radio', { name: /16:00.*Cleo Diaz/ })
+    .waitFor();
+  assert.ok(await page.getByTestId('merge-save').isDisabled());
+  await check('review');
+  await card('Visitors').getByTestId('merge-confirm').click();
+
+  await text.getByRole('button', { name: 'Show 19 unchanged lines' }).last().press('Enter');
+  await text.locator(':focus').getByText('hood 10').waitFor();
+  await save('Handbook.md', handbook({ rule, p1: 'Fridge | Ben', n3: 'Hood', extra }));
+  await close(opened);
+});
+
+test('plain text stays unformatted, and "Keep both" shows its result', TIMEOUT, async () => {
+  await conflict('Order.txt', 'text/plain', '# Order\n', ['# Order\n*Tips*\n', '# Order\nGloves\n']);
+  const opened = await stage.open('#/conflicts/Lab/Order.txt');
+  const { page } = opened;
+  await page.getByRole('radio', { name: 'Keep both' }).click();
+  for (const line of ['*Tips*', 'Gloves']) await page.getByTestId('passage-result').getByText(line).waitFor();
+  await page.getByRole('radio', { name: 'Add nothing' }).click();
+  await stepsOn(page).save('Order.txt', '# Order\n');
+  await close(opened);
+});
 
 test('passages are formatted under their headings, and each change is taken by a click or a key', TIMEOUT, async () => {
   await stage.member(2).kill();
@@ -52,22 +177,11 @@ test('passages are formatted under their headings, and each change is taken by a
   await conflict('Confocal', 'application/json', row('Monday', 'Cleo'), [row('Friday', 'Cleo'), row('Monday', 'Ben')]);
   const opened = await stage.open('#/conflicts/Lab/Prep.md');
   const { page } = opened;
-  const card = (heading: string) => page.getByRole('group', { name: `Passage, ${heading}` });
-  const check = async (name: string): Promise<void> => {
-    await assertUsable(page, name);
-    for (const width of [390, 1_280]) {
-      await page.setViewportSize({ width, height: width === 390 ? 1_500 : 1_100 });
-      await screenshotThemes(page, `passages-${name}-${width}`);
-    }
-  };
-  const save = async (key: string, result: string): Promise<void> => {
-    await page.getByTestId('merge-save').click();
-    await page.getByTestId('merge-saved').waitFor();
-    await soon(async () => assert.deepEqual(await siblingsOf(stage.member(1), 'Lab', key), [result]));
-  };
+  const { card, check, save } = stepsOn(page);
 
   await soon(async () => assert.deepEqual(await card('Spinning').locator('ins').allInnerTexts(), ['10', '15', '20']));
   assert.doesNotMatch(await page.getByTestId('merge-text').innerText(), /[*#|[]|line \d/);
+  await card('Spinning').getByTestId('combine-changes').click();
   await card('Spinning').getByTestId('take-phrase').filter({ hasText: '10' }).click();
   await page.reload();
   await card('Spinning').getByText('1 unresolved change').waitFor();
@@ -79,7 +193,7 @@ test('passages are formatted under their headings, and each change is taken by a
   await goTo(page, '#/conflicts/Lab/Confocal');
   await page.locator('[data-label=Remark] [data-decision]').focus();
   for (const key of ['w', '1', '2']) await page.keyboard.press(key);
-  await card('Page text › Care').and(page.locator(':focus')).waitFor();
+  await card('Page text › Care').locator(':focus').waitFor();
   await page.keyboard.press('b');
   await check('row');
   await save('Confocal', row('Friday', 'Ben'));

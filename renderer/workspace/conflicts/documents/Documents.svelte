@@ -1,6 +1,6 @@
 <script lang="ts">
   /** Compares the versions of a document by their text, and previews each. Create it anew when the versions change. */
-  import { untrack } from 'svelte';
+  import { untrack, type Snippet } from 'svelte';
   import type { KeyName } from '../../../../main/contract/index.ts';
   import { visibleText } from '../../../../main/shared/visible.ts';
   import { liveQuery, type LiveQuery } from '../../../client/live-query.svelte.ts';
@@ -10,7 +10,6 @@
   import ErrorText from '../../../ui/feedback/ErrorText.svelte';
   import type { MergeModel } from '../model/merge-model.ts';
   import TextDifferences from './TextDifferences.svelte';
-  import VersionName from './VersionName.svelte';
   import { isPdf, versionByteSource, withText, type VersionText } from './versions.ts';
   import { t } from './messages.ts';
 
@@ -19,13 +18,15 @@
     model: Pick<MergeModel, 'base' | 'columns'>;
     /** The display name of each column. */
     labels: readonly string[];
+    /** Lays out the versions. Its argument previews the column with the given index. */
+    children: Snippet<[Snippet<[number]>]>;
   }
-  let { name, model, labels }: Props = $props();
+  let { name, model, labels, children }: Props = $props();
 
   const app = getApp();
   const versions = untrack(() =>
     [model.base, ...model.columns].flatMap((column, number) =>
-      column === undefined || column.deleted ? [] : [{ number, column, label: labels[number - 1] ?? '' }],
+      column === undefined || column.deleted ? [] : [{ number, column, label: labels[number - 1] ?? t('original') }],
     ),
   );
   const query: LiveQuery<VersionText[]> = liveQuery(
@@ -39,12 +40,33 @@
   const current = $derived(read.filter(({ number }) => number > 0));
   const failed = $derived(current.filter(({ error }) => error !== undefined));
   const textOf = (number: number): string => readable.find((one) => one.number === number)?.text ?? '';
-  const previews = $derived(
-    versions.filter(({ number, column }) => number > 0 && (isPdf(name.key, column) || textOf(number) !== '')),
-  );
 </script>
 
+{#snippet preview(index: number)}
+  {const column = $derived(model.columns[index])}
+  {const label = $derived(labels[index] ?? '')}
+  {#if column !== undefined && isPdf(name.key, column)}
+    <div class="paper pdf outlined" data-testid="document-preview" data-scrolls>
+      <PdfPreview source={versionByteSource(app.client, name, column)} title={label} />
+    </div>
+  {:else if textOf(index + 1) !== ''}
+    <!-- svelte-ignore a11y_no_noninteractive_tabindex (scrolls by keyboard) -->
+    <div
+      class="paper text outlined"
+      tabindex="0"
+      role="group"
+      aria-label={t('textOf', { label })}
+      dir="auto"
+      data-testid="document-preview"
+      data-scrolls
+    >
+      {visibleText(textOf(index + 1))}
+    </div>
+  {/if}
+{/snippet}
+
 <div class="documents one-column" data-testid="documents">
+  {@render children(preview)}
   {#if query.value === null}<p class="small-print" role="status">{t('reading')}</p>{/if}
   {#each current as { number, label, text, error } (number)}
     {#if error !== undefined}
@@ -57,56 +79,15 @@
     <div><Button busy={query.isLoading} onclick={() => void query.refresh()}>{t('tryAgain')}</Button></div>
   {/if}
   {#if readable.length > 1}<TextDifferences versions={readable} />{/if}
-  {#if previews.length > 0}
-    <h2>{t('previews')}</h2>
-    <div class="previews">
-      {#each previews as version (version.number)}
-        {const { number, label, column } = $derived(version)}
-        <div class="preview one-column" data-testid="document-preview">
-          <VersionName {version} />
-          {#if isPdf(name.key, column)}
-            <div class="paper pdf outlined" data-scrolls>
-              <PdfPreview source={versionByteSource(app.client, name, column)} title={label} />
-            </div>
-          {:else}
-            <!-- svelte-ignore a11y_no_noninteractive_tabindex (scrolls by keyboard) -->
-            <div
-              class="paper text outlined"
-              tabindex="0"
-              role="group"
-              aria-label={t('textOf', { label })}
-              dir="auto"
-              data-scrolls
-            >
-              {visibleText(textOf(number))}
-            </div>
-          {/if}
-        </div>
-      {/each}
-    </div>
-  {/if}
 </div>
 
 <style>
   .documents {
     gap: var(--space-2);
-    margin-top: var(--space-2);
-  }
-  .documents :global(h2) {
-    margin-top: var(--space-3);
-    font-size: var(--size-m);
-  }
-  .previews {
-    display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(min(16rem, 100%), 1fr));
-    gap: var(--space-3);
-  }
-  .preview {
-    grid-template-rows: auto 1fr;
-    gap: var(--space-2);
   }
   .paper {
-    max-height: 60vh;
+    width: 100%;
+    max-height: max(12rem, 35vh);
     overflow: auto;
   }
   .pdf {

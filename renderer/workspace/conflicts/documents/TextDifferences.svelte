@@ -3,9 +3,7 @@
   import { visibleText } from '../../../../main/shared/visible.ts';
   import Button from '../../../ui/controls/Button.svelte';
   import { formatSize } from '../../../ui/format/size.ts';
-  import { versionColor } from '../labels.ts';
   import { differencesOf, markedParts } from './aligned-texts.ts';
-  import VersionName from './VersionName.svelte';
   import type { VersionText } from './versions.ts';
   import { t } from './messages.ts';
 
@@ -36,8 +34,8 @@
       {#if context !== ''}<p class="context fine-print truncate">{t('after', { text: visibleText(context) })}</p>{/if}
       <div class="sides">
         {#each versions as version, index (version.number)}
-          <div class="side" style:--ink={versionColor(version.number)}>
-            <VersionName {version} />
+          <div class="side">
+            <p class="fine-print">{version.label}</p>
             {#if texts[index] === ''}
               <p class="small-print"><i>{t('nothing')}</i></p>
             {:else}
@@ -56,6 +54,10 @@
 {#if differences.length > limit}<div><Button onclick={showMore}>{t('more')}</Button></div>{/if}
 
 <style>
+  h2 {
+    margin-top: var(--space-3);
+    font-size: var(--size-m);
+  }
   li {
     overflow: hidden;
   }
@@ -74,7 +76,7 @@
       1px 0 var(--line),
       0 1px var(--line);
   }
-  .side > p {
+  .side > p + p {
     margin-top: var(--space-1);
   }
   .text {
@@ -83,9 +85,9 @@
   }
   mark {
     border-radius: 3px;
-    background: color-mix(in oklab, var(--ink) 20%, transparent);
+    background: color-mix(in oklab, var(--text) 11%, transparent);
     color: inherit;
-    text-decoration: underline var(--ink);
+    text-decoration: underline dotted;
     text-underline-offset: 3px;
   }
 </style>

@@ -18,7 +18,16 @@ export default {
       'Es konnte kein Text gelesen werden ({ $label }). Die Datei ist möglicherweise gescannt, geschützt oder beschädigt.',
     notRead: 'Die Datei konnte nicht gelesen werden ({ $label }). { $reason }',
     tryAgain: 'Erneut versuchen',
-    previews: 'Vorschau',
+    question: 'Welche Version möchten Sie behalten?',
+    keep: 'Behalten',
+    keepOriginal: 'Original behalten',
+    keepAll: `{ $count ->
+      [2] Beide behalten
+     *[other] Alle behalten
+    }`,
+    original: 'Original',
+    image: 'Bild: { $label }',
+    imageFailed: 'Die Vorschau konnte nicht geladen werden.',
     textOf: 'Dateitext: { $label }',
   },
 } satisfies Translation<typeof t>;

@@ -15,6 +15,15 @@ export const t = translator('documents', {
   noText: 'Couldn’t read any text ({ $label }). The file may be scanned, protected or damaged.',
   notRead: 'Couldn’t read the file ({ $label }). { $reason }',
   tryAgain: 'Try again',
-  previews: 'Previews',
+  question: 'Which version do you want to keep?',
+  keep: 'Keep',
+  keepOriginal: 'Keep the original',
+  keepAll: `{ $count ->
+    [2] Keep both
+   *[other] Keep all
+  }`,
+  original: 'Original',
+  image: 'Image: { $label }',
+  imageFailed: 'Couldn’t load the preview.',
   textOf: 'File text: { $label }',
 });

@@ -17,12 +17,21 @@
     text: string;
     /** An earlier text. Differences from it are marked. */
     against?: string | undefined;
+    showsReplaced?: boolean;
     name?: KeyName | undefined;
     isMarkdown?: boolean;
     enclosure?: Enclosure | undefined;
     charsMax?: number;
   }
-  let { text, against, name, isMarkdown = true, enclosure = { is: 'page' }, charsMax = 100_000 }: Props = $props();
+  let {
+    text,
+    against,
+    showsReplaced = false,
+    name,
+    isMarkdown = true,
+    enclosure = { is: 'page' },
+    charsMax = 100_000,
+  }: Props = $props();
   const app = getApp();
   const mergedNote = getNoteName();
 
@@ -31,7 +40,7 @@
   const shown = $derived(cut(text));
   const earlier = $derived(against && cut(against));
   const parts = $derived(
-    buildPassageExcerpt(shown, isMarkdown ? enclosure : undefined, earlier).flatMap(withOpenMarks),
+    buildPassageExcerpt(shown, isMarkdown ? enclosure : undefined, earlier, showsReplaced).flatMap(withOpenMarks),
   );
 
   function withOpenMarks(part: Part): readonly Part[] {
@@ -87,6 +96,8 @@
     overflow-wrap: anywhere;
   }
   div.static-page :global([data-change='gone']) {
+    background: none;
+    color: var(--text-muted);
     text-decoration: line-through;
   }
   /* A removed item takes no number. */

@@ -1,27 +1,23 @@
 <script lang="ts">
-  /** A disputed text with a group of buttons at each changed phrase. It is shown if there are several such phrases. */
-  import { Check } from '@lucide/svelte';
+  /** Combines the changes of a disputed text, if it has several. It unfolds to the text with buttons at each change. */
+  import { Check, ChevronDown, ChevronRight } from '@lucide/svelte';
   import { tick } from 'svelte';
   import type { Attachment } from 'svelte/attachments';
   import { visibleText } from '../../../../main/shared/visible.ts';
   import { draw } from '../../../content/notes/draw.ts';
   import Kbd from '../../../ui/keyboard/Kbd.svelte';
   import { isTyping } from '../../../ui/dialogs/layers.ts';
-  import ColumnLabel from '../ColumnLabel.svelte';
-  import { versionColor } from '../labels.ts';
+  import { shortcutKey } from '../../../ui/keyboard/shortcut-key.ts';
+  import Avatar from '../../../ui/people/Avatar.svelte';
+  import { writerShort } from '../../../client/writer.ts';
   import { focusPlace, nextOpen } from '../merge-keys.ts';
   import { getMerge } from '../merge.svelte.ts';
   import type { NamedDecision } from '../model/merge-model.ts';
-  import VersionKey from '../VersionKey.svelte';
-  import { phraseOf, plainTextOf, type Part } from './excerpt.ts';
+  import { buildPassageExcerpt, phraseOf, plainTextOf, type Part } from './excerpt.ts';
   import { t } from './messages.ts';
   import { phrasingOf, picksFor } from './phrases.ts';
 
-  interface Props {
-    decision: NamedDecision;
-    tabindex?: 0 | -1;
-  }
-  let { decision, tabindex = 0 }: Props = $props();
+  let { decision }: { decision: NamedDecision } = $props();
   const merge = getMerge();
 
   let root = $state<HTMLElement>();
@@ -29,13 +25,39 @@
   const choice = $derived(merge.choiceOf(decision));
   const picks = $derived(choice?.take === 'phrases' ? choice.picks : picksFor(decision, merge.cellOf(decision)));
 
+  /** The versions of each card of the question. A digit means the same card here as there. */
+  const cards = $derived.by(() => {
+    const question = merge.questionOf(decision.id);
+    return question === undefined
+      ? []
+      : merge
+          .optionsOf(question)
+          .filter(({ isOriginal }) => !isOriginal)
+          .map(({ columns }) => columns);
+  });
+  let isUnfolded = $state<boolean>();
+  const isOpen = $derived(isUnfolded ?? choice?.take === 'phrases');
+  const openCount = $derived(picks.filter((wording) => wording === null).length);
+
+  /** Surrounds the index of a phrase while the text is parsed. It is a private-use character. */
+  const SLOT = '\uE000';
+  /** The rows of a passage that lies in a table and was changed only within cells. */
+  const rows = $derived.by(() => {
+    if (shared.join('').includes(SLOT) || phrases.some(({ wordings }) => /[|\n]/.test(wordings.join('')))) return [];
+    const text = shared.map((words, index) => (index === 0 ? words : `${SLOT}${index - 1}${SLOT}${words}`)).join('');
+    const [table, ...others] = buildPassageExcerpt(text, decision.enclosure);
+    if (typeof table !== 'object' || table.tag !== 'table' || others.length > 0) return [];
+    const hasAllSlots = plainTextOf([table]).split(SLOT).length === 2 * phrases.length + 1;
+    return hasAllSlots ? table.in.filter((row) => typeof row !== 'string') : [];
+  });
+
   function partsOf(text: string, startsLine: boolean): readonly Part[] {
     const isSource = decision.enclosure === undefined || decision.enclosure.is === 'code';
     return isSource ? [visibleText(text)] : phraseOf(text, startsLine);
   }
 
-  /** The wordings of a phrase, each with the number of its first version. Wordings that look alike show their source. */
-  function optionsOf(index: number): readonly { wording: number; number: number; parts: readonly Part[] }[] {
+  /** The wordings of a phrase, each with its first version, or -1 for the original. Lookalikes show their source. */
+  function optionsOf(index: number): readonly { wording: number; column: number; parts: readonly Part[] }[] {
     const { wordings = [], byColumn = [] } = phrases[index] ?? {};
     const formatted = wordings.map((text) => partsOf(text, /(?:^|\n)$/.test(shared[index] ?? '')));
     const looks = formatted.map((parts) => JSON.stringify(parts, ['tag', 'in']));
@@ -43,10 +65,10 @@
     return formatted
       .map((parts, wording) => ({
         wording,
-        number: wording === 0 ? 0 : byColumn.indexOf(wording) + 1,
+        column: wording === 0 ? -1 : byColumn.indexOf(wording),
         parts: areDistinct ? parts : [visibleText(wordings[wording] ?? '')],
       }))
-      .sort((a, b) => a.number - b.number);
+      .sort((a, b) => a.column - b.column);
   }
 
   function drawn(parts: readonly Part[]): Attachment {
@@ -66,9 +88,10 @@
 
   /** A digit takes that version's wording of this phrase only, and moves to the next phrase. */
   function onDigit(event: KeyboardEvent, index: number): void {
-    if (!/^\d$/.test(event.key) || !isPlain(event)) return;
+    const key = shortcutKey(event);
+    if (!/^\d$/.test(key) || !isPlain(event)) return;
     event.preventDefault();
-    const wording = event.key === '0' ? 0 : (phrases[index]?.byColumn[Number(event.key) - 1] ?? null);
+    const wording = key === '0' ? 0 : (phrases[index]?.byColumn[cards[Number(key) - 1]?.[0] ?? -1] ?? null);
     if (wording === null || event.repeat) return;
     pick(index, wording);
     if (index + 1 < phrases.length) focusPhrase(index + 1);
@@ -83,14 +106,16 @@
     else nextOpen(merge, { focus: (id) => focusPlace(document.body, id) });
   }
 
-  function onShortcut(event: KeyboardEvent): void {
-    if (event.key !== 'w' || event.defaultPrevented || !isPlain(event) || isTyping(event)) return;
+  async function onShortcut(event: KeyboardEvent): Promise<void> {
+    if (shortcutKey(event) !== 'w' || event.defaultPrevented || !isPlain(event) || isTyping(event)) return;
     if (
       root === undefined ||
       document.activeElement?.closest<HTMLElement>('[data-place]')?.dataset['place'] !== decision.id
     )
       return;
     event.preventDefault();
+    isUnfolded = true;
+    await tick();
     focusPhrase(Math.max(0, picks.indexOf(null)));
   }
 </script>
@@ -104,64 +129,114 @@
     aria-label={t('change', { number: index + 1, count: phrases.length })}
     data-phrase={index}
   >
-    {#each optionsOf(index) as { wording, number, parts } (wording)}
+    {#each optionsOf(index) as { wording, column, parts } (wording)}
       {const text = $derived(plainTextOf(parts))}
+      {const author = $derived(merge.model?.columns[column]?.authors[0])}
       <button
         type="button"
-        {tabindex}
-        style:--ink={versionColor(number)}
+        title={merge.names[column + 1]}
+        disabled={merge.phase !== 'merging'}
         aria-pressed={picks[index] === wording}
         data-testid="take-phrase"
-        onmousedown={(event) => event.preventDefault()}
-        onclick={({ currentTarget }) => {
-          // Focusing a field adds tools above this button. On mousedown, that would move it away from the pointer.
-          currentTarget.focus();
-          pick(index, wording);
-        }}
+        onclick={() => pick(index, wording)}
         onkeydown={(event) => onDigit(event, index)}
       >
-        <span class="badge" aria-hidden="true"><ColumnLabel {number} name={merge.names[number]} /></span>
-        <span class="visually-hidden">{merge.names[number]}:</span>
+        {#if author !== undefined}<Avatar name={writerShort(author)} size="small" />{/if}
+        <span class={author === undefined ? 'fine-print' : 'visually-hidden'}>{merge.names[column + 1]}:</span>
         {#if text.trim() === ''}
           <i>{t(text === '' ? 'nothing' : text.includes('\n') ? 'newLine' : 'space')}</i>
         {:else}
           <span {@attach drawn(parts)}></span>
         {/if}
-        <span class="key"><VersionKey {number} /></span>
+        <span class="key" aria-hidden="true">
+          <Kbd keys={[String(cards.findIndex((columns) => columns.includes(column)) + 1)]} />
+        </span>
         <Check size={12} strokeWidth={3} aria-hidden="true" />
       </button>
     {/each}
   </span>
 {/snippet}
 
-{#if phrases.length > 1 && merge.phase === 'merging'}
+{#if phrases.length > 1}
+  {const Chevron = $derived(isOpen ? ChevronDown : ChevronRight)}
   <div class="chooser" bind:this={root} data-testid="merge-phrases">
-    <p class="fine-print">{t('chooseEach')} <Kbd keys={['w']} /></p>
-    <div class="sentence" dir="auto">
-      {#each shared as text, index (index)}
-        {const startsLine = $derived(phrases[index - 1]?.wordings.some((wording) => wording.endsWith('\n')) ?? true)}
-        <span class="shared" {@attach drawn(partsOf(text, startsLine))}
-        ></span>{#if index < phrases.length}{@render phrase(index)}{/if}
-      {/each}
+    <div class="inline-s">
+      <button
+        type="button"
+        class="toggle small-print"
+        aria-expanded={isOpen}
+        aria-keyshortcuts="w"
+        data-testid="combine-changes"
+        onclick={() => (isUnfolded = !isOpen)}
+      >
+        <Chevron size={14} aria-hidden="true" />{t('combine')}
+        {#if choice?.take === 'phrases' && openCount === 0}<Check size={14} aria-hidden="true" />{/if}
+      </button>
+      {#if choice?.take === 'phrases' && openCount > 0}<span class="left">
+          {t('changesLeft', { count: openCount })}
+        </span>{/if}
     </div>
+    {#if isOpen}
+      <div class={['sentence', { chosen: choice?.take === 'phrases' && openCount === 0 }]} dir="auto">
+        {#if rows.length > 0}
+          <div class="static-page">
+            <table>
+              <tbody>
+                {#each rows as row (row)}
+                  <tr>
+                    {#each row.in.filter((cell) => typeof cell !== 'string') as cell (cell)}
+                      <svelte:element this={cell.tag}>
+                        {#each plainTextOf(cell.in).split(SLOT) as text, at (at)}{#if at % 2 === 0}{text}{:else}{@render phrase(
+                              Number(text),
+                            )}{/if}{/each}
+                      </svelte:element>
+                    {/each}
+                  </tr>
+                {/each}
+              </tbody>
+            </table>
+          </div>
+        {:else}
+          {#each shared as text, index (index)}
+            {const startsLine = $derived(
+              phrases[index - 1]?.wordings.some((wording) => wording.endsWith('\n')) ?? true,
+            )}
+            <span class="shared" {@attach drawn(partsOf(text, startsLine))}
+            ></span>{#if index < phrases.length}{@render phrase(index)}{/if}
+          {/each}
+        {/if}
+      </div>
+    {/if}
   </div>
 {/if}
 
 <style>
   .chooser {
     min-width: 0;
-    padding: var(--space-2) var(--chooser-inset, var(--space-2));
+  }
+  .toggle {
+    align-items: center;
+    min-height: 1.5rem;
+  }
+  .left {
+    color: var(--conflict);
+    font-size: var(--size-s);
   }
   .sentence {
     margin-top: var(--space-1);
+    padding: var(--space-3);
+    border: 1px solid var(--line);
+    border-radius: var(--radius-m);
+    background: var(--surface);
     line-height: 1.6;
     overflow-wrap: anywhere;
   }
-  .badge {
-    display: flex;
-    flex: none;
+  .chosen {
+    border-color: var(--accent);
+    box-shadow: inset 0 0 0 1px var(--accent);
+  }
+  button > :global(.avatar) {
     align-self: center;
-    max-width: 8rem;
   }
   .phrase:not(:has(:focus-visible)) .key {
     display: none;
@@ -179,9 +254,6 @@
     border-radius: var(--radius-m);
     background: var(--bg-sunken);
   }
-  .phrase:not(:has([aria-pressed='true'])) {
-    border-color: color-mix(in oklab, var(--conflict) 55%, var(--line));
-  }
   button {
     position: relative;
     display: inline-flex;
@@ -196,10 +268,12 @@
     text-align: start;
     cursor: pointer;
   }
-  button:hover,
+  button:hover:enabled {
+    color: var(--text);
+  }
   button[aria-pressed='true'] {
-    border-color: var(--ink);
-    background: color-mix(in oklab, var(--ink) 10%, var(--surface));
+    border-color: var(--accent);
+    background: color-mix(in oklab, var(--accent-soft) 55%, var(--surface));
     color: var(--text);
   }
   button > :global(svg) {

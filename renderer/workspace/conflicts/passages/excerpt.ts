@@ -9,24 +9,58 @@ import { LINE_MARKERS } from './phrases.ts';
 export type Part = Piece | string;
 
 const LINK_DEFINITION = /^ {0,3}\[[^^\]][^\]]*\]:.*/gm;
+const TABLE_ROW = /^ *\|(.*)\| *$/gm;
+const CELL_SEPARATOR = ' · ';
+/** The words of a summary, and how many of them precede the first change. */
+const SUMMARY_WORDS = 14;
+const LEADING_WORDS = 3;
 
-/** @param enclosure `undefined` for plain text. */
-export function buildPassageExcerpt(text: string, enclosure: Enclosure | undefined, against?: string): readonly Part[] {
+/**
+ * @param enclosure `undefined` for plain text.
+ * @param showsReplaced Also shows the earlier content that has a replacement.
+ */
+export function buildPassageExcerpt(
+  text: string,
+  enclosure: Enclosure | undefined,
+  against?: string,
+  showsReplaced = false,
+): readonly Part[] {
   const now = parsed(text, enclosure);
   if (against === undefined || against === text) return now;
   const compared = pageDiff(parsed(against, enclosure), now);
   const definitions = (source: string): string | undefined => source.match(LINK_DEFINITION)?.join('\n');
   // The source is shown if formatting would hide a change.
   if (enclosure !== undefined && (!compared.some(hasChange) || definitions(text) !== definitions(against)))
-    return buildPassageExcerpt(text, undefined, against);
-  return withoutReplaced(compared);
+    return buildPassageExcerpt(text, undefined, against, showsReplaced);
+  return showsReplaced ? compared : withoutReplaced(compared);
+}
+
+/** A few words of `original`, from shortly before the first word that one of the `versions` changes. */
+export function summaryOf(original: string, versions: readonly string[], enclosure: Enclosure | undefined): string {
+  const wordsOf = (text: string): readonly string[] =>
+    (enclosure === undefined || enclosure.is === 'code'
+      ? visibleText(normalized(text))
+      : plainTextOf(phraseOf(text, true))
+    ).match(/\S+/g) ?? [];
+  const words = wordsOf(original);
+  const others = versions.map(wordsOf);
+  const changed = words.findIndex((word, at) => others.some((other) => other[at] !== word));
+  const start = (changed < 0 ? words.length : changed) - LEADING_WORDS;
+  const from = start > LEADING_WORDS ? start : 0;
+  const to = from + SUMMARY_WORDS;
+  return `${from > 0 ? '…' : ''}${words.slice(from, to).join(' ')}${to < words.length ? '…' : ''}`;
 }
 
 /** Formats a part of a line, or several lines, as inline content. */
 export function phraseOf(text: string, startsLine: boolean): readonly Part[] {
-  const shown = visibleText(normalized(text)).replaceAll(LINE_MARKERS, (markers, offset: number) =>
-    offset > 0 || startsLine ? symbolsFor(markers) : markers,
-  );
+  const shown = visibleText(normalized(text))
+    .replaceAll(LINE_MARKERS, (markers, offset: number) => (offset > 0 || startsLine ? symbolsFor(markers) : markers))
+    .replaceAll(TABLE_ROW, (_, cells: string) =>
+      cells
+        .split(/(?<!\\)\|/)
+        .map((cell) => cell.trim())
+        .join(CELL_SEPARATOR),
+    );
   return inlinePiecesOf(shown, new Map());
 }
 
@@ -42,8 +76,9 @@ function symbolsFor(markers: string): string {
 }
 
 function parsed(source: string, enclosure: Enclosure | undefined): readonly Piece[] {
-  const text = visibleText(normalized(source));
-  if (isBlankLine(text)) return [];
+  const lines = visibleText(normalized(source));
+  if (isBlankLine(lines)) return [];
+  const text = lines + (enclosure?.tail ?? '');
   switch (enclosure?.is) {
     case undefined:
       return [{ tag: 'p', in: [text.replace(/\n$/, '')] }];

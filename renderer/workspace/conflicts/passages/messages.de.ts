@@ -3,12 +3,27 @@ import type { t } from './messages.ts';
 
 export default {
   passages: {
-    chooseEach: 'Oder Änderungen einzeln prüfen',
+    original: 'Original',
+    was: 'vorher { $text }',
+    addNothing: 'Nichts hinzufügen',
+    removed: 'Entfernt',
+    blank: 'Kein Text',
+    keepBoth: `{ $count ->
+      [2] Beide behalten
+     *[other] Alle behalten
+    }`,
+    interdependent: 'Diese Änderung widerspricht möglicherweise einer anderen Änderung in diesem Text.',
+    automatic: 'Automatisch zusammengeführt',
+    review: 'Prüfen',
+    unchangedLines: `{ $count ->
+      [one] { $count } unveränderte Zeile anzeigen
+     *[other] { $count } unveränderte Zeilen anzeigen
+    }`,
+    combine: 'Änderungen kombinieren',
     change: 'Änderung { $number } von { $count }',
     nothing: 'kein Text',
     newLine: 'Zeilenumbruch',
     space: 'Leerzeichen',
-    combined: 'einzeln ausgewählt',
     changesLeft: `{ $count ->
       [one] { $count } offene Änderung
      *[other] { $count } offene Änderungen

@@ -8,10 +8,13 @@ import { splitLinesWithEndings } from '../../../../main/shared/merge/text-diff.t
 import { textIn, type Passage } from '../../../../main/shared/merge/text-merge.ts';
 import { headingsIn, type Heading } from '../../../content/outline/headings.ts';
 
+export type Enclosure = Block & {
+  /** The delimiter row of a table whose header is the excerpt's last line. */
+  readonly tail?: string;
+};
+
 /** The block that an excerpt begins in. `head` has the block's lines that the excerpt needs in order to parse. */
-export type Enclosure =
-  | { readonly is: 'page' | 'list' }
-  | { readonly is: 'code' | 'table' | 'properties'; readonly head: string };
+type Block = { readonly is: 'page' | 'list' } | { readonly is: 'code' | 'table' | 'properties'; readonly head: string };
 
 const markdown = parser.configure(MARKDOWN_EXTENSIONS);
 
@@ -44,9 +47,20 @@ export class NoteStructure {
     return this.#headings.findLast(({ to }) => to <= start + first.length)?.text;
   }
 
-  /** @param offset The start of a line in the normalized passage. */
-  enclosureOf(passage: number, offset = 0): Enclosure {
-    const start = (this.#starts[passage] ?? 0) + offset;
+  /** `from` and `to` are starts of lines in the normalized passage. */
+  enclosureOf(passage: number, from = 0, to?: number): Enclosure {
+    const start = this.#starts[passage] ?? 0;
+    const end = to === undefined ? (this.#starts[passage + 1] ?? this.#text.length) : start + to;
+    const block = this.#blockAt(start + from);
+    const lineEnd = this.#text.indexOf('\n', end);
+    const nextLine = this.#text.slice(end, lineEnd < 0 ? undefined : lineEnd);
+    const { name, parent } = this.#tree.resolveInner(end + nextLine.trimEnd().length, -1);
+    return nextLine !== '' && name === 'TableDelimiter' && parent?.name === 'Table'
+      ? { ...block, tail: nextLine }
+      : block;
+  }
+
+  #blockAt(start: number): Block {
     if (start < frontMatterEnd(this.#text)) return { is: 'properties', head: start === 0 ? '' : '---\n' };
     if (start === 0) return { is: 'page' };
     for (let node: SyntaxNode | null = this.#tree.resolveInner(start - 1, -1); node !== null; node = node.parent) {

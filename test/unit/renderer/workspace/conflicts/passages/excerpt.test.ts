@@ -2,7 +2,12 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { textIn } from '../../../../../../main/shared/merge/text-merge.ts';
 import { mergeModel, type NamedDecision } from '../../../../../../renderer/workspace/conflicts/model/merge-model.ts';
-import { buildPassageExcerpt, type Part } from '../../../../../../renderer/workspace/conflicts/passages/excerpt.ts';
+import {
+  buildPassageExcerpt,
+  phraseOf,
+  summaryOf,
+  type Part,
+} from '../../../../../../renderer/workspace/conflicts/passages/excerpt.ts';
 import { reading, sibling } from '../support.ts';
 
 const outline = (parts: readonly Part[]): string =>
@@ -31,4 +36,18 @@ test('a passage keeps the format of the block around it', () => {
 
 test('a change that formatting hides is shown as source', () => {
   assert.equal(shown('# A\n[a]: /old\n'), 'A: p([a]: /ins(new))');
+});
+
+test('a changed header row is drawn as a table', () => {
+  assert.equal(shown('# A\n|h|old|\n|-|-|\n|a|b|\n'), 'A: table(tr(th(h)th(ins(new))))');
+});
+
+test('the summary of an original starts shortly before the first change', () => {
+  const sentence = (minutes: number) => `Close the lid and then spin the **cleared** lysate for ${minutes} minutes.\n`;
+  assert.equal(summaryOf(sentence(15), [sentence(10)], { is: 'page' }), '…cleared lysate for 15 minutes.');
+  assert.equal(summaryOf('|P1|Shelf|\n', ['|P1|Fridge|\n'], { is: 'table', head: '|h|i|\n|-|-|\n' }), 'P1 · Shelf');
+});
+
+test('a table row has no bars as a phrase', () => {
+  assert.equal(outline(phraseOf('| P1 | a \\| b |', true)), 'P1 · a | b');
 });

@@ -1,0 +1,96 @@
+<script lang="ts">
+  /** A change that was merged automatically, marked in its author's colour. It unfolds to a question, to overrule it. */
+  import { tick } from 'svelte';
+  import { writerShort } from '../../../client/writer.ts';
+  import { colorOf } from '../../../ui/people/hue.ts';
+  import { focusPlace } from '../merge-keys.ts';
+  import { getMerge } from '../merge.svelte.ts';
+  import type { NamedDecision } from '../model/merge-model.ts';
+  import type { Question } from '../model/questions.ts';
+  import Authors from '../questions/Authors.svelte';
+  import PassageQuestion from './PassageQuestion.svelte';
+  import PassageText from './PassageText.svelte';
+  import { t } from './messages.ts';
+
+  let { question }: { question: Question } = $props();
+  const merge = getMerge();
+  const uid = $props.id();
+
+  const decision: NamedDecision = $derived(question.decisions[0]);
+  const { id, verdict, enclosure } = $derived(decision);
+  const columns = $derived(verdict.state === 'auto' ? verdict.by : []);
+  const author = $derived(merge.model?.columns[columns[0] ?? -1]?.authors[0]);
+  let isUnfolded = $state(false);
+
+  async function unfold(): Promise<void> {
+    isUnfolded = true;
+    await tick();
+    focusPlace(document.body, id);
+  }
+</script>
+
+{#if isUnfolded || merge.stateOf(question) !== 'auto'}
+  <!-- The question stays unfolded if the user returns to the automatic result. -->
+  <div onfocusin={() => (isUnfolded = true)}><PassageQuestion {question} /></div>
+{:else}
+  <div
+    class="automatic"
+    style:--ink={author && colorOf(writerShort(author))}
+    data-place={id}
+    data-testid="automatic-passage"
+  >
+    <div id={uid} class="text" data-continues={enclosure?.is}>
+      <PassageText {decision} cell={merge.cellOf(decision)} showsReplaced />
+    </div>
+    <button
+      type="button"
+      class="inline-s fine-print"
+      title={t('automatic')}
+      aria-describedby={uid}
+      data-decision={id}
+      onfocus={() => (merge.focused = id)}
+      onclick={unfold}
+    >
+      <span class="visually-hidden">{t('automatic')}:</span>
+      <Authors {columns} />
+      <span class="action">{t('review')}</span>
+    </button>
+  </div>
+{/if}
+
+<style>
+  .automatic {
+    --mark: color-mix(in oklab, var(--ink) 16%, transparent);
+    position: relative;
+    display: flex;
+    flex-wrap: wrap;
+    align-items: flex-start;
+    gap: 0 var(--space-3);
+  }
+  .automatic::before {
+    content: '';
+    position: absolute;
+    inset: 0 auto 0 -0.6875rem;
+    border-left: 2px solid var(--ink);
+  }
+  .text {
+    flex: 0 1 46rem;
+    min-width: 0;
+  }
+  button {
+    flex-wrap: wrap;
+    min-height: 1.5rem;
+    margin-inline-start: auto;
+    padding: 0 var(--space-1);
+    border: 0;
+    border-radius: var(--radius-s);
+    background: none;
+    cursor: pointer;
+  }
+  .action {
+    color: var(--accent);
+  }
+  button:hover .action {
+    text-decoration: underline;
+  }
+</style>

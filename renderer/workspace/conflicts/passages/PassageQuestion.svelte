@@ -1,0 +1,103 @@
+<script lang="ts">
+  /** A passage to decide: a card for each changed version. The original and "Keep both" show their text once chosen. */
+  import { textIn } from '../../../../main/shared/merge/text-merge.ts';
+  import { getMerge } from '../merge.svelte.ts';
+  import { bothOf } from '../model/keep-both.ts';
+  import type { NamedDecision } from '../model/merge-model.ts';
+  import type { Question as MergeQuestion } from '../model/questions.ts';
+  import OptionCard from '../questions/OptionCard.svelte';
+  import Question from '../questions/Question.svelte';
+  import TypedOption from '../questions/TypedOption.svelte';
+  import { summaryOf } from './excerpt.ts';
+  import PassageText from './PassageText.svelte';
+  import PhraseChooser from './PhraseChooser.svelte';
+  import { t } from './messages.ts';
+
+  let { question }: { question: MergeQuestion } = $props();
+  const merge = getMerge();
+
+  const decision: NamedDecision = $derived(question.decisions[0]);
+  const { id, label, base, verdict, enclosure } = $derived(decision);
+  const options = $derived(merge.optionsOf(question));
+  const changes = $derived(options.filter(({ isOriginal }) => !isOriginal));
+  /** Against a single change, the original is the alternative, and gets a card. */
+  const cards = $derived(changes.length > 1 ? changes : options);
+  const original = $derived(options.find((option) => !cards.includes(option)));
+  const keepsOriginal = $derived(original !== undefined && merge.isSelected(question, original));
+  const keepsBoth = $derived(merge.choiceOf(decision)?.take === 'both');
+  const hint = $derived(
+    verdict.state === 'choose' && verdict.why === 'interdependent' ? t('interdependent') : undefined,
+  );
+</script>
+
+<div class="passage">
+  <Question {id} {label} {hint} layout="large" testid="merge-card">
+    {#snippet aside()}
+      {#if original !== undefined && base !== undefined}
+        {const text = $derived(
+          summaryOf(
+            textIn(base),
+            changes.flatMap(({ cells }) => cells.map(textIn)),
+            enclosure,
+          ),
+        )}
+        <OptionCard
+          name={id}
+          isPlain
+          shortcut={0}
+          checked={keepsOriginal}
+          onChoose={() => merge.chooseAll(original.choices)}
+        >
+          <span class="summary truncate">{text === '' ? t('addNothing') : t('was', { text })}</span>
+        </OptionCard>
+      {/if}
+      {#if bothOf(decision) !== undefined}
+        <OptionCard
+          name={id}
+          isPlain
+          shortcut="b"
+          testid="take-both"
+          checked={keepsBoth}
+          onChoose={() => merge.choose(id, { take: 'both' })}
+        >
+          {t('keepBoth', { count: changes.length })}
+        </OptionCard>
+      {/if}
+    {/snippet}
+    {#each cards as option, index (index)}
+      <OptionCard
+        name={id}
+        shortcut={option.isOriginal ? 0 : index + 1}
+        columns={option.isOriginal ? [] : option.columns}
+        caption={option.isOriginal ? t('original') : undefined}
+        checked={merge.isSelected(question, option)}
+        onChoose={() => merge.chooseAll(option.choices)}
+      >
+        <PassageText {decision} cell={option.cells[0]} />
+      </OptionCard>
+    {/each}
+    {#snippet below()}
+      {#if keepsOriginal || keepsBoth}
+        <div class="result" data-testid="passage-result"><PassageText {decision} cell={merge.cellOf(decision)} /></div>
+      {/if}
+      <TypedOption {decision} large />
+      <PhraseChooser {decision} />
+    {/snippet}
+  </Question>
+</div>
+
+<style>
+  .passage {
+    margin-block: var(--space-2);
+  }
+  .summary {
+    display: block;
+  }
+  .result {
+    --mark: color-mix(in oklab, var(--text) 11%, transparent);
+    padding: var(--space-3);
+    border: 2px solid var(--accent);
+    border-radius: var(--radius-m);
+    background: color-mix(in oklab, var(--accent-soft) 55%, var(--surface));
+  }
+</style>
