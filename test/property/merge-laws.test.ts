@@ -10,7 +10,7 @@ import { mergeModel, type MergeModel } from '../../renderer/workspace/conflicts/
 import { computeMergeOutcome, type Outcome } from '../../renderer/workspace/conflicts/model/outcome.ts';
 import { chosenCell, type Choices } from '../../renderer/workspace/conflicts/model/resolution.ts';
 import { readDraft, restoreMergeDraft, writeDraft } from '../../renderer/workspace/conflicts/model/draft.ts';
-import { variantsOf } from '../../renderer/workspace/conflicts/model/variants.ts';
+import { optionsOf, questionsOf } from '../../renderer/workspace/conflicts/model/questions.ts';
 import { jsonReading, reading, sibling, textReading } from '../unit/renderer/workspace/conflicts/support.ts';
 
 const key = fc.constantFrom('a', 'b', 'c', '__proto__', 'constructor', '0', '');
@@ -208,19 +208,21 @@ test('safe text merges commute, also in pairs', () => {
   );
 });
 
-test('variants hold every column once, in any order', () => {
+test('options hold every version once, and a deletion only answers whether to keep', () => {
   fc.assert(
     fc.property(fc.option(record, { nil: undefined }), records, (base, values) => {
-      for (const decision of mergeModel(jsonReading(base, values)).decisions) {
-        const variants = variantsOf(decision);
+      const model = mergeModel(jsonReading(base, values));
+      for (const question of questionsOf(model)) {
+        const [{ kind, cells }] = question.decisions;
+        const options = optionsOf(model, question);
         assert.deepEqual(
-          variants.flatMap(({ columns }) => columns).toSorted((a, b) => a - b),
-          decision.cells.map((_, index) => index),
+          options.flatMap(({ columns }) => columns).toSorted((a, b) => a - b),
+          cells.flatMap((cell, index) => (cell.is === 'deleted' && kind !== 'existence' ? [] : [index])),
         );
-        for (const { cell, columns } of variants) {
-          assert.ok(columns.every((column) => cellKey(decision.cells[column] ?? cell) === cellKey(cell)));
-        }
-        assert.equal(new Set(variants.map(({ cell }) => cellKey(cell))).size, variants.length);
+        const keys = options.map((option) => option.cells.map(cellKey).join());
+        for (const [at, { columns }] of options.entries())
+          assert.ok(columns.every((column) => cellKey(cells[column] ?? assert.fail()) === keys[at]));
+        assert.equal(new Set(keys).size, options.length);
       }
     }),
   );

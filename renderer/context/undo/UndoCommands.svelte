@@ -46,7 +46,10 @@
   );
 
   function isTextField(target: EventTarget | null): target is TextField {
-    return target instanceof HTMLTextAreaElement || (target instanceof HTMLInputElement && target.type !== 'checkbox');
+    return (
+      target instanceof HTMLTextAreaElement ||
+      (target instanceof HTMLInputElement && !['checkbox', 'radio'].includes(target.type))
+    );
   }
 
   /** A cell's editor always keeps the key, because it may have opened with a typed letter. */

@@ -12,7 +12,7 @@
   import KeepOrDelete from './questions/KeepOrDelete.svelte';
   import AutomaticChanges from './rows/AutomaticChanges.svelte';
   import FieldQuestion from './rows/FieldQuestion.svelte';
-  import TextCards from './TextCards.svelte';
+  import Passages from './passages/Passages.svelte';
 
   let { model }: { model: MergeModel } = $props();
   const merge = getMerge();
@@ -59,7 +59,7 @@
     {#if file !== undefined}<FileQuestion decision={file} />{/if}
     {#each merge.questions.filter(isField) as question (question.id)}<FieldQuestion {question} />{/each}
     {#if automatic.length > 0}<AutomaticChanges questions={automatic} />{/if}
-    {#if passages.length > 0 && merge.onlyEdit === undefined}<TextCards {passages} />{/if}
+    {#if passages.length > 0 && merge.onlyEdit === undefined}<Passages {passages} />{/if}
   {/if}
 </div>
 

@@ -18,7 +18,7 @@
   import OpenVersion from '../../content/files/editing/OpenVersion.svelte';
   import Documents from './documents/Documents.svelte';
   import { columnNames } from './model/column-names.ts';
-  import { mergeInput } from './model/siblings.ts';
+  import { columnByDot, mergeInput } from './model/siblings.ts';
   import NoteText from './passages/NoteText.svelte';
   import { setNoteName } from './passages/note-context.ts';
   import RecordFields from './RecordFields.svelte';
@@ -56,29 +56,34 @@
   {:else}
     {const model = $derived(mergeInput(read))}
     <p>{t(read.siblings.length > 1 ? 'readerVersions' : 'noConflict')}</p>
-    <ul class="stack">
-      {#each read.siblings as version (version.dot)}
-        {const { value } = $derived(asText(version))}
-        <li class="outlined" data-testid="version">
-          <h2>{writerText(writerOf(version))}</h2>
-          <p>{formatTimestamp(version.writtenAt, app.clock.nowMs)}</p>
-          {#if version.deleted}
-            <p>{t('deleted')}</p>
-          {:else if mergeKindOf([asText(version)]) !== 'binary' && (value ?? '').length <= CHARS_MAX}
-            {const text = $derived(value ?? '')}
-            {#if languageOf(version.contentType) === 'json'}
-              <RecordFields json={text} />
+    {#snippet versions(preview?: Snippet<[number]>)}
+      <ul class="stack">
+        {#each read.siblings as version (version.dot)}
+          {const { value } = $derived(asText(version))}
+          <li class="outlined" data-testid="version">
+            <h2>{writerText(writerOf(version))}</h2>
+            <p>{formatTimestamp(version.writtenAt, app.clock.nowMs)}</p>
+            {#if version.deleted}
+              <p>{t('deleted')}</p>
+            {:else if mergeKindOf([asText(version)]) !== 'binary' && (value ?? '').length <= CHARS_MAX}
+              {const text = $derived(value ?? '')}
+              {#if languageOf(version.contentType) === 'json'}
+                <RecordFields json={text} />
+              {:else}
+                <NoteText {text} isMarkdown={languageOf(version.contentType) === 'markdown'} />
+              {/if}
             {:else}
-              <NoteText {text} isMarkdown={languageOf(version.contentType) === 'markdown'} />
+              {@render preview?.(columnByDot(model.columns, version.dot))}
+              <OpenVersion {name} {version} />
             {/if}
-          {:else}
-            <OpenVersion {name} {version} />
-          {/if}
-        </li>
-      {/each}
-    </ul>
+          </li>
+        {/each}
+      </ul>
+    {/snippet}
     {#if model.kind === 'binary'}
-      {#key read.context}<Documents {name} {model} labels={columnNames(model.columns, '')} />{/key}
+      {#key read.context}<Documents {name} {model} labels={columnNames(model.columns, '')} children={versions} />{/key}
+    {:else}
+      {@render versions()}
     {/if}
     <div class="comments">{@render comments()}</div>
   {/if}

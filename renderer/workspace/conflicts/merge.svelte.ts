@@ -13,6 +13,7 @@ import type { Cell, Decision } from '../../../main/shared/merge/decision.ts';
 import { MergeDraft, restoreMergeDraft, type DraftStorage } from './model/draft.ts';
 import { columnNames, isOwn } from './model/column-names.ts';
 import {
+  itemKindOf,
   mergeModel,
   onlyEditOf,
   withColumns,
@@ -65,12 +66,6 @@ export interface MergePorts {
 }
 
 export type Phase = 'loading' | 'failed' | 'calm' | 'merging' | 'saving' | 'saved' | 'undoing';
-/** `columns` shows a column per version; `variants` shows each distinct value once. */
-export type Layout = 'columns' | 'variants';
-export type DecisionState = 'auto' | 'chosen' | 'open' | 'invalid';
-
-/** With more versions than this, the default layout is `variants`. */
-const COLUMNS_MAX = 5;
 
 const NO_COUNTS: MergeCounts = { questions: 0, resolved: 0, automatic: 0, overruled: 0 };
 
@@ -94,9 +89,6 @@ export class Merge {
   /** The user dismissed the banner about `newer`. */
   isNewerDismissed = $state(false);
   focused = $state<string | null>(null);
-  #layout = $state<Layout | null>(null);
-  /** The number of version columns that fit on screen. The view sets it. */
-  fittingColumns = $state(COLUMNS_MAX);
   error = $state<string | null>(null);
   saved = $state.raw<Saved | null>(null);
   draftRestored = $state(false);
@@ -123,6 +115,8 @@ export class Merge {
   readonly counts = $derived(this.model === null ? NO_COUNTS : countsOf(this.model, this.resolution.choices));
   readonly unplaced = $derived(this.resolution.unplaced);
   readonly onlyEdit = $derived(this.model === null ? undefined : onlyEditOf(this.model));
+  /** What sentences call the merged item, such as "this note". */
+  readonly subject = $derived(t('subject', { kind: (this.model && itemKindOf(this.model)) ?? 'unknown' }));
   /** Display names: the base first, then each column. */
   readonly names: readonly string[] = $derived.by(() => [
     t('before'),
@@ -134,10 +128,6 @@ export class Merge {
   );
   readonly outcome = $derived(
     this.#dotOrdered === null ? null : computeMergeOutcome(this.#dotOrdered, this.resolution.choices),
-  );
-  readonly layout = $derived(
-    this.#layout ??
-      ((this.model?.columns.length ?? 0) > Math.min(this.fittingColumns, COLUMNS_MAX) ? 'variants' : 'columns'),
   );
   readonly openCount = $derived(this.counts.questions - this.counts.resolved);
   readonly canSave = $derived(this.phase === 'merging' && this.outcome?.ready === true);
@@ -197,11 +187,6 @@ export class Merge {
     if (json !== undefined && this.resolution.choices[id] === before) this.choose(id, { take: 'edit', text: '', json });
   }
 
-  /** Chooses one version for every decision. `number` is its shortcut key; 0 is the base. */
-  takeAll(number: number): void {
-    this.takeVersion(number - 1);
-  }
-
   /** Answers the unanswered questions from one version. Other choices and automatic changes stay. */
   answerFrom(column: number): void {
     if (this.model !== null) this.chooseAll(answersFrom(this.model, this.resolution.choices, column));
@@ -227,25 +212,10 @@ export class Merge {
     this.#storeDraft();
   }
 
-  /** Resets a decision to its automatic result, or to undecided. */
-  clear(id: string): void {
-    this.#act({ type: 'reset', ids: [id] });
-  }
-
-  /** Resets every decision that has an automatic result. Other choices stay. */
-  resetToAutomatic(): void {
-    const safe = this.model?.decisions.filter(({ verdict }) => verdict.state === 'auto') ?? [];
-    this.#act({ type: 'reset', ids: safe.map(({ id }) => id) });
-  }
-
   /** Clears all choices, as one undoable step. */
   startOver(): void {
     this.#act({ type: 'reset', ids: Object.keys(this.resolution.choices) });
     this.draftRestored = false;
-  }
-
-  switchLayout(): void {
-    this.#layout = this.layout === 'columns' ? 'variants' : 'columns';
   }
 
   undoChoice(): void {
@@ -283,11 +253,9 @@ export class Merge {
     return this.model === null ? [] : discardedBy(this.model, column);
   }
 
-  markOf(decision: Decision): DecisionState {
-    const choice = this.choiceOf(decision);
-    if (choice === undefined) return decision.verdict.state === 'auto' ? 'auto' : 'open';
-    if (choice.take === 'phrases' && choice.picks.includes(null)) return 'open';
-    return choice.take === 'all' || this.cellOf(decision) !== undefined ? 'chosen' : 'invalid';
+  /** Whether the question still prevents saving. */
+  isOpen(question: Question): boolean {
+    return ['open', 'invalid', 'review'].includes(this.stateOf(question));
   }
 
   async save(): Promise<void> {

@@ -18,10 +18,10 @@
   interface Props {
     name: KeyName;
     read: Pick<ReadResult, 'siblings' | 'context'>;
-    /** False in the merge view, which has its own controls for choosing and for keeping all. */
-    canResolve?: boolean;
+    /** False for a reader. */
+    canResolve: boolean;
   }
-  let { name, read, canResolve = true }: Props = $props();
+  let { name, read, canResolve }: Props = $props();
 
   const app = getApp();
   const id = $props.id();

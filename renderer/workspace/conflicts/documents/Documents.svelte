@@ -87,6 +87,7 @@
   }
   .paper {
     width: 100%;
+    margin-bottom: var(--space-1);
     max-height: max(12rem, 35vh);
     overflow: auto;
   }

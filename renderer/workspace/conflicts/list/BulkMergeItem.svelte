@@ -3,7 +3,6 @@
   import type { ConflictSummary } from './conflict-summary.ts';
   import type { Bulk } from './bulk-merge.svelte.ts';
   import ValueText from '../ValueText.svelte';
-  import { verdictText } from '../labels.ts';
   import { t } from './messages.ts';
   import { visibleFolder } from '../../../client/folder-names.ts';
 
@@ -40,7 +39,6 @@
           {:else if decision.verdict.state === 'auto'}
             <ValueText {decision} cell={decision.verdict.take} against={decision.base} absentWords={t('removed')} />
           {/if}
-          <span class="quiet">{verdictText(decision.verdict, look.model.columns)}</span>
         </dd>
       {/each}
     </dl>

@@ -12,7 +12,8 @@ import { titleOfRow } from '../../../../main/shared/meaning/rows.ts';
 import { modelOf, type MergeModel as Model } from '../../../../main/shared/merge/merge-model.ts';
 import { visible } from '../../../../main/shared/visible.ts';
 import { t } from '../../../content/columns/messages.ts';
-import { languageOf } from '../../../../main/shared/content-type.ts';
+import { languageOf, recordKindOf, type RecordKind } from '../../../../main/shared/content-type.ts';
+import { shapeOf } from '../../../content/forms/shape.ts';
 import { NoteStructure, type Enclosure } from '../passages/note-structure.ts';
 import { mergeInput, type Column } from './siblings.ts';
 
@@ -83,6 +84,12 @@ function itemNamesIn(json: Json | undefined): readonly (readonly [string, string
         .trim() ?? '';
     return text === '' ? [] : [[`#${id}`, text] as const];
   });
+}
+
+/** The kind of the merged item; `undefined` if only deletions are known. */
+export function itemKindOf({ kind, columns, base }: MergeModel): RecordKind | undefined {
+  const version = [...columns, base].find((column) => column?.deleted === false);
+  return version && recordKindOf(version.contentType, kind === 'json' && shapeOf(version.value).form === 'checklist');
 }
 
 /** The record's title, safe to display. */

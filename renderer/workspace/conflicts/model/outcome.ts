@@ -87,8 +87,3 @@ function bytesOf(
 function markFor(decision: Decision): Json {
   return decision.kind === 'text' ? `${UNDECIDED}\n` : UNDECIDED;
 }
-
-/** The dot that identifies a column in a choice. */
-export function dotAt(model: MergeModel, column: number): string | undefined {
-  return model.columns[column]?.authors[0].dot;
-}

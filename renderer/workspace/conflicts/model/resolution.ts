@@ -5,7 +5,7 @@ import { columnTypeOf, type ColumnType } from '../../../../main/shared/fields/co
 import { fieldKindOfValue } from '../../../../main/shared/fields/kinds.ts';
 import { systemNotation } from '../../../../main/shared/fields/notation.ts';
 import { valueJson, valueText } from '../../../../main/shared/meaning/values.ts';
-import { ABSENT, cellOf, type Cell, type Decision } from '../../../../main/shared/merge/decision.ts';
+import { cellOf, type Cell, type Decision } from '../../../../main/shared/merge/decision.ts';
 import { parseLossless, type Json } from '../../../../main/shared/merge/json-value.ts';
 import { pickedCell } from '../passages/phrases.ts';
 import { bothOf } from './keep-both.ts';
@@ -13,7 +13,7 @@ import type { MergeModel } from './merge-model.ts';
 import { columnByDot } from './siblings.ts';
 
 export const choiceSchema = v.variant('take', [
-  v.strictObject({ take: v.picklist(['base', 'sum', 'both', 'absent', 'all']) }),
+  v.strictObject({ take: v.picklist(['base', 'sum', 'both', 'all']) }),
   v.strictObject({ take: v.literal('sibling'), dot: v.string() }),
   v.strictObject({ take: v.literal('phrases'), picks: v.array(v.nullable(v.number())) }),
   v.strictObject({
@@ -90,8 +90,6 @@ export function chosenCell(model: MergeModel, decision: Decision, choices: Choic
       return bothOf(decision);
     case 'phrases':
       return pickedCell(decision, choice.picks);
-    case 'absent':
-      return decision.kind === 'field' ? ABSENT : undefined;
     case 'edit':
       return choice.json === undefined ? parseEdit(decision, choice.text) : jsonCell(choice.json);
     case 'all':

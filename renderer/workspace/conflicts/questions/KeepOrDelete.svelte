@@ -1,8 +1,7 @@
 <script lang="ts">
   /** Asks whether to keep a key that one person deleted while another edited it. */
   import { languageOf } from '../../../../main/shared/content-type.ts';
-  import { visibleTitle } from '../../../../main/shared/meaning/rows.ts';
-  import BytesShown from '../BinaryPreview.svelte';
+  import EditedFile from '../documents/EditedFile.svelte';
   import { getMerge } from '../merge.svelte.ts';
   import type { MergeModel } from '../model/merge-model.ts';
   import NoteText from '../passages/NoteText.svelte';
@@ -41,7 +40,7 @@
     <h2>{t('editedVersion')}</h2>
     <div class="outlined" data-testid="merge-edited">
       {#if model.kind === 'binary'}
-        <BytesShown column={merge.onlyEdit} name={visibleTitle(merge.name.key)} />
+        <EditedFile column={merge.onlyEdit} />
       {:else if model.kind === 'json'}
         <RecordFields json={merge.onlyEdit.value} against={base?.value} />
       {:else}

@@ -2,8 +2,8 @@
   /** The card for a result that no version has. It becomes an option once the user has entered a value. */
   import { Pencil } from '@lucide/svelte';
   import type { Cell, Decision } from '../../../../main/shared/merge/decision.ts';
+  import { isReversed } from '../../../../main/shared/merge/periods.ts';
   import Button from '../../../ui/controls/Button.svelte';
-  import ErrorText from '../../../ui/feedback/ErrorText.svelte';
   import { getMerge } from '../merge.svelte.ts';
   import { t } from '../messages.ts';
   import { editText, type Choice } from '../model/resolution.ts';
@@ -24,7 +24,10 @@
   const status = $derived(question && merge.stateOf(question));
   const isTyped = $derived(merge.choiceOf(decision)?.take === 'edit');
   const isPeriod = $derived(decisions.length > 1);
-  const isReversed = $derived(status === 'invalid' && decisions.every((one) => merge.cellOf(one) !== undefined));
+  const [start, end] = $derived(decisions.map((one) => merge.cellOf(one)));
+  const endsEarly = $derived(
+    isTyped && start?.is === 'value' && end?.is === 'value' && isReversed(start.value, end.value),
+  );
 
   /** Editing starts from the current result, or else from the first option. */
   function startOf(one: Decision, at: number): Cell | undefined {
@@ -69,7 +72,7 @@
         {#if isPeriod && isTyped}<span class="fine-print" aria-hidden="true">{one.label}</span>{/if}
         <ResultEdit decision={one} initial={startOf(one, at)} {large} onStart={prefillPeriod} />
       {/each}
-      {#if isReversed}<ErrorText error={t('endBeforeStart')} small />{/if}
+      {#if endsEarly}<p role="status">{t('endBeforeStart')}</p>{/if}
       {#if status === 'review'}
         <p class="button-row" data-testid="merge-review">
           {t('reviewTyped')}

@@ -23,6 +23,7 @@
   const isOffered = $derived(
     merge.phase === 'merging' &&
       merge.read !== null &&
+      merge.read.hasResolutions !== true &&
       // At a reused key, the base is a version of the earlier row.
       (merge.read.base === undefined || (merge.read.baseIsOld === true && count === 2)) &&
       merge.model?.body.kind === 'json' &&

@@ -235,26 +235,6 @@ test('a choice follows its version to a new dot', async () => {
   assert.deepEqual([second.merge.draftLost, second.merge.outcome?.preview], [0, '{"a":3,"c":5}']);
 });
 
-test('more columns than fit are shown as variants', async () => {
-  const many = new FakeApi(Array.from({ length: 6 }, (_, index) => json(`m${index}:1`, { a: index })));
-  for (const [api, layout, other] of [
-    [many, 'variants', 'columns'],
-    [conflict(), 'columns', 'variants'],
-  ] as const) {
-    const { merge } = setUp(new Map(), api);
-    await merge.load();
-    assert.equal(merge.layout, layout);
-    merge.switchLayout();
-    assert.equal(merge.layout, other);
-  }
-  const { merge } = setUp(new Map(), conflict());
-  await merge.load();
-  merge.fittingColumns = 1;
-  assert.equal(merge.layout, 'variants', 'two versions where one has room');
-  merge.fittingColumns = 9;
-  assert.equal(merge.layout, 'columns');
-});
-
 test('columns that arrive during a merge change its offers, and the other choices stay', async () => {
   const [GROUP, ROOM] = ['field["group"]', 'field["room"]'];
   const api = new FakeApi(

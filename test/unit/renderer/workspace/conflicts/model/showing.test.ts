@@ -6,9 +6,9 @@ import { variantDetail, variantView } from '../../../../../../renderer/workspace
 import { clockEvidence } from '../../../../../../renderer/workspace/conflicts/model/clock-evidence.ts';
 import { columnNames } from '../../../../../../renderer/workspace/conflicts/model/column-names.ts';
 import { mergeModel } from '../../../../../../renderer/workspace/conflicts/model/merge-model.ts';
-import { variantsOf } from '../../../../../../renderer/workspace/conflicts/model/variants.ts';
+import { optionsOf, questionsOf } from '../../../../../../renderer/workspace/conflicts/model/questions.ts';
 import { summarizeConflict } from '../../../../../../renderer/workspace/conflicts/list/conflict-summary.ts';
-import { isClockOff, clockOffsetText } from '../../../../../../renderer/workspace/conflicts/labels.ts';
+import { clockOffsetText } from '../../../../../../renderer/workspace/conflicts/labels.ts';
 import type { Merge } from '../../../../../../renderer/workspace/conflicts/merge.svelte.ts';
 import {
   mergeKeys,
@@ -32,18 +32,12 @@ test('only impossible timestamps mark a clock as wrong', () => {
   assert.equal(clockEvidence(author('not a time'), author(NOON), nowMs), undefined);
 });
 
-test('clock offsets are always described, and flagged if large', () => {
-  const words = (clockOffsetMs: number | null, self = false): string => clockOffsetText({ clockOffsetMs, self });
-  assert.deepEqual(
-    [words(null, true), words(null), words(900), words(-4_000)],
-    ['this device’s clock', 'clock accuracy unknown', 'clock in sync', 'clock in sync'],
-  );
+test('only large clock offsets are described', () => {
+  const words = (clockOffsetMs: number | null): string | undefined => clockOffsetText({ clockOffsetMs });
+  for (const text of [words(null), words(900), words(-4_000), clockOffsetText(undefined)])
+    assert.equal(text, undefined);
   assert.deepEqual([words(180_000), words(-7_200_000)], ['clock currently 3 min ahead', 'clock currently 2 h behind']);
-  assert.equal(clockOffsetText(undefined), 'clock accuracy unknown');
-  assert.deepEqual(
-    [isClockOff({ clockOffsetMs: 4_000 }), isClockOff({ clockOffsetMs: -6_000 }), isClockOff(undefined)],
-    [false, true, false],
-  );
+  assert.ok(words(-6_000));
 });
 
 test('the conflict list counts automatic merges separately', () => {
@@ -133,18 +127,15 @@ test('a negative sum is not offered if no version is negative', () => {
   assert.deepEqual([less, more], [undefined, 12]);
 });
 
-test('equal cells form one variant, and unchanged cells join the base', () => {
-  const [row] = mergeModel(jsonReading({ n: 4 }, [{ n: 5 }, { n: 4, m: 1 }, { n: 5, m: 2 }, { n: 7 }])).decisions;
+test('equal cells form one option, and unchanged cells join the original', () => {
+  const model = mergeModel(jsonReading({ n: 4 }, [{ n: 5 }, { n: 4, m: 1 }, { n: 5, m: 2 }, { n: 7 }]));
+  const options = optionsOf(model, questionsOf(model)[0] ?? assert.fail());
   assert.deepEqual(
-    variantsOf(row ?? assert.fail()).map(({ cell, columns, unchanged }) => [
-      cell.is === 'value' ? cell.value : cell.is,
-      columns,
-      unchanged,
-    ]),
+    options.map(({ cells: [cell], columns, isOriginal }) => [cell?.is === 'value' && cell.value, columns, isOriginal]),
     [
-      [4, [1], true],
       [5, [0, 2], false],
       [7, [3], false],
+      [4, [1], true],
     ],
   );
 });
