@@ -1,6 +1,6 @@
 <script lang="ts">
   /** Initials on a colour derived from the name. Hidden from screen readers, because the name is shown next to it. */
-  import { hueOf } from './hue.ts';
+  import { colorOf } from './hue.ts';
 
   interface Props {
     name: string;
@@ -16,14 +16,12 @@
       .map((word) => Array.from(word)[0]?.toUpperCase() ?? '')
       .join(''),
   );
-  const hue = $derived(hueOf(name));
 </script>
 
-<span class={['avatar', size]} data-hue={hue} aria-hidden="true">{initials}</span>
+<span class={['avatar', size]} style:--ink={colorOf(name)} aria-hidden="true">{initials}</span>
 
 <style>
   .avatar {
-    --ink: var(--sibling-1);
     display: inline-grid;
     place-items: center;
     flex: none;
@@ -46,17 +44,5 @@
     width: 2.5rem;
     height: 2.5rem;
     font-size: var(--size-m);
-  }
-  [data-hue='2'] {
-    --ink: var(--sibling-2);
-  }
-  [data-hue='3'] {
-    --ink: var(--sibling-3);
-  }
-  [data-hue='4'] {
-    --ink: var(--sibling-4);
-  }
-  [data-hue='5'] {
-    --ink: var(--sibling-5);
   }
 </style>

@@ -1,11 +1,11 @@
-const HUES = 5;
+const HUES = 6;
 
-/** A name's colour as a CSS value. */
+/** A person's colour as a CSS value. It depends only on the name, so it stays when others join or leave. */
 export function colorOf(name: string): string {
-  return `var(--sibling-${hueOf(name)})`;
+  return `var(--person-${hueOf(name)})`;
 }
 
-/** Hashes a name to one of the colour tokens `--sibling-1` to `--sibling-5`, and returns its number. */
+/** Hashes a name to one of the colour tokens `--person-1` to `--person-6`, and returns its number. */
 export function hueOf(name: string): number {
   return (Array.from(name).reduce((hash, letter) => (hash * 31 + (letter.codePointAt(0) ?? 0)) >>> 0, 7) % HUES) + 1;
 }

@@ -112,16 +112,17 @@ function cursorOf(name: string): HTMLElement {
 
 const theme = EditorView.theme({
   '.cm-theirs': {
-    '--ink': 'var(--sibling-1)',
+    '--ink': 'var(--person-1)',
     textDecoration: 'underline dotted var(--ink) 1px',
     textUnderlineOffset: '0.25em',
     unicodeBidi: 'isolate',
   },
   '.cm-theirs-gone': { textDecoration: 'line-through var(--ink)' },
-  '.cm-theirs[data-hue="2"]': { '--ink': 'var(--sibling-2)' },
-  '.cm-theirs[data-hue="3"]': { '--ink': 'var(--sibling-3)' },
-  '.cm-theirs[data-hue="4"]': { '--ink': 'var(--sibling-4)' },
-  '.cm-theirs[data-hue="5"]': { '--ink': 'var(--sibling-5)' },
+  '.cm-theirs[data-hue="2"]': { '--ink': 'var(--person-2)' },
+  '.cm-theirs[data-hue="3"]': { '--ink': 'var(--person-3)' },
+  '.cm-theirs[data-hue="4"]': { '--ink': 'var(--person-4)' },
+  '.cm-theirs[data-hue="5"]': { '--ink': 'var(--person-5)' },
+  '.cm-theirs[data-hue="6"]': { '--ink': 'var(--person-6)' },
   '.cm-their-cursor': {
     position: 'relative',
     display: 'inline',
