@@ -12,24 +12,29 @@
     against?: string | undefined;
     /** Highlights single words. A price or a date is highlighted whole. */
     isWords?: boolean;
+    /** Whether to highlight a value that has changed entirely. Among options, that would mark every one. */
+    marksWhole?: boolean;
     charsMax?: number;
   }
-  let { view, against, isWords = false, charsMax = 20_000 }: Props = $props();
+  let { view, against, isWords = false, marksWhole = true, charsMax = 20_000 }: Props = $props();
 
   const short = $derived(truncateValueView(view, charsMax));
   const text = $derived(short.text);
   const isChanged = $derived(against !== undefined && against !== view.text);
+  const parts = $derived(
+    view.shape === 'text' && isChanged && isWords ? wordDiff(against?.slice(0, charsMax) ?? '', text) : [],
+  );
 </script>
 
 {#if text === ''}
   <span class="none small-print">{t('empty')}</span>
 {:else}
   <span class="value">
-    {#if view.shape === 'text' && isChanged && isWords}
-      {#each wordDiff(against?.slice(0, charsMax) ?? '', text) as part, index (index)}{#if part.changed}<ins>
+    {#if parts.some((part) => !part.changed && part.text.trim() !== '')}
+      {#each parts as part, index (index)}{#if part.changed}<ins>
             {visibleText(part.text)}
           </ins>{:else}{visibleText(part.text)}{/if}{/each}
-    {:else if isChanged && view.shape !== 'chips' && view.shape !== 'person'}
+    {:else if isChanged && marksWhole && view.shape !== 'chips' && view.shape !== 'person'}
       <ins class="whole"><Value view={short} /></ins>
     {:else}
       <Value view={short} />

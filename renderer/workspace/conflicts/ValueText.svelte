@@ -15,12 +15,10 @@
     decision: NamedDecision;
     /** Without it, nothing is highlighted. */
     against?: Cell | undefined;
-    /** Also highlights a changed price or date, where it stands among unchanged ones. */
-    marksWhole?: boolean;
     absentWords: string;
     charsMax?: number;
   }
-  let { cell, decision, against, marksWhole = false, absentWords, charsMax = 20_000 }: Props = $props();
+  let { cell, decision, against, absentWords, charsMax = 20_000 }: Props = $props();
 
   const { links } = getFieldLabels();
 </script>
@@ -44,9 +42,8 @@
   {const detail = $derived(variantDetail(cell.value, decision, links)?.slice(0, charsMax))}
   <ComparedValue
     view={variantView(cell.value, decision, links)}
-    against={against?.is === 'value' && (marksWhole || isWords(cell.value))
-      ? variantView(against.value, decision, links).text
-      : undefined}
+    against={against?.is === 'value' ? variantView(against.value, decision, links).text : undefined}
+    marksWhole={false}
     isWords={isWords(cell.value)}
     {charsMax}
   />{#if detail !== undefined}<span class="detail fine-print">{visibleText(detail)}</span>{/if}

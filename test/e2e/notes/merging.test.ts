@@ -97,7 +97,7 @@ const shows = (page: Page, testid: string, hasText: string | RegExp): Promise<vo
   page.getByTestId(testid).filter({ hasText }).waitFor();
 
 test('a start and its end are one question, and can be typed', TIMEOUT, async () => {
-  const later = { Start: '2027-02-02', End: '2027-02-04' };
+  const later = { Start: '2027-02-06', End: '2027-02-08' };
   const opened = await openBooking('Kitchen', [
     { Price: 950, ...later, Customer: 'Mr and Mrs Brown', Resource: 'Bench 2' },
     { Price: 880, ...later, Customer: 'Brown family' },

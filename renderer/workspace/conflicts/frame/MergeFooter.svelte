@@ -99,13 +99,17 @@
     background: var(--surface);
   }
   .progress {
-    flex: 1 1 5rem;
+    flex: 1 1 4rem;
     flex-wrap: nowrap;
     justify-content: flex-start;
     font-size: var(--size-s);
   }
   /* On a phone, the status and the buttons share one line. */
   @media (max-width: 37.4375rem) {
+    footer,
+    div {
+      column-gap: 0;
+    }
     .progress > :global(button),
     .progress .small-print {
       display: none;

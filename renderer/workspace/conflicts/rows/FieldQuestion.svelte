@@ -20,7 +20,7 @@
   const merge = getMerge();
   const { links } = getFieldLabels();
 
-  /** Longer values get wide cards. */
+  /** Longer values get wide cards, and the original no longer fits beside the heading. */
   const SHORT_CHARS_MAX = 60;
   const { id, decisions } = $derived(question);
   const decision = $derived(decisions[0]);
@@ -56,24 +56,40 @@
         {decision}
         {cell}
         against={decision.base}
-        marksWhole={decisions.length > 1}
         absentWords={t(decision.base?.is === 'value' ? 'removed' : decision.declared ? 'empty' : 'noSuchField')}
       />
     {/if}
   {/each}
 {/snippet}
 
+{#snippet originalOption()}
+  {#if original !== undefined}
+    <OptionCard
+      name={id}
+      shortcut={0}
+      isPlain={!isLong}
+      caption={isLong ? t('before') : undefined}
+      checked={merge.isSelected(question, original)}
+      onChoose={() => merge.chooseAll(original.choices)}
+    >
+      {isLong ? '' : `${t('before')}: `}{@render values(original.cells)}
+    </OptionCard>
+  {/if}
+{/snippet}
+
 <Question {id} label={questionLabel(question)} {hint} layout={isLong ? 'large' : 'small'}>
   {#snippet aside()}
-    {#if original !== undefined}
+    {#if !isLong}{@render originalOption()}{/if}
+    {#if both !== undefined}
       <OptionCard
         name={id}
-        shortcut={0}
+        shortcut="b"
+        testid="take-both"
         isPlain
-        checked={merge.isSelected(question, original)}
-        onChoose={() => merge.chooseAll(original.choices)}
+        checked={take === 'both'}
+        onChoose={() => merge.choose(id, { take: 'both' })}
       >
-        {t('before')}: {@render values(original.cells)}
+        {t(changes.length > 2 ? 'keepAll' : 'keepBoth')}{#if take === 'both'}: {@render values([both])}{/if}
       </OptionCard>
     {/if}
   {/snippet}
@@ -99,17 +115,6 @@
     >
       {@render values([combined.take])}
     </OptionCard>
-  {:else if both !== undefined}
-    <OptionCard
-      name={id}
-      shortcut="b"
-      testid="take-both"
-      caption={t(changes.length > 2 ? 'keepAll' : 'keepBoth')}
-      checked={take === 'both'}
-      onChoose={() => merge.choose(id, { take: 'both' })}
-    >
-      {@render values([both])}
-    </OptionCard>
   {/if}
   {#if decision.sum !== undefined}
     <OptionCard
@@ -123,6 +128,7 @@
       {sumEquationText(decision)}
     </OptionCard>
   {/if}
+  {#if isLong}{@render originalOption()}{/if}
   {#if isEditable(decision) && inputTypeOf(decision)?.control !== 'switch'}<TypedOption {decision} />{/if}
   {#snippet below()}
     {#if decisions.length === 1 && isEditable(decision)}<PhraseChooser {decision} />{/if}
