@@ -96,12 +96,16 @@ test('a user can put the end before a start that they see', TIMEOUT, async (t) =
   await expect(['09-08'], ['price']);
 });
 
-test('a patch cannot put the end before one of the disputed starts', TIMEOUT, async (t) => {
+test('only a program can put the end before one of the disputed starts', TIMEOUT, async (t) => {
   const { ben, setApart, expect } = await setUp(t);
   await setApart({ start: at(14) }, { start: at(10) });
-  await assert.rejects(set(ben, { end: at(12) }), { code: 'HAS_SIBLINGS', facts: { disputed: ['start', 'end'] } });
+  const { merged: text = '', context } = await read(ben);
+  const typed = patch(ben, { fields: [{ field: 'end', to: `"${at(12)}"` }], seen: { text, context } });
+  await assert.rejects(typed, { code: 'HAS_SIBLINGS', facts: { disputed: ['start', 'end'] } });
   await set(ben, { end: at(15) });
   await expect(['10-15', '14-15'], ['start']);
+  await set(ben, { end: at(12) });
+  await expect(['10-12', '14-12'], ['start']);
 });
 
 test('concurrent patches in a conflict are joined unless the end would come first', TIMEOUT, async (t) => {

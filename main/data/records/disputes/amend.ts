@@ -154,7 +154,8 @@ async function amend(
   const rivals = seen === undefined ? [] : fields.filter((one) => !holds(one) && isChange(one));
   const refused = [
     ...[...fields.map(({ field }) => field), ...counts].filter((field) => disputed.includes(field)),
-    ...periods
+    // Only the window sends `seen`. A program may write any field that is not disputed.
+    ...(seen === undefined ? [] : periods)
       .filter(({ start, end }) => disputed.includes(start) !== disputed.includes(end))
       .filter((period) => reversesSomeSides(dispute, fields.filter(holds), period))
       .flatMap(({ start, end }) => [start, end]),
