@@ -60,5 +60,5 @@ export type { CollectionSnapshot as ReapingSnapshot } from './tombstones/tombsto
 export type { SafetySnapshot } from './handoff/safety.ts';
 export type { WritesSnapshot } from './writes/confirmations.ts';
 export { contextOfToken, dotInToken, foreignActor, foreignContext } from './writes/client-context.ts';
-export { FAILOVER_MARK } from './causality/replaced-writes.ts';
+export { FAILOVER_MARK, REPLACED_MAX, writesWithId } from './causality/replaced-writes.ts';
 export { SEGMENT_MARK } from './packing/folding.ts';

@@ -22,9 +22,14 @@ const AUTHOR_DIGITS = PRINTABLE.replaceAll(/[^\w-]/g, '');
 const STORABLE_AUTHOR = new RegExp(`^(?:${PEER_PREFIX}([\\w-]{${PEER_CHARS}})|([\\w-]{1,${PEER_CHARS - 1}}))$`);
 const WITH_CHANGE = /^[\w-]+ ([!-~]+)$/;
 
+/** Whether a member has derived the write from a stored version, whose last change it keeps. */
+export function hasLastChange({ writeId }: Pick<Write, 'writeId'>): boolean {
+  return writeId.includes(' ');
+}
+
 /** Returns the version with the time and the author of its last real change. */
 export function asLastChanged<Version extends Write>(version: Version): Version {
-  const digits = version.writeId.includes(' ') ? WITH_CHANGE.exec(version.writeId)?.[1] : undefined;
+  const digits = hasLastChange(version) ? WITH_CHANGE.exec(version.writeId)?.[1] : undefined;
   if (digits === undefined) return version;
   const change = parse(digits, PRINTABLE);
   const author = format(change / TIMES, AUTHOR_DIGITS);

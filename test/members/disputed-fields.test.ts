@@ -265,6 +265,42 @@ test('a retry undoes no later edit, at any member, also after the resolution', T
   await expectResolved({ ...others, price: 435 });
 });
 
+test('a retry is recognized after eight further writes, without any history', TIMEOUT, async (t) => {
+  const { ada, ben, cleo, meet, expect, expectResolved } = await setUp(t);
+  await ada.call('setBucket', { bucket, historyVersions: 0 });
+  await meet();
+  const attempt = (device: Device, hours: number) => amend(device, { hours }, { writeId: `hours-${hours}` });
+  for (let hours = 1; hours <= 20; hours += 1) {
+    await attempt(cleo, hours);
+    if (hours > 8) assert.equal(parse((await attempt(ben, hours - 8)).text)['hours'], hours);
+  }
+  await expect({ ...MERGED, hours: 20 });
+  await choose(ada, 435);
+  await attempt(cleo, 13);
+  await meet();
+  await expectResolved({ ...MERGED, price: 435, hours: 20 });
+});
+
+test('a retry is recognized if its first attempt preceded the conflict', TIMEOUT, async (t) => {
+  const { team, ada, ben, cleo, meet } = await setUp(t);
+  await choose(ada, 435);
+  await amend(cleo, { hours: 0 }, { writeId: 'one' });
+  await meet();
+  await team.separate([ada], [ben]);
+  await set(ada, { price: 1 });
+  await set(ben, { price: 2 });
+  await meet();
+  for (let hours = 1; hours <= 6; hours += 1) await amend(ada, { hours });
+  assert.equal(parse((await amend(cleo, { hours: 0 }, { writeId: 'one' })).text)['hours'], 6);
+});
+
+test('a retry at another member applies a patch that never arrived', TIMEOUT, async (t) => {
+  const { ada, cleo, expect } = await setUp(t);
+  for (let hours = 1; hours <= 9; hours += 1) await amend(ada, { hours });
+  await amend(cleo, { remarks: 'oak' }, { writeId: 'one', failover: 1, add: [{ field: 'stock', amount: '-1' }] });
+  await expect({ ...MERGED, remarks: 'oak', hours: 9, stock: 9 });
+});
+
 test('an undo applies only while the field has its value, and a stale edit becomes a dispute', TIMEOUT, async (t) => {
   const { ada, ben, cleo, meet, expect } = await setUp(t);
   const undo = { fields: [{ field: 'remarks', to: '""', ifOneOf: ['"oak"'] }] };
@@ -388,4 +424,19 @@ test('0.5 shows the same authors, and its resolution keeps every edit', TIMEOUT,
   await choose(cleo, 460);
   await meet();
   await expectResolved({ ...others, price: 460, hours: 3 });
+});
+
+// @tier full: runs an earlier release
+// @needs history
+test('retries are recognized beside 0.6, whichever release made the first attempt', TIMEOUT, async (t) => {
+  const { ada, ben, cleo, meet, expectResolved } = await setUp(t, { release: await loadRelease('fcc70895') });
+  const attempt = (device: Device, hours: number) => amend(device, { hours }, { writeId: `hours-${hours}` });
+  await attempt(ada, 1);
+  await attempt(cleo, 2);
+  assert.equal(parse((await attempt(cleo, 1)).text)['hours'], 2);
+  for (let hours = 3; hours <= 8; hours += 1) await attempt(cleo, hours);
+  await choose(cleo, 460, { status: 'Confirmed' });
+  for (const hours of [1, 7]) await attempt(ben, hours);
+  await meet();
+  await expectResolved({ ...MERGED, price: 460, hours: 8 });
 });

@@ -18,6 +18,7 @@ export const MARKS = {
   origin: { prefix: '@=', means: "the record's origin" },
   movement: { prefix: '@#', means: 'the movements of a count' },
   amended: { prefix: '@f', means: 'a field was changed while the record was in conflict' },
+  patched: { prefix: '@p', means: "one of a device's latest patches of the record in conflict" },
   folderMove: { prefix: '@~', means: "the writer had seen a folder's move" },
   imported: { prefix: '@i', means: 'the version came from a backup' },
   expired: { prefix: '@e', means: 'the record has expired, or was restored afterwards' },

@@ -5,7 +5,7 @@
  */
 import { randomUUID } from 'node:crypto';
 import * as v from 'valibot';
-import { dotInToken, type ReadOutcome } from '../../../p2p/index.ts';
+import { dotInToken, writesWithId, type ReadOutcome } from '../../../p2p/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { Conditions, KeyName, ReadResult, WriteOptions, WriteResult } from '../../contract/index.ts';
 import { engineOf, type EngineHost } from '../../base/engine/call.ts';
@@ -133,8 +133,13 @@ function hasValue({ siblings }: ReadResult): boolean {
 }
 
 /** Whether the key holds the write with this id, or has recently replaced it. */
-export function hasWrite({ bucket, key, writeId }: Write, { context }: ReadOutcome): boolean {
-  return writeId !== undefined && dotInToken(bucket, key, context, writeId) !== undefined;
+export function hasWrite({ bucket, key, writeId }: Write, { context, siblings, replaced = [] }: ReadOutcome): boolean {
+  if (writeId === undefined) return false;
+  return (
+    dotInToken(bucket, key, context, writeId) !== undefined ||
+    siblings.some((sibling) => sibling.writeId === writeId) ||
+    writesWithId(replaced, writeId).length > 0
+  );
 }
 
 /** Adds the tag of the version that the write with this id has made. */

@@ -16,7 +16,7 @@
  *     @=  origin stay   the record of this stay began at `origin` (`origin.ts`); counter 2: a secondary one
  *
  * Counts use `@#`, moves of prefixes `@~`, imports of backups `@i`, expiry `@e`, packed contexts `@s`,
- * amendments `@f`, and retries at another member `@w`.
+ * amendments `@f` and `@p`, and retries at another member `@w`.
  */
 import { EMPTY_CONTEXT, markEntries, union, unionOf } from '../../../../p2p/index.ts';
 import type { CausalContext, Dot, ReadSibling } from '../../../../p2p/index.ts';

@@ -4,7 +4,7 @@
  */
 import { randomUUID } from 'node:crypto';
 import { contextOfToken, covers, intersection, type ReadOutcome, type ReadSibling } from '../../../../p2p/index.ts';
-import { type CausalContext, union, unionOf, withLastChange } from '../../../../p2p/index.ts';
+import { type CausalContext, EMPTY_CONTEXT, union, unionOf, withLastChange } from '../../../../p2p/index.ts';
 import { createWriteId } from '../../../../p2p/write-id.ts';
 import type { Engine } from '../../../base/engine/engine.ts';
 import { openKeys } from '../../../base/engine/keys.ts';
@@ -12,7 +12,7 @@ import { withFallback } from '../../../base/engine/offline-fallback.ts';
 import { execute, toWriteResult, unlessRefused } from '../../../base/engine/outcomes.ts';
 import { withTimeLimit } from '../../../base/engine/time-limit.ts';
 import { hasMovementsOf } from '../../../base/formats/movements.ts';
-import { covering, dotOf, HASH_CHARS, hashOfParts } from '../../../base/formats/versions.ts';
+import { contextOf, covering, dotOf, HASH_CHARS, hashOfParts } from '../../../base/formats/versions.ts';
 import { ApiError } from '../../../contract/api-error.ts';
 import type {
   DisputedFields,
@@ -42,12 +42,15 @@ import {
   textOf,
 } from '../../moves/disputes/dispute.ts';
 import { disputedFieldsIn } from './disputed.ts';
+import { hasPatchMark, patchMark } from './patch-marks.ts';
 
 type Patch = Omit<Params<'patch'>, 'add' | 'inConflict'>;
 type Put = Pick<ReadSibling, 'contentType' | 'past' | 'writeId'> & { readonly text: string };
 
 interface Attempt {
   readonly patch: Patch;
+  /** Identifies the patch across retries. `undefined` if a retry need not be recognized. */
+  readonly retryId: string | undefined;
   /** Begins the hash in the id of each write. */
   readonly patchId: string;
   readonly shown: ReadResult;
@@ -90,7 +93,8 @@ export async function amendRecord(
   const isRetry =
     retryId !== undefined &&
     (hasWrite({ ...name, writeId: retryId }, first) ||
-      (isAmended && (await hasAmendment(ports, name, first, patchId))));
+      hasPatchMark(contextOf(first), retryId) ||
+      (isAmended && (await hasUnmarkedAttempt(ports, name, first, { retryId, patchId }))));
   if (shown.siblings.length < 2 && !isRetry) return undefined;
 
   // A number that is set replaces all movements so far, so each sibling must have them.
@@ -101,7 +105,7 @@ export async function amendRecord(
     withFallback({ ...options, ...name, ...write, value: Buffer.from(text) }, async (command) =>
       toWriteResult(await execute(engine, { kind: 'put', ...command }, 'written')),
     );
-  const attempt = { patch, patchId, shown, put, self, nowMs: engine.clock.wallMs() };
+  const attempt = { patch, retryId, patchId, shown, put, self, nowMs: engine.clock.wallMs() };
   if (isRetry) return repeat(attempt, read, state);
   if (dispute !== undefined && state !== undefined)
     return amend(attempt, dispute, state, counts, await readPeriods(engine, bucket));
@@ -199,11 +203,14 @@ function seenBy({ bucket, key, seen }: Patch): CausalContext {
 function amendmentsOf(
   { sides, stored, base }: Dispute,
   changes: readonly FieldPatch[],
-  { patchId, self, nowMs }: Attempt,
+  { retryId, patchId, self, nowMs }: Attempt,
 ): Put[] {
   if (changes.length === 0) return [];
   const fields = changes.map(({ field }) => field);
-  const marks = amendmentMarks(fields, covering(stored.siblings), { self, nowMs });
+  const marks = union(
+    amendmentMarks(fields, covering(stored.siblings), { self, nowMs }),
+    retryId === undefined ? EMPTY_CONTEXT : patchMark(retryId, contextOf(stored), self),
+  );
   const before = parseRecord(textOf(base))?.fields;
   const hasChanged = (text: string): boolean =>
     fields.some((field) => !isSameJson(parseRecord(text)?.fields.get(field), before?.get(field)));
@@ -238,8 +245,15 @@ function isPartOf(version: ReadSibling, patchId: string): boolean {
   return isRepetition(version) && prefixes.some((prefix) => version.writeId.startsWith(prefix));
 }
 
-async function hasAmendment(ports: MovePorts, name: KeyName, read: ReadOutcome, patchId: string): Promise<boolean> {
-  if (read.siblings.some((one) => isPartOf(one, patchId))) return true;
+/** Searches the versions for a first attempt that left no mark: one made by release 0.6, or before the conflict. */
+async function hasUnmarkedAttempt(
+  ports: MovePorts,
+  name: KeyName,
+  read: ReadOutcome,
+  { retryId, patchId }: Pick<Attempt, 'retryId' | 'patchId'>,
+): Promise<boolean> {
+  const isAttempt = (version: ReadSibling): boolean => version.writeId === retryId || isPartOf(version, patchId);
+  if (read.siblings.some(isAttempt)) return true;
   const history = await unlessRefused(ports.keys.history({ ...name, isHere: true }));
-  return history?.versions.some((one) => isPartOf(one, patchId)) === true;
+  return history?.versions.some(isAttempt) === true;
 }
