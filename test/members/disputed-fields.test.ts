@@ -301,6 +301,21 @@ test('a retry at another member applies a patch that never arrived', TIMEOUT, as
   await expect({ ...MERGED, remarks: 'oak', hours: 9, stock: 9 });
 });
 
+test('a row merges again after a resolution that had not seen an edit', TIMEOUT, async (t) => {
+  const { team, ada, ben, meet, expectResolved } = await setUp(t);
+  const { context } = await read(ada);
+  // A write of another key leaves a gap in Ben's counters for this one.
+  await ben.call('put', { bucket: 'other', key: 'Chair', ...JSON_VALUE, value: '{}' });
+  await amend(ben, { remarks: 'oak' });
+  await ada.call('put', { ...NAME, ...JSON_VALUE, value: JSON.stringify({ price: 435, ...MERGED }), context });
+  await meet();
+  await team.separate([ada], [ben]);
+  await set(ada, { hours: 4 });
+  await set(ben, { status: 'Done' });
+  await meet();
+  await expectResolved({ ...MERGED, price: 435, remarks: 'oak', hours: 4, status: 'Done' });
+});
+
 test('an undo applies only while the field has its value, and a stale edit becomes a dispute', TIMEOUT, async (t) => {
   const { ada, ben, cleo, meet, expect } = await setUp(t);
   const undo = { fields: [{ field: 'remarks', to: '""', ifOneOf: ['"oak"'] }] };

@@ -165,6 +165,8 @@ async function writeSide(ports: MovePorts, name: KeyName, dispute: Dispute, side
     ...name,
     value: Buffer.from(text),
     contentType: head.contentType,
+    // The siblings' contexts have gaps. As a base, a sole version with gaps would seem to lack its successors' ancestors.
+    ...(dispute.sides.length === 1 && { context: dispute.stored.context }),
     past: unionOf([covering([dispute.base, ...siblings]), dispute.countMarks, marks]),
     writeId: dispute.sides.length > 1 ? withLastChange(id, head) : id,
   });
