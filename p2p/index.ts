@@ -12,6 +12,7 @@ export {
   intersection,
   only,
   union,
+  seenTwice,
   unionOf,
   withWrite,
 } from './causality/causal-context.ts';

@@ -17,18 +17,8 @@
  * everything its coordinator stores (`writeLatest`), and a read returns only the latest sibling (`latestOnly`).
  */
 import type { Dot } from '../types.ts';
-import type { CausalContext } from './causal-context.ts';
-import {
-  compareRanges,
-  covers,
-  difference,
-  EMPTY_CONTEXT,
-  only,
-  union,
-  unionOf,
-  upTo,
-  withWrite,
-} from './causal-context.ts';
+import type { CausalContext, DotRange } from './causal-context.ts';
+import { covers, difference, EMPTY_CONTEXT, only, union, unionOf, upTo, withWrite } from './causal-context.ts';
 import { compareDots, sameDot } from './dot.ts';
 import { withoutMarks } from './marks.ts';
 import { withoutOverruledExpiries } from './expiry.ts';
@@ -106,24 +96,23 @@ export function replyContext({ context, siblings }: KeyObject, seen: CausalConte
 }
 
 /**
- * Closes the gaps in a sibling's context that exclude no write.
+ * Closes the gaps in the contexts of some of the object's siblings that exclude no write.
  *
  * An actor's counters serve all keys, so a write that replaces one version by its dot leaves a gap below that dot. The
- * gaps would add up with each such write. A gap is closed if the key's context covers it, and no other sibling is or
- * has seen a write in it. The gaps of marks have a meaning, and stay.
+ * gaps would add up with each such write. A gap is closed if the key's context covers it, and no sibling is or has
+ * seen a write in it. The gaps of marks have a meaning, and stay.
  */
-export function compacted({ context, siblings }: KeyObject, sibling: StoredSibling): StoredSibling {
-  const { seen } = sibling;
-  if (seen.except.length === 0) return sibling;
-  const theirs = siblings.flatMap((other) => (sameDot(other.dot, sibling.dot) ? [] : [other.seen, only(other.dot)]));
-  const needed = union(seen, difference(withoutMarks(context), unionOf(theirs))).except;
-  let next = 0;
-  const except = seen.except.filter((gap) => {
-    let range = needed[next];
-    while (range !== undefined && compareRanges(range, gap) < 0) range = needed[(next += 1)];
-    return range?.actor === gap.actor && range.from <= gap.to;
+export function compacted({ context, siblings }: KeyObject, some: readonly StoredSibling[]): readonly StoredSibling[] {
+  if (some.every(({ seen }) => seen.except.length === 0)) return some;
+  const unused = difference(withoutMarks(context), unionOf(siblings.flatMap(({ seen, dot }) => [seen, only(dot)])));
+  const isNeeded = ({ actor, from, to }: DotRange): boolean => {
+    const used = firstFrom(unused.except, { actor, counter: from }, (one) => ({ actor: one.actor, counter: one.to }));
+    return to > (unused.upper.get(actor) ?? 0) || (used?.actor === actor && used.from <= to);
+  };
+  return some.map((sibling) => {
+    const { upper, except } = sibling.seen;
+    return except.length === 0 ? sibling : { ...sibling, seen: { upper, except: except.filter(isNeeded) } };
   });
-  return { ...sibling, seen: { upper: seen.upper, except } };
 }
 
 /**
@@ -175,7 +164,20 @@ export function hasPast({ context, siblings }: KeyObject): boolean {
 }
 
 export function holdsDot(object: KeyObject, dot: Dot): boolean {
-  return object.siblings.some((sibling) => sameDot(sibling.dot, dot));
+  const found = firstFrom(object.siblings, dot, (sibling) => sibling.dot);
+  return found !== undefined && sameDot(found.dot, dot);
+}
+
+/** Finds the first item whose dot is not below `dot`, by binary search. */
+function firstFrom<T>(sorted: readonly T[], dot: Dot, dotOf: (item: T) => Dot): T | undefined {
+  let low = 0;
+  for (let high = sorted.length; low < high;) {
+    const middle = (low + high) >>> 1;
+    const item = sorted[middle];
+    if (item !== undefined && compareDots(dotOf(item), dot) < 0) low = middle + 1;
+    else high = middle;
+  }
+  return sorted[low];
 }
 
 function lastOf([first, ...others]: readonly StoredSibling[]): readonly StoredSibling[] {

@@ -7,6 +7,7 @@
  * Every release stores, replicates and exports a write id unchanged. A client's id cannot contain the space.
  */
 import { WRITE_ID_BYTES_MAX } from '../bounds.ts';
+import { setNewest } from '../maps.ts';
 import type { StoredSibling } from './sibling.ts';
 
 type Change = Pick<StoredSibling, 'writtenAt' | 'writtenBy'>;
@@ -22,6 +23,10 @@ const AUTHOR_DIGITS = PRINTABLE.replaceAll(/[^\w-]/g, '');
 const STORABLE_AUTHOR = new RegExp(`^(?:${PEER_PREFIX}([\\w-]{${PEER_CHARS}})|([\\w-]{1,${PEER_CHARS - 1}}))$`);
 const WITH_CHANGE = /^[\w-]+ ([!-~]+)$/;
 
+/** Each write of a key decodes the changes of all its siblings, of which there may be a thousand. */
+const DECODED_MAX = 2_048;
+const decoded = new Map<string, Change>();
+
 /** Whether a member has derived the write from a stored version, whose last change it keeps. */
 export function hasLastChange({ writeId }: Pick<Write, 'writeId'>): boolean {
   return writeId.includes(' ');
@@ -30,11 +35,16 @@ export function hasLastChange({ writeId }: Pick<Write, 'writeId'>): boolean {
 /** Returns the version with the time and the author of its last real change. */
 export function asLastChanged<Version extends Write>(version: Version): Version {
   const digits = hasLastChange(version) ? WITH_CHANGE.exec(version.writeId)?.[1] : undefined;
-  if (digits === undefined) return version;
-  const change = parse(digits, PRINTABLE);
-  const author = format(change / TIMES, AUTHOR_DIGITS);
+  return digits === undefined ? version : { ...version, ...(decoded.get(digits) ?? decodeChange(digits)) };
+}
+
+function decodeChange(digits: string): Change {
+  const number = parse(digits, PRINTABLE);
+  const author = format(number / TIMES, AUTHOR_DIGITS);
   const writtenBy = author.length === PEER_CHARS ? PEER_PREFIX + author : author;
-  return { ...version, writtenBy, writtenAt: Number(change % TIMES) };
+  const change = { writtenBy, writtenAt: Number(number % TIMES) };
+  setNewest(decoded, digits, change, DECODED_MAX);
+  return change;
 }
 
 /**

@@ -13,7 +13,7 @@ import { reversedByMerge } from '../../../shared/merge/periods.ts';
 import { readPeriods } from '../../columns/schemas.ts';
 import { isOneNote, needsFollowing } from '../late/follow.ts';
 import { isFollowedIn, type MovePorts } from '../ports.ts';
-import { aligned, counted, isSameRecord, marksFor, utf8TextOf } from '../record/counted.ts';
+import { alignerFor, counted, isSameRecord, marksFor, utf8TextOf } from '../record/counted.ts';
 import { loadLineage } from '../record/lineage.ts';
 import { hasAmendments } from './field-marks.ts';
 import { beyond, sharesMoreThanBase, type Side, type Sides, sidesOf } from './sides.ts';
@@ -51,12 +51,11 @@ export async function readDispute(
   const [first] = records;
   if (first === undefined || !records.every((one) => isSameRecord(one, first))) return undefined;
   const isAligned = isFollowedIn(ports, name.bucket);
+  const aligned = alignerFor(records);
   const align = async (version: ReadSibling): Promise<ReadSibling> =>
-    isAligned ? aligned(await counted(ports, name, version), records).version : version;
+    isAligned ? aligned(await counted(ports, name, version)).version : version;
   const [base, siblings] = await Promise.all([align(stored.base), Promise.all(stored.siblings.map(align))]);
-  const countMarks = isAligned
-    ? await marksFor(ports, name, covering(siblings), aligned(first, records))
-    : EMPTY_CONTEXT;
+  const countMarks = isAligned ? await marksFor(ports, name, covering(siblings), aligned(first)) : EMPTY_CONTEXT;
   const found = { stored, siblings, base, countMarks };
   if (!hasAmendments(stored)) {
     const sides = siblings.map((head) => ({ head, siblings: [head], text: textOf(head), marks: EMPTY_CONTEXT }));
@@ -140,9 +139,9 @@ export async function storeSides(
   for (let round = 0; round < ROUNDS_MAX; round += 1) {
     const dispute = await readDispute(ports, name, read);
     if (typeof dispute !== 'object') break;
-    const current = withCounts ? read.siblings : dispute.siblings;
+    const current = new Map((withCounts ? read.siblings : dispute.siblings).map((one) => [one.dot, textOf(one)]));
     const isStored = ({ siblings: [first, second], text }: Side): boolean =>
-      second === undefined && current.some((one) => one.dot === first?.dot && textOf(one) === text);
+      first !== undefined && second === undefined && current.get(first.dot) === text;
     const lagging = dispute.sides.filter((side) => !isStored(side));
     if (lagging.length === 0) return { read, dispute };
     // A rival value gets its own sibling before the others give it up.

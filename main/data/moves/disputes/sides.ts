@@ -6,7 +6,7 @@
  *            │         └── amended by Dana ─┴──▶ Ada's side, with both amendments
  *            └── Ben ───── amended by Cem ─────▶ Ben's side, with both amendments
  */
-import { covers, difference, EMPTY_CONTEXT, intersection, union, unionOf } from '../../../../p2p/index.ts';
+import { covers, difference, EMPTY_CONTEXT, intersection, seenTwice, union, unionOf } from '../../../../p2p/index.ts';
 import { type CausalContext, type ReadSibling, withoutMarks, withWrite } from '../../../../p2p/index.ts';
 import { covering, dotOf } from '../../../base/formats/versions.ts';
 import { withField } from '../../../shared/fields/record.ts';
@@ -124,7 +124,7 @@ export function beyond(context: CausalContext, base: ReadSibling): CausalContext
 }
 
 function shareMore(contexts: readonly CausalContext[], base: ReadSibling): boolean {
-  return contexts.some((a, at) => contexts.slice(0, at).some((b) => beyond(intersection(a, b), base).upper.size > 0));
+  return beyond(seenTwice(contexts), base).upper.size > 0;
 }
 
 function isRival({ own, marks }: Draft): boolean {
@@ -136,24 +136,40 @@ function draftOf(head: ReadSibling): Draft {
 }
 
 /** Groups the siblings by the change that they repeat. */
-function draftsOf({ siblings, base, earlier }: Versions): Draft[] {
-  // One device can write two changes within a millisecond, as an undo does.
-  const isSameChange = (a: ReadSibling, b: ReadSibling): boolean =>
-    lastChangeOf(a) === lastChangeOf(b) &&
-    (shareMore([a.past, b.past], base) || rivalMarksIn(intersection(a.past, b.past)).upper.size > 0);
+function groupByChange(siblings: readonly ReadSibling[], base: ReadSibling): Draft[] {
+  // One device can write many changes within a millisecond, as an undo or a batch does.
+  const ancestryOf = ({ past }: ReadSibling): CausalContext => union(beyond(past, base), rivalMarksIn(past));
   const drafts: Draft[] = [];
-  for (const one of siblings.toSorted((a, b) => (a.dot < b.dot ? -1 : 1))) {
-    const draft = drafts.find(({ head }) => isSameChange(head, one));
-    if (draft === undefined) drafts.push({ ...draftOf(one), own: [one] });
-    else draft.own.push(one);
+  for (const group of groupBy(siblings.toSorted(byDot), lastChangeOf).values()) {
+    const hasRepetitions = seenTwice(group.map(ancestryOf)).upper.size > 0;
+    const ofGroup: Draft[] = [];
+    for (const one of group) {
+      const isSameChange = ({ head }: Draft): boolean => intersection(ancestryOf(head), ancestryOf(one)).upper.size > 0;
+      const draft = hasRepetitions ? ofGroup.find(isSameChange) : undefined;
+      if (draft === undefined) ofGroup.push({ ...draftOf(one), own: [one] });
+      else draft.own.push(one);
+    }
+    drafts.push(...ofGroup);
   }
-  const seenOf = (draft: Draft, by: Draft): readonly ReadSibling[] => {
-    const [context, change] = [covering(by.own), lastChangeOf(draft.head)];
-    return earlier.filter((one) => lastChangeOf(one) === change && covers(context, dotOf(one.dot)));
-  };
+  return drafts.sort((a, b) => byDot(a.head, b.head));
+}
+
+function byDot(a: ReadSibling, b: ReadSibling): number {
+  return a.dot < b.dot ? -1 : 1;
+}
+
+/** One draft for each change that no other has replaced. */
+function draftsOf({ siblings, base, earlier }: Versions): Draft[] {
+  const drafts = groupByChange(siblings, base);
+  const byChange = groupBy(earlier, lastChangeOf);
+  const earlierOf = new Map(drafts.map((draft) => [draft, byChange.get(lastChangeOf(draft.head))]));
+  const seenOf = (draft: Draft, by: Draft): readonly ReadSibling[] =>
+    earlierOf.get(draft)?.filter((one) => covers(covering(by.own), dotOf(one.dot))) ?? [];
   const isReplacedBy = (draft: Draft, by: Draft): boolean =>
     draft !== by && draft.own.every(isRepetition) && seenOf(draft, by).length > 0 && seenOf(by, draft).length === 0;
-  const current = drafts.filter((draft) => !drafts.some((by) => isReplacedBy(draft, by)));
+  const current = drafts.filter(
+    (draft) => earlierOf.get(draft) === undefined || !drafts.some((by) => isReplacedBy(draft, by)),
+  );
   for (const draft of drafts.filter((one) => !current.includes(one))) {
     const by = current.find((one) => isReplacedBy(draft, one));
     if (by === undefined) current.push(draft);
@@ -180,9 +196,13 @@ function settleField(
   const vectorIn = ({ past }: ReadSibling): CausalContext => vectorOf(past, id);
   const valueIn = (version: ReadSibling): string | undefined => fieldsOf(version).get(field);
   const isAmended = (one: ReadSibling): boolean => isRepetition(one) && !includes(vectorIn(base), vectorIn(one));
-  const isFollowedBy = (one: ReadSibling, other: ReadSibling): boolean =>
-    !includes(vectorIn(one), vectorIn(other)) && includes(vectorIn(other), vectorIn(one));
-  const latestOf = (all: readonly ReadSibling[]) => all.filter((one) => !all.some((other) => isFollowedBy(one, other)));
+  const latestOf = (all: readonly ReadSibling[]): readonly ReadSibling[] => {
+    // Most siblings have the same vector.
+    const vectors = [...new Map(all.map(vectorIn).map((vector) => [[...vector.upper].join(), vector])).values()];
+    const isFollowed = (own: CausalContext): boolean =>
+      vectors.some((other) => !includes(own, other) && includes(other, own));
+    return all.filter((one) => !isFollowed(vectorIn(one)));
+  };
 
   const amended = drafts.flatMap(({ own, late }) => {
     const seen = vectorOf(covering(own), id);

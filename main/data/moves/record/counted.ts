@@ -23,7 +23,7 @@ import { groupEqual, mergeKindOf } from '../../../shared/merge/versions.ts';
 import { covering, dotOf, isLive } from '../../../base/formats/versions.ts';
 import { isCreation } from '../identity.ts';
 import { homeAfter, loadLineage, moveContextParts } from './lineage.ts';
-import { deletionsOf, expiryMarksIn, originMark } from './marks.ts';
+import { deletionsOf, expiryMarksIn, hasDeletion, originMark } from './marks.ts';
 import { isFollowedIn, type MovePorts } from '../ports.ts';
 import { lineageSeenBy, originsOf, staysOf } from './origin.ts';
 import { type Content } from '../moving/writes.ts';
@@ -99,13 +99,29 @@ export function isSameRecord(a: Pick<Counted, 'origins'>, b: Pick<Counted, 'orig
 
 /** Applies the movements that only other versions of the record include. Counts then differ only if they were set. */
 export function aligned<V extends Content>(one: Counted<V>, others: readonly Counted<Content>[]): Counted<V> {
-  const same = others.filter((other) => isSameRecord(one, other));
-  const missing = difference(unionOf(same.map(({ movements }) => movements)), one.movements);
-  const text = missing.upper.size === 0 ? undefined : utf8TextOf(one.version);
-  if (text === undefined) return one;
-  const names = same.flatMap(({ version }) => fieldsOfText(utf8TextOf(version) ?? '') ?? []).map(({ name }) => name);
-  const value = Buffer.from(withMovements(text, missing, names, one.movements));
-  return { ...one, version: { ...one.version, value }, movements: unionOf([one.movements, missing]) };
+  return alignerFor(others)(one);
+}
+
+/** Like `aligned`, for many versions. It collects each record's movements and fields only once. */
+export function alignerFor(others: readonly Counted<Content>[]): <V extends Content>(one: Counted<V>) => Counted<V> {
+  const records = new Map<string, { readonly movements: Movements; names?: readonly string[] }>();
+  return (one) => {
+    const same = () => others.filter((other) => isSameRecord(one, other));
+    const id = one.origins.join();
+    const record = records.get(id) ?? { movements: unionOf(same().map(({ movements }) => movements)) };
+    records.set(id, record);
+    const missing = difference(record.movements, one.movements);
+    const text = missing.upper.size === 0 ? undefined : utf8TextOf(one.version);
+    if (text === undefined) return one;
+    record.names ??= fieldNamesIn(same());
+    const value = Buffer.from(withMovements(text, missing, record.names, one.movements));
+    return { ...one, version: { ...one.version, value }, movements: unionOf([one.movements, missing]) };
+  };
+}
+
+function fieldNamesIn(records: readonly Counted<Content>[]): readonly string[] {
+  const fields = records.flatMap(({ version }) => fieldsOfText(utf8TextOf(version) ?? '') ?? []);
+  return [...new Set(fields.map(({ name }) => name))];
 }
 
 /** Whether a conflict involves movements. This needs no reads. */
@@ -122,9 +138,11 @@ export interface AlignedRead {
 }
 
 export async function alignedRead(ports: MovePorts, name: KeyName, read: ReadOutcome): Promise<AlignedRead> {
-  const all = await Promise.all(read.siblings.map((sibling) => counted(ports, name, sibling, read.siblings)));
-  const siblings = all.map((one) => aligned(one, all));
-  const alignedBase = async (base: ReadSibling): Promise<Counted> => aligned(await counted(ports, name, base), all);
+  const withDeletion = read.siblings.filter(({ past }) => hasDeletion(past));
+  const all = await Promise.all(read.siblings.map((sibling) => counted(ports, name, sibling, withDeletion)));
+  const align = alignerFor(all);
+  const siblings = all.map(align);
+  const alignedBase = async (base: ReadSibling): Promise<Counted> => align(await counted(ports, name, base));
   const base = read.base && (await alignedBase(read.base));
   const rounds =
     read.rounds &&

@@ -23,6 +23,7 @@ import type {
   ReadResult,
   WriteResult,
 } from '../../../contract/index.ts';
+import { groupBy } from '../../../shared/group-by.ts';
 import { isSameJson } from '../../../shared/merge/disputed-fields.ts';
 import { type Period, reversedByMerge } from '../../../shared/merge/periods.ts';
 import { t } from '../../../shared/messages/errors.ts';
@@ -214,10 +215,11 @@ function amendmentsOf(
   const before = parseRecord(textOf(base))?.fields;
   const hasChanged = (text: string): boolean =>
     fields.some((field) => !isSameJson(parseRecord(text)?.fields.get(field), before?.get(field)));
+  const byDot = groupBy(stored.siblings, ({ dot }) => dot);
   // After an interruption, a sibling's own change of the field would look like a rival of the amendment.
   return oldestFirst(sides)
     .toSorted((a, b) => Number(hasChanged(b.text)) - Number(hasChanged(a.text)))
-    .flatMap((side) => stored.siblings.filter(({ dot }) => dot === side.head.dot).map((one) => ({ one, side })))
+    .flatMap((side) => (byDot.get(side.head.dot) ?? []).map((one) => ({ one, side })))
     .map(({ one, side }) => {
       const hash = (patchId + hashOfParts(one.dot)).slice(0, HASH_CHARS);
       return {
