@@ -71,7 +71,7 @@
       data-testid="nav-keys"
       onclick={() => (isDrawerOpen = true)}
     >
-      {@render entry(Folder, t('folders'))}
+      {@render entry(Folder, SCREENS.keys.label())}
     </button>
   {:else}
     <div class="heading">

@@ -87,7 +87,6 @@ export default {
     inComment: 'Kommentar: { $text }',
     dueCountUnit: 'fällig',
     new: 'Neu',
-    folders: 'Ordner',
     newFolder: 'Neuer Ordner',
     guide: 'Hilfe',
     switchTheme: `{ $theme ->
@@ -154,7 +153,7 @@ export default {
     invite: 'Ins Team einladen',
     letIn: 'Gerät in der Nähe hinzufügen',
     letInDetail: 'Ohne Link einladen',
-    openInvitations: 'Offene Einladungen',
+    openInvitations: 'Einladungen',
     connectionHelp: 'Verbindungshilfe',
     connectionHelpDetail: 'Probleme beim Synchronisieren beheben',
     openGuide: 'Hilfe öffnen',

@@ -83,7 +83,6 @@ export const t = translator('app', {
   inComment: 'Comment: { $text }',
   dueCountUnit: 'due',
   new: 'New',
-  folders: 'Folders',
   newFolder: 'New folder',
   guide: 'Help',
   switchTheme: `{ $theme ->
@@ -147,7 +146,7 @@ export const t = translator('app', {
   invite: 'Invite to team',
   letIn: 'Add a nearby device',
   letInDetail: 'Invite without a link',
-  openInvitations: 'Pending invites',
+  openInvitations: 'Invites',
   connectionHelp: 'Connection help',
   connectionHelpDetail: 'Troubleshoot sync',
   openGuide: 'Open Help',

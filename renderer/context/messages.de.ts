@@ -12,7 +12,7 @@ export default {
     }`,
     homeScreen: 'Start',
     inboxScreen: 'Posteingang',
-    notesScreen: 'Notizen',
+    workspaceScreen: 'Arbeitsbereich',
     tagsScreen: 'Tags',
     teamScreen: 'Team',
     trashScreen: 'Papierkorb',

@@ -10,7 +10,7 @@ export const t = translator('context', {
   }`,
   homeScreen: 'Home',
   inboxScreen: 'Inbox',
-  notesScreen: 'Notes',
+  workspaceScreen: 'Workspace',
   tagsScreen: 'Tags',
   teamScreen: 'Team',
   trashScreen: 'Trash',

@@ -269,11 +269,11 @@ export default {
     copy: 'Kopieren',
     copied: 'Kopiert',
     noClipboard: 'Der Link konnte nicht kopiert werden. Markieren und kopieren Sie ihn manuell.',
-    invitations: 'Offene Einladungen',
+    invitations: 'Einladungen',
     invitationsText:
       'Auf diesem Gerät erstellte Einladungen werden bis zu ihrem Ablauf angezeigt. Andere Geräte zeigen ihre eigenen.',
     invitationsLoading: 'Wird geladen…',
-    noInvitations: 'Keine offenen Einladungen',
+    noInvitations: 'Keine Einladungen',
     noInvitationsText: 'Einladungen, die Sie auf diesem Gerät erstellen, erscheinen hier.',
     invitationOpen: 'Wer diese Einladung hat, kann beitreten. Sie läuft <time/> ab.',
     invitationMade: 'Erstellt: <time/>',

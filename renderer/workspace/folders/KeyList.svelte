@@ -296,7 +296,7 @@
 <section
   bind:this={section}
   class="key-list pane-column"
-  aria-label={t('notesIn', { folder: visibleFolder(bucket) })}
+  aria-label={t('itemsIn', { folder: visibleFolder(bucket) })}
   data-testid="key-list"
 >
   <KeyListHeader {browser} {selection} {folder} onSort={sortBy} bind:searchField />

@@ -72,7 +72,7 @@
     role="listbox"
     tabindex="0"
     aria-multiselectable="true"
-    aria-label={t('notes')}
+    aria-label={t('items')}
     aria-activedescendant={browser.selected === null ? undefined : `entry-${browser.selectedIndex}`}
     data-testid="key-rows"
   >
