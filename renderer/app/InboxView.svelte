@@ -9,11 +9,15 @@
   import ConflictsView from '../workspace/conflicts/list/ConflictsView.svelte';
   import HistoryDrawer from '../workspace/history/HistoryDrawer.svelte';
   import ClashesView from './ClashesView.svelte';
+  import { provideConflictQueue } from './conflict-queue.svelte.ts';
   import { getFolderTables } from './folder-tables.svelte.ts';
   import { liveRowTitles } from './row-titles.svelte.ts';
   import ScreenPage from './ScreenPage.svelte';
 
   const app = getApp();
+  const tables = getFolderTables();
+  provideConflictQueue(app);
+  let scroller = $state<HTMLElement>();
   const due = new DueScreen(app);
   let limit = $state(50);
   const mentions = liveQuery(app, () => app.client.inbox({ limit, notices: true, clashes: true }), {
@@ -22,7 +26,7 @@
   const items = $derived([...(mentions.value?.items ?? []), ...(mentions.value?.notices ?? [])]);
   const clashes = $derived(mentions.value?.clashes ?? []);
   let overruled = $state.raw<InboxNotice>();
-  const titleOf = liveRowTitles(app, getFolderTables(), () => [
+  const titleOf = liveRowTitles(app, tables, () => [
     ...items,
     ...clashes.flatMap(({ bucket, key, other }) => [key, other.key].map((one) => ({ bucket, key: one }))),
   ]);
@@ -33,8 +37,10 @@
   }
 </script>
 
-<ScreenPage title={SCREENS.inbox.label()} testid="inbox">
+<ScreenPage title={SCREENS.inbox.label()} testid="inbox" bind:scroller>
   {#if !app.isReader}<ConflictsView
+      {scroller}
+      isTable={(bucket) => tables.isTable(bucket)}
       showsEmpty={due.query.value !== null && due.rows.length === 0 && items.length + clashes.length === 0}
     />{/if}
   <ClashesView {clashes} count={mentions.value?.clashCount ?? 0} {titleOf} />

@@ -5,12 +5,14 @@
   interface Props {
     title: string;
     testid: string;
+    /** Receives the scrolling element. */
+    scroller?: HTMLElement | undefined;
     children: Snippet;
   }
-  let { title, testid, children }: Props = $props();
+  let { title, testid, scroller = $bindable(), children }: Props = $props();
 </script>
 
-<div class="screen" data-testid={testid}>
+<div class="screen" bind:this={scroller} data-testid={testid}>
   <div class="page one-column">
     <h1 class="screen-title">{title}</h1>
     {@render children()}

@@ -31,13 +31,10 @@ export const VIEWS: Views = {
     () => import('../content/tags/TagsView.svelte'),
     ({ tag }) => ({ tag }),
   ),
-  merge: {
-    ...view(
-      () => import('./ConflictScreen.svelte'),
-      ({ bucket, key }) => ({ bucket, key }),
-    ),
-    identityOf: ({ bucket, key }) => [bucket, key],
-  },
+  merge: view(
+    () => import('./ConflictScreen.svelte'),
+    ({ bucket, key }) => ({ bucket, key }),
+  ),
   team: view(() => import('../manage/team/TeamView.svelte')),
   trash: {
     ...view(

@@ -75,6 +75,8 @@ export default {
     clearSearch: 'Suche zurücksetzen',
     parentFolder: 'Zum übergeordneten Ordner',
     chooseOne: 'Auswählen oder abwählen',
+    selectConflict: 'Aus- oder abwählen (oder Leertaste)',
+    resolvePreviewed: 'Konflikte der Vorschau lösen',
     chooseRange: 'Auswahl erweitern',
     chooseAll: 'Alle auswählen',
     renameOrMove: 'Umbenennen oder verschieben',

@@ -73,6 +73,8 @@ export const t = translator('help', {
   clearSearch: 'Clear search',
   parentFolder: 'Go to parent folder',
   chooseOne: 'Select or deselect',
+  selectConflict: 'Select or deselect (or Space)',
+  resolvePreviewed: 'Resolve the previewed conflicts',
   chooseRange: 'Extend selection',
   chooseAll: 'Select all',
   renameOrMove: 'Rename or move',

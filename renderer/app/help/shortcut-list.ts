@@ -199,7 +199,12 @@ export const shortcutGroups = (): readonly ShortcutGroup[] => [
       row('k', t('previous')),
       row('PgUp PgDn', t('eightUpOrDown')),
       row('Home End', t('firstOrLast')),
+      row('x', t('selectConflict')),
+      row('Shift ↑ ↓', t('chooseRange')),
+      row('Mod A', t('chooseAll')),
+      row('Esc', t('clearSelection')),
       row('a', t('mergeAllSafe'), 'apply-all-safe'),
+      row('Mod Enter', t('resolvePreviewed')),
     ],
   },
   {

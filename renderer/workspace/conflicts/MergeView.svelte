@@ -16,6 +16,7 @@
   import MergeSaved from './frame/MergeSaved.svelte';
   import Unanswered from '../../context/LoadingState.svelte';
   import { getMergePresence } from './merge-presence.svelte.ts';
+  import { getConflictQueue } from './list/queue.svelte.ts';
   import { t } from './messages.ts';
   import { isTourMerge } from './tour.ts';
   import { windowStorage } from '../../client/window-storage.ts';
@@ -50,7 +51,8 @@
     untrack(() => bucket),
   );
 
-  const rows = $derived(app.conflicts?.conflicts ?? []);
+  const queue = getConflictQueue();
+  const { rows } = $derived(queue);
   const place = $derived(rows.findIndex((row) => row.bucket === bucket && row.key === key));
   const waiting = $derived(rows.length - (place < 0 ? 0 : 1));
   const open = $derived(['merging', 'saving', 'saved', 'undoing'].includes(merge.phase));

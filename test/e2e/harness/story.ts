@@ -99,13 +99,6 @@ export async function mergeNote(page: Page): Promise<void> {
 
 async function openConflict(page: Page, key: string): Promise<void> {
   await page.getByTestId('nav-conflicts').click();
-  if (key === 'microscope-3')
-    await page
-      .getByTestId('conflict-row')
-      .filter({ hasText: key })
-      .getByTestId('conflict-settled')
-      .filter({ hasText: '2 can be merged automatically' })
-      .waitFor();
   await page.getByTestId('conflict-row').filter({ hasText: key }).click();
 }
 

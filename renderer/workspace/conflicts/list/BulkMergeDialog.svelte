@@ -8,16 +8,18 @@
   import Button from '../../../ui/controls/Button.svelte';
   import Dialog from '../../../ui/dialogs/Dialog.svelte';
   import ErrorText from '../../../ui/feedback/ErrorText.svelte';
-  import { rowId } from './conflict-summary.ts';
-  import type { Bulk } from './bulk-merge.svelte.ts';
-  import SafeItem from './BulkMergeItem.svelte';
+  import Progress from '../../../ui/feedback/Progress.svelte';
+  import Kbd from '../../../ui/keyboard/Kbd.svelte';
+  import { BULK_MAX, type BulkMerge } from './bulk-merge.svelte.ts';
+  import BulkMergePreview from './BulkMergePreview.svelte';
   import { t } from './messages.ts';
 
   interface Props {
-    bulk: Bulk;
+    bulk: BulkMerge;
+    ownName: string | undefined;
     onClose: () => void;
   }
-  let { bulk, onClose }: Props = $props();
+  let { bulk, ownName, onClose }: Props = $props();
 
   const NO_COUNTS = { changed: 0, hereOnly: 0, conflicted: 0 };
 
@@ -28,13 +30,17 @@
   const { changed, hereOnly, conflicted } = $derived(bulk.job?.kind === 'table-change' ? bulk.job.details : NO_COUNTS);
   const change = action((step: 'save' | 'undo') => bulk[step]());
   const stop = action(() => bulk.stop());
+  const title = $derived.by(() => {
+    if (bulk.person === null) return t('bulkTitle');
+    return bulk.person === ownName ? t('useMineTitle') : t('useTheirsTitle', { name: bulk.person });
+  });
   const description = $derived.by(() => {
     switch (bulk.phase) {
       case 'looking':
-        return t('bulkSearching', { checked: bulk.scanned, found: bulk.mergeable.length });
+        return t('bulkSearching');
       case 'review':
-        if (bulk.mergeable.length === 0) return t('bulkNothing');
-        return t('bulkReview', { count: bulk.mergeable.length }) + (bulk.hasMore ? ` ${t('bulkMoreLeft')}` : '');
+        if (bulk.planned.length === 0) return t('bulkNothing');
+        return bulk.person === null ? t('bulkReview', { count: bulk.planned.length }) : t('useReview');
       case 'saving':
         return t('bulkSaving');
       case 'done':
@@ -47,10 +53,23 @@
   });
 </script>
 
-<Dialog open title={t('bulkTitle')} {description} testid="safe-dialog" onClose={() => (busy ? undefined : onClose())}>
-  {#if busy}
-    <progress max={Math.max(1, total)} value={done} aria-label={t('progressLabel')}></progress>
-    <p role="status">{t('progress', { done, total })}</p>
+{#snippet progress(count: number, of: number)}
+  <Progress label={t('progressLabel')} done={count} {of} />
+  <p role="status">{t('progress', { done: count, total: of })}</p>
+{/snippet}
+
+<Dialog
+  open
+  {title}
+  {description}
+  step={bulk.phase}
+  testid="safe-dialog"
+  onClose={() => (busy ? undefined : onClose())}
+>
+  {#if bulk.phase === 'looking'}
+    {@render progress(bulk.planned.length + bulk.skipped.length, bulk.total)}
+  {:else if busy}
+    {@render progress(done, total)}
   {:else if hasEnded}
     <div class="stack-s" role="status" data-testid="safe-done">
       {#if hereOnly > 0}<p>{t('bulkSavedLocally', { count: hereOnly })}</p>{/if}
@@ -60,13 +79,14 @@
         <p class="failed">{t('bulkFailed', { names: failures.map(({ key }) => visibleTitle(key)).join(', ') })}</p>
       {/if}
       {#if error}<p class="failed">{errorText(error)}</p>{/if}
-      <p>{t('bulkRestorable')}</p>
+      {#if bulk.phase === 'done'}
+        {#if bulk.skipped.length > 0}<p>{t('bulkSkipped', { count: bulk.skipped.length })}</p>{/if}
+        <p>{t('bulkRestorable')}</p>
+      {/if}
     </div>
-  {:else if bulk.mergeable.length > 0}
-    <!-- svelte-ignore a11y_no_noninteractive_tabindex (scrolls by keyboard) -->
-    <ul class="stack-s" tabindex="0" role="list" aria-label={t('bulkList')}>
-      {#each bulk.mergeable as look (rowId(look.row))}<SafeItem {look} {bulk} />{/each}
-    </ul>
+  {:else}
+    {#if bulk.hasMore}<p>{t('bulkMoreLeft', { count: BULK_MAX })}</p>{/if}
+    <BulkMergePreview {bulk} onConfirm={() => void change.run('save')} />
   {/if}
   <ErrorText error={change.error ?? stop.error} />
   {#snippet footer()}
@@ -80,47 +100,29 @@
     {:else if bulk.job?.state === 'running'}
       <Button data-testid="safe-stop" busy={stop.isBusy} onclick={() => void stop.run()}>{t('stop')}</Button>
     {:else}
-      <Button variant="ghost" disabled={busy} onclick={onClose}>{t('notNow')}</Button>
-      <Button
-        variant="primary"
-        data-testid="safe-apply"
-        busy={busy || bulk.phase === 'looking'}
-        disabled={bulk.chosen.length === 0 || bulk.phase === 'looking'}
-        onclick={() => void change.run('save')}
-      >
-        {t('bulkSave', { count: bulk.chosen.length })}
-      </Button>
+      <Button variant="ghost" disabled={busy} onclick={onClose}>{t('cancel')}</Button>
+      {#if bulk.phase !== 'looking' && bulk.planned.length > 0}
+        <Button
+          variant="primary"
+          data-testid="safe-apply"
+          {busy}
+          disabled={bulk.chosen.length === 0}
+          onclick={() => void change.run('save')}
+        >
+          {t('bulkSave', { count: bulk.chosen.length })}
+          <Kbd keys={['Mod', 'Enter']} />
+        </Button>
+      {/if}
     {/if}
   {/snippet}
 </Dialog>
 
 <style>
-  ul {
-    max-height: 50vh;
-    margin: 0 calc(-1 * var(--space-2));
-    padding: var(--space-1) var(--space-2);
-    overflow: auto;
-  }
   p {
     color: var(--text-muted);
     font-size: var(--size-s);
   }
   .failed {
     color: var(--danger);
-  }
-  progress {
-    width: 100%;
-    height: 0.375rem;
-    overflow: hidden;
-    border: 0;
-    border-radius: var(--radius-round);
-    background: var(--surface-hover);
-    appearance: none;
-  }
-  progress::-webkit-progress-bar {
-    background: var(--surface-hover);
-  }
-  progress::-webkit-progress-value {
-    background: var(--accent);
   }
 </style>

@@ -1,97 +1,135 @@
 <script lang="ts">
-  /** One key in the bulk merge preview: the value chosen for each decision, and the reason. */
-  import type { ConflictSummary } from './conflict-summary.ts';
-  import type { Bulk } from './bulk-merge.svelte.ts';
+  /** One conflict in the preview of a bulk merge: the values that are kept, and those that are discarded. */
+  import type { Cell, Decision } from '../../../../main/shared/merge/decision.ts';
+  import { writersShort } from '../../../client/writer-lists.ts';
   import ValueText from '../ValueText.svelte';
+  import type { BulkMerge } from './bulk-merge.svelte.ts';
+  import type { PlannedMerge } from './bulk-plan.ts';
   import { t } from './messages.ts';
-  import { visibleFolder } from '../../../client/folder-names.ts';
 
   interface Props {
-    look: ConflictSummary;
-    bulk: Bulk;
+    merge: PlannedMerge;
+    bulk: BulkMerge;
+    title: string;
   }
-  let { look, bulk }: Props = $props();
+  let { merge, bulk, title }: Props = $props();
 
-  const ROWS_MAX = 8;
-  const rows = $derived(look.model.decisions.slice(0, ROWS_MAX));
-  const more = $derived(look.model.decisions.length - rows.length);
+  const CHANGES_SHOWN = 8;
+  let showsAll = $state(false);
+  const changes = $derived(
+    merge.changes.toSorted((a, b) => Math.sign(b.discarded.length) - Math.sign(a.discarded.length)),
+  );
 </script>
 
-<li class={{ off: !bulk.isChosen(look) }} data-testid="safe-item">
-  <label>
-    <input type="checkbox" checked={bulk.isChosen(look)} onchange={() => bulk.toggle(look)} />
-    <span class="key">{look.title}</span>
-    <span class="quiet" title={look.authorsFull}>
-      {visibleFolder(look.row.bucket)} · {t('versionsBy', { count: look.row.siblings, names: look.authors })}
-    </span>
-  </label>
-  {#if look.plan?.do === 'delete'}
-    <p class="quiet">{t('staysDeleted')}</p>
-  {:else if rows.length === 0}
-    <p class="quiet">{t('bulkAllAlike')}</p>
+{#snippet value(decision: Decision, cell: Cell)}
+  {#if decision.kind === 'existence'}
+    <span class={{ deletes: cell.is === 'deleted' }}>{t(cell.is === 'deleted' ? 'delete' : 'keep')}</span>
   {:else}
-    <dl>
-      {#each rows as decision (decision.id)}
-        <dt class="small-print">{decision.label}</dt>
-        <dd>
-          {#if decision.kind === 'whole'}
-            <span class="quiet">{t('onlyChangedFile')}</span>
-          {:else if decision.verdict.state === 'auto'}
-            <ValueText {decision} cell={decision.verdict.take} against={decision.base} absentWords={t('removed')} />
-          {/if}
-        </dd>
-      {/each}
-    </dl>
-    {#if more > 0}<p class="quiet">{t('moreRows', { count: more })}</p>{/if}
+    <ValueText
+      {decision}
+      {cell}
+      against={decision.kind === 'text' ? decision.base : undefined}
+      absentWords={t('removed')}
+    />
   {/if}
+{/snippet}
+
+<li data-testid="safe-item">
+  <label>
+    <input type="checkbox" checked={bulk.isChosen(merge)} onchange={() => bulk.toggle(merge)} />
+    {title}
+  </label>
+  <div class="changes">
+    {#if !bulk.isChosen(merge)}
+      <p class="small-print">{t('skipped')}</p>
+    {:else}
+      {#each showsAll ? changes : changes.slice(0, CHANGES_SHOWN) as { decision, kept, discarded } (decision.id)}
+        <div class={['change', { passage: decision.kind === 'text' }]}>
+          {#if decision.kind === 'whole'}
+            {#if discarded.length === 0}
+              {t('onlyChangedFile')}
+            {:else}
+              {t('discardsFile', { names: writersShort(discarded.flatMap(({ authors }) => authors)) })}
+            {/if}
+          {:else}
+            {#if decision.kind !== 'existence'}<span class="small-print">{decision.label}</span>{/if}
+            {#if kept !== undefined}
+              <div class="kept">{@render value(decision, kept)}</div>
+              {#if decision.verdict.state === 'auto'}<span class="fine-print">{t('automatic')}</span>{/if}
+            {/if}
+            {#each discarded as { cell, authors }, at (at)}
+              <div class="change small-print" data-testid="safe-discarded">
+                <span class="visually-hidden">{t('discarded')}</span>
+                <del>{@render value(decision, cell)}</del>
+                <span class="fine-print">{writersShort(authors)}</span>
+              </div>
+            {/each}
+          {/if}
+        </div>
+      {:else}
+        <p class="small-print">{t(merge.write.merge === null ? 'staysDeleted' : 'bulkAllAlike')}</p>
+      {/each}
+      {#if changes.length > CHANGES_SHOWN}
+        <button class="link-button" aria-expanded={showsAll} onclick={() => (showsAll = !showsAll)}>
+          {showsAll ? t('showLess') : t('showMoreChanges', { count: changes.length - CHANGES_SHOWN })}
+        </button>
+      {/if}
+    {/if}
+  </div>
 </li>
 
 <style>
   li {
-    padding: var(--space-2) var(--space-3);
-    border: 1px solid var(--line);
-    border-radius: var(--radius-m);
-    content-visibility: auto;
-    contain-intrinsic-size: auto 6rem;
-  }
-  .off dl,
-  .off p {
-    display: none;
-  }
-  label {
-    display: flex;
-    align-items: baseline;
-    gap: var(--space-2);
-    min-width: 0;
-    cursor: pointer;
-  }
-  .key {
-    font-weight: var(--weight-strong);
-    overflow-wrap: anywhere;
-  }
-  .quiet {
-    color: var(--text-muted);
-    font-size: var(--size-xs);
-  }
-  dl {
-    display: grid;
-    grid-template-columns: minmax(5rem, auto) minmax(0, 1fr);
-    gap: var(--space-1) var(--space-3);
-    margin: var(--space-2) 0 0 1.375rem;
-  }
-  dt {
-    overflow-wrap: anywhere;
-  }
-  dd {
     display: flex;
     flex-wrap: wrap;
     align-items: baseline;
-    gap: 0 var(--space-3);
-    max-height: 8rem;
-    margin: 0;
-    overflow: hidden;
+    padding: var(--space-2) var(--space-1);
+    border-top: 1px solid var(--line);
+    overflow-wrap: anywhere;
+    content-visibility: auto;
+    contain-intrinsic-size: auto 1.375rem;
   }
-  p {
-    margin-left: 1.375rem;
+  label {
+    display: flex;
+    flex: 1 1 8rem;
+    align-items: baseline;
+    gap: var(--space-2);
+    font-weight: var(--weight-medium);
+    cursor: pointer;
+  }
+  input {
+    flex: none;
+    margin: 0;
+    accent-color: var(--accent);
+    translate: 0 0.125rem;
+  }
+  .changes {
+    display: grid;
+    flex: 100 1 16rem;
+    grid-template-columns: minmax(0, 1fr);
+    justify-items: start;
+    gap: 2px;
+    padding-left: 1.3125rem;
+    font-size: var(--size-s);
+  }
+  .change {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: baseline;
+    gap: 0 var(--space-2);
+    max-width: 100%;
+  }
+  .passage > div {
+    width: 100%;
+  }
+  .change:not(.passage) > .kept {
+    font-weight: var(--weight-strong);
+  }
+  .kept .deletes {
+    color: var(--danger);
+  }
+  /* A text decoration does not reach into chips, which are inline blocks. */
+  del :global(*) {
+    text-decoration: line-through;
   }
 </style>

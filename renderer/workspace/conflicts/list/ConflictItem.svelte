@@ -1,137 +1,130 @@
 <script lang="ts">
-  /** A row of the conflict list. Its summary is fetched when the row scrolls into view. */
-  import { CircleHelp, CloudOff, Sparkles } from '@lucide/svelte';
-  import { untrack } from 'svelte';
+  /** A conflict in one line: its title, its questions, its authors and its age. */
   import type { ConflictRow } from '../../../../main/contract/index.ts';
-  import Badge from '../../../ui/feedback/Badge.svelte';
-  import RelativeTime from '../../../context/RelativeTime.svelte';
-  import { visibleTitle } from '../../../../main/shared/meaning/rows.ts';
-  import { writerShort, writerText } from '../../../client/writer.ts';
-  import { writersShort } from '../../../client/writer-lists.ts';
+  import { writersShort, writersText } from '../../../client/writer-lists.ts';
+  import { writerShort } from '../../../client/writer.ts';
   import { getApp } from '../../../context/app.svelte.ts';
-  import { isAutoMergeable, type ConflictInbox } from './inbox.svelte.ts';
-  import OpenQuestion from './OpenQuestion.svelte';
+  import RelativeTime from '../../../context/RelativeTime.svelte';
   import { hrefOf } from '../../../context/router.svelte.ts';
+  import { compareNames } from '../../../ui/format/name-order.ts';
+  import Avatar from '../../../ui/people/Avatar.svelte';
   import { getMergePresence } from '../merge-presence.svelte.ts';
+  import { isAutoMergeable } from './conflict-summary.ts';
   import { t } from './messages.ts';
-  import { visibleFolder } from '../../../client/folder-names.ts';
+  import OpenQuestion from './OpenQuestion.svelte';
+  import { getConflictQueue } from './queue.svelte.ts';
+  import type { ConflictSummaries } from './summaries.svelte.ts';
 
   interface Props {
     row: ConflictRow;
-    index: number;
-    inbox: ConflictInbox;
+    summaries: ConflictSummaries;
+    tabindex: number;
+    onclick: (event: MouseEvent) => void;
   }
-  let { row, index, inbox }: Props = $props();
+  let { row, summaries, tabindex, onclick }: Props = $props();
   const app = getApp();
-  const mergingNow = getMergePresence();
+  const queue = getConflictQueue();
+  const presence = getMergePresence();
 
-  /** More than these never fit into the two lines. */
-  const QUESTIONS_MAX = 12;
-  const look = $derived(inbox.cachedSummary(row));
-  const known = $derived(typeof look === 'object' ? look : null);
-  const safe = $derived(isAutoMergeable(look));
-  const merging = $derived(mergingNow.membersMerging(row).map((member) => app.writerOf(member)));
+  /** More than these never fit into the line. */
+  const QUESTIONS_MAX = 6;
+  const AVATARS_MAX = 3;
+  const summary = $derived(summaries.get(row));
+  const known = $derived(typeof summary === 'object' ? summary : undefined);
+  const authors = $derived(known?.authors ?? [app.writerOf(row.writtenBy)]);
+  const people = $derived([...new Set(authors.map(writerShort))].toSorted(compareNames));
+  const avatars = $derived(people.length > AVATARS_MAX ? people.slice(0, AVATARS_MAX - 1) : people);
+  const merging = $derived(presence.membersMerging(row).map((member) => app.writerOf(member)));
 
-  $effect(() => {
-    const seen = row;
-    untrack(() => void inbox.fetchSummary(seen));
-  });
+  $effect(() => summaries.watch([row]));
 </script>
 
 <a
   class="inset-focus"
   href={hrefOf({ screen: 'merge', bucket: row.bucket, key: row.key })}
-  data-index={index}
+  {tabindex}
   data-testid="conflict-row"
-  onfocus={() => (inbox.selected = index)}
+  {onclick}
 >
-  <span class="name">
-    <span class="key truncate">{known?.title ?? visibleTitle(row.key)}</span><span class="small-print truncate">
-      {visibleFolder(row.bucket)}{#if merging.length > 0}
-        · <span class="merging" data-testid="conflict-merging">
-          {t('beingMergedBy', { names: writersShort(merging, 2) })}
-        </span>{/if}
-    </span>
-  </span>
-  <span class="what">
-    {#if known !== null && known.questions.length > 0}<span class="line-clamp" data-testid="conflict-asked">
-        {#each known.questions.slice(0, QUESTIONS_MAX) as decision, at (decision.id)}{at > 0 ? ' · ' : ''}<OpenQuestion
-            {decision}
-          />{/each}
-      </span>{/if}
-    <span class="small-print truncate" title={known?.authorsFull ?? writerText(app.writerOf(row.writtenBy))}>
-      {known?.authors ?? writerShort(app.writerOf(row.writtenBy))}{#if row.siblings > 2}, {t('versionCount', {
-          count: row.siblings,
-        })}{/if}
-    </span>
-  </span>
-  <span class="verdict">
-    {#if look === 'unknown'}
-      <Badge tone="warn"><CloudOff aria-hidden="true" />{t('unreadable')}</Badge>
-    {:else if known === null}
-      <Badge>{t('checking')}</Badge>
-    {:else if safe}
-      <Badge tone="ok" data-testid="conflict-safe"><Sparkles aria-hidden="true" />{t('autoMergeable')}</Badge>
+  <span class="name truncate" title={queue.titleOf(row)} data-testid="conflict-title">{queue.titleOf(row)}</span>
+  <span class="summary inline-s small-print">
+    {#if known === undefined}
+      {t(summary === undefined ? 'checking' : 'unavailable')}
+    {:else if isAutoMergeable(known)}
+      <span class="ready truncate" data-testid="conflict-safe">{t('autoMergeable')}</span>
     {:else if known.questions.length === 0}
-      <Badge>{t('justMerged')}</Badge>
+      {t('justMerged')}
     {:else}
-      <Badge tone="conflict">
-        <CircleHelp aria-hidden="true" />{t('questionCount', { count: known.questions.length })}
-      </Badge>
-      {#if known.settled > 0}<span class="small-print" data-testid="conflict-settled">
-          {t('autoCount', { count: known.settled })}
-        </span>{/if}
+      <span class="truncate" data-testid="conflict-asked">
+        {#each known.questions.slice(0, QUESTIONS_MAX) as question, at (question.id)}{at > 0 ? ' · ' : ''}<OpenQuestion
+            model={known.model}
+            {question}
+          />{/each}
+      </span>
+      {#if known.questions.length > 1}
+        <span class="count fine-print">{t('questionCount', { count: known.questions.length })}</span>
+      {/if}
+    {/if}
+    {#if merging.length > 0}
+      <span class="merging truncate" data-testid="conflict-merging">
+        {t('beingMergedBy', { names: writersShort(merging, 2) })}
+      </span>
     {/if}
   </span>
-  <span class="age small-print truncate"><RelativeTime at={known?.newestAt ?? row.writtenAt} /></span>
+  <span class="people fine-print" title={writersText(authors)}>
+    {#each avatars as name (name)}<Avatar {name} size="small" />{/each}
+    {#if people.length > avatars.length}<span aria-hidden="true">+{people.length - avatars.length}</span>{/if}
+    <span class="visually-hidden">{writersShort(authors)}</span>
+  </span>
+  <span class="age fine-print truncate"><RelativeTime at={row.writtenAt} /></span>
 </a>
 
 <style>
   a {
     display: grid;
-    grid-template-columns: minmax(9rem, 1fr) minmax(12rem, 2fr) minmax(9rem, min-content) 5rem;
+    grid-template-columns: minmax(0, 2fr) minmax(0, 5fr) 4rem 5rem;
     align-items: center;
-    gap: var(--space-4);
-    padding: var(--space-3) var(--space-5);
-    border-bottom: 1px solid var(--line);
+    gap: 0 var(--space-3);
     color: inherit;
     text-decoration: none;
   }
-  a:hover {
-    background: var(--surface-hover);
-  }
-  .name,
-  .what {
-    display: grid;
-    min-width: 0;
-  }
-  .key {
+  .name {
     font-weight: var(--weight-medium);
   }
-  .verdict {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: var(--space-1) var(--space-2);
+  .ready {
+    color: var(--ok);
+  }
+  .count {
+    flex: none;
+    padding: 0 var(--space-2);
+    border: 1px solid var(--line);
+    border-radius: var(--radius-round);
   }
   .merging {
+    flex: none;
+    max-width: 60%;
     color: var(--info);
+  }
+  .people {
+    display: flex;
+    align-items: center;
+    justify-content: end;
+    gap: 2px;
   }
   .age {
     text-align: right;
   }
-  @media (max-width: 64rem) {
+  @container (width < 34rem) {
     a {
       grid-template-columns: minmax(0, 1fr) auto;
-      gap: var(--space-1) var(--space-4);
+      align-content: center;
+      min-height: 3.375rem;
     }
-    .what,
-    .verdict {
-      grid-column: 1;
+    .summary {
+      grid-area: 2 / 1 / auto / -1;
     }
     .age {
-      grid-column: 2;
-      grid-row: 1;
+      display: none;
     }
   }
 </style>

@@ -9,41 +9,76 @@
   import { followJob } from '../../../client/follow-job.ts';
   import { getApp } from '../../../context/app.svelte.ts';
   import { provideFieldLabels } from '../../../content/columns/field-labels.ts';
-  import { Bulk } from './bulk-merge.svelte.ts';
-  import { ConflictInbox } from './inbox.svelte.ts';
+  import { action } from '../../../client/action.svelte.ts';
+  import { displayMessageOf } from '../../../client/client.ts';
+  import { writerAt, writerShort } from '../../../client/writer.ts';
+  import LoadingState from '../../../context/LoadingState.svelte';
   import { isForScreen } from '../../../context/shortcuts.ts';
+  import ErrorText from '../../../ui/feedback/ErrorText.svelte';
+  import { notify } from '../../../ui/feedback/notices.ts';
+  import { shortcutKey } from '../../../ui/keyboard/shortcut-key.ts';
+  import { BulkMerge } from './bulk-merge.svelte.ts';
+  import BulkMergeDialog from './BulkMergeDialog.svelte';
+  import { isAutoMergeable } from './conflict-summary.ts';
   import ConflictRows from './ConflictRows.svelte';
-  import MergedLately from './RecentAutoMerges.svelte';
-  import SafeDialog from './BulkMergeDialog.svelte';
-  import Unanswered from '../../../context/LoadingState.svelte';
+  import { ConflictLines } from './lines.svelte.ts';
   import { t } from './messages.ts';
+  import { getConflictQueue } from './queue.svelte.ts';
+  import RecentAutoMerges from './RecentAutoMerges.svelte';
+  import SelectionBar from './SelectionBar.svelte';
+  import { ConflictSummaries } from './summaries.svelte.ts';
 
-  /** `showsEmpty` keeps the section when there is nothing to merge. */
-  let { showsEmpty }: { showsEmpty: boolean } = $props();
+  interface Props {
+    /** Keeps the section when there is nothing to merge. */
+    showsEmpty: boolean;
+    /** The scrolling page; `undefined` until it is mounted. */
+    scroller: HTMLElement | undefined;
+    isTable: (bucket: string) => boolean;
+  }
+  let { showsEmpty, scroller, isTable }: Props = $props();
 
   const app = getApp();
-  const inbox = new ConflictInbox({
-    api: app.client,
-    onEvent: (handler) => app.onEvent(handler),
-    first: () => app.conflicts,
-  });
-  onDestroy(() => inbox.close());
+  const queue = getConflictQueue();
+  const lines = new ConflictLines(queue);
+  const summaries = new ConflictSummaries(app);
   provideFieldLabels(app);
 
   const page = $derived(app.conflicts);
-  const count = $derived(inbox.rows.length);
+  const count = $derived(queue.rows.length);
   const unseen = $derived(page?.partial?.length ?? 0);
-  let bulk = $state.raw<Bulk | null>(null);
+  const ownName = $derived(app.self === null ? undefined : writerShort(writerAt(app.self)));
+  const loadMore = action(() => queue.loadMore());
+  let bulk = $state.raw<BulkMerge | null>(null);
+  let barHeight = $state(0);
+  let list = $state<ConflictRows>();
 
-  function applyAllSafe(): void {
-    bulk = new Bulk(inbox, app.client, (job, onChange) => followJob(app, job.id, onChange));
-    void bulk.scan();
+  onDestroy(() => {
+    summaries.close();
+    bulk?.close();
+  });
+
+  /** Previews the selected conflicts, or all if none is selected. */
+  function openBulk(person: string | null): void {
+    bulk = new BulkMerge(app.client, (job, onChange) => followJob(app, job.id, onChange), person);
+    const reading = lines.selected.length > 0 ? bulk.preview(lines.selected) : bulk.previewAll(queue);
+    reading.catch((error: unknown) => notify('error', displayMessageOf(error)));
+  }
+
+  function closeBulk(): void {
+    if (bulk?.phase === 'done' && !bulk.hasMore) clearSelection();
+    bulk?.close();
+    bulk = null;
+  }
+
+  function clearSelection(): void {
+    lines.clearSelection();
+    void list?.focus();
   }
 
   function onkeydown(event: KeyboardEvent): void {
-    if (event.key !== 'a' || !isForScreen(app, event) || bulk !== null || count === 0) return;
+    if (shortcutKey(event) !== 'a' || !isForScreen(app, event) || bulk !== null || count === 0) return;
     event.preventDefault();
-    applyAllSafe();
+    openBulk(null);
   }
 
   $effect(() =>
@@ -53,7 +88,7 @@
         label: t('bulkOpen'),
         detail: t('title'),
         can: () => count > 0 && bulk === null,
-        run: applyAllSafe,
+        run: () => openBulk(null),
       },
     ]),
   );
@@ -62,22 +97,20 @@
 <svelte:window {onkeydown} />
 
 {#if showsEmpty || page === null || count > 0 || unseen > 0}
-  <div class="stack one-column" data-testid="conflicts-view">
+  <div class="stack one-column" style:--selection-bar-height="{barHeight}px" data-testid="conflicts-view">
     <header class="inline">
       <div class="words">
-        <h2>{t('title')}</h2>
-        {#if count > 0}
-          <p class="small-print">
-            <strong>
-              {t(inbox.next === undefined ? 'conflictCount' : 'conflictCountAtLeast', { count })}
-            </strong>
-            {t('versionsKept')}
-          </p>
-        {/if}
-        {#if !app.isPhone}<MergedLately />{/if}
+        <h2>
+          {t('title')}
+          {#if count > 0}<span class="count" data-testid="conflict-count">
+              {count.toLocaleString()}{queue.hasMore ? '+' : ''}
+            </span>{/if}
+        </h2>
+        {#if count > 0}<p class="small-print">{t('versionsKept')}</p>{/if}
+        {#if !app.isPhone}<RecentAutoMerges />{/if}
       </div>
-      {#if inbox.safeCount > 0}
-        <Button variant="primary" data-testid="apply-all-safe" title={t('bulkOpenTitle')} onclick={applyAllSafe}>
+      {#if queue.rows.some((row) => isAutoMergeable(summaries.get(row)))}
+        <Button data-testid="apply-all-safe" title={t('bulkOpenTitle')} onclick={() => openBulk(null)}>
           <Sparkles aria-hidden="true" />{t('bulkOpen')}
           <Kbd keys={['a']} />
         </Button>
@@ -89,7 +122,7 @@
       </Banner>
     {/if}
     {#if page === null}
-      <Unanswered
+      <LoadingState
         waiting={t('listLoading')}
         title={t('listFailed')}
         trouble={app.errors.conflicts ?? null}
@@ -97,20 +130,31 @@
       />
     {:else if count === 0}
       <EmptySection icon={CircleCheck} title={t('listEmpty')} text={t('listEmptyText')} />
-    {:else}
-      <ConflictRows {inbox} />
+    {:else if scroller !== undefined}
+      <ConflictRows bind:this={list} {lines} {summaries} {scroller} {isTable} />
+      {#if queue.hasMore}
+        <div><Button busy={loadMore.isBusy} onclick={() => void loadMore.run()}>{t('loadMore')}</Button></div>
+        <ErrorText error={loadMore.error} />
+      {/if}
+      <p class="visually-hidden" role="status">
+        {lines.selected.length > 0 ? t('selectedCount', { count: lines.selected.length }) : ''}
+      </p>
+      {#if lines.selected.length > 0}
+        <SelectionBar
+          bind:height={barHeight}
+          rows={lines.selected}
+          {summaries}
+          {ownName}
+          onResolve={openBulk}
+          onClear={clearSelection}
+        />
+      {/if}
     {/if}
   </div>
 {/if}
 
 {#if bulk !== null}
-  <SafeDialog
-    {bulk}
-    onClose={() => {
-      bulk?.close();
-      bulk = null;
-    }}
-  />
+  <BulkMergeDialog {bulk} {ownName} onClose={closeBulk} />
 {/if}
 
 <style>
@@ -125,8 +169,9 @@
   h2 {
     font-size: var(--size-l);
   }
-  strong {
-    color: var(--text);
+  .count {
+    margin-left: var(--space-1);
+    color: var(--text-muted);
     font-weight: var(--weight-medium);
   }
 </style>

@@ -1,18 +1,31 @@
 <script lang="ts">
-  /** An open decision in one line, as in `Room: Hall or Lab`. */
+  /** An open question in one line, as in `Room: Hall or Lab`. */
   import { visibleText } from '../../../../main/shared/visible.ts';
+  import { writerShort } from '../../../client/writer.ts';
+  import { compareNames } from '../../../ui/format/name-order.ts';
   import { t } from './messages.ts';
-  import { variantsOf } from '../model/variants.ts';
-  import type { NamedDecision } from '../model/merge-model.ts';
+  import type { MergeModel, NamedDecision } from '../model/merge-model.ts';
+  import { optionsOf, type Option, type Question } from '../model/questions.ts';
   import { phraseOf, plainTextOf } from '../passages/excerpt.ts';
   import ValueText from '../ValueText.svelte';
 
-  let { decision }: { decision: NamedDecision } = $props();
+  let { model, question }: { model: MergeModel; question: Question } = $props();
 
   /** Values are shortened, so that a long one cannot hide the others. */
   const CHARS_MAX = 60;
   const SOURCE_CHARS_MAX = 2_000;
-  const variants = $derived(variantsOf(decision).filter(({ unchanged }) => !unchanged));
+  const decision: NamedDecision = $derived(question.decisions[0]);
+  /** In the order of their authors' avatars. */
+  const options = $derived.by(() => {
+    const all = optionsOf(model, question);
+    const changed = all.filter(({ isOriginal }) => !isOriginal);
+    return (changed.length > 1 ? changed : all).toSorted((a, b) => compareNames(firstAuthor(a), firstAuthor(b)));
+  });
+
+  function firstAuthor({ columns }: Option): string {
+    const authors = columns.flatMap((column) => model.columns[column]?.authors ?? []);
+    return authors.map(writerShort).toSorted(compareNames)[0] ?? '';
+  }
 
   function quoted(passage: string): string {
     const words =
@@ -29,19 +42,32 @@
   {:else if decision.kind === 'whole'}
     {t('askFile')}
   {:else}
-    {decision.label}:
-    {#each variants as { cell }, at (at)}
-      {at > 0 ? ` ${t('or')} ` : ''}{#if decision.kind === 'text' && cell.is === 'value'}
-        {quoted(String(cell.value))}
-      {:else}
-        <ValueText {decision} {cell} absentWords={t('leftOut')} charsMax={CHARS_MAX} />
-      {/if}
+    {question.decisions.map(({ label }) => label).join(' – ')}:
+    {#each options as { cells }, at (at)}
+      {at > 0 ? ` ${t('or')} ` : ''}{#each cells as cell, part (part)}
+        {part > 0 ? ' – ' : ''}<span class="option">
+          {#if decision.kind === 'text' && cell.is === 'value'}
+            {quoted(String(cell.value))}
+          {:else}
+            <ValueText
+              decision={question.decisions[part] ?? decision}
+              {cell}
+              absentWords={t('removed')}
+              charsMax={CHARS_MAX}
+            />
+          {/if}
+        </span>
+      {/each}
     {/each}
   {/if}
 </span>
 
 <style>
-  span :global(span.value) {
-    white-space: normal;
+  .option {
+    color: var(--text);
+  }
+  span.option :global(span) {
+    flex-wrap: nowrap;
+    white-space: nowrap;
   }
 </style>

@@ -1,55 +1,36 @@
-/**
- * The summary of a conflict for the list: its authors, its open decisions, and whether it can be merged automatically.
- */
-import type { ColumnSpec, ConflictRow, ReadResult } from '../../../../main/contract/index.ts';
-import { writersShort, writersText } from '../../../client/writer-lists.ts';
-import { isFullyAutomatic } from '../../../../main/shared/merge/merge-model.ts';
-import { mergeModel, mergeTitle, type MergeModel } from '../model/merge-model.ts';
-import { computeMergeOutcome, type Plan } from '../model/outcome.ts';
-import type { Decision } from '../../../../main/shared/merge/decision.ts';
+/** The summary of a conflict for the list: its authors and its open questions. */
+import type { Api, ConflictRow } from '../../../../main/contract/index.ts';
+import { mergeModel, withColumns, type MergeModel, type MergeRead } from '../model/merge-model.ts';
+import { questionsOf, type Question } from '../model/questions.ts';
+import type { Author } from '../model/siblings.ts';
 
 export interface ConflictSummary {
   readonly row: ConflictRow;
-  readonly read: ReadResult;
+  readonly read: MergeRead;
   readonly model: MergeModel;
-  /** Safe to display. */
-  readonly title: string;
-  /** Short author names. `authorsFull` includes their devices. */
-  readonly authors: string;
-  readonly authorsFull: string;
-  /** Time of the newest write, ISO 8601. */
-  readonly newestAt: string;
-  /** The decisions that need the user. */
-  readonly questions: readonly Decision[];
-  /** The number of decisions with an automatic result. */
-  readonly settled: number;
-  /** The write that merges the key; `null` if the user has to decide. */
-  readonly plan: Plan | null;
+  readonly authors: readonly Author[];
+  /** The questions that need the user. */
+  readonly questions: readonly Question[];
 }
 
-export function summarizeConflict(row: ConflictRow, read: ReadResult, specs: readonly ColumnSpec[]): ConflictSummary {
-  const model = mergeModel(read, specs);
-  const outcome = computeMergeOutcome(model, {});
-  const authors = model.columns.flatMap((column) => column.authors);
+export const READS_AT_ONCE = 4;
+
+export async function readSummary(
+  api: Pick<Api, 'get' | 'schema'>,
+  row: ConflictRow,
+): Promise<ConflictSummary | 'unavailable'> {
+  const read = await withColumns(api, row.bucket, api.get({ bucket: row.bucket, key: row.key })).catch(() => null);
+  if (read === null) return 'unavailable';
+  const model = mergeModel(read, read.specs, read.periods);
   return {
     row,
     read,
     model,
-    title: mergeTitle(row.key, model, specs),
-    authors: writersShort(authors),
-    authorsFull: writersText(authors),
-    newestAt:
-      authors
-        .map((author) => author.at)
-        .sort()
-        .at(-1) ?? row.writtenAt,
-    questions: outcome.ready ? [] : model.decisions.filter(({ id }) => outcome.open.includes(id)),
-    settled: model.decisions.filter(({ verdict }) => verdict.state === 'auto').length,
-    plan: outcome.ready && isFullyAutomatic(model) ? outcome.plan : null,
+    authors: model.columns.flatMap(({ authors }) => authors),
+    questions: questionsOf(model).filter(({ isAutomatic }) => !isAutomatic),
   };
 }
 
-/** An id that changes when the key is written. */
-export function rowId({ bucket, key, siblings, writtenAt }: ConflictRow): string {
-  return JSON.stringify([bucket, key, siblings, writtenAt]);
+export function isAutoMergeable(summary: ConflictSummary | 'unavailable' | undefined): boolean {
+  return typeof summary === 'object' && summary.questions.length === 0 && summary.read.siblings.length > 1;
 }

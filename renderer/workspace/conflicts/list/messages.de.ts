@@ -4,14 +4,6 @@ import type { t } from './messages.ts';
 export default {
   conflictList: {
     title: 'Konflikte',
-    conflictCount: `{ $count ->
-      [one] { $count } Element hat widersprüchliche Änderungen.
-     *[other] { $count } Elemente haben widersprüchliche Änderungen.
-    }`,
-    conflictCountAtLeast: `{ $count ->
-      [one] Mindestens { $count } Element hat widersprüchliche Änderungen.
-     *[other] Mindestens { $count } Elemente haben widersprüchliche Änderungen.
-    }`,
     versionsKept: 'Alle Versionen bleiben erhalten, bis jemand den Konflikt löst.',
     listPartial: 'Einige Elemente konnten noch nicht geprüft werden. Möglicherweise gibt es weitere Konflikte.',
     listLoading: 'Konflikte werden geladen…',
@@ -28,38 +20,72 @@ export default {
      *[other] Elemente anzeigen
     }`,
     beingMergedBy: 'in Arbeit bei { $names }',
-    versionCount: '{ $count } Versionen',
-    unreadable: 'Nicht verfügbar',
     checking: 'Wird geprüft…',
     autoMergeable: 'Automatisch lösbar',
     justMerged: 'Soeben gelöst',
     questionCount: '{ $count } offen',
-    autoCount: '{ $count } automatisch lösbar',
     askExistence: 'Behalten oder löschen?',
     askFile: 'Wählen Sie, welche Datei bleibt',
     or: 'oder',
     quoted: '„{ $text }“',
+    unavailable: 'Nicht verfügbar',
+    loadMore: 'Mehr laden',
+    selectItem: '{ $name } auswählen',
+    selectGroup: 'Alle in { $name } auswählen',
+    selection: 'Ausgewählte Konflikte',
+    selectedCount: '{ $count } ausgewählt',
+    clearSelection: 'Auswahl aufheben',
+    morePeople: 'Weitere Personen',
+    useMine: 'Meine übernehmen',
+    useTheirs: 'Von { $name } übernehmen',
+    useMineTitle: 'Ihre Änderungen übernehmen',
+    useTheirsTitle: 'Änderungen von { $name } übernehmen',
+    useReview: 'Durchgestrichene Änderungen werden verworfen. Alle anderen bleiben erhalten.',
+    bulkSkipped: `{ $count ->
+      [one] { $count } Konflikt wurde übersprungen.
+     *[other] { $count } Konflikte wurden übersprungen.
+    }`,
+    skippedCount: `{ $count ->
+      [one] { $count } Konflikt wird übersprungen
+     *[other] { $count } Konflikte werden übersprungen
+    }`,
+    skipReason: `{ $reason ->
+      [unavailable] Laden fehlgeschlagen
+      [resolved] Bereits gelöst
+      [no-version] Keine Version von { $name }
+      [several-versions] Mehrere Versionen von { $name }
+     *[open-questions] Prüfung erforderlich
+    }`,
+    deletionCount: `{ $count ->
+      [one] { $count } Element wird gelöscht.
+     *[other] { $count } Elemente werden gelöscht.
+    }`,
+    skipped: 'Übersprungen',
+    automatic: 'automatisch zusammengeführt',
+    discarded: 'Verworfen:',
+    keep: 'Behalten',
+    delete: 'Löschen',
+    discardsFile: 'Verwirft die Version von { $names }',
+    showMoreChanges: '{ $count } weitere anzeigen',
+    showLess: 'Weniger anzeigen',
+    cancel: 'Abbrechen',
     bulkOpen: 'Automatisch zusammenführen…',
     bulkOpenTitle: 'Änderungen ohne Überschneidung prüfen und zusammenführen (a)',
     bulkTitle: 'Automatisch zusammenführen',
-    bulkSearching: 'Konflikte werden geprüft… { $checked } geprüft, { $found } automatisch lösbar.',
-    bulkNothing: 'Diese Konflikte lassen sich nicht automatisch lösen. Öffnen Sie sie einzeln.',
+    bulkSearching: 'Konflikte werden geprüft…',
+    bulkNothing: 'Diese Konflikte lassen sich so nicht lösen. Öffnen Sie sie einzeln.',
     bulkReview: `{ $count ->
       [one] { $count } Element kann automatisch zusammengeführt werden. Prüfen Sie vorher das Ergebnis.
      *[other] { $count } Elemente können automatisch zusammengeführt werden. Prüfen Sie vorher die Ergebnisse.
     }`,
-    bulkMoreLeft: 'Danach können Sie weitere zusammenführen.',
-    bulkList: 'Vorschau der Ergebnisse',
-    versionsBy: '{ $count } Versionen von { $names }',
+    bulkMoreLeft: 'Sie können { $count } Konflikte auf einmal lösen. Die übrigen bleiben im Posteingang.',
     staysDeleted: 'Dieses Element wurde in allen Versionen gelöscht und bleibt gelöscht.',
     bulkAllAlike: 'Alle Versionen sind identisch.',
-    onlyChangedFile: 'die einzige geänderte Version',
-    moreRows: 'und { $count } weitere',
+    onlyChangedFile: 'Behält die einzige geänderte Version',
     bulkSave: `{ $count ->
-      [one] { $count } Element zusammenführen
-     *[other] { $count } Elemente zusammenführen
+      [one] { $count } Konflikt lösen
+     *[other] { $count } Konflikte lösen
     }`,
-    notNow: 'Jetzt nicht',
     bulkSaving: 'Wird zusammengeführt… Nur die geprüften Versionen werden ersetzt.',
     progress: '{ $done } von { $total }',
     progressLabel: 'Fortschritt',
@@ -91,11 +117,7 @@ export default {
     }`,
     tryAgain: 'Erneut versuchen',
     done: 'Fertig',
-    unknown: 'unbekannt',
     empty: 'leer',
     removed: 'entfernt',
-    leftOut: 'geleert',
-    undo: 'Rückgängig',
-    save: 'Speichern',
   },
 } satisfies Translation<typeof t>;

@@ -2,14 +2,6 @@ import { translator } from '../../../../main/shared/i18n/translator.ts';
 
 export const t = translator('conflictList', {
   title: 'Conflicts',
-  conflictCount: `{ $count ->
-    [one] { $count } item has conflicting changes.
-   *[other] { $count } items have conflicting changes.
-  }`,
-  conflictCountAtLeast: `{ $count ->
-    [one] At least { $count } item has conflicting changes.
-   *[other] At least { $count } items have conflicting changes.
-  }`,
   versionsKept: 'All versions are kept until someone resolves the conflict.',
   listPartial: 'Some items couldn’t be checked yet, so there may be more conflicts.',
   listLoading: 'Loading conflicts…',
@@ -25,38 +17,72 @@ export const t = translator('conflictList', {
    *[other] View items
   }`,
   beingMergedBy: 'being merged by { $names }',
-  versionCount: '{ $count } versions',
-  unreadable: 'Unavailable',
   checking: 'Checking…',
   autoMergeable: 'Ready to merge',
   justMerged: 'Just merged',
   questionCount: '{ $count } to resolve',
-  autoCount: '{ $count } can be merged automatically',
   askExistence: 'Keep or delete?',
   askFile: 'Choose which file to keep',
   or: 'or',
   quoted: '“{ $text }”',
+  unavailable: 'Unavailable',
+  loadMore: 'Load more',
+  selectItem: 'Select { $name }',
+  selectGroup: 'Select all in { $name }',
+  selection: 'Selected conflicts',
+  selectedCount: '{ $count } selected',
+  clearSelection: 'Clear selection',
+  morePeople: 'More people',
+  useMine: 'Use mine',
+  useTheirs: 'Use { $name }’s',
+  useMineTitle: 'Use your changes',
+  useTheirsTitle: 'Use { $name }’s changes',
+  useReview: 'Crossed-out changes will be discarded. All other changes are kept.',
+  bulkSkipped: `{ $count ->
+    [one] { $count } conflict was skipped.
+   *[other] { $count } conflicts were skipped.
+  }`,
+  skippedCount: `{ $count ->
+    [one] { $count } conflict will be skipped
+   *[other] { $count } conflicts will be skipped
+  }`,
+  skipReason: `{ $reason ->
+    [unavailable] Couldn’t load
+    [resolved] Already resolved
+    [no-version] No version by { $name }
+    [several-versions] Several versions by { $name }
+   *[open-questions] Needs your review
+  }`,
+  deletionCount: `{ $count ->
+    [one] { $count } item will be deleted.
+   *[other] { $count } items will be deleted.
+  }`,
+  skipped: 'Skipped',
+  automatic: 'merged automatically',
+  discarded: 'Discarded:',
+  keep: 'Keep',
+  delete: 'Delete',
+  discardsFile: 'Discards the version by { $names }',
+  showMoreChanges: 'Show { $count } more',
+  showLess: 'Show less',
+  cancel: 'Cancel',
   bulkOpen: 'Merge automatically…',
   bulkOpenTitle: 'Preview and merge changes that don’t overlap (a)',
   bulkTitle: 'Merge automatically',
-  bulkSearching: 'Checking conflicts… { $checked } checked, { $found } ready to merge.',
-  bulkNothing: 'These conflicts can’t be merged automatically. Open each one to resolve it.',
+  bulkSearching: 'Checking conflicts…',
+  bulkNothing: 'These conflicts can’t be resolved this way. Open each one to resolve it.',
   bulkReview: `{ $count ->
     [one] { $count } item can be merged automatically. Review the result before merging.
    *[other] { $count } items can be merged automatically. Review the results before merging.
   }`,
-  bulkMoreLeft: 'You can merge more after this batch.',
-  bulkList: 'Merge preview',
-  versionsBy: '{ $count } versions by { $names }',
+  bulkMoreLeft: 'You can resolve { $count } conflicts at a time. The rest stay in the Inbox.',
   staysDeleted: 'Deleted in every version, so this item stays deleted.',
   bulkAllAlike: 'All versions are identical.',
-  onlyChangedFile: 'the only changed version',
-  moreRows: 'and { $count } more',
+  onlyChangedFile: 'Keeps the only changed version',
   bulkSave: `{ $count ->
-    [one] Merge { $count } item
-   *[other] Merge { $count } items
+    [one] Resolve { $count } conflict
+   *[other] Resolve { $count } conflicts
   }`,
-  notNow: 'Not now',
   bulkSaving: 'Merging… Only the versions you reviewed will be replaced.',
   progress: '{ $done } of { $total }',
   progressLabel: 'Progress',
@@ -88,10 +114,6 @@ export const t = translator('conflictList', {
   }`,
   tryAgain: 'Try again',
   done: 'Done',
-  unknown: 'unknown',
   empty: 'empty',
   removed: 'removed',
-  leftOut: 'cleared',
-  undo: 'Undo',
-  save: 'Save',
 });

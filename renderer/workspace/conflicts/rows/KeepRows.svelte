@@ -12,9 +12,11 @@
   import ErrorText from '../../../ui/feedback/ErrorText.svelte';
   import { notify } from '../../../ui/feedback/notices.ts';
   import { getMerge } from '../merge.svelte.ts';
+  import { getConflictQueue } from '../list/queue.svelte.ts';
   import { t } from './messages.ts';
 
   const app = getApp();
+  const conflicts = getConflictQueue();
   const merge = getMerge();
   const { name } = merge;
 
@@ -40,7 +42,7 @@
       .map((sibling) => sibling.dot);
     const { route } = app.router;
     // The list loses this conflict, and with it the position.
-    const queue = app.conflicts?.conflicts ?? [];
+    const queue = conflicts.rows;
     const place = queue.findIndex((row) => isSameKey(row, name));
     const next = [...queue.slice(place + 1), ...queue].find((row) => !isSameKey(row, name));
     const { keys, job } = await app.client.keepBoth({ ...name, dot, others });

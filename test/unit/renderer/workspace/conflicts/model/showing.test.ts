@@ -7,7 +7,6 @@ import { clockEvidence } from '../../../../../../renderer/workspace/conflicts/mo
 import { columnNames } from '../../../../../../renderer/workspace/conflicts/model/column-names.ts';
 import { mergeModel } from '../../../../../../renderer/workspace/conflicts/model/merge-model.ts';
 import { optionsOf, questionsOf } from '../../../../../../renderer/workspace/conflicts/model/questions.ts';
-import { summarizeConflict } from '../../../../../../renderer/workspace/conflicts/list/conflict-summary.ts';
 import { clockOffsetText } from '../../../../../../renderer/workspace/conflicts/labels.ts';
 import type { Merge } from '../../../../../../renderer/workspace/conflicts/merge.svelte.ts';
 import {
@@ -38,31 +37,6 @@ test('only large clock offsets are described', () => {
     assert.equal(text, undefined);
   assert.deepEqual([words(180_000), words(-7_200_000)], ['clock currently 3 min ahead', 'clock currently 2 h behind']);
   assert.ok(words(-6_000));
-});
-
-test('the conflict list counts automatic merges separately', () => {
-  const row = {
-    bucket: 'b',
-    key: 'k',
-    siblings: 2,
-    contentType: 'application/json',
-    size: 1,
-    writtenBy: 'a',
-    writtenAt: NOON,
-  };
-  const look = summarizeConflict(
-    row,
-    jsonReading({ n: 4, room: 'a', owner: 'x' }, [
-      { n: 5, room: 'b', owner: 'x' },
-      { n: 6, room: 'a', owner: 'y' },
-    ]),
-    [],
-  );
-  assert.deepEqual([look.settled, look.plan], [2, null]);
-  assert.deepEqual(
-    look.questions.map(({ label }) => label),
-    ['n'],
-  );
 });
 
 const NO_LINKS = { get: () => undefined, titleOf: () => '', columnsOf: () => [] };
