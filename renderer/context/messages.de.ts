@@ -12,7 +12,7 @@ export default {
     }`,
     homeScreen: 'Start',
     inboxScreen: 'Posteingang',
-    workspaceScreen: 'Arbeitsbereich',
+    libraryScreen: 'Bibliothek',
     tagsScreen: 'Tags',
     teamScreen: 'Team',
     trashScreen: 'Papierkorb',

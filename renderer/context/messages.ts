@@ -10,7 +10,7 @@ export const t = translator('context', {
   }`,
   homeScreen: 'Home',
   inboxScreen: 'Inbox',
-  workspaceScreen: 'Workspace',
+  libraryScreen: 'Library',
   tagsScreen: 'Tags',
   teamScreen: 'Team',
   trashScreen: 'Trash',

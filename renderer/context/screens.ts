@@ -44,7 +44,7 @@ export const SCREENS = {
     letter: 'i',
     former: { addresses: ['conflicts', 'due'], letter: 'c' },
   },
-  keys: { address: 'keys', takes: 'bucket? key?', label: () => t('workspaceScreen'), letter: 'k' },
+  keys: { address: 'keys', takes: 'bucket? key?', label: () => t('libraryScreen'), letter: 'k' },
   tags: { address: 'tags', takes: 'tag?', label: () => t('tagsScreen'), letter: null },
   team: { address: 'team', takes: 'nothing', label: () => t('teamScreen'), letter: 't' },
   trash: { address: 'trash', takes: 'bucket?', label: () => t('trashScreen'), letter: 'd' },
@@ -81,7 +81,7 @@ export function routeTo(screen: Screen, bucket = '', key = ''): Route | null {
   return names === null ? null : ({ screen, ...names } as Route);
 }
 
-/** The bucket open on the workspace or trash screen. Empty on other screens. */
+/** The bucket open on the library or trash screen. Empty on other screens. */
 export function bucketIn({
   router: { route },
   buckets,

@@ -117,7 +117,7 @@ export default {
     toggleVersionSource: 'Quelltext ein- oder ausblenden',
     restore: 'Wiederherstellen',
     deletedHistory: 'Verlauf des gelöschten Elements anzeigen',
-    backToWorkspace: 'Zurück zum Arbeitsbereich',
+    backToLibrary: 'Zurück zur Bibliothek',
     back: 'Zurück',
     eightUpOrDown: '8 nach oben oder unten',
     firstOrLast: 'Zum Anfang oder Ende',

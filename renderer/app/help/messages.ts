@@ -115,7 +115,7 @@ export const t = translator('help', {
   toggleVersionSource: 'Show or hide source',
   restore: 'Restore',
   deletedHistory: 'Show history of deleted item',
-  backToWorkspace: 'Back to Workspace',
+  backToLibrary: 'Back to Library',
   back: 'Back',
   eightUpOrDown: 'Move up or down by 8',
   firstOrLast: 'First or last',

@@ -187,7 +187,7 @@ export const shortcutGroups = (): readonly ShortcutGroup[] => [
       row('e', t('toggleVersionSource')),
       edit('r', t('restore'), 'bring-back'),
       row('Enter', t('deletedHistory'), 'deleted-history'),
-      row('d', t('backToWorkspace'), 'keys'),
+      row('d', t('backToLibrary'), 'keys'),
       row('Esc', t('back'), 'keys'),
     ],
   },

@@ -37,7 +37,7 @@ const GROUPS_BY_PATH: Readonly<Record<string, readonly string[]>> = {
   'content/columns/': [],
   'content/columns/controls/ValuePicker.svelte': ['Table'],
   'content/labels/': [],
-  'workspace/folders/': ['Workspace'],
+  'workspace/folders/': ['Library'],
   'workspace/new/': [],
   'workspace/table/': ['Table'],
   'workspace/table/views/cards/': ['Board and calendar'],
