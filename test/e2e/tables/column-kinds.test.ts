@@ -218,14 +218,19 @@ test('a merge offers what fits each column, and shows values as the table does',
   );
   await page.getByTestId('conflict-row').click();
   const row = (label: string) => page.locator(`[data-testid=merge-row][data-label="${label}"]`);
-  const assertShown = (label: string, texts: readonly string[]) =>
+  const assertShown = (label: string, [original, ...changes]: readonly string[]) =>
     soon(async () =>
-      assert.deepEqual(await row(label).locator('[data-testid=merge-take] .shown').allInnerTexts(), texts),
+      assert.deepEqual(await row(label).locator('[data-testid=merge-take] .shown').allInnerTexts(), [
+        `Original: ${original}`,
+        ...changes,
+      ]),
     );
   await assertShown('Supplier', SUPPLIERS);
   await assertShown('Price', ['€29.00', '€31.00', '€33.00']);
   await assertShown('Due', ['Mar 1, 2027', 'Mar 2, 2027', 'Mar 3, 2027']);
   await assertShown('Manual', ['Manual 0', 'Manual 1', 'Manual 2']);
+  await page.getByTestId('merge-automatic').click();
+  await row('Lent').waitFor();
   const rowsWith = (offer: string) =>
     page
       .getByTestId('merge-row')
@@ -236,7 +241,9 @@ test('a merge offers what fits each column, and shows values as the table does',
   await page.setViewportSize({ width: 1_440, height: 1_200 });
   await screenshotThemes(page, 'merge-kinds-open');
 
-  await page.keyboard.press('Shift+Digit1');
+  await page.getByTestId('merge-menu').click();
+  await page.getByTestId('menu-whole-version').click();
+  await page.getByTestId('merge-whole-confirm').click();
   await row('Tags').getByTestId('take-both').click();
   await row('In stock').getByTestId('take-sum').click();
   await row('Price').getByTestId('result-cell').click();

@@ -163,8 +163,8 @@ test('a page edits the undisputed fields, and the merge asks only about the pric
   await page.getByTestId('field-conflict').click();
   const takes = page.getByTestId('merge-take');
   await takes.filter({ hasText: '435' }).waitFor();
-  const heads = (await page.getByTestId('merge-column').allInnerTexts()).join('\n');
-  for (const { person } of PEOPLE.slice(1, 3)) assert.match(heads, new RegExp(person));
+  const authors = (await takes.getByTestId('merge-author').allInnerTexts()).join('\n');
+  for (const { person } of PEOPLE.slice(1, 3)) assert.match(authors, new RegExp(person));
   await screenshotThemes(page, 'disputed-merge');
   await takes.filter({ hasText: '435' }).click();
   await page.getByTestId('merge-save').click();

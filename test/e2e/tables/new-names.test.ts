@@ -73,8 +73,8 @@ test('rows may share a name, and a paste creates its suppliers and choices', TIM
   const merging = (title: string) => page.getByTestId('merge-key').getByText(title).waitFor();
   const assertAuthors = () =>
     soon(async () => {
-      const heads = await page.getByTestId('merge-column').allInnerTexts();
-      assert.match(heads.join('|'), /^[^|]*Anna Berg \(you\)[^|]*\|[^|]*Ben Ito[^|]*$/);
+      const authors = await page.getByRole('radiogroup', { name: 'Room' }).getByTestId('merge-author').allInnerTexts();
+      assert.match(authors.join('|'), /^[^|]*Anna Berg \(you\)[^|]*\|[^|]*Ben Ito[^|]*$/);
     });
   await assertAuthors();
   await page.getByTestId('merge-next').waitFor();

@@ -67,7 +67,9 @@ test('a row is merged, typed into, printed and listed with the values of its tab
     await page.setViewportSize({ width, height: 1_300 });
     await screenshotThemes(page, `cells-merge-${width}`);
   }
-  await page.keyboard.press('Shift+Digit1');
+  await page.getByTestId('merge-menu').click();
+  await page.getByTestId('merge-take-all').first().click();
+  await page.locator('[data-testid=merge-menu]:focus').waitFor();
   const edit = (label: string) => page.locator(`[data-label="${label}"]`).getByTestId('result-cell').press('Enter');
   await edit('Supplier');
   await shows('[data-testid=picker-option]', /Northparts.*Miller/s);

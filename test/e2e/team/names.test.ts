@@ -185,20 +185,17 @@ test('merges and the inbox name people with their devices', TIMEOUT, async () =>
     .filter({ hasText: `${BEN} is also resolving this conflict` })
     .waitFor();
   await close(other);
-  const column = (words: string) => page.getByTestId('merge-column').filter({ hasText: words });
-  await column('on Workshop').filter({ hasText: 'Ben Ōtani' }).first().waitFor();
-  await column('(you)').filter({ hasText: 'deleted by' }).filter({ hasText: 'on Front desk laptop' }).waitFor();
-  await column('NAS').first().waitFor();
-  await soon(async () =>
-    assert.match((await column('deleted by').getAttribute('title')) ?? '', new RegExp(`^${ANNA}, `)),
-  );
-  await page
-    .getByTestId('merge-people')
-    .filter({ hasText: /Anna Berg/ })
-    .waitFor();
+  const deleter = page.getByTestId('merge-delete').getByTestId('merge-author').filter({ hasText: 'Anna Berg (you)' });
+  await soon(async () => assert.match((await deleter.getAttribute('title')) ?? '', new RegExp(`^${ANNA}, `)));
+  for (const name of ['Ben Ōtani', 'NAS']) await page.getByTestId('merge-keep').getByText(name).waitFor();
+  await page.getByTestId('merge-people').filter({ hasText: 'Anna Berg deleted' }).waitFor();
   await page.getByTestId('merge-others').waitFor({ state: 'detached' });
   await screenshotThemes(page, 'names-merge');
   await assertAccessible(page, 'merge with persons');
+  await page.getByTestId('merge-menu').click();
+  await page.getByTestId('menu-whole-version').click();
+  for (const name of [/Ben Ōtani.*on Workshop/, /Anna Berg \(you\).*deleted.*on Front desk laptop/, /NAS/])
+    await page.getByTestId('merge-whole').getByRole('radio', { name }).waitFor();
   await close(opened);
 });
 

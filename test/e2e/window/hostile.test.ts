@@ -281,10 +281,18 @@ test('the conflict list and every kind of merge show payloads as text', TIMEOUT,
     }
     if (kind === 'fields') await screenshotThemes(page, 'hostile-merge');
     await calm(`merging ${kind}`);
-    await page.keyboard.press('v');
-    await page.keyboard.press('1');
+    await page.getByTestId('merge-menu').click();
+    await page.getByTestId('menu-whole-version').waitFor();
+    await calm(`the menu of ${kind}`);
+    await page.getByTestId('menu-whole-version').click();
+    await page.getByTestId('merge-discarded').waitFor();
+    await calm(`the versions of ${kind}`);
+    await page.keyboard.press('Escape');
+    await page.getByTestId('merge-whole').waitFor({ state: 'detached' });
+    if (kind === 'fields') await page.getByTestId('merge-automatic').click();
+    await page.getByTestId('merge-view').getByRole('radiogroup').first().press('1');
     await page.keyboard.press('e');
-    await calm(`merging ${kind} by variants, with a choice`);
+    await calm(`merging ${kind} with a choice`);
     await page.keyboard.press('Escape');
     await page.getByTestId('merge-view').or(page.getByTestId('conflicts-view')).waitFor();
   }

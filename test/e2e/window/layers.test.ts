@@ -169,15 +169,15 @@ test('dialogs over the trash, conflicts and a merge capture the keyboard', TIMEO
   await page.locator('[data-testid=conflict-row]:focus').waitFor();
   await assertOwnsKeyboard(page, { open: press(page, 'a'), testid: 'safe-dialog', keys: ['j', 'a', 'End'] });
   await goTo(page, '#/conflicts/apart/apart%201');
-  await page.getByTestId('merge-take').first().focus();
+  const options = page.getByTestId('merge-view').locator('[type=radio]');
+  await options.first().focus();
   await page.keyboard.press('1');
-  const taken = () =>
-    page.getByTestId('merge-take').evaluateAll((all) => all.map((one) => one.getAttribute('aria-pressed')));
-  await soon(async () => assert.ok((await taken()).includes('true')));
+  const taken = () => options.evaluateAll((all) => all.map((one) => one.matches(':checked')));
+  await soon(async () => assert.ok((await taken()).includes(true)));
   const chosen = await taken();
   await page.keyboard.press('?');
   await page.getByTestId('help').focus();
-  for (const key of ['2', '0', 'b', 'x', 'u', 'Backspace', 'v', ']', 'Control+Enter']) await page.keyboard.press(key);
+  for (const key of ['2', '0', 'b', 's', 'e', 'u', 'Backspace', ']', 'Control+Enter']) await page.keyboard.press(key);
   await page.keyboard.press('Escape');
   await page.getByTestId('help').waitFor({ state: 'detached' });
   await page.getByTestId('merge-view').waitFor();

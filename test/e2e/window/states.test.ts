@@ -94,7 +94,7 @@ const SCREENS: readonly Screen[] = [
     call: 'get',
     waiting: 'Loading versions…',
     failed: 'Couldn’t load versions',
-    ready: 'merge-grid',
+    ready: 'merge-row',
   },
   {
     name: 'team',
