@@ -36,8 +36,6 @@ interface KindRow {
   readonly traits: WriteTraits;
 }
 
-const APART = 'apart-';
-
 /** The result of `hashOfParts`. */
 const HASH = '[\\w-]{14}';
 const SHA_256 = '[\\w-]{43}';
@@ -82,7 +80,7 @@ export const WRITE_KINDS = {
   },
   /** A version that the undo of a merge has restored, or a later copy. It is never merged automatically. */
   apart: {
-    prefix: APART,
+    prefix: 'apart-',
     forms: [WINDOW_ID, HASH, `mirror-${HASH}(?:-2)?`, `${UNDO_ID}${PART}`],
     traits: {
       origin: 'apart',
@@ -292,11 +290,6 @@ export function writeTraits(write: Write): WriteTraits {
 /** @param rest Must have one of the kind's `forms` or get a last change, or the write counts as an edit. */
 export function createWriteId(kind: WriteKind, rest: string): string {
   return WRITE_KINDS[kind].prefix + rest;
-}
-
-/** Unlike `createWriteId`, keeps the table out of the window's first bundle. */
-export function createApartId(rest: string): string {
-  return APART + rest;
 }
 
 export function isByMember(write: Write): boolean {

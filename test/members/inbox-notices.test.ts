@@ -5,7 +5,7 @@ import type { KeyName, ReadResult } from '../../main/contract/index.ts';
 import { commentsText } from '../../main/shared/comment-text.ts';
 import { readKey } from '../../main/shared/reads.ts';
 import { savePlan } from '../../renderer/workspace/conflicts/model/save-plan.ts';
-import { isUndone, undoOf, undoStep, type WriteApi } from '../../renderer/workspace/conflicts/model/saving.ts';
+import { runUndo, undoOf, type WriteApi } from '../../renderer/workspace/conflicts/model/saving.ts';
 import { mergeInput } from '../../renderer/workspace/conflicts/model/siblings.ts';
 import { type Device, formTeam } from './virtual-team.ts';
 
@@ -17,6 +17,7 @@ const apiOf = (device: Device): WriteApi => ({
   get: (params) => device.call('get', params),
   put: (params) => device.call('put', params),
   delete: (params) => device.call('delete', params),
+  restoreConflict: (params) => device.call('restoreConflict', params),
 });
 
 async function save(device: Device, name: KeyName, content: string | object, options: { context?: string } = {}) {
@@ -118,10 +119,7 @@ test('an overruled author learns of it after being off, unless the merge is undo
   const [notice] = await shows(desk, 'overruled Plan.md');
   const { versions } = await desk.call('history', NOTE);
   assert.equal(versions.find(({ dot }) => dot === notice?.version)?.value, 'Meet on Tuesday');
-  const api = apiOf(ada);
-  const value = noteOf('Meet on Friday');
-  let undo = undoOf(NOTE, conflict, { context: merged.context, newKeys: [], value });
-  for (let step = 0; step < 10 && !isUndone(undo); step += 1) undo = await undoStep(api, undo);
+  await runUndo(apiOf(ada), undoOf(NOTE, conflict, { context: merged.context, value: noteOf('Meet on Friday') }));
   await shows(desk);
   await ada.call('delete', { ...NOTE, context: (await ada.call('get', NOTE)).context });
   assert.equal((await shows(desk, 'overruled Plan.md'))[0]?.version, notice?.version);
@@ -156,7 +154,31 @@ test('of two rows that were added apart, the dropped one is reported', async (t)
     });
   await team.heal();
   await team.until(async () => assert.equal((await ada.call('get', TASK)).siblings.length, 2));
+  const conflict = await ada.call('get', TASK);
+  const { context } = await save(ada, TASK, { room: 'ada' });
+  await shows(desk, 'overruled Order');
+  // The first restored row descends from no earlier version.
+  const siblings = conflict.siblings.toSorted((a, b) => (b.value ?? '').localeCompare(a.value ?? ''));
+  const value = { ...noteOf('{"room":"ada"}'), contentType: 'application/json' };
+  await runUndo(apiOf(ada), undoOf(TASK, { siblings }, { context, value }));
+  await shows(desk);
   await save(ada, TASK, { room: 'ada' });
+  await shows(desk, 'overruled Order');
+});
+
+test('a dropped resolution is reported, even if it equals the old base', async (t) => {
+  const { team, ada, desk, shows } = await setUp(t);
+  const first = await save(ada, TASK, { price: 900 });
+  for (const price of [950, 990]) {
+    await save(ada, TASK, { price }, { context: first.context });
+    await team.pass(1_000);
+  }
+  const { context } = await ada.call('get', TASK);
+  await save(ada, TASK, { price: 950 }, { context });
+  await save(desk, TASK, { price: 990 }, { context });
+  await shows(desk);
+  assert.partialDeepStrictEqual(await ada.call('get', TASK), { base: { value: '{"price":990}' }, baseIsOld: true });
+  await save(ada, TASK, { price: 950 });
   await shows(desk, 'overruled Order');
 });
 
@@ -173,8 +195,7 @@ test('editing another record to the same text does not count as keeping a versio
 test('a copy that an undo has deleted does not count as keeping a version', async (t) => {
   const { ada, desk, shows, disagree } = await setUp(t);
   const conflict = await disagree(NOTE);
-  let undo = undoOf(NOTE, conflict, await keepBoth(ada, conflict));
-  for (let step = 0; step < 10 && !isUndone(undo); step += 1) undo = await undoStep(apiOf(ada), undo);
+  await runUndo(apiOf(ada), undoOf(NOTE, conflict, await keepBoth(ada, conflict)));
   await shows(desk);
   await save(ada, NOTE, 'Meet on Friday');
   await shows(desk, 'overruled Plan.md');

@@ -1,6 +1,15 @@
 /** Earlier versions of a key, and restoring a bucket to an earlier time. */
 import type { Job } from '../jobs.ts';
-import type { KeyName, ReadOptions, Reply, Sibling, WriteResult, ReadResult, RecordCalls } from './records.ts';
+import type {
+  Encoding,
+  KeyName,
+  ReadOptions,
+  Reply,
+  Sibling,
+  WriteResult,
+  ReadResult,
+  RecordCalls,
+} from './records.ts';
 import type { RestoreChange, RestoreReport } from './restore-reports.ts';
 
 export interface HistoryCalls {
@@ -60,6 +69,37 @@ export interface HistoryCalls {
       readonly text?: string;
     },
   ) => { readonly write: WriteResult; readonly undeleted: readonly UndeletedKey[] };
+  /**
+   * Undoes a write that has replaced several siblings, with the offline fallback. They return with their authors and
+   * times, and are not merged automatically. Fails with `CHANGED_MEANWHILE` if the written value has been replaced.
+   */
+  restoreConflict: (
+    params: KeyName & {
+      /** 24 random hex digits. A call with the same id continues the undo, and repeats no write. */
+      readonly id: string;
+      /** The context that the write has returned. */
+      readonly context: string;
+      /** What it has written. */
+      readonly result: VersionContent;
+      /** The siblings' common ancestor. `unknown` if they are related, but no base was usable. */
+      readonly base: ReplacedVersion | 'unknown' | 'none';
+      /** The siblings from position `from` on, of `total`, with deletions last. Large ones take several calls, in order. */
+      readonly versions: readonly ReplacedVersion[];
+      readonly from: number;
+      readonly total: number;
+    },
+  ) => Record<string, never>;
+}
+
+/** `null` is a deletion. */
+type VersionContent = { readonly value: string; readonly encoding: Encoding; readonly contentType: string } | null;
+
+interface ReplacedVersion {
+  readonly content: VersionContent;
+  /** Member id. */
+  readonly writtenBy: string;
+  /** Unix milliseconds. */
+  readonly writtenAt: number;
 }
 
 export interface HistoryResult {

@@ -22,7 +22,8 @@ import { dotOf, isLive } from '../../base/formats/versions.ts';
 import { splitNonEmptyLines } from '../../base/runtime/data-files.ts';
 import { withCounts } from '../moves/reads.ts';
 import { fieldPatches, parseRecord, parseSoleRecord } from '../records/patch.ts';
-import { DELETION, storedOf } from '../undo/journal.ts';
+import { DELETION } from '../undo/journal.ts';
+import { describeMerge } from '../undo/revert-merge.ts';
 import { revertJournal, type UndoPorts } from '../undo/revert.ts';
 import { refuseLater, type SteppedJob, Steps, type StepWrite } from '../undo/steps.ts';
 
@@ -191,8 +192,7 @@ function planMerge(
     return { error: new ApiError('QUORUM_UNREACHABLE', t.phrase('recordOffline')) };
   const replaced = read.siblings.filter(({ dot }) => covers(shown, dotOf(dot)));
   if (replaced.length < 2) return { error: new ApiError('CHANGED_MEANWHILE', t.phrase('changedMeanwhile')) };
-  const [base] = storedOf(read.base === undefined || read.isBaseOld === true ? [] : [read.base]);
-  const notes = { before: storedOf(replaced), merge: { writeId, hasDeletion: !replaced.every(isLive), base } };
+  const notes = describeMerge(writeId, replaced, read);
   const version = merge && { value: decodeValue(merge.value, merge.encoding), contentType: merge.contentType };
   return { write: { read: { ...read, context }, ...(version ?? DELETION), writeId, notes } };
 }

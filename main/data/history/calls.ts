@@ -8,11 +8,17 @@ import type { UndeletedKey } from '../../contract/index.ts';
 import type { Forwarder } from '../folder-moves/forwarder.ts';
 import { isSameKey } from '../../shared/same-key.ts';
 import { defineCalls, engineOf } from '../../base/engine/call.ts';
+import { openKeys } from '../../base/engine/keys.ts';
 import {
   bucket,
   checkParams,
+  contentType,
   context,
   dot,
+  hexId,
+  integer,
+  list,
+  memberId,
   optionalFlag,
   key,
   jobParams,
@@ -29,6 +35,7 @@ import type { RestoreRequest, Restores } from './restore.ts';
 import type { WriteHost } from '../files/calls.ts';
 import type { LinksHost } from '../links/calls.ts';
 import { putParams, recordApi } from '../records/calls.ts';
+import { restoreConflict } from '../undo/revert-merge.ts';
 import { deleteRecord, replacedHistory, restoreVersion, undelete, undeleteVersion } from './deletion.ts';
 
 export interface RestoresHost {
@@ -40,7 +47,18 @@ export interface RestoresHost {
   };
 }
 
+const SIBLINGS_MAX = 1_000;
+
 const timestamp = parsedString(parseTimestamp);
+const content = v.nullable(
+  v.strictObject({ value: v.string(), encoding: v.picklist(['utf8', 'base64']), contentType }),
+);
+const replacedVersion = v.strictObject({
+  content,
+  // A version from an edited backup may have no author.
+  writtenBy: v.union([memberId, v.literal('')]),
+  writtenAt: v.pipe(v.number(), v.safeInteger()),
+});
 
 /** @throws ApiError `BAD_REQUEST` unless `at` is in the past. */
 function requestOf(host: WriteHost, request: Omit<RestoreRequest, 'prefix'>): RestoreRequest {
@@ -128,6 +146,26 @@ export const HISTORY_CALLS = defineCalls<WriteHost & LinksHost & RestoresHost>()
     async handle(host, params) {
       const { write, undeleted } = await restoreVersion({ ...recordApi(host), links: host.session.links }, params);
       return { write, undeleted: await inTheirFolders(host, undeleted) };
+    },
+  },
+  restoreConflict: {
+    needs: 'editor',
+    params: v.strictObject({
+      ...keyName,
+      id: hexId(24),
+      context,
+      result: content,
+      base: v.union([replacedVersion, v.picklist(['unknown', 'none'])]),
+      versions: list(replacedVersion, SIBLINGS_MAX),
+      from: integer(0, SIBLINGS_MAX),
+      total: integer(2, SIBLINGS_MAX),
+    }),
+    phone: true,
+    async handle(host, request) {
+      checkParams(v.object({ total: integer(request.from + request.versions.length, SIBLINGS_MAX) }), request);
+      const keys = openKeys(engineOf(host), { files: host.session.files });
+      await keys.update(request, () => restoreConflict(keys, request));
+      return {};
     },
   },
   restoreBucket: {

@@ -13,7 +13,8 @@ import { covering, isLive } from '../../base/formats/versions.ts';
 import type { MovePorts } from '../../data/moves/ports.ts';
 import { stepWriteId, writeStep } from '../../data/moves/moving/writes.ts';
 import { withCounts } from '../../data/moves/reads.ts';
-import { entryOf, storedOf, type WriteEntry } from '../../data/undo/journal.ts';
+import { entryOf, type WriteEntry } from '../../data/undo/journal.ts';
+import { describeMerge } from '../../data/undo/revert-merge.ts';
 import { t } from '../../shared/messages/errors.ts';
 
 export interface KeepBoth extends KeyName {
@@ -77,16 +78,11 @@ export async function keepBoth(
     const id = replaced.map((one) => one.dot);
     const { base, isBaseOld } = await withCounts(ports.keys.engine, name, read);
     // An undo writes the last version over the result, so that one continues the record.
-    const before = copied.toReversed();
+    const before = [...copied.toReversed(), ...replaced.filter((one) => !isLive(one))];
     await observer?.journal({
       ...entryOf(name, read.siblings, own),
-      before: storedOf(before),
-      merge: {
-        writeId: stepWriteId(contentOf(own), id),
-        hasDeletion: !replaced.every(isLive),
-        base: storedOf(base === undefined || isBaseOld === true ? [] : [base])[0],
-        changes: before.map(asLastChanged).map(({ writtenBy, writtenAt }) => ({ writtenBy, writtenAt })),
-      },
+      // At a reused key, an old base belongs to the earlier record.
+      ...describeMerge(stepWriteId(contentOf(own), id), before, { base: isBaseOld === true ? undefined : base }),
     });
     await writeStep(ports, name, contentOf(own), { id, past: covering(replaced) });
   }

@@ -41,7 +41,7 @@ import {
   type Question,
   type QuestionState,
 } from './model/questions.ts';
-import { isUndone, undoOf, undoStep, type Saved, type Undo, type WriteApi } from './model/saving.ts';
+import { runUndo, undoOf, type Saved, type Undo, type WriteApi } from './model/saving.ts';
 import { savePlan } from './model/save-plan.ts';
 import { isChange, displayMessageOf } from '../../client/client.ts';
 import { oneAtATime } from '../../ui/one-at-a-time.ts';
@@ -282,13 +282,13 @@ export class Merge {
     const { name } = this;
     const { api, undo: stack } = this.#ports;
     const title = visibleTitle(name.key);
-    const unbegun = this.#undo;
     stack?.push({
       label: undoText('merged', { title }),
       isLive: () => this.saved === saved,
       undo: async () => {
         const written = { name, value: saved.value?.value ?? null, context: saved.context };
-        if (this.#undo === unbegun && !stillHolds(await readKey(api, name), written)) return changedNotice(title);
+        // A failed undo may itself have replaced the result.
+        if (this.error === null && !stillHolds(await readKey(api, name), written)) return changedNotice(title);
         await this.undoSave();
         if (this.saved === saved) throw new Error(this.error ?? '');
         return null;
@@ -304,7 +304,7 @@ export class Merge {
     // The first write recreates the conflict. Store the draft first, so that it survives if this window closes.
     if (!this.#isClosed) this.#storeDraft();
     try {
-      while (!isUndone(this.#undo)) this.#undo = await undoStep(this.#ports.api, this.#undo);
+      await runUndo(this.#ports.api, this.#undo);
       this.#undo = null;
       this.saved = null;
     } catch (error) {

@@ -14,8 +14,8 @@ import { compareWithCurrent } from './compare.ts';
 import { moveLabels } from './earlier-names.ts';
 import { currentSaves, recordSaves } from './record-saves.ts';
 import { formatTimestampInline } from '../../client/timestamps.ts';
-import { runUndo, type UndoApi, deleteAgain, undoOfWrite } from './undo.ts';
-import { undoOf, type Undo } from '../conflicts/model/saving.ts';
+import { deleteAgain } from './undo.ts';
+import { runUndo, undoOf, type Undo, type WriteApi } from '../conflicts/model/saving.ts';
 import { isChange, isCode, displayMessageOf } from '../../client/client.ts';
 import { newest } from '../../client/sibling.ts';
 import { titleOfRow } from '../../../main/shared/meaning/rows.ts';
@@ -26,7 +26,7 @@ import { NOTHING_READ, readHistory, readKey } from '../../../main/shared/reads.t
 import { keyId, isSameKey } from '../../../main/shared/same-key.ts';
 
 export interface HistoryPorts extends QueryEvents {
-  readonly api: UndoApi & Pick<Api, 'history' | 'getBucket' | 'restoreVersion' | 'undelete'>;
+  readonly api: WriteApi & Pick<Api, 'history' | 'getBucket' | 'restoreVersion' | 'undelete'>;
   /** The folder's declared columns. */
   readonly columns?: () => readonly ColumnSpec[];
   /** Called after a restore or its undo has written the key. */
@@ -42,7 +42,7 @@ interface Loaded {
 }
 
 /** Interrupted undos by client and key. They outlive the drawer, so that reopening it can resume them. */
-const brokenOff = new WeakMap<UndoApi, Map<string, Undo>>();
+const brokenOff = new WeakMap<WriteApi, Map<string, Undo>>();
 
 export class KeyHistory {
   readonly name: KeyName;
@@ -50,7 +50,7 @@ export class KeyHistory {
   readonly #replaced: string | undefined;
   readonly query: LiveQuery<Loaded>;
   restoring = $state(false);
-  /** The remaining writes of an interrupted undo that recreates siblings. */
+  /** An interrupted undo that recreates siblings. */
   unfinished = $state.raw<Undo | null>(null);
   /** True shows versions as rendered pages, false as source lines or fields. */
   isPage = $state(true);
@@ -175,11 +175,7 @@ export class KeyHistory {
     if (loaded === null || merge === undefined || current === null) return;
     const value = { ...current, value: current.value ?? '' };
     await this.#runUndo(
-      undoOf(
-        this.name,
-        { ...merge, siblings: merge.versions },
-        { context: loaded.current.context, newKeys: [], value },
-      ),
+      undoOf(this.name, { ...merge, siblings: merge.versions }, { context: loaded.current.context, value }),
     );
   }
 
@@ -204,7 +200,10 @@ export class KeyHistory {
     const { api, onWritten } = this.#ports;
     this.restoring = true;
     try {
-      await runUndo(api, undo, (left) => this.#keep(left));
+      await runUndo(api, undo).catch(async (error: unknown) => {
+        this.#keep((await this.#isPartlyDone(undo, error)) ? undo : null);
+        throw error;
+      });
       this.#keep(null);
       onWritten();
       // A file that cannot be deleted again simply stays in its folder.
@@ -212,6 +211,13 @@ export class KeyHistory {
     } finally {
       this.restoring = false;
     }
+  }
+
+  /** If the key cannot be read either, the next load decides. */
+  async #isPartlyDone({ former }: Undo, error: unknown): Promise<boolean> {
+    if (former.siblings.length < 2 || isCode(error, 'CHANGED_MEANWHILE')) return false;
+    const read = await readKey(this.#ports.api, this.name).catch(() => null);
+    return read?.siblings.some(({ origin }) => origin === 'apart') ?? true;
   }
 
   #titleOf(version: Sibling | null | undefined, { key }: KeyName = this.name): string {
@@ -248,12 +254,13 @@ export class KeyHistory {
         ...(chosen.text && { text: chosen.text.value }),
         fallback: true,
       });
+      const undo = undoOf(this.name, loaded.current, { context: write.context, value: content });
       announce(
         'success',
         write.siblings > 1
           ? t('restoredBeside', { name })
           : t('restored', { name, time: formatTimestampInline(chosen.writtenAt, Date.now()) }),
-        () => this.#write(this.unfinished ?? undoOfWrite(this.name, loaded.current, write, content), undeleted),
+        () => this.#write(undo, undeleted),
       );
       onWritten();
       return true;

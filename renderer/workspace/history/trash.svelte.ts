@@ -3,7 +3,7 @@
  * pages and reports its progress.
  */
 import type { Api, ApiEvent, BucketInfo, KeyName, TrashRow } from '../../../main/contract/index.ts';
-import { type UndoApi, deleteAgain } from './undo.ts';
+import { deleteAgain } from './undo.ts';
 import { formatNames } from '../../client/format-names.ts';
 import { emptyHistoryText, historyNotes } from '../../client/history-text.ts';
 import { CallError, isChange, displayMessageOf } from '../../client/client.ts';
@@ -12,7 +12,7 @@ import { t } from './messages.ts';
 import { hasCode, readHistory } from '../../../main/shared/reads.ts';
 
 export interface TrashPorts {
-  readonly api: UndoApi & Pick<Api, 'trashItems' | 'history' | 'getBucket' | 'undelete'>;
+  readonly api: Pick<Api, 'get' | 'put' | 'delete' | 'trashItems' | 'history' | 'getBucket' | 'undelete'>;
 
   readonly onEvent: (handler: (event: ApiEvent) => void) => () => void;
   readonly onReconnect: (handler: () => void) => () => void;

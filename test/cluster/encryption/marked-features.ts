@@ -68,7 +68,11 @@ export const FEATURES: Readonly<Record<string, (use: Use) => Promise<void>>> = {
     const name = await note(use);
     const at = new Date().toISOString();
     const { context } = await call('get', name);
-    await call('restoreVersion', { ...name, context, value: word, contentType: 'text/markdown', encoding: 'utf8' });
+    const content = { value: word, contentType: 'text/markdown', encoding: 'utf8' } as const;
+    const { write } = await call('restoreVersion', { ...name, context, ...content });
+    const versions = [1, 2].map((writtenAt) => ({ content, writtenBy: '', writtenAt }));
+    const undo = { id: '0'.repeat(24), context: write.context, result: content, versions, from: 0, total: 2 };
+    await call('restoreConflict', { ...name, ...undo, base: 'none' });
     const job = await call('previewRestore', { bucket: word, at });
     await reaches(use, job, 'preview');
     await reaches(use, await call('runRestore', { id: job.id }), 'done');

@@ -1,6 +1,7 @@
 /** Two things that come to one place apart, and the person who then resolves their conflict. */
 import type { Result } from '../../../main/contract/index.ts';
 import { readKey } from '../../../main/shared/reads.ts';
+import { runUndo, undoOf, writeMergedContent } from '../../../renderer/workspace/conflicts/model/saving.ts';
 import { demand } from '../checkers/violation.ts';
 import type { Choices } from './choices.ts';
 import { kindOf, thingIn } from './content.ts';
@@ -54,6 +55,33 @@ export const COLLISION_OPERATIONS: Readonly<Record<string, Operation>> = {
       await world.settle();
       const view = await person.review(() => undefined);
       demand(itemOf(view, thing)!.isConflict, 'effect', () => `${thing} has no conflict`);
+    },
+  },
+  /** Resolves a conflict between versions of one thing and undoes that, which restores them with their authors. */
+  'merge-and-undo': {
+    weight: 3,
+    draw: (choose) => [
+      choose.among(choose.person.view.filter(({ isConflict }) => isConflict).map(({ thing }) => thing)),
+    ],
+    async run(person, thing) {
+      const { api, world } = person;
+      const { place } = person.find(thing);
+      const name = nameOf(place);
+      const read = await readKey(api, name);
+      const [first, second] = read.siblings.filter(({ deleted }) => !deleted);
+      if (!world.isWhole || person.at(place).length > 1 || first === undefined || second === undefined) return skip();
+      const value = { ...first, value: first.value ?? '' };
+      const { context } = await writeMergedContent(api, name, read.context, value);
+      await runUndo(api, undoOf(name, read, { context, value }));
+      await world.settle();
+      const [before, after] = [read, await readKey(api, name)].map(({ siblings }) =>
+        siblings
+          .map((one) => `${one.writtenByName}: ${one.value}`)
+          .toSorted()
+          .join(),
+      );
+      demand(before === after, 'effect', () => `the undo has turned ${before} into ${after}`);
+      await person.review(() => undefined);
     },
   },
   /** The thing's version replaces the other thing. */

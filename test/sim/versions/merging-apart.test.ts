@@ -3,10 +3,6 @@ import { test } from 'node:test';
 import { MergeScheduler } from '../../../main/data/records/merge-scheduler.ts';
 import { DEFAULT_SETTINGS } from '../../../p2p/index.ts';
 import type { Outcome, ReadOutcome, ReadSibling } from '../../../p2p/kernel/commands.ts';
-import { autoMerge } from '../../../main/shared/merge/auto-merge.ts';
-import { isUndone, undoOf, undoStep, type WriteApi } from '../../../renderer/workspace/conflicts/model/saving.ts';
-import { commonAncestorOf } from '../../../renderer/client/sibling.ts';
-import { sibling } from '../../unit/renderer/workspace/conflicts/support.ts';
 import { Lab } from '../world/lab.ts';
 import { createWriteId } from '../../../p2p/write-id.ts';
 
@@ -269,105 +265,5 @@ test('two releases that merge differently at the same time converge', () => {
     mergeAtOnce();
     const [now, ...others] = read(lab, 'ada').siblings;
     assert.deepEqual([textOf(now?.value)?.split('\n').sort(), others], [['', 'Mon', 'anna', 'ben'], []]);
-  }
-});
-
-const shown = ({ dot, value, contentType }: ReadSibling) => sibling(dot, textOf(value) ?? null, { contentType });
-
-/** The window's API on one member, limited to reading and writing one key. */
-function windowOn(lab: Lab, name: string): WriteApi {
-  const written = (outcome: Outcome | undefined) => {
-    assert.ok(outcome?.kind === 'written');
-    return Promise.resolve({ ...outcome, copies: [], hereOnly: false });
-  };
-  return {
-    get: () => {
-      const { siblings, base, isBaseOld, context } = read(lab, name);
-      return Promise.resolve({
-        context,
-        siblings: siblings.map(shown),
-        ...(base && { base: shown(base) }),
-        ...(isBaseOld && { baseIsOld: true }),
-        replies: [],
-        needed: 1,
-        acks: 1,
-      });
-    },
-    put: ({ value, contentType, context = '', writeId = '' }) =>
-      written(
-        lab.ask(name, {
-          kind: 'put',
-          bucket: 'notes',
-          key: 'plan',
-          value: bytes(value),
-          contentType,
-          writeId,
-          ...(context !== '' && { context }),
-        }),
-      ),
-    delete: ({ context = '' }) =>
-      written(lab.ask(name, { kind: 'put', bucket: 'notes', key: 'plan', value: undefined, contentType: '', context })),
-  };
-}
-
-test('an undone merge stays until its versions are restored on their base', async () => {
-  const names = ['ada', 'ben', 'cleo'];
-  const lab = new Lab({ up: names });
-  type(lab, 'ada', ['one\n\ntwo']);
-  const { context } = read(lab, 'ada');
-  for (const [name, text] of [
-    ['ada', 'ONE\n\ntwo'],
-    ['ben', 'one\n\nTWO'],
-  ] as const) {
-    lab
-      .member(name)
-      .execute(
-        { kind: 'put', bucket: 'notes', key: 'plan', value: bytes(text), contentType: 'text/plain', context },
-        () => undefined,
-      );
-  }
-  lab.run(1_000);
-  const both = read(lab, 'ada');
-  const merged = { value: 'ONE\n\nTWO', encoding: 'utf8', contentType: 'text/plain' } as const;
-  lab.ask('ada', {
-    kind: 'put',
-    bucket: 'notes',
-    key: 'plan',
-    ...merged,
-    value: bytes(merged.value),
-    context: both.context,
-    writeId: createWriteId('merge', 'ab'.padEnd(43, '0')),
-  });
-  lab.run(1_000);
-  const history = lab.ask('ben', { kind: 'history', bucket: 'notes', key: 'plan', withOlder: true });
-  assert.ok(history?.kind === 'history' && history.merge !== undefined);
-  const { versions, base, context: former } = history.merge;
-  let left = undoOf(
-    { bucket: 'notes', key: 'plan' },
-    { siblings: versions.map(shown), base: shown(base), context: former },
-    { context: read(lab, 'ben').context, newKeys: [], value: merged },
-  );
-  while (!isUndone(left)) {
-    assert.ok(read(lab, 'ben').siblings.some(({ value }) => textOf(value) === merged.value));
-    const { siblings, ...rest } = await windowOn(lab, 'cleo').get({ bucket: 'notes', key: 'plan' });
-    assert.equal(
-      autoMerge(siblings, commonAncestorOf(rest)),
-      undefined,
-      'if it breaks off here, nobody is offered a merge that drops an edit',
-    );
-    left = await undoStep(windowOn(lab, 'ben'), left);
-    lab.run(1_000);
-  }
-  for (const name of names) {
-    const now = read(lab, name);
-    assert.deepEqual(
-      now.siblings.map(({ value, origin }) => [textOf(value), origin]).sort(),
-      [
-        ['ONE\n\ntwo', 'apart'],
-        ['one\n\nTWO', 'apart'],
-      ],
-      name,
-    );
-    assert.deepEqual([textOf(now.base?.value), now.isBaseOld], ['one\n\ntwo', undefined], name);
   }
 });

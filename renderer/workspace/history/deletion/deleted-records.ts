@@ -1,8 +1,7 @@
 /** The undo step for a deleted record. A redo skips the record if it has changed in the meantime. */
 import type { KeyName, ReadResult, Sibling } from '../../../../main/contract/index.ts';
 import { groupEqual, mergeKindOf } from '../../../../main/shared/merge/versions.ts';
-import { runUndo, undoOfWrite } from '../undo.ts';
-import type { Undo } from '../../conflicts/model/saving.ts';
+import { runUndo, type Undo, undoOf, type WriteApi } from '../../conflicts/model/saving.ts';
 import { visibleTitle } from '../../../../main/shared/meaning/rows.ts';
 import { displayMessageOf, type Client } from '../../../client/client.ts';
 import type { Moves } from '../../../context/moves.svelte.ts';
@@ -17,7 +16,7 @@ interface Deleted {
   readonly undo: Undo;
 }
 
-type DeletingClient = Pick<Client, 'get' | 'put' | 'delete' | 'deleteRecord'>;
+type DeletingClient = WriteApi & Pick<Client, 'deleteRecord'>;
 
 interface DeletingPorts {
   readonly client: DeletingClient;
@@ -45,7 +44,7 @@ export async function deleteSeen(
     ...(ownContext !== undefined && { ownContext }),
   });
   moves.abandon(name);
-  return { name, was: replaced.siblings, undo: undoOfWrite(name, replaced, write, null) };
+  return { name, was: replaced.siblings, undo: undoOf(name, replaced, { context: write.context, value: null }) };
 }
 
 export function whyNotDeleted(error: unknown): string {

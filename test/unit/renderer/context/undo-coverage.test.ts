@@ -14,8 +14,8 @@ const WITH_STEP = `addComment changeSchema delete deleteComment deleteRecord dup
   runBackupRestore runFileImport runRestore setBucket setFolderTitle startDeletion startMove startTableChange undelete`;
 /** These prepare, announce, preview, stop or undo a change. */
 const NO_CHANGE = `beginBucket beginFile claimFolder edit invite mergeItself openBackupRestore openDoor openFileImport
-  previewBackupRestore previewFileImport previewRestore putPart restoreChanges restoreComment sayMerging sayTyping
-  separatePerson stopJob undoDone undoJob uploadBackup uploadFileImport uploadSheet`;
+  previewBackupRestore previewFileImport previewRestore putPart restoreChanges restoreComment restoreConflict
+  sayMerging sayTyping separatePerson stopJob undoDone undoJob uploadBackup uploadFileImport uploadSheet`;
 
 test('each writing call of the window is an undo step, or no change of its own', () => {
   const source = globSync('**/*.{ts,svelte}', { cwd: RENDERER })

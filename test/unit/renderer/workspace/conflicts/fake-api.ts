@@ -24,6 +24,8 @@ export class FakeApi implements WriteApi {
   readonly #covers = new Map<string, readonly string[]>();
   /** Every version ever written, with the dots that its writer had seen. */
   readonly #versions: { readonly version: Sibling; readonly seen: readonly string[] }[] = [];
+  /** The contexts of the writes that `restoreConflict` has made, by write id. */
+  readonly #restored = new Map<string, string>();
   #counter = 0;
 
   constructor(siblings: readonly Sibling[], base?: Sibling) {
@@ -49,6 +51,44 @@ export class FakeApi implements WriteApi {
   delete = (params: Params<'delete'>): Promise<WriteResult> =>
     withFallback(params, (options) => this.#write(options, null, 'text/plain'));
 
+  /** Makes the same writes as the member, which test/members/undo-merge.test.ts tests. */
+  restoreConflict = async (request: Params<'restoreConflict'>): Promise<Record<string, never>> => {
+    const { bucket, key, id, base, from, total } = request;
+    const written = this.#covers.get(request.context) ?? [];
+    const merged = this.#versions.filter(
+      ({ version }) => this.read.siblings.includes(version) && written.includes(version.dot),
+    );
+    if (merged.length === 0 && request.result !== null && !this.#restored.has(`apart-${id}-0`))
+      throw Object.assign(new Error('It has changed.'), { code: 'CHANGED_MEANWHILE' });
+    const restore = async (
+      part: number | 'base',
+      version: (typeof request.versions)[number],
+      seen: readonly string[],
+    ) => {
+      const { content, writtenBy } = version;
+      const writeId = `apart-${id}-${part}`;
+      const writtenByName =
+        this.#versions.find((one) => one.version.writtenBy === writtenBy)?.version.writtenByName ?? '';
+      const author = { writtenBy, writtenByName, writtenAt: new Date(version.writtenAt).toISOString() };
+      this.#covers.set(writeId, seen);
+      if (!this.#restored.has(writeId)) {
+        const params = { bucket, key, writeId, context: writeId, ...content };
+        const { context } = await this.#write(params, content?.value ?? null, '', {
+          ...content,
+          ...author,
+          origin: 'apart',
+        });
+        this.#restored.set(writeId, context);
+      }
+      return this.#covers.get(this.#restored.get(writeId) ?? '') ?? [];
+    };
+    const former = base === 'none' ? [] : merged.flatMap(({ seen }) => seen);
+    const seen = typeof base === 'object' ? await restore('base', base, former) : former;
+    for (const [at, version] of request.versions.entries())
+      await restore(from + at, version, from + at === total - 1 ? [...seen, ...written] : seen);
+    return {};
+  };
+
   /** Adds a sibling, as a concurrent write with an older context would. */
   intrude(value: string, base?: Sibling): void {
     const contentType = base?.contentType ?? 'text/plain';
@@ -61,11 +101,16 @@ export class FakeApi implements WriteApi {
     return this.read.siblings.map(({ value }) => value);
   }
 
-  #write(params: Params<'put'> | Params<'delete'>, value: string | null, contentType: string): Promise<WriteResult> {
+  #write(
+    params: Params<'put'> | Params<'delete'>,
+    value: string | null,
+    contentType: string,
+    over: Partial<Sibling> = {},
+  ): Promise<WriteResult> {
     this.writes.push(params);
     const failure = this.failures.shift();
     if (failure !== undefined) return Promise.reject(Object.assign(new Error(failure.message), { code: failure.code }));
-    const written = sibling(`me:${++this.#counter}`, value, { contentType });
+    const written = sibling(`me:${++this.#counter}`, value, { contentType, ...over });
     if (params.key !== 'k') this.others.set(params.key, [written]);
     const covered = this.#covers.get(params.context ?? '') ?? [];
     if (params.key === 'k') {

@@ -104,6 +104,7 @@ function threeRecords() {
     get: (name: Params<'get'>) => of(name).get({ ...name, key: 'k' }),
     put: (put: Params<'put'>) => of(put).put({ ...put, key: 'k' }),
     delete: (deletion: Params<'delete'>) => of(deletion).delete({ ...deletion, key: 'k' }),
+    restoreConflict: (request: Params<'restoreConflict'>) => of(request).restoreConflict({ ...request, key: 'k' }),
   };
   return { of, values, deletion: new Deletion({ undo, moves, client: withMemberCalls(client) } as unknown as App) };
 }

@@ -43,6 +43,7 @@ async function setUp(
       get: (params: Params<'get'>) => (world.unread === null ? fake.get(params) : Promise.reject(world.unread)),
       put: fake.put,
       delete: fake.delete,
+      restoreConflict: fake.restoreConflict,
       getBucket: () => Promise.resolve(KEPT),
       history: () => {
         world.asked += 1;

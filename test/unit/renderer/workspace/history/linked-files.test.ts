@@ -35,6 +35,7 @@ function folder(keys: Readonly<Record<string, readonly (string | null)[]>>) {
   const api = {
     get: ({ key }: KeyName): Promise<ReadResult> => Promise.resolve(reading((kept.get(key) ?? []).slice(0, 1))),
     put: ({ key, value }: Params<'put'>) => write(key, value),
+    restoreConflict: () => assert.fail('no key has siblings'),
     delete: ({ key }: Params<'delete'>) => write(key, null),
     history: ({ key }: Params<'history'>): Promise<HistoryResult> =>
       Promise.resolve({ context: 'c', versions: (kept.get(key) ?? []).slice(1), replies: [] }),

@@ -110,6 +110,7 @@ test('a phone can make only the calls declared for phones', async () => {
     'resolveIds',
     'resolveLinks',
     'restoreComment',
+    'restoreConflict',
     'restoreVersion',
     'rows',
     'sayMerging',

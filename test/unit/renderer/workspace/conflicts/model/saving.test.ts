@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { mergeInput } from '../../../../../../renderer/workspace/conflicts/model/siblings.ts';
-import { isUndone, undoOf, undoStep, type Undo } from '../../../../../../renderer/workspace/conflicts/model/saving.ts';
+import { runUndo, undoOf } from '../../../../../../renderer/workspace/conflicts/model/saving.ts';
 import { savePlan, splitKey } from '../../../../../../renderer/workspace/conflicts/model/save-plan.ts';
 import { commonAncestorOf } from '../../../../../../renderer/client/sibling.ts';
 import { FakeApi } from '../fake-api.ts';
@@ -11,10 +11,6 @@ const NAME = { bucket: 'b', key: 'k' };
 const PUT = { do: 'put', value: 'M', encoding: 'utf8', contentType: 'text/plain' } as const;
 const QUORUM = { code: 'QUORUM_UNREACHABLE', message: 'not enough' };
 const two = (): FakeApi => new FakeApi([sibling('ada:1', 'A'), sibling('bo:1', 'B')]);
-
-async function undoAll(api: FakeApi, undo: Undo): Promise<void> {
-  for (let left = undo; !isUndone(left);) left = await undoStep(api, left);
-}
 
 test('a save replaces the versions shown and keeps later ones', async () => {
   const api = two();
@@ -29,7 +25,7 @@ test('undo makes the former values siblings again', async () => {
   const shown = api.read;
   api.intrude('Z');
   const saved = await savePlan(api, NAME, shown.context, PUT);
-  await undoAll(api, undoOf(NAME, shown, saved));
+  await runUndo(api, undoOf(NAME, shown, saved));
   assert.deepEqual(api.values(), ['Z', 'A', 'B', null]);
 });
 
@@ -38,40 +34,18 @@ test('undo restores the common version too', async () => {
     const api = new FakeApi([sibling('ada:1', 'A'), sibling('bo:1', 'B')], base);
     const shown = api.read;
     const saved = await savePlan(api, NAME, 'c0', PUT);
-    await undoAll(api, undoOf(NAME, shown, saved));
+    await runUndo(api, undoOf(NAME, shown, saved));
     assert.deepEqual([api.values(), commonAncestorOf(api.read)?.value], [['A', 'B'], base?.value]);
   }
-});
-
-test('the merged value remains until all versions are restored', async () => {
-  for (const base of [sibling('r:1', 'BASE'), undefined]) {
-    const api = new FakeApi([sibling('ada:1', 'A'), sibling('bo:1', 'B'), sibling('cy:1', 'C')], base);
-    let left = undoOf(NAME, api.read, await savePlan(api, NAME, 'c0', PUT));
-    while (!isUndone(left)) {
-      assert.ok(api.values().includes('M'));
-      left = await undoStep(api, left);
-    }
-    assert.deepEqual(api.values(), ['A', 'B', 'C']);
-  }
-});
-
-test('an undo never overwrites a concurrent write', async () => {
-  const api = new FakeApi([sibling('ada:1', 'A'), sibling('bo:1', 'B')], sibling('r:1', 'BASE'));
-  let left = undoOf(NAME, api.read, await savePlan(api, NAME, 'c0', PUT));
-  left = await undoStep(api, left);
-  api.intrude('Z');
-  await undoAll(api, left);
-  assert.deepEqual(api.values().sort(), ['A', 'B', 'Z']);
 });
 
 test('an undo that fails half way continues there', async () => {
   const api = two();
   const shown = api.read;
-  let undo = undoOf(NAME, shown, await savePlan(api, NAME, 'c0', PUT));
-  undo = await undoStep(api, undo);
-  api.failures = [{ code: 'OVERLOADED', message: 'busy' }];
-  await assert.rejects(undoStep(api, undo), /busy/);
-  await undoAll(api, undo);
+  const undo = undoOf(NAME, shown, await savePlan(api, NAME, 'c0', PUT));
+  api.failures = [undefined, { code: 'OVERLOADED', message: 'busy' }];
+  await assert.rejects(runUndo(api, undo), /busy/);
+  await runUndo(api, undo);
   assert.deepEqual(api.values(), ['A', 'B']);
 });
 
@@ -105,7 +79,7 @@ test('undoing "keep all" removes the keys it made', async () => {
   const api = two();
   const shown = api.read;
   const saved = await savePlan(api, NAME, 'c0', { do: 'split', columns: mergeInput(api.read).columns });
-  await undoAll(api, undoOf(NAME, shown, saved));
+  await runUndo(api, undoOf(NAME, shown, saved));
   assert.deepEqual(api.values(), ['A', 'B']);
   const [made] = saved.newKeys;
   const deletion = api.writes.at(-1);
