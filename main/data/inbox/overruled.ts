@@ -31,16 +31,21 @@ export function overruledVersions({
   seen,
   columns,
 }: Overruling): readonly { readonly version: ReadSibling; readonly sibling: ReadSibling }[] {
-  const { base } = read;
   const replaced = read.siblings.filter((one) => covers(seen, dotOf(one.dot)) && !isDeparture(one) && !isExpiry(one));
   if (replaced.length < 2) return [];
   return replaced.flatMap((sibling) => {
     const others = replaced.filter((one) => one !== sibling);
-    const isLost = (mine: ReadSibling): boolean => losesChange({ base, mine, others, result }, columns);
+    const isLost = (mine: ReadSibling): boolean =>
+      basesOf(sibling, read).some((base) => losesChange({ base, mine, others, result }, columns));
     if (!isLost(sibling)) return [];
     const versions = isDerived(sibling) ? sourcesOf(sibling, others, earlier).filter(isLost) : [sibling];
     return versions.map((version) => ({ version: asLastChanged(version), sibling }));
   });
+}
+
+/** The versions against which a sibling's changes show. Against an old base alone, a revert looks like no change. */
+function basesOf({ dot }: ReadSibling, { base, isBaseOld, rounds }: ReadOutcome): readonly (ReadSibling | undefined)[] {
+  return isBaseOld === true ? [base, rounds?.find(({ of }) => of.includes(dot))?.base] : [base];
 }
 
 function sourcesOf(
@@ -48,8 +53,14 @@ function sourcesOf(
   others: readonly ReadSibling[],
   earlier: readonly ReadSibling[],
 ): readonly ReadSibling[] {
-  const before = earlier.filter((one) => isLive(one) && !isDerived(one) && follows(sibling, one));
-  if (sibling.origin === 'apart') return before.filter((one) => hasSameBytes(one, sibling)).slice(-1);
+  const edits = earlier.filter((one) => isLive(one) && !isDerived(one));
+  const before = edits.filter((one) => follows(sibling, one));
+  if (sibling.origin === 'apart') {
+    const { writtenBy } = asLastChanged(sibling);
+    // Up to release 0.6, a restored version did not name its author.
+    const own = isRepetition(sibling) ? edits.filter((one) => asLastChanged(one).writtenBy === writtenBy) : before;
+    return own.filter((one) => hasSameBytes(one, sibling)).slice(-1);
+  }
   return before.filter((one) => ![...others, ...before].some((later) => follows(later, one)));
 }
 
