@@ -110,7 +110,7 @@ export interface Conditions {
 /** Defaults for the calls of a bucket. */
 export interface BucketOptions<T> extends Omit<GetOptions<T> & WriteOptions, 'signal'> {}
 
-/** Merges concurrent values. `undefined` stands for a deletion, and `base` is the common ancestor. */
+/** Merges concurrent values. `undefined` stands for a deletion, and `base` is a common ancestor: see `baseIsOld`. */
 export type Resolver<T> = (
   siblings: readonly (T | undefined)[],
   base: T | undefined,
