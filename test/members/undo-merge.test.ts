@@ -43,7 +43,9 @@ const write = (device: Device, context: string, value: Value) =>
 async function shownAt(device: Device) {
   const found = await read(device);
   const [base, ...versions] = [commonAncestorOf(found), ...found.siblings].map(
-    (one) => one && `${String(one.value).slice(0, 50)} by ${one.writtenByName} at ${one.writtenAt.slice(0, 19)}`,
+    (one) =>
+      one &&
+      `${String(one.value).slice(0, 50)} by ${one.writtenByName} at ${Math.round(Date.parse(one.writtenAt) / 1_000)}`,
   );
   return { base, versions: versions.map(String).toSorted(), isOld: found.baseIsOld };
 }

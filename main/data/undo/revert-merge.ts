@@ -133,7 +133,7 @@ async function writeVersions(
   // Beside a deletion, a write without ancestors would begin another record.
   const areUnrelated = undo.areUnrelated && merged.some(isLive);
   const write = (part: Part, replaced: Replaced, past: CausalContext): Promise<string> => {
-    const writeId = writeIdOf(undo, part, areUnrelated ? replaced.change : distinctChangeOf(replaced));
+    const writeId = writeIdOf(undo, part, areUnrelated ? replaced.change : distinctChangeOf(part, replaced));
     return keys.write({ ...target, ...replaced.version, past, writeId });
   };
   let past = unionOf([
@@ -153,11 +153,13 @@ async function writeVersions(
 }
 
 /**
- * Dates a record one millisecond later. With exactly the author and time of a replaced version, members since release
- * 0.6 would take it for a late amendment of that version, and fold it into a sibling: see `moves/disputes/sides.ts`.
+ * Dates a record one millisecond later, and its base one earlier. With exactly the author and time of a replaced version,
+ * members since release 0.6 would take it for a late amendment of that version, and fold it into a sibling: see
+ * `moves/disputes/sides.ts`.
  */
-function distinctChangeOf({ version, change }: Replaced): Change | undefined {
-  return change && isJsonType(version.contentType) ? { ...change, writtenAt: change.writtenAt + 1 } : change;
+function distinctChangeOf(part: Part, { version, change }: Replaced): Change | undefined {
+  if (change === undefined || !isJsonType(version.contentType)) return change;
+  return { ...change, writtenAt: change.writtenAt + (part === 'base' ? -1 : 1) };
 }
 
 function restoredBy(undo: Undo, siblings: readonly ReadSibling[]): readonly ReadSibling[] {

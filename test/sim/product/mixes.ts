@@ -29,6 +29,7 @@ export const MIXES: Readonly<Record<string, Readonly<Record<string, number>>>> =
     quote: 10,
     'edit-in-conflict': 30,
     'take-in-conflict': 15,
+    'merge-and-undo': 8,
     edit: 2,
     take: 1,
     resolve: 2,

@@ -61,6 +61,8 @@ export async function readDispute(
     const sides = siblings.map((head) => ({ head, siblings: [head], text: textOf(head), marks: EMPTY_CONTEXT }));
     return stored.isBaseOld === true ? 'unclear' : { ...found, sides, baseText: textOf(base) };
   }
+  // `beyond` cannot tell the base from a concurrent ancestor that the same device has restored.
+  if (stored.hasResolutions && siblings.some(({ origin }) => origin === 'apart')) return 'unclear';
   const history = sharesMoreThanBase(siblings, base) ? (await ports.keys.history(name)).versions : [];
   const later = history.filter((one) => isRecord(one) && beyond(only(dotOf(one.dot)), base).upper.size > 0);
   const members = (ports.keys.engine.members?.() ?? []).map(({ record }) => record.member);
