@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { MergeScheduler } from '../../../main/data/records/merge-scheduler.ts';
 import { DEFAULT_SETTINGS } from '../../../p2p/index.ts';
-import type { Outcome, ReadOutcome, ReadSibling } from '../../../p2p/kernel/commands.ts';
+import type { ReadOutcome } from '../../../p2p/kernel/commands.ts';
 import { Lab } from '../world/lab.ts';
 import { createWriteId } from '../../../p2p/write-id.ts';
 
