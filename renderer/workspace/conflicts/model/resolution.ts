@@ -139,12 +139,21 @@ export function editText(decision: Decision, cell: Cell | undefined): string {
 /** Returns `undefined` if the text does not fit the column, if it must be JSON and is not, or if the decision is not editable. */
 export function parseEdit(decision: Decision, text: string): Cell | undefined {
   if (!isEditable(decision) || isAddition(decision, text)) return undefined;
+  if (decision.kind === 'text') return cellOf(asLines(decision, text));
   const spec = inputSpecOf(decision);
   if (spec === undefined && isEditedAsText(decision)) return cellOf(text);
   // Only a declared column limits the value. Any other field also takes JSON.
   const isOpen = spec === undefined || decision.declared === undefined;
   const json = (spec && valueJson(text, spec, { notation: systemNotation() })) ?? (isOpen ? text : undefined);
   return json === undefined ? undefined : jsonCell(json);
+}
+
+/** Gives a typed passage the line endings of its versions, so that it does not run into the next line. */
+function asLines(decision: Decision, text: string): string {
+  const versions = valuesOf(decision).filter((value): value is string => typeof value === 'string' && value !== '');
+  const lacksEnd = text !== '' && !text.endsWith('\n') && versions.every((version) => version.endsWith('\n'));
+  const lines = lacksEnd ? `${text}\n` : text;
+  return versions[0]?.includes('\r\n') === true ? lines.replaceAll(/\r?\n/g, '\r\n') : lines;
 }
 
 /** `+5` adds in a cell. A merge refuses it, because each version has another number. */

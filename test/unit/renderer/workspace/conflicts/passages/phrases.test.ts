@@ -60,3 +60,15 @@ test('a draft keeps picked phrases until their versions change', () => {
   assert.equal(restoreMergeDraft(draft, 'c1', modelOf('w and b', 'y and z')).lost, 1);
   assert.equal(computeMergeOutcome(model, { [id]: { take: 'phrases', picks: [1, null] } }).ready, false);
 });
+
+test('a typed passage does not run into the next line', () => {
+  const typed = (base: string, text: string): string => {
+    const model = mergeModel(textReading(base, [base.replace('old', 'one'), base.replace('old', 'two')]));
+    return computeMergeOutcome(model, { [model.decisions[0]!.id]: { take: 'edit', text } }).preview;
+  };
+  assert.equal(typed('old\nend\n', 'new'), 'new\nend\n');
+  assert.equal(typed('old\nend\n', 'new\n'), 'new\nend\n');
+  assert.equal(typed('old\r\nend\r\n', 'a\nb'), 'a\r\nb\r\nend\r\n');
+  assert.equal(typed('old\nend\n', ''), 'end\n');
+  assert.equal(typed('start\nold', 'new'), 'start\nnew');
+});
