@@ -42,11 +42,14 @@ export function pageDiff(then: readonly Part[], now: readonly Part[]): readonly 
 
 /** Matches similar blocks and diffs their contents; marks the remaining blocks as removed or added. */
 function changed(old: readonly Part[], next: readonly Part[]): readonly Part[] {
+  const isReplacement = old.length === 1 && next.length === 1;
   const found: Part[] = [];
   const gone: Part[] = [];
   let from = 0;
   for (const part of old) {
-    const at = next.findIndex((other, index) => index >= from && isAlike(part, other));
+    const at = next.findIndex(
+      (other, index) => index >= from && (isAlike(part, other) || (isReplacement && isSameRow(part, other))),
+    );
     const other = next[at];
     if (typeof part === 'string' || typeof other !== 'object') {
       gone.push(part);
@@ -70,6 +73,12 @@ function isAlike(one: Part, other: Part): boolean {
   const [mine, theirs] = [wordsIn(one), wordsIn(other)];
   const shared = [...mine].filter((word) => theirs.has(word)).length;
   return shared > 0 && shared >= ALIKE_SHARE * Math.min(mine.size, theirs.size);
+}
+
+/** Whether two table rows have the same first cell. */
+function isSameRow(one: Part, other: Part): boolean {
+  if (typeof one === 'string' || typeof other === 'string' || one.tag !== 'tr' || other.tag !== 'tr') return false;
+  return idOf(one.in[0] ?? '') === idOf(other.in[0] ?? '');
 }
 
 function marked(parts: readonly Part[], change: Change): readonly Part[] {

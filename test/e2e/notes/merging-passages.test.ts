@@ -135,6 +135,8 @@ test('a long note shows each version once, and keeps a typed result for review',
     'Hood',
   ]);
   assert.doesNotMatch(await text.innerText(), /\||hood 10/);
+  assert.deepEqual(await card('Storage').locator('td ins').allInnerTexts(), ['Fridge', 'Anna', 'Cold room', 'Ben']);
+  await text.getByRole('button', { name: /unchanged lines Storage/ }).waitFor();
   await check('long');
 
   await automatic.first().getByRole('button').press('Enter');

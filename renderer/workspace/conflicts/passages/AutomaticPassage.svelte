@@ -1,6 +1,7 @@
 <script lang="ts">
   /** A change that was merged automatically, marked in its author's colour. It unfolds to a question, to overrule it. */
   import { tick } from 'svelte';
+  import { textIn } from '../../../../main/shared/merge/text-merge.ts';
   import { writerShort } from '../../../client/writer.ts';
   import { colorOf } from '../../../ui/people/hue.ts';
   import { focusPlace } from '../merge-keys.ts';
@@ -8,6 +9,7 @@
   import type { NamedDecision } from '../model/merge-model.ts';
   import type { Question } from '../model/questions.ts';
   import Authors from '../questions/Authors.svelte';
+  import { continuesTable } from './excerpt.ts';
   import PassageQuestion from './PassageQuestion.svelte';
   import PassageText from './PassageText.svelte';
   import { t } from './messages.ts';
@@ -39,7 +41,13 @@
     data-place={id}
     data-testid="automatic-passage"
   >
-    <div id={uid} class="text" data-continues={enclosure?.is}>
+    <div
+      id={uid}
+      class="text"
+      data-continues-table={decision.cells.every(
+        (cell) => textIn(cell) === '' || continuesTable(textIn(cell), enclosure),
+      )}
+    >
       <PassageText {decision} cell={merge.cellOf(decision)} showsReplaced />
     </div>
     <button
@@ -64,7 +72,7 @@
     position: relative;
     display: flex;
     flex-wrap: wrap;
-    align-items: flex-start;
+    align-items: center;
     gap: 0 var(--space-3);
   }
   .automatic::before {

@@ -31,7 +31,7 @@
 </script>
 
 <div class="passage">
-  <Question {id} {label} {hint} layout="large" testid="merge-card">
+  <Question {id} {label} {hint} isLabelHidden layout="large" testid="merge-card">
     {#snippet aside()}
       {#if original !== undefined && base !== undefined}
         {const text = $derived(
@@ -48,7 +48,7 @@
           checked={keepsOriginal}
           onChoose={() => merge.chooseAll(original.choices)}
         >
-          <span class="summary truncate">{text === '' ? t('addNothing') : t('was', { text })}</span>
+          <span class="summary truncate">{text === '' ? t('addNothing') : t('originalText', { text })}</span>
         </OptionCard>
       {/if}
       {#if bothOf(decision) !== undefined}
@@ -76,11 +76,11 @@
         <PassageText {decision} cell={option.cells[0]} />
       </OptionCard>
     {/each}
+    {#if keepsOriginal || keepsBoth}
+      <div class="result" data-testid="passage-result"><PassageText {decision} cell={merge.cellOf(decision)} /></div>
+    {/if}
+    <TypedOption {decision} large />
     {#snippet below()}
-      {#if keepsOriginal || keepsBoth}
-        <div class="result" data-testid="passage-result"><PassageText {decision} cell={merge.cellOf(decision)} /></div>
-      {/if}
-      <TypedOption {decision} large />
       <PhraseChooser {decision} />
     {/snippet}
   </Question>
@@ -88,13 +88,14 @@
 
 <style>
   .passage {
-    margin-block: var(--space-2);
+    margin-bottom: var(--space-2);
   }
   .summary {
     display: block;
   }
   .result {
     --mark: color-mix(in oklab, var(--text) 11%, transparent);
+    grid-column: 1 / -1;
     padding: var(--space-3);
     border: 2px solid var(--accent);
     border-radius: var(--radius-m);

@@ -1,6 +1,6 @@
 <script lang="ts">
   /** The text being merged, with each question and each automatic change in its place. */
-  import type { Passage } from '../../../../main/shared/merge/text-merge.ts';
+  import { decisionsAmong, type Passage } from '../../../../main/shared/merge/text-merge.ts';
   import { getMerge } from '../merge.svelte.ts';
   import { structureOf } from '../model/merge-model.ts';
   import AutomaticPassage from './AutomaticPassage.svelte';
@@ -11,17 +11,15 @@
   const merge = getMerge();
 
   const structure = $derived(merge.model === null ? undefined : structureOf(merge.model));
+  /** In a row, the label of a passage begins with the name of its field. */
+  const field = $derived(merge.model?.kind === 'json' ? decisionsAmong(passages)[0]?.label.split(' › ')[0] : undefined);
 </script>
 
 <div class="passages one-column" data-testid="merge-text">
+  {#if field !== undefined}<h2>{field}</h2>{/if}
   {#each passages as passage, index (passage.is === 'decision' ? passage.decision.id : index)}
     {#if passage.is === 'settled'}
-      <SettledText
-        text={passage.text}
-        isFirst={index === 0}
-        isLast={index === passages.length - 1}
-        enclosureOf={(from, to) => structure?.enclosureOf(index, from, to)}
-      />
+      <SettledText text={passage.text} passage={index} isLast={index === passages.length - 1} {structure} />
     {:else}
       {const question = $derived(merge.questionOf(passage.decision.id))}
       {#if question?.isAutomatic}
@@ -37,13 +35,19 @@
   .passages {
     gap: var(--space-2);
   }
+  h2 {
+    font-size: var(--size-m);
+  }
   /* A table is drawn in several excerpts, whose columns must line up. */
   .passages :global(table) {
     width: 100%;
     table-layout: fixed;
   }
+  .passages > :global(:has(> [data-continues-table='true'])) {
+    margin-top: calc(-1px - var(--space-2));
+  }
   /* An excerpt that continues a table repeats its header for screen readers only. */
-  .passages :global([data-continues='table'] table:first-child > tr:first-child) {
+  .passages :global([data-continues-table='true'] table:first-child > tr:first-child) {
     position: absolute;
     width: 1px;
     height: 1px;

@@ -39,8 +39,8 @@
   const isOpen = $derived(isUnfolded ?? choice?.take === 'phrases');
   const openCount = $derived(picks.filter((wording) => wording === null).length);
 
-  /** Surrounds the index of a phrase while the text is parsed. It is a private-use character. */
-  const SLOT = '\uE000';
+  /** Surrounds the index of a phrase while the text is parsed. It is the object replacement character. */
+  const SLOT = '\uFFFC';
   /** The rows of a passage that lies in a table and was changed only within cells. */
   const rows = $derived.by(() => {
     if (shared.join('').includes(SLOT) || phrases.some(({ wordings }) => /[|\n]/.test(wordings.join('')))) return [];
@@ -219,7 +219,7 @@
     min-height: 1.5rem;
   }
   .left {
-    color: var(--conflict);
+    color: var(--warn);
     font-size: var(--size-s);
   }
   .sentence {

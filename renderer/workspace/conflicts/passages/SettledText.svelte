@@ -3,24 +3,28 @@
   import { UnfoldVertical } from '@lucide/svelte';
   import { isBlankLine } from '../../../../main/shared/merge/outline.ts';
   import { splitLinesWithEndings } from '../../../../main/shared/merge/text-diff.ts';
-  import { normalized, type Enclosure } from './note-structure.ts';
+  import { visible } from '../../../../main/shared/visible.ts';
+  import { continuesTable } from './excerpt.ts';
+  import { normalized, type NoteStructure } from './note-structure.ts';
   import NoteText from './NoteText.svelte';
   import { t } from './messages.ts';
 
   interface Props {
     text: string;
-    isFirst: boolean;
+    /** The index of the passage. */
+    passage: number;
     isLast: boolean;
-    /** Returns `undefined` for plain text. */
-    enclosureOf: (from: number, to: number) => Enclosure | undefined;
+    /** `undefined` for plain text. */
+    structure: NoteStructure | undefined;
   }
-  let { text, isFirst, isLast, enclosureOf }: Props = $props();
+  let { text, passage, isLast, structure }: Props = $props();
 
   // Blank lines do not count.
   const LINES_BEFORE_CHANGE = 2;
   const LINES_AFTER_CHANGE = 1;
   const FOLDED_LINES_MIN = 4;
 
+  const isFirst = $derived(passage === 0);
   const lines = $derived(splitLinesWithEndings(normalized(text)));
   const filled = $derived(lines.flatMap((line, index) => (isBlankLine(line) ? [] : [index])));
   const folded = $derived(filled.slice(isFirst ? 0 : LINES_AFTER_CHANGE, isLast ? undefined : -LINES_BEFORE_CHANGE));
@@ -37,8 +41,8 @@
 </script>
 
 {#snippet excerpt(from: number, to: number)}
-  {const enclosure = $derived(enclosureOf(offsetOf(from), offsetOf(to)))}
-  <div data-continues={from === filled[0] && from === 0 ? enclosure?.is : undefined}>
+  {const enclosure = $derived(structure?.enclosureOf(passage, offsetOf(from), offsetOf(to)))}
+  <div data-continues-table={from === 0 && continuesTable(text, enclosure)}>
     <NoteText text={lines.slice(from, to).join('')} isMarkdown={enclosure !== undefined} {enclosure} />
   </div>
 {/snippet}
@@ -48,11 +52,15 @@
     {#if isUnfolded || folded.length < FOLDED_LINES_MIN}
       {@render excerpt(0, lines.length)}
     {:else}
-      {#if !isFirst}{@render excerpt(0, folded[0] ?? 0)}{/if}
+      {const from = $derived(folded[0] ?? 0)}
+      {const to = $derived(filled.at(-LINES_BEFORE_CHANGE) ?? 0)}
+      {const heading = $derived(isLast ? undefined : structure?.lastHeadingIn(passage, offsetOf(from), offsetOf(to)))}
+      {#if !isFirst}{@render excerpt(0, from)}{/if}
       <button class="inline-s fine-print" type="button" onclick={unfold}>
         <UnfoldVertical size={13} aria-hidden="true" />{t('unchangedLines', { count: folded.length })}
+        {#if heading !== undefined}<strong class="truncate">{visible(heading)}</strong>{/if}
       </button>
-      {#if !isLast}{@render excerpt(filled.at(-LINES_BEFORE_CHANGE) ?? 0, lines.length)}{/if}
+      {#if !isLast}{@render excerpt(to, lines.length)}{/if}
     {/if}
   </div>
 {/if}
@@ -71,6 +79,7 @@
     border: 0;
     border-radius: var(--radius-s);
     background: none;
+    white-space: nowrap;
     cursor: pointer;
   }
   button:hover {

@@ -64,6 +64,11 @@ export function phraseOf(text: string, startsLine: boolean): readonly Part[] {
   return inlinePiecesOf(shown, new Map());
 }
 
+/** Whether the text begins with a row of a table that starts above it. */
+export function continuesTable(text: string, enclosure: Enclosure | undefined): boolean {
+  return enclosure?.is === 'table' && /^.*\|/.test(text);
+}
+
 export function plainTextOf(parts: readonly Part[]): string {
   return parts.map((part) => (typeof part === 'string' ? part : plainTextOf(part.in))).join('');
 }
@@ -90,7 +95,7 @@ function parsed(source: string, enclosure: Enclosure | undefined): readonly Piec
     case 'code':
       return piecesOf(enclosure.head + text).filter((piece) => piece.tag !== 'pre' || piece.in[0] !== '');
     case 'table':
-      return piecesOf(/^.*\|/.test(text) ? enclosure.head + text : text);
+      return piecesOf(continuesTable(text, enclosure) ? enclosure.head + text : text);
     case 'list':
       // Without its parent, an indented item would parse as code.
       return piecesOf(

@@ -4,7 +4,7 @@ import type { t } from './messages.ts';
 export default {
   passages: {
     original: 'Original',
-    was: 'vorher { $text }',
+    originalText: 'Original: { $text }',
     addNothing: 'Nichts hinzufügen',
     removed: 'Entfernt',
     blank: 'Kein Text',

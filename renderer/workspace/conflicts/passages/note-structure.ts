@@ -47,6 +47,13 @@ export class NoteStructure {
     return this.#headings.findLast(({ to }) => to <= start + first.length)?.text;
   }
 
+  /** The passage's last heading, if it ends between the offsets `from` and `to`. */
+  lastHeadingIn(passage: number, from: number, to: number): string | undefined {
+    const start = this.#starts[passage] ?? 0;
+    const last = this.#headings.findLast((heading) => heading.to <= (this.#starts[passage + 1] ?? Infinity));
+    return last !== undefined && last.to > start + from && last.to <= start + to ? last.text : undefined;
+  }
+
   /** `from` and `to` are starts of lines in the normalized passage. */
   enclosureOf(passage: number, from = 0, to?: number): Enclosure {
     const start = this.#starts[passage] ?? 0;

@@ -97,6 +97,9 @@
   .large {
     grid-column: 1 / -1;
   }
+  .large:not(.typed) {
+    padding-block: 0.375rem;
+  }
   .card:hover:not(.typed) {
     border-color: var(--line-strong);
   }
