@@ -65,7 +65,11 @@ test('sixty conflicts are resolved with one person’s prices, and restored', TI
       versions: versionsOf(number),
     }),
   );
-  const note = { bucket: 'Meetings', contentType: 'text/markdown', base: '# Hours\n\nWe open at 9.\n' };
+  const note = {
+    bucket: 'Meetings',
+    contentType: 'text/markdown',
+    base: '# Hours\n\nFrom next week the workshop and the shop open at 9.\n',
+  };
   const [early, late] = [note.base.replace('9', '8'), note.base.replace('9', '10')];
   await writeApart(stage.members, { ...note, key: 'Monday.md', versions: [early, late] });
   await writeApart(stage.members, { ...note, key: 'Old rota.md', versions: [null, late] });
@@ -88,6 +92,7 @@ test('sixty conflicts are resolved with one person’s prices, and restored', TI
     ]),
   );
   await shows('conflict-asked', 'Price: €36.00 or €40.00');
+  await shows('conflict-asked', 'Hours: “…open at 8.” or “…open at 10.”');
   await inspect(page, 'inbox-list');
 
   await checkbox('Select Tyre 2').click();
@@ -112,7 +117,7 @@ test('sixty conflicts are resolved with one person’s prices, and restored', TI
   await shows('safe-apply', 'Resolve 60 conflicts');
   await screenshotThemes(page, 'inbox-sixty');
   await press('Control+Enter');
-  await shows('safe-dialog', '60 items merged.');
+  await shows('safe-dialog', '60 conflicts resolved.');
   await shows('conflict-count', /^3$/);
   await screenshotThemes(page, 'inbox-done');
   await eachLimit(numbers, 10, (number) =>
@@ -130,7 +135,9 @@ test('sixty conflicts are resolved with one person’s prices, and restored', TI
   );
   await press('Enter');
   await shows('conflict-count', '63');
-  await shows('conflict-selection', /60 selected.*Use Ben Ito’s.*Use Cleo Diaz’s/s);
+  await page.reload();
+  await checkbox('Select all in Stock').click();
+  await shows('conflict-selection', /60 selected\s+BI\s+Use Ben Ito’s.*Use Cleo Diaz’s/s);
 
   await page.getByTestId('conflict-title').getByText('Tyre 9', { exact: true }).click();
   await page.getByTestId('merge-save').waitFor();
@@ -222,5 +229,6 @@ test('a long inbox loads pages and renders only visible rows', TIMEOUT, async ()
   });
   await soon(async () => assert.ok((await page.getByTestId('conflict-row').count()) < 60));
   await assertUsable(page, 'long inbox');
+  await screenshot(page, 'inbox-long');
   await close(opened);
 });

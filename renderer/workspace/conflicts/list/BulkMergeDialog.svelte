@@ -2,7 +2,6 @@
   /** The bulk merge dialog: a preview before saving, then the outcome and Undo. */
   import { Undo2 } from '@lucide/svelte';
   import type { Job } from '../../../../main/contract/index.ts';
-  import { visibleTitle } from '../../../../main/shared/meaning/rows.ts';
   import { action } from '../../../client/action.svelte.ts';
   import { errorText } from '../../../client/error-text.ts';
   import Button from '../../../ui/controls/Button.svelte';
@@ -13,6 +12,7 @@
   import { BULK_MAX, type BulkMerge } from './bulk-merge.svelte.ts';
   import BulkMergePreview from './BulkMergePreview.svelte';
   import { t } from './messages.ts';
+  import { getConflictQueue } from './queue.svelte.ts';
 
   interface Props {
     bulk: BulkMerge;
@@ -20,6 +20,7 @@
     onClose: () => void;
   }
   let { bulk, ownName, onClose }: Props = $props();
+  const queue = getConflictQueue();
 
   const NO_COUNTS = { changed: 0, hereOnly: 0, conflicted: 0 };
 
@@ -44,7 +45,7 @@
       case 'saving':
         return t('bulkSaving');
       case 'done':
-        return t('bulkMerged', { count: changed });
+        return t('bulkMerged', { count: changed - conflicted });
       case 'undoing':
         return t('bulkUndoing');
       case 'undone':
@@ -76,7 +77,7 @@
       {#if conflicted > 0}<p>{t('bulkNewVersions', { count: conflicted })}</p>{/if}
       {#if bulk.phase === 'undone' && kept > 0}<p>{t('bulkKept', { count: kept })}</p>{/if}
       {#if failures.length > 0}
-        <p class="failed">{t('bulkFailed', { names: failures.map(({ key }) => visibleTitle(key)).join(', ') })}</p>
+        <p class="failed">{t('bulkFailed', { names: failures.map((name) => queue.titleOf(name)).join(', ') })}</p>
       {/if}
       {#if error}<p class="failed">{errorText(error)}</p>{/if}
       {#if bulk.phase === 'done'}

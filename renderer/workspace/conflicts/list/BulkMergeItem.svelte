@@ -46,11 +46,13 @@
       {#each showsAll ? changes : changes.slice(0, CHANGES_SHOWN) as { decision, kept, discarded } (decision.id)}
         <div class={['change', { passage: decision.kind === 'text' }]}>
           {#if decision.kind === 'whole'}
-            {#if discarded.length === 0}
-              {t('onlyChangedFile')}
-            {:else}
-              {t('discardsFile', { names: writersShort(discarded.flatMap(({ authors }) => authors)) })}
+            {#if kept !== undefined}
+              {discarded.length === 0 ? t('onlyChangedFile') : t('versionBy', { names: bulk.person ?? '' })}
             {/if}
+            {#each discarded as { authors }, at (at)}
+              <span class="visually-hidden">{t('discarded')}</span>
+              <del class="small-print">{t('versionBy', { names: writersShort(authors) })}</del>
+            {/each}
           {:else}
             {#if decision.kind !== 'existence'}<span class="small-print">{decision.label}</span>{/if}
             {#if kept !== undefined}

@@ -12,7 +12,8 @@
   let { model, question }: { model: MergeModel; question: Question } = $props();
 
   /** Values are shortened, so that a long one cannot hide the others. */
-  const CHARS_MAX = 60;
+  const CHARS_MAX = 32;
+  const CONTEXT_WORDS = 2;
   const SOURCE_CHARS_MAX = 2_000;
   const decision: NamedDecision = $derived(question.decisions[0]);
   /** In the order of their authors' avatars. */
@@ -27,10 +28,23 @@
     return authors.map(writerShort).toSorted(compareNames)[0] ?? '';
   }
 
+  /** The number of words to omit, so that long passages start shortly before their first difference. */
+  const wordsOmitted = $derived.by(() => {
+    const [first = [], ...others] = options.flatMap(({ cells: [cell] }) =>
+      cell?.is === 'value' ? [wordsOf(String(cell.value))] : [],
+    );
+    const differs = first.findIndex((word, at) => others.some((words) => words[at] !== word));
+    const shared = differs < 0 ? first.length : differs;
+    return others.length > 0 && shared > 2 * CONTEXT_WORDS ? shared - CONTEXT_WORDS : 0;
+  });
+
+  function wordsOf(passage: string): readonly string[] {
+    const source = passage.slice(0, SOURCE_CHARS_MAX);
+    return (decision.enclosure === undefined ? source : plainTextOf(phraseOf(source, true))).trim().split(/\s+/);
+  }
+
   function quoted(passage: string): string {
-    const words =
-      decision.enclosure === undefined ? passage : plainTextOf(phraseOf(passage.slice(0, SOURCE_CHARS_MAX), true));
-    const line = words.trim().replace(/\s+/g, ' ');
+    const line = (wordsOmitted > 0 ? '…' : '') + wordsOf(passage).slice(wordsOmitted).join(' ');
     if (line === '') return t('empty');
     return t('quoted', { text: visibleText(line.length > CHARS_MAX ? `${line.slice(0, CHARS_MAX)}…` : line) });
   }

@@ -36,6 +36,9 @@ export function planMerge(summary: ConflictSummary | 'unavailable', person: stri
     if (column === undefined) return 'no-version';
     if (others.length > 0) return 'several-versions';
   }
+  // Two people who each took one from a count entered the same number. A preview could not show the lost change.
+  if (model.decisions.some(({ verdict }) => verdict.state === 'choose' && verdict.why === 'same-number'))
+    return 'open-questions';
   const choices = column === undefined ? {} : answersFrom(model, {}, column);
   const outcome = computeMergeOutcome(model, choices);
   if (!outcome.ready) return 'open-questions';

@@ -40,7 +40,7 @@ export default {
     useTheirs: 'Von { $name } übernehmen',
     useMineTitle: 'Ihre Änderungen übernehmen',
     useTheirsTitle: 'Änderungen von { $name } übernehmen',
-    useReview: 'Durchgestrichene Änderungen werden verworfen. Alle anderen bleiben erhalten.',
+    useReview: 'Nur die durchgestrichenen Werte werden verworfen.',
     bulkSkipped: `{ $count ->
       [one] { $count } Konflikt wurde übersprungen.
      *[other] { $count } Konflikte wurden übersprungen.
@@ -65,7 +65,7 @@ export default {
     discarded: 'Verworfen:',
     keep: 'Behalten',
     delete: 'Löschen',
-    discardsFile: 'Verwirft die Version von { $names }',
+    versionBy: 'Version von { $names }',
     showMoreChanges: '{ $count } weitere anzeigen',
     showLess: 'Weniger anzeigen',
     cancel: 'Abbrechen',
@@ -90,8 +90,8 @@ export default {
     progress: '{ $done } von { $total }',
     progressLabel: 'Fortschritt',
     bulkMerged: `{ $count ->
-      [one] { $count } Element zusammengeführt.
-     *[other] { $count } Elemente zusammengeführt.
+      [one] { $count } Konflikt gelöst.
+     *[other] { $count } Konflikte gelöst.
     }`,
     bulkSavedLocally: `{ $count ->
       [one] { $count } Element ist nur auf diesem Gerät gespeichert und wird synchronisiert, sobald andere Geräte online sind.

@@ -37,7 +37,7 @@ export const t = translator('conflictList', {
   useTheirs: 'Use { $name }’s',
   useMineTitle: 'Use your changes',
   useTheirsTitle: 'Use { $name }’s changes',
-  useReview: 'Crossed-out changes will be discarded. All other changes are kept.',
+  useReview: 'Only the crossed-out values will be discarded.',
   bulkSkipped: `{ $count ->
     [one] { $count } conflict was skipped.
    *[other] { $count } conflicts were skipped.
@@ -62,7 +62,7 @@ export const t = translator('conflictList', {
   discarded: 'Discarded:',
   keep: 'Keep',
   delete: 'Delete',
-  discardsFile: 'Discards the version by { $names }',
+  versionBy: 'Version by { $names }',
   showMoreChanges: 'Show { $count } more',
   showLess: 'Show less',
   cancel: 'Cancel',
@@ -87,8 +87,8 @@ export const t = translator('conflictList', {
   progress: '{ $done } of { $total }',
   progressLabel: 'Progress',
   bulkMerged: `{ $count ->
-    [one] { $count } item merged.
-   *[other] { $count } items merged.
+    [one] { $count } conflict resolved.
+   *[other] { $count } conflicts resolved.
   }`,
   bulkSavedLocally: `{ $count ->
     [one] { $count } item is saved only on this device and will sync when other devices are online.

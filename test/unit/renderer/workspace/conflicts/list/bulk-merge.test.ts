@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { setImmediate } from 'node:timers/promises';
 import type { ApiEvent, ConflictPage, ConflictRow, Job, Params } from '../../../../../../main/contract/index.ts';
 import { FakeApi } from '../fake-api.ts';
-import { json, reading } from '../support.ts';
+import { counts, json, reading } from '../support.ts';
 
 const { BulkMerge, BULK_MAX } =
   await import('../../../../../../renderer/workspace/conflicts/list/bulk-merge.svelte.ts');
@@ -137,6 +137,17 @@ test('a conflict that the person’s version does not settle is skipped', async 
   assert.deepEqual(
     bulk.skipped.map(({ reason }) => reason),
     Object.keys(fakes),
+  );
+});
+
+test('equal changes of a count are skipped, because one would be lost unseen', async () => {
+  const fake = new FakeApi([json('ada:1', { a: 0, b: 2 }), json('bo:1', { a: 0, b: 1 })], BASE);
+  const { bulk, jobs, queue } = setUp({ fake }, BO);
+  Object.assign(jobs, { schema: () => Promise.resolve({ columns: counts('a'), views: [] }) });
+  await bulk.preview(queue.rows);
+  assert.deepEqual(
+    bulk.skipped.map(({ reason }) => reason),
+    ['open-questions'],
   );
 });
 
