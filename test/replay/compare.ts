@@ -1,13 +1,9 @@
-/** Finds the differences between a recorded answer and today's. New fields and new last columns are no differences. */
+/** Finds the differences between a recorded answer and today's. New fields are no differences. */
 import type { Json } from './normalize.ts';
-
-/** Separates the cells of a table. The player reduces all padding to this. */
-export const CELL_GAP = '  ';
 
 /** Returns one line for each difference, as `path: recorded → today`. */
 export function differences(recorded: Json, today: Json | undefined, path = ''): string[] {
-  if (Array.isArray(recorded) && Array.isArray(today))
-    return listDifferences(recorded, path === 'stdout' ? withoutNewColumns(recorded, today) : today, path);
+  if (Array.isArray(recorded) && Array.isArray(today)) return listDifferences(recorded, today, path);
   if (isObject(recorded) && isObject(today))
     return Object.entries(recorded).flatMap(([name, value]) =>
       differences(value, today[name], path === '' ? name : `${path}.${name}`),
@@ -33,16 +29,4 @@ function listDifferences(recorded: Json[], today: Json[], path: string): string[
   while (start + end < shorter && isSame(-end - 1)) end += 1;
   const middle = (list: Json[]): Json[] => list.slice(start, list.length - end);
   return [difference(`${path}.${start}`, middle(recorded), middle(today))];
-}
-
-/** A table begins at a line that has gained cells at its end, and ends at an empty line. */
-function withoutNewColumns(recorded: Json[], today: Json[]): Json[] {
-  let hasNewColumns = false;
-  return today.map((line, at) => {
-    const [old, above = ''] = [recorded[at], recorded[at - 1]];
-    if (typeof line !== 'string' || typeof old !== 'string') return line;
-    const isLonger = line.startsWith(old + CELL_GAP);
-    if (typeof above === 'string' && !above.includes(CELL_GAP)) hasNewColumns = isLonger && old.includes(CELL_GAP);
-    return hasNewColumns && isLonger ? old : line;
-  });
 }

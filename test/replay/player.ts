@@ -2,13 +2,20 @@
 import { execFile, fork, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdir, readFile, realpath, writeFile } from 'node:fs/promises';
-import { get, type IncomingMessage } from 'node:http';
+import { createServer, get, type IncomingMessage, type Server } from 'node:http';
 import { dirname, join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { PATIENCE_MS } from '../patience.ts';
-import { removeDir, startMember, temporaryDir, until, type RunningMember } from '../cluster/harness/member-harness.ts';
+import {
+  removeDir,
+  socketOf,
+  startMember,
+  temporaryDir,
+  until,
+  type RunningMember,
+} from '../cluster/harness/member-harness.ts';
 import type { CommandRequest, CommandResult } from './command-host.ts';
-import { CELL_GAP } from './compare.ts';
+import { compileProgram } from './compile.ts';
 import { decode, normalize, SUMMARIES, type Json } from './normalize.ts';
 import { ClientProgram, RunningCommand, type ClientExports } from './programs.ts';
 import type { Script, Step } from './script.ts';
@@ -44,6 +51,10 @@ export class Product {
 
   client(): Promise<ClientExports> {
     return import(pathToFileURL(join(this.#root, 'main/client/index.ts')).href) as Promise<ClientExports>;
+  }
+
+  compile(project: string, name: string): Promise<Json> {
+    return compileProgram(this.#root, project, name);
   }
 
   command(request: CommandRequest): Promise<CommandResult> {
@@ -113,6 +124,7 @@ class Player {
   readonly #variables = new Map<string, string>();
   readonly #known = new Map<string, string>();
   readonly #commands: RunningCommand[] = [];
+  readonly #mocks: Server[] = [];
   #program: ClientProgram | undefined;
   #current = '';
   /** The output of the latest `watch` or `spawn`. */
@@ -127,7 +139,8 @@ class Player {
 
   async close(): Promise<void> {
     this.#program?.close();
-    for (const command of this.#commands) command.close();
+    for (const mock of this.#mocks) mock.close();
+    await Promise.all(this.#commands.map((command) => command.close()));
     await Promise.all([...this.#members.values()].map((member) => member.kill()));
     await removeDir(this.#dir);
   }
@@ -136,7 +149,9 @@ class Player {
   async run(step: Step): Promise<Json | undefined> {
     const [verb = '', ...words] = step.words.map((word) => this.#expand(word));
     const [first = '', ...others] = words;
+    if (verb === 'compile') return this.#product.compile(join(this.#dir, first), first);
     if (verb === 'start') await this.#start(first, others);
+    else if (verb === 'mock') await this.#mock(first, JSON.parse(others.join(' ')) as Answers);
     else if (verb === 'on') this.#current = first;
     else if (verb === 'stop') await this.#members.get(first)?.stop();
     else if (verb === 'write') await this.#write(first, await this.#bytes(others[0]));
@@ -170,7 +185,11 @@ class Player {
       }).catch((cause: unknown) => {
         throw new Error(`the last answer was ${JSON.stringify(outcome.rest)}`, { cause });
       });
-    const { code, rest, bytes } = outcome;
+    const { code, bytes } = outcome;
+    const output = verb === 'ringleaf' ? 'stdout' : 'body';
+    const rest = { ...outcome.rest, ...(modifiers.includes('json') && { [output]: decode(bytes, true) }) };
+    for (const pattern of given('match'))
+      rest[output] = unpad(Buffer.from(bytes).toString()).match(new RegExp(pattern, 'gm'));
     if (file !== undefined) await this.#write(file, bytes);
     for (const capture of given('set')) {
       const [name = '', path = ''] = capture.split('=');
@@ -178,7 +197,6 @@ class Player {
     }
     for (const capture of given('random')) this.#known.set(valueAt(rest, capture), `<${capture.split('.').at(-1)}>`);
     if (modifiers.includes('unrecorded')) return undefined;
-    const output = verb === 'ringleaf' ? 'stdout' : 'body';
     const summarized = summary === undefined ? rest : { ...rest, [output]: summaryOf(summary, bytes) };
     const random = { known: this.#known, fields: given('any').flatMap((names) => names.split(',')) };
     return { ...code, ...(normalize(summarized, random) as Answers) };
@@ -210,6 +228,15 @@ class Player {
       .set(`${name}.port`, String(member.port))
       .set(`${name}.token`, member.token);
     this.#known.set(member.memberId, `<member ${name}>`);
+    this.#current = name;
+  }
+
+  /** Serves fixed answers by path on the socket of the member `name`, and `{}` for other paths. */
+  async #mock(name: string, answers: Answers): Promise<void> {
+    await mkdir(join(this.#dir, name));
+    const server = createServer(({ url = '' }, response) => response.end(JSON.stringify(answers[url] ?? {})));
+    this.#mocks.push(server);
+    await once(server.listen(socketOf(join(this.#dir, name))), 'listening');
     this.#current = name;
   }
 
@@ -283,15 +310,18 @@ class Player {
       ? this.#product.spawn(request)
       : this.#product.command(request));
     const output = decode(stdout, argv.includes('--json') || argv[0] === 'export');
-    // The width of a column can depend on random values.
-    const unpadded = (line: Json): Json =>
-      typeof line === 'string' ? line.replaceAll(/(?<=\S) {2,}/g, CELL_GAP) : line;
+    const unpadded = (line: Json): Json => (typeof line === 'string' ? unpad(line) : line);
     return {
       code: { exit },
       rest: { stdout: Array.isArray(output) ? output.map(unpadded) : output, stderr: decode(stderr, false) },
       bytes: stdout,
     };
   }
+}
+
+/** Reduces the padding of cells to two spaces, because the width of a column can depend on random values. */
+function unpad(text: string): string {
+  return text.replaceAll(/(?<=\S) {2,}/g, '  ');
 }
 
 function contents(bytes: Uint8Array, isJson = false): Outcome {

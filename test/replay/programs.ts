@@ -89,8 +89,8 @@ export class RunningCommand {
     return JSON.stringify({ ...response(), id: undefined });
   }
 
-  close(): void {
-    this.#child.kill();
+  async close(): Promise<void> {
+    if (this.#child.kill('SIGKILL')) await once(this.#child, 'exit');
   }
 }
 

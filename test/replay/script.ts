@@ -1,9 +1,10 @@
 /** Reads the scripts in `scripts/`. README.md in this folder describes their syntax. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import type { Json } from './normalize.ts';
 
 /** The recorded releases, oldest first. */
-export const RELEASES: readonly string[] = ['8983cfe2', 'b48c349a', 'd6e6b334', 'b5f3b76e'];
+export const RELEASES: readonly string[] = ['8983cfe2', 'b48c349a', 'd6e6b334', 'b5f3b76e', 'fcc70895'];
 
 export interface Step {
   /** The line, with a number if the script repeats it. */
@@ -53,6 +54,10 @@ function unquote(word: string): string {
   return word.startsWith("'")
     ? word.slice(1, -1).replaceAll(/\\(.)/g, (all, one: string) => ESCAPES[one] ?? all)
     : word;
+}
+
+export function readAnswers(release: string, script: string): Record<string, Json> {
+  return JSON.parse(readFileSync(answersPath(release, script), 'utf8')) as Record<string, Json>;
 }
 
 export function answersPath(release: string, script: string): string {

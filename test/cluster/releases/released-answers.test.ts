@@ -2,12 +2,11 @@
 // @slow
 /** Replays the scripts in `test/replay` and compares the answers with those that the releases gave. */
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, describe, test } from 'node:test';
 import { accepted, differenceLines, paragraphs, SEPARATOR } from '../../replay/accepted.ts';
-import { play, Product, type Answers } from '../../replay/player.ts';
-import { answersPath, readScripts } from '../../replay/script.ts';
+import { play, Product } from '../../replay/player.ts';
+import { readAnswers, readScripts } from '../../replay/script.ts';
 import { LAUNCHER } from '../harness/member-harness.ts';
 
 const scripts = readScripts();
@@ -32,7 +31,7 @@ describe('the answers of earlier releases', { concurrency: 3 }, () => {
       const today = await play(product, script);
       const found = new Set<string>();
       for (const release of script.releases) {
-        const recorded = JSON.parse(readFileSync(answersPath(release, script.name), 'utf8')) as Answers;
+        const recorded = readAnswers(release, script.name);
         assert.deepEqual(Object.keys(today), Object.keys(recorded), `run "npm run record -- ${script.name}"`);
         for (const line of differenceLines(script.name, recorded, today)) found.add(line);
       }

@@ -3,7 +3,6 @@
 /** Runs the real code of earlier releases beside this one: that of 8983cfe2, unless a test names another. */
 import assert from 'node:assert/strict';
 import { randomBytes, randomUUID } from 'node:crypto';
-import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, afterEach, before, test } from 'node:test';
 import { fileURLToPath } from 'node:url';
@@ -14,8 +13,8 @@ import { provideRelease } from '../../provide/release.ts';
 import { accepted, differenceLines } from '../../replay/accepted.ts';
 import { differences } from '../../replay/compare.ts';
 import type { Json } from '../../replay/normalize.ts';
-import { play, Product, type Answers } from '../../replay/player.ts';
-import { answersPath, readScripts, RELEASES } from '../../replay/script.ts';
+import { play, Product } from '../../replay/player.ts';
+import { readAnswers, readScripts, RELEASES } from '../../replay/script.ts';
 import { databaseBytes, partFilesOf } from '../../unit/storage/parts/part-samples.ts';
 import {
   LAUNCHER,
@@ -108,7 +107,7 @@ for (const script of readScripts().filter(({ name }) => name.startsWith('client'
     test(`the client of ${commit} gets its recorded answers to "${script.name}" from this member`, async (t) => {
       const product = new Product(await provideRelease(commit), LAUNCHER);
       t.after(() => product.close());
-      const recorded = JSON.parse(readFileSync(answersPath(commit, script.name), 'utf8')) as Answers;
+      const recorded = readAnswers(commit, script.name);
       const found = differenceLines(script.name, recorded, await play(product, script));
       const unexplained = found.filter((line) => !accepted.includes(line));
       assert.deepEqual(unexplained, []);
@@ -145,6 +144,7 @@ for (const commit of RELEASES)
 for (const [commit, level] of [
   ['d6e6b334', 2],
   ['b5f3b76e', 3],
+  ['fcc70895', 3],
 ] as const)
   test(`beside release ${commit}, each member continues the other’s work at level ${level}, and restores its backup`, () =>
     continuesWork(commit, level));

@@ -1,6 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { differences } from '../../replay/compare.ts';
+import { pipedCommands } from '../../replay/coverage.ts';
+import type { Answers } from '../../replay/player.ts';
+import { readAnswers, readScripts, RELEASES } from '../../replay/script.ts';
 
 test('a new field is no difference, unlike a changed or missing field and a new item', () => {
   assert.deepEqual(differences({ keys: [{ key: 'a' }] }, { keys: [{ key: 'a', size: 1 }], next: 'a' }), []);
@@ -11,10 +14,20 @@ test('a new field is no difference, unlike a changed or missing field and a new 
   assert.deepEqual(differences({ keys: ['a', 'c'] }, { keys: ['a', 'b', 'c'] }), ['keys.1: [] → ["b"]']);
 });
 
-test('a table may gain columns only at its end', () => {
-  const compare = (...stdout: string[]) => differences({ stdout: ['name  role', 'a  founder', 'done'] }, { stdout });
-  assert.deepEqual(compare('name  role  zone', 'a  founder  hall', 'done'), []);
-  assert.equal(compare('name  zone  role', 'a  hall  founder', 'done').length, 2);
-  assert.equal(compare('name  role', 'a  founder  hall', 'done').length, 1);
-  assert.equal(compare('name  role', 'a  founder', 'done  twice').length, 1);
+test('a new column of piped output is a difference, even at the end', () => {
+  assert.deepEqual(differences({ stdout: ['name  role'] }, { stdout: ['name  role  zone'] }), [
+    'stdout.0: "name  role" → "name  role  zone"',
+  ]);
+});
+
+test('the replay has the piped output of every released command', () => {
+  const release = RELEASES.at(-1) ?? assert.fail();
+  const help = readAnswers(release, 'commands')['ringleaf help'] as { stdout: Answers };
+  const released = Object.keys(help.stdout);
+  assert.ok(released.includes('duplicate-folder'), 'the summary of the help lacks commands');
+  const covered = readScripts()
+    .filter(({ releases }) => releases.includes(release))
+    .flatMap(({ name, steps }) => pipedCommands(steps, readAnswers(release, name)));
+  const missing = released.filter((name) => !covered.includes(name));
+  assert.deepEqual(missing, [], `add a successful step without --json to a script for: ${missing.join(', ')}`);
 });
