@@ -1,5 +1,6 @@
 /** The tables of a sample joinery. Each is one of the window's ready tables, filled with rows. */
 import type { ColumnSpec, TableSchema } from '../contract/index.ts';
+import { FOLDER_SETTINGS } from '../data/folders/everywhere.ts';
 import { bookingsTable, readyTable, stockTable, suppliersTable } from '../shared/ready-tables/schemas.ts';
 import { DAY_MS } from '../shared/time-of-day.ts';
 import type { SampleMember } from './sample-member.ts';
@@ -128,6 +129,8 @@ async function writeTable(
   rows: Rows,
 ): Promise<void> {
   const [first] = members;
+  // Every member writes rows at once, so none can wait for gossip to bring the settings.
+  for (const member of members) await member.json('PUT', `/v1/buckets/${bucket}`, FOLDER_SETTINGS);
   await first.json('PUT', `/v1/buckets/${bucket}/columns`, { columns });
   await first.json('PUT', `/v1/buckets/${bucket}/views`, { views });
   for (const [key, row] of Object.entries(rows)) {

@@ -12,6 +12,8 @@ import type { EverywhereOffer } from '../../contract/index.ts';
 
 /** The write quorum is two, because a majority of fifty laptops is seldom awake. */
 const EVERYWHERE = { n: 'all', w: 2 } as const;
+/** How a folder or table that a window creates differs from the default settings. */
+export const FOLDER_SETTINGS = { ...EVERYWHERE, merging: 'auto' } as const;
 /** An empty bucket whose settings record that the team has answered the offer. Every release accepts this name. */
 export const ASKED_BUCKET = 'Ringleaf: every device';
 /** Time limit for adding up the size of the folders. */
@@ -28,7 +30,7 @@ export async function isNewBucket(engine: KeyEngine, bucket: string): Promise<bo
  */
 export async function beginBucket(engine: KeyEngine, bucket: string): Promise<BucketSettings> {
   if (await isNewBucket(engine, bucket)) {
-    const settings = { ...DEFAULT_SETTINGS, ...EVERYWHERE, merging: 'auto' } as const;
+    const settings = { ...DEFAULT_SETTINGS, ...FOLDER_SETTINGS };
     expect(await engine.execute({ kind: 'import-bucket', bucket, settings, dryRun: false }), 'bucket-imported');
   }
   return engine.bucketSettings(bucket);
