@@ -13,7 +13,6 @@ import { leaveOutUnmet, needsOf } from '../runner/needs.ts';
 import { type Entry, Report } from '../runner/report.ts';
 import { runSelection } from '../runner/schedule.ts';
 import { findTests, selectTier } from '../runner/selection.ts';
-import { isWine } from '../systems.ts';
 
 const EVERY_TIER = [
   'contract',
@@ -27,9 +26,6 @@ const EVERY_TIER = [
 
 /** An interruption loses the results of the running groups, so a run with a journal has smaller groups. */
 const JOURNAL_GROUP_FILES_MAX = 16;
-
-/** These load Vite's native module, of which a checkout on Linux has no Windows build. */
-const NOT_UNDER_WINE = ['test/unit/main/scripts/strip-spaces.test.ts'];
 
 const { values, positionals } = parseArgs({ allowPositionals: true, options: { journal: { type: 'string' } } });
 const { journal } = values;
@@ -49,9 +45,7 @@ class JournalledReport extends Report {
   }
 }
 
-const named = findTests(positionals).filter((file) => !file.startsWith('test/e2e/'));
-const names = named.filter((file) => isWine && NOT_UNDER_WINE.includes(file));
-const tests = named.filter((file) => !names.includes(file));
+const tests = findTests(positionals).filter((file) => !file.startsWith('test/e2e/'));
 const selection = selectTier(tests, 'quick', [...positionals, ...findTests(EVERY_TIER)]);
 const { unmet } = await surveyNeeds(
   new Set([...selection.parts].flatMap(([file, part]) => needsOf(file, part))),
@@ -67,5 +61,6 @@ await runSelection(
   report,
   journal === undefined ? undefined : JOURNAL_GROUP_FILES_MAX,
 );
-const unselected = names.length === 0 ? [] : [{ summary: "Tests that need Vite's native module for Windows.", names }];
-process.exitCode = report.summarize({ unmet: omissions, unselected, substitute: undefined, isStrict: false }) ? 0 : 1;
+process.exitCode = report.summarize({ unmet: omissions, unselected: [], substitute: undefined, isStrict: false })
+  ? 0
+  : 1;

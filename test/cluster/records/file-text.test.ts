@@ -72,7 +72,7 @@ test('the text of a large file is stored beside its parts, and goes with them', 
 });
 
 // @tier ci
-test('a Word file is imported as a note, although the build omits JSZip', TIMEOUT, async () => {
+test('a Word file is imported as a note', TIMEOUT, async () => {
   const namespace = 'http://schemas.openxmlformats.org/wordprocessingml/2006/main';
   const content = '<w:body><w:p><w:r><w:t>Grease the spindle</w:t></w:r></w:p></w:body>';
   const body = zipWith({
