@@ -52,11 +52,11 @@ const singleIcons: Plugin = {
 };
 
 /**
- * Files that pdf.js loads by name on demand, with their licences: a JPEG 2000 decoder, CJK character maps, and two
- * symbol fonts that systems lack.
+ * Files that pdf.js loads by name on demand, with their licences: the decoders of JPEG 2000, JBIG2 and fax images,
+ * CJK character maps, and two symbol fonts that systems lack.
  */
 const PDF_PARTS = [
-  { from: 'wasm', to: 'pdf', names: /^openjpeg_nowasm_fallback\.js$|^LICENSE\w*_OPENJPEG$/ },
+  { from: 'wasm', to: 'pdf', names: /^(?:openjpeg|jbig2)_nowasm_fallback\.js$|^LICENSE\w*_(?:OPENJPEG|JBIG2)$/ },
   { from: 'cmaps', to: 'pdf/cmaps', names: /\.bcmap$|^LICENSE$/ },
   { from: 'standard_fonts', to: 'pdf/fonts', names: /^Foxit(?:Dingbats|Symbol)\.pfb$|^LICENSE_FOXIT$/ },
 ];

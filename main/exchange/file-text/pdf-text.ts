@@ -1,4 +1,5 @@
 /** Extracts the text of a PDF with pdf.js. No script of the PDF runs, and nothing is rendered. */
+import '../../base/runtime/older-node.ts';
 import { readdir, readFile } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
 import type * as PdfJs from 'pdfjs-dist/legacy/build/pdf.mjs';
@@ -11,23 +12,27 @@ const CMAPS = new URL(
   import.meta.url,
 );
 
-/** The predefined encodings of Chinese, Japanese and Korean fonts. */
-class CMapReaderFactory {
-  async fetch({ name }: { readonly name: string }): Promise<{ cMapData: Uint8Array; isCompressed: true }> {
-    const file = fileURLToPath(new URL(`${encodeURIComponent(name)}.bcmap`, CMAPS));
-    return { cMapData: new Uint8Array(await readFile(file)), isCompressed: true };
+/** Loads the predefined encodings of Chinese, Japanese and Korean fonts. Text needs no font programs or decoders. */
+class BinaryDataFactory {
+  async fetch({ kind, filename }: { readonly kind: string; readonly filename: string }): Promise<Uint8Array> {
+    if (kind !== 'cMapUrl') throw new Error(`${filename} is not a character map.`);
+    return new Uint8Array(await readFile(fileURLToPath(new URL(encodeURIComponent(filename), CMAPS))));
   }
 }
 
+// Node 20 lacks this method. pdf.js uses it only to shorten the buffers of fonts.
+const buffers: ArrayBuffer & { transferToFixedLength?: (length: number) => ArrayBuffer } = ArrayBuffer.prototype;
+buffers.transferToFixedLength ??= function (this: ArrayBuffer, length) {
+  return this.slice(0, length);
+};
+
 /** Yields the text of each page. */
 export async function* pdfText(data: Uint8Array): AsyncGenerator<string, void> {
-  // pdf.js creates a matrix when it loads, but uses it only for drawing.
-  Object.assign(globalThis, { DOMMatrix: Object });
   // Once the parser is loaded, pdf.js runs it in this thread.
   await importPart('pdf.worker');
   const { getDocument } = (await importPart('pdf')) as typeof PdfJs;
-  const fonts = { disableFontFace: true, useSystemFonts: false, useWorkerFetch: false, CMapReaderFactory };
-  const task = getDocument({ data, ...fonts, isEvalSupported: false, useWasm: false, verbosity: 0 });
+  const fonts = { disableFontFace: true, useSystemFonts: false, useWorkerFetch: false, BinaryDataFactory };
+  const task = getDocument({ data, ...fonts, useWasm: false, verbosity: 0 });
   try {
     const pdf = await task.promise;
     for (let number = 1; number <= pdf.numPages; number += 1) {

@@ -10,7 +10,7 @@ import { TIMEOUT } from '../../patience.ts';
 import { writeApart } from '../harness/apart.ts';
 import { assertAccessible, close, goTo } from '../harness/browser.ts';
 import { hostilePdf } from '../harness/hostile-pdf.ts';
-import { bilevelPdf, scannedPdf } from '../harness/scanned-pdf.ts';
+import { bilevelPdf, faxPdf, scannedPdf } from '../harness/scanned-pdf.ts';
 import { ALONE, setStage } from '../harness/stage.ts';
 import { screenshotThemes } from '../harness/story.ts';
 
@@ -133,6 +133,17 @@ test('a 600 dpi scan is drawn; omitted pictures are reported', TIMEOUT, async ()
   }
   await screenshotThemes(page, 'file-picture-left-out');
   await assertAccessible(page, 'a PDF with a picture left out');
+  await close(opened);
+});
+
+test('a scan in the fax encoding is drawn', TIMEOUT, async () => {
+  const headers = { 'content-type': 'application/pdf' };
+  await stage.member().ask('PUT', '/v1/buckets/art/keys/Fax.pdf', { headers, body: faxPdf() });
+  const opened = await stage.open('#/keys/art');
+  const { page } = opened;
+  await page.evaluate(() => Object.defineProperty(navigator, 'pdfViewerEnabled', { value: false }));
+  await goTo(page, '#/keys/art/Fax.pdf');
+  assert.deepEqual(await shadesOf(page.locator('canvas[data-state=drawn]')), [0, 255]);
   await close(opened);
 });
 

@@ -42,6 +42,6 @@ export async function printedPages(page: Page): Promise<readonly PrintedPage[]> 
       },
     });
   }
-  await document.destroy();
+  await document.loadingTask.destroy();
   return pages;
 }

@@ -37,6 +37,14 @@ export function bilevelPdf(pictures: readonly BilevelPicture[]): Buffer {
   return pdfOf(pictures.length, (page, add) => objectOf(pictures[page]!, add));
 }
 
+/** One page in the fax encoding CCITT Group 4, black on the left and white on the right. */
+export function faxPdf(): Buffer {
+  // The first row has runs of 0 white, 8 black and 8 white pixels. Each further row repeats it with the bits 111.
+  const stream = Buffer.from('26a2fffffffffffe', 'hex');
+  const filter = '/Filter /CCITTFaxDecode /DecodeParms <</K -1 /Columns 16 /Rows 16 /EndOfBlock false>>';
+  return pdfOf(1, () => ({ dictionary: `${grayImage(16, 16, 1)} ${filter}`, stream }));
+}
+
 function grayImage(width: number, height: number, bits: number): string {
   return `/Type /XObject /Subtype /Image /Width ${width} /Height ${height} /ColorSpace /DeviceGray /BitsPerComponent ${bits}`;
 }

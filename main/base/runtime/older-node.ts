@@ -1,7 +1,4 @@
-/**
- * Polyfills `Promise.withResolvers`, which the member and libp2p use and Node 20 lacks. Import this before anything
- * that starts a member.
- */
+/** Polyfills `Promise.withResolvers`, which Node 20 lacks. Import this before the member, libp2p or pdf.js. */
 function withResolvers<T>(): PromiseWithResolvers<T> {
   let settle: Pick<PromiseWithResolvers<T>, 'resolve' | 'reject'> | undefined;
   const promise = new Promise<T>((resolve, reject) => (settle = { resolve, reject }));
