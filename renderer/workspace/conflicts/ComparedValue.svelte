@@ -22,8 +22,20 @@
   const text = $derived(short.text);
   const isChanged = $derived(against !== undefined && against !== view.text);
   const parts = $derived(
-    view.shape === 'text' && isChanged && isWords ? wordDiff(against?.slice(0, charsMax) ?? '', text) : [],
+    view.shape === 'text' && isChanged && isWords
+      ? wordDiff(against?.slice(0, charsMax) ?? '', text).flatMap(withoutOuterSpace)
+      : [],
   );
+
+  type Part = ReturnType<typeof wordDiff>[number];
+
+  /** A mark begins and ends at a word, unless only white space has changed. */
+  function withoutOuterSpace(part: Part): Part[] {
+    const words = part.text.trim();
+    if (!part.changed || words === '') return [part];
+    const [before = '', after = ''] = part.text.split(words);
+    return [before, words, after].map((piece) => ({ text: piece, changed: piece === words }));
+  }
 </script>
 
 {#if text === ''}

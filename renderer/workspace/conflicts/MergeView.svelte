@@ -79,6 +79,11 @@
     if (isFocusFree() && merge.focused !== null) focusPlace(root, merge.focused);
   }
 
+  function loadNewer(): void {
+    merge.loadNewer();
+    if (merge.focused !== null) void focus(merge.focused);
+  }
+
   function leave(): void {
     app.router.go({ screen: 'inbox' });
   }
@@ -138,7 +143,7 @@
   <MergeHeader place={place + 1} count={rows.length} onNext={next} {onAsk} />
   {#if open && merge.model !== null}
     <div class="middle pane-column">
-      <MergeBanners />
+      <MergeBanners onLoadNewer={loadNewer} />
       <div class="panes">
         <div class="comments" data-scrolls>
           <h2 class="visually-hidden">{t('askText')}</h2>
@@ -156,7 +161,7 @@
       <MergeFooter onLeave={leave} onQuestion={() => nextOpen(merge, moves)} />
     {/if}
   {:else}
-    <MergeBanners />
+    <MergeBanners onLoadNewer={loadNewer} />
     {#if merge.phase === 'calm'}
       <EmptyState title={t('noConflict')} text={t('noConflictText')}>
         {#snippet icon()}<CircleCheck />{/snippet}

@@ -7,6 +7,9 @@ import type { ClockEvidence } from './model/clock-evidence.ts';
 import { visibleText } from '../../../main/shared/visible.ts';
 import { truncateValueView, type Links } from '../../content/columns/values/value-view.ts';
 import { variantView } from './decision-view.ts';
+import { textIn } from '../../../main/shared/merge/text-merge.ts';
+import { summaryOf } from './passages/excerpt.ts';
+import type { NamedDecision } from './model/merge-model.ts';
 import type { Question } from './model/questions.ts';
 import { t } from './messages.ts';
 
@@ -25,11 +28,14 @@ export function reasonText({ decisions: [{ verdict }, end] }: Question): string 
 
 /** An answer as a short line of text. `cells` has one value for each decision of the question. */
 export function cellsText({ decisions }: Question, cells: readonly Cell[], links: Links): string {
-  const texts = decisions.map((decision, at) => {
+  const texts = decisions.map((decision: NamedDecision, at) => {
     const cell = cells[at];
     if (cell?.is !== 'value') return t(decision.base?.is === 'value' ? 'removed' : 'empty');
-    const { text } = truncateValueView(variantView(cell.value, decision, links), SUMMARY_CHARS_MAX);
-    return visibleText(text.trim()) || t('empty');
+    const { kind, base, enclosure } = decision;
+    const value =
+      kind === 'text' ? summaryOf(textIn(cell), base === undefined ? [] : [textIn(base)], enclosure) : cell.value;
+    const { text } = truncateValueView(variantView(value, decision, links), SUMMARY_CHARS_MAX);
+    return visibleText(text.trim()) || t(kind === 'text' ? 'removed' : 'empty');
   });
   return texts.join(' – ');
 }

@@ -63,7 +63,7 @@ export default {
     }`,
     you: 'Sie',
     moreActions: 'Weitere Aktionen',
-    answerFrom: 'Rest mit Änderungen von { $name } lösen',
+    answerFrom: 'Rest lösen mit den Änderungen von',
     wholeVersionOpen: 'Ganze Version übernehmen…',
     wholeVersion: 'Ganze Version übernehmen',
     useVersion: 'Version übernehmen',

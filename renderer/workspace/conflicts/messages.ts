@@ -56,7 +56,7 @@ export const t = translator('conflicts', {
   nameAndMore: '{ $name } and { $count } more',
   you: 'you',
   moreActions: 'More actions',
-  answerFrom: 'Resolve the rest with changes by { $name }',
+  answerFrom: 'Resolve the rest with changes by',
   wholeVersionOpen: 'Use an entire version…',
   wholeVersion: 'Use an entire version',
   useVersion: 'Use this version',

@@ -139,7 +139,7 @@ test('one of four versions answers the rest, and a whole version says what it di
   assert.equal(await question(page, 'Price').getByRole('radio').count(), 4);
   await inspect(page, 'merge-four');
   await page.getByTestId('merge-menu').click();
-  await screenshotThemes(page, 'merge-menu');
+  await inspect(page, 'merge-menu');
   await page.getByTestId('menu-whole-version').click();
   await page.getByTestId('merge-whole').getByRole('radio', { name: 'Cleo Diaz' }).check();
   await shows(page, 'merge-discarded', /Status: Confirmed\s+Anna Berg/);
@@ -177,6 +177,9 @@ test('a shifted digit answers one question, arrows choose, and an empty value is
   await page.keyboard.press('ControlOrMeta+z');
   await assertChosen('Mr Green Ben');
   await inspect(page, 'merge-two');
+  await page.setViewportSize({ width: 390, height: 500 });
+  await question(page, 'Customer').getByTestId('result-cell').scrollIntoViewIfNeeded();
+  assert.ok(((await page.getByTestId('merge-key').boundingBox())?.y ?? -1) >= 0, 'the title stays in view');
   for (const key of ['k', 'e', 'Backspace', 'Enter']) await page.keyboard.press(key);
   await saveBooking(page, 'Porch', { Price: null, Customer: 'Mr Green' });
   await close(opened);

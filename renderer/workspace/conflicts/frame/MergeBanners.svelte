@@ -11,6 +11,7 @@
   import KeepRows from '../rows/KeepRows.svelte';
   import { t } from '../messages.ts';
 
+  let { onLoadNewer }: { onLoadNewer: () => void } = $props();
   const app = getApp();
   const mergingNow = getMergePresence();
   const merge = getMerge();
@@ -32,7 +33,7 @@
     <Banner tone="warn" testid="merge-newer">
       {resolved ? t('resolvedElsewhere') : t('changedElsewhere', { subject: merge.subject })}
       {#snippet actions()}
-        <Button data-testid="merge-load-newer" onclick={() => merge.loadNewer()}>{t('loadNewer')}</Button>
+        <Button data-testid="merge-load-newer" onclick={onLoadNewer}>{t('loadNewer')}</Button>
         <Button variant="ghost" data-testid="merge-keep-newer" onclick={() => (merge.isNewerDismissed = true)}>
           {t('ignoreNewer')}
         </Button>

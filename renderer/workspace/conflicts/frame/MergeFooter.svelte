@@ -110,6 +110,9 @@
     div {
       column-gap: 0;
     }
+    .progress {
+      font-size: var(--size-xs);
+    }
     .progress > :global(button),
     .progress .small-print {
       display: none;

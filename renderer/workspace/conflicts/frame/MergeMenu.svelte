@@ -1,6 +1,6 @@
 <script lang="ts">
   /** The actions that answer several questions at once. */
-  import { CheckCheck, FileCheck, RotateCcw } from '@lucide/svelte';
+  import { FileCheck, RotateCcw } from '@lucide/svelte';
   import { DropdownMenu } from 'bits-ui';
   import MenuContent from '../../../ui/MenuContent.svelte';
   import MenuTrigger from '../../../ui/MenuTrigger.svelte';
@@ -9,6 +9,7 @@
   import { getMerge } from '../merge.svelte.ts';
   import { t } from '../messages.ts';
   import { answersFrom } from '../model/questions.ts';
+  import Authors from '../questions/Authors.svelte';
   import WholeVersionDialog from './WholeVersionDialog.svelte';
 
   const merge = getMerge();
@@ -24,19 +25,7 @@
   });
   const items = $derived(
     present([
-      ...answering.map((column) => ({
-        id: `answer-${column}`,
-        icon: CheckCheck,
-        label: t('answerFrom', { name: merge.names[column + 1] ?? '' }),
-        run: () => merge.answerFrom(column),
-      })),
-      {
-        id: 'whole-version',
-        icon: FileCheck,
-        label: t('wholeVersionOpen'),
-        startsGroup: true,
-        run: () => (isChoosingVersion = true),
-      },
+      { id: 'whole-version', icon: FileCheck, label: t('wholeVersionOpen'), run: () => (isChoosingVersion = true) },
       merge.touched && { id: 'start-over', icon: RotateCcw, label: t('startOver'), run: () => merge.startOver() },
     ]),
   );
@@ -45,7 +34,24 @@
 <DropdownMenu.Root>
   <MenuTrigger label={t('moreActions')} data-testid="merge-menu" />
   <MenuContent>
-    <MenuItems {items} testidOf={(id) => (id.startsWith('answer-') ? 'merge-take-all' : undefined)} />
+    {#if answering.length > 0}
+      <DropdownMenu.Group>
+        <DropdownMenu.GroupHeading><p class="fine-print">{t('answerFrom')}</p></DropdownMenu.GroupHeading>
+        {#each answering as column (column)}
+          <DropdownMenu.Item class="menu-item" data-testid="merge-take-all" onSelect={() => merge.answerFrom(column)}>
+            <Authors columns={[column]} />
+          </DropdownMenu.Item>
+        {/each}
+      </DropdownMenu.Group>
+      <DropdownMenu.Separator class="menu-line" />
+    {/if}
+    <MenuItems {items} />
   </MenuContent>
 </DropdownMenu.Root>
 {#if isChoosingVersion}<WholeVersionDialog onClose={() => (isChoosingVersion = false)} />{/if}
+
+<style>
+  p {
+    padding: var(--space-1) var(--space-3);
+  }
+</style>

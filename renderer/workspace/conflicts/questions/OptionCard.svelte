@@ -80,6 +80,7 @@
     box-shadow: inset 0 0 0 1px var(--accent);
   }
   label {
+    position: relative;
     display: flex;
     flex: 1;
     align-items: flex-start;
@@ -95,8 +96,6 @@
     display: grid;
     flex: 1;
     grid-template-columns: minmax(0, 1fr);
-    align-content: space-between;
-    align-self: stretch;
     gap: var(--space-2);
     min-width: 0;
   }
@@ -109,6 +108,12 @@
   .shortcut {
     display: flex;
     visibility: var(--shortcut-visibility);
+  }
+  /* Below the radio button, the key takes no room from the value. */
+  .card .shortcut {
+    position: absolute;
+    top: 2.5625rem;
+    left: 0.625rem;
   }
   .actions {
     padding: 0 var(--space-3) var(--space-3) 2.375rem;

@@ -97,6 +97,16 @@
     if (document.activeElement === document.body) button?.focus();
   }
 
+  /** Closing the field shifts the cards below it, so a press on one of them must end first. */
+  function onblur(): void {
+    const leave = (): void => {
+      editing = false;
+      wasInvalid = invalid;
+    };
+    if (document.body.matches(':active')) window.addEventListener('mouseup', leave, { once: true });
+    else leave();
+  }
+
   function onkeydown(event: KeyboardEvent): void {
     if (event.isComposing) return;
     if (event.altKey && event.key === 'ArrowDown') return calendar?.open();
@@ -136,7 +146,7 @@
       {onkeydown}
       onbeforeinput={onUndoRedo}
       onfocus={() => (editing = true)}
-      onblur={() => ([editing, wasInvalid] = [false, invalid])}></textarea>
+      {onblur}></textarea>
     {#if column?.control === 'calendar'}
       <CalendarButton bind:this={calendar} day={dayPart(date)} onPick={(day) => type(day && day + time)} />
     {/if}
@@ -186,6 +196,10 @@
     color: var(--text);
     text-align: left;
     cursor: text;
+  }
+  button:enabled:hover:not(.blank) {
+    background: var(--surface);
+    box-shadow: 0 0 0 3px var(--surface);
   }
   .blank {
     color: var(--text-muted);

@@ -52,12 +52,14 @@
   {#each decisions as decision, at (decision.id)}
     {const cell = $derived(cells[at])}
     {at > 0 ? ' – ' : ''}{#if cell !== undefined}
-      <ValueText
-        {decision}
-        {cell}
-        against={decision.base}
-        absentWords={t(decision.base?.is === 'value' ? 'removed' : decision.declared ? 'empty' : 'noSuchField')}
-      />
+      <span class={{ date: decisions.length > 1 }}>
+        <ValueText
+          {decision}
+          {cell}
+          against={decision.base}
+          absentWords={t(decision.base?.is === 'value' ? 'removed' : decision.declared ? 'empty' : 'noSuchField')}
+        />
+      </span>
     {/if}
   {/each}
 {/snippet}
@@ -134,3 +136,9 @@
     {#if decisions.length === 1 && isEditable(decision)}<PhraseChooser {decision} />{/if}
   {/snippet}
 </Question>
+
+<style>
+  .date {
+    display: inline-block;
+  }
+</style>
