@@ -21,7 +21,7 @@
   import { columnByDot, mergeInput } from './model/siblings.ts';
   import NoteText from './passages/NoteText.svelte';
   import { setNoteName } from './passages/note-context.ts';
-  import RecordFields from './RecordFields.svelte';
+  import RecordFields from './values/RecordFields.svelte';
   import { t } from './messages.ts';
 
   interface Props {

@@ -6,7 +6,7 @@ import { formatDuration } from '../../ui/format/durations.ts';
 import type { ClockEvidence } from './model/clock-evidence.ts';
 import { visibleText } from '../../../main/shared/visible.ts';
 import { truncateValueView, type Links } from '../../content/columns/values/value-view.ts';
-import { variantView } from './decision-view.ts';
+import { variantView } from './values/decision-view.ts';
 import { textIn } from '../../../main/shared/merge/text-merge.ts';
 import { summaryOf } from './passages/excerpt.ts';
 import type { NamedDecision } from './model/merge-model.ts';

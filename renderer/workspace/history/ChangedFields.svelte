@@ -3,7 +3,7 @@
   import type { Json } from '../../../main/shared/merge/json-value.ts';
   import { getFieldLabels } from '../../content/columns/field-labels.ts';
   import { t as columnText } from '../../content/columns/messages.ts';
-  import ComparedValue from '../conflicts/ComparedValue.svelte';
+  import ComparedValue from '../conflicts/values/ComparedValue.svelte';
   import type { RecordSave } from './record-saves.ts';
   import { visible } from '../../../main/shared/visible.ts';
   import { t } from './messages.ts';

@@ -3,7 +3,7 @@
   import type { FieldDiff } from './field-diff.ts';
   import type { Json } from '../../../main/shared/merge/json-value.ts';
   import { getFieldLabels } from '../../content/columns/field-labels.ts';
-  import ComparedValue from '../conflicts/ComparedValue.svelte';
+  import ComparedValue from '../conflicts/values/ComparedValue.svelte';
   import { lineDiff } from './line-diff.ts';
   import LinesCompared from './LinesCompared.svelte';
   import { visible } from '../../../main/shared/visible.ts';

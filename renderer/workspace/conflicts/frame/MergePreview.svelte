@@ -5,7 +5,7 @@
   import Dialog from '../../../ui/dialogs/Dialog.svelte';
   import IconButton from '../../../ui/controls/IconButton.svelte';
   import { getMerge } from '../merge.svelte.ts';
-  import RecordFields from '../RecordFields.svelte';
+  import RecordFields from '../values/RecordFields.svelte';
   import NoteText from '../passages/NoteText.svelte';
   import { setNoteName } from '../passages/note-context.ts';
   import { t } from '../messages.ts';

@@ -2,7 +2,7 @@
   /** One conflict in the preview of a bulk merge: the values that are kept, and those that are discarded. */
   import type { Cell, Decision } from '../../../../main/shared/merge/decision.ts';
   import { writersShort } from '../../../client/writer-lists.ts';
-  import ValueText from '../ValueText.svelte';
+  import ValueText from '../values/ValueText.svelte';
   import type { BulkMerge } from './bulk-merge.svelte.ts';
   import type { PlannedMerge } from './bulk-plan.ts';
   import { t } from './messages.ts';

@@ -7,7 +7,7 @@
   import type { MergeModel, NamedDecision } from '../model/merge-model.ts';
   import { optionsOf, type Option, type Question } from '../model/questions.ts';
   import { phraseOf, plainTextOf } from '../passages/excerpt.ts';
-  import ValueText from '../ValueText.svelte';
+  import ValueText from '../values/ValueText.svelte';
 
   let { model, question }: { model: MergeModel; question: Question } = $props();
 

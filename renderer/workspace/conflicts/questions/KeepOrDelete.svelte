@@ -5,7 +5,7 @@
   import { getMerge } from '../merge.svelte.ts';
   import type { MergeModel } from '../model/merge-model.ts';
   import NoteText from '../passages/NoteText.svelte';
-  import RecordFields from '../RecordFields.svelte';
+  import RecordFields from '../values/RecordFields.svelte';
   import type { Question as Asked } from '../model/questions.ts';
   import OptionCard from './OptionCard.svelte';
   import Question from './Question.svelte';

@@ -14,7 +14,7 @@
   import { getMerge } from '../merge.svelte.ts';
   import { EditedText } from '../../../content/text/edited-text.svelte.ts';
   import { undoCommandOf } from '../../../ui/keyboard/undo-command.ts';
-  import ValueText from '../ValueText.svelte';
+  import ValueText from '../values/ValueText.svelte';
   import { t } from '../messages.ts';
 
   interface Props {

@@ -13,8 +13,8 @@
   import OptionCard from '../questions/OptionCard.svelte';
   import Question from '../questions/Question.svelte';
   import TypedOption from '../questions/TypedOption.svelte';
-  import ValueText from '../ValueText.svelte';
-  import { variantView } from '../decision-view.ts';
+  import ValueText from '../values/ValueText.svelte';
+  import { variantView } from '../values/decision-view.ts';
 
   let { question }: { question: Asked } = $props();
   const merge = getMerge();

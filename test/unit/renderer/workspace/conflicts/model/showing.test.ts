@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { RANDOM_LETTERS, spellRecordId } from '../../../../../../main/shared/record-id.ts';
-import { variantDetail, variantView } from '../../../../../../renderer/workspace/conflicts/decision-view.ts';
+import { variantDetail, variantView } from '../../../../../../renderer/workspace/conflicts/values/decision-view.ts';
 import { clockEvidence } from '../../../../../../renderer/workspace/conflicts/model/clock-evidence.ts';
 import { columnNames } from '../../../../../../renderer/workspace/conflicts/model/column-names.ts';
 import { mergeModel } from '../../../../../../renderer/workspace/conflicts/model/merge-model.ts';

@@ -1,13 +1,13 @@
 <script lang="ts">
   /** A version of a record, with each value under its column's label. */
-  import { isObject, member, parseLossless } from '../../../main/shared/merge/json-value.ts';
-  import { visible } from '../../../main/shared/visible.ts';
-  import { getFieldLabels } from '../../content/columns/field-labels.ts';
+  import { isObject, member, parseLossless } from '../../../../main/shared/merge/json-value.ts';
+  import { visible } from '../../../../main/shared/visible.ts';
+  import { getFieldLabels } from '../../../content/columns/field-labels.ts';
   import ComparedValue from './ComparedValue.svelte';
   import { isWords } from './decision-view.ts';
-  import { t } from './messages.ts';
-  import { UNDECIDED } from './model/outcome.ts';
-  import NoteText from './passages/NoteText.svelte';
+  import { t } from '../messages.ts';
+  import { UNDECIDED } from '../model/outcome.ts';
+  import NoteText from '../passages/NoteText.svelte';
   import UndecidedText from './UndecidedText.svelte';
 
   interface Props {

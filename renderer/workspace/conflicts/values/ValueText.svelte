@@ -1,14 +1,14 @@
 <script lang="ts">
   /** One variant or the result of a decision. */
-  import type { Cell } from '../../../main/shared/merge/decision.ts';
-  import { visibleText } from '../../../main/shared/visible.ts';
-  import { getFieldLabels } from '../../content/columns/field-labels.ts';
+  import type { Cell } from '../../../../main/shared/merge/decision.ts';
+  import { visibleText } from '../../../../main/shared/visible.ts';
+  import { getFieldLabels } from '../../../content/columns/field-labels.ts';
   import ComparedValue from './ComparedValue.svelte';
   import { isWords, variantDetail, variantView } from './decision-view.ts';
-  import { textIn } from '../../../main/shared/merge/text-merge.ts';
-  import type { NamedDecision } from './model/merge-model.ts';
-  import NoteText from './passages/NoteText.svelte';
-  import { t } from './messages.ts';
+  import { textIn } from '../../../../main/shared/merge/text-merge.ts';
+  import type { NamedDecision } from '../model/merge-model.ts';
+  import NoteText from '../passages/NoteText.svelte';
+  import { t } from '../messages.ts';
 
   interface Props {
     cell: Cell;

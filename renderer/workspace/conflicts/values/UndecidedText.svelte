@@ -1,8 +1,8 @@
 <script lang="ts">
   /** The text of a preview, with a mark for each open decision. */
-  import { visibleText } from '../../../main/shared/visible.ts';
-  import { t } from './messages.ts';
-  import { UNDECIDED } from './model/outcome.ts';
+  import { visibleText } from '../../../../main/shared/visible.ts';
+  import { t } from '../messages.ts';
+  import { UNDECIDED } from '../model/outcome.ts';
 
   let { text }: { text: string } = $props();
 

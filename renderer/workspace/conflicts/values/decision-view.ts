@@ -1,12 +1,12 @@
 /** Decides how the variants of a decision are shown. */
-import { columnTypeOf } from '../../../main/shared/fields/column-types.ts';
-import { fieldKindOfValue } from '../../../main/shared/fields/kinds.ts';
-import { systemNotation } from '../../../main/shared/fields/notation.ts';
-import { canonical, isArray, type Json } from '../../../main/shared/merge/json-value.ts';
-import type { LinkedRecord, LinkedRecords } from '../../content/columns/linked-records.svelte.ts';
-import { namesakeDetail } from '../../content/columns/namesakes.ts';
-import { valueView, type Links, type ValueView } from '../../content/columns/values/value-view.ts';
-import type { NamedDecision } from './model/merge-model.ts';
+import { columnTypeOf } from '../../../../main/shared/fields/column-types.ts';
+import { fieldKindOfValue } from '../../../../main/shared/fields/kinds.ts';
+import { systemNotation } from '../../../../main/shared/fields/notation.ts';
+import { canonical, isArray, type Json } from '../../../../main/shared/merge/json-value.ts';
+import type { LinkedRecord, LinkedRecords } from '../../../content/columns/linked-records.svelte.ts';
+import { namesakeDetail } from '../../../content/columns/namesakes.ts';
+import { valueView, type Links, type ValueView } from '../../../content/columns/values/value-view.ts';
+import type { NamedDecision } from '../model/merge-model.ts';
 
 type LinkedTables = Links & Pick<LinkedRecords, 'columnsOf'>;
 

@@ -1,10 +1,10 @@
 <script lang="ts">
   /** A value whose differences from another one are highlighted. */
-  import { wordDiff } from '../../../main/shared/merge/text-diff.ts';
-  import { visibleText } from '../../../main/shared/visible.ts';
-  import { truncateValueView, type ValueView } from '../../content/columns/values/value-view.ts';
-  import Value from '../../content/columns/values/Value.svelte';
-  import { t } from './messages.ts';
+  import { wordDiff } from '../../../../main/shared/merge/text-diff.ts';
+  import { visibleText } from '../../../../main/shared/visible.ts';
+  import { truncateValueView, type ValueView } from '../../../content/columns/values/value-view.ts';
+  import Value from '../../../content/columns/values/Value.svelte';
+  import { t } from '../messages.ts';
 
   interface Props {
     view: ValueView;
