@@ -156,15 +156,20 @@ function widenTyped(
 ): Kept | undefined {
   const inside = earlier.filter((passage) => passage.start >= start && passage.end <= end);
   if (!inside.some((passage) => choices[passage.id]?.take === 'edit')) return undefined;
-  let text = '';
+  const parts: string[] = [];
   let line = start;
   for (const passage of inside) {
     const choice = choices[passage.id];
-    text += lines.slice(line, passage.start).join('') + (choice?.take === 'edit' ? choice.text : passage.text);
+    parts.push(lines.slice(line, passage.start).join(''), choice?.take === 'edit' ? choice.text : passage.text);
     line = passage.end;
   }
-  text += lines.slice(line, end).join('');
+  const text = [...parts, lines.slice(line, end).join('')].reduce(appendLines);
   return { id, choice: { take: 'edit', text, review: true }, from: inside.map((passage) => passage.id) };
+}
+
+/** A typed passage may lack its final line break. */
+function appendLines(text: string, lines: string): string {
+  return text === '' || lines === '' || text.endsWith('\n') ? text + lines : `${text}\n${lines}`;
 }
 
 /** The lines that the passages are aligned to, and the range of each decision. */

@@ -38,6 +38,15 @@ test('a typed passage that grows keeps the automatic change that it absorbs', ()
   });
 });
 
+test('a passage typed without a line break does not run into the lines that it absorbs', () => {
+  const after = note('a\nb\nCy\nd\ne\n');
+  const previews = ['typed', ''].map((text) => {
+    const { choices } = carried(note(), { 'text[1,2]': { take: 'edit', text } }, after).resolution;
+    return computeMergeOutcome(after, choices).preview;
+  });
+  assert.deepEqual(previews, ['a\ntyped\nc\nD\ne\n', 'a\nc\nD\ne\n']);
+});
+
 test('typed text is kept apart if its lines or its conflict are gone', () => {
   for (const after of [mergeModel(textReading(undefined, VERSIONS)), null]) {
     const { choices, unplaced } = carried(note(), TYPED, after).resolution;
