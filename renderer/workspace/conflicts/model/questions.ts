@@ -109,13 +109,14 @@ export function countsOf(model: MergeModel, choices: Choices): MergeCounts {
  * would revert them all.
  */
 export function answersFrom(model: MergeModel, choices: Choices, column: number): Choices {
+  const questions = questionsOf(model);
+  const changesIn = (question: Question) => optionsWith(model, question, column).filter((one) => !one.isOriginal);
+  const takesPart = questions.some((question) => isDisputedElsewhere(question) && changesIn(question).length > 0);
   return choicesOf(
-    questionsOf(model).flatMap((question) => {
-      const [{ verdict, period }] = question.decisions;
-      if (verdict.state === 'auto' || question.decisions.some(({ id }) => choices[id] !== undefined)) return [];
-      // An interdependent change is disputed by a change elsewhere, so the original is an answer too.
-      const isDisputedElsewhere = verdict.why === 'interdependent' && period === undefined;
-      return optionsWith(model, question, column).filter(({ isOriginal }) => !isOriginal || isDisputedElsewhere);
+    questions.flatMap((question) => {
+      if (question.isAutomatic || question.decisions.some(({ id }) => choices[id] !== undefined)) return [];
+      // For the author of one interdependent change, the original answers the other.
+      return takesPart && isDisputedElsewhere(question) ? optionsWith(model, question, column) : changesIn(question);
     }),
   );
 }
@@ -143,6 +144,10 @@ function decisionState(model: MergeModel, decision: Decision, choices: Choices):
   if (cell === undefined && choice.take !== 'all') return 'invalid';
   if (verdict.state === 'choose') return 'chosen';
   return cell !== undefined && sameCell(cell, verdict.take) ? 'auto' : 'overruled';
+}
+
+function isDisputedElsewhere({ decisions: [{ verdict, period }] }: Question): boolean {
+  return verdict.state === 'choose' && verdict.why === 'interdependent' && period === undefined;
 }
 
 function optionsWith(model: MergeModel, question: Question, column: number): readonly Option[] {

@@ -37,6 +37,14 @@ test('one version answers only the open questions in which it takes part', () =>
   assert.deepEqual([answersFrom(model, choices, 0), answersFrom(model, {}, 2)], [{}, {}]);
 });
 
+test('interdependent changes are answered only by the versions that take part', () => {
+  const list = (item: object, title = 'Shop') => ({ title, items: [{ id: 'a', text: 'Milk', done: false, ...item }] });
+  const asked = mergeModel(jsonReading(list({}), [list({ text: 'Tea' }), list({ done: true }), list({}, 'Market')]));
+  const preview = JSON.stringify(list({ text: 'Tea' }, 'Market'));
+  assert.equal(computeMergeOutcome(asked, answersFrom(asked, {}, 0)).preview, preview);
+  assert.deepEqual(answersFrom(asked, {}, 2), {});
+});
+
 test('a whole version names the changes that it discards, and the counts follow', () => {
   const choices = wholeVersion(model, 0);
   assert.equal(computeMergeOutcome(model, choices).preview, '{"price":950,"status":"Done","room":"Hall"}');
