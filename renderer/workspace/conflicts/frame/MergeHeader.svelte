@@ -69,10 +69,9 @@
 <style>
   header {
     display: grid;
-    grid-template: 'path path path' 'title pager actions' minmax(var(--control-height), auto) / minmax(
-        0,
-        1fr
-      ) auto auto;
+    grid-template:
+      'path path path' 'title pager actions' minmax(var(--control-height), auto) / minmax(0, 1fr)
+      auto auto;
     align-items: center;
     gap: 0 var(--space-2);
     padding: var(--space-4) var(--gutter) var(--space-1);

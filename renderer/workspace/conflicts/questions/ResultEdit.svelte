@@ -205,12 +205,6 @@
     color: var(--text-muted);
     cursor: pointer;
   }
-  /* The whole empty card is the button's target. */
-  .blank::after {
-    content: '';
-    position: absolute;
-    inset: 0;
-  }
   @media (max-width: 37.4375rem) and (min-height: 30rem) {
     button {
       min-height: 2.5rem;

@@ -22,7 +22,7 @@
   const question = $derived(merge.questionOf(decision.id));
   const decisions = $derived(question?.decisions ?? []);
   const status = $derived(question && merge.stateOf(question));
-  const isTyped = $derived(merge.choiceOf(decision)?.take === 'edit');
+  const isTyped = $derived(decisions.some((one) => merge.choiceOf(one)?.take === 'edit'));
   const isPeriod = $derived(decisions.length > 1);
   const [start, end] = $derived(decisions.map((one) => merge.cellOf(one)));
   const endsEarly = $derived(
@@ -102,6 +102,12 @@
   }
   .card:hover:not(.typed) {
     border-color: var(--line-strong);
+  }
+  /* The whole empty card is the button's target. */
+  .card:not(.typed) .fields > :global(button::after) {
+    content: '';
+    position: absolute;
+    inset: 0;
   }
   .card > :global(svg) {
     flex: none;
