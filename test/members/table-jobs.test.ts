@@ -6,6 +6,7 @@ import { PLAIN_FILES } from '../../main/base/runtime/data-files.ts';
 import type { Job, KeyName, Params, RecordChange } from '../../main/contract/index.ts';
 import { Steps } from '../../main/data/undo/steps.ts';
 import { TIMEOUT } from '../patience.ts';
+import { loadRelease } from './releases.ts';
 import { type Device, formTeam, type VirtualTeam } from './virtual-team.ts';
 import { openKeys } from '../../main/base/engine/keys.ts';
 
@@ -271,4 +272,30 @@ test('a killed bulk merge and its killed undo both continue, and the base return
     const found = [siblings.map(({ origin, value }) => `${origin} ${value}`).sort(), base?.value, baseIsOld];
     assert.deepEqual(found, [APART.map((value) => `apart ${value}`), BASE, undefined], key);
   }
+});
+
+// @tier ci
+// @needs history
+test('a bulk merge and kept rows that 0.6 has journalled can be undone', TIMEOUT, async (t) => {
+  const { ada } = await formTeam(t, ['ada']);
+  const current = ada.release;
+  async function restart(release: typeof current): Promise<void> {
+    await ada.stop();
+    ada.release = release;
+    await ada.start();
+  }
+  await restart(await loadRelease('fcc70895'));
+  const { record } = await conflictAt(ada, { bucket, key: 'merged' });
+  const merge = await ada.call('startTableChange', { bucket, records: [record] });
+  await ada.call('awaitJob', { id: merge.id });
+  const name = { bucket, key: 'kept' };
+  for (const value of APART) await ada.call('put', { ...name, ...JSON_VALUE, value });
+  const [dot = '', ...others] = (await ada.call('get', name)).siblings.map((sibling) => sibling.dot);
+  const { job } = await ada.call('keepBoth', { ...name, dot, others });
+  await restart(current);
+  for (const id of [merge.id, job]) {
+    await ada.call('undoJob', { id });
+    assert.partialDeepStrictEqual(await ada.call('awaitJob', { id }), { state: 'undone', failed: 0 });
+  }
+  assert.deepEqual([await versions(ada, 'merged'), await versions(ada, 'kept')], [APART, APART]);
 });

@@ -65,7 +65,7 @@ export const NO_TABLE_CHANGE_TALLY = { ...NO_PROGRESS, changed: 0, hereOnly: 0, 
 export function tableChangeKind(ports: UndoPorts): JobKind<TableChangeState> {
   return {
     name: 'table-change',
-    version: 2,
+    version: 3,
     schema: TABLE_CHANGE_STATE,
     describe: ({ state: { bucket, changed, hereOnly, conflicted } }) => ({
       kind: 'table-change',

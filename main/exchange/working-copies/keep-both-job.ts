@@ -39,7 +39,7 @@ const STATE = v.object({
 export function keepBothKind(ports: Ports): JobKind<State> {
   return {
     name: 'keep-both',
-    version: 1,
+    version: 2,
     schema: STATE,
     // A request waits for each job, so the limits on requests apply.
     limits: { running: Infinity },
