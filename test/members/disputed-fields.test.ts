@@ -197,6 +197,26 @@ test('lists that are extended apart again and again leave no siblings behind', T
   }
 });
 
+for (const isEditedAgain of [false, true])
+  test(
+    `two resolutions of an amended row stay a question${isEditedAgain ? ', beside a late edit' : ''}`,
+    TIMEOUT,
+    async (t) => {
+      const { team, ada, ben, cleo, meet } = await setUp(t);
+      await amend(ada, { hours: 4 });
+      await team.pass(5_000);
+      await team.separate([ada], [ben], [cleo]);
+      await choose(ada, 435);
+      await choose(ben, 460);
+      if (isEditedAgain) await amend(cleo, { remarks: 'oak' });
+      await meet();
+      const { siblings, base, baseIsOld } = await read(ada);
+      const original = baseIsOld ? undefined : parse(base?.value)['price'];
+      const prices = siblings.map(({ value }) => parse(value)['price']).filter((price) => price !== original);
+      assert.deepEqual(new Set(prices), new Set([435, 460]));
+    },
+  );
+
 test('a rival of a restored value locks the row, and loses neither', TIMEOUT, async (t) => {
   const { team, ada, ben, meet } = await setUp(t);
   await team.separate([ada], [ben]);

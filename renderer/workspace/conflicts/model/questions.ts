@@ -111,7 +111,14 @@ export function countsOf(model: MergeModel, choices: Choices): MergeCounts {
 export function answersFrom(model: MergeModel, choices: Choices, column: number): Choices {
   const questions = questionsOf(model);
   const changesIn = (question: Question) => optionsWith(model, question, column).filter((one) => !one.isOriginal);
-  const takesPart = questions.some((question) => isDisputedElsewhere(question) && changesIn(question).length > 0);
+  const parties = new Set(
+    questions
+      .filter(isDisputedElsewhere)
+      .flatMap((question) => optionsOf(model, question))
+      .flatMap(({ isOriginal, columns }) => (isOriginal ? [] : columns)),
+  );
+  // Among more than two authors, it is unknown whose change depends on whose.
+  const takesPart = parties.size <= 2 && parties.has(column);
   return choicesOf(
     questions.flatMap((question) => {
       if (question.isAutomatic || question.decisions.some(({ id }) => choices[id] !== undefined)) return [];
