@@ -54,7 +54,7 @@ function stepsOn(page: Page) {
     card: (heading: string) => page.locator(`[data-testid=merge-card][data-label="${heading}"]`),
     check: async (name: string): Promise<void> => {
       for (const width of [390, 1_280]) {
-        await page.setViewportSize({ width, height: width === 390 ? 1_700 : 1_300 });
+        await page.setViewportSize({ width, height: width === 390 ? 2_400 : 1_300 });
         await screenshotThemes(page, `passages-${name}-${width}`);
       }
       await assertUsable(page, name);

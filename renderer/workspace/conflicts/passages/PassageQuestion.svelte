@@ -64,18 +64,20 @@
         </OptionCard>
       {/if}
     {/snippet}
-    {#each cards as option, index (index)}
-      <OptionCard
-        name={id}
-        shortcut={option.isOriginal ? 0 : index + 1}
-        columns={option.isOriginal ? [] : option.columns}
-        caption={option.isOriginal ? t('original') : undefined}
-        checked={merge.isSelected(question, option)}
-        onChoose={() => merge.chooseAll(option.choices)}
-      >
-        <PassageText {decision} cell={option.cells[0]} />
-      </OptionCard>
-    {/each}
+    <div class="cards">
+      {#each cards as option, index (index)}
+        <OptionCard
+          name={id}
+          shortcut={option.isOriginal ? 0 : index + 1}
+          columns={option.isOriginal ? [] : option.columns}
+          caption={option.isOriginal ? t('original') : undefined}
+          checked={merge.isSelected(question, option)}
+          onChoose={() => merge.chooseAll(option.choices)}
+        >
+          <PassageText {decision} cell={option.cells[0]} />
+        </OptionCard>
+      {/each}
+    </div>
     {#if keepsOriginal || keepsBoth}
       <div class="result" data-testid="passage-result"><PassageText {decision} cell={merge.cellOf(decision)} /></div>
     {/if}
@@ -89,6 +91,12 @@
 <style>
   .passage {
     margin-bottom: var(--space-2);
+  }
+  .cards {
+    display: grid;
+    grid-column: 1 / -1;
+    grid-template-columns: repeat(auto-fit, minmax(min(20rem, 100%), 1fr));
+    gap: inherit;
   }
   .summary {
     display: block;

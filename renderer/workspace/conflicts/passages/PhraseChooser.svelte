@@ -231,6 +231,18 @@
     line-height: 1.6;
     overflow-wrap: anywhere;
   }
+  /* Buttons need more room than text, so a narrow table scrolls. */
+  .static-page {
+    max-width: none;
+    overflow-x: auto;
+  }
+  .sentence .static-page > table {
+    table-layout: auto;
+  }
+  .static-page > table :global(:is(td, th)) {
+    overflow-wrap: normal;
+    vertical-align: middle;
+  }
   .chosen {
     border-color: var(--accent);
     box-shadow: inset 0 0 0 1px var(--accent);

@@ -12,7 +12,7 @@ const LINK_DEFINITION = /^ {0,3}\[[^^\]][^\]]*\]:.*/gm;
 const TABLE_ROW = /^ *\|(.*)\| *$/gm;
 const CELL_SEPARATOR = ' · ';
 /** The words of a summary, and how many of them precede the first change. */
-const SUMMARY_WORDS = 14;
+const SUMMARY_WORDS = 16;
 const LEADING_WORDS = 3;
 
 /**

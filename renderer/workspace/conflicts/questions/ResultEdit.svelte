@@ -209,6 +209,7 @@
     button {
       min-height: 2.5rem;
       margin-block: -0.59375rem;
+      padding-block: 0.59375rem;
     }
   }
   textarea {
