@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** A change that was merged automatically, marked in its author's colour. It unfolds to a question, to overrule it. */
+  /** A change that was merged automatically, marked with its authors. It unfolds to a question, to overrule it. */
   import { tick } from 'svelte';
   import { textIn } from '../../../../main/shared/merge/text-merge.ts';
   import { writerShort } from '../../../client/writer.ts';
@@ -68,7 +68,7 @@
 
 <style>
   .automatic {
-    --mark: color-mix(in oklab, var(--ink) 16%, transparent);
+    --mark: color-mix(in oklab, var(--text) 11%, transparent);
     position: relative;
     display: flex;
     flex-wrap: wrap;
