@@ -12,6 +12,7 @@ import type { Lane } from '../ports.ts';
 import type { MemberId } from '../types.ts';
 import { FRAME_BYTES, FRAME_TIME_MAX_MS } from '../wire/limits.ts';
 import type { Kernel, ReplyMessage, RequestBody } from './kernel.ts';
+import { type Task, wait } from './task.ts';
 
 /** Generous, because a peer under load replies late. */
 const REPLY_WITHIN_MS = 10_000;
@@ -66,6 +67,11 @@ export function requestWithRetry(
     });
   };
   send();
+}
+
+/** `requestWithRetry` for tasks. */
+export function ask(kernel: Kernel, peer: MemberId, message: RequestBody): Task<ReplyMessage | undefined> {
+  return wait((done) => requestWithRetry(kernel, peer, message, done));
 }
 
 function unseenMs(message: RequestBody): number {
