@@ -80,8 +80,8 @@ function compare(
       if (bucket !== PARTS_BUCKET) classes.add(classOf(team.buckets.settings(bucket).n));
     const scopes = team.classes().filter(({ n }) => classes.has(n));
     const sync = (peer: MemberId, next: () => void): void =>
-      antiEntropy.round(peer, scopes, ({ differing, repaired, isCut = false }) => {
-        if (!isCut && repaired === differing) equal.push(peer);
+      antiEntropy.round(peer, scopes, ({ differing, repaired, status }) => {
+        if (status === 'complete' && repaired === differing) equal.push(peer);
         next();
       });
     // A hint may be of a key that this member does not own, which anti-entropy does not compare.

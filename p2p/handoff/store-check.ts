@@ -11,6 +11,7 @@ import { contextsEqual, union } from '../causality/causal-context.ts';
 import { batchesOf } from '../kernel/batches.ts';
 import { forEachLimit } from '../kernel/for-each-limit.ts';
 import type { Kernel } from '../kernel/kernel.ts';
+import { runTask } from '../kernel/task.ts';
 import type { TeamState } from '../membership/team-state.ts';
 import { LEAVES_PER_PARTITION } from '../ports.ts';
 import type { MerkleDiff } from '../repair/merkle-diff.ts';
@@ -99,7 +100,7 @@ export class StoreCheck {
     done: () => void,
   ): void {
     const compare = (batch: readonly PartitionId[], next: Done): void =>
-      this.#parts.walk.roots(peer, scope, batch, (roots) => {
+      runTask(this.#parts.walk.roots(peer, scope, batch), (roots) => {
         const differing = new Set(roots?.differing ?? batch);
         for (const partition of batch) if (!differing.has(partition)) onEqual(partition);
         next(roots !== undefined);

@@ -16,6 +16,7 @@ import { batchesOf } from '../kernel/batches.ts';
 import { forEachLimit } from '../kernel/for-each-limit.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { requestWithRetry } from '../kernel/request-with-retry.ts';
+import { runTask } from '../kernel/task.ts';
 import type { TeamState } from '../membership/team-state.ts';
 import type { KeyRepair } from '../repair/key-repair.ts';
 import type { Difference, MerkleDiff } from '../repair/merkle-diff.ts';
@@ -109,7 +110,7 @@ export class ReaderSync {
   }
 
   #roots(pass: Pass, partitions: readonly PartitionId[], done: () => void): void {
-    this.#parts.walk.roots(pass.peer, pass.scope, partitions, (roots) => {
+    runTask(this.#parts.walk.roots(pass.peer, pass.scope, partitions), (roots) => {
       if (roots === undefined) return done();
       this.counts.exchanged += partitions.length;
       const differing = new Set(roots.differing);
@@ -126,7 +127,7 @@ export class ReaderSync {
   #keys(pass: Pass, partitions: readonly PartitionId[], done: () => void): void {
     const { peer, scope } = pass;
     if (!pass.isWanted()) return done();
-    this.#parts.walk.differences(peer, scope, partitions, (found) => {
+    runTask(this.#parts.walk.differences(peer, scope, partitions), (found) => {
       if (found === undefined) return done();
       const failed = new Set<PartitionId>();
       const onKey = ({ partition }: Pick<Difference, 'partition'>, isDone: boolean): void => {

@@ -31,7 +31,7 @@ export function repairNow(
             for (const partition of team.sharedPartitions(team.self, peer, toCopiesSetting(scope)))
               compared.add(`${scope.n} ${partition}`);
         }
-        if (result.isCut === true) leftOut.push(peer);
+        if (result.status !== 'complete') leftOut.push(peer);
         exchanged += result.partitions;
         differing += result.differing;
         repaired += result.repaired;

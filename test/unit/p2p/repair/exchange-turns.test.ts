@@ -1,7 +1,7 @@
 /** Anti-entropy with full replication: each key is sent to a member about once. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { ExchangeResult } from '../../../../p2p/repair/anti-entropy.ts';
+import type { ExchangeResult } from '../../../../p2p/repair/exchange.ts';
 import { ExchangeTurns } from '../../../../p2p/repair/exchange-turns.ts';
 import { repairNow } from '../../../../p2p/repair/repair-now.ts';
 import { PARTS_BUCKET } from '../../../../p2p/buckets.ts';
@@ -62,10 +62,10 @@ test('AE-7 a repair on demand waits for its turn', () => {
 test('AE-40 a repair on demand names the peers that were busy', () => {
   const lab = new Lab({ up: TEAM, buckets: { notes: 'all' } });
   const { team } = lab.core('ada');
-  const nothing = { partitions: 1, differing: 0, repaired: 0 };
+  const nothing: ExchangeResult = { status: 'complete', partitions: 1, differing: 0, repaired: 0 };
   const exchange = {
     round: (peer: string, _scopes: unknown, done: (result: ExchangeResult) => void) =>
-      done(peer === 'dan' ? { ...nothing, isCut: true } : nothing),
+      done(peer === 'dan' ? { ...nothing, status: 'partial' } : nothing),
   };
   const outcomes: unknown[] = [];
   repairNow(team, exchange, undefined, ({ leftOut }) => outcomes.push(leftOut));

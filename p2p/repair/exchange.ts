@@ -1,0 +1,177 @@
+/**
+ * One exchange with a peer: compares partitions top-down, and repairs the keys that differ. Anti-entropy, transfers and
+ * handoff all move keys this way.
+ *
+ *     we ◄── roots, leaves, key hashes ── peer     each only where the level above differs
+ *     their keys are fetched and merged, ours are sent
+ *
+ * A key is fetched only if we own it or already have a copy, and is sent only to owners. A stale store
+ * (`fencing/clone-detector.ts`) only fetches, because keys that peers lack may have been deleted.
+ */
+import type { Fencing } from '../fencing/fencing.ts';
+import { batchesOf } from '../kernel/batches.ts';
+import { type Task, wait } from '../kernel/task.ts';
+import type { TeamState } from '../membership/team-state.ts';
+import type { Scope } from '../ring/scope.ts';
+import { toCopiesSetting } from '../ring/scope.ts';
+import type { MemberId, PartitionId } from '../types.ts';
+import { PARTITIONS_IN_TREE } from '../wire/limits.ts';
+import type { KeyRepair } from './key-repair.ts';
+import type { Difference, DifferingRoots, MerkleDiff } from './merkle-diff.ts';
+
+/** Partitions whose keys are compared together: bounds the memory of an exchange. */
+const PARTITIONS_AT_ONCE = 32;
+
+/**
+ * `partial`: some partitions were left for later, because a side was busy or has another view of the ring.
+ * `peer-failed`: a request or a read failed, which ended the exchange.
+ */
+export type ExchangeStatus = 'complete' | 'partial' | 'peer-failed';
+
+export interface ExchangeResult {
+  readonly status: ExchangeStatus;
+  readonly partitions: number;
+  /** Number of keys that differed. */
+  readonly differing: number;
+  readonly repaired: number;
+}
+
+export interface PartitionOutcome {
+  readonly partition: PartitionId;
+  readonly differing: number;
+  readonly repaired: number;
+  /** We now have everything that the peer had. */
+  readonly isTaken: boolean;
+  /** The peer now has everything that we had. */
+  readonly isGiven: boolean;
+  /** The peer is itself still fetching this partition. */
+  readonly isOwing: boolean;
+  /** Ids of our keys that differed on the peer at the time of the comparison. */
+  readonly unlike: ReadonlySet<string>;
+}
+
+export interface SyncRequest {
+  readonly peer: MemberId;
+  readonly scope: Scope;
+  /** Sorted. */
+  readonly partitions: readonly PartitionId[];
+  readonly onPartition?: (outcome: PartitionOutcome) => void;
+  /**
+   * Skip partitions that either side is already fetching, so that keys are not sent several times. They get no outcome.
+   */
+  readonly skipsOwed?: boolean;
+}
+
+export interface ExchangeParts {
+  readonly walk: MerkleDiff;
+  readonly repair: KeyRepair;
+  /** Whether this member is currently fetching the partition. */
+  readonly isFetching: (scope: Scope, partition: PartitionId) => boolean;
+}
+
+interface Repairs {
+  readonly wanted: ReadonlySet<Difference>;
+  readonly done: Set<Difference>;
+}
+
+export class Exchange {
+  /** Keys that differed, and keys that were repaired, since the start. */
+  readonly totals = { differing: 0, repaired: 0 };
+  readonly #team: TeamState;
+  readonly #fencing: Fencing;
+  readonly #parts: ExchangeParts;
+
+  constructor(team: TeamState, fencing: Fencing, parts: ExchangeParts) {
+    this.#team = team;
+    this.#fencing = fencing;
+    this.#parts = parts;
+  }
+
+  get keysMoved(): number {
+    return this.#parts.repair.moved;
+  }
+
+  /** Syncs these partitions with the peer, in each direction as far as the receiver owns them. */
+  *sync(request: SyncRequest): Task<ExchangeResult> {
+    const counts = { partitions: 0, differing: 0, repaired: 0 };
+    const status = yield* this.#syncPartitions(request, (outcome) => {
+      counts.partitions += 1;
+      counts.differing += outcome.differing;
+      counts.repaired += outcome.repaired;
+      request.onPartition?.(outcome);
+    });
+    this.totals.differing += counts.differing;
+    this.totals.repaired += counts.repaired;
+    return { status, ...counts };
+  }
+
+  *#syncPartitions(request: SyncRequest, report: (outcome: PartitionOutcome) => void): Task<ExchangeStatus> {
+    const { peer, scope, skipsOwed = false } = request;
+    const { walk, isFetching } = this.#parts;
+    for (const batch of batchesOf(request.partitions, PARTITIONS_IN_TREE)) {
+      const roots = yield* walk.roots(peer, scope, batch);
+      if (roots === undefined) return 'peer-failed';
+      const differing = new Set(roots.differing);
+      for (const partition of batch) if (!differing.has(partition)) report(sameOutcome(partition, roots));
+      const isInTransfer = (partition: PartitionId): boolean =>
+        (roots.isFetching && roots.owing.has(partition)) || isFetching(scope, partition);
+      const wanted = roots.differing.filter((partition) => !(skipsOwed && isInTransfer(partition)));
+      for (const group of batchesOf(wanted, PARTITIONS_AT_ONCE)) {
+        const found = yield* walk.differences(peer, scope, group);
+        if (found === undefined) return 'peer-failed';
+        const repairs = yield* this.#repair(request, found);
+        for (const partition of group) report(outcomeOf(partition, found, repairs, roots));
+      }
+    }
+    return 'complete';
+  }
+
+  *#repair({ peer, scope }: SyncRequest, found: readonly Difference[]): Task<Repairs> {
+    const n = toCopiesSetting(scope);
+    const isOurs = ({ partition }: Difference): boolean => this.#team.isOwner(this.#team.self, partition, n);
+    const isSource = !this.#fencing.clones.isStale;
+    const isTheirs = ({ partition }: Difference): boolean => isSource && this.#team.isOwner(peer, partition, n);
+    const takes = found.filter(
+      (difference) => difference.isTheirs && (difference.ours !== undefined || isOurs(difference)),
+    );
+    const gives = found.filter((difference) => !difference.isTheirs && isTheirs(difference));
+    const repairs: Repairs = { wanted: new Set([...takes, ...gives]), done: new Set() };
+    const onKey = (difference: Difference, isRepaired: boolean): void => {
+      if (isRepaired) repairs.done.add(difference);
+    };
+    yield* wait((done) => this.#parts.repair.repair({ peer, scope, takes, gives, isTheirs, onKey }, done));
+    return repairs;
+  }
+}
+
+function sameOutcome(partition: PartitionId, { owing }: DifferingRoots): PartitionOutcome {
+  return {
+    partition,
+    differing: 0,
+    repaired: 0,
+    isTaken: true,
+    isGiven: true,
+    isOwing: owing.has(partition),
+    unlike: new Set(),
+  };
+}
+
+function outcomeOf(
+  partition: PartitionId,
+  found: readonly Difference[],
+  repairs: Repairs,
+  { owing }: DifferingRoots,
+): PartitionOutcome {
+  const within = found.filter((difference) => difference.partition === partition);
+  const wanted = within.filter((difference) => repairs.wanted.has(difference));
+  const left = within.filter((difference) => !repairs.done.has(difference));
+  return {
+    partition,
+    differing: wanted.length,
+    repaired: wanted.filter((difference) => repairs.done.has(difference)).length,
+    isTaken: !left.some(({ isTheirs }) => isTheirs),
+    isGiven: !left.some(({ ours }) => ours !== undefined),
+    isOwing: owing.has(partition),
+    unlike: new Set(within.flatMap(({ ours }) => ours?.id ?? [])),
+  };
+}
