@@ -62,7 +62,7 @@
 <Dialog
   open
   {title}
-  {description}
+  {...hasEnded ? {} : { description }}
   step={bulk.phase}
   testid="safe-dialog"
   onClose={() => (busy ? undefined : onClose())}
@@ -73,6 +73,7 @@
     {@render progress(done, total)}
   {:else if hasEnded}
     <div class="stack-s" role="status" data-testid="safe-done">
+      <div>{description}</div>
       {#if hereOnly > 0}<p>{t('bulkSavedLocally', { count: hereOnly })}</p>{/if}
       {#if conflicted > 0}<p>{t('bulkNewVersions', { count: conflicted })}</p>{/if}
       {#if bulk.phase === 'undone' && kept > 0}<p>{t('bulkKept', { count: kept })}</p>{/if}
