@@ -23,7 +23,7 @@ import type { KeyRef, MemberId } from '../../../p2p/types.ts';
 import type { Deleted, DiskImage, KeptHistory, StoredObject, Version } from './disk-image.ts';
 import { refill } from './disk-image.ts';
 import type { DiskFlaws } from './disk-flaws.ts';
-import { answerFrom, hintBytesOf } from './disk-answers.ts';
+import { answerFrom, hintBytesOf, rowsIn } from './disk-answers.ts';
 import { EarlierStates } from './disk-earlier.ts';
 import { DiskLeaves } from './disk-leaves.ts';
 import type { SimOptions } from '../plans/options.ts';
@@ -37,6 +37,8 @@ interface Waiting {
 
 /** Called with the failure, or with `undefined` once the write is durable. */
 export type Written = (refusal: StoreFailure | undefined) => void;
+
+export type ReadKind = StoreQuery['kind'] | 'read';
 
 /** The disk counts as backlogged when a write would wait longer than this. */
 const BEHIND_MS = 1_000;
@@ -64,12 +66,14 @@ export class Disk {
   onDropping: (keyId: string) => void = () => undefined;
   /** Called for each dropped key, with its last stored bytes. */
   onDrop: (keyId: string, bytes: Uint8Array) => void = () => undefined;
+  /** Rows read so far, by the kind of query. `read` counts the reads of single keys. */
+  readonly #rowsRead = new Map<ReadKind, number>();
   /** Loss count per key. Losses of the whole disk are counted under `undefined`. */
   readonly #losses = new Map<string | undefined, number>();
   readonly #name: string;
   readonly #queue: EventQueue;
   readonly #random: SeededRandom;
-  readonly #options: Pick<SimOptions, 'readMs' | 'syncMs'>;
+  readonly #options: Pick<SimOptions, 'readMs' | 'rowMs' | 'syncMs'>;
   readonly #flaws: DiskFlaws;
   readonly #leaves = new DiskLeaves();
   readonly #earlier = new EarlierStates();
@@ -81,6 +85,8 @@ export class Disk {
   readonly #meta = new Map<string, Uint8Array>();
   #waiting: Waiting[] = [];
   #lastSyncMs = 0;
+  /** When the rows of all queries so far will have been read. */
+  #scansUntilMs = 0;
   /** Incremented on open and close, so that replies to an earlier opening are discarded. */
   #opening = 0;
   /** True while the disk rejects writes until it is reopened. */
@@ -99,7 +105,7 @@ export class Disk {
     name: string,
     queue: EventQueue,
     random: SeededRandom,
-    options: Pick<SimOptions, 'readMs' | 'syncMs'>,
+    options: Pick<SimOptions, 'readMs' | 'rowMs' | 'syncMs'>,
     flaws: DiskFlaws,
   ) {
     this.#name = name;
@@ -290,13 +296,38 @@ export class Disk {
 
   /** Answers `'damaged'` if the checksum fails, and `'transient'` for a temporary read error. */
   read(ref: KeyRef, answer: (object: Uint8Array | 'damaged' | 'transient' | undefined) => void): void {
+    this.#count('read', 1);
     this.#later(() => (this.damaged.has(ref.id) ? this.#damage(ref) : this.objects.get(ref.id)?.bytes), answer);
   }
 
   query(query: StoreQuery, answer: (answer: StoreAnswer | 'transient') => void): void {
-    const ask = (): void => this.#later(() => this.#answerOf(query), answer);
+    const ask = (): void =>
+      this.#later(
+        () => this.#answerOf(query),
+        answer,
+        (found) => this.#scan(query.kind, rowsIn(found)),
+      );
     if (query.kind === 'purge') this.#queue.after(this.purgeMs, ask);
     else ask();
+  }
+
+  /** Rows read so far by these kinds of reads, or by all if none is given. */
+  rowsRead(...kinds: readonly ReadKind[]): number {
+    const counted = kinds.length > 0 ? kinds : [...this.#rowsRead.keys()];
+    return counted.reduce((sum, kind) => sum + (this.#rowsRead.get(kind) ?? 0), 0);
+  }
+
+  #count(kind: ReadKind, rows: number): void {
+    this.#rowsRead.set(kind, this.rowsRead(kind) + rows);
+  }
+
+  /** Returns the time until the rows are read. Queries take turns, because one thread decodes all rows. */
+  #scan(kind: ReadKind, rows: number): number {
+    if (rows === 0) return 0;
+    this.#count(kind, rows);
+    const { nowMs } = this.#queue;
+    this.#scansUntilMs = Math.max(nowMs, this.#scansUntilMs) + rows * this.#options.rowMs;
+    return this.#scansUntilMs - nowMs;
   }
 
   meta(...prefixes: readonly string[]): readonly { readonly name: string; readonly bytes: Uint8Array }[] {
@@ -328,6 +359,7 @@ export class Disk {
     this.#waiting = [];
     this.#opening += 1;
     this.#lastSyncMs = this.#queue.nowMs;
+    this.#scansUntilMs = 0;
   }
 
   #failsToRead(): boolean {
@@ -350,14 +382,15 @@ export class Disk {
     });
   }
 
-  #later<T>(look: () => T, answer: (value: T | 'transient') => void): void {
+  #later<T>(look: () => T, answer: (value: T | 'transient') => void, scan?: (value: T) => number): void {
     const opening = this.#opening;
     const lookMs = this.#random.unit() * this.#options.readMs * this.slowness;
     const answerMs = this.#random.unit() * this.#options.readMs * this.slowness;
     this.#queue.after(lookMs, () => {
       if (this.#opening !== opening) return;
       const value = this.#failsToRead() ? 'transient' : look();
-      this.#queue.after(answerMs, () => this.#opening === opening && answer(value));
+      const scanMs = value === 'transient' ? 0 : (scan?.(value) ?? 0);
+      this.#queue.after(answerMs + scanMs, () => this.#opening === opening && answer(value));
     });
   }
 

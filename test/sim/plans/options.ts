@@ -25,6 +25,8 @@ export interface SimOptions {
   /** Probability that a frame may be reordered. */
   readonly reordering: number;
   readonly readMs: number;
+  /** Time that a query takes for each row, in addition to `readMs`. */
+  readonly rowMs: number;
   readonly syncMs: number;
   /** Maximum difference between wall clocks. */
   readonly clockSkewMs: number;
@@ -134,6 +136,7 @@ export const QUIET: SimOptions = {
   duplication: 0,
   reordering: 0,
   readMs: 1,
+  rowMs: 0,
   syncMs: 2,
   clockSkewMs: 0,
   reapDayMs: 86_400_000,

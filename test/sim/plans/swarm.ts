@@ -110,6 +110,7 @@ export function drawSwarm(seed: number, more: DrawMore = {}): Swarm {
     duplication: maybe(0.25, 0.2),
     reordering: maybe(0.3, 0.3),
     readMs: random.pick([0, 1, 5]),
+    rowMs: 0,
     syncMs: random.pick([1, 5, 40]),
     clockSkewMs: random.chance(0.4) ? random.between(1, 86_400_000) : 0,
     ...reaping,

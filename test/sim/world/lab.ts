@@ -18,7 +18,7 @@ import type { BucketSettings, KeyRef, MemberRecord, Team } from '../../../p2p/ty
 import { DEFAULT_SETTINGS } from '../../../p2p/buckets.ts';
 import { decodeMessage, encodeMessage } from '../../../p2p/wire/codec.ts';
 import type { Message } from '../../../p2p/wire/message.ts';
-import { Disk } from '../disk/disk.ts';
+import { Disk, type ReadKind } from '../disk/disk.ts';
 import { fakeSigner } from './fake-signer.ts';
 import { SimMember } from './member.ts';
 import type { Undo } from './network.ts';
@@ -42,6 +42,8 @@ export interface LabOptions {
   readonly isFounding?: boolean;
   readonly config?: Partial<NodeConfig>;
   readonly partitions?: number;
+  /** Time that a query takes for each row. Defaults to 0; LevelDB takes about 0.016. */
+  readonly rowMs?: number;
   /** Weights other than the default of 1. */
   readonly weights?: Readonly<Record<string, number>>;
   readonly tampers?: Readonly<Record<string, Tamper>>;
@@ -66,6 +68,7 @@ export class Lab {
   readonly #founding: readonly MemberRecord[];
   readonly #buckets: Readonly<Record<string, BucketSettings['n']>>;
   readonly #config: Partial<NodeConfig>;
+  readonly #rowMs: number;
   readonly #isFounding: boolean;
   readonly #weights: Readonly<Record<string, number>>;
   readonly #tampers: Readonly<Record<string, Tamper>>;
@@ -77,10 +80,12 @@ export class Lab {
     isFounding = false,
     config = {},
     partitions = PARTITIONS,
+    rowMs = 0,
     weights = {},
     tampers = {},
   }: LabOptions) {
     this.partitions = partitions;
+    this.#rowMs = rowMs;
     this.#weights = weights;
     this.#tampers = tampers;
     this.#isFounding = isFounding;
@@ -205,6 +210,11 @@ export class Lab {
     return [...this.members.values()].filter(({ disk }) => disk.objects.has(ref.id)).map(({ name }) => name);
   }
 
+  /** Rows that the members' current disks have read; see `Disk.rowsRead`. */
+  rowsRead(...kinds: readonly ReadKind[]): number {
+    return [...this.members.values()].reduce((sum, { disk }) => sum + disk.rowsRead(...kinds), 0);
+  }
+
   /** The first difference between primaries, which should hold equal bytes. */
   difference(): string | undefined {
     for (const ref of this.keys.values()) {
@@ -229,7 +239,7 @@ export class Lab {
 
   #add(name: string, firstStatus: 'up' | 'joining', introduced: readonly MemberRecord[]): SimMember {
     const random = this.#random.fork(name);
-    const disk = new Disk(name, this.queue, random.fork('disk'), DISK, {});
+    const disk = new Disk(name, this.queue, random.fork('disk'), { ...DISK, rowMs: this.#rowMs }, {});
     const { admission } = this.#record(name);
     const member = new SimMember({
       name,
