@@ -127,7 +127,7 @@ export class ReaderSync {
   #keys(pass: Pass, partitions: readonly PartitionId[], done: () => void): void {
     const { peer, scope } = pass;
     if (!pass.isWanted()) return done();
-    runTask(this.#parts.walk.differences(peer, scope, partitions), (found) => {
+    runTask(this.#parts.walk.differences(pass, partitions), (found) => {
       if (found === undefined) return done();
       const failed = new Set<PartitionId>();
       const onKey = ({ partition }: Pick<Difference, 'partition'>, isDone: boolean): void => {

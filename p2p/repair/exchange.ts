@@ -14,10 +14,10 @@ import { type Task, wait } from '../kernel/task.ts';
 import type { TeamState } from '../membership/team-state.ts';
 import type { Scope } from '../ring/scope.ts';
 import { toCopiesSetting } from '../ring/scope.ts';
-import type { MemberId, PartitionId } from '../types.ts';
+import type { KeyRef, PartitionId } from '../types.ts';
 import { PARTITIONS_IN_TREE } from '../wire/limits.ts';
 import type { KeyRepair } from './key-repair.ts';
-import type { Difference, DifferingRoots, MerkleDiff } from './merkle-diff.ts';
+import type { Comparison, Difference, DifferingRoots, MerkleDiff } from './merkle-diff.ts';
 
 /** Partitions whose keys are compared together: bounds the memory of an exchange. */
 const PARTITIONS_AT_ONCE = 32;
@@ -40,9 +40,9 @@ export interface PartitionOutcome {
   readonly partition: PartitionId;
   readonly differing: number;
   readonly repaired: number;
-  /** We now have everything that the peer had. */
+  /** We now have everything that the peer had. Never true with `onlyOurs` or `within`, which skip its keys. */
   readonly isTaken: boolean;
-  /** The peer now has everything that we had. */
+  /** The peer now has everything that we had in the compared leaves. */
   readonly isGiven: boolean;
   /** The peer is itself still fetching this partition. */
   readonly isOwing: boolean;
@@ -50,12 +50,12 @@ export interface PartitionOutcome {
   readonly unlike: ReadonlySet<string>;
 }
 
-export interface SyncRequest {
-  readonly peer: MemberId;
-  readonly scope: Scope;
+export interface SyncRequest extends Comparison {
   /** Sorted. */
   readonly partitions: readonly PartitionId[];
   readonly onPartition?: (outcome: PartitionOutcome) => void;
+  /** Called for each of our keys that differs on the peer, before its partition's outcome. */
+  readonly onUnlike?: (ref: KeyRef) => void;
   /**
    * Skip partitions that either side is already fetching, so that keys are not sent several times. They get no outcome.
    */
@@ -94,11 +94,12 @@ export class Exchange {
   /** Syncs these partitions with the peer, in each direction as far as the receiver owns them. */
   *sync(request: SyncRequest): Task<ExchangeResult> {
     const counts = { partitions: 0, differing: 0, repaired: 0 };
+    const skipsKeys = request.onlyOurs === true || request.within !== undefined;
     const status = yield* this.#syncPartitions(request, (outcome) => {
       counts.partitions += 1;
       counts.differing += outcome.differing;
       counts.repaired += outcome.repaired;
-      request.onPartition?.(outcome);
+      request.onPartition?.({ ...outcome, isTaken: outcome.isTaken && !skipsKeys });
     });
     this.totals.differing += counts.differing;
     this.totals.repaired += counts.repaired;
@@ -117,8 +118,9 @@ export class Exchange {
         (roots.isFetching && roots.owing.has(partition)) || isFetching(scope, partition);
       const wanted = roots.differing.filter((partition) => !(skipsOwed && isInTransfer(partition)));
       for (const group of batchesOf(wanted, PARTITIONS_AT_ONCE)) {
-        const found = yield* walk.differences(peer, scope, group);
+        const found = yield* walk.differences(request, group);
         if (found === undefined) return 'peer-failed';
+        for (const { ours } of found) if (ours !== undefined) request.onUnlike?.(ours);
         const repairs = yield* this.#repair(request, found);
         for (const partition of group) report(outcomeOf(partition, found, repairs, roots));
       }

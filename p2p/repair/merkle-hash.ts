@@ -59,6 +59,11 @@ export function isEmptyRoot(root: Uint8Array): boolean {
   return root.every((byte) => byte === 0);
 }
 
+/** Whether no key lies under one hash of a list: a partition's leaves, or the parts of a range. */
+export function isEmptyAt(hashes: Uint8Array, index: number): boolean {
+  return isEmptyRoot(hashes.subarray(index * LEAF_BYTES, (index + 1) * LEAF_BYTES));
+}
+
 /**
  * Cuts the partitions that two members share into at most GROUPS_MAX runs of equal length, so that
  * roots travel only for the runs that differ.
