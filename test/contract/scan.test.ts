@@ -33,7 +33,7 @@ for (const { name, key, codec } of FORMATS)
 
 scanContract('the simulated disk', () => {
   const queue = new EventQueue();
-  const disk = new Disk('ada', queue, new SeededRandom(1, 'disk'), { readMs: 1, syncMs: 1 }, {});
+  const disk = new Disk('ada', queue, new SeededRandom(1, 'disk'), { readMs: 1, rowMs: 0, syncMs: 1 }, {});
   disk.open();
   const done = (): void => queue.runUntil(queue.nowMs + 1_000);
   return Promise.resolve({

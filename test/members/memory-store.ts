@@ -41,7 +41,8 @@ export class MemoryDisks {
     }
     const name = readFileSync(file, 'utf8');
     const disk =
-      this.#disks.get(name) ?? new Disk(name, this.#queue, new SeededRandom(1, name), { readMs: 0, syncMs: 0 }, {});
+      this.#disks.get(name) ??
+      new Disk(name, this.#queue, new SeededRandom(1, name), { readMs: 0, rowMs: 0, syncMs: 0 }, {});
     this.#disks.set(name, disk);
     const logRows = this.#logs.get(name) ?? new Map<string, Buffer>();
     this.#logs.set(name, logRows);

@@ -13,7 +13,7 @@ const OBJECT: KeyObject = { context: { upper: new Map([['a', 7]]), except: [] },
 
 function disk(syncMs: number) {
   const queue = new EventQueue();
-  const it = new Disk('ada', queue, new SeededRandom(1, 'disk'), { readMs: 0, syncMs }, {});
+  const it = new Disk('ada', queue, new SeededRandom(1, 'disk'), { readMs: 0, rowMs: 0, syncMs }, {});
   it.open();
   const commit = (): void => it.commit([{ kind: 'meta', name: 'm', bytes: new Uint8Array(1) }], () => undefined);
   return { queue, it, commit };

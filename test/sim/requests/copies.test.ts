@@ -50,7 +50,7 @@ class Lab {
   }
 
   keptDisk(name: string): Kept {
-    const disk = new Disk(name, this.queue, this.#random.fork(name), { readMs: 1, syncMs: 1 }, this.#flaws);
+    const disk = new Disk(name, this.queue, this.#random.fork(name), { readMs: 1, rowMs: 0, syncMs: 1 }, this.#flaws);
     const batches: (readonly Mutation[])[] = [];
     const commit = disk.commit.bind(disk);
     disk.commit = (batch, answer) => {
