@@ -213,10 +213,10 @@ test('a merge offers what fits each column, and shows values as the table does',
   await soon(async () =>
     assert.match(
       (await page.getByTestId('conflict-asked').textContent()) ?? '',
-      /Price: €31\.00 or €33\.00.*Supplier: Spoke & Co or Velo Trade/,
+      /Tags: steel or brass · Price: €31\.00 or €33\.00.*In stock: 9 or 7$/,
     ),
   );
-  await page.getByTestId('conflict-row').click();
+  await page.getByTestId('conflict-row').filter({ hasText: '9 to resolve' }).click();
   const row = (label: string) => page.locator(`[data-testid=merge-row][data-label="${label}"]`);
   const assertShown = (label: string, [original, ...changes]: readonly string[]) =>
     soon(async () =>
