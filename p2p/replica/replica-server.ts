@@ -156,7 +156,7 @@ export class ReplicaServer {
       return;
     }
     const notOwner = asPrimary && !this.#isOwner(from, ref);
-    this.#parts.replica.merge(ref, object, { readEpoch }, (result) => {
+    this.#parts.replica.merge(ref, object, { readEpoch, mayCount: true }, (result) => {
       const acknowledge = (): void => answer({ kind: 'replicate-reply', id, durable: result.ok, notOwner });
       // A repairing peer may drop its own copy once we acknowledge, so fetch its versions first.
       if (asPrimary || !result.ok) acknowledge();
@@ -183,7 +183,7 @@ export class ReplicaServer {
         return;
       }
       try {
-        this.#parts.replica.merge(ref, object, { readEpoch, standsFor }, (result) => {
+        this.#parts.replica.merge(ref, object, { readEpoch, standsFor, mayCount: true }, (result) => {
           release();
           answer({ kind: 'replicate-reply', id, durable: result.ok, notOwner: false });
         });
