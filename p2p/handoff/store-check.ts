@@ -11,14 +11,15 @@ import { contextsEqual, union } from '../causality/causal-context.ts';
 import { batchesOf } from '../kernel/batches.ts';
 import { forEachLimit } from '../kernel/for-each-limit.ts';
 import type { Kernel } from '../kernel/kernel.ts';
-import { runTask } from '../kernel/task.ts';
+import { runTask, type Task, wait } from '../kernel/task.ts';
 import type { TeamState } from '../membership/team-state.ts';
 import { LEAVES_PER_PARTITION } from '../ports.ts';
+import { WHOLE_LEAF } from '../repair/leaf-range.ts';
 import type { MerkleDiff } from '../repair/merkle-diff.ts';
 import { isEmptyRoot } from '../repair/merkle-hash.ts';
 import type { MerkleTrees } from '../repair/merkle-trees.ts';
 import { decodeStored } from '../replica/object-summary.ts';
-import { isInScope, type Scope, toCopiesSetting } from '../ring/scope.ts';
+import { type Scope, scopeName, toCopiesSetting } from '../ring/scope.ts';
 import type { KeyRef, MemberId, PartitionId } from '../types.ts';
 import { PARTITIONS_IN_TREE } from '../wire/limits.ts';
 import { fetchContext } from '../writes/copy-check.ts';
@@ -46,6 +47,8 @@ export class StoreCheck {
   readonly #unconfirmed: readonly { readonly scope: Scope; readonly partitions: Set<PartitionId> }[];
   /** By target, the id of the last confirmed hint. */
   readonly #cursors = new Map<MemberId, string>();
+  /** By scope and foreign partition, the number of leading leaves that are confirmed. */
+  readonly #confirmedLeaves = new Map<string, number>();
   #areHintsConfirmed = false;
 
   /** Checks the keys in `scopes`, and all hints. */
@@ -79,7 +82,7 @@ export class StoreCheck {
     };
     const checkForeign = (partition: PartitionId, next: () => void): void => {
       if (owns(this.#team.self, partition)) return next();
-      this.#checkKeys(scope, partition, (isConfirmed) => {
+      runTask(this.#checkKeys(scope, partition), (isConfirmed) => {
         if (isConfirmed) confirm(partition);
         next();
       });
@@ -108,20 +111,24 @@ export class StoreCheck {
     every(batchesOf(partitions, PARTITIONS_IN_TREE), 1, compare, done);
   }
 
-  #checkKeys(scope: Scope, partition: PartitionId, done: Done): void {
-    const leaves = { first: 0, last: LEAVES_PER_PARTITION - 1 };
+  *#checkKeys(scope: Scope, partition: PartitionId): Task<boolean> {
+    const name = `${partition} ${scopeName(scope)}`;
+    const leaves = Array.from({ length: LEAVES_PER_PARTITION }, (_, leaf) => ({ partition, leaf, path: WHOLE_LEAF }));
     const check = (ref: KeyRef, next: Done): void =>
       this.#kernel.read(ref, (bytes, failure) => {
         if (bytes === undefined) next(failure === undefined);
         else this.#checkCopy(ref, bytes, next);
       });
-    this.#kernel.query({ kind: 'leaf-entries', partition, leaves }, (answer) => {
-      if (answer?.kind !== 'leaf-entries') return done(false);
-      const refs = answer.entries
-        .map(({ ref }) => ref)
-        .filter(({ bucket }) => isInScope(scope, bucket, this.#team.buckets.settings(bucket)));
-      every(refs, KEYS_AT_ONCE, check, done);
-    });
+    for (let confirmed = this.#confirmedLeaves.get(name) ?? 0; confirmed < leaves.length;) {
+      const window = yield* this.#parts.trees.window(scope, leaves.slice(confirmed));
+      if (window === undefined) return false;
+      const refs = window.flat().map(({ ref }) => ref);
+      if (!(yield* wait<boolean>((done) => every(refs, KEYS_AT_ONCE, check, done)))) return false;
+      confirmed += window.length;
+      this.#confirmedLeaves.set(name, confirmed);
+      this.progress += 1;
+    }
+    return true;
   }
 
   #checkHints(done: () => void): void {

@@ -16,7 +16,7 @@ import { batchesOf } from '../kernel/batches.ts';
 import { forEachLimit } from '../kernel/for-each-limit.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { requestWithRetry } from '../kernel/request-with-retry.ts';
-import { runTask } from '../kernel/task.ts';
+import { mapTasks, runTask, type Task, wait } from '../kernel/task.ts';
 import type { TeamState } from '../membership/team-state.ts';
 import type { KeyRepair } from '../repair/key-repair.ts';
 import type { Difference, MerkleDiff } from '../repair/merkle-diff.ts';
@@ -84,7 +84,12 @@ export class ReaderSync {
     const { peer, scope, partitions } = pass;
     if (partitions.length === 0) return done();
     const compare = (): void =>
-      forEachLimit(batchesOf(partitions, PARTITIONS_IN_TREE), 1, (some, next) => this.#roots(pass, some, next), done);
+      forEachLimit(
+        batchesOf(partitions, PARTITIONS_IN_TREE),
+        1,
+        (some, next) => runTask(this.#compare(pass, some), next),
+        done,
+      );
     if (pass.kind === 'follow') return compare();
     // A reader shares no partition with its peer, so `same` only says that the peer has the same view and is not stale.
     const probe = { kind: 'tree-top', scope, view: this.#team.placementHash(), top: hashOfAll([]) } as const;
@@ -109,55 +114,49 @@ export class ReaderSync {
     });
   }
 
-  #roots(pass: Pass, partitions: readonly PartitionId[], done: () => void): void {
-    runTask(this.#parts.walk.roots(pass.peer, pass.scope, partitions), (roots) => {
-      if (roots === undefined) return done();
-      this.counts.exchanged += partitions.length;
-      const differing = new Set(roots.differing);
-      const complete = partitions.filter((partition) => !roots.owing.has(partition));
-      for (const partition of complete) if (!differing.has(partition)) pass.onPartition(partition);
-      const batches = batchesOf(
-        complete.filter((partition) => differing.has(partition)),
-        PARTITIONS_AT_ONCE,
-      );
-      forEachLimit(batches, 1, (some, next) => this.#keys(pass, some, next), done);
-    });
+  *#compare(pass: Pass, partitions: readonly PartitionId[]): Task {
+    const { walk } = this.#parts;
+    const roots = yield* walk.roots(pass.peer, pass.scope, partitions);
+    if (roots === undefined) return;
+    this.counts.exchanged += partitions.length;
+    const differing = new Set(roots.differing);
+    const isComplete = (partition: PartitionId): boolean => !roots.owing.has(partition);
+    for (const partition of partitions.filter(isComplete)) if (!differing.has(partition)) pass.onPartition(partition);
+    for (const group of batchesOf(roots.differing.filter(isComplete), PARTITIONS_AT_ONCE)) {
+      if (!pass.isWanted()) return;
+      const failed = new Set<PartitionId>();
+      yield* walk.differences(pass, group, {
+        onWindow: (found) => this.#syncWindow(pass, found, failed),
+        onPartition: (partition) => {
+          if (!failed.has(partition)) pass.onPartition(partition);
+        },
+      });
+    }
   }
 
-  #keys(pass: Pass, partitions: readonly PartitionId[], done: () => void): void {
+  /** Adds to `failed` the partitions that need another pass. */
+  *#syncWindow(pass: Pass, found: readonly Difference[], failed: Set<PartitionId>): Task {
     const { peer, scope } = pass;
-    if (!pass.isWanted()) return done();
-    runTask(this.#parts.walk.differences(pass, partitions), (found) => {
-      if (found === undefined) return done();
-      const failed = new Set<PartitionId>();
-      const onKey = ({ partition }: Pick<Difference, 'partition'>, isDone: boolean): void => {
-        if (!isDone) failed.add(partition);
-      };
-      const isCompared = (key: Difference): boolean =>
-        pass.kind === 'follow'
-          ? pass.keeps === 'none' && this.#parts.surplus.isSurplus(peer, key)
-          : key.ours !== undefined;
-      const compared = new Set(found.filter(isCompared));
-      const held = [...compared].flatMap(({ ours }) => ours ?? []);
-      const takes = found.filter((key) => key.isTheirs && !compared.has(key));
-      const reconcile = (ref: KeyRef, next: () => void): void =>
-        this.#reconcile(pass, ref, (isDone) => {
-          onKey(ref, isDone);
-          next();
-        });
-      this.counts.differing += takes.length;
-      const onTaken = (key: Difference, isTaken: boolean): void => {
-        this.counts.repaired += Number(isTaken);
-        // A key that could not be fetched, as on a full disk, holds up neither a handover nor an alignment.
-        if (pass.kind === 'follow') onKey(key, isTaken);
-      };
-      forEachLimit(held, OBJECTS_AT_ONCE, reconcile, () =>
-        this.#parts.repair.repair({ peer, scope, takes, gives: [], isTheirs: () => false, onKey: onTaken }, () => {
-          for (const partition of partitions) if (!failed.has(partition)) pass.onPartition(partition);
-          done();
-        }),
-      );
-    });
+    const isCompared = (key: Difference): boolean =>
+      pass.kind === 'follow'
+        ? pass.keeps === 'none' && this.#parts.surplus.isSurplus(peer, key)
+        : key.ours !== undefined;
+    const compared = new Set(found.filter(isCompared));
+    const held = [...compared].flatMap(({ ours }) => ours ?? []);
+    const takes = found.filter((key) => key.isTheirs && !compared.has(key));
+    this.counts.differing += takes.length;
+    const reconciled = yield* mapTasks(held, OBJECTS_AT_ONCE, (ref) =>
+      wait<boolean>((done) => this.#reconcile(pass, ref, done)),
+    );
+    for (const [index, { partition }] of held.entries()) if (!reconciled[index]) failed.add(partition);
+    const onKey = ({ partition }: Difference, isTaken: boolean): void => {
+      this.counts.repaired += Number(isTaken);
+      // A key that could not be fetched, as on a full disk, holds up neither a handover nor an alignment.
+      if (pass.kind === 'follow' && !isTaken) failed.add(partition);
+    };
+    yield* wait((done) =>
+      this.#parts.repair.repair({ peer, scope, takes, gives: [], isTheirs: () => false, onKey }, done),
+    );
   }
 
   #reconcile(pass: Pass, ref: KeyRef, done: Done): void {

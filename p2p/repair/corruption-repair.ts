@@ -59,6 +59,7 @@ export class CorruptionRepair {
     if (isNew) {
       if (this.#damaged.size < DAMAGED_MAX) this.#damaged.add(ref.id);
       this.#found += 1;
+      this.#parts.trees.changed(ref);
       this.#parts.lost();
       this.#kernel.emit({ kind: 'trace', event: { kind: 'damaged', key: ref.key } });
     }
@@ -88,7 +89,7 @@ export class CorruptionRepair {
   }
 
   #recount({ partition, leaf }: KeyRef): void {
-    this.#kernel.commit([{ kind: 'recount', partition, leaf }], () => this.#parts.trees.changed(partition));
+    this.#kernel.commit([{ kind: 'recount', partition, leaf }], () => this.#parts.trees.changed({ partition, leaf }));
   }
 
   #repair(ref: KeyRef, done: () => void): void {

@@ -3,7 +3,7 @@
  * handoff all move keys this way.
  *
  *     we ◄── roots, leaves, key hashes ── peer     each only where the level above differs
- *     their keys are fetched and merged, ours are sent
+ *     their keys are fetched and merged, ours are sent    one window of leaves at a time
  *
  * A key is fetched only if we own it or already have a copy, and is sent only to owners. A stale store
  * (`fencing/clone-detector.ts`) only fetches, because keys that peers lack may have been deleted.
@@ -19,7 +19,7 @@ import { PARTITIONS_IN_TREE } from '../wire/limits.ts';
 import type { KeyRepair } from './key-repair.ts';
 import type { Comparison, Difference, DifferingRoots, MerkleDiff } from './merkle-diff.ts';
 
-/** Partitions whose keys are compared together: bounds the memory of an exchange. */
+/** Partitions whose leaf hashes are requested together. */
 const PARTITIONS_AT_ONCE = 32;
 
 /**
@@ -38,15 +38,12 @@ export interface ExchangeResult {
 
 export interface PartitionOutcome {
   readonly partition: PartitionId;
-  readonly differing: number;
-  readonly repaired: number;
   /** We now have everything that the peer had. Never true with `onlyOurs` or `within`, which skip its keys. */
   readonly isTaken: boolean;
   /** The peer now has everything that we had in the compared leaves. */
   readonly isGiven: boolean;
   /** The peer is itself still fetching this partition. */
   readonly isOwing: boolean;
-  /** Ids of our keys that differed on the peer at the time of the comparison. */
   readonly unlike: ReadonlySet<string>;
 }
 
@@ -56,6 +53,8 @@ export interface SyncRequest extends Comparison {
   readonly onPartition?: (outcome: PartitionOutcome) => void;
   /** Called for each of our keys that differs on the peer, before its partition's outcome. */
   readonly onUnlike?: (ref: KeyRef) => void;
+  /** Called for each key that was fetched and merged. */
+  readonly onTaken?: () => void;
   /**
    * Skip partitions that either side is already fetching, so that keys are not sent several times. They get no outcome.
    */
@@ -69,9 +68,14 @@ export interface ExchangeParts {
   readonly isFetching: (scope: Scope, partition: PartitionId) => boolean;
 }
 
-interface Repairs {
-  readonly wanted: ReadonlySet<Difference>;
-  readonly done: Set<Difference>;
+/** What an exchange has done so far. */
+interface Tally {
+  readonly unlike: Set<string>;
+  readonly counts: { partitions: number; differing: number; repaired: number };
+  /** Partitions in which we still lack something that the peer has. */
+  readonly notTaken: Set<PartitionId>;
+  /** Partitions in which the peer may still lack something that we have. */
+  readonly notGiven: Set<PartitionId>;
 }
 
 export class Exchange {
@@ -94,41 +98,37 @@ export class Exchange {
   /** Syncs these partitions with the peer, in each direction as far as the receiver owns them. */
   *sync(request: SyncRequest): Task<ExchangeResult> {
     const counts = { partitions: 0, differing: 0, repaired: 0 };
-    const skipsKeys = request.onlyOurs === true || request.within !== undefined;
-    const status = yield* this.#syncPartitions(request, (outcome) => {
-      counts.partitions += 1;
-      counts.differing += outcome.differing;
-      counts.repaired += outcome.repaired;
-      request.onPartition?.({ ...outcome, isTaken: outcome.isTaken && !skipsKeys });
-    });
+    const status = yield* this.#syncPartitions(request, { counts, unlike: new Set(), notTaken: new Set(), notGiven: new Set() });
     this.totals.differing += counts.differing;
     this.totals.repaired += counts.repaired;
     return { status, ...counts };
   }
 
-  *#syncPartitions(request: SyncRequest, report: (outcome: PartitionOutcome) => void): Task<ExchangeStatus> {
+  *#syncPartitions(request: SyncRequest, tally: Tally): Task<ExchangeStatus> {
     const { peer, scope, skipsOwed = false } = request;
     const { walk, isFetching } = this.#parts;
     for (const batch of batchesOf(request.partitions, PARTITIONS_IN_TREE)) {
       const roots = yield* walk.roots(peer, scope, batch);
       if (roots === undefined) return 'peer-failed';
       const differing = new Set(roots.differing);
-      for (const partition of batch) if (!differing.has(partition)) report(sameOutcome(partition, roots));
+      for (const partition of batch) if (!differing.has(partition)) report(request, tally, partition, roots);
       const isInTransfer = (partition: PartitionId): boolean =>
         (roots.isFetching && roots.owing.has(partition)) || isFetching(scope, partition);
       const wanted = roots.differing.filter((partition) => !(skipsOwed && isInTransfer(partition)));
       for (const group of batchesOf(wanted, PARTITIONS_AT_ONCE)) {
-        const found = yield* walk.differences(request, group);
-        if (found === undefined) return 'peer-failed';
-        for (const { ours } of found) if (ours !== undefined) request.onUnlike?.(ours);
-        const repairs = yield* this.#repair(request, found);
-        for (const partition of group) report(outcomeOf(partition, found, repairs, roots));
+        const isCompared = yield* walk.differences(request, group, {
+          onWindow: (found) => this.#repair(request, tally, found),
+          onPartition: (partition) => report(request, tally, partition, roots),
+        });
+        if (!isCompared) return 'peer-failed';
       }
     }
     return 'complete';
   }
 
-  *#repair({ peer, scope }: SyncRequest, found: readonly Difference[]): Task<Repairs> {
+  *#repair({ peer, scope, onUnlike, onTaken }: SyncRequest, tally: Tally, found: readonly Difference[]): Task {
+    for (const { ours } of found) if (ours !== undefined) onUnlike?.(ours);
+    for (const { ours } of found) if (ours !== undefined) tally.unlike.add(ours.id);
     const n = toCopiesSetting(scope);
     const isOurs = ({ partition }: Difference): boolean => this.#team.isOwner(this.#team.self, partition, n);
     const isSource = !this.#fencing.clones.isStale;
@@ -137,43 +137,30 @@ export class Exchange {
       (difference) => difference.isTheirs && (difference.ours !== undefined || isOurs(difference)),
     );
     const gives = found.filter((difference) => !difference.isTheirs && isTheirs(difference));
-    const repairs: Repairs = { wanted: new Set([...takes, ...gives]), done: new Set() };
+    const unrepaired = new Set(found);
     const onKey = (difference: Difference, isRepaired: boolean): void => {
-      if (isRepaired) repairs.done.add(difference);
+      if (!isRepaired) return;
+      unrepaired.delete(difference);
+      if (difference.isTheirs) onTaken?.();
     };
     yield* wait((done) => this.#parts.repair.repair({ peer, scope, takes, gives, isTheirs, onKey }, done));
-    return repairs;
+    tally.counts.differing += takes.length + gives.length;
+    tally.counts.repaired += found.length - unrepaired.size;
+    for (const difference of unrepaired) {
+      if (difference.isTheirs) tally.notTaken.add(difference.partition);
+      if (difference.ours !== undefined) tally.notGiven.add(difference.partition);
+    }
   }
 }
 
-function sameOutcome(partition: PartitionId, { owing }: DifferingRoots): PartitionOutcome {
-  return {
+function report(request: SyncRequest, tally: Tally, partition: PartitionId, { owing }: DifferingRoots): void {
+  const skipsKeys = request.onlyOurs === true || request.within !== undefined;
+  tally.counts.partitions += 1;
+  request.onPartition?.({
     partition,
-    differing: 0,
-    repaired: 0,
-    isTaken: true,
-    isGiven: true,
+    isTaken: !skipsKeys && !tally.notTaken.has(partition),
+    isGiven: !tally.notGiven.has(partition),
+    unlike: tally.unlike,
     isOwing: owing.has(partition),
-    unlike: new Set(),
-  };
-}
-
-function outcomeOf(
-  partition: PartitionId,
-  found: readonly Difference[],
-  repairs: Repairs,
-  { owing }: DifferingRoots,
-): PartitionOutcome {
-  const within = found.filter((difference) => difference.partition === partition);
-  const wanted = within.filter((difference) => repairs.wanted.has(difference));
-  const left = within.filter((difference) => !repairs.done.has(difference));
-  return {
-    partition,
-    differing: wanted.length,
-    repaired: wanted.filter((difference) => repairs.done.has(difference)).length,
-    isTaken: !left.some(({ isTheirs }) => isTheirs),
-    isGiven: !left.some(({ ours }) => ours !== undefined),
-    isOwing: owing.has(partition),
-    unlike: new Set(within.flatMap(({ ours }) => ours?.id ?? [])),
-  };
+  });
 }

@@ -189,7 +189,7 @@ export class Scrub {
     if (miscounted.length === 0) return counted(true);
     const batch = miscounted.map(({ partition, leaf }): Mutation => ({ kind: 'recount', partition, leaf }));
     this.#kernel.commit(batch, ({ ok }) => {
-      for (const { partition } of miscounted) this.#parts.trees.changed(partition);
+      for (const leaf of miscounted) this.#parts.trees.changed(leaf);
       counted(ok);
     });
   }
