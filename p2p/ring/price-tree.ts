@@ -41,22 +41,12 @@ export class PriceTree {
     }
   }
 
-  /** The first index with the lowest price, which must exist. */
-  firstLowest(): number {
-    const price = this.lowest;
-    return this.#first((lowest) => lowest === price);
-  }
-
   /** The first index with a price below the limit, which must exist. */
   firstBelow(limit: number): number {
     this.#build();
-    return this.#first((lowest) => lowest < limit);
-  }
-
-  #first(isThere: (lowest: number) => boolean): number {
     const leaves = this.#leaves;
     let node = 1;
-    while (node < leaves) node = isThere(this.#lowest[2 * node] ?? Infinity) ? 2 * node : 2 * node + 1;
+    while (node < leaves) node = (this.#lowest[2 * node] ?? Infinity) < limit ? 2 * node : 2 * node + 1;
     return node - leaves;
   }
 

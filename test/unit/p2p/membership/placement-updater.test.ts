@@ -87,3 +87,11 @@ test('RG-31 a change to the local member applies immediately', () => {
     [['ben', 51]],
   );
 });
+
+test('RG-31 a completed join reuses the pending placement', () => {
+  const { node, offer } = quietTeam();
+  offer(recordOf(node, 'dan', 1, 'joining'));
+  const { pendingPlacement } = node.core.team;
+  offer(recordOf(node, 'dan', 1));
+  assert.equal(node.core.team.placement, pendingPlacement);
+});

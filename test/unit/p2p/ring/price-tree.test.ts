@@ -20,7 +20,7 @@ test('RG-30 a price tree finds the same as a linear search', () => {
         const lowest = Math.min(...prices);
         assert.equal(tree.lowest, lowest);
         if (lowest === Infinity) continue;
-        assert.equal(tree.firstLowest(), prices.indexOf(lowest));
+        assert.equal(tree.firstBelow(lowest + 1), prices.indexOf(lowest));
         if (lowest < 4)
           assert.equal(
             tree.firstBelow(4),

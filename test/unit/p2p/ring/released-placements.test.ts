@@ -27,6 +27,7 @@ for (const [name, traits, size, partitions, hash] of [
   ['more members than a walk meets', equal, 60, 256, '43c596cd9fb7cbe9'],
   ['more members than partitions', equal, 100, 32, '99258e0498be960b'],
   ['weights', weights, 15, 256, 'e6152ffe4b0246f3'],
+  ['many partitions for each member', weights, 6, 1024, 'f1a3bff10c78419d'],
   ['zones', zones, 16, 256, 'b3f884070c5b8c58'],
   ['shared machines', machines, 14, 256, 'bd7e15bdbbdcd405'],
   ['weights, zones, shared machines and seeds', mixed, 24, 128, '5fa6f38c8d8f4da0'],
@@ -52,7 +53,7 @@ test('RG-30 ties between equally cheap moves are broken as in 0.6', () => {
     const walks = Array.from({ length: 64 }, (_, partition) =>
       Array.from({ length: 6 }, (__, rank) => {
         const member = ((partition % 3) + rank * (1 + (partition % 4))) % bounds.length;
-        return { member, distance: 0, zone: `${member % zoneCount}` };
+        return { member, distance: 0, zone: member % zoneCount };
       }),
     );
     return boundLoads(
