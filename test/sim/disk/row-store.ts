@@ -102,7 +102,7 @@ export class RowStore {
       case 'version-dots':
         return { kind: 'version-dots', dots: query.refs.map(() => []) };
       case 'histories':
-        return { kind: 'histories', rows: [] };
+        return { kind: 'histories', rows: [], keys: 0 };
       case 'deletions':
         return { kind: 'deletions', notes: [] };
       case 'is-hinted':
