@@ -20,6 +20,8 @@ import type { SupportProbe } from './support-probe.ts';
 const SOURCES_MAX = 3;
 /** Memory budget for versions waiting to be written with their keys. For a deleted key, they are most of its size. */
 const GATHERED_BYTES = 32 * 1024 * 1024;
+/** A whole batch of objects up to this size fits in memory. */
+const SMALL_OBJECT_BYTES = 64 * 1024;
 
 /** By key id. */
 export type VersionsOfKeys = ReadonlyMap<string, readonly AddedVersion[]>;
@@ -42,6 +44,8 @@ interface Gathering {
   readonly found: Map<string, AddedVersion[]>;
   /** Ids of the keys that exceeded the memory budget. Never includes the first key. */
   readonly left: Set<string>;
+  /** Ids of the keys whose stored object was read, and is small. */
+  readonly small: Set<string>;
   bytes: number;
 }
 
@@ -62,13 +66,14 @@ export class VersionGathering {
    * Fetches the earlier versions of keys that are arriving.
    * @param from The keys' source.
    * @param done `left` lists the keys to gather again once the others are written. It never includes the first key.
+   * `small` lists the keys whose objects may all be read at once.
    */
   gather(
     arrivals: readonly Arrival[],
     from: MemberId | undefined,
-    done: (found: VersionsOfKeys, left: ReadonlySet<string>) => void,
+    done: (found: VersionsOfKeys, left: ReadonlySet<string>, small: ReadonlySet<string>) => void,
   ): void {
-    const all: Gathering = { known: new Map(), found: new Map(), left: new Set(), bytes: 0 };
+    const all: Gathering = { known: new Map(), found: new Map(), left: new Set(), small: new Set(), bytes: 0 };
     forEachLimit(
       arrivals,
       OBJECTS_AT_ONCE,
@@ -100,20 +105,21 @@ export class VersionGathering {
               all,
               next,
             ),
-          () => done(all.found, all.left),
+          () => done(all.found, all.left, all.small),
         );
       },
     );
   }
 
   /** Determines whether a key has missing versions. It has none if its siblings' parents are stored here. */
-  #findMissing({ ref, seen, isNew }: Arrival, { known }: Gathering, done: () => void): void {
+  #findMissing({ ref, seen, isNew }: Arrival, { known, small }: Gathering, done: () => void): void {
     if (isNew) {
       known.set(ref.id, []);
       done();
       return;
     }
     this.#kernel.read(ref, (bytes) => {
+      if (bytes !== undefined && bytes.length <= SMALL_OBJECT_BYTES) small.add(ref.id);
       const current = (bytes && decodeStored(bytes))?.siblings ?? [];
       this.#kernel.query({ kind: 'history', ref, bytesMax: HISTORY_REPLY_BYTES }, (kept) => {
         const versions = kept?.kind === 'history' ? kept.versions.map(decodeSibling) : [];

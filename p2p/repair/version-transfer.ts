@@ -232,7 +232,7 @@ export class VersionTransfer {
     this.gathering.gather(
       batch.filter(({ ref }) => this.#isOurs(ref)),
       peer,
-      (found, left) => {
+      (found, left, small) => {
         for (const one of batch) if (left.has(one.ref.id)) this.#wait(one);
         const keep = ({ ref, done }: Waiting, next: () => void): void =>
           this.#replica.keepVersions(ref, found.get(ref.id) ?? [], readEpoch, (result) => {
@@ -244,14 +244,15 @@ export class VersionTransfer {
             done(isWhole);
             next();
           });
-        forEachLimit(
-          batch.filter(({ ref }) => !left.has(ref.id)),
-          OBJECTS_AT_ONCE,
-          keep,
-          () => {
+        const gathered = batch.filter(({ ref }) => !left.has(ref.id));
+        const together = gathered.filter(({ ref }) => small.has(ref.id));
+        const others = gathered.filter(({ ref }) => !small.has(ref.id));
+        // Commits that start together share a sync, but each holds its object in memory.
+        forEachLimit(together, KEYS_IN_FETCH, keep, () =>
+          forEachLimit(others, OBJECTS_AT_ONCE, keep, () => {
             this.#isWorking = false;
             if (this.#waiting.size > 0) this.#workLater(0);
-          },
+          }),
         );
       },
     );
