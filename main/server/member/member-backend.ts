@@ -327,6 +327,7 @@ class LocalBackend implements MemberBackend {
       ...peerWarnings(options.peers),
       ...(this.#certificate?.warnings() ?? []),
       ...this.phones.warnings(),
+      ...(this.#lifecycle.session?.network.warnings() ?? []),
       ...unreadableWarnings({
         jobs: this.#lifecycle.session?.jobs.unreadable ?? [],
         settings: [

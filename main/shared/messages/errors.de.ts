@@ -187,6 +187,8 @@ export default {
     invalidAdmission: 'Die Antwort des einladenden Geräts ist ungültig.',
     importUnreadable:
       'Ein Import lässt sich weder fortsetzen noch rückgängig machen, weil sein Protokoll unlesbar ist oder von einer neueren Ringleaf-Version stammt. Es bleibt in { $path }. Aktualisieren Sie Ringleaf, oder löschen Sie diesen Ordner, wenn Sie ihn nicht brauchen.',
+    connectionLimit:
+      'Dieses Team braucht mehr als die { $max } Verbindungen, die dieses Gerät zulässt. Gelesene Daten können daher veraltet sein. Entfernen Sie ungenutzte Geräte, oder erhöhen Sie ein niedriges Limit für offene Dateien.',
     jobUnreadable:
       'Ein Vorgang lässt sich weder fortsetzen noch rückgängig machen, weil sein Protokoll unlesbar ist oder von einer neueren Ringleaf-Version stammt. Es bleibt in { $path }. Aktualisieren Sie Ringleaf, oder löschen Sie diesen Ordner, wenn Sie ihn nicht brauchen.',
     teamCopyUnreadable:

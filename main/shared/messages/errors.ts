@@ -162,6 +162,8 @@ export const t = translator('memberErrors', {
   invalidAdmission: 'The inviting device sent an invalid response.',
   importUnreadable:
     'Couldn’t resume or undo an import because its data in { $path } is unreadable or from a newer version of Ringleaf. Update Ringleaf, or delete that folder if you don’t need it.',
+  connectionLimit:
+    'This team needs more than the { $max } connections that this device allows, so reads may be stale. Remove unused devices, or raise a low limit on open files.',
   jobUnreadable:
     'Couldn’t resume or undo a job because its data in { $path } is unreadable or from a newer version of Ringleaf. Update Ringleaf, or delete that folder if you don’t need it.',
   teamCopyUnreadable:

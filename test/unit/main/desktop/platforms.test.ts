@@ -7,7 +7,7 @@ import { test } from 'node:test';
 import { memberDataDir } from '../../../../main/base/device/data-dir-name.ts';
 import { launchOf } from '../../../../main/desktop/launch.ts';
 import { quitAtSessionEnd, quitAtShutdown } from '../../../../main/desktop/session-end.ts';
-import { filesToSpare } from '../../../../main/server/api/http/open-files.ts';
+import { filesToSpare } from '../../../../main/base/runtime/open-files.ts';
 
 function onWindows<T>(run: () => T): T {
   const { platform } = process;

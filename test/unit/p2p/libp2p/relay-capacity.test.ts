@@ -15,7 +15,7 @@ test('RL-7 the limits admit 50 members that all dial each other at once', () => 
   assert.ok(limits.CIRCUITS_MAX >= MEMBERS * (others + 1));
   // Lanes, gossip, identify and the DHT share the connection to the relay.
   assert.ok(limits.STREAMS_PER_CONNECTION_MAX >= limits.CIRCUITS_PER_MEMBER_MAX + 32);
-  assert.ok(limits.CONNECTIONS_MAX >= 2 * MEMBERS);
+  assert.ok(limits.CONNECTIONS_MIN >= 2 * MEMBERS);
   for (const max of [limits.RESERVATIONS_MAX, limits.INBOUND_PENDING_MAX, limits.INBOUND_CONNECTIONS_PER_SECOND_MAX])
     assert.ok(max >= MEMBERS);
 });

@@ -43,7 +43,7 @@ function door(members = new Set<string>()) {
     bootNonce: 'n',
     gate: fakeGate(members),
     log: quiet,
-    limits: { reservationMs: 60_000, admissionTimeoutMs: 5_000, strangersMax: ROOM },
+    limits: { reservationMs: 60_000, admissionTimeoutMs: 5_000, strangersMax: ROOM, socketsMax: Infinity },
     nowMs: () => 0,
     onFrame: () => undefined,
     onPeer: () => undefined,

@@ -10,7 +10,7 @@ import { ApiError } from '../../../../../../main/contract/api-error.ts';
 import type { Dispatch } from '../../../../../../main/server/api/dispatch.ts';
 import { startHttp } from '../../../../../../main/server/api/http/http-server.ts';
 import { openListener } from '../../../../../../main/server/api/http/listener.ts';
-import { filesToSpare } from '../../../../../../main/server/api/http/open-files.ts';
+import { filesToSpare } from '../../../../../../main/base/runtime/open-files.ts';
 import { TIMEOUT } from '../../../../../patience.ts';
 
 /** Longer than the scheduling delays of a busy machine. */

@@ -1,7 +1,14 @@
-/** Works out how many file descriptors are available for client connections. */
+/** Divides the file descriptors among the store, peers and HTTP clients. */
 
-/** LevelDB keeps up to 1,000 tables open, and libp2p up to 300 connections. */
+/** Kept from HTTP clients, for the store and for peers. */
 const RESERVED = 2_048;
+/** Kept from peers, for the store's tables and other files. */
+const STORE_FILES = 1_024;
+/**
+ * Each connection uses about 30 KB. The limit exceeds the engine's request limit, so that excess requests get an error
+ * response instead of a reset.
+ */
+export const HTTP_CONNECTIONS_MAX = 16_384;
 
 /** A diagnostic report blocks the process, so the servers of all teams share one. */
 let knownLimit: number | undefined;
@@ -9,6 +16,11 @@ let knownLimit: number | undefined;
 /** Returns at least half of the limit, and `Infinity` if there is none, as on Windows. */
 export function filesToSpare(limit = (knownLimit ??= openFilesLimit())): number {
   return Math.floor(Math.max(limit - RESERVED, limit / 2));
+}
+
+/** Returns the descriptors that remain when HTTP clients use all of theirs. */
+export function filesForPeers(limit = (knownLimit ??= openFilesLimit())): number {
+  return Math.max(0, limit - Math.min(HTTP_CONNECTIONS_MAX, filesToSpare(limit)) - STORE_FILES);
 }
 
 function openFilesLimit(): number {
