@@ -43,7 +43,7 @@ import {
   textOf,
 } from '../../moves/disputes/dispute.ts';
 import { disputedFieldsIn } from './disputed.ts';
-import { hasPatchMark, patchMark } from './patch-marks.ts';
+import { hasPatchMark, patchMark } from '../../moves/disputes/patch-marks.ts';
 
 type Patch = Omit<Params<'patch'>, 'add' | 'inConflict'>;
 type Put = Pick<ReadSibling, 'contentType' | 'past' | 'writeId'> & { readonly text: string };
