@@ -59,13 +59,23 @@
     // The list's checkboxes take no text. In the Inbox's other sections these keys scroll the page.
     if (isInList ? hasModifier || event.defaultPrevented : !isForScreen(app, event)) return;
     if (target.closest('section')?.contains(box) === false) return;
-    const step = STEPS[key] ?? STEPS[key.toLowerCase()];
-    if (step !== undefined) move(isInList || Math.abs(step) > 1 ? step : 0, event.shiftKey);
-    else if (isInList && (key === 'x' || (key === ' ' && target.matches('a')))) lines.toggle(lines.cursor);
-    else if (key === 'Escape' && lines.selected.length > 0) lines.clearSelection();
-    else return;
+    if (!runKey(key, event.shiftKey, isInList ? target : undefined)) return;
     event.preventDefault();
     void focus();
+  }
+
+  /**
+   * Returns false if the key has no meaning here.
+   * @param focused The focused element, if it is in the list.
+   */
+  function runKey(key: string, hasShift: boolean, focused: Element | undefined): boolean {
+    const isInList = focused !== undefined;
+    const step = STEPS[key] ?? STEPS[key.toLowerCase()];
+    if (step !== undefined) move(isInList || Math.abs(step) > 1 ? step : 0, hasShift);
+    else if (isInList && (key === 'x' || (key === ' ' && focused.matches('a')))) lines.toggle(lines.cursor);
+    else if (key === 'Escape' && lines.selected.length > 0) lines.clearSelection();
+    else return false;
+    return true;
   }
 
   function move(step: number, selects: boolean): void {
