@@ -44,7 +44,6 @@ export interface PartitionOutcome {
   readonly isGiven: boolean;
   /** The peer is itself still fetching this partition. */
   readonly isOwing: boolean;
-  readonly unlike: ReadonlySet<string>;
 }
 
 export interface SyncRequest extends Comparison {
@@ -70,7 +69,6 @@ export interface ExchangeParts {
 
 /** What an exchange has done so far. */
 interface Tally {
-  readonly unlike: Set<string>;
   readonly counts: { partitions: number; differing: number; repaired: number };
   /** Partitions in which we still lack something that the peer has. */
   readonly notTaken: Set<PartitionId>;
@@ -98,7 +96,7 @@ export class Exchange {
   /** Syncs these partitions with the peer, in each direction as far as the receiver owns them. */
   *sync(request: SyncRequest): Task<ExchangeResult> {
     const counts = { partitions: 0, differing: 0, repaired: 0 };
-    const status = yield* this.#syncPartitions(request, { counts, unlike: new Set(), notTaken: new Set(), notGiven: new Set() });
+    const status = yield* this.#syncPartitions(request, { counts, notTaken: new Set(), notGiven: new Set() });
     this.totals.differing += counts.differing;
     this.totals.repaired += counts.repaired;
     return { status, ...counts };
@@ -128,7 +126,6 @@ export class Exchange {
 
   *#repair({ peer, scope, onUnlike, onTaken }: SyncRequest, tally: Tally, found: readonly Difference[]): Task {
     for (const { ours } of found) if (ours !== undefined) onUnlike?.(ours);
-    for (const { ours } of found) if (ours !== undefined) tally.unlike.add(ours.id);
     const n = toCopiesSetting(scope);
     const isOurs = ({ partition }: Difference): boolean => this.#team.isOwner(this.#team.self, partition, n);
     const isSource = !this.#fencing.clones.isStale;
@@ -160,7 +157,6 @@ function report(request: SyncRequest, tally: Tally, partition: PartitionId, { ow
     partition,
     isTaken: !skipsKeys && !tally.notTaken.has(partition),
     isGiven: !tally.notGiven.has(partition),
-    unlike: tally.unlike,
     isOwing: owing.has(partition),
   });
 }

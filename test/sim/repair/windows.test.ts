@@ -74,6 +74,26 @@ test('AE-41 repair without hints ends at 300 ms a leaf', (t) => {
   t.diagnostic(`${tookMs} ms`);
 });
 
+test('AE-41 a slow disk answers a fetch in parts, each within the timeout', () => {
+  const lab = new Lab({ up: ['ada'], partitions: 1, config: NO_SCRUB });
+  preload(
+    lab,
+    keysOf(lab, 64, ({ leaf }) => leaf === 7),
+  );
+  const sizes: number[] = [];
+  lab.onMessage = (_from, _to, message) => {
+    if (message.kind === 'fetch-keys') lab.member('ada').disk.slowness = 1_000;
+    if (message.kind === 'fetch-keys-reply') sizes.push(message.objects.length);
+  };
+  lab.join('eve');
+  lab.until('eve has every key', () => held(lab, 'eve') === 64);
+  assert.ok(sizes.length > 1, `the replies had ${sizes.join(', ')} objects`);
+  assert.equal(
+    sizes.reduce((sum, size) => sum + size),
+    64,
+  );
+});
+
 test('AE-42 a join, a refill and a leave scan at most two rows a key, at 3,800 keys a leaf', (t) => {
   const lab = new Lab({ up: ['ada', 'ben'], partitions: 1, rowMs: 0.016, config: NO_SCRUB });
   const refs = keysOf(lab, 3_800, ({ leaf }) => leaf === 7);
