@@ -63,3 +63,4 @@ export type { WritesSnapshot } from './writes/confirmations.ts';
 export { contextOfToken, dotInToken, foreignActor, foreignContext } from './writes/client-context.ts';
 export { FAILOVER_MARK, REPLACED_MAX, writesWithId } from './causality/replaced-writes.ts';
 export { SEGMENT_MARK } from './packing/folding.ts';
+export { quorumSize } from './quorum/quorum-size.ts';

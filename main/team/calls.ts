@@ -41,6 +41,7 @@ import {
 import { DEFAULT_ACCESS, type Invites } from './invites.ts';
 import type { PairingGuest } from './pairing-guest.ts';
 import type { PairingHost } from './pairing-host.ts';
+import type { JoinReports } from './reports/join-reports.ts';
 import type { PhoneOrders } from './reports/phone-orders.ts';
 import type { RelaySetting } from './relay-setting.ts';
 import { t } from '../shared/messages/access.ts';
@@ -66,6 +67,7 @@ export interface TeamHost extends MembersHost {
 export type NewTeam = Params<'createTeam'> & { readonly partitions: number };
 
 export interface TeamServices {
+  readonly joins: JoinReports;
   readonly invites: Pick<Invites, 'list' | 'withdraw'>;
   readonly pairingHost: Pick<PairingHost, 'info' | 'open' | 'close' | 'answer'>;
   readonly phoneOrders: Pick<PhoneOrders, 'give' | 'handOver'>;
@@ -147,7 +149,7 @@ export const TEAM_CALLS = defineCalls<TeamHost>()({
     params: noParams,
     http: { method: 'GET', path: '/v1/members', summary: 'List the members' },
     phone: (members) => members.map((member) => ({ ...member, machine: '', zone: null, address: null })),
-    handle: listMembers,
+    handle: (host) => Promise.all(listMembers(host).map((member) => host.session.joins.withProgress(member))),
   },
   removeMember: {
     needs: 'admin',

@@ -15,6 +15,7 @@ import { TeamNetwork } from './network.ts';
 import type { PairingHost } from './pairing-host.ts';
 import { RelaySetting } from './relay-setting.ts';
 import { DeviceReports } from './reports/device-reports.ts';
+import { JoinReports } from './reports/join-reports.ts';
 import { reportEncryption } from './reports/report-encryption.ts';
 
 export interface TeamInit extends MembershipInit {
@@ -31,6 +32,7 @@ export interface OpenTeam {
   readonly level: TeamLevel;
   readonly reports: DeviceReports;
   readonly health: TeamHealth;
+  readonly joins: JoinReports;
   readonly invites: Invites;
   readonly pairingHost: PairingHost;
   readonly kept: KeptWrites;
@@ -88,6 +90,7 @@ export async function openTeam(scope: Scope, init: TeamInit): Promise<OpenTeam> 
     level,
     reports,
     health: new TeamHealth(scope, { self, store, network, reports }),
+    joins: new JoinReports(scope, { self, engine: membership.engine, reports }),
     invites,
     pairingHost: startPairing(scope, admission),
     kept: new KeptWrites(scope, { store, team, self }),

@@ -288,6 +288,7 @@ export function toMemberInfo(snapshot: MemberSnapshot, { self, founder, whoIs, r
     zone: record.zone ?? null,
     weight: record.weight,
     status: record.status,
+    admittedAt: toIso(record.admission.at),
     removed: record.removal === undefined || isActive(record.status) ? null : toRemovedBy(record.removal, whoIs),
     liveness,
     heartbeat,

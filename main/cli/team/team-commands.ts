@@ -203,7 +203,7 @@ export async function members(call: Invocation): Promise<ExitCode> {
             one.role,
             one.status,
             one.liveness,
-            one.partitionsOwned,
+            partitionsOf(one),
             one.hintsFor,
             connectionOf(one, all),
             one.memberId,
@@ -211,6 +211,11 @@ export async function members(call: Invocation): Promise<ExitCode> {
           ]),
         ),
   );
+}
+
+/** Scripts read this column as a number, so only a terminal shows the progress of a join. */
+function partitionsOf({ partitionsOwned, joinProgress }: MemberInfo): number | string {
+  return process.stdout.isTTY && joinProgress ? `${joinProgress.received} of ${joinProgress.total}` : partitionsOwned;
 }
 
 function connectionOf({ connection }: MemberInfo, all: readonly MemberInfo[]): string | null {

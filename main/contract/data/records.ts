@@ -422,6 +422,8 @@ export interface Placement {
   readonly position: string;
   readonly primaries: readonly string[];
   readonly fallbacks: readonly string[];
+  /** With `vectors`: the bucket's `n`, `r` and `w` as numbers of devices in this team. */
+  readonly quorum?: { readonly n: number; readonly r: number; readonly w: number };
   readonly holders: readonly {
     readonly member: string;
     readonly dots: readonly string[];

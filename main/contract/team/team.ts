@@ -86,6 +86,10 @@ export interface MemberInfo {
   readonly zone: string | null;
   readonly weight: number;
   readonly status: MemberStatus;
+  /** ISO 8601, by the inviter's clock. Absent in the answers of releases up to 0.6. */
+  readonly admittedAt?: string;
+  /** Present in the list of members while this one is joining, if its progress is known. */
+  readonly joinProgress?: JoinProgress;
   readonly removed: RemovedBy | null;
   readonly liveness: 'alive' | 'suspect' | 'down';
   readonly heartbeat: number;
@@ -111,6 +115,14 @@ export interface MemberInfo {
   /** What is slow or stuck, as this device sees it. Absent if nothing is. */
   readonly symptoms?: readonly Symptom[];
   readonly self: boolean;
+}
+
+/** A join ends after all partitions are received, once a majority of their former owners has confirmed them. */
+export interface JoinProgress {
+  /** Partitions received. A partition counts in part while only some of its buckets have arrived. */
+  readonly received: number;
+  /** Partitions that the member will own, in any bucket. */
+  readonly total: number;
 }
 
 export interface RingInfo {

@@ -1,4 +1,5 @@
 /** Finds the copies of one key, or counts those of the rows of a list. Every holder of each key is queried. */
+import { quorumSize } from '../../../p2p/index.ts';
 import { expectWithRetry } from '../../base/engine/backoff.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import type { KeyCopies, Params, Placement } from '../../contract/index.ts';
@@ -14,7 +15,9 @@ export async function readPlacement(engine: Engine, { vectors, ...name }: Params
   const brief = { partition, position, primaries, fallbacks, holders, dots, silent, ...(hereOnly && { hereOnly }) };
   if (causality === undefined) return brief;
   const versions = causality.versions.map((version) => ({ ...version, writtenAt: toIso(version.writtenAt) }));
-  return { ...brief, ...causality, versions };
+  const { r, w } = engine.bucketSettings(name.bucket);
+  const n = primaries.length;
+  return { ...brief, ...causality, versions, quorum: { n, r: quorumSize(r, n), w: quorumSize(w, n) } };
 }
 
 /** Omits keys whose placement cannot be queried. */

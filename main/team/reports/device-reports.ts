@@ -49,11 +49,18 @@ const ALIAS = v.object({
   stamp: STAMP,
   members: v.exactOptional(v.pipe(v.array(memberId), v.maxLength(ALIAS_MEMBERS_MAX), v.readonly())),
 });
+const COUNT = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
+const JOIN = v.pipe(
+  v.object({ received: COUNT, total: COUNT }),
+  v.check(({ received, total }) => received <= total),
+);
 /** A field that this release cannot read counts as absent. */
 const REPORT = v.object({
   encryption: v.fallback(v.optional(ENCRYPTION), undefined),
   /** Absent while the disk keeps up. Releases before 0.6 ignore the field, and relay the report's signed bytes. */
   disk: v.fallback(v.optional(v.picklist(['slow', 'hung'])), undefined),
+  /** Present while the device joins. Releases up to 0.6 ignore the field, and relay the report's signed bytes. */
+  join: v.fallback(v.optional(JOIN), undefined),
   aliases: v.fallback(v.optional(v.pipe(v.array(ALIAS), v.maxLength(REPORTED_ALIASES_MAX), v.readonly())), undefined),
   phones: v.fallback(v.optional(PHONES), undefined),
   phoneOrders: v.fallback(
@@ -99,8 +106,9 @@ export class DeviceReports {
   publish(fields: DeviceReport): void {
     this.#own = { ...this.#own, ...fields };
     const stored = this.of(this.#self);
-    const report = { ...stored, ...this.#own };
-    if (!isDeepStrictEqual(report, stored)) this.#membership.reports.publishReport(Buffer.from(JSON.stringify(report)));
+    const json = JSON.stringify({ ...stored, ...this.#own });
+    // Parsing drops the fields that were cleared, which the stored report lacks too.
+    if (!isDeepStrictEqual(JSON.parse(json), stored)) this.#membership.reports.publishReport(Buffer.from(json));
   }
 
   /** Calls `listener` when a report or a member may have changed. */
