@@ -50,11 +50,14 @@ export class Features {
       isWithoutFolders: () => app.buckets?.length === 0,
       left: new UnfinishedUploads(windowStorage, newWriteId()),
     });
+    const followFirstSync = (): void =>
+      this.firstSync.update(app.status, app.members.find(({ self }) => self)?.joinProgress, performance.now());
     app.onRefreshed('status', () => {
       this.isolation.update(app.status, performance.now());
-      this.firstSync.update(app.status, performance.now());
+      followFirstSync();
     });
     app.onRefreshed('members', () => {
+      followFirstSync();
       this.offlineDevices.update(app.members, performance.now());
       if (app.status?.team) this.leftDrafts.check(app.status.team.teamId, performance.now());
       if (!app.isPhone && app.isAdmin) void this.everywhere.check(app.members);

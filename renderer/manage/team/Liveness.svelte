@@ -30,6 +30,12 @@
       {isConnecting ? t('connecting') : t('liveness', { liveness: member.liveness })}
     </span>
     <span class="heard fine-print" data-testid="last-heard">{heard}</span>
+    {#if member.joinProgress !== undefined}
+      {const { received, total } = $derived(member.joinProgress)}
+      <span class="heard fine-print" data-testid="join-percent">
+        {t('syncPercent', { percent: Math.floor((100 * received) / Math.max(1, total)) })}
+      </span>
+    {/if}
     {#if member.hintsFor > 0}
       <span class="heard fine-print" data-testid="hints-for">{t('hintsQueued', { count: member.hintsFor })}</span>
     {/if}

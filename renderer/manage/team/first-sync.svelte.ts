@@ -1,5 +1,5 @@
 /** Progress of the first sync after joining. */
-import type { Status } from '../../../main/contract/index.ts';
+import type { JoinProgress, Status } from '../../../main/contract/index.ts';
 import { createContext } from 'svelte';
 
 /** No estimate is shown until this much time has passed and this share has arrived. */
@@ -12,7 +12,7 @@ const MINUTE_MS = 60_000;
 export class FirstSync {
   #isSkipped = $state(false);
   #isJoining = $state(false);
-  /** The peak number of partitions to fetch. Partitions hold roughly equal numbers of records. */
+  /** The number of partitions to fetch. Partitions hold roughly equal numbers of records. */
   total = $state(0);
   remaining = $state(0);
   /** Records stored locally so far. */
@@ -22,6 +22,7 @@ export class FirstSync {
   /** `null` if there is no estimate. */
   minutesLeft = $state<number | null>(null);
   #beganMs = 0;
+  #doneAtBegin = 0;
   #lastMs = 0;
 
   get isShown(): boolean {
@@ -32,7 +33,7 @@ export class FirstSync {
     return this.total - this.remaining;
   }
 
-  update(status: Status | null, nowMs: number): void {
+  update(status: Status | null, progress: JoinProgress | undefined, nowMs: number): void {
     this.#isJoining = status?.membership?.status === 'joining';
     if (status === null || !this.#isJoining) {
       this.#isSkipped = false;
@@ -41,14 +42,14 @@ export class FirstSync {
     }
     // A reader that has used the recovery key stays `joining` until it removes the lost device in Team.
     if (status.teamAccess.promoted && status.teamAccess.own === 'admin') this.skip();
-    const { owed, underWay } = status.transfers;
+    const { received, total } = progress ?? { received: this.done, total: this.total };
     // Restart the clock until the first partition arrives, so that time spent connecting does not count.
-    if (owed >= this.total) this.#beganMs = nowMs;
-    if (owed !== this.remaining) this.#lastMs = nowMs;
-    this.total = Math.max(this.total, owed);
-    this.remaining = owed;
+    if (received === 0 || total !== this.total) [this.#beganMs, this.#doneAtBegin] = [nowMs, received];
+    if (received !== this.done) this.#lastMs = nowMs;
+    this.total = total;
+    this.remaining = total - received;
     this.here = status.counts.keys;
-    this.sources = underWay.filter(({ direction }) => direction === 'in').length;
+    this.sources = status.transfers.underWay.filter(({ direction }) => direction === 'in').length;
     this.minutesLeft = this.#minutesAt(nowMs);
   }
 
@@ -58,9 +59,15 @@ export class FirstSync {
 
   #minutesAt(nowMs: number): number | null {
     const tookMs = nowMs - this.#beganMs;
-    if (tookMs < ESTIMATE_AFTER_MS || this.done < this.total * ESTIMATE_SHARE || nowMs - this.#lastMs > STALLED_MS)
+    const arrived = this.done - this.#doneAtBegin;
+    if (
+      this.remaining === 0 ||
+      tookMs < ESTIMATE_AFTER_MS ||
+      arrived < this.total * ESTIMATE_SHARE ||
+      nowMs - this.#lastMs > STALLED_MS
+    )
       return null;
-    return Math.ceil((tookMs * this.remaining) / this.done / MINUTE_MS);
+    return Math.ceil((tookMs * this.remaining) / arrived / MINUTE_MS);
   }
 }
 

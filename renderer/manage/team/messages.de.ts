@@ -88,6 +88,7 @@ export default {
     guestAdmitted: 'Anfrage von { $name } angenommen',
 
     joined: '{ $team } beigetreten',
+    syncPercent: '{ $percent } % heruntergeladen',
     firstSync: 'Erste Synchronisierung',
     syncIntro: 'Die Daten Ihres Teams werden mit diesem Gerät synchronisiert.',
     syncIsolated: 'Die Synchronisierung beginnt, sobald ein anderes Gerät des Teams verbunden ist.',

@@ -84,6 +84,7 @@ export const t = translator('team', {
   guestAdmitted: 'Approved { $name }',
 
   joined: 'Joined { $team }',
+  syncPercent: '{ $percent }% downloaded',
   firstSync: 'First sync',
   syncIntro: 'Syncing your team’s data to this device.',
   syncIsolated: 'Syncing will start when this device connects to another device in the team.',

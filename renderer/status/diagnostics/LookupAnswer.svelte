@@ -83,7 +83,23 @@
         {kept === 0 && !isPartial ? t('noCopies') : t('copiesOnDisk', { count: kept })}
         {#if isPartial}{t('maybeNewer')}{/if}
       </p>
-      <VectorTable {placement} {rows} {members} />
+      {#if placement.quorum !== undefined}
+        <dl data-testid="ring-quorums">
+          <div>
+            <dt>{t('copiesN')}</dt>
+            <dd>{placement.quorum.n}</dd>
+          </div>
+          <div>
+            <dt>{t('readQuorum')}</dt>
+            <dd>{placement.quorum.r}</dd>
+          </div>
+          <div>
+            <dt>{t('writeQuorum')}</dt>
+            <dd>{placement.quorum.w}</dd>
+          </div>
+        </dl>
+      {/if}
+      <VectorTable {placement} {rows} />
       {#if placement.actorsOmitted}
         <p class="fine-print">{t('actorsOmitted', { count: placement.actorsOmitted })}</p>
       {/if}
@@ -99,7 +115,8 @@
 
 <style>
   section {
-    margin-bottom: var(--space-4);
+    flex: 3 1 28rem;
+    min-width: 0;
     padding: var(--space-3) var(--space-4);
     background: var(--surface);
   }
@@ -119,6 +136,24 @@
   }
   [role='status'] {
     padding-bottom: var(--space-2);
+  }
+  dl,
+  dl > div {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--space-1) var(--space-2);
+  }
+  dl {
+    column-gap: var(--space-5);
+    margin: 0 0 var(--space-3);
+    font-size: var(--size-s);
+  }
+  dt {
+    color: var(--text-muted);
+  }
+  dd {
+    margin: 0;
+    font-weight: var(--weight-strong);
   }
   .conflict {
     margin-top: var(--space-2);

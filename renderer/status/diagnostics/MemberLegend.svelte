@@ -1,6 +1,7 @@
 <script lang="ts">
   import { CircleCheck, CircleHelp, CircleOff } from '@lucide/svelte';
   import type { MemberInfo, RingInfo } from '../../../main/contract/index.ts';
+  import { getApp } from '../../context/app.svelte.ts';
   import { sharesOf } from './ownership.ts';
   import type { RingScreen } from './ring.svelte.ts';
   import { colourOf, memberLabel, memberState } from './member-labels.ts';
@@ -13,6 +14,7 @@
   }
   let { screen, ring, members }: Props = $props();
 
+  const app = getApp();
   const shares = $derived(sharesOf(ring.owners));
   const ICONS = { alive: CircleCheck, suspect: CircleHelp, down: CircleOff };
 </script>
@@ -28,7 +30,7 @@
           type="button"
           aria-pressed={screen.selected === member.memberId}
           title={t('selectMember')}
-          style:--ink={colourOf(members, member.memberId)}
+          style:--ink={colourOf(app.members, member.memberId)}
           data-testid="ring-member"
           data-member={member.memberId}
           data-liveness={member.liveness}

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Shows the last anti-entropy round, and runs one with every online member on request. */
+  /** Runs a repair with every online member, and shows its result. Until then, shows the last background round. */
   import { Wrench } from '@lucide/svelte';
   import type { MemberInfo } from '../../../main/contract/index.ts';
   import { action } from '../../client/action.svelte.ts';
@@ -8,7 +8,7 @@
   import Button from '../../ui/controls/Button.svelte';
   import ErrorText from '../../ui/feedback/ErrorText.svelte';
   import { t } from './messages.ts';
-  import { reportText, roundText } from './repair-text.ts';
+  import { type RepairRow, reportRows, roundRows } from './repair-text.ts';
 
   interface Props {
     members: readonly MemberInfo[];
@@ -18,38 +18,53 @@
 
   const app = getApp();
   const rounds = $derived(app.status?.antiEntropy);
-  let result = $state('');
+  let requested = $state.raw<{ at: string; rows: readonly RepairRow[] } | null>(null);
   const repair = action(async () => {
-    result = '';
+    requested = null;
     const before = members;
-    result = reportText(await app.client.repair({}), before);
+    const rows = reportRows(await app.client.repair({}), before);
+    requested = { at: new Date().toISOString(), rows };
     await Promise.all([app.refreshTeam(), onRepaired()]);
   });
 </script>
 
+{#snippet result(at: string, rows: readonly RepairRow[])}
+  <dl data-testid="ring-last-repair">
+    <dt>{t('lastRepair')}</dt>
+    <dd aria-live="off"><RelativeTime {at} /></dd>
+    {#each rows as [label, value] (label)}
+      <dt>{label}</dt>
+      <dd>{value}</dd>
+    {/each}
+  </dl>
+{/snippet}
+
 <section class="stack-s" aria-labelledby="ring-repair" tabindex="-1" data-section="repair">
   <h2 id="ring-repair">{t('repairTitle')}</h2>
-  {#if app.isReader}
-    <p class="small-print">{t('readerRepair')}</p>
-  {:else if rounds?.last && rounds.lastRound !== null}
-    <dl data-testid="ring-last-repair">
-      <dt>{t('lastRepair')}</dt>
-      <dd><RelativeTime at={rounds.lastRound} /></dd>
-      <dt>{t('comparedWith')}</dt>
-      <dd>{app.nameOf(rounds.last.member)}</dd>
-      <dt>{t('repairResult')}</dt>
-      <dd>{roundText(rounds.last)}</dd>
-    </dl>
-  {:else}
-    <p class="small-print">{t('noRepairYet')}</p>
-  {/if}
   <div>
     <Button busy={repair.isBusy} data-testid="ring-repair" onclick={() => void repair.run()}>
       {#if !repair.isBusy}<Wrench aria-hidden="true" />{/if}{t('repairNow')}
     </Button>
   </div>
-  <p role="status" data-testid="ring-repair-result">{result}</p>
-  <ErrorText error={repair.error} small />
+  <div>
+    <div role="status" data-testid="ring-repair-result">
+      {#if requested !== null}
+        {@render result(requested.at, requested.rows)}
+      {:else if repair.isBusy}
+        <p class="small-print">{t('comparing')}</p>
+      {/if}
+    </div>
+    <ErrorText error={repair.error} small />
+    {#if requested === null && !repair.isBusy && !repair.error}
+      {#if app.isReader}
+        <p class="small-print">{t('readerRepair')}</p>
+      {:else if rounds?.last && rounds.lastRound !== null}
+        {@render result(rounds.lastRound, roundRows(rounds.last, app.nameOf(rounds.last.member)))}
+      {:else}
+        <p class="small-print">{t('noRepairYet')}</p>
+      {/if}
+    {/if}
+  </div>
 </section>
 
 <style>

@@ -92,7 +92,7 @@
 
 <div class="drawing stack-s">
   <div
-    class={['dial', { compact: screen.lookup !== null }]}
+    class="dial"
     role="slider"
     tabindex="0"
     aria-label={t('ringSlider')}
@@ -126,7 +126,12 @@
           data-track={track}
           data-liveness={liveness}
         >
-          <path {d} class={`track-${track}`} stroke={colourOf(members, member)} stroke-width={TRACKS[track]?.width} />
+          <path
+            {d}
+            class={`track-${track}`}
+            stroke={colourOf(app.members, member)}
+            stroke-width={TRACKS[track]?.width}
+          />
           {#if liveness === 'down' || liveness === 'suspect'}<path
               {d}
               stroke="url(#ring-{liveness})"
@@ -146,7 +151,7 @@
         <RingSeat
           {member}
           at={seats.get(member.memberId) ?? memberPosition(0, 1)}
-          colour={colourOf(members, member.memberId)}
+          colour={colourOf(app.members, member.memberId)}
           rank={spot === null ? 0 : spot.owners.indexOf(member.memberId) + 1}
           dim={screen.selected !== null && screen.selected !== member.memberId}
           small={members.length > 8}
@@ -161,21 +166,27 @@
 
 <style>
   .drawing {
+    flex: 1 1 27.5rem;
+    min-width: 0;
     justify-items: center;
   }
   .dial {
-    width: min(100%, 38rem, calc(100vh - 15rem));
-    min-width: 18rem;
+    width: min(100%, 38rem, max(27.5rem, 100vh - 15rem));
+    container-type: inline-size;
     border-radius: var(--radius-l);
     touch-action: pan-y;
   }
-  .compact {
-    width: min(100%, 38rem, max(18.5rem, 100vh - 33rem));
-  }
   svg {
+    --label-size: 11px;
     display: block;
     width: 100%;
     overflow: visible;
+  }
+  /* Labels scale with the drawing, so a narrow drawing needs larger ones. */
+  @container (width < 27.5rem) {
+    svg {
+      --label-size: 13.5px;
+    }
   }
   path {
     fill: none;

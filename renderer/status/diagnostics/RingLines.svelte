@@ -34,7 +34,7 @@
       {const middle = $derived(bentMiddle(self, to))}
       <g class="hints" data-testid="ring-hints" data-member={memberId}>
         <path d={bentPath(self, to)} />
-        <rect x={middle.x - 15} y={middle.y - 9} width="30" height="18" rx="9" />
+        <rect x={middle.x - 20} y={middle.y - 9} width="40" height="18" rx="9" />
         <text x={middle.x} y={middle.y}>{hintsFor > 999 ? '999+' : hintsFor}</text>
       </g>
     {/if}
@@ -45,7 +45,7 @@
       {const middle = $derived(bentMiddle(self, there))}
       <g class="transfer" data-testid="ring-transfer" data-member={peer} data-direction={direction}>
         <path d={direction === 'in' ? bentPath(there, self) : bentPath(self, there)} />
-        <rect x={middle.x - 18} y={middle.y - 9} width="36" height="18" rx="9" />
+        <rect x={middle.x - 24} y={middle.y - 9} width="48" height="18" rx="9" />
         <text x={middle.x} y={middle.y}>{direction === 'in' ? '↓' : '↑'} {partitions}</text>
       </g>
     {/if}
@@ -58,7 +58,7 @@
     {#if to !== undefined}<path
         class="copy"
         d="M{from.x} {from.y}L{to.x} {to.y}"
-        stroke={colourOf(members, member)}
+        stroke={colourOf(app.members, member)}
       />{/if}
   {/each}
   {#each standIns as member (member)}
@@ -66,7 +66,7 @@
     {#if to !== undefined}<path
         class="copy stand-in"
         d="M{from.x} {from.y}L{to.x} {to.y}"
-        stroke={colourOf(members, member)}
+        stroke={colourOf(app.members, member)}
       />{/if}
   {/each}
 {/if}
@@ -101,7 +101,7 @@
   }
   text {
     fill: var(--warn);
-    font-size: 10px;
+    font-size: var(--label-size);
     font-weight: 600;
     text-anchor: middle;
     dominant-baseline: central;

@@ -29,7 +29,7 @@
   data-rank={rank}
 >
   <circle class="disc" cx={at.x} cy={at.y} r={radius} />
-  <text class={['initials', { small }]} x={at.x} y={at.y}>{initialsOf(member.name)}</text>
+  <text x={at.x} y={at.y}>{initialsOf(member.name)}</text>
   {#if member.liveness !== 'alive'}
     <g class="state" transform="translate({at.x - radius * 0.75} {at.y - radius * 0.75})">
       <circle r="7.5" /><text>{member.liveness === 'down' ? '×' : '?'}</text>
@@ -63,18 +63,14 @@
   }
   text {
     fill: var(--ink);
-    font-size: 11px;
+    font-size: var(--label-size);
     font-weight: 600;
     text-anchor: middle;
     dominant-baseline: central;
     user-select: none;
   }
-  .initials.small {
-    font-size: 9px;
-  }
   .name {
     fill: var(--text);
-    font-size: 10px;
     font-weight: 500;
     paint-order: stroke;
     stroke: var(--bg);
@@ -85,7 +81,6 @@
   }
   .rank text {
     fill: var(--bg);
-    font-size: 10px;
   }
   .state circle {
     fill: var(--warn-soft);

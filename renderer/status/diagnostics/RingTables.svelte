@@ -93,6 +93,7 @@
 <style>
   .tables {
     display: grid;
+    flex: 1 1 100%;
     gap: var(--space-5);
     max-width: 56rem;
   }

@@ -76,7 +76,7 @@
 
 <svelte:window {onkeydown} />
 
-<div class="ring" bind:this={root} data-testid="ring">
+<div class={['ring', { 'has-lookup': screen.lookup !== null }]} bind:this={root} data-testid="ring">
   <header class="inline">
     <div class="words">
       <h1 class="screen-title">{t('ring')}</h1>
@@ -162,6 +162,11 @@
     border-top: 1px solid var(--line);
   }
   .shown {
+    display: flex;
+    flex-wrap: wrap;
+    align-content: flex-start;
+    align-items: flex-start;
+    gap: var(--space-4);
     min-width: 0;
     min-height: 0;
     padding: var(--space-4) var(--space-5);
@@ -177,6 +182,23 @@
   aside > :global([data-section]) {
     border-radius: var(--radius-m);
     outline-offset: var(--space-2);
+  }
+  /* The side pane moves down, so that the drawing fits beside the key's table. */
+  @media (max-width: 100rem) {
+    .has-lookup {
+      overflow: auto;
+    }
+    .has-lookup .body {
+      flex: 1 0 auto;
+      grid-template: auto 1fr / minmax(0, 1fr);
+    }
+    .has-lookup aside {
+      display: grid;
+      grid-template-columns: repeat(auto-fit, minmax(min(100%, 18rem), 1fr));
+      align-items: start;
+      border-top: 1px solid var(--line);
+      border-left: 0;
+    }
   }
   @media (max-width: 64rem) {
     .ring {

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The version vectors of a key: a row for each replica and each current version, and a column for each actor. */
   import { ArrowDown, Check, CircleOff, GitFork, Hourglass } from '@lucide/svelte';
-  import type { MemberInfo, Placement, VectorEntry } from '../../../main/contract/index.ts';
+  import type { Placement, VectorEntry } from '../../../main/contract/index.ts';
   import { formatExceptions, nameActors } from '../../../main/shared/version-vector.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import RelativeTime from '../../context/RelativeTime.svelte';
@@ -13,9 +13,8 @@
   interface Props {
     placement: Placement;
     rows: readonly ReplicaRow[];
-    members: readonly MemberInfo[];
   }
-  let { placement, rows, members }: Props = $props();
+  let { placement, rows }: Props = $props();
 
   const STATES = {
     kept: [Check, 'ok'],
@@ -71,7 +70,7 @@
         <tr data-testid="ring-keeper" data-member={member} data-state={state}>
           <th scope="row" class="first">
             <div class="label">
-              <span class="rank" aria-hidden="true" style:--ink={colourOf(members, member)}>{rank ?? '+'}</span>
+              <span class="rank" aria-hidden="true" style:--ink={colourOf(app.members, member)}>{rank ?? '+'}</span>
               <span class="name">
                 {app.nameOf(member)}{#if rank !== null}<span class="visually-hidden">
                     {t('copyRank', { rank })}

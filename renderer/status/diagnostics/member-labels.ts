@@ -1,11 +1,20 @@
 /** Colours and labels of members on the ring. */
 import type { MemberInfo } from '../../../main/contract/index.ts';
-import { MEMBER_COLOUR_COUNT } from './ownership.ts';
+import { byAdmission } from './ownership.ts';
 import { t } from './messages.ts';
 
-export function colourOf(members: readonly MemberInfo[], memberId: string): string {
-  const index = members.findIndex((member) => member.memberId === memberId);
-  return index < 0 ? 'var(--line-strong)' : `var(--member-${(index % MEMBER_COLOUR_COUNT) + 1})`;
+/** The number of member colours in tokens.css. Larger teams reuse them. */
+const MEMBER_COLOUR_COUNT = 8;
+
+/**
+ * Assigns colours in the order of admission. A hash would give two of four members one colour in most teams.
+ * @param roster Includes former members, so that a departure changes no colour.
+ */
+export function colourOf(roster: readonly MemberInfo[], memberId: string): string {
+  const member = roster.find((one) => one.memberId === memberId);
+  if (member === undefined) return 'var(--line-strong)';
+  const earlier = roster.filter((other) => byAdmission(other, member) < 0).length;
+  return `var(--member-${(earlier % MEMBER_COLOUR_COUNT) + 1})`;
 }
 
 export function initialsOf(name: string): string {
@@ -35,4 +44,11 @@ export function memberLabel({ name, self }: MemberInfo): string {
 
 export function memberState({ liveness, status }: MemberInfo): string {
   return t('memberState', { liveness: t('liveness', { liveness }), status });
+}
+
+/** For example "Van laptop: 120 of 188 partitions". */
+export function joinText({ name, liveness, joinProgress }: MemberInfo): string {
+  if (joinProgress === undefined) return t('isJoining', { name });
+  const phase = joinProgress.received < joinProgress.total ? 'receiving' : 'verifying';
+  return t('joinProgress', { name, ...joinProgress, state: liveness === 'down' ? 'offline' : phase });
 }

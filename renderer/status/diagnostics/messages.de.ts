@@ -221,6 +221,13 @@ export default {
       [one] 1 Partition
      *[other] { $count } Partitionen
     } herunterzuladen`,
+    isJoining: '{ $name } tritt bei',
+    isLeaving: '{ $name } verlässt das Team',
+    joinProgress: `{ $state ->
+      [offline] { $name }: { $received } von { $total } Partitionen (offline)
+      [verifying] { $name }: { $received } von { $total } Partitionen (wird geprüft)
+     *[receiving] { $name }: { $received } von { $total } Partitionen
+    }`,
     noTraffic: 'Keine ausstehenden Hints oder Übertragungen',
 
     membersCaption: 'Mitglieder des Rings',
@@ -256,6 +263,9 @@ export default {
       [one] 1 Kopie gespeichert.
      *[other] { $count } Kopien gespeichert.
     }`,
+    copiesN: 'Kopien (N)',
+    readQuorum: 'Lesequorum (R)',
+    writeQuorum: 'Schreibquorum (W)',
     maybeNewer: 'Ein nicht erreichbares Gerät hat möglicherweise eine neuere Version.',
     copyState: `{ $state ->
       [kept] Aktuell
@@ -299,7 +309,19 @@ export default {
      *[other] { $differing } Unterschiede
     } gefunden, { $repaired } behoben.`,
     repairIncomplete: 'Der Vergleich wurde nicht abgeschlossen.',
-    notCompared: 'Noch zu vergleichen: { $names }.',
+    notCompared: 'Noch zu vergleichen',
+    comparing: 'Kopien werden verglichen…',
+    checked: 'Geprüft',
+    partitionCopies: `{ $count ->
+      [one] 1 Partitionskopie
+     *[other] { $count } Partitionskopien
+    }`,
+    transferred: 'Übertragen',
+    keyCount: `{ $count ->
+      [one] 1 Schlüssel
+     *[other] { $count } Schlüssel
+    }`,
+    nothingToCompare: 'Kein erreichbares Gerät speichert dieselben Partitionen.',
     nobodyToCompare: 'Kein anderes Gerät ist zum Vergleichen online.',
   },
 } satisfies Translation<typeof t>;

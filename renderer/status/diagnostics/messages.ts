@@ -217,6 +217,13 @@ export const t = translator('diagnostics', {
     [one] 1 partition
    *[other] { $count } partitions
   } left to download`,
+  isJoining: '{ $name } is joining',
+  isLeaving: '{ $name } is leaving the team',
+  joinProgress: `{ $state ->
+    [offline] { $name }: { $received } of { $total } partitions (offline)
+    [verifying] { $name }: { $received } of { $total } partitions (verifying)
+   *[receiving] { $name }: { $received } of { $total } partitions
+  }`,
   noTraffic: 'No pending hints or transfers',
 
   membersCaption: 'Ring members',
@@ -252,6 +259,9 @@ export const t = translator('diagnostics', {
     [one] 1 copy on disk.
    *[other] { $count } copies on disk.
   }`,
+  copiesN: 'Copies (N)',
+  readQuorum: 'Read quorum (R)',
+  writeQuorum: 'Write quorum (W)',
   maybeNewer: 'An unreachable device may have a newer version.',
   copyState: `{ $state ->
     [kept] Up to date
@@ -296,6 +306,18 @@ export const t = translator('diagnostics', {
    *[other] { $differing } differences
   } found, { $repaired } repaired.`,
   repairIncomplete: 'The comparison didn’t finish.',
-  notCompared: 'Not compared yet: { $names }.',
+  notCompared: 'Not compared yet',
+  comparing: 'Comparing copies…',
+  checked: 'Checked',
+  partitionCopies: `{ $count ->
+    [one] 1 partition copy
+   *[other] { $count } partition copies
+  }`,
+  transferred: 'Sent or received',
+  keyCount: `{ $count ->
+    [one] 1 key
+   *[other] { $count } keys
+  }`,
+  nothingToCompare: 'No online device stores the same partitions.',
   nobodyToCompare: 'No other device is online to compare with.',
 });

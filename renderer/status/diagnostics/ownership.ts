@@ -2,9 +2,6 @@
 import type { MemberInfo, Placement } from '../../../main/contract/index.ts';
 import { t } from './messages.ts';
 
-/** The number of member colours in tokens.css. Larger teams reuse them. */
-export const MEMBER_COLOUR_COUNT = 8;
-
 export type Liveness = MemberInfo['liveness'];
 
 export interface Share {
@@ -30,11 +27,15 @@ export interface Coverage {
   readonly lacking: readonly number[];
 }
 
-/** The current members sorted by id, so that every device assigns the same colours. */
+/** The current members in the order of admission, which is the same on every device. */
 export function ringMembers(members: readonly MemberInfo[]): readonly MemberInfo[] {
-  return members
-    .filter(({ status }) => status !== 'left' && status !== 'removed')
-    .sort((a, b) => (a.memberId < b.memberId ? -1 : 1));
+  return members.filter(({ status }) => status !== 'left' && status !== 'removed').sort(byAdmission);
+}
+
+export function byAdmission(a: MemberInfo, b: MemberInfo): number {
+  const [first, second] =
+    a.admittedAt === b.admittedAt ? [a.memberId, b.memberId] : [a.admittedAt ?? '', b.admittedAt ?? ''];
+  return Number(first > second) - Number(first < second);
 }
 
 export function sharesOf(owners: readonly (readonly string[])[]): ReadonlyMap<string, Share> {

@@ -19,20 +19,11 @@ interface Over {
   readonly members?: number;
   readonly alive?: number;
   readonly quarantine?: string;
-  readonly owed?: number;
   readonly sources?: number;
   readonly keys?: number;
 }
 
-function statusOf({
-  standing = 'up',
-  members = 3,
-  alive = 1,
-  quarantine,
-  owed = 0,
-  sources = 0,
-  keys = 0,
-}: Over = {}): Status {
+function statusOf({ standing = 'up', members = 3, alive = 1, quarantine, sources = 0, keys = 0 }: Over = {}): Status {
   const underWay = Array.from({ length: sources }, () => ({ peer: 'p', direction: 'in', partitions: 1 }));
   return {
     team: standing === null ? null : { teamId: 't', name: 'T', partitions: 64 },
@@ -40,7 +31,7 @@ function statusOf({
     membership: standing === null ? null : { status: standing, removed: null },
     counts: { members, alive, keys },
     quarantine: quarantine ?? null,
-    transfers: { owed, keysMoved: 5, underWay },
+    transfers: { keysMoved: 5, underWay },
   } as unknown as Status;
 }
 
@@ -105,13 +96,13 @@ test('isolation ends when a device is reached', () => {
 
 test('the first sync says what is here and how long it takes', () => {
   const sync = new FirstSync();
-  const at = (over: Over, nowMs: number): string => (
-    sync.update(statusOf({ standing: 'joining', ...over }), nowMs),
+  const at = ({ owed, ...over }: Over & { owed: number }, nowMs: number, total = 64): string => (
+    sync.update(statusOf({ standing: 'joining', ...over }), { received: total - owed, total }, nowMs),
     firstSyncText(sync)
   );
-  sync.update(statusOf(), 0);
+  sync.update(statusOf(), undefined, 0);
   assert.equal(sync.isShown, false);
-  assert.equal(at({ owed: 10 }, 0), 'Nothing synced yet. Looking for other devices.');
+  assert.equal(at({ owed: 10 }, 0, 10), 'Nothing synced yet. Looking for other devices.');
   assert.equal(at({ owed: 64, sources: 2 }, 90_000), 'Nothing synced yet. Downloading from 2 devices.');
   assert.equal(
     at({ owed: 63, sources: 2, keys: 20 }, 91_000),
@@ -130,9 +121,11 @@ test('the first sync says what is here and how long it takes', () => {
   );
   sync.skip();
   assert.equal(sync.isShown, false);
-  sync.update(statusOf(), 171_000);
-  assert.equal(at({ owed: 3 }, 172_000), 'Nothing synced yet. Looking for other devices.');
+  sync.update(statusOf(), undefined, 171_000);
+  assert.equal(at({ owed: 3 }, 172_000, 3), 'Nothing synced yet. Looking for other devices.');
   assert.deepEqual([sync.isShown, sync.total], [true, 3], 'another team, another sync');
+  assert.equal(at({ owed: 16 }, 173_000), 'Looking for other devices.');
+  assert.deepEqual([sync.done, sync.total], [48, 64], 'the bar includes what arrived before the window looked');
 });
 
 const REPORT: DoctorReport = {

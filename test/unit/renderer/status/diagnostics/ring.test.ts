@@ -20,6 +20,7 @@ import {
   ringMembers,
   sharesOf,
 } from '../../../../../renderer/status/diagnostics/ownership.ts';
+import { colourOf, joinText } from '../../../../../renderer/status/diagnostics/member-labels.ts';
 import { oneAtATime } from '../../../../../renderer/ui/one-at-a-time.ts';
 
 const { RingScreen } = await import('../../../../../renderer/status/diagnostics/ring.svelte.ts');
@@ -84,6 +85,23 @@ test('members have a stable order, and former members are omitted', () => {
     ringMembers(members).map(({ memberId }) => memberId),
     ['a', 'c'],
   );
+});
+
+test('colours are distinct, and stay when others join or leave', () => {
+  const all = ['d', 'b', 'c', 'a'].map((id, day) => member(id, { admittedAt: `2026-01-0${day + 1}T00:00:00.000Z` }));
+  const colours = (roster: readonly MemberInfo[]) => ['d', 'c'].map((id) => colourOf(roster, id));
+  assert.equal(new Set(all.map(({ memberId }) => colourOf(all, memberId))).size, 4);
+  assert.deepEqual(colours(all.toReversed()), colours(all.slice(0, 3)));
+  assert.deepEqual(colours(all.with(1, member('b', { ...all[1], status: 'left' }))), colours(all));
+});
+
+test('a join shows its count, and why the count does not rise', () => {
+  const text = (received: number, more: Partial<MemberInfo> = {}) =>
+    joinText(member('Van', { joinProgress: { received, total: 188 }, ...more }));
+  assert.equal(joinText(member('Van')), 'Van is joining');
+  assert.equal(text(120), 'Van: 120 of 188 partitions');
+  assert.equal(text(120, { liveness: 'down' }), 'Van: 120 of 188 partitions (offline)');
+  assert.equal(text(188), 'Van: 188 of 188 partitions (verifying)');
 });
 
 test('coverage says how many partitions lack how many copies', () => {
