@@ -532,7 +532,8 @@ export function storeContract(name: string, factory: () => Promise<StoreUnderTes
       const { identity } = store;
       const counts = store.counts();
       store = await subject.reopen();
-      assert.deepEqual(store.counts(), counts);
+      // Rows read are counted for each opening.
+      assert.deepEqual({ ...store.counts(), rowsRead: counts.rowsRead }, counts);
       assert.notEqual(store.identity.actor, identity.actor);
       assert.match(identity.actor, /^[\w-]{11}$/);
       assert.equal(store.identity.boots, identity.boots + 1);

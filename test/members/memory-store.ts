@@ -136,6 +136,7 @@ function countsOf({ objects, hints }: Disk): StoreCounts {
     knowsHints: true,
     isCounted: true,
     corrupt: 0,
+    rowsRead: 0,
     readOnly: undefined,
   };
 }

@@ -65,6 +65,15 @@ export function createMetrics(source: MetricsSource): Metrics {
     help: 'Deleted keys that were forgotten here, as every member agreed.',
     registers,
   });
+  new Counter({
+    name: 'ringleaf_store_rows_read_total',
+    help: 'Database rows read by requests and background work since the store was opened.',
+    registers,
+    collect() {
+      this.reset();
+      this.inc(source.counts().rowsRead);
+    },
+  });
   // Cache the labelled metrics, because looking one up costs more than updating it.
   const timed = new Map<string, ReturnType<typeof calls.labels>>();
   const counted = new Map<string, ReturnType<typeof events.labels>>();

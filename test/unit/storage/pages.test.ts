@@ -91,3 +91,18 @@ test('CQ-2 CQ-6 the store reads only a page’s rows, whatever its size', async 
     await store.close();
   }
 });
+
+test('ST-188 the store counts the rows that scans and lookups return', async (t) => {
+  const { store } = await storeOf(0);
+  t.after(() => store.close());
+  const refs = ['a', 'b', 'c'].map((key) => keyRef('notes', key));
+  await store.commit(refs.map((ref) => objectMutation(ref, 'v')));
+  const rowsReadBy = async (read: () => Promise<unknown>): Promise<number> => {
+    const before = store.counts().rowsRead;
+    await read();
+    return store.counts().rowsRead - before;
+  };
+  assert.equal(await rowsReadBy(() => store.scanPartition(1, undefined, 10)), 3);
+  assert.equal(await rowsReadBy(() => store.read(keyRef('notes', 'a'))), 1);
+  assert.equal(await rowsReadBy(() => store.read(keyRef('notes', 'missing'))), 0);
+});

@@ -13,6 +13,7 @@ const NONE: StoreCounts = {
   isCounted: true,
   fileBytes: 0,
   corrupt: 0,
+  rowsRead: 0,
   readOnly: undefined,
 };
 

@@ -13,10 +13,11 @@ const EMPTY_STORE: StoreCounts = {
   isCounted: true,
   fileBytes: 0,
   corrupt: 0,
+  rowsRead: 7,
   readOnly: undefined,
 };
 
-test('the first metrics count processor time from the start', async () => {
+test('the first metrics count processor time and rows read from the start', async () => {
   const used = process.cpuUsage();
   const metrics = createMetrics({
     scope: testScope(),
@@ -39,4 +40,5 @@ test('the first metrics count processor time from the start', async () => {
   assert.ok(value('process_cpu_seconds_total') >= (used.user + used.system) / 1_000_000);
   // In seconds. An empty histogram would report centuries.
   assert.ok(value('nodejs_eventloop_lag_min_seconds') < 3_600);
+  for (const scrape of [text, await metrics.text()]) assert.match(scrape, /^ringleaf_store_rows_read_total 7$/m);
 });
