@@ -20,6 +20,7 @@ const BENCHMARKS = new Map<string, readonly [script: string, subject: string]>([
   ['figures', ['figures.ts', 'start, prefix search, idle CPU time and many siblings']],
   ['scale', ['scale.ts', 'disk, memory and puts for each key, and filling a new member']],
   ['ringchange', ['ring-change-bench.ts', 'latency while members join and leave']],
+  ['largering', ['large-ring.ts', 'a join, a refill and a leave under writes, with up to a million keys']],
   ['sync', ['sync.ts', 'imports, catching up and filling a new device']],
   ['office', ['office.ts', 'the traffic of teams with aged data']],
   ['files', ['files.ts', 'large files, beside Syncthing']],
