@@ -66,11 +66,18 @@ function joinUnderWrites(lab: Lab): { readonly rate: number; readonly times: num
 }
 
 test('AE-41 repair without hints ends at 300 ms a leaf', (t) => {
-  const lab = new Lab({ up: ['ada', 'ben'], partitions: 16, rowMs: 300, config: NO_SCRUB });
-  const leaves = new Set<string>();
-  const onePerLeaf = keysOf(lab, 1_024, ({ partition, leaf }) => leaves.size < leaves.add(`${partition} ${leaf}`).size);
-  preload(lab, onePerLeaf, () => ['ada']);
-  const tookMs = lab.until('ben has every key', () => held(lab, 'ben') === 1_024, 2 * 1_024 * 300);
+  const lab = new Lab({ up: ['ada', 'ben'], partitions: 8, rowMs: 300, config: NO_SCRUB });
+  // Each side has another key under each leaf, so neither can describe its leaves quickly.
+  const holderOf = ({ position }: KeyRef): string => (position.at(-1)! % 2 === 0 ? 'ada' : 'ben');
+  const taken = new Set<string>();
+  const refs = keysOf(
+    lab,
+    1_024,
+    (ref) => taken.size < taken.add(`${ref.partition} ${ref.leaf} ${holderOf(ref)}`).size,
+  );
+  preload(lab, refs, (ref) => [holderOf(ref)]);
+  const isRepaired = (): boolean => held(lab, 'ada') === refs.length && held(lab, 'ben') === refs.length;
+  const tookMs = lab.until('both have every key', isRepaired, 2 * refs.length * 300);
   t.diagnostic(`${tookMs} ms`);
 });
 
