@@ -52,7 +52,7 @@ export class Team {
   }
 
   restart(member: RunningMember): Promise<RunningMember> {
-    const peers = this.members.flatMap(({ listen }) => ['--peer', listen[0] ?? '']);
+    const peers = this.members.flatMap(({ listen }) => listen).flatMap((address) => ['--peer', address]);
     return this.#start(basename(member.dataDir), [...samePlace(member), ...peers]);
   }
 
