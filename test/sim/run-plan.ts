@@ -1,10 +1,11 @@
 /**
- * Runs a plan in four phases:
+ * Runs a plan in five phases:
  *
  *     safety     run the operations and faults, checking the invariants that must always hold
  *     progress   in some runs, heal all but one direction and check that requests still succeed
  *     liveness   heal everything; the team must converge within a bound of virtual time
  *     judgement  read every key on every member: nothing is lost, revived or left in flight
+ *     background surplus copies go; in some runs, repair and handoff must also end under steady writes
  */
 import { keyRef } from '../../p2p/ring/position.ts';
 import { Forgers } from './access/forgers.ts';
@@ -14,6 +15,7 @@ import { decoded } from './checkers/decoded.ts';
 import { checkKept, findOtherAccess } from './checkers/access.ts';
 import { checkAcknowledged } from './checkers/acknowledged.ts';
 import { checkAnnounced } from './checkers/announced.ts';
+import { checkBackgroundWork, checkSurplusGoes } from './checkers/background.ts';
 import { watchBases } from './checkers/bases.ts';
 import { Bounds, checkAtRest } from './checkers/bounds.ts';
 import { Closing } from './checkers/closing.ts';
@@ -23,6 +25,7 @@ import { findDifference } from './checkers/convergence.ts';
 import { checkNotice } from './checkers/copies.ts';
 import { checkReading } from './checkers/corruption.ts';
 import { checkDeletions, Deletions } from './checkers/deletions.ts';
+import { Drops } from './checkers/drops.ts';
 import { checkNoticeUnforged, checkStoredUnforged } from './checkers/forged.ts';
 import { findForgotten } from './checkers/kept.ts';
 import { checkLooks } from './checkers/looks.ts';
@@ -92,7 +95,10 @@ export class Run {
   readonly progress: Progress;
   readonly merging: Merging;
   convergedMs = 0;
+  /** The number of requests for the keys under Merkle leaves. */
+  keyComparisons = 0;
   readonly #deletions = new Deletions(this.history);
+  readonly #drops = new Drops();
   readonly #closing: Closing;
   readonly #safeToClose: SafeToClose;
   readonly #bringingBack: BringingBack;
@@ -106,6 +112,7 @@ export class Run {
           const object = decoded(bytes);
           checkStoredUnforged(process, ref, object);
           history.durable(process, ref, object);
+          if (!isHint) this.#drops.durable(process, ref, object, this.sim.queue.nowMs);
           // A reader's copy may lag behind a collection, and reverts to the team's state where it kept a change.
           if (this.sim.process(process)?.team?.isCopyOnly === true) this.#deletions.lost(process, undefined);
           else if (!isHint) this.#deletions.durable(process, ref, object);
@@ -128,12 +135,16 @@ export class Run {
           if (notice.kind === 'copies')
             checkNotice(history, keyRef(notice.bucket, notice.key, options.partitions), notice);
         },
-        sent: (process, to, message) => this.forgers.sent(process, to, message),
+        sent: (process, to, message) => {
+          if (message.kind === 'tree-entries') this.keyComparisons += 1;
+          this.forgers.sent(process, to, message);
+        },
         retiring: (member) => this.#checkKept(member),
         started: (process) => {
           this.merging.started(process);
           this.#safeToClose.started(process);
           checkAnnounced(this.sim, process);
+          this.#drops.watch(this.sim, process);
           watchBases(this.sim, process);
         },
         stepped: (process, effects) => this.bounds.stepped(process, effects),
@@ -317,6 +328,8 @@ export function runPlan({ options, steps }: Plan, tamper: Tamper = {}, mode: Tra
     run.schedule(steps);
     run.sim.run(options.safetyMs);
     run.judge();
+    checkSurplusGoes(run);
+    if (options.steadyWriteMs > 0) checkBackgroundWork(run);
   } catch (error) {
     if (!(error instanceof Violation)) throw error;
     violation = error;

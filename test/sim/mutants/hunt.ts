@@ -21,6 +21,7 @@ export function huntMutant({ tamper, more, suits }: Mutant, first: number, count
       batches: false,
       getGroups: false,
       slowLinks: false,
+      steadyWrites: false,
       without: ['absence'],
       ...more,
     });

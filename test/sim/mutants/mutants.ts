@@ -7,6 +7,7 @@
  * mutants`.
  */
 import { ACCESS_MUTANTS } from '../access/mutants.ts';
+import { BACKGROUND_MUTANTS } from './background.ts';
 import type { Mutant } from './mutant.ts';
 import {
   arrivalTimes,
@@ -660,5 +661,6 @@ export const MUTANTS: readonly Mutant[] = [
     atSeed: 1,
     tamper: { node: loadsOneAncestorPerActor },
   },
+  ...BACKGROUND_MUTANTS,
   ...ACCESS_MUTANTS,
 ];

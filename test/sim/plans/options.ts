@@ -38,6 +38,8 @@ export interface SimOptions {
   readonly batchKeysAtOnce: number;
   readonly batchKeysMax: number;
   readonly foldBytes: number;
+  /** Time between the writes under which background work must end (`checkers/background.ts`). 0 omits that phase. */
+  readonly steadyWriteMs: number;
   /** A link, written `from to`, that loses all frames in that direction throughout the progress phase. */
   readonly lastingCut: string | undefined;
   /** Members that emulate the first release, which has no auto-merge. */
@@ -145,6 +147,7 @@ export const QUIET: SimOptions = {
   batchKeysAtOnce: DEFAULT_CONFIG.batchKeysAtOnce,
   foldBytes: DEFAULT_CONFIG.foldBytes,
   batchKeysMax: DEFAULT_CONFIG.batchKeysMax,
+  steadyWriteMs: 0,
   lastingCut: undefined,
   released: [],
   older: [],

@@ -25,6 +25,8 @@ const NOISE: readonly (keyof SimOptions)[] = [
   'clockSkewMs',
   'latencyMs',
   'readMs',
+  'rowMs',
+  'steadyWriteMs',
   'syncMs',
   'dotLease',
   'sharedMachine',

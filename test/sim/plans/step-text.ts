@@ -62,6 +62,8 @@ const NUMBERS = {
   duplication: 'duplication',
   reordering: 'reordering',
   read: 'readMs',
+  row: 'rowMs',
+  'steady-writes': 'steadyWriteMs',
   sync: 'syncMs',
   skew: 'clockSkewMs',
   until: 'safetyMs',

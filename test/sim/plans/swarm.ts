@@ -71,6 +71,8 @@ export interface DrawMore {
   readonly getGroups?: boolean;
   /** `false` draws no `slow-link` faults, for replaying seeds that predate them. */
   readonly slowLinks?: boolean;
+  /** Checks background work under steady writes. `true`: all runs; `false`: none; default: some. */
+  readonly steadyWrites?: boolean;
   /** Switches access on, and adds grants and a forging reader. Off by default. */
   readonly access?: boolean;
 }
@@ -86,6 +88,8 @@ export function drawSwarm(seed: number, more: DrawMore = {}): Swarm {
   const without = [...(more.without ?? []), ...(more.slowLinks === false ? (['slow-link'] as const) : [])];
   const faults = { ...drawRates(seed, without), ...more.faults };
   const hasFolder = drawFolder(seed, more.folders);
+  const hasSteadyWrites =
+    more.steadyWrites ?? (more.access !== true && new SeededRandom(seed, 'steady writes').chance(0.3));
   const maybe = (chance: number, most: number): number => (network.chance(chance) ? network.unit() * most : 0);
   const swarm: Swarm = {
     seed,
@@ -110,7 +114,8 @@ export function drawSwarm(seed: number, more: DrawMore = {}): Swarm {
     duplication: maybe(0.25, 0.2),
     reordering: maybe(0.3, 0.3),
     readMs: random.pick([0, 1, 5]),
-    rowMs: 0,
+    rowMs: new SeededRandom(seed, 'rows').pick([0.02, 0.2, 1]),
+    steadyWriteMs: hasSteadyWrites ? 500 : 0,
     syncMs: random.pick([1, 5, 40]),
     clockSkewMs: random.chance(0.4) ? random.between(1, 86_400_000) : 0,
     ...reaping,

@@ -1,0 +1,94 @@
+/** Defects of handoff and repair: they drop a copy too early, or keep background work from ending. */
+import type { Node } from '../../../p2p/node/node.ts';
+import type { Mutant } from './mutant.ts';
+
+const STEADY = { more: { steadyWrites: true }, suits: ({ members }) => members > 3 } satisfies Partial<Mutant>;
+
+function skipsFirstLeaf({ exchange }: Node): void {
+  const sync = exchange.sync.bind(exchange);
+  exchange.sync = (request) => sync({ ...request, ...(request.within && { within: request.within.slice(1) }) });
+}
+
+function waitsForPause({ core, exchange, replica }: Node): void {
+  const sync = exchange.sync.bind(exchange);
+  const all = Array.from({ length: core.team.partitions }, (_, partition) => partition);
+  const isQuiet = (): boolean => all.every((partition) => replica.recentWrites.isQuiet(partition, () => true));
+  exchange.sync = (request) => sync(isQuiet() ? request : { ...request, partitions: [] });
+}
+
+function countsFetches({ replica }: Node): void {
+  const merge = replica.merge.bind(replica);
+  replica.merge = (ref, bytes, origin, done) => merge(ref, bytes, { ...origin, mayCount: true }, done);
+}
+
+function countsAllBuckets({ replica: { recentWrites } }: Node): void {
+  const isQuiet = recentWrites.isQuiet.bind(recentWrites);
+  recentWrites.isQuiet = (partition) => isQuiet(partition, () => true);
+}
+
+function comparesOnce({ partitionHandoff: { surplus } }: Node): void {
+  const dropLeaves = surplus.dropLeaves.bind(surplus);
+  surplus.dropLeaves = (scope, leaves) => dropLeaves(scope, leaves, 1);
+}
+
+export const BACKGROUND_MUTANTS: readonly Mutant[] = [
+  {
+    name: 'repair waits for a pause in the writes',
+    isSample: true,
+    breaks: 'the replicas of a busy team never agree',
+    caughtBy: ['B1'],
+    atSeed: 5,
+    tamper: { node: waitsForPause },
+    ...STEADY,
+  },
+  {
+    name: 'a handoff takes its own fetches for writes',
+    isSample: true,
+    breaks: 'surplus copies stay while anybody overwrites them',
+    caughtBy: ['B2'],
+    atSeed: 7,
+    tamper: { node: countsFetches },
+    ...STEADY,
+  },
+  {
+    name: 'a handoff waits for writes to buckets that the member owns',
+    breaks: 'a busy folder keeps the surplus copies of other buckets',
+    caughtBy: ['B2'],
+    atSeed: 11,
+    tamper: { node: countsAllBuckets },
+    ...STEADY,
+  },
+  {
+    name: 'a handoff confirms a repaired key only in the next round',
+    breaks: 'the surplus copy of a busy key stays',
+    caughtBy: ['B2'],
+    atSeed: 17,
+    tamper: { node: comparesOnce },
+    ...STEADY,
+  },
+  {
+    name: 'a handoff never rests',
+    isSample: true,
+    breaks: 'a fallback makes the online owners scan for ever',
+    caughtBy: ['B3'],
+    atSeed: 5,
+    tamper: { node: ({ partitionHandoff }) => (partitionHandoff.isResting = () => false) },
+    ...STEADY,
+  },
+  {
+    name: 'a handoff ignores running writes',
+    breaks: 'a write counts a copy that is gone',
+    caughtBy: ['I5'],
+    atSeed: 8,
+    tamper: { node: ({ replica }) => (replica.recentWrites.record = () => undefined) },
+    ...STEADY,
+  },
+  {
+    name: 'a handoff compares fewer leaves than it drops',
+    breaks: 'a copy is dropped that no owner was asked about',
+    caughtBy: ['I5'],
+    atSeed: 8,
+    tamper: { node: skipsFirstLeaf },
+    ...STEADY,
+  },
+];
