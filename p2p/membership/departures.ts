@@ -46,6 +46,8 @@ export class Departures {
   #isGoing = false;
   /** Online members that were still missing data at the last check, for example because of a full disk. */
   lacking: readonly MemberId[] = [];
+  /** Called when this member starts to leave. */
+  onLeaving: () => void = () => undefined;
 
   constructor(kernel: Kernel, team: TeamState, on: DepartureEvents) {
     this.#kernel = kernel;
@@ -66,7 +68,10 @@ export class Departures {
       return badRequest(message);
     }
     if (force) this.#depart();
-    else if (this.#on.status() !== 'leaving') this.#on.declare('leaving');
+    else if (this.#on.status() !== 'leaving') {
+      this.#on.declare('leaving');
+      this.onLeaving();
+    }
     return { kind: 'departing' };
   }
 
