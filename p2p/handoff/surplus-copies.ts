@@ -15,6 +15,7 @@ import type { TeamState } from '../membership/team-state.ts';
 import type { Exchange } from '../repair/exchange.ts';
 import { type Entry, leafId, type LeafRange } from '../repair/leaf-range.ts';
 import type { MerkleTrees } from '../repair/merkle-trees.ts';
+import type { Scrub } from '../repair/scrub.ts';
 import type { Replica } from '../replica/replica.ts';
 import { isInScope, type Scope, toCopiesSetting } from '../ring/scope.ts';
 import type { KeyRef, MemberId, PartitionId } from '../types.ts';
@@ -33,6 +34,7 @@ const PASSES_MAX = 3;
 export interface HandoffParts {
   readonly exchange: Exchange;
   readonly trees: MerkleTrees;
+  readonly scrub: Pick<Scrub, 'check'>;
   readonly replica: Replica;
   readonly departures: Departures;
   readonly versions: VersionOffers;

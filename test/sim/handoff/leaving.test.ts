@@ -190,3 +190,25 @@ test('MB-17 a leaving member names the successor whose disk is full', () => {
   disk.isFull = false;
   lab.until('ada has left', () => lab.core('ben').team.roster.get('ada')?.status === 'left');
 });
+
+test('TR-3 a leaving member hands over a key whose Merkle leaf was lost', () => {
+  const lab = new Lab({ up: ['ada', 'ben', 'cleo'], buckets: { notes: 1 }, config: { scrubIntervalMs: 3_600_000 } });
+  const refs = Array.from({ length: 100 }, (_, index) => keyRef('notes', `k${index}`, PARTITIONS));
+  const ref = refs.find((one) => lab.primaries(one)[0] === 'cleo') ?? assert.fail('cleo must own a key');
+  lab.put('notes', ref.key, TEXT, 'cleo');
+  const cleo = lab.member('cleo');
+  const { bytes: object, summary } = cleo.disk.objects.get(ref.id) ?? assert.fail('cleo must hold the key');
+  // Adding the key's hash a second time zeroes its leaf.
+  cleo.disk.commit([{ kind: 'object', ref, object, summary, leafDelta: summary.hash, keysDelta: 0 }], () =>
+    cleo.feed({ kind: 'rows-lost' }),
+  );
+  // A successor that fetches the partition would have the leaf recounted.
+  const back = lab.isolate(lab.core('ada').team.placement.preferenceList(ref.partition, 2).primaries[1] ?? '');
+  lab.run(10_000);
+  lab.leave('cleo');
+  lab.run(10_000);
+  back();
+  lab.until('cleo has left', () => lab.status('cleo') === 'left');
+  lab.run(3_000);
+  assert.deepEqual(shown(lab, 'ada', ref), [TEXT]);
+});
