@@ -157,7 +157,7 @@ export class Lab {
   }
 
   leave(name: string): void {
-    this.member(name).node?.members.departures.leave(false);
+    this.member(name).execute({ kind: 'leave', force: false }, () => undefined);
     this.run(1);
   }
 
