@@ -157,8 +157,6 @@ test('RG-7 a lone founder of weight 0 reads its own writes', () => {
 
 test('MB-17 a leaving member names its offline successor and accepts writes', () => {
   const lab = new Lab({ up: ['ada', 'ben'] });
-  // Ada stays as soon as a round ends, so her disk must be too slow for that.
-  lab.member('ada').disk.slowness = 1_000;
   lab.leave('ada');
   lab.leave('ben');
   lab.until('both know', () =>
@@ -170,7 +168,6 @@ test('MB-17 a leaving member names its offline successor and accepts writes', ()
     ),
   );
   lab.member('ada').crash();
-  lab.member('ada').disk.slowness = 1;
   lab.until('ada is known to be away', () => lab.core('ben').team.liveness('ada') === 'down');
   assert.deepEqual(lab.member('ben').node?.members.departures.waitingFor(), ['ada']);
   for (let turn = 0; turn < 400; turn += 1) {
