@@ -9,7 +9,7 @@ export class Receipts<Receipt> {
   readonly #byOwner = new Map<MemberId, Map<string, Receipt>>();
 
   get(owner: MemberId, scope: Scope, partition: PartitionId): Receipt | undefined {
-    return this.#byOwner.get(owner)?.get(nameOf(scope, partition));
+    return this.#byOwner.get(owner)?.get(partitionName(scope, partition));
   }
 
   /**
@@ -23,8 +23,8 @@ export class Receipts<Receipt> {
   ): (partition: PartitionId, receipt: Receipt) => void {
     const receipts = this.#byOwner.get(owner) ?? new Map<string, Receipt>();
     this.#byOwner.set(owner, receipts);
-    for (const partition of partitions) receipts.delete(nameOf(scope, partition));
-    return (partition, receipt) => void receipts.set(nameOf(scope, partition), receipt);
+    for (const partition of partitions) receipts.delete(partitionName(scope, partition));
+    return (partition, receipt) => void receipts.set(partitionName(scope, partition), receipt);
   }
 
   forget(owner: MemberId): void {
@@ -36,6 +36,6 @@ export class Receipts<Receipt> {
   }
 }
 
-function nameOf({ n }: Scope, partition: PartitionId): string {
+export function partitionName({ n }: Scope, partition: PartitionId): string {
   return `${n}/${partition}`;
 }

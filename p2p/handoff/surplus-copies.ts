@@ -19,7 +19,7 @@ import type { Scrub } from '../repair/scrub.ts';
 import type { Replica } from '../replica/replica.ts';
 import { isInScope, type Scope, toCopiesSetting } from '../ring/scope.ts';
 import type { KeyRef, MemberId, PartitionId } from '../types.ts';
-import { Receipts } from './receipts.ts';
+import { partitionName, Receipts } from './receipts.ts';
 import type { VersionOffers } from './version-offers.ts';
 
 /** Partitions whose leaves are listed together. */
@@ -30,6 +30,7 @@ const DROPS_AT_ONCE = 32;
  * busy key would differ again by the next round.
  */
 const PASSES_MAX = 3;
+const BACKOFF_ROUNDS_MAX = 40;
 
 export interface HandoffParts {
   readonly exchange: Exchange;
@@ -46,6 +47,8 @@ export class SurplusCopies {
   readonly #kernel: Kernel;
   readonly #team: TeamState;
   readonly #parts: HandoffParts;
+  /** For each partition, the first and the last attempt since one of its keys was dropped. */
+  readonly #attempts = new Map<string, { readonly firstMs: number; readonly lastMs: number }>();
 
   constructor(kernel: Kernel, team: TeamState, parts: HandoffParts) {
     this.#kernel = kernel;
@@ -57,22 +60,38 @@ export class SurplusCopies {
   *drop(scope: Scope, partitions: readonly PartitionId[]): Task {
     for (const batch of batchesOf(partitions, PARTITIONS_AT_ONCE)) {
       const droppable = batch.filter((partition) => this.#mayDrop(scope, partition));
+      const { nowMs } = this.#kernel.now;
+      for (const name of droppable.map((partition) => partitionName(scope, partition)))
+        this.#attempts.set(name, { firstMs: this.#attempts.get(name)?.firstMs ?? nowMs, lastMs: nowMs });
       const leaves = yield* this.#parts.trees.heldLeaves(scope, droppable);
       yield* this.dropLeaves(scope, leaves ?? [], PASSES_MAX);
     }
   }
 
+  /** While attempts drop nothing, as when an owner's disk is full, a partition rests half as long as they have lasted. */
+  isBackingOff(scope: Scope, partition: PartitionId): boolean {
+    const attempts = this.#attempts.get(partitionName(scope, partition));
+    if (attempts === undefined || this.#parts.departures.isLeaving) return false;
+    const { now, config } = this.#kernel;
+    const restMs = Math.min((attempts.lastMs - attempts.firstMs) / 2, BACKOFF_ROUNDS_MAX * config.exchangeIntervalMs);
+    return now.nowMs < attempts.lastMs + restMs;
+  }
+
   *dropLeaves(scope: Scope, leaves: readonly LeafRange[], passes: number): Task {
+    const { trees, scrub } = this.#parts;
+    // Equal leaf hashes confirm keys only if the local hashes match the rows.
+    const { losses } = trees;
+    if (!(yield* wait<boolean>((done) => scrub.check(partitionsOf(leaves), done)))) return;
     let waiting = leaves;
     while (waiting.length > 0) {
       this.compared.clear();
       const { revision } = this.#team.buckets;
-      const noted = yield* this.#parts.trees.window(scope, waiting);
+      const noted = yield* trees.window(scope, waiting);
       if (noted === undefined) return;
       const window = waiting.slice(0, noted.length);
       const { unlike, repaired } = yield* this.#compare(scope, window);
       // The comparison skips a bucket while its `n` is outside the scope.
-      if (revision !== this.#team.buckets.revision) return;
+      if (revision !== this.#team.buckets.revision || losses !== trees.losses) return;
       const confirmed = new Map<PartitionId, Entry[]>();
       for (const entry of noted.flat()) if (!unlike.has(entry.ref.id)) append(confirmed, entry.ref.partition, entry);
       for (const [partition, entries] of confirmed) yield* this.#dropKeys(scope, partition, entries);
@@ -124,7 +143,9 @@ export class SurplusCopies {
       return wait<boolean>((done) => replica.drop(ref, { hash, isKept, alsoDamaged: false }, done));
     });
     const keys = dropped.filter(Boolean).length;
-    if (keys > 0) this.#kernel.emit({ kind: 'trace', event: { kind: 'dropped', partition, keys } });
+    if (keys === 0) return;
+    this.#attempts.delete(partitionName(scope, partition));
+    this.#kernel.emit({ kind: 'trace', event: { kind: 'dropped', partition, keys } });
   }
 
   /** A leaving member keeps all its data, because it serves requests until it has left. */

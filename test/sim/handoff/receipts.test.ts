@@ -1,6 +1,6 @@
 /**
- * TR-8, TR-30: only an owner's current confirmation lets a key go. Seeded runs seldom reach these moments, so each test
- * also runs its mutant, which must lose the key.
+ * TR-8, TR-30: only an owner's current confirmation lets a key go. Seeded runs seldom reach these moments, so the tests
+ * also run mutants, which must lose the key.
  */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -15,7 +15,12 @@ const [FIRST, SECOND] = [keyRef('notes', 'first', 1), keyRef('notes', 'second', 
 
 /** Two members and one partition, whose only owner holds `FIRST`. */
 function pair(): { lab: Lab; owner: string; other: string; copyTo: (node: Node, ref: typeof FIRST) => void } {
-  const lab = new Lab({ up: ['ada', 'ben'], buckets: { notes: 1 }, partitions: 1 });
+  const lab = new Lab({
+    up: ['ada', 'ben'],
+    buckets: { notes: 1 },
+    partitions: 1,
+    config: { scrubIntervalMs: 3_600_000 },
+  });
   const owner = lab.primaries(FIRST)[0]!;
   lab.put('notes', FIRST.key, 'x', owner);
   const { bytes } = lab.member(owner).disk.objects.get(FIRST.id)!;
@@ -69,6 +74,47 @@ test('TR-8 a key that its owner cannot store stays, and the rest of its partitio
   };
   assert.equal(survivesRefusal(), true);
   assert.equal(survivesRefusal(ignoresDifferences), false);
+});
+
+test('TR-8 a key stays if its Merkle leaf is lost after its hash was noted', () => {
+  const { lab, owner, other, copyTo } = pair();
+  const member = lab.member(other);
+  const node = member.node!;
+  lab.member(owner).disk.isFull = true;
+  copyTo(node, SECOND);
+  const sync = node.exchange.sync.bind(node.exchange);
+  let isLost = false;
+  node.exchange.sync = function* (request) {
+    if (request.within !== undefined && !isLost) {
+      isLost = true;
+      const { bytes: object, summary } = member.disk.objects.get(SECOND.id)!;
+      // Adding the key's hash a second time zeroes its leaf.
+      member.disk.commit(
+        [{ kind: 'object', ref: SECOND, object, summary, leafDelta: summary.hash, keysDelta: 0 }],
+        () => member.feed({ kind: 'rows-lost' }),
+      );
+      yield* wait((done) => node.core.kernel.after(100, done));
+    }
+    return yield* sync(request);
+  };
+  lab.until('the leaf is lost', () => isLost);
+  lab.run(5_000);
+  assert.deepEqual(lab.holders(SECOND), [other]);
+});
+
+test('TR-16 a partition that its owner cannot store is compared less and less often', (t) => {
+  const { lab, owner, other, copyTo } = pair();
+  const node = lab.member(other).node!;
+  const roundMs = node.core.kernel.config.exchangeIntervalMs;
+  lab.member(owner).disk.isFull = true;
+  copyTo(node, SECOND);
+  lab.run(120 * roundMs);
+  const { mock } = t.mock.method(node.exchange, 'sync');
+  lab.run(80 * roundMs);
+  assert.ok(mock.callCount() <= 4, `expected at most 4 exchanges, got ${mock.callCount()}`);
+  lab.member(owner).disk.isFull = false;
+  lab.run(80 * roundMs);
+  assert.deepEqual(lab.holders(SECOND), [owner]);
 });
 
 function survivesLeave(mutate?: Mutate): boolean {
