@@ -35,6 +35,13 @@ export const RUNS: readonly Run[] = [
   },
   { name: 'search', kind: 'long', minutes: 2, command: 'bench search 100000', tables: ['search', 'search-index'] },
   { name: 'ringchange', kind: 'long', minutes: 3.5, command: 'bench ringchange 4000 --quiet-s 15 --any-latency' },
+  {
+    name: 'largering',
+    kind: 'long',
+    minutes: 30,
+    command: 'bench largering',
+    tables: ['largering', 'largering-growth'],
+  },
   { name: 'table', kind: 'long', minutes: 1, command: 'bench table' },
   { name: 'teams', kind: 'long', minutes: 1.5, command: 'bench teams' },
   { name: 'merges', kind: 'counts', minutes: 0.5, command: 'bench merges' },
