@@ -38,7 +38,7 @@ export const RUNS: readonly Run[] = [
   {
     name: 'largering',
     kind: 'long',
-    minutes: 30,
+    minutes: 35,
     command: 'bench largering',
     tables: ['largering', 'largering-growth'],
   },
