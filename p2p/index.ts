@@ -28,6 +28,7 @@ export { hasKnownParents } from './causality/gapless-history.ts';
 export { markEntries, withoutMarks } from './causality/marks.ts';
 export { sharedVector } from './causality/vector-codec.ts';
 export { STAMP_MAX } from './causality/stamp.ts';
+export { OWN_WRITES_ROW, unsyncedWrites } from './fencing/own-writes.ts';
 export { storedBackups } from './replica/stored-backup.ts';
 export { storedKey, storedValues } from './replica/stored-values.ts';
 export type { StoredValue } from './replica/stored-values.ts';

@@ -84,6 +84,7 @@ export const OPTIONS = {
   run: { help: 'Delete expired keys now' },
   'trust-write-times': { help: "With --run, measure age by the writers' clocks" },
   'dry-run': { help: 'Preview the changes without making them' },
+  unsynced: { help: "With --from, export only the device's own changes since it last synced" },
   'bring-back': { help: 'Also restore data changed or deleted since the backup, export or last import' },
   salvage: { help: 'Restore the intact part of a damaged daily backup, and list what is lost' },
   amounts: { help: 'Read new columns of amounts, such as 1.249,50 €, as money' },

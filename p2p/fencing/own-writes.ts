@@ -11,7 +11,8 @@
  *
  * Invariant: the stored row may include writes that a peer already has, but never omits a write. It is therefore marked
  * open-ended before the first write is committed. A minute later it is closed at the last write, if there has been
- * contact with a peer since.
+ * contact with a peer since. The first contact after a write is stored sooner: a removed device is offered only the
+ * writes since its last contact with any peer, and it may be shut down at any moment.
  */
 import { ACTOR_BYTES_MAX, MEMBER_BYTES_MAX } from '../bounds.ts';
 import { ByteReader } from '../bytes/byte-reader.ts';
@@ -25,7 +26,8 @@ export const OWN_WRITES_ROW = 'reaping/own-writes';
 const COUNTERS = 2 ** 32;
 /** Most boots with writes to track; the oldest is evicted. Covers several months of isolation. */
 const ACTORS_MAX = 256;
-const PERSIST_EVERY_MS = 60_000;
+const CLOSE_AFTER_MS = 60_000;
+const PERSIST_CONTACT_EVERY_MS = 5_000;
 
 interface Span {
   readonly actor: ActorId;
@@ -34,16 +36,25 @@ interface Span {
   readonly last: number;
 }
 
+/** The writes that a stored row places after the last contact with any peer. */
+export function unsyncedWrites(row: Uint8Array): readonly WritesOfActor[] {
+  const { spans, lastAtContact } = decodeRow(row);
+  return writesAfter(spans, Math.max(0, ...lastAtContact.values()));
+}
+
 export class OwnWrites {
   readonly #kernel: Kernel;
   readonly #team: TeamState;
   #spans: readonly Span[] = [];
   /** For each peer, the last local write before the most recent contact. */
-  readonly #lastAtContact = new Map<MemberId, number>();
+  #lastAtContact = new Map<MemberId, number>();
   #last = 0;
   /** The stored row is open-ended: the last actor may have made further writes. */
   #isOpen = false;
+  #openedMs = 0;
   #persistedMs = 0;
+  /** The value of `#lastContact` when the row was stored. */
+  #persistedContact = 0;
 
   constructor(kernel: Kernel, team: TeamState) {
     this.#kernel = kernel;
@@ -53,7 +64,11 @@ export class OwnWrites {
   start(remembered: readonly { readonly name: string; readonly bytes: Uint8Array }[]): void {
     this.#last = this.#kernel.identity.boots * COUNTERS;
     const row = remembered.find(({ name }) => name === OWN_WRITES_ROW);
-    if (row !== undefined) this.#restore(row.bytes);
+    if (row === undefined) return;
+    const { spans, lastAtContact } = decodeRow(row.bytes);
+    this.#spans = spans;
+    this.#lastAtContact = lastAtContact;
+    this.#persistedContact = this.#lastContact;
   }
 
   /** Call before the write is committed. */
@@ -64,6 +79,7 @@ export class OwnWrites {
       const others = this.#closed().filter((span) => span.actor !== actor);
       this.#spans = [...others, { actor, boots, last: (boots + 1) * COUNTERS - 1 }].slice(-ACTORS_MAX);
       this.#isOpen = true;
+      this.#openedMs = this.#kernel.now.nowMs;
     }
     this.#last = Math.max(this.#last, boots * COUNTERS + counter);
     if (!isNamed) this.#persist();
@@ -74,21 +90,27 @@ export class OwnWrites {
     this.#lastAtContact.set(member, this.#last);
   }
 
-  /** Called every gossip round. When due, replaces the open-ended stored range with one that ends at the last write. */
+  /** Called every gossip round. When due, closes the open-ended range at the last write, or stores a new contact. */
   settle(): void {
-    const isDue = this.#isOpen && this.#kernel.now.nowMs - this.#persistedMs >= PERSIST_EVERY_MS;
-    if (!isDue || ![...this.#lastAtContact.values()].includes(this.#last)) return;
-    this.#spans = this.#closed();
-    this.#isOpen = false;
-    this.#persist();
+    const { nowMs } = this.#kernel.now;
+    if (this.#isOpen && nowMs - this.#openedMs >= CLOSE_AFTER_MS && this.#lastContact === this.#last) {
+      this.#spans = this.#closed();
+      this.#isOpen = false;
+      this.#persist();
+      return;
+    }
+    const hasNewContact = Math.min(this.#lastContact, this.#spans.at(-1)?.last ?? 0) > this.#persistedContact;
+    if (hasNewContact && nowMs - this.#persistedMs >= PERSIST_CONTACT_EVERY_MS) this.#persist();
   }
 
   /** The writes made since the last contact with `member`, or all tracked writes if there was none. */
   since(member: MemberId): readonly WritesOfActor[] {
-    const heard = this.#lastAtContact.get(member) ?? 0;
-    return this.#closed()
-      .filter(({ last }) => last > heard)
-      .map(({ actor, boots }) => ({ actor, after: Math.max(0, heard - boots * COUNTERS) }));
+    return writesAfter(this.#closed(), this.#lastAtContact.get(member) ?? 0);
+  }
+
+  /** The last local write before the most recent contact with any peer. */
+  get #lastContact(): number {
+    return Math.max(0, ...this.#lastAtContact.values());
   }
 
   #closed(): readonly Span[] {
@@ -99,6 +121,7 @@ export class OwnWrites {
 
   #persist(): void {
     this.#persistedMs = this.#kernel.now.nowMs;
+    this.#persistedContact = this.#lastContact;
     const heard = [...this.#lastAtContact].filter(([member]) => this.#team.roster.isMember(member));
     const writer = new ByteWriter().varint(this.#spans.length);
     for (const { actor, boots, last } of this.#spans) writer.text(actor).varint(boots).varint(last);
@@ -112,15 +135,23 @@ export class OwnWrites {
       });
     });
   }
+}
 
-  #restore(bytes: Uint8Array): void {
-    const reader = new ByteReader(bytes);
-    this.#spans = Array.from({ length: reader.varint() }, () => ({
-      actor: reader.text(ACTOR_BYTES_MAX),
-      boots: reader.varint(),
-      last: reader.varint(),
-    }));
-    for (let left = reader.varint(); left > 0; left -= 1)
-      this.#lastAtContact.set(reader.text(MEMBER_BYTES_MAX), reader.varint());
-  }
+function writesAfter(spans: readonly Span[], position: number): readonly WritesOfActor[] {
+  return spans
+    .filter(({ last }) => last > position)
+    .map(({ actor, boots }) => ({ actor, after: Math.max(0, position - boots * COUNTERS) }));
+}
+
+function decodeRow(bytes: Uint8Array): { spans: readonly Span[]; lastAtContact: Map<MemberId, number> } {
+  const reader = new ByteReader(bytes);
+  const spans = Array.from({ length: reader.varint() }, () => ({
+    actor: reader.text(ACTOR_BYTES_MAX),
+    boots: reader.varint(),
+    last: reader.varint(),
+  }));
+  const lastAtContact = new Map<MemberId, number>();
+  for (let left = reader.varint(); left > 0; left -= 1)
+    lastAtContact.set(reader.text(MEMBER_BYTES_MAX), reader.varint());
+  return { spans, lastAtContact };
 }

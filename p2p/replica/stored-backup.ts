@@ -12,22 +12,21 @@ import { decodeStored } from './object-summary.ts';
  * Returns a converter for objects read from a store whose member is not running. It yields `undefined` for undecodable
  * bytes.
  * @param writes Include only the siblings created by these writes.
+ * @param isInverted Include only the other siblings.
  */
 export function storedBackups(
   team: Pick<Team, 'nonce'>,
   writes?: readonly WritesOfActor[],
+  isInverted = false,
 ): (ref: KeyRef, bytes: Uint8Array) => ExportOutcome | undefined {
   const seal = sealOf(team);
   const after = writes && new Map(writes.map((one) => [one.actor, one.after]));
+  const isListed = ({ actor, counter }: Dot): boolean => counter > (after?.get(actor) ?? Infinity);
   return (ref, bytes) => {
     const object = decodeStored(bytes);
     return (
       object &&
-      toExportOutcome(
-        ref,
-        after === undefined ? object : partOf(object, ({ actor, counter }) => counter > (after.get(actor) ?? Infinity)),
-        seal,
-      )
+      toExportOutcome(ref, after === undefined ? object : partOf(object, (dot) => isListed(dot) !== isInverted), seal)
     );
   };
 }

@@ -258,7 +258,7 @@ For other encodings, use:
       defineCommand('export', {
         words: '[BUCKET]',
         does: 'Export a backup, plain files or a table',
-        options: ['bucket', 'format', 'view', 'titles', 'base', 'file', 'dir', 'reachable', 'from'],
+        options: ['bucket', 'format', 'view', 'titles', 'base', 'file', 'dir', 'reachable', 'from', 'unsynced'],
         optionHelp: { file: 'Write to a file instead of standard output', bucket: 'Export only this bucket' },
         more: `Writes a backup in JSON Lines unless you choose a --format. --file is replaced only if the export
 succeeds.

@@ -5,20 +5,29 @@ import { askDataKey } from '../../base/device/recovery-input.ts';
 import { StartError } from '../../base/engine/start-error.ts';
 import { codeOf } from '../../base/disk/local-file.ts';
 import { explainFolderError } from '../../server/status/folder.ts';
-import { openStoredRecords, type StoredRecords } from '../../exchange/backup/stored-records.ts';
+import { isArchive, readArchiveNote } from '../../exchange/backup/archive.ts';
+import { type DividedRecords, inBytes, openStoredRecords } from '../../exchange/backup/stored-records.ts';
 import { inAscii } from '../output/ascii-json.ts';
 import { CliError, type ExitCode } from '../exit-codes.ts';
 import { saveTo } from '../input/files.ts';
 import type { Invocation } from '../invocation.ts';
 
+const MAY_REVIVE =
+  'importing this archive into the same team also restores items that the team has deleted permanently. To export only the changes that this device had not synced, use --unsynced';
+
 export async function exportStored(call: Invocation, folder: string): Promise<ExitCode> {
   const isPart = call.words.length > 0 || call.option('bucket') !== undefined || call.option('format') !== undefined;
   if (isPart || call.has('reachable'))
-    throw new CliError(1, '--from backs up all records in a folder, and can only be combined with --file');
-  const records = await opened(folder);
+    throw new CliError(
+      1,
+      '--from backs up all records in a folder, and can only be combined with --file and --unsynced',
+    );
+  const isUnsynced = call.has('unsynced');
+  const records = await opened(folder, isUnsynced);
   try {
     for (const warning of records.warnings) call.warn(warning);
-    const lines = Readable.from(inBytes(records.lines));
+    if (!isUnsynced && isArchive(folder)) call.warn(MAY_REVIVE);
+    const lines = Readable.from(inBytes(isUnsynced ? records.unsyncedLines() : records.lines));
     const file = call.option('file') ?? '-';
     if (file === '-')
       await pipeline(process.platform === 'win32' ? inAscii(lines) : lines, process.stdout, { end: false });
@@ -33,8 +42,9 @@ export async function exportStored(call: Invocation, folder: string): Promise<Ex
   }
 }
 
-async function opened(folder: string): Promise<StoredRecords> {
-  const records = await openStoredRecords(folder, undefined, { keyOf: askDataKey }).catch(async (error: unknown) => {
+async function opened(folder: string, isUnsynced: boolean): Promise<DividedRecords> {
+  const writes = isUnsynced && isArchive(folder) ? (await readArchiveNote(folder)).writes : undefined;
+  const records = await openStoredRecords(folder, writes, { keyOf: askDataKey }).catch(async (error: unknown) => {
     if (error instanceof StartError) throw new CliError(5, error.message);
     const isInUse = codeOf(error) === 'STORE_LOCKED';
     throw new CliError(
@@ -46,8 +56,4 @@ async function opened(folder: string): Promise<StoredRecords> {
   });
   if (records === undefined) throw new CliError(1, `${folder} is not a Ringleaf data folder or archived store`);
   return records;
-}
-
-async function* inBytes(lines: AsyncIterable<string>): AsyncGenerator<Buffer> {
-  for await (const line of lines) yield Buffer.from(line);
 }

@@ -38,6 +38,7 @@ export async function exportAll(call: Invocation): Promise<ExitCode> {
       throw new CliError(1, `--${option} requires --format csv or xlsx; nothing was done`);
   if (call.option('from') !== undefined)
     return (await import('./stored-export.ts')).exportStored(call, call.option('from') ?? '');
+  if (call.has('unsynced')) throw new CliError(1, '--unsynced requires --from; nothing was done');
   const bucket = call.either(call.words[0], call.option('bucket'));
   if (format === 'files') return exportFolder(call, bucket);
   const file = call.option('file') ?? '-';

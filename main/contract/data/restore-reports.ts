@@ -121,4 +121,25 @@ export interface BackupRestoreDetails {
   readonly name: string;
   /** The counts so far. */
   readonly report: ImportReport;
+  /** Only in the preview of an archived store's unsynced writes. `report` does not count these items. */
+  readonly older?: OlderItems;
+}
+
+/** Items that the team lacks, but may have deleted permanently. */
+export interface OlderItems {
+  readonly count: number;
+  /** The first 1,000 of them. */
+  readonly first: readonly OlderItem[];
+  /** Older siblings that the team has replaced. `bringBack` lists their items too. */
+  readonly superseded: number;
+}
+
+export interface OlderItem {
+  readonly bucket: string;
+  /** Empty for a group. */
+  readonly key: string;
+  /** The item is a whole internal bucket. */
+  readonly group?: 'columns' | 'comments' | 'expiry' | 'people' | 'titles';
+  /** Absent for a group, and for a key that could not be compared. */
+  readonly becomes?: ImportedRecord['becomes'];
 }

@@ -21,21 +21,26 @@ export interface BackupCalls {
   stopExport: (params: { readonly transferId: string }) => Record<string, never>;
   /**
    * Opens a job that restores a backup with the offline fallback. `name` is shown to the user.
-   * - `from` restores an archived store.
+   * - `from` restores an archived store. If the store is this team's, `unsynced` selects only the device's own writes
+   *   since its last contact, and the preview lists all else that the team lacks as `older`.
    * - `backup` restores a daily backup from a folder of this device.
    * - Without either, the client sends an export with `uploadBackup`.
    */
   openBackupRestore: (params: {
     readonly name: string;
     readonly from?: string;
+    readonly unsynced?: boolean;
     readonly backup?: { readonly file: string; readonly passphrase?: string; readonly salvage?: boolean };
   }) => Job;
   /** Appends the next chunk, in base64. */
   uploadBackup: (params: { readonly id: string; readonly bytes: string }) => Record<string, never>;
   /** Starts a dry run, which can be repeated. `bringBack` overwrites values that were replaced since the export. */
   previewBackupRestore: (params: { readonly id: string; readonly bringBack: boolean }) => Job;
-  /** Starts writing what the last preview has counted. */
-  runBackupRestore: (params: { readonly id: string }) => Job;
+  /** Starts writing what the last preview has counted, and the `older` items that are named. */
+  runBackupRestore: (params: {
+    readonly id: string;
+    readonly older?: 'all' | readonly { readonly bucket: string; readonly key: string }[];
+  }) => Job;
 }
 
 export interface ExportPart {

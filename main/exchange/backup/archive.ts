@@ -9,7 +9,7 @@
  *     store.behind-1/ringleaf.json     {"team": "Orchard", "isDone": false, "writes": [{"actor": "k3J…", "after": 0}]}
  */
 import { readdir } from 'node:fs/promises';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import * as v from 'valibot';
 import { ApiError } from '../../contract/api-error.ts';
 import type { SetAsideStore } from '../../contract/index.ts';
@@ -17,7 +17,7 @@ import type { WritesOfActor } from '../../../p2p/index.ts';
 import { codeOf } from '../../base/disk/local-file.ts';
 import { NOTE_FILE } from '../../../storage/index.ts';
 import { savedFile, type SavedFile } from '../../base/runtime/saved.ts';
-import { openStoredRecords, type StoredRecords } from './stored-records.ts';
+import { openStoredRecords, type DividedRecords } from './stored-records.ts';
 import type { DeviceKey } from '../../base/engine/engine.ts';
 import { PLAIN_FILES } from '../../base/runtime/data-files.ts';
 import { t as keyMessages } from '../../shared/messages/membership.ts';
@@ -67,7 +67,7 @@ export class ArchivedStores {
   async refresh(): Promise<void> {
     const found = (await readdir(this.#dataDir)).filter((name) => FOLDER.test(name)).toSorted();
     const noted = await Promise.all(
-      found.map(async (folder) => ({ folder, ...(await this.#readArchiveNote(folder)) })),
+      found.map(async (folder) => ({ folder, ...(await readArchiveNote(join(this.#dataDir, folder))) })),
     );
     this.#all = noted.filter(({ isDone }) => !isDone).map(({ folder, team }) => ({ folder, team }));
   }
@@ -77,16 +77,16 @@ export class ArchivedStores {
    * the file.
    */
   async note(folder: string, note: Note): Promise<void> {
-    await this.#noteFile(folder).write(note);
+    await noteFile(join(this.#dataDir, folder)).write(note);
   }
 
   /**
    * Also opens a store that is no longer offered, since the user may want values that the team has replaced.
    * @throws ApiError `BAD_REQUEST`, `NOT_FOUND`, `OVERLOADED`.
    */
-  async open(folder: string): Promise<StoredRecords> {
+  async open(folder: string): Promise<DividedRecords> {
     if (!FOLDER.test(folder)) throw new ApiError('NOT_FOUND', t.phrase('notAnArchive', { folder }));
-    const { writes } = await this.#readArchiveNote(folder);
+    const { writes } = await readArchiveNote(join(this.#dataDir, folder));
     const keyOf = (check: string) => this.#keys.dataKeys.find((key) => key.check === check);
     const records = await openStoredRecords(join(this.#dataDir, folder), writes, { keyOf }).catch((error: unknown) => {
       if (codeOf(error) === 'STORE_KEY')
@@ -99,18 +99,22 @@ export class ArchivedStores {
 
   /** Stops offering a store, because the team has all of its records, or offers it again. */
   async settle(folder: string, isDone = true): Promise<void> {
-    await this.note(folder, { ...(await this.#readArchiveNote(folder)), isDone });
+    await this.note(folder, { ...(await readArchiveNote(join(this.#dataDir, folder))), isDone });
     await this.refresh();
   }
+}
 
-  async #readArchiveNote(folder: string): Promise<Note> {
-    const read = await this.#noteFile(folder).read();
-    if ('value' in read) return read.value;
-    const none = TOO_OLD.test(folder) ? NO_WRITES : NO_NOTE;
-    return read.problem === 'missing' && HANDED_OVER.test(folder) ? { ...none, isDone: true } : none;
-  }
+export function isArchive(path: string): boolean {
+  return FOLDER.test(basename(path));
+}
 
-  #noteFile(folder: string): SavedFile<Note> {
-    return savedFile<Note>(PLAIN_FILES, join(this.#dataDir, folder, NOTE_FILE), { schema: NOTE }, { mode: 0o600 });
-  }
+export async function readArchiveNote(path: string): Promise<Note> {
+  const read = await noteFile(path).read();
+  if ('value' in read) return read.value;
+  const none = TOO_OLD.test(basename(path)) ? NO_WRITES : NO_NOTE;
+  return read.problem === 'missing' && HANDED_OVER.test(basename(path)) ? { ...none, isDone: true } : none;
+}
+
+function noteFile(path: string): SavedFile<Note> {
+  return savedFile<Note>(PLAIN_FILES, join(path, NOTE_FILE), { schema: NOTE }, { mode: 0o600 });
 }

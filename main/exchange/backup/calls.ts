@@ -24,6 +24,7 @@ import {
 import type { Jobs } from '../../base/runtime/jobs.ts';
 import type { DailyBackups } from './daily/daily-backups.ts';
 import { keptLines, type KeptSource } from './kept-lines.ts';
+import { OLDER_SELECTION } from './older-items.ts';
 import { exportLines } from './transfer-export.ts';
 import { ExportTransfer } from './export-transfer.ts';
 import type { BackupRestores } from './restores.ts';
@@ -112,6 +113,7 @@ export const BACKUP_CALLS = defineCalls<BackupHost>()({
     params: v.strictObject({
       name: text(PATH_CHARS_MAX),
       from: optional(text(FOLDER_CHARS_MAX)),
+      unsynced: optionalFlag,
       backup: optional(backupSource),
     }),
     handle: async ({ session: { backupRestores, jobs } }, source) =>
@@ -135,9 +137,9 @@ export const BACKUP_CALLS = defineCalls<BackupHost>()({
   },
   runBackupRestore: {
     needs: 'editor',
-    params: jobParams,
-    handle({ session: { backupRestores, jobs } }, { id }) {
-      backupRestores.run(id);
+    params: v.strictObject({ ...jobParams.entries, older: optional(OLDER_SELECTION) }),
+    handle({ session: { backupRestores, jobs } }, { id, older }) {
+      backupRestores.run(id, older);
       return jobs.use(id);
     },
   },

@@ -5,7 +5,7 @@
 import { join } from 'node:path';
 import * as v from 'valibot';
 import { ApiError, errorBody } from '../../contract/api-error.ts';
-import type { BackupDamage, ImportReport, Params } from '../../contract/index.ts';
+import type { BackupDamage, ImportReport, OlderItems, Params } from '../../contract/index.ts';
 import { syncFolder } from '../../base/disk/durable.ts';
 import { splitLines, unbroken } from '../../base/formats/json-lines.ts';
 import { toUtf8 } from '../../base/formats/utf8-body.ts';
@@ -23,9 +23,10 @@ import { Scratch } from '../imports/scratch.ts';
 import type { ArchivedStores } from './archive.ts';
 import { LINE_BYTES_MAX } from './backup-line.ts';
 import type { DailyBackups } from './daily/daily-backups.ts';
+import { findOlderItems, keysOfItems, OLDER_SELECTION } from './older-items.ts';
 import { repairRestoredLinks } from './restored-links.ts';
 import { revertTitles } from './restored-titles.ts';
-import type { StoredRecords } from './stored-records.ts';
+import { inBytes, type StoredRecords } from './stored-records.ts';
 import { type ImportChoice, importLines, noLines } from './transfer-import.ts';
 
 export interface BackupSources {
@@ -34,6 +35,7 @@ export interface BackupSources {
 }
 
 export interface BackupRestorePorts extends UndoPorts, BackupSources {
+  readonly teamId: string;
   readonly expiry?: ExpiryPorts;
   readonly files: Pick<Files, 'keep' | 'unreplicated'>;
   readonly level: ImportLevel;
@@ -41,7 +43,7 @@ export interface BackupRestorePorts extends UndoPorts, BackupSources {
   readonly roomBytes: () => Promise<number>;
 }
 
-export interface RestoreChoice extends Pick<Params<'openBackupRestore'>, 'name' | 'from' | 'backup'> {
+export interface RestoreChoice extends Pick<Params<'openBackupRestore'>, 'name' | 'from' | 'unsynced' | 'backup'> {
   readonly bringBack: boolean;
   /** Uses the offline fallback. */
   readonly fallback: boolean;
@@ -55,7 +57,7 @@ const STATE = v.object({
   source: v.variant('kind', [
     // `isPartial`: only the beginning is on disk, and the rest comes from the request.
     v.object({ kind: v.literal('upload'), contentType: v.optional(v.string()), isPartial: v.optional(v.boolean()) }),
-    v.object({ kind: v.literal('archive'), folder: v.string() }),
+    v.object({ kind: v.literal('archive'), folder: v.string(), unsynced: v.optional(v.boolean()) }),
     v.object({ kind: v.literal('daily'), file: v.string(), sha256: v.string() }),
   ]),
   bringBack: v.boolean(),
@@ -67,6 +69,10 @@ const STATE = v.object({
     settings: v.object({ written: v.number(), kept: v.number() }),
     failed: v.array(v.object({ line: v.number() })),
   }),
+  /** The older items that the preview has found, until the writing begins. */
+  older: v.optional(reported<OlderItems>({ count: v.number() })),
+  /** The older items to restore with the unsynced writes. */
+  selection: v.optional(OLDER_SELECTION),
   /** The wall time at which the writing began. */
   runAt: v.number(),
   /** Whether `report` counts every write. The lines after the last checkpoint count as present after a restart. */
@@ -77,6 +83,8 @@ type State = v.InferOutput<typeof STATE>;
 
 interface SourceRecords extends Pick<StoredRecords, 'close'> {
   readonly lines: AsyncIterable<Buffer>;
+  /** The older lines of an archived store, if `lines` omits any of them. */
+  readonly older?: AsyncIterable<Buffer>;
   /** An archived store cannot name its losses. */
   readonly lacksSome?: () => boolean;
   readonly damage?: () => BackupDamage | undefined;
@@ -105,7 +113,11 @@ export class BackupRestores {
       version: 1,
       schema: STATE,
       limits: { running: RUNNING_MAX },
-      describe: ({ state: { name, report } }) => ({ kind: 'backup-restore', items: [], details: { name, report } }),
+      describe: ({ state: { name, report, older } }) => ({
+        kind: 'backup-restore',
+        items: [],
+        details: { name, report, ...(older && { older }) },
+      }),
       hasChanged: ({ isComplete, report }) => !isComplete || report.written + (report.broughtBack ?? 0) > 0,
       run: (job) => importSource(ports, job, false),
       async undo(job) {
@@ -143,11 +155,11 @@ export class BackupRestores {
    * Creates a job that waits for `upload`, `preview` or `run`, and returns its id.
    * @throws ApiError `NOT_FOUND`, or `BAD_REQUEST` for a wrong passphrase or a damaged backup.
    */
-  async create({ name, from, backup, contentType, bringBack, fallback }: RestoreChoice): Promise<string> {
+  async create({ name, from, unsynced, backup, contentType, bringBack, fallback }: RestoreChoice): Promise<string> {
     const daily = backup && (await (await import('./daily/restore.ts')).unlockBackup(backup));
     let source: State['source'] = { kind: 'upload', contentType };
     if (daily !== undefined) source = { kind: 'daily', file: daily.file, sha256: daily.sha256 };
-    else if (from !== undefined) source = { kind: 'archive', folder: from };
+    else if (from !== undefined) source = { kind: 'archive', folder: from, unsynced };
     const report = noLines(true);
     const job = this.#runner.create({
       ...NO_PROGRESS,
@@ -181,13 +193,15 @@ export class BackupRestores {
   /** Starts a dry run. It can be repeated. */
   preview(id: string, bringBack: boolean): void {
     const job = this.#waiting(id);
-    job.report({ bringBack, done: 0, line: 0, report: noLines(true) });
+    job.report({ bringBack, done: 0, line: 0, report: noLines(true), older: undefined });
     job.preview(() => importSource(this.#ports, job, true));
   }
 
-  run(id: string): void {
+  run(id: string, selection?: State['selection']): void {
     const job = this.#waiting(id);
     job.report({
+      selection,
+      older: undefined,
       done: 0,
       line: 0,
       report: noLines(false),
@@ -234,43 +248,70 @@ export class BackupRestores {
 }
 
 async function importSource(ports: BackupRestorePorts, job: Job<State>, dryRun: boolean): Promise<void> {
-  const { source, bringBack, fallback, line, report: soFar } = job.state;
+  const { source } = job.state;
   const records = await openRestoreSource(ports, job);
-  const journal = new UndoJournal(job);
-  const report = await importLines(ports.engine, records.lines, {
+  const journal = dryRun ? undefined : new UndoJournal(job);
+  const { report, older } = await importRecords(ports, job, records, journal).finally(() => records.close());
+  const whole = withLosses(report, records);
+  const progress = { done: whole.lines, total: whole.lines, isComplete: !job.isResumed };
+  job.report({ report: whole, ...progress, ...(dryRun && { older }) });
+  if (journal !== undefined) await repairRestoredLinks(ports, journal);
+  const hasAll = whole.failures === 0 && (!dryRun || whole.written === 0) && (older?.count ?? 0) === 0;
+  // A damaged disk may yield other lines each time, so only an uninterrupted job shows that the team has every record.
+  if (source.kind === 'archive' && !job.isResumed && hasAll)
+    await ports.archives.settle(source.folder).catch(() => undefined);
+}
+
+/** Imports the lines, and then finds the older items that the team still lacks. A dry run has no `journal`. */
+async function importRecords(
+  ports: BackupRestorePorts,
+  job: Job<State>,
+  { lines, older }: SourceRecords,
+  journal: UndoJournal | undefined,
+): Promise<{ readonly report: ImportReport; readonly older: OlderItems | undefined }> {
+  const { source, bringBack, fallback, line, report: soFar } = job.state;
+  const dryRun = journal === undefined;
+  const choice = {
     // After a restart, the other devices may not have connected yet.
     ...importChoice(ports, { bringBack, fallback: fallback || job.isResumed }, dryRun),
-    contentType: source.kind === 'upload' ? source.contentType : undefined,
     signal: job.signal,
-    ...(!dryRun && { journal }),
+  };
+  const report = await importLines(ports.engine, lines, {
+    ...choice,
+    contentType: source.kind === 'upload' ? source.contentType : undefined,
+    ...(journal && { journal }),
     ...(job.isResumed && { resumed: { line, report: soFar, startedAt: job.state.runAt } }),
     async onProgress(progress) {
       const change = { ...progress, done: progress.report.lines };
       if (dryRun) job.report(change);
       else await job.checkpoint(change);
     },
-  }).finally(() => records.close());
-  const whole = withLosses(report, records);
-  job.report({ report: whole, done: whole.lines, total: whole.lines, isComplete: !job.isResumed });
-  if (!dryRun) await repairRestoredLinks(ports, journal);
-  // A damaged disk may yield other lines each time, so only an uninterrupted job shows that the team has every record.
-  if (source.kind === 'archive' && !job.isResumed && whole.failures === 0 && (!dryRun || whole.written === 0))
-    await ports.archives.settle(source.folder).catch(() => undefined);
+  });
+  if (older === undefined) return { report, older };
+  // The job may be stopped during the comparison.
+  job.report({ report });
+  return { report, older: await findOlderItems(ports.engine, older, choice) };
 }
 
-async function openRestoreSource({ archives, daily }: BackupSources, job: Job<State>): Promise<SourceRecords> {
-  const { source } = job.state;
+async function openRestoreSource(
+  { archives, daily, teamId }: BackupRestorePorts,
+  job: Job<State>,
+): Promise<SourceRecords> {
+  const { source, selection = [] } = job.state;
   if (source.kind === 'upload') {
     if (source.isPartial === true && job.isResumed) throw new ApiError('NOT_FOUND', t.phrase('backupNotSaved'));
     return { lines: streamUploadedBackup(job), close: () => Promise.resolve() };
   }
-  const records = await (source.kind === 'archive'
-    ? archives.open(source.folder)
-    : daily.open({ ...source, identity: savedValueOrUndefined(await identityFile(job).read()) }));
-  const bytes = async function* (): AsyncGenerator<Buffer, void> {
-    for await (const line of records.lines) yield Buffer.from(line);
-  };
-  return { ...records, lines: bytes() };
+  if (source.kind === 'daily') {
+    const backup = await daily.open({ ...source, identity: savedValueOrUndefined(await identityFile(job).read()) });
+    return { ...backup, lines: inBytes(backup.lines) };
+  }
+  const records = await archives.open(source.folder);
+  const { lines, unsyncedLines, olderLines } = records;
+  // Another team cannot have deleted any of these records.
+  if (source.unsynced !== true || records.teamId !== teamId || olderLines === undefined || selection === 'all')
+    return { ...records, lines: inBytes(lines) };
+  return { ...records, lines: inBytes(unsyncedLines(keysOfItems(selection))), older: inBytes(olderLines()) };
 }
 
 function importChoice(

@@ -19,11 +19,13 @@ import {
   type ExportOutcome,
   KEPT_SETTINGS_ROW,
   type KeyRef,
+  OWN_WRITES_ROW,
   PARTS_BUCKET,
   type Store,
   storedBackups,
   type Team,
   TEAM_NONCE_BYTES,
+  unsyncedWrites,
   type WritesOfActor,
 } from '../../../p2p/index.ts';
 import { PARTITIONS_MAX } from '../../../p2p/bounds.ts';
@@ -62,6 +64,21 @@ export interface StoredRecords {
 }
 
 /**
+ * A store's *unsynced* writes are its own since its last contact with a peer. The team may have received and deleted
+ * any of its other, *older* writes.
+ */
+export interface DividedRecords extends StoredRecords {
+  /** `undefined` if the store has no credentials. */
+  readonly teamId: Team['id'] | undefined;
+  /** The lines of the unsynced writes, and of all writes to the keys that `isWanted` selects. */
+  readonly unsyncedLines: (isWanted?: (ref: KeyRef) => boolean) => AsyncIterable<string>;
+  /** `undefined` if the backup is limited to given writes. These then count as the unsynced ones. */
+  readonly olderLines: (() => AsyncIterable<string>) | undefined;
+}
+
+type BackupOf = ReturnType<typeof storedBackups>;
+
+/**
  * @param folder A data folder, or a store inside one.
  * @param writes Limits the backup to these writes.
  * @returns `undefined` if the folder has no store.
@@ -71,7 +88,7 @@ export async function openStoredRecords(
   folder: string,
   writes?: readonly WritesOfActor[],
   sources: Partial<Disk> & { readonly keyOf?: KeyOf } = {},
-): Promise<StoredRecords | undefined> {
+): Promise<DividedRecords | undefined> {
   const dir = [join(folder, STORE_DIR), folder].find(isStore);
   if (dir === undefined) return undefined;
   const disk = { isReadOnly, readAt: readIntoBuffer, ...sources };
@@ -81,17 +98,25 @@ export async function openStoredRecords(
     ? await openCopy(dir, key, disk)
     : await openInPlace(dir, key);
   let isWhole = !hasGaps;
-  const all = {
-    ...(await readStoreTeam(store, dirname(resolve(dir)), key)),
-    writes,
-    onMissing: () => (isWhole = false),
-  };
+  const team = await readStoreTeam(store, dirname(resolve(dir)), key);
+  const linesOf = (selected: BackupOf | undefined) =>
+    streamStoreLines(store, { ...team, selected, onMissing: () => (isWhole = false) });
+  const [row] = await store.meta(OWN_WRITES_ROW);
+  const unsynced = writes ?? (row === undefined ? [] : unsyncedWrites(row.bytes));
+  const [anyOf, unsyncedOf] = [storedBackups(team), storedBackups(team, unsynced)];
   return {
-    lines: streamStoreLines(store, all),
+    lines: linesOf(writes && unsyncedOf),
+    teamId: team.id,
+    unsyncedLines: (isWanted) => linesOf((ref, bytes) => (isWanted?.(ref) === true ? anyOf : unsyncedOf)(ref, bytes)),
+    olderLines: writes === undefined ? () => linesOf(storedBackups(team, unsynced, true)) : undefined,
     warnings: store.identity.warnings,
     lacksSome: () => !isWhole || store.counts().corrupt > 0,
     close,
   };
+}
+
+export async function* inBytes(lines: AsyncIterable<string>): AsyncGenerator<Buffer> {
+  for await (const line of lines) yield Buffer.from(line);
 }
 
 /** Without this check, LevelDB would create an empty database in any folder. */
@@ -161,7 +186,7 @@ async function readStoreTeam(
   store: Store,
   dataDir: string,
   key: DataKey | undefined,
-): Promise<Pick<Team, 'nonce' | 'partitions'>> {
+): Promise<Pick<Team, 'nonce' | 'partitions'> & { readonly id?: Team['id'] }> {
   const row = (await store.meta(CREDENTIALS_ROW)).find(({ name }) => name === CREDENTIALS_ROW);
   // An archived store may have another key than the file.
   const readFile = () => new DataFiles(dataDir, key).read(join(dataDir, CREDENTIALS_FILE)).catch(() => undefined);
@@ -172,20 +197,21 @@ async function readStoreTeam(
 }
 
 interface Wanted extends Pick<Team, 'nonce' | 'partitions'> {
-  readonly writes: readonly WritesOfActor[] | undefined;
+  /** Converts only the selected writes. `undefined` selects all. */
+  readonly selected: BackupOf | undefined;
   /** Called if the index lists records that are missing. */
   readonly onMissing: () => void;
 }
 
 /** Settings precede the keys whose placement they determine, parts their files, and records their comments. */
-async function* streamStoreLines(store: Store, { writes, onMissing, ...team }: Wanted): AsyncGenerator<string> {
+async function* streamStoreLines(store: Store, { selected, onMissing, ...team }: Wanted): AsyncGenerator<string> {
   for (const { bytes } of [...(await store.meta('bucket/')), ...(await store.meta(KEPT_SETTINGS_ROW))]) {
     const { bucket, settings } = decodeBucketRecord(bytes);
     if (isBackedUp(bucket)) yield settingsLine(bucket, settings);
   }
   const anyOf = storedBackups(team);
-  const backupOf = storedBackups(team, writes);
-  const files = writes === undefined ? new Set<string>() : await collectFileIds(store, team.partitions, backupOf);
+  const backupOf = selected ?? anyOf;
+  const files = selected === undefined ? new Set<string>() : await collectFileIds(store, team.partitions, backupOf);
   let missing = await countListed(store);
   const last = (await store.buckets()).filter((bucket) => internalBucket(bucket)?.teamBackup === 'last');
   const passes = [PARTS_BUCKET, undefined, ...last];
@@ -215,11 +241,7 @@ async function countListed(store: Store): Promise<number> {
 }
 
 /** Collects the ids of the files among the selected records. */
-async function collectFileIds(
-  store: Store,
-  partitions: number,
-  backupOf: ReturnType<typeof storedBackups>,
-): Promise<ReadonlySet<string>> {
+async function collectFileIds(store: Store, partitions: number, backupOf: BackupOf): Promise<ReadonlySet<string>> {
   const ids = new Set<string>();
   for await (const { ref, object } of objects(store, partitions)) {
     if (ref.bucket === PARTS_BUCKET) continue;

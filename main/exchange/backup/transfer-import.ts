@@ -91,6 +91,8 @@ export interface ImportChoice extends ImportedFilesInit {
   readonly resumed?: Progress & { readonly startedAt: number };
   /** Called twice a second, and when the import breaks off. The import waits for it. */
   readonly onProgress?: (progress: Progress) => Promise<void>;
+  /** Receives each line of a key that the team lacks, or that has failed. */
+  readonly onLacking?: (line: KeyLine, becomes?: ImportedRecord['becomes']) => void;
 }
 
 /** @throws ApiError if the body is aborted, or the reason of the signal. */
@@ -320,7 +322,10 @@ class ImportRun {
         (await this.#mayBeBack(hasWaited))
       )
         await this.#importLine(line, asked, false, true);
-      else this.#fail(line, error);
+      else {
+        if (asked.kind === 'import') this.#choice.onLacking?.(asked);
+        this.#fail(line, error);
+      }
     }
   }
 
@@ -341,6 +346,8 @@ class ImportRun {
     if (works.length > 0) this.#deferred.push({ line, work: () => eachLimit(works, 1, (work) => work()) });
     if (this.#related.has(asked)) return;
     this.#count(line, command, await this.#bringBackSkipped(keys, command, imported));
+    if (command.kind === 'import' && changes.size + expect(imported, 'imported').written > 0)
+      this.#choice.onLacking?.(command, [...changes.values()][0]?.becomes);
     if (!this.#dryRun) return;
     this.#recordCount += changes.size;
     this.#records.push(...[...changes.values()].slice(0, RECORDS_MAX - this.#records.length));

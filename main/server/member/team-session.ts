@@ -191,7 +191,13 @@ async function startJobs(scope: Scope, parts: WithRecords, backups: BackupSource
   const keepBothJobs = await jobs.open(keepBothKind({ ...undoPorts, moves }));
   const sheets = await jobs.open(sheetImportKind({ ...undoPorts, rows, moves, folderMoves }));
   const restores = await Restores.open(jobs, { ...undoPorts, folderMoves, forwarder });
-  const backupRestores = await BackupRestores.open(jobs, { ...undoPorts, ...backups, expiry, roomBytes });
+  const backupRestores = await BackupRestores.open(jobs, {
+    ...undoPorts,
+    ...backups,
+    expiry,
+    roomBytes,
+    teamId: device.team,
+  });
   const imports = await startImports(jobs, { ...undoPorts, self: device.self });
   const duplicates = await openDuplicates(jobs, { ...undoPorts, folderMoves, self: device.self });
   const folderExports = await startFolderExports(jobs, { engine: withLocalCopies, files, level });

@@ -12,6 +12,7 @@
   import { countImportChanges, formatLineCount } from '../../client/transfer-text.ts';
   import { followJob } from '../../client/follow-job.ts';
   import ReportFigures from './ReportFigures.svelte';
+  import OlderItems from './OlderItems.svelte';
   import ErrorCard from './ErrorCard.svelte';
   import SourceLine from './imports/SourceLine.svelte';
   import { pickedIn } from './imports/source.ts';
@@ -24,6 +25,8 @@
   if (source !== null) void file.check(source);
   let input = $state<HTMLInputElement>();
   const changes = $derived(file.report === null ? 0 : countImportChanges(file.report));
+  const older = $derived(file.stage === 'preview' && file.older?.count !== 0 ? file.older : null);
+  const superseded = $derived((file.report?.superseded ?? 0) + (file.older?.superseded ?? 0));
 
   const TITLES = {
     idle: 'checkingFile',
@@ -108,7 +111,8 @@
   {#if file.report !== null && !file.isRunning && (file.stage !== 'failed' || changes > 0)}
     <ReportFigures id="import-figures" report={file.report} stopped={file.stage === 'stopped'} />
   {/if}
-  {#if file.stage === 'preview' && (file.bringsBack || (file.report?.superseded ?? 0) > 0)}
+  {#if older !== null}<OlderItems {older} bind:selection={file.selection} />{/if}
+  {#if file.stage === 'preview' && (file.bringsBack || superseded > 0)}
     <label class="back">
       <input
         type="checkbox"
@@ -119,14 +123,14 @@
       {t('bringBack')}
     </label>
   {/if}
-  {#if file.stage === 'preview' && changes === 0}
+  {#if file.stage === 'preview' && changes === 0 && older === null}
     <p data-testid="import-nothing">{t('nothingToWrite')}</p>
   {/if}
   {#if !file.isRunning && file.job?.canUndo === true && changes > 0}<p>{t('undoInChanges')}</p>{/if}
   {#snippet footer()}
     {#if file.isRunning}
       <Button data-testid="import-stop" onclick={() => file.stop()}>{t('stop')}</Button>
-    {:else if file.stage === 'preview' && changes > 0}
+    {:else if file.stage === 'preview' && (changes > 0 || file.hasSelection)}
       {@render other()}
       <Button
         variant="primary"

@@ -2,7 +2,7 @@
  * Restores a backup, after a dry run. Both are one job of the member. A file is sent once, in pieces, so memory use does
  * not depend on its size. The member reads an archived store or a daily backup directly.
  */
-import type { Api, ImportReport, Job } from '../../../main/contract/index.ts';
+import type { Api, ImportReport, Job, KeyName, OlderItems } from '../../../main/contract/index.ts';
 import { toBase64 } from '../../client/base64.ts';
 import { fatalImportError, transferErrorOf, type TransferError } from '../../client/transfer-text.ts';
 import { CallError, displayMessageOf } from '../../client/client.ts';
@@ -34,6 +34,9 @@ export class BackupImport {
   report = $state.raw<ImportReport | null>(null);
   /** The import also writes back records that were changed or deleted since the export. */
   bringsBack = $state(false);
+  /** The items of an archived store that the team may have deleted, and those that the user has selected. */
+  older = $state.raw<OlderItems | null>(null);
+  selection = $state.raw<'all' | readonly KeyName[]>([]);
   trouble = $state.raw<TransferError | null>(null);
 
   constructor(api: ImportApi, follow: FollowJob) {
@@ -43,6 +46,10 @@ export class BackupImport {
 
   get isRunning(): boolean {
     return this.stage === 'checking' || this.stage === 'importing';
+  }
+
+  get hasSelection(): boolean {
+    return this.selection === 'all' || this.selection.length > 0;
   }
 
   /** Starts a dry run. */
@@ -55,7 +62,7 @@ export class BackupImport {
       this.sent = 0;
       const job = (this.job = await this.#api.openBackupRestore({
         name: this.name,
-        ...('folder' in source && { from: source.folder }),
+        ...('folder' in source && { from: source.folder, unsynced: true }),
         ...('backup' in source && { backup: source.backup }),
       }));
       if ('size' in source) await this.#send(source, job.id);
@@ -77,7 +84,8 @@ export class BackupImport {
 
   async importNow(): Promise<void> {
     const { job } = this;
-    if (job !== null) await this.#run('importing', () => this.#api.runBackupRestore({ id: job.id }));
+    const older = this.hasSelection && { older: this.selection };
+    if (job !== null) await this.#run('importing', () => this.#api.runBackupRestore({ id: job.id, ...older }));
   }
 
   /** Stops the run. Records that were already written remain. */
@@ -109,6 +117,8 @@ export class BackupImport {
     if (this.isRunning) return;
     this.stage = during;
     this.report = null;
+    this.older = null;
+    this.selection = [];
     this.trouble = null;
     this.#isStopping = false;
     try {
@@ -132,7 +142,10 @@ export class BackupImport {
     this.job = job;
     if (job.kind !== 'backup-restore') return job;
     this.report = job.details.report;
-    this.trouble ??= fatalImportError(this.report, job.state === 'preview' || job.state === 'done');
+    this.older = job.details.older ?? null;
+    // The report of an archive without unsynced writes may have no lines.
+    const isWhole = this.older === null && (job.state === 'preview' || job.state === 'done');
+    this.trouble ??= fatalImportError(this.report, isWhole);
     if (this.trouble !== null || this.#isStopping) this.stop();
     return job;
   }

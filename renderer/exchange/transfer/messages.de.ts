@@ -114,6 +114,20 @@ export default {
     checkingArchive: 'Elemente werden geprüft',
     archiveConfirm: 'Diese Elemente wiederherstellen?',
     archivePreview: 'Es wurde noch nichts wiederhergestellt. Neuere Änderungen des Teams bleiben erhalten.',
+    olderItems: `{ $count ->
+      [one] 1 älteres Element fehlt im Team
+     *[other] { $count } ältere Elemente fehlen im Team
+    }`,
+    olderHint:
+      'Möglicherweise wurden sie endgültig gelöscht, oder dies ist die letzte Kopie. Wählen Sie aus, was Sie wiederherstellen möchten.',
+    olderSelectAll: 'Alle auswählen',
+    olderChanges: '(ändert das Element des Teams)',
+    olderDeletes: '(löscht das Element des Teams)',
+    olderColumns: 'Spalten und Ansichten',
+    olderComments: 'Kommentare',
+    olderExpiry: 'Regeln für automatisches Löschen',
+    olderPeople: 'Frühere Namen von Personen',
+    olderTitles: 'Ordnernamen',
     archiveRestoring: 'Elemente werden wiederhergestellt',
     archiveRestored: 'Elemente wiederhergestellt',
 

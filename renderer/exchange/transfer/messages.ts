@@ -109,6 +109,20 @@ export const t = translator('transfer', {
   checkingArchive: 'Checking items',
   archiveConfirm: 'Restore these items?',
   archivePreview: 'Nothing has been restored yet. The team’s newer changes will be kept.',
+  olderItems: `{ $count ->
+    [one] 1 older item is missing from the team
+   *[other] { $count } older items are missing from the team
+  }`,
+  olderHint:
+    'A teammate may have deleted them permanently, or this may be the last copy. Select any that you want to restore.',
+  olderSelectAll: 'Select all',
+  olderChanges: '(changes the team’s item)',
+  olderDeletes: '(deletes the team’s item)',
+  olderColumns: 'Columns and views',
+  olderComments: 'Comments',
+  olderExpiry: 'Automatic deletion rules',
+  olderPeople: 'Former names of people',
+  olderTitles: 'Folder names',
   archiveRestoring: 'Restoring items',
   archiveRestored: 'Items restored',
 

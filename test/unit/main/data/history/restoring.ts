@@ -44,6 +44,7 @@ export async function restoresOn(engine: Engine) {
     roomBytes: () => Promise.resolve(Infinity),
     ...ports,
     level: { reach: unused, isWithinReach: unused, behind: unused },
+    teamId: 'team',
     archives: { open: unused, settle: unused },
     daily: { open: unused },
   });

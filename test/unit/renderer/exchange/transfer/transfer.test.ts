@@ -149,7 +149,10 @@ test('an archived store gets a dry run like a file', async () => {
   await state.check({ folder: 'store.removed-1', team: 'Orchard' });
   assert.deepEqual([state.stage, state.report?.written], ['preview', 7]);
   await state.importNow();
-  assert.deepEqual([state.stage, opened, pieces], ['done', [{ name: 'store.removed-1', from: 'store.removed-1' }], []]);
+  assert.deepEqual(
+    [state.stage, opened, pieces],
+    ['done', [{ name: 'store.removed-1', from: 'store.removed-1', unsynced: true }], []],
+  );
 });
 
 test('a stop or failure says what was written', async () => {

@@ -1,0 +1,116 @@
+// @tier ci
+/** A removed device joins again, and restores its archived store. */
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { test, type TestContext } from 'node:test';
+import type { BackupRestoreDetails, Params } from '../../main/contract/index.ts';
+import { DAY_MS, MINUTE_MS } from '../../main/shared/time-of-day.ts';
+import { TIMEOUT } from '../patience.ts';
+import { run } from '../unit/main/cli/fake-member.ts';
+import { withDiskStores } from './disk-stores.ts';
+import { type Device, formTeam } from './virtual-team.ts';
+
+const bucket = 'notes';
+const from = 'store.removed-1';
+const ERASED = ['by Ada.md', 'by the laptop.md'];
+
+const write = (device: Device, key: string) =>
+  device.call('put', { bucket, key, value: key, encoding: 'utf8', contentType: 'text/markdown', fallback: true });
+const keysOf = async (device: Device) => (await device.call('keys', { bucket })).keys.map(({ key }) => key);
+const isOffered = async (device: Device) => (await device.call('status', {})).setAside !== undefined;
+
+/** The laptop has one unsynced note, and two notes that the team has erased without a trace. */
+async function removeLaptop(t: TestContext) {
+  const { team, ada, laptop } = await formTeam(t, ['ada', 'laptop'], {
+    partitions: 8,
+    adapt: (parts, name) => (name === 'laptop' ? withDiskStores(parts) : parts),
+  });
+  await ada.call('beginBucket', { bucket });
+  await write(ada, 'kept.md');
+  await write(ada, 'by Ada.md');
+  await team.pass(5_000);
+  await write(laptop, 'by the laptop.md');
+  await team.pass(10_000);
+  await team.separate([laptop]);
+  await write(laptop, 'unsynced.md');
+  const member = laptop.member.backend.memberId;
+  await laptop.stop();
+
+  for (const key of ERASED) {
+    const { context } = await ada.call('get', { bucket, key, r: 'one' });
+    await ada.call('delete', { bucket, key, context, fallback: true });
+  }
+  await ada.call('removeMember', { member });
+  await team.until(() => ada.call('emptyTrash', {}));
+  await team.until(async () => {
+    team.clock.jump(20 * DAY_MS);
+    await team.pass(MINUTE_MS / 4);
+    for (const key of ERASED) assert.deepEqual((await ada.call('get', { bucket, key })).context, '');
+  }, 400 * DAY_MS);
+  await team.heal();
+  await laptop.start();
+  await team.until(async () => assert.equal((await laptop.call('status', {})).membership?.status, 'removed'));
+
+  async function detailsOf(id: string): Promise<BackupRestoreDetails> {
+    const job = await laptop.call('awaitJob', { id });
+    assert.equal(job.error, undefined);
+    return job.kind === 'backup-restore' ? job.details : assert.fail();
+  }
+
+  /** Returns the keys that the preview has listed. */
+  async function restore(choice: Omit<Params<'runBackupRestore'>, 'id'> = {}) {
+    const { id } = await laptop.call('openBackupRestore', { name: from, from, unsynced: true });
+    await laptop.call('previewBackupRestore', { id, bringBack: false });
+    const { report, older } = await detailsOf(id);
+    await laptop.call('runBackupRestore', { id, ...choice });
+    assert.deepEqual((await detailsOf(id)).report.failed, []);
+    return { selected: report.records?.first.map(({ key }) => key), older: older?.first.map(({ key }) => key) };
+  }
+  return { team, ada, laptop, restore };
+}
+
+// @tier quick
+test('RP-13 a rejoined device restores erased notes only on request', TIMEOUT, async (t) => {
+  const { team, ada, laptop, restore } = await removeLaptop(t);
+  await laptop.call('join', { invite: (await ada.call('invite', {})).invite });
+  await team.until(async () => assert.equal((await laptop.call('status', {})).membership?.status, 'up'));
+
+  assert.deepEqual(await restore(), { selected: ['unsynced.md'], older: ERASED });
+  assert.deepEqual(await keysOf(ada), ['kept.md', 'unsynced.md']);
+
+  assert.deepEqual(await restore({ older: [{ bucket, key: 'by Ada.md' }] }), { selected: undefined, older: ERASED });
+  assert.deepEqual(await keysOf(ada), ['by Ada.md', 'kept.md', 'unsynced.md']);
+  assert.ok(await isOffered(laptop), 'the archive may still have a last copy');
+
+  assert.deepEqual((await restore({ older: 'all' })).older, ['by the laptop.md']);
+  assert.deepEqual(await keysOf(ada), [...ERASED, 'kept.md', 'unsynced.md']);
+  assert.ok(!(await isOffered(laptop)));
+});
+
+test('RP-13 another team gets the whole archive', TIMEOUT, async (t) => {
+  const { laptop, restore } = await removeLaptop(t);
+  await laptop.call('createTeam', { name: 'Other', partitions: 8 });
+  assert.deepEqual(await restore(), { selected: [...ERASED, 'kept.md', 'unsynced.md'], older: undefined });
+});
+
+test('RP-13 an export of the archive warns, unless it is limited to unsynced writes', TIMEOUT, async (t) => {
+  const { team, laptop } = await removeLaptop(t);
+  await laptop.call('createTeam', { name: 'Other', partitions: 8 });
+  async function exported(...options: string[]) {
+    const file = join(team.dir, 'archive.jsonl');
+    const { code, err } = await run(
+      team.dir,
+      'export',
+      '--from',
+      join(laptop.dataDir, from),
+      '--file',
+      file,
+      ...options,
+    );
+    const keys = readFileSync(file, 'utf8').match(/(?<="key":")[^"]+\.md/g);
+    return { code, warns: err.includes('--unsynced'), keys: keys?.toSorted() };
+  }
+  assert.deepEqual(await exported(), { code: 0, warns: true, keys: [...ERASED, 'kept.md', 'unsynced.md'] });
+  assert.deepEqual(await exported('--unsynced'), { code: 0, warns: false, keys: ['unsynced.md'] });
+});
