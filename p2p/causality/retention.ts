@@ -32,7 +32,7 @@ import type { VersionFacts } from './stays.ts';
 /** Metadata stored with each earlier version. */
 export interface VersionMark {
   readonly dot: Dot;
-  /** Local wall time in ms at which the version was replaced on this device. */
+  /** Local wall time in ms at which the version was replaced on this device. `keptAtOf` defines its fraction. */
   readonly keptAt: number;
 }
 

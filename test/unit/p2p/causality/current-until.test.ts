@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { EMPTY_CONTEXT, only, union } from '../../../../p2p/causality/causal-context.ts';
 import type { StoredSibling } from '../../../../p2p/causality/sibling.ts';
-import { currentUntil } from '../../../../p2p/causality/current-until.ts';
+import { currentUntil, keptAtOf } from '../../../../p2p/causality/current-until.ts';
 
 const MINUTE_MS = 60_000;
 const dotOf = (name: string): { actor: string; counter: number } => ({
@@ -52,4 +52,23 @@ test('the end time is unknown on a device that was offline', () => {
   const [a1, b9] = [version('a1', 1), version('b9', 60, 'a1', 'b1', 'b8')];
   assert.equal(until(a1, [b9, a1], 60 + 1 / 60), 60 + 1 / 60, 'it was there when b9 was written');
   assert.equal(until(a1, [b9, a1], 60 + 1 / 12), undefined, 'b1 may have replaced it long before');
+});
+
+test('a deletion that arrives late ends a version when it was written', () => {
+  const deletedAt = Date.UTC(2100, 0) / MINUTE_MS;
+  for (const delay of [0.1, 60, 500_000]) {
+    const [a1, deletion] = [version('a1', 1), version('b1', deletedAt, 'a1')];
+    const undelete = version('b2', deletedAt + delay + 1, 'a1', 'b1');
+    const arrivedAt = Math.round((deletedAt + delay) * MINUTE_MS);
+    const keptAt = keptAtOf(arrivedAt, [a1], [deletion]);
+    assert.equal(Math.floor(keptAt), arrivedAt, 'retention counts from the arrival');
+    const earlyMs = deletion.writtenAt - currentUntil(a1, [undelete], [a1], keptAt)!;
+    assert.ok(earlyMs >= 0 && earlyMs <= 0.015 * delay * MINUTE_MS, `${earlyMs} ms early`);
+  }
+});
+
+test('a late deletion after a missed write gives no end time', () => {
+  const [a1, deletion] = [version('a1', 1), version('b2', 30, 'a1', 'b1')];
+  const undelete = version('b3', 90, 'a1', 'b1', 'b2');
+  assert.equal(currentUntil(a1, [undelete], [a1], keptAtOf(60 * MINUTE_MS, [a1], [deletion])), undefined);
 });
