@@ -15,7 +15,7 @@ import { isSameKey } from '../../shared/same-key.ts';
 
 export { folderMarksIn } from './record/marks.ts';
 export { marksToDepart, marksToRestore } from './record/origin.ts';
-export { marksToRewrite } from './record/rewrites.ts';
+export { marksToMerge, marksToRewrite } from './record/rewrites.ts';
 export { closingMarks };
 
 /** The version that a file on disk is based on. */

@@ -910,4 +910,19 @@ export const REGRESSIONS: readonly (readonly [rule: string, seed: number, steps:
     1,
     '1 ada create office/a/N1.md; 2 ada create office/N2.md; 4 ada link t1 t2; 5 ben separate; 6 ben move t2 office/N6.md; 7 ben move t2 office/N7.md; 8 ben edit t1; 9 ben move t2 office/N9.md; 10 ben move t2 office/N10.md; 11 ada delete t1; 12 ben month-apart',
   ],
+  [
+    'a deletion beats merged link rewrites and then a move of the folder, after the history has expired',
+    1,
+    '1 ada create office/a/N1.md; 2 ada create office/N2.md; 3 ada create office/N3.md; 4 ada link t1 t2; 6 ada link t1 t3; 7 ada separate; 8 ben separate; 9 ada delete t1; 10 ben move t2 office/N10.md; 11 cleo move t3 office/N11.md; 12 ben separate cleo; 13 ben move-folder office/a/ office/b/; 14 ben month-apart',
+  ],
+  [
+    'a restore leaves a row deleted whose deletion reached the device after that time',
+    900332,
+    '3 cleo create office/N3.json; 14 ada separate ben; 18 ada delete t3; 26 ada separate ada; 27 ada heal; 28 ada undelete t3; 29 ada delete t3; 30 cleo go-back office 26',
+  ],
+  [
+    'a restore returns a row that a late deletion had not yet replaced',
+    900332,
+    '3 cleo create office/N3.json; 14 ada separate ben; 18 ada delete t3; 27 ada heal; 28 ada undelete t3; 29 ada delete t3; 30 cleo go-back office 14',
+  ],
 ];

@@ -15,6 +15,7 @@ import { movementsIn } from '../../../base/formats/movements.ts';
 import { hasSameValue } from '../../../base/formats/values.ts';
 import type { KeyName } from '../../../contract/index.ts';
 import { isSameKey } from '../../../shared/same-key.ts';
+import { markedSourcesOf } from '../record/rewrites.ts';
 import { Acts, arrivalOf, isOwnMove, writesOf } from '../record/acts.ts';
 import { aligned, counted, type Counted, deletedMovements, countedRecordMarks } from '../record/counted.ts';
 import { homeAfter, type Lineage, loadLineage, moveContextParts } from '../record/lineage.ts';
@@ -286,7 +287,7 @@ async function repeatDeleted(
   value: ReadSibling,
   deleted: CausalContext,
 ): Promise<string> {
-  if (writeKind(value) !== 'relink') return '';
+  if (writeKind(value) !== 'relink' && markedSourcesOf(value).length === 0) return '';
   const { versions } = await ports.keys.history(name);
   const last = versions.find(
     (one) => isLive(one) && covers(deleted, dotOf(one.dot)) && lineage.isSameNote(covering([one]), value.past),

@@ -15,6 +15,7 @@ import { isOneNote, needsFollowing } from '../late/follow.ts';
 import { isFollowedIn, type MovePorts } from '../ports.ts';
 import { alignerFor, counted, isSameRecord, marksFor, utf8TextOf } from '../record/counted.ts';
 import { loadLineage } from '../record/lineage.ts';
+import { marksToMerge } from '../record/rewrites.ts';
 import { hasAmendments } from './field-marks.ts';
 import { beyond, sharesMoreThanBase, type Side, type Sides, sidesOf } from './sides.ts';
 
@@ -162,14 +163,17 @@ async function writeSide(ports: MovePorts, name: KeyName, dispute: Dispute, side
     head.origin === 'apart' && siblings.length > 0
       ? createWriteId('apart', hashOfParts(hash.digest()))
       : createWriteId('merge', hash.digest('base64url'));
+  const isOnly = dispute.sides.length === 1;
+  const writeId = isOnly ? id : withLastChange(id, head);
+  const replaced = dispute.stored.siblings.filter(({ dot }) => isOnly || siblings.some((one) => one.dot === dot));
   await ports.keys.write({
     ...name,
     value: Buffer.from(text),
     contentType: head.contentType,
     // The siblings' contexts have gaps. As a base, a sole version with gaps would seem to lack its successors' ancestors.
-    ...(dispute.sides.length === 1 && { context: dispute.stored.context }),
-    past: unionOf([covering([dispute.base, ...siblings]), dispute.countMarks, marks]),
-    writeId: dispute.sides.length > 1 ? withLastChange(id, head) : id,
+    ...(isOnly && { context: dispute.stored.context }),
+    past: unionOf([covering([dispute.base, ...siblings]), dispute.countMarks, marks, marksToMerge(replaced, writeId)]),
+    writeId,
   });
 }
 

@@ -2,7 +2,7 @@
  * Moves one key in three writes: the log entry, the copy at the new key, and the deletion at the old key. Each can be
  * repeated. A move that was interrupted is recognized by its arrival mark and finished.
  */
-import { covers, EMPTY_CONTEXT, intersection, union, unionOf } from '../../../../p2p/index.ts';
+import { covers, dotName, EMPTY_CONTEXT, intersection, union, unionOf } from '../../../../p2p/index.ts';
 import type { CausalContext, ReadOutcome, ReadSibling } from '../../../../p2p/index.ts';
 import { isByMember, writeKind } from '../../../../p2p/write-id.ts';
 import { ApiError } from '../../../contract/api-error.ts';
@@ -38,6 +38,7 @@ import { latestIn } from '../late/merge-base.ts';
 import { addMove, lastChangeOf, type Move, NO_JOB, readMoves } from '../record/move-log.ts';
 import { isFollowedIn, type MovePorts, stillArriving } from '../ports.ts';
 import { isOwnRecord, lineageSeenBy, originsOf, stayOf } from '../record/origin.ts';
+import { markedSourcesOf } from '../record/rewrites.ts';
 import { unusedKey } from './unused-key.ts';
 import { DEPARTED, isDeletion, isDeparture, type Step, writeStep } from './writes.ts';
 
@@ -118,12 +119,14 @@ async function describeLastChange(
   if (version === undefined || others.length > 0 || !isFollowedIn(ports, name.bucket)) return {};
   if (ports.level?.isAt('loggedChanges') !== true) return {};
   const lastChange = lastChangeOf(version);
-  if (writeKind(version) !== 'relink' || hasBackupImportMark(version.past)) return { lastChange };
+  const [source, ...further] = markedSourcesOf(version);
+  const marked = { lastChange, ...(source && further.length === 0 && { lastEdit: dotName(source) }) };
+  if (writeKind(version) !== 'relink' || hasBackupImportMark(version.past)) return marked;
   const edit = (await ports.keys.history(name)).versions.find(
     (one) =>
       isLive(one) && !isByMember(one) && covers(version.past, dotOf(one.dot)) && lastChangeOf(one) === lastChange,
   );
-  return { lastChange, ...(edit && { lastEdit: edit.dot }) };
+  return { ...marked, ...(edit && { lastEdit: edit.dot }) };
 }
 
 async function requireMovable(

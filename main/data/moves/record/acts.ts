@@ -21,7 +21,7 @@ import { covering, dotOf, isLive } from '../../../base/formats/versions.ts';
 import { arrivalMark, arrivalsIn, carriedMark, departuresIn, hasCarried, hasDeletion } from './marks.ts';
 import { hasMark, isBirth, hasBackupImportMark } from './marks.ts';
 import { ABANDONED_MS, lastChangeOf, type Move, readMoves } from './move-log.ts';
-import { rewrittenDotOf } from './rewrites.ts';
+import { markedSourcesOf } from './rewrites.ts';
 import type { MovePorts } from '../ports.ts';
 import type { Relink } from '../late/rewritten-base.ts';
 import { isSame } from '../moving/writes.ts';
@@ -348,8 +348,9 @@ export class Acts {
     const lastChange = lastChangeOf(version);
     if (writeKind(version) === 'relink' && this.#isUnedited(name, past, lastChange)) return EMPTY_CONTEXT;
     const isRepeated = ancestors.some((one) => lastChangeOf(one) === lastChange);
-    const rewritten = rewrittenDotOf(version);
-    const missing = isRepeated ? EMPTY_CONTEXT : rewritten ? only(rewritten) : withoutMarks(added);
+    const sources = markedSourcesOf(version);
+    const unknown = sources.length > 0 ? unionOf(sources.filter((one) => covers(added, one)).map(only)) : added;
+    const missing = isRepeated ? EMPTY_CONTEXT : withoutMarks(unknown);
     if (ancestors.length > 0 && writeKind(version) !== 'follow' && hasBackupImportMark(added)) return itself;
     if (writeKind(version) !== 'follow') return withoutMarks(past).upper.size === 0 ? itself : missing;
     // A sibling that is rewritten to replace deletions inherits their carried marks, but is not a carried edit.

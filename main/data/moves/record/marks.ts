@@ -131,13 +131,14 @@ export function carriedMark(
   return mark(CARRIED + hashOfParts(id, writeId === '' ? dot : writeId, value));
 }
 
-export function rewrittenMark(lastChange: string, { actor, counter }: Dot): CausalContext {
-  return mark(REWRITTEN + hashOfParts(lastChange, actor), counter);
+/** @param name The last change of a rewrite, or the write id of a merge. */
+export function rewrittenMark(name: string, { actor, counter }: Dot): CausalContext {
+  return mark(REWRITTEN + hashOfParts(name, actor), counter);
 }
 
 /** Returns 0 if the context has no such `rewrittenMark`. */
-export function rewrittenCounterIn({ upper }: CausalContext, lastChange: string, actor: string): number {
-  return upper.get(REWRITTEN + hashOfParts(lastChange, actor)) ?? 0;
+export function rewrittenCounterIn({ upper }: CausalContext, name: string, actor: string): number {
+  return upper.get(REWRITTEN + hashOfParts(name, actor)) ?? 0;
 }
 
 export function numberedMark(): CausalContext {
