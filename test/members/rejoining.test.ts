@@ -1,15 +1,21 @@
 // @tier ci
 /** A removed device joins again, and restores its archived store. */
 import assert from 'node:assert/strict';
+import { randomBytes } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { Readable } from 'node:stream';
+import { buffer } from 'node:stream/consumers';
 import { test, type TestContext } from 'node:test';
+import { decodeManifest } from '../../main/base/formats/manifest.ts';
 import type { BackupRestoreDetails, Params } from '../../main/contract/index.ts';
+import { writeKey } from '../../main/data/files/calls.ts';
+import { Parts } from '../../main/data/files/parts.ts';
 import { DAY_MS, MINUTE_MS } from '../../main/shared/time-of-day.ts';
 import { TIMEOUT } from '../patience.ts';
 import { run } from '../unit/main/cli/fake-member.ts';
 import { withDiskStores } from './disk-stores.ts';
-import { type Device, formTeam } from './virtual-team.ts';
+import { type Device, formTeam, type VirtualTeam } from './virtual-team.ts';
 
 const bucket = 'notes';
 const from = 'store.removed-1';
@@ -21,12 +27,13 @@ const keysOf = async (device: Device) => (await device.call('keys', { bucket }))
 const isOffered = async (device: Device) => (await device.call('status', {})).setAside !== undefined;
 
 /** The laptop has one unsynced note, and two notes that the team has erased without a trace. */
-async function removeLaptop(t: TestContext) {
+async function removeLaptop(t: TestContext, prepare?: (team: VirtualTeam, ada: Device) => Promise<void>) {
   const { team, ada, laptop } = await formTeam(t, ['ada', 'laptop'], {
     partitions: 8,
     adapt: (parts, name) => (name === 'laptop' ? withDiskStores(parts) : parts),
   });
   await ada.call('beginBucket', { bucket });
+  await prepare?.(team, ada);
   await write(ada, 'kept.md');
   await write(ada, 'by Ada.md');
   await team.pass(5_000);
@@ -86,6 +93,28 @@ test('RP-13 a rejoined device restores erased notes only on request', TIMEOUT, a
   assert.deepEqual((await restore({ older: 'all' })).older, ['by the laptop.md']);
   assert.deepEqual(await keysOf(ada), [...ERASED, 'kept.md', 'unsynced.md']);
   assert.ok(!(await isOffered(laptop)));
+});
+
+test('RP-13 a file whose parts only the archive has is listed', TIMEOUT, async (t) => {
+  const file = { bucket, key: 'site.zip' };
+  const bytes = randomBytes(1_200_000);
+  let manifest: ReturnType<typeof decodeManifest>;
+  const { team, ada, laptop, restore } = await removeLaptop(t, async (formed, uploader) => {
+    await uploader.call('limitLocalCopies', { bytesMax: 0 });
+    const session = uploader.member.backend.activeSession;
+    const upload = session.files.uploads.store({ ...file, contentType: 'application/zip' }, Readable.from([bytes]));
+    const { value, contentType } = await formed.run(upload);
+    await formed.run(writeKey({ session, engine: () => session.engine }, { ...file, contentType }, value));
+    manifest = decodeManifest(value, contentType);
+  });
+  const { engine, files } = ada.member.backend.activeSession;
+  await team.run(new Parts(engine).note(manifest!.parts[0]!.key, undefined));
+  await laptop.call('join', { invite: (await ada.call('invite', {})).invite });
+  await team.until(async () => assert.equal((await laptop.call('status', {})).membership?.status, 'up'));
+
+  assert.deepEqual((await restore({ older: [file] })).older, [...ERASED, file.key]);
+  assert.ok(bytes.equals(await team.run(buffer(files.read(manifest!)))));
+  assert.deepEqual((await restore()).older, ERASED);
 });
 
 test('RP-13 another team gets the whole archive', TIMEOUT, async (t) => {

@@ -113,6 +113,12 @@ export class ImportedFiles {
     await this.#parts.mustBeThere(manifest);
   }
 
+  /** Whether the team has lost a part of these files, or the check fails. */
+  async mayLackParts(files: readonly Manifest[]): Promise<boolean> {
+    const checks = await Promise.allSettled(files.map((file) => this.#parts.mustBeThere(file)));
+    return checks.some(({ status }) => status === 'rejected');
+  }
+
   /** Call after the last line. Never rejects, because a hold that remains expires. */
   async release(): Promise<void> {
     const files = [...this.#chunked.values()];

@@ -91,7 +91,7 @@ export interface ImportChoice extends ImportedFilesInit {
   readonly resumed?: Progress & { readonly startedAt: number };
   /** Called twice a second, and when the import breaks off. The import waits for it. */
   readonly onProgress?: (progress: Progress) => Promise<void>;
-  /** Receives each line of a key that the team lacks, or that has failed. */
+  /** Receives each line of a key that the team lacks wholly or in part, or that has failed. */
   readonly onLacking?: (line: KeyLine, becomes?: ImportedRecord['becomes']) => void;
 }
 
@@ -346,11 +346,24 @@ class ImportRun {
     if (works.length > 0) this.#deferred.push({ line, work: () => eachLimit(works, 1, (work) => work()) });
     if (this.#related.has(asked)) return;
     this.#count(line, command, await this.#bringBackSkipped(keys, command, imported));
-    if (command.kind === 'import' && changes.size + expect(imported, 'imported').written > 0)
-      this.#choice.onLacking?.(command, [...changes.values()][0]?.becomes);
+    const { onLacking } = this.#choice;
+    if (
+      onLacking &&
+      command.kind === 'import' &&
+      (changes.size > 0 || (await this.#isLacking(command, expect(imported, 'imported'))))
+    )
+      onLacking(command, [...changes.values()][0]?.becomes);
     if (!this.#dryRun) return;
     this.#recordCount += changes.size;
     this.#records.push(...[...changes.values()].slice(0, RECORDS_MAX - this.#records.length));
+  }
+
+  /** A manifest may have more copies than its parts, and so outlive them. */
+  async #isLacking(
+    command: KeyLine,
+    { written, present }: Pick<ImportReport, 'written' | 'present'>,
+  ): Promise<boolean> {
+    return written > 0 || (present > 0 && (await this.#returning.mayLackParts(filesIn(command))));
   }
 
   /** The comment of a departed record is superseded, even if its own tombstone was collected. */
