@@ -65,3 +65,4 @@ export { contextOfToken, dotInToken, foreignActor, foreignContext } from './writ
 export { FAILOVER_MARK, REPLACED_MAX, writesWithId } from './causality/replaced-writes.ts';
 export { SEGMENT_MARK } from './packing/folding.ts';
 export { quorumSize } from './quorum/quorum-size.ts';
+export type { RedundancySnapshot } from './standby/redundancy.ts';
