@@ -31,6 +31,10 @@ export interface NodeConfig extends DetectorConfig {
   readonly scrubRestMs: number;
   /** Minimum number of days that a tombstone is kept. The bucket's history period applies if it is longer. */
   readonly reapAfterDays: number;
+  /** Days after which an unseen member is long absent, and standbys restore its copies. Lower values copy more. */
+  readonly standbyAfterDays: number;
+  /** Interval between a standby's pulls. */
+  readonly standbyIntervalMs: number;
   /** Length of a day. Tests shorten it. */
   readonly dayMs: number;
   /**
@@ -106,6 +110,8 @@ export const DEFAULT_CONFIG: NodeConfig = {
   scrubIntervalMs: 1_000,
   scrubRestMs: 7 * 24 * 3_600_000,
   reapAfterDays: 30,
+  standbyAfterDays: 7,
+  standbyIntervalMs: 600_000,
   dayMs: 86_400_000,
   dateFollowsBy: 24,
   reapIntervalMs: 600_000,

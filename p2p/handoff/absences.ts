@@ -4,6 +4,7 @@
  *
  * A sign-off names an incarnation. Starting or waking signs a higher one, which voids the sign-off wherever it is known.
  */
+import { MEMBER_BYTES_MAX } from '../bounds.ts';
 import { ByteReader } from '../bytes/byte-reader.ts';
 import { ByteWriter } from '../bytes/byte-writer.ts';
 import type { Fencing } from '../fencing/fencing.ts';
@@ -15,9 +16,14 @@ import type { LongAbsence } from '../tombstones/tombstone-collector.ts';
 import type { MemberId } from '../types.ts';
 import { MEMBERS_IN_LIST } from '../wire/limits.ts';
 import { lastContacts, type MessageOf } from '../wire/message.ts';
+import { type Schema, wireList, wireText } from '../wire/schema.ts';
 import { askEach } from '../kernel/ask-each.ts';
 
 const ROW = 'self/last-contacts/1';
+const LONG_ABSENT_ROW = 'self/long-absent/1';
+const LONG_ABSENT = wireList(wireText(MEMBER_BYTES_MAX), MEMBERS_IN_LIST);
+/** A contact that a peer dates further ahead than this comes from a wrong clock. */
+const AHEAD_MAX_MS = 24 * 3_600_000;
 /** Batches the writes, since a large team may lose many members at once. */
 const SAVE_AFTER_MS = 1_000;
 /** After a crash, the last contact with a member that was online is too early by at most this. */
@@ -26,12 +32,16 @@ const SAVE_EVERY_MS = 5 * 60_000;
 type LastContact = MessageOf<'roll-call-reply'>['contacts'][number];
 
 export class Absences {
+  /** Called when the list of long-absent members is up to date. */
+  onChecked: () => void = () => undefined;
   readonly #kernel: Kernel;
   readonly #team: TeamState;
   readonly #fencing: Fencing;
   readonly #contacts = new Map<MemberId, LastContact>();
-  /** When each member's last message arrived, since the start. Cheaper to update than a contact. */
+  /** When each member's last message arrived, since the last save. Cheaper to update than a contact. */
   readonly #heardAt = new Map<MemberId, number>();
+  /** Members that a peer with a wrong clock has seen at an unknown time, according to the last roll call. */
+  readonly #undated = new Set<MemberId>();
   #isSaveDue = false;
   /** Set by a roll call. Before it, a device that was off itself would report all of its peers. */
   #checkedAt = Number.NEGATIVE_INFINITY;
@@ -43,9 +53,12 @@ export class Absences {
   }
 
   start(remembered: readonly { readonly name: string; readonly bytes: Uint8Array }[]): void {
-    const rows = remembered.filter(({ name }) => name === ROW).map(({ bytes }) => bytes);
-    const stored = decodeEach(this.#kernel, this.#team.self, rows, (bytes) => lastContacts.read(new ByteReader(bytes)));
-    for (const contact of stored.flat()) this.#contacts.set(contact.member, contact);
+    const load = <T>(row: string, schema: Schema<readonly T[]>): readonly T[] => {
+      const rows = remembered.filter(({ name }) => name === row).map(({ bytes }) => bytes);
+      return decodeEach(this.#kernel, this.#team.self, rows, (bytes) => schema.read(new ByteReader(bytes))).flat();
+    };
+    for (const contact of load(ROW, lastContacts)) this.#contacts.set(contact.member, contact);
+    this.#team.keepers.absent = new Set(load(LONG_ABSENT_ROW, LONG_ABSENT));
     this.#kernel.after(SAVE_EVERY_MS, () => this.#saveRegularly());
   }
 
@@ -58,6 +71,7 @@ export class Absences {
   /** Call for each message. The failure detector's times do not serve, because a start or a sleep resets them. */
   heard(member: MemberId): void {
     if (!this.#team.detector.mayBeLate(member)) this.#heardAt.set(member, this.#kernel.calendar.latestMs);
+    this.#markPresent(member);
   }
 
   disconnected(): void {
@@ -71,19 +85,58 @@ export class Absences {
 
   /** The members that nobody has seen for as long as a tombstone is kept. Longest absence first. */
   get long(): readonly LongAbsence[] {
-    const { reapAfterDays, dayMs } = this.#kernel.config;
-    return this.#offline()
+    const dated = this.#offline().filter((member) => !this.#undated.has(member));
+    return this.#describe(dated, this.#checkedAt).filter(({ days }) => days >= this.#kernel.config.reapAfterDays);
+  }
+
+  /** The members whose copies standbys restore. Longest absence first. */
+  get longAbsent(): readonly LongAbsence[] {
+    const members = [...this.#team.keepers.absent].filter((member) => this.#team.isPeer(member));
+    return this.#describe(members, this.#kernel.calendar.earliestMs);
+  }
+
+  /** Updates the long-absent members. Sends nothing if this device knows a recent contact with every member. */
+  check(): void {
+    const isInDoubt = (member: MemberId): boolean => !this.#contactOf(member).isSeen || this.#isOverdue(member);
+    if (this.#offline().some(isInDoubt)) return this.rollCall(() => undefined);
+    this.#setLongAbsent([]);
+    this.onChecked();
+  }
+
+  #describe(members: readonly MemberId[], atMs: number): readonly LongAbsence[] {
+    return members
       .map((member) => ({
         member,
         name: this.#team.roster.get(member)?.name ?? '',
-        days: Math.floor((this.#checkedAt - this.#contactOf(member).at) / dayMs),
+        days: Math.floor((atMs - this.#contactOf(member).at) / this.#kernel.config.dayMs),
       }))
-      .filter(({ days }) => days >= reapAfterDays)
       .sort((a, b) => b.days - a.days);
+  }
+
+  #isOverdue(member: MemberId): boolean {
+    const { calendar, config } = this.#kernel;
+    return calendar.earliestMs - this.#contactOf(member).at >= config.standbyAfterDays * config.dayMs;
+  }
+
+  #markPresent(member: MemberId): void {
+    const { absent } = this.#team.keepers;
+    if (absent.has(member)) this.#setLongAbsent([...absent].filter((other) => other !== member));
+  }
+
+  #setLongAbsent(members: readonly MemberId[]): void {
+    const { keepers } = this.#team;
+    if (members.length === keepers.absent.size && members.every((member) => keepers.absent.has(member))) return;
+    keepers.absent = new Set(members);
+    const writer = new ByteWriter();
+    LONG_ABSENT.write(writer, members);
+    // If the commit fails, the first roll call after a start corrects the list.
+    this.#kernel.commit([{ kind: 'meta', name: LONG_ABSENT_ROW, bytes: writer.finish() }], () => undefined);
+    this.#kernel.notify(() => ({ kind: 'members' }));
   }
 
   seen(member: MemberId): void {
     this.#contacts.set(member, { ...this.#contactOf(member), at: this.#kernel.calendar.latestMs, isSeen: true });
+    this.#markPresent(member);
   }
 
   signedOff(member: MemberId, { signOff }: MessageOf<'sign-off'>): void {
@@ -103,11 +156,15 @@ export class Absences {
     askEach(this.#kernel, peers, { message: { kind: 'roll-call', members }, timeoutMs }, (replies) => {
       const reports = new Map([[this.#team.self, this.#report(members)]]);
       for (const [peer, reply] of replies) if (reply.kind === 'roll-call-reply') reports.set(peer, reply.contacts);
+      this.#undated.clear();
       for (const contact of [...reports.values()].flat()) this.#merge(contact);
       this.#seeOnline();
       // A device that reaches none of several peers may be the absent one itself.
       if (peers.length > 0 || members.length <= 1) this.#checkedAt = this.#kernel.calendar.earliestMs;
+      if (reports.size > 1 || this.#team.peers().length <= 1)
+        this.#setLongAbsent(this.#offline().filter((member) => this.#isOverdue(member)));
       this.save();
+      this.onChecked();
       done(members.filter((member) => this.#isCovered(member, reports)));
     });
   }
@@ -136,6 +193,7 @@ export class Absences {
 
   /** The latest contact wins. Without any contact the longest wait does, so a new device hides no absence. */
   #merge({ member, at, isSeen }: LastContact): void {
+    if (isSeen && at > this.#kernel.calendar.latestMs + AHEAD_MAX_MS) return void this.#undated.add(member);
     const known = this.#contactOf(member);
     const wins = isSeen ? !known.isSeen || at > known.at : !known.isSeen && at < known.at;
     this.#contacts.set(member, wins ? { ...known, at, isSeen } : known);
@@ -176,7 +234,10 @@ export class Absences {
   }
 
   save(): void {
-    for (const member of this.#heardAt.keys()) this.#contacts.set(member, this.#contactOf(member));
+    // Storing the capped times lets an absence begin once a clock that was ahead is corrected.
+    for (const member of [...this.#contacts.keys(), ...this.#heardAt.keys()])
+      this.#contacts.set(member, this.#contactOf(member));
+    this.#heardAt.clear();
     if (this.#contacts.size === 0) return;
     for (const member of this.#contacts.keys()) if (!this.#team.isPeer(member)) this.#contacts.delete(member);
     const writer = new ByteWriter();

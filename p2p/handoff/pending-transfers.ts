@@ -140,7 +140,8 @@ export function isOfMoreCopies(debt: PendingTransfer, partition: PartitionId, me
   return debt.scope.bucket !== undefined && !primariesOf(debt, partition).includes(member);
 }
 
-function primariesOf({ source, sourceClass }: PendingTransfer, partition: PartitionId): readonly MemberId[] {
+/** A partition's sources, including former members. */
+export function primariesOf({ source, sourceClass }: PendingTransfer, partition: PartitionId): readonly MemberId[] {
   return source.preferenceList(partition, toCopiesSetting({ n: sourceClass })).primaries;
 }
 

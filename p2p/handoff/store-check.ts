@@ -1,7 +1,7 @@
 /**
  * Checks that other machines have what this store holds. It only reads: hinted handoff and anti-entropy move the data.
  *
- *     partition ──► an owner on another machine has the same Merkle root ──► confirmed
+ *     partition ──► a holder on another machine has the same Merkle root ──► confirmed
  *                   └─ not owned here: the owners have more, so each key is checked like a hint
  *     hint ───────► another machine's copy covers it ──────────────────────► confirmed
  *
@@ -73,15 +73,15 @@ export class StoreCheck {
   }
 
   #checkScope(scope: Scope, left: Set<PartitionId>, done: () => void): void {
-    const owns = (member: MemberId, partition: PartitionId): boolean =>
-      this.#team.isOwner(member, partition, toCopiesSetting(scope));
     const confirm = (partition: PartitionId): void => void (this.progress += Number(left.delete(partition)));
     const compare = (peer: MemberId, next: () => void): void => {
-      const owned = [...left].filter((partition) => owns(peer, partition));
-      this.#compareRoots(peer, scope, owned, confirm, next);
+      const held = [...left].filter((partition) =>
+        this.#team.holdersOf(partition, toCopiesSetting(scope)).includes(peer),
+      );
+      this.#compareRoots(peer, scope, held, confirm, next);
     };
     const checkForeign = (partition: PartitionId, next: () => void): void => {
-      if (owns(this.#team.self, partition)) return next();
+      if (this.#team.isOwner(this.#team.self, partition, toCopiesSetting(scope))) return next();
       runTask(this.#checkKeys(scope, partition), (isConfirmed) => {
         if (isConfirmed) confirm(partition);
         next();
@@ -176,7 +176,8 @@ export class StoreCheck {
     if (own === undefined) return done(false);
     const { primaries, fallbacks } = this.#team.preferenceList(ref);
     const witnesses = this.#witnesses();
-    const likely = [...primaries, ...fallbacks].filter((member) => witnesses.includes(member));
+    const keepers = this.#team.keepers.of(ref.partition, this.#team.buckets.settings(ref.bucket).n);
+    const likely = [...primaries, ...keepers, ...fallbacks].filter((member) => witnesses.includes(member));
     const lacks = (member: MemberId, next: Done): void =>
       fetchContext(this.#kernel, member, { ref, own }, (context) =>
         next(context === undefined || !contextsEqual(union(context, own.context), context)),

@@ -22,6 +22,7 @@ import { BucketRegistry } from './bucket-registry.ts';
 import { FactTree } from './fact-tree.ts';
 import { FailureDetector } from './failure-detector.ts';
 import { Heartbeats } from './heartbeats.ts';
+import { Keepers } from './keepers.ts';
 import { LostStores } from './lost-stores.ts';
 import { MemberSlots } from './member-slots.ts';
 import { Partings } from './partings.ts';
@@ -58,6 +59,7 @@ export class TeamState implements Team {
   readonly detector: FailureDetector;
   readonly prober: Prober;
   readonly slowPeers = new SlowPeers();
+  readonly keepers: Keepers = new Keepers(this);
   readonly partings: Partings;
   readonly lostStores: LostStores;
   /** The current placement, on members that are up or leaving. */
@@ -168,6 +170,12 @@ export class TeamState implements Team {
     const now = this.placement.preferenceList(partition, n).primaries;
     const soon = this.pendingPlacement.preferenceList(partition, n).primaries;
     return now === soon ? now : [...new Set([...now, ...soon])];
+  }
+
+  /** A partition's owners, then its standbys. A standby may lag, so its lack of a key proves nothing. */
+  holdersOf(partition: PartitionId, n: number | 'all'): readonly MemberId[] {
+    const [owners, keepers] = [this.ownersOf(partition, n), this.keepers.of(partition, n)];
+    return keepers.length === 0 ? owners : [...new Set([...owners, ...keepers])];
   }
 
   /**

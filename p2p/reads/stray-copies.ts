@@ -62,7 +62,7 @@ export function findStrayCopies(
 function membersToAsk(team: TeamState, ref: KeyRef, isLeftOut: (member: MemberId) => boolean): readonly MemberId[] {
   const { n } = team.buckets.settings(ref.bucket);
   const { fallbacks } = team.placement.preferenceList(ref.partition, n);
-  const inOrder = new Set([...team.ownersOf(ref.partition, n), ...fallbacks, ...team.peers()]);
+  const inOrder = new Set([...team.holdersOf(ref.partition, n), ...fallbacks, ...team.peers()]);
   return [...inOrder]
     .filter((member) => member !== team.self && !isLeftOut(member) && team.liveness(member) === 'alive')
     .slice(0, ASKED_MAX);

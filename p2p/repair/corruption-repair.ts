@@ -11,7 +11,7 @@ import type { Kernel } from '../kernel/kernel.ts';
 import { requestWithRetry } from '../kernel/request-with-retry.ts';
 import type { TeamState } from '../membership/team-state.ts';
 import type { Replica } from '../replica/replica.ts';
-import type { KeyRef } from '../types.ts';
+import type { KeyRef, PartitionId } from '../types.ts';
 import type { MerkleTrees } from './merkle-trees.ts';
 
 /** Most concurrent repairs. Skipped records will be found again. */
@@ -33,6 +33,8 @@ export interface CorruptionRepairParts {
   readonly trees: MerkleTrees;
   /** Called when a record is found damaged. Writes that this device made to it may still exist on other members. */
   readonly lost: () => void;
+  /** Called once the leaf no longer includes a record that could not be repaired. */
+  readonly recounted: (partition: PartitionId) => void;
 }
 
 export class CorruptionRepair {
@@ -89,15 +91,18 @@ export class CorruptionRepair {
   }
 
   #recount({ partition, leaf }: KeyRef): void {
-    this.#kernel.commit([{ kind: 'recount', partition, leaf }], () => this.#parts.trees.changed({ partition, leaf }));
+    this.#kernel.commit([{ kind: 'recount', partition, leaf }], () => {
+      this.#parts.trees.changed({ partition, leaf });
+      this.#parts.recounted(partition);
+    });
   }
 
   #repair(ref: KeyRef, done: () => void): void {
     if (this.#repairing.has(ref.id) || this.#repairing.size >= REPAIRS_MAX) return;
     this.#repairing.add(ref.id);
     const { bucket, key, partition } = ref;
-    const owners = this.#team.ownersOf(partition, this.#team.buckets.settings(bucket).n);
-    const others = owners.filter((member) => member !== this.#team.self && this.#team.liveness(member) === 'alive');
+    const holders = this.#team.holdersOf(partition, this.#team.buckets.settings(bucket).n);
+    const others = holders.filter((member) => member !== this.#team.self && this.#team.liveness(member) === 'alive');
     forEachLimit(
       others,
       others.length,

@@ -5,7 +5,7 @@
  *     we ◄── roots, leaves, key hashes ── peer     each only where the level above differs
  *     their keys are fetched and merged, ours are sent    one window of leaves at a time
  *
- * A key is fetched only if we own it or already have a copy, and is sent only to owners. A stale store
+ * A key is fetched only if we keep it or already have a copy, and is sent only to owners. A stale store
  * (`fencing/clone-detector.ts`) only fetches, because keys that peers lack may have been deleted.
  */
 import type { Fencing } from '../fencing/fencing.ts';
@@ -58,6 +58,8 @@ export interface SyncRequest extends Comparison {
    * Skip partitions that either side is already fetching, so that keys are not sent several times. They get no outcome.
    */
   readonly skipsOwed?: boolean;
+  /** Fetch keys even if we do not own them, as a standby does. */
+  readonly takesAll?: boolean;
 }
 
 export interface ExchangeParts {
@@ -124,10 +126,15 @@ export class Exchange {
     return 'complete';
   }
 
-  *#repair({ peer, scope, onUnlike, onTaken }: SyncRequest, tally: Tally, found: readonly Difference[]): Task {
+  *#repair(
+    { peer, scope, onUnlike, onTaken, takesAll = false }: SyncRequest,
+    tally: Tally,
+    found: readonly Difference[],
+  ): Task {
     for (const { ours } of found) if (ours !== undefined) onUnlike?.(ours);
     const n = toCopiesSetting(scope);
-    const isOurs = ({ partition }: Difference): boolean => this.#team.isOwner(this.#team.self, partition, n);
+    const isOurs = ({ partition }: Difference): boolean =>
+      takesAll || this.#team.isOwner(this.#team.self, partition, n);
     const isSource = !this.#fencing.clones.isStale;
     const isTheirs = ({ partition }: Difference): boolean => isSource && this.#team.isOwner(peer, partition, n);
     const takes = found.filter(

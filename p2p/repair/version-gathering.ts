@@ -91,7 +91,7 @@ export class VersionGathering {
           for (const source of sources) asked.set(source, [...(asked.get(source) ?? []), arrival.ref]);
           // The writer went offline right after the write.
           if (from === undefined && sources.length === 0)
-            for (const owner of this.#otherOwners(arrival.ref).slice(0, SOURCES_MAX)) this.#miss(owner, [arrival.ref]);
+            for (const owner of this.#otherHolders(arrival.ref).slice(0, SOURCES_MAX)) this.#miss(owner, [arrival.ref]);
         }
         // Probe all sources in parallel, since each may run an older release.
         for (const source of asked.keys()) this.#peers.probe(source);
@@ -139,15 +139,15 @@ export class VersionGathering {
 
   /** For a key that already existed here, only its source is queried; the other owners keep their own history. */
   #sources({ ref, isNew }: Arrival, from: MemberId | undefined): readonly MemberId[] {
-    const owners = this.#otherOwners(ref).filter((owner) => this.#team.liveness(owner) === 'alive');
+    const owners = this.#otherHolders(ref).filter((owner) => this.#team.liveness(owner) === 'alive');
     const sources = from === undefined ? owners : isNew ? [...new Set([from, ...owners])] : [from];
     return sources.filter((source) => this.#peers.isSupportedBy(source) !== false).slice(0, SOURCES_MAX);
   }
 
-  #otherOwners({ bucket, partition }: KeyRef): readonly MemberId[] {
+  #otherHolders({ bucket, partition }: KeyRef): readonly MemberId[] {
     return this.#team
-      .ownersOf(partition, this.#team.buckets.settings(bucket).n)
-      .filter((owner) => owner !== this.#team.self);
+      .holdersOf(partition, this.#team.buckets.settings(bucket).n)
+      .filter((owner) => owner !== this.#team.self && !this.#team.keepers.absent.has(owner));
   }
 
   #fetchFrom(source: MemberId, refs: readonly KeyRef[], all: Gathering, done: () => void): void {

@@ -259,9 +259,8 @@ export class VersionTransfer {
   }
 
   #isOurs({ bucket, partition }: KeyRef): boolean {
-    return (
-      this.#team.isCopyOnly || this.#team.isOwner(this.#team.self, partition, this.#team.buckets.settings(bucket).n)
-    );
+    const { isCopyOnly, self, buckets } = this.#team;
+    return isCopyOnly || this.#team.holdersOf(partition, buckets.settings(bucket).n).includes(self);
   }
 }
 
