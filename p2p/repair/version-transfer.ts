@@ -133,6 +133,11 @@ export class VersionTransfer {
    */
   offered(refs: readonly KeyRef[], from: MemberId, done: Taken): void {
     this.#peers.learn(from);
+    this.fetch(refs, from, done);
+  }
+
+  /** Fetches the peer's versions of keys that are already stored here. */
+  fetch(refs: readonly KeyRef[], from: MemberId, done: Taken): void {
     if (refs.length === 0) {
       done(true);
       return;

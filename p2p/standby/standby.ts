@@ -14,11 +14,13 @@ import type { PartitionFetcher } from '../handoff/partition-fetcher.ts';
 import { allPartitions } from '../handoff/store-check.ts';
 import { batchesOf } from '../kernel/batches.ts';
 import type { Kernel } from '../kernel/kernel.ts';
-import { runTask, type Task } from '../kernel/task.ts';
+import { runTask, type Task, wait } from '../kernel/task.ts';
 import { append } from '../maps.ts';
 import type { Departures } from '../membership/departures.ts';
 import type { TeamState } from '../membership/team-state.ts';
 import type { Exchange } from '../repair/exchange.ts';
+import type { MerkleTrees } from '../repair/merkle-trees.ts';
+import type { VersionTransfer } from '../repair/version-transfer.ts';
 import type { DiskReserve } from '../replica/disk-reserve.ts';
 import { classOf, toCopiesSetting } from '../ring/scope.ts';
 import type { KeyRef, MemberId, PartitionId } from '../types.ts';
@@ -37,6 +39,8 @@ export interface StandbyParts {
   readonly absences: Absences;
   readonly exchange: Exchange;
   readonly fetcher: PartitionFetcher;
+  readonly trees: MerkleTrees;
+  readonly versions: VersionTransfer;
   readonly reserve: DiskReserve;
   readonly departures: Departures;
 }
@@ -216,14 +220,20 @@ export class Standby {
       team.keepers.absent === absent &&
       bytesEqual(team.placementHash(), view) &&
       this.#pauseReason() === undefined;
+    const wanted = found.filter(({ partition }) => this.shouldPull(partition, n));
+    const withHistory = new Set<PartitionId>();
+    for (const { partition, isWhole } of wanted) {
+      const isFirst = isWhole && this.copies.isWhole(team.self, partition, n) !== true;
+      if (isFirst && (yield* this.#fetchHistory(visit, partition, isWanted))) withHistory.add(partition);
+    }
     if (!isWanted()) return;
-    const complete = ({ partition, root, isWhole }: PeerCopy): void => {
+    const complete = ({ partition, root }: PeerCopy): void => {
       const roots = this.#pulledRoots.get(partition) ?? new Map<string, string>();
       this.#pulledRoots.set(partition, roots.set(source, root));
-      if (isWhole) this.copies.set(team.self, partition, n, true);
+      if (withHistory.has(partition)) this.copies.set(team.self, partition, n, true);
     };
     const changed = new Map<PartitionId, PeerCopy>();
-    for (const copy of found.filter(({ partition }) => this.shouldPull(partition, n))) {
+    for (const copy of wanted) {
       if (this.#pulledRoots.get(copy.partition)?.get(source) === copy.root) complete(copy);
       else changed.set(copy.partition, copy);
     }
@@ -240,6 +250,22 @@ export class Standby {
     });
     if (repaired > 0)
       this.#kernel.emit({ kind: 'trace', event: { kind: 'transfer', peer, partitions, keys: repaired } });
+  }
+
+  /** A fallback stores keys without their history, which no comparison reveals. Returns whether all of it arrived. */
+  *#fetchHistory({ peer, n }: Survey, partition: PartitionId, isWanted: () => boolean): Task<boolean> {
+    const { trees, versions } = this.#parts;
+    const scope = { n, bucket: undefined };
+    const leaves = isWanted() ? yield* trees.heldLeaves(scope, [partition]) : undefined;
+    if (leaves === undefined) return false;
+    while (leaves.length > 0) {
+      const window = yield* trees.window(scope, leaves);
+      if (window === undefined || !isWanted()) return false;
+      const refs = window.flat().map(({ ref }) => ref);
+      if (!(yield* wait<boolean>((done) => versions.fetch(refs, peer, done)))) return false;
+      leaves.splice(0, window.length);
+    }
+    return true;
   }
 
   #affected(n: number): readonly PartitionId[] {

@@ -265,3 +265,12 @@ test('SB-3 a standby copies deletions, and repairs a damaged owner', () => {
   office.read(first, ref);
   office.until('the record is repaired', () => office.member(first).disk.damaged.size === 0);
 });
+
+test('SB-3 a standby fetches the history of the keys that it stored as a fallback', () => {
+  const office = new Office();
+  office.kill('eve');
+  office.fill('notes', office.keys.size);
+  office.pass(8);
+  for (const ref of office.keys.values())
+    assert.equal(office.living.filter((name) => office.member(name).disk.versionsOf(ref.id).length > 0).length, 3);
+});
