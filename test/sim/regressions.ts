@@ -317,5 +317,5 @@ const BEFORE_GET_GROUPS: readonly Regression[] = [
 
 export const REGRESSIONS: readonly Regression[] = BEFORE_GET_GROUPS.map(({ more, ...one }) => ({
   ...one,
-  more: { ...more, getGroups: false, slowLinks: false },
+  more: { ...more, getGroups: false, slowLinks: false, deaths: false },
 }));

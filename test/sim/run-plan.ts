@@ -1,11 +1,12 @@
 /**
- * Runs a plan in five phases:
+ * Runs a plan in six phases:
  *
  *     safety     run the operations and faults, checking the invariants that must always hold
  *     progress   in some runs, heal all but one direction and check that requests still succeed
  *     liveness   heal everything; the team must converge within a bound of virtual time
  *     judgement  read every key on every member: nothing is lost, revived or left in flight
  *     background surplus copies go; in some runs, repair and handoff must also end under steady writes
+ *     deaths     in some runs, members die and are never removed; their copies must return
  */
 import { keyRef } from '../../p2p/ring/position.ts';
 import { Forgers } from './access/forgers.ts';
@@ -24,6 +25,7 @@ import { findUnconfirmed } from './checkers/confirmed.ts';
 import { findDifference } from './checkers/convergence.ts';
 import { checkNotice } from './checkers/copies.ts';
 import { checkReading } from './checkers/corruption.ts';
+import { checkDeaths } from './checkers/deaths.ts';
 import { checkDeletions, Deletions } from './checkers/deletions.ts';
 import { Drops } from './checkers/drops.ts';
 import { checkNoticeUnforged, checkStoredUnforged } from './checkers/forged.ts';
@@ -330,6 +332,7 @@ export function runPlan({ options, steps }: Plan, tamper: Tamper = {}, mode: Tra
     run.judge();
     checkSurplusGoes(run);
     if (options.steadyWriteMs > 0) checkBackgroundWork(run);
+    if (options.standbyAfterMs > 0) checkDeaths(run);
   } catch (error) {
     if (!(error instanceof Violation)) throw error;
     violation = error;

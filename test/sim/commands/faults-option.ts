@@ -11,6 +11,7 @@ export const MORE_OPTIONS = {
   'no-get-groups': { type: 'boolean', default: false },
   'no-slow-links': { type: 'boolean', default: false },
   devices: { type: 'boolean', default: false },
+  deaths: { type: 'boolean', default: false },
   folders: { type: 'boolean', default: false },
   access: { type: 'boolean', default: false },
 } as const;
@@ -24,6 +25,7 @@ export interface MoreValues {
   readonly 'no-get-groups': boolean;
   readonly 'no-slow-links': boolean;
   readonly devices: boolean;
+  readonly deaths: boolean;
   readonly folders: boolean;
   readonly access: boolean;
 }
@@ -46,6 +48,7 @@ export function moreOf(values: MoreValues): DrawMore {
     ...(values['no-get-groups'] && { getGroups: false }),
     ...(values['no-slow-links'] && { slowLinks: false }),
     ...(values.devices && { devices: true }),
+    ...(values.deaths && { deaths: true }),
     ...(values.folders && { folders: true }),
     ...(values.access && { access: true }),
   };

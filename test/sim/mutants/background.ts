@@ -3,6 +3,7 @@ import type { Node } from '../../../p2p/node/node.ts';
 import type { Mutant } from './mutant.ts';
 
 const STEADY = { more: { steadyWrites: true }, suits: ({ members }) => members > 3 } satisfies Partial<Mutant>;
+const DEATHS = { ...STEADY, more: { deaths: true } } satisfies Partial<Mutant>;
 
 function skipsFirstLeaf({ exchange }: Node): void {
   const sync = exchange.sync.bind(exchange);
@@ -29,6 +30,16 @@ function countsAllBuckets({ replica: { recentWrites } }: Node): void {
 function comparesOnce({ partitionHandoff: { surplus } }: Node): void {
   const dropLeaves = surplus.dropLeaves.bind(surplus);
   surplus.dropLeaves = (scope, leaves) => dropLeaves(scope, leaves, 1);
+}
+
+function pullsOnlyOwnKeys({ exchange }: Node): void {
+  const sync = exchange.sync.bind(exchange);
+  exchange.sync = (request) => sync({ ...request, takesAll: false });
+}
+
+function pullsOnlyWhenUp({ standby, partitionFetcher }: Node): void {
+  const shouldPull = standby.shouldPull.bind(standby);
+  standby.shouldPull = (partition, n) => partitionFetcher.isSettled && shouldPull(partition, n);
 }
 
 export const BACKGROUND_MUTANTS: readonly Mutant[] = [
@@ -90,5 +101,30 @@ export const BACKGROUND_MUTANTS: readonly Mutant[] = [
     atSeed: 8,
     tamper: { node: skipsFirstLeaf },
     ...STEADY,
+  },
+  {
+    name: 'a standby pulls only the keys that it has',
+    isSample: true,
+    breaks: 'each death costs a copy',
+    caughtBy: ['B4'],
+    atSeed: 5,
+    tamper: { node: pullsOnlyOwnKeys },
+    ...DEATHS,
+  },
+  {
+    name: 'a standby counts before it has pulled',
+    breaks: 'the status shows copies that do not exist',
+    caughtBy: ['B4'],
+    atSeed: 5,
+    tamper: { node: ({ standby }) => (standby.copies.isWhole = () => true) },
+    ...DEATHS,
+  },
+  {
+    name: 'a standby does not pull while it is joining',
+    breaks: 'replacements that wait for dead devices stay empty',
+    caughtBy: ['B4'],
+    atSeed: 7,
+    tamper: { node: pullsOnlyWhenUp },
+    ...DEATHS,
   },
 ];

@@ -22,6 +22,7 @@ export function huntMutant({ tamper, more, suits }: Mutant, first: number, count
       getGroups: false,
       slowLinks: false,
       steadyWrites: false,
+      deaths: false,
       without: ['absence'],
       ...more,
     });

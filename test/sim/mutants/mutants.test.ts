@@ -29,6 +29,6 @@ for (const mutant of MUTANTS.filter(({ isSample }) => !isSample)) {
 test('every invariant has a mutant of its own', () => {
   assert.ok(MUTANTS.length >= 25);
   const meant = new Set(MUTANTS.flatMap(({ caughtBy }) => caughtBy));
-  for (const invariant of 'I1 I2 I3 I4 I5 I6 I7 I8 I9 B1 B2 B3 A1 A2 A3 A4 A5'.split(' '))
+  for (const invariant of 'I1 I2 I3 I4 I5 I6 I7 I8 I9 B1 B2 B3 B4 A1 A2 A3 A4 A5'.split(' '))
     assert.ok(meant.has(invariant), invariant);
 });

@@ -40,6 +40,8 @@ export interface SimOptions {
   readonly foldBytes: number;
   /** Time between the writes under which background work must end (`checkers/background.ts`). 0 omits that phase. */
   readonly steadyWriteMs: number;
+  /** Unseen time after which a member is long absent. 0 disables standbys, and the deaths (`checkers/deaths.ts`). */
+  readonly standbyAfterMs: number;
   /** A link, written `from to`, that loses all frames in that direction throughout the progress phase. */
   readonly lastingCut: string | undefined;
   /** Members that emulate the first release, which has no auto-merge. */
@@ -148,6 +150,7 @@ export const QUIET: SimOptions = {
   foldBytes: DEFAULT_CONFIG.foldBytes,
   batchKeysMax: DEFAULT_CONFIG.batchKeysMax,
   steadyWriteMs: 0,
+  standbyAfterMs: 0,
   lastingCut: undefined,
   released: [],
   older: [],

@@ -27,6 +27,7 @@ const NOISE: readonly (keyof SimOptions)[] = [
   'readMs',
   'rowMs',
   'steadyWriteMs',
+  'standbyAfterMs',
   'syncMs',
   'dotLease',
   'sharedMachine',

@@ -64,6 +64,7 @@ const NUMBERS = {
   read: 'readMs',
   row: 'rowMs',
   'steady-writes': 'steadyWriteMs',
+  'standby-after': 'standbyAfterMs',
   sync: 'syncMs',
   skew: 'clockSkewMs',
   until: 'safetyMs',

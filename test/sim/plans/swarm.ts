@@ -73,6 +73,8 @@ export interface DrawMore {
   readonly slowLinks?: boolean;
   /** Checks background work under steady writes. `true`: all runs; `false`: none; default: some. */
   readonly steadyWrites?: boolean;
+  /** Adds long absences and deaths to teams of four or more. `true`: all runs; `false`: none; default: some. */
+  readonly deaths?: boolean;
   /** Switches access on, and adds grants and a forging reader. Off by default. */
   readonly access?: boolean;
 }
@@ -115,6 +117,7 @@ export function drawSwarm(seed: number, more: DrawMore = {}): Swarm {
     reordering: maybe(0.3, 0.3),
     readMs: random.pick([0, 1, 5]),
     rowMs: new SeededRandom(seed, 'rows').pick([0.02, 0.2, 1]),
+    standbyAfterMs: 0,
     steadyWriteMs: hasSteadyWrites ? 500 : 0,
     syncMs: random.pick([1, 5, 40]),
     clockSkewMs: random.chance(0.4) ? random.between(1, 86_400_000) : 0,
@@ -141,7 +144,21 @@ export function drawSwarm(seed: number, more: DrawMore = {}): Swarm {
     ...drawCrowd(new SeededRandom(seed, 'crowd'), more.crowds),
     ...(hasFolder && lastingCut === undefined && papers === undefined && drawLoss(seed, members)),
   };
-  return more.access === true ? withAccess(swarm) : swarm;
+  return more.access === true ? withAccess(swarm) : withDeaths(swarm, more.deaths);
+}
+
+/** An absence of seconds counts as long. The clocks agree, because at that scale a day of skew would hide it for ever. */
+function withDeaths(swarm: Swarm, isOn: boolean | undefined): Swarm {
+  const random = new SeededRandom(swarm.seed, 'deaths');
+  const isDrawn = random.chance(0.2);
+  if (swarm.members < 4 || !(isOn ?? isDrawn)) return swarm;
+  const { 'clock-jump': _jumps, suspend: _suspends, ...faults } = swarm.faults;
+  return {
+    ...swarm,
+    standbyAfterMs: random.pick([500, 2_000]),
+    clockSkewMs: 0,
+    faults: { absence: random.between(3_000, 8_000), ...faults },
+  };
 }
 
 function drawRates(seed: number, without: readonly FaultKind[]): Swarm['faults'] {

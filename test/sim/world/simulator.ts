@@ -38,6 +38,7 @@ import { versionName } from '../checkers/version-name.ts';
 
 /** Simulated disks hold few keys, so they are scrubbed every few seconds. */
 const SCRUB = { scrubIntervalMs: 500, scrubRestMs: 5_000 };
+const STANDBY_EVERY_MS = 1_500;
 const REAP_EVERY_MS = 500;
 /** Time for a refused peer to receive the reason. */
 const REFUSED_AFTER_MS = 500;
@@ -381,6 +382,7 @@ export class Simulator {
           requestTimeoutMaxMs: DEFAULT_CONFIG.requestTimeoutMs,
           ...SCRUB,
           ...reapingOf(options),
+          ...standbysOf(options),
         },
         profile: {
           name,
@@ -481,4 +483,9 @@ function horizonOf(disk: Disk): { readonly raised: number; readonly minEpoch: nu
 function reapingOf({ reapDayMs, reapQuietMs }: SimOptions): Partial<NodeConfig> {
   const isShort = reapDayMs < DEFAULT_CONFIG.dayMs;
   return { dayMs: reapDayMs, reapQuietMs, reapIntervalMs: isShort ? REAP_EVERY_MS : DEFAULT_CONFIG.reapIntervalMs };
+}
+
+function standbysOf({ standbyAfterMs, reapDayMs }: SimOptions): Partial<NodeConfig> {
+  if (standbyAfterMs === 0) return { standbyAfterDays: Infinity };
+  return { standbyAfterDays: standbyAfterMs / reapDayMs, standbyIntervalMs: STANDBY_EVERY_MS };
 }
