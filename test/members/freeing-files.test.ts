@@ -60,7 +60,7 @@ async function setUp(t: TestContext) {
     await device.call('emptyTrash', {});
   }
   const isIntact = async () => bytes.equals(await team.run(buffer(sessionOf(a).files.read(manifest))));
-  return { team, home, others, count: manifest.parts.length, attach, erase, workWithout, isIntact };
+  return { team, home, others, count: manifest.parts.length, attach, erase, storedAt, workWithout, isIntact };
 }
 
 // @tier ci
@@ -92,4 +92,25 @@ test('a copy that was made apart keeps the file, even if its device first return
   await workWithout(laptop, others[2]);
   await workWithout();
   assert.ok(await isIntact());
+});
+
+test('if a device leaves unseen, a deleted file waits again for the devices that may have its writes', async (t) => {
+  const { team, home, others, count, erase, storedAt, workWithout } = await setUp(t);
+  const [laptop, successor, third] = others;
+  for (const device of [laptop, third]) await device.stop();
+  await erase(home[0]);
+  await workWithout(laptop, third);
+  assert.equal(await workWithout(laptop, successor), count);
+  // Without a quorum, no sweep sees the laptop.
+  await team.separate([laptop, third]);
+  await laptop.start();
+  await team.pass(10_000);
+  await laptop.call('leave', { force: true });
+  await team.heal();
+  await team.pass(40_000);
+  await team.skip(6 * HOUR_MS);
+  assert.equal((await storedAt(third)).parts.length, count);
+  await successor.start();
+  await team.skip(6 * HOUR_MS);
+  assert.deepEqual((await storedAt(successor)).parts, []);
 });

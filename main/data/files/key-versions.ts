@@ -66,3 +66,17 @@ export function offlineMembers({ engine, self }: SweeperInit): Set<string> {
       .map(({ record }) => record.member),
   );
 }
+
+/**
+ * Returns the members that a collection still waits for. A member that has left unseen may have handed its writes to
+ * only a few others (TR-34), so every absent member takes its place.
+ */
+export function stillUnheard(
+  { engine }: SweeperInit,
+  noted: readonly string[],
+  absent: ReadonlySet<string>,
+): { readonly unheard: readonly string[]; readonly isChanged: boolean } {
+  const hasLeft = engine.members().some(({ record }) => record.said === 'left' && noted.includes(record.member));
+  const unheard = hasLeft ? [...absent] : noted.filter((member) => absent.has(member));
+  return { unheard, isChanged: hasLeft || unheard.length < noted.length };
+}

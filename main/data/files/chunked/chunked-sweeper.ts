@@ -10,7 +10,14 @@
  */
 import { unlessUnreachable } from '../../../base/engine/outcomes.ts';
 import { parseOrNull } from '../../../base/formats/parse.ts';
-import { offlineMembers, RESUMABLE_MS, type SweeperInit, UNHEARD_MAX, versionsUnder } from '../key-versions.ts';
+import {
+  offlineMembers,
+  RESUMABLE_MS,
+  stillUnheard,
+  type SweeperInit,
+  UNHEARD_MAX,
+  versionsUnder,
+} from '../key-versions.ts';
 import { HOUR_MS } from '../../../shared/time-of-day.ts';
 import type { Scan, Sweeper, Verdict } from '../layout.ts';
 import { eachLimit } from '../../../shared/each-limit.ts';
@@ -154,10 +161,10 @@ export class ChunkedSweeper implements Sweeper {
       });
       return 'waiting';
     }
-    const unheard = noted.unheard.filter((member) => absent.has(member));
+    const { unheard, isChanged } = stillUnheard(this.#init, noted.unheard, absent);
     const ageMs = this.#init.earliestMs() - note.writtenAt;
     // Also rewrite a note dated far in the future, which would otherwise not expire for years.
-    if (unheard.length < noted.unheard.length || parts.length < noted.parts.length || ageMs < -RESUMABLE_MS) {
+    if (isChanged || parts.length < noted.parts.length || ageMs < -RESUMABLE_MS) {
       await this.#parts.note(key, { parts, unheard, users });
       return 'waiting';
     }

@@ -6,7 +6,14 @@
  *
  * The `unused` state is part of the claim. Restoring an old version revokes it.
  */
-import { offlineMembers, RESUMABLE_MS, type SweeperInit, UNHEARD_MAX, versionsUnder } from '../key-versions.ts';
+import {
+  offlineMembers,
+  RESUMABLE_MS,
+  stillUnheard,
+  type SweeperInit,
+  UNHEARD_MAX,
+  versionsUnder,
+} from '../key-versions.ts';
 import { HOUR_MS } from '../../../shared/time-of-day.ts';
 import type { Scan, Sweeper, Verdict } from '../layout.ts';
 import { Claims, type Owner } from './claims.ts';
@@ -34,11 +41,13 @@ export class EqualSweeper implements Sweeper {
     if (absent.size > UNHEARD_MAX) return 'waiting';
     let isDue = true;
     for (const owner of owners) {
-      const unheard = owner.unheard?.filter((member) => absent.has(member)) ?? [...absent];
+      const { unheard, isChanged } =
+        owner.unheard === undefined
+          ? { unheard: [...absent], isChanged: absent.size > 0 }
+          : stillUnheard(this.#init, owner.unheard, absent);
       const ageMs = this.#ageMs(owner);
       // Rewrite a note dated far in the future, which would otherwise not expire for years.
-      const isNoted =
-        owner.state === 'unused' && (owner.unheard?.length ?? 0) === unheard.length && ageMs > -RESUMABLE_MS;
+      const isNoted = owner.state === 'unused' && !isChanged && ageMs > -RESUMABLE_MS;
       if (!isNoted) await this.#claims.claim(id, owner, 'unused', unheard);
       isDue &&= isNoted && unheard.length === 0 && ageMs >= HOUR_MS;
     }
