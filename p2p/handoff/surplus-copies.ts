@@ -134,8 +134,7 @@ export class SurplusCopies {
     if (!this.#mayDrop(scope, partition) || !this.#isCompared(scope, partition)) return;
     const owners = this.#ownersOf(scope, partition);
     const refs = entries.map(({ ref }) => ref);
-    const lacking = yield* wait<readonly MemberId[]>((done) => versions.offer(refs, () => owners, done));
-    if (lacking.length > 0) return;
+    if (!(yield* versions.offer(refs, owners))) return;
     const dropped = yield* mapTasks(entries, DROPS_AT_ONCE, ({ ref, hash }) => {
       // Since the comparison, the owners may have changed or reconnected, or a write may have counted this copy.
       const isKept = (): boolean =>

@@ -6,9 +6,10 @@
  */
 import { sameDot } from '../causality/dot.ts';
 import { batchesOf } from '../kernel/batches.ts';
-import { forEachLimit } from '../kernel/for-each-limit.ts';
+import type { StoreAnswer } from '../kernel/events.ts';
 import type { Answer, Kernel } from '../kernel/kernel.ts';
-import { requestWithRetry } from '../kernel/request-with-retry.ts';
+import { ask } from '../kernel/request-with-retry.ts';
+import { mapTasks, type Task, wait } from '../kernel/task.ts';
 import type { TeamState } from '../membership/team-state.ts';
 import { SupportProbe } from '../repair/support-probe.ts';
 import type { VersionTransfer } from '../repair/version-transfer.ts';
@@ -21,8 +22,20 @@ const PROBE_EVERY_MS = 3_000;
 
 type OwnersOf = (ref: KeyRef) => readonly MemberId[];
 
-/** @param lacking The owners that did not confirm, or this member if its store query failed. */
-type Offered = (lacking: readonly MemberId[]) => void;
+export class OfferResult {
+  /** The owners that did not confirm, and this member if its store query failed. They get no further offers. */
+  readonly lacking = new Set<MemberId>();
+  /** Online owners that run a release without offers. */
+  readonly unsupported = new Set<MemberId>();
+}
+
+interface OfferPlan {
+  readonly ownersOf: OwnersOf;
+  /** Owners that failed last time. They are asked first, so that a repeated failure costs the others nothing. */
+  readonly first: ReadonlySet<MemberId>;
+  /** Whether too many owners have failed for further offers to be of use. */
+  readonly hasFailed: () => boolean;
+}
 
 export class VersionOffers {
   readonly #kernel: Kernel;
@@ -43,81 +56,54 @@ export class VersionOffers {
     this.#peers.forget(peer);
   }
 
-  /** Offers the versions of the given keys. */
-  offer(refs: readonly KeyRef[], ownersOf: OwnersOf, done: Offered): void {
-    let lacking: readonly MemberId[] = [];
-    const run = (page: readonly KeyRef[], next: () => void): void => {
-      if (lacking.length > 0) next();
-      else
-        this.#offerPage(page, ownersOf, (lackingOfPage) => {
-          lacking = lackingOfPage;
-          next();
-        });
-    };
-    forEachLimit(batchesOf(refs, KEYS_IN_FETCH), 1, run, () => done(lacking));
+  /** Offers the versions of the given keys, and returns whether every owner that supports offers has them. */
+  *offer(refs: readonly KeyRef[], owners: readonly MemberId[]): Task<boolean> {
+    const result = new OfferResult();
+    for (const page of batchesOf(refs, KEYS_IN_FETCH)) {
+      yield* this.#offerPage(page, () => owners, result);
+      if (result.lacking.size > 0) return false;
+    }
+    return true;
   }
 
-  /**
-   * Offers the versions of every key that has any.
-   * @param first Owners that failed last time. The others are not contacted until these succeed.
-   */
-  offerAll(ownersOf: OwnersOf, first: readonly MemberId[], done: Offered): void {
-    const toOthers = (): void =>
-      this.#offerFrom(undefined, (ref) => ownersOf(ref).filter((owner) => !first.includes(owner)), done);
-    if (first.length === 0) return toOthers();
-    this.#offerFrom(
-      undefined,
-      (ref) => ownersOf(ref).filter((owner) => first.includes(owner)),
-      (lacking) => (lacking.length > 0 ? done(lacking) : toOthers()),
+  /** Offers the versions of every key that has any. Returns false if it gave up. */
+  *offerAll({ ownersOf, first, hasFailed }: OfferPlan, result: OfferResult): Task<boolean> {
+    for (const isFirst of first.size > 0 ? [true, false] : [false]) {
+      const recipientsOf: OwnersOf = (ref) => ownersOf(ref).filter((owner) => first.has(owner) === isFirst);
+      let refs: readonly KeyRef[] = [];
+      do {
+        const query = { kind: 'histories', afterId: refs.at(-1)?.id, limit: KEYS_IN_FETCH } as const;
+        const answer = yield* wait<StoreAnswer | undefined>((done) => this.#kernel.query(query, done));
+        if (answer?.kind !== 'histories') return false;
+        refs = answer.rows.map(({ bucket, key }) => this.#team.keyRef(bucket, key));
+        yield* this.#offerPage(refs, recipientsOf, result);
+        if (result.lacking.has(this.#team.self) || hasFailed()) return false;
+      } while (refs.length === KEYS_IN_FETCH);
+    }
+    return true;
+  }
+
+  *#offerPage(refs: readonly KeyRef[], ownersOf: OwnersOf, result: OfferResult): Task {
+    const answer = yield* wait<StoreAnswer | undefined>((done) =>
+      this.#kernel.query({ kind: 'version-dots', refs }, done),
     );
-  }
-
-  #offerFrom(afterId: string | undefined, ownersOf: OwnersOf, done: Offered): void {
-    this.#kernel.query({ kind: 'histories', afterId, limit: KEYS_IN_FETCH }, (answer) => {
-      if (answer?.kind !== 'histories') {
-        done([this.#team.self]);
-        return;
-      }
-      const refs = answer.rows.map(({ bucket, key }) => this.#team.keyRef(bucket, key));
-      this.#offerPage(refs, ownersOf, (lacking) => {
-        if (lacking.length === 0 && refs.length === KEYS_IN_FETCH) this.#offerFrom(refs.at(-1)?.id, ownersOf, done);
-        else done(lacking);
-      });
+    if (answer?.kind !== 'version-dots') return void result.lacking.add(this.#team.self);
+    const offers = refs.flatMap((ref, index) => {
+      const kept = (answer.dots[index] ?? []).slice(-VERSIONS_IN_REPLY);
+      return kept.length === 0 ? [] : [{ owners: ownersOf(ref), key: { bucket: ref.bucket, key: ref.key, kept } }];
+    });
+    const owners = [...new Set(offers.flatMap((offer) => offer.owners))].filter((owner) => !result.lacking.has(owner));
+    yield* mapTasks(owners, owners.length, (owner) => {
+      const keys = offers.filter((offer) => offer.owners.includes(owner)).map(({ key }) => key);
+      return this.#offerTo(owner, keys, result);
     });
   }
 
-  #offerPage(refs: readonly KeyRef[], ownersOf: OwnersOf, done: Offered): void {
-    this.#kernel.query({ kind: 'version-dots', refs }, (answer) => {
-      const dots = answer?.kind === 'version-dots' ? answer.dots : [];
-      const offers = refs.flatMap((ref, index) => {
-        const kept = (dots[index] ?? []).slice(-VERSIONS_IN_REPLY);
-        return kept.length === 0 ? [] : [{ owners: ownersOf(ref), key: { bucket: ref.bucket, key: ref.key, kept } }];
-      });
-      const owners = [...new Set(offers.flatMap((offer) => offer.owners))];
-      const lacking = answer?.kind === 'version-dots' ? [] : [this.#team.self];
-      forEachLimit(
-        owners,
-        owners.length,
-        (owner, next) => {
-          const keys = offers.filter((offer) => offer.owners.includes(owner)).map(({ key }) => key);
-          this.#offerTo(owner, keys, (isTaken) => {
-            if (!isTaken) lacking.push(owner);
-            next();
-          });
-        },
-        () => done(lacking),
-      );
-    });
-  }
-
-  /** An online owner running an older release counts as complete, since it cannot accept offers. */
-  #offerTo(owner: MemberId, keys: MessageOf<'versions-offer'>['keys'], done: (isTaken: boolean) => void): void {
+  *#offerTo(owner: MemberId, keys: MessageOf<'versions-offer'>['keys'], { lacking, unsupported }: OfferResult): Task {
     this.#peers.reconsider(owner);
-    this.#peers.whenProbed(owner, (isKnown) => {
-      if (isKnown)
-        requestWithRetry(this.#kernel, owner, { kind: 'versions-offer', keys }, (reply) => done(reply !== undefined));
-      else done(this.#team.liveness(owner) === 'alive');
-    });
+    const isSupported = yield* wait<boolean>((done) => this.#peers.whenProbed(owner, done));
+    if (!isSupported) (this.#team.liveness(owner) === 'alive' ? unsupported : lacking).add(owner);
+    else if ((yield* ask(this.#kernel, owner, { kind: 'versions-offer', keys })) === undefined) lacking.add(owner);
   }
 
   /** Handles a peer's offer. If we do not reply, the peer keeps its versions and offers them again. */

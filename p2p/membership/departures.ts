@@ -44,8 +44,7 @@ export class Departures {
   readonly #on: DepartureEvents;
   #isClosed = false;
   #isGoing = false;
-  /** Online members that were still missing data at the last check, for example because of a full disk. */
-  lacking: readonly MemberId[] = [];
+  #awaited: readonly MemberId[] | undefined;
   /** Called when this member starts to leave. */
   onLeaving: () => void = () => undefined;
 
@@ -69,6 +68,7 @@ export class Departures {
     }
     if (force) this.#depart();
     else if (this.#on.status() !== 'leaving') {
+      this.#awaited = undefined;
       this.#on.declare('leaving');
       this.onLeaving();
     }
@@ -141,7 +141,7 @@ export class Departures {
     this.#isClosed = this.#isGoing;
   }
 
-  /** Completes the departure once the new owners have all of this member's data. */
+  /** Completes the departure once enough successors have all of this member's data. */
   handedOver(): void {
     if (!this.isLeaving) return;
     // The other administrators have gone since this member began to leave.
@@ -169,14 +169,18 @@ export class Departures {
     return this.#team.peers().reduce((first, other) => (other < first ? other : first), this.#team.self);
   }
 
-  /** The successors that are offline or still missing data. */
+  /** Records the members that the handoff waits for, or `undefined` if it cannot run. */
+  setAwaited(members: readonly MemberId[] | undefined): void {
+    this.#awaited = members;
+  }
+
+  /** The members that delay the leave. Until the handoff has named them, these are the offline successors. */
   waitingFor(): readonly MemberId[] {
     if (!this.isLeaving) return [];
-    const successors = this.hasSuccessors ? this.#successors() : [this.#first()];
-    return successors.filter(
-      (member) =>
-        member !== this.#team.self && (this.#team.liveness(member) !== 'alive' || this.lacking.includes(member)),
-    );
+    const isOffline = (member: MemberId): boolean => this.#team.liveness(member) !== 'alive';
+    if (!this.hasSuccessors) return [this.#first()].filter(isOffline);
+    const awaited = new Set(this.#awaited ?? this.#successors().filter(isOffline));
+    return this.#team.peers().filter((member) => awaited.has(member));
   }
 
   /**

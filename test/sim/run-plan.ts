@@ -27,6 +27,7 @@ import { checkNotice } from './checkers/copies.ts';
 import { checkReading } from './checkers/corruption.ts';
 import { checkDeaths } from './checkers/deaths.ts';
 import { checkDeletions, Deletions } from './checkers/deletions.ts';
+import { watchDeparture } from './checkers/departures.ts';
 import { Drops } from './checkers/drops.ts';
 import { checkNoticeUnforged, checkStoredUnforged } from './checkers/forged.ts';
 import { findForgotten } from './checkers/kept.ts';
@@ -147,6 +148,7 @@ export class Run {
           this.#safeToClose.started(process);
           checkAnnounced(this.sim, process);
           this.#drops.watch(this.sim, process);
+          watchDeparture(this.sim, history, process);
           watchBases(this.sim, process);
         },
         stepped: (process, effects) => this.bounds.stepped(process, effects),

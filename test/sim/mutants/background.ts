@@ -87,6 +87,16 @@ export const BACKGROUND_MUTANTS: readonly Mutant[] = [
     ...STEADY,
   },
   {
+    name: 'a leaving member hands its folders to one successor',
+    breaks: 'fewer owners have a write than reads rely on',
+    caughtBy: ['I5'],
+    atSeed: 1_559,
+    tamper: { node: ({ partitionHandoff }) => (partitionHandoff.successors.quorum = () => 1) },
+    more: { devices: true, folders: true, faults: { absence: 3_000 } },
+    suits: ({ members, ringChanges, buckets }) =>
+      members > 2 && ringChanges > 0 && buckets.every(({ settings }) => settings.n === 'all'),
+  },
+  {
     name: 'a handoff ignores running writes',
     breaks: 'a write counts a copy that is gone',
     caughtBy: ['I5'],
