@@ -19,3 +19,9 @@ export function removedPhrase({ removed }: MembershipInfo): Phrase {
     name: formatAuthor({ id: removed.by, name: removed.byName, person: removed.byPerson }),
   });
 }
+
+/** Names the devices that this device's leave waits for, if there are any. */
+export function leaveWarnings(engine: Engine | undefined): readonly Phrase[] {
+  const names = engine?.leaveWaitsFor().map((member) => engine.nameOf(member)) ?? [];
+  return names.length === 0 ? [] : [t.phrase('leaveWaiting', { names: names.toSorted().join(', ') })];
+}

@@ -323,6 +323,8 @@ export async function leave(call: Invocation): Promise<ExitCode> {
   const waits = `leaving: not everything is handed over yet, ${answer.waitingFor.length} members that are to take it are away, busy, or without room on their disks; it goes on by itself\n`;
   const text = answer.status === 'left' ? `left; what this device kept is in ${answer.setAside ?? ''}\n` : waits;
   call.print(answer, () => text);
+  if (!call.json && answer.waitingFor.length > 0)
+    call.warn(`waiting for ${await formatMemberNames(call, answer.waitingFor)}`);
   return answer.status === 'left' ? 0 : 4;
 }
 

@@ -49,7 +49,7 @@ import type { ArchivedStores } from '../../exchange/backup/archive.ts';
 import { DailyBackups } from '../../exchange/backup/daily/daily-backups.ts';
 import { unreadableWarnings } from '../status/unreadable.ts';
 import type { DiskState } from '../../team/health/disk-watch.ts';
-import { removedPhrase } from '../../team/membership.ts';
+import { leaveWarnings, removedPhrase } from '../../team/membership.ts';
 import type { Teams } from '../../exchange/other-teams/calls.ts';
 import { TeamLifecycle, type LifecycleInit } from './team-lifecycle.ts';
 import type { TeamSession } from './team-session.ts';
@@ -322,6 +322,7 @@ class LocalBackend implements MemberBackend {
     const standing = this.membership();
     return [
       ...(standing?.status === 'removed' ? [removedPhrase(standing)] : []),
+      ...leaveWarnings(this.engine()),
       ...localState.warnings,
       ...this.encryption.warnings,
       ...peerWarnings(options.peers),

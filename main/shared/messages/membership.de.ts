@@ -13,6 +13,8 @@ export default {
       'Dieses Gerät wurde von { $name } aus dem Team entfernt. Sie können seine Daten weiter lesen und exportieren. Für einen erneuten Beitritt benötigen Sie eine neue Einladung.',
     removedWithInviter:
       'Dieses Gerät ist nicht mehr im Team, weil das einladende Gerät bereits entfernt worden war. Sie können seine Daten weiter lesen und exportieren. Für einen erneuten Beitritt benötigen Sie eine neue Einladung.',
+    leaveWaiting:
+      'Dieses Gerät verlässt das Team, sobald genügend Geräte seine Daten haben. Es wartet auf: { $names }. Die Geräte müssen online sein und freien Speicherplatz haben.',
     foreignRecords:
       'Dieser Datenordner enthält Daten des Teams „{ $team }“. Treten Sie diesem Team wieder bei, oder exportieren Sie die Daten mit „ringleaf export --from“ und importieren Sie sie mit einem leeren Datenordner.',
 

@@ -11,6 +11,8 @@ export const t = translator('membership', {
     'This device was removed from the team by { $name }. You can still read and export its data. To rejoin, ask for a new invite.',
   removedWithInviter:
     'This device is no longer in the team because the device that invited it had already been removed. You can still read and export its data. To rejoin, ask for a new invite.',
+  leaveWaiting:
+    'This device will leave the team once enough devices have its data. Waiting for: { $names }. Devices must be online and have free disk space.',
   foreignRecords:
     'This data folder contains data from the team "{ $team }". Rejoin that team, or export the data with "ringleaf export --from" and import it using an empty data folder.',
 
