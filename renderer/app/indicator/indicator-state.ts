@@ -18,6 +18,8 @@ export interface Safety {
 export function safetyOf(app: App): Safety {
   const own = app.connection === 'open' ? app.status?.safety : undefined;
   if (own === undefined) return { verdict: 'lost', text: app.isPhone ? t('notConnected') : common('stopped') };
+  if (app.isPhone && app.status?.membership?.status === 'removed')
+    return { verdict: 'lost', text: t('computerRemoved') };
   const unsaved = { verdict: 'unsaved', text: common('unsavedTyping') } as const;
   // The member's verdict is about the computer, not the phone.
   if (app.isPhone) return app.unsavedTyping.isAny ? unsaved : { verdict: 'connected', text: t('connected') };

@@ -7,6 +7,8 @@ export default {
     status: 'Status',
     connected: 'Verbunden',
     notConnected: 'Nicht verbunden',
+    computerRemoved: 'Computer aus dem Team entfernt',
+    checkDevices: 'Offline-Geräte prüfen',
     away: '{ $name } ist offline',
     catchUp: '{ $name } wird später synchronisiert',
     checkBackup: 'Sicherung prüfen',

@@ -5,6 +5,8 @@ export const t = translator('indicator', {
   status: 'Status',
   connected: 'Connected',
   notConnected: 'Not connected',
+  computerRemoved: 'Computer removed from team',
+  checkDevices: 'Check offline devices',
   away: '{ $name } is offline',
   catchUp: '{ $name } will sync later',
   checkBackup: 'Check backup',
