@@ -156,3 +156,15 @@ tests:
           - exp_labels: { job: ringleaf-bad, severity: critical }
             exp_annotations:
               summary: An HTTPS certificate has expired. Run ringleaf doctor, and replace its files.
+  - interval: 1m
+    input_series:
+      - { series: 'ringleaf_copies_at_risk{job="ringleaf-good"}', values: 0+0x60 }
+      - { series: 'ringleaf_copies_at_risk{job="ringleaf-bad"}', values: 1+0x60 }
+    alert_rule_test:
+      - { alertname: RingleafCopiesAtRisk, eval_time: 59m, exp_alerts: [] }
+      - alertname: RingleafCopiesAtRisk
+        eval_time: 60m
+        exp_alerts:
+          - exp_labels: { job: ringleaf-bad, severity: warning }
+            exp_annotations:
+              summary: Members are long absent. Run ringleaf doctor, and start them or remove lost ones.

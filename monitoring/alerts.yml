@@ -1,4 +1,4 @@
-# Prometheus alert rules. Offline teammates raise no alert of their own, because laptops are often off.
+# Prometheus alert rules. Offline teammates raise no alert for a week or more, because laptops are often off.
 groups:
   - name: ringleaf
     rules:
@@ -56,6 +56,12 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: No partition has arrived for an hour. Start the offline members, or remove lost ones.
+      - alert: RingleafCopiesAtRisk
+        expr: ringleaf_copies_at_risk == 1
+        for: 60m
+        labels: { severity: warning }
+        annotations:
+          summary: Members are long absent. Run ringleaf doctor, and start them or remove lost ones.
       - alert: RingleafRepairOverdue
         expr: time() - (ringleaf_last_repair_timestamp_seconds > 0) > 4 * 86400
         for: 60m

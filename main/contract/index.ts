@@ -79,6 +79,7 @@ export type * from './collaboration/reminders.ts';
 export type * from './data/restore-reports.ts';
 export type * from './data/search.ts';
 export type * from './exchange/sheet-report.ts';
+export type * from './status/redundancy.ts';
 export type * from './status/status.ts';
 export type * from './data/summary.ts';
 export type * from './data/tables.ts';

@@ -18,6 +18,7 @@ import type {
   NewInvite,
   Params,
   PhoneAccess,
+  RemovedMember,
   TeamInfo,
 } from '../contract/index.ts';
 import { execute, toInviteInfo, whoIn } from '../base/engine/outcomes.ts';
@@ -46,6 +47,7 @@ import type { PhoneOrders } from './reports/phone-orders.ts';
 import type { RelaySetting } from './relay-setting.ts';
 import { t } from '../shared/messages/access.ts';
 import { t as peopleText } from '../shared/messages/people.ts';
+import { t as redundancyText } from '../shared/messages/redundancy.ts';
 import type { TeamNetwork } from './network.ts';
 
 export interface TeamHost extends MembersHost {
@@ -84,8 +86,9 @@ const INVITE_EXPIRES_S_MAX = 30 * 24 * 3_600;
 const PAIRING_S_MAX = PAIRING_OPEN_MAX_MS / 1_000;
 
 export const inviteTextSchema = v.pipe(v.string(), v.trim(), v.minLength(1), v.maxLength(INVITE_CHARS_MAX));
+const memberIds = v.pipe(v.array(memberId), v.maxLength(CHANGED_MEMBERS_MAX));
 const devices = {
-  members: optional(v.pipe(v.array(memberId), v.maxLength(CHANGED_MEMBERS_MAX))),
+  members: optional(memberIds),
   phones: optional(v.pipe(v.array(v.strictObject({ memberId, phoneId: hexId(16) })), v.maxLength(CHANGED_MEMBERS_MAX))),
 };
 const address = v.pipe(text(ADDRESS_BYTES_MAX), v.transform(toDialAddress));
@@ -151,6 +154,11 @@ export const TEAM_CALLS = defineCalls<TeamHost>()({
     phone: (members) => members.map((member) => ({ ...member, machine: '', zone: null, address: null })),
     handle: (host) => Promise.all(listMembers(host).map((member) => host.session.joins.withProgress(member))),
   },
+  removalRisk: {
+    needs: 'reader',
+    params: v.strictObject({ members: memberIds }),
+    handle: (host, { members }) => ({ partitions: engineOf(host).lastOwned(members) }),
+  },
   removeMember: {
     needs: 'admin',
     params: v.strictObject({ member: memberId }),
@@ -161,8 +169,9 @@ export const TEAM_CALLS = defineCalls<TeamHost>()({
       errors: ['NOT_FOUND'],
     },
     async handle(host, { member }) {
+      const warning = removalWarning(host, [member]);
       await execute(engineOf(host), { kind: 'remove-member', member }, 'removed');
-      return findMember(host, member);
+      return { ...findMember(host, member), ...warning };
     },
   },
   removeMembers: {
@@ -174,12 +183,14 @@ export const TEAM_CALLS = defineCalls<TeamHost>()({
       summary: 'Remove several members and phones',
       errors: ['NOT_FOUND'],
     },
-    handle(host, selection) {
+    async handle(host, selection) {
       if (selection.members?.includes(host.memberId) === true)
         throw new ApiError('BAD_REQUEST', peopleText.phrase('removesItself'));
-      return changeEach(host, selection, 'removed', (member) =>
+      const warning = removalWarning(host, selection.members ?? []);
+      const removed = await changeEach(host, selection, 'removed', (member) =>
         execute(engineOf(host), { kind: 'remove-member', member }, 'removed'),
       );
+      return removed.map((member) => ({ ...member, ...warning }));
     },
   },
   setMembersAccess: {
@@ -369,6 +380,11 @@ export const TEAM_CALLS = defineCalls<TeamHost>()({
     },
   },
 });
+
+/** Call it before the removal, which changes the owners. */
+function removalWarning(host: TeamHost, members: readonly string[]): Pick<RemovedMember, 'warning'> {
+  return engineOf(host).lastOwned(members) === 0 ? {} : { warning: redundancyText.phrase('removedLastOwner').text };
+}
 
 /** Checks all ids first. This device comes last, because it may lose the right to change the others. */
 async function changeEach(

@@ -289,6 +289,7 @@ export function toMemberInfo(snapshot: MemberSnapshot, { self, founder, whoIs, r
     weight: record.weight,
     status: record.status,
     admittedAt: toIso(record.admission.at),
+    ...(record.admission.by !== record.member && { admittedBy: record.admission.by }),
     removed: record.removal === undefined || isActive(record.status) ? null : toRemovedBy(record.removal, whoIs),
     liveness,
     heartbeat,

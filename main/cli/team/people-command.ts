@@ -14,12 +14,18 @@ export async function people(call: Invocation): Promise<ExitCode> {
     return call.print(await api.mergePeople({ from: call.word(1, 'FROM'), to: call.word(2, 'TO') }), peopleTable);
   if (action === 'separate' && rest.length === 1)
     return call.print(await api.separatePerson({ name: call.word(1, 'NAME') }), peopleTable);
-  if (action === 'remove' && rest.length > 0) return change(call, rest, (devices) => api.removeMembers(devices));
+  if (action === 'remove' && rest.length > 0) return change(call, rest, (devices) => remove(call, devices));
   if (action === 'access' && rest.length > 1) {
     const grant = { access: call.word(1, 'ACCESS'), force: call.has('force') };
     return change(call, rest.slice(1), (devices) => api.setMembersAccess({ ...devices, ...grant }));
   }
   throw new CliError(1, 'use "merge FROM TO", "separate NAME", "access ACCESS ID…" or "remove ID…"');
+}
+
+async function remove(call: Invocation, devices: DeviceSelection): Promise<readonly MemberInfo[]> {
+  const removed = await call.api.removeMembers(devices);
+  if (removed[0]?.warning !== undefined) call.warn(removed[0].warning);
+  return removed;
 }
 
 /** Looks up the computer of each phone among `ids`. With phones, it prints the people, who show what is pending. */

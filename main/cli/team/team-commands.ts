@@ -82,7 +82,7 @@ function missing(partial: readonly number[] | undefined): string {
 
 export async function status(call: Invocation): Promise<ExitCode> {
   const now = await call.api.status({});
-  const absent = call.json ? [] : await absentRows(call, now);
+  const absent = call.json ? [] : [...(await absentRows(call, now)), ...(await riskRows(call, now))];
   return call.print(now, () =>
     formatTerminalTable(
       ['what', 'now'],
@@ -134,6 +134,25 @@ async function absentRows(call: Invocation, { reaping }: Status): Promise<readon
       `${device}, for ${days} days; deleted data stays until it returns, or: ringleaf remove ${member}`,
     ];
   });
+}
+
+/** Only a terminal shows these rows. Scripts have `--json`. */
+async function riskRows(call: Invocation, { copies, reaping, transfers, team }: Status): Promise<readonly string[][]> {
+  if (!process.stdout.isTTY || team === null) return [];
+  const rows = transfers.waitingFor ? [['sync waits for', await formatMemberNames(call, transfers.waitingFor)]] : [];
+  if (copies === undefined) return rows;
+  const { absent, partitions, fewest } = copies;
+  const short = `too few in ${partitions} of ${team.partitions} partitions`;
+  return [
+    ...rows,
+    ['copies', fewest === undefined ? 'complete' : `${short}, down to ${fewest}`],
+    ...absent
+      .filter(({ member }) => reaping.absent?.some((listed) => listed.member === member) !== true)
+      .map(({ member, name, days }) => [
+        'offline',
+        `${showName(name)}, for ${days} days; if it is lost: ringleaf remove ${member}`,
+      ]),
+  ];
 }
 
 function accessRows({ teamAccess }: Partial<Status>): readonly (readonly [string, string])[] {
@@ -330,7 +349,9 @@ export async function leave(call: Invocation): Promise<ExitCode> {
 
 export async function removeCommand(call: Invocation): Promise<ExitCode> {
   const member = await resolveMemberId(call, call.word(0, 'MEMBER (its id or name)'));
-  return call.print(await call.api.removeMember({ member }), ({ name, memberId }) => `removed ${name} ${memberId}\n`);
+  const removed = await call.api.removeMember({ member });
+  if (removed.warning !== undefined) call.warn(removed.warning);
+  return call.print(removed, ({ name, memberId }) => `removed ${name} ${memberId}\n`);
 }
 
 /** Finds a member by id or by unique name. */

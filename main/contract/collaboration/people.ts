@@ -1,6 +1,6 @@
 /** People: the users of the team's devices, and their former names. A name is a claim, and grants nothing. */
 import type { PhoneAccess, PhoneRef } from '../device/device.ts';
-import type { Access, MemberInfo } from '../team/team.ts';
+import type { Access, MemberInfo, RemovedMember } from '../team/team.ts';
 
 export interface PeopleCalls {
   people: (params: Record<string, never>) => PeopleList;
@@ -13,7 +13,7 @@ export interface PeopleCalls {
     params: DeviceSelection & { readonly access: Access; readonly force?: boolean },
   ) => readonly MemberInfo[];
   /** Like `removeMember` for each member. An unknown member id, or this device's, changes nothing. Idempotent. */
-  removeMembers: (params: DeviceSelection) => readonly MemberInfo[];
+  removeMembers: (params: DeviceSelection) => readonly RemovedMember[];
 }
 
 /** At least one member or phone. */

@@ -2,6 +2,7 @@
 import type { MemberStatus, NetworkSeen } from '../../../p2p/index.ts';
 import type { LevelInfo } from '../team/level.ts';
 import type { RelayInfo } from '../team/relay.ts';
+import type { Redundancy } from './redundancy.ts';
 
 export type { DialFact, DialOutcome } from '../../../p2p/index.ts';
 
@@ -86,8 +87,10 @@ export interface DoctorFacts {
   };
   /** One message for each other device that is low on disk space. */
   readonly lowPeerDisks?: readonly string[];
-  /** Partitions left to fetch, and keys transferred since startup. */
-  readonly sync: { readonly owed: number; readonly keysMoved: number };
+  /** Partitions left to fetch, keys transferred since startup, and the ids of the offline sources that are needed. */
+  readonly sync: { readonly owed: number; readonly keysMoved: number; readonly waitingFor?: readonly string[] };
+  /** As in the status. `total` is the number of the team's partitions. */
+  readonly copies?: Redundancy & { readonly total: number };
 }
 
 /** Facts about a data folder whose member does not respond. */

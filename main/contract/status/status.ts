@@ -11,6 +11,7 @@ import type { DiskEncryption } from '../device/encryption.ts';
 import type { LevelInfo } from '../team/level.ts';
 import type { Phrase } from '../phrase.ts';
 import type { QuorumWord } from '../data/records.ts';
+import type { Redundancy } from './redundancy.ts';
 import type { MembershipInfo, TeamInfo } from '../team/team.ts';
 
 export interface StatusCalls {
@@ -91,7 +92,11 @@ export interface Status {
       readonly direction: 'in' | 'out';
       readonly partitions: number;
     }[];
+    /** Ids of the offline members that this member's join or other transfers wait for. Absent if there are none. */
+    readonly waitingFor?: readonly string[];
   };
+  /** Present while a member has not been seen for seven days. */
+  readonly copies?: Redundancy;
   readonly reaping: Reaping;
   readonly disk: {
     readonly readOnly: string | null;

@@ -20,7 +20,9 @@ export interface TeamCalls {
   leave: (params: { readonly force?: boolean; readonly timeoutMs?: number }) => LeaveResult;
   members: (params: Record<string, never>) => readonly MemberInfo[];
   /** Removes another member permanently. Idempotent. */
-  removeMember: (params: { readonly member: string }) => MemberInfo;
+  removeMember: (params: { readonly member: string }) => RemovedMember;
+  /** Counts the partitions whose only copies may be on these members, or on long absent ones. */
+  removalRisk: (params: { readonly members: readonly string[] }) => { readonly partitions: number };
   ring: (params: Record<string, never>) => RingInfo;
   /** Lists the invites created on this device, newest first. */
   invites: (params: Record<string, never>) => readonly InviteInfo[];
@@ -88,6 +90,8 @@ export interface MemberInfo {
   readonly status: MemberStatus;
   /** ISO 8601, by the inviter's clock. Absent in the answers of releases up to 0.6. */
   readonly admittedAt?: string;
+  /** The id of the member that admitted this one. Absent for the founder, and in the answers of releases up to 0.6. */
+  readonly admittedBy?: string;
   /** Present in the list of members while this one is joining, if its progress is known. */
   readonly joinProgress?: JoinProgress;
   readonly removed: RemovedBy | null;
@@ -115,6 +119,11 @@ export interface MemberInfo {
   /** What is slow or stuck, as this device sees it. Absent if nothing is. */
   readonly symptoms?: readonly Symptom[];
   readonly self: boolean;
+}
+
+export interface RemovedMember extends MemberInfo {
+  /** Present if the request has removed the last owner of some data. */
+  readonly warning?: string;
 }
 
 /** A join ends after all partitions are received, once a majority of their former owners has confirmed them. */

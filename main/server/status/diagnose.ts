@@ -1,10 +1,12 @@
 /** Turns the facts about a running member into findings. The checks are pure, and report only what the facts show. */
 import type { DoctorFacts } from '../../contract/status/doctor-facts.ts';
 import { bySeverity, isFine, type Finding } from '../../contract/status/doctor-report.ts';
+import { describeCopies } from '../../shared/copies-text.ts';
 import { t } from '../../shared/messages/findings.ts';
+import { t as redundancyText } from '../../shared/messages/redundancy.ts';
 import { plainCount } from '../../shared/phrases.ts';
 import { deviceFindings } from './device-findings.ts';
-import { finding, isInTeam, otherMembers, findingPhrasesOf } from './finding.ts';
+import { finding, isInTeam, otherMembers, findingPhrasesOf, SHOWN_MAX, subjectOf } from './finding.ts';
 import { healthFindings } from './health-findings.ts';
 import { levelFindings } from './level-findings.ts';
 import { networkFindings } from './network-findings.ts';
@@ -28,6 +30,7 @@ export function diagnose(
     ...deviceFindings(facts),
     ...levelFindings(facts),
     ...networkFindings(facts),
+    ...absenceFindings(facts),
     ...syncFindings(facts),
     ...known,
   ];
@@ -61,6 +64,21 @@ function quarantineFindings({ quarantine }: DoctorFacts): readonly Finding[] {
   return [finding('quarantined', 'problem', 'folder', { title: t.phrase('quarantined'), seen: [quarantine], todo })];
 }
 
+function absenceFindings({ copies }: DoctorFacts): readonly Finding[] {
+  if (copies === undefined) return [];
+  const { absent, isUrgent, total } = copies;
+  const devices = absent
+    .slice(0, SHOWN_MAX)
+    .map(({ name, days }) => redundancyText.phrase('absentFor', { name, days: String(days) }));
+  return [
+    finding('long-absent', isUrgent ? 'warning' : 'note', 'sync', {
+      title: redundancyText.phrase('absent', subjectOf(absent)),
+      seen: [...devices, ...describeCopies(copies, total)],
+      todo: [redundancyText.phrase('absentTodo', { count: absent.length })],
+    }),
+  ];
+}
+
 function syncFindings(facts: DoctorFacts): readonly Finding[] {
   const { sync, team } = facts;
   if (team === null || !isInTeam(facts)) return [];
@@ -68,7 +86,11 @@ function syncFindings(facts: DoctorFacts): readonly Finding[] {
     t.phrase('syncSeen', { ...plainCount(sync.owed), keys: sync.keysMoved, keyDigits: String(sync.keysMoved) }),
   ];
   const isConnected = otherMembers(facts).some(({ liveness }) => liveness === 'alive');
-  const todo = [t.phrase(isConnected ? 'syncTodo' : 'syncIsolatedTodo')];
+  const awaited = facts.members
+    .filter(({ memberId }) => sync.waitingFor?.includes(memberId))
+    .sort((a, b) => a.name.localeCompare(b.name, 'en'));
+  const advice = awaited.length > 0 ? redundancyText.phrase('waitingFor', subjectOf(awaited)) : t.phrase('syncTodo');
+  const todo = [isConnected ? advice : t.phrase('syncIsolatedTodo')];
   if (team.standing === 'joining')
     return [finding('first-sync', 'note', 'sync', { title: t.phrase('firstSync'), seen, todo })];
   if (team.standing === 'leaving')

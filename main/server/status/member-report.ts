@@ -1,5 +1,6 @@
 /** Collects the facts about a running member and builds the doctor's report from them. */
 import { existsSync } from 'node:fs';
+import { copiesOf } from './copies.ts';
 import { diagnose } from './diagnose.ts';
 import type { DoctorFacts, MemberFact, NetworkFacts } from '../../contract/status/doctor-facts.ts';
 import { reportOf, type DoctorReport, type Finding } from '../../contract/status/doctor-report.ts';
@@ -8,7 +9,7 @@ import { t as certificateText } from '../../shared/messages/certificates.ts';
 import type { Phrase } from '../../contract/phrase.ts';
 import { finding } from './finding.ts';
 import { readFreeDiskBytes } from './folder.ts';
-import { backupWarning, levelFrom, type StatusSource } from './status.ts';
+import { backupWarning, levelFrom, type StatusSource, transfersFrom } from './status.ts';
 import { toIso } from '../../base/engine/outcomes.ts';
 import { within } from '../../base/runtime/clock.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
@@ -68,7 +69,8 @@ async function memberFacts(source: ReportSource): Promise<DoctorFacts> {
   const engine = source.engine();
   const membership = source.membership();
   const { readOnly = null, corrupt } = source.counts();
-  const { owed = 0, keysMoved = 0 } = engine?.transfers() ?? {};
+  const { underWay: _, ...sync } = transfersFrom(engine);
+  const copies = copiesOf(engine);
   return {
     release: source.version,
     platform: process.platform,
@@ -86,7 +88,8 @@ async function memberFacts(source: ReportSource): Promise<DoctorFacts> {
     network: source.network(),
     disk: { readOnly, corruptRecords: corrupt, refusedRecords: engine?.scrub().refused ?? 0, freeBytes },
     lowPeerDisks: engine?.condition().lowPeerDisks ?? [],
-    sync: { owed, keysMoved },
+    sync,
+    ...(engine && copies && { copies: { ...copies, total: engine.partitions } }),
   };
 }
 

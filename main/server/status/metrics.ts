@@ -11,6 +11,7 @@ import type { BackupSummary } from '../../contract/index.ts';
 import { type Clock, within } from '../../base/runtime/clock.ts';
 import { conflictsShown } from '../../data/records/conflicts-shown.ts';
 import { databaseBytes } from '../../data/trash/device-space.ts';
+import { copiesOf } from './copies.ts';
 import { readinessOf, type ReadinessSource } from './readiness.ts';
 
 /** Sources of the gauge values. */
@@ -188,6 +189,16 @@ function gauges(registers: Registry[], source: MetricsSource): void {
     'last_repair_timestamp_seconds',
     'When the last round of anti-entropy ended; 0 if none has since the start.',
     () => (source.engine()?.antiEntropy().lastRoundMs ?? 0) / 1_000,
+  );
+  gauge(
+    'under_replicated_partitions',
+    'Partitions with fewer copies than wanted, because members are long absent.',
+    () => copiesOf(source.engine())?.partitions ?? 0,
+  );
+  gauge(
+    'copies_at_risk',
+    '1 if a member has been absent for 30 days, or absences leave no copy, or one of three.',
+    () => Number(copiesOf(source.engine())?.isUrgent === true),
   );
   gauge('keys', 'Live keys on this device.', () => source.counts().keys);
   gauge('conflicts', 'Keys on this device of which a reader finds more than one sibling.', () =>

@@ -211,7 +211,7 @@ function otherNetworks({ facts, network, missing, isIsolated, severity }: Situat
 }
 
 /** Separates members that are offline from members that other devices can reach but this one cannot. */
-function absentMembers({ network, missing: all, isIsolated }: Situation): readonly Finding[] {
+function absentMembers({ facts, network, missing: all, isIsolated }: Situation): readonly Finding[] {
   if (isIsolated || network.sinceMs < SETTLING_MS) return [];
   const missing = all.filter((member) => !isHung(network, member));
   const isRunning = ({ lastHeardMs }: MemberFact): boolean =>
@@ -228,7 +228,10 @@ function absentMembers({ network, missing: all, isIsolated }: Situation): readon
   if (offline.length > 0) {
     const title = t.phrase('offline', subjectOf(offline));
     const seen = describeAbsent(network, offline);
-    found.push(finding('away', 'note', 'network', { title, seen, todo: [t.phrase('offlineTodo')] }));
+    // Other findings give the advice for a long absence, and for a transfer that waits.
+    const isHarmless = facts.copies === undefined && facts.sync.waitingFor === undefined;
+    const todo = [t.phrase(isHarmless ? 'offlineTodo' : 'offlineNeededTodo')];
+    found.push(finding('away', 'note', 'network', { title, seen, todo }));
   }
   return found;
 }

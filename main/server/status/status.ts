@@ -11,6 +11,7 @@ import type { TeamLevel } from '../../team/level.ts';
 import type { DeviceReports } from '../../team/reports/device-reports.ts';
 import { english, type Text } from '../../shared/phrases.ts';
 import { type ClosingFacts, closingOf, type SafetyFacts, safetyOf } from './closing.ts';
+import { copiesOf } from './copies.ts';
 import type {
   AccessInfo,
   BackupSummary,
@@ -49,6 +50,7 @@ export function statusFrom(source: StatusSource): Status {
   const counts = source.counts();
   const overview = engine?.overview() ?? { partitionsOwned: 0, alive: 0, members: 0, joining: [] };
   const backup = source.backups.summary();
+  const copies = copiesOf(engine);
   const hintRoom = hintRoomFrom(counts, engine);
   const condition = engine?.condition() ?? { quarantine: undefined, warnings: [] };
   const warnings = [...source.warnings(), ...condition.warnings, ...roomWarning(hintRoom), ...backupWarning(source)];
@@ -75,7 +77,8 @@ export function statusFrom(source: StatusSource): Status {
     hintBytes: Object.fromEntries(counts.hintBytes),
     hintRoom,
     antiEntropy: antiEntropyFrom(source),
-    transfers: engine?.transfers() ?? { owed: 0, keysMoved: 0, underWay: [] },
+    transfers: transfersFrom(engine),
+    ...(copies && { copies }),
     reaping: engine?.reaping() ?? { waiting: 0, reaped: 0, blockedBy: [] },
     disk: { ...diskFrom(counts, engine, condition.lowDisks), ...encryptionFrom(source) },
     quorum: { n: DEFAULT_SETTINGS.n, r: DEFAULT_SETTINGS.r, w: DEFAULT_SETTINGS.w },
@@ -96,6 +99,12 @@ function antiEntropyFrom(source: StatusSource): Status['antiEntropy'] {
     repaired,
     ...(last && { last }),
   };
+}
+
+export function transfersFrom(engine: Engine | undefined): Status['transfers'] {
+  if (engine === undefined) return { owed: 0, keysMoved: 0, underWay: [] };
+  const { waitsFor } = engine.redundancy();
+  return { ...engine.transfers(), ...(waitsFor.length > 0 && { waitingFor: waitsFor }) };
 }
 
 function diskFrom(counts: StoreCounts, engine: Engine | undefined, low: readonly string[] = []): Status['disk'] {

@@ -280,6 +280,7 @@ export default {
     }`,
     offlineTodo:
       'Ist das Gerät ausgeschaltet, müssen Sie nichts tun. Änderungen werden synchronisiert, sobald es wieder online ist.',
+    offlineNeededTodo: 'Prüfen Sie, ob Ringleaf auf den Offline-Geräten läuft.',
     badAddress: `{ $count ->
       [one] Keine Verbindung zu einer gespeicherten Adresse
      *[other] Keine Verbindung zu { $count } gespeicherten Adressen

@@ -284,6 +284,7 @@ export const t = translator('findings', {
    *[other] { $names } are offline
   }`,
   offlineTodo: 'If the device is turned off, no action is needed. Changes will sync when it’s back online.',
+  offlineNeededTodo: 'Check that Ringleaf is running on each offline device.',
   badAddress: `{ $count ->
     [one] Can’t connect to a saved address
    *[other] Can’t connect to { $count } saved addresses

@@ -1,0 +1,27 @@
+import { translator } from '../i18n/translator.ts';
+
+export const t = translator('redundancy', {
+  absent: `{ $count ->
+    [one] { $names } has been offline for a long time
+   *[other] { $names } have been offline for a long time
+  }`,
+  absentFor: '{ $name } has been offline for { $days } days.',
+  absentTodo: `{ $count ->
+    [one] Start Ringleaf on that device. If it’s lost or broken, remove it in Team or with “ringleaf remove”.
+   *[other] Start Ringleaf on those devices. If one is lost or broken, remove it in Team or with “ringleaf remove”.
+  }`,
+  complete: 'The other devices have enough copies of all synced data.',
+  short: 'About { $percent }% of the team’s data has fewer copies than it should.',
+  fewest: `{ $count ->
+    [0] Some data may exist only on offline devices.
+    [one] Some data has only one copy left.
+   *[other] At least { $count } copies remain.
+  }`,
+  lowDisk: 'This device needs more free disk space to store extra copies.',
+  waitingFor: `{ $count ->
+    [one] Syncing can’t finish while { $names } is offline. Start Ringleaf on that device, or remove it in Team if it’s lost.
+   *[other] Syncing can’t finish while { $names } are offline. Start Ringleaf on those devices, or remove lost ones in Team.
+  }`,
+  removedLastOwner:
+    'A removed device may have the only copies of some data. Keep its data folder: to recover the data, rejoin with a new invite and restore it.',
+});
