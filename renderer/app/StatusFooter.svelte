@@ -107,6 +107,8 @@
         {/if}
         {#if tone === 'warn'}
           <span class="fine-print warn" role="status" data-testid="status-hint">{t('checkBackup')}</span>
+        {:else if !app.isPhone && app.status?.copies?.isUrgent}
+          <span class="fine-print warn" role="status" data-testid="status-hint">{t('checkDevices')}</span>
         {:else if suggestion !== null}
           <span class="fine-print" data-testid="status-hint">{suggestion}</span>
         {/if}

@@ -2,6 +2,7 @@
   import { writerAt, writerText } from '../../client/writer.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import RevokesWords from '../../status/access/RevokesWords.svelte';
+  import RemovalEffects from '../../status/removal/RemovalEffects.svelte';
   import ConfirmDialog from '../../ui/dialogs/ConfirmDialog.svelte';
   import type { Departure } from './departure.svelte.ts';
   import AffectedDevices from './people/AffectedDevices.svelte';
@@ -16,6 +17,8 @@
   let { departure, team, hasKept }: Props = $props();
 
   const app = getApp();
+  let effects = $state<ReturnType<typeof RemovalEffects>>();
+  const isBlocked = $derived(effects?.isAccepted() === false);
   const departing = $derived.by(() => {
     const { asked } = departure;
     if (asked?.kind === 'person') return asked.group.members;
@@ -44,12 +47,17 @@
     label={words.action}
     variant="danger"
     confirmTestid="confirm-departure"
+    waiting={isBlocked}
     busy={departure.confirmation.isBusy}
     error={departure.confirmation.error}
-    onConfirm={() => departure.confirmation.run()}
+    onConfirm={() => isBlocked || departure.confirmation.run()}
     onClose={() => departure.cancel()}
   >
     {#if departure.asked.kind === 'person'}<AffectedDevices group={departure.asked.group} access="removed" />{/if}
+    {#if departure.asked.kind !== 'leave'}<RemovalEffects
+        bind:this={effects}
+        memberIds={departing.map(({ memberId }) => memberId)}
+      />{/if}
     <RevokesWords memberIds={departing.map(({ memberId }) => memberId)} />
     {#if hasKept && departure.asked.kind === 'leave'}<p data-testid="leave-kept">
         <strong>{t('leaveKept')}</strong>

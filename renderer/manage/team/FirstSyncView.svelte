@@ -9,6 +9,7 @@
   import { getFirstSync } from './first-sync.svelte.ts';
   import AddressForm from '../../status/diagnostics/AddressForm.svelte';
   import FindingList from '../../status/diagnostics/FindingList.svelte';
+  import AwaitedDevices from './AwaitedDevices.svelte';
   import WelcomePage from './WelcomePage.svelte';
   import { getIsolation } from '../../status/copies/isolated.svelte.ts';
   import { t } from './messages.ts';
@@ -47,6 +48,7 @@
         {firstSyncText(firstSync)}
       </p>
     </div>
+    <AwaitedDevices />
   {:else}
     <div class="doctor outlined">
       <h2 class="visually-hidden">{t('connectionHelp')}</h2>

@@ -12,6 +12,7 @@
   import MemberAccess from '../../status/access/MemberAccess.svelte';
   import MemberNotices from '../../status/access/MemberNotices.svelte';
   import DeviceEncryption from '../../status/encryption/DeviceEncryption.svelte';
+  import AdmittedBy from '../../status/removal/AdmittedBy.svelte';
   import Liveness from './Liveness.svelte';
   import { t } from './messages.ts';
 
@@ -100,6 +101,7 @@
         <DeviceEncryption {member} />
         {#if route !== null}<span data-testid="route">{route}</span>{/if}
         {#if member.role === 'founder'}<span>{t('founder')}</span>{/if}
+        <AdmittedBy {member} />
       </div>
     </div>
   {/if}

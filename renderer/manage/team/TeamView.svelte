@@ -13,6 +13,7 @@
   import { Departure } from './departure.svelte.ts';
   import { notify } from '../../ui/feedback/notices.ts';
   import { isForScreen } from '../../context/shortcuts.ts';
+  import AwaitedDevices from './AwaitedDevices.svelte';
   import DepartureDialog from './DepartureDialog.svelte';
   import FileAvailability from './FileAvailability.svelte';
   import FormerMembers from './FormerMembers.svelte';
@@ -125,6 +126,7 @@
   <LevelNotices />
   {#if !isOut}<SharedMachine />{/if}
   <div class="absent"><AbsentDevices /></div>
+  <div class="absent"><AwaitedDevices /></div>
   {#if members.length > 1 && !isOut}<FileAvailability />{/if}
   {#if app.members.length === 0}
     <Unanswered

@@ -1,5 +1,7 @@
 <script lang="ts">
   /** The team's other devices in the status panel, the offline ones first. */
+  import { describeCopies } from '../../../main/shared/copies-text.ts';
+  import { translated } from '../../../main/shared/phrases.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import Button from '../../ui/controls/Button.svelte';
   import { formatDuration } from '../../ui/format/durations.ts';
@@ -22,6 +24,11 @@
   );
   const notice = $derived(offlineNotice(offlineDevices.mayHaveNewer.map((member) => app.nameOf(member))));
   let showsAll = $state(false);
+
+  function showTeam(): void {
+    close();
+    app.router.go({ screen: 'team' });
+  }
 
   function showHelp(): void {
     close();
@@ -50,6 +57,14 @@
     </Button>
   {/if}
   {#if notice !== ''}<p class="status-row fine-print" data-testid="may-have-newer">{notice}</p>{/if}
+  {#if !app.isPhone && app.status?.copies && app.status.team}
+    <div class="status-row" data-testid="missing-copies">
+      <p class="fine-print">
+        {describeCopies(app.status.copies, app.status.team.partitions).map(translated).join(' ')}
+      </p>
+      <Button variant="ghost" onclick={showTeam}>{t('reviewDevices')}</Button>
+    </div>
+  {/if}
   {#if isolation.isIsolated && !app.isPhone}
     <div class="status-row" data-testid="nobody-reached">
       <p class="fine-print">{t('shouldBeHere')}</p>

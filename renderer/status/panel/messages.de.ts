@@ -9,6 +9,7 @@ export default {
     awayFor: 'Offline ({ $span })',
     shouldBeHere: 'Keine Verbindung zu einem Gerät?',
     findOutWhy: 'Verbindungshilfe',
+    reviewDevices: 'Geräte prüfen',
     showAll: 'Alle { $count } anzeigen',
     showFewer: 'Weniger anzeigen',
     recent: 'Letzte Vorgänge',

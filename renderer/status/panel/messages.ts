@@ -7,6 +7,7 @@ export const t = translator('statusPanel', {
   awayFor: 'Offline for { $span }',
   shouldBeHere: 'Can’t connect to a device?',
   findOutWhy: 'Connection help',
+  reviewDevices: 'Review devices',
   showAll: 'Show all { $count }',
   showFewer: 'Show fewer',
   recent: 'Recent jobs',

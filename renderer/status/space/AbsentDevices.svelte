@@ -1,27 +1,31 @@
 <script lang="ts">
-  /** Names the devices whose long absence keeps deleted data on every disk, and offers to remove them. */
+  /** Names the long absent devices, says which copies are missing, and offers to remove the devices. */
+  import { describeCopies } from '../../../main/shared/copies-text.ts';
+  import { translated } from '../../../main/shared/phrases.ts';
   import { action } from '../../client/action.svelte.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import Banner from '../../ui/feedback/Banner.svelte';
   import Button from '../../ui/controls/Button.svelte';
   import ConfirmDialog from '../../ui/dialogs/ConfirmDialog.svelte';
   import { notify } from '../../ui/feedback/notices.ts';
+  import RemovalEffects from '../removal/RemovalEffects.svelte';
   import { t } from './messages.ts';
 
   /** The longest absences come first. More rows would displace the page. */
   const SHOWN_MAX = 3;
-  /** This many devices can be all owners of a file's part. */
-  const PART_OWNERS = 3;
 
   const app = getApp();
   const isShown = $derived(!app.isPhone && app.status?.membership?.status !== 'removed');
+  const copies = $derived(isShown ? app.status?.copies : undefined);
   const absent = $derived(
-    (isShown ? (app.status?.reaping.absent ?? []) : []).map(({ member, days }) => {
+    (copies?.absent ?? []).map(({ member, days }) => {
       // Several devices may have the same name.
       const [device, { person }] = [app.nameOf(member), app.writerOf(member)];
       return { member, days, name: person === null ? device : `${device} (${person})` };
     }),
   );
+  let effects = $state<ReturnType<typeof RemovalEffects>>();
+  const isBlocked = $derived(effects?.isAccepted() === false);
   let chosen = $state<string | null>(null);
   /** The dialog closes if the device returns meanwhile. */
   const asked = $derived(absent.find(({ member }) => member === chosen));
@@ -40,8 +44,8 @@
   }
 </script>
 
-{#if absent.length > 0}
-  <Banner tone="warn" testid="absent-devices">
+{#if copies !== undefined && app.status?.team}
+  <Banner tone={copies.isUrgent ? 'warn' : 'neutral'} testid="absent-devices">
     <div class="stack-s">
       {#each absent.slice(0, SHOWN_MAX) as { member, name, days } (member)}
         <div class="device inline-s" data-testid="absent-device">
@@ -59,6 +63,7 @@
       {/each}
       <p>
         {#if absent.length > SHOWN_MAX}{t('absentMore', { count: absent.length - SHOWN_MAX })}{/if}
+        {describeCopies(copies, app.status.team.partitions).map(translated).join(' ')}
         {t('absentAdvice', { count: absent.length })}
         {#if !app.isAdmin}{t('absentAskAdmin')}{/if}
       </p>
@@ -74,12 +79,13 @@
     variant="danger"
     prefersCancel
     confirmTestid="confirm-remove-absent"
+    waiting={isBlocked}
     busy={removal.isBusy}
     error={removal.error}
-    onConfirm={() => removal.run()}
+    onConfirm={() => isBlocked || removal.run()}
     onClose={() => (chosen = null)}
   >
-    {#if absent.length >= PART_OWNERS}<p><strong>{t('removeAbsentRisk')}</strong></p>{/if}
+    <RemovalEffects bind:this={effects} memberIds={[asked.member]} />
   </ConfirmDialog>
 {/if}
 

@@ -65,8 +65,6 @@ export default {
     removeAbsentTitle: '{ $name } entfernen?',
     removeAbsentText:
       'Das Gerät verliert den Zugriff auf das Team und wird nicht mehr synchronisiert. Das lässt sich nicht rückgängig machen. Für einen erneuten Beitritt braucht es eine neue Einladung. Nicht synchronisierte Änderungen bleiben bis dahin auf dem Gerät.',
-    removeAbsentRisk:
-      'Manche Dateien liegen vielleicht nur auf den Offline-Geräten. Starten Sie dort möglichst zuerst Ringleaf.',
     removeAbsentConfirm: 'Entfernen',
     emptyingProgress: `{ $count ->
       [0] Bis zu { $size } aus dem geleerten Papierkorb werden gerade freigegeben.

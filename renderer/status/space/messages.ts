@@ -62,8 +62,6 @@ export const t = translator('space', {
   removeAbsentTitle: 'Remove { $name }?',
   removeAbsentText:
     'This device will lose access to the team and stop syncing. This can’t be undone, and it will need a new invite to rejoin. Until then, any unsynced changes stay on the device.',
-  removeAbsentRisk:
-    'The offline devices may have the only copies of some files. If possible, start Ringleaf on them first.',
   removeAbsentConfirm: 'Remove',
   emptyingProgress: `{ $count ->
     [0] Freeing up to { $size } from the Trash…

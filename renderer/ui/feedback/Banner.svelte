@@ -3,7 +3,7 @@
   import type { Snippet } from 'svelte';
 
   interface Props {
-    tone: 'info' | 'warn' | 'danger' | 'conflict';
+    tone: 'neutral' | 'info' | 'warn' | 'danger' | 'conflict';
     icon?: Snippet;
     actions?: Snippet;
     testid?: string;
@@ -14,8 +14,8 @@
 
 <div class={['banner inline', tone]} role={tone === 'danger' ? 'alert' : 'status'} data-testid={testid}>
   <span class="icon" aria-hidden="true">
-    {#if icon}{@render icon()}{:else if tone === 'info'}<Info />{:else if tone === 'danger'}<Unplug
-      />{:else}<TriangleAlert />{/if}
+    {#if icon}{@render icon()}{:else if tone === 'info' || tone === 'neutral'}<Info
+      />{:else if tone === 'danger'}<Unplug />{:else}<TriangleAlert />{/if}
   </span>
   <div class="text">{@render children()}</div>
   {#if actions}<div class="actions">{@render actions()}</div>{/if}
@@ -29,6 +29,10 @@
     background: var(--ground);
     color: var(--text);
     font-size: var(--size-s);
+  }
+  .neutral {
+    --ink: var(--text-muted);
+    --ground: var(--bg-sunken);
   }
   .warn {
     --ink: var(--warn);
