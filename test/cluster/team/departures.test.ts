@@ -80,7 +80,7 @@ describe('leaving', TIMEOUT, () => {
       // On a busy machine the handoff outlasts the command, and continues in the background.
       assert.match(
         `${left.code} ${left.out}${left.err}`,
-        /^0 left; .*store\.left-1\n$|^4 leaving: .* goes on by itself\n$/,
+        /^0 left; .*store\.left-1\n$|^4 leaving: .* goes on by itself\n(ringleaf: waiting for .*\n)?$/,
       );
       await until(
         'it has left',
