@@ -3,6 +3,12 @@ import { partsWith } from '../../../main/server/member/parts.ts';
 import { start } from '../../../main/server/member/start.ts';
 import { DEFAULT_CONFIG } from '../../../p2p/index.ts';
 
-const HASTE = { dayMs: 1, reapIntervalMs: 500, reapQuietMs: 1_000, exchangeIntervalMs: 2_000 };
+const HASTE = {
+  dayMs: 1,
+  reapIntervalMs: 500,
+  reapQuietMs: 1_000,
+  exchangeIntervalMs: 2_000,
+  standbyIntervalMs: 1_000,
+};
 
 process.exit(await start(process.argv.slice(3), process.env, partsWith({ ...DEFAULT_CONFIG, ...HASTE })));
