@@ -1,5 +1,4 @@
 /** The content of a simulated disk, for backups and cloned folders. */
-import { compareText } from '../../../p2p/bytes/text-order.ts';
 import type { VersionMark } from '../../../p2p/causality/retention.ts';
 import type { KeySummary, StoredHint } from '../../../p2p/ports.ts';
 import type { KeyRef, MemberId } from '../../../p2p/types.ts';
@@ -46,15 +45,4 @@ export interface DiskImage {
 export function refill<K, V>(map: Map<K, V>, values: ReadonlyMap<K, V> | undefined): void {
   map.clear();
   for (const [key, value] of values ?? []) map.set(key, value);
-}
-
-/** Returns the rows after `afterId`, in id order. */
-export function pageOf<T>(
-  rows: ReadonlyMap<string, T>,
-  { afterId, limit }: { readonly afterId: string | undefined; readonly limit: number },
-): readonly T[] {
-  const after = [...rows]
-    .filter(([id]) => afterId === undefined || compareText(id, afterId) > 0)
-    .sort(([a], [b]) => compareText(a, b));
-  return after.slice(0, limit).map(([, row]) => row);
 }

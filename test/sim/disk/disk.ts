@@ -26,6 +26,7 @@ import type { DiskFlaws } from './disk-flaws.ts';
 import { answerFrom, hintBytesOf, rowsIn } from './disk-answers.ts';
 import { EarlierStates } from './disk-earlier.ts';
 import { DiskLeaves } from './disk-leaves.ts';
+import { PagedMap } from './paged-map.ts';
 import type { SimOptions } from '../plans/options.ts';
 import type { EventQueue } from '../world/queue.ts';
 import type { SeededRandom } from '../world/random.ts';
@@ -78,10 +79,10 @@ export class Disk {
   readonly #leaves = new DiskLeaves();
   readonly #earlier = new EarlierStates();
   readonly #firstLeaves = new Map<number, readonly BucketLeaves[]>();
-  readonly #versions = new Map<string, KeptHistory>();
+  readonly #versions = new PagedMap<KeptHistory>();
   /** How often versions were dropped, per key. */
   readonly #thinned = new Map<string, number>();
-  readonly #deletions = new Map<string, Deleted>();
+  readonly #deletions = new PagedMap<Deleted>();
   readonly #meta = new Map<string, Uint8Array>();
   #waiting: Waiting[] = [];
   #lastSyncMs = 0;
