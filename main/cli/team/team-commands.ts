@@ -105,6 +105,7 @@ export async function status(call: Invocation): Promise<ExitCode> {
         ['last scrub', now.disk.scrub.last],
         ['damaged records', now.disk.scrub.refused],
         ['deletions to forget', deletionsText(now.reaping)],
+        ...tombstoneRows(now.reaping),
         ['read only', now.disk.readOnly],
         ['quarantine', now.quarantine],
         ['disk encryption', now.disk.encryption?.state],
@@ -267,6 +268,13 @@ function sharesTable({ owners, tokensPerMember }: Result<'ring'>, all: readonly 
     return owned.length === 0 ? [] : [[name, machine, virtualNodes, first.length, owned.length]];
   });
   return formatTerminalTable(['name', 'machine', 'virtual nodes', 'first copies', 'all copies'], rows);
+}
+
+/** Only a terminal shows this row, because scripts rely on the piped ones. */
+function tombstoneRows({ tombstones }: Status['reaping']): readonly (readonly [string, string])[] {
+  if (!process.stdout.isTTY || tombstones === undefined || tombstones.count === 0) return [];
+  const days = tombstones.oldestAgeMs / 86_400_000;
+  return [['tombstones', `${tombstones.count}, the oldest ${days.toFixed(1)} days old`]];
 }
 
 function deletionsText({ waiting, reaped, blockedBy }: Status['reaping']): string {

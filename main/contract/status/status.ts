@@ -180,6 +180,8 @@ export interface Reaping {
   readonly reaped: number;
   /** Ids of the members that are offline or did not agree at the last attempt. */
   readonly blockedBy: readonly string[];
+  /** All tombstones on this device as of its last scan, and the age of the oldest, or 0. Absent before the first scan. */
+  readonly tombstones?: { readonly count: number; readonly oldestAgeMs: number };
   /** The devices that nobody has seen for 30 days or more, if any. Deleted data stays until they return or are removed. */
   readonly absent?: readonly { readonly member: string; readonly name: string; readonly days: number }[];
 }

@@ -253,6 +253,13 @@ function gauges(registers: Registry[], source: MetricsSource): void {
     Number(source.diskState === 'hung'),
   );
   gauge('disk_slow', '1 while writes repeatedly take over 2 s.', () => Number(source.diskState === 'slow'));
+  const tombstones = () => source.engine()?.reaping().tombstones;
+  gauge('tombstones', 'Tombstones on this device at the last scan.', () => tombstones()?.count ?? 0);
+  gauge(
+    'tombstone_oldest_age_seconds',
+    'Age of the oldest tombstone at the last scan.',
+    () => (tombstones()?.oldestAgeMs ?? 0) / 1_000,
+  );
   gauge(
     'deletions_waiting',
     'Deletions old enough to be forgotten that this device is to see to.',

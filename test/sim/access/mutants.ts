@@ -66,7 +66,7 @@ function neverFetches(node: Node): void {
 
 /** Defect: a collection waits for readers. */
 function waitsForReaders({ tombstoneCollector, core }: Node): void {
-  tombstoneCollector.others = () => core.team.others();
+  tombstoneCollector.rounds.others = () => core.team.others();
 }
 
 /** Defect: a reader raises its epoch without dropping the keys that the team has collected. */

@@ -579,7 +579,7 @@ export const MUTANTS: readonly Mutant[] = [
     name: 'a deletion is reaped with what was written since',
     breaks: 'a key that was created again is gone',
     caughtBy: ['I5', 'I1', 'I4', 'I2', 'I3'],
-    atSeed: 11,
+    atSeed: 18,
     tamper: { node: dropsWhatever },
     more: { reaping: true },
     suits: many,

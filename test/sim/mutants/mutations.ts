@@ -5,6 +5,7 @@ import { clockHash, decodeObject, decodeSibling, encodeObject } from '../../../p
 import type { KeyObject } from '../../../p2p/causality/sibling.ts';
 import { OWNERSHIP_ROW } from '../../../p2p/handoff/partition-fetcher.ts';
 import type { Effect, Event } from '../../../p2p/kernel/events.ts';
+import { wait } from '../../../p2p/kernel/task.ts';
 import type { SafetySnapshot } from '../../../p2p/handoff/safety.ts';
 import type { Node } from '../../../p2p/node/node.ts';
 import type { Copy } from '../../../p2p/types.ts';
@@ -273,16 +274,14 @@ export function swallowsWrites({ core }: Node): void {
 /** Defect: deletes tombstones without the votes or epoch signatures of offline members. */
 export function asksOnlyThoseWhoAreHere({ core, tombstoneCollector }: Node): void {
   const { proofs } = core.fencing.epoch;
-  tombstoneCollector.others = () => core.team.alivePeers();
+  tombstoneCollector.rounds.others = () => core.team.alivePeers();
   proofs.coverTeam = (epoch) => core.team.alivePeers().every((member) => proofs.epochOf(member) >= epoch);
 }
 
 /** Defect: deletes tombstones after one vote, skipping the seal phase, recheck and quiet period. */
 export function sealsNothing({ core, tombstoneCollector, votes }: Node): void {
   Object.assign(core.kernel.config, { reapQuietMs: 0 });
-  const askAll = tombstoneCollector.askAll.bind(tombstoneCollector);
-  tombstoneCollector.askAll = (phase, epoch, keys, done) =>
-    phase === 'seal' ? done(keys) : askAll(phase, epoch, keys, done);
+  tombstoneCollector.rounds.seal = (held) => wait((done) => done(held));
   votes.mayGo = ({ isHeld }) => isHeld;
 }
 

@@ -6,6 +6,7 @@ import { memberListHash } from '../../../p2p/tombstones/collection-votes.ts';
 import type { KeyRef } from '../../../p2p/types.ts';
 import type { LabOptions } from '../world/lab.ts';
 import { Lab, PARTITIONS } from '../world/lab.ts';
+import { tombstoneBatch } from './tombstone-batch.ts';
 
 export const DAY_MS = 86_400_000;
 /** Test days pass instantly, so each member's trusted date must be allowed to advance by a whole day at once. */
@@ -72,6 +73,31 @@ export class ReapingLab extends Lab {
       return consent;
     };
     return { core, epoch, ask };
+  }
+
+  /** Stores the same tombstones on every disk, as if the keys had been deleted `days` ago. */
+  seedTombstones(keys: readonly string[], days: number): void {
+    const batch = tombstoneBatch(keys.map(refOf), this.core('ada').kernel.now.wallMs - days * DAY_MS);
+    let pending = this.members.size;
+    for (const { disk } of this.members.values()) disk.commit(batch, () => (pending -= 1));
+    this.until('the tombstones are stored', () => pending === 0);
+  }
+
+  /** Returns keys that `name` proposes, in the order of a scan. */
+  keysOf(name: string, count: number, prefix = 'k'): readonly string[] {
+    const keys: string[] = [];
+    for (let index = 100_000; keys.length < count; index += 1)
+      if (this.primaries(refOf(prefix + index))[0] === name) keys.push(prefix + index);
+    return keys;
+  }
+
+  snapshot(name: string) {
+    return this.member(name).node?.tombstoneCollector.snapshot() ?? assert.fail(`${name} does not run`);
+  }
+
+  progress(name: string) {
+    const { waiting, reaped, blockedBy } = this.snapshot(name);
+    return { waiting, reaped, blockedBy };
   }
 
   reaping() {

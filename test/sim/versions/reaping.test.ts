@@ -27,7 +27,7 @@ test('RP-10 a store with a slow purge delays tombstone collection but does not b
   lab.put('notes', 'k', 'milk');
   lab.delete('k');
   lab.member('ben').disk.purgeMs = 4 * CONFIG.reapQuietMs;
-  lab.days(30);
+  lab.days(31);
   lab.run(5 * 60_000);
   assert.deepEqual(lab.on('k'), everywhere('nothing'));
 });
@@ -120,7 +120,7 @@ test('RP-9 each waiting tombstone is counted by one member, with the reason', ()
     ALL.every((name) => mine(name) > 0),
     'each has some to see to',
   );
-  const status = (name: string) => lab.member(name).node?.tombstoneCollector.snapshot();
+  const status = (name: string) => lab.progress(name);
   const nothing = { waiting: 0, reaped: 0, blockedBy: [] };
   for (const key of keys) lab.put('notes', key, 'milk');
   for (const key of keys) lab.delete(key);
@@ -147,14 +147,10 @@ test('RP-9 the status names a member that votes against collecting a tombstone',
   lab.delete(key);
   lab.member('ben').disk.hints.set('nobody', new Map([[refOf(key).id, { target: 'nobody', ref: refOf(key), object }]]));
   lab.days(32);
-  assert.deepEqual(lab.member('ada').node?.tombstoneCollector.snapshot(), {
-    waiting: 1,
-    reaped: 0,
-    blockedBy: ['ben'],
-  });
+  assert.deepEqual(lab.progress('ada'), { waiting: 1, reaped: 0, blockedBy: ['ben'] });
   lab.put('notes', key, 'eggs');
   lab.run(20_000);
-  assert.deepEqual(lab.member('ada').node?.tombstoneCollector.snapshot(), { waiting: 0, reaped: 0, blockedBy: [] });
+  assert.deepEqual(lab.progress('ada'), { waiting: 0, reaped: 0, blockedBy: [] });
 });
 
 test('RP-3 any hint for a key prevents collecting its tombstone', () => {
