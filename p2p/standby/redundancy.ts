@@ -1,4 +1,5 @@
 /** Counts the copies that remain while members are long absent. The count reads no keys. */
+import type { PartitionFetcher } from '../handoff/partition-fetcher.ts';
 import { allPartitions } from '../handoff/store-check.ts';
 import type { TeamState } from '../membership/team-state.ts';
 import { type Scope, toCopiesSetting } from '../ring/scope.ts';
@@ -46,8 +47,16 @@ export function countCopies(team: TeamState, scope: Scope, hasCopy: HasCopy): Cl
   return { n, wanted, short: counts.filter((count) => count < wanted).length, fewest: Math.min(wanted, ...counts) };
 }
 
-/** Counts the partitions of these members in which every other owner is long absent or lacks the data, for some `n`. */
-export function countLastOwned(team: TeamState, members: readonly MemberId[], hasCopy: HasCopy): number {
+/**
+ * Counts the partitions of these members in which every other owner is long absent or lacks the data, for some `n`.
+ * Before an absence is long, only this member's own transfers show that the new owners lack the data.
+ */
+export function countLastOwned(
+  team: TeamState,
+  members: readonly MemberId[],
+  hasCopy: HasCopy,
+  fetcher: Pick<PartitionFetcher, 'remainingSources'>,
+): number {
   const { placement, keepers } = team;
   const isLastOwned = (partition: PartitionId, scope: Scope): boolean => {
     const n = toCopiesSetting(scope);
@@ -58,6 +67,12 @@ export function countLastOwned(team: TeamState, members: readonly MemberId[], ha
       (!keepers.areNeeded(partition, n) || hasCopy(owner, partition, scope.n));
     return !primaries.some(remains) && primaries.some((owner) => members.includes(owner));
   };
+  const areLast = (sources: readonly MemberId[]): boolean =>
+    sources.some((source) => members.includes(source)) &&
+    sources.every((source) => members.includes(source) || keepers.absent.has(source));
   const scopes = team.classes();
-  return allPartitions(team).filter((partition) => scopes.some((scope) => isLastOwned(partition, scope))).length;
+  return allPartitions(team).filter(
+    (partition) =>
+      scopes.some((scope) => isLastOwned(partition, scope)) || fetcher.remainingSources(partition).some(areLast),
+  ).length;
 }

@@ -88,7 +88,7 @@ export class Standby {
   }
 
   lastOwned(members: readonly MemberId[]): number {
-    return countLastOwned(this.#team, members, this.#hasCopy);
+    return countLastOwned(this.#team, members, this.#hasCopy, this.#parts.fetcher);
   }
 
   /** Answers a request for the roots of `PULLS_BUCKET`. */
@@ -221,6 +221,11 @@ export class Standby {
       bytesEqual(team.placementHash(), view) &&
       this.#pauseReason() === undefined;
     const wanted = found.filter(({ partition }) => this.shouldPull(partition, n));
+    const isPulled = ({ partition, root }: PeerCopy): boolean => this.#pulledRoots.get(partition)?.get(source) === root;
+    // A pause can last for months, in which the copy falls behind.
+    if (this.#pauseReason() !== undefined)
+      for (const copy of wanted)
+        if (copy.isWhole && !isPulled(copy)) this.copies.set(team.self, copy.partition, n, false);
     const withHistory = new Set<PartitionId>();
     for (const { partition, isWhole } of wanted) {
       const isFirst = isWhole && this.copies.isWhole(team.self, partition, n) !== true;
@@ -234,7 +239,7 @@ export class Standby {
     };
     const changed = new Map<PartitionId, PeerCopy>();
     for (const copy of wanted) {
-      if (this.#pulledRoots.get(copy.partition)?.get(source) === copy.root) complete(copy);
+      if (isPulled(copy)) complete(copy);
       else changed.set(copy.partition, copy);
     }
     const { partitions, repaired } = yield* this.#parts.exchange.sync({

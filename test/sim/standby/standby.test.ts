@@ -221,6 +221,30 @@ test('SB-8 the last owner of a partition stays so while its successors are empty
   assert.equal(standby.lastOwned(dead.slice(1)), shared);
 });
 
+test('SB-8 the last source of a transfer is a last owner before it is long absent', () => {
+  const office = new Office();
+  const { standby } = office.member('ada').node!;
+  const dead = [...office.keys.values()].map((ref) => office.primaries(ref)).find((owners) => !owners.includes('ada'))!;
+  const shared = standby.lastOwned(dead);
+  office.kill(...dead);
+  for (const member of dead.slice(0, 2)) office.ask('ada', { kind: 'remove-member', member });
+  office.pass(0);
+  assert.ok(shared > 0 && standby.lastOwned(dead.slice(2)) >= shared);
+});
+
+test('SB-8 a paused standby stops counting once it misses a write', () => {
+  const office = withoutEve();
+  const { ref, owners, standby } = keyOfEve(office);
+  const shortWith = (bytes: number): number | undefined => {
+    office.member(standby).feed({ kind: 'free-space', bytes });
+    office.pass(0);
+    return office.snapshot(owners[0]!).classes[0]?.short;
+  };
+  assert.equal(shortWith(2 * GIB - 1), 0);
+  overwrite(office, ref, owners[0]!, 'third');
+  assert.deepEqual([shortWith(2 * GIB - 1), shortWith(3 * GIB)], [1, 0]);
+});
+
 test('SB-8 the count survives a restart while all peers are offline', () => {
   const office = withoutEve();
   office.kill(...FIVE);
