@@ -55,7 +55,7 @@ export function countLastOwned(
   team: TeamState,
   members: readonly MemberId[],
   hasCopy: HasCopy,
-  fetcher: Pick<PartitionFetcher, 'remainingSources'>,
+  fetcher: Pick<PartitionFetcher, 'undelivered'>,
 ): number {
   const { placement, keepers } = team;
   const isLastOwned = (partition: PartitionId, scope: Scope): boolean => {
@@ -70,9 +70,11 @@ export function countLastOwned(
   const areLast = (sources: readonly MemberId[]): boolean =>
     sources.some((source) => members.includes(source)) &&
     sources.every((source) => members.includes(source) || keepers.absent.has(source));
+  const stranded = new Set(
+    fetcher.undelivered().flatMap(({ partition, sources }) => (areLast(sources) ? [partition] : [])),
+  );
   const scopes = team.classes();
   return allPartitions(team).filter(
-    (partition) =>
-      scopes.some((scope) => isLastOwned(partition, scope)) || fetcher.remainingSources(partition).some(areLast),
+    (partition) => scopes.some((scope) => isLastOwned(partition, scope)) || stranded.has(partition),
   ).length;
 }
