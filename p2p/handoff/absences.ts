@@ -161,7 +161,8 @@ export class Absences {
       this.#seeOnline();
       // A device that reaches none of several peers may be the absent one itself.
       if (peers.length > 0 || members.length <= 1) this.#checkedAt = this.#kernel.calendar.earliestMs;
-      if (reports.size > 1 || this.#team.peers().length <= 1)
+      const expected = this.#team.peers().filter((peer) => !this.#team.keepers.absent.has(peer));
+      if (reports.size > 1 || expected.length <= 1)
         this.#setLongAbsent(this.#offline().filter((member) => this.#isOverdue(member)));
       this.save();
       this.onChecked();

@@ -43,6 +43,17 @@ function read(device: Device, name: typeof DRAFT) {
   );
 }
 
+/** A page may be shorter than its limit. */
+async function keysAt(device: Device): Promise<string[]> {
+  let page = await device.call('keys', { bucket });
+  const rows = [...page.keys];
+  for (let pages = 0; page.next !== undefined && pages < KEYS.length; pages += 1) {
+    page = await device.call('keys', { bucket, after: page.next });
+    rows.push(...page.keys);
+  }
+  return rows.map(({ key }) => key);
+}
+
 async function historyAt(device: Device) {
   const { versions } = await orWithoutQuorum(
     () => device.call('history', DRAFT),
@@ -114,11 +125,7 @@ async function office(t: TestContext) {
   async function expectToOpen(device: Device): Promise<void> {
     for (const name of records) assert.deepEqual(valuesOf((await read(device, name)).siblings), [name.key]);
     assert.equal((await read(device, FILE)).siblings.length, 1);
-    const { keys } = await device.call('keys', { bucket });
-    assert.deepEqual(
-      keys.map(({ key }) => key),
-      [...KEYS, FILE.key].sort(),
-    );
+    assert.deepEqual(await keysAt(device), [...KEYS, FILE.key].sort());
     assert.deepEqual(await historyAt(device), ['second', 'first']);
     assert.ok(bytes.equals(await team.run(buffer(sessionOf(device).files.read(manifest)))));
   }
@@ -251,6 +258,16 @@ test('an absence is a note after a week, and a warning after 30 days', TIMEOUT, 
   assert.match(await ada.member.backend.metrics.text(), /^ringleaf_ready 1$/m);
   assert.equal((await ada.call('removeMember', { member })).warning, undefined);
   assert.equal(await copiesAt(ada), undefined);
+});
+
+test('the last of three devices reports that one copy is left', TIMEOUT, async (t) => {
+  const { team, ada, ben, cleo } = await formTeam(t, ['ada', 'ben', 'cleo'], { partitions: PARTITIONS });
+  await cleo.crash();
+  await skipDays(team, 8);
+  await inHours(team, async () => assert.equal((await copiesAt(ada))?.fewest, 2));
+  await ben.crash();
+  await skipDays(team, 8);
+  await inHours(team, async () => assert.partialDeepStrictEqual(await copiesAt(ada), { fewest: 1, isUrgent: true }));
 });
 
 // @tier quick
