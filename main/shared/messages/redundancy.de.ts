@@ -13,7 +13,7 @@ export default {
      *[other] Starten Sie Ringleaf auf den Geräten. Entfernen Sie verlorene oder defekte unter „Team“ oder mit „ringleaf remove“.
     }`,
     complete: 'Die anderen Geräte haben genug Kopien aller synchronisierten Daten.',
-    short: 'Etwa { $percent } % der Teamdaten haben weniger Kopien als vorgesehen.',
+    short: 'Bis zu { $percent } % der Teamdaten haben weniger Kopien als vorgesehen.',
     fewest: `{ $count ->
       [0] Manche Daten liegen vielleicht nur auf Offline-Geräten.
       [one] Von manchen Daten gibt es nur noch eine Kopie.

@@ -11,7 +11,7 @@ export const t = translator('redundancy', {
    *[other] Start Ringleaf on those devices. If one is lost or broken, remove it in Team or with “ringleaf remove”.
   }`,
   complete: 'The other devices have enough copies of all synced data.',
-  short: 'About { $percent }% of the team’s data has fewer copies than it should.',
+  short: 'Up to { $percent }% of the team’s data has fewer copies than it should.',
   fewest: `{ $count ->
     [0] Some data may exist only on offline devices.
     [one] Some data has only one copy left.

@@ -25,7 +25,8 @@
   }
 </script>
 
-{#if risk.value !== null && risk.value.partitions > 0}
+<!-- If the check fails, the user can still accept the risk. -->
+{#if risk.value === null ? risk.error !== null : risk.value.partitions > 0}
   <Banner tone="warn" testid="last-owner">{t('lastOwner', { count: memberIds.length })}</Banner>
   <label class="inline-s"><input type="checkbox" bind:checked={acceptsLoss} />{t('acceptLoss')}</label>
 {/if}

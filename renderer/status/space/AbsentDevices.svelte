@@ -16,9 +16,9 @@
 
   const app = getApp();
   const isShown = $derived(!app.isPhone && app.status?.membership?.status !== 'removed');
-  const copies = $derived(isShown ? app.status?.copies : undefined);
+  const copies = $derived(app.status?.copies);
   const absent = $derived(
-    (copies?.absent ?? []).map(({ member, days }) => {
+    (isShown ? (copies?.absent ?? app.status?.reaping.absent ?? []) : []).map(({ member, days }) => {
       // Several devices may have the same name.
       const [device, { person }] = [app.nameOf(member), app.writerOf(member)];
       return { member, days, name: person === null ? device : `${device} (${person})` };
@@ -44,8 +44,8 @@
   }
 </script>
 
-{#if copies !== undefined && app.status?.team}
-  <Banner tone={copies.isUrgent ? 'warn' : 'neutral'} testid="absent-devices">
+{#if absent.length > 0 && app.status?.team}
+  <Banner tone={copies?.isUrgent === false ? 'neutral' : 'warn'} testid="absent-devices">
     <div class="stack-s">
       {#each absent.slice(0, SHOWN_MAX) as { member, name, days } (member)}
         <div class="device inline-s" data-testid="absent-device">
@@ -63,7 +63,7 @@
       {/each}
       <p>
         {#if absent.length > SHOWN_MAX}{t('absentMore', { count: absent.length - SHOWN_MAX })}{/if}
-        {describeCopies(copies, app.status.team.partitions).map(translated).join(' ')}
+        {#if copies}{describeCopies(copies, app.status.team.partitions).map(translated).join(' ')}{/if}
         {t('absentAdvice', { count: absent.length })}
         {#if !app.isAdmin}{t('absentAskAdmin')}{/if}
       </p>

@@ -36,7 +36,8 @@
     width: 1rem;
     height: 1rem;
   }
-  .button:disabled {
+  .button:disabled,
+  .danger[aria-disabled='true'] {
     opacity: 0.55;
     cursor: default;
   }
