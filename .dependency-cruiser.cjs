@@ -55,7 +55,7 @@ const MOVES_API = [
   // The parts of backups, counts, expiry and the Trash that decode marks.
   'moves/(backups/(backed-up|copies)|record/counted|deleted/(expired|deleted-records))',
   // The sides of a conflict, and the marks for a patch of its undisputed fields.
-  'moves/disputes/dispute',
+  'moves/disputes/(dispute|patch-marks)',
   'folder-moves/(entries|folder-moves|forwarder|routes|targets)',
   // The steps of a write and the background work, which the member starts.
   'moves/(record/births|lookup/departures|late/late-deletions)',

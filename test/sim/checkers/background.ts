@@ -6,7 +6,7 @@
 import { bytesEqual } from '../../../p2p/bytes/bytes.ts';
 import { keyRef } from '../../../p2p/ring/position.ts';
 import type { KeyRef } from '../../../p2p/types.ts';
-import type { Run } from '../run-plan.ts';
+import type { HealedRun } from './healed-run.ts';
 import type { SimMember } from '../world/member.ts';
 import type { Simulator } from '../world/simulator.ts';
 
@@ -19,7 +19,7 @@ const IDLE_ROUNDS = 2;
  * One member misses writes, and its hints are lost. It returns while half of those keys are overwritten steadily. The
  * other half can then reach it only by repair.
  */
-export function checkBackgroundWork(run: Run): void {
+export function checkBackgroundWork(run: HealedRun): void {
   const { sim } = run;
   if (sim.members.size < 2) return;
   const [cold, hot] = [keysOf(sim, 'cold'), keysOf(sim, 'hot')];
@@ -43,7 +43,7 @@ export function checkBackgroundWork(run: Run): void {
 }
 
 /** Every copy that is surplus now must go. A write that is slow may leave a new one on a fallback. */
-export function checkSurplusGoes(run: Run): void {
+export function checkSurplusGoes(run: HealedRun): void {
   let left = run.sim
     .running()
     .filter(({ access }) => access !== 'reader')
@@ -58,7 +58,7 @@ export function checkSurplusGoes(run: Run): void {
 }
 
 /** The scrub and the sweeps use other queries than the ones counted here. */
-function checkIdle(run: Run, writer: Writer): void {
+function checkIdle(run: HealedRun, writer: Writer): void {
   const { members, queue, options } = run.sim;
   let last = { scans: 0, atMs: queue.nowMs };
   run.waitUntil('B3', () => {
@@ -109,10 +109,10 @@ function neighbourOf({ options }: Simulator, { bucket, key, partition, leaf }: K
 /** Writes through the run's clients, so that the other checkers apply. Each write replaces the key's last one. */
 class Writer {
   pending = 0;
-  readonly #run: Run;
+  readonly #run: HealedRun;
   #writes = 0;
 
-  constructor(run: Run) {
+  constructor(run: HealedRun) {
     this.#run = run;
   }
 

@@ -3,7 +3,7 @@ import { covers } from '../../../p2p/causality/causal-context.ts';
 import { liveSiblings } from '../../../p2p/causality/key-object.ts';
 import type { Dot, KeyRef } from '../../../p2p/types.ts';
 import { NAMES } from '../plans/options.ts';
-import type { Run } from '../run-plan.ts';
+import type { HealedRun } from './healed-run.ts';
 import type { SimMember } from '../world/member.ts';
 import type { Simulator } from '../world/simulator.ts';
 import { decoded } from './decoded.ts';
@@ -18,7 +18,7 @@ interface Expected {
   readonly dots: readonly Dot[];
 }
 
-export function checkDeaths(run: Run): void {
+export function checkDeaths(run: HealedRun): void {
   const { sim } = run;
   const random = sim.random.fork('deaths');
   run.agree(sim.queue.nowMs, 'before the deaths: ');
@@ -39,7 +39,7 @@ export function checkDeaths(run: Run): void {
   }
 }
 
-function expectedKeys({ sim, history }: Run): readonly Expected[] {
+function expectedKeys({ sim, history }: HealedRun): readonly Expected[] {
   const team = sim.running()[0]!.team!;
   return [...history.keys.values()].flatMap((ref) => {
     const { n } = team.buckets.settings(ref.bucket);
