@@ -276,7 +276,7 @@ test('a killed bulk merge and its killed undo both continue, and the base return
 
 // @tier ci
 // @needs history
-test('a bulk merge and kept rows that 0.6 has journalled can be undone', TIMEOUT, async (t) => {
+test('a bulk merge, kept rows and a restore that 0.6 has journalled can be undone', TIMEOUT, async (t) => {
   const { ada } = await formTeam(t, ['ada']);
   const current = ada.release;
   async function restart(release: typeof current): Promise<void> {
@@ -292,8 +292,16 @@ test('a bulk merge and kept rows that 0.6 has journalled can be undone', TIMEOUT
   for (const value of APART) await ada.call('put', { ...name, ...JSON_VALUE, value });
   const [dot = '', ...others] = (await ada.call('get', name)).siblings.map((sibling) => sibling.dot);
   const { job } = await ada.call('keepBoth', { ...name, dot, others });
+  const restore = { id: (await ada.call('openBackupRestore', { name: 'backup.jsonl' })).id };
+  const line = `${JSON.stringify({ bucket, key: 'restored', value: 'text' })}\n`;
+  await ada.call('uploadBackup', { ...restore, bytes: Buffer.from(line).toString('base64') });
+  await ada.call('previewBackupRestore', { ...restore, bringBack: false });
+  await ada.call('awaitJob', restore);
+  await ada.call('runBackupRestore', restore);
+  await ada.call('awaitJob', restore);
+  assert.deepEqual(await versions(ada, 'restored'), ['text']);
   await restart(current);
-  for (const id of [merge.id, job]) {
+  for (const id of [merge.id, job, restore.id]) {
     await ada.call('undoJob', { id });
     assert.partialDeepStrictEqual(await ada.call('awaitJob', { id }), { state: 'undone', failed: 0 });
   }

@@ -110,7 +110,7 @@ export class BackupRestores {
   static async open(jobs: Jobs, ports: BackupRestorePorts): Promise<BackupRestores> {
     const runner = await jobs.open<State>({
       name: 'backup-restore',
-      version: 1,
+      version: 2,
       schema: STATE,
       limits: { running: RUNNING_MAX },
       describe: ({ state: { name, report, older } }) => ({
