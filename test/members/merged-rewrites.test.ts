@@ -34,6 +34,16 @@ async function setUp(t: TestContext, key: string, value: string) {
     await team.pass(15_000);
     await ada.call('delete', { ...name, context: (await read(ada)).context, fallback: true });
   }
+  /** Ben moves the note's folder, and only Cleo learns of it. */
+  async function moveFolder(from: string, to: string): Promise<void> {
+    await merge();
+    const items = [{ from: { bucket, key: from }, to: { bucket, key: to }, folder: true }];
+    await ben.call('awaitJob', { id: (await ben.call('startMove', { items })).id });
+    name.key = name.key.replace(from, to);
+    await team.pass(5_000);
+    await team.separate([ada], [ben]);
+    await team.pass(15_000);
+  }
   async function mergeRewrites(): Promise<void> {
     await rename(ben, 'A', 'A2');
     await rename(cleo, 'B', 'B2');
@@ -59,10 +69,10 @@ async function setUp(t: TestContext, key: string, value: string) {
     await team.pass(MINUTE_MS);
     return (await read(ben)).siblings.some(({ deleted }) => !deleted);
   }
-  return { team, ben, cleo, name, save, rename, deleteApart, merge, mergeRewrites, isLiveAfterMonth };
+  return { team, ben, cleo, name, save, rename, deleteApart, moveFolder, merge, mergeRewrites, isLiveAfterMonth };
 }
 
-const setUpNote = (t: TestContext) => setUp(t, 'Note.md', '[[A]]\n\none\n\ntwo\n\n[[B]]\n');
+const setUpNote = (t: TestContext) => setUp(t, 'a/Note.md', '[[A]]\n\none\n\ntwo\n\n[[B]]\n');
 
 test('a deletion beats merged link rewrites', TIMEOUT, async (t) => {
   const note = await setUpNote(t);
@@ -90,6 +100,29 @@ for (const when of ['before', 'after'])
     await note.rename(note.ben, 'A2', 'A3');
     assert.equal(await note.isLiveAfterMonth(), true);
   });
+
+for (const movesAgain of [false, true])
+  test(
+    `a deletion beats merged rewrites ${movesAgain ? 'between two folder moves' : 'after a folder move'}`,
+    TIMEOUT,
+    async (t) => {
+      const note = await setUpNote(t);
+      await note.deleteApart();
+      await note.moveFolder('a/', 'b/');
+      await note.mergeRewrites();
+      await (movesAgain ? note.moveFolder('b/', 'c/') : note.rename(note.cleo, 'B2', 'B3'));
+      assert.equal(await note.isLiveAfterMonth(), false);
+    },
+  );
+
+test('an edit between a folder move and merged rewrites outlives a deletion', TIMEOUT, async (t) => {
+  const note = await setUpNote(t);
+  await note.deleteApart();
+  await note.moveFolder('a/', 'b/');
+  await note.save(note.ben, (text) => text.replace('one', 'edited'));
+  await note.mergeRewrites();
+  assert.equal(await note.isLiveAfterMonth(), true);
+});
 
 test('a deletion beats rewrites of an amended conflict that merge with its resolution', TIMEOUT, async (t) => {
   const row = await setUp(t, 'Row', JSON.stringify({ a: '[a](A.md)', price: 1, hours: 1 }));

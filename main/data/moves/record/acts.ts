@@ -6,6 +6,7 @@
 import { covers, difference, EMPTY_CONTEXT, intersection, only } from '../../../../p2p/index.ts';
 import {
   type CausalContext,
+  type Dot,
   type EarlierVersion,
   type ReadSibling,
   unionOf,
@@ -19,7 +20,7 @@ import { type Act, type Fate, fateOf } from './fate.ts';
 import { HOPS_MAX, type Lineage, loadLineage, moveContextParts } from './lineage.ts';
 import { covering, dotOf, isLive } from '../../../base/formats/versions.ts';
 import { arrivalMark, arrivalsIn, carriedMark, departuresIn, hasCarried, hasDeletion } from './marks.ts';
-import { hasMark, isBirth, hasBackupImportMark } from './marks.ts';
+import { hasMark, isBirth, hasBackupImportMark, rewrittenCounterIn } from './marks.ts';
 import { ABANDONED_MS, lastChangeOf, type Move, readMoves } from './move-log.ts';
 import { markedSourcesOf } from './rewrites.ts';
 import type { MovePorts } from '../ports.ts';
@@ -309,15 +310,26 @@ export class Acts {
     );
     if (move.fork === undefined) this.#add(isOwnMove(move) ? 'move' : 'forward', arrivalOf(move), move);
     if (this.#isUnedited(move.from, move.context, move.lastChange) || this.#tookFirstCopy(move)) return;
+    if (move.lastEdit !== undefined && this.#isUneditedSource(move.from, move.context, dotOf(move.lastEdit))) return;
     for (const dot of move.versions.filter((moved) => !own.some((one) => one.dot === moved)))
       this.#add('edit', { name: move.from, context: only(dotOf(move.lastEdit ?? dot)) });
   }
 
   /** Whether a version has the last change that its record had on arrival. A backup's version would keep it too. */
   #isUnedited(name: KeyName, context: CausalContext, lastChange: string | undefined): boolean {
-    if (lastChange === undefined || hasBackupImportMark(context)) return false;
+    return lastChange !== undefined && this.#lastChangeOnArrival(name, context) === lastChange;
+  }
+
+  /** Like `#isUnedited`, for a source of link rewrites (`rewrites.ts`). */
+  #isUneditedSource(name: KeyName, context: CausalContext, { actor, counter }: Dot): boolean {
+    const lastChange = this.#lastChangeOnArrival(name, context);
+    return lastChange !== undefined && rewrittenCounterIn(context, lastChange, actor) === counter;
+  }
+
+  #lastChangeOnArrival(name: KeyName, context: CausalContext): string | undefined {
+    if (hasBackupImportMark(context)) return undefined;
     const arrival = this.#sites.get(keyId(name))?.lineage.lastArrivalOf(context);
-    return arrival !== undefined && this.#moves.get(arrival.id)?.lastChange === lastChange;
+    return arrival && this.#moves.get(arrival.id)?.lastChange;
   }
 
   /**
@@ -349,7 +361,8 @@ export class Acts {
     if (writeKind(version) === 'relink' && this.#isUnedited(name, past, lastChange)) return EMPTY_CONTEXT;
     const isRepeated = ancestors.some((one) => lastChangeOf(one) === lastChange);
     const sources = markedSourcesOf(version);
-    const unknown = sources.length > 0 ? unionOf(sources.filter((one) => covers(added, one)).map(only)) : added;
+    const edits = sources.filter((one) => covers(added, one) && !this.#isUneditedSource(name, past, one));
+    const unknown = sources.length > 0 ? unionOf(edits.map(only)) : added;
     const missing = isRepeated ? EMPTY_CONTEXT : withoutMarks(unknown);
     if (ancestors.length > 0 && writeKind(version) !== 'follow' && hasBackupImportMark(added)) return itself;
     if (writeKind(version) !== 'follow') return withoutMarks(past).upper.size === 0 ? itself : missing;
