@@ -63,6 +63,7 @@ function edited(csv: string, title: string, heading: string, value: string): str
 }
 
 const withoutBase = (csv: string): string => csv.replaceAll(/,(?:base1:.*|Original values.*)/g, '');
+const day = (number: number): string => `2027-02-${number}`;
 const codesOf = ({ warnings }: SheetReport) => warnings.map(({ code }) => code);
 const cellsOf = ({ conflicts = [] }: SheetReport) =>
   conflicts.map(({ title, column, before, after }) => `${title} ${column} ${before} ${after}`);
@@ -135,6 +136,38 @@ test('a cell that changed on both sides is a question until it is answered', TIM
   await importCsv(ada, file, { onConflict: 'keep', exceptCells: [{ row: 3, column: 'Price' }] });
   assert.deepEqual(await stock(ada), ['Bolt 70 4', 'Nut 49 2']);
   assert.deepEqual(cellsOf(await importCsv(ada, file)), []);
+});
+
+test('an edited end is a conflict if the start has since moved past it', TIMEOUT, async (t) => {
+  const { ada, asProgram } = await setUp(t);
+  const calendar = { name: 'Calendar', layout: 'calendar', by: 'start', until: 'end' } as const;
+  await ada.call('changeSchema', { bucket, changes: [{ view: 'calendar', set: calendar }] });
+  const ends = { Hall: 15, Kitchen: 22, Yard: 10 };
+  for (const key of Object.keys(ends)) await create(ada, key, { start: day(13), end: day(25) });
+  let file = await exportCsv(ada);
+  for (const [key, end] of Object.entries(ends)) {
+    await setField(ada, key, 'start', day(20));
+    file = edited(file, key, 'end', day(end));
+  }
+  const periods = async () =>
+    (await ada.call('rows', { bucket })).rows.flatMap(({ text }) => text?.match(/(?<=-02-)\d\d/g)?.join('-') ?? []);
+
+  // The file itself reverses the Yard's period.
+  const conflicts = [`Hall end ${day(25)} ${day(15)}`];
+  const withoutStart = file
+    .replace(',start', '')
+    .replaceAll(`,${day(13)}`, '')
+    .replaceAll(/^.*\b(?:Bolt|Nut),.*\r\n/gm, '');
+  for (const csv of [file, withoutStart])
+    assert.deepEqual(cellsOf(await importCsv(ada, csv, { dryRun: true })), conflicts);
+  const bothEdited = edited(file, 'Hall', 'start', day(14));
+  assert.equal((await importCsv(ada, bothEdited, { dryRun: true })).conflicted, 2);
+
+  const report = await asProgram(file);
+  assert.deepEqual([report.failed, codesOf(report).includes('CELL_CONFLICT')], [0, true]);
+  assert.deepEqual(await periods(), ['20-25', '20-22', '20-10']);
+  await importCsv(ada, file, { onConflict: 'overwrite' });
+  assert.deepEqual(await periods(), ['20-15', '20-22', '20-10']);
 });
 
 test('a file can be edited again after its import, but another export conflicts with it', TIMEOUT, async (t) => {

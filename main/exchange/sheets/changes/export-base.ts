@@ -195,6 +195,12 @@ export class RowBase {
     return textHash(cellToText(storedCell(text, column))) !== hash;
   }
 
+  /** The JSON of a record with the exported values of these fields. A long text, which is not kept, is `null`. */
+  recordOf(fields: readonly string[]): string {
+    const valueOf = (field: string): string => this.#entries.get(nameHash(field))?.json ?? 'null';
+    return `{${fields.map((field) => `${JSON.stringify(field)}:${valueOf(field)}`).join()}}`;
+  }
+
   /** Gives unedited link cells their ids, because the linked rows may have other titles now. */
   withLinkIds(columns: readonly Column[], cells: readonly Cell[]): readonly Cell[] {
     const linked = [...cells];
