@@ -22,12 +22,23 @@ const from = 'store.removed-1';
 const ERASED = ['by Ada.md', 'by the laptop.md'];
 
 const write = (device: Device, key: string) =>
-  device.call('put', { bucket, key, value: key, encoding: 'utf8', contentType: 'text/markdown', fallback: true });
+  device.call('put', {
+    bucket,
+    key,
+    value: `${key} [[kept]]`,
+    encoding: 'utf8',
+    contentType: 'text/markdown',
+    fallback: true,
+  });
 const keysOf = async (device: Device) => (await device.call('keys', { bucket })).keys.map(({ key }) => key);
 const isOffered = async (device: Device) => (await device.call('status', {})).setAside !== undefined;
 
 /** The laptop has one unsynced note, and two notes that the team has erased without a trace. */
-async function removeLaptop(t: TestContext, prepare?: (team: VirtualTeam, ada: Device) => Promise<void>) {
+async function removeLaptop(
+  t: TestContext,
+  prepare?: (team: VirtualTeam, ada: Device) => Promise<unknown>,
+  workOffline?: (laptop: Device) => Promise<void>,
+) {
   const { team, ada, laptop } = await formTeam(t, ['ada', 'laptop'], {
     partitions: 8,
     adapt: (parts, name) => (name === 'laptop' ? withDiskStores(parts) : parts),
@@ -41,6 +52,7 @@ async function removeLaptop(t: TestContext, prepare?: (team: VirtualTeam, ada: D
   await team.pass(10_000);
   await team.separate([laptop]);
   await write(laptop, 'unsynced.md');
+  await workOffline?.(laptop);
   const member = laptop.member.backend.memberId;
   await laptop.stop();
 
@@ -115,6 +127,30 @@ test('RP-13 a file whose parts only the archive has is listed', TIMEOUT, async (
   assert.deepEqual((await restore({ older: [file] })).older, [...ERASED, file.key]);
   assert.ok(bytes.equals(await team.run(buffer(files.read(manifest!)))));
   assert.deepEqual((await restore()).older, ERASED);
+});
+
+test('RP-13 a rewritten link is restored unasked only in a note that the team has', TIMEOUT, async (t) => {
+  const { team, ada, laptop, restore } = await removeLaptop(
+    t,
+    (_, device) => write(device, 'index.md'),
+    async (device) => {
+      await device.call('move', { from: { bucket, key: 'kept.md' }, to: { bucket, key: 'draft.md' } });
+      await device.call('move', { from: { bucket, key: 'draft.md' }, to: { bucket, key: 'renamed.md' } });
+    },
+  );
+  await laptop.call('join', { invite: (await ada.call('invite', {})).invite });
+  await team.until(async () => assert.equal((await laptop.call('status', {})).membership?.status, 'up'));
+
+  assert.deepEqual((await restore()).older, ERASED);
+  assert.deepEqual(await keysOf(ada), ['index.md', 'renamed.md', 'unsynced.md']);
+  await restore({ older: [{ bucket, key: 'by Ada.md' }] });
+  for (const key of ['by Ada.md', 'index.md', 'unsynced.md']) {
+    const { siblings } = await ada.call('get', { bucket, key });
+    assert.deepEqual(
+      siblings.map(({ value }) => value),
+      [`${key} [[renamed]]`],
+    );
+  }
 });
 
 test('RP-13 another team gets the whole archive', TIMEOUT, async (t) => {

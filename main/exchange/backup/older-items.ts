@@ -4,9 +4,12 @@
  */
 import * as v from 'valibot';
 import type { Engine } from '../../base/engine/engine.ts';
+import type { Keys } from '../../base/engine/keys.ts';
+import { unlessRefused } from '../../base/engine/outcomes.ts';
 import { COMMENTS_BUCKET, EXPIRY_BUCKET, PEOPLE_BUCKET, TITLES_BUCKET } from '../../base/formats/internal-buckets.ts';
 import { internalBucket } from '../../base/formats/internal-buckets.ts';
 import { COLUMNS_BUCKET, PARTS_BUCKET } from '../../../p2p/index.ts';
+import { MOVED_TYPE } from '../../base/formats/values.ts';
 import { isLive } from '../../base/formats/versions.ts';
 import type { KeyName, OlderItem, OlderItems } from '../../contract/index.ts';
 import { keyId } from '../../shared/same-key.ts';
@@ -50,6 +53,12 @@ export async function findOlderItems(
   });
   const sorted = [...items].toSorted(([a], [b]) => (a < b ? -1 : 1));
   return { count: items.size, first: sorted.slice(0, LISTED_MAX).map(([, item]) => item), superseded };
+}
+
+/** Whether the team has a value at the key, or has moved it elsewhere. False if the key cannot be read. */
+export async function hasRecord(keys: Keys, { bucket, key }: KeyName): Promise<boolean> {
+  const read = await unlessRefused(keys.read({ bucket, key }));
+  return read?.siblings.some((one) => isLive(one) || one.contentType === MOVED_TYPE) === true;
 }
 
 /** Returns a test for the keys that a restore of these items needs. File parts follow their files without it. */

@@ -5,8 +5,9 @@
 import { join } from 'node:path';
 import * as v from 'valibot';
 import { ApiError, errorBody } from '../../contract/api-error.ts';
-import type { BackupDamage, ImportReport, OlderItems, Params } from '../../contract/index.ts';
+import type { BackupDamage, ImportReport, KeyName, OlderItems, Params } from '../../contract/index.ts';
 import { syncFolder } from '../../base/disk/durable.ts';
+import { openKeys } from '../../base/engine/keys.ts';
 import { splitLines, unbroken } from '../../base/formats/json-lines.ts';
 import { toUtf8 } from '../../base/formats/utf8-body.ts';
 import { NO_PROGRESS, PROGRESS, reported } from '../../base/runtime/job-progress.ts';
@@ -23,7 +24,7 @@ import { Scratch } from '../imports/scratch.ts';
 import type { ArchivedStores } from './archive.ts';
 import { LINE_BYTES_MAX } from './backup-line.ts';
 import type { DailyBackups } from './daily/daily-backups.ts';
-import { findOlderItems, keysOfItems, OLDER_SELECTION } from './older-items.ts';
+import { findOlderItems, hasRecord, keysOfItems, OLDER_SELECTION } from './older-items.ts';
 import { repairRestoredLinks } from './restored-links.ts';
 import { revertTitles } from './restored-titles.ts';
 import { inBytes, type StoredRecords } from './stored-records.ts';
@@ -294,7 +295,7 @@ async function importRecords(
 }
 
 async function openRestoreSource(
-  { archives, daily, teamId }: BackupRestorePorts,
+  { archives, daily, engine, teamId }: BackupRestorePorts,
   job: Job<State>,
 ): Promise<SourceRecords> {
   const { source, selection = [] } = job.state;
@@ -311,7 +312,13 @@ async function openRestoreSource(
   // Another team cannot have deleted any of these records.
   if (source.unsynced !== true || records.teamId !== teamId || olderLines === undefined || selection === 'all')
     return { ...records, lines: inBytes(lines) };
-  return { ...records, lines: inBytes(unsyncedLines(keysOfItems(selection))), older: inBytes(olderLines()) };
+  const keys = openKeys(engine, { fallback: true });
+  const isInTeam = (name: KeyName): Promise<boolean> => hasRecord(keys, name);
+  return {
+    ...records,
+    lines: inBytes(unsyncedLines(keysOfItems(selection), isInTeam)),
+    older: inBytes(olderLines(isInTeam)),
+  };
 }
 
 function importChoice(

@@ -16,6 +16,7 @@ import {
   contextOfToken,
   decodeBucketRecord,
   difference,
+  type Dot,
   type ExportOutcome,
   KEPT_SETTINGS_ROW,
   type KeyRef,
@@ -42,6 +43,7 @@ import {
 } from '../../../storage/index.ts';
 import type { DataKey } from '../../../storage/cipher/data-key.ts';
 import { DataFiles } from '../../base/runtime/data-files.ts';
+import { latestEditsIn } from '../../data/moves/identity.ts';
 import { isBackedUp, keyLine, settingsLine } from './backup-line.ts';
 import { decodeCredentials } from '../../base/device/team-credentials.ts';
 import { STORE_DIR } from '../../base/device/data-dir.ts';
@@ -65,17 +67,19 @@ export interface StoredRecords {
 
 /**
  * A store's *unsynced* writes are its own since its last contact with a peer. The team may have received and deleted
- * any of its other, *older* writes.
+ * any of its other, *older* writes. A *derived* write, such as a link rewrite, is new but contains only older edits. It
+ * counts as unsynced if `isInTeam` accepts its key, and as older otherwise.
  */
 export interface DividedRecords extends StoredRecords {
   /** `undefined` if the store has no credentials. */
   readonly teamId: Team['id'] | undefined;
   /** The lines of the unsynced writes, and of all writes to the keys that `isWanted` selects. */
-  readonly unsyncedLines: (isWanted?: (ref: KeyRef) => boolean) => AsyncIterable<string>;
+  readonly unsyncedLines: (isWanted?: (ref: KeyRef) => boolean, isInTeam?: KeyTest) => AsyncIterable<string>;
   /** `undefined` if the backup is limited to given writes. These then count as the unsynced ones. */
-  readonly olderLines: (() => AsyncIterable<string>) | undefined;
+  readonly olderLines: ((isInTeam: KeyTest) => AsyncIterable<string>) | undefined;
 }
 
+type KeyTest = (ref: KeyRef) => Promise<boolean>;
 type BackupOf = ReturnType<typeof storedBackups>;
 
 /**
@@ -104,15 +108,50 @@ export async function openStoredRecords(
   const [row] = await store.meta(OWN_WRITES_ROW);
   const unsynced = writes ?? (row === undefined ? [] : unsyncedWrites(row.bytes));
   const [anyOf, unsyncedOf] = [storedBackups(team), storedBackups(team, unsynced)];
+  // Given writes are offered whole, because no list of older items would show the rest.
+  const isDerived = (ref: KeyRef, backup: ExportOutcome): boolean =>
+    writes === undefined && hasOnlyOlderEdits(ref, backup, unsynced);
+  const editedOf: BackupOf = (ref, bytes) => {
+    const backup = unsyncedOf(ref, bytes);
+    return backup && isDerived(ref, backup) ? undefined : backup;
+  };
+  // Derived writes come last: their selection can change, and an interrupted restore skips lines by their number.
+  async function* withDerived(selected: BackupOf, accepts: KeyTest): AsyncGenerator<string> {
+    yield* linesOf(selected);
+    for await (const { ref, object } of objects(store, team.partitions)) {
+      const backup = unsyncedOf(ref, object);
+      if (backup && isDerived(ref, backup) && (await accepts(ref))) yield keyLine(ref.bucket, ref.key, backup);
+    }
+  }
   return {
     lines: linesOf(writes && unsyncedOf),
     teamId: team.id,
-    unsyncedLines: (isWanted) => linesOf((ref, bytes) => (isWanted?.(ref) === true ? anyOf : unsyncedOf)(ref, bytes)),
-    olderLines: writes === undefined ? () => linesOf(storedBackups(team, unsynced, true)) : undefined,
+    unsyncedLines: (isWanted = () => false, isInTeam) =>
+      withDerived(
+        (ref, bytes) => (isWanted(ref) ? anyOf : editedOf)(ref, bytes),
+        async (ref) => !isWanted(ref) && (await isInTeam?.(ref)) === true,
+      ),
+    olderLines:
+      writes === undefined
+        ? (isInTeam) => withDerived(storedBackups(team, unsynced, true), async (ref) => !(await isInTeam(ref)))
+        : undefined,
     warnings: store.identity.warnings,
     lacksSome: () => !isWhole || store.counts().corrupt > 0,
     close,
   };
+}
+
+function hasOnlyOlderEdits(
+  { bucket, key }: KeyRef,
+  { siblings }: ExportOutcome,
+  unsynced: readonly WritesOfActor[],
+): boolean {
+  if (siblings.length === 0 || internalBucket(bucket) !== undefined || !isBackedUp(bucket)) return false;
+  const isUnsynced = (dot: Dot): boolean =>
+    unsynced.some(({ actor, after }) => dot.actor === actor && dot.counter > after);
+  return !siblings.some((one) =>
+    latestEditsIn({ ...one, past: contextOfToken(bucket, key, one.seen) }).some(isUnsynced),
+  );
 }
 
 export async function* inBytes(lines: AsyncIterable<string>): AsyncGenerator<Buffer> {
