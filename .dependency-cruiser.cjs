@@ -16,6 +16,7 @@ const LAYERS = {
     ['gossip', 'replica'],
     ['writes', 'listing', 'repair', 'tombstones'],
     ['reads', 'handoff', 'readers'],
+    ['standby'],
     ['node'],
   ],
   storage: [['base', 'cipher'], ['tables'], ['level'], ['rows'], ['parts'], ['recovery']],
