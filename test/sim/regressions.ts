@@ -315,7 +315,11 @@ const BEFORE_GET_GROUPS: readonly Regression[] = [
   { seed: 1922, more: { access: true }, found: "AX-112: a reader's copy lacked a sibling that its context covered" },
 ];
 
-export const REGRESSIONS: readonly Regression[] = BEFORE_GET_GROUPS.map(({ more, ...one }) => ({
-  ...one,
-  more: { ...more, getGroups: false, slowLinks: false, deaths: false },
-}));
+export const REGRESSIONS: readonly Regression[] = [
+  ...BEFORE_GET_GROUPS.map(({ more, ...one }) => ({
+    ...one,
+    more: { ...more, getGroups: false, slowLinks: false, deaths: false },
+  })),
+  { seed: 748, more: {}, found: 'AE-40: comparisons of equal trees kept a turn for ever' },
+  { seed: 750, more: {}, found: 'a fallback reported a key as missing before it had read its own copy' },
+];
