@@ -1,4 +1,5 @@
 // @tier ci
+// @needs history
 /** This release and 0.6 vote on each other's tombstones. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
