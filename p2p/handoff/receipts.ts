@@ -1,5 +1,5 @@
 /**
- * What each owner reported about each partition. A report is valid only for the lifetime of the owner's connection,
+ * Records each owner's report on each partition. A report is valid only for the lifetime of the owner's connection,
  * since the owner may reconnect with a different disk.
  */
 import type { Scope } from '../ring/scope.ts';

@@ -69,7 +69,7 @@ export interface ExchangeParts {
   readonly isFetching: (scope: Scope, partition: PartitionId) => boolean;
 }
 
-/** What an exchange has done so far. */
+/** The running totals of an exchange. */
 interface Tally {
   readonly counts: { partitions: number; differing: number; repaired: number };
   /** Partitions in which we still lack something that the peer has. */

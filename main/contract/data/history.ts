@@ -79,7 +79,7 @@ export interface HistoryCalls {
       readonly id: string;
       /** The context that the write has returned. */
       readonly context: string;
-      /** What it has written. */
+      /** The value that it wrote. */
       readonly result: VersionContent;
       /** The siblings' common ancestor. `unknown` if they are related, but no base was usable. */
       readonly base: ReplacedVersion | 'unknown' | 'none';

@@ -115,7 +115,7 @@ export class Merge {
   readonly counts = $derived(this.model === null ? NO_COUNTS : countsOf(this.model, this.resolution.choices));
   readonly unplaced = $derived(this.resolution.unplaced);
   readonly onlyEdit = $derived(this.model === null ? undefined : onlyEditOf(this.model));
-  /** What sentences call the merged item, such as "this note". */
+  /** The phrase for the merged item, such as "this note". */
   readonly subject = $derived(t('subject', { kind: (this.model && itemKindOf(this.model)) ?? 'unknown' }));
   /** Display names: the base first, then each column. */
   readonly names: readonly string[] = $derived.by(() => [

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** What a bulk merge will do: the skipped conflicts by reason, then the results by table or folder. */
+  /** Previews a bulk merge: the skipped conflicts by reason, then the results by table or folder. */
   import { groupBy } from '../../../../main/shared/group-by.ts';
   import { visibleFolder } from '../../../client/folder-names.ts';
   import { formatNames } from '../../../client/format-names.ts';
