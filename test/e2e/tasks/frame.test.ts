@@ -104,7 +104,7 @@ test('Home lists recent work, and the Inbox conflicts before dates', TIMEOUT, as
   for (const key of ['g', 'c']) await page.keyboard.press(key);
   await page.getByTestId('conflict-list').getByText('Rota').waitFor();
   const sections = page.getByTestId('inbox').getByRole('heading', { level: 2 });
-  assert.deepEqual(await sections.allTextContents(), ['Conflicts', 'Due']);
+  assert.deepEqual(await sections.allTextContents(), ['Conflicts 1', 'Due']);
   await page.getByTestId('due-done').click();
   await page.getByTestId('due-undo').press('Control+z');
   await page.getByTestId('due-done').waitFor();
