@@ -74,10 +74,12 @@ test('printed words make a reader the administrator', TIMEOUT, async () => {
   await page.getByTestId('remove-member').click();
   await page.getByTestId('revokes-words').waitFor();
   await screenshot(page, 'revokes-words');
-  await page
-    .getByRole('dialog')
-    .getByRole('button', { name: /^Remove/ })
-    .click();
+  // Anna's device is the last owner, unless it died before Ben's had handed over its partitions.
+  const consent = page.getByLabel('Remove even if data is lost');
+  const remove = page.getByRole('dialog').getByRole('button', { name: /^Remove/, disabled: false });
+  await consent.or(remove).waitFor();
+  if (await consent.isVisible()) await consent.check();
+  await remove.click();
   await page.getByRole('button', { name: 'Create recovery key…' }).waitFor();
   await page.getByTestId('invite').click();
   await page.getByTestId('invite-link').waitFor();
