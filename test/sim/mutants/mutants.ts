@@ -494,7 +494,7 @@ export const MUTANTS: readonly Mutant[] = [
     name: 'a page forgets the frontier of an unfinished member',
     breaks: 'a page goes past keys that nobody has sent yet, and they are never shown',
     caughtBy: ['I4'],
-    atSeed: 51,
+    atSeed: 64,
     tamper: { message: (message) => (message.kind === 'list-reply' ? { ...message, isMore: false } : message) },
     suits: many,
   },
