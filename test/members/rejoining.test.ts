@@ -38,6 +38,7 @@ async function removeLaptop(
   t: TestContext,
   prepare?: (team: VirtualTeam, ada: Device) => Promise<unknown>,
   workOffline?: (laptop: Device) => Promise<void>,
+  erased = ERASED,
 ) {
   const { team, ada, laptop } = await formTeam(t, ['ada', 'laptop'], {
     partitions: 8,
@@ -56,7 +57,7 @@ async function removeLaptop(
   const member = laptop.member.backend.memberId;
   await laptop.stop();
 
-  for (const key of ERASED) {
+  for (const key of erased) {
     const { context } = await ada.call('get', { bucket, key, r: 'one' });
     await ada.call('delete', { bucket, key, context, fallback: true });
   }
@@ -65,7 +66,7 @@ async function removeLaptop(
   await team.until(async () => {
     team.clock.jump(20 * DAY_MS);
     await team.pass(MINUTE_MS / 4);
-    for (const key of ERASED) assert.deepEqual((await ada.call('get', { bucket, key })).context, '');
+    for (const key of erased) assert.deepEqual((await ada.call('get', { bucket, key })).context, '');
   }, 400 * DAY_MS);
   await team.heal();
   await laptop.start();
@@ -151,6 +152,51 @@ test('RP-13 a rewritten link is restored unasked only in a note that the team ha
       [`${key} [[renamed]]`],
     );
   }
+});
+
+test('RP-13 a note that moved with its folder is restored unasked only if the team has it', TIMEOUT, async (t) => {
+  const erased = ['a/edited.md', 'a/erased.md', 'a/reused.md', 'a/titled.md'];
+  const move = (device: Device, key: string, to: string) =>
+    device.call('move', { from: { bucket, key }, to: { bucket, key: to }, folder: key.endsWith('/') });
+  const { team, ada, laptop, restore } = await removeLaptop(
+    t,
+    async (_, device) => {
+      for (const key of [...erased, 'a/live.md']) await write(device, key);
+    },
+    async (device) => {
+      await move(device, 'a/titled.md', 'a/retitled.md');
+      await move(device, 'a/', 'b/');
+      const name = { bucket, key: 'b/edited.md' };
+      const { context } = await device.call('get', { ...name, r: 'one' });
+      await device.call('put', {
+        ...name,
+        context,
+        value: 'edited',
+        contentType: 'text/markdown',
+        encoding: 'utf8',
+        fallback: true,
+      });
+      await move(device, 'kept.md', 'draft.md');
+      await move(device, 'b/', 'c/');
+      await move(device, 'draft.md', 'renamed.md');
+    },
+    erased,
+  );
+  await write(ada, 'a/reused.md');
+  await move(ada, 'a/reused.md', 'successor.md');
+  await laptop.call('join', { invite: (await ada.call('invite', {})).invite });
+  await team.until(async () => assert.equal((await laptop.call('status', {})).membership?.status, 'up'));
+  const inFolders = async () => (await keysOf(ada)).filter((key) => key.includes('/'));
+
+  assert.deepEqual((await restore()).older, ['c/erased.md', 'c/reused.md']);
+  await team.pass(MINUTE_MS);
+  assert.deepEqual(await inFolders(), ['c/edited.md', 'c/live.md', 'c/retitled.md']);
+  assert.deepEqual(await restore({ older: [{ bucket, key: 'c/erased.md' }] }), {
+    selected: undefined,
+    older: ['c/erased.md', 'c/reused.md'],
+  });
+  assert.deepEqual(await inFolders(), ['c/edited.md', 'c/erased.md', 'c/live.md', 'c/retitled.md']);
+  assert.ok((await keysOf(ada)).includes('successor.md'));
 });
 
 test('RP-13 another team gets the whole archive', TIMEOUT, async (t) => {

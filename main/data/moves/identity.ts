@@ -19,7 +19,7 @@ export { listParents } from './lookup/parents.ts';
 export { NO_TRACE, type Sighting, sightingOf } from './lookup/sightings.ts';
 export { keepTitle, movedTo, type Trail, loadHistoryTrail, type TrailVersion } from './lookup/trail.ts';
 export { NO_JOB } from './record/move-log.ts';
-export { latestEditsIn } from './record/rewrites.ts';
+export { type DerivedFrom, traceDerived } from './backups/derived.ts';
 export { locate, type Located, resolveRecordOrigin };
 
 /** Whether the record has moved to another team. Also works without marks: below level 2, or without auto-merge. */

@@ -9,9 +9,10 @@ import { unlessRefused } from '../../base/engine/outcomes.ts';
 import { COMMENTS_BUCKET, EXPIRY_BUCKET, PEOPLE_BUCKET, TITLES_BUCKET } from '../../base/formats/internal-buckets.ts';
 import { internalBucket } from '../../base/formats/internal-buckets.ts';
 import { COLUMNS_BUCKET, PARTS_BUCKET } from '../../../p2p/index.ts';
-import { MOVED_TYPE } from '../../base/formats/values.ts';
 import { isLive } from '../../base/formats/versions.ts';
 import type { KeyName, OlderItem, OlderItems } from '../../contract/index.ts';
+import { type DerivedFrom, locateVersionRecord } from '../../data/moves/identity.ts';
+import { movePortsOf } from '../../data/moves/ports.ts';
 import { keyId } from '../../shared/same-key.ts';
 import { isComment } from './restored-comments.ts';
 import { type ImportChoice, importLines } from './transfer-import.ts';
@@ -55,10 +56,9 @@ export async function findOlderItems(
   return { count: items.size, first: sorted.slice(0, LISTED_MAX).map(([, item]) => item), superseded };
 }
 
-/** Whether the team has a value at the key, or has moved it elsewhere. False if the key cannot be read. */
-export async function hasRecord(keys: Keys, { bucket, key }: KeyName): Promise<boolean> {
-  const read = await unlessRefused(keys.read({ bucket, key }));
-  return read?.siblings.some((one) => isLive(one) || one.contentType === MOVED_TYPE) === true;
+/** Whether the record is live in the team, under any key. False if it cannot be read. */
+export async function hasRecord(keys: Keys, { name, past }: DerivedFrom): Promise<boolean> {
+  return (await unlessRefused(locateVersionRecord(movePortsOf(keys), name, { past })))?.found.state === 'live';
 }
 
 /** Returns a test for the keys that a restore of these items needs. File parts follow their files without it. */

@@ -5,7 +5,7 @@
 import { join } from 'node:path';
 import * as v from 'valibot';
 import { ApiError, errorBody } from '../../contract/api-error.ts';
-import type { BackupDamage, ImportReport, KeyName, OlderItems, Params } from '../../contract/index.ts';
+import type { BackupDamage, ImportReport, OlderItems, Params } from '../../contract/index.ts';
 import { syncFolder } from '../../base/disk/durable.ts';
 import { openKeys } from '../../base/engine/keys.ts';
 import { splitLines, unbroken } from '../../base/formats/json-lines.ts';
@@ -27,7 +27,7 @@ import type { DailyBackups } from './daily/daily-backups.ts';
 import { findOlderItems, hasRecord, keysOfItems, OLDER_SELECTION } from './older-items.ts';
 import { repairRestoredLinks } from './restored-links.ts';
 import { revertTitles } from './restored-titles.ts';
-import { inBytes, type StoredRecords } from './stored-records.ts';
+import { inBytes, type RecordTest, type StoredRecords } from './stored-records.ts';
 import { type ImportChoice, importLines, noLines } from './transfer-import.ts';
 
 export interface BackupSources {
@@ -310,10 +310,10 @@ async function openRestoreSource(
   const records = await archives.open(source.folder);
   const { lines, unsyncedLines, olderLines } = records;
   // Another team cannot have deleted any of these records.
-  if (source.unsynced !== true || records.teamId !== teamId || olderLines === undefined || selection === 'all')
+  if (source.unsynced !== true || records.teamId !== teamId || selection === 'all')
     return { ...records, lines: inBytes(lines) };
   const keys = openKeys(engine, { fallback: true });
-  const isInTeam = (name: KeyName): Promise<boolean> => hasRecord(keys, name);
+  const isInTeam: RecordTest = (record) => hasRecord(keys, record);
   return {
     ...records,
     lines: inBytes(unsyncedLines(keysOfItems(selection), isInTeam)),

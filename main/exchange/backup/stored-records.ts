@@ -19,7 +19,9 @@ import {
   type Dot,
   type ExportOutcome,
   KEPT_SETTINGS_ROW,
+  keyRef,
   type KeyRef,
+  MOVES_BUCKET,
   OWN_WRITES_ROW,
   PARTS_BUCKET,
   type Store,
@@ -43,7 +45,7 @@ import {
 } from '../../../storage/index.ts';
 import type { DataKey } from '../../../storage/cipher/data-key.ts';
 import { DataFiles } from '../../base/runtime/data-files.ts';
-import { latestEditsIn } from '../../data/moves/identity.ts';
+import { type DerivedFrom, traceDerived } from '../../data/moves/identity.ts';
 import { isBackedUp, keyLine, settingsLine } from './backup-line.ts';
 import { decodeCredentials } from '../../base/device/team-credentials.ts';
 import { STORE_DIR } from '../../base/device/data-dir.ts';
@@ -67,19 +69,19 @@ export interface StoredRecords {
 
 /**
  * A store's *unsynced* writes are its own since its last contact with a peer. The team may have received and deleted
- * any of its other, *older* writes. A *derived* write, such as a link rewrite, is new but contains only older edits. It
- * counts as unsynced if `isInTeam` accepts its key, and as older otherwise.
+ * any of its other, *older* writes. A *derived* write, such as a link rewrite or a move with a folder, is new but
+ * contains only older edits. It counts as unsynced if `isInTeam` accepts its record, and as older otherwise.
  */
 export interface DividedRecords extends StoredRecords {
   /** `undefined` if the store has no credentials. */
   readonly teamId: Team['id'] | undefined;
   /** The lines of the unsynced writes, and of all writes to the keys that `isWanted` selects. */
-  readonly unsyncedLines: (isWanted?: (ref: KeyRef) => boolean, isInTeam?: KeyTest) => AsyncIterable<string>;
-  /** `undefined` if the backup is limited to given writes. These then count as the unsynced ones. */
-  readonly olderLines: ((isInTeam: KeyTest) => AsyncIterable<string>) | undefined;
+  readonly unsyncedLines: (isWanted?: (ref: KeyRef) => boolean, isInTeam?: RecordTest) => AsyncIterable<string>;
+  /** If the backup is limited to given writes, those count as the unsynced ones, and only derived writes are older. */
+  readonly olderLines: (isInTeam: RecordTest) => AsyncIterable<string>;
 }
 
-type KeyTest = (ref: KeyRef) => Promise<boolean>;
+export type RecordTest = (record: DerivedFrom) => Promise<boolean>;
 type BackupOf = ReturnType<typeof storedBackups>;
 
 /**
@@ -107,51 +109,77 @@ export async function openStoredRecords(
     streamStoreLines(store, { ...team, selected, onMissing: () => (isWhole = false) });
   const [row] = await store.meta(OWN_WRITES_ROW);
   const unsynced = writes ?? (row === undefined ? [] : unsyncedWrites(row.bytes));
-  const [anyOf, unsyncedOf] = [storedBackups(team), storedBackups(team, unsynced)];
-  // Given writes are offered whole, because no list of older items would show the rest.
-  const isDerived = (ref: KeyRef, backup: ExportOutcome): boolean =>
-    writes === undefined && hasOnlyOlderEdits(ref, backup, unsynced);
-  const editedOf: BackupOf = (ref, bytes) => {
-    const backup = unsyncedOf(ref, bytes);
-    return backup && isDerived(ref, backup) ? undefined : backup;
-  };
-  // Derived writes come last: their selection can change, and an interrupted restore skips lines by their number.
-  async function* withDerived(selected: BackupOf, accepts: KeyTest): AsyncGenerator<string> {
-    yield* linesOf(selected);
+  const unsyncedOf = storedBackups(team, unsynced);
+  const offeredOf = storedBackups(team, writes);
+  const olderOf: BackupOf = writes === undefined ? storedBackups(team, unsynced, true) : () => undefined;
+  async function* linesWhere(accepts: (ref: KeyRef, backup: ExportOutcome) => boolean): AsyncGenerator<string> {
     for await (const { ref, object } of objects(store, team.partitions)) {
       const backup = unsyncedOf(ref, object);
-      if (backup && isDerived(ref, backup) && (await accepts(ref))) yield keyLine(ref.bucket, ref.key, backup);
+      if (backup && accepts(ref, backup)) yield keyLine(ref.bucket, ref.key, backup);
     }
   }
   return {
     lines: linesOf(writes && unsyncedOf),
     teamId: team.id,
-    unsyncedLines: (isWanted = () => false, isInTeam) =>
-      withDerived(
-        (ref, bytes) => (isWanted(ref) ? anyOf : editedOf)(ref, bytes),
-        async (ref) => !isWanted(ref) && (await isInTeam?.(ref)) === true,
-      ),
-    olderLines:
-      writes === undefined
-        ? (isInTeam) => withDerived(storedBackups(team, unsynced, true), async (ref) => !(await isInTeam(ref)))
-        : undefined,
+    async *unsyncedLines(isWanted = () => false, isInTeam) {
+      const derived = await findDerived(store, team, unsynced, isInTeam);
+      yield* linesOf((ref, bytes) => {
+        if (isWanted(ref)) return offeredOf(ref, bytes);
+        const backup = unsyncedOf(ref, bytes);
+        return backup && derived.has(writesId(ref, backup)) ? undefined : backup;
+      });
+      // Derived writes come last: their selection can change, and an interrupted restore skips lines by their number.
+      yield* linesWhere((ref, backup) => !isWanted(ref) && derived.get(writesId(ref, backup)) === true);
+    },
+    async *olderLines(isInTeam) {
+      const derived = await findDerived(store, team, unsynced, isInTeam);
+      yield* linesOf(olderOf);
+      yield* linesWhere((ref, backup) => derived.get(writesId(ref, backup)) === false);
+    },
     warnings: store.identity.warnings,
     lacksSome: () => !isWhole || store.counts().corrupt > 0,
     close,
   };
 }
 
-function hasOnlyOlderEdits(
-  { bucket, key }: KeyRef,
-  { siblings }: ExportOutcome,
+/**
+ * Maps each object with only derived writes, by `writesId`, to whether the team has one of its records. This precedes
+ * the import, because the team cannot locate a record between the two lines of its move.
+ */
+async function findDerived(
+  store: Store,
+  team: Pick<Team, 'nonce' | 'partitions'>,
   unsynced: readonly WritesOfActor[],
-): boolean {
-  if (siblings.length === 0 || internalBucket(bucket) !== undefined || !isBackedUp(bucket)) return false;
-  const isUnsynced = (dot: Dot): boolean =>
-    unsynced.some(({ actor, after }) => dot.actor === actor && dot.counter > after);
-  return !siblings.some((one) =>
-    latestEditsIn({ ...one, past: contextOfToken(bucket, key, one.seen) }).some(isUnsynced),
-  );
+  isInTeam: RecordTest | undefined,
+): Promise<ReadonlyMap<string, boolean>> {
+  const [anyOf, unsyncedOf] = [storedBackups(team), storedBackups(team, unsynced)];
+  const archive = {
+    isNew: (dot: Dot) => unsynced.some(({ actor, after }) => dot.actor === actor && dot.counter > after),
+    async readLog(key: string) {
+      const ref = keyRef(MOVES_BUCKET, key, team.partitions);
+      const bytes = await store.read(ref).catch(() => undefined);
+      return (bytes && anyOf(ref, bytes)) ?? { siblings: [] };
+    },
+  };
+  const derived = new Map<string, boolean>();
+  for await (const { ref, object } of objects(store, team.partitions)) {
+    const { bucket, key } = ref;
+    const backup = internalBucket(bucket) === undefined && isBackedUp(bucket) ? unsyncedOf(ref, object) : undefined;
+    if (backup === undefined || backup.siblings.length === 0) continue;
+    const versions = backup.siblings.map((one) => ({ ...one, past: contextOfToken(bucket, key, one.seen) }));
+    const records = await Promise.all(versions.map((one) => traceDerived(archive, { bucket, key }, one)));
+    if (!records.every((one) => one !== undefined)) continue;
+    derived.set(
+      writesId(ref, backup),
+      isInTeam !== undefined && (await Promise.all(records.map(isInTeam))).includes(true),
+    );
+  }
+  return derived;
+}
+
+/** Distinguishes a key's own copy from a hint with other writes. */
+function writesId({ bucket, key }: KeyRef, { siblings }: ExportOutcome): string {
+  return JSON.stringify([bucket, key, ...siblings.map(({ dot }) => dot)]);
 }
 
 export async function* inBytes(lines: AsyncIterable<string>): AsyncGenerator<Buffer> {

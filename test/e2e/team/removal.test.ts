@@ -1,6 +1,6 @@
 // @tier full: screens beyond daily work
 // @needs browser
-/** What the window and the command line say about dead devices, and before their removal. */
+/** The window and the command line report dead devices, and warn before their removal. */
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test } from 'node:test';
