@@ -112,8 +112,10 @@ export type Job = JobSubject & {
   readonly total: number;
   /** The notes and records whose links a move has rewritten. */
   readonly relinked: number;
-  /** Some links may still name the old keys, because this device could not read or write every note. */
+  /** Some links may still name the old keys, because some notes could not be searched or written. */
   readonly linksIncomplete?: true;
+  /** Attachments were not moved, because notes that could not be searched may link to them. */
+  readonly attachmentsLeft?: true;
   /** The first keys that were left as they were: 1,000 of a move or deletion, otherwise 100. `failed` counts all. */
   readonly failures: readonly JobFailure[];
   readonly failed: number;

@@ -71,6 +71,10 @@ export interface InboxList {
   readonly unread: number;
   /** False while the search index is being built. */
   readonly complete: boolean;
+  /** Comments, notices or clashes may be missing, because no owner answered for some keys. */
+  readonly partial?: true;
+  /** This member was removed, and knows only what it stored until then. */
+  readonly maybeStale?: true;
 }
 
 export interface NewComments {

@@ -59,7 +59,7 @@ export interface DueList {
   readonly hasReminders: boolean;
   /** False while the index is catching up. */
   readonly complete: boolean;
-  /** The buckets with reminders of which this device holds only a part. The other records are not listed. */
+  /** The buckets whose reminders may be missing, because no owner answered for some keys. */
   readonly partial: readonly string[];
   /** This member was removed, and knows only what it stored until then. */
   readonly maybeStale?: true;

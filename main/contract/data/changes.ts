@@ -32,6 +32,8 @@ export interface ChangePage {
   /** Continues after this page. It advances even if the page is empty. */
   readonly cursor: string;
   readonly more: boolean;
+  /** The request accepted a share, and this member does not store every selected key. */
+  readonly partial?: true;
   /** This member was removed, and receives no further changes. */
   readonly maybeStale?: true;
 }

@@ -72,6 +72,8 @@ export interface ExpiryCounts {
   readonly conflicts: number;
   /** False if some keys were not checked: their owners are offline, expiry is paused, or the time limit ended. */
   readonly complete: boolean;
+  /** Files that are due were kept, because notes that could not be searched may link to them. */
+  readonly filesKept?: true;
 }
 
 export interface ExpiryRun extends ExpiryCounts {

@@ -1,4 +1,4 @@
-/** Links, tags and times of last change. They come from the search index, which covers the keys on this device. */
+/** Links, tags and times of last change. They come from the search indexes of the keys' owners. */
 import type { DeletionItem } from '../jobs.ts';
 import type { KeyName, KeyRow } from './records.ts';
 
@@ -19,6 +19,8 @@ export interface LinkCalls {
     /** The positions of the targets that are `null` because several rows have their title. */
     readonly ambiguous?: readonly number[];
     readonly complete: boolean;
+    /** A target may exist on devices that did not answer. */
+    readonly partial?: true;
   };
   /** Lists the tags of notes, sorted by name. */
   tags: (params: { readonly bucket?: string }) => Indexed & { readonly tags: readonly TagCount[] };
@@ -40,7 +42,7 @@ export interface ResolvedLink extends KeyName {
   readonly fragment: string;
 }
 
-/** Backlinks may be missing unless the index is complete and covers the whole bucket. */
+/** Backlinks may be missing if the answer is `partial` or not `complete`. */
 export interface KeyLinks extends Indexed {
   /** In the order of the text, each once. Web and mail addresses are left out. `to` is `null` for a missing key. */
   readonly links: readonly { readonly target: string; readonly embed: boolean; readonly to: KeyName | null }[];
@@ -53,7 +55,7 @@ export interface KeyLinks extends Indexed {
 export interface Indexed {
   /** False while the index is catching up. */
   readonly complete: boolean;
-  /** This device holds only a part of the bucket, because the team has more members than the bucket has copies. */
+  /** Results may be missing, because no owner answered for some keys, or a linked record is still syncing. */
   readonly partial?: true;
   /** This member was removed, and knows only what it stored until then. */
   readonly maybeStale?: true;

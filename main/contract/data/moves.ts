@@ -49,7 +49,8 @@ export interface RecordMerge {
   readonly merge: { readonly value: string; readonly encoding: Encoding; readonly contentType: string } | null;
 }
 
-export interface MoveReport extends ExpiryWarnings, Pick<Job, 'relinked' | 'linksIncomplete' | 'failures'> {
+export interface MoveReport
+  extends ExpiryWarnings, Pick<Job, 'relinked' | 'linksIncomplete' | 'attachmentsLeft' | 'failures'> {
   readonly moved: number;
   /** The id for `undoJob`. */
   readonly job: string;

@@ -1,7 +1,7 @@
 /** Full-text search. */
 
 export interface SearchCalls {
-  /** Searches the records on this device. Each word of `q` must be a prefix of a word in a name, text or field. A permanent id finds its record alone. */
+  /** Searches the team's records. Each word of `q` must be a prefix of a word in a name, text or field. A permanent id finds its record alone. */
   search: (params: {
     /** The words to find, or a permanent id. */
     readonly q: string;
@@ -42,7 +42,7 @@ export interface SearchPage {
   readonly complete: boolean;
   /** True if the index is up to date, but a loose word occurs in too many different words to look up all of them. A longer word helps. */
   readonly cut?: boolean;
-  /** This device holds only a part of `bucket`, because the team has more members than the bucket has copies. */
+  /** Hits may be missing, because no owner answered for some keys. */
   readonly partial?: true;
   /** This member was removed, and knows only what it stored until then. */
   readonly maybeStale?: true;

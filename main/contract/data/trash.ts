@@ -24,7 +24,7 @@ export interface TrashCalls {
       /** The `token` of `trashContents`. The call fails with `CHANGED_MEANWHILE` if the contents differ. */
       readonly ifUnchanged?: string;
     },
-  ) => { readonly emptied: TrashAmount; readonly emptying: Emptying | null };
+  ) => TrashGaps & { readonly emptied: TrashAmount; readonly emptying: Emptying | null };
   /** `null` if no emptying is in progress. */
   emptying: (params: Record<string, never>) => { readonly emptying: Emptying | null };
   /** Measures this device's data folder and the team's files. Lists every key, so it may take a while. */
@@ -66,7 +66,10 @@ export interface TrashAmount {
   readonly bytes: number;
 }
 
-export interface TrashContents extends TrashAmount {
+/** Marks an amount that may lack the deletions on offline devices. */
+export type TrashGaps = Pick<KeyPage, 'partial' | 'maybeStale' | 'away'>;
+
+export interface TrashContents extends TrashAmount, TrashGaps {
   /** Changes whenever an item enters or leaves this part of the Trash. */
   readonly token: string;
 }

@@ -49,6 +49,7 @@ export type ResponseHeader =
   | 'X-Causal-Context'
   | 'X-Maybe-Stale'
   | 'X-Away'
+  | 'X-Partial'
   | 'X-Scope'
   | 'X-Written-By'
   | 'X-Written-At'

@@ -34,6 +34,8 @@ export const RESPONSE_HEADERS: Readonly<Record<ResponseHeader, string>> = {
   'X-Causal-Context': 'Covers the versions that were read or written. Send it with the next write of the key.',
   'X-Maybe-Stale': '`true` if too few owners answered to be sure that the response is current.',
   'X-Away': 'The ids of up to 100 offline members that may have a later write, separated by commas.',
+  'X-Partial':
+    '`true` if a watch without `since` misses changes, because this member does not store every selected key.',
   'X-Scope': '`applied` if the request had this header.',
   'X-Written-By': 'The id of the member that wrote the value.',
   'X-Written-At': 'The time of the write in ISO 8601, by the writer’s clock.',

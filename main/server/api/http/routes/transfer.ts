@@ -53,7 +53,7 @@ export function transferRoutes(dispatch: Dispatch, watchers: Watchers, inTurn: L
             description:
               'Server-sent events `put`, `delete`, `conflict` and `resolved`, each with the data `{bucket, key, context}`. With `since`, the data is `{bucket, key, cursor}`, the `id` is the cursor, and there are also `dropped` and the heartbeat `cursor`.',
             content: { 'text/event-stream': 'text' },
-            headers: ['X-Accel-Buffering'],
+            headers: ['X-Accel-Buffering', 'X-Partial'],
           },
         },
       },
