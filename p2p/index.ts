@@ -38,6 +38,8 @@ export type * from './kernel/commands.ts';
 export { isKeyCommand } from './kernel/commands.ts';
 export type { TraceEvent } from './kernel/trace.ts';
 export type * from './libp2p/dialling/facts.ts';
+export type { BucketLayout } from './listing/bucket-layouts.ts';
+export { extendCover } from './listing/cover.ts';
 export { admitMember, isSignedIn } from './membership/admission.ts';
 export { decodeBucketRecord, HISTORY_DAYS_MAX, HISTORY_VERSIONS_MAX } from './membership/bucket-registry.ts';
 export { KEPT_SETTINGS_ROW, MEMBER_ROW } from './membership/local-member.ts';
@@ -51,6 +53,7 @@ export { decodeTeam, encodeTeam, foundTeam, TEAM_NONCE_BYTES } from './membershi
 export type { PeerStatsSnapshot as PeerVitals } from './membership/peer-stats.ts';
 export { Driver } from './node/driver.ts';
 export type { DriverInit, RingSnapshot, ScrubSnapshot, TransfersSnapshot } from './node/driver.ts';
+export type { OnlinePeer } from './node/index-query-router.ts';
 export type { HintQuotaSnapshot as HintRoomSnapshot } from './replica/hint-quota.ts';
 export { valueBytesMaxIn } from './writes/put-refusals.ts';
 export { isPackedToken } from './packing/packed-tokens.ts';

@@ -132,6 +132,10 @@ export class Kernel {
     return this.#outbox.take();
   }
 
+  maySend(message: Pick<Message, 'kind'>): boolean {
+    return this.#peers.maySend(message);
+  }
+
   send(to: MemberId, lane: Lane, message: Message): void {
     if (this.#peers.maySend(message) && !this.sendPacked(to, lane, message)) this.#outbox.send(to, lane, message);
   }

@@ -166,10 +166,11 @@ export class Coverage {
     });
   }
 
-  /** Queries every member, because a small bucket may exist on only a few. */
-  buckets(respond: (outcome: BucketsOutcome) => void): void {
+  /** Queries every member by default, because a small bucket may exist on only a few. */
+  buckets(respond: (outcome: BucketsOutcome) => void, only?: readonly MemberId[]): void {
+    const peers = this.#team.alivePeers().filter((member) => only?.includes(member) ?? true);
     const answers = new Map<MemberId, readonly BucketName[]>();
-    const waiting = new Set<MemberId>([this.#team.self, ...this.#team.alivePeers()]);
+    const waiting = new Set<MemberId>([this.#team.self, ...peers]);
     const requestIds: number[] = [];
     const finish = (): void => {
       this.#kernel.timers.cancel(timer);
@@ -182,6 +183,7 @@ export class Coverage {
         kind: 'buckets',
         buckets,
         configured,
+        ...(only !== undefined && { answered: [...answers.keys()] }),
         partial: this.#unasked(answers),
         ...((this.#hasDeparted || this.#isCutOff()) && { isMaybeStale: true }),
         ...(away.length > 0 && { away }),
@@ -211,7 +213,7 @@ export class Coverage {
       });
       requestIds.push(id);
     };
-    for (const member of this.#team.alivePeers()) askOn(member, []);
+    for (const member of peers) askOn(member, []);
     this.#kernel.query({ kind: 'buckets' }, (answer) =>
       settle(this.#team.self, answer?.kind === 'buckets' ? answer.buckets : undefined),
     );

@@ -67,6 +67,9 @@ export const CONTEXTS_IN_MESSAGE = 256;
 export const COPIES_QUERY_BYTES = 16 * 1024;
 /** Fits a part, the inventory of a file, or a key with a few large siblings. */
 export const COPIES_ANSWER_BYTES = 4 * 1024 * 1024;
+/** A larger query of the index is not sent, and a larger answer is declined. */
+export const INDEX_QUERY_BYTES = 1024 * 1024;
+export const INDEX_ANSWER_BYTES = 4 * 1024 * 1024;
 /** Fits a device's report with the largest number of phones. */
 export const REPORT_BYTES = 64 * 1024;
 export const TIMEOUT_MS_MAX = 10 * 60 * 1000;

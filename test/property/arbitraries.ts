@@ -389,6 +389,8 @@ const fields: { readonly [K in MessageKind]: fc.Arbitrary<Omit<MessageOf<K>, 'ki
   ),
   'local-copies': fc.record({ id, query: bytes() }, plain),
   'local-copies-reply': fc.record({ id, answer: fc.option(bytes(), { nil: undefined }) }, plain),
+  'index-query': fc.record({ id, query: bytes(), timeoutMs: fc.nat(60_000) }, plain),
+  'index-query-reply': fc.record({ id, answer: fc.option(bytes(), { nil: undefined }) }, plain),
   'gossip-access': fc.record({ statements: bytes() }, plain),
   'hand-over': fc.record({ id, bucket, key, sibling: bytes(), readEpoch: epoch }, plain),
   'gossip-raised': fc.record({ proofs: list(fc.record({ member, epoch, signature: bytes() }, plain)) }, plain),

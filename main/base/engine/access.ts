@@ -17,12 +17,8 @@ export function isRemoved(engine: Pick<Engine, 'standing'>): boolean {
 }
 
 /** Whether this device has a copy of every key in the bucket. */
-export function holdsAll(engine: Pick<Engine, 'standing' | 'bucketSettings' | 'overview'>, bucket: string): boolean {
-  const { n } = engine.bucketSettings(bucket);
-  const { access, hasCopy } = engine.standing();
-  if (access === 'reader') return hasCopy;
-  const { partitionsOwned, members, readers } = engine.overview();
-  return partitionsOwned > 0 && (n === 'all' || n >= members - readers);
+export function holdsAll(engine: Pick<Engine, 'holdsAll'>, bucket: string): boolean {
+  return engine.holdsAll(bucket);
 }
 
 /** Marks an answer that comes from this device's own store or index, if the device receives no changes any more. */

@@ -19,6 +19,7 @@ import { Forwarder } from '../../data/folder-moves/forwarder.ts';
 import { completeLateEdits } from '../../data/folder-moves/late-edits.ts';
 import { TITLES } from '../../data/folders/titles.ts';
 import { updateIds } from '../../data/ids/updater.ts';
+import { IndexQueries } from '../../data/index-queries/index-queries.ts';
 import { type JobRunner, Jobs } from '../../base/runtime/jobs.ts';
 import { type ChoiceRenames, openChoiceRenames } from '../../data/bulk/choice-rename.ts';
 import { tableChangeKind, type TableChangeState } from '../../data/bulk/table-change.ts';
@@ -73,6 +74,7 @@ export interface TeamSession extends OpenTeam {
   readonly rows: RowCache;
   readonly feed: Feed;
   readonly search: Search;
+  readonly indexQueries: IndexQueries;
   readonly links: Links;
   readonly people: People;
   readonly phoneOrders: PhoneOrders;
@@ -151,6 +153,8 @@ async function startRecords(scope: Scope, parts: WithEngines) {
   const files = new Files({ engine, roomBytes, local: local.copies, team: local.team, unreplicated, level });
   const documents = new FileTexts(scope, { engine, files, self });
   const search = openSearch(scope, { ...device, partitions: engine.partitions, engine, comments: engine, documents });
+  const catchUp = (waitMs: number): Promise<boolean> => search.linkIndex().catchUp(waitMs);
+  const indexQueries = new IndexQueries(scope, { engine: plain, ring: membership.indexRing, store, self, catchUp });
   const portsOf = (one: Engine) => ({ ...movePortsOf(openKeys(one, { files })), self, level });
   const moves = portsOf(engine);
   const merging = new AutoMerge(scope, { engine, moves, isPaused: () => isReader(engine), self });
@@ -160,7 +164,7 @@ async function startRecords(scope: Scope, parts: WithEngines) {
   completeLateEdits(scope, { engine, ports: moves, links, search, moves: folderMoves });
   followLateLinks(scope, { engine, store, self, ports: moves, links, linkWrites });
   separateRivalFiles(scope, { engine, store, self, ports: moves, links });
-  return { roomBytes, files, documents, search, portsOf, moves, merging, rows, links };
+  return { roomBytes, files, documents, search, indexQueries, portsOf, moves, merging, rows, links };
 }
 
 /** The operations that continue after a restart. */

@@ -194,6 +194,8 @@ const FORGERIES: Forgeries = {
     })),
   'local-copies': ({ id }) => [{ id, query: Uint8Array.of(1) }],
   'local-copies-reply': ({ id }) => [{ id, answer: Uint8Array.of(1) }],
+  'index-query': ({ id }) => [{ id, query: Uint8Array.of(1), timeoutMs: 1_000 }],
+  'index-query-reply': ({ id }) => [{ id, answer: Uint8Array.of(1) }],
   'reap-reply': ({ id }) => [{ id, highest: FORGED_NUMBER, agreed: [0] }],
   'gossip-life': ({ victim, forger }) => [
     { ...signBoot(victim, fakeSigner(forger), FORGED, 1_000), member: victim.self, isPassedOn: false },

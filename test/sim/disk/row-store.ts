@@ -110,7 +110,8 @@ export class RowStore {
       case 'meta':
         return { kind: 'meta', rows: [] };
       case 'local-copies':
-        return { kind: 'local-copies', answer: undefined };
+      case 'index-query':
+        return { kind: query.kind, answer: undefined };
       case 'purge':
         return { kind: 'purged' };
     }

@@ -1,0 +1,165 @@
+/** Asks a question of enough members' indexes to cover the ring, and answers the other members' questions. */
+import * as v from 'valibot';
+import { type BucketLayout, isInternalBucket, type MemberId } from '../../../p2p/index.ts';
+import type { Scope } from '../../base/runtime/scope.ts';
+import { BucketNames, type BucketNamesInit } from './bucket-names.ts';
+import { Gathering } from './gathering.ts';
+import { type Assignment, decode, decodeReply, encode, type PeerQuery, type Reply, REQUEST } from './protocol.ts';
+import type { Ask, Asked, AskOptions, Gathered, Mode, Question, Share } from './question.ts';
+
+export interface IndexQueriesInit extends BucketNamesInit {
+  readonly self: MemberId;
+  /** Indexes pending changes. Resolves with whether the index is up to date. */
+  readonly catchUp: (waitMs: number) => Promise<boolean>;
+}
+
+type Handler<P, R> = (params: P, asked: Asked) => Promise<R>;
+
+/** How long a peer waits for its index, and how long the asker waits for one peer and for all. */
+const TIMES: Readonly<Record<Mode, Readonly<Record<'catchUpMs' | 'requestMs' | 'totalMs', number>>>> = {
+  display: { catchUpMs: 3_000, requestMs: 5_000, totalMs: 10_000 },
+  proof: { catchUpMs: 10_000, requestMs: 15_000, totalMs: 30_000 },
+};
+const UNKNOWN_BUCKETS = '*';
+
+export class IndexQueries {
+  readonly #init: IndexQueriesInit;
+  readonly #names: BucketNames;
+  readonly #servers = new Map<string, (query: PeerQuery) => Promise<Reply<unknown> | undefined>>();
+
+  constructor(scope: Scope, init: IndexQueriesInit) {
+    this.#init = init;
+    this.#names = new BucketNames(scope, init);
+    init.ring.serveIndexQueries(async (bytes, isFromReader) => {
+      try {
+        return scope.signal.aborted ? undefined : await this.#receive(bytes, isFromReader);
+      } catch (error) {
+        scope.log('debug', 'Another member’s index query was declined.', { err: error });
+        return undefined;
+      }
+    });
+  }
+
+  /**
+   * Call at the start of the session, because peers may ask at any time.
+   * @param answer Runs once on the member that asks, and for each request on a peer, where throwing declines.
+   */
+  register<P, R>(question: Question<P, R>, answer: Handler<P, R>): Ask<P, R> {
+    if (this.#servers.has(question.name)) throw new Error(`The question ${question.name} is already registered.`);
+    this.#servers.set(question.name, (query) => {
+      const params = v.parse(question.params, query.params, { abortEarly: true });
+      return this.#serve(query, (asked) => answer(params, asked));
+    });
+    return (params, options = {}) => this.#ask(question, params, options, answer);
+  }
+
+  /** The buckets for which a question with these options needs other members. */
+  async notHeldWhole(options: AskOptions = {}): Promise<readonly string[]> {
+    const { layouts, unknown } = await this.#plan(options);
+    return [...bucketsOf(layouts), ...unknown];
+  }
+
+  async #plan({ mode = 'display', buckets, scope }: AskOptions) {
+    const named = buckets ?? scope;
+    const names = coverable(named ?? (await this.#names.list(mode)), scope);
+    const layouts = this.#init.ring
+      .layouts(names)
+      .filter(({ isHeldWhole, isPartitioned }) => !isHeldWhole || (mode === 'proof' && isPartitioned));
+    return { layouts, unknown: named === undefined && this.#names.isUninformed ? [UNKNOWN_BUCKETS] : [] };
+  }
+
+  async #ask<P, R>(
+    question: Question<P, R>,
+    params: P,
+    options: AskOptions,
+    answer: Handler<P, R>,
+  ): Promise<Gathered<R>> {
+    const { mode = 'display', scope } = options;
+    const { engine, ring, self } = this.#init;
+    const { layouts, unknown } = await this.#plan(options);
+    const answerHere = (extraOf: (layout: BucketLayout) => readonly number[]): Promise<R> => {
+      const assigned = layouts.map((one) => ({
+        buckets: one.buckets,
+        partitions: ascending([...one.held, ...extraOf(one)]),
+      }));
+      return answer(params, { share: shareOf(assigned, true), scope, isLocal: true });
+    };
+    if (layouts.length === 0) return { own: await answerHere(() => []), others: [], uncovered: unknown };
+
+    const { requestMs: timeoutMs, totalMs } = TIMES[mode];
+    const ask = async (member: MemberId, assigned: readonly Assignment[]): Promise<Reply<R> | undefined> => {
+      const query = encode({ question: question.name, params, mode, scope, assigned });
+      const outcome = await engine.execute({ kind: 'index-query', member, query, timeoutMs });
+      return outcome.kind === 'index-query' && outcome.answer
+        ? decodeReply(question.result, outcome.answer)
+        : undefined;
+    };
+    const gathering = new Gathering({ clock: engine.clock, self, mode, layouts, peers: ring.onlinePeers(), ask });
+    // An incomplete or standby copy is better than none, so this member answers last if it may have to fill gaps.
+    const mayFillGaps = !gathering.isCoverable() || layouts.some(({ isFetching }) => isFetching);
+    const gathered = gathering.run(totalMs);
+    const [others, own] = await Promise.all([
+      gathered,
+      mayFillGaps ? gathered.then(() => answerHere((layout) => gathering.uncovered(layout))) : answerHere(() => []),
+    ]);
+    const uncovered = layouts.filter(
+      (one) => gathering.uncovered(one).length > 0 || !this.#holds({ buckets: one.buckets, partitions: [...one.held] }),
+    );
+    return { own, others, uncovered: [...bucketsOf(uncovered), ...unknown] };
+  }
+
+  async #receive(bytes: Uint8Array, isFromReader: boolean): Promise<Uint8Array | undefined> {
+    const request = decode(REQUEST, bytes);
+    if (request === undefined) return undefined;
+    if ('newBucket' in request) {
+      if (!isFromReader) this.#names.add(request.newBucket);
+      return undefined;
+    }
+    const reply = await this.#servers.get(request.question)?.(request);
+    return reply && encode(reply);
+  }
+
+  async #serve<R>(
+    { mode, scope, assigned }: PeerQuery,
+    answer: (asked: Asked) => Promise<R>,
+  ): Promise<Reply<R> | undefined> {
+    const named = assigned.flatMap(({ buckets }) => buckets);
+    if (coverable(named, scope).length < named.length) return undefined;
+    const accepted = assigned.map((one) => ({ buckets: one.buckets, partitions: this.#heldOf(one) }));
+    if (accepted.every(({ partitions }) => partitions.length === 0)) return undefined;
+    if (!(await this.#init.catchUp(TIMES[mode].catchUpMs))) return undefined;
+    const result = await answer({ share: shareOf(accepted, false), scope, isLocal: false });
+    // A partition may have been handed off in the meantime.
+    if (!accepted.every((one) => this.#holds(one))) return undefined;
+    return { covered: accepted.map(({ partitions }) => partitions), result };
+  }
+
+  /** The assigned partitions that this member holds in all of the buckets. */
+  #heldOf({ buckets, partitions }: Assignment): number[] {
+    const layouts = this.#init.ring.layouts(buckets);
+    return ascending(partitions).filter((partition) => layouts.every(({ held }) => held.has(partition)));
+  }
+
+  #holds(assignment: Assignment): boolean {
+    return this.#heldOf(assignment).length === assignment.partitions.length;
+  }
+}
+
+/** Removes duplicates, internal buckets, and those outside the scope. */
+function coverable(buckets: readonly string[], scope: AskOptions['scope']): readonly string[] {
+  const allowed = new Set(scope ?? buckets);
+  return [...new Set(buckets)].filter((bucket) => allowed.has(bucket) && !isInternalBucket(bucket));
+}
+
+function bucketsOf(layouts: readonly BucketLayout[]): readonly string[] {
+  return layouts.flatMap(({ buckets }) => buckets).sort();
+}
+
+function ascending(partitions: readonly number[]): number[] {
+  return [...new Set(partitions)].sort((a, b) => a - b);
+}
+
+function shareOf(assigned: readonly Assignment[], withOthers: boolean): Share {
+  const entries = assigned.flatMap(({ buckets, partitions }) => buckets.map((bucket) => [bucket, partitions] as const));
+  return { partitions: new Map(entries), withOthers };
+}
