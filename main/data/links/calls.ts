@@ -2,10 +2,11 @@ import * as v from 'valibot';
 import { markedIfRemoved } from '../../base/engine/access.ts';
 import { defineCalls, type EngineHost, engineOf } from '../../base/engine/call.ts';
 import { bucket, optionalFlag, keyName, list, optional, pageLimit, prefix, text } from '../../base/formats/schemas.ts';
+import type { Listings } from '../search/listings.ts';
 import type { Links } from './links.ts';
 
 export interface LinksHost extends EngineHost {
-  readonly session: { readonly links: Links };
+  readonly session: { readonly links: Links; readonly listings: Listings };
 }
 
 /** As many as a deletion takes. */
@@ -72,7 +73,7 @@ export const LINK_CALLS = defineCalls<LinksHost>()({
     params: v.strictObject({ bucket: optional(bucket) }),
     http: { method: 'GET', path: '/v1/tags', summary: 'List the tags', query: { bucket: 'text' } },
     phone: true,
-    handle: async (host, params) => markedIfRemoved(engineOf(host), await host.session.links.tags(params)),
+    handle: async (host, params) => markedIfRemoved(engineOf(host), await host.session.listings.tags(params)),
   },
   tagged: {
     needs: 'reader',
@@ -80,7 +81,7 @@ export const LINK_CALLS = defineCalls<LinksHost>()({
     http: { method: 'GET', path: '/v1/tags/:tag', summary: 'List the notes that have a tag', query: RANGE_QUERY },
     phone: true,
     handle: async (host, params) =>
-      markedIfRemoved(engineOf(host), await host.session.links.titles({ limit: TITLES_DEFAULT, ...params })),
+      markedIfRemoved(engineOf(host), await host.session.listings.titles({ limit: TITLES_DEFAULT, ...params })),
   },
   titles: {
     needs: 'reader',
@@ -93,6 +94,6 @@ export const LINK_CALLS = defineCalls<LinksHost>()({
     },
     phone: true,
     handle: async (host, params) =>
-      markedIfRemoved(engineOf(host), await host.session.links.titles({ limit: TITLES_DEFAULT, ...params })),
+      markedIfRemoved(engineOf(host), await host.session.listings.titles({ limit: TITLES_DEFAULT, ...params })),
   },
 });

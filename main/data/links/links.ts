@@ -4,25 +4,15 @@
  */
 import type { ReadOutcome } from '../../../p2p/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
-import type {
-  DeletionItem,
-  Indexed,
-  KeyLinks,
-  KeyName,
-  Params,
-  Result,
-  Sibling,
-  TitlePage,
-  WrittenTarget,
-} from '../../contract/index.ts';
+import type { DeletionItem, KeyLinks, KeyName, Params, Result, Sibling, WrittenTarget } from '../../contract/index.ts';
 import { holdsAll } from '../../base/engine/access.ts';
 import { expectWithRetry } from '../../base/engine/backoff.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { listPages, requireCompleteListing } from '../../base/engine/every-key.ts';
 import type { Grant } from '../../base/engine/grant.ts';
-import { toKeyRow, unlessRefused, unlessUnreachable } from '../../base/engine/outcomes.ts';
+import { unlessRefused, unlessUnreachable } from '../../base/engine/outcomes.ts';
 import { toBucket, toKey } from '../../base/formats/names.ts';
-import type { ChangedQuery, Known } from '../search/protocol.ts';
+import type { Known } from '../search/protocol.ts';
 import type { LinkIndex, Search } from '../search/search.ts';
 import type { Value } from '../search/texts.ts';
 import { isFile } from '../../shared/content-type.ts';
@@ -65,7 +55,6 @@ type Version = Pick<Sibling, 'value' | 'encoding' | 'contentType' | 'text'>;
 const WAIT_MS = 3_000;
 /** A move waits longer, because a link that it misses stays broken. */
 const MOVE_WAIT_MS = 60_000;
-const READS_AT_ONCE = 16;
 
 export class Links {
   readonly #engine: Engine;
@@ -267,26 +256,6 @@ export class Links {
     return new Set(linked.map(({ key }) => key));
   }
 
-  async tags({ bucket }: Params<'tags'>): Promise<Result<'tags'>> {
-    const indexed = await this.#indexed(bucket);
-    return { tags: await this.#search.linkIndex().tags(bucket), ...indexed };
-  }
-
-  async titles({ limit, ...query }: ChangedQuery): Promise<TitlePage> {
-    const index = this.#search.linkIndex();
-    const indexed = await this.#indexed(query.bucket);
-    const found = await index.changed({ ...query, limit: limit + 1 });
-    const rows = await mapLimit(found.slice(0, limit), READS_AT_ONCE, async ({ bucket, key }) => {
-      const { stored } = await index.read({ bucket, key });
-      const [newest] = stored.toSorted((a, b) => b.writtenAt - a.writtenAt);
-      if (newest === undefined) return [];
-      const live = stored.length;
-      return [{ bucket, ...toKeyRow({ ...newest, key, live, siblings: live, size: newest.value.length }) }];
-    });
-    const last = found.length > limit ? found[limit - 1] : undefined;
-    return { keys: rows.flat(), ...(last !== undefined && { next: `${last.writtenAt}.${last.id}` }), ...indexed };
-  }
-
   /** Reads the titles of a table only for links that name no key. */
   async #resolve(
     note: KeyName,
@@ -375,12 +344,6 @@ export class Links {
       (sources.length > 0 && (await this.#pending.mayLeadTo(index, tables, items)));
     const { rows, isPartial } = await findLinkingRows(this.#engine, index, tables, items);
     return { rows, ...((isPartial || mayLack) && { partial: true }) };
-  }
-
-  async #indexed(bucket: string | undefined): Promise<Indexed> {
-    const isElsewhere = (name: KeyName): boolean => bucket !== undefined && name.bucket !== bucket;
-    const complete = await this.#search.linkIndex().catchUp(WAIT_MS, isElsewhere);
-    return { complete, ...(bucket !== undefined && !holdsAll(this.#engine, bucket) && { partial: true }) };
   }
 
   /** Reads the keys that the index may lack, and likewise the keys that they link to. */

@@ -27,10 +27,12 @@ import { COMMENT_TABLES, CommentTables, isIndexedInternalKey } from './comment-t
 import { DATE_TABLES, DateTables } from './date-tables.ts';
 import { ID_TABLE, IdTable } from './id-table.ts';
 import { LEAF_TABLE, leafPositionOf, LeafSums } from './leaf-sums.ts';
-import { type Bound, hashOf, LINK_TABLES, LinkTables } from './link-tables.ts';
+import { type Bound, hashOf, LINK_TABLES, LinkTables, type Sql } from './link-tables.ts';
+import { ListingQueries } from './listing-queries.ts';
 import { looseMatchesOf, mayMatchExactly } from './loose-matches.ts';
 import { unpackDocuments } from './packed-documents.ts';
 import type { Document, IndexCalls, Query } from './protocol.ts';
+import { ShareFilter } from './share-filter.ts';
 import { type Decoded, decodeValueText, findIn, findLooselyIn, searchableTextOf } from './texts.ts';
 import { TEXT_TABLE, TextTable } from './text-table.ts';
 import { Vocabulary, VOCABULARY_TABLES } from './vocabulary.ts';
@@ -102,7 +104,8 @@ interface FoundRow extends KeyName {
 const places = new Map<string, string>();
 
 export function openIndex(file: string, connect = (): Database => new sqlite.Database(file)): IndexCalls {
-  let database = open(file, connect);
+  const filter = new ShareFilter(leafPositionOf(1, 0) * SLOTS_PER_LEAF);
+  let database = filter.addTo(open(file, connect));
   const statements = new Map<string, Statement>();
   const prepare = (sql: string): Statement => {
     const statement = statements.get(sql) ?? database.prepare(sql);
@@ -121,13 +124,15 @@ export function openIndex(file: string, connect = (): Database => new sqlite.Dat
   const all = <T>(sql: string, ...values: Bound): readonly T[] =>
     watched(() => prepare(sql).all([...values]) as unknown as readonly T[]);
   const run = (sql: string, ...values: Bound): number => Number(prepare(sql).run([...values]).lastInsertRowid);
-  const sums = new LeafSums({ all, run });
-  const links = new LinkTables({ all, run });
-  const ids = new IdTable({ all, run });
-  const comments = new CommentTables({ all, run });
-  const dates = new DateTables({ all, run });
-  const texts = new TextTable({ all, run });
-  const vocabulary = new Vocabulary({ all, run });
+  const sql: Sql = { all, run, allIn: (share, query, ...values) => filter.during(share, () => all(query, ...values)) };
+  const sums = new LeafSums(sql);
+  const links = new LinkTables(sql);
+  const listings = new ListingQueries(sql);
+  const ids = new IdTable(sql);
+  const comments = new CommentTables(sql);
+  const dates = new DateTables(sql);
+  const texts = new TextTable(sql);
+  const vocabulary = new Vocabulary(sql);
   /** Keys added in the current transaction. */
   let added = 0;
   const forget = ({ id, slot, hash, isBinary, ...name }: KeyRow): void => {
@@ -275,7 +280,7 @@ export function openIndex(file: string, connect = (): Database => new sqlite.Dat
         // Opening replaces a damaged file by an empty one.
         sums.forget();
         vocabulary.forget();
-        database = open(file, connect);
+        database = filter.addTo(open(file, connect));
       }
     } finally {
       rmSync(dirname(copy), { recursive: true, force: true });
@@ -319,6 +324,8 @@ export function openIndex(file: string, connect = (): Database => new sqlite.Dat
       return next;
     },
     rewrite,
+    tags: (bucket) => listings.tags(bucket),
+    changed: (query) => listings.changed(query),
     find(query) {
       const { from, limit } = query;
       // Parsing a long expansion takes time even for an empty table.

@@ -11,7 +11,7 @@
  * fields are scanned both as plain text and as Markdown, so declaring a body column needs no indexing.
  */
 import { isInternalBucket } from '../../../p2p/index.ts';
-import type { KeyName, TagCount } from '../../contract/index.ts';
+import type { KeyName } from '../../contract/index.ts';
 import { isFile } from '../../shared/content-type.ts';
 import {
   attachmentsOf,
@@ -27,7 +27,8 @@ import {
 import { planRelinkAfter } from '../../shared/links/plan.ts';
 import { foldLinkPath, LinkableRows, resolveWrittenTarget, type Title, titleKey } from '../../shared/links/resolve.ts';
 import { linksWithBody, mayHaveLinks, scanFields, tagKey, type ScannedFields } from '../../shared/links/scan.ts';
-import type { Changed, ChangedQuery, Document, Known, LinkIndexCalls } from './protocol.ts';
+import type { Share } from '../index-queries/question.ts';
+import type { Document, Known, LinkIndexCalls } from './protocol.ts';
 import { decodeValueText, type Decoded, type Value } from './texts.ts';
 
 export const LINK_TABLES = `
@@ -47,6 +48,8 @@ export type Bound = readonly (string | number | Uint8Array | null)[];
 
 export interface Sql {
   readonly all: <T>(sql: string, ...values: Bound) => readonly T[];
+  /** Runs a query with the condition `in_share(bucket, slot)`. Without a share, it holds for every key. */
+  readonly allIn: <T>(share: Share | undefined, sql: string, ...values: Bound) => readonly T[];
   readonly run: (sql: string, ...values: Bound) => unknown;
 }
 
@@ -115,12 +118,6 @@ export class LinkTables {
       planRelink: (moves, known) => planRelinkAfter(graphWith(known), moves),
       attachments: (notes, known) => attachmentsOf(graphWith(known), notes),
       linkedFiles: (files, without, known) => linkedFiles(graphWith(known), files, without),
-      tags: (bucket) =>
-        this.#sql.all<TagCount>(
-          'SELECT min(written) AS tag, count(*) AS count FROM tags CROSS JOIN keys USING (id) WHERE ?1 IS NULL OR bucket = ?1 GROUP BY tags.tag ORDER BY tags.tag',
-          bucket ?? null,
-        ),
-      changed: (query) => this.#changed(query),
     };
   }
 
@@ -162,37 +159,6 @@ export class LinkTables {
           hashOf(bucket, title),
         ),
     };
-  }
-
-  #changed({ bucket, prefix = '', tag, after, limit }: ChangedQuery): readonly Changed[] {
-    const select = 'SELECT bucket, key, written_at AS writtenAt, id FROM';
-    const page =
-      'written_at <= ?1 AND (written_at < ?1 OR id < ?2) AND substr(key, 1, length(?3)) = ?3 ORDER BY written_at DESC, id DESC LIMIT ?4';
-    const range = [after?.writtenAt ?? Number.MAX_VALUE, after?.id ?? 0, prefix, limit];
-    if (tag !== undefined)
-      // `0` is the character after `/`, so the range holds the nested tags.
-      return this.#sql.all(
-        `${select} (SELECT DISTINCT id FROM tags WHERE tag = ?6 OR (tag > ?6 || '/' AND tag < ?6 || '0')) CROSS JOIN keys USING (id) WHERE (?5 IS NULL OR bucket = ?5) AND ${page}`,
-        ...range,
-        bucket ?? null,
-        tagKey(tag),
-      );
-    return (bucket === undefined ? this.#buckets() : [bucket])
-      .flatMap((one) => this.#sql.all<Changed>(`${select} keys WHERE bucket = ?5 AND ${page}`, ...range, one))
-      .sort((a, b) => b.writtenAt - a.writtenAt || b.id - a.id)
-      .slice(0, limit);
-  }
-
-  /** Takes one look-up for each bucket, whereas `SELECT DISTINCT` would read every key. */
-  #buckets(): readonly string[] {
-    const buckets: string[] = [];
-    const next = (): string | undefined =>
-      this.#sql.all<Pick<KeyName, 'bucket'>>(
-        'SELECT bucket FROM keys WHERE bucket > ? AND written_at IS NOT NULL ORDER BY bucket LIMIT 1',
-        buckets.at(-1) ?? '',
-      )[0]?.bucket;
-    for (let bucket = next(); bucket !== undefined; bucket = next()) buckets.push(bucket);
-    return buckets;
   }
 }
 

@@ -164,9 +164,6 @@ export interface LinkIndexCalls {
   readonly planRelink: (moves: readonly Move[], known: Known) => readonly RelinkSource[];
   readonly attachments: (notes: readonly KeyName[], known: Known) => readonly (readonly KeyName[])[];
   readonly linkedFiles: (files: readonly KeyName[], without: readonly KeyName[], known: Known) => readonly KeyName[];
-  readonly tags: (bucket: string | undefined) => readonly TagCount[];
-  /** Lists keys, most recently changed first. */
-  readonly changed: (query: ChangedQuery) => readonly Changed[];
 }
 
 export interface IndexCalls extends LinkIndexCalls {
@@ -196,6 +193,9 @@ export interface IndexCalls extends LinkIndexCalls {
   readonly removeUnusedTerms: (after: number) => number | undefined;
   /** Replaces the file by a copy without the remains of deleted rows. Needs as much free space as the file takes. */
   readonly rewrite: () => void;
+  readonly tags: (bucket: string | undefined) => readonly TagCount[];
+  /** Lists keys, most recently changed first. */
+  readonly changed: (query: ChangedQuery) => readonly Changed[];
   readonly find: (query: Query) => FoundKeys;
   /** Locates the words in each document; `undefined` for a document that no longer matches. */
   readonly explain: (

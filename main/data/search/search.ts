@@ -28,7 +28,15 @@ export interface Search {
 
 export interface LinkIndex extends Pick<
   Index,
-  keyof LinkIndexCalls | 'dated' | 'datedSince' | 'takeDatedChange' | 'inbox' | 'notices' | 'obsoleteMarks'
+  | keyof LinkIndexCalls
+  | 'tags'
+  | 'changed'
+  | 'dated'
+  | 'datedSince'
+  | 'takeDatedChange'
+  | 'inbox'
+  | 'notices'
+  | 'obsoleteMarks'
 > {
   /**
    * Indexes pending changes, waiting up to about `waitMs`.

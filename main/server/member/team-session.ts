@@ -50,6 +50,7 @@ import { Links } from '../../data/links/links.ts';
 import { separateRivalFiles } from '../../data/links/rival-files.ts';
 import type { Reminders } from '../../data/reminders/reminders.ts';
 import { startReminders } from '../../data/reminders/start.ts';
+import { Listings } from '../../data/search/listings.ts';
 import { openSearch, type Search } from '../../data/search/search.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import { eraseEmptiedComments } from '../../data/trash/comment-eraser.ts';
@@ -76,6 +77,7 @@ export interface TeamSession extends OpenTeam {
   readonly search: Search;
   readonly indexQueries: IndexQueries;
   readonly links: Links;
+  readonly listings: Listings;
   readonly people: People;
   readonly phoneOrders: PhoneOrders;
   readonly local: LocalFiles;
@@ -164,7 +166,8 @@ async function startRecords(scope: Scope, parts: WithEngines) {
   completeLateEdits(scope, { engine, ports: moves, links, search, moves: folderMoves });
   followLateLinks(scope, { engine, store, self, ports: moves, links, linkWrites });
   separateRivalFiles(scope, { engine, store, self, ports: moves, links });
-  return { roomBytes, files, documents, search, indexQueries, portsOf, moves, merging, rows, links };
+  const listings = new Listings(search, engine);
+  return { roomBytes, files, documents, search, indexQueries, portsOf, moves, merging, rows, links, listings };
 }
 
 /** The operations that continue after a restart. */
