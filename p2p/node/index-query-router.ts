@@ -87,7 +87,7 @@ export class IndexQueryRouter {
     };
     if (query.length === 0 || (this.#serving.get(from) ?? 0) >= PEER_QUERIES_MAX) return reply(undefined);
     this.#count(from, 1);
-    const finish = this.#kernel.within(Math.min(timeoutMs, SERVE_MS_MAX), undefined, reply);
+    const finish = this.#kernel.within<Uint8Array | undefined>(Math.min(timeoutMs, SERVE_MS_MAX), undefined, reply);
     // A query that has timed out keeps its place until its work has ended.
     this.#budget.take(from, INDEX_ANSWER_BYTES, (grant) => {
       const end = (answer: Uint8Array | undefined): void => {

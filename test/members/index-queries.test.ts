@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import * as v from 'valibot';
 import type { Asked, AskOptions, Gathered } from '../../main/data/index-queries/question.ts';
+import { keyRef } from '../../p2p/index.ts';
 import { INDEX_ANSWER_BYTES, INDEX_QUERY_BYTES } from '../../p2p/wire/limits.ts';
 import { TIMEOUT } from '../patience.ts';
 import { loadRelease } from './releases.ts';
@@ -18,8 +19,8 @@ const sessionOf = (device: Device) => device.member.backend.activeSession;
 const layoutOf = (device: Device, bucket: string) => sessionOf(device).membership.indexRing.layouts([bucket])[0]!;
 const slotsOf = (...buckets: string[]) =>
   buckets.flatMap((bucket) => Array.from({ length: PARTITIONS }, (_, at) => `${bucket} ${at}`)).sort();
-const put = (device: Device, bucket: string) =>
-  device.call('put', { bucket, key: 'k', value: 'v', encoding: 'utf8', contentType: 'text/plain' });
+const put = (device: Device, bucket: string, key = 'k', value = 'v') =>
+  device.call('put', { bucket, key, value, encoding: 'utf8', contentType: 'text/plain' });
 
 function assertCovers({ own, others, uncovered }: Gathered<string[]>, ...buckets: string[]): void {
   assert.deepEqual({ slots: [own, ...others].flat().sort(), uncovered }, { slots: slotsOf(...buckets), uncovered: [] });
@@ -142,8 +143,7 @@ test('questions cover the ring', TIMEOUT, async (t) => {
   });
 
   await t.test('a member learns the buckets that it missed, and remembers them', async () => {
-    const id = (await ada.call('members', {})).find(({ self }) => self)!.id;
-    const missed = slotsOf('missed').find((bucket) => !sessionOf(ada).engine.ownersOf(bucket, 'k').includes(id))!;
+    const missed = slotsOf('missed').find((bucket) => !sessionOf(ada).membership.ownership.owns(bucket, 'k'))!;
     await whileAlone(async () => void (await put(ben, missed)));
     await team.until(async () =>
       assert.match(Buffer.from((await ada.store.meta('index-queries/'))[0]!.bytes).toString(), /missed/),
@@ -154,6 +154,25 @@ test('questions cover the ring', TIMEOUT, async (t) => {
       const { own, uncovered } = await register(team, ada)();
       assert.deepEqual([own.sort(), uncovered], [slotsOf(missed, 'plain'), [missed, 'plain']]);
     });
+  });
+
+  await t.test('a joining member answers only for the partitions that it has fetched', async () => {
+    const refs = slotsOf('a', 'b').map((key) => keyRef('folder', key, PARTITIONS));
+    for (const { key } of refs) await put(ben, 'folder', key, 'v'.repeat(10_000));
+    team.network.shape('fay', { bytesPerSecond: 100_000, delayMs: 20, queueMs: 100 });
+    const fay = await team.add('fay');
+    await fay.call('join', { invite: (await ada.call('invite', {})).invite });
+    const askFay = register(team, fay);
+    const first = await askFay();
+    assert.ok(first.uncovered.length > 0 || first.others.flat().some((slot) => slot.startsWith('plain')));
+    const lacking: string[] = [];
+    await team.until(async () => {
+      const { held, isHeldWhole } = layoutOf(fay, 'folder');
+      for (const ref of refs) if (held.has(ref.partition) && !(await fay.store.read(ref))) lacking.push(ref.key);
+      assert.ok(isHeldWhole);
+    });
+    assert.deepEqual(lacking, []);
+    await settled(team);
   });
 
   await t.test('a reader answers from its copy, may ask, and is not asked', async () => {

@@ -6,6 +6,7 @@
  * answer is discarded, and its other partitions are assigned again.
  */
 import { type BucketLayout, extendCover, type MemberId, type OnlinePeer } from '../../../p2p/index.ts';
+import { append } from '../../../p2p/maps.ts';
 import { type Cancel, type Clock, within } from '../../base/runtime/clock.ts';
 import type { Assignment, Reply } from './protocol.ts';
 import type { Mode } from './question.ts';
@@ -112,7 +113,8 @@ export class Gathering<R> {
       slot.unasked.delete(member);
       slot.expected += 1;
     }
-    const byLayout = Map.groupBy(slots, ({ layout }) => layout);
+    const byLayout = new Map<BucketLayout, Slot[]>();
+    for (const slot of slots) append(byLayout, slot.layout, slot);
     const cancelTimer = this.#init.clock.after(LATE_MS, () => {
       this.#slow.add(member);
       stopExpecting(request);
