@@ -72,10 +72,23 @@ export async function readLocalSchema(
 
 /** Lists the folders that have columns or views, from this device's copy. */
 export async function listSchemas(engine: KeyEngine): Promise<{ bucket: string; schema: TableSchema }[]> {
-  const schemas: { bucket: string; schema: TableSchema }[] = [];
-  for await (const { entries } of listPages(engine, { bucket: COLUMNS_BUCKET, prefix: '', isHere: true }))
-    for (const { key } of entries) schemas.push({ bucket: key, schema: await readSchema(engine, key) });
-  return schemas.filter(({ schema }) => schema.columns.length + schema.views.length > 0);
+  return (await listReachableSchemas(engine)).schemas;
+}
+
+export interface ReachableSchemas {
+  readonly schemas: { bucket: string; schema: TableSchema }[];
+  /** This device has yet to fetch some schemas, and their owners did not reply. */
+  readonly isPartial: boolean;
+}
+
+export async function listReachableSchemas(engine: KeyEngine): Promise<ReachableSchemas> {
+  const schemas: ReachableSchemas['schemas'] = [];
+  let isPartial = false;
+  for await (const page of listPages(engine, { bucket: COLUMNS_BUCKET, prefix: '', isHere: true })) {
+    isPartial ||= page.partial.length > 0 && page.isGainingCopy !== true && isSetUp(engine, COLUMNS_BUCKET);
+    for (const { key } of page.entries) schemas.push({ bucket: key, schema: await readSchema(engine, key) });
+  }
+  return { schemas: schemas.filter(({ schema }) => schema.columns.length + schema.views.length > 0), isPartial };
 }
 
 export async function changeSchema(

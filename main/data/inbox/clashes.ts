@@ -1,6 +1,6 @@
 /**
- * Derives a person's double bookings from the dates in the search index. Nothing is stored, so a clash ends with its
- * overlap. A write costs at most one read of its own row, which tells whether open inboxes must ask again.
+ * Derives a person's double bookings from the dates in the owners' indexes. Nothing is stored, so a clash ends with its
+ * overlap. A write on this device costs at most one read of its row, which tells whether open inboxes must ask again.
  */
 import { isDeepStrictEqual } from 'node:util';
 import { asLastChanged, COLUMNS_BUCKET } from '../../../p2p/index.ts';
@@ -12,14 +12,19 @@ import type { Scope } from '../../base/runtime/scope.ts';
 import { type Progress, WorkQueue } from '../../base/runtime/work-queue.ts';
 import { personKey } from '../../shared/people/names.ts';
 import { keyId } from '../../shared/same-key.ts';
-import { listSchemas } from '../columns/schemas.ts';
+import { listReachableSchemas } from '../columns/schemas.ts';
+import type { IndexQueries } from '../index-queries/index-queries.ts';
 import { listParents } from '../moves/identity.ts';
 import type { People } from '../people/people.ts';
+import { type AskDates, BOOKINGS, registerDates } from '../reminders/date-questions.ts';
+import { RemoteChanges, type RemoteChangesInit } from '../reminders/remote-changes.ts';
+import type { DatedRecord, SinceQuery } from '../search/protocol.ts';
 import type { Search } from '../search/search.ts';
 import { parseJsonRow } from './addressees.ts';
 import type { BookingCalendar, Cells, OpenBooking } from './bookings.ts';
 
-interface ClashesInit {
+export interface ClashesInit extends RemoteChangesInit {
+  readonly indexQueries: Pick<IndexQueries, 'register'>;
   readonly engine: Engine;
   readonly search: Pick<Search, 'linkIndex'>;
   readonly people: Pick<People, 'all' | 'resolve' | 'onChange'>;
@@ -31,6 +36,12 @@ interface Watched {
   bookings?: ReadonlyMap<string, OpenBooking>;
 }
 
+/** `isPartial` means that a device that did not reply may know more. */
+interface Reached<T> {
+  readonly found: readonly T[];
+  readonly isPartial: boolean;
+}
+
 const INDEX_WAIT_MS = 3_000;
 const CHECK_MS = 1_000;
 /** More rows than this are not compared one by one. */
@@ -39,12 +50,14 @@ const CHECKED_MAX = 100;
 export class Clashes {
   readonly #scope: Scope;
   readonly #init: ClashesInit;
+  readonly #ask: AskDates<SinceQuery, DatedRecord>;
+  readonly #remote: RemoteChanges;
   readonly #checks: WorkQueue;
   readonly #written = new Map<string, KeyName>();
   /** The member that made a booking. It is read from the history once. */
   readonly #authors = new WeakMap<OpenBooking, string>();
   /** Read on first use, and again after a schema or the team has changed. */
-  #loading: Promise<readonly Watched[]> | undefined;
+  #loading: Promise<Reached<Watched>> | undefined;
   #watched: readonly Watched[] = [];
   /** The day of the last query. `undefined` if there was none. */
   #today: string | undefined;
@@ -54,6 +67,10 @@ export class Clashes {
   constructor(scope: Scope, init: ClashesInit) {
     this.#scope = scope;
     this.#init = init;
+    this.#ask = registerDates(init.indexQueries, BOOKINGS, (query, share) =>
+      init.search.linkIndex().datedSince(query, share),
+    );
+    this.#remote = new RemoteChanges(scope, init);
     this.#checks = new WorkQueue(scope, {
       run: () => this.#check(),
       delayMs: CHECK_MS,
@@ -74,8 +91,9 @@ export class Clashes {
     );
   }
 
-  /** Call it regularly, because bookings end at midnight. */
-  checkDay(): void {
+  /** Call it regularly, because bookings change on other devices, and end at midnight. */
+  tick(): void {
+    if (this.#remote.takeChange()) this.#outdate();
     if (this.#watched.length === 0 || this.#today === undefined) return;
     if (this.#today === localDay(this.#scope.clock.wallMs())) return;
     this.#today = undefined;
@@ -86,26 +104,40 @@ export class Clashes {
    * Lists a person's clashes, earliest first.
    * @param names The person's names, as `personKey` returns them.
    */
-  async list(names: readonly string[]): Promise<{ readonly found: readonly InboxClash[]; readonly complete: boolean }> {
+  async list(names: readonly string[]): Promise<Reached<InboxClash> & { readonly complete: boolean }> {
     this.#queries += 1;
     try {
-      const watched = await unlessUnreachable(this.#load());
-      if (watched?.length === 0) return { found: [], complete: true };
+      const calendars = await unlessUnreachable(this.#load());
+      const watched = calendars?.found ?? [];
       const isOther = ({ bucket }: KeyName): boolean => !this.#isWatched(bucket);
-      const complete = watched !== undefined && (await this.#init.search.linkIndex().catchUp(INDEX_WAIT_MS, isOther));
+      const complete =
+        calendars !== undefined &&
+        (watched.length === 0 || (await this.#init.search.linkIndex().catchUp(INDEX_WAIT_MS, isOther)));
       if (!complete) this.#outdate();
-      const today = (this.#today = localDay(this.#scope.clock.wallMs()));
-      const found = await Promise.all((watched ?? []).map((one) => this.#clashesIn(one, names, today)));
-      return { found: found.flat().sort((a, b) => a.start.localeCompare(b.start)), complete };
+      const since = (this.#today = localDay(this.#scope.clock.wallMs()));
+      const { rows, uncovered } = await this.#ask(
+        watched.map(({ calendar: { bucket, dates, fields } }) => ({ bucket, dates, since, fields })),
+      );
+      const all = await Promise.all(watched.map((one, at) => this.#clashesIn(one, rows[at] ?? [], names, since)));
+      const isPartial = calendars?.isPartial === true || uncovered.length > 0 || all.some((one) => one.isPartial);
+      this.#remote.noteAnswer(isPartial);
+      const found = all.flatMap((one) => one.found).sort((a, b) => a.start.localeCompare(b.start));
+      return { found, complete, isPartial };
     } finally {
       this.#queries -= 1;
     }
   }
 
-  #load(): Promise<readonly Watched[]> {
+  #load(): Promise<Reached<Watched>> {
     const loading = (this.#loading ??= this.#readCalendars());
     return loading.then(
-      (watched) => (this.#loading === loading ? (this.#watched = watched) : watched),
+      (calendars) => {
+        if (this.#loading !== loading) return calendars;
+        this.#watched = calendars.found;
+        this.#remote.watch(calendars.found.map(({ calendar }) => calendar.bucket));
+        if (calendars.isPartial) this.#loading = undefined;
+        return calendars;
+      },
       (error: unknown) => {
         if (this.#loading === loading) this.#loading = undefined;
         throw error;
@@ -113,21 +145,30 @@ export class Clashes {
     );
   }
 
-  async #readCalendars(): Promise<readonly Watched[]> {
+  async #readCalendars(): Promise<Reached<Watched>> {
     const { engine, people } = this.#init;
     // Loaded on first use, so that the member starts faster.
-    const [{ calendarsIn }, schemas] = await Promise.all([import('./bookings.ts'), listSchemas(engine)]);
-    return schemas
+    const [{ calendarsIn }, { schemas, isPartial }] = await Promise.all([
+      import('./bookings.ts'),
+      listReachableSchemas(engine),
+    ]);
+    const found = schemas
       .flatMap(({ bucket, schema }) => calendarsIn(bucket, schema, (name) => people.resolve(name)))
       .map((calendar) => ({ calendar }));
+    return { found, isPartial };
   }
 
-  async #clashesIn(watched: Watched, names: readonly string[], today: string): Promise<readonly InboxClash[]> {
+  async #clashesIn(
+    watched: Watched,
+    rows: readonly DatedRecord[],
+    names: readonly string[],
+    today: string,
+  ): Promise<Reached<InboxClash>> {
     const { calendar } = watched;
-    const { bucket, view, dates, fields, resource } = calendar;
-    const rows = await this.#init.search.linkIndex().datedSince({ bucket, dates, since: today, fields });
+    const { bucket, view, resource } = calendar;
     const bookings = new Map<string, OpenBooking>();
-    for (const { key, siblings } of rows) {
+    // The order decides how equal bookings are paired, and must not depend on who answered.
+    for (const { key, siblings } of rows.toSorted((a, b) => (a.key < b.key ? -1 : 1))) {
       const [known, booking] = [watched.bookings?.get(key), agreedBooking(calendar, key, siblings, today)];
       if (booking === undefined) continue;
       bookings.set(key, booking);
@@ -138,17 +179,23 @@ export class Clashes {
     if (watched.bookings !== undefined && !isSameSet(watched.bookings, bookings)) this.#outdate();
     watched.bookings = bookings;
     const clashes = new Map<string, InboxClash>();
+    let isPartial = false;
+    const bookersOf = async (booking: OpenBooking): Promise<readonly string[]> => {
+      const bookers = await this.#bookers(calendar, booking);
+      isPartial ||= bookers.length === 0 && !this.#init.engine.holdsAll(bucket);
+      return bookers;
+    };
     for (const [own, other] of calendar.pair(bookings)) {
-      if (!(await this.#bookers(calendar, own)).some((name) => names.includes(personKey(name)))) continue;
+      if (!(await bookersOf(own)).some((name) => names.includes(personKey(name)))) continue;
       const what = resource.textOf(own.row);
       const clash = { bucket, view, ...(what !== '' && { resource: what }), ...slotOf(own) };
       const pair = JSON.stringify([own.row.key, other.row.key].sort());
-      clashes.set(pair, { ...clash, other: { ...slotOf(other), by: await this.#bookers(calendar, other) } });
+      clashes.set(pair, { ...clash, other: { ...slotOf(other), by: await bookersOf(other) } });
     }
-    return [...clashes.values()];
+    return { found: [...clashes.values()], isPartial };
   }
 
-  /** The people with a device whom the row names, or else the person who made the booking. */
+  /** The people with a device whom the row names, or else the person who made the booking, if it can be read. */
   async #bookers(calendar: BookingCalendar, booking: OpenBooking): Promise<readonly string[]> {
     const { engine, people } = this.#init;
     const named = [...new Set(booking.named.map((name) => people.resolve(name)))].filter((name) =>
@@ -164,7 +211,8 @@ export class Clashes {
   /** The member that last set the booking's time or resource. An edit of another field takes over no booking. */
   async #readAuthor(calendar: BookingCalendar, { row: { key }, slot }: OpenBooking): Promise<string | undefined> {
     const name = { bucket: calendar.bucket, key };
-    const read = { kind: 'history', ...name, r: 'one', isHere: true, withOlder: true } as const;
+    const isHere = this.#init.engine.holdsAll(name.bucket);
+    const read = { kind: 'history', ...name, r: 'one', isHere, withOlder: true } as const;
     const history = await this.#init.engine.execute(read);
     if (history.kind !== 'history') return undefined;
     const { current, versions } = listParents(history);

@@ -1,40 +1,39 @@
 /** Derives a person's inbox from the search index, and records what they have read and been notified of. */
 import * as v from 'valibot';
-import { COLUMNS_BUCKET, isInternalBucket, type MemberId, type Store } from '../../../p2p/index.ts';
+import { COLUMNS_BUCKET, IDS_BUCKET, isInternalBucket, type MemberId, type Store } from '../../../p2p/index.ts';
 import type { InboxItem, InboxList, InboxNotice, KeyName, NewComments, Params } from '../../contract/index.ts';
-import { isReader } from '../../base/engine/access.ts';
+import { isReader, markedIfRemoved } from '../../base/engine/access.ts';
 import type { Phone } from '../../base/engine/call.ts';
-import type { Engine } from '../../base/engine/engine.ts';
 import { UNSIZED_KEYS } from '../../base/engine/groups.ts';
-import { toIso } from '../../base/engine/outcomes.ts';
+import { readLocal } from '../../base/engine/keys.ts';
+import { toIso, unlessUnreachable } from '../../base/engine/outcomes.ts';
 import { COMMENTS_BUCKET } from '../../base/formats/internal-buckets.ts';
+import { isLive } from '../../base/formats/versions.ts';
 import { savedRows, type SavedRows } from '../../base/runtime/saved.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import { type Progress, WorkQueue } from '../../base/runtime/work-queue.ts';
 import { titleCell } from '../../shared/meaning/rows.ts';
-import { eachLimit } from '../../shared/each-limit.ts';
+import { eachLimit, mapLimit } from '../../shared/each-limit.ts';
 import { personKey } from '../../shared/people/names.ts';
 import { hasCode } from '../../shared/reads.ts';
 import { keyId } from '../../shared/same-key.ts';
 import { readSchema } from '../columns/schemas.ts';
 import { reportComments } from '../comments/events.ts';
 import { hasComments } from '../comments/format.ts';
-import { readMarkKey, setFlagKey } from '../comments/read-marks.ts';
+import { parseReadMark, readMarkKey, setFlagKey } from '../comments/read-marks.ts';
 import { commentOf, readCommentCopies } from '../comments/threads.ts';
 import { findRecord } from '../ids/ids.ts';
 import { Registry } from '../ids/registry.ts';
 import type { People } from '../people/people.ts';
 import { NotificationTimer, NOTIFICATION_TICK_MS } from '../reminders/notification-timer.ts';
+import { RemoteChanges } from '../reminders/remote-changes.ts';
 import type { InboxRow, NoticeRow } from '../search/protocol.ts';
-import type { Search } from '../search/search.ts';
 import { parseJsonRow } from './addressees.ts';
-import { Clashes } from './clashes.ts';
+import { Clashes, type ClashesInit } from './clashes.ts';
 import { NoticeReader } from './notice-reader.ts';
 
-export interface InboxInit {
-  readonly engine: Engine;
+export interface InboxInit extends ClashesInit {
   readonly store: Pick<Store, 'meta' | 'commit'>;
-  readonly search: Pick<Search, 'linkIndex'>;
   readonly people: Pick<People, 'all' | 'actor' | 'resolve' | 'onChange'>;
   readonly self: MemberId;
 }
@@ -57,6 +56,11 @@ interface Rows {
   readonly complete: boolean;
 }
 
+/** Records whether one request needed data that is only on other devices, and did not get it. */
+interface Coverage {
+  isPartial: boolean;
+}
+
 export class Inbox {
   readonly #init: InboxInit;
   /** The marks of readers, who cannot write to the team. */
@@ -67,6 +71,8 @@ export class Inbox {
   readonly #clashes: Clashes;
   /** The keys of the records that were looked up. A write to one may change an inbox. */
   readonly #watched = new Set<string>();
+  readonly #watchedBuckets = new Set<string>();
+  readonly #remote: RemoteChanges;
 
   constructor(scope: Scope, init: InboxInit) {
     const { engine, store, people } = init;
@@ -76,8 +82,10 @@ export class Inbox {
     this.#events = reportComments(scope, engine, 'inbox');
     this.#timer = new NotificationTimer(scope, engine, QUIET_MS);
     this.#clashes = new Clashes(scope, init);
+    this.#remote = new RemoteChanges(scope, init, (name) => name === undefined || this.#watched.delete(keyId(name)));
     scope.every(NOTIFICATION_TICK_MS, () => {
-      this.#clashes.checkDay();
+      this.#clashes.tick();
+      if (this.#remote.takeChange()) this.#events.add();
       if (this.#timer.takePrompt() && hasComments(engine)) this.#events.add(undefined, 0);
     });
     const cleanup = new WorkQueue(scope, {
@@ -107,25 +115,40 @@ export class Inbox {
   }
 
   async list(params: Params<'inbox'>, phone?: Phone): Promise<InboxList> {
-    const list = await this.#listMessages(params, phone);
+    const list = markedIfRemoved(this.#init.engine, await this.#listMessages(params, phone));
     if (params.clashes !== true) return list;
-    const { found, complete } = await this.#clashes.list(this.#names(phone));
+    const { found, complete, isPartial } = await this.#clashes.list(this.#names(phone));
     return {
       ...list,
       clashes: found.slice(0, params.limit ?? LIMIT_DEFAULT),
       clashCount: found.length,
       unread: Math.min(list.unread + found.length, INBOX_ITEMS_MAX),
       complete: list.complete && complete,
+      ...(isPartial && { partial: true }),
     };
   }
 
   async #listMessages(params: Params<'inbox'>, phone?: Phone): Promise<InboxList> {
+    const coverage = { isPartial: !this.#holdsComments() };
     const { rows, notices, complete } = await this.#rows(phone);
-    const comments = await buildInboxPage(rows, params, (some, most) => this.#locate(some, most));
-    const list = { items: await this.#items(comments.page), unread: comments.unread, complete };
-    if (params.notices !== true) return list;
-    const { page, unread } = await buildInboxPage(notices, params, (some, most) => this.#notices(some, most));
-    return { ...list, notices: page, unread: Math.min(list.unread + unread, INBOX_ITEMS_MAX) };
+    const comments = await buildInboxPage(rows, params, (some, most) => this.#locate(some, most, coverage));
+    const items = await this.#items(comments.page);
+    const asked = params.notices === true ? notices : [];
+    const { page, unread } = await buildInboxPage(asked, params, (some, most) => this.#notices(some, most, coverage));
+    this.#remote.noteAnswer(coverage.isPartial);
+    return {
+      items,
+      unread: Math.min(comments.unread + unread, INBOX_ITEMS_MAX),
+      complete,
+      ...(params.notices === true && { notices: page }),
+      ...(coverage.isPartial && { partial: true }),
+    };
+  }
+
+  /** False while this device fetches the comments, or after an administrator has lowered their `n`. */
+  #holdsComments(): boolean {
+    const { engine } = this.#init;
+    return !hasComments(engine) || (engine.holdsAll(COMMENTS_BUCKET) && engine.holdsAll(IDS_BUCKET));
   }
 
   /** Returns the number of marks written. */
@@ -135,7 +158,8 @@ export class Inbox {
     const { rows, notices, complete } = await this.#rows(phone, 0);
     const unread = new Map([...rows, ...notices].map((row) => [row.id, isUnread(row)]));
     // An incomplete index may lack the comment, and a needless mark does no harm.
-    const keys = [...new Set(ids)].filter((id) => unread.get(id) ?? !complete).map((id) => readMarkKey({ person, id }));
+    const isWhole = complete && this.#holdsComments();
+    const keys = [...new Set(ids)].filter((id) => unread.get(id) ?? !isWhole).map((id) => readMarkKey({ person, id }));
     if (keys.length === 0) return 0;
     if (isReader(engine) || phone?.isReadOnly === true)
       await store.commit(keys.map((key) => this.#localMarks.mutation(key, true)));
@@ -171,18 +195,30 @@ export class Inbox {
     if (!complete) return undefined;
     const notified = await this.#notified.all();
     const isNew = (row: InboxRow | NoticeRow): boolean => isUnread(row) && !notified.has(row.id);
-    const fresh = [
-      ...(await this.#notices(withNotices ? notices.filter(isNew) : [], Infinity)),
-      ...(await this.#locate(rows.filter(isNew), Infinity)),
+    const coverage = { isPartial: false };
+    const found = [
+      ...(await this.#notices(withNotices ? notices.filter(isNew) : [], Infinity, coverage)),
+      ...(await this.#locate(rows.filter(isNew), Infinity, coverage)),
     ];
+    this.#remote.noteAnswer(coverage.isPartial);
+    const isRead = this.#holdsComments() ? [] : await mapLimit(found, UNSIZED_KEYS, ({ id }) => this.#hasReadMark(id));
     const changes = [
-      ...fresh.map(({ id }) => this.#notified.mutation(id, true)),
+      ...found.map(({ id }) => this.#notified.mutation(id, true)),
       ...[...rows, ...notices]
         .filter((row) => !isUnread(row) && notified.has(row.id))
         .map(({ id }) => this.#notified.mutation(id, undefined)),
     ];
     if (changes.length > 0) await this.#init.store.commit(changes);
-    return fresh;
+    return found.filter((_, at) => isRead[at] !== true);
+  }
+
+  /** Asks the mark's owners. If they are offline, a needless notification is better than a lost one. */
+  async #hasReadMark(id: string): Promise<boolean> {
+    for (const person of this.#names()) {
+      const name = { bucket: COMMENTS_BUCKET, key: readMarkKey({ person, id }) };
+      if ((await unlessUnreachable(readLocal(this.#init.engine, name)))?.siblings.some(isLive) === true) return true;
+    }
+    return false;
   }
 
   /** The current name comes first. A device without a user comments under its own name. */
@@ -205,34 +241,41 @@ export class Inbox {
     return { rows: rows.map(marked), notices: notices.map(marked), complete };
   }
 
-  #notices(rows: readonly NoticeRow[], most: number): Promise<readonly InboxNotice[]> {
-    return new NoticeReader({ ...this.#init, watch: (name) => this.#watched.add(keyId(name)) }).read(rows, most);
+  #notices(rows: readonly NoticeRow[], most: number, coverage: Coverage): Promise<readonly InboxNotice[]> {
+    const onUnreachable = (): void => void (coverage.isPartial = true);
+    return new NoticeReader({ ...this.#init, watch: (name) => this.#watch(name), onUnreachable }).read(rows, most);
+  }
+
+  #watch(name: KeyName): void {
+    this.#watched.add(keyId(name));
+    if (!this.#watchedBuckets.has(name.bucket)) this.#remote.watch(this.#watchedBuckets.add(name.bucket));
   }
 
   /** The first `most` rows whose record exists. */
-  async #locate(rows: readonly InboxRow[], most: number): Promise<readonly Located[]> {
+  async #locate(rows: readonly InboxRow[], most: number, coverage: Coverage): Promise<readonly Located[]> {
     const names = new Map<string, KeyName | undefined>();
     const located: Located[] = [];
     for (const row of rows) {
       if (located.length >= most) break;
-      if (!names.has(row.record)) names.set(row.record, await this.#findRecordKey(row.record));
+      if (!names.has(row.record)) names.set(row.record, await this.#findRecordKey(row.record, coverage));
       const name = names.get(row.record);
       if (name !== undefined) located.push({ ...row, ...name });
     }
     return located;
   }
 
-  async #findRecordKey(record: string): Promise<KeyName | undefined> {
+  async #findRecordKey(record: string, coverage: Coverage): Promise<KeyName | undefined> {
     const { engine } = this.#init;
     const sighting = await new Registry(engine).read(record);
     if (sighting === undefined) return undefined;
-    this.#watched.add(keyId(sighting));
+    this.#watch(sighting);
     const found = await findRecord(engine, record).catch((error: unknown) => {
-      // A mention must arrive even while the record's devices are off.
-      if (hasCode(error, 'QUORUM_UNREACHABLE')) return { ...sighting, state: 'found' } as const;
-      throw error;
+      if (!hasCode(error, 'QUORUM_UNREACHABLE')) throw error;
+      // A mention must arrive even while the record's devices are off, but the record may be moved or deleted.
+      coverage.isPartial = true;
+      return { ...sighting, state: 'found' } as const;
     });
-    if ('key' in found) this.#watched.add(keyId(found));
+    if ('key' in found) this.#watch(found);
     return found.state === 'found' ? { bucket: found.bucket, key: found.key } : undefined;
   }
 
@@ -251,12 +294,15 @@ export class Inbox {
     const { engine, search, people, self } = this.#init;
     if (isReader(engine)) return 'done';
     const index = search.linkIndex();
+    const isWhole = this.#holdsComments();
     if (!(await index.catchUp(INDEX_WAIT_MS, isRecord))) return 'retry';
     const own = people.all.filter(({ devices }) => devices.some(({ memberId }) => memberId === self));
     const names = [...this.#names(), ...own.flatMap(({ name, aliases }) => [name, ...aliases].map(personKey))];
     const keys = await index.obsoleteMarks(names, toIso(engine.earliestMs() - NOTICE_LIFE_MS));
-    await eachLimit(keys, UNSIZED_KEYS, (key) => setFlagKey(engine, key, false));
-    return 'done';
+    // A deleted comment may live on under another id of its record, which only a whole copy rules out.
+    const proven = keys.filter((key) => isWhole || parseReadMark(key) === undefined);
+    await eachLimit(proven, UNSIZED_KEYS, (key) => setFlagKey(engine, key, false));
+    return proven.length === keys.length ? 'done' : 'retry';
   }
 }
 

@@ -2,8 +2,8 @@
 import { covers, type ReadSibling } from '../../../p2p/index.ts';
 import type { ColumnSpec, InboxNotice, KeyName } from '../../contract/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
-import { unlessUnreachable } from '../../base/engine/outcomes.ts';
 import { dotOf, hashOfParts, isLive } from '../../base/formats/versions.ts';
+import { hasCode } from '../../shared/reads.ts';
 import { readSchema } from '../columns/schemas.ts';
 import { decodeNotice, type NoticeCause } from '../comments/notice-format.ts';
 import { Registry } from '../ids/registry.ts';
@@ -18,6 +18,8 @@ interface ReaderInit {
   readonly people: Pick<People, 'all' | 'resolve'>;
   /** Receives each key whose change may change the result. */
   readonly watch: (name: KeyName) => void;
+  /** Called for each notice that is omitted because its record's owners did not reply. */
+  readonly onUnreachable: () => void;
 }
 
 const LINE_CHARS_MAX = 500;
@@ -39,7 +41,11 @@ export class NoticeReader {
     const notices: InboxNotice[] = [];
     for (const row of rows) {
       if (notices.length >= most) break;
-      const notice = await unlessUnreachable(this.#check(row));
+      const notice = await this.#check(row).catch((error: unknown) => {
+        if (!hasCode(error, 'QUORUM_UNREACHABLE')) throw error;
+        this.#init.onUnreachable();
+        return undefined;
+      });
       if (notice !== undefined) notices.push(notice);
     }
     return notices;

@@ -35,7 +35,8 @@ export interface Derived {
 
 export interface Sources extends Pick<PeopleList, 'people' | 'me'> {
   readonly today: string;
-  readonly dated: (query: DateQuery) => Promise<readonly DatedRow[]>;
+  /** The result of each column's `dateQueryOf`. */
+  readonly rows: readonly (readonly DatedRow[])[];
 }
 
 /** A reminder whose person column was deleted or changed its kind is for everybody. */
@@ -54,28 +55,29 @@ export function remindersIn(bucket: string, { columns }: TableSchema): readonly 
   });
 }
 
-/** Lists the open occurrences up to `days` ahead, and those whose reminder has begun, earliest first. */
-export async function dueItems(
-  columns: readonly ReminderColumn[],
-  days: number,
-  { today, dated, people, me }: Sources,
-): Promise<readonly Derived[]> {
+/** Selects the open occurrences up to `days` ahead, and those whose reminder has begun. */
+export function dateQueryOf(column: ReminderColumn, today: string, days: number): DateQuery {
+  const { bucket, field, daysBefore = 0, repeat, when, reads } = column;
+  return {
+    bucket,
+    field,
+    until: addDays(today, Math.max(days, daysBefore)),
+    fields: otherFields(column),
+    ...(repeat === undefined && { unless: { field: stateField(field), prefix: DONE } }),
+    ...(when && reads.condition && { except: failingCells(when, reads.condition) }),
+  };
+}
+
+/** Lists the occurrences in the rows, earliest first. */
+export function dueItems(columns: readonly ReminderColumn[], { today, rows, people, me }: Sources): readonly Derived[] {
   const resolve = nameResolver(people);
   // The reminders of somebody without a device go to everybody.
   const known = new Set(people.flatMap(({ name, devices }) => (devices.length > 0 ? name : [])));
-  const byColumn = columns.map(async (column) => {
-    const { bucket, field, label, daysBefore = 0, repeat, when, reads } = column;
-    const fields = [column.person, ...Object.values(reads).map((one) => one?.field)].filter((one) => one !== undefined);
-    const rows = await dated({
-      bucket,
-      field,
-      until: addDays(today, Math.max(days, daysBefore)),
-      fields,
-      ...(repeat === undefined && { unless: { field: stateField(field), prefix: DONE } }),
-      ...(when && reads.condition && { except: failingCells(when, reads.condition) }),
-    });
+  const all = columns.flatMap((column, position) => {
+    const { bucket, field, label, daysBefore = 0 } = column;
+    const fields = otherFields(column);
     const found = new Map<string, Derived>();
-    for (const { key, day, time, values } of rows) {
+    for (const { key, day, time, values } of rows[position] ?? []) {
       const { name, isMet, ...own } = readRow(column, new Map(fields.map((one, at) => [one, values[at]])));
       if (!isDay(day) || !isMet) continue;
       const person = name !== undefined && known.has(resolve(name)) ? resolve(name) : null;
@@ -90,7 +92,11 @@ export async function dueItems(
     }
     return [...found.values()];
   });
-  return (await Promise.all(byColumn)).flat().sort(({ item: a }, { item: b }) => compare(a, b));
+  return all.sort(({ item: a }, { item: b }) => compare(a, b));
+}
+
+function otherFields({ person, reads }: ReminderColumn): readonly string[] {
+  return [person, ...Object.values(reads).map((one) => one?.field)].filter((one) => one !== undefined);
 }
 
 /** The column's known values that fail the condition. The index omits their rows, such as years of finished tasks. */

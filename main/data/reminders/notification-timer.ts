@@ -19,7 +19,7 @@ export class NotificationTimer {
   readonly #quietMs: number;
   #tickWallMs: number;
   #wokeMs: number;
-  #changedMs = Number.NEGATIVE_INFINITY;
+  #settledMs = Number.NEGATIVE_INFINITY;
   #notifiedMs = Number.NEGATIVE_INFINITY;
   /** When `take` was first deferred since it last ran. */
   #deferredMs: number | undefined;
@@ -36,7 +36,12 @@ export class NotificationTimer {
   }
 
   noteChange(): void {
-    this.#changedMs = this.#clock.nowMs();
+    this.#settledMs = Math.max(this.#settledMs, this.#clock.nowMs() + SETTLE_MS);
+  }
+
+  /** A device that has just connected answers from its old copy, until it has synced. */
+  noteConnection(): void {
+    this.#settledMs = this.#clock.nowMs() + SYNC_MS;
   }
 
   /** Returns true once, as soon as a deferred `take` may succeed. The owner then emits its event. */
@@ -84,7 +89,7 @@ export class NotificationTimer {
     const isSynced =
       now - this.#wokeMs >= SYNC_MS ||
       this.#engine.members().filter(({ record }) => isActive(record.status)).length <= 1;
-    const isSettled = now - this.#changedMs >= SETTLE_MS || now - (this.#deferredMs ?? now) >= this.#quietMs;
+    const isSettled = now >= this.#settledMs || now - (this.#deferredMs ?? now) >= this.#quietMs;
     return !this.#isTaking && isSynced && isSettled && now - this.#notifiedMs >= this.#quietMs;
   }
 

@@ -1,32 +1,44 @@
 /**
  * Answers what is due, and decides when this device notifies. A write only sets a flag. The next tick asks the search
- * index whether a field that a reminder reads has changed, and the dates come from the index on request.
+ * index whether a field that a reminder reads has changed, and the dates come from the owners' indexes on request.
  *
  * No timer is set for a date. A tick compares the day with that of the previous tick, which covers midnight, sleep and
  * a clock that was set.
  */
-import type { DueList, DueQuery, NewReminders, TableSchema } from '../../contract/index.ts';
+import type { DueList, DueQuery, NewReminders } from '../../contract/index.ts';
 import type { Phone } from '../../base/engine/call.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import type { Grant } from '../../base/engine/grant.ts';
 import { localDay } from '../../base/formats/timestamp.ts';
+import type { ReachableSchemas } from '../columns/schemas.ts';
+import type { IndexQueries } from '../index-queries/index-queries.ts';
 import type { People } from '../people/people.ts';
+import type { DatedRow, DateQuery } from '../search/protocol.ts';
 import type { LinkIndex } from '../search/search.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
-import { dueItems, remindersIn, type Derived, type ReminderColumn } from './due-items.ts';
+import { type AskDates, DUE_DATES, registerDates } from './date-questions.ts';
+import { dateQueryOf, dueItems, remindersIn, type Derived, type ReminderColumn } from './due-items.ts';
 import { EditedDates } from './edited-dates.ts';
 import { NotificationTimer, NOTIFICATION_TICK_MS } from './notification-timer.ts';
+import { RemoteChanges, type RemoteChangesInit } from './remote-changes.ts';
 import { Shown, type ShownPorts } from './shown.ts';
 
-export interface RemindersInit extends ShownPorts {
-  readonly engine: Pick<Engine, 'onNotice' | 'members'>;
+export interface RemindersInit extends ShownPorts, RemoteChangesInit {
+  readonly engine: Pick<Engine, 'onNotice' | 'members' | 'holdsAll'>;
+  readonly indexQueries: Pick<IndexQueries, 'register' | 'notHeldWhole'>;
   readonly people: Pick<People, 'list' | 'onChange'>;
   /** Opens the index, which a team without reminders does not need. */
   readonly index: () => Pick<LinkIndex, 'catchUp' | 'dated' | 'edited' | 'read' | 'takeDatedChange'>;
-  readonly listSchemas: () => Promise<readonly { readonly bucket: string; readonly schema: TableSchema }[]>;
+  readonly listSchemas: () => Promise<ReachableSchemas>;
   readonly onSchemaChange: (handler: () => void) => () => void;
-  /** Whether this device stores every key of the bucket. */
-  readonly holdsAll: (bucket: string) => boolean;
+}
+
+interface Declared extends Pick<ReachableSchemas, 'isPartial'> {
+  readonly columns: readonly ReminderColumn[];
+}
+
+interface Derivation extends Pick<DueList, 'today' | 'hasReminders' | 'complete' | 'partial'> {
+  readonly found: readonly Derived[];
 }
 
 const QUIET_MS = 60_000;
@@ -39,9 +51,11 @@ export class Reminders {
   readonly #shown: Shown;
   readonly #timer: NotificationTimer;
   readonly #scope: Scope;
+  readonly #ask: AskDates<DateQuery, DatedRow>;
+  readonly #remote: RemoteChanges;
   readonly #edited = new EditedDates();
   /** Read on first use, and again after a schema or the team has changed. */
-  #columns: Promise<readonly ReminderColumn[]> | undefined;
+  #columns: Promise<Declared> | undefined;
   #buckets: ReadonlySet<string> = new Set();
   #today: string;
   #isChanged = false;
@@ -55,6 +69,12 @@ export class Reminders {
     this.#init = init;
     this.#shown = new Shown(init);
     this.#timer = new NotificationTimer(scope, init.engine, QUIET_MS);
+    this.#ask = registerDates(init.indexQueries, DUE_DATES, (query, share) => init.index().dated(query, share));
+    this.#remote = new RemoteChanges(scope, init, (name) => {
+      if (name === undefined) this.#timer.noteConnection();
+      else this.#timer.noteChange();
+      return true;
+    });
     this.#today = localDay(scope.clock.wallMs());
     scope.every(NOTIFICATION_TICK_MS, () => this.#tick());
     scope.onStop(init.people.onChange(() => this.#notePeople()));
@@ -78,62 +98,70 @@ export class Reminders {
     phone?: Phone,
     mayRead?: Grant['mayRead'],
   ): Promise<DueList> {
-    const { today, columns, found, complete } = await this.#derive(days, phone, mayRead);
+    const { today, found, hasReminders, complete, partial } = await this.#derive(days, phone, mayRead);
     const listed = found.filter(({ isMine }) => isMine || whom === 'all');
     return {
       today,
       items: listed.slice(0, limit).map(({ item }) => item),
       total: listed.length,
       reminding: listed.filter(({ isReminding }) => isReminding).length,
-      hasReminders: columns.length > 0,
+      hasReminders,
       complete,
-      partial: [...new Set(columns.map(({ bucket }) => bucket))].filter((bucket) => !this.#init.holdsAll(bucket)),
+      partial,
     };
   }
 
   /** Returns nothing while it is too early to notify. The event `due` follows when the time has come. */
   take(): Promise<NewReminders> {
     return this.#timer.take(async () => {
-      const { today, found, complete } = await this.#derive(0);
+      const { today, found, complete, partial } = await this.#derive(0);
       const due = found.flatMap(({ item, isMine, isReminding }) => (isMine && isReminding ? [item] : []));
-      return complete ? this.#shown.take(due, today) : undefined;
+      return complete ? this.#shown.take(due, today, partial) : undefined;
     });
   }
 
-  async #derive(
+  async #derive(days: number, phone?: Phone, mayRead: Grant['mayRead'] = () => true): Promise<Derivation> {
+    const declared = await this.#readColumns();
+    const columns = declared.columns.filter(({ bucket }) => mayRead(bucket));
+    const today = localDay(this.#scope.clock.wallMs());
+    const { found, complete, partial: uncovered } = await this.#find(columns, today, days, phone);
+    // A missing schema may declare a reminder in any bucket that this device has yet to fetch.
+    const unknown = declared.isPartial ? await this.#init.indexQueries.notHeldWhole() : [];
+    const partial = [...new Set([...uncovered, ...unknown])].filter((bucket) => mayRead(bucket));
+    this.#isChanged ||= !complete;
+    this.#remote.noteAnswer(partial.length > 0);
+    return { today, found, hasReminders: columns.length > 0, complete, partial };
+  }
+
+  async #find(
+    columns: readonly ReminderColumn[],
+    today: string,
     days: number,
     phone?: Phone,
-    mayRead: Grant['mayRead'] = () => true,
-  ): Promise<{
-    readonly today: string;
-    readonly columns: readonly ReminderColumn[];
-    readonly found: readonly Derived[];
-    readonly complete: boolean;
-  }> {
-    const columns = (await this.#readColumns()).filter(({ bucket }) => mayRead(bucket));
-    const today = localDay(this.#scope.clock.wallMs());
-    if (columns.length === 0) return { today, columns, found: [], complete: true };
+  ): Promise<Pick<Derivation, 'found' | 'complete' | 'partial'>> {
+    if (columns.length === 0) return { found: [], complete: true, partial: [] };
     const index = this.#init.index();
     const complete = await index.catchUp(INDEX_WAIT_MS, (name) =>
       columns.every(({ bucket }) => bucket !== name.bucket),
     );
-    const dated: LinkIndex['dated'] = (query) => {
-      this.#edited.watch(query);
-      return index.dated(query);
-    };
-    this.#isChanged ||= !complete;
+    const queries = columns.map((column) => dateQueryOf(column, today, days));
+    for (const query of queries) this.#edited.watch(query);
+    const { rows, uncovered } = await this.#ask(queries);
     const { people, me } = await this.#init.people.list(phone);
-    const found = await dueItems(columns, days, { today, dated, people, me });
-    return { today, columns, found, complete };
+    return { found: dueItems(columns, { today, rows, people, me }), complete, partial: uncovered };
   }
 
-  #readColumns(): Promise<readonly ReminderColumn[]> {
+  #readColumns(): Promise<Declared> {
     if (this.#columns !== undefined) return this.#columns;
     const reading = this.#init.listSchemas().then(
-      (schemas) => {
+      ({ schemas, isPartial }) => {
         const columns = schemas.flatMap(({ bucket, schema }) => remindersIn(bucket, schema));
-        if (this.#columns === reading) this.#buckets = new Set(columns.map(({ bucket }) => bucket));
-        return columns;
+        if (this.#columns === reading) {
+          this.#buckets = new Set(columns.map(({ bucket }) => bucket));
+          this.#remote.watch(this.#buckets);
+          if (isPartial) this.#columns = undefined;
+        }
+        return { columns, isPartial };
       },
       (error: unknown) => {
         if (this.#columns === reading) this.#columns = undefined;
@@ -162,7 +190,7 @@ export class Reminders {
 
   #tick(): void {
     const today = localDay(this.#scope.clock.wallMs());
-    this.#isChanged ||= today !== this.#today;
+    if (this.#remote.takeChange() || today !== this.#today) this.#isChanged = true;
     this.#today = today;
     if (this.#isChecking) return;
     if (this.#isWritten) void this.#checkWrites().then(() => this.#announce());

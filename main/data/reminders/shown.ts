@@ -47,8 +47,13 @@ export class Shown {
   /**
    * Returns the occurrences that were not shown before, and records them. Calls must not overlap.
    * @param due All occurrences whose reminder has begun.
+   * @param partial The buckets in which an occurrence may be due although `due` lacks it.
    */
-  async take<T extends Occurrence>(due: readonly T[], today: string): Promise<readonly T[]> {
+  async take<T extends Occurrence>(
+    due: readonly T[],
+    today: string,
+    partial: readonly string[],
+  ): Promise<readonly T[]> {
     const entries = (this.#entries ??= await this.#load());
     const current = new Map(due.map((one) => [idOf(one), one]));
     const added = [...current].filter(([id]) => !entries.has(id));
@@ -63,9 +68,9 @@ export class Shown {
     );
 
     // An entry from the future was shown by a wrong clock. Forgetting it lets the reminder come at the right time.
-    const expired = gone.filter(([, { shownOn }]) => {
+    const expired = gone.filter(([, { bucket, shownOn }]) => {
       const age = daysBetween(shownOn, today);
-      return age > KEPT_DAYS || age < -BACK_DAYS;
+      return (age > KEPT_DAYS && !partial.includes(bucket)) || age < -BACK_DAYS;
     });
     for (const [id] of expired) entries.delete(id);
     for (const [id, { bucket, key, field, date }] of added)

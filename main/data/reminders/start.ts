@@ -1,17 +1,16 @@
 /** Connects `Reminders` to a running member. */
 import { COLUMNS_BUCKET, type Store } from '../../../p2p/index.ts';
-import { listSchemas } from '../columns/schemas.ts';
-import type { Engine, Ownership } from '../../base/engine/engine.ts';
+import { listReachableSchemas } from '../columns/schemas.ts';
+import type { Engine } from '../../base/engine/engine.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import type { MovePorts } from '../moves/ports.ts';
 import { movedTo } from '../moves/identity.ts';
 import type { People } from '../people/people.ts';
 import type { Search } from '../search/search.ts';
-import { Reminders } from './reminders.ts';
+import { Reminders, type RemindersInit } from './reminders.ts';
 
-export interface ReminderParts {
+export interface ReminderParts extends Pick<RemindersInit, 'indexQueries' | 'newFollower'> {
   readonly engine: Engine;
-  readonly ownership: Pick<Ownership, 'ownsAll'>;
   readonly store: Pick<Store, 'meta' | 'commit'>;
   readonly search: Pick<Search, 'linkIndex'>;
   readonly moves: MovePorts;
@@ -20,16 +19,17 @@ export interface ReminderParts {
 
 export function startReminders(
   scope: Scope,
-  { engine, ownership, store, search, moves, people }: ReminderParts,
+  { engine, indexQueries, newFollower, store, search, moves, people }: ReminderParts,
 ): Reminders {
   return new Reminders(scope, {
     engine,
     store,
     people,
+    indexQueries,
+    newFollower,
     index: () => search.linkIndex(),
-    listSchemas: () => listSchemas(engine),
+    listSchemas: () => listReachableSchemas(engine),
     onSchemaChange: (handler) => engine.onKeyChange(COLUMNS_BUCKET, handler),
-    holdsAll: (bucket) => ownership.ownsAll(bucket),
     // If the move cannot be read, the reminder is shown again rather than not at all.
     movedTo: ({ bucket, key }) =>
       moves.keys

@@ -9,6 +9,7 @@
  */
 import { isJsonType } from '../../base/formats/charset.ts';
 import { parseJson } from '../../base/formats/parse.ts';
+import type { Share } from '../index-queries/question.ts';
 import type { Sql } from './link-tables.ts';
 import type { DatedRecord, DatedRow, DateQuery, SinceQuery } from './protocol.ts';
 import type { Decoded } from './texts.ts';
@@ -29,7 +30,7 @@ type Pairs = readonly (readonly [field: string, value: unknown])[];
 
 export class DateTables {
   readonly #sql: Sql;
-  /** By bucket and date field, the other fields that the latest query asked for. */
+  /** By bucket and date field, the other fields that this member's latest query asked for. */
   readonly #watched = new Map<string, Map<string, readonly string[]>>();
   #isChanged = false;
 
@@ -70,9 +71,10 @@ export class DateTables {
     return isChanged;
   }
 
-  findSince({ bucket, dates, since, fields }: SinceQuery): readonly DatedRecord[] {
-    const rows = this.#sql.all<{ readonly key: string; readonly json: string }>(
-      'SELECT key, json FROM (SELECT DISTINCT id, sibling FROM dates INDEXED BY by_day WHERE bucket = ? AND field IN (SELECT value FROM json_each(?)) AND day >= ?) CROSS JOIN dated USING (id, sibling) CROSS JOIN keys USING (id)',
+  findSince({ bucket, dates, since, fields }: SinceQuery, share?: Share): readonly DatedRecord[] {
+    const rows = this.#sql.allIn<{ readonly key: string; readonly json: string }>(
+      share,
+      'SELECT key, json FROM (SELECT DISTINCT id, sibling FROM dates INDEXED BY by_day WHERE bucket = ? AND field IN (SELECT value FROM json_each(?)) AND day >= ?) CROSS JOIN dated USING (id, sibling) CROSS JOIN keys USING (id) WHERE in_share(keys.bucket, slot)',
       bucket,
       JSON.stringify(dates),
       since,
@@ -85,13 +87,16 @@ export class DateTables {
     }));
   }
 
-  find({ bucket, field, until, fields, unless, except }: DateQuery): readonly DatedRow[] {
+  find({ bucket, field, until, fields, unless, except }: DateQuery, share?: Share): readonly DatedRow[] {
     const watched = this.#watched.get(bucket) ?? new Map<string, readonly string[]>();
-    this.#watched.set(bucket, watched.set(field, unless === undefined ? fields : [...fields, unless.field]));
+    // Another member may ask with another version of the schema.
+    if (share?.withOthers !== false)
+      this.#watched.set(bucket, watched.set(field, unless === undefined ? fields : [...fields, unless.field]));
     // The JSON of the pair up to the day. Quotes inside a text are escaped, so only a whole pair matches.
     const omitted = unless === undefined ? null : JSON.stringify([unless.field, unless.prefix]).slice(0, -2);
-    const rows = this.#sql.all<{ readonly key: string; readonly day: string; readonly json: string }>(
-      `SELECT key, day, json FROM dates CROSS JOIN dated USING (id, sibling) CROSS JOIN keys USING (id) WHERE dates.bucket = ?1 AND field = ?2 AND day <= ?3 AND ifnull(instr(json, ?4 || day || '"]'), 0) = 0 AND (?5 IS NULL OR NOT EXISTS (SELECT 1 FROM json_each(dated.json) WHERE value IN (SELECT value FROM json_each(?5))))`,
+    const rows = this.#sql.allIn<{ readonly key: string; readonly day: string; readonly json: string }>(
+      share,
+      `SELECT key, day, json FROM dates CROSS JOIN dated USING (id, sibling) CROSS JOIN keys USING (id) WHERE dates.bucket = ?1 AND field = ?2 AND day <= ?3 AND ifnull(instr(json, ?4 || day || '"]'), 0) = 0 AND (?5 IS NULL OR NOT EXISTS (SELECT 1 FROM json_each(dated.json) WHERE value IN (SELECT value FROM json_each(?5)))) AND in_share(keys.bucket, slot)`,
       bucket,
       field,
       until,

@@ -296,8 +296,8 @@ export function openIndex(file: string, connect = (): Database => new sqlite.Dat
     notices: (names) => comments.notices(names),
     obsoleteMarks: (names, before) => comments.obsoleteMarks(names, before),
     findComments: (query, limit) => all(MATCHING_THREADS, matchesOf(query).at(-1) ?? '', limit),
-    dated: (query) => dates.find(query),
-    datedSince: (query) => dates.findSince(query),
+    dated: (query, share) => dates.find(query, share),
+    datedSince: (query, share) => dates.findSince(query, share),
     takeDatedChange: () => dates.takeChange(),
     sums() {
       save();

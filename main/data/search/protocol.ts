@@ -4,6 +4,7 @@ import type { KnownKey } from '../../shared/links/graph.ts';
 import type { Move, RelinkSource } from '../../shared/links/plan.ts';
 import type { Scanned } from '../../shared/links/scan.ts';
 import type { LooseQuery } from '../../shared/search/loose.ts';
+import type { Share } from '../index-queries/question.ts';
 import type { Found, Value } from './texts.ts';
 import type { QueryWord } from '../../shared/search/words.ts';
 import type { TitledRow } from '../../shared/links/resolve.ts';
@@ -175,9 +176,9 @@ export interface IndexCalls extends LinkIndexCalls {
   readonly add: (documents: readonly Document[]) => void;
   readonly addPacked: (documents: PackedDocuments) => void;
   /** Lists the records whose field holds a day, in no order. */
-  readonly dated: (query: DateQuery) => readonly DatedRow[];
+  readonly dated: (query: DateQuery, share?: Share) => readonly DatedRow[];
   /** Lists the records with a day that is not past, in no order. */
-  readonly datedSince: (query: SinceQuery) => readonly DatedRecord[];
+  readonly datedSince: (query: SinceQuery, share?: Share) => readonly DatedRecord[];
   /** Whether a record has changed, since the last call, in a field that `dated` was asked for. */
   readonly takeDatedChange: () => boolean;
   /** Lists the inbox of the person with these names, newest first. */

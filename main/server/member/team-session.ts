@@ -214,7 +214,7 @@ async function startJobs(scope: Scope, parts: WithRecords, backups: BackupSource
 
 /** The features that watch the data or the clock. */
 function startBackgroundWork(scope: Scope, parts: WithJobs) {
-  const { device, marking: engine, membership, level, folderMoves, people, received } = parts;
+  const { device, marking: engine, level, folderMoves, people, received } = parts;
   const { files, search, portsOf, moves, merging, bulk, expiry } = parts;
   const { store, self } = device;
   const mirrors = new Mirrors(scope, {
@@ -237,8 +237,9 @@ function startBackgroundWork(scope: Scope, parts: WithJobs) {
   const counts = new Counts(scope, { engine, store, self, requireLevel: () => level.require('counts') });
   updateIds(scope, { engine, isPaused: () => isReader(engine), self });
   repairReturnedRows(scope, engine, store);
-  const reminders = startReminders(scope, { engine, ownership: membership.ownership, store, search, moves, people });
-  const inbox = new Inbox(scope, { engine, store, search, people, self });
+  const { indexQueries, newFollower } = parts;
+  const reminders = startReminders(scope, { engine, indexQueries, newFollower, store, search, moves, people });
+  const inbox = new Inbox(scope, { engine, indexQueries, newFollower, store, search, people, self });
   const emptyings = new Emptyings(scope, { engine, store, received, self, free: (ids) => collector.free(ids) });
   eraseEmptiedComments(scope, { engine, store, self });
   purgeEmptiedText(scope, { received, store, search });

@@ -12,6 +12,7 @@ import type { Notice } from '../../../../../p2p/index.ts';
 import { Scope } from '../../../../../main/base/runtime/scope.ts';
 import { PLAIN_FILES } from '../../../../../main/base/runtime/data-files.ts';
 import { VirtualClock } from '../../../../virtual-time.ts';
+import { LOCAL_QUERIES } from '../index-queries/local-queries.ts';
 
 const BUCKET = 'Machines';
 const PERSON: ColumnSpec = { field: 'who', label: 'Who', kind: 'person' };
@@ -28,7 +29,8 @@ function device(t: TestContext, firstColumns: readonly ColumnSpec[]) {
   const rows = new Map<string, Uint8Array>();
   const state = {
     columns: firstColumns,
-    isWhole: true,
+    /** The owner of all rows is offline. */
+    isAway: false,
     queries: 0,
     rowsRead: 0,
     events: 0,
@@ -39,6 +41,7 @@ function device(t: TestContext, firstColumns: readonly ColumnSpec[]) {
   let scope: Scope | undefined;
   let onSchema = (): void => undefined;
   let onNotice: (notice: Notice) => void = () => undefined;
+  let onElsewhere: (name: undefined) => void = () => undefined;
   let isPrompted = true;
   const stop = (): void => undefined;
   const start = (): Reminders => {
@@ -62,7 +65,16 @@ function device(t: TestContext, firstColumns: readonly ColumnSpec[]) {
           me: 'Ada',
         }),
       },
+      newFollower: () => ({ follow: (_buckets, handler) => void (onElsewhere = handler) }),
+      indexQueries: {
+        ...LOCAL_QUERIES,
+        register: (question, answer) => async (params) => ({
+          ...(await LOCAL_QUERIES.register(question, answer)(params)),
+          uncovered: state.isAway ? [BUCKET] : [],
+        }),
+      },
       engine: {
+        holdsAll: () => !state.isAway,
         onNotice: (handler) => ((onNotice = handler), stop),
         members: () => ['Ada', 'Ben'].map((member) => ({ record: { member, status: 'up' } }) as MemberSnapshot),
       },
@@ -73,16 +85,19 @@ function device(t: TestContext, firstColumns: readonly ColumnSpec[]) {
           edited: () => [],
           read: () => assert.fail('no key is being edited'),
           dated: (query) => {
-            const found = index.dated(query);
+            const found = state.isAway ? [] : index.dated(query);
             state.rowsRead += found.length;
             return Promise.resolve(found);
           },
           takeDatedChange: () => Promise.resolve(index.takeDatedChange()),
         };
       },
-      listSchemas: () => Promise.resolve([{ bucket: BUCKET, schema: { columns: state.columns, views: [] } }]),
+      listSchemas: () =>
+        Promise.resolve({
+          schemas: [{ bucket: BUCKET, schema: { columns: state.columns, views: [] } }],
+          isPartial: false,
+        }),
       onSchemaChange: (handler) => ((onSchema = handler), stop),
-      holdsAll: () => state.isWhole,
       store: {
         meta: () => Promise.resolve([...rows].map(([name, bytes]) => ({ name, bytes }))),
         commit: (mutations) => {
@@ -103,6 +118,7 @@ function device(t: TestContext, firstColumns: readonly ColumnSpec[]) {
   return {
     state,
     rows,
+    connect: () => onElsewhere(undefined),
     restart: () => void (reminders = start()),
     /** Sets the wall clock, as sleep does. */
     jumpTo: (time: string) => void (wallMs = new Date(time).getTime()),
@@ -168,8 +184,9 @@ test('the list follows changes, and a write queries nothing', async (t) => {
   assert.deepEqual([(await ada.due()).hasReminders, ada.state.queries], [false, 0]);
   ada.declare(service({}));
   assert.deepEqual(await ada.listed(), ['lathe -2']);
+  ada.state.queries = 0;
   ada.put('lathe', { service: '2027-04-05' });
-  assert.equal(ada.state.queries, 1);
+  assert.equal(ada.state.queries, 0);
   assert.deepEqual(await ada.listed(), ['lathe 2']);
   ada.put('lathe');
   assert.deepEqual(await ada.listed(), []);
@@ -204,10 +221,32 @@ test('each version of a record reminds of its date', async (t) => {
   assert.deepEqual(await ada.listed(), ['drill -2', 'saw 0', 'drill 2']);
 });
 
-test('a folder that is only partly here is named', async (t) => {
+test('a partial answer forgets nothing, and is retried ever less often', async (t) => {
   const ada = device(t, [service({})]);
-  ada.state.isWhole = false;
+  ada.put('lathe', { service: '2027-04-03' });
+  assert.deepEqual(await ada.pass(30), ['1: lathe']);
+  ada.state.isAway = true;
+  ada.put('saw', { service: '2027-04-03' });
+  ada.jumpTo('2027-06-01T09:00');
   assert.deepEqual((await ada.due()).partial, [BUCKET]);
+  await ada.pass(1_800);
+  ada.state.events = 0;
+  await ada.pass(1_800);
+  assert.equal(ada.state.events, 2);
+  ada.state.isAway = false;
+  assert.deepEqual(await ada.pass(30), ['1: saw']);
+});
+
+test('an owner that returns syncs before its rows notify', async (t) => {
+  const ada = device(t, [service({})]);
+  ada.state.isAway = true;
+  for (const key of ['lathe', 'saw']) ada.put(key, { service: '2027-04-03' });
+  await ada.pass(30);
+  ada.state.isAway = false;
+  ada.connect();
+  assert.deepEqual(await ada.pass(15), []);
+  ada.put('lathe', { service: '2028-04-03' });
+  assert.deepEqual(await ada.pass(15), ['1: saw']);
 });
 
 test('done ends a single reminder for its date only', async (t) => {
