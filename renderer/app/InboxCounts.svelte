@@ -19,6 +19,7 @@
   const unread = $derived(inbox.value?.unread ?? 0);
   const hasConflicts = $derived(!app.isReader && app.conflictCount !== '');
   const total = $derived((hasConflicts ? Number.parseInt(app.conflictCount, 10) : 0) + dueCount + unread);
+  const isPartial = $derived((due.value?.partial ?? []).length > 0 || inbox.value?.partial === true);
   const showsToasts = $derived(
     (due.value?.hasReminders === true || unread > 0) && !app.isPhone && !app.desktop.isAvailable,
   );
@@ -40,7 +41,7 @@
     aria-hidden="true"
     data-testid="nav-inbox-count"
   >
-    {total > COUNT_MAX ? `${COUNT_MAX}+` : total}
+    {total > COUNT_MAX || isPartial ? `${Math.min(total, COUNT_MAX)}+` : total}
   </span>
 {/if}
 {#if hasConflicts}

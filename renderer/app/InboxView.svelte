@@ -6,11 +6,13 @@
   import DueView from '../content/due/DueView.svelte';
   import { getApp } from '../context/app.svelte.ts';
   import { SCREENS } from '../context/screens.ts';
+  import Banner from '../ui/feedback/Banner.svelte';
   import ConflictsView from '../workspace/conflicts/list/ConflictsView.svelte';
   import HistoryDrawer from '../workspace/history/HistoryDrawer.svelte';
   import ClashesView from './ClashesView.svelte';
   import { provideConflictQueue } from './conflict-queue.svelte.ts';
   import { getFolderTables } from './folder-tables.svelte.ts';
+  import { t } from './messages.ts';
   import { liveRowTitles } from './row-titles.svelte.ts';
   import ScreenPage from './ScreenPage.svelte';
 
@@ -38,6 +40,7 @@
 </script>
 
 <ScreenPage title={SCREENS.inbox.label()} testid="inbox" bind:scroller>
+  {#if mentions.value?.partial}<Banner tone="warn" testid="inbox-partial">{t('inboxPartial')}</Banner>{/if}
   {#if !app.isReader}<ConflictsView
       {scroller}
       isTable={(bucket) => tables.isTable(bucket)}

@@ -4,7 +4,7 @@ import type { ApiEvent } from '../../main/contract/index.ts';
 import { commentsText } from '../../main/shared/comment-text.ts';
 import { reminderText } from '../../main/shared/due-text.ts';
 import { LiveQuery } from '../client/live-query.svelte.ts';
-import { unreadIds } from '../content/comments/unread.ts';
+import { ITEMS_MAX } from '../content/comments/unread.ts';
 import { occurrenceId, DUE_ROWS_MAX } from '../content/due/due-screen.svelte.ts';
 import { t } from '../content/due/messages.ts';
 import type { App } from '../context/app.svelte.ts';
@@ -35,9 +35,10 @@ export function watchInbox(app: App): () => void {
       text: reminderText,
       async waiting(shown) {
         const days = Math.max(0, ...shown.map(({ inDays }) => inDays));
-        const { items, total, complete } = await client.due({ days, limit: DUE_ROWS_MAX });
+        const { items, total, complete, partial } = await client.due({ days, limit: DUE_ROWS_MAX });
         const due = new Set(items.map(occurrenceId));
-        return (item) => !complete || total > items.length || due.has(occurrenceId(item));
+        return (item) =>
+          !complete || partial.includes(item.bucket) || total > items.length || due.has(occurrenceId(item));
       },
     }),
     watch(app, {
@@ -45,8 +46,13 @@ export function watchInbox(app: App): () => void {
       take: () => client.takeComments({ notices: true }),
       text: commentsText,
       async waiting() {
-        const unread = await unreadIds(client, true);
-        return ({ id }) => unread.has(id);
+        const {
+          items,
+          notices = [],
+          partial = false,
+        } = await client.inbox({ unread: true, limit: ITEMS_MAX, notices: true });
+        const unread = new Set([...items, ...notices].map(({ id }) => id));
+        return ({ id }) => partial || unread.has(id);
       },
     }),
   ];

@@ -77,7 +77,7 @@ export default {
     searching: 'Suche läuft…',
     searchFailed: 'Die Suche ist fehlgeschlagen. { $reason }',
     indexing: 'Die Indexierung läuft noch. Die Ergebnisse sind möglicherweise unvollständig.',
-    noResults: 'Keine Ergebnisse für „{ $query }“ auf diesem Gerät.',
+    noResults: 'Keine Ergebnisse für „{ $query }“.',
 
     mainNavigation: 'Hauptmenü',
     search: 'Suchen',
@@ -85,6 +85,7 @@ export default {
     conflictCountUnit: 'mit Konflikt',
     unreadCountUnit: 'ungelesen',
     inComment: 'Kommentar: { $text }',
+    inboxPartial: 'Möglicherweise fehlen Erwähnungen und Doppelbuchungen, weil einige Geräte nicht geantwortet haben.',
     dueCountUnit: 'fällig',
     new: 'Neu',
     newFolder: 'Neuer Ordner',

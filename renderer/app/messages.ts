@@ -73,7 +73,7 @@ export const t = translator('app', {
   searching: 'Searching…',
   searchFailed: 'Couldn’t search your notes. { $reason }',
   indexing: 'Still indexing. Results may be incomplete.',
-  noResults: 'No results for “{ $query }” on this device.',
+  noResults: 'No results for “{ $query }”.',
 
   mainNavigation: 'Main',
   search: 'Search',
@@ -81,6 +81,7 @@ export const t = translator('app', {
   conflictCountUnit: 'in conflict',
   unreadCountUnit: 'unread',
   inComment: 'Comment: { $text }',
+  inboxPartial: 'Mentions and double bookings may be missing because some devices didn’t respond.',
   dueCountUnit: 'due',
   new: 'New',
   newFolder: 'New folder',

@@ -4,7 +4,8 @@ import { BODY_FIELD } from '../../main/shared/merge/body-field.ts';
 import { visibleTitle, withoutKeyMarks } from '../../main/shared/meaning/rows.ts';
 import { visible } from '../../main/shared/visible.ts';
 import type { App } from '../context/app.svelte.ts';
-import { displayMessageOf } from '../client/client.ts';
+import { displayMessageOf, type Unsubscribe } from '../client/client.ts';
+import { PartialRetry } from '../client/partial-retry.ts';
 import { nextLimit, searchUpTo } from '../client/search-rows.ts';
 import { t as folderText } from '../workspace/folders/messages.ts';
 import { commandsOf, type Command } from './commands.ts';
@@ -47,6 +48,8 @@ interface Found {
   readonly isMore: boolean;
   /** The search has skipped loose matches, which only a longer word finds. */
   readonly isCut?: boolean;
+  /** Some devices did not answer. */
+  readonly isPartial?: boolean;
   readonly complete: boolean;
   readonly failure: string;
 }
@@ -69,6 +72,7 @@ export class Palette {
   /** The search has more hits than are listed. */
   #hasMore = $state(false);
   #isCut = $state(false);
+  #isPartial = $state(false);
   /** The number of hits to fetch, and the number that `#found` was fetched with. */
   #limit = FIRST_HITS;
   #foundLimit = $state(FIRST_HITS);
@@ -78,6 +82,8 @@ export class Palette {
   offline = $state.raw<readonly string[]>([]);
   #timer: ReturnType<typeof setTimeout> | undefined;
   #search = 0;
+  readonly #retry = new PartialRetry(() => this.#find(this.query.trim()));
+  readonly #unsubscribe: Unsubscribe;
 
   readonly items = $derived.by(() => {
     const words = this.query.toLowerCase().split(/\s+/).filter(Boolean);
@@ -104,6 +110,7 @@ export class Palette {
     if (this.isSearching) return isEmpty ? t('searching') : '';
     if (this.#error !== '') return t('searchFailed', { reason: this.#error });
     if (!this.#isComplete) return t('indexing');
+    if (this.#isPartial) return folderText('resultsPartial');
     if (this.#isCut && !this.#hasMore) return folderText('moreFound');
     return isEmpty ? t('noResults', { query: visible(this.query) }) : '';
   });
@@ -111,6 +118,7 @@ export class Palette {
   constructor(app: App, features: PaletteFeatures) {
     this.#features = features;
     this.#app = app;
+    this.#unsubscribe = app.onEvent((event) => this.#retry.onEvent(event));
     void this.#loadRecent();
     if (!app.isReader) void this.#loadTemplates();
   }
@@ -128,12 +136,15 @@ export class Palette {
     this.query = query;
     this.active = 0;
     this.#limit = FIRST_HITS;
+    this.#retry.cancel();
     clearTimeout(this.#timer);
     this.#timer = setTimeout(() => void this.#find(query.trim()), DEBOUNCE_MS);
   }
 
   close(): void {
     clearTimeout(this.#timer);
+    this.#retry.cancel();
+    this.#unsubscribe();
     this.#search += 1;
   }
 
@@ -196,10 +207,9 @@ export class Palette {
 
   async #find(query: string): Promise<void> {
     const [search, limit] = [++this.#search, this.#limit];
-    const [{ hits, tags = [], isMore, isCut = false, complete, failure }, names] = await Promise.all([
-      this.#hits(query),
-      this.#names(query),
-    ]);
+    const [{ hits, tags = [], isMore, isCut = false, isPartial = false, complete, failure }, names] = await Promise.all(
+      [this.#hits(query), this.#names(query)],
+    );
     const all = new Map(
       [...hits, ...names.hits].toReversed().map((hit) => [JSON.stringify([hit.bucket, hit.key]), hit]),
     );
@@ -209,6 +219,8 @@ export class Palette {
     this.offline = this.#features.offlineDevices.among({ maybeStale: true, away: names.away });
     [this.#hasMore, this.#isCut, this.#isComplete, this.#error] = [isMore, isCut, complete, failure];
     this.#keepingSelection(() => ([this.#found, this.#foundFor, this.#foundLimit] = [found, query, limit]));
+    this.#isPartial = isPartial;
+    this.#retry.onAnswer(isPartial && complete);
     if (!complete) this.#timer = setTimeout(() => void this.#find(query), RETRY_MS);
   }
 
@@ -233,6 +245,7 @@ export class Palette {
         next,
         complete,
         cut = false,
+        partial = false,
       } = await searchUpTo(this.#app.client, { q: toSearchQuery(q), loose: true }, this.#limit);
       return {
         hits: hits.map((hit) => ({
@@ -243,6 +256,7 @@ export class Palette {
         })),
         isMore: next !== undefined,
         isCut: cut,
+        isPartial: partial,
         complete: cut || complete,
         failure: '',
       };
@@ -254,12 +268,12 @@ export class Palette {
   /** Finds the notes with this tag, and the tags that contain it. `undefined` if no tag does. */
   async #tagged(typed: string): Promise<Found | undefined> {
     const { client } = this.#app;
-    const { tags: all, complete } = await client.tags({});
+    const { tags: all, complete, partial = false } = await client.tags({});
     const wanted = typed.normalize('NFC').toLowerCase();
     const tags = all.filter(({ tag }) => tag.toLowerCase().includes(wanted)).slice(0, FIRST_HITS);
     if (tags.length === 0) return undefined;
-    const hits = typed === '' ? [] : (await client.tagged({ tag: typed, limit: FIRST_HITS })).keys;
-    return { hits, tags, isMore: false, complete, failure: '' };
+    const page = typed === '' ? undefined : await client.tagged({ tag: typed, limit: FIRST_HITS });
+    return { hits: page?.keys ?? [], tags, isMore: false, isPartial: page?.partial ?? partial, complete, failure: '' };
   }
 
   #tagCommand({ tag, count }: TagCount): Command {

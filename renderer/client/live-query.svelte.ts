@@ -3,6 +3,7 @@ import { untrack } from 'svelte';
 import type { ApiEvent } from '../../main/contract/index.ts';
 import { oneAtATime } from '../ui/one-at-a-time.ts';
 import { isChange, displayMessageOf, type Unsubscribe } from './client.ts';
+import { PartialRetry } from './partial-retry.ts';
 
 export interface QueryEvents {
   readonly onEvent: (handler: (event: ApiEvent) => void) => Unsubscribe;
@@ -19,11 +20,20 @@ interface Options<Value> {
   readonly everyMs?: number;
   /** An incomplete answer is shown, and fetched again after `throttleMs`. */
   readonly isIncomplete?: (value: Value) => boolean;
+  /** A partial answer is shown, and fetched again with backoff and when a device returns. */
+  readonly isPartial?: (value: Value) => boolean;
+  /** The member may ask other devices. Continuous events then cause fewer queries, and a hidden window does not poll. */
+  readonly asksPeers?: boolean;
   /** Called after a new value has replaced `before`. */
   readonly onValue?: (value: Value, before: Value | null) => void;
 }
 
 const INDEX_THROTTLE_MS = 1_000;
+/** Keys that only other devices store, and the registry of ids, change without an event. */
+const INDEX_POLL_MS = 15_000;
+/** With `asksPeers`, this many throttled queries in a row raise the throttle, until the events pause for as long. */
+const BURST_QUERIES = 5;
+const BUSY_THROTTLE_MS = 5_000;
 
 /** Sends one query at a time, so an older answer never replaces a newer one. Components use `liveQuery`. */
 export class LiveQuery<Value> {
@@ -32,6 +42,8 @@ export class LiveQuery<Value> {
   readonly #closers: readonly Unsubscribe[];
   readonly #poll: ReturnType<typeof setInterval> | undefined;
   #timer: ReturnType<typeof setTimeout> | undefined;
+  readonly #retry = new PartialRetry(() => this.refresh());
+  #burst = { queries: 0, lastMs: 0 };
   #isClosed = false;
   /** Increases when the running query becomes stale. */
   #version = 0;
@@ -48,10 +60,16 @@ export class LiveQuery<Value> {
     this.#ask = ask;
     this.#options = options;
     this.#closers = [
-      events.onEvent((event) => void (options.when?.(event) === true && this.outdate())),
+      events.onEvent((event) => {
+        this.#retry.onEvent(event);
+        if (options.when?.(event) === true) this.outdate();
+      }),
       events.onReconnect(() => this.outdate()),
     ];
-    if (options.everyMs !== undefined) this.#poll = setInterval(() => void this.refresh(), options.everyMs);
+    if (options.everyMs !== undefined)
+      this.#poll = setInterval(() => {
+        if (options.asksPeers !== true || !document.hidden) void this.refresh();
+      }, options.everyMs);
     void this.refresh();
   }
 
@@ -76,6 +94,7 @@ export class LiveQuery<Value> {
     this.#version += 1;
     clearTimeout(this.#timer);
     clearInterval(this.#poll);
+    this.#retry.cancel();
     for (const close of this.#closers) close();
   }
 
@@ -92,14 +111,19 @@ export class LiveQuery<Value> {
       if (version === this.#version) this.error = displayMessageOf(error);
     } finally {
       this.isLoading = false;
+      this.#retry.onAnswer(!this.#isClosed && this.value !== null && this.#options.isPartial?.(this.value) === true);
     }
   }
 
   #refreshLater(): void {
+    const { asksPeers = false, throttleMs } = this.#options;
+    const queries = Date.now() - this.#burst.lastMs < BUSY_THROTTLE_MS ? this.#burst.queries : 0;
+    const delayMs = asksPeers && queries >= BURST_QUERIES ? BUSY_THROTTLE_MS : throttleMs;
     this.#timer ??= setTimeout(() => {
       this.#timer = undefined;
+      this.#burst = { queries: queries + 1, lastMs: Date.now() };
       void this.refresh();
-    }, this.#options.throttleMs);
+    }, delayMs);
   }
 }
 
@@ -114,14 +138,17 @@ export function liveQuery<Value>(
   return query;
 }
 
-/** A `liveQuery` of the search index, which any change of a key can outdate. */
-export function indexQuery<Value extends { readonly complete: boolean }>(
+/** A `liveQuery` of the search indexes, which any change of a key or a column can outdate. */
+export function indexQuery<Value extends { readonly complete: boolean; readonly partial?: boolean }>(
   events: QueryEvents,
   ask: () => Promise<Value>,
 ): LiveQuery<Value> {
   return liveQuery(events, ask, {
-    when: isChange,
+    when: (event) => isChange(event) || event.type === 'schema',
     throttleMs: INDEX_THROTTLE_MS,
+    everyMs: INDEX_POLL_MS,
+    asksPeers: true,
     isIncomplete: ({ complete }) => !complete,
+    isPartial: ({ partial }) => partial === true,
   });
 }

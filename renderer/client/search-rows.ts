@@ -27,6 +27,8 @@ export interface RowsFound {
   readonly isCut: boolean;
   /** False if the index is still being built or a request failed. */
   readonly complete: boolean;
+  /** Some devices did not answer. */
+  readonly partial?: true;
 }
 
 /** The limit that follows `limit`. */
@@ -44,7 +46,7 @@ export async function searchUpTo(
   let page = await client.search({ ...query, limit });
   for (let read = limit; read < wanted && page.next !== undefined; read += limit) {
     const later = await client.search({ ...query, limit, after: page.next });
-    page = { ...later, hits: [...page.hits, ...later.hits] };
+    page = { ...later, ...(page.partial && { partial: true }), hits: [...page.hits, ...later.hits] };
   }
   return page;
 }
@@ -60,17 +62,15 @@ export async function searchRows(
   const keys = [...new Set((found?.hits ?? []).map(({ key }) => key))];
   // A key sorts first among the keys it is a prefix of.
   const pages = await mapLimit(keys, FIRST_HITS, (key) =>
-    client.keys({ bucket, prefix: key, limit: 1, here: true }).then(
-      (page) => page.keys[0],
-      () => null,
-    ),
+    client.keys({ bucket, prefix: key, limit: 1, here: true }).catch(() => null),
   );
-  const rows = pages.flatMap((row, at) => (row && row.key === keys[at] ? [row] : []));
+  const rows = pages.flatMap((page, at) => page?.keys.filter(({ key }) => key === keys[at]) ?? []);
   const isCut = found?.cut === true;
   return {
     rows,
     hasMore: found?.next !== undefined,
     isCut,
     complete: (isCut || found?.complete === true) && !pages.includes(null),
+    ...([found, ...pages].some((page) => page?.partial !== undefined) && { partial: true }),
   };
 }

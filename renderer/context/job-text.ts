@@ -54,6 +54,7 @@ export function jobOutcomeText(job: Job): string {
     firstFailureText(job),
     job.relinked === 0 ? '' : t('linksUpdated', { count: job.relinked }),
     job.linksIncomplete === true ? t('linksMaybeStale') : '',
+    job.attachmentsLeft === true ? t('attachmentsLeft') : '',
   ].filter((remark) => remark !== '');
   if (!isComplete(job)) return [shortfallOf(job), ...remarks].join(' ');
   // A success text has no full stop of its own.

@@ -48,7 +48,9 @@ export default {
       [one] Links in 1 Notiz aktualisiert.
      *[other] Links in { $count } Notizen aktualisiert.
     }`,
-    linksMaybeStale: 'Einige Links verwenden möglicherweise noch den alten Namen.',
+    linksMaybeStale:
+      'Einige Notizen konnten nicht geprüft oder aktualisiert werden und verweisen möglicherweise noch auf den alten Namen.',
+    attachmentsLeft: 'Anhänge wurden nicht verschoben, weil ungeprüfte Notizen sie möglicherweise verwenden.',
     renamedByOther: '{ $person } hat { $from } in { $to } umbenannt.',
     movedByOther: '{ $person } hat { $from } nach { $folder } / { $to } verschoben.',
   },

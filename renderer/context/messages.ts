@@ -46,7 +46,8 @@ export const t = translator('context', {
     [one] Updated links in 1 note.
    *[other] Updated links in { $count } notes.
   }`,
-  linksMaybeStale: 'Some links may still use the old name.',
+  linksMaybeStale: 'Some notes couldn’t be checked or updated, and may still link to the old name.',
+  attachmentsLeft: 'Attachments weren’t moved because notes that couldn’t be checked may use them.',
   renamedByOther: '{ $person } renamed { $from } to { $to }.',
   movedByOther: '{ $person } moved { $from } to { $folder } / { $to }.',
 });

@@ -63,7 +63,7 @@
       trouble={query.error}
       onRetry={() => void query.refresh()}
     />
-  {:else if groups.length === 0}
+  {:else if groups.length === 0 && query.value.partial.length === 0}
     <EmptySection
       title={query.value.hasReminders ? t('nothing') : t('noReminders')}
       text={query.value.hasReminders

@@ -47,7 +47,7 @@ export default {
     changedMeanwhile: 'Jemand hat diesen Termin schon erledigt oder geändert.',
     cannotUndo: 'Rückgängig machen ist nicht möglich, weil das Datum erneut geändert wurde.',
     notSaved: 'Ihre Änderung konnte nicht gespeichert werden. { $reason }',
-    partial: 'Möglicherweise fehlen Erinnerungen, weil dieses Gerät nur einen Teil von „{ $folder }“ speichert.',
+    partial: 'Möglicherweise fehlen Erinnerungen aus „{ $folder }“, weil einige Geräte nicht geantwortet haben.',
     partialLink: 'Ordner auf jedem Gerät speichern',
     shownOf: 'Die ersten { $shown } von { $total } Erinnerungen werden angezeigt.',
     showMore: 'Mehr anzeigen',

@@ -45,7 +45,7 @@ export const t = translator('due', {
   changedMeanwhile: 'Someone has already completed or changed this reminder.',
   cannotUndo: 'Couldn’t undo because the date has changed again.',
   notSaved: 'Couldn’t save your change. { $reason }',
-  partial: 'Some reminders may be missing because this device stores only part of “{ $folder }”.',
+  partial: 'Reminders in “{ $folder }” may be missing because some devices didn’t respond.',
   partialLink: 'Keep folder on every device',
   shownOf: 'Showing the first { $shown } of { $total } reminders.',
   showMore: 'Show more',

@@ -7,12 +7,15 @@ import { folderTitles } from '../../client/folder-names.ts';
 
 type FindClient = Pick<Client, 'resolveLinks' | 'get'>;
 
-/** Returns `indexing` if the key may exist, but the member's index is still being built after a few seconds. */
+/**
+ * The key may exist unless the result is `missing`. With `indexing`, the member's index is still being built after a few
+ * seconds. With `unreachable`, some devices did not answer.
+ */
 export async function findLinkTarget(
   client: FindClient,
   { kind, target }: WrittenTarget,
   { bucket, key }: KeyName,
-): Promise<ResolvedLink | 'missing' | 'indexing' | 'ambiguous'> {
+): Promise<ResolvedLink | 'missing' | 'indexing' | 'unreachable' | 'ambiguous'> {
   const link = { kind, target };
   const note = { bucket, key };
   const resolve = (deleted: boolean) => client.resolveLinks({ note, targets: [link], deleted }).catch(() => undefined);
@@ -26,7 +29,8 @@ export async function findLinkTarget(
     const current = await currentName(client, name);
     if (current !== undefined) return { ...current, fragment };
   }
-  return answer?.complete === false ? 'indexing' : 'missing';
+  if (answer?.complete === false) return 'indexing';
+  return answer?.partial === true ? 'unreachable' : 'missing';
 }
 
 /** An unreadable key is assumed to exist; reading it again reports the error. */

@@ -56,6 +56,8 @@ export default {
     pictureMissing: 'Das Bild „{ $name }“ wurde nicht gefunden.',
     embedMissing: 'Die Notiz „{ $name }“ wurde nicht gefunden.',
     severalRows: 'Mehrere Zeilen heißen „{ $name }“. Geben Sie [[ ein, um eine auszuwählen.',
+    targetUnreachable:
+      '„{ $name }“ wurde nicht gefunden und liegt möglicherweise auf einem Gerät, das nicht geantwortet hat.',
     stillIndexing:
       '„{ $name }“ wurde noch nicht gefunden. Dieses Gerät indexiert noch Notizen. Versuchen Sie es gleich erneut.',
     pictureFailed: 'Das Bild „{ $name }“ konnte nicht geladen werden. { $reason }',

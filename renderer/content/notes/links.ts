@@ -11,6 +11,7 @@ import { notify } from '../../ui/feedback/notices.ts';
 import { toSearchQuery } from '../../../main/shared/search-query.ts';
 import { keyId } from '../../../main/shared/same-key.ts';
 import { findLinkTarget } from '../files/find-target.ts';
+import { t as fileText } from '../files/messages.ts';
 import { Pictures } from '../files/picture-store.ts';
 import type { EmbedParts } from './embedded-note.ts';
 import { viewLoader, viewOf, viewSource } from './view-links.ts';
@@ -24,7 +25,7 @@ type LinkApp = Pick<App, 'client' | 'router' | 'overlays' | 'isReader' | 'bucket
 
 /**
  * Opens a web link in the browser and a note in this window. A missing note opens empty, and is not saved until the
- * user types.
+ * user types. If it may exist on a device that did not answer, the user is asked first.
  */
 export async function followLink(app: LinkApp, link: WrittenTarget, note: KeyName): Promise<void> {
   const view = viewOf(link);
@@ -34,9 +35,14 @@ export async function followLink(app: LinkApp, link: WrittenTarget, note: KeyNam
   const found = isExternal(link) ? 'missing' : await findLinkTarget(app.client, link, note);
   if (found === 'indexing') return notify('info', t('stillIndexing', { name: visible(shownTarget(link)) }));
   if (found === 'ambiguous') return notify('info', t('severalRows', { name: visible(shownTarget(link)) }));
-  if (found !== 'missing') return openTarget(app, found);
-  const path = newNameOf(link, note, (folder) => listedBucket(app, folder));
-  if (path === undefined || app.isReader) return notify('info', t('deadLink'));
+  if (typeof found !== 'string') return openTarget(app, found);
+  const path = app.isReader ? undefined : newNameOf(link, note, (folder) => listedBucket(app, folder));
+  if (found === 'missing') return path === undefined ? notify('info', t('deadLink')) : openNewNote(app, link, path);
+  const create = path && { label: t('createAnyway'), onClick: () => void openNewNote(app, link, path) };
+  notify('info', fileText('targetUnreachable', { name: visible(shownTarget(link)) }), create);
+}
+
+async function openNewNote(app: LinkApp, link: WrittenTarget, path: KeyName): Promise<void> {
   const name = link.kind === 'name' ? await inExistingFolder(app.client, path).catch(() => path) : path;
   app.overlays.offerNote(name);
   notify('info', t('noteMissing', { name: visibleTitle(name.key) }));

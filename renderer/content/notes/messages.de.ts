@@ -41,6 +41,7 @@ export default {
     date: 'Heutiges Datum',
     names_date: 'Datum, Heute',
     newNote: 'Neue Notiz „{ $name }“',
+    createAnyway: 'Trotzdem erstellen',
     noteMissing: '„{ $name }“ existiert noch nicht. Beginnen Sie zu schreiben, um die Notiz zu erstellen.',
     sectionMissing: 'Der Abschnitt „{ $name }“ wurde in dieser Notiz nicht gefunden.',
     embedGone: 'Diese Notiz wurde gelöscht.',

@@ -39,6 +39,7 @@ export const t = translator('notes', {
   date: 'Today’s date',
   names_date: 'date, today, now',
   newNote: 'New note “{ $name }”',
+  createAnyway: 'Create anyway',
   noteMissing: '“{ $name }” doesn’t exist yet. Start typing to create it.',
   sectionMissing: 'Couldn’t find the section “{ $name }” in this note.',
   embedGone: 'This note was deleted.',

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The rows and notes that link to a page, by folder. It renders nothing if there are none. */
+  /** The rows and notes that link to a page, by folder. It renders nothing if there are certainly none. */
   import { onDestroy } from 'svelte';
   import type { KeyName } from '../../../main/contract/index.ts';
   import { getApp } from '../../context/app.svelte.ts';
@@ -22,7 +22,7 @@
   const { groups, complete, partial } = $derived(query.value ?? { groups: [], complete: true, partial: false });
 </script>
 
-{#if groups.length > 0 || query.error !== null || !complete}
+{#if groups.length > 0 || query.error !== null || !complete || partial}
   <section class="stack-s one-column" aria-labelledby={id} data-testid="linked-from">
     <h3 class="fine-print" {id}>{t('linkedFrom')}</h3>
     {#each groups as group (group.bucket)}<LinkedGroup {group} {links} isWhole={complete && !partial} />{/each}

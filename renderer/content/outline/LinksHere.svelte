@@ -44,6 +44,8 @@
     <p>{t('linksFailed', { reason: query.error })}</p>
   {:else if query.value?.complete !== true}
     <p>{t('linksLoading')}</p>
+  {:else if query.value.partial}
+    <p>{t('linksPartial')}</p>
   {:else if groups.length === 0}
     <p>{t('noLinks')}</p>
   {/if}

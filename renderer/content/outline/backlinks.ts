@@ -1,14 +1,13 @@
 /** Follows the notes and rows that link to a key, grouped by folder. */
-import type { Api, ColumnSpec, KeyName } from '../../../main/contract/index.ts';
+import type { Api, ColumnSpec, KeyName, Result } from '../../../main/contract/index.ts';
 import { titleCell } from '../../../main/shared/meaning/rows.ts';
 import type { FormulaRecord } from '../../../main/shared/formula/formulas.ts';
 import { groupBy } from '../../../main/shared/group-by.ts';
 import { titleOf } from '../../../main/shared/links/targets.ts';
 import { hasCode } from '../../../main/shared/reads.ts';
 import { keyId } from '../../../main/shared/same-key.ts';
-import { isChange } from '../../client/client.ts';
 import { folderName } from '../../client/folder-names.ts';
-import { liveQuery, type LiveQuery, type QueryEvents } from '../../client/live-query.svelte.ts';
+import { indexQuery, type LiveQuery, type QueryEvents } from '../../client/live-query.svelte.ts';
 import { compareNames } from '../../ui/format/name-order.ts';
 import { fetchRecordRows, valuesIn } from '../columns/row-values.ts';
 
@@ -37,21 +36,13 @@ interface Backlinks {
 
 /** Each change reads the listed rows again. */
 const LISTED_MAX = 500;
-const THROTTLE_MS = 1_000;
-/** The registry of ids sends no events. */
-const POLL_MS = 15_000;
 
 /** The query closes with its component. */
 export function backlinksQuery(
   app: QueryEvents & { readonly client: Client },
   name: () => KeyName,
 ): LiveQuery<Backlinks> {
-  return liveQuery(app, () => readBacklinks(app.client, name()), {
-    when: (event) => isChange(event) || event.type === 'schema',
-    throttleMs: THROTTLE_MS,
-    everyMs: POLL_MS,
-    isIncomplete: ({ complete }) => !complete,
-  });
+  return indexQuery(app, () => readBacklinks(app.client, name()));
 }
 
 async function readBacklinks(client: Client, name: KeyName): Promise<Backlinks> {
@@ -64,19 +55,19 @@ async function readBacklinks(client: Client, name: KeyName): Promise<Backlinks> 
     if (hasCode(error, 'NOT_FOUND')) return { backlinks: [], complete: true, partial: false };
     throw error;
   });
-  let byColumn: ReadonlySet<string> | undefined;
+  let linking: Result<'linkingRows'> | undefined;
   const groups: BacklinkGroup[] = [];
   for (const [bucket, names] of groupBy<KeyName, string>(backlinks, (source) => source.bucket)) {
     const keys = names.slice(0, LISTED_MAX).map(({ key }) => key);
     const { columns } = await client.schema({ bucket });
-    if (columns.some(({ kind }) => kind === 'link'))
-      byColumn ??= new Set((await client.linkingRows({ items: [name] })).rows.map(keyId));
+    if (columns.some(({ kind }) => kind === 'link')) linking ??= await client.linkingRows({ items: [name] });
+    const byColumn = new Set(linking?.rows.map(keyId));
     const rows = columns.length === 0 ? [] : await fetchRecordRows(client, bucket, keys);
     const texts = new Map(rows.map(({ key, text }) => [key, text]));
     const sources = keys.map((key) => {
       const values = valuesIn(texts.get(key));
       const title = titleCell(columns, values) ?? titleOf(key);
-      const isByColumn = byColumn?.has(keyId({ bucket, key })) === true;
+      const isByColumn = byColumn.has(keyId({ bucket, key }));
       return { key, values, title, isByColumn, isUnreadable: !texts.get(key) };
     });
     groups.push({
@@ -86,5 +77,9 @@ async function readBacklinks(client: Client, name: KeyName): Promise<Backlinks> 
       sources: sources.sort((a, b) => compareNames(a.title, b.title)),
     });
   }
-  return { groups: groups.sort((a, b) => compareNames(folderName(a.bucket), folderName(b.bucket))), complete, partial };
+  return {
+    groups: groups.sort((a, b) => compareNames(folderName(a.bucket), folderName(b.bucket))),
+    complete,
+    partial: linking?.partial ?? partial,
+  };
 }

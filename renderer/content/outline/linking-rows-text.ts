@@ -11,19 +11,18 @@ type Client = Pick<Api, 'linkingRows' | 'rows' | 'schema'>;
 
 const NAMED_MAX = 5;
 
-/** Returns `undefined` if no row is known to link there. It never rejects, because it must not prevent a deletion. */
+/** Returns `undefined` if no row links there. It never rejects, because it must not prevent a deletion. */
 export async function linkingRowsText(client: Client, items: readonly DeletionItem[]): Promise<string | undefined> {
   try {
-    const { rows } = await client.linkingRows({
+    const { rows, complete, partial } = await client.linkingRows({
       items: items.map(({ bucket, key, folder = false }) => ({ bucket, key, folder })),
     });
     const tables = [...groupBy(rows, ({ bucket }) => bucket)];
-    return (
-      (await Promise.all(tables.map(([bucket, some]) => describeLostLinks(client, bucket, some)))).join(' ') ||
-      undefined
-    );
+    const texts = await Promise.all(tables.map(([bucket, some]) => describeLostLinks(client, bucket, some)));
+    if (!complete || partial) texts.push(t('rowsUnchecked'));
+    return texts.join(' ') || undefined;
   } catch {
-    return undefined;
+    return t('rowsUnchecked');
   }
 }
 

@@ -17,9 +17,10 @@ export default {
        [one] 1 Zeile in { $table } verweist darauf: { $names }.
       *[other] { $count } Zeilen in { $table } verweisen darauf: { $names }.
     }`,
-    linksPartial: 'Auf anderen Geräten kann es weitere Links geben.',
+    rowsUnchecked: 'Einige Zeilen konnten nicht auf Links zu diesem Element geprüft werden.',
+    linksPartial: 'Möglicherweise fehlen Links, bis alle Geräte online und synchronisiert sind.',
     linksLoading: 'Links werden geladen…',
     linksFailed: 'Links konnten nicht geladen werden. { $reason }',
-    noLinks: 'Keine Backlinks auf diesem Gerät',
+    noLinks: 'Keine Backlinks',
   },
 } satisfies Translation<typeof t>;

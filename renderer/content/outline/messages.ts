@@ -15,8 +15,9 @@ export const t = translator('outline', {
      [one] 1 row in { $table } links to this item: { $names }.
     *[other] { $count } rows in { $table } link to this item: { $names }.
   }`,
-  linksPartial: 'Other devices may have more links.',
+  rowsUnchecked: 'Some rows couldn’t be checked for links to this item.',
+  linksPartial: 'Links may be missing until all devices are online and synced.',
   linksLoading: 'Loading links…',
   linksFailed: 'Couldn’t load links. { $reason }',
-  noLinks: 'No backlinks on this device',
+  noLinks: 'No backlinks',
 });

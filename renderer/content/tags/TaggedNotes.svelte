@@ -22,7 +22,7 @@
     let all = await app.client.tagged({ tag });
     for (let read = 1; read < pages && all.next !== undefined; read += 1) {
       const page = await app.client.tagged({ tag, after: all.next });
-      all = { ...page, keys: [...all.keys, ...page.keys] };
+      all = { ...page, ...(all.partial && { partial: true }), keys: [...all.keys, ...page.keys] };
     }
     return all;
   });
@@ -50,6 +50,8 @@
     <p role="alert">{t('notesFailed', { reason: query.error })}</p>
   {:else if query.value?.complete !== true}
     <p role="status">{t('notesLoading')}</p>
+  {:else if query.value.partial}
+    <p role="status">{t('notesPartial')}</p>
   {:else if query.value.keys.length === 0}
     <p>{t('noNotes')}</p>
   {/if}

@@ -7,6 +7,7 @@
   import Unanswered from '../../context/LoadingState.svelte';
   import { hrefOf } from '../../context/router.svelte.ts';
   import { SCREENS } from '../../context/screens.ts';
+  import Banner from '../../ui/feedback/Banner.svelte';
   import EmptyState from '../../ui/feedback/EmptyState.svelte';
   import TaggedNotes from './TaggedNotes.svelte';
   import { t } from './messages.ts';
@@ -21,9 +22,10 @@
 
 <div class="screen" data-testid="tags">
   <h1 class="screen-title">{SCREENS.tags.label()}</h1>
+  {#if query.value?.partial}<Banner tone="warn" testid="tags-partial">{t('partial')}</Banner>{/if}
   {#if query.value === null || (query.value.tags.length === 0 && !query.value.complete)}
     <Unanswered waiting={t('loading')} title={t('failed')} trouble={query.error} onRetry={() => void query.refresh()} />
-  {:else if query.value.tags.length === 0}
+  {:else if query.value.tags.length === 0 && !query.value.partial}
     <EmptyState title={t('noTags')} text={t('noTagsHint')}>
       {#snippet icon()}<Hash />{/snippet}
     </EmptyState>

@@ -5,6 +5,7 @@ export default {
   tags: {
     loading: 'Tags werden geladen…',
     failed: 'Tags konnten nicht geladen werden',
+    partial: 'Möglicherweise fehlen Tags und Notizen, weil einige Geräte nicht geantwortet haben.',
     noTags: 'Noch keine Tags',
     noTagsHint: 'Fügen Sie einer Notiz einen Tag wie #dringend hinzu, damit er hier erscheint.',
     noteCount: `{ $count ->
@@ -13,7 +14,8 @@ export default {
     }`,
     notesLoading: 'Notizen werden geladen…',
     notesFailed: 'Notizen konnten nicht geladen werden. { $reason }',
-    noNotes: 'Keine Notiz auf diesem Gerät hat diesen Tag.',
+    notesPartial: 'Auf anderen Geräten kann es weitere Notizen mit diesem Tag geben.',
+    noNotes: 'Keine Notiz hat diesen Tag.',
     showMore: 'Mehr anzeigen',
   },
 } satisfies Translation<typeof t>;

@@ -69,6 +69,9 @@
       <strong>{t('cannotBeUndone')}</strong>
     {/if}
   </p>
+  {#if contents?.maybeStale && (scope.key === undefined || contents.items === 0)}
+    <p class="small-print" data-testid="empty-trash-partial">{t('emptyPartial')}</p>
+  {/if}
   <p class="small-print">{t('emptyHint')}</p>
   <ErrorText {error} small testid="empty-trash-error" />
 </ConfirmDialog>

@@ -42,6 +42,7 @@ export default {
      *[other] { $count } Elemente und ihre früheren Versionen, insgesamt { $size }, werden auf allen Geräten des Teams gelöscht.
     }`,
     cannotBeUndone: 'Das lässt sich nicht rückgängig machen.',
+    emptyPartial: 'Elemente, die nur auf Offline-Geräten liegen, werden nicht gezählt und bleiben im Papierkorb.',
     emptyHint:
       'Der Speicherplatz wird frei, sobald jedes Gerät online war. Kopien unter anderen Namen bleiben erhalten.',
     deleteForGood: 'Endgültig löschen',

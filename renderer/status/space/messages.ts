@@ -40,6 +40,7 @@ export const t = translator('space', {
    *[other] { $count } items and their version history ({ $size }) will be deleted from every device in the team.
   }`,
   cannotBeUndone: 'This can’t be undone.',
+  emptyPartial: 'Items that are only on offline devices aren’t counted, and stay in the Trash.',
   emptyHint: 'Space is freed once every device has synced. Copies with other names aren’t deleted.',
   deleteForGood: 'Delete permanently',
   emptied: `{ $count ->

@@ -159,10 +159,10 @@
     <Button onclick={() => void browser.reload()}>{t('tryAgain')}</Button>
   </p>
 {/if}
-{#if browser.partial.length > 0}
+{#if browser.partial.length > 0 || browser.isIndexPartial}
   <p class="partial" role="status" data-testid="keys-partial">
     <TriangleAlert size={14} aria-hidden="true" />
-    {t('partial')}
+    {t(browser.partial.length > 0 ? 'partial' : 'resultsPartial')}
   </p>
 {/if}
 

@@ -4,6 +4,7 @@ import { shownTitle } from '../../../main/shared/meaning/rows.ts';
 import type { App } from '../../context/app.svelte.ts';
 import { isChange, displayMessageOf, type Unsubscribe } from '../../client/client.ts';
 import { oneAtATime } from '../../ui/one-at-a-time.ts';
+import { PartialRetry } from '../../client/partial-retry.ts';
 import { PAGE_ROWS } from '../../client/preconnect.ts';
 import {
   toFolderEntries,
@@ -61,13 +62,15 @@ export class BucketBrowser {
 
   #read = $state.raw<LoadedPages>(NOTHING_LISTED);
   #order = $state<ListOrder>('title');
-  #recent = NO_RECENT_ROWS;
+  #recent = $state.raw(NO_RECENT_ROWS);
   /** Full-text search results, shown after the rows whose title starts with the query. */
   #found = $state.raw<readonly KeyRow[]>([]);
   /** False if the search index was incomplete. */
   isSearched = $state(true);
   /** The search has skipped loose matches. */
   isSearchCut = $state(false);
+  #isSearchPartial = $state(false);
+  readonly #retry = new PartialRetry(() => (this.#isSearching ? this.#findWords() : this.#fillIn()));
   /** The search for which the user has asked for more results, and their number. */
   #expanded = $state.raw<{ readonly search: string; readonly limit: number }>();
   /** The search had more results than are listed. */
@@ -97,6 +100,7 @@ export class BucketBrowser {
     for (const unsubscribe of this.#unsubscribes) unsubscribe();
     clearTimeout(this.#changesTimer);
     clearTimeout(this.#wordsTimer);
+    this.#retry.cancel();
     this.#isClosed = true;
     this.#pictures.close();
     this.#load++;
@@ -185,13 +189,15 @@ export class BucketBrowser {
     if (search === '') return;
     this.finding = true;
     const query = { bucket, folder, query: search, limit: this.hitsLimit };
-    const { rows, hasMore, isCut, complete } = await searchRows(this.#app.client, query);
+    const { rows, hasMore, isCut, complete, partial = false } = await searchRows(this.#app.client, query);
     this.finding = false;
     if (folder !== this.folder || search !== this.search) return;
     this.#found = rows;
     this.isSearched = complete;
     this.isMoreFound = hasMore;
     this.isSearchCut = isCut;
+    this.#isSearchPartial = partial;
+    this.#retry.onAnswer(partial && !this.#isClosed);
     this.#show();
     clearTimeout(this.#wordsTimer);
     if (!complete && !this.#isClosed) this.#wordsTimer = setTimeout(() => void this.#findWords(), SEARCH_RETRY_MS);
@@ -213,6 +219,11 @@ export class BucketBrowser {
 
   get partial(): readonly number[] {
     return this.#read.partial;
+  }
+
+  /** Some devices did not answer the search, or the query for the latest changes. */
+  get isIndexPartial(): boolean {
+    return this.#isSearching ? this.#isSearchPartial : this.#recent.isPartial;
   }
 
   /** Reloads from the start, fetching only the first page. */
@@ -298,6 +309,7 @@ export class BucketBrowser {
       const answer = await ask();
       if (load !== this.#load) return;
       take(answer);
+      this.#retry.onAnswer(this.isIndexPartial && !this.#isClosed);
       this.error = null;
     } catch (error) {
       if (load === this.#load) this.error = displayMessageOf(error);
@@ -384,6 +396,7 @@ export class BucketBrowser {
   }
 
   #onEvent(event: ApiEvent): void {
+    this.#retry.onEvent(event);
     if (event.type === 'members' && (this.partial.length > 0 || this.#read.isMaybeOld)) void this.#fillIn();
     if (!isChange(event)) return;
     if (event.bucket !== this.bucket) return;

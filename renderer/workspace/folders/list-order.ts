@@ -26,12 +26,19 @@ export interface RecentRows {
   readonly next: string | undefined;
   /** Keys that changed before this time may be on later pages. Empty at the end. */
   readonly since: string;
+  /** Some devices did not answer for one of the pages. */
+  readonly isPartial: boolean;
 }
 
-export const NO_RECENT_ROWS: RecentRows = { rows: [], next: undefined, since: '' };
+export const NO_RECENT_ROWS: RecentRows = { rows: [], next: undefined, since: '', isPartial: false };
 
-export function withRecentPage({ rows }: RecentRows, { keys, next }: TitlePage): RecentRows {
-  return { rows: rows.concat(keys), next, since: next === undefined ? '' : (keys.at(-1)?.writtenAt ?? '') };
+export function withRecentPage({ rows, isPartial }: RecentRows, { keys, next, partial }: TitlePage): RecentRows {
+  return {
+    rows: rows.concat(keys),
+    next,
+    since: next === undefined ? '' : (keys.at(-1)?.writtenAt ?? ''),
+    isPartial: partial ?? isPartial,
+  };
 }
 
 /**

@@ -40,7 +40,7 @@ export default {
     emptyTextAlone: 'Ihre Notizen sind privat, bis Sie jemanden einladen.',
     emptyText: 'Notizen in diesem Ordner werden mit Ihrem Team synchronisiert.',
     notFound: 'Keine Ergebnisse',
-    notFoundText: '„{ $query }“ kommt weder in den Titeln dieses Ordners noch in seinen Inhalten auf diesem Gerät vor.',
+    notFoundText: '„{ $query }“ wurde in den Titeln und Inhalten dieses Ordners nicht gefunden.',
     notFoundYet: 'Noch keine Ergebnisse',
     notFoundYetText:
       'Kein Titel beginnt mit „{ $query }“. Notizen werden noch indexiert. Versuchen Sie es in einer Minute erneut.',
@@ -48,6 +48,7 @@ export default {
     showAllResults: 'Alle Ergebnisse anzeigen',
     showMoreResults: 'Weitere Ergebnisse anzeigen',
     moreFound: 'Es gibt möglicherweise weitere Ergebnisse. Versuchen Sie einen längeren Suchbegriff.',
+    resultsPartial: 'Möglicherweise fehlen Ergebnisse, weil einige Geräte nicht geantwortet haben.',
     searchIncomplete: 'Die Indexierung läuft noch. In einer Minute kann es weitere Ergebnisse geben.',
     picturesInNotes: `{ $count ->
       [one] 1 Bild in Notizen verwendet

@@ -38,13 +38,14 @@ export const t = translator('folders', {
   emptyTextAlone: 'Your notes are private until you invite someone.',
   emptyText: 'Notes in this folder sync with your team.',
   notFound: 'No results',
-  notFoundText: '“{ $query }” isn’t in this folder’s titles, or in its content on this device.',
+  notFoundText: 'Couldn’t find “{ $query }” in this folder’s titles or content.',
   notFoundYet: 'No results yet',
   notFoundYetText: 'No titles start with “{ $query }”. Notes are still being indexed. Try again in a minute.',
   clearSearch: 'Clear search',
   showAllResults: 'Show all results',
   showMoreResults: 'Show more results',
   moreFound: 'There may be more results. Try a longer search term.',
+  resultsPartial: 'Results may be incomplete because some devices didn’t respond.',
   searchIncomplete: 'Still indexing. More results may appear in a minute.',
   picturesInNotes: `{ $count ->
     [one] 1 image used in notes

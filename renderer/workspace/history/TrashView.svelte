@@ -34,8 +34,9 @@
   const app = getApp();
   const trash = untrack(() => new TeamTrash(historyPorts(app), bucket === undefined ? app.allBuckets : [bucket]));
   onDestroy(() => trash.close());
-  // A folder's Trash includes those of the folders that moved into it.
-  liveQuery(app, async () => (bucket === undefined ? [] : (await app.client.trashBuckets({ bucket })).buckets), {
+  // A folder's Trash includes those of the folders that moved into it. The team's includes folders on offline devices.
+  liveQuery(app, async () => (await app.client.trashBuckets(bucket === undefined ? {} : { bucket })).buckets, {
+    when: ({ type }) => type === 'members',
     onValue: (buckets) => trash.include(buckets),
   });
   /** The row whose history drawer is open. */

@@ -128,7 +128,7 @@ test('a note starts from a template, whose picture lists it', TIMEOUT, async () 
   await soon(async () => assert.equal(await links.count(), 2));
   await screenshotThemes(page, 'links-here');
   await links.filter({ hasText: 'Miller' }).click();
-  await page.getByTestId('links-here').filter({ hasText: 'No backlinks on this device' }).waitFor();
+  await page.getByTestId('links-here').filter({ hasText: 'No backlinks' }).waitFor();
   await write('Shed', 'Plan', 'See [[miller]].');
   await links.filter({ hasText: 'Plan' }).waitFor();
   await close(opened);

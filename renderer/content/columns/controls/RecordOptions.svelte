@@ -20,12 +20,16 @@
   let { folder, text = $bindable(), linked, onChoose, onCommit }: Props = $props();
 
   const app = getApp();
-  const query = liveQuery(app, () => titledRecordsAmong(app.client, folder, text));
-  const options = $derived(query.error === null && query.value !== null ? withNewRow(query.value, text) : []);
+  const query = liveQuery(app, () => titledRecordsAmong(app.client, folder, text), {
+    isPartial: ({ isPartial }) => isPartial,
+  });
+  const options = $derived(query.error === null && query.value !== null ? withNewRow(query.value.options, text) : []);
   const hint = $derived.by(() => {
     if (query.error !== null || query.value === null) return query.error ?? t('searching');
+    if (query.value.isPartial) return t('rowsPartial');
     if (options[0]?.isNew) return t('howToCreate');
-    return options.length === 0 ? t('noRecords') : query.value.length === RECORDS_MAX ? t('moreRecords') : undefined;
+    if (options.length === 0) return t('noRecords');
+    return query.value.options.length === RECORDS_MAX ? t('moreRecords') : undefined;
   });
 
   $effect(() => {

@@ -144,7 +144,9 @@
 
   /** A text without a match may be a typo, so it creates no row. */
   async function firstRecord(folder: string, title: string): Promise<string> {
-    const [key, rival] = keysMeant(await titledRecordsAmong(app.client, folder, title), title);
+    const found = await titledRecordsAmong(app.client, folder, title);
+    if (found.isPartial) throw new Error(t('matchUncertain', { text: visible(title.trim()) }));
+    const [key, rival] = keysMeant(found.options, title);
     if (rival !== undefined) throw new Error(t('severalRows', { text: visible(title.trim()) }));
     if (key !== undefined) return key;
     throw new Error(t('noSuchRow', { text: visible(title.trim()), folder: visibleFolder(folder) }));

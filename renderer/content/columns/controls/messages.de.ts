@@ -18,9 +18,12 @@ export default {
     howToCreate: 'Keine passende Zeile. Klicken Sie auf „erstellen“ oder drücken Sie ↓ und die Eingabetaste.',
     severalRows:
       '„{ $text }“ konnte nicht verknüpft werden, weil mehrere Zeilen passen. Wählen Sie eine aus der Liste.',
+    matchUncertain:
+      '„{ $text }“ konnte nicht verknüpft werden, weil einige Geräte nicht geantwortet haben. Wählen Sie eine Zeile aus der Liste.',
     noSuchRow: '„{ $text }“ wurde in { $folder } nicht gefunden. Wählen Sie „erstellen“, um die Zeile hinzuzufügen.',
     rowCreated: '„{ $text }“ in { $folder } erstellt',
     noFolder: 'Diese Spalte ist mit keiner Tabelle verknüpft. Wählen Sie eine im Spaltenkopf.',
+    rowsPartial: 'Möglicherweise fehlen Zeilen, weil einige Geräte nicht geantwortet haben.',
     moreRecords: 'Geben Sie einen Titel ein, um weitere Zeilen zu finden.',
     searching: 'Suche läuft…',
     chooseDay: 'Datum auswählen',

@@ -28,6 +28,12 @@ export interface Commit {
   readonly isTyped: boolean;
 }
 
+interface FoundRecords {
+  readonly options: readonly Option[];
+  /** Devices that did not answer may have further matches. */
+  readonly isPartial: boolean;
+}
+
 export const RECORDS_MAX = 30;
 
 /**
@@ -63,16 +69,17 @@ export async function recordsAmong(
   client: Pick<Api, 'search' | 'keys'>,
   bucket: string,
   typed: string,
-): Promise<readonly Option[]> {
+): Promise<FoundRecords> {
   const text = toSearchQuery(typed.trim().normalize('NFC'));
-  const [{ keys }, found] = await Promise.all([
+  const [{ keys, partial }, found] = await Promise.all([
     client.keys({ bucket, prefix: text, limit: RECORDS_MAX, here: true }),
     /[\p{L}\p{N}]/u.test(text)
       ? client.search({ q: text, loose: true, bucket, limit: RECORDS_MAX }).catch(() => null)
       : null,
   ]);
   const records = [...keys, ...(found?.hits ?? [])].filter(({ contentType }) => languageOf(contentType) === 'json');
-  return [...new Set(records.map(({ key }) => key))].slice(0, RECORDS_MAX).map((value) => ({ value }));
+  const options = [...new Set(records.map(({ key }) => key))].slice(0, RECORDS_MAX).map((value) => ({ value }));
+  return { options, isPartial: partial !== undefined || found?.partial === true };
 }
 
 /** Like `recordsAmong`, with the records' titles. Those whose title matches the text come first. */
@@ -80,9 +87,9 @@ export async function titledRecordsAmong(
   client: Pick<Api, 'search' | 'keys' | 'schema' | 'rows'>,
   bucket: string,
   typed: string,
-): Promise<readonly Option[]> {
+): Promise<FoundRecords> {
   const [found, { columns }] = await Promise.all([recordsAmong(client, bucket, typed), client.schema({ bucket })]);
-  const only = found.map(({ value }) => value);
+  const only = found.options.map(({ value }) => value);
   const rows = only.length > 0 && titleColumn(columns) ? (await client.rows({ bucket, only })).rows : [];
   const valuesByKey = new Map(rows.map((row) => [row.key, toTableRow(row)?.values]));
   const records = only.map((key) => {
@@ -97,7 +104,7 @@ export async function titledRecordsAmong(
   const wanted = folded(typed.trim());
   const rank = ({ value, title = shownTitle(value) }: Option): number =>
     folded(title) === wanted ? 0 : folded(title).startsWith(wanted) ? 1 : 2;
-  return options.toSorted((a, b) => rank(a) - rank(b));
+  return { ...found, options: options.toSorted((a, b) => rank(a) - rank(b)) };
 }
 
 /** The records that the typed text names, or else the highlighted first record and its namesakes. */

@@ -42,7 +42,9 @@ export async function resolveTitles(
 /** A text that names no row may be the key of a note or a file. */
 async function idsByTitle(client: Client, bucket: string, titles: readonly string[]): Promise<Map<string, string>> {
   const ids = new Map<string, string>();
-  const { titles: rows } = await loadTitles(client, bucket);
+  const { titles: rows, isComplete } = await loadTitles(client, bucket);
+  // A row that could not be read may have the same title.
+  if (!isComplete) return ids;
   const unambiguous = titles.filter((title) => rows.find(title).length < 2);
   for (const some of chunks(unambiguous, KEYS_PER_REQUEST)) {
     const keys = some.map((title) => rows.find(title)[0] ?? title);

@@ -22,6 +22,7 @@ const TERMS = [
 function destination(query: string): object {
   const reached = {};
   const app = {
+    onEvent: () => () => undefined,
     buckets: ['a', 'b'],
     isReader: true,
     recent: { of: () => [] },

@@ -17,6 +17,7 @@ async function ask(query: string, search: Api['search']): Promise<InstanceType<t
   };
   const app = {
     client: { ...none, search },
+    onEvent: () => () => undefined,
     buckets: ['b'],
     allBuckets: ['b'],
     recent: { of: () => [] },
@@ -42,17 +43,14 @@ const says = async (query: string, search: Api['search'], words: RegExp): Promis
 };
 
 test('"nothing found" appears only after a successful search', async () => {
-  await says(
-    'Heizkeller',
-    () => Promise.resolve({ hits: [], complete: true }),
-    /^No results for “Heizkeller” on this device\.$/,
-  );
+  await says('Heizkeller', () => Promise.resolve({ hits: [], complete: true }), /^No results for “Heizkeller”\.$/);
   await says(
     'Heizkeller',
     () => Promise.reject(new CallError('ENGINE_UNREACHABLE', 'Can’t connect to Ringleaf.')),
     /^Couldn’t search your notes\. Can’t connect to Ringleaf/,
   );
   await says('Heizkeller', () => Promise.resolve({ hits: [], complete: false }), /^Still indexing/);
+  await says('Heizkeller', async () => ({ hits: [], complete: true, partial: true }), /devices didn’t respond/);
   const asked = Promise.withResolvers<undefined>();
   const palette = await ask('Heizkeller', () => (asked.resolve(undefined), new Promise(() => undefined)));
   await asked.promise;

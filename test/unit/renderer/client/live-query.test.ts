@@ -23,7 +23,7 @@ function member() {
     onEvent: subscribe(onEvent),
     onReconnect: subscribe(onReconnect),
     listeners: () => onEvent.size + onReconnect.size,
-    emit: (type: 'due' | 'phones') => onEvent.forEach((handler) => handler({ type })),
+    emit: (type: 'due' | 'phones' | 'members') => onEvent.forEach((handler) => handler({ type })),
     reconnect: () => onReconnect.forEach((handler) => handler()),
     ask: () => {
       const request = Promise.withResolvers<string>();
@@ -113,4 +113,41 @@ test('a query whose owner is gone unsubscribes, drops its answer and asks no mor
   await app.answer('late');
   await query?.refresh();
   assert.deepEqual([query?.value, app.asked.length, app.listeners()], [null, 1, 0]);
+});
+
+test('a partial answer is fetched again with backoff, and soon after a device returns', async (t) => {
+  t.mock.timers.enable({ apis: ['setTimeout'] });
+  const app = member();
+  const query = new LiveQuery(app, app.ask, { isPartial: (value) => value === 'part' });
+  for (let second = 0; second < 70; second += 1) {
+    await app.answer(second === 3 ? new Error('busy') : 'part');
+    t.mock.timers.tick(1_000);
+  }
+  assert.equal(app.asked.length, 7);
+  app.emit('members');
+  app.emit('members');
+  t.mock.timers.tick(1_000);
+  await app.answer('whole');
+  app.emit('members');
+  t.mock.timers.tick(600_000);
+  assert.deepEqual([query.value, app.asked.length], ['whole', 8]);
+});
+
+test('a query that asks peers slows down under continuous events, until they pause', async (t) => {
+  t.mock.timers.enable({ apis: ['setTimeout', 'Date'] });
+  const app = member();
+  const query = new LiveQuery(app, app.ask, { when, throttleMs: 1_000, asksPeers: true });
+  const queriesIn = async (seconds: number): Promise<number> => {
+    const before = app.asked.length;
+    for (let second = 0; second < seconds; second += 1) {
+      await app.answer('same');
+      app.emit('due');
+      t.mock.timers.tick(1_000);
+    }
+    return app.asked.length - before;
+  };
+  assert.deepEqual([await queriesIn(5), await queriesIn(30)], [5, 6]);
+  t.mock.timers.tick(5_000);
+  assert.equal(await queriesIn(1), 1);
+  query.close();
 });

@@ -41,7 +41,7 @@ test('a cut answer is reported, and is not repeated', async () => {
   assert.deepEqual(found, { rows: [], hasMore: false, isCut: true, complete: true });
 });
 
-test('a failed or partial search is marked incomplete', async () => {
+test('a failed or unfinished search is marked incomplete', async () => {
   const keys: Api['keys'] = () => Promise.resolve({ keys: [] });
   const sought = { bucket: 'b', folder: '', query: 'budget' };
   for (const search of [
@@ -68,4 +68,17 @@ test('a failed or partial search is marked incomplete', async () => {
     keys: () => Promise.reject(new Error('busy')),
   };
   assert.equal((await searchRows(lost, sought)).complete, false, 'a row that could not be read');
+});
+
+test('a search is partial if any of its pages is', async () => {
+  const search: Api['search'] = async ({ after }) => ({
+    hits: [],
+    complete: true,
+    ...(after === undefined && { next: 'x', partial: true }),
+  });
+  const keys: Api['keys'] = async () => ({ keys: [] });
+  assert.equal(
+    (await searchRows({ search, keys }, { bucket: 'b', folder: '', query: 'oak', limit: 300 })).partial,
+    true,
+  );
 });

@@ -22,8 +22,9 @@ test('a full stop separates a success text from its remarks', () => {
   assert.equal(jobOutcomeText({ ...RENAME, relinked: 2 }), 'Renamed a to c. Updated links in 2 notes.');
   assert.equal(
     jobOutcomeText({ ...RENAME, relinked: 1, linksIncomplete: true }),
-    'Renamed a to c. Updated links in 1 note. Some links may still use the old name.',
+    'Renamed a to c. Updated links in 1 note. Some notes couldn’t be checked or updated, and may still link to the old name.',
   );
+  assert.match(jobOutcomeText({ ...RENAME, attachmentsLeft: true }), /Attachments weren’t moved because/);
 });
 
 test('the text of an incomplete job keeps its single full stop', () => {

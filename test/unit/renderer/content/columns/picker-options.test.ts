@@ -36,7 +36,12 @@ test('a link offers records only, also while the search fails', async () => {
   const row = (key: string, contentType = 'application/json') => ({ key, contentType }) as KeyRow & SearchHit;
   const keys = async () => ({ keys: [row('Acme'), row('Acme.pdf', 'application/pdf')] });
   const search = async () => ({ hits: [row('Old Acme'), row('Acme')], complete: true });
-  assert.deepEqual(await recordsAmong({ keys, search }, 'b', 'Acme'), [{ value: 'Acme' }, { value: 'Old Acme' }]);
+  assert.deepEqual(await recordsAmong({ keys, search }, 'b', 'Acme'), {
+    options: [{ value: 'Acme' }, { value: 'Old Acme' }],
+    isPartial: false,
+  });
+  const short = async () => ({ hits: [], complete: true, partial: true }) as const;
+  assert.equal((await recordsAmong({ keys, search: short }, 'b', 'Acme')).isPartial, true);
   const failing = () => Promise.reject(new Error('no index'));
-  assert.deepEqual(await recordsAmong({ keys, search: failing }, 'b', 'Acme'), [{ value: 'Acme' }]);
+  assert.deepEqual((await recordsAmong({ keys, search: failing }, 'b', 'Acme')).options, [{ value: 'Acme' }]);
 });

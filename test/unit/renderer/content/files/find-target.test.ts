@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Params, ReadResult } from '../../../../../main/contract/index.ts';
+import type { Indexed, Params, ReadResult } from '../../../../../main/contract/index.ts';
 import { NOTHING_READ } from '../../../../../main/shared/reads.ts';
 import { CallError } from '../../../../../renderer/client/client.ts';
 import { findLinkTarget } from '../../../../../renderer/content/files/find-target.ts';
@@ -9,11 +9,11 @@ import { sizedWords } from '../../../../../renderer/content/files/picture-size.t
 const NOTE = { bucket: 'shed', key: 'note' };
 
 /** The index knows only the deleted key `a/Old.md`, which has moved. `Far` is on devices that are offline. */
-function find(target: string, complete = true): ReturnType<typeof findLinkTarget> {
+function find(target: string, marks: Indexed = { complete: true }): ReturnType<typeof findLinkTarget> {
   const old = { bucket: 'shed', key: 'a/Old.md', fragment: 'Costs' };
   const client = {
     resolveLinks: ({ deleted }: Params<'resolveLinks'>) =>
-      Promise.resolve({ resolved: [deleted === true && target === 'Old#Costs' ? old : null], complete }),
+      Promise.resolve({ resolved: [deleted === true && target === 'Old#Costs' ? old : null], ...marks }),
     get: ({ key }: Params<'get'>): Promise<ReadResult> =>
       key === 'Far'
         ? Promise.reject(new CallError('QUORUM_UNREACHABLE', 'offline'))
@@ -25,7 +25,8 @@ function find(target: string, complete = true): ReturnType<typeof findLinkTarget
 test('a link is called missing only if its note has not moved, is not offline and is not being indexed', async () => {
   assert.deepEqual(await find('Old#Costs'), { bucket: 'desk', key: 'New', fragment: 'Costs' });
   assert.deepEqual(await find('Far'), { bucket: 'shed', key: 'Far', fragment: '' });
-  assert.equal(await find('Budget', false), 'indexing');
+  assert.equal(await find('Budget', { complete: false }), 'indexing');
+  assert.equal(await find('Budget', { complete: true, partial: true }), 'unreachable');
   assert.equal(await find('Budget'), 'missing');
 });
 

@@ -153,3 +153,17 @@ test('a slow lookup of a link waits while its cell is open again', async () => {
   await settled();
   assert.deepEqual(stored('a'), { m: 'first' });
 });
+
+test('a pasted title stays text while an offline device may have a namesake', async () => {
+  const cell = { kind: { field: 'm', label: 'M', kind: 'link', folder: 'machines' }, typed: 'Saw' } as const;
+  const client = {
+    recordIds: async () => ({ ids: ['id'] }),
+    schema: async () => ({ columns: [{ field: 'n', label: 'N', kind: 'text', role: 'title' } as const], views: [] }),
+    rows: async () => ({
+      rows: [{ key: 'm0', text: '{"n":"Saw"}', context: '', siblings: 1 }],
+      others: 0,
+      partial: [1],
+    }),
+  };
+  assert.equal((await resolveTitles(client, [cell]))(cell), 'Saw');
+});
