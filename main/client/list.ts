@@ -24,7 +24,7 @@ export async function* streamListedKeys(
   let { after } = options;
   do {
     const page = await connection.retry(options, (signal) => readPage(after, signal));
-    if (page.maybeStale === true)
+    if (page.maybeStale === true || page.partial !== undefined)
       options.onWarning?.({ code: 'MAYBE_STALE', message: 'Devices that are offline may have further keys.' });
     for (const row of page.keys) {
       options.signal?.throwIfAborted();

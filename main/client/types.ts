@@ -236,6 +236,8 @@ export interface BatchResults<T> {
 
 export interface WatchOptions extends RetryOptions {
   readonly prefix?: string | undefined;
+  /** Without `since`: receives `PARTIAL_WATCH`, once for each connection, if the member does not store every key. */
+  readonly onWarning?: QueryOptions['onWarning'];
 }
 
 /** `ready` comes first. `missed` follows each reconnection: read the keys again. */
@@ -271,6 +273,8 @@ export interface ExpiryCounts extends Pick<ExpiryRule, 'paused' | 'warnings'> {
   readonly waiting: number;
   readonly conflicts: number;
   readonly complete: boolean;
+  /** Files that are due were kept, because notes that could not be searched may link to them. */
+  readonly filesKept?: true;
 }
 
 export interface ExpiryOptions extends RetryOptions {

@@ -1,6 +1,7 @@
 /** Reads a bucket's server-sent events, and reconnects. */
 import type { IncomingMessage } from 'node:http';
 import { systemClock } from '../base/runtime/clock.ts';
+import { PARTIAL_COMMENT, PARTIAL_HEADER } from '../shared/partial-watch.ts';
 import type { Connection } from './connection.ts';
 import { isRingleafErrorWithCode, newError } from './error-kinds.ts';
 import type { FeedEvent, FeedOptions, WatchEvent } from './types.ts';
@@ -12,11 +13,13 @@ const RECONNECT_MS = 100;
 export async function* streamWatchEvents(
   connection: Connection,
   bucket: string,
-  { prefix, since, allowPartial: partial, signal: given, retryForMs = Infinity }: Partial<FeedOptions>,
+  { prefix, since, allowPartial: partial, onWarning, signal: given, retryForMs = Infinity }: Partial<FeedOptions>,
 ): AsyncGenerator<WatchEvent | FeedEvent, void, undefined> {
   const operation = connection.begin({ signal: given, retryForMs });
   const { signal } = operation;
   const query = { bucket, prefix, since, partial };
+  const warn = (): void =>
+    onWarning?.({ code: 'PARTIAL_WATCH', message: 'The member stores only some keys, so the watch misses changes.' });
   const open = async (): Promise<IncomingMessage> => {
     // A member without this route would ignore `since`.
     if (since !== undefined)
@@ -31,10 +34,15 @@ export async function* streamWatchEvents(
     for (let type: 'ready' | 'missed' = 'ready'; ; type = 'missed') {
       const response = await operation.backoff().retry(open);
       try {
+        if (response.headers[PARTIAL_HEADER] === 'true') warn();
         // The new stream is open by now, so a caller that reads the keys again misses nothing.
         if (since === undefined) yield { type };
         for await (const event of readWatchEvents(response)) {
           signal.throwIfAborted();
+          if (event === PARTIAL_COMMENT) {
+            warn();
+            continue;
+          }
           query.since = 'cursor' in event ? event.cursor : query.since;
           yield event;
         }
@@ -53,13 +61,16 @@ export async function* streamWatchEvents(
 }
 
 /** Ends when the stream ends or breaks. Contexts are left out, because they cover values that the caller has not seen. */
-async function* readWatchEvents(response: IncomingMessage): AsyncGenerator<WatchEvent | FeedEvent, void, undefined> {
+async function* readWatchEvents(
+  response: IncomingMessage,
+): AsyncGenerator<WatchEvent | FeedEvent | typeof PARTIAL_COMMENT, void, undefined> {
   let rest = '';
   try {
     for await (const chunk of response.setEncoding('utf8')) {
       const blocks = (rest + String(chunk)).split('\n\n');
       rest = blocks.pop() ?? '';
       for (const block of blocks) {
+        if (block === PARTIAL_COMMENT) yield block;
         const [, type, data] = EVENT.exec(block) ?? [];
         if (data === undefined) continue;
         const { key, cursor } = JSON.parse(data) as Partial<FeedEvent>;

@@ -62,10 +62,11 @@ test('a member that stores a share refuses each page, and reports what it hands 
   });
   for (const query of [{ bucket, since }, {}])
     await assert.rejects(ada.call('changes', query), { code: 'PARTIAL_FEED', message: /n: "all"/ });
-  await ben.call('changes', { partial: true });
+  assert.equal((await ben.call('changes', { partial: true })).partial, true);
   await assert.rejects(ben.call('changes', { since, partial: true }), { code: 'CURSOR_EXPIRED' });
   await ada.call('setBucket', { bucket, n: 'all' });
   await ada.call('changes', { since });
+  assert.equal((await ada.call('changes', { since, partial: true })).partial, undefined);
 });
 
 for (const isRenamed of [false, true])

@@ -261,3 +261,28 @@ for (const isUndeleted of [false, true])
       await assertStored(['Plan', 'Plan 2'], ['a1', 'c1']);
     },
   );
+
+// @tier ci
+test('the Trash is marked while only an offline device has a bucket’s keys', TIMEOUT, async (t) => {
+  const { team, ada, ben } = await formTeam(t, ['ada', 'ben'], { partitions: 8 });
+  await ada.call('setBucket', { bucket, n: 1 });
+  await team.until(async () => assert.equal((await ben.call('getBucket', { bucket })).n, 1));
+  const { primaries } = await ada.call('placement', PLAN);
+  const [owner, other] = primaries[0] === ada.id ? [ada, ben] : [ben, ada];
+  await save(owner, 'Plan', 'text');
+  await remove(owner, 'Plan');
+  await team.run(other.member.backend.activeSession.level.require('trash'));
+  const whole = await other.call('trashContents', {});
+  assert.deepEqual([whole.items, whole.partial, whole.maybeStale], [1, undefined, undefined]);
+
+  await owner.stop();
+  await team.until(async () => assert.deepEqual((await other.call('buckets', {})).buckets, []));
+  assert.deepEqual((await other.call('trashBuckets', {})).buckets, [bucket]);
+  assert.equal((await other.call('space', {})).maybeStale, true);
+  for (const scope of [{}, { bucket }])
+    for (const call of ['trashContents', 'emptyTrash'] as const) {
+      const { partial = [], maybeStale } = await other.call(call, scope);
+      assert.deepEqual([partial.length > 0, maybeStale], [true, true], call);
+    }
+  await assert.rejects(other.call('emptyTrash', PLAN), { code: 'NOT_FOUND', message: /too few devices/ });
+});

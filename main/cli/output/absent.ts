@@ -25,9 +25,9 @@ export async function warnOfAbsent(call: Invocation, what: string, away: readonl
     call.warn(`${what}: couldn't reach ${await formatMemberNames(call, away)}, which may have unsynced changes`);
 }
 
-/** Warns of the gaps in an answer from the member's own index. */
+/** Warns of the gaps in an answer from the search indexes. */
 export function warnOfIndexGaps(call: Invocation, found: Pick<Indexed, 'partial' | 'maybeStale'>): void {
-  if (found.partial === true) call.warn('this device stores only part of this bucket, so results may be incomplete');
+  if (found.partial === true) call.warn("some devices didn't respond, so results may be incomplete");
   if (found.maybeStale === true)
     call.warn('this device was removed from the team: results may be out of date or incomplete');
 }

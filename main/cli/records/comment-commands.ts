@@ -3,6 +3,7 @@ import type { CommentName, RecordComment } from '../../contract/index.ts';
 import { keyTexts } from '../connection/titled-rows.ts';
 import { CliError, type ExitCode } from '../exit-codes.ts';
 import { type Invocation, keyNamed } from '../invocation.ts';
+import { warnOfIndexGaps } from '../output/absent.ts';
 import { readJsonInput } from '../input/json-input.ts';
 import { show, showName, textOfLines } from '../output/table.ts';
 
@@ -64,6 +65,7 @@ export async function inbox(call: Invocation): Promise<ExitCode> {
     headed.push(`${heading}\n${line(own)}\n${line(other)}  ${other.by.map(showName).join(', ')}\n`);
   }
   if (!list.complete) call.warn('The search index is being built, so comments may be missing.');
+  warnOfIndexGaps(call, list);
   return call.print(list, () => headed.join('\n'));
 }
 

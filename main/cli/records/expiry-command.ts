@@ -27,11 +27,14 @@ export async function expiry(call: Invocation): Promise<ExitCode> {
   if (action === 'remove') return call.print(await api.removeExpiry({ bucket, dryRun }), changeText);
   if (action === 'run') {
     const run = await api.runExpiry({ bucket, dryRun, trustWriteTimes }, SCAN);
+    warnOfKeptFiles(call, run);
     return print(call, run, () => countsText(run, dryRun) + pauseText(run));
   }
   const seconds = call.option('after-s');
   const rule = { field: call.option('field'), afterS: /^\d+$/.test(seconds ?? '') ? Number(seconds) : seconds };
-  return print(call, await api.setExpiry({ bucket, ...rule, dryRun }, SCAN), changeText);
+  const change = await api.setExpiry({ bucket, ...rule, dryRun }, SCAN);
+  warnOfKeptFiles(call, change.preview);
+  return print(call, change, changeText);
 }
 
 /** Call this before a command brings keys into a bucket. */
@@ -39,6 +42,11 @@ export async function warnOfExpiry(call: Invocation, bucket: string, { isMirror 
   // An earlier release lacks the route, and the command itself reports any other failure.
   const warning = expiryWarning(await call.api.expiry({ bucket }).catch(() => ({ bucket })), isMirror);
   if (warning !== undefined) call.warn(show(warning));
+}
+
+function warnOfKeptFiles(call: Invocation, counts: ExpiryCounts | undefined): void {
+  if (counts?.filesKept === true)
+    call.warn("expired files are kept, because notes that couldn't be checked may link to them");
 }
 
 function print<R extends Pick<Expiry, 'warnings'>>(call: Invocation, result: R, text: (result: R) => string): ExitCode {

@@ -95,7 +95,10 @@ async function awaitJob(call: Invocation, { id }: Pick<Job, 'id'>): Promise<Exit
 function finish(call: Invocation, result: Job | MoveReport, summary: string): ExitCode {
   call.print(result, () => `${summary}\n`);
   for (const { key, message } of result.failures) call.warn(`${showName(key)}: ${message}`);
-  if (result.linksIncomplete === true) call.warn('notes that this device does not have may still link to the old keys');
+  if (result.linksIncomplete === true)
+    call.warn("some notes couldn't be checked or updated, and may still link to the old keys");
+  if (result.attachmentsLeft === true)
+    call.warn("attachments weren't moved, because notes that couldn't be checked may link to them");
   const [first] = result.failures;
   return first === undefined ? 0 : exitCodeOf(first.code);
 }

@@ -31,7 +31,7 @@ export async function due(call: Invocation): Promise<ExitCode> {
   if (total > items.length) call.warn(`${total - items.length} more not shown; increase --limit`);
   if (!complete) call.warn('indexing is in progress, so results may be incomplete');
   for (const bucket of partial)
-    call.warn(`this device stores only part of ${showName(bucket)}, so results may be incomplete`);
+    call.warn(`some devices that store ${showName(bucket)} didn't respond, so results may be incomplete`);
   warnOfIndexGaps(call, { ...(maybeStale && { maybeStale }) });
   return 0;
 }

@@ -1,6 +1,6 @@
 /** The commands that show and empty the Trash, and show what takes the space. */
 import { standardInput } from '../../base/device/standard-input.ts';
-import type { Emptying, SpaceReport, TrashAmount, TrashRow } from '../../contract/index.ts';
+import type { Emptying, SpaceReport, TrashAmount, TrashGaps, TrashRow } from '../../contract/index.ts';
 import { CliError, type ExitCode } from '../exit-codes.ts';
 import type { Invocation } from '../invocation.ts';
 import { saysYes } from '../team/neighbour-commands.ts';
@@ -10,31 +10,35 @@ export async function trash(call: Invocation): Promise<ExitCode> {
   if (call.has('list')) return list(call);
   const contents = await call.api.trashContents(scopeOf(call));
   const { emptying } = await call.api.emptying({});
+  if (hasGaps(contents)) call.warn('offline devices may hold records that are not counted');
   return call.print({ ...contents, emptying }, () => `${amount(contents)}\n${progress(emptying)}`);
 }
 
 async function list(call: Invocation): Promise<ExitCode> {
   const { bucket: named, key } = scopeOf(call);
-  const buckets = named === undefined ? (await call.api.buckets({})).buckets : [named];
+  const { buckets, ...gaps } = named === undefined ? await call.api.buckets({}) : { buckets: [named] };
   const items: (TrashRow & { readonly bucket: string })[] = [];
-  let isComplete = true;
+  let isComplete = !hasGaps(gaps);
   for (const bucket of buckets) {
     let after: string | undefined;
     do {
       const page = await call.api.trashItems({ bucket, key, after });
       items.push(...page.items.map((row) => ({ bucket, ...row })));
-      isComplete &&= page.partial === undefined && page.maybeStale !== true;
+      isComplete &&= !hasGaps(page);
       after = page.next;
     } while (after !== undefined);
   }
   if (!isComplete) call.warn('offline devices may hold records that are not listed');
   const rows = items.map((one) => [showName(one.bucket), showName(one.key), one.writtenAt, one.version ?? null]);
-  return call.print({ items }, () => formatTerminalTable(['BUCKET', 'KEY', 'DELETED', 'VERSION'], rows));
+  return call.print({ items, ...(!isComplete && { maybeStale: true }) }, () =>
+    formatTerminalTable(['BUCKET', 'KEY', 'DELETED', 'VERSION'], rows),
+  );
 }
 
 export async function emptyTrash(call: Invocation): Promise<ExitCode> {
   const ifUnchanged = call.has('yes') ? undefined : await confirmed(call);
   const result = await call.api.emptyTrash({ ...scopeOf(call), ifUnchanged });
+  if (hasGaps(result)) call.warn('offline devices may hold records that stay in the Trash');
   return call.print(result, () => `emptied ${amount(result.emptied)}\n${progress(result.emptying)}`);
 }
 
@@ -87,6 +91,10 @@ function scopeOf(call: Invocation): Readonly<Record<'bucket' | 'key' | 'version'
     return word ?? option;
   });
   return { bucket, key, version: call.option('version') };
+}
+
+function hasGaps({ partial, maybeStale }: TrashGaps): boolean {
+  return partial !== undefined || maybeStale === true;
 }
 
 function progress(emptying: Emptying | null): string {

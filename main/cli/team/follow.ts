@@ -1,13 +1,34 @@
-/** `watch --cursor-file`: prints the change feed, and saves the cursor of what it has printed. */
+/** `ringleaf watch`: prints a member's events. */
 import { readFile } from 'node:fs/promises';
 import type { IncomingMessage } from 'node:http';
+import { pipeline } from 'node:stream/promises';
 import { writeDurably } from '../../base/disk/durable.ts';
 import { codeOf, isMissing } from '../../base/disk/local-file.ts';
 import type { ChangePage } from '../../contract/index.ts';
+import { PARTIAL_COMMENT, PARTIAL_HEADER } from '../../shared/partial-watch.ts';
 import { at } from '../connection/member-client.ts';
 import { CliError, type ExitCode } from '../exit-codes.ts';
 import type { Invocation } from '../invocation.ts';
 
+const PARTIAL_WARNING =
+  'this device stores only part of some buckets, so changes may be missing. Watch a bucket whose n is "all"';
+
+/** Prints changes as they happen. */
+export async function watch(call: Invocation, query: Readonly<Record<string, unknown>>): Promise<ExitCode> {
+  const response = await call.client.stream({ path: at('watch'), query });
+  if (response.headers[PARTIAL_HEADER] === 'true') call.warn(PARTIAL_WARNING);
+  async function* withoutMark(chunks: AsyncIterable<string>): AsyncGenerator<string, void, undefined> {
+    for await (const blocks of splitEventBlocks(chunks)) {
+      const events = blocks.filter((block) => block !== `${PARTIAL_COMMENT}\n\n`);
+      if (events.length < blocks.length) call.warn(PARTIAL_WARNING);
+      yield events.join('');
+    }
+  }
+  await pipeline(response.setEncoding('utf8'), withoutMark, process.stdout, { end: false });
+  return 5;
+}
+
+/** Prints the change feed, and saves the cursor of what it has printed. */
 export async function follow(call: Invocation, file: string, filter: object): Promise<ExitCode> {
   const query = { ...filter, partial: call.has('partial') };
   const page = (since: string): Promise<ChangePage> =>
@@ -43,15 +64,19 @@ function withAdvice(error: CliError, file: string): CliError {
 
 /** Yields the complete events of each chunk, until the stream ends or breaks. */
 async function* readEventBlocks(response: IncomingMessage): AsyncGenerator<readonly string[], void, undefined> {
-  let rest = '';
   try {
-    for await (const chunk of response.setEncoding('utf8')) {
-      const blocks = (rest + String(chunk)).split('\n\n');
-      rest = blocks.pop() ?? '';
-      yield blocks.map((block) => `${block}\n\n`);
-    }
+    yield* splitEventBlocks(response.setEncoding('utf8'));
   } catch {
     return;
+  }
+}
+
+async function* splitEventBlocks(chunks: AsyncIterable<string>): AsyncGenerator<readonly string[], void, undefined> {
+  let rest = '';
+  for await (const chunk of chunks) {
+    const blocks = (rest + chunk).split('\n\n');
+    rest = blocks.pop() ?? '';
+    yield blocks.map((block) => `${block}\n\n`);
   }
 }
 

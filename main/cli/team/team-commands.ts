@@ -1,6 +1,5 @@
 /** Commands about the team and whole buckets. */
 import { keyTexts } from '../connection/titled-rows.ts';
-import { pipeline } from 'node:stream/promises';
 import type { InviteInfo, KeyPage, MemberInfo, Result, Status } from '../../contract/index.ts';
 import { formatAuthor } from '../../base/formats/author.ts';
 import { outdatedDevices } from '../../shared/outdated-devices.ts';
@@ -8,11 +7,10 @@ import { formatMemberNames, warnOfIndexGaps } from '../output/absent.ts';
 import type { MemberApi } from '../connection/api.ts';
 import { CliError, type ExitCode } from '../exit-codes.ts';
 import { pagingOptionsOf, type Invocation, nextPage } from '../invocation.ts';
-import { at } from '../connection/member-client.ts';
 import { warnOfNoBucket } from '../output/no-bucket.ts';
 import { shellWord } from '../../base/formats/shell-word.ts';
 import { show as printable, showName, formatTerminalTable } from '../output/table.ts';
-import { follow } from './follow.ts';
+import { follow, watch } from './follow.ts';
 
 /** The member's default page size. */
 const ROWS = 100;
@@ -376,9 +374,7 @@ export async function resolveMemberId(call: Invocation, wanted: string): Promise
 export async function watchCommand(call: Invocation): Promise<ExitCode> {
   const query = { bucket: call.words[0], prefix: call.either(call.option('prefix'), call.words[1]) };
   const cursorFile = call.option('cursor-file');
-  if (cursorFile !== undefined) return follow(call, cursorFile, query);
-  await pipeline(await call.client.stream({ path: at('watch'), query }), process.stdout, { end: false });
-  return 5;
+  return cursorFile === undefined ? watch(call, query) : follow(call, cursorFile, query);
 }
 
 /** Without `--json`, fills a page that deleted keys have shortened from the following pages. */

@@ -13,8 +13,8 @@ export interface TrashCalls {
     /** The number of keys to scan. */
     readonly limit?: number;
   }) => TrashPage;
-  /** The buckets whose deleted keys form a bucket's Trash: itself, and those that have moved into it. */
-  trashBuckets: (params: { readonly bucket: string }) => { readonly buckets: readonly string[] };
+  /** The buckets whose deleted keys form a bucket's Trash: itself, and those that have moved into it. Default: all. */
+  trashBuckets: (params: { readonly bucket?: string }) => { readonly buckets: readonly string[] };
   /**
    * Removes deleted records and their versions for good. Returns once this device has stored the request; `emptying`
    * reports the progress.

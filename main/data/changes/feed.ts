@@ -45,7 +45,7 @@ export class Feed {
     const { bucket, prefix = '', limit = KEYS_LIMIT_MAX, partial = false } = query;
     const since = sinceOf(query) ?? 'now';
     if (this.#scope.signal.aborted) throw noTeam();
-    if (!partial) this.#requireAllKeys(bucket === undefined ? (grant?.buckets ?? this.#allBuckets()) : [bucket]);
+    if (!partial) this.#requireAllKeys(bucket, grant);
     const page = await this.#ports.log.read({
       after: since === 'now' ? undefined : since,
       includes: (name) => (bucket === undefined || name === bucket) && grant?.mayRead(name) !== false,
@@ -53,7 +53,8 @@ export class Feed {
       limit,
       isSalted: grant !== undefined,
     });
-    if (page !== undefined) return markedIfRemoved(this.#ports.engine, page);
+    const isShare = partial && this.findPartialBucket(bucket, grant) !== undefined;
+    if (page !== undefined) return markedIfRemoved(this.#ports.engine, { ...page, ...(isShare && { partial: true }) });
     throw new ApiError(
       'CURSOR_EXPIRED',
       'This member cannot continue from the cursor. Take a new one with since=now, list the keys, and follow from it.',
@@ -65,21 +66,27 @@ export class Feed {
     return this.#ports.log.onChange(handler);
   }
 
+  /** Returns a selected bucket of which this member stores only some keys. `selected` defaults to all in the grant. */
+  findPartialBucket(selected: string | undefined, grant: Grant | undefined): string | undefined {
+    const { engine, ownership } = this.#ports;
+    const buckets = selected === undefined ? (grant?.buckets ?? this.#allBuckets()) : [selected];
+    // Buckets with the same `n` have the same owners.
+    const byCopies = new Map(buckets.map((name) => [engine.bucketSettings(name).n, name]));
+    return [...byCopies.values()].find((name) => !ownership.ownsAll(name));
+  }
+
   #allBuckets(): readonly string[] {
     const names = this.#ports.engine.bucketsWithSettings().map(({ bucket }) => bucket);
     return [...names.filter((name) => !isInternalBucket(name) && !name.startsWith(FOLDER_BUCKETS)), DEFAULT_BUCKET];
   }
 
-  #requireAllKeys(buckets: readonly string[]): void {
-    const { engine, ownership } = this.#ports;
-    // Buckets with the same `n` have the same owners.
-    for (const bucket of new Map(buckets.map((name) => [engine.bucketSettings(name).n, name])).values()) {
-      if (ownership.ownsAll(bucket)) continue;
-      const advice = bucket === DEFAULT_BUCKET ? 'some buckets. Name a bucket with' : `"${bucket}". Give the bucket`;
-      throw new ApiError(
-        'PARTIAL_FEED',
-        `This member stores only a part of ${advice} n: "all", or accept this member's share with partial=true.`,
-      );
-    }
+  #requireAllKeys(selected: string | undefined, grant: Grant | undefined): void {
+    const bucket = this.findPartialBucket(selected, grant);
+    if (bucket === undefined) return;
+    const advice = bucket === DEFAULT_BUCKET ? 'some buckets. Name a bucket with' : `"${bucket}". Give the bucket`;
+    throw new ApiError(
+      'PARTIAL_FEED',
+      `This member stores only a part of ${advice} n: "all", or accept this member's share with partial=true.`,
+    );
   }
 }

@@ -2,7 +2,8 @@
 import * as v from 'valibot';
 import type { StoreCounts } from '../../../p2p/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
-import type { TrashScope } from '../../contract/index.ts';
+import type { TrashGaps, TrashScope } from '../../contract/index.ts';
+import { OfflineDeviceCollector } from '../../base/engine/away.ts';
 import { defineCalls, engineOf, type EngineHost } from '../../base/engine/call.ts';
 import { dataBucket, dot, key, noParams, optional, pageLimit } from '../../base/formats/schemas.ts';
 import { t } from '../../shared/messages/errors.ts';
@@ -13,7 +14,7 @@ import { deviceSpace } from './device-space.ts';
 import type { Emptyings } from './emptyings.ts';
 import { contentsOf, markersOf } from './markers.ts';
 import { teamSpace } from './team-space.ts';
-import { trashItems, type TrashItem, trashPage } from './trash-items.ts';
+import { listUserBuckets, trashItems, type TrashItem, trashPage } from './trash-items.ts';
 
 export interface TrashHost extends EngineHost {
   readonly dataDir: string;
@@ -38,7 +39,10 @@ export const TRASH_CALLS = defineCalls<TrashHost>()({
       summary: 'Measure the Trash',
       query: { bucket: 'text', key: 'text', version: 'text' },
     },
-    handle: async (host, params) => contentsOf(await listScopedTrashItems(host, params)),
+    async handle(host, params) {
+      const { items, gaps } = await listScopedTrashItems(host, params);
+      return { ...contentsOf(items), ...gaps };
+    },
   },
   trashItems: {
     needs: 'reader',
@@ -58,9 +62,12 @@ export const TRASH_CALLS = defineCalls<TrashHost>()({
   },
   trashBuckets: {
     needs: 'reader',
-    params: v.strictObject({ bucket: dataBucket }),
+    params: v.strictObject({ bucket: optional(dataBucket) }),
     handle: async (host, { bucket }) => ({
-      buckets: [bucket, ...(await host.session.folderMoves.formerBuckets(bucket))],
+      buckets:
+        bucket === undefined
+          ? await listUserBuckets(engineOf(host))
+          : [bucket, ...(await host.session.folderMoves.formerBuckets(bucket))],
     }),
   },
   emptyTrash: {
@@ -76,14 +83,15 @@ export const TRASH_CALLS = defineCalls<TrashHost>()({
     },
     async handle(host, { ifUnchanged, ...params }) {
       await host.session.level.require('trash');
-      const items = await listScopedTrashItems(host, params);
+      const { items, gaps } = await listScopedTrashItems(host, params);
       const { token, ...emptied } = contentsOf(items);
       if (ifUnchanged !== undefined && ifUnchanged !== token)
         throw new ApiError('CHANGED_MEANWHILE', t.phrase('trashChanged'));
-      if (params.key !== undefined && items.length === 0) throw new ApiError('NOT_FOUND', t.phrase('notInTrash'));
+      if (params.key !== undefined && items.length === 0)
+        throw new ApiError('NOT_FOUND', t.phrase(gaps.partial === undefined ? 'notInTrash' : 'listMayBeIncomplete'));
       const { emptyings } = host.session;
       if (items.length > 0) await emptyings.start(markersOf(items));
-      return { emptied, emptying: emptyings.progress() };
+      return { emptied, emptying: emptyings.progress(), ...gaps };
     },
   },
   emptying: {
@@ -104,20 +112,28 @@ export const TRASH_CALLS = defineCalls<TrashHost>()({
   },
 });
 
-async function listScopedTrashItems(host: TrashHost, params: TrashScope): Promise<readonly TrashItem[]> {
+async function listScopedTrashItems(
+  host: TrashHost,
+  params: TrashScope,
+): Promise<{ readonly items: readonly TrashItem[]; readonly gaps: TrashGaps }> {
   if (params.key !== undefined && params.bucket === undefined)
     throw new ApiError('BAD_REQUEST', 'A key needs its bucket.');
   if (params.version !== undefined && params.key === undefined)
     throw new ApiError('BAD_REQUEST', 'A version needs its key.');
   const { emptyings, folderMoves } = host.session;
   const isEmptied = await emptyings.isEmptied();
-  let items = await trashItems(engineOf(host), isEmptied, params);
-  if (params.bucket === undefined || params.key !== undefined) return items;
-  for (const bucket of await folderMoves.formerBuckets(params.bucket)) {
-    const former = await trashItems(engineOf(host), isEmptied, { bucket });
-    items = items.concat(
-      former.filter((item) => folderMoves.routes.destinationOf(item, item.marks).bucket === params.bucket),
-    );
+  const offline = new OfflineDeviceCollector();
+  const partial = new Set<number>();
+  const list = (part: TrashScope): Promise<readonly TrashItem[]> =>
+    trashItems(engineOf(host), isEmptied, part, (page) => {
+      offline.note(page);
+      for (const partition of page.partial ?? []) partial.add(partition);
+    });
+  let items = await list(params);
+  const folder = params.key === undefined ? params.bucket : undefined;
+  for (const bucket of folder === undefined ? [] : await folderMoves.formerBuckets(folder)) {
+    const former = await list({ bucket });
+    items = items.concat(former.filter((item) => folderMoves.routes.destinationOf(item, item.marks).bucket === folder));
   }
-  return items;
+  return { items, gaps: { ...(partial.size > 0 && { partial: [...partial].sort((a, b) => a - b) }), ...offline.gaps } };
 }

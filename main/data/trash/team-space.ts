@@ -1,5 +1,5 @@
 /** Measures the team's files by bucket. Reads the history of each large file and of each item in the Trash. */
-import type { IndexEntry, ListOutcome } from '../../../p2p/index.ts';
+import type { IndexEntry } from '../../../p2p/index.ts';
 import type { FolderSpace, SpaceReport } from '../../contract/index.ts';
 import { OfflineDeviceCollector } from '../../base/engine/away.ts';
 import type { Engine } from '../../base/engine/engine.ts';
@@ -25,8 +25,8 @@ export async function teamSpace(engine: Engine, isEmptied: IsEmptied): Promise<O
   const files: SpaceReport['largest'][number][] = [];
   const folders = new Map<string, { -readonly [Field in keyof FolderSpace]: FolderSpace[Field] }>();
   const offline = new OfflineDeviceCollector();
-  const onAway = (page: ListOutcome): void => offline.note(page);
-  for (const bucket of await listUserBuckets(engine)) {
+  const onAway = offline.note.bind(offline);
+  for (const bucket of await listUserBuckets(engine, onAway)) {
     const folder = { bucket, current: 0, earlier: 0, trash: 0, trashItems: 0 };
     folders.set(bucket, folder);
     // A small file is a plain value. Its size is in the index, whereas its history would have to be transferred.

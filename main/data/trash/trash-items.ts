@@ -1,7 +1,9 @@
 /** Lists the items in the Trash with their versions. */
+import { FOLDER_BUCKETS } from '../../../p2p/buckets.ts';
 import { contextOfToken, EXPIRED_TYPE, isInternalBucket } from '../../../p2p/index.ts';
-import type { CausalContext, IndexEntry, ListOutcome, ReadSibling } from '../../../p2p/index.ts';
+import type { CausalContext, IndexEntry, ReadSibling } from '../../../p2p/index.ts';
 import type { KeyName, Params, TrashPage, TrashRow, TrashScope } from '../../contract/index.ts';
+import type { OfflineDeviceCollector } from '../../base/engine/away.ts';
 import { expectWithRetry } from '../../base/engine/backoff.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { listIndexPages } from '../../base/engine/every-key.ts';
@@ -28,9 +30,23 @@ export interface TrashItem extends KeyName {
   readonly footprint: Footprint;
 }
 
-export async function listUserBuckets(engine: Engine): Promise<readonly string[]> {
-  const { buckets } = await expectWithRetry(engine, { kind: 'buckets' }, 'buckets');
-  return buckets.filter((bucket) => !isInternalBucket(bucket));
+type OnAway = OfflineDeviceCollector['note'];
+
+/** Includes the configured buckets whose keys may all be on offline devices, so that their listings report the gap. */
+export async function listUserBuckets(engine: Engine, onAway?: OnAway): Promise<readonly string[]> {
+  const { buckets, configured, partial, isMaybeStale, away } = await expectWithRetry(
+    engine,
+    { kind: 'buckets' },
+    'buckets',
+  );
+  onAway?.({ away, isMaybeStale: isMaybeStale === true || partial.length > 0 });
+  const unseen =
+    partial.length === 0
+      ? []
+      : configured.filter(({ bucket, settings }) => settings.n !== 'all' && !bucket.startsWith(FOLDER_BUCKETS));
+  return [...new Set([...buckets, ...unseen.map(({ bucket }) => bucket)])].filter(
+    (bucket) => !isInternalBucket(bucket),
+  );
 }
 
 /** Lists what the reachable devices have. */
@@ -38,11 +54,11 @@ export async function trashItems(
   engine: Engine,
   isEmptied: IsEmptied,
   scope: TrashScope,
-  onAway: (page: ListOutcome) => void = () => undefined,
+  onAway: OnAway,
 ): Promise<readonly TrashItem[]> {
   const ports = movePortsOf(openKeys(engine, { batched: true }));
   const items: TrashItem[] = [];
-  for (const bucket of scope.bucket === undefined ? await listUserBuckets(engine) : [scope.bucket]) {
+  for (const bucket of scope.bucket === undefined ? await listUserBuckets(engine, onAway) : [scope.bucket]) {
     const only = ({ key }: IndexEntry): boolean => scope.key === undefined || key === scope.key;
     const walk = { bucket, prefix: scope.key ?? '', withDeleted: true, acceptsStale: true, requiresAllOwners: false };
     for await (const entries of listIndexPages(engine, { ...walk, forTrash: true, onAway, only }))

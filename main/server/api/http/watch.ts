@@ -6,6 +6,7 @@ import { internalBucket } from '../../../base/formats/internal-buckets.ts';
 import { ApiError } from '../../../contract/api-error.ts';
 import type { ApiEvent, Params } from '../../../contract/index.ts';
 import { sinceOf } from '../../../data/changes/feed.ts';
+import { PARTIAL_COMMENT, PARTIAL_HEADER } from '../../../shared/partial-watch.ts';
 import type { Dispatch } from '../dispatch.ts';
 import { setSafeHeaders } from './exchange.ts';
 import { FeedStream } from './feed-stream.ts';
@@ -14,7 +15,7 @@ export interface WatchFilter {
   readonly bucket: string | undefined;
   readonly prefix: string;
   /** Default: every bucket. */
-  readonly mayRead?: ((bucket: string) => boolean) | undefined;
+  readonly grant?: Grant | undefined;
 }
 
 export interface Watchers {
@@ -34,10 +35,13 @@ const HEARTBEAT_MS = 15_000;
 export function createWatchers(dispatch: Dispatch): Watchers {
   const watchers = new Map<ServerResponse, WatchFilter>();
   const streams = new Map<ServerResponse, FeedStream>();
-  const open = (response: ServerResponse): void => {
+  /** The watchers that were told that they miss changes. */
+  const warned = new WeakSet<ServerResponse>();
+  const open = (response: ServerResponse, isPartial = false): void => {
     if (watchers.size + streams.size >= WATCHERS_MAX) throw new ApiError('OVERLOADED', 'Too many watchers.');
     response.setHeader('Content-Type', 'text/event-stream; charset=utf-8');
     response.setHeader('X-Accel-Buffering', 'no');
+    if (isPartial) warned.add(response.setHeader(PARTIAL_HEADER, 'true'));
     setSafeHeaders(response);
     response.statusCode = 200;
     response.write('retry: 1000\n: watching\n\n');
@@ -59,14 +63,19 @@ export function createWatchers(dispatch: Dispatch): Watchers {
     stopEvents = undefined;
   };
   const heartbeat = setInterval(() => {
-    for (const response of watchers.keys()) write(response, ': alive\n\n');
+    for (const [response, filter] of watchers) {
+      write(response, ': alive\n\n');
+      if (warned.has(response) || !missesChanges(dispatch, filter)) continue;
+      warned.add(response);
+      write(response, `${PARTIAL_COMMENT}\n\n`);
+    }
     for (const stream of streams.values()) stream.heartbeat();
   }, HEARTBEAT_MS);
   heartbeat.unref();
 
   return {
     add(response, filter) {
-      open(response);
+      open(response, missesChanges(dispatch, filter));
       watchers.set(response, filter);
       stopEvents ??= dispatch.onEvent(tell, (bucket) => internalBucket(bucket) !== undefined);
       response.on('close', () => left(response));
@@ -98,9 +107,19 @@ export function createWatchers(dispatch: Dispatch): Watchers {
   };
 }
 
-function passes(event: ApiEvent, { bucket, prefix, mayRead }: WatchFilter): boolean {
+function missesChanges(dispatch: Dispatch, { bucket, grant }: WatchFilter): boolean {
+  try {
+    return dispatch.session().feed.findPartialBucket(bucket, grant) !== undefined;
+  } catch (error) {
+    // A watch is also open while the member has no team.
+    if (error instanceof ApiError) return false;
+    throw error;
+  }
+}
+
+function passes(event: ApiEvent, { bucket, prefix, grant }: WatchFilter): boolean {
   if (!('key' in event) || event.type === 'copies' || event.type === 'merging' || event.type === 'typing') return false;
-  if (mayRead?.(event.bucket) === false) return false;
+  if (grant?.mayRead(event.bucket) === false) return false;
   // A user's bucket with a reserved name has events only for the watchers that name it.
   return (
     (bucket === undefined ? !isInternalBucket(event.bucket) : event.bucket === bucket) && event.key.startsWith(prefix)

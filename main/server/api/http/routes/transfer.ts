@@ -67,7 +67,7 @@ export function transferRoutes(dispatch: Dispatch, watchers: Watchers, inTurn: L
           watchers.add(response, {
             bucket: typeof bucket === 'string' ? toBucket(bucket) : undefined,
             prefix: typeof prefix === 'string' ? toPrefix(prefix) : '',
-            mayRead: grant?.mayRead,
+            grant,
           });
         }
         if (method === 'HEAD') response.end();
