@@ -163,8 +163,10 @@ for (const change of ['the member is removed', 'the member leaves'])
     assert.deepEqual(await unmarkedOn(cy), []);
   });
 
-test('CQ-170 a search is marked in a bucket of which its member stores only a part', TIMEOUT, async (t) => {
-  const { cy } = await scattered(t);
+test('CQ-170 a search is marked in a bucket whose other owners are offline', TIMEOUT, async (t) => {
+  const { team, cy } = await scattered(t);
+  assert.equal((await INDEXED.search(cy)).partial, undefined);
+  await team.separate([cy]);
   assert.equal((await INDEXED.search(cy)).partial, true);
   assert.equal((await cy.call('search', { q: 'k1', bucket: 'notes' })).partial, undefined);
 });

@@ -2,7 +2,8 @@ import * as v from 'valibot';
 import { markedIfRemoved } from '../../base/engine/access.ts';
 import { defineCalls, type EngineHost, engineOf } from '../../base/engine/call.ts';
 import { bucket, optionalFlag, keyName, list, optional, pageLimit, prefix, text } from '../../base/formats/schemas.ts';
-import type { Listings } from '../search/listings.ts';
+import { type Listings, TAG_CHARS_MAX } from '../search/listings.ts';
+import { cursorSchema } from '../search/rank.ts';
 import type { Links } from './links.ts';
 
 export interface LinksHost extends EngineHost {
@@ -14,7 +15,6 @@ const ITEMS_MAX = 100_000;
 const TARGETS_MAX = 1_000;
 /** Enough for the longest key in percent-encoding, with a bucket and a heading. */
 const TARGET_CHARS_MAX = 8_192;
-const TAG_CHARS_MAX = 1_024;
 const TITLES_DEFAULT = 100;
 
 const range = {
@@ -22,14 +22,10 @@ const range = {
   prefix: optional(prefix),
   limit: optional(pageLimit),
   after: optional(
-    v.pipe(
-      v.string(),
-      v.regex(/^\d{1,16}\.\d{1,16}$/, 'not of an answer'),
-      v.transform((cursor) => {
-        const [writtenAt = 0, id = 0] = cursor.split('.').map(Number);
-        return { writtenAt, id };
-      }),
-    ),
+    cursorSchema(/^\d{1,16}\.\d{1,16}$/, (cursor) => {
+      const [writtenAt = 0, id = 0] = cursor.split('.').map(Number);
+      return { writtenAt, id };
+    }),
   ),
 };
 const RANGE_QUERY = { bucket: 'text', prefix: 'text', limit: 'number', after: 'text' } as const;

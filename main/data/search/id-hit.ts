@@ -20,7 +20,7 @@ export async function hitOfId(
   const { bucket, key } = record;
   if (scope.buckets?.includes(bucket) === false) return undefined;
   if (bucket !== (scope.bucket ?? bucket) || !key.startsWith(scope.folder ?? '')) return undefined;
-  const { siblings } = await openKeys(engine).read({ bucket, key });
+  const { siblings } = await openKeys(engine, { reads: 'local' }).read({ bucket, key });
   const [newest] = siblings
     .filter(isLive)
     .map(asLastChanged)

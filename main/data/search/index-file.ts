@@ -14,7 +14,6 @@
  * FTS5 writes one segment per transaction and merges segments repeatedly, so a transaction spans many calls.
  * Uncommitted rows are already searchable, and after a crash the leaves reveal what is missing.
  */
-import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import sqlite, { type Database, type Statement } from 'node-sqlite3-wasm';
@@ -29,13 +28,13 @@ import { ID_TABLE, IdTable } from './id-table.ts';
 import { LEAF_TABLE, leafPositionOf, LeafSums } from './leaf-sums.ts';
 import { type Bound, hashOf, LINK_TABLES, LinkTables, type Sql } from './link-tables.ts';
 import { ListingQueries } from './listing-queries.ts';
-import { looseMatchesOf, mayMatchExactly } from './loose-matches.ts';
 import { unpackDocuments } from './packed-documents.ts';
-import type { Document, IndexCalls, Query } from './protocol.ts';
+import type { Document, IndexCalls, Sought } from './protocol.ts';
 import { ShareFilter } from './share-filter.ts';
 import { type Decoded, decodeValueText, findIn, findLooselyIn, searchableTextOf } from './texts.ts';
 import { TEXT_TABLE, TextTable } from './text-table.ts';
 import { Vocabulary, VOCABULARY_TABLES } from './vocabulary.ts';
+import { placesOf, WordQueries } from './word-queries.ts';
 
 /** Increase this when the tables, the tokenization, the texts of documents or the scanning of notes change. */
 const VERSION = 20;
@@ -43,16 +42,6 @@ const VERSION = 20;
 const DOUBTED = '-doubted';
 /** A transaction is committed after this many keys at the latest. */
 const TRANSACTION_KEYS = 4_000;
-/**
- * Up to this many hits are ranked shortest text first. Larger results are ranked newest first, which avoids reading
- * them all.
- */
-const RANKED_MAX = 400;
-/** The most name matches that each query variant puts first. */
-const NAMED_MAX = 200;
-/** Enough hex digits to avoid collisions between folders. */
-const PLACE_DIGITS = 24;
-const PLACES_MAX = 1_000;
 /** A key's slot is its leaf's position and a hash of its name, so one index finds both a key and a range of leaves. */
 const SLOTS_PER_LEAF = 256;
 /**
@@ -81,11 +70,6 @@ const FTS_TABLES = ['words', 'names', 'binary_names', 'comment_words', 'grams'];
 /** The folder of a rewritten index. An encrypted file is valid only under its own name. */
 const REWRITTEN = 'rewritten';
 
-const MATCHING_THREADS = `
-  SELECT record, comment AS id, max(at) AS newest FROM comments
-  WHERE comments.id IN (SELECT rowid FROM comment_words WHERE comment_words MATCH ?)
-  GROUP BY record ORDER BY newest DESC LIMIT ?`;
-
 const KEY_ROWS = 'SELECT id, slot, bucket, key, hash, is_binary AS isBinary FROM keys';
 
 interface KeyRow extends KeyName {
@@ -94,14 +78,6 @@ interface KeyRow extends KeyName {
   readonly hash: Uint8Array;
   readonly isBinary: 0 | 1;
 }
-
-interface FoundRow extends KeyName {
-  /** The key's word count. */
-  readonly length: number;
-}
-
-/** Caches `placeOf`, because many keys share few folders. */
-const places = new Map<string, string>();
 
 export function openIndex(file: string, connect = (): Database => new sqlite.Database(file)): IndexCalls {
   const filter = new ShareFilter(leafPositionOf(1, 0) * SLOTS_PER_LEAF);
@@ -133,6 +109,7 @@ export function openIndex(file: string, connect = (): Database => new sqlite.Dat
   const dates = new DateTables(sql);
   const texts = new TextTable(sql);
   const vocabulary = new Vocabulary(sql);
+  const queries = new WordQueries(sql, vocabulary);
   /** Keys added in the current transaction. */
   let added = 0;
   const forget = ({ id, slot, hash, isBinary, ...name }: KeyRow): void => {
@@ -254,6 +231,9 @@ export function openIndex(file: string, connect = (): Database => new sqlite.Dat
     added += documents.length;
     if (added >= TRANSACTION_KEYS) save();
   };
+  const flushTermsFor = ({ loose }: Sought): void => {
+    if (loose !== undefined && database.inTransaction) inTransaction(() => vocabulary.flush());
+  };
   const close = (): void => {
     for (const statement of statements.values()) statement.finalize();
     statements.clear();
@@ -295,7 +275,7 @@ export function openIndex(file: string, connect = (): Database => new sqlite.Dat
     inbox: (names) => comments.inbox(names),
     notices: (names) => comments.notices(names),
     obsoleteMarks: (names, before) => comments.obsoleteMarks(names, before),
-    findComments: (query, limit) => all(MATCHING_THREADS, matchesOf(query).at(-1) ?? '', limit),
+    findComments: (query, limit) => queries.findComments(query, limit),
     dated: (query, share) => dates.find(query, share),
     datedSince: (query, share) => dates.findSince(query, share),
     takeDatedChange: () => dates.takeChange(),
@@ -324,45 +304,16 @@ export function openIndex(file: string, connect = (): Database => new sqlite.Dat
       return next;
     },
     rewrite,
-    tags: (bucket) => listings.tags(bucket),
+    tags: (bucket, share) => listings.tags(bucket, share),
     changed: (query) => listings.changed(query),
+    rankChanged: (query, share) => listings.rankChanged(query, share),
     find(query) {
-      const { from, limit } = query;
-      // Parsing a long expansion takes time even for an empty table.
-      const hasBinary = all('SELECT id FROM binary_names_docsize LIMIT 1').length > 0;
-      const binary = hasBinary ? 'UNION ALL SELECT rowid FROM binary_names WHERE binary_names MATCH ?1' : '';
-      const rows = (table: 'names' | 'words', match: string, most: number): readonly FoundRow[] =>
-        all(
-          `SELECT bucket, key, length FROM (SELECT rowid FROM ${table} WHERE ${table} MATCH ?1 ${binary} ORDER BY rowid DESC LIMIT ?2) AS found CROSS JOIN keys ON id = found.rowid`,
-          match + scopeOf(query),
-          most,
-        );
-      const most = Math.max(RANKED_MAX + 1, from + limit + 3 * NAMED_MAX);
-      const found = new Map<string, FoundRow>();
-      const add = (some: readonly FoundRow[], lengthOf: (row: FoundRow) => number): void => {
-        const ranked = some.length > RANKED_MAX ? some : some.toSorted((a, b) => lengthOf(a) - lengthOf(b));
-        for (const row of ranked) if (!found.has(keyId(row))) found.set(keyId(row), row);
-      };
-      if (query.loose !== undefined && database.inTransaction) inTransaction(() => vocabulary.flush());
-      const terms = query.buckets === undefined ? vocabulary : vocabulary.within(scopeOf(query));
-      const matches = query.loose === undefined || mayMatchExactly(query.words, vocabulary) ? matchesOf(query) : [];
-      for (const match of matches) add(rows('names', match, NAMED_MAX), ({ key }) => key.length);
-      for (const match of matches)
-        if (found.size < from + limit) add(rows('words', match, most + found.size), ({ length }) => length);
-      let isCut = false;
-      if (query.loose !== undefined && found.size < from + limit) {
-        for (const loose of looseMatchesOf(query.loose, terms)) {
-          isCut ||= loose.isCut;
-          if (loose.match === undefined) continue;
-          const matching = rows('words', loose.match, most + found.size);
-          // `words` includes the names, and an expansion is costly to open in a second table.
-          if (matching.every((row) => found.has(keyId(row)))) continue;
-          add(rows('names', loose.match, NAMED_MAX), ({ key }) => key.length);
-          add(matching, ({ length }) => length);
-          if (found.size >= from + limit) break;
-        }
-      }
-      return { keys: [...found.values()].slice(from, from + limit), isCut };
+      flushTermsFor(query);
+      return queries.find(query);
+    },
+    rank(query) {
+      flushTermsFor(query);
+      return queries.rank(query);
     },
     explain: ({ words, loose }, documents) =>
       documents.map((one) => {
@@ -424,50 +375,6 @@ function pragma(database: Database, name: string): unknown {
   return database.get(`PRAGMA ${name}`)?.[name];
 }
 
-/**
- * Builds the query variants in order: whole words, then the last word as a prefix, then all words as prefixes. Whole
- * words come first because their rows are read lazily, while a long prefix first merges the rows of every matching
- * word.
- */
-function matchesOf({ words }: Query): readonly string[] {
-  // Only a word that is not split into terms has alternative spellings.
-  const terms = words.flatMap(([word, ...others]) => termsOf(word).map((term) => [term, ...others]));
-  // Terms contain only letters and digits, so they need no escaping.
-  const begunFrom = (first: number): string =>
-    terms
-      .map((spellings, at) => `(${spellings.map((one) => `"${one}"${at < first ? '' : '*'}`).join(' OR ')})`)
-      .join(' AND ');
-  return [...new Set([terms.length, terms.length - 1, 0].map(begunFrom))];
-}
-
-/** Restricts an expression to the query's folder, bucket or buckets. */
-function scopeOf({ buckets, bucket, folder }: Query): string {
-  if (bucket !== undefined) return ` AND "${placeOf(bucket, folder)}"`;
-  return buckets === undefined ? '' : ` AND (${buckets.map((one) => `"${placeOf(one)}"`).join(' OR ')})`;
-}
-
 function slotOf({ partition, leaf, bucket, key }: Document): number {
   return leafPositionOf(partition, leaf) * SLOTS_PER_LEAF + ((hashOf(bucket, key) >>> 0) % SLOTS_PER_LEAF);
-}
-
-/** The scope tokens for a key's bucket and each folder above it. */
-function placesOf(bucket: string, key: string): readonly string[] {
-  const tokens = [placeOf(bucket)];
-  for (let end = key.indexOf('/'); end !== -1; end = key.indexOf('/', end + 1))
-    tokens.push(placeOf(bucket, key.slice(0, end + 1)));
-  return tokens;
-}
-
-/**
- * Hashes a bucket or folder into one token. It starts with a private-use character, which no indexed word contains.
- * @param folder Includes the trailing slash.
- */
-function placeOf(bucket: string, folder = ''): string {
-  const path = `${bucket}\0${folder}`;
-  const known = places.get(path);
-  if (known !== undefined) return known;
-  if (places.size === PLACES_MAX) places.clear();
-  const place = `\u{e000}${createHash('sha256').update(path).digest('hex').slice(0, PLACE_DIGITS)}`;
-  places.set(path, place);
-  return place;
 }

@@ -44,16 +44,40 @@ export interface Sought {
   readonly words: readonly QueryWord[];
   /** Keys that match only this query follow those that match `words`. */
   readonly loose?: LooseQuery;
-}
-
-export interface Query extends Sought {
   /** The result depends on no other bucket, and has no comments. Default: all buckets. */
   readonly buckets?: readonly string[] | undefined;
   readonly bucket?: string;
   /** A folder within the bucket, with its trailing slash. Empty means the whole bucket. */
   readonly folder?: string;
+}
+
+export interface Query extends Sought {
   readonly from: number;
   readonly limit: number;
+}
+
+/**
+ * A key's position in an answer, ascending. It depends on no other key, so every owner computes the same. In a search,
+ * the tier says how the key matches, and the score is the length of its name or text. In a list by last change, the
+ * tier is 0, and the score is the negated time.
+ */
+export type Rank = readonly [tier: number, score: number, bucket: string, key: string];
+
+export interface ShareQuery extends Sought {
+  readonly share: Share;
+  readonly after: Rank | undefined;
+  readonly limit: number;
+}
+
+export interface RankedKeys {
+  readonly ranks: readonly Rank[];
+  /** The first tier in which a loose word matches more terms than were looked up. */
+  readonly cutTier?: number | undefined;
+}
+
+export interface MatchingThread extends CommentName {
+  /** The ISO time of the comment. */
+  readonly newest: string;
 }
 
 export interface FoundKeys {
@@ -68,11 +92,13 @@ export interface Changed extends KeyName {
   readonly id: number;
 }
 
-export interface ChangedQuery {
+export type RowCursor = Pick<Changed, 'writtenAt' | 'id'>;
+
+export interface ChangedQuery<Cursor = RowCursor> {
   readonly bucket?: string;
   readonly prefix?: string;
   readonly tag?: string;
-  readonly after?: Pick<Changed, 'writtenAt' | 'id'>;
+  readonly after?: Cursor | undefined;
   readonly limit: number;
 }
 
@@ -188,16 +214,18 @@ export interface IndexCalls extends LinkIndexCalls {
   /** Returns the keys of these names' read marks whose item is deleted, and of their notices before an ISO time. */
   readonly obsoleteMarks: (names: readonly string[], before: string) => readonly string[];
   /** Returns the newest matching comment of each record id, newest first. */
-  readonly findComments: (query: Query, limit: number) => readonly CommentName[];
+  readonly findComments: (query: Sought, limit: number) => readonly MatchingThread[];
   readonly save: () => void;
   /** Checks one slice of the vocabulary, starting with 0. @returns the next `after`, or `undefined` at the end. */
   readonly removeUnusedTerms: (after: number) => number | undefined;
   /** Replaces the file by a copy without the remains of deleted rows. Needs as much free space as the file takes. */
   readonly rewrite: () => void;
-  readonly tags: (bucket: string | undefined) => readonly TagCount[];
+  readonly tags: (bucket: string | undefined, share?: Share) => readonly TagCount[];
   /** Lists keys, most recently changed first. */
   readonly changed: (query: ChangedQuery) => readonly Changed[];
+  readonly rankChanged: (query: ChangedQuery<Rank>, share: Share) => readonly Rank[];
   readonly find: (query: Query) => FoundKeys;
+  readonly rank: (query: ShareQuery) => RankedKeys;
   /** Locates the words in each document; `undefined` for a document that no longer matches. */
   readonly explain: (
     sought: Sought,

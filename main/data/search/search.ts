@@ -11,16 +11,23 @@ import type { Engine } from '../../base/engine/engine.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import { looseQueryOf } from '../../shared/search/loose.ts';
 import { splitQueryWords } from '../../shared/search/words.ts';
-import { commentHits, NO_COMMENT_HITS } from './comment-hits.ts';
+import { type CommentHits, commentHits, type CommentPage, NO_COMMENT_HITS } from './comment-hits.ts';
 import { isIndexedInternalKey } from './comment-tables.ts';
 import { SearchIndexFollower, type FollowerInit, type MayLag } from './follower.ts';
 import { startIndex, type Index } from './index-thread.ts';
-import type { LinkIndexCalls, Query } from './protocol.ts';
+import type { LinkIndexCalls, Query, RankedKeys, ShareQuery, Sought } from './protocol.ts';
+import type { Ranked } from './rank.ts';
 import type { Found } from './texts.ts';
 
 export interface Search {
-  /** @throws ApiError `BAD_REQUEST` for a query without words, or with a folder but no bucket. */
+  /** @throws ApiError `BAD_REQUEST` as `parseQuery` does. */
   find(question: SearchRequest): Promise<SearchPage>;
+  /** Also returns the rank of the first key beyond the limit. */
+  findInShare(
+    query: ShareQuery,
+    options: { readonly withHits: boolean; readonly isCaughtUp: boolean },
+  ): Promise<ShareHits>;
+  findComments(query: Sought, page: CommentPage): Promise<CommentHits>;
   linkIndex(): LinkIndex;
   /** Rewrites the index without the words of deleted values. @throws if the index is not up to date. */
   purge(): Promise<void>;
@@ -31,6 +38,7 @@ export interface LinkIndex extends Pick<
   | keyof LinkIndexCalls
   | 'tags'
   | 'changed'
+  | 'rankChanged'
   | 'dated'
   | 'datedSince'
   | 'takeDatedChange'
@@ -50,12 +58,18 @@ export interface LinkIndex extends Pick<
   read(name: KeyName): Promise<Stored>;
 }
 
-export interface SearchRequest extends Pick<Query, 'buckets'> {
+export interface ShareHits extends Pick<RankedKeys, 'cutTier'> {
+  readonly ranked: readonly Ranked<SearchHit>[];
+  /** False while the index is being built, or documents are being read. */
+  readonly isCurrent: boolean;
+}
+
+export interface SearchTerms extends Pick<Sought, 'bucket' | 'folder'> {
   readonly q: string;
   readonly loose?: boolean;
-  readonly bucket?: string;
-  /** A folder within the bucket, with its trailing slash. Empty means the whole bucket. */
-  readonly folder?: string;
+}
+
+export interface SearchRequest extends SearchTerms, Pick<Sought, 'buckets'> {
   readonly limit: number;
   /** The number of hits to skip. */
   readonly from: number;
@@ -90,19 +104,28 @@ export function openSearch(parent: Scope, init: SearchInit): Search {
   const open = (): Opened => (opened ??= openIndexOf(scope, init));
   scope.after(OPENS_AFTER_MS, open);
   return {
-    async find({ q, loose, ...page }) {
-      const words = [...new Map(splitQueryWords(q).map((word) => [word.join(' '), word])).values()];
-      if (words.length === 0) throw new ApiError('BAD_REQUEST', 'q: no word to look for');
-      if (page.folder !== undefined && page.bucket === undefined)
-        throw new ApiError('BAD_REQUEST', 'folder: of which bucket?');
-      return open().find({ ...page, words, ...(loose === true && { loose: looseQueryOf(q) }) });
-    },
+    find: async ({ from, limit, buckets, ...terms }) => open().find({ ...parseQuery(terms, buckets), from, limit }),
+    findInShare: (query, options) => open().findInShare(query, options),
+    findComments: (query, page) => open().findComments(query, page),
     linkIndex: () => open().linkIndex,
     purge: () => open().purge(),
   };
 }
 
-interface Opened {
+/** @throws ApiError `BAD_REQUEST` for a query without words, or with a folder but no bucket. */
+export function parseQuery({ q, loose, ...place }: SearchTerms, buckets: Sought['buckets']): Sought {
+  const words = [...new Map(splitQueryWords(q).map((word) => [word.join(' '), word])).values()];
+  if (words.length === 0) throw new ApiError('BAD_REQUEST', 'q: no word to look for');
+  if (place.folder !== undefined && place.bucket === undefined)
+    throw new ApiError('BAD_REQUEST', 'folder: of which bucket?');
+  return { ...place, buckets, words, ...(loose === true && { loose: looseQueryOf(q) }) };
+}
+
+export function completenessOf(isCurrent: boolean, isCut: boolean): Pick<SearchPage, 'complete' | 'cut'> {
+  return { complete: isCurrent && !isCut, ...(isCurrent && isCut && { cut: true }) };
+}
+
+interface Opened extends Pick<Search, 'findInShare' | 'findComments'> {
   readonly linkIndex: LinkIndex;
   find(query: Query): Promise<SearchPage>;
   purge(): Promise<void>;
@@ -152,6 +175,26 @@ function openIndexOf(
     return true;
   };
 
+  const readHits = async (
+    { words, loose }: Sought,
+    names: readonly KeyName[],
+  ): Promise<readonly (SearchHit | undefined)[]> => {
+    if (names.length === 0) return [];
+    const page = await Promise.all(names.map(read));
+    const found = await index.explain(
+      { words, ...(loose && { loose }) },
+      page.map(({ bucket, key, stored }) => ({
+        bucket,
+        key,
+        values: stored.map(({ value, contentType }) => ({ bytes: value, contentType })),
+      })),
+    );
+    return page.map((one, at) => hitOf(one, found[at]));
+  };
+
+  const findComments: Search['findComments'] = async (query, page) =>
+    comments === undefined ? NO_COMMENT_HITS : commentHits(comments, index, query, page);
+
   return {
     linkIndex: { ...index, catchUp, read, edited: () => follower.edited() },
     async purge() {
@@ -167,29 +210,28 @@ function openIndexOf(
     async find(query) {
       const { from, limit } = query;
       const isCurrent = (await follower.catchUp()) && !follower.isReadingDocuments;
-      const { keys, isCut: areWordsCut } = await index.find({ ...query, limit: limit + 1 });
-      const page = await Promise.all(keys.slice(0, limit).map(read));
-      const found = await index.explain(
-        query,
-        page.map(({ bucket, key, stored }) => ({
-          bucket,
-          key,
-          values: stored.map(({ value, contentType }) => ({ bytes: value, contentType })),
-        })),
-      );
-      const hits = page.flatMap((one, at) => hitOf(one, found[at]));
+      const { keys, isCut } = await index.find({ ...query, limit: limit + 1 });
+      const hits = await readHits(query, keys.slice(0, limit));
+      const listOthers = async () => (await index.find({ ...query, from: 0, limit: from + limit })).keys;
       const more =
-        comments === undefined || query.buckets !== undefined || keys.length > limit
+        keys.length > limit
           ? NO_COMMENT_HITS
-          : await commentHits(comments, index, query);
-      const isCut = areWordsCut || more.isCut;
+          : await findComments(query, { from, limit: limit - keys.length, listOthers });
       return {
-        hits: [...hits, ...more.hits],
+        hits: [...hits.flatMap((hit) => hit ?? []), ...more.hits],
         ...((keys.length > limit || more.hasNext) && { next: String(from + limit) }),
-        complete: isCurrent && !isCut,
-        ...(isCurrent && isCut && { cut: true }),
+        ...completenessOf(isCurrent, isCut || more.isCut),
+        ...(more.isPartial && { partial: true }),
       };
     },
+    async findInShare(query, { withHits, isCaughtUp }) {
+      const isCurrent = (isCaughtUp || (await follower.catchUp())) && !follower.isReadingDocuments;
+      const { ranks, cutTier } = await index.rank({ ...query, limit: query.limit + 1 });
+      const names = ranks.slice(0, withHits ? query.limit : 0).map(([, , bucket, key]) => ({ bucket, key }));
+      const hits = await readHits(query, names);
+      return { ranked: ranks.map((rank, at) => ({ rank, ...(hits[at] && { item: hits[at] }) })), cutTier, isCurrent };
+    },
+    findComments,
   };
 }
 
@@ -207,16 +249,14 @@ function loopWatch(): () => boolean {
 type Stored = KeyName & { readonly stored: readonly StoredValue[] };
 
 /** Returns no hit for a key that has changed since indexing and no longer matches. */
-function hitOf({ bucket, key, stored }: Stored, found: Found | undefined): readonly SearchHit[] {
+function hitOf({ bucket, key, stored }: Stored, found: Found | undefined): SearchHit | undefined {
   const [newest] = stored.toSorted((a, b) => b.writtenAt - a.writtenAt);
-  if (found === undefined || newest === undefined) return [];
-  return [
-    {
-      bucket,
-      key,
-      contentType: fileFactsOf(newest.contentType)?.contentType ?? newest.contentType,
-      ...found,
-      writtenAt: toIso(newest.writtenAt),
-    },
-  ];
+  if (found === undefined || newest === undefined) return undefined;
+  return {
+    bucket,
+    key,
+    contentType: fileFactsOf(newest.contentType)?.contentType ?? newest.contentType,
+    ...found,
+    writtenAt: toIso(newest.writtenAt),
+  };
 }

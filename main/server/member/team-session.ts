@@ -50,7 +50,8 @@ import { Links } from '../../data/links/links.ts';
 import { separateRivalFiles } from '../../data/links/rival-files.ts';
 import type { Reminders } from '../../data/reminders/reminders.ts';
 import { startReminders } from '../../data/reminders/start.ts';
-import { Listings } from '../../data/search/listings.ts';
+import { type Listings, openListings } from '../../data/search/listings.ts';
+import { openRingSearch, type RingSearch } from '../../data/search/ring-search.ts';
 import { openSearch, type Search } from '../../data/search/search.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import { eraseEmptiedComments } from '../../data/trash/comment-eraser.ts';
@@ -78,6 +79,7 @@ export interface TeamSession extends OpenTeam {
   readonly indexQueries: IndexQueries;
   readonly links: Links;
   readonly listings: Listings;
+  readonly ringSearch: RingSearch;
   readonly people: People;
   readonly phoneOrders: PhoneOrders;
   readonly local: LocalFiles;
@@ -166,8 +168,22 @@ async function startRecords(scope: Scope, parts: WithEngines) {
   completeLateEdits(scope, { engine, ports: moves, links, search, moves: folderMoves });
   followLateLinks(scope, { engine, store, self, ports: moves, links, linkWrites });
   separateRivalFiles(scope, { engine, store, self, ports: moves, links });
-  const listings = new Listings(search, engine);
-  return { roomBytes, files, documents, search, indexQueries, portsOf, moves, merging, rows, links, listings };
+  const listings = openListings(search, indexQueries);
+  const ringSearch = openRingSearch(search, indexQueries);
+  return {
+    roomBytes,
+    files,
+    documents,
+    search,
+    indexQueries,
+    portsOf,
+    moves,
+    merging,
+    rows,
+    links,
+    listings,
+    ringSearch,
+  };
 }
 
 /** The operations that continue after a restart. */

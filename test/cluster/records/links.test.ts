@@ -63,7 +63,8 @@ test('a full path finds a key that only another device holds', TIMEOUT, async ()
     links.map(({ to }) => to?.key),
     keys,
   );
-  assert.equal((await read<TitlePage>('/v1/titles?bucket=spread')).partial, true);
+  const titles = await read<TitlePage>('/v1/titles?bucket=spread');
+  assert.deepEqual([titles.keys.length, titles.partial], [keys.length + 1, undefined]);
 });
 
 test('undeleting a note restores a picture that it names by its title', TIMEOUT, async () => {
