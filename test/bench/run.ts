@@ -29,6 +29,7 @@ const BENCHMARKS = new Map<string, readonly [script: string, subject: string]>([
   ['moves', ['moves.ts', 'moving a folder of linked notes']],
   ['merges', ['merges.ts', 'the share of automatic merges, beside git']],
   ['search', ['search.ts', 'the search index']],
+  ['search-ring', ['search-ring.ts', 'a search among six members, beside one member']],
   ['links', ['links.ts', 'the link index']],
   ['query', ['query.ts', 'table queries, beside SQLite']],
   ['commonmark', ['commonmark.ts', 'the CommonMark examples that a note shows correctly']],

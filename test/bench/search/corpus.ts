@@ -114,6 +114,11 @@ export function recordText(record: number): string {
   });
 }
 
+/** A record's values, each on a line. */
+export function noteText(record: number): string {
+  return Object.values(JSON.parse(recordText(record)) as object).join('\n');
+}
+
 export function nameOf(record: number): string {
   return `INV-${String(record).padStart(6, '0')}`;
 }

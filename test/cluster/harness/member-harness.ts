@@ -210,11 +210,12 @@ export async function startTeam(
   team = 'Test',
   argsOf: (index: number) => readonly string[] = () => [],
   launcher = LAUNCHER,
+  partitions = 64,
 ): Promise<RunningMember[]> {
   const founder = await startMember(
     join(dir, 'm1'),
     'm1',
-    ['--create-team', team, '--partitions', '64', ...argsOf(0)],
+    ['--create-team', team, '--partitions', String(partitions), ...argsOf(0)],
     launcher,
   );
   const members = [founder];
