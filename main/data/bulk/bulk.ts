@@ -37,6 +37,7 @@ export interface Bulk {
 }
 
 type BulkJob = Job<BulkState>;
+type InitialState = Pick<BulkState, 'undoes' | 'areAttachmentsLeft'>;
 
 export async function startBulk(scope: Scope, init: BulkInit): Promise<Bulk> {
   const { engine, portsOf, store, links, jobs, folderMoves } = init;
@@ -47,13 +48,14 @@ export async function startBulk(scope: Scope, init: BulkInit): Promise<Bulk> {
 
   const kindOf = (name: 'move' | 'deletion'): JobKind<BulkState> => ({
     name,
-    version: 1,
+    version: name === 'move' ? 2 : 1,
     schema: BULK_STATE,
     limits: { running: Infinity },
-    describe: ({ state: { request, relinked, areLinksIncomplete, undoes, undoneBy } }) => ({
+    describe: ({ state: { request, relinked, areLinksIncomplete, areAttachmentsLeft, undoes, undoneBy } }) => ({
       ...request,
       relinked,
       ...(areLinksIncomplete === true && { linksIncomplete: true }),
+      ...(areAttachmentsLeft === true && { attachmentsLeft: true }),
       ...(undoes !== undefined && { undoes }),
       ...(undoneBy !== undefined && { undoneBy }),
     }),
@@ -68,13 +70,18 @@ export async function startBulk(scope: Scope, init: BulkInit): Promise<Bulk> {
   const deletions = await jobs.open(kindOf('deletion'));
   const runnerOf = ({ kind }: JobRequest): JobRunner<BulkState> => (kind === 'move' ? moves : deletions);
 
-  function create(request: JobRequest, { steps }: Pick<BulkPlan, 'steps'>, undoes?: string, id?: string): BulkJob {
+  function create(
+    request: JobRequest,
+    { steps }: Pick<BulkPlan, 'steps'>,
+    initial: InitialState,
+    id?: string,
+  ): BulkJob {
     const state = { ...NO_PROGRESS, total: steps.length, request, relinked: 0 };
-    return runnerOf(request).create({ ...state, ...(undoes !== undefined && { undoes }) }, id);
+    return runnerOf(request).create({ ...state, ...initial }, id);
   }
 
-  function start(request: JobRequest, plan: Omit<BulkPlan, 'startedAt'>, undoes?: string): Promise<BulkJob> {
-    return create(request, plan, undoes).begin((job) => planFile(job).write({ ...plan, startedAt: job.startedAt }));
+  function start(request: JobRequest, plan: Omit<BulkPlan, 'startedAt'>, initial: InitialState = {}): Promise<BulkJob> {
+    return create(request, plan, initial).begin((job) => planFile(job).write({ ...plan, startedAt: job.startedAt }));
   }
 
   /** A second undo of a job returns the first. */
@@ -92,7 +99,7 @@ export async function startBulk(scope: Scope, init: BulkInit): Promise<Bulk> {
     const { reverts = [], schemas } = await readPlan(job);
     const carried = schemas?.undo && { schemas: { steps: schemas.undo, undo: schemas.steps } };
     const folders = reverse.kind === 'move' ? await folderMoves.plan(reverse.items, reverts, job.id) : [];
-    const undo = await start(reverse, { steps: reverts.toReversed(), folders, ...carried }, job.id);
+    const undo = await start(reverse, { steps: reverts.toReversed(), folders, ...carried }, { undoes: job.id });
     await job.checkpoint({ undoneBy: undo.id, isUnfinished: false });
     return undo;
   }
@@ -105,7 +112,7 @@ export async function startBulk(scope: Scope, init: BulkInit): Promise<Bulk> {
     }
     const { request, plan, undoes } = row.value;
     if (runnerOf(request).find(id) === undefined) {
-      const job = create(request, plan, undoes, id);
+      const job = create(request, plan, undoes === undefined ? {} : { undoes }, id);
       await job.begin(() => planFile(job).write(plan), runnerOf(request).ready);
     }
     await rows.remove(id);
@@ -127,7 +134,7 @@ export async function startBulk(scope: Scope, init: BulkInit): Promise<Bulk> {
     async startMove(items) {
       // A mirror starts moves without a call.
       requireAccess(engine, 'editor');
-      const steps = await moveSteps(engine, links, items);
+      const { steps, areAttachmentsLeft } = await moveSteps(engine, links, items);
       const [only] = steps;
       // A move that finds nothing must not create its target bucket.
       const isMissing =
@@ -137,6 +144,7 @@ export async function startBulk(scope: Scope, init: BulkInit): Promise<Bulk> {
       const { id } = await start(
         { kind: 'move', items },
         { steps, emptyTargets, folders: await folderMoves.plan(items, steps) },
+        { areAttachmentsLeft },
       );
       return items.length === 1 && items[0]?.folder !== true ? awaitMoveResult(id) : jobs.use(id);
     },

@@ -25,7 +25,7 @@ export async function moveSteps(
   engine: Engine,
   links: Pick<Links, 'findExclusiveAttachments'>,
   items: readonly MoveItem[],
-): Promise<readonly MoveStep[]> {
+): Promise<{ readonly steps: readonly MoveStep[]; readonly areAttachmentsLeft: boolean }> {
   const steps = new Map<string, MoveStep>();
   for (const { from, to, folder = false } of items) {
     if (isSameKey(from, to)) throw new ApiError('BAD_REQUEST', t.phrase('moveToItself'));
@@ -41,7 +41,8 @@ export async function moveSteps(
   const leaving = items.filter(
     ({ from, to, folder }) => folder !== true && (from.bucket !== to.bucket || folderOf(from.key) !== folderOf(to.key)),
   );
-  const files = leaving.length === 0 ? [] : await links.findExclusiveAttachments(leaving.map(({ from }) => from));
+  if (leaving.length === 0) return { steps: notes, areAttachmentsLeft: false };
+  const { files, isProven } = await links.findExclusiveAttachments(leaving.map(({ from }) => from));
   const indexes = new Map([...steps.keys()].map((id, index) => [id, index]));
   const attachments = leaving.flatMap(({ from, to }, at) =>
     (files[at] ?? []).flatMap((file): readonly MoveStep[] => {
@@ -51,7 +52,10 @@ export async function moveSteps(
       return isPossible ? [{ from: file, to: { bucket: to.bucket, key }, note }] : [];
     }),
   );
-  return [...notes, ...attachments];
+  return {
+    steps: isProven ? [...notes, ...attachments] : notes,
+    areAttachmentsLeft: !isProven && attachments.length > 0,
+  };
 }
 
 /** @throws ApiError `NOT_FOUND` if there is nothing to delete. */

@@ -134,7 +134,10 @@ export class Scan {
     if (this.#files.length === 0) return true;
     const files = this.#files.map(({ row }) => row.key);
     const linked = await unlessUnreachable(this.#ports.links.linkedFiles(this.#bucket, files, this.#gone));
-    if (linked === undefined) return false;
+    if (linked === undefined) {
+      this.counts.filesKept = true;
+      return false;
+    }
     const loose = this.#files.filter(({ row }) => !linked.has(row.key));
     for (const group of groupsOf(loose, ({ row }) => row.size))
       if (!(await this.#deleteAll(group)) || mustStop()) return false;

@@ -9,9 +9,9 @@ import { groupBy } from '../../shared/group-by.ts';
 import { eachLimit } from '../../shared/each-limit.ts';
 import { distinctNames } from '../../shared/links/graph.ts';
 import type { Move } from '../../shared/links/plan.ts';
-import { exactNamesOf, splitsOf, titleKey } from '../../shared/links/resolve.ts';
+import { attemptsOf, exactNamesOf, splitsOf, titleKey } from '../../shared/links/resolve.ts';
 import { isSameKey, keyId } from '../../shared/same-key.ts';
-import type { Links } from '../links/links.ts';
+import { isWhole, type Links } from '../links/links.ts';
 import { loadLineage } from '../moves/record/lineage.ts';
 import { covering, isLive } from '../../base/formats/versions.ts';
 import { isFollowedIn, type MovePorts } from '../moves/ports.ts';
@@ -33,21 +33,24 @@ const INDEX_WAIT_MS = 60_000;
 /**
  * @param vacated Keys that a link may name by the end of their path.
  * @param editedAt The key at which the only note received a late edit.
+ * @returns False if a link was left alone because its target may be on an unavailable device.
  */
 export async function repairDeadLinks(
   init: LinkPorts,
   notes: readonly KeyName[],
   vacated: readonly KeyName[],
   editedAt?: KeyName,
-): Promise<void> {
+): Promise<boolean> {
   const { ports, routes } = init;
   const byTitle = groupBy(vacated, ({ key }) => titleKey(key));
   const dead = new Map<string, readonly WrittenTarget[]>();
   const moves = new Map<string, Move>();
   const targets: KeyName[] = [];
+  let isComplete = true;
   const merging = distinctNames(notes).filter(({ bucket }) => isFollowedIn(ports, bucket));
   await eachLimit(merging, UNSIZED_KEYS, async (note) => {
-    const { links, former } = await findDeadLinks(init, note, editedAt);
+    const { links, former, isProven } = await findDeadLinks(init, note, editedAt);
+    isComplete &&= isProven;
     dead.set(keyId(note), links);
     if (former !== undefined) moves.set(keyId(former), { from: former, to: note });
     for (const name of links.flatMap((link) => exactNamesOf(link, former ?? note)))
@@ -71,6 +74,7 @@ export async function repairDeadLinks(
     );
     if (needed.length > 0) await relink(ports, note, needed);
   }
+  return isComplete;
 }
 
 /** `former` is `editedAt`, or the key from which a folder's move took the note. Relative links were written there. */
@@ -78,17 +82,22 @@ async function findDeadLinks(
   { ports, links, search }: LinkPorts,
   note: KeyName,
   editedAt: KeyName | undefined,
-): Promise<{ readonly links: readonly WrittenTarget[]; readonly former?: KeyName }> {
+): Promise<{ readonly links: readonly WrittenTarget[]; readonly former?: KeyName; readonly isProven: boolean }> {
   const read = await ports.keys.read(note);
   const values = read.siblings.flatMap(({ value, contentType }) => (value ? { bytes: value, contentType } : []));
   const targets = (await links.scan(note.bucket, values)).links;
-  if (targets.length === 0) return { links: [] };
+  if (targets.length === 0) return { links: [], isProven: true };
   await search.linkIndex().catchUp(INDEX_WAIT_MS);
-  const { resolved } = await links.resolve({ note, targets });
-  const dead = targets.filter((_, at) => resolved[at] === null);
-  if (dead.length === 0) return { links: [] };
-  if (editedAt !== undefined) return { links: dead, former: editedAt };
+  const answer = await links.resolve({ note, targets }, { mode: 'proof' });
+  const unresolved = targets.filter((_, at) => answer.resolved[at] === null);
+  // The caller reads the key that a path names. Only the index can tell that no key has a short name.
+  const dead = unresolved.filter(
+    (link) => isWhole(answer) || attemptsOf(link, note).every(({ step }) => step !== 'ending'),
+  );
+  const found = { links: dead, isProven: dead.length === unresolved.length };
+  if (dead.length === 0) return found;
+  if (editedAt !== undefined) return { ...found, former: editedAt };
   const arrival = (await loadLineage(ports, note, read)).lastArrivalOf(covering(read.siblings));
   const move = arrival && (await findMove(ports, arrival));
-  return { links: dead, ...(move?.folder !== undefined && { former: move.from }) };
+  return { ...found, ...(move?.folder !== undefined && { former: move.from }) };
 }

@@ -191,8 +191,8 @@ export class Forwarder {
       rule === undefined ? [] : { from, to: moves.routes.ofKey(moved(from, rule), { [rule.job]: CARRIED }).to },
     );
     const notes = [...forwarded.moves.map(({ to }) => to), ...(await notesLinkingTo(this.#linkPorts(), presumed))];
-    await repairDeadLinks(this.#linkPorts(), notes, vacated);
-    return !isWhole || forwarded.isWaiting ? 'retry' : this.#finish(id, hash);
+    const areLinksChecked = await repairDeadLinks(this.#linkPorts(), notes, vacated);
+    return !isWhole || !areLinksChecked || forwarded.isWaiting ? 'retry' : this.#finish(id, hash);
   }
 
   async #finish(id: string, hash: string): Promise<Progress> {

@@ -40,6 +40,7 @@ export function completeLateEdits(scope: Scope, init: LateEditsInit): void {
       const read = await ports.keys.read(from);
       const homes = await homesOfLateEdits(ports, from, read);
       if (homes === 'waiting') return 'retry';
+      let areLinksChecked = true;
       for (const to of homes) {
         if (to.bucket === from.bucket && folderOf(to.key) === folderOf(from.key)) continue;
         await unlessSchemaRefused(
@@ -48,9 +49,9 @@ export function completeLateEdits(scope: Scope, init: LateEditsInit): void {
         );
         // The old bucket's columns may have followed a rival move of the bucket to a third one.
         await unlessSchemaRefused(scope.log, reclaimColumns(engine, from.bucket, [to]));
-        await repairDeadLinks({ ...init, routes: moves.routes }, [to], [], from);
+        if (!(await repairDeadLinks({ ...init, routes: moves.routes }, [to], [], from))) areLinksChecked = false;
       }
-      return 'done';
+      return areLinksChecked ? 'done' : 'retry';
     },
   });
   // A late edit conflicts with the deletion at its old key.

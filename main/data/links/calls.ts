@@ -43,7 +43,7 @@ export const LINK_CALLS = defineCalls<LinksHost>()({
     phone: true,
     scoped: true,
     handle: async (host, name, _, grant) =>
-      markedIfRemoved(engineOf(host), await host.session.links.links(name, grant)),
+      markedIfRemoved(engineOf(host), await host.session.links.links(name, { grant })),
   },
   linkingRows: {
     needs: 'reader',

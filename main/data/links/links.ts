@@ -4,7 +4,16 @@
  */
 import type { ReadOutcome } from '../../../p2p/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
-import type { DeletionItem, KeyLinks, KeyName, Params, Result, Sibling, WrittenTarget } from '../../contract/index.ts';
+import type {
+  DeletionItem,
+  Indexed,
+  KeyLinks,
+  KeyName,
+  Params,
+  Result,
+  Sibling,
+  WrittenTarget,
+} from '../../contract/index.ts';
 import { holdsAll } from '../../base/engine/access.ts';
 import { expectWithRetry } from '../../base/engine/backoff.ts';
 import type { Engine } from '../../base/engine/engine.ts';
@@ -23,6 +32,7 @@ import { distinctNames, sortedNames, type KnownKey } from '../../shared/links/gr
 import { type LinkMoves, type Move, redirectsOf, type RelinkSource } from '../../shared/links/plan.ts';
 import type { Rewrite } from '../../shared/links/rewrites.ts';
 import { attemptsOf, exactNamesOf, LinkableRows, rowsMeant, type TitledRow } from '../../shared/links/resolve.ts';
+import { isExternal } from '../../shared/links/targets.ts';
 import { inBatches } from '../../base/engine/batches.ts';
 import { UNSIZED_KEYS } from '../../base/engine/groups.ts';
 import { openKeys } from '../../base/engine/keys.ts';
@@ -32,6 +42,8 @@ import type { FolderTitles } from '../../shared/folder-titles.ts';
 import { isJsonType } from '../../base/formats/charset.ts';
 import { bodyColumn, titleColumn } from '../../shared/columns/roles.ts';
 import { listSchemas, readSchema } from '../columns/schemas.ts';
+import type { IndexQueries } from '../index-queries/index-queries.ts';
+import type { Mode } from '../index-queries/question.ts';
 import { EditedLinks } from './edited-links.ts';
 import { findLinkingRows, isLink, PendingLinks, tablesLinkingTo, type Tables } from './linking-rows.ts';
 import { jsonOf } from '../../base/formats/values.ts';
@@ -40,13 +52,28 @@ export interface LinksInit {
   readonly readTitles: (bucket: string) => Promise<{ readonly titles: RowTitles }>;
   readonly engine: Engine;
   readonly search: Pick<Search, 'linkIndex'>;
+  readonly indexQueries: Pick<IndexQueries, 'register' | 'notHeldWhole'>;
 }
 
 export interface RelinkPlan {
   /** Apply each source's rewrites with `relinked` from `shared/links/rewrites.ts`. */
   readonly sources: readonly RelinkSource[];
-  /** False if notes that are not indexed on this device may link to the moved keys. */
+  /** False if notes that could not be checked may link to the moved keys. */
   readonly complete: boolean;
+}
+
+interface LinksOptions {
+  /** The answer ignores the buckets outside this grant. */
+  readonly grant?: Grant | undefined;
+  /** Code that acts on a missing link needs `proof`, and must check the answer with `isWhole`. */
+  readonly mode?: Mode;
+}
+
+interface Attachments {
+  /** The files of each note. A file is listed only once. */
+  readonly files: readonly (readonly KeyName[])[];
+  /** False if notes that could not be checked may link to the files. */
+  readonly isProven: boolean;
 }
 
 type Version = Pick<Sibling, 'value' | 'encoding' | 'contentType' | 'text'>;
@@ -56,24 +83,30 @@ const WAIT_MS = 3_000;
 /** A move waits longer, because a link that it misses stays broken. */
 const MOVE_WAIT_MS = 60_000;
 
+export function isWhole({ complete, partial }: Indexed): boolean {
+  return complete && partial !== true;
+}
+
 export class Links {
   readonly #engine: Engine;
   readonly #search: LinksInit['search'];
   readonly #readTitles: LinksInit['readTitles'];
+  readonly #queries: LinksInit['indexQueries'];
   readonly #pending: PendingLinks;
   readonly #edited = new EditedLinks();
   /** The last result of `#scanBucket` for each bucket, by version and key. */
   readonly #scanned = new Map<string, ReadonlyMap<string, KnownKey>>();
 
-  constructor({ engine, search, readTitles }: LinksInit) {
+  constructor({ engine, search, readTitles, indexQueries }: LinksInit) {
+    this.#queries = indexQueries;
     this.#readTitles = readTitles;
     this.#engine = engine;
     this.#search = search;
     this.#pending = new PendingLinks(engine);
   }
 
-  /** Answers as if the buckets outside `grant` did not exist. @throws ApiError `NOT_FOUND`. */
-  async links(name: KeyName, grant?: Grant): Promise<KeyLinks> {
+  /** @throws ApiError `NOT_FOUND`. */
+  async links(name: KeyName, { grant, mode = 'display' }: LinksOptions = {}): Promise<KeyLinks> {
     const isVisible = ({ bucket }: { readonly bucket: string }): boolean => grant?.mayRead(bucket) ?? true;
     const index = this.#search.linkIndex();
     const values = await this.#readValues(name);
@@ -87,7 +120,7 @@ export class Links {
     const isScannable = (one: KeyName): boolean =>
       isVisible(one) && !isSameKey(one, name) && !hasLinkColumn(tables, one);
     const edited = await this.#edited.scan(index, index.edited().filter(isScannable), bodies);
-    const complete = await index.catchUp(WAIT_MS, isAmong([name, ...edited]));
+    const complete = await index.catchUp(mode === 'proof' ? MOVE_WAIT_MS : WAIT_MS, isAmong([name, ...edited]));
     const read = [entry, ...(await this.#unindexed(namesIn(entry, folders).filter(isVisible), complete))];
     const known = { keys: withOthers(read, edited), folders, bodies, buckets: grant?.buckets };
     const [{ resolved }, texts, { rows, partial }] = await Promise.all([
@@ -100,7 +133,8 @@ export class Links {
       return { target, embed, to: to && { bucket: to.bucket, key: to.key } };
     });
     const backlinks = sortedNames([...texts, ...rows].filter(isVisible));
-    const isPartial = partial === true || !holdsAll(this.#engine, name.bucket);
+    const isPartial =
+      partial === true || !holdsAll(this.#engine, name.bucket) || (await this.#lacksSources(mode, grant));
     return { links, backlinks, tags: scanned.tags, complete, ...(isPartial && { partial: true }) };
   }
 
@@ -125,7 +159,7 @@ export class Links {
 
   async resolve(
     { note, targets, deleted }: Params<'resolveLinks'>,
-    { byTitle = true } = {},
+    { byTitle = true, mode = 'display' }: { readonly byTitle?: boolean; readonly mode?: Mode } = {},
   ): Promise<Result<'resolveLinks'>> {
     const index = this.#search.linkIndex();
     const folders = await listTitles(this.#engine);
@@ -138,7 +172,10 @@ export class Links {
       return { ...(await this.#resolve(note, targets, { keys, folders }, deleted)), complete };
     };
     const first = await attempt(0);
-    return first.complete || !first.resolved.includes(null) ? first : attempt(WAIT_MS);
+    const answer = first.complete || !first.resolved.includes(null) ? first : await attempt(WAIT_MS);
+    const isDoubtful = (link: WrittenTarget, at: number): boolean =>
+      !isExternal(link) && !isPathTo(answer.resolved[at], link, note, folders);
+    return { ...answer, ...(targets.some(isDoubtful) && (await this.#lacksSources(mode)) && { partial: true }) };
   }
 
   /** Returns the keys that may be deleted, and that the links in this version would lead to if they were not. */
@@ -164,7 +201,6 @@ export class Links {
       moves.map(({ to }) => to),
       complete,
     );
-    const buckets = [...new Set(moves.map(({ from }) => from.bucket))];
     const movedTo = new Map(moves.map(({ from, to }) => [keyId(from), to]));
     // A move within a table changes no title cell.
     const crossing = moves.filter(({ from, to }) => from.bucket !== to.bucket);
@@ -173,7 +209,7 @@ export class Links {
       const body = known.bodies?.get((movedTo.get(keyId(source)) ?? source).bucket);
       return body === undefined ? source : { ...source, rewrites: source.rewrites.map((one) => ({ ...one, body })) };
     });
-    return { sources, complete: complete && buckets.every((bucket) => holdsAll(this.#engine, bucket)) };
+    return { sources, complete: complete && !(await this.#lacksSources('proof')) };
   }
 
   /**
@@ -216,27 +252,24 @@ export class Links {
     return { rewrites: [rewrite, ...others].map((one) => ({ ...one, ...(body !== undefined && { body }) })), isDead };
   }
 
-  /** Returns those of `names` that a text on this device may link to: all of them while the index is catching up. */
+  /** Returns those of `names` that a text may link to: all of them if some texts could not be checked. */
   async linkedAmong(names: readonly KeyName[]): Promise<readonly KeyName[]> {
     const index = this.#search.linkIndex();
-    if (!(await index.catchUp(WAIT_MS))) return names;
+    if (!(await index.catchUp(WAIT_MS)) || (await this.#lacksSources('proof'))) return names;
     return index.linkedFiles(names, [], await this.#withTargets([], true));
   }
 
-  /**
-   * Returns, in the order of `notes`, the files in or below each note's folder that no key outside `notes` links to. A
-   * file is listed only once. No file is listed while the index is catching up, or if it lacks part of a bucket.
-   */
-  async findExclusiveAttachments(notes: readonly KeyName[]): Promise<readonly (readonly KeyName[])[]> {
+  /** Finds the files in or below each note's folder that no key outside `notes` links to. */
+  async findExclusiveAttachments(notes: readonly KeyName[]): Promise<Attachments> {
     const index = this.#search.linkIndex();
-    const isWhole = [...new Set(notes.map(({ bucket }) => bucket))].every((bucket) => holdsAll(this.#engine, bucket));
-    if (!isWhole || !(await index.catchUp(MOVE_WAIT_MS))) return notes.map(() => []);
-    return index.attachments(notes, await this.#withTargets(notes, true));
+    const complete = await index.catchUp(MOVE_WAIT_MS);
+    const files = await index.attachments(notes, await this.#withTargets(notes, complete));
+    return { files, isProven: complete && !(await this.#lacksSources('proof')) };
   }
 
   /**
-   * Returns those of a bucket's `files` that a note or record links to, apart from the bucket's keys `without`. Keys of
-   * other buckets count only if this device stores them. Returns `undefined` while the index is catching up.
+   * Returns those of a bucket's `files` that a note or record links to, apart from the bucket's keys `without`. Returns
+   * `undefined` if keys that could not be checked may link to the others.
    * @throws ApiError `QUORUM_UNREACHABLE` if only offline devices have a part of the bucket.
    */
   async linkedFiles(
@@ -253,7 +286,17 @@ export class Links {
     const indexed = await find([]);
     // The index lacks the keys of other owners, and the edits that this device has missed while it was off.
     const linked = indexed.length === files.length ? indexed : await find(await this.#scanBucket(bucket));
+    if (
+      linked.length < files.length &&
+      (await this.#queries.notHeldWhole({ mode: 'proof' })).some((one) => one !== bucket)
+    )
+      return undefined;
     return new Set(linked.map(({ key }) => key));
+  }
+
+  /** A key of any bucket can link to any other. */
+  async #lacksSources(mode: Mode, grant?: Grant): Promise<boolean> {
+    return (await this.#queries.notHeldWhole({ mode, scope: grant?.buckets })).length > 0;
   }
 
   /** Reads the titles of a table only for links that name no key. */
@@ -382,6 +425,11 @@ export class Links {
 
 function valuesIn({ siblings }: ReadOutcome): readonly Value[] {
   return siblings.flatMap(({ value, contentType }) => (value === undefined ? [] : [{ bytes: value, contentType }]));
+}
+
+/** Whether the link names the key by its full path, so that a namesake in another folder cannot take its place. */
+function isPathTo(to: KeyName | null | undefined, link: WrittenTarget, note: KeyName, folders: FolderTitles): boolean {
+  return exactNamesOf(link, note, folders).some((name) => to && isSameKey(name, to));
 }
 
 function isAmong(names: readonly KeyName[]): (name: KeyName) => boolean {

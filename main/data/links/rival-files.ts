@@ -25,7 +25,7 @@ import { hasAnyArrived } from '../moves/identity.ts';
 import { isFollowedIn, type MovePorts } from '../moves/ports.ts';
 import { isSame, writeStep } from '../moves/moving/writes.ts';
 import { editsAddingLink, hasSeen, latestOf } from './link-author.ts';
-import type { Links } from './links.ts';
+import { isWhole, type Links } from './links.ts';
 import { relink } from './relink.ts';
 
 interface RivalFilesInit {
@@ -96,17 +96,20 @@ export function separateRivalFiles(scope: Scope, init: RivalFilesInit): void {
   });
 }
 
-/** Searches all keys of a bucket for the results of "Keep all". Returns false if the links are still being indexed. */
+/** Searches all keys of a bucket for the results of "Keep all". Returns false if some links could not be checked. */
 async function separateKept(init: RivalFilesInit, bucket: string): Promise<boolean> {
   const rows = await storedRows(init.store, bucket, '', { liveOnly: true });
   const files = new Set(rows.filter(({ contentType }) => isFile(contentType)).map(({ key }) => key));
   const originals = new Set([...files].filter((key) => KEPT_BY.test(key)).map((key) => key.replace(KEPT_BY, '')));
+  let isChecked = true;
   for (const key of originals) {
     if (!files.has(key)) continue;
-    if (!(await init.links.links({ bucket, key })).complete) return false;
+    const found = await init.links.links({ bucket, key }, { mode: 'proof' });
+    if (!found.complete) return false;
+    isChecked &&= isWhole(found);
     await separate(init, { bucket, key });
   }
-  return true;
+  return isChecked;
 }
 
 /** Returns false if the key has no rivals. */
@@ -117,7 +120,7 @@ async function separate(init: RivalFilesInit, name: KeyName): Promise<boolean> {
   const keeper = siblings.length > 1 ? rivals[0]?.last : siblings[0];
   const leaving = rivals.filter(({ last }) => !isSame(last, keeper));
   if (keeper === undefined || leaving.length === 0) return false;
-  const { backlinks, complete, partial = false } = await links.links(name);
+  const { backlinks, ...answer } = await links.links(name, { mode: 'proof' });
   const meant: (Rival | undefined)[] = [];
   for (const source of backlinks) meant.push(meantBy(await editsAddingLink(init, source, name), rivals));
   const sourcesOf = (rival: Rival): readonly KeyName[] => backlinks.filter((_, at) => meant[at] === rival);
@@ -128,7 +131,7 @@ async function separate(init: RivalFilesInit, name: KeyName): Promise<boolean> {
     return true;
   }
   // A person decides if a link could mean any of the files, or if a file is no attachment.
-  const areLinksKnown = complete && !partial && !meant.includes(undefined);
+  const areLinksKnown = isWhole(answer) && !meant.includes(undefined);
   if (!areLinksKnown || !siblings.every((one) => rivals.some(({ last }) => last === one))) return true;
   for (const rival of leaving) if (!(await detach(init, name, rival, sourcesOf(rival)))) return true;
   const id = siblings.map(({ dot }) => dot).toSorted();

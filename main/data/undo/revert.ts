@@ -23,7 +23,7 @@ import { storedFields } from '../columns/contents.ts';
 import { changeSchema, readSchema, updateSchema } from '../columns/schemas.ts';
 import { expiredVersion, timeUnderRule } from '../expiry/brought-back.ts';
 import type { Files } from '../files/files.ts';
-import type { Links } from '../links/links.ts';
+import { isWhole, type Links } from '../links/links.ts';
 import { beforeRelinking } from '../moves/identity.ts';
 import { type MovePorts, movePortsOf } from '../moves/ports.ts';
 import { withCounts } from '../moves/reads.ts';
@@ -99,8 +99,10 @@ export async function revertJournal(ports: UndoPorts, job: Reverted, options: Un
   const giveWay = createYielder();
   let progress = { ...NO_PROGRESS, total: changes.size, kept: 0 };
 
-  const isUsed = async ({ bucket, key }: KeyName): Promise<boolean> =>
-    (await ports.links.links({ bucket, key })).backlinks.some((source) => !reverted.has(keyId(source)));
+  const mayBeUsed = async ({ bucket, key }: KeyName): Promise<boolean> => {
+    const found = await ports.links.links({ bucket, key }, { mode: 'proof' });
+    return !isWhole(found) || found.backlinks.some((source) => !reverted.has(keyId(source)));
+  };
   const revert = async (entry: WriteEntry, areFilesDue: boolean): Promise<Result | 'postponed'> => {
     let held: KeyName = entry;
     for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt += 1) {
@@ -156,7 +158,7 @@ export async function revertJournal(ports: UndoPorts, job: Reverted, options: Un
     if (held === 'other' || keeps.has(keyId(entry))) return 'kept';
     if (change.before.length === 0 && values.some(isFile)) {
       if (!areFilesDue) return 'postponed';
-      if (await isUsed(name)) return 'kept';
+      if (await mayBeUsed(name)) return 'kept';
     }
     const to = await writeBack(undo, entry, target, isHalfDone);
     if (to !== undefined && change.before.length > 0) rewritten.add(keyId(to));

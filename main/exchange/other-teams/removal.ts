@@ -22,6 +22,7 @@ import { matchesStoredContent } from '../imports/same-content.ts';
 import { streamed } from '../imports/sources/entry.ts';
 import type { KeyFailure } from '../../base/runtime/job-progress.ts';
 import { undeleteVersions } from '../../data/bulk/key-steps.ts';
+import { isWhole } from '../../data/links/links.ts';
 import { Ids } from '../../data/ids/ids.ts';
 import { locate, resolveRecordOrigin } from '../../data/moves/identity.ts';
 import { contextOf, covering, hashOfParts, isLive } from '../../base/formats/versions.ts';
@@ -93,7 +94,7 @@ export async function removeCopied(init: RemovalInit, keys: readonly CopiedKey[]
     const copy = init.targetOf(name);
     if (!(await isHeld(source, counted, await withCounts(target.engine, copy, await there.read(copy)))))
       return init.hasFailed(name) ? 'uncopied' : { key: name.key, error: changed() };
-    if (role !== 'note' && (await isNeeded(init, { ...name, role }))) return 'shared';
+    if (role !== 'note' && (await isNeeded(init, name))) return 'shared';
     // The id lets links find the record again if it returns under another key.
     const id = linked.has(keyId(name)) ? await sourceIds.findOrIssueId(name) : null;
     if (id !== null) await targetIds.adopt(id, copy, isWrittenByImport);
@@ -237,14 +238,11 @@ async function isHeld({ files }: CopyTeam, source: ReadOutcome, target: ReadOutc
   return false;
 }
 
-/**
- * Whether a file must stay for a key that links to it. An attachment also stays if the index may lack such a key. A file
- * that the user named stays only for a selected key.
- */
-async function isNeeded({ source, isSelected, isNamed }: RemovalInit, { role, ...name }: CopiedKey): Promise<boolean> {
-  const { backlinks, complete, partial = false } = await source.links.links(name);
+/** Whether a file must stay for a key that may link to it. A file that the user named stays only for a selected key. */
+async function isNeeded({ source, isSelected, isNamed }: RemovalInit, name: KeyName): Promise<boolean> {
+  const { backlinks, ...answer } = await source.links.links(name, { mode: 'proof' });
   if (isNamed(name)) return backlinks.some(isSelected);
-  return backlinks.length > 0 || (role === 'attachment' && (!complete || partial));
+  return backlinks.length > 0 || !isWhole(answer);
 }
 
 /** Release 0.3.0 listed the keys without their values, in a file of its own. */

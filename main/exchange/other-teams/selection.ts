@@ -41,6 +41,7 @@ export class CopySelection {
   readonly #signal: AbortSignal;
   readonly #ids = new Map<string, string[]>();
   #hasRecords = false;
+  #mayLackAttachments = false;
 
   constructor(team: SourceTeam, selected: Selected, signal: AbortSignal) {
     this.#team = team;
@@ -50,7 +51,7 @@ export class CopySelection {
   }
 
   get isMaybeStale(): boolean {
-    return this.#source.gaps.maybeStale === true;
+    return this.#source.gaps.maybeStale === true || this.#mayLackAttachments;
   }
 
   /** @throws ApiError `NOT_FOUND` if nothing is selected. */
@@ -129,6 +130,7 @@ export class CopySelection {
     // The key may have been deleted after it was read.
     const found = await this.#team.links?.links(name).catch(unless('NOT_FOUND'));
     for (const { to } of found?.links ?? []) if (to !== null) this.#linked.set(keyId(to), to);
+    this.#mayLackAttachments ||= found?.partial === true && found.links.some(({ to }) => to === null);
   }
 
   #skip(key: string, error: ApiError): undefined {

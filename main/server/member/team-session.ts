@@ -164,7 +164,12 @@ async function startRecords(scope: Scope, parts: WithEngines) {
   const merging = new AutoMerge(scope, { engine, moves, isPaused: () => isReader(engine), self });
   await followLateDeletions(scope, { engine, store, moves, self });
   const rows = new RowCache(scope, { engine, store, ownership: membership.ownership });
-  const links = new Links({ engine, search, readTitles: (bucket) => readRowTitles({ engine, rows }, bucket) });
+  const links = new Links({
+    engine,
+    search,
+    indexQueries,
+    readTitles: (bucket) => readRowTitles({ engine, rows }, bucket),
+  });
   completeLateEdits(scope, { engine, ports: moves, links, search, moves: folderMoves });
   followLateLinks(scope, { engine, store, self, ports: moves, links, linkWrites });
   separateRivalFiles(scope, { engine, store, self, ports: moves, links });
