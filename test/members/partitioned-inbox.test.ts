@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { COMMENTS_BUCKET } from '../../main/base/formats/internal-buckets.ts';
 import type { ColumnSpec } from '../../main/contract/index.ts';
+import { readMarkKey } from '../../main/data/comments/read-marks.ts';
 import { addDays, dayAt } from '../../main/shared/days.ts';
 import { TIMEOUT } from '../patience.ts';
 import { type Device, formTeam } from './virtual-team.ts';
@@ -100,4 +101,33 @@ test('the Inbox covers the rows of other devices, or is partial', TIMEOUT, async
     assert.equal((await ada.call('inbox', {})).partial, true);
     assert.deepEqual(await ada.call('markRead', { ids: ['a'.repeat(32)] }), { marked: 1 });
   });
+
+  await t.test('it asks for read marks before it notifies, and deletes none', async () => {
+    const comments = [];
+    for (let at = 0; at < 16; at += 1)
+      comments.push(await ben.call('addComment', { bucket, key: shelf, text: `@Ada ${at}`, mentions: ['Ada'] }));
+    await ada.call('markRead', { ids: comments.map(({ id }) => id) });
+    await team.pass(15_000);
+    assert.equal((await ada.call('takeComments', {})).count, 0);
+    for (const { record, id } of comments) await ben.call('deleteComment', { record, id });
+    await team.pass(70_000);
+    for (const { id } of comments) {
+      const { siblings } = await ada.call('get', { bucket: COMMENTS_BUCKET, key: readMarkKey({ person: 'ada', id }) });
+      assert.ok(siblings.some(({ deleted }) => !deleted));
+    }
+  });
+});
+
+test('a team with only folders gets whole lists while most devices are off', TIMEOUT, async (t) => {
+  const { team, ada, ben } = await formTeam(t, ['ada', 'ben', 'cy', 'dee'], { partitions: 8 });
+  await ada.call('beginBucket', { bucket });
+  await team.pass(5_000);
+  await team.separate([ada, ben]);
+  await ada.call('setColumns', { bucket, columns: COLUMNS });
+  await ada.call('changeSchema', { bucket, changes: [{ view: 'week', set: VIEW }] });
+  await ada.call('put', { bucket, key: 'Shelf', value: '{}', encoding: 'utf8', contentType: 'application/json' });
+  await ada.call('addComment', { bucket, key: 'Shelf', text: 'Oak' });
+  await team.separate([ada]);
+  assert.deepEqual((await ada.call('due', {})).partial, []);
+  assert.equal((await ada.call('inbox', { notices: true, clashes: true })).partial, undefined);
 });

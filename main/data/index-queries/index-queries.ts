@@ -20,7 +20,7 @@ const TIMES: Readonly<Record<Mode, Readonly<Record<'catchUpMs' | 'requestMs' | '
   display: { catchUpMs: 3_000, requestMs: 5_000, totalMs: 10_000 },
   proof: { catchUpMs: 10_000, requestMs: 15_000, totalMs: 30_000 },
 };
-const UNKNOWN_BUCKETS = '*';
+export const UNKNOWN_BUCKETS = '*';
 
 export class IndexQueries {
   readonly #init: IndexQueriesInit;

@@ -11,7 +11,7 @@ import type { Engine } from '../../base/engine/engine.ts';
 import type { Grant } from '../../base/engine/grant.ts';
 import { localDay } from '../../base/formats/timestamp.ts';
 import type { ReachableSchemas } from '../columns/schemas.ts';
-import type { IndexQueries } from '../index-queries/index-queries.ts';
+import { type IndexQueries, UNKNOWN_BUCKETS } from '../index-queries/index-queries.ts';
 import type { People } from '../people/people.ts';
 import type { DatedRow, DateQuery } from '../search/protocol.ts';
 import type { LinkIndex } from '../search/search.ts';
@@ -124,10 +124,13 @@ export class Reminders {
     const declared = await this.#readColumns();
     const columns = declared.columns.filter(({ bucket }) => mayRead(bucket));
     const today = localDay(this.#scope.clock.wallMs());
-    const { found, complete, partial: uncovered } = await this.#find(columns, today, days, phone);
+    const { found, complete: isIndexed, partial: uncovered } = await this.#find(columns, today, days, phone);
     // A missing schema may declare a reminder in any bucket that this device has yet to fetch.
     const unknown = declared.isPartial ? await this.#init.indexQueries.notHeldWhole() : [];
-    const partial = [...new Set([...uncovered, ...unknown])].filter((bucket) => mayRead(bucket));
+    const partial = [...new Set([...uncovered, ...unknown])].filter(
+      (bucket) => bucket !== UNKNOWN_BUCKETS && mayRead(bucket),
+    );
+    const complete = isIndexed && !unknown.includes(UNKNOWN_BUCKETS);
     this.#isChanged ||= !complete;
     this.#remote.noteAnswer(partial.length > 0);
     return { today, found, hasReminders: columns.length > 0, complete, partial };
