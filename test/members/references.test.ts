@@ -183,7 +183,7 @@ test('a move to another team keeps links that the index does not have yet', TIME
   const index = ada.member.backend.activeSession.search.linkIndex();
   const rebuild = [
     t.mock.method(index, 'catchUp', async () => false),
-    t.mock.method(index, 'linkedFiles', async () => []),
+    t.mock.method(index, 'traceLookups', async () => ({ result: [], titles: [], mentions: [] })),
   ];
   await send(ada, home, 'Saw');
   for (const { mock } of rebuild) mock.restore();

@@ -23,7 +23,7 @@ async function write(device: Device, place: string, value = 'content'): Promise<
 }
 
 test('links in a team with more members than copies', TIMEOUT, async (t) => {
-  const { team, ada, ben } = await formTeam(t, ['ada', 'ben', 'cy', 'di', 'ed'], { partitions: 8 });
+  const { team, ada, ben, cy, di } = await formTeam(t, ['ada', 'ben', 'cy', 'di', 'ed'], { partitions: 8 });
   const separate = async (...groups: Device[][]): Promise<void> => {
     await team.separate(...groups);
     const online = (groups[0] ?? team.devices).length;
@@ -53,6 +53,46 @@ test('links in a team with more members than copies', TIMEOUT, async (t) => {
     await write(ada, `wiki/${n}.md`, `[[/Desk/Hub]] ![](/Desk/a/${n}.png) ![](/Scans/${n}.png) [[T0]] [[T1]]`);
   }
 
+  await t.test('each member finds all backlinks, short names, aliases and linking rows', async () => {
+    const columns = [{ field: 'hub', label: 'Hub', kind: 'link', folder: 'Desk' }] as const;
+    const [hub] = (await ada.call('recordIds', { bucket: 'Desk', keys: ['Hub.md'] })).ids;
+    for (const n of EIGHT) await write(ada, `rows/${n}`, JSON.stringify({ hub }));
+    await ada.call('setColumns', { bucket: 'rows', columns });
+    await write(ada, 'wiki/T1.md');
+    const [rows, notes] = [EIGHT.map((n) => nameOf(`rows/${n}`)), EIGHT.map((n) => nameOf(`wiki/${n}.md`))];
+    const targets = EIGHT.map((n) => ({ kind: 'name', target: `Alias ${n}` }) as const);
+    for (const device of team.devices) {
+      await team.until(async () => assert.equal((await device.call('resolveIds', { ids: [hub!] })).pending, undefined));
+      const expected = { 'Desk/Hub.md': [...rows, ...notes], 'wiki/deep/T0.md': notes, 'wiki/deep/T1.md': [] };
+      for (const [place, backlinks] of Object.entries(expected))
+        assert.deepEqual(await device.call('links', nameOf(place)), { links: [], backlinks, tags: [], complete: true });
+      assert.deepEqual(await device.call('resolveLinks', { note: nameOf('wiki/0.md'), targets }), {
+        resolved: EIGHT.map((n) => ({ ...nameOf(`wiki/deep/T${n}.md`), fragment: '' })),
+        complete: true,
+      });
+      const items = [{ bucket: 'Desk', key: '', folder: true }];
+      assert.deepEqual(await device.call('linkingRows', { items }), { rows, complete: true });
+    }
+  });
+
+  await t.test('with one member offline, a move rewrites all links and takes its own images', async () => {
+    await separate([ada, ben, cy, di]);
+    await write(ada, 'wiki/old/files/own.png');
+    await write(ada, 'wiki/old/Note.md', '![[own.png]]');
+    const reports = [
+      await move(ada, 'wiki/deep/T0.md', 'wiki/deep/U0.md'),
+      await move(ada, 'wiki/old/Note.md', 'wiki/new/Note.md'),
+    ];
+    assert.deepEqual(
+      reports.map(({ job: _, ...report }) => report),
+      [
+        { moved: 1, relinked: 8, failures: [] },
+        { moved: 2, relinked: 0, failures: [] },
+      ],
+    );
+    assert.match((await textOf(ada, 'wiki/7.md'))!, /\[\[U0\]\] \[\[T1\]\]$/);
+  });
+
   await t.test('a move leaves the images that notes on other members show', async () => {
     const items = EIGHT.map((n) => ({ from: nameOf(`Desk/a/${n}.md`), to: nameOf(`Desk/b/${n}.md`) }));
     const { id } = await ada.call('startMove', { items });
@@ -65,7 +105,7 @@ test('links in a team with more members than copies', TIMEOUT, async (t) => {
     const dir = join(team.dir, 'import');
     mkdirSync(dir);
     writeFileSync(join(dir, 'added.png'), 'image');
-    ada.member.backend.activeSession.imports.create({ bucket: 'Desk', paths: [dir] }).run();
+    ada.member.backend.activeSession.imports.create({ bucket: 'Desk', paths: [dir], fallback: true }).run();
     const { id } = (await ada.call('jobs', { all: true })).jobs.find(({ kind }) => kind === 'import')!;
     await ada.call('awaitJob', { id });
     await separate([ada]);
@@ -82,10 +122,21 @@ test('links in a team with more members than copies', TIMEOUT, async (t) => {
     assert.equal((await ada.call('awaitJob', { id })).kept, 1);
 
     await separate([ada, ben]);
-    await ada.call('setExpiry', { bucket: 'Scans', afterS: 5 });
-    await team.pass(6_000);
+    await ada.call('setExpiry', { bucket: 'Scans', afterS: 600 });
+    await team.skip(610_000);
     const run = await ada.call('runExpiry', { bucket: 'Scans', trustWriteTimes: true });
     assert.partialDeepStrictEqual(run, { deleted: 0, complete: false, filesKept: true });
     assert.equal((await keysIn(ada, 'Scans')).length, 9);
+  });
+
+  await t.test('once the owners are back, only the file without a link expires', async () => {
+    await team.heal();
+    await team.until(async () =>
+      assert.equal((await ada.call('runExpiry', { bucket: 'Scans', trustWriteTimes: true })).complete, true),
+    );
+    assert.deepEqual(
+      await keysIn(ada, 'Scans'),
+      EIGHT.map((n) => `${n}.png`),
+    );
   });
 });

@@ -11,7 +11,7 @@ import type { KeyEngine } from '../../base/engine/steps.ts';
 
 /** The declared columns, by bucket. */
 export type Tables = ReadonlyMap<string, readonly ColumnSpec[]>;
-type IdIndex = Pick<LinkIndex, 'cellsWithIds' | 'idsInCells' | 'unlistedIds'>;
+export type IdIndex = Pick<LinkIndex, 'cellsWithIds' | 'idsInCells' | 'unlistedIds'>;
 
 /** Omits the rows that are among `items`. `isPartial` means that the record of some id is arriving, or on offline devices. */
 export async function findLinkingRows(

@@ -1,6 +1,6 @@
 /**
- * Answers questions about links, tags and titles from the search index. The index covers only the keys on this device,
- * so in a bucket that is spread over the team, keys that a link names by their full path are read from their owners.
+ * Answers questions about links from the team's search indexes. In a partitioned bucket, keys that a link names by their
+ * full path are also read, which works with owners whose index cannot answer.
  */
 import type { ReadOutcome } from '../../../p2p/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
@@ -22,13 +22,13 @@ import type { Grant } from '../../base/engine/grant.ts';
 import { unlessRefused, unlessUnreachable } from '../../base/engine/outcomes.ts';
 import { toBucket, toKey } from '../../base/formats/names.ts';
 import type { Known } from '../search/protocol.ts';
-import type { LinkIndex, Search } from '../search/search.ts';
+import type { LinkIndex } from '../search/search.ts';
 import type { Value } from '../search/texts.ts';
 import { isFile } from '../../shared/content-type.ts';
 import { toTableRow } from '../../shared/table/rows.ts';
 import { type RowTitles, titleOfRow } from '../../shared/meaning/rows.ts';
 import { eachLimit, mapLimit } from '../../shared/each-limit.ts';
-import { distinctNames, sortedNames, type KnownKey } from '../../shared/links/graph.ts';
+import { blankKey, distinctNames, sortedNames, type KnownKey } from '../../shared/links/graph.ts';
 import { type LinkMoves, type Move, redirectsOf, type RelinkSource } from '../../shared/links/plan.ts';
 import type { Rewrite } from '../../shared/links/rewrites.ts';
 import { attemptsOf, exactNamesOf, LinkableRows, rowsMeant, type TitledRow } from '../../shared/links/resolve.ts';
@@ -42,17 +42,16 @@ import type { FolderTitles } from '../../shared/folder-titles.ts';
 import { isJsonType } from '../../base/formats/charset.ts';
 import { bodyColumn, titleColumn } from '../../shared/columns/roles.ts';
 import { listSchemas, readSchema } from '../columns/schemas.ts';
-import type { IndexQueries } from '../index-queries/index-queries.ts';
 import type { Mode } from '../index-queries/question.ts';
 import { EditedLinks } from './edited-links.ts';
 import { findLinkingRows, isLink, PendingLinks, tablesLinkingTo, type Tables } from './linking-rows.ts';
+import { LinkOwners, type LinkOwnersInit } from './link-owners.ts';
+import { RingGraph } from './ring-graph.ts';
 import { jsonOf } from '../../base/formats/values.ts';
 
-export interface LinksInit {
-  readonly readTitles: (bucket: string) => Promise<{ readonly titles: RowTitles }>;
+export interface LinksInit extends LinkOwnersInit {
+  readonly readTitles: (bucket: string) => Promise<{ readonly titles: RowTitles; readonly isComplete: boolean }>;
   readonly engine: Engine;
-  readonly search: Pick<Search, 'linkIndex'>;
-  readonly indexQueries: Pick<IndexQueries, 'register' | 'notHeldWhole'>;
 }
 
 export interface RelinkPlan {
@@ -91,14 +90,14 @@ export class Links {
   readonly #engine: Engine;
   readonly #search: LinksInit['search'];
   readonly #readTitles: LinksInit['readTitles'];
-  readonly #queries: LinksInit['indexQueries'];
+  readonly #owners: LinkOwners;
   readonly #pending: PendingLinks;
   readonly #edited = new EditedLinks();
   /** The last result of `#scanBucket` for each bucket, by version and key. */
   readonly #scanned = new Map<string, ReadonlyMap<string, KnownKey>>();
 
   constructor({ engine, search, readTitles, indexQueries }: LinksInit) {
-    this.#queries = indexQueries;
+    this.#owners = new LinkOwners({ search, indexQueries });
     this.#readTitles = readTitles;
     this.#engine = engine;
     this.#search = search;
@@ -123,18 +122,18 @@ export class Links {
     const complete = await index.catchUp(mode === 'proof' ? MOVE_WAIT_MS : WAIT_MS, isAmong([name, ...edited]));
     const read = [entry, ...(await this.#unindexed(namesIn(entry, folders).filter(isVisible), complete))];
     const known = { keys: withOthers(read, edited), folders, bodies, buckets: grant?.buckets };
+    const graph = await this.#openGraph(mode, grant, name.bucket);
     const [{ resolved }, texts, { rows, partial }] = await Promise.all([
-      this.#resolve(name, scanned.links, known),
-      this.#backlinks(name, values, tables, known),
-      this.#linkingRows([name], tables),
+      this.#resolve(graph, { note: name, targets: scanned.links }, known),
+      this.#backlinks(graph, name, rowTitlesOf(name, values, tables), known),
+      this.#linkingRows(graph, [name], tables),
     ]);
     const links = scanned.links.map(({ target, embed }, at) => {
       const to = resolved[at] ?? null;
       return { target, embed, to: to && { bucket: to.bucket, key: to.key } };
     });
     const backlinks = sortedNames([...texts, ...rows].filter(isVisible));
-    const isPartial =
-      partial === true || !holdsAll(this.#engine, name.bucket) || (await this.#lacksSources(mode, grant));
+    const isPartial = partial === true || graph.isPartial;
     return { links, backlinks, tags: scanned.tags, complete, ...(isPartial && { partial: true }) };
   }
 
@@ -147,7 +146,7 @@ export class Links {
     const isItem = isAmong(items);
     const mayLag = (name: KeyName): boolean => !hasFolder && (isItem(name) || !hasLinkColumn(tables, name));
     const complete = await this.#search.linkIndex().catchUp(WAIT_MS, mayLag);
-    return { ...(await this.#linkingRows(items, tables)), complete };
+    return { ...(await this.#linkingRows(await this.#openGraph('display'), items, tables)), complete };
   }
 
   /** Scans the siblings of a key in this bucket. */
@@ -158,9 +157,10 @@ export class Links {
   }
 
   async resolve(
-    { note, targets, deleted }: Params<'resolveLinks'>,
+    params: Params<'resolveLinks'>,
     { byTitle = true, mode = 'display' }: { readonly byTitle?: boolean; readonly mode?: Mode } = {},
   ): Promise<Result<'resolveLinks'>> {
+    const { note, targets, deleted } = params;
     const index = this.#search.linkIndex();
     const folders = await listTitles(this.#engine);
     const attempt = async (waitMs: number): Promise<Result<'resolveLinks'>> => {
@@ -168,14 +168,16 @@ export class Links {
       const edited = await this.#edited.scan(index, index.edited());
       const complete = await index.catchUp(waitMs, isAmong(edited));
       const keys = withOthers(await this.#unindexed(namesIn({ ...note, links: targets }, folders), complete), edited);
-      if (!byTitle) return { resolved: await index.resolve(note, targets, { keys, folders }, deleted), complete };
-      return { ...(await this.#resolve(note, targets, { keys, folders }, deleted)), complete };
+      const graph = await this.#openGraph(mode);
+      const answer = byTitle
+        ? await this.#resolve(graph, params, { keys, folders })
+        : { resolved: await graph.query('resolve', { keys, folders }, (all) => [note, targets, all, deleted]) };
+      const isDoubtful = (link: WrittenTarget, at: number): boolean =>
+        !isExternal(link) && !isPathTo(answer.resolved[at], link, note, folders);
+      return { ...answer, complete, ...(graph.isPartial && targets.some(isDoubtful) && { partial: true }) };
     };
     const first = await attempt(0);
-    const answer = first.complete || !first.resolved.includes(null) ? first : await attempt(WAIT_MS);
-    const isDoubtful = (link: WrittenTarget, at: number): boolean =>
-      !isExternal(link) && !isPathTo(answer.resolved[at], link, note, folders);
-    return { ...answer, ...(targets.some(isDoubtful) && (await this.#lacksSources(mode)) && { partial: true }) };
+    return first.complete || !first.resolved.includes(null) ? first : attempt(WAIT_MS);
   }
 
   /** Returns the keys that may be deleted, and that the links in this version would lead to if they were not. */
@@ -190,13 +192,14 @@ export class Links {
     const unindexed = namesIn({ ...note, links }, folders).filter(
       ({ bucket }) => !complete || !holdsAll(this.#engine, bucket),
     );
-    return distinctNames([...(await index.deletedTargets(note, links, folders)), ...unindexed]);
+    const graph = await this.#openGraph('display');
+    const deleted = await graph.query('deletedTargets', { keys: [], folders }, (all) => [note, links, all]);
+    return distinctNames([...deleted, ...unindexed]);
   }
 
   /** Call this after the keys have moved, and before any link is rewritten. */
   async planRelink(moves: readonly Move[]): Promise<RelinkPlan> {
-    const index = this.#search.linkIndex();
-    const complete = await index.catchUp(MOVE_WAIT_MS);
+    const complete = await this.#search.linkIndex().catchUp(MOVE_WAIT_MS);
     const known = await this.#withTargets(
       moves.map(({ to }) => to),
       complete,
@@ -204,12 +207,20 @@ export class Links {
     const movedTo = new Map(moves.map(({ from, to }) => [keyId(from), to]));
     // A move within a table changes no title cell.
     const crossing = moves.filter(({ from, to }) => from.bucket !== to.bucket);
-    const rows = await this.#titledRows(crossing.flatMap(({ from, to }) => [from.bucket, to.bucket]));
-    const sources = (await index.planRelink(moves, { ...known, rows })).map((source) => {
+    const proof = await this.#openGraph('proof');
+    const rows = await this.#titledRows(
+      proof,
+      crossing.flatMap(({ from, to }) => [from.bucket, to.bucket]),
+    );
+    const planIn = (graph: RingGraph) => graph.query('planRelink', { ...known, rows }, (all) => [moves, all]);
+    const proven = await planIn(proof);
+    // The keys have moved already. One owner of each partition suffices to rewrite the short names that are known.
+    const planned = proof.isPartial ? await planIn(await this.#openGraph('display')) : proven;
+    const sources = planned.map((source) => {
       const body = known.bodies?.get((movedTo.get(keyId(source)) ?? source).bucket);
       return body === undefined ? source : { ...source, rewrites: source.rewrites.map((one) => ({ ...one, body })) };
     });
-    return { sources, complete: complete && !(await this.#lacksSources('proof')) };
+    return { sources, complete: complete && !proof.isPartial };
   }
 
   /**
@@ -235,14 +246,20 @@ export class Links {
       target: to + link.target.trim().slice(from.length),
     }));
     // The target may be deleted, or on other devices.
-    const meant = { ...moves.target.to, links: [], aliases: [], isFile: false };
+    const meant = blankKey(moves.target.to);
     const read = await this.#unindexed(namesIn({ ...note, links: [link, ...targets] }, folders), true);
-    const resolved = await this.#search
-      .linkIndex()
-      .resolve(note, [link, ...targets], { keys: [...read, meant], folders });
+    const graph = await this.#openGraph('proof');
+    const resolved = await graph.query('resolve', { keys: [...read, meant], folders }, (all) => [
+      note,
+      [link, ...targets],
+      all,
+    ]);
     const [holds, ...fits] = resolved.map((to) => to !== null && isSameKey(to, moves.target.to));
-    const rewrite = holds === true ? undefined : options[fits.indexOf(true)];
-    const isDead = resolved[0] === null;
+    const best = targets.findIndex(
+      (one, at) => fits[at] === true && (!graph.isPartial || isPathTo(meant, one, note, folders)),
+    );
+    const rewrite = holds === true ? undefined : options[best];
+    const isDead = resolved[0] === null && !graph.isPartial;
     if (rewrite === undefined) return { rewrites: [], isDead };
     // `[[C# notes]]` must not be read as a heading of a renamed note `C`.
     const others = (await this.scan(note.bucket, await this.#readValues(note))).links
@@ -254,17 +271,18 @@ export class Links {
 
   /** Returns those of `names` that a text may link to: all of them if some texts could not be checked. */
   async linkedAmong(names: readonly KeyName[]): Promise<readonly KeyName[]> {
-    const index = this.#search.linkIndex();
-    if (!(await index.catchUp(WAIT_MS)) || (await this.#lacksSources('proof'))) return names;
-    return index.linkedFiles(names, [], await this.#withTargets([], true));
+    if (!(await this.#search.linkIndex().catchUp(WAIT_MS))) return names;
+    const graph = await this.#openGraph('proof');
+    const linked = await graph.query('linkedFiles', await this.#withTargets([], true), (all) => [names, [], all]);
+    return graph.isPartial ? names : linked;
   }
 
   /** Finds the files in or below each note's folder that no key outside `notes` links to. */
   async findExclusiveAttachments(notes: readonly KeyName[]): Promise<Attachments> {
-    const index = this.#search.linkIndex();
-    const complete = await index.catchUp(MOVE_WAIT_MS);
-    const files = await index.attachments(notes, await this.#withTargets(notes, complete));
-    return { files, isProven: complete && !(await this.#lacksSources('proof')) };
+    const complete = await this.#search.linkIndex().catchUp(MOVE_WAIT_MS);
+    const graph = await this.#openGraph('proof');
+    const files = await graph.query('attachments', await this.#withTargets(notes, complete), (all) => [notes, all]);
+    return { files, isProven: complete && !graph.isPartial };
   }
 
   /**
@@ -277,41 +295,49 @@ export class Links {
     files: readonly string[],
     without: readonly string[],
   ): Promise<ReadonlySet<string> | undefined> {
-    const index = this.#search.linkIndex();
-    if (!(await index.catchUp(WAIT_MS))) return undefined;
+    if (!(await this.#search.linkIndex().catchUp(WAIT_MS))) return undefined;
+    const graph = await this.#openGraph('proof');
     const known = { folders: await listTitles(this.#engine), bodies: bodiesOf(await this.#tables()) };
     const nameOf = (key: string): KeyName => ({ bucket, key });
     const find = (keys: readonly KnownKey[]) =>
-      index.linkedFiles(files.map(nameOf), without.map(nameOf), { ...known, keys });
+      graph.query('linkedFiles', { ...known, keys }, (all) => [files.map(nameOf), without.map(nameOf), all]);
     const indexed = await find([]);
-    // The index lacks the keys of other owners, and the edits that this device has missed while it was off.
-    const linked = indexed.length === files.length ? indexed : await find(await this.#scanBucket(bucket));
-    if (
-      linked.length < files.length &&
-      (await this.#queries.notHeldWhole({ mode: 'proof' })).some((one) => one !== bucket)
-    )
-      return undefined;
-    return new Set(linked.map(({ key }) => key));
+    // In a bucket that every device stores, the index lacks the edits that this device has missed while it was off.
+    const needsScan = indexed.length < files.length && !graph.isPartial;
+    const linked = needsScan ? await find(await this.#scanBucket(bucket)) : indexed;
+    return linked.length < files.length && graph.isPartial ? undefined : new Set(linked.map(({ key }) => key));
   }
 
-  /** A key of any bucket can link to any other. */
-  async #lacksSources(mode: Mode, grant?: Grant): Promise<boolean> {
-    return (await this.#queries.notHeldWhole({ mode, scope: grant?.buckets })).length > 0;
+  /** @param usedBucket A bucket that has keys, although this member may not have heard of it yet. */
+  async #openGraph(mode: Mode, grant?: Grant, usedBucket?: string): Promise<RingGraph> {
+    const listed = await this.#owners.partitionedBuckets(mode, grant?.buckets);
+    const partitioned =
+      usedBucket === undefined || holdsAll(this.#engine, usedBucket) ? listed : [...listed, usedBucket];
+    const exists = async (name: KeyName): Promise<boolean | undefined> => {
+      const command = { kind: 'get', ...name, r: 'one', isThorough: true } as const;
+      const read = await unlessRefused(expectWithRetry(this.#engine, command, 'read'));
+      return read && valuesIn(read).length > 0;
+    };
+    return new RingGraph({ index: this.#search.linkIndex(), owners: this.#owners, mode, partitioned, exists });
   }
 
   /** Reads the titles of a table only for links that name no key. */
   async #resolve(
-    note: KeyName,
-    targets: readonly WrittenTarget[],
+    graph: RingGraph,
+    { note, targets, deleted }: Params<'resolveLinks'>,
     known: Known,
-    deleted?: boolean,
   ): Promise<Omit<Result<'resolveLinks'>, 'complete'>> {
     const { folders, buckets } = known;
-    const byKey = await this.#search.linkIndex().resolve(note, targets, known, deleted);
+    const byKey = await graph.query('resolve', known, (all) => [note, targets, all, deleted]);
     const wanted = targets
       .filter(({ kind }, at) => kind === 'name' && byKey[at] === null)
       .flatMap((link) => attemptsOf(link, note, folders).map(({ bucket }) => bucket));
-    const rows = new LinkableRows(await this.#titledRows(wanted.filter((bucket) => buckets?.includes(bucket) ?? true)));
+    const rows = new LinkableRows(
+      await this.#titledRows(
+        graph,
+        wanted.filter((bucket) => buckets?.includes(bucket) ?? true),
+      ),
+    );
     const ambiguous: number[] = [];
     const resolved = targets.map((link, at) => {
       const [row] = byKey[at] ? [] : rowsMeant(link, note, { rows, folders });
@@ -322,32 +348,28 @@ export class Links {
   }
 
   /** Scans a row's table for namesakes only if a text may link to the row by its title alone. */
-  async #backlinks(name: KeyName, values: readonly Value[], tables: Tables, known: Known): Promise<readonly KeyName[]> {
-    const index = this.#search.linkIndex();
-    const columns = tables.get(name.bucket) ?? [];
-    const byKey = await index.backlinks(name, known);
-    if (titleColumn(columns) === undefined) return byKey;
-    for (const { bytes, contentType } of values) {
-      const row = toTableRow({
-        key: name.key,
-        text: jsonOf({ value: bytes, contentType }) ?? '{}',
-        context: '',
-        siblings: 1,
-      });
-      const rows = [{ ...name, title: titleOfRow(name.key, columns, row?.values ?? {}) }];
-      if ((await index.backlinks(name, { ...known, rows })).length > byKey.length)
-        return index.backlinks(name, { ...known, rows: await this.#titledRows([name.bucket]) });
-    }
+  async #backlinks(
+    graph: RingGraph,
+    name: KeyName,
+    titles: readonly string[],
+    known: Known,
+  ): Promise<readonly KeyName[]> {
+    const find = (rows: readonly TitledRow[]) => graph.query('backlinks', { ...known, rows }, (all) => [name, all]);
+    const byKey = await find([]);
+    for (const title of titles)
+      if ((await find([{ ...name, title }])).length > byKey.length)
+        return find(await this.#titledRows(graph, [name.bucket]));
     return byKey;
   }
 
   /** The rows of those buckets that have a title column. */
-  async #titledRows(buckets: readonly string[]): Promise<readonly TitledRow[]> {
+  async #titledRows(graph: RingGraph, buckets: readonly string[]): Promise<readonly TitledRow[]> {
     if (buckets.length === 0) return [];
     const tables = await this.#tables();
     const titled = [...new Set(buckets)].filter((bucket) => titleColumn(tables.get(bucket) ?? []) !== undefined);
     const rows = await mapLimit(titled, 1, async (bucket) => {
       const read = await unlessUnreachable(this.#readTitles(bucket));
+      if (read?.isComplete !== true && !holdsAll(this.#engine, bucket)) graph.markUncovered(bucket);
       return read?.titles.entries().map(([key, title]) => ({ bucket, key, title })) ?? [];
     });
     return rows.flat();
@@ -377,16 +399,18 @@ export class Links {
     return new Map(schemas.map(({ bucket, schema }) => [bucket, schema.columns]));
   }
 
-  async #linkingRows(items: readonly DeletionItem[], tables: Tables): Promise<Omit<Result<'linkingRows'>, 'complete'>> {
-    const index = this.#search.linkIndex();
+  async #linkingRows(
+    graph: RingGraph,
+    items: readonly DeletionItem[],
+    tables: Tables,
+  ): Promise<Omit<Result<'linkingRows'>, 'complete'>> {
+    const index = graph.idIndex([...tables].flatMap(([bucket, columns]) => (columns.some(isLink) ? bucket : [])));
     const buckets = new Set(items.map(({ bucket }) => bucket));
     const sources = tablesLinkingTo(tables, buckets);
     // This check comes first, so that an id which arrives meanwhile is not missed by both.
-    const mayLack =
-      !sources.every((bucket) => holdsAll(this.#engine, bucket)) ||
-      (sources.length > 0 && (await this.#pending.mayLeadTo(index, tables, items)));
+    const mayLack = sources.length > 0 && (await this.#pending.mayLeadTo(index, tables, items));
     const { rows, isPartial } = await findLinkingRows(this.#engine, index, tables, items);
-    return { rows, ...((isPartial || mayLack) && { partial: true }) };
+    return { rows, ...((isPartial || mayLack || graph.isPartial) && { partial: true }) };
   }
 
   /** Reads the keys that the index may lack, and likewise the keys that they link to. */
@@ -421,6 +445,16 @@ export class Links {
     const command = { kind: 'get', bucket, key, r: 'one', isHere: holdsAll(this.#engine, bucket) } as const;
     return valuesIn(await expectWithRetry(engine, command, 'read'));
   }
+}
+
+/** The title of each sibling, if the key's table has a title column. */
+function rowTitlesOf({ bucket, key }: KeyName, values: readonly Value[], tables: Tables): readonly string[] {
+  const columns = tables.get(bucket) ?? [];
+  if (titleColumn(columns) === undefined) return [];
+  return values.map(({ bytes, contentType }) => {
+    const row = toTableRow({ key, text: jsonOf({ value: bytes, contentType }) ?? '{}', context: '', siblings: 1 });
+    return titleOfRow(key, columns, row?.values ?? {});
+  });
 }
 
 function valuesIn({ siblings }: ReadOutcome): readonly Value[] {

@@ -11,8 +11,10 @@ import { isJsonType } from '../../base/formats/charset.ts';
 import { parseJson } from '../../base/formats/parse.ts';
 import { parseRecordId } from '../../shared/record-id.ts';
 import { idOfEntry, isListKey, listKeyOf, parseEntry, parseIdList } from '../ids/registry-format.ts';
+import type { Share } from '../index-queries/question.ts';
 import type { Bound, Sql } from './link-tables.ts';
-import type { Document, IdCell } from './protocol.ts';
+import type { CellQuery, Document, IdCell, TargetCell } from './protocol.ts';
+import { IN_SLOT_RANGE, type SlotPage, toSlotPage } from './slot-page.ts';
 import type { Decoded } from './texts.ts';
 
 export const ID_TABLE = `
@@ -78,6 +80,19 @@ export class IdTable {
         target,
       ),
     );
+  }
+
+  cellPage({ buckets, from, ids }: CellQuery, share: Share): SlotPage<TargetCell> {
+    const targets = ids === 'unlisted' ? 'unlisted_ids' : '(SELECT value FROM json_each(?3))';
+    const condition = ids === 'all' ? '' : `target IN ${targets} AND`;
+    const found = this.#sql.allIn<TargetCell & { readonly slot: number }>(
+      share,
+      `SELECT slot, bucket, key, field, target FROM id_cells CROSS JOIN keys USING (id) WHERE ${condition} ${IN_SLOT_RANGE}`,
+      JSON.stringify(buckets),
+      from,
+      ...(typeof ids === 'string' ? [] : [JSON.stringify(ids)]),
+    );
+    return toSlotPage(found, ({ slot: _, ...cell }) => cell);
   }
 
   targets(): readonly string[] {

@@ -269,6 +269,7 @@ export function openIndex(file: string, connect = (): Database => new sqlite.Dat
 
   return {
     ...links.calls(),
+    idCells: (query, share) => ids.cellPage(query, share),
     cellsWithIds: (targets) => ids.cellsWith(targets),
     idsInCells: () => ids.targets(),
     unlistedIds: () => ids.unlistedTargets(),

@@ -16,6 +16,7 @@ import { isFile } from '../../shared/content-type.ts';
 import {
   attachmentsOf,
   backlinksOf,
+  blankKey,
   distinctNames,
   linkedFiles,
   memoized,
@@ -28,7 +29,8 @@ import { planRelinkAfter } from '../../shared/links/plan.ts';
 import { foldLinkPath, LinkableRows, resolveWrittenTarget, type Title, titleKey } from '../../shared/links/resolve.ts';
 import { linksWithBody, mayHaveLinks, scanFields, tagKey, type ScannedFields } from '../../shared/links/scan.ts';
 import type { Share } from '../index-queries/question.ts';
-import type { Document, Known, LinkIndexCalls } from './protocol.ts';
+import type { Document, EntryQuery, GraphCall, Known, LinkEntry, LinkIndexCalls, Lookups } from './protocol.ts';
+import { IN_SLOT_RANGE, type SlotPage, toSlotPage } from './slot-page.ts';
 import { decodeValueText, type Decoded, type Value } from './texts.ts';
 
 export const LINK_TABLES = `
@@ -41,6 +43,12 @@ export const LINK_TABLES = `
   CREATE INDEX by_alias ON aliases(title);
   CREATE TABLE tags(id INTEGER, tag TEXT, written TEXT NOT NULL, PRIMARY KEY(id, tag)) WITHOUT ROWID;
   CREATE INDEX by_tag ON tags(tag);`;
+
+const HAS_TITLE = 'title IN (SELECT value FROM json_each(?3))';
+const IDS_BY: Readonly<Record<EntryQuery['by'], string>> = {
+  title: `SELECT id FROM keys WHERE ${HAS_TITLE} UNION SELECT id FROM aliases WHERE ${HAS_TITLE}`,
+  mention: `SELECT DISTINCT id FROM mentions INDEXED BY by_mention WHERE ${HAS_TITLE}`,
+};
 
 const NO_LINKS: ScannedFields = { fields: [], aliases: [], tags: [] };
 
@@ -93,14 +101,29 @@ export class LinkTables {
     for (const table of ['scans', 'mentions', 'aliases', 'tags']) run(`DELETE FROM ${table} WHERE id = ?`, id);
   }
 
-  calls(): Omit<LinkIndexCalls, 'cellsWithIds' | 'idsInCells' | 'unlistedIds'> {
-    const graphWith = ({ keys, folders, bodies, buckets, rows }: Known, withDeleted = false): Graph =>
-      withKnown({ ...this.#graph(withDeleted, bodies, buckets), folders, rows: rows && new LinkableRows(rows) }, keys);
+  calls(): Omit<LinkIndexCalls, 'idCells' | 'cellsWithIds' | 'idsInCells' | 'unlistedIds'> {
     return {
       scan: (values, body) => {
         const { fields, ...rest } = scanValues(values.map(decodeValueText));
         return { links: linksWithBody(fields, body), ...rest, isFile: holdsFile(values) };
       },
+      ...this.#graphCalls(),
+      traceLookups: (call, args) => {
+        const lookups: Lookups = { titles: [], mentions: [] };
+        const result: unknown = Reflect.apply(this.#graphCalls(lookups)[call], undefined, args);
+        return { result, ...lookups };
+      },
+      linkEntries: (query, share) => this.#entryPage(query, share),
+    };
+  }
+
+  #graphCalls(lookups?: Lookups): Pick<LinkIndexCalls, GraphCall> {
+    const graphWith = (known: Known, withDeleted = false): Graph => {
+      const { keys, deleted = [], folders, rows } = known;
+      const indexed = { ...this.#graph(known, withDeleted, lookups), folders, rows: rows && new LinkableRows(rows) };
+      return withKnown(indexed, withDeleted ? [...deleted.map(blankKey), ...keys] : keys);
+    };
+    return {
       resolve: (note, targets, known, withDeleted = false) => {
         const graph = graphWith(known, withDeleted);
         return targets.map((target) => {
@@ -108,22 +131,48 @@ export class LinkTables {
           return found === undefined ? null : { bucket: found.bucket, key: found.key, fragment: found.fragment };
         });
       },
-      deletedTargets: (note, targets, folders) => {
-        const live = this.#graph();
-        const all = graphWith({ keys: [], folders }, true);
+      deletedTargets: (note, targets, known) => {
+        const [live, all] = [graphWith(known), graphWith(known, true)];
         const names = distinctNames(targets.flatMap((target) => resolveWrittenTarget(target, note, all) ?? []));
         return names.filter((name) => live.entryOf(name) === undefined);
       },
       backlinks: (name, known) => backlinksOf(graphWith(known), name),
-      planRelink: (moves, known) => planRelinkAfter(graphWith(known), moves),
+      planRelink: (moves, known) => planRelinkAfter({ ...graphWith(known), pathsOnly: known.uncovered }, moves),
       attachments: (notes, known) => attachmentsOf(graphWith(known), notes),
       linkedFiles: (files, without, known) => linkedFiles(graphWith(known), files, without),
     };
   }
 
+  #entryPage({ buckets, from, by, titles }: EntryQuery, share: Share): SlotPage<LinkEntry> {
+    const found = this.#sql.allIn<TitleRow & KeyName & { readonly slot: number }>(
+      share,
+      `SELECT id, slot, bucket, key, is_file AS isFile, written_at IS NULL AS isDeleted FROM (${IDS_BY[by]}) CROSS JOIN keys USING (id) WHERE ${IN_SLOT_RANGE}`,
+      JSON.stringify(buckets),
+      from,
+      JSON.stringify(titles),
+    );
+    return toSlotPage(found, ({ id, bucket, key, isFile: file, isDeleted }) => ({
+      bucket,
+      key,
+      ...this.#scanOf(id),
+      isFile: file === 1,
+      isDeleted: isDeleted === 1,
+    }));
+  }
+
+  #scanOf(id: number): Pick<ScannedFields, 'fields' | 'aliases'> {
+    const [scanned] = this.#sql.all<{ readonly json: string }>('SELECT json FROM scans WHERE id = ?', id);
+    const { fields = [], aliases = [] } = JSON.parse(scanned?.json ?? '{}') as Partial<ScannedFields>;
+    return { fields, aliases };
+  }
+
   /** The graph caches its look-ups, so it must not outlive a call. */
-  #graph(withDeleted = false, bodies?: Known['bodies'], buckets?: Known['buckets']): Graph {
+  #graph({ bodies, buckets, partitioned = new Set() }: Known, withDeleted: boolean, lookups?: Lookups): Graph {
     const { all } = this.#sql;
+    const deferToOwners = (bucket: string, title: string): boolean => {
+      if (partitioned.has(bucket)) lookups?.titles.push({ bucket, key: title });
+      return partitioned.has(bucket);
+    };
     const rowsOf = memoized((bucket, title) => {
       const rows = all<TitleRow>(
         'SELECT id, key, is_file AS isFile, written_at IS NULL AS isDeleted FROM keys INDEXED BY by_title WHERE title = ? AND bucket = ?',
@@ -133,15 +182,15 @@ export class LinkTables {
       return new Map(rows.filter(({ isDeleted }) => withDeleted || isDeleted === 0).map((row) => [row.key, row]));
     });
     const entryOf = memoized((bucket, key): KnownKey | undefined => {
+      if (deferToOwners(bucket, titleKey(key))) return undefined;
       const row = rowsOf(bucket, titleKey(key)).get(key);
       if (row === undefined) return undefined;
-      const [scanned] = all<{ readonly json: string }>('SELECT json FROM scans WHERE id = ?', row.id);
-      const { fields = [], aliases = [] } = JSON.parse(scanned?.json ?? '{}') as Partial<ScannedFields>;
+      const { fields, aliases } = this.#scanOf(row.id);
       return { bucket, key, links: linksWithBody(fields, bodies?.get(bucket)), aliases, isFile: row.isFile === 1 };
     });
     return {
       titled: memoized((bucket, title) =>
-        buckets?.includes(bucket) === false
+        buckets?.includes(bucket) === false || deferToOwners(bucket, title)
           ? []
           : [
               ...Array.from(rowsOf(bucket, title).keys(), (key) => ({ key, path: foldLinkPath(key), isAlias: false })),
@@ -153,11 +202,13 @@ export class LinkTables {
             ],
       ),
       entryOf: ({ bucket, key }) => entryOf(bucket, key),
-      mentioning: (bucket, title) =>
-        all<KeyName>(
+      mentioning(bucket, title) {
+        if (partitioned.size > 0) lookups?.mentions.push({ bucket, key: title });
+        return all<KeyName>(
           'SELECT bucket, key FROM mentions CROSS JOIN keys USING (id) WHERE mentions.title = ?',
           hashOf(bucket, title),
-        ),
+        ).filter((source) => !partitioned.has(source.bucket));
+      },
     };
   }
 }
@@ -180,7 +231,7 @@ function scanValues(values: readonly Decoded[]): ScannedFields {
   }
 }
 
-/** FNV-1a. A collision only adds a candidate that the caller rejects. */
+/** FNV-1a. A collision only adds a candidate that the caller rejects. Members exchange these hashes. */
 export function hashOf(bucket: string, title: string): number {
   const text = `${bucket}\0${title}`;
   let hash = 0x811c9dc5;

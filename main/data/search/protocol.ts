@@ -2,9 +2,10 @@
 import type { CommentName, KeyName, ResolvedLink, TagCount, WrittenTarget } from '../../contract/index.ts';
 import type { KnownKey } from '../../shared/links/graph.ts';
 import type { Move, RelinkSource } from '../../shared/links/plan.ts';
-import type { Scanned } from '../../shared/links/scan.ts';
+import type { Scanned, ScannedFields } from '../../shared/links/scan.ts';
 import type { LooseQuery } from '../../shared/search/loose.ts';
 import type { Share } from '../index-queries/question.ts';
+import type { SlotPage, SlotRange } from './slot-page.ts';
 import type { Found, Value } from './texts.ts';
 import type { QueryWord } from '../../shared/search/words.ts';
 import type { TitledRow } from '../../shared/links/resolve.ts';
@@ -150,6 +151,40 @@ export interface Known {
   readonly bodies?: ReadonlyMap<string, string>;
   /** Links lead only into these buckets. Default: into all. */
   readonly buckets?: readonly string[] | undefined;
+  /** The index's own entries of these buckets do not count. `keys` and `deleted` hold those of the owners. */
+  readonly partitioned?: ReadonlySet<string>;
+  readonly deleted?: readonly KeyName[];
+  /** The buckets in which `keys` may lack some. */
+  readonly uncovered?: ReadonlySet<string>;
+}
+
+export type GraphCall = 'resolve' | 'deletedTargets' | 'backlinks' | 'planRelink' | 'attachments' | 'linkedFiles';
+
+/** What a call has looked up in `Known.partitioned`. Each name is a bucket and a `titleKey`. */
+export interface Lookups {
+  readonly titles: KeyName[];
+  readonly mentions: KeyName[];
+}
+
+export interface EntryQuery extends SlotRange {
+  /** Selects the keys that have one of the titles, also as an alias, or the keys whose links mention one. */
+  readonly by: 'title' | 'mention';
+  /** Results of `hashOf`. */
+  readonly titles: readonly number[];
+}
+
+export interface LinkEntry extends KeyName, Pick<ScannedFields, 'fields' | 'aliases'> {
+  readonly isFile: boolean;
+  readonly isDeleted: boolean;
+}
+
+export interface CellQuery extends SlotRange {
+  readonly ids: readonly string[] | 'all' | 'unlisted';
+}
+
+export interface TargetCell extends IdCell {
+  /** The id in the cell. */
+  readonly target: string;
 }
 
 /** A field of a record that holds a permanent id. */
@@ -178,12 +213,12 @@ export interface LinkIndexCalls {
     withDeleted?: boolean,
   ) => readonly (ResolvedLink | null)[];
   /** Returns the deleted keys that the targets would lead to if they still existed. */
-  readonly deletedTargets: (
-    note: KeyName,
-    targets: readonly WrittenTarget[],
-    folders: FolderTitles,
-  ) => readonly KeyName[];
+  readonly deletedTargets: (note: KeyName, targets: readonly WrittenTarget[], known: Known) => readonly KeyName[];
   readonly backlinks: (name: KeyName, known: Known) => readonly KeyName[];
+  /** Makes a call, and reports what the owners of partitioned buckets must supply for it. */
+  readonly traceLookups: (call: GraphCall, args: readonly unknown[]) => Lookups & { readonly result: unknown };
+  readonly linkEntries: (query: EntryQuery, share: Share) => SlotPage<LinkEntry>;
+  readonly idCells: (query: CellQuery, share: Share) => SlotPage<TargetCell>;
   readonly cellsWithIds: (ids: readonly string[]) => readonly IdCell[];
   readonly idsInCells: () => readonly string[];
   /** The ids in cells for which `Ids.isListed` is false, according to the indexed keys of the registry. */

@@ -17,6 +17,10 @@ export interface Graph extends Catalogue {
   mentioning(bucket: string, title: string): readonly KeyName[];
 }
 
+export function blankKey({ bucket, key }: KeyName): KnownKey {
+  return { bucket, key, links: [], aliases: [], isFile: false };
+}
+
 /** The folders, as written, and the titles that a key's links are looked up by. */
 export function mentionsOf(source: KeyName & Pick<KnownKey, 'links'>): readonly KeyName[] {
   return distinctNames(
@@ -34,6 +38,7 @@ export function changedCatalogue(base: Catalogue, removed: readonly KeyName[], a
   return {
     folders: base.folders,
     rows: base.rows,
+    pathsOnly: base.pathsOnly,
     titled: memoized((bucket, title) => [
       ...base.titled(bucket, title).filter(({ key }) => !hidden.has(keyId({ bucket, key }))),
       ...others.titled(bucket, title),
@@ -64,6 +69,10 @@ export function withKnown(base: Graph, known: readonly KnownKey[]): Graph {
 
 /** Returns the keys with a link that could lead to one of these keys, by its name or an alias. */
 export function mentioningAny(graph: Graph, keys: readonly KnownKey[]): readonly KeyName[] {
+  return distinctNames(titlesOf(graph, keys).flatMap(({ bucket, key }) => graph.mentioning(bucket, key)));
+}
+
+function titlesOf(graph: Graph, keys: readonly KnownKey[]): readonly KeyName[] {
   const titles = keys.flatMap(({ bucket, key, aliases }) =>
     namesOfBucket(graph.folders ?? [], bucket).flatMap((folder) =>
       [key, ...aliases, ...(graph.rows?.titlesOf({ bucket, key }) ?? [])].map((name) => ({
@@ -72,7 +81,19 @@ export function mentioningAny(graph: Graph, keys: readonly KnownKey[]): readonly
       })),
     ),
   );
-  return distinctNames(distinctNames(titles).flatMap(({ bucket, key }) => graph.mentioning(bucket, key)));
+  return distinctNames(titles);
+}
+
+/** Resolves only the links that could lead to one of these keys, because other members may have to answer a look-up. */
+function linksMentioning(graph: Graph, keys: readonly KnownKey[]): readonly { source: KnownKey; to: KeyName }[] {
+  const titles = new Set(titlesOf(graph, keys).map(keyId));
+  const sources = mentioningAny(graph, keys).flatMap((name) => graph.entryOf(name) ?? []);
+  return sources.flatMap((source) =>
+    source.links
+      .filter((link) => mentionsOf({ ...source, links: [link] }).some((title) => titles.has(keyId(title))))
+      .flatMap((link) => resolveWrittenTarget(link, source, graph) ?? [])
+      .map((to) => ({ source, to })),
+  );
 }
 
 /** Returns the other keys that link to a key, sorted by bucket and key. */
@@ -80,9 +101,9 @@ export function backlinksOf(graph: Graph, name: KeyName): readonly KeyName[] {
   const entry = graph.entryOf(name);
   const id = keyId(name);
   return sortedNames(
-    mentioningAny(graph, entry === undefined ? [] : [entry]).filter(
-      (source) => keyId(source) !== id && destinationsOf(graph, source).some((to) => keyId(to) === id),
-    ),
+    linksMentioning(graph, entry === undefined ? [] : [entry])
+      .filter(({ source, to }) => keyId(source) !== id && keyId(to) === id)
+      .map(({ source }) => source),
   );
 }
 
@@ -98,8 +119,8 @@ export function attachmentsOf(graph: Graph, notes: readonly KeyName[]): readonly
       .filter(({ isFile }) => isFile),
   );
   const inside = new Set(notes.map(keyId));
-  const outside = mentioningAny(graph, own.flat()).filter((source) => !inside.has(keyId(source)));
-  const taken = new Set(outside.flatMap((source) => destinationsOf(graph, source)).map(keyId));
+  const outside = linksMentioning(graph, own.flat()).filter(({ source }) => !inside.has(keyId(source)));
+  const taken = new Set(outside.map(({ to }) => keyId(to)));
   return own.map((files) => {
     const free = distinctNames(files.filter((file) => !taken.has(keyId(file))));
     for (const file of free) taken.add(keyId(file));
@@ -111,10 +132,8 @@ export function attachmentsOf(graph: Graph, notes: readonly KeyName[]): readonly
 export function linkedFiles(graph: Graph, files: readonly KeyName[], without: readonly KeyName[]): readonly KeyName[] {
   const ignored = new Set(without.map(keyId));
   const entries = files.flatMap((name) => graph.entryOf(name) ?? []);
-  const sources = mentioningAny(graph, entries).filter(
-    (source) => !ignored.has(keyId(source)) && graph.entryOf(source)?.isFile === false,
-  );
-  const linked = new Set(sources.flatMap((source) => destinationsOf(graph, source)).map(keyId));
+  const links = linksMentioning(graph, entries).filter(({ source }) => !ignored.has(keyId(source)) && !source.isFile);
+  const linked = new Set(links.map(({ to }) => keyId(to)));
   return files.filter((file) => linked.has(keyId(file)));
 }
 

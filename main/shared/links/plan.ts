@@ -1,7 +1,7 @@
 /** Plans the changes that keep every link leading to the same note or file after keys have moved. */
 import type { KeyName, WrittenTarget } from '../../contract/index.ts';
 import { isSameKey, keyId } from '../same-key.ts';
-import { changedCatalogue, distinctNames, mentioningAny, withKnown, type Graph, type KnownKey } from './graph.ts';
+import { blankKey, changedCatalogue, distinctNames, mentioningAny, withKnown, type Graph } from './graph.ts';
 import { type Catalogue, catalogueOf, LinkableRows, resolveWrittenTarget, type Resolved, splitsOf } from './resolve.ts';
 import type { Rewrite } from './rewrites.ts';
 import { addressTo, encodedPart, fromHere, titleOf } from './targets.ts';
@@ -34,13 +34,12 @@ const UNWRITABLE = /[[\]|\n]|\\$/;
 
 /** @param index The state before the move. */
 export function planRelink(index: Graph, moves: readonly Move[]): readonly RelinkSource[] {
-  const blank = ({ bucket, key }: KeyName): KnownKey => ({ bucket, key, links: [], aliases: [], isFile: false });
   const before = withKnown(
     index,
-    moves.flatMap(({ from }) => (index.entryOf(from) === undefined ? [blank(from)] : [])),
+    moves.flatMap(({ from }) => (index.entryOf(from) === undefined ? [blankKey(from)] : [])),
   );
-  const leaving = moves.map(({ from }) => before.entryOf(from) ?? blank(from));
-  const arriving = moves.map(({ from, to }) => ({ ...(before.entryOf(from) ?? blank(from)), ...to }));
+  const leaving = moves.map(({ from }) => before.entryOf(from) ?? blankKey(from));
+  const arriving = moves.map(({ from, to }) => ({ ...(before.entryOf(from) ?? blankKey(from)), ...to }));
   const names = new Map(moves.map(({ from, to }) => [keyId(from), to]));
   const change: Change = {
     before,

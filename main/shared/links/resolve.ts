@@ -27,6 +27,8 @@ export interface Catalogue {
   readonly rows?: LinkableRows | undefined;
   /** Without it, an absolute link finds a folder only by its bucket name. */
   readonly folders?: FolderTitles | undefined;
+  /** In these buckets, only paths resolve: the catalogue may lack the key that a short name or an alias means. */
+  readonly pathsOnly?: ReadonlySet<string> | undefined;
   /** Returns at least the bucket's keys and aliases whose `titleKey` is `title`. */
   titled(bucket: string, title: string): readonly Title[];
 }
@@ -63,6 +65,7 @@ export function resolveWrittenTarget(link: WrittenTarget, note: KeyName, catalog
     if (written === '') return { bucket, key: path, fragment, step, written, isUnique: true };
     const keys = matching(attempt, catalogue);
     const isPath = step === 'exact' || step === 'folder';
+    if (!isPath && catalogue.pathsOnly?.has(bucket) === true) continue;
     const isUnique = isPath || keys.length === 1;
     const key = isPath ? closestSpelling(keys, path) : nearest(keys, bucket === note.bucket ? folderOf(note.key) : '');
     if (key !== undefined && (isUnique || link.kind === 'name'))

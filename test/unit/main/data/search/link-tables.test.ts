@@ -43,7 +43,7 @@ test('links, aliases and tags follow changes and deletions, and survive a restar
   assert.deepEqual(state(), { backlinks: [], tags: [] });
   const link = { kind: 'name', target: 'Two' } as const;
   assert.deepEqual(index.resolve(nameOf('one'), [link], { keys: [], folders: [] }), [null]);
-  assert.deepEqual(index.deletedTargets(nameOf('one'), [link], []).map(shown), ['two']);
+  assert.deepEqual(index.deletedTargets(nameOf('one'), [link], { keys: [], folders: [] }).map(shown), ['two']);
   index.close();
 });
 
