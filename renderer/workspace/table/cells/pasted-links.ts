@@ -6,6 +6,7 @@ import { RowTitles, titleOfRow } from '../../../../main/shared/meaning/rows.ts';
 import { validateName } from '../../../client/key-name.ts';
 import { chunks } from '../../../content/columns/row-values.ts';
 import type { CellKind } from '../cell-edit.ts';
+import { t } from '../messages.ts';
 
 type Client = Pick<Api, 'recordIds' | 'rows' | 'schema'>;
 
@@ -75,12 +76,13 @@ export async function loadTitles(
   return { titles: new RowTitles(rows), isComplete };
 }
 
-/** Returns a function that gives the key of the only row that a text can mean. */
+/** Returns a function that gives the key of the only row that a text can mean. @throws If rows may be missing. */
 export async function loadKeyFinder(
   client: Pick<Api, 'rows' | 'schema'>,
   bucket: string,
 ): Promise<(title: string) => string | undefined> {
-  const { titles } = await loadTitles(client, bucket);
+  const { titles, isComplete } = await loadTitles(client, bucket);
+  if (!isComplete) throw new Error(t('partial'));
   return (title) => {
     const [key, rival] = titles.find(title);
     return rival === undefined ? key : undefined;
