@@ -37,12 +37,8 @@ export async function* streamWatchEvents(
         if (response.headers[PARTIAL_HEADER] === 'true') warn();
         // The new stream is open by now, so a caller that reads the keys again misses nothing.
         if (since === undefined) yield { type };
-        for await (const event of readWatchEvents(response)) {
+        for await (const event of readWatchEvents(response, warn)) {
           signal.throwIfAborted();
-          if (event === PARTIAL_COMMENT) {
-            warn();
-            continue;
-          }
           query.since = 'cursor' in event ? event.cursor : query.since;
           yield event;
         }
@@ -63,14 +59,15 @@ export async function* streamWatchEvents(
 /** Ends when the stream ends or breaks. Contexts are left out, because they cover values that the caller has not seen. */
 async function* readWatchEvents(
   response: IncomingMessage,
-): AsyncGenerator<WatchEvent | FeedEvent | typeof PARTIAL_COMMENT, void, undefined> {
+  onPartial: () => void,
+): AsyncGenerator<WatchEvent | FeedEvent, void, undefined> {
   let rest = '';
   try {
     for await (const chunk of response.setEncoding('utf8')) {
       const blocks = (rest + String(chunk)).split('\n\n');
       rest = blocks.pop() ?? '';
       for (const block of blocks) {
-        if (block === PARTIAL_COMMENT) yield block;
+        if (block === PARTIAL_COMMENT) onPartial();
         const [, type, data] = EVENT.exec(block) ?? [];
         if (data === undefined) continue;
         const { key, cursor } = JSON.parse(data) as Partial<FeedEvent>;

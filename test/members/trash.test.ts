@@ -268,7 +268,7 @@ test('the Trash is marked while only an offline device has a bucket’s keys', T
   await ada.call('setBucket', { bucket, n: 1 });
   await team.until(async () => assert.equal((await ben.call('getBucket', { bucket })).n, 1));
   const { primaries } = await ada.call('placement', PLAN);
-  const [owner, other] = primaries[0] === ada.id ? [ada, ben] : [ben, ada];
+  const [owner, other] = primaries[0] === (await ada.call('status', {})).memberId ? [ada, ben] : [ben, ada];
   await save(owner, 'Plan', 'text');
   await remove(owner, 'Plan');
   await team.run(other.member.backend.activeSession.level.require('trash'));
