@@ -81,4 +81,6 @@ export interface FolderFiles {
   readonly totalBytes: number;
   /** The quota; `null` if there is none. */
   readonly bytesMax: number | null;
+  /** Partitions with no reachable owner. The sizes lack their keys. */
+  readonly partial?: readonly number[];
 }

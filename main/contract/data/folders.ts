@@ -34,4 +34,6 @@ export interface FoundFolder {
   readonly bucket: string;
   /** The title is also the name of a bucket that has keys, deleted keys, settings or a title. */
   readonly isBucketName: boolean;
+  /** Partitions with no reachable owner, if they may hold all keys of another bucket with this title. */
+  readonly partial?: readonly number[];
 }

@@ -14,7 +14,7 @@ export interface LabelCalls {
   /** Returns the rows that `title` can mean, or else those among up to 64 `keys`. */
   rowTitles: (params: { readonly bucket: string; readonly title?: string; readonly keys?: readonly string[] }) => {
     readonly rows: readonly { readonly key: string; readonly title: string }[];
-    /** False if rows that could not be read may have the title too. */
+    /** False if rows that could not be read may have the title too, or are among `keys`. */
     readonly complete: boolean;
   };
 }

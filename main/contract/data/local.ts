@@ -11,7 +11,12 @@ export interface LocalCalls {
     readonly after?: string;
     readonly limit?: number;
     readonly only?: readonly string[];
-  }) => { readonly files: readonly LocalFile[]; readonly next?: string };
+  }) => {
+    readonly files: readonly LocalFile[];
+    readonly next?: string;
+    /** Partitions with no reachable owner. Their keys may be missing. */
+    readonly partial?: readonly number[];
+  };
   /** Starts or stops keeping one key, or all keys with a prefix. Without either, it applies to the whole bucket. */
   keepLocal: (params: {
     readonly bucket: string;

@@ -7,7 +7,7 @@ import { unitedChoices, withLateNames } from './choice-registers.ts';
 import { applyChanges, EMPTY_SCHEMA } from '../../shared/columns/changes.ts';
 import { hasCode } from '../../shared/reads.ts';
 import { keyId } from '../../shared/same-key.ts';
-import { fieldsAt, hasNoLiveKeys, storedFields } from './contents.ts';
+import { fieldsAt, fieldsMaybeStored, isKnownEmpty, storedFields } from './contents.ts';
 import { changeSchema, listSchemas, readSchema, updateSchema } from './schemas.ts';
 import type { KeyEngine } from '../../base/engine/steps.ts';
 
@@ -49,7 +49,7 @@ export async function findEmptyTargets(engine: KeyEngine, items: readonly MoveIt
   for (const bucket of new Set(
     items.filter((item) => isWhole(item) || becomesBucket(engine, item)).map(({ to }) => to.bucket),
   ))
-    if (await hasNoLiveKeys(engine, bucket)) empty.push(bucket);
+    if (await isKnownEmpty(engine, bucket)) empty.push(bucket);
   return empty;
 }
 
@@ -82,7 +82,7 @@ export async function planCarry(engine: KeyEngine, { items, keys, emptyTargets }
     carried.push({
       from,
       to,
-      isEmptied: isWhole(item) && (await hasNoLiveKeys(engine, from)),
+      isEmptied: isWhole(item) && (await isKnownEmpty(engine, from)),
       schema: { ...source, columns: source.columns.filter(({ field }) => !foreign.has(field)) },
       ...(emptyTargets.includes(to) && { covered: await storedFields(engine, to, coveringFields(target)) }),
     });
@@ -128,7 +128,7 @@ export async function adaptUndo(
   for (const { bucket, changes, undeclared = [] } of steps) {
     const exempt = [...undeclared, ...declared(bucket), ...coveringFields(await readSchema(engine, bucket))];
     const removed = removedBy(changes).filter((field) => !exempt.includes(field));
-    adapted.push({ bucket, changes: without(changes, await storedFields(engine, bucket, removed)), undeclared });
+    adapted.push({ bucket, changes: without(changes, await fieldsMaybeStored(engine, bucket, removed)), undeclared });
   }
   for (const { bucket, changes } of await planMissingColumns(engine, keys))
     adapted.push({ bucket, changes: without(changes, new Set(declared(bucket))) });

@@ -75,15 +75,18 @@ export class FolderQuota {
   async #sumBucketSizes(
     { bucket, key: but }: KeyName,
     forFiles: boolean,
-  ): Promise<Pick<FolderFiles, 'bytes' | 'totalBytes'>> {
+  ): Promise<Pick<FolderFiles, 'bytes' | 'totalBytes' | 'partial'>> {
     const sizes = { bytes: 0, totalBytes: 0 };
-    for await (const { entries } of listPages(this.#engine, { bucket, prefix: '', forFiles }))
+    const unanswered = new Set<number>();
+    for await (const { entries, partial } of listPages(this.#engine, { bucket, prefix: '', forFiles })) {
+      for (const partition of partial) unanswered.add(partition);
       for (const { contentType, size } of entries.filter(({ key }) => key !== but)) {
         const file = fileFactsOf(contentType);
         sizes.bytes += file?.size ?? 0;
         sizes.totalBytes += file?.size ?? size;
       }
-    return sizes;
+    }
+    return { ...sizes, ...(unanswered.size > 0 && { partial: [...unanswered].sort((a, b) => a - b) }) };
   }
 }
 

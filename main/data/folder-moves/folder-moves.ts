@@ -10,7 +10,7 @@ import { FOLDER_MOVES_BUCKET } from '../../base/formats/internal-buckets.ts';
 import { folderOf } from '../../shared/links/resolve.ts';
 import { isSameKey } from '../../shared/same-key.ts';
 import type { TeamLevel } from '../../team/level.ts';
-import { hasNoLiveKeys } from '../columns/contents.ts';
+import { hasNoLiveKeys, isKnownEmpty } from '../columns/contents.ts';
 import { covering, hashOfParts, isLive } from '../../base/formats/versions.ts';
 import { numberedMark } from '../moves/record/marks.ts';
 import { isFollowedIn } from '../moves/ports.ts';
@@ -82,7 +82,7 @@ export class FolderMoves {
         from,
         to,
         seen,
-        isRename: await hasNoLiveKeys(engine, to.bucket, to.key),
+        isRename: await isKnownEmpty(engine, to.bucket, to.key),
         forwards,
         settings: this.#settingsHash(from.bucket),
         ...(undoes !== undefined && { undoes }),

@@ -27,7 +27,7 @@ import { isSameKey, keyId } from '../../shared/same-key.ts';
 import { SerialQueue } from '../../shared/serial-queue.ts';
 import type { TeamLevel } from '../../team/level.ts';
 import { applySchemaSteps, planCarry, unlessSchemaRefused } from '../columns/carry.ts';
-import { hasNoLiveKeys } from '../columns/contents.ts';
+import { isKnownEmpty } from '../columns/contents.ts';
 import { forwardColumns, readTakenColumns, reclaimColumns } from '../columns/late-columns.ts';
 import { updateIdsAt } from '../ids/ids.ts';
 import { ownFolderMarks } from '../moves/record/folder-marks.ts';
@@ -292,7 +292,7 @@ export class Forwarder {
 
   async #forwardColumns(place: KeyName): Promise<void> {
     const { engine, moves } = this.#init;
-    const isVacated = await hasNoLiveKeys(engine, place.bucket);
+    const isVacated = await isKnownEmpty(engine, place.bucket);
     const marks = {
       ...decodeFolderMoveMarks(contextOf(await this.#ports.keys.read({ bucket: COLUMNS_BUCKET, key: place.bucket }))),
     };

@@ -9,6 +9,7 @@ import type { KeyEngine } from '../../base/engine/steps.ts';
 import { listPages } from '../../base/engine/every-key.ts';
 import { expect } from '../../base/engine/outcomes.ts';
 import type { EverywhereOffer } from '../../contract/index.ts';
+import { isNewBucket } from '../columns/contents.ts';
 
 /** The write quorum is two, because a majority of fifty laptops is seldom awake. */
 const EVERYWHERE = { n: 'all', w: 2 } as const;
@@ -18,12 +19,6 @@ export const FOLDER_SETTINGS = { ...EVERYWHERE, merging: 'auto' } as const;
 export const ASKED_BUCKET = 'Ringleaf: every device';
 /** Time limit for adding up the size of the folders. */
 const COUNT_MS = 3_000;
-
-/** Whether the bucket has neither keys nor settings. */
-export async function isNewBucket(engine: KeyEngine, bucket: string): Promise<boolean> {
-  const { buckets, configured } = expect(await engine.execute({ kind: 'buckets' }), 'buckets');
-  return !buckets.includes(bucket) && !configured.some((one) => one.bucket === bucket);
-}
 
 /**
  * Gives a new bucket the settings of a window's folder. A bucket that already has keys or settings is left unchanged.
@@ -81,11 +76,13 @@ async function estimateBucketBytes(
 ): Promise<Pick<EverywhereOffer, 'bytes' | 'isWhole'>> {
   const untilMs = engine.clock.nowMs() + COUNT_MS;
   let bytes = 0;
+  let isWhole = true;
   for (const bucket of buckets) {
-    for await (const { entries } of listPages(engine, { bucket, prefix: '' })) {
+    for await (const { entries, partial } of listPages(engine, { bucket, prefix: '' })) {
+      isWhole &&= partial.length === 0;
       bytes += entries.reduce((sum, { size }) => sum + size, 0);
       if (engine.clock.nowMs() > untilMs) return { bytes, isWhole: false };
     }
   }
-  return { bytes, isWhole: true };
+  return { bytes, isWhole };
 }

@@ -23,18 +23,22 @@ export async function findFolder(
   { level, folderMoves }: FindPorts,
   title: string,
 ): Promise<FoundFolder> {
-  const [folders, { buckets, configured }] = await Promise.all([
+  const [folders, { buckets, configured, partial }] = await Promise.all([
     listTitles(engine),
     execute(engine, { kind: 'buckets' }, 'buckets'),
   ]);
   const made = madeFolders(engine);
   const existing: string[] = [];
-  for (const bucket of bucketsCalled(folders, title).filter((one) => titleOfBucket(folders, one) === title))
+  const titled = bucketsCalled(folders, title).filter((one) => titleOfBucket(folders, one) === title);
+  for (const bucket of titled)
     if (made.includes(bucket) || (buckets.includes(bucket) && (await mayHaveKeys(engine, bucket))))
       existing.push(bucket);
   const isBucketName = buckets.includes(title) || [...configured, ...folders].some(({ bucket }) => bucket === title);
+  const mayBeUnseen = (bucket: string): boolean =>
+    !made.includes(bucket) && !buckets.includes(bucket) && !engine.holdsAll(bucket);
+  const gaps = partial.length > 0 && titled.some(mayBeUnseen) ? { partial } : {};
   if (existing.length > 0 || !level.isWithinReach('titles'))
-    return { existing, bucket: existing[0] ?? title, isBucketName };
+    return { existing, bucket: existing[0] ?? title, isBucketName, ...gaps };
 
   const used = new Set([
     ...buckets,
@@ -48,7 +52,7 @@ export async function findFolder(
   let bucket = title;
   for (let generation = 2; used.has(bucket) || (await hasLeftoverColumns(engine, bucket)); generation += 1)
     bucket = withGeneration(title, generation);
-  return { existing, bucket, isBucketName };
+  return { existing, bucket, isBucketName, ...gaps };
 }
 
 async function mayHaveKeys(engine: Engine, bucket: string): Promise<boolean> {

@@ -117,7 +117,7 @@ export const PATCH_CALLS = defineCalls<PatchHost>()({
       const rows = (await readRows(engine, bucket, keys)).flatMap((row) => toTableRow(row) ?? []);
       return {
         rows: rows.map(({ key, values }) => ({ key, title: titleOfRow(key, columns, values) })),
-        complete: true,
+        complete: rows.every(({ text }) => text !== undefined),
       };
     },
   },

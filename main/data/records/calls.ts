@@ -44,7 +44,8 @@ import { conditionalParams, conditions, isConditional, putKey } from './conditio
 import { conflictsWithin } from './scoped-conflicts.ts';
 import { readCopies, readPlacement } from './copies.ts';
 import { contextRequired, deleteKey } from './delete-key.ts';
-import { answerEverywhere, beginBucket, everywhereOffer, isNewBucket } from '../folders/everywhere.ts';
+import { answerEverywhere, beginBucket, everywhereOffer } from '../folders/everywhere.ts';
+import { isNewBucket } from '../columns/contents.ts';
 import { keepFolder, madeFolders, removedFolders } from '../folders/made-folders.ts';
 import { readRows, recordPage } from './record-rows.ts';
 import type { RowsHost } from './row-cache.ts';

@@ -19,7 +19,7 @@ import { eachLimit } from '../../shared/each-limit.ts';
 import type { Move } from '../../shared/links/plan.ts';
 import { isSameKey, keyId } from '../../shared/same-key.ts';
 import { withField } from '../../shared/fields/record.ts';
-import { storedFields } from '../columns/contents.ts';
+import { fieldsMaybeStored } from '../columns/contents.ts';
 import { changeSchema, readSchema, updateSchema } from '../columns/schemas.ts';
 import { expiredVersion, timeUnderRule } from '../expiry/brought-back.ts';
 import type { Files } from '../files/files.ts';
@@ -281,13 +281,10 @@ async function revertColumns(
     [...added.columns, ...added.views].some((one) => isDeepStrictEqual(one, item));
   const own = columns.filter(isAdded).map(({ field }) => field);
   const changed = replaced.map(({ field }) => field).filter((field) => own.includes(field));
-  const reliedOn = await storedFields(
-    engine,
-    bucket,
-    changed,
-    (key) => !reverted.has(keyId({ bucket, key })),
-    startedAt,
-  );
+  const reliedOn = await fieldsMaybeStored(engine, bucket, changed, {
+    only: (key) => !reverted.has(keyId({ bucket, key })),
+    sinceMs: startedAt,
+  });
   const earlier = replaced.filter(({ field }) => changed.includes(field) && !reliedOn.has(field));
   if (earlier.length > 0)
     await updateSchema(engine, bucket, (draft) =>
@@ -298,7 +295,7 @@ async function revertColumns(
     );
   const fields = own.filter((field) => !changed.includes(field));
   const unusedBefore = fields.filter((field) => !used.includes(field));
-  const needed = await storedFields(engine, bucket, unusedBefore);
+  const needed = await fieldsMaybeStored(engine, bucket, unusedBefore);
   const changes = [
     ...views.filter(isAdded).map(({ id }) => ({ view: id, remove: true }) as const),
     ...fields.filter((field) => !needed.has(field)).map((field) => ({ column: field, remove: true }) as const),

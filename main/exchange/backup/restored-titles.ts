@@ -1,7 +1,7 @@
 /** Lets an undo give a folder back the title that a restore has replaced. */
 import * as v from 'valibot';
 import type { Engine } from '../../base/engine/engine.ts';
-import { listPages } from '../../base/engine/every-key.ts';
+import { isKnownEmpty } from '../../data/columns/contents.ts';
 import { readTitle, setTitle } from '../../data/folders/titles.ts';
 import type { UndoJournal } from '../../data/undo/journal.ts';
 
@@ -14,17 +14,11 @@ export async function journalingTitle(
   bucket: string,
   write: () => Promise<void>,
 ): Promise<void> {
-  const existed = await hasKeys(engine, bucket);
+  const existed = !(await isKnownEmpty(engine, bucket));
   const { title: before } = await readTitle(engine, bucket);
   await write();
   const { title: after } = await readTitle(engine, bucket);
   if (existed && after !== before) await journal.append([{ kind: 'progress', tally: { bucket, before, after } }]);
-}
-
-/** A page that covers only tombstones is empty. */
-async function hasKeys(engine: Engine, bucket: string): Promise<boolean> {
-  for await (const { entries } of listPages(engine, { bucket, prefix: '' })) if (entries.length > 0) return true;
-  return false;
 }
 
 /** A later rename stays. */

@@ -8,10 +8,9 @@ import { execute } from '../../base/engine/outcomes.ts';
 import { type Failures, PROGRESS, reported, withFailures } from '../../base/runtime/job-progress.ts';
 import type { Job } from '../../base/runtime/job.ts';
 import type { Jobs } from '../../base/runtime/jobs.ts';
-import { hasNoLiveKeys } from '../../data/columns/contents.ts';
+import { hasNoLiveKeys, isKnownEmpty, isNewBucket } from '../../data/columns/contents.ts';
 import { readSchema } from '../../data/columns/schemas.ts';
 import type { Files } from '../../data/files/files.ts';
-import { isNewBucket } from '../../data/folders/everywhere.ts';
 import { findFolder, type FindPorts } from '../../data/folders/find-folder.ts';
 import { keepFolder, MADE_NAME_BYTES_MAX } from '../../data/folders/made-folders.ts';
 import { initializeTitle, readTitle } from '../../data/folders/titles.ts';
@@ -74,7 +73,7 @@ export async function openDuplicates(jobs: Jobs, team: DuplicateTeam): Promise<D
     async undo(job) {
       const { bucket } = job.state;
       await undoImport(team, job, { fallback: true, keeps: [], writeId: createImportUndoId(job.id) });
-      if (await hasNoLiveKeys(engine, bucket)) await keepFolder(engine, bucket, false);
+      if (await isKnownEmpty(engine, bucket)) await keepFolder(engine, bucket, false);
     },
   });
 
@@ -91,7 +90,7 @@ export async function openDuplicates(jobs: Jobs, team: DuplicateTeam): Promise<D
 
   return {
     async start({ bucket: source, title: wanted }) {
-      if ((await readSchema(engine, source)).columns.length === 0 && (await hasNoLiveKeys(engine, source)))
+      if ((await readSchema(engine, source)).columns.length === 0 && (await isKnownEmpty(engine, source)))
         throw new ApiError('NOT_FOUND', t.phrase('folderEmpty'));
       for (const title of wanted === undefined ? numbered((await readTitle(engine, source)).title) : [wanted]) {
         const { existing, bucket } = await findFolder(engine, team, title);

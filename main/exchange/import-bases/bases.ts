@@ -12,7 +12,7 @@ import type { Engine } from '../../base/engine/engine.ts';
 import { openKeys } from '../../base/engine/keys.ts';
 import { UNDO_MS } from '../../base/runtime/jobs.ts';
 import { FOLDER_MOVES_BUCKET, IMPORTS_BUCKET } from '../../base/formats/internal-buckets.ts';
-import { hasNoLiveKeys } from '../../data/columns/contents.ts';
+import { isKnownEmpty } from '../../data/columns/contents.ts';
 import { FOLDER_MOVE_SCHEMA, type FolderMove } from '../../data/folder-moves/entries.ts';
 import { folderContainsKey, moved } from '../../data/folder-moves/routes.ts';
 import { Ids } from '../../data/ids/ids.ts';
@@ -119,7 +119,7 @@ export class ImportBases {
 
   /** Whether a bucket was imported into, and all its records have moved away or were deleted since. */
   async isVacated(bucket: string): Promise<boolean> {
-    return (await this.#loadCachedBases(bucket)).bases.size > 0 && hasNoLiveKeys(this.#engine, bucket);
+    return (await this.#loadCachedBases(bucket)).bases.size > 0 && isKnownEmpty(this.#engine, bucket);
   }
 
   /** The bucket to which the first of these imported records has moved, if its own is vacated. */

@@ -36,7 +36,9 @@
 
 <form class="inline" {onsubmit} data-testid="folder-files">
   <p>
-    {files === null ? t('files') : t('filesSize', { size: formatSize(files.totalBytes) })}
+    {files === null
+      ? t('files')
+      : t(files.partial ? 'filesSizeAtLeast' : 'filesSize', { size: formatSize(files.totalBytes) })}
     {#if files !== null && files.bytesMax !== null}{t('filesCounted', { size: formatSize(files.bytes) })}{/if}
   </p>
   {#if app.isAdmin}

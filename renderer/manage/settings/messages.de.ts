@@ -284,6 +284,7 @@ export default {
 
     files: 'Dateien',
     filesSize: 'Notizen und Dateien belegen { $size }.',
+    filesSizeAtLeast: 'Notizen und Dateien belegen mindestens { $size }. Einige Geräte sind offline.',
     filesCounted: 'Für das Limit zählen nur Dateien über 1 MB. Sie belegen { $size }.',
     filesLimit: 'Speicherlimit (MB)',
     noLimit: 'Kein Limit',

@@ -270,6 +270,7 @@ export const t = translator('settings', {
 
   files: 'Files',
   filesSize: 'Notes and files use { $size }.',
+  filesSizeAtLeast: 'Notes and files use at least { $size }. Some devices are offline.',
   filesCounted: 'Only files over 1 MB count towards the limit. These use { $size }.',
   filesLimit: 'Storage limit (MB)',
   noLimit: 'No limit',

@@ -59,8 +59,12 @@ export const LOCAL_CALLS = defineCalls<LocalHost>()({
         mapLimit(keys, CHECKED_AT_ONCE, (key) => host.session.local.presence({ bucket: range.bucket, key }));
       if (only !== undefined) return { files: await check(only) };
       const page = { kind: 'list', prefix: '', limit: LIMIT_DEFAULT, isHere: true, ...range } as const;
-      const { entries, next } = await execute(engineOf(host), page, 'listed');
-      return { files: await check(entries.map(({ key }) => key)), ...(next !== undefined && { next }) };
+      const { entries, next, partial } = await execute(engineOf(host), page, 'listed');
+      return {
+        files: await check(entries.map(({ key }) => key)),
+        ...(next !== undefined && { next }),
+        ...(partial.length > 0 && { partial }),
+      };
     },
   },
   keepLocal: {
