@@ -40,7 +40,8 @@ async function resolveTitledBucket(call: Invocation, folders: FolderTitles, word
   const title = word.normalize('NFC');
   const titled = folders.filter((one) => one.title === title && one.bucket !== title).map(({ bucket }) => bucket);
   if (titled.length === 0) return word;
-  const { existing, isBucketName } = await call.api.findFolder({ title });
+  const { existing, isBucketName, partial } = await call.api.findFolder({ title });
+  if (partial !== undefined) call.warn(`offline devices may hold another folder titled ${quoted([title])}`);
   const others = existing.filter((bucket) => bucket !== title);
   if (isBucketName) {
     if (others.length > 0)

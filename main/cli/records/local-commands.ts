@@ -39,6 +39,7 @@ export async function local(call: Invocation): Promise<ExitCode> {
   if (limit !== undefined) return showReport(call, await call.api.limitLocalCopies({ bytesMax: Number(limit) }));
   if (bucket === undefined) return showReport(call, await call.api.localCopies({}));
   const page = await call.api.localFiles({ bucket, prefix, ...pagingOptionsOf(call) });
+  if (page.partial !== undefined) call.warn('offline devices may hold files that are not listed');
   const rows = page.files.map((file) => [showName(file.key), file.state, file.kept ?? '', file.bytesHere, file.size]);
   return call.print(
     page,
