@@ -17,11 +17,12 @@ export async function main(args: readonly string[]): Promise<number> {
       steps: { type: 'string', multiple: true },
       mix: { type: 'string' },
       only: { type: 'string' },
+      partitioned: { type: 'boolean', default: false },
       trace: { type: 'boolean', default: false },
       shrink: { type: 'boolean', default: false },
     },
   });
-  const { trace, shrink, steps, mix } = values;
+  const { trace, shrink, steps, mix, partitioned } = values;
   const range = Array.from({ length: Number(values.count) }, (_, at) => Number(values.first) + at);
   const seeds = values.seed?.split(',').map(Number) ?? range;
   const workers = Number(values.workers);
@@ -33,9 +34,15 @@ export async function main(args: readonly string[]): Promise<number> {
     console.error(`--mix takes ${Object.keys(MIXES).join(' or ')}`);
     return 1;
   }
+  if (partitioned && mix === 'older') {
+    console.error('--partitioned cannot be combined with --mix older');
+    return 1;
+  }
   const lists = steps?.map((text) => ({ steps: parseSteps(text) })) ?? [{}];
   const only = values.only?.split(',');
-  const plans = seeds.flatMap((seed) => lists.map((list) => ({ seed, trace, shrink, only, mix, ...list })));
+  const plans = seeds.flatMap((seed) =>
+    lists.map((list) => ({ seed, trace, shrink, only, mix, partitioned, ...list })),
+  );
   const failed: Run[] = [];
   let stepCount = 0;
   await runPlans(plans, workers, (run, plan) => {

@@ -7,6 +7,7 @@ import { LABELLED_PATCH } from './labels.ts';
 import { UPLOAD } from './large-files.ts';
 import type { Operation } from './operation.ts';
 import { OPERATIONS } from './operations.ts';
+import { LIMIT_COPIES } from './partitioned.ts';
 import { PRESS_DONE } from './reminders.ts';
 import { ROUND_TRIP_OPERATIONS } from './round-trips.ts';
 import { STOPPING_OPERATIONS } from './stopping.ts';
@@ -21,6 +22,7 @@ export const ALL_OPERATIONS: Readonly<Record<string, Operation>> = {
   ...STOPPING_OPERATIONS,
   ...TABLE_OPERATIONS,
   'catch-up': CATCH_UP,
+  'limit-copies': LIMIT_COPIES,
   'patch-by-label': LABELLED_PATCH,
   'press-done': PRESS_DONE,
   upload: UPLOAD,

@@ -54,8 +54,11 @@ export class Choices {
   }
 
   folder(): string {
-    if (this.person.view.length > 0 && this.random.chance(0.65)) return this.usedFolder();
-    return `${this.among(BUCKETS.slice(0, 2))}/${this.among(['', 'a/'])}`;
+    const { view, world } = this.person;
+    if (view.length > 0 && this.random.chance(0.65)) return this.usedFolder();
+    // Only the first two buckets are partitioned, and the first thing goes there.
+    const buckets = BUCKETS.slice(0, world.isPartitioned && view.length > 0 ? 3 : 2);
+    return `${this.among(buckets)}/${this.among(['', 'a/'])}`;
   }
 
   newPlace(kind: Kind = this.random.pick(['note', 'row']), folder = this.folder()): string {

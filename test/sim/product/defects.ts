@@ -171,6 +171,16 @@ export const DEFECTS: Readonly<Record<string, Defect>> = {
     `${ROW}; 5 ada create shop/N5.json; 6 ada link-row t4 t5`,
     answers('links', { backlinks: [] }),
   ],
+  'one member of a partitioned team finds nothing': [
+    'search',
+    `1 ada limit-copies; ${NOTE}`,
+    { search: (api, params, { name }) => (name === 'ben' ? { hits: [], complete: true } : api.search(params)) },
+  ],
+  'a linking note is not listed': [
+    'backlinks',
+    `1 ada limit-copies; ${NOTE}; 5 ada attach t4`,
+    answers('links', { backlinks: [] }),
+  ],
   'earlier versions are lost': ['history', `${NOTE}; 5 ada edit t4`, answers('history', { versions: [] })],
   'the title of a folder is dropped': ['registers', `${NOTE}; 5 ada rename-folder shop`, { setFolderTitle: nothing }],
   'a mirror writes elsewhere': [

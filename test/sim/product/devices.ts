@@ -61,7 +61,8 @@ export const DEVICE_OPERATIONS: Readonly<Record<string, Operation>> = {
 };
 
 async function join({ world }: Person, isOlder: boolean): Promise<void> {
-  const name = NAMES.find((one) => world.team.devices.every((device) => device.name !== one)) ?? skip();
+  const names = world.isPartitioned ? [...NAMES, 'fay'] : NAMES;
+  const name = names.find((one) => world.team.devices.every((device) => device.name !== one)) ?? skip();
   const founder = world.devices[0]!;
   if (!founder.isRunning || (isOlder && founder.member.backend.activeSession.level.isAt('acts'))) skip();
   const device = await world.add(name, isOlder);

@@ -12,6 +12,7 @@ import { wrongAccess } from './access.ts';
 import { unerasedComments, wrongInboxes, wrongThreads } from './comments.ts';
 import { contentOf, draftIn, kindOf, linksIn, overlaps, thingIn } from './content.ts';
 import { disputedExpiries } from './expiry.ts';
+import { resolveLink, wrongHits, wrongLinkingNotes } from './index-answers.ts';
 import {
   areConcurrent,
   type Event,
@@ -50,6 +51,9 @@ interface State {
 
 /** Members look for conflicts that they have missed at this interval. */
 const SCAN_MS = 10 * 60_000;
+
+/** With more members than copies, these laws are checked at every device. */
+const PER_DEVICE_LAWS = ['trash', 'labels', 'links', 'columns', 'search', 'backlinks'];
 
 /** Each law yields its violations. */
 export const LAWS: Readonly<Record<string, (state: State) => Iterable<string> | AsyncIterable<string>>> = {
@@ -199,9 +203,7 @@ export const LAWS: Readonly<Record<string, (state: State) => Iterable<string> | 
       for (const { thing, target } of linksIn(note.texts[0]!)) {
         const place = itemOf(view, thing)?.place;
         if (place === undefined) continue;
-        const query = { note: nameOf(note.place), targets: [{ kind: 'name', target }] } as const;
-        const [to] = (await api.resolveLinks(query)).resolved;
-        const found = to && placeOf(to);
+        const found = await resolveLink(api, note.place, target);
         if (found !== place) yield `[[${target}]] in ${note.place} leads to ${found}, not ${place}`;
       }
   },
@@ -241,7 +243,10 @@ export const LAWS: Readonly<Record<string, (state: State) => Iterable<string> | 
     }
   },
 
+  search: (state) => (state.world.isPartitioned ? wrongHits(state) : []),
+
   async *backlinks({ world, model, api, view }) {
+    if (world.isPartitioned) yield* wrongLinkingNotes({ model, api, view });
     for (const { thing, place } of view) {
       const ids = [...world.labels].flatMap(([id, owner]) => (itemOf(view, owner)?.place === place ? [id] : []));
       if (ids.length === 0 || model.hasTwin(thing)) continue;
@@ -311,10 +316,15 @@ export async function checkAtRest(world: World): Promise<void> {
   await world.reunite();
   world.team.clock.jump(SCAN_MS);
   await world.settle();
-  const api = apiOf(world.devices[0]!);
-  const state = { world, model: world.model, api, view: await viewOf(api), trash: await trashOf(api) };
-  for (const [name, law] of Object.entries(LAWS))
-    if (world.laws?.includes(name) ?? true) for await (const message of law(state)) demand(false, name, () => message);
+  const view = await viewOf(apiOf(world.devices[0]!));
+  for (const [at, device] of (world.isPartitioned ? world.devices : world.devices.slice(0, 1)).entries()) {
+    const api = apiOf(device);
+    const state = { world, model: world.model, api, view, trash: await trashOf(api) };
+    const names = at === 0 ? Object.keys(LAWS) : PER_DEVICE_LAWS;
+    for (const name of names.filter((one) => world.laws?.includes(one) ?? true))
+      for await (const message of LAWS[name]!(state))
+        demand(false, name, () => (at === 0 ? message : `on ${device.name}, ${message}`));
+  }
 }
 
 /** A new team that restores an earlier backup and then a current one has the same things, labels and comments. */

@@ -15,6 +15,7 @@ import { isPartOffline } from './large-files.ts';
 import { backUp, checkAtRest, demandFiles, demandSame } from './laws.ts';
 import { folderOf, type Moment, saw } from './model.ts';
 import type { Operation } from './operation.ts';
+import { drawCompanions, startWithOwner } from './partitioned.ts';
 import { PEOPLE_OPERATIONS } from './people.ts';
 import { type Person, skip } from './person.ts';
 import { afterGoingBack, afterUndo, hasLeft, isAttached, placesAfterMove, placesAfterUndo } from './predictions.ts';
@@ -464,9 +465,15 @@ export const OPERATIONS: Readonly<Record<string, Operation>> = {
     weight: 6,
     isBasic: true,
     isForAll: true,
-    draw: (choose) =>
-      choose.random.chance(0.3) ? [choose.among(choose.person.world.devices.map(({ name }) => name))] : [],
+    draw(choose) {
+      const { world } = choose.person;
+      if (world.isPartitioned) return drawCompanions(choose);
+      return choose.random.chance(0.3) ? [choose.among(world.devices.map(({ name }) => name))] : [];
+    },
     async run({ world, device }, ...others) {
+      // Devices of different groups would exchange only the keys that both store.
+      if (world.isPartitioned && !others.every((name) => world.reachedBy(device).some((one) => one.name === name)))
+        skip();
       await world.regroup(world.devices.filter((one) => one === device || others.includes(one.name)));
       if (others.length > 0) await world.settle();
     },
@@ -542,7 +549,7 @@ export async function move(person: Person, from: string, to: string): Promise<vo
   const isRename =
     nameOf(to).key === '' && ![...model.things.values()].flat().some(({ place }) => place.startsWith(to));
   const start = api.startMove({ items: [{ from: nameOf(from), to: nameOf(to), folder }] });
-  await person.finish(await (folder ? person.startOnFolder(start) : start));
+  await person.finish(await (folder ? person.startOnFolder(start) : startWithOwner(person, start)));
   const view = await person.review(() => undefined, {
     places: (_, item) => item && placesAfterMove(person, item, from, to),
     move: folder ? 'carry' : 'move',

@@ -9,7 +9,14 @@ import { apiOf, placeOf, type View } from './view.ts';
 import type { World } from './world.ts';
 
 /** The user of each device. */
-const USERS: Readonly<Record<string, string>> = { ada: 'Anna', ben: 'Bert', cleo: 'Bert', dan: 'Dora', eve: 'Anna' };
+const USERS: Readonly<Record<string, string>> = {
+  ada: 'Anna',
+  ben: 'Bert',
+  cleo: 'Bert',
+  dan: 'Dora',
+  eve: 'Anna',
+  fay: 'Dora',
+};
 
 export const userOf = ({ name }: Device): string => USERS[name]!;
 export const anyUser = (choose: Choices): string => choose.among(choose.person.world.devices.map(userOf));

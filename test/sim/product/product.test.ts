@@ -23,8 +23,8 @@ test('lists of steps that once failed keep every law', async (t) => {
     });
 });
 
-async function checkSeeds(seeds: readonly number[]): Promise<void> {
-  const runs = await runsOf(seeds.map((seed) => ({ seed })));
+async function checkSeeds(seeds: readonly number[], options?: Omit<Plan, 'seed'>): Promise<void> {
+  const runs = await runsOf(seeds.map((seed) => ({ seed, ...options })));
   assert.deepEqual(
     runs.flatMap(({ seed, failure }) => (failure ? [`seed ${seed}: ${failure.message}`] : [])),
     [],
@@ -35,3 +35,13 @@ test('seed 1 keeps every law', () => checkSeeds([1]));
 
 // @tier ci
 test('seeds 2 to 5 keep every law', () => checkSeeds([2, 3, 4, 5]));
+
+// @tier ci
+test('with more members than copies, seed 1 of the mix links keeps every law', () =>
+  checkSeeds([1], { partitioned: true, mix: 'links' }));
+
+// @tier full
+test('with more members than copies, further seeds keep every law', async () => {
+  await checkSeeds([2, 3, 4, 5, 6, 7, 8], { partitioned: true, mix: 'links' });
+  await checkSeeds([23, 24, 25, 26], { partitioned: true });
+});

@@ -7,9 +7,11 @@ import { ALL_OPERATIONS, TEXT_OPERATIONS } from './all-operations.ts';
 import { Choices } from './choices.ts';
 import { Consumers } from './consumers.ts';
 import { injectDefect } from './defects.ts';
+import { checkSearch } from './index-answers.ts';
 import { checkAtRest, checkBackup } from './laws.ts';
 import { operationsOf } from './mixes.ts';
 import { type Model, titleOf } from './model.ts';
+import { isPredictable } from './partitioned.ts';
 import { Person, Skip } from './person.ts';
 import { formatStep, type Step } from './step.ts';
 import { apiOf, describe, trashOf, viewOf } from './view.ts';
@@ -23,6 +25,8 @@ export interface Plan {
   readonly only?: readonly string[] | undefined;
   /** An entry of `MIXES`. */
   readonly mix?: string | undefined;
+  /** Draws steps for a team with more members than copies. A list of steps begins with `limit-copies` instead. */
+  readonly partitioned?: boolean;
   /** The law that is expected to fail. */
   readonly law?: string;
   /** The name of an entry of `DEFECTS`. */
@@ -58,10 +62,10 @@ async function runOnce(plan: Plan): Promise<Run> {
   const { seed, trace = false } = plan;
   const removeDefect = injectDefect(plan.defect);
   const restoreRandomness = replaceRandomness(new SeededRandom(seed, 'members'));
-  const world = new World(seed);
+  const world = new World(seed, hasOpening(plan, 'limit-copies'));
   const steps: Step[] = [];
   try {
-    await world.open(plan.steps?.some(({ operation }) => operation === 'join-older') ?? plan.mix === 'older');
+    await world.open(hasOpening(plan, 'join-older'));
     await world.team.run(play(world, plan, steps), RUN_MS_MAX);
     return { seed, steps };
   } catch (error) {
@@ -76,8 +80,19 @@ async function runOnce(plan: Plan): Promise<Run> {
   }
 }
 
+/** The operation of the first drawn step. */
+function openingOf({ partitioned, mix }: Plan): string {
+  if (partitioned === true) return 'limit-copies';
+  return mix === 'older' ? 'join-older' : 'create';
+}
+
+function hasOpening(plan: Plan, name: string): boolean {
+  return plan.steps?.some(({ operation }) => operation === name) ?? openingOf(plan) === name;
+}
+
 /** Appends each step to `done` before it runs. */
-async function play(world: World, { seed, steps, trace, only, mix, law }: Plan, done: Step[]): Promise<void> {
+async function play(world: World, plan: Plan, done: Step[]): Promise<void> {
+  const { seed, steps, trace, only, mix, law } = plan;
   const random = new SeededRandom(seed, 'product');
   const operations = operationsOf(ALL_OPERATIONS, seed, mix, only);
   const consumers = new Consumers();
@@ -88,12 +103,13 @@ async function play(world: World, { seed, steps, trace, only, mix, law }: Plan, 
     if (device === undefined) continue;
     const canWrite = device.isRunning && !world.readers.has(device);
     const person = new Person(world, device, number, canWrite ? await viewOf(apiOf(device)) : []);
+    if (world.isPartitioned && canWrite) await checkSearch(person);
     for (let draws = given ? 1 : DRAWS_MAX; draws > 0; draws -= 1) {
-      const opening = number === 1 && mix === 'older' ? 'join-older' : 'create';
+      const opening = number === 1 ? openingOf(plan) : 'create';
       const name = given?.operation ?? (number <= OLD_STEPS + 1 ? opening : random.pick(operations));
       const operation = ALL_OPERATIONS[name];
       if (operation === undefined) throw new Error(`there is no operation ${name}`);
-      if (!canWrite && operation.isForAll !== true) continue;
+      if ((!canWrite && operation.isForAll !== true) || !isPredictable(world, device, name)) continue;
       const { length } = done;
       try {
         const step = given ?? drawStep(name, person, random);
@@ -141,7 +157,9 @@ function drawStep(operation: string, person: Person, random: SeededRandom): Step
   const { draw, isJob } = ALL_OPERATIONS[operation]!;
   const args = draw?.(new Choices(person, random)) ?? [];
   const crashes = isJob === true && random.chance(0.25);
-  const crash = crashes ? { afterWrites: random.between(1, 5), isAlone: random.chance(0.3) } : undefined;
+  // A device without a network could not finish its job if it lacks keys.
+  const mayBeAlone = !person.world.isPartitioned;
+  const crash = crashes ? { afterWrites: random.between(1, 5), isAlone: mayBeAlone && random.chance(0.3) } : undefined;
   return { number: person.now.step, device: person.device.name, operation, args, crash };
 }
 
@@ -189,7 +207,7 @@ async function shrink(failed: Run, plan: Plan): Promise<Run> {
 function onThreeDevices(steps: readonly Step[]): Step[] | undefined {
   const words = steps.flatMap(({ device, args }) => [device, ...args]);
   const used: string[] = NAMES.filter((name) => words.includes(name));
-  if (used.length > 3) return undefined;
+  if (used.length > 3 || steps[0]?.operation === 'limit-copies') return undefined;
   const rename = (word: string): string => NAMES[used.indexOf(word)] ?? word;
   return steps.map((step) => ({ ...step, device: rename(step.device), args: step.args.map(rename) }));
 }

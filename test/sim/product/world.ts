@@ -51,6 +51,8 @@ interface Paper {
 
 export class World {
   readonly model = new Model();
+  /** The team has more members than some buckets have copies. */
+  readonly isPartitioned: boolean;
   team!: VirtualTeam;
   devices: readonly Device[] = [];
   readonly readers = new Set<Device>();
@@ -94,7 +96,8 @@ export class World {
   #older: Release | undefined;
   #close: (() => unknown) | undefined;
 
-  constructor(seed: number) {
+  constructor(seed: number, isPartitioned: boolean) {
+    this.isPartitioned = isPartitioned;
     this.#seed = seed;
   }
 
@@ -102,7 +105,8 @@ export class World {
   async open(hasOlder: boolean): Promise<void> {
     if (hasOlder) this.#older = await loadRelease(OLDER_RELEASE);
     const after = (close: unknown): void => void (this.#close = close as () => unknown);
-    const names = ['ada', ...NAMES.slice(1, [3, 3, 4, 5][this.#seed % 4]! - Number(hasOlder))] as const;
+    const size = this.isPartitioned ? NAMES.length : [3, 3, 4, 5][this.#seed % 4]!;
+    const names = ['ada', ...NAMES.slice(1, size - Number(hasOlder))] as const;
     const adapt = (parts: Parts, name: string): Parts => this.#adapt(parts, name);
     this.team = (await formTeam({ after }, names, { partitions: PARTITIONS, config: CONFIG, adapt })).team;
     this.devices = [...this.team.devices];
