@@ -16,11 +16,6 @@ export function isRemoved(engine: Pick<Engine, 'standing'>): boolean {
   return engine.standing().status === 'removed';
 }
 
-/** Whether this device has a copy of every key in the bucket. */
-export function holdsAll(engine: Pick<Engine, 'holdsAll'>, bucket: string): boolean {
-  return engine.holdsAll(bucket);
-}
-
 /** Marks an answer that comes from this device's own store or index, if the device receives no changes any more. */
 export function markedIfRemoved<T extends object>(
   engine: Pick<Engine, 'standing'>,

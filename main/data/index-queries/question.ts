@@ -1,7 +1,5 @@
 /** The types with which a feature declares a question about the index, answers it, and asks it of the ring. */
 import type * as v from 'valibot';
-import { partitionOfKey } from '../../../p2p/index.ts';
-import type { KeyName } from '../../contract/index.ts';
 
 /** Parameters and result travel as JSON. A released question gets a new name if either changes its meaning. */
 export interface Question<P, R> {
@@ -52,7 +50,3 @@ export interface Gathered<R> {
 
 /** Rejects only if this member's own answer fails. */
 export type Ask<P, R> = (params: P, options?: AskOptions) => Promise<Gathered<R>>;
-
-export function isInShare(share: Share, { bucket, key }: KeyName, partitionCount: number): boolean {
-  return share.partitions.get(bucket)?.includes(partitionOfKey(bucket, key, partitionCount)) ?? share.withOthers;
-}

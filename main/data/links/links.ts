@@ -14,7 +14,6 @@ import type {
   Sibling,
   WrittenTarget,
 } from '../../contract/index.ts';
-import { holdsAll } from '../../base/engine/access.ts';
 import { expectWithRetry } from '../../base/engine/backoff.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { listPages, requireCompleteListing } from '../../base/engine/every-key.ts';
@@ -190,7 +189,7 @@ export class Links {
     const complete = await index.catchUp(WAIT_MS);
     const folders = await listTitles(this.#engine);
     const unindexed = namesIn({ ...note, links }, folders).filter(
-      ({ bucket }) => !complete || !holdsAll(this.#engine, bucket),
+      ({ bucket }) => !complete || !this.#engine.holdsAll(bucket),
     );
     const graph = await this.#openGraph('display');
     const deleted = await graph.query('deletedTargets', { keys: [], folders }, (all) => [note, links, all]);
@@ -312,7 +311,7 @@ export class Links {
   async #openGraph(mode: Mode, grant?: Grant, usedBucket?: string): Promise<RingGraph> {
     const listed = await this.#owners.partitionedBuckets(mode, grant?.buckets);
     const partitioned =
-      usedBucket === undefined || holdsAll(this.#engine, usedBucket) ? listed : [...listed, usedBucket];
+      usedBucket === undefined || this.#engine.holdsAll(usedBucket) ? listed : [...listed, usedBucket];
     const exists = async (name: KeyName): Promise<boolean | undefined> => {
       const command = { kind: 'get', ...name, r: 'one', isThorough: true } as const;
       const read = await unlessRefused(expectWithRetry(this.#engine, command, 'read'));
@@ -369,7 +368,7 @@ export class Links {
     const titled = [...new Set(buckets)].filter((bucket) => titleColumn(tables.get(bucket) ?? []) !== undefined);
     const rows = await mapLimit(titled, 1, async (bucket) => {
       const read = await unlessUnreachable(this.#readTitles(bucket));
-      if (read?.isComplete !== true && !holdsAll(this.#engine, bucket)) graph.markUncovered(bucket);
+      if (read?.isComplete !== true && !this.#engine.holdsAll(bucket)) graph.markUncovered(bucket);
       return read?.titles.entries().map(([key, title]) => ({ bucket, key, title })) ?? [];
     });
     return rows.flat();
@@ -431,7 +430,7 @@ export class Links {
   /** Reads the keys that the index may lack. A key that is missing or unreachable is left out. */
   async #unindexed(names: readonly KeyName[], isCaughtUp: boolean): Promise<readonly KnownKey[]> {
     const buckets = [...new Set(names.map(({ bucket }) => bucket))];
-    const whole = new Set(isCaughtUp ? buckets.filter((bucket) => holdsAll(this.#engine, bucket)) : []);
+    const whole = new Set(isCaughtUp ? buckets.filter((bucket) => this.#engine.holdsAll(bucket)) : []);
     const wanted = names.filter(({ bucket }) => !whole.has(bucket));
     const batched = inBatches(this.#engine);
     const found = await mapLimit(wanted, UNSIZED_KEYS, async ({ bucket, key }) => {
@@ -442,7 +441,7 @@ export class Links {
   }
 
   async #readValues({ bucket, key }: KeyName, engine = this.#engine): Promise<readonly Value[]> {
-    const command = { kind: 'get', bucket, key, r: 'one', isHere: holdsAll(this.#engine, bucket) } as const;
+    const command = { kind: 'get', bucket, key, r: 'one', isHere: this.#engine.holdsAll(bucket) } as const;
     return valuesIn(await expectWithRetry(engine, command, 'read'));
   }
 }
