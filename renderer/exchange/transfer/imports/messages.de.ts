@@ -240,8 +240,8 @@ export default {
      *[other] { $count } Elemente waren schon vorhanden.
     }`,
     kept: `{ $count ->
-      [one] 1 Element bleibt erhalten, weil es nach dem Import bearbeitet wurde.
-     *[other] { $count } Elemente bleiben erhalten, weil sie nach dem Import bearbeitet wurden.
+      [one] 1 Element bleibt erhalten, weil es nach dem Import bearbeitet wurde oder noch verwendet werden könnte.
+     *[other] { $count } Elemente bleiben erhalten, weil sie nach dem Import bearbeitet wurden oder noch verwendet werden könnten.
     }`,
     stop: 'Stoppen',
     resume: 'Fortsetzen',

@@ -235,8 +235,8 @@ export const t = translator('importing', {
    *[other] { $count } items already existed.
   }`,
   kept: `{ $count ->
-    [one] 1 item was kept because it was edited after the import.
-   *[other] { $count } items were kept because they were edited after the import.
+    [one] 1 item was kept because it was edited after the import or may still be in use.
+   *[other] { $count } items were kept because they were edited after the import or may still be in use.
   }`,
   stop: 'Stop',
   resume: 'Resume',
