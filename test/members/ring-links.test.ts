@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
+import { grantOf } from '../../main/base/engine/grant.ts';
 import { TIMEOUT } from '../patience.ts';
 import { type Device, formTeam } from './virtual-team.ts';
 
@@ -44,6 +45,23 @@ test('links in a team with more members than copies', TIMEOUT, async (t) => {
     await separate();
   });
 
+  await t.test('only a known offline bucket makes the Trash or a folder lookup partial', async () => {
+    const { ownership } = ada.member.backend.activeSession.membership;
+    const key = [...'abcdefghijklmnop'].find((one) => !ownership.owns('remote', one))!;
+    await separate([ada, ben]);
+    assert.equal((await ada.call('trashContents', {})).partial, undefined);
+    assert.equal((await ada.call('findFolder', { title: 'remote' })).partial, undefined);
+    await separate();
+
+    await write(ben, `remote/${key}`, '{}');
+    await separate([ada]);
+    assert.ok(!(await ada.call('buckets', {})).buckets.includes('remote'));
+    assert.ok((await ada.call('trashBuckets', {})).buckets.includes('remote'));
+    assert.ok((await ada.call('trashContents', {})).partial);
+    assert.ok((await ada.call('findFolder', { title: 'remote' })).partial);
+    await separate();
+  });
+
   await write(ada, 'Desk/Hub.md');
   for (const n of EIGHT) {
     await write(ada, `Desk/a/${n}.png`);
@@ -73,6 +91,25 @@ test('links in a team with more members than copies', TIMEOUT, async (t) => {
       const items = [{ bucket: 'Desk', key: '', folder: true }];
       assert.deepEqual(await device.call('linkingRows', { items }), { rows, complete: true });
     }
+  });
+
+  await t.test('a scoped token gets only the links within its buckets from other members', async () => {
+    const { links } = ada.member.backend.activeSession;
+    const linksOf = (place: string, ...buckets: string[]) =>
+      team.run(links.links(nameOf(place), { grant: grantOf(buckets, false) }));
+    assert.deepEqual((await linksOf('Desk/Hub.md', 'Desk')).backlinks, []);
+    for (const bucket of ['wiki', 'rows']) {
+      const { backlinks } = await linksOf('Desk/Hub.md', 'Desk', bucket);
+      assert.deepEqual(
+        backlinks.map((one) => one.bucket),
+        EIGHT.map(() => bucket),
+      );
+    }
+    await write(ada, 'Desk/Index.md', '[[/wiki/deep/T2]] [[/wiki/3]]');
+    const targetsIn = async (...buckets: string[]) =>
+      (await linksOf('Desk/Index.md', ...buckets)).links.map(({ to }) => to);
+    assert.deepEqual(await targetsIn('Desk', 'rows'), [null, null]);
+    assert.deepEqual(await targetsIn('Desk', 'wiki'), ['wiki/deep/T2.md', 'wiki/3.md'].map(nameOf));
   });
 
   await t.test('with one member offline, a move rewrites all links and takes its own images', async () => {

@@ -10,7 +10,7 @@ export async function trash(call: Invocation): Promise<ExitCode> {
   if (call.has('list')) return list(call);
   const contents = await call.api.trashContents(scopeOf(call));
   const { emptying } = await call.api.emptying({});
-  if (hasGaps(contents)) call.warn('offline devices may hold records that are not counted');
+  if (contents.partial !== undefined) call.warn('offline devices may hold records that are not counted');
   return call.print({ ...contents, emptying }, () => `${amount(contents)}\n${progress(emptying)}`);
 }
 

@@ -2,13 +2,18 @@
 import * as v from 'valibot';
 import { defineCalls, engineOf, type EngineHost } from '../../base/engine/call.ts';
 import { noParams, userBucket as bucket } from '../../base/formats/schemas.ts';
+import type { FoundFolder } from '../../contract/index.ts';
+import type { IndexQueries } from '../index-queries/index-queries.ts';
 import { declaredTables } from './declared-tables.ts';
 import { findFolder, type FindPorts } from './find-folder.ts';
 import { initializeTitle, listTitles, readTitle, setTitle } from './titles.ts';
 import { folderTitleSchema as title } from './validation.ts';
 
 export interface FoldersHost extends EngineHost {
-  readonly session: FindPorts & { readonly level: { require(feature: 'titles'): Promise<void> } };
+  readonly session: FindPorts & {
+    readonly level: { require(feature: 'titles'): Promise<void> };
+    readonly indexQueries: Pick<IndexQueries, 'notHeldWhole'>;
+  };
 }
 
 const QUORUM = { withQuorum: true };
@@ -58,7 +63,7 @@ export const FOLDER_CALLS = defineCalls<FoldersHost>()({
     params: v.strictObject({ title }),
     http: { method: 'GET', path: '/v1/folder-titles/:title', summary: 'Find the buckets that have a title' },
     phone: true,
-    handle: (host, params) => findFolder(engineOf(host), host.session, params.title),
+    handle: (host, params) => lookUp(host, params.title),
   },
   claimFolder: {
     needs: 'editor',
@@ -70,7 +75,7 @@ export const FOLDER_CALLS = defineCalls<FoldersHost>()({
     },
     phone: true,
     async handle(host, params) {
-      const found = await findFolder(engineOf(host), host.session, params.title);
+      const found = await lookUp(host, params.title);
       if (found.existing.length === 0 && found.bucket !== params.title) {
         await host.session.level.require('titles');
         await initializeTitle(engineOf(host), { ...params, bucket: found.bucket, formerTitles: [] });
@@ -79,3 +84,7 @@ export const FOLDER_CALLS = defineCalls<FoldersHost>()({
     },
   },
 });
+
+async function lookUp(host: FoldersHost, wanted: string): Promise<FoundFolder> {
+  return findFolder(engineOf(host), host.session, wanted, await host.session.indexQueries.notHeldWhole());
+}

@@ -9,6 +9,7 @@ import { listPages } from '../../base/engine/every-key.ts';
 import { execute } from '../../base/engine/outcomes.ts';
 import { bucketsCalled, titleOfBucket } from '../../shared/folder-titles.ts';
 import { readSchema } from '../columns/schemas.ts';
+import { UNKNOWN_BUCKETS } from '../index-queries/index-queries.ts';
 import { MADE_NAME_BYTES_MAX, madeFolders, removedFolders } from './made-folders.ts';
 import { listTitles } from './titles.ts';
 
@@ -17,11 +18,15 @@ export interface FindPorts {
   readonly folderMoves: { readonly routes: { readonly rules: readonly { readonly from: KeyName }[] } };
 }
 
-/** Below the level of titles, a new folder takes over the bucket of its name. */
+/**
+ * Below the level of titles, a new folder takes over the bucket of its name.
+ * @param notHeldWhole The known buckets that may have all their keys on other devices. Only they cause `partial`.
+ */
 export async function findFolder(
   engine: Engine,
   { level, folderMoves }: FindPorts,
   title: string,
+  notHeldWhole: readonly string[] = [],
 ): Promise<FoundFolder> {
   const [folders, { buckets, configured, partial }] = await Promise.all([
     listTitles(engine),
@@ -35,7 +40,9 @@ export async function findFolder(
       existing.push(bucket);
   const isBucketName = buckets.includes(title) || [...configured, ...folders].some(({ bucket }) => bucket === title);
   const mayBeUnseen = (bucket: string): boolean =>
-    !made.includes(bucket) && !buckets.includes(bucket) && !engine.holdsAll(bucket);
+    !made.includes(bucket) &&
+    !buckets.includes(bucket) &&
+    notHeldWhole.some((one) => one === bucket || one === UNKNOWN_BUCKETS);
   const gaps = partial.length > 0 && titled.some(mayBeUnseen) ? { partial } : {};
   if (existing.length > 0 || !level.isWithinReach('titles'))
     return { existing, bucket: existing[0] ?? title, isBucketName, ...gaps };

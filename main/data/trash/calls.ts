@@ -10,6 +10,7 @@ import { t } from '../../shared/messages/errors.ts';
 import type { TeamLevel } from '../../team/level.ts';
 import type { LocalFiles } from '../files/local/local-files.ts';
 import type { FolderMoves } from '../folder-moves/folder-moves.ts';
+import type { IndexQueries } from '../index-queries/index-queries.ts';
 import { deviceSpace } from './device-space.ts';
 import type { Emptyings } from './emptyings.ts';
 import { contentsOf, markersOf } from './markers.ts';
@@ -22,6 +23,7 @@ export interface TrashHost extends EngineHost {
   readonly session: {
     readonly emptyings: Emptyings;
     readonly folderMoves: Pick<FolderMoves, 'formerBuckets' | 'routes'>;
+    readonly indexQueries: Pick<IndexQueries, 'notHeldWhole'>;
     readonly local: Pick<LocalFiles, 'report'>;
     readonly level: Pick<TeamLevel, 'require'>;
   };
@@ -66,7 +68,7 @@ export const TRASH_CALLS = defineCalls<TrashHost>()({
     handle: async (host, { bucket }) => ({
       buckets:
         bucket === undefined
-          ? await listUserBuckets(engineOf(host))
+          ? await listUserBuckets(engineOf(host), host.session.indexQueries)
           : [bucket, ...(await host.session.folderMoves.formerBuckets(bucket))],
     }),
   },
@@ -105,7 +107,7 @@ export const TRASH_CALLS = defineCalls<TrashHost>()({
     params: noParams,
     http: { method: 'GET', path: '/v1/space', summary: 'Report what takes the space' },
     async handle(host) {
-      const team = await teamSpace(engineOf(host), await host.session.emptyings.isEmptied());
+      const team = await teamSpace(engineOf(host), host.session.indexQueries, await host.session.emptyings.isEmptied());
       const { bytes } = await host.session.local.report();
       return { device: await deviceSpace(host.dataDir, host.counts(), bytes), ...team };
     },
@@ -120,19 +122,23 @@ async function listScopedTrashItems(
     throw new ApiError('BAD_REQUEST', 'A key needs its bucket.');
   if (params.version !== undefined && params.key === undefined)
     throw new ApiError('BAD_REQUEST', 'A version needs its key.');
-  const { emptyings, folderMoves } = host.session;
+  const { emptyings, folderMoves, indexQueries } = host.session;
+  const engine = engineOf(host);
   const isEmptied = await emptyings.isEmptied();
   const offline = new OfflineDeviceCollector();
   const partial = new Set<number>();
-  const list = (part: TrashScope): Promise<readonly TrashItem[]> =>
-    trashItems(engineOf(host), isEmptied, part, (page) => {
-      offline.note(page);
-      for (const partition of page.partial ?? []) partial.add(partition);
-    });
-  let items = await list(params);
+  const onAway: OfflineDeviceCollector['note'] = (page) => {
+    offline.note(page);
+    for (const partition of page.partial ?? []) partial.add(partition);
+  };
+  const list = (bucket: string): Promise<readonly TrashItem[]> =>
+    trashItems(engine, isEmptied, { ...params, bucket }, onAway);
+  const buckets = params.bucket === undefined ? await listUserBuckets(engine, indexQueries, onAway) : [params.bucket];
+  let items: readonly TrashItem[] = [];
+  for (const bucket of buckets) items = items.concat(await list(bucket));
   const folder = params.key === undefined ? params.bucket : undefined;
   for (const bucket of folder === undefined ? [] : await folderMoves.formerBuckets(folder)) {
-    const former = await list({ bucket });
+    const former = await list(bucket);
     items = items.concat(former.filter((item) => folderMoves.routes.destinationOf(item, item.marks).bucket === folder));
   }
   return { items, gaps: { ...(partial.size > 0 && { partial: [...partial].sort((a, b) => a - b) }), ...offline.gaps } };

@@ -6,6 +6,7 @@ import type { Engine } from '../../base/engine/engine.ts';
 import { everyKey } from '../../base/engine/every-key.ts';
 import { openKeys } from '../../base/engine/keys.ts';
 import { fileFactsOf } from '../../base/formats/manifest.ts';
+import type { IndexQueries } from '../index-queries/index-queries.ts';
 import { movePortsOf } from '../moves/ports.ts';
 import { loadHistoryTrail } from '../moves/identity.ts';
 import { isFile } from '../../shared/content-type.ts';
@@ -19,14 +20,18 @@ const LARGEST = 20;
 /** A part that has several uses counts for the first, because it is freed only with that one. */
 const USES: readonly Use[] = ['current', 'earlier', 'trash'];
 
-export async function teamSpace(engine: Engine, isEmptied: IsEmptied): Promise<Omit<SpaceReport, 'device'>> {
+export async function teamSpace(
+  engine: Engine,
+  queries: Pick<IndexQueries, 'notHeldWhole'>,
+  isEmptied: IsEmptied,
+): Promise<Omit<SpaceReport, 'device'>> {
   const ports = movePortsOf(openKeys(engine, { batched: true }));
   const found: { readonly bucket: string; readonly use: Use; readonly footprint: Footprint }[] = [];
   const files: SpaceReport['largest'][number][] = [];
   const folders = new Map<string, { -readonly [Field in keyof FolderSpace]: FolderSpace[Field] }>();
   const offline = new OfflineDeviceCollector();
   const onAway = offline.note.bind(offline);
-  for (const bucket of await listUserBuckets(engine, onAway)) {
+  for (const bucket of await listUserBuckets(engine, queries, onAway)) {
     const folder = { bucket, current: 0, earlier: 0, trash: 0, trashItems: 0 };
     folders.set(bucket, folder);
     // A small file is a plain value. Its size is in the index, whereas its history would have to be transferred.

@@ -1,5 +1,4 @@
 /** Lists the items in the Trash with their versions. */
-import { FOLDER_BUCKETS } from '../../../p2p/buckets.ts';
 import { contextOfToken, EXPIRED_TYPE, isInternalBucket } from '../../../p2p/index.ts';
 import type { CausalContext, IndexEntry, ReadSibling } from '../../../p2p/index.ts';
 import type { KeyName, Params, TrashPage, TrashRow, TrashScope } from '../../contract/index.ts';
@@ -7,6 +6,7 @@ import type { OfflineDeviceCollector } from '../../base/engine/away.ts';
 import { expectWithRetry } from '../../base/engine/backoff.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { listIndexPages } from '../../base/engine/every-key.ts';
+import { type IndexQueries, UNKNOWN_BUCKETS } from '../index-queries/index-queries.ts';
 import { groupsOf, HISTORY_BYTES } from '../../base/engine/groups.ts';
 import { toIso, toKeyPage, unlessUnreachable } from '../../base/engine/outcomes.ts';
 import { openKeys } from '../../base/engine/keys.ts';
@@ -32,43 +32,35 @@ export interface TrashItem extends KeyName {
 
 type OnAway = OfflineDeviceCollector['note'];
 
-/** Includes the configured buckets whose keys may all be on offline devices, so that their listings report the gap. */
-export async function listUserBuckets(engine: Engine, onAway?: OnAway): Promise<readonly string[]> {
-  const { buckets, configured, partial, isMaybeStale, away } = await expectWithRetry(
-    engine,
-    { kind: 'buckets' },
-    'buckets',
-  );
-  onAway?.({ away, isMaybeStale: isMaybeStale === true || partial.length > 0 });
-  const unseen =
-    partial.length === 0
-      ? []
-      : configured.filter(({ bucket, settings }) => settings.n !== 'all' && !bucket.startsWith(FOLDER_BUCKETS));
-  return [...new Set([...buckets, ...unseen.map(({ bucket }) => bucket)])].filter(
-    (bucket) => !isInternalBucket(bucket),
-  );
+/** Includes the known buckets whose keys may all be on offline devices, so that their listings report the gap. */
+export async function listUserBuckets(
+  engine: Engine,
+  queries: Pick<IndexQueries, 'notHeldWhole'>,
+  onAway?: OnAway,
+): Promise<readonly string[]> {
+  const { buckets, partial } = await expectWithRetry(engine, { kind: 'buckets' }, 'buckets');
+  const unseen = new Set(partial.length === 0 ? [] : await queries.notHeldWhole());
+  if (unseen.delete(UNKNOWN_BUCKETS)) onAway?.({ partial });
+  return [...new Set([...buckets, ...unseen])].filter((bucket) => !isInternalBucket(bucket));
 }
 
 /** Lists what the reachable devices have. */
 export async function trashItems(
   engine: Engine,
   isEmptied: IsEmptied,
-  scope: TrashScope,
+  { bucket, key, version }: TrashScope & { readonly bucket: string },
   onAway: OnAway,
 ): Promise<readonly TrashItem[]> {
   const ports = movePortsOf(openKeys(engine, { batched: true }));
   const items: TrashItem[] = [];
-  for (const bucket of scope.bucket === undefined ? await listUserBuckets(engine, onAway) : [scope.bucket]) {
-    const only = ({ key }: IndexEntry): boolean => scope.key === undefined || key === scope.key;
-    const walk = { bucket, prefix: scope.key ?? '', withDeleted: true, acceptsStale: true, requiresAllOwners: false };
-    for await (const entries of listIndexPages(engine, { ...walk, forTrash: true, onAway, only }))
-      items.push(
-        ...(await readEach(await findTrashCandidates(engine, ports, isEmptied, bucket, entries), (one) =>
-          itemsAt(ports, one),
-        )),
-      );
-  }
-  const { key, version } = scope;
+  const only = (entry: IndexEntry): boolean => key === undefined || entry.key === key;
+  const walk = { bucket, prefix: key ?? '', withDeleted: true, acceptsStale: true, requiresAllOwners: false };
+  for await (const entries of listIndexPages(engine, { ...walk, forTrash: true, onAway, only }))
+    items.push(
+      ...(await readEach(await findTrashCandidates(engine, ports, isEmptied, bucket, entries), (one) =>
+        itemsAt(ports, one),
+      )),
+    );
   if (version !== undefined) return items.filter(({ dots }) => dots.includes(version));
   // A key alone names nothing while it has a value.
   return key === undefined || items.some(({ deletedAt }) => deletedAt > 0) ? items : [];
