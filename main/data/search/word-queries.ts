@@ -18,6 +18,8 @@ const NAMED_MAX = 200;
 /** Enough hex digits to avoid collisions between folders. */
 const PLACE_DIGITS = 24;
 const PLACES_MAX = 1_000;
+/** This many of the best matches for each wanted hit are tried first. A small share has a tenth of an index. */
+const CANDIDATES_PER_HIT = 16;
 /** The tables in the order of their tiers. */
 const TABLES = ['names', 'words'] as const;
 const SCORES = { names: 'length(key)', words: 'length' };
@@ -35,6 +37,16 @@ interface Tier {
   /** `undefined` if no key of this index can match. The tier still counts, so that all members number them alike. */
   readonly match: string | undefined;
   readonly isCut: boolean;
+}
+
+interface Match {
+  readonly table: Table;
+  readonly match: string;
+}
+
+interface ScoredRow extends KeyName {
+  readonly score: number;
+  readonly isInShare: 0 | 1;
 }
 
 interface FoundRow extends KeyName {
@@ -92,12 +104,12 @@ export class WordQueries {
 
   /** Orders by facts of each key alone. Unlike `find`, this visits every match of the tiers that it reaches. */
   rank(query: ShareQuery): RankedKeys {
-    const { share, after, limit } = query;
-    const [firstTier, ...position] = after ?? [-1, 0, '', ''];
+    const { after, limit } = query;
+    const [firstTier] = after ?? [-1];
     const hasBinary = this.#hasBinary();
     const found = new Map<string, Rank>();
     /** The tiers of earlier pages. `found` lacks their keys, so SQL excludes them. */
-    const passed: { readonly table: Table; readonly match: string }[] = [];
+    const passed: Match[] = [];
     let cutTier: number | undefined;
     let tier = -1;
     for (const { table, match, isCut } of this.#tiersOf(query)) {
@@ -105,17 +117,10 @@ export class WordQueries {
       if (isCut) cutTier ??= tier;
       if (match === undefined) continue;
       if (tier >= firstTier) {
-        const excluded = passed.map((one, at) => `AND +id NOT IN (${selectMatching(one.table, 6 + at, hasBinary)})`);
-        const rows = this.#sql.allIn<KeyName & { readonly score: number }>(
-          share,
-          `SELECT ${SCORES[table]} AS score, bucket, key
-          FROM (${selectMatching(table, 1, hasBinary)}) AS found CROSS JOIN keys ON id = found.rowid
-          WHERE (score, bucket, key) > (?2, ?3, ?4) ${excluded.join(' ')} AND in_share(bucket, slot)
-          ORDER BY score, bucket, key LIMIT ?5`,
-          match + scopeOf(query),
-          ...(tier === firstTier ? position : [0, '', '']),
-          limit,
-          ...passed.map((one) => one.match),
+        const rows = this.#bestInShare(
+          query,
+          { table, match },
+          { passed, hasBinary, after: tier === firstTier ? after : undefined },
         );
         for (const row of rows)
           if (!found.has(keyId(row))) found.set(keyId(row), [tier, row.score, row.bucket, row.key]);
@@ -128,6 +133,35 @@ export class WordQueries {
 
   findComments(query: Sought, limit: number): readonly MatchingThread[] {
     return this.#sql.all(MATCHING_THREADS, matchesOf(query).at(-1) ?? '', limit);
+  }
+
+  /** `in_share` costs more than sorting, so it is applied to all matches only if the best ones do not fill the page. */
+  #bestInShare(
+    query: ShareQuery,
+    { table, match }: Match,
+    { passed, hasBinary, after }: { passed: readonly Match[]; hasBinary: boolean; after: Rank | undefined },
+  ): readonly ScoredRow[] {
+    const excluded = passed.map((one, at) => `AND +id NOT IN (${selectMatching(one.table, 6 + at, hasBinary)})`);
+    const select = (filter: string, limit: number): readonly ScoredRow[] =>
+      this.#sql.allIn(
+        query.share,
+        `SELECT score, bucket, key, in_share(bucket, slot) AS isInShare FROM (
+          SELECT ${SCORES[table]} AS score, bucket, key, slot
+          FROM (${selectMatching(table, 1, hasBinary)}) AS found CROSS JOIN keys ON id = found.rowid
+          WHERE (score, bucket, key) > (?2, ?3, ?4) ${excluded.join(' ')} ${filter}
+          ORDER BY score, bucket, key LIMIT ?5)
+        ORDER BY score, bucket, key`,
+        match + scopeOf(query),
+        ...(after?.slice(1) ?? [0, '', '']),
+        limit,
+        ...passed.map((one) => one.match),
+      );
+    const most = CANDIDATES_PER_HIT * query.limit;
+    const candidates = select('', most);
+    const rows = candidates.filter(({ isInShare }) => isInShare === 1).slice(0, query.limit);
+    return rows.length === query.limit || candidates.length < most
+      ? rows
+      : select('AND in_share(bucket, slot)', query.limit);
   }
 
   *#tiersOf(query: Sought): Generator<Tier> {

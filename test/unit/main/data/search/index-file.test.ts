@@ -44,7 +44,8 @@ test('the pages of two shares merge into one order, with texts and binary keys',
   index.add(
     keys.map((key, at) => ({ ...documentOf(key, 1), partition: at % 2, ...(key.endsWith('.png') && photo) })).reverse(),
   );
-  index.add([{ ...documentOf('about', 1), bucket: 'unassigned', partition: 0 }]);
+  // These rank first, and fill the candidates of the smaller pages.
+  index.add(Array.from({ length: 40 }, (_, at) => ({ ...documentOf('about', 1), bucket: `foreign ${at}` })));
   const shares = [0, 1].map((partition) => ({ partitions: new Map([['notes', [partition]]]), withOthers: false }));
   for (const limit of [1, 2, 3]) {
     const ranks: Rank[] = [];
