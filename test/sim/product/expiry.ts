@@ -22,7 +22,7 @@ export const EXPIRY_OPERATIONS: Readonly<Record<string, Operation>> = {
         skip();
       const { paused } = await api.setExpiry({ bucket, afterS: 1 });
       await world.team.pass(RULE_MS);
-      const { filesKept } = await api.runExpiry({ bucket });
+      const { complete } = await api.runExpiry({ bucket });
       await api.removeExpiry({ bucket });
       world.expiries.add(now.step);
       const isDue = (item: Item): boolean =>
@@ -31,11 +31,11 @@ export const EXPIRY_OPERATIONS: Readonly<Record<string, Operation>> = {
       const isSettled = ({ thing }: Item): boolean => model.isSequential(thing, now);
       await person.review((thing, item) => {
         if (item === undefined || !isDue(item)) return undefined;
-        // Notes on unreachable devices may show the picture.
-        if (kindOf(item.place) === 'picture' && filesKept === true && world.isPartitioned && !world.isWhole)
-          return undefined;
         const notes = staying.filter(({ texts }) => texts.flatMap(linksIn).some((link) => link.thing === thing));
-        if (kindOf(item.place) !== 'picture' || notes.length === 0) return [undefined];
+        if (kindOf(item.place) !== 'picture') return [undefined];
+        // Too few owners may have answered to prove that no note shows the picture.
+        const mayStay = !complete && world.isPartitioned && !world.isWhole;
+        if (notes.length === 0) return mayStay ? [item.content, undefined] : [undefined];
         // A picture stays with a note that stays, unless a move made apart has broken the link.
         const moves = [...model.folderMoves, ...model.events(thing, 'move')];
         const isLinked = (note: Item): boolean =>

@@ -23,25 +23,29 @@ test('lists of steps that once failed keep every law', async (t) => {
     });
 });
 
-async function checkSeeds(seeds: readonly number[], options?: Omit<Plan, 'seed'>): Promise<void> {
-  const runs = await runsOf(seeds.map((seed) => ({ seed, ...options })));
+const PARTITIONED_LINKS = { partitioned: true, mix: 'links' };
+
+function plansOf(seeds: readonly number[], options?: Omit<Plan, 'seed'>): Plan[] {
+  return seeds.map((seed) => ({ seed, ...options }));
+}
+
+async function checkPlans(plans: readonly Plan[]): Promise<void> {
+  const runs = await runsOf(plans);
   assert.deepEqual(
     runs.flatMap(({ seed, failure }) => (failure ? [`seed ${seed}: ${failure.message}`] : [])),
     [],
   );
 }
 
-test('seed 1 keeps every law', () => checkSeeds([1]));
+test('seed 1 keeps every law', () => checkPlans(plansOf([1])));
 
 // @tier ci
-test('seeds 2 to 5 keep every law', () => checkSeeds([2, 3, 4, 5]));
-
-// @tier ci
-test('with more members than copies, seed 1 of the mix links keeps every law', () =>
-  checkSeeds([1], { partitioned: true, mix: 'links' }));
+test('seeds 2 to 5 keep every law, and seed 1 with more members than copies', () =>
+  checkPlans([...plansOf([2, 3, 4, 5]), ...plansOf([1], PARTITIONED_LINKS)]));
 
 // @tier full
-test('with more members than copies, further seeds keep every law', async () => {
-  await checkSeeds([2, 3, 4, 5, 6, 7, 8], { partitioned: true, mix: 'links' });
-  await checkSeeds([23, 24, 25, 26], { partitioned: true });
-});
+test('further seeds keep every law with more members than copies', () =>
+  checkPlans([
+    ...plansOf([2, 3, 4, 5, 6, 7, 8], PARTITIONED_LINKS),
+    ...plansOf([23, 24, 25, 26], { partitioned: true }),
+  ]));
