@@ -18,10 +18,15 @@ import { linkTo, titleOf } from '../../../main/shared/links/targets.ts';
 import { t } from './messages.ts';
 import { asLinked, folderName } from '../../client/folder-names.ts';
 
+export interface LinkSuggestions {
+  readonly notes: readonly (KeyName & { readonly title?: string | undefined })[];
+  readonly isPartial: boolean;
+}
+
 export interface CompletionParts {
   readonly note: KeyName;
   readonly people: () => readonly string[];
-  readonly notesFor: (typed: string) => Promise<readonly (KeyName & { readonly title?: string | undefined })[]>;
+  readonly notesFor: (typed: string) => Promise<LinkSuggestions>;
 }
 
 export function completions({ note, notesFor, people }: CompletionParts): Extension {
@@ -40,7 +45,7 @@ export function completions({ note, notesFor, people }: CompletionParts): Extens
     const typed = found.text.slice(2);
     const behind = context.state.sliceDoc(context.pos, context.pos + 2);
     const isEmbed = context.state.sliceDoc(found.from - 1, found.from) === '!';
-    const [names, views] = await Promise.all([notesFor(typed), isEmbed ? viewsFor(typed) : []]);
+    const [{ notes: names, isPartial }, views] = await Promise.all([notesFor(typed), isEmbed ? viewsFor(typed) : []]);
     const isNew =
       typed.trim() !== '' &&
       !names.some(({ key, title = titleOf(key) }) => title.toLowerCase() === typed.trim().toLowerCase());
@@ -56,7 +61,7 @@ export function completions({ note, notesFor, people }: CompletionParts): Extens
         ),
       ),
       ...(isNew ? [offer(t('newNote', { name: visible(typed.trim()) }), '', `[[${typed.trim()}]]`)] : []),
-    ];
+    ].map((option) => (isPartial ? { ...option, section: t('suggestionsPartial') } : option));
     return { from: found.from, to: context.pos + (behind === ']]' ? 2 : 0), options, filter: false };
   };
   const mentions = ({ state, pos }: CompletionContext): CompletionResult | null => {

@@ -13,6 +13,7 @@ import { keyId } from '../../../main/shared/same-key.ts';
 import { findLinkTarget } from '../files/find-target.ts';
 import { t as fileText } from '../files/messages.ts';
 import { Pictures } from '../files/picture-store.ts';
+import type { LinkSuggestions } from './completions.ts';
 import type { EmbedParts } from './embedded-note.ts';
 import { viewLoader, viewOf, viewSource } from './view-links.ts';
 import { t } from './messages.ts';
@@ -79,20 +80,16 @@ export async function notesFor(
   { client }: Pick<App, 'client'>,
   typed: string,
   { bucket, key }: KeyName,
-): Promise<readonly (KeyName & { readonly title?: string | undefined })[]> {
+): Promise<LinkSuggestions> {
   const words = typed.trim();
-  const [hits, names] = await Promise.all([
+  const [searched, listed] = await Promise.all([
     /[\p{L}\p{N}]/u.test(words)
-      ? client.search({ q: toSearchQuery(words), loose: true, limit: OFFERED_MAX }).then(
-          (page) => page.hits,
-          () => [],
-        )
-      : [],
-    client.keys({ bucket, prefix: words, limit: OFFERED_MAX }).then(
-      (page) => page.keys,
-      () => [],
-    ),
+      ? client.search({ q: toSearchQuery(words), loose: true, limit: OFFERED_MAX }).catch(() => undefined)
+      : undefined,
+    client.keys({ bucket, prefix: words, limit: OFFERED_MAX }).catch(() => undefined),
   ]);
+  const hits = searched?.hits ?? [];
+  const names = listed?.keys ?? [];
   const all = [
     ...hits.filter(({ where, matched }) => where === 'name' && matched === undefined),
     ...names.map((row) => ({ bucket, key: row.key })),
@@ -106,11 +103,12 @@ export async function notesFor(
       .map(keyId),
   );
   const offered = [...found.values()].slice(0, OFFERED_MAX);
-  return Promise.all(
+  const notes = await Promise.all(
     offered.map(async (name) =>
       records.has(keyId(name)) ? { ...name, title: await readTitleCell(client, name).catch(() => undefined) } : name,
     ),
   );
+  return { notes, isPartial: searched?.partial === true || (listed?.partial ?? []).length > 0 };
 }
 
 async function readTitleCell(client: App['client'], { bucket, key }: KeyName): Promise<string | undefined> {

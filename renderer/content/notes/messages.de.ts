@@ -40,6 +40,7 @@ export default {
     names_code: 'Quelltext',
     date: 'Heutiges Datum',
     names_date: 'Datum, Heute',
+    suggestionsPartial: 'Möglicherweise fehlen Notizen, weil einige Geräte nicht geantwortet haben.',
     newNote: 'Neue Notiz „{ $name }“',
     createAnyway: 'Trotzdem erstellen',
     noteMissing: '„{ $name }“ existiert noch nicht. Beginnen Sie zu schreiben, um die Notiz zu erstellen.',

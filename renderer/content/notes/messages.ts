@@ -38,6 +38,7 @@ export const t = translator('notes', {
   names_code: 'snippet, source',
   date: 'Today’s date',
   names_date: 'date, today, now',
+  suggestionsPartial: 'Notes may be missing because some devices didn’t respond.',
   newNote: 'New note “{ $name }”',
   createAnyway: 'Create anyway',
   noteMissing: '“{ $name }” doesn’t exist yet. Start typing to create it.',

@@ -6,6 +6,7 @@ export default {
     loading: 'Tags werden geladen…',
     failed: 'Tags konnten nicht geladen werden',
     partial: 'Möglicherweise fehlen Tags und Notizen, weil einige Geräte nicht geantwortet haben.',
+    suggestionsPartial: 'Möglicherweise fehlen Tags, weil einige Geräte nicht geantwortet haben.',
     noTags: 'Noch keine Tags',
     noTagsHint: 'Fügen Sie einer Notiz einen Tag wie #dringend hinzu, damit er hier erscheint.',
     noteCount: `{ $count ->

@@ -4,6 +4,7 @@ export const t = translator('tags', {
   loading: 'Loading tags…',
   failed: 'Couldn’t load tags',
   partial: 'Tags and notes may be missing because some devices didn’t respond.',
+  suggestionsPartial: 'Tags may be missing because some devices didn’t respond.',
   noTags: 'No tags yet',
   noTagsHint: 'Add a tag such as #urgent to a note to see it here.',
   noteCount: `{ $count ->

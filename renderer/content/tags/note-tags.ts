@@ -5,9 +5,15 @@ import { Facet, Prec, type EditorState, type Extension } from '@codemirror/state
 import { keymap, ViewPlugin, type EditorView } from '@codemirror/view';
 import type { TagCount } from '../../../main/contract/index.ts';
 import { visible } from '../../../main/shared/visible.ts';
+import { t } from './messages.ts';
+
+interface KnownTags {
+  readonly tags: readonly TagCount[];
+  readonly partial?: boolean;
+}
 
 export interface TagParts {
-  readonly allTags: () => Promise<readonly TagCount[]>;
+  readonly allTags: () => Promise<KnownTags>;
   /** @param tag Without `#`. */
   readonly onTag: (tag: string) => void;
 }
@@ -59,25 +65,29 @@ function tagUnder({ button, shiftKey, target }: MouseEvent, view: EditorView): s
 export async function completeTag(context: CompletionContext): Promise<CompletionResult | null> {
   const [allTags] = context.state.facet(tagSource);
   if (allTags === undefined || tagAt(context.state, context.pos, -1)?.to !== context.pos) return null;
-  return offers(
-    (await allTags().catch(() => [])).toSorted((a, b) => b.count - a.count),
-    context,
-  );
+  const known = await allTags().catch(() => null);
+  return known && offers({ ...known, tags: known.tags.toSorted((a, b) => b.count - a.count) }, context);
 }
 
-function offers(tags: readonly TagCount[], { state, pos }: CompletionContext): CompletionResult | null {
+function offers(known: KnownTags, { state, pos }: CompletionContext): CompletionResult | null {
   const found = tagAt(state, pos, -1);
   if (found?.to !== pos) return null;
   const typed = found.tag.toLowerCase();
-  const matching = tags.filter(({ tag }) => tag.toLowerCase().startsWith(typed));
+  const matching = known.tags.filter(({ tag }) => tag.toLowerCase().startsWith(typed));
   // After a whole tag, Enter starts a new line and does not pick a longer tag.
   if (matching.length === 0 || matching.some(({ tag }) => tag.toLowerCase() === typed)) return null;
   return {
     from: found.from,
-    options: matching.slice(0, OFFERED_MAX).map(({ tag }) => ({ label: `#${visible(tag)}`, apply: `#${tag}` })),
+    options: matching
+      .slice(0, OFFERED_MAX)
+      .map(({ tag }) => ({
+        label: `#${visible(tag)}`,
+        apply: `#${tag}`,
+        ...(known.partial === true && { section: t('suggestionsPartial') }),
+      })),
     filter: false,
     // Keeps the list from the first letter, because autosave adds the half-typed tag to the index.
-    update: (_result, _from, _to, context) => offers(tags, context),
+    update: (_result, _from, _to, context) => offers(known, context),
   };
 }
 

@@ -149,7 +149,7 @@
         tell: (words) => notify('info', words),
       });
       const onTag = (tag: string): void => app.router.go({ screen: 'tags', tag });
-      page = [page, noteTags({ allTags: async () => (await app.client.tags({})).tags, onTag })];
+      page = [page, noteTags({ allTags: () => app.client.tags({}), onTag })];
       others = othersTyping((at) => (shared.cursor = at === null ? null : storedOffset(edited.text, at)));
       editor = new Editor({
         parent,

@@ -10,13 +10,20 @@ import { PATIENCE_MS } from '../../../../patience.ts';
 const TAGS = Object.entries({ boiler: 9, oil: 1, 'Oil/filter': 2 }).map(([tag, count]) => ({ tag, count }));
 
 /** @param marked The text, with `|` at the cursor. */
-async function offered(marked: string): Promise<readonly string[]> {
-  const tags = noteTags({ allTags: () => Promise.resolve(TAGS), onTag: () => undefined });
+async function optionsFor(marked: string, partial = false) {
+  const tags = noteTags({ allTags: () => Promise.resolve({ tags: TAGS, partial }), onTag: () => undefined });
   const state = EditorState.create({ doc: marked.replace('|', ''), extensions: [markdownSupport(), tags] });
   ensureSyntaxTree(state, state.doc.length, PATIENCE_MS);
   const result = await completeTag(new CompletionContext(state.update({}).state, marked.indexOf('|'), false));
-  return result?.options.map(({ label }) => label) ?? [];
+  return result?.options ?? [];
 }
+
+const offered = async (marked: string) => (await optionsFor(marked)).map(({ label }) => label);
+
+test('a heading marks tags from a partial answer', async () => {
+  assert.equal((await optionsFor('#b|'))[0]!.section, undefined);
+  assert.equal((await optionsFor('#b|', true))[0]!.section, 'Tags may be missing because some devices didn’t respond.');
+});
 
 test('tags that continue the typed one are offered, most used first', async () => {
   assert.deepEqual(await offered('Buy #o|'), ['#Oil/filter', '#oil']);
