@@ -7,10 +7,11 @@ import { openKeys } from '../../base/engine/keys.ts';
 import type { KeyEngine } from '../../base/engine/steps.ts';
 import { parseSource } from '../../shared/merge/json-source.ts';
 
-/** Whether the bucket has neither keys nor settings. */
+/** Whether the bucket has neither keys nor settings. Keys that offline devices have reported count too. */
 export async function isNewBucket(engine: KeyEngine, bucket: string): Promise<boolean> {
-  const { buckets, configured } = expect(await engine.execute({ kind: 'buckets' }), 'buckets');
-  return !buckets.includes(bucket) && !configured.some((one) => one.bucket === bucket);
+  const { buckets, configured, partial } = expect(await engine.execute({ kind: 'buckets' }), 'buckets');
+  if (buckets.includes(bucket) || configured.some((one) => one.bucket === bucket)) return false;
+  return partial.length === 0 || (await engine.hasReportedKeys?.(bucket)) !== true;
 }
 
 /** False also if only offline devices can tell. */
@@ -20,7 +21,7 @@ export async function isKnownEmpty(engine: KeyEngine, bucket: string, prefix = '
   return true;
 }
 
-/** A bucket that no reachable device knows, or that has just been created, lacks nothing: folders are made offline too. */
+/** A bucket that is new, or has just been created, lacks nothing: folders are made offline too. */
 async function mayLackKeys(engine: KeyEngine, bucket: string, page: ListOutcome): Promise<boolean> {
   return page.partial.length > 0 && page.isGainingCopy !== true && !(await isNewBucket(engine, bucket));
 }

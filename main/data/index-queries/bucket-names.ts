@@ -88,6 +88,12 @@ export class BucketNames {
     return [...this.#used.keys(), ...configured.filter((bucket) => !bucket.startsWith(MARKER_PREFIX))];
   }
 
+  /** Whether any member, even one that is offline now, has reported keys in the bucket. */
+  async has(bucket: string): Promise<boolean> {
+    await this.#load();
+    return this.#used.has(bucket);
+  }
+
   /** Records that the bucket has keys. */
   add(bucket: string): void {
     if (isInternalBucket(bucket)) return;

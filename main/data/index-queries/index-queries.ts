@@ -2,12 +2,13 @@
 import * as v from 'valibot';
 import { type BucketLayout, isInternalBucket, type MemberId } from '../../../p2p/index.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
-import { BucketNames, type BucketNamesInit } from './bucket-names.ts';
+import type { BucketNames, BucketNamesInit } from './bucket-names.ts';
 import { Gathering } from './gathering.ts';
 import { type Assignment, decode, decodeReply, encode, type PeerQuery, type Reply, REQUEST } from './protocol.ts';
 import type { Ask, Asked, AskOptions, Gathered, Mode, Question, Share } from './question.ts';
 
-export interface IndexQueriesInit extends BucketNamesInit {
+export interface IndexQueriesInit extends Pick<BucketNamesInit, 'engine' | 'ring'> {
+  readonly bucketNames: BucketNames;
   readonly self: MemberId;
   /** Indexes pending changes. Resolves with whether the index is up to date. */
   readonly catchUp: (waitMs: number) => Promise<boolean>;
@@ -29,7 +30,7 @@ export class IndexQueries {
 
   constructor(scope: Scope, init: IndexQueriesInit) {
     this.#init = init;
-    this.#names = new BucketNames(scope, init);
+    this.#names = init.bucketNames;
     init.ring.serveIndexQueries(async (bytes, isFromReader) => {
       try {
         return scope.signal.aborted ? undefined : await this.#receive(bytes, isFromReader);

@@ -19,6 +19,7 @@ import { Forwarder } from '../../data/folder-moves/forwarder.ts';
 import { completeLateEdits } from '../../data/folder-moves/late-edits.ts';
 import { TITLES } from '../../data/folders/titles.ts';
 import { updateIds } from '../../data/ids/updater.ts';
+import { BucketNames } from '../../data/index-queries/bucket-names.ts';
 import { IndexQueries } from '../../data/index-queries/index-queries.ts';
 import { type JobRunner, Jobs } from '../../base/runtime/jobs.ts';
 import { type ChoiceRenames, openChoiceRenames } from '../../data/bulk/choice-rename.ts';
@@ -147,7 +148,7 @@ type WithJobs = WithRecords & Awaited<ReturnType<typeof startJobs>>;
 
 /** Files, search, merging and links. */
 async function startRecords(scope: Scope, parts: WithEngines) {
-  const { device, plain, marking: engine, membership, level, local, folderMoves, linkWrites } = parts;
+  const { device, plain, marking: engine, membership, level, local, folderMoves, linkWrites, bucketNames } = parts;
   const { store, self, dataDir } = device;
   const roomBytes = (): Promise<number> => roomForFiles(dataDir);
   // A join is nobody's change, so it needs no access and must not get the marks of a moved bucket.
@@ -158,7 +159,13 @@ async function startRecords(scope: Scope, parts: WithEngines) {
   const documents = new FileTexts(scope, { engine, files, self });
   const search = openSearch(scope, { ...device, partitions: engine.partitions, engine, comments: engine, documents });
   const catchUp = (waitMs: number): Promise<boolean> => search.linkIndex().catchUp(waitMs);
-  const indexQueries = new IndexQueries(scope, { engine: plain, ring: membership.indexRing, store, self, catchUp });
+  const indexQueries = new IndexQueries(scope, {
+    engine: plain,
+    ring: membership.indexRing,
+    bucketNames,
+    self,
+    catchUp,
+  });
   const portsOf = (one: Engine) => ({ ...movePortsOf(openKeys(one, { files })), self, level });
   const moves = portsOf(engine);
   const merging = new AutoMerge(scope, { engine, moves, isPaused: () => isReader(engine), self });
@@ -280,7 +287,8 @@ async function openEngines(scope: Scope, init: SessionInit, team: OpenTeam) {
   const { dataDir } = init.options;
   const self = init.identity.signer.member;
   const { membership, network, level } = team;
-  const plain = membership.engine;
+  const bucketNames = new BucketNames(scope, { engine: membership.engine, ring: membership.indexRing, store });
+  const plain: Engine = { ...membership.engine, hasReportedKeys: (bucket) => bucketNames.has(bucket) };
   const folderMoves = await FolderMoves.open(scope, { engine: plain, store, team: credentials.team, level });
   const phoneOrders = new PhoneOrders(scope, { ...init, engine: plain, reports: team.reports, self });
   const people = new People(scope, { engine: plain, reports: team.reports, phoneOrders, level, self });
@@ -308,5 +316,5 @@ async function openEngines(scope: Scope, init: SessionInit, team: OpenTeam) {
   });
   received.eraseCopiesWith((versions) => local.forget(versions));
   const engines = { plain, marking, withLocalCopies: withSteps(marking, [local.step]) };
-  return { ...engines, folderMoves, phoneOrders, people, received, local, newFollower, linkWrites };
+  return { ...engines, folderMoves, phoneOrders, people, received, local, newFollower, linkWrites, bucketNames };
 }
