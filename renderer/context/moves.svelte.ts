@@ -86,8 +86,15 @@ export class Moves {
   }
 
   onEvent(event: ApiEvent): void {
-    if (event.type === 'job') this.jobs.update(event.job);
+    if (event.type === 'job') this.#onJob(event.job);
     else if (event.type === 'delete' && this.#isOpen(event) && this.isMoving(event)) void this.#stayOpen(event);
+  }
+
+  /** A move's own notice mentions its links. Imports and undos end in many dialogs, and share this warning. */
+  #onJob(job: Job): void {
+    this.jobs.update(job);
+    if (job.linksIncomplete === true && !isMoveOrDeletion(job) && !isRunning(job))
+      this.#announce('info', `${jobTitle(job)}: ${t('linksMaybeStale')}`);
   }
 
   openDialog(what: Movable): void {

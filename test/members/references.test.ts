@@ -165,8 +165,11 @@ test('records that return from another team keep their labels, comments and link
   for (const key of ['Drill', 'Saw']) {
     await send(ada, home, key);
     await move(home, key, `My ${key}`);
-    await send(home, ada, `My ${key}`);
   }
+  assert.equal((await home.call('job', await send(home, ada, 'My Drill'))).linksIncomplete, undefined);
+  const lag = t.mock.method(ada.member.backend.activeSession.search.linkIndex(), 'catchUp', async () => false);
+  assert.equal((await home.call('job', await send(home, ada, 'My Saw'))).linksIncomplete, true);
+  lag.mock.restore();
   await ada.call('emptyTrash', {});
   await team.pass(60_000);
   assert.deepEqual((await ada.call('resolveIds', { ids: [record] })).records, [{ bucket, key: 'My Drill' }]);

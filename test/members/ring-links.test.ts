@@ -5,6 +5,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { grantOf } from '../../main/base/engine/grant.ts';
+import { isKnownEmpty } from '../../main/data/columns/contents.ts';
 import { TIMEOUT } from '../patience.ts';
 import { type Device, formTeam } from './virtual-team.ts';
 
@@ -135,6 +136,35 @@ test('links in a team with more members than copies', TIMEOUT, async (t) => {
     const { id } = await ada.call('startMove', { items });
     assert.equal((await ada.call('awaitJob', { id })).done, 8);
     assert.equal((await keysIn(ada, 'Desk', 'a/')).length, 8);
+  });
+
+  await t.test('a default bucket whose owners are offline is neither new nor empty', async () => {
+    const { memberId, activeSession } = ada.member.backend;
+    const bucket = 'remote';
+    const keys: string[] = [];
+    for (const key of EIGHT.map(String))
+      if (!(await ada.call('placement', { bucket, key })).primaries.includes(memberId)) keys.push(key);
+    assert.notEqual(keys.length, 0);
+    await write(ben, `${bucket}/${keys[0]}`, '{}');
+    await team.until(async () => assert.ok((await activeSession.indexQueries.notHeldWhole()).includes(bucket)));
+    await separate([ada]);
+    assert.equal(await team.run(isKnownEmpty(activeSession.engine, bucket)), false);
+    assert.equal((await ada.call('beginBucket', { bucket })).n, 3);
+    assert.equal((await ada.call('beginBucket', { bucket: 'Offline' })).n, 'all');
+  });
+
+  await t.test('an undo reports that it could not check the links of a moved row', async () => {
+    await separate();
+    await write(ada, 'Desk/Row', '{"n":"old"}');
+    const records = [{ key: 'Row', fields: [{ field: 'n', to: '"new"' }] }];
+    const { id } = await ada.call('startTableChange', { bucket: 'Desk', records });
+    assert.equal((await ada.call('awaitJob', { id })).linksIncomplete, undefined);
+    await move(ada, 'Desk/Row', 'Desk/Renamed');
+    await separate([ada]);
+    await ada.call('undoJob', { id });
+    const undone = await ada.call('awaitJob', { id });
+    await separate();
+    assert.partialDeepStrictEqual(undone, { state: 'undone', failed: 0, linksIncomplete: true });
   });
 
   await t.test('without enough owners, answers are partial and files stay', async () => {

@@ -269,7 +269,7 @@ test('a job is saved in a format that 0.5 leaves alone, and format 1 is still re
   await ada.crash();
   const path = join(ada.dataDir, 'jobs', 'sheet-import', id, 'job.json');
   const saved = JSON.parse(await readFile(path, 'utf8')) as Values;
-  assert.equal(saved['format'], 3);
+  assert.equal(saved['format'], 4);
   await writeFile(path, JSON.stringify({ ...saved, format: 1 }));
   await ada.start();
   await undo(ada, id);

@@ -15,6 +15,7 @@ export interface JobProgress extends Failures {
   readonly done: number;
   readonly total: number;
   readonly kept?: number;
+  readonly areLinksIncomplete?: boolean;
 }
 
 export interface KeyFailure {
@@ -45,6 +46,7 @@ export const PROGRESS = {
   failures: v.pipe(v.array(reported<Failures['failures'][number]>({ key: v.string(), ...ERROR })), v.readonly()),
   failed: v.number(),
   kept: v.exactOptional(v.number()),
+  areLinksIncomplete: v.exactOptional(v.boolean()),
 };
 
 export function withFailures({ failures, failed }: Failures, more: readonly KeyFailure[]): Failures {

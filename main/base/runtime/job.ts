@@ -48,7 +48,7 @@ export interface JobKind<State extends JobProgress> {
   startUndo?(job: Job<State>): Promise<Job<State>>;
 }
 
-type OptionalFacts = 'relinked' | 'linksIncomplete' | 'attachmentsLeft' | 'undoes' | 'undoneBy';
+type OptionalFacts = 'relinked' | 'attachmentsLeft' | 'undoes' | 'undoneBy';
 
 export interface JobRecord<State> {
   readonly format: number;
@@ -165,7 +165,7 @@ export class Job<State extends JobProgress = JobProgress> {
   /** The job as clients see it, if they do. */
   get info(): JobInfo | undefined {
     const { id, status, error, canUndo } = this;
-    const { done, total, failures, failed, kept } = this.state;
+    const { done, total, failures, failed, kept, areLinksIncomplete } = this.state;
     const subject = this.#init.kind.describe(this);
     if (subject === undefined) return undefined;
     const [first] = subject.items;
@@ -182,6 +182,7 @@ export class Job<State extends JobProgress = JobProgress> {
       failed,
       canUndo,
       ...(kept !== undefined && { kept }),
+      ...(areLinksIncomplete === true && { linksIncomplete: true }),
       ...(error && { error }),
     };
   }
@@ -264,7 +265,9 @@ export class Job<State extends JobProgress = JobProgress> {
     if (kind.startUndo !== undefined) return kind.startUndo(this);
     if (this.status === 'undoing' || (this.status === 'undone' && this.state.failed === 0)) return this;
     checkRoom();
-    this.#record = { ...this.#record, state: { ...this.state, ...NO_PROGRESS } };
+    // A second undo does not revisit the links that the first has left.
+    const links = this.status !== 'undone' && { areLinksIncomplete: false };
+    this.#record = { ...this.#record, state: { ...this.state, ...NO_PROGRESS, ...links } };
     this.#start('undoing', 'undone', async () => {
       // This comes first, because it frees room on a full disk.
       await this.dropScratch();

@@ -4,7 +4,7 @@ import { resolve } from 'node:path';
 import type { FileImport, FileImportReport, LeftOutReason } from '../../contract/index.ts';
 import { fileImportReportOf } from '../../exchange/imports/report.ts';
 import { CliError, failureCode, type ExitCode, jobError } from '../exit-codes.ts';
-import { followJobInTerminal } from '../output/follow-job.ts';
+import { followJobInTerminal, warnOfStaleLinks } from '../output/follow-job.ts';
 import type { Invocation } from '../invocation.ts';
 import { show, formatTerminalTable, textOfLines } from '../output/table.ts';
 
@@ -62,6 +62,7 @@ export async function importFiles(call: Invocation, path: string, bucket: string
     ...(call.has('titles') && { titles: true }),
   });
   const { details: ended } = await followJobInTerminal<'import'>(call, id, () => call.api.stopFileImport({ id }));
+  warnOfStaleLinks(call, ended);
   if (dryRun && ended.state !== 'stopped') await call.api.stopFileImport({ id: ended.id });
   if (ended.error !== undefined) {
     if (ended.written > 0 && !dryRun) call.warn(`${ended.written} keys were written: ${undoHint(ended.id)}`);
@@ -113,6 +114,7 @@ export async function undoImportCommand(call: Invocation, id: string): Promise<E
   if (call.dryRun) throw new CliError(1, "--undo doesn't support --dry-run");
   await call.api.undoFileImport({ id });
   const { details: ended } = await followJobInTerminal<'import'>(call, id);
+  warnOfStaleLinks(call, ended);
   const { error, done, kept = 0, failed, failures } = ended;
   if (error !== undefined) throw jobError(error);
   const counts = formatTerminalTable(

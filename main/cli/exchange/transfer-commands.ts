@@ -13,7 +13,7 @@ import { CliError, failureCode, type ExitCode } from '../exit-codes.ts';
 import { warnOfExpiry } from '../records/expiry-command.ts';
 import { openInputFile, saveTo } from '../input/files.ts';
 import { exportFolder, USE_REACHABLE, USE_TITLES, warnOfMissing } from './folder-export.ts';
-import { withProgress } from '../output/follow-job.ts';
+import { withProgress, warnOfStaleLinks } from '../output/follow-job.ts';
 import { holdsFiles, importFiles, printReport, refuseForeignJson, undoImportCommand } from './import-files.ts';
 import type { Invocation } from '../invocation.ts';
 import { at, type MemberRequest, orAdvice } from '../connection/member-client.ts';
@@ -201,6 +201,7 @@ async function importBackup(call: Invocation, body: Readable): Promise<ExitCode>
 async function showImport(call: Invocation, request: Promise<ImportReport>): Promise<ExitCode> {
   const report = await orAdvice(withProgress(call, 'backup-restore', request), call.dryRun, HALF_IMPORTED);
   if (!call.has('bucket')) for (const { message } of report.expiryWarnings ?? []) call.warn(printable(message));
+  warnOfStaleLinks(call, report);
   call.print(report, ({ lines, written, present, superseded, broughtBack, settings, failures, changed, job }) => {
     const counts = summaryTable([
       ['lines', lines],

@@ -69,6 +69,11 @@ export async function withProgress<Report>(
   return request;
 }
 
+export function warnOfStaleLinks(call: Invocation, { linksIncomplete }: Pick<Job, 'linksIncomplete'>): void {
+  if (linksIncomplete === true)
+    call.warn("some notes couldn't be checked or updated, and may still link to the old keys");
+}
+
 /** A restart forgets a job that is still reading. */
 function isSaved(job: Job): boolean {
   const isReading = (job.kind === 'import' || job.kind === 'copy') && job.details.state === 'reading';

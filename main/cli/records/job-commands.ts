@@ -5,7 +5,7 @@ import type { Job, MoveReport, Params, RecordChange } from '../../contract/index
 import { startInPieces } from '../../shared/table-change.ts';
 import { CliError, exitCodeOf, type ExitCode } from '../exit-codes.ts';
 import { warnOfExpiry } from './expiry-command.ts';
-import { followJobInTerminal } from '../output/follow-job.ts';
+import { followJobInTerminal, warnOfStaleLinks } from '../output/follow-job.ts';
 import { keyNamed, type Invocation } from '../invocation.ts';
 import { givenFields } from './key-commands.ts';
 import { show, showName, showState, formatTerminalTable } from '../output/table.ts';
@@ -95,8 +95,7 @@ async function awaitJob(call: Invocation, { id }: Pick<Job, 'id'>): Promise<Exit
 function finish(call: Invocation, result: Job | MoveReport, summary: string): ExitCode {
   call.print(result, () => `${summary}\n`);
   for (const { key, message } of result.failures) call.warn(`${showName(key)}: ${message}`);
-  if (result.linksIncomplete === true)
-    call.warn("some notes couldn't be checked or updated, and may still link to the old keys");
+  warnOfStaleLinks(call, result);
   if (result.attachmentsLeft === true)
     call.warn("attachments weren't moved, because notes that couldn't be checked may link to them");
   const [first] = result.failures;

@@ -3,7 +3,7 @@ import { standardInput } from '../../base/device/standard-input.ts';
 import type { LocalTeam, Params, TeamCopy } from '../../contract/index.ts';
 import { askAtTerminal, askGiven, takePassphrase } from '../../base/device/passphrase.ts';
 import { CliError, exitCodeOf, failureCode, type ExitCode } from '../exit-codes.ts';
-import { followJobInTerminal } from '../output/follow-job.ts';
+import { followJobInTerminal, warnOfStaleLinks } from '../output/follow-job.ts';
 import type { Invocation } from '../invocation.ts';
 import { show as printable, showName, showState, formatTerminalTable } from '../output/table.ts';
 
@@ -116,6 +116,7 @@ function report(call: Invocation, copy: TeamCopy): ExitCode {
   call.print(copy, () => `${summaryOf(copy)}\n`);
   for (const { key, message } of copy.failures) call.warn(`${showName(key)}: ${message}`);
   if (copy.failed > copy.failures.length) call.warn(`and ${copy.failed - copy.failures.length} more`);
+  warnOfStaleLinks(call, copy);
   if (copy.maybeStale === true) call.warn('offline devices may have more keys or newer versions');
   if (copy.removed > 0) call.warn('the history stays in this team, whose members can still read the keys in the Trash');
   if (copy.error === undefined) return failureCode(copy.failures.map(({ code }) => code));

@@ -89,6 +89,8 @@ export interface ImportReport extends ExpiryWarnings {
   readonly job?: string;
   /** The missing or damaged entries of a daily backup. If present, the last item of `failed` summarizes them. */
   readonly damage?: BackupDamage;
+  /** Some links may still name former keys, because some notes could not be searched or written. */
+  readonly linksIncomplete?: true;
 }
 
 export interface BackupDamage {

@@ -110,6 +110,8 @@ export interface FileImport {
   readonly kept?: number;
   /** The cause of the state `failed`. */
   readonly error?: ApiErrorBody;
+  /** Some links may still name former keys, because some notes could not be searched or written. */
+  readonly linksIncomplete?: true;
 }
 
 /** The result of importing an archive or a document. */
@@ -121,6 +123,7 @@ export interface FileImportReport
       | 'counts'
       | 'tables'
       | 'otherBuckets'
+      | 'linksIncomplete'
       | 'written'
       | 'changed'
       | 'unchanged'

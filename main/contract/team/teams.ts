@@ -126,6 +126,8 @@ export interface TeamCopy {
   readonly maybeStale?: true;
   /** The cause of the state `failed`. */
   readonly error?: ApiErrorBody;
+  /** Some links may still name former keys, because some notes could not be searched or written. */
+  readonly linksIncomplete?: true;
 }
 
 export interface StartedTeamCopy extends TeamCopy, ExpiryWarnings {

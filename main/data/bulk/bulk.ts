@@ -51,10 +51,9 @@ export async function startBulk(scope: Scope, init: BulkInit): Promise<Bulk> {
     version: name === 'move' ? 2 : 1,
     schema: BULK_STATE,
     limits: { running: Infinity },
-    describe: ({ state: { request, relinked, areLinksIncomplete, areAttachmentsLeft, undoes, undoneBy } }) => ({
+    describe: ({ state: { request, relinked, areAttachmentsLeft, undoes, undoneBy } }) => ({
       ...request,
       relinked,
-      ...(areLinksIncomplete === true && { linksIncomplete: true }),
       ...(areAttachmentsLeft === true && { attachmentsLeft: true }),
       ...(undoes !== undefined && { undoes }),
       ...(undoneBy !== undefined && { undoneBy }),

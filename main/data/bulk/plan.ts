@@ -28,7 +28,6 @@ export interface BulkState extends JobProgress {
   readonly undoes?: string;
   readonly undoneBy?: string;
   readonly relinked: number;
-  readonly areLinksIncomplete?: boolean;
   readonly areAttachmentsLeft?: boolean;
   /** An error came after the keys had moved. The job continues at the next start. */
   readonly isUnfinished?: boolean;
@@ -86,7 +85,6 @@ export const BULK_STATE = v.object({
   undoes: v.exactOptional(v.string()),
   undoneBy: v.exactOptional(v.string()),
   relinked: v.number(),
-  areLinksIncomplete: v.exactOptional(v.boolean()),
   areAttachmentsLeft: v.exactOptional(v.boolean()),
   isUnfinished: v.exactOptional(v.boolean()),
 });

@@ -106,7 +106,7 @@ export class Restores {
   static async open(jobs: Jobs, ports: RestorePorts): Promise<Restores> {
     const runner = await jobs.open<State>({
       name: 'restore',
-      version: 1,
+      version: 2,
       schema: STATE,
       // The released route has no limit.
       limits: { running: Infinity },

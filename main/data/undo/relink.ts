@@ -7,7 +7,7 @@ import type { Links } from '../links/links.ts';
 import type { MovePorts } from '../moves/ports.ts';
 
 /**
- * Rewrites the links in texts that date from before these moves.
+ * Rewrites the links in texts that date from before these moves. Returns false if some may have been missed.
  * @param restored The `keyId` of the present key of each such text.
  */
 export async function relinkRestored(
@@ -15,11 +15,14 @@ export async function relinkRestored(
   links: Pick<Links, 'planRelink'>,
   moves: readonly Move[],
   restored: ReadonlySet<string>,
-): Promise<void> {
-  if (moves.length === 0 || restored.size === 0) return;
+): Promise<boolean> {
+  if (moves.length === 0 || restored.size === 0) return true;
   const names = new Map(moves.map(({ from, to }) => [keyId(from), to]));
-  await eachLimit((await links.planRelink(moves)).sources, UNSIZED_KEYS, async ({ rewrites, ...source }) => {
+  const { sources, complete } = await links.planRelink(moves);
+  let isComplete = complete;
+  await eachLimit(sources, UNSIZED_KEYS, async ({ rewrites, ...source }) => {
     const name = names.get(keyId(source)) ?? source;
-    if (restored.has(keyId(name))) await relink(ports, name, rewrites);
+    if (restored.has(keyId(name)) && (await relink(ports, name, rewrites)) === 'skipped') isComplete = false;
   });
+  return isComplete;
 }

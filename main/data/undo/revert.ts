@@ -194,7 +194,8 @@ export async function revertJournal(ports: UndoPorts, job: Reverted, options: Un
   await eachLimit([...left], UNSIZED_KEYS, ([origin, from]) =>
     logReturn(undo, origin, from, returned.get(origin) ?? from),
   );
-  await relinkRestored(moves, ports.links, moved, rewritten);
+  if (!(await relinkRestored(moves, ports.links, moved, rewritten)))
+    job.report({ ...progress, areLinksIncomplete: true });
   // Files and columns come last, because only the records that remain can need them.
   while (addedFiles.length > 0) await revertGroup(addedFiles.splice(0, UNSIZED_KEYS), true);
   for (const entry of schemas.toReversed()) await revertColumns(ports.engine, entry, job.startedAt, reverted);

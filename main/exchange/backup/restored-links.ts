@@ -18,14 +18,14 @@ export async function noteMove(journal: UndoJournal | undefined, from: KeyName, 
   if (!isSameKey(from, to)) await journal?.append([{ kind: 'progress', tally: { from, to } }]);
 }
 
-/** Can be repeated. */
-export async function repairRestoredLinks({ engine, files, links }: UndoPorts, journal: UndoJournal): Promise<void> {
+/** Can be repeated. Returns false if some links may have been missed. */
+export async function repairRestoredLinks({ engine, files, links }: UndoPorts, journal: UndoJournal): Promise<boolean> {
   const moves = new Map<string, Move>();
   for await (const entry of journal.entries())
     if (entry.kind === 'progress' && v.is(MOVE, entry.tally)) moves.set(keyId(entry.tally.from), entry.tally);
-  if (moves.size === 0) return;
+  if (moves.size === 0) return true;
   const written = new Set<string>();
   for await (const entry of journal.entries()) if (entry.kind === 'write') written.add(keyId(entry));
   const ports = movePortsOf(openKeys(engine, { batched: true, files, journal: journalWrites(journal) }));
-  await relinkRestored(ports, links, [...moves.values()], written);
+  return relinkRestored(ports, links, [...moves.values()], written);
 }

@@ -256,7 +256,8 @@ async function importSource(ports: BackupRestorePorts, job: Job<State>, dryRun: 
   const whole = withLosses(report, records);
   const progress = { done: whole.lines, total: whole.lines, isComplete: !job.isResumed };
   job.report({ report: whole, ...progress, ...(dryRun && { older }) });
-  if (journal !== undefined) await repairRestoredLinks(ports, journal);
+  if (journal !== undefined && !(await repairRestoredLinks(ports, journal)))
+    job.report({ areLinksIncomplete: true, report: { ...whole, linksIncomplete: true } });
   const hasAll = whole.failures === 0 && (!dryRun || whole.written === 0) && (older?.count ?? 0) === 0;
   // A damaged disk may yield other lines each time, so only an uninterrupted job shows that the team has every record.
   if (source.kind === 'archive' && !job.isResumed && hasAll)

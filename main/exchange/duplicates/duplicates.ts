@@ -51,7 +51,7 @@ export async function openDuplicates(jobs: Jobs, team: DuplicateTeam): Promise<D
   const { engine } = team;
   const runner = await jobs.open<State>({
     name: 'duplicate',
-    version: 1,
+    version: 2,
     schema: STATE,
     limits: { running: RUNNING_MAX },
     describe: ({ state: { source, bucket, title } }) => ({

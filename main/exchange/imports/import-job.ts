@@ -59,12 +59,19 @@ export class ImportJob {
 
   get info(): FileImport {
     const { id, status, error } = this.job;
-    const { fallback: _, makesFolders: __, isCopy: ___, keeps: ____, ...info } = this.job.state;
+    const { fallback: _, makesFolders: __, isCopy: ___, keeps: ____, areLinksIncomplete, ...info } = this.job.state;
     const running = status === 'running' && this.#isRead ? 'importing' : 'reading';
     const state = status === 'running' || status === 'previewing' ? running : status;
     // A discarded preview has written nothing.
     const isDiscarded = status === 'stopped' && !this.job.isSaved;
-    return { id, state, ...info, ...(isDiscarded && NO_IMPORT_TALLY), ...(error && { error }) };
+    return {
+      id,
+      state,
+      ...info,
+      ...(areLinksIncomplete === true && { linksIncomplete: true }),
+      ...(isDiscarded && NO_IMPORT_TALLY),
+      ...(error && { error }),
+    };
   }
 
   /** Appends to the uploaded file `path`. */

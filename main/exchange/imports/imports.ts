@@ -43,7 +43,7 @@ export async function startImports(jobs: Jobs, team: ImportTeam): Promise<Import
   };
   const runner = await jobs.open<ImportState>({
     name: 'import',
-    version: 2,
+    version: 3,
     schema: IMPORT_STATE,
     earlier: { folder: IMPORTS_DIR, file: 'import.json', schema: LEGACY_IMPORT_RECORD },
     limits: { running: RUNNING_MAX, refusal: () => t.phrase('tooMany', { max: RUNNING_MAX }) },

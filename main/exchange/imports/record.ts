@@ -4,7 +4,8 @@ import type { FileImport, KeyName } from '../../contract/index.ts';
 import { PROGRESS, reported, savedError } from '../../base/runtime/job-progress.ts';
 import type { JobRecord } from '../../base/runtime/job.ts';
 
-export interface ImportState extends Omit<FileImport, 'id' | 'state' | 'error'> {
+export interface ImportState extends Omit<FileImport, 'id' | 'state' | 'error' | 'linksIncomplete'> {
+  readonly areLinksIncomplete?: boolean;
   readonly fallback: boolean;
   readonly makesFolders: boolean;
   /** A copy from another team of this device. It overwrites nothing, and that team lists it. */

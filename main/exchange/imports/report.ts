@@ -18,6 +18,7 @@ export function fileImportReportOf(ended: FileImport, dryRun: boolean): FileImpo
     superseded,
     failures: ended.failures.map(withoutPhrase),
     failed,
+    ...(ended.linksIncomplete && { linksIncomplete: true }),
     ...(ended.legacyNames && { legacyNames: ended.legacyNames }),
     leftOut: { files: ended.leftOut, counts: ended.leftOutCounts },
   };

@@ -277,8 +277,11 @@ class Run {
     for (const { from, to } of returns)
       if (!(await this.#keys.read(from)).siblings.some(isLive)) moves.set(keyId(from), { from, to });
     if (moves.size === 0) return;
-    for (const { rewrites, ...source } of (await this.#options.team.links.planRelink([...moves.values()])).sources)
-      if (!moves.has(keyId(source))) await relink(this.#ports, source, rewrites);
+    const { sources, complete } = await this.#options.team.links.planRelink([...moves.values()]);
+    let isComplete = complete;
+    for (const { rewrites, ...source } of sources)
+      if (!moves.has(keyId(source)) && (await relink(this.#ports, source, rewrites)) === 'skipped') isComplete = false;
+    if (!isComplete) this.#tally = { ...this.#tally, areLinksIncomplete: true };
   }
 
   async #prepare(file: ImportedFile, isNew: boolean): Promise<Write | Result> {

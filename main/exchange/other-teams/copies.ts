@@ -52,7 +52,7 @@ export async function startCopies(jobs: Jobs, ports: CopyPorts): Promise<Copies>
   const readKeysOf = new WeakMap<CopyJob, SavedKeys>();
   const runner = await jobs.open<CopyState>({
     name: 'copy',
-    version: 2,
+    version: 3,
     schema: COPY_STATE,
     earlier: { folder: COPIES_DIR, file: 'copy.json', schema: LEGACY_COPY_RECORD },
     limits: { running: RUNNING_MAX, refusal: () => t.phrase('tooManyCopies', { max: RUNNING_MAX }) },
@@ -160,10 +160,17 @@ async function bucketTitled(team: CopyTeam, title: string): Promise<string> {
 }
 
 function infoOf({ id, status, error, isSaved, state: all }: CopyJob): TeamCopy {
-  const { phase, targetTeamId: _, importId: __, unread: ___, ...info } = all;
+  const { phase, targetTeamId: _, importId: __, unread: ___, areLinksIncomplete, ...info } = all;
   const isRunning = status === 'open' || status === 'previewing' || status === 'running';
   const state = isRunning ? phase : status === 'undone' && info.failed > 0 ? 'failed' : status;
-  return { id, state, ...info, ...(status === 'stopped' && !isSaved && { written: 0 }), ...(error && { error }) };
+  return {
+    id,
+    state,
+    ...info,
+    ...(areLinksIncomplete === true && { linksIncomplete: true }),
+    ...(status === 'stopped' && !isSaved && { written: 0 }),
+    ...(error && { error }),
+  };
 }
 
 async function write(ports: CopyPorts, job: CopyJob): Promise<void> {
@@ -241,7 +248,8 @@ async function follow(job: CopyJob, imported: ImportJob): Promise<FileImport> {
 function tallyOf({ state: { unread } }: CopyJob, info: FileImport): Partial<CopyState> {
   const { done, total, counts, written, unchanged } = info;
   const failures = [...unread.failures, ...info.failures].slice(0, FAILURES_MAX);
-  return { done, total, counts, written, unchanged, failures, failed: unread.failed + info.failed };
+  const areLinksIncomplete = info.linksIncomplete === true;
+  return { done, total, counts, written, unchanged, failures, failed: unread.failed + info.failed, areLinksIncomplete };
 }
 
 function count(job: CopyJob, results: readonly Removal[]): void {

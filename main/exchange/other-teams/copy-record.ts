@@ -8,7 +8,8 @@ import { savedFile, type SavedFile } from '../../base/runtime/saved.ts';
 import type { JobFolder } from '../../base/runtime/job.ts';
 import type { CopiedKey, Selected } from './selection.ts';
 
-export interface CopyState extends Omit<TeamCopy, 'id' | 'state' | 'error'> {
+export interface CopyState extends Omit<TeamCopy, 'id' | 'state' | 'error' | 'linksIncomplete'> {
+  readonly areLinksIncomplete?: boolean;
   /** The state that clients see while the job runs. */
   readonly phase: 'reading' | 'copying' | 'removing';
   /** The target's data folder may hold another team later. */

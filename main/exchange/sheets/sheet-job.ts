@@ -90,7 +90,7 @@ export function sheetImportKind(
     name: 'sheet-import',
     // An earlier release would resume a job without its newer options, and overwrite what the user chose to keep.
     // Version 2 added `asNew` and `titles`, and version 3 `onConflict`.
-    version: 3,
+    version: 4,
     schema: state,
     // The route has never refused an import because others were running.
     limits: { running: Number.POSITIVE_INFINITY },
@@ -115,7 +115,7 @@ export function sheetImportKind(
         { id, files, folder, signal, startedAt, report },
         { fallback: job.state.request.isHereEnough === true, writeId: createWriteId('sheetUndo', id) },
       );
-      const { count, failed } = await undoRenames(ports, job);
+      const { count, failed, areLinksComplete } = await undoRenames(ports, job);
       const errors = failed.filter(({ error }) => !hasCode(error, 'CHANGED_MEANWHILE'));
       report({
         ...progress,
@@ -127,6 +127,7 @@ export function sheetImportKind(
         total: progress.total + count,
         done: progress.done + count,
         kept: (progress.kept ?? 0) + failed.length - errors.length,
+        ...(!areLinksComplete && { areLinksIncomplete: true }),
       });
     },
   };
