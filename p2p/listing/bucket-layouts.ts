@@ -3,6 +3,7 @@ import { append } from '../maps.ts';
 import type { TeamState } from '../membership/team-state.ts';
 import { demotedOwners } from '../quorum/absent-owners.ts';
 import { overlapSize } from '../quorum/quorum-size.ts';
+import type { Placement } from '../ring/placement.ts';
 import { classOf } from '../ring/scope.ts';
 import type { BucketName, BucketSettings, MemberId, PartitionId } from '../types.ts';
 
@@ -21,6 +22,16 @@ export interface BucketLayout {
   /** How many owners together have every acknowledged write. Infinite while demoted members may have the only copies. */
   readonly overlap: number;
 }
+
+interface Ownership extends Pick<BucketLayout, 'owners'> {
+  readonly placement: Placement;
+  readonly pendingPlacement: Placement;
+  /** This member's partitions in either placement. */
+  readonly owned: ReadonlySet<PartitionId>;
+}
+
+/** Cached by number of copies until the ring changes, because each query needs its layouts several times. */
+const ownerships = new WeakMap<TeamState, Map<BucketSettings['n'], Ownership>>();
 
 export function bucketLayouts(
   team: TeamState,
@@ -44,18 +55,31 @@ function layoutOf(
   unfetched: ReadonlySet<PartitionId>,
 ): Omit<BucketLayout, 'buckets'> {
   const { n, w } = settings;
-  const all = Array.from({ length: team.partitions }, (_, partition) => partition);
-  const owners = all.map((partition) => team.placement.preferenceList(partition, n).primaries);
+  const { owners, owned } = ownershipOf(team, n);
+  const fetched = unfetched.size === 0 ? owned : new Set([...owned].filter((one) => !unfetched.has(one)));
   const hasAll = holdsAllOutsideRing(team, n);
-  const held = new Set(all.filter((one) => hasAll ?? (team.isOwner(team.self, one, n) && !unfetched.has(one))));
+  const held = hasAll === undefined ? fetched : new Set(hasAll ? owners.keys() : []);
   return {
     owners,
     held,
-    isHeldWhole: held.size === all.length,
+    isHeldWhole: held.size === owners.length,
     isFetching: team.isCopyOnly ? !team.hasCopy : unfetched.size > 0,
     isPartitioned: !team.isKeptByAll({ n: classOf(n), bucket: undefined }),
     overlap: demotedOwners(team, settings).length > 0 ? Infinity : Math.max(1, overlapSize(w, owners[0]?.length ?? 0)),
   };
+}
+
+function ownershipOf(team: TeamState, n: BucketSettings['n']): Ownership {
+  const { placement, pendingPlacement } = team;
+  const byCopies = ownerships.get(team) ?? new Map<BucketSettings['n'], Ownership>();
+  const known = byCopies.get(n);
+  if (known?.placement === placement && known.pendingPlacement === pendingPlacement) return known;
+  const all = Array.from({ length: team.partitions }, (_, partition) => partition);
+  const owners = all.map((partition) => placement.preferenceList(partition, n).primaries);
+  const owned = new Set(all.filter((partition) => team.isOwner(team.self, partition, n)));
+  const ownership = { placement, pendingPlacement, owners, owned };
+  ownerships.set(team, byCopies.set(n, ownership));
+  return ownership;
 }
 
 /** `undefined` for a member of the ring. A departed member is a ring of one, and no longer knows what it owned. */

@@ -26,7 +26,7 @@ interface Slot {
   readonly layout: BucketLayout;
   readonly partition: number;
   /** The online owners that have not been asked for it. */
-  readonly unasked: Set<MemberId>;
+  unasked: readonly MemberId[];
   /** Answers still needed. */
   lacking: number;
   /** Open requests that are not late. */
@@ -62,14 +62,14 @@ export class Gathering<R> {
         const isOwn = layout.held.has(partition) && (mode === 'display' || owners.includes(self));
         const lacking = (mode === 'display' ? 1 : layout.overlap) - Number(isOwn);
         if (lacking === 0) return [];
-        return { layout, partition, lacking, expected: 0, unasked: new Set(owners.filter((one) => online.has(one))) };
+        return { layout, partition, lacking, expected: 0, unasked: owners.filter((one) => online.has(one)) };
       }),
     );
   }
 
   /** Whether enough owners of every partition are online. Call before `run`. */
   isCoverable(): boolean {
-    return this.#slots.every(({ unasked, lacking }) => unasked.size >= lacking);
+    return this.#slots.every(({ unasked, lacking }) => unasked.length >= lacking);
   }
 
   /** Resolves when every partition is covered, no owner is left to ask, or the time is up. */
@@ -94,7 +94,7 @@ export class Gathering<R> {
     const isSlow = (member: MemberId): boolean => this.#slow.has(member);
     const members = extendCover(
       wanted.map(({ unasked, lacking, expected }) => ({
-        primaries: [...unasked],
+        primaries: unasked,
         fallbacks: [],
         lacking: lacking - expected,
       })),
@@ -102,7 +102,7 @@ export class Gathering<R> {
       isSlow,
     );
     for (const member of members.toSorted((a, b) => Number(isSlow(a)) - Number(isSlow(b)))) {
-      const slots = wanted.filter((slot) => needsRequest(slot) && slot.unasked.has(member));
+      const slots = wanted.filter((slot) => needsRequest(slot) && slot.unasked.includes(member));
       if (slots.length > 0) this.#send(member, slots);
     }
     if (![...this.#open].some(({ groups }) => groups.some((slots) => slots.some(isLacking)))) this.#ended.resolve();
@@ -110,7 +110,7 @@ export class Gathering<R> {
 
   #send(member: MemberId, slots: readonly Slot[]): void {
     for (const slot of slots) {
-      slot.unasked.delete(member);
+      slot.unasked = slot.unasked.filter((one) => one !== member);
       slot.expected += 1;
     }
     const byLayout = new Map<BucketLayout, Slot[]>();
@@ -143,7 +143,7 @@ export class Gathering<R> {
       return slots.filter(({ partition }) => partitions.has(partition));
     });
     if (this.#init.mode === 'display' && !covered.every(isLacking)) {
-      for (const { unasked } of covered) unasked.add(member);
+      for (const slot of covered) slot.unasked = [...slot.unasked, member];
       return;
     }
     for (const slot of covered) slot.lacking -= 1;

@@ -141,8 +141,8 @@ export class IndexQueries {
     return ascending(partitions).filter((partition) => layouts.every(({ held }) => held.has(partition)));
   }
 
-  #holds(assignment: Assignment): boolean {
-    return this.#heldOf(assignment).length === assignment.partitions.length;
+  #holds({ buckets, partitions }: Assignment): boolean {
+    return this.#init.ring.layouts(buckets).every(({ held }) => partitions.every((partition) => held.has(partition)));
   }
 }
 

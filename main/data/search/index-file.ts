@@ -109,7 +109,7 @@ export function openIndex(file: string, connect = (): Database => new sqlite.Dat
   const dates = new DateTables(sql);
   const texts = new TextTable(sql);
   const vocabulary = new Vocabulary(sql);
-  const queries = new WordQueries(sql, vocabulary);
+  const queries = new WordQueries(sql, vocabulary, filter);
   /** Keys added in the current transaction. */
   let added = 0;
   const forget = ({ id, slot, hash, isBinary, ...name }: KeyRow): void => {

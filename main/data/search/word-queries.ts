@@ -6,6 +6,7 @@ import { termsOf } from '../../shared/search/words.ts';
 import type { Sql } from './link-tables.ts';
 import { looseMatchesOf, mayMatchExactly } from './loose-matches.ts';
 import type { FoundKeys, MatchingThread, Query, Rank, RankedKeys, ShareQuery, Sought } from './protocol.ts';
+import type { ShareFilter } from './share-filter.ts';
 import type { Terms, Vocabulary } from './vocabulary.ts';
 
 /**
@@ -18,8 +19,8 @@ const NAMED_MAX = 200;
 /** Enough hex digits to avoid collisions between folders. */
 const PLACE_DIGITS = 24;
 const PLACES_MAX = 1_000;
-/** This many of the best matches for each wanted hit are tried first. A small share has a tenth of an index. */
-const CANDIDATES_PER_HIT = 16;
+/** This many of the best matches for each wanted hit are tried first. */
+const CANDIDATES_PER_HIT = 2;
 /** The tables in the order of their tiers. */
 const TABLES = ['names', 'words'] as const;
 const SCORES = { names: 'length(key)', words: 'length' };
@@ -60,10 +61,12 @@ const places = new Map<string, string>();
 export class WordQueries {
   readonly #sql: Sql;
   readonly #vocabulary: Vocabulary;
+  readonly #shares: ShareFilter;
 
-  constructor(sql: Sql, vocabulary: Vocabulary) {
+  constructor(sql: Sql, vocabulary: Vocabulary, shares: ShareFilter) {
     this.#sql = sql;
     this.#vocabulary = vocabulary;
+    this.#shares = shares;
   }
 
   /** Ties and large results follow the row ids, so no other index has this order. */
@@ -142,19 +145,21 @@ export class WordQueries {
     { passed, hasBinary, after }: { passed: readonly Match[]; hasBinary: boolean; after: Rank | undefined },
   ): readonly ScoredRow[] {
     const excluded = passed.map((one, at) => `AND +id NOT IN (${selectMatching(one.table, 6 + at, hasBinary)})`);
+    const prefilter = this.#shares.prefilter(query.share, 6 + passed.length);
     const select = (filter: string, limit: number): readonly ScoredRow[] =>
       this.#sql.allIn(
         query.share,
         `SELECT score, bucket, key, in_share(bucket, slot) AS isInShare FROM (
           SELECT ${SCORES[table]} AS score, bucket, key, slot
           FROM (${selectMatching(table, 1, hasBinary)}) AS found CROSS JOIN keys ON id = found.rowid
-          WHERE (score, bucket, key) > (?2, ?3, ?4) ${excluded.join(' ')} ${filter}
+          WHERE ${prefilter.condition} AND (score, bucket, key) > (?2, ?3, ?4) ${excluded.join(' ')} ${filter}
           ORDER BY score, bucket, key LIMIT ?5)
         ORDER BY score, bucket, key`,
         match + scopeOf(query),
         ...(after?.slice(1) ?? [0, '', '']),
         limit,
         ...passed.map((one) => one.match),
+        ...prefilter.values,
       );
     const most = CANDIDATES_PER_HIT * query.limit;
     const candidates = select('', most);
