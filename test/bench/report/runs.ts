@@ -34,6 +34,7 @@ export const RUNS: readonly Run[] = [
     command: 'bench encryption --keys 50000 --starts 3 --seconds 10 --scale 0.5',
   },
   { name: 'search', kind: 'long', minutes: 2, command: 'bench search 100000', tables: ['search', 'search-index'] },
+  { name: 'search-ring', kind: 'long', minutes: 2, command: 'bench search-ring' },
   { name: 'ringchange', kind: 'long', minutes: 3.5, command: 'bench ringchange 4000 --quiet-s 15 --any-latency' },
   {
     name: 'largering',
