@@ -92,6 +92,50 @@ test('a filter reads a time with a zone as a date', TIMEOUT, async (t) => {
   assert.equal(meantIn(said.get('DOUBTFUL_FILTER')), 'at = "2026-01-25"');
 });
 
+// @tier ci
+test('a comparison with two readings keeps its result, and suggests the other reading', TIMEOUT, async (t) => {
+  const { ada, query } = await stock(t, [
+    ...COLUMNS,
+    { field: 'at', label: 'At', kind: 'text' },
+    { field: 'customer', label: 'Customer', kind: 'link', folder: 'Customers' },
+  ]);
+  const put = (table: string, key: string, values: object) =>
+    ada.call('batch', {
+      bucket: table,
+      puts: [{ key, value: JSON.stringify(values), contentType: 'application/json' }],
+    });
+  const title = { field: 'f', label: 'Firm', kind: 'text', role: 'title' } as const;
+  await ada.call('setColumns', {
+    bucket: 'Customers',
+    columns: [title, { field: 'name', label: 'Name', kind: 'text' }],
+  });
+  const customers = ['Meier', 'Meier (2)'];
+  for (const key of customers) await put('Customers', key, { f: 'Meier', name: 'Eva' });
+  for (const key of ['Meier', 'Meier ~0123456789ab']) await put('Shops', key, {});
+  const { ids } = await ada.call('recordIds', { bucket: 'Customers', keys: customers });
+  const { ids: shops } = await ada.call('recordIds', { bucket: 'Shops', keys: ['Meier', 'Meier ~0123456789ab'] });
+  await put(bucket, 'x', { customer: ids[0], shop: shops[0], at: '2026-01-30T10:00:00.000Z', a: '2026-01-31' });
+  await put(bucket, 'y', { customer: ids[1], shop: shops[1], at: '2026-01-31T10:00:00.000Z', a: '2026-01-31' });
+  for (const key of ['bolt', 'nut']) await ada.call('deleteRecord', { bucket, key });
+
+  for (const [where, found, meant, foundByMeant] of [
+    ['customer = "Meier"', 'x', 'customer.[f] = "Meier"', 'x,y'],
+    ['"Meier" <> (Customer)', 'y', '"Meier" <> (Customer.[f])', ''],
+    ['Shop = "Meier"', 'x', 'Shop.[Name] = "Meier"', 'x,y'],
+    ['at <= "2026-01-31"', 'x', 'at <= DATE(2026, 1, 31)', 'x,y'],
+    ['"2026-01-31" < at', 'y', 'DATE(2026, 1, 31) < at', ''],
+    ['at <= a', 'x', 'at <= (a) + 0', 'x,y'],
+    ['AND(at > "2026-01-30"; at <= "2026-01-31")', 'x', 'AND(at > DATE(2026; 1; 30); at <= DATE(2026; 1; 31))', 'y'],
+  ] as const) {
+    const { keys, said } = await query({ where });
+    assert.deepEqual([keys, meantIn(said.get('DOUBTFUL_FILTER'))], [found, meant], where);
+    assert.deepEqual(await query({ where: meant }), { keys: foundByMeant, said: new Map() }, meant);
+  }
+  const clear = ['KEY(customer) = "Meier"', 'customer = "Meier (2)"', 'at >= "2026-01-31"', 'at < "2026-01-31"'];
+  for (const where of [...clear, 'at <= "2026-02-01"'])
+    assert.deepEqual((await query({ where })).said, new Map(), where);
+});
+
 test('a refused filter is answered with the formula that was probably meant', TIMEOUT, async (t) => {
   const { query } = await stock(t);
   for (const [where, meant] of [

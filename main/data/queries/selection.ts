@@ -120,12 +120,18 @@ export class QuerySelection {
    * @throws ApiError `BAD_REQUEST` if a column is unknown, or the window would suspend a filter of the view.
    */
   async requireColumns(isWhole: boolean): Promise<void> {
-    const { specs, view } = this.#criteria;
+    const { specs, view, where = '' } = this.#criteria;
     const isSure = isWhole && this.#hasRows;
     const review = await this.#review(isSure);
     if (isSure && this.#unseen[0] !== undefined) throw withSuggestion(unknownColumn(this.#unseen[0]), review);
     const ambiguity = this.#criteria.ambiguity ?? (review?.ambiguity && `where: ${review.ambiguity}`);
     if (ambiguity !== undefined) this.warnings.set('AMBIGUOUS_COLUMN', ambiguity);
+    const readings = this.sources.ambiguities.describe(where);
+    if (readings !== undefined)
+      this.warnings.set(
+        'DOUBTFUL_FILTER',
+        `${this.warnings.get('DOUBTFUL_FILTER') ?? ''} where: ${readings}`.trimStart(),
+      );
     if (review?.doubt !== undefined)
       this.warnings.set('DOUBTFUL_FILTER', `where: ${review.doubt} ${review.suggestion ?? ''}`.trimEnd());
     if (view === undefined) return;

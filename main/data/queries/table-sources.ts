@@ -13,6 +13,7 @@ import { UNSIZED_KEYS } from '../../base/engine/groups.ts';
 import { toBucket, toKey } from '../../base/formats/names.ts';
 import { hasCode } from '../../shared/reads.ts';
 import { eachLimit } from '../../shared/each-limit.ts';
+import { Ambiguities } from '../../shared/formula/ambiguities.ts';
 import type { LinkedRecord } from '../../shared/formula/evaluation.ts';
 import {
   compileFormulas,
@@ -60,6 +61,7 @@ const ITEMS_PER_CHECK = 4;
 export class TableSources implements CellSources {
   /** `unlessForbidden` has left out a cell. */
   hasLeftOut = false;
+  readonly ambiguities = new Ambiguities();
   readonly #engine: Engine;
   readonly #reader: RecordReader;
   readonly #formulas: Formulas;
@@ -92,6 +94,7 @@ export class TableSources implements CellSources {
       columnsOf: (other) => this.#schemas.get(this.#allowed(other)),
       linked: (id) => this.#linked(id),
       hasRow: ({ bucket: other, key }) => this.#rows.get(JSON.stringify({ bucket: this.#allowed(other), key })),
+      ambiguities: this.ambiguities,
       today: () => today,
       person: reader.person,
       linking: {

@@ -2,6 +2,7 @@
 import type { KeyName } from '../../contract/data/records.ts';
 import { titleOfRow } from '../meaning/rows.ts';
 import type { ColumnSpec } from '../../contract/data/tables.ts';
+import type { Ambiguities } from './ambiguities.ts';
 import type { ComparedText } from './compared-texts.ts';
 import { FormulaError } from './formula-error.ts';
 import type { Context, Evaluate } from './functions/definition.ts';
@@ -26,6 +27,8 @@ export interface FormulaSources {
   readonly person?: (name: string) => string;
   /** Whether a key holds a row, or `undefined` while that is not loaded. Only a query's filter asks. */
   readonly hasRow?: (name: KeyName) => boolean | undefined;
+  /** Receives the comparisons of a query's filter that have two readings. */
+  readonly ambiguities?: Ambiguities;
   /** Without it, a rollup is `#N/A`. Rollups are cached, so compile the formulas again when a source has changed. */
   readonly linking?: LinkingSources;
 }
@@ -41,6 +44,8 @@ export interface CompiledFormula {
 /** Reads a column of a record, or follows a link column to the next record. */
 export interface Folder {
   titleOf(record: FormulaRecord): string;
+  /** The name that reads the record's title, if any. */
+  titleName(record: FormulaRecord): string | undefined;
   /** The row whose title a name reads, if any. */
   rowNamed(name: string, record: FormulaRecord, evaluation: Evaluation): KeyName | undefined;
   read(name: string, record: FormulaRecord, evaluation: Evaluation): Value;

@@ -4,6 +4,7 @@ import { columnsNamed, fieldNamed } from '../meaning/columns.ts';
 import { titleOfRow } from '../meaning/rows.ts';
 import type { ColumnSpec } from '../../contract/data/tables.ts';
 import { formerNames } from '../columns/choices.ts';
+import { titleColumn } from '../columns/roles.ts';
 import { renamedText, type ComparedText } from './compared-texts.ts';
 import type { CompiledFormula, Evaluation, Folder, FormulaSources, LinkedRecord } from './evaluation.ts';
 import { FormulaError } from './formula-error.ts';
@@ -13,7 +14,7 @@ import type { Evaluate } from './functions/definition.ts';
 import { AGGREGATES } from './functions/numbers.ts';
 import { CHAIN_MAX, TABLE_STEPS_MAX } from './limits.ts';
 import { t } from './messages.ts';
-import { OPERATORS } from './operators.ts';
+import { OPERATORS, type Operator } from './operators.ts';
 import { parseFormula, type Expression, type RollupExpression } from './parse.ts';
 import {
   type FormulaRecord,
@@ -38,6 +39,8 @@ type RowFinder = (evaluation: Evaluation) => KeyName | undefined;
  * reads a row as its key, except in `=` and `<>`.
  */
 export const WHERE = '\0where';
+
+const ORDERINGS: readonly Operator[] = ['<', '<=', '>', '>='];
 
 /** The findings of compiling one formula. */
 interface Findings {
@@ -98,6 +101,11 @@ export class FolderFormulas implements Folder {
 
   titleOf({ key, values }: FormulaRecord): string {
     return titleOfRow(key, this.#columns, values);
+  }
+
+  titleName(record: FormulaRecord): string | undefined {
+    const isNameFree = this.#column('Name') === undefined && meansTitle('Name', record);
+    return isNameFree ? 'Name' : titleColumn(this.#columns)?.field;
   }
 
   rowNamed(name: string, record: FormulaRecord, evaluation: Evaluation): KeyName | undefined {
@@ -243,13 +251,25 @@ export class FolderFormulas implements Folder {
       if (right instanceof FormulaError) return right;
       const [a, b] = [findLeft?.(evaluation), findRight?.(evaluation)];
       const namesOtherRow = (): boolean =>
-        (isLeftLink === true && b === undefined && isKeyBeside(a, right, evaluation)) ||
-        (isRightLink === true && a === undefined && isKeyBeside(b, left, evaluation));
+        (isLeftLink === true && b === undefined && this.#isTitleHidden(expression.first, a, right, evaluation)) ||
+        (isRightLink === true && a === undefined && this.#isTitleHidden(second.operand, b, left, evaluation));
       const isEqual =
         OPERATORS['='](a?.key ?? left, b?.key ?? right) === true ||
         (a?.bucket !== b?.bucket && OPERATORS['='](left, right) === true && !namesOtherRow());
       return isEqual === (second.operator === '=');
     };
+  }
+
+  /** Whether the title of the linked `row` is exactly the key of a row in its table. Reports that as an ambiguity. */
+  #isTitleHidden(link: Expression, row: KeyName | undefined, title: Value, evaluation: Evaluation): boolean {
+    const { hasRow, ambiguities } = evaluation.sources;
+    const key = toText(title);
+    if (link.kind !== 'column' || row === undefined || typeof key !== 'string') return false;
+    if (hasRow?.({ bucket: row.bucket, key }) !== true) return false;
+    const end = followAll(this, [link.name, ...link.linked], evaluation);
+    if (end !== null && !(end instanceof FormulaError))
+      ambiguities?.addHiddenTitle(link.linked.at(-1) ?? link.name, title, end.folder.titleName(end.record));
+    return true;
   }
 
   /** Whether the expression starts at a link column and does not ask for a title by `Name`. */
@@ -296,12 +316,18 @@ export class FolderFormulas implements Folder {
           operate: OPERATORS[operator],
           operand: this.#compile(operand, findings, isOptional),
         }));
+        const isFilterOrdering =
+          findings.readsKeys &&
+          rest.length === 1 &&
+          expression.rest.every(({ operator }) => ORDERINGS.includes(operator));
         return (evaluation) => {
           let left = first(evaluation);
           for (const { operate, operand } of rest) {
             if (left instanceof FormulaError) return left;
             const right = operand(evaluation);
-            left = right instanceof FormulaError ? right : inRange(operate(left, right));
+            const result = right instanceof FormulaError ? right : inRange(operate(left, right));
+            if (isFilterOrdering) evaluation.sources.ambiguities?.checkOrder(expression, left, right, result);
+            left = result;
           }
           return left;
         };
@@ -379,12 +405,6 @@ export class FolderFormulas implements Folder {
 
 function meansTitle(undeclared: string, { values }: FormulaRecord): boolean {
   return isTitleName(undeclared) && fieldNamed(undeclared, values) === undefined;
-}
-
-/** Whether the value is exactly the key of a row in the table of `row`. */
-function isKeyBeside(row: KeyName | undefined, value: Value, { sources }: Evaluation): boolean {
-  const key = toText(value);
-  return row !== undefined && typeof key === 'string' && sources.hasRow?.({ bucket: row.bucket, key }) === true;
 }
 
 function withMissingAsBlank(read: Compiled): Compiled {

@@ -22,6 +22,10 @@ export default {
       '{ $name } ist eine Zahl, aber { $text } wird nicht als Zahl gelesen. Schreiben Sie sie wie in 1234.5.',
     comparedBoolean: '{ $name } ist TRUE oder FALSE, aber { $text } ist keins von beiden.',
     comparedChoice: 'In { $name } steht { $text } nicht zur Auswahl. Zur Auswahl stehen: { $choices }.',
+    keyBeforeTitle:
+      '„{ $text }“ ist der Schlüssel einer verknüpften Zeile, daher gelten andere Zeilen mit diesem Titel als ungleich. Vergleichen Sie den Titel, um sie einzuschließen, oder verwenden Sie KEY.',
+    timeAfterDay:
+      'Eine Uhrzeit mit Zeitzone ist auch am selben Tag größer als der Text "{ $text }". Verwenden Sie ein Datum, um Tage zu vergleichen.',
     ambiguousColumn:
       'Mehrere Spalten heißen „{ $name }“, und die erste wird verwendet. Schreiben Sie eine von diesen: { $names }.',
 

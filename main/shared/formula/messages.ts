@@ -17,6 +17,10 @@ export const t = translator('formula', {
   comparedNumber: '{ $name } is a number, but { $text } isn’t. Use a format such as 1234.5.',
   comparedBoolean: '{ $name } is TRUE or FALSE, but { $text } is neither.',
   comparedChoice: '{ $text } isn’t a choice in { $name }. Valid choices: { $choices }.',
+  keyBeforeTitle:
+    '“{ $text }” is the key of a linked row, so other rows with that title don’t equal it. Compare the title to include them, or use KEY.',
+  timeAfterDay:
+    'A time with a zone is greater than the text "{ $text }", even on that day. Use a date to compare days.',
   ambiguousColumn: 'Several columns are named “{ $name }”, so the first is used. Use one of these instead: { $names }.',
 
   unknownColumn: 'There is no column “{ $name }”.',
