@@ -22,6 +22,8 @@ if (existsSync(sources)) {
 
 function runWith(node) {
   const child = spawn(node, [fileURLToPath(import.meta.url), ...process.argv.slice(2)], { stdio: 'inherit' });
-  for (const signal of ['SIGTERM', 'SIGINT', 'SIGHUP']) process.on(signal, () => child.kill(signal));
-  child.on('exit', (code, signal) => process.exit(code ?? (signal === null ? 5 : 1)));
+  const forwarded = ['SIGTERM', 'SIGINT', 'SIGHUP'];
+  for (const signal of forwarded) process.on(signal, () => child.kill(signal));
+  // A signal that was not forwarded is a crash, such as running out of memory.
+  child.on('exit', (code, signal) => process.exit(code ?? (forwarded.includes(signal) ? 1 : 70)));
 }

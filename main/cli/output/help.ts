@@ -14,6 +14,7 @@ const EXIT_CODES: readonly Row[] = [
   ['4', 'Temporary failure, such as no quorum'],
   ['5', 'No member is running, or it has no team'],
   ['6', "The write's condition wasn't met"],
+  ['70', 'The member crashed'],
 ];
 
 /** The maximum number of positional arguments. */

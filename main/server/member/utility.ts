@@ -3,6 +3,7 @@ import { openSession } from '../api/socket/frames.ts';
 import { folderKeyCheck, FolderLockedError } from '../../base/device/folder-keys.ts';
 import { KeychainProxy } from '../../base/device/keychain-proxy.ts';
 import { openLog } from '../../base/engine/log.ts';
+import { exitOnCrash } from './crash.ts';
 import { tuneHeap } from './heap.ts';
 import { MemberGroup } from './member-group.ts';
 import { offer } from './team-slot.ts';
@@ -36,13 +37,7 @@ const STOP_DEADLINE_MS = 8_000;
 
 const log = openLog(process.env['RINGLEAF_LOG_LEVEL']);
 
-// Exit on an unhandled rejection; since Electron 37 a utility process only warns. A member with a broken invariant must
-// stop, and the main process restarts it.
-process.on('unhandledRejection', (error) => {
-  log('error', 'The member stops after an unexpected error.', { err: error });
-  process.exit(1);
-});
-
+exitOnCrash(log);
 await main();
 
 async function main(): Promise<void> {
