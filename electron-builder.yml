@@ -7,7 +7,8 @@ publish: null
 npmRebuild: false
 asar: true
 # package.json has no `main`, because an installation from npm has no Electron.
-extraMetadata: { main: dist/main/index.js }
+# On Linux, `desktopName` gives the window its class, and must name the installed desktop entry.
+extraMetadata: { main: dist/main/index.js, desktopName: ringleaf.desktop }
 # This AppImage runtime does not need FUSE 2, which current distributions lack.
 toolsets: { appimage: '1.0.3' }
 # All packages are bundled except LevelDB, libsodium and SQLite, which have binaries. SQLite's WebAssembly is portable.

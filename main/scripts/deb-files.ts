@@ -55,7 +55,7 @@ Terminal=false
 Categories=Office;Network;
 Keywords=notes;team;sync;peer-to-peer;
 MimeType=x-scheme-handler/ringleaf;
-StartupWMClass=Ringleaf
+StartupWMClass=ringleaf
 StartupNotify=true
 `;
 }

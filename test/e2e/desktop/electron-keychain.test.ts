@@ -5,18 +5,14 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { before, test } from 'node:test';
-import type { ElectronApplication, Page } from 'playwright-core';
+import type { Page } from 'playwright-core';
 import { build } from '../../../main/scripts/build.ts';
 import { removeDir, soon, temporaryDir } from '../../cluster/harness/member-harness.ts';
 import { PATIENCE_MS, TIMEOUT } from '../../patience.ts';
 import { assertAccessible, goTo } from '../harness/browser.ts';
 import { untilShown, withDesktop } from './electron-harness.ts';
 import { screenshotThemes } from '../harness/story.ts';
-
-declare global {
-  /** The secrets passed to the fake keychain for encryption. */
-  var secretsSealed: string[] | undefined;
-}
+import { installFakeKeychain } from './fake-keychain.ts';
 
 const WAIT = { timeout: PATIENCE_MS };
 const ENV = { RINGLEAF_NAME: 'Front desk', RINGLEAF_MACHINE: 'desktop', RINGLEAF_NO_DHT: '1' };
@@ -25,28 +21,6 @@ const FALLBACK = ['--password-store=basic'];
 const BY_KEYCHAIN = 2;
 
 before(() => build());
-
-/** Installs a fake keychain in the main process, since test machines have none. `keyring` is its only secret. */
-async function putKeychain(app: ElectronApplication, keyring: string): Promise<void> {
-  await app.evaluate(({ safeStorage }, secret) => {
-    globalThis.secretsSealed = [];
-    const turned = (text: string): string => [...text].reverse().join('');
-    Object.assign(safeStorage, {
-      getSelectedStorageBackend: () => 'gnome_libsecret',
-      isEncryptionAvailable: () => true,
-      encryptString: (text: string) => {
-        globalThis.secretsSealed?.push(text);
-        return Buffer.from(`v11${secret}|${turned(text)}`);
-      },
-      decryptString: (sealed: Buffer) => {
-        const [by = '', text = ''] = sealed.toString().slice(3).split('|');
-        if (by !== secret)
-          throw new Error('Error while decrypting the ciphertext provided to safeStorage.decryptString.');
-        return turned(text);
-      },
-    });
-  }, keyring);
-}
 
 async function makeTeam(page: Page): Promise<void> {
   await page.getByTestId('team-name').fill('Lab');
@@ -100,7 +74,7 @@ test('SC-17 the keychain unlocks the key without a prompt; losing it is explaine
     let sealed: readonly string[] = [];
     await withDesktop({ env: ENV, dataDir, args: FALLBACK }, async ({ app, page, processes }) => {
       await makeTeam(page);
-      await putKeychain(app, 'ada-1');
+      await app.evaluate(installFakeKeychain, 'ada-1');
       await page.reload();
       await goTo(page, '#/advanced');
       await page.getByTestId('key-by-keychain').check(WAIT);
@@ -135,11 +109,11 @@ test('SC-17 the keychain unlocks the key without a prompt; losing it is explaine
       );
       await screenshotThemes(page, 'keychain-lost');
       await assertAccessible(page, 'the page of a lost keychain');
-      await putKeychain(app, 'ada-2');
+      await app.evaluate(installFakeKeychain, 'ada-2');
       await page.getByRole('link', { name: 'Try again' }).click();
       await reason.filter({ hasText: 'may have been reset' }).waitFor(WAIT);
       assert.deepEqual(keyFileIn(dataDir), file);
-      await putKeychain(app, 'ada-1');
+      await app.evaluate(installFakeKeychain, 'ada-1');
       await page.getByRole('link', { name: 'Try again' }).click();
       await page.getByTestId('team-switcher').waitFor(WAIT);
       await goTo(page, '#/advanced');

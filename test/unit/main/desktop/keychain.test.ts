@@ -5,6 +5,7 @@ import { parseOrNull } from '../../../../main/base/formats/parse.ts';
 import { type SafeStorage, SystemKeychain } from '../../../../main/desktop/keychain.ts';
 import { KeychainProxy } from '../../../../main/base/device/keychain-proxy.ts';
 import { parseKeychainResponse, keychainRequest } from '../../../../main/base/device/keychain-messages.ts';
+import { installFakeKeychain } from '../../../e2e/desktop/fake-keychain.ts';
 import { FakeSafeStorage } from './fake-safe-storage.ts';
 
 const SECRET = Uint8Array.from({ length: 32 }, (_, at) => 255 - at);
@@ -50,6 +51,24 @@ test('SC-17 the asynchronous calls open a synchronously sealed secret', async ()
   assert.deepEqual(await started(keyring).open(await started(current).seal(SECRET)), SECRET);
   keyring.isAvailable = false;
   await assert.rejects(started(current).open(sealed), /Couldn’t access .*It’s locked/);
+});
+
+test('the desktop tests’ keychain replaces the calls of Electron 33 and 45', async () => {
+  const real = (): never => assert.fail('the real keychain was used');
+  const older = {
+    getSelectedStorageBackend: real,
+    isEncryptionAvailable: real,
+    encryptString: real,
+    decryptString: real,
+  };
+  const newer = { ...older, isAsyncEncryptionAvailable: real, encryptStringAsync: real, decryptStringAsync: real };
+  for (const safeStorage of [older, newer]) {
+    installFakeKeychain({ safeStorage }, 'ada-1');
+    const sealed = await started(safeStorage).seal(SECRET);
+    assert.deepEqual(await started(safeStorage).open(sealed), SECRET);
+    installFakeKeychain({ safeStorage }, 'ada-2');
+    await assert.rejects(started(safeStorage).open(sealed), /has a different key/);
+  }
 });
 
 test('Electron’s own fallback does not count as a keychain', async () => {
