@@ -1,11 +1,28 @@
 import { spawn } from 'node:child_process';
-import { existsSync, mkdirSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { createHash } from 'node:crypto';
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 
 const STALL_MS = 30_000;
 const POLL_MS = 500;
-const RETRY_AFTER_MS = 24 * 60 * 60 * 1_000;
+const RETRY_AFTER_MS = 10 * 60 * 1_000;
+const FAILURE_FILE = '.cache/electron-download-failed';
+const ERROR_OUTPUT_CHARS_MAX = 16_384;
+/** The environment variables that decide whether the download can succeed. */
+const NETWORK_SETTING = /_proxy$|electron_mirror$|^node_(?:extra_ca_certs|use_system_ca)$/i;
+/** The installer prints only "fetch failed". This module prints the cause before that. */
+const PRINT_CAUSE = `import { subscribe } from 'node:diagnostics_channel';
+subscribe('undici:request:error', ({ error }) => console.error('Error:', error.message || error.code));`;
 
 export type ElectronSearch =
   | { readonly found: true; readonly path: string }
@@ -18,29 +35,55 @@ export function electronPath(root: string): string {
   return join(dist, process.platform === 'win32' ? 'electron.exe' : 'electron');
 }
 
-/** Downloads Electron on first use. After a failed download, the next attempt is a day later. */
+/** Downloads Electron on first use. A failure may take long, so it is remembered for a while under the same settings. */
 export async function findElectron(root: string): Promise<ElectronSearch> {
   const path = electronPath(root);
   if (existsSync(path)) return { found: true, path };
-  const why = 'Electron could not be downloaded (try `npx install-electron`)';
   const installer = join(root, 'node_modules/electron/install.js');
-  if (process.env['ELECTRON_OVERRIDE_DIST_PATH'] !== undefined || !existsSync(installer)) return { found: false, why };
-  const marker = join(root, '.cache/electron-download-failed');
-  if (existsSync(marker) && Date.now() - statSync(marker).mtimeMs < RETRY_AFTER_MS) return { found: false, why };
-  console.error('Downloading Electron…');
-  await download(installer, join(root, '.cache/electron-download'));
-  if (existsSync(path)) return { found: true, path };
-  writeFileSync(marker, '');
-  return { found: false, why };
+  if (process.env['ELECTRON_OVERRIDE_DIST_PATH'] !== undefined || !existsSync(installer))
+    return { found: false, why: `Electron was not found at ${path}` };
+  const failureFile = join(root, FAILURE_FILE);
+  let error = recentError(failureFile);
+  if (error === undefined) {
+    console.error('Downloading Electron…');
+    error = await download(installer, join(root, '.cache'));
+    if (existsSync(path)) return { found: true, path };
+    writeFileSync(failureFile, `${settingsHash()}\n${error}`);
+  }
+  const advice = `Behind a proxy, set HTTPS_PROXY. To retry now, delete ${FAILURE_FILE}`;
+  return { found: false, why: `Electron could not be downloaded (${error}). ${advice}` };
 }
 
-/** Aborts after `STALL_MS` without progress. There is no overall timeout, so slow connections work. */
-async function download(installer: string, folder: string): Promise<void> {
-  mkdirSync(folder, { recursive: true });
-  const env = { ...process.env, TMPDIR: folder, TEMP: folder, TMP: folder };
-  const child = spawn(process.execPath, [installer], { env, stdio: 'ignore' });
+function recentError(failureFile: string): string | undefined {
+  if (!existsSync(failureFile) || Date.now() - statSync(failureFile).mtimeMs >= RETRY_AFTER_MS) return undefined;
+  const [settings, error] = readFileSync(failureFile, 'utf8').split('\n');
+  return settings === settingsHash() ? error : undefined;
+}
+
+/** The settings are hashed, because a proxy's URL may contain a password. */
+function settingsHash(): string {
+  const names = Object.keys(process.env).filter((name) => NETWORK_SETTING.test(name));
+  const settings = names.sort().map((name) => [name, process.env[name]]);
+  return createHash('sha256').update(JSON.stringify(settings)).digest('hex');
+}
+
+/**
+ * Aborts after `STALL_MS` without progress. There is no overall timeout, so slow connections work.
+ * @returns The explanation in case Electron is still missing.
+ */
+async function download(installer: string, cache: string): Promise<string> {
+  mkdirSync(cache, { recursive: true });
+  const folder = mkdtempSync(join(cache, 'electron-download-'));
+  // Without ELECTRON_GET_USE_PROXY, the installer ignores HTTPS_PROXY, HTTP_PROXY and NO_PROXY.
+  const env = { ELECTRON_GET_USE_PROXY: '1', ...process.env, TMPDIR: folder, TEMP: folder, TMP: folder };
+  const args = ['--import', `data:text/javascript,${encodeURIComponent(PRINT_CAUSE)}`, installer];
+  const child = spawn(process.execPath, args, { env, stdio: ['ignore', 'ignore', 'pipe'] });
+  let errorOutput = '';
+  child.stderr.on('data', (chunk: Buffer) => {
+    if (errorOutput.length < ERROR_OUTPUT_CHARS_MAX) errorOutput += String(chunk);
+  });
   let running = true;
-  for (const end of ['exit', 'error']) child.once(end, () => (running = false));
+  for (const end of ['close', 'error']) child.once(end, () => (running = false));
   let bytes = 0;
   for (let quietMs = 0; running && quietMs < STALL_MS; quietMs += POLL_MS) {
     await sleep(POLL_MS);
@@ -50,6 +93,8 @@ async function download(installer: string, folder: string): Promise<void> {
   }
   if (running) child.kill('SIGKILL');
   rmSync(folder, { recursive: true, force: true });
+  if (running) return `no data arrived for ${STALL_MS / 1_000} seconds`;
+  return /^\w*Error\b.*?: (.+)/m.exec(errorOutput)?.[1] ?? `the installer exited with ${String(child.exitCode)}`;
 }
 
 function bytesIn(folder: string): number {
