@@ -17,6 +17,8 @@ import { t } from '../../shared/messages/errors.ts';
 
 const MEGABYTE = 1_000_000;
 const LIMIT = v.object({ bytesMax: v.pipe(v.number(), v.integer(), v.minValue(0)) });
+const STORED_LIMIT = v.pipe(v.string(), v.parseJson(), v.object({ ...LIMIT.entries, bucket: v.string() }));
+const KEY_PREFIX = 'limit/';
 
 export class FolderQuota {
   readonly #engine: PartsEngine;
@@ -37,7 +39,7 @@ export class FolderQuota {
 
   /** @param bytesMax `null` removes the quota. @throws ApiError `QUORUM_UNREACHABLE`, `STORE_READ_ONLY`. */
   async limit(bucket: string, bytesMax: number | null): Promise<void> {
-    await this.#parts.note(noteOf(bucket), bytesMax === null ? undefined : { bucket, bytesMax });
+    await this.#parts.note(quotaKey(bucket), bytesMax === null ? undefined : { bucket, bytesMax });
   }
 
   /** Gives a bucket the quota of the one that is renamed to it. @param isReplaced Also if it has a quota. */
@@ -68,7 +70,7 @@ export class FolderQuota {
   }
 
   async #readQuotaLimit(bucket: string, reach?: Reach): Promise<number | null> {
-    return parseOrNull(LIMIT, (await this.#parts.reachableNote(noteOf(bucket), reach))?.facts)?.bytesMax ?? null;
+    return parseOrNull(LIMIT, (await this.#parts.reachableNote(quotaKey(bucket), reach))?.facts)?.bytesMax ?? null;
   }
 
   /** Sums the sizes of the bucket's values, except the one under `key`. With `forFiles`, only `bytes` is complete. */
@@ -90,8 +92,15 @@ export class FolderQuota {
   }
 }
 
-function noteOf(bucket: string): string {
-  return `limit/${hashOfBytes(Buffer.from(bucket))}`;
+/** The bucket that a key of the parts bucket limits, or `undefined` if the key holds no quota. */
+export function limitedBucket(key: string, value: Uint8Array): string | undefined {
+  if (!key.startsWith(KEY_PREFIX)) return undefined;
+  const bucket = parseOrNull(STORED_LIMIT, Buffer.from(value).toString())?.bucket;
+  return bucket !== undefined && quotaKey(bucket) === key ? bucket : undefined;
+}
+
+export function quotaKey(bucket: string): string {
+  return KEY_PREFIX + hashOfBytes(Buffer.from(bucket));
 }
 
 function inMegabytes(bytes: number): string {

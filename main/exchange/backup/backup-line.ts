@@ -12,7 +12,7 @@
  * In the backup of one bucket, the first line of that bucket also has `"schema": {"settings", "merging", "context",
  * "siblings"}`, its key in the bucket of the columns. Earlier releases ignore the field, but refuse another bucket's line.
  * For the same reason, `related` has the lines of the folder's title and of people's aliases, and of a key's move logs,
- * permanent ids and comments.
+ * permanent ids and comments. In every backup, it has a bucket's file quota, which releases up to 0.6 skip.
  */
 import * as v from 'valibot';
 import { ACTOR_BYTES_MAX, MEMBER_BYTES_MAX, TOKEN_CHARS_MAX, WRITE_ID_BYTES_MAX } from '../../../p2p/bounds.ts';

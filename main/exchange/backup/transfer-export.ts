@@ -13,6 +13,7 @@ import {
   COUNTS_BUCKET,
   DEFAULT_SETTINGS,
   IDS_BUCKET,
+  isInternalBucket,
   PARTS_BUCKET,
   type BucketSettings,
   type ExportOutcome,
@@ -31,6 +32,7 @@ import {
   type ExportLine,
   isBackedUp,
   keyLine,
+  type RelatedKey,
   schemaField,
   settingsLine,
   appendLineField,
@@ -49,6 +51,8 @@ import { t } from '../../shared/messages/errors.ts';
 import { inBatches } from '../../base/engine/batches.ts';
 import { openKeys } from '../../base/engine/keys.ts';
 import type { KeyName } from '../../contract/index.ts';
+import { isLive } from '../../base/formats/versions.ts';
+import { quotaKey } from '../../data/files/folder-quota.ts';
 import { NoteWalk } from '../../data/moves/backups/note-walk.ts';
 
 /** Keeps the line of a record with very many comments within the limits of an import. */
@@ -118,19 +122,20 @@ async function* bucketLines(
   const notes = new NoteWalk(engine, { read, includes, acceptsStale, replacesEarlier: true });
   const identity = new LineIdentity(batched, settings);
   const ofParts = settings.get(PARTS_BUCKET);
-  let isSaid = ofParts === undefined;
+  /** Only an export with files or quotas includes the settings of the parts bucket, before the first of them. */
+  const partsSettings: ExportLine[] =
+    ofParts === undefined ? [] : [{ text: settingsLine(PARTS_BUCKET, ofParts), kind: 'settings' }];
   async function* streamKeyLines(name: KeyName, found: ExportedKey): AsyncGenerator<ExportLine, void> {
     for await (const line of keyLines(name, found, read, reading)) {
-      // Only an export with files includes the settings of the parts bucket.
-      if (line.kind === 'part' && !isSaid && ofParts !== undefined)
-        yield { text: settingsLine(PARTS_BUCKET, ofParts), kind: 'settings' };
-      isSaid ||= line.kind === 'part';
+      if (line.kind === 'part') yield* partsSettings.splice(0);
       yield name.bucket === COLUMNS_BUCKET ? { ...line, kind: 'settings' } : line;
     }
   }
   for (const bucket of names.filter((name) => name !== PARTS_BUCKET)) {
     const own = settings.get(bucket);
-    const related = isTeam ? [] : await identity.ofBucket(bucket);
+    const quota = ofParts === undefined || isInternalBucket(bucket) ? [] : await readQuota(engine, bucket);
+    if (quota.length > 0) yield* partsSettings.splice(0);
+    const related = [...quota, ...(isTeam ? [] : await identity.ofBucket(bucket))];
     if (own !== undefined || related.length > 0)
       yield { text: withRelated(settingsLine(bucket, own ?? DEFAULT_SETTINGS), related), kind: 'settings' };
     for await (const { key, found } of everyKey(engine, {
@@ -143,9 +148,9 @@ async function* bucketLines(
       acceptsStale,
       requiresAllOwners: !isTold,
       listsFirst: !isTeam,
-      async read(listed, isLive) {
+      async read(listed, hasValue) {
         const name = { bucket, key: listed };
-        const note = await notes.read(name, isLive);
+        const note = await notes.read(name, hasValue);
         return note && identity.addRecordOrigins(name, note, !isTeam);
       },
     }))
@@ -157,6 +162,13 @@ async function* bucketLines(
     begun.add(name.bucket);
     yield* streamKeyLines(name, await identity.addRecordOrigins(name, found, true));
   }
+}
+
+/** The key with a bucket's file quota. It has few owners, and their absence must not prevent a backup. */
+async function readQuota(engine: Engine, bucket: string): Promise<readonly RelatedKey[]> {
+  const name = { bucket: PARTS_BUCKET, key: quotaKey(bucket) };
+  const found = await unlessUnreachable(openKeys(engine).export(name));
+  return found?.siblings.some(isLive) === true ? [{ ...name, ...found }] : [];
 }
 
 /**

@@ -12,6 +12,8 @@ import type { Feature } from '../../../p2p/index.ts';
 import { type Manifest, manifestsIn } from '../../base/formats/manifest.ts';
 import type { ExpiryPorts } from '../../data/expiry/scan.ts';
 import { expiryWarnings } from '../../data/expiry/warnings.ts';
+import { isNewBucket } from '../../data/columns/contents.ts';
+import { limitedBucket } from '../../data/files/folder-quota.ts';
 import { ImportedFiles, type ImportedFilesInit } from '../../data/files/returning-files.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { expect } from '../../base/engine/outcomes.ts';
@@ -331,7 +333,7 @@ class ImportRun {
 
   async #write(line: FileLine, asked: ImportCommand, isNew: boolean): Promise<void> {
     if (asked.kind === 'import' && asked.bucket === PARTS_BUCKET) {
-      await this.#restorePart(asked);
+      await this.#restorePartOrQuota(asked);
       return;
     }
     if (asked.kind === 'import' && isComment(asked) && !(await this.#admitComment(line, asked))) return;
@@ -452,9 +454,14 @@ class ImportRun {
     };
   }
 
-  async #restorePart({ key, siblings }: Extract<ImportCommand, { readonly kind: 'import' }>): Promise<void> {
-    const part = siblings.find(({ value }) => value !== undefined);
-    if (part?.value !== undefined) await this.#returning.restorePart(key, part.value, part.contentType);
+  async #restorePartOrQuota(line: KeyLine): Promise<void> {
+    const live = line.siblings.find(({ value }) => value !== undefined);
+    if (live?.value === undefined) return;
+    const limited = limitedBucket(line.key, live.value);
+    if (limited === undefined) await this.#returning.restorePart(line.key, live.value, live.contentType);
+    // A quota needs the same permission as bucket settings. It keeps its timestamp, so a later change wins.
+    else if (this.#engine.standing().access === 'admin' || (await isNewBucket(this.#engine, limited)))
+      await this.#keys.execute(line);
   }
 
   #count(line: FileLine, { kind }: ImportCommand, outcome: Outcome): void {
