@@ -9,6 +9,7 @@
   import type { Welcome } from './welcome.svelte.ts';
   import { translated } from '../../../main/shared/phrases.ts';
   import Message from '../../ui/Message.svelte';
+  import WordsMatchButton from './WordsMatchButton.svelte';
   import { t } from './messages.ts';
 
   interface Props {
@@ -52,9 +53,9 @@
       </Button>
     {:else if asked.toConfirm}
       <Button data-testid="stop-asking" onclick={() => void neighbours.stop()}>{t('no')}</Button>
-      <Button variant="primary" data-testid="same-words" onclick={() => void neighbours.confirm()}>
+      <WordsMatchButton words={asked.words} data-testid="same-words" onclick={() => void neighbours.confirm()}>
         {t('sameWordsJoin')}
-      </Button>
+      </WordsMatchButton>
     {:else if asked.state !== 'joining'}
       <Button data-testid="stop-asking" onclick={() => void neighbours.stop()}>{t('stop')}</Button>
     {/if}

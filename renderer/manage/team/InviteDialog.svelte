@@ -155,11 +155,13 @@
   }
   .picture {
     display: grid;
-    grid-template-columns: 14rem minmax(0, 1fr);
+    grid-template-columns: minmax(0, 1fr) 14rem;
     gap: var(--space-4);
     align-items: center;
   }
+  /* Keeps “Add a nearby device” on the left, because its confirmation appears on the right. */
   .code {
+    order: 1;
     aspect-ratio: 1;
     border: 1px solid var(--line);
     border-radius: var(--radius-m);
@@ -176,6 +178,7 @@
       grid-template-columns: minmax(0, 1fr);
     }
     .code {
+      order: 0;
       justify-self: center;
       width: min(14rem, 100%);
     }

@@ -12,6 +12,7 @@
   import { Grant } from '../../status/access/grant.svelte.ts';
   import { getPairingHost } from './pairing-host.svelte.ts';
   import Message from '../../ui/Message.svelte';
+  import WordsMatchButton from './WordsMatchButton.svelte';
   import { t } from './messages.ts';
 
   /** `access` presets the choice for the new device. */
@@ -60,14 +61,14 @@
       <Button data-testid="let-in-no" disabled={pairingHost.change.isBusy} onclick={() => void answer(false)}>
         {t('no')}
       </Button>
-      <Button
-        variant="primary"
+      <WordsMatchButton
+        words={asking.words}
         data-testid="let-in-yes"
         disabled={pairingHost.change.isBusy || !grant.isPossible}
         onclick={() => void answer(true)}
       >
         {t('sameWordsAdmit')}
-      </Button>
+      </WordsMatchButton>
     {:else}
       <Button
         data-testid="let-in-stop"

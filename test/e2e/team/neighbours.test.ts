@@ -68,6 +68,19 @@ async function sitAt(seat: string, name: string): Promise<OpenWindow> {
   return opened;
 }
 
+/** Observes the state in which a button first appears. */
+function watchButton(page: Page, testid: string) {
+  return page.evaluateHandle((id) => {
+    const appearsDisabled = new Promise<boolean>((resolve) => {
+      new MutationObserver(() => {
+        const button = document.querySelector<HTMLButtonElement>(`[data-testid=${id}]`);
+        if (button !== null) resolve(button.disabled);
+      }).observe(document.body, { childList: true, subtree: true });
+    });
+    return { appearsDisabled };
+  }, testid);
+}
+
 test('two new computers share a note after eight clicks', TIMEOUT, async (t) => {
   const [here, there] = [anna, ben].map((opened) => (opened ?? assert.fail('no window')).page) as [Page, Page];
   let clicks = 0;
@@ -104,6 +117,7 @@ test('two new computers share a note after eight clicks', TIMEOUT, async (t) => 
   await here.getByTestId('invite-nearby').press('Enter');
   await here.getByTestId('invite-dialog').locator('[data-testid=let-in-stop]:focus').press('Enter');
   assert.equal(await here.getByTestId('invite-link').inputValue(), link, 'the link outlasts pairing');
+  const nearby = (await here.getByTestId('invite-nearby').boundingBox())!;
   await click(here.getByTestId('invite-nearby'));
   await here.getByTestId('let-in-stop').waitFor();
   assert.equal(await here.getByTestId('own-words').count(), 0);
@@ -113,8 +127,13 @@ test('two new computers share a note after eight clicks', TIMEOUT, async (t) => 
   await there.getByTestId('near-you').getByTestId('welcome-person').waitFor();
   assert.equal(await there.getByLabel('Your name').count(), 1, 'who joins is asked once, above the teams');
   await look(there, 'near-you');
+  const confirmations = [await watchButton(here, 'let-in-yes'), await watchButton(there, 'same-words')];
   await click(there.getByTestId('ask-neighbour'));
   await here.getByTestId('let-in-words').waitFor();
+  for (const button of confirmations)
+    assert.equal(await button.evaluate(({ appearsDisabled }) => appearsDisabled), true);
+  const yes = (await here.getByTestId('let-in-yes').boundingBox())!;
+  assert.ok(yes.x >= nearby.x + nearby.width, 'the confirmation is not under the pointer');
   const words = (page: Page, testid: string) => page.getByTestId(testid).locator('li').allInnerTexts();
   await soon(async () => {
     const shown = await words(here, 'let-in-words');
