@@ -71,6 +71,7 @@ export class LaneStream {
   readonly #window: SendWindow | undefined;
   #step: 'proof' | 'hello' | 'ready-frame' | 'open' | 'refusing' | 'closed' = 'proof';
   #theirs: Hello | undefined;
+  #isAtVerdict = false;
   /** Received chunks awaiting processing, as a stack: the last element is next. */
   #unread: Uint8Array[] = [];
   #frames = 0;
@@ -113,6 +114,11 @@ export class LaneStream {
       this.#onMessage(event);
     });
     if (proof.opening !== undefined) this.writer.send(proof.opening);
+  }
+
+  /** Whether the team proof has ended, but the lane has not opened. Only then does closing it mean a refusal. */
+  get isAtVerdict(): boolean {
+    return this.#isAtVerdict;
   }
 
   get skippedFrames(): number {
@@ -214,6 +220,7 @@ export class LaneStream {
 
   #onProof({ state, send }: Step): void {
     if (send !== undefined) this.writer.send(send);
+    this.#isAtVerdict = state === 'wrong' || state === 'proven';
     if (state === 'wrong') this.#turnAway();
     if (state !== 'proven') return;
     this.#step = 'hello';
@@ -264,6 +271,7 @@ export class LaneStream {
 
   #open(): void {
     this.#step = 'open';
+    this.#isAtVerdict = false;
     this.#reader.setMaxBytes(FRAME_BYTES);
     if (this.#theirs !== undefined) this.#events.ready(this.#theirs);
   }

@@ -141,7 +141,7 @@ export class PeerLinks {
     if (link === undefined) return;
     this.#byConnection.delete(connection.id);
     link.closed = true;
-    this.#reportFailed(link, 'turned-away');
+    this.#reportFailed(link, outcomeOfClosing(link));
     this.#retire(link);
     this.#answerWaiting(link, false);
   }
@@ -226,12 +226,7 @@ export class PeerLinks {
       if (link.closed) stream.abort(new Error('the connection is over'));
       else this.#attach(link, lane, stream, true);
     } catch (error) {
-      const outcome = classifyDialFailure(error);
-      this.#close(
-        link,
-        reasonOf(error),
-        outcome === 'timed-out' ? 'silent' : outcome === 'not-ringleaf' ? outcome : 'turned-away',
-      );
+      this.#close(link, reasonOf(error), outcomeOfLaneError(error));
     }
   }
 
@@ -332,7 +327,7 @@ export class PeerLinks {
     this.#init.onPeer({ kind: 'connected', member: link.member, address });
   }
 
-  #close(link: Link, reason: string, outcome: DialOutcome = 'turned-away'): void {
+  #close(link: Link, reason: string, outcome = outcomeOfClosing(link)): void {
     if (link.closed) return;
     link.closed = true;
     this.#init.log.debug({ member: link.member, reason }, 'Connection closed.');
@@ -371,4 +366,14 @@ export class PeerLinks {
     link.waiting = [];
     for (const answer of waiting) answer(admitted);
   }
+}
+
+/** A peer also hangs up when its deadline passes or it stops, which says nothing about its team. */
+function outcomeOfClosing({ lanes }: Link): DialOutcome {
+  return lanes.quorum?.isAtVerdict === true ? 'turned-away' : 'failed';
+}
+
+function outcomeOfLaneError(error: unknown): DialOutcome {
+  if (error instanceof Error && error.name === 'UnsupportedProtocolError') return 'not-ringleaf';
+  return classifyDialFailure(error) === 'timed-out' ? 'silent' : 'failed';
 }

@@ -12,6 +12,7 @@ import type { DialOutcome } from '../dialling/facts.ts';
 import { dialFirst } from '../dialling/dial-first.ts';
 import { FrameStream } from '../framing/frame-stream.ts';
 import type { Identity } from '../keys/identity.ts';
+import { HANDSHAKE_TIMEOUT_MS } from '../limits.ts';
 import { reasonOf } from '../log.ts';
 import type { NetLog } from '../log.ts';
 import type { Neighbour } from '../discovery/pairing-discovery.ts';
@@ -113,7 +114,7 @@ export async function requestPairing(request: PairingRequest): Promise<PairingEn
   const node = await createGuestNode(identity);
   let connection: Connection | undefined;
   try {
-    const soon = AbortSignal.any([signal, AbortSignal.timeout(EXCHANGE_MS)]);
+    const soon = AbortSignal.any([signal, AbortSignal.timeout(HANDSHAKE_TIMEOUT_MS)]);
     connection = await dialFirst(
       memberMultiaddrs(neighbour.member, neighbour.addresses),
       node.services.addresses.dial,
