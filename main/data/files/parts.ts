@@ -267,7 +267,7 @@ export class Parts {
   /** Returns the part's bytes, or else the answer of its owners. */
   async #fetch(part: StoredPart): Promise<Buffer | Outcome> {
     const team = this.#team;
-    if (team?.hasOwnerOnline(part.key) === false) return (await team.readPart(part.key)) ?? this.#fromOwners(part);
+    if (team?.countOwnersOnline(part.key) === 0) return (await team.readPart(part.key)) ?? this.#fromOwners(part);
     const found = await this.#fromOwners(part);
     return Buffer.isBuffer(found) ? found : ((await team?.readPart(part.key)) ?? found);
   }
@@ -316,8 +316,10 @@ export class Parts {
     waitsMs: readonly number[],
   ): Promise<void> {
     const command = { kind: 'put', bucket: PARTS_BUCKET, writeId: randomUUID(), ...what } as const;
+    // With `w: 'any'`, the first attempt succeeds on one disk. Without two owners, the second copy needs a fallback.
+    const sloppy = what.w === 'any' && this.#team !== undefined && this.#team.countOwnersOnline(what.key) < 2;
     const written = await this.#writes.take(() =>
-      executeWithRetry(this.#engine, { ...command, sloppy: false, timeoutMs: OWNERS_TIMEOUT_MS }),
+      executeWithRetry(this.#engine, { ...command, sloppy, timeoutMs: OWNERS_TIMEOUT_MS }),
     );
     expect(
       written.kind === 'unreachable'

@@ -44,8 +44,8 @@ export class TeamCopies {
     this.#init = init;
   }
 
-  hasOwnerOnline(partKey: string): boolean {
-    return this.#init.engine.ownersOf(PARTS_BUCKET, partKey).length > 0;
+  countOwnersOnline(partKey: string): number {
+    return this.#init.engine.ownersOf(PARTS_BUCKET, partKey).length;
   }
 
   /** Returns `undefined` unless a device sends bytes with the hash that the key names. */
