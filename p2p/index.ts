@@ -43,7 +43,7 @@ export { extendCover } from './listing/cover.ts';
 export { admitMember, isSignedIn } from './membership/admission.ts';
 export { decodeBucketRecord, HISTORY_DAYS_MAX, HISTORY_VERSIONS_MAX } from './membership/bucket-registry.ts';
 export { KEPT_SETTINGS_ROW, MEMBER_ROW } from './membership/local-member.ts';
-export { type Feature, FEATURE_LEVELS, LEVEL } from './membership/level.ts';
+export { type Feature, FEATURE_LEVELS, LEVEL, levelOfOlderRelease } from './membership/level.ts';
 export { addressesToAdvertise, isRelayMark, relayMark } from './membership/listen-addresses.ts';
 export type { MemberSnapshot, OwnProfile, MembershipState as Standing } from './membership/local-member.ts';
 export { decodeRecord } from './membership/member-record.ts';

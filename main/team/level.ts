@@ -15,11 +15,12 @@ import {
   isActive,
   LEVEL,
   LEVEL_BUCKETS,
+  levelOfOlderRelease,
 } from '../../p2p/index.ts';
 import type { Feature, MemberId } from '../../p2p/index.ts';
 import { ApiError } from '../contract/api-error.ts';
 import type { LevelInfo } from '../contract/index.ts';
-import type { Engine } from '../base/engine/engine.ts';
+import type { Engine, MemberSnapshot } from '../base/engine/engine.ts';
 import { toIso } from '../base/engine/outcomes.ts';
 import type { EngineStep } from '../base/engine/steps.ts';
 import { t } from '../shared/messages/errors.ts';
@@ -135,11 +136,8 @@ export class TeamLevel {
    */
   behind(feature?: Feature): MemberId[] {
     const level = feature === undefined ? this.#own : FEATURE_LEVELS[feature];
-    const { engine, self } = this.#init;
     const levels = this.#levels();
-    return engine
-      .members()
-      .filter(({ record, access }) => isActive(record.status) && record.member !== self && access !== 'reader')
+    return this.#otherWriters()
       .map(({ record }) => record.member)
       .filter((member) => (levels.get(member) ?? 0) < level);
   }
@@ -159,25 +157,32 @@ export class TeamLevel {
   }
 
   info(): LevelInfo {
-    const behind = new Set(this.behind());
     const levels = this.#levels();
+    const current = this.current();
     const refusedMs = this.#refused?.wallMs ?? Number.NEGATIVE_INFINITY;
+    const understoodBy = ({ record, release }: MemberSnapshot): number => {
+      const marked = levels.get(record.member) ?? 0;
+      // A marker outlasts a downgrade, which matters only below the team's level.
+      const running = levelOfOlderRelease(release) ?? marked;
+      return running < current ? Math.min(running, marked) : marked;
+    };
     return {
-      current: this.current(),
+      current,
       understood: this.#own,
-      behind: this.#init.engine
-        .members()
+      behind: this.#otherWriters()
         // The record of a device that is joining may arrive a moment before its marker.
-        .filter(
-          ({ record, liveness }) => behind.has(record.member) && (record.status !== 'joining' || liveness !== 'alive'),
-        )
-        .map(({ record }) => ({
-          memberId: record.member,
-          name: record.name,
-          understood: levels.get(record.member) ?? 0,
-        })),
+        .filter(({ record, liveness }) => record.status !== 'joining' || liveness !== 'alive')
+        .map((one) => ({ memberId: one.record.member, name: one.record.name, understood: understoodBy(one) }))
+        .filter(({ understood }) => understood < this.#own),
       refusedAt: this.#scope.clock.wallMs() - refusedMs < REFUSAL_SHOWN_MS ? toIso(refusedMs) : null,
     };
+  }
+
+  #otherWriters(): readonly MemberSnapshot[] {
+    const { engine, self } = this.#init;
+    return engine
+      .members()
+      .filter(({ record, access }) => isActive(record.status) && record.member !== self && access !== 'reader');
   }
 
   /** The team's level, including a raise that is under way. */

@@ -10,6 +10,22 @@
  */
 export const LEVEL = 4;
 
+/** The major and minor version of the first release of each level, from level 1 on. */
+const FIRST_RELEASES = [
+  { major: 0, minor: 3 },
+  { major: 0, minor: 4 },
+  { major: 0, minor: 5 },
+  { major: 0, minor: 6 },
+] as const satisfies { readonly length: typeof LEVEL };
+
+/** The level of a release such as `0.5.1`, or `undefined` unless it is known to be below `LEVEL`. */
+export function levelOfOlderRelease(release = ''): number | undefined {
+  const [, major, minor] = /^(\d+)\.(\d+)\./.exec(release)?.map(Number) ?? [];
+  if (major === undefined || minor === undefined) return undefined;
+  const level = FIRST_RELEASES.findIndex((first) => (major - first.major || minor - first.minor) < 0);
+  return level < 0 ? undefined : level;
+}
+
 /** The level that introduced each feature. A later `LEVEL` does not change what a feature needs. */
 export const FEATURE_LEVELS = {
   access: 1,

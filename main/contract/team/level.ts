@@ -4,7 +4,7 @@ export interface LevelInfo {
   readonly current: number;
   /** The level of this release. */
   readonly understood: number;
-  /** The members that are not known to understand this release's level. */
+  /** The members that are not known to understand this release's level, or were downgraded below the team's. */
   readonly behind: readonly {
     readonly memberId: string;
     readonly name: string;

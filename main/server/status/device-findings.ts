@@ -82,8 +82,9 @@ function clocks({ members }: DoctorFacts): Finding | undefined {
   return finding('clock-off', 'warning', 'clock', { title, seen, todo });
 }
 
-/** `level-findings.ts` reports the members that are below this release's level. */
+/** `level-findings.ts` reports the devices that need an update. */
 function releases({ members, level, release: own }: DoctorFacts): Finding | undefined {
+  if (level !== undefined && level.understood < level.current) return undefined;
   const seen = members
     .filter(({ memberId }) => level?.behind.some((one) => one.memberId === memberId) !== true)
     .flatMap(({ self, name, release }) =>

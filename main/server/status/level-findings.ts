@@ -1,4 +1,4 @@
-/** Reports the devices whose release is below the level of this one. */
+/** Reports the devices whose release is below the team's level, or below the level of this release. */
 import type { DoctorFacts } from '../../contract/status/doctor-facts.ts';
 import type { Finding } from '../../contract/status/doctor-report.ts';
 import { t } from '../../shared/messages/findings.ts';
@@ -29,6 +29,8 @@ export function levelFindings({ level, release }: DoctorFacts): readonly Finding
       todo: [t.phrase('updateNeededTodo', { release })],
     });
   });
+  if (level.understood < level.current)
+    found.push(finding('too-old', 'warning', 'release', findingPhrasesOf('ownTooOld')));
   if (level.refusedAt !== null)
     found.push(finding('joiner-too-old', 'note', 'release', findingPhrasesOf('joinerTooOld', { release })));
   return found;

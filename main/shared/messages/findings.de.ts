@@ -112,6 +112,9 @@ export default {
     }`,
     updateNeededTodo:
       'Installieren Sie Ringleaf { $release } auf diesen Geräten und gehen Sie damit online. Entfernen Sie Geräte, die nicht mehr verwendet werden.',
+    ownTooOld: 'Dieses Gerät braucht ein Update',
+    ownTooOldSeen: 'Das Team verwendet neuere Datenformate, die diese Ringleaf-Version möglicherweise falsch liest.',
+    ownTooOldTodo: 'Installieren Sie die neueste Version von Ringleaf auf diesem Gerät.',
     joinerTooOld: 'Ein Gerät konnte nicht beitreten',
     joinerTooOldSeen: 'Seine Ringleaf-Version ist zu alt für dieses Team.',
     joinerTooOldTodo:

@@ -109,6 +109,9 @@ export const t = translator('findings', {
   }`,
   updateNeededTodo:
     'Install Ringleaf { $release } on each of these devices and bring it online. Remove any that are no longer in use.',
+  ownTooOld: 'This device needs an update',
+  ownTooOldSeen: 'The team uses newer data formats, which this version of Ringleaf may misread.',
+  ownTooOldTodo: 'Install the latest version of Ringleaf on this device.',
   joinerTooOld: 'A device couldn’t join',
   joinerTooOldSeen: 'Its version of Ringleaf is too old for this team.',
   joinerTooOldTodo: 'Install Ringleaf { $release } on that device and try again. You can use the same invite.',

@@ -3,11 +3,11 @@ import { test } from 'node:test';
 import type { MemberSnapshot } from '../../../../main/base/engine/engine.ts';
 import { toBucket } from '../../../../main/base/formats/names.ts';
 import { TeamLevel, type LevelInit } from '../../../../main/team/level.ts';
-import { DEFAULT_SETTINGS, type MemberStatus } from '../../../../p2p/index.ts';
+import { DEFAULT_SETTINGS, LEVEL, type MemberStatus } from '../../../../p2p/index.ts';
 import { testScope } from '../../../virtual-time.ts';
 
 /** Members that share their bucket settings at once. */
-function teamOf(statuses: Record<string, MemberStatus>) {
+function teamOf(statuses: Record<string, MemberStatus>, releases: Record<string, string> = {}) {
   const markers = new Set<string>();
   const disk = { isFull: false };
   const engine: LevelInit['engine'] = {
@@ -19,7 +19,9 @@ function teamOf(statuses: Record<string, MemberStatus>) {
     },
     bucketsWithSettings: () => [...markers].map((bucket) => ({ bucket, settings: DEFAULT_SETTINGS })),
     members: () =>
-      Object.entries(statuses).map(([member, status]) => ({ record: { member, status } }) as MemberSnapshot),
+      Object.entries(statuses).map(
+        ([member, status]) => ({ record: { member, status }, release: releases[member] }) as MemberSnapshot,
+      ),
   };
   const at = (self: string, own = 1, team = 'ab12'): TeamLevel =>
     new TeamLevel(testScope(), { engine, team, self, own });
@@ -93,4 +95,14 @@ test('MB-175 a feature raises the level no further than it needs', async () => {
   const ada = teamOf({ ada: 'up' }).at('ada', 2);
   await ada.require('trash');
   assert.deepEqual([ada.current(), ada.admits('new', 1)], [1, true]);
+});
+
+test('a downgraded member is named once it is below the level, and does not hold the level back', async () => {
+  const releases = { ben: '0.5.2', cy: '0.10.0', dan: '1.0.0', eve: 'nightly' };
+  const { at } = teamOf({ ada: 'up', ben: 'up', cy: 'up', dan: 'up', eve: 'up' }, releases);
+  for (const member of Object.keys(releases)) await at(member, LEVEL).announce();
+  const ada = at('ada', LEVEL);
+  const named = () => ada.info().behind.map(({ memberId, understood }) => [memberId, understood]);
+  assert.deepEqual([await ada.reach('acts'), named()], [true, []]);
+  assert.deepEqual([await ada.reach('exportBases'), named()], [true, [['ben', 3]]]);
 });

@@ -581,3 +581,12 @@ test('a blocked connection names the Local Network permission on macOS only', ()
   }
   assert.deepEqual(adviceOn('darwin', 'refused'), [false, false, false]);
 });
+
+test('a device below its team’s level asks for its own update', () => {
+  const level = { current: 5, understood: 4, behind: [], refusedAt: null };
+  const findings = diagnose(changed({ level, release: '0.0.1' }));
+  assert.deepEqual(
+    findings.map(({ id, title }) => [id, title]),
+    [['too-old', 'This device needs an update']],
+  );
+});
