@@ -35,6 +35,8 @@ export interface FactSink {
   readonly records: (from: MemberId, records: readonly MemberRecord[]) => void;
   readonly statements: (from: MemberId, statements: readonly Statement[]) => void;
   readonly bucket: (record: BucketRecord) => void;
+  /** Called when an editor or administrator reports the same facts as this member has. */
+  readonly confirmed: (by: MemberId) => void;
   /** Called on a reader with settings that an editor or administrator does not share. */
   readonly unshared: (record: BucketRecord) => void;
 }

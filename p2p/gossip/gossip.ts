@@ -307,6 +307,9 @@ export class Gossip {
     this.#receiveHeartbeat(from, from, beat.heartbeat, beat.boot);
     // Nothing proves news and epochs, so a reader's are ignored.
     if (this.#team.access.isReader(from)) return;
+    const { facts } = this.#team;
+    if (bytesEqual(beat.root, facts.root()) || bytesEqual(beat.root, facts.rootWithoutMerging()))
+      this.#sink.confirmed(from);
     for (const { member, heartbeat, boot, isLost } of beat.news) {
       if (isLost) this.#receiveRumour(from, member, heartbeat, boot);
       else this.#receiveHeartbeat(from, member, heartbeat, boot);
@@ -323,7 +326,7 @@ export class Gossip {
       return;
     }
     if (!roster.isMember(member) || !heartbeats.merge(member, heartbeat, boot)) return;
-    detector.heardOf(member, now.nowMs);
+    detector.heartbeatAdvanced(member, now.nowMs);
     if (detector.refute(member, heartbeat)) this.#spread(member);
   }
 

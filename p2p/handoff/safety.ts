@@ -30,11 +30,14 @@ export interface SafetySnapshot extends UnsafeWrites {
   readonly isChecked: boolean;
   /** The ring keeps some keys on this machine only, also once all joins are complete. Waiting does not change that. */
   readonly hasOnlyCopy: boolean;
+  /** Bucket settings, grants or removals that were made here may be on no other machine. */
+  readonly hasUnsyncedSettings: boolean;
 }
 
 export interface SafetyParts extends StoreCheckParts {
   readonly confirmations: Confirmations;
   readonly replica: Pick<Replica, 'settled'>;
+  readonly hasUnsyncedSettings: () => boolean;
 }
 
 interface Attempt {
@@ -82,6 +85,7 @@ export class Safety {
       ...this.#parts.confirmations.unsafe(),
       isChecked: this.#attempt?.isConfirmed === true && this.#attempt.basis === this.#basis(),
       hasOnlyCopy: this.#keepsOnlyCopy(placement) && this.#keepsOnlyCopy(pendingPlacement),
+      hasUnsyncedSettings: this.#parts.hasUnsyncedSettings(),
     };
   }
 

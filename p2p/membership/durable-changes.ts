@@ -6,6 +6,8 @@
  *                                    ▲                              └──no──┐
  *                                    └──── a peer sent a newer version ◄───┘
  *
+ * Each commit also stores a flag, which stays until another machine has the same facts.
+ *
  * Invariant: no peer or client learns of a change that this disk could lose.
  */
 import type { Refusal } from '../kernel/commands.ts';
@@ -15,6 +17,8 @@ import type { Kernel } from '../kernel/kernel.ts';
 export interface DurableChange {
   readonly row: string;
   readonly bytes: Uint8Array;
+  /** No user made the change, so closing the device need not wait for it. */
+  readonly isAutomatic?: boolean;
   /** False if the state it was built from has changed. */
   readonly isCurrent: () => boolean;
   /** Applies and publishes the change. */
@@ -28,14 +32,32 @@ export type FactsDone = (refusal: Refusal | undefined) => void;
 
 /** Retry limit. It is reached only if peers change the same record during every attempt to commit. */
 const TRIES_MAX = 8;
+const UNSYNCED_FLAG = { kind: 'meta', name: 'self/unsynced-settings/1', bytes: Uint8Array.of(1) } as const;
 
 export class DurableChanges {
   readonly #kernel: Kernel;
   /** The first is in progress. */
   readonly #changes: (() => void)[] = [];
+  #isUnsynced = false;
 
   constructor(kernel: Kernel) {
     this.#kernel = kernel;
+  }
+
+  start(remembered: readonly { readonly name: string }[]): void {
+    this.#isUnsynced = remembered.some(({ name }) => name === UNSYNCED_FLAG.name);
+  }
+
+  /** Whether a change may be on this machine only. */
+  get isUnsynced(): boolean {
+    return this.#isUnsynced;
+  }
+
+  /** Records that another machine has every applied change. A change in progress keeps the flag. */
+  markSynced(): void {
+    if (!this.#isUnsynced || this.isBusy) return;
+    this.#isUnsynced = false;
+    this.#kernel.commit([{ ...UNSYNCED_FLAG, bytes: undefined }], () => undefined);
   }
 
   get isBusy(): boolean {
@@ -70,11 +92,13 @@ export class DurableChanges {
       end(undefined);
       return;
     }
-    this.#kernel.commit([{ kind: 'meta', name: fact.row, bytes: fact.bytes }], (result) => {
+    const flags = fact.isAutomatic === true ? [] : [UNSYNCED_FLAG];
+    this.#kernel.commit([{ kind: 'meta', name: fact.row, bytes: fact.bytes }, ...flags], (result) => {
       if (!result.ok) {
         fact.failed?.();
         end({ kind: 'read-only', message: result.message });
       } else if (fact.isCurrent()) {
+        this.#isUnsynced ||= flags.length > 0;
         fact.apply();
         end(undefined);
       } else if (attempt < TRIES_MAX) this.#run(make, attempt + 1, end);

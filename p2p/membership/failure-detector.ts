@@ -60,6 +60,8 @@ export class FailureDetector {
   /** The oldest unanswered exchange with each connected member. */
   readonly #outstanding = new Map<MemberId, Outstanding>();
   readonly #rumours = new Map<MemberId, Rumour>();
+  /** For the unconnected members of a full mesh: since when their heartbeats have been arriving through peers. */
+  readonly #indirectSinceMs = new Map<MemberId, number>();
   readonly #connected = new Set<MemberId>();
   /** When this machine last woke from sleep, and the peers that have not replied to a request sent since. */
   #wokeMs = Number.NEGATIVE_INFINITY;
@@ -103,7 +105,26 @@ export class FailureDetector {
     this.#unmark(member, DOUBTED);
   }
 
-  /** Records a newer heartbeat relayed by a peer. The member is running, but may be unreachable from here. */
+  /** Records a newer heartbeat, which a peer may have relayed. The member may be unreachable from here. */
+  heartbeatAdvanced(member: MemberId, nowMs: number): void {
+    if (this.#isFullMesh && !this.isConnected(member)) {
+      const isFirst = !this.#indirectSinceMs.has(member) || this.liveness(member, nowMs) === 'down';
+      if (isFirst) this.#indirectSinceMs.set(member, nowMs);
+    }
+    this.heardOf(member, nowMs);
+  }
+
+  /**
+   * Whether the member is running, but only peers reach it. Its heartbeats must keep advancing, because peers also
+   * relay the last ones of a member that has stopped.
+   */
+  isIndirect(member: MemberId, nowMs: number): boolean {
+    const sinceMs = this.#indirectSinceMs.get(member);
+    if (sinceMs === undefined || this.liveness(member, nowMs) !== 'suspect') return false;
+    return (this.lastHeardMs(member) ?? sinceMs) - sinceMs > this.#config.suspectAfterMs;
+  }
+
+  /** Ends the member's silence without a frame from it. */
   heardOf(member: MemberId, nowMs: number): void {
     this.#heardMs.set(this.#slots.of(member), nowMs);
     if (!this.#isFullMesh) this.#unmark(member, LOST);
@@ -112,6 +133,7 @@ export class FailureDetector {
   connected(member: MemberId, nowMs: number): void {
     this.heardDirectly(member, nowMs);
     this.#connected.add(member);
+    this.#indirectSinceMs.delete(member);
     this.#unheard.delete(member);
     this.#outstanding.delete(member);
     this.#rumours.delete(member);
@@ -166,6 +188,7 @@ export class FailureDetector {
    */
   forgive(gapMs: number, nowMs: number): void {
     this.#wokeMs = nowMs;
+    this.#indirectSinceMs.clear();
     for (const member of this.#connected) this.#unheard.add(member);
     // Members that were already down keep their last contact time.
     const downAfterMs =

@@ -16,6 +16,7 @@ import {
   RENAMES_PER_BOOT,
   SLEEPS_PER_BOOT,
 } from '../bounds.ts';
+import { LEVEL_BUCKETS } from '../buckets.ts';
 import { utf8Encode } from '../bytes/utf8.ts';
 import { badRequest, type Outcome, type Refusal } from '../kernel/commands.ts';
 import type { Kernel } from '../kernel/kernel.ts';
@@ -69,6 +70,8 @@ export interface OwnProfile {
 export interface MemberSnapshot extends PeerStatsSnapshot {
   readonly record: MemberRecord;
   readonly liveness: Liveness;
+  /** Present while the member is running, but only other members reach it. */
+  readonly isIndirect?: true;
   readonly heartbeat: number;
   /** The silence that the failure detector counts, in ms. A start or a sleep resets it. `undefined` for this member. */
   readonly lastHeardMs: number | undefined;
@@ -174,6 +177,7 @@ export class LocalMember {
     const records = decodeEach(this.#kernel, self, rows(MEMBER_ROW), decodeRecord);
     for (const record of decodeEach(this.#kernel, self, rows(BUCKET_ROW), decodeBucketRecord))
       this.#team.buckets.merge(record);
+    this.#durable.start(remembered);
     // Take the status only from the local disk. Peers' records of this device may describe a different store.
     const own = records.find(({ member }) => member === self);
     this.#status = own?.said ?? this.#profile.firstStatus;
@@ -221,6 +225,16 @@ export class LocalMember {
     this.#parts.lost();
   }
 
+  /** Whether bucket settings, grants or removals that were made here may be on no other machine. */
+  get hasUnsyncedSettings(): boolean {
+    return this.#durable.isUnsynced;
+  }
+
+  /** Records that a peer has the same facts as this member. */
+  confirmFacts(peer: MemberId): void {
+    if (this.#team.machineOf(peer) !== this.#team.machineOf(this.#team.self)) this.#durable.markSynced();
+  }
+
   offerBucket(record: BucketRecord): void {
     const { buckets } = this.#team;
     if (buckets.merge(record)) this.#keepBucket(buckets.get(record.bucket) ?? record);
@@ -243,6 +257,7 @@ export class LocalMember {
         record && {
           row,
           bytes: encodeBucketRecord(record),
+          isAutomatic: bucket.startsWith(LEVEL_BUCKETS),
           isCurrent: () => buckets.get(bucket) === known,
           apply: () => {
             kept = buckets.merge(record) ? record : undefined;
@@ -382,6 +397,7 @@ export class LocalMember {
         access: this.#team.access.of(record.member),
         isHandingOver: isActive(status) && this.#team.access.isHandingOver(record.member),
         liveness: this.#team.liveness(record.member),
+        ...(this.#team.detector.isIndirect(record.member, this.#kernel.now.nowMs) && { isIndirect: true }),
         heartbeat: this.#team.heartbeats.of(record.member),
         lastHeardMs: heardMs === undefined ? undefined : Math.max(0, this.#kernel.now.nowMs - heardMs),
         partitionsOwned: owned.get(record.member) ?? 0,

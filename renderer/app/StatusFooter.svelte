@@ -59,9 +59,14 @@
   const running = $derived(safety.verdict === 'lost' ? [] : app.moves.jobs.running.filter(({ total }) => total !== 1));
   const devices = $derived.by(() => {
     const [away, other] = offlineDevices.all;
-    if (away !== undefined && other === undefined)
-      return t(tone === 'ok' ? 'catchUp' : 'away', { name: app.nameOf(away) });
-    return common('devicesOnline', { online: app.status?.counts.alive ?? 0, count: app.status?.counts.members ?? 0 });
+    const indirect = app.members.filter((member) => member.indirect === true);
+    if (away !== undefined && other === undefined) {
+      const name = app.nameOf(away);
+      if (indirect.some(({ memberId }) => memberId === away)) return t('indirect', { name });
+      return t(tone === 'ok' ? 'catchUp' : 'away', { name });
+    }
+    const { alive = 0, members = 0 } = app.status?.counts ?? {};
+    return common('devicesOnline', { online: alive + indirect.length, count: members });
   });
   const suggestion = $derived.by(() => {
     if (app.isPhone || app.status === null) return null;

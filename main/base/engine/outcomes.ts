@@ -292,6 +292,7 @@ export function toMemberInfo(snapshot: MemberSnapshot, { self, founder, whoIs, r
     ...(record.admission.by !== record.member && { admittedBy: record.admission.by }),
     removed: record.removal === undefined || isActive(record.status) ? null : toRemovedBy(record.removal, whoIs),
     liveness,
+    ...(snapshot.isIndirect && { indirect: true }),
     heartbeat,
     lastHeardMs: snapshot.lastSeenMs ?? null,
     incarnation: record.incarnation,

@@ -96,6 +96,8 @@ export interface MemberInfo {
   readonly joinProgress?: JoinProgress;
   readonly removed: RemovedBy | null;
   readonly liveness: 'alive' | 'suspect' | 'down';
+  /** Present while a `suspect` member is running, but only other members reach it. */
+  readonly indirect?: boolean;
   readonly heartbeat: number;
   /** Time since this device or a teammate last saw the member. `null` for this member, and if it is unknown. */
   readonly lastHeardMs: number | null;

@@ -24,7 +24,7 @@ export interface ClosingFacts {
   /** Names of the other members that are still in their first sync. */
   readonly joining: readonly string[];
   /** Queued hints per target member. */
-  readonly hints: readonly { readonly name: string; readonly count: number }[];
+  readonly hints: readonly { readonly name: string; readonly count: number; readonly isIndirect?: boolean }[];
   /** The working copies whose last save is not stored. */
   readonly unstored: readonly WorkingCopy[];
   readonly writes: {
@@ -41,6 +41,8 @@ export interface SafetyFacts extends ClosingFacts {
   readonly safety: SafetySnapshot;
   /** Names of the other editors that are offline. */
   readonly offline: readonly string[];
+  /** Names of the other editors that only teammates reach. */
+  readonly indirect: readonly string[];
   /** Names of the other editors with this machine's id. */
   readonly sameMachine: readonly string[];
   /** The buckets whose `n` is 1. */
@@ -50,7 +52,7 @@ export interface SafetyFacts extends ClosingFacts {
 const NAMES_MAX = 3;
 
 export function safetyOf(facts: SafetyFacts): Safety {
-  const { unconfirmed, isChecked, hasOnlyCopy } = facts.safety;
+  const { unconfirmed, isChecked, hasOnlyCopy, hasUnsyncedSettings } = facts.safety;
   const known = { ...facts, writes: { ...facts.safety, isWhole: true, inherited: 0 } };
   const { inherited: _, ...base } = closingOf(known);
   const says = (verdict: Safety['verdict'], words: Phrase, detail: Phrase): Safety => ({
@@ -65,10 +67,15 @@ export function safetyOf(facts: SafetyFacts): Safety {
   if (!isReplicating || facts.access?.own === 'reader') return base;
   if (hasOnlyCopy) return says('one-copy', t.phrase('oneCopy'), oneCopyDetail(facts));
   if (areAllOthersJoining(facts)) return base;
+  if (hasUnsyncedSettings) return says('waiting', t.phrase('waiting'), t.phrase('unsyncedSettingsDetail'));
   if (!isChecked) return says('waiting', t.phrase('waiting'), t.phrase('uncheckedDetail'));
-  if (unconfirmed > 0 || facts.offline.length === 0) return base;
-  const catchUp = t.phrase('catchUp', { names: nameList(facts.offline, NAMES_MAX), count: facts.offline.length });
-  return says(base.verdict, t.phrase('safe'), sentences(t.phrase('copiedDetail'), catchUp));
+  const absent = [...describeDevices('catchUp', facts.offline), ...describeDevices('indirect', facts.indirect)];
+  if (unconfirmed > 0 || absent.length === 0) return base;
+  return says(base.verdict, t.phrase('safe'), sentences(t.phrase('copiedDetail'), ...absent));
+}
+
+function describeDevices(id: 'catchUp' | 'indirect', names: readonly string[]): readonly Phrase[] {
+  return names.length === 0 ? [] : [t.phrase(id, { names: nameList(names, NAMES_MAX), count: names.length })];
 }
 
 function oneCopyDetail({ members, readers = 0, sameMachine, singleCopyBuckets }: SafetyFacts): Phrase {
@@ -185,6 +192,12 @@ function waitingDetail(facts: ClosingFacts): Phrase {
 
 function queuedHints({ hints }: ClosingFacts): readonly Phrase[] {
   const targets = hints.filter(({ count }) => count > 0);
+  const indirect = targets.filter(({ isIndirect }) => isIndirect === true).map(({ name }) => name);
+  const others = targets.filter(({ isIndirect }) => isIndirect !== true);
+  return [...describeHints(others), ...describeDevices('indirect', indirect)];
+}
+
+function describeHints(targets: ClosingFacts['hints']): readonly Phrase[] {
   if (targets.length === 0) return [];
   const copies = targets.reduce((sum, { count }) => sum + count, 0);
   const names = nameList(

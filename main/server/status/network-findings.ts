@@ -30,7 +30,7 @@ const RECENT_STRANGER_MS = 10 * 60_000;
 /** Allowance for the time between the start of the failure detector and the start of the network. */
 const START_MS = 2_000;
 /** A connection that is neither admitted nor closed after this time counts as silent. */
-const ADMISSION_MS = 10_000;
+const ADMISSION_MS = 20_000;
 
 interface Situation extends RelaySituation {
   /** The severity of a possible cause. */
@@ -130,7 +130,7 @@ const CAUSES = {
   unreachable: {
     layer: 'network',
     title: 'dialUnreachable',
-    todo: ['dialUnreachableTodo', 'dialUnreachableFirewallTodo'],
+    todo: ['dialUnreachableTodo', 'dialUnreachableFirewallTodo', 'guestWifiTodo'],
   },
   'no-such-name': { layer: 'address', title: 'dialNoSuchName', todo: ['dialNoSuchNameTodo'] },
   'other-peer': { layer: 'address', title: 'dialOtherPeer', todo: ['addressChangedTodo'] },
@@ -222,7 +222,7 @@ function absentMembers({ facts, network, missing: all, isIsolated }: Situation):
   if (blocked.length > 0) {
     const title = t.phrase('blocked', subjectOf(blocked));
     const seen = [t.phrase('blockedSeen'), ...describeAbsent(network, blocked)];
-    const todo = [t.phrase('blockedTodo'), ...(hasRelay(network) ? [relayText.phrase('blockedTodo')] : [])];
+    const todo = [t.phrase('blockedTodo'), relayText.phrase(hasRelay(network) ? 'blockedTodo' : 'isolationTodo')];
     found.push(finding('not-reached-from-here', 'warning', 'firewall', { title, seen, todo }));
   }
   if (offline.length > 0) {

@@ -63,7 +63,7 @@ function ownRelay({ facts, network }: RelaySituation, { own }: RelayFacts): read
     finding('relay-no-address', mayServe ? 'note' : 'warning', 'relay', {
       title: t.phrase('ownNoAddress'),
       seen: [t.phrase('noAddressSeen')],
-      todo: [t.phrase('ownNoAddressTodo', { port })],
+      todo: [t.phrase('ownNoAddressTodo', { port }), t.phrase('localRelayTodo')],
     }),
   ];
 }

@@ -3,7 +3,7 @@ import { DEFAULT_CONFIG, DEFAULT_SETTINGS, isActive, totalHintBytes } from '../.
 import type { StoreCounts } from '../../../p2p/index.ts';
 import { type AccessSource, teamAccessOf } from '../../team/access/team-access.ts';
 import { conflictsShown } from '../../data/records/conflicts-shown.ts';
-import type { Engine } from '../../base/engine/engine.ts';
+import type { Engine, MemberSnapshot } from '../../base/engine/engine.ts';
 import { toIso } from '../../base/engine/outcomes.ts';
 import type { EngineHost } from '../../base/engine/call.ts';
 import type { Files } from '../../data/files/files.ts';
@@ -154,6 +154,8 @@ function closingFrom(source: StatusSource): Pick<Status, 'closing' | 'safety'> {
   const standing = source.membership()?.status;
   const writes = engine?.writes() ?? { underWay: 0, unconfirmed: 0, hereOnly: 0, isWhole: true, inherited: 0 };
   const files = engine === undefined ? 0 : (source.session.files.unreplicated?.inherited ?? 0);
+  const members = engine?.members() ?? [];
+  const indirect = new Set(members.filter(({ isIndirect }) => isIndirect).map(({ record }) => record.member));
   const facts = {
     readOnly: counts.readOnly ?? null,
     isMember: standing !== undefined && standing !== 'left' && standing !== 'removed',
@@ -161,28 +163,43 @@ function closingFrom(source: StatusSource): Pick<Status, 'closing' | 'safety'> {
     readers: engine?.overview().readers ?? 0,
     access: teamAccessOf(source),
     joining: engine?.overview().joining.map((member) => engine.nameOf(member) || 'a device') ?? [],
-    hints: [...counts.hints].map(([member, count]) => ({ name: engine?.nameOf(member) || 'a device', count })),
+    hints: [...counts.hints].map(([member, count]) => ({
+      name: engine?.nameOf(member) || 'a device',
+      count,
+      isIndirect: indirect.has(member),
+    })),
     unstored: source.editing.list().filter(({ state }) => state !== 'stored'),
     writes: { ...writes, inherited: writes.inherited + files },
   };
   const closing = closingOf(facts);
-  const safety = safetyOf({ ...facts, ...placementFacts(source.memberId, engine) });
+  const safety = safetyOf({ ...facts, ...placementFacts(source.memberId, engine, members) });
   // `closing` counts one copy as enough if the ring has no place for another, but must not call it safe in words.
   const { words, detail, phrases } = safety;
   const isMisleading = closing.isSafe && safety.verdict === 'one-copy';
   return { closing: isMisleading ? { ...closing, words, detail, ...(phrases && { phrases }) } : closing, safety };
 }
 
-function placementFacts(self: string, engine: Engine | undefined): Omit<SafetyFacts, keyof ClosingFacts> {
-  const all = engine?.members() ?? [];
+function placementFacts(
+  self: string,
+  engine: Engine | undefined,
+  all: readonly MemberSnapshot[],
+): Omit<SafetyFacts, keyof ClosingFacts> {
   const machine = all.find(({ record }) => record.member === self)?.record.machine;
   const editors = all.filter(
     ({ record, access }) => record.member !== self && isActive(record.status) && access !== 'reader',
   );
   const namesOf = (members: typeof all): readonly string[] => members.map(({ record }) => record.name || 'a device');
   return {
-    safety: engine?.safety() ?? { underWay: 0, unconfirmed: 0, hereOnly: 0, isChecked: false, hasOnlyCopy: false },
-    offline: namesOf(editors.filter(({ liveness }) => liveness !== 'alive')),
+    safety: engine?.safety() ?? {
+      underWay: 0,
+      unconfirmed: 0,
+      hereOnly: 0,
+      isChecked: false,
+      hasOnlyCopy: false,
+      hasUnsyncedSettings: false,
+    },
+    offline: namesOf(editors.filter(({ liveness, isIndirect }) => liveness !== 'alive' && !isIndirect)),
+    indirect: namesOf(editors.filter(({ isIndirect }) => isIndirect)),
     sameMachine: namesOf(editors.filter(({ record }) => record.machine === machine)),
     singleCopyBuckets:
       engine?.bucketsWithSettings().flatMap(({ bucket, settings }) => (settings.n === 1 ? [bucket] : [])) ?? [],

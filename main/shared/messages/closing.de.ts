@@ -76,11 +76,17 @@ export default {
     noKeepersDetail: 'Kein anderes Gerät speichert Elemente. Sie sind nicht verfügbar, solange dieses Gerät aus ist.',
     uncheckedDetail:
       'Andere Geräte haben noch nicht bestätigt, dass sie alles haben, was auf diesem Gerät gespeichert ist.',
+    unsyncedSettingsDetail:
+      'Änderungen an Ordner- oder Teameinstellungen wurden noch mit keinem anderen Gerät synchronisiert.',
     copiedDetail: 'Ihre Änderungen sind auf einem anderen Gerät.',
     catchUp: `{ $count ->
       [one] { $names } wird synchronisiert, sobald das Gerät wieder online ist.
      *[other] { $names } werden synchronisiert, sobald die Geräte wieder online sind.
     }`,
+    indirect: `{ $count ->
+      [one] { $names } ist online, aber nicht mit diesem Gerät verbunden.
+     *[other] { $names } sind online, aber nicht mit diesem Gerät verbunden.
+    } Änderungen werden über andere Geräte synchronisiert.`,
     safe: 'Kann beendet werden',
     coveredDetail: 'Ihre Änderungen sind mit genügend anderen Geräten synchronisiert.',
     safeDetail: 'Ihre Änderungen sind auf genügend anderen Geräten, und es gibt nichts mehr zu synchronisieren.',

@@ -72,11 +72,16 @@ export const t = translator('closing', {
   } only one copy of each item. Items stored on this device are unavailable while it’s off.`,
   noKeepersDetail: 'No other device stores the team’s items, so they’re unavailable while this device is off.',
   uncheckedDetail: 'Other devices haven’t yet confirmed that they have everything on this device.',
+  unsyncedSettingsDetail: 'Changes to folder or team settings haven’t synced to another device yet.',
   copiedDetail: 'Your changes are on another device.',
   catchUp: `{ $count ->
     [one] { $names } will sync when it’s back online.
    *[other] { $names } will sync when they’re back online.
   }`,
+  indirect: `{ $count ->
+    [one] { $names } is online but not connected to this device.
+   *[other] { $names } are online but not connected to this device.
+  } Changes sync through other devices.`,
   safe: 'Safe to close',
   coveredDetail: 'Your changes are synced to enough other devices.',
   safeDetail: 'Your changes are on enough other devices, and there’s nothing left to sync.',

@@ -16,6 +16,7 @@ export default {
     ownNoAddress: 'Dieses Gerät vermittelt, hat aber keine öffentliche Adresse',
     ownNoAddressTodo:
       'Leiten Sie im Router den TCP-Port { $port } an dieses Gerät weiter, und tragen Sie die öffentliche Adresse des Routers unter Einstellungen > Fernzugriff ein.',
+    localRelayTodo: 'Ein Vermittler, der nur Geräte im eigenen Netzwerk verbindet, braucht keine öffentliche Adresse.',
     noAddress: `{ $count ->
       [one] { $names } vermittelt, hat aber keine öffentliche Adresse
      *[other] { $names } vermitteln, haben aber keine öffentliche Adresse
@@ -47,6 +48,8 @@ export default {
      *[other] { $names } sind über einen Vermittler verbunden
     }`,
     relayedSeen: '{ $name } wird über { $relay } erreicht. Der Vermittler kann nicht lesen, was er weiterreicht.',
+    isolationTodo:
+      'Wenn Ihr WLAN Verbindungen zwischen Geräten blockiert (Client- oder AP-Isolation), aktivieren Sie auf einem Gerät mit Netzwerkkabel „Dieses Gerät als Vermittler verwenden“ unter Einstellungen > Fernzugriff.',
     blockedTodo:
       'Über den Vermittler ist ein Gerät nur erreichbar, wenn es ihn selbst erreicht und eine aktuelle Version von Ringleaf nutzt.',
   },

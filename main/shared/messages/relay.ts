@@ -13,6 +13,7 @@ export const t = translator('relay', {
   ownNoAddress: 'This device is a relay but has no public address',
   ownNoAddressTodo:
     'On your router, forward TCP port { $port } to this device. Then enter the router’s public address in Settings > Remote access.',
+  localRelayTodo: 'A relay that only connects devices on its own network doesn’t need a public address.',
   noAddress: `{ $count ->
     [one] { $names } is a relay but has no public address
    *[other] { $names } are relays but have no public address
@@ -40,5 +41,7 @@ export const t = translator('relay', {
    *[other] { $names } are connected through a relay
   }`,
   relayedSeen: '{ $name } is connected through { $relay }, which can’t read the data it relays.',
+  isolationTodo:
+    'If your Wi-Fi blocks connections between devices (client or AP isolation), turn on “Use this device as a relay” in Settings > Remote access on a wired device.',
   blockedTodo: 'To connect through the relay, a device must be able to reach it and run a current version of Ringleaf.',
 });

@@ -10,6 +10,7 @@ export default {
     computerRemoved: 'Computer aus dem Team entfernt',
     checkDevices: 'Offline-Geräte prüfen',
     away: '{ $name } ist offline',
+    indirect: 'Keine Verbindung zu { $name }',
     catchUp: '{ $name } wird später synchronisiert',
     checkBackup: 'Sicherung prüfen',
     keepEverywhere: 'Alles auf jedem Gerät behalten?',

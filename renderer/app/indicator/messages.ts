@@ -8,6 +8,7 @@ export const t = translator('indicator', {
   computerRemoved: 'Computer removed from team',
   checkDevices: 'Check offline devices',
   away: '{ $name } is offline',
+  indirect: 'No connection to { $name }',
   catchUp: '{ $name } will sync later',
   checkBackup: 'Check backup',
   keepEverywhere: 'Keep everything on every device?',

@@ -16,7 +16,7 @@
   const Icon = $derived(isConnecting ? CircleDashed : ICONS[member.liveness]);
   const app = getApp();
   const heard = $derived.by(() => {
-    if (member.self || isConnecting || member.liveness === 'alive') return '';
+    if (member.self || isConnecting || member.indirect || member.liveness === 'alive') return '';
     return member.lastHeardMs === null
       ? t('neverSeen')
       : t('lastSeen', { when: formatLastSeen(app.clock.nowMs - member.lastHeardMs, app.clock.nowMs) });
@@ -27,7 +27,7 @@
   <Icon size={16} aria-hidden="true" />
   <span>
     <span class="word" data-testid="liveness">
-      {isConnecting ? t('connecting') : t('liveness', { liveness: member.liveness })}
+      {member.indirect ? t('indirect') : isConnecting ? t('connecting') : t('liveness', { liveness: member.liveness })}
     </span>
     <span class="heard fine-print" data-testid="last-heard">{heard}</span>
     {#if member.joinProgress !== undefined}

@@ -170,6 +170,7 @@ export default {
       [suspect] Antwortet nicht
      *[down] Offline
     }`,
+    indirect: 'Online, nicht verbunden',
     connecting: 'Wird verbunden',
     neverSeen: 'Noch nicht verbunden',
     lastSeen: 'Zuletzt online: { $when }',

@@ -163,6 +163,7 @@ export const t = translator('team', {
     [suspect] Not responding
    *[down] Offline
   }`,
+  indirect: 'Online, not connected',
   connecting: 'Connecting',
   neverSeen: 'Not connected yet',
   lastSeen: 'Last seen { $when }',

@@ -22,7 +22,9 @@
       .filter(({ self, status }) => !self && status !== 'left' && status !== 'removed')
       .sort((a, b) => Number(a.liveness === 'alive') - Number(b.liveness === 'alive')),
   );
-  const notice = $derived(offlineNotice(offlineDevices.mayHaveNewer.map((member) => app.nameOf(member))));
+  const indirectIds = $derived(others.filter(({ indirect }) => indirect).map(({ memberId }) => memberId));
+  const offline = $derived(offlineDevices.mayHaveNewer.filter((member) => !indirectIds.includes(member)));
+  const notice = $derived(offlineNotice(offline.map((member) => app.nameOf(member))));
   let showsAll = $state(false);
 
   function showTeam(): void {
@@ -39,13 +41,13 @@
 <section data-testid="status-devices">
   <h3>{t('devices')}</h3>
   <ul>
-    {#each showsAll ? others : others.slice(0, SHOWN_AT_FIRST) as { memberId, liveness, lastHeardMs, encryption } (memberId)}
+    {#each showsAll ? others : others.slice(0, SHOWN_AT_FIRST) as { memberId, liveness, indirect, lastHeardMs, encryption } (memberId)}
       <li class="status-row">
         <span class={['name', { online: liveness === 'alive' }]}>{app.nameOf(memberId)}</span>
         <span class="fine-print">
           {liveness === 'down' && lastHeardMs !== null
             ? t('awayFor', { span: formatDuration(lastHeardMs) })
-            : t(liveness === 'alive' ? 'here' : 'away')}
+            : t(liveness === 'alive' ? 'here' : indirect ? 'indirect' : 'away')}
         </span>
         <EncryptionIcon {encryption} />
       </li>
@@ -65,7 +67,7 @@
       <Button variant="ghost" onclick={showTeam}>{t('reviewDevices')}</Button>
     </div>
   {/if}
-  {#if isolation.isIsolated && !app.isPhone}
+  {#if (isolation.isIsolated || indirectIds.length > 0) && !app.isPhone}
     <div class="status-row" data-testid="nobody-reached">
       <p class="fine-print">{t('shouldBeHere')}</p>
       <Button variant="ghost" data-testid="find-out-why" onclick={showHelp}>{t('findOutWhy')}</Button>

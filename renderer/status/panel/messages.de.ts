@@ -7,6 +7,7 @@ export default {
     here: 'Online',
     away: 'Offline',
     awayFor: 'Offline ({ $span })',
+    indirect: 'Online, nicht verbunden',
     shouldBeHere: 'Keine Verbindung zu einem Gerät?',
     findOutWhy: 'Verbindungshilfe',
     reviewDevices: 'Geräte prüfen',

@@ -5,6 +5,7 @@ export const t = translator('statusPanel', {
   here: 'Online',
   away: 'Offline',
   awayFor: 'Offline for { $span }',
+  indirect: 'Online, not connected',
   shouldBeHere: 'Can’t connect to a device?',
   findOutWhy: 'Connection help',
   reviewDevices: 'Review devices',

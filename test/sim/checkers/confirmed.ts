@@ -8,8 +8,9 @@ export function findUnconfirmed(sim: Simulator): string | undefined {
     const { underWay, unconfirmed, isWhole } = node.confirmations.snapshot();
     if (underWay > 0 || unconfirmed > 0 || !isWhole)
       return `${name} says of ${underWay + unconfirmed} of its writes that they are not on enough devices`;
-    const { isChecked, hasOnlyCopy } = node.safety.snapshot();
-    if (!isChecked && !hasOnlyCopy && !node.core.team.isCopyOnly) return `${name} is still not safe to close`;
+    const { isChecked, hasOnlyCopy, hasUnsyncedSettings } = node.safety.snapshot();
+    if ((!isChecked || hasUnsyncedSettings) && !hasOnlyCopy && !node.core.team.isCopyOnly)
+      return `${name} is still not safe to close`;
   }
   return undefined;
 }

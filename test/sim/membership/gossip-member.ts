@@ -69,6 +69,7 @@ export class GossipMember {
     this.gossip = new Gossip(this.core.kernel, this.core.team, this.core.fencing, {
       records: (from, some) => this.desk.offer(from, some),
       statements: () => undefined,
+      confirmed: () => undefined,
       unshared: () => undefined,
       bucket: (record) => this.desk.offerBucket(record),
     });

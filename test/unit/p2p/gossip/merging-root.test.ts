@@ -27,6 +27,7 @@ function contacts(ours: BucketRecord, theirs: BucketRecord) {
     records: () => undefined,
     statements: () => undefined,
     bucket: () => undefined,
+    confirmed: () => undefined,
     unshared: () => undefined,
   });
   team.buckets.merge(ours);

@@ -50,3 +50,17 @@ test('mDNS answers from before leaving the office blame no firewall', () => {
   const mdns = { on: true, heard: 2, lastAgoMs: 20_000, deafOn: [] };
   assert.deepEqual(found(apart(['ben', 'cleo'], 'refused', { lastHeardMs: 15_000 }, { mdns }), 'firewall'), []);
 });
+
+test('on Wi-Fi that isolates its clients, the advice is a relay without a public address', () => {
+  const adviceOf = (facts: DoctorFacts, id: string) =>
+    diagnose(facts)
+      .find((one) => one.id === id)!
+      .todo.join();
+  const blocked = (over?: Partial<RelayFacts>) =>
+    adviceOf(apart(['cleo'], 'timed-out', { lastHeardMs: 3_000 }, relaying(over)), 'not-reached-from-here');
+  assert.match(blocked(), /firewall.*isolation.*Use this device as a relay/);
+  assert.doesNotMatch(blocked({ relays: [{ member: 'ben', reservation: 'held' }] }), /Use this device as a relay/);
+  const atRelay = changed({}, relaying({ own: { ...OFF, enabled: true } }));
+  assert.match(adviceOf(atRelay, 'relay-no-address'), /doesn’t need a public address/);
+  assert.match(adviceOf(apart(['ben', 'cleo'], 'unreachable'), 'dial-unreachable'), /isolation/);
+});
