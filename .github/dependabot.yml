@@ -4,10 +4,17 @@ updates:
     directory: /
     schedule: { interval: weekly }
     groups:
-      # Electron carries Chromium's security fixes, so its update does not wait for the others.
       compatible:
         patterns: ['*']
-        exclude-patterns: [electron]
+        exclude-patterns:
+          # Electron carries Chromium's security fixes, so its update does not wait for the others.
+          - electron
+          # Held packages, whose updates need a review: see main/base/runtime/README.md.
+          - '@libp2p/noise'
+          - '@libp2p/tcp'
+          - '@libp2p/yamux'
+          - node-sqlite3-wasm
+          - sodium-native
         update-types: [minor, patch]
   - package-ecosystem: npm
     directory: /build/node

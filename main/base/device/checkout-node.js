@@ -6,6 +6,7 @@ const MAJOR_MIN = 24;
 const MINOR_MIN = 2;
 
 export const REQUIREMENT = `Node ${MAJOR_MIN}.${MINOR_MIN} or newer with type stripping`;
+export const CONDA_SPEC = `nodejs>=${MAJOR_MIN}.${MINOR_MIN},<${MAJOR_MIN + 1}`;
 
 /** Exists only if the installed Node cannot run the sources. npm puts its folder first on the `PATH` of scripts. */
 export const FALLBACK_NODE = fileURLToPath(

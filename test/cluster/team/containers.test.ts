@@ -5,7 +5,7 @@
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { copyFileSync, globSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { after, before, test, type TestContext } from 'node:test';
 import { promisify } from 'node:util';
 import { connect } from '../../../main/client/index.ts';
@@ -32,7 +32,7 @@ before(async () => {
   await run('npm', ['pack', '--ignore-scripts', '--pack-destination', dir], { cwd: ROOT });
   const tarballs = globSync(join(dir, '*.tgz'));
   await run('npm', ['install', '--global', '--prefix', prefix, '--prefer-offline', '--no-audit', ...tarballs]);
-  copyFileSync(process.execPath, join(prefix, 'bin/node'));
+  copyNode(prefix);
   copyFileSync(join(ROOT, 'main/scripts/container-entry.ts'), join(prefix, 'entry.mts'));
   writeFileSync(join(dir, 'nsswitch.conf'), 'hosts: files\n');
   changeAddresses();
@@ -41,6 +41,15 @@ after(async () => {
   lab.destroy();
   await removeDir(dir);
 });
+
+/** The Node of conda-forge loads its libraries from `../lib`. */
+function copyNode(prefix: string): void {
+  copyFileSync(process.execPath, join(prefix, 'bin/node'));
+  const { sharedObjects } = process.report.getReport() as { sharedObjects: readonly string[] };
+  for (const library of sharedObjects)
+    if (join(library, '..') === join(process.execPath, '../../lib'))
+      copyFileSync(library, join(prefix, 'lib', basename(library)));
+}
 
 function changeAddresses(): void {
   writeFileSync(join(dir, 'hosts'), SERVICES.map((name) => `${lab.readdress(name)} ${name}\n`).join(''));

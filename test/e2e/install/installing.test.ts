@@ -51,12 +51,7 @@ describe('installing', { concurrency: false, timeout: 4 * INSTALL_TIMEOUT_MS }, 
 
   test('a checkout with a space in its path installs and runs', async () => {
     const env = await surroundings(oldest);
-    const { stdout, stderr } = await run('npm', ['ci', '--no-audit', '--no-fund'], {
-      cwd: checkout,
-      env,
-      timeout: INSTALL_TIMEOUT_MS,
-    });
-    assert.doesNotMatch(stdout + stderr, /EBADENGINE|Unsupported engine/);
+    await run('npm', ['ci', '--no-audit', '--no-fund'], { cwd: checkout, env, timeout: INSTALL_TIMEOUT_MS });
     assert.ok(readdirSync(join(checkout, 'node_modules/.bin')).includes('ringleaf'));
     await teamOfOne(checkout, env);
   });
@@ -87,7 +82,8 @@ describe('installing', { concurrency: false, timeout: 4 * INSTALL_TIMEOUT_MS }, 
   });
 
   test('the tarball installs and runs on each Node version', async (t) => {
-    consumer = await installed('from a file', join(folder, packed.filename));
+    // This option turns npm's warning about an unsupported Node into an error.
+    consumer = await installed('from a file', join(folder, packed.filename), '--engine-strict');
     for (const version of NODES)
       await t.test(`Node ${version}`, async (one) => await withNode(one, version, (env) => teamOfOne(consumer, env)));
   });

@@ -1,4 +1,4 @@
-/** Runs the scripts in a small copy of the checkout, with stand-ins for the installed `node` and for `npm`. */
+/** Runs the scripts in a small copy of the checkout, with stand-ins for the installed `node`, `npm` and `micromamba`. */
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import {
@@ -39,7 +39,7 @@ function makeCheckout(t: TestContext) {
   writeFileSync(join(root, 'main/cli/index.ts'), "console.log('sources' as string);");
   writeFileSync(calls, '');
   const script = (name: string, text: string): void =>
-    writeFileSync(join(programs, name), `#!/bin/sh\n${text}\n`, { mode: 0o755 });
+    writeFileSync(join(programs, name), `#!/bin/sh\nPATH='${process.env['PATH']}'\n${text}\n`, { mode: 0o755 });
   const run = (file: string, env: NodeJS.ProcessEnv) =>
     spawnSync(process.execPath, [join(root, file)], {
       env: { ...process.env, ...env },
@@ -49,6 +49,7 @@ function makeCheckout(t: TestContext) {
   return {
     root,
     run,
+    script,
     fallback: join(bin, 'node'),
     downloads: () => readFileSync(calls, 'utf8').length,
     prepare(installed: Facts, { isOffline = false } = {}) {
@@ -56,7 +57,7 @@ function makeCheckout(t: TestContext) {
       const download = `mkdir -p ${folder} && ln -s '${process.execPath}' ${folder}/node`;
       script('node', `echo '${JSON.stringify(installed)}'`);
       script('npm', `printf . >> '${calls}'\n${isOffline ? '' : download}`);
-      return run('main/scripts/fallback-node.js', { PATH: [bin, programs, process.env['PATH']].join(delimiter) });
+      return run('main/scripts/fallback-node.js', { PATH: [bin, programs].join(delimiter) });
     },
   };
 }
@@ -90,6 +91,24 @@ test('an old Node gets the fallback once per lock file, until a recent Node is i
   assert.deepEqual([downloads(), existsSync(fallback)], [2, true]);
   prepare(RECENT);
   assert.deepEqual([downloads(), existsSync(fallback)], [2, false]);
+});
+
+test('micromamba installs the fallback once, from conda-forge alone', WITH_SH, (t) => {
+  const { script, prepare, fallback, downloads } = makeCheckout(t);
+  script('micromamba', `echo "$@" >&2; mkdir -p "$3/bin" && ln -s '${process.execPath}' "$3/bin/node"`);
+  assert.match(prepare(OLD).stderr, / --override-channels --channel conda-forge nodejs>=24\.2,<25\n$/);
+  assert.deepEqual([prepare(OLD).stderr, downloads(), existsSync(fallback)], ['', 0, true]);
+});
+
+// @tier ci
+test('npm provides the fallback if micromamba fails or installs an unusable Node', WITH_SH, (t) => {
+  for (const micromamba of ['exit 1', 'mkdir -p "$3/bin" && cp "$(dirname "$0")/node" "$3/bin"']) {
+    const { script, prepare, fallback, downloads } = makeCheckout(t);
+    script('micromamba', micromamba);
+    const { status, stderr } = prepare(OLD);
+    assert.match(stderr, /node_modules\.\nmicromamba could not install Node/);
+    assert.deepEqual([status, downloads(), existsSync(fallback)], [0, 1, true]);
+  }
 });
 
 test('a failed download says what to install, and is retried by the next install', WITH_SH, (t) => {
