@@ -7,6 +7,7 @@ import { createHash } from 'node:crypto';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { CONCURRENCY } from './runner/plan.ts';
 import { runPool } from './runner/pool.ts';
 import { findFiles, readCache, ROOT, updateCache } from './runner/project.ts';
 
@@ -28,13 +29,12 @@ const CHECKS: Readonly<Record<string, readonly string[]>> = {
   platforms: ['test/e2e/install/platforms.test.ts'],
 };
 
-const CONCURRENCY = 2;
 const PASSED = 'checks/passed.json';
 
 const passed = readCache<string>(PASSED);
 const failed: string[] = [];
 
-await runPool(Object.entries(CHECKS), CONCURRENCY, async ([name, inputs]) => {
+await runPool(Object.entries(CHECKS), CONCURRENCY.computing, async ([name, inputs]) => {
   const hash = hashFiles([...CONFIGURATION, ...inputs]);
   if (passed[name] === hash) console.log(`✔ check:${name} (cached)`);
   else if (await runCheck(name)) updateCache(PASSED, { [name]: hash });

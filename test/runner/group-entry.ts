@@ -5,12 +5,11 @@
 import { describe, mock, test } from 'node:test';
 import { pathToFileURL } from 'node:url';
 import { holdSharedTeam } from '../cluster/harness/shared-team.ts';
-import { END_OF_FILE } from './groups.ts';
+import { TIMEOUT } from '../patience.ts';
+import { END_OF_FILE, START_OF_FILE } from './groups.ts';
 
 /** Test helpers install these in place of a browser. */
 const BROWSER_GLOBALS = ['window', 'document', 'localStorage'];
-
-const FILE_MS_MAX = 10 * 60_000;
 
 const globals = BROWSER_GLOBALS.map((name) => [name, Object.getOwnPropertyDescriptor(globalThis, name)] as const);
 
@@ -18,11 +17,15 @@ const globals = BROWSER_GLOBALS.map((name) => [name, Object.getOwnPropertyDescri
 const deadline = setTimeout(() => {
   console.error('✖ A file of this group does not finish, or left something open.');
   process.exit(1);
-}, FILE_MS_MAX);
+}, TIMEOUT.timeout);
 
 const releaseTeam = holdSharedTeam();
 for (const file of process.argv.slice(2)) {
-  void describe(file, async () => void (await import(pathToFileURL(file).href)));
+  void describe(file, async () => {
+    // Node drops a suite without a selected child before the import has finished. This child is always selected.
+    void describe(START_OF_FILE);
+    await import(pathToFileURL(file).href);
+  });
   // The test after a suite shows when it has ended. On Node 24.2, `test` returns no promise.
   const ended = Promise.withResolvers<void>();
   void test(END_OF_FILE, () => {

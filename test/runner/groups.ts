@@ -4,8 +4,10 @@ import { OWN_PROCESS } from './plan.ts';
 
 /** The title of the step that `group-entry.ts` runs after each file. It is not counted as a test. */
 export const END_OF_FILE = 'end of a file in a group';
+/** The title of the empty suite with which `group-entry.ts` begins each file. */
+export const START_OF_FILE = 'start of a file in a group';
 
-const GROUP_FILES_MAX = 64;
+export const GROUP_FILES_MAX = 64;
 /** These can change the process for the files that follow, or depend on being the first to load a module. */
 const PROCESS_STATE = /\b(?:globalThis|registerHooks|process\.(?:chdir|on|once|memoryUsage))\b|process\.env\S* = /;
 

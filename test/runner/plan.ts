@@ -1,4 +1,5 @@
 /** The folders of tests, and how their files are scheduled. */
+import { availableParallelism, totalmem } from 'node:os';
 
 export interface Folder {
   /** The folder below `test/`. */
@@ -22,13 +23,18 @@ export const FOLDERS: readonly Folder[] = [
   { name: 'e2e', typicalSeconds: 40, usesProcesses: true },
 ];
 
+/** Memory for the teams and browsers that keep one core busy. */
+const BYTES_PER_CORE = 2 * 1024 ** 3;
+const MEMORY_BYTES = Math.min(totalmem(), process.constrainedMemory() || Infinity);
+const CORES = Math.min(availableParallelism(), Math.ceil(MEMORY_BYTES / BYTES_PER_CORE));
+
 /** Files that run at once. Every file has its own ports, folders, displays and namespaces. */
 export const CONCURRENCY = {
-  computing: 2,
+  computing: CORES,
   /** Files of the folders with `usesProcesses`. */
-  waiting: 3,
+  waiting: CORES + 1,
   /** Further such files once the other folders have ended and left their cores idle. */
-  afterComputing: 1,
+  afterComputing: Math.floor(CORES / 2),
 } as const;
 
 /** Files and folders that never share a process, in addition to those that `groups.ts` recognizes by their source. */

@@ -73,8 +73,10 @@ export class Report {
     const total = (kind: 'passed' | 'failed' | 'skipped'): number => results.reduce((sum, one) => sum + one[kind], 0);
     const isIncomplete = isStrict && unmet.length + total('skipped') > 0;
     if (isIncomplete) console.log('\n✖ With --provide, every selected test must run.');
+    const isEmpty = results.length > 0 && total('passed') === 0;
+    if (isEmpty && broken.length === 0) console.log('\n✖ No test ran.');
     console.log(`\n${total('passed')} passed, ${total('failed')} failed, ${total('skipped')} skipped`);
-    return broken.length === 0 && !isIncomplete && (results.length === 0 || total('passed') > 0);
+    return broken.length === 0 && !isIncomplete && !isEmpty;
   }
 
   #describe({ summary, names, advice }: Omission): readonly string[] {

@@ -8,7 +8,7 @@ import { text } from 'node:stream/consumers';
 import { TIMEOUT } from '../patience.ts';
 import { namespacePrefix } from '../provide/namespaces.ts';
 import { DECLARED_NEEDS, type Need } from '../provide/need.ts';
-import { END_OF_FILE } from './groups.ts';
+import { END_OF_FILE, START_OF_FILE } from './groups.ts';
 import { CACHE, ROOT } from './project.ts';
 import { type Part, titlePattern, WHOLE } from './tiers.ts';
 
@@ -33,10 +33,33 @@ export interface GroupResult extends FileResult {
   readonly secondsByFile: ReadonlyMap<string, number>;
 }
 
-export interface FileOptions {
-  readonly part?: Part | undefined;
+export interface RunOptions {
+  /** Only the tests that match one of these run. They cannot be combined with a part whose mode is `only`. */
+  readonly namePatterns?: readonly RegExp[] | undefined;
+  /** The folder into which V8 writes its coverage. */
+  readonly coverageDir?: string | undefined;
+}
+
+interface ProcessOptions extends RunOptions {
   readonly lowPriority?: boolean | undefined;
   readonly needs?: readonly Need[];
+}
+
+export interface FileOptions extends ProcessOptions {
+  readonly part?: Part | undefined;
+}
+
+export interface GroupOptions extends ProcessOptions {
+  readonly partOf?: (file: string) => Part;
+}
+
+interface Filter {
+  /** Patterns of the tests to run. Without any, all tests run. */
+  readonly only: readonly (string | RegExp)[];
+  /** Titles of the tests to leave out. */
+  readonly except: readonly string[];
+  /** Titles that must appear in the output. */
+  readonly expected: readonly string[];
 }
 
 const ENV = {
@@ -64,22 +87,19 @@ const SUMMARY_LINE = /^ℹ (?:tests|suites|pass|fail|skipped|cancelled|todo|dura
 const TIMED = ['sh', '-c', '"$@" 3>&-; code=$?; times >&3; exit $code', 'sh'];
 
 export function runFile(file: string, options: FileOptions = {}): Promise<FileResult> {
-  return run([file], options);
+  const { part = WHOLE, namePatterns } = options;
+  const expected = titlesOf(part, 'only');
+  return run(
+    [file],
+    { only: namePatterns ?? expected.map(exactPattern), except: titlesOf(part, 'except'), expected },
+    options,
+  );
 }
 
-/**
- * Runs the files one after another in one process.
- * @param exceptOf The titles of a file's top-level tests to leave out.
- */
-export async function runGroup(
-  files: readonly string[],
-  lowPriority?: boolean,
-  exceptOf: (file: string) => readonly string[] = () => [],
-): Promise<GroupResult> {
-  // Node also matches a title with its suite's name in front, and each file is a suite.
-  const titles = files.flatMap((file) => exceptOf(file).map((title) => `${file} ${title}`));
-  const result = await run([GROUP_ENTRY, ...files], { lowPriority, part: { mode: 'except', titles } });
-  const lines = result.output.split('\n');
+/** Runs the files one after another in one process. */
+export async function runGroup(files: readonly string[], options: GroupOptions = {}): Promise<GroupResult> {
+  const result = await run([GROUP_ENTRY, ...files], groupFilter(files, options), options);
+  const lines = result.output.split('\n').filter((line) => !line.includes(START_OF_FILE));
   const kept = lines.filter((line) => !line.startsWith(`✔ ${END_OF_FILE} (`));
   const ended = lines.length - kept.length;
   const output = kept.join('\n');
@@ -95,9 +115,33 @@ export async function runGroup(
   };
 }
 
-async function run(files: readonly string[], options: FileOptions): Promise<FileResult> {
-  const { part = WHOLE, lowPriority, needs = [] } = options;
-  const isOnly = part.mode === 'only';
+/** Each file is a suite. Node matches a pattern with a test's title, also with the names of its suites in front. */
+function groupFilter(files: readonly string[], { partOf = () => WHOLE, namePatterns }: GroupOptions): Filter {
+  const anyFile = `(?:${files.map(titlePattern).join('|')})`;
+  const ignoringFileName = ({ source, flags }: RegExp) =>
+    new RegExp(`^(?:${anyFile} |(?!${anyFile})).*(?:${source})`, flags);
+  const patternOf = (file: string): string => {
+    const { mode, titles } = partOf(file);
+    if (mode === 'except') return exactPattern(file);
+    return `^${titlePattern(file)} (?:.* )?(?:${titles.map(titlePattern).join('|')})$`;
+  };
+  return {
+    only: [START_OF_FILE, END_OF_FILE, ...(namePatterns?.map(ignoringFileName) ?? files.map(patternOf))],
+    except: files.flatMap((file) => titlesOf(partOf(file), 'except').map((title) => `${file} ${title}`)),
+    expected: files.flatMap((file) => titlesOf(partOf(file), 'only')),
+  };
+}
+
+function titlesOf(part: Part, mode: Part['mode']): readonly string[] {
+  return part.mode === mode ? part.titles : [];
+}
+
+function exactPattern(title: string): string {
+  return `^${titlePattern(title)}$`;
+}
+
+async function run(files: readonly string[], filter: Filter, options: ProcessOptions): Promise<FileResult> {
+  const { lowPriority, needs = [], coverageDir } = options;
   const [program = '', ...args] = [
     ...(process.platform === 'win32' ? [] : [...TIMED, ...(lowPriority ? ['nice'] : [])]),
     ...(needs.includes('namespaces') ? namespacePrefix() : []),
@@ -107,11 +151,14 @@ async function run(files: readonly string[], options: FileOptions): Promise<File
     ...(lowPriority ? [LARGE_YOUNG_GENERATION] : []),
     ...(files.some((file) => readFileSync(file, 'utf8').includes('fast-check')) ? ['--import', SEED] : []),
     ...(IS_AMERICAN ? [] : ['--import', DEFAULT_LOCALE]),
-    ...part.titles.map((title) => `--test-${isOnly ? 'name' : 'skip'}-pattern=^${titlePattern(title)}$`),
+    ...filter.only.map((pattern) => `--test-name-pattern=${String(pattern)}`),
+    ...filter.except.map((title) => `--test-skip-pattern=${exactPattern(title)}`),
     ...files,
   ];
   const startMs = performance.now();
-  const env = { ...process.env, ...ENV, [DECLARED_NEEDS]: needs.join() };
+  // V8's coverage of cached code is imprecise.
+  const coverage = coverageDir === undefined ? {} : { NODE_V8_COVERAGE: coverageDir, NODE_COMPILE_CACHE: undefined };
+  const env = { ...process.env, ...ENV, ...coverage, [DECLARED_NEEDS]: needs.join() };
   const child = spawn(program, args, { env, stdio: ['ignore', 'pipe', 'pipe', 'pipe'] });
   let output = '';
   for (const stream of [child.stdout, child.stderr])
@@ -123,7 +170,7 @@ async function run(files: readonly string[], options: FileOptions): Promise<File
 
   const count = (kind: string): number => Number(new RegExp(`^ℹ ${kind} (\\d+)$`, 'm').exec(output)?.[1] ?? 0);
   const lines = output.split('\n').filter((line) => line !== '' && !SUMMARY_LINE.test(line));
-  const unmatched = isOnly ? part.titles.filter((title) => !new RegExp(titlePattern(title)).test(output)) : [];
+  const unmatched = filter.expected.filter((title) => !new RegExp(titlePattern(title)).test(output));
   const failed = count('fail') + count('cancelled');
   return {
     ok: code === 0 && failed === 0 && unmatched.length === 0,

@@ -1,10 +1,10 @@
 /** Distributes the selected files over processes, and runs these side by side. */
-import { groupFiles, usesSharedTeam } from './groups.ts';
+import { GROUP_FILES_MAX, groupFiles, usesSharedTeam } from './groups.ts';
 import { needsOf } from './needs.ts';
 import { CONCURRENCY, type Folder, FOLDERS } from './plan.ts';
 import { runPool } from './pool.ts';
 import type { Report } from './report.ts';
-import { runFile, runGroup } from './run-file.ts';
+import { runFile, runGroup, type RunOptions, type Timing } from './run-file.ts';
 import { declarationsOf, estimateTiming, type Selection, timingKey } from './selection.ts';
 import { WHOLE } from './tiers.ts';
 
@@ -14,12 +14,16 @@ interface Batch {
   readonly files: readonly string[];
 }
 
-/** @param groupFilesMax The most files that share a process. */
-export async function runSelection(selection: Selection, report: Report, groupFilesMax?: number): Promise<void> {
-  const run = (batch: Batch): Promise<void> => runBatch(batch, selection, report);
+export interface ScheduleOptions extends RunOptions {
+  /** The most files that share a process. */
+  readonly groupFilesMax?: number;
+}
+
+export async function runSelection(selection: Selection, report: Report, options: ScheduleOptions): Promise<void> {
+  const run = (batch: Batch): Promise<void> => runBatch(batch, selection, report, options);
   const queueOf = (isWaiting: boolean) =>
     FOLDERS.filter((folder) => (folder.usesProcesses ?? false) === isWaiting)
-      .flatMap((folder) => batchesOf(folder, selection, groupFilesMax))
+      .flatMap((folder) => batchesOf(folder, selection, options.groupFilesMax))
       .values();
   // Folders with real processes mostly wait and the others mostly compute, so the two queues run side by side.
   const waiting = queueOf(true);
@@ -49,38 +53,46 @@ function isSerial(file: string): boolean {
 }
 
 /** Covers the files of the folder, except the `@serial` files. */
-function batchesOf(folder: Folder, selection: Selection, groupFilesMax?: number): readonly Batch[] {
+function batchesOf(folder: Folder, selection: Selection, groupFilesMax = GROUP_FILES_MAX): readonly Batch[] {
   const partOf = (file: string) => selection.parts.get(file) ?? WHOLE;
   const files = filesOf(folder, selection).filter((file) => !isSerial(file));
-  // Node filters a suite before its file is imported, so a group can leave out tests but cannot select them.
   const canShare = (file: string): boolean =>
-    partOf(file).mode === 'except' &&
-    needsOf(file, partOf(file)).length === 0 &&
-    (!folder.usesProcesses || usesSharedTeam(file));
+    needsOf(file, partOf(file)).length === 0 && (!folder.usesProcesses || usesSharedTeam(file));
   const shared = selection.isGrouped ? files.filter(canShare) : [];
   const alone = files.filter((file) => !shared.includes(file));
   const secondsOf = (group: readonly string[]): number =>
     group.reduce((sum, file) => sum + estimateTiming(file, partOf(file)).wallSeconds, 0);
+  // Files that compute form at least one group for each core.
+  const filesPerCore = folder.usesProcesses ? Infinity : Math.ceil(shared.length / CONCURRENCY.computing);
   // Longest first, so that no long group runs alone at the end.
-  return [...groupFiles(shared, groupFilesMax), ...alone.map((file) => [file])]
+  return [...groupFiles(shared, Math.min(groupFilesMax, filesPerCore)), ...alone.map((file) => [file])]
     .sort((a, b) => secondsOf(b) - secondsOf(a))
     .map((group) => ({ folder, files: group }));
 }
 
-async function runBatch({ folder, files }: Batch, { parts }: Selection, report: Report): Promise<void> {
+async function runBatch(
+  { folder, files }: Batch,
+  { parts }: Selection,
+  report: Report,
+  options: RunOptions,
+): Promise<void> {
   const partOf = (file: string) => parts.get(file) ?? WHOLE;
+  const isTypical = options.namePatterns === undefined && options.coverageDir === undefined;
+  const saveTiming = (file: string, timing: Timing): void => {
+    if (isTypical) report.saveTiming(timingKey(file, partOf(file)), timing);
+  };
+  const { lowPriority } = folder;
   const [first = ''] = files;
   if (files.length === 1) {
     const part = partOf(first);
-    const result = await runFile(first, { part, lowPriority: folder.lowPriority, needs: needsOf(first, part) });
+    const result = await runFile(first, { ...options, part, lowPriority, needs: needsOf(first, part) });
     const { ok, wallSeconds, cpuSeconds } = result;
-    if (ok) report.saveTiming(timingKey(first, part), { wallSeconds, cpuSeconds });
+    if (ok) saveTiming(first, { wallSeconds, cpuSeconds });
     report.add({ name: first, folder: folder.name, files, result });
     return;
   }
-  const result = await runGroup(files, folder.lowPriority, (file) => partOf(file).titles);
-  for (const [file, wallSeconds] of result.secondsByFile)
-    report.saveTiming(timingKey(file, partOf(file)), { wallSeconds, cpuSeconds: undefined });
+  const result = await runGroup(files, { ...options, partOf, lowPriority });
+  for (const [file, wallSeconds] of result.secondsByFile) saveTiming(file, { wallSeconds, cpuSeconds: undefined });
   const broken = files.filter((file) => !result.secondsByFile.has(file));
   const group = `${first} and ${files.length - 1} more`;
   const name = broken.length === 0 ? group : `${broken.join(', ')}, in the group of ${group}`;

@@ -87,6 +87,17 @@ export function selectChanged(tests: readonly string[], base: string): Selection
   return { parts, isGrouped: false, omissions: [...omitted, ...describeLaterTiers(files, parts, 'ci')] };
 }
 
+/** Widens a selection to all tests of its files. */
+export function withEveryTier({ parts, isGrouped, omissions }: Selection): Selection {
+  return {
+    parts: new Map([...parts.keys()].map((file) => [file, WHOLE])),
+    isGrouped,
+    omissions: omissions
+      .map((omission) => ({ ...omission, names: omission.names.filter((file) => !parts.has(file)) }))
+      .filter(({ names }) => names.length > 0),
+  };
+}
+
 /** Each part of a file has its own timing. */
 export function timingKey(file: string, { mode, titles }: Part): string {
   return titles.length === 0 ? file : `${file} (${mode} ${titles.length})`;

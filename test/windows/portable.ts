@@ -59,7 +59,7 @@ const remaining = new Map([...parts].filter(([file]) => !finished.includes(file)
 await runSelection(
   { ...selection, parts: remaining },
   report,
-  journal === undefined ? undefined : JOURNAL_GROUP_FILES_MAX,
+  journal === undefined ? {} : { groupFilesMax: JOURNAL_GROUP_FILES_MAX },
 );
 process.exitCode = report.summarize({ unmet: omissions, unselected: [], substitute: undefined, isStrict: false })
   ? 0

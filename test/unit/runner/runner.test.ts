@@ -1,13 +1,15 @@
 import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
+import { measureCoverage } from '../../runner/coverage.ts';
 import { groupFiles } from '../../runner/groups.ts';
 import { FOLDERS } from '../../runner/plan.ts';
 import { runFile, runGroup } from '../../runner/run-file.ts';
 import { findTests, selectTier } from '../../runner/selection.ts';
-import { parseDeclarations, type Tier } from '../../runner/tiers.ts';
+import { parseDeclarations, type Tier, WHOLE } from '../../runner/tiers.ts';
 
 const dir = mkdtempSync(join(tmpdir(), 'ringleaf-runner-'));
 const file = join(dir, 'sample.mjs');
@@ -37,7 +39,7 @@ test('a title that matches no test fails the file', async () => {
 
 function sample(name: string, body: string): string {
   const path = join(dir, `${name}.mjs`);
-  writeFileSync(path, `import { beforeEach, test } from 'node:test';\n${body}`);
+  writeFileSync(path, `import { before, beforeEach, describe, test } from 'node:test';\n${body}`);
   return path;
 }
 
@@ -121,8 +123,51 @@ test('an ordered file repeats its quick tests', async () => {
 
 test('a group leaves out a title only in the file that declares it', async () => {
   const namesake = sample('namesake', `test('fails', () => {});`);
-  const { ok, passed } = await runGroup([file, namesake], false, (path) => (path === file ? ['fails'] : []));
+  const { ok, passed } = await runGroup([file, namesake], {
+    partOf: (path) => ({ mode: 'except', titles: path === file ? ['fails'] : [] }),
+  });
   assert.deepEqual({ ok, passed }, { ok: true, passed: 2 });
+});
+
+test('a group selects tests with their hooks and subtests, and fails if one is missing', async () => {
+  const nested = sample(
+    'nested',
+    `let step;
+    before(async () => { await new Promise(setImmediate); step = 'step'; });
+    test('outer', (t) => t.test(step, () => {}));
+    test('outer too', () => {});
+    describe('suite', () => { test('inner', () => {}); test('other', () => {}); });`,
+  );
+  const whole = sample('whole', `test('plain', () => {});`);
+  const select = (...titles: string[]) =>
+    runGroup([nested, whole], { partOf: (path) => (path === nested ? { mode: 'only', titles } : WHOLE) });
+  const { ok, passed, output } = await select('outer', 'inner');
+  assert.deepEqual(output.match(/(?<= ✔ ).+(?= \()/g), ['step', 'outer', 'inner', 'suite', 'plain']);
+  assert.deepEqual({ ok, passed }, { ok: true, passed: 4 });
+  assert.equal((await select('renamed')).ok, false);
+});
+
+test('a name pattern matches titles, and not the names of files', async () => {
+  const options = { namePatterns: [/^PASSES/i, /sample/] };
+  for (const { ok, passed } of [await runFile(file, options), await runGroup([file], options)])
+    assert.deepEqual({ ok, passed }, { ok: true, passed: 1 });
+});
+
+// @tier ci
+test('the coverage includes every process of a run', async () => {
+  const table = await measureCoverage(async (coverageDir) => {
+    for (const name of ['group-by', 'message-of'])
+      await runFile(sample(name, `import '${import.meta.resolve(`../../../main/shared/${name}.ts`)}';`), {
+        coverageDir,
+      });
+  });
+  assert.deepEqual(table.match(/[\w-]+\.ts(?= +\| +\d)/g), ['group-by.ts', 'message-of.ts']);
+});
+
+// @tier ci
+test('--help prints the usage instead of running tests', () => {
+  const args = [join(import.meta.dirname, '../../run.ts'), '--help', 'missing'];
+  assert.match(execFileSync(process.execPath, args, { encoding: 'utf8' }), /^Usage: npm test/);
 });
 
 test('an unknown or misplaced declaration is an error', () => {
