@@ -35,9 +35,9 @@ import { answering } from '../../unit/p2p/libp2p/openers.ts';
 import { TIMEOUT } from '../../patience.ts';
 import {
   removeDir,
+  soon,
   startTeam,
   temporaryDir,
-  until,
   type Answer,
   type RunningMember,
 } from '../harness/member-harness.ts';
@@ -202,7 +202,11 @@ async function flood(dataDir: string, victim: RunningMember): Promise<void> {
 
 async function scrape(member: RunningMember): Promise<(name: string) => number> {
   const lines = (await member.ask('GET', '/metrics')).text.split('\n');
-  return (name) => Number(lines.find((one) => one.startsWith(`${name} `))?.slice(name.length + 1) ?? 0);
+  return (name) =>
+    Number(
+      lines.find((one) => one.startsWith(`${name} `))?.slice(name.length + 1) ??
+        assert.fail(`the metric ${name} is missing`),
+    );
 }
 
 async function measureMemory(member: RunningMember): Promise<Memory> {
@@ -238,7 +242,7 @@ test('a flooding member exhausts only its own budget', TIMEOUT, async () => {
     }
     await floods;
     const refused = 'ringleaf_events_total{kind="overloaded"}';
-    await until('it was told that it is too much', async () => (await scrape(victim))(refused) > 0);
+    await soon(async () => assert.ok((await scrape(victim))(refused) > 0, 'expected refused requests'));
     for (const kind of ['resident', 'retained'] as const) {
       const most = Math.max(...samples.map((sample) => sample[kind]));
       assert.ok(most - before[kind] < GROWTH_MAX_BYTES[kind], `${kind}: from ${before[kind]} to ${most} bytes`);

@@ -8,7 +8,6 @@ import assert from 'node:assert/strict';
 import { execFileSync, spawn } from 'node:child_process';
 import type { ChildProcess } from 'node:child_process';
 import { afterEach, before, beforeEach, test } from 'node:test';
-import { setTimeout as delay } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { provideNamespaces } from '../../provide/index.ts';
 import { TIMEOUT } from '../../patience.ts';
@@ -35,10 +34,9 @@ afterEach(() => {
 
 test('mDNS connects only members of one team over a LAN', TIMEOUT, async () => {
   plugIn('eth0', 77);
-  const [first, second, stranger] = [start(0, 'team-1', 77), start(1, 'team-1', 77), start(1, 'team-2', 77)];
-  await until('both are connected', async () => [first, second].every((output) => output().includes('connected')));
-  await delay(1_000);
-  assert.doesNotMatch(stranger(), /connected/);
+  const outputs = ['team-1', 'team-2'].flatMap((team) => [start(0, team, 77), start(1, team, 77)]);
+  await until('both teams are connected', async () => outputs.every((output) => output().includes('connected')));
+  for (const output of outputs) assert.equal(new Set(output().match(/(?<=^connected ).+/gm)).size, 1);
 });
 
 test('MB-152 members are found on a non-default adapter', TIMEOUT, async () => {
@@ -55,8 +53,9 @@ test('MB-152 a reconnected network adapter is used again', TIMEOUT, async () => 
   plugIn('eth0', 77);
   const first = start(0, 'team-1', 77);
   await until('the first one runs', async () => first().includes('listening'));
-  // Give mDNS time to join its multicast group.
-  await delay(1_000);
+  await until('mDNS has joined its multicast group', async () =>
+    ip('-n', SPACES[0], 'maddr', 'show', 'dev', 'eth0').includes('224.0.0.251'),
+  );
   ip('-n', SPACES[0], 'link', 'del', 'eth0');
   plugIn('eth0', 77);
   const second = start(1, 'team-1', 77);
@@ -84,6 +83,6 @@ function start(side: Side, team: string, net: number): () => string {
   return () => output;
 }
 
-function ip(...args: string[]): void {
-  execFileSync('ip', args, { stdio: 'pipe' });
+function ip(...args: string[]): string {
+  return execFileSync('ip', args, { stdio: 'pipe', encoding: 'utf8' });
 }

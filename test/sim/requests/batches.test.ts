@@ -272,7 +272,7 @@ test('SC-176 a large batch delays neither single requests nor a small batch', ()
   lab.until('the large batch is written', () => written === 1_003);
 });
 
-test('SC-177 hinted handoff sends a page of hints in one message, which is one commit', () => {
+test('HH-3 SC-177 hinted handoff sends a page of hints in one message, which is one commit', () => {
   const page = 32;
   const lab = team();
   const reconnect = lab.isolate('cleo');

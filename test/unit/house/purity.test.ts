@@ -87,9 +87,9 @@ test('rule ids are unique, and match the ids in test titles', () => {
     'ids that stand twice',
   );
   const titles = everything
-    .filter((file) => file.endsWith('.test.ts'))
+    .filter((file) => file.endsWith('.test.ts') || file.startsWith('test/contract/'))
     .flatMap((file) =>
-      [...textOf(file).matchAll(/\b(?:test|it)\(\s*(['"`])(.*?)\1,/g)].map(([, , title = '']) => title),
+      [...textOf(file).matchAll(/\b(?:test|it|describe)\(\s*(['"`])(.*?)\1,/g)].map(([, , title = '']) => title),
     );
   const tested = new Set(titles.flatMap((title) => title.match(/\b[A-Z]{2}-\d+\b/g) ?? []));
   assert.deepEqual(
@@ -99,7 +99,7 @@ test('rule ids are unique, and match the ids in test titles', () => {
   );
   // These rules are covered by the simulator's checkers or by the test of another rule.
   const elsewhere = new Set(['CV-1', 'QP-6', 'QP-7', 'QP-8', 'QP-9', 'MB-11', 'MB-12', 'MB-110', 'AE-5']);
-  const core = rules.filter((id) => /^(RG|CV|QP|MB|AE|TR|CQ|WR)-/.test(id) && !elsewhere.has(id));
+  const core = rules.filter((id) => /^(RG|CV|QP|MB|AE|TR|HH|ST|CQ|WR)-/.test(id) && !elsewhere.has(id));
   assert.deepEqual(
     core.filter((id) => !tested.has(id)),
     [],

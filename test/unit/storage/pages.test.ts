@@ -7,7 +7,7 @@ import { after, test } from 'node:test';
 import type { Store } from '../../../p2p/ports.ts';
 import { openStore } from '../../../storage/index.ts';
 import { createLevel } from '../../../storage/level/level.ts';
-import { keyRef, objectMutation } from '../../contract/store-samples.ts';
+import { keyRef, objectMutation, version } from '../../contract/store-samples.ts';
 
 const roots: string[] = [];
 after(() => Promise.all(roots.map((root) => rm(root, { recursive: true, force: true }))));
@@ -18,14 +18,14 @@ const name = (index: number): string => `folder-${index % 10}/key-${String(index
 
 interface Counted {
   readonly store: Store;
-  readonly rows: { read: number };
+  readonly rows: { read: number; bytes: number };
 }
 
 /** A store of `count` keys in ten folders, one in a hundred in conflict. */
 async function storeOf(count: number): Promise<Counted> {
   const root = await mkdtemp(join(tmpdir(), 'ringleaf-pages-'));
   roots.push(root);
-  const rows = { read: 0 };
+  const rows = { read: 0, bytes: 0 };
   const store = await openStore({
     dir: join(root, 'store'),
     createLevel: (dir) => {
@@ -37,6 +37,7 @@ async function storeOf(count: number): Promise<Counted> {
         one.nextv = async (size: number) => {
           const chunk = await nextv(size);
           rows.read += chunk.length;
+          for (const [, value] of chunk) rows.bytes += value.length;
           return chunk;
         };
         return one;
@@ -105,4 +106,19 @@ test('ST-188 the store counts the rows that scans and lookups return', async (t)
   assert.equal(await rowsReadBy(() => store.scanPartition(1, undefined, 10)), 3);
   assert.equal(await rowsReadBy(() => store.read(keyRef('notes', 'a'))), 1);
   assert.equal(await rowsReadBy(() => store.read(keyRef('notes', 'missing'))), 0);
+});
+
+test('ST-7 a list reads no value, and an overwrite reads one row of a full history', async (t) => {
+  const { store, rows } = await storeOf(0);
+  t.after(() => store.close());
+  const ref = keyRef('notes', 'k');
+  const value = new Uint8Array(10_000);
+  await store.commit([objectMutation(ref, value), ...Array.from({ length: 10 }, (_, at) => version(ref, at + 1))]);
+  const before = store.counts().rowsRead;
+  rows.bytes = 0;
+  await store.list({ bucket: 'notes', prefix: '', after: undefined, limit: 10, conflictsOnly: false });
+  assert.equal(store.counts().rowsRead, before + 1);
+  assert.ok(rows.bytes > 0 && rows.bytes < value.length, `the list read ${rows.bytes} bytes`);
+  await store.commit([version(ref, 11)]);
+  assert.equal(store.counts().rowsRead, before + 2);
 });

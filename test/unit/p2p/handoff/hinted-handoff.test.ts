@@ -1,9 +1,11 @@
-/** Changes that an offline member missed cross the network only once. */
+/** How hints are stored, readdressed and delivered. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { BucketSettings } from '../../../../p2p/types.ts';
 import { PARTS_BUCKET } from '../../../../p2p/buckets.ts';
-import { Lab } from '../../../sim/world/lab.ts';
+import type { Mutation } from '../../../../p2p/ports.ts';
+import { keyRef } from '../../../../p2p/ring/position.ts';
+import { Lab, PARTITIONS } from '../../../sim/world/lab.ts';
 
 const TEAM = ['ada', 'ben', 'cleo'];
 const KEYS = 70;
@@ -76,4 +78,44 @@ test('HH-31 an endless stream of hints does not postpone anti-entropy forever', 
     lab.run(100);
   }
   assert.ok(isThere());
+});
+
+const REF = keyRef('notes', 'k', PARTITIONS);
+
+/** Writes a key while one of its primaries is offline, and records the commits of the fallback. */
+function writeToFallback() {
+  const team = [...TEAM, 'dan'];
+  const lab = new Lab({ up: team, buckets: { notes: 3 } });
+  const primaries = lab.primaries(REF);
+  const offline = primaries.find((name) => name !== 'ada')!;
+  const { disk } = lab.member(team.find((name) => !primaries.includes(name))!);
+  const commits: (readonly Mutation[])[] = [];
+  const commit = disk.commit.bind(disk);
+  disk.commit = (batch, answer) => {
+    commits.push(batch);
+    commit(batch, answer);
+  };
+  lab.member(offline).crash();
+  lab.until('the primary is offline', () => !lab.core('ada').team.alivePeers().includes(offline));
+  lab.put(REF.bucket, REF.key, 'v');
+  lab.until('the fallback has a hint', () => disk.hints.get(offline)?.size === 1);
+  return { lab, offline, disk, commits, others: primaries.filter((name) => name !== offline) };
+}
+
+test('HH-1 a fallback commits its copy and an equal hint together', () => {
+  const batch = writeToFallback().commits.find((one) => one.some(({ kind }) => kind === 'hint'))!;
+  assert.deepEqual(
+    batch.find((one) => one.kind === 'object')?.object,
+    batch.find((one) => one.kind === 'hint')!.object,
+  );
+});
+
+test('HH-5 a hint for a removed member is readdressed before it is deleted', () => {
+  const { lab, offline, disk, commits, others } = writeToFallback();
+  lab.ask('ada', { kind: 'remove-member', member: offline });
+  lab.until('the hint is deleted', () => !disk.hints.get(offline)?.has(REF.id));
+  const mutations = commits.flat();
+  const deletion = mutations.findIndex((one) => one.kind === 'hint-done' && one.target === offline);
+  const targets = mutations.slice(0, deletion).flatMap((one) => (one.kind === 'hint' ? [one.target] : []));
+  assert.deepEqual(new Set(targets), new Set([offline, ...others]));
 });

@@ -1,7 +1,7 @@
 // @tier full: starts many processes, waits for real timeouts or searches many inputs
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { setTimeout as delay } from 'node:timers/promises';
+import type { Reached } from '../../../../p2p/libp2p/host.ts';
 import { LARGE_FRAME_BYTES } from '../../../../p2p/libp2p/limits.ts';
 import { FRAME_BYTES } from '../../../../p2p/wire/limits.ts';
 import type { Identity } from '../../../../p2p/libp2p/keys/identity.ts';
@@ -19,6 +19,14 @@ async function pair(): Promise<[Peer, Peer, Set<string>]> {
 async function connect(a: Peer, b: Peer): Promise<void> {
   introduce(a, b);
   await until(() => isConnected(a, b.id) && isConnected(b, a.id), 'both sides connected');
+}
+
+function reach(from: Peer, to: Peer): Promise<Reached> {
+  return from.host.reach(to.host.addresses()[0]!);
+}
+
+function wasTurnedAway({ host }: Peer): boolean {
+  return host.seen().dials.some(({ outcome }) => outcome === 'turned-away');
 }
 
 async function stopAll(...peers: Peer[]): Promise<void> {
@@ -77,7 +85,12 @@ test('WR-8 the largest frame neither waits nor holds up a lane', TIMEOUT, async 
   for (let at = 0; at < 20; at += 1) a.host.transport.send(b.id, 'bulk', small);
   a.host.transport.send(b.id, 'bulk', new Uint8Array(FRAME_BYTES));
   a.host.transport.send(b.id, 'bulk', small);
-  await delay(20);
+  await new Promise<void>((resolve) => {
+    b.host.transport.onFrame((from, frame) => {
+      b.frames.push({ from, frame });
+      resolve();
+    });
+  });
   a.host.transport.send(b.id, 'quorum', new Uint8Array([9]));
   assert.equal(
     a.host.connections().reduce((sum, info) => sum + info.droppedFrames, 0),
@@ -122,10 +135,11 @@ test('a stopped peer is disconnected, and connected again when back', TIMEOUT, a
 
 test('simultaneous dials end in one member connected once', TIMEOUT, async () => {
   const [a, b] = await pair();
-  introduce(a, b);
-  introduce(b, a);
-  await until(() => isConnected(a, b.id) && isConnected(b, a.id), 'connected');
-  await delay(300);
+  await Promise.all([reach(a, b), reach(b, a)]);
+  await until(() => {
+    const [ofA, ofB] = [a.host.connections(), b.host.connections()];
+    return ofA.length === ofB.length && [...ofA, ...ofB].every(({ admitted }) => admitted);
+  }, 'every connection is admitted or closed');
   for (const { events } of [a, b])
     assert.deepEqual(
       events.flatMap(({ kind }) => (kind === 'moved' ? [] : [kind])),
@@ -168,12 +182,16 @@ test('an unresponsive address reports dial-failed repeatedly', TIMEOUT, async ()
 });
 
 test('a peer unknown to the Gate is not dialled', TIMEOUT, async () => {
-  const members = new Set<string>();
-  const [a, b] = await Promise.all([startPeer(members), startPeer(members)]);
-  introduce(a, b);
-  await delay(800);
-  assert.equal(b.host.connections().length, 0);
-  await stopAll(a, b);
+  const [a, b, members] = await pair();
+  const unknown = await startPeer(members);
+  introduce(a, unknown);
+  await connect(a, b);
+  assert.deepEqual(
+    a.host.seen().dials.map(({ member }) => member),
+    [b.id],
+  );
+  assert.equal(unknown.host.connections().length, 0);
+  await stopAll(a, b, unknown);
 });
 
 test('an address given by hand needs no peer id', TIMEOUT, async () => {
@@ -192,7 +210,8 @@ test('a removed member loses its connection and cannot come back', TIMEOUT, asyn
   await connect(a, b);
   members.delete(b.id);
   await until(() => a.events.at(-1)?.kind === 'disconnected', 'disconnected');
-  await delay(1_500);
+  await until(() => !isConnected(b, a.id), 'the removed member is disconnected');
+  assert.equal((await reach(b, a)).outcome, 'turned-away');
   assert.equal(isConnected(a, b.id), false);
   await stopAll(a, b);
 });
@@ -215,7 +234,7 @@ test('MB-15 only a member removed while offline receives a verdict', TIMEOUT, as
   };
   const [out, stranger] = [await knock(removed), await knock(await newIdentity())];
   await until(() => out.heard.length > 0, 'it hears of it');
-  await delay(1_000);
+  await until(() => wasTurnedAway(stranger.peer), 'the stranger is refused');
   assert.deepEqual(out.heard[0], verdict);
   assert.deepEqual(stranger.heard, []);
   assert.deepEqual(
@@ -230,7 +249,7 @@ test('SC-11 knowing a team’s id is not enough to enter', TIMEOUT, async () => 
   const a = await startPeer(members);
   const b = await startPeer(members, { team: { id: 'team-1', nonce: new Uint8Array(16) }, peers: a.host.addresses() });
   members.add(a.id).add(b.id);
-  await delay(1_500);
+  await until(() => wasTurnedAway(b), 'the dial is refused');
   assert.equal(a.events.length, 0);
   assert.equal(b.events.filter((event) => event.kind === 'connected').length, 0);
   await stopAll(a, b);
@@ -259,7 +278,6 @@ test('the DHT finds a member whose known address is wrong', TIMEOUT, async () =>
   introduce(a, b);
   introduce(c, b);
   await until(() => isConnected(a, b.id) && isConnected(c, b.id), 'two spokes');
-  await delay(500);
   a.host.transport.introduce([{ member: c.id, addresses: ['/ip4/127.0.0.1/tcp/9'] }]);
   await until(() => isConnected(a, c.id), 'found');
   await stopAll(a, b, c);
