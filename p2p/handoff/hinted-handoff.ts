@@ -142,7 +142,8 @@ export class HintedHandoff {
 
   #deliver(hint: ReadHint, settle: (isDelivered: boolean) => void): void {
     const { target, ref, object, readEpoch } = hint;
-    if (!this.#replica.reserve.fitsAt(target, ref, object)) return settle(false);
+    const { reserve, outbound } = this.#replica;
+    if (!reserve.fitsAt(target, ref, object) || outbound.has(target, ref, object)) return settle(false);
     const message = {
       kind: 'replicate',
       bucket: ref.bucket,

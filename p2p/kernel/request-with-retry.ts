@@ -39,22 +39,14 @@ export function requestWithRetry(
   done: (reply: ReplyMessage | undefined) => void,
   lane: Lane = 'bulk',
 ): void {
-  const startMs = kernel.now.nowMs;
-  const idleTimeoutMs = REPLY_WITHIN_MS + unseenMs(message);
   let again: ReturnType<Kernel['after']> | undefined;
   let id = 0;
   let waitMs = BACK_OFF_MIN_MS;
-  const checkDeadline = (): void => {
-    const endMs = Math.min(startMs + WHOLE_MAX_MS, Math.max(startMs, kernel.lastProgressMs(peer)) + idleTimeoutMs);
-    if (kernel.now.nowMs < endMs) {
-      timer = kernel.after(endMs - kernel.now.nowMs, checkDeadline);
-      return;
-    }
+  const stopWatching = whenStalled(kernel, peer, message, () => {
     kernel.forget(id);
     kernel.timers.cancel(again);
     done(undefined);
-  };
-  let timer = kernel.after(idleTimeoutMs, checkDeadline);
+  });
   const send = (): void => {
     id = kernel.request(peer, lane, message, (reply, isOverloaded) => {
       if (isOverloaded) {
@@ -62,11 +54,24 @@ export function requestWithRetry(
         waitMs = Math.min(2 * waitMs, BACK_OFF_MAX_MS);
         return;
       }
-      kernel.timers.cancel(timer);
+      stopWatching();
       done(reply);
     });
   };
   send();
+}
+
+/** Calls `stalled` when a request that is sent now has timed out. Returns a function that cancels the wait. */
+export function whenStalled(kernel: Kernel, peer: MemberId, message: RequestBody, stalled: () => void): () => void {
+  const startMs = kernel.now.nowMs;
+  const idleTimeoutMs = REPLY_WITHIN_MS + unseenMs(message);
+  const checkDeadline = (): void => {
+    const endMs = Math.min(startMs + WHOLE_MAX_MS, Math.max(startMs, kernel.lastProgressMs(peer)) + idleTimeoutMs);
+    if (kernel.now.nowMs < endMs) timer = kernel.after(endMs - kernel.now.nowMs, checkDeadline);
+    else stalled();
+  };
+  let timer = kernel.after(idleTimeoutMs, checkDeadline);
+  return () => kernel.timers.cancel(timer);
 }
 
 /** `requestWithRetry` for tasks. */

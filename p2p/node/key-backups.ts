@@ -226,6 +226,7 @@ export class KeyBackups {
       w,
       sloppy,
       timeoutMs: this.#kernel.config.requestTimeoutMs,
+      hasDefaultTimeout: true,
       writeId,
       writtenBy,
       imported: { origin, writtenAt, stamp: stampOf(sibling), seen },

@@ -28,6 +28,8 @@ export interface Hedged {
   readonly requestIds: number[];
   readonly timers: ReturnType<Kernel['after']>[];
   readonly isAnswered: boolean;
+  /** Whether each target is sent a large value. */
+  readonly isLarge?: boolean;
   /** The hedge delay has passed, so optional replies are not awaited. */
   isHedged: boolean;
 }
@@ -74,16 +76,31 @@ export class Hedging<R extends Hedged> {
   }
 
   #hedge(request: R, afterMs: number): void {
+    const isFirst = !request.isHedged;
+    let isPostponed = false;
     request.isHedged = true;
     for (const { member } of request.tally.outstanding()) {
       if (member === this.#team.self) continue;
       this.#team.prober.probe(member);
       request.tally.lag(member);
-      if (this.#steps.wantsAll || !request.isAnswered) this.#callFallbackFor(request, member);
+      if (this.#fillsOwnLink(request, member, isFirst)) isPostponed = true;
+      else if (this.#steps.wantsAll || !request.isAnswered) this.#callFallbackFor(request, member);
     }
     this.#steps.hedged(request);
-    if (!request.isAnswered) this.#hedgeAfter(request, 2 * afterMs);
+    if (!request.isAnswered || isPostponed) this.#hedgeAfter(request, 2 * afterMs);
     this.#steps.evaluate(request);
+  }
+
+  /**
+   * Whether a large value is still leaving over this device's slow link, which a fallback's copy would have to share.
+   * @param isFirst The first hedge may precede the first report of progress.
+   */
+  #fillsOwnLink({ isLarge, request: { ref } }: R, member: MemberId, isFirst: boolean): boolean {
+    if (isLarge !== true || !(isFirst || this.#kernel.isMoving(member))) return false;
+    const team = this.#team;
+    const isPrompt = (other: MemberId): boolean =>
+      other !== team.self && team.liveness(other) === 'alive' && !team.slowPeers.has(other);
+    return !team.preferenceList(ref).fallbacks.some(isPrompt);
   }
 
   /** @param silent The primary or fallback that has not replied. */

@@ -36,7 +36,8 @@ export class ReadRepair {
     this.#kernel.emit({ kind: 'trace', event: { kind: 'read-repair', key: ref.key, members: behind } });
     for (const member of behind) {
       if (member === this.#team.self) this.#replica.merge(ref, bytes, { readEpoch }, () => undefined);
-      else if (this.#replica.reserve.fitsAt(member, ref, bytes)) this.#send(member, repaired);
+      else if (this.#replica.reserve.fitsAt(member, ref, bytes) && !this.#replica.outbound.has(member, ref, bytes))
+        this.#send(member, repaired);
     }
   }
 

@@ -70,6 +70,7 @@ export class PendingReplicas {
         onReply();
       });
       put.requestIds.push(id);
+      put.isSent = true;
     }
     // Give up on members that have stopped being pending owners since the write began.
     for (const { member } of put.next?.outstanding() ?? []) {

@@ -16,7 +16,7 @@ import { quorumSize } from '../quorum/quorum-size.ts';
 import { retryOnRingChange } from '../quorum/retry-on-ring-change.ts';
 import type { MemberId } from '../types.ts';
 import type { MessageOf } from '../wire/message.ts';
-import { extensionMs } from './part-timeout.ts';
+import { extensionMs, LARGE_VALUE_BYTES } from './large-writes.ts';
 import type { PutCoordinator } from './put-coordinator.ts';
 import type { PutRequest } from './put-request.ts';
 import { isStrict } from './put-request.ts';
@@ -104,8 +104,8 @@ export class PutRouter {
     }
     const { ref, value, contentType, w, sloppy, writeId, writtenBy } = request;
     const shareMs = Math.ceil(leftMs * SHARE_OF_TIME);
-    const hasOther = alive.length > 1;
-    const stopWaiting = this.#awaitPrimary(forwarding, next, { shareMs, hasOther }, () => {
+    const alternatives = others.filter((member) => alive.includes(member));
+    const stopWaiting = this.#awaitPrimary(forwarding, next, { shareMs, alternatives }, () => {
       this.#kernel.forget(id);
       this.#team.prober.probe(next);
       this.#team.slowPeers.add(next);
@@ -129,6 +129,7 @@ export class PutRouter {
       writtenBy,
       imported,
     } as const;
+    // A large value stays on the quorum lane, whose order reveals an outdated write (`FailureDetector.mayBeLate`).
     const id = this.#kernel.request(next, laneOfBucket(ref.bucket), message, (reply) => {
       stopWaiting();
       const answer = reply?.kind === 'forward-put-reply' ? reply : undefined;
@@ -149,13 +150,16 @@ export class PutRouter {
   #awaitPrimary(
     { request, startedMs }: Forwarding,
     primary: MemberId,
-    { shareMs, hasOther }: { readonly shareMs: number; readonly hasOther: boolean },
+    { shareMs, alternatives }: { readonly shareMs: number; readonly alternatives: readonly MemberId[] },
     giveUp: () => void,
   ): () => void {
     const kernel = this.#kernel;
     const sentMs = kernel.now.nowMs;
     const timedOut = (): void => {
-      const moreMs = extensionMs(kernel, request.ref, startedMs, [primary]);
+      const isLarge = (request.value?.length ?? 0) >= LARGE_VALUE_BYTES;
+      const prefersOther =
+        request.ref.bucket !== PARTS_BUCKET && alternatives.some((member) => !this.#team.slowPeers.has(member));
+      const moreMs = prefersOther ? 0 : extensionMs(kernel, { request, startedMs, isLarge }, [primary]);
       if (moreMs > 0) timer = kernel.after(moreMs, timedOut);
       else giveUp();
     };
@@ -164,7 +168,7 @@ export class PutRouter {
       if (this.#quickPartMs >= sentMs) giveUp();
       else timer = kernel.after(shareMs - hedgeAfterMs, timedOut);
     };
-    const mayHedge = hasOther && isLargePart(request) && hedgeAfterMs < shareMs;
+    const mayHedge = alternatives.length > 0 && isLargePart(request) && hedgeAfterMs < shareMs;
     let timer = mayHedge ? kernel.after(hedgeAfterMs, hedge) : kernel.after(shareMs, timedOut);
     return () => kernel.timers.cancel(timer);
   }

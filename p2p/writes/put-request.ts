@@ -28,6 +28,8 @@ export interface PutRequest {
   readonly w: WriteQuorumSpec;
   readonly sloppy: boolean;
   readonly timeoutMs: number;
+  /** The client chose no timeout, so a large value may take longer (`large-writes.ts`). */
+  readonly hasDefaultTimeout?: boolean;
   readonly writeId: string;
   readonly writtenBy: MemberId;
   readonly imported: Imported | undefined;

@@ -20,6 +20,10 @@ export interface Put {
   /** Cancels the wait for a dot. */
   stopWaiting: () => void;
   changed: Changed | undefined;
+  /** Whether `changed` has large values. */
+  isLarge: boolean;
+  /** Whether any peer was sent a copy. */
+  isSent: boolean;
   readEpoch: number;
   context: CausalContext;
   stamp: number;
@@ -34,7 +38,7 @@ export interface Put {
   /** Pending owners that have not acknowledged the write. */
   readonly pending: Set<MemberId>;
   readonly startedMs: number;
-  /** When the write times out. See `part-timeout.ts`. */
+  /** When the write times out. See `large-writes.ts`. */
   deadlineMs: number;
   /** The placement hash when the request started. */
   readonly placementHash: Uint8Array;

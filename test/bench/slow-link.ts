@@ -2,6 +2,7 @@
  * `npm run bench -- slow-link`: measures two wired members and a laptop on a slow link, while a file goes to the laptop
  * and while one comes from it. The benchmark makes its own network namespaces. test/bench/README.md has the method.
  *
+ *     --only file              only the large file; `copies`: only two photos, and a download among five members
  *     --mb 20                  the file's size, in millions of bytes
  *     --directions to,from     one of them, or both
  *     --kbit 2000              the link's rate
@@ -19,7 +20,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import type { SeatedMember } from '../cluster/harness/member-harness.ts';
 import type { LinkShape } from '../cluster/harness/shaped-wire.ts';
-import { openOffice, watchTransfer, writeNote } from '../cluster/harness/slow-office.ts';
+import { type Office, openOffice, upload, watchTransfer, writeNote } from '../cluster/harness/slow-office.ts';
 import { checkNamespaces, namespacePrefix } from '../provide/namespaces.ts';
 import { median, quantile } from './ratios.ts';
 import { figure, printTable } from './results.ts';
@@ -28,11 +29,16 @@ const DIRECTIONS = ['to', 'from'] as const;
 const QUIET_NOTES = 60;
 const NOTE_PAUSE_MS = 250;
 const FAST_UPLOADS = 3;
+const PHOTO_BYTES = 900_000;
+const DOWNLOAD_BYTES = 4_000_000;
+/** Traffic is counted this long after a transfer, which covers hinted handoff and a round of anti-entropy. */
+const AFTERMATH_MS = 16_000;
 /** The payload of a full TCP packet, over its Ethernet frame. */
 const PAYLOAD_SHARE = 1_448 / 1_514;
 
 const { values: options } = parseArgs({
   options: {
+    only: { type: 'string' },
     mb: { type: 'string', default: '20' },
     directions: { type: 'string', default: DIRECTIONS.join(',') },
     kbit: { type: 'string', default: '2000' },
@@ -49,6 +55,7 @@ const { values: options } = parseArgs({
 });
 const directions = DIRECTIONS.filter((direction) => options.directions.split(',').includes(direction));
 if (directions.length !== options.directions.split(',').length) throw new Error('--directions takes to, from or both');
+if (![undefined, 'file', 'copies'].includes(options.only)) throw new Error('--only takes file or copies');
 const fileBytes = Math.round(Number(options.mb) * 1e6);
 const shape: LinkShape = {
   kbitPerSecond: Number(options.kbit),
@@ -80,10 +87,18 @@ async function restartInside(): Promise<void> {
 }
 
 async function report(): Promise<void> {
+  if (options.only !== 'copies') await reportFile();
+  if (options.only === 'file') return;
+  console.error('Measuring photos and a download…');
+  const rows = [await inOffice([], measurePhotos), await inOffice(['third', 'fourth'], measureDownload)];
+  printTable('slow-link-copies', [['the laptop', 'result', 'target'], ...rows]);
+}
+
+async function reportFile(): Promise<void> {
   const columns: Column[] = [];
   for (const direction of directions) {
     console.error(`Measuring a file ${direction} the laptop…`);
-    columns.push(await measure(direction));
+    columns.push(await inOffice([], (office) => measureFile(office, direction)));
   }
   const head = [`a file of ${options.mb} MB`, ...directions.map((direction) => `${direction} the laptop`), 'target'];
   const rows = (columns[0]?.rows ?? []).map(([label, , target], index) => [
@@ -107,44 +122,83 @@ async function report(): Promise<void> {
   console.log('For a file on loopback, run: npm run bench -- files --alone --phases new');
 }
 
-async function measure(direction: (typeof DIRECTIONS)[number]): Promise<Column> {
-  const office = await openOffice({ isRelayed: options.relay, deskLauncher, laptopLauncher });
+async function inOffice<T>(moreDesks: readonly string[], measure: (office: Office) => Promise<T>): Promise<T> {
+  const office = await openOffice({ isRelayed: options.relay, moreDesks, deskLauncher, laptopLauncher });
   const interrupted = (): void => void office.close().finally(() => process.exit(1));
   process.once('SIGINT', interrupted).once('SIGTERM', interrupted);
   try {
-    const { desk, laptop, lab } = office;
-    const fastUploadsMs: number[] = [];
-    for (let run = 0; run < FAST_UPLOADS; run += 1)
-      fastUploadsMs.push((await watchTransfer(office, desk, fileBytes)).uploadMs);
-    await office.slowDown(shape);
-    const [deskQuietMs, laptopQuietMs] = await Promise.all([quietP95(desk), quietP95(laptop)]);
-    const before = lab.traffic('laptop');
-    const transfer = await watchTransfer(office, direction === 'to' ? desk : laptop, fileBytes);
-    const after = lab.traffic('laptop');
-    const [received, sent] = [after.received - before.received, after.sent - before.sent];
-    // The laptop sends one copy to each desk, except for the parts that the desks give each other.
-    const usefulBytes = direction === 'to' ? fileBytes : Math.min(2 * fileBytes, sent * PAYLOAD_SHARE);
-    const share = (usefulBytes * 8) / shape.kbitPerSecond / transfer.everywhereMs;
-    const laptopP95Ms = p95(transfer.laptopNotesMs);
-    const rows: Row[] = [
-      ['new note at a desk, p95: with and without the file', ratio(p95(transfer.deskNotesMs), deskQuietMs), '1.5 ×'],
-      [
-        "a desk's upload: with and without the slow link",
-        direction === 'to' ? ratio(transfer.uploadMs, median(fastUploadsMs)) : '–',
-        '2 ×',
-      ],
-      ['new note on the laptop, p95: with and without the file', pair(laptopP95Ms, laptopQuietMs), '600 ms'],
-      ['samples with a suspected member', `${transfer.suspected} of ${transfer.samples}`, '0'],
-      ["resets of the laptop's connections", String(transfer.resets), '0'],
-      ["the file's share of the link's rate", `${(100 * share).toFixed(0)} %`, '80 %'],
-      ['until every member has the file', `${(transfer.everywhereMs / 1_000).toFixed(0)} s`, ''],
-      ['the laptop received and sent', `${(received / 1e6).toFixed(1)}, ${(sent / 1e6).toFixed(1)} MB`, ''],
-    ];
-    return { rows, laptopP95Ms, share };
+    return await measure(office);
   } finally {
     process.off('SIGINT', interrupted).off('SIGTERM', interrupted);
     await office.close();
   }
+}
+
+async function measureFile(office: Office, direction: (typeof DIRECTIONS)[number]): Promise<Column> {
+  const { desk, laptop, lab } = office;
+  const fastUploadsMs: number[] = [];
+  for (let run = 0; run < FAST_UPLOADS; run += 1)
+    fastUploadsMs.push((await watchTransfer(office, desk, fileBytes)).uploadMs);
+  await office.slowDown(shape);
+  const [deskQuietMs, laptopQuietMs] = await Promise.all([quietP95(desk), quietP95(laptop)]);
+  const before = lab.traffic('laptop');
+  const transfer = await watchTransfer(office, direction === 'to' ? desk : laptop, fileBytes);
+  const after = lab.traffic('laptop');
+  const [received, sent] = [after.received - before.received, after.sent - before.sent];
+  // The laptop sends one copy to each desk, except for the parts that the desks give each other.
+  const usefulBytes = direction === 'to' ? fileBytes : Math.min(2 * fileBytes, sent * PAYLOAD_SHARE);
+  const share = (usefulBytes * 8) / shape.kbitPerSecond / transfer.everywhereMs;
+  const laptopP95Ms = p95(transfer.laptopNotesMs);
+  const rows: Row[] = [
+    ['new note at a desk, p95: with and without the file', ratio(p95(transfer.deskNotesMs), deskQuietMs), '1.5 ×'],
+    [
+      "a desk's upload: with and without the slow link",
+      direction === 'to' ? ratio(transfer.uploadMs, median(fastUploadsMs)) : '–',
+      '2 ×',
+    ],
+    ['new note on the laptop, p95: with and without the file', pair(laptopP95Ms, laptopQuietMs), '600 ms'],
+    ['samples with a suspected member', `${transfer.suspected} of ${transfer.samples}`, '0'],
+    ["resets of the laptop's connections", String(transfer.resets), '0'],
+    ["the file's share of the link's rate", `${(100 * share).toFixed(0)} %`, '80 %'],
+    ['until every member has the file', `${(transfer.everywhereMs / 1_000).toFixed(0)} s`, ''],
+    ['the laptop received and sent', `${(received / 1e6).toFixed(1)}, ${(sent / 1e6).toFixed(1)} MB`, ''],
+  ];
+  return { rows, laptopP95Ms, share };
+}
+
+async function measurePhotos(office: Office): Promise<Row> {
+  const { lab, laptop } = office;
+  await office.slowDown(shape);
+  const send = async (...sizes: number[]): Promise<string> => {
+    const before = lab.traffic('laptop').sent;
+    const { laptopNotesMs } = await watchTransfer(office, laptop, ...sizes);
+    await delay(AFTERMATH_MS);
+    const refused = laptopNotesMs.filter((ms) => ms === Infinity).length;
+    const sent = figure((lab.traffic('laptop').sent - before) / 1e6, 1);
+    return `notes: p95 ${figure(p95(laptopNotesMs))} ms, ${refused} of ${laptopNotesMs.length} refused; ${sent} MB sent`;
+  };
+  return [
+    `uploads two photos of ${PHOTO_BYTES / 1e6} MB`,
+    await send(PHOTO_BYTES, PHOTO_BYTES),
+    `as with one file of ${(2 * PHOTO_BYTES) / 1e6} MB (${await send(2 * PHOTO_BYTES)})`,
+  ];
+}
+
+/** The download starts while the parts that the laptop owns are still in transit. */
+async function measureDownload(office: Office): Promise<Row> {
+  const { lab, desk, laptop } = office;
+  await office.slowDown(shape);
+  const before = lab.traffic('laptop').received;
+  const { path } = await upload(desk, DOWNLOAD_BYTES);
+  const { status } = await laptop.ask('GET', path);
+  if (status !== 200) throw new Error(`The download failed with status ${status}.`);
+  await delay(AFTERMATH_MS);
+  const received = lab.traffic('laptop').received - before;
+  return [
+    `opens a new file of ${DOWNLOAD_BYTES / 1e6} MB, among five members`,
+    `${figure(received / 1e6, 1)} MB received: ${figure(received / DOWNLOAD_BYTES, 1)} ×`,
+    '1.5 ×',
+  ];
 }
 
 async function quietP95(member: SeatedMember): Promise<number> {

@@ -18,6 +18,10 @@ import type { Device, VirtualTeam } from './virtual-team.ts';
 /** Less than one crossing of the laptop's link, and than any timer after which a request asks another owner. */
 const WIRED_MS = 25;
 const TEXT = { encoding: 'utf8', contentType: 'text/markdown' } as const;
+/** The queue that the bulk lane's send window leaves on a real link. */
+const PACED_WIFI = { ...WIFI, queueMs: 100 };
+/** Small enough to be stored as one value. */
+const PHOTO_BYTES = 0.9 * MB;
 const TEAMS = [[], ['dan', 'eve']] as const;
 
 /** The laptop needs 32 s to receive the file. */
@@ -208,6 +212,69 @@ for (const others of TEAMS)
     assert.ok(link.down.carriedBytes < 0.3 * MB, `${link.down.carriedBytes} bytes received`);
     await team.until(async () => assert.ok((await leastCopies(team, ada, 'Scan.bin')) >= 3));
   });
+
+test('large values cross a slow link once, and notes overtake them', TIMEOUT, async (t) => {
+  const { team, ada, laptop } = await formOffice(t);
+  const { up, down } = team.network.shape('laptop', PACED_WIFI);
+  const photos = (device: Device) =>
+    Promise.all([1, 2].map((at) => startUpload(device, `${device.name} ${at}.jpg`, PHOTO_BYTES)));
+  const sent = photos(laptop);
+  for (let note = 0; note < 4; note += 1) {
+    await team.pass(2_000);
+    const ms = await timeOf(team, () => save(apiOf(laptop), { bucket: BUCKET, key: `${note}.md` }, 'new'));
+    assert.ok(ms < 400, `a note took ${ms} ms`);
+  }
+  // This read finds both desks behind.
+  await laptop.call('get', { bucket: BUCKET, key: 'laptop 2.jpg' });
+  for (const { acks } of await team.run(sent)) assert.equal(acks, 2);
+  await team.run(photos(ada));
+  await team.pass(20_000);
+  assert.ok(up.carriedBytes < 4.2 * PHOTO_BYTES, `${up.carriedBytes} bytes sent`);
+  assert.ok(down.carriedBytes < 2.2 * PHOTO_BYTES, `${down.carriedBytes} bytes received`);
+
+  // A program's own timeout holds, and its retry waits for the copies that are in transit.
+  const put = { bucket: BUCKET, key: 'Long.md', ...TEXT, value: 'x'.repeat(PHOTO_BYTES), writeId: 'long' };
+  await assert.rejects(laptop.call('put', { ...put, timeoutMs: 2_000 }), { code: 'QUORUM_UNREACHABLE' });
+  assert.equal((await laptop.call('put', put)).acks, 2);
+  await team.pass(10_000);
+  assert.ok(up.carriedBytes < 6.3 * PHOTO_BYTES, `${up.carriedBytes} bytes sent`);
+});
+
+test('a slow laptop among five members transfers no surplus copies', TIMEOUT, async (t) => {
+  const { team, ada, laptop } = await formOffice(t, ['dan', 'eve']);
+  const { engine, files } = laptop.member.backend.activeSession;
+  const download = async (key: string): Promise<Buffer> => {
+    const read = await engine.execute({ kind: 'get', bucket: BUCKET, key });
+    const { value, contentType } = (read.kind === 'read' ? read.siblings[0] : undefined) ?? assert.fail('no file');
+    const parts: Buffer[] = [];
+    for await (const part of files.read(decodeManifest(value!, contentType)!)) parts.push(part);
+    return Buffer.concat(parts);
+  };
+  // The laptop opens one file after its own parts have arrived, and another while they are in transit.
+  for (const afterMs of [15_000, 0]) {
+    const key = `Film ${afterMs}.bin`;
+    const { down } = team.network.shape('laptop', PACED_WIFI);
+    await team.pass(3_000);
+    await upload(team, ada, key, 4 * MB);
+    await team.pass(afterMs);
+    assert.ok((await team.run(download(key))).equals(bytesOf(key, 4 * MB)));
+    await team.pass(15_000);
+    assert.ok(down.carriedBytes < 1.25 * 4 * MB, `${key}: ${down.carriedBytes} bytes received`);
+  }
+
+  // The laptop sends a value to the two other owners, or forwards it to one.
+  const { memberId } = (await ada.call('members', {})).find(({ name }) => name === 'laptop')!;
+  const counts = new Set<number>();
+  for (let at = 0; at < 32 && counts.size < 2; at += 1) {
+    const { up } = team.network.shape('laptop', PACED_WIFI);
+    const put = { bucket: 'ring', key: `${at}`, ...TEXT, value: 'x'.repeat(PHOTO_BYTES) };
+    const count = (await laptop.call('put', put)).copies.some(({ member }) => member === memberId) ? 2 : 1;
+    await team.pass(2_000);
+    assert.ok(up.carriedBytes < (count + 0.1) * PHOTO_BYTES, `${up.carriedBytes} bytes sent for ${count} copies`);
+    counts.add(count);
+  }
+  assert.equal(counts.size, 2);
+});
 
 test('a laptop whose connections are reset does not receive its own parts', TIMEOUT, async (t) => {
   const { team, ada, ben, laptop } = await formOffice(t);

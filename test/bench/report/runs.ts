@@ -24,7 +24,13 @@ export const RUNS: readonly Run[] = [
   { name: 'saving', kind: 'short', minutes: 2, command: 'bench saving --seconds 30' },
   { name: 'overload', kind: 'short', minutes: 0.5, command: 'bench overload 6' },
   { name: 'siblings', kind: 'short', minutes: 0.5, command: 'bench figures siblings' },
-  { name: 'slow-link', kind: 'long', minutes: 5.5, command: 'bench slow-link' },
+  {
+    name: 'slow-link',
+    kind: 'long',
+    minutes: 7.5,
+    command: 'bench slow-link',
+    tables: ['slow-link', 'slow-link-copies'],
+  },
   { name: 'files', kind: 'long', minutes: 2, command: 'bench files --phases new,edit' },
   { name: 'screens', kind: 'long', minutes: 2, command: 'bench screens' },
   {

@@ -19,6 +19,8 @@ const TCP_ESTABLISHED = '01';
 export interface OfficeInit {
   /** The second desk relays between the first desk and the laptop. */
   readonly isRelayed?: boolean;
+  /** The names of further wired members. */
+  readonly moreDesks?: readonly string[];
   readonly deskLauncher?: string;
   readonly laptopLauncher?: string;
 }
@@ -35,7 +37,8 @@ export interface Office {
 /** The laptop's link is as fast as the desks' until `slowDown`. */
 export async function openOffice(init: OfficeInit = {}): Promise<Office> {
   const dir = await temporaryDir();
-  const lab = new NamespaceLab(['desk', 'other', 'laptop'].map((name) => ({ name, subnet: 0 })));
+  const { moreDesks = [] } = init;
+  const lab = new NamespaceLab(['desk', 'other', 'laptop', ...moreDesks].map((name) => ({ name, subnet: 0 })));
   const members: SeatedMember[] = [];
   const close = async (): Promise<void> => {
     await Promise.all(members.map((member) => member.kill()));
@@ -58,6 +61,7 @@ export async function openOffice(init: OfficeInit = {}): Promise<Office> {
     }
     const desk = await start('desk', init.deskLauncher);
     const laptop = await start('laptop', init.laptopLauncher);
+    for (const name of moreDesks) await start(name, init.deskLauncher);
     await allSeeAll(members);
     await until('the team takes notes', async () => (await writeNote(desk, '?w=all')) !== undefined);
     return { lab, desk, otherDesk, laptop, slowDown: (shape) => lab.shape('laptop', shape), close };
@@ -98,8 +102,8 @@ export interface Transfer {
   readonly resets: number;
 }
 
-/** Uploads a file at `source`, and watches the team until every member has it. */
-export async function watchTransfer(office: Office, source: SeatedMember, bytes: number): Promise<Transfer> {
+/** Uploads files of these sizes at `source`, all at once, and watches the team until every member has them. */
+export async function watchTransfer(office: Office, source: SeatedMember, ...sizes: number[]): Promise<Transfer> {
   const { desk, otherDesk, laptop } = office;
   const beganMs = performance.now();
   let isOver = false;
@@ -112,14 +116,15 @@ export async function watchTransfer(office: Office, source: SeatedMember, bytes:
     return samples;
   };
   const transfer = async (): Promise<Pick<Transfer, 'uploadMs' | 'everywhereMs'>> => {
-    const { path, tookMs } = await upload(source, bytes);
-    for (const member of [desk, otherDesk, laptop]) {
-      while ((await member.ask('GET', `${path}/local`)).json().state !== 'here') {
-        assert.ok(performance.now() - beganMs < TRANSFER_MAX_MS, 'the file reaches every member');
-        await delay(SAMPLE_EVERY_MS);
+    const uploads = await Promise.all(sizes.map((bytes) => upload(source, bytes)));
+    for (const { path } of uploads)
+      for (const member of [desk, otherDesk, laptop]) {
+        while ((await member.ask('GET', `${path}/local`)).json().state !== 'here') {
+          assert.ok(performance.now() - beganMs < TRANSFER_MAX_MS, 'the file reaches every member');
+          await delay(SAMPLE_EVERY_MS);
+        }
       }
-    }
-    return { uploadMs: tookMs, everywhereMs: performance.now() - beganMs };
+    return { uploadMs: Math.max(...uploads.map(({ tookMs }) => tookMs)), everywhereMs: performance.now() - beganMs };
   };
   const [connections, suspicions, deskNotesMs, laptopNotesMs, times] = await Promise.all([
     repeat(() => connectionsOf(laptop)),
