@@ -29,6 +29,7 @@ export async function* openDocumentText(bytes: Uint8Array): AsyncGenerator<strin
   await (
     await Package.open(bytes)
   ).parse('content.xml', {
+    open: (_, { 'form:current-value': typed }) => void (text += typed === undefined ? '' : `${typed}\n`),
     text: (piece) => void (text += piece),
     close: (name) => void (text += spaceFor(OPEN_SPACES, name)),
     isDone: () => text.length > TEXT_BYTES_MAX,

@@ -26,7 +26,24 @@ buffers.transferToFixedLength ??= function (this: ArrayBuffer, length) {
   return this.slice(0, length);
 };
 
-/** Yields the text of each page. */
+/** The fields that pdf.js gives an annotation, for which it declares no type. */
+interface Annotation {
+  readonly subtype?: string;
+  readonly annotationFlags: number;
+  readonly contentsObj?: { readonly str: string };
+  readonly fieldType?: string;
+  readonly fieldValue?: string | readonly string[] | null;
+  readonly options?: readonly {
+    readonly exportValue: string;
+    readonly displayValue: string | readonly string[] | null;
+  }[];
+  readonly password?: boolean;
+}
+
+/** The annotation flags Hidden and NoView. */
+const CONCEALED = 0x02 | 0x20;
+
+/** Yields the text of each page, and then that of its form fields and comments. */
 export async function* pdfText(data: Uint8Array): AsyncGenerator<string, void> {
   // Once the parser is loaded, pdf.js runs it in this thread.
   await importPart('pdf.worker');
@@ -38,12 +55,24 @@ export async function* pdfText(data: Uint8Array): AsyncGenerator<string, void> {
     for (let number = 1; number <= pdf.numPages; number += 1) {
       const page = await pdf.getPage(number);
       const { items } = await page.getTextContent();
+      const annotations = (await page.getAnnotations()) as readonly Annotation[];
       page.cleanup();
       yield `${items.map((item) => ('str' in item ? item.str + (item.hasEOL ? '\n' : '') : '')).join('')}\n`;
+      for (const text of annotations.flatMap(typedTexts)) if (text) yield `${text.replaceAll(/\r\n?/g, '\n')}\n`;
     }
   } finally {
     await task.destroy();
   }
+}
+
+function typedTexts(annotation: Annotation): readonly string[] {
+  const { subtype, annotationFlags, contentsObj, fieldType, fieldValue, options, password } = annotation;
+  // A popup repeats its parent's comment.
+  if ((annotationFlags & CONCEALED) !== 0 || password === true || subtype === 'Popup') return [];
+  if (subtype !== 'Widget') return [contentsObj?.str ?? ''];
+  if (fieldType !== 'Tx' && fieldType !== 'Ch') return [];
+  const labels = new Map(options?.map(({ exportValue, displayValue }) => [exportValue, displayValue]));
+  return [fieldValue ?? []].flat().map((value) => String(labels.get(value) ?? value));
 }
 
 async function importPart(part: 'pdf' | 'pdf.worker'): Promise<unknown> {

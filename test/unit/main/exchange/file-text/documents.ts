@@ -3,19 +3,27 @@ import { randomBytes } from 'node:crypto';
 import { deflateSync } from 'node:zlib';
 import { strToU8, zipSync } from 'fflate';
 
-/** @param padding Bytes of an object that no page uses. */
-export function pdfWith(pages: readonly (string | Buffer)[], padding = 0): Buffer<ArrayBuffer> {
+/**
+ * @param padding Bytes of an object that no page uses.
+ * @param annotations The entries of each annotation of the pages.
+ */
+export function pdfWith(
+  pages: readonly (string | Buffer)[],
+  padding = 0,
+  annotations: readonly string[] = [],
+): Buffer<ArrayBuffer> {
   const streamOf = (content: Buffer): string => {
     const packed = deflateSync(content).toString('latin1');
     return `<</Length ${packed.length} /Filter /FlateDecode>> stream\n${packed}\nendstream`;
   };
+  const annots = annotations.map((entries) => `<</Type /Annot /Rect [20 20 200 40] ${entries}>>`).join(' ');
   const objects = [
     '<</Type /Catalog /Pages 2 0 R>>',
     `<</Type /Pages /Count ${pages.length} /Kids [${pages.map((_, at) => `${5 + 2 * at} 0 R`).join(' ')}]>>`,
     '<</Type /Font /Subtype /Type1 /BaseFont /Helvetica /Encoding /WinAnsiEncoding>>',
     streamOf(randomBytes(padding)),
     ...pages.flatMap((page, at) => [
-      `<</Type /Page /Parent 2 0 R /MediaBox [0 0 600 800] /Resources <</Font <</F 3 0 R>> >> /Contents ${6 + 2 * at} 0 R>>`,
+      `<</Type /Page /Parent 2 0 R /MediaBox [0 0 600 800] /Resources <</Font <</F 3 0 R>> >> /Annots [${annots}] /Contents ${6 + 2 * at} 0 R>>`,
       streamOf(typeof page === 'string' ? Buffer.from(`BT /F 9 Tf 20 700 Td (${page}) Tj ET`, 'latin1') : page),
     ]),
   ];

@@ -7,7 +7,7 @@ import { FileTexts, type FileTextsInit } from '../../../../../main/exchange/file
 import { splitQueryWords } from '../../../../../main/shared/search/words.ts';
 import { testScope } from '../../../../virtual-time.ts';
 import { manifestFor } from '../../data/files/manifests.ts';
-import { pdfWith } from './documents.ts';
+import { pdfWith, zipWith } from './documents.ts';
 
 /** Returns a function from a query to its snippet. @param stored The text beside the parts of a large file. */
 async function searchIn(t: TestContext, value: Uint8Array, contentType: string, stored = '') {
@@ -36,6 +36,25 @@ test('a word of a PDF is found although a line break, an accent or letter spacin
   for (const query of ['well-known', 'known', 'Geschäftsführer', 'geschaeftsfuehrer', 'safety'])
     assert.ok(snippetOf(query), query);
   assert.equal(snippetOf('regular'), 'Regular main-');
+});
+
+// @tier ci
+test('text that was typed into a form or onto a page is found, unless it is concealed', async (t) => {
+  const pdf = pdfWith(['Applicant'], 0, [
+    '/Subtype /Widget /FT /Tx /T (name) /V (Henrietta\\rLindqvist)',
+    '/Subtype /Widget /FT /Ch /T (land) /V (SE) /Opt [[(SE) (Sweden)] [(NO) (Norway)]]',
+    '/Subtype /FreeText /Contents (Typewriter)',
+    '/Subtype /Text /Contents (Comment)',
+    '/Subtype /Widget /FT /Tx /T (pin) /Ff 8192 /V (Password)',
+    '/Subtype /Widget /FT /Tx /T (state) /F 2 /V (Hidden)',
+    '/Subtype /Widget /FT /Btn /T (agrees) /V /Off',
+  ]);
+  const snippetOf = await searchIn(t, pdf, 'application/pdf');
+  const shown = ['applicant', 'henrietta', 'lindqvist', 'sweden', 'typewriter', 'comment'];
+  assert.deepEqual([...shown, 'norway', 'password', 'hidden', 'off'].filter(snippetOf), shown);
+
+  const odt = zipWith({ 'content.xml': '<form:form><form:text form:current-value="Henrietta"/></form:form>' });
+  assert.equal((await searchIn(t, odt, 'application/vnd.oasis.opendocument.text'))('henrietta'), 'Henrietta');
 });
 
 test('the stored text of a large PDF is searched likewise, but the rows of a spreadsheet stay apart', async (t) => {
