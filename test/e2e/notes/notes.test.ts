@@ -96,7 +96,7 @@ test('leaving a table writes nothing, typing beside it does', TIMEOUT, async () 
   await close(opened);
 });
 
-test('pasted rich text becomes Markdown; plain text stays unchanged', TIMEOUT, async () => {
+test('pasted rich text becomes Markdown; plain text and copied lines stay unchanged', TIMEOUT, async () => {
   const opened = await stage.open('#/keys/notes/pasted.md');
   const { page } = opened;
   await page.getByTestId('editor-text').click();
@@ -109,6 +109,14 @@ test('pasted rich text becomes Markdown; plain text stays unchanged', TIMEOUT, a
   await paste(page, { 'text/html': '<span>a * b_c</span>', 'text/plain': 'a * b_c  <x>\t1' });
   await becomes('pasted.md', 'a * b_c  <x>\t1');
   await page.keyboard.press('Control+a');
+  await paste(page, { 'text/plain': 'Ada Meier\n**Elm Street 5\nDresden**\n\n```\na\nb\n```' });
+  await page.keyboard.press('Control+a');
+  const copied = await page.getByTestId('editor-text').evaluate((element) => {
+    const clipboardData = new DataTransfer();
+    element.dispatchEvent(new ClipboardEvent('copy', { clipboardData, bubbles: true, cancelable: true }));
+    return clipboardData.getData('text/html');
+  });
+  assert.equal(copied, '<p dir="auto">Ada Meier<br><strong>Elm Street 5<br>Dresden</strong></p><pre>a\nb</pre>');
   const picture = Buffer.concat([Buffer.from(PIXEL, 'base64'), Buffer.alloc(200, 7)]).toString('base64');
   await paste(page, {
     'text/html': `<p>Wiring: <img src="data:image/png;base64,${picture}"></p>`,
