@@ -30,6 +30,8 @@ const BACKUP_NAME = /\.(?:jsonl|ndjson|json)$/i;
 const EMPTY_TABLE_BYTES_MAX = 4_096;
 /** The name of the key field in backup lines. */
 const KEY_NAME = 'key';
+/** The level of 0.6, the first release that exports a base. */
+const BASE_LEVEL = 4;
 
 export async function exportAll(call: Invocation): Promise<ExitCode> {
   const format = call.option('format');
@@ -70,6 +72,7 @@ export async function exportAll(call: Invocation): Promise<ExitCode> {
   }
   await warnOfOther(call, bucket, file, bytes);
   await warnOfGaps(call, answer);
+  if (call.has('base')) await warnOfMissingBase(call, answer);
   return 0;
 }
 
@@ -115,6 +118,23 @@ async function warnOfGaps(call: Invocation, answer: IncomingMessage): Promise<vo
   if (answer.headers['x-stored-names'] === 'true') call.warn(USE_TITLES);
   if (leftOut) call.warn(`${leftOut} keys were skipped because they aren't records`);
   if (inConflict) call.warn(`${inConflict} records have conflicts; the newest versions were exported`);
+  const risks = Number(answer.headers['x-formula-risks'] ?? 0);
+  if (risks > 0)
+    call.warn(
+      `${risks} cells may run as formulas if a spreadsheet doesn't split this file at commas. To avoid that, use --format xlsx`,
+    );
+}
+
+/** Members before 0.7 send no count, and those before 0.6 ignore `base`. */
+async function warnOfMissingBase(call: Invocation, { headers }: IncomingMessage): Promise<void> {
+  const count = headers['x-without-base'];
+  if (Number(count) > 0)
+    call.warn(`${Number(count)} rows are too large for a base; importing them may revert later changes`);
+  if (count !== undefined) return;
+  // The export has already succeeded, so ignore a failure of this check.
+  const status = await call.api.status({}).catch(() => undefined);
+  if (status !== undefined && (status.level?.understood ?? 0) < BASE_LEVEL)
+    call.warn('this export has no base, so importing it may revert later changes; update the running member');
 }
 
 export async function importAll(call: Invocation): Promise<ExitCode> {

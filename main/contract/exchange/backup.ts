@@ -61,4 +61,10 @@ export interface ExportPart {
   readonly away?: readonly string[];
   /** The number of files that are exported without contents, because no reachable device has their parts. */
   readonly withoutContents?: number;
+  /** For a spreadsheet: the number of rows without a base. */
+  readonly withoutBase?: number;
+  /** No row has a base, because the team has not reached its level. */
+  readonly baseNeedsUpdate?: true;
+  /** For CSV: the number of cells that may run as formulas if the file is opened with another separator. */
+  readonly formulaRisks?: number;
 }

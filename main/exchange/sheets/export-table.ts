@@ -53,6 +53,8 @@ export interface ExportedTable {
   readonly leftOut: number;
   /** The number of records with several versions. The table has the newest version. */
   readonly inConflict: number;
+  /** With `base`: the number of rows whose base could not be written. */
+  readonly withoutBase: number;
   /** Cells that need a bucket that `mayRead` refuses are empty, or hold a link's id. */
   readonly hasCellsLeftOut?: true;
   /** Without `titles`: some cells have a key that differs from its row's title. */
@@ -95,6 +97,7 @@ export async function exportTable(
   let count = 0;
   const leftOut = new Set<string>();
   let inConflict = 0;
+  let withoutBase = 0;
   let bytes = 0;
   const reach = openKeys(engine, { batched: true, fallback });
 
@@ -151,10 +154,15 @@ export async function exportTable(
       ...Array.from(columns, (name) => fields.get(name) ?? null),
     ];
     const names = [...declared.shown.map(({ field }) => field), ...columns];
+    const baseCell = bases?.write(
+      { bucket, key, origin },
+      json,
+      new Map(names.map((field, at) => [field, cells[at] ?? null])),
+    );
+    if (baseCell === null) withoutBase += 1;
     return [
       keyCells.needsIds && origin !== undefined ? idCell({ origin, key }) : null,
-      bases?.write({ bucket, key, origin }, json, new Map(names.map((field, at) => [field, cells[at] ?? null]))) ??
-        null,
+      baseCell ?? null,
       key,
       ...cells,
     ];
@@ -189,9 +197,11 @@ export async function exportTable(
     rows: {
       ...withHeading(headingsOf(KEY_COLUMN, declared.shown, [...columns]), records, keyCells, bases !== undefined),
       formats: [undefined, ...(await declared.formats())],
+      kinds: ['text', ...declared.shown.map(({ kind }) => kind)],
     },
     leftOut: leftOut.size,
     inConflict,
+    withoutBase,
     ...(sources.hasLeftOut && { hasCellsLeftOut: true }),
     ...((keyCells.hasStoredNames || declared.hasStoredNames) && { hasStoredNames: true }),
     ...(away.isIncomplete && { isMaybeStale: true }),
@@ -274,6 +284,7 @@ export async function withoutKeys(rows: Rows): Promise<Rows> {
   return {
     hasBases: rows.hasBases,
     formats: [undefined, ...others(rows.formats ?? [])],
+    kinds: [rows.kinds?.[duplicate], ...others(rows.kinds ?? [])],
     *[Symbol.iterator]() {
       for (const cells of rows) {
         const row = [cells[duplicate] ?? null, ...others(cells)];
@@ -298,6 +309,7 @@ function withNameHeading(rows: Rows): Rows {
   return {
     hasBases: rows.hasBases,
     formats: rows.formats ?? [],
+    kinds: rows.kinds ?? [],
     *[Symbol.iterator]() {
       let isHeading = true;
       for (const cells of rows) {

@@ -36,6 +36,7 @@ import { keyId } from '../../shared/same-key.ts';
 import { isEmpty } from '../../shared/fields/cell.ts';
 
 export { exportTable, withoutKeys } from './export-table.ts';
+export { countFormulaRisks } from './write-csv.ts';
 import { columnWarning } from './columns/column-warnings.ts';
 import { matchHeadings } from '../../shared/meaning/columns.ts';
 
@@ -184,9 +185,13 @@ function withEmptyCheckboxes(
   return titles === true && isExport ? planned.map(({ isBlank: _, ...column }) => column) : planned;
 }
 
-/** Streams a table as a file. @throws ApiError `VALUE_TOO_LARGE`, before the first chunk. */
-export function writeTable(rows: Rows, format: 'csv' | 'xlsx'): AsyncGenerator<Uint8Array, void> {
-  return format === 'csv' ? inChunks(writeCsv(rows)) : writeWorkbook(rows);
+/**
+ * Streams a table as a file.
+ * @param title See `writeWorkbook`.
+ * @throws ApiError `VALUE_TOO_LARGE`, before the first chunk.
+ */
+export function writeTable(rows: Rows, format: 'csv' | 'xlsx', title?: string): AsyncGenerator<Uint8Array, void> {
+  return format === 'csv' ? inChunks(writeCsv(rows)) : writeWorkbook(rows, title);
 }
 
 interface Target {

@@ -3,6 +3,7 @@ import type { ExportPart } from '../../contract/index.ts';
 import { ChunkExport } from '../../base/engine/chunk-export.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import type { Export } from '../../base/engine/open-transfers.ts';
+import { readTitle } from '../../data/folders/titles.ts';
 
 export interface SheetExportOptions {
   readonly bucket: string;
@@ -15,24 +16,33 @@ export interface SheetExportOptions {
 
 export function sheetExport(engine: Engine, { bucket, format, keys: only, level }: SheetExportOptions): Export {
   let keys = 0;
-  let missed: Pick<ExportPart, 'maybeStale' | 'away'> = {};
+  let warnings: Pick<ExportPart, 'maybeStale' | 'away' | 'withoutBase' | 'baseNeedsUpdate' | 'formulaRisks'> = {};
   async function* open(signal: AbortSignal): AsyncGenerator<Uint8Array, void> {
     // Loaded on first use, so that the member starts faster.
-    const { exportTable, withoutKeys, writeTable } = await import('./index.ts');
+    const { countFormulaRisks, exportTable, withoutKeys, writeTable } = await import('./index.ts');
     const onRecord = (): boolean => {
       keys += 1;
       return !signal.aborted;
     };
-    const { rows, away, isMaybeStale } = await exportTable(engine, bucket, {
+    const titles = await level.reach('sheetTitles');
+    const base = await level.reach('exportBases');
+    const { away, isMaybeStale, ...table } = await exportTable(engine, bucket, {
       ...(only && { only }),
-      titles: await level.reach('sheetTitles'),
-      base: await level.reach('exportBases'),
+      titles,
+      base,
       fallback: true,
       onRecord,
     });
     signal.throwIfAborted();
-    if (away !== undefined || isMaybeStale === true) missed = { maybeStale: true, ...(away && { away }) };
-    yield* writeTable(await withoutKeys(rows), format);
+    const rows = await withoutKeys(table.rows);
+    const withoutBase = base ? table.withoutBase : keys;
+    const formulaRisks = format === 'csv' ? await countFormulaRisks(rows) : 0;
+    warnings = {
+      ...((away !== undefined || isMaybeStale === true) && { maybeStale: true, ...(away && { away }) }),
+      ...(withoutBase > 0 && { withoutBase, ...(!base && { baseNeedsUpdate: true }) }),
+      ...(formulaRisks > 0 && { formulaRisks }),
+    };
+    yield* writeTable(rows, format, (await readTitle(engine, bucket)).title);
   }
-  return new ChunkExport(engine.clock, open, () => ({ keys, ...missed }));
+  return new ChunkExport(engine.clock, open, () => ({ keys, ...warnings }));
 }

@@ -1,5 +1,5 @@
 /** The raw rows and cells of a spreadsheet file, in any format. */
-import type { ColumnSpec, TextReading } from '../../contract/index.ts';
+import type { ColumnSpec, DeclaredKind, TextReading } from '../../contract/index.ts';
 import { CalendarDate, type Cell } from '../../shared/fields/cell.ts';
 
 /** The maximum length of each list of rows in a report. */
@@ -17,6 +17,8 @@ export type AmountFormat = Pick<ColumnSpec, 'decimals' | 'currency'> & {
 export interface Rows extends Iterable<readonly Cell[]> {
   /** By column. */
   readonly formats?: readonly (AmountFormat | undefined)[];
+  /** By column, if it is declared. */
+  readonly kinds?: readonly (DeclaredKind | undefined)[];
   /** The last column has the rows' bases. A workbook hides it. */
   readonly hasBases?: boolean | undefined;
 }

@@ -114,10 +114,10 @@
       });
   }
 
-  /** Closes the dialog after a successful export, unless data may be missing. */
+  /** Closes the dialog after a successful export, unless there is a warning. */
   async function saveTable(as: 'csv' | 'xlsx'): Promise<void> {
     await file.run(bucket, as, keys);
-    if (file.stage !== 'done' || missed() !== '') return;
+    if (file.stage !== 'done' || missed() !== '' || file.sheetWarnings.length > 0) return;
     app.overlays.close();
     notify('success', t('exportDone', { ...amount(), file: file.path === '' ? file.name : visible(file.path) }));
   }
@@ -184,6 +184,7 @@
         {file.path === '' ? t('exportInDownloads') : visible(file.path)}
       </p>
       {#if missed() !== ''}<p class="small-print" data-testid="export-missed">{missed()}</p>{/if}
+      {#each file.sheetWarnings as warning (warning)}<p data-testid="export-warning">{warning}</p>{/each}
       {#if file.missed.missing !== undefined}
         <p data-testid="export-missing">{t('exportMissing', { count: file.missed.missing })}</p>
       {/if}

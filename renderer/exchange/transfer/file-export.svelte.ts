@@ -39,8 +39,8 @@ export class FileExport {
   /** The path of the saved file. Empty if the browser does not reveal it. */
   path = $state('');
   trouble = $state.raw<TransferError | null>(null);
-  /** Data that may be missing from the file: newer writes on offline devices, and file contents. */
-  missed = $state.raw<Pick<ExportPart, 'maybeStale' | 'away' | 'withoutContents' | 'missing'>>({});
+  /** The latest part, which reports what the file may lack. */
+  missed = $state.raw<Partial<ExportPart>>({});
 
   constructor(ports: ExportPorts) {
     this.#ports = ports;
@@ -87,6 +87,16 @@ export class FileExport {
       this.stage = 'failed';
     }
     await this.save();
+  }
+
+  /** What to know before opening or importing an exported spreadsheet. */
+  get sheetWarnings(): readonly string[] {
+    const { withoutBase, baseNeedsUpdate, formulaRisks } = this.missed;
+    const warnings: string[] = [];
+    if (baseNeedsUpdate === true) warnings.push(t('exportBaseNeedsUpdate'));
+    else if (withoutBase !== undefined) warnings.push(t('exportWithoutBase', { count: withoutBase }));
+    if (formulaRisks !== undefined) warnings.push(t('exportFormulaRisks', { count: formulaRisks }));
+    return warnings;
   }
 
   get isRunning(): boolean {

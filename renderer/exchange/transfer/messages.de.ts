@@ -258,6 +258,16 @@ export default {
     }`,
     showTable: 'Tabelle öffnen',
     undoImport: 'Import rückgängig machen',
+    exportBaseNeedsUpdate:
+      'Diese Datei enthält keine Originalwerte. Ein Import erkennt daher nicht, welche Zellen Sie bearbeitet haben. Aktualisieren Sie Ringleaf auf allen Geräten, und lassen Sie eine Person mit Schreibrecht einmal eine Tabelle exportieren.',
+    exportWithoutBase: `{ $count ->
+      [one] 1 Zeile ist
+     *[other] { $count } Zeilen sind
+    } zu groß, um die Originalwerte mitzuspeichern. Ein Import erkennt dort nicht, welche Zellen Sie bearbeitet haben.`,
+    exportFormulaRisks: `Text in { $count ->
+      [one] 1 Zelle
+     *[other] { $count } Zellen
+    } könnte in einer Tabellenkalkulation als Formel ausgeführt werden. Wählen Sie beim Öffnen das Komma als Trennzeichen, oder exportieren Sie nach Excel.`,
     asExcel: 'Excel',
     asExcelDetail: 'Zeilen mit exakten Zahlen',
     asCsv: 'CSV',

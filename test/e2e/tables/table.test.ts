@@ -268,6 +268,7 @@ test('a spreadsheet is checked, imported and opened as a table', TIMEOUT, async 
   });
   await page.getByTestId('bucket-menu').click();
   await page.getByTestId('open-export').click();
+  await page.locator('[data-testid=export-as-xlsx]:checked').waitFor();
   await page.getByTestId('export-as-csv').click();
   const [download] = await Promise.all([page.waitForEvent('download'), page.getByTestId('export-now').click()]);
   assert.match(download.suggestedFilename(), /^ringleaf-Tools-2026-.*\.csv$/);

@@ -58,6 +58,8 @@ export type ResponseHeader =
   | 'X-In-Conflict'
   | 'X-Cells-Left-Out'
   | 'X-Stored-Names'
+  | 'X-Without-Base'
+  | 'X-Formula-Risks'
   | 'X-Accel-Buffering'
   | 'ETag'
   | 'Content-Range'

@@ -1,4 +1,5 @@
 /** HTTP routes that import and export a bucket as a spreadsheet. */
+import type { ServerResponse } from 'node:http';
 import * as v from 'valibot';
 import type { Limit } from '../../../../base/engine/backoff.ts';
 import { autoContext } from '../../../../data/columns/auto-context.ts';
@@ -9,6 +10,7 @@ import { expiryWarnings } from '../../../../data/expiry/warnings.ts';
 import { CONFLICT_CHOICES, CONFLICT_OPTIONS } from '../../../../exchange/sheets/changes/conflict-options.ts';
 import { LAYOUT_OPTIONS, QUOTED_ROWS_CHOICES, TOTAL_ROW_CHOICES } from '../../../../exchange/sheets/layout-options.ts';
 import { importNow, SHEET_BYTES_MAX } from '../../../../exchange/sheets/sheet-job.ts';
+import type { ExportedTable } from '../../../../exchange/sheets/export-table.ts';
 import type { Dispatch } from '../../dispatch.ts';
 import { sendJson, setSafeHeaders, writeChunks } from '../exchange.ts';
 import { refuseForm, refuseOneLine } from '../form-body.ts';
@@ -195,7 +197,15 @@ export function sheetRoutes(dispatch: Dispatch, inTurn: Limit): readonly Route[]
           200: {
             description: 'One row for each record, or one file for each value.',
             content: { ...SPREADSHEET, [ZIP_TYPE]: 'bytes' },
-            headers: ['X-Left-Out', 'X-In-Conflict', 'X-Cells-Left-Out', 'X-Stored-Names', ...STALE_HEADERS],
+            headers: [
+              'X-Left-Out',
+              'X-In-Conflict',
+              'X-Cells-Left-Out',
+              'X-Stored-Names',
+              'X-Without-Base',
+              'X-Formula-Risks',
+              ...STALE_HEADERS,
+            ],
           },
         },
         errors: ['VALUE_TOO_LARGE', 'NEEDS_UPDATE'],
@@ -216,26 +226,19 @@ export function sheetRoutes(dispatch: Dispatch, inTurn: Limit): readonly Route[]
           );
         if (format !== 'csv' && format !== 'xlsx') throw new ApiError('BAD_REQUEST', 'format: csv, xlsx or zip');
         if (base === true) await dispatch.session().level.require('exportBases');
-        const { CSV_TYPE, exportTable, WORKBOOK_TYPE, writeTable } = await sheets();
-        const { rows, leftOut, inConflict, hasCellsLeftOut, hasStoredNames, isMaybeStale, away } = await exportTable(
-          engine,
-          toBucket(bucket),
-          {
-            fallback: exportsReachable(engine, reachable),
-            titles: titles === true,
-            base: base === true,
-            mayRead: grant?.mayRead,
-            ...(typeof view === 'string' && { view, me: (await dispatch.session().people.list()).me }),
-          },
-        );
-        const chunks = writeTable(rows, format);
+        const { countFormulaRisks, CSV_TYPE, exportTable, WORKBOOK_TYPE, writeTable } = await sheets();
+        const table = await exportTable(engine, toBucket(bucket), {
+          fallback: exportsReachable(engine, reachable),
+          titles: titles === true,
+          base: base === true,
+          mayRead: grant?.mayRead,
+          ...(typeof view === 'string' && { view, me: (await dispatch.session().people.list()).me }),
+        });
+        const chunks = writeTable(table.rows, format);
         // A table that does not fit the format is refused here, before any header is set.
         const first = await chunks.next();
-        if (isMaybeStale === true || away !== undefined) markStale(response, { away });
-        response.setHeader('X-Left-Out', leftOut);
-        response.setHeader('X-In-Conflict', inConflict);
-        if (hasCellsLeftOut === true) response.setHeader('X-Cells-Left-Out', 'true');
-        if (hasStoredNames === true) response.setHeader('X-Stored-Names', 'true');
+        setWarningHeaders(response, table, format === 'csv' ? await countFormulaRisks(table.rows) : 0);
+        if (base === true) response.setHeader('X-Without-Base', table.withoutBase);
         response.setHeader('Content-Type', format === 'csv' ? CSV_TYPE : WORKBOOK_TYPE);
         setSafeHeaders(response);
         await writeChunks(response, first, chunks);
@@ -243,4 +246,14 @@ export function sheetRoutes(dispatch: Dispatch, inTurn: Limit): readonly Route[]
       },
     },
   ];
+}
+
+function setWarningHeaders(response: ServerResponse, table: ExportedTable, formulaRisks: number): void {
+  const { leftOut, inConflict, hasCellsLeftOut, hasStoredNames, isMaybeStale, away } = table;
+  if (isMaybeStale === true || away !== undefined) markStale(response, { away });
+  response.setHeader('X-Left-Out', leftOut);
+  response.setHeader('X-In-Conflict', inConflict);
+  if (hasCellsLeftOut === true) response.setHeader('X-Cells-Left-Out', 'true');
+  if (hasStoredNames === true) response.setHeader('X-Stored-Names', 'true');
+  if (formulaRisks > 0) response.setHeader('X-Formula-Risks', formulaRisks);
 }

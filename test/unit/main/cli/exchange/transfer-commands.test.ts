@@ -239,3 +239,29 @@ test('an import that the disk refuses may succeed later', async () => {
     );
   }
 });
+
+// @tier ci
+test('an export warns of a missing base and of embedded formulas', async () => {
+  for (const [understood, headers, warning] of [
+    [3, {}, /has no base.*update/],
+    [4, {}, /^$/],
+    [4, { 'x-without-base': '2', 'x-formula-risks': '3' }, /2 rows .* base.*3 cells .*--format xlsx/s],
+  ] as const) {
+    const answer: RequestListener = (_, response) =>
+      response.writeHead(200, headers).end(JSON.stringify({ level: { understood } }));
+    await withMember(answer, async (dir) => {
+      const { code, err } = await run(
+        dir,
+        'export',
+        'stock',
+        '--format',
+        'csv',
+        '--base',
+        '--file',
+        join(dir, 'a.csv'),
+      );
+      assert.equal(code, 0);
+      assert.match(err, warning);
+    });
+  }
+});

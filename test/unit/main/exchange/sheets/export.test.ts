@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { buffer } from 'node:stream/consumers';
 import { test } from 'node:test';
 import fc from 'fast-check';
+import { strFromU8, unzipSync } from 'fflate';
 import { exportTable, importSheet, withoutKeys, writeTable } from '../../../../../main/exchange/sheets/index.ts';
 import { CalendarDate } from '../../../../../main/shared/fields/cell.ts';
 import type { Rows } from '../../../../../main/exchange/sheets/sheet.ts';
@@ -106,6 +107,43 @@ test('packed rows keep their types and get later columns', async () => {
       ['b', null, null, 2],
     ],
   );
+});
+
+async function partOf(rows: Rows, part: string, title?: string): Promise<string> {
+  return strFromU8(unzipSync(await buffer(writeTable(rows, 'xlsx', title)))[`xl/${part}.xml`]!);
+}
+
+test('the columns of a workbook fit their cells, and give empty cells their format', async () => {
+  const cells = [
+    ['Empty', 'Text', 'Due', 'Mixed', 'Long'],
+    [null, '東京'.repeat(5), new CalendarDate('2026-03-02'), 1, 'word '.repeat(50)],
+    [null, null, null, 'n/a', null],
+  ];
+  const rows: Rows = { kinds: ['text'], [Symbol.iterator]: () => cells.values() };
+  const formats = (await partOf(rows, 'styles')).match(/(?<=<cellXfs.*numFmtId=")\d+/g) ?? [];
+  const sheet = await partOf(rows, 'worksheets/sheet1');
+  assert.deepEqual(
+    Array.from(sheet.matchAll(/width="(\d+)" style="(\d+)"/g), ([, width, at]) => `${width} ${formats[Number(at)]}`),
+    ['12 49', '22 49', '12 164', '12 0', '62 49'],
+  );
+  assert.doesNotMatch(sheet, /autoFilter/);
+  assert.match(await partOf(rows, 'worksheets/sheet1', 'Stock'), /<autoFilter ref="A1:E3"/);
+});
+
+test('a sheet gets a name that Excel accepts', async () => {
+  for (const [title, name] of [
+    [undefined, 'Sheet1'],
+    ['???', 'Sheet1'],
+    ['History', 'History_'],
+    [`'R&D: "26/27"'`, 'R&amp;D &quot;26 27&quot;'],
+    ['📦'.repeat(20), '📦'.repeat(15)],
+  ])
+    assert.equal(/<sheet name="(.*?)"/.exec(await partOf([['key']], 'workbook', title))?.[1], name);
+});
+
+test('a CSV row with an embedded formula begins with a quote, and keeps its values', async () => {
+  const bucket = new OneBucket().put('a', '{"text":"x;=5+5;y","n":1}').put('b', '{"text":"x;y"}');
+  assert.equal(await csvOf(bucket), '\uFEFFkey,text,n\r\n"a","x;=5+5;y",1\r\nb,"x;y",\r\n');
 });
 
 test('an overlong cell is refused before the first byte', async () => {

@@ -1,4 +1,4 @@
-/** Exported tables as LibreOffice 7.4 saved them. `npm run test:office` regenerates the files. */
+/** Exported tables as LibreOffice 7.4 saved them. The replay of releases imports the same files. */
 import assert from 'node:assert/strict';
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,0 +1,41 @@
+// @tier ci
+/** An export reports the rows that lack their base, and the cells that a spreadsheet may evaluate. */
+import assert from 'node:assert/strict';
+import { text } from 'node:stream/consumers';
+import { test } from 'node:test';
+import { TIMEOUT } from '../patience.ts';
+import { serveHttp } from './virtual-http.ts';
+import { type Device, formTeam } from './virtual-team.ts';
+
+const bucket = 'stock';
+
+async function warningsInWindow(device: Device) {
+  const { transferId } = await device.call('startExport', { bucket, format: 'csv' });
+  const { isDone, withoutBase, baseNeedsUpdate, formulaRisks } = await device.call('nextExport', { transferId });
+  assert.ok(isDone);
+  return [withoutBase, baseNeedsUpdate, formulaRisks];
+}
+
+test('the window and programs are told of missing bases and of embedded formulas', TIMEOUT, async (t) => {
+  const { team, ada } = await formTeam(t, ['ada']);
+  const put = (key: string, record: object) =>
+    ada.call('put', { bucket, key, value: JSON.stringify(record), encoding: 'utf8', contentType: 'application/json' });
+  const send = serveHttp(ada);
+  const headersOf = async (query: string) => {
+    const response = await team.run(send(`/v1/buckets/${bucket}/export?${query}`));
+    await team.run(text(response));
+    return [response.headers['x-without-base'], response.headers['x-formula-risks']];
+  };
+  await put('Bolt', { note: '=1; -2' });
+  await ada.call('enableAccess', { enabled: true });
+  const reader = await team.join('dee', ada, { access: 'reader' });
+  await team.until(async () => assert.deepEqual(await warningsInWindow(reader), [1, true, undefined]));
+  assert.deepEqual(await warningsInWindow(ada), [undefined, undefined, undefined]);
+  assert.deepEqual(await headersOf('base=true'), ['0', undefined]);
+
+  // A base keeps digits whole, and these do not fit into its cell.
+  await put('Nut', { serial: '1'.repeat(30_000), note: 'x;=5+5;y' });
+  assert.deepEqual(await warningsInWindow(ada), [1, undefined, 1]);
+  assert.deepEqual(await headersOf('base=true'), ['1', '1']);
+  assert.deepEqual(await headersOf('format=xlsx'), [undefined, undefined]);
+});
