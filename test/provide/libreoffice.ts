@@ -1,18 +1,30 @@
+/** Finds Debian's LibreOffice Calc, the Python that drives it, and the program that draws its printouts. */
 import { spawnSync } from 'node:child_process';
-import { lacksPackages } from './need.ts';
-import { requireProgram } from './programs.ts';
+import { existsSync, realpathSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { assertDeclared, lacksPackages, Unavailable } from './need.ts';
+import { findProgram } from './programs.ts';
+
+type Programs = Readonly<Record<'soffice' | 'python' | 'pdftoppm' | 'pdftotext', string>>;
 
 /** Debian installs the UNO module for this Python only. */
 const PYTHON = '/usr/bin/python3';
+const PACKAGES = ['libreoffice-calc', 'python3-uno', 'poppler-utils'];
 
-/** The path of LibreOffice. */
-export function provideLibreOffice(): string {
-  return requireProgram('soffice', ['libreoffice-calc', 'python3-uno']);
+/** @throws {Unavailable} */
+export function findLibreOffice(): Programs {
+  if (process.platform !== 'linux') throw new Unavailable('these tests run LibreOffice on Linux');
+  const missing = (name: string): never => {
+    throw lacksPackages(`${name} cannot be found`, PACKAGES);
+  };
+  const find = (name: string): string => findProgram(name) ?? missing(name);
+  const soffice = find('soffice');
+  if (!existsSync(join(dirname(realpathSync(soffice)), 'scalc'))) missing('LibreOffice Calc');
+  if (spawnSync(PYTHON, ['-c', 'import uno']).status !== 0) missing('the Python module uno');
+  return { soffice, python: PYTHON, pdftoppm: find('pdftoppm'), pdftotext: find('pdftotext') };
 }
 
-/** The path of a Python that can drive LibreOffice. */
-export function provideUno(): string {
-  if (spawnSync(PYTHON, ['-c', 'import uno']).status !== 0)
-    throw lacksPackages('The Python module uno is missing', ['python3-uno']);
-  return PYTHON;
+export function provideLibreOffice(): Programs {
+  assertDeclared('libreoffice');
+  return findLibreOffice();
 }

@@ -10,6 +10,7 @@ export const NEEDS = [
   'git',
   'dpkg',
   'nginx',
+  'libreoffice',
   'shells',
   'root',
 ] as const;

@@ -2,6 +2,7 @@
 import { installPackages } from './apt.ts';
 import { provideHeadlessChromium } from './chromium.ts';
 import { provideElectron } from './electron.ts';
+import { findLibreOffice } from './libreoffice.ts';
 import { checkNamespaces } from './namespaces.ts';
 import { checkPrograms, type Need, Unavailable } from './need.ts';
 import { findNginx } from './nginx.ts';
@@ -44,6 +45,7 @@ async function checkNeeds(needs: Iterable<Need>): Promise<Survey> {
     git: () => checkPrograms('git'),
     dpkg: () => checkPrograms('dpkg'),
     nginx: findNginx,
+    libreoffice: findLibreOffice,
     shells: checkShells,
     root: checkRoot,
   };

@@ -12,6 +12,7 @@ const SUBJECTS: Readonly<Record<Need, string>> = {
   git: 'Tests that run git',
   dpkg: 'Tests of the Debian package',
   nginx: 'Tests behind a proxy',
+  libreoffice: 'Tests with LibreOffice',
   shells: 'Tests of shell completions',
   root: 'Tests of containers',
 };
