@@ -17,11 +17,12 @@ export function* writeCsv(rows: Rows): Generator<string, void> {
   yield BYTE_ORDER_MARK;
   const decimals = rows.formats?.map((format) => (format?.isDerived === true ? undefined : format?.decimals));
   for (const row of rows) {
-    // LibreOffice keeps a line whole, whatever the separator, if it begins with a quote.
+    // With another separator, LibreOffice reads a line between quotes as one text. An empty cell cannot close it.
     const isRisky = row.some(hasEmbeddedFormula);
     const cells = row.map((cell, at) => {
       const text = textOf(cell, decimals?.[at]);
-      return NEEDS_QUOTES.test(text) || (isRisky && at === 0) ? `"${text.replaceAll('"', '""')}"` : text;
+      const isEdge = text !== '' && (at === 0 || at === row.length - 1);
+      return NEEDS_QUOTES.test(text) || (isRisky && isEdge) ? `"${text.replaceAll('"', '""')}"` : text;
     });
     yield `${cells.join(',')}\r\n`;
   }

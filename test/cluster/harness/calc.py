@@ -60,7 +60,7 @@ class Document:
 
     def print(self, path):
         page = self.file.StyleFamilies.getByName("PageStyles").getByName(self.sheet.PageStyle)
-        page.Width, page.Height, page.PrintGrid, page.PrintHeaders = 60000, 12000, True, True
+        page.Width, page.Height, page.PrintGrid, page.PrintHeaders = 70000, 12000, True, True
         self.save_as(path, {"FilterName": "calc_pdf_Export"})
 
     def close(self):

@@ -23,7 +23,7 @@ const stage = setStage(1, async () => {
     });
 });
 
-test('the open folder goes out as a zip, and into a new folder on this computer', TIMEOUT, async () => {
+test('the open folder goes out as a zip, into a new folder, and as CSV with warnings', TIMEOUT, async () => {
   const window = await stage.open('#/keys/notes', stage.member(0));
   const { page } = window;
   await page.getByTestId('key-row').first().waitFor(STEP);
@@ -52,5 +52,18 @@ test('the open folder goes out as a zip, and into a new folder on this computer'
   await assertAccessible(page, 'exported into a folder');
   await screenshot(page, 'export-folder-done');
   assert.deepEqual(readdirSync(await page.getByTestId('export-place').innerText()).sort(), FILES);
+  await page.keyboard.press('Escape');
+  await page.getByTestId('export-done').waitFor({ state: 'detached' });
+
+  await writeToAll(stage.member(0), '/v1/buckets/notes/keys/Nut', {
+    headers: { 'content-type': 'application/json' },
+    body: JSON.stringify({ serial: '1'.repeat(30_000), note: 'x;=5+5;y' }),
+  });
+  await runCommand(page, 'export');
+  await page.getByTestId('export-as-csv').check();
+  await page.getByTestId('export-now').click();
+  for (const hasText of ['1 row is too large', '1 cell could run as a formula'])
+    await page.getByTestId('export-warning').filter({ hasText }).waitFor(STEP);
+  await screenshotThemes(page, 'export-warnings');
   await close(window);
 });

@@ -42,6 +42,8 @@ const FIXED_PARTS = {
   'xl/_rels/workbook.xml.rels': relationships({ worksheet: 'worksheets/sheet1.xml', styles: 'styles.xml' }),
 };
 
+/** Without a default height, LibreOffice does not fit rows to wrapped text. */
+const ROW_HEIGHT = '<sheetFormatPr defaultRowHeight="16"/>';
 const FROZEN_HEADING =
   '<sheetViews><sheetView workbookViewId="0"><pane ySplit="1" topLeftCell="A2" activePane="bottomLeft" state="frozen"/></sheetView></sheetViews>';
 
@@ -137,7 +139,7 @@ function* sheetXml(rows: Rows, layout: SheetLayout, styleOf: StyleOf, hasFilter:
     const hidden = rows.hasBases === true && at === length - 1 ? ' hidden="1"' : '';
     return `<col min="${at + 1}" max="${at + 1}" width="${width}" style="${styleOf(emptyCode)}" customWidth="1"${hidden}/>`;
   });
-  yield `${DECLARATION}<worksheet xmlns="${MAIN}"><dimension ref="${range}"/>${FROZEN_HEADING}<cols>${columns.join('')}</cols><sheetData>`;
+  yield `${DECLARATION}<worksheet xmlns="${MAIN}"><dimension ref="${range}"/>${FROZEN_HEADING}${ROW_HEIGHT}<cols>${columns.join('')}</cols><sheetData>`;
   let number = 0;
   for (const row of rows) {
     number += 1;
@@ -156,7 +158,8 @@ function* sheetXml(rows: Rows, layout: SheetLayout, styleOf: StyleOf, hasFilter:
 function cellXml(cell: Cell, reference: string, column: SheetLayout['columns'][number], styleOf: StyleOf): string {
   if (typeof cell === 'number' && Number.isFinite(cell))
     return `<c r="${reference}" s="${styleOf(column.numberCode)}"><v>${cell}</v></c>`;
-  if (typeof cell === 'boolean') return `<c r="${reference}" s="${STYLES.general}" t="b"><v>${Number(cell)}</v></c>`;
+  // With a style, LibreOffice would show 1 for TRUE.
+  if (typeof cell === 'boolean') return `<c r="${reference}" t="b"><v>${Number(cell)}</v></c>`;
   // A serial number would round fractions of a second.
   if (cell instanceof CalendarDate && cell.iso >= FIRST_DATE && !cell.iso.includes('.')) {
     const serial = (dateMs(cell.iso) - SERIAL_ZERO_MS) / DAY_MS;

@@ -245,7 +245,7 @@ test('an export warns of a missing base and of embedded formulas', async () => {
   for (const [understood, headers, warning] of [
     [3, {}, /has no base.*update/],
     [4, {}, /^$/],
-    [4, { 'x-without-base': '2', 'x-formula-risks': '3' }, /2 rows .* base.*3 cells .*--format xlsx/s],
+    [4, { 'x-without-base': '2', 'x-formula-risks': '3' }, /3 cells .*--format xlsx.*2 rows .* base/s],
   ] as const) {
     const answer: RequestListener = (_, response) =>
       response.writeHead(200, headers).end(JSON.stringify({ level: { understood } }));

@@ -141,9 +141,9 @@ test('a sheet gets a name that Excel accepts', async () => {
     assert.equal(/<sheet name="(.*?)"/.exec(await partOf([['key']], 'workbook', title))?.[1], name);
 });
 
-test('a CSV row with an embedded formula begins with a quote, and keeps its values', async () => {
+test('a CSV row with an embedded formula stands between quotes, and keeps its values', async () => {
   const bucket = new OneBucket().put('a', '{"text":"x;=5+5;y","n":1}').put('b', '{"text":"x;y"}');
-  assert.equal(await csvOf(bucket), '\uFEFFkey,text,n\r\n"a","x;=5+5;y",1\r\nb,"x;y",\r\n');
+  assert.equal(await csvOf(bucket), '\uFEFFkey,text,n\r\n"a","x;=5+5;y","1"\r\nb,"x;y",\r\n');
 });
 
 test('an overlong cell is refused before the first byte', async () => {
