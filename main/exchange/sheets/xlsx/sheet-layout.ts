@@ -25,7 +25,7 @@ const PADDING = 2;
 /** Room for bold type and the filter's button. */
 const HEADING_PADDING = 3;
 /** A longer text would make its row fill the screen. */
-const WRAPPED_CHARS_MAX = 10 * WIDTH_MAX;
+const LINES_MAX = 10;
 /** Characters of about two digits' width, and of one and a half. */
 const FULL_WIDTH = /[\u1100-\u115f\u2e80-\ud7a3\uf900-\ufaff\uff00-\uff60]/g;
 const BROAD = /[\p{Lu}mw@%&]/gu;
@@ -71,10 +71,12 @@ export async function layOutSheet(rows: Rows): Promise<SheetLayout> {
   return { height, columns };
 }
 
-/** Whether a text needs several lines. One word in ASCII, such as an id, a base or a URL, stays on one. */
-export function isWrapped(text: string): boolean {
-  return (
-    text.length <= WRAPPED_CHARS_MAX && /[^!-~]/.test(text) && (text.includes('\n') || textWidth(text) > WIDTH_MAX)
+/** The lines that a cell needs. One word in ASCII, such as an id, a base or a URL, is not wrapped. */
+export function countLines(cell: Cell): number {
+  if (typeof cell !== 'string' || !/[^!-~]/.test(cell)) return 1;
+  return Math.min(
+    LINES_MAX,
+    lineWidths(cell).reduce((sum, width) => sum + Math.max(1, Math.ceil(width / WIDTH_MAX)), 0),
   );
 }
 
@@ -133,11 +135,16 @@ function checkLength(cell: Cell): void {
     );
 }
 
-/** Estimates the width of the longest line. */
 function textWidth(text: string): number {
-  const widthOf = (line: string): number =>
-    line.length + (line.match(FULL_WIDTH)?.length ?? 0) + (line.match(BROAD)?.length ?? 0) / 2;
-  return Math.ceil(Math.max(...text.slice(0, WRAPPED_CHARS_MAX).split('\n').map(widthOf)));
+  return Math.ceil(Math.max(...lineWidths(text)));
+}
+
+/** Estimates the widths of a text's visible lines. */
+function lineWidths(text: string): readonly number[] {
+  const lines = text.slice(0, LINES_MAX * WIDTH_MAX).split('\n', LINES_MAX);
+  return lines.map(
+    (line) => line.length + (line.match(FULL_WIDTH)?.length ?? 0) + (line.match(BROAD)?.length ?? 0) / 2,
+  );
 }
 
 function amountWidth(amount: number, { decimals = 0, currency = '' }: AmountFormat): number {

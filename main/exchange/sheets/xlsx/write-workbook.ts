@@ -5,7 +5,7 @@ import { inChunks } from '../chunks.ts';
 import { escapeInWorkbook } from '../formula-escape.ts';
 import { CalendarDate, cellToText, type Cell } from '../../../shared/fields/cell.ts';
 import { columnLetters, type Rows } from '../sheet.ts';
-import { DATE_CODE, GENERAL_CODE, isWrapped, layOutSheet, type SheetLayout, TEXT_CODE } from './sheet-layout.ts';
+import { countLines, DATE_CODE, GENERAL_CODE, layOutSheet, type SheetLayout, TEXT_CODE } from './sheet-layout.ts';
 import { dateMs, DAY_MS, timePart } from '../../../shared/time-of-day.ts';
 
 /** Spreadsheets disagree on the serial numbers of earlier dates, so those are written as text. */
@@ -28,6 +28,7 @@ const FIRST_CUSTOM_FORMAT = 164;
 /** Programs find the sheet by this name. */
 const DEFAULT_NAME = 'Sheet1';
 const NAME_CHARS_MAX = 31;
+const LINE_HEIGHT_PT = 16;
 
 const FIXED_PARTS = {
   '[Content_Types].xml':
@@ -42,8 +43,6 @@ const FIXED_PARTS = {
   'xl/_rels/workbook.xml.rels': relationships({ worksheet: 'worksheets/sheet1.xml', styles: 'styles.xml' }),
 };
 
-/** Without a default height, LibreOffice does not fit rows to wrapped text. */
-const ROW_HEIGHT = '<sheetFormatPr defaultRowHeight="16"/>';
 const FROZEN_HEADING =
   '<sheetViews><sheetView workbookViewId="0"><pane ySplit="1" topLeftCell="A2" activePane="bottomLeft" state="frozen"/></sheetView></sheetViews>';
 
@@ -139,7 +138,8 @@ function* sheetXml(rows: Rows, layout: SheetLayout, styleOf: StyleOf, hasFilter:
     const hidden = rows.hasBases === true && at === length - 1 ? ' hidden="1"' : '';
     return `<col min="${at + 1}" max="${at + 1}" width="${width}" style="${styleOf(emptyCode)}" customWidth="1"${hidden}/>`;
   });
-  yield `${DECLARATION}<worksheet xmlns="${MAIN}"><dimension ref="${range}"/>${FROZEN_HEADING}${ROW_HEIGHT}<cols>${columns.join('')}</cols><sheetData>`;
+  yield `${DECLARATION}<worksheet xmlns="${MAIN}"><dimension ref="${range}"/>${FROZEN_HEADING}`;
+  yield `<sheetFormatPr defaultRowHeight="${LINE_HEIGHT_PT}"/><cols>${columns.join('')}</cols><sheetData>`;
   let number = 0;
   for (const row of rows) {
     number += 1;
@@ -150,7 +150,10 @@ function* sheetXml(rows: Rows, layout: SheetLayout, styleOf: StyleOf, hasFilter:
       if (cell === null) return '';
       return isBold ? textXml(cellToText(cell), reference, STYLES.heading) : cellXml(cell, reference, column, styleOf);
     });
-    yield `<row r="${number}">${cells.join('')}</row>`;
+    // LibreOffice does not fit a row to its wrapped text when it opens the file.
+    const lines = Math.max(...row.map(countLines));
+    const height = lines > 1 ? ` ht="${lines * LINE_HEIGHT_PT}" customHeight="1"` : '';
+    yield `<row r="${number}"${height}>${cells.join('')}</row>`;
   }
   yield `</sheetData>${hasFilter ? `<autoFilter ref="${range}"/>` : ''}</worksheet>`;
 }
@@ -158,8 +161,7 @@ function* sheetXml(rows: Rows, layout: SheetLayout, styleOf: StyleOf, hasFilter:
 function cellXml(cell: Cell, reference: string, column: SheetLayout['columns'][number], styleOf: StyleOf): string {
   if (typeof cell === 'number' && Number.isFinite(cell))
     return `<c r="${reference}" s="${styleOf(column.numberCode)}"><v>${cell}</v></c>`;
-  // With a style, LibreOffice would show 1 for TRUE.
-  if (typeof cell === 'boolean') return `<c r="${reference}" t="b"><v>${Number(cell)}</v></c>`;
+  if (typeof cell === 'boolean') return `<c r="${reference}" s="${STYLES.general}" t="b"><v>${Number(cell)}</v></c>`;
   // A serial number would round fractions of a second.
   if (cell instanceof CalendarDate && cell.iso >= FIRST_DATE && !cell.iso.includes('.')) {
     const serial = (dateMs(cell.iso) - SERIAL_ZERO_MS) / DAY_MS;
@@ -167,7 +169,7 @@ function cellXml(cell: Cell, reference: string, column: SheetLayout['columns'][n
     return `<c r="${reference}" s="${style}"><v>${serial}</v></c>`;
   }
   const text = cellToText(cell);
-  return textXml(text, reference, isWrapped(text) ? STYLES.wrapped : STYLES.text);
+  return textXml(text, reference, countLines(text) > 1 ? STYLES.wrapped : STYLES.text);
 }
 
 function textXml(text: string, reference: string, style: number): string {

@@ -126,6 +126,7 @@ test('the columns of a workbook fit their cells, and give empty cells their form
     Array.from(sheet.matchAll(/width="(\d+)" style="(\d+)"/g), ([, width, at]) => `${width} ${formats[Number(at)]}`),
     ['12 49', '22 49', '12 164', '12 0', '62 49'],
   );
+  assert.deepEqual(sheet.match(/r="\d" ht="\d+"/g), ['r="2" ht="80"']);
   assert.doesNotMatch(sheet, /autoFilter/);
   assert.match(await partOf(rows, 'worksheets/sheet1', 'Stock'), /<autoFilter ref="A1:E3"/);
 });
