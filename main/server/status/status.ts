@@ -158,7 +158,7 @@ function closingFrom(source: StatusSource): Pick<Status, 'closing' | 'safety'> {
   const indirect = new Set(members.filter(({ isIndirect }) => isIndirect).map(({ record }) => record.member));
   const facts = {
     readOnly: counts.readOnly ?? null,
-    isMember: standing !== undefined && standing !== 'left' && standing !== 'removed',
+    isMember: isActive(standing),
     members: engine?.overview().members ?? 0,
     readers: engine?.overview().readers ?? 0,
     access: teamAccessOf(source),

@@ -40,7 +40,7 @@
   const isOut = $derived(app.status?.membership?.status === 'removed');
   const canAdmit = $derived(app.isAdmin && !isOut);
   const alone = $derived(members.length === 1);
-  const alive = $derived(members.filter((member) => member.liveness === 'alive').length);
+  const alive = $derived(members.filter((member) => member.liveness === 'alive' || member.indirect).length);
   const phones = liveQuery(app, () => app.client.phones({}), { when: ({ type }) => type === 'phones' });
   const groups = $derived(groupDevices(app.people, members, phones.value?.phones ?? []));
   let mergingInto = $state<string | null>(null);
