@@ -37,8 +37,20 @@ export function laneOfWrite({ request, isLarge }: Write): Lane {
 /** Returns how much longer a write that has timed out may wait. No write outlasts `requestTimeoutMaxMs`. */
 export function extensionMs(kernel: Kernel, write: Write, awaited: readonly MemberId[]): number {
   if (!awaited.some((peer) => kernel.isMoving(peer))) return 0;
-  const endMs = write.startedMs + Math.min(longestWaitMs(write), kernel.config.requestTimeoutMaxMs);
-  return Math.max(0, Math.min(EXTENSION_MS, endMs - kernel.now.nowMs));
+  return Math.max(0, Math.min(EXTENSION_MS, remainingMs(kernel, write)));
+}
+
+/**
+ * Whether a large value must be sent again on the quorum lane, because it may be queued behind files. After another
+ * extension, it would have less than its usual timeout left.
+ */
+export function mustOvertake(kernel: Kernel, write: Write): boolean {
+  if (!write.isLarge || laneOfWrite(write) !== 'bulk') return false;
+  return remainingMs(kernel, write) < write.request.timeoutMs + EXTENSION_MS;
+}
+
+function remainingMs(kernel: Kernel, write: Write): number {
+  return write.startedMs + Math.min(longestWaitMs(write), kernel.config.requestTimeoutMaxMs) - kernel.now.nowMs;
 }
 
 function longestWaitMs({ request, isLarge }: Write): number {

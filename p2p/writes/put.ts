@@ -22,6 +22,8 @@ export interface Put {
   changed: Changed | undefined;
   /** Whether `changed` has large values. */
   isLarge: boolean;
+  /** Whether the large value has left the bulk lane for the quorum lane. */
+  isOvertaking: boolean;
   /** Whether any peer was sent a copy. */
   isSent: boolean;
   readEpoch: number;

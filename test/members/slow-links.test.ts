@@ -240,6 +240,13 @@ test('large values cross a slow link once, and notes overtake them', TIMEOUT, as
   assert.ok(up.carriedBytes < 6.3 * PHOTO_BYTES, `${up.carriedBytes} bytes sent`);
 });
 
+test('a large value does not fail behind a backlog of file parts', TIMEOUT, async (t) => {
+  const { team, ada } = await besideFullLink(t);
+  await upload(team, ada, 'Sequel.bin', 4 * MB);
+  const put = { bucket: BUCKET, key: 'Long.md', ...TEXT, value: 'x'.repeat(0.2 * MB), w: 3 };
+  assert.equal((await ada.call('put', put)).acks, 3);
+});
+
 test('a slow laptop among five members transfers no surplus copies', TIMEOUT, async (t) => {
   const { team, ada, laptop } = await formOffice(t, ['dan', 'eve']);
   const { engine, files } = laptop.member.backend.activeSession;
