@@ -83,13 +83,7 @@ function downloadFromCondaForge() {
   const { status, error } = spawnSync(
     'micromamba',
     ['create', '--prefix', prefix, '--yes', '--quiet', ...channel, CONDA_SPEC],
-    {
-      // Keeps the folder out of the user's list of environments.
-      env: { ...process.env, MAMBA_REGISTER_ENVS: 'false' },
-      stdio: ['ignore', 'ignore', 'inherit'],
-      timeout: MICROMAMBA_TIMEOUT_MS,
-      killSignal: 'SIGKILL',
-    },
+    { stdio: ['ignore', 'ignore', 'inherit'], timeout: MICROMAMBA_TIMEOUT_MS, killSignal: 'SIGKILL' },
   );
   const node = join(prefix, IS_WINDOWS ? 'node.exe' : 'bin/node');
   if (status === 0 && isUsable(node)) return node;
