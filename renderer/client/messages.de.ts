@@ -195,6 +195,7 @@ export default {
     figureRestored: 'wiederhergestellt',
     figureSettingsToWrite: 'Ordnereinstellungen zu importieren',
     figureSettingsWritten: 'Ordnereinstellungen importiert',
+    figureQuotasSkipped: 'Speicherlimits übersprungen (nur für Admins)',
     figureSettingsKept: 'Ordnereinstellungen unverändert',
     figureFailures: `{ $count ->
       [one] Zeile nicht importierbar

@@ -189,6 +189,7 @@ export const t = translator('client', {
   figureRestored: 'restored',
   figureSettingsToWrite: 'folder settings to import',
   figureSettingsWritten: 'folder settings imported',
+  figureQuotasSkipped: 'space limits skipped (admins only)',
   figureSettingsKept: 'folder settings unchanged',
   figureFailures: `{ $count ->
     [one] line can’t be imported

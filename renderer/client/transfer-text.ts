@@ -11,7 +11,15 @@ export interface TransferError {
 }
 
 export interface Figure {
-  readonly id: 'written' | 'present' | 'superseded' | 'brought-back' | 'settings' | 'settings-kept' | 'failures';
+  readonly id:
+    | 'written'
+    | 'present'
+    | 'superseded'
+    | 'brought-back'
+    | 'settings'
+    | 'settings-kept'
+    | 'quotas-skipped'
+    | 'failures';
   readonly count: number;
   readonly label: string;
 }
@@ -78,6 +86,7 @@ export function figuresOf(report: ImportReport): readonly Figure[] {
       label: dryRun ? t('figureSettingsToWrite') : t('figureSettingsWritten'),
     },
     { id: 'settings-kept', count: settings.kept, label: t('figureSettingsKept') },
+    { id: 'quotas-skipped', count: report.quotasSkipped ?? 0, label: t('figureQuotasSkipped') },
     { id: 'failures', count: failures, label: t('figureFailures', { count: failures }) },
   ];
   return figures.filter(({ id, count }) => count > 0 || id === 'written' || id === 'present');

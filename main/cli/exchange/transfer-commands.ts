@@ -222,6 +222,8 @@ async function showImport(call: Invocation, request: Promise<ImportReport>): Pro
   const report = await orAdvice(withProgress(call, 'backup-restore', request), call.dryRun, HALF_IMPORTED);
   if (!call.has('bucket')) for (const { message } of report.expiryWarnings ?? []) call.warn(printable(message));
   warnOfStaleLinks(call, report);
+  if (report.quotasSkipped !== undefined)
+    call.warn(`${report.quotasSkipped} file quotas were skipped, because only an admin can restore them`);
   call.print(report, ({ lines, written, present, superseded, broughtBack, settings, failures, changed, job }) => {
     const counts = summaryTable([
       ['lines', lines],

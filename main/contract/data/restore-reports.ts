@@ -80,6 +80,8 @@ export interface ImportReport extends ExpiryWarnings {
   readonly records?: { readonly count: number; readonly first: readonly ImportedRecord[] };
   /** Buckets whose settings were imported, and buckets that kept their existing settings. */
   readonly settings: { readonly written: number; readonly kept: number };
+  /** File quotas that only an admin may restore. Absent for a dry run. */
+  readonly quotasSkipped?: number;
   /** The first 100 lines that failed completely or in part. */
   readonly failed: readonly { readonly line: number; readonly error: ApiErrorBody }[];
   readonly failures: number;

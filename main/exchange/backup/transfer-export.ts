@@ -102,15 +102,22 @@ export async function* exportLines(
   // `LineIdentity` lists these buckets locally, for each record.
   for (const bucket of only === undefined ? [] : [IDS_BUCKET, COMMENTS_BUCKET, PEOPLE_BUCKET])
     if (settings.has(bucket)) await fetchMissed(engine, bucket);
-  const lines = bucketLines(engine, { names, settings, isTeam: only === undefined }, reading);
+  const { quotas, isComplete } = await readQuotas(engine, settings.has(PARTS_BUCKET) ? names : []);
+  if (!isComplete && !reading.isTold) choice.onStale?.({});
+  const lines = bucketLines(engine, { names, settings, quotas, isTeam: only === undefined }, reading);
   const ofColumns = settings.get(COLUMNS_BUCKET);
   yield* only === undefined || ofColumns === undefined ? lines : withSchema(engine, only, ofColumns, lines);
   if (choice.kept !== undefined) yield* keptLines(choice.kept, only);
 }
 
+interface Buckets extends Pick<Exported, 'names' | 'settings'> {
+  readonly quotas: ReadonlyMap<string, readonly RelatedKey[]>;
+  readonly isTeam: boolean;
+}
+
 async function* bucketLines(
   engine: Engine,
-  { names, settings, isTeam }: Pick<Exported, 'names' | 'settings'> & { readonly isTeam: boolean },
+  { names, settings, quotas, isTeam }: Buckets,
   reading: Reading,
 ): AsyncGenerator<ExportLine, void> {
   const { acceptsStale, isTold } = reading;
@@ -133,7 +140,7 @@ async function* bucketLines(
   }
   for (const bucket of names.filter((name) => name !== PARTS_BUCKET)) {
     const own = settings.get(bucket);
-    const quota = ofParts === undefined || isInternalBucket(bucket) ? [] : await readQuota(engine, bucket);
+    const quota = quotas.get(bucket) ?? [];
     if (quota.length > 0) yield* partsSettings.splice(0);
     const related = [...quota, ...(isTeam ? [] : await identity.ofBucket(bucket))];
     if (own !== undefined || related.length > 0)
@@ -164,11 +171,21 @@ async function* bucketLines(
   }
 }
 
-/** The key with a bucket's file quota. It has few owners, and their absence must not prevent a backup. */
-async function readQuota(engine: Engine, bucket: string): Promise<readonly RelatedKey[]> {
-  const name = { bucket: PARTS_BUCKET, key: quotaKey(bucket) };
-  const found = await unlessUnreachable(openKeys(engine).export(name));
-  return found?.siblings.some(isLive) === true ? [{ ...name, ...found }] : [];
+/** The keys with the buckets' file quotas. Each has few owners, and their absence must not prevent a backup. */
+async function readQuotas(
+  engine: Engine,
+  buckets: readonly string[],
+): Promise<Pick<Buckets, 'quotas'> & { readonly isComplete: boolean }> {
+  const quotas = new Map<string, readonly RelatedKey[]>();
+  const keys = openKeys(engine);
+  let isComplete = true;
+  for (const bucket of buckets.filter((name) => !isInternalBucket(name))) {
+    const name = { bucket: PARTS_BUCKET, key: quotaKey(bucket) };
+    const found = await unlessUnreachable(keys.export(name));
+    isComplete &&= found !== undefined && engine.ownersOf(name.bucket, name.key).length > 0;
+    if (found?.siblings.some(isLive) === true) quotas.set(bucket, [{ ...name, ...found }]);
+  }
+  return { quotas, isComplete };
 }
 
 /**

@@ -159,6 +159,7 @@ class ImportRun {
   readonly #settings: { written: number; kept: number };
   readonly #away = new OfflineDeviceCollector();
   #broughtBack: number;
+  #quotasSkipped: number;
   readonly #returning: ImportedFiles;
   /** The lines of the next batch, by bucket and key. */
   readonly #next = new Map<string, Waiting>();
@@ -179,6 +180,7 @@ class ImportRun {
     this.#counts = counts;
     this.#settings = { ...settings };
     this.#broughtBack = broughtBack;
+    this.#quotasSkipped = counts.quotasSkipped ?? 0;
     this.#away.note({ away });
     this.#engine = engine;
     this.#fallback = fallback !== undefined;
@@ -281,6 +283,7 @@ class ImportRun {
       settings: { ...this.#settings },
       failed,
       ...(this.#bringsBack && { broughtBack: this.#broughtBack }),
+      ...(this.#quotasSkipped > 0 && { quotasSkipped: this.#quotasSkipped }),
       ...(this.#recordCount > 0 && {
         records: { count: this.#recordCount, first: this.#records.toSorted((a, b) => (keyId(a) < keyId(b) ? -1 : 1)) },
       }),
@@ -462,6 +465,7 @@ class ImportRun {
     // A quota needs the same permission as bucket settings. It keeps its timestamp, so a later change wins.
     else if (this.#engine.standing().access === 'admin' || (await isNewBucket(this.#engine, limited)))
       await this.#keys.execute(line);
+    else if ((await this.#keys.execute({ ...line, dryRun: true })).written > 0) this.#quotasSkipped += 1;
   }
 
   #count(line: FileLine, { kind }: ImportCommand, outcome: Outcome): void {
