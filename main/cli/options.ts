@@ -29,6 +29,8 @@ export const OPTIONS = {
     value: 'keep|overwrite',
     help: 'Keep or overwrite values that changed in both the file and the table',
   },
+  'edited-numbers': { value: 'point|comma', help: 'Read edited numbers such as 1,125 with this decimal mark' },
+  'edited-texts': { value: 'keep|overwrite', help: 'Keep or overwrite texts that a spreadsheet may have converted' },
   base: { help: 'Add a column that lets a later import detect edited cells' },
   titles: { help: 'Name rows by their titles, as the app does' },
   'as-new': { help: 'Add every row as a new record' },

@@ -208,7 +208,15 @@ async function importBackup(call: Invocation, body: Readable): Promise<ExitCode>
     body.destroy();
     throw error;
   }
-  for (const option of ['separator', 'total-row', 'quoted-rows', 'on-conflict', 'titles'] as const)
+  for (const option of [
+    'separator',
+    'total-row',
+    'quoted-rows',
+    'on-conflict',
+    'edited-numbers',
+    'edited-texts',
+    'titles',
+  ] as const)
     if (call.has(option)) call.warn(`--${option} only applies to spreadsheets, so it was ignored`);
   if (call.has('respelled')) call.warn('--respelled only applies to spreadsheets, so it was ignored');
   if ((call.option('sheet') ?? call.option('header-row')) !== undefined)
@@ -273,6 +281,8 @@ async function importSheet(call: Invocation, body: Readable, bucket: string): Pr
     totalRow: call.option('total-row'),
     quotedRows: call.option('quoted-rows'),
     onConflict: call.option('on-conflict'),
+    editedNumbers: call.option('edited-numbers'),
+    editedTexts: call.option('edited-texts'),
     ...(call.has('titles') && { titles: true }),
     ...(call.has('as-new') && { asNew: true }),
     ...(call.has('defaults') && { defaults: true }),

@@ -43,6 +43,26 @@ export interface CellConflict extends SheetCell {
   readonly hasNoBase?: true;
 }
 
+/**
+ * The changed cells of a column whose meaning depends on the spreadsheet that saved the export: a `number` such as
+ * `1,125`, or a `text` that it may have converted, such as `03/04/26` for `3/4`.
+ */
+export interface AmbiguousColumn {
+  readonly column: string;
+  readonly kind: 'number' | 'text';
+  readonly count: number;
+  /** The first 20 cells, with the record's value and the file's. */
+  readonly cells: readonly { readonly row: number; readonly before: string; readonly after: string }[];
+}
+
+/** Decides the cells of an `AmbiguousColumn`. */
+export interface EditedCellChoices {
+  /** The decimal mark of the numbers. */
+  readonly editedNumbers?: 'point' | 'comma';
+  /** Whether the records keep their texts. */
+  readonly editedTexts?: ConflictChoice;
+}
+
 /** A record in which an import overwrites values. */
 export interface ReplacedRow {
   readonly row: number;
@@ -87,6 +107,9 @@ export interface SheetWarning extends RowMessage<
   | 'ROWS_REPLACED'
   | 'ROW_COPIED'
   | 'LINKS_INCOMPLETE'
+  | 'AMBIGUOUS_TEXT'
+  | 'ROWS_SWAPPED'
+  | 'NEW_COLUMN'
 > {
   /** Set if the warning concerns this whole column. `row` then has the first cell that causes it. */
   readonly column?: string;
@@ -113,6 +136,8 @@ export interface SheetReport extends SheetSource, ExpiryWarnings {
   readonly conflicted?: number;
   /** The first 500 of these cells. Absent if there are none. */
   readonly conflicts?: readonly CellConflict[];
+  /** The columns with ambiguous cells, however they were decided. Absent if there are none. */
+  readonly ambiguous?: readonly AmbiguousColumn[];
   readonly columns: readonly SheetColumn[];
   /** The columns that the import declared, or that a dry run would declare. Absent if there are none. */
   readonly declared?: readonly ColumnSpec[];
@@ -186,7 +211,7 @@ export interface SheetColumnPreview extends SheetColumn {
 }
 
 /** The user's choices for a column, which override detection. */
-export interface SheetColumnChoice {
+export interface SheetColumnChoice extends EditedCellChoices {
   readonly name: string;
   readonly kind?: Exclude<DeclaredKind, 'formula'>;
   /** The bucket of a link column's records. */

@@ -16,7 +16,7 @@ import {
 } from '../../base/formats/schemas.ts';
 import { decodeValue } from '../../base/formats/values.ts';
 import type { JobRunner, Jobs } from '../../base/runtime/jobs.ts';
-import { CONFLICT_OPTIONS } from './changes/conflict-options.ts';
+import { CONFLICT_OPTIONS, EDITED_CELL_OPTIONS } from './changes/conflict-options.ts';
 import { LAYOUT_OPTIONS } from './layout-options.ts';
 import { openImport, SHEET_BYTES_MAX, appendSheetUpload, type SheetState } from './sheet-job.ts';
 import { CELL_CHARS_MAX } from './sheet.ts';
@@ -39,6 +39,7 @@ const columnChoice = v.strictObject({
   folder: optional(bucket),
   dayOrder: optional(v.picklist(['day-first', 'month-first'])),
   decimalMark: optional(v.picklist(['.', ','])),
+  ...EDITED_CELL_OPTIONS,
 });
 
 export const SHEET_CALLS = defineCalls<SheetsHost>()({

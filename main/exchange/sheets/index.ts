@@ -10,12 +10,14 @@ import { type SteppedJob, Steps } from '../../data/undo/steps.ts';
 import { firstRows, sheetBasis, sheetTally, type SheetTally } from './tally.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { type BaseWriter, ImportBases } from '../import-bases/bases.ts';
+import { AmbiguousCells } from './changes/ambiguous-cells.ts';
 import { splitBases } from './changes/base-column.ts';
 import type { ConflictOptions } from './changes/decide-conflicts.ts';
+import type { FileBases } from './changes/export-base.ts';
 import { inChunks } from './chunks.ts';
 import { type Folder, planColumns } from './columns/column-plan.ts';
 import { ColumnDeclarations, readFolder } from './columns/import-columns.ts';
-import { importTable, EXISTING_SAMPLE_ROWS } from './import-table.ts';
+import { type ImportOptions, importTable, EXISTING_SAMPLE_ROWS } from './import-table.ts';
 import { withPlainKeys } from './padded-names.ts';
 import { withRowIds } from './row-ids.ts';
 import type { Rename, Renamed } from './row-renames.ts';
@@ -31,13 +33,13 @@ import { writeWorkbook } from './xlsx/write-workbook.ts';
 import { type AutoContext, defaultsOf, type FieldValues } from '../../shared/columns/auto-values.ts';
 import { t } from '../../shared/messages/sheets.ts';
 import type { Phrase } from '../../contract/phrase.ts';
-import type { SheetWarning } from '../../contract/exchange/sheet-report.ts';
+import type { EditedCellChoices, SheetWarning } from '../../contract/exchange/sheet-report.ts';
 import { keyId } from '../../shared/same-key.ts';
 import { isEmpty } from '../../shared/fields/cell.ts';
 
 export { exportTable, withoutKeys } from './export-table.ts';
 export { countFormulaRisks } from './write-csv.ts';
-import { columnWarning } from './columns/column-warnings.ts';
+import { columnWarning, newColumnWarnings } from './columns/column-warnings.ts';
 import { matchHeadings } from '../../shared/meaning/columns.ts';
 
 export const CSV_TYPE = 'text/csv; charset=utf-8';
@@ -47,7 +49,7 @@ const ZIP = [0x50, 0x4b, 0x03, 0x04];
 /** The first bytes of XLS and of a workbook with a password. */
 const COMPOUND = [0xd0, 0xcf, 0x11, 0xe0];
 
-export interface SheetImport extends LayoutOptions, ConflictOptions {
+export interface SheetImport extends LayoutOptions, ConflictOptions, EditedCellChoices {
   readonly bucket: string;
   readonly contentType: string;
   /** The name of a sheet of the workbook. */
@@ -139,6 +141,7 @@ export async function importSheet(engine: Engine, bytes: Uint8Array, request: Sh
     await steps.begin();
     return changeColumns(engine, steps.journal, { bucket, changes, used: [...(folder.fields ?? [])] });
   });
+  const asExport = exportOptions({ ...keyed, ids: table.ids, exported }, folder, request);
   const report = await importTable(engine, findsRespelled === true ? withMatchedKeys(keyed, respelled) : keyed, {
     ...request,
     onColumns,
@@ -146,15 +149,19 @@ export async function importSheet(engine: Engine, bytes: Uint8Array, request: Sh
     bucket,
     keyFields: folder.keyFields,
     rowIds: table.ids,
-    exported: request.asNew === true || request.keepsLater === false ? undefined : exported,
+    ...asExport,
     defaults: missingDefaults(folder, plan.columns, request),
     namedBucket: request.bucket,
     bases,
     steps,
   }).finally(() => declarations.finish());
-  const ofWritten = report.written === 0 ? [] : [...plan.warnings, ...keyWarnings];
+  const added = asExport.isExport
+    ? newColumnWarnings([...plan.columns, ...plan.ignored], folder, source.headerRow)
+    : [];
+  const ofWritten = report.written === 0 ? [] : [...plan.warnings, ...keyWarnings, ...added];
+  const ofColumns = asExport.ambiguousCells?.addWarnings(ofWritten, report.ambiguous) ?? ofWritten;
   // A change of `mW` to `MW` writes nothing, and needs its warning all the same.
-  const warnings = warningsOf(sheet, layout, report, [...ofWritten, ...plan.choiceWarnings]);
+  const warnings = warningsOf(sheet, layout, report, [...ofColumns, ...plan.choiceWarnings]);
   const deleted = plan.ignored.filter(({ spec }) => spec?.deleted === true).map(({ name }) => name);
   return {
     ...report,
@@ -168,6 +175,22 @@ export async function importSheet(engine: Engine, bytes: Uint8Array, request: Sh
     ...fileNotes(sheet, layout, deleted),
     ...(respelled.length > 0 && { respelled: respelled.slice(0, REPORTED_ROWS_MAX) }),
   };
+}
+
+/** The options that apply if the file has the key column, the ids or the bases of an export. */
+function exportOptions(
+  file: KeyedTable & { readonly ids: Table['ids']; readonly exported: FileBases | undefined },
+  { fields, numberFields }: Folder,
+  request: SheetImport,
+): Pick<ImportOptions, 'isExport' | 'exported' | 'ambiguousCells'> {
+  const exported = request.asNew === true || request.keepsLater === false ? undefined : file.exported;
+  const hasBases = exported !== undefined;
+  const isExport = file.isExport === true || file.ids !== undefined || hasBases;
+  const isReturning = isExport && fields !== undefined;
+  const ambiguousCells = isReturning
+    ? new AmbiguousCells(file.rows, { ...request, numberFields, hasBases })
+    : undefined;
+  return { isExport, exported, ambiguousCells };
 }
 
 function missingDefaults({ declared }: Folder, imported: readonly Column[], { defaults }: SheetImport): FieldValues {

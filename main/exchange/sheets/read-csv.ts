@@ -44,7 +44,7 @@ export async function readCsv(bytes: Uint8Array, contentType: string, options: C
   if (reading === undefined) throw new ApiError('BAD_REQUEST', t.phrase('notText'));
   const [, other] = OTHER_FORMATS.find(([begin]) => begin.test(reading.value)) ?? [];
   if (other !== undefined) throw new ApiError('BAD_REQUEST', t.phrase(other));
-  const content = unfenced(reading.value);
+  const content = unfenced(withoutEndMark(reading.value));
   const declared = SEPARATOR_LINE.exec(content);
   const text = content.slice(declared?.[0].length ?? 0);
   const { charset, isGuess } = reading;
@@ -86,6 +86,13 @@ function refuseJson(text: string, separator: string, isHeadless: boolean): void 
   if (!JSON_START.test(text) || parseJson(text) === undefined) return;
   if (!isHeadless || sampleRows(text.trim(), separator).flat().length > 1)
     throw new ApiError('BAD_REQUEST', t.phrase('isJson'));
+}
+
+/** DOS programs end a file with Ctrl+Z, and some fill its last block with that character. */
+function withoutEndMark(text: string): string {
+  let end = text.length;
+  while (text[end - 1] === '\x1a') end -= 1;
+  return text.slice(0, end);
 }
 
 /** A table copied from a chat or a Markdown page may have a code fence around it. */

@@ -69,12 +69,16 @@ function isDeclared({ isMatched, spec }: Column): boolean {
   return isMatched === true && spec !== undefined;
 }
 
-/** Tries the exact heading first, because a field name may have surrounding spaces. */
-export function valueForColumn<T>(members: { get(name: string): T | undefined }, column: Column): T | undefined {
-  const { heading, name, field = name, spec, isMatched } = column;
+/** The fields that a column can mean. The exact heading comes first, because a field name may have surrounding spaces. */
+export function fieldNamesOf({ heading, name, field = name, spec, isMatched }: Column): readonly string[] {
   // A declared field differs from the heading if the heading is its label, or another column's field.
-  if (isMatched === true || spec?.field !== spec?.label) return members.get(field);
-  return (heading === undefined ? undefined : members.get(heading)) ?? members.get(name);
+  if (isMatched === true || spec?.field !== spec?.label) return [field];
+  return heading === undefined ? [name] : [heading, name];
+}
+
+export function valueForColumn<T>(members: ReadonlyMap<string, T>, column: Column): T | undefined {
+  const field = fieldNamesOf(column).find((name) => members.has(name));
+  return field === undefined ? undefined : members.get(field);
 }
 
 /** Uses the trimmed heading as the field name wherever this record does. */

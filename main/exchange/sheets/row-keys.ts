@@ -8,6 +8,7 @@ import { toKey } from '../../base/formats/names.ts';
 import { isEmpty, cellToText } from '../../shared/fields/cell.ts';
 import { plainTitle } from '../../shared/meaning/rows.ts';
 import type { Phrase } from '../../contract/phrase.ts';
+import type { AmbiguousColumn } from '../../contract/exchange/sheet-report.ts';
 import { keyOfCode } from './key-codes.ts';
 import type { RowMatch } from './tally.ts';
 import type { TableRow } from './sheet.ts';
@@ -41,6 +42,8 @@ export interface KeyedRow extends TableRow {
   /** True if the key belongs to an existing record and the cell holds a reformatted version of that key. */
   readonly isNormalized?: true;
   readonly match?: RowMatch;
+  /** The row's new title may be a spreadsheet's conversion of the exported one. */
+  readonly ambiguousTitle?: AmbiguousColumn;
 }
 
 export interface KeyedTable {
@@ -140,6 +143,11 @@ export function deriveKeys({ columns, rows }: Pick<Table, 'columns' | 'rows'>): 
 /** Whether a row that begins with this text can get the key. */
 export function isDerivedFrom(key: string, text: string): boolean {
   return [key, key.replace(/ \(\d+\)$/, '')].includes(keyFromText(text));
+}
+
+/** The row's key, if an earlier row has it too. */
+export function copiedKey({ key }: KeyedRow): string | undefined {
+  return key instanceof UnusableKey ? key.repeated : undefined;
 }
 
 export function numbered(name: string, count: number): string {

@@ -5,6 +5,7 @@
  *     a row with a title                the record with that title
  *     an empty cell in `key`            a new record
  *     a key that occurs twice           the record for the original, and a new record for the copy
+ *     a row with another row's cells    see `changes/displaced-rows.ts`
  *     any row, with `asNew`             a new record
  *
  * A job saves these decisions before its first write, because its own records would change them.
@@ -32,9 +33,12 @@ import {
   SUFFIX,
 } from '../../shared/meaning/rows.ts';
 import { t } from '../../shared/messages/sheets.ts';
+import { findDisplacedRows } from './changes/displaced-rows.ts';
+import type { FileBases } from './changes/export-base.ts';
 import { matchIds } from './id-matches.ts';
 import { ImportedRow } from './imported-row.ts';
 import {
+  copiedKey,
   deriveKeys,
   isDerivedFrom,
   type KeyedRow,
@@ -60,6 +64,10 @@ export interface MatchOptions {
   readonly fallback?: boolean;
   /** The fields from which the bucket's records have their keys. */
   readonly keyFields?: readonly string[];
+  /** The bases that the file carries. */
+  readonly exported: FileBases | undefined;
+  /** The bucket that the user chose. Its records may have moved to `bucket`. */
+  readonly namedBucket: string;
   readonly rowIds?: Table['ids'];
   readonly job?: { readonly files: DataFiles; readonly scratch: string };
 }
@@ -101,6 +109,17 @@ export function columnOfField({ columns }: KeyedTable, wanted: string | undefine
 }
 
 async function decide(table: KeyedTable, context: MatchContext): Promise<readonly RowMatch[]> {
+  const { exported, namedBucket, titleField, keyFields = [] } = context;
+  const matches = await matchRows(table, context);
+  if (exported === undefined) return matches;
+  const byRow = new Map(matches.map((match) => [match.row, match]));
+  const title = columnOfField(table, titleField ?? keyFields[0]);
+  for (const displaced of await findDisplacedRows(table, exported, namedBucket, title))
+    byRow.set(displaced.row, { ...byRow.get(displaced.row), ...displaced });
+  return [...byRow.values()];
+}
+
+async function matchRows(table: KeyedTable, context: MatchContext): Promise<readonly RowMatch[]> {
   const { reach, bucket, titles, asNew, titleField, rowIds } = context;
   const hasInnerLinks = table.columns.some(({ spec }) => spec?.kind === 'link' && spec.folder === bucket);
   const mayDouble = rowIds !== undefined || (table.isExport ? table.rows.some(isAdded) : titleField !== undefined);
@@ -398,10 +417,6 @@ class Matcher {
 
 function isAdded({ key }: KeyedRow): boolean {
   return key instanceof UnusableKey && key.repeated === undefined;
-}
-
-function copiedKey({ key }: KeyedRow): string | undefined {
-  return key instanceof UnusableKey ? key.repeated : undefined;
 }
 
 function suffixed(stem: string, seed: string): string {

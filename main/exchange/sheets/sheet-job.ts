@@ -19,7 +19,7 @@ import { cellToText } from '../../shared/fields/cell.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { t as sheetText } from '../../shared/messages/sheets.ts';
 import { type BaseWriter, undoImport } from '../import-bases/bases.ts';
-import { CONFLICT_OPTIONS } from './changes/conflict-options.ts';
+import { CONFLICT_OPTIONS, EDITED_CELL_OPTIONS } from './changes/conflict-options.ts';
 import { LAYOUT_OPTIONS } from './layout-options.ts';
 import type { SheetImport } from './index.ts';
 import { type RenamePorts, renameRows, undoRenames } from './row-renames.ts';
@@ -45,6 +45,7 @@ const request = v.object({
   hasHeadings: optionalFlag,
   ...LAYOUT_OPTIONS,
   ...CONFLICT_OPTIONS,
+  ...EDITED_CELL_OPTIONS,
   titles: optionalFlag,
   asNew: optionalFlag,
   defaults: optional(v.object({ today: v.string(), me: v.nullable(v.string()) })),
@@ -58,6 +59,7 @@ const request = v.object({
           folder: optional(v.string()),
           dayOrder: optional(v.picklist(['day-first', 'month-first'])),
           decimalMark: optional(v.picklist(['.', ','])),
+          ...EDITED_CELL_OPTIONS,
         }),
       ),
       v.readonly(),
@@ -90,6 +92,7 @@ export function sheetImportKind(
     name: 'sheet-import',
     // An earlier release would resume a job without its newer options, and overwrite what the user chose to keep.
     // Version 2 added `asNew` and `titles`, and version 3 `onConflict`.
+    // Version 4 added `linksIncomplete`, `editedNumbers` and `editedTexts`.
     version: 4,
     schema: state,
     // The route has never refused an import because others were running.

@@ -5,6 +5,7 @@
 import { type DecimalMark, decimalMarkIn, haveFormat } from '../../shared/merge/amounts.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { ColumnSpec, DeclaredKind } from '../../contract/index.ts';
+import type { EditedCellChoices } from '../../contract/exchange/sheet-report.ts';
 import { readingKind } from './columns/declared-cells.ts';
 import { createYielder } from '../../base/engine/backoff.ts';
 import { columnName, detectHeadingRow, rowsAbove } from './heading.ts';
@@ -73,7 +74,7 @@ export interface Table {
 }
 
 /** The user's choices for a column, which override detection. */
-export interface ColumnChoice {
+export interface ColumnChoice extends EditedCellChoices {
   readonly kind?: DeclaredKind;
   /** The bucket of a link column's records. */
   readonly folder?: string;

@@ -2,14 +2,16 @@
 import * as v from 'valibot';
 import type { ColumnSpec, SheetReport } from '../../contract/index.ts';
 import type { Phrase } from '../../contract/phrase.ts';
-import type { CellConflict, ReplacedRow, SheetWarning } from '../../contract/exchange/sheet-report.ts';
+import type { AmbiguousColumn, CellConflict, ReplacedRow, SheetWarning } from '../../contract/exchange/sheet-report.ts';
 import { reported } from '../../base/runtime/job-progress.ts';
+import { groupBy } from '../../shared/group-by.ts';
 import { REPORTED_ROWS_MAX } from './sheet.ts';
 
 /** `key` is empty if the row has no valid key. */
 export type RowFailure = SheetReport['failures'][number] & { readonly key: string };
 
 const ROW = { row: v.number() };
+const AMBIGUOUS_CELLS_MAX = 20;
 
 export const sheetTally = v.object({
   done: v.number(),
@@ -24,6 +26,7 @@ export const sheetTally = v.object({
   /** The number of conflicting cells. `conflicts` has the first ones. */
   conflicted: v.optional(v.number(), 0),
   conflicts: v.optional(v.array(reported<CellConflict>(ROW)), []),
+  ambiguous: v.optional(v.array(reported<AmbiguousColumn>({ column: v.string() })), []),
   failed: v.number(),
   failures: v.array(reported<RowFailure>(ROW)),
   warned: v.number(),
@@ -61,7 +64,7 @@ export interface RowMatch {
   readonly exists?: true;
   /** The reason why the row's record is ambiguous. */
   readonly doubt?: Phrase;
-  /** Applies if the row adds a record. */
+  /** Applies if the row adds a record, and `ROWS_SWAPPED` also if it changes one. */
   readonly warning?: { readonly code: SheetWarning['code']; readonly phrase: Phrase };
 }
 
@@ -73,4 +76,15 @@ export function firstRows<Message extends { readonly row: number }>(
   limit = REPORTED_ROWS_MAX,
 ): Message[] {
   return messages.toSorted((a, b) => a.row - b.row).slice(0, limit);
+}
+
+/** Joins the entries that have the same column and kind. */
+export function joinAmbiguous(entries: readonly AmbiguousColumn[]): AmbiguousColumn[] {
+  return [...groupBy(entries, ({ kind, column }) => `${kind} ${column}`).values()].map((same) =>
+    same.reduce((all, { count, cells }) => ({
+      ...all,
+      count: all.count + count,
+      cells: firstRows([...all.cells, ...cells], AMBIGUOUS_CELLS_MAX),
+    })),
+  );
 }

@@ -19,6 +19,7 @@ import {
   booleanOf,
   parseDateToIso,
   dayAndMonth,
+  monthNumber,
   splitTime,
   withFullYear,
   type DayOrder,
@@ -48,6 +49,14 @@ export function matchesText(cell: Cell | undefined, column: ColumnFormat, text: 
   const cellReadings = readingsOfCell(cell, column);
   const readings = cellReadings.length === 0 ? [] : readingsOfText(text);
   return cellReadings.length > 0 && cellReadings.every((reading) => readings.includes(reading));
+}
+
+/** Whether the text is an amount, or has digits and no word but a month, an exponent or part of a time. */
+export function resemblesNumberOrDate(text: string): boolean {
+  if (!/\d/.test(text) || /[[{\n]/.test(text)) return false;
+  const words = text.match(/\p{L}+/gu) ?? [];
+  const fits = (word: string): boolean => /^(?:e|t|[ap]m)$/i.test(word) || monthNumber(word) > 0;
+  return words.every(fits) || readingsOf(text.trim(), undefined).length > 0;
 }
 
 /** Every reading of a stored text, in any locale. An ambiguous date such as 3/4/2026 has no reading as a date. */

@@ -122,7 +122,7 @@ function isoOf(year: string, month: number, day: number): string | undefined {
 }
 
 /** The number of the month, or 0 if the word is not a month name. */
-function monthNumber(word: string): number {
+export function monthNumber(word: string): number {
   months ??= monthNames();
   return months.get(foldName(word)) ?? 0;
 }

@@ -73,6 +73,18 @@ export default {
       'Diese Zeile wird hinzugefügt, obwohl die Tabelle „{ $title }“ schon enthält. Mit titles=true oder --titles ändern Sie stattdessen die vorhandene Zeile.',
     rowMoved:
       'Diese Zeile wurde nach dem Export in eine andere Tabelle verschoben. Bearbeiten Sie sie dort, oder verschieben Sie sie zuerst zurück.',
+    rowDisplaced:
+      'Die Datei wurde ohne ihre ID- oder Schlüsselspalte sortiert, daher gehören diese Werte möglicherweise zu einer anderen Zeile. Machen Sie die Sortierung rückgängig, oder exportieren Sie die Tabelle erneut.',
+    rowsSwapped:
+      'Diese Zeile enthält die Werte, die für Zeile { $row } exportiert wurden. Prüfen Sie, ob die Datei ohne ihre ID- oder Schlüsselspalte sortiert wurde.',
+    newColumn:
+      '„{ $column }“ wird als neue Spalte hinzugefügt, und die Datei hat keine Spalte für { $names }. Falls die Spalte umbenannt wurde, verwenden Sie in der Datei den aktuellen Namen.',
+    editedNumber:
+      '„{ $after }“ in „{ $column }“ kann ein Dezimal- oder ein Tausendertrennzeichen enthalten. Das Dezimalzeichen legen Sie über editedNumbers oder --edited-numbers mit point oder comma fest.',
+    editedText: `{ $count ->
+      [one] „{ $after }“ ersetzt „{ $before }“ in „{ $column }“, aber möglicherweise hat eine Tabellenkalkulation den Text umgewandelt.
+     *[other] Möglicherweise hat eine Tabellenkalkulation { $count } Texte umgewandelt, die in „{ $column }“ ersetzt werden, etwa „{ $before }“ in „{ $after }“.
+    } Verwenden Sie editedTexts oder --edited-texts mit keep oder overwrite.`,
     renamedLinksStale: 'Einige Links verwenden möglicherweise noch den alten Namen.',
     rowTitleTaken:
       'Eine andere Zeile hat den Titel „{ $title }“. Wählen Sie einen anderen Titel, oder benennen Sie zuerst die andere Zeile um.',

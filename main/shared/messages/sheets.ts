@@ -58,6 +58,18 @@ export const t = translator('sheets', {
   sameTitleOption:
     'This row is added even though "{ $title }" already exists in the table. To update that row instead, use titles=true or --titles.',
   rowMoved: 'This row was moved to another table after the export. Edit it there, or move it back first.',
+  rowDisplaced:
+    'The file was sorted without its ID or key column, so these values may belong to another row. Undo the sort, or export the table again.',
+  rowsSwapped:
+    'This row has the values that were exported for row { $row }. Check that the file wasn’t sorted without its ID or key column.',
+  newColumn:
+    '"{ $column }" is added as a new column, and the file has no column for { $names }. If the column was renamed, use its current name in the file.',
+  editedNumber:
+    '"{ $after }" in "{ $column }" could have a decimal or a thousands separator. To set the decimal separator, use editedNumbers or --edited-numbers with point or comma.',
+  editedText: `{ $count ->
+    [one] "{ $after }" replaces "{ $before }" in "{ $column }", but a spreadsheet app may have converted that text.
+   *[other] A spreadsheet app may have converted { $count } texts that the file replaces in "{ $column }", such as "{ $before }" to "{ $after }".
+  } Use editedTexts or --edited-texts with keep or overwrite.`,
   renamedLinksStale: 'Some links may still use the old name.',
   rowTitleTaken: 'Another row has the title "{ $title }". Choose a different title, or rename that row first.',
   rowsReplaced: `{ $count ->

@@ -243,7 +243,7 @@
           variant="primary"
           type="submit"
           form="sheet"
-          disabled={changes === 0 || sheet.hasOpenConflicts || sheet.folderError !== null}
+          disabled={changes === 0 || sheet.hasOpenQuestions || sheet.folderError !== null}
           data-testid="sheet-import"
         >
           {t('import')}

@@ -2,6 +2,7 @@
   /** The questions that a spreadsheet's preview raises. An answered question stays, so that the answer can be changed. */
   import { withoutKeyMarks } from '../../../main/shared/meaning/rows.ts';
   import { visible } from '../../../main/shared/visible.ts';
+  import AmbiguousCells from './AmbiguousCells.svelte';
   import CellConflicts from './CellConflicts.svelte';
   import ReplacedValues from './ReplacedValues.svelte';
   import SheetQuestion from './SheetQuestion.svelte';
@@ -18,7 +19,7 @@
   function needsDecimalMark(name: string): boolean {
     const { warnings = [], failures = [] } = preview ?? {};
     return (
-      sheet.decimalMarks.has(name) ||
+      sheet.columnAnswers.get(name)?.decimalMark !== undefined ||
       warnings.some(({ code, column }) => code === 'AMBIGUOUS_NUMBER' && column === name) ||
       failures.some(({ phrase }) => phrase?.id === 'ambiguousNumber' && phrase.values['column'] === name)
     );
@@ -54,9 +55,12 @@
       ['.', t('decimalPoint')],
       [',', t('decimalComma')],
     ] as const}
-    chosen={sheet.decimalMarks.get(name)}
-    onChoose={(mark) => void sheet.chooseDecimalMark(name, mark)}
+    chosen={sheet.columnAnswers.get(name)?.decimalMark}
+    onChoose={(decimalMark) => void sheet.answerForColumn(name, { decimalMark })}
   />
+{/each}
+{#each preview?.ambiguous ?? [] as ambiguous (`${ambiguous.kind} ${ambiguous.column}`)}
+  <AmbiguousCells {sheet} {ambiguous} />
 {/each}
 {#if preview?.conflicts !== undefined}
   <CellConflicts {sheet} conflicts={preview.conflicts} count={preview.conflicted ?? 0} />

@@ -222,6 +222,11 @@ export default {
     splitQuoted: 'Auf die Spalten verteilen',
     keepQuoted: 'In einer Zelle lassen',
     numbersQuestion: 'Welches Zahlenformat hat „{ $name }“?',
+    editedNumbersQuestion: 'Welches Zahlenformat haben die Änderungen in „{ $name }“?',
+    editedTextsQuestion: `{ $count ->
+       [one] Ihre Tabellenkalkulation hat möglicherweise 1 Wert in „{ $name }“ umgewandelt. Welche Version soll gelten?
+      *[other] Ihre Tabellenkalkulation hat möglicherweise { $count } Werte in „{ $name }“ umgewandelt. Welche Versionen sollen gelten?
+    }`,
     decimalPoint: '1,234.56',
     decimalComma: '1.234,56',
     separator: 'Trennzeichen',

@@ -218,6 +218,11 @@ export const t = translator('transfer', {
   splitQuoted: 'Split into columns',
   keepQuoted: 'Keep in one cell',
   numbersQuestion: 'Which number format does “{ $name }” use?',
+  editedNumbersQuestion: 'Which number format do the edits in “{ $name }” use?',
+  editedTextsQuestion: `{ $count ->
+     [one] Your spreadsheet app may have converted 1 value in “{ $name }”. Which version do you want?
+    *[other] Your spreadsheet app may have converted { $count } values in “{ $name }”. Which versions do you want?
+  }`,
   decimalPoint: '1,234.56',
   decimalComma: '1.234,56',
   separator: 'Separator',

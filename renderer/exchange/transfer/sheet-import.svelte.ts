@@ -26,7 +26,7 @@ export type SheetStage = 'preview' | 'importing' | 'done' | 'stopped' | 'failed'
 
 type SheetApi = Pick<Api, 'openSheetImport' | 'uploadSheet' | 'stopJob' | 'findFolder' | 'claimFolder' | 'localExpiry'>;
 type Source = Pick<Params<'openSheetImport'>, 'sheet' | 'headerRow' | 'headings'>;
-type DecimalMark = NonNullable<SheetColumnChoice['decimalMark']>;
+type ColumnAnswers = Pick<SheetColumnChoice, 'decimalMark' | 'editedNumbers' | 'editedTexts'>;
 type Answers = Pick<
   Params<'openSheetImport'>,
   'asNew' | 'overwrites' | 'onConflict' | 'exceptCells' | 'respelled' | 'totalRow' | 'quotedRows'
@@ -84,8 +84,8 @@ export class SheetImport {
   #isSeparatorChosen = false;
   /** By column: the name of a kind, `day-first` or `month-first` for a date, or a `LINK_OPTION`. */
   choices = $state.raw<ReadonlyMap<string, string>>(new Map());
-  /** By column: the decimal mark that the user chose for numbers such as `1,234`. */
-  decimalMarks = $state.raw<ReadonlyMap<string, DecimalMark>>(new Map());
+  /** The user's answers to the questions about single columns. */
+  columnAnswers = $state.raw<ReadonlyMap<string, ColumnAnswers>>(new Map());
   /** The possible charsets of a text file. Empty if the file's charset is certain. */
   charsets = $state.raw<readonly CharsetChoice[]>([]);
   /** The charset that the user chose. */
@@ -111,8 +111,15 @@ export class SheetImport {
   readonly hasAmbiguousRows = $derived(
     this.preview?.failures.some(({ phrase }) => AMBIGUOUS_ROW_PHRASES.has(phrase?.id)) === true,
   );
-  /** The import waits until the user has decided the cells that conflict with the table. */
-  readonly hasOpenConflicts = $derived(this.preview?.conflicts !== undefined && this.answers.onConflict === undefined);
+  /** The import waits until the user has decided the cells that are ambiguous or conflict with the table. */
+  readonly hasOpenQuestions = $derived.by(() => {
+    const { conflicts, ambiguous = [] } = this.preview ?? {};
+    if (conflicts !== undefined && this.answers.onConflict === undefined) return true;
+    return ambiguous.some(
+      ({ column, kind }) =>
+        this.columnAnswers.get(column)?.[kind === 'number' ? 'editedNumbers' : 'editedTexts'] === undefined,
+    );
+  });
   readonly folderError = $derived(validateName('bucket', this.folder));
 
   constructor(api: SheetApi, follow: FollowJob, bucket: string) {
@@ -138,7 +145,7 @@ export class SheetImport {
     this.key = this.charset = this.separator = '';
     this.report = this.preview = null;
     this.choices = new Map();
-    this.decimalMarks = new Map();
+    this.columnAnswers = new Map();
     this.columns = [];
     this.rows = 0;
     this.charsets = [];
@@ -162,8 +169,8 @@ export class SheetImport {
     await this.checkAgain();
   }
 
-  async chooseDecimalMark(column: string, mark: DecimalMark): Promise<void> {
-    this.decimalMarks = new Map([...this.decimalMarks, [column, mark]]);
+  async answerForColumn(column: string, answers: ColumnAnswers): Promise<void> {
+    this.columnAnswers = new Map(this.columnAnswers).set(column, { ...this.columnAnswers.get(column), ...answers });
     await this.checkAgain();
   }
 
@@ -205,14 +212,14 @@ export class SheetImport {
     this.answers = { ...this.answers, exceptCells: [] };
     this.key = '';
     this.choices = new Map();
-    this.decimalMarks = new Map();
+    this.columnAnswers = new Map();
     await this.checkAgain();
   }
 
   /** Returns `null` unless the import ran to completion. */
   async importNow(): Promise<{ readonly folder: string; readonly job: Job } | null> {
     const isPreviewed = this.report !== null && this.folder === this.#sentFolder;
-    if ((!isPreviewed && !(await this.#onlyAdds())) || this.hasOpenConflicts) return null;
+    if ((!isPreviewed && !(await this.#onlyAdds())) || this.hasOpenQuestions) return null;
     const job = await this.#send('importing');
     return job && { folder: this.bucket, job };
   }
@@ -275,10 +282,10 @@ export class SheetImport {
     if (run !== this.#run) return null;
     if (needsPreview) return this.checkAgain().then(() => null);
     this.bucket = bucket;
-    const columns = [...new Set([...this.choices.keys(), ...this.decimalMarks.keys()])].map((name) => {
-      const decimalMark = this.decimalMarks.get(name);
-      return { ...choiceOf(name, this.choices.get(name) ?? ''), ...(decimalMark !== undefined && { decimalMark }) };
-    });
+    const columns = [...new Set([...this.choices.keys(), ...this.columnAnswers.keys()])].map((name) => ({
+      ...choiceOf(name, this.choices.get(name) ?? ''),
+      ...this.columnAnswers.get(name),
+    }));
     // Pins the heading row that the user saw when choosing the key column.
     const key = this.key === '' ? {} : { key: this.key, headerRow: this.headerRow };
     const contentType = this.charset === '' ? file.type : `text/csv; charset=${this.charset}`;

@@ -10,7 +10,7 @@ import { LAUNCHER, removeDir, startMember, temporaryDir } from '../harness/membe
 
 const URL = '/v1/buckets/stock';
 
-test('base and onConflict work over HTTP and on the command line', TIMEOUT, async (t) => {
+test('a base and the options for edited cells work over HTTP and on the command line', TIMEOUT, async (t) => {
   const dir = await temporaryDir();
   const member = await startMember(join(dir, 'ada'), 'ada', ['--create-team', 'Shop', '--partitions', '8']);
   t.after(async () => {
@@ -34,7 +34,15 @@ test('base and onConflict work over HTTP and on the command line', TIMEOUT, asyn
   assert.equal(ringleaf('import', file, '--bucket', 'stock', '--on-conflict', 'overwrite').status, 0);
   assert.deepEqual(await stock(), ['key,n,price', 'Bolt,70,1', 'Nut,49,2']);
 
-  assert.equal((await send(edited, '?onConflict=merge')).status, 400);
+  await send('key,price,size\nBolt,2.5,3/4');
+  await writeFile(file, 'key,price,size\nBolt,2.5,03/04/26\nNut,"1,125",');
+  const { stdout } = ringleaf('import', file, '--bucket', 'stock', '--dry-run');
+  assert.match(stdout, /row 2: AMBIGUOUS_TEXT .*--edited-texts[^]*row 3: AMBIGUOUS_NUMBER .*--edited-numbers/);
+  ringleaf('import', file, '--bucket', 'stock', '--edited-numbers', 'comma', '--edited-texts', 'keep');
+  assert.deepEqual(await stock(), ['key,n,price,size', 'Bolt,70,2.5,3/4', 'Nut,49,1.125,']);
+
+  for (const option of ['onConflict', 'editedNumbers', 'editedTexts'])
+    assert.equal((await send(edited, `?${option}=merge`)).status, 400);
   assert.equal((await member.ask('GET', `${URL}/export?format=zip&base=true`)).status, 400);
   assert.match(ringleaf('export', 'stock', '--base').stderr, /--base requires --format csv or xlsx/);
 });

@@ -106,7 +106,7 @@ test('the preview shows what is replaced, and asks only about what is unclear', 
   await close(opened);
 });
 
-test('the preview of an edited export asks about the cells that changed on both sides', TIMEOUT, async () => {
+test('the preview of an edited export asks about conflicting and ambiguous cells', TIMEOUT, async () => {
   const member = stage.member();
   const headers = { 'content-type': 'text/csv' };
   const write = (body: string) => member.ask('POST', '/v1/buckets/Stock/import?bringBack=true', { headers, body });
@@ -126,5 +126,16 @@ test('the preview of an edited export asks about the cells that changed on both 
   await assertAccessible(page, 'conflicting values');
   await screenshotThemes(page, 'import-conflicts');
   assert.match(await importInto(page, 'Stock'), /Bolt,70,3\r\nNut,49,2\r\nWasher,9,2/);
+
+  await write('key,Price,Size\nBolt,2.5,3/4\nNut,2.25,M8');
+  const again = await member.ask('GET', '/v1/buckets/Stock/export?base=true');
+  await drop(page, 'Stock.csv', again.text.replace('2.25', '"1,125"').replace('3/4', '03/04/26'));
+  await page.getByTestId('sheet-ambiguous').getByRole('row', { name: '2 3/4 03/04/26' }).waitFor();
+  await radio(page, '1.234,56').check();
+  await page.getByTestId('sheet-replaced').getByRole('row', { name: 'Nut Price 2.25 → 1.125' }).waitFor();
+  assert.ok(await page.getByTestId('sheet-import').isDisabled());
+  await screenshotThemes(page, 'import-ambiguous');
+  await radio(page, 'Keep the table’s values').check();
+  assert.match(await importInto(page, 'Stock'), /Bolt,70,2.5,3\/4\r\nNut,49,1.125,M8/);
   await close(opened);
 });

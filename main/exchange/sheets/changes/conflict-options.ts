@@ -7,6 +7,14 @@ export const CONFLICT_CHOICES = ['keep', 'overwrite'] as const;
 /** The number of conflicts that a report lists. */
 export const CONFLICTS_MAX = 500;
 
+export const MARK_CHOICES = ['point', 'comma'] as const;
+
+/** See `ambiguous-cells.ts`. */
+export const EDITED_CELL_OPTIONS = {
+  editedNumbers: optional(v.picklist(MARK_CHOICES, 'point or comma')),
+  editedTexts: optional(v.picklist(CONFLICT_CHOICES, 'keep or overwrite')),
+};
+
 export const CONFLICT_OPTIONS = {
   onConflict: optional(v.picklist(CONFLICT_CHOICES, 'keep or overwrite')),
   exceptCells: optional(list(v.strictObject({ row: v.number(), column: text(CELL_CHARS_MAX) }), CONFLICTS_MAX)),

@@ -11,7 +11,7 @@ import type { TableRow } from '../sheet.ts';
 import type { Column } from '../table.ts';
 
 export interface ConflictOptions {
-  /** If absent, a conflict gets a warning. It is kept if its row has a base, and overwritten otherwise. */
+  /** If absent, a conflict is kept with a warning if its row has a base and a live record, and overwritten otherwise. */
   readonly onConflict?: ConflictChoice | undefined;
   /** The conflicts that get the opposite of `onConflict`. */
   readonly exceptCells?: readonly SheetCell[] | undefined;
@@ -29,6 +29,7 @@ interface Subject {
   /** The record's JSON. */
   readonly before: string;
   readonly hasBase: boolean;
+  readonly isDeleted: boolean;
 }
 
 interface Decision {
@@ -41,7 +42,7 @@ interface Decision {
 
 export async function decideConflicts(
   columns: readonly Column[],
-  { row: { number: row, cells: written }, key, before, hasBase }: Subject,
+  { row: { number: row, cells: written }, key, before, hasBase, isDeleted }: Subject,
   { onConflict, exceptCells = [], declared, links, onWarning }: Context,
 ): Promise<Decision> {
   if (columns.length === 0) return { kept: [] };
@@ -61,7 +62,7 @@ export async function decideConflicts(
       exceptCells.some((one) => one.row === row && one.column === name);
     return { kept: columns.filter((column) => isException(column) !== (onConflict === 'keep')), conflicts };
   }
-  if (!hasBase) return { kept: [], conflicts };
+  if (!hasBase || isDeleted) return { kept: [], conflicts };
   for (const { column, before: stored, after: cell } of conflicts)
     onWarning(row, 'CELL_CONFLICT', t.phrase('cellConflict', { column, stored, cell }));
   return { kept: columns, undecided: columns, conflicts };

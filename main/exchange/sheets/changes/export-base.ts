@@ -16,7 +16,7 @@ import type { ColumnSpec, KeyName } from '../../../contract/index.ts';
 import { type Cell, cellToText } from '../../../shared/fields/cell.ts';
 import { isRecordId } from '../../../shared/record-id.ts';
 import { fieldHash } from '../../import-bases/field-hashes.ts';
-import { toExportedCell, cellOfJson, isJsonShown, recordIn, storedCell, valueForColumn } from '../record-row.ts';
+import { toExportedCell, cellOfJson, isJsonShown, recordIn, storedCell, fieldNamesOf } from '../record-row.ts';
 import { CELL_CHARS_MAX, withDecimals } from '../sheet.ts';
 import type { Column } from '../table.ts';
 import { matchesText } from '../text-readings.ts';
@@ -24,6 +24,8 @@ import { matchesText } from '../text-readings.ts';
 export const BASE_HEADING = 'Original values (Ringleaf)';
 
 const PREFIX = 'base1:';
+/** The tag and the four hashes that begin a text take 43 characters. */
+const BASE_CELL = new RegExp(`^${PREFIX}[\\w-]{43,}$`);
 const TAG_BYTES = 8;
 const HASH_CHARS = fieldHash('').length;
 const NAME_CHARS = 4;
@@ -34,6 +36,17 @@ const NUMERIC = /^[\d.,+-]+$/;
 
 /** A record, and its origin if that is known. */
 export type Identity = KeyName & { readonly origin: string | undefined };
+
+/** A base as the file has it, and decrypted. */
+interface Opened {
+  readonly cell: string;
+  readonly text: string;
+}
+
+/** Whether the cell has the form of a base, of any team. */
+export function isBaseCell(cell: Cell | undefined): boolean {
+  return typeof cell === 'string' && BASE_CELL.test(cell.trim());
+}
 
 /** Encrypts and authenticates with a synthetic initialization vector, which needs no stored nonce. */
 export class BaseCipher {
@@ -103,17 +116,30 @@ export class ExportBases {
 
 /** The bases of an imported file. They are found by record, so a sort that left their column in place does no harm. */
 export class FileBases {
-  readonly #byOrigin = new Map<string, string>();
-  readonly #byName = new Map<string, string>();
+  readonly #byOrigin = new Map<string, Opened>();
+  readonly #byName = new Map<string, Opened>();
+  readonly #byRow = new Map<number, Opened>();
+  /** The `NAME` of each field that some base has. */
+  readonly #fields = new Set<string>();
   /** The `LABELS` of each export that the file has rows of. */
   readonly #labels = new Set<string>();
 
-  /** @param text A result of `BaseCipher.open`. */
-  add(text: string): void {
-    const { name, origin, labels } = headOf(text);
+  add(row: number, base: Opened): void {
+    const { name, origin, labels } = headOf(base.text);
     this.#labels.add(labels);
-    this.#byName.set(name, text);
-    if (origin !== NO_ORIGIN) this.#byOrigin.set(origin, text);
+    for (const entry of base.text.split('\0').slice(1)) this.#fields.add(entry.slice(0, NAME_CHARS));
+    this.#byRow.set(row, newerOf(this.#byRow.get(row), base));
+    this.#byName.set(name, newerOf(this.#byName.get(name), base));
+    if (origin !== NO_ORIGIN) this.#byOrigin.set(origin, newerOf(this.#byOrigin.get(origin), base));
+  }
+
+  /** False for a column that was added to the file, or was empty at the export. */
+  hasValuesIn(column: Column): boolean {
+    return nameHashesOf(column).some((name) => this.#fields.has(name));
+  }
+
+  isInRow(base: RowBase | undefined, row: number): boolean {
+    return base !== undefined && this.#byRow.get(row)?.cell === base.cell;
   }
 
   /** Gives each column the field that had its heading as a label at the export, if that label has changed since. */
@@ -129,17 +155,22 @@ export class FileBases {
 
   /** The base that was exported from this record, wherever the record is now. */
   ofRecord({ origin, ...name }: Identity): RowBase | undefined {
-    const text = origin === undefined ? undefined : this.#byOrigin.get(fieldHash(origin));
-    if (text !== undefined) return new RowBase(text);
+    const opened = origin === undefined ? undefined : this.#byOrigin.get(fieldHash(origin));
+    if (opened !== undefined) return new RowBase(opened);
     const base = this.ofKey(name);
     return base?.hasOrigin === false ? base : undefined;
   }
 
   /** The base that was exported from this key, whose record may have been deleted or replaced since. */
   ofKey({ bucket, key }: KeyName): RowBase | undefined {
-    const text = this.#byName.get(fieldHash(bucket) + fieldHash(key));
-    return text === undefined ? undefined : new RowBase(text);
+    const opened = this.#byName.get(fieldHash(bucket) + fieldHash(key));
+    return opened && new RowBase(opened);
   }
+}
+
+/** A base that was imported as a field is among the values that its record's next base has. */
+function newerOf(known: Opened | undefined, next: Opened): Opened {
+  return known?.text.includes(`#${textHash(next.cell)}`) === true ? known : next;
 }
 
 interface Entry {
@@ -157,11 +188,15 @@ const NO_ORIGIN = fieldHash('');
 export class RowBase {
   readonly exportId: string;
   readonly hasOrigin: boolean;
+  readonly cell: string;
+  readonly #origin: string;
   readonly #entries = new Map<string, Entry>();
 
-  constructor(text: string) {
+  constructor({ cell, text }: Opened) {
     const { exportId, origin } = headOf(text);
     this.exportId = exportId;
+    this.cell = cell;
+    this.#origin = origin;
     this.hasOrigin = origin !== NO_ORIGIN;
     for (const entry of text.split('\0').slice(1)) {
       const [, name = '', shown, hash, json] = ENTRY.exec(entry) ?? [];
@@ -169,11 +204,26 @@ export class RowBase {
     }
   }
 
+  /** Whether this base was exported from the record with this origin. */
+  isOf(origin: string): boolean {
+    return fieldHash(origin) === this.#origin;
+  }
+
+  /** The `textHash` of the exported cell. */
+  cellHash(column: Column): string {
+    const { shown, json, hash } = this.#entry(column);
+    return shown ?? hash ?? textHash(cellToText(cellOfJson(json)));
+  }
+
+  editedColumns(columns: readonly Column[], cells: readonly Cell[]): readonly Column[] {
+    return columns.filter((column) => !this.isUnedited(column, cells[column.index]));
+  }
+
   /** Whether the cell is the exported one, in any spelling. */
   isUnedited(column: Column, cell: Cell | undefined): boolean {
     const { shown, json, hash } = this.#entry(column);
-    const cellHash = textHash(cellToText(cell));
-    return cellHash === shown || (hash === undefined ? isJsonShown(json, cell, column) : cellHash === hash);
+    if (hash === undefined && isJsonShown(json, cell, column)) return true;
+    return (shown ?? hash) !== undefined && [shown, hash].includes(textHash(cellToText(cell)));
   }
 
   /**
@@ -212,7 +262,7 @@ export class RowBase {
   }
 
   #entry(column: Column): Entry {
-    return valueForColumn({ get: (name) => this.#entries.get(nameHash(name)) }, column) ?? NO_VALUE;
+    return this.#entries.get(nameHashesOf(column).find((name) => this.#entries.has(name)) ?? '') ?? NO_VALUE;
   }
 }
 
@@ -226,11 +276,19 @@ function labelPair(label: string, field: string): string {
   return nameHash(label.trim()) + nameHash(field);
 }
 
+const nameHashes = new WeakMap<Column, readonly string[]>();
+
+function nameHashesOf(column: Column): readonly string[] {
+  const hashes = nameHashes.get(column) ?? fieldNamesOf(column).map(nameHash);
+  nameHashes.set(column, hashes);
+  return hashes;
+}
+
 function nameHash(field: string): string {
   return fieldHash(field).slice(0, NAME_CHARS);
 }
 
 /** Spreadsheets change the line breaks inside a cell. */
-function textHash(text: string): string {
+export function textHash(text: string): string {
   return fieldHash(text.replaceAll(/\r\n?/g, '\n'));
 }

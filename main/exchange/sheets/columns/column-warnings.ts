@@ -26,10 +26,29 @@ interface Filled {
 /** Leading zeros, a country code or more digits than a number has. Such a cell is text beyond doubt. */
 const CODE = /^(?:0\d|\+\d[\d ]{4}|\d{16})[\d ]*$/;
 const SAMPLE_CELLS = 200;
+const LISTED_LABELS_MAX = 5;
 const QUOTED_CHARS_MAX = 60;
 
 export function columnWarning(column: Column, row: number, code: SheetWarning['code'], phrase: Phrase): SheetWarning {
   return { row, column: column.name, code, message: phrase.text, phrase };
+}
+
+/** Warns of each column that an export adds while it lacks a declared one, which may be the same under another label. */
+export function newColumnWarnings(
+  columns: readonly Column[],
+  { declared, fields }: { readonly declared: readonly ColumnSpec[]; readonly fields: ReadonlySet<string> | undefined },
+  row: number,
+): readonly SheetWarning[] {
+  const given = new Set(columns.map(({ field }) => field));
+  const missing = declared.filter(({ field, deleted }) => deleted !== true && !given.has(field));
+  if (missing.length === 0 || fields === undefined) return [];
+  const listed = missing.slice(0, LISTED_LABELS_MAX).map(({ label }) => `"${label}"`);
+  const names = [...listed, ...(missing.length > listed.length ? ['…'] : [])].join(', ');
+  return columns
+    .filter(
+      ({ isMatched, isBlank, name, field = name }) => isMatched !== true && isBlank !== true && !fields.has(field),
+    )
+    .map((column) => columnWarning(column, row, 'NEW_COLUMN', t.phrase('newColumn', { column: column.name, names })));
 }
 
 export function assumedWarning(column: Column, rows: readonly TableRow[]): SheetWarning | undefined {

@@ -7,7 +7,12 @@ import { ApiError } from '../../../../contract/api-error.ts';
 import { exportsReachable } from '../../../../base/engine/access.ts';
 import { markStale } from '../../../../base/engine/away.ts';
 import { expiryWarnings } from '../../../../data/expiry/warnings.ts';
-import { CONFLICT_CHOICES, CONFLICT_OPTIONS } from '../../../../exchange/sheets/changes/conflict-options.ts';
+import {
+  CONFLICT_CHOICES,
+  CONFLICT_OPTIONS,
+  EDITED_CELL_OPTIONS,
+  MARK_CHOICES,
+} from '../../../../exchange/sheets/changes/conflict-options.ts';
 import { LAYOUT_OPTIONS, QUOTED_ROWS_CHOICES, TOTAL_ROW_CHOICES } from '../../../../exchange/sheets/layout-options.ts';
 import { importNow, SHEET_BYTES_MAX } from '../../../../exchange/sheets/sheet-job.ts';
 import type { ExportedTable } from '../../../../exchange/sheets/export-table.ts';
@@ -40,6 +45,8 @@ const IMPORT_QUERY = {
   keepText: 'boolean',
   bringBack: 'boolean',
   onConflict: 'text',
+  editedNumbers: 'text',
+  editedTexts: 'text',
   prefix: 'text',
   name: 'text',
   codePage: 'number',
@@ -91,6 +98,15 @@ export function sheetRoutes(dispatch: Dispatch, inTurn: Limit): readonly Route[]
             description: 'Keeps or overwrites the values that have changed both in the spreadsheet and in the bucket.',
             enum: CONFLICT_CHOICES,
           },
+          editedNumbers: {
+            description: 'The decimal mark of numbers such as `1,125` that were typed into an export.',
+            enum: MARK_CHOICES,
+          },
+          editedTexts: {
+            description:
+              'Keeps or overwrites the texts of an export that a spreadsheet may have converted, such as `3/4`.',
+            enum: CONFLICT_CHOICES,
+          },
           prefix: { description: 'The folder inside the bucket for the keys of an archive or a document.' },
           name: { description: 'The file name of a document, which becomes the title of its note.' },
           codePage: { description: 'The code page of the names in a zip archive that are not Unicode, such as 850.' },
@@ -135,7 +151,10 @@ export function sheetRoutes(dispatch: Dispatch, inTurn: Limit): readonly Route[]
           isHereEnough: fallback === true,
           ...(titles === true && { titles }),
           ...(asNew === true && { asNew }),
-          ...checkParams(v.object({ ...LAYOUT_OPTIONS, onConflict: CONFLICT_OPTIONS.onConflict }), choices),
+          ...checkParams(
+            v.object({ ...LAYOUT_OPTIONS, ...EDITED_CELL_OPTIONS, onConflict: CONFLICT_OPTIONS.onConflict }),
+            choices,
+          ),
           ...(bringBack === true && { keepsLater: false }),
           ...(typeof respelled === 'boolean' && { findsRespelled: respelled }),
           ...(typeof key === 'string' && { keyColumn: key }),
