@@ -9,8 +9,8 @@ import { type Device, formTeam } from './virtual-team.ts';
 
 const bucket = 'stock';
 
-async function warningsInWindow(device: Device) {
-  const { transferId } = await device.call('startExport', { bucket, format: 'csv' });
+async function warningsInWindow(device: Device, format: 'csv' | 'zip' = 'csv') {
+  const { transferId } = await device.call('startExport', { bucket, format });
   const { isDone, withoutBase, baseNeedsUpdate, formulaRisks } = await device.call('nextExport', { transferId });
   assert.ok(isDone);
   return [withoutBase, baseNeedsUpdate, formulaRisks];
@@ -38,4 +38,11 @@ test('the window and programs are told of missing bases and of embedded formulas
   assert.deepEqual(await warningsInWindow(ada), [1, undefined, 1]);
   assert.deepEqual(await headersOf('base=true'), ['1', '1']);
   assert.deepEqual(await headersOf('format=xlsx'), [undefined, undefined]);
+
+  // An export of plain files has the table as CSV.
+  await ada.call('setColumns', { bucket, columns: [{ field: 'note', label: 'Note', kind: 'text' }] });
+  assert.deepEqual(await warningsInWindow(ada, 'zip'), [undefined, undefined, 1]);
+  const zip = await team.run(send('/v1/export?format=zip'));
+  await team.run(text(zip));
+  assert.deepEqual([zip.headers.trailer, zip.trailers['x-formula-risks']], ['X-Missing', '1']);
 });

@@ -36,9 +36,17 @@ export async function exportFolder(call: Invocation, bucket: string | undefined)
   else if (maybeStale === true) call.warn('this export may be out of date or incomplete: too few devices responded');
   if (run.storedNames === true) call.warn(USE_TITLES);
   warnOfMissing(call, missing);
+  warnOfFormulaRisks(call, run.formulaRisks ?? 0);
   return 0;
 }
 
 export function warnOfMissing(call: Invocation, missing: number): void {
   if (missing > 0) call.warn(`${missing} files weren't exported; see "Not exported.txt"`);
+}
+
+export function warnOfFormulaRisks(call: Invocation, count: number): void {
+  if (count > 0)
+    call.warn(
+      `${count} cells may run as formulas if a spreadsheet doesn't split the CSV at commas. To avoid that, export the table with --format xlsx`,
+    );
 }

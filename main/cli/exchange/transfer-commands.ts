@@ -12,7 +12,7 @@ import { requireBackupBucket } from './backup-of.ts';
 import { CliError, failureCode, type ExitCode } from '../exit-codes.ts';
 import { warnOfExpiry } from '../records/expiry-command.ts';
 import { openInputFile, saveTo } from '../input/files.ts';
-import { exportFolder, USE_REACHABLE, USE_TITLES, warnOfMissing } from './folder-export.ts';
+import { exportFolder, USE_REACHABLE, USE_TITLES, warnOfFormulaRisks, warnOfMissing } from './folder-export.ts';
 import { withProgress, warnOfStaleLinks } from '../output/follow-job.ts';
 import { holdsFiles, importFiles, printReport, refuseForeignJson, undoImportCommand } from './import-files.ts';
 import type { Invocation } from '../invocation.ts';
@@ -118,11 +118,7 @@ async function warnOfGaps(call: Invocation, answer: IncomingMessage): Promise<vo
   if (answer.headers['x-stored-names'] === 'true') call.warn(USE_TITLES);
   if (leftOut) call.warn(`${leftOut} keys were skipped because they aren't records`);
   if (inConflict) call.warn(`${inConflict} records have conflicts; the newest versions were exported`);
-  const risks = Number(answer.headers['x-formula-risks'] ?? 0);
-  if (risks > 0)
-    call.warn(
-      `${risks} cells may run as formulas if a spreadsheet doesn't split this file at commas. To avoid that, use --format xlsx`,
-    );
+  warnOfFormulaRisks(call, Number(answer.headers['x-formula-risks'] ?? answer.trailers['x-formula-risks'] ?? 0));
 }
 
 /** Members before 0.7 send no count, and those before 0.6 ignore `base`. */

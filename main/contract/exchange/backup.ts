@@ -65,6 +65,6 @@ export interface ExportPart {
   readonly withoutBase?: number;
   /** No row has a base, because the team has not reached its level. */
   readonly baseNeedsUpdate?: true;
-  /** For CSV: the number of cells that may run as formulas if the file is opened with another separator. */
+  /** For CSV, also in a zip: the number of cells that may run as formulas if the file is opened with another separator. */
   readonly formulaRisks?: number;
 }

@@ -50,6 +50,8 @@ export interface ExportReport {
   readonly relinked: number;
   /** The number of files that were left out. `Not exported.txt` in the export lists them. */
   readonly missing: number;
+  /** The number of CSV cells that may run as formulas if their file is opened with another separator. Absent if 0. */
+  readonly formulaRisks?: number;
   /** Without `titles`: that option would give files other names, or add the bodies of rows. */
   readonly storedNames?: true;
   /** Too few devices are online to be sure that the export is complete and current. */

@@ -37,7 +37,8 @@ export async function startFolderExports(jobs: Jobs, team: Team): Promise<Folder
   const directories = new WeakMap<Job<ExportState>, ExportDirectory>();
   const runner = await jobs.open<ExportState>({
     name: 'export',
-    version: 1,
+    // Version 2 added `formulaRisks` to the report.
+    version: 2,
     schema: v.object({
       ...PROGRESS,
       bucket: v.exactOptional(v.string()),

@@ -73,11 +73,13 @@ export class PlainExport {
   }
 
   get report(): ExportReport {
+    const { gaps, formulaRisks = 0 } = this.#source;
     return {
       ...this.#counts,
       missing: this.#missing.length,
       ...(this.#hasStoredNames && { storedNames: true }),
-      ...this.#source.gaps,
+      ...(formulaRisks > 0 && { formulaRisks }),
+      ...gaps,
     };
   }
 

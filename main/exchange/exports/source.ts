@@ -66,6 +66,8 @@ export interface ExportSource {
   readonly teamId?: string;
   readonly clock: Clock;
   readonly gaps: Pick<ExportReport, 'maybeStale' | 'away'>;
+  /** See `ExportReport`. Counts the tables that were read so far. */
+  readonly formulaRisks?: number;
   buckets(): Promise<readonly string[]>;
   titles(): Promise<FolderTitles>;
   list(bucket: string): AsyncIterable<ListedKey>;
@@ -106,6 +108,7 @@ export function isOneOffline(engine: Engine): boolean {
 export class TeamSource implements ExportSource {
   readonly teamId: string;
   readonly clock: Clock;
+  formulaRisks = 0;
   readonly #team: Team;
   readonly #access: Keys;
   readonly #isReachable: boolean;
@@ -238,12 +241,15 @@ export class TeamSource implements ExportSource {
   }
 
   async table(bucket: string, only: readonly string[], wantsTitles: boolean): ReturnType<ExportSource['table']> {
-    const { exportTable, writeTable } = await import('../sheets/index.ts');
+    const { countFormulaRisks, exportTable, writeTable } = await import('../sheets/index.ts');
     const titles = wantsTitles && (await this.#team.level?.reach('sheetTitles')) !== false;
     const options = { only, titles, fallback: this.#isReachable, onRecord: () => !this.#signal.aborted };
     try {
       const table = await this.#orOffline(exportTable(this.#team.engine, bucket, options));
-      return table === undefined ? 'offline' : writeTable(table.rows, 'csv');
+      if (table === undefined) return 'offline';
+      const risks = await countFormulaRisks(table.rows);
+      this.formulaRisks += risks;
+      return writeTable(table.rows, 'csv');
     } catch (error) {
       if (hasCode(error, 'VALUE_TOO_LARGE')) return 'too-large';
       throw error;

@@ -13,7 +13,14 @@ export function zipExport(team: Team, selection: Selection): Export {
     yield* streamExportZip(exported.files('zip'));
   }
   return new ChunkExport(team.engine.clock, open, () => {
-    const { keys = 0, total = 0, missing = 0, maybeStale, away } = exported?.report ?? {};
-    return { keys, total, ...(maybeStale && { maybeStale }), ...(away && { away }), ...(missing > 0 && { missing }) };
+    const { keys = 0, total = 0, missing = 0, maybeStale, away, formulaRisks } = exported?.report ?? {};
+    return {
+      keys,
+      total,
+      ...(maybeStale && { maybeStale }),
+      ...(away && { away }),
+      ...(missing > 0 && { missing }),
+      ...(formulaRisks !== undefined && { formulaRisks }),
+    };
   });
 }

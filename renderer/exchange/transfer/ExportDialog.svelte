@@ -104,11 +104,12 @@
   function announce(): void {
     const { run } = folder;
     if (unwatched !== folder || run === null) return;
-    if (run.state === 'done' && run.missing === 0 && run.maybeStale !== true) {
+    const isComplete = run.state === 'done' && run.missing === 0 && run.maybeStale !== true;
+    if (isComplete && run.formulaRisks === undefined) {
       unwatched = undefined;
       notify('success', t('exportedTo', { dir: visible(run.dir) }));
     } else
-      notify('error', t(run.state === 'done' ? 'exportHasGaps' : 'notExported'), {
+      notify('error', t(isComplete ? 'exportHasWarning' : run.state === 'done' ? 'exportHasGaps' : 'notExported'), {
         label: t('exportDetails'),
         onClick: () => app.overlays.show('export'),
       });

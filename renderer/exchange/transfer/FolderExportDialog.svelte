@@ -39,6 +39,9 @@
     {#if run.inConflict > 0}<p class="hint small-print">{t('exportConflicts', { count: run.inConflict })}</p>{/if}
     {#if gaps !== ''}<p data-testid="export-missed">{gaps}</p>{/if}
     {#if run.missing > 0}<p data-testid="export-missing">{t('exportMissing', { count: run.missing })}</p>{/if}
+    {#if run.formulaRisks !== undefined}
+      <p data-testid="export-warning">{t('exportFormulaRisks', { count: run.formulaRisks })}</p>
+    {/if}
   {:else if stage === 'stopped'}
     <p role="status" data-testid="export-stopped">{t('nothingSaved')}</p>
   {:else}

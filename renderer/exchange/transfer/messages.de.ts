@@ -31,6 +31,7 @@ export default {
        [one] 1 Datei, { $size }
       *[other] { $count } Dateien, { $size }
     }`,
+    exportHasWarning: 'Export mit Warnung abgeschlossen',
     exportHasGaps: 'Export möglicherweise unvollständig',
     exportDetails: 'Details',
     exportedTo: 'Exportiert nach { $dir }',
@@ -272,7 +273,7 @@ export default {
     exportFormulaRisks: `Text in { $count ->
       [one] 1 Zelle
      *[other] { $count } Zellen
-    } könnte in einer Tabellenkalkulation als Formel ausgeführt werden. Wählen Sie beim Öffnen das Komma als Trennzeichen, oder exportieren Sie nach Excel.`,
+    } könnte in einer Tabellenkalkulation als Formel ausgeführt werden. Wählen Sie beim Öffnen einer CSV-Datei das Komma als Trennzeichen, oder exportieren Sie nach Excel.`,
     asExcel: 'Excel',
     asExcelDetail: 'Zeilen mit exakten Zahlen',
     asCsv: 'CSV',

@@ -29,6 +29,7 @@ export const t = translator('transfer', {
      [one] 1 file, { $size }
     *[other] { $count } files, { $size }
   }`,
+  exportHasWarning: 'Export finished with a warning',
   exportHasGaps: 'Export may be incomplete',
   exportDetails: 'Details',
   exportedTo: 'Exported to { $dir }',
@@ -267,7 +268,7 @@ export const t = translator('transfer', {
   exportFormulaRisks: `Text in { $count ->
     [one] 1 cell
    *[other] { $count } cells
-  } could run as a formula in a spreadsheet app. Choose comma as the separator when you open this file, or export to Excel instead.`,
+  } could run as a formula in a spreadsheet app. Choose comma as the separator when you open a CSV file, or export to Excel instead.`,
   asExcel: 'Excel',
   asExcelDetail: 'Rows with exact numbers',
   asCsv: 'CSV',

@@ -32,7 +32,10 @@ export async function sendZip(dispatch: Dispatch, exchange: Exchange, selection:
     response.setHeader('Content-Type', ZIP_TYPE);
     setSafeHeaders(response);
     if (method !== 'HEAD') await writeChunks(response, first, zip);
-    if (hasTrailer) response.addTrailers({ [MISSING_TRAILER]: String(exported.report.missing) });
+    const { missing, formulaRisks } = exported.report;
+    // The `Trailer` header keeps its released value, and does not announce this warning.
+    const warning = formulaRisks !== undefined && { 'X-Formula-Risks': String(formulaRisks) };
+    if (hasTrailer) response.addTrailers({ [MISSING_TRAILER]: String(missing), ...warning });
     response.end();
   } catch (error) {
     if (!closed.signal.aborted) throw error;
