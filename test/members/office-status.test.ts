@@ -1,5 +1,5 @@
 // @tier ci
-/** What the status and the doctor say while devices are off, isolated or downgraded. */
+/** What the status and the doctor say while devices are off, distant, isolated or downgraded. */
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { Readable } from 'node:stream';
@@ -82,6 +82,23 @@ test('a device that only a teammate reaches is not called offline', async (t) =>
   for (let look = 0; look < 20; look += 1) {
     await team.pass(1_000);
     assert.deepEqual(await indirect(), []);
+  }
+});
+
+test('teammates read and write over a round trip that outlasts a probe', async (t) => {
+  const { team, ada, ben } = await formTeam(t, ['ada', 'ben']);
+  await ben.stop();
+  team.network.shape('ben', { bytesPerSecond: 1e6, delayMs: 550, queueMs: 100 });
+  await ben.start();
+  await team.pass(15_000);
+  for (const [writer, reader] of [
+    [ada, ben],
+    [ben, ada],
+  ] as const) {
+    const name = { bucket, key: writer.name };
+    const { acks } = await writer.call('put', { ...name, contentType: 'text/plain', encoding: 'utf8', value: 'Roof' });
+    assert.deepEqual([acks, (await reader.call('get', name)).siblings[0]?.value], [2, 'Roof']);
+    await untilSafe(team, writer);
   }
 });
 
