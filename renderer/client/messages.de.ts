@@ -124,8 +124,8 @@ export default {
 
     exportMaybeStale: `{ $count ->
       [0] Neueste Änderungen von Offline-Geräten fehlen möglicherweise.
-      [one] { $devices } ist offline. Neueste Änderungen von dort fehlen möglicherweise.
-     *[other] { $devices } sind offline. Neueste Änderungen von dort fehlen möglicherweise.
+      [one] { $devices } ist nicht verbunden. Neueste Änderungen von dort fehlen möglicherweise.
+     *[other] { $devices } sind nicht verbunden. Neueste Änderungen von dort fehlen möglicherweise.
     }`,
     exportWithoutContents: `{ $count ->
       [one] 1 Datei wurde ohne Inhalt exportiert.
@@ -134,7 +134,7 @@ export default {
     notCompared: `{ $devices } { $count ->
       [one] ist
      *[other] sind
-    } offline. Nicht synchronisierte Änderungen bleiben erhalten und können zu Konflikten führen.`,
+    } nicht verbunden. Nicht synchronisierte Änderungen bleiben erhalten und können zu Konflikten führen.`,
     lineOnOfflineDevices: `{ $count ->
       [one] Dieses Element liegt auf { $devices }. Importieren Sie die Datei erneut, wenn das Gerät online ist.
      *[other] Dieses Element liegt auf { $devices }. Importieren Sie die Datei erneut, wenn eines der Geräte online ist.

@@ -120,8 +120,8 @@ export const t = translator('client', {
 
   exportMaybeStale: `{ $count ->
     [0] Recent changes from offline devices may be missing.
-    [one] { $devices } is offline, so its recent changes may be missing.
-   *[other] { $devices } are offline, so their recent changes may be missing.
+    [one] { $devices } isn’t connected, so its recent changes may be missing.
+   *[other] { $devices } aren’t connected, so their recent changes may be missing.
   }`,
   exportWithoutContents: `{ $count ->
     [one] 1 file was exported without its contents.
@@ -130,7 +130,7 @@ export const t = translator('client', {
   notCompared: `{ $devices } { $count ->
     [one] is
    *[other] are
-  } offline. Unsynced changes will be kept and may cause conflicts.`,
+  } not connected. Unsynced changes will be kept and may cause conflicts.`,
   lineOnOfflineDevices: `{ $count ->
     [one] This item is stored on { $devices }. Import the file again when that device is online.
    *[other] This item is stored on { $devices }. Import the file again when one of them is online.

@@ -14,16 +14,16 @@ export default {
     onDevices: 'Auf { $count } Geräten',
     onSomeDevices: 'Auf { $count } von { $wanted } Geräten',
     mayHaveNewer: `{ $count ->
-      [one] { $names } ist offline und hat vielleicht neuere Änderungen.
-     *[other] { $names } sind offline und haben vielleicht neuere Änderungen.
+      [one] { $names } ist nicht verbunden und hat vielleicht neuere Änderungen.
+     *[other] { $names } sind nicht verbunden und haben vielleicht neuere Änderungen.
     }`,
     unreadTitle: `{ $count ->
       [one] Dieses Element liegt auf einem anderen Gerät
      *[other] Dieses Element liegt auf anderen Geräten
     }`,
     unreadText: `{ $count ->
-      [one] { $names } ist offline. Das Element wird automatisch geöffnet, sobald das Gerät wieder online ist.
-     *[other] { $names } sind offline. Das Element wird automatisch geöffnet, sobald eines der Geräte wieder online ist.
+      [one] { $names } ist nicht verbunden. Das Element wird automatisch geöffnet, sobald das Gerät wieder verbunden ist.
+     *[other] { $names } sind nicht verbunden. Das Element wird automatisch geöffnet, sobald eines der Geräte wieder verbunden ist.
     }`,
 
     copiesTitle: 'Kopien',
@@ -54,11 +54,11 @@ export default {
      *[other] { $count } Geräte ließen sich nicht abfragen.
     }`,
     held: `{ $role ->
-      [fallback] Stellvertretend für ein Offline-Gerät gespeichert
+      [fallback] Stellvertretend für ein nicht verbundenes Gerät gespeichert
      *[primary] Gespeichert
     }`,
     older: `{ $role ->
-      [fallback] Hat eine ältere Version, stellvertretend für ein Offline-Gerät.
+      [fallback] Hat eine ältere Version, stellvertretend für ein nicht verbundenes Gerät.
      *[primary] Hat eine ältere Version.
     }`,
     missing: 'Noch keine Kopie.',
@@ -66,15 +66,15 @@ export default {
     offline: 'Offline. Status unbekannt.',
     repairLocal: 'Wird automatisch synchronisiert.',
     repairNow: 'Wird automatisch synchronisiert.',
-    repairLater: 'Wird synchronisiert, sobald das Gerät wieder online ist.',
+    repairLater: 'Wird synchronisiert, sobald das Gerät wieder verbunden ist.',
     twoNames: '{ $first } und { $second }',
     handoffNow: `{ $count ->
       [one] { $names } sendet die aktuelle Version.
      *[other] { $names } senden die aktuelle Version.
     }`,
     handoffLater: `{ $count ->
-      [one] { $names } sendet die aktuelle Version, sobald das Gerät wieder online ist.
-     *[other] { $names } senden die aktuelle Version, sobald das Gerät wieder online ist.
+      [one] { $names } sendet die aktuelle Version, sobald das Gerät wieder verbunden ist.
+     *[other] { $names } senden die aktuelle Version, sobald das Gerät wieder verbunden ist.
     }`,
   },
 } satisfies Translation<typeof t>;

@@ -12,16 +12,16 @@ export const t = translator('copies', {
   onDevices: 'On { $count } devices',
   onSomeDevices: 'On { $count } of { $wanted } devices',
   mayHaveNewer: `{ $count ->
-    [one] { $names } is offline and may have newer changes.
-   *[other] { $names } are offline and may have newer changes.
+    [one] { $names } isn’t connected and may have newer changes.
+   *[other] { $names } aren’t connected and may have newer changes.
   }`,
   unreadTitle: `{ $count ->
     [one] This item is on another device
    *[other] This item is on other devices
   }`,
   unreadText: `{ $count ->
-    [one] { $names } is offline. The item will open automatically when that device is back online.
-   *[other] { $names } are offline. The item will open automatically when one of them is back online.
+    [one] { $names } isn’t connected. The item will open automatically when that device reconnects.
+   *[other] { $names } aren’t connected. The item will open automatically when one of them reconnects.
   }`,
 
   copiesTitle: 'Copies',
@@ -52,11 +52,11 @@ export const t = translator('copies', {
    *[other] Couldn’t check { $count } devices.
   }`,
   held: `{ $role ->
-    [fallback] Saved on behalf of an offline device
+    [fallback] Saved on behalf of a disconnected device
    *[primary] Saved
   }`,
   older: `{ $role ->
-    [fallback] Has an older version on behalf of an offline device.
+    [fallback] Has an older version on behalf of a disconnected device.
    *[primary] Has an older version.
   }`,
   missing: 'No copy yet.',
@@ -64,7 +64,7 @@ export const t = translator('copies', {
   offline: 'Offline. Status unknown.',
   repairLocal: 'Will sync automatically.',
   repairNow: 'Will sync automatically.',
-  repairLater: 'Will sync when it’s back online.',
+  repairLater: 'Will sync once connected.',
   twoNames: '{ $first } and { $second }',
   handoffNow: `{ $count ->
     [one] { $names } is sending the latest version.

@@ -104,9 +104,9 @@ export default {
     }`,
     autoMergedDetail:
       'Die Änderungen haben sich nicht überschnitten. Im Versionsverlauf lässt sich das rückgängig machen.',
-    wentOffline: '{ $name } ist offline gegangen',
-    wentOfflineDetail: 'Änderungen werden synchronisiert, sobald das Gerät wieder online ist.',
-    cameBack: '{ $name } ist wieder online',
+    wentOffline: 'Verbindung zu { $name } getrennt',
+    wentOfflineDetail: 'Änderungen werden synchronisiert, sobald das Gerät wieder mit dem Team verbunden ist.',
+    cameBack: '{ $name } ist wieder verbunden',
     status: `{ $status ->
       [joining] { $name } tritt bei
       [leaving] { $name } tritt aus
@@ -121,7 +121,7 @@ export default {
     }`,
     diskError: 'Schreiben auf den Datenträger fehlgeschlagen',
     hints: '{ $records } an { $name } übertragen',
-    hintsDetail: 'Diese Änderungen entstanden, während { $name } offline war.',
+    hintsDetail: 'Diese Änderungen entstanden, während { $name } nicht verbunden war.',
     repair: '{ $records } mit { $name } synchronisiert',
     repairDetail: 'Die Kopien waren verschieden und sind jetzt gleich.',
     transfer: '{ $records } mit { $name } ausgetauscht',

@@ -101,9 +101,9 @@ export const t = translator('diagnostics', {
    *[other] { $count } items were merged automatically
   }`,
   autoMergedDetail: 'The edits didn’t overlap. You can undo the merge in version history.',
-  wentOffline: '{ $name } went offline',
-  wentOfflineDetail: 'Changes will sync when the device is back online.',
-  cameBack: '{ $name } is back online',
+  wentOffline: '{ $name } disconnected',
+  wentOfflineDetail: 'Changes will sync when the device reconnects to the team.',
+  cameBack: '{ $name } reconnected',
   status: `{ $status ->
     [joining] { $name } is joining
     [leaving] { $name } is leaving
@@ -119,7 +119,7 @@ export const t = translator('diagnostics', {
   diskError: 'Couldn’t write to disk',
   // These ids are the kinds of `ActivityEntry`.
   hints: '{ $records } synced to { $name }',
-  hintsDetail: 'These changes were made while { $name } was offline.',
+  hintsDetail: 'These changes were made while { $name } wasn’t connected.',
   repair: '{ $records } synced with { $name }',
   repairDetail: 'The copies differed and now match.',
   transfer: '{ $records } exchanged with { $name }',

@@ -112,7 +112,7 @@ test('an unavailable record names its device and opens when that returns', TIMEO
   await other.kill();
   const opened = await stage.open(`#/keys/solo/${key}`);
   const { page } = opened;
-  await page.getByText(`${PEOPLE[1].device} is offline. The item will open automatically`).waitFor();
+  await page.getByText(`${PEOPLE[1].device} isn’t connected. The item will open automatically`).waitFor();
   assert.equal(
     await page.getByRole('textbox', { name: /contents of/i }).count(),
     0,

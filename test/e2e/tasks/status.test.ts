@@ -145,7 +145,7 @@ test("a colleague's closed laptop is said once, in grey", TIMEOUT, async () => {
   await screenshotThemes(page, 'status-offline');
   assert.equal(await indicator.getAttribute('data-tone'), 'neutral');
   assert.equal(await page.locator('.banner, .warn').count(), 0);
-  assert.doesNotMatch(await page.getByRole('main').innerText(), /offline|reach|sync|this device/i);
+  assert.doesNotMatch(await page.getByRole('main').innerText(), /offline|connected|reach|sync|this device/i);
   await assertUsable(page, 'a note while the other device is off');
 
   await page.setViewportSize({ width: 390, height: 780 });

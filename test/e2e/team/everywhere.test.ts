@@ -53,7 +53,7 @@ test('a note edited offline reaches the other devices later', TIMEOUT, async () 
   await page.locator('[data-testid=status-footer][data-safety=here-only]').click();
   await page
     .getByTestId('may-have-newer')
-    .filter({ hasText: 'Office and Workshop are offline and may have newer changes.' })
+    .filter({ hasText: 'Office and Workshop aren’t connected and may have newer changes.' })
     .waitFor();
   assert.doesNotMatch(
     await page.getByRole('main').innerText(),

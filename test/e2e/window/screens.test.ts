@@ -288,19 +288,19 @@ test('activity updates live and can be filtered and exported', TIMEOUT, async ()
   const gone = member(2);
   await gone.kill();
   await page.getByTestId('activity-search').fill('Office');
-  await line('Office went offline').waitFor();
+  await line('Office disconnected').waitFor();
   for (let count = 0; count < 5; count += 1) await write(member(0), `diary/away-${count}`, 'x');
   await stage.startAgain(2);
-  await line('Office is back online').waitFor();
+  await line('Office reconnected').waitFor();
   await line('synced to Office').waitFor();
   await page.getByTestId('activity-search').press('Escape');
-  await line('Office went offline').waitFor({ state: 'detached' });
+  await line('Office disconnected').waitFor({ state: 'detached' });
   await screenshotThemes(page, 'activity');
   await assertAccessible(page, 'activity');
 
   await page.getByTestId('activity-more').first().click();
   await page.keyboard.press('f');
-  await page.keyboard.type('went offline');
+  await page.keyboard.type('disconnected');
   await soon(async () =>
     assert.deepEqual(
       await page

@@ -8,7 +8,7 @@ test('a backup names the devices whose work it may lack', () => {
   assert.equal(exportGapsText({}, nameOf), '');
   assert.equal(
     exportGapsText({ maybeStale: true, away: ['a', 'b'] }, nameOf),
-    'Attic and Barn are offline, so their recent changes may be missing.',
+    'Attic and Barn aren’t connected, so their recent changes may be missing.',
   );
   assert.equal(
     exportGapsText({ maybeStale: true, withoutContents: 2 }, nameOf),
@@ -21,7 +21,7 @@ test('an import names the devices that it was not compared with', () => {
   assert.equal(notComparedText(undefined, nameOf), '');
   assert.match(
     notComparedText(['a'], nameOf),
-    /^Attic is offline\. Unsynced changes will be kept and may cause conflicts/,
+    /^Attic is not connected\. Unsynced changes will be kept and may cause conflicts/,
   );
 });
 

@@ -86,12 +86,12 @@ test("an offline device's row says how it gets its copy", () => {
       rows.map((row) => [row.member, copyStateText(row, (id) => (id === 'ada' ? 'this device' : id))]),
     );
   const standing = words(rowsOf(placed([holds('ada', 'x:2'), holds('ben', 'x:2'), holds('dan', 'x:2')], ['cleo'])));
-  assert.equal(standing['dan'], 'Saved on behalf of an offline device');
+  assert.equal(standing['dan'], 'Saved on behalf of a disconnected device');
   assert.equal(standing['cleo'], 'Offline. Status unknown. dan will send the latest version once connected.');
   const hinted = words(rowsOf(placed([holds('ada', 'x:2'), holds('ben', 'x:2')], ['cleo']), { hints: { cleo: 1 } }));
   assert.equal(hinted['cleo'], 'Offline. Status unknown. this device will send the latest version once connected.');
   const none = words(rowsOf(placed([holds('ada', 'x:2')], ['cleo'])));
-  assert.equal(none['cleo'], 'Offline. Status unknown. Will sync when it’s back online.');
+  assert.equal(none['cleo'], 'Offline. Status unknown. Will sync once connected.');
   assert.equal(none['ben'], 'No copy yet. Will sync automatically.');
   assert.match(words(rowsOf(placed([holds('ada', 'x:2')], ['ben'])))['ben'] ?? '', /^Not responding\. Status unknown/);
 });

@@ -79,8 +79,8 @@ test('the line names up to three devices', () => {
     offlineNotice(['Attic', 'Barn', 'Cellar', 'Desk', 'Edge'].slice(0, count).toReversed());
   assert.deepEqual([0, 1, 2, 5].map(words), [
     '',
-    'Attic is offline and may have newer changes.',
-    'Attic and Barn are offline and may have newer changes.',
-    'Attic, Barn and 3 more are offline and may have newer changes.',
+    'Attic isn’t connected and may have newer changes.',
+    'Attic and Barn aren’t connected and may have newer changes.',
+    'Attic, Barn and 3 more aren’t connected and may have newer changes.',
   ]);
 });

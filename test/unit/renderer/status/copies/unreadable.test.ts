@@ -12,11 +12,11 @@ const wordsFor = (silent?: readonly string[]) =>
 test('the devices that keep a record are named', () => {
   assert.deepEqual(wordsFor(['b']), {
     title: 'This item is on another device',
-    text: 'Workshop is offline. The item will open automatically when that device is back online.',
+    text: 'Workshop isn’t connected. The item will open automatically when that device reconnects.',
   });
   assert.deepEqual(wordsFor(['a', 'b']), {
     title: 'This item is on other devices',
-    text: 'Front desk and Workshop are offline. The item will open automatically when one of them is back online.',
+    text: 'Front desk and Workshop aren’t connected. The item will open automatically when one of them reconnects.',
   });
   assert.deepEqual([wordsFor([]), wordsFor(), unreadableText(null, () => '')], [undefined, undefined, undefined]);
 });

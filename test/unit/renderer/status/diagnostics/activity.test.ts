@@ -114,8 +114,8 @@ test('every kind of entry has a text that names its member', () => {
       { kind: 'resolved', bucket: 'b', key: 'k', by: 'ada', writtenAt: new Date(NOON).toISOString() },
       /^ada on ADA merged b\/k$/,
     ],
-    [{ kind: 'away', member }, /^BEN went offline$/],
-    [{ kind: 'back', member }, /^BEN is back online$/],
+    [{ kind: 'away', member }, /^BEN disconnected$/],
+    [{ kind: 'back', member }, /^BEN reconnected$/],
     [{ kind: 'hints', member, keys: 1 }, /^1 item synced to BEN$/],
     [{ kind: 'repair', member, keys: 2_000 }, /^2,000 items synced with BEN$/],
     [{ kind: 'transfer', member, keys: 2 }, /^2 items exchanged with BEN$/],
@@ -128,7 +128,7 @@ test('every kind of entry has a text that names its member', () => {
   for (const [fact, words] of facts) assert.match(said([entry(fact)])[0] ?? '', words);
   for (const status of ['joining', 'up', 'leaving', 'left', 'removed'] as const)
     assert.match(said([entry({ kind: 'status', member, status })])[0] ?? '', /^BEN /);
-  assert.deepEqual(said([entry({ kind: 'away', member }, 0, { count: 3 })]), ['BEN went offline (3 times)']);
+  assert.deepEqual(said([entry({ kind: 'away', member }, 0, { count: 3 })]), ['BEN disconnected (3 times)']);
 });
 
 test('a conflict opens the merge view, a write the editor', () => {
