@@ -292,6 +292,11 @@ export function createWriteId(kind: WriteKind, rest: string): string {
   return WRITE_KINDS[kind].prefix + rest;
 }
 
+/** Whether a member has derived the write from a stored version, whose author and time the id keeps. */
+export function hasLastChange({ writeId = '' }: Write): boolean {
+  return writeId.includes(' ');
+}
+
 export function isByMember(write: Write): boolean {
   return writeTraits(write).isByMember;
 }

@@ -4,7 +4,8 @@
  * mutations of the current group.
  */
 import { retained, withAdded } from '../p2p/causality/retention.ts';
-import { type VersionFacts, versionFacts } from '../p2p/causality/stays.ts';
+import type { VersionFacts } from '../p2p/causality/retention.ts';
+import { versionFacts } from '../p2p/product/stays.ts';
 import type { AddedVersion } from '../p2p/ports.ts';
 import type { KeyRef, MemberId } from '../p2p/types.ts';
 import { INTERNAL_PREFIX, PARTS_BUCKET } from '../p2p/buckets.ts';

@@ -21,9 +21,9 @@ import type { CausalContext, DotRange } from './causal-context.ts';
 import { covers, difference, EMPTY_CONTEXT, only, union, unionOf, upTo, withWrite } from './causal-context.ts';
 import { compareDots, sameDot } from './dot.ts';
 import { withoutMarks } from './marks.ts';
-import { withoutOverruledExpiries } from './expiry.ts';
 import { distinctWrites, replacedBy, withoutAbandoned } from './replaced-writes.ts';
 import type { KeyObject, NewSibling, ReplacedWrite, StoredSibling } from './sibling.ts';
+import { withoutOverruledExpiries } from './sibling.ts';
 import { isLater } from './stamp.ts';
 
 export const EMPTY_OBJECT: KeyObject = { context: EMPTY_CONTEXT, siblings: [] };

@@ -21,19 +21,24 @@
  * Versions are ordered by when this device saw them replaced. That order respects causality, because a version is
  * replaced before its successor is, and it does not depend on any clock.
  *
- * If a key has held several records, these rules also apply to each stay (`stays.ts`) alone, within a shared budget.
+ * If a key has held several records, the rules also apply to each stay (`product/stays.ts`), within a shared budget.
  */
 import type { Dot } from '../types.ts';
 import type { CausalContext } from './causal-context.ts';
 import { covers } from './causal-context.ts';
 import { sameDot } from './dot.ts';
-import type { VersionFacts } from './stays.ts';
 
 /** Metadata stored with each earlier version. */
 export interface VersionMark {
   readonly dot: Dot;
   /** Local wall time in ms at which the version was replaced on this device. `keptAtOf` defines its fraction. */
   readonly keptAt: number;
+}
+
+export interface VersionFacts {
+  readonly stay: string;
+  /** The size of the stored version. */
+  readonly bytes: number;
 }
 
 export interface Retention {

@@ -1,4 +1,4 @@
-/** The types of a key's state. The operations are in `key-object.ts`. */
+/** A key's state, and the one kind of sibling that yields to others. The operations are in `key-object.ts`. */
 import type { Dot, MemberId } from '../types.ts';
 import type { CausalContext } from './causal-context.ts';
 
@@ -32,4 +32,20 @@ export type NewSibling = Omit<StoredSibling, 'seen' | 'replaced'>;
 export interface KeyObject {
   readonly context: CausalContext;
   readonly siblings: readonly StoredSibling[];
+}
+
+/** The content type of the deletion that expiry writes. Clients cannot give a deletion a content type. */
+export const EXPIRED_TYPE = 'application/x.ringleaf-expired';
+
+export function isExpiry({ value, contentType }: Pick<StoredSibling, 'value' | 'contentType'>): boolean {
+  return value === undefined && contentType === EXPIRED_TYPE;
+}
+
+export function hidesExpiry(siblings: readonly StoredSibling[]): boolean {
+  return siblings.some(isExpiry) && siblings.some(({ value }) => value !== undefined);
+}
+
+/** Reads hide an expiry beside a value. It stays stored until a write replaces both. */
+export function withoutOverruledExpiries(siblings: readonly StoredSibling[]): readonly StoredSibling[] {
+  return hidesExpiry(siblings) ? siblings.filter((sibling) => !isExpiry(sibling)) : siblings;
 }

@@ -134,7 +134,7 @@ export class CollectionEpoch {
       this.#fallBehind(from);
       return;
     }
-    // A reader's copy misses collections as a matter of course. `readers/reader-role.ts` then aligns it.
+    // A reader's copy routinely misses collections. `read-only-members/reader-role.ts` then aligns it.
     if (this.#team.isCopyOnly) return this.#receiveAsCopy(from, minEpoch, isSure);
     if (isSure && minEpoch <= this.readEpoch) this.ownWrites.recordContact(from);
     this.#catchUp(from, minEpoch);

@@ -14,7 +14,7 @@ import {
 } from '../kernel/commands.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { TeamState } from '../membership/team-state.ts';
-import { mayHoldFile } from '../causality/file-keys.ts';
+import { mayHoldFile } from '../product/file-keys.ts';
 import type { ConflictsQuery, Narrowing } from '../ports.ts';
 import { absentOwners, demotedOwners } from '../quorum/absent-owners.ts';
 import { quorumSize } from '../quorum/quorum-size.ts';

@@ -85,7 +85,7 @@ export class Grants {
     this.#parts.changed();
   }
 
-  /** Signs what this member owes after a change of the team. A reader confirms in `readers/reader-role.ts`. */
+  /** Signs what this member owes after a team change. A reader confirms in `read-only-members/reader-role.ts`. */
   settle(): void {
     const { access, roster, self, departed } = this.#team;
     if (!access.isOn || departed !== undefined || this.#isResigned) return;

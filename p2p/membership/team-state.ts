@@ -70,7 +70,7 @@ export class TeamState implements Team {
   ringChangedMs = Number.NEGATIVE_INFINITY;
   /** Set once this member has left or been removed. It then serves only its local data. */
   departed: 'left' | 'removed' | undefined;
-  /** Set while this store is a reader's copy, which serves no peer. See `readers/reader-role.ts`. */
+  /** Set while this store is a reader's copy, which serves no peer. See `read-only-members/reader-role.ts`. */
   isCopyOnly = false;
   /** Whether that copy has had every key of the team at some time. */
   hasCopy = false;

@@ -12,7 +12,7 @@ import { BatchPeers } from '../membership/batch-peers.ts';
 import { PeerStats } from '../membership/peer-stats.ts';
 import type { TeamInit } from '../membership/team-state.ts';
 import { TeamState } from '../membership/team-state.ts';
-import { isTakenFromReader } from '../readers/reader-filter.ts';
+import { isTakenFromReader } from '../read-only-members/reader-filter.ts';
 import { isGossip } from '../wire/message.ts';
 
 export interface CoreInit extends KernelInit, TeamInit {

@@ -1,5 +1,5 @@
 /**
- * Exports and imports single keys. An import never reverts a newer write; `causality/import-plan.ts` decides what to
+ * Exports and imports single keys. An import never reverts a newer write; `product/import-plan.ts` decides what to
  * write.
  *
  *     import ─► read the current state ─► plan ─► an ordinary write for each missing sibling
@@ -13,8 +13,8 @@
  */
 import { covers, EMPTY_CONTEXT, union } from '../causality/causal-context.ts';
 import { compareDots, parseDot } from '../causality/dot.ts';
-import type { ImportPlan, PlannedWrite } from '../causality/import-plan.ts';
-import { planImport } from '../causality/import-plan.ts';
+import type { ImportPlan, PlannedWrite } from '../product/import-plan.ts';
+import { planImport } from '../product/import-plan.ts';
 import { EMPTY_OBJECT } from '../causality/key-object.ts';
 import type { KeyObject, StoredSibling } from '../causality/sibling.ts';
 import { stampOf } from '../causality/stamp.ts';

@@ -52,7 +52,7 @@ function renewHints({ kernel, team, fencing, replica }: ForgetParts, ref: KeyRef
   const { readEpoch } = fencing.epoch;
   const isOutdated = ({ target, object }: StoredHint): boolean => {
     const hinted = decodeStored(object);
-    // A reader's own writes wait for an editor's decision (`readers/kept-writes.ts`).
+    // A reader's own writes wait for an editor's decision (`read-only-members/kept-writes.ts`).
     return target !== team.self && hinted !== undefined && replica.forgotten.isCurrentIn(ref, hinted);
   };
   kernel.query({ kind: 'hints-of', ref }, (answer) => {

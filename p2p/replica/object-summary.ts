@@ -1,9 +1,10 @@
 /** Views of a stored object: its visible siblings, its token and its index row. */
 import { MalformedError } from '../bytes/byte-reader.ts';
 import { contextToken } from '../causality/context-token.ts';
-import { isExpiry, withoutUnmergedExpiries } from '../causality/expiry.ts';
+import { isExpiry } from '../causality/sibling.ts';
+import { withoutUnmergedExpiries } from '../product/expiry.ts';
 import { hasLiveValue, latestOnly, liveSiblings } from '../causality/key-object.ts';
-import { asLastChanged } from '../causality/last-change.ts';
+import { asLastChanged } from '../product/last-change.ts';
 import { decodeObject } from '../causality/object-codec.ts';
 import { distinctWrites, replacedBy } from '../causality/replaced-writes.ts';
 import type { KeyObject, StoredSibling } from '../causality/sibling.ts';

@@ -1,6 +1,6 @@
 /** The values of a stored object, for direct readers of the local store such as search. */
 import { latestOnly, liveSiblings } from '../causality/key-object.ts';
-import { asLastChanged } from '../causality/last-change.ts';
+import { asLastChanged } from '../product/last-change.ts';
 import { clockHash } from '../causality/object-codec.ts';
 import type { KeyObject } from '../causality/sibling.ts';
 import type { KeyRef } from '../types.ts';

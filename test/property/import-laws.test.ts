@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import fc from 'fast-check';
 import { contextsEqual, covers, difference, EMPTY_CONTEXT, only, union } from '../../p2p/causality/causal-context.ts';
 import { dotName, parseDot, sameDot } from '../../p2p/causality/dot.ts';
-import { planImport } from '../../p2p/causality/import-plan.ts';
+import { planImport } from '../../p2p/product/import-plan.ts';
 import type { KeyObject, StoredSibling } from '../../p2p/causality/sibling.ts';
 import { EMPTY_OBJECT, holdsDot, latestOnly, merge, applyWrite, writeLatest } from '../../p2p/causality/key-object.ts';
 import { distinctWrites } from '../../p2p/causality/replaced-writes.ts';

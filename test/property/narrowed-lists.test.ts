@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
 import { isFile } from '../../main/shared/content-type.ts';
-import { mayHoldFile } from '../../p2p/causality/file-keys.ts';
+import { mayHoldFile } from '../../p2p/product/file-keys.ts';
 import type { Command, ListOutcome } from '../../p2p/kernel/commands.ts';
 import type { IndexEntry } from '../../p2p/ports.ts';
 import { makeRow, writtenOver } from '../sim/disk/row-store.ts';

@@ -1,5 +1,5 @@
 /**
- * A file's own date. An import stores it as the version's last change (`p2p/causality/last-change.ts`), which lists
+ * A file's own date. An import stores it as the version's last change (`p2p/product/last-change.ts`), which lists
  * and exports show. The time and the stamp of the write remain those of the import.
  */
 

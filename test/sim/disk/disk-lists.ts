@@ -2,8 +2,8 @@
 import { compareText } from '../../../p2p/bytes/text-order.ts';
 import type { StoreAnswer, StoreQuery } from '../../../p2p/kernel/events.ts';
 import type { IndexEntry, KeySummary } from '../../../p2p/ports.ts';
-import { mayHoldFile } from '../../../p2p/causality/file-keys.ts';
-import { mayBeInTrash } from '../../../p2p/causality/stays.ts';
+import { mayHoldFile } from '../../../p2p/product/file-keys.ts';
+import { mayBeInTrash } from '../../../p2p/product/stays.ts';
 import type { StoredObject } from './disk-image.ts';
 
 type ListQuery = Extract<StoreQuery, { readonly kind: 'list' }>;

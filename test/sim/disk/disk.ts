@@ -15,7 +15,7 @@
 import { bytesEqual } from '../../../p2p/bytes/bytes.ts';
 import { sameDot } from '../../../p2p/causality/dot.ts';
 import { retained, withAdded } from '../../../p2p/causality/retention.ts';
-import { versionFacts } from '../../../p2p/causality/stays.ts';
+import { versionFacts } from '../../../p2p/product/stays.ts';
 import type { StoreAnswer, StoreFailure, StoreQuery } from '../../../p2p/kernel/events.ts';
 import { decodeStored } from '../../../p2p/replica/object-summary.ts';
 import type { BucketLeaves, Mutation, StoreIdentity, StoredHint } from '../../../p2p/ports.ts';

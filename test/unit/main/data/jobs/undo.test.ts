@@ -11,7 +11,7 @@ import { readSchema } from '../../../../../main/data/columns/schemas.ts';
 import { UndoJournal } from '../../../../../main/data/undo/journal.ts';
 import { changeColumns, declareColumns, journalWrites } from '../../../../../main/data/undo/journaling.ts';
 import { revertJournal } from '../../../../../main/data/undo/revert.ts';
-import { withLastChange } from '../../../../../p2p/causality/last-change.ts';
+import { withLastChange } from '../../../../../p2p/product/last-change.ts';
 import { soon } from '../../../../cluster/harness/member-harness.ts';
 import { testScope, VirtualClock } from '../../../../virtual-time.ts';
 import { folderWith } from '../../exchange/imports/folders.ts';

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
 import { WRITE_ID_BYTES_MAX } from '../../../../p2p/bounds.ts';
-import { asLastChanged, withLastChange } from '../../../../p2p/causality/last-change.ts';
+import { asLastChanged, withLastChange } from '../../../../p2p/product/last-change.ts';
 
 const ID = 'relinked-0123456789abcd';
 const MOVE = { writtenBy: 'mover', writtenAt: 5 };

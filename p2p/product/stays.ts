@@ -1,20 +1,15 @@
 /**
  * One key may hold several records in turn. Versions that have seen the same arrivals and departures
- * (`main/data/moves/record/marks.ts`) belong to one *stay*, whose versions `retention.ts` counts separately.
+ * (`main/data/moves/record/marks.ts`) belong to one *stay*, whose versions `causality/retention.ts` counts separately.
  */
 import { MOVED_TYPE } from '../buckets.ts';
 import { MalformedError } from '../bytes/byte-reader.ts';
 import { shortHash } from '../bytes/short-hash.ts';
 import { utf8Encode } from '../bytes/utf8.ts';
-import type { CausalContext } from './causal-context.ts';
-import { markEntries } from './marks.ts';
-import { decodeClocks, decodeObject, decodeSibling, CLOCK_HASH_BYTES } from './object-codec.ts';
-
-export interface VersionFacts {
-  readonly stay: string;
-  /** The size of the stored version. */
-  readonly bytes: number;
-}
+import type { CausalContext } from '../causality/causal-context.ts';
+import { markEntries } from '../causality/marks.ts';
+import { decodeClocks, decodeObject, decodeSibling, CLOCK_HASH_BYTES } from '../causality/object-codec.ts';
+import type { VersionFacts } from '../causality/retention.ts';
 
 /** A deletion other than that of a move, or the end of an arrival. */
 const DELETION = /^@(x(?!>$)|-)/;

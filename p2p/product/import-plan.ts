@@ -24,12 +24,12 @@ import { sha256 } from '@noble/hashes/sha2.js';
 import { toBase64url } from '../bytes/base64url.ts';
 import { bytesEqual } from '../bytes/bytes.ts';
 import type { Dot } from '../types.ts';
-import type { CausalContext } from './causal-context.ts';
-import { covers, difference, EMPTY_CONTEXT, only, unionOf } from './causal-context.ts';
-import { sameDot } from './dot.ts';
-import { encodeSibling } from './object-codec.ts';
-import type { KeyObject, StoredSibling } from './sibling.ts';
-import { isLater, stampOf } from './stamp.ts';
+import type { CausalContext } from '../causality/causal-context.ts';
+import { covers, difference, EMPTY_CONTEXT, only, unionOf } from '../causality/causal-context.ts';
+import { sameDot } from '../causality/dot.ts';
+import { encodeSibling } from '../causality/object-codec.ts';
+import type { KeyObject, StoredSibling } from '../causality/sibling.ts';
+import { isLater, stampOf } from '../causality/stamp.ts';
 
 export interface PlannedWrite {
   /** The sibling from the backup. It gets a fresh dot when it is written. */

@@ -1,23 +1,7 @@
 /** The deletions that expiry writes. They yield to a concurrent value, so a renewal causes no conflict. */
-import { type CausalContext, covers, intersection, only, unionOf } from './causal-context.ts';
-import { withoutMarks } from './marks.ts';
-import type { KeyObject, StoredSibling } from './sibling.ts';
-
-/** The content type of such a deletion. Clients cannot give a deletion a content type. */
-export const EXPIRED_TYPE = 'application/x.ringleaf-expired';
-
-export function isExpiry({ value, contentType }: Pick<StoredSibling, 'value' | 'contentType'>): boolean {
-  return value === undefined && contentType === EXPIRED_TYPE;
-}
-
-export function hidesExpiry(siblings: readonly StoredSibling[]): boolean {
-  return siblings.some(isExpiry) && siblings.some(({ value }) => value !== undefined);
-}
-
-/** Reads hide an expiry beside a value. It stays stored until a write replaces both. */
-export function withoutOverruledExpiries(siblings: readonly StoredSibling[]): readonly StoredSibling[] {
-  return hidesExpiry(siblings) ? siblings.filter((sibling) => !isExpiry(sibling)) : siblings;
-}
+import { type CausalContext, covers, intersection, only, unionOf } from '../causality/causal-context.ts';
+import { withoutMarks } from '../causality/marks.ts';
+import { isExpiry, type KeyObject, type StoredSibling } from '../causality/sibling.ts';
 
 /**
  * The overruled expiries that deleted changes which no other sibling has seen. A value without a common ancestor is

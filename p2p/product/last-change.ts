@@ -8,7 +8,8 @@
  */
 import { WRITE_ID_BYTES_MAX } from '../bounds.ts';
 import { setNewest } from '../maps.ts';
-import type { StoredSibling } from './sibling.ts';
+import type { StoredSibling } from '../causality/sibling.ts';
+import { hasLastChange } from '../write-id.ts';
 
 type Change = Pick<StoredSibling, 'writtenAt' | 'writtenBy'>;
 type Write = Change & Pick<StoredSibling, 'writeId'>;
@@ -26,11 +27,6 @@ const WITH_CHANGE = /^[\w-]+ ([!-~]+)$/;
 /** Each write of a key decodes the changes of all its siblings, of which there may be a thousand. */
 const DECODED_MAX = 2_048;
 const decoded = new Map<string, Change>();
-
-/** Whether a member has derived the write from a stored version, whose last change it keeps. */
-export function hasLastChange({ writeId }: Pick<Write, 'writeId'>): boolean {
-  return writeId.includes(' ');
-}
 
 /** Returns the version with the time and the author of its last real change. */
 export function asLastChanged<Version extends Write>(version: Version): Version {
