@@ -41,12 +41,11 @@ export class ChangeFeed {
     }
   }
 
-  receive(from: MemberId, message: MessageOf<'follow' | 'changed'>): void {
-    if (message.kind === 'follow') {
-      this.#followers.set(from, new Set(message.buckets));
-      return;
-    }
-    const { bucket, key } = message;
+  receiveFollow(from: MemberId, { buckets }: MessageOf<'follow'>): void {
+    this.#followers.set(from, new Set(buckets));
+  }
+
+  receiveChange(from: MemberId, { bucket, key }: MessageOf<'changed'>): void {
     // The sender may still have the subscription of this member's previous run.
     if (!this.#followed.includes(bucket)) this.#subscribe(from);
     else this.#kernel.emit({ kind: 'notify', notice: { kind: 'elsewhere', name: { bucket, key } } });

@@ -19,7 +19,7 @@ import { decodeRecord, encodeMemberRecord } from '../membership/member-record.ts
 import type { TeamState } from '../membership/team-state.ts';
 import type { MemberId, MemberRecord } from '../types.ts';
 import { NEWS_MAX } from '../wire/limits.ts';
-import type { Message, MessageOf } from '../wire/message.ts';
+import type { MessageOf } from '../wire/message.ts';
 import type { FactSink } from './fact-exchange.ts';
 import { FactExchange } from './fact-exchange.ts';
 import { LivenessWatch } from './liveness-watch.ts';
@@ -38,16 +38,6 @@ const MEMBERS_PER_SAMPLE = 16;
 /** A peer is contacted out of turn this many rounds before it would suspect this member. */
 const MARGIN_BEATS = 2;
 
-export type GossipMessage = MessageOf<
-  | 'heartbeat'
-  | 'gossip-beat'
-  | 'gossip-ranges'
-  | 'gossip-briefs'
-  | 'gossip-delta'
-  | 'gossip-access'
-  | 'gossip-raised'
-  | 'gossip-life'
->;
 type Beat = Pick<MessageOf<'gossip-beat'>, 'heartbeat' | 'boot' | 'root' | 'raised' | 'minEpoch' | 'isSure' | 'news'>;
 
 export class Gossip {
@@ -78,47 +68,15 @@ export class Gossip {
     this.#beat();
   }
 
-  /** @returns whether the message was a gossip message. */
-  receive(from: MemberId, message: Message): message is GossipMessage {
-    switch (message.kind) {
-      case 'heartbeat':
-        this.#heartbeat(from, message);
-        return true;
-      case 'gossip-beat':
-        this.#answer(from, message);
-        return true;
-      case 'gossip-ranges':
-        this.exchange.ranges(from, message);
-        return true;
-      case 'gossip-briefs':
-        this.exchange.briefs(from, message);
-        return true;
-      case 'gossip-delta':
-        this.exchange.delta(from, message);
-        return true;
-      case 'gossip-access':
-        this.exchange.access(from, message);
-        return true;
-      case 'gossip-raised':
-        this.#fencing.epoch.proofs.take(message.proofs);
-        return true;
-      case 'gossip-life':
-        this.#fencing.clones.proofs.receive(from, message);
-        return true;
-      default:
-        return false;
-    }
-  }
-
   /** Handles a broadcast, which its author signed and other peers relayed. */
-  #heartbeat(from: MemberId, message: MessageOf<'heartbeat'>): void {
+  receiveBroadcast(from: MemberId, message: MessageOf<'heartbeat'>): void {
     if (message.member !== from) return;
     this.#receiveHeartbeat(from, from, message.heartbeat, message.boot);
     if (message.record !== undefined) this.#sink.records(from, [decodeRecord(message.record.slice())]);
   }
 
   /** Replies to an exchange initiated by a peer. */
-  #answer(from: MemberId, message: MessageOf<'gossip-beat'>): void {
+  answerBeat(from: MemberId, message: MessageOf<'gossip-beat'>): void {
     this.#learn(from, message);
     this.#kernel.send(from, 'quorum', {
       kind: 'gossip-beat-reply',

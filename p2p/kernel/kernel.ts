@@ -11,7 +11,7 @@ import { HybridClock } from '../causality/hybrid-clock.ts';
 import type { NodeConfig } from '../config.ts';
 import type { Lane, Mutation, Random, StoreIdentity } from '../ports.ts';
 import type { KeyRef, MemberId } from '../types.ts';
-import type { Message } from '../wire/message.ts';
+import type { Message, MessageOfClass } from '../wire/message.ts';
 import type { Notice, Outcome } from './commands.ts';
 import type { Effect, Now, StoreAnswer, StoreFailure, StoreQuery, Token } from './events.ts';
 import { Calendar } from './calendar.ts';
@@ -23,8 +23,8 @@ import { TimerQueue } from './timer-queue.ts';
 export type CommitResult =
   | { readonly ok: true }
   | { readonly ok: false; readonly readOnly: boolean; readonly message: string; readonly isReserve?: true };
-export type ReplyMessage = Extract<Message, { readonly kind: `${string}-reply` }>;
-export type RequestMessage = Exclude<Extract<Message, { readonly id: number }>, ReplyMessage>;
+export type ReplyMessage = MessageOfClass<'reply'>;
+export type RequestMessage = MessageOfClass<'request' | 'question'>;
 type WithoutId<M> = M extends unknown ? Omit<M, 'id'> : never;
 /** A request before it is given its id. */
 export type RequestBody = WithoutId<RequestMessage>;

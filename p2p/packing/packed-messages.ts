@@ -20,7 +20,8 @@ import { isFolded, packContextAsDelta } from './folding.ts';
 import { largeContexts, type PlacedContext, insertMessageContexts, withoutContexts } from './message-contexts.ts';
 import type { Segments } from './segments.ts';
 
-export type PackingMessage = MessageOf<'packed' | 'accepts-packed' | 'new-segment'>;
+/** Receives a message whose contexts have been restored. */
+export type Deliver = (from: MemberId, message: Message) => void;
 
 interface Link {
   accepts: boolean | undefined;
@@ -33,19 +34,21 @@ const WAITING_BYTES_MAX = FRAME_BYTES;
 /** The least that one of them counts. */
 const MESSAGE_BYTES = 16 * 1024;
 
-export function isPacking(message: Message): message is PackingMessage {
+export function isPacking(message: Message): boolean {
   return message.kind === 'packed' || message.kind === 'accepts-packed' || message.kind === 'new-segment';
 }
 
 export class PackedMessages {
   readonly #kernel: Kernel;
   readonly #segments: Segments;
+  readonly #deliver: Deliver;
   readonly #links = new Map<MemberId, Link>();
   #waitingBytes = 0;
 
-  constructor(kernel: Kernel, segments: Segments) {
+  constructor(kernel: Kernel, segments: Segments, deliver: Deliver) {
     this.#kernel = kernel;
     this.#segments = segments;
+    this.#deliver = deliver;
   }
 
   /** Returns false if the message has nothing to pack. Otherwise it is sent now or later. */
@@ -77,34 +80,7 @@ export class PackedMessages {
   }
 
   /** @throws MalformedError */
-  receive(from: MemberId, message: PackingMessage, deliver: (whole: Message) => void): void {
-    if (message.kind === 'packed') return this.#expand(from, message, deliver);
-    if (message.kind === 'accepts-packed') {
-      if (!message.isReply) this.#kernel.send(from, 'quorum', { kind: 'accepts-packed', isReply: true });
-      const link = this.#links.get(from) ?? { accepts: true, held: [] };
-      this.#links.set(from, link);
-      return settle(link, true);
-    }
-    const release = message.segment.length === SEGMENT_ID_CHARS ? this.#reserve(0) : undefined;
-    if (release !== undefined) this.#segments.find(message.segment, [from], release);
-  }
-
-  /** Call when a connection opens or closes, since the peer may have restarted as another release. */
-  forget(member: MemberId): void {
-    this.#links.delete(member);
-  }
-
-  #ask(peer: MemberId): Link {
-    const kernel = this.#kernel;
-    const link: Link = { accepts: undefined, held: [] };
-    this.#links.set(peer, link);
-    kernel.send(peer, 'quorum', { kind: 'accepts-packed', isReply: false });
-    const probe = { message: { kind: 'probe' }, timeoutMs: kernel.config.probeTimeoutMs } as const;
-    askEach(kernel, [peer], probe, () => settle(link, link.accepts ?? false));
-    return link;
-  }
-
-  #expand(from: MemberId, { frame, deltas }: MessageOf<'packed'>, deliver: (whole: Message) => void): void {
+  unpack(from: MemberId, { frame, deltas }: MessageOf<'packed'>): void {
     const message = decodeMessage(frame);
     if (isPacking(message) || deltas.length === 0) throw new MalformedError('not a packed message');
     const parents = [...new Set(deltas.map(({ bytes }) => parentSegmentIdOf(bytes)))];
@@ -124,9 +100,36 @@ export class PackedMessages {
           if ((size += bytes.length) > FRAME_BYTES) throw new MalformedError('a packed message is too large');
           contexts.push({ ...delta, bytes });
         }
-        deliver(insertMessageContexts(message, contexts));
+        this.#deliver(from, insertMessageContexts(message, contexts));
       },
     );
+  }
+
+  receiveSupport(from: MemberId, { isReply }: MessageOf<'accepts-packed'>): void {
+    if (!isReply) this.#kernel.send(from, 'quorum', { kind: 'accepts-packed', isReply: true });
+    const link = this.#links.get(from) ?? { accepts: true, held: [] };
+    this.#links.set(from, link);
+    settle(link, true);
+  }
+
+  prefetchSegment(from: MemberId, { segment }: MessageOf<'new-segment'>): void {
+    const release = segment.length === SEGMENT_ID_CHARS ? this.#reserve(0) : undefined;
+    if (release !== undefined) this.#segments.find(segment, [from], release);
+  }
+
+  /** Call when a connection opens or closes, since the peer may have restarted as another release. */
+  forget(member: MemberId): void {
+    this.#links.delete(member);
+  }
+
+  #ask(peer: MemberId): Link {
+    const kernel = this.#kernel;
+    const link: Link = { accepts: undefined, held: [] };
+    this.#links.set(peer, link);
+    kernel.send(peer, 'quorum', { kind: 'accepts-packed', isReply: false });
+    const probe = { message: { kind: 'probe' }, timeoutMs: kernel.config.probeTimeoutMs } as const;
+    askEach(kernel, [peer], probe, () => settle(link, link.accepts ?? false));
+    return link;
   }
 
   /** The sender of a forwarded write may have tried another member by now. Other messages are harmless when late. */

@@ -10,9 +10,26 @@
  */
 import type { Kernel } from '../kernel/kernel.ts';
 import type { MemberId } from '../types.ts';
+import { isReply, type Message, type MessageKind } from '../wire/message.ts';
 
 /** A peer's reservation expires after this much silence. */
 const SILENT_MS = 2_000;
+
+/** `tree-top` is omitted: it is periodic, and would keep a reservation from ever expiring. */
+const EXCHANGE_KINDS: ReadonlySet<MessageKind> = new Set([
+  'tree-roots',
+  'tree-roots-reply',
+  'tree-leaves',
+  'tree-leaves-reply',
+  'tree-entries',
+  'tree-entries-reply',
+  'fetch-keys',
+  'fetch-keys-reply',
+  'versions',
+  'versions-reply',
+  'versions-offer',
+  'versions-offer-reply',
+]);
 
 export class ExchangeTurns {
   readonly #kernel: Kernel;
@@ -51,6 +68,11 @@ export class ExchangeTurns {
     if (this.#peer === peer && !this.#isServing) this.#peer = undefined;
   }
 
+  /** Call with each message from a peer. */
+  observe(peer: MemberId, message: Message): void {
+    if (this.#peer === peer && this.#isOfExchange(message)) this.extend(peer, isReply(message));
+  }
+
   /**
    * Renews the peer's reservation when an exchange message arrives, unless the reservation has expired.
    * @param isAnswer Whether the message is a reply. Replies from an initiating peer concern something else, such as a
@@ -58,6 +80,13 @@ export class ExchangeTurns {
    */
   extend(peer: MemberId, isAnswer: boolean): void {
     if (this.#peer === peer && this.isBusy && !(isAnswer && this.#isServing)) this.#heardMs = this.#kernel.now.nowMs;
+  }
+
+  /** A `replicate` and its reply count if they repair a copy, but not if they carry a new write. */
+  #isOfExchange(message: Message): boolean {
+    const request = message.kind === 'replicate-reply' ? this.#kernel.pendingRequest(message.id) : message;
+    if (request?.kind === 'replicate') return !request.asPrimary && request.standsFor === undefined;
+    return EXCHANGE_KINDS.has(message.kind);
   }
 
   #take(peer: MemberId, isServing: boolean): void {

@@ -9,15 +9,16 @@ import { struct } from './schema.ts';
 /**
  * - `request`: counts against the sender's limits until it is answered.
  * - `question`: answered immediately and not counted, since failure detection depends on it.
+ * - `reply`: completes the request or question with the same `id`.
  * - `notice`: has no reply.
- * - `gossip`: membership traffic, which even a quarantined store sends and receives.
  */
-export type MessageClass = 'request' | 'question' | 'reply' | 'notice' | 'gossip';
+export type MessageClass = 'request' | 'question' | 'reply' | 'notice';
 
 interface Declaration<C extends MessageClass, T> {
   readonly class: C;
   readonly number: number;
   readonly schema: Schema<T>;
+  readonly isGossip: boolean;
 }
 
 export interface RequestCost {
@@ -47,7 +48,7 @@ export function request<F extends Fields<F>>(
   fields: F,
   cost: CostOf<Struct<F>>,
 ): RequestDeclaration<Struct<F>> {
-  return { class: 'request', number, schema: struct(fields), cost };
+  return { class: 'request', number, schema: struct(fields), isGossip: false, cost };
 }
 
 const declare =
@@ -56,11 +57,16 @@ const declare =
     class: of,
     number,
     schema: struct(fields),
+    isGossip: false,
   });
 export const question = declare('question');
 export const reply = declare('reply');
 export const notice = declare('notice');
-export const gossip = declare('gossip');
+
+/** Marks membership traffic, which even a quarantined store sends and receives. */
+export function gossip<C extends MessageClass, T>(declaration: Declaration<C, T>): Declaration<C, T> {
+  return { ...declaration, isGossip: true };
+}
 
 export const foreground = (bytes = 0, answerBytes = 0): RequestCost => ({
   account: 'people',

@@ -231,7 +231,7 @@ class Player {
   }
 
   #members(name: string): string {
-    const known = this.#team.sim.member(name).node?.members.snapshot() ?? [];
+    const known = this.#team.sim.member(name).node?.membership.members.snapshot() ?? [];
     return known
       .map(
         ({ record: { member, status, removal } }) =>

@@ -65,7 +65,7 @@ function neverFetches(node: Node): void {
 }
 
 /** Defect: a collection waits for readers. */
-function waitsForReaders({ tombstoneCollector, core }: Node): void {
+function waitsForReaders({ repair: { tombstoneCollector }, core }: Node): void {
   tombstoneCollector.rounds.others = () => core.team.others();
 }
 

@@ -85,7 +85,7 @@ export function findOtherAccess(sim: Simulator): string | undefined {
 /** Describes a key of which a reader's copy differs from the owners'. The owners must agree already. */
 export function findOtherCopy(sim: Simulator, history: History): string | undefined {
   for (const { name, node, disk } of readersOf(sim)) {
-    if (node?.members.standing().hasCopy !== true) return `${name} says that it has no copy yet`;
+    if (node?.membership.members.standing().hasCopy !== true) return `${name} says that it has no copy yet`;
     for (const ref of history.keys.values()) {
       const [owner = ''] = node.core.team.preferenceList(ref).primaries;
       const [own, theirs] = [disk, sim.members.get(owner)?.disk].map((one) => one?.objects.get(ref.id)?.bytes);

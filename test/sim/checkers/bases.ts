@@ -13,7 +13,8 @@ import { demand } from './violation.ts';
 export function watchBases(sim: Simulator, process: string): void {
   const member = sim.process(process);
   if (member?.node === undefined) return;
-  const { histories, core } = member.node;
+  const { histories } = member.node.requests;
+  const { core } = member.node;
   const { kernel, team } = core;
   /** The search that is about to query its own store. */
   let starting: { isAnswering: boolean } | undefined;

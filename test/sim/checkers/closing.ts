@@ -44,7 +44,7 @@ export class Closing {
   #look(member: SimMember): void {
     const { node } = member;
     if (node === undefined || member.isFrozen) return;
-    const { underWay, unconfirmed, isWhole } = node.confirmations.snapshot();
+    const { underWay, unconfirmed, isWhole } = node.handoff.confirmations.snapshot();
     if (underWay > 0 || unconfirmed > 0 || !isWhole) return;
     const { actor } = node.core.kernel.identity;
     for (const { id, ref, dots } of this.#history.writes.values()) {

@@ -5,10 +5,10 @@ import type { Simulator } from '../world/simulator.ts';
 export function findUnconfirmed(sim: Simulator): string | undefined {
   for (const { name, node } of sim.running()) {
     if (node === undefined || node.core.team.departed !== undefined) continue;
-    const { underWay, unconfirmed, isWhole } = node.confirmations.snapshot();
+    const { underWay, unconfirmed, isWhole } = node.handoff.confirmations.snapshot();
     if (underWay > 0 || unconfirmed > 0 || !isWhole)
       return `${name} says of ${underWay + unconfirmed} of its writes that they are not on enough devices`;
-    const { isChecked, hasOnlyCopy, hasUnsyncedSettings } = node.safety.snapshot();
+    const { isChecked, hasOnlyCopy, hasUnsyncedSettings } = node.handoff.safety.snapshot();
     if ((!isChecked || hasUnsyncedSettings) && !hasOnlyCopy && !node.core.team.isCopyOnly)
       return `${name} is still not safe to close`;
   }

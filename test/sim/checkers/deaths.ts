@@ -61,7 +61,7 @@ function findShort(sim: Simulator, keys: readonly Expected[]): string | undefine
 }
 
 function checkCount(sim: Simulator, { name, node }: SimMember, keys: readonly Expected[]): void {
-  for (const { n, fewest } of node!.standby.snapshot().classes)
+  for (const { n, fewest } of node!.handoff.standby.snapshot().classes)
     for (const key of keys.filter((one) => one.n === n)) {
       const copies = countCopies(sim, sim.running(), key);
       demand(fewest <= copies, 'B4', () => `${name} counts ${fewest} copies of ${key.ref.key}, which has ${copies}`);

@@ -11,7 +11,7 @@ export function watchDeparture(sim: Simulator, history: History, process: string
   const member = sim.process(process);
   if (member?.node === undefined) return;
   const { team } = member.node.core;
-  const { departures } = member.node.members;
+  const { departures } = member.node.membership.members;
   const [close, handedOver] = [departures.close.bind(departures), departures.handedOver.bind(departures)];
   /** The rows at the start of the final round. Rows that repair fetches later have other holders. */
   let rows = new Map(member.disk.objects);

@@ -23,7 +23,7 @@ export class Drops {
   watch(sim: Simulator, process: string): void {
     const node = sim.process(process)?.node;
     if (node === undefined) return;
-    const { replica } = node;
+    const { replica } = node.local;
     const { team, kernel } = node.core;
     const [merge, drop] = [replica.merge.bind(replica), replica.drop.bind(replica)];
     /** When each key was last stored as a fallback. */
@@ -33,7 +33,7 @@ export class Drops {
         if (result.ok && origin.standsFor !== undefined) storedMs.set(ref.id, sim.queue.nowMs);
         done(result, changed);
       });
-    const { surplus } = node.partitionHandoff;
+    const { surplus } = node.handoff.partitionHandoff;
     const dropPartitions = surplus.drop.bind(surplus);
     let beganMs = 0;
     surplus.drop = (scope, partitions) => {

@@ -72,11 +72,11 @@ export class Progress {
     )
       return false;
     // A leaving member briefly refuses writes.
-    if ([...members.values()].some(({ node }) => node?.members.departures.isLeaving === true)) return false;
+    if ([...members.values()].some(({ node }) => node?.membership.members.departures.isLeaving === true)) return false;
     return [...members.values()].every(
       ({ isRunning, isFrozen, disk, node }) =>
         isRunning &&
-        node?.partitionFetcher.isSettled === true &&
+        node?.handoff.partitionFetcher.isSettled === true &&
         !node.core.fencing.clones.isCloned &&
         !isFrozen &&
         !disk.isRefusing &&
@@ -159,7 +159,7 @@ function canWork(sim: Simulator, { verb, member, bucket, key }: Operation, cut: 
       const isHeard = !(cut.includes(coordinator) && cut.includes(other)) || other === coordinator;
       // Exclude members that are still fetching: after a restore from backup, they may not reach enough peers to
       // finish.
-      return isHeard && (verb === 'put' || sim.member(other).node?.partitionFetcher.isSettled === true);
+      return isHeard && (verb === 'put' || sim.member(other).node?.handoff.partitionFetcher.isSettled === true);
     });
     return new Set(reached.map((other) => sim.machines.get(other))).size >= needed;
   });

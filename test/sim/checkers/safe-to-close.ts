@@ -58,7 +58,7 @@ export class SafeToClose {
     const boot = this.#boots.get(name);
     if (node === undefined || boot === undefined || member.isFrozen) return;
     this.#actors.set(node.core.kernel.identity.actor, name);
-    const { underWay, unconfirmed, isChecked, hasOnlyCopy } = node.safety.snapshot();
+    const { underWay, unconfirmed, isChecked, hasOnlyCopy } = node.handoff.safety.snapshot();
     if (underWay > 0 || unconfirmed > 0 || !isChecked || hasOnlyCopy) return;
     const passed = this.#passed.get(node) ?? new WeakSet();
     this.#passed.set(node, passed);

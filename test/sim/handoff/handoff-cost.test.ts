@@ -116,7 +116,7 @@ test('TR-30 a leave with 4,000 keys takes 10 s at most, and refuses writes for l
   const refs = keysOf(lab, 4_000);
   preload(lab, refs);
   keepWriting(lab, refs, 10);
-  const { departures } = lab.member('eve').node!.members;
+  const { departures } = lab.member('eve').node!.membership.members;
   lab.ask('eve', { kind: 'leave', force: false });
   const openMs = lab.until('eve refuses writes', () => departures.isClosed);
   const closedMs = lab.until('eve has left', () => lab.status('eve') === 'left');

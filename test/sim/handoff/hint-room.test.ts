@@ -69,7 +69,7 @@ test('HH-6 hints stop at their size limit, and writes continue', () => {
     'in the end all stand-ins were full, and it was said',
   );
   assert.ok(refusals.size >= 2, 'one was full, and the next was asked');
-  const { hintQuota } = lab.member([...refusals][0] ?? '').node ?? assert.fail();
+  const { hintQuota } = lab.member([...refusals][0] ?? '').node?.local ?? assert.fail();
   assert.equal(hintQuota.snapshot(hintBytes(lab, [...refusals][0] ?? '')).isFull, true);
 
   assert.equal(put(lab, keys[0] as KeyRef, 'quorum')?.kind, 'written', 'a quorum needs no stand-in');
@@ -127,7 +127,7 @@ test('HH-6 an invalid hint does not use up the hint budget', () => {
     lab.run(100);
   }
   let room: (() => void) | undefined;
-  lab.member(standIn).node?.hintQuota.take(BYTES_MAX, (release) => {
+  lab.member(standIn).node?.local.hintQuota.take(BYTES_MAX, (release) => {
     room = release;
   });
   lab.member(standIn).feed({ kind: 'wake' });
@@ -152,7 +152,7 @@ test('HH-6 with free disk space, writes keep all copies while an owner stays off
 test('HH-6 hints leave half of the space free, and more space ends the warning', () => {
   const { lab } = withOneAway();
   const ada = lab.member('ada');
-  const { hintQuota } = ada.node!;
+  const { hintQuota } = ada.node!.local;
   ada.feed({ kind: 'free-space', bytes: 2 ** 30 });
   hintQuota.take(2 ** 29 + 1, () => undefined);
   ada.feed({ kind: 'wake' });

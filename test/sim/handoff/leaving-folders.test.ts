@@ -48,7 +48,7 @@ function untilLeft(lab: Lab, name: string): void {
 function assertWaits(lab: Lab, name: string, names: readonly string[]): void {
   lab.run(25_000);
   assert.equal(lab.core(name).team.departed, undefined);
-  assert.deepEqual(lab.member(name).node?.members.departures.waitingFor(), names);
+  assert.deepEqual(lab.member(name).node?.membership.members.departures.waitingFor(), names);
 }
 
 test('TR-34 a member leaves while 8 of 12 are offline, and those never deny its write', () => {
@@ -70,7 +70,7 @@ test('TR-34 a member leaves while 8 of 12 are offline, and those never deny its 
   keepOnline(lab, returning);
   assertMarked();
   // News of the departure may arrive before the data.
-  for (const name of returning) lab.member(name).node?.members.offer('ada', [record]);
+  for (const name of returning) lab.member(name).node?.membership.members.offer('ada', [record]);
   lab.until('the ring has shrunk', () => lab.core('eve').team.placement.machineCount === 11);
   assertMarked();
   keepOnline(lab, ['ada', ...returning]);
@@ -137,7 +137,7 @@ for (const [flaw, message] of Object.entries(UNFIT)) {
 test('TR-35 a member counts only once it has fetched its partitions', () => {
   const lab = office({ size: 4, online: 3 });
   write(lab, 'ada', 'k', ['text']);
-  const { partitionFetcher } = lab.member('cleo').node ?? assert.fail();
+  const { partitionFetcher } = lab.member('cleo').node?.handoff ?? assert.fail();
   partitionFetcher.isPending = () => true;
   lab.leave('ada');
   assertWaits(lab, 'ada', ['dan']);

@@ -86,7 +86,7 @@ for (const sloppy of [true, false]) {
       (one) => lab.primaries(one).join() === 'dan,ada',
     );
     assert.ok(ref !== undefined);
-    lab.member('dan').node?.members.departures.close();
+    lab.member('dan').node?.membership.members.departures.close();
     const put = (by: string): Outcome | undefined =>
       lab.ask(by, {
         kind: 'put',
@@ -104,7 +104,7 @@ for (const sloppy of [true, false]) {
       if (outcome?.kind === 'written') assert.ok(outcome.copies.every(({ member }) => member !== 'dan'));
     }
     assert.ok(!lab.holders(ref).includes('dan'));
-    lab.member('dan').node?.members.departures.open();
+    lab.member('dan').node?.membership.members.departures.open();
     assert.equal(put('dan')?.kind, 'written');
   });
 }
@@ -169,7 +169,7 @@ test('MB-17 a leaving member names its offline successor and accepts writes', ()
   );
   lab.member('ada').crash();
   lab.until('ada is known to be away', () => lab.core('ben').team.liveness('ada') === 'down');
-  assert.deepEqual(lab.member('ben').node?.members.departures.waitingFor(), ['ada']);
+  assert.deepEqual(lab.member('ben').node?.membership.members.departures.waitingFor(), ['ada']);
   for (let turn = 0; turn < 400; turn += 1) {
     assert.equal(lab.put('notes', `k${turn}`, TEXT, 'ben', { w: 'any' })?.kind, 'written');
     lab.run(13);
@@ -186,7 +186,10 @@ test('MB-17 a leaving member names the successor whose disk is full', () => {
   assert.equal(lab.put('notes', 'k', TEXT, 'ada', { w: 'one' })?.kind, 'written');
   lab.leave('ada');
   lab.run(20_000);
-  assert.deepEqual([lab.status('ada'), lab.member('ada').node?.members.departures.waitingFor()], ['leaving', ['ben']]);
+  assert.deepEqual(
+    [lab.status('ada'), lab.member('ada').node?.membership.members.departures.waitingFor()],
+    ['leaving', ['ben']],
+  );
   disk.isFull = false;
   lab.until('ada has left', () => lab.core('ben').team.roster.get('ada')?.status === 'left');
 });

@@ -24,7 +24,7 @@ function pair(): { lab: Lab; owner: string; other: string; copyTo: (node: Node, 
   const owner = lab.primaries(FIRST)[0]!;
   lab.put('notes', FIRST.key, 'x', owner);
   const { bytes } = lab.member(owner).disk.objects.get(FIRST.id)!;
-  const copyTo = ({ replica }: Node, ref: typeof FIRST): void =>
+  const copyTo = ({ local: { replica } }: Node, ref: typeof FIRST): void =>
     replica.merge(ref, bytes, { readEpoch: 0 }, () => undefined);
   return { lab, owner, other: owner === 'ada' ? 'ben' : 'ada', copyTo };
 }
@@ -34,9 +34,9 @@ function survivesWipe(mutate?: Mutate): boolean {
   const node = lab.member(other).node!;
   mutate?.(node);
   copyTo(node, FIRST);
-  const sync = node.exchange.sync.bind(node.exchange);
+  const sync = node.repair.exchange.sync.bind(node.repair.exchange);
   let isConfirmed = false;
-  node.exchange.sync = function* (request) {
+  node.repair.exchange.sync = function* (request) {
     const result = yield* sync(request);
     isConfirmed ||= request.within !== undefined;
     if (request.within !== undefined) yield* wait((done) => node.core.kernel.after(5_000, done));
@@ -51,7 +51,7 @@ function survivesWipe(mutate?: Mutate): boolean {
 test('TR-8 a key stays if its owner confirms it, and reconnects with another disk', () => {
   assert.equal(survivesWipe(), true);
   assert.equal(
-    survivesWipe(({ partitionHandoff }) => (partitionHandoff.surplus.compared.forget = () => undefined)),
+    survivesWipe(({ handoff: { partitionHandoff } }) => (partitionHandoff.surplus.compared.forget = () => undefined)),
     false,
   );
 });
@@ -68,7 +68,7 @@ function survivesRefusal(mutate?: Mutate): boolean {
 }
 
 test('TR-8 a key that its owner cannot store stays, and the rest of its partition goes', () => {
-  const ignoresDifferences: Mutate = ({ exchange }) => {
+  const ignoresDifferences: Mutate = ({ repair: { exchange } }) => {
     const sync = exchange.sync.bind(exchange);
     exchange.sync = (request) => sync({ ...request, onUnlike: () => undefined });
   };
@@ -82,9 +82,9 @@ test('TR-8 a key stays if its Merkle leaf is lost after its hash was noted', () 
   const node = member.node!;
   lab.member(owner).disk.isFull = true;
   copyTo(node, SECOND);
-  const sync = node.exchange.sync.bind(node.exchange);
+  const sync = node.repair.exchange.sync.bind(node.repair.exchange);
   let isLost = false;
-  node.exchange.sync = function* (request) {
+  node.repair.exchange.sync = function* (request) {
     if (request.within !== undefined && !isLost) {
       isLost = true;
       const { bytes: object, summary } = member.disk.objects.get(SECOND.id)!;
@@ -109,7 +109,7 @@ test('TR-16 a partition that its owner cannot store is compared less and less of
   lab.member(owner).disk.isFull = true;
   copyTo(node, SECOND);
   lab.run(120 * roundMs);
-  const { mock } = t.mock.method(node.exchange, 'sync');
+  const { mock } = t.mock.method(node.repair.exchange, 'sync');
   lab.run(80 * roundMs);
   assert.ok(mock.callCount() <= 4, `expected at most 4 exchanges, got ${mock.callCount()}`);
   lab.member(owner).disk.isFull = false;
@@ -121,7 +121,7 @@ function survivesLeave(mutate?: Mutate): boolean {
   const { lab, owner, other, copyTo } = pair();
   const node = lab.member(owner).node!;
   mutate?.(node);
-  const { departures } = node.members;
+  const { departures } = node.membership.members;
   const close = departures.close.bind(departures);
   departures.close = () => {
     copyTo(node, SECOND);
@@ -133,7 +133,7 @@ function survivesLeave(mutate?: Mutate): boolean {
 }
 
 test('TR-30 the final round delivers a key that arrived after its partition was delivered', () => {
-  const restsInFinalRound: Mutate = ({ partitionHandoff }) => {
+  const restsInFinalRound: Mutate = ({ handoff: { partitionHandoff } }) => {
     partitionHandoff.deliveries.clear = () => undefined;
     partitionHandoff.isResting = (last) => last?.isGiven === true;
   };

@@ -17,7 +17,7 @@ function settled(lab: Lab): void {
 }
 
 function owes(lab: Lab, name: string): number {
-  return lab.member(name).node?.partitionFetcher.owed ?? 0;
+  return lab.member(name).node?.handoff.partitionFetcher.owed ?? 0;
 }
 
 test('TR-1 a joiner fetches first, then others drop their copies', () => {
@@ -229,7 +229,7 @@ test('TR-6 a wiped store that came up alone refetches everything from returning 
   lab.join('dan');
   lab.until('dan is up', () => lab.status('dan') === 'up');
   const reunite = lab.network.block([['ben', 'dan']]);
-  for (const name of ['ada', 'cleo']) lab.member(name).node?.members.departures.leave(true);
+  for (const name of ['ada', 'cleo']) lab.member(name).node?.membership.members.departures.leave(true);
   lab.member('ben').start();
   lab.until('ben knows of nobody who stayed', () => lab.core('ben').team.roster.get('ben')?.status === 'up');
   reunite();

@@ -301,7 +301,7 @@ test('CV-21 a device does not leave until a full disk can store its unique versi
   lab.run(60_000);
   for (let second = 0; second < 20; second += 1) {
     assert.deepEqual(
-      [lab.status('ada'), lab.member('ada').node?.members.departures.waitingFor()],
+      [lab.status('ada'), lab.member('ada').node?.membership.members.departures.waitingFor()],
       ['leaving', ['ben']],
     );
     lab.run(1_000);

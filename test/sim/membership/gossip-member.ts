@@ -7,12 +7,14 @@ import type { NodeConfig } from '../../../p2p/config.ts';
 import { DEFAULT_CONFIG } from '../../../p2p/config.ts';
 import { Gossip } from '../../../p2p/gossip/gossip.ts';
 import { Core } from '../../../p2p/node/core.ts';
+import { handleUncounted } from '../../../p2p/node/message-handlers.ts';
+import type { Parts } from '../../../p2p/node/parts.ts';
 import { admitMember, signRecord } from '../../../p2p/membership/admission.ts';
 import { LocalMember } from '../../../p2p/membership/local-member.ts';
 import type { MemberSlots } from '../../../p2p/membership/member-slots.ts';
 import { Roster } from '../../../p2p/membership/roster.ts';
 import type { MemberId, MemberRecord, OwnStatus, Team } from '../../../p2p/types.ts';
-import type { Message } from '../../../p2p/wire/message.ts';
+import { isCountedRequest, isGossip, isReply, type Message } from '../../../p2p/wire/message.ts';
 import { fakeSigner } from '../world/fake-signer.ts';
 import type { SeededRandom } from '../world/random.ts';
 
@@ -118,9 +120,10 @@ export class GossipMember {
   }
 
   #handle(from: MemberId, message: Message): void {
-    if (this.gossip.receive(from, message)) return;
-    if (message.kind !== 'gossip-beat-reply') throw new Error(`nobody gossips by ${message.kind}`);
-    this.core.kernel.finishRequest(from, message);
+    if (!isGossip(message) || isCountedRequest(message) || message.kind === 'batch')
+      throw new Error(`Expected a gossip message, got ${message.kind}`);
+    if (isReply(message)) this.core.kernel.finishRequest(from, message);
+    else handleUncounted({ core: this.core, membership: { gossip: this.gossip } } as Parts, from, message);
   }
 
   #perform(): void {

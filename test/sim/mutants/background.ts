@@ -5,39 +5,47 @@ import type { Mutant } from './mutant.ts';
 const STEADY = { more: { steadyWrites: true }, suits: ({ members }) => members > 3 } satisfies Partial<Mutant>;
 const DEATHS = { ...STEADY, more: { deaths: true } } satisfies Partial<Mutant>;
 
-function skipsFirstLeaf({ exchange }: Node): void {
+function skipsFirstLeaf({ repair: { exchange } }: Node): void {
   const sync = exchange.sync.bind(exchange);
   exchange.sync = (request) => sync({ ...request, ...(request.within && { within: request.within.slice(1) }) });
 }
 
-function waitsForPause({ core, exchange, replica }: Node): void {
+function waitsForPause({ core, repair: { exchange }, local: { replica } }: Node): void {
   const sync = exchange.sync.bind(exchange);
   const all = Array.from({ length: core.team.partitions }, (_, partition) => partition);
   const isQuiet = (): boolean => all.every((partition) => replica.recentWrites.isQuiet(partition, () => true));
   exchange.sync = (request) => sync(isQuiet() ? request : { ...request, partitions: [] });
 }
 
-function countsFetches({ replica }: Node): void {
+function countsFetches({ local: { replica } }: Node): void {
   const merge = replica.merge.bind(replica);
   replica.merge = (ref, bytes, origin, done) => merge(ref, bytes, { ...origin, mayCount: true }, done);
 }
 
-function countsAllBuckets({ replica: { recentWrites } }: Node): void {
+function countsAllBuckets({
+  local: {
+    replica: { recentWrites },
+  },
+}: Node): void {
   const isQuiet = recentWrites.isQuiet.bind(recentWrites);
   recentWrites.isQuiet = (partition) => isQuiet(partition, () => true);
 }
 
-function comparesOnce({ partitionHandoff: { surplus } }: Node): void {
+function comparesOnce({
+  handoff: {
+    partitionHandoff: { surplus },
+  },
+}: Node): void {
   const dropLeaves = surplus.dropLeaves.bind(surplus);
   surplus.dropLeaves = (scope, leaves) => dropLeaves(scope, leaves, 1);
 }
 
-function pullsOnlyOwnKeys({ exchange }: Node): void {
+function pullsOnlyOwnKeys({ repair: { exchange } }: Node): void {
   const sync = exchange.sync.bind(exchange);
   exchange.sync = (request) => sync({ ...request, takesAll: false });
 }
 
-function pullsOnlyWhenUp({ standby, partitionFetcher }: Node): void {
+function pullsOnlyWhenUp({ handoff: { standby, partitionFetcher } }: Node): void {
   const shouldPull = standby.shouldPull.bind(standby);
   standby.shouldPull = (partition, n) => partitionFetcher.isSettled && shouldPull(partition, n);
 }
@@ -83,7 +91,7 @@ export const BACKGROUND_MUTANTS: readonly Mutant[] = [
     breaks: 'a fallback makes the online owners scan for ever',
     caughtBy: ['B3'],
     atSeed: 5,
-    tamper: { node: ({ partitionHandoff }) => (partitionHandoff.isResting = () => false) },
+    tamper: { node: ({ handoff: { partitionHandoff } }) => (partitionHandoff.isResting = () => false) },
     ...STEADY,
   },
   {
@@ -91,7 +99,7 @@ export const BACKGROUND_MUTANTS: readonly Mutant[] = [
     breaks: 'fewer owners have a write than reads rely on',
     caughtBy: ['I5'],
     atSeed: 1_559,
-    tamper: { node: ({ partitionHandoff }) => (partitionHandoff.successors.quorum = () => 1) },
+    tamper: { node: ({ handoff: { partitionHandoff } }) => (partitionHandoff.successors.quorum = () => 1) },
     more: { devices: true, folders: true, faults: { absence: 3_000 } },
     suits: ({ members, ringChanges, buckets }) =>
       members > 2 && ringChanges > 0 && buckets.every(({ settings }) => settings.n === 'all'),
@@ -101,7 +109,7 @@ export const BACKGROUND_MUTANTS: readonly Mutant[] = [
     breaks: 'a write counts a copy that is gone',
     caughtBy: ['I5'],
     atSeed: 8,
-    tamper: { node: ({ replica }) => (replica.recentWrites.record = () => undefined) },
+    tamper: { node: ({ local: { replica } }) => (replica.recentWrites.record = () => undefined) },
     ...STEADY,
   },
   {
@@ -126,7 +134,7 @@ export const BACKGROUND_MUTANTS: readonly Mutant[] = [
     breaks: 'the status shows copies that do not exist',
     caughtBy: ['B4'],
     atSeed: 5,
-    tamper: { node: ({ standby }) => (standby.copies.isWhole = () => true) },
+    tamper: { node: ({ handoff: { standby } }) => (standby.copies.isWhole = () => true) },
     ...DEATHS,
   },
   {

@@ -216,9 +216,9 @@ export function keepsHintsUnsafely({ core }: Node): void {
 }
 
 /** Defect: finished peer requests never release their slot in the limiter. */
-export function keepsPeerWork({ core, peerLimiter }: Node): void {
-  const take = peerLimiter.take.bind(peerLimiter);
-  peerLimiter.take = (from, requests, work) => {
+export function keepsPeerWork({ core, peers: { limiter } }: Node): void {
+  const take = limiter.take.bind(limiter);
+  limiter.take = (from, requests, work) => {
     take(from, requests, (request) => {
       work(request, (reply) => {
         if (reply !== undefined && request.id !== 0) core.kernel.send(from, 'quorum', reply);
@@ -272,14 +272,14 @@ export function swallowsWrites({ core }: Node): void {
 }
 
 /** Defect: deletes tombstones without the votes or epoch signatures of offline members. */
-export function asksOnlyThoseWhoAreHere({ core, tombstoneCollector }: Node): void {
+export function asksOnlyThoseWhoAreHere({ core, repair: { tombstoneCollector } }: Node): void {
   const { proofs } = core.fencing.epoch;
   tombstoneCollector.rounds.others = () => core.team.alivePeers();
   proofs.coverTeam = (epoch) => core.team.alivePeers().every((member) => proofs.epochOf(member) >= epoch);
 }
 
 /** Defect: deletes tombstones after one vote, skipping the seal phase, recheck and quiet period. */
-export function sealsNothing({ core, tombstoneCollector, votes }: Node): void {
+export function sealsNothing({ core, repair: { tombstoneCollector, votes } }: Node): void {
   Object.assign(core.kernel.config, { reapQuietMs: 0 });
   tombstoneCollector.rounds.seal = (held) => wait((done) => done(held));
   votes.mayGo = ({ isHeld }) => isHeld;
@@ -288,7 +288,8 @@ export function sealsNothing({ core, tombstoneCollector, votes }: Node): void {
 /** Defect: deleting a tombstone also deletes any write made to its key after the vote. */
 export function dropsWhatever(node: Node): void {
   sealsNothing(node);
-  const { core, votes } = node;
+  const { core } = node;
+  const { votes } = node.repair;
   core.kernel.onBatch = () => undefined;
   votes.dropKey = (ref, _, done) => {
     core.kernel.read(ref, (bytes) => {
@@ -375,7 +376,7 @@ export function trustsOwnCopies({ core: { kernel, team } }: Node): void {
 }
 
 function misreportsSafety(alter: (said: SafetySnapshot) => Partial<SafetySnapshot>): (node: Node) => void {
-  return ({ safety }) => {
+  return ({ handoff: { safety } }) => {
     const snapshot = safety.snapshot.bind(safety);
     safety.snapshot = () => ({ ...snapshot(), ...alter(snapshot()) });
   };

@@ -45,10 +45,10 @@ test('ST-140 a low disk refuses large values, stores notes, and catches up', () 
   lab.ask('ada', { kind: 'get', bucket: 'notes', key: 'large', r: 'all' });
   lab.run(60_000);
   assert.deepEqual([keysAt(lab, 'cleo'), resent], [['note'], 0]);
-  assert.match(lab.member('ada').node!.diskReserve.warnings().join(), /^cleo is low on disk space/);
+  assert.match(lab.member('ada').node!.local.diskReserve.warnings().join(), /^cleo is low on disk space/);
   setFree(lab, 'cleo', 1_000);
   lab.until('all copies are equal', () => lab.difference() === undefined);
-  assert.deepEqual(lab.member('ada').node!.diskReserve.warnings(), []);
+  assert.deepEqual(lab.member('ada').node!.local.diskReserve.warnings(), []);
 });
 
 test('ST-140 a critical disk stores deletions and its own writes only', () => {
@@ -107,7 +107,7 @@ test('ST-140 a write with w=any stays on its device when every owner refuses it'
 
 test('ST-140 the level rises when a commit in flight ends', () => {
   const lab = new Lab({ up: ['ada'] });
-  const { diskReserve } = lab.member('ada').node!;
+  const { diskReserve } = lab.member('ada').node!.local;
   setFree(lab, 'ada', 400);
   const release = diskReserve.hold(80 * MIB);
   setFree(lab, 'ada', 320);

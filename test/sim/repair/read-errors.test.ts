@@ -57,7 +57,7 @@ test('AE-8 a temporary read error loses no acknowledged write', () => {
   lab.run(2_000);
   lab.member('ada').disk.readErrors = 0;
   assert.deepEqual([on(lab, 'ada'), on(lab, 'cleo')], [['v2'], ['v1']]);
-  assert.deepEqual(lab.member('ada').node?.corruptionRepair.counts, { found: 0, mended: 0, refused: 0 });
+  assert.deepEqual(lab.member('ada').node?.repair.corruptionRepair.counts, { found: 0, mended: 0, refused: 0 });
   const after = lab.ask('ada', { kind: 'get', bucket: NOTES, key: KEY, r: 2 });
   assert.deepEqual(after?.kind === 'read' && after.siblings.map(({ value }) => new TextDecoder().decode(value)), [
     'v2',
@@ -67,7 +67,7 @@ test('AE-8 a temporary read error loses no acknowledged write', () => {
 test('RP-4 an unreadable tombstone is not reported as dropped', () => {
   const lab = onlyAdaHasIt();
   let answer: readonly boolean[] | undefined;
-  lab.member('ada').node?.votes.dropKey(REF, new Uint8Array(8), (isDropped, isGone) => {
+  lab.member('ada').node?.repair.votes.dropKey(REF, new Uint8Array(8), (isDropped, isGone) => {
     answer = [isDropped, isGone];
   });
   lab.member('ada').feed({ kind: 'wake' });

@@ -37,7 +37,7 @@ function behind(count: number): Behind {
   let makeRoom: Answer | undefined;
   lab
     .member('ben')
-    .node?.peerLimiter.take(
+    .node?.peers.limiter.take(
       'ada',
       [
         {

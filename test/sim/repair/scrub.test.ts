@@ -15,7 +15,7 @@ function filled(config = OFTEN): { readonly lab: Lab; readonly ids: readonly str
 }
 
 function counts(lab: Lab, name: string) {
-  return lab.member(name).node?.corruptionRepair.counts;
+  return lab.member(name).node?.repair.corruptionRepair.counts;
 }
 
 test('AE-9 a damaged record is found and repaired without being read', () => {
@@ -71,7 +71,7 @@ test('AE-13 a leaving device hands off rows that the other disk has lost', () =>
 
 test('AE-9 a scrub continues after a restart', () => {
   const { lab } = filled({ scrubIntervalMs: 500, scrubRestMs: 60_000 });
-  const scrubOf = () => lab.member('ben').node?.scrub;
+  const scrubOf = () => lab.member('ben').node?.repair.scrub;
   lab.until('it was through once', () => scrubOf()?.finishedMs !== undefined);
   const finishedMs = scrubOf()?.finishedMs;
   lab.run(1_000);

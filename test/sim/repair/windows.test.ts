@@ -151,7 +151,7 @@ test('TR-13 a transfer that moves keys is not stalled, however long its partitio
   lab.join('eve');
   lab.run(30_000);
   assert.ok(held(lab, 'eve') < 800, 'the transfer is still running');
-  assert.equal(lab.member('eve').node?.partitionFetcher.isFetching, true);
+  assert.equal(lab.member('eve').node?.handoff.partitionFetcher.isFetching, true);
 });
 
 test('AE-44 every interval compares with a peer that shares a partition', () => {

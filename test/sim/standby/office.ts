@@ -59,7 +59,7 @@ export class Office extends Lab {
   }
 
   snapshot(name: string): RedundancySnapshot {
-    return this.member(name).node!.standby.snapshot();
+    return this.member(name).node!.handoff.standby.snapshot();
   }
 
   absent(name: string): readonly string[] {

@@ -96,7 +96,8 @@ test('SB-6 a transfer whose sources were removed searches the online peers', () 
   office.fill('notes', 200);
   // Only ada has what eve owns, and she hands nothing off.
   const refs = [...office.keys.values()].filter((ref) => office.primaries(ref).includes('eve'));
-  const { replica, core } = office.member('ada').node!;
+  const { replica } = office.member('ada').node!.local;
+  const { core } = office.member('ada').node!;
   for (const ref of refs)
     replica.merge(
       ref,
@@ -120,7 +121,7 @@ test('SB-1 SB-5 copies are added after seven days, and dropped once when the own
   assert.deepEqual([office.counts(), kinds.has('roll-call'), kinds.has('tree-roots')], [[2, 3], false, false]);
   office.pass(1);
   assert.deepEqual(
-    [office.counts(), office.absent('ada'), office.member('ada').node?.absences.long],
+    [office.counts(), office.absent('ada'), office.member('ada').node?.membership.absences.long],
     [[3], ['eve'], []],
   );
   assert.deepEqual(office.core('ada').team.placementHash(), view);
@@ -209,7 +210,7 @@ test('SB-8 a standby that never reached a whole copy does not count', () => {
 
 test('SB-8 the last owner of a partition stays so while its successors are empty', () => {
   const office = new Office({ buckets: { notes: 2 } });
-  const { standby } = office.member('ada').node!;
+  const { standby } = office.member('ada').node!.handoff;
   const dead = [...office.keys.values()].map((ref) => office.primaries(ref)).find((owners) => !owners.includes('ada'))!;
   const shared = standby.lastOwned(dead);
   assert.deepEqual([shared > 0, standby.lastOwned(dead.slice(1))], [true, 0]);
@@ -223,7 +224,7 @@ test('SB-8 the last owner of a partition stays so while its successors are empty
 
 test('SB-8 the last source of a transfer is a last owner before it is long absent', () => {
   const office = new Office();
-  const { standby } = office.member('ada').node!;
+  const { standby } = office.member('ada').node!.handoff;
   const dead = [...office.keys.values()].map((ref) => office.primaries(ref)).find((owners) => !owners.includes('ada'))!;
   const shared = standby.lastOwned(dead);
   office.kill(...dead);

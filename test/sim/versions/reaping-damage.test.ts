@@ -42,7 +42,7 @@ for (const role of ['proposer', 'other'] as const) {
     assert.equal(disk.damaged.size, 0);
     for (const name of ALL) {
       const { leaves } = lab.member(name).disk.image();
-      assert.equal(lab.member(name).node?.corruptionRepair.counts.refused, 0, name);
+      assert.equal(lab.member(name).node?.repair.corruptionRepair.counts.refused, 0, name);
       const sums = [...leaves.values()].flatMap((buckets) => [...buckets.values()]);
       assert.ok(
         sums.every((sum) => sum.every((byte) => byte === 0)),

@@ -57,7 +57,8 @@ export class ReapingLab extends Lab {
    */
   proposal(to: string, key: string) {
     const node = this.member(to).node ?? assert.fail(`${to} does not run`);
-    const { core, votes } = node;
+    const { core } = node;
+    const { votes } = node.repair;
     const { bytes } = this.member(to).disk.objects.get(refOf(key).id) ?? assert.fail(`${to} has no ${key}`);
     const keys = [{ bucket: 'notes', key, hash: clockHash(refOf(key), decodeObject(bytes)), stamp: 0 }];
     const epoch = core.fencing.epoch.highest + 1;
@@ -92,7 +93,7 @@ export class ReapingLab extends Lab {
   }
 
   snapshot(name: string) {
-    return this.member(name).node?.tombstoneCollector.snapshot() ?? assert.fail(`${name} does not run`);
+    return this.member(name).node?.repair.tombstoneCollector.snapshot() ?? assert.fail(`${name} does not run`);
   }
 
   progress(name: string) {
@@ -101,7 +102,7 @@ export class ReapingLab extends Lab {
   }
 
   reaping() {
-    const all = [...this.members.values()].flatMap(({ node }) => node?.tombstoneCollector.snapshot() ?? []);
+    const all = [...this.members.values()].flatMap(({ node }) => node?.repair.tombstoneCollector.snapshot() ?? []);
     return {
       waiting: all.reduce((sum, { waiting }) => sum + waiting, 0),
       blockedBy: [...new Set(all.flatMap(({ blockedBy }) => blockedBy))],

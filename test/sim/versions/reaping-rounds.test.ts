@@ -14,7 +14,7 @@ const MINUTE_MS = 60_000;
 
 /** Answers the probe for large rounds as 0.6 does, which keeps full shares cheap. */
 const OLDER_VOTER: Tamper = {
-  node({ votes }) {
+  node({ repair: { votes } }) {
     const answer = votes.answer.bind(votes);
     votes.answer = (from, proposal, done) => (proposal.keys.length === 0 ? done([]) : answer(from, proposal, done));
   },
@@ -95,7 +95,8 @@ test('RP-20 a share has at least a page, and fewer keys if they are long', () =>
 
 test('RP-20 a voter evicts its oldest votes when their ids take too much memory', () => {
   const lab = new ReapingLab({ up: ['ada'] });
-  const { votes, core } = lab.member('ada').node!;
+  const { votes } = lab.member('ada').node!.repair;
+  const { core } = lab.member('ada').node!;
   const keyOf = (index: number): string => String(index).padStart(1_000, 'k');
   const vote = (phase: 'hold' | 'seal', epoch: number): number | undefined => {
     const hash = memberListHash(core.team);

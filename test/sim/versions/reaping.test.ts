@@ -17,7 +17,7 @@ test('RP-2 RP-4 an old tombstone is removed everywhere, with the key’s history
   assert.deepEqual(lab.on('k'), everywhere('nothing'));
   for (const { disk, node } of lab.members.values()) {
     assert.equal(disk.image().versions.size, 0);
-    assert.equal(node?.votes.reaped, 1);
+    assert.equal(node?.repair.votes.reaped, 1);
   }
   assert.deepEqual(lab.reaping(), { waiting: 0, blockedBy: [] });
 });

@@ -274,7 +274,7 @@ export class SimMember {
     return this.#init.tamper.now?.(now) ?? now;
   }
 
-  #watchForgetting({ votes }: Node): void {
+  #watchForgetting({ repair: { votes } }: Node): void {
     const dropKey = votes.dropKey.bind(votes);
     votes.dropKey = (ref, hash, done) => {
       this.forgetting.add(ref.id);

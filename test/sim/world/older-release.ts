@@ -48,7 +48,7 @@ export function withoutGetGroups(tamper: Tamper): Tamper {
     ...tamper,
     node: (node) => {
       tamper.node?.(node);
-      const { getGroups } = node;
+      const { getGroups } = node.requests;
       const add = getGroups.add.bind(getGroups);
       getGroups.add = (request) => {
         add(request);

@@ -24,7 +24,7 @@ function restored(): Node {
   return node;
 }
 
-function leaves({ core, members }: Node, member: string): void {
+function leaves({ core, membership: { members } }: Node, member: string): void {
   const admission = admitMember(core.team, fakeSigner('ada'), member, 0);
   const unsigned = {
     member,

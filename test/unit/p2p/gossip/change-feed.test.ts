@@ -40,7 +40,7 @@ test('a follower subscribes at each peer, and reports changes and gaps', () => {
 test('an owner reports only followed keys that the follower does not own', () => {
   const { kernel, team: state } = team().node.core;
   const feed = new ChangeFeed(kernel, state);
-  feed.receive('ben', { kind: 'follow', buckets: ['b'] });
+  feed.receiveFollow('ben', { kind: 'follow', buckets: ['b'] });
   const refs = Array.from({ length: 40 }, (_, number) => state.keyRef(number % 2 === 0 ? 'b' : 'c', String(number)));
   for (const ref of refs) feed.committed(ref);
   const foreign = refs.filter(({ bucket, partition }) => bucket === 'b' && !state.isOwner('ben', partition, 3));

@@ -62,7 +62,7 @@ test('a change is noticed, a repetition is not', () => {
   assert.deepEqual(noticed(hears(node, 'cleo', 'k', true, 20)), [['k', ['ben', 'cleo']]]);
   assert.deepEqual(noticed(hears(node, 'ben', 'k', false, 30)), [['k', ['cleo']]]);
   assert.deepEqual(noticed(hears(node, 'ben', 'k', false, 40)), []);
-  assert.deepEqual(node.mergePresence.snapshot(), [{ bucket: 'b', key: 'k', by: ['cleo'] }]);
+  assert.deepEqual(node.membership.mergePresence.snapshot(), [{ bucket: 'b', key: 'k', by: ['cleo'] }]);
 });
 
 test('a merge that is no longer repeated ends', () => {
@@ -74,7 +74,7 @@ test('a merge that is no longer repeated ends', () => {
   for (let nowMs = MERGING_ANNOUNCE_MS; nowMs <= until + MERGING_ANNOUNCE_MS; nowMs += 1_000) {
     node.step({ kind: 'message', from: 'ben', message: { kind: 'probe', id: nowMs } }, at(nowMs));
     later.push(...noticed(node.step({ kind: 'wake' }, at(nowMs))));
-    assert.deepEqual(node.mergePresence.by('b', 'k'), nowMs < until ? ['ben'] : [], String(nowMs));
+    assert.deepEqual(node.membership.mergePresence.by('b', 'k'), nowMs < until ? ['ben'] : [], String(nowMs));
   }
   assert.deepEqual(later, [['k', []]]);
 });
@@ -84,6 +84,6 @@ test('presence is limited per member and ignored from non-members', () => {
   for (let number = 0; number < 2 * MERGING_PER_MEMBER_MAX; number += 1) hears(node, 'ben', `k${number}`, true);
   hears(node, 'cleo', 'k', true);
   hears(node, 'zoe', 'k', true);
-  assert.equal(node.mergePresence.snapshot().length, MERGING_PER_MEMBER_MAX + 1);
-  assert.deepEqual(node.mergePresence.by('b', 'k'), ['cleo']);
+  assert.equal(node.membership.mergePresence.snapshot().length, MERGING_PER_MEMBER_MAX + 1);
+  assert.deepEqual(node.membership.mergePresence.by('b', 'k'), ['cleo']);
 });

@@ -21,7 +21,7 @@ test('MB-190 only a newer report signed by its device counts', () => {
     const signed = new ByteWriter().text('ringleaf-report-1').text(node.core.team.id).text(member).varint(version);
     const report = { member, version, body, signature: fakeSigner(signer).sign(signed.raw(body).finish()) };
     node.step({ kind: 'message', from: 'ben', message: { kind: 'report', report } }, at(1));
-    return node.reports.of(member)?.[0];
+    return node.membership.reports.of(member)?.[0];
   };
   assert.equal(keptAfter('cleo', 5), 5);
   assert.equal(keptAfter('cleo', 4), 5);

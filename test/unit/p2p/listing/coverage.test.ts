@@ -141,14 +141,14 @@ test('CQ-4 a member does not answer for a partition it lacks', () => {
     alone.placement.preferenceList(partition, 1).primaries.includes('m2'),
   );
   assert.notEqual(owned.length, 0);
-  alone.node('m2').partitionFetcher.lost();
+  alone.node('m2').handoff.partitionFetcher.lost();
   for (const asker of alone.names) {
     const { entries, partial } = listed(alone, asker);
     assert.deepEqual(partial, owned);
     assert.equal(entries.length, 100, 'what it has is shown');
   }
   const copied = teamWith(3, names(100));
-  copied.node('m2').partitionFetcher.lost();
+  copied.node('m2').handoff.partitionFetcher.lost();
   for (const key of names(100)) copied.store('m2').remove(makeRow('notes', key, PARTITIONS).ref);
   for (const asker of copied.names) {
     const { entries, partial } = listed(copied, asker);

@@ -68,7 +68,7 @@ test('MB-16 a returning member joins despite old records of its leaving', () => 
   const own = node.core.team.roster.get('ada');
   const said = own?.incarnation ?? 0;
   assert.deepEqual([own?.status, said > 7, node.core.team.departed], ['joining', true, undefined]);
-  node.members.offer('ben', [recordOf('ada', said + 13, 'left')]);
+  node.membership.members.offer('ben', [recordOf('ada', said + 13, 'left')]);
   assert.deepEqual(
     [node.core.team.roster.get('ada')?.status, node.core.team.roster.get('ada')?.incarnation],
     ['joining', said + 14],
@@ -81,13 +81,16 @@ test('MB-16 a leave names the members it needs, and ends cleanly', () => {
   });
   node.start(NOW);
   node.step({ kind: 'peer', event: { kind: 'connected', member: 'ben', address: '/x' } }, NOW);
-  node.members.departures.handedOver();
-  assert.deepEqual([node.members.status, node.members.departures.waitingFor()], ['up', []]);
+  node.membership.members.departures.handedOver();
+  assert.deepEqual([node.membership.members.status, node.membership.members.departures.waitingFor()], ['up', []]);
   assert.equal(ask(node, { kind: 'leave', force: false }).outcome?.kind, 'departing');
-  assert.deepEqual([node.members.status, node.members.departures.waitingFor()], ['leaving', ['cleo']]);
-  node.members.departures.handedOver();
+  assert.deepEqual(
+    [node.membership.members.status, node.membership.members.departures.waitingFor()],
+    ['leaving', ['cleo']],
+  );
+  node.membership.members.departures.handedOver();
   commitAll(node, node.core.kernel.takeEffects());
-  assert.deepEqual([node.members.status, node.core.team.roster.get('ada')?.said], ['left', 'left']);
+  assert.deepEqual([node.membership.members.status, node.core.team.roster.get('ada')?.said], ['left', 'left']);
   assert.equal(ask(node, PUT).outcome?.kind, 'no-team');
 });
 
@@ -96,21 +99,21 @@ test('TR-32 leaving is durable before it is announced', () => {
   node.start(NOW);
   node.step({ kind: 'peer', event: { kind: 'connected', member: 'ben', address: '/x' } }, NOW);
   ask(node, { kind: 'leave', force: false });
-  node.members.departures.handedOver();
+  node.membership.members.departures.handedOver();
   const asked = [
     ...node.core.kernel.takeEffects(),
     ...begin(node, { kind: 'rename', name: 'other', person: undefined }),
   ];
   assert.deepEqual(
-    [node.members.status, node.core.team.roster.get('ada')?.said, isHeard(asked)],
+    [node.membership.members.status, node.core.team.roster.get('ada')?.said, isHeard(asked)],
     ['leaving', 'leaving', false],
   );
   // The rename's record is newer on disk, so the member signs `left` again.
   const again = commitAll(node, asked);
-  assert.deepEqual([node.members.status, isHeard(again)], ['leaving', false]);
+  assert.deepEqual([node.membership.members.status, isHeard(again)], ['leaving', false]);
   assert.ok(isHeard(commitAll(node, again)));
   assert.deepEqual(
-    [node.members.status, node.core.team.roster.get('ada')?.said, node.core.team.roster.get('ada')?.name],
+    [node.membership.members.status, node.core.team.roster.get('ada')?.said, node.core.team.roster.get('ada')?.name],
     ['left', 'left', 'other'],
   );
 });
@@ -125,11 +128,11 @@ test('TR-32 a failed commit of the leave is retried before announcing it', () =>
       ? node.step({ kind: 'store-failed', token: effect.token, failure: 'read-only', message: 'full' }, NOW)
       : [],
   );
-  assert.deepEqual([node.members.status, isHeard([...effects, ...refused])], ['up', false]);
+  assert.deepEqual([node.membership.members.status, isHeard([...effects, ...refused])], ['up', false]);
   assert.equal(ask(node, PUT).outcome?.kind, 'no-team');
   const again = node.step({ kind: 'wake' }, { nowMs: NOW.nowMs + 1_000, wallMs: NOW.wallMs + 1_000 });
   assert.ok(isHeard(commitAll(node, again)));
-  assert.equal(node.members.status, 'left');
+  assert.equal(node.membership.members.status, 'left');
 });
 
 test('TR-33 a former member announces its departure to every peer that connects', () => {

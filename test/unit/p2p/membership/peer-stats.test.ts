@@ -21,7 +21,7 @@ const answer = (node: Node, id: number, wallMs: number, nowMs: number) =>
     at(nowMs),
   );
 const vitalsOf = (node: Node, member: string) =>
-  node.members.snapshot().find(({ record }) => record.member === member) ?? assert.fail();
+  node.membership.members.snapshot().find(({ record }) => record.member === member) ?? assert.fail();
 
 function started(others: readonly string[] = ['ben']): Node {
   const node = testNode({ others });

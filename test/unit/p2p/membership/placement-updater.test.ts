@@ -44,7 +44,7 @@ function quietTeam(): {
     wait,
     rings: () => rings,
     offer: (record) => {
-      node.members.offer(record.member, [record]);
+      node.membership.members.offer(record.member, [record]);
       look();
     },
   };

@@ -35,7 +35,7 @@ test('QP-13 a write that a failing disk commits late is not replicated', () => {
   assert.deepEqual(outcomes(expire()), ['unreachable']);
   const late = step({ kind: 'committed', token: tokenOf(committing, 'commit') });
   assert.deepEqual(sent(late, 'replicate'), []);
-  assert.equal(node.confirmations.snapshot().underWay, 0);
+  assert.equal(node.handoff.confirmations.snapshot().underWay, 0);
 });
 
 test('QP-13 copies are reported while the request runs, not after', () => {

@@ -89,7 +89,7 @@ test('AE-8 ST-30 an unreadable record is neither overwritten nor damaged', () =>
     message.kind === 'replicate-reply' ? [message.durable] : [],
   );
   assert.deepEqual(answers, [false], 'who asked tries again');
-  assert.equal(node.corruptionRepair.counts.found, 0);
+  assert.equal(node.repair.corruptionRepair.counts.found, 0);
   const commits = of(failed('damaged'), 'commit');
   assert.equal(commits.length, 1, 'where a damaged one is replaced');
   const [first, second] = commits[0]?.batch ?? [];

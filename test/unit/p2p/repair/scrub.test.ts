@@ -201,7 +201,7 @@ test('AE-9 index rows and leaves are rebuilt, damaged names left alone', () => {
     batch.filter(({ kind }) => kind === 'recount'),
     [{ kind: 'recount', partition: 3, leaf: 9 }],
   );
-  assert.deepEqual(node.corruptionRepair.counts, { found: 0, mended: 0, refused: 0 });
+  assert.deepEqual(node.repair.corruptionRepair.counts, { found: 0, mended: 0, refused: 0 });
 });
 
 /** Runs `questions` checks after a loss, on a store small enough for one page. */
@@ -211,7 +211,7 @@ function checked(questions: number, isFull = false) {
   node.start(now);
   const partitions = Array.from({ length: node.core.team.partitions }, (_, partition) => partition);
   const said: boolean[] = [];
-  for (let left = questions; left > 0; left -= 1) node.scrub.check(partitions, (isSure) => said.push(isSure));
+  for (let left = questions; left > 0; left -= 1) node.repair.scrub.check(partitions, (isSure) => said.push(isSure));
   const waiting = [...node.step({ kind: 'wake' }, now)];
   let scans = 0;
   for (let effect = waiting.shift(); effect !== undefined; effect = waiting.shift()) {

@@ -45,7 +45,7 @@ function team() {
     assert.ok(answer !== undefined);
     return answer;
   };
-  const writes = () => ada.node?.confirmations.snapshot() ?? assert.fail();
+  const writes = () => ada.node?.handoff.confirmations.snapshot() ?? assert.fail();
   const counts = (): readonly number[] => [writes().underWay, writes().unconfirmed, writes().hereOnly];
   const crash = (...names: string[]): void => {
     for (const name of names) sim.member(name).crash();
@@ -86,7 +86,7 @@ test('delivered hints confirm a local write machine by machine', () => {
 test('a write made while cut off becomes safe later', () => {
   for (const openMs of [100, 1_000, 4_000]) {
     const lab = new Lab({ up: ['ada', 'ben', 'cleo'] });
-    const writes = () => lab.member('ada').node?.confirmations.snapshot() ?? assert.fail();
+    const writes = () => lab.member('ada').node?.handoff.confirmations.snapshot() ?? assert.fail();
     const back = lab.isolate('ada');
     lab.until('ada is alone', () => lab.core('ada').team.alivePeers().length === 0);
     assert.equal(lab.put('notes', 'k', 'v', 'ada', { w: 'any' })?.kind, 'written');
@@ -101,7 +101,8 @@ test('a write made while cut off becomes safe later', () => {
 // @tier ci
 test('writes to keys that are not stored here stop being tracked', () => {
   const { sim, ada, writes } = team();
-  const { confirmations, core } = ada.node ?? assert.fail();
+  const { core, handoff } = ada.node ?? assert.fail();
+  const { confirmations } = handoff;
   for (let number = 1; number <= UNCONFIRMED_MAX + 1; number += 1) {
     confirmations.settle(
       confirmations.begin(core.team.keyRef('b', `k${number}`), { actor: 'a', counter: number }),
@@ -115,7 +116,8 @@ test('writes to keys that are not stored here stop being tracked', () => {
 
 test('a collected write is not tracked beside a later one', () => {
   const { sim, ada, put, counts } = team();
-  const { confirmations, core } = ada.node ?? assert.fail();
+  const { core, handoff } = ada.node ?? assert.fail();
+  const { confirmations } = handoff;
   put('k', { w: 'all' });
   confirmations.settle(confirmations.begin(core.team.keyRef('b', 'k'), { actor: 'a', counter: 1 }), true);
   assert.deepEqual(counts(), [0, 1, 1]);
@@ -125,7 +127,8 @@ test('a collected write is not tracked beside a later one', () => {
 
 test('confirming an earlier write does not confirm a later one', () => {
   const { ada, counts } = team();
-  const { confirmations, core } = ada.node ?? assert.fail();
+  const { core, handoff } = ada.node ?? assert.fail();
+  const { confirmations } = handoff;
   const write = (counter: number) => confirmations.begin(core.team.keyRef('b', 'k'), { actor: 'a', counter });
   const [earlier, later] = [write(1), write(2)];
   confirmations.settle(later, true);
@@ -146,7 +149,8 @@ test('the bucket’s w, not the request’s, decides when a write is confirmed',
 
 test('a later write on enough machines confirms the earlier one', () => {
   const { ada, counts } = team();
-  const { confirmations, core } = ada.node ?? assert.fail();
+  const { core, handoff } = ada.node ?? assert.fail();
+  const { confirmations } = handoff;
   const write = (counter: number) => confirmations.begin(core.team.keyRef('b', 'k'), { actor: 'a', counter });
   confirmations.settle(write(1), true);
   assert.deepEqual(counts(), [0, 1, 1]);
@@ -160,7 +164,8 @@ test('a later write on enough machines confirms the earlier one', () => {
 
 test('confirming the latest write does not confirm its sibling', () => {
   const { ada, counts } = team();
-  const { confirmations, core } = ada.node ?? assert.fail();
+  const { core, handoff } = ada.node ?? assert.fail();
+  const { confirmations } = handoff;
   const ref = core.team.keyRef('b', 'k');
   const [first, second] = [
     { actor: 'a', counter: 1 },
@@ -201,7 +206,8 @@ test('removing a member lowers the number of required copies', () => {
 
 test('the record of writes is bounded, and says when exceeded', () => {
   const { ada, writes } = team();
-  const { confirmations, core } = ada.node ?? assert.fail();
+  const { core, handoff } = ada.node ?? assert.fail();
+  const { confirmations } = handoff;
   for (let number = 1; number <= UNCONFIRMED_MAX + 1; number += 1) {
     confirmations.settle(
       confirmations.begin(core.team.keyRef('b', `k${number}`), { actor: 'a', counter: number }),
@@ -213,7 +219,8 @@ test('the record of writes is bounded, and says when exceeded', () => {
 
 test('a write that the local disk refused is not tracked', () => {
   const { ada, counts } = team();
-  const { confirmations, core } = ada.node ?? assert.fail();
+  const { core, handoff } = ada.node ?? assert.fail();
+  const { confirmations } = handoff;
   confirmations.settle(confirmations.begin(core.team.keyRef('b', 'k'), { actor: 'a', counter: 1 }), false);
   assert.deepEqual(counts(), [0, 0, 0]);
 });
@@ -307,7 +314,7 @@ for (const [online, size] of [
     lab.run(5_000);
     for (const name of up.slice(online)) lab.member(name).crash();
     lab.run(20_000);
-    const writes = () => lab.member('ada').node?.confirmations.snapshot();
+    const writes = () => lab.member('ada').node?.handoff.confirmations.snapshot();
     for (const bucket of [...Object.keys(released), PARTS_BUCKET]) {
       assert.equal(lab.put(bucket, 'k', 'v', 'ada', { w: 'any' })?.kind, 'written');
       lab.run(1_000);

@@ -25,7 +25,7 @@ test('HH-30 three offline owners get a hint, and the rest use anti-entropy', () 
 
 test('copies that came without a hint make a write safe', () => {
   const { lab, hinted } = aloneWithOneKey();
-  const unconfirmed = (): number | undefined => lab.member('ada').node?.confirmations.snapshot().unconfirmed;
+  const unconfirmed = (): number | undefined => lab.member('ada').node?.handoff.confirmations.snapshot().unconfirmed;
   assert.equal(unconfirmed(), 1);
   const others = TEAM.slice(1).filter((name) => !hinted.includes(name));
   // Four other copies are needed, and only two of them come from hints.

@@ -1,0 +1,415 @@
+/**
+ * Builds the parts of a node, in groups. A constructor may use the groups that `Parts` lists before its own. It reaches
+ * later groups only from callbacks, which run after the node has started.
+ */
+import { ChangeFeed } from '../gossip/change-feed.ts';
+import { Gossip } from '../gossip/gossip.ts';
+import { TypingGossip } from '../gossip/live-typing.ts';
+import { MergePresenceGossip } from '../gossip/merge-presence.ts';
+import { ReportExchange } from '../gossip/report-exchange.ts';
+import { Absences } from '../handoff/absences.ts';
+import { FirstCopies } from '../handoff/first-copies.ts';
+import { HintedHandoff } from '../handoff/hinted-handoff.ts';
+import { PartitionFetcher } from '../handoff/partition-fetcher.ts';
+import { PartitionHandoff } from '../handoff/partition-handoff.ts';
+import { Safety } from '../handoff/safety.ts';
+import { VersionOffers } from '../handoff/version-offers.ts';
+import { CopiesReader } from '../listing/copies-reader.ts';
+import { Coverage } from '../listing/coverage.ts';
+import { ListingServer } from '../listing/listing-server.ts';
+import type { OwnProfile } from '../membership/local-member.ts';
+import { LocalMember } from '../membership/local-member.ts';
+import { type Deliver, PackedMessages } from '../packing/packed-messages.ts';
+import { Segments } from '../packing/segments.ts';
+import { KeptWriteHints } from '../read-only-members/kept-writes.ts';
+import { ReaderRole } from '../read-only-members/reader-role.ts';
+import { ReaderSync } from '../read-only-members/reader-sync.ts';
+import { SurplusKeys } from '../read-only-members/surplus-keys.ts';
+import { GetCoordinator } from '../reads/get-coordinator.ts';
+import { GetGroups } from '../reads/get-groups.ts';
+import { HistoryReader } from '../reads/history-reader.ts';
+import { AntiEntropy } from '../repair/anti-entropy.ts';
+import { CorruptionRepair } from '../repair/corruption-repair.ts';
+import { Exchange } from '../repair/exchange.ts';
+import { ExchangeTurns } from '../repair/exchange-turns.ts';
+import { InboundTransfers } from '../repair/inbound-transfers.ts';
+import { KeyRepair } from '../repair/key-repair.ts';
+import { MerkleDiff } from '../repair/merkle-diff.ts';
+import { MerkleServer } from '../repair/merkle-server.ts';
+import { MerkleTrees } from '../repair/merkle-trees.ts';
+import { ReadRepair } from '../repair/read-repair.ts';
+import { Scrub } from '../repair/scrub.ts';
+import { VersionServer } from '../repair/version-server.ts';
+import { VersionTransfer } from '../repair/version-transfer.ts';
+import { DiskReserve } from '../replica/disk-reserve.ts';
+import { HintQuota } from '../replica/hint-quota.ts';
+import { HistorySweep } from '../replica/history-sweep.ts';
+import { ReplicaServer } from '../replica/replica-server.ts';
+import { Replica } from '../replica/replica.ts';
+import { Standby } from '../standby/standby.ts';
+import { CollectionVotes } from '../tombstones/collection-votes.ts';
+import { TombstoneCollector } from '../tombstones/tombstone-collector.ts';
+import type { KeyRef, MemberId } from '../types.ts';
+import { Confirmations } from '../writes/confirmations.ts';
+import { CopyCheck } from '../writes/copy-check.ts';
+import { DotAllocator } from '../writes/dot-allocator.ts';
+import { PutCoordinator } from '../writes/put-coordinator.ts';
+import { PutRouter } from '../writes/put-forward.ts';
+import { ClientRequests } from './client-requests.ts';
+import type { Core } from './core.ts';
+import { IndexQueryRouter } from './index-query-router.ts';
+import { KeyBackups } from './key-backups.ts';
+import { PartPacer } from './part-pacer.ts';
+import { PeerLimiter } from './peer-limiter.ts';
+
+export interface Parts {
+  readonly core: Core;
+  readonly peers: PeerParts;
+  readonly membership: MembershipParts;
+  readonly local: LocalParts;
+  readonly repair: RepairParts;
+  readonly handoff: HandoffParts;
+  readonly requests: RequestParts;
+}
+
+/** Limits the requests of peers, and packs the large contexts in messages. */
+export class PeerParts {
+  readonly limiter: PeerLimiter;
+  readonly segments: Segments;
+  readonly packed: PackedMessages;
+
+  constructor({ kernel, team }: Core, deliver: Deliver) {
+    // File parts from peers get a separate pacer. With a shared pacer, two uploading members would each queue the
+    // other's part behind their own.
+    this.limiter = new PeerLimiter(kernel, new PartPacer(kernel, 1));
+    this.segments = new Segments(kernel);
+    this.packed = new PackedMessages(kernel, this.segments, deliver);
+    kernel.sendPacked = (to, lane, message) => !team.isCopyOnly && this.packed.send(to, lane, message);
+  }
+}
+
+/** Membership and failure detection (Dynamo, section 4.8), and the other news that members spread. */
+export class MembershipParts {
+  readonly members: LocalMember;
+  readonly gossip: Gossip;
+  readonly absences: Absences;
+  readonly reports: ReportExchange;
+  readonly changeFeed: ChangeFeed;
+  readonly mergePresence: MergePresenceGossip;
+  readonly liveTyping: TypingGossip;
+
+  constructor(node: Parts, profile: OwnProfile) {
+    const { kernel, team, fencing, peerStats } = node.core;
+    this.members = new LocalMember(kernel, team, profile, {
+      peerStats,
+      firstIncarnation: () => fencing.clones.firstIncarnation,
+      recordSeen: (incarnation) => fencing.clones.recordSeen(incarnation),
+      lost: () => node.handoff.partitionFetcher.lost(),
+      accessChanged: () => node.handoff.readerRole.update(),
+    });
+    this.gossip = new Gossip(kernel, team, fencing, {
+      records: (from, records) => this.members.offer(from, records),
+      statements: (from, statements) => this.members.grants.offer(from, statements),
+      bucket: (record) => this.members.offerBucket(record),
+      confirmed: (by) => this.members.confirmFacts(by),
+      unshared: (record) => node.handoff.readerRole.unshared(record),
+    });
+    this.absences = new Absences(kernel, team, fencing);
+    this.reports = new ReportExchange(kernel, team);
+    this.changeFeed = new ChangeFeed(kernel, team);
+    this.mergePresence = new MergePresenceGossip(kernel, team);
+    this.liveTyping = new TypingGossip(kernel, team);
+  }
+}
+
+/** This member's copies and their versions (section 4.4), and the servers through which coordinators reach them. */
+export class LocalParts {
+  readonly diskReserve: DiskReserve;
+  readonly hintQuota: HintQuota;
+  readonly dotAllocator: DotAllocator;
+  readonly keptWrites: KeptWriteHints;
+  readonly replica: Replica;
+  readonly historySweep: HistorySweep;
+  readonly replicaServer: ReplicaServer;
+  readonly listingServer: ListingServer;
+
+  constructor(node: Parts) {
+    const { kernel, team, fencing } = node.core;
+    const { members, gossip, changeFeed } = node.membership;
+    this.diskReserve = new DiskReserve(kernel, team);
+    this.hintQuota = new HintQuota(kernel, this.diskReserve);
+    this.dotAllocator = new DotAllocator(kernel);
+    this.keptWrites = new KeptWriteHints(kernel, team.self);
+    this.replica = new Replica(kernel, team, fencing, this.diskReserve, {
+      changed: (ref) => node.repair.trees.changed(ref),
+      committed: (ref) => {
+        changeFeed.committed(ref);
+        this.keptWrites.committed(ref);
+      },
+      damaged: (ref) => node.repair.corruptionRepair.found(ref),
+      replaced: (ref) => node.repair.corruptionRepair.replaced(ref),
+      dropped: (ref, seen) => {
+        this.dotAllocator.keyDropped(seen);
+        node.handoff.standby.dropped(ref);
+      },
+      arrived: (ref, object, isNew) => node.repair.versions.arrived(ref, object, isNew),
+    });
+    this.historySweep = new HistorySweep(kernel, team, this.replica);
+    this.replicaServer = new ReplicaServer(kernel, team, fencing, {
+      replica: this.replica,
+      hintQuota: this.hintQuota,
+      departures: members.departures,
+      fetch: (ref, done) => node.handoff.firstCopies.ensureFetched(ref, done),
+      owesKey: (ref) => node.handoff.partitionFetcher.isKeyPending(ref),
+      damaged: (ref) => node.repair.corruptionRepair.found(ref),
+      given: (ref, object, from, done) => node.repair.versions.given(ref, object, from, done),
+      contact: (peer) => gossip.contact(peer),
+    });
+    this.listingServer = new ListingServer(kernel, team, {
+      owes: (scope, partition) => node.handoff.partitionFetcher.isPending(scope, partition),
+      isSettled: () => node.handoff.partitionFetcher.isSettled,
+      contact: (peer) => gossip.contact(peer),
+    });
+    this.diskReserve.onSpace = () => {
+      for (const peer of team.alivePeers()) node.repair.versions.peerConnected(peer);
+      resumeReplication(node);
+    };
+  }
+}
+
+/** Anti-entropy with Merkle trees (section 4.7), the repair of damaged rows, and tombstone collection. */
+export class RepairParts {
+  readonly trees: MerkleTrees;
+  readonly merkleDiff: MerkleDiff;
+  readonly versions: VersionTransfer;
+  readonly versionServer: VersionServer;
+  readonly keyRepair: KeyRepair;
+  readonly exchange: Exchange;
+  readonly turns: ExchangeTurns;
+  readonly inboundTransfers: InboundTransfers;
+  readonly antiEntropy: AntiEntropy;
+  readonly merkleServer: MerkleServer;
+  readonly corruptionRepair: CorruptionRepair;
+  readonly scrub: Scrub;
+  readonly votes: CollectionVotes;
+  readonly tombstoneCollector: TombstoneCollector;
+
+  constructor(node: Parts) {
+    const { kernel, team, fencing, peerStats } = node.core;
+    const { gossip } = node.membership;
+    const { replica, diskReserve, dotAllocator } = node.local;
+    const fetcher = (): PartitionFetcher => node.handoff.partitionFetcher;
+    const isTransferPending = (ref: KeyRef): boolean => fetcher().isKeyPending(ref);
+    const isDeferred = (peer: MemberId): boolean =>
+      node.handoff.hintedHandoff.isHanding(peer) || this.inboundTransfers.defers(peer);
+
+    this.trees = new MerkleTrees(kernel, team);
+    this.merkleDiff = new MerkleDiff(kernel, this.trees);
+    this.versions = new VersionTransfer(kernel, team, fencing, replica, isTransferPending);
+    this.versionServer = new VersionServer(kernel, team, fencing);
+    this.keyRepair = new KeyRepair(kernel, team, fencing, replica, this.versions);
+    this.exchange = new Exchange(team, fencing, {
+      walk: this.merkleDiff,
+      repair: this.keyRepair,
+      isFetching: (scope, partition) => fetcher().isFetching && fetcher().isPending(scope, partition),
+    });
+    this.turns = new ExchangeTurns(kernel, team.self);
+    this.inboundTransfers = new InboundTransfers(kernel, (peer) => peerStats.of(peer).roundTripMs);
+    this.antiEntropy = new AntiEntropy(kernel, team, {
+      trees: this.trees,
+      exchange: this.exchange,
+      turns: this.turns,
+      isDeferred,
+      isSettled: (member) => gossip.liveness.isSettled(member),
+      contact: (peer) => gossip.contact(peer),
+    });
+    this.merkleServer = new MerkleServer(kernel, team, fencing, this.trees, {
+      reserve: diskReserve,
+      turns: this.turns,
+      isDeferred,
+      owes: (scope, partition) => fetcher().isPending(scope, partition),
+      isFetching: () => fetcher().isFetching,
+      check: (partitions, done) => this.scrub.check(partitions, done),
+      contact: (peer) => gossip.contact(peer),
+    });
+    team.lostStores.onLost = () => {
+      for (const peer of team.alivePeers()) this.antiEntropy.scheduleRound(peer);
+    };
+
+    this.corruptionRepair = new CorruptionRepair(kernel, team, {
+      replica,
+      trees: this.trees,
+      lost: () => dotAllocator.renewActor(),
+      recounted: (partition) => node.handoff.standby.invalidate(partition),
+    });
+    this.scrub = new Scrub(kernel, team, { replica, corruptionRepair: this.corruptionRepair, trees: this.trees });
+
+    this.votes = new CollectionVotes(kernel, team, fencing, replica, isTransferPending);
+    this.tombstoneCollector = new TombstoneCollector(kernel, team, fencing, this.votes);
+  }
+}
+
+/** Hinted handoff (section 4.6), and the transfers when members join, leave (section 4.9) or become read-only. */
+export class HandoffParts {
+  readonly confirmations: Confirmations;
+  readonly hintedHandoff: HintedHandoff;
+  readonly copyCheck: CopyCheck;
+  readonly safety: Safety;
+  readonly partitionFetcher: PartitionFetcher;
+  readonly firstCopies: FirstCopies;
+  readonly versionOffers: VersionOffers;
+  readonly partitionHandoff: PartitionHandoff;
+  readonly standby: Standby;
+  readonly readerRole: ReaderRole;
+
+  constructor(node: Parts) {
+    const { kernel, team, fencing } = node.core;
+    const { members, absences } = node.membership;
+    const { replica, diskReserve: reserve } = node.local;
+    const { trees, merkleDiff, exchange, versions, scrub } = node.repair;
+    const isHanding = (peer: MemberId): boolean => this.hintedHandoff.isHanding(peer);
+
+    this.confirmations = new Confirmations(team);
+    this.hintedHandoff = new HintedHandoff(kernel, team, fencing, replica, this.confirmations);
+    this.copyCheck = new CopyCheck(kernel, team, this.confirmations, isHanding);
+    this.safety = new Safety(kernel, team, {
+      confirmations: this.confirmations,
+      replica,
+      trees,
+      walk: merkleDiff,
+      isHanding,
+      hasUnsyncedSettings: () => members.hasUnsyncedSettings,
+    });
+
+    this.partitionFetcher = new PartitionFetcher(kernel, team, fencing, { exchange, reserve }, () => {
+      fencing.clones.caughtUp();
+      members.complete();
+    });
+    this.firstCopies = new FirstCopies(kernel, this.partitionFetcher, replica);
+    this.versionOffers = new VersionOffers(kernel, team, versions);
+    this.partitionHandoff = new PartitionHandoff(kernel, team, fencing, {
+      exchange,
+      trees,
+      scrub,
+      replica,
+      departures: members.departures,
+      versions: this.versionOffers,
+    });
+    this.standby = new Standby(kernel, team, fencing, {
+      absences,
+      exchange,
+      fetcher: this.partitionFetcher,
+      trees,
+      versions,
+      reserve,
+      departures: members.departures,
+    });
+    this.readerRole = createReaderRole(node);
+  }
+}
+
+function createReaderRole(node: Parts): ReaderRole {
+  const { kernel, team, fencing } = node.core;
+  const { members, gossip } = node.membership;
+  const { replica, replicaServer, keptWrites: kept } = node.local;
+  const { merkleDiff: walk, keyRepair: repair } = node.repair;
+  const hasCaughtUp = (member: MemberId): boolean => gossip.liveness.isSettled(member);
+  const surplus = new SurplusKeys(kernel, team, hasCaughtUp);
+  return new ReaderRole(kernel, team, fencing, {
+    members,
+    sync: new ReaderSync(kernel, team, fencing, { walk, repair, replica, replicaServer, kept, surplus }),
+    kept,
+    replica,
+    isSettled: hasCaughtUp,
+    promoted: () => {
+      node.handoff.partitionFetcher.lost();
+      resumeReplication(node);
+    },
+  });
+}
+
+/** The coordinators of gets and puts (section 4.5), and of clients' other requests. */
+export class RequestParts {
+  readonly getGroups: GetGroups;
+  readonly histories: HistoryReader;
+  readonly indexQueries: IndexQueryRouter;
+  readonly clients: ClientRequests;
+
+  constructor({ core, peers, membership, local, repair, handoff }: Parts) {
+    const { kernel, team, fencing } = core;
+    const { members, gossip } = membership;
+    const { replica, replicaServer, dotAllocator } = local;
+    const { partitionFetcher, confirmations } = handoff;
+    const isTransferPending = (ref: KeyRef): boolean => partitionFetcher.isKeyPending(ref);
+    const isLost = (ref: KeyRef): boolean => repair.corruptionRepair.isLost(ref);
+
+    const gets = new GetCoordinator(kernel, team, fencing, {
+      readRepair: new ReadRepair(kernel, team, replica),
+      replicaServer,
+      isSettled: (member) => gossip.liveness.isSettled(member),
+      isGainingCopy: (ref) => partitionFetcher.isGainingCopy(ref),
+    });
+    this.getGroups = new GetGroups({
+      kernel,
+      team,
+      gets,
+      replica,
+      replicaServer,
+      acceptsGroups: (peer) => core.groupPeers.accepts(peer),
+      owesKey: isTransferPending,
+    });
+    this.histories = new HistoryReader(kernel, team, gets, isLost, replica.forgotten);
+
+    const puts = new PutCoordinator(kernel, team, fencing, replica, {
+      dotAllocator,
+      confirmations,
+      departures: members.departures,
+      isLost,
+    });
+    const router = new PutRouter(kernel, team, puts);
+
+    const coverage = new Coverage(kernel, team, fencing, {
+      trees: repair.trees,
+      copies: new CopiesReader(kernel, team, replicaServer),
+      listingServer: local.listingServer,
+      acceptsListSome: (peer) => core.listPeers.accepts(peer),
+      owes: (scope, partition) => partitionFetcher.isPending(scope, partition),
+      isGainingCopy: (bucket, partition) => partitionFetcher.isGainingCopy({ bucket, partition }),
+    });
+    this.indexQueries = new IndexQueryRouter(kernel, team);
+
+    this.clients = new ClientRequests(kernel, team, fencing, {
+      gets: this.getGroups,
+      puts,
+      router,
+      replica,
+      replicaServer,
+      coverage,
+      indexQueries: this.indexQueries,
+      backups: new KeyBackups(kernel, team, { gets, router, members, dotAllocator, isLost }),
+      histories: this.histories,
+      members,
+      reader: handoff.readerRole,
+      absences: membership.absences,
+      antiEntropy: repair.antiEntropy,
+      dotAllocator,
+      confirmations,
+      safety: handoff.safety,
+      mergePresence: membership.mergePresence,
+      liveTyping: membership.liveTyping,
+      pace: { reads: new PartPacer(kernel, 2), writes: new PartPacer(kernel, 1) },
+      segments: peers.segments,
+      owesKey: isTransferPending,
+    });
+  }
+}
+
+/** Starts the work that was waiting for disk space, a promotion, or confirmation that the store is up to date. */
+export function resumeReplication({ core, membership, repair, handoff }: Parts): void {
+  membership.reports.offerToAll();
+  for (const peer of core.team.alivePeers()) {
+    handoff.hintedHandoff.drain(peer);
+    repair.antiEntropy.scheduleRound(peer);
+  }
+  handoff.partitionFetcher.work();
+}
