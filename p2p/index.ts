@@ -2,6 +2,7 @@
 export { DEFAULT_CONFIG } from './config.ts';
 export type { NodeConfig } from './config.ts';
 export * from './buckets.ts';
+export * from './mark-kinds.ts';
 export * from './ports.ts';
 export type { RepairStatus } from './repair/anti-entropy.ts';
 export type * from './types.ts';
@@ -65,7 +66,6 @@ export type { CollectionSnapshot as ReapingSnapshot } from './tombstones/tombsto
 export type { SafetySnapshot } from './handoff/safety.ts';
 export type { WritesSnapshot } from './writes/confirmations.ts';
 export { contextOfToken, dotInToken, foreignActor, foreignContext } from './writes/client-context.ts';
-export { FAILOVER_MARK, REPLACED_MAX, writesWithId } from './causality/replaced-writes.ts';
-export { SEGMENT_MARK } from './packing/folding.ts';
+export { REPLACED_MAX, writesWithId } from './causality/replaced-writes.ts';
 export { quorumSize } from './quorum/quorum-size.ts';
 export type { RedundancySnapshot } from './standby/redundancy.ts';

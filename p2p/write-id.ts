@@ -268,6 +268,7 @@ const SHAPES = /* @__PURE__ */ Object.entries<KindRow>(WRITE_KINDS).map(([kind, 
   shape: new RegExp(`^${prefix}(?:${[...forms.map((form) => `${form}$`), '[\\w-]+ '].join('|')})`),
 }));
 const IMPORT_UNDO = /^import-[0-9a-f]+-undo(?:-\d+)?$/;
+const LEGACY_OVERWRITE = /^[0-9a-f]{32}$/;
 
 /** The message of the refusal of a write whose id the key has already recorded with another value. */
 export const WRITE_ID_REUSED =
@@ -295,6 +296,26 @@ export function createWriteId(kind: WriteKind, rest: string): string {
 /** Whether a member has derived the write from a stored version, whose author and time the id keeps. */
 export function hasLastChange({ writeId = '' }: Write): boolean {
   return writeId.includes(' ');
+}
+
+/** Whether the write was given this id, which a last change may have shortened. */
+export function hasWriteId({ writeId = '' }: Write, id: string): boolean {
+  const end = writeId.indexOf(' ');
+  return end === -1 ? writeId === id : id.startsWith(writeId.slice(0, end));
+}
+
+/** Whether the write is one of a patch's amendments, whose hashes all begin with `patchId`. */
+export function isAmendmentOf({ writeId = '' }: Write, patchId: string): boolean {
+  const prefixes = [createWriteId('amend', patchId), createWriteId('apart', patchId)];
+  return hasLastChange({ writeId }) && prefixes.some((prefix) => writeId.startsWith(prefix));
+}
+
+/**
+ * Whether a release up to 0.3 overwrote a move log from a backup. Such ids have no prefix, so in other buckets they may
+ * be a program's.
+ */
+export function isMoveLogOverwrite({ writeId = '' }: Write): boolean {
+  return LEGACY_OVERWRITE.test(writeId);
 }
 
 export function isByMember(write: Write): boolean {

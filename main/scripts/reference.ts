@@ -1,4 +1,5 @@
 /** Fills the tables of the manual from the declarations of routes, commands, options, writes and internal buckets. */
+import { MARKS } from '../../p2p/index.ts';
 import { WRITE_KINDS } from '../../p2p/write-id.ts';
 import type { Command, CommandHelp } from '../cli/command.ts';
 import { GROUPS } from '../cli/commands.ts';
@@ -7,7 +8,6 @@ import type { Route } from '../server/api/http/router.ts';
 import type { ContractSchemas } from '../server/api/openapi/contract.ts';
 import { parametersOf } from '../server/api/openapi/schemas.ts';
 import { INTERNAL_BUCKETS } from '../base/formats/internal-buckets.ts';
-import { MARKS } from '../base/formats/marks.ts';
 import { WRITE_STEPS } from '../server/member/write-steps.ts';
 
 /** A table stands between `<!-- generated: NAME… -->` and `<!-- end -->`. */

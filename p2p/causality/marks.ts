@@ -1,14 +1,13 @@
 /**
  * A mark is a context entry whose actor is a label, not a writer. Contexts are never pruned, so every write that has
- * seen a marked write carries its marks, even if an older release made it. Moves use marks
- * (`main/data/moves/record/marks.ts`).
+ * seen a marked write carries its marks, even if an older release made it. `p2p/mark-kinds.ts` lists them.
  */
 import type { ActorId } from '../types.ts';
 import type { CausalContext } from './causal-context.ts';
 import { SharedVector, withEntries } from './shared-vector.ts';
 
 /** No real actor starts with this character, which base64url lacks. */
-export const MARK_PREFIX = '@';
+const MARK_PREFIX = '@';
 
 export function isMark(actor: ActorId): boolean {
   return actor.startsWith(MARK_PREFIX);

@@ -4,11 +4,11 @@
  * concurrently need not agree.
  */
 import { type CausalContext, EMPTY_CONTEXT } from '../causality/causal-context.ts';
-import { MARK_PREFIX } from '../causality/marks.ts';
+import { MARKS } from '../mark-kinds.ts';
 import { deltaOf, NO_SEGMENT } from './delta.ts';
 import { PREFIX_CHARS, type Segments } from './segments.ts';
 
-export const SEGMENT_MARK = `${MARK_PREFIX}s`;
+const SEGMENT_MARK = MARKS.segment.prefix;
 const PREFIXES = 16 ** PREFIX_CHARS;
 const FOLDS_MAX = Math.floor(Number.MAX_SAFE_INTEGER / PREFIXES);
 

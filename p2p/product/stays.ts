@@ -10,17 +10,18 @@ import type { CausalContext } from '../causality/causal-context.ts';
 import { markEntries } from '../causality/marks.ts';
 import { decodeClocks, decodeObject, decodeSibling, CLOCK_HASH_BYTES } from '../causality/object-codec.ts';
 import type { VersionFacts } from '../causality/retention.ts';
+import { MARKS, VACATED } from '../mark-kinds.ts';
+import type { ActorId } from '../types.ts';
 
-/** A deletion other than that of a move, or the end of an arrival. */
-const DELETION = /^@(x(?!>$)|-)/;
-/** A departure, a deletion, or the end of an arrival. */
-const ENDING = /^@[>x-]/;
-/** An arrival, a departure, or the end of an arrival. An undelete continues the stay. */
-const BOUNDARY = /^@[<>-]/;
+const DELETIONS = [MARKS.deletion, MARKS.ended];
+const ENDINGS = [MARKS.departure, ...DELETIONS];
+/** A deletion is no boundary, because an undelete continues the stay. */
+const BOUNDARIES = [MARKS.arrival, MARKS.departure, MARKS.ended];
+const DELETED_BY_MOVE = MARKS.deletion.prefix + VACATED;
 
 /** Whether a record has left the key with this context, or was deleted there. */
 export function hasEndedStay(context: CausalContext): boolean {
-  return markEntries(context).some(([actor]) => ENDING.test(actor));
+  return markEntries(context).some(([actor]) => isMarkOf(ENDINGS, actor));
 }
 
 /**
@@ -31,7 +32,8 @@ export function hasEndedStay(context: CausalContext): boolean {
 export function mayBeInTrash(object: Uint8Array, isLive = false): boolean {
   try {
     const { context, dots } = decodeClocks(object);
-    if (dots.length > 1 || markEntries(context).some(([actor]) => DELETION.test(actor))) return true;
+    if (dots.length > 1) return true;
+    if (markEntries(context).some(([actor]) => isMarkOf(DELETIONS, actor) && actor !== DELETED_BY_MOVE)) return true;
     if (isLive) return false;
     return decodeObject(object).siblings.some(({ value, contentType }) => !value && contentType !== MOVED_TYPE);
   } catch (error) {
@@ -43,10 +45,14 @@ export function mayBeInTrash(object: Uint8Array, isLive = false): boolean {
 /** Returns `undefined` if the stored version is undecodable. */
 export function versionFacts(sibling: Uint8Array): VersionFacts | undefined {
   try {
-    const marks = markEntries(decodeSibling(sibling).seen).filter(([actor]) => BOUNDARY.test(actor));
+    const marks = markEntries(decodeSibling(sibling).seen).filter(([actor]) => isMarkOf(BOUNDARIES, actor));
     return { stay: shortHash(utf8Encode(marks.join()), CLOCK_HASH_BYTES).join(), bytes: sibling.length };
   } catch (error) {
     if (error instanceof MalformedError) return undefined;
     throw error;
   }
+}
+
+function isMarkOf(kinds: readonly { readonly prefix: string }[], actor: ActorId): boolean {
+  return kinds.some(({ prefix }) => actor.startsWith(prefix));
 }

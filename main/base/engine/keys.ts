@@ -136,6 +136,11 @@ export function readLocal(
   return expectWithRetry(engine, { kind: 'get', ...name, r: 'one', isHere: true, acceptsMiss: true }, 'read');
 }
 
+/** Succeeds as soon as any device has stored the write. */
+export function writeWithoutQuorum(engine: Pick<Engine, 'execute' | 'clock'>, put: KeyPut): Promise<WriteOutcome> {
+  return expectWithRetry(engine, { kind: 'put', ...put, w: 'any' }, 'written');
+}
+
 function keepingFiles(files: FileKeeper): EngineStep {
   return async (command, next) => {
     if (command.kind !== 'put' || command.value === undefined) return next.execute(command);

@@ -12,11 +12,10 @@ import { parseRegisters, encode, joinRegisters, type Registers } from '../format
 import type { Scope } from '../runtime/scope.ts';
 import { WorkQueue } from '../runtime/work-queue.ts';
 import { isReader } from './access.ts';
-import { expectWithRetry } from './backoff.ts';
 import type { Engine } from './engine.ts';
 import { isSetUp, setUp } from './internal-buckets.ts';
 import { workerRankOf } from './turns.ts';
-import { openKeys, readLocal } from './keys.ts';
+import { openKeys, readLocal, writeWithoutQuorum } from './keys.ts';
 import type { KeyEngine } from './steps.ts';
 
 const TURN_MS = 1_000;
@@ -128,6 +127,6 @@ export class RegisterBucket {
     const content = { value: Buffer.from(text), contentType: 'application/json' };
     const put = { bucket: this.#bucket, key, writeId, ...content, ...(context !== '' && { context }) };
     if (withQuorum) await openKeys(engine).write(put);
-    else await expectWithRetry(engine, { kind: 'put', ...put, w: 'any' }, 'written');
+    else await writeWithoutQuorum(engine, put);
   }
 }

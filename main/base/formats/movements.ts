@@ -14,9 +14,8 @@
  * a set of movements is the same at every key.
  */
 import { createHash } from 'node:crypto';
-import { type CausalContext, EMPTY_CONTEXT, markEntries, unionOf } from '../../../p2p/index.ts';
+import { type CausalContext, EMPTY_CONTEXT, markEntries, unionOf, MARKS } from '../../../p2p/index.ts';
 import { type RecordField, withField } from '../../shared/fields/record.ts';
-import { MARKS } from './marks.ts';
 import { fieldsOfText } from '../../shared/fields/resolved-record.ts';
 
 /** A context that has only movements, without stays. */

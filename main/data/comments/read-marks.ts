@@ -2,9 +2,8 @@
  * The key `read/PERSON/COMMENT-ID` in the bucket of comments says that a person has read a comment. A single time
  * for each person would hide the comments that arrive late.
  */
-import { expectWithRetry } from '../../base/engine/backoff.ts';
 import type { KeyEngine } from '../../base/engine/steps.ts';
-import { readLocal } from '../../base/engine/keys.ts';
+import { readLocal, writeWithoutQuorum } from '../../base/engine/keys.ts';
 import { COMMENTS_BUCKET } from '../../base/formats/internal-buckets.ts';
 
 export interface ReadMark {
@@ -31,9 +30,5 @@ export async function setFlagKey(engine: KeyEngine, key: string, isSet: boolean,
   const { context, siblings } = await readLocal(engine, name);
   if (siblings.some(({ value }) => value !== undefined) === isSet) return;
   const content = { value: isSet ? Buffer.from(json) : undefined, contentType: 'application/json' };
-  await expectWithRetry(
-    engine,
-    { kind: 'put', ...name, ...content, ...(context !== '' && { context }), w: 'any' },
-    'written',
-  );
+  await writeWithoutQuorum(engine, { ...name, ...content, ...(context !== '' && { context }) });
 }

@@ -1,9 +1,9 @@
 /** Finds the versions that a merge does not take. */
 import { asLastChanged, type CausalContext, covers, isExpiry } from '../../../p2p/index.ts';
 import type { ReadOutcome, ReadSibling } from '../../../p2p/index.ts';
+import { hasLastChange } from '../../../p2p/write-id.ts';
 import type { ColumnSpec } from '../../contract/index.ts';
 import { dotOf, isLive } from '../../base/formats/versions.ts';
-import { isRepetition } from '../moves/disputes/dispute.ts';
 import { isDeparture } from '../moves/moving/writes.ts';
 import type { Content } from './addressees.ts';
 import { hasSameBytes, losesChange } from './lost-changes.ts';
@@ -20,7 +20,7 @@ interface Overruling {
 /** Whether an automatic merge, or the undo of a merge, wrote the version. Its writer is then not its author. */
 export function isDerived(version: ReadSibling): boolean {
   // A merge of amendments names the author of its side.
-  return version.origin === 'apart' || (version.origin === 'merged' && !isRepetition(version));
+  return version.origin === 'apart' || (version.origin === 'merged' && !hasLastChange(version));
 }
 
 /** Returns each dropped version as its author wrote it, with the sibling that carried it. */
@@ -58,7 +58,7 @@ function sourcesOf(
   if (sibling.origin === 'apart') {
     const { writtenBy } = asLastChanged(sibling);
     // Up to release 0.6, a restored version did not name its author.
-    const own = isRepetition(sibling) ? edits.filter((one) => asLastChanged(one).writtenBy === writtenBy) : before;
+    const own = hasLastChange(sibling) ? edits.filter((one) => asLastChanged(one).writtenBy === writtenBy) : before;
     return own.filter((one) => hasSameBytes(one, sibling)).slice(-1);
   }
   return before.filter((one) => ![...others, ...before].some((later) => follows(later, one)));

@@ -7,11 +7,10 @@
  */
 import * as v from 'valibot';
 import { TRASH_BUCKET, type IndexEntry, type Store } from '../../../p2p/index.ts';
-import { expectWithRetry } from '../../base/engine/backoff.ts';
 import type { KeyEngine } from '../../base/engine/steps.ts';
 import { storedRows } from '../../base/engine/every-key.ts';
 import { setUp } from '../../base/engine/internal-buckets.ts';
-import { readLocal } from '../../base/engine/keys.ts';
+import { readLocal, writeWithoutQuorum } from '../../base/engine/keys.ts';
 import { parseJsonOrNull } from '../../base/formats/parse.ts';
 import { storedContext, contextJsonReplacer } from '../../base/formats/versions.ts';
 
@@ -88,7 +87,6 @@ export class TrashRecords {
   /** @param record `undefined` deletes the key. */
   async write(key: string, record: object | undefined): Promise<void> {
     const content = { value: record && encodeTrashRecord(record), contentType: record ? 'application/json' : '' };
-    const command = { kind: 'put', bucket: TRASH_BUCKET, key, ...content, w: 'any' } as const;
-    await expectWithRetry(this.#engine, command, 'written');
+    await writeWithoutQuorum(this.#engine, { bucket: TRASH_BUCKET, key, ...content });
   }
 }

@@ -8,7 +8,7 @@
  */
 import { contextOfToken, covers, difference, type ReadOutcome, type ReadSibling } from '../../../p2p/index.ts';
 import { asLastChanged, type CausalContext, union, unionOf, withLastChange, withoutMarks } from '../../../p2p/index.ts';
-import { createWriteId } from '../../../p2p/write-id.ts';
+import { createWriteId, hasWriteId } from '../../../p2p/write-id.ts';
 import type { Keys } from '../../base/engine/keys.ts';
 import { isJsonType } from '../../base/formats/charset.ts';
 import { decodeValue } from '../../base/formats/values.ts';
@@ -45,9 +45,6 @@ interface Undo {
   /** Every write also covers this context. */
   readonly context?: string;
 }
-
-/** The part of a write id that `withLastChange` always keeps. */
-const ID_CHARS = 16;
 
 /** The fields of a journal entry that `revertMerge` needs to undo the write with this id. */
 export function describeMerge(
@@ -167,8 +164,8 @@ function restoredBy(undo: Undo, siblings: readonly ReadSibling[]): readonly Read
   return siblings.filter((one) => parts.some((part) => isPart(undo, part, one)));
 }
 
-function isPart(undo: Undo, part: Part, { writeId }: ReadSibling): boolean {
-  return writeId === writeIdOf(undo, part) || writeId.startsWith(hashedId(`${undo.id}-${part}`).slice(0, ID_CHARS));
+function isPart(undo: Undo, part: Part, version: ReadSibling): boolean {
+  return version.writeId === writeIdOf(undo, part) || hasWriteId(version, hashedId(`${undo.id}-${part}`));
 }
 
 function writeIdOf(undo: Undo, part: Part, change?: Change): string {

@@ -9,6 +9,13 @@ const GROUPS = '{main/{base,data,exchange,server},renderer/{status,content,works
 
 const featureOf = (path: string): string => path.split('/').slice(0, 3).join('/');
 
+function memberFilesWith(pattern: RegExp): readonly string[] {
+  return globSync('main/**/*.ts', { cwd: ROOT })
+    .filter((file) => pattern.test(readFileSync(join(ROOT, file), 'utf8')))
+    .map((file) => file.replaceAll('\\', '/'))
+    .sort();
+}
+
 test('no two features import each other, directly or through others', () => {
   const imports = new Map<string, Set<string>>();
   for (const found of globSync(`${GROUPS}/*/**/*.{ts,svelte}`, { cwd: ROOT })) {
@@ -32,9 +39,23 @@ test('no two features import each other, directly or through others', () => {
 });
 
 test('only the move code and the format of counts use the engine’s decoder of marks', () => {
-  const users = globSync('main/**/*.ts', { cwd: ROOT })
-    .map((file) => file.replaceAll('\\', '/'))
-    .filter((file) => !/^main\/data\/(?:folder-)?moves\//.test(file))
-    .filter((file) => /\b(?:markEntries|MARK_PREFIX)\b/.test(readFileSync(join(ROOT, file), 'utf8')));
+  const users = memberFilesWith(/\bmarkEntries\b/).filter((file) => !/^main\/data\/(?:folder-)?moves\//.test(file));
   assert.deepEqual(users, ['main/base/formats/movements.ts']);
+});
+
+test('no feature tests the text of a write id', () => {
+  const textTest = /writeId\??\.(?:startsWith|endsWith|includes|indexOf|split|match)\(|\.(?:test|exec)\([\w.]*writeId/;
+  assert.deepEqual(memberFilesWith(textTest), []);
+});
+
+test('only clients’ requests, file parts and the merge scheduler send puts without keys.ts', () => {
+  assert.deepEqual(memberFilesWith(/kind: 'put',/), [
+    'main/base/engine/keys.ts',
+    'main/data/counts/counts.ts',
+    'main/data/files/calls.ts',
+    'main/data/files/parts.ts',
+    'main/data/records/delete-key.ts',
+    'main/data/records/disputes/amend.ts',
+    'main/data/records/merge-scheduler.ts',
+  ]);
 });

@@ -1,7 +1,14 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { withLastChange } from '../../../p2p/index.ts';
-import { createImportUndoId, isByUndo, isImportUndo, type WriteKind, writeKind } from '../../../p2p/write-id.ts';
+import {
+  createImportUndoId,
+  hasWriteId,
+  isByUndo,
+  isImportUndo,
+  type WriteKind,
+  writeKind,
+} from '../../../p2p/write-id.ts';
 
 const HASH = 'N0g0OL2tyQ-Q_e';
 const UUID = '40e170a8-7dad-4003-a180-0d5bf266306f';
@@ -58,6 +65,14 @@ test('an id keeps its kind when a last change shortens it', () => {
       const writeId = withLastChange(RELEASED[kind][0]!, { writeId: '', writtenBy, writtenAt: Date.UTC(2026, 0, 1) });
       assert.equal(writeKind({ writeId }), kind, writeId);
     }
+});
+
+test('a write is recognized by its id, even if a last change has shortened it', () => {
+  const id = `relinked-${HASH}`;
+  const source = { writeId: '', writtenBy: `12D3KooW${'z'.repeat(44)}`, writtenAt: Date.UTC(2026, 0, 1) };
+  for (const writeId of [id, withLastChange(id, source)]) assert.ok(hasWriteId({ writeId }, id), writeId);
+  for (const writeId of ['', id.slice(0, -1), `${id}x`, withLastChange(`moved-${HASH}`, source)])
+    assert.ok(!hasWriteId({ writeId }, id), writeId);
 });
 
 test("a program's key that only begins like Ringleaf's ids is an edit", () => {

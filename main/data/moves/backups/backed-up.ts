@@ -9,6 +9,7 @@ import {
   MOVES_BUCKET,
   union,
   unionOf,
+  VACATED,
 } from '../../../../p2p/index.ts';
 import type { CausalContext, Command, Dot, ReadOutcome } from '../../../../p2p/index.ts';
 import { movementMarksOf, type Movements, movementsIn } from '../../../base/formats/movements.ts';
@@ -32,7 +33,6 @@ import {
   hasMark,
   logOf,
   originMark,
-  VACATED,
 } from '../record/marks.ts';
 import { EMPTY_LOG, logIn, type Move, type MoveLog, readLog } from '../record/move-log.ts';
 import { isFollowedIn, type MovePorts } from '../ports.ts';

@@ -19,7 +19,7 @@ import { marksToMerge } from '../record/rewrites.ts';
 import { hasAmendments } from './field-marks.ts';
 import { beyond, sharesMoreThanBase, type Side, type Sides, sidesOf } from './sides.ts';
 
-export { amendmentMarks, hasFieldMarks, isRepetition } from './field-marks.ts';
+export { amendmentMarks, hasFieldMarks } from './field-marks.ts';
 export { beyond, hasAmendments };
 
 /** One round of writes is enough unless amendments keep arriving. */

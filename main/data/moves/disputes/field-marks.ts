@@ -4,10 +4,9 @@
  *
  *     @f  field 8 │ device 8      the counter is the time of the device's last amendment of the field
  */
-import { type CausalContext, difference, markEntries, type ReadOutcome } from '../../../../p2p/index.ts';
+import { type CausalContext, difference, markEntries, type ReadOutcome, MARKS } from '../../../../p2p/index.ts';
 import type { ReadSibling } from '../../../../p2p/index.ts';
-import { writeKind } from '../../../../p2p/write-id.ts';
-import { MARKS } from '../../../base/formats/marks.ts';
+import { hasLastChange, writeKind } from '../../../../p2p/write-id.ts';
 import { hashOfParts } from '../../../base/formats/versions.ts';
 
 const PREFIX = MARKS.amended.prefix;
@@ -17,15 +16,10 @@ const FIELD_END = PREFIX.length + ID_CHARS;
 const RELEASED = '';
 const NO_FIELD = '.'.repeat(ID_CHARS);
 
-/** Whether the version repeats another one, apart from amendments. Only such an id has a space, before the author. */
-export function isRepetition({ writeId }: ReadSibling): boolean {
-  return writeId.includes(' ');
-}
-
 /** Whether a conflict may involve amendments. This needs no reads. */
 export function hasAmendments({ siblings }: ReadOutcome): boolean {
   const isAmended = (one: ReadSibling): boolean =>
-    isRepetition(one) && (['amend', 'merge', 'apart'].includes(writeKind(one)) || hasFieldMarks(one.past));
+    hasLastChange(one) && (['amend', 'merge', 'apart'].includes(writeKind(one)) || hasFieldMarks(one.past));
   return siblings.length > 1 && siblings.some(isAmended);
 }
 
@@ -51,7 +45,7 @@ export function vectorOf(context: CausalContext, fieldId: string): CausalContext
 export function amendmentsSince(version: ReadSibling, context: CausalContext): CausalContext {
   const isNew = ([actor, counter]: readonly [string, number]): boolean =>
     actor.startsWith(PREFIX) && counter > (context.upper.get(actor) ?? 0);
-  return { upper: new Map(isRepetition(version) ? markEntries(version.past).filter(isNew) : []), except: [] };
+  return { upper: new Map(hasLastChange(version) ? markEntries(version.past).filter(isNew) : []), except: [] };
 }
 
 export function includes(vector: CausalContext, other: CausalContext): boolean {

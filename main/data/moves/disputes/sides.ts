@@ -8,6 +8,7 @@
  */
 import { covers, difference, EMPTY_CONTEXT, intersection, seenTwice, union, unionOf } from '../../../../p2p/index.ts';
 import { type CausalContext, type ReadSibling, withoutMarks, withWrite } from '../../../../p2p/index.ts';
+import { hasLastChange } from '../../../../p2p/write-id.ts';
 import { covering, dotOf } from '../../../base/formats/versions.ts';
 import { withField } from '../../../shared/fields/record.ts';
 import { fieldsOfText } from '../../../shared/fields/resolved-record.ts';
@@ -15,7 +16,7 @@ import { groupBy } from '../../../shared/group-by.ts';
 import { isSameJson } from '../../../shared/merge/disputed-fields.ts';
 import { utf8TextOf } from '../record/counted.ts';
 import { lastChangeOf } from '../record/move-log.ts';
-import { fieldIdOf, includes, isReleased, isRepetition, lastAmendmentOf } from './field-marks.ts';
+import { fieldIdOf, includes, isReleased, lastAmendmentOf } from './field-marks.ts';
 import { markedFieldsIn, releaseMark, rivalMark, rivalMarksIn, vectorOf } from './field-marks.ts';
 
 export interface Side {
@@ -166,7 +167,7 @@ function draftsOf({ siblings, base, earlier }: Versions): Draft[] {
   const seenOf = (draft: Draft, by: Draft): readonly ReadSibling[] =>
     earlierOf.get(draft)?.filter((one) => covers(covering(by.own), dotOf(one.dot))) ?? [];
   const isReplacedBy = (draft: Draft, by: Draft): boolean =>
-    draft !== by && draft.own.every(isRepetition) && seenOf(draft, by).length > 0 && seenOf(by, draft).length === 0;
+    draft !== by && draft.own.every(hasLastChange) && seenOf(draft, by).length > 0 && seenOf(by, draft).length === 0;
   const current = drafts.filter(
     (draft) => earlierOf.get(draft) === undefined || !drafts.some((by) => isReplacedBy(draft, by)),
   );
@@ -195,7 +196,7 @@ function settleField(
   const id = fieldIdOf(field);
   const vectorIn = ({ past }: ReadSibling): CausalContext => vectorOf(past, id);
   const valueIn = (version: ReadSibling): string | undefined => fieldsOf(version).get(field);
-  const isAmended = (one: ReadSibling): boolean => isRepetition(one) && !includes(vectorIn(base), vectorIn(one));
+  const isAmended = (one: ReadSibling): boolean => hasLastChange(one) && !includes(vectorIn(base), vectorIn(one));
   const latestOf = (all: readonly ReadSibling[]): readonly ReadSibling[] => {
     // Most siblings have the same vector.
     const vectors = [...new Map(all.map(vectorIn).map((vector) => [[...vector.upper].join(), vector])).values()];
@@ -263,7 +264,7 @@ function isOneChange({ head, own, values }: Draft): boolean {
 /** Joins the sides that amendments have left without a change of their own to another side. This bounds their number. */
 function withoutEmpty(sides: readonly Side[], baseText: string): readonly Side[] {
   const isEmpty = ({ head, text, siblings }: Side): boolean =>
-    siblings.length > 0 && head.origin !== 'apart' && siblings.every(isRepetition) && isSameJson(text, baseText);
+    siblings.length > 0 && head.origin !== 'apart' && siblings.every(hasLastChange) && isSameJson(text, baseText);
   const keeper = sides.find((side) => !isEmpty(side) && side.siblings.length > 0);
   if (keeper === undefined) return sides;
   const siblings = [keeper, ...sides.filter(isEmpty)].flatMap((side) => side.siblings);

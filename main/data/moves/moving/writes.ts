@@ -1,6 +1,6 @@
 /** Performs the writes of moves. Write ids are deterministic, so a step that several members repeat is stored once. */
 import { contextOfToken, union, withLastChange, type CausalContext, type ReadSibling } from '../../../../p2p/index.ts';
-import { createWriteId, writeKind } from '../../../../p2p/write-id.ts';
+import { createWriteId, hasWriteId, writeKind } from '../../../../p2p/write-id.ts';
 import type { KeyName } from '../../../contract/index.ts';
 import { MOVED_TYPE } from '../../../base/formats/values.ts';
 import { hashOfParts, isLive } from '../../../base/formats/versions.ts';
@@ -47,12 +47,10 @@ export function stepWriteId({ value, contentType, origin }: Content, id: Step['i
   return createWriteId(origin === 'apart' ? 'apart' : usual, hashOfParts(...id, contentType, value));
 }
 
-/** Whether the step of this kind and id wrote the version. Compares a prefix, as `withLastChange` may shorten ids. */
+/** Whether the step of this kind and id wrote the version. */
 export function isWrittenBy(version: ReadSibling, kind: 'move' | 'relink', id: Step['id']): boolean {
-  const { writeId, contentType, value, origin } = version;
-  const [own = ''] = writeId.split(' ');
-  if (origin !== 'apart' && writeKind(version) !== kind) return false;
-  return createWriteId(origin === 'apart' ? 'apart' : kind, hashOfParts(...id, contentType, value)).startsWith(own);
+  if (version.origin !== 'apart' && writeKind(version) !== kind) return false;
+  return hasWriteId(version, stepWriteId(version, id, kind));
 }
 
 export function isDeletion(content: Content): boolean {

@@ -3,7 +3,14 @@
  * creation. Only deletions, puts over them and puts without a context may need a read. Edits pass through unchanged.
  */
 import { randomUUID } from 'node:crypto';
-import { contextOfToken, covers, EMPTY_CONTEXT, isInternalBucket, MOVES_BUCKET } from '../../../../p2p/index.ts';
+import {
+  contextOfToken,
+  covers,
+  EMPTY_CONTEXT,
+  isInternalBucket,
+  MOVES_BUCKET,
+  VACATED,
+} from '../../../../p2p/index.ts';
 import { union, withoutMarks } from '../../../../p2p/index.ts';
 import type { CausalContext, HistoryOutcome, KeyCommand, Outcome, ReadSibling } from '../../../../p2p/index.ts';
 import { writeKind } from '../../../../p2p/write-id.ts';
@@ -17,16 +24,7 @@ import type { TeamLevel } from '../../../team/level.ts';
 import { alignedDeleted } from './counted.ts';
 import type { Lineage } from './lineage.ts';
 import { contextOf, dotOf, isLive } from '../../../base/formats/versions.ts';
-import {
-  arrivalsIn,
-  closingMarks,
-  deletionMark,
-  hasMark,
-  hasOpenDeletion,
-  isBirth,
-  isVacated,
-  VACATED,
-} from './marks.ts';
+import { arrivalsIn, closingMarks, deletionMark, hasMark, hasOpenDeletion, isBirth, isVacated } from './marks.ts';
 import { isFollowedIn, type MovePorts, movePortsOf } from '../ports.ts';
 import {
   birthMarks,

@@ -15,12 +15,10 @@
  *     @!  id       a user has chosen between the two titles
  *     @=  origin stay   the record of this stay began at `origin` (`origin.ts`); counter 2: a secondary one
  *
- * Counts use `@#`, moves of prefixes `@~`, imports of backups `@i`, expiry `@e`, packed contexts `@s`,
- * amendments `@f` and `@p`, and retries at another member `@w`.
+ * `p2p/mark-kinds.ts` also lists the marks of other features.
  */
-import { EMPTY_CONTEXT, markEntries, union, unionOf } from '../../../../p2p/index.ts';
+import { EMPTY_CONTEXT, markEntries, union, unionOf, MARKS, VACATED } from '../../../../p2p/index.ts';
 import type { CausalContext, Dot, ReadSibling } from '../../../../p2p/index.ts';
-import { MARKS } from '../../../base/formats/marks.ts';
 import { HASH_CHARS, hashOfParts, hashOfKey } from '../../../base/formats/versions.ts';
 
 /** Identifies a move. `log` is the key of its move log, a hash of the old key. */
@@ -51,8 +49,6 @@ export const FOLDER_MOVE_MARK_PREFIX = MARKS.folderMove.prefix;
 /** The prefix of the marks of expiry. */
 export const EXPIRED = MARKS.expired.prefix;
 const BIRTH_LOG = '.'.repeat(HASH_CHARS);
-/** Replaces the stay in the deletion mark of a move. A key that a record has moved away from is *vacated*. */
-export const VACATED = '>';
 
 export const logOf = hashOfKey;
 

@@ -5,7 +5,7 @@
  */
 import * as v from 'valibot';
 import { asLastChanged, type CausalContext, MOVES_BUCKET, parseDot, type ReadSibling } from '../../../../p2p/index.ts';
-import { createWriteId } from '../../../../p2p/write-id.ts';
+import { createWriteId, isMoveLogOverwrite } from '../../../../p2p/write-id.ts';
 import type { KeyName } from '../../../contract/index.ts';
 import { unlessUnreachable } from '../../../base/engine/outcomes.ts';
 import { isSetUp } from '../../../base/engine/internal-buckets.ts';
@@ -83,8 +83,6 @@ const MOVES_MAX = 32;
 const ENTRIES_MAX = 300_000;
 /** The last parsed log above this size is cached, because following a move reads its log many times. */
 const LARGE_BYTES = 64 * 1024;
-/** The write ids of `backup/overwrite.ts`. */
-const OVERWRITE_ID = /^[0-9a-f]{32}$/;
 
 const name = v.object({ bucket: v.string(), key: v.string() });
 const count = v.pipe(v.number(), v.safeInteger(), v.minValue(1));
@@ -152,7 +150,7 @@ export function logIn({ siblings }: { readonly siblings: readonly Pick<ReadSibli
   return {
     moves: [...new Map(all.map((move) => [move.id, move])).values()].sort((a, b) => a.at - b.at),
     lost: records.flatMap(({ lost = [] }) => lost),
-    isOverwritten: siblings.some(({ writeId }) => OVERWRITE_ID.test(writeId)),
+    isOverwritten: siblings.some(isMoveLogOverwrite),
     isWhole: records.length === parsed.length,
   };
 }

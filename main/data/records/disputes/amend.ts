@@ -5,7 +5,7 @@
 import { randomUUID } from 'node:crypto';
 import { contextOfToken, covers, intersection, type ReadOutcome, type ReadSibling } from '../../../../p2p/index.ts';
 import { type CausalContext, EMPTY_CONTEXT, union, unionOf, withLastChange } from '../../../../p2p/index.ts';
-import { createWriteId } from '../../../../p2p/write-id.ts';
+import { createWriteId, isAmendmentOf } from '../../../../p2p/write-id.ts';
 import type { Engine } from '../../../base/engine/engine.ts';
 import { openKeys } from '../../../base/engine/keys.ts';
 import { withFallback } from '../../../base/engine/offline-fallback.ts';
@@ -37,7 +37,6 @@ import {
   beyond,
   type Dispute,
   hasFieldMarks,
-  isRepetition,
   oldestFirst,
   storeSides,
   textOf,
@@ -123,7 +122,7 @@ async function repeat(
   state: DisputedFields | undefined,
 ): Promise<PatchResult> {
   const [sole] = shown.siblings.length === 1 ? shown.siblings : [];
-  const own = siblings.find((one) => isPartOf(one, patchId));
+  const own = siblings.find((one) => isAmendmentOf(one, patchId));
   const write = own
     ? await put({ text: textOf(own), contentType: own.contentType, past: own.past, writeId: own.writeId })
     : {
@@ -242,11 +241,6 @@ function sidesSeen({ sides, base }: Dispute, context: CausalContext): number {
   return sides.filter(({ siblings }) => beyond(intersection(covering(siblings), context), base).upper.size > 0).length;
 }
 
-function isPartOf(version: ReadSibling, patchId: string): boolean {
-  const prefixes = [createWriteId('amend', patchId), createWriteId('apart', patchId)];
-  return isRepetition(version) && prefixes.some((prefix) => version.writeId.startsWith(prefix));
-}
-
 /** Searches the versions for a first attempt that left no mark: one made by release 0.6, or before the conflict. */
 async function hasUnmarkedAttempt(
   ports: MovePorts,
@@ -254,7 +248,7 @@ async function hasUnmarkedAttempt(
   read: ReadOutcome,
   { retryId, patchId }: Pick<Attempt, 'retryId' | 'patchId'>,
 ): Promise<boolean> {
-  const isAttempt = (version: ReadSibling): boolean => version.writeId === retryId || isPartOf(version, patchId);
+  const isAttempt = (version: ReadSibling): boolean => version.writeId === retryId || isAmendmentOf(version, patchId);
   if (read.siblings.some(isAttempt)) return true;
   const history = await unlessRefused(ports.keys.history({ ...name, isHere: true }));
   return history?.versions.some(isAttempt) === true;

@@ -2,7 +2,6 @@
  * Every kind of mark that a causal context can carry. Contexts are never pruned, so a prefix can never be reused.
  * `npm run openapi` copies this table into docs/architecture.md.
  */
-import { FAILOVER_MARK, SEGMENT_MARK } from '../../../p2p/index.ts';
 
 export const MARKS = {
   arrival: { prefix: '@<', means: 'the record was created at this key, or moved here' },
@@ -22,6 +21,9 @@ export const MARKS = {
   folderMove: { prefix: '@~', means: "the writer had seen a folder's move" },
   imported: { prefix: '@i', means: 'the version came from a backup' },
   expired: { prefix: '@e', means: 'the record has expired, or was restored afterwards' },
-  segment: { prefix: SEGMENT_MARK, means: 'a packed segment of the context' },
-  failover: { prefix: FAILOVER_MARK, means: 'the write was retried at another coordinator' },
+  segment: { prefix: '@s', means: 'a packed segment of the context' },
+  failover: { prefix: '@w', means: 'the write was retried at another coordinator' },
 } as const;
+
+/** Replaces the stay in the deletion mark of a move. A key that a record has moved away from is *vacated*. */
+export const VACATED = '>';
