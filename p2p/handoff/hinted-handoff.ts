@@ -1,6 +1,6 @@
 /**
  * Hinted handoff (Dynamo, 2007, section 4.6). A hint is a copy of a write that waits for an absent owner, its target.
- * `writes/put-coordinator.ts` creates hints, on the fallbacks that `quorum/targets.ts` chooses or on the coordinator.
+ * `writes/put-hints.ts` says when a put leaves hints, on fallbacks or on its coordinator.
  *
  * This file delivers them. Hints are sent to their target a page at a time, and deleted in one batch once the target
  * has them on disk. A hint that was replaced by a newer one in the meantime is kept.

@@ -22,12 +22,15 @@ import type { Target } from './targets.ts';
  */
 const BULK_TIMES = 5;
 
+/** The state of the response to the client. With `retrying`, a second attempt responds instead. */
+export type ResponseState = 'pending' | 'sent' | 'retrying';
+
 export interface Hedged {
   readonly request: { readonly ref: KeyRef; readonly sloppy: boolean };
   readonly tally: Tally;
   readonly requestIds: number[];
   readonly timers: ReturnType<Kernel['after']>[];
-  readonly isAnswered: boolean;
+  readonly response: ResponseState;
   /** Whether each target is sent a large value. */
   readonly isLarge?: boolean;
   /** The hedge delay has passed, so optional replies are not awaited. */
@@ -38,7 +41,7 @@ export interface HedgeSteps<R> {
   readonly send: (request: R, fallback: Target) => void;
   /** Called after each round of hedging. */
   readonly hedged: (request: R) => void;
-  readonly evaluate: (request: R) => void;
+  readonly advance: (request: R) => void;
   /** If true, keep sending to fallbacks after the client has its response, so that a write gets all its copies. */
   readonly wantsAll: boolean;
 }
@@ -62,7 +65,7 @@ export class Hedging<R extends Hedged> {
 
   failed(request: R, member: MemberId): void {
     request.tally.fail(member);
-    if (!request.isAnswered) this.#callFallbackFor(request, member);
+    if (request.response === 'pending') this.#callFallbackFor(request, member);
   }
 
   /** Cancels the request's timers and pending peer requests. */
@@ -84,11 +87,11 @@ export class Hedging<R extends Hedged> {
       this.#team.prober.probe(member);
       request.tally.lag(member);
       if (this.#fillsOwnLink(request, member, isFirst)) isPostponed = true;
-      else if (this.#steps.wantsAll || !request.isAnswered) this.#callFallbackFor(request, member);
+      else if (this.#steps.wantsAll || request.response === 'pending') this.#callFallbackFor(request, member);
     }
     this.#steps.hedged(request);
-    if (!request.isAnswered || isPostponed) this.#hedgeAfter(request, 2 * afterMs);
-    this.#steps.evaluate(request);
+    if (request.response === 'pending' || isPostponed) this.#hedgeAfter(request, 2 * afterMs);
+    this.#steps.advance(request);
   }
 
   /**

@@ -11,27 +11,30 @@ const RETRY_AFTER_MS = 150;
 /** Minimum remaining time for a retry. */
 const WORTHWHILE_MS = 100;
 
-export interface Tried {
+export type Attempt = 'first' | 'retry';
+
+export interface Retryable {
   readonly request: { readonly timeoutMs: number };
+  readonly attempt: Attempt;
   readonly startedMs: number;
+  /** The placement hash when the attempt started. */
   readonly placementHash: Uint8Array;
-  readonly isSecond: boolean;
+  /** A replica refused the request, perhaps because it is not an owner in its own ring. */
   readonly isRefused: boolean;
 }
 
-/**
- * Returns false if there is no reason or no time to retry.
- * @param again Receives the remaining time.
- */
-export function retryOnRingChange(
-  kernel: Kernel,
-  team: TeamState,
-  tried: Tried,
-  again: (timeoutMs: number) => void,
-): boolean {
-  const isStale = !bytesEqual(tried.placementHash, team.placementHash());
-  const leftMs = Math.floor(tried.startedMs + tried.request.timeoutMs - kernel.now.nowMs) - RETRY_AFTER_MS;
-  if (tried.isSecond || leftMs < WORTHWHILE_MS || !(isStale || tried.isRefused)) return false;
-  kernel.after(RETRY_AFTER_MS, () => again(leftMs));
-  return true;
+/** Whether there is a reason and enough time to retry. */
+export function mayRetry(kernel: Kernel, team: TeamState, failed: Retryable): boolean {
+  if (failed.attempt === 'retry' || retryTimeoutMs(kernel, failed) < WORTHWHILE_MS) return false;
+  return failed.isRefused || !bytesEqual(failed.placementHash, team.placementHash());
+}
+
+/** @param retry Receives the remaining time. */
+export function scheduleRetry(kernel: Kernel, failed: Retryable, retry: (timeoutMs: number) => void): void {
+  const timeoutMs = retryTimeoutMs(kernel, failed);
+  kernel.after(RETRY_AFTER_MS, () => retry(timeoutMs));
+}
+
+function retryTimeoutMs({ now }: Kernel, { request, startedMs }: Retryable): number {
+  return Math.floor(startedMs + request.timeoutMs - now.nowMs) - RETRY_AFTER_MS;
 }

@@ -155,6 +155,12 @@ export class Tally {
     return this.#awaited === 0 ? [] : this.#targets(({ state }) => state === 'awaited');
   }
 
+  /** Whether any outstanding target matches. */
+  awaits(matches: (target: Target) => boolean): boolean {
+    for (const { state, target } of this.#entries) if (state === 'awaited' && matches(target)) return true;
+    return false;
+  }
+
   isOutstanding(member: MemberId): boolean {
     return this.#entryOf(member)?.state === 'awaited';
   }

@@ -35,3 +35,7 @@ export function chooseTargets(
     .map((member, index): Target => ({ member, role: 'fallback', standsFor: unhealthy[index] }));
   return [...primaries, ...fallbacks];
 }
+
+export function isPrimary({ role }: Target): boolean {
+  return role === 'primary';
+}

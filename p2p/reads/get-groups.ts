@@ -23,6 +23,7 @@ import type { KeyRef, MemberId } from '../types.ts';
 import { KEYS_IN_GROUP } from '../wire/limits.ts';
 import type { GetCoordinator } from './get-coordinator.ts';
 import type { GetPlan, GetRequest, Reading, ReplicaReply } from './get-request.ts';
+import { conclusiveOwnerCount } from './read-decision.ts';
 
 export interface GroupParts {
   readonly kernel: Kernel;
@@ -120,7 +121,7 @@ export class GetGroups {
   #mayGroup(ref: KeyRef, reads: readonly Read[]): boolean {
     const { team, gets, acceptsGroups, owesKey } = this.#parts;
     const { primaries } = team.preferenceList(ref);
-    if (team.isCopyOnly || !primaries.includes(team.self) || !gets.isStable(primaries)) return false;
+    if (team.isCopyOnly || !primaries.includes(team.self) || !gets.planner.isStable(primaries)) return false;
     // `filter` visits every peer, so that all unknown ones are queried at once.
     const older = primaries.filter((member) => member !== team.self && !acceptsGroups(member));
     return older.length === 0 && !reads.some(({ request }) => owesKey(request.ref));
@@ -136,15 +137,15 @@ class Group {
   readonly #targets: readonly Target[];
   readonly #requestIds: number[] = [];
   readonly #timer: ReturnType<Kernel['after']>;
-  #unsettled: number;
+  #openReads: number;
 
   constructor(parts: GroupParts, first: GetRequest, reads: readonly Read[]) {
     const { kernel, gets } = parts;
     this.#parts = parts;
     this.#ref = first.ref;
     this.#reads = reads;
-    this.#unsettled = reads.length;
-    this.#plan = gets.plan(first);
+    this.#openReads = reads.length;
+    this.#plan = gets.planner.plan(first);
     this.#targets = this.#plan.tally.outstanding();
     const timeouts = reads.map(({ request }) => request.timeoutMs);
     this.#timer = kernel.after(Math.min(SLOW_AFTER_MS, kernel.config.hedgeAfterMs, ...timeouts), () => {
@@ -195,9 +196,10 @@ class Group {
     const { team, gets } = this.#parts;
     const { tally, overlap, placementHash } = this.#plan;
     const { acks, needed } = tally;
-    if (acks < needed || (needed > 1 && acks < overlap)) return tally.isAwaiting ? 'pending' : 'unsure';
+    if (acks < conclusiveOwnerCount(needed, overlap)) return tally.isAwaiting ? 'pending' : 'unsure';
     const isUnchanged =
-      bytesEqual(placementHash, team.placementHash()) && gets.isStable(team.preferenceList(this.#ref).primaries);
+      bytesEqual(placementHash, team.placementHash()) &&
+      gets.planner.isStable(team.preferenceList(this.#ref).primaries);
     return isUnchanged ? { replies: tally.answered(), needed, evidence: acks } : 'unsure';
   }
 
@@ -209,7 +211,7 @@ class Group {
     if (quorum === 'unsure' || !this.#agrees(read, reply)) return this.#handOver(read);
     const kept = replies.find(({ object }) => object !== undefined)?.object;
     if (quorum === 'pending' || kept === undefined) return;
-    if (replies.length === this.#targets.length) this.#settle(read);
+    if (replies.length === this.#targets.length) this.#close(read);
     if (read.isAnswered) return;
     read.isAnswered = true;
     const object = visibleSiblings(team, request.ref, kept);
@@ -229,16 +231,16 @@ class Group {
     read.forward = this.#parts.gets.adopt(request, this.#plan, {
       targets,
       isAnswered,
-      settled: () => this.#settle(read),
+      onClose: () => this.#close(read),
     });
     for (const reply of read.replies.splice(0)) read.forward(reply);
   }
 
-  #settle(read: Read): void {
+  #close(read: Read): void {
     read.forward = ignore;
     read.replies = [];
-    this.#unsettled -= 1;
-    if (this.#unsettled > 0) return;
+    this.#openReads -= 1;
+    if (this.#openReads > 0) return;
     const { kernel } = this.#parts;
     kernel.timers.cancel(this.#timer);
     for (const id of this.#requestIds) kernel.forget(id);

@@ -5,11 +5,8 @@ import type { Tally } from '../quorum/tally.ts';
 import type { Target } from '../quorum/targets.ts';
 import type { KeyRef, MemberId, QuorumSpec } from '../types.ts';
 
-export interface GetRequest {
-  readonly ref: KeyRef;
-  readonly r: QuorumSpec;
-  readonly sloppy: boolean;
-  readonly timeoutMs: number;
+/** The options that `decideRead` obeys. */
+export interface ReadPolicy {
   /** If owners are reachable but still fetching, return the available data without a quorum, marked as maybe stale. */
   readonly acceptsStale: boolean;
   /**
@@ -22,6 +19,13 @@ export interface GetRequest {
    * callers that cannot wait for those devices; the result lists the owners that did not reply.
    */
   readonly acceptsMiss: boolean;
+}
+
+export interface GetRequest extends ReadPolicy {
+  readonly ref: KeyRef;
+  readonly r: QuorumSpec;
+  readonly sloppy: boolean;
+  readonly timeoutMs: number;
   /** With R = 1, answer from the local store if no owner replies, even if the store has yet to fetch the key. */
   readonly acceptsUnfetched?: boolean;
   /** With enough evidence, report "not found" without waiting for slow owners. */

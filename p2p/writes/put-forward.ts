@@ -13,7 +13,7 @@ import type { Kernel } from '../kernel/kernel.ts';
 import type { TeamState } from '../membership/team-state.ts';
 import { laneOfBucket } from '../ports.ts';
 import { quorumSize } from '../quorum/quorum-size.ts';
-import { retryOnRingChange } from '../quorum/retry-on-ring-change.ts';
+import { type Attempt, mayRetry, type Retryable, scheduleRetry } from '../quorum/retry-on-ring-change.ts';
 import type { MemberId } from '../types.ts';
 import type { MessageOf } from '../wire/message.ts';
 import { extensionMs, LARGE_VALUE_BYTES } from './large-writes.ts';
@@ -26,15 +26,10 @@ const SHARE_OF_TIME = 0.4;
 /** A smaller value says nothing about the rate of a link. */
 const LARGE_PART_BYTES = 256 * 1024;
 
-interface Forwarding {
+interface Forwarding extends Retryable {
   readonly request: PutRequest;
   /** The token for `request.seen`. */
   readonly context: string | undefined;
-  readonly startedMs: number;
-  /** The placement hash when the request started. */
-  readonly placementHash: Uint8Array;
-  /** True if this write is the retry after a failure caused by an outdated ring. */
-  readonly isSecond: boolean;
   /** A primary refused the write without storing it. */
   isRefused: boolean;
 }
@@ -57,7 +52,7 @@ export class PutRouter {
    * Coordinates the write here if this member is a primary, and forwards it otherwise.
    * @param context The token for `request.seen`.
    */
-  route(context: string | undefined, asked: PutRequest, isSecond = false): void {
+  route(context: string | undefined, asked: PutRequest, attempt: Attempt = 'first'): void {
     const request = isLargePart(asked) ? this.#timed(asked) : asked;
     const primaries = this.#primariesOf(request);
     if (primaries.includes(this.#team.self)) {
@@ -71,7 +66,7 @@ export class PutRouter {
         context,
         startedMs: this.#kernel.now.nowMs,
         placementHash: this.#team.placementHash(),
-        isSecond,
+        attempt,
         isRefused: false,
       },
       primaries,
@@ -176,8 +171,8 @@ export class PutRouter {
   /** Handles a strict write that no primary accepted. Refusing members have gossiped their view, so retry once. */
   #retryOrRefuse(forwarding: Forwarding): void {
     const { request, context } = forwarding;
-    const again = (timeoutMs: number): void => this.route(context, { ...request, timeoutMs }, true);
-    if (retryOnRingChange(this.#kernel, this.#team, forwarding, again)) return;
+    const retry = (timeoutMs: number): void => this.route(context, { ...request, timeoutMs }, 'retry');
+    if (mayRetry(this.#kernel, this.#team, forwarding)) return scheduleRetry(this.#kernel, forwarding, retry);
     const needed = quorumSize(request.w, this.#primariesOf(request).length);
     request.respond({ kind: 'unreachable', needed, acks: 0, durable: 0 });
   }

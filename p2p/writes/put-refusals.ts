@@ -3,9 +3,8 @@ import { VALUE_BYTES_MAX } from '../bounds.ts';
 import { covers } from '../causality/causal-context.ts';
 import { hasFailedOver, isReused, mayBeForgotten } from '../causality/replaced-writes.ts';
 import type { KeyObject } from '../causality/sibling.ts';
+import type { NodeConfig } from '../config.ts';
 import { badRequest, type Refusal } from '../kernel/commands.ts';
-import type { Kernel } from '../kernel/kernel.ts';
-import type { TeamState } from '../membership/team-state.ts';
 import type { BucketName } from '../types.ts';
 import type { PutRequest } from './put-request.ts';
 import { WRITE_ID_REUSED } from '../write-id.ts';
@@ -13,24 +12,26 @@ import { WITH_CONTEXTS } from '../buckets.ts';
 
 const WITH_CONTEXTS_BYTES_MAX = 20 * 1024 * 1024;
 
+export interface WriteRules {
+  readonly limits: Pick<NodeConfig, 'objectBytesMax' | 'siblingsMax'>;
+  /** Whether the bucket is last-writer-wins. */
+  readonly isLatestOnly: (bucket: BucketName) => boolean;
+}
+
 export function valueBytesMaxIn(bucket: BucketName, usualMax = VALUE_BYTES_MAX): number {
   return WITH_CONTEXTS.includes(bucket) ? WITH_CONTEXTS_BYTES_MAX : usualMax;
 }
 
 /** @param before The stored object, which does not already contain this write. */
-export function refusalOf(
-  request: PutRequest,
-  before: KeyObject,
-  kernel: Kernel,
-  team: TeamState,
-): Refusal | undefined {
-  const { ref, value, seen } = request;
+export function refusalOf(request: PutRequest, before: KeyObject, rules: WriteRules): Refusal | undefined {
+  const { ref, value, seen, imported } = request;
+  if (imported !== undefined) return undefined;
   if (isReused(before, request)) return badRequest(WRITE_ID_REUSED);
   // A repeated write would be hidden by its own mark, or replace later writes in a last-writer-wins bucket.
   if (hasFailedOver(before.context, request)) return badRequest('this write has already been made and replaced');
-  const { objectBytesMax, siblingsMax } = kernel.config;
+  const { objectBytesMax, siblingsMax } = rules.limits;
   // A last-writer-wins write replaces all existing siblings.
-  const beside = team.isLatestOnly(ref.bucket) ? [] : before.siblings;
+  const beside = rules.isLatestOnly(ref.bucket) ? [] : before.siblings;
   if (mayBeForgotten(beside, request))
     return {
       kind: 'bad-request',

@@ -1,61 +1,138 @@
-/** The state of a write in progress, driven by `put-coordinator.ts`. */
-import type { CausalContext } from '../causality/causal-context.ts';
-import type { ReplacedWrite } from '../causality/sibling.ts';
+/**
+ * The state of one put, which `put-coordinator.ts` changes. The client gets its response after W copies, while
+ * replication continues towards N, so a put has two states:
+ *
+ *     response      pending ──► sent, or retrying
+ *     replication   running ──► awaiting-commit ──► done
+ */
 import type { Kernel } from '../kernel/kernel.ts';
-import type { Tally } from '../quorum/tally.ts';
+import type { TeamState } from '../membership/team-state.ts';
+import type { ResponseState } from '../quorum/hedging.ts';
+import { quorumSize } from '../quorum/quorum-size.ts';
+import type { Retryable } from '../quorum/retry-on-ring-change.ts';
+import { Tally } from '../quorum/tally.ts';
+import { chooseTargets, type Target } from '../quorum/targets.ts';
 import type { Changed } from '../replica/replica.ts';
-import type { Dot, MemberId } from '../types.ts';
+import type { KeyRef, MemberId } from '../types.ts';
+import type { AppliedPut } from './apply-put.ts';
 import type { Confirmation } from './confirmations.ts';
-import type { PutRequest } from './put-request.ts';
+import { isStrict, type PutRequest } from './put-request.ts';
 
-export interface Put {
-  readonly request: PutRequest;
-  readonly tally: Tally;
-  /** The key's primaries when the write began, including offline ones. */
+type ReplicationState =
+  | 'running'
+  /** The put has stopped waiting for peers, but a stalled local disk may still commit it. */
+  | 'awaiting-commit'
+  /** Hints and anti-entropy deliver any copies that are still missing. */
+  | 'done';
+
+/** The acknowledgements that a put needs and has. */
+export interface PutProgress {
+  readonly request: Pick<PutRequest, 'ref' | 'w' | 'sloppy'>;
+  /** The key's primaries when the put began, including offline ones. */
   readonly primaries: readonly MemberId[];
-  /** The members for which a hint is stored here, or is in the write's batch. */
-  readonly hinted: Set<MemberId>;
-  readonly requestIds: number[];
-  readonly timers: ReturnType<Kernel['after']>[];
-  /** Cancels the wait for a dot. */
-  stopWaiting: () => void;
+  readonly tally: Tally;
+  /** The tally of the owners in the pending ring, if that ring adds any (`pending-replicas.ts`). */
+  readonly pendingTally: Tally | undefined;
+  /** The hedge delay has passed, so optional copies are not awaited. */
+  isHedged: boolean;
+}
+
+export interface Put extends PutProgress, Retryable {
+  readonly request: PutRequest;
+  response: ResponseState;
+  replication: ReplicationState;
+
+  /** Set once the write has been applied to the key's object in memory. */
+  applied: AppliedPut | undefined;
+  /** The object to replicate. Set once it may be sent, usually as the local commit starts. */
   changed: Changed | undefined;
+  /** The tombstone collection epoch in which `changed` was read. */
+  readEpoch: number;
   /** Whether `changed` has large values. */
   isLarge: boolean;
   /** Whether the large value has left the bulk lane for the quorum lane. */
   isOvertaking: boolean;
   /** Whether any peer was sent a copy. */
   isSent: boolean;
-  readEpoch: number;
-  context: CausalContext;
-  stamp: number;
-  /** The newest writes with ids that `context` covers, including this write. */
-  writes: readonly ReplacedWrite[];
-  /** The write's own dot, once it has one. */
-  dot: Dot | undefined;
+  isRefused: boolean;
+  /** Set in a retry, which must remain the same write. */
+  readonly firstAttempt: Put | undefined;
+
+  /** Pending owners that have not acknowledged the write. */
+  readonly pendingOwners: Set<MemberId>;
+  /** The members for which a hint is stored here, or is in the write's commit. */
+  readonly hinted: Set<MemberId>;
   /** Tracks the other machines known to have the write. */
   confirmation: Confirmation | undefined;
-  /** The tally of the pending owners, if a ring change adds any. */
-  readonly next: Tally | undefined;
-  /** Pending owners that have not acknowledged the write. */
-  readonly pending: Set<MemberId>;
-  readonly startedMs: number;
-  /** When the write times out. See `large-writes.ts`. */
+
+  /** When the put times out. `large-writes.ts` may extend it. */
   deadlineMs: number;
-  /** The placement hash when the request started. */
-  readonly placementHash: Uint8Array;
-  /** True if this write is the retry after a failure caused by an outdated ring. */
-  readonly isSecond: boolean;
-  /** The first attempt's result, so that the retry remains the same write. */
-  readonly tried: Pick<Put, 'dot' | 'changed' | 'readEpoch'> | undefined;
-  /** A replica replied that it is not a primary of the key. */
-  isRefused: boolean;
-  isAnswered: boolean;
-  /** A retry will answer the client instead of this attempt. */
-  isTriedAgain: boolean;
-  isSettled: boolean;
-  /** The write is settled and the local commit has finished. */
-  isConcluded: boolean;
-  /** The hedge delay has passed, so `w=any` stops waiting for more copies. */
-  isHedged: boolean;
+  readonly requestIds: number[];
+  readonly timers: ReturnType<Kernel['after']>[];
+  cancelDotWait: (() => void) | undefined;
+}
+
+export function createPut(team: TeamState, request: PutRequest, nowMs: number, firstAttempt: Put | undefined): Put {
+  const { primaries } = team.preferenceList(request.ref);
+  return {
+    request,
+    primaries,
+    tally: createTally(team, targetsOf(team, request), quorumSize(request.w, primaries.length)),
+    pendingTally: createPendingTally(team, request, primaries),
+    isHedged: false,
+    response: 'pending',
+    replication: 'running',
+    applied: undefined,
+    changed: undefined,
+    readEpoch: 0,
+    isLarge: false,
+    isOvertaking: false,
+    isSent: false,
+    isRefused: false,
+    attempt: firstAttempt === undefined ? 'first' : 'retry',
+    firstAttempt,
+    placementHash: team.placementHash(),
+    pendingOwners: new Set(),
+    hinted: new Set(),
+    confirmation: undefined,
+    startedMs: nowMs,
+    deadlineMs: nowMs + request.timeoutMs,
+    requestIds: [],
+    timers: [],
+    cancelDotWait: undefined,
+  };
+}
+
+/** A coordinator always stores the write. Unless the write is strict, that copy counts as a fallback's at least. */
+function targetsOf(team: TeamState, request: PutRequest): readonly Target[] {
+  const list = team.preferenceList(request.ref);
+  const targets = chooseTargets(list, (member) => team.liveness(member), request.sloppy);
+  if (isStrict(request) || targets.some(({ member }) => member === team.self)) return targets;
+  const standsFor = list.primaries.find((member) => team.liveness(member) !== 'alive');
+  return [{ member: team.self, role: 'fallback', standsFor }, ...targets];
+}
+
+function createPendingTally(
+  team: TeamState,
+  { ref, w }: PutRequest,
+  primaries: readonly MemberId[],
+): Tally | undefined {
+  const pending = pendingPrimaries(team, ref);
+  if (pending === primaries || pending.every((member) => primaries.includes(member))) return undefined;
+  const targets = pending.map((member): Target => ({ member, role: 'primary', standsFor: undefined }));
+  return createTally(team, targets, quorumSize(w, pending.length));
+}
+
+function createTally(team: TeamState, targets: readonly Target[], needed: number): Tally {
+  return new Tally(targets, needed, (member) => team.machineOf(member));
+}
+
+/** The key's primaries once all joins and leaves have completed. */
+export function pendingPrimaries(team: TeamState, { bucket, partition }: KeyRef): readonly MemberId[] {
+  return team.pendingPlacement.preferenceList(partition, team.buckets.settings(bucket).n).primaries;
+}
+
+/** The targets other than this device that have neither acknowledged nor failed. */
+export function awaitedPeers({ tally }: PutProgress, self: MemberId): readonly MemberId[] {
+  return tally.outstanding().flatMap(({ member }) => (member === self ? [] : member));
 }

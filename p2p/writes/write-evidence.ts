@@ -1,9 +1,9 @@
 /** Explains a write's outcome: the copies that counted, and the owners that did not acknowledge. */
 import type { WriteEvidence } from '../kernel/trace.ts';
 import type { TeamState } from '../membership/team-state.ts';
-import type { Put } from './put.ts';
+import type { PutProgress } from './put.ts';
 
-export function evidenceOf({ request, tally, next, primaries }: Put, team: TeamState): WriteEvidence {
+export function evidenceOf({ request, tally, pendingTally, primaries }: PutProgress, team: TeamState): WriteEvidence {
   return {
     bucket: request.ref.bucket,
     key: request.ref.key,
@@ -24,6 +24,6 @@ export function evidenceOf({ request, tally, next, primaries }: Put, team: TeamS
         member,
         reason: !tally.has(member) ? 'not asked' : tally.isOutstanding(member) ? 'no answer yet' : 'failed',
       })),
-    ...(next !== undefined && { nextOwners: { needed: next.needed, acks: next.acks } }),
+    ...(pendingTally !== undefined && { nextOwners: { needed: pendingTally.needed, acks: pendingTally.acks } }),
   };
 }

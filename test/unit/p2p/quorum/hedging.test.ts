@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Kernel } from '../../../../p2p/kernel/kernel.ts';
 import type { TeamState } from '../../../../p2p/membership/team-state.ts';
-import type { Hedged } from '../../../../p2p/quorum/hedging.ts';
+import type { Hedged, ResponseState } from '../../../../p2p/quorum/hedging.ts';
 import { Hedging } from '../../../../p2p/quorum/hedging.ts';
 import { Tally } from '../../../../p2p/quorum/tally.ts';
 import { keyRef } from '../../../../p2p/ring/position.ts';
@@ -26,18 +26,18 @@ function hedged({ sloppy = true, wantsAll = false, bucket = 'b' } = {}) {
     ['ada', 'ben', 'cleo'].map((member) => ({ member, role: 'primary', standsFor: undefined })),
     2,
   );
-  const request: Hedged & { isAnswered: boolean } = {
+  const request: Hedged & { response: ResponseState } = {
     request: { ref: keyRef(bucket, 'k', 8), sloppy },
     tally,
     requestIds: [],
     timers: [],
-    isAnswered: false,
+    response: 'pending',
     isHedged: false,
   };
   const hedging = new Hedging<typeof request>(kernel, team, {
     send: (_, { member, standsFor }) => asked.push(`${member} for ${standsFor}`),
     hedged: () => undefined,
-    evaluate: () => undefined,
+    advance: () => undefined,
     wantsAll,
   });
   return { hedging, request, tally, asked, timers };
@@ -71,7 +71,7 @@ test('QP-12 only a write keeps calling fallbacks after its reply', () => {
   for (const wantsAll of [false, true]) {
     const { hedging, request, asked, timers } = hedged({ wantsAll });
     hedging.begin(request);
-    request.isAnswered = true;
+    request.response = 'sent';
     timers[0]?.run();
     assert.equal(asked.length, wantsAll ? 2 : 0);
     assert.equal(timers.length, 1, 'it is looked at once more only while somebody waits');
