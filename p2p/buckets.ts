@@ -45,7 +45,7 @@ export const CLEANUP_BYTES_MAX: ReadonlyMap<string, number> = new Map([
 ]);
 
 /** Release 0.3 set up these buckets with a majority of all devices as their `w`. */
-export const FORMER_MAJORITY_BUCKETS: ReadonlySet<BucketName> = new Set([COLUMNS_BUCKET, COUNTS_BUCKET]);
+export const LEGACY_MAJORITY_BUCKETS: ReadonlySet<BucketName> = new Set([COLUMNS_BUCKET, COUNTS_BUCKET]);
 
 /** The content type of the deletion that a move leaves. It lets a list tell moved keys from deleted ones. */
 export const MOVED_TYPE = 'application/x.ringleaf-moved';

@@ -24,13 +24,13 @@ export interface NodeConfig extends DetectorConfig {
   /** Interval between pages of the sweep for expired versions. Lower values cause more reads. */
   readonly historySweepIntervalMs: number;
   /** Pause between complete history sweeps. A version may outlive its retention period by this long. */
-  readonly historySweepRestMs: number;
+  readonly historySweepPauseMs: number;
   /** Interval between scrub pages of 64 records. Lower values find damage sooner, but cause more reads. */
   readonly scrubIntervalMs: number;
   /** Pause between complete scrubs. */
-  readonly scrubRestMs: number;
+  readonly scrubPauseMs: number;
   /** Minimum number of days that a tombstone is kept. The bucket's history period applies if it is longer. */
-  readonly reapAfterDays: number;
+  readonly collectAfterDays: number;
   /** Days after which an unseen member is long absent, and standbys restore its copies. Lower values copy more. */
   readonly standbyAfterDays: number;
   /** Interval between a standby's pulls. */
@@ -43,12 +43,12 @@ export interface NodeConfig extends DetectorConfig {
    */
   readonly dateFollowsBy: number;
   /** Interval between scans for collectable tombstones. */
-  readonly reapIntervalMs: number;
+  readonly collectionIntervalMs: number;
   /**
    * Pause between the unanimous vote and the next phase of tombstone collection. It outlasts any request, so that the
    * new epoch rejects no request in flight.
    */
-  readonly reapQuietMs: number;
+  readonly collectionQuietMs: number;
   /** Timeout of requests that do not specify their own. */
   readonly requestTimeoutMs: number;
   /** Upper limit on any write's timeout. Fallbacks keep their copies at least this long after a write. */
@@ -106,16 +106,16 @@ export const DEFAULT_CONFIG: NodeConfig = {
   exchangeIntervalMs: 15_000,
   hintIntervalMs: 5_000,
   historySweepIntervalMs: 5_000,
-  historySweepRestMs: 3_600_000,
+  historySweepPauseMs: 3_600_000,
   scrubIntervalMs: 1_000,
-  scrubRestMs: 7 * 24 * 3_600_000,
-  reapAfterDays: 30,
+  scrubPauseMs: 7 * 24 * 3_600_000,
+  collectAfterDays: 30,
   standbyAfterDays: 7,
   standbyIntervalMs: 600_000,
   dayMs: 86_400_000,
   dateFollowsBy: 24,
-  reapIntervalMs: 600_000,
-  reapQuietMs: 900_000,
+  collectionIntervalMs: 600_000,
+  collectionQuietMs: 900_000,
   requestTimeoutMs: 5_000,
   requestTimeoutMaxMs: 60_000,
   hedgeAfterMs: 400,

@@ -48,7 +48,7 @@ import {
 import { dropChunks } from './rows/chunked-objects.ts';
 import { fileChanges, removingOperation, type TouchedPart } from './parts/file-rows.ts';
 import type { Placement } from './parts/staging.ts';
-import type { WholeRows } from './parts/whole-rows.ts';
+import type { RowAssembler } from './parts/row-assembler.ts';
 import {
   RECOUNT_ALL,
   RECOUNT_CONFLICTS,
@@ -87,7 +87,7 @@ export class BatchBuilder {
   readonly changes: StoredChangeLog;
   readonly indexes: KeyIndexes;
   readonly #database: Database;
-  readonly #rows: WholeRows;
+  readonly #rows: RowAssembler;
   #counters: Counters = NO_COUNTERS;
   /** The position of the running recount, or `undefined` if all counters are valid. */
   #recountPosition: RecountPosition | undefined = RECOUNT_ALL;
@@ -98,7 +98,7 @@ export class BatchBuilder {
   /** By key id and dot. A version never changes, so only the first save of a reused key reads its history. */
   readonly #facts = new Map<string, VersionFacts>();
 
-  constructor(rows: WholeRows, changes: StoredChangeLog, indexes: KeyIndexes) {
+  constructor(rows: RowAssembler, changes: StoredChangeLog, indexes: KeyIndexes) {
     this.indexes = indexes;
     this.changes = changes;
     this.#database = rows.database;
@@ -135,11 +135,12 @@ export class BatchBuilder {
     const lost = hasLost ? await orphanedChunks(this.#database, hintChunksRange()) : [];
     if (lost.length > 0) await this.#database.write(lost);
     const known = hasLost ? undefined : saved && decodeCounters(saved);
-    const hasKeysWrong =
+    const hasWrongKeyCount =
       known?.countsInternal === true && (await this.#database.nextKey(bucketsRange(INTERNAL_PREFIX))) !== undefined;
     // Conflicts are always recounted: LevelDB skips damaged batches of its log without an error.
-    this.#recountPosition = known === undefined ? RECOUNT_ALL : hasKeysWrong ? RECOUNT_FROM_KEYS : RECOUNT_CONFLICTS;
-    this.#counters = { ...(known?.counters ?? NO_COUNTERS), ...(hasKeysWrong && { keys: 0 }) };
+    this.#recountPosition =
+      known === undefined ? RECOUNT_ALL : hasWrongKeyCount ? RECOUNT_FROM_KEYS : RECOUNT_CONFLICTS;
+    this.#counters = { ...(known?.counters ?? NO_COUNTERS), ...(hasWrongKeyCount && { keys: 0 }) };
     this.#isUnsaved = true;
     // The first slice counts a small or new store completely.
     await this.write(await this.build([{ mutations: [{ kind: 'count' }], bytes: 0, rank: 'other' }]));
@@ -176,10 +177,10 @@ export class BatchBuilder {
     if (parts.length > 0) await this.#addFiles(draft, parts);
     for (const { partition, bucket, leaf, delta } of deltas) draft.leaves.fold(partition, bucket, leaf, delta);
     draft.operations.push(...draft.leaves.operations());
-    const isNews = draft.counters.changed || this.#isUnsaved;
+    const isChanged = draft.counters.changed || this.#isUnsaved;
     // A recount slice alone writes nothing, so it can run on a read-only disk. During a recount the saved counters are
     // deleted, because they would miss newer hints.
-    if (isNews && draft.operations.length > 0) {
+    if (isChanged && draft.operations.length > 0) {
       draft.operations.push(
         draft.recountPosition === undefined
           ? putOperation(COUNTERS_KEY, encodeCounters(draft.counters))
@@ -205,7 +206,7 @@ export class BatchBuilder {
       if (mutation.kind === 'object' || mutation.kind === 'drop') partitions.add(mutation.from.ref.partition);
       if (mutation.kind === 'load' || mutation.kind === 'recount') partitions.add(mutation.partition);
     }
-    this.leaves.makeRoom();
+    this.leaves.evict();
     const absent = [...partitions].filter((partition) => !this.leaves.has(partition));
     await Promise.all(absent.map((partition) => this.leaves.load(this.#database, partition)));
   }

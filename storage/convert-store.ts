@@ -19,7 +19,7 @@ import { assertKey, saveKeyCheck } from './key-check.ts';
 import { Database } from './level/database.ts';
 import { defaultFlush } from './level/flush-drive.ts';
 import { createLevel, type Level, type LevelFactory, USUAL_BUFFER_BYTES } from './level/level.ts';
-import { PURGE_ROOM_BYTES } from './level/purge.ts';
+import { PURGE_FREE_BYTES } from './level/purge.ts';
 import { isFormatKey, type RowCodec, rowCodec } from './level/row-codec.ts';
 import { openOrArchive } from './open-level.ts';
 import { beginMigration } from './parts/migration.ts';
@@ -66,7 +66,7 @@ const OBJECT_FAMILY = 0x6f;
 /** Estimates the free space that a conversion needs. The store may be open. */
 export async function bytesToConvert(dir: string): Promise<number> {
   const rowBytes = await encryptedRowBytes(dir);
-  const compactionBytes = Math.min(rowBytes, PURGE_ROOM_BYTES);
+  const compactionBytes = Math.min(rowBytes, PURGE_FREE_BYTES);
   return rowBytes + compactionBytes + (await sumPartFileSizes(dir));
 }
 

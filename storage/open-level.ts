@@ -10,7 +10,7 @@ import { keyCheckOf, saveKeyCheck } from './key-check.ts';
 import type { RowCodec } from './level/row-codec.ts';
 import { finishRepair, repairStore } from './recovery/repair.ts';
 import { copyNote, salvageCount, archiveStore, unreportedArchives } from './recovery/archive.ts';
-import { lockedOr, assertUnlocked } from './base/store-lock.ts';
+import { translateLockError, assertUnlocked } from './base/store-lock.ts';
 import { joinSplitRows } from './recovery/split-rows.ts';
 import type { TableChecks } from './tables/table-checks.ts';
 
@@ -43,7 +43,7 @@ export async function openOrArchive(
     await level.open();
   } catch (error) {
     const { code, message } = describeError(error);
-    if (!isDamage(dir, code)) throw lockedOr(error, dir);
+    if (!isDamage(dir, code)) throw translateLockError(error, dir);
     return rebuild(dir, create, { checks, codec }, message);
   }
   if (!checks.hasOneState) await joinSplitRows(dir, level);
@@ -56,7 +56,7 @@ async function rebuild(
   { checks, codec }: { readonly checks: TableChecks; readonly codec: RowCodec },
   why: string,
 ): Promise<Opened> {
-  const aside =
+  const archiveDir =
     (await repairStore(dir, create, {
       codec,
       addFiles: (to) => saveKeyCheck(to, keyCheckOf(dir)),
@@ -64,31 +64,33 @@ async function rebuild(
     })) ?? archiveAndRecreate(dir);
   const level = create(dir);
   await level.open();
-  return opened(dir, level, { aside, why });
+  return opened(dir, level, { archiveDir, why });
 }
 
 /** Archives the directory and creates an empty one in its place. */
 function archiveAndRecreate(dir: string): string {
-  const aside = archiveStore(dir);
+  const archiveDir = archiveStore(dir);
   mkdirSync(dir, { mode: 0o700 });
-  saveKeyCheck(dir, keyCheckOf(aside));
-  copyNote(aside, dir);
-  return aside;
+  saveKeyCheck(dir, keyCheckOf(archiveDir));
+  copyNote(archiveDir, dir);
+  return archiveDir;
 }
 
-function opened(dir: string, level: Level, now?: { readonly aside: string; readonly why: string }): Opened {
-  const asides = unreportedArchives(dir);
+function opened(dir: string, level: Level, now?: { readonly archiveDir: string; readonly why: string }): Opened {
+  const archiveDirs = unreportedArchives(dir);
   return {
     level,
-    archives: asides,
-    warnings: asides.map((aside) => warningFor(aside, aside === now?.aside ? ` (${now.why})` : '')),
+    archives: archiveDirs,
+    warnings: archiveDirs.map((archiveDir) =>
+      warningFor(archiveDir, archiveDir === now?.archiveDir ? ` (${now.why})` : ''),
+    ),
   };
 }
 
-function warningFor(aside: string, why: string): string {
-  const records = salvageCount(aside);
-  if (records === undefined) return `set aside a damaged store: ${aside}${why}`;
-  return `made a damaged store anew from its own files, with ${records} record${records === 1 ? '' : 's'}; the files as they were: ${aside}${why}`;
+function warningFor(archiveDir: string, why: string): string {
+  const records = salvageCount(archiveDir);
+  if (records === undefined) return `set aside a damaged store: ${archiveDir}${why}`;
+  return `made a damaged store anew from its own files, with ${records} record${records === 1 ? '' : 's'}; the files as they were: ${archiveDir}${why}`;
 }
 
 /**

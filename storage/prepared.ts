@@ -10,8 +10,8 @@ import type { Commit } from './level/group-commit.ts';
 import { conflictKey, deletionKey, hintKey, indexKey, metaKey, objectKey } from './base/keyspace.ts';
 import type { LogStep } from './rows/change-rows.ts';
 import { encodeNotedAt, encodeSummary } from './rows/records.ts';
-import { hintPointer, mayHintBeChunked, wholeHint } from './rows/hint-rows.ts';
-import { mayBeChunked, objectPointer, wholeObject } from './rows/object-rows.ts';
+import { hintPointer, mayHintBeChunked, inlineHint } from './rows/hint-rows.ts';
+import { mayBeChunked, objectPointer, inlineObject } from './rows/object-rows.ts';
 import type { TouchedPart } from './parts/file-rows.ts';
 import type { MaintenanceMutation } from './parts/maintained-store.ts';
 import type { Placement, Placements } from './parts/staging.ts';
@@ -115,9 +115,9 @@ export function commitRankOf(batch: readonly Mutation[]): Commit['rank'] {
       mutation.kind !== 'deletion'
     )
       return 'other';
-    const its = laneOfBucket(mutation.ref.bucket) === 'bulk' ? 'part' : 'write';
-    if (rank !== 'other' && rank !== its) return 'other';
-    rank = its;
+    const mutationRank = laneOfBucket(mutation.ref.bucket) === 'bulk' ? 'part' : 'write';
+    if (rank !== 'other' && rank !== mutationRank) return 'other';
+    rank = mutationRank;
   }
   return rank;
 }
@@ -136,7 +136,7 @@ function prepareOne(
       return mutation;
     case 'hint':
       if (file !== undefined) return { kind: 'hint', from: mutation, row: hintPointer(mutation, file.pointer), file };
-      return { kind: 'hint', from: mutation, row: mayHintBeChunked(mutation) ? undefined : wholeHint(mutation), file };
+      return { kind: 'hint', from: mutation, row: mayHintBeChunked(mutation) ? undefined : inlineHint(mutation), file };
     case 'hint-done':
       return { kind: 'hint-done', from: mutation, row: deleteOperation(hintKey(mutation.target, mutation.ref.id)) };
     case 'history':
@@ -166,7 +166,7 @@ function prepareObject(from: MutationOf<'object'>, file: Placement | undefined, 
     kind: 'object',
     from,
     object:
-      file === undefined ? (mayBeChunked(from) ? undefined : wholeObject(from)) : objectPointer(from, file.pointer),
+      file === undefined ? (mayBeChunked(from) ? undefined : inlineObject(from)) : objectPointer(from, file.pointer),
     file,
     row: putOperation(indexKey(ref.id), encoded),
     conflict: summary.siblings > 1 ? putOperation(conflict, encoded) : deleteOperation(conflict),

@@ -115,7 +115,7 @@ export class PairingHost {
   }
 
   #turnAway(): void {
-    this.#gate.turnAway();
+    this.#gate.reject();
     this.#pending?.dismiss();
   }
 

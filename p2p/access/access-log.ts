@@ -138,7 +138,7 @@ export class AccessLog {
       const left: Statement[] = [];
       for (const statement of waiting) {
         if (this.#graph.get(statement.id) !== undefined) continue;
-        if (!this.#graph.hasParentsOf(statement) || (from !== undefined && !this.#takes(statement, from)))
+        if (!this.#graph.hasParentsOf(statement) || (from !== undefined && !this.#accepts(statement, from)))
           left.push(statement);
         else if (this.#signer.verify(statement.by, statement.body, statement.signature))
           added.push(this.#add(statement));
@@ -154,11 +154,11 @@ export class AccessLog {
   /**
    * Takes back this member's statements that a peer lacks and will refuse, because a copy of this data folder has signed
    * a confirmation concurrently. Returns them. One that another member has built on stays.
-   * @param theirs The peer's statements.
+   * @param peerStatements The peer's statements.
    */
-  withdraw(theirs: readonly Statement[]): readonly Statement[] {
+  withdraw(peerStatements: readonly Statement[]): readonly Statement[] {
     const self = this.#signer.member;
-    const shared = new Set(theirs.map(({ id }) => id));
+    const shared = new Set(peerStatements.map(({ id }) => id));
     const isRefused = (statement: Statement): boolean =>
       statement.by === self &&
       statement.kind !== 'confirm' &&
@@ -174,13 +174,13 @@ export class AccessLog {
    * take no statement of a removed signer from a reader. Returns the withdrawn statements.
    * @param added The peer's statements that were new to this log.
    */
-  withdrawRecovery(theirs: readonly Statement[], added: readonly Statement[]): readonly Statement[] {
+  withdrawRecovery(peerStatements: readonly Statement[], added: readonly Statement[]): readonly Statement[] {
     const self = this.#signer.member;
     const removals = added.filter((statement) => statement.kind === 'remove');
     return this.#withdraw((use) => {
       if (use.kind !== 'grant' || use.member !== self) return false;
       const isRevoked = removals.some((one) => one.member === use.by && !this.#graph.precedes(use, one));
-      if (!isRevoked || theirs.some(({ id }) => id === use.id)) return false;
+      if (!isRevoked || peerStatements.some(({ id }) => id === use.id)) return false;
       const past = standingsOf(this.#graph.pastOf(use), this.#members.seniority);
       const signer = past.get(use.by);
       return past.get(self)?.access === 'reader' && signer !== undefined && createsKey(this.#graph, signer.setBy);
@@ -224,7 +224,7 @@ export class AccessLog {
   }
 
   /** Whether to take a statement from a peer. Taking it does not make it count. */
-  #takes(statement: Statement, from: MemberId): boolean {
+  #accepts(statement: Statement, from: MemberId): boolean {
     const { by } = statement;
     const sender = this.#standings.get(from);
     if (this.isFull || sender?.isRemoved === true) return false;
@@ -233,15 +233,19 @@ export class AccessLog {
     if (statement.kind === 'enable') return this.#mayEnable(by, from);
     if (statement.kind !== 'confirm' && !this.#wasAuthorized(statement)) return false;
     // An editor passes on what it took before it heard of the signer's confirmation.
-    return (from !== by && sender?.access === 'editor') || this.#isInLine(statement);
+    return (from !== by && sender?.access === 'editor') || this.#isSignerEligible(statement);
   }
 
   /** Whether the signer is in the team, within its quota, and ignores none of its confirmations. */
-  #isInLine(statement: Statement): boolean {
+  #isSignerEligible(statement: Statement): boolean {
     const { by } = statement;
     const signer = this.#standings.get(by);
     if (signer === undefined || signer.isRemoved) return false;
-    if (signer.access !== 'admin' && (this.#signed.get(by)?.length ?? 0) >= UNAUTHORIZED_MAX && !this.#isDue(statement))
+    if (
+      signer.access !== 'admin' &&
+      (this.#signed.get(by)?.length ?? 0) >= UNAUTHORIZED_MAX &&
+      !this.#isRequiredConfirmation(statement)
+    )
       return false;
     return this.#confirmations(by).every((confirmation) => this.#graph.precedes(confirmation, statement));
   }
@@ -254,7 +258,7 @@ export class AccessLog {
   }
 
   /** Whether the statement is the confirmation that its signer owes. */
-  #isDue(statement: Statement): boolean {
+  #isRequiredConfirmation(statement: Statement): boolean {
     return statement.kind === 'confirm' && this.unconfirmed(statement.by)?.id === statement.of;
   }
 

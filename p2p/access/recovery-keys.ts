@@ -28,13 +28,13 @@ export function recoveryKeysOf(graph: StatementGraph, standings: Standings): rea
   return keys.map(([key, { setBy }]) => {
     const promoted = graph.all().flatMap((one) => (one.by === key && one.kind === 'grant' ? [one.member] : []));
     // A promotion that is void leaves the words valid, so that they can be typed again.
-    const wasDeposed = (member: MemberId): boolean => {
+    const wasDemoted = (member: MemberId): boolean => {
       const standing = standings.get(member);
       if (standing === undefined || standing.isRemoved) return true;
       const isUse = (one: Statement): boolean => one.by === key && names(one, member);
       return !isAdmin(standing) && graph.all().some((one) => isUse(one) && graph.precedes(one, standing.setBy));
     };
-    const isExposed = !isAdmin(standings.get(setBy.by)) || promoted.some(wasDeposed);
+    const isExposed = !isAdmin(standings.get(setBy.by)) || promoted.some(wasDemoted);
     const isReplaced = keys.some(([, later]) => graph.precedes(setBy, later.setBy));
     const seenBy = [...new Set([setBy.by, ...promoted])];
     return { key, createdBy: setBy.by, seenBy, isLapsed: mayLapse && (isExposed || isReplaced) };

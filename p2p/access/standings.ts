@@ -74,8 +74,8 @@ function remove(draft: Draft, member: MemberId, statement: Statement): void {
 }
 
 function resign(draft: Draft, statement: StatementOf<'resign'>): void {
-  const { by, member: heir } = statement;
-  if (isLastAdmin(draft, by) && draft.get(heir)?.isRemoved === false) set(draft, heir, 'admin', statement);
+  const { by, member: successor } = statement;
+  if (isLastAdmin(draft, by) && draft.get(successor)?.isRemoved === false) set(draft, successor, 'admin', statement);
   if (!isLastAdmin(draft, by)) set(draft, by, 'editor', statement);
 }
 

@@ -62,17 +62,17 @@ export function seenTwice(contexts: readonly CausalContext[]): CausalContext {
   return canonical([...allSpans(contexts)].map(([actor, spans]) => [actor, overlapOfSpans(spans)]));
 }
 
-/** The writes covered by `context` but not by `less`. */
-export function difference(context: CausalContext, less: CausalContext): CausalContext {
-  if (isShared(context) || isShared(less))
+/** The writes covered by `context` but not by `subtrahend`. */
+export function difference(context: CausalContext, subtrahend: CausalContext): CausalContext {
+  if (isShared(context) || isShared(subtrahend))
     return overStem(
-      [context, less],
-      ([a = context, b = less]) => difference(a, b),
-      (sharing) => !sharing.includes(less),
+      [context, subtrahend],
+      ([a = context, b = subtrahend]) => difference(a, b),
+      (sharing) => !sharing.includes(subtrahend),
     );
-  const gone = new Map(spansByActor(less));
+  const removed = new Map(spansByActor(subtrahend));
   return canonical(
-    spansByActor(context).map(([actor, spans]) => [actor, differenceOfSpans(spans, gone.get(actor) ?? [])]),
+    spansByActor(context).map(([actor, spans]) => [actor, differenceOfSpans(spans, removed.get(actor) ?? [])]),
   );
 }
 

@@ -30,15 +30,15 @@ export function overlapOfSpans(spans: readonly Span[]): readonly Span[] {
   return unionOfSpans(shared);
 }
 
-/** The spans that are in `all` and not in `less`. */
-export function differenceOfSpans(all: readonly Span[], less: readonly Span[]): readonly Span[] {
+/** The spans that are in `all` and not in `subtrahend`. */
+export function differenceOfSpans(all: readonly Span[], subtrahend: readonly Span[]): readonly Span[] {
   const left: Span[] = [];
   let next = 0;
   for (const { from, to } of all) {
     let start = from;
-    while (next < less.length && (less[next]?.to ?? 0) < start) next += 1;
+    while (next < subtrahend.length && (subtrahend[next]?.to ?? 0) < start) next += 1;
     for (let at = next; start <= to; at += 1) {
-      const hole = less[at];
+      const hole = subtrahend[at];
       if (hole === undefined || hole.from > to) {
         left.push({ from: start, to });
         break;

@@ -90,8 +90,8 @@ export function replyContext({ context, siblings }: KeyObject, seen: CausalConte
   // Common case: the client has seen every other sibling.
   if (unseen.length === 0 && context.except.length === 0 && covers(context, dot))
     return union(seen, { upper: new Map([[dot.actor, dot.counter]]), except: [] });
-  const theirs = unionOf(unseen.flatMap((sibling) => [upTo(sibling.seen, dot), only(sibling.dot)]));
-  const known = difference(upTo(context, dot), theirs);
+  const unseenContext = unionOf(unseen.flatMap((sibling) => [upTo(sibling.seen, dot), only(sibling.dot)]));
+  const known = difference(upTo(context, dot), unseenContext);
   return union(seen, covers(known, dot) ? known : union(known, only(dot)));
 }
 
@@ -156,7 +156,7 @@ export function liveSiblings(object: KeyObject): readonly StoredSibling[] {
 }
 
 /** Whether any earlier version of this key has been replaced. */
-export function hasPast({ context, siblings }: KeyObject): boolean {
+export function hasHistory({ context, siblings }: KeyObject): boolean {
   if (siblings.some(({ seen }) => withoutMarks(seen).upper.size > 0)) return true;
   for (const [actor, counter] of withoutMarks(context).upper)
     if (!siblings.some(({ dot }) => dot.actor === actor && dot.counter === counter)) return true;

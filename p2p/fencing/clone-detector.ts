@@ -30,7 +30,7 @@ import type { MemberId } from '../types.ts';
 import type { CollectionEpoch } from './collection-epoch.ts';
 import { SignedBoots } from './signed-boots.ts';
 
-const STARTS = HEARTBEATS_PER_BOOT / 2;
+const FIRST_HEARTBEAT_RANGE = HEARTBEATS_PER_BOOT / 2;
 /** A clone counts as stopped after this much silence. Must exceed the pause between its connection attempts. */
 export const CLONE_SILENCE_MS = 60_000;
 /**
@@ -86,7 +86,7 @@ export class CloneDetector {
   }
 
   /** Call once the roster is loaded. The only member of a team cannot be stale. */
-  settle(): void {
+  clearStaleIfAlone(): void {
     if (this.#team.peers().length === 0) this.isStale = false;
   }
 
@@ -120,8 +120,9 @@ export class CloneDetector {
 
   #proven(nonce: string): void {
     const heartbeat = this.#claims.get(nonce);
-    const isShown = heartbeat !== undefined && this.proofs.isProven(nonce, Math.floor(heartbeat / HEARTBEATS_PER_BOOT));
-    if (!isShown) return;
+    const isProven =
+      heartbeat !== undefined && this.proofs.isProven(nonce, Math.floor(heartbeat / HEARTBEATS_PER_BOOT));
+    if (!isProven) return;
     this.#claims.delete(nonce);
     this.#acceptProven(heartbeat, nonce);
   }
@@ -203,14 +204,14 @@ export class CloneDetector {
    */
   get #firstHeartbeat(): number {
     const [a = 0, b = 0, c = 0, d = 0] = sha256(utf8Encode(this.#kernel.identity.bootNonce));
-    return this.#number * HEARTBEATS_PER_BOOT + (((a * 256 + b) * 65_536 + c * 256 + d) % STARTS);
+    return this.#number * HEARTBEATS_PER_BOOT + (((a * 256 + b) * 65_536 + c * 256 + d) % FIRST_HEARTBEAT_RANGE);
   }
 
   #becomeStale(reason: string): void {
     // A store on its first boot cannot be stale.
     if (this.isStale || (this.#kernel.identity.boots === 1 && !this.#epoch.wasRestored)) return;
     this.isStale = true;
-    this.#epoch.doubt();
+    this.#epoch.markUnsure();
     this.#persist();
     this.#kernel.emit({ kind: 'trace', event: { kind: 'stale', reason } });
     this.onStale();

@@ -64,9 +64,9 @@ export class CollectionEpoch {
   readonly #team: TeamState;
   #state: EpochState = 'sure';
   /** The target of a raise that may not be durable yet. */
-  #rising = 0;
+  #pendingEpoch = 0;
   /** The latest boot, by the store's count, in which the state became `sure`. */
-  #settledBoots = 0;
+  #lastSureBoot = 0;
   /** The `minEpoch` that each peer reported before this store reached the `sure` state. */
   readonly #peerMinEpochs = new Map<MemberId, number>();
   /** When each peer began reporting a `minEpoch` above our epoch without our signature. */
@@ -101,20 +101,20 @@ export class CollectionEpoch {
     const row = remembered.find(({ name }) => name === EPOCH_ROW);
     if (row !== undefined) this.#restore(row.bytes);
     else if (isNew) this.#state = 'blank';
-    this.wasRestored = this.#kernel.identity.restoredAt > this.#settledBoots;
+    this.wasRestored = this.#kernel.identity.restoredAt > this.#lastSureBoot;
     if (this.wasRestored && this.#state !== 'blank') this.#state = 'unsure';
     if (this.#state === 'blank') this.flush();
   }
 
   /** Call when the roster is loaded or may have changed. The only member of a team is always in the `sure` state. */
-  settle(): void {
-    this.ownWrites.settle();
+  refresh(): void {
+    this.ownWrites.tick();
     if (this.isSure || this.#state === 'behind') return;
     if (this.#team.peers().length === 0) this.#becomeSure();
   }
 
   /** Call when the store is found to be older than the state the team has seen. */
-  doubt(): void {
+  markUnsure(): void {
     if (this.isSure) this.#state = 'unsure';
   }
 
@@ -186,12 +186,12 @@ export class CollectionEpoch {
 
   /** The highest epoch raised here, durable or not. */
   get highest(): number {
-    return Math.max(this.readEpoch, this.#rising);
+    return Math.max(this.readEpoch, this.#pendingEpoch);
   }
 
   /** `epoch` must exceed `highest`, so that having an epoch proves that the store took part in raising it. */
   raise(epoch: number, done: (isDurable: boolean) => void): void {
-    this.#rising = epoch;
+    this.#pendingEpoch = epoch;
     this.flush((isDurable) => {
       if (isDurable) this.readEpoch = Math.max(this.readEpoch, epoch);
       if (isDurable) this.proofs.sign(epoch);
@@ -211,7 +211,7 @@ export class CollectionEpoch {
     const bytes = new ByteWriter()
       .varint(this.highest)
       .varint(this.minEpoch)
-      .varint(this.#settledBoots)
+      .varint(this.#lastSureBoot)
       .u8(isBlank)
       .finish();
     this.#kernel.commit([{ kind: 'meta', name: EPOCH_ROW, bytes }], ({ ok }) => done(ok));
@@ -220,7 +220,7 @@ export class CollectionEpoch {
   #becomeSure(): void {
     if (this.isSure) return;
     this.#state = 'sure';
-    this.#settledBoots = this.#kernel.identity.boots;
+    this.#lastSureBoot = this.#kernel.identity.boots;
     this.#peerMinEpochs.clear();
     this.flush((isDurable) => {
       if (isDurable && this.readEpoch > 0) this.proofs.sign(this.readEpoch);
@@ -241,7 +241,7 @@ export class CollectionEpoch {
     const reader = new ByteReader(bytes);
     this.readEpoch = reader.varint();
     this.minEpoch = reader.varint();
-    this.#settledBoots = reader.varint();
+    this.#lastSureBoot = reader.varint();
     if (reader.flag()) this.#state = 'blank';
   }
 }

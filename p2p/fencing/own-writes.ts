@@ -91,7 +91,7 @@ export class OwnWrites {
   }
 
   /** Called every gossip round. When due, closes the open-ended range at the last write, or stores a new contact. */
-  settle(): void {
+  tick(): void {
     const { nowMs } = this.#kernel.now;
     if (this.#isOpen && nowMs - this.#openedMs >= CLOSE_AFTER_MS && this.#lastContact === this.#last) {
       this.#spans = this.#closed();
@@ -122,11 +122,11 @@ export class OwnWrites {
   #persist(): void {
     this.#persistedMs = this.#kernel.now.nowMs;
     this.#persistedContact = this.#lastContact;
-    const heard = [...this.#lastAtContact].filter(([member]) => this.#team.roster.isMember(member));
+    const contacts = [...this.#lastAtContact].filter(([member]) => this.#team.roster.isMember(member));
     const writer = new ByteWriter().varint(this.#spans.length);
     for (const { actor, boots, last } of this.#spans) writer.text(actor).varint(boots).varint(last);
-    writer.varint(heard.length);
-    for (const [member, last] of heard) writer.text(member).varint(last);
+    writer.varint(contacts.length);
+    for (const [member, last] of contacts) writer.text(member).varint(last);
     // Commit outside the current request's reservation, so that the first write does not wait for this row.
     this.#kernel.reservations.within(undefined, () => {
       this.#kernel.commit([{ kind: 'meta', name: OWN_WRITES_ROW, bytes: writer.finish() }], ({ ok }) => {

@@ -24,7 +24,7 @@ import { decodeRecord } from '../membership/member-record.ts';
 import { sendAccessLog } from '../membership/record-delta.ts';
 import type { TeamState } from '../membership/team-state.ts';
 import type { MemberId, MemberRecord } from '../types.ts';
-import { BRIEFS_MAX, FACT_RANGES, RECORDS_IN_DELTA } from '../wire/limits.ts';
+import { FACT_SUMMARIES_MAX, FACT_RANGES, RECORDS_IN_DELTA } from '../wire/limits.ts';
 import type { MessageOf } from '../wire/message.ts';
 
 /** Up to this many facts, the range hashes are skipped and facts are compared directly. */
@@ -55,7 +55,7 @@ export class FactExchange {
   /** Starts an exchange with a peer whose root hash differs from ours. */
   begin(peer: MemberId): void {
     const { facts } = this.#team;
-    if (facts.size <= SMALL_TEAM_FACTS) this.#sendBriefs(peer, [], facts.all());
+    if (facts.size <= SMALL_TEAM_FACTS) this.#sendSummaries(peer, [], facts.all());
     else this.#kernel.send(peer, 'quorum', { kind: 'gossip-ranges', ranges: facts.ranges() });
   }
 
@@ -64,31 +64,31 @@ export class FactExchange {
     if (differing.size === 0) return;
     const byRange = new Map<number, Fact[]>([...differing].map((range) => [range, []]));
     for (const fact of this.#team.facts.all(differing)) byRange.get(fact.range)?.push(fact);
-    const [ranges, briefs]: [number[], Fact[]] = [[], []];
+    const [ranges, summaries]: [number[], Fact[]] = [[], []];
     // Start at a random range, so that the size limit does not always cut off the same ranges.
     const start = this.#kernel.random.uint32() % FACT_RANGES;
     for (let step = 0; step < FACT_RANGES; step += 1) {
       const range = (start + step) % FACT_RANGES;
       const facts = byRange.get(range);
-      if (facts === undefined || briefs.length + facts.length > BRIEFS_MAX) continue;
+      if (facts === undefined || summaries.length + facts.length > FACT_SUMMARIES_MAX) continue;
       ranges.push(range);
-      briefs.push(...facts);
+      summaries.push(...facts);
     }
-    if (ranges.length > 0) this.#sendBriefs(from, ranges, briefs);
+    if (ranges.length > 0) this.#sendSummaries(from, ranges, summaries);
   }
 
-  briefs(from: MemberId, message: MessageOf<'gossip-briefs'>): void {
-    const theirs = new Map(message.facts.map(({ name, hash }) => [name, hash]));
-    const ours = this.#team.facts.all(message.ranges.length === 0 ? undefined : new Set(message.ranges));
+  summaries(from: MemberId, message: MessageOf<'gossip-briefs'>): void {
+    const peerHashes = new Map(message.facts.map(({ name, hash }) => [name, hash]));
+    const localFacts = this.#team.facts.all(message.ranges.length === 0 ? undefined : new Set(message.ranges));
     const differs = (fact: Fact): boolean => {
-      const hash = theirs.get(fact.name);
+      const hash = peerHashes.get(fact.name);
       return hash === undefined || !bytesEqual(hash, factHash(fact));
     };
-    const lacking = ours.filter(differs);
-    const known = new Map(ours.map((fact) => [fact.name, fact]));
+    const lacking = localFacts.filter(differs);
+    const known = new Map(localFacts.map((fact) => [fact.name, fact]));
     const wanted = message.facts
       .map(({ name }) => name)
-      .filter((name) => differsFrom(known.get(name), theirs.get(name)));
+      .filter((name) => differsFrom(known.get(name), peerHashes.get(name)));
     if (this.#team.access.isReader(this.#team.self) && this.#team.isSource(from))
       for (const fact of lacking) if (fact.kind === 'bucket') this.#sink.unshared(fact.record);
     if (lacking.length + wanted.length > 0) this.#sendDelta(from, lacking, wanted);
@@ -113,9 +113,9 @@ export class FactExchange {
     if (isProgress && !bytesEqual(message.root, facts.root())) this.begin(from);
   }
 
-  #sendBriefs(to: MemberId, ranges: readonly number[], facts: readonly Fact[]): void {
-    const briefs = facts.map((fact) => ({ name: fact.name, hash: factHash(fact) }));
-    this.#kernel.send(to, 'quorum', { kind: 'gossip-briefs', ranges, facts: briefs });
+  #sendSummaries(to: MemberId, ranges: readonly number[], facts: readonly Fact[]): void {
+    const summaries = facts.map((fact) => ({ name: fact.name, hash: factHash(fact) }));
+    this.#kernel.send(to, 'quorum', { kind: 'gossip-briefs', ranges, facts: summaries });
   }
 
   #sendDelta(to: MemberId, facts: readonly Fact[], wanted: readonly FactName[]): void {

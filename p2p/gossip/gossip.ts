@@ -118,7 +118,7 @@ export class Gossip {
     const { self, heartbeats, detector, roster } = this.#team;
     const { epoch, clones } = this.#fencing;
     clones.watch();
-    epoch.settle();
+    epoch.refresh();
     heartbeats.merge(self, heartbeats.of(self) + 1, identity.bootNonce);
     const pace = paceOf(roster.size, detector.connectedMembers().size);
     detector.setSilence({
@@ -175,13 +175,13 @@ export class Gossip {
       .map((member) => ({ member, askedMs: this.#contactedMs.get(member) ?? 0, tie: random.uint32() }))
       .sort((a, b) => a.askedMs - b.askedMs || a.tie - b.tie)
       .map(({ member }) => member);
-    const owing = peers.filter((member) => detector.hasOutstandingReply(member)).slice(0, Math.ceil(contacts / 2));
-    const others = peers.filter((member) => !owing.includes(member));
+    const awaited = peers.filter((member) => detector.hasOutstandingReply(member)).slice(0, Math.ceil(contacts / 2));
+    const others = peers.filter((member) => !awaited.includes(member));
     const silenceMs = Math.max(config.suspectAfterMs, connectedBeats * config.gossipIntervalMs);
     const urgentMs = now.nowMs - silenceMs + MARGIN_BEATS * config.gossipIntervalMs;
     const isDue = (member: MemberId, index: number): boolean =>
-      owing.length + index < contacts || (this.#contactedMs.get(member) ?? 0) <= urgentMs;
-    return [...owing, ...others.slice(0, contacts).filter(isDue)];
+      awaited.length + index < contacts || (this.#contactedMs.get(member) ?? 0) <= urgentMs;
+    return [...awaited, ...others.slice(0, contacts).filter(isDue)];
   }
 
   #ownBeat(about: readonly MemberId[]): Beat {
@@ -197,16 +197,16 @@ export class Gossip {
       raised: readEpoch,
       minEpoch,
       isSure: isSure && !this.#team.isCopyOnly,
-      news: this.#news(about),
+      news: this.#updatesAbout(about),
     };
   }
 
   /** The root hash to compare with a peer's. Returns the peer's own root when the comparison should be skipped. */
-  #rootFor(theirs: Uint8Array): Uint8Array {
+  #rootFor(peerRoot: Uint8Array): Uint8Array {
     const { facts } = this.#team;
     const root = facts.root();
-    if (bytesEqual(theirs, root) || !bytesEqual(theirs, facts.rootWithoutMerging())) return root;
-    return this.#kernel.random.uint32() % CONTACTS_PER_MERGING_CHECK === 0 ? root : theirs;
+    if (bytesEqual(peerRoot, root) || !bytesEqual(peerRoot, facts.rootWithoutMerging())) return root;
+    return this.#kernel.random.uint32() % CONTACTS_PER_MERGING_CHECK === 0 ? root : peerRoot;
   }
 
   /**
@@ -248,7 +248,7 @@ export class Gossip {
     return [...members];
   }
 
-  #news(members: readonly MemberId[]): Beat['news'] {
+  #updatesAbout(members: readonly MemberId[]): Beat['news'] {
     const { heartbeats, detector } = this.#team;
     return members.map((member) => {
       const lostAt = this.#isFullMesh ? undefined : detector.rumourOf(member);

@@ -66,7 +66,7 @@ export class TypingGossip {
     const id = idOf(ref, self, window);
     const known = this.#windows.get(id);
     if (unsaved === undefined) {
-      if (known !== undefined) this.#closeHere(id, known);
+      if (known !== undefined) this.#closeLocal(id, known);
       return [];
     }
     const others = this.#of(ref).filter((one) => one !== known);
@@ -93,8 +93,8 @@ export class TypingGossip {
   }
 
   receive(from: MemberId, { bucket, key, window, isOpen, unsaved }: MessageOf<'typing'>): void {
-    const here = this.#of({ bucket, key });
-    const own = here.filter(({ member }) => member === this.#team.self);
+    const local = this.#of({ bucket, key });
+    const own = local.filter(({ member }) => member === this.#team.self);
     if (own.length === 0) return;
     const id = idOf({ bucket, key }, from, window);
     const known = this.#windows.get(id);
@@ -104,20 +104,20 @@ export class TypingGossip {
     }
     if (
       known === undefined &&
-      (here.filter((one) => one.key === key).length >= WINDOWS_PER_KEY_MAX ||
+      (local.filter((one) => one.key === key).length >= WINDOWS_PER_KEY_MAX ||
         this.#countOf(from) >= WINDOWS_PER_MEMBER_MAX)
     )
       return;
     const { nowMs } = this.#kernel.now;
     const other = known ?? watched({ bucket, key }, from, window, nowMs);
-    const isNews = known === undefined || known.unsaved !== unsaved;
+    const isChanged = known === undefined || known.unsaved !== unsaved;
     Object.assign(other, { unsaved, seenMs: nowMs });
     this.#windows.set(id, other);
-    if (isNews) this.#notifyThrottled(other);
+    if (isChanged) this.#notifyThrottled(other);
     if (known === undefined) for (const one of own) this.#send(from, one);
   }
 
-  #closeHere(id: string, own: Watched): void {
+  #closeLocal(id: string, own: Watched): void {
     this.#windows.delete(id);
     const others = this.#of(own);
     for (const member of new Set(others.map((one) => one.member))) {
@@ -197,7 +197,7 @@ export class TypingGossip {
   }
 
   #drop(id: string, one: Watched): void {
-    if (one.member === this.#team.self) this.#closeHere(id, one);
+    if (one.member === this.#team.self) this.#closeLocal(id, one);
     else this.#forget(id, one);
   }
 

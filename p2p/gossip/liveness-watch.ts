@@ -31,7 +31,7 @@ export class LivenessWatch {
   }
 
   /** Whether the member has been online long enough to have received all its hints. */
-  isSettled(member: MemberId): boolean {
+  hasCaughtUp(member: MemberId): boolean {
     const { now } = this.#kernel;
     const { self, slots } = this.#team;
     if (member === self) return now.nowMs - this.#lastReturnMs >= HANDED_OVER_MS;
@@ -60,7 +60,7 @@ export class LivenessWatch {
   /** Records and reports a change in liveness. The common case, no change, is checked first. */
   #update(member: MemberId, slot = this.#team.slots.of(member)): boolean {
     const { now } = this.#kernel;
-    const { self, roster, detector, partings } = this.#team;
+    const { self, roster, detector, disconnections } = this.#team;
     const from = LIVENESSES[this.#reported.get(slot)] ?? 'suspect';
     const to = detector.livenessAt(slot, member, now.nowMs);
     if (from === to || member === self || !roster.isMember(member)) return false;
@@ -68,12 +68,12 @@ export class LivenessWatch {
     if (to === 'alive') {
       this.#returnedMs.set(slot, now.nowMs);
       this.#lastReturnMs = now.nowMs;
-      partings.returned(member);
+      disconnections.returned(member);
     }
     const reason = detector.isConnected(member) ? 'connected' : 'not connected';
     this.#kernel.emit({ kind: 'trace', event: { kind: 'liveness', member, from, to, reason } });
     if (from === 'alive') {
-      partings.lost(member, detector.lastHeardMs(member) ?? now.nowMs);
+      disconnections.lost(member, detector.lastContactMs(member) ?? now.nowMs);
       this.#onLost(member);
     }
     return true;

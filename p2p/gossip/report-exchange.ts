@@ -36,7 +36,7 @@ export class ReportExchange {
   /** The next offer to each peer. */
   readonly #offers = new Map<MemberId, { readonly attempt: number; readonly timer: ReturnType<Kernel['after']> }>();
   /** Peers that have made an offer on their current connection. */
-  readonly #heard = new Set<MemberId>();
+  readonly #offeringPeers = new Set<MemberId>();
   /** The body that was last published since the start. */
   #published: Uint8Array | undefined;
   #cachedDigest: Uint8Array | undefined;
@@ -65,7 +65,7 @@ export class ReportExchange {
   }
 
   connected(peer: MemberId): void {
-    this.#heard.delete(peer);
+    this.#offeringPeers.delete(peer);
     this.#schedule(peer, 0);
   }
 
@@ -77,8 +77,8 @@ export class ReportExchange {
     const versions = bytesEqual(digest, this.#digest()) ? undefined : this.#versions();
     this.#kernel.send(from, 'quorum', { kind: 'reports-reply', id, versions });
     // The peer may have been quarantined during all of our offers.
-    if (versions !== undefined && !this.#heard.has(from)) this.#schedule(from, 0);
-    this.#heard.add(from);
+    if (versions !== undefined && !this.#offeringPeers.has(from)) this.#schedule(from, 0);
+    this.#offeringPeers.add(from);
   }
 
   receive(report: Report): void {

@@ -39,7 +39,7 @@ export class Absences {
   readonly #fencing: Fencing;
   readonly #contacts = new Map<MemberId, LastContact>();
   /** When each member's last message arrived, since the last save. Cheaper to update than a contact. */
-  readonly #heardAt = new Map<MemberId, number>();
+  readonly #lastMessageAt = new Map<MemberId, number>();
   /** Members that a peer with a wrong clock has seen at an unknown time, according to the last roll call. */
   readonly #undated = new Set<MemberId>();
   #isSaveDue = false;
@@ -69,8 +69,8 @@ export class Absences {
   }
 
   /** Call for each message. The failure detector's times do not serve, because a start or a sleep resets them. */
-  heard(member: MemberId): void {
-    if (!this.#team.detector.mayBeLate(member)) this.#heardAt.set(member, this.#kernel.calendar.latestMs);
+  recordContact(member: MemberId): void {
+    if (!this.#team.detector.mayBeLate(member)) this.#lastMessageAt.set(member, this.#kernel.calendar.latestMs);
     this.#markPresent(member);
   }
 
@@ -86,7 +86,7 @@ export class Absences {
   /** The members that nobody has seen for as long as a tombstone is kept. Longest absence first. */
   get long(): readonly LongAbsence[] {
     const dated = this.#offline().filter((member) => !this.#undated.has(member));
-    return this.#describe(dated, this.#checkedAt).filter(({ days }) => days >= this.#kernel.config.reapAfterDays);
+    return this.#describe(dated, this.#checkedAt).filter(({ days }) => days >= this.#kernel.config.collectAfterDays);
   }
 
   /** The members whose copies standbys restore. Longest absence first. */
@@ -180,16 +180,16 @@ export class Absences {
   #contactOf(member: MemberId): LastContact {
     const now = this.#kernel.calendar.latestMs;
     const known = this.#contacts.get(member) ?? { member, at: now, isSeen: false, signOff: undefined };
-    const heardAt = this.#heardAt.get(member);
-    const isLater = heardAt !== undefined && (!known.isSeen || heardAt > known.at);
-    return { ...known, at: Math.min(isLater ? heardAt : known.at, now), isSeen: known.isSeen || isLater };
+    const lastMessageAt = this.#lastMessageAt.get(member);
+    const isLater = lastMessageAt !== undefined && (!known.isSeen || lastMessageAt > known.at);
+    return { ...known, at: Math.min(isLater ? lastMessageAt : known.at, now), isSeen: known.isSeen || isLater };
   }
 
   /** A store that may have lost rows reports no sign-offs. */
   #report(members: readonly MemberId[]): readonly LastContact[] {
-    const isSound = !this.#fencing.isQuarantined && !this.#fencing.clones.isStale;
+    const isHealthy = !this.#fencing.isQuarantined && !this.#fencing.clones.isStale;
     this.#seeOnline(members.filter((member) => this.#team.isPeer(member)));
-    return members.map((member) => ({ ...this.#contactOf(member), ...(!isSound && { signOff: undefined }) }));
+    return members.map((member) => ({ ...this.#contactOf(member), ...(!isHealthy && { signOff: undefined }) }));
   }
 
   /** The latest contact wins. Without any contact the longest wait does, so a new device hides no absence. */
@@ -236,9 +236,9 @@ export class Absences {
 
   save(): void {
     // Storing the capped times lets an absence begin once a clock that was ahead is corrected.
-    for (const member of [...this.#contacts.keys(), ...this.#heardAt.keys()])
+    for (const member of [...this.#contacts.keys(), ...this.#lastMessageAt.keys()])
       this.#contacts.set(member, this.#contactOf(member));
-    this.#heardAt.clear();
+    this.#lastMessageAt.clear();
     if (this.#contacts.size === 0) return;
     for (const member of this.#contacts.keys()) if (!this.#team.isPeer(member)) this.#contacts.delete(member);
     const writer = new ByteWriter();

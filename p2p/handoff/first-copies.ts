@@ -12,9 +12,9 @@ import { forEachLimit } from '../kernel/for-each-limit.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { KeyRef, MemberId } from '../types.ts';
-import type { FormerOwners, PartitionFetcher } from './partition-fetcher.ts';
+import type { PreviousOwners, PartitionFetcher } from './partition-fetcher.ts';
 
-type Done = (isHere: boolean) => void;
+type Done = (isFetched: boolean) => void;
 
 export class FirstCopies {
   readonly #kernel: Kernel;
@@ -35,31 +35,31 @@ export class FirstCopies {
       done(true);
       return;
     }
-    const underWay = this.#fetches.get(ref.id);
-    if (underWay !== undefined) {
-      underWay.push(done);
+    const inFlight = this.#fetches.get(ref.id);
+    if (inFlight !== undefined) {
+      inFlight.push(done);
       return;
     }
-    const former = this.#partitionFetcher.formerOwners(ref);
-    if (former === undefined) done(false);
-    else this.#fetch(ref, former, done);
+    const previous = this.#partitionFetcher.previousOwners(ref);
+    if (previous === undefined) done(false);
+    else this.#fetch(ref, previous, done);
   }
 
-  #fetch(ref: KeyRef, { members, needed }: FormerOwners, done: Done): void {
+  #fetch(ref: KeyRef, { members, needed }: PreviousOwners, done: Done): void {
     const waiting = [done];
     this.#fetches.set(ref.id, waiting);
-    let given = 0;
+    let fetched = 0;
     forEachLimit(
       members,
       members.length,
       (member, next) =>
-        this.#fetchFrom(ref, member, (isTaken) => {
-          given += Number(isTaken);
+        this.#fetchFrom(ref, member, (isFetched) => {
+          fetched += Number(isFetched);
           next();
         }),
       () => {
         this.#fetches.delete(ref.id);
-        for (const answer of waiting) answer(given >= needed);
+        for (const answer of waiting) answer(fetched >= needed);
       },
     );
   }

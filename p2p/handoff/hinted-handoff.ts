@@ -24,7 +24,7 @@ import type { Confirmations } from '../writes/confirmations.ts';
 const WINDOW = { limit: 32, bytesMax: 8 * 1024 * 1024 };
 
 /** Processes one hint, and reports whether it can be deleted. */
-type Handle = (hint: ReadHint, settle: (isDone: boolean) => void) => void;
+type Handle = (hint: ReadHint, finish: (isDone: boolean) => void) => void;
 
 /** A hint tagged with this member's epoch from before it was read. */
 type ReadHint = StoredHint & { readonly readEpoch: number };
@@ -37,7 +37,7 @@ export class HintedHandoff {
   readonly #confirmations: Confirmations;
   readonly #draining = new Set<MemberId>();
   /** The draining targets that are still receiving their backlog. */
-  readonly #handing = new Set<MemberId>();
+  readonly #delivering = new Set<MemberId>();
 
   constructor(kernel: Kernel, team: TeamState, fencing: Fencing, replica: Replica, confirmations: Confirmations) {
     this.#kernel = kernel;
@@ -58,12 +58,12 @@ export class HintedHandoff {
   drain(target: MemberId): void {
     // Hints from a stale store could resurrect deleted values.
     if (this.#fencing.clones.isStale || this.#team.isCopyOnly) return;
-    this.#begin(target, (hint, settle) => this.#deliver(hint, settle));
+    this.#begin(target, (hint, finish) => this.#deliver(hint, finish));
   }
 
   /** Whether the target's backlog of hints is being delivered. If so, other mechanisms need not send the same data. */
-  isHanding(target: MemberId): boolean {
-    return this.#handing.has(target);
+  isDeliveringHints(target: MemberId): boolean {
+    return this.#delivering.has(target);
   }
 
   #readdressAll(): void {
@@ -72,10 +72,10 @@ export class HintedHandoff {
       for (const target of answer?.kind === 'hint-targets' ? answer.members : []) {
         // Hints for this device itself are the writes that it kept when it became a reader.
         if (target === this.#team.self) continue;
-        const isGone = this.#team.roster.get(target) !== undefined && !this.#team.isSource(target);
+        const hasDeparted = this.#team.roster.get(target) !== undefined && !this.#team.isSource(target);
         // A reader delivers no hints. Its own copy of a key includes them, and that copy is handed over or kept.
-        if (this.#team.isCopyOnly) this.#begin(target, (_, settle) => settle(this.#team.isCopyOnly));
-        else if (isGone) this.#begin(target, (hint, settle) => this.#readdress(hint, settle));
+        if (this.#team.isCopyOnly) this.#begin(target, (_, finish) => finish(this.#team.isCopyOnly));
+        else if (hasDeparted) this.#begin(target, (hint, finish) => this.#readdress(hint, finish));
       }
     });
   }
@@ -99,8 +99,8 @@ export class HintedHandoff {
         this.#end(target);
         return;
       }
-      if (isBacklog) this.#handing.add(target);
-      else this.#handing.delete(target);
+      if (isBacklog) this.#delivering.add(target);
+      else this.#delivering.delete(target);
       const done: Mutation[] = [];
       forEachLimit(
         hints,
@@ -112,8 +112,8 @@ export class HintedHandoff {
           });
         },
         () =>
-          this.#settle(done, (isSettled) => {
-            if (isSettled && done.length === hints.length)
+          this.#commit(done, (isCommitted) => {
+            if (isCommitted && done.length === hints.length)
               this.#page(target, last.ref.id, handle, isBacklog && isFull(hints));
             else this.#end(target);
           }),
@@ -121,29 +121,29 @@ export class HintedHandoff {
     });
   }
 
-  #settle(batch: readonly Mutation[], done: (isSettled: boolean) => void): void {
+  #commit(batch: readonly Mutation[], done: (isCommitted: boolean) => void): void {
     if (batch.length === 0) done(false);
     else this.#kernel.commit(batch, ({ ok }) => done(ok));
   }
 
   #end(target: MemberId): void {
     this.#draining.delete(target);
-    this.#handing.delete(target);
+    this.#delivering.delete(target);
   }
 
-  #readdress({ ref, object, readEpoch }: ReadHint, settle: (isDone: boolean) => void): void {
+  #readdress({ ref, object, readEpoch }: ReadHint, finish: (isDone: boolean) => void): void {
     const { n } = this.#team.buckets.settings(ref.bucket);
     const { primaries } = this.#team.placement.preferenceList(ref.partition, n);
     const others = primaries.filter((member) => member !== this.#team.self);
     this.#replica.readdress(ref, object, { readEpoch, targets: ownersToHint(others), keepsReserve: true }, ({ ok }) =>
-      settle(ok),
+      finish(ok),
     );
   }
 
-  #deliver(hint: ReadHint, settle: (isDelivered: boolean) => void): void {
+  #deliver(hint: ReadHint, finish: (isDelivered: boolean) => void): void {
     const { target, ref, object, readEpoch } = hint;
     const { reserve, outbound } = this.#replica;
-    if (!reserve.fitsAt(target, ref, object) || outbound.has(target, ref, object)) return settle(false);
+    if (!reserve.fitsAt(target, ref, object) || outbound.has(target, ref, object)) return finish(false);
     const message = {
       kind: 'replicate',
       bucket: ref.bucket,
@@ -155,12 +155,12 @@ export class HintedHandoff {
     } as const;
     requestWithRetry(this.#kernel, target, message, (reply) => {
       if (reply?.kind !== 'replicate-reply' || !reply.durable) {
-        settle(false);
+        finish(false);
         return;
       }
       if (this.#confirmations.isWaiting(ref)) this.#confirmations.held(ref, target, decodeObject(object).context);
       this.#kernel.emit({ kind: 'trace', event: { kind: 'hint-delivered', target, key: ref.key } });
-      settle(true);
+      finish(true);
     });
   }
 }

@@ -36,7 +36,7 @@ export interface PendingTransfer {
 
 export interface FinishedSources {
   /** Sources that sent everything and are complete themselves. */
-  readonly whole: ReadonlySet<MemberId>;
+  readonly complete: ReadonlySet<MemberId>;
   /** Sources that sent everything they had, but are still fetching. */
   readonly partial: ReadonlySet<MemberId>;
 }
@@ -55,13 +55,13 @@ export function owned({ current, pending }: PlacementSnapshot, member: MemberId,
 }
 
 /** The pending transfers of an empty store: every partition it owns. */
-export function transfersOfEmptyStore(stand: PlacementSnapshot, member: MemberId): readonly PendingTransfer[] {
+export function transfersOfEmptyStore(snapshot: PlacementSnapshot, member: MemberId): readonly PendingTransfer[] {
   return joined(
-    classesOf(stand).map((n) => ({
+    classesOf(snapshot).map((n) => ({
       scope: { n, bucket: undefined },
-      source: ringOf(stand),
+      source: ringOf(snapshot),
       sourceClass: n,
-      partitions: owned(stand, member, n),
+      partitions: owned(snapshot, member, n),
     })),
   );
 }
@@ -71,13 +71,13 @@ export function transfersOfEmptyStore(stand: PlacementSnapshot, member: MemberId
  * changes.
  */
 export function grow(
-  debts: readonly PendingTransfer[],
+  transfers: readonly PendingTransfer[],
   before: PlacementSnapshot,
   after: PlacementSnapshot,
   member: MemberId,
   isNew = false,
 ): readonly PendingTransfer[] {
-  const carried = debts.flatMap((debt) => carry(debt, before, after, member));
+  const carried = transfers.flatMap((transfer) => carry(transfer, before, after, member));
   const gained = classesOf(before).map((n): PendingTransfer => {
     const known = union(carried.filter(({ scope }) => scope.n === n && scope.bucket === undefined));
     const partitions = minus(minus(owned(after, member, n), owned(before, member, n)), known);
@@ -85,7 +85,7 @@ export function grow(
   });
   const moved = movedBuckets(before, after).map(([bucket, from, to]): PendingTransfer => {
     const scope = { n: to, bucket };
-    const known = union(carried.filter((debt) => debt.scope.bucket === bucket));
+    const known = union(carried.filter((transfer) => transfer.scope.bucket === bucket));
     if (isNew)
       return { scope, source: ringOf(after), sourceClass: to, partitions: minus(owned(after, member, to), known) };
     const partitions = minus(minus(owned(after, member, to), owned(before, member, from)), known);
@@ -101,43 +101,45 @@ export function ringOf({ current, pending }: Pick<PlacementSnapshot, 'current' |
 
 /** Removes completed partitions from a pending transfer. */
 export function withoutCompleted(
-  debts: readonly PendingTransfer[],
-  debt: PendingTransfer,
+  transfers: readonly PendingTransfer[],
+  transfer: PendingTransfer,
   partitions: ReadonlySet<PartitionId>,
 ): readonly PendingTransfer[] {
-  const left = debts.map((one) => (one === debt ? { ...one, partitions: minus(one.partitions, partitions) } : one));
+  const left = transfers.map((one) =>
+    one === transfer ? { ...one, partitions: minus(one.partitions, partitions) } : one,
+  );
   return left.filter((one) => one.partitions.size > 0);
 }
 
 /** A partition's sources that are still members of the team. */
 export function sourcesOf(
-  debt: PendingTransfer,
+  transfer: PendingTransfer,
   partition: PartitionId,
   member: MemberId,
   isMember: (other: MemberId) => boolean,
 ): readonly MemberId[] {
-  return primariesOf(debt, partition).filter((other) => other !== member && isMember(other));
+  return primariesOf(transfer, partition).filter((other) => other !== member && isMember(other));
 }
 
 export function isTransferComplete(
-  debt: PendingTransfer,
+  transfer: PendingTransfer,
   partition: PartitionId,
   sources: readonly MemberId[],
-  heard: FinishedSources,
+  finished: FinishedSources,
 ): boolean {
-  const whole = sources.filter((source) => heard.whole.has(source)).length;
-  if (whole >= sourcesNeeded(debt, partition, sources)) return true;
-  return sources.every((source) => heard.whole.has(source) || heard.partial.has(source));
+  const complete = sources.filter((source) => finished.complete.has(source)).length;
+  if (complete >= sourcesNeeded(transfer, partition, sources)) return true;
+  return sources.every((source) => finished.complete.has(source) || finished.partial.has(source));
 }
 
 /** The number of sources required: a majority of the former owners, or all that remain. */
-export function sourcesNeeded(debt: PendingTransfer, partition: PartitionId, sources: readonly MemberId[]): number {
-  return Math.min(Math.floor(primariesOf(debt, partition).length / 2) + 1, sources.length);
+export function sourcesNeeded(transfer: PendingTransfer, partition: PartitionId, sources: readonly MemberId[]): number {
+  return Math.min(Math.floor(primariesOf(transfer, partition).length / 2) + 1, sources.length);
 }
 
 /** Whether the partition is pending because the bucket's `n` grew, on a member that was not an owner before. */
-export function isOfMoreCopies(debt: PendingTransfer, partition: PartitionId, member: MemberId): boolean {
-  return debt.scope.bucket !== undefined && !primariesOf(debt, partition).includes(member);
+export function isDueToHigherN(transfer: PendingTransfer, partition: PartitionId, member: MemberId): boolean {
+  return transfer.scope.bucket !== undefined && !primariesOf(transfer, partition).includes(member);
 }
 
 /** A partition's sources, including former members. */
@@ -147,27 +149,27 @@ export function primariesOf({ source, sourceClass }: PendingTransfer, partition:
 
 /** Carries a pending transfer over a placement change, under the scopes that its keys now belong to. */
 function carry(
-  debt: PendingTransfer,
+  transfer: PendingTransfer,
   before: PlacementSnapshot,
   after: PlacementSnapshot,
   member: MemberId,
 ): readonly PendingTransfer[] {
-  const { n, bucket } = debt.scope;
-  const still = (to: number): ReadonlySet<PartitionId> => {
-    const mine = owned(after, member, to);
-    return new Set([...debt.partitions].filter((partition) => mine.has(partition)));
+  const { n, bucket } = transfer.scope;
+  const stillOwned = (to: number): ReadonlySet<PartitionId> => {
+    const ownedNow = owned(after, member, to);
+    return new Set([...transfer.partitions].filter((partition) => ownedNow.has(partition)));
   };
   if (bucket !== undefined) {
     const to = after.classes.get(bucket) ?? DEFAULT_CLASS;
-    return [{ ...debt, scope: { n: to, bucket }, partitions: still(to) }];
+    return [{ ...transfer, scope: { n: to, bucket }, partitions: stillOwned(to) }];
   }
   const moved = movedBuckets(before, after).filter(([, from]) => from === n);
   return [
-    { ...debt, partitions: still(n) },
+    { ...transfer, partitions: stillOwned(n) },
     ...moved.map(([name, , to]): PendingTransfer => ({
-      ...debt,
+      ...transfer,
       scope: { n: to, bucket: name },
-      partitions: still(to),
+      partitions: stillOwned(to),
     })),
   ];
 }
@@ -188,21 +190,21 @@ function classesOf({ classes }: PlacementSnapshot): readonly number[] {
 }
 
 /** Merges transfers with the same scope and source, and drops empty ones. */
-function joined(debts: readonly PendingTransfer[]): readonly PendingTransfer[] {
+function joined(transfers: readonly PendingTransfer[]): readonly PendingTransfer[] {
   const known = new Map<string, PendingTransfer>();
-  for (const debt of debts) {
-    const name = `${scopeName(debt.scope)}\0${debt.source.version}\0${debt.sourceClass}`;
+  for (const transfer of transfers) {
+    const name = `${scopeName(transfer.scope)}\0${transfer.source.version}\0${transfer.sourceClass}`;
     const other = known.get(name);
     known.set(
       name,
-      other === undefined ? debt : { ...other, partitions: new Set([...other.partitions, ...debt.partitions]) },
+      other === undefined ? transfer : { ...other, partitions: new Set([...other.partitions, ...transfer.partitions]) },
     );
   }
   return [...known.values()].filter(({ partitions }) => partitions.size > 0);
 }
 
-function union(debts: readonly PendingTransfer[]): ReadonlySet<PartitionId> {
-  return new Set(debts.flatMap(({ partitions }) => [...partitions]));
+function union(transfers: readonly PendingTransfer[]): ReadonlySet<PartitionId> {
+  return new Set(transfers.flatMap(({ partitions }) => [...partitions]));
 }
 
 function minus(a: ReadonlySet<PartitionId>, b: ReadonlySet<PartitionId>): ReadonlySet<PartitionId> {

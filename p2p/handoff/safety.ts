@@ -36,7 +36,7 @@ export interface SafetySnapshot extends UnsafeWrites {
 
 export interface SafetyParts extends StoreCheckParts {
   readonly confirmations: Confirmations;
-  readonly replica: Pick<Replica, 'settled'>;
+  readonly replica: Pick<Replica, 'afterAllWrites'>;
   readonly hasUnsyncedSettings: () => boolean;
 }
 
@@ -165,7 +165,7 @@ export class Safety {
   #checkOf(attempt: Attempt, done: (check: StoreCheck) => void): void {
     if (attempt.check !== undefined) return done(attempt.check);
     // An untracked write may still be on its way to the disk.
-    this.#parts.replica.settled(() =>
+    this.#parts.replica.afterAllWrites(() =>
       this.#scopesToCheck((scopes) => {
         attempt.check = new StoreCheck(this.#kernel, this.#team, this.#parts, scopes);
         done(attempt.check);

@@ -44,10 +44,10 @@ export function signOff(
   done: () => void,
 ): void {
   parts.absences.save();
-  tellPeers(parts, isSleep, () => parts.safety.save(parts.kernel.within<void>(SAVE_MS, undefined, done)));
+  notifyPeers(parts, isSleep, () => parts.safety.save(parts.kernel.within<void>(SAVE_MS, undefined, done)));
 }
 
-function tellPeers(parts: SignOffParts, isSleep: boolean, done: () => void): void {
+function notifyPeers(parts: SignOffParts, isSleep: boolean, done: () => void): void {
   const { kernel, team, fencing, members, confirmations } = parts;
   const isSource = !team.isCopyOnly && !fencing.isQuarantined && !fencing.clones.isStale;
   if (!isSource || team.alivePeers().length === 0) return done();

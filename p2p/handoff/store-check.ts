@@ -33,7 +33,7 @@ export interface StoreCheckParts {
   readonly trees: MerkleTrees;
   readonly walk: MerkleDiff;
   /** Whether hints are being delivered to the member, which defers queries about its contents. */
-  readonly isHanding: (member: MemberId) => boolean;
+  readonly isDeliveringHints: (member: MemberId) => boolean;
 }
 
 type Done = (isConfirmed: boolean) => void;
@@ -187,7 +187,9 @@ export class StoreCheck {
 
   #witnesses(): readonly MemberId[] {
     const own = this.#team.machineOf(this.#team.self);
-    return this.#team.alivePeers().filter((peer) => this.#team.machineOf(peer) !== own && !this.#parts.isHanding(peer));
+    return this.#team
+      .alivePeers()
+      .filter((peer) => this.#team.machineOf(peer) !== own && !this.#parts.isDeliveringHints(peer));
   }
 }
 

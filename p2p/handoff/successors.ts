@@ -28,7 +28,7 @@ export type Holdings = ReadonlyMap<Scope, Roots>;
 
 export interface Confirmation {
   /** The owner has everything that the partition held. */
-  readonly isGiven: boolean;
+  readonly isPushed: boolean;
   /** The owner is still fetching this partition of the fully replicated buckets. */
   readonly isFetching: boolean;
 }
@@ -77,7 +77,7 @@ export class Successors {
         const hasConfirmed = (owner: MemberId): boolean =>
           team.liveness(owner) === 'alive' &&
           !offers.lacking.has(owner) &&
-          this.#confirmations.get(owner, scope, partition)?.isGiven === true;
+          this.#confirmations.get(owner, scope, partition)?.isPushed === true;
         const counts = (owner: MemberId): boolean =>
           hasConfirmed(owner) &&
           mayCount(owner) &&

@@ -73,8 +73,11 @@ export class SurplusCopies {
     const attempts = this.#attempts.get(partitionName(scope, partition));
     if (attempts === undefined || this.#parts.departures.isLeaving) return false;
     const { now, config } = this.#kernel;
-    const restMs = Math.min((attempts.lastMs - attempts.firstMs) / 2, BACKOFF_ROUNDS_MAX * config.exchangeIntervalMs);
-    return now.nowMs < attempts.lastMs + restMs;
+    const backoffMs = Math.min(
+      (attempts.lastMs - attempts.firstMs) / 2,
+      BACKOFF_ROUNDS_MAX * config.exchangeIntervalMs,
+    );
+    return now.nowMs < attempts.lastMs + backoffMs;
   }
 
   *dropLeaves(scope: Scope, leaves: readonly LeafRange[], passes: number): Task {
@@ -89,16 +92,17 @@ export class SurplusCopies {
       const noted = yield* trees.window(scope, waiting);
       if (noted === undefined) return;
       const window = waiting.slice(0, noted.length);
-      const { unlike, repaired } = yield* this.#compare(scope, window);
+      const { differingKeys, repaired } = yield* this.#compare(scope, window);
       // The comparison skips a bucket while its `n` is outside the scope.
       if (revision !== this.#team.buckets.revision || losses !== trees.losses) return;
       const confirmed = new Map<PartitionId, Entry[]>();
-      for (const entry of noted.flat()) if (!unlike.has(entry.ref.id)) append(confirmed, entry.ref.partition, entry);
+      for (const entry of noted.flat())
+        if (!differingKeys.has(entry.ref.id)) append(confirmed, entry.ref.partition, entry);
       for (const [partition, entries] of confirmed) yield* this.#dropKeys(scope, partition, entries);
       const unanswered = new Set(partitionsOf(window).filter((partition) => !this.#isCompared(scope, partition)));
       const isWanted = ({ partition }: LeafRange): boolean =>
         !unanswered.has(partition) && this.#mayDrop(scope, partition);
-      const differing = new Set([...unlike.values()].map(leafId));
+      const differing = new Set([...differingKeys.values()].map(leafId));
       const again = window.filter((leaf) => differing.has(leafId(leaf)) && isWanted(leaf));
       if (repaired > 0 && passes > 1) yield* this.dropLeaves(scope, again, passes - 1);
       waiting = waiting.slice(window.length).filter(isWanted);
@@ -106,8 +110,11 @@ export class SurplusCopies {
   }
 
   /** Compares the leaves with each owner in turn. Returns the keys that differed on any owner, by id. */
-  *#compare(scope: Scope, within: readonly LeafRange[]): Task<{ unlike: Map<string, KeyRef>; repaired: number }> {
-    const unlike = new Map<string, KeyRef>();
+  *#compare(
+    scope: Scope,
+    within: readonly LeafRange[],
+  ): Task<{ differingKeys: Map<string, KeyRef>; repaired: number }> {
+    const differingKeys = new Map<string, KeyRef>();
     let repaired = 0;
     const shares = new Map<MemberId, PartitionId[]>();
     for (const partition of partitionsOf(within))
@@ -119,14 +126,14 @@ export class SurplusCopies {
         scope,
         partitions,
         within,
-        onlyOurs: true,
-        skipsOwed: true,
-        onUnlike: (ref) => unlike.set(ref.id, ref),
+        onlyLocalKeys: true,
+        skipsPendingTransfers: true,
+        onDiffering: (ref) => differingKeys.set(ref.id, ref),
         onPartition: ({ partition }) => record(partition, true),
       });
       repaired += result.repaired;
     }
-    return { unlike, repaired };
+    return { differingKeys, repaired };
   }
 
   *#dropKeys(scope: Scope, partition: PartitionId, entries: readonly Entry[]): Task {

@@ -115,10 +115,10 @@ export class VersionOffers {
     this.#kernel.query({ kind: 'version-dots', refs }, (answer) => {
       const dots = answer?.kind === 'version-dots' ? answer.dots : [];
       const lacking = refs.filter((_, index) =>
-        keys[index]?.kept.some((dot) => !dots[index]?.some((here) => sameDot(here, dot))),
+        keys[index]?.kept.some((dot) => !dots[index]?.some((local) => sameDot(local, dot))),
       );
-      this.#versions.offered(lacking, from, (isWhole) =>
-        respond(isWhole ? { kind: 'versions-offer-reply', id } : undefined),
+      this.#versions.offered(lacking, from, (isComplete) =>
+        respond(isComplete ? { kind: 'versions-offer-reply', id } : undefined),
       );
     });
   }

@@ -9,22 +9,22 @@ export function forEachLimit<T>(
   done: () => void,
 ): void {
   let started = 0;
-  let underWay = 0;
+  let inFlight = 0;
   let isStarting = false;
   const go = (): void => {
     if (isStarting) return;
     isStarting = true;
-    while (started < items.length && underWay < window) {
+    while (started < items.length && inFlight < window) {
       const item = items[started] as T;
       started += 1;
-      underWay += 1;
+      inFlight += 1;
       run(item, finish);
     }
     isStarting = false;
-    if (underWay === 0 && started === items.length) done();
+    if (inFlight === 0 && started === items.length) done();
   };
   const finish = (): void => {
-    underWay -= 1;
+    inFlight -= 1;
     go();
   };
   go();

@@ -48,7 +48,7 @@ export class Outbox<Done> {
     if (isBatchable(message)) {
       const bytes = payloadBytes(message);
       const open = opened.get(to);
-      if (open !== undefined && hasRoom(open, bytes) && (open.messages.length > 1 || this.#acceptsBatches(to))) {
+      if (open !== undefined && hasCapacity(open, bytes) && (open.messages.length > 1 || this.#acceptsBatches(to))) {
         if (open.messages.length === 1)
           this.#effects[open.index] = { kind: 'send', to, lane, message: { kind: 'batch', messages: open.messages } };
         open.messages.push(message);
@@ -70,6 +70,6 @@ export class Outbox<Done> {
   }
 }
 
-function hasRoom({ messages, bytes }: OpenMessages, more: number): boolean {
+function hasCapacity({ messages, bytes }: OpenMessages, more: number): boolean {
   return messages.length < MESSAGES_IN_BATCH && bytes + more <= BATCH_BYTES;
 }

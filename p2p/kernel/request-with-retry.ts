@@ -3,7 +3,7 @@
  * would send it twice. The timeout is therefore extended as long as a transfer to or from the peer makes progress.
  *
  *     sent ──── progress ─ progress ─ progress ──── idle for REPLY_WITHIN_MS ──► timeout
- *               each extends the deadline, up to WHOLE_MAX_MS
+ *               each extends the deadline, up to TOTAL_MAX_MS
  *
  * Progress is tracked per peer, not per frame. A frame queued behind another counts as in progress, and a dropped frame
  * is retried only once the lane is idle, which avoids adding to congestion.
@@ -16,8 +16,8 @@ import { type Task, wait } from './task.ts';
 
 /** Generous, because a peer under load replies late. */
 const REPLY_WITHIN_MS = 10_000;
-/** Time for two maximum-size frames in sequence, plus the reply. Must be less than `reapQuietMs`. */
-const WHOLE_MAX_MS = 2 * FRAME_TIME_MAX_MS + REPLY_WITHIN_MS;
+/** Time for two maximum-size frames in sequence, plus the reply. Must be less than `collectionQuietMs`. */
+const TOTAL_MAX_MS = 2 * FRAME_TIME_MAX_MS + REPLY_WITHIN_MS;
 /**
  * Up to this many sent bytes may sit in OS buffers, where progress is invisible. They are assumed to drain at the
  * slowest rate.
@@ -66,7 +66,7 @@ export function whenStalled(kernel: Kernel, peer: MemberId, message: RequestBody
   const startMs = kernel.now.nowMs;
   const idleTimeoutMs = REPLY_WITHIN_MS + unseenMs(message);
   const checkDeadline = (): void => {
-    const endMs = Math.min(startMs + WHOLE_MAX_MS, Math.max(startMs, kernel.lastProgressMs(peer)) + idleTimeoutMs);
+    const endMs = Math.min(startMs + TOTAL_MAX_MS, Math.max(startMs, kernel.lastProgressMs(peer)) + idleTimeoutMs);
     if (kernel.now.nowMs < endMs) timer = kernel.after(endMs - kernel.now.nowMs, checkDeadline);
     else stalled();
   };

@@ -79,12 +79,12 @@ export class MemoryReservations {
    * Wraps a continuation that waits for the local disk, holding the reservation until it has run. Call the result
    * exactly once.
    */
-  held<Given extends unknown[]>(done: (...given: Given) => void): (...given: Given) => void {
+  held<Args extends unknown[]>(done: (...args: Args) => void): (...args: Args) => void {
     const reservation = this.#current;
     reservation?.hold();
-    return (...given) => {
+    return (...args) => {
       try {
-        this.within(reservation, () => done(...given));
+        this.within(reservation, () => done(...args));
       } finally {
         reservation?.release();
       }
@@ -95,9 +95,9 @@ export class MemoryReservations {
    * Wraps a callback so that it runs as part of the current request, without keeping the reservation alive while it
    * waits.
    */
-  bound<Given extends unknown[]>(done: (...given: Given) => void): (...given: Given) => void {
+  bound<Args extends unknown[]>(done: (...args: Args) => void): (...args: Args) => void {
     const reservation = this.#current;
-    return reservation === undefined ? done : (...given) => this.within(reservation, () => done(...given));
+    return reservation === undefined ? done : (...args) => this.within(reservation, () => done(...args));
   }
 
   /** Charges additional bytes to the current request. */

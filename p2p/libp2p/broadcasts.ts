@@ -19,11 +19,11 @@ export interface BroadcastsInit {
 export function startBroadcasts(init: BroadcastsInit): (frame: Uint8Array) => void {
   const { pubsub, topic, gate, log } = init;
   pubsub.topicValidators.set(topic, (_relay, message) => {
-    const isSound =
+    const isValid =
       message.type === 'signed' &&
       message.data.byteLength <= BROADCAST_MAX_BYTES &&
       gate.isMember(message.from.toString());
-    return isSound ? TopicValidatorResult.Accept : TopicValidatorResult.Ignore;
+    return isValid ? TopicValidatorResult.Accept : TopicValidatorResult.Ignore;
   });
   pubsub.addEventListener('gossipsub:message', (event) => {
     const { msg } = event.detail;

@@ -14,7 +14,7 @@ export interface BucketLayout {
   readonly owners: readonly (readonly MemberId[])[];
   /** The partitions that this member owns and has fetched. A reader's copy has all. */
   readonly held: ReadonlySet<PartitionId>;
-  readonly isHeldWhole: boolean;
+  readonly isFullyLocal: boolean;
   /** This member may have keys of further partitions, which it has not fetched completely. */
   readonly isFetching: boolean;
   /** The buckets have fewer copies than the team has machines. */
@@ -62,7 +62,7 @@ function layoutOf(
   return {
     owners,
     held,
-    isHeldWhole: held.size === owners.length,
+    isFullyLocal: held.size === owners.length,
     isFetching: team.isCopyOnly ? !team.hasCopy : unfetched.size > 0,
     isPartitioned: !team.isKeptByAll({ n: classOf(n), bucket: undefined }),
     overlap: demotedOwners(team, settings).length > 0 ? Infinity : Math.max(1, overlapSize(w, owners[0]?.length ?? 0)),

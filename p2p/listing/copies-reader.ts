@@ -15,8 +15,8 @@ export interface CopiesRequest {
   /** The members that have the key, grouped by identical copy. */
   readonly kinds: readonly (readonly MemberId[])[];
   readonly timeoutMs: number;
-  /** Receives the merged copies. `isWhole` is true if every group contributed. */
-  readonly done: (object: KeyObject, isWhole: boolean) => void;
+  /** Receives the merged copies. `isComplete` is true if every group contributed. */
+  readonly done: (object: KeyObject, isComplete: boolean) => void;
 }
 
 export class CopiesReader {
@@ -32,14 +32,14 @@ export class CopiesReader {
 
   read({ ref, kinds, timeoutMs, done }: CopiesRequest): void {
     let merged: KeyObject = EMPTY_OBJECT;
-    let isWhole = true;
+    let isComplete = true;
     let left = kinds.length;
     for (const holders of kinds) {
       this.#fetch(ref, holders, timeoutMs, (object) => {
         merged = merge(merged, object ?? EMPTY_OBJECT);
-        isWhole &&= object !== undefined;
+        isComplete &&= object !== undefined;
         left -= 1;
-        if (left === 0) done(merged, isWhole);
+        if (left === 0) done(merged, isComplete);
       });
     }
   }
@@ -74,8 +74,8 @@ export class CopiesReader {
       asked += 1;
       timers.push(this.#kernel.after(this.#kernel.config.hedgeAfterMs, next));
       const id = this.#ask(ref, holder, (object) => {
-        const isGivenAway = object?.siblings.length === 0 && failed < holders.length - 1;
-        if (object === undefined || isGivenAway) fail();
+        const wasHandedOff = object?.siblings.length === 0 && failed < holders.length - 1;
+        if (object === undefined || wasHandedOff) fail();
         else finish(object);
       });
       if (id !== undefined) requestIds.push(id);
@@ -86,7 +86,7 @@ export class CopiesReader {
 
   #ask(ref: KeyRef, holder: MemberId, done: (object: KeyObject | undefined) => void): number | undefined {
     if (holder === this.#team.self) {
-      this.#replicas.readHere(ref, (held) =>
+      this.#replicas.readLocal(ref, (held) =>
         done(typeof held === 'string' ? undefined : (held?.object ?? EMPTY_OBJECT)),
       );
       return undefined;

@@ -27,7 +27,7 @@ import type { CopiesReader } from './copies-reader.ts';
 import type { BucketClass } from './coverage-plan.ts';
 import type { ListingServer, ListingServerParts, Row } from './listing-server.ts';
 import { scanNarrowed } from './narrowed-scan.ts';
-import type { DoubtfulKey, ScanParts, ScanRequest } from './range-scan.ts';
+import type { DivergentKey, ScanParts, ScanRequest } from './range-scan.ts';
 import { OWN_STORE_WAIT_MS, RangeScan } from './range-scan.ts';
 
 export interface ListRequest {
@@ -57,7 +57,7 @@ export interface CoverageParts {
   readonly copies: CopiesReader;
   readonly listingServer: ListingServer;
   readonly acceptsListSome: ScanParts['acceptsListSome'];
-  readonly owes: ListingServerParts['owes'];
+  readonly isPartitionPending: ListingServerParts['isPartitionPending'];
   readonly isGainingCopy: (bucket: BucketName, partition: PartitionId) => boolean;
 }
 
@@ -69,7 +69,7 @@ export class Coverage {
   readonly #copies: CopiesReader;
   readonly #listingServer: ListingServer;
   readonly #acceptsListSome: ScanParts['acceptsListSome'];
-  readonly #owes: ListingServerParts['owes'];
+  readonly #isPartitionPending: ListingServerParts['isPartitionPending'];
   readonly #isGainingCopy: CoverageParts['isGainingCopy'];
 
   constructor(kernel: Kernel, team: TeamState, fencing: Fencing, parts: CoverageParts) {
@@ -80,7 +80,7 @@ export class Coverage {
     this.#copies = parts.copies;
     this.#listingServer = parts.listingServer;
     this.#acceptsListSome = parts.acceptsListSome;
-    this.#owes = parts.owes;
+    this.#isPartitionPending = parts.isPartitionPending;
     this.#isGainingCopy = parts.isGainingCopy;
   }
 
@@ -112,10 +112,10 @@ export class Coverage {
       isOpen: ({ entry }) => entry.siblings > 1 && this.#team.isLatestOnly(bucket),
       // If a peer has to help out, a key that only the peer lists may be deleted here.
       mustBeOnAllOwners: liveOnly,
-      respond: ({ rows, next, partial, isMaybeStale, away: silent, sources, lacksOwnRows }) => {
+      respond: ({ rows, next, partial, isMaybeStale, offlineOwners: silent, sources, lacksOwnRows }) => {
         if (ownCopy && lacksOwnRows) return respond(OWN_COPY_UNREAD);
         const isShort = isMaybeStale || this.#hasDeparted || (isOwn && this.#isAlone(bucket));
-        const away = [...new Set([...silent, ...demoted, ...(isOwn ? this.#absentOwners(bucket) : [])])];
+        const offlineOwners = [...new Set([...silent, ...demoted, ...(isOwn ? this.#absentOwners(bucket) : [])])];
         const isGainingCopy = partial.length > 0 && partial.every((one) => this.#isGainingCopy(bucket, one));
         const isFromOldCopy = partial.length > 0 && this.#fencing.clones.isStale && this.#keepsAll(bucket);
         const page: ListOutcome = {
@@ -126,7 +126,7 @@ export class Coverage {
           ...(isGainingCopy && { isGainingCopy }),
           ...(isFromOldCopy && { isFromOldCopy }),
           ...(isShort && { isMaybeStale: true }),
-          ...(away.length > 0 && { away }),
+          ...(offlineOwners.length > 0 && { away: offlineOwners }),
         };
         if (withDigest !== true || partial.length > 0) return respond(page);
         this.#digest.agreed(bucket, sources, (digest) => respond(digest === undefined ? page : { ...page, digest }));
@@ -178,18 +178,20 @@ export class Coverage {
       const configured = this.#team.buckets.all().map(({ bucket, settings }) => ({ bucket, settings }));
       configured.sort((a, b) => compareText(a.bucket, b.bucket));
       const buckets = [...new Set([...answers.values()].flat())].sort(compareText);
-      const away = [...new Set(this.#allSettings().flatMap((settings) => demotedOwners(this.#team, settings)))];
+      const offlineOwners = [
+        ...new Set(this.#allSettings().flatMap((settings) => demotedOwners(this.#team, settings))),
+      ];
       respond({
         kind: 'buckets',
         buckets,
         configured,
         ...(only !== undefined && { answered: [...answers.keys()] }),
         partial: this.#unasked(answers),
-        ...((this.#hasDeparted || this.#isCutOff()) && { isMaybeStale: true }),
-        ...(away.length > 0 && { away }),
+        ...((this.#hasDeparted || this.#lacksOnlineOwners()) && { isMaybeStale: true }),
+        ...(offlineOwners.length > 0 && { away: offlineOwners }),
       });
     };
-    const settle = (member: MemberId, names: readonly BucketName[] | undefined): void => {
+    const recordReply = (member: MemberId, names: readonly BucketName[] | undefined): void => {
       if (!waiting.delete(member)) return;
       if (names !== undefined) answers.set(member, names);
       if (waiting.size === 0) finish();
@@ -202,20 +204,20 @@ export class Coverage {
       waiting.clear();
       if (!needsStore) return finish();
       waiting.add(self);
-      timer = this.#kernel.after(OWN_STORE_WAIT_MS - peersMs, () => settle(self, undefined));
+      timer = this.#kernel.after(OWN_STORE_WAIT_MS - peersMs, () => recordReply(self, undefined));
     });
-    const askOn = (member: MemberId, known: readonly BucketName[]): void => {
+    const requestNextPage = (member: MemberId, known: readonly BucketName[]): void => {
       const id = this.#kernel.request(member, 'quorum', { kind: 'buckets', after: known.at(-1) }, (reply) => {
-        if (reply?.kind !== 'buckets-reply') return settle(member, undefined);
+        if (reply?.kind !== 'buckets-reply') return recordReply(member, undefined);
         const names = [...known, ...reply.buckets];
-        if (reply.isMore && goesOn(known.at(-1), reply.buckets)) askOn(member, names);
-        else settle(member, names);
+        if (reply.isMore && advancesCursor(known.at(-1), reply.buckets)) requestNextPage(member, names);
+        else recordReply(member, names);
       });
       requestIds.push(id);
     };
-    for (const member of peers) askOn(member, []);
+    for (const member of peers) requestNextPage(member, []);
     this.#kernel.query({ kind: 'buckets' }, (answer) =>
-      settle(this.#team.self, answer?.kind === 'buckets' ? answer.buckets : undefined),
+      recordReply(this.#team.self, answer?.kind === 'buckets' ? answer.buckets : undefined),
     );
   }
 
@@ -292,7 +294,7 @@ export class Coverage {
       .map(({ n }) => ({ n, reads: all.filter((settings) => classOf(settings.n) === n).map(({ r }) => r) }));
   }
 
-  #readAll(groups: readonly DoubtfulKey[], timeoutMs: number, done: (rows: readonly Row[]) => void): void {
+  #readAll(groups: readonly DivergentKey[], timeoutMs: number, done: (rows: readonly Row[]) => void): void {
     const read: Row[] = [];
     for (const { row, kinds } of groups) {
       const ref = this.#team.keyRef(row.bucket, row.entry.key);
@@ -300,12 +302,12 @@ export class Coverage {
         ref,
         kinds,
         timeoutMs,
-        done: (object, isWhole) => {
+        done: (object, isComplete) => {
           // In a last-writer-wins bucket, index rows cannot identify the winner, because their times come from
           // different clocks.
           const isRead =
             object.siblings.length > 0 &&
-            (isWhole || (this.#team.isLatestOnly(row.bucket) && showsValue(this.#team, ref, object)));
+            (isComplete || (this.#team.isLatestOnly(row.bucket) && showsValue(this.#team, ref, object)));
           read.push(
             isRead
               ? {
@@ -330,13 +332,13 @@ export class Coverage {
   }
 
   /** Whether this device is still fetching a partition that has too few other owners online. */
-  #isCutOff(): boolean {
+  #lacksOnlineOwners(): boolean {
     if (this.#fencing.isQuarantined) return true;
     const { self, partitions, placement } = this.#team;
     return this.#team.classes().some((scope) =>
       Array.from({ length: partitions }, (_, partition) => partition).some((partition) => {
         const { primaries } = placement.preferenceList(partition, toCopiesSetting(scope));
-        if (!primaries.includes(self) || !this.#owes(scope, partition)) return false;
+        if (!primaries.includes(self) || !this.#isPartitionPending(scope, partition)) return false;
         const others = primaries.filter((member) => member !== self && this.#team.liveness(member) === 'alive');
         return others.length < quorumSize('quorum', primaries.length);
       }),
@@ -345,13 +347,14 @@ export class Coverage {
 
   /** Partitions for which no primary replied. This device counts only where it has a copy, however old. */
   #unasked(answers: ReadonlyMap<MemberId, unknown>): readonly PartitionId[] {
-    const everybody = [this.#team.self, ...this.#team.peers()].every((member) => answers.has(member));
-    if (everybody || (this.#team.hasCopy && answers.has(this.#team.self))) return [];
+    const allReplied = [this.#team.self, ...this.#team.peers()].every((member) => answers.has(member));
+    if (allReplied || (this.#team.hasCopy && answers.has(this.#team.self))) return [];
     const n = this.#team.buckets.narrowestN();
     const partial: PartitionId[] = [];
     for (let partition = 0; partition < this.#team.partitions; partition += 1) {
       const { primaries } = this.#team.placement.preferenceList(partition, n);
-      const isLacking = !this.#fencing.clones.isStale && this.#owes({ n: classOf(n), bucket: undefined }, partition);
+      const isLacking =
+        !this.#fencing.clones.isStale && this.#isPartitionPending({ n: classOf(n), bucket: undefined }, partition);
       if (!primaries.some((member) => answers.has(member) && !(isLacking && member === this.#team.self)))
         partial.push(partition);
     }
@@ -360,7 +363,7 @@ export class Coverage {
 }
 
 /** Whether the page advances the cursor. Guards against requesting the same page forever. */
-function goesOn(after: BucketName | undefined, page: readonly BucketName[]): boolean {
+function advancesCursor(after: BucketName | undefined, page: readonly BucketName[]): boolean {
   const last = page.at(-1);
   return last !== undefined && (after === undefined || compareText(last, after) > 0);
 }

@@ -47,8 +47,8 @@ export type RangeQuery =
   | ({ readonly kind: 'conflicts' } & ConflictsQuery);
 
 export interface ListingServerParts {
-  readonly owes: (scope: Scope, partition: PartitionId) => boolean;
-  readonly isSettled: () => boolean;
+  readonly isPartitionPending: (scope: Scope, partition: PartitionId) => boolean;
+  readonly hasFetchedAll: () => boolean;
   /** Starts gossip with a peer whose view of the team differs from ours. */
   readonly contact: (peer: MemberId) => void;
 }
@@ -96,7 +96,7 @@ export class ListingServer {
         answer.kind === 'list'
           ? answer.entries.map((entry) => ({ bucket: question.bucket ?? '', entry }))
           : answer.entries;
-      const rows = fitting(read.slice(0, question.limit));
+      const rows = truncateToLimit(read.slice(0, question.limit));
       const answersFor = coveredByBoth(before, this.#answersFor(question.bucket, view));
       done({ rows, isMore: read.length > rows.length, answersFor });
     });
@@ -114,7 +114,7 @@ export class ListingServer {
   }
 
   #answersFor(bucket: BucketName | undefined, view: Uint8Array): AnswersFor | undefined {
-    if (this.#team.departed !== undefined || (this.#on.isSettled() && bytesEqual(view, this.#team.placementHash())))
+    if (this.#team.departed !== undefined || (this.#on.hasFetchedAll() && bytesEqual(view, this.#team.placementHash())))
       return undefined;
     const scopes =
       bucket === undefined ? this.#team.classes() : [{ n: classOf(this.#team.buckets.settings(bucket).n), bucket }];
@@ -125,9 +125,10 @@ export class ListingServer {
     const { partitions } = this.#team;
     const bits = new Uint8Array(Math.ceil(partitions / 8));
     for (let partition = 0; partition < partitions; partition += 1) {
-      const isGood =
-        this.#team.isOwner(this.#team.self, partition, toCopiesSetting(scope)) && !this.#on.owes(scope, partition);
-      if (isGood) bits[partition >> 3] = (bits[partition >> 3] ?? 0) | (1 << (partition & 7));
+      const isValid =
+        this.#team.isOwner(this.#team.self, partition, toCopiesSetting(scope)) &&
+        !this.#on.isPartitionPending(scope, partition);
+      if (isValid) bits[partition >> 3] = (bits[partition >> 3] ?? 0) | (1 << (partition & 7));
     }
     return bits;
   }
@@ -147,7 +148,7 @@ export function hasBit(bits: Uint8Array, partition: PartitionId): boolean {
 }
 
 /** Truncates to the size limit, but keeps at least one row so that paging makes progress. */
-function fitting(rows: readonly Row[]): readonly Row[] {
+function truncateToLimit(rows: readonly Row[]): readonly Row[] {
   let bytes = 0;
   const end = rows.findIndex(({ bucket, entry }, index) => {
     bytes += ROW_BYTES + bucket.length + entry.key.length + entry.contentType.length;

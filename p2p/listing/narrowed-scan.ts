@@ -69,7 +69,7 @@ function withGapsOf(earlier: ScanPage, page: ScanPage): ScanPage {
     ...page,
     partial: [...new Set([...earlier.partial, ...page.partial])].sort((a, b) => a - b),
     isMaybeStale: earlier.isMaybeStale || page.isMaybeStale,
-    away: [...new Set([...earlier.away, ...page.away])],
+    offlineOwners: [...new Set([...earlier.offlineOwners, ...page.offlineOwners])],
     sources: [...new Set([...earlier.sources, ...page.sources])],
     lacksOwnRows: earlier.lacksOwnRows || page.lacksOwnRows,
   };

@@ -12,7 +12,7 @@ export class RangeStream {
   /** The member is slow. Others are queried in its place, but its reply is still accepted. */
   isLate = false;
   /** The member was queried although it is suspected to be offline. */
-  readonly isDoubted: boolean;
+  readonly isSuspect: boolean;
   /** The member may have rows after `end`. */
   isOpen = true;
   /** All rows up to here have arrived or are settled. `undefined` means the start. */
@@ -21,10 +21,10 @@ export class RangeStream {
   rows: readonly Row[] = [];
   #answersFor: AnswersFor | undefined;
 
-  constructor(member: MemberId, from: RowName | undefined, isDoubted: boolean) {
+  constructor(member: MemberId, from: RowName | undefined, isSuspect: boolean) {
     this.member = member;
     this.end = from;
-    this.isDoubted = isDoubted;
+    this.isSuspect = isSuspect;
   }
 
   /** Whether this stream counts towards the quorum of the partitions it covers. */

@@ -14,7 +14,7 @@
 import { ByteWriter } from '../bytes/byte-writer.ts';
 import type { Signer } from '../ports.ts';
 import type { Admission, KnownAdmissions, MemberId, MemberRecord, Removal, Team } from '../types.ts';
-import { isAmong, isPathPast, writeKnown } from './known-admissions.ts';
+import { isKnownAdmission, isPathAvoiding, writeKnown } from './known-admissions.ts';
 import type { UnsignedRecord } from './member-record.ts';
 import { recordBody } from './member-record.ts';
 
@@ -69,7 +69,7 @@ export function isAuthentic(
  */
 export function outlivesRemoval(member: MemberId, admission: Admission, removal: Removal | undefined): boolean {
   if (removal === undefined) return true;
-  return admission.at <= removal.at && (removal.known === undefined || isAmong(removal.known, member));
+  return admission.at <= removal.at && (removal.known === undefined || isKnownAdmission(removal.known, member));
 }
 
 /** Validates a removal. A member cannot remove itself; it leaves instead. */
@@ -84,7 +84,9 @@ function isRemoval(
   if (by === member || !isKnown(by) || !signer.verify(by, removalBody(team, member, at, known), signature))
     return false;
   const ends = { signer: by, founder: team.founder, removed: member };
-  return known === undefined || isPathPast(known, ends, (who, admission) => isSignedIn(team, who, admission, signer));
+  return (
+    known === undefined || isPathAvoiding(known, ends, (who, admission) => isSignedIn(team, who, admission, signer))
+  );
 }
 
 function admissionBody(team: Team, member: MemberId, at: number): Uint8Array {

@@ -10,7 +10,7 @@ import { BUCKET_BYTES_MAX, COPIES_MAX, MEMBER_BYTES_MAX, SETTINGS_VERSION_MAX } 
 import { ByteReader, MalformedError } from '../bytes/byte-reader.ts';
 import { ByteWriter } from '../bytes/byte-writer.ts';
 import type { BucketName, BucketSettings, MemberId } from '../types.ts';
-import { DEFAULT_SETTINGS, FORMER_MAJORITY_BUCKETS } from '../buckets.ts';
+import { DEFAULT_SETTINGS, LEGACY_MAJORITY_BUCKETS } from '../buckets.ts';
 
 /** Limits of the history settings. The version limit also bounds the storage per key. */
 export const HISTORY_VERSIONS_MAX = 100;
@@ -127,7 +127,7 @@ export function decodeBucketRecord(bytes: Uint8Array): BucketRecord {
  * may change settings, and backups bring the record back.
  */
 function hasMajorityByDefault({ bucket, version, settings }: BucketRecord): boolean {
-  return version === 0 && settings.w === 'quorum' && FORMER_MAJORITY_BUCKETS.has(bucket);
+  return version === 0 && settings.w === 'quorum' && LEGACY_MAJORITY_BUCKETS.has(bucket);
 }
 
 function isNewer(a: BucketRecord, b: BucketRecord): boolean {

@@ -27,23 +27,23 @@ export interface DepartureEvents {
   /** Declares `left` once it is durable. If the commit fails, reports false and publishes nothing. */
   readonly declareLeft: (done: (isDurable: boolean) => void) => void;
   /** Called when records changed, to update the ring. */
-  readonly changed: (news: readonly MemberRecord[]) => void;
+  readonly changed: (records: readonly MemberRecord[]) => void;
   /** See `durable-changes.ts`. */
   readonly change: DurableChanges['change'];
   /** The meta row that stores a record. */
   readonly rowOf: (record: MemberRecord) => Pick<DurableChange, 'row' | 'bytes'>;
 }
 
-const FAREWELL_EVERY_MS = 500;
-const FAREWELLS = 8;
-const DISK_AGAIN_MS = 1_000;
+const ANNOUNCE_LEFT_EVERY_MS = 500;
+const LEFT_ANNOUNCEMENTS = 8;
+const DISK_RETRY_MS = 1_000;
 
 export class Departures {
   readonly #kernel: Kernel;
   readonly #team: TeamState;
   readonly #on: DepartureEvents;
   #isClosed = false;
-  #isGoing = false;
+  #isDeparting = false;
   #awaited: readonly MemberId[] | undefined;
   /** Called when this member starts to leave. */
   onLeaving: () => void = () => undefined;
@@ -59,7 +59,7 @@ export class Departures {
    * @param force Leave without waiting for the handoff.
    */
   leave(force: boolean): Outcome {
-    if (this.#team.departed !== undefined) return outOfTeam(this.#team.departed);
+    if (this.#team.departed !== undefined) return departedRefusal(this.#team.departed);
     if (this.#on.grants.isLastAdmin) return LAST_ADMIN;
     if (!force && !this.hasSuccessors) {
       const message =
@@ -109,7 +109,7 @@ export class Departures {
   }
 
   #refusal(member: MemberId): Outcome | undefined {
-    if (this.#team.departed !== undefined) return outOfTeam(this.#team.departed);
+    if (this.#team.departed !== undefined) return departedRefusal(this.#team.departed);
     const record = this.#team.roster.get(member);
     if (record === undefined) return { kind: 'not-found', message: 'No team member has this ID.' };
     if (member === this.#team.self) {
@@ -138,7 +138,7 @@ export class Departures {
 
   /** Resumes accepting writes while the handoff is incomplete. */
   open(): void {
-    this.#isClosed = this.#isGoing;
+    this.#isClosed = this.#isDeparting;
   }
 
   /** Completes the departure once enough successors have all of this member's data. */
@@ -189,13 +189,13 @@ export class Departures {
    */
   notify(member: MemberId): void {
     const own = this.#team.departed === 'left' ? this.#team.roster.get(this.#team.self) : undefined;
-    const news = own === undefined ? this.#team.roster.verdict(member) : [own];
-    if (news.length > 0) sendRecords(this.#kernel, this.#team, member, news);
+    const records = own === undefined ? this.#team.roster.verdict(member) : [own];
+    if (records.length > 0) sendRecords(this.#kernel, this.#team, member, records);
   }
 
   #depart(): void {
-    if (this.#isGoing) return;
-    this.#isGoing = true;
+    if (this.#isDeparting) return;
+    this.#isDeparting = true;
     this.close();
     this.#on.grants.resign();
     this.#go();
@@ -203,18 +203,18 @@ export class Departures {
 
   #go(): void {
     this.#on.declareLeft((isDurable) => {
-      if (isDurable) this.#announceLeft(FAREWELLS);
-      else if (this.#team.departed === undefined) this.#kernel.after(DISK_AGAIN_MS, () => this.#go());
+      if (isDurable) this.#announceLeft(LEFT_ANNOUNCEMENTS);
+      else if (this.#team.departed === undefined) this.#kernel.after(DISK_RETRY_MS, () => this.#go());
     });
   }
 
   /** Repeats the final record until connected peers confirm it by disconnecting. */
   #announceLeft(times: number): void {
     const own = this.#team.roster.get(this.#team.self);
-    const here = this.#team.roster.all().filter(({ member }) => this.#team.detector.isConnected(member));
-    if (own === undefined || times === 0 || here.length === 0) return;
-    for (const { member } of here) sendRecords(this.#kernel, this.#team, member, [own]);
-    this.#kernel.after(FAREWELL_EVERY_MS, () => this.#announceLeft(times - 1));
+    const connected = this.#team.roster.all().filter(({ member }) => this.#team.detector.isConnected(member));
+    if (own === undefined || times === 0 || connected.length === 0) return;
+    for (const { member } of connected) sendRecords(this.#kernel, this.#team, member, [own]);
+    this.#kernel.after(ANNOUNCE_LEFT_EVERY_MS, () => this.#announceLeft(times - 1));
   }
 
   #successors(): readonly MemberId[] {
@@ -225,14 +225,14 @@ export class Departures {
 }
 
 /** The refusal for writes during the last phase of leaving. */
-export const GOING: MemberRefusal = {
+export const LEAVING_REFUSAL: MemberRefusal = {
   kind: 'no-team',
   message:
     'This device is leaving the team and can’t save changes. Use another device, or try again if it stays in the team.',
 };
 
 /** The refusal for commands that need a team, after leaving or removal. */
-export function outOfTeam(why: 'left' | 'removed'): MemberRefusal {
+export function departedRefusal(why: 'left' | 'removed'): MemberRefusal {
   const message =
     why === 'left'
       ? 'This device has left the team.'

@@ -75,13 +75,13 @@ export class FactTree {
     return this.#ranges;
   }
 
-  /** The ranges whose hash differs from `theirs`. */
-  differing(theirs: Uint8Array): readonly number[] {
-    const ours = this.ranges();
+  /** The ranges whose hash differs from `remote`. */
+  differing(remote: Uint8Array): readonly number[] {
+    const local = this.ranges();
     const differing: number[] = [];
     for (let range = 0; range < FACT_RANGES; range += 1) {
       const [from, to] = [range * FACT_HASH_BYTES, (range + 1) * FACT_HASH_BYTES];
-      if (!bytesEqual(ours.subarray(from, to), theirs.subarray(from, to))) differing.push(range);
+      if (!bytesEqual(local.subarray(from, to), remote.subarray(from, to))) differing.push(range);
     }
     return differing;
   }

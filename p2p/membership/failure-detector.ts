@@ -29,7 +29,7 @@ export interface Silence {
 }
 
 /** A probe timed out, and there has been no prompt reply since. */
-const DOUBTED = 1;
+const PROBE_FAILED = 1;
 const REFUSED = 2;
 /** The connection closed, and no later heartbeat has been relayed. */
 const LOST = 4;
@@ -43,7 +43,7 @@ const MOVING_FOR_MS = 3_000;
 interface Outstanding {
   readonly sinceMs: number;
   /** The member has sent messages but no reply, so it may not be receiving ours. */
-  readonly isHeard: boolean;
+  readonly hasContact: boolean;
 }
 
 interface Rumour {
@@ -54,7 +54,7 @@ interface Rumour {
 export class FailureDetector {
   readonly #config: DetectorConfig;
   readonly #slots: MemberSlots;
-  readonly #heardMs = new Column(Number.NaN);
+  readonly #contactMs = new Column(Number.NaN);
   readonly #movingMs = new Map<MemberId, number>();
   readonly #marks = new Column(0, 'byte');
   /** The oldest unanswered exchange with each connected member. */
@@ -65,7 +65,7 @@ export class FailureDetector {
   readonly #connected = new Set<MemberId>();
   /** When this machine last woke from sleep, and the peers that have not replied to a request sent since. */
   #wokeMs = Number.NEGATIVE_INFINITY;
-  readonly #unheard = new Set<MemberId>();
+  readonly #withoutContact = new Set<MemberId>();
   #silence: Silence = { members: 0, connectedMs: 0, distantMs: 0, answerMs: 0 };
 
   constructor(config: DetectorConfig, slots = new MemberSlots()) {
@@ -78,10 +78,10 @@ export class FailureDetector {
   }
 
   /** Records a frame from the member. It is running, but may not be receiving our messages. */
-  heardDirectly(member: MemberId, nowMs: number): void {
-    this.#heardMs.set(this.#slots.of(member), nowMs);
+  recordDirectContact(member: MemberId, nowMs: number): void {
+    this.#contactMs.set(this.#slots.of(member), nowMs);
     const outstanding = this.#outstanding.get(member);
-    if (outstanding?.isHeard === false) this.#outstanding.set(member, { ...outstanding, isHeard: true });
+    if (outstanding?.hasContact === false) this.#outstanding.set(member, { ...outstanding, hasContact: true });
   }
 
   /**
@@ -90,19 +90,19 @@ export class FailureDetector {
    * flapping.
    */
   answered(member: MemberId, isPrompt: boolean, nowMs: number, askedMs = nowMs): void {
-    this.heardDirectly(member, nowMs);
-    if (askedMs >= this.#wokeMs) this.#unheard.delete(member);
+    this.recordDirectContact(member, nowMs);
+    if (askedMs >= this.#wokeMs) this.#withoutContact.delete(member);
     this.#outstanding.delete(member);
-    if (isPrompt) this.#unmark(member, DOUBTED);
+    if (isPrompt) this.#unmark(member, PROBE_FAILED);
   }
 
   /** Records progress of a long transfer to or from the member. The wait for an outstanding reply starts again. */
   moving(member: MemberId, nowMs: number): void {
     if (!this.isConnected(member)) return;
     this.#movingMs.set(member, nowMs);
-    this.#heardMs.set(this.#slots.of(member), nowMs);
-    if (this.#outstanding.has(member)) this.#outstanding.set(member, { sinceMs: nowMs, isHeard: false });
-    this.#unmark(member, DOUBTED);
+    this.#contactMs.set(this.#slots.of(member), nowMs);
+    if (this.#outstanding.has(member)) this.#outstanding.set(member, { sinceMs: nowMs, hasContact: false });
+    this.#unmark(member, PROBE_FAILED);
   }
 
   /** Records a newer heartbeat, which a peer may have relayed. The member may be unreachable from here. */
@@ -111,7 +111,7 @@ export class FailureDetector {
       const isFirst = !this.#indirectSinceMs.has(member) || this.liveness(member, nowMs) === 'down';
       if (isFirst) this.#indirectSinceMs.set(member, nowMs);
     }
-    this.heardOf(member, nowMs);
+    this.recordIndirectContact(member, nowMs);
   }
 
   /**
@@ -121,23 +121,23 @@ export class FailureDetector {
   isIndirect(member: MemberId, nowMs: number): boolean {
     const sinceMs = this.#indirectSinceMs.get(member);
     if (sinceMs === undefined || this.liveness(member, nowMs) !== 'suspect') return false;
-    return (this.lastHeardMs(member) ?? sinceMs) - sinceMs > this.#config.suspectAfterMs;
+    return (this.lastContactMs(member) ?? sinceMs) - sinceMs > this.#config.suspectAfterMs;
   }
 
   /** Ends the member's silence without a frame from it. */
-  heardOf(member: MemberId, nowMs: number): void {
-    this.#heardMs.set(this.#slots.of(member), nowMs);
+  recordIndirectContact(member: MemberId, nowMs: number): void {
+    this.#contactMs.set(this.#slots.of(member), nowMs);
     if (!this.#isFullMesh) this.#unmark(member, LOST);
   }
 
   connected(member: MemberId, nowMs: number): void {
-    this.heardDirectly(member, nowMs);
+    this.recordDirectContact(member, nowMs);
     this.#connected.add(member);
     this.#indirectSinceMs.delete(member);
-    this.#unheard.delete(member);
+    this.#withoutContact.delete(member);
     this.#outstanding.delete(member);
     this.#rumours.delete(member);
-    this.#unmark(member, DOUBTED | REFUSED | LOST);
+    this.#unmark(member, PROBE_FAILED | REFUSED | LOST);
   }
 
   disconnected(member: MemberId): void {
@@ -154,13 +154,13 @@ export class FailureDetector {
   /** Records the start of an exchange, which `answered` ends. */
   asked(member: MemberId, nowMs: number): void {
     if (this.isConnected(member) && !this.#outstanding.has(member))
-      this.#outstanding.set(member, { sinceMs: nowMs, isHeard: false });
+      this.#outstanding.set(member, { sinceMs: nowMs, hasContact: false });
   }
 
   /** A request and a probe after it went unanswered. */
   probeFailed(member: MemberId, nowMs: number): void {
     const isMoving = nowMs - (this.#movingMs.get(member) ?? Number.NEGATIVE_INFINITY) <= MOVING_FOR_MS;
-    if (this.isConnected(member) && !isMoving) this.#mark(member, DOUBTED);
+    if (this.isConnected(member) && !isMoving) this.#mark(member, PROBE_FAILED);
   }
 
   /** Records a rumour that the member was lost at `heartbeat`. Returns true if the rumour is new. */
@@ -186,17 +186,17 @@ export class FailureDetector {
    * Adjusts for a sleep of this machine, so that peers are not blamed for the silence.
    * @param gapMs The part of the sleep that the monotonic clock counted; 0 where that clock pauses.
    */
-  forgive(gapMs: number, nowMs: number): void {
+  adjustForSleep(gapMs: number, nowMs: number): void {
     this.#wokeMs = nowMs;
     this.#indirectSinceMs.clear();
-    for (const member of this.#connected) this.#unheard.add(member);
+    for (const member of this.#connected) this.#withoutContact.add(member);
     // Members that were already down keep their last contact time.
     const downAfterMs =
       this.#config.downAfterMs * this.#stretch(Math.max(this.#silence.connectedMs, this.#silence.distantMs));
-    this.#heardMs.update((heardMs) =>
-      nowMs - gapMs - heardMs > downAfterMs ? heardMs : Math.min(nowMs, heardMs + gapMs),
+    this.#contactMs.update((contactMs) =>
+      nowMs - gapMs - contactMs > downAfterMs ? contactMs : Math.min(nowMs, contactMs + gapMs),
     );
-    for (const member of this.#outstanding.keys()) this.#outstanding.set(member, { sinceMs: nowMs, isHeard: false });
+    for (const member of this.#outstanding.keys()) this.#outstanding.set(member, { sinceMs: nowMs, hasContact: false });
     for (const [member, { heartbeat, sinceMs }] of this.#rumours) {
       this.#rumours.set(member, { heartbeat, sinceMs: Math.min(nowMs, sinceMs + gapMs) });
     }
@@ -207,7 +207,7 @@ export class FailureDetector {
    * to a later request rules that out.
    */
   mayBeLate(member: MemberId): boolean {
-    return this.#unheard.has(member);
+    return this.#withoutContact.has(member);
   }
 
   isConnected(member: MemberId): boolean {
@@ -228,13 +228,13 @@ export class FailureDetector {
     const outstanding = this.#outstanding.get(member);
     if (outstanding === undefined) return false;
     const limitMs = Math.max(this.#config.suspectAfterMs, this.#silence.answerMs);
-    return nowMs - outstanding.sinceMs > (outstanding.isHeard ? ONE_WAY_TIMEOUT_FACTOR : 1) * limitMs;
+    return nowMs - outstanding.sinceMs > (outstanding.hasContact ? ONE_WAY_TIMEOUT_FACTOR : 1) * limitMs;
   }
 
   /** Monotonic ms, or `undefined` before any evidence. */
-  lastHeardMs(member: MemberId): number | undefined {
-    const heardMs = this.#heardMs.get(this.#slots.find(member));
-    return Number.isNaN(heardMs) ? undefined : heardMs;
+  lastContactMs(member: MemberId): number | undefined {
+    const contactMs = this.#contactMs.get(this.#slots.find(member));
+    return Number.isNaN(contactMs) ? undefined : contactMs;
   }
 
   liveness(member: MemberId, nowMs: number): Liveness {
@@ -243,7 +243,7 @@ export class FailureDetector {
 
   /** Like `liveness`, for callers that already have the slot. */
   livenessAt(slot: number | undefined, member: MemberId, nowMs: number): Liveness {
-    const silenceMs = nowMs - this.#heardMs.get(slot);
+    const silenceMs = nowMs - this.#contactMs.get(slot);
     if (Number.isNaN(silenceMs)) return 'suspect';
     const marks = this.#marks.get(slot);
     return this.isConnected(member)
@@ -255,7 +255,7 @@ export class FailureDetector {
     const stretch = this.#stretch(this.#silence.connectedMs);
     if (silenceMs > this.#config.downAfterMs * stretch) return 'down';
     const isSilent = silenceMs > this.#config.suspectAfterMs * stretch;
-    return isSilent || (marks & DOUBTED) !== 0 || this.isReplyOverdue(member, nowMs) ? 'suspect' : 'alive';
+    return isSilent || (marks & PROBE_FAILED) !== 0 || this.isReplyOverdue(member, nowMs) ? 'suspect' : 'alive';
   }
 
   #unconnectedLiveness(member: MemberId, marks: number, silenceMs: number, nowMs: number): Liveness {

@@ -86,7 +86,7 @@ export class Grants {
   }
 
   /** Signs what this member owes after a team change. A reader confirms in `read-only-members/reader-role.ts`. */
-  settle(): void {
+  signPending(): void {
     const { access, roster, self, departed } = this.#team;
     if (!access.isOn || departed !== undefined || this.#isResigned) return;
     if (!access.isReader(self)) this.confirm();
@@ -122,9 +122,10 @@ export class Grants {
     this.#isResigned = true;
     if (!access.isOn || access.of(self) !== 'admin') return;
     const others = this.#team.others().toSorted((a, b) => roster.seniority(a, b));
-    const heir = others.find((member) => access.of(member) === 'editor') ?? others.find((one) => access.isReader(one));
+    const successor =
+      others.find((member) => access.of(member) === 'editor') ?? others.find((one) => access.isReader(one));
     for (const revocation of this.#revocations()) this.#sign(revocation);
-    this.#sign({ kind: 'resign', member: heir ?? self });
+    this.#sign({ kind: 'resign', member: successor ?? self });
   }
 
   /** @param respond Called once the change is durable and in effect. */
@@ -178,7 +179,7 @@ export class Grants {
         isCurrent: () => true,
         failed: () => {
           this.#isSigning = false;
-          this.settle();
+          this.signPending();
         },
         apply: () => {
           this.#isSigning = false;

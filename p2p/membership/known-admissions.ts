@@ -47,16 +47,18 @@ export function knownAdmissions(
     path.push(admission);
     at = admission.by;
   }
-  const letIn = [...records.values()].filter(({ admission, member }) => admission.by === removed && member !== removed);
-  if (signer === removed || removed === founder || letIn.length > ADMITTED_MAX) return undefined;
-  return { admitted: letIn.map(({ member }) => memberHash(member)).sort(compareBytes), path };
+  const admittedRecords = [...records.values()].filter(
+    ({ admission, member }) => admission.by === removed && member !== removed,
+  );
+  if (signer === removed || removed === founder || admittedRecords.length > ADMITTED_MAX) return undefined;
+  return { admitted: admittedRecords.map(({ member }) => memberHash(member)).sort(compareBytes), path };
 }
 
 /**
  * Whether the path leads from `signer` to the founder without passing through `removed`.
  * @param isSignedIn Verifies an admission's signature.
  */
-export function isPathPast(
+export function isPathAvoiding(
   { path }: KnownAdmissions,
   ends: { readonly signer: MemberId; readonly founder: MemberId; readonly removed: MemberId },
   isSignedIn: (member: MemberId, admission: Admission) => boolean,
@@ -69,7 +71,7 @@ export function isPathPast(
   return at === ends.founder && at !== ends.removed;
 }
 
-export function isAmong({ admitted }: KnownAdmissions, member: MemberId): boolean {
+export function isKnownAdmission({ admitted }: KnownAdmissions, member: MemberId): boolean {
   const hash = memberHash(member);
   return admitted.some((one) => bytesEqual(one, hash));
 }
@@ -77,8 +79,8 @@ export function isAmong({ admitted }: KnownAdmissions, member: MemberId): boolea
 /** @throws RangeError if a list is too long or the hashes are unsorted. */
 export function writeKnown(writer: ByteWriter, { admitted, path }: KnownAdmissions): ByteWriter {
   writer.varint(admitted.length, ADMITTED_MAX);
-  const isSound = admitted.every((hash, index) => hash.length === HASH_BYTES && comesAfter(admitted[index - 1], hash));
-  if (!isSound) throw new RangeError('known admissions are not hashes in order');
+  const isValid = admitted.every((hash, index) => hash.length === HASH_BYTES && comesAfter(admitted[index - 1], hash));
+  if (!isValid) throw new RangeError('known admissions are not hashes in order');
   for (const hash of admitted) writer.raw(hash);
   writer.varint(path.length, ADMISSION_CHAIN_MAX);
   for (const admission of path) writeStatement(writer, admission);

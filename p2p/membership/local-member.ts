@@ -156,14 +156,14 @@ export class LocalMember {
     this.grants = new Grants(kernel, team, {
       durable: this.#durable,
       persister: this.#persister,
-      changed: () => this.#changed(team.roster.settle()),
+      changed: () => this.#changed(team.roster.recomputeStatuses()),
     });
     this.departures = new Departures(kernel, team, {
       grants: this.grants,
       status: () => this.#status,
       declare: (status) => this.#declare(status),
       declareLeft: (done) => this.#declareDurably('left', () => true, done),
-      changed: (news) => this.#changed(news),
+      changed: (updated) => this.#changed(updated),
       change: (make, done) => this.#durable.change(make, done),
       rowOf,
     });
@@ -185,7 +185,7 @@ export class LocalMember {
     this.grants.start(rows(STATEMENT_ROW), this.#profile.statements);
     this.#team.roster.offer(records);
     this.#changed(this.#team.roster.offer(this.#profile.introduced));
-    for (const member of this.#team.others()) this.#team.detector.heardOf(member, this.#kernel.now.nowMs);
+    for (const member of this.#team.others()) this.#team.detector.recordIndirectContact(member, this.#kernel.now.nowMs);
     if (this.#team.departed === undefined) this.#declare(this.#status);
   }
 
@@ -202,14 +202,16 @@ export class LocalMember {
   /** Merges records from a peer, and drops those that fail verification. */
   offer(from: MemberId, records: readonly MemberRecord[]): void {
     const isTrusted = !this.#team.access.isOn || this.#team.isSource(from);
-    const news = this.#team.roster.offer(isTrusted ? records : records.flatMap((record) => this.#backed(record)));
-    const own = news.find(({ member }) => member === this.#team.self);
-    if (news.length > 0) this.#changed(news);
-    if (own !== undefined && this.#team.departed === undefined) this.#contradict(own);
+    const updated = this.#team.roster.offer(
+      isTrusted ? records : records.flatMap((record) => this.#authorizedPart(record)),
+    );
+    const own = updated.find(({ member }) => member === this.#team.self);
+    if (updated.length > 0) this.#changed(updated);
+    if (own !== undefined && this.#team.departed === undefined) this.#refute(own);
   }
 
   /** The part of a record that the access log backs. Nothing else is taken from a reader or a stranger. */
-  #backed(record: MemberRecord): readonly MemberRecord[] {
+  #authorizedPart(record: MemberRecord): readonly MemberRecord[] {
     const { access } = this.#team;
     if (access.standing(record.member)?.isRemoved === true) return [record];
     return access.excludes(record.member) ? [] : [{ ...record, removal: undefined, status: record.said }];
@@ -219,7 +221,7 @@ export class LocalMember {
    * Handles a newer record of this device than its store has, which means that the store was lost or restored.
    * Republishes the actual status and refetches all partitions.
    */
-  #contradict({ incarnation }: MemberRecord): void {
+  #refute({ incarnation }: MemberRecord): void {
     this.#parts.recordSeen(incarnation);
     this.#declare(this.#status);
     this.#parts.lost();
@@ -300,7 +302,7 @@ export class LocalMember {
 
   /** Publishes new device and user names, unless they are unchanged. */
   rename({ name, person }: Naming): Outcome {
-    if (!isFit(name, person)) return badRequest('no name of a device or of a person');
+    if (!areNamesValid(name, person)) return badRequest('no name of a device or of a person');
     if (name === this.#profile.name && person === this.#profile.person) return { kind: 'renamed' };
     return this.#changeProfile({ name, person });
   }
@@ -390,7 +392,7 @@ export class LocalMember {
     const owned = this.#owned();
     return this.#team.roster.all().map((record) => {
       const isSelf = record.member === this.#team.self;
-      const heardMs = isSelf ? undefined : this.#team.detector.lastHeardMs(record.member);
+      const contactMs = isSelf ? undefined : this.#team.detector.lastContactMs(record.member);
       const status = this.#shown(record.member, record.status);
       return {
         record: status === record.status ? record : { ...record, status },
@@ -399,7 +401,7 @@ export class LocalMember {
         liveness: this.#team.liveness(record.member),
         ...(this.#team.detector.isIndirect(record.member, this.#kernel.now.nowMs) && { isIndirect: true }),
         heartbeat: this.#team.heartbeats.of(record.member),
-        lastHeardMs: heardMs === undefined ? undefined : Math.max(0, this.#kernel.now.nowMs - heardMs),
+        lastHeardMs: contactMs === undefined ? undefined : Math.max(0, this.#kernel.now.nowMs - contactMs),
         partitionsOwned: owned.get(record.member) ?? 0,
         ...this.#parts.peerStats.of(record.member),
         address: isSelf ? this.#listen[0] : (this.#addresses.get(record.member) ?? record.addresses[0]),
@@ -429,17 +431,17 @@ export class LocalMember {
    * Publishes a status only once it is durable, so that a restart cannot contradict it. If another record was published
    * meanwhile, the status is signed again, provided it still applies.
    */
-  #declareDurably(status: OwnStatus, isStillSo: () => boolean, done: (isDurable: boolean) => void): void {
+  #declareDurably(status: OwnStatus, stillApplies: () => boolean, done: (isDurable: boolean) => void): void {
     const record = this.#sign(status);
     this.#declaring += 1;
     const { row: name, bytes } = rowOf(record);
     this.#kernel.commit([{ kind: 'meta', name, bytes }], ({ ok }) => {
       this.#declaring -= 1;
       const known = this.#team.roster.get(this.#team.self);
-      if (!ok || this.#team.departed !== undefined || !isStillSo()) {
+      if (!ok || this.#team.departed !== undefined || !stillApplies()) {
         done(false);
       } else if (known !== undefined && known.incarnation >= record.incarnation) {
-        this.#declareDurably(status, isStillSo, done);
+        this.#declareDurably(status, stillApplies, done);
       } else {
         this.#status = status;
         this.#team.roster.offer([record]);
@@ -458,7 +460,7 @@ export class LocalMember {
     );
     // The seed is chosen once, because changing it would move all of this member's data.
     const seed = known === undefined ? this.#chooseSeed() : (known.seed ?? 0);
-    const given = { ...(person !== undefined && { person }), ...(seed > 0 && { seed }) };
+    const optional = { ...(person !== undefined && { person }), ...(seed > 0 && { seed }) };
     return signRecord(
       {
         member: this.#team.self,
@@ -468,7 +470,7 @@ export class LocalMember {
         machine,
         zone,
         weight,
-        ...given,
+        ...optional,
         addresses: this.#listen,
         admission,
       },
@@ -482,23 +484,23 @@ export class LocalMember {
     return chooseSeed(others, { member: this.#team.self, machine, zone, weight }, this.#team.partitions);
   }
 
-  #changed(news: readonly MemberRecord[]): void {
-    if (news.some(({ status }) => status === 'removed')) this.#team.lostStores.expectRemoval();
-    for (const record of news) {
+  #changed(updated: readonly MemberRecord[]): void {
+    if (updated.some(({ status }) => status === 'removed')) this.#team.lostStores.expectRemoval();
+    for (const record of updated) {
       const { member, incarnation } = record;
       const status = this.#shown(member, record.status);
       const { row, bytes } = rowOf(record);
       this.#persister.keep(row, bytes);
       this.#kernel.emit({ kind: 'trace', event: { kind: 'member', member, status, incarnation } });
       if (status === 'removed' && this.#team.detector.isConnected(member)) this.departures.notify(member);
-      if (member !== this.#team.self && this.#team.detector.lastHeardMs(member) === undefined) {
-        this.#team.detector.heardOf(member, this.#kernel.now.nowMs);
+      if (member !== this.#team.self && this.#team.detector.lastContactMs(member) === undefined) {
+        this.#team.detector.recordIndirectContact(member, this.#kernel.now.nowMs);
       }
     }
     this.#team.departed = this.#departure();
     const { access, self } = this.#team;
-    this.grants.settle();
-    this.#placement.update(news.some(({ member }) => member === self) || this.#placedBy !== access.digest);
+    this.grants.signPending();
+    this.#placement.update(updated.some(({ member }) => member === self) || this.#placedBy !== access.digest);
     this.#placedBy = access.digest;
     const peers = this.#team
       .others()
@@ -519,6 +521,6 @@ function rowOf(record: MemberRecord): Pick<DurableChange, 'row' | 'bytes'> {
   return { row: `${MEMBER_ROW}${record.member}`, bytes: encodeMemberRecord(record) };
 }
 
-function isFit(name: string, person: string | undefined): boolean {
+function areNamesValid(name: string, person: string | undefined): boolean {
   return utf8Encode(name).length <= MEMBER_NAME_BYTES_MAX && (person === undefined || isPersonName(person));
 }

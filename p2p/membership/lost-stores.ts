@@ -26,11 +26,11 @@ const MEMBERS_MAX = 20_000;
 interface Kept {
   readonly removed: ReadonlySet<MemberId>;
   readonly lost: ReadonlySet<MemberId>;
-  readonly unheard: ReadonlySet<MemberId>;
+  readonly unsynced: ReadonlySet<MemberId>;
   readonly machines: number;
 }
 
-const NOTHING: Kept = { removed: new Set(), lost: new Set(), unheard: new Set(), machines: 0 };
+const NOTHING: Kept = { removed: new Set(), lost: new Set(), unsynced: new Set(), machines: 0 };
 
 export class LostStores {
   /** Called after each loss, to start syncing with every peer. */
@@ -66,7 +66,7 @@ export class LostStores {
   }
 
   /** Whether this device has all data that survived the removal of these members. */
-  isOver(removed: readonly MemberId[]): boolean {
+  isFinished(removed: readonly MemberId[]): boolean {
     const kept = this.#kept;
     return kept?.lost.size === 0 && removed.every((member) => kept.removed.has(member));
   }
@@ -78,11 +78,11 @@ export class LostStores {
 
   /** Whether this device still has to sync with the owner. */
   needsSync(member: MemberId): boolean {
-    return this.#kept?.unheard.has(member) === true;
+    return this.#kept?.unsynced.has(member) === true;
   }
 
-  get unheard(): Iterable<MemberId> {
-    return this.#kept?.unheard ?? [];
+  get unsynced(): Iterable<MemberId> {
+    return this.#kept?.unsynced ?? [];
   }
 
   /**
@@ -113,17 +113,17 @@ export class LostStores {
       );
     };
     const staying = new Set(after.members.map(({ member }) => member));
-    const begunAnew = before.members.filter(
+    const reset = before.members.filter(
       ({ member }) =>
         !staying.has(member) &&
         !removed.has(member) &&
         (roster.get(member)?.said === 'joining' || roster.access.isReader(member)),
     );
-    const lost = [...[...removed].filter(isTaken), ...begunAnew.map(({ member }) => member)];
+    const lost = [...[...removed].filter(isTaken), ...reset.map(({ member }) => member)];
     if (lost.length === 0) {
-      const unheard = new Set([...kept.unheard].filter((member) => staying.has(member)));
-      if (removed.size !== kept.removed.size || unheard.size < kept.unheard.size)
-        this.#persist({ ...kept, removed, unheard });
+      const unsynced = new Set([...kept.unsynced].filter((member) => staying.has(member)));
+      if (removed.size !== kept.removed.size || unsynced.size < kept.unsynced.size)
+        this.#persist({ ...kept, removed, unsynced });
       else this.#kept = kept;
       return;
     }
@@ -133,7 +133,7 @@ export class LostStores {
     this.#persist({
       removed,
       lost: new Set([...kept.lost, ...lost]),
-      unheard: staying,
+      unsynced: staying,
       machines: kept.lost.size === 0 ? machines : Math.min(kept.machines, machines),
     });
     this.onLost();
@@ -145,8 +145,8 @@ export class LostStores {
    */
   markSynced(member: MemberId, since: number): void {
     const kept = this.#kept;
-    if (kept === undefined || since !== this.revision || !kept.unheard.has(member)) return;
-    this.#persist({ ...kept, unheard: new Set([...kept.unheard].filter((other) => other !== member)) });
+    if (kept === undefined || since !== this.revision || !kept.unsynced.has(member)) return;
+    this.#persist({ ...kept, unsynced: new Set([...kept.unsynced].filter((other) => other !== member)) });
   }
 
   /**
@@ -155,21 +155,21 @@ export class LostStores {
    */
   markAllSynced(since: number): void {
     if (this.#kept !== undefined && since === this.revision && this.count > 0)
-      this.#persist({ ...this.#kept, unheard: new Set() });
+      this.#persist({ ...this.#kept, unsynced: new Set() });
   }
 
   #persist(kept: Kept): void {
     // The losses are settled once no owner remains to sync with.
-    this.#kept = kept.unheard.size === 0 ? { ...NOTHING, removed: kept.removed } : kept;
+    this.#kept = kept.unsynced.size === 0 ? { ...NOTHING, removed: kept.removed } : kept;
     this.#hasRow = true;
     // If the commit fails, the next change rewrites the row.
     this.#kernel.commit([{ kind: 'meta', name: LOST_STORES_ROW, bytes: encodeKept(this.#kept) }], () => undefined);
   }
 }
 
-function encodeKept({ removed, lost, unheard, machines }: Kept): Uint8Array {
+function encodeKept({ removed, lost, unsynced, machines }: Kept): Uint8Array {
   const writer = new ByteWriter().varint(machines);
-  for (const members of [removed, lost, unheard]) {
+  for (const members of [removed, lost, unsynced]) {
     writer.varint(members.size);
     for (const member of members) writer.text(member, MEMBER_BYTES_MAX);
   }
@@ -182,7 +182,7 @@ function decodeKept(bytes: Uint8Array): Kept {
   const machines = reader.varint();
   const members = (): ReadonlySet<MemberId> =>
     new Set(Array.from({ length: reader.varint(MEMBERS_MAX) }, () => reader.text(MEMBER_BYTES_MAX)));
-  const kept = { machines, removed: members(), lost: members(), unheard: members() };
+  const kept = { machines, removed: members(), lost: members(), unsynced: members() };
   reader.end();
   return kept;
 }

@@ -48,17 +48,17 @@ export type UnsignedRecord = Omit<MemberRecord, 'signature' | 'said' | 'removal'
 
 /** The least upper bound of two records. */
 export function mergeRecords(a: MemberRecord, b: MemberRecord): MemberRecord {
-  const own = compareSaid(a, b) >= 0 ? a : b;
-  const removal = weightierRemoval(a.removal, b.removal);
+  const own = compareDeclarations(a, b) >= 0 ? a : b;
+  const removal = winningRemoval(a.removal, b.removal);
   return own.removal === removal ? own : { ...own, removal, status: removal === undefined ? own.said : 'removed' };
 }
 
 /** Whether merging `offered` into `known` would change nothing. */
 export function subsumes(known: MemberRecord, offered: MemberRecord): boolean {
-  return compareSaid(known, offered) >= 0 && weightierRemoval(known.removal, offered.removal) === known.removal;
+  return compareDeclarations(known, offered) >= 0 && winningRemoval(known.removal, offered.removal) === known.removal;
 }
 
-function compareSaid(a: MemberRecord, b: MemberRecord): number {
+function compareDeclarations(a: MemberRecord, b: MemberRecord): number {
   return (
     a.incarnation - b.incarnation ||
     STATUSES.indexOf(a.said) - STATUSES.indexOf(b.said) ||
@@ -67,7 +67,7 @@ function compareSaid(a: MemberRecord, b: MemberRecord): number {
 }
 
 /** A removal with known admissions wins, because its signer is proven independent of the removed member. */
-function weightierRemoval(a: Removal | undefined, b: Removal | undefined): Removal | undefined {
+function winningRemoval(a: Removal | undefined, b: Removal | undefined): Removal | undefined {
   if (a === undefined || b === undefined) return a ?? b;
   const order =
     Number(a.known !== undefined) - Number(b.known !== undefined) ||
@@ -145,7 +145,7 @@ export function decodeRecord(bytes: Uint8Array): MemberRecord {
   if (person !== undefined && !isPersonName(person)) throw new MalformedError('not the name of a person');
   reader.end();
   const status = removal === undefined ? said : 'removed';
-  const given = { ...(person !== undefined && { person }), ...(seed > 0 && { seed }) };
+  const optional = { ...(person !== undefined && { person }), ...(seed > 0 && { seed }) };
   return {
     member,
     incarnation,
@@ -155,7 +155,7 @@ export function decodeRecord(bytes: Uint8Array): MemberRecord {
     machine,
     zone,
     weight,
-    ...given,
+    ...optional,
     addresses,
     admission,
     signature,

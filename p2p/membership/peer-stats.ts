@@ -40,7 +40,7 @@ interface Seen {
 
 export const ABOUT_EVERY_MS = 5_000;
 /** Replies that involve no disk access. */
-const PROMPT: readonly ReplyMessage['kind'][] = ['about-reply', 'gossip-beat-reply', 'probe-reply'];
+const IMMEDIATE_REPLIES: readonly ReplyMessage['kind'][] = ['about-reply', 'gossip-beat-reply', 'probe-reply'];
 /** Weight of a new sample in the moving average, as in TCP (RFC 6298). */
 const SHARE = 1 / 8;
 const RECENT_TRIPS = 4;
@@ -90,7 +90,7 @@ export class PeerStats {
 
   /** Samples the round-trip time from a reply. */
   answered(member: MemberId, kind: ReplyMessage['kind'], tookMs: number): void {
-    if (!PROMPT.includes(kind)) return;
+    if (!IMMEDIATE_REPLIES.includes(kind)) return;
     const seen = this.#of(member);
     seen.roundTripMs = seen.roundTripMs === undefined ? tookMs : seen.roundTripMs + (tookMs - seen.roundTripMs) * SHARE;
     const { nowMs } = this.#kernel.now;

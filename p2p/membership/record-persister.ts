@@ -4,7 +4,7 @@
  */
 import type { Kernel } from '../kernel/kernel.ts';
 
-const AGAIN_MS = 1_000;
+const RETRY_MS = 1_000;
 
 export class RecordPersister {
   readonly #kernel: Kernel;
@@ -46,7 +46,7 @@ export class RecordPersister {
   #tryAgain(): void {
     if (this.#isWaiting) return;
     this.#isWaiting = true;
-    this.#kernel.after(AGAIN_MS, () => {
+    this.#kernel.after(RETRY_MS, () => {
       this.#isWaiting = false;
       if (this.#isChanging()) this.#tryAgain();
       else if (this.#unsaved.size > 0) this.#save([...this.#unsaved]);

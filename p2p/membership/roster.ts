@@ -73,36 +73,36 @@ export class Roster {
 
   /** Merges the authentic records, which may be in any order. Returns the records that changed. */
   offer(records: readonly MemberRecord[]): readonly MemberRecord[] {
-    const news = new Set<MemberId>();
-    let waiting = records.filter((record) => this.#isNews(record)).flatMap(inParts);
+    const changed = new Set<MemberId>();
+    let waiting = records.filter((record) => this.#isUpdate(record)).flatMap(inParts);
     for (;;) {
       const accepted = waiting.filter((record) => this.#accept(record));
       if (accepted.length === 0) break;
-      for (const { member } of accepted) news.add(member);
+      for (const { member } of accepted) changed.add(member);
       waiting = waiting.filter((record) => !accepted.includes(record));
     }
-    return news.size > 0 ? this.settle(news) : [];
+    return changed.size > 0 ? this.recomputeStatuses(changed) : [];
   }
 
   /**
    * Recomputes every status from the whole set, so that arrival order does not matter. Call after the access log has
    * changed. Returns the records that changed.
    */
-  settle(news = new Set<MemberId>()): readonly MemberRecord[] {
+  recomputeStatuses(changed = new Set<MemberId>()): readonly MemberRecord[] {
     const records = this.all();
     // Without any removal, no admission can be void.
     const isAnyRemoved = records.some(({ removal }) => removal !== undefined);
     this.access.resolve();
     for (const record of records) {
-      const isOut = this.access.isOn
+      const isExcluded = this.access.isOn
         ? this.access.excludes(record.member)
         : isAnyRemoved && (record.removal !== undefined || !this.#isAdmitted(record));
-      const status = isOut ? 'removed' : record.said;
+      const status = isExcluded ? 'removed' : record.said;
       if (status === record.status) continue;
       this.#set(record, { ...record, status });
-      news.add(record.member);
+      changed.add(record.member);
     }
-    return [...news].flatMap((member) => this.#records.get(member) ?? []);
+    return [...changed].flatMap((member) => this.#records.get(member) ?? []);
   }
 
   /**
@@ -179,14 +179,14 @@ export class Roster {
     return [...shown].slice(0, CREDENTIALS_MAX).flatMap((next) => this.#records.get(next) ?? []);
   }
 
-  #isNews(record: MemberRecord): boolean {
+  #isUpdate(record: MemberRecord): boolean {
     const known = this.#records.get(record.member);
     return known === undefined ? this.#records.size < MEMBERS_MAX : !subsumes(known, record);
   }
 
   /** Rechecks that the record is new, since a batch may contain several for one member. */
   #accept(record: MemberRecord): boolean {
-    if (!this.#isNews(record)) return false;
+    if (!this.#isUpdate(record)) return false;
     const isKnown = (member: MemberId): boolean => this.#records.has(member);
     if (!isAuthentic(this.team, record, isKnown, this.#signer)) return false;
     const known = this.#records.get(record.member);

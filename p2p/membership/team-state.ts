@@ -25,7 +25,7 @@ import { Heartbeats } from './heartbeats.ts';
 import { Keepers } from './keepers.ts';
 import { LostStores } from './lost-stores.ts';
 import { MemberSlots } from './member-slots.ts';
-import { Partings } from './partings.ts';
+import { Disconnections } from './disconnections.ts';
 import { Prober } from './prober.ts';
 import { Roster } from './roster.ts';
 import { SlowPeers } from './slow-peers.ts';
@@ -60,7 +60,7 @@ export class TeamState implements Team {
   readonly prober: Prober;
   readonly slowPeers = new SlowPeers();
   readonly keepers: Keepers = new Keepers(this);
-  readonly partings: Partings;
+  readonly disconnections: Disconnections;
   readonly lostStores: LostStores;
   /** The current placement, on members that are up or leaving. */
   placement: Placement;
@@ -101,7 +101,7 @@ export class TeamState implements Team {
     this.heartbeats = new Heartbeats(this.slots);
     this.detector = new FailureDetector(kernel.config, this.slots);
     this.prober = new Prober(kernel, this.detector);
-    this.partings = new Partings(kernel);
+    this.disconnections = new Disconnections(kernel);
     this.lostStores = new LostStores(kernel, this.self);
     this.placement = new Placement([], team.partitions);
     this.pendingPlacement = this.placement;
@@ -168,8 +168,8 @@ export class TeamState implements Team {
   /** The current and pending primaries of a partition. */
   ownersOf(partition: PartitionId, n: number | 'all'): readonly MemberId[] {
     const now = this.placement.preferenceList(partition, n).primaries;
-    const soon = this.pendingPlacement.preferenceList(partition, n).primaries;
-    return now === soon ? now : [...new Set([...now, ...soon])];
+    const upcoming = this.pendingPlacement.preferenceList(partition, n).primaries;
+    return now === upcoming ? now : [...new Set([...now, ...upcoming])];
   }
 
   /** A partition's owners, then its standbys. A standby may lag, so its lack of a key proves nothing. */

@@ -12,7 +12,7 @@ import { BatchPeers } from '../membership/batch-peers.ts';
 import { PeerStats } from '../membership/peer-stats.ts';
 import type { TeamInit } from '../membership/team-state.ts';
 import { TeamState } from '../membership/team-state.ts';
-import { isTakenFromReader } from '../read-only-members/reader-filter.ts';
+import { isAcceptedFromReader } from '../read-only-members/reader-filter.ts';
 import { isGossip } from '../wire/message.ts';
 
 export interface CoreInit extends KernelInit, TeamInit {
@@ -33,7 +33,7 @@ export class Core {
     this.kernel = new Kernel(init, {
       maySend: (message) =>
         (!this.fencing.isQuarantined || isGossip(message)) &&
-        (!this.team.isCopyOnly || message.kind === 'overloaded-reply' || isTakenFromReader(message)),
+        (!this.team.isCopyOnly || message.kind === 'overloaded-reply' || isAcceptedFromReader(message)),
       isConnected: (member) => this.team.detector.isConnected(member),
       acceptsBatches: (member) => this.batchPeers.accepts(member),
       self: () => this.team.self,

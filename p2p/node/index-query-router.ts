@@ -56,15 +56,15 @@ export class IndexQueryRouter {
     // A peer must not be taken for an older release because this member could not send the probe.
     if (query.length > INDEX_QUERY_BYTES || !kernel.maySend({ kind })) return respond({ kind, answer: undefined });
     let id = 0;
-    let isOver = false;
+    let isFinished = false;
     const finish = kernel.within<Uint8Array | undefined>(timeoutMs, undefined, (answer) => {
-      isOver = true;
+      isFinished = true;
       kernel.forget(id);
       respond({ kind, answer });
     });
     this.#support.whenProbed(member, (isSupported) => {
       if (!isSupported) this.#support.probeLater(member);
-      if (!isSupported || isOver) return finish(undefined);
+      if (!isSupported || isFinished) return finish(undefined);
       id = kernel.request(member, 'quorum', { kind, query, timeoutMs }, (reply) =>
         finish(reply?.kind === 'index-query-reply' ? reply.answer : undefined),
       );
@@ -79,9 +79,9 @@ export class IndexQueryRouter {
 
   serve(from: MemberId, { kind, id, query, timeoutMs }: MessageOf<'index-query'>, respond: Answer): void {
     this.#support.learn(from);
-    let isOver = false;
+    let isFinished = false;
     const reply = (answer: Uint8Array | undefined): void => {
-      isOver = true;
+      isFinished = true;
       const fits = answer !== undefined && answer.length <= INDEX_ANSWER_BYTES;
       respond({ kind: 'index-query-reply', id, answer: fits ? answer : undefined });
     };
@@ -95,7 +95,7 @@ export class IndexQueryRouter {
         this.#count(from, -1);
         grant.end();
       };
-      if (isOver) return end(undefined);
+      if (isFinished) return end(undefined);
       const isFromReader = this.#team.access.isReader(from);
       this.#kernel.query({ kind, query, isFromReader }, (found) =>
         end(found?.kind === kind ? found.answer : undefined),

@@ -63,14 +63,17 @@ export class KeyBackups {
 
   exportKey({ bucket, key, acceptsStale = false }: CommandOf<'export'>, respond: Respond): void {
     const ref = this.#team.keyRef(bucket, key);
-    const then = ({ object, away }: Reading): void => {
-      respond({ ...toExportOutcome(ref, object, this.#team.seal), ...(away.length > 0 && { away }) });
+    const then = ({ object, offlineOwners }: Reading): void => {
+      respond({
+        ...toExportOutcome(ref, object, this.#team.seal),
+        ...(offlineOwners.length > 0 && { away: offlineOwners }),
+      });
     };
-    if (acceptsStale) this.#readHere(ref, respond, then);
+    if (acceptsStale) this.#readLocal(ref, respond, then);
     else this.#read(ref, respond, then);
   }
 
-  #readHere(ref: KeyRef, refuse: (refusal: Refusal) => void, then: (reading: Reading) => void): void {
+  #readLocal(ref: KeyRef, refuse: (refusal: Refusal) => void, then: (reading: Reading) => void): void {
     const timeoutMs = this.#kernel.config.requestTimeoutMs;
     this.#parts.gets.coordinate({
       ref,
@@ -93,9 +96,9 @@ export class KeyBackups {
     }
     const isLww = this.#team.isLatestOnly(ref.bucket);
     const { acceptsStale = false } = command;
-    const found = ({ object: now, away }: Pick<Reading, 'object' | 'away'>): void => {
+    const found = ({ object: now, offlineOwners }: Pick<Reading, 'object' | 'offlineOwners'>): void => {
       const plan = planImport(now, backup, isLww);
-      const outcome: ImportOutcome = { ...outcomeOf(plan), ...(away.length > 0 && { away }) };
+      const outcome: ImportOutcome = { ...outcomeOf(plan), ...(offlineOwners.length > 0 && { away: offlineOwners }) };
       if (command.dryRun) respond({ ...outcome, ...(backup.isForeign && { isForeign: true }) });
       else this.#writeAll(ref, plan.writes, { w: this.#copiesFor(ref, acceptsStale), outcome, respond });
     };
@@ -103,11 +106,11 @@ export class KeyBackups {
     // again.
     const unread = (refusal: Refusal): void =>
       refusal.kind === 'unreachable' && this.#parts.isLost(ref)
-        ? found({ object: EMPTY_OBJECT, away: [] })
+        ? found({ object: EMPTY_OBJECT, offlineOwners: [] })
         : respond(refusal);
-    if (command.isNew === true) found({ object: EMPTY_OBJECT, away: [] });
+    if (command.isNew === true) found({ object: EMPTY_OBJECT, offlineOwners: [] });
     else if (acceptsStale && this.#aliveOwners(ref).length < this.#repliesNeeded(ref))
-      this.#readHere(ref, respond, found);
+      this.#readLocal(ref, respond, found);
     else this.#read(ref, unread, found);
   }
 
@@ -183,26 +186,26 @@ export class KeyBackups {
   /** Validates an import command and converts it to an object. */
   #backupOf(ref: KeyRef, command: CommandOf<'import'>): (KeyObject & { readonly isForeign: boolean }) | Refusal {
     const reader = { seal: this.#team.seal, dotAllocator: this.#parts.dotAllocator };
-    const given = parseBackupContext(reader, ref, command.context);
-    if (isRefused(given)) return given;
-    let context = given.seen;
+    const parsed = parseBackupContext(reader, ref, command.context);
+    if (isRefused(parsed)) return parsed;
+    let context = parsed.seen;
     const siblings: StoredSibling[] = [];
     for (const { dot: name, seen: token, past = EMPTY_CONTEXT, ...sibling } of command.siblings) {
       const named = parseDot(name);
-      const dot = named && given.known(named);
+      const dot = named && parsed.known(named);
       const origin = parseBackupContext(reader, ref, token);
       if (isRefused(origin)) return origin;
-      if (dot === undefined || !covers(given.seen, dot)) return badRequest('the context does not cover the siblings');
+      if (dot === undefined || !covers(parsed.seen, dot)) return badRequest('the context does not cover the siblings');
       siblings.push({ ...sibling, dot, seen: union(origin.seen, past) });
       context = union(context, past);
     }
     siblings.sort((a, b) => compareDots(a.dot, b.dot));
-    const isTwice = siblings.some(
+    const hasDuplicateDot = siblings.some(
       ({ dot }, index) => index > 0 && compareDots(siblings[index - 1]?.dot ?? dot, dot) === 0,
     );
-    return isTwice
+    return hasDuplicateDot
       ? badRequest('two siblings have one dot')
-      : { context, siblings, isForeign: given.isForeign === true };
+      : { context, siblings, isForeign: parsed.isForeign === true };
   }
 
   /** Performs the writes in sequence, and stops at the first failure. */

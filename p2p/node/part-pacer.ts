@@ -28,7 +28,7 @@ export class PartPacer {
   readonly #waiting: Waiting[] = [];
   #underWay = 0;
   /** When the current pause ends. */
-  #restedMs = Number.NEGATIVE_INFINITY;
+  #pausedUntilMs = Number.NEGATIVE_INFINITY;
   /** When the earliest pending timer fires. */
   #wakeMs = Number.POSITIVE_INFINITY;
 
@@ -55,7 +55,7 @@ export class PartPacer {
     }
     if (this.#waiting.length === 0) return;
     const { nowMs } = this.#kernel.now;
-    const waitMs = Math.min(this.#restedMs > nowMs ? this.#restedMs - nowMs : POLL_EVERY_MS, POLL_EVERY_MS);
+    const waitMs = Math.min(this.#pausedUntilMs > nowMs ? this.#pausedUntilMs - nowMs : POLL_EVERY_MS, POLL_EVERY_MS);
     const wakeMs = nowMs + waitMs;
     if (wakeMs >= this.#wakeMs) return;
     this.#wakeMs = wakeMs;
@@ -69,7 +69,7 @@ export class PartPacer {
   #mayBegin({ sinceMs }: Waiting): boolean {
     const { nowMs } = this.#kernel.now;
     if (!this.#kernel.isServingForeground || nowMs - sinceMs >= WAIT_MS_MAX) return true;
-    return this.#underWay < this.#atOnce && nowMs >= this.#restedMs;
+    return this.#underWay < this.#atOnce && nowMs >= this.#pausedUntilMs;
   }
 
   #begin(work: PartWork): void {
@@ -78,7 +78,7 @@ export class PartPacer {
     work(() => {
       const { nowMs } = this.#kernel.now;
       this.#underWay -= 1;
-      this.#restedMs = nowMs + Math.min(nowMs - beganMs, WAIT_MS_MAX);
+      this.#pausedUntilMs = nowMs + Math.min(nowMs - beganMs, WAIT_MS_MAX);
       this.#go();
     });
   }

@@ -160,14 +160,14 @@ export class LocalParts {
       hintQuota: this.hintQuota,
       departures: members.departures,
       fetch: (ref, done) => node.handoff.firstCopies.ensureFetched(ref, done),
-      owesKey: (ref) => node.handoff.partitionFetcher.isKeyPending(ref),
+      isTransferPending: (ref) => node.handoff.partitionFetcher.isKeyPending(ref),
       damaged: (ref) => node.repair.corruptionRepair.found(ref),
-      given: (ref, object, from, done) => node.repair.versions.given(ref, object, from, done),
+      onDelivered: (ref, object, from, done) => node.repair.versions.onDelivered(ref, object, from, done),
       contact: (peer) => gossip.contact(peer),
     });
     this.listingServer = new ListingServer(kernel, team, {
-      owes: (scope, partition) => node.handoff.partitionFetcher.isPending(scope, partition),
-      isSettled: () => node.handoff.partitionFetcher.isSettled,
+      isPartitionPending: (scope, partition) => node.handoff.partitionFetcher.isPending(scope, partition),
+      hasFetchedAll: () => node.handoff.partitionFetcher.hasFetchedAll,
       contact: (peer) => gossip.contact(peer),
     });
     this.diskReserve.onSpace = () => {
@@ -201,7 +201,7 @@ export class RepairParts {
     const fetcher = (): PartitionFetcher => node.handoff.partitionFetcher;
     const isTransferPending = (ref: KeyRef): boolean => fetcher().isKeyPending(ref);
     const isDeferred = (peer: MemberId): boolean =>
-      node.handoff.hintedHandoff.isHanding(peer) || this.inboundTransfers.defers(peer);
+      node.handoff.hintedHandoff.isDeliveringHints(peer) || this.inboundTransfers.defers(peer);
 
     this.trees = new MerkleTrees(kernel, team);
     this.merkleDiff = new MerkleDiff(kernel, this.trees);
@@ -220,14 +220,14 @@ export class RepairParts {
       exchange: this.exchange,
       turns: this.turns,
       isDeferred,
-      isSettled: (member) => gossip.liveness.isSettled(member),
+      hasCaughtUp: (member) => gossip.liveness.hasCaughtUp(member),
       contact: (peer) => gossip.contact(peer),
     });
     this.merkleServer = new MerkleServer(kernel, team, fencing, this.trees, {
       reserve: diskReserve,
       turns: this.turns,
       isDeferred,
-      owes: (scope, partition) => fetcher().isPending(scope, partition),
+      isPartitionPending: (scope, partition) => fetcher().isPending(scope, partition),
       isFetching: () => fetcher().isFetching,
       check: (partitions, done) => this.scrub.check(partitions, done),
       contact: (peer) => gossip.contact(peer),
@@ -267,17 +267,17 @@ export class HandoffParts {
     const { members, absences } = node.membership;
     const { replica, diskReserve: reserve } = node.local;
     const { trees, merkleDiff, exchange, versions, scrub } = node.repair;
-    const isHanding = (peer: MemberId): boolean => this.hintedHandoff.isHanding(peer);
+    const isDeliveringHints = (peer: MemberId): boolean => this.hintedHandoff.isDeliveringHints(peer);
 
     this.confirmations = new Confirmations(team);
     this.hintedHandoff = new HintedHandoff(kernel, team, fencing, replica, this.confirmations);
-    this.copyCheck = new CopyCheck(kernel, team, this.confirmations, isHanding);
+    this.copyCheck = new CopyCheck(kernel, team, this.confirmations, isDeliveringHints);
     this.safety = new Safety(kernel, team, {
       confirmations: this.confirmations,
       replica,
       trees,
       walk: merkleDiff,
-      isHanding,
+      isDeliveringHints,
       hasUnsyncedSettings: () => members.hasUnsyncedSettings,
     });
 
@@ -313,14 +313,14 @@ function createReaderRole(node: Parts): ReaderRole {
   const { members, gossip } = node.membership;
   const { replica, replicaServer, keptWrites: kept } = node.local;
   const { merkleDiff: walk, keyRepair: repair } = node.repair;
-  const hasCaughtUp = (member: MemberId): boolean => gossip.liveness.isSettled(member);
+  const hasCaughtUp = (member: MemberId): boolean => gossip.liveness.hasCaughtUp(member);
   const surplus = new SurplusKeys(kernel, team, hasCaughtUp);
   return new ReaderRole(kernel, team, fencing, {
     members,
     sync: new ReaderSync(kernel, team, fencing, { walk, repair, replica, replicaServer, kept, surplus }),
     kept,
     replica,
-    isSettled: hasCaughtUp,
+    hasCaughtUp,
     promoted: () => {
       node.handoff.partitionFetcher.lost();
       resumeReplication(node);
@@ -346,7 +346,7 @@ export class RequestParts {
     const gets = new GetCoordinator(kernel, team, fencing, {
       readRepair: new ReadRepair(kernel, team, replica),
       replicaServer,
-      isSettled: (member) => gossip.liveness.isSettled(member),
+      hasCaughtUp: (member) => gossip.liveness.hasCaughtUp(member),
       isGainingCopy: (ref) => partitionFetcher.isGainingCopy(ref),
     });
     this.getGroups = new GetGroups({
@@ -356,7 +356,7 @@ export class RequestParts {
       replica,
       replicaServer,
       acceptsGroups: (peer) => core.groupPeers.accepts(peer),
-      owesKey: isTransferPending,
+      isTransferPending,
     });
     this.histories = new HistoryReader(kernel, team, gets, isLost, replica.forgotten);
 
@@ -373,7 +373,7 @@ export class RequestParts {
       copies: new CopiesReader(kernel, team, replicaServer),
       listingServer: local.listingServer,
       acceptsListSome: (peer) => core.listPeers.accepts(peer),
-      owes: (scope, partition) => partitionFetcher.isPending(scope, partition),
+      isPartitionPending: (scope, partition) => partitionFetcher.isPending(scope, partition),
       isGainingCopy: (bucket, partition) => partitionFetcher.isGainingCopy({ bucket, partition }),
     });
     this.indexQueries = new IndexQueryRouter(kernel, team);
@@ -399,7 +399,7 @@ export class RequestParts {
       liveTyping: membership.liveTyping,
       pace: { reads: new PartPacer(kernel, 2), writes: new PartPacer(kernel, 1) },
       segments: peers.segments,
-      owesKey: isTransferPending,
+      isTransferPending,
     });
   }
 }

@@ -29,7 +29,7 @@ import { ResponseBudget } from './response-budget.ts';
 /**
  * Delay of scan replies during foreground activity. With 2 × 16 keys in flight, it allows about 1,200 keys per second.
  */
-const REST_MS = 25;
+const PAUSE_MS = 25;
 
 type Work = (request: CountedRequest, answer: Answer) => void;
 
@@ -59,7 +59,7 @@ export class PeerLimiter {
   }
 
   /** Requests in progress from all peers. */
-  get underWay(): number {
+  get inFlight(): number {
     return this.#all.requests;
   }
 
@@ -115,8 +115,8 @@ export class PeerLimiter {
         run();
       });
     } else {
-      this.#budget.take(name, answerBytes, (given) => {
-        grant = given;
+      this.#budget.take(name, answerBytes, (granted) => {
+        grant = granted;
         run();
       });
     }
@@ -136,13 +136,13 @@ export class PeerLimiter {
       if (reply !== undefined && request.id !== 0) this.#kernel.send(from, cost.lane, reply);
       answered();
     };
-    const rested: Answer = (reply) => {
+    const answerAndPause: Answer = (reply) => {
       grant?.resize(objectBytesIn(reply));
-      if (this.#kernel.isServingForeground) this.#kernel.after(REST_MS, () => respond(reply));
+      if (this.#kernel.isServingForeground) this.#kernel.after(PAUSE_MS, () => respond(reply));
       else respond(reply);
     };
     try {
-      work(request, cost.isScan ? rested : respond);
+      work(request, cost.isScan ? answerAndPause : respond);
     } catch (error) {
       respond();
       this.#kernel.reject(from, error);

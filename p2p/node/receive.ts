@@ -7,7 +7,7 @@
  *                         └─ request ──► limits ─► its handler
  */
 import type { Answer } from '../kernel/kernel.ts';
-import { isTakenFromReader } from '../read-only-members/reader-filter.ts';
+import { isAcceptedFromReader } from '../read-only-members/reader-filter.ts';
 import { classOf } from '../ring/scope.ts';
 import type { MemberId } from '../types.ts';
 import type { CountedRequest, Message, MessageOf } from '../wire/message.ts';
@@ -19,9 +19,9 @@ export function receive(node: Parts, from: MemberId, received: Message): void {
   const { kernel, team, fencing } = node.core;
   if (!team.isPeer(from)) return;
   if (fencing.isQuarantined && !isGossip(received)) return;
-  node.membership.absences.heard(from);
+  node.membership.absences.recordContact(from);
   // A heartbeat is a broadcast, which other peers may have relayed.
-  if (received.kind !== 'heartbeat') team.detector.heardDirectly(from, kernel.now.nowMs);
+  if (received.kind !== 'heartbeat') team.detector.recordDirectContact(from, kernel.now.nowMs);
 
   const requests: CountedRequest[] = [];
   for (const message of received.kind === 'batch' ? received.messages : [received]) {
@@ -29,7 +29,7 @@ export function receive(node: Parts, from: MemberId, received: Message): void {
       const isFromReader = team.access.isReader(from);
       if (!isFromReader) trackExchange(node, from, message);
 
-      if (isFromReader && !isTakenFromReader(message)) rejectFromReader(node, from, message);
+      if (isFromReader && !isAcceptedFromReader(message)) rejectFromReader(node, from, message);
       else if ('readEpoch' in message && fencing.epoch.isBefore(message.readEpoch)) rejectStale(node, from, message);
       else if (isReply(message)) kernel.finishRequest(from, message);
       else if (isCountedRequest(message)) requests.push(message);
@@ -45,7 +45,7 @@ export function receive(node: Parts, from: MemberId, received: Message): void {
 /** Either member may have become read-only while the request waited for the limiter. */
 function serveAdmitted(node: Parts, from: MemberId, request: CountedRequest, answer: Answer): void {
   const { team } = node.core;
-  if (team.access.isReader(from) && !isTakenFromReader(request)) answer();
+  if (team.access.isReader(from) && !isAcceptedFromReader(request)) answer();
   else if (team.isCopyOnly && request.kind !== 'local-copies') node.handoff.readerRole.serve(request, answer);
   else handleRequest(node, from, request, answer);
 }

@@ -89,7 +89,7 @@ export class ResponseBudget {
 
   #begin(from: MemberId, peer: Peer, expected: number): Grant {
     let bytes = 0;
-    let isOver = false;
+    let isFinished = false;
     const grow = (by: number): void => {
       bytes += by;
       peer.bytes += by;
@@ -100,13 +100,13 @@ export class ResponseBudget {
     this.#answers += 1;
     return {
       resize: (known) => {
-        if (isOver) return;
+        if (isFinished) return;
         grow(known - bytes);
         this.#grantWaiting();
       },
       end: () => {
-        if (isOver) return;
-        isOver = true;
+        if (isFinished) return;
+        isFinished = true;
         grow(-bytes);
         peer.answers -= 1;
         this.#answers -= 1;

@@ -17,10 +17,10 @@ type Change = (bytes: Uint8Array, field: number, holder: ContextHolder) => Uint8
 export function largeContexts(message: Message, bytesMin: number): readonly PlacedContext[] {
   const found: PlacedContext[] = [];
   if ('object' in message && (message.object?.length ?? 0) <= bytesMin) return found;
-  mapFields(message, bytesMin, (whole, field, holder) => {
-    for (const bytes of contextsIn(whole, holder))
-      if (bytes.length > bytesMin) found.push({ field, offset: bytes.byteOffset - whole.byteOffset, bytes });
-    return whole;
+  mapFields(message, bytesMin, (encoded, field, holder) => {
+    for (const bytes of contextsIn(encoded, holder))
+      if (bytes.length > bytesMin) found.push({ field, offset: bytes.byteOffset - encoded.byteOffset, bytes });
+    return encoded;
   });
   return found;
 }

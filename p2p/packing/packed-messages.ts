@@ -109,7 +109,7 @@ export class PackedMessages {
     if (!isReply) this.#kernel.send(from, 'quorum', { kind: 'accepts-packed', isReply: true });
     const link = this.#links.get(from) ?? { accepts: true, held: [] };
     this.#links.set(from, link);
-    settle(link, true);
+    recordSupport(link, true);
   }
 
   prefetchSegment(from: MemberId, { segment }: MessageOf<'new-segment'>): void {
@@ -128,7 +128,7 @@ export class PackedMessages {
     this.#links.set(peer, link);
     kernel.send(peer, 'quorum', { kind: 'accepts-packed', isReply: false });
     const probe = { message: { kind: 'probe' }, timeoutMs: kernel.config.probeTimeoutMs } as const;
-    askEach(kernel, [peer], probe, () => settle(link, link.accepts ?? false));
+    askEach(kernel, [peer], probe, () => recordSupport(link, link.accepts ?? false));
     return link;
   }
 
@@ -164,7 +164,7 @@ function cutOut(message: Message, large: readonly PlacedContext[]): Cut | undefi
   }
 }
 
-function settle(link: Link, accepts: boolean): void {
+function recordSupport(link: Link, accepts: boolean): void {
   link.accepts = accepts;
   for (const run of link.held.splice(0)) run();
 }

@@ -18,7 +18,7 @@ const REFUSED_MAX = 256;
 interface Turn {
   readonly joiner: MemberId;
   readonly isShown: boolean;
-  readonly isTurnedAway: boolean;
+  readonly isRejected: boolean;
 }
 
 export class PairingGate {
@@ -39,9 +39,9 @@ export class PairingGate {
   }
 
   /** Closes, and also keeps the session in progress from being shown, even after reopening. */
-  turnAway(): void {
+  reject(): void {
     this.close();
-    if (this.#turn !== undefined) this.#turn = { ...this.#turn, isTurnedAway: true };
+    if (this.#turn !== undefined) this.#turn = { ...this.#turn, isRejected: true };
   }
 
   isOpen(nowMs: number): boolean {
@@ -52,7 +52,7 @@ export class PairingGate {
   begin(joiner: MemberId, nowMs: number): Refusal | undefined {
     if (!this.isOpen(nowMs) || (this.#refused.get(joiner) ?? nowMs) > nowMs) return 'no';
     if (this.#turn !== undefined) return 'busy';
-    this.#turn = { joiner, isShown: false, isTurnedAway: false };
+    this.#turn = { joiner, isShown: false, isRejected: false };
     return undefined;
   }
 
@@ -61,7 +61,7 @@ export class PairingGate {
    * refused.
    */
   show(joiner: MemberId): boolean {
-    if (this.#turn?.joiner !== joiner || this.#turn.isTurnedAway) return false;
+    if (this.#turn?.joiner !== joiner || this.#turn.isRejected) return false;
     this.#turn = { ...this.#turn, isShown: true };
     return true;
   }

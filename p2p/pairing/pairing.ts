@@ -34,7 +34,7 @@ export interface SideInit extends Ends {
 
 export type JoinerStep =
   /** Send the frame, and display `digest` as verification words. */
-  | { readonly kind: 'compare'; readonly digest: Uint8Array; readonly say: Uint8Array }
+  | { readonly kind: 'compare'; readonly digest: Uint8Array; readonly reply: Uint8Array }
   | { readonly kind: 'invited'; readonly invite: string }
   | { readonly kind: 'refused'; readonly why: Refusal }
   /** The peer violated the protocol. */
@@ -59,13 +59,13 @@ export class PairingJoiner {
     if (this.#isComparing) return { kind: 'broken' };
     this.#isComparing = true;
     const digest = digestOf(this.#init, { request: this.opening, member: answer.nonce, joiner: this.#init.nonce });
-    return { kind: 'compare', digest, say: this.#init.nonce };
+    return { kind: 'compare', digest, reply: this.#init.nonce };
   }
 }
 
 export type MemberStep =
   /** Send the frame, if this device is allowed to pair. */
-  | { readonly kind: 'asked'; readonly say: Uint8Array }
+  | { readonly kind: 'asked'; readonly reply: Uint8Array }
   /** Display `digest` as verification words until the user decides. */
   | { readonly kind: 'compare'; readonly digest: Uint8Array; readonly asker: JoinerNames }
   | { readonly kind: 'broken' };
@@ -79,16 +79,16 @@ interface Asked {
 export class PairingMember {
   readonly #init: SideInit;
   #asked: Asked | undefined;
-  #isOver = false;
+  #isFinished = false;
 
   constructor(init: SideInit) {
     this.#init = init;
   }
 
   take(frame: Uint8Array): MemberStep {
-    if (this.#isOver) return { kind: 'broken' };
+    if (this.#isFinished) return { kind: 'broken' };
     const step = this.#asked === undefined ? this.#receiveRequest(frame) : this.#receiveNonce(frame, this.#asked);
-    this.#isOver = step.kind !== 'asked';
+    this.#isFinished = step.kind !== 'asked';
     return step;
   }
 
@@ -97,7 +97,7 @@ export class PairingMember {
     if ('kind' in request) return request;
     const { commitment, name, person } = request;
     this.#asked = { request: frame.slice(), commitment, asker: { name, person } };
-    return { kind: 'asked', say: encodePairingAnswer({ kind: 'nonce', nonce: this.#init.nonce }) };
+    return { kind: 'asked', reply: encodePairingAnswer({ kind: 'nonce', nonce: this.#init.nonce }) };
   }
 
   #receiveNonce(nonce: Uint8Array, { request, commitment, asker }: Asked): MemberStep {

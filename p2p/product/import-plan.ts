@@ -100,8 +100,8 @@ function asChanged(sibling: StoredSibling): PlannedWrite {
 /** Picks a write id that no different value uses, because equal ids mark retries of the same write. */
 function writeIdOf(now: KeyObject, backup: KeyObject, sibling: StoredSibling): string {
   const { writeId } = sibling;
-  const namesakes = [...now.siblings, ...backup.siblings].filter((other) => other.writeId === writeId);
-  return writeId !== '' && namesakes.every((other) => isSameValue(other, sibling)) ? writeId : hashOf(sibling);
+  const sameIdSiblings = [...now.siblings, ...backup.siblings].filter((other) => other.writeId === writeId);
+  return writeId !== '' && sameIdSiblings.every((other) => isSameValue(other, sibling)) ? writeId : hashOf(sibling);
 }
 
 function hashOf(sibling: StoredSibling): string {

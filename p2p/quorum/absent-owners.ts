@@ -11,19 +11,19 @@ type Settings = Pick<BucketSettings, 'n' | 'w'>;
 
 /** @returns The offline primaries, or an empty list if the online primaries must have every acknowledged write. */
 export function absentOwners(team: TeamState, settings: Settings, primaries: readonly MemberId[]): readonly MemberId[] {
-  const away = primaries.filter((member) => team.liveness(member) !== 'alive');
-  return mayHaveAlone(team, settings, primaries, away) ? away : [];
+  const offline = primaries.filter((member) => team.liveness(member) !== 'alive');
+  return couldFormWriteQuorum(team, settings, primaries, offline) ? offline : [];
 }
 
 /** Whether the silent primaries could have formed a write quorum on their own. */
-export function mayHaveAlone(
+export function couldFormWriteQuorum(
   team: TeamState,
   settings: Settings,
   primaries: readonly MemberId[],
   silent: readonly MemberId[],
 ): boolean {
   if (silent.length > primaries.length - overlapSize(settings.w, primaries.length)) return true;
-  return countsLostStores(team, settings) && mayHaveWithLost(team, settings, primaries, silent);
+  return countsLostStores(team, settings) && couldFormQuorumWithLostStores(team, settings, primaries, silent);
 }
 
 /**
@@ -42,7 +42,7 @@ export function countsLostStores(team: TeamState, { n }: Pick<BucketSettings, 'n
   return team.lostStores.count > 0 && team.isKeptByAll({ n: classOf(n), bucket: undefined });
 }
 
-function mayHaveWithLost(
+function couldFormQuorumWithLostStores(
   { self, lostStores }: TeamState,
   { n, w }: Settings,
   primaries: readonly MemberId[],
@@ -50,7 +50,7 @@ function mayHaveWithLost(
 ): boolean {
   // Data that this device has synced from an owner counts only if this device is among the repliers.
   const speaksForOthers = primaries.includes(self) && !silent.includes(self);
-  const unheard = speaksForOthers ? silent.filter((member) => lostStores.needsSync(member)).length : silent.length;
+  const unsynced = speaksForOthers ? silent.filter((member) => lostStores.needsSync(member)).length : silent.length;
   const copies = n === 'all' ? lostStores.machines : Math.min(n, lostStores.machines);
-  return unheard > 0 && unheard + lostStores.count >= quorumSize(w, copies);
+  return unsynced > 0 && unsynced + lostStores.count >= quorumSize(w, copies);
 }

@@ -20,7 +20,7 @@ import type { Target } from './targets.ts';
  * Delay multiplier for file parts. Four are sent at once (2 MiB), and early hedging would send them twice over a slow
  * network.
  */
-const BULK_TIMES = 5;
+const BULK_FACTOR = 5;
 
 /** The state of the response to the client. With `retrying`, a second attempt responds instead. */
 export type ResponseState = 'pending' | 'sent' | 'retrying';
@@ -60,12 +60,12 @@ export class Hedging<R extends Hedged> {
   /** @param elapsedMs The time since the request was sent. */
   begin(request: R, elapsedMs = 0): void {
     const isBulk = laneOfBucket(request.request.ref.bucket) === 'bulk';
-    this.#hedgeAfter(request, this.#kernel.config.hedgeAfterMs * (isBulk ? BULK_TIMES : 1), elapsedMs);
+    this.#hedgeAfter(request, this.#kernel.config.hedgeAfterMs * (isBulk ? BULK_FACTOR : 1), elapsedMs);
   }
 
   failed(request: R, member: MemberId): void {
     request.tally.fail(member);
-    if (request.response === 'pending') this.#callFallbackFor(request, member);
+    if (request.response === 'pending') this.#addFallbackFor(request, member);
   }
 
   /** Cancels the request's timers and pending peer requests. */
@@ -87,7 +87,7 @@ export class Hedging<R extends Hedged> {
       this.#team.prober.probe(member);
       request.tally.lag(member);
       if (this.#fillsOwnLink(request, member, isFirst)) isPostponed = true;
-      else if (this.#steps.wantsAll || request.response === 'pending') this.#callFallbackFor(request, member);
+      else if (this.#steps.wantsAll || request.response === 'pending') this.#addFallbackFor(request, member);
     }
     this.#steps.hedged(request);
     if (request.response === 'pending' || isPostponed) this.#hedgeAfter(request, 2 * afterMs);
@@ -107,7 +107,7 @@ export class Hedging<R extends Hedged> {
   }
 
   /** @param silent The primary or fallback that has not replied. */
-  #callFallbackFor(request: R, silent: MemberId): void {
+  #addFallbackFor(request: R, silent: MemberId): void {
     const {
       tally,
       request: { ref, sloppy },

@@ -185,9 +185,9 @@ export class Tally {
     entry.state = state;
   }
 
-  #targets(isMeant: (entry: Entry) => boolean): Target[] {
+  #targets(matches: (entry: Entry) => boolean): Target[] {
     const targets: Target[] = [];
-    for (const entry of this.#entries) if (isMeant(entry)) targets.push(entry.target);
+    for (const entry of this.#entries) if (matches(entry)) targets.push(entry.target);
     return targets;
   }
 

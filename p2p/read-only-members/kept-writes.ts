@@ -45,9 +45,9 @@ export class KeptWriteHints {
       contexts.set(ref.id, context);
       next();
     };
-    this.#scan(undefined, note, (isWhole) => {
-      if (isWhole) this.#contexts = contexts;
-      done(isWhole);
+    this.#scan(undefined, note, (isComplete) => {
+      if (isComplete) this.#contexts = contexts;
+      done(isComplete);
     });
   }
 
@@ -92,8 +92,8 @@ export class KeptWriteHints {
           next();
         });
       });
-    this.#scan(undefined, check, (isWhole) => {
-      this.#mayBeCovered ||= !isWhole;
+    this.#scan(undefined, check, (isComplete) => {
+      this.#mayBeCovered ||= !isComplete;
       done();
     });
   }
@@ -110,7 +110,7 @@ export class KeptWriteHints {
   #scan(
     afterId: string | undefined,
     visit: (hint: StoredHint, object: KeyObject, next: () => void) => void,
-    done: (isWhole: boolean) => void,
+    done: (isComplete: boolean) => void,
   ): void {
     this.#kernel.query({ kind: 'hints', target: this.#self, afterId, ...PAGE }, (answer) => {
       const last = answer?.kind === 'hints' ? answer.hints.at(-1) : undefined;

@@ -91,6 +91,6 @@ const FROM_READER: Readonly<Record<MessageKind, 'take' | 'drop'>> = {
   'reap-reply': 'drop',
 };
 
-export function isTakenFromReader({ kind }: Pick<Message, 'kind'>): boolean {
+export function isAcceptedFromReader({ kind }: Pick<Message, 'kind'>): boolean {
   return FROM_READER[kind] === 'take';
 }

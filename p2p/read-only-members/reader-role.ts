@@ -27,7 +27,7 @@ import { toCopiesSetting } from '../ring/scope.ts';
 import type { MemberId, PartitionId } from '../types.ts';
 import type { CountedRequest } from '../wire/message.ts';
 import type { KeptWriteHints } from './kept-writes.ts';
-import type { Keeps, Pass, ReaderSync } from './reader-sync.ts';
+import type { KeepPolicy, Pass, ReaderSync } from './reader-sync.ts';
 
 const READER_ROW = 'access/reader';
 
@@ -37,7 +37,7 @@ export interface ReaderParts {
   readonly kept: KeptWriteHints;
   readonly replica: Replica;
   /** Whether the peer has been online long enough to have received what it missed. */
-  readonly isSettled: (peer: MemberId) => boolean;
+  readonly hasCaughtUp: (peer: MemberId) => boolean;
   /** Called when the store takes part in replication again. */
   readonly promoted: () => void;
 }
@@ -47,7 +47,7 @@ interface Stored {
   readonly demotion: string;
   readonly isCopyOnly: boolean;
   readonly hasCopy: boolean;
-  readonly keeps: Keeps;
+  readonly keeps: KeepPolicy;
   /** The team's `minEpoch` at the demotion or the last alignment. */
   readonly alignedAt: number;
 }
@@ -62,7 +62,7 @@ interface Task {
   readonly done: Map<string, Set<PartitionId>>;
 }
 
-const KEEPS: readonly Keeps[] = ['none', 'own', 'all'];
+const KEEPS: readonly KeepPolicy[] = ['none', 'own', 'all'];
 const TICK_MS = 1_000;
 
 export class ReaderRole {
@@ -101,8 +101,8 @@ export class ReaderRole {
   update(): void {
     const { access, self, departed } = this.#team;
     const demotion = access.standing(self)?.demotion?.id;
-    const isNews = demotion !== undefined && (demotion !== this.#stored.demotion || access.isReader(self));
-    if (isNews && departed === undefined) {
+    const isNewDemotion = demotion !== undefined && (demotion !== this.#stored.demotion || access.isReader(self));
+    if (isNewDemotion && departed === undefined) {
       const { isCopyOnly } = this.#stored;
       const keeps = this.#newMs === this.#kernel.now.nowMs ? 'none' : 'all';
       const alignedAt = this.#fencing.epoch.minEpoch;
@@ -164,7 +164,7 @@ export class ReaderRole {
       if (!isLoaded) end();
       else if (!this.#stored.isCopyOnly) prune();
       // Writes that were accepted before the demotion must be on disk before anything is compared.
-      else this.#parts.replica.settled(() => this.#round(prune));
+      else this.#parts.replica.afterAllWrites(() => this.#round(prune));
     });
   }
 
@@ -236,7 +236,7 @@ export class ReaderRole {
    */
   #mayServe({ kind }: Task, peer: MemberId): boolean {
     const { access, self } = this.#team;
-    return kind !== 'align' || this.#isUnaligned || !access.isReader(self) || this.#parts.isSettled(peer);
+    return kind !== 'align' || this.#isUnaligned || !access.isReader(self) || this.#parts.hasCaughtUp(peer);
   }
 
   /** The owners that have just connected, and at each interval those of the whole ring. */

@@ -31,11 +31,11 @@ import type { KeptWriteHints } from './kept-writes.ts';
 import type { SurplusKeys } from './surplus-keys.ts';
 
 /** Which of the writes that the team lacks are kept. */
-export type Keeps = 'none' | 'own' | 'all';
+export type KeepPolicy = 'none' | 'own' | 'all';
 
 export interface Pass {
   readonly kind: 'follow' | 'hand-over' | 'align';
-  readonly keeps: Keeps;
+  readonly keeps: KeepPolicy;
   readonly peer: MemberId;
   readonly scope: Scope;
   /** Sorted. */
@@ -58,7 +58,7 @@ export interface ReaderSyncParts {
 type Done = (isDone: boolean) => void;
 
 /** The owner's copy of a key. */
-interface Theirs extends KeyObject {
+interface RemoteCopy extends KeyObject {
   readonly bytes: Uint8Array | undefined;
   readonly readEpoch: number;
 }
@@ -108,9 +108,9 @@ export class ReaderSync {
     const owner = this.#team.alivePeers().find((peer) => owners.includes(peer));
     if (owner === undefined || this.#team.handingOver().length > 0) return done(false);
     requestWithRetry(this.#kernel, owner, { kind: 'read', bucket, key, digest: false, asPrimary: true }, (reply) => {
-      const theirs =
+      const remote =
         reply?.kind === 'read-reply' && reply.object !== undefined ? decodeStored(reply.object) : undefined;
-      done(theirs !== undefined && siblings.every(({ dot }) => covers(theirs.context, dot)));
+      done(remote !== undefined && siblings.every(({ dot }) => covers(remote.context, dot)));
     });
   }
 
@@ -120,7 +120,7 @@ export class ReaderSync {
     if (roots === undefined) return;
     this.counts.exchanged += partitions.length;
     const differing = new Set(roots.differing);
-    const isComplete = (partition: PartitionId): boolean => !roots.owing.has(partition);
+    const isComplete = (partition: PartitionId): boolean => !roots.pendingOnPeer.has(partition);
     for (const partition of partitions.filter(isComplete)) if (!differing.has(partition)) pass.onPartition(partition);
     for (const group of batchesOf(roots.differing.filter(isComplete), PARTITIONS_AT_ONCE)) {
       if (!pass.isWanted()) return;
@@ -140,29 +140,29 @@ export class ReaderSync {
     const isCompared = (key: Difference): boolean =>
       pass.kind === 'follow'
         ? pass.keeps === 'none' && this.#parts.surplus.isSurplus(peer, key)
-        : key.ours !== undefined;
+        : key.localRef !== undefined;
     const compared = new Set(found.filter(isCompared));
-    const held = [...compared].flatMap(({ ours }) => ours ?? []);
-    const takes = found.filter((key) => key.isTheirs && !compared.has(key));
-    this.counts.differing += takes.length;
+    const held = [...compared].flatMap(({ localRef }) => localRef ?? []);
+    const toPull = found.filter((key) => key.peerHasKey && !compared.has(key));
+    this.counts.differing += toPull.length;
     const reconciled = yield* mapTasks(held, OBJECTS_AT_ONCE, (ref) =>
       wait<boolean>((done) => this.#reconcile(pass, ref, done)),
     );
     for (const [index, { partition }] of held.entries()) if (!reconciled[index]) failed.add(partition);
-    const onKey = ({ partition }: Difference, isTaken: boolean): void => {
-      this.counts.repaired += Number(isTaken);
+    const onKey = ({ partition }: Difference, isPulled: boolean): void => {
+      this.counts.repaired += Number(isPulled);
       // A key that could not be fetched, as on a full disk, holds up neither a handover nor an alignment.
-      if (pass.kind === 'follow' && !isTaken) failed.add(partition);
+      if (pass.kind === 'follow' && !isPulled) failed.add(partition);
     };
     yield* wait((done) =>
-      this.#parts.repair.repair({ peer, scope, takes, gives: [], isTheirs: () => false, onKey }, done),
+      this.#parts.repair.repair({ peer, scope, toPull, toPush: [], peerOwnsPartition: () => false, onKey }, done),
     );
   }
 
   #reconcile(pass: Pass, ref: KeyRef, done: Done): void {
     const { bucket, key } = ref;
     // The local copy is read first, so that a write which arrives in between is not taken for one that the team lacks.
-    this.#parts.replicaServer.readHere(ref, (held) => {
+    this.#parts.replicaServer.readLocal(ref, (held) => {
       if (typeof held !== 'object') return done(held !== 'unreadable');
       const read = { kind: 'read', bucket, key, digest: false, asPrimary: true } as const;
       requestWithRetry(this.#kernel, pass.peer, read, (reply) => {
@@ -170,26 +170,30 @@ export class ReaderSync {
         if (reply?.kind !== 'read-reply' || (reply.refused && pass.kind !== 'hand-over') || !pass.isWanted())
           return done(false);
         const { object: bytes, readEpoch } = reply;
-        const theirs = { ...(bytes ? decodeObject(bytes) : EMPTY_OBJECT), bytes, readEpoch };
-        this.#settle(pass, { ref, ours: held.object, theirs }, done);
+        const remote = { ...(bytes ? decodeObject(bytes) : EMPTY_OBJECT), bytes, readEpoch };
+        this.#applyRemoteCopy(pass, { ref, local: held.object, remote }, done);
       });
     });
   }
 
-  #settle(pass: Pass, { ref, ours, theirs }: { ref: KeyRef; ours: KeyObject; theirs: Theirs }, done: Done): void {
+  #applyRemoteCopy(
+    pass: Pass,
+    { ref, local, remote }: { ref: KeyRef; local: KeyObject; remote: RemoteCopy },
+    done: Done,
+  ): void {
     const { replica, kept } = this.#parts;
     const take = (isDone: boolean): void => {
-      if (!isDone || theirs.bytes === undefined) return done(isDone);
-      replica.merge(ref, theirs.bytes, { readEpoch: theirs.readEpoch }, () => done(true));
+      if (!isDone || remote.bytes === undefined) return done(isDone);
+      replica.merge(ref, remote.bytes, { readEpoch: remote.readEpoch }, () => done(true));
     };
-    if (!isAhead(ours, theirs)) return take(true);
-    const lacking = ours.siblings.filter(({ dot }) => !covers(theirs.context, dot));
+    if (!isAhead(local, remote)) return take(true);
+    const lacking = local.siblings.filter(({ dot }) => !covers(remote.context, dot));
     const isKept = ({ writtenBy }: StoredSibling): boolean =>
       pass.keeps === 'all' || (pass.keeps === 'own' && writtenBy === this.#team.self);
     kept.keep(ref, lacking.filter(isKept), (isDurable) => {
       if (!isDurable) return done(false);
-      if (pass.kind === 'hand-over') return this.#handOver(pass.peer, { ref, lacking, theirs }, take);
-      const drop = { hash: clockHash(ref, ours), isKept: () => !pass.isWanted(), alsoDamaged: false };
+      if (pass.kind === 'hand-over') return this.#handOver(pass.peer, { ref, lacking, remote }, take);
+      const drop = { hash: clockHash(ref, local), isKept: () => !pass.isWanted(), alsoDamaged: false };
       replica.drop(ref, drop, (_, isGone) => take(isGone));
     });
   }
@@ -200,13 +204,13 @@ export class ReaderSync {
    */
   #handOver(
     peer: MemberId,
-    { ref, lacking, theirs }: { ref: KeyRef; lacking: readonly StoredSibling[]; theirs: Theirs },
+    { ref, lacking, remote }: { ref: KeyRef; lacking: readonly StoredSibling[]; remote: RemoteCopy },
     done: Done,
   ): void {
     const { readEpoch } = this.#fencing.epoch;
     this.#kernel.query({ kind: 'history', ref, bytesMax: HISTORY_REPLY_BYTES }, (answer) => {
       if (answer?.kind !== 'history') return done(false);
-      const earlier = answer.versions.map(decodeSibling).filter(({ dot }) => !covers(theirs.context, dot));
+      const earlier = answer.versions.map(decodeSibling).filter(({ dot }) => !covers(remote.context, dot));
       const siblings = [...lacking, ...newestFirst(earlier)].filter(({ writtenBy }) => writtenBy !== this.#team.self);
       let isDone = true;
       const send = (sibling: StoredSibling, next: () => void): void => {
@@ -224,12 +228,12 @@ export class ReaderSync {
 }
 
 /**
- * Whether merging would leave `ours` different from `theirs`. Equal contexts do not rule that out: if the latest write
+ * Whether merging would leave `local` different from `remote`. Equal contexts do not rule that out: if the latest write
  * wins, a write replaces siblings that its writer had not seen, and a handover does not pass that on.
  */
-function isAhead(ours: KeyObject, theirs: KeyObject): boolean {
+function isAhead(local: KeyObject, remote: KeyObject): boolean {
   return (
-    uncovered(ours.context, theirs.context).upper.size > 0 ||
-    theirs.siblings.some(({ dot }) => covers(ours.context, dot) && !holdsDot(ours, dot))
+    uncovered(local.context, remote.context).upper.size > 0 ||
+    remote.siblings.some(({ dot }) => covers(local.context, dot) && !holdsDot(local, dot))
   );
 }

@@ -15,24 +15,24 @@ const NOTED_MAX = 4_096;
 export class SurplusKeys {
   readonly #kernel: Kernel;
   readonly #team: TeamState;
-  readonly #isSettled: (peer: MemberId) => boolean;
+  readonly #hasCaughtUp: (peer: MemberId) => boolean;
   /** The owner's hash of each differing key, and when it was first seen. The oldest entry comes first. */
   readonly #noted = new Map<string, { readonly hash: string; readonly sinceMs: number }>();
 
-  constructor(kernel: Kernel, team: TeamState, isSettled: (peer: MemberId) => boolean) {
+  constructor(kernel: Kernel, team: TeamState, hasCaughtUp: (peer: MemberId) => boolean) {
     this.#kernel = kernel;
     this.#team = team;
-    this.#isSettled = isSettled;
+    this.#hasCaughtUp = hasCaughtUp;
   }
 
   /** Notes a difference. Returns true if fetching has not ended it, although the owner's copy has long been the same. */
-  isSurplus(peer: MemberId, { ours: ref, theirHash }: Difference): boolean {
+  isSurplus(peer: MemberId, { localRef: ref, peerHash }: Difference): boolean {
     if (ref === undefined) return false;
     const { now, config } = this.#kernel;
-    const [name, hash] = [`${peer} ${ref.id}`, theirHash === undefined ? '' : toHex(theirHash)];
+    const [name, hash] = [`${peer} ${ref.id}`, peerHash === undefined ? '' : toHex(peerHash)];
     const noted = this.#noted.get(name);
     const owners = this.#team.ownersOf(ref.partition, this.#team.buckets.settings(ref.bucket).n);
-    const mayArrive = this.#team.handingOver().length > 0 || !owners.every(this.#isSettled);
+    const mayArrive = this.#team.handingOver().length > 0 || !owners.every(this.#hasCaughtUp);
     if (noted?.hash === hash && !mayArrive) return now.nowMs - noted.sinceMs >= INTERVALS * config.exchangeIntervalMs;
     this.#noted.delete(name);
     const [oldest] = this.#noted.keys();

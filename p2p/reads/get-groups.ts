@@ -33,7 +33,7 @@ export interface GroupParts {
   readonly replicaServer: ReplicaServer;
   readonly acceptsGroups: (peer: MemberId) => boolean;
   /** Whether this device has yet to fetch the key's partition. */
-  readonly owesKey: (ref: KeyRef) => boolean;
+  readonly isTransferPending: (ref: KeyRef) => boolean;
 }
 
 interface Read {
@@ -81,7 +81,7 @@ export class GetGroups {
     while (this.#waiting.length > 0) {
       const reads = this.#waiting;
       this.#waiting = [];
-      for (const alike of reads.length === 1 ? [reads] : this.#split(reads)) this.#startAlike(alike);
+      for (const sameOwners of reads.length === 1 ? [reads] : this.#split(reads)) this.#startGroup(sameOwners);
     }
   }
 
@@ -95,9 +95,9 @@ export class GetGroups {
       const group = candidates.findLast(([first]) => first?.request.r === r && first.request.ref.bucket === ref.bucket);
       if (group !== undefined && group.length < KEYS_IN_GROUP) group.push(read);
       else {
-        const begun = [read];
-        groups.push(begun);
-        candidates.push(begun);
+        const newGroup = [read];
+        groups.push(newGroup);
+        candidates.push(newGroup);
         open.set(owners, candidates);
       }
     }
@@ -111,7 +111,7 @@ export class GetGroups {
     return name;
   }
 
-  #startAlike(reads: readonly Read[]): void {
+  #startGroup(reads: readonly Read[]): void {
     const first = reads[0]?.request;
     if (first !== undefined && reads.length > 1 && this.#mayGroup(first.ref, reads))
       new Group(this.#parts, first, reads).start();
@@ -119,12 +119,12 @@ export class GetGroups {
   }
 
   #mayGroup(ref: KeyRef, reads: readonly Read[]): boolean {
-    const { team, gets, acceptsGroups, owesKey } = this.#parts;
+    const { team, gets, acceptsGroups, isTransferPending } = this.#parts;
     const { primaries } = team.preferenceList(ref);
     if (team.isCopyOnly || !primaries.includes(team.self) || !gets.planner.isStable(primaries)) return false;
     // `filter` visits every peer, so that all unknown ones are queried at once.
     const older = primaries.filter((member) => member !== team.self && !acceptsGroups(member));
-    return older.length === 0 && !reads.some(({ request }) => owesKey(request.ref));
+    return older.length === 0 && !reads.some(({ request }) => isTransferPending(request.ref));
   }
 }
 
@@ -157,13 +157,13 @@ class Group {
     const { self } = this.#parts.team;
     // The tally applies only to keys whose local copy has been read.
     this.#plan.tally.answer(self);
-    for (const read of this.#reads) read.within(() => this.#readHere(read));
+    for (const read of this.#reads) read.within(() => this.#readLocal(read));
     for (const { member } of this.#targets) if (member !== self) this.#query(member);
   }
 
-  #readHere(read: Read): void {
+  #readLocal(read: Read): void {
     const { ref } = read.request;
-    this.#parts.replicaServer.readHere(ref, (held) => {
+    this.#parts.replicaServer.readLocal(ref, (held) => {
       const object = typeof held === 'object' ? held.object : undefined;
       const state = typeof held === 'string' ? 'refused' : 'read';
       const hash = object && clockHash(ref, object);
@@ -216,7 +216,7 @@ class Group {
     read.isAnswered = true;
     const object = visibleSiblings(team, request.ref, kept);
     const hidden = object === kept ? [] : superseded(kept, object);
-    request.respond({ kind: 'reading', object, hidden, ...quorum, away: [] });
+    request.respond({ kind: 'reading', object, hidden, ...quorum, offlineOwners: [] });
   }
 
   /** Whether the reply confirms a value, and has the same hash as the earlier replies. */

@@ -14,7 +14,7 @@ import type { GetPlan, GetRequest } from './get-request.ts';
 import { conclusiveOwnerCount } from './read-decision.ts';
 
 /** One in this many gets queries all owners. */
-const ALL_EVERY = 8;
+const QUERY_ALL_EVERY = 8;
 
 export class GetPlanner {
   readonly #kernel: Kernel;
@@ -35,7 +35,7 @@ export class GetPlanner {
     const targets = this.#targetsOf(request);
     this.#planCount += 1;
     const isHealthy = targets.length === primaries.length && this.isStable(primaries);
-    const queriesAll = request.isThorough || !isHealthy || this.#planCount % ALL_EVERY === 0;
+    const queriesAll = request.isThorough || !isHealthy || this.#planCount % QUERY_ALL_EVERY === 0;
     const tally = this.createTally(queriesAll ? targets : [], quorumSize(request.r, primaries.length));
     const spare = queriesAll ? [] : addNeededTargets(tally, this.#inQueryOrder(targets), overlap);
     return {

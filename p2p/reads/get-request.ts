@@ -67,5 +67,5 @@ export interface Reading {
   /** Owners that replied plus fallbacks with a copy, counted like a quorum. Below `needed`, a later write may exist. */
   readonly evidence: number;
   /** Owners that did not reply, if there are enough of them to have acknowledged a write on their own. */
-  readonly away: readonly MemberId[];
+  readonly offlineOwners: readonly MemberId[];
 }

@@ -149,7 +149,7 @@ export class Get implements ReadProgress, Hedged, Retryable {
       replies: replies.sources(),
       needed: replies.needed,
       evidence: replies.evidence,
-      away: replies.isLocalEnough ? offline.filter((member) => member !== team.self) : offline,
+      offlineOwners: replies.isLocalEnough ? offline.filter((member) => member !== team.self) : offline,
     };
   }
 

@@ -72,7 +72,7 @@ export class HistoryGathering {
     for (const peer of peers) this.#list(peer);
     readOwn((own) => {
       if (!this.#waiting.has(self)) return;
-      this.#settle(self, own);
+      this.#recordReply(self, own);
       this.#evaluate();
     });
   }
@@ -82,8 +82,10 @@ export class HistoryGathering {
     this.#request(peer, { kind: 'history', bucket, key, seen: [encodeContext(EMPTY_CONTEXT)] }, (reply) => {
       if (reply?.kind === 'history-dots-reply') this.#listings.set(peer, reply);
       else if (reply?.kind === 'history-reply')
-        this.#request(peer, { kind: 'history', bucket, key, seen: [] }, (all) => this.#settle(peer, versionsIn(all)));
-      else this.#settle(peer, undefined);
+        this.#request(peer, { kind: 'history', bucket, key, seen: [] }, (all) =>
+          this.#recordReply(peer, versionsIn(all)),
+        );
+      else this.#recordReply(peer, undefined);
     });
   }
 
@@ -91,7 +93,7 @@ export class HistoryGathering {
     const mayPick = this.#isHedged || !this.#waiting.has(this.#init.self);
     for (const [peer, { dots, isWhole }] of this.#listings) {
       const versions = dots.flatMap((dot) => this.#versions.get(dotName(dot)) ?? []);
-      if (versions.length === dots.length) this.#settle(peer, { versions, isWhole });
+      if (versions.length === dots.length) this.#recordReply(peer, { versions, isWhole });
       else if (mayPick && !this.#picking.has(peer)) this.#pick(peer, { dots, isWhole });
     }
     if (this.#waiting.size === 0) this.#finish();
@@ -108,7 +110,7 @@ export class HistoryGathering {
       const picked = versionsIn(reply);
       this.#picking.delete(peer);
       this.#release(peer);
-      if (picked === undefined) return this.#settle(peer, undefined);
+      if (picked === undefined) return this.#recordReply(peer, undefined);
       this.#keep(picked.versions);
       // The peer may have dropped a version since it listed it.
       const dropped = new Set(dots.filter(isMissing));
@@ -140,7 +142,7 @@ export class HistoryGathering {
     this.#requestIds.push(id);
   }
 
-  #settle(member: MemberId, answer: Versions | undefined): void {
+  #recordReply(member: MemberId, answer: Versions | undefined): void {
     this.#waiting.delete(member);
     this.#listings.delete(member);
     if (answer === undefined) return;

@@ -18,7 +18,7 @@ import type { GetRequest, Reading } from './get-request.ts';
 interface OwnCopies {
   readonly replicaServer: ReplicaServer;
   /** Whether this device has yet to fetch the key's partition. */
-  readonly owesKey: (ref: KeyRef) => boolean;
+  readonly isTransferPending: (ref: KeyRef) => boolean;
 }
 
 interface OwnRead {
@@ -31,7 +31,7 @@ interface OwnRead {
 /** @param done Receives `undefined` if peers should answer: there is no local value, or the disk is too slow. */
 export function readOwnCopy(
   core: { readonly kernel: Kernel; readonly team: TeamState; readonly fencing: Fencing },
-  { replicaServer, owesKey }: OwnCopies,
+  { replicaServer, isTransferPending }: OwnCopies,
   { ref, r, requiredWithinMs }: OwnRead,
   done: (reading: Reading | Refusal | undefined) => void,
 ): void {
@@ -46,7 +46,7 @@ export function readOwnCopy(
   const isRequired = requiredWithinMs !== undefined;
   const giveUp = (): void => answer(isRequired ? OWN_COPY_UNREAD : undefined);
   const timer = kernel.after(requiredWithinMs ?? kernel.config.hedgeAfterMs, giveUp);
-  replicaServer.readHere(ref, (held) => {
+  replicaServer.readLocal(ref, (held) => {
     if (typeof held === 'string') return giveUp();
     if (held === undefined) return answer(undefined);
     const object = visibleSiblings(team, ref, held.object);
@@ -55,7 +55,7 @@ export function readOwnCopy(
     const { primaries } = team.placement.preferenceList(ref.partition, settings.n);
     const role = primaries.includes(team.self) ? 'primary' : 'fallback';
     // An incomplete store is not evidence.
-    const isEvidence = !fencing.isQuarantined && !owesKey(ref);
+    const isEvidence = !fencing.isQuarantined && !isTransferPending(ref);
     answer({
       kind: 'reading',
       object,
@@ -63,7 +63,7 @@ export function readOwnCopy(
       replies: [{ member: team.self, role, standsFor: undefined }],
       needed: quorumSize(r, primaries.length),
       evidence: Number(isEvidence),
-      away: absentOwners(team, settings, primaries),
+      offlineOwners: absentOwners(team, settings, primaries),
     });
   });
 }
@@ -80,7 +80,7 @@ export function withReadersCopy(
   let own: { readonly stored: KeyObject | undefined } | undefined;
   let onRead = (): void => undefined;
   // The copy is read at once, because no time is left for that after the owners have timed out.
-  replicaServer.readHere(ref, (held) => {
+  replicaServer.readLocal(ref, (held) => {
     // Only a complete copy can say that a key does not exist.
     own = {
       stored: typeof held === 'string' ? undefined : (held?.object ?? (team.hasCopy ? EMPTY_OBJECT : undefined)),
@@ -97,7 +97,7 @@ export function withReadersCopy(
       replies: [{ member: team.self, role: 'fallback', standsFor: undefined }],
       needed: outcome.needed,
       evidence: 0,
-      away: outcome.silent ?? [],
+      offlineOwners: outcome.silent ?? [],
     });
   };
   return {

@@ -58,7 +58,7 @@ export class PartReads {
     };
     get.partWait = 'running';
     if (!get.replies.lacksKey(this.#team.self)) return void get.timers.push(this.#kernel.after(0, proceed));
-    this.#replicaServer.readHere(get.request.ref, (stored) => {
+    this.#replicaServer.readLocal(get.request.ref, (stored) => {
       if (typeof stored === 'object') this.#on.arrived(get, stored.object);
       proceed();
     });

@@ -65,7 +65,7 @@ export class PlacementLookup {
   start(): void {
     const others = [...this.#waiting].filter((member) => member !== this.#team.self);
     this.#timer = this.#kernel.after(this.#kernel.config.requestTimeoutMs / 2, () => this.#finish());
-    this.#parts.replicas.readHere(this.#ref, (held) => {
+    this.#parts.replicas.readLocal(this.#ref, (held) => {
       if (typeof held === 'object') this.#objects.set(this.#hashOf(held.object), held.object);
       this.#answered(
         this.#team.self,

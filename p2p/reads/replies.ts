@@ -7,7 +7,7 @@ import { EMPTY_OBJECT, merge } from '../causality/key-object.ts';
 import { clockHash } from '../causality/object-codec.ts';
 import type { KeyObject } from '../causality/sibling.ts';
 import type { TeamState } from '../membership/team-state.ts';
-import { mayHaveAlone } from '../quorum/absent-owners.ts';
+import { couldFormWriteQuorum } from '../quorum/absent-owners.ts';
 import type { Tally, Verdict } from '../quorum/tally.ts';
 import { isPrimary, type Target } from '../quorum/targets.ts';
 import { showsValue } from '../replica/object-summary.ts';
@@ -158,7 +158,7 @@ export class Replies implements ReadReplies {
   mayMissWriteOf(silent: readonly MemberId[]): boolean {
     const team = this.#team;
     const { primaries } = team.preferenceList(this.#ref);
-    return mayHaveAlone(team, team.buckets.settings(this.#ref.bucket), primaries, silent);
+    return couldFormWriteQuorum(team, team.buckets.settings(this.#ref.bucket), primaries, silent);
   }
 
   get hasValue(): boolean {

@@ -34,7 +34,7 @@ export function coordinateScan(
   entries.forEach(({ key, hash }, at) => {
     const ref = uncachedKeyRef(bucket, key, team.partitions);
     pending += 1;
-    replicaServer.readHere(ref, (held) => {
+    replicaServer.readLocal(ref, (held) => {
       if (pending < 0) return;
       const isListed = typeof held === 'object' && bytesEqual(clockHash(ref, held.object), hash);
       const object = isListed ? visibleSiblings(team, ref, held.object) : undefined;

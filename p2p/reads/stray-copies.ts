@@ -20,7 +20,7 @@ export interface StrayCopy {
 
 export interface StraySearch {
   readonly ref: KeyRef;
-  readonly isLeftOut: (member: MemberId) => boolean;
+  readonly isExcluded: (member: MemberId) => boolean;
   readonly withinMs: number;
   readonly done: (found: readonly StrayCopy[]) => void;
 }
@@ -30,9 +30,9 @@ export function findStrayCopies(
   kernel: Kernel,
   team: TeamState,
   fencing: Fencing,
-  { ref, isLeftOut, withinMs, done }: StraySearch,
+  { ref, isExcluded, withinMs, done }: StraySearch,
 ): () => void {
-  const waiting = new Set(membersToAsk(team, ref, isLeftOut));
+  const waiting = new Set(membersToAsk(team, ref, isExcluded));
   const found: StrayCopy[] = [];
   const requestIds: number[] = [];
   const stop = (): void => {
@@ -59,11 +59,11 @@ export function findStrayCopies(
   return stop;
 }
 
-function membersToAsk(team: TeamState, ref: KeyRef, isLeftOut: (member: MemberId) => boolean): readonly MemberId[] {
+function membersToAsk(team: TeamState, ref: KeyRef, isExcluded: (member: MemberId) => boolean): readonly MemberId[] {
   const { n } = team.buckets.settings(ref.bucket);
   const { fallbacks } = team.placement.preferenceList(ref.partition, n);
   const inOrder = new Set([...team.holdersOf(ref.partition, n), ...fallbacks, ...team.peers()]);
   return [...inOrder]
-    .filter((member) => member !== team.self && !isLeftOut(member) && team.liveness(member) === 'alive')
+    .filter((member) => member !== team.self && !isExcluded(member) && team.liveness(member) === 'alive')
     .slice(0, ASKED_MAX);
 }

@@ -35,7 +35,7 @@ export class ExchangeTurns {
   readonly #kernel: Kernel;
   readonly #self: MemberId;
   #peer: MemberId | undefined;
-  #heardMs = Number.NEGATIVE_INFINITY;
+  #contactMs = Number.NEGATIVE_INFINITY;
   /** Whether the peer initiated the exchange. */
   #isServing = false;
 
@@ -46,7 +46,7 @@ export class ExchangeTurns {
 
   /** Whether an exchange with some peer is in progress. */
   get isBusy(): boolean {
-    return this.#peer !== undefined && this.#kernel.now.nowMs - this.#heardMs < SILENT_MS;
+    return this.#peer !== undefined && this.#kernel.now.nowMs - this.#contactMs < SILENT_MS;
   }
 
   /** Reserves this member for an exchange that the peer initiated. Returns false if another exchange is running. */
@@ -79,7 +79,7 @@ export class ExchangeTurns {
    * hint.
    */
   extend(peer: MemberId, isAnswer: boolean): void {
-    if (this.#peer === peer && this.isBusy && !(isAnswer && this.#isServing)) this.#heardMs = this.#kernel.now.nowMs;
+    if (this.#peer === peer && this.isBusy && !(isAnswer && this.#isServing)) this.#contactMs = this.#kernel.now.nowMs;
   }
 
   /** A `replicate` and its reply count if they repair a copy, but not if they carry a new write. */
@@ -92,6 +92,6 @@ export class ExchangeTurns {
   #take(peer: MemberId, isServing: boolean): void {
     this.#peer = peer;
     this.#isServing = isServing;
-    this.#heardMs = this.#kernel.now.nowMs;
+    this.#contactMs = this.#kernel.now.nowMs;
   }
 }

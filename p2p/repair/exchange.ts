@@ -38,12 +38,12 @@ export interface ExchangeResult {
 
 export interface PartitionOutcome {
   readonly partition: PartitionId;
-  /** We now have everything that the peer had. Never true with `onlyOurs` or `within`, which skip its keys. */
-  readonly isTaken: boolean;
+  /** We now have everything that the peer had. Never true with `onlyLocalKeys` or `within`, which skip its keys. */
+  readonly isPulled: boolean;
   /** The peer now has everything that we had in the compared leaves. */
-  readonly isGiven: boolean;
+  readonly isPushed: boolean;
   /** The peer is itself still fetching this partition. */
-  readonly isOwing: boolean;
+  readonly isPendingOnPeer: boolean;
 }
 
 export interface SyncRequest extends Comparison {
@@ -51,15 +51,15 @@ export interface SyncRequest extends Comparison {
   readonly partitions: readonly PartitionId[];
   readonly onPartition?: (outcome: PartitionOutcome) => void;
   /** Called for each of our keys that differs on the peer, before its partition's outcome. */
-  readonly onUnlike?: (ref: KeyRef) => void;
+  readonly onDiffering?: (ref: KeyRef) => void;
   /** Called for each key that was fetched and merged. */
-  readonly onTaken?: () => void;
+  readonly onPulled?: () => void;
   /**
    * Skip partitions that either side is already fetching, so that keys are not sent several times. They get no outcome.
    */
-  readonly skipsOwed?: boolean;
+  readonly skipsPendingTransfers?: boolean;
   /** Fetch keys even if we do not own them, as a standby does. */
-  readonly takesAll?: boolean;
+  readonly pullsAll?: boolean;
 }
 
 export interface ExchangeParts {
@@ -73,9 +73,9 @@ export interface ExchangeParts {
 interface Tally {
   readonly counts: { partitions: number; differing: number; repaired: number };
   /** Partitions in which we still lack something that the peer has. */
-  readonly notTaken: Set<PartitionId>;
+  readonly notPulled: Set<PartitionId>;
   /** Partitions in which the peer may still lack something that we have. */
-  readonly notGiven: Set<PartitionId>;
+  readonly notPushed: Set<PartitionId>;
 }
 
 export class Exchange {
@@ -98,14 +98,14 @@ export class Exchange {
   /** Syncs these partitions with the peer, in each direction as far as the receiver owns them. */
   *sync(request: SyncRequest): Task<ExchangeResult> {
     const counts = { partitions: 0, differing: 0, repaired: 0 };
-    const status = yield* this.#syncPartitions(request, { counts, notTaken: new Set(), notGiven: new Set() });
+    const status = yield* this.#syncPartitions(request, { counts, notPulled: new Set(), notPushed: new Set() });
     this.totals.differing += counts.differing;
     this.totals.repaired += counts.repaired;
     return { status, ...counts };
   }
 
   *#syncPartitions(request: SyncRequest, tally: Tally): Task<ExchangeStatus> {
-    const { peer, scope, skipsOwed = false } = request;
+    const { peer, scope, skipsPendingTransfers = false } = request;
     const { walk, isFetching } = this.#parts;
     for (const batch of batchesOf(request.partitions, PARTITIONS_IN_TREE)) {
       const roots = yield* walk.roots(peer, scope, batch);
@@ -113,8 +113,8 @@ export class Exchange {
       const differing = new Set(roots.differing);
       for (const partition of batch) if (!differing.has(partition)) report(request, tally, partition, roots);
       const isInTransfer = (partition: PartitionId): boolean =>
-        (roots.isFetching && roots.owing.has(partition)) || isFetching(scope, partition);
-      const wanted = roots.differing.filter((partition) => !(skipsOwed && isInTransfer(partition)));
+        (roots.isFetching && roots.pendingOnPeer.has(partition)) || isFetching(scope, partition);
+      const wanted = roots.differing.filter((partition) => !(skipsPendingTransfers && isInTransfer(partition)));
       for (const group of batchesOf(wanted, PARTITIONS_AT_ONCE)) {
         const isCompared = yield* walk.differences(request, group, {
           onWindow: (found) => this.#repair(request, tally, found),
@@ -127,43 +127,44 @@ export class Exchange {
   }
 
   *#repair(
-    { peer, scope, onUnlike, onTaken, takesAll = false }: SyncRequest,
+    { peer, scope, onDiffering, onPulled, pullsAll = false }: SyncRequest,
     tally: Tally,
     found: readonly Difference[],
   ): Task {
-    for (const { ours } of found) if (ours !== undefined) onUnlike?.(ours);
+    for (const { localRef } of found) if (localRef !== undefined) onDiffering?.(localRef);
     const n = toCopiesSetting(scope);
-    const isOurs = ({ partition }: Difference): boolean =>
-      takesAll || this.#team.isOwner(this.#team.self, partition, n);
+    const ownsPartition = ({ partition }: Difference): boolean =>
+      pullsAll || this.#team.isOwner(this.#team.self, partition, n);
     const isSource = !this.#fencing.clones.isStale;
-    const isTheirs = ({ partition }: Difference): boolean => isSource && this.#team.isOwner(peer, partition, n);
-    const takes = found.filter(
-      (difference) => difference.isTheirs && (difference.ours !== undefined || isOurs(difference)),
+    const peerOwnsPartition = ({ partition }: Difference): boolean =>
+      isSource && this.#team.isOwner(peer, partition, n);
+    const toPull = found.filter(
+      (difference) => difference.peerHasKey && (difference.localRef !== undefined || ownsPartition(difference)),
     );
-    const gives = found.filter((difference) => !difference.isTheirs && isTheirs(difference));
+    const toPush = found.filter((difference) => !difference.peerHasKey && peerOwnsPartition(difference));
     const unrepaired = new Set(found);
     const onKey = (difference: Difference, isRepaired: boolean): void => {
       if (!isRepaired) return;
       unrepaired.delete(difference);
-      if (difference.isTheirs) onTaken?.();
+      if (difference.peerHasKey) onPulled?.();
     };
-    yield* wait((done) => this.#parts.repair.repair({ peer, scope, takes, gives, isTheirs, onKey }, done));
-    tally.counts.differing += takes.length + gives.length;
+    yield* wait((done) => this.#parts.repair.repair({ peer, scope, toPull, toPush, peerOwnsPartition, onKey }, done));
+    tally.counts.differing += toPull.length + toPush.length;
     tally.counts.repaired += found.length - unrepaired.size;
     for (const difference of unrepaired) {
-      if (difference.isTheirs) tally.notTaken.add(difference.partition);
-      if (difference.ours !== undefined) tally.notGiven.add(difference.partition);
+      if (difference.peerHasKey) tally.notPulled.add(difference.partition);
+      if (difference.localRef !== undefined) tally.notPushed.add(difference.partition);
     }
   }
 }
 
-function report(request: SyncRequest, tally: Tally, partition: PartitionId, { owing }: DifferingRoots): void {
-  const skipsKeys = request.onlyOurs === true || request.within !== undefined;
+function report(request: SyncRequest, tally: Tally, partition: PartitionId, { pendingOnPeer }: DifferingRoots): void {
+  const skipsKeys = request.onlyLocalKeys === true || request.within !== undefined;
   tally.counts.partitions += 1;
   request.onPartition?.({
     partition,
-    isTaken: !skipsKeys && !tally.notTaken.has(partition),
-    isGiven: !tally.notGiven.has(partition),
-    isOwing: owing.has(partition),
+    isPulled: !skipsKeys && !tally.notPulled.has(partition),
+    isPushed: !tally.notPushed.has(partition),
+    isPendingOnPeer: pendingOnPeer.has(partition),
   });
 }

@@ -11,7 +11,7 @@ import type { MemberId } from '../types.ts';
 const ENDED_AFTER_MS = 3_000;
 /** A longer transfer defers nothing further, so that it cannot prevent repair. */
 const DEFER_MAX_MS = 600_000;
-const NEARER_TIMES = 2;
+const NEARER_FACTOR = 2;
 
 export class InboundTransfers {
   readonly #kernel: Pick<Kernel, 'now'>;
@@ -35,7 +35,7 @@ export class InboundTransfers {
     return [...this.#bySender].some(
       ([sender, { sinceMs }]) =>
         this.#kernel.now.nowMs - sinceMs < DEFER_MAX_MS &&
-        NEARER_TIMES * (this.#roundTripMs(peer) ?? Infinity) >= (this.#roundTripMs(sender) ?? Infinity),
+        NEARER_FACTOR * (this.#roundTripMs(peer) ?? Infinity) >= (this.#roundTripMs(sender) ?? Infinity),
     );
   }
 

@@ -27,13 +27,13 @@ export function* readWindow<L extends Leaf>(
   let rows = 0;
   let queried = 0;
   for (let next = leaves[0]; next !== undefined; next = leaves[window.length]) {
-    const room = Math.min(
+    const capacity = Math.min(
       leavesThatFit(WINDOW_ROWS, rows, window.length),
       leavesThatFit(WINDOW_MS, kernel.now.nowMs - startMs, queried),
     );
-    if (room < 1) break;
+    if (capacity < 1) break;
     const cached = cache.get(next, acceptsOutdated?.bind(undefined, next));
-    const count = Math.min(room, LEAVES_AT_ONCE, Math.max(1, queried));
+    const count = Math.min(capacity, LEAVES_AT_ONCE, Math.max(1, queried));
     const found = cached ? [cached] : yield* cache.read(leaves.slice(window.length, window.length + count));
     if (found === undefined) return undefined;
     if (cached === undefined) queried += found.length;

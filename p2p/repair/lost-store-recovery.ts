@@ -12,7 +12,7 @@ import type { ExchangeStatus } from './exchange.ts';
 
 export interface RecoveryParts {
   /** Whether the peer has been online long enough for others to have synced with it. */
-  readonly isSettled: (peer: MemberId) => boolean;
+  readonly hasCaughtUp: (peer: MemberId) => boolean;
   /** Schedules another round over the fully replicated buckets. */
   readonly compareAgain: (peer: MemberId) => void;
 }
@@ -48,9 +48,9 @@ export class LostStoreRecovery {
     if (lostStores.count === 0) return;
     if (!this.#team.keepsAll('all')) {
       // A member that does not store everything waits until the owners have had time to sync with each other.
-      const unheard = [...lostStores.unheard];
-      if (lostStores.needsSync(peer) && unheard.every((member) => this.#parts.isSettled(member)))
-        for (const member of unheard) lostStores.markSynced(member, revision);
+      const unsynced = [...lostStores.unsynced];
+      if (lostStores.needsSync(peer) && unsynced.every((member) => this.#parts.hasCaughtUp(member)))
+        for (const member of unsynced) lostStores.markSynced(member, revision);
     } else if (status !== 'complete') {
       if (lostStores.needsSync(peer)) this.#parts.compareAgain(peer);
     } else if (hasPeerRecovered) {

@@ -12,14 +12,14 @@ import type { TeamState } from '../membership/team-state.ts';
 import type { Mutation } from '../ports.ts';
 import type { KeyRef, MemberId } from '../types.ts';
 
-export const OWED_VERSIONS_ROW = 'self/owed-versions/';
+export const PENDING_VERSIONS_ROW = 'self/owed-versions/';
 /**
  * With more rows, the oldest is deleted from disk and retried only until shutdown. A peer that never replies must not
  * crowd out others.
  */
 const ROWS_MAX = 10_000;
 
-interface Owed {
+interface PendingFetch {
   readonly ref: KeyRef;
   readonly from: MemberId;
 }
@@ -35,15 +35,15 @@ export class PendingVersions {
   }
 
   /** @returns The fetches left over from earlier boots, for peers that are still members. */
-  start(remembered: readonly { readonly name: string; readonly bytes: Uint8Array }[]): readonly Owed[] {
-    const rows = remembered.filter(({ name }) => name.startsWith(OWED_VERSIONS_ROW)).map(({ bytes }) => bytes);
+  start(remembered: readonly { readonly name: string; readonly bytes: Uint8Array }[]): readonly PendingFetch[] {
+    const rows = remembered.filter(({ name }) => name.startsWith(PENDING_VERSIONS_ROW)).map(({ bytes }) => bytes);
     const all = decodeEach(this.#kernel, this.#team.self, rows, (bytes) => this.#decode(bytes));
-    const mayCome = ({ from }: Owed): boolean => this.#team.isSource(from);
-    const [left, gone] = [all.filter(mayCome), all.filter((owed) => !mayCome(owed))];
-    for (const owed of left) this.#rows.add(rowOf(owed));
-    if (gone.length > 0)
+    const hasSource = ({ from }: PendingFetch): boolean => this.#team.isSource(from);
+    const [left, orphaned] = [all.filter(hasSource), all.filter((pending) => !hasSource(pending))];
+    for (const pending of left) this.#rows.add(rowOf(pending));
+    if (orphaned.length > 0)
       this.#kernel.commit(
-        gone.map((owed) => ({ kind: 'meta', name: rowOf(owed), bytes: undefined })),
+        orphaned.map((pending) => ({ kind: 'meta', name: rowOf(pending), bytes: undefined })),
         () => undefined,
       );
     return left;
@@ -71,13 +71,13 @@ export class PendingVersions {
       });
   }
 
-  over(owed: Owed): void {
-    const name = rowOf(owed);
+  remove(pending: PendingFetch): void {
+    const name = rowOf(pending);
     if (this.#rows.delete(name)) this.#kernel.commit([{ kind: 'meta', name, bytes: undefined }], () => undefined);
   }
 
   /** @throws MalformedError */
-  #decode(bytes: Uint8Array): Owed {
+  #decode(bytes: Uint8Array): PendingFetch {
     const reader = new ByteReader(bytes);
     const [from, bucket, key] = [
       reader.text(MEMBER_BYTES_MAX),
@@ -89,6 +89,6 @@ export class PendingVersions {
   }
 }
 
-function rowOf({ ref, from }: Owed): string {
-  return `${OWED_VERSIONS_ROW}${from}/${ref.id}`;
+function rowOf({ ref, from }: PendingFetch): string {
+  return `${PENDING_VERSIONS_ROW}${from}/${ref.id}`;
 }

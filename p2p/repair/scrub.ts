@@ -72,10 +72,10 @@ export class Scrub {
       this.restart();
       return;
     }
-    const { scrubIntervalMs, scrubRestMs } = this.#kernel.config;
-    const rested = this.#kernel.now.wallMs - (this.finishedMs ?? -Infinity);
-    const isDue = this.#place !== undefined || rested < 0 || rested >= scrubRestMs;
-    this.#later(isDue ? scrubIntervalMs : scrubRestMs - rested);
+    const { scrubIntervalMs, scrubPauseMs } = this.#kernel.config;
+    const elapsedMs = this.#kernel.now.wallMs - (this.finishedMs ?? -Infinity);
+    const isDue = this.#place !== undefined || elapsedMs < 0 || elapsedMs >= scrubPauseMs;
+    this.#later(isDue ? scrubIntervalMs : scrubPauseMs - elapsedMs);
   }
 
   /**
@@ -92,16 +92,16 @@ export class Scrub {
 
   /**
    * Makes these partitions' leaves match their records.
-   * @param done `isSure` is false if the scan or the correcting commit failed.
+   * @param done `isVerified` is false if the scan or the correcting commit failed.
    */
-  check(partitions: readonly PartitionId[], done: (isSure: boolean) => void): void {
+  check(partitions: readonly PartitionId[], done: (isVerified: boolean) => void): void {
     if (this.#checked === undefined) return done(true);
     // Run checks in sequence, so that a later check can skip the partitions that an earlier one verified.
     this.#checks.push(
       this.#kernel.reservations.held(() => {
-        this.#checkAll(partitions, (isSure) => {
+        this.#checkAll(partitions, (isVerified) => {
           this.#checks.shift();
-          done(isSure);
+          done(isVerified);
           this.#checks[0]?.();
         });
       }),
@@ -109,21 +109,21 @@ export class Scrub {
     if (this.#checks.length === 1) this.#checks[0]?.();
   }
 
-  #checkAll(partitions: readonly PartitionId[], done: (isSure: boolean) => void): void {
+  #checkAll(partitions: readonly PartitionId[], done: (isVerified: boolean) => void): void {
     const checked = this.#checked;
-    let isSure = true;
+    let isVerified = true;
     forEachLimit(
       partitions,
       1,
       (partition, next) => {
-        if (checked === undefined || checked.has(partition) || !isSure) return next();
+        if (checked === undefined || checked.has(partition) || !isVerified) return next();
         this.#check({ partition, leaf: 0 }, checked, (isChecked) => {
-          isSure = isChecked;
+          isVerified = isChecked;
           next();
         });
       },
       // A loss during the check could affect any of the partitions.
-      () => done(isSure && (checked === this.#checked || this.#checked === undefined)),
+      () => done(isVerified && (checked === this.#checked || this.#checked === undefined)),
     );
   }
 
@@ -155,7 +155,7 @@ export class Scrub {
   }
 
   #page(): void {
-    const { scrubIntervalMs, scrubRestMs } = this.#kernel.config;
+    const { scrubIntervalMs, scrubPauseMs } = this.#kernel.config;
     this.#isScanning = true;
     this.#kernel.query({ kind: 'scan', from: this.#place, recordsMax: PAGE }, (answer) => {
       const isOutdated = this.#isOutdated;
@@ -178,14 +178,14 @@ export class Scrub {
         this.#kernel.emit({ kind: 'trace', event: { kind: 'scrubbed', records: this.records } });
       }
       if (answer.next === undefined || this.#pages % CHECKPOINT_EVERY === 0) this.#checkpoint();
-      this.#later(answer.next === undefined ? scrubRestMs : scrubIntervalMs);
+      this.#later(answer.next === undefined ? scrubPauseMs : scrubIntervalMs);
     });
   }
 
   /** @param counted Receives whether the leaves are now correct. They are not if the disk refuses writes. */
   #repair({ damaged, unlisted, miscounted }: ScanPage, counted: (isCounted: boolean) => void): void {
-    for (const ref of damaged) if (this.#isWhole(ref)) this.#parts.corruptionRepair.found(ref);
-    for (const ref of unlisted) if (this.#isWhole(ref)) this.#list(ref);
+    for (const ref of damaged) if (this.#matchesPosition(ref)) this.#parts.corruptionRepair.found(ref);
+    for (const ref of unlisted) if (this.#matchesPosition(ref)) this.#list(ref);
     if (miscounted.length === 0) return counted(true);
     const batch = miscounted.map(({ partition, leaf }): Mutation => ({ kind: 'recount', partition, leaf }));
     this.#kernel.commit(batch, ({ ok }) => {
@@ -204,7 +204,7 @@ export class Scrub {
   }
 
   /** Whether the key's name matches its position. A damaged name denotes no key, or the wrong one. */
-  #isWhole({ bucket, key, partition, leaf }: KeyRef): boolean {
+  #matchesPosition({ bucket, key, partition, leaf }: KeyRef): boolean {
     const ref = this.#team.keyRef(bucket, key);
     return ref.partition === partition && ref.leaf === leaf;
   }

@@ -7,19 +7,19 @@ import { requestWithRetry } from '../kernel/request-with-retry.ts';
 import type { MemberId } from '../types.ts';
 
 /** Exponential backoff for probing a silent peer again, in case its reply was lost. */
-const AGAIN_MS = 30_000;
-const AGAIN_MAX_MS = 3_600_000;
+const RETRY_MS = 30_000;
+const RETRY_MAX_MS = 3_600_000;
 
 /** The probe state of a peer since it connected. */
 interface PeerSupport {
   /** `undefined` until the probe has a result. */
-  knows: boolean | undefined;
+  isSupported: boolean | undefined;
   /** Callbacks waiting for the result. */
   readonly waiting: ((isKnown: boolean) => void)[];
   /** A probe is in flight or scheduled. */
   isAsked: boolean;
   askedMs: number;
-  againMs: number;
+  retryMs: number;
 }
 
 export interface SupportProbeOptions {
@@ -55,12 +55,12 @@ export class SupportProbe {
   learn(peer: MemberId): void {
     const known = this.#peers.get(peer);
     if (known === undefined)
-      this.#peers.set(peer, { knows: true, waiting: [], isAsked: false, askedMs: 0, againMs: AGAIN_MS });
-    else if (known.knows !== true) this.#resolve(peer, known, true);
+      this.#peers.set(peer, { isSupported: true, waiting: [], isAsked: false, askedMs: 0, retryMs: RETRY_MS });
+    else if (known.isSupported !== true) this.#resolve(peer, known, true);
   }
 
   isSupportedBy(peer: MemberId): boolean | undefined {
-    return this.#peers.get(peer)?.knows;
+    return this.#peers.get(peer)?.isSupported;
   }
 
   /** Probes the peer, unless that has been done. */
@@ -69,15 +69,15 @@ export class SupportProbe {
   }
 
   whenProbed(peer: MemberId, done: (isKnown: boolean) => void): void {
-    const { knows, waiting } = this.#stateOf(peer);
-    if (knows === undefined) waiting.push(done);
-    else done(knows);
+    const { isSupported, waiting } = this.#stateOf(peer);
+    if (isSupported === undefined) waiting.push(done);
+    else done(isSupported);
   }
 
   /** Forgets an old negative result, since the peer may just have been busy. */
   reconsider(peer: MemberId): void {
     const known = this.#peers.get(peer);
-    if (known?.knows === false && this.#kernel.now.nowMs - known.askedMs >= AGAIN_MS) this.#peers.delete(peer);
+    if (known?.isSupported === false && this.#kernel.now.nowMs - known.askedMs >= RETRY_MS) this.#peers.delete(peer);
   }
 
   /** Schedules another probe of a silent peer, with backoff. */
@@ -85,8 +85,8 @@ export class SupportProbe {
     const known = this.#stateOf(peer);
     if (known.isAsked) return;
     known.isAsked = true;
-    this.#kernel.after(known.againMs, () => {
-      known.againMs = Math.min(2 * known.againMs, AGAIN_MAX_MS);
+    this.#kernel.after(known.retryMs, () => {
+      known.retryMs = Math.min(2 * known.retryMs, RETRY_MAX_MS);
       if (this.#peers.get(peer) === known) this.#request(peer, known);
     });
   }
@@ -94,12 +94,12 @@ export class SupportProbe {
   #stateOf(peer: MemberId): PeerSupport {
     const before = this.#peers.get(peer);
     if (before !== undefined) return before;
-    const known: PeerSupport = { knows: undefined, waiting: [], isAsked: true, askedMs: 0, againMs: AGAIN_MS };
+    const known: PeerSupport = { isSupported: undefined, waiting: [], isAsked: true, askedMs: 0, retryMs: RETRY_MS };
     this.#peers.set(peer, known);
     const { withinMs } = this.#options;
     if (withinMs !== undefined)
       this.#kernel.after(withinMs, () => {
-        if (known.knows === undefined) this.#resolve(peer, known, false);
+        if (known.isSupported === undefined) this.#resolve(peer, known, false);
       });
     this.#request(peer, known);
     this.#repeat(peer, known);
@@ -110,7 +110,7 @@ export class SupportProbe {
     const { repeatMs } = this.#options;
     if (repeatMs === undefined) return;
     this.#kernel.after(repeatMs, () => {
-      if (known.knows !== undefined || this.#peers.get(peer) !== known) return;
+      if (known.isSupported !== undefined || this.#peers.get(peer) !== known) return;
       requestWithRetry(this.#kernel, peer, this.#emptyRequest, (reply) => {
         if (reply !== undefined) this.#resolve(peer, known, true);
       });
@@ -123,12 +123,12 @@ export class SupportProbe {
     requestWithRetry(this.#kernel, peer, this.#emptyRequest, (reply) => {
       known.isAsked = false;
       // A timeout must not override support that was learned in the meantime.
-      if (reply !== undefined || known.knows !== true) this.#resolve(peer, known, reply !== undefined);
+      if (reply !== undefined || known.isSupported !== true) this.#resolve(peer, known, reply !== undefined);
     });
   }
 
   #resolve(peer: MemberId, known: PeerSupport, isKnown: boolean): void {
-    known.knows = isKnown;
+    known.isSupported = isKnown;
     for (const run of known.waiting.splice(0)) run(isKnown);
     this.#options.onResult?.(peer, isKnown);
   }

@@ -98,10 +98,10 @@ export class VersionGathering {
         forEachLimit(
           [...asked],
           1,
-          ([source, theirs], next) =>
+          ([source, ofSource], next) =>
             this.#fetchFrom(
               source,
-              theirs.filter(({ id }) => !all.left.has(id)),
+              ofSource.filter(({ id }) => !all.left.has(id)),
               all,
               next,
             ),
@@ -123,11 +123,11 @@ export class VersionGathering {
       const current = (bytes && decodeStored(bytes))?.siblings ?? [];
       this.#kernel.query({ kind: 'history', ref, bytesMax: HISTORY_REPLY_BYTES }, (kept) => {
         const versions = kept?.kind === 'history' ? kept.versions.map(decodeSibling) : [];
-        const isWhole =
+        const isComplete =
           !this.#team.isLatestOnly(ref.bucket) &&
           seen.length > 0 &&
           seen.every((one) => hasKnownParents({ seen: one }, [...current, ...versions]));
-        if (!isWhole)
+        if (!isComplete)
           known.set(
             ref.id,
             versions.map(({ dot }) => dot),
@@ -178,12 +178,12 @@ export class VersionGathering {
         done();
         return;
       }
-      const news = reply.versions.map(({ of, sibling, keptAt }) => {
+      const received = reply.versions.map(({ of, sibling, keptAt }) => {
         const { dot, seen } = decodeSibling(sibling);
         return { id: refs[of]?.id ?? '', sibling, keptAt, dot, seen };
       });
       const before = all.bytes;
-      for (const { id, ...version } of news) add(all, id, version);
+      for (const { id, ...version } of received) add(all, id, version);
       const last = reply.versions.at(-1)?.of;
       if (reply.isWhole || last === undefined || all.bytes === before) done();
       else if (all.bytes < GATHERED_BYTES || (last === 0 && bytesOf(all, refs[0]) < GATHERED_BYTES))

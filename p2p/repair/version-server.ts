@@ -26,12 +26,12 @@ export class VersionServer {
     const { readEpoch } = this.#fencing.epoch;
     const versions: { readonly of: number; readonly sibling: Uint8Array; readonly keptAt: number }[] = [];
     let bytes = 0;
-    let isWhole = true;
+    let isComplete = true;
     forEachLimit(
       [...keys.entries()],
       1,
       ([of, { bucket, key, known }], next) => {
-        if (!isWhole) {
+        if (!isComplete) {
           next();
           return;
         }
@@ -40,7 +40,7 @@ export class VersionServer {
           (kept) => {
             if (kept?.kind !== 'history') {
               // The store query failed.
-              isWhole = false;
+              isComplete = false;
               next();
               return;
             }
@@ -50,7 +50,7 @@ export class VersionServer {
                 versions.length > 0 &&
                 (bytes + sibling.length > ANSWER_BYTES || versions.length >= VERSIONS_IN_REPLY)
               ) {
-                isWhole = false;
+                isComplete = false;
                 break;
               }
               versions.push({ of, sibling, keptAt: kept.keptAt[index] ?? 0 });
@@ -64,7 +64,9 @@ export class VersionServer {
         // The peer answers our offer only after fetching these versions, so its fetch counts as progress on the offer.
         if (versions.length > 0) this.#kernel.recordProgress(from);
         respond(
-          isWhole || versions.length > 0 ? { kind: 'versions-reply', id, versions, isWhole, readEpoch } : undefined,
+          isComplete || versions.length > 0
+            ? { kind: 'versions-reply', id, versions, isWhole: isComplete, readEpoch }
+            : undefined,
         );
       },
     );

@@ -10,7 +10,7 @@
  * Older releases drop these requests, so each peer is probed first and skipped if it stays silent.
  */
 import type { CausalContext } from '../causality/causal-context.ts';
-import { hasPast } from '../causality/key-object.ts';
+import { hasHistory } from '../causality/key-object.ts';
 import type { KeyObject } from '../causality/sibling.ts';
 import type { Fencing } from '../fencing/fencing.ts';
 import { forEachLimit } from '../kernel/for-each-limit.ts';
@@ -37,11 +37,11 @@ const WAITING_MAX = 10_000;
 interface Waiting extends Arrival {
   /** The key's source, or `undefined` if a write delivered it. */
   readonly from: MemberId | undefined;
-  readonly done: Taken;
+  readonly done: FetchDone;
 }
 
-/** `isWhole` is true if all of the source's versions of the key are stored here. */
-type Taken = (isWhole: boolean) => void;
+/** `isComplete` is true if all of the source's versions of the key are stored here. */
+type FetchDone = (isComplete: boolean) => void;
 
 export class VersionTransfer {
   readonly gathering: VersionGathering;
@@ -49,9 +49,9 @@ export class VersionTransfer {
   readonly #team: TeamState;
   readonly #fencing: Fencing;
   readonly #replica: Replica;
-  readonly #owesKey: (ref: KeyRef) => boolean;
+  readonly #isTransferPending: (ref: KeyRef) => boolean;
   readonly #peers: SupportProbe;
-  readonly #owed: PendingVersions;
+  readonly #pending: PendingVersions;
   /** By key and source. */
   readonly #waiting = new Map<string, Waiting>();
   /**
@@ -61,13 +61,19 @@ export class VersionTransfer {
   #timer: ReturnType<Kernel['after']> | undefined;
   #isWorking = false;
 
-  constructor(kernel: Kernel, team: TeamState, fencing: Fencing, replica: Replica, owesKey: (ref: KeyRef) => boolean) {
+  constructor(
+    kernel: Kernel,
+    team: TeamState,
+    fencing: Fencing,
+    replica: Replica,
+    isTransferPending: (ref: KeyRef) => boolean,
+  ) {
     this.#kernel = kernel;
     this.#team = team;
     this.#fencing = fencing;
     this.#replica = replica;
-    this.#owesKey = owesKey;
-    this.#owed = new PendingVersions(kernel, team);
+    this.#isTransferPending = isTransferPending;
+    this.#pending = new PendingVersions(kernel, team);
     this.#peers = new SupportProbe(
       kernel,
       { kind: 'versions', keys: [] },
@@ -84,7 +90,7 @@ export class VersionTransfer {
 
   /** Call after the roster is loaded and before any peer connects. */
   start(remembered: readonly { readonly name: string; readonly bytes: Uint8Array }[]): void {
-    for (const { ref, from } of this.#owed.start(remembered))
+    for (const { ref, from } of this.#pending.start(remembered))
       this.#missed.set(nameOf(ref, from), { ref, seen: [], isNew: false, from, done: () => undefined });
   }
 
@@ -105,9 +111,9 @@ export class VersionTransfer {
 
   /** Handles a write that delivered a new key, or a state that follows missed writes. */
   arrived(ref: KeyRef, object: KeyObject, isNew: boolean): void {
-    if (this.#waiting.size >= WAITING_MAX || !this.mayHavePast(ref, object) || !this.#isOurs(ref)) return;
+    if (this.#waiting.size >= WAITING_MAX || !this.mayHaveHistory(ref, object) || !this.#ownsKey(ref)) return;
     // A key whose contexts show no history may still have one on its former owners.
-    if (hasPast(object) || this.#owesKey(ref))
+    if (hasHistory(object) || this.#isTransferPending(ref))
       this.#wait({ ref, seen: siblingSeenContexts(object), isNew, from: undefined, done: () => undefined });
   }
 
@@ -115,14 +121,14 @@ export class VersionTransfer {
    * Handles an object that a peer delivered and that is now stored. The peer may be about to drop its copy or leave.
    * @param done Called once the peer's versions are stored too, or a retry is persisted.
    */
-  given(ref: KeyRef, object: KeyObject, from: MemberId, done: () => void): void {
-    if (!this.#isOurs(ref) || !this.mayHavePast(ref, object)) {
+  onDelivered(ref: KeyRef, object: KeyObject, from: MemberId, done: () => void): void {
+    if (!this.#ownsKey(ref) || !this.mayHaveHistory(ref, object)) {
       done();
       return;
     }
-    const finished = this.#inTime(from, (isWhole) => {
-      if (isWhole) done();
-      else this.#owed.add(from, [ref], done);
+    const finished = this.#withDeadline(from, (isComplete) => {
+      if (isComplete) done();
+      else this.#pending.add(from, [ref], done);
     });
     this.#take({ ref, seen: siblingSeenContexts(object) }, from, finished);
   }
@@ -131,46 +137,46 @@ export class VersionTransfer {
    * Handles a peer's offer of versions that are missing here.
    * @param done Called once they are stored, or the attempt has failed.
    */
-  offered(refs: readonly KeyRef[], from: MemberId, done: Taken): void {
+  offered(refs: readonly KeyRef[], from: MemberId, done: FetchDone): void {
     this.#peers.learn(from);
     this.fetch(refs, from, done);
   }
 
   /** Fetches the peer's versions of keys that are already stored here. */
-  fetch(refs: readonly KeyRef[], from: MemberId, done: Taken): void {
+  fetch(refs: readonly KeyRef[], from: MemberId, done: FetchDone): void {
     if (refs.length === 0) {
       done(true);
       return;
     }
     // Check that the disk is writable first, or a full disk would download the versions again with every offer.
     this.#fencing.epoch.flush((isWritable) => {
-      let isWhole = isWritable;
+      let isComplete = isWritable;
       forEachLimit(
         isWritable ? refs : [],
         refs.length,
         (ref, next) =>
-          this.#take({ ref, seen: [] }, from, (isTaken) => {
-            isWhole &&= isTaken;
+          this.#take({ ref, seen: [] }, from, (isFetched) => {
+            isComplete &&= isFetched;
             next();
           }),
-        () => done(isWhole),
+        () => done(isComplete),
       );
     });
   }
 
-  #take({ ref, seen }: Omit<Arrival, 'isNew'>, from: MemberId, done: Taken): void {
-    if (this.#isOurs(ref)) this.#wait({ ref, seen, isNew: false, from, done });
+  #take({ ref, seen }: Omit<Arrival, 'isNew'>, from: MemberId, done: FetchDone): void {
+    if (this.#ownsKey(ref)) this.#wait({ ref, seen, isNew: false, from, done });
     else done(false);
   }
 
   /** Wraps `done` so that it is called once, at the latest when the source has waited too long. */
-  #inTime(peer: MemberId, done: Taken): Taken {
+  #withDeadline(peer: MemberId, done: FetchDone): FetchDone {
     const startMs = this.#kernel.now.nowMs;
     let timer: ReturnType<Kernel['after']> | undefined;
     let isDone = false;
-    const finish: Taken = (isWhole) => {
+    const finish: FetchDone = (isComplete) => {
       this.#kernel.timers.cancel(timer);
-      if (!isDone) done(isWhole);
+      if (!isDone) done(isComplete);
       isDone = true;
     };
     const checkDeadline = (): void => {
@@ -183,8 +189,10 @@ export class VersionTransfer {
   }
 
   /** In a last-writer-wins bucket, contexts do not show what was replaced. */
-  mayHavePast({ bucket }: KeyRef, object: KeyObject): boolean {
-    return this.#team.isLatestOnly(bucket) ? this.#team.buckets.settings(bucket).historyVersions > 0 : hasPast(object);
+  mayHaveHistory({ bucket }: KeyRef, object: KeyObject): boolean {
+    return this.#team.isLatestOnly(bucket)
+      ? this.#team.buckets.settings(bucket).historyVersions > 0
+      : hasHistory(object);
   }
 
   /**
@@ -193,7 +201,7 @@ export class VersionTransfer {
    */
   #miss(source: MemberId, refs: readonly KeyRef[]): void {
     if (refs.length > 0) this.#peers.probeLater(source);
-    this.#owed.add(source, refs);
+    this.#pending.add(source, refs);
     for (const ref of refs) {
       const [oldest] = this.#missed.keys();
       // Evict the oldest, so that a peer that never replies cannot crowd out others.
@@ -206,9 +214,9 @@ export class VersionTransfer {
     const name = nameOf(one.ref, one.from);
     if (this.#replica.reserve.wasRefused(name)) return one.done(false);
     const before = this.#waiting.get(name);
-    const done: Taken = (isWhole) => {
-      before?.done(isWhole);
-      one.done(isWhole);
+    const done: FetchDone = (isComplete) => {
+      before?.done(isComplete);
+      one.done(isComplete);
     };
     this.#missed.delete(name);
     // If the key is already queued, clear `seen`: a history that is complete for one received copy may be incomplete
@@ -235,7 +243,7 @@ export class VersionTransfer {
     for (const { ref } of batch) this.#waiting.delete(nameOf(ref, peer));
     const { readEpoch } = this.#fencing.epoch;
     this.gathering.gather(
-      batch.filter(({ ref }) => this.#isOurs(ref)),
+      batch.filter(({ ref }) => this.#ownsKey(ref)),
       peer,
       (found, left, small) => {
         for (const one of batch) if (left.has(one.ref.id)) this.#wait(one);
@@ -244,9 +252,9 @@ export class VersionTransfer {
             const isKept = result.ok;
             if (!result.ok && result.isReserve) this.#replica.reserve.noteRefused(nameOf(ref, peer));
             if (!isKept && peer !== undefined) this.#miss(peer, [ref]);
-            const isWhole = isKept && !this.#missed.has(nameOf(ref, peer));
-            if (isWhole && peer !== undefined) this.#owed.over({ ref, from: peer });
-            done(isWhole);
+            const isComplete = isKept && !this.#missed.has(nameOf(ref, peer));
+            if (isComplete && peer !== undefined) this.#pending.remove({ ref, from: peer });
+            done(isComplete);
             next();
           });
         const gathered = batch.filter(({ ref }) => !left.has(ref.id));
@@ -263,7 +271,7 @@ export class VersionTransfer {
     );
   }
 
-  #isOurs({ bucket, partition }: KeyRef): boolean {
+  #ownsKey({ bucket, partition }: KeyRef): boolean {
     const { isCopyOnly, self, buckets } = this.#team;
     return isCopyOnly || this.#team.holdersOf(partition, buckets.settings(bucket).n).includes(self);
   }

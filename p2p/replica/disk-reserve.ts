@@ -42,7 +42,7 @@ export class DiskReserve {
   #pendingBytes = 0;
   #cleanupBytes = 0;
   #timer: ReturnType<Kernel['after']> | undefined;
-  readonly #peers = new Map<MemberId, { readonly level: SpaceLevel; readonly heardMs: number }>();
+  readonly #peers = new Map<MemberId, { readonly level: SpaceLevel; readonly contactMs: number }>();
   /** Peers that acknowledged our free space level. Earlier releases ignore the announcement. */
   readonly #informed = new Set<MemberId>();
   readonly #refusals = new Set<string>();
@@ -97,7 +97,7 @@ export class DiskReserve {
   levelOf(member: MemberId): SpaceLevel {
     if (member === this.#team.self) return this.level;
     const known = this.#peers.get(member);
-    return known !== undefined && this.#kernel.now.nowMs - known.heardMs < ANNOUNCEMENT_VALID_MS
+    return known !== undefined && this.#kernel.now.nowMs - known.contactMs < ANNOUNCEMENT_VALID_MS
       ? known.level
       : 'ample';
   }
@@ -147,7 +147,7 @@ export class DiskReserve {
 
   receive(from: MemberId, { id, level }: MessageOf<'disk-space'>): void {
     if (level !== this.levelOf(from)) this.#kernel.notify(() => ({ kind: 'members' }));
-    this.#peers.set(from, { level, heardMs: this.#kernel.now.nowMs });
+    this.#peers.set(from, { level, contactMs: this.#kernel.now.nowMs });
     this.#kernel.send(from, 'quorum', { kind: 'disk-space-reply', id });
   }
 

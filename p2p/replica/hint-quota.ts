@@ -31,10 +31,10 @@ export class HintQuota {
   readonly #kernel: Kernel;
   readonly #reserve: DiskReserve;
   /** Bytes reserved but not yet on disk. */
-  #underWay = 0;
+  #inFlight = 0;
   #refused = 0;
   /** The bytes of the stored and the requested hints at the latest refusal. */
-  #fullAt: { readonly kept: number; readonly underWay: number } | undefined;
+  #fullAt: { readonly kept: number; readonly inFlight: number } | undefined;
 
   constructor(kernel: Kernel, reserve: DiskReserve) {
     this.#reserve = reserve;
@@ -46,22 +46,22 @@ export class HintQuota {
    * full.
    */
   take(bytes: number, done: (release: (() => void) | undefined) => void): void {
-    this.#underWay += bytes;
+    this.#inFlight += bytes;
     // The store may already count hints in flight. Counting them twice errs on the safe side.
-    const underWay = this.#underWay;
+    const inFlight = this.#inFlight;
     const release = (): void => {
-      this.#underWay -= bytes;
+      this.#inFlight -= bytes;
     };
     this.#kernel.query({ kind: 'hint-bytes' }, (answer) => {
       const kept = answer?.kind === 'hint-bytes' ? answer.bytes : Infinity;
-      if (kept + underWay <= this.#bytesMax(kept)) {
+      if (kept + inFlight <= this.#bytesMax(kept)) {
         this.#fullAt = undefined;
         done(release);
         return;
       }
       release();
       this.#refused += 1;
-      this.#fullAt = { kept, underWay };
+      this.#fullAt = { kept, inFlight };
       done(undefined);
     });
   }
@@ -69,7 +69,7 @@ export class HintQuota {
   /** @param bytes The current total size of all hints. */
   snapshot(bytes: number): HintQuotaSnapshot {
     const bytesMax = this.#bytesMax(bytes);
-    const isFull = this.#fullAt !== undefined && bytes >= this.#fullAt.kept && bytes + this.#fullAt.underWay > bytesMax;
+    const isFull = this.#fullAt !== undefined && bytes >= this.#fullAt.kept && bytes + this.#fullAt.inFlight > bytesMax;
     return { bytesMax, refused: this.#refused, isFull };
   }
 

@@ -33,14 +33,14 @@ export class HistorySweep {
   }
 
   start(remembered: readonly { readonly name: string; readonly bytes: Uint8Array }[]): void {
-    const { historySweepIntervalMs, historySweepRestMs } = this.#kernel.config;
+    const { historySweepIntervalMs, historySweepPauseMs } = this.#kernel.config;
     const cursor = new SweepCursor(this.#kernel, remembered);
-    this.#schedule(cursor.isSaved ? historySweepIntervalMs : historySweepRestMs, cursor);
+    this.#schedule(cursor.isSaved ? historySweepIntervalMs : historySweepPauseMs, cursor);
   }
 
   #schedule(delayMs: number, cursor: SweepCursor): void {
     this.#kernel.after(delayMs, () =>
-      runTask(this.#pass(cursor), () => this.#schedule(this.#kernel.config.historySweepRestMs, cursor)),
+      runTask(this.#pass(cursor), () => this.#schedule(this.#kernel.config.historySweepPauseMs, cursor)),
     );
   }
 

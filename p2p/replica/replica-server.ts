@@ -19,12 +19,12 @@ import type { Changed, Replica } from './replica.ts';
 export interface ReplicaServerParts {
   readonly replica: Replica;
   /** Fetches a key that this member owns but has not received yet. */
-  readonly fetch: (ref: KeyRef, done: (isHere: boolean) => void) => void;
+  readonly fetch: (ref: KeyRef, done: (isFetched: boolean) => void) => void;
   /** Whether this member has yet to fetch the key's partition. */
-  readonly owesKey: (ref: KeyRef) => boolean;
+  readonly isTransferPending: (ref: KeyRef) => boolean;
   readonly damaged: (ref: KeyRef) => void;
   /** Handles an object delivered by repair, and fetches its earlier versions before `done`. */
-  readonly given: (ref: KeyRef, object: KeyObject, from: MemberId, done: () => void) => void;
+  readonly onDelivered: (ref: KeyRef, object: KeyObject, from: MemberId, done: () => void) => void;
   readonly hintQuota: HintQuota;
   readonly departures: Departures;
   readonly contact: (peer: MemberId) => void;
@@ -62,7 +62,7 @@ export class ReplicaServer {
         refuse();
         return;
       }
-      this.readHere(ref, (held) => {
+      this.readLocal(ref, (held) => {
         if (typeof held === 'string') {
           refuse();
           return;
@@ -99,7 +99,7 @@ export class ReplicaServer {
   #readHash(from: MemberId, ref: KeyRef, done: (copy: HashedCopy) => void): void {
     if (!this.#isOwner(from, ref)) return done(REFUSED);
     const isWriting = this.#parts.replica.isWriting(ref);
-    if (this.#parts.owesKey(ref) || (isWriting && this.#isRingChanging)) return done(DEFERRED);
+    if (this.#parts.isTransferPending(ref) || (isWriting && this.#isRingChanging)) return done(DEFERRED);
     this.#readNow(ref, (held) => {
       if (typeof held === 'string') done(REFUSED);
       else if (isWriting && !(held && showsValue(this.#team, ref, held.object))) done(DEFERRED);
@@ -112,7 +112,7 @@ export class ReplicaServer {
    * `writes/pending-replicas.ts` requires. It also waits before reporting a key as missing, since peers may already
    * show a write that the local disk has yet to commit.
    */
-  readHere(ref: KeyRef, done: (held: Changed | ReadFailure | undefined) => void): void {
+  readLocal(ref: KeyRef, done: (held: Changed | ReadFailure | undefined) => void): void {
     const { replica } = this.#parts;
     const readLater = (): void => replica.afterWrites(ref, () => this.#readNow(ref, done));
     if (this.#isRingChanging) readLater();
@@ -133,9 +133,9 @@ export class ReplicaServer {
   #readNow(ref: KeyRef, done: (held: Changed | ReadFailure | undefined) => void): void {
     this.#kernel.read(ref, (bytes, failure) => {
       const object = bytes && decodeStored(bytes);
-      const lack = failure ?? (bytes !== undefined && object === undefined ? 'damaged' : undefined);
-      if (lack === 'damaged') this.#parts.damaged(ref);
-      done(lack ?? (bytes && object && { bytes, object }));
+      const readFailure = failure ?? (bytes !== undefined && object === undefined ? 'damaged' : undefined);
+      if (readFailure === 'damaged') this.#parts.damaged(ref);
+      done(readFailure ?? (bytes && object && { bytes, object }));
     });
   }
 
@@ -160,7 +160,7 @@ export class ReplicaServer {
       const acknowledge = (): void => answer({ kind: 'replicate-reply', id, durable: result.ok, notOwner });
       // A repairing peer may drop its own copy once we acknowledge, so fetch its versions first.
       if (asPrimary || !result.ok) acknowledge();
-      else this.#parts.given(ref, decodeObject(object), from, acknowledge);
+      else this.#parts.onDelivered(ref, decodeObject(object), from, acknowledge);
     });
   }
 

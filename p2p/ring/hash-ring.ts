@@ -41,7 +41,7 @@ export function ownerIndex(ring: HashRing, position: bigint): number {
 export function walkRing(
   ring: HashRing,
   position: bigint,
-  seats: ReadonlyMap<MemberId, FailureDomain>,
+  failureDomains: ReadonlyMap<MemberId, FailureDomain>,
   limit: number,
 ): readonly VirtualNode[] {
   const start = ownerIndex(ring, position);
@@ -49,7 +49,7 @@ export function walkRing(
   const taken: VirtualNode[] = [];
   for (let step = 0; step < ring.length && taken.length < limit; step += 1) {
     const node = ring[(start + step) % ring.length];
-    const machine = node && seats.get(node.member)?.machine;
+    const machine = node && failureDomains.get(node.member)?.machine;
     if (node === undefined || machine === undefined || machines.has(machine)) continue;
     machines.add(machine);
     taken.push(node);
@@ -63,13 +63,13 @@ export function walkRing(
  */
 export function preferZones(
   nodes: readonly VirtualNode[],
-  seats: ReadonlyMap<MemberId, FailureDomain>,
+  failureDomains: ReadonlyMap<MemberId, FailureDomain>,
   n: number,
 ): readonly VirtualNode[] {
   const zones = new Set<string>();
   const [first, later]: [VirtualNode[], VirtualNode[]] = [[], []];
   for (const node of nodes) {
-    const zone = seats.get(node.member)?.zone;
+    const zone = failureDomains.get(node.member)?.zone;
     const repeats = zone !== undefined && zones.has(zone);
     if (first.length >= n || repeats) later.push(node);
     else first.push(node);

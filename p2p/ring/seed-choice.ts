@@ -55,12 +55,12 @@ function walkAll(
   partitions: number,
 ): { readonly loads: ReadonlyMap<MemberId, number>; readonly lasts: readonly Last[] } {
   const ring = createRing(others.flatMap(virtualNodes));
-  const seats = new Map(others.map((member) => [member.member, member]));
+  const failureDomains = new Map(others.map((member) => [member.member, member]));
   const loads = new Map(others.map(({ member }) => [member, 0]));
   const lasts: Last[] = [];
   for (let partition = 0; partition < partitions; partition += 1) {
     const end = partitionEnd(partition, partitions);
-    const met = walkRing(ring, end, seats, COPIES);
+    const met = walkRing(ring, end, failureDomains, COPIES);
     for (const { member } of met) loads.set(member, (loads.get(member) ?? 0) + 1);
     const last = met.at(-1);
     if (last !== undefined) lasts.push({ end, member: last.member, token: last.token });

@@ -11,7 +11,7 @@ import type { MemberId, PartitionId } from '../types.ts';
 import { flag, struct, uint, wireList, wireText } from '../wire/schema.ts';
 
 const ROW = 'self/known-copies/1';
-const COPY = struct({ partition: uint(PARTITIONS_MAX), isWhole: flag });
+const COPY = struct({ partition: uint(PARTITIONS_MAX), isComplete: flag });
 const SHARES = wireList(
   struct({ member: wireText(MEMBER_BYTES_MAX), n: uint(COPIES_MAX), copies: wireList(COPY, PARTITIONS_MAX) }),
   Number.MAX_SAFE_INTEGER,
@@ -37,19 +37,19 @@ export class KnownCopies {
     const rows = remembered.filter(({ name }) => name === ROW).map(({ bytes }) => bytes);
     const stored = decodeEach(this.#kernel, self, rows, (bytes) => SHARES.read(new ByteReader(bytes)));
     for (const { member, n, copies } of stored.flat())
-      for (const { partition, isWhole } of copies) this.set(member, partition, n, isWhole);
+      for (const { partition, isComplete } of copies) this.set(member, partition, n, isComplete);
     this.#isUnsaved = false;
   }
 
   /** `undefined` if the member has not reported on the partition. */
-  isWhole(member: MemberId, partition: PartitionId, n: number): boolean | undefined {
+  isComplete(member: MemberId, partition: PartitionId, n: number): boolean | undefined {
     return this.#shares.get(`${n} ${member}`)?.copies.get(partition);
   }
 
-  set(member: MemberId, partition: PartitionId, n: number, isWhole: boolean): void {
+  set(member: MemberId, partition: PartitionId, n: number, isComplete: boolean): void {
     const share: Share = this.#shares.get(`${n} ${member}`) ?? { member, n, copies: new Map() };
-    this.#isUnsaved ||= share.copies.get(partition) !== isWhole;
-    share.copies.set(partition, isWhole);
+    this.#isUnsaved ||= share.copies.get(partition) !== isComplete;
+    share.copies.set(partition, isComplete);
     this.#shares.set(`${n} ${member}`, share);
   }
 
@@ -69,7 +69,7 @@ export class KnownCopies {
     this.#isUnsaved = false;
     const shares = [...this.#shares.values()].map((share) => ({
       ...share,
-      copies: [...share.copies].map(([partition, isWhole]) => ({ partition, isWhole })),
+      copies: [...share.copies].map(([partition, isComplete]) => ({ partition, isComplete })),
     }));
     const writer = new ByteWriter();
     SHARES.write(writer, shares);

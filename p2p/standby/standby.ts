@@ -95,7 +95,7 @@ export class Standby {
   reportPulls(request: MessageOf<'tree-roots'>): MessageOf<'tree-roots-reply'> {
     return pullsReply(
       request,
-      (partition) => this.copies.isWhole(this.#team.self, partition, request.scope.n) === true,
+      (partition) => this.copies.isComplete(this.#team.self, partition, request.scope.n) === true,
     );
   }
 
@@ -120,7 +120,7 @@ export class Standby {
   dropped({ bucket, partition }: KeyRef): void {
     const n = classOf(this.#team.buckets.settings(bucket).n);
     this.invalidate(partition);
-    if (this.copies.isWhole(this.#team.self, partition, n) !== true) return;
+    if (this.copies.isComplete(this.#team.self, partition, n) !== true) return;
     this.copies.set(this.#team.self, partition, n, false);
     this.copies.save();
   }
@@ -145,13 +145,13 @@ export class Standby {
   }
 
   readonly #hasCopy: HasCopy = (member, partition, n) => {
-    const isWhole = this.copies.isWhole(member, partition, n);
-    if (member === this.#team.self) return isWhole === true || this.#isOwned(partition, n);
-    return isWhole ?? (!this.#isRecorded(partition, n) && this.#team.placement.isPrimary(member, partition, n));
+    const isComplete = this.copies.isComplete(member, partition, n);
+    if (member === this.#team.self) return isComplete === true || this.#isOwned(partition, n);
+    return isComplete ?? (!this.#isRecorded(partition, n) && this.#team.placement.isPrimary(member, partition, n));
   };
 
   #isRecorded(partition: PartitionId, n: number): boolean {
-    return this.#team.ownersOf(partition, n).some((owner) => this.copies.isWhole(owner, partition, n) !== undefined);
+    return this.#team.ownersOf(partition, n).some((owner) => this.copies.isComplete(owner, partition, n) !== undefined);
   }
 
   /** The owners at the start of an absence count until they report otherwise. Later owners have to report first. */
@@ -202,8 +202,8 @@ export class Standby {
     if (this.#team.liveness(peer) !== 'alive') return [];
     this.#visiting = visit;
     const found = yield* survey(this.#kernel, this.#team, visit);
-    for (const { partition, isWhole } of found)
-      if (this.#team.holdersOf(partition, n).includes(peer)) this.copies.set(peer, partition, n, isWhole);
+    for (const { partition, isComplete } of found)
+      if (this.#team.holdersOf(partition, n).includes(peer)) this.copies.set(peer, partition, n, isComplete);
     yield* this.#pull(visit, found);
     this.copies.save();
     return found;
@@ -221,14 +221,15 @@ export class Standby {
       bytesEqual(team.placementHash(), view) &&
       this.#pauseReason() === undefined;
     const wanted = found.filter(({ partition }) => this.shouldPull(partition, n));
-    const isPulled = ({ partition, root }: PeerCopy): boolean => this.#pulledRoots.get(partition)?.get(source) === root;
+    const wasPulled = ({ partition, root }: PeerCopy): boolean =>
+      this.#pulledRoots.get(partition)?.get(source) === root;
     // A pause can last for months, in which the copy falls behind.
     if (this.#pauseReason() !== undefined)
       for (const copy of wanted)
-        if (copy.isWhole && !isPulled(copy)) this.copies.set(team.self, copy.partition, n, false);
+        if (copy.isComplete && !wasPulled(copy)) this.copies.set(team.self, copy.partition, n, false);
     const withHistory = new Set<PartitionId>();
-    for (const { partition, isWhole } of wanted) {
-      const isFirst = isWhole && this.copies.isWhole(team.self, partition, n) !== true;
+    for (const { partition, isComplete } of wanted) {
+      const isFirst = isComplete && this.copies.isComplete(team.self, partition, n) !== true;
       if (isFirst && (yield* this.#fetchHistory(visit, partition, isWanted))) withHistory.add(partition);
     }
     if (!isWanted()) return;
@@ -239,18 +240,18 @@ export class Standby {
     };
     const changed = new Map<PartitionId, PeerCopy>();
     for (const copy of wanted) {
-      if (isPulled(copy)) complete(copy);
+      if (wasPulled(copy)) complete(copy);
       else changed.set(copy.partition, copy);
     }
     const { partitions, repaired } = yield* this.#parts.exchange.sync({
       peer,
       scope: { n, bucket: undefined },
       partitions: [...changed.keys()],
-      takesAll: true,
+      pullsAll: true,
       isWanted,
-      onPartition: ({ partition, isTaken }) => {
+      onPartition: ({ partition, isPulled }) => {
         const copy = changed.get(partition);
-        if (copy !== undefined && isTaken && isWanted()) complete(copy);
+        if (copy !== undefined && isPulled && isWanted()) complete(copy);
       },
     });
     if (repaired > 0)

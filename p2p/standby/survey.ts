@@ -31,7 +31,7 @@ export interface PeerCopy {
   /** The peer owns the partition and has fetched it. */
   readonly isOwned: boolean;
   /** The partition is owned, or the peer has pulled it from a whole copy. */
-  readonly isWhole: boolean;
+  readonly isComplete: boolean;
 }
 
 /** Returns no copies if the peer does not reply. */
@@ -41,11 +41,11 @@ export function* survey(kernel: Kernel, team: TeamState, { peer, n, partitions }
   if (pulls?.kind !== 'tree-roots-reply') return [];
   const reply = yield* ask(kernel, peer, { kind: 'tree-roots', scope: { n, bucket: undefined }, partitions });
   if (reply?.kind !== 'tree-roots-reply') return [];
-  const owing = new Set(reply.owing);
+  const pendingOnPeer = new Set(reply.owing);
   return partitions.map((partition, at) => {
-    const isOwned = team.isOwner(peer, partition, n) && !owing.has(partition);
+    const isOwned = team.isOwner(peer, partition, n) && !pendingOnPeer.has(partition);
     const root = toHex(reply.roots.subarray(at * LEAF_BYTES, (at + 1) * LEAF_BYTES));
-    return { partition, root, isOwned, isWhole: isOwned || !isEmptyAt(pulls.roots, at) };
+    return { partition, root, isOwned, isComplete: isOwned || !isEmptyAt(pulls.roots, at) };
   });
 }
 

@@ -18,14 +18,14 @@ import { ask } from '../kernel/request-with-retry.ts';
 import { mapTasks, type Task, wait } from '../kernel/task.ts';
 import type { TeamState } from '../membership/team-state.ts';
 import type { MemberId } from '../types.ts';
-import { KEYS_IN_REAP } from '../wire/limits.ts';
-import type { CollectionProposal, CollectionVotes, Consent } from './collection-votes.ts';
+import { KEYS_IN_PROPOSAL } from '../wire/limits.ts';
+import type { CollectionProposal, CollectionVotes, Approval } from './collection-votes.ts';
 import { LARGE_ROUNDS, memberListHash } from './collection-votes.ts';
 import type { Tombstone } from './tombstone-scan.ts';
 
 const HOLD_TRIES = 4;
 const DROP_TRIES = 3;
-/** The longest first backoff after two proposers chose the same epoch, as a fraction of `reapIntervalMs`. */
+/** The longest first backoff after two proposers chose the same epoch, as a fraction of `collectionIntervalMs`. */
 const FIRST_BACKOFF = 0.01;
 /** Margin for clock drift, since peers measure the pause on their own clocks. */
 const CLOCKS_DIFFER = 1.001;
@@ -40,7 +40,7 @@ interface Page {
 interface Reply {
   readonly member: MemberId;
   /** `undefined` if the member did not reply. */
-  readonly agreed: Consent | undefined;
+  readonly agreed: Approval | undefined;
   readonly highest: number;
 }
 
@@ -83,7 +83,7 @@ export class CollectionRounds {
   *run(tombstones: readonly Tombstone[]): Task<RoundResult> {
     this.refusing.clear();
     const held = yield* this.#hold(tombstones);
-    if (held.length > 0) yield* this.#sleep(this.#kernel.config.reapQuietMs * CLOCKS_DIFFER);
+    if (held.length > 0) yield* this.#sleep(this.#kernel.config.collectionQuietMs * CLOCKS_DIFFER);
     const sealed = yield* this.seal(held);
     for (const page of sealed) if (!(yield* this.#drop(page))) break;
     const heldKeys = held.flatMap(({ keys }) => keys);
@@ -93,7 +93,7 @@ export class CollectionRounds {
 
   *#hold(tombstones: readonly Tombstone[]): Task<readonly Page[]> {
     const held: Page[] = [];
-    for (const keys of batchesOf(tombstones, KEYS_IN_REAP)) {
+    for (const keys of batchesOf(tombstones, KEYS_IN_PROPOSAL)) {
       const page = yield* this.#holdPage(keys);
       if (page === undefined) break;
       if (page.keys.length > 0) held.push(page);
@@ -110,9 +110,9 @@ export class CollectionRounds {
       if (epoch > EPOCH_MAX) return undefined;
       this.#highest = epoch;
       const replies = yield* this.#askEach(this.#voters(), 'hold', { epoch, keys });
-      const isTaken = replies.some(({ agreed, highest }) => agreed?.length === 0 && highest >= epoch);
-      if (!isTaken || tries === HOLD_TRIES) return this.#tally({ epoch, keys }, replies);
-      yield* this.#sleep(random.uint32() % Math.ceil(config.reapIntervalMs * FIRST_BACKOFF * 2 ** (tries - 1)));
+      const isEpochUsed = replies.some(({ agreed, highest }) => agreed?.length === 0 && highest >= epoch);
+      if (!isEpochUsed || tries === HOLD_TRIES) return this.#tally({ epoch, keys }, replies);
+      yield* this.#sleep(random.uint32() % Math.ceil(config.collectionIntervalMs * FIRST_BACKOFF * 2 ** (tries - 1)));
     }
   }
 
@@ -166,7 +166,7 @@ export class CollectionRounds {
     const { readEpoch, minEpoch, proofs } = this.#fencing.epoch;
     const proposal: CollectionProposal = { phase, ...page, readEpoch, minEpoch, team: memberListHash(this.#team) };
     if (member === this.#team.self) {
-      const agreed = yield* wait<Consent>((done) => this.#votes.answer(member, proposal, done));
+      const agreed = yield* wait<Approval>((done) => this.#votes.answer(member, proposal, done));
       return { member, agreed, highest: this.#fencing.epoch.highest };
     }
     if (phase === 'seal') proofs.sendAll(member, 'bulk');
@@ -183,6 +183,6 @@ export class CollectionRounds {
 
 /** Keeps the keys that all members that replied agreed to. */
 function keepAgreed({ epoch, keys }: Page, replies: readonly Reply[]): Page {
-  const consents = replies.flatMap(({ agreed }) => (agreed === undefined ? [] : [new Set(agreed)]));
-  return { epoch, keys: keys.filter((_, index) => consents.every((consent) => consent.has(index))) };
+  const approvals = replies.flatMap(({ agreed }) => (agreed === undefined ? [] : [new Set(agreed)]));
+  return { epoch, keys: keys.filter((_, index) => approvals.every((approval) => approval.has(index))) };
 }

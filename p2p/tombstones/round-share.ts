@@ -1,6 +1,6 @@
 /** Divides a voter's memory among the proposers, so that concurrent rounds do not evict each other's votes. */
 import { BUCKET_BYTES_MAX, KEY_BYTES_MAX } from '../bounds.ts';
-import { KEYS_IN_REAP } from '../wire/limits.ts';
+import { KEYS_IN_PROPOSAL } from '../wire/limits.ts';
 
 /** Most keys that a voter watches at once. */
 export const VOTES_MAX = 65_536;
@@ -29,5 +29,5 @@ export function shareOf(members: number, votesMax: number): Amount {
 
 /** Every share has room for at least one page. */
 export function fillsShare({ keys, bytes }: Amount, share: Amount): boolean {
-  return keys >= KEYS_IN_REAP && (keys >= share.keys || bytes >= share.bytes);
+  return keys >= KEYS_IN_PROPOSAL && (keys >= share.keys || bytes >= share.bytes);
 }

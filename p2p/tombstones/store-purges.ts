@@ -18,7 +18,7 @@ export interface Watch {
 /** The pause is divided into this many parts. The first waits for other proposals. */
 const PURGES_IN_QUIET = 3;
 /** Minimum delay before a purge, as a multiple of the previous one's duration. */
-const PURGE_RESTS = 4;
+const PURGE_PAUSE_FACTOR = 4;
 
 export class StorePurges {
   readonly #kernel: Kernel;
@@ -35,8 +35,11 @@ export class StorePurges {
   later(): void {
     if (this.#isPurging || this.#unpurged().length === 0) return;
     this.#isPurging = true;
-    const restMs = Math.max(this.#kernel.config.reapQuietMs / PURGES_IN_QUIET, PURGE_RESTS * this.#tookMs);
-    this.#kernel.after(restMs, () => {
+    const pauseMs = Math.max(
+      this.#kernel.config.collectionQuietMs / PURGES_IN_QUIET,
+      PURGE_PAUSE_FACTOR * this.#tookMs,
+    );
+    this.#kernel.after(pauseMs, () => {
       const served = this.#unpurged();
       if (served.length === 0) {
         this.#isPurging = false;

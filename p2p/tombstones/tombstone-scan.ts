@@ -12,7 +12,7 @@ import { type Amount, fillsShare, idBytes } from './round-share.ts';
 
 /** Deletion marks read per step. They contain no values. */
 const PAGE = 256;
-const PAGE_REST_MS = 20;
+const PAGE_PAUSE_MS = 20;
 const READS_AT_ONCE = 16;
 
 export interface Tombstone extends DeletionNote {
@@ -102,7 +102,7 @@ export class TombstoneScan {
   }
 
   *#readPage(afterId: string | undefined): Task<readonly DeletionNote[] | undefined> {
-    if (afterId !== undefined) yield* wait((done) => this.#kernel.after(PAGE_REST_MS, done));
+    if (afterId !== undefined) yield* wait((done) => this.#kernel.after(PAGE_PAUSE_MS, done));
     const answer = yield* wait<StoreAnswer | undefined>((done) =>
       this.#kernel.query({ kind: 'deletions', afterId, limit: PAGE }, done),
     );
@@ -127,8 +127,8 @@ export class TombstoneScan {
   }
 
   #dueAt({ bucket, notedAt }: DeletionNote): number {
-    const { reapAfterDays, dayMs } = this.#kernel.config;
-    return notedAt + Math.max(reapAfterDays, this.#team.buckets.settings(bucket).historyDays) * dayMs;
+    const { collectAfterDays, dayMs } = this.#kernel.config;
+    return notedAt + Math.max(collectAfterDays, this.#team.buckets.settings(bucket).historyDays) * dayMs;
   }
 }
 

@@ -22,7 +22,7 @@ export const RECORDS_IN_DELTA = 256;
 /** The number of ranges into which facts are hashed for comparison. */
 export const FACT_RANGES = 256;
 /** Fact summaries per message: about 16 KB. */
-export const BRIEFS_MAX = 256;
+export const FACT_SUMMARIES_MAX = 256;
 /** A kind, and a member's id or a bucket's name. */
 export const FACT_NAME_BYTES = 1 + Math.max(MEMBER_BYTES_MAX, BUCKET_BYTES_MAX);
 /** Heartbeats and rumours in one message: about 1 KB. */
@@ -47,7 +47,7 @@ export const KEYS_IN_GROUP = 64;
 export const SERVED_KEY_BYTES = 2_048;
 /** Further keys wait for another request. */
 export const KEYS_IN_FETCH = 64;
-export const KEYS_IN_REAP = 512;
+export const KEYS_IN_PROPOSAL = 512;
 /** Statements of the access log in one message. The largest single one fits. */
 export const STATEMENTS_BYTES = 512 * 1024;
 /** Signed epochs per message. Further ones go into the next. */

@@ -111,7 +111,7 @@ function sealedOrNot(
   }
   if (reading.kind === 'malformed') return badRequest('the context is damaged');
   const { context, stamp, writes, isSealed } = reading;
-  if (isSealed && !dotAllocator.mayKnow(context.upper))
+  if (isSealed && !dotAllocator.isPlausible(context.upper))
     return badRequest('the context speaks of writes that were never made');
   return { seen: context, seenStamp: stamp, seenWrites: writes, isSealed };
 }

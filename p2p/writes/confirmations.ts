@@ -31,14 +31,14 @@ export interface Confirmation {
   /** The writer's context, including this write. */
   readonly known: CausalContext;
   /** Earlier unconfirmed writes to the key that this one did not replace. */
-  beside: readonly Dot[];
+  concurrent: readonly Dot[];
   readonly machines: Set<MachineId>;
   /** A sequence number. */
   readonly order: number;
   /** The number of other machines required. */
   wanted: number;
   /** The number of other machines with which the write is safe. */
-  safeWith: number;
+  machinesNeeded: number;
   isOpen: boolean;
 }
 
@@ -72,7 +72,7 @@ export class Confirmations {
   #revision: number;
   #order = 0;
   #underWay = 0;
-  #isWhole = true;
+  #isComplete = true;
   #untracked = 0;
 
   constructor(team: TeamState) {
@@ -87,11 +87,11 @@ export class Confirmations {
       ref,
       dot,
       known,
-      beside: [],
+      concurrent: [],
       machines: new Set<MachineId>(),
       order: this.#order,
       wanted: this.#wanted(ref),
-      safeWith: this.#safeWith(ref),
+      machinesNeeded: this.#machinesNeeded(ref),
       isOpen: true,
     };
     this.#underWay += 1;
@@ -111,12 +111,12 @@ export class Confirmations {
 
   /**
    * Stops awaiting acks.
-   * @param isKeptHere False if the local commit failed, which leaves nothing to confirm.
+   * @param isStoredLocally False if the local commit failed, which leaves nothing to confirm.
    */
-  settle(confirmation: Confirmation, isKeptHere: boolean): void {
+  finish(confirmation: Confirmation, isStoredLocally: boolean): void {
     if (!confirmation.isOpen) return;
     this.#close(confirmation);
-    if (isKeptHere) this.#remember(confirmation);
+    if (isStoredLocally) this.#remember(confirmation);
   }
 
   /** Counts the writes that were stored here, and forgotten before they were safe. */
@@ -143,7 +143,7 @@ export class Confirmations {
   /** Records that a member has stored everything that the context covers. */
   held({ id }: KeyRef, member: MemberId, context: CausalContext): void {
     const waiting = this.#byKey.get(id);
-    if (waiting !== undefined && ![waiting.dot, ...waiting.beside].every((dot) => covers(context, dot))) return;
+    if (waiting !== undefined && ![waiting.dot, ...waiting.concurrent].every((dot) => covers(context, dot))) return;
     for (const one of [...(this.#open.get(id) ?? []), ...(waiting === undefined ? [] : [waiting])]) {
       if (covers(context, one.dot)) this.confirm(one, member);
     }
@@ -170,31 +170,31 @@ export class Confirmations {
   kept(waiting: Confirmation, context = EMPTY_CONTEXT): void {
     const { id } = waiting.ref;
     if (this.#byKey.get(id) !== waiting) return;
-    const [dot, ...beside] = [waiting.dot, ...waiting.beside].filter((one) => covers(context, one));
+    const [dot, ...concurrent] = [waiting.dot, ...waiting.concurrent].filter((one) => covers(context, one));
     if (dot === undefined) this.#byKey.delete(id);
-    else if (dot !== waiting.dot || beside.length < waiting.beside.length)
-      this.#byKey.set(id, { ...waiting, dot, beside });
+    else if (dot !== waiting.dot || concurrent.length < waiting.concurrent.length)
+      this.#byKey.set(id, { ...waiting, dot, concurrent });
   }
 
   /** Whether tracking overflowed and has since drained. Untracked writes then show only as hints. */
-  get isToRecount(): boolean {
-    return !this.#isWhole && this.#byKey.size === 0 && this.#underWay === 0;
+  get needsRecount(): boolean {
+    return !this.#isComplete && this.#byKey.size === 0 && this.#underWay === 0;
   }
 
   /** Clears the overflow flag. Call when no hints remain. */
   recounted(): void {
-    if (this.isToRecount) this.#isWhole = true;
+    if (this.needsRecount) this.#isComplete = true;
   }
 
   snapshot(): WritesSnapshot {
-    return { ...this.#count('wanted'), isWhole: this.#isWhole };
+    return { ...this.#count('wanted'), isWhole: this.#isComplete };
   }
 
   unsafe(): UnsafeWrites {
-    return this.#count('safeWith');
+    return this.#count('machinesNeeded');
   }
 
-  #count(needed: 'wanted' | 'safeWith'): UnsafeWrites {
+  #count(needed: 'wanted' | 'machinesNeeded'): UnsafeWrites {
     this.#reconsider();
     const waiting = new Set<string>();
     const hereOnly = new Set<string>();
@@ -218,7 +218,7 @@ export class Confirmations {
     this.#revision = revision;
     for (const waiting of [...this.#byKey.values(), ...[...this.#open].flatMap(([, open]) => [...open])]) {
       waiting.wanted = this.#wanted(waiting.ref);
-      waiting.safeWith = this.#safeWith(waiting.ref);
+      waiting.machinesNeeded = this.#machinesNeeded(waiting.ref);
       this.#closeIfEnough(waiting);
     }
   }
@@ -257,7 +257,7 @@ export class Confirmations {
     return Math.min(quorumSize(w, primaries.length), others);
   }
 
-  #safeWith(ref: KeyRef): number {
+  #machinesNeeded(ref: KeyRef): number {
     const { w } = this.#team.buckets.settings(ref.bucket);
     return Math.max(1, quorumSize(w, this.#team.preferenceList(ref).primaries.length) - 1);
   }
@@ -265,21 +265,23 @@ export class Confirmations {
   #remember(confirmation: Confirmation): void {
     const known = this.#byKey.get(confirmation.ref.id);
     if (known !== undefined && known.order > confirmation.order) {
-      putBeside(known, confirmation);
+      addConcurrent(known, confirmation);
       return;
     }
-    if (known !== undefined) putBeside(confirmation, known);
+    if (known !== undefined) addConcurrent(confirmation, known);
     if (known === undefined && this.#byKey.size >= UNCONFIRMED_MAX) {
-      this.#isWhole = false;
-      if (confirmation.machines.size < confirmation.safeWith) this.skip();
+      this.#isComplete = false;
+      if (confirmation.machines.size < confirmation.machinesNeeded) this.skip();
       return;
     }
     this.#byKey.set(confirmation.ref.id, confirmation);
   }
 }
 
-function putBeside(later: Confirmation, earlier: Confirmation): void {
-  later.beside = [...later.beside, ...earlier.beside, earlier.dot].filter((dot) => !covers(later.known, dot));
+function addConcurrent(later: Confirmation, earlier: Confirmation): void {
+  later.concurrent = [...later.concurrent, ...earlier.concurrent, earlier.dot].filter(
+    (dot) => !covers(later.known, dot),
+  );
 }
 
 /** Counts all parts of a file as one item. Their keys begin with a kind and the file's id. */

@@ -26,14 +26,19 @@ export class CopyCheck {
   readonly #kernel: Kernel;
   readonly #team: TeamState;
   readonly #confirmations: Confirmations;
-  readonly #isHanding: (member: MemberId) => boolean;
+  readonly #isDeliveringHints: (member: MemberId) => boolean;
 
-  /** @param isHanding Whether hints are being delivered to the member. Each delivery confirms its own write. */
-  constructor(kernel: Kernel, team: TeamState, confirmations: Confirmations, isHanding: (member: MemberId) => boolean) {
+  /** @param isDeliveringHints Whether hints are being delivered to the member. Each delivery confirms its own write. */
+  constructor(
+    kernel: Kernel,
+    team: TeamState,
+    confirmations: Confirmations,
+    isDeliveringHints: (member: MemberId) => boolean,
+  ) {
     this.#kernel = kernel;
     this.#team = team;
     this.#confirmations = confirmations;
-    this.#isHanding = isHanding;
+    this.#isDeliveringHints = isDeliveringHints;
   }
 
   start(): void {
@@ -42,7 +47,7 @@ export class CopyCheck {
 
   #poll(): void {
     if (this.#team.departed !== undefined) return;
-    if (this.#confirmations.isToRecount) this.#recount();
+    if (this.#confirmations.needsRecount) this.#recount();
     const waiting = this.#team.alivePeers().length === 0 ? [] : this.#confirmations.unconfirmed(KEYS_AT_ONCE);
     forEachLimit(
       waiting,
@@ -84,7 +89,10 @@ export class CopyCheck {
     return this.#team.ownersOf(ref.partition, n).filter((member) => {
       const machine = this.#team.machineOf(member);
       return (
-        machine !== own && !machines.has(machine) && this.#team.liveness(member) === 'alive' && !this.#isHanding(member)
+        machine !== own &&
+        !machines.has(machine) &&
+        this.#team.liveness(member) === 'alive' &&
+        !this.#isDeliveringHints(member)
       );
     });
   }
@@ -110,8 +118,8 @@ export function fetchContext(
     if (hash === undefined) done(undefined);
     else if (own !== undefined && bytesEqual(hash, clockHash(ref, own))) done(own.context);
     else {
-      requestWithRetry(kernel, member, { ...message, digest: false }, (whole) => {
-        const object = whole?.kind === 'read-reply' ? whole.object : undefined;
+      requestWithRetry(kernel, member, { ...message, digest: false }, (fullReply) => {
+        const object = fullReply?.kind === 'read-reply' ? fullReply.object : undefined;
         done(object && decodeStored(object)?.context);
       });
     }

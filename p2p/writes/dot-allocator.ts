@@ -40,7 +40,7 @@ export class DotAllocator {
   ready(then: (counter: number) => void): () => void {
     if (this.#leasedThrough - this.#next < this.#kernel.config.dotLease / 2) this.#lease();
     if (this.#waiting.length === 0 && this.#next <= this.#leasedThrough) {
-      this.#give(then);
+      this.#issue(then);
       return () => undefined;
     }
     const waiting = this.#kernel.reservations.held((counter: number | undefined) => {
@@ -77,7 +77,7 @@ export class DotAllocator {
   }
 
   /** False if the context contains a counter of our actor that was never issued. */
-  mayKnow(upper: ReadonlyMap<ActorId, number>): boolean {
+  isPlausible(upper: ReadonlyMap<ActorId, number>): boolean {
     return (upper.get(this.#actor) ?? 0) < this.#next;
   }
 
@@ -87,7 +87,7 @@ export class DotAllocator {
     while (this.#next <= this.#leasedThrough) {
       const then = this.#waiting.shift();
       if (then === undefined) return;
-      this.#give(then);
+      this.#issue(then);
     }
     this.#lease();
   }
@@ -100,7 +100,7 @@ export class DotAllocator {
     });
   }
 
-  #give(then: (counter: number) => void): void {
+  #issue(then: (counter: number) => void): void {
     const counter = this.#next;
     this.#next += 1;
     then(counter);

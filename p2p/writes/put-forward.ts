@@ -90,8 +90,8 @@ export class PutRouter {
     const isSloppy = !isStrict(request);
     const alive = primaries.filter((member) => this.#team.liveness(member) === 'alive');
     // A strict write has no fallback, so suspected primaries are tried last.
-    const doubted = isSloppy ? [] : primaries.filter((member) => this.#team.liveness(member) === 'suspect');
-    const [next, ...others] = [...this.#team.slowPeers.last(alive, (member) => member), ...doubted];
+    const suspects = isSloppy ? [] : primaries.filter((member) => this.#team.liveness(member) === 'suspect');
+    const [next, ...others] = [...this.#team.slowPeers.last(alive, (member) => member), ...suspects];
     if (next === undefined) {
       if (isSloppy) this.#puts.coordinate({ ...request, timeoutMs: leftMs });
       else this.#retryOrRefuse(forwarding);

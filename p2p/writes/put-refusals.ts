@@ -31,19 +31,19 @@ export function refusalOf(request: PutRequest, before: KeyObject, rules: WriteRu
   if (hasFailedOver(before.context, request)) return badRequest('this write has already been made and replaced');
   const { objectBytesMax, siblingsMax } = rules.limits;
   // A last-writer-wins write replaces all existing siblings.
-  const beside = rules.isLatestOnly(ref.bucket) ? [] : before.siblings;
-  if (mayBeForgotten(beside, request))
+  const siblings = rules.isLatestOnly(ref.bucket) ? [] : before.siblings;
+  if (mayBeForgotten(siblings, request))
     return {
       kind: 'bad-request',
       code: 'BAD_REQUEST',
       message: 'the key has changed too often to recognize this retry',
     };
-  const bytes = beside.reduce((sum, sibling) => sum + (sibling.value?.length ?? 0), value?.length ?? 0);
+  const bytes = siblings.reduce((sum, sibling) => sum + (sibling.value?.length ?? 0), value?.length ?? 0);
   if (value !== undefined && bytes > valueBytesMaxIn(ref.bucket, objectBytesMax)) {
     return { kind: 'too-large', message: `the siblings of this key hold ${bytes} bytes together; merge them first` };
   }
-  if (beside.length >= siblingsMax && !beside.some(({ dot }) => covers(seen, dot))) {
-    return { kind: 'too-large', message: `this key has ${beside.length} siblings; merge them first` };
+  if (siblings.length >= siblingsMax && !siblings.some(({ dot }) => covers(seen, dot))) {
+    return { kind: 'too-large', message: `this key has ${siblings.length} siblings; merge them first` };
   }
   return undefined;
 }

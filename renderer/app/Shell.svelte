@@ -55,7 +55,7 @@
   const toTeam = () => import('../exchange/other-teams/CopyDialog.svelte');
   const importing = () => import('../exchange/transfer/imports/ImportDialog.svelte');
   const backup = () => import('../exchange/transfer/BackupDialog.svelte');
-  const goingBack = () => import('../workspace/history/GoBackDialog.svelte');
+  const loadRestoreDialog = () => import('../workspace/history/RestoreDialog.svelte');
   const labels = () => import('../content/labels/LabelsDialog.svelte');
   const sheet = () => import('../exchange/transfer/SheetDialog.svelte');
   /** The overlays that take no props. */
@@ -68,7 +68,7 @@
     rejoin: () => import('../manage/team/RejoinDialog.svelte'),
     doctor: () => import('../status/diagnostics/DoctorDrawer.svelte'),
     mirror: () => import('../exchange/mirror/MirrorDialog.svelte'),
-    'restore-backup': () => import('../exchange/backups/RestoreDialog.svelte'),
+    'restore-backup': () => import('../exchange/backups/RestoreBackupDialog.svelte'),
     export: () => import('../exchange/transfer/ExportDialog.svelte'),
   };
   const plain = $derived(app.overlays.open === null ? undefined : PLAIN[app.overlays.open]);
@@ -132,8 +132,8 @@
   </Later>
 {:else if app.overlays.restore !== null}
   {const asked = $derived(app.overlays.restore)}
-  <Later load={goingBack}>
-    {#snippet children(GoBackDialog)}<GoBackDialog {...asked} />{/snippet}
+  <Later load={loadRestoreDialog}>
+    {#snippet children(RestoreDialog)}<RestoreDialog {...asked} />{/snippet}
   </Later>
 {:else if app.overlays.sheet !== null}
   <Later load={sheet}>

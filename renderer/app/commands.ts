@@ -109,7 +109,11 @@ function globalActions(
     action('export', t('exportFile'), t('exportFileDetail'), () => overlays.show('export')),
     ...(bucket === ''
       ? []
-      : [writing('go-back', t('restoreToTime'), visibleFolder(bucket), () => overlays.showRestore(bucket, null))]),
+      : [
+          writing('restore-to-time', t('restoreToTime'), visibleFolder(bucket), () =>
+            overlays.showRestore(bucket, null),
+          ),
+        ]),
     writing('import', t('importFile'), t('importFileDetail'), () => overlays.show('import')),
     action('backups', t('backups'), t('backupsDetail'), () => router.go({ screen: 'settings' })),
     writing('restore-backup', t('restoreBackup'), t('backups'), () => overlays.show('restore-backup')),

@@ -1,7 +1,7 @@
 /** An exclusive lock that the system releases when the process dies. Node has none, so an empty LevelDB holds it. */
 import { ClassicLevel } from 'classic-level';
 import { StoreLockedError } from './errors.ts';
-import { lockedOr } from './store-lock.ts';
+import { translateLockError } from './store-lock.ts';
 
 /**
  * Returns the function that releases the lock and removes `dir`. A full disk cannot hold the lock; the caller then
@@ -14,7 +14,7 @@ export async function takeLock(dir: string): Promise<() => Promise<void>> {
   await remove();
   const level = new ClassicLevel(dir);
   await level.open().catch((error: unknown) => {
-    const cause = lockedOr(error, dir);
+    const cause = translateLockError(error, dir);
     if (cause instanceof StoreLockedError) throw cause;
   });
   return () => level.close().then(remove);

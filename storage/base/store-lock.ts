@@ -15,12 +15,12 @@ export async function assertUnlocked(dir: string): Promise<void> {
   try {
     await new ClassicLevel(dir).open({ createIfMissing: false, errorIfExists: true });
   } catch (error) {
-    if (!isExpectedFailure(error)) throw lockedOr(error, dir);
+    if (!isExpectedFailure(error)) throw translateLockError(error, dir);
   }
 }
 
 /** Converts LevelDB's lock error to `StoreLockedError` and returns other errors unchanged. */
-export function lockedOr(error: unknown, dir: string): unknown {
+export function translateLockError(error: unknown, dir: string): unknown {
   if (describeError(error).code !== 'LEVEL_LOCKED') return error;
   return new StoreLockedError(`another process uses the store in ${dir}`, { cause: error });
 }

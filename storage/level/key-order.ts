@@ -51,7 +51,7 @@ interface Walk {
   readonly lt: string;
   readonly chunkRows: number;
   readonly visit: Visit;
-  isOver: boolean;
+  isFinished: boolean;
 }
 
 /** Decrypting this many keys takes a few milliseconds. */
@@ -99,17 +99,17 @@ export class EncryptedKeyOrder {
       gte: keyToRowName(range.gte),
       lt: keyToRowName(range.lt),
       chunkRows,
-      visit: (key, payload) => !(walk.isOver = !visit(key, payload)),
-      isOver: false,
+      visit: (key, payload) => !(walk.isFinished = !visit(key, payload)),
+      isFinished: false,
     };
     if (walk.gte >= walk.lt) return;
     if (walk.gte.startsWith('q')) return this.#rows.walkRows(range, chunkRows, visit);
     for await (const group of this.#iterateGroups(walk)) {
       if (!isSorted || isSingle(group)) await this.#walkUnsorted(group, walk);
-      else if (IS_SMALL.test(group)) await this.#walkWhole(group, walk);
+      else if (IS_SMALL.test(group)) await this.#walkEntireGroup(group, walk);
       else if (HAS_LEAVES.test(group)) await this.#walkLeaves(group, walk);
       else await this.#walkLoaded(group, walk);
-      if (walk.isOver) return;
+      if (walk.isFinished) return;
     }
   }
 
@@ -146,7 +146,7 @@ export class EncryptedKeyOrder {
     return this.#rows.walkRows(this.#rangeOf(group), walk.chunkRows, visit);
   }
 
-  async #walkWhole(group: string, walk: Walk): Promise<void> {
+  async #walkEntireGroup(group: string, walk: Walk): Promise<void> {
     const rows: { readonly name: string; readonly key: Buffer; readonly payload: Buffer | undefined }[] = [];
     await this.#rows.walkRows(this.#rangeOf(group), LOAD_ROWS, (key, payload) => {
       const name = keyToRowName(key);
@@ -163,7 +163,7 @@ export class EncryptedKeyOrder {
         if (name.startsWith(group)) names.add(name);
         return true;
       });
-    for (let from = walk.gte; !walk.isOver;) {
+    for (let from = walk.gte; !walk.isFinished;) {
       // Lookups are synchronous, so a long walk would otherwise block the event loop.
       await setImmediate();
       const names = await load(this.#namesByGroup, group, fill);
@@ -192,7 +192,7 @@ export class EncryptedKeyOrder {
     const endsBeforeLeaf = walk.lt === group + String.fromCharCode(leafOf(walk.lt));
     const lt = endsBeforeLeaf ? end.gte : end.lt;
     let next: Buffer | undefined = leafRange(walk.gte.startsWith(group) ? walk.gte : group).gte;
-    while (next !== undefined && !walk.isOver) {
+    while (next !== undefined && !walk.isFinished) {
       const range = { gte: next, lt };
       const rows: (Located & { readonly name: string })[] = [];
       next = undefined;
@@ -208,7 +208,7 @@ export class EncryptedKeyOrder {
   }
 
   async #visitAll(rows: readonly Located[], walk: Walk): Promise<void> {
-    for (let at = 0; at < rows.length && !walk.isOver;) {
+    for (let at = 0; at < rows.length && !walk.isFinished;) {
       if (at > 0) await setImmediate();
       const chunk = rows.slice(at, at + walk.chunkRows);
       const last = await this.#rows.readChunk(() => chunk, walk.visit);

@@ -11,7 +11,7 @@ import type { LiveTable } from '../tables/manifest.ts';
 /** The database can be closed between two slices. */
 const SLICE_BYTES = 16 * 1024 * 1024;
 /** A generous bound on the temporary space that a compaction needs. A full disk would block all writes. */
-export const PURGE_ROOM_BYTES = 512 * 1024 * 1024;
+export const PURGE_FREE_BYTES = 512 * 1024 * 1024;
 /** Longer than a sequence number, which can end with 0xff. */
 const FILLER = Buffer.alloc(8, 0xff);
 /** Deletes a key that never exists. Writing it tests whether LevelDB accepts writes, and gives a table a second key. */

@@ -56,7 +56,7 @@ export class ReadOnlyGate {
       await reload();
       this.#reason = undefined;
     } catch (error) {
-      throw this.shut(error);
+      throw this.enterAfterFailure(error);
     }
   }
 
@@ -66,7 +66,7 @@ export class ReadOnlyGate {
   }
 
   /** Makes the store read-only after a failed write, and returns the error to throw. */
-  shut(error: unknown): StoreReadOnlyError {
+  enterAfterFailure(error: unknown): StoreReadOnlyError {
     const { code, message } = describeError(error);
     this.#hasRefused = true;
     this.#isDamage = code === 'LEVEL_CORRUPTION';

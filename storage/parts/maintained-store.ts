@@ -1,7 +1,7 @@
 import type { KeyRef, MemberId } from '../../p2p/types.ts';
 import type { Operation } from '../level/database.ts';
 import type { Placement } from './staging.ts';
-import type { WholeRows } from './whole-rows.ts';
+import type { RowAssembler } from './row-assembler.ts';
 
 export type MaintenanceMutation =
   /** Replaces the object or hint under `key` by a pointer, if `row` is still its payload. */
@@ -17,7 +17,7 @@ export type MaintenanceMutation =
 
 /** The store, as the sweep and the migration see it. */
 export interface MaintainedStore {
-  readonly rows: WholeRows;
+  readonly rows: RowAssembler;
   readonly commit: (mutation: MaintenanceMutation) => Promise<void>;
   readonly commitRow: (row: Operation) => Promise<void>;
   readonly hintTargets: () => Promise<readonly MemberId[]>;
@@ -29,4 +29,4 @@ export interface MaintainedStore {
 }
 
 /** Pauses in proportion to the work done since the last pause. Rejects when the store closes. */
-export type Rest = () => Promise<void>;
+export type Pause = () => Promise<void>;

@@ -10,7 +10,7 @@ const DELAY_MS = 2_000;
 /** A failed run is retried after this many delays. */
 const RETRY_DELAYS = 15;
 /** A rest is this many times as long as the work before it. */
-const REST_FACTOR = 2;
+const PAUSE_FACTOR = 2;
 
 export class Maintenance {
   readonly #store: MaintainedStore;
@@ -19,7 +19,7 @@ export class Maintenance {
   /** A sweep covers only the requests made before it began. */
   readonly #sweeps = { requested: 0, covered: 0 };
   #running: Promise<void> | undefined;
-  #restedAtMs = 0;
+  #resumedAtMs = 0;
 
   constructor(store: MaintainedStore, delayMs = DELAY_MS) {
     this.#store = store;
@@ -60,16 +60,16 @@ export class Maintenance {
   }
 
   async #runOnce(): Promise<void> {
-    const rest = (): Promise<void> => this.#sleep(REST_FACTOR * (performance.now() - this.#restedAtMs));
+    const pause = (): Promise<void> => this.#sleep(PAUSE_FACTOR * (performance.now() - this.#resumedAtMs));
     const { requested } = this.#sweeps;
-    if (!this.isSwept) await sweep(this.#store, rest);
+    if (!this.isSwept) await sweep(this.#store, pause);
     this.#sweeps.covered = requested;
-    if (await isMigrating(this.#store)) await migrate(this.#store, rest);
+    if (await isMigrating(this.#store)) await migrate(this.#store, pause);
   }
 
   /** @throws once the store is closing. */
   async #sleep(ms: number): Promise<void> {
     await setTimeout(ms, undefined, { ref: false, signal: this.#stop.signal });
-    this.#restedAtMs = performance.now();
+    this.#resumedAtMs = performance.now();
   }
 }

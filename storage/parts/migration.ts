@@ -21,7 +21,7 @@ import {
 import { type Database, type Operation, deleteOperation, putOperation } from '../level/database.ts';
 import { NO_ROW } from '../level/purge.ts';
 import { hintRef, pointerIn } from '../rows/records.ts';
-import type { MaintainedStore, Rest } from './maintained-store.ts';
+import type { MaintainedStore, Pause } from './maintained-store.ts';
 import { belongsInFile } from '../rows/pointer.ts';
 import { place } from './staging.ts';
 
@@ -32,7 +32,7 @@ const SLICE_BYTES = 32 * 1024 * 1024;
 const STEP_BYTES = 1024 * 1024;
 const STEP_ROWS = 256;
 /** The space for a slice's files and its compaction. It is below the reserve that a device keeps free. */
-const ROOM_BYTES = 4 * SLICE_BYTES;
+const FREE_BYTES_MIN = 4 * SLICE_BYTES;
 
 interface Step {
   readonly parts: { readonly key: Buffer; readonly ref: KeyRef }[];
@@ -53,31 +53,32 @@ export async function isMigrating({ rows: { database } }: MaintainedStore): Prom
   return database.find(POSITION_KEY) !== undefined;
 }
 
-export async function migrate(store: MaintainedStore, rest: Rest): Promise<void> {
+export async function migrate(store: MaintainedStore, pause: Pause): Promise<void> {
   const { database } = store.rows;
   await store.checkTables();
   // An empty commit removes the damaged blocks that the check has fenced, which would fail a compaction.
   await store.commitRow(NO_ROW);
   for (let from: Buffer | undefined = database.get(POSITION_KEY) ?? OBJECTS.gte; from !== undefined;) {
     const family: KeyRange = isHintKey(from) ? HINTS : OBJECTS;
-    const next = await migrateSlice(store, { gte: from, lt: family.lt }, rest);
+    const next = await migrateSlice(store, { gte: from, lt: family.lt }, pause);
     from = next ?? (family === OBJECTS ? HINTS.gte : undefined);
     if (from === undefined) await database.compactRange(CHUNKS.gte, CHUNKS.lt);
     const row = from === undefined ? deleteOperation(POSITION_KEY) : putOperation(POSITION_KEY, from);
     await store.commitRow(row);
-    await rest();
+    await pause();
   }
 }
 
 /** Returns the first key after the slice, or `undefined` at the end of the range. */
-async function migrateSlice(store: MaintainedStore, range: KeyRange, rest: Rest): Promise<Buffer | undefined> {
-  if (store.freeBytes() < ROOM_BYTES) throw new StoreUnavailableError('the disk has too little room for a migration');
+async function migrateSlice(store: MaintainedStore, range: KeyRange, pause: Pause): Promise<Buffer | undefined> {
+  if (store.freeBytes() < FREE_BYTES_MIN)
+    throw new StoreUnavailableError('the disk has too little room for a migration');
   let next: Buffer | undefined = range.gte;
   for (let bytes = 0; next !== undefined && bytes < SLICE_BYTES;) {
     const step = await nextStep(store.rows.database, { gte: next, lt: range.lt });
     for (const { key, ref } of step.parts) await move(store, key, ref);
     [next, bytes] = [step.next, bytes + step.bytes];
-    await rest();
+    await pause();
   }
   await store.rows.database.compactRange(range.gte, next ?? range.lt);
   return next;

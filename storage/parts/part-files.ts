@@ -219,8 +219,8 @@ export class PartFiles {
       let [done, file]: [number, OpenFile | undefined] = [0, undefined];
       try {
         file = await this.#disk.open(this.#pathOf(name), 'r');
-        for (let got = 1; got > 0 && done < length; done += got)
-          got = (await file.readv([bytes.subarray(done)], done)).bytesRead;
+        for (let bytesRead = 1; bytesRead > 0 && done < length; done += bytesRead)
+          bytesRead = (await file.readv([bytes.subarray(done)], done)).bytesRead;
         return bytes.subarray(0, done);
       } catch (error) {
         if (LOST.has(describeError(error).code)) return bytes.subarray(0, 0);

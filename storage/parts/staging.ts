@@ -4,7 +4,7 @@ import type { KeyRef } from '../../p2p/types.ts';
 import { objectKey } from '../base/keyspace.ts';
 import { pointerIn } from '../rows/records.ts';
 import { belongsInFile, type Pointer, pointsTo } from '../rows/pointer.ts';
-import type { WholeRows } from './whole-rows.ts';
+import type { RowAssembler } from './row-assembler.ts';
 
 /** The file for an object or a hint. */
 export interface Placement {
@@ -22,7 +22,7 @@ export function needsFile(mutation: Mutation): mutation is WithObject {
 }
 
 /** An object and its hints share one file. If this throws, no new file is left. */
-export async function stagePartFiles(rows: WholeRows, batch: readonly Mutation[]): Promise<Placements> {
+export async function stagePartFiles(rows: RowAssembler, batch: readonly Mutation[]): Promise<Placements> {
   const placements = new Map<WithObject, Placement>();
   try {
     for (const mutation of batch.filter(needsFile)) {
@@ -40,7 +40,7 @@ export async function stagePartFiles(rows: WholeRows, batch: readonly Mutation[]
 
 /** A hint takes the stored object's file if that has the same bytes. */
 export async function place(
-  rows: WholeRows,
+  rows: RowAssembler,
   kind: WithObject['kind'],
   { ref, object }: { readonly ref: KeyRef; readonly object: Uint8Array },
 ): Promise<Placement> {
@@ -54,7 +54,7 @@ export function newFiles(placements: Iterable<Placement>): readonly string[] {
 }
 
 async function storedFile(
-  { database, files }: WholeRows,
+  { database, files }: RowAssembler,
   owner: Buffer,
   object: Uint8Array,
 ): Promise<Pointer | undefined> {

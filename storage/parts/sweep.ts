@@ -8,7 +8,7 @@ import type { MemberId } from '../../p2p/types.ts';
 import { filesRange, objectKey, parseObjectKey } from '../base/keyspace.ts';
 import { NO_ROW } from '../level/purge.ts';
 import { fileOwner, referencesOf } from './file-rows.ts';
-import type { MaintainedStore, Rest } from './maintained-store.ts';
+import type { MaintainedStore, Pause } from './maintained-store.ts';
 import { FOLDERS, partFolderName } from './part-files.ts';
 
 const FILES_PER_STEP = 64;
@@ -20,7 +20,7 @@ interface Found {
   readonly exists: boolean;
 }
 
-export async function sweep(store: MaintainedStore, rest: Rest): Promise<void> {
+export async function sweep(store: MaintainedStore, pause: Pause): Promise<void> {
   const { database, files } = store.rows;
   if (!files.hasFolder && (await database.nextKey(filesRange(''))) === undefined) return;
   // A refused batch may be in LevelDB's log. This commit fails until a reopen has made its pointers visible.
@@ -31,7 +31,7 @@ export async function sweep(store: MaintainedStore, rest: Rest): Promise<void> {
     for (let at = 0; at < found.length; at += FILES_PER_STEP) {
       const targets = await store.hintTargets();
       for (const file of found.slice(at, at + FILES_PER_STEP)) if (await check(store, file, targets)) hasLost = true;
-      await rest();
+      await pause();
     }
   }
   if (hasLost) store.reportLoss();

@@ -54,14 +54,14 @@ export function repairFolders(dir: string): RepairFolders {
 
 /** Renames the directory to the next free archive name, and returns that path. */
 export function archiveStore(dir: string): string {
-  const aside = archiveNames(dir).free;
-  renameStoreFileSync(dir, aside);
-  return aside;
+  const archiveDir = archiveNames(dir).free;
+  renameStoreFileSync(dir, archiveDir);
+  return archiveDir;
 }
 
 /** The archived stores that have not been reported to the user yet. */
 export function unreportedArchives(dir: string): readonly string[] {
-  return archiveNames(dir).taken.filter((aside) => !existsSync(join(aside, REPORTED_FILE)));
+  return archiveNames(dir).taken.filter((archiveDir) => !existsSync(join(archiveDir, REPORTED_FILE)));
 }
 
 export function saveSalvageCount(damaged: string, records: number): void {
@@ -74,16 +74,16 @@ export function clearSalvageCount(damaged: string): void {
 }
 
 /** The number of records salvaged from an archived store, or `undefined` if it was not repaired. */
-export function salvageCount(aside: string): number | undefined {
-  const file = join(aside, SALVAGED_FILE);
+export function salvageCount(archiveDir: string): number | undefined {
+  const file = join(archiveDir, SALVAGED_FILE);
   return existsSync(file) ? Number(readFileSync(file, 'utf8')) : undefined;
 }
 
 /** Marks the archives as reported. Called on close, after their warnings were shown for a whole run. */
-export function markReported(asideDirs: readonly string[]): void {
-  for (const aside of asideDirs) {
+export function markReported(archiveDirs: readonly string[]): void {
+  for (const archiveDir of archiveDirs) {
     try {
-      writeFileSync(join(aside, REPORTED_FILE), '', { mode: 0o600 });
+      writeFileSync(join(archiveDir, REPORTED_FILE), '', { mode: 0o600 });
     } catch {
       // The warning is then shown once more.
     }

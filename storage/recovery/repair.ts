@@ -31,9 +31,9 @@ import {
   type RepairFolders,
   repairFolders,
 } from './archive.ts';
-import { lockedOr } from '../base/store-lock.ts';
+import { translateLockError } from '../base/store-lock.ts';
 import { type ReadAt, readIntoBuffer } from '../tables/read-table.ts';
-import { copySound, linkOrCopy } from '../tables/sound-table.ts';
+import { copyIntactBlocks, linkOrCopy } from '../tables/intact-blocks.ts';
 import { renameStoreFileSync } from '../base/rename.ts';
 import { isInternalBucket } from '../../p2p/buckets.ts';
 
@@ -87,9 +87,9 @@ export async function repairStore(
     beforeSwap(hasGaps);
     // Write the count before the rename, so that the next start can report it even if this process dies.
     saveSalvageCount(dir, records);
-    const aside = archiveStore(dir);
+    const archiveDir = archiveStore(dir);
     renameStoreFileSync(ready, dir);
-    return aside;
+    return archiveDir;
   });
 }
 
@@ -103,7 +103,7 @@ async function withRepairLock<Result>(
   mkdirSync(folders.work, { recursive: true, mode: 0o700 });
   const lock = create(folders.lock);
   await lock.open().catch((error: unknown) => {
-    throw lockedOr(error, dir);
+    throw translateLockError(error, dir);
   });
   try {
     return await work(folders);
@@ -126,7 +126,7 @@ async function gather(dir: string, files: string, read: ReadAt): Promise<boolean
   let hasGaps = false;
   for (const name of names) {
     if (name.endsWith('.log')) linkOrCopy(join(dir, name), join(files, name));
-    else if (await copySound(join(dir, name), join(files, name), read)) hasGaps = true;
+    else if (await copyIntactBlocks(join(dir, name), join(files, name), read)) hasGaps = true;
   }
   return hasGaps;
 }

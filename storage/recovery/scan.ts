@@ -12,7 +12,7 @@ import type { Database } from '../level/database.ts';
 import * as keyspace from '../base/keyspace.ts';
 import { xorInto } from '../rows/merkle-leaves.ts';
 import { objectIn } from '../rows/object-rows.ts';
-import type { WholeRows } from '../parts/whole-rows.ts';
+import type { RowAssembler } from '../parts/row-assembler.ts';
 import { decodeSummary, payloadHash, pointerIn } from '../rows/records.ts';
 
 const CHUNK_ROWS = 64;
@@ -32,7 +32,7 @@ type Sums = Map<BucketName, Uint8Array>;
 type LeavesOf = (partition: PartitionId) => Promise<readonly BucketLeaves[]>;
 
 export async function scanLeafPage(
-  rows: WholeRows,
+  rows: RowAssembler,
   leavesOf: LeavesOf,
   from: LeafPlace,
   recordsMax: number,
@@ -47,7 +47,7 @@ export async function scanLeafPage(
 }
 
 async function scanPage(
-  rows: WholeRows,
+  rows: RowAssembler,
   leavesOf: LeavesOf,
   from: LeafPlace,
   recordsMax: number,
@@ -68,7 +68,7 @@ async function scanPage(
  * Scans to the end of the partition, or of the leaf in which `recordsMax` is reached. Returns the first unscanned leaf.
  */
 async function sumUp(
-  rows: WholeRows,
+  rows: RowAssembler,
   page: Page,
   sums: Sums,
   { partition, leaf }: LeafPlace,
@@ -77,13 +77,13 @@ async function sumUp(
   const { database } = rows;
   const inFiles: KeyRef[] = [];
   let current = leaf;
-  let isOver = false;
+  let isFinished = false;
   const range = keyspace.leavesRange(partition, { first: leaf, last: LEAVES_PER_PARTITION - 1 });
   await database.walk(range, CHUNK_ROWS, (key, payload) => {
     const ref = keyspace.parseObjectKey(key);
     if (ref === undefined) return true;
-    isOver = ref.leaf !== current && page.records >= recordsMax;
-    if (isOver) return false;
+    isFinished = ref.leaf !== current && page.records >= recordsMax;
+    if (isFinished) return false;
     current = ref.leaf;
     page.records += 1;
     if (payload !== undefined && pointerIn(key, payload) !== undefined) inFiles.push(ref);
@@ -101,7 +101,7 @@ async function sumUp(
     )
       addRecord(database, { page, sums }, ref, typeof found === 'object' ? payloadHash(found.row) : undefined);
   }
-  return isOver ? current + 1 : LEAVES_PER_PARTITION;
+  return isFinished ? current + 1 : LEAVES_PER_PARTITION;
 }
 
 /** @param hash The record's clock hash, or `undefined` if the record is damaged. */
@@ -144,8 +144,8 @@ function compare(
   const known = new Map(kept.map(({ bucket, leaves }) => [bucket, leaves]));
   const buckets = [...new Set([...known.keys(), ...sums.keys()])];
   for (let leaf = from; leaf < end; leaf += 1) {
-    const isRight = buckets.every((bucket) => isSame(known.get(bucket), sums.get(bucket), leaf));
-    if (!isRight) page.miscounted.push({ partition, leaf });
+    const sumsMatch = buckets.every((bucket) => isSame(known.get(bucket), sums.get(bucket), leaf));
+    if (!sumsMatch) page.miscounted.push({ partition, leaf });
   }
 }
 

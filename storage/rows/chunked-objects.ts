@@ -78,7 +78,7 @@ export function dropChunks(key: Buffer, manifest: Uint8Array | 'damaged' | undef
  * Reads a row and reassembles its object. One damaged chunk makes the whole row damaged.
  * @param manifestOf Extracts the manifest from a chunked row.
  */
-export function findWhole(
+export function findAssembled(
   database: Database,
   key: Buffer,
   manifestOf: (row: Buffer) => Uint8Array | undefined,

@@ -12,7 +12,7 @@ export function mayHintBeChunked({ object }: HintMutation): boolean {
   return object.length >= CHUNKED_BYTES_MIN;
 }
 
-export function wholeHint({ target, ref, object }: HintMutation): Operation {
+export function inlineHint({ target, ref, object }: HintMutation): Operation {
   return putOperation(hintKey(target, ref.id), hintPrefix(ref), object);
 }
 
@@ -34,18 +34,18 @@ export interface KeptHint {
   readonly row: Buffer | undefined;
 }
 
-/** @param whole The prepared row, if the hint is too small to be chunked or has a part file. */
+/** @param inline The prepared row, if the hint is too small to be chunked or has a part file. */
 export function hintRows(
   from: HintMutation,
-  whole: Operation | undefined,
+  inline: Operation | undefined,
   kept: KeptHint | undefined,
   find: FindRow,
 ): readonly Operation[] {
   const key = hintKey(from.target, from.ref.id);
   const manifest = manifestIn(kept);
-  const parted = whole === undefined ? chunkObject(key, manifest, from.object, find) : undefined;
-  if (parted === undefined) return [whole ?? wholeHint(from), ...dropChunks(key, manifest)];
-  return [putOperation(key, hintPrefix(from.ref, true), parted.manifest), ...parted.operations];
+  const chunked = inline === undefined ? chunkObject(key, manifest, from.object, find) : undefined;
+  if (chunked === undefined) return [inline ?? inlineHint(from), ...dropChunks(key, manifest)];
+  return [putOperation(key, hintPrefix(from.ref, true), chunked.manifest), ...chunked.operations];
 }
 
 /**

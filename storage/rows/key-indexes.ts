@@ -200,8 +200,8 @@ export class KeyIndexes {
     const ref = keyspace.parseObjectKey(key);
     if (ref === undefined || isInternalBucket(ref.bucket)) return undefined;
     // A chunked object has siblings.
-    const isWhole = payload !== undefined && payloadManifest(payload) === undefined;
-    if (isWhole && !mayBeInTrash(payloadObjectBytes(payload))) return undefined;
+    const isInline = payload !== undefined && payloadManifest(payload) === undefined;
+    if (isInline && !mayBeInTrash(payloadObjectBytes(payload))) return undefined;
     const note = this.#database.get(keyspace.deletionKey(ref.id));
     const isEmptied = note !== undefined && isEmptiedNote(note) && !this.#hasVersions(ref.id);
     return isEmptied ? undefined : putOperation(keyspace.trashKey(ref.id));

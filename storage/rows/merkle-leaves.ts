@@ -59,7 +59,7 @@ export class MerkleLeaves {
   }
 
   /** Evicts the oldest partitions. Call this before a group loads the partitions that it needs. */
-  makeRoom(): void {
+  evict(): void {
     for (const [partition, buckets] of this.#loaded) {
       if (this.#kept <= BUCKETS_KEPT_MAX) return;
       this.#loaded.delete(partition);

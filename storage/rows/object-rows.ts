@@ -2,7 +2,7 @@
 import type { Mutation } from '../../p2p/ports.ts';
 import { type Database, type FindRow, type Operation, deleteOperation, putOperation } from '../level/database.ts';
 import { isHintKey, type KeyRange, objectKey, parseChunkKey } from '../base/keyspace.ts';
-import { dropChunks, findWhole, CHUNKED_BYTES_MIN, chunkObject, chunkCount } from './chunked-objects.ts';
+import { dropChunks, findAssembled, CHUNKED_BYTES_MIN, chunkObject, chunkCount } from './chunked-objects.ts';
 import {
   payloadHash,
   hintManifestOf,
@@ -27,7 +27,7 @@ export function mayBeChunked({ object, summary }: ObjectMutation): boolean {
   return summary.siblings > 1 && object.length >= CHUNKED_BYTES_MIN;
 }
 
-export function wholeObject({ ref, object, summary }: ObjectMutation): Operation {
+export function inlineObject({ ref, object, summary }: ObjectMutation): Operation {
   return putOperation(objectKey(ref), objectPrefix(summary.hash), object);
 }
 
@@ -43,21 +43,21 @@ export function objectIn(database: Database, key: Buffer, payload: Buffer): Foun
   const found =
     payloadManifest(payload) === undefined
       ? { row: payload, joined: undefined }
-      : findWhole(database, key, payloadManifest);
+      : findAssembled(database, key, payloadManifest);
   if (found === undefined || found === 'damaged') return undefined;
   return { hash: payloadHash(found.row), object: found.joined ?? payloadObjectBytes(found.row) };
 }
 
 /**
  * Returns the operations for a key that has or had siblings.
- * @param whole The prepared row, if the object cannot be chunked.
+ * @param inline The prepared row, if the object cannot be chunked.
  */
-export function objectRows(from: ObjectMutation, whole: Operation | undefined, find: FindRow): readonly Operation[] {
+export function objectRows(from: ObjectMutation, inline: Operation | undefined, find: FindRow): readonly Operation[] {
   const key = objectKey(from.ref);
   const manifest = manifestNow(key, find);
-  const parted = whole === undefined ? chunkObject(key, manifest, from.object, find) : undefined;
-  if (parted === undefined) return [whole ?? wholeObject(from), ...dropChunks(key, manifest)];
-  return [putOperation(key, objectPrefix(from.summary.hash, true), parted.manifest), ...parted.operations];
+  const chunked = inline === undefined ? chunkObject(key, manifest, from.object, find) : undefined;
+  if (chunked === undefined) return [inline ?? inlineObject(from), ...dropChunks(key, manifest)];
+  return [putOperation(key, objectPrefix(from.summary.hash, true), chunked.manifest), ...chunked.operations];
 }
 
 /** Deletes the object of a key that had siblings, including its chunks. */

@@ -27,10 +27,10 @@ const FLAGS = IS_CHUNKED | IS_IN_FILE;
 const SLOTS_MAX = 65_535;
 const HINT_HEADER_BYTES = 19;
 
-export function objectPrefix(hash: Uint8Array, isParted = false): Buffer {
+export function objectPrefix(hash: Uint8Array, isChunked = false): Buffer {
   if (hash.length > HASH_MAX_BYTES) throw new RangeError(`a hash of ${hash.length} bytes`);
   const prefix = Buffer.allocUnsafe(1 + hash.length);
-  prefix[0] = hash.length | (isParted ? IS_CHUNKED : 0);
+  prefix[0] = hash.length | (isChunked ? IS_CHUNKED : 0);
   prefix.set(hash, 1);
   return prefix;
 }
@@ -53,10 +53,10 @@ function hashLength(payload: Buffer): number {
   return (payload[0] ?? 0) & ~FLAGS;
 }
 
-export function hintPrefix(ref: KeyRef, isParted = false): Buffer {
+export function hintPrefix(ref: KeyRef, isChunked = false): Buffer {
   const prefix = Buffer.allocUnsafe(HINT_HEADER_BYTES);
   prefix.writeUInt16BE(ref.partition, 0);
-  prefix[2] = ref.leaf | (isParted ? IS_CHUNKED : 0);
+  prefix[2] = ref.leaf | (isChunked ? IS_CHUNKED : 0);
   prefix.set(ref.position, 3);
   return prefix;
 }

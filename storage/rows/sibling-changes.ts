@@ -50,15 +50,15 @@ export function encodeChange(before: Siblings, after: Siblings): Uint8Array {
   for (let [from, to] = [0, 0]; from < before.length || to < after.length;) {
     const [keptFrom, keptTo] = [from, to];
     while (isSame(before[from], after[to])) [from, to] = [from + 1, to + 1];
-    const [goneFrom, newFrom] = [from, to];
+    const [removedFrom, newFrom] = [from, to];
     while (from < before.length && !isInAfter(before[from])) from += 1;
     while (to < after.length && (from === before.length || !isInBefore(after[to]))) to += 1;
     // The sibling exists on both sides, but at another position or with other bytes. Replace it.
     if (from === keptFrom && to === keptTo)
       [from, to] = [Math.min(from + 1, before.length), Math.min(to + 1, after.length)];
     writer
-      .varint(goneFrom - keptFrom)
-      .varint(from - goneFrom)
+      .varint(removedFrom - keptFrom)
+      .varint(from - removedFrom)
       .varint(to - newFrom);
     for (const { dot, body } of after.slice(newFrom, to)) writer.bytes(dot).bytes(body);
   }

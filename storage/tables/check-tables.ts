@@ -40,7 +40,7 @@ export interface Fenced {
 const COPIES_BYTES_MAX = 64 * 1024 * 1024;
 
 /** The pause after each MiB while the store is open. Checking one MiB takes about 2 ms. */
-const REST_MS = 10;
+const PAUSE_MS = 10;
 
 /** Hooks that differ between checking an open and a closed database. */
 export interface Access {
@@ -49,14 +49,14 @@ export interface Access {
   /** Called before a file is changed. Throws if the store belongs to another process or is closing. */
   readonly claim: (dir: string) => Promise<void>;
 }
-/** @param isOver Returns true once the database is closing. After that no file is read or changed. */
-export function whileOpen(isOver: () => boolean = () => false): Access {
-  const goOn = (): void => {
-    if (isOver()) throw new StoreUnavailableError('the store is being closed');
+/** @param isFinished Returns true once the database is closing. After that no file is read or changed. */
+export function whileOpen(isFinished: () => boolean = () => false): Access {
+  const throwIfClosing = (): void => {
+    if (isFinished()) throw new StoreUnavailableError('the store is being closed');
   };
   return {
-    pause: () => rest(REST_MS, undefined, { ref: false }).then(goOn),
-    claim: () => Promise.resolve().then(goOn),
+    pause: () => rest(PAUSE_MS, undefined, { ref: false }).then(throwIfClosing),
+    claim: () => Promise.resolve().then(throwIfClosing),
   };
 }
 export const WHILE_CLOSED: Access = { pause: () => turn(), claim: assertUnlocked };
@@ -77,7 +77,7 @@ export async function fenceTables(
   for (const table of tables) {
     const { path, file, hasGaps, findings } = await inspect(dir, table, access, read);
     if (isLoss(findings)) lost.push(table);
-    lostRows.push(...findings.filter(isGone).map(({ rows }) => rows ?? { from: table.firstKey, to: table.lastKey }));
+    lostRows.push(...findings.filter(isLost).map(({ rows }) => rows ?? { from: table.firstKey, to: table.lastKey }));
     const fresh = findings.filter(({ correction, isFenced }) => correction !== undefined || !isFenced);
     if (fresh.length === 0 && !hasGaps) continue;
     await access.claim(dir);
@@ -141,16 +141,16 @@ export async function findUnreadableTables(
 
 const pathOf = (dir: string, number: number): string => join(dir, `${String(number).padStart(6, '0')}.ldb`);
 
-const isGone = ({ part, correction }: Finding): boolean => correction === undefined && part !== 'filter';
-const isLoss = (findings: readonly Finding[]): boolean => findings.some(isGone);
+const isLost = ({ part, correction }: Finding): boolean => correction === undefined && part !== 'filter';
+const isLoss = (findings: readonly Finding[]): boolean => findings.some(isLost);
 
 function warningFor(name: string, findings: readonly Finding[], copy: string | undefined): string {
   const kept = copy === undefined ? '' : ` (as it was: ${copy})`;
-  const gone = findings.filter(({ correction }) => correction === undefined);
-  if (gone.length === 0) return `put a wrong byte right in a file of the store: ${name}${kept}`;
-  if (!isLoss(gone)) return `does without the damaged filter of a file of the store: ${name}${kept}`;
-  const blocks = gone.filter(({ part }) => part === 'data').length;
-  const what = gone.some(({ part }) => part === 'table')
+  const uncorrected = findings.filter(({ correction }) => correction === undefined);
+  if (uncorrected.length === 0) return `put a wrong byte right in a file of the store: ${name}${kept}`;
+  if (!isLoss(uncorrected)) return `does without the damaged filter of a file of the store: ${name}${kept}`;
+  const blocks = uncorrected.filter(({ part }) => part === 'data').length;
+  const what = uncorrected.some(({ part }) => part === 'table')
     ? 'a file'
     : blocks === 1
       ? 'a part of a file'

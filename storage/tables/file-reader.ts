@@ -161,7 +161,7 @@ export class FileReader {
 
   #content(table: LiveTable, { offset, size }: format.Handle): Buffer | undefined {
     const block = this.#read(table, offset, size + format.TRAILER_BYTES);
-    return format.isWhole(block) ? format.decompressBlock(block) : undefined;
+    return format.isIntact(block) ? format.decompressBlock(block) : undefined;
   }
 
   #read({ number }: LiveTable, offset: number, length: number): Buffer {

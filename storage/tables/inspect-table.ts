@@ -60,18 +60,18 @@ export function* inspectTable(file: Buffer, size: number): Generator<Finding | u
   const index = yield* inspectBlock(table, footer.index, { part: 'table', isValid: isIndex, hollow: hollowTail(size) });
   if (index === undefined) return;
   yield* inspectFilter(table, footer.metaindex);
-  let breath = 0;
+  let bytesSincePause = 0;
   for (const block of format.readIndex(index) ?? []) {
     yield* inspectBlock(table, block, { part: 'data', isValid: hasGoodRows, hollow: undefined, rows: block });
-    breath += block.size;
-    if (breath < PAUSE_BYTES) continue;
-    breath = 0;
+    bytesSincePause += block.size;
+    if (bytesSincePause < PAUSE_BYTES) continue;
+    bytesSincePause = 0;
     yield undefined;
   }
 }
 
 function* inspectFilter(table: Buffer, metaindex: Handle): Generator<Finding> {
-  const names = yield* inspectBlock(table, metaindex, { part: 'filter', isValid: isNames, hollow: undefined });
+  const names = yield* inspectBlock(table, metaindex, { part: 'filter', isValid: isMetaindex, hollow: undefined });
   for (const { value } of (names && format.readEntries(names)) ?? []) {
     const handle = format.readHandle(value, 0)?.handle;
     if (handle === undefined || format.blockEndOffset(handle) !== metaindex.offset) continue;
@@ -93,18 +93,18 @@ function* inspectBlock(
   { part, isValid, hollow, rows }: Expected,
 ): Generator<Finding, Buffer | undefined> {
   const block = format.sliceTableBlock(table, handle);
-  if (format.isWhole(block)) return format.decompressBlock(block);
-  const mended = correctBlock(block, handle, isValid);
+  if (format.isIntact(block)) return format.decompressBlock(block);
+  const corrected = correctBlock(block, handle, isValid);
   const isFenced = block[handle.size] === UNKNOWN_TYPE;
-  const inItsPlace = part === 'data' ? hollowBlock(handle) : hollow;
-  yield { part, correction: mended, fence: typeFence(handle), isFenced, hollow: inItsPlace, ...(rows && { rows }) };
-  if (mended === undefined) return undefined;
-  table.set(mended.bytes, mended.offset);
+  const replacement = part === 'data' ? hollowBlock(handle) : hollow;
+  yield { part, correction: corrected, fence: typeFence(handle), isFenced, hollow: replacement, ...(rows && { rows }) };
+  if (corrected === undefined) return undefined;
+  table.set(corrected.bytes, corrected.offset);
   return format.decompressBlock(block);
 }
 
 const isIndex = (content: Buffer): boolean => format.readIndex(content) !== undefined;
-const isNames = (content: Buffer): boolean => format.readEntries(content) !== undefined;
+const isMetaindex = (content: Buffer): boolean => format.readEntries(content) !== undefined;
 
 /** A footer has no checksum, so it is validated by checking that its block handles are adjacent. */
 function* findFooter(table: Buffer): Generator<Finding, Footer | undefined> {
@@ -118,50 +118,54 @@ function* findFooter(table: Buffer): Generator<Finding, Footer | undefined> {
     isFenced: bytes.at(-1) === UNKNOWN_TYPE,
     hollow: hollowTail(table.length),
   };
-  const asItIs = format.readFooter(bytes, table.length);
-  if (asItIs !== undefined) return asItIs;
+  const stored = format.readFooter(bytes, table.length);
+  if (stored !== undefined) return stored;
   for (let at = 0; at < bytes.length; at += 1) {
-    const was = bytes[at] ?? 0;
+    const original = bytes[at] ?? 0;
     for (let value = 0; value < 256; value += 1) {
       bytes[at] = value;
       const footer = format.readFooter(bytes, table.length);
-      if (footer === undefined || !isRight(table, footer)) continue;
+      if (footer === undefined || !isValidFooter(table, footer)) continue;
       yield { ...finding, correction: { offset: offset + at, bytes: Uint8Array.of(value) } };
       return footer;
     }
-    bytes[at] = was;
+    bytes[at] = original;
   }
   yield finding;
   return undefined;
 }
 
 /** An offset and a size can be wrong by the same amount and still be adjacent, so verify both blocks too. */
-function isRight(table: Buffer, { metaindex, index }: Footer): boolean {
+function isValidFooter(table: Buffer, { metaindex, index }: Footer): boolean {
   const names = format.sliceTableBlock(table, metaindex);
   return (
-    format.isWhole(format.sliceTableBlock(table, index)) &&
-    (format.isWhole(names) || names[metaindex.size] === UNKNOWN_TYPE)
+    format.isIntact(format.sliceTableBlock(table, index)) &&
+    (format.isIntact(names) || names[metaindex.size] === UNKNOWN_TYPE)
   );
 }
 
 /** Returns the single-byte correction that matches the checksum, if it is unique and the block then parses. */
-function correctBlock(block: Buffer, { offset }: Handle, isSense: (content: Buffer) => boolean): Patch | undefined {
+function correctBlock(
+  block: Buffer,
+  { offset }: Handle,
+  isValidContent: (content: Buffer) => boolean,
+): Patch | undefined {
   const checked = block.length - 4;
   const actual = crc32c(block, 0, checked);
-  const makesSense = (candidate: Buffer) => {
+  const isValidBlock = (candidate: Buffer) => {
     const content = format.decompressBlock(candidate);
-    return content !== undefined && isSense(content);
+    return content !== undefined && isValidContent(content);
   };
   const right = Buffer.alloc(4);
   right.writeUInt32LE(masked(actual));
   const wrong = [0, 1, 2, 3].filter((at) => right[at] !== block[checked + at]);
-  if (wrong.length === 1 && makesSense(block))
+  if (wrong.length === 1 && isValidBlock(block))
     return { offset: offset + checked + (wrong[0] ?? 0), bytes: right.subarray(wrong[0], (wrong[0] ?? 0) + 1) };
   const patches = wrongBytes(actual, unmasked(block.readUInt32LE(checked)), checked).flatMap(({ offset: at, bits }) => {
     const candidate = Buffer.from(block);
     const byte = (block[at] ?? 0) ^ bits;
     candidate[at] = byte;
-    return makesSense(candidate) ? [{ offset: offset + at, bytes: Uint8Array.of(byte) }] : [];
+    return isValidBlock(candidate) ? [{ offset: offset + at, bytes: Uint8Array.of(byte) }] : [];
   });
   return patches.length === 1 ? patches[0] : undefined;
 }

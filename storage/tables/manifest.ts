@@ -13,7 +13,7 @@ import { readVarint } from './varint.ts';
 
 const LOG_BLOCK_BYTES = 32 * 1024;
 const HEADER_BYTES = 7;
-const WHOLE = 1;
+const FULL = 1;
 const FIRST = 2;
 const LAST = 4;
 
@@ -82,9 +82,9 @@ export function* logRecords(log: Buffer): Generator<Buffer | undefined> {
       offset += left;
       continue;
     }
-    if (type === WHOLE || type === FIRST) parts = [];
+    if (type === FULL || type === FIRST) parts = [];
     parts?.push(log.subarray(offset + HEADER_BYTES, end));
-    if (parts !== undefined && (type === WHOLE || type === LAST)) yield Buffer.concat(parts);
+    if (parts !== undefined && (type === FULL || type === LAST)) yield Buffer.concat(parts);
     offset = end;
   }
 }

@@ -50,8 +50,8 @@ export async function readTableFile(path: string, read: ReadAt): Promise<Read | 
 
 async function tryRead(file: FileHandle, into: Buffer, offset: number, read: ReadAt): Promise<boolean> {
   try {
-    for (let done = 0, got = 1; done < into.length && got > 0; done += got)
-      got = await read(file, into.subarray(done), offset + done);
+    for (let done = 0, bytesRead = 1; done < into.length && bytesRead > 0; done += bytesRead)
+      bytesRead = await read(file, into.subarray(done), offset + done);
     return true;
   } catch (error) {
     if (describeError(error).code !== 'EIO') throw error;

@@ -240,8 +240,8 @@ export class TableChecks {
     await hollowTables(this.#dir, tables, this.#readAt);
   }
 
-  #save(news: Partial<CheckState>): void {
-    this.#state = { ...this.#state, ...news };
+  #save(changes: Partial<CheckState>): void {
+    this.#state = { ...this.#state, ...changes };
     try {
       replaceFile(this.#file, textOf(this.#state), this.hasLost);
       this.#isSaved = true;

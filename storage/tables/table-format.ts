@@ -66,7 +66,7 @@ export function sliceTableBlock(table: Buffer, handle: Handle): Buffer {
   return table.subarray(handle.offset, blockEndOffset(handle));
 }
 
-export function isWhole(block: Buffer): boolean {
+export function isIntact(block: Buffer): boolean {
   const checked = block.length - 4;
   return crc32c(block, 0, checked) === unmasked(block.readUInt32LE(checked));
 }

@@ -12,7 +12,7 @@ import { formTeam } from './virtual-team.ts';
 const KEYS = 100_000;
 const PARTITIONS = 16;
 const DAY_MS = 86_400_000;
-const config = { reapIntervalMs: 5_000, reapQuietMs: 10_000 };
+const config = { collectionIntervalMs: 5_000, collectionQuietMs: 10_000 };
 
 test('RP-4 the disk space of collected tombstones returns by the next round', async (t) => {
   const { team, ada } = await formTeam(t, ['ada'], { config, partitions: PARTITIONS, adapt: withDiskStores });
@@ -24,8 +24,8 @@ test('RP-4 the disk space of collected tombstones returns by the next round', as
     for (const batch of batchesOf(tombstoneBatch(refs, team.clock.wallMs() - days * DAY_MS), 2_000))
       await ada.store.commit(batch);
   };
-  const untilReaped = (count: number) =>
-    team.until(() => assert.equal(ada.member.backend.activeSession.engine.reaping().reaped, count));
+  const untilCollected = (count: number) =>
+    team.until(() => assert.equal(ada.member.backend.activeSession.engine.collection().reaped, count));
 
   await seed(
     Array.from({ length: KEYS }, (_, index) => `session-${index}`),
@@ -34,10 +34,10 @@ test('RP-4 the disk space of collected tombstones returns by the next round', as
   await seed(['later'], 29);
   await ada.store.purge();
   const before = storeBytes();
-  await untilReaped(KEYS);
+  await untilCollected(KEYS);
   const dropped = storeBytes();
   team.clock.jump(2 * DAY_MS);
-  await untilReaped(KEYS + 1);
+  await untilCollected(KEYS + 1);
   const after = storeBytes();
   t.diagnostic(`${before} bytes before, ${dropped} after the last drop, ${after} after the next round`);
   assert.ok(after < before / 10, `${after} of ${before} bytes are left`);

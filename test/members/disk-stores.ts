@@ -8,7 +8,7 @@ export function withDiskStores(parts: Parts): Parts {
   return {
     ...parts,
     async openStore(dir, key) {
-      const store = await trackUnlisted(openStore({ dir, key, purgeRoomBytes: 0 }));
+      const store = await trackUnlisted(openStore({ dir, key, purgeFreeBytes: 0 }));
       trackCalls(store.changes);
       return trackCalls(store);
     },

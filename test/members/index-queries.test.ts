@@ -167,9 +167,9 @@ test('questions cover the ring', TIMEOUT, async (t) => {
     assert.ok(first.uncovered.length > 0 || first.others.flat().some((slot) => slot.startsWith('plain')));
     const lacking: string[] = [];
     await team.until(async () => {
-      const { held, isHeldWhole } = layoutOf(fay, 'folder');
+      const { held, isFullyLocal } = layoutOf(fay, 'folder');
       for (const ref of refs) if (held.has(ref.partition) && !(await fay.store.read(ref))) lacking.push(ref.key);
-      assert.ok(isHeldWhole);
+      assert.ok(isFullyLocal);
     });
     assert.deepEqual(lacking, []);
     await settled(team);

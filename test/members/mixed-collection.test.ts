@@ -11,7 +11,9 @@ import { formTeam } from './virtual-team.ts';
 
 const DAY_MS = 86_400_000;
 const PARTITIONS = 16;
-const config = { reapIntervalMs: 5_000, reapQuietMs: 10_000 };
+/** The same settings under the names that 0.6 reads. */
+const releasedConfig = { reapIntervalMs: 5_000, reapQuietMs: 10_000 };
+const config = { collectionIntervalMs: 5_000, collectionQuietMs: 10_000, ...releasedConfig };
 
 const released = await loadRelease('fcc70895');
 
@@ -30,7 +32,7 @@ test('RP-9 RP-20 a team with 0.6 collects in rounds that fit its votes', TIMEOUT
       isAdas.set(partition, (await ada.call('placement', { bucket, key })).primaries[0] === memberId);
   const seed = (batch: ReturnType<typeof tombstoneBatch>) =>
     team.run(Promise.all([ada.store.commit(batch), ben.store.commit(batch)]));
-  const untilReaped = (count: number) =>
+  const untilCollected = (count: number) =>
     team.until(async () => {
       for (const device of [ada, ben]) assert.equal((await device.call('status', {})).reaping.reaped, count);
     }, 120_000);
@@ -40,14 +42,14 @@ test('RP-9 RP-20 a team with 0.6 collects in rounds that fit its votes', TIMEOUT
   const adas = refs.filter(({ partition }) => isAdas.get(partition)).slice(0, 2_050);
   const bens = refs.filter(({ partition }) => !isAdas.get(partition)).slice(0, 100);
   await seed(tombstoneBatch([...adas, ...bens], dueAt));
-  await untilReaped(2_048 + 100);
+  await untilCollected(2_048 + 100);
   await team.until(async () => assert.equal((await ada.call('status', {})).reaping.tombstones?.count, 2));
   const metrics = await ada.member.backend.metrics.text();
   assert.match(metrics, /^ringleaf_tombstones 2$/m);
   assert.match(metrics, /^ringleaf_tombstone_oldest_age_seconds 2592\d{3}\b/m);
 
   team.clock.jump(DAY_MS);
-  await untilReaped(2_050 + 100);
+  await untilCollected(2_050 + 100);
   for (const { store, errors } of [ada, ben])
     assert.deepEqual([await team.run(store.deletions(undefined, 1)), errors], [[], []]);
 });

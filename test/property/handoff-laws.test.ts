@@ -13,7 +13,7 @@ import {
   withoutCompleted,
   sourcesOf,
 } from '../../p2p/handoff/pending-transfers.ts';
-import { decodeLedger, encodeLedger } from '../../p2p/handoff/pending-transfers-codec.ts';
+import { decodeTransferState, encodeTransferState } from '../../p2p/handoff/pending-transfers-codec.ts';
 import { Placement } from '../../p2p/ring/placement.ts';
 import { mutated } from './arbitraries.ts';
 
@@ -27,7 +27,7 @@ const ring = fc.subarray(NAMES, { minLength: 1 }).map(ringOf);
 const classes = fc
   .dictionary(fc.constantFrom(...BUCKETS), fc.constantFrom(1, 2, 3, 'all' as const))
   .map((of) => new Map(Object.entries(of).map(([bucket, n]) => [bucket, classOf(n)])));
-const stand: fc.Arbitrary<PlacementSnapshot> = fc.record({ current: ring, pending: ring, classes });
+const snapshot: fc.Arbitrary<PlacementSnapshot> = fc.record({ current: ring, pending: ring, classes });
 
 function ringOf(names: readonly string[]): Placement {
   return new Placement(
@@ -40,9 +40,14 @@ function classIn({ classes: known }: PlacementSnapshot, bucket: string): number 
   return known.get(bucket) ?? DEFAULT_N;
 }
 
-function owes(debts: readonly PendingTransfer[], at: PlacementSnapshot, bucket: string, partition: number): boolean {
+function isPending(
+  transfers: readonly PendingTransfer[],
+  at: PlacementSnapshot,
+  bucket: string,
+  partition: number,
+): boolean {
   const n = classIn(at, bucket);
-  return debts.some(
+  return transfers.some(
     ({ scope, partitions }) =>
       scope.n === n && (scope.bucket === undefined || scope.bucket === bucket) && partitions.has(partition),
   );
@@ -70,40 +75,40 @@ class Model {
   }
 }
 
-function payPartition(debts: readonly PendingTransfer[], partition: number): readonly PendingTransfer[] {
-  return debts.reduce<readonly PendingTransfer[]>((left, debt) => {
-    const same = left.find((one) => one === debt);
+function completePartition(transfers: readonly PendingTransfer[], partition: number): readonly PendingTransfer[] {
+  return transfers.reduce<readonly PendingTransfer[]>((left, transfer) => {
+    const same = left.find((one) => one === transfer);
     return same === undefined ? left : withoutCompleted(left, same, new Set([partition]));
-  }, debts);
+  }, transfers);
 }
 
 const step = fc.oneof(
-  stand.map((to) => ({ to, pay: undefined })),
+  snapshot.map((to) => ({ to, pay: undefined })),
   fc.nat(Q - 1).map((pay) => ({ to: undefined, pay })),
 );
 
 // @tier ci
 test('TR-1 every missing partition is pending, and only owned ones are', () => {
   fc.assert(
-    fc.property(stand, fc.array(step, { maxLength: 12 }), (first, steps) => {
-      let [at, debts] = [first, transfersOfEmptyStore(first, SELF)];
+    fc.property(snapshot, fc.array(step, { maxLength: 12 }), (first, steps) => {
+      let [at, transfers] = [first, transfersOfEmptyStore(first, SELF)];
       const model = new Model();
       for (const { to, pay } of steps) {
         if (to !== undefined) {
-          debts = grow(debts, at, to, SELF);
+          transfers = grow(transfers, at, to, SELF);
           model.move(to);
           at = to;
         } else {
-          debts = payPartition(debts, pay);
+          transfers = completePartition(transfers, pay);
           model.pay(at, pay);
         }
         for (const bucket of BUCKETS) {
           for (let partition = 0; partition < Q; partition += 1) {
             if (model.lacks(at, bucket, partition))
-              assert.ok(owes(debts, at, bucket, partition), `${bucket}/${partition} is lacking and not owed`);
+              assert.ok(isPending(transfers, at, bucket, partition), `${bucket}/${partition} is lacking and not owed`);
           }
         }
-        for (const { scope, partitions } of debts)
+        for (const { scope, partitions } of transfers)
           for (const partition of partitions) assert.ok(owned(at, SELF, scope.n).has(partition));
       }
     }),
@@ -116,21 +121,21 @@ test('TR-1 while bucket settings are fixed, no complete partition is pending', (
   fc.assert(
     fc.property(classes, fc.array(fc.oneof(fc.tuple(ring, ring), fc.nat(Q - 1)), { maxLength: 12 }), (fixed, steps) => {
       let at: PlacementSnapshot = { current: ringOf(NAMES), pending: ringOf(NAMES), classes: fixed };
-      let debts = transfersOfEmptyStore(at, SELF);
+      let transfers = transfersOfEmptyStore(at, SELF);
       const model = new Model();
       for (const one of steps) {
         if (typeof one === 'number') {
-          debts = payPartition(debts, one);
+          transfers = completePartition(transfers, one);
           model.pay(at, one);
         } else {
           const to = { current: one[0], pending: one[1], classes: fixed };
-          debts = grow(debts, at, to, SELF);
+          transfers = grow(transfers, at, to, SELF);
           model.move(to);
           at = to;
         }
         for (const bucket of BUCKETS) {
           for (let partition = 0; partition < Q; partition += 1)
-            assert.equal(owes(debts, at, bucket, partition), model.lacks(at, bucket, partition));
+            assert.equal(isPending(transfers, at, bucket, partition), model.lacks(at, bucket, partition));
         }
       }
     }),
@@ -157,27 +162,30 @@ test('TR-1 a pending transfer keeps its original source ring', () => {
 test('TR-6 a completed fetch overlaps every write quorum', () => {
   const subset = fc.subarray(NAMES);
   fc.assert(
-    fc.property(ring, fc.nat(Q - 1), subset, subset, (source, partition, whole, writers) => {
-      const debt: PendingTransfer = {
+    fc.property(ring, fc.nat(Q - 1), subset, subset, (source, partition, complete, writers) => {
+      const transfer: PendingTransfer = {
         scope: { n: 3, bucket: undefined },
         source,
         sourceClass: 3,
         partitions: new Set([partition]),
       };
       const { primaries } = source.preferenceList(partition, 3);
-      const sources = sourcesOf(debt, partition, SELF, () => true);
-      const heard = { whole: new Set(whole.filter((member) => sources.includes(member))), partial: new Set<string>() };
+      const sources = sourcesOf(transfer, partition, SELF, () => true);
+      const finished = {
+        complete: new Set(complete.filter((member) => sources.includes(member))),
+        partial: new Set<string>(),
+      };
       const acked = writers.filter((member) => primaries.includes(member));
-      if (!isTransferComplete(debt, partition, sources, heard) || acked.length * 2 <= primaries.length) return;
+      if (!isTransferComplete(transfer, partition, sources, finished) || acked.length * 2 <= primaries.length) return;
       const isOnlyOurs = acked.every((member) => member === SELF);
-      assert.ok(isOnlyOurs || acked.some((member) => heard.whole.has(member)));
+      assert.ok(isOnlyOurs || acked.some((member) => finished.complete.has(member)));
     }),
   );
 });
 
 test('TR-6 incomplete sources count only when no other is left', () => {
   const source = ringOf(['ada', 'ben', 'cleo']);
-  const debt: PendingTransfer = {
+  const transfer: PendingTransfer = {
     scope: { n: 3, bucket: undefined },
     source,
     sourceClass: 3,
@@ -185,18 +193,21 @@ test('TR-6 incomplete sources count only when no other is left', () => {
   };
   const none = new Set<string>();
   const all = (): boolean => true;
-  const sources = sourcesOf(debt, 0, SELF, all);
+  const sources = sourcesOf(transfer, 0, SELF, all);
   assert.equal(sources.length, 2);
-  assert.equal(isTransferComplete(debt, 0, sources, { whole: none, partial: new Set(['ben']) }), false);
-  assert.equal(isTransferComplete(debt, 0, sources, { whole: new Set(['ben']), partial: none }), false);
-  assert.equal(isTransferComplete(debt, 0, sources, { whole: none, partial: new Set(['ben', 'cleo']) }), true);
-  assert.equal(isTransferComplete(debt, 0, sources, { whole: new Set(['ben']), partial: new Set(['cleo']) }), true);
+  assert.equal(isTransferComplete(transfer, 0, sources, { complete: none, partial: new Set(['ben']) }), false);
+  assert.equal(isTransferComplete(transfer, 0, sources, { complete: new Set(['ben']), partial: none }), false);
+  assert.equal(isTransferComplete(transfer, 0, sources, { complete: none, partial: new Set(['ben', 'cleo']) }), true);
+  assert.equal(
+    isTransferComplete(transfer, 0, sources, { complete: new Set(['ben']), partial: new Set(['cleo']) }),
+    true,
+  );
   assert.equal(
     isTransferComplete(
-      debt,
+      transfer,
       0,
-      sourcesOf(debt, 0, SELF, () => false),
-      { whole: none, partial: none },
+      sourcesOf(transfer, 0, SELF, () => false),
+      { complete: none, partial: none },
     ),
     true,
     'nobody left to ask',
@@ -205,38 +216,38 @@ test('TR-6 incomplete sources count only when no other is left', () => {
 
 test('TR-6 when all members are joining, each fetches from all others', () => {
   const [ring, nobody] = [ringOf(['ada', 'ben', 'cleo']), ringOf([])];
-  const stand: PlacementSnapshot = { current: nobody, pending: ring, classes: new Map() };
-  const [debt] = transfersOfEmptyStore(stand, SELF);
-  assert.ok(debt !== undefined && debt.partitions.size > 0);
-  for (const partition of debt.partitions) {
-    const sources = sourcesOf(debt, partition, SELF, () => true);
+  const snapshot: PlacementSnapshot = { current: nobody, pending: ring, classes: new Map() };
+  const [transfer] = transfersOfEmptyStore(snapshot, SELF);
+  assert.ok(transfer !== undefined && transfer.partitions.size > 0);
+  for (const partition of transfer.partitions) {
+    const sources = sourcesOf(transfer, partition, SELF, () => true);
     assert.equal(sources.length, 2);
-    const heard = (...partial: readonly string[]) => ({ whole: new Set<string>(), partial: new Set(partial) });
-    assert.equal(isTransferComplete(debt, partition, sources, heard()), false);
-    assert.equal(isTransferComplete(debt, partition, sources, heard(...sources.slice(1))), false);
-    assert.equal(isTransferComplete(debt, partition, sources, heard(...sources)), true);
+    const finished = (...partial: readonly string[]) => ({ complete: new Set<string>(), partial: new Set(partial) });
+    assert.equal(isTransferComplete(transfer, partition, sources, finished()), false);
+    assert.equal(isTransferComplete(transfer, partition, sources, finished(...sources.slice(1))), false);
+    assert.equal(isTransferComplete(transfer, partition, sources, finished(...sources)), true);
   }
 });
 
 // @tier ci
 test('TR-6 the transfer ledger round-trips, and invalid bytes are harmless', () => {
-  const ledger = fc.tuple(stand, stand, fc.boolean()).map(([before, after, isNew]) => {
-    return { stand: after, debts: grow(transfersOfEmptyStore(before, SELF), before, after, SELF), isNew };
+  const ledger = fc.tuple(snapshot, snapshot, fc.boolean()).map(([before, after, isNew]) => {
+    return { snapshot: after, transfers: grow(transfersOfEmptyStore(before, SELF), before, after, SELF), isNew };
   });
   const plain = ({
-    stand: at,
-    debts,
+    snapshot: at,
+    transfers,
     isNew,
   }: {
-    readonly stand: PlacementSnapshot;
-    readonly debts: readonly PendingTransfer[];
+    readonly snapshot: PlacementSnapshot;
+    readonly transfers: readonly PendingTransfer[];
     readonly isNew: boolean;
   }): unknown => [
     at.current.version,
     at.pending.version,
     [...at.classes],
     isNew,
-    debts.map(({ scope, source, sourceClass, partitions }) => [
+    transfers.map(({ scope, source, sourceClass, partitions }) => [
       scope,
       source.version,
       sourceClass,
@@ -245,13 +256,13 @@ test('TR-6 the transfer ledger round-trips, and invalid bytes are harmless', () 
   ];
   fc.assert(
     fc.property(ledger, (one) => {
-      assert.deepEqual(plain(decodeLedger(encodeLedger(one), Q)), plain(one));
+      assert.deepEqual(plain(decodeTransferState(encodeTransferState(one), Q)), plain(one));
     }),
   );
   fc.assert(
-    fc.property(mutated(ledger.map(encodeLedger)), (bytes) => {
+    fc.property(mutated(ledger.map(encodeTransferState)), (bytes) => {
       try {
-        decodeLedger(bytes, Q);
+        decodeTransferState(bytes, Q);
       } catch (error) {
         assert.ok(error instanceof MalformedError, String(error));
       }

@@ -36,7 +36,7 @@ import { checkProgressUnderCut, Progress } from './checkers/progress.ts';
 import { checkMerged, findUnmerged } from './checkers/merged.ts';
 import type { Shown } from './checkers/shown.ts';
 import { checkSiblings } from './checkers/siblings.ts';
-import { BringingBack } from './clients/bringing-back.ts';
+import { ArchiveRestorer } from './clients/archive-restorer.ts';
 import { churn } from './world/churn.ts';
 import { Clients } from './clients/clients.ts';
 import { Faults } from './world/faults.ts';
@@ -104,7 +104,7 @@ export class Run {
   readonly #drops = new Drops();
   readonly #closing: Closing;
   readonly #safeToClose: SafeToClose;
-  readonly #bringingBack: BringingBack;
+  readonly #archiveRestorer: ArchiveRestorer;
 
   constructor(options: Plan['options'], tamper: Tamper = {}, mode: TraceMode = 'off') {
     const { history } = this;
@@ -130,7 +130,7 @@ export class Run {
           this.#deletions.lost(process, keyId);
         },
         takenAway: (keyId, known, isElsewhere) => history.takenAway(keyId, known, isElsewhere),
-        aside: (process, records) => this.#bringingBack.offered(process, records),
+        aside: (process, records) => this.#archiveRestorer.offered(process, records),
         notice: (process, notice) => {
           checkNoticeUnforged(process, notice);
           if (notice.kind === 'members') this.forgers.stirred(process);
@@ -166,7 +166,7 @@ export class Run {
     this.bounds = new Bounds(this.sim);
     this.#closing = new Closing(this.sim, history);
     this.#safeToClose = new SafeToClose(this.sim, history);
-    this.#bringingBack = new BringingBack(this.sim, history);
+    this.#archiveRestorer = new ArchiveRestorer(this.sim, history);
   }
 
   /** Starts all members and the periodic checkers. */
@@ -259,7 +259,7 @@ export class Run {
     if (this.sim.hasAccess) this.waitUntil('A3', () => findOtherAccess(this.sim));
     for (;;) {
       const difference =
-        findDifference(this.sim, this.history) ?? findUnconfirmed(this.sim) ?? this.#bringingBack.findLeft;
+        findDifference(this.sim, this.history) ?? findUnconfirmed(this.sim) ?? this.#archiveRestorer.findLeft;
       if (difference === undefined) return;
       const tookMs = this.sim.queue.nowMs - sinceMs;
       demand(tookMs < CONVERGED_WITHIN_MS, 'I2', () => `after ${tookMs} ms ${how}${difference}`);

@@ -2,7 +2,7 @@
 import type { ReadSibling } from '../../../p2p/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { JobRequest, KeyName } from '../../contract/index.ts';
-import { expiredVersion } from '../expiry/brought-back.ts';
+import { expiredVersion } from '../expiry/restored.ts';
 import { updateIdsAt } from '../ids/ids.ts';
 import { alignedDeleted } from '../moves/record/counted.ts';
 import { contextOf, isLive } from '../../base/formats/versions.ts';

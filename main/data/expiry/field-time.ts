@@ -4,7 +4,7 @@ import { isJsonType } from '../../base/formats/charset.ts';
 import { parseJson } from '../../base/formats/parse.ts';
 import { parseTimestamp } from '../../base/formats/timestamp.ts';
 import { utf8TextOf } from '../moves/record/counted.ts';
-import { isBroughtBack } from '../moves/deleted/expired.ts';
+import { isRestoredAfterExpiry } from '../moves/deleted/expired.ts';
 import type { Content } from '../moves/moving/writes.ts';
 
 /** September 2001. An earlier time is more likely a duration, a price or a placeholder for "never", such as year 1. */
@@ -52,5 +52,5 @@ function valueIn(content: Content, field: string): unknown {
 /** Returns `undefined` if the version has no time, or if somebody has brought it back after that time. */
 export function versionExpiryMs(version: ReadSibling, field: string): number | undefined {
   const ms = timeIn(version, field);
-  return ms === undefined || isBroughtBack(version, ms) ? undefined : ms;
+  return ms === undefined || isRestoredAfterExpiry(version, ms) ? undefined : ms;
 }

@@ -65,7 +65,7 @@ export class IndexQueries {
     const names = coverable(named ?? (await this.#names.list(mode)), scope);
     const layouts = this.#init.ring
       .layouts(names)
-      .filter(({ isHeldWhole, isPartitioned }) => !isHeldWhole || (mode === 'proof' && isPartitioned));
+      .filter(({ isFullyLocal, isPartitioned }) => !isFullyLocal || (mode === 'proof' && isPartitioned));
     return { layouts, unknown: named === undefined && this.#names.isUninformed ? [UNKNOWN_BUCKETS] : [] };
   }
 

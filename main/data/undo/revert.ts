@@ -21,7 +21,7 @@ import { isSameKey, keyId } from '../../shared/same-key.ts';
 import { withField } from '../../shared/fields/record.ts';
 import { fieldsMaybeStored } from '../columns/contents.ts';
 import { changeSchema, readSchema, updateSchema } from '../columns/schemas.ts';
-import { expiredVersion, timeUnderRule } from '../expiry/brought-back.ts';
+import { expiredVersion, timeUnderRule } from '../expiry/restored.ts';
 import type { Files } from '../files/files.ts';
 import { isWhole, type Links } from '../links/links.ts';
 import { beforeRelinking } from '../moves/identity.ts';

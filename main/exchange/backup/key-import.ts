@@ -38,7 +38,7 @@ export interface KeyImportInit {
   readonly records: BackupRecords;
   readonly journal: UndoJournal | undefined;
   /** Superseded versions replace their records after the line's import. */
-  readonly bringsBack: boolean;
+  readonly restoresSuperseded: boolean;
   /** Runs the engine's import. */
   readonly execute: (line: KeyLine) => Promise<ImportOutcome>;
   /** Reads a key with concurrent presses of a count added up, so that an undo does not return them as a conflict. */
@@ -194,7 +194,7 @@ async function planLateEdit(
   const isLate = hasAnyLeft(contextOf(line.now), version.past);
   // Once the departure is collected, no member would carry the edit.
   if (!isLate && (await init.records.movesMissedBy(version)).length > 0 && (await init.hasOrigins(found.name.bucket)))
-    return init.bringsBack ? 'superseded' : joinEdits(init, line, version, found);
+    return init.restoresSuperseded ? 'superseded' : joinEdits(init, line, version, found);
   if (!isLate || !isFollowedIn(init.ports, name.bucket)) return undefined;
   // Members carry this late edit to the record, so an undo finds it there.
   init.onChange({ ...found.name, becomes: 'changed' });

@@ -24,7 +24,7 @@ export async function isOfDeparted(engine: Engine, { key }: KeyLine): Promise<bo
 }
 
 /** Writes a comment again if it was erased with its record, and the record is back. */
-export async function bringBackComment(engine: Engine, { bucket, key, siblings }: KeyLine): Promise<void> {
+export async function restoreComment(engine: Engine, { bucket, key, siblings }: KeyLine): Promise<void> {
   const registry = new Registry(engine);
   const { keys } = registry.ports;
   const now = await keys.read({ bucket, key });

@@ -22,9 +22,9 @@ import { OfflineDeviceCollector } from '../../base/engine/away.ts';
 import type { ImportCommand, KeyLine, LineCommand } from './backup-line.ts';
 import { importCommand, isBackedUp, LINE_BYTES_MAX } from './backup-line.ts';
 import { BackupRecords } from '../../data/moves/backups/backed-up.ts';
-import { bringBack, type BringBackInit } from './bring-back.ts';
+import { restoreSuperseded, type RestoreSupersededInit } from './restore-superseded.ts';
 import { type Defer, importKey } from './key-import.ts';
-import { bringBackComment, isComment, isOfDeparted } from './restored-comments.ts';
+import { restoreComment, isComment, isOfDeparted } from './restored-comments.ts';
 import { journalingTitle } from './restored-titles.ts';
 import { noteMove } from './restored-links.ts';
 import type { Files } from '../../data/files/files.ts';
@@ -152,7 +152,7 @@ class ImportRun {
   readonly #records: ImportedRecord[] = [];
   #recordCount = 0;
   readonly #dryRun: boolean;
-  readonly #bringsBack: boolean;
+  readonly #restoresSuperseded: boolean;
   readonly #resumed: ImportChoice['resumed'];
   readonly #failed: { line: number; error: ApiErrorBody }[];
   readonly #counts: Record<'lines' | 'written' | 'present' | 'superseded' | 'changed' | 'failures', number>;
@@ -173,7 +173,7 @@ class ImportRun {
   #silentMs: number | undefined;
 
   constructor(engine: Engine, choice: ImportChoice) {
-    const { dryRun, bringBack: bringsBack = false, fallback, resumed } = choice;
+    const { dryRun, bringBack: restoresSuperseded = false, fallback, resumed } = choice;
     const { dryRun: _, failed, settings, broughtBack = 0, away, ...counts } = resumed?.report ?? noLines(dryRun);
     this.#resumed = resumed;
     this.#failed = [...failed];
@@ -189,7 +189,7 @@ class ImportRun {
     this.#returning = new ImportedFiles(engine, choice);
     this.#newKeys = new NewKeys(engine, (page) => this.#away.note(page));
     this.#dryRun = dryRun;
-    this.#bringsBack = bringsBack;
+    this.#restoresSuperseded = restoresSuperseded;
   }
 
   /** Resolves when there is room for the next line. */
@@ -282,7 +282,7 @@ class ImportRun {
       ...this.#counts,
       settings: { ...this.#settings },
       failed,
-      ...(this.#bringsBack && { broughtBack: this.#broughtBack }),
+      ...(this.#restoresSuperseded && { broughtBack: this.#broughtBack }),
       ...(this.#quotasSkipped > 0 && { quotasSkipped: this.#quotasSkipped }),
       ...(this.#recordCount > 0 && {
         records: { count: this.#recordCount, first: this.#records.toSorted((a, b) => (keyId(a) < keyId(b) ? -1 : 1)) },
@@ -350,7 +350,7 @@ class ImportRun {
     const imported = await importOne(this.#engine, keys, command, { isNew, defer: (work) => void works.push(work) });
     if (works.length > 0) this.#deferred.push({ line, work: () => eachLimit(works, 1, (work) => work()) });
     if (this.#related.has(asked)) return;
-    this.#count(line, command, await this.#bringBackSkipped(keys, command, imported));
+    this.#count(line, command, await this.#restoreSkipped(keys, command, imported));
     const { onLacking } = this.#choice;
     if (
       onLacking &&
@@ -377,8 +377,8 @@ class ImportRun {
       if (!this.#related.has(command)) this.#counts.superseded += command.siblings.length;
       return false;
     }
-    if (this.#bringsBack && !this.#dryRun)
-      this.#deferred.push({ line, work: () => bringBackComment(this.#engine, command) });
+    if (this.#restoresSuperseded && !this.#dryRun)
+      this.#deferred.push({ line, work: () => restoreComment(this.#engine, command) });
     return true;
   }
 
@@ -418,9 +418,9 @@ class ImportRun {
    * With `bringBack`, writes the values that the import skipped as superseded or changed. Internal buckets only merge,
    * because other keys rely on their later entries.
    */
-  async #bringBackSkipped(keys: BringBackInit, command: ImportCommand, outcome: Outcome): Promise<Outcome> {
+  async #restoreSkipped(keys: RestoreSupersededInit, command: ImportCommand, outcome: Outcome): Promise<Outcome> {
     if (
-      !this.#bringsBack ||
+      !this.#restoresSuperseded ||
       command.kind === 'import-bucket' ||
       isInternalBucket(command.bucket) ||
       outcome.kind !== 'imported' ||
@@ -430,7 +430,7 @@ class ImportRun {
     const { bucket, key } = command;
     const brought = await (command.kind === 'record'
       ? keys.ports.keys.update({ bucket, key }, () => overwriteFromBackup(keys.reach, { bucket, key }, [command], keys))
-      : bringBack(keys, command, outcome.isForeign === true));
+      : restoreSuperseded(keys, command, outcome.isForeign === true));
     if (brought === 0) return outcome;
     if (command.kind === 'record') keys.onChange({ bucket, key, becomes: 'earlier' });
     this.#broughtBack += Math.max(0, brought - outcome.written);
@@ -490,7 +490,7 @@ class ImportRun {
   }
 }
 
-type KeyPorts = Omit<BringBackInit, 'onChange'>;
+type KeyPorts = Omit<RestoreSupersededInit, 'onChange'>;
 
 function keyPorts(engine: Engine, choice: ImportChoice): KeyPorts {
   const { dryRun, journal, files, resumed } = choice;
@@ -501,7 +501,7 @@ function keyPorts(engine: Engine, choice: ImportChoice): KeyPorts {
     ports,
     journal,
     dryRun,
-    bringsBack: choice.bringBack === true,
+    restoresSuperseded: choice.bringBack === true,
     keepsAfter: resumed?.startedAt ?? Infinity,
     records: new BackupRecords(ports),
     reach: journal === undefined ? writer : openKeys(engine, { files, fallback, journal: journalWrites(journal) }),
@@ -518,7 +518,7 @@ async function mayUse({ level, dryRun }: ImportChoice, feature: Feature): Promis
 
 async function importOne(
   engine: Engine,
-  keys: BringBackInit,
+  keys: RestoreSupersededInit,
   command: ImportCommand,
   { isNew, defer }: { readonly isNew: boolean; readonly defer: Defer },
 ): Promise<Outcome> {

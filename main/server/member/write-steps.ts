@@ -5,7 +5,7 @@
 import type { Engine } from '../../base/engine/engine.ts';
 import { guardBuckets } from '../../base/engine/internal-buckets.ts';
 import type { EngineStep } from '../../base/engine/steps.ts';
-import { markKeptTimes } from '../../data/expiry/brought-back.ts';
+import { markKeptTimes } from '../../data/expiry/restored.ts';
 import type { FolderMoves } from '../../data/folder-moves/folder-moves.ts';
 import { markMovedFolders } from '../../data/folder-moves/marking.ts';
 import type { NoticeSender } from '../../data/inbox/notice-sender.ts';
@@ -43,7 +43,7 @@ export const WRITE_STEPS: readonly WriteStep[] = [
     create: ({ level }) => markOrigins(level),
   },
   {
-    file: 'main/data/expiry/brought-back.ts',
+    file: 'main/data/expiry/restored.ts',
     does: 'Marks a record that is restored after it has expired (`@e`), so that it stays.',
     why: 'It adds the last mark. The later steps see the write as it is stored.',
     create: () => markKeptTimes,

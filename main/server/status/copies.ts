@@ -3,7 +3,7 @@ import type { Engine } from '../../base/engine/engine.ts';
 import type { Redundancy } from '../../contract/index.ts';
 
 /** `undefined` while no member is long absent. */
-export function copiesOf(engine: Pick<Engine, 'redundancy' | 'reaping'> | undefined): Redundancy | undefined {
+export function copiesOf(engine: Pick<Engine, 'redundancy' | 'collection'> | undefined): Redundancy | undefined {
   if (engine === undefined) return undefined;
   const { absent, classes, paused } = engine.redundancy();
   if (absent.length === 0) return undefined;
@@ -14,7 +14,7 @@ export function copiesOf(engine: Pick<Engine, 'redundancy' | 'reaping'> | undefi
     absent,
     partitions: Math.max(0, ...short.map((one) => one.short)),
     ...(short.length > 0 && { fewest: Math.min(...short.map(({ fewest }) => fewest)) }),
-    isUrgent: isNearlyLost || engine.reaping().absent !== undefined,
+    isUrgent: isNearlyLost || engine.collection().absent !== undefined,
     ...(paused && { paused }),
   };
 }

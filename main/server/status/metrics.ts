@@ -246,14 +246,14 @@ function gauges(registers: Registry[], source: MetricsSource): void {
   gauge(
     'hints_refused',
     'Requests to keep a record for a member that is away, refused for want of room, since the start.',
-    () => source.engine()?.hintRoom().refused ?? 0,
+    () => source.engine()?.hintQuota().refused ?? 0,
   );
   gauge('store_read_only', '1 while the disk takes no writes.', () => Number(source.counts().readOnly !== undefined));
   gauge('disk_hung', '1 while a write has been waiting for the disk for over 10 s.', () =>
     Number(source.diskState === 'hung'),
   );
   gauge('disk_slow', '1 while writes repeatedly take over 2 s.', () => Number(source.diskState === 'slow'));
-  const tombstones = () => source.engine()?.reaping().tombstones;
+  const tombstones = () => source.engine()?.collection().tombstones;
   gauge('tombstones', 'Tombstones on this device at the last scan.', () => tombstones()?.count ?? 0);
   gauge(
     'tombstone_oldest_age_seconds',
@@ -263,12 +263,12 @@ function gauges(registers: Registry[], source: MetricsSource): void {
   gauge(
     'deletions_waiting',
     'Deletions old enough to be forgotten that this device is to see to.',
-    () => source.engine()?.reaping().waiting ?? 0,
+    () => source.engine()?.collection().waiting ?? 0,
   );
   gauge(
     'deletions_blocked_by',
     'Members that did not agree to forget deletions, or are away.',
-    () => source.engine()?.reaping().blockedBy.length ?? 0,
+    () => source.engine()?.collection().blockedBy.length ?? 0,
   );
   gauge('quarantined', '1 while a copy of the data folder runs elsewhere, or it is an old one.', () =>
     Number(source.engine()?.condition().quarantine !== undefined),

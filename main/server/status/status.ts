@@ -79,7 +79,7 @@ export function statusFrom(source: StatusSource): Status {
     antiEntropy: antiEntropyFrom(source),
     transfers: transfersFrom(engine),
     ...(copies && { copies }),
-    reaping: engine?.reaping() ?? { waiting: 0, reaped: 0, blockedBy: [] },
+    reaping: engine?.collection() ?? { waiting: 0, reaped: 0, blockedBy: [] },
     disk: { ...diskFrom(counts, engine, condition.lowDisks), ...encryptionFrom(source) },
     quorum: { n: DEFAULT_SETTINGS.n, r: DEFAULT_SETTINGS.r, w: DEFAULT_SETTINGS.w },
     quarantine: condition.quarantine ?? null,
@@ -131,11 +131,11 @@ function setAsideFrom({ setAside: { all } }: StatusSource): Pick<Status, 'setAsi
 
 export function hintRoomFrom(
   counts: Pick<StoreCounts, 'hintBytes'>,
-  engine: Pick<Engine, 'hintRoom'> | undefined,
+  engine: Pick<Engine, 'hintQuota'> | undefined,
 ): Status['hintRoom'] {
   return {
     bytes: totalHintBytes(counts),
-    ...(engine?.hintRoom() ?? { bytesMax: DEFAULT_CONFIG.hintBytesMax, refused: 0, isFull: false }),
+    ...(engine?.hintQuota() ?? { bytesMax: DEFAULT_CONFIG.hintBytesMax, refused: 0, isFull: false }),
   };
 }
 

@@ -23,11 +23,11 @@ interface HandlerRegistry {
 /** Wraps a service factory so that the service accepts streams only from members. */
 export function guarded<C extends { registrar: HandlerRegistry }, S>(
   make: (components: C) => S,
-  doorkeeper: () => AdmissionCheck,
+  admissionCheck: () => AdmissionCheck,
 ): (components: C) => S {
   return (components) => {
     // Look up the registrar lazily, because services are created before it is ready.
-    const registrar = (): object => guardedRegistrar(components.registrar, doorkeeper);
+    const registrar = (): object => guardedRegistrar(components.registrar, admissionCheck);
     return make(
       new Proxy(components, {
         get: (target, name): unknown => (name === 'registrar' ? registrar() : Reflect.get(target, name)),
@@ -36,9 +36,9 @@ export function guarded<C extends { registrar: HandlerRegistry }, S>(
   };
 }
 
-function guardedRegistrar(registrar: HandlerRegistry, doorkeeper: () => AdmissionCheck): object {
+function guardedRegistrar(registrar: HandlerRegistry, admissionCheck: () => AdmissionCheck): object {
   const handle: HandlerRegistry['handle'] = async (protocol, handler, options) =>
-    registrar.handle(protocol, guardedHandler(handler, doorkeeper), {
+    registrar.handle(protocol, guardedHandler(handler, admissionCheck), {
       maxInboundStreams: PROTOCOL_STREAMS_MAX,
       ...options,
     });
@@ -52,18 +52,22 @@ function guardedRegistrar(registrar: HandlerRegistry, doorkeeper: () => Admissio
 }
 
 /** Wraps a handler so that it accepts streams only from members. */
-export function guardedHandler(handler: StreamHandler, doorkeeper: () => AdmissionCheck): StreamHandler {
+export function guardedHandler(handler: StreamHandler, admissionCheck: () => AdmissionCheck): StreamHandler {
   return async (stream, connection) => {
-    if (!doorkeeper().isConnected(connection.remotePeer.toString())) {
-      if (!(await heldUntilAdmitted(stream, connection, doorkeeper()))) return;
+    if (!admissionCheck().isConnected(connection.remotePeer.toString())) {
+      if (!(await heldUntilAdmitted(stream, connection, admissionCheck()))) return;
     }
     await handler(stream, connection);
   };
 }
 
-async function heldUntilAdmitted(stream: Stream, connection: Connection, doorkeeper: AdmissionCheck): Promise<boolean> {
+async function heldUntilAdmitted(
+  stream: Stream,
+  connection: Connection,
+  admissionCheck: AdmissionCheck,
+): Promise<boolean> {
   if (stream.status === 'open') stream.pause();
-  const admitted = await doorkeeper.whenAdmitted(connection, HELD_STREAMS_MAX);
+  const admitted = await admissionCheck.whenAdmitted(connection, HELD_STREAMS_MAX);
   if (!admitted) stream.abort(new Error('not admitted'));
   if (!admitted || stream.status !== 'open') return false;
   // Resume only after the handler has attached its listeners.

@@ -70,7 +70,7 @@ export class LaneStream {
   readonly #reader: FrameReader;
   readonly #window: SendWindow | undefined;
   #step: 'proof' | 'hello' | 'ready-frame' | 'open' | 'refusing' | 'closed' = 'proof';
-  #theirs: Hello | undefined;
+  #peerHello: Hello | undefined;
   #isAtVerdict = false;
   /** Received chunks awaiting processing, as a stack: the last element is next. */
   #unread: Uint8Array[] = [];
@@ -144,13 +144,13 @@ export class LaneStream {
    */
   tick(nowMs: number): { readonly inbound: boolean; readonly outbound: boolean } {
     this.writer.flush();
-    const hasCome = this.#checkInbound(nowMs);
+    const hasReceived = this.#checkInbound(nowMs);
     const { sentBytes, queuedBytes } = this.writer;
-    const hasLeft = this.#leaving !== undefined && sentBytes > this.#leaving;
+    const hasSent = this.#leaving !== undefined && sentBytes > this.#leaving;
     this.#leaving = queuedBytes > 0 || this.#stream.writeBufferLength > 0 ? sentBytes : undefined;
     // Bytes in a socket's buffer or at a relay have left the writer, so only their acknowledgement shows progress.
     const hasArrived = (this.#window?.takeLongestDelayMs() ?? 0) > NETWORK_TICK_MS;
-    return { inbound: hasCome, outbound: hasLeft || hasArrived };
+    return { inbound: hasReceived, outbound: hasSent || hasArrived };
   }
 
   #checkInbound(nowMs: number): boolean {
@@ -221,7 +221,7 @@ export class LaneStream {
   #onProof({ state, send }: Step): void {
     if (send !== undefined) this.writer.send(send);
     this.#isAtVerdict = state === 'wrong' || state === 'proven';
-    if (state === 'wrong') this.#turnAway();
+    if (state === 'wrong') this.#rejectStranger();
     if (state !== 'proven') return;
     this.#step = 'hello';
     this.#reader.setMaxBytes(HELLO_MAX_BYTES);
@@ -229,7 +229,7 @@ export class LaneStream {
   }
 
   /** The dialler waits for the listener to read the rejection and hang up, or for the deadline. */
-  #turnAway(): void {
+  #rejectStranger(): void {
     this.#events.stranger();
     if (this.#dialled) this.#step = 'refusing';
     else this.close('not of this team');
@@ -242,7 +242,7 @@ export class LaneStream {
       this.#refuse(verdict);
       return;
     }
-    this.#theirs = hello;
+    this.#peerHello = hello;
     if (this.#dialled) {
       this.writer.send(READY);
       this.#open();
@@ -273,7 +273,7 @@ export class LaneStream {
     this.#step = 'open';
     this.#isAtVerdict = false;
     this.#reader.setMaxBytes(FRAME_BYTES);
-    if (this.#theirs !== undefined) this.#events.ready(this.#theirs);
+    if (this.#peerHello !== undefined) this.#events.ready(this.#peerHello);
   }
 
   #end(reason: string): void {

@@ -50,7 +50,7 @@ export interface LinksInit {
   readonly onFrame: (from: MemberId, frame: Uint8Array) => void;
   readonly onPeer: (event: PeerEvent) => void;
   /** A connection that we dialled ended before it was admitted. */
-  readonly onShut: (member: MemberId, outcome: DialOutcome) => void;
+  readonly onClosedBeforeAdmission: (member: MemberId, outcome: DialOutcome) => void;
   /** A member refused us and gave a reason. */
   readonly onRefused: (by: MemberId, reason: RefusalReason) => void;
   /** A peer from outside the team tried to connect. */
@@ -91,7 +91,7 @@ export class PeerLinks {
     // Member addresses get no preference here, since peers are already identified by key.
     this.#strangers = new PendingConnections({
       max: init.limits.strangersMax,
-      isMembers: () => false,
+      isMemberHost: () => false,
       shareOf: networkOf,
     });
   }
@@ -290,9 +290,9 @@ export class PeerLinks {
 
   #refused(by: MemberId, { credentials }: Hello): void {
     const { gate, onPeer, onRefused } = this.#init;
-    const isTold = credentials.byteLength > 0;
-    if (gate.isMember(by)) onRefused(by, isTold ? 'removed' : 'copy');
-    if (isTold) gate.refused(by, credentials);
+    const hasCredentials = credentials.byteLength > 0;
+    if (gate.isMember(by)) onRefused(by, hasCredentials ? 'removed' : 'copy');
+    if (hasCredentials) gate.refused(by, credentials);
     else if (gate.isMember(by)) onPeer({ kind: 'refused-as-copy', member: by });
   }
 
@@ -341,7 +341,7 @@ export class PeerLinks {
   /** Reports a failed outbound connection, unless the member is connected another way. */
   #reportFailed(link: Link, outcome: DialOutcome): void {
     if (!link.ready && link.connection.direction === 'outbound' && !this.isConnected(link.member))
-      this.#init.onShut(link.member, outcome);
+      this.#init.onClosedBeforeAdmission(link.member, outcome);
   }
 
   #retire(link: Link): void {

@@ -21,22 +21,22 @@ export type Arrival = Pick<MultiaddrConnection, 'remoteAddr' | 'abort' | 'addEve
 export interface PendingConnectionsInit {
   readonly max: number;
   /** Whether the host is a known address of a member. */
-  readonly isMembers: (host: string) => boolean;
+  readonly isMemberHost: (host: string) => boolean;
   /** Groups addresses for eviction. Defaults to `hostOf`. */
   readonly shareOf?: (address: Multiaddr) => string;
 }
 
 export class PendingConnections {
   readonly #max: number;
-  readonly #isMembers: (host: string) => boolean;
+  readonly #isMemberHost: (host: string) => boolean;
   readonly #shareOf: (address: Multiaddr) => string;
   /** Grouped by address, oldest first. */
   readonly #pending = new Map<string, Set<Arrival>>();
   #count = 0;
 
-  constructor({ max, isMembers, shareOf = hostOf }: PendingConnectionsInit) {
+  constructor({ max, isMemberHost, shareOf = hostOf }: PendingConnectionsInit) {
     this.#max = max;
-    this.#isMembers = isMembers;
+    this.#isMemberHost = isMemberHost;
     this.#shareOf = shareOf;
   }
 
@@ -72,7 +72,7 @@ export class PendingConnections {
     let most = 0;
     let loser = newest;
     for (const [host, ofHost] of this.#pending) {
-      const share = ofHost.size / (this.#isMembers(host) ? MEMBER_SHARE : 1);
+      const share = ofHost.size / (this.#isMemberHost(host) ? MEMBER_SHARE : 1);
       if (share <= most) continue;
       most = share;
       // The new connection is the last in its group, so it is evicted only if it is alone there.

@@ -18,7 +18,7 @@ const NONCE_BYTES = 32;
 const PROOF_BYTES = 32;
 /** Largest frame of the proof. */
 export const PROOF_MAX_BYTES = NONCE_BYTES + PROOF_BYTES;
-const NOT_YOURS = new Uint8Array(0);
+const REJECTION = new Uint8Array(0);
 
 export interface Ends {
   readonly dialler: MemberId;
@@ -47,7 +47,7 @@ export class TeamProof {
   readonly #side: Side;
   readonly #nonce: Uint8Array = randomBytes(NONCE_BYTES);
   /** The peer's nonce. */
-  #theirs: Uint8Array | undefined;
+  #peerNonce: Uint8Array | undefined;
 
   constructor(secret: Uint8Array, ends: Ends, side: Side) {
     this.#secret = secret;
@@ -63,18 +63,18 @@ export class TeamProof {
   /** Handles a frame from the peer. */
   take(frame: Uint8Array): Step {
     if (this.#side === 'dialler') return this.#asDialler(frame);
-    return this.#theirs === undefined ? this.#answer(frame) : this.#asListener(frame);
+    return this.#peerNonce === undefined ? this.#answer(frame) : this.#asListener(frame);
   }
 
   #answer(nonce: Uint8Array): Step {
     if (nonce.byteLength !== NONCE_BYTES) return { state: 'wrong', send: undefined };
-    this.#theirs = nonce.slice();
+    this.#peerNonce = nonce.slice();
     return { state: 'going-on', send: Buffer.concat([this.#nonce, this.#proof('listener')]) };
   }
 
   #asDialler(frame: Uint8Array): Step {
-    this.#theirs = frame.slice(0, NONCE_BYTES);
-    if (!this.#isProof(frame.subarray(NONCE_BYTES), 'listener')) return { state: 'wrong', send: NOT_YOURS };
+    this.#peerNonce = frame.slice(0, NONCE_BYTES);
+    if (!this.#isProof(frame.subarray(NONCE_BYTES), 'listener')) return { state: 'wrong', send: REJECTION };
     return { state: 'proven', send: this.#proof('dialler') };
   }
 
@@ -88,8 +88,8 @@ export class TeamProof {
 
   #proof(by: Side): Uint8Array {
     const { dialler, listener } = this.#ends;
-    const theirs = this.#theirs ?? new Uint8Array(0);
-    const [first, second] = this.#side === 'dialler' ? [this.#nonce, theirs] : [theirs, this.#nonce];
+    const peerNonce = this.#peerNonce ?? new Uint8Array(0);
+    const [first, second] = this.#side === 'dialler' ? [this.#nonce, peerNonce] : [peerNonce, this.#nonce];
     const message = new ByteWriter()
       .text('ringleaf team proof 1')
       .text(by)

@@ -44,9 +44,9 @@ interface Entry {
   nextAtMs: number;
   dialling: boolean;
   /** New addresses arrived during the current dial. */
-  hasNews: boolean;
+  hasNewAddresses: boolean;
   /** The address of the last successful connection, which is tried first. */
-  good: string | undefined;
+  lastGoodAddress: string | undefined;
 }
 
 /** The priority of peers found only by mDNS. */
@@ -54,7 +54,7 @@ const LAST = 2;
 
 export class Dialler {
   readonly #init: DiallerInit;
-  readonly #book = new Map<string, Entry>();
+  readonly #addressBook = new Map<string, Entry>();
   #dialling = 0;
   #memberHosts: ReadonlySet<string> | undefined;
 
@@ -70,8 +70,8 @@ export class Dialler {
   }
 
   /** A member's known addresses. Empty for non-members. */
-  whereaboutsOf(member: MemberId): readonly string[] {
-    const known = this.#init.isMember(member) ? this.#book.get(member) : undefined;
+  knownAddressesOf(member: MemberId): readonly string[] {
+    const known = this.#init.isMember(member) ? this.#addressBook.get(member) : undefined;
     return known === undefined ? [] : this.#addressesFor(known).map(String);
   }
 
@@ -82,7 +82,7 @@ export class Dialler {
   }
 
   /** Adds an address entered by the user. Returns false if it is not a multiaddr. */
-  addByHand(text: string): boolean {
+  addManual(text: string): boolean {
     const address = parseAddress(text);
     if (address === undefined) return false;
     const member = memberOf(address);
@@ -95,15 +95,15 @@ export class Dialler {
    * @returns The peer that answered.
    */
   async tryNow(text: string): Promise<MemberId> {
-    if (!this.addByHand(text)) throw new NoAddressError('This is no address.');
-    const entry = this.#book.get(byHand(text));
+    if (!this.addManual(text)) throw new NoAddressError('This is no address.');
+    const entry = this.#addressBook.get(byHand(text));
     if (entry === undefined) throw new SelfError('This is the address of this device.');
     return this.#attempt(entry);
   }
 
   /** Stops dialling a user-entered address. */
   forget(text: string): void {
-    this.#book.delete(byHand(text));
+    this.#addressBook.delete(byHand(text));
   }
 
   /** Adds a peer that mDNS found under the team's tag. */
@@ -114,35 +114,35 @@ export class Dialler {
 
   mayDial(member: MemberId): boolean {
     if (this.#init.isMember(member)) return true;
-    return [...this.#book.values()].some((entry) => entry.source !== 'record' && entry.member === member);
+    return [...this.#addressBook.values()].some((entry) => entry.source !== 'record' && entry.member === member);
   }
 
   /** @param address The connection's remote address. */
   connected(member: MemberId, address: string): void {
-    for (const entry of this.#book.values())
-      if (entry.member === member) Object.assign(entry, { failures: 0, good: address });
+    for (const entry of this.#addressBook.values())
+      if (entry.member === member) Object.assign(entry, { failures: 0, lastGoodAddress: address });
   }
 
   disconnected(member: MemberId): void {
-    for (const entry of this.#book.values()) {
+    for (const entry of this.#addressBook.values()) {
       if (entry.member === member) this.#schedule(entry);
     }
   }
 
   /** Dials the unconnected members at once, because a new way to them has opened. */
   retryMembers(): void {
-    for (const entry of this.#book.values())
+    for (const entry of this.#addressBook.values())
       if (entry.source === 'record' && !this.#init.isConnected(entry.key)) this.#renew(entry);
   }
 
   tick(): void {
     const nowMs = this.#init.nowMs();
     const dialling = { all: this.#dialling, found: this.#found().filter((entry) => entry.dialling).length };
-    const due = [...this.#book.values()].filter(
+    const due = [...this.#addressBook.values()].filter(
       (entry) => !entry.dialling && nowMs >= entry.nextAtMs && this.#wanted(entry),
     );
     const busy = new Set(
-      [...this.#book.values()].flatMap(({ dialling: isBusy, member }) =>
+      [...this.#addressBook.values()].flatMap(({ dialling: isBusy, member }) =>
         isBusy && member !== undefined ? [member] : [],
       ),
     );
@@ -170,11 +170,13 @@ export class Dialler {
 
   /** Peers found by mDNS that are not known to be members. */
   #found(): readonly Entry[] {
-    return [...this.#book.values()].filter((entry) => this.#priority(entry) === LAST);
+    return [...this.#addressBook.values()].filter((entry) => this.#priority(entry) === LAST);
   }
 
   #hostsOfMembers(): ReadonlySet<string> {
-    const ofRecords = [...this.#book.values()].filter(({ key, member }) => key === member && this.#init.isMember(key));
+    const ofRecords = [...this.#addressBook.values()].filter(
+      ({ key, member }) => key === member && this.#init.isMember(key),
+    );
     return new Set(ofRecords.flatMap(({ addresses }) => addresses.map(hostOf)));
   }
 
@@ -185,16 +187,16 @@ export class Dialler {
   }
 
   #note(key: string, member: MemberId | undefined, addresses: readonly Multiaddr[], source: Entry['source']): void {
-    const known = this.#book.get(key);
+    const known = this.#addressBook.get(key);
     const texts = new Set(known?.addresses.map(String));
     if (known !== undefined) {
-      const isNews = addresses.some((address) => !texts.has(address.toString()));
+      const hasNewAddress = addresses.some((address) => !texts.has(address.toString()));
       known.addresses = addresses;
-      if (isNews) this.#renew(known);
+      if (hasNewAddress) this.#renew(known);
       return;
     }
-    if (this.#book.size >= PEER_BOOK_MAX && !this.#evictOne(source)) return;
-    this.#book.set(key, {
+    if (this.#addressBook.size >= PEER_BOOK_MAX && !this.#evictOne(source)) return;
+    this.#addressBook.set(key, {
       key,
       member,
       addresses,
@@ -202,8 +204,8 @@ export class Dialler {
       failures: 0,
       nextAtMs: 0,
       dialling: false,
-      hasNews: false,
-      good: undefined,
+      hasNewAddresses: false,
+      lastGoodAddress: undefined,
     });
   }
 
@@ -214,9 +216,9 @@ export class Dialler {
   #evictOne(incoming: Entry['source']): boolean {
     const order = incoming === 'mdns' ? (['mdns', 'record'] as const) : (['mdns', 'record', 'person'] as const);
     for (const source of order) {
-      for (const [key, entry] of this.#book) {
+      for (const [key, entry] of this.#addressBook) {
         if (entry.source !== source || entry.dialling || entry.member === undefined) continue;
-        if (this.#priority(entry) > 0) return this.#book.delete(key);
+        if (this.#priority(entry) > 0) return this.#addressBook.delete(key);
       }
     }
     return false;
@@ -225,11 +227,11 @@ export class Dialler {
   /**
    * Orders addresses: last successful, then from the record, then from mDNS. A user-entered address is dialled alone.
    */
-  #addressesFor({ member, addresses, source, good }: Entry): readonly Multiaddr[] {
+  #addressesFor({ member, addresses, source, lastGoodAddress }: Entry): readonly Multiaddr[] {
     if (member === undefined || source === 'person') return addresses;
-    const known = [member, byMdns(member)].flatMap((key) => this.#book.get(key)?.addresses ?? []);
+    const known = [member, byMdns(member)].flatMap((key) => this.#addressBook.get(key)?.addresses ?? []);
     const byText = new Map(known.map((address) => [address.toString(), address]));
-    const last = good === undefined ? undefined : byText.get(good);
+    const last = lastGoodAddress === undefined ? undefined : byText.get(lastGoodAddress);
     return last === undefined
       ? [...byText.values()]
       : [last, ...[...byText.values()].filter((address) => address !== last)];
@@ -256,14 +258,14 @@ export class Dialler {
     } finally {
       entry.dialling = false;
       this.#dialling -= 1;
-      if (entry.hasNews) this.#renew(entry);
+      if (entry.hasNewAddresses) this.#renew(entry);
       else this.#schedule(entry);
     }
   }
 
   /** Resets the backoff, since earlier failures do not apply to new addresses. */
   #renew(entry: Entry): void {
-    entry.hasNews = entry.dialling;
+    entry.hasNewAddresses = entry.dialling;
     entry.failures = 0;
     entry.nextAtMs = this.#init.nowMs();
   }

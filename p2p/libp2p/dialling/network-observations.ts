@@ -32,7 +32,7 @@ export class NetworkObservations {
   readonly #mdnsOn: boolean;
   readonly #startMs: number;
   readonly #dials = new Map<string, Dial>();
-  readonly #heard = new Map<MemberId, number>();
+  readonly #discoveredMs = new Map<MemberId, number>();
   readonly #refusals = new Map<MemberId, { readonly reason: RefusalReason; readonly atMs: number }>();
   readonly #strangers = new Map<string, number>();
 
@@ -60,7 +60,7 @@ export class NetworkObservations {
   }
 
   /** Records that an outbound connection closed before we were admitted. */
-  shut(member: MemberId, outcome: DialOutcome): void {
+  closedBeforeAdmission(member: MemberId, outcome: DialOutcome): void {
     for (const [key, dial] of this.#dialsOf(member))
       this.#keep(key, { ...dial, outcome, failures: dial.failures + 1, atMs: this.#nowMs() });
   }
@@ -75,7 +75,7 @@ export class NetworkObservations {
   }
 
   discovered(member: MemberId): void {
-    setNewest(this.#heard, member, this.#nowMs(), PEERS_MAX);
+    setNewest(this.#discoveredMs, member, this.#nowMs(), PEERS_MAX);
   }
 
   stranger(peer: string): void {
@@ -91,7 +91,12 @@ export class NetworkObservations {
     };
     return {
       sinceMs: ago(this.#startMs),
-      mdns: { on: this.#mdnsOn, heard: this.#heard.size, lastAgoMs: lastOf(this.#heard.values()), deafOn },
+      mdns: {
+        on: this.#mdnsOn,
+        heard: this.#discoveredMs.size,
+        lastAgoMs: lastOf(this.#discoveredMs.values()),
+        deafOn,
+      },
       dials: [...this.#dials.values()].map(({ member, addresses, byHand, outcome, failures, atMs }) => ({
         member: member ?? null,
         addresses,

@@ -51,7 +51,7 @@ export class Mdns {
   readonly #timer: NodeJS.Timeout;
   readonly #sockets = new Map<Endpoint['type'], Socket>();
   #endpoints: readonly Endpoint[] = [];
-  #lastQuery: Query = { atMs: Number.NEGATIVE_INFINITY, isChecked: true, heard: new Set() };
+  #lastQuery: Query = { atMs: Number.NEGATIVE_INFINITY, isChecked: true, receivedOn: new Set() };
   #deaf: readonly Endpoint[] = [];
   #openedMs = 0;
   #respondedMs = Number.NEGATIVE_INFINITY;
@@ -68,10 +68,10 @@ export class Mdns {
 
   /** Addresses of the local interfaces that receive no multicast on either IP version. */
   get deaf(): readonly string[] {
-    const hearing = new Set(
+    const receiving = new Set(
       this.#endpoints.filter((endpoint) => !this.#isDeaf(endpoint)).map(({ adapter }) => adapter),
     );
-    return this.#deaf.filter(({ adapter }) => !hearing.has(adapter)).map(({ address }) => address);
+    return this.#deaf.filter(({ adapter }) => !receiving.has(adapter)).map(({ address }) => address);
   }
 
   stop(): void {
@@ -97,7 +97,7 @@ export class Mdns {
   }
 
   #check(): void {
-    const deaf = this.#endpoints.filter(({ address }) => !this.#lastQuery.heard.has(address));
+    const deaf = this.#endpoints.filter(({ address }) => !this.#lastQuery.receivedOn.has(address));
     const isKnown = deaf.every((endpoint) => this.#isDeaf(endpoint));
     this.#lastQuery.isChecked = true;
     this.#deaf = deaf;
@@ -115,14 +115,14 @@ export class Mdns {
   }
 
   #query(): void {
-    this.#lastQuery = { atMs: performance.now(), isChecked: false, heard: new Set() };
+    this.#lastQuery = { atMs: performance.now(), isChecked: false, receivedOn: new Set() };
     this.#send(encodeQuery(this.#init.service, this.#name));
   }
 
   #receive(message: Uint8Array, from: RemoteInfo): void {
     const decoded = decodeMdnsMessage(this.#init.service, message);
     if (decoded === undefined) return;
-    if (decoded.by === this.#name) this.#lastQuery.heard.add(from.address.replace(/%.*/, ''));
+    if (decoded.by === this.#name) this.#lastQuery.receivedOn.add(from.address.replace(/%.*/, ''));
     else if (decoded.kind === 'question') this.#scheduleResponse();
     else if (decoded.member !== undefined) this.#init.onFound(decoded.member, decoded.addresses, decoded.texts);
   }
@@ -202,7 +202,7 @@ export class Mdns {
 /** The latest query, and the interfaces on which it looped back. */
 interface Query {
   readonly atMs: number;
-  readonly heard: Set<string>;
+  readonly receivedOn: Set<string>;
   isChecked: boolean;
 }
 

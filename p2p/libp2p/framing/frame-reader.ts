@@ -37,11 +37,11 @@ export class FrameReader {
   #headerFilled = 0;
   #needed: number | undefined;
   /** Number of frames whose header has been read. */
-  #begun = 0;
+  #headersRead = 0;
   /** Releases the current frame's budget. `undefined` while the frame is being skipped. */
   #release: Release | undefined;
   #skippedFrames = 0;
-  #isOver = false;
+  #isFinished = false;
   readonly #large: LargeFrameBudget;
 
   /** @param large Shared by all readers of a host. */
@@ -56,7 +56,7 @@ export class FrameReader {
 
   /** Stops reading, and discards the rest of the current chunk. */
   end(): void {
-    this.#isOver = true;
+    this.#isFinished = true;
     this.#release?.();
     this.#release = undefined;
     this.#buffer = NOTHING;
@@ -64,7 +64,7 @@ export class FrameReader {
 
   /** The sequence number of the partially received frame, or `undefined` between frames. */
   get currentFrame(): number | undefined {
-    return this.#needed === undefined ? undefined : this.#begun;
+    return this.#needed === undefined ? undefined : this.#headersRead;
   }
 
   /** Bytes received of the current frame. */
@@ -93,7 +93,7 @@ export class FrameReader {
 
   #take(bytes: Uint8Array, onFrame: (payload: Uint8Array) => void): void {
     let at = 0;
-    while (!this.#isOver && (at < bytes.byteLength || this.#needed === 0)) {
+    while (!this.#isFinished && (at < bytes.byteLength || this.#needed === 0)) {
       if (this.#needed === undefined) {
         at += this.#takeHeader(bytes, at);
         continue;
@@ -141,7 +141,7 @@ export class FrameReader {
       this.#needed = length;
       this.#release = this.#large.take(length);
       this.#skippedFrames += Number(this.#release === undefined);
-      this.#begun += 1;
+      this.#headersRead += 1;
       this.#headerFilled = 0;
     }
     return part.byteLength;
@@ -151,21 +151,21 @@ export class FrameReader {
   #finish(last: Uint8Array, needed: number): Uint8Array | undefined {
     const release = this.#release;
     if (release === undefined) this.#buffered = 0;
-    const whole = release && this.#whole(last, needed);
+    const assembled = release && this.#assemble(last, needed);
     release?.();
     this.#release = undefined;
     this.#needed = undefined;
-    return whole;
+    return assembled;
   }
 
-  #whole(last: Uint8Array, needed: number): Uint8Array {
+  #assemble(last: Uint8Array, needed: number): Uint8Array {
     if (this.#buffered === 0)
       return needed > COPY_MAX_BYTES || last.buffer.byteLength <= 2 * needed ? last : sharedCopy(last);
     this.#keep(last, needed);
-    const whole = this.#buffer.subarray(0, needed);
+    const assembled = this.#buffer.subarray(0, needed);
     this.#buffer = NOTHING;
     this.#buffered = 0;
-    return whole;
+    return assembled;
   }
 }
 

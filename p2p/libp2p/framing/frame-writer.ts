@@ -75,8 +75,8 @@ export class FrameWriter {
   /** Discards the queue and rejects further frames. */
   end(): void {
     this.#hasEnded = true;
-    this.#giveBackLarge();
-    this.#budget.queues.giveBack(this.#queuedBytes, this.#queuedBytes);
+    this.#releaseLarge();
+    this.#budget.queues.release(this.#queuedBytes, this.#queuedBytes);
     this.#queuedBytes = 0;
     this.#queue = [];
     this.#head = 0;
@@ -123,7 +123,7 @@ export class FrameWriter {
     return waiting + bytes <= LANE_QUEUE_MAX_BYTES && this.#budget.queues.take(waiting, bytes);
   }
 
-  #giveBackLarge(): void {
+  #releaseLarge(): void {
     this.#large?.();
     this.#large = undefined;
     this.#queuedBytes -= this.#largeBytes;
@@ -157,10 +157,10 @@ export class FrameWriter {
     this.#head += 1;
     this.#sent = undefined;
     if (bytes > LARGE_FRAME_BYTES) {
-      this.#giveBackLarge();
+      this.#releaseLarge();
       return;
     }
-    this.#budget.queues.giveBack(this.#queuedBytes - this.#largeBytes, bytes);
+    this.#budget.queues.release(this.#queuedBytes - this.#largeBytes, bytes);
     this.#queuedBytes -= bytes;
   }
 

@@ -11,7 +11,7 @@ import { LARGE_FRAME_BYTES, LARGE_FRAMES_MAX_BYTES } from '../limits.ts';
 /** Returns the bytes to the budget. Call exactly once. */
 export type Release = () => void;
 
-const NOTHING_TAKEN: Release = () => undefined;
+const NOTHING_RESERVED: Release = () => undefined;
 
 export class LargeFrameBudget {
   readonly #maxBytes: number;
@@ -24,7 +24,7 @@ export class LargeFrameBudget {
 
   /** Returns `undefined` if the budget is exhausted. Frames that are not large are free. */
   take(bytes: number): Release | undefined {
-    if (bytes <= LARGE_FRAME_BYTES) return NOTHING_TAKEN;
+    if (bytes <= LARGE_FRAME_BYTES) return NOTHING_RESERVED;
     if (this.#bytes > 0 && this.#bytes + bytes > this.#maxBytes) return undefined;
     this.#bytes += bytes;
     return () => {

@@ -31,7 +31,7 @@ export class QueueBudget {
   }
 
   /** Releases `bytes` of a lane's `queuedBytes`. */
-  giveBack(queuedBytes: number, bytes: number): void {
+  release(queuedBytes: number, bytes: number): void {
     this.#bytes -= this.#shared(queuedBytes) - this.#shared(queuedBytes - bytes);
   }
 

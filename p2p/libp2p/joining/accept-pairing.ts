@@ -24,9 +24,9 @@ export interface PairingParts {
 export async function acceptPairing(
   { node, links, self, mdns, log }: PairingParts,
   offer: Offer,
-  desk: PairingApprover,
+  approver: PairingApprover,
 ): Promise<() => Promise<void>> {
-  const side = { self, desk, log, hold: links.extendDeadline.bind(links) };
+  const side = { self, approver, log, hold: links.extendDeadline.bind(links) };
   await node.handle(PAIRING_PROTOCOL, (stream, connection) => servePairing(stream, connection, side), {
     maxInboundStreams: 1,
   });

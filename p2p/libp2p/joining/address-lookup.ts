@@ -15,11 +15,11 @@ import type { MemberId } from '../../types.ts';
 import { FrameStream } from '../framing/frame-stream.ts';
 import { isJoinProof, JOIN_NONCE_BYTES, JOIN_PROOF_BYTES, joinProof } from './join-proof.ts';
 
-export const WHEREABOUTS_PROTOCOL = '/ringleaf/whereabouts/1.0.0';
+export const ADDRESS_LOOKUP_PROTOCOL = '/ringleaf/whereabouts/1.0.0';
 const ANSWER_TIMEOUT_MS = 3_000;
 const SEPARATOR = '\n';
 
-export interface Informant {
+export interface AddressSource {
   readonly teamId: string;
   /** A member's known addresses. Empty for non-members. */
   readonly addressesOf: (member: MemberId) => readonly string[];
@@ -28,7 +28,7 @@ export interface Informant {
 export async function serveAddressLookup(
   stream: Stream,
   connection: Connection,
-  { teamId, addressesOf }: Informant,
+  { teamId, addressesOf }: AddressSource,
 ): Promise<void> {
   const frames = new FrameStream(stream, JOIN_PROOF_BYTES + MEMBER_BYTES_MAX);
   const nonce = randomBytes(JOIN_NONCE_BYTES);
@@ -36,9 +36,9 @@ export async function serveAddressLookup(
   const request = await frames.read(AbortSignal.timeout(ANSWER_TIMEOUT_MS));
   const member = Buffer.from(request?.subarray(JOIN_PROOF_BYTES) ?? []).toString('utf8');
   const transcript = { teamId, joiner: connection.remotePeer.toString(), inviter: member, nonce };
-  const mayKnow =
+  const isAuthorized =
     request !== undefined && isJoinProof(request.subarray(0, JOIN_PROOF_BYTES), Buffer.from(teamId), transcript);
-  const addresses = mayKnow ? addressesOf(member) : [];
+  const addresses = isAuthorized ? addressesOf(member) : [];
   frames.send(Buffer.from(addresses.slice(0, ADVERTISED_ADDRESSES_MAX).join(SEPARATOR)));
 }
 
@@ -54,7 +54,7 @@ export async function lookUpAddresses(
   { teamId, self, member }: AddressQuery,
   signal: AbortSignal,
 ): Promise<readonly string[]> {
-  const stream = await connection.newStream(WHEREABOUTS_PROTOCOL, { signal });
+  const stream = await connection.newStream(ADDRESS_LOOKUP_PROTOCOL, { signal });
   const frames = new FrameStream(stream, ADVERTISED_ADDRESSES_MAX * (ADDRESS_BYTES_MAX + SEPARATOR.length));
   const nonce = await frames.read(signal);
   if (nonce?.byteLength !== JOIN_NONCE_BYTES) throw new Error('no nonce');

@@ -49,8 +49,8 @@ export class PassRefusedError extends Error {}
 /** @throws PassRefusedError, or an AggregateError of the failed dials if every method failed. */
 export async function findInviter(init: SearchInit, signal: AbortSignal): Promise<Connection> {
   const { invite, dial } = init;
-  const over = new AbortController();
-  const until = AbortSignal.any([signal, over.signal]);
+  const finished = new AbortController();
+  const until = AbortSignal.any([signal, finished.signal]);
   const failures: unknown[] = [];
   const dialAt = (addresses: readonly string[]): Promise<Connection> =>
     dialFirst(memberMultiaddrs(invite.inviter, addresses), dial, until).catch((error: unknown) => {
@@ -76,7 +76,7 @@ export async function findInviter(init: SearchInit, signal: AbortSignal): Promis
     if (error instanceof PassRefusedError) throw error;
     throw new AggregateError(failures, 'No address of the inviter answered.');
   } finally {
-    over.abort();
+    finished.abort();
   }
 }
 

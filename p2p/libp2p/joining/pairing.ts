@@ -43,7 +43,7 @@ export interface PairingApprover {
 
 export interface MemberSide {
   readonly self: MemberId;
-  readonly desk: PairingApprover;
+  readonly approver: PairingApprover;
   readonly log: NetLog;
   /** Keeps the connection open for this long. */
   readonly hold: (connection: Connection, forMs: number) => void;
@@ -53,22 +53,25 @@ export interface MemberSide {
 export async function servePairing(
   stream: Stream,
   connection: Connection,
-  { self, desk, log, hold }: MemberSide,
+  { self, approver, log, hold }: MemberSide,
 ): Promise<void> {
   const joiner = connection.remotePeer.toString();
   const frames = new FrameStream(stream, PAIRING_FRAME_BYTES_MAX);
   const side = new PairingMember({ joiner, member: self, nonce: randomBytes(PAIRING_NONCE_BYTES) });
   const request = side.take((await frames.read(AbortSignal.timeout(EXCHANGE_MS))) ?? new Uint8Array());
   if (request.kind !== 'asked') return stream.abort(new Error('no request'));
-  const refusal = desk.begin(joiner);
+  const refusal = approver.begin(joiner);
   if (refusal !== undefined) return frames.send(encodePairingAnswer({ kind: 'refused', why: refusal }));
   hold(connection, EXCHANGE_MS + COMPARING_MS);
   let outcome: 'let-in' | 'refused' | 'gone' = 'gone';
   try {
-    frames.send(request.say);
+    frames.send(request.reply);
     const words = side.take((await frames.read(AbortSignal.timeout(EXCHANGE_MS))) ?? new Uint8Array());
     if (words.kind !== 'compare') throw new Error('it did not keep to its nonce');
-    const invite = await desk.decide({ member: joiner, ...words.asker, digest: words.digest }, whileWaiting(frames));
+    const invite = await approver.decide(
+      { member: joiner, ...words.asker, digest: words.digest },
+      whileWaiting(frames),
+    );
     frames.send(
       encodePairingAnswer(invite === undefined ? { kind: 'refused', why: 'no' } : { kind: 'invite', invite }),
     );
@@ -77,15 +80,15 @@ export async function servePairing(
     log.info({ joiner, reason: reasonOf(error) }, 'A device that asked to be let in is gone.');
     stream.abort(new Error('over'));
   } finally {
-    desk.end(joiner, outcome);
+    approver.end(joiner, outcome);
   }
 }
 
 /** Aborts when the joiner disconnects, sends an unexpected frame, or times out. */
 function whileWaiting(frames: FrameStream): AbortSignal {
-  const over = new AbortController();
-  void frames.read(AbortSignal.timeout(COMPARING_MS)).then(() => over.abort());
-  return over.signal;
+  const finished = new AbortController();
+  void frames.read(AbortSignal.timeout(COMPARING_MS)).then(() => finished.abort());
+  return finished.signal;
 }
 
 export type PairingEnd =
@@ -114,14 +117,14 @@ export async function requestPairing(request: PairingRequest): Promise<PairingEn
   const node = await createGuestNode(identity);
   let connection: Connection | undefined;
   try {
-    const soon = AbortSignal.any([signal, AbortSignal.timeout(HANDSHAKE_TIMEOUT_MS)]);
+    const handshakeSignal = AbortSignal.any([signal, AbortSignal.timeout(HANDSHAKE_TIMEOUT_MS)]);
     connection = await dialFirst(
       memberMultiaddrs(neighbour.member, neighbour.addresses),
       node.services.addresses.dial,
-      soon,
+      handshakeSignal,
     );
-    const stream = await connection.newStream(PAIRING_PROTOCOL, { signal: soon });
-    return await converse(new FrameStream(stream, PAIRING_FRAME_BYTES_MAX), request);
+    const stream = await connection.newStream(PAIRING_PROTOCOL, { signal: handshakeSignal });
+    return await runJoiner(new FrameStream(stream, PAIRING_FRAME_BYTES_MAX), request);
   } catch (error) {
     log.info({ member: neighbour.member, reason: reasonOf(error) }, 'A neighbour could not be asked.');
     return connection === undefined ? { kind: 'unreachable', outcome: classifyDialFailure(error) } : { kind: 'closed' };
@@ -130,7 +133,7 @@ export async function requestPairing(request: PairingRequest): Promise<PairingEn
   }
 }
 
-async function converse(
+async function runJoiner(
   frames: FrameStream,
   { identity, neighbour, asker, signal, onCompare }: PairingRequest,
 ): Promise<PairingEnd> {
@@ -146,7 +149,7 @@ async function converse(
   const first = await next(EXCHANGE_MS);
   if (first.kind === 'refused') return first;
   if (first.kind !== 'compare') return { kind: 'closed' };
-  frames.send(first.say);
+  frames.send(first.reply);
   onCompare(first.digest);
   const last = await next(EXCHANGE_MS + COMPARING_MS);
   return last.kind === 'invited' || last.kind === 'refused' ? last : { kind: 'unanswered' };

@@ -79,7 +79,7 @@ export class DeviceKey {
   /** Like `open`, but writes nothing. Returns `undefined` if the file is missing. */
   static async read(dataDir: string, openers: KeyOpeners): Promise<DeviceKey | undefined> {
     const path = join(dataDir, KEY_FILE);
-    const stored = await readIfThere(path);
+    const stored = await readIfExists(path);
     return stored && new DeviceKey(path, await openStored(stored, path, openers));
   }
 
@@ -121,9 +121,11 @@ export class DeviceKey {
   replace(identity: Identity, why: string): Promise<string> {
     return this.#inTurn(async () => {
       const archived = this.#archivePath(why);
-      const former =
-        this.dataKeys.length > 0 ? bytesOf({ ...this.#opened, dataKeys: NO_DATA_KEYS }) : await readIfThere(this.#path);
-      if (former !== undefined) await writeKeyFileDurably(archived, former);
+      const previous =
+        this.dataKeys.length > 0
+          ? bytesOf({ ...this.#opened, dataKeys: NO_DATA_KEYS })
+          : await readIfExists(this.#path);
+      if (previous !== undefined) await writeKeyFileDurably(archived, previous);
       await this.#save({ identity });
       return archived;
     });
@@ -161,7 +163,7 @@ export class DeviceKey {
       this.#opened = next;
     } catch (error) {
       // The rename may have succeeded before the failure.
-      if (Buffer.from(bytes).equals((await readIfThere(this.#path)) ?? new Uint8Array())) this.#opened = next;
+      if (Buffer.from(bytes).equals((await readIfExists(this.#path)) ?? new Uint8Array())) this.#opened = next;
       throw error;
     }
   }
@@ -175,7 +177,7 @@ export class DeviceKey {
 
 /** Whether the folder has an intact key file of version 2. */
 export async function holdsDataKeys(dataDir: string): Promise<boolean> {
-  const stored = await readIfThere(join(dataDir, KEY_FILE)).catch(() => undefined);
+  const stored = await readIfExists(join(dataDir, KEY_FILE)).catch(() => undefined);
   return stored !== undefined && readWrapped(stored) !== undefined && wrappedKeyVersion(stored) === 2;
 }
 
@@ -247,7 +249,7 @@ function noKeyIn(path: string): Error {
   );
 }
 
-async function readIfThere(path: string): Promise<Uint8Array | undefined> {
+async function readIfExists(path: string): Promise<Uint8Array | undefined> {
   try {
     if ((await stat(path)).size > WRAPPED_BYTES_MAX) throw noKeyIn(path);
     return await readFile(path);

@@ -85,8 +85,8 @@ export function readWrapped(bytes: Uint8Array): WrappedKey | undefined {
     return undefined;
   const body = bytes.subarray(0, byteLength - CHECK_BYTES);
   if (!checkOf(body).equals(bytes.subarray(byteLength - CHECK_BYTES))) return undefined;
-  if (body[BY_AT] === BY_PASSPHRASE) return ofPassphrase(body);
-  return body[BY_AT] === BY_KEYCHAIN ? ofKeychain(body) : undefined;
+  if (body[BY_AT] === BY_PASSPHRASE) return readPassphraseWrapped(body);
+  return body[BY_AT] === BY_KEYCHAIN ? readKeychainWrapped(body) : undefined;
 }
 
 /** @param cost Only tests lower it, for speed. */
@@ -106,7 +106,7 @@ export function keychainLock(secret: Uint8Array, sealed: Uint8Array): KeyLock {
   return lockOf('keychain', secret, Buffer.concat([Buffer.from([BY_KEYCHAIN]), length, sealed]));
 }
 
-function ofPassphrase(body: Uint8Array): WrappedKey | undefined {
+function readPassphraseWrapped(body: Uint8Array): WrappedKey | undefined {
   const nonceAt = SALT_AT + SALT_BYTES;
   const [log2N = 0, r = 0, p = 0] = body.subarray(PARAMS_AT, SALT_AT);
   const isWithin =
@@ -123,7 +123,7 @@ function ofPassphrase(body: Uint8Array): WrappedKey | undefined {
   };
 }
 
-function ofKeychain(body: Uint8Array): WrappedKey | undefined {
+function readKeychainWrapped(body: Uint8Array): WrappedKey | undefined {
   const [high = 0, low = 0] = body.subarray(PARAMS_AT, SEALED_AT);
   const sealedBytes = high * 256 + low;
   const nonceAt = SEALED_AT + sealedBytes;

@@ -48,7 +48,7 @@ export async function requestPass(
   return readVerdict(frames, signal);
 }
 
-export interface PassDesk {
+export interface PassIssuer {
   /** The direct connection to a member that holds a reservation. */
   readonly carrier: (member: MemberId) => Connection | undefined;
   /** Called before the guest receives the verdict. */
@@ -56,20 +56,20 @@ export interface PassDesk {
 }
 
 /** Runs the relay's side. */
-export async function servePass(stream: Stream, guest: MemberId, desk: PassDesk): Promise<void> {
+export async function servePass(stream: Stream, guest: MemberId, issuer: PassIssuer): Promise<void> {
   const signal = AbortSignal.timeout(DIAL_TIMEOUT_MS);
   const frames = new FrameStream(stream, FRAME_BYTES_MAX);
   const nonce = randomBytes(JOIN_NONCE_BYTES);
   frames.send(nonce);
   const request = (await frames.read(signal)) ?? new Uint8Array();
   const inviter = Buffer.from(request.subarray(CLAIM_BYTES)).toString('utf8');
-  const toInviter = desk.carrier(inviter);
+  const toInviter = issuer.carrier(inviter);
   const claim = Buffer.concat([request.subarray(0, CLAIM_BYTES), nonce, Buffer.from(guest)]);
   const verdict =
     toInviter === undefined
       ? 'unreachable'
       : await askInviter(toInviter, claim, signal).catch((): PassVerdict => 'unreachable');
-  if (verdict === 'granted') desk.onGranted(inviter);
+  if (verdict === 'granted') issuer.onGranted(inviter);
   frames.send(Uint8Array.of(VERDICTS.indexOf(verdict)));
 }
 

@@ -137,10 +137,10 @@ function takeFrames(bytes: Buffer, secured: Secured): Buffer {
  * which costs less than allocating.
  * @returns The trailing bytes of an incomplete frame.
  */
-function continueFrame(begun: Buffer, chunk: Buffer, secured: Secured): Buffer {
-  const missing = begun.length < LENGTH_BYTES ? Infinity : LENGTH_BYTES + begun.readUInt16BE() - begun.length;
-  if (missing > chunk.length) return takeFrames(Buffer.concat([begun, chunk]), secured);
-  const head = begun.subarray(LENGTH_BYTES);
+function continueFrame(partial: Buffer, chunk: Buffer, secured: Secured): Buffer {
+  const missing = partial.length < LENGTH_BYTES ? Infinity : LENGTH_BYTES + partial.readUInt16BE() - partial.length;
+  if (missing > chunk.length) return takeFrames(Buffer.concat([partial, chunk]), secured);
+  const head = partial.subarray(LENGTH_BYTES);
   const tail = chunk.subarray(0, missing);
   fill(joined, [head, tail]);
   const plain = open(joined.subarray(0, head.length + tail.length), secured).subarray();

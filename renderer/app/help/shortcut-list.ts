@@ -185,7 +185,7 @@ export const shortcutGroups = (): readonly ShortcutGroup[] => [
       row('Home', t('first')),
       row('End', t('last')),
       row('e', t('toggleVersionSource')),
-      edit('r', t('restore'), 'bring-back'),
+      edit('r', t('restore'), 'restore-deleted'),
       row('Enter', t('deletedHistory'), 'deleted-history'),
       row('d', t('backToLibrary'), 'keys'),
       row('Esc', t('back'), 'keys'),

@@ -112,15 +112,15 @@
     <ReportFigures id="import-figures" report={file.report} stopped={file.stage === 'stopped'} />
   {/if}
   {#if older !== null}<OlderItems {older} bind:selection={file.selection} />{/if}
-  {#if file.stage === 'preview' && (file.bringsBack || superseded > 0)}
+  {#if file.stage === 'preview' && (file.restoresSuperseded || superseded > 0)}
     <label class="back">
       <input
         type="checkbox"
-        checked={file.bringsBack}
+        checked={file.restoresSuperseded}
         data-testid="import-back"
-        onchange={({ currentTarget }) => void file.bringBack(currentTarget.checked)}
+        onchange={({ currentTarget }) => void file.restoreSuperseded(currentTarget.checked)}
       />
-      {t('bringBack')}
+      {t('restoreSuperseded')}
     </label>
   {/if}
   {#if file.stage === 'preview' && changes === 0 && older === null}

@@ -33,7 +33,7 @@ export class BackupImport {
   sent = $state(0);
   report = $state.raw<ImportReport | null>(null);
   /** The import also writes back records that were changed or deleted since the export. */
-  bringsBack = $state(false);
+  restoresSuperseded = $state(false);
   /** The items of an archived store that the team may have deleted, and those that the user has selected. */
   older = $state.raw<OlderItems | null>(null);
   selection = $state.raw<'all' | readonly KeyName[]>([]);
@@ -54,7 +54,7 @@ export class BackupImport {
 
   /** Starts a dry run. */
   async check(source: BackupSource): Promise<void> {
-    if (source !== this.#source) this.bringsBack = false;
+    if (source !== this.#source) this.restoresSuperseded = false;
     this.#source = source;
     this.name = 'folder' in source ? source.folder : source.name;
     this.bytes = 'size' in source ? source.size : 0;
@@ -75,10 +75,10 @@ export class BackupImport {
   }
 
   /** Sets the option and repeats the dry run. */
-  async bringBack(isWanted: boolean): Promise<void> {
+  async restoreSuperseded(isWanted: boolean): Promise<void> {
     const { job } = this;
     if (this.isRunning || job === null) return;
-    this.bringsBack = isWanted;
+    this.restoresSuperseded = isWanted;
     await this.#run('checking', () => this.#preview(job));
   }
 
@@ -110,7 +110,7 @@ export class BackupImport {
   }
 
   #preview({ id }: Job): Promise<Job> {
-    return this.#api.previewBackupRestore({ id, bringBack: this.bringsBack });
+    return this.#api.previewBackupRestore({ id, bringBack: this.restoresSuperseded });
   }
 
   async #run(during: 'checking' | 'importing', start: () => Promise<Job>): Promise<void> {

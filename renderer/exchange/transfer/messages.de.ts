@@ -86,7 +86,7 @@ export default {
     importConfirm: 'Diese Datei importieren?',
     nothingWrittenYet: 'Es wurde noch nichts importiert.',
     nothingToWrite: 'Es gibt nichts zu importieren.',
-    bringBack:
+    restoreSuperseded:
       'Auch Elemente wiederherstellen, die seitdem geändert oder gelöscht wurden. Die aktuellen Versionen bleiben im Versionsverlauf.',
     import: 'Importieren',
     importing: 'Import läuft',

@@ -82,7 +82,8 @@ export const t = translator('transfer', {
   importConfirm: 'Import this file?',
   nothingWrittenYet: 'Nothing has been imported yet.',
   nothingToWrite: 'Nothing to import.',
-  bringBack: 'Also restore items that have since been changed or deleted. Current versions stay in version history.',
+  restoreSuperseded:
+    'Also restore items that have since been changed or deleted. Current versions stay in version history.',
   import: 'Import',
   importing: 'Importing',
   importRead: '{ $sent } of { $size }',

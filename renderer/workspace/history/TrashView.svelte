@@ -71,7 +71,7 @@
   $effect(() =>
     app.actions.offer([
       {
-        id: 'bring-back',
+        id: 'restore-deleted',
         needs: 'editor',
         label: t('undeleteSelected'),
         detail: t('trash'),

@@ -63,7 +63,7 @@ export default {
     cancel: 'Abbrechen',
     preview: 'Vorschau anzeigen',
     anotherTime: 'Zeitpunkt ändern',
-    goBack: 'Wiederherstellen',
+    confirmRestore: 'Wiederherstellen',
     undo: 'Rückgängig',
     close: 'Schließen',
     records: `{ $count ->

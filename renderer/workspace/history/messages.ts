@@ -61,7 +61,7 @@ export const t = translator('history', {
   cancel: 'Cancel',
   preview: 'Preview changes',
   anotherTime: 'Change time',
-  goBack: 'Restore',
+  confirmRestore: 'Restore',
   undo: 'Undo',
   close: 'Close',
   records: `{ $count ->

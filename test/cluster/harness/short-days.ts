@@ -5,8 +5,8 @@ import { DEFAULT_CONFIG } from '../../../p2p/index.ts';
 
 const HASTE = {
   dayMs: 1,
-  reapIntervalMs: 500,
-  reapQuietMs: 1_000,
+  collectionIntervalMs: 500,
+  collectionQuietMs: 1_000,
   exchangeIntervalMs: 2_000,
   standbyIntervalMs: 1_000,
 };

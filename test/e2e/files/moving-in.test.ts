@@ -195,7 +195,7 @@ test('a preview shows the rule of expiry first, and replaces an edit only on req
   await page.getByTestId('import-superseded').waitFor();
   await page.getByTestId('import-dialog').getByText('30 days').waitFor();
   await checkScreen(page, 'moving-in-edited');
-  await page.getByTestId('import-bring-back').check();
+  await page.getByTestId('import-restore-superseded').check();
   await page.getByTestId('import-changed').waitFor();
   await page.getByTestId('import-now').click();
   await runIn(page, 'done').waitFor();

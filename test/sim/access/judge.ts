@@ -42,7 +42,7 @@ export function judgeAccess(run: Run): void {
   settle('reading offline made a difference: ');
   // A clock that jumped delays collection by design.
   const isCollecting =
-    sim.options.reapDayMs < QUIET.reapDayMs && sim.running().every(({ strayedMs }) => strayedMs === 0);
+    sim.options.collectionDayMs < QUIET.collectionDayMs && sim.running().every(({ strayedMs }) => strayedMs === 0);
   // So do clocks that differ, if the latest write wins.
   const bucket = [...history.settings.keys()].find((name) => !history.wasLatestOnly(name));
   if (isCollecting && bucket !== undefined) collectWithoutReaders(run, bucket, settle);

@@ -13,7 +13,7 @@ export function checkAcknowledged(history: History, shown: Shown): void {
     const effective = history.effective(ref);
     const replaced = new Set(effective.flatMap(({ seen }) => [...seen]));
     for (const write of history.writesOf(ref)) {
-      if (!write.isAcknowledged || isGone(write) || showsWrite(shown, write) || history.isReaped(write)) continue;
+      if (!write.isAcknowledged || isGone(write) || showsWrite(shown, write) || history.isCollected(write)) continue;
       const isReplaced = replaced.has(write.id) || effective.some((other) => history.mayReplace(other, write));
       demand(isReplaced, 'I1', () => `${write.id} of ${ref.key} was acknowledged and is gone`);
     }

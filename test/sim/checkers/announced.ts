@@ -3,7 +3,7 @@
  * would refuse requests for as long as the peers it fetched its data from are offline.
  */
 import { OWNERSHIP_ROW } from '../../../p2p/handoff/partition-fetcher.ts';
-import { decodeLedger } from '../../../p2p/handoff/pending-transfers-codec.ts';
+import { decodeTransferState } from '../../../p2p/handoff/pending-transfers-codec.ts';
 import { NAMES } from '../plans/options.ts';
 import type { Simulator } from '../world/simulator.ts';
 import { demand } from './violation.ts';
@@ -32,7 +32,8 @@ export function checkAnnounced(sim: Simulator, process: string): void {
     () => `${process} is ${status} after a start, and ${hasToldOf.name} takes it for up`,
   );
   const [row] = member.disk.meta(OWNERSHIP_ROW);
-  const isNew = row === undefined ? !isFounder(sim, process) : decodeLedger(row.bytes, sim.options.partitions).isNew;
+  const isNew =
+    row === undefined ? !isFounder(sim, process) : decodeTransferState(row.bytes, sim.options.partitions).isNew;
   demand(!isNew, 'I7', () => `${process} takes its store for new after a start, and ${hasToldOf.name} takes it for up`);
 }
 

@@ -77,10 +77,10 @@ function findDoubt(sim: Simulator): string | undefined {
 
 /** Finds a member with partitions still to fetch. Such a member refuses reads of those partitions. */
 function findDebt(sim: Simulator): string | undefined {
-  const debtor = sim.running().find(({ node }) => node?.handoff.partitionFetcher.isSettled === false);
+  const debtor = sim.running().find(({ node }) => node?.handoff.partitionFetcher.hasFetchedAll === false);
   return debtor === undefined
     ? undefined
-    : `${debtor.name} still owes ${debtor.node?.handoff.partitionFetcher.owed} partitions`;
+    : `${debtor.name} still owes ${debtor.node?.handoff.partitionFetcher.pendingCount} partitions`;
 }
 
 function findOtherSettings(sim: Simulator, history: History): string | undefined {

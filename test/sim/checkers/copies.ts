@@ -63,7 +63,7 @@ export function checkNotice(history: History, ref: KeyRef, notice: Extract<Notic
   );
   for (const { member } of notice.copies) {
     demand(
-      covers(seenBy(history, member, ref), dot) || history.isReplacedByReaped(ref, dot),
+      covers(seenBy(history, member, ref), dot) || history.isReplacedByCollected(ref, dot),
       'I5',
       () => `${member} is said to have ${notice.dot} of ${ref.key}, and has not`,
     );
@@ -89,7 +89,7 @@ export function checkHolders(history: History, ref: KeyRef, { holders }: Placeme
 /** True if the member's disk ever had the write or its replacement, or if a collected tombstone replaced the write. */
 function hasHeld(history: History, { ref, dots }: WriteRecord, member: string): boolean {
   const seen = seenBy(history, member, ref);
-  return [...dots.values()].some(({ dot }) => covers(seen, dot) || history.isReplacedByReaped(ref, dot));
+  return [...dots.values()].some(({ dot }) => covers(seen, dot) || history.isReplacedByCollected(ref, dot));
 }
 
 /** The dots seen by the member or by its running clone. */

@@ -40,7 +40,7 @@ export class Deletions {
       const write = this.#history.writes.get(nameOf(writeId));
       const isBack =
         value !== undefined &&
-        this.#history.isReplacedByReaped(ref, dot) &&
+        this.#history.isReplacedByCollected(ref, dot) &&
         (write === undefined || !isRepeated(write));
       demand(
         !isBack,

@@ -80,7 +80,7 @@ export class History {
   }
 
   /** True if the write is a deletion whose tombstone was collected, so it need not be visible anywhere. */
-  isReaped({ ref, value, dots }: WriteRecord, byMs?: number): boolean {
+  isCollected({ ref, value, dots }: WriteRecord, byMs?: number): boolean {
     const lasting = lastingDots(dots);
     return (
       value === undefined && lasting.length > 0 && lasting.every(({ dot }) => this.#isForgotten(ref.id, dot, byMs))
@@ -108,7 +108,7 @@ export class History {
   }
 
   /** True if the dot was replaced by a tombstone that has been collected. Such a dot must never reappear. */
-  isReplacedByReaped(ref: KeyRef, dot: Dot): boolean {
+  isReplacedByCollected(ref: KeyRef, dot: Dot): boolean {
     return this.#isForgotten(ref.id, dot);
   }
 

@@ -50,6 +50,6 @@ function earlierOf(history: History, shown: Shown, ref: KeyRef): readonly WriteR
     if (write.value === undefined || !write.isAcknowledged || isRepeated(write) || showsWrite(shown, write))
       return false;
     // Collecting a tombstone also removes the key's earlier versions.
-    return !lastingDots(write.dots).some(({ dot }) => history.isReplacedByReaped(ref, dot));
+    return !lastingDots(write.dots).some(({ dot }) => history.isReplacedByCollected(ref, dot));
   });
 }

@@ -76,7 +76,7 @@ export class Progress {
     return [...members.values()].every(
       ({ isRunning, isFrozen, disk, node }) =>
         isRunning &&
-        node?.handoff.partitionFetcher.isSettled === true &&
+        node?.handoff.partitionFetcher.hasFetchedAll === true &&
         !node.core.fencing.clones.isCloned &&
         !isFrozen &&
         !disk.isRefusing &&
@@ -159,7 +159,7 @@ function canWork(sim: Simulator, { verb, member, bucket, key }: Operation, cut: 
       const isHeard = !(cut.includes(coordinator) && cut.includes(other)) || other === coordinator;
       // Exclude members that are still fetching: after a restore from backup, they may not reach enough peers to
       // finish.
-      return isHeard && (verb === 'put' || sim.member(other).node?.handoff.partitionFetcher.isSettled === true);
+      return isHeard && (verb === 'put' || sim.member(other).node?.handoff.partitionFetcher.hasFetchedAll === true);
     });
     return new Set(reached.map((other) => sim.machines.get(other))).size >= needed;
   });

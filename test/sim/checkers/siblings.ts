@@ -24,7 +24,7 @@ function checkConcurrent(history: History, ref: KeyRef, siblings: readonly Write
   for (const write of effective) {
     const isLive = !replaced.has(write.id) && !effective.some((other) => history.mayReplace(other, write));
     demand(
-      !isLive || siblings.includes(write) || history.isReaped(write),
+      !isLive || siblings.includes(write) || history.isCollected(write),
       'I4',
       () => `${ref.key} lacks ${write.id}, which nobody replaced; it shows ${namesOf(siblings)}`,
     );
@@ -56,7 +56,7 @@ function remembers(history: History, { seen }: WriteRecord, write: WriteRecord):
 function checkLatest(history: History, ref: KeyRef, siblings: readonly WriteRecord[]): void {
   const effective = history.effective(ref);
   const latest = effective.filter((write) => !effective.some((other) => history.wins(other, write)));
-  const wanted = latest.filter((write) => !history.isReaped(write));
+  const wanted = latest.filter((write) => !history.isCollected(write));
   if (wanted.length === 0 && siblings.length === 0) return;
   const isLatest =
     siblings.length === 1 && siblings.every((write) => (wanted.length === 0 ? latest : wanted).includes(write));

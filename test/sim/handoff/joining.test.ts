@@ -19,7 +19,11 @@ test('TR-110 members that crash right after joining answer without their founder
     );
     lab.run(5_000);
     for (const name of ['ben', 'cleo']) {
-      assert.equal(lab.member(name).node?.handoff.partitionFetcher.owed, 0, `${name} owes nothing ${afterMs} ms later`);
+      assert.equal(
+        lab.member(name).node?.handoff.partitionFetcher.pendingCount,
+        0,
+        `${name} owes nothing ${afterMs} ms later`,
+      );
       assert.equal(lab.core(name).team.roster.get(name)?.status, 'up');
       assert.equal(lab.ask(name, { kind: 'get', bucket: 'notes', key: 'k7' })?.kind, 'read');
     }

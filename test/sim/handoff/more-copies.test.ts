@@ -56,5 +56,5 @@ test('TR-111 an isolated device misses keys only in a bucket that it has just ma
     const old = lab.ask('ada', { ...get, bucket: 'old', r: 'one' });
     assert.ok(old?.kind === 'unreachable' || (old?.kind === 'read' && old.siblings.length === 1));
   }
-  assert.notEqual(lab.member('ada').node?.handoff.partitionFetcher.owed, 0);
+  assert.notEqual(lab.member('ada').node?.handoff.partitionFetcher.pendingCount, 0);
 });

@@ -5,10 +5,10 @@ import { test } from 'node:test';
 import { EPOCH_MAX } from '../../../p2p/bounds.ts';
 import { signEpoch } from '../../../p2p/fencing/signed-epochs.ts';
 import { fakeSigner } from '../world/fake-signer.ts';
-import { ALL, everywhere, ReapingLab } from '../versions/reaping-lab.ts';
+import { ALL, everywhere, CollectionLab } from '../versions/collection-lab.ts';
 
 test('SC-31 a vote counts only with the voter’s own signature', () => {
-  const lab = new ReapingLab();
+  const lab = new CollectionLab();
   lab.put('notes', 'k', 'milk');
   lab.delete('k');
   lab.run(5_000);
@@ -26,7 +26,7 @@ test('SC-31 a vote counts only with the voter’s own signature', () => {
 });
 
 test('SC-30 a forged epoch archives no store', () => {
-  const lab = new ReapingLab({ up: [...ALL, 'dan'] });
+  const lab = new CollectionLab({ up: [...ALL, 'dan'] });
   lab.fill('notes', 40);
   lab.run(2_000);
   const held = (): readonly number[] => ALL.map((name) => lab.member(name).disk.objects.size);
@@ -55,7 +55,7 @@ test('SC-30 a forged epoch archives no store', () => {
 });
 
 test('SC-34 forged boots of other members stop no member', () => {
-  const lab = new ReapingLab({ up: [...ALL, 'dan'] });
+  const lab = new CollectionLab({ up: [...ALL, 'dan'] });
   lab.fill('notes', 20);
   for (let second = 0; second < 60; second += 1) {
     const { core } = lab.member('dan').node!;
@@ -92,7 +92,7 @@ test('SC-34 forged boots of other members stop no member', () => {
 });
 
 test('SC-32 one peer’s epoch proofs are enough to archive a restored store', () => {
-  const lab = new ReapingLab();
+  const lab = new CollectionLab();
   lab.put('notes', 'k', 'milk');
   lab.run(5_000);
   const image = lab.member('cleo').disk.image();

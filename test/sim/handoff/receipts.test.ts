@@ -70,7 +70,7 @@ function survivesRefusal(mutate?: Mutate): boolean {
 test('TR-8 a key that its owner cannot store stays, and the rest of its partition goes', () => {
   const ignoresDifferences: Mutate = ({ repair: { exchange } }) => {
     const sync = exchange.sync.bind(exchange);
-    exchange.sync = (request) => sync({ ...request, onUnlike: () => undefined });
+    exchange.sync = (request) => sync({ ...request, onDiffering: () => undefined });
   };
   assert.equal(survivesRefusal(), true);
   assert.equal(survivesRefusal(ignoresDifferences), false);
@@ -135,7 +135,7 @@ function survivesLeave(mutate?: Mutate): boolean {
 test('TR-30 the final round delivers a key that arrived after its partition was delivered', () => {
   const restsInFinalRound: Mutate = ({ handoff: { partitionHandoff } }) => {
     partitionHandoff.deliveries.clear = () => undefined;
-    partitionHandoff.isResting = (last) => last?.isGiven === true;
+    partitionHandoff.isBackingOff = (last) => last?.isPushed === true;
   };
   assert.equal(survivesLeave(), true);
   assert.equal(survivesLeave(restsInFinalRound), false);

@@ -17,7 +17,7 @@ function settled(lab: Lab): void {
 }
 
 function owes(lab: Lab, name: string): number {
-  return lab.member(name).node?.handoff.partitionFetcher.owed ?? 0;
+  return lab.member(name).node?.handoff.partitionFetcher.pendingCount ?? 0;
 }
 
 test('TR-1 a joiner fetches first, then others drop their copies', () => {

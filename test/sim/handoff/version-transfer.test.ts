@@ -2,7 +2,7 @@
 /** CV-21: earlier versions are transferred with their key to each new owner. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { OWED_VERSIONS_ROW } from '../../../p2p/repair/pending-versions.ts';
+import { PENDING_VERSIONS_ROW } from '../../../p2p/repair/pending-versions.ts';
 import { keyRef } from '../../../p2p/ring/position.ts';
 import { encodeMessage } from '../../../p2p/wire/codec.ts';
 import type { Message } from '../../../p2p/wire/message.ts';
@@ -257,7 +257,7 @@ test('CV-21 a device that crashes during a transfer fetches the rest on restart'
   ben.crash();
   ben.start();
   lab.until('ben has all versions', () => keys.every(isWhole), 300_000);
-  lab.until('nothing is owed', () => ben.disk.meta(OWED_VERSIONS_ROW).length === 0);
+  lab.until('nothing is owed', () => ben.disk.meta(PENDING_VERSIONS_ROW).length === 0);
 });
 
 test('CV-21 versions written offline while leaving are handed off too', () => {

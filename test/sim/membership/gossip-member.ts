@@ -99,7 +99,7 @@ export class GossipMember {
   receive(from: MemberId, message: Message, nowMs: number): void {
     this.at(nowMs, () => {
       if (!this.core.team.roster.isMember(from)) return;
-      if (message.kind !== 'heartbeat') this.core.team.detector.heardDirectly(from, nowMs);
+      if (message.kind !== 'heartbeat') this.core.team.detector.recordDirectContact(from, nowMs);
       this.#handle(from, message);
     });
   }

@@ -160,7 +160,7 @@ export class GossipTeam {
     for (const { member, heartbeat, boot } of lives) {
       if (member === core.team.self) continue;
       core.team.heartbeats.merge(member, heartbeat, boot);
-      core.team.detector.heardOf(member, this.nowMs);
+      core.team.detector.recordIndirectContact(member, this.nowMs);
     }
   }
 

@@ -37,7 +37,7 @@ export async function runMoves(
   const random = new SeededRandom(seed, 'moves');
   // Most conflicts need members that are apart, so every run has partitions.
   const faults = { ...drawn.faults, partition: random.between(2_000, 8_000) };
-  const swarm = { ...drawn, members: Math.max(2, drawn.members), faults, reapDayMs: QUIET.reapDayMs };
+  const swarm = { ...drawn, members: Math.max(2, drawn.members), faults, collectionDayMs: QUIET.collectionDayMs };
   const team = new MoveTeam({ ...swarm, partitions: 8, ...options });
   const users = new Users(team);
   const { queue } = team.sim;

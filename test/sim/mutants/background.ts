@@ -42,12 +42,12 @@ function comparesOnce({
 
 function pullsOnlyOwnKeys({ repair: { exchange } }: Node): void {
   const sync = exchange.sync.bind(exchange);
-  exchange.sync = (request) => sync({ ...request, takesAll: false });
+  exchange.sync = (request) => sync({ ...request, pullsAll: false });
 }
 
 function pullsOnlyWhenUp({ handoff: { standby, partitionFetcher } }: Node): void {
   const shouldPull = standby.shouldPull.bind(standby);
-  standby.shouldPull = (partition, n) => partitionFetcher.isSettled && shouldPull(partition, n);
+  standby.shouldPull = (partition, n) => partitionFetcher.hasFetchedAll && shouldPull(partition, n);
 }
 
 export const BACKGROUND_MUTANTS: readonly Mutant[] = [
@@ -91,7 +91,7 @@ export const BACKGROUND_MUTANTS: readonly Mutant[] = [
     breaks: 'a fallback makes the online owners scan for ever',
     caughtBy: ['B3'],
     atSeed: 5,
-    tamper: { node: ({ handoff: { partitionHandoff } }) => (partitionHandoff.isResting = () => false) },
+    tamper: { node: ({ handoff: { partitionHandoff } }) => (partitionHandoff.isBackingOff = () => false) },
     ...STEADY,
   },
   {
@@ -134,7 +134,7 @@ export const BACKGROUND_MUTANTS: readonly Mutant[] = [
     breaks: 'the status shows copies that do not exist',
     caughtBy: ['B4'],
     atSeed: 5,
-    tamper: { node: ({ handoff: { standby } }) => (standby.copies.isWhole = () => true) },
+    tamper: { node: ({ handoff: { standby } }) => (standby.copies.isComplete = () => true) },
     ...DEATHS,
   },
   {

@@ -67,8 +67,8 @@ const withKey =
 const lww = ({ buckets, members }: Swarm): boolean =>
   members > 1 && buckets.some(({ settings }) => settings.resolution === 'lww' && settings.n !== 1);
 /** Selects runs in which a whole tombstone collection fits between taking a backup and restoring it. */
-const fewAndHasty = ({ members, reapDayMs, reapQuietMs }: Swarm): boolean =>
-  members > 1 && members < 5 && reapDayMs < 50 && reapQuietMs === 2_000;
+const fewAndHasty = ({ members, collectionDayMs, collectionQuietMs }: Swarm): boolean =>
+  members > 1 && members < 5 && collectionDayMs < 50 && collectionQuietMs === 2_000;
 export const MUTANTS: readonly Mutant[] = [
   {
     name: 'commits are answered before they are durable',

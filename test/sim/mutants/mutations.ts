@@ -280,9 +280,9 @@ export function asksOnlyThoseWhoAreHere({ core, repair: { tombstoneCollector } }
 
 /** Defect: deletes tombstones after one vote, skipping the seal phase, recheck and quiet period. */
 export function sealsNothing({ core, repair: { tombstoneCollector, votes } }: Node): void {
-  Object.assign(core.kernel.config, { reapQuietMs: 0 });
+  Object.assign(core.kernel.config, { collectionQuietMs: 0 });
   tombstoneCollector.rounds.seal = (held) => wait((done) => done(held));
-  votes.mayGo = ({ isHeld }) => isHeld;
+  votes.mayDrop = ({ isHeld }) => isHeld;
 }
 
 /** Defect: deleting a tombstone also deletes any write made to its key after the vote. */

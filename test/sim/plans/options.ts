@@ -31,8 +31,8 @@ export interface SimOptions {
   /** Maximum difference between wall clocks. */
   readonly clockSkewMs: number;
   /** The simulated length of a day, used to age tombstones. */
-  readonly reapDayMs: number;
-  readonly reapQuietMs: number;
+  readonly collectionDayMs: number;
+  readonly collectionQuietMs: number;
   /** Limit on the size of the hints on each disk. */
   readonly hintBytesMax: number;
   readonly batchKeysAtOnce: number;
@@ -143,8 +143,8 @@ export const QUIET: SimOptions = {
   rowMs: 0,
   syncMs: 2,
   clockSkewMs: 0,
-  reapDayMs: 86_400_000,
-  reapQuietMs: 3_000,
+  collectionDayMs: 86_400_000,
+  collectionQuietMs: 3_000,
   hintBytesMax: 1_073_741_824,
   batchKeysAtOnce: DEFAULT_CONFIG.batchKeysAtOnce,
   foldBytes: DEFAULT_CONFIG.foldBytes,

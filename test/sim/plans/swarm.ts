@@ -83,8 +83,8 @@ export function drawSwarm(seed: number, more: DrawMore = {}): Swarm {
   const random = new SeededRandom(seed, 'options');
   const members = random.pick([1, 2, 3, 3, 3, 4, 4, 5, 5, 6]);
   const network = new SeededRandom(seed, 'network options');
-  const reaping = drawReaping(new SeededRandom(seed, 'reaping'), more.reaping === true);
-  const isReaping = reaping.reapDayMs < QUIET.reapDayMs;
+  const reaping = drawCollection(new SeededRandom(seed, 'reaping'), more.reaping === true);
+  const isCollecting = reaping.collectionDayMs < QUIET.collectionDayMs;
   const lastingCut = drawCut(new SeededRandom(seed, 'lasting cut'), members);
   const papers = drawPapers(seed, members, more.papers);
   const without = [...(more.without ?? []), ...(more.slowLinks === false ? (['slow-link'] as const) : [])];
@@ -102,13 +102,13 @@ export function drawSwarm(seed: number, more: DrawMore = {}): Swarm {
     buckets: ['notes', 'other']
       .map((name) => ({ name, settings: drawSettings(random) }))
       .map((bucket, index) => (hasFolder && index === 0 ? asFolder(bucket) : bucket)),
-    keys: random.between(1, 5) * (isReaping ? 3 : 1),
+    keys: random.between(1, 5) * (isCollecting ? 3 : 1),
     heat: random.pick([0, 0, 0.5, 0.9]),
     clients: random.between(2, 5),
     thinkMs: random.pick([50, 300, 1_000]),
     // Settings stay fixed with a folder, because w = 2 is not valid for every n.
-    mix: drawMix(new SeededRandom(seed, 'mix'), more.settings !== false && !hasFolder, isReaping),
-    safetyMs: random.pick([5_000, 10_000, 20_000]) * (isReaping ? 2 : 1),
+    mix: drawMix(new SeededRandom(seed, 'mix'), more.settings !== false && !hasFolder, isCollecting),
+    safetyMs: random.pick([5_000, 10_000, 20_000]) * (isCollecting ? 2 : 1),
     dotLease: random.pick([2, 8, 1_000]),
     exchangeIntervalMs: random.pick([2_000, 4_000]),
     latencyMs: network.pick([1, 5, 20, 80]),
@@ -177,12 +177,12 @@ function drawRates(seed: number, without: readonly FaultKind[]): Swarm['faults']
 }
 
 /** Runs with tombstone collection delete more often, so that some tombstones are never overwritten. */
-function drawMix(random: SeededRandom, hasSettings: boolean, isReaping: boolean): Mix {
+function drawMix(random: SeededRandom, hasSettings: boolean, isCollecting: boolean): Mix {
   return {
     get: random.pick([1, 3, 5]),
     informed: random.pick([1, 4, 8]),
     blind: random.pick([0, 1, 3]),
-    delete: random.pick(isReaping ? [2, 4, 8] : [0, 1, 2]),
+    delete: random.pick(isCollecting ? [2, 4, 8] : [0, 1, 2]),
     merge: random.pick([0, 1, 2]),
     look: random.pick([0, 0, 1]),
     settings: hasSettings && random.chance(0.15) ? 0.3 : 0,
@@ -226,9 +226,11 @@ function drawJoiners(random: SeededRandom, members: number, isOn: boolean): numb
  * The quiet period of tombstone collection outlasts any request in a healthy team, so no request is refused because of
  * it.
  */
-function drawReaping(random: SeededRandom, isOn: boolean): Pick<Swarm, 'reapDayMs' | 'reapQuietMs'> {
-  const [reapDayMs, reapQuietMs] = [random.pick([1, 10, 50]), random.pick([2_000, 2_000, 4_000])];
-  return random.chance(0.4) || isOn ? { reapDayMs, reapQuietMs } : { reapDayMs: QUIET.reapDayMs, reapQuietMs };
+function drawCollection(random: SeededRandom, isOn: boolean): Pick<Swarm, 'collectionDayMs' | 'collectionQuietMs'> {
+  const [collectionDayMs, collectionQuietMs] = [random.pick([1, 10, 50]), random.pick([2_000, 2_000, 4_000])];
+  return random.chance(0.4) || isOn
+    ? { collectionDayMs, collectionQuietMs }
+    : { collectionDayMs: QUIET.collectionDayMs, collectionQuietMs };
 }
 
 function drawCut(random: SeededRandom, members: number): string | undefined {

@@ -18,7 +18,7 @@ import type { Operation } from './operation.ts';
 import { drawCompanions, startWithOwner } from './partitioned.ts';
 import { PEOPLE_OPERATIONS } from './people.ts';
 import { type Person, skip } from './person.ts';
-import { afterGoingBack, afterUndo, hasLeft, isAttached, placesAfterMove, placesAfterUndo } from './predictions.ts';
+import { afterRestoreToTime, afterUndo, hasLeft, isAttached, placesAfterMove, placesAfterUndo } from './predictions.ts';
 import { SHEET_ROW_OPERATIONS } from './sheet-rows.ts';
 import { apiOf, filesIn, type Item, itemOf, nameOf, placeOf, textsOf, threadsOf, trashOf, viewOf } from './view.ts';
 
@@ -285,7 +285,7 @@ export const OPERATIONS: Readonly<Record<string, Operation>> = {
       const job = await person.finish(await api.runRestore({ id }));
       const left = job.kind === 'restore' ? [...job.details.unknown, ...job.details.skipped] : [];
       const request = { bucket, step: Number(step), left };
-      await person.review((thing, item) => afterGoingBack(person, request, thing, item), { isRollback: true });
+      await person.review((thing, item) => afterRestoreToTime(person, request, thing, item), { isRollback: true });
     },
   },
   'back-up': {

@@ -62,7 +62,7 @@ export function afterUndo(person: Person, step: number, thing: string, item: Ite
 }
 
 /** @param left The keys that the job reports as not restored. The model must know a reason for each. */
-export function afterGoingBack(
+export function afterRestoreToTime(
   person: Person,
   { bucket, step, left }: { readonly bucket: string; readonly step: number; readonly left: readonly string[] },
   thing: string,

@@ -5,7 +5,7 @@ import { Lab } from '../world/lab.ts';
 
 const NOTES = 'notes';
 /** The scrub intervals that simulator runs use. */
-const OFTEN = { scrubIntervalMs: 500, scrubRestMs: 5_000 };
+const OFTEN = { scrubIntervalMs: 500, scrubPauseMs: 5_000 };
 
 function filled(config = OFTEN): { readonly lab: Lab; readonly ids: readonly string[] } {
   const lab = new Lab({ up: ['ada', 'ben', 'cleo'], config });
@@ -70,7 +70,7 @@ test('AE-13 a leaving device hands off rows that the other disk has lost', () =>
 });
 
 test('AE-9 a scrub continues after a restart', () => {
-  const { lab } = filled({ scrubIntervalMs: 500, scrubRestMs: 60_000 });
+  const { lab } = filled({ scrubIntervalMs: 500, scrubPauseMs: 60_000 });
   const scrubOf = () => lab.member('ben').node?.repair.scrub;
   lab.until('it was through once', () => scrubOf()?.finishedMs !== undefined);
   const finishedMs = scrubOf()?.finishedMs;

@@ -4,7 +4,7 @@
  */
 import { DEFAULT_CONFIG } from '../../../p2p/config.ts';
 import { OWNERSHIP_ROW } from '../../../p2p/handoff/partition-fetcher.ts';
-import { encodeLedger } from '../../../p2p/handoff/pending-transfers-codec.ts';
+import { encodeTransferState } from '../../../p2p/handoff/pending-transfers-codec.ts';
 import type { Command, Outcome } from '../../../p2p/kernel/commands.ts';
 import type { Effect, Event } from '../../../p2p/kernel/events.ts';
 import { admitMember, signRecord } from '../../../p2p/membership/admission.ts';
@@ -111,9 +111,9 @@ export class CoverageTeam {
         n === undefined ? [] : [[bucket, n === 'all' ? 0 : n] as const],
       ),
     );
-    const ledger = encodeLedger({
-      stand: { current: this.placement, pending: this.placement, classes },
-      debts: [],
+    const ledger = encodeTransferState({
+      snapshot: { current: this.placement, pending: this.placement, classes },
+      transfers: [],
       isNew: false,
     });
     const buckets = Object.entries(settings).map(([bucket, changed]) => ({

@@ -142,7 +142,7 @@ function meanSilenceBeats({ members, nowMs, beatMs }: GossipTeam): number {
   for (const { core } of members.values()) {
     for (const other of members.keys()) {
       if (other === core.team.self || core.team.detector.isConnected(other)) continue;
-      silentMs += nowMs - (core.team.detector.lastHeardMs(other) ?? 0);
+      silentMs += nowMs - (core.team.detector.lastContactMs(other) ?? 0);
       pairs += 1;
     }
   }

@@ -7,7 +7,7 @@
 import { admitMember, signRecord } from '../../../p2p/membership/admission.ts';
 import { foundTeam } from '../../../p2p/membership/team.ts';
 import { DEFAULT_CONFIG } from '../../../p2p/config.ts';
-import { encodeLedger } from '../../../p2p/handoff/pending-transfers-codec.ts';
+import { encodeTransferState } from '../../../p2p/handoff/pending-transfers-codec.ts';
 import type { Effect, Event } from '../../../p2p/kernel/events.ts';
 import { Node } from '../../../p2p/node/node.ts';
 import { OWNERSHIP_ROW } from '../../../p2p/handoff/partition-fetcher.ts';
@@ -121,7 +121,11 @@ class Pair {
       );
     });
     const current = new Placement(records, keys.partitions);
-    const ledger = encodeLedger({ stand: { current, pending: current, classes: new Map() }, debts: [], isNew: false });
+    const ledger = encodeTransferState({
+      snapshot: { current, pending: current, classes: new Map() },
+      transfers: [],
+      isNew: false,
+    });
     this.#nodes = new Map(
       NAMES.map((name, index) => [
         name,

@@ -40,7 +40,7 @@ export async function runStock(
   });
   const random = new SeededRandom(seed, 'stock');
   const faults = { ...drawn.faults, partition: random.between(2_000, 8_000) };
-  const swarm = { ...drawn, members: Math.max(2, drawn.members), faults, reapDayMs: QUIET.reapDayMs };
+  const swarm = { ...drawn, members: Math.max(2, drawn.members), faults, collectionDayMs: QUIET.collectionDayMs };
   const team = new MoveTeam({ ...swarm, partitions: 8, ...options });
   const members = NAMES.slice(0, swarm.members);
   const users = new StockUsers(team, members);

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { bytesEqual } from '../../../p2p/bytes/bytes.ts';
 import type { NodeConfig } from '../../../p2p/config.ts';
 import { DEFAULT_CONFIG } from '../../../p2p/config.ts';
-import { encodeLedger } from '../../../p2p/handoff/pending-transfers-codec.ts';
+import { encodeTransferState } from '../../../p2p/handoff/pending-transfers-codec.ts';
 import { OWNERSHIP_ROW } from '../../../p2p/handoff/partition-fetcher.ts';
 import type { BatchCommand, Command, Outcome } from '../../../p2p/kernel/commands.ts';
 import type { Core } from '../../../p2p/node/core.ts';
@@ -293,7 +293,7 @@ export class Lab {
       ...settings,
       {
         name: OWNERSHIP_ROW,
-        bytes: encodeLedger({ stand: { current, pending: current, classes }, debts: [], isNew: false }),
+        bytes: encodeTransferState({ snapshot: { current, pending: current, classes }, transfers: [], isNew: false }),
       },
     ];
   }

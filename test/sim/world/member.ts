@@ -7,7 +7,7 @@
  */
 import type { BatchCommand, Command, KeyCommand, Notice, Outcome } from '../../../p2p/kernel/commands.ts';
 import type { Effect, Event, Now, StoreFailure } from '../../../p2p/kernel/events.ts';
-import { WHOLE_READS_PER_PEER } from '../../../p2p/node/client-requests.ts';
+import { FULL_READS_PER_PEER } from '../../../p2p/node/client-requests.ts';
 import type { NodeInit } from '../../../p2p/node/node.ts';
 import { Node, REMEMBERED_ROWS } from '../../../p2p/node/node.ts';
 import { OWNERSHIP_ROW } from '../../../p2p/handoff/partition-fetcher.ts';
@@ -313,7 +313,7 @@ export class SimMember {
     const { team } = this;
     if (team === undefined || kind === 'put' || kind === 'import') return 1;
     if (team.preferenceList(team.keyRef(bucket, key)).primaries.includes(team.self)) return 1;
-    return Math.ceil(this.#init.nodeInit.config.batchKeysAtOnce / WHOLE_READS_PER_PEER);
+    return Math.ceil(this.#init.nodeInit.config.batchKeysAtOnce / FULL_READS_PER_PEER);
   }
 
   /** Requires a reply within the limit. For a frozen machine, the limit restarts when it thaws. */

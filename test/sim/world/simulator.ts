@@ -7,7 +7,7 @@ import type { KeyObject } from '../../../p2p/causality/sibling.ts';
 import { liveSiblings } from '../../../p2p/causality/key-object.ts';
 import type { NodeConfig } from '../../../p2p/config.ts';
 import { DEFAULT_CONFIG } from '../../../p2p/config.ts';
-import { encodeLedger } from '../../../p2p/handoff/pending-transfers-codec.ts';
+import { encodeTransferState } from '../../../p2p/handoff/pending-transfers-codec.ts';
 import { admitMember, signRecord } from '../../../p2p/membership/admission.ts';
 import { encodeBucketRecord } from '../../../p2p/membership/bucket-registry.ts';
 import { foundTeam } from '../../../p2p/membership/team.ts';
@@ -37,9 +37,9 @@ import { Trace } from './trace.ts';
 import { versionName } from '../checkers/version-name.ts';
 
 /** Simulated disks hold few keys, so they are scrubbed every few seconds. */
-const SCRUB = { scrubIntervalMs: 500, scrubRestMs: 5_000 };
+const SCRUB = { scrubIntervalMs: 500, scrubPauseMs: 5_000 };
 const STANDBY_EVERY_MS = 1_500;
-const REAP_EVERY_MS = 500;
+const COLLECT_EVERY_MS = 500;
 /** Time for a refused peer to receive the reason. */
 const REFUSED_AFTER_MS = 500;
 const START_OF_TIME_MS = Date.UTC(2026, 0, 1);
@@ -309,8 +309,8 @@ export class Simulator {
   }
 
   #dropped(process: string, keyId: string, object: KeyObject): void {
-    const isReaped = this.process(process)?.forgetting.has(keyId) === true && liveSiblings(object).length === 0;
-    if (isReaped)
+    const isCollected = this.process(process)?.forgetting.has(keyId) === true && liveSiblings(object).length === 0;
+    if (isCollected)
       this.forgotten.set(keyId, [
         ...(this.forgotten.get(keyId) ?? []),
         { atMs: this.queue.nowMs, context: object.context },
@@ -381,7 +381,7 @@ export class Simulator {
           batchKeysMax: options.batchKeysMax,
           requestTimeoutMaxMs: DEFAULT_CONFIG.requestTimeoutMs,
           ...SCRUB,
-          ...reapingOf(options),
+          ...collectionConfigOf(options),
           ...standbysOf(options),
         },
         profile: {
@@ -439,7 +439,7 @@ export class Simulator {
     const classes = new Map(this.options.buckets.map(({ name, settings }) => [name, classOf(settings.n)]));
     return {
       name: OWNERSHIP_ROW,
-      bytes: encodeLedger({ stand: { current, pending: current, classes }, debts: [], isNew: false }),
+      bytes: encodeTransferState({ snapshot: { current, pending: current, classes }, transfers: [], isNew: false }),
     };
   }
 
@@ -480,12 +480,16 @@ function horizonOf(disk: Disk): { readonly raised: number; readonly minEpoch: nu
 }
 
 /** With shortened days, members check for collectable tombstones more often. */
-function reapingOf({ reapDayMs, reapQuietMs }: SimOptions): Partial<NodeConfig> {
-  const isShort = reapDayMs < DEFAULT_CONFIG.dayMs;
-  return { dayMs: reapDayMs, reapQuietMs, reapIntervalMs: isShort ? REAP_EVERY_MS : DEFAULT_CONFIG.reapIntervalMs };
+function collectionConfigOf({ collectionDayMs, collectionQuietMs }: SimOptions): Partial<NodeConfig> {
+  const isShort = collectionDayMs < DEFAULT_CONFIG.dayMs;
+  return {
+    dayMs: collectionDayMs,
+    collectionQuietMs,
+    collectionIntervalMs: isShort ? COLLECT_EVERY_MS : DEFAULT_CONFIG.collectionIntervalMs,
+  };
 }
 
-function standbysOf({ standbyAfterMs, reapDayMs }: SimOptions): Partial<NodeConfig> {
+function standbysOf({ standbyAfterMs, collectionDayMs }: SimOptions): Partial<NodeConfig> {
   if (standbyAfterMs === 0) return { standbyAfterDays: Infinity };
-  return { standbyAfterDays: standbyAfterMs / reapDayMs, standbyIntervalMs: STANDBY_EVERY_MS };
+  return { standbyAfterDays: standbyAfterMs / collectionDayMs, standbyIntervalMs: STANDBY_EVERY_MS };
 }

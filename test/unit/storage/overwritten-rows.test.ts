@@ -178,7 +178,7 @@ test('ST-122 a row that an earlier release revived is replaced', () =>
 // @tier ci
 test('ST-123 a scan notices a record older than its index row', () =>
   withSplitRow(true, async (dir) => {
-    const store = await openStore({ dir, purgeRoomBytes: Infinity });
+    const store = await openStore({ dir, purgeFreeBytes: Infinity });
     assert.equal(await turnOf(store), 1);
     assert.deepEqual((await store.scan(undefined, 10)).unlisted, []);
     assert.equal(await turnOf(store), 2);

@@ -49,8 +49,8 @@
     void draft.retarget();
   }
 
-  function chooseBringBack(isOn: boolean): void {
-    draft.bringBack = isOn;
+  function chooseRestoreSuperseded(isOn: boolean): void {
+    draft.restoresSuperseded = isOn;
     void draft.retarget();
   }
 </script>
@@ -137,9 +137,13 @@
       {/if}
     </div>
     {#if preview.superseded || preview.bringBack}
-      <label class="bring-back">
-        <input type="checkbox" bind:checked={() => draft.bringBack, chooseBringBack} data-testid="import-bring-back" />
-        {t('bringBack')}
+      <label class="restore-superseded">
+        <input
+          type="checkbox"
+          bind:checked={() => draft.restoresSuperseded, chooseRestoreSuperseded}
+          data-testid="import-restore-superseded"
+        />
+        {t('restoreSuperseded')}
       </label>
     {/if}
     {#if reading !== null}{@render progress()}{/if}
@@ -180,7 +184,7 @@
     gap: var(--space-2);
     overflow-wrap: anywhere;
   }
-  .bring-back {
+  .restore-superseded {
     display: flex;
     align-items: center;
     gap: var(--space-2);

@@ -50,7 +50,7 @@ export class ImportDraft {
   /** The chosen code page of the names in a zip archive. */
   codePage = $state<number | null>(null);
   /** Also writes the files that are older than an edit. */
-  bringBack = $state(false);
+  restoresSuperseded = $state(false);
   /** `null` once the member has all files. */
   sent = $state.raw<Sent | null>({ files: 0, bytes: 0 });
   /** The progress while the member reads the files, otherwise `null`. */
@@ -68,7 +68,7 @@ export class ImportDraft {
   get isCurrent(): boolean {
     const { bucket, prefix } = this.#target();
     if (this.codePage !== null && this.codePage !== this.preview?.legacyNames?.codePage) return false;
-    if (this.bringBack !== (this.preview?.bringBack ?? false)) return false;
+    if (this.restoresSuperseded !== (this.preview?.bringBack ?? false)) return false;
     return this.reading === null && this.preview?.bucket === bucket && this.preview.prefix === prefix;
   }
 
@@ -154,7 +154,7 @@ export class ImportDraft {
       this.reading = await this.#api.previewFileImport({
         id,
         ...this.#target(),
-        bringBack: this.bringBack,
+        bringBack: this.restoresSuperseded,
         ...(this.codePage !== null && { codePage: this.codePage }),
       });
       while (this.reading.state === 'reading') {

@@ -112,7 +112,7 @@ export default {
       [one] 1 Element wurde seitdem in Ringleaf bearbeitet. Diese Änderungen bleiben erhalten.
      *[other] { $count } Elemente wurden seitdem in Ringleaf bearbeitet. Diese Änderungen bleiben erhalten.
     }`,
-    bringBack: 'Neuere Änderungen mit diesen Dateien überschreiben',
+    restoreSuperseded: 'Neuere Änderungen mit diesen Dateien überschreiben',
     allThere: 'Es gibt nichts zu importieren. Alle Elemente sind bereits vorhanden.',
     empty: 'Es gibt nichts zu importieren.',
     import: 'Importieren',

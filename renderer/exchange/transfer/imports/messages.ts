@@ -109,7 +109,7 @@ export const t = translator('importing', {
     [one] 1 item has since been edited in Ringleaf. Those edits will be kept.
    *[other] { $count } items have since been edited in Ringleaf. Those edits will be kept.
   }`,
-  bringBack: 'Overwrite newer edits with these files',
+  restoreSuperseded: 'Overwrite newer edits with these files',
   allThere: 'Nothing to import. All items already exist.',
   empty: 'Nothing to import.',
   import: 'Import',

@@ -172,7 +172,7 @@ test('MB-27 a stale store hands over no hint and no partition', () => {
     reply.map(({ verdict }) => verdict),
     ['other-view'],
   );
-  assert.ok(node.handoff.partitionFetcher.owed > 0, 'and it is to fetch everything');
+  assert.ok(node.handoff.partitionFetcher.pendingCount > 0, 'and it is to fetch everything');
   const reconnected = node.step({ kind: 'peer', event: { kind: 'connected', member: 'ben', address: '' } }, at(1_200));
   assert.equal(
     reconnected.some((effect) => effect.kind === 'query' && effect.query.kind === 'hints'),

@@ -58,7 +58,7 @@ test('RP-6 a store that missed a tombstone collection stays stale after its peer
   node.core.fencing.epoch.proofs.take([signEpoch(node.core.team, fakeSigner('ada'), 9)]);
   node.core.fencing.epoch.receive('ben', { raised: 9, minEpoch: 9, isSure: true });
   leaves(node, 'ben');
-  node.core.fencing.epoch.settle();
+  node.core.fencing.epoch.refresh();
   assert.equal(node.core.fencing.epoch.state, 'behind');
 });
 

@@ -42,14 +42,14 @@ test('MB-20 each liveness change is reported once, including lost members', () =
   const watcher = watching();
   const lost: MemberId[] = [];
   const watch = new LivenessWatch(watcher.core.kernel, watcher.core.team, (member) => lost.push(member));
-  for (const member of ['m2', 'm3', 'm4', 'm5']) watcher.core.team.detector.heardOf(member, 0);
+  for (const member of ['m2', 'm3', 'm4', 'm5']) watcher.core.team.detector.recordIndirectContact(member, 0);
   assert.deepEqual(
     looked(watcher, watch, 1_000),
     ['m1', 'm2', 'm3', 'm4', 'm5'].map((member) => `${member} suspect alive`),
     'm6 and m7 were never heard',
   );
   assert.deepEqual(looked(watcher, watch, 2_000), []);
-  for (const member of ['m1', 'm2', 'm3']) watcher.core.team.detector.heardOf(member, 60_000);
+  for (const member of ['m1', 'm2', 'm3']) watcher.core.team.detector.recordIndirectContact(member, 60_000);
   assert.deepEqual(looked(watcher, watch, 60_001), ['m4 alive suspect', 'm5 alive suspect']);
   assert.deepEqual(lost.sort(), ['m4', 'm5']);
 });
@@ -57,6 +57,6 @@ test('MB-20 each liveness change is reported once, including lost members', () =
 test('MB-20 changes of non-members are not reported', () => {
   const watcher = watching();
   const watch = new LivenessWatch(watcher.core.kernel, watcher.core.team, () => undefined);
-  watcher.core.team.detector.heardOf('a stranger', 0);
+  watcher.core.team.detector.recordIndirectContact('a stranger', 0);
   assert.deepEqual(looked(watcher, watch, 1_000), ['m1 suspect alive']);
 });

@@ -60,12 +60,12 @@ async function peerIds(count: number): Promise<readonly string[]> {
 test('SC-12 an mDNS flood does not evict user-entered addresses', async () => {
   const [named = '', ...found] = await peerIds(PEER_BOOK_MAX + 40);
   const { dialler } = silentNetwork();
-  dialler.addByHand(`/ip4/127.0.0.1/tcp/1/p2p/${named}`);
+  dialler.addManual(`/ip4/127.0.0.1/tcp/1/p2p/${named}`);
   for (const member of found) dialler.discovered(member, ['/ip4/127.0.0.1/tcp/2']);
   assert.equal(dialler.mayDial(named), true);
   assert.equal(found.filter((member) => dialler.mayDial(member)).length, PEER_BOOK_MAX - 1);
   const [late = ''] = await peerIds(1);
-  dialler.addByHand(`/ip4/127.0.0.1/tcp/3/p2p/${late}`);
+  dialler.addManual(`/ip4/127.0.0.1/tcp/3/p2p/${late}`);
   assert.deepEqual([dialler.mayDial(named), dialler.mayDial(late)], [true, true]);
 });
 
@@ -73,7 +73,7 @@ test('SC-12 addresses from mDNS take half of the dials, members first', async ()
   const [member = '', ...found] = await peerIds(40);
   const { dialler, dialled } = silentNetwork({ isMember: (who) => who === member });
   for (const who of found) dialler.discovered(who, ['/ip4/127.0.0.1/tcp/2']);
-  dialler.addByHand('/ip4/127.0.0.1/tcp/3');
+  dialler.addManual('/ip4/127.0.0.1/tcp/3');
   dialler.introduce(member, ['/ip4/127.0.0.1/tcp/1']);
   dialler.tick();
   assert.match(dialled[0] ?? '', /tcp\/1\//);

@@ -69,7 +69,7 @@ test('observations are bounded, count failures, and end with an admission', () =
   const about = () => encounters.seen().dials.find(({ member }) => member === 'm499');
   assert.deepEqual([about()?.failures, about()?.agoMs], [2, 10]);
   encounters.dialled(last, 'knocking');
-  encounters.shut('m499', 'turned-away');
+  encounters.closedBeforeAdmission('m499', 'turned-away');
   assert.deepEqual([about()?.outcome, about()?.failures], ['turned-away', 3]);
   encounters.admitted('m499');
   assert.deepEqual([about()?.outcome, about()?.failures], ['reached', 0]);

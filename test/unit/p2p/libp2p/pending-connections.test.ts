@@ -12,7 +12,7 @@ function roomFor(): {
   readonly knock: (host: string) => { readonly isIn: boolean };
   readonly out: string[];
 } {
-  const arrivals = new PendingConnections({ max: ROOM, isMembers });
+  const arrivals = new PendingConnections({ max: ROOM, isMemberHost: isMembers });
   const out: string[] = [];
   let at = 0;
   const knock = (host: string) => {

@@ -17,7 +17,7 @@ test('CQ-5 rows that were read during a transfer do not cover its partitions', (
     isFetching = false;
     done({ kind: 'list', entries: [] });
   };
-  const parts = { owes: () => isFetching, isSettled: () => !isFetching, contact: () => undefined };
+  const parts = { isPartitionPending: () => isFetching, hasFetchedAll: () => !isFetching, contact: () => undefined };
   const pages: RangePage[] = [];
   new ListingServer({ query } as Kernel, team, parts).page(QUERY, team.placementHash(), (page) => pages.push(page));
   assert.deepEqual(pages[0]?.answersFor, [{ n: 3, partitions: Uint8Array.of(0) }]);
@@ -68,5 +68,5 @@ test('CQ-5 a reply that arrives after the keys were settled does not count', () 
   replies[1]?.(reply('listed'));
   // The last timer declares the third owner late.
   timers.at(-1)?.();
-  assert.deepEqual([pages[0]?.rows.length, pages[0]?.away.length], [1, 1]);
+  assert.deepEqual([pages[0]?.rows.length, pages[0]?.offlineOwners.length], [1, 1]);
 });

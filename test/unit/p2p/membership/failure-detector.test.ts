@@ -7,7 +7,10 @@ import type { Liveness } from '../../../../p2p/types.ts';
 const CONFIG = { suspectAfterMs: 5_000, downAfterMs: 30_000, connectedMembersMax: 4 };
 
 type Happened =
-  | readonly [number, 'connected' | 'heardDirectly' | 'heardOf' | 'answered' | 'answered late' | 'asked']
+  | readonly [
+      number,
+      'connected' | 'recordDirectContact' | 'recordIndirectContact' | 'answered' | 'answered late' | 'asked',
+    ]
   | readonly [number, 'disconnected' | 'dialFailed' | 'probeFailed' | 'moving']
   | readonly [number, 'lost by somebody' | 'contradicted', number];
 
@@ -29,7 +32,7 @@ const cases: readonly Case[] = [
     name: 'heard again',
     happened: [
       [0, 'connected'],
-      [29_000, 'heardDirectly'],
+      [29_000, 'recordDirectContact'],
     ],
     at: 34_000,
     expected: 'alive',
@@ -97,7 +100,7 @@ const cases: readonly Case[] = [
     happened: [
       [0, 'connected'],
       [10, 'probeFailed'],
-      [20, 'heardDirectly'],
+      [20, 'recordDirectContact'],
     ],
     at: 21,
     expected: 'suspect',
@@ -107,7 +110,7 @@ const cases: readonly Case[] = [
     happened: [
       [0, 'connected'],
       [10, 'probeFailed'],
-      [20, 'heardOf'],
+      [20, 'recordIndirectContact'],
     ],
     at: 21,
     expected: 'suspect',
@@ -139,7 +142,7 @@ const cases: readonly Case[] = [
       [0, 'connected'],
       [10, 'asked'],
       [60_000, 'moving'],
-      [69_000, 'heardDirectly'],
+      [69_000, 'recordDirectContact'],
     ],
     at: 70_001,
     expected: 'suspect',
@@ -179,7 +182,7 @@ const cases: readonly Case[] = [
     happened: [
       [0, 'connected'],
       [10, 'asked'],
-      [9_000, 'heardDirectly'],
+      [9_000, 'recordDirectContact'],
     ],
     at: 10_010,
     expected: 'alive',
@@ -189,7 +192,7 @@ const cases: readonly Case[] = [
     happened: [
       [0, 'connected'],
       [10, 'asked'],
-      [9_000, 'heardDirectly'],
+      [9_000, 'recordDirectContact'],
     ],
     at: 10_011,
     expected: 'suspect',
@@ -199,7 +202,7 @@ const cases: readonly Case[] = [
     happened: [
       [0, 'connected'],
       [10, 'asked'],
-      [4_000, 'heardOf'],
+      [4_000, 'recordIndirectContact'],
     ],
     at: 5_010,
     expected: 'alive',
@@ -209,7 +212,7 @@ const cases: readonly Case[] = [
     happened: [
       [0, 'connected'],
       [10, 'asked'],
-      [4_000, 'heardOf'],
+      [4_000, 'recordIndirectContact'],
     ],
     at: 5_011,
     expected: 'suspect',
@@ -220,7 +223,7 @@ const cases: readonly Case[] = [
       [0, 'connected'],
       [10, 'asked'],
       [9_000, 'asked'],
-      [9_000, 'heardDirectly'],
+      [9_000, 'recordDirectContact'],
     ],
     at: 10_011,
     expected: 'suspect',
@@ -235,11 +238,11 @@ const cases: readonly Case[] = [
     at: 10_011,
     expected: 'alive',
   },
-  { name: 'others hear it, we cannot reach it', happened: [[0, 'heardOf']], at: 1, expected: 'suspect' },
+  { name: 'others hear it, we cannot reach it', happened: [[0, 'recordIndirectContact']], at: 1, expected: 'suspect' },
   {
     name: 'a refused dial alone',
     happened: [
-      [0, 'heardOf'],
+      [0, 'recordIndirectContact'],
       [10, 'dialFailed'],
     ],
     at: 5_000,
@@ -248,7 +251,7 @@ const cases: readonly Case[] = [
   {
     name: 'a refused dial and silence',
     happened: [
-      [0, 'heardOf'],
+      [0, 'recordIndirectContact'],
       [10, 'dialFailed'],
     ],
     at: 5_001,
@@ -257,9 +260,9 @@ const cases: readonly Case[] = [
   {
     name: 'a refused dial, but others still hear it',
     happened: [
-      [0, 'heardOf'],
+      [0, 'recordIndirectContact'],
       [10, 'dialFailed'],
-      [5_000, 'heardOf'],
+      [5_000, 'recordIndirectContact'],
     ],
     at: 9_000,
     expected: 'suspect',
@@ -279,18 +282,23 @@ const cases: readonly Case[] = [
 /** In a team where not everybody can be connected to everybody. */
 const distantCases: readonly Case[] = [
   { name: 'nothing is known', happened: [], at: 0, expected: 'suspect' },
-  { name: 'its heartbeats arrive', happened: [[0, 'heardOf']], at: 60_000, expected: 'alive' },
+  { name: 'its heartbeats arrive', happened: [[0, 'recordIndirectContact']], at: 60_000, expected: 'alive' },
   {
     name: 'no heartbeat for longer than their gaps explain',
-    happened: [[0, 'heardOf']],
+    happened: [[0, 'recordIndirectContact']],
     at: 60_001,
     expected: 'suspect',
   },
-  { name: 'none for downAfter, stretched alike', happened: [[0, 'heardOf']], at: 360_001, expected: 'down' },
+  {
+    name: 'none for downAfter, stretched alike',
+    happened: [[0, 'recordIndirectContact']],
+    at: 360_001,
+    expected: 'down',
+  },
   {
     name: 'somebody lost it',
     happened: [
-      [0, 'heardOf'],
+      [0, 'recordIndirectContact'],
       [10, 'lost by somebody', 7],
     ],
     at: 11,
@@ -299,7 +307,7 @@ const distantCases: readonly Case[] = [
   {
     name: 'somebody lost it, and downAfter went by',
     happened: [
-      [0, 'heardOf'],
+      [0, 'recordIndirectContact'],
       [10, 'lost by somebody', 7],
     ],
     at: 30_011,
@@ -308,7 +316,7 @@ const distantCases: readonly Case[] = [
   {
     name: 'a later heartbeat contradicts',
     happened: [
-      [0, 'heardOf'],
+      [0, 'recordIndirectContact'],
       [10, 'lost by somebody', 7],
       [20, 'contradicted', 8],
     ],
@@ -318,7 +326,7 @@ const distantCases: readonly Case[] = [
   {
     name: 'the same heartbeat contradicts nothing',
     happened: [
-      [0, 'heardOf'],
+      [0, 'recordIndirectContact'],
       [10, 'lost by somebody', 7],
       [20, 'contradicted', 7],
     ],
@@ -348,7 +356,7 @@ const distantCases: readonly Case[] = [
     happened: [
       [0, 'connected'],
       [10, 'disconnected'],
-      [20, 'heardOf'],
+      [20, 'recordIndirectContact'],
     ],
     at: 21,
     expected: 'alive',
@@ -364,7 +372,7 @@ const distantCases: readonly Case[] = [
     happened: [
       [0, 'connected'],
       [10, 'asked'],
-      [1_000, 'heardOf'],
+      [1_000, 'recordIndirectContact'],
     ],
     at: 8_010,
     expected: 'alive',
@@ -374,7 +382,7 @@ const distantCases: readonly Case[] = [
     happened: [
       [0, 'connected'],
       [10, 'asked'],
-      [1_000, 'heardOf'],
+      [1_000, 'recordIndirectContact'],
     ],
     at: 8_011,
     expected: 'suspect',
@@ -413,10 +421,10 @@ test("MB-10 an hour's sleep does not make peers appear offline", () => {
   detector.connected('ben', 0);
   detector.disconnected('ben');
   assert.equal(detector.liveness('ada', 3_602_000), 'down');
-  detector.forgive(3_600_000, 3_602_000);
+  detector.adjustForSleep(3_600_000, 3_602_000);
   assert.equal(detector.liveness('ada', 3_602_000), 'alive');
   assert.equal(detector.liveness('ben', 3_602_000), 'suspect');
-  assert.equal(detector.lastHeardMs('ada'), 3_601_000);
+  assert.equal(detector.lastContactMs('ada'), 3_601_000);
   assert.equal(detector.liveness('ada', 3_606_002), 'suspect');
 });
 
@@ -424,8 +432,8 @@ test('MB-10 a peer offline before a sleep keeps its last contact time', () => {
   const detector = new FailureDetector(CONFIG);
   detector.connected('ada', 0);
   detector.disconnected('ada');
-  detector.forgive(3_600_000, 7_200_000);
-  assert.equal(detector.lastHeardMs('ada'), 0);
+  detector.adjustForSleep(3_600_000, 7_200_000);
+  assert.equal(detector.lastContactMs('ada'), 0);
   assert.equal(detector.liveness('ada', 7_200_000), 'down');
 });
 
@@ -435,5 +443,5 @@ test('MB-9 evidence of one member says nothing of another', () => {
   assert.equal(detector.isConnected('ada'), true);
   assert.equal(detector.isConnected('ben'), false);
   assert.equal(detector.liveness('ben', 0), 'suspect');
-  assert.equal(detector.lastHeardMs('ben'), undefined);
+  assert.equal(detector.lastContactMs('ben'), undefined);
 });

@@ -115,7 +115,7 @@ test('MB-10 a long sleep is forgiven once, not at every event', () => {
   detector.connected('ben', NOW.nowMs);
   const awake = { nowMs: NOW.nowMs + 60_000, wallMs: NOW.wallMs + 60_000 };
   for (let times = 0; times < 5; times += 1) node.step({ kind: 'leased', through: 1 }, awake);
-  assert.ok((detector.lastHeardMs('ben') ?? 0) <= awake.nowMs, 'nobody was heard in the future');
+  assert.ok((detector.lastContactMs('ben') ?? 0) <= awake.nowMs, 'nobody was heard in the future');
   assert.equal(detector.liveness('ben', awake.nowMs), 'alive');
   assert.equal(detector.liveness('ben', awake.nowMs + 40_000), 'down');
 });
@@ -150,11 +150,11 @@ test('MB-10 wall time that ran ahead counts as a sleep', () => {
   // Awake for 9 s, in which Ben sends but does not reply; then asleep for an hour.
   for (let second = 1; second <= 9; second += 1) {
     node.step({ kind: 'wake' }, { nowMs: NOW.nowMs + second * 1_000, wallMs: NOW.wallMs + second * 1_000 });
-    detector.heardDirectly('ben', node.core.kernel.now.nowMs);
+    detector.recordDirectContact('ben', node.core.kernel.now.nowMs);
   }
   const awake = { nowMs: NOW.nowMs + 9_500, wallMs: NOW.wallMs + 3_609_500 };
   node.step({ kind: 'wake' }, awake);
-  detector.heardDirectly('ben', awake.nowMs + 2_000);
+  detector.recordDirectContact('ben', awake.nowMs + 2_000);
   assert.equal(detector.liveness('ben', awake.nowMs + 2_000), 'alive');
   assert.equal(detector.liveness('ben', awake.nowMs + 10_001), 'suspect');
 });

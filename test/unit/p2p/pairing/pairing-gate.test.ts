@@ -50,7 +50,7 @@ test('SC-163 a device that is turned away is not shown', () => {
   assert.equal(door.show('b'), false);
   door.close();
   assert.equal(door.show('a'), true, 'its time was over after it began');
-  door.turnAway();
+  door.reject();
   door.open(0, 1_000);
   assert.equal(door.show('a'), false);
   door.end('a', 'gone', 0);

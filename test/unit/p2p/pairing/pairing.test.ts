@@ -23,8 +23,8 @@ function is<K extends string, S extends { readonly kind: string }>(step: S, kind
 /** Runs the protocol up to the comparison, without interference. */
 function meet(joiner: PairingJoiner, member: PairingMember) {
   const asked = is<'asked', MemberStep>(member.take(joiner.opening), 'asked');
-  const there = is<'compare', JoinerStep>(joiner.take(asked.say), 'compare');
-  return { there, here: is<'compare', MemberStep>(member.take(there.say), 'compare') };
+  const there = is<'compare', JoinerStep>(joiner.take(asked.reply), 'compare');
+  return { there, here: is<'compare', MemberStep>(member.take(there.reply), 'compare') };
 }
 
 test('SC-160 two devices that meet show the same words', () => {
@@ -44,8 +44,8 @@ test('SC-161 a device in between shows both sides different words', () => {
   const joiner = joinerAt('J', 'T');
   const member = memberAt('M', 'T');
   const passedOn = is<'asked', MemberStep>(member.take(joiner.opening), 'asked');
-  const there = is<'compare', JoinerStep>(joiner.take(passedOn.say), 'compare');
-  is<'broken', MemberStep>(member.take(there.say), 'broken');
+  const there = is<'compare', JoinerStep>(joiner.take(passedOn.reply), 'compare');
+  is<'broken', MemberStep>(member.take(there.reply), 'broken');
   // The attacker runs two sessions, reusing its nonce wherever it can choose one.
   const own = randomBytes(PAIRING_NONCE_BYTES);
   const towardsMember = meet(joinerAt('T', 'M', own), memberAt('M', 'T'));
@@ -56,8 +56,8 @@ test('SC-161 a device in between shows both sides different words', () => {
 test('SC-161 a joiner cannot change its nonce after committing', () => {
   const member = memberAt('M', 'T');
   const inBetween = joinerAt('T', 'M');
-  const { say } = is<'asked', MemberStep>(member.take(inBetween.opening), 'asked');
-  is<'compare', JoinerStep>(inBetween.take(say), 'compare');
+  const { reply } = is<'asked', MemberStep>(member.take(inBetween.opening), 'asked');
+  is<'compare', JoinerStep>(inBetween.take(reply), 'compare');
   // The attacker now has the member's nonce, and could compute the words for any nonce of its own.
   is<'broken', MemberStep>(member.take(randomBytes(PAIRING_NONCE_BYTES)), 'broken');
   is<'broken', MemberStep>(member.take(randomBytes(PAIRING_NONCE_BYTES)), 'broken');

@@ -47,5 +47,5 @@ test('SC-33 a request for an unused n is rejected cheaply', () => {
   assert.deepEqual([...worked], []);
   for (const n of [3, 5]) ask(n);
   assert.deepEqual([...worked], [3, 5]);
-  assert.equal(node.peers.limiter.underWay, 2);
+  assert.equal(node.peers.limiter.inFlight, 2);
 });

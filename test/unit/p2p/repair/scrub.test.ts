@@ -13,7 +13,7 @@ import { keyRef } from '../../../../p2p/ring/position.ts';
 import { testNode } from '../node/test-node.ts';
 
 const PACE_MS = DEFAULT_CONFIG.scrubIntervalMs;
-const REST_MS = DEFAULT_CONFIG.scrubRestMs;
+const REST_MS = DEFAULT_CONFIG.scrubPauseMs;
 const START_MS = 10 * REST_MS;
 const EMPTY_PAGE: ScanPage = { records: 64, damaged: [], unlisted: [], miscounted: [], next: undefined };
 const OBJECT = encodeObject(

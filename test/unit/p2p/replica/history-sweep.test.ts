@@ -69,7 +69,7 @@ function sweep(
   { keys = rows.length, forMs = REST_MS + 20_000, remembered = [] }: Given = {},
 ) {
   const asked: (string | undefined)[] = [];
-  const node = testNode({ remembered, config: { historySweepRestMs: REST_MS } });
+  const node = testNode({ remembered, config: { historySweepPauseMs: REST_MS } });
   const effects = run(node, forMs, (effect) => {
     if (effect.kind === 'read') return { kind: 'read', token: effect.token, object: encodeObject(conflict) };
     if (effect.kind === 'commit') return { kind: 'committed', token: effect.token };

@@ -104,7 +104,7 @@ test('writes to keys that are not stored here stop being tracked', () => {
   const { core, handoff } = ada.node ?? assert.fail();
   const { confirmations } = handoff;
   for (let number = 1; number <= UNCONFIRMED_MAX + 1; number += 1) {
-    confirmations.settle(
+    confirmations.finish(
       confirmations.begin(core.team.keyRef('b', `k${number}`), { actor: 'a', counter: number }),
       true,
     );
@@ -119,7 +119,7 @@ test('a collected write is not tracked beside a later one', () => {
   const { core, handoff } = ada.node ?? assert.fail();
   const { confirmations } = handoff;
   put('k', { w: 'all' });
-  confirmations.settle(confirmations.begin(core.team.keyRef('b', 'k'), { actor: 'a', counter: 1 }), true);
+  confirmations.finish(confirmations.begin(core.team.keyRef('b', 'k'), { actor: 'a', counter: 1 }), true);
   assert.deepEqual(counts(), [0, 1, 1]);
   sim.run(5_000);
   assert.deepEqual(counts(), [0, 0, 0]);
@@ -131,7 +131,7 @@ test('confirming an earlier write does not confirm a later one', () => {
   const { confirmations } = handoff;
   const write = (counter: number) => confirmations.begin(core.team.keyRef('b', 'k'), { actor: 'a', counter });
   const [earlier, later] = [write(1), write(2)];
-  confirmations.settle(later, true);
+  confirmations.finish(later, true);
   for (const member of ['ben', 'cleo']) confirmations.confirm(earlier, member);
   assert.deepEqual(counts(), [0, 1, 1]);
 });
@@ -152,7 +152,7 @@ test('a later write on enough machines confirms the earlier one', () => {
   const { core, handoff } = ada.node ?? assert.fail();
   const { confirmations } = handoff;
   const write = (counter: number) => confirmations.begin(core.team.keyRef('b', 'k'), { actor: 'a', counter });
-  confirmations.settle(write(1), true);
+  confirmations.finish(write(1), true);
   assert.deepEqual(counts(), [0, 1, 1]);
   const later = write(2);
   confirmations.confirm(later, 'ben');
@@ -171,7 +171,7 @@ test('confirming the latest write does not confirm its sibling', () => {
     { actor: 'a', counter: 1 },
     { actor: 'a', counter: 2 },
   ];
-  for (const dot of [first, second]) confirmations.settle(confirmations.begin(ref, dot, only(dot)), true);
+  for (const dot of [first, second]) confirmations.finish(confirmations.begin(ref, dot, only(dot)), true);
   for (const member of ['ben', 'cleo']) confirmations.held(ref, member, only(second));
   assert.deepEqual(counts(), [0, 1, 1]);
   for (const member of ['ben', 'cleo']) confirmations.held(ref, member, withWrite(only(first), second));
@@ -209,7 +209,7 @@ test('the record of writes is bounded, and says when exceeded', () => {
   const { core, handoff } = ada.node ?? assert.fail();
   const { confirmations } = handoff;
   for (let number = 1; number <= UNCONFIRMED_MAX + 1; number += 1) {
-    confirmations.settle(
+    confirmations.finish(
       confirmations.begin(core.team.keyRef('b', `k${number}`), { actor: 'a', counter: number }),
       true,
     );
@@ -221,7 +221,7 @@ test('a write that the local disk refused is not tracked', () => {
   const { ada, counts } = team();
   const { core, handoff } = ada.node ?? assert.fail();
   const { confirmations } = handoff;
-  confirmations.settle(confirmations.begin(core.team.keyRef('b', 'k'), { actor: 'a', counter: 1 }), false);
+  confirmations.finish(confirmations.begin(core.team.keyRef('b', 'k'), { actor: 'a', counter: 1 }), false);
   assert.deepEqual(counts(), [0, 0, 0]);
 });
 

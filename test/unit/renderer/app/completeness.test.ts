@@ -225,7 +225,7 @@ test('the palette offers only the commands that the access allows', () => {
     'new-key',
     'new-checklist',
     ...newCommands({ showNew: () => undefined }, '').map(({ id }) => id),
-    'go-back',
+    'restore-to-time',
     'import',
     'restore-backup',
   ]);

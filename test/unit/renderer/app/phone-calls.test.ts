@@ -16,7 +16,7 @@ const ELSEWHERE = new RegExp(
     'team/.*',
     'other-teams/.*',
     'transfer/.*',
-    'history/(TrashView|GoBackDialog)',
+    'history/(TrashView|RestoreDialog)',
   ].join('|')})\\.svelte$`,
 );
 /** Calls that modules shared with the phone make only on a computer. */

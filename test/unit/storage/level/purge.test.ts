@@ -198,7 +198,7 @@ test('ST-14 a purge fails without a table list or enough free space', () =>
     renameSync(join(sample.root, 'CURRENT'), join(sample.dir, 'CURRENT'));
     await store.purge();
     await store.close();
-    const full = await openStore({ dir: sample.dir, purgeRoomBytes: Number.MAX_VALUE });
+    const full = await openStore({ dir: sample.dir, purgeFreeBytes: Number.MAX_VALUE });
     await assert.rejects(full.purge(), StoreUnavailableError);
     await full.commit([put(REF, 1, 0)]);
     await full.close();

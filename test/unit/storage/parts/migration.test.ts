@@ -12,8 +12,8 @@ import { CRC_BYTES } from '../../../../storage/base/envelope.ts';
 import { systemKey } from '../../../../storage/base/keyspace.ts';
 import { putOperation } from '../../../../storage/level/database.ts';
 import { createLevel } from '../../../../storage/level/level.ts';
-import { wholeHint } from '../../../../storage/rows/hint-rows.ts';
-import { wholeObject } from '../../../../storage/rows/object-rows.ts';
+import { inlineHint } from '../../../../storage/rows/hint-rows.ts';
+import { inlineObject } from '../../../../storage/rows/object-rows.ts';
 import { soon } from '../../../cluster/harness/member-harness.ts';
 import { bytesOf } from '../../../contract/store-samples.ts';
 import {
@@ -44,9 +44,9 @@ async function earlierStore(dir: string, parts: number, bytes = PART_BYTES): Pro
   for (const mutation of batch(bytes)) {
     const { key, value } =
       mutation.kind === 'hint'
-        ? wholeHint(mutation)
+        ? inlineHint(mutation)
         : mutation.kind === 'object'
-          ? wholeObject(mutation)
+          ? inlineObject(mutation)
           : assert.fail();
     await level.put(stored(key), codec.storedValue(stored(key), value?.subarray(CRC_BYTES) ?? assert.fail()));
   }

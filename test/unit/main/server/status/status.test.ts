@@ -26,7 +26,7 @@ test('HH-6 the status says how much room hints take', () => {
     ['ben', 3 * 1024 * 1024],
     ['cleo', 1],
   ]);
-  const full = hintRoomFrom({ hintBytes }, { hintRoom: () => ({ bytesMax: 3_000_000, refused: 2, isFull: true }) });
+  const full = hintRoomFrom({ hintBytes }, { hintQuota: () => ({ bytesMax: 3_000_000, refused: 2, isFull: true }) });
   assert.deepEqual(full, { bytes: 3 * 1024 * 1024 + 1, bytesMax: 3_000_000, refused: 2, isFull: true });
   assert.match(roomWarning(full).map(english).join(), /reached its 4 MiB limit for changes queued for offline devices/);
   assert.deepEqual(roomWarning({ ...full, isFull: false }), []);

@@ -136,7 +136,7 @@ test('a file is sent whole and once, in bounded pieces', async () => {
     const { state, pieces, isStopped } = importer();
     await state.check(fileOf(bytes));
     assert.equal(state.stage, 'preview');
-    await state.bringBack(true);
+    await state.restoreSuperseded(true);
     await state.importNow();
     assert.deepEqual([state.stage, state.sent, isStopped()], ['done', size, false]);
     assert.deepEqual(Buffer.concat(pieces), Buffer.from(bytes));

@@ -6,7 +6,7 @@ import { memberListHash } from '../../../p2p/tombstones/collection-votes.ts';
 import { fillsShare, idBytes, shareOf, VOTE_BYTES_MAX, VOTES_MAX } from '../../../p2p/tombstones/round-share.ts';
 import type { MessageOf } from '../../../p2p/wire/message.ts';
 import type { Tamper } from '../mutants/tamper.ts';
-import { ALL, CONFIG, DAY_MS, ReapingLab, refOf } from './reaping-lab.ts';
+import { ALL, CONFIG, DAY_MS, CollectionLab, refOf } from './collection-lab.ts';
 
 /** A member's share in a team of three with an older voter. */
 const SMALL_SHARE = 1_365;
@@ -22,7 +22,7 @@ const OLDER_VOTER: Tamper = {
 
 /** Records the proposals and purges at ben. */
 function setUp(cleo: Tamper = {}) {
-  const lab = new ReapingLab({ tampers: { cleo }, config: { ...CONFIG, exchangeIntervalMs: 10 * MINUTE_MS } });
+  const lab = new CollectionLab({ tampers: { cleo }, config: { ...CONFIG, exchangeIntervalMs: 10 * MINUTE_MS } });
   // The first scan would run while a test seeds the disks.
   lab.run(100);
   const seen = { purges: 0, proposals: [] as MessageOf<'reap'>[] };
@@ -94,7 +94,7 @@ test('RP-20 a share has at least a page, and fewer keys if they are long', () =>
 });
 
 test('RP-20 a voter evicts its oldest votes when their ids take too much memory', () => {
-  const lab = new ReapingLab({ up: ['ada'] });
+  const lab = new CollectionLab({ up: ['ada'] });
   const { votes } = lab.member('ada').node!.repair;
   const { core } = lab.member('ada').node!;
   const keyOf = (index: number): string => String(index).padStart(1_000, 'k');
@@ -114,7 +114,7 @@ test('RP-20 a voter evicts its oldest votes when their ids take too much memory'
   };
   const kept = Math.floor(VOTE_BYTES_MAX / idBytes(refOf(keyOf(0)).id));
   for (let epoch = 1; epoch <= Math.ceil(kept / 512); epoch += 1) assert.equal(vote('hold', epoch), 512);
-  lab.run(CONFIG.reapQuietMs);
+  lab.run(CONFIG.collectionQuietMs);
   assert.deepEqual([vote('seal', 1), vote('seal', 2)], [kept % 512, 512]);
 });
 
@@ -145,7 +145,7 @@ test('RP-23 a full share of refused keys starves no others, and is retried less 
 
 test('RP-10 RP-23 held pages are repeated until a slow purge has ended', () => {
   const { lab, seen, untilLeft } = setUp(OLDER_VOTER);
-  lab.member('ben').disk.purgeMs = 1.5 * CONFIG.reapQuietMs;
+  lab.member('ben').disk.purgeMs = 1.5 * CONFIG.collectionQuietMs;
   lab.seedTombstones(lab.keysOf('ada', SMALL_SHARE + 10), 31);
   untilLeft(10);
   assert.equal(seen.proposals.map(({ phase }) => phase[0]).join(''), 'hhhssshhhsssddd');
@@ -155,7 +155,7 @@ test('RP-10 RP-23 held pages are repeated until a slow purge has ended', () => {
 
 test('RP-2 RP-23 a repeated key is spared if its history period has grown', () => {
   const { lab, seen } = setUp();
-  lab.member('ben').disk.purgeMs = 1.5 * CONFIG.reapQuietMs;
+  lab.member('ben').disk.purgeMs = 1.5 * CONFIG.collectionQuietMs;
   lab.seedTombstones(lab.keysOf('ada', 1), 31);
   lab.seedTombstones(lab.keysOf('ada', 1, 'old'), 70);
   lab.until('the keys are held', () => seen.proposals.length > 0);
@@ -177,6 +177,6 @@ test('RP-9 RP-24 scans are daily while a member is offline, and resume when it r
   assert.deepEqual([count, Math.floor(oldestAgeMs / DAY_MS)], [300, 32]);
   lab.member('cleo').start();
   untilLeft(0);
-  lab.run(2 * CONFIG.reapIntervalMs);
+  lab.run(2 * CONFIG.collectionIntervalMs);
   assert.deepEqual(lab.snapshot('ben').tombstones, { count: 0, oldestAgeMs: 0 });
 });

@@ -18,12 +18,12 @@ const LENGTH_MIN = 2 * FOOTER_BYTES;
  * @returns Whether objects were lost. A file without a footer does not count, because a killed compaction leaves such
  * files.
  */
-export async function copySound(from: string, to: string, read: ReadAt): Promise<boolean> {
+export async function copyIntactBlocks(from: string, to: string, read: ReadAt): Promise<boolean> {
   const table = await readTableFile(from, read);
   if (table === undefined) throw new StoreUnavailableError(`${from} cannot be read`);
   const { bytes, hasGaps } = table;
   if (bytes.length < LENGTH_MIN) return false;
-  let [isSound, leavesOut] = [!hasGaps, false];
+  let [isIntact, omitsRows] = [!hasGaps, false];
   for (const finding of inspectTable(bytes, bytes.length)) {
     if (finding === undefined) {
       await turn();
@@ -31,13 +31,13 @@ export async function copySound(from: string, to: string, read: ReadAt): Promise
     }
     const patch = finding.correction ?? finding.hollow ?? finding.fence;
     bytes.set(patch.bytes, patch.offset);
-    isSound = false;
-    leavesOut ||= finding.correction === undefined && finding.rows !== undefined && mayHaveObjects(finding.rows);
+    isIntact = false;
+    omitsRows ||= finding.correction === undefined && finding.rows !== undefined && mayHaveObjects(finding.rows);
   }
-  if (!hasRows(bytes)) return leavesOut;
-  if (isSound) linkOrCopy(from, to);
+  if (!hasRows(bytes)) return omitsRows;
+  if (isIntact) linkOrCopy(from, to);
   else writeFileSync(to, bytes, { mode: 0o600 });
-  return leavesOut;
+  return omitsRows;
 }
 
 /** LevelDB never modifies a finished file, so two directories can share it. */

@@ -16,7 +16,7 @@ import type { KeyImportInit } from './key-import.ts';
 import { isSameHeldValue, overwriteFromBackup } from './overwrite.ts';
 import type { Keys } from '../../base/engine/keys.ts';
 
-export interface BringBackInit extends KeyImportInit {
+export interface RestoreSupersededInit extends KeyImportInit {
   /** Journals its writes. */
   readonly reach: Keys;
   readonly dryRun: boolean;
@@ -33,7 +33,11 @@ interface Wanted {
  * @returns The number of values that were written, or that a dry run would write.
  * @throws ApiError if a record cannot be found or written now.
  */
-export async function bringBack(init: BringBackInit, line: KeyLine, isForeign: boolean): Promise<number> {
+export async function restoreSuperseded(
+  init: RestoreSupersededInit,
+  line: KeyLine,
+  isForeign: boolean,
+): Promise<number> {
   const { ports, records } = init;
   const now = await ports.keys.read({ bucket: line.bucket, key: line.key });
   const wanted = new Map<string, readonly Wanted[]>();
@@ -54,7 +58,7 @@ export async function bringBack(init: BringBackInit, line: KeyLine, isForeign: b
   return written;
 }
 
-async function overwrite(init: BringBackInit, first: Wanted, group: readonly Wanted[]): Promise<number> {
+async function overwrite(init: RestoreSupersededInit, first: Wanted, group: readonly Wanted[]): Promise<number> {
   const { ports, reach, dryRun, keepsAfter } = init;
   const name = nameOf(first);
   const values = group.map(({ version }) => version.sibling);
@@ -76,7 +80,7 @@ async function overwrite(init: BringBackInit, first: Wanted, group: readonly Wan
 }
 
 /** The record returns under a free key if another record has its title. */
-async function undelete(init: BringBackInit, first: Wanted, group: readonly Wanted[]): Promise<number> {
+async function undelete(init: RestoreSupersededInit, first: Wanted, group: readonly Wanted[]): Promise<number> {
   const { ports, reach, dryRun, keepsAfter } = init;
   const { version, found } = first;
   const values = group.map((one) => one.version.sibling);
@@ -101,7 +105,7 @@ async function undelete(init: BringBackInit, first: Wanted, group: readonly Want
 }
 
 async function reviveAt(
-  { ports, reach }: BringBackInit,
+  { ports, reach }: RestoreSupersededInit,
   { origin, ...name }: KeyName & { readonly origin: string },
   isTaken: boolean,
   group: readonly Wanted[],

@@ -9,7 +9,7 @@ import type { Offered, Simulator } from '../world/simulator.ts';
 
 const AGAIN_MS = 1_000;
 
-export class BringingBack {
+export class ArchiveRestorer {
   readonly #sim: Simulator;
   readonly #history: History;
   #left = 0;

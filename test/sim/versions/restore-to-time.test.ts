@@ -6,7 +6,7 @@ import { KeyRestorer } from '../../../main/data/history/restore-key.ts';
 import type { Engine } from '../../../main/base/engine/engine.ts';
 import { DEFAULT_SETTINGS, type BucketSettings, type Command } from '../../../p2p/index.ts';
 import { Lab } from '../world/lab.ts';
-import { everywhere, ReapingLab } from './reaping-lab.ts';
+import { everywhere, CollectionLab } from './collection-lab.ts';
 import { systemClock } from '../../../main/base/runtime/clock.ts';
 
 const MINUTE_MS = 60_000;
@@ -148,7 +148,7 @@ test('a blind deletion leaves no gap in the history', async () => {
 });
 
 test('a note is kept if the tombstone of an earlier note of that name was collected', async () => {
-  const lab = new ReapingLab();
+  const lab = new CollectionLab();
   const life = new Life({}, lab);
   life.save('list of spring');
   const at = life.pause();

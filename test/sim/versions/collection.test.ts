@@ -5,10 +5,10 @@ import { test } from 'node:test';
 import { DEFAULT_CONFIG } from '../../../p2p/config.ts';
 import { signEpoch } from '../../../p2p/fencing/signed-epochs.ts';
 import { fakeSigner } from '../world/fake-signer.ts';
-import { ALL, CONFIG, DAY_MS, everywhere, ReapingLab, refOf } from './reaping-lab.ts';
+import { ALL, CONFIG, DAY_MS, everywhere, CollectionLab, refOf } from './collection-lab.ts';
 
 test('RP-2 RP-4 an old tombstone is removed everywhere, with the key’s history', () => {
-  const lab = new ReapingLab();
+  const lab = new CollectionLab();
   lab.put('notes', 'k', 'milk');
   lab.delete('k');
   lab.days(29);
@@ -17,23 +17,23 @@ test('RP-2 RP-4 an old tombstone is removed everywhere, with the key’s history
   assert.deepEqual(lab.on('k'), everywhere('nothing'));
   for (const { disk, node } of lab.members.values()) {
     assert.equal(disk.image().versions.size, 0);
-    assert.equal(node?.repair.votes.reaped, 1);
+    assert.equal(node?.repair.votes.collected, 1);
   }
   assert.deepEqual(lab.reaping(), { waiting: 0, blockedBy: [] });
 });
 
 test('RP-10 a store with a slow purge delays tombstone collection but does not block it', () => {
-  const lab = new ReapingLab();
+  const lab = new CollectionLab();
   lab.put('notes', 'k', 'milk');
   lab.delete('k');
-  lab.member('ben').disk.purgeMs = 4 * CONFIG.reapQuietMs;
+  lab.member('ben').disk.purgeMs = 4 * CONFIG.collectionQuietMs;
   lab.days(31);
   lab.run(5 * 60_000);
   assert.deepEqual(lab.on('k'), everywhere('nothing'));
 });
 
 test('RP-10 nothing is purged for keys withdrawn from tombstone collection', () => {
-  const lab = new ReapingLab();
+  const lab = new CollectionLab();
   let purges = 0;
   for (const { disk } of lab.members.values()) {
     const { query } = disk;
@@ -56,7 +56,7 @@ test('RP-10 nothing is purged for keys withdrawn from tombstone collection', () 
 });
 
 test('RP-2 tombstones are kept for as long as the bucket’s history', () => {
-  const lab = new ReapingLab();
+  const lab = new CollectionLab();
   assert.equal(
     lab.ask('ada', { kind: 'set-bucket', bucket: 'notes', settings: { historyDays: 60 } })?.kind,
     'settings',
@@ -70,7 +70,7 @@ test('RP-2 tombstones are kept for as long as the bucket’s history', () => {
 });
 
 test('RP-1 a revived key’s age restarts when it is deleted again', () => {
-  const lab = new ReapingLab();
+  const lab = new CollectionLab();
   lab.put('notes', 'k', 'milk');
   lab.delete('k');
   lab.days(20);
@@ -88,7 +88,7 @@ test('RP-1 a revived key’s age restarts when it is deleted again', () => {
 });
 
 test('RP-3 RP-8 no tombstone is collected while a member is offline', () => {
-  const lab = new ReapingLab();
+  const lab = new CollectionLab();
   for (const key of ['gone', 'again', 'late']) lab.put('notes', key, `old ${key}`);
   lab.run(5_000);
   lab.member('cleo').crash();
@@ -113,7 +113,7 @@ test('RP-3 RP-8 no tombstone is collected while a member is offline', () => {
 });
 
 test('RP-9 each waiting tombstone is counted by one member, with the reason', () => {
-  const lab = new ReapingLab();
+  const lab = new CollectionLab();
   const keys = Array.from({ length: 12 }, (_, index) => `k${index}`);
   const mine = (name: string): number => keys.filter((key) => lab.primaries(refOf(key))[0] === name).length;
   assert.ok(
@@ -138,7 +138,7 @@ test('RP-9 each waiting tombstone is counted by one member, with the reason', ()
 });
 
 test('RP-9 the status names a member that votes against collecting a tombstone', () => {
-  const lab = new ReapingLab();
+  const lab = new CollectionLab();
   const key =
     Array.from({ length: 50 }, (_, index) => `k${index}`).find((one) => lab.primaries(refOf(one))[0] === 'ada') ??
     assert.fail();
@@ -154,7 +154,7 @@ test('RP-9 the status names a member that votes against collecting a tombstone',
 });
 
 test('RP-3 any hint for a key prevents collecting its tombstone', () => {
-  const lab = new ReapingLab();
+  const lab = new CollectionLab();
   lab.put('notes', 'k', 'milk');
   const object = lab.member('ben').disk.objects.get(refOf('k').id)?.bytes ?? new Uint8Array();
   lab.delete('k');
@@ -169,7 +169,7 @@ test('RP-3 any hint for a key prevents collecting its tombstone', () => {
 });
 
 test('RP-3 RP-4 a write between two votes cancels tombstone collection', () => {
-  const lab = new ReapingLab();
+  const lab = new CollectionLab();
   lab.put('notes', 'k', 'milk');
   lab.delete('k');
   let phases = '';
@@ -196,7 +196,7 @@ test('RP-3 RP-4 a write between two votes cancels tombstone collection', () => {
 });
 
 test('RP-4 a write after the last vote survives tombstone collection', () => {
-  const lab = new ReapingLab();
+  const lab = new CollectionLab();
   lab.put('notes', 'k', 'milk');
   lab.delete('k');
   let isWritten = false;
@@ -219,7 +219,7 @@ test('RP-4 a write after the last vote survives tombstone collection', () => {
 });
 
 test('RP-5 objects read before a tombstone collection are refused permanently', () => {
-  const lab = new ReapingLab();
+  const lab = new CollectionLab();
   lab.put('notes', 'k', 'milk');
   lab.run(2_000);
   const object = lab.member('ben').disk.objects.get(refOf('k').id)?.bytes ?? new Uint8Array();
@@ -254,7 +254,7 @@ test('RP-5 objects read before a tombstone collection are refused permanently', 
 
 for (const isNoticed of [true, false]) {
   test(`RP-6 a stale backup is archived, ${isNoticed ? 'detected from its files' : 'detected by the team'}`, () => {
-    const lab = new ReapingLab();
+    const lab = new CollectionLab();
     lab.put('notes', 'k', 'milk');
     lab.put('notes', 'lives', 'bread');
     lab.run(5_000);
@@ -275,7 +275,7 @@ for (const isNoticed of [true, false]) {
 }
 
 test('RP-7 a restored store is quarantined until it reaches the team', () => {
-  const lab = new ReapingLab();
+  const lab = new CollectionLab();
   lab.put('notes', 'k', 'milk');
   lab.run(5_000);
   const image = lab.member('cleo').disk.image();
@@ -296,7 +296,7 @@ test('RP-7 a restored store is quarantined until it reaches the team', () => {
 });
 
 test('RP-7 a team restored entirely from backups converges on the newest store', () => {
-  const lab = new ReapingLab();
+  const lab = new CollectionLab();
   lab.put('notes', 'k', 'milk');
   lab.run(5_000);
   const old = lab.member('cleo').disk.image();
@@ -314,7 +314,7 @@ test('RP-7 a team restored entirely from backups converges on the newest store',
 });
 
 test('RP-7 a member that joins later takes part in tombstone collection', () => {
-  const lab = new ReapingLab();
+  const lab = new CollectionLab();
   lab.put('notes', 'k', 'milk');
   lab.delete('k');
   lab.days(32);
@@ -329,7 +329,7 @@ test('RP-7 a member that joins later takes part in tombstone collection', () => 
 
 test('RP-3 a membership change invalidates earlier votes', () => {
   for (const isJoined of [false, true]) {
-    const lab = new ReapingLab();
+    const lab = new CollectionLab();
     lab.put('notes', 'k', 'milk');
     lab.delete('k');
     lab.run(5_000);
@@ -345,7 +345,7 @@ test('RP-3 a membership change invalidates earlier votes', () => {
 
 for (const days of [31, -31]) {
   test(`RP-12 a clock that is ${Math.abs(days)} days ${days > 0 ? 'ahead' : 'behind'} for a while empties no trash`, () => {
-    const lab = new ReapingLab({ config: { ...CONFIG, dateFollowsBy: DEFAULT_CONFIG.dateFollowsBy } });
+    const lab = new CollectionLab({ config: { ...CONFIG, dateFollowsBy: DEFAULT_CONFIG.dateFollowsBy } });
     const keys = ['k0', 'k1', 'k2', 'k3', 'k4', 'k5'];
     const wrong = lab.member('ben');
     if (days < 0) wrong.jump(days * DAY_MS);

@@ -15,36 +15,36 @@ import type { MemberId } from '../types.ts';
 import { decodeEach } from './decode-each.ts';
 
 /** Prefix of the meta rows that persist partings. */
-export const PARTING_ROW = 'parted/';
+export const DISCONNECTION_ROW = 'parted/';
 /**
  * How long a parting is kept after the member returns. By then anti-entropy has run, and any conflict retains its own
  * base.
  */
 const REPAIRED_MS = 60 * 60_000;
-/** Partings kept per member. A member that reconnects more often has received most changes in between. */
-const PARTINGS_MAX = 3;
+/** Disconnections kept per member. A member that reconnects more often has received most changes in between. */
+const DISCONNECTIONS_MAX = 3;
 /**
  * A shorter connection syncs little data. Consecutive short connections count as one, so that they do not evict an
  * earlier disconnection time.
  */
-const BRIEFLY_MS = 60_000;
+const BRIEF_RECONNECTION_MS = 60_000;
 /** Batches the writes, since a large team may lose many members at once. */
 const SAVED_AFTER_MS = 1_000;
 /** Most parting times reported. The latest are the likeliest bases of the next conflict. */
 const TIMES_MAX = 64;
 
-interface Parted {
+interface Disconnection {
   /** Local wall times in ms, newest first. */
   readonly atMs: readonly number[];
   /** When the member returned (monotonic ms), or `undefined` while it is offline. */
   readonly returnedMs?: number;
-  /** The latest reconnection was shorter than `BRIEFLY_MS`. */
+  /** The latest reconnection was shorter than `BRIEF_RECONNECTION_MS`. */
   readonly isBrief?: boolean;
 }
 
-export class Partings {
+export class Disconnections {
   readonly #kernel: Kernel;
-  readonly #parted = new Map<MemberId, Parted>();
+  readonly #byMember = new Map<MemberId, Disconnection>();
   /** Cached result of `times`. */
   #times: readonly number[] | undefined;
   readonly #unsaved = new Set<MemberId>();
@@ -57,7 +57,7 @@ export class Partings {
 
   /** Parting times (local wall ms, newest first) of members that are offline or returned recently. */
   get times(): readonly number[] {
-    this.#times ??= [...new Set([...this.#parted.values()].flatMap(({ atMs }) => atMs))]
+    this.#times ??= [...new Set([...this.#byMember.values()].flatMap(({ atMs }) => atMs))]
       .sort((a, b) => b - a)
       .slice(0, TIMES_MAX);
     return this.#times;
@@ -73,65 +73,69 @@ export class Partings {
     self: MemberId,
     peers: readonly MemberId[],
   ): void {
-    const rows = remembered.filter(({ name }) => name.startsWith(PARTING_ROW)).map(({ bytes }) => bytes);
-    const known = new Map(decodeEach(this.#kernel, self, rows, decodeParting).map((row) => [row.member, row]));
+    const rows = remembered.filter(({ name }) => name.startsWith(DISCONNECTION_ROW)).map(({ bytes }) => bytes);
+    const known = new Map(decodeEach(this.#kernel, self, rows, decodeDisconnection).map((row) => [row.member, row]));
     for (const member of known.keys()) this.#stored.add(member);
     const now = this.#kernel.calendar.latestMs;
     for (const member of peers) {
-      const { atMs = [], isBack = true } = known.get(member) ?? {};
-      this.#parted.set(member, { atMs: isBack ? [now, ...atMs].slice(0, PARTINGS_MAX) : atMs });
+      const { atMs = [], hasReturned = true } = known.get(member) ?? {};
+      this.#byMember.set(member, { atMs: hasReturned ? [now, ...atMs].slice(0, DISCONNECTIONS_MAX) : atMs });
     }
     this.#times = undefined;
   }
 
-  /** @param heardMs Monotonic time of the last contact. */
-  lost(member: MemberId, heardMs: number): void {
+  /** @param contactMs Monotonic time of the last contact. */
+  lost(member: MemberId, contactMs: number): void {
     const {
       now: { nowMs },
       calendar,
     } = this.#kernel;
-    const { atMs, returnedMs, isBrief: wasBrief = false } = this.#parted.get(member) ?? { atMs: [] };
-    const isBrief = returnedMs !== undefined && nowMs - returnedMs < BRIEFLY_MS;
+    const { atMs, returnedMs, isBrief: wasBrief = false } = this.#byMember.get(member) ?? { atMs: [] };
+    const isBrief = returnedMs !== undefined && nowMs - returnedMs < BRIEF_RECONNECTION_MS;
     const before = isBrief && wasBrief ? atMs.slice(1) : atMs;
     this.#set(member, {
-      atMs: [calendar.latestMs - Math.max(0, nowMs - heardMs), ...before].slice(0, PARTINGS_MAX),
+      atMs: [calendar.latestMs - Math.max(0, nowMs - contactMs), ...before].slice(0, DISCONNECTIONS_MAX),
       isBrief,
     });
   }
 
   returned(member: MemberId): void {
-    const parted = this.#parted.get(member);
-    if (parted === undefined) return;
-    const back = { ...parted, returnedMs: this.#kernel.now.nowMs };
-    this.#set(member, back);
+    const disconnection = this.#byMember.get(member);
+    if (disconnection === undefined) return;
+    const reconnected = { ...disconnection, returnedMs: this.#kernel.now.nowMs };
+    this.#set(member, reconnected);
     this.#kernel.after(REPAIRED_MS, () => {
-      if (this.#parted.get(member) === back) this.#set(member, undefined);
+      if (this.#byMember.get(member) === reconnected) this.#set(member, undefined);
     });
   }
 
-  #set(member: MemberId, parted: Parted | undefined): void {
-    if (parted === undefined) this.#parted.delete(member);
-    else this.#parted.set(member, parted);
+  #set(member: MemberId, disconnection: Disconnection | undefined): void {
+    if (disconnection === undefined) this.#byMember.delete(member);
+    else this.#byMember.set(member, disconnection);
     this.#times = undefined;
     // Skip the write: if a member has no row, a restart assumes that it was online.
-    if (parted?.returnedMs !== undefined && !this.#stored.has(member)) return;
+    if (disconnection?.returnedMs !== undefined && !this.#stored.has(member)) return;
     if (this.#unsaved.size === 0) this.#kernel.after(SAVED_AFTER_MS, () => this.#save());
     this.#unsaved.add(member);
   }
 
   #save(): void {
     const rows = [...this.#unsaved].map((member): Mutation => {
-      const parted = this.#parted.get(member);
-      if (parted === undefined) this.#stored.delete(member);
+      const disconnection = this.#byMember.get(member);
+      if (disconnection === undefined) this.#stored.delete(member);
       else this.#stored.add(member);
-      return { kind: 'meta', name: PARTING_ROW + member, bytes: parted && encodeParting(member, parted) };
+      return {
+        kind: 'meta',
+        name: DISCONNECTION_ROW + member,
+        bytes: disconnection && encodeDisconnection(member, disconnection),
+      };
     });
     this.#unsaved.clear();
     this.#kernel.commit(rows, () => undefined);
   }
 }
 
-function encodeParting(member: MemberId, { atMs, returnedMs }: Parted): Uint8Array {
+function encodeDisconnection(member: MemberId, { atMs, returnedMs }: Disconnection): Uint8Array {
   const writer = new ByteWriter()
     .text(member)
     .u8(returnedMs === undefined ? 0 : 1)
@@ -141,14 +145,14 @@ function encodeParting(member: MemberId, { atMs, returnedMs }: Parted): Uint8Arr
 }
 
 /** @throws MalformedError */
-function decodeParting(bytes: Uint8Array): {
+function decodeDisconnection(bytes: Uint8Array): {
   readonly member: MemberId;
-  readonly isBack: boolean;
+  readonly hasReturned: boolean;
   readonly atMs: readonly number[];
 } {
   const reader = new ByteReader(bytes);
-  const [member, isBack] = [reader.text(MEMBER_BYTES_MAX), reader.flag()];
-  const atMs = Array.from({ length: Math.min(PARTINGS_MAX, reader.varint()) }, () => reader.f64());
+  const [member, hasReturned] = [reader.text(MEMBER_BYTES_MAX), reader.flag()];
+  const atMs = Array.from({ length: Math.min(DISCONNECTIONS_MAX, reader.varint()) }, () => reader.f64());
   reader.end();
-  return { member, isBack, atMs };
+  return { member, hasReturned, atMs };
 }

@@ -10,11 +10,11 @@ import { tombstoneBatch } from './tombstone-batch.ts';
 
 export const DAY_MS = 86_400_000;
 /** Test days pass instantly, so each member's trusted date must be allowed to advance by a whole day at once. */
-export const CONFIG = { reapIntervalMs: 5_000, reapQuietMs: 10_000, dateFollowsBy: DAY_MS };
+export const CONFIG = { collectionIntervalMs: 5_000, collectionQuietMs: 10_000, dateFollowsBy: DAY_MS };
 export const ALL = ['ada', 'ben', 'cleo'];
 export const refOf = (key: string): KeyRef => keyRef('notes', key, PARTITIONS);
 
-export class ReapingLab extends Lab {
+export class CollectionLab extends Lab {
   constructor(options: Partial<LabOptions> = {}) {
     super({ up: ALL, config: CONFIG, ...options });
   }

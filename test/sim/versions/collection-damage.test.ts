@@ -6,15 +6,15 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { LabOptions } from '../world/lab.ts';
-import { ALL, CONFIG, everywhere, ReapingLab, refOf } from './reaping-lab.ts';
+import { ALL, CONFIG, everywhere, CollectionLab, refOf } from './collection-lab.ts';
 
 /** Sets up a tombstone that is almost old enough to collect, and returns the member that will propose collecting it. */
 function labWithDeletion(config: LabOptions['config'] = {}): {
-  readonly lab: ReapingLab;
+  readonly lab: CollectionLab;
   readonly proposer: string;
   readonly others: readonly string[];
 } {
-  const lab = new ReapingLab({ config: { ...CONFIG, ...config } });
+  const lab = new CollectionLab({ config: { ...CONFIG, ...config } });
   lab.put('notes', 'k', 'milk');
   lab.delete('k');
   lab.days(29);
@@ -23,7 +23,7 @@ function labWithDeletion(config: LabOptions['config'] = {}): {
 }
 
 /** Calls `act` once, just before the first `drop` message arrives at `who` (default: at any member). */
-function beforeDrop(lab: ReapingLab, act: () => void, who?: string): void {
+function beforeDrop(lab: CollectionLab, act: () => void, who?: string): void {
   let isOver = false;
   lab.onMessage = (_, to, message) => {
     if (isOver || message.kind !== 'reap' || message.phase !== 'drop' || (who ?? to) !== to) return;

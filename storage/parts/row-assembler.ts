@@ -2,7 +2,7 @@
 import type { KeyRef } from '../../p2p/types.ts';
 import { isHintKey, type KeyRange, objectKey, parseObjectKey } from '../base/keyspace.ts';
 import type { Database } from '../level/database.ts';
-import { type FoundRow, findWhole } from '../rows/chunked-objects.ts';
+import { type FoundRow, findAssembled } from '../rows/chunked-objects.ts';
 import { objectIn } from '../rows/object-rows.ts';
 import {
   payloadHash,
@@ -15,7 +15,7 @@ import {
 import type { PartFiles } from './part-files.ts';
 import type { Pointer } from '../rows/pointer.ts';
 
-export interface Whole {
+export interface AssembledRow {
   readonly row: Buffer;
   readonly object: Uint8Array;
 }
@@ -27,7 +27,7 @@ export interface ClockHash {
   readonly pointer: Pointer | undefined;
 }
 
-export class WholeRows {
+export class RowAssembler {
   readonly database: Database;
   readonly files: PartFiles;
 
@@ -40,7 +40,7 @@ export class WholeRows {
    * Reads the current row under `key`, which is the object or a hint of `ref`. A missing or damaged file makes the row
    * damaged. The database must be ready.
    */
-  async find(key: Buffer, ref: KeyRef): Promise<Whole | 'damaged' | undefined> {
+  async find(key: Buffer, ref: KeyRef): Promise<AssembledRow | 'damaged' | undefined> {
     let found = this.#row(key);
     for (;;) {
       if (found === undefined || found === 'damaged') return found;
@@ -58,7 +58,7 @@ export class WholeRows {
   }
 
   /** Like `find`, for a row that an earlier walk has found. */
-  async findAgain(key: Buffer, ref: KeyRef): Promise<Whole | 'damaged' | undefined> {
+  async findAgain(key: Buffer, ref: KeyRef): Promise<AssembledRow | 'damaged' | undefined> {
     await this.database.ready();
     return this.find(key, ref);
   }
@@ -92,6 +92,6 @@ export class WholeRows {
   }
 
   #row(key: Buffer): FoundRow | 'damaged' | undefined {
-    return findWhole(this.database, key, isHintKey(key) ? hintManifestOf : payloadManifest);
+    return findAssembled(this.database, key, isHintKey(key) ? hintManifestOf : payloadManifest);
   }
 }

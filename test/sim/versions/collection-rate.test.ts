@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { DEFAULT_CONFIG } from '../../../p2p/config.ts';
-import { ALL, DAY_MS, ReapingLab } from './reaping-lab.ts';
+import { ALL, DAY_MS, CollectionLab } from './collection-lab.ts';
 
 const SHARE = 21_845;
 const PER_DAY_MIN = 500_000;
@@ -10,7 +10,7 @@ const PER_DAY_MIN = 500_000;
 test('RP-20 three members collect 500,000 deletions a day', (t) => {
   // Collection has its default timing. The scrub is off, because each of its pages sorts the simulated disk.
   const { exchangeIntervalMs } = DEFAULT_CONFIG;
-  const lab = new ReapingLab({ rowMs: 0.016, config: { exchangeIntervalMs, scrubIntervalMs: DAY_MS } });
+  const lab = new CollectionLab({ rowMs: 0.016, config: { exchangeIntervalMs, scrubIntervalMs: DAY_MS } });
   const disks = ALL.map((name) => lab.member(name).disk);
   for (const disk of disks) disk.purgeMs = 60_000;
   const keys = ALL.flatMap((name) => lab.keysOf(name, 2 * SHARE));

@@ -226,7 +226,7 @@
         data-testid="back-run"
         onclick={() => void back.run()}
       >
-        {t('goBack')}
+        {t('confirmRestore')}
       </Button>
     {:else}
       {#if canUndo && restored + columns.length > 0}<Button data-testid="back-undo" onclick={() => void back.undo()}>
