@@ -188,7 +188,7 @@ function prepareDrop(from: MutationOf<'drop'>): PreparedMutation {
 }
 
 function mustBeLeafDelta(delta: Uint8Array): void {
-  if (delta.length !== LEAF_BYTES) throw new RangeError(`a leaf delta of ${delta.length} bytes`);
+  if (delta.length !== LEAF_BYTES) throw new RangeError(`invalid leaf delta length: ${delta.length}`);
 }
 
 /** Returns 0 only for mutations that write nothing. */

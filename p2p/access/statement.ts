@@ -67,7 +67,8 @@ export function decodeStatement(team: string, bytes: Uint8Array): Statement {
   const signature = outer.bytes(SIGNATURE_BYTES_MAX).slice();
   outer.end();
   const reader = new ByteReader(body);
-  if (reader.text(32) !== FORMAT || reader.text(64) !== team) throw new MalformedError('not a statement of this team');
+  if (reader.text(32) !== FORMAT || reader.text(64) !== team)
+    throw new MalformedError('the statement belongs to another team or format');
   const by = reader.text(MEMBER_BYTES_MAX);
   const parents = readTexts(reader, PARENTS_MAX, ID_CHARS);
   const claim = readClaim(reader);
@@ -125,7 +126,7 @@ function readClaim(reader: ByteReader): Claim {
     case 'grant': {
       const member = reader.text(MEMBER_BYTES_MAX);
       const access = ACCESS_LEVELS[reader.u8()];
-      if (access === undefined) throw new MalformedError('an access level is unknown');
+      if (access === undefined) throw new MalformedError('unknown access level');
       return { kind, member, access, force: reader.flag() };
     }
     case 'remove':
@@ -134,7 +135,7 @@ function readClaim(reader: ByteReader): Claim {
     case 'confirm':
       return { kind, of: reader.text(ID_CHARS), members: members() };
     default:
-      throw new MalformedError('a kind of statement is unknown');
+      throw new MalformedError('unknown statement kind');
   }
 }
 

@@ -32,7 +32,7 @@ export class ByteReader {
 
   u8(): number {
     const value = this.#bytes[this.#offset];
-    if (value === undefined) throw new MalformedError('ended early');
+    if (value === undefined) throw new MalformedError('unexpected end of input');
     this.#offset += 1;
     return value;
   }
@@ -45,19 +45,19 @@ export class ByteReader {
       const byte = this.u8();
       value += (byte & 0x7f) * scale;
       if (byte < 0x80) {
-        if (byte === 0 && index > 0) throw new MalformedError('a number is longer than it needs to be');
-        if (value > max) throw new MalformedError(`${value} is over ${max}`);
+        if (byte === 0 && index > 0) throw new MalformedError('non-canonical varint');
+        if (value > max) throw new MalformedError(`${value} exceeds the maximum of ${max}`);
         return value;
       }
       scale *= 0x80;
     }
-    throw new MalformedError('a number is too long');
+    throw new MalformedError('the varint is too long');
   }
 
   /** @throws MalformedError for anything but 0 and 1. */
   flag(): boolean {
     const value = this.u8();
-    if (value > 1) throw new MalformedError(`${value} is neither yes nor no`);
+    if (value > 1) throw new MalformedError(`invalid boolean: ${value}`);
     return value === 1;
   }
 
@@ -87,12 +87,12 @@ export class ByteReader {
 
   /** @throws MalformedError if unread bytes remain. */
   end(): void {
-    if (this.left > 0) throw new MalformedError(`${this.left} bytes left over`);
+    if (this.left > 0) throw new MalformedError(`${this.left} trailing bytes`);
   }
 
   /** @returns the offset of the first skipped byte. */
   skip(length: number): number {
-    if (length > this.left) throw new MalformedError('ended early');
+    if (length > this.left) throw new MalformedError('unexpected end of input');
     const from = this.#offset;
     this.#offset += length;
     return from;

@@ -36,7 +36,7 @@ export function readActor(reader: ByteReader): ActorId {
   if (length === 0) return nameOf(reader.raw(PACKED_BYTES));
   const actor = textOf(reader.raw(length));
   if (actor.length === PACKED_CHARS && packedOf(actor) !== undefined)
-    throw new MalformedError('an actor is longer than it needs to be');
+    throw new MalformedError('non-canonical actor encoding');
   return actor;
 }
 

@@ -111,10 +111,11 @@ function readWrites(reader: ByteReader, context: CausalContext): readonly Replac
   for (let left = reader.varint(REPLACED_MAX); left > 0; left -= 1) {
     const tag = reader.raw(WRITE_TAG_BYTES).slice();
     const dot = { actor: actors[reader.varint()] ?? '', counter: reader.varint() };
-    if (dot.counter === 0 || !covers(context, dot)) throw new MalformedError('a write that the context does not cover');
+    if (dot.counter === 0 || !covers(context, dot))
+      throw new MalformedError('the context does not cover a listed write');
     writes.push({ tag, dot });
   }
-  if (writes.length === 0) throw new MalformedError('a list of nothing');
+  if (writes.length === 0) throw new MalformedError('the list must not be empty');
   return writes;
 }
 

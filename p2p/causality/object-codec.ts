@@ -146,7 +146,7 @@ function readRange(reader: ByteReader): DotRange {
   const [actor, counter] = [readActor(reader), reader.varint()];
   if (counter > 0) return { actor, from: counter, to: counter };
   const [from, more] = [reader.varint(), reader.varint()];
-  if (from === 0 || more === 0 || !Number.isSafeInteger(from + more)) throw new MalformedError('not a range');
+  if (from === 0 || more === 0 || !Number.isSafeInteger(from + more)) throw new MalformedError('invalid dot range');
   return { actor, from, to: from + more };
 }
 
@@ -173,11 +173,11 @@ function readSibling(reader: ByteReader, dot: Dot): StoredSibling {
   const writeId = reader.text(WRITE_ID_BYTES_MAX);
   const seen = readContext(reader);
   const extras = reader.u8();
-  if (extras > (HAS_STAMP | HAS_REPLACED)) throw new MalformedError('a sibling has unknown parts');
+  if (extras > (HAS_STAMP | HAS_REPLACED)) throw new MalformedError('a sibling has unknown flags');
   const stamp = (extras & HAS_STAMP) === 0 ? undefined : reader.varint(STAMP_MAX);
   const replaced = (extras & HAS_REPLACED) === 0 ? undefined : readReplaced(reader);
   const value = reader.flag() ? reader.bytes(STORED_VALUE_BYTES_MAX) : undefined;
-  if (!Number.isFinite(writtenAt)) throw new MalformedError('a time is not a number');
+  if (!Number.isFinite(writtenAt)) throw new MalformedError('invalid timestamp');
   const sibling: { -readonly [K in keyof StoredSibling]: StoredSibling[K] } = {
     dot,
     value,
@@ -202,7 +202,7 @@ function writeReplaced(writer: ByteWriter, replaced: readonly ReplacedWrite[]): 
 
 function readReplaced(reader: ByteReader): readonly ReplacedWrite[] {
   const size = reader.varint(REPLACED_MAX);
-  if (size === 0) throw new MalformedError('a list of nothing');
+  if (size === 0) throw new MalformedError('the list must not be empty');
   const replaced: ReplacedWrite[] = [];
   for (let index = 0; index < size; index += 1) {
     replaced.push({ tag: reader.raw(WRITE_TAG_BYTES).slice(), dot: readDot(reader) });

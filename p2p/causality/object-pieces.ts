@@ -81,7 +81,7 @@ function cut(bytes: Uint8Array): ObjectPieces {
 }
 
 function skipHead(reader: ByteReader): void {
-  if (reader.u8() !== VERSION) throw new MalformedError('another version of objects');
+  if (reader.u8() !== VERSION) throw new MalformedError('unsupported object version');
   skipContext(reader);
 }
 

@@ -82,7 +82,7 @@ export class CloneDetector {
     const row = remembered.find(({ name }) => name === BOOT_ROW);
     if (row !== undefined) this.#restore(row.bytes);
     heartbeats.merge(self, this.#firstHeartbeat, identity.bootNonce);
-    if (this.#epoch.wasRestored) this.#becomeStale('its folder was copied or put back');
+    if (this.#epoch.wasRestored) this.#becomeStale('the data folder was copied or restored');
   }
 
   /** Call once the roster is loaded. The only member of a team cannot be stale. */
@@ -132,8 +132,8 @@ export class CloneDetector {
     const { heartbeats, self } = this.#team;
     const other = this.#others.get(nonce);
     const isAlive = other !== undefined && heartbeat > other.passedAt;
-    if (isAlive && heartbeat > other.latest) this.markCloned('another run of this member is heard');
-    if (other === undefined) this.#becomeStale('the team has heard a later life of it');
+    if (isAlive && heartbeat > other.latest) this.markCloned('received a heartbeat from a clone of this member');
+    if (other === undefined) this.#becomeStale('a peer has seen a later boot of this member');
     const number = Math.floor(heartbeat / HEARTBEATS_PER_BOOT);
     if (number >= this.#number && (!this.isCloned || !this.#isTooSoon)) this.#overtake(number + 1);
     this.#knownOffset = this.#offset;
@@ -154,7 +154,7 @@ export class CloneDetector {
   recordSeen(incarnation: number): void {
     const number = Math.floor(incarnation / INCARNATIONS_PER_BOOT);
     if (number <= this.#knownNumber || number > BOOTS_MAX) return;
-    this.#becomeStale('the team has a later record of it');
+    this.#becomeStale('a peer has a newer record of this member');
     this.#overtake(Math.max(number + 1, this.#number));
     this.#knownOffset = this.#offset;
     this.#persist();

@@ -261,19 +261,19 @@ export class Kernel {
 
   finishRead(token: Token, object: Uint8Array | undefined, failure: ReadFailure | undefined): void {
     const continuation = this.#take(token);
-    invariant(continuation.kind === 'read', 'a read was answered as something else');
+    invariant(continuation.kind === 'read', 'expected the token of a read');
     continuation.done(object, failure);
   }
 
   finishQuery(token: Token, answer: StoreAnswer | undefined): void {
     const continuation = this.#take(token);
-    invariant(continuation.kind === 'query', 'a query was answered as something else');
+    invariant(continuation.kind === 'query', 'expected the token of a query');
     continuation.done(answer);
   }
 
   finishCommit(token: Token, result: CommitResult): void {
     const continuation = this.#take(token);
-    invariant(continuation.kind === 'commit', 'a commit was answered as something else');
+    invariant(continuation.kind === 'commit', 'expected the token of a commit');
     if (!result.ok) this.readOnly = result.readOnly ? result.message : this.readOnly;
     else this.readOnly = undefined;
     for (const done of continuation.dones) {
@@ -343,7 +343,7 @@ export class Kernel {
 
   #take(token: Token): Continuation {
     const continuation = this.#waiting.take(token);
-    invariant(continuation !== undefined, `token ${token} is not waited for`);
+    invariant(continuation !== undefined, `no store operation is pending for token ${token}`);
     return continuation;
   }
 }

@@ -102,7 +102,7 @@ export class BucketRegistry {
 
 /** @throws RangeError if a field exceeds its limit. */
 export function encodeBucketRecord(record: BucketRecord): Uint8Array {
-  if (!isSettings(record.settings)) throw new RangeError(`not settings: ${settingsText(record.settings)}`);
+  if (!isSettings(record.settings)) throw new RangeError(`invalid bucket settings: ${settingsText(record.settings)}`);
   return new ByteWriter()
     .text(record.bucket, BUCKET_BYTES_MAX)
     .varint(record.version, SETTINGS_VERSION_MAX)

@@ -80,7 +80,7 @@ export function isKnownAdmission({ admitted }: KnownAdmissions, member: MemberId
 export function writeKnown(writer: ByteWriter, { admitted, path }: KnownAdmissions): ByteWriter {
   writer.varint(admitted.length, ADMITTED_MAX);
   const isValid = admitted.every((hash, index) => hash.length === HASH_BYTES && comesAfter(admitted[index - 1], hash));
-  if (!isValid) throw new RangeError('known admissions are not hashes in order');
+  if (!isValid) throw new RangeError('known admissions must be sorted hashes');
   for (const hash of admitted) writer.raw(hash);
   writer.varint(path.length, ADMISSION_CHAIN_MAX);
   for (const admission of path) writeStatement(writer, admission);

@@ -102,7 +102,7 @@ export function recordBody(record: Omit<MemberRecord, 'signature' | 'removal' | 
 
 function personOf(person: string): string {
   if (isPersonName(person)) return person;
-  throw new RangeError('not the name of a person');
+  throw new RangeError('invalid person name');
 }
 
 function weightOf({ weight }: Pick<MemberRecord, 'weight'>): number {
@@ -130,7 +130,7 @@ export function decodeRecord(bytes: Uint8Array): MemberRecord {
   const member = reader.text(MEMBER_BYTES_MAX);
   const incarnation = reader.varint(INCARNATION_MAX);
   const said = STATUSES[reader.u8()];
-  if (said === undefined) throw new MalformedError('a member status is unknown');
+  if (said === undefined) throw new MalformedError('unknown member status');
   const name = reader.text(MEMBER_NAME_BYTES_MAX);
   const machine = reader.text(MACHINE_BYTES_MAX);
   const zone = reader.text(ZONE_BYTES_MAX) || undefined;
@@ -142,7 +142,7 @@ export function decodeRecord(bytes: Uint8Array): MemberRecord {
     addresses.push(reader.text(ADDRESS_BYTES_MAX));
   const admission = readStatement(reader);
   const person = reader.left === 0 ? undefined : reader.text(PERSON_BYTES_MAX);
-  if (person !== undefined && !isPersonName(person)) throw new MalformedError('not the name of a person');
+  if (person !== undefined && !isPersonName(person)) throw new MalformedError('invalid person name');
   reader.end();
   const status = removal === undefined ? said : 'removed';
   const optional = { ...(person !== undefined && { person }), ...(seed > 0 && { seed }) };
@@ -172,8 +172,7 @@ function writeRemoval(writer: ByteWriter, removal: Removal | undefined): ByteWri
 function readRemoval(reader: ByteReader): Removal | undefined {
   const form = reader.u8();
   if (form === REMOVAL_FORMS.none) return undefined;
-  if (form !== REMOVAL_FORMS.dated && form !== REMOVAL_FORMS.known)
-    throw new MalformedError('a removal of an unknown form');
+  if (form !== REMOVAL_FORMS.dated && form !== REMOVAL_FORMS.known) throw new MalformedError('unknown removal format');
   const removal = readStatement(reader);
   return form === REMOVAL_FORMS.known ? { ...removal, known: readKnown(reader) } : removal;
 }

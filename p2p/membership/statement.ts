@@ -6,7 +6,7 @@ import type { ByteWriter } from '../bytes/byte-writer.ts';
 import type { Admission, Removal } from '../types.ts';
 
 export function writeStatement(writer: ByteWriter, { by, at, signature }: Admission | Removal): ByteWriter {
-  if (!Number.isFinite(at)) throw new RangeError(`not a time: ${at}`);
+  if (!Number.isFinite(at)) throw new RangeError(`invalid timestamp: ${at}`);
   return writer.text(by, MEMBER_BYTES_MAX).f64(at).bytes(signature, SIGNATURE_BYTES_MAX);
 }
 
@@ -14,6 +14,6 @@ export function writeStatement(writer: ByteWriter, { by, at, signature }: Admiss
 export function readStatement(reader: ByteReader): Admission & Removal {
   const by = reader.text(MEMBER_BYTES_MAX);
   const at = reader.f64();
-  if (!Number.isFinite(at)) throw new MalformedError('a time is not a number');
+  if (!Number.isFinite(at)) throw new MalformedError('invalid timestamp');
   return { by, at, signature: reader.bytes(SIGNATURE_BYTES_MAX).slice() };
 }

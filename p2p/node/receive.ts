@@ -64,7 +64,7 @@ function isSharedHint({ core: { team } }: Parts, { bucket, asPrimary, standsFor 
 
 /** Drops data from a read-only member. An unmodified program sends it only until gossip reports its demotion. */
 function rejectFromReader({ core: { kernel } }: Parts, from: MemberId, message: Message): void {
-  kernel.emit({ kind: 'trace', event: { kind: 'rejected', from, reason: `${message.kind} of a reader` } });
+  kernel.emit({ kind: 'trace', event: { kind: 'rejected', from, reason: `${message.kind} from a read-only member` } });
   if (isReply(message)) kernel.abandon(from, message.id);
 }
 
@@ -73,7 +73,10 @@ function rejectFromReader({ core: { kernel } }: Parts, from: MemberId, message: 
  * behind. Gossip then updates the sender.
  */
 function rejectStale({ core: { kernel }, membership }: Parts, from: MemberId, message: Message): void {
-  kernel.emit({ kind: 'trace', event: { kind: 'rejected', from, reason: `${message.kind} of before a reaping` } });
+  kernel.emit({
+    kind: 'trace',
+    event: { kind: 'rejected', from, reason: `${message.kind} predates the last tombstone collection` },
+  });
   membership.gossip.contact(from);
   if (isReply(message)) kernel.abandon(from, message.id);
   else if ((message.kind === 'replicate' || message.kind === 'hand-over') && message.id !== 0)

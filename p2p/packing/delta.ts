@@ -48,7 +48,7 @@ export function deltaOf(parent: Segment, context: CausalContext): Uint8Array {
 /** The id of the segment that a delta continues. @throws MalformedError */
 export function parentSegmentIdOf(delta: Uint8Array): string {
   const id = new ByteReader(delta).text(SEGMENT_ID_CHARS);
-  if (id !== '' && id.length !== SEGMENT_ID_CHARS) throw new MalformedError('not the id of a segment');
+  if (id !== '' && id.length !== SEGMENT_ID_CHARS) throw new MalformedError('invalid segment id');
   return id;
 }
 

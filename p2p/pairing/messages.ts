@@ -47,7 +47,7 @@ export function encodeRequest({ commitment, name, person }: Request): Uint8Array
 /** @throws MalformedError. */
 export function decodeRequest(bytes: Uint8Array): Request {
   const reader = new ByteReader(bytes);
-  if (reader.u8() !== VERSION) throw new MalformedError('another version');
+  if (reader.u8() !== VERSION) throw new MalformedError('unsupported pairing version');
   const commitment = reader.raw(COMMITMENT_BYTES).slice();
   const name = reader.text(MEMBER_NAME_BYTES_MAX);
   const person = reader.text(PERSON_BYTES_MAX);
@@ -75,5 +75,5 @@ function readAnswer(kind: number, reader: ByteReader): Answer {
   if (kind === ANSWER_KINDS.invite) return { kind: 'invite', invite: reader.text(INVITE_BYTES_MAX) };
   if (kind === ANSWER_KINDS.no) return { kind: 'refused', why: 'no' };
   if (kind === ANSWER_KINDS.busy) return { kind: 'refused', why: 'busy' };
-  throw new MalformedError(`no answer is of kind ${kind}`);
+  throw new MalformedError(`unknown answer kind ${kind}`);
 }

@@ -76,7 +76,7 @@ export function ascending(max: number, lengthMax: number): Schema<readonly numbe
     write: (writer, values) => {
       writer.varint(values.length, lengthMax);
       for (const [index, value] of values.entries()) {
-        if (value > max) throw new RangeError(`${value} is over ${max}`);
+        if (value > max) throw new RangeError(`${value} exceeds the maximum of ${max}`);
         writer.varint(index === 0 ? value : value - (values[index - 1] ?? 0) - 1);
       }
     },
@@ -116,7 +116,7 @@ export function sparse(count: number, width: number): Schema<Uint8Array> {
       for (let index = 0; index < count; index += 1) {
         if ((((mask[index >> 3] ?? 0) >> (index & 7)) & 1) === 0) continue;
         const hash = reader.raw(width);
-        if (isZero(hash)) throw new MalformedError('a hash that is said not to be zero is');
+        if (isZero(hash)) throw new MalformedError('a hash marked as non-zero is zero');
         bytes.set(hash, index * width);
       }
       return bytes;
@@ -132,7 +132,7 @@ export function oneOf<const T extends string>(...words: readonly T[]): Schema<T>
     },
     read: (reader) => {
       const word = words[reader.u8()];
-      if (word === undefined) throw new MalformedError('a word is unknown');
+      if (word === undefined) throw new MalformedError('unknown enum value');
       return word;
     },
   };
@@ -171,7 +171,7 @@ export function variant<V extends Variants>(variants: V): Schema<Variant<V>> {
   }));
   const byKind = new Map<PropertyKey, (typeof all)[number]>(all.map((one) => [one.kind, one]));
   const byNumber = new Map(all.map((one) => [one.number, one]));
-  invariant(byNumber.size === all.length, 'two kinds of message have one number');
+  invariant(byNumber.size === all.length, 'message kinds must have distinct numbers');
   return {
     write: (writer, value) => {
       const found = byKind.get(value.kind);

@@ -71,8 +71,7 @@ export async function migrate(store: MaintainedStore, pause: Pause): Promise<voi
 
 /** Returns the first key after the slice, or `undefined` at the end of the range. */
 async function migrateSlice(store: MaintainedStore, range: KeyRange, pause: Pause): Promise<Buffer | undefined> {
-  if (store.freeBytes() < FREE_BYTES_MIN)
-    throw new StoreUnavailableError('the disk has too little room for a migration');
+  if (store.freeBytes() < FREE_BYTES_MIN) throw new StoreUnavailableError('not enough disk space for a migration');
   let next: Buffer | undefined = range.gte;
   for (let bytes = 0; next !== undefined && bytes < SLICE_BYTES;) {
     const step = await nextStep(store.rows.database, { gte: next, lt: range.lt });

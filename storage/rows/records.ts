@@ -28,7 +28,7 @@ const SLOTS_MAX = 65_535;
 const HINT_HEADER_BYTES = 19;
 
 export function objectPrefix(hash: Uint8Array, isChunked = false): Buffer {
-  if (hash.length > HASH_MAX_BYTES) throw new RangeError(`a hash of ${hash.length} bytes`);
+  if (hash.length > HASH_MAX_BYTES) throw new RangeError(`invalid hash length: ${hash.length}`);
   const prefix = Buffer.allocUnsafe(1 + hash.length);
   prefix[0] = hash.length | (isChunked ? IS_CHUNKED : 0);
   prefix.set(hash, 1);

@@ -187,7 +187,7 @@ test('WR-5 unknown versions and kinds are refused', () => {
   const frame = encodeMessage({ kind: 'buckets', id: 7, after: undefined });
   assert.throws(() => decodeMessage(Uint8Array.of(2, ...frame.subarray(1))), /wire version 2/);
   assert.throws(() => decodeMessage(Uint8Array.of(1, 200, 7)), /kind 200/);
-  assert.throws(() => decodeMessage(Uint8Array.of(...frame, 0)), /left over/);
+  assert.throws(() => decodeMessage(Uint8Array.of(...frame, 0)), /trailing bytes/);
 });
 
 test('WR-6 decoded values are plain objects with declared fields', () => {

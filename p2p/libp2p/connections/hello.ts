@@ -25,7 +25,7 @@ export function encodeHello(hello: Hello): Uint8Array {
   const writer = new ByteWriter().u8(hello.version).text(hello.bootNonce);
   const bytes = writer.bytes(hello.credentials).finish();
   if (bytes.byteLength <= HELLO_MAX_BYTES) return bytes;
-  throw new RangeError(`A hello of ${bytes.byteLength} bytes is over ${HELLO_MAX_BYTES}.`);
+  throw new RangeError(`A hello of ${bytes.byteLength} bytes exceeds the limit of ${HELLO_MAX_BYTES}.`);
 }
 
 /** Returns `undefined` for invalid input; never throws. */

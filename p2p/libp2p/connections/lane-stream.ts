@@ -158,8 +158,7 @@ export class LaneStream {
     const { frame: known, sinceMs, bytes: before } = this.#inbound;
     const isSame = frame === known;
     this.#inbound = { frame, sinceMs: isSame ? sinceMs : nowMs, bytes };
-    if (isSame && frame !== undefined && nowMs - sinceMs > FRAME_TIME_MAX_MS)
-      this.close('a frame did not get whole in time');
+    if (isSame && frame !== undefined && nowMs - sinceMs > FRAME_TIME_MAX_MS) this.close('timed out receiving a frame');
     return isSame && bytes > before;
   }
 
@@ -210,7 +209,7 @@ export class LaneStream {
         return;
       case 'ready-frame':
         if (payload.byteLength === READY.byteLength) this.#open();
-        else if (!this.#isRefusal(decodeHello(payload))) this.close('neither ready nor a refusal');
+        else if (!this.#isRefusal(decodeHello(payload))) this.close('expected a ready or refusal frame');
         return;
       case 'refusing':
       case 'closed':
@@ -232,7 +231,7 @@ export class LaneStream {
   #rejectStranger(): void {
     this.#events.stranger();
     if (this.#dialled) this.#step = 'refusing';
-    else this.close('not of this team');
+    else this.close('the team proof failed');
   }
 
   #onHello(hello: Hello | undefined): void {
@@ -265,7 +264,7 @@ export class LaneStream {
   #isRefusal(hello: Hello | undefined): boolean {
     if (hello?.version !== REFUSAL_VERSION) return false;
     this.#events.refused(hello);
-    this.close('refused by the other side');
+    this.close('refused by the peer');
     return true;
   }
 

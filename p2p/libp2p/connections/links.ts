@@ -130,7 +130,7 @@ export class PeerLinks {
     // Only the side that dialled may open lanes: the quorum lane, then the bulk lane, once each.
     const inTurn = lane === 'quorum' || link?.lanes.quorum !== undefined;
     if (link === undefined || connection.direction !== 'inbound' || !inTurn || link.lanes[lane]) {
-      stream.abort(new Error('lane out of turn'));
+      stream.abort(new Error('the lane was opened out of order'));
       return;
     }
     this.#attach(link, lane, stream, false);
@@ -168,7 +168,7 @@ export class PeerLinks {
     const nowMs = this.#init.nowMs();
     for (const link of this.all()) {
       if (!link.ready && nowMs > link.deadlineMs) this.#close(link, 'not admitted in time', 'silent');
-      else if (link.ready && !this.#init.gate.isMember(link.member)) this.#close(link, 'no member');
+      else if (link.ready && !this.#init.gate.isMember(link.member)) this.#close(link, 'the peer is not a member');
       else if (this.#isReplaced(link, nowMs)) this.#close(link, 'connected directly');
       else this.#tick(link, nowMs);
     }
@@ -214,7 +214,7 @@ export class PeerLinks {
     this.#byConnection.set(connection.id, link);
     const siblings = this.all().filter((other) => other.member === member).length;
     const isStranger = connection.direction === 'inbound' && !this.#init.gate.isMember(member);
-    if (siblings > CONNECTIONS_PER_PEER_MAX) this.#close(link, 'too many connections of one peer');
+    if (siblings > CONNECTIONS_PER_PEER_MAX) this.#close(link, 'too many connections from one peer');
     else if (isStranger && !this.#strangers.add(connection)) this.#close(link, 'too many strangers');
     return link.closed ? undefined : link;
   }
@@ -223,7 +223,7 @@ export class PeerLinks {
     try {
       const signal = AbortSignal.timeout(this.#init.limits.admissionTimeoutMs);
       const stream = await link.connection.newStream(LANE_PROTOCOLS[lane], { signal });
-      if (link.closed) stream.abort(new Error('the connection is over'));
+      if (link.closed) stream.abort(new Error('the connection is closed'));
       else this.#attach(link, lane, stream, true);
     } catch (error) {
       this.#close(link, reasonOf(error), outcomeOfLaneError(error));
@@ -300,13 +300,14 @@ export class PeerLinks {
     if (link.closed || link.lanes.quorum === undefined) return;
     const verdict = this.#boots.observe(link.member, hello.bootNonce, this.#init.nowMs());
     if (verdict !== 'same-run') {
-      for (const old of [...(this.#byMember.get(link.member) ?? [])]) this.#close(old, 'another run');
+      for (const old of [...(this.#byMember.get(link.member) ?? [])])
+        this.#close(old, 'the peer connected with another boot nonce');
     }
     if (verdict === 'copied') {
       this.#close(link, 'copied');
       this.#init.log.warn(
         { member: link.member },
-        'Two runs of this member were seen: none is let in until one was stopped.',
+        'Two clones of this member are running. Both are refused until one stops.',
       );
       this.#init.onPeer({ kind: 'copied', member: link.member });
       return;

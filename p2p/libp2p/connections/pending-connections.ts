@@ -55,7 +55,7 @@ export class PendingConnections {
     });
     const loser = this.#count > this.#max ? this.#loser(arrival) : undefined;
     if (loser !== undefined) this.remove(loser);
-    if (loser !== arrival) loser?.abort(new Error('room for others'));
+    if (loser !== arrival) loser?.abort(new Error('too many pending connections'));
     return loser !== arrival;
   }
 

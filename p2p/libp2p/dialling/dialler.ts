@@ -95,7 +95,7 @@ export class Dialler {
    * @returns The peer that answered.
    */
   async tryNow(text: string): Promise<MemberId> {
-    if (!this.addManual(text)) throw new NoAddressError('This is no address.');
+    if (!this.addManual(text)) throw new NoAddressError('The address is invalid.');
     const entry = this.#addressBook.get(byHand(text));
     if (entry === undefined) throw new SelfError('This is the address of this device.');
     return this.#attempt(entry);

@@ -104,7 +104,7 @@ export class Mdns {
     if (isKnown) return;
     this.#init.log.info(
       { deaf: deaf.map(({ address }) => address) },
-      'mDNS hears nothing on an interface: its socket is made anew.',
+      'mDNS receives nothing on an interface. Reopening its socket.',
     );
     this.#open(this.#endpoints);
     this.#query();
@@ -161,7 +161,7 @@ export class Mdns {
     socket.on('message', (message, from) => this.#receive(message, from));
     return new Promise((resolve) => {
       socket.on('error', (error) => {
-        this.#init.log.info({ reason: reasonOf(error) }, 'mDNS failed; it is tried again.');
+        this.#init.log.info({ reason: reasonOf(error) }, 'mDNS failed and will be retried.');
         if (this.#sockets.get(type) === socket && this.#sockets.delete(type)) socket.close();
         resolve();
       });
@@ -177,7 +177,7 @@ export class Mdns {
       socket.setMulticastTTL(TTL);
       socket.addMembership(GROUPS[type], selector);
     } catch (error) {
-      this.#init.log.info({ address, reason: reasonOf(error) }, 'mDNS cannot be heard on an interface.');
+      this.#init.log.info({ address, reason: reasonOf(error) }, 'mDNS cannot listen on an interface.');
     }
   }
 

@@ -136,7 +136,7 @@ export class FrameReader {
     if (this.#headerFilled === FRAME_HEADER_BYTES) {
       const length = new DataView(this.#header.buffer).getUint32(0);
       if (length > this.#maxBytes) {
-        throw new FrameTooLargeError(`A frame of ${length} bytes is over ${this.#maxBytes}.`);
+        throw new FrameTooLargeError(`A frame of ${length} bytes exceeds the limit of ${this.#maxBytes}.`);
       }
       this.#needed = length;
       this.#release = this.#large.take(length);

@@ -61,6 +61,6 @@ export async function lookUpAddresses(
   const proof = joinProof(Buffer.from(teamId), { teamId, joiner: self, inviter: member, nonce });
   frames.send(Buffer.concat([proof, Buffer.from(member)]));
   const answer = await frames.read(signal);
-  if (answer === undefined || answer.byteLength === 0) throw new Error('the other member does not know where it is');
+  if (answer === undefined || answer.byteLength === 0) throw new Error('the peer knows no address of the member');
   return Buffer.from(answer).toString('utf8').split(SEPARATOR);
 }

@@ -107,7 +107,7 @@ async function findByMdns({ invite, mdns, log }: SearchInit, signal: AbortSignal
     },
   });
   const limit = AbortSignal.any([signal, AbortSignal.timeout(MDNS_WAIT_MS)]);
-  limit.addEventListener('abort', () => reject(new Error('not heard by mDNS')));
+  limit.addEventListener('abort', () => reject(new Error('not found by mDNS')));
   try {
     return await promise;
   } finally {

@@ -67,7 +67,7 @@ export async function servePairing(
   try {
     frames.send(request.reply);
     const words = side.take((await frames.read(AbortSignal.timeout(EXCHANGE_MS))) ?? new Uint8Array());
-    if (words.kind !== 'compare') throw new Error('it did not keep to its nonce');
+    if (words.kind !== 'compare') throw new Error('the nonce does not match its commitment');
     const invite = await approver.decide(
       { member: joiner, ...words.asker, digest: words.digest },
       whileWaiting(frames),
@@ -77,7 +77,7 @@ export async function servePairing(
     );
     outcome = invite === undefined ? 'refused' : 'let-in';
   } catch (error) {
-    log.info({ joiner, reason: reasonOf(error) }, 'A device that asked to be let in is gone.');
+    log.info({ joiner, reason: reasonOf(error) }, 'A device disconnected during pairing.');
     stream.abort(new Error('over'));
   } finally {
     approver.end(joiner, outcome);
@@ -126,7 +126,7 @@ export async function requestPairing(request: PairingRequest): Promise<PairingEn
     const stream = await connection.newStream(PAIRING_PROTOCOL, { signal: handshakeSignal });
     return await runJoiner(new FrameStream(stream, PAIRING_FRAME_BYTES_MAX), request);
   } catch (error) {
-    log.info({ member: neighbour.member, reason: reasonOf(error) }, 'A neighbour could not be asked.');
+    log.info({ member: neighbour.member, reason: reasonOf(error) }, 'A pairing request to a nearby device failed.');
     return connection === undefined ? { kind: 'unreachable', outcome: classifyDialFailure(error) } : { kind: 'closed' };
   } finally {
     await node.stop();

@@ -97,10 +97,9 @@ export async function passphraseLock(passphrase: string, cost: ScryptCost = COST
 
 /** @param sealed `secret` as encrypted by the keychain. */
 export function keychainLock(secret: Uint8Array, sealed: Uint8Array): KeyLock {
-  if (secret.byteLength !== KEYCHAIN_SECRET_BYTES)
-    throw new RangeError('the secret of a keychain is of another length');
+  if (secret.byteLength !== KEYCHAIN_SECRET_BYTES) throw new RangeError('the keychain secret has the wrong length');
   if (sealed.byteLength === 0 || sealed.byteLength > KEYCHAIN_SEALED_BYTES_MAX)
-    throw new RangeError('what the keychain sealed is of no such length');
+    throw new RangeError('the sealed keychain secret has an invalid length');
   const length = Buffer.alloc(2);
   length.writeUInt16BE(sealed.byteLength);
   return lockOf('keychain', secret, Buffer.concat([Buffer.from([BY_KEYCHAIN]), length, sealed]));

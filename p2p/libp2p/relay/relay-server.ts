@@ -71,14 +71,15 @@ export class RelayServer {
   async acceptHop(stream: Stream, connection: Connection): Promise<void> {
     const { links, gate } = this.#init;
     const peer = connection.remotePeer.toString();
-    if (!this.#serves(connection) || this.#streams.size >= CIRCUITS_MAX) return stream.abort(new Error('no relay'));
+    if (!this.#serves(connection) || this.#streams.size >= CIRCUITS_MAX)
+      return stream.abort(new Error('the relay refused the request'));
     const pass = this.#passes.get(peer);
     if (pass?.connection === connection && !pass.isUsed) {
       pass.isUsed = true;
       limitBytes(stream, GUEST_BYTES_MAX);
       return this.#hop(stream, connection);
     }
-    if (!gate.isMember(peer)) return stream.abort(new Error('no member'));
+    if (!gate.isMember(peer)) return stream.abort(new Error('the peer is not a member'));
     await guardedHandler(
       () => this.#hop(stream, connection),
       () => links,
@@ -90,7 +91,7 @@ export class RelayServer {
     const guest = connection.remotePeer.toString();
     const isRemoved = gate.verdict(guest).byteLength > 0;
     if (!this.#serves(connection) || isRemoved || this.#passes.get(guest)?.connection === connection)
-      return stream.abort(new Error('no relay'));
+      return stream.abort(new Error('the relay refused the request'));
     await servePass(stream, guest, {
       carrier: (member) => (this.#server?.reserved().includes(member) ? links.directTo(member) : undefined),
       onGranted: (inviter) => {
@@ -140,6 +141,6 @@ function limitBytes(stream: Stream, max: number): void {
   let bytes = 0;
   stream.addEventListener('message', ({ data }) => {
     bytes += data.byteLength;
-    if (bytes > max) stream.abort(new Error('a guest sent too much'));
+    if (bytes > max) stream.abort(new Error('a guest exceeded its byte limit'));
   });
 }

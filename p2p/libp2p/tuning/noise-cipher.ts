@@ -40,16 +40,16 @@ export function noiseCipher(binary = PREBUILD): ICryptoInterface {
       const text = plaintext.subarray();
       const sealed = plaintext instanceof InPlace ? plaintext.withTag : Buffer.allocUnsafe(text.length + TAG_BYTES);
       if (sodium.crypto_aead_chacha20poly1305_ietf_encrypt(sealed, text, ad, nonce, key) < 0)
-        throw new Error('A frame of noise could not be encrypted.');
+        throw new Error('A Noise frame could not be encrypted.');
       return sealed;
     },
     chaCha20Poly1305Decrypt(ciphertext, nonce, ad, key, into) {
       const sealed = ciphertext.subarray();
       const length = sealed.length - TAG_BYTES;
-      if (length < 0) throw new RangeError(`A frame of noise has ${sealed.length} bytes.`);
+      if (length < 0) throw new RangeError(`A Noise frame has an invalid length of ${sealed.length} bytes.`);
       const text = into?.length === length ? into : Buffer.allocUnsafe(length);
       if (sodium.crypto_aead_chacha20poly1305_ietf_decrypt(text, sealed, ad, nonce, key) < 0)
-        throw new Error('A frame of noise failed authentication.');
+        throw new Error('A Noise frame failed authentication.');
       return text;
     },
   };

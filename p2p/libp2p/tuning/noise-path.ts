@@ -154,7 +154,7 @@ function continueFrame(partial: Buffer, chunk: Buffer, secured: Secured): Buffer
 
 /** @throws if authentication fails. */
 function open(sealed: Buffer, { handshake }: Secured): Uint8Array | Uint8ArrayList {
-  if (sealed.length < TAG_BYTES) throw new RangeError(`A frame of noise has ${sealed.length} bytes.`);
+  if (sealed.length < TAG_BYTES) throw new RangeError(`A Noise frame has an invalid length of ${sealed.length} bytes.`);
   return handshake.decrypt(sealed, sealed.subarray(0, -TAG_BYTES));
 }
 

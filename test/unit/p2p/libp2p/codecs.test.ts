@@ -151,7 +151,7 @@ test('SC-4 a frame unfinished after minutes ends its lane', () => {
   lane.tick(4 * FRAME_TIME_MAX_MS);
   assert.deepEqual(ends, []);
   lane.tick(4 * FRAME_TIME_MAX_MS + 1);
-  assert.deepEqual(ends, ['a frame did not get whole in time']);
+  assert.deepEqual(ends, ['timed out receiving a frame']);
 });
 
 test('SC-4 small frames that nobody reads are bounded in number', () => {

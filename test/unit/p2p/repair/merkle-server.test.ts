@@ -42,7 +42,7 @@ test('SC-33 a request for an unused n is rejected cheaply', () => {
     const rejected = ask(n).flatMap((effect) =>
       effect.kind === 'trace' && effect.event.kind === 'rejected' ? [effect.event.reason] : [],
     );
-    assert.deepEqual(rejected, ['no bucket has so many copies'], `n=${n}`);
+    assert.deepEqual(rejected, ['no bucket has this replication factor'], `n=${n}`);
   }
   assert.deepEqual([...worked], []);
   for (const n of [3, 5]) ask(n);
