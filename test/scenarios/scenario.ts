@@ -42,6 +42,7 @@ import type { Operation, Step } from '../sim/plans/step.ts';
 import type { Words } from '../sim/plans/step-text.ts';
 import { parseBucket, parseStep, parseTeam, wordsOf } from '../sim/plans/step-text.ts';
 import { Violation } from '../sim/checkers/violation.ts';
+import type { TraceMode } from '../sim/world/trace.ts';
 import { Tables } from './tables.ts';
 
 const BUCKET = 'notes';
@@ -49,13 +50,34 @@ const SETTLE_MS = 5_000;
 
 /** Plays a scenario and returns its text with the actual outputs. */
 export function playScenario(text: string): string {
-  const player = new Player();
-  const blocks = text.trim().split(/\n{2,}/);
-  return `${blocks.map((block) => playBlock(player, block)).join('\n\n')}\n`;
+  const player = new Player('off');
+  const played = headsOf(text).map((head) => playBlock(player, head));
+  return `${played.join('\n\n')}\n`;
 }
 
-function playBlock(player: Player, block: string): string {
-  const head = block.split('\n----')[0] ?? '';
+/** Plays a scenario, and yields each command, its trace and its actual output. */
+export function* traceScenario(text: string): Generator<string> {
+  const player = new Player('kept');
+  for (const head of headsOf(text)) {
+    for (const line of head.split('\n')) {
+      yield line;
+      if (line.startsWith('#')) continue;
+      const answer = player.play(wordsOf(line));
+      const trace = player.takeTrace();
+      if (trace !== '') yield trace;
+      if (answer !== '') yield `----\n${answer}`;
+    }
+    yield '';
+  }
+}
+
+/** The comments and commands of each block, without its expected output. */
+function headsOf(text: string): readonly string[] {
+  const blocks = text.trim().split(/\n{2,}/);
+  return blocks.map((block) => block.split('\n----')[0] ?? '');
+}
+
+function playBlock(player: Player, head: string): string {
   const lines = head.split('\n');
   const answers = lines.filter((line) => !line.startsWith('#')).map((line) => player.play(wordsOf(line)));
   const answer = answers.filter((text) => text !== '').join('\n');
@@ -66,10 +88,20 @@ class Player {
   readonly #tables = new Tables();
   readonly #steps: Step[] = [];
   readonly #backups = new Map<string, ExportOutcome>();
+  readonly #mode: TraceMode;
   #options: SimOptions | undefined;
   #isPlan = false;
   #run: Run | undefined;
   #writes = 0;
+
+  constructor(mode: TraceMode) {
+    this.#mode = mode;
+  }
+
+  /** Returns the trace since the previous call. */
+  takeTrace(): string {
+    return this.#run?.sim.trace.take() ?? '';
+  }
 
   play(words: Words): string {
     const [verb = '', name = ''] = words.plain;
@@ -126,9 +158,11 @@ class Player {
   get #team(): Run {
     if (this.#run !== undefined) return this.#run;
     if (this.#options === undefined) throw new Error('a scenario starts with a team');
-    this.#run = new Run(this.#options);
+    this.#run = new Run(this.#options, {}, this.#mode);
     this.#run.start();
     if (!this.#isPlan) this.#run.sim.run(SETTLE_MS);
+    // The trace omits the team's startup.
+    this.takeTrace();
     return this.#run;
   }
 

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { globSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { test } from 'node:test';
-import { playScenario } from './scenario.ts';
+import { playScenario, traceScenario } from './scenario.ts';
 
 for (const file of globSync(join(import.meta.dirname, '*.scenario')).sort()) {
   test(basename(file, '.scenario').replaceAll('-', ' '), () => {
@@ -13,3 +13,10 @@ for (const file of globSync(join(import.meta.dirname, '*.scenario')).sort()) {
     else assert.equal(played, text);
   });
 }
+
+test('a trace shows each event once, between its command and the output', () => {
+  const trace = [...traceScenario('team 2\nput ada cart milk\n----\noutdated\n\nget ada cart')].join('\n');
+  assert.match(trace, /^team 2\nput ada cart milk\n[^]*ben +< ada replicate [^]*\n----\nwritten, 2 of 2/);
+  assert.equal(trace.match(/\? put/g)?.length, 1);
+  assert.doesNotMatch(trace, /outdated|starts as/);
+});

@@ -1,6 +1,7 @@
 /**
  * The simulator's command line:
  *
+ *     npm run sim -- play dynamo-figure-3        plays a scenario and prints its trace
  *     npm run sim -- seed 123 [--trace]          replays one run
  *     npm run sim -- sweep --first 1 --count 500 runs seeds in two processes
  *     npm run sim -- shrink 123                  shrinks a failing run to a scenario
@@ -22,6 +23,7 @@ interface Command {
 }
 
 const COMMANDS: Readonly<Record<string, () => Promise<Command>>> = {
+  play: () => import('./commands/play.ts'),
   seed: () => import('./commands/seed.ts'),
   sweep: () => import('./commands/sweep.ts'),
   shrink: () => import('./commands/shrink.ts'),

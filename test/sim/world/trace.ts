@@ -65,6 +65,15 @@ export class Trace {
     this.hash = Math.imul(this.hash ^ shape ^ Math.floor(this.#queue.nowMs * 1_024), 0x01000193) >>> 0;
   }
 
+  /** Removes the kept lines, and returns them without idle traffic or the details that only a failure report needs. */
+  take(): string {
+    const detail = /· committed| about(?:-reply)? #|tree-top|dial-failed|"scrubbed"|"evidence"/;
+    this.lines = this.lines.filter((line) => !detail.test(line));
+    const text = this.tail(LINES_MAX);
+    this.lines = [];
+    return text;
+  }
+
   /** The last lines of the trace, without idle traffic. */
   tail(lines: number): string {
     const quiet = /heartbeat|gossip-|tree-roots|"exchange"/;
