@@ -130,13 +130,14 @@ test('every source file that a page names exists', () => {
   );
 });
 
-test('the architecture names every folder of engine and member', () => {
-  const folders = ['p2p', 'main'].flatMap((top) =>
-    readdirSync(join(ROOT, top), { withFileTypes: true })
+test('every folder of engine, store and member is described', () => {
+  const overviews = { p2p: 'p2p/README.md', storage: 'storage/README.md', main: 'docs/architecture.md' };
+  for (const [top, page] of Object.entries(overviews)) {
+    const folders = readdirSync(join(ROOT, top), { withFileTypes: true })
       .filter((entry) => entry.isDirectory())
-      .map(({ name }) => `\`${top}/${name}\``),
-  );
-  assert.deepEqual(missingIn(pageAt('docs/architecture.md'), folders), []);
+      .map(({ name }) => `\`${top}/${name}\``);
+    assert.deepEqual(missingIn(pageAt(page), folders), []);
+  }
 });
 
 test('every npm script that a page names exists', () => {
