@@ -11,23 +11,16 @@ const BEFORE_LOST_BLOCKS: DrawMore = { without: ['lost-block'] };
 
 /** These seeds predate exports, long absences, joiner crashes and crowded keys, and are replayed without them. */
 const OLDER: readonly Regression[] = [
-  { seed: 177, found: 'QP-12: a stand-in that did not answer was not replaced by the next one' },
-  { seed: 1358, found: 'QP-8: a strict write was refused at once, as its only primary was in doubt' },
-  {
-    seed: 46,
-    found: 'QP-11: a slow disk held a read back past its time, for the sake of the common version of its siblings',
-  },
+  { seed: 177, found: 'QP-12: an unresponsive fallback was not replaced' },
+  { seed: 1358, found: 'QP-8: a strict write was refused at once because its only primary was suspected' },
+  { seed: 46, found: 'QP-11: loading the merge base from a slow disk delayed a read past its timeout' },
   {
     seed: 961,
     more: { faults: { backup: 4_000 } },
-    found: 'no fault of the engine: the simulator wrote what waited for a disk, and put an old disk in its place',
+    found: 'test bug: the simulator flushed pending writes, then replaced the disk with an old image',
   },
-  {
-    seed: 99,
-    more: { faults: { backup: 4_000 } },
-    found: 'no fault of the engine: the checker had forgotten what was on a disk before it was lost',
-  },
-  { seed: 4, more: { faults: { flip: 4_000 } }, found: 'AE-9: damage that nobody reads was not mended' },
+  { seed: 99, more: { faults: { backup: 4_000 } }, found: 'test bug: the checker forgot the contents of a lost disk' },
+  { seed: 4, more: { faults: { flip: 4_000 } }, found: 'AE-9: damage to unread records was not repaired' },
   {
     seed: 31,
     more: { faults: { wipe: 4_000 } },
@@ -37,115 +30,80 @@ const OLDER: readonly Regression[] = [
     seed: 81,
     more: BEFORE_LOST_BLOCKS,
     found:
-      'no fault of the engine: a disk was wiped whose only other copy was on an old one, that a reaping under way put out of the way',
+      'test bug: a disk was wiped while the only other copy was in an old store that a running collection archived',
   },
-  { seed: 700, found: 'CQ-1: a list showed a key again that a late member told of once it was settled' },
-  { seed: 147, found: 'a write was asked for that nobody was told of, and that only a store to be set aside had' },
-  {
-    seed: 12,
-    more: { faults: { clone: 4_000 } },
-    found: 'a write that only a copied folder had was asked for after that folder was gone',
-  },
-  {
-    seed: 328,
-    found: 'no fault of the engine: of two folders of one member the one that the team had gone on with was taken away',
-  },
+  { seed: 700, found: 'CQ-1: a late reply made a list repeat a key' },
+  { seed: 147, found: 'a checker expected an unacknowledged write that only a store about to be archived had' },
+  { seed: 12, more: { faults: { clone: 4_000 } }, found: 'a checker expected a write that only a deleted clone had' },
+  { seed: 328, found: 'test bug: of two clones, the simulator deleted the one that the team used' },
   {
     seed: 81,
     more: { ...BEFORE_LOST_BLOCKS, faults: { 'read-errors': 2_000 } },
-    found:
-      'no fault of the engine: the simulator wiped a disk whose only copy besides was on a backup that a reaping set aside a moment later',
+    found: 'test bug: a disk was wiped just before a collection archived the backup with the only other copy',
   },
-  {
-    seed: 259,
-    found: 'TR-12: who became an owner between the beginning of a write and its turn was waited for, and never sent it',
-  },
+  { seed: 259, found: 'TR-12: a queued write waited for a new owner to which it was never sent' },
   {
     seed: 1191,
     more: BEFORE_LOST_BLOCKS,
-    found: 'TR-12: the same, and the write was done with before it was answered',
+    found: 'TR-12: a queued write waited for a new owner, and was released before its reply',
   },
   {
     seed: 710777,
     more: BEFORE_LOST_BLOCKS,
     found:
-      'no fault of the engine: a deletion was tried again after a copied folder had taken it, forgotten by all, and missed because that folder never had; cut down, it showed one (TR-8, its scenario)',
+      'test bug: a retried, collected deletion was expected because a clone still had it; shrinking found a bug in TR-8 (see its scenario)',
   },
-  {
-    seed: 714459,
-    found: 'CQ-1: a member whose page came late, and ended before what was shown by then, led the list back',
-  },
+  { seed: 714459, found: 'CQ-1: a late, short page moved the cursor backwards' },
   {
     seed: 725866,
     found:
-      'no fault of the engine: a write was missed that only a folder had that was set aside, because its copy had agreed to a reaping in its name',
+      'test bug: a checker expected a write from a store that was archived because its clone had voted for a collection',
   },
-  { seed: 347, found: 'no fault of the engine: a forgotten deletion was held to have gone away with a copied folder' },
-  {
-    seed: 722198,
-    found: 'no fault of the engine: a role was judged by another ring than that which its write had begun with',
-  },
+  { seed: 347, found: 'test bug: a collected tombstone counted as lost with a clone' },
+  { seed: 722198, found: 'test bug: a role was checked against a different ring than its write had started with' },
   {
     seed: 720075,
     more: BEFORE_LOST_BLOCKS,
-    found:
-      'no fault of the engine: of two folders of one member the one was taken away that alone had a write, and it was missed',
+    found: 'test bug: the simulator deleted the clone that had the only copy of a write',
   },
-  {
-    seed: 721438,
-    more: BEFORE_LOST_BLOCKS,
-    found: 'no fault of the engine: a deletion that only a backup still had was damaged, and nobody could mend it',
-  },
-  { seed: 718809, found: 'CQ-5: a list took stand-ins for enough where owners were only slow, and was partial' },
+  { seed: 721438, more: BEFORE_LOST_BLOCKS, found: 'test bug: the only copy of a tombstone, in a backup, was damaged' },
+  { seed: 718809, found: 'CQ-5: a list settled for fallbacks while the owners were only slow, and was partial' },
   {
     seed: 736183,
-    found: 'CV-3: an answer claimed what only an unseen sibling had replaced, and that sibling was lost with its disk',
-  },
-  {
-    seed: 764610,
     found:
-      'no fault of the engine: a latest write was measured against a deletion that had been forgotten before it was made',
+      'CV-3: a returned context covered a write that only an unseen sibling had replaced, and that sibling was lost',
   },
-  { seed: 766918, found: 'no fault of the engine: a list was asked to be whole though a frame came 2.4 s late' },
+  { seed: 764610, found: 'test bug: the last write was compared with a tombstone that had been collected earlier' },
+  { seed: 766918, found: 'test bug: a complete list was expected although a frame was 2.4 s late' },
   {
     seed: 768078,
     found:
-      'no fault of the engine: a read brought back a deletion that was just being forgotten, and the checker did not wait until it was forgotten again',
+      'test bug: read repair restored a tombstone during its collection, and the checker did not await the next collection',
   },
-  {
-    seed: 821272,
-    found:
-      'no fault of the engine: a latest write was measured against a value that had been forgotten with its deletion, before it was made',
-  },
+  { seed: 821272, found: 'test bug: the last write was compared with a value that had been collected earlier' },
   {
     seed: 165,
     more: { faults: { 'lost-block': 1_500 } },
-    found: 'AE-12: roots were compared as they had been before rows were lost',
+    found: 'AE-12: stale Merkle roots were compared after rows were lost',
   },
-  {
-    seed: 786461,
-    found:
-      'AE-30: a deletion was damaged as it was to be dropped, and stayed damaged at its proposer when all others had forgotten it',
-  },
+  { seed: 786461, found: 'AE-30: a tombstone that was damaged just before its drop stayed damaged at the proposer' },
   {
     seed: 818716,
-    found: 'AE-30 RP-4: the same at a member that was asked, and the proposer forgot the last good copy',
+    found: 'AE-30 RP-4: a tombstone was damaged at a voter, and the proposer dropped the last intact copy',
   },
-  { seed: 827452, found: 'AE-30: the same among five, with reads that fail for a while' },
+  {
+    seed: 827452,
+    found: 'AE-30: a tombstone was damaged during its collection, with five members and transient read errors',
+  },
   {
     seed: 812463,
-    found:
-      'no fault of the engine: a record was damaged whose other copy was with an owner that gave it away when the ring had changed',
+    found: 'test bug: a record was damaged while its other copy was being handed off after a ring change',
   },
-  {
-    seed: 798641,
-    found:
-      'no fault of the engine: a copied folder answered for a member that did not run, and was gone when the list came',
-  },
+  { seed: 798641, found: 'test bug: a clone answered for a stopped member, and was deleted before the list returned' },
   {
     seed: 841862,
     found:
-      'RP-11: a founder lost the admission of the first joiner with its disk, reaped alone, and refused for ever what the joiner brought',
+      "RP-11: a founder lost the first admission with its disk, collected tombstones alone, and then always rejected the joiner's objects",
   },
 ];
 
@@ -160,45 +118,35 @@ const BEFORE_DEVICES: readonly Regression[] = [
   {
     seed: 1423,
     more: { papers: false },
-    found: 'QP-100: an owner that had just started said that a key was not there, and a stand-in had it for it',
+    found: 'QP-100: a restarted owner reported "not found" while a fallback held the key',
   },
-  { seed: 47, more: { papers: false }, found: 'TR-110: a joiner said that it had everything before its disk knew' },
+  {
+    seed: 47,
+    more: { papers: false },
+    found: 'TR-110: a joiner reported a complete transfer before persisting that state',
+  },
   {
     seed: 193,
     more: { crowds: true, joins: false, settings: false, exports: false, papers: false, without: ['absence'] },
-    found: 'CV-110: a merge of many siblings forgot what only one of them had replaced',
+    found: 'CV-110: a merge of many siblings forgot a write that only one sibling had replaced',
   },
   {
     seed: 1846,
-    found:
-      'no fault of the engine: a write was tried again where it was replaced, and its copies were held to have all that its writer had seen',
+    found: 'test bug: the copies of a retried, already replaced write were expected to cover its whole context',
   },
-  {
-    seed: 3805,
-    found: 'no fault of the engine: a text was asked for of which not even the beginning had reached a disk',
-  },
-  {
-    seed: 4398,
-    found:
-      'QP-100: a member stood in for an owner whose disk had failed for a moment, and said that there was no such key',
-  },
-  { seed: 5766, found: 'no fault of the engine: the id of a merge began like that of an edit' },
+  { seed: 3805, found: 'test bug: a checker expected a text whose first version had reached no disk' },
+  { seed: 4398, found: 'QP-100: the fallback for an owner with a transient disk error reported "not found"' },
+  { seed: 5766, found: 'test bug: the ids of merges and edits shared a prefix' },
   {
     seed: 9006,
-    found:
-      'I1: a read that one answer is enough for took the hidden retry beside a deletion for a value, and asked nobody else',
+    found: 'I1: a read with r=one treated a hidden retry beside a tombstone as a value, and queried no other owner',
   },
-  { seed: 9704, found: 'no fault of the engine: a read was judged that had begun while frames were lost' },
+  { seed: 9704, found: 'test bug: a read was checked although it had started during packet loss' },
   {
     seed: 3_000_458,
-    found:
-      'QP-100: an owner said that a key was deleted while its disk had yet to take a later write, and a stand-in had that',
+    found: 'QP-100: an owner reported a key as deleted while a later write, which a fallback had, awaited its commit',
   },
-  {
-    seed: 80752,
-    found:
-      'no fault of the engine: who still fetches a partition goes by the old ring, and the checker went by the new one',
-  },
+  { seed: 80752, found: 'test bug: the checker used the new ring for a member that was still fetching by the old one' },
 ];
 
 /** These seeds predate folders with w = 2. */
@@ -206,17 +154,13 @@ const BEFORE_FOLDERS: readonly Regression[] = [
   ...BEFORE_DEVICES.map(({ more, ...one }) => ({ ...one, more: { ...more, devices: false } })),
   {
     seed: 4_160_817,
-    found: 'CQ-3: a list went by the latest row where copies could not be had, and that was a deletion beside a value',
+    found: 'CQ-3: a list that could not fetch copies used the latest row, a deletion concurrent with a value',
   },
   {
     seed: 5_004_090,
-    found:
-      'no fault of the engine: a device was switched off that had left while the disk of the only other one was full, and that one lost its power',
+    found: 'test bug: a departed device was stopped while its only peer had a full disk, and that peer lost power',
   },
-  {
-    seed: 5_004_722,
-    found: 'no fault of the engine: while a history was asked for, one owner dropped a version and another one got it',
-  },
+  { seed: 5_004_722, found: 'test bug: a version moved between owners during a history request' },
 ];
 
 /** These seeds predate batches. */
@@ -225,58 +169,47 @@ const BEFORE_BATCHES: readonly Regression[] = [
   {
     seed: 9_000_083,
     more: { folders: true },
-    found:
-      'QP-101: a read whose time was over took owners that it still awaited for ones that answer, and did not name them',
+    found: 'QP-101: a timed-out read did not report the owners that it still awaited',
   },
   {
     seed: 5_020_250,
-    found:
-      'a device waited for ever for copies of a deletion that all had agreed to forget, once the key was written again',
+    found: 'after a key was rewritten, a device waited forever for copies of its collected tombstone',
   },
   {
     seed: 5_026_385,
-    found:
-      'no fault of the engine: a history took a version for current that reached its device and was replaced there while it was asked for',
+    found: 'test bug: a version arrived and was replaced during a history request, which treated it as current',
   },
   {
     seed: 5_047_154,
     found:
-      'CV-110: a write that several devices had made took several places among the replaced ones, and another one was forgotten and came back',
+      'CV-110: a write with several coordinators used several replaced-write slots, so another write was resurrected',
   },
   {
     seed: 6_001_952,
-    found:
-      'CV-21: an owner lost its power before it had asked for earlier versions, and whoever gave the key up took them along',
+    found: 'CV-21: a new owner lost power before fetching earlier versions, and the former owner dropped them',
   },
   {
     seed: 6_007_835,
-    found:
-      'CV-21: an owner took the device that offered versions for one of the first release, and did not ask for them',
+    found: 'CV-21: an owner mistook a peer for the first release, and did not fetch the versions that it offered',
   },
   {
     seed: 6_008_160,
-    found:
-      'no fault of the engine: a device was lost with the only copy of a text that a stand-in had replaced meanwhile',
+    found: 'test bug: a device was lost with the only copy of a version that a fallback had replaced',
   },
   {
     seed: 6_017_019,
-    found:
-      'CQ-3: where only the latest counts, a list hid a key by the clock of an older deletion, of which the copy could not be had',
+    found: 'CQ-3: a last-writer-wins list hid a key by the clock of an older tombstone that it could not fetch',
   },
   {
     seed: 6_073_988,
-    found:
-      'no fault of the engine: an answer took a second without a fault, its sender was in doubt, and a list was asked to be whole',
+    found: 'test bug: a complete list was expected although a slow reply had made its sender suspect',
   },
 ];
 
 /** These seeds predate groups of gets. */
 const BEFORE_GET_GROUPS: readonly Regression[] = [
   ...BEFORE_BATCHES.map(({ more, ...one }) => ({ ...one, more: { ...more, batches: false } })),
-  {
-    seed: 1728,
-    found: 'no fault of the engine: the simulator allowed one timeout for the read and the write of an import',
-  },
+  { seed: 1728, found: 'test bug: the simulator allowed one timeout for both the read and the write of an import' },
   { seed: 3, more: { access: true }, found: "AX-112: a reader's copy kept a write that no owner ever got" },
   {
     seed: 82,
@@ -294,7 +227,7 @@ const BEFORE_GET_GROUPS: readonly Regression[] = [
   {
     seed: 630,
     more: { access: true },
-    found: 'AX-108: a member took itself for an administrator by a statement that all refused',
+    found: 'AX-108: a member acted as an administrator on a statement that all peers rejected',
   },
   {
     seed: 756,

@@ -79,10 +79,10 @@ function dropsNothing(node: Node): void {
 }
 
 const TRUSTED: readonly (readonly [MessageKind, string])[] = [
-  ['replicate', 'it replaces and deletes values'],
-  ['batch', 'it replaces and deletes values'],
-  ['gossip-delta', 'it changes settings'],
-  ['typing', "its text appears in an editor's window"],
+  ['replicate', 'a reader replaces and deletes values'],
+  ['batch', 'a reader replaces and deletes values'],
+  ['gossip-delta', 'a reader changes settings'],
+  ['typing', "a reader's text appears in an editor's window"],
 ];
 
 export const ACCESS_MUTANTS: readonly Mutant[] = [
@@ -105,7 +105,7 @@ export const ACCESS_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'a demoted device keeps nothing',
-    breaks: 'what it wrote while apart is gone',
+    breaks: "the device's offline writes are lost",
     caughtBy: ['I1', 'I4'],
     atSeed: 4,
     tamper: { node: keepsNothing },
@@ -113,7 +113,7 @@ export const ACCESS_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'a demoted device hands nothing over',
-    breaks: "the team loses others' writes that only it had",
+    breaks: 'the team loses writes that only this device stored',
     caughtBy: ['A2'],
     atSeed: 18,
     tamper: { node: skipsHandovers },
@@ -129,7 +129,7 @@ export const ACCESS_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'a reader never fetches',
-    breaks: 'its copy lacks what it missed',
+    breaks: "the reader's copy lacks missed writes",
     caughtBy: ['A4'],
     atSeed: 1,
     tamper: { node: neverFetches },
@@ -145,7 +145,7 @@ export const ACCESS_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'a reader keeps the keys that were collected',
-    breaks: 'a deleted value comes back with its promotion',
+    breaks: "the reader's promotion resurrects a deleted value",
     caughtBy: ['I3', 'A4', 'I2'],
     atSeed: 3,
     tamper: { node: dropsNothing },

@@ -61,9 +61,9 @@ export const BACKGROUND_MUTANTS: readonly Mutant[] = [
     ...STEADY,
   },
   {
-    name: 'a handoff takes its own fetches for writes',
+    name: 'a handoff treats its own fetches as writes',
     isSample: true,
-    breaks: 'surplus copies stay while anybody overwrites them',
+    breaks: 'surplus copies remain while their keys are being written',
     caughtBy: ['B2'],
     atSeed: 7,
     tamper: { node: countsFetches },
@@ -86,7 +86,7 @@ export const BACKGROUND_MUTANTS: readonly Mutant[] = [
     ...STEADY,
   },
   {
-    name: 'a handoff never rests',
+    name: 'a handoff never backs off',
     isSample: true,
     breaks: 'a fallback makes the online owners scan for ever',
     caughtBy: ['B3'],
@@ -106,7 +106,7 @@ export const BACKGROUND_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'a handoff ignores running writes',
-    breaks: 'a write counts a copy that is gone',
+    breaks: 'a write counts a dropped copy',
     caughtBy: ['I5'],
     atSeed: 8,
     tamper: { node: ({ local: { replica } }) => (replica.recentWrites.record = () => undefined) },
@@ -114,7 +114,7 @@ export const BACKGROUND_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'a handoff compares fewer leaves than it drops',
-    breaks: 'a copy is dropped that no owner was asked about',
+    breaks: "a copy is dropped without any owner's confirmation",
     caughtBy: ['I5'],
     atSeed: 8,
     tamper: { node: skipsFirstLeaf },
@@ -123,7 +123,7 @@ export const BACKGROUND_MUTANTS: readonly Mutant[] = [
   {
     name: 'a standby pulls only the keys that it has',
     isSample: true,
-    breaks: 'each death costs a copy',
+    breaks: 'each permanent failure loses a copy',
     caughtBy: ['B4'],
     atSeed: 5,
     tamper: { node: pullsOnlyOwnKeys },

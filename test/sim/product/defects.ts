@@ -24,7 +24,7 @@ export const DEFECTS: Readonly<Record<string, Defect>> = {
     IDLE_UNDO,
   ],
   'the undo of an import does nothing': ['effect', '4 ada import shop/N4.md; 5 ada undo 4', IDLE_UNDO],
-  'the undo of going back does nothing': [
+  'the undo of a restore does nothing': [
     'effect',
     `${NOTE}; 5 ada edit t4; 6 ada go-back shop 4; 7 ada undo 6`,
     IDLE_UNDO,
@@ -83,18 +83,18 @@ export const DEFECTS: Readonly<Record<string, Defect>> = {
     `${NOTE}; 5 ada move t4 shop/A.md; 6 ada reuse-title shop/N4.md; 7 ada label t6`,
     after('recordIds', (api) => move(api, 'N4.md', 'N4 2.md')),
   ],
-  'a note asks for its title without a rival': ['place', NOTE, answers('get', { otherTitle: N4 })],
+  'a note reports a title conflict without a concurrent rename': ['place', NOTE, answers('get', { otherTitle: N4 })],
   'a folder moves key by key': [
     'folders',
     '4 ada create shop/a/N4.md; 5 ben separate; 6 ada move-folder shop/a/ shop/b/; 7 ben create shop/a/N7.md',
     { startMove: (api) => move(api, 'a/N4.md', 'b/N4.md') },
   ],
-  'edits of different lines clash': [
+  'edits of different lines conflict': [
     'merged',
     `${NOTE}; 5 ben separate; 6 ada edit t4; 7 ben edit t4`,
     writes((text) => text.replace(/end 3.*/, `end 3 ${text.indexOf('w')}`)),
   ],
-  'a taking counts twice': ['counts', `${ROW}; 5 ada take t4`, after('patch', (api, params) => api.patch(params))],
+  'a decrement counts twice': ['counts', `${ROW}; 5 ada take t4`, after('patch', (api, params) => api.patch(params))],
   'a deletion skips the Trash': [
     'trash',
     `${NOTE}; 5 ada delete t4`,
