@@ -213,7 +213,7 @@ async function startTeam(dir: string, count: number): Promise<RunningMember[]> {
 }
 
 async function untilUp(members: readonly RunningMember[]): Promise<void> {
-  await until('all are up', async () => {
+  await until('all members are up', async () => {
     const lists = await Promise.all(members.map((member) => member.ask('GET', '/v1/members')));
     return lists.every((list) => {
       const rows = list.json() as readonly { readonly status: string; readonly liveness: string }[];

@@ -104,7 +104,7 @@ async function startTeam(): Promise<void> {
     const { invite } = (await firstOf(running).ask('POST', '/v1/invites')).json();
     running.push(await startMember(join(dir, `m${number}`), `m${number}`, ['--join', invite]));
   }
-  await until('all are up', async () => {
+  await until('all members are up', async () => {
     const all: { status: string }[] = (await firstOf(running).ask('GET', '/v1/members')).json();
     return all.filter(({ status }) => status === 'up').length === MEMBERS;
   });
@@ -112,7 +112,7 @@ async function startTeam(): Promise<void> {
 
 function firstOf(members: readonly RunningMember[]): RunningMember {
   const [first] = members;
-  if (first === undefined) throw new Error('nobody runs');
+  if (first === undefined) throw new Error('no member is running');
   return first;
 }
 

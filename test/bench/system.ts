@@ -49,7 +49,7 @@ export class System {
 
   #first(): ChildProcess {
     const [first] = this.#children;
-    if (first === undefined) throw new Error('no member runs');
+    if (first === undefined) throw new Error('no member is running');
     return first;
   }
 

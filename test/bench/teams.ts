@@ -57,7 +57,8 @@ async function prepare(dataDir: string, further: number): Promise<void> {
 
 async function inEveryTeam(dataDir: string, count: number, method: string, path: string, body?: string): Promise<void> {
   const { teams } = (await ask(join(dataDir, 'ringleaf.sock'), 'GET', '/v1/teams')).json() as TeamList;
-  if (teams.filter(({ teamId }) => teamId !== null).length !== count) throw new Error(`not ${count} running teams`);
+  if (teams.filter(({ teamId }) => teamId !== null).length !== count)
+    throw new Error(`expected ${count} running teams`);
   for (const team of teams) {
     const answer = await ask(join(team.dataDir, 'ringleaf.sock'), method, path, body === undefined ? {} : { body });
     if (answer.status !== 200) throw new Error(answer.text);

@@ -117,7 +117,7 @@ interface Shared {
 
 async function together(of: Browser, { key, type: contentType, text, field }: Shared): Promise<Pair> {
   const [first, second] = members;
-  if (first === undefined || second === undefined) throw new Error('a team of two has two members');
+  if (first === undefined || second === undefined) throw new Error('expected two members');
   await first.ask('PUT', '/v1/buckets/notes', {
     headers: { 'content-type': 'application/json' },
     body: '{"merging":"auto"}',
@@ -135,7 +135,7 @@ async function together(of: Browser, { key, type: contentType, text, field }: Sh
     }),
   );
   const [from, to] = pages;
-  if (from === undefined || to === undefined) throw new Error('each member has a window');
+  if (from === undefined || to === undefined) throw new Error('expected a window for each member');
   return { from, to, field, shown: field };
 }
 

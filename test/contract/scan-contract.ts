@@ -46,7 +46,7 @@ export function scanContract(name: string, factory: () => Promise<ScannedStore>)
         const page = await store.scan(from, recordsMax);
         all.push(page);
         from = page.next;
-        assert.ok(all.length < 20, 'it comes to an end');
+        assert.ok(all.length < 20, 'the scan must terminate');
       }
       return all;
     };
@@ -61,7 +61,11 @@ export function scanContract(name: string, factory: () => Promise<ScannedStore>)
     it('ST-10 visits every record once, a whole Merkle leaf at a time', async () => {
       assert.deepEqual(found([await store.scan(undefined, 1_000)]), SOUND);
       for (const recordsMax of [1, 2, 3, 8])
-        assert.deepEqual(found(await pages(recordsMax)), SOUND, `${recordsMax} at a time`);
+        assert.deepEqual(
+          found(await pages(recordsMax)),
+          SOUND,
+          `the scan must be complete with pages of ${recordsMax} records`,
+        );
       assert.deepEqual(
         (await pages(1)).map(({ records }) => records).filter((records) => records > 0),
         [2, 1, 1, 3, 1],
@@ -76,10 +80,10 @@ export function scanContract(name: string, factory: () => Promise<ScannedStore>)
       assert.deepEqual(
         found(await pages(2)),
         { ...SOUND, damaged: ['k4'] },
-        'counted anew it lacks what cannot be read',
+        'a recount must exclude the unreadable record',
       );
       await store.commit([{ kind: 'recount', ...placeOf(REFS[4]!) }, put(4)]);
-      assert.deepEqual(found(await pages(2)), SOUND, 'written anew it is whole');
+      assert.deepEqual(found(await pages(2)), SOUND, 'a rewrite must repair the record');
     });
 
     it('ST-10 reports a leaf with a wrong hash, even an empty leaf', async () => {

@@ -190,11 +190,7 @@ export function storeContract(name: string, factory: () => Promise<StoreUnderTes
       store = await subject.reopen();
       await store.commit([objectMutation(ref, 'v', {}, { leafDelta: new Uint8Array(8).fill(8) })]);
       await store.commit([objectMutation(other, 'v', {}, { leafDelta: new Uint8Array(8).fill(3) })]);
-      assert.deepEqual(
-        byBucket(await store.leaves(7)),
-        [['leaf', leavesOf(15)]],
-        'a bucket with no key left is left out',
-      );
+      assert.deepEqual(byBucket(await store.leaves(7)), [['leaf', leavesOf(15)]], 'an empty bucket must be omitted');
       store = await subject.reopen();
       assert.deepEqual(byBucket(await store.leaves(7)), [['leaf', leavesOf(15)]]);
     });
@@ -314,9 +310,9 @@ export function storeContract(name: string, factory: () => Promise<StoreUnderTes
       await store.commit([hint('peer4', small, '12'), hint('peer4', large, '1234567'), hint('peer4', last, '1')]);
       const bytes = async (afterId: string | undefined, bytesMax: number): Promise<number[]> =>
         (await hintsFor('peer4', afterId, bytesMax)).map(({ object }) => object.length);
-      assert.deepEqual(await bytes(undefined, 8), [2], 'the next would be too much');
+      assert.deepEqual(await bytes(undefined, 8), [2], 'the next hint would exceed the limit');
       assert.deepEqual(await bytes(undefined, 9), [2, 7]);
-      assert.deepEqual(await bytes(small.id, 3), [7], 'larger than the bound, and alone');
+      assert.deepEqual(await bytes(small.id, 3), [7], 'an oversized hint must be returned alone');
       assert.deepEqual(await bytes(small.id, 8), [7, 1]);
       assert.deepEqual(await bytes(undefined, Infinity), [2, 7, 1]);
       await store.commit(
@@ -354,7 +350,7 @@ export function storeContract(name: string, factory: () => Promise<StoreUnderTes
       await store.commit([hint('peer5', ref, '123')]);
       assert.equal(bytesFor('peer5'), 5);
       await store.commit([{ kind: 'hint-done', target: 'peer5', ref, object: bytesOf('123456') }]);
-      assert.equal(bytesFor('peer5'), 5, 'a newer hint stays, and counts');
+      assert.equal(bytesFor('peer5'), 5, 'a newer hint must still be counted');
       store = await subject.reopen();
       assert.deepEqual([bytesFor('peer5'), bytesFor('peer6')], [5, 1]);
       const done = (target: string, key: KeyRef, text: string): Mutation => ({
@@ -391,7 +387,7 @@ export function storeContract(name: string, factory: () => Promise<StoreUnderTes
       assert.deepEqual(
         await kept(ref),
         [...numbers.slice(-10).reverse(), 1].map(String),
-        'a version that is kept already stays in its place',
+        'a duplicate version must keep its position',
       );
       await store.commit([version(ref, 24, { versions: 3 })]);
       assert.deepEqual(await kept(ref), ['24', '23', '22', '1']);

@@ -309,7 +309,7 @@ test('a page of one key skips a run of tombstones in large steps', TIMEOUT, asyn
   for (const key of ['drill', 'saw']) await save(ada, key);
   listed.pages = 0;
   const first = await ada.call('keys', { bucket: 'stock', limit: 1 });
-  assert.ok(listed.pages < 20, `${listed.pages} pages`);
+  assert.ok(listed.pages < 20, `the listing read ${listed.pages} pages`);
   const second = await ada.call('keys', { bucket: 'stock', limit: 1, after: first.next! });
   assert.deepEqual(
     [first, second].map(({ keys }) => keys.map(({ key }) => key)),

@@ -50,13 +50,13 @@ test('a record of 60,000 boots is saved, merged, counted, deleted, undeleted and
   await save(ben, { n: 100, a: 0, b: 0 }, (await read(ada)).context);
   await age(ada, 95, 'just below a fold');
   const { context } = await read(cleo);
-  assert.ok(context.length < 4_000, `a token of ${context.length}`);
+  assert.ok(context.length < 4_000, `the token has ${context.length} characters`);
   assert.equal((await read(ben)).context, context);
 
   let bytes = 0;
   team.network.onSend = (frame) => void (bytes += decodeMessage(frame).kind.startsWith('gossip') ? 0 : frame.length);
   const saved = await save(ada, { n: 100, a: 1, b: 0 }, context);
-  assert.ok(bytes / 2 < 8_000, `${bytes / 2} bytes for each replica`);
+  assert.ok(bytes / 2 < 8_000, `each replica cost ${bytes / 2} bytes`);
   assert.equal((await read(ben)).context, saved.context);
 
   await save(ben, { n: 100, a: 0, b: 1 }, context);

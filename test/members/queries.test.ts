@@ -49,7 +49,11 @@ test('bad input is refused with its name', TIMEOUT, async (t) => {
   const view = (id: string, field: string) =>
     ({ id, name: 'Twice', layout: 'table', filters: [{ field, kind: 'values', values: ['1'] }] }) as const;
   await ada.call('setViews', { bucket, views: [view('deleted', 'old'), view('absent', 'lost'), view('kind', 'n')] });
-  await assert.rejects(query(ada, { where: 'NOPE(n)' }), /Unknown function NOPE/, 'even without records');
+  await assert.rejects(
+    query(ada, { where: 'NOPE(n)' }),
+    /Unknown function NOPE/,
+    'the filter must be rejected even without records',
+  );
   assert.deepEqual(await query(ada, { where: 'lost' }), { records: [], warnings: [] });
   await put(ada, { a: { n: 1 }, b: { n: 2 } });
   const { next = '' } = await query(ada, { sort: 'n', limit: 1 });
@@ -376,7 +380,7 @@ test('linked records do not wait for a teammate whose disk has stalled', TIMEOUT
   const tookMs = team.clock.nowMs() - startedMs;
   stall.resolve();
   assert.deepEqual([keysOf(page), codesOf(page)], [['bolt'], []]);
-  assert.ok(tookMs < 1_000, `${tookMs} ms`);
+  assert.ok(tookMs < 1_000, `the query took ${tookMs} ms`);
 });
 
 test('a view keeps its name when the tab All gets colour rules', TIMEOUT, async (t) => {

@@ -120,7 +120,7 @@ test('a full cache keeps the first rows of the latest bucket, and an idle one no
   };
   await readBy(bucket);
   const again = await readBy(bucket);
-  assert.ok(again > 0 && again < 12, `${again} rows`);
+  assert.ok(again > 0 && again < 12, `the scan reread ${again} rows`);
   assert.deepEqual([await readBy('Other'), await readBy(bucket)], [12, 12]);
   await team.skip(2 * 3_600_000);
   assert.equal(cache.bytes, 0);

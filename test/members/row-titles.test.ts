@@ -70,7 +70,7 @@ test('in a filter on a link, an exact key wins over the title of another row', T
   assert.deepEqual([await found('Shop.Title = "s2"'), await found('Shop = "S2"')], [[BOLT], [BOLT, 'p-2']]);
 
   await put('Parts', 'p-2', { t: 'Nut', shop: await idOf(ACME) });
-  assert.deepEqual(await found('Shop = "s2"'), [], 'although no row links to that key');
+  assert.deepEqual(await found('Shop = "s2"'), [], 'the exact key must win even if no row links to it');
   const shop = { bucket: 'Shops', key: 's2' };
   await ada.call('delete', { ...shop, context: (await ada.call('get', shop)).context });
   assert.deepEqual(await found('Shop = "s2"'), [BOLT, 'p-2']);
@@ -116,7 +116,7 @@ test('neither writing a missing link nor listing backlinks by key scans the tabl
   const scan = t.mock.method(RowReader.prototype, 'scan');
   await put('Shops', 'Plan.md', '[[Nobody]] [[s2]]');
   await team.pass(10_000);
-  assert.equal(scan.mock.callCount(), 0, 'the write');
+  assert.equal(scan.mock.callCount(), 0, 'the write must not scan the table');
   const { backlinks } = await ada.call('links', { bucket: 'Shops', key: 's2' });
   assert.deepEqual([backlinks.map(({ key }) => key), scan.mock.callCount()], [['p-2', 'Plan.md'], 0]);
 });

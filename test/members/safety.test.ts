@@ -162,7 +162,7 @@ test('"last seen" outlasts a restart of the witness', async (t) => {
   const assertTrue = async (witness: Device): Promise<void> => {
     const { lastHeardMs } = await seenBy(witness, cleo);
     const errorMs = team.clock.wallMs() - (lastHeardMs ?? Infinity) - goneMs;
-    assert.ok(Math.abs(errorMs) < 10_000, `off by ${errorMs} ms`);
+    assert.ok(Math.abs(errorMs) < 10_000, `"last seen" is off by ${errorMs} ms`);
   };
   await team.pass(4 * MINUTE_MS);
   await ada.stop();

@@ -133,7 +133,7 @@ test('a rename waits for the slow owner only to learn that the title is free', T
   ];
   await team.run(save(apiOf(ben), from, 'text'));
   const ms = await timeOf(team, () => apiOf(ben).startMove({ items: [{ from, to }] }));
-  assert.ok(ms < 2 * (WIFI.queueMs + WIFI.delayMs), `${ms} ms`);
+  assert.ok(ms < 2 * (WIFI.queueMs + WIFI.delayMs), `the operation took ${ms} ms`);
   assert.equal((await ben.call('get', to)).siblings[0]?.value, 'text');
 });
 
@@ -189,7 +189,7 @@ test('a new note does not wait for the laptop while another desk is off', TIMEOU
   await team.pass(35_000);
   const name = { bucket: BUCKET, key: 'New.md' };
   const ms = await timeOf(team, () => save(apiOf(ada), name, 'new'));
-  assert.ok(ms < WIRED_MS, `${ms} ms`);
+  assert.ok(ms < WIRED_MS, `the operation took ${ms} ms`);
   assert.equal(await birthsAt(team, ada, name), 1);
 });
 
@@ -199,7 +199,7 @@ test('the window opens a new page at once while another desk is off', TIMEOUT, a
   team.network.shape('laptop', { ...WIFI, delayMs: 200 });
   await team.pass(35_000);
   const ms = await timeOf(team, () => readOrBegin(apiOf(ada), { bucket: BUCKET, key: 'New.md' }, true));
-  assert.ok(ms < WIRED_MS, `${ms} ms`);
+  assert.ok(ms < WIRED_MS, `the operation took ${ms} ms`);
 });
 
 for (const others of TEAMS)
@@ -345,7 +345,7 @@ test('lists that skip tombstones wait for a slow owner only if they are thorough
   const ms = await timeOf(team, async () => {
     assert.deepEqual(await list(false), ['Old.bin']);
   });
-  assert.ok(ms < WIRED_MS, `${ms} ms`);
+  assert.ok(ms < WIRED_MS, `the operation took ${ms} ms`);
   await team.run(apiOf(laptop).put({ bucket: BUCKET, key: 'Plan.md', ...TEXT, value: 'only here', w: 'one' }));
   assert.deepEqual(await team.run(list(true)), ['Old.bin', 'Plan.md']);
 });

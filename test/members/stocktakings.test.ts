@@ -42,7 +42,7 @@ for (const [kind, hasMovements] of [
       await team.pass(30_000);
       assert.deepEqual(await numbersAt(ada), [8, 8]);
       const declined = await ada.call('get', { ...name, base: false });
-      assert.deepEqual([declined.siblings.length, declined.base], [2, undefined], 'a read without the base');
+      assert.deepEqual([declined.siblings.length, declined.base], [2, undefined], 'expected two siblings and no base');
       await take(ben);
       await team.pass(30_000);
       assert.deepEqual(await numbersAt(ada), [7, 7]);

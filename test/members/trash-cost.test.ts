@@ -79,7 +79,7 @@ test('CQ-173 the Trash and a list read no live, deleted or emptied key that they
     rows.clear();
     const { keys, next } = await ada.call('keys', { bucket, prefix: 'old/', limit: 70 });
     assert.deepEqual([keys.map(({ key }) => key), next], [['old/reused'], undefined]);
-    assert.ok(rows.size < KEYS / 2, `${rows.size} keys`);
+    assert.ok(rows.size < KEYS / 2, `the request read ${rows.size} keys`);
   });
 });
 
@@ -102,7 +102,7 @@ test('Disk space reads no row beyond the first page of a folder', TIMEOUT, async
     await device.call('trashItems', { bucket });
     rows.clear();
     assert.deepEqual(await filesOf(device), ['a.png', 'z.png']);
-    assert.ok(rows.size < KEYS_LIMIT_MAX + KEYS / 2, `${rows.size} keys`);
+    assert.ok(rows.size < KEYS_LIMIT_MAX + KEYS / 2, `the request read ${rows.size} keys`);
   }
 });
 

@@ -114,7 +114,11 @@ function untilSettled(team: VirtualTeam, n: number): Promise<void> {
     await team.skip(35_000);
     for (const bucket of BUCKETS) {
       const rows = (await Promise.all(team.devices.map(({ store }) => storedRows(store, bucket, '')))).flat();
-      assert.equal(rows.length, n * new Set(rows.map(({ key }) => key)).size, `the copies in ${bucket}`);
+      assert.equal(
+        rows.length,
+        n * new Set(rows.map(({ key }) => key)).size,
+        `each key in ${bucket} must have n copies`,
+      );
     }
     for (const device of team.devices)
       for (const { status, liveness } of await device.call('members', {}))

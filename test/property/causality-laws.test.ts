@@ -72,7 +72,7 @@ test('CV-2 context differences and single writes match set operations', () => {
       );
       assert.ok(covers(more, one) && [...setOf(a)].every((name) => setOf(more).has(name)));
       for (const made of [less, each, first, more]) assert.deepEqual(decodeObject(encoded(made)).context, made);
-      assert.deepEqual(encoded(union(less, a)), encoded(a), 'what was taken away and put back leaves no trace');
+      assert.deepEqual(encoded(union(less, a)), encoded(a), 'the union must restore the subtracted writes');
     }),
     { numRuns: 1_000 },
   );
@@ -291,7 +291,7 @@ test('CV-18 a seal belongs to one team and one token', () => {
       const reading = readToken(ref, token, SEAL);
       assert.ok(
         reading.kind === 'context' && !reading.isSealed && contextsEqual(reading.context, seen),
-        'read, for files of other teams',
+        "another team's token must be readable, but not sealed",
       );
       const [mine, forged] = [contextToken(ref, seen, SEAL), contextToken(ref, more, () => SEAL(new Uint8Array()))];
       const moved = readToken(

@@ -77,8 +77,12 @@ for (const codec of codecs) {
       fc.property(codec.value, (value) => {
         const bytes = codec.encode(value as never);
         assert.deepEqual(codec.decode(bytes), value);
-        assert.deepEqual(codec.decode(Buffer.from(bytes)), value, 'a Buffer, as streams give them');
-        assert.deepEqual(codec.encode(structuredClone(value) as never), bytes, 'equal values, equal bytes');
+        assert.deepEqual(codec.decode(Buffer.from(bytes)), value, 'a Buffer must decode like a Uint8Array');
+        assert.deepEqual(
+          codec.encode(structuredClone(value) as never),
+          bytes,
+          'equal values must encode to equal bytes',
+        );
       }),
       { numRuns: 60 },
     );
@@ -90,7 +94,7 @@ for (const codec of codecs) {
       fc.property(fc.oneof({ weight: 4, arbitrary: mutated(encoded) }, fc.uint8Array({ maxLength: 200 })), (bytes) => {
         const result = decodes(codec, bytes);
         if (result === undefined || codec.name === 'bucket record') return;
-        assert.deepEqual(codec.encode(result.value as never), bytes, 'there is one form');
+        assert.deepEqual(codec.encode(result.value as never), bytes, 'the encoding must be canonical');
       }),
       { numRuns: 250 },
     );

@@ -88,14 +88,14 @@ function pageThrough(
     });
     const { entries, next, partial } = outcome as ListOutcome;
     assert.ok(entries.length <= query.limit);
-    assert.ok(next === undefined || after === undefined || byBytes(next, after) > 0, 'paging goes on');
+    assert.ok(next === undefined || after === undefined || byBytes(next, after) > 0, 'the cursor must advance');
     shown.push(...entries);
     partials.push(partial);
     if (next === undefined) return { shown, partials };
     after = next;
     between();
   }
-  throw new Error('paging has no end');
+  throw new Error('pagination did not terminate');
 }
 
 test('CQ-1 paging gives each key once, in byte order', () => {
@@ -152,14 +152,17 @@ test('CQ-5 `partial` lists exactly the partitions for which no owner replied', (
         );
         for (const partial of partials) assert.deepEqual(partial, unreached);
         const seen = new Map(shown.map((one) => [one.key, one.live]));
-        assert.equal(seen.size, shown.length, 'each key once');
+        assert.equal(seen.size, shown.length, 'each key must be listed once');
         for (const { now, was } of truths) {
           const { ref, entry } = now;
           const reached = answering(ref.partition);
           const live = seen.get(ref.key) ?? 0;
           if (reached >= Math.min(NEEDED, members)) assert.equal(live, entry.live, ref.key);
           else if (reached === 1)
-            assert.ok([entry.live, was?.entry.live ?? 0].includes(live), `${ref.key} is shown as it never was`);
+            assert.ok(
+              [entry.live, was?.entry.live ?? 0].includes(live),
+              `${ref.key} is listed in a state that it never had`,
+            );
           else assert.equal(live, 0, ref.key);
         }
       },
@@ -192,7 +195,7 @@ test('CQ-1 writes while paging leave the other rows in place', () => {
           team.put(row);
         });
         const names = shown.map((one) => one.key);
-        assert.deepEqual(names, [...new Set(names)].sort(byBytes), 'each once, in order');
+        assert.deepEqual(names, [...new Set(names)].sort(byBytes), 'keys must be unique and sorted');
         const untouched = truths
           .filter(({ now }) => !touched.has(now.ref.key) && now.entry.live > 0)
           .map(({ now }) => now.ref.key);

@@ -121,7 +121,7 @@ const facts: fc.Arbitrary<DoctorFacts> = fc.record(
 
 function assertSound(findings: readonly Finding[]): void {
   assert.ok(findings.length > 0);
-  assert.equal(new Set(findings.map(({ id }) => id)).size, findings.length, 'each once');
+  assert.equal(new Set(findings.map(({ id }) => id)).size, findings.length, 'ids must be unique');
   for (const { id, title, seen, todo } of findings) {
     for (const words of [title, ...seen, ...todo])
       assert.doesNotMatch(words.replaceAll(/\(.*?\)/g, ''), /undefined|NaN|\[object/, id);

@@ -246,7 +246,7 @@ test('an edited item reads back, and others stay', () => {
       const moved = moveItem(source, item.key, place);
       assert.deepEqual(itemsOf(moved), order);
       onlyChanged(source, moved, () => false);
-      assert.deepEqual([...moved].sort(), [...source].sort(), 'to move is to move: nothing comes or goes');
+      assert.deepEqual([...moved].sort(), [...source].sort(), 'a move must only reorder the text');
     }),
     { numRuns: 500 },
   );
@@ -293,7 +293,11 @@ test('an edited field reads back, and others stay', () => {
       assert.deepEqual(others(fieldsOf(set)), others(fields));
       assert.equal(fieldsOf(set).find((one) => one.name === field.name)?.written, written);
       assert.deepEqual(fieldsOf(removeField(source, field.name)), others(fields));
-      assert.equal(setField(set, field.name, field.written), source, 'and back to the character');
+      assert.equal(
+        setField(set, field.name, field.written),
+        source,
+        'restoring the value must restore the exact source',
+      );
       if (named.has(other)) return;
       const renamed = fieldsOf(renameField(source, field.name, other));
       assert.deepEqual(

@@ -55,7 +55,7 @@ class Pair {
 
   deliver(): void {
     for (let next = this.#waiting.shift(); next !== undefined; next = this.#waiting.shift()) {
-      assert.ok(this.sent.length < 10_000, 'it comes to an end');
+      assert.ok(this.sent.length < 10_000, 'the exchange must terminate');
       const to = next.to === 'm0' ? this.a : this.b;
       to.receive(next.from, decodeMessage(encodeMessage(next.message)), 1);
     }
@@ -107,7 +107,11 @@ test('MB-21 an exchange gives both the later of every record', () => {
       }
       pair.sent.length = 0;
       pair.exchange();
-      assert.deepEqual(pair.kinds(), ['gossip-beat', 'gossip-beat-reply'], 'nothing is left to say');
+      assert.deepEqual(
+        pair.kinds(),
+        ['gossip-beat', 'gossip-beat-reply'],
+        'converged members must exchange only heartbeats',
+      );
     }),
     { numRuns: 60 },
   );
@@ -143,7 +147,7 @@ test('MB-21 members in sync exchange only two hashes, even in a team of a thousa
   apart.exchange();
   assert.deepEqual(stateOf(apart.a), stateOf(apart.b));
   const bytes = apart.sent.reduce((sum, sent) => sum + sent.bytes, 0);
-  assert.ok(bytes < 4_000, `${bytes} bytes`);
+  assert.ok(bytes < 4_000, `the exchange sent ${bytes} bytes`);
 });
 
 test('MB-21 a new member receives a large roster in bounded messages', () => {
@@ -270,7 +274,7 @@ test('MB-23 all peers are contacted in turn, the longest waiting first', () => {
   for (const turn of [asked.slice(0, 20), asked.slice(20)]) assert.equal(new Set(turn).size, 20);
   for (let beat = 0; beat < 5; beat += 1) {
     const [first, second] = [asked.slice(4 * beat, 4 * beat + 4), asked.slice(20 + 4 * beat, 24 + 4 * beat)];
-    assert.deepEqual(second.toSorted(), first.toSorted(), 'the second turn goes as the first');
+    assert.deepEqual(second.toSorted(), first.toSorted(), 'both rounds must contact the same peers');
   }
 });
 
@@ -295,8 +299,11 @@ test('MB-23 unresponsive peers get at most half of the contacts', () => {
   for (let beat = 2; beat <= 30; beat += 1) member.wake(beat * 1_000);
   const toSilent = asked.slice(20).filter((peer) => silent.has(peer)).length;
   const toOthers = asked.slice(20).length - toSilent;
-  assert.ok(toSilent >= 40 && toOthers >= 40, `${toSilent} to those who are silent, ${toOthers} to the others`);
-  assert.ok(new Set(asked.slice(40)).size >= 20, 'nobody is left out');
+  assert.ok(
+    toSilent >= 40 && toOthers >= 40,
+    `${toSilent} contacts went to unresponsive peers, ${toOthers} to the others`,
+  );
+  assert.ok(new Set(asked.slice(40)).size >= 20, 'no peer may be starved');
 });
 
 test('MB-24 a heartbeat signed by another member is ignored', () => {
@@ -306,7 +313,7 @@ test('MB-24 a heartbeat signed by another member is ignored', () => {
   assert.deepEqual([pair.a.core.team.heartbeats.of('m2'), pair.a.core.team.roster.get('m3')], [0, undefined]);
   pair.a.receive('m2', { kind: 'heartbeat', member: 'm2', heartbeat: 77, boot: 'm2-1', record }, 1);
   assert.equal(pair.a.core.team.heartbeats.of('m2'), 77);
-  assert.ok(pair.a.core.team.roster.get('m3') !== undefined, 'a record speaks for itself');
+  assert.ok(pair.a.core.team.roster.get('m3') !== undefined, 'a signed record must be accepted from any sender');
 });
 
 test('MB-24 a member broadcasts its changes at once, and nothing else', () => {

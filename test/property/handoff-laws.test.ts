@@ -105,7 +105,10 @@ test('TR-1 every missing partition is pending, and only owned ones are', () => {
         for (const bucket of BUCKETS) {
           for (let partition = 0; partition < Q; partition += 1) {
             if (model.lacks(at, bucket, partition))
-              assert.ok(isPending(transfers, at, bucket, partition), `${bucket}/${partition} is lacking and not owed`);
+              assert.ok(
+                isPending(transfers, at, bucket, partition),
+                `${bucket}/${partition} is missing, but no transfer is pending`,
+              );
           }
         }
         for (const { scope, partitions } of transfers)
@@ -210,7 +213,7 @@ test('TR-6 incomplete sources count only when no other is left', () => {
       { complete: none, partial: none },
     ),
     true,
-    'nobody left to ask',
+    'a transfer without sources must be complete',
   );
 });
 

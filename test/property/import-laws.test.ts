@@ -56,7 +56,7 @@ test('an import into an empty key restores everything once', () => {
       for (const backup of reached) {
         const { object } = imported(EMPTY_OBJECT, backup);
         assert.deepEqual(shown(object), shown(backup));
-        assert.deepEqual(decodeObject(encodeObject(object)), object, 'it is an object as any other');
+        assert.deepEqual(decodeObject(encodeObject(object)), object, 'the imported object must round-trip');
         assert.equal(imported(object, backup, false, 'again').written, 0);
       }
     }),
@@ -81,7 +81,7 @@ test('an import into another history is like a merge', () => {
       const [here, backup] = [reached[a % reached.length]!, reached[b % reached.length]!];
       const { object } = imported(here, backup);
       assert.deepEqual(shown(object), shown(merge(here, backup)));
-      assert.deepEqual(shown(merge(object, backup)), shown(object), 'meeting the old state again changes nothing');
+      assert.deepEqual(shown(merge(object, backup)), shown(object), 'merging the backup again must change nothing');
       assert.equal(imported(object, backup, false, 'again').written, 0);
     }),
     { numRuns: 2_000 },
@@ -127,13 +127,17 @@ test('a changed file replaces nothing and is added once', () => {
         const { object, written } = imported(now, change(now));
         assert.equal(written, now.siblings.length);
         assert.ok(now.siblings.every(({ dot: held }) => holdsDot(object, held)));
-        assert.equal(shown(object).length, 2 * shown(now).length, 'changed values hide behind no write id');
+        assert.equal(
+          shown(object).length,
+          2 * shown(now).length,
+          'changed values must not be deduplicated by write id',
+        );
         assert.equal(imported(object, change(now), false, 'again').written, 0);
         const elsewhere = imported(EMPTY_OBJECT, now).object;
         assert.equal(
           imported(elsewhere, change(now), false, 'change').written,
           now.siblings.length,
-          'an import is known again',
+          'a repeated import must be recognized',
         );
       }
     }),
@@ -148,7 +152,7 @@ test('a file replaces only what its context covers', () => {
       for (const { dot: held } of now.siblings) assert.ok(holdsDot(object, held) || covers(backup.context, held));
       assert.ok(
         now.context.upper.size === 0 || contextsEqual(union(object.context, now.context), object.context),
-        'nothing is forgotten',
+        'the context must not shrink',
       );
     }),
     RUNS,
@@ -162,7 +166,7 @@ test('an import never wins over a later write', () => {
       const { object, written } = imported(now, backup, true);
       const time = (one: KeyObject): number => latestOnly(one).siblings.reduce((_, sibling) => stampOf(sibling), -1);
       assert.equal(latestOnly(object).siblings.length, Math.min(1, now.siblings.length + backup.siblings.length));
-      assert.ok(time(object) >= time(now), 'it did not go back');
+      assert.ok(time(object) >= time(now), 'the timestamp must not decrease');
       if (time(now) >= time(backup)) assert.equal(written, 0);
       const isNews = backup.siblings.some(({ dot: made }) => !covers(now.context, made));
       if (isNews) assert.equal(time(object), Math.max(time(now), time(backup)));
@@ -234,7 +238,7 @@ test('CV-2 a context without some writes covers all others', () => {
       if (removed.some((gone) => covers(seen, gone))) {
         assert.ok(
           less.except.every((hole) => hole.to < (less.upper.get(hole.actor) ?? 0)),
-          'a bound is a write that was seen',
+          "exceptions must lie below the actor's upper bound",
         );
       }
       assert.deepEqual(decodeObject(encodeObject({ context: less, siblings: [] })).context, less);

@@ -184,8 +184,8 @@ test('LW-2 no merge drops a write that nothing replaced', () => {
         const isLeft = siblings.some((sibling) => sameDot(sibling.dot, dot));
         const isReplaced = written.some(({ seen }) => covers(seen, dot));
         const isBeaten = written.some((other) => stampOf(other) > stampOf(made));
-        assert.ok(isLeft || isReplaced || isBeaten, `${dotName(dot)} is gone`);
-        assert.ok(!(isLeft && isReplaced), `${dotName(dot)} is back`);
+        assert.ok(isLeft || isReplaced || isBeaten, `${dotName(dot)} is lost`);
+        assert.ok(!(isLeft && isReplaced), `${dotName(dot)} was resurrected`);
       }
     }),
     { numRuns: 1_000 },
@@ -303,7 +303,10 @@ test('CV-16 LW-4 a blind write is stamped near the present time', () => {
         machine.now = { nowMs: 0, wallMs: time };
         if (isRestart) machine.restart();
         for (let count = 0; count < writes; count += 1) {
-          assert.ok(machine.stamps.stamp(0) <= stampOfWall(time + 2 * SKEW_MAX_MS) + 1, 'it lives in the future');
+          assert.ok(
+            machine.stamps.stamp(0) <= stampOfWall(time + 2 * SKEW_MAX_MS) + 1,
+            'the timestamp is too far in the future',
+          );
         }
       }
     }),

@@ -212,7 +212,7 @@ test('concurrent typing loses no word', async (context) => {
           assert.deepEqual([entry.text, entry.remoteVersion, entry.dirty], [text, null, false]);
         for (const [name, typed] of words)
           if (typed.length > 0)
-            assert.ok(text?.includes([name, ...typed].join(' ')), `${name}: ${typed.join(' ')} in\n${text}`);
+            assert.ok(text?.includes([name, ...typed].join(' ')), `${name}: expected ${typed.join(' ')} in\n${text}`);
         for (const { entry } of people) entry.close();
       },
     ),
@@ -305,7 +305,7 @@ async function writeTogether(
         onScreen(entry, live).includes(`${other.mark}${due}`),
         `${name} at ${nowMs} ms lacks ${due.slice(-20)}: ${JSON.stringify(onScreen(entry, live).slice(-60))}`,
       );
-      assert.equal(entry.remoteVersion, null, `${name} at ${nowMs} ms is asked`);
+      assert.equal(entry.remoteVersion, null, `${name} got a conflict prompt at ${nowMs} ms`);
     }
   }
   await pass(QUIET_MS);

@@ -86,9 +86,13 @@ test('MB-2 removal beats incarnation, which beats status', () => {
   const [out, back] = [removed(recordOf(1, 1, 'up'), 'ben'), recordOf(1, 9, 'joining')];
   assert.deepEqual(mergeRecords(out, back), { ...back, status: 'removed', removal: out.removal });
   const later = removed(recordOf(1, 1, 'up'), 'cleo', 9);
-  assert.equal(mergeRecords(out, later).removal, later.removal, 'of two removals the later');
+  assert.equal(mergeRecords(out, later).removal, later.removal, 'the later removal must win');
   const knowing = removed(recordOf(1, 1, 'up'), 'founder', 7, { admitted: [], path: [] });
-  assert.equal(mergeRecords(later, knowing).removal, knowing.removal, 'but first one that says what it knew');
+  assert.equal(
+    mergeRecords(later, knowing).removal,
+    knowing.removal,
+    'a removal that lists admissions must win over a later one',
+  );
 });
 
 test('MB-3 the roster is the same in any order and batches', () => {
@@ -252,7 +256,7 @@ test('MB-6 joining, up and leaving devices are members, others not', () => {
     const roster = learn([recordOf(0, 1, 'up'), recordOf(1, 1, status)], 99);
     assert.equal(roster.isMember('ada'), expected[status], status);
     roster.offer([removed(recordOf(1, 1, status), 'founder')]);
-    assert.equal(roster.isMember('ada'), false, `${status}, removed`);
+    assert.equal(roster.isMember('ada'), false, `a removed device with status ${status} must not be a member`);
     assert.equal(roster.get('ada')?.status, 'removed');
   }
 });
@@ -306,9 +310,9 @@ test('MB-14 a removal is later than all known admissions', () => {
   );
   assert.ok(
     NAMES.every((name) => name === 'ada' || roster.isMember(name)),
-    'nobody else goes with it',
+    'no other member may be removed',
   );
-  assert.deepEqual(remove(roster, 'ada', 99), [], 'once');
+  assert.deepEqual(remove(roster, 'ada', 99), [], 'a repeated removal must change nothing');
   assert.deepEqual(remove(roster, 'zoe', 99), []);
 });
 
@@ -343,7 +347,7 @@ test('MB-7 bucket settings converge regardless of arrival order', () => {
           for (const record of some) registry.merge(record);
           assert.ok(
             some.every((record) => !registry.merge(record)),
-            'known is no news',
+            'merging a known record must change nothing',
           );
           return registry.get('b');
         });

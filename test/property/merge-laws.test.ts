@@ -41,7 +41,7 @@ function allFrom(model: MergeModel, column: number): Choices {
 }
 
 function valueOf(outcome: Outcome): string {
-  assert.ok(outcome.ready, 'still open');
+  assert.ok(outcome.ready, 'the merge has unresolved conflicts');
   assert.ok(outcome.plan.do === 'put', outcome.plan.do);
   return outcome.plan.value;
 }

@@ -89,7 +89,7 @@ test('all releases resolve two competing merges in the same way', () => {
     version(`a:${at}`, value, 'application/json'),
   ) as [Version, Version];
   for (const base of [plain, spelt])
-    assert.equal(autoMerge([spelt, plain], base)?.value, plain.value, 'the first where both say the same');
+    assert.equal(autoMerge([spelt, plain], base)?.value, plain.value, 'the first of two equivalent versions must win');
 });
 
 const together = (base: string, ...texts: readonly string[]): string | undefined =>
@@ -155,13 +155,13 @@ test('a new row and changed columns in one table need a manual merge', () => {
       what,
     );
   }
-  assert.equal(together(base, base.replace('Room', 'Place'), lamp), undefined, 'another name');
+  assert.equal(together(base, base.replace('Room', 'Place'), lamp), undefined, 'a renamed column must conflict');
   const padded = (text: string): string => text.replace('| Item |', '| Item   |');
-  assert.equal(together(base, padded(base), lamp), padded(lamp), 'a wider column');
+  assert.equal(together(base, padded(base), lamp), padded(lamp), 'a widened column must merge');
   assert.equal(
     together(base, note([names, dashes, ...rows, ['Bed', 'Loft']]), lamp),
     note([names, dashes, ...rows, ['Bed', 'Loft'], ['Lamp', 'Attic']]),
-    'two rows',
+    'two added rows must merge',
   );
 });
 
@@ -173,7 +173,7 @@ test('a merged note keeps the line endings of its base', () => {
   assert.equal(
     together('Mon', 'Mon\r\nanna\r\n', 'Mon\nben\n'),
     'Mon\r\nanna\r\nben\r\n',
-    'where it has none, those of the first version',
+    'without line endings in the base, the first version decides',
   );
 });
 
@@ -237,12 +237,12 @@ test('a merge has only whole lines, each the right number of times', () => {
           ?.split('\n')
           .filter((line) => line !== '');
         for (const line of new Set(merged)) {
-          assert.ok(lines.includes(line) || sides.some((side) => side.includes(line)), `torn: ${line}`);
-          assert.equal(merged?.filter((each) => each === line).length, 1, `stands twice: ${line}`);
+          assert.ok(lines.includes(line) || sides.some((side) => side.includes(line)), `partial line: ${line}`);
+          assert.equal(merged?.filter((each) => each === line).length, 1, `duplicated line: ${line}`);
           if (lines.includes(line))
             assert.ok(
               sides.every((side) => side.includes(line)),
-              `came back: ${line}`,
+              `resurrected line: ${line}`,
             );
         }
       },

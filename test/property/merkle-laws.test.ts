@@ -174,7 +174,10 @@ test('AE-6 under a large leaf only differing parts are listed', () => {
           ...other.filter((name) => !mine.includes(name)),
         ];
         assert.deepEqual([...listed].sort(), expected.sort());
-        assert.ok(bytes <= 128 + (changed.length + lacking.length) * (128 + 33 * 16), `${bytes} bytes`);
+        assert.ok(
+          bytes <= 128 + (changed.length + lacking.length) * (128 + 33 * 16),
+          `the comparison cost ${bytes} bytes`,
+        );
       },
     ),
     { numRuns: 50 },
@@ -201,7 +204,7 @@ test('AE-6 ranges are split into short runs that contain each range once', () =>
     }),
   );
   const whole = Array.from({ length: 64 }, (_, leaf): LeafRange => ({ partition: 1, leaf, path: WHOLE_LEAF }));
-  assert.equal(runsOf(whole).length, 4, 'a partition is read in four goes');
+  assert.equal(runsOf(whole).length, 4, 'a partition must be read in four runs');
 });
 
 test('AE-6 groups hold every partition once, in order', () => {

@@ -143,7 +143,7 @@ async function runSeed(seed: number, isAwkward: boolean): Promise<void> {
   heal?.();
   mirrored.step = () => undefined;
   for (let round = 0, writes = -1; writes !== mirrored.writes || team.sim.queue.nowMs - team.lastWriteMs < QUIET_MS;) {
-    assert.ok((round += 1) < 12, 'the mirror comes to rest');
+    assert.ok((round += 1) < 12, 'the mirror must converge');
     await answer();
     ({ writes } = mirrored);
     await mirrored.run(QUIET_MS);

@@ -28,7 +28,7 @@ function listAll(team: CoverageTeam, query: Partial<Extract<Command, { readonly 
     after = page.next;
     if (after === undefined) return { entries, rows };
   }
-  throw new Error('paging has no end');
+  throw new Error('pagination did not terminate');
 }
 
 /** Gives ten keys the other state, and has the members greet each other. */
@@ -48,7 +48,10 @@ for (const members of [1, 3, 6])
     ] as const) {
       const [small, large] = [500, 5_000].map((keys) => listAll(teamWith(members, keys, live), query));
       assert.deepEqual([small!.entries.length, large!.entries.length], [10, 10]);
-      assert.ok(large!.rows <= 1.5 * small!.rows && large!.rows < 500, `${small!.rows} and ${large!.rows} rows`);
+      assert.ok(
+        large!.rows <= 1.5 * small!.rows && large!.rows < 500,
+        `the rows read grew from ${small!.rows} to ${large!.rows}`,
+      );
     }
   });
 

@@ -100,7 +100,8 @@ test('undo stops at the latest remote text', () => {
       const back = turnedAll(edits, undoEditStep);
       assert.equal(back.edits.text, outside);
       let again = back.edits;
-      for (let step = 0; step < back.steps; step += 1) again = redone(again)?.edits ?? assert.fail('a step is gone');
+      for (let step = 0; step < back.steps; step += 1)
+        again = redone(again)?.edits ?? assert.fail('an undo step is missing');
       assert.equal(again.text, edits.text);
     }),
     { ...SEED, numRuns: 3_000 },
@@ -133,8 +134,7 @@ test('remote text is shown, and undo does not remove it', () => {
         else {
           const isSaved = edits.text === common;
           const news = { common, theirs: withLine(common, at, `THEIRS ${count}`), contentType: 'text/markdown' };
-          const joined =
-            mergeEditorText({ ...news, mine: edits.text }) ?? assert.fail('two new lines contradict each other');
+          const joined = mergeEditorText({ ...news, mine: edits.text }) ?? assert.fail('two inserted lines conflict');
           edits = received(edits, news, joined);
           common = news.theirs;
           if (isSaved) assert.equal(edits.text, common);
@@ -199,8 +199,8 @@ test('undo and redo produce only values that were actually written', () => {
         }
         if (is === 'type' || is === 'theirs') written.add(value);
         const now = fieldsOf(edits.text);
-        for (const one of Object.values(now)) assert.ok(written.has(one), `${one} is nobody's`);
-        for (const [of, last] of others) assert.equal(now[of], last, 'others wrote it last');
+        for (const one of Object.values(now)) assert.ok(written.has(one), `${one} was never written`);
+        for (const [of, last] of others) assert.equal(now[of], last, 'the latest remote value must be preserved');
       }
     }),
     { ...SEED, numRuns: 2_000 },

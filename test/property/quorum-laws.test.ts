@@ -93,7 +93,7 @@ test('QP-3 a tally agrees with a full recount', () => {
             if (!asked.has(happened.target.member)) asked.set(happened.target.member, happened.target);
           } else if (happened.kind === 'answer') {
             const counts = asked.has(happened.member) && !answers.has(happened.member);
-            assert.equal(tally.answer(happened.member), counts, 'nobody counts twice, strangers never');
+            assert.equal(tally.answer(happened.member), counts, 'only the first reply of each target may count');
             if (counts) answers.add(happened.member);
           } else if (happened.kind === 'lag') {
             tally.lag(happened.member);
@@ -106,7 +106,7 @@ test('QP-3 a tally agrees with a full recount', () => {
           const expected =
             machines(answers) >= needed ? 'met' : machines([...answers, ...open]) < needed ? 'impossible' : 'pending';
           assert.equal(tally.verdict(), expected);
-          assert.ok(before !== 'met' || tally.verdict() === 'met', 'met is final');
+          assert.ok(before !== 'met' || tally.verdict() === 'met', 'a quorum that is met must stay met');
           assert.equal(tally.acks, machines(answers));
           assert.deepEqual(
             tally.outstanding().map(({ member }) => member),
@@ -117,7 +117,7 @@ test('QP-3 a tally agrees with a full recount', () => {
             [...asked.keys()].filter((member) => !answers.has(member)),
           );
           const roles = tally.answered().map(({ role }) => role);
-          assert.deepEqual(roles, roles.toSorted().toReversed(), 'primaries first');
+          assert.deepEqual(roles, roles.toSorted().toReversed(), 'primaries must come first');
           assert.deepEqual(new Set(tally.answered().map(({ member }) => member)), answers);
           for (const member of members) {
             const isHopeful = (other: string): boolean =>
@@ -153,7 +153,7 @@ test('QP-4 sloppy requests add one healthy fallback per offline primary', () => 
   fc.assert(
     fc.property(situation, ({ list, liveness }) => {
       const targets = chooseTargets(list, liveness, true);
-      assert.equal(new Set(targets.map(({ member }) => member)).size, targets.length, 'nobody twice');
+      assert.equal(new Set(targets.map(({ member }) => member)).size, targets.length, 'targets must be unique');
       const [primaries, fallbacks] = [
         targets.filter(({ role }) => role === 'primary'),
         targets.filter(({ role }) => role === 'fallback'),
@@ -169,12 +169,12 @@ test('QP-4 sloppy requests add one healthy fallback per offline primary', () => 
       assert.deepEqual(
         fallbacks.map(({ member }) => member),
         healthy.slice(0, fallbacks.length),
-        'in the order of the list',
+        'fallbacks must follow the preference list',
       );
       assert.deepEqual(
         fallbacks.map(({ standsFor }) => standsFor),
         away.slice(0, fallbacks.length),
-        'one each',
+        'expected one fallback per offline primary',
       );
     }),
     { numRuns: 500 },

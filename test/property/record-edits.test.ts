@@ -85,12 +85,12 @@ test('a checklist item merges only if one person made all of its changes', () =>
   assert.deepEqual(
     merged([{ id: 1, qty: 1, room: 'A' }], [{ id: 1, qty: 2, room: 'A' }], [{ id: 1, qty: 1, room: 'B' }]),
     [{ id: 1, qty: 2, room: 'B' }],
-    'other rows',
+    'ordinary rows must merge field by field',
   );
   assert.equal(
     merged([], [item('eggs', false, 'b')], [item('eggs', false, 'c')]),
     undefined,
-    'the same text under two ids',
+    'the same text under two ids must conflict',
   );
 });
 
@@ -111,7 +111,7 @@ test('the same change to a number by two people is a conflict', () => {
     assert.deepEqual(
       merged({ qty: before, log: [] }, { qty, log: [] }, { qty, log: [] }),
       { qty, log: [] },
-      'equal versions',
+      'equal versions must merge',
     );
   }
 });
@@ -198,5 +198,9 @@ test('a merged list has every item once, with its edits, and no deleted item', (
 test('two people move two items of a list', () => {
   const items = (order: string): Items => [...order].map((id) => ({ id, text: id }));
   assert.deepEqual(merged(items('abcdef'), items('bacdef'), items('abcdfe')), items('bacdfe'));
-  assert.equal(merged(items('abcdef'), items('bcadef'), items('bcdefa')), undefined, 'one item to two places');
+  assert.equal(
+    merged(items('abcdef'), items('bcadef'), items('bcdefa')),
+    undefined,
+    'moves of one item to two positions must conflict',
+  );
 });

@@ -80,7 +80,7 @@ test('MB-37 a removed member’s key cannot admit devices, in any record order',
       const [whole, pieces] = [learn(all, 99), learn(shuffled, batch)];
       assert.deepEqual(idsOf(whole), ['ben', 'cleo', 'founder']);
       assert.deepEqual(stateOf(pieces), stateOf(whole));
-      assert.ok(pieces.get('thief0') !== undefined, 'what came is judged, not lost');
+      assert.ok(pieces.get('thief0') !== undefined, "the excluded device's record must be retained");
     }),
     { numRuns: 300 },
   );
@@ -106,13 +106,13 @@ test('MB-38 a member’s removal of its own inviter falls back to dates', () => 
   remove(ben, 'ada', 9);
   assert.equal(ben.get('ada')?.removal?.known, undefined);
   cleo.offer([...ben.all(), letIn('thief', 'ada', 5)]);
-  assert.ok(cleo.isMember('thief'), 'as its date says');
+  assert.ok(cleo.isMember('thief'), 'an admission dated before the removal must count');
   assert.deepEqual(
     remove(cleo, 'ada', 10).map(({ member }) => member),
     ['ada'],
   );
   assert.equal(cleo.get('ada')?.removal?.by, 'cleo');
-  assert.deepEqual(remove(cleo, 'ada', 11), [], 'once');
+  assert.deepEqual(remove(cleo, 'ada', 11), [], 'a repeated removal must change nothing');
 });
 
 test('MB-38 a removal with too many admissions to list falls back to dates', () => {

@@ -73,7 +73,7 @@ class Team {
     const known = new Set(before.siblings.flatMap(({ writeId }) => [writeId, ...this.#over(writeId)]));
     // Skip the check after a retry: the retry's dot does not list what the first attempt replaced on other replicas.
     if (!this.hasRetried && known.size <= REPLACED_MAX)
-      assert.ok(!known.has(id), `${id} is known to be replaced, and made again`);
+      assert.ok(!known.has(id), `${id} was written again although it is known to be replaced`);
     this.#counter += 1;
     const dot = { actor: `a${at}`, counter: this.#counter };
     this.hasRetried ||= this.replicas.some((replica) => dotOfWrite(replica, attemptOf(id)) !== undefined);
@@ -106,7 +106,7 @@ test('CV-11 any number of retries shows one sibling at most', () => {
       assert.deepEqual(
         shown.filter((id) => replaced.has(id)),
         [],
-        'a write came back beside what replaced it',
+        'a replaced write was resurrected',
       );
     }),
     { numRuns: 3_000 },

@@ -83,7 +83,7 @@ test('RG-5 a zone’s second copy comes after every zone’s first', () => {
       (nodes, where, n) => {
         const all = walkRing(createRing(nodes), 0n, where, 99);
         const ordered = preferZones(all, where, n);
-        assert.deepEqual(new Set(ordered), new Set(all), 'nobody is lost');
+        assert.deepEqual(new Set(ordered), new Set(all), 'ordering must keep every member');
         const chosen = ordered.slice(0, n).map(({ member }) => where.get(member)?.zone);
         const zonesOf = (some: readonly VirtualNode[]): Set<string> =>
           new Set(some.map(({ member }) => where.get(member)?.zone ?? member));
@@ -142,11 +142,11 @@ test('RG-7 a preference list has min(n, machines) primaries, then fallbacks', ()
         const { primaries, fallbacks } = placement.preferenceList(partition, n);
         const all = [...primaries, ...fallbacks];
         assert.equal(primaries.length, n === 'all' ? machineCount : Math.min(n, machineCount));
-        assert.equal(all.length, machineCount, 'every machine stands in the list of a small team');
+        assert.equal(all.length, machineCount, "a small team's preference list must include every machine");
         assert.equal(new Set(all.map((member) => machines.get(member))).size, all.length);
         assert.ok(
           all.every((member) => holders.some((holder) => holder.member === member)),
-          'weight 0 holds nothing',
+          'a member with weight 0 must own nothing',
         );
         for (const { member } of members)
           assert.equal(placement.isPrimary(member, partition, n), primaries.includes(member));
@@ -233,7 +233,7 @@ test('RG-8 keys are ordered by their UTF-8 bytes', () => {
     }),
     { numRuns: 2_000 },
   );
-  assert.ok(compareText('\u{ffff}', '\u{10000}') < 0, 'JavaScript would say the opposite');
+  assert.ok(compareText('\u{ffff}', '\u{10000}') < 0, 'expected UTF-8 order, not UTF-16 order');
 });
 
 const equal = (index: number): RingMember => ({
@@ -274,8 +274,14 @@ test('RG-10 no member exceeds its fair share by more than a tenth', () => {
       for (const member of listsOf(members, 256, n).flat()) loads.set(member, (loads.get(member) ?? 0) + 1);
       for (const [member, share] of fairShares(members, n)) {
         const [load, fair] = [loads.get(member) ?? 0, share * 256];
-        assert.ok(load <= Math.max(Math.ceil(fair), fair * 1.1), `${load} of ${fair}`);
-        assert.ok(fair < 10 || load >= Math.min(Math.floor(fair), fair * 0.9), `${load} of ${fair}`);
+        assert.ok(
+          load <= Math.max(Math.ceil(fair), fair * 1.1),
+          `a member owns ${load} partitions; its fair share is ${fair}`,
+        );
+        assert.ok(
+          fair < 10 || load >= Math.min(Math.floor(fair), fair * 0.9),
+          `a member owns ${load} partitions; its fair share is ${fair}`,
+        );
       }
     }),
     { numRuns: 30 },

@@ -37,7 +37,7 @@ function changed(registers: Registers, list: readonly SchemaChange[], wallMs: nu
   const draft = new SchemaDraft(registers, wallMs);
   draft.change(list);
   const stored = parseRegisters(encode(draft.registers));
-  return typeof stored === 'object' ? stored : assert.fail('unreadable');
+  return typeof stored === 'object' ? stored : assert.fail('the schema is unreadable');
 }
 
 test('the undo of any changes restores the schema', () => {

@@ -11,7 +11,7 @@ test('ST-130 the pieces of an object join to the same bytes', () => {
   fc.assert(
     fc.property(keyObject, fc.nat(), (object, where) => {
       const bytes = encodeObject(object);
-      const pieces = cutObject(bytes) ?? assert.fail('it is an object');
+      const pieces = cutObject(bytes) ?? assert.fail('expected a valid object');
       assert.equal(pieces.siblings.length, object.siblings.length);
       assert.deepEqual(decodeObject(joinObject(pieces)), object);
       assert.deepEqual(joinObject(pieces), bytes);
@@ -56,7 +56,7 @@ test('ST-130 each change has at least twice the next one’s size', () => {
           if (kept > 0)
             assert.ok(
               changes.reduce((sum, { bytes }) => sum + bytes, 0) <= bytesMax,
-              'what is gone takes no more room than what is there',
+              'obsolete data must not exceed the live data',
             );
         }
       },

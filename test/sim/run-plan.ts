@@ -212,7 +212,7 @@ export class Run {
     }
     // Wait for convergence again: the reads trigger read repair, which may restore a tombstone that was being
     // collected.
-    this.agree(sim.queue.nowMs, 'reads made a difference: ');
+    this.agree(sim.queue.nowMs, 'the replicas diverged after reads: ');
     checkAtRest(sim);
   }
 
@@ -229,7 +229,7 @@ export class Run {
       this.sim.run(LOOK_EVERY_MS);
     }
     this.merging.stop();
-    if (this.sim.queue.nowMs > sinceMs) this.agree(sinceMs, 'merges made a difference: ');
+    if (this.sim.queue.nowMs > sinceMs) this.agree(sinceMs, 'the replicas diverged after merges: ');
   }
 
   /** Waits for earlier versions, which may arrive after their keys. */
@@ -300,7 +300,7 @@ export class Run {
             demand(
               outcome?.kind === 'read',
               'I7',
-              () => `${name} cannot read ${ref.key} with all healed: ${outcome?.kind}`,
+              () => `${name} cannot read ${ref.key} after all faults ended: ${outcome?.kind}`,
             );
             shown.set(ref.id, checkReading(history, ref, outcome));
           });

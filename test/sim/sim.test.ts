@@ -18,7 +18,7 @@ async function checkSeeds(first: number, last: number): Promise<void> {
   const { failures, seeds, demanded } = await sweepInParallel({ first, count, workers: WORKERS, more: {} });
   assert.equal(seeds, count);
   // Only some seeds make such requests, so the average needs a large sample.
-  if (count >= SAMPLE_MIN) assert.ok(demanded > count, 'requests are made while all is well');
+  if (count >= SAMPLE_MIN) assert.ok(demanded > count, 'the runs must make requests in fault-free periods');
   assert.deepEqual(
     failures.map(({ seed, message }) => `seed ${seed}: ${message}`),
     [],
@@ -37,7 +37,7 @@ for (const { seed, more, found } of REGRESSIONS) {
   // @tier full
   test(`seed ${seed} keeps every invariant${more?.access === true ? ' with access on' : ''}`, () => {
     const { violation, tail } = runSeed(seed, more, {}, 'kept');
-    assert.equal(violation, undefined, `${violation?.message}\nIt once found this: ${found}\n${tail}`);
+    assert.equal(violation, undefined, `${violation?.message}\nThis seed originally found: ${found}\n${tail}`);
   });
 }
 
@@ -45,8 +45,8 @@ for (const { seed, more, found } of REGRESSIONS) {
 test('a run is determined by its seed', () => {
   const hashes = [3, 11, 42].map((seed) => {
     const [first, second] = [runSeed(seed), runSeed(seed, {}, {}, 'kept')];
-    assert.ok(first.steps > 100, 'something happens');
-    assert.equal(first.hash, second.hash, 'looking on changes nothing');
+    assert.ok(first.steps > 100, 'the run must have over 100 steps');
+    assert.equal(first.hash, second.hash, 'tracing must not change the run');
     return first.hash;
   });
   assert.equal(new Set(hashes).size, hashes.length);

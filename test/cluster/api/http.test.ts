@@ -453,7 +453,7 @@ describe('other endpoints', () => {
       [[...raw.bytes], raw.headers['content-type'], raw.headers['x-written-by']],
       [[0, 255, 10, 13], 'image/x-test', member.memberId],
     );
-    assert.ok((await other.ask('GET', `${folder}/gone`)).json().context, 'a deletion is known');
+    assert.ok((await other.ask('GET', `${folder}/gone`)).json().context, 'the tombstone must be imported');
   });
 
   test('a malicious import file is rejected without harm', async () => {
@@ -528,7 +528,7 @@ describe('other endpoints', () => {
     socket.send(JSON.stringify({ id: 1, call: 'status', params: {} }));
     socket.send(JSON.stringify({ id: 2, call: 'constructor', params: {} }));
     socket.send(JSON.stringify({ id: 3, call: 'delete', params: { bucket: 'b', key: 'k' } }));
-    await until('three answers', () => Promise.resolve(answers.size === 3));
+    await until('three responses have arrived', () => Promise.resolve(answers.size === 3));
     assert.equal(answers.get(1).result.memberId, member.memberId);
     assert.equal(answers.get(2).error.code, 'BAD_REQUEST');
     assert.equal(answers.get(3).error.code, 'CONTEXT_REQUIRED');

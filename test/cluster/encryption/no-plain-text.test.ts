@@ -113,7 +113,7 @@ test('an encrypted data folder holds no word that any feature was given', TIMEOU
     const { enabled, converting, error } = await call('dataEncryption', {});
     assert.deepEqual({ enabled, converting, error }, { enabled: true, converting: null, error: null });
   });
-  assert.deepEqual(pathsWith(STEM), [], 'after the conversion');
+  assert.deepEqual(pathsWith(STEM), [], 'no plaintext may remain after the conversion');
   await soon(async () => assert.ok((await http('GET', `${feed}&since=${cursor}`)).text.includes(`${STEM}last`)));
   assert.equal((await call('status', {})).quarantine, null);
   await soon(async () => assert.ok((await call('localCopies', {})).keptBytes > 0, 'kept files survive offline'));
@@ -128,6 +128,6 @@ test('an encrypted data folder holds no word that any feature was given', TIMEOU
     ),
   );
   assert.equal(await anna.stop(), 0);
-  assert.deepEqual(pathsWith(STEM, words), [], 'after the stop');
+  assert.deepEqual(pathsWith(STEM, words), [], 'no plaintext may remain after shutdown');
   assert.ok(!anna.log().includes(words));
 });

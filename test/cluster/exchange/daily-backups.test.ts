@@ -28,7 +28,7 @@ test('a backup without the other devices names them, and the complete one stays'
   await send(anna, 'PUT', '/v1/backups', { dir, keep: 1 });
   await until('a backup is complete', async () => (await run(anna)).last?.complete === true);
   await Promise.all(others.map((member) => member.kill()));
-  await until('Anna is alone', async () => (await anna.ask('GET', '/v1/status')).json().counts.alive === 1);
+  await until("Anna's peers are offline", async () => (await anna.ask('GET', '/v1/status')).json().counts.alive === 1);
   await run(anna);
   const { last, error } = await run(anna);
   assert.deepEqual([error, last?.complete, last?.withoutContents], [undefined, false, undefined]);
@@ -51,14 +51,14 @@ test('a backup is complete after two of five members have shut down', TIMEOUT, a
   await send(anna, 'PUT', '/v1/backups', { dir });
   await until('a backup is complete', async () => (await run(anna)).last?.complete === true);
   for (const member of others.slice(2)) {
-    await until('nothing differs', async () => {
+    await until('the replicas have converged', async () => {
       const { differing, leftOut } = (await member.ask('POST', '/v1/repair')).json();
       return differing === 0 && leftOut === undefined;
     });
     await member.stop();
   }
-  await until('two are off', async () => (await anna.ask('GET', '/v1/status')).json().counts.alive === 3);
-  await until('a backup without them is complete', async () => {
+  await until('two members are offline', async () => (await anna.ask('GET', '/v1/status')).json().counts.alive === 3);
+  await until('a backup without the offline members is complete', async () => {
     const { last, error } = await run(anna);
     return error === undefined && last?.complete === true;
   });

@@ -90,5 +90,5 @@ test('a larger ENEX file takes no more memory, and a second import writes nothin
     await member.kill();
   }
   const [small = 0, large = 0] = peaks;
-  assert.ok(large - small < GROWTH_MIB_MAX, `${small} MiB, then ${large} MiB`);
+  assert.ok(large - small < GROWTH_MIB_MAX, `memory grew from ${small} MiB to ${large} MiB`);
 });

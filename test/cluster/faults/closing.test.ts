@@ -42,10 +42,10 @@ test('a write that exists only locally is reported until it is replicated', TIME
   const put = (key: string) =>
     member(0).ask('PUT', `/v1/buckets/b/keys/${key}?w=any`, { headers: { 'content-type': 'text/plain' }, body: 'v' });
   await put('first');
-  await until('both have it', async () => (await verdict()) === 'safe');
+  await until('both members have the write', async () => (await verdict()) === 'safe');
   await member(1).kill();
   await put('second');
-  await until('it is here only, and waits for the other', async () => {
+  await until('the local-only write waits for the peer', async () => {
     const {
       closing: { verdict: said },
       hints,
@@ -62,5 +62,5 @@ test('a write that exists only locally is reported until it is replicated', TIME
   const { closing: after } = (await member(0).ask('GET', '/v1/status')).json();
   assert.deepEqual([after.verdict, after.isSafe, after.hereOnly, after.inherited], ['waiting', false, 0, 1]);
   await again(1);
-  await until('the hint has gone out', async () => (await verdict()) === 'safe');
+  await until('the hint is delivered', async () => (await verdict()) === 'safe');
 });

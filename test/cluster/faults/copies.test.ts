@@ -58,14 +58,14 @@ describe('a copied data folder', TIMEOUT, () => {
       const [again, third] = await Promise.all([start('m1', 'm1', samePlace(ada)), start('m3', 'm3', samePlace(cleo))]);
       const copies = await Promise.all([start('m2', 'm2'), start('copy', 'm2')]);
       for (const copy of copies) {
-        await until('the copy knows', async () =>
+        await until('the clone is quarantined', async () =>
           /copy of this device’s data folder.*--new-identity/.test((await quarantineOf(copy)) ?? ''),
         );
         const refused = await copy.ask('PUT', `${KEYS}/late?w=any`, { body: 'x' });
         assert.deepEqual([refused.status, refused.json().code], [503, 'QUARANTINED']);
         assert.equal((await copy.ask('GET', '/healthz', { headers: { authorization: undefined } })).status, 503);
       }
-      await until('an observer says so', async () =>
+      await until('a peer warns of the clone', async () =>
         /Two devices are running/.test(String((await again.ask('GET', '/v1/status')).json().warnings)),
       );
 
@@ -74,21 +74,21 @@ describe('a copied data folder', TIMEOUT, () => {
       const { invite } = (await again.ask('POST', '/v1/invites')).json();
       const renewed = await start('copy', 'm4', ['--new-identity', '--join', invite]);
       assert.notEqual(renewed.memberId, original.memberId);
-      await until('the other goes on by itself', async () => (await quarantineOf(original)) === null);
-      await until('everything is everywhere', async () => {
+      await until('the original leaves quarantine', async () => (await quarantineOf(original)) === null);
+      await until('all members have all keys', async () => {
         for (const member of [again, third]) {
           if ((await textOf(member, 'only-m2')) !== 'm2') return false;
         }
         return true;
       });
       await until(
-        'the copy writes under its new name',
+        'the clone writes under its new identity',
         async () =>
           (await renewed.ask('PUT', `${KEYS}/only-copy`, { body: 'copy', headers: { 'idempotency-key': 'only-copy' } }))
             .status < 300,
       );
       await until(
-        'and is read everywhere',
+        "the other members read the clone's write",
         async () => (await textOf(again, 'only-copy')) === 'copy' && (await textOf(original, 'only-copy')) === 'copy',
       );
     } finally {

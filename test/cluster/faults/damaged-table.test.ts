@@ -62,7 +62,7 @@ function spoilUntilItAborts(store: string, rows: readonly string[], data: readon
     writeFileSync(path, wrong);
     if (endsAReader(store, rows)) return wrong;
   }
-  throw new Error('no byte ends a reader');
+  throw new Error('found no corrupt byte that crashes the reader');
 }
 
 describe('a damaged table', TIMEOUT, () => {
@@ -109,7 +109,7 @@ describe('a damaged table', TIMEOUT, () => {
           const read = await answered(() => again.ask('GET', pathOf(index)));
           assert.deepEqual([read.status, read.text], [200, valueOf(index)]);
         }
-        await until('it has all records again', async () => {
+        await until('the member has recovered all records', async () => {
           for (let index = 0; index < KEYS; index += 1)
             if ((await copyAt(first, again.memberId, pathOf(index))) !== 1) return false;
           return true;

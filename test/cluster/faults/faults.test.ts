@@ -48,7 +48,9 @@ describe('process failures', TIMEOUT, () => {
         const writing = Array.from({ length: WRITERS }, (_, writer) =>
           writeUntilDead(member, `${KEYS}/${round}-${writer}`, acknowledged),
         );
-        await until('enough writes', () => Promise.resolve(acknowledged.size >= before + WRITES_BEFORE_KILL));
+        await until('enough writes are acknowledged', () =>
+          Promise.resolve(acknowledged.size >= before + WRITES_BEFORE_KILL),
+        );
         await member.kill();
         await Promise.all(writing);
         member = await startMember(dir, 'm1');
@@ -74,7 +76,7 @@ describe('process failures', TIMEOUT, () => {
       third.child.kill('SIGCONT');
       for (let round = 0; round < 4; round += 1) {
         await until(
-          `hung-${round} is there`,
+          `hung-${round} is replicated`,
           async () => (await copyAt(first, third.memberId, `${KEYS}/hung-${round}`)) === 1,
         );
       }
@@ -95,10 +97,10 @@ describe('process failures', TIMEOUT, () => {
       assert.equal(again.memberId, third.memberId);
       const own = (await again.ask('GET', '/v1/members')).json().find((one: { self: boolean }) => one.self);
       const kept = await copyAt(second, again.memberId, `${KEYS}/kept-11`);
-      assert.ok(own.status === 'joining' || kept === 1, 'up only once it has what it is to answer for');
+      assert.ok(own.status === 'joining' || kept === 1, 'the member must stay joining until it has fetched its keys');
       for (let number = 0; number < 12; number += 1) {
         await until(
-          `kept-${number} is back`,
+          `kept-${number} is restored`,
           async () => (await copyAt(second, again.memberId, `${KEYS}/kept-${number}`)) === 1,
         );
       }

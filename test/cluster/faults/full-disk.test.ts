@@ -96,7 +96,10 @@ for (const isRestarted of [false, true]) {
 
       const refused: number[] = [];
       for (const number of deleted) await store.commit([deletePart(number)]).catch(() => refused.push(number));
-      assert.ok(refused.length > 0 && refused.length < deleted.length, `${refused.length} refused`);
+      assert.ok(
+        refused.length > 0 && refused.length < deleted.length,
+        `expected some but not all deletions to be refused, got ${refused.length}`,
+      );
       await assert.rejects(store.read(partRef(refused[0] ?? kept)), { code: 'CORRUPT_RECORD' });
       for (const number of refused) await store.commit([deletePart(number)]);
       const { readOnly, fileBytes, corrupt } = store.counts();

@@ -69,21 +69,21 @@ test('RP-6 an old data folder is refilled and revives nothing', TIMEOUT, async (
     const shown = await first.ask('GET', `${KEYS}/gone`);
     const context = String(shown.headers['x-causal-context']);
     await writeToAll(first, `${KEYS}/gone`, { headers: { 'x-causal-context': context } }, 'DELETE');
-    await until('the deletion is forgotten', () => isForgotten([first, second, other], 'gone'));
+    await until('the tombstone is collected', () => isForgotten([first, second, other], 'gone'));
     await write(second, 'later');
 
     await end(other);
     await rm(join(dir, 'm3'), { recursive: true });
     await cp(join(dir, 'backup'), join(dir, 'm3'), { recursive: true });
     other = await restart();
-    await until('it says what became of its store', async () => {
+    await until('the member reports its archived store', async () => {
       const { warnings } = (await other.ask('GET', '/v1/status')).json() as { readonly warnings: readonly string[] };
       return warnings.some((warning) => /too old to sync.*Its data is archived in .*store\.behind-/.test(warning));
     });
     const aside = (await readdir(join(dir, 'm3'))).filter((name) => name.startsWith('store.behind-'));
     assert.equal(aside.length, 1);
 
-    await until('it is the same member, and has all that it is to keep', async () => {
+    await until('the member is refilled under the same identity', async () => {
       // `membership` is null while the member restarts with an empty store.
       const { transfers, quarantine, membership } = (await other.ask('GET', '/v1/status')).json();
       const has = await Promise.all(['kept', 'later'].map((key) => copyAt(first, other.memberId, `${KEYS}/${key}`)));
@@ -114,7 +114,7 @@ test('RP-6 an old data folder is refilled and revives nothing', TIMEOUT, async (
         ['gone', 1],
         ['kept', 1],
       ],
-      'what was put beside is unharmed',
+      'the archived store must be intact',
     );
   } finally {
     await Promise.all([...running].map((member) => member.stop()));
@@ -154,17 +154,20 @@ test('RP-13 writes made on two restored machines are offered for recovery', TIME
       { headers: { 'x-causal-context': String(shown.headers['x-causal-context']) } },
       'DELETE',
     );
-    await until('the deletion is forgotten', () => isForgotten(before, 'gone'));
+    await until('the tombstone is collected', () => isForgotten(before, 'gone'));
     await stop(...NAMES);
 
     for (const name of ['m2', 'm3']) await putBack(join(dir, `${name}-snapshot`), join(dir, name));
     const [second, third] = [await start('m2'), await start('m3')];
     await until(
-      'two of three take it',
+      'a quorum acknowledges the write',
       async () => (await second.ask('PUT', `${KEYS}/a%20day%20of%20work`, { body: 'kept' })).status === 200,
     );
     await start('m1');
-    await until('somebody is offered it', async () => (await offers(second)).length + (await offers(third)).length > 0);
+    await until(
+      'a member offers its archived records for import',
+      async () => (await offers(second)).length + (await offers(third)).length > 0,
+    );
     const folders = { m2: await offers(second), m3: await offers(third) };
     await stop(...NAMES);
     const lines: string[] = [];

@@ -247,7 +247,7 @@ export async function until(what: string, isSo: () => Promise<boolean>): Promise
     if (await isSo()) return;
     await new Promise((resolve) => setTimeout(resolve, 100));
   }
-  throw new Error(`did not happen: ${what}`);
+  throw new Error(`timed out waiting until ${what}`);
 }
 
 /**
@@ -302,7 +302,7 @@ function readyLine(child: ChildProcess, log: () => string): Promise<Ready> {
     let out = '';
     const timer = setTimeout(() => {
       child.kill('SIGKILL');
-      reject(new Error(`not ready in time\n${log()}`));
+      reject(new Error(`the member was not ready in time\n${log()}`));
     }, PATIENCE_MS);
     child.stdout?.on('data', (chunk: Buffer) => {
       out += String(chunk);
@@ -312,7 +312,7 @@ function readyLine(child: ChildProcess, log: () => string): Promise<Ready> {
     });
     child.once('exit', (code) => {
       clearTimeout(timer);
-      reject(new Error(`ended with ${code} before it was ready\n${log()}`));
+      reject(new Error(`the member exited with ${code} before it was ready\n${log()}`));
     });
   });
 }

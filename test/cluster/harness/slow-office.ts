@@ -63,7 +63,7 @@ export async function openOffice(init: OfficeInit = {}): Promise<Office> {
     const laptop = await start('laptop', init.laptopLauncher);
     for (const name of moreDesks) await start(name, init.deskLauncher);
     await allSeeAll(members);
-    await until('the team takes notes', async () => (await writeNote(desk, '?w=all')) !== undefined);
+    await until('the team accepts writes', async () => (await writeNote(desk, '?w=all')) !== undefined);
     return { lab, desk, otherDesk, laptop, slowDown: (shape) => lab.shape('laptop', shape), close };
   } catch (error) {
     await close();
@@ -120,7 +120,7 @@ export async function watchTransfer(office: Office, source: SeatedMember, ...siz
     for (const { path } of uploads)
       for (const member of [desk, otherDesk, laptop]) {
         while ((await member.ask('GET', `${path}/local`)).json().state !== 'here') {
-          assert.ok(performance.now() - beganMs < TRANSFER_MAX_MS, 'the file reaches every member');
+          assert.ok(performance.now() - beganMs < TRANSFER_MAX_MS, 'the file did not reach every member in time');
           await delay(SAMPLE_EVERY_MS);
         }
       }

@@ -77,7 +77,7 @@ export class SteadyLoad {
   async fill(inFlight: number): Promise<void> {
     await inLanes(this.#keys, inFlight, async (key) => {
       for (let tries = 0; key.acknowledged < 0; tries += 1) {
-        if (tries > 20) throw new Error(`${key.name} is not taken`);
+        if (tries > 20) throw new Error(`the write of ${key.name} was not acknowledged`);
         await this.#put(key);
       }
     });
@@ -127,7 +127,9 @@ export class SteadyLoad {
       }
       const attempts = attemptsIn(reply);
       if (!attempts.some((attempt) => descends(key, attempt)))
-        lost.push(`${key.name}: ${key.acknowledged} is gone, there is ${attempts.join()} (${reply.status})`);
+        lost.push(
+          `${key.name}: the acknowledged write ${key.acknowledged} is lost; found ${attempts.join()} (${reply.status})`,
+        );
     });
     return lost;
   }

@@ -40,7 +40,7 @@ export async function joinTeamIn(
 
 /** Waits until every member reports all members as up and alive. */
 export async function allSeeAll(members: readonly Asked[]): Promise<void> {
-  await until('all see all alive', async () => {
+  await until('all members see each other as alive', async () => {
     for (const member of members) {
       const known: { status: string; liveness: string }[] = (await member.ask('GET', '/v1/members')).json();
       if (known.filter(({ status, liveness }) => status === 'up' && liveness === 'alive').length !== members.length)
@@ -90,7 +90,7 @@ export async function writeToAll(
 /** The number of siblings that `holder` has on its own disk. Uses the placement call, which triggers no read repair. */
 export async function copyAt(asked: Asked, holder: string, path: string): Promise<number> {
   let dots: readonly string[] = [];
-  await until('the holder says what it has', async () => {
+  await until('the replica reports its copy', async () => {
     const { holders, silent } = (await asked.ask('GET', `${path}/placement`)).json() as {
       holders: { member: string; dots: string[] }[];
       silent: string[];

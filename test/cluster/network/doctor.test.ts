@@ -88,7 +88,9 @@ test('a healthy team shows round trips, clocks and releases', TIMEOUT, async () 
 test('dialling manually reaches a member only at the right address', TIMEOUT, async () => {
   const gone = member(1);
   await gone.kill();
-  await until('it is said', async () => idsOf(await doctor(member(0))).includes('nobody-reached'));
+  await until('the doctor reports that no peer is reachable', async () =>
+    idsOf(await doctor(member(0))).includes('nobody-reached'),
+  );
   await until('the dial was refused', async () => idsOf(await doctor(member(0))).includes('dial-refused'));
   const report = await doctor(member(0));
   assert.equal(report.verdict, 'problem');
@@ -109,7 +111,7 @@ test('dialling manually reaches a member only at the right address', TIMEOUT, as
   const turned = await dial(member(0), `127.0.0.1:${portOf(stranger)}`);
   assert.deepEqual([turned.outcome, turned.kept], ['turned-away', false]);
   assert.match(turned.words, /another team/);
-  await until('the other team has heard it', async () => idsOf(await doctor(stranger)).includes('other-team'));
+  await until('the other team has detected the dial', async () => idsOf(await doctor(stranger)).includes('other-team'));
   assert.equal((await dial(member(0), `127.0.0.1:${portOf(member(0))}`)).outcome, 'self');
 
   // Restart both on new ports. Without mDNS they cannot find each other.
@@ -117,10 +119,10 @@ test('dialling manually reaches a member only at the right address', TIMEOUT, as
   members[0] = await startMember(member(0).dataDir, 'm1', await otherPlace());
   const back = await startMember(gone.dataDir, 'm2', await otherPlace());
   members[1] = back;
-  await until('neither finds the other', async () => idsOf(await doctor(back)).includes('nobody-reached'));
+  await until('the two members are disconnected', async () => idsOf(await doctor(back)).includes('nobody-reached'));
   const reached = await dial(member(0), plain(back.listen[0]));
   assert.deepEqual([reached.outcome, reached.memberName, reached.kept], ['reached', 'm2', true]);
-  await until('all is well again', async () => idsOf(await doctor(member(0))).includes('all-well'));
+  await until('the doctor reports no problem', async () => idsOf(await doctor(member(0))).includes('all-well'));
 
   const { keptAddresses } = (await doctor(member(0))).facts as DoctorFacts;
   assert.equal(keptAddresses.length, 2);
@@ -132,7 +134,7 @@ test('dialling manually reaches a member only at the right address', TIMEOUT, as
   assert.deepEqual(
     ((await doctor(member(0))).facts as DoctorFacts).keptAddresses,
     [plain(back.listen[0])],
-    'also after a start',
+    'the address must survive a restart',
   );
   const cli = await run('dial', plain(back.listen[0]), '--data-dir', dataDir);
   assert.equal(cli.code, 0, cli.out);

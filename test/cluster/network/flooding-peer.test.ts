@@ -245,7 +245,7 @@ test('a flooding member exhausts only its own budget', TIMEOUT, async () => {
     await soon(async () => assert.ok((await scrape(victim))(refused) > 0, 'expected refused requests'));
     for (const kind of ['resident', 'retained'] as const) {
       const most = Math.max(...samples.map((sample) => sample[kind]));
-      assert.ok(most - before[kind] < GROWTH_MAX_BYTES[kind], `${kind}: from ${before[kind]} to ${most} bytes`);
+      assert.ok(most - before[kind] < GROWTH_MAX_BYTES[kind], `${kind} grew from ${before[kind]} to ${most} bytes`);
     }
   } finally {
     await Promise.all(members.map((member) => member.kill()));

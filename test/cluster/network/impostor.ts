@@ -17,7 +17,7 @@ const search = new PairingDiscovery(quiet);
 await until('a neighbour is found', async () => search.all.length > 0);
 const [neighbour] = search.all;
 search.stop();
-if (neighbour === undefined) throw new Error('there was one a moment ago');
+if (neighbour === undefined) throw new Error('the discovered neighbour has disappeared');
 const host = await startHost({
   identity,
   log: quiet,

@@ -32,7 +32,7 @@ const JSON_ACCEPT = { accept: 'application/json' };
 let dir: string;
 let lab: NamespaceLab | undefined;
 const members = new Map<Name, SeatedMember>();
-const of = (name: Name): SeatedMember => members.get(name) ?? assert.fail(`${name} does not run`);
+const of = (name: Name): SeatedMember => members.get(name) ?? assert.fail(`${name} is not running`);
 const all = (): SeatedMember[] => NAMES.map(of);
 
 before(async () => {
@@ -79,7 +79,7 @@ describe('a team on a LAN', TIMEOUT, () => {
     await begin('m3');
     for (let round = 0; round < 5; round += 1) {
       await until(
-        `m3 keeps away-${round}`,
+        `m3 stores away-${round}`,
         async () => (await copyAt(of('m1'), of('m3').memberId, `${KEYS}/away-${round}`)) === 1,
       );
     }
@@ -97,7 +97,7 @@ describe('a team on a LAN', TIMEOUT, () => {
         assert.ok([200, 202].includes(answer.status), answer.text);
       }
       // Keep the partition until the connection times out, so the members must reconnect rather than just retransmit.
-      await until('m1 and m3 miss each other', async () => {
+      await until('m1 and m3 see each other as offline', async () => {
         const silentMs = await Promise.all([silenceOf(of('m1'), of('m3')), silenceOf(of('m3'), of('m1'))]);
         return silentMs.every((ms) => ms > CUT_MS);
       });
@@ -105,7 +105,7 @@ describe('a team on a LAN', TIMEOUT, () => {
     } finally {
       lab?.heal('m3');
     }
-    await until('the conflict is listed at each', async () => {
+    await until('every member lists the conflict', async () => {
       const lists = await Promise.all(all().map((member) => member.ask('GET', '/v1/conflicts?bucket=b')));
       return lists.every((list) => list.json().conflicts.some((row: { key: string }) => row.key === 'plan'));
     });

@@ -60,7 +60,7 @@ async function found(id: string): Promise<readonly NeighbourInfo[]> {
 async function askFor(id: string): Promise<readonly string[]> {
   const asked = await ben.ask('POST', `/v1/neighbours/${id}/ask`);
   assert.equal(asked.status, 200, asked.text);
-  const { state, words } = (asked.json() as NeighboursInfo).asked ?? assert.fail('nobody was asked');
+  const { state, words } = (asked.json() as NeighboursInfo).asked ?? assert.fail('expected a pairing request');
   assert.deepEqual([state, words.length], ['comparing', 6]);
   return words;
 }
@@ -84,7 +84,7 @@ test('MB-161 SC-161 pairing through an impostor shows different six words', TIME
   assert.deepEqual(
     (await found(id)).map(({ team, person }) => ({ team, person })),
     [NAMES, NAMES],
-    'nothing tells them apart but the words',
+    'the impostor must advertise the same names',
   );
 
   const words = await askFor(id);

@@ -65,9 +65,9 @@ test('MB-150 a member whose ports were taken picks new ones and reports it', TIM
   assert.deepEqual(
     members.map(({ listen, url }) => ({ listen, url })),
     moved,
-    'others know the latest address',
+    'the new ports must be reused',
   );
-  await until('nothing is wrong any more', async () => {
+  await until('the doctor reports no problem', async () => {
     const { findings } = (await members[0]!.ask('GET', '/v1/doctor')).json();
     return !findings.some(({ id }: { id: string }) => id === 'port-taken');
   });

@@ -39,7 +39,7 @@ test('a laptop with two adapters falls back to Wi-Fi when the cable is pulled', 
   const members = [await add('desk'), await add('laptop')] as const;
   await allSeeAll(members);
   await upload(members[1], FILE_BYTES);
-  assert.ok(lab.traffic('laptop').sent < FILE_BYTES, 'the file took the cable');
+  assert.ok(lab.traffic('laptop').sent < FILE_BYTES, 'the file must be sent over the cable');
   unplug();
   await writeToAll(members[1], '/v1/buckets/b/keys/undocked', { body: 'still here' });
   await untilHere(members, (await upload(members[1], FILE_BYTES)).path);
@@ -76,7 +76,7 @@ test('five members share a file while three of them are on slow links', TIMEOUT,
     await assertAllAlive(members);
     return isRead;
   };
-  await Promise.all([passFile().finally(() => (isRead = true)), until('the file has passed', watch)]);
+  await Promise.all([passFile().finally(() => (isRead = true)), until('the file is transferred', watch)]);
 });
 
 /** `add` starts a member. The first one creates the team, and the others join it. */
@@ -112,7 +112,7 @@ async function untilHere(
   watched: readonly SeatedMember[] = [],
 ): Promise<void> {
   for (const holder of holders) {
-    await until('the file is here', async () => {
+    await until('the file has arrived', async () => {
       const { state, bytesHere } = (await holder.ask('GET', `${path}/local`)).json();
       if (bytesHere > 0) await assertAllAlive(watched);
       return state === 'here';
@@ -124,6 +124,6 @@ async function assertAllAlive(members: readonly SeatedMember[]): Promise<void> {
   for (const member of members) {
     const known: MemberInfo[] = (await member.ask('GET', '/v1/members')).json();
     const doubted = known.filter(({ liveness }) => liveness !== 'alive').map(({ name }) => name);
-    assert.deepEqual(doubted, [], `suspected by ${member.dataDir}`);
+    assert.deepEqual(doubted, [], `${member.dataDir} must suspect no peer`);
   }
 }

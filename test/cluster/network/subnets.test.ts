@@ -74,7 +74,7 @@ async function moveBoth(key: string): Promise<void> {
     [second.memberId, lab.readdress('m2')],
     [third.memberId, lab.readdress('m3')],
   ]);
-  await until('all are seen at their new addresses', async () => {
+  await until('all members are known by their new addresses', async () => {
     for (const member of [first, second, third]) {
       const known: { memberId: string; self: boolean; address: string | null }[] = (
         await member.ask('GET', '/v1/members')

@@ -46,20 +46,22 @@ test('MB-152 members are found on a non-default adapter', TIMEOUT, async () => {
   for (const space of SPACES) ip('-n', space, 'route', 'add', 'default', 'dev', 'eth0');
   ip('-n', SPACES[1], 'link', 'set', 'eth0', 'down');
   const outputs = [start(0, 'team-1', 78), start(1, 'team-1', 78)];
-  await until('both are connected', async () => outputs.every((output) => output().includes('connected')));
+  await until('both members are connected', async () => outputs.every((output) => output().includes('connected')));
 });
 
 test('MB-152 a reconnected network adapter is used again', TIMEOUT, async () => {
   plugIn('eth0', 77);
   const first = start(0, 'team-1', 77);
-  await until('the first one runs', async () => first().includes('listening'));
+  await until('the first member is running', async () => first().includes('listening'));
   await until('mDNS has joined its multicast group', async () =>
     ip('-n', SPACES[0], 'maddr', 'show', 'dev', 'eth0').includes('224.0.0.251'),
   );
   ip('-n', SPACES[0], 'link', 'del', 'eth0');
   plugIn('eth0', 77);
   const second = start(1, 'team-1', 77);
-  await until('both are connected', async () => [first, second].every((output) => output().includes('connected')));
+  await until('both members are connected', async () =>
+    [first, second].every((output) => output().includes('connected')),
+  );
 });
 
 /** Connects the two namespaces with a veth pair, addressed `10.<net>.0.1` and `.2`. */

@@ -121,7 +121,10 @@ test('a kept file stays complete when the ring changes', async () => {
   await allSeeAll(members);
   await soon(async () => {
     const { keptBytes, waiting } = await copiesAt(KEEPER);
-    assert.ok(keptBytes > 300_000 && keptBytes < EARLY.length && waiting === 0, `${keptBytes} bytes`);
+    assert.ok(
+      keptBytes > 300_000 && keptBytes < EARLY.length && waiting === 0,
+      `expected only part of the file as a local copy, got ${keptBytes} bytes`,
+    );
   });
   await untilHere(KEEPER, 'plans/early.pdf', EARLY, 'folder');
 });

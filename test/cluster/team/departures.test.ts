@@ -68,7 +68,7 @@ async function listedAt(member: RunningMember, memberId: string): Promise<Listed
 }
 
 async function isListed(member: RunningMember, memberId: string, status: string): Promise<void> {
-  await until(`listed as ${status}`, async () => (await listedAt(member, memberId))?.status === status);
+  await until(`the member is listed as ${status}`, async () => (await listedAt(member, memberId))?.status === status);
 }
 
 describe('leaving', TIMEOUT, () => {
@@ -83,7 +83,7 @@ describe('leaving', TIMEOUT, () => {
         /^0 left; .*store\.left-1\n$|^4 leaving: .* goes on by itself\n(ringleaf: waiting for .*\n)?$/,
       );
       await until(
-        'it has left',
+        'the member has left',
         async () => existsSync(join(dir, 'm4', 'store.left-1')) && !existsSync(join(dir, 'm4', 'team.charter')),
       );
       for (const member of [first, second, third]) {
@@ -100,7 +100,11 @@ describe('leaving', TIMEOUT, () => {
       const { invite } = (await second.ask('POST', '/v1/invites')).json();
       assert.equal((await fourth.ask('POST', '/v1/join', { body: JSON.stringify({ invite }) })).status, 200);
       await isListed(first, fourth.memberId, 'up');
-      assert.deepEqual((await fourth.ask('GET', '/v1/status')).json().warnings, [], 'MB-110 it is in the team');
+      assert.deepEqual(
+        (await fourth.ask('GET', '/v1/status')).json().warnings,
+        [],
+        'rejoining must clear the warning (MB-110)',
+      );
       assert.equal((await fourth.ask('GET', `${KEYS}/k1`)).text, '1');
     });
   });
@@ -113,13 +117,17 @@ describe('leaving', TIMEOUT, () => {
       const begun = await first.ask('POST', '/v1/leave', { body: '{"timeoutMs":1500}' });
       assert.deepEqual([begun.status, begun.json().status, begun.json().setAside], [202, 'leaving', null], begun.text);
       assert.equal((await first.ask('GET', '/v1/status')).json().membership.status, 'leaving');
-      assert.equal((await first.ask('GET', `${KEYS}/late?r=one`)).text, 'v', 'it serves on');
+      assert.equal(
+        (await first.ask('GET', `${KEYS}/late?r=one`)).text,
+        'v',
+        'a leaving member must keep serving reads',
+      );
       assert.equal(await first.stop(), 0);
       const again = await startMember(join(dir, 'm1'), 'm1');
       members[0] = again;
       const heir = await startMember(join(dir, 'm2'), 'm2', ['--peer', again.listen[0] ?? '']);
       members[1] = heir;
-      await until('it has left', async () => (await again.ask('GET', '/v1/status')).json().team === null);
+      await until('the member has left', async () => (await again.ask('GET', '/v1/status')).json().team === null);
       await isListed(heir, first.memberId, 'left');
       assert.equal((await heir.ask('GET', `${KEYS}/late`)).text, 'v');
     });
@@ -162,16 +170,16 @@ describe('leaving', TIMEOUT, () => {
       second.child.kill('SIGSTOP');
       const leave = first.ask('POST', '/v1/leave', { body: '{"force":true}' }).catch(() => undefined);
       await until(
-        'it has left',
+        'the member has left',
         async () => (await first.ask('GET', '/v1/status')).json().membership?.status === 'left',
       );
       await first.kill();
       await leave;
-      assert.equal(existsSync(join(dir, 'm1', 'store.left-1')), false, 'it was still in its store');
+      assert.equal(existsSync(join(dir, 'm1', 'store.left-1')), false, 'the store must not be archived yet');
       const again = await startMember(join(dir, 'm1'), 'm1');
       members[0] = again;
       await until(
-        'they are offered',
+        'the archived records are offered',
         async () => (await again.ask('GET', '/v1/status')).json().setAside?.[0]?.folder === 'store.left-1',
       );
     });
@@ -190,7 +198,7 @@ describe('removal', TIMEOUT, () => {
       assert.equal(
         (await first.ask('POST', `/v1/members/${third.memberId}/remove`)).status,
         200,
-        'again changes nothing',
+        'a removal must be idempotent',
       );
       for (const member of [first, second, third]) await isListed(member, third.memberId, 'removed');
       assert.equal((await listedAt(second, third.memberId))?.removed?.byName, 'm1');
@@ -217,12 +225,16 @@ describe('removal', TIMEOUT, () => {
       members[2] = again;
       assert.equal((await again.ask('GET', '/v1/status')).json().membership.status, 'removed');
       const missing = await again.ask('GET', `${KEYS}/after`);
-      assert.deepEqual([missing.status, missing.json().maybeStale], [404, true], 'others have it');
+      assert.deepEqual(
+        [missing.status, missing.json().maybeStale],
+        [404, true],
+        'a missing key must be marked as possibly stale',
+      );
       const { invite } = (await second.ask('POST', '/v1/invites')).json();
       assert.equal(
         (await again.ask('POST', '/v1/join', { body: '{"invite":"ringleaf://join/AAAA"}' })).status,
         400,
-        'a bad invite costs nothing',
+        'an invalid invite must be rejected',
       );
       assert.equal((await again.ask('GET', `${KEYS}/k1`)).text, '1');
       assert.equal((await again.ask('POST', '/v1/join', { body: JSON.stringify({ invite }) })).status, 200);
@@ -245,7 +257,7 @@ describe('removal', TIMEOUT, () => {
       const witness = await startMember(join(dir, 'm4'), 'm4');
       members[3] = witness;
       await isListed(witness, third.memberId, 'removed');
-      await until('the witness has what the removal gave it', async () => {
+      await until('the witness has fetched its new partitions', async () => {
         const { counts, transfers } = (await witness.ask('GET', '/v1/status')).json();
         return counts.partitions === PARTITIONS && transfers.owed === 0;
       });
@@ -276,7 +288,7 @@ test('a device that lost its store rejoins using its team.charter file', TIMEOUT
     await isListed(second, founder.memberId, 'up');
     for (let number = 0; number < COUNT; number += 1)
       await until(
-        `k${number} is back`,
+        `k${number} is restored`,
         async () => (await copyAt(second, founder.memberId, `${KEYS}/k${number}`)) === 1,
       );
     const { invite } = (await again.ask('POST', '/v1/invites')).json();

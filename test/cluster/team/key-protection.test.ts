@@ -69,7 +69,7 @@ test('an encrypted key opens with its passphrase only', TIMEOUT, async () => {
   ] as const) {
     const refused = await protect(first, passphrase);
     assert.equal(refused.status, 400);
-    assert.equal(refused.text.includes(never), false, 'what was given is not said again');
+    assert.equal(refused.text.includes(never), false, 'the error must not echo the passphrase');
   }
   assert.equal((await protect(first, PASSPHRASE)).json().key.isProtected, true);
   assert.equal((await first.ask('PUT', '/v1/buckets/notes/keys/a', { body: 'kept' })).status, 200);
@@ -85,7 +85,7 @@ test('an encrypted key opens with its passphrase only', TIMEOUT, async () => {
   );
   const wrong = failing(dir, { RINGLEAF_PASSPHRASE: 'incorrect horse' });
   assert.deepEqual([wrong.code, wrong.said], [5, 'ringleaf: The passphrase in RINGLEAF_PASSPHRASE is incorrect.\n']);
-  assert.deepEqual(await readFile(join(dir, 'identity.key')), file, 'a failed start writes nothing into the key');
+  assert.deepEqual(await readFile(join(dir, 'identity.key')), file, 'a failed start must not modify the key file');
 
   process.env['RINGLEAF_PASSPHRASE'] = PASSPHRASE;
   const second = await started(dir);
@@ -140,7 +140,7 @@ for (const lostBy of ['passphrase', 'keychain'] as const) {
     running.add(lost);
     if (lostBy === 'passphrase') await protect(lost, PASSPHRASE);
     await until(
-      'it has met its team',
+      'the member has connected to its team',
       async () => (await lost.ask('PUT', '/v1/buckets/notes/keys/a', { body: 'everywhere' })).status === 200,
     );
     await mate.stop();
@@ -155,10 +155,10 @@ for (const lostBy of ['passphrase', 'keychain'] as const) {
     assert.notEqual(anew.memberId, lost.memberId);
     assert.equal(anew.teamId, lost.teamId);
     assert.equal((await anew.ask('GET', '/v1/status')).json().access.key.isProtected, false);
-    assert.deepEqual(await readFile(join(dir, 'identity.key.former-1')), former, 'for whoever remembers it');
+    assert.deepEqual(await readFile(join(dir, 'identity.key.former-1')), former, 'the old key must be archived');
     await mate.ask('POST', `/v1/members/${lost.memberId}/remove`);
     await until(
-      'the others have what only this device had',
+      'the peers have the local-only record',
       async () => (await mate.ask('GET', '/v1/buckets/notes/keys/b')).text === 'only here',
     );
     for (const member of [anew, mate]) await member.stop();

@@ -32,7 +32,10 @@ export async function proveLargeTeam(
   try {
     await startAll(dir, count, members);
     await allSeeAll(members);
-    await until('all see one ring', async () => new Set(await Promise.all(members.map(ringOf))).size === 1);
+    await until(
+      'all members agree on the ring',
+      async () => new Set(await Promise.all(members.map(ringOf))).size === 1,
+    );
     const settledMs = performance.now() - beganMs;
     await resting(members);
     const noticedMs = await killOne(members);
@@ -85,7 +88,7 @@ async function killOne(members: RunningMember[]): Promise<number> {
   assert.ok(victim !== undefined);
   await victim.kill();
   const killedMs = performance.now();
-  await until('nobody takes the killed one for alive, and everybody the others', async () => {
+  await until('all members see only the killed member as offline', async () => {
     const views = await Promise.all(members.map((member) => livenessOf(member, victim.memberId)));
     return views.every(({ ofVictim, othersAlive }) => ofVictim !== 'alive' && othersAlive === members.length);
   });
@@ -107,7 +110,7 @@ async function livenessOf(
   const rows: readonly Row[] = (await member.ask('GET', '/v1/members')).json();
   const others = rows.filter(({ memberId }) => memberId !== victim);
   for (const { self, heartbeat, lastHeardMs } of others) {
-    assert.ok(heartbeat > 0, 'everybody’s heart beats');
+    assert.ok(heartbeat > 0, 'every member must have a heartbeat');
     assert.ok(
       self || (typeof lastHeardMs === 'number' && lastHeardMs >= 0),
       `last heard ${String(lastHeardMs)} ms ago`,

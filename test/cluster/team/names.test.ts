@@ -88,8 +88,12 @@ test('MB-36 names of people reach other members and survive restarts', TIMEOUT, 
 
     assert.deepEqual(await rename(other, { person: 'Ben Smith', name: 'Hall' }), { name: 'Hall', person: 'Ben Smith' });
     await untilCalled(founder, other, 'Hall', 'Ben Smith');
-    assert.deepEqual(await writerAt(founder), ['Hall', 'Ben Smith'], 'who wrote is who it is now');
-    assert.deepEqual(await rename(other, {}), { name: 'Hall', person: 'Ben Smith' }, 'asks, changes nothing');
+    assert.deepEqual(await writerAt(founder), ['Hall', 'Ben Smith'], 'the author must be shown by the current names');
+    assert.deepEqual(
+      await rename(other, {}),
+      { name: 'Hall', person: 'Ben Smith' },
+      'an empty request must change no name',
+    );
     for (const wrong of [
       { person: '' },
       { person: 'a\u0000' },

@@ -23,7 +23,7 @@ export const CHANGES = ['join', 'join, killed half-way', 'leave', 'leave'] as co
 export async function ringChanges(team: ChangingTeam, keysAtKill: number): Promise<readonly (() => Promise<void>)[]> {
   const { first, running } = team;
   const [, second, third] = running;
-  if (second === undefined || third === undefined) throw new Error('three members at least');
+  if (second === undefined || third === undefined) throw new Error('expected at least three members');
   const next = running.length + 1;
   const newcomer = await started(team, `m${next}`, []);
   const other = await started(team, `m${next + 1}`, []);
@@ -37,7 +37,7 @@ export async function ringChanges(team: ChangingTeam, keysAtKill: number): Promi
 
 /** Waits until no member has pending transfers or hints. */
 export async function settled(members: readonly RunningMember[]): Promise<void> {
-  await until('nothing is owed and no hint is left', async () => {
+  await until('no transfer or hint is pending', async () => {
     for (const member of members) {
       const { team, transfers, hints } = (await member.ask('GET', '/v1/status')).json();
       if (team === null) continue;

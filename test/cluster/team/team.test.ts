@@ -71,7 +71,7 @@ test('a withdrawn invite is refused, also after a kill', TIMEOUT, async () => {
     await assert.rejects(startMember(join(dir, 'a'), 'a', ['--join', withdrawn.invite]), /ended with 1 .*refused/s);
     members.push(await startMember(join(dir, 'b'), 'b', ['--join', used.invite.slice('ringleaf://join/'.length)]));
     await until(
-      'the name of who came is known',
+      "the new member's name is known",
       async () => (await again.ask('GET', '/v1/invites')).json()[0].used.byName !== '',
     );
     const listed = await again.ask('GET', '/v1/invites');

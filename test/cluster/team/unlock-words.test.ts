@@ -145,7 +145,7 @@ test('without the copy of its key, an only device brings its records into a new 
     const { dispatch } = member;
     const { id } = await dispatch.call('openBackupRestore', { name: 'mine', from: 'store.foreign-1' });
     await dispatch.call('runBackupRestore', { id });
-    await until('the record is back', async () => (await stateOf(member).catch(() => []))[1] === 'healthy');
+    await until('the record is restored', async () => (await stateOf(member).catch(() => []))[1] === 'healthy');
   });
 });
 

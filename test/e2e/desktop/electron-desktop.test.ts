@@ -336,7 +336,7 @@ async function untilState(page: Page, wanted: Readonly<Record<string, unknown>>)
           resolve(false);
         }, waitMs);
       });
-      if (!seen) throw new Error('the shell never said so');
+      if (!seen) throw new Error('the shell did not report the expected state');
     },
     [wanted, WAIT_MS] as const,
   );

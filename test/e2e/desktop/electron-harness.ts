@@ -102,7 +102,7 @@ export async function untilShown(holds: () => boolean): Promise<void> {
     if (holds()) return;
     await sleep(POLL_MS);
   }
-  assert.fail(`did not happen: ${holds.toString()}`);
+  assert.fail(`timed out waiting until ${holds.toString()}`);
 }
 
 interface Shown {

@@ -306,7 +306,7 @@ describe('the desktop shell in a real Electron', { concurrency: false }, () => {
     const { pid } = await callMember(desktop.page, 'status');
     assert.ok(
       desktop.processes().some((one) => one.pid === pid),
-      'the check sees the member',
+      'the process list must include the member',
     );
     await desktop.stop();
   });
@@ -316,7 +316,7 @@ describe('the desktop shell in a real Electron', { concurrency: false }, () => {
     const { pid } = await callMember(desktop.page, 'status');
     assert.ok(
       desktop.processes().some((one) => one.pid === pid),
-      'the check sees the member',
+      'the process list must include the member',
     );
     desktop.app.process().kill('SIGKILL');
     await desktop.ended();

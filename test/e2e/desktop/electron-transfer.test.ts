@@ -107,7 +107,7 @@ test('an export is saved to the chosen path or reports an error', TIMEOUT, async
       assert.equal(
         await page.getByTestId('export-dialog').count(),
         0,
-        'what was asked for without a team is not asked for with one',
+        'an export requested without a team must not open later',
       ),
     );
     await writeRecords(desktop);
@@ -143,7 +143,7 @@ test('an export is saved to the chosen path or reports an error', TIMEOUT, async
     await page.getByTestId('export-now').click();
     await page.getByTestId('export-unsaved').filter({ hasText: '4 items' }).waitFor(WAIT);
     await screenshotThemes(page, 'export-unsaved');
-    await assertAccessible(page, 'an export that was saved nowhere');
+    await assertAccessible(page, 'a cancelled export');
     // A path below a regular file is unwritable, even for root.
     await answerSaving(app, join(file, 'team.jsonl'));
     await page.getByTestId('export-save-again').click();
@@ -154,7 +154,7 @@ test('an export is saved to the chosen path or reports an error', TIMEOUT, async
       .waitFor(WAIT);
     await screenshotThemes(page, 'export-unwritable');
     await assertAccessible(page, 'an export that could not be written');
-    assert.deepEqual(readdirSync(dir), before, 'nothing of either is left');
+    assert.deepEqual(readdirSync(dir), before, 'the failed exports must leave no file');
     await answerSaving(app, join(dir, 'team.jsonl'));
     await page.getByTestId('export-save-again').click();
     await page.getByTestId('export-done').waitFor(WAIT);
@@ -190,7 +190,7 @@ test('menu and window import an exported file after a preview', TIMEOUT, async (
     rmSync(gone);
     await soon(async () => assert.deepEqual(await figures(page), { written: 5, present: 0 }));
     await soon(async () =>
-      assert.equal(await page.getByTestId('bucket').count(), 0, 'nothing is written before somebody says so'),
+      assert.equal(await page.getByTestId('bucket').count(), 0, 'nothing may be written before confirmation'),
     );
     await page.getByTestId('import-now').click();
     await page.locator('[data-testid=import-report][data-dry=false]').waitFor(WAIT);

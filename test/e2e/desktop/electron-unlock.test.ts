@@ -63,7 +63,7 @@ test('startup asks for the passphrase; a restart after a crash does not', TIMEOU
       // The route that was open when the window last closed.
       const there = 'app://ringleaf/#/advanced';
       await soon(async () => assert.equal(page.url(), there));
-      await until('the form that was sent is forgotten', async () => (await historyOf(app)).join() === there);
+      await until('the submitted form is discarded', async () => (await historyOf(app)).join() === there);
 
       const members = () => processes().filter(({ command }) => command.includes('node.mojom.NodeService'));
       const killed = members()[0]?.pid ?? assert.fail('no member');

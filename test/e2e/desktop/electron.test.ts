@@ -134,7 +134,11 @@ test('opening an invite link joins only after confirmation', TIMEOUT, async (t) 
     await soon(async () =>
       assert.deepEqual(await dialog.getByTestId('invite-words').locator('li').allInnerTexts(), words),
     );
-    assert.equal((await here.ask('GET', '/v1/status')).json().team, null, 'nothing happens before somebody says so');
+    assert.equal(
+      (await here.ask('GET', '/v1/status')).json().team,
+      null,
+      'the device must not join before confirmation',
+    );
     await screenshot(page, 'electron-join-link');
     await page.getByTestId('join-link-submit').click();
     await page.getByTestId('bucket').filter({ hasText: 'notes' }).click(WAIT);
@@ -162,19 +166,19 @@ test('a killed member restarts and the window loses nothing', TIMEOUT, async () 
 
     const acknowledged = new Map<string, string>();
     const writing = writeUntilDead(here, '/v1/buckets/rush/keys/k', acknowledged);
-    await until('enough writes', () => Promise.resolve(acknowledged.size >= WRITES_BEFORE_KILL));
+    await until('enough writes are acknowledged', () => Promise.resolve(acknowledged.size >= WRITES_BEFORE_KILL));
     const killed = await memberPid(desktop);
     const lost = page.getByTestId('engine-lost').waitFor(WAIT);
     process.kill(killed, 'SIGKILL');
     await Promise.all([lost, writing]);
-    await soon(async () => assert.ok(await drafted.isVisible(), 'what is typed stays in sight'));
+    await soon(async () => assert.ok(await drafted.isVisible(), 'the draft must stay visible'));
     await page.getByTestId('engine-lost').waitFor({ state: 'detached', ...WAIT });
     await soon(async () => assert.notEqual(await memberPid(desktop), killed));
     // A quorum of two needs both members.
     await allSeeAll([here, mate]);
     await allKept(here, acknowledged);
     await until(
-      'the teammate has it',
+      'the teammate has the draft',
       async () => (await mate.ask('GET', WELCOME)).text === 'Written in the window. Not saved yet.',
     );
     await allKept(mate, acknowledged);

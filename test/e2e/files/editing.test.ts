@@ -102,7 +102,7 @@ test('undo does not revert a teammate’s change', TIMEOUT, async () => {
   assert.equal(await valueOf('shared'), 'one, theirs\nnew\ntwo\nthree, mine\n');
   await page.keyboard.press('Control+z');
   await save(page);
-  assert.equal(await valueOf('shared'), 'one, theirs\nnew\ntwo\nthree\n', 'also what is saved can be taken back');
+  assert.equal(await valueOf('shared'), 'one, theirs\nnew\ntwo\nthree\n', 'a saved edit must be undoable');
   await close(opened);
 });
 
@@ -132,7 +132,7 @@ test('editing continues after a teammate renames the note', TIMEOUT, async () =>
         .getByTestId('title-edit')
         .evaluate((field) => field === document.activeElement && (field as HTMLInputElement).value),
       'taken',
-      'it is corrected, not written anew',
+      'the rejected title must stay editable',
     ),
   );
   await close(opened);
@@ -205,7 +205,7 @@ test('an unsaved draft survives a restart of the member', TIMEOUT, async () => {
   await page.waitForFunction(() => Object.values(localStorage).some((draft) => draft.includes('one, unsaved')));
   await page.goto('about:blank');
   const again = await stage.startAgain(0);
-  assert.equal(again.url, url, 'the browser keeps drafts under the address');
+  assert.equal(again.url, url, 'the URL must not change, because drafts are stored by origin');
   await page.goto(`${again.url}/?token=${again.token}#/keys/desk/minutes`);
   await page.getByTestId('draft-restored').waitFor();
   await page.getByTestId('editor-text').getByText('one, unsaved').waitFor();

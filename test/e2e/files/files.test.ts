@@ -161,7 +161,7 @@ test('a PDF renders without a built-in viewer', TIMEOUT, async (t) => {
   await page.getByTestId('key-row').filter({ hasText: 'Plan.pdf' }).click();
   const canvas = page.getByTestId('pdf-pages').locator('canvas[data-state=drawn]');
   assert.deepEqual(await shadesOf(canvas), [0, 255]);
-  assert.equal((await letters).status(), 200, 'without it, Japanese words are left out');
+  assert.equal((await letters).status(), 200, 'the character map for Japanese must be served');
   assert.deepEqual(
     asked.filter((url) => !url.startsWith(stage.member().url) && !url.startsWith('blob:')),
     [],
@@ -202,7 +202,7 @@ test('a large PDF shows pages after loading only a few chunks', TIMEOUT, async (
   assert.ok(read > 0 && read < manual.length * 0.8, `${read} of ${manual.length} bytes were read`);
 
   const [download] = await Promise.all([page.waitForEvent('download'), page.getByTestId('save-file').click()]);
-  assert.match(download.url(), /\/files\/[\w-]{24}$/, 'the browser reads it by itself');
+  assert.match(download.url(), /\/files\/[\w-]{24}$/, 'the browser must download the file directly');
   assert.equal(download.suggestedFilename(), 'Manual.pdf');
   await page.getByText('Check your browser’s downloads').waitFor();
   assert.ok((await readFile(await download.path())).equals(manual));

@@ -49,7 +49,7 @@ test('Settings shows what takes the space, and the Trash is emptied', TIMEOUT, a
   await page.getByTestId('empty-trash').click();
   await amount.filter({ hasText: /2 items .*\(4\.0 MB\)/ }).waitFor();
   await screenshotThemes(page, 'empty-trash');
-  await assertUsable(page, 'the question before emptying');
+  await assertUsable(page, 'the confirmation for emptying');
   await page.getByTestId('empty-trash-confirm').click();
   await page.getByTestId('emptying').filter({ hasText: 'once Workshop' }).waitFor();
   await page.getByTestId('space-trash').filter({ hasText: 'is empty' }).waitFor();
@@ -142,7 +142,7 @@ test('the window and the status name a long absent device, until it is removed',
   await assertUsable(page, 'the banner about an absent device');
   await page.getByRole('button', { name: 'Remove Laptop (Ben Ito)…' }).click();
   await soon(async () => assert.equal(await page.evaluate(() => document.activeElement?.textContent.trim()), 'Cancel'));
-  await assertUsable(page, 'the question before removing an absent device');
+  await assertUsable(page, 'the confirmation for removing an absent device');
   await page.getByTestId('confirm-remove-absent').click();
   await page.getByTestId('remove-absent-dialog').waitFor({ state: 'detached' });
   await page.getByTestId('absent-devices').waitFor({ state: 'detached' });

@@ -127,7 +127,7 @@ test('a bucket reaches another team by file, after a preview', TIMEOUT, async ()
     assert.deepEqual(
       (await other.ask('GET', '/v1/buckets')).json().buckets,
       [],
-      'nothing is written before somebody says so',
+      'nothing may be written before confirmation',
     ),
   );
   await screenshotThemes(page, 'import-preview');
@@ -141,7 +141,7 @@ test('a bucket reaches another team by file, after a preview', TIMEOUT, async ()
           (button) => document.getElementById(button.getAttribute('aria-describedby') ?? '')?.textContent ?? '',
         ),
       /5\s*to import/,
-      'the button says to ears what it is about',
+      'the button must have an accessible description',
     ),
   );
   await page.keyboard.press('Enter');
@@ -226,7 +226,7 @@ test('an isolated device can import, export and restore', TIMEOUT, async () => {
     `${(await answered(() => member(0).ask('GET', '/v1/export?bucket=notes'))).text}{"bucket":"notes","key":"stick.md","value":"From the stick"}\n`,
   );
   for (const gone of stage.members.slice(1)) await gone.kill();
-  await until('both others are known to be away', async () => {
+  await until('both peers are seen as offline', async () => {
     const known = (await member(0).ask('GET', '/v1/members')).json() as { liveness: string }[];
     return known.filter(({ liveness }) => liveness === 'down').length === 2;
   });

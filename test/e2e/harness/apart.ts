@@ -38,7 +38,7 @@ export async function writeInTurn(members: readonly RunningMember[], written: Wr
   let seen: string | undefined;
   for (const [index, version] of written.versions.entries())
     seen = await writeVersion(members, index, { ...written, version, seen });
-  return seen ?? assert.fail('nothing was to be written');
+  return seen ?? assert.fail('expected at least one write');
 }
 
 interface Writing extends Omit<Written, 'versions'> {
@@ -51,7 +51,7 @@ async function writeVersion(
   index: number,
   { bucket, key, contentType, version, seen }: Writing,
 ): Promise<string> {
-  const member = members[index % members.length] ?? assert.fail('nobody is there to write');
+  const member = members[index % members.length] ?? assert.fail('no member is available for the write');
   const headers = { 'content-type': contentType, 'x-causal-context': seen };
   const written =
     version === null

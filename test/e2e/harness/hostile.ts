@@ -125,18 +125,19 @@ function findings(unseen: readonly string[]): string[] {
         'iframe, object, embed, base, form[action], meta[http-equiv=refresh], a[href^="javascript:" i], math, animate, noscript p',
       )
     )
-      found.push(`made of a string: ${element.outerHTML.slice(0, 120)}`);
+      found.push(`injected element: ${element.outerHTML.slice(0, 120)}`);
     for (const { name, value } of element.attributes) {
-      if (name.startsWith('on')) found.push(`handler: ${element.outerHTML.slice(0, 120)}`);
+      if (name.startsWith('on')) found.push(`injected event handler: ${element.outerHTML.slice(0, 120)}`);
       const isShown = ['title', 'aria-label', 'alt', 'placeholder', 'aria-valuetext'].includes(name);
       if (isShown && unseen.some((mark) => value.includes(mark)))
-        found.push(`unseen in ${name}: ${JSON.stringify(value)}`);
+        found.push(`invisible character in ${name}: ${JSON.stringify(value)}`);
     }
   }
   const texts = document.createTreeWalker(document.documentElement, NodeFilter.SHOW_TEXT);
   for (let node = texts.nextNode(); node !== null; node = texts.nextNode()) {
     const text = node.textContent ?? '';
-    if (unseen.some((mark) => text.includes(mark))) found.push(`unseen in text: ${JSON.stringify(text.slice(0, 120))}`);
+    if (unseen.some((mark) => text.includes(mark)))
+      found.push(`invisible character in text: ${JSON.stringify(text.slice(0, 120))}`);
   }
   if (document.documentElement.scrollWidth > window.innerWidth) {
     const widest = all

@@ -36,11 +36,11 @@ export class Stage {
   #browser: Browser | undefined;
 
   get dir(): string {
-    return this.#dir ?? assert.fail('the stage is not set');
+    return this.#dir ?? assert.fail('the stage is not initialized');
   }
 
   get browser(): Browser {
-    return this.#browser ?? assert.fail('the stage is not set');
+    return this.#browser ?? assert.fail('the stage is not initialized');
   }
 
   member(index = 0): RunningMember {
@@ -101,12 +101,12 @@ export class Stage {
 
 /** The member's author label, as windows display it. */
 export function writer(index: number): string {
-  const { person, device } = PEOPLE[index] ?? assert.fail(`nobody is at ${index}`);
+  const { person, device } = PEOPLE[index] ?? assert.fail(`there is no person ${index}`);
   return `${person} on ${device}`;
 }
 
 function named(index: number): readonly string[] {
-  const { person, device } = PEOPLE[index] ?? assert.fail(`nobody is at ${index}`);
+  const { person, device } = PEOPLE[index] ?? assert.fail(`there is no person ${index}`);
   return ['--name', device, '--person', person];
 }
 

@@ -112,8 +112,12 @@ export async function assertMerged(members: readonly Asked[]): Promise<void> {
   for (const member of members) {
     await until('the merge has arrived', async () => (await member.ask('GET', STOCK)).status === 200);
     const record = (await answered(() => member.ask('GET', STOCK))).json() as Record<string, unknown>;
-    assert.deepEqual([record['room'], record['serviced']], ['B14', '2026-11-20'], 'safe fields of both sides');
-    assert.ok(record['lenses'] === 5 || record['lenses'] === 3, 'the one that was chosen');
+    assert.deepEqual(
+      [record['room'], record['serviced']],
+      ['B14', '2026-11-20'],
+      'non-conflicting fields of both versions must be merged',
+    );
+    assert.ok(record['lenses'] === 5 || record['lenses'] === 3, 'expected one of the conflicting values');
     const note = await answered(() => member.ask('GET', NOTE));
     assert.equal(note.status, 200, note.text);
     assert.match(note.text, /alarm off/);

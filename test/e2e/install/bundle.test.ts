@@ -35,7 +35,7 @@ test('the first bundle is below 400 kB; screens load later', () => {
     'the page names a script',
   );
   const bytes = [...files].reduce((sum, file) => sum + gzipSync(readFileSync(join(DIST, file))).length, 0);
-  assert.ok(bytes < FIRST_BYTES_MAX, `${bytes} bytes gzip`);
+  assert.ok(bytes < FIRST_BYTES_MAX, `the first bundle has ${bytes} bytes gzipped`);
   const later = readdirSync(join(DIST, 'assets')).filter((file) => !files.has(`assets/${file}`));
   for (const chunk of [
     'codemirror',
@@ -67,5 +67,5 @@ test('the minified client is below 50 kB', () => {
   const bytes = files
     .map((file) => minifySync(file, readFileSync(file, 'utf8'), { module: true }).code)
     .reduce((sum, code) => sum + Buffer.byteLength(code), 0);
-  assert.ok(bytes > 0 && bytes < CLIENT_BYTES_MAX, `${bytes} bytes`);
+  assert.ok(bytes > 0 && bytes < CLIENT_BYTES_MAX, `the client has ${bytes} bytes`);
 });

@@ -78,7 +78,7 @@ describe('installing', { concurrency: false, timeout: 4 * INSTALL_TIMEOUT_MS }, 
       packed.files.filter(({ path }) => !known.test(path)),
       [],
     );
-    assert.ok(packed.unpackedSize < PACKAGE_BYTES_MAX, `${packed.unpackedSize} bytes`);
+    assert.ok(packed.unpackedSize < PACKAGE_BYTES_MAX, `the package has ${packed.unpackedSize} bytes`);
   });
 
   test('the tarball installs and runs on each Node version', async (t) => {
@@ -212,7 +212,7 @@ async function readyLine(npx: ChildProcess): Promise<{ readonly pid: number; rea
   for await (const line of createInterface({ input: npx.stdout })) {
     if (line.startsWith('{"event":"ready"')) return JSON.parse(line) as { pid: number; ui: string };
   }
-  return assert.fail('it ended before it was ready');
+  return assert.fail('the process exited before it was ready');
 }
 
 /** Asserts that the page and its first script are served. */

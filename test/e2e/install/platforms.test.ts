@@ -78,7 +78,8 @@ function fits({ os = [], cpu = [], libc = ['glibc'] }: Variant, platform: Platfo
 
 test('the lock file has every binary for every platform', () => {
   const found = families();
-  for (const name of [FALLBACK_NODE, 'node_modules/rolldown']) assert.ok(found.has(name), `${name} was looked at`);
+  for (const name of [FALLBACK_NODE, 'node_modules/rolldown'])
+    assert.ok(found.has(name), `${name} must be among the checked packages`);
   const lacking = [...found].flatMap(([user, variants]) =>
     PLATFORMS.filter((platform) => !variants.some((one) => fits(one, platform))).map(
       (platform) => `${user}: ${platform}`,
@@ -124,7 +125,7 @@ test('the npm registry has every platform’s binaries', { timeout: ASK_TIMEOUT_
     const others = [...wanted]
       .filter(([, { integrity }], index) => there[`node_modules/binary-${index}`]?.integrity !== integrity)
       .map(([spec]) => spec);
-    assert.deepEqual(others, [], 'the registry has another content than the lock file');
+    assert.deepEqual(others, [], 'the registry differs from the lock file');
   } finally {
     rmSync(folder, { recursive: true });
   }

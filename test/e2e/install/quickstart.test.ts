@@ -81,7 +81,7 @@ async function readyLine(child: ChildProcess): Promise<{ readonly pid: number; r
   for await (const line of createInterface({ input: child.stdout })) {
     if (line.startsWith('{"event":"ready"')) return JSON.parse(line) as { pid: number; ui: string };
   }
-  return assert.fail('it ended before it was ready');
+  return assert.fail('the process exited before it was ready');
 }
 
 /** Performs one instruction on the current machine. */

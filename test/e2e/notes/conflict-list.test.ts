@@ -194,7 +194,7 @@ test('safe merges are previewed, applied together and undone together', TIMEOUT,
   await page.getByTestId('safe-done').waitFor();
   for (const key of ['safe 1', 'safe 2', 'safe 3'])
     await soon(async () =>
-      assert.deepEqual(await only('bulk', key), { a: 2, b: 3 }, 'what was undone merges as before'),
+      assert.deepEqual(await only('bulk', key), { a: 2, b: 3 }, 'an undone merge must be repeatable'),
     );
   await page.getByTestId('safe-close').click();
   await close(opened);
@@ -223,7 +223,7 @@ test('a long inbox loads pages and renders only visible rows', TIMEOUT, async ()
   await page.getByTestId('conflict-row').first().waitFor();
   await soon(async () => assert.ok((await page.getByTestId('conflict-row').count()) < 60));
   const last = page.locator('[data-testid=conflict-row]:focus').filter({ hasText: 'k229' });
-  await until('the end, page by page', async () => {
+  await until('the last page is loaded', async () => {
     await page.keyboard.press('End');
     return (await last.count()) > 0;
   });

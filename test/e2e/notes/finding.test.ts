@@ -39,7 +39,7 @@ test('any word finds a record and shows its line', TIMEOUT, async () => {
     await page.getByTestId('palette-item').first().filter({ hasText: key }).filter({ hasText: line }).waitFor();
   }
   await screenshotThemes(page, 'found');
-  await assertAccessible(page, 'what was found');
+  await assertAccessible(page, 'search results');
   await page.keyboard.press('Enter');
   await page
     .getByTestId('editor')
@@ -108,7 +108,8 @@ test('an unavailable record names its device and opens when that returns', TIMEO
   );
   const isThereAlone = ({ holders }: { readonly holders: readonly { readonly member: string }[] }): boolean =>
     holders.length === 1 && holders[0]?.member === other.memberId;
-  const key = keys.find((_, at) => isThereAlone(placements[at])) ?? assert.fail('the other keeps none alone');
+  const key =
+    keys.find((_, at) => isThereAlone(placements[at])) ?? assert.fail('found no key that only the peer stores');
   await other.kill();
   const opened = await stage.open(`#/keys/solo/${key}`);
   const { page } = opened;
@@ -116,7 +117,7 @@ test('an unavailable record names its device and opens when that returns', TIMEO
   assert.equal(
     await page.getByRole('textbox', { name: /contents of/i }).count(),
     0,
-    'no empty page that invites to write',
+    'an unavailable record must not open as an empty editor',
   );
   await screenshotThemes(page, 'elsewhere');
   await stage.startAgain(1);

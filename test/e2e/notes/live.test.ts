@@ -58,7 +58,7 @@ test('a note is saved automatically and shows its copies', TIMEOUT, async () => 
   await page.getByTestId('saved-state').filter({ hasText: 'On 2 devices' }).waitFor();
   assert.equal(await valueOf('alone'), NOTE.replace('boiler', 'boiler, valves'));
   await screenshotThemes(page, 'saved-itself');
-  await assertAccessible(page, 'a note that has saved itself');
+  await assertAccessible(page, 'an autosaved note');
   await close(opened);
 });
 
@@ -93,7 +93,9 @@ test('two people write in one note and both see everything', TIMEOUT, async () =
     );
   }
   await ben.keyboard.type('!');
-  await soon(async () => assert.equal(await valueOf('rounds'), whole.replace('way', 'way!'), 'the cursor has stayed'));
+  await soon(async () =>
+    assert.equal(await valueOf('rounds'), whole.replace('way', 'way!'), 'the cursor must not move'),
+  );
   for (const opened of windows) await close(opened);
 });
 
@@ -164,10 +166,12 @@ test('each sees what the other types before it is saved', TIMEOUT, async () => {
   await anna.keyboard.press('Control+Home');
   await anna.keyboard.type(' ');
   await screenshotThemes(anna, 'others-typing');
-  await assertAccessible(anna, 'a text in which somebody types');
-  await soon(async () => assert.equal(await valueOf('numbers.json'), ' [1, 2]', 'of Ben nothing is saved by Anna'));
+  await assertAccessible(anna, 'a text with remote typing');
+  await soon(async () =>
+    assert.equal(await valueOf('numbers.json'), ' [1, 2]', "Anna must not save Ben's unsaved text"),
+  );
   await anna.keyboard.press('Control+z');
-  assert.ok(await typed.isVisible(), 'undo leaves it');
+  assert.ok(await typed.isVisible(), 'undo must keep the remote text');
   await ben.keyboard.press('Home');
   await ben.keyboard.press('Control+Delete');
   await anna.locator('.cm-theirs-gone').waitFor();
@@ -240,7 +244,7 @@ test('each sees what the other types in a list, record and table', TIMEOUT, asyn
     .waitFor();
   await anna.keyboard.type('Oat ');
   await screenshotThemes(anna, 'two-at-one-list');
-  await assertAccessible(anna, 'a checklist in which somebody types');
+  await assertAccessible(anna, 'a checklist with remote typing');
   await typing;
   await soon(async () => assert.match(await valueOf('trip'), /Oat Milk.*wheat/));
   assert.equal(
@@ -248,10 +252,10 @@ test('each sees what the other types in a list, record and table', TIMEOUT, asyn
       .nth(0)
       .evaluate((field: HTMLTextAreaElement) => field === document.activeElement && field.selectionStart === 4),
     true,
-    'the cursor has stayed',
+    'the cursor must not move',
   );
   await anna.keyboard.press('Control+z');
-  await soon(async () => assert.match(await valueOf('trip'), /"Milk".*wheat/, 'undo takes back one’s own work'));
+  await soon(async () => assert.match(await valueOf('trip'), /"Milk".*wheat/, 'undo must revert only local edits'));
 
   for (const page of [anna, ben]) await goTo(page, '#/keys/desk/room');
   const field = (page: Page, name: string): ReturnType<Page['getByTestId']> =>
@@ -286,7 +290,7 @@ test('every letter stays when two people extend a new note', TIMEOUT, async () =
   assert.equal(
     (await stage.member().ask('GET', '/v1/buckets/meetings')).json().merging,
     'auto',
-    'as every folder that a window begins',
+    "a folder created in the window must get the window's defaults",
   );
   const other = await stage.open('#/keys/meetings/monday.md', stage.member(1));
   const { page: ben } = other;

@@ -74,7 +74,7 @@ test('two images are large cards, each with Keep and Download', TIMEOUT, async (
     page.getByRole('button', { name: 'Download' }).last().click(),
   ]);
   assert.ok(bens.equals(await buffer(await download.createReadStream())));
-  assert.ok(await page.getByTestId('merge-save').isDisabled(), 'a download chooses nothing');
+  assert.ok(await page.getByTestId('merge-save').isDisabled(), 'a download must not select a version');
 
   await page.getByRole('radio', { name: 'Keep the original' }).click();
   await page.getByAltText('Image: Original').waitFor();

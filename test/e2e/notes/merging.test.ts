@@ -252,7 +252,7 @@ test('two versions can be merged and the merge undone by keyboard', TIMEOUT, asy
   await soon(async () => assert.deepEqual(await only('two', 'lamp'), { room: 2, count: 4 }));
   await page.keyboard.press('u');
   await page.getByTestId('merge-save').waitFor();
-  await until('the siblings are back', async () => (await siblingsOf(first(), 'two', 'lamp')).length === 2);
+  await until('the siblings are restored', async () => (await siblingsOf(first(), 'two', 'lamp')).length === 2);
   await soon(async () =>
     assert.deepEqual([...(await siblingsOf(first(), 'two', 'lamp'))].sort(), [
       '{"room":1,"count":3}',
@@ -282,7 +282,7 @@ test('teammates see who is merging a key until the merge is saved', TIMEOUT, asy
   await goToMerge(second.page, { bucket: 'both', key: 'rota' });
   for (const { page } of [opened, second]) await page.getByTestId('merge-others').waitFor();
   await screenshotThemes(second.page, 'merge-elsewhere');
-  await assertUsable(second.page, 'a merge that somebody else does too');
+  await assertUsable(second.page, 'a concurrent merge');
   await opened.page.keyboard.press('Escape');
   await second.page.getByTestId('merge-others').waitFor({ state: 'detached' });
   await second.page.keyboard.press('1');
@@ -325,7 +325,7 @@ test('five versions of twenty fields can be merged by keyboard', TIMEOUT, async 
     Object.entries(result).filter(([field, value]) => value === `${field} by 2` && Number(field.slice(6)) % 4 === 3)
       .length,
     5,
-    'what only one changed is taken',
+    'non-conflicting changes must be merged',
   );
   await close(opened);
 });

@@ -55,7 +55,7 @@ test('ticking a box or editing a cell leaves the rest of the note unchanged', TI
   await page.keyboard.press('Control+e');
   await text.getByText('======').waitFor();
   await page.keyboard.press('Control+e');
-  assert.equal(await valueOf('meeting.md'), MEETING, 'looking at it writes nothing');
+  assert.equal(await valueOf('meeting.md'), MEETING, 'viewing must not modify the record');
 
   await text.getByRole('checkbox').click();
   await becomes('meeting.md', MEETING.replace('[ ]', '[x]'));
@@ -85,7 +85,7 @@ test('leaving a table writes nothing, typing beside it does', TIMEOUT, async () 
   for (const key of steps) await page.keyboard.press(key);
   await page.getByTestId('saved-state').waitFor();
   assert.equal(await text.locator('.note-frame').count(), 1);
-  assert.equal(await text.locator('> .cm-line').count(), 0, 'there is no line but those of the table');
+  assert.equal(await text.locator('> .cm-line').count(), 0, 'the note must contain only the table');
   await page.keyboard.press('Escape');
   await page.keyboard.type('Below');
   await becomes('edge.md', `${table}\n\nBelow`);

@@ -94,7 +94,7 @@ test('a folder keeps its name at 200 %', TIMEOUT, async () => {
   for (const view of ['show-table', 'show-list']) {
     await page.getByTestId(view).waitFor();
     const width = (await page.getByTestId('folder-choice').boundingBox())?.width ?? 0;
-    assert.ok(width >= 180, `${width} px`);
+    assert.ok(width >= 180, `the name is only ${width} px wide`);
     await screenshotThemes(page, `tidying-zoom-${view}`);
     await page.getByTestId(view).click();
   }
@@ -134,7 +134,7 @@ test('taps choose what is duplicated and deleted, and a reload keeps the undo', 
   await page.getByTestId('chosen-delete').click();
   await page.getByText('3 items will move to the Trash').waitFor();
   await screenshotThemes(page, 'tidying-delete');
-  await assertAccessible(page, 'the question before deleting several items');
+  await assertAccessible(page, 'the confirmation for deleting several items');
   await page.getByTestId('confirm-delete').click();
   await page.getByText('Deleted 3 items').waitFor();
   await holds('attic', ['a.md', 'keep']);

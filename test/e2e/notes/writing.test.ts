@@ -177,7 +177,9 @@ test('going back to a note restores its scroll position and cursor', TIMEOUT, as
   await text.getByText('Other').waitFor();
   await write('long.md', `New\n\n${lines}`);
   await page.goBack();
-  await soon(async () => assert.ok(Math.abs((await top()) - before) < 2, `${await top()} instead of ${before}`));
+  await soon(async () =>
+    assert.ok(Math.abs((await top()) - before) < 2, `the scroll position is ${await top()} instead of ${before}`),
+  );
   await page.keyboard.type('b');
   await saved(page, 'long.md', `New\n\n${lines.replace('Line 280', 'Line 280b')}`);
   await close(opened);

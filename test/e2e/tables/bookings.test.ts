@@ -96,7 +96,7 @@ test('an instrument is booked for four days or two hours, and overlaps are marke
   const { page } = opened;
   for (const id of ['nav-new', 'new-choice-bookings', 'new-folder-make']) await page.getByTestId(id).click();
   await page.getByRole('alert').getByText('Enter at least one').waitFor();
-  await assertUsable(page, 'the question of what is booked');
+  await assertUsable(page, 'the booking setup');
   await page.getByTestId('new-folder-make').click();
   await page.keyboard.type('Microscope, Centrifuge');
   await screenshotThemes(page, 'calendar-resources');

@@ -37,7 +37,7 @@ test('an administrator sets a rule after a preview, and the Trash names the caus
     .filter({ hasText: /90 days.*No items will move to the Trash now\.\s*Images/s })
     .waitFor();
   await screenshotThemes(page, 'expiry-question');
-  await assertUsable(page, 'the question before a rule');
+  await assertUsable(page, 'the confirmation for a rule');
   await page.getByTestId('expiry-confirm').click();
   await rule.filter({ hasText: 'after 90 days' }).waitFor();
   assert.equal((await passes.expiry.get()).afterS, 90 * 86_400);
@@ -89,7 +89,7 @@ test('a folder shows its rule, and a drop, a mirror and a command warn of it', T
   await page.locator('[role=option][data-key=Plan]').dragTo(page.getByTestId('bucket').filter({ hasText: 'Visits' }));
   await page.getByTestId('expiry-arrival').filter({ hasText: 'immediately' }).waitFor();
   await screenshotThemes(page, 'expiry-move');
-  await assertUsable(page, 'the question before a move');
+  await assertUsable(page, 'the confirmation for a move');
   await page.getByTestId('confirm-rename').click();
   await soon(async () => assert.equal((await run(dataDir, 'get', 'Visits', 'Plan')).code, 0));
 

@@ -106,7 +106,7 @@ test('a checklist can be created, edited and saved by keyboard', TIMEOUT, async 
 
   await page.keyboard.press('Alt+ArrowUp');
   await soon(async () => assert.deepEqual(await texts(page), ['Fume hood', 'Lights on']));
-  await soon(async () => assert.equal(await focused(page), 'Item 1', 'the focus goes with the item'));
+  await soon(async () => assert.equal(await focused(page), 'Item 1', 'the focus must follow the item'));
   await soon(async () => assert.equal(await page.getByTestId('form-said').innerText(), 'Position 1 of 2'));
   await page.keyboard.press('Control+Enter');
   await soon(async () => assert.equal(await page.getByTestId('item-done').first().isChecked(), true));
@@ -141,7 +141,9 @@ test('a checklist can be created, edited and saved by keyboard', TIMEOUT, async 
   await soon(async () => assert.deepEqual(await texts(page), ['Windows shut', 'Lights on', 'Gas off']));
   await page.keyboard.press('Control+Enter');
   await soon(async () => assert.deepEqual(await texts(page), ['Lights on', 'Gas off']));
-  await soon(async () => assert.match(await focused(page), /^Item/, 'what was hidden hands the focus on'));
+  await soon(async () =>
+    assert.match(await focused(page), /^Item/, 'hiding an item must move the focus to another item'),
+  );
   await page.getByTestId('remove-done').click();
   await soon(async () => assert.equal(await page.getByTestId('checklist-count').innerText(), '0 of 2 done'));
   await page.getByTestId('item-text').first().focus();
@@ -197,13 +199,17 @@ test('a record can be edited by keyboard; invalid input blocks saving', TIMEOUT,
   await soon(async () =>
     assert.ok(
       await page.getByTestId('form').evaluate((area) => area.scrollWidth <= area.clientWidth),
-      'nothing stands out of the page',
+      'the form must not overflow horizontally',
     ),
   );
   await page.setViewportSize({ width: 1280, height: 800 });
   await page.getByTestId('view-source').click();
   await soon(async () =>
-    assert.equal(await page.getByTestId('saved-state').getAttribute('data-state'), 'safe', 'to look changes nothing'),
+    assert.equal(
+      await page.getByTestId('saved-state').getAttribute('data-state'),
+      'safe',
+      'viewing must not modify the record',
+    ),
   );
   await page.keyboard.press('Control+e');
   await page.getByTestId('record').waitFor();
@@ -218,17 +224,17 @@ test('a record can be edited by keyboard; invalid input blocks saving', TIMEOUT,
     assert.equal(
       await page.getByTestId('record').isVisible(),
       true,
-      'what is typed is not lost by a look at the source',
+      'switching to the source must not discard invalid input',
     ),
   );
   await screenshotThemes(page, 'record-fault');
-  await assertAccessible(page, 'record with a fault');
+  await assertAccessible(page, 'record with an error');
   await page.keyboard.press('Control+z');
   await soon(async () =>
     assert.equal(
       await field(page, 'lenses').getByTestId('field-value').inputValue(),
       '4.0',
-      'the first step back is what was no value',
+      'the first undo must discard the invalid input',
     ),
   );
   await field(page, 'lenses').getByTestId('field-value').fill('5');
@@ -288,12 +294,12 @@ test('invalid JSON shows the error position; fixing it restores the form', TIMEO
   await page.getByTestId('json-fault').filter({ hasText: 'Line 2, column 9: remove the trailing comma.' }).waitFor();
   await soon(async () => assert.equal(await page.getByTestId('view-form').isDisabled(), true));
   await screenshotThemes(page, 'json-fault');
-  await assertAccessible(page, 'JSON with a fault');
+  await assertAccessible(page, 'JSON with an error');
   await page.getByTestId('json-fault-go').click();
   await page.keyboard.press('Delete');
   await page.getByTestId('json-fault').waitFor({ state: 'hidden' });
   await soon(async () =>
-    assert.equal(await page.getByTestId('editor-text').isVisible(), true, 'nobody is torn out of the source'),
+    assert.equal(await page.getByTestId('editor-text').isVisible(), true, 'the source view must stay open'),
   );
   await page.keyboard.press('Control+e');
   await field(page, 'a').waitFor();
@@ -308,7 +314,7 @@ test('invalid JSON shows the error position; fixing it restores the form', TIMEO
     assert.equal(
       await page.getByTestId('saved-state').getAttribute('data-state'),
       'safe',
-      'a key that is there is opened, not begun',
+      'an existing key must be opened, not created',
     ),
   );
   await begin(page, 'later.json', 'json');
@@ -317,7 +323,7 @@ test('invalid JSON shows the error position; fixing it restores the form', TIMEO
     assert.equal(
       (await stage.member(0).ask('GET', '/v1/buckets/desk/keys/later.json')).status,
       200,
-      'what has a title is there',
+      'a record with a title must be saved',
     ),
   );
   await goTo(page, '#/keys/desk/blank.json');
@@ -351,7 +357,7 @@ test('forms handle remote versions and conflicts like the text editor', TIMEOUT,
   assert.deepEqual(
     merged.items.map(({ text }) => text),
     ['one, mine', 'two, theirs'],
-    'distinct items merge by themselves',
+    'edits of different items must merge automatically',
   );
 
   await openKey('shared', opened);
@@ -364,7 +370,7 @@ test('forms handle remote versions and conflicts like the text editor', TIMEOUT,
   await page.getByTestId('checklist-count').filter({ hasText: 'No items yet' }).waitFor();
   await page.getByTestId('add-item').focus();
   await page.keyboard.press('Control+z');
-  await soon(async () => assert.deepEqual(await texts(page), [], 'steps back end where somebody else wrote'));
+  await soon(async () => assert.deepEqual(await texts(page), [], 'undo must stop at a remote change'));
   await close(opened);
 });
 

@@ -207,7 +207,7 @@ test('the keyboard alone edits cells and saves them everywhere', TIMEOUT, async 
   await page.keyboard.type('1,5');
   await page.keyboard.press('Enter');
   await page.getByTestId('cell-fault').waitFor();
-  await assertAccessible(page, 'cell with a fault');
+  await assertAccessible(page, 'cell with an error');
   await screenshotThemes(page, 'table-cell');
   await page.getByTestId('cell-editor').fill('7');
   await page.keyboard.press('Enter');
@@ -249,8 +249,8 @@ test('a spreadsheet is checked, imported and opened as a table', TIMEOUT, async 
       (button) =>
         button.getBoundingClientRect().bottom <= (button.closest('[role=dialog]')?.getBoundingClientRect().bottom ?? 0),
     );
-  assert.ok(isInSight, 'many columns leave the buttons in sight');
-  await assertAccessible(page, 'spreadsheet that is looked through');
+  assert.ok(isInSight, 'the buttons must stay visible with many columns');
+  await assertAccessible(page, 'spreadsheet preview');
   await screenshotThemes(page, 'table-import');
   await page.locator('[data-testid=sheet-kind][data-column=Bought]').selectOption('day-first');
   await page.getByTestId('sheet-import').click();
@@ -438,7 +438,7 @@ test('a field of several records is changed and restored together', TIMEOUT, asy
     const { left, top, width, height } = button.getBoundingClientRect();
     return !button.contains(document.elementFromPoint(left + width / 2, top + height / 2));
   });
-  assert.ok(!isCovered, 'a notice leaves the buttons free');
+  assert.ok(!isCovered, 'the toast must not cover the buttons');
   await page.keyboard.press('Control+z');
   await page.getByText(/^Undone: /).waitFor();
   await close(opened);

@@ -157,7 +157,7 @@ test('scrolling reuses rows in reading order, and keeps an open editor', TIMEOUT
   await page.keyboard.type('4');
   await soon(async () => {
     const [editor, total] = await Promise.all(['cell-editor', 'total'].map((id) => page.getByTestId(id).boundingBox()));
-    assert.ok(editor!.y + editor!.height <= total!.y + 1, 'the foot covers the editor');
+    assert.ok(editor!.y + editor!.height <= total!.y + 1, 'the footer must not cover the editor');
   });
   await grid.evaluate((scroller) => scroller.scrollTo(0, 0));
   await page.locator('[data-key="100"]').waitFor();

@@ -170,7 +170,7 @@ test('going back returns a deleted column, although no record changes', TIMEOUT,
   await send('PUT', 'parts', { merging: 'auto' });
   await send('PUT', 'parts/keys/Bolt', { price: 1 });
   const thenMs = Math.ceil(Date.now() / 1_000) * 1_000;
-  await until('that second is over', async () => Date.now() > thenMs);
+  await until('the clock has reached the next second', async () => Date.now() > thenMs);
   await send('PUT', 'parts/columns', { columns: [{ ...price, deleted: true }] });
   const opened = await stage.open('#/keys/parts');
   const { page } = opened;
@@ -189,7 +189,7 @@ test('going back returns a deleted column, although no record changes', TIMEOUT,
 test('a restore is undone, and a deletion is stopped', TIMEOUT, async () => {
   await write('shelf', 'Old');
   const thenMs = Math.ceil(Date.now() / 1_000) * 1_000;
-  await until('that second is over', async () => Date.now() > thenMs);
+  await until('the clock has reached the next second', async () => Date.now() > thenMs);
   await write('shelf', 'New');
   const opened = await stage.open('#/keys/shelf');
   const { page } = opened;

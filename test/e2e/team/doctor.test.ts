@@ -37,7 +37,7 @@ test('the doctor finds nothing wrong, and settings show device details', TIMEOUT
   await page.keyboard.press('d');
   await finding(page, 'all-well').waitFor();
   await screenshotThemes(page, 'doctor-well');
-  await assertAccessible(page, 'doctor when all is well');
+  await assertAccessible(page, 'doctor without findings');
   await page.keyboard.press('Escape');
   await page.getByTestId('doctor').waitFor({ state: 'detached' });
   await page.getByTestId('open-doctor').click();
@@ -59,13 +59,13 @@ test('the status links to help when no device is reachable', TIMEOUT, async () =
   await page.getByTestId('status-footer').click();
   await page.getByTestId('nobody-reached').waitFor(AWAY);
   await screenshotThemes(page, 'doctor-status');
-  await assertAccessible(page, 'status when nobody is reached');
+  await assertAccessible(page, 'status without reachable peers');
   await page.getByTestId('find-out-why').click();
   await finding(page, 'nobody-reached').filter({ hasText: 'Workshop' }).waitFor(AWAY);
   await finding(page, 'dial-refused').waitFor(AWAY);
   await soon(async () => assert.equal(await page.getByTestId('findings').getAttribute('data-verdict'), 'problem'));
   await screenshotThemes(page, 'doctor-nobody');
-  await assertAccessible(page, 'doctor when nobody is reached');
+  await assertAccessible(page, 'doctor without reachable peers');
 
   await page.getByTestId('doctor-address').fill('no address');
   await page.keyboard.press('Enter');
@@ -123,13 +123,13 @@ test('a stalled first sync explains why and accepts an address', TIMEOUT, async 
   await finding(page, 'nobody-reached').waitFor(AWAY);
   await finding(page, 'first-sync').waitFor(AWAY);
   await screenshotThemes(page, 'first-sync-nobody');
-  await assertAccessible(page, 'first sync with nobody reached');
+  await assertAccessible(page, 'first sync without reachable peers');
   await stage.startAgain(0, await otherPlace());
   await page.getByTestId('doctor-address').fill(hostPort(member(0)));
   await page.keyboard.press('Enter');
   await page.getByTestId('nav-keys').waitFor(AWAY);
   await until(
-    'what it keeps is here',
+    'the member has fetched its keys',
     async () => (await member(1).ask('GET', '/v1/buckets/notes/keys/kept?r=1')).text === 'a',
   );
   await close(opened);

@@ -27,7 +27,7 @@ test('a team is asked once whether to keep everything on every device', TIMEOUT,
   const question = page.getByTestId('everywhere');
   await question.filter({ hasText: 'Keep everything on every device (11 B)?' }).waitFor();
   await screenshotThemes(page, 'everywhere');
-  await assertAccessible(page, 'the question whether to keep everything');
+  await assertAccessible(page, 'the offer to store folders on every device');
   await page.getByTestId('everywhere-yes').click();
   await question.waitFor({ state: 'detached' });
   await soon(async () => assert.deepEqual(await copiesOf('stock'), ['all', 'all', 'all']));
@@ -58,10 +58,10 @@ test('a note edited offline reaches the other devices later', TIMEOUT, async () 
   assert.doesNotMatch(
     await page.getByRole('main').innerText(),
     /away|newer/,
-    'it is said once, not on the note as well',
+    'the note must not repeat the offline warning',
   );
   await screenshotThemes(page, 'away');
-  await assertAccessible(page, 'a folder while others are away');
+  await assertAccessible(page, 'a folder with offline peers');
   await stage.startAgain(1);
   await soon(async () =>
     assert.equal((await stage.member(1).ask('GET', '/v1/buckets/trips/keys/Berlin.md')).text, 'Tickets, hotel'),

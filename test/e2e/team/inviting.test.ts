@@ -62,7 +62,7 @@ test('a teammate joins by QR picture after comparing the six words', TIMEOUT, as
   const viewport = page.viewportSize();
   assert.ok(
     submit !== null && viewport !== null && submit.y + submit.height <= viewport.height,
-    'all that is to be read and pressed is in sight',
+    'the submit button must be within the viewport',
   );
   await screenshotThemes(page, 'welcome-join');
   await assertAccessible(page, 'welcome with an invitation');
@@ -87,12 +87,12 @@ test('wrapped codes and QR pictures work; invalid ones are explained', TIMEOUT, 
   const input = page.getByTestId('invite-input');
   await input.fill('hello');
   await page.getByText('This is not a Ringleaf invite.').waitFor();
-  await assertAccessible(page, 'welcome with a text that is no invitation');
+  await assertAccessible(page, 'welcome with an invalid invite');
   const code = invite.slice('ringleaf://join/'.length);
   await input.fill(`${code.slice(0, 40)}  ${code.slice(40)}`);
   await page.getByTestId('invite-saying').waitFor();
   await page.getByTestId('invite-over').waitFor();
-  await assertAccessible(page, 'welcome with an invitation that is over');
+  await assertAccessible(page, 'welcome with an expired invite');
   await page.getByTestId('welcome-submit').click();
   await page.getByText(/may have expired, been revoked or already been used/).waitFor();
   await paste(page, 'image/png', pngOfSize(60_000, 60_000));
@@ -103,7 +103,7 @@ test('wrapped codes and QR pictures work; invalid ones are explained', TIMEOUT, 
   await page.getByTestId('invite-picture-error').filter({ hasText: 'damaged' }).waitFor();
   await paste(page, 'image/png', await page.getByTestId('welcome').screenshot());
   await page.getByTestId('invite-picture-error').filter({ hasText: 'No QR code' }).waitFor();
-  assert.equal((await input.inputValue()).length, code.length + 2, 'what was typed is kept');
+  assert.equal((await input.inputValue()).length, code.length + 2, 'the input must be preserved');
   await close(opened);
 });
 

@@ -174,7 +174,7 @@ test('merges and the inbox name people with their devices', TIMEOUT, async () =>
     assert.equal(
       await page.getByTestId('conflict-row').filter({ hasText: 'being merged by' }).count(),
       1,
-      'of one key it is said',
+      'exactly one key must be shown as being merged',
     ),
   );
   await screenshotThemes(page, 'names-inbox');
@@ -244,7 +244,7 @@ test('Settings renames device and person for the whole team', TIMEOUT, async () 
     .filter({ hasText: 'Deleted by Lathe ·' })
     .waitFor();
   await until(
-    'the founder has heard',
+    'the founder has received the name change',
     async () => !JSON.stringify((await stage.member().ask('GET', '/v1/members')).json()).includes('Ōtani'),
   );
   await close(watching);

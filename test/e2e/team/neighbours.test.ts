@@ -125,7 +125,7 @@ test('two new computers share a note after eight clicks', TIMEOUT, async (t) => 
 
   await there.getByTestId('neighbour').filter({ hasText: 'Orchard' }).filter({ hasText: 'Anna Berg' }).waitFor();
   await there.getByTestId('near-you').getByTestId('welcome-person').waitFor();
-  assert.equal(await there.getByLabel('Your name').count(), 1, 'who joins is asked once, above the teams');
+  assert.equal(await there.getByLabel('Your name').count(), 1, 'expected a single name field');
   await look(there, 'near-you');
   const confirmations = [await watchButton(here, 'let-in-yes'), await watchButton(there, 'same-words')];
   await click(there.getByTestId('ask-neighbour'));

@@ -71,7 +71,7 @@ test('a phone ticks a list, adds a photo, and loses access at once when removed'
   await writeToAll(member, LIST, { headers: JSON_TYPE, body: JSON.stringify(ITEMS) });
   const desk = await stage.open('#/team');
   await desk.page.getByTestId('use-phone').click();
-  await assertAccessible(desk.page, 'letting a phone in');
+  await assertAccessible(desk.page, 'adding a phone');
   await desk.page.getByTestId('show-phone-code').click();
   await desk.page.getByTestId('qr-code').waitFor();
   await screenshotThemes(desk.page, 'phone-code');
@@ -134,7 +134,7 @@ test('a phone ticks a list, adds a photo, and loses access at once when removed'
 
   await goTo(page, '#/team');
   await page.getByTestId('key-row').first().waitFor();
-  assert.equal(await page.getByTestId('team').count(), 0, 'no screen that is none of its business');
+  assert.equal(await page.getByTestId('team').count(), 0, 'a phone must not offer the Team screen');
   await desk.page.getByTestId('take-phone-back').click();
   await page.getByTestId('not-let-in').waitFor();
   await page.getByTestId('key-row').first().waitFor({ state: 'detached' });

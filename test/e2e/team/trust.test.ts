@@ -101,16 +101,20 @@ test('history compares a note’s lines, restores versions and undoes that', TIM
   await keepNotice(page, 'Restored plan');
   await page.getByTestId('history').waitFor({ state: 'detached' });
   await until(
-    'the first version is everywhere',
+    'all members have the first version',
     async () => (await member(2).ask('GET', '/v1/buckets/notes/keys/plan.md')).text === PLANS[0],
   );
   await page.getByTestId('editor-text').filter({ hasText: 'Ask Ben about the freezer.' }).waitFor();
   await soon(async () =>
-    assert.equal(await page.getByTestId('changed-elsewhere').count(), 0, 'what was restored is shown at once'),
+    assert.equal(
+      await page.getByTestId('changed-elsewhere').count(),
+      0,
+      'the restored version must be shown immediately',
+    ),
   );
   await page.getByRole('button', { name: 'Undo' }).click();
   await until(
-    'what was there is back',
+    'the restore is undone',
     async () => (await member(1).ask('GET', '/v1/buckets/notes/keys/plan.md')).text === PLANS[2],
   );
   await page.getByTestId('open-history').click();
@@ -125,7 +129,7 @@ test('a folder can be restored to an earlier time, and the restore undone', TIME
   await writeInTurn('shelf/changed', 'text/plain', ['then']);
   await writeInTurn('shelf/deleted', 'text/plain', ['then']);
   const thenMs = Math.ceil(Date.now() / 1_000) * 1_000;
-  await until('that second is over', () => Promise.resolve(Date.now() > thenMs));
+  await until('the clock has reached the next second', () => Promise.resolve(Date.now() > thenMs));
   await replace('shelf/changed', 'now');
   await replace('shelf/deleted', null);
   await writeInTurn('shelf/later', 'text/plain', ['now']);
@@ -150,18 +154,18 @@ test('a folder can be restored to an earlier time, and the restore undone', TIME
   await page.getByTestId('back-look').click();
   await page.getByTestId('back-preview').filter({ hasText: '3 items will change' }).waitFor();
   await screenshotThemes(page, 'go-back');
-  await assertAccessible(page, 'a folder before it goes back');
+  await assertAccessible(page, 'preview of a folder restore');
   assert.deepEqual(await shelf(), ['now', '404', 'now']);
   await page.getByTestId('back-run').click();
   await page.getByTestId('back-done').waitFor();
-  await until('all is as it was then', async () => String(await shelf()) === 'then,then,404');
+  await until('the folder is restored', async () => String(await shelf()) === 'then,then,404');
   await page.getByTestId('back-close').click();
   await page.reload();
   await page.getByTestId('status-footer').click();
   const job = page.locator('[data-testid=job][data-kind=restore]');
   await job.getByTestId('job-action').click();
   await job.and(page.locator('[data-state=undone]')).waitFor();
-  await until('all is as it was before', async () => String(await shelf()) === 'now,404,now');
+  await until("the folder's restore is undone", async () => String(await shelf()) === 'now,404,now');
   await close(opened);
 });
 
@@ -205,7 +209,7 @@ test('a history says if it is limited, off or empty', TIMEOUT, async () => {
     headers: { 'content-type': 'application/json' },
     body: JSON.stringify({ historyVersions: 0 }),
   });
-  await until('all know the settings', async () => {
+  await until('all members have the settings', async () => {
     const kept = await Promise.all(
       stage.members.map(async (one) => (await one.ask('GET', '/v1/buckets/none')).json().historyVersions as number),
     );
@@ -253,7 +257,7 @@ test('the trash shows who deleted what, and undeletes or explains', TIMEOUT, asy
     assert.deepEqual(
       await page.getByTestId('trash-row').evaluateAll((rows) => rows.map((row) => row.getAttribute('data-key'))),
       ['old.md', 'letter.md'],
-      'the newest deletion first',
+      'the newest deletion must come first',
     ),
   );
   await soon(async () =>
@@ -272,14 +276,17 @@ test('the trash shows who deleted what, and undeletes or explains', TIMEOUT, asy
   await page.getByTestId('history').waitFor({ state: 'detached' });
   await page.keyboard.press('r');
   await keepNotice(page, 'Restored old');
-  await until('it is back', async () => (await member(1).ask('GET', '/v1/buckets/drafts/keys/old.md')).text === 'Old');
+  await until(
+    'the note is restored',
+    async () => (await member(1).ask('GET', '/v1/buckets/drafts/keys/old.md')).text === 'Old',
+  );
   await soon(async () => assert.equal(await page.getByTestId('trash-row').count(), 1));
   await page.getByRole('button', { name: 'Undo' }).click();
   await page.getByTestId('trash-row').nth(1).waitFor();
   await goTo(page, '#/trash/none');
   await page.getByTestId('trash-row').filter({ hasText: 'gone' }).getByTestId('trash-undelete').click();
   await page.getByTestId('trash-refusal').filter({ hasText: 'Version history is off' }).waitFor();
-  await assertAccessible(page, 'trash that cannot bring back');
+  await assertAccessible(page, 'trash after a failed restore');
   await goTo(page, '#/trash/notes');
   await page.getByTestId('empty-state').filter({ hasText: 'Trash is empty' }).waitFor();
   await assertAccessible(page, 'empty trash');
@@ -332,7 +339,7 @@ test('the window shows pending changes and unreachable devices', TIMEOUT, async 
   await safety('safe').waitFor(AWAY);
   const gone = member(2);
   await gone.kill();
-  await until('it is known to be away', async () => {
+  await until('the member is seen as offline', async () => {
     const known = (await member(0).ask('GET', '/v1/members')).json() as { memberId: string; liveness: string }[];
     return known.some(({ memberId, liveness }) => memberId === gone.memberId && liveness === 'down');
   });
@@ -353,13 +360,13 @@ test('the window shows pending changes and unreachable devices', TIMEOUT, async 
     .filter({ hasText: 'will send the latest version' })
     .waitFor();
   await screenshotThemes(page, 'copies-away');
-  await assertAccessible(page, 'copies with a member away');
+  await assertAccessible(page, 'copies with an offline member');
   await page.keyboard.press('Escape');
   await page.getByTestId('copies-popover').waitFor({ state: 'detached' });
   await page.keyboard.press('Control+h');
   await page.getByTestId('history-silent').filter({ hasText: 'Couldn’t reach Office' }).waitFor();
   await screenshotThemes(page, 'history-silent');
-  await assertAccessible(page, 'history with somebody silent');
+  await assertAccessible(page, 'history with an unresponsive member');
   await page.keyboard.press('Escape');
   await page.getByTestId('history').waitFor({ state: 'detached' });
   await page.getByTestId('status-footer').click();

@@ -156,7 +156,7 @@ test('hostile keys and values stay text in every view', TIMEOUT, async () => {
   await page.getByTestId('tree-folder').filter({ hasText: '<i>folder⟨U+200B⟩' }).waitFor();
   await page.getByTestId('key-search').fill('<nothing>');
   await page.getByTestId('empty-state').filter({ hasText: '<nothing>' }).waitFor();
-  await calm('a folder, and nothing found in it');
+  await calm('a folder without search results');
   for (const key of [...PAYLOADS, TURNED, LONG_KEY]) {
     await go(page, 'keys', BUCKET, key);
     await page
@@ -182,7 +182,7 @@ test('hostile keys and values stay text in every view', TIMEOUT, async () => {
   await page.getByTestId('checklist-item').first().waitFor();
   await go(page, 'keys', 'values', 'picture.svg');
   await page.getByTestId('file').waitFor();
-  await calm('a checklist, and bytes');
+  await calm('a checklist and a binary value');
   await close();
 });
 
@@ -204,18 +204,18 @@ test('history, copies and editor dialogs show payloads as text', TIMEOUT, async 
   await screenshotThemes(page, 'hostile-editor');
   await page.getByTestId('toggle-copies').click();
   await page.getByTestId('copy').nth(2).waitFor();
-  await calm('where the copies are');
+  await calm('the list of copies');
   await page.keyboard.press('Escape');
   await page.getByTestId('editor-menu').click();
   await page.getByTestId('delete-key').click();
   await page.getByTestId('delete-dialog').filter({ hasText: '⟨U+202E⟩' }).waitFor();
-  await calm('the question before a deletion');
+  await calm('the delete confirmation');
   await page.getByTestId('confirm-delete').click();
   await page.getByText('Deleted record exe.⟨U+202E⟩fdp').waitFor();
-  await calm('the notice of a deletion');
+  await calm('the deletion toast');
   await page.getByTestId('new-key').first().click();
   await page.getByTestId('new-choice-note').waitFor();
-  await calm('the choices of New');
+  await calm('the New menu');
   await page.keyboard.press('Escape');
   await page.getByTestId('new-dialog').waitFor({ state: 'detached' });
   await page.keyboard.press('n');
@@ -229,7 +229,7 @@ test('history, copies and editor dialogs show payloads as text', TIMEOUT, async 
   await page.keyboard.insertText('{"a": <script>window.__ran=1</script>');
   await page.keyboard.press('Control+s');
   await page.getByTestId('invalid-json').waitFor();
-  await calm('text that is no JSON');
+  await calm('invalid JSON');
   await page.keyboard.press('Escape');
   await close();
 });
@@ -246,7 +246,7 @@ test('deleted keys and their history show payloads as text', TIMEOUT, async () =
   await page.keyboard.press('Escape');
   await page.getByTestId('trash-row').filter({ hasText: 'gone' }).getByTestId('trash-undelete').click();
   await page.getByText('Restored gone exe.⟨U+202E⟩fdp').waitFor();
-  await calm('a key that was brought back');
+  await calm('a restored key');
   await close();
 });
 
@@ -263,7 +263,7 @@ test('the conflict list and every kind of merge show payloads as text', TIMEOUT,
   await calm('the inbox');
   await page.keyboard.press('a');
   await page.getByTestId('safe-item').first().waitFor();
-  await calm('the preview of all that is safe');
+  await calm('the bulk merge preview');
   await page.keyboard.press('Escape');
   for (const kind of ['fields', 'text', 'deleted', 'bytes', 'unread', 'safe']) {
     await go(page, 'conflicts', BUCKET, `${kind} ${TURNED}`);
@@ -302,7 +302,7 @@ test('the conflict list and every kind of merge show payloads as text', TIMEOUT,
   await calm('a merge that was saved');
   await page.getByTestId('merge-undo-save').click();
   await page.getByTestId('merge-save').waitFor();
-  await calm('a merge that was taken back');
+  await calm('an undone merge');
   await go(page, 'conflicts', BUCKET, `bytes ${TURNED}`);
   await page.getByTestId('take-all').first().click();
   await page.locator('[data-testid=merge-save]:enabled').click();
@@ -310,7 +310,7 @@ test('the conflict list and every kind of merge show payloads as text', TIMEOUT,
     .getByTestId('merge-saved')
     .filter({ hasText: /Also kept: bytes exe \(.+\)\.⟨U\+202E⟩fdp/ })
     .waitFor();
-  await calm('versions kept under keys of their own');
+  await calm('versions kept under separate keys');
   await close();
 });
 
@@ -330,14 +330,14 @@ test('names in team, ring, activity, settings and palette stay distinct', TIMEOU
     .getByTestId('departure-dialog')
     .filter({ hasText: /Remove/ })
     .waitFor();
-  await calm('the question before a removal');
+  await calm('the removal confirmation');
   await page.keyboard.press('Escape');
   await page.getByTestId('leave-team').click();
   await page
     .getByTestId('departure-dialog')
     .filter({ hasText: /Leave <img/ })
     .waitFor();
-  await calm('the question before leaving');
+  await calm('the leave confirmation');
   await page.keyboard.press('Escape');
 
   await go(page, 'ring', BUCKET, TURNED);
@@ -352,7 +352,7 @@ test('names in team, ring, activity, settings and palette stay distinct', TIMEOU
   await page.getByTestId('ring-lookup').fill('<img src=x onerror=window.__ran=1>');
   await page.getByTestId('ring-lookup-submit').click();
   await page.getByRole('alert').waitFor();
-  await calm('a look-up that is none');
+  await calm('an invalid lookup');
 
   await page.getByTestId('nav-activity').click();
   await page.getByTestId('activity-line').first().waitFor();
@@ -371,7 +371,7 @@ test('names in team, ring, activity, settings and palette stay distinct', TIMEOU
   await calm('the settings');
   await go(page, 'settings', BUCKET);
   await page.getByTestId('settings-editing').waitFor();
-  await calm('how a folder is kept');
+  await calm('the folder settings');
   await page.getByTestId('setting-history-versions').fill('7');
   await page.getByTestId('settings-save').click();
   await page.getByText(/Settings for <b onclick.*fdp saved for the whole team/).waitFor();
@@ -402,7 +402,7 @@ test('payloads in routes, links and invitations stay text', TIMEOUT, async () =>
   await page.getByTestId('welcome-join').check({ force: true });
   await page.getByTestId('invite-input').fill('ringleaf://join/<img src=x onerror=window.__ran=1>');
   await page.getByRole('alert').waitFor();
-  await calm('an invitation that is none');
+  await calm('an invalid invite');
   for (const hash of [
     '#/welcome?invite=javascript:window.__ran=1',
     '#/welcome?invite=AAAA',
@@ -414,15 +414,15 @@ test('payloads in routes, links and invitations stay text', TIMEOUT, async () =>
     await calm(`the address ${hash}`);
   }
   await page.getByTestId('join-link-dialog').getByRole('alert').waitFor();
-  await calm('a link that leads nowhere');
+  await calm('a broken link');
   await page.keyboard.press('Escape');
   const { invite } = (await member().ask('POST', '/v1/invites')).json() as { invite: string };
   await page.getByTestId('invite-input').fill(invite);
   await page.getByTestId('welcome').filter({ hasText: 'onerror="window.__ran=1">⟨U+202E⟩' }).waitFor();
-  await calm('an invitation to a team of a hostile name');
+  await calm('an invite to a team with a hostile name');
   await goTo(page, `#/welcome?invite=${invite.slice('ringleaf://join/'.length)}`);
   await page.getByTestId('join-link-dialog').filter({ hasText: 'onerror="window.__ran=1">⟨U+202E⟩' }).waitFor();
-  await calm('a link to a team of a hostile name');
+  await calm('a link to a team with a hostile name');
   await close();
 });
 
@@ -445,7 +445,7 @@ test('invitations show hostile names as distinct, plain text', TIMEOUT, async ()
   await calm('the invitations');
   await page.getByTestId('withdraw-invite').first().click();
   await page.getByText('Invite revoked').waitFor();
-  await calm('an invitation that was withdrawn');
+  await calm('a revoked invite');
   await close();
 });
 
@@ -479,7 +479,7 @@ test('the network doctor shows hostile names and addresses as text', TIMEOUT, as
   await teamMenu(page, 'nav-team');
   await page.getByTestId('open-doctor').click();
   await finding(page, 'all-well').waitFor(AWAY);
-  await calm('the doctor when all is well');
+  await calm('the doctor without findings');
   for (const address of [PAYLOADS[2] ?? '', `${TURNED}:80`, '/dns/<svg onload=window.__ran=1>/tcp/1']) {
     await page.getByTestId('doctor-address').fill(address);
     await page.getByTestId('doctor-dial').click();
@@ -492,7 +492,7 @@ test('the network doctor shows hostile names and addresses as text', TIMEOUT, as
   await member(2).stop();
   members[2] = await stage.start('m3', ['--name', IMPOSTOR], MACHINES[2]);
   await until(
-    'both have the name',
+    'both peers have the name',
     async () =>
       ((await member().ask('GET', '/v1/members')).json() as { name: string }[]).filter(({ name }) => name === IMPOSTOR)
         .length === 2,
@@ -502,17 +502,17 @@ test('the network doctor shows hostile names and addresses as text', TIMEOUT, as
   const again = await open();
   await again.page.getByTestId('status-footer').click();
   await again.page.getByTestId('nobody-reached').waitFor(AWAY);
-  await again.calm('the devices that are away');
+  await again.calm('the offline devices');
   await again.page.getByTestId('find-out-why').click();
   await finding(again.page, 'dial-refused').filter({ hasText: 'A⟨U+200B⟩da' }).waitFor(AWAY);
   await soon(async () =>
     assert.equal(
       await finding(again.page, 'nobody-reached').getByText('A⟨U+200B⟩da: ').count(),
       2,
-      'each of the two stands there',
+      'both devices must be listed',
     ),
   );
   await screenshotThemes(again.page, 'hostile-doctor');
-  await again.calm('the doctor with nobody reached');
+  await again.calm('the doctor without reachable peers');
   await again.close();
 });

@@ -57,10 +57,10 @@ async function assertOwnsKeyboard(page: Page, { open, testid, keys }: Layer): Pr
     assert.deepEqual(
       await page.locator('[role=dialog]').evaluateAll((all) => all.map((one) => one.getAttribute('data-testid'))),
       [testid],
-      `${testid} alone has the keyboard`,
+      `${testid} must be the only open dialog`,
     ),
   );
-  assert.equal(page.url(), url, `${testid}: the screen stays`);
+  assert.equal(page.url(), url, `${testid} must block navigation shortcuts`);
   await page.keyboard.press('Escape');
   await layer.waitFor({ state: 'detached' });
   assert.equal(page.url(), url, `Esc closes ${testid} and nothing below it`);
@@ -86,7 +86,7 @@ test('dialogs over the notes capture the keyboard and restore focus', TIMEOUT, a
   await page.locator('[data-testid=new-key-name]:focus').waitFor();
   await page.keyboard.type('jnd');
   await soon(async () =>
-    assert.equal(await page.getByTestId('new-key-name').inputValue(), 'jnd', 'letters are its title'),
+    assert.equal(await page.getByTestId('new-key-name').inputValue(), 'jnd', 'letters must go into the title field'),
   );
   await page.keyboard.press('Escape');
   await page.getByTestId('new-page').waitFor({ state: 'detached' });
@@ -96,7 +96,7 @@ test('dialogs over the notes capture the keyboard and restore focus', TIMEOUT, a
     assert.equal(
       await page.locator('[data-testid=key-row][aria-selected=true]').getAttribute('data-key'),
       'one',
-      'the same row is chosen',
+      'the selection must not change',
     ),
   );
   await page.context().close();
@@ -116,14 +116,14 @@ test('bucket menus and dialogs capture the keyboard and restore focus', TIMEOUT,
     assert.deepEqual(
       [await page.locator('[role=dialog]').count(), await menu.count(), page.url()],
       [0, 1, url],
-      'the menu alone has the keyboard',
+      'the menu must capture the keyboard',
     ),
   );
   await soon(async () =>
     assert.equal(
       await page.locator('[data-testid=key-row][aria-selected=true]').getAttribute('data-key'),
       'one',
-      'the same row is chosen',
+      'the selection must not change',
     ),
   );
   await page.keyboard.press('Escape');
@@ -162,7 +162,7 @@ test('dialogs over the trash, conflicts and a merge capture the keyboard', TIMEO
   const page = await openAt('#/trash/notes', 'trash-row');
   await page.getByTestId('trash-history').focus();
   await assertOwnsKeyboard(page, { open: press(page, 'Enter'), testid: 'history', keys: ['d'] });
-  await soon(async () => assert.equal(await page.getByTestId('trash-row').count(), 1, 'nothing was brought back'));
+  await soon(async () => assert.equal(await page.getByTestId('trash-row').count(), 1, 'nothing may be restored'));
   await goTo(page, '#/conflicts');
   await page.getByTestId('conflict-row').nth(1).waitFor();
   await page.keyboard.press('j');
@@ -221,7 +221,7 @@ test('the palette receives every letter, and Esc closes the top layer', TIMEOUT,
     assert.equal(
       await page.getByTestId('ring-table-toggle').evaluate((node) => node === document.activeElement),
       true,
-      'the focus is back',
+      'the focus must be restored',
     ),
   );
 
@@ -238,7 +238,9 @@ test('the palette receives every letter, and Esc closes the top layer', TIMEOUT,
   await page.getByTestId('join-link-dialog').waitFor();
   await page.keyboard.press('Escape');
   await page.getByTestId('join-link-dialog').waitFor({ state: 'detached' });
-  await soon(async () => assert.equal(await page.getByTestId('help').count(), 1, 'what was below is still there'));
+  await soon(async () =>
+    assert.equal(await page.getByTestId('help').count(), 1, 'the underlying dialog must stay open'),
+  );
   await page.keyboard.press('Escape');
   await page.getByTestId('help').waitFor({ state: 'detached' });
   await page.waitForURL(/#\/ring$/);

@@ -50,7 +50,9 @@ test('the ring shows which device holds what, also by keyboard and as a table', 
     assert.match(await page.getByTestId('ring-coverage').innerText(), /All 3 copies of every partition are available/),
   );
   await soon(async () => assert.equal(await page.getByTestId('ring-seat').count(), 3));
-  await soon(async () => assert.equal(await page.getByTestId('ring-arcs').count(), 9, 'three tracks of three members'));
+  await soon(async () =>
+    assert.equal(await page.getByTestId('ring-arcs').count(), 9, 'expected three tracks for each of three members'),
+  );
 
   await page.getByTestId('ring-dial').focus();
   await page.keyboard.press('Home');
@@ -72,11 +74,11 @@ test('the ring shows which device holds what, also by keyboard and as a table', 
   await page.locator('[data-testid=ring-answer][data-state=found]').waitFor();
   await soon(async () => assert.equal(await page.locator('[data-testid=ring-keeper][data-state=kept]').count(), 3));
   const before = counted('status');
-  await until('the window has looked for news once more', async () => counted('status') > before);
+  await until('the window has polled again', async () => counted('status') > before);
   const reasons = 2 + counted('members') + counted('team');
   assert.ok(
     counted('placement') <= reasons,
-    `a key is asked for when it is looked up and when the team changes, not ${counted('placement')} times`,
+    `expected a placement request only per lookup or team change, got ${counted('placement')}`,
   );
   await soon(async () => assert.equal(await page.getByTestId('ring-pin').count(), 1));
   await soon(async () =>
@@ -131,7 +133,7 @@ test('the ring tracks member changes and stays visible when its member stops', T
     ),
   );
   await screenshotThemes(page, 'ring-away');
-  await assertAccessible(page, 'ring with a member away');
+  await assertAccessible(page, 'ring with an offline member');
   await stage.startAgain(2, samePlace(gone));
   await page.getByTestId('ring-coverage').filter({ hasText: 'All 3 copies of every partition' }).waitFor();
   await page.getByTestId('ring-traffic').filter({ hasText: 'No pending hints or transfers' }).waitFor();
@@ -187,7 +189,7 @@ test('settings change the theme and the replication settings', TIMEOUT, async ()
   await assertAccessible(page, 'settings with warnings');
   await page.getByTestId('settings-save').click();
   await page.getByText('Settings for notes saved').waitFor();
-  await until('another member follows them', async () => {
+  await until('another member has the settings', async () => {
     const { n, w, resolution, historyVersions, r } = (await member(1).ask('GET', '/v1/buckets/notes')).json();
     return JSON.stringify([n, w, resolution, historyVersions, r]) === '[2,"all","lww",3,"quorum"]';
   });
@@ -269,7 +271,9 @@ test('settings work without a bucket and report a stopped member', TIMEOUT, asyn
   await alone.kill();
   await page.getByTestId('engine-lost').waitFor();
   await soon(async () => assert.equal(await page.getByTestId('settings-save').isDisabled(), true));
-  await soon(async () => assert.equal(await page.getByTestId('setting-n').inputValue(), '1', 'what was changed waits'));
+  await soon(async () =>
+    assert.equal(await page.getByTestId('setting-n').inputValue(), '1', 'the unsaved change must be preserved'),
+  );
   await context.close();
 });
 
@@ -326,7 +330,7 @@ test('activity updates live and can be filtered and exported', TIMEOUT, async ()
     .split('\n')
     .map((text) => (JSON.parse(text) as { kind: string }).kind);
   for (const kind of ['put', 'conflict', 'away', 'back', 'hints'])
-    assert.ok(kinds.includes(kind), `${kind} in ${kinds.join()}`);
+    assert.ok(kinds.includes(kind), `expected ${kind} in ${kinds.join()}`);
   // Retry, because a new entry such as an anti-entropy exchange can appear between the two requests.
   await soon(async () => {
     const news = (await member(0).ask('GET', '/v1/activity?limit=1')).json();
@@ -347,6 +351,8 @@ test('activity shows an empty state and reports a stopped member', TIMEOUT, asyn
   await page.getByTestId('activity-line').filter({ hasText: 'You saved notes/first' }).waitFor();
   await alone.kill();
   await page.getByTestId('engine-lost').waitFor();
-  await soon(async () => assert.equal(await page.getByTestId('activity-line').count(), 1, 'what was known stays'));
+  await soon(async () =>
+    assert.equal(await page.getByTestId('activity-line').count(), 1, 'loaded content must stay visible'),
+  );
   await context.close();
 });

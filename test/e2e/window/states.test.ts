@@ -174,7 +174,9 @@ for (const { name, hash, call, waiting, failed, ready, asksByItself } of SCREENS
     await page.getByTestId(ready).first().waitFor();
     await gate.cut();
     await page.getByTestId('engine-lost').waitFor();
-    await soon(async () => assert.ok(await page.getByTestId(ready).first().isVisible(), 'what was known stays'));
+    await soon(async () =>
+      assert.ok(await page.getByTestId(ready).first().isVisible(), 'loaded content must stay visible'),
+    );
     await soon(async () => assert.equal(await stateOf(page, failed).count(), 0));
     await screenshotThemes(page, `state-${name}-offline`);
     await assertAccessible(page, `${name}, offline`);
@@ -238,7 +240,7 @@ test('the welcome screen shows progress, error and disconnected states', TIMEOUT
   await page.getByTestId('engine-lost').waitFor();
   await page.getByTestId('welcome').getByRole('alert').waitFor();
   await soon(async () =>
-    assert.equal(await page.getByTestId('team-name').inputValue(), 'Workshop', 'what was typed stays'),
+    assert.equal(await page.getByTestId('team-name').inputValue(), 'Workshop', 'the input must be preserved'),
   );
   await screenshotThemes(page, 'state-welcome-offline');
   await assertAccessible(page, 'welcome, offline');
@@ -274,7 +276,7 @@ test('a listing that fails keeps its loaded rows and can resume', TIMEOUT, async
   );
   await page.getByTestId('keys-stale').filter({ hasText: REFUSAL.message }).waitFor();
   await soon(async () => assert.ok((await page.getByTestId('key-row').count()) > 0));
-  await assertAccessible(page, 'keys that break off');
+  await assertAccessible(page, 'an interrupted key list');
   gate.release();
   await press(page.getByTestId('keys-stale').getByRole('button'));
   await page.getByTestId('keys-stale').waitFor({ state: 'detached' });

@@ -110,7 +110,7 @@ export class Grants {
       demand(
         !isWrong,
         'A3',
-        () => `${member.name} is ${member.access}, and answers ${command.kind} with ${outcome?.kind}`,
+        () => `${member.name} has ${member.access} access, but answers ${command.kind} with ${outcome?.kind}`,
       );
       done(outcome);
     });

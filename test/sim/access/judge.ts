@@ -37,9 +37,9 @@ export function judgeAccess(run: Run): void {
     run.agree(sim.queue.nowMs, how);
     run.waitUntil('A4', () => findOtherCopy(sim, history));
   };
-  settle('forgeries made a difference: ');
+  settle('the replicas diverged after forgeries: ');
   checkOffline(sim, history);
-  settle('reading offline made a difference: ');
+  settle('the replicas diverged after offline reads: ');
   // A clock that jumped delays collection by design.
   const isCollecting =
     sim.options.collectionDayMs < QUIET.collectionDayMs && sim.running().every(({ strayedMs }) => strayedMs === 0);
@@ -62,11 +62,13 @@ function collectWithoutReaders(run: Run, bucket: string, settle: (how: string) =
     run.waitUntil('I7', () => (history.writes.get(id)?.isAcknowledged ? undefined : `${id} is not acknowledged`));
   };
   write('put', 'read-by-all');
-  settle('a write made a difference: ');
+  settle('the replicas diverged after a write: ');
   for (const reader of readers) reader.stop();
   write('delete', 'missed-by-readers');
   const { id } = keyRef(bucket, KEY, sim.options.partitions);
-  run.waitUntil('A5', () => (sim.forgotten.has(id) ? undefined : 'a tombstone is not collected while readers are off'));
+  run.waitUntil('A5', () =>
+    sim.forgotten.has(id) ? undefined : 'a tombstone is not collected while readers are offline',
+  );
   const promoted = readers.find(({ name }) => !grants.forgers.has(name));
   if (promoted !== undefined)
     grants.perform({
@@ -80,5 +82,5 @@ function collectWithoutReaders(run: Run, bucket: string, settle: (how: string) =
     });
   sim.run(SPREAD_MS);
   for (const reader of readers) reader.start();
-  settle('a promotion made a difference: ');
+  settle('the replicas diverged after a promotion: ');
 }

@@ -36,7 +36,7 @@ export function checkKept(sim: Simulator, history: History, member: SimMember, i
     demand(
       isForced || foreign === undefined,
       'A2',
-      () => `${member.name} keeps ${foreign?.writeId} of ${ref.key}, which ${foreign?.writtenBy} wrote, from the team`,
+      () => `${member.name} has not handed over ${foreign?.writeId} of ${ref.key}, written by ${foreign?.writtenBy}`,
     );
     // If the latest write wins, a kept write has also replaced the earlier ones on this device that it had not seen.
     const keptWrites = siblings.map(({ dot }) => history.writeOf(ref, dotName(dot)));
@@ -61,7 +61,7 @@ export function watchForbidden(member: SimMember, { kind }: Command): (outcome: 
     demand(
       wasForbidden ? !isDone : outcome?.kind !== 'forbidden' || isForbidden(),
       'A3',
-      () => `${member.name} is ${member.access}, and answers ${kind} with ${outcome?.kind}`,
+      () => `${member.name} has ${member.access} access, but answers ${kind} with ${outcome?.kind}`,
     );
   };
 }
@@ -70,10 +70,10 @@ export function watchForbidden(member: SimMember, { kind }: Command): (outcome: 
 export function findOtherAccess(sim: Simulator): string | undefined {
   const active = sim.running().filter(({ team }) => team?.departed === undefined);
   for (const { name, team } of active) {
-    if (team?.access.isOn !== true) return `${name} has not heard that access is on`;
+    if (team?.access.isOn !== true) return `${name} does not know that access control is on`;
     for (const other of active) {
       const access = team.access.of(other.name);
-      if (access !== other.access) return `${other.name} is ${other.access}, and ${access} to ${name}`;
+      if (access !== other.access) return `${other.name} is ${other.access}, but ${name} sees it as ${access}`;
       if (team.access.isHandingOver(other.name)) return `${name} still waits for the handover of ${other.name}`;
       const isInRing = [team.placement, team.pendingPlacement].some((ring) => ring.isPrimary(other.name, 0, 'all'));
       if (access === 'reader' && isInRing) return `the reader ${other.name} is in the ring of ${name}`;
@@ -85,7 +85,7 @@ export function findOtherAccess(sim: Simulator): string | undefined {
 /** Describes a key of which a reader's copy differs from the owners'. The owners must agree already. */
 export function findOtherCopy(sim: Simulator, history: History): string | undefined {
   for (const { name, node, disk } of readersOf(sim)) {
-    if (node?.membership.members.standing().hasCopy !== true) return `${name} says that it has no copy yet`;
+    if (node?.membership.members.standing().hasCopy !== true) return `${name} reports that it has no copy yet`;
     for (const ref of history.keys.values()) {
       const [owner = ''] = node.core.team.preferenceList(ref).primaries;
       const [own, theirs] = [disk, sim.members.get(owner)?.disk].map((one) => one?.objects.get(ref.id)?.bytes);

@@ -15,7 +15,7 @@ export function checkAcknowledged(history: History, shown: Shown): void {
     for (const write of history.writesOf(ref)) {
       if (!write.isAcknowledged || isGone(write) || showsWrite(shown, write) || history.isCollected(write)) continue;
       const isReplaced = replaced.has(write.id) || effective.some((other) => history.mayReplace(other, write));
-      demand(isReplaced, 'I1', () => `${write.id} of ${ref.key} was acknowledged and is gone`);
+      demand(isReplaced, 'I1', () => `the acknowledged write ${write.id} of ${ref.key} is lost`);
     }
   }
 }

@@ -29,12 +29,12 @@ export function checkAnnounced(sim: Simulator, process: string): void {
   demand(
     status !== undefined && status !== 'joining',
     'I7',
-    () => `${process} is ${status} after a start, and ${hasToldOf.name} takes it for up`,
+    () => `${process} is ${status} after a restart, but ${hasToldOf.name} sees it as up`,
   );
   const [row] = member.disk.meta(OWNERSHIP_ROW);
   const isNew =
     row === undefined ? !isFounder(sim, process) : decodeTransferState(row.bytes, sim.options.partitions).isNew;
-  demand(!isNew, 'I7', () => `${process} takes its store for new after a start, and ${hasToldOf.name} takes it for up`);
+  demand(!isNew, 'I7', () => `${process} treats its store as new after a restart, but ${hasToldOf.name} sees it as up`);
 }
 
 /** Founders hold all their partitions from the start of the run. */

@@ -71,7 +71,7 @@ export function findOtherBase(
   const expected = full?.isOld === true && allLatestCommon(contexts, all).some(isHidden) ? local : full;
   return nameOf(base) === nameOf(expected)
     ? undefined
-    : `the base is ${nameOf(base)}, and a full search finds ${nameOf(expected)}`;
+    : `the base is ${nameOf(base)}, but a full search finds ${nameOf(expected)}`;
 }
 
 function nameOf(base: Base | undefined): string {

@@ -96,7 +96,8 @@ export function checkAtRest(sim: Simulator): void {
     if ([...busy.values()].every((count) => count === 0)) return;
     sim.run(LOOK_EVERY_MS);
   }
-  for (const [key, count] of busy) demand(count === 0, 'I8', () => `at rest, ${key} never fall below ${count}`);
+  for (const [key, count] of busy)
+    demand(count === 0, 'I8', () => `in the idle team, ${key} never fall below ${count}`);
 }
 
 function loadOf({ node }: SimMember): readonly (readonly [keyof NodeLoad, number])[] {

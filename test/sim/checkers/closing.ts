@@ -64,8 +64,7 @@ export class Closing {
         demand(
           machines > 0 || !this.#hasOthers(member, ref),
           'I5',
-          () =>
-            `${member.name} says that it is safe to close it, and no other machine has ever had ${id} of ${ref.key}`,
+          () => `${member.name} reports "Safe to close", but no other machine ever had ${id} of ${ref.key}`,
         );
       }
     }

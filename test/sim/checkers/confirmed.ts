@@ -7,7 +7,7 @@ export function findUnconfirmed(sim: Simulator): string | undefined {
     if (node === undefined || node.core.team.departed !== undefined) continue;
     const { underWay, unconfirmed, isWhole } = node.handoff.confirmations.snapshot();
     if (underWay > 0 || unconfirmed > 0 || !isWhole)
-      return `${name} says of ${underWay + unconfirmed} of its writes that they are not on enough devices`;
+      return `${name} reports ${underWay + unconfirmed} of its writes as under-replicated`;
     const { isChecked, hasOnlyCopy, hasUnsyncedSettings } = node.handoff.safety.snapshot();
     if ((!isChecked || hasUnsyncedSettings) && !hasOnlyCopy && !node.core.team.isCopyOnly)
       return `${name} is still not safe to close`;

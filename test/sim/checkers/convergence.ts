@@ -13,7 +13,7 @@ export function findDifference(sim: Simulator, history: History): string | undef
   if (core === undefined) return 'nobody runs';
   const other = others.find(({ node }) => node?.core.team.placement.version !== core.team.placement.version);
   if (other !== undefined) return `${first?.name} and ${other.name} see different rings`;
-  if (!sim.network.isWhole) return 'somebody holds on to a dead connection';
+  if (!sim.network.isWhole) return 'a member still holds a dead connection';
   const doubt = findDoubt(sim) ?? findOtherSettings(sim, history) ?? findDebt(sim);
   if (doubt !== undefined) return doubt;
   const writer = sim.running().find(({ disk }) => !disk.isIdle);
@@ -26,7 +26,7 @@ export function findDifference(sim: Simulator, history: History): string | undef
     const index = copies.findIndex((b) => (a === undefined ? b !== undefined : b === undefined || !bytesEqual(a, b)));
     if (index >= 0) return `${ref.key} of ${ref.bucket} differs between ${primaries[0]} and ${primaries[index]}`;
     const holder = findUnknown(sim, ref.id, a);
-    if (holder !== undefined) return `${holder} has a write of ${ref.key} that its primaries have not`;
+    if (holder !== undefined) return `${holder} has a write of ${ref.key} that the primaries lack`;
   }
   for (const { name, disk } of sim.members.values()) {
     for (const [target, hints] of disk.hints)
@@ -60,16 +60,16 @@ function findDoubt(sim: Simulator): string | undefined {
     const gone = node?.core.team.roster
       .all()
       .find(({ member, status }) => !sim.members.has(member) && status !== 'left' && status !== 'removed');
-    if (gone !== undefined) return `${name} takes ${gone.member}, who is gone, for ${gone.status}`;
-    if (node?.core.fencing.clones.isCloned === true) return `${name} takes itself for one of two`;
+    if (gone !== undefined) return `${name} sees the departed member ${gone.member} as ${gone.status}`;
+    if (node?.core.fencing.clones.isCloned === true) return `${name} is still quarantined as a clone`;
     for (const other of sim.members.keys()) {
       const core = node?.core;
       const liveness = other === name ? 'alive' : core?.team.detector.liveness(other, core.kernel.now.nowMs);
-      if (liveness !== 'alive') return `${name} takes ${other} for ${liveness}`;
+      if (liveness !== 'alive') return `${name} sees ${other} as ${liveness}`;
       const status = core?.team.roster.get(other)?.status;
       // A reader stays `joining`, so that it fetches its partitions after a promotion.
       if (status !== (core?.team.access.isReader(other) === true ? 'joining' : 'up'))
-        return `${other} is ${status} to ${name}`;
+        return `${name} sees ${other} as ${status}`;
     }
   }
   return undefined;
@@ -80,7 +80,7 @@ function findDebt(sim: Simulator): string | undefined {
   const debtor = sim.running().find(({ node }) => node?.handoff.partitionFetcher.hasFetchedAll === false);
   return debtor === undefined
     ? undefined
-    : `${debtor.name} still owes ${debtor.node?.handoff.partitionFetcher.pendingCount} partitions`;
+    : `${debtor.name} still has to fetch ${debtor.node?.handoff.partitionFetcher.pendingCount} partitions`;
 }
 
 function findOtherSettings(sim: Simulator, history: History): string | undefined {

@@ -26,7 +26,11 @@ export function checkCopies(
 ): void {
   const { copies, acks, needed } = outcome;
   const machines = new Set(copies.map(({ member }) => sim.machines.get(member)));
-  demand(machines.size === acks, 'I5', () => `${write.id} says ${acks} copies, on ${machines.size} machines`);
+  demand(
+    machines.size === acks,
+    'I5',
+    () => `${write.id} reports ${acks} copies, but they are on ${machines.size} machines`,
+  );
   demand(
     new Set(copies.map(({ member }) => member)).size === copies.length,
     'I5',
@@ -36,9 +40,9 @@ export function checkCopies(
   demand(
     wanted.has(needed),
     'I5',
-    () => `${write.id} needed ${[...wanted].join(' or ')} and the answer says ${needed}`,
+    () => `${write.id} needed ${[...wanted].join(' or ')} acknowledgements, but the reply reports ${needed}`,
   );
-  demand(acks >= needed, 'I5', () => `${write.id} was acknowledged with ${acks} of ${needed}`);
+  demand(acks >= needed, 'I5', () => `${write.id} was acknowledged with ${acks} of ${needed} copies`);
   if (!wasMoving) checkRoles(sim, history, write.ref, outcome);
   for (const { member } of copies) {
     demand(hasHeld(history, write, member), 'I5', () => `${member} does not have ${write.id} on disk`);
@@ -65,7 +69,7 @@ export function checkNotice(history: History, ref: KeyRef, notice: Extract<Notic
     demand(
       covers(seenBy(history, member, ref), dot) || history.isReplacedByCollected(ref, dot),
       'I5',
-      () => `${member} is said to have ${notice.dot} of ${ref.key}, and has not`,
+      () => `${member} is reported to have ${notice.dot} of ${ref.key}, but lacks it`,
     );
   }
 }
@@ -81,7 +85,7 @@ export function checkHolders(history: History, ref: KeyRef, { holders }: Placeme
     demand(
       !durable || lacking === undefined || seen.upper.size === 0,
       'I5',
-      () => `${member} is said to hold ${lacking} of ${ref.key}, and never had it`,
+      () => `${member} is reported to hold ${lacking} of ${ref.key}, but never had it`,
     );
   }
 }
@@ -107,7 +111,7 @@ function checkRoles(sim: Simulator, history: History, ref: KeyRef, { copies }: W
     demand(
       (role === 'primary') === primaries.includes(member),
       'I5',
-      () => `${member} is said to be a ${role} of ${ref.key}`,
+      () => `${member} is wrongly reported as a ${role} of ${ref.key}`,
     );
   }
 }

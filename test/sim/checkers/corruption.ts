@@ -13,7 +13,7 @@ export function checkReading(history: History, ref: KeyRef, { siblings }: ReadOu
     demand(
       text === write.value,
       'I6',
-      () => `a read of ${ref.key} shows ${text} as ${dot}, and ${write.value ?? 'a deletion'} was written`,
+      () => `a read of ${ref.key} returns ${text} for ${dot}, but ${write.value ?? 'a deletion'} was written`,
     );
     return write;
   });

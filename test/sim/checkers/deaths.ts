@@ -34,7 +34,9 @@ export function checkDeaths(run: HealedRun): void {
     run.waitUntil('B4', () => {
       const unaware = sim.running().filter(({ team }) => team?.keepers.absent.has(victim.name) !== true);
       for (const member of sim.running()) if (!unaware.includes(member)) checkCount(sim, member, keys);
-      return unaware[0] === undefined ? findShort(sim, keys) : `${unaware[0].name} does not miss ${victim.name}`;
+      return unaware[0] === undefined
+        ? findShort(sim, keys)
+        : `${unaware[0].name} does not see ${victim.name} as absent`;
     });
   }
 }
@@ -55,7 +57,7 @@ function findShort(sim: Simulator, keys: readonly Expected[]): string | undefine
     const [copies, wanted] = [countCopies(sim, inRing, key), Math.min(key.n, countMachines(sim, inRing))];
     // A key that had one copy may have died with it.
     if (copies > 0 && copies < wanted)
-      return `${key.ref.key} of ${key.ref.bucket} has ${copies} of ${wanted} living copies`;
+      return `${key.ref.key} of ${key.ref.bucket} has ${copies} of ${wanted} copies on live members`;
   }
   return undefined;
 }

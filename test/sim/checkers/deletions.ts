@@ -30,7 +30,11 @@ export class Deletions {
     if (before === undefined) return;
     for (const { dot, writeId } of object.siblings) {
       const isBack = covers(before.context, dot) && !holdsDot(before, dot);
-      demand(!isBack, 'I3', () => `${writeId} (${dotName(dot)}) of ${ref.key} is back on the disk of ${process}`);
+      demand(
+        !isBack,
+        'I3',
+        () => `${writeId} (${dotName(dot)}) of ${ref.key} was resurrected on the disk of ${process}`,
+      );
     }
   }
 
@@ -46,7 +50,7 @@ export class Deletions {
         !isBack,
         'I3',
         () =>
-          `${writeId} (${dotName(dot)}) of ${ref.key} is back on the disk of ${process}, and its deletion was reaped`,
+          `${writeId} (${dotName(dot)}) of ${ref.key} was resurrected on the disk of ${process} after its tombstone was collected`,
       );
     }
   }
@@ -66,7 +70,7 @@ export function checkDeletions(history: History, shown: Shown): void {
       demand(
         deletion === undefined || isRepeated(write),
         'I3',
-        () => `${write.id} of ${ref.key} is back, though ${deletion?.id} deleted it`,
+        () => `${write.id} of ${ref.key} was resurrected after ${deletion?.id} deleted it`,
       );
     }
   }

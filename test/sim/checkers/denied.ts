@@ -45,7 +45,7 @@ export function watchDenied(
       denied === undefined,
       'I1',
       () =>
-        `${member.name} shows ${ref.key} without ${denied?.id}, which ${denied?.owners.join(' and ')} acknowledged, and names nobody as away`,
+        `${member.name} returns ${ref.key} without ${denied?.id}, which ${denied?.owners.join(' and ')} acknowledged, and reports no offline owner`,
     );
   };
 }

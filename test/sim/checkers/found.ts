@@ -47,7 +47,8 @@ export function watchFound(
       demand(
         write === undefined,
         'I1',
-        () => `${member.name} says that there is no ${missing.key}, and ${holder.name}, whom it reaches, has ${write}`,
+        () =>
+          `${member.name} reports ${missing.key} as not found, but the reachable member ${holder.name} has ${write}`,
       );
     }
   };

@@ -170,7 +170,7 @@ export class History {
       const { dot, writeId, value } = sibling;
       const write = this.writes.get(nameOf(writeId));
       if (write === undefined && !this.knowsAll) continue;
-      demand(write !== undefined, 'I6', () => `${process} holds a write that nobody made: ${writeId}`);
+      demand(write !== undefined, 'I6', () => `${process} holds a write that no client made: ${writeId}`);
       demand(write.ref.id === ref.id, 'I6', () => `${writeId} is under another key`);
       const name = dotName(dot);
       write.isKept ||= identityOf(process) === process && !this.#isBehind(process);
@@ -180,7 +180,7 @@ export class History {
       demand(
         !isOnce || write.isImported === true || write.dots.size === 0 || write.dots.has(name),
         'I4',
-        () => `${writeId}, which nobody can retry, was made again as ${name}`,
+        () => `${writeId} was never retried, but got a second dot ${name}`,
       );
       const known = write.dots.get(name) ?? this.#learn(write, dot, stampOf(sibling));
       known.isWithMember ||= identityOf(process) === process;

@@ -30,7 +30,7 @@ export function checkLooks(sim: Simulator, history: History, shown: Shown): void
         demand(
           partial.length === 0,
           'I5',
-          () => `with all healed, ${member?.name} cannot list partitions ${partial.join(', ')}`,
+          () => `after all faults ended, ${member?.name} cannot list partitions ${partial.join(', ')}`,
         ),
       done: (rows, outcome) => {
         left -= 1;
@@ -43,7 +43,7 @@ export function checkLooks(sim: Simulator, history: History, shown: Shown): void
           found.join(' ') === wanted.join(' '),
           'I4',
           () =>
-            `${command.kind} of ${command.limit} at ${member?.name} shows ${found.join(' ')}, and reads show ${wanted.join(' ')}`,
+            `${command.kind} with limit ${command.limit} at ${member?.name} returns ${found.join(' ')}, but reads return ${wanted.join(' ')}`,
         );
       },
     });

@@ -18,7 +18,8 @@ export function findUnmerged(sim: Simulator, history: History): string | undefin
     for (const { name, disk } of sim.running()) {
       const bytes = disk.objects.get(ref.id)?.bytes;
       const versions = bytes === undefined ? 0 : distinctWrites(decoded(bytes).siblings).length;
-      if (versions > 1) return `${name} has ${versions} versions of ${ref.key}, which nobody disputes`;
+      if (versions > 1)
+        return `${name} has ${versions} unmerged siblings of ${ref.key}, although their edits do not conflict`;
     }
   }
   return undefined;
@@ -34,7 +35,7 @@ export function checkMerged(history: History, shown: Shown): void {
     demand(
       texts.length === 1 && texts[0] === textWith(edits),
       'I9',
-      () => `${ref.key} was edited as ${edits.join(' ')}, and shows ${texts.join(' | ')}`,
+      () => `${ref.key} has the edits ${edits.join(' ')}, but reads as ${texts.join(' | ')}`,
     );
   }
 }
@@ -62,7 +63,7 @@ export function checkBase(history: History, siblings: readonly ReadonlySet<strin
     demand(
       !once.has(id) || known.has(id) || isMadeTwice(history, id),
       'I9',
-      () => `a merge of ${base.ref.key} rests on ${base.id}, and two had seen ${id}`,
+      () => `a merge of ${base.ref.key} uses the base ${base.id}, but two siblings had seen ${id}`,
     );
     once.add(id);
   }

@@ -55,7 +55,7 @@ export function watchListed(
         overlooked === undefined,
         'I1',
         () =>
-          `${member.name} lists ${bucket} without ${ref.key}, which has ${overlooked?.id}, and names nothing as missing`,
+          `${member.name} lists ${bucket} without ${ref.key}, which has ${overlooked?.id}, and does not mark the list as incomplete`,
       );
     }
   };
@@ -83,7 +83,7 @@ export function watchOverlooked(
     demand(
       overlooked === undefined,
       'I1',
-      () => `${member.name} reads ${key} without ${overlooked?.id}, and does not say that it may be old`,
+      () => `${member.name} reads ${key} without ${overlooked?.id}, and does not mark the result as possibly stale`,
     );
   };
 }

@@ -31,7 +31,7 @@ export function watchPartial(sim: Simulator, member: SimMember, bucket: BucketNa
       demand(
         partial.includes(partition),
         'I5',
-        () => `${member.name} lists all of partition ${partition}, and none of ${primaries.join(', ')} runs`,
+        () => `${member.name} lists partition ${partition} as complete, but none of ${primaries.join(', ')} is running`,
       );
     }
   };

@@ -49,9 +49,9 @@ export class Progress {
       const isLimited = group?.kind === 'batch' && this.#sim.options.batchKeysMax < QUIET.batchKeysMax;
       if (isLimited && outcome?.kind === 'overloaded') return;
       this.demanded += 1;
-      demand(hasWorked(outcome), 'I7', () => `with everybody well, a request came to ${describe(outcome)}`);
+      demand(hasWorked(outcome), 'I7', () => `a request failed in a healthy team: ${describe(outcome)}`);
       const isPartial = outcome !== undefined && 'partial' in outcome && outcome.partial.length > 0;
-      demand(!isPartial, 'I7', () => `with everybody well, a ${outcome?.kind} was partial`);
+      demand(!isPartial, 'I7', () => `a ${outcome?.kind} result was partial in a healthy team`);
     };
   }
 
@@ -128,14 +128,14 @@ export function checkProgressUnderCut(sim: Simulator, clients: Performer, cut: s
           demand(
             hasWorked(outcome),
             'I7',
-            () => `with ${from} unheard by ${to}, a ${verb} at ${name} came to ${describe(outcome)}`,
+            () => `with the link from ${from} to ${to} cut, a ${verb} at ${name} failed: ${describe(outcome)}`,
           );
         });
       }
     }
   }
   sim.run(ENOUGH_MS * 2);
-  demand(left === 0, 'I7', () => `with ${from} unheard by ${to}, ${left} requests were never answered`);
+  demand(left === 0, 'I7', () => `with the link from ${from} to ${to} cut, ${left} requests were never answered`);
   undo();
 }
 

@@ -96,7 +96,7 @@ export class SafeToClose {
       others.size >= needed,
       'I5',
       () =>
-        `${name} says "Safe to close", and ${others.size} of ${needed} other machines have had ${dotName(dot)} of ${ref.key}`,
+        `${name} reports "Safe to close", but only ${others.size} of ${needed} other machines have had ${dotName(dot)} of ${ref.key}`,
     );
   }
 }

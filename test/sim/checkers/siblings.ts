@@ -26,7 +26,7 @@ function checkConcurrent(history: History, ref: KeyRef, siblings: readonly Write
     demand(
       !isLive || siblings.includes(write) || history.isCollected(write),
       'I4',
-      () => `${ref.key} lacks ${write.id}, which nobody replaced; it shows ${namesOf(siblings)}`,
+      () => `${ref.key} lacks ${write.id}, which was never replaced; its siblings are ${namesOf(siblings)}`,
     );
   }
   for (const write of siblings) {
@@ -34,7 +34,7 @@ function checkConcurrent(history: History, ref: KeyRef, siblings: readonly Write
     demand(
       !replaced.has(write.id) || !isKnown,
       'I4',
-      () => `${ref.key} shows ${write.id}, which was replaced; it shows ${namesOf(siblings)}`,
+      () => `${ref.key} still has the replaced write ${write.id}; its siblings are ${namesOf(siblings)}`,
     );
   }
   demand(
@@ -60,7 +60,7 @@ function checkLatest(history: History, ref: KeyRef, siblings: readonly WriteReco
   if (wanted.length === 0 && siblings.length === 0) return;
   const isLatest =
     siblings.length === 1 && siblings.every((write) => (wanted.length === 0 ? latest : wanted).includes(write));
-  demand(isLatest, 'I4', () => `${ref.key} shows ${namesOf(siblings)}, and the latest is ${namesOf(latest)}`);
+  demand(isLatest, 'I4', () => `${ref.key} returns ${namesOf(siblings)}, but the latest write is ${namesOf(latest)}`);
 }
 
 function namesOf(siblings: readonly WriteRecord[]): string {

@@ -45,7 +45,7 @@ export function watchVersions(
         !isMissing,
         'I5',
         () =>
-          `${member.name} tells the history of ${ref.key} without ${id}, which ${holder} keeps, and names nobody as silent`,
+          `${member.name} returns the history of ${ref.key} without ${id}, which ${holder} stores, and reports no unresponsive owner`,
       );
     }
   };

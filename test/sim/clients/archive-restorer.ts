@@ -21,7 +21,7 @@ export class ArchiveRestorer {
 
   /** Describes the records still to be restored, or `undefined` if there are none. */
   get findLeft(): string | undefined {
-    return this.#left === 0 ? undefined : `${this.#left} records of stores that were set aside are not back`;
+    return this.#left === 0 ? undefined : `${this.#left} records of archived stores are not restored`;
   }
 
   offered(process: string, records: readonly Offered[]): void {

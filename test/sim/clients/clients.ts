@@ -276,7 +276,7 @@ export class Clients {
         const unknown = rows.find(
           ({ bucket, key }) => !this.#history.keys.has(keyRef(bucket, key, this.#sim.options.partitions).id),
         );
-        demand(unknown === undefined, 'I6', () => `${command.kind} names ${unknown?.key}, which nobody wrote`);
+        demand(unknown === undefined, 'I6', () => `${command.kind} returns ${unknown?.key}, which was never written`);
       },
       done: (rows, outcome) => {
         demand(
@@ -350,7 +350,7 @@ export class Clients {
       demand(
         outcome?.kind !== 'quarantined' || mayRefuse,
         'replies',
-        () => `${member.name} takes itself for one of two, and nobody runs twice`,
+        () => `${member.name} is quarantined, but has no clone`,
       );
       judge(outcome);
       judgeForbidden(outcome);

@@ -128,7 +128,7 @@ export class Merging {
 
   #team(member: SimMember) {
     const { node } = member;
-    if (node === undefined) throw new Error(`${member.name} does not run`);
+    if (node === undefined) throw new Error(`${member.name} is not running`);
     return node.core.team;
   }
 }

@@ -39,7 +39,11 @@ export function pageThrough(command: PagedCommand, paging: Paging): void {
       }
       pages += 1;
       const rows = rowsOf(command, outcome);
-      demand(rows.length <= command.limit, 'I8', () => `${rows.length} rows in a page of ${command.limit}`);
+      demand(
+        rows.length <= command.limit,
+        'I8',
+        () => `a page has ${rows.length} rows, over its limit of ${command.limit}`,
+      );
       for (const row of rows) {
         const last = at;
         demand(
@@ -60,9 +64,9 @@ export function pageThrough(command: PagedCommand, paging: Paging): void {
       demand(
         last === undefined || compareNames(last, end) <= 0,
         'I4',
-        () => `${command.kind} goes on at ${nameText(end)}, before ${last && nameText(last)}`,
+        () => `${command.kind} continues at ${nameText(end)}, before its last row ${last && nameText(last)}`,
       );
-      demand(pages < PAGES_MAX, 'replies', () => `${command.kind} has no end`);
+      demand(pages < PAGES_MAX, 'replies', () => `the pagination of ${command.kind} does not terminate`);
       at = end;
       next();
     });

@@ -121,7 +121,10 @@ test('TR-30 a leave with 4,000 keys takes 10 s at most, and refuses writes for l
   const openMs = lab.until('eve refuses writes', () => departures.isClosed);
   const closedMs = lab.until('eve has left', () => lab.status('eve') === 'left');
   t.diagnostic(`${openMs} ms open, ${closedMs} ms closed`);
-  assert.ok(openMs + closedMs <= 10_000 && closedMs < 1_000, `${openMs} ms open, ${closedMs} ms closed`);
+  assert.ok(
+    openMs + closedMs <= 10_000 && closedMs < 1_000,
+    `the leave accepted writes for ${openMs} ms, and refused them for ${closedMs} ms`,
+  );
 });
 
 // @tier ci
@@ -135,8 +138,8 @@ test('TR-18 leaves of 8,000 keys are read once, and dropped one window at a time
   const rowsRead = (): number => disk.rowsRead('leaf-entries') - before;
   let notedMax = 0;
   disk.onDropping = () => (notedMax = Math.max(notedMax, rowsRead() - (refs.length - disk.objects.size)));
-  lab.until('the copies are gone', () => disk.objects.size === 0);
+  lab.until('the surplus copies are dropped', () => disk.objects.size === 0);
   t.diagnostic(`${notedMax} hashes noted at once`);
-  assert.ok(notedMax < 9_000, `${notedMax} hashes were noted at once`);
+  assert.ok(notedMax < 9_000, `${notedMax} hashes were held in memory at once`);
   assert.equal(rowsRead(), refs.length);
 });

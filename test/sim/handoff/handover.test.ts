@@ -18,13 +18,14 @@ function afterStandIn(): { readonly lab: Lab; readonly standIn: string; readonly
   const lab = new Lab({ up: ['ada', 'ben', 'cleo', 'dan', 'eve'], config: { requestTimeoutMaxMs: REQUEST_MAX_MS } });
   const [coordinator = '', , away = ''] = lab.primaries(REF);
   lab.member(away).crash();
-  lab.until('it is known to be away', () => lab.core(coordinator).team.liveness(away) !== 'alive');
+  lab.until('the member is seen as offline', () => lab.core(coordinator).team.liveness(away) !== 'alive');
   lab.put('notes', 'k', 'x', coordinator);
   lab.run(200);
   const writtenMs = lab.queue.nowMs;
-  const standIn = lab.holders(REF).find((name) => !lab.primaries(REF).includes(name)) ?? assert.fail('nobody stood in');
+  const standIn =
+    lab.holders(REF).find((name) => !lab.primaries(REF).includes(name)) ?? assert.fail('expected a fallback');
   lab.member(away).start();
-  lab.until('all owners have it', () => lab.difference() === undefined);
+  lab.until('all owners have the key', () => lab.difference() === undefined);
   return { lab, standIn, writtenMs };
 }
 
@@ -32,16 +33,22 @@ const isGone = (lab: Lab, standIn: string) => (): boolean => !lab.holders(REF).i
 
 test('QP-13 a fallback keeps its copy while a request may be running', () => {
   const { lab, standIn, writtenMs } = afterStandIn();
-  lab.until('it was given up', isGone(lab, standIn), 2 * REQUEST_MAX_MS);
-  assert.ok(lab.queue.nowMs - writtenMs > REQUEST_MAX_MS, `after ${lab.queue.nowMs - writtenMs} ms`);
+  lab.until('the fallback has dropped its copy', isGone(lab, standIn), 2 * REQUEST_MAX_MS);
+  assert.ok(
+    lab.queue.nowMs - writtenMs > REQUEST_MAX_MS,
+    `the copy was dropped after only ${lab.queue.nowMs - writtenMs} ms`,
+  );
 });
 
 test('QP-13 a fallback keeps its copy for the full request timeout after a restart', () => {
   const { lab, standIn, writtenMs } = afterStandIn();
   lab.member(standIn).crash();
   lab.member(standIn).start();
-  lab.until('it was given up', isGone(lab, standIn), 3 * REQUEST_MAX_MS);
-  assert.ok(lab.queue.nowMs - writtenMs > REQUEST_MAX_MS, `after ${lab.queue.nowMs - writtenMs} ms`);
+  lab.until('the fallback has dropped its copy', isGone(lab, standIn), 3 * REQUEST_MAX_MS);
+  assert.ok(
+    lab.queue.nowMs - writtenMs > REQUEST_MAX_MS,
+    `the copy was dropped after only ${lab.queue.nowMs - writtenMs} ms`,
+  );
 });
 
 test('TR-8 a member stops dropping keys when it becomes their owner again', () => {
@@ -63,14 +70,14 @@ test('TR-8 a member stops dropping keys when it becomes their owner again', () =
       lab.member(name).execute({ kind: 'set-bucket', bucket: 'notes', settings: { n: 'all', r: 1 } }, () => undefined);
     };
   }
-  lab.until('somebody drops what moved', () => first !== undefined);
+  lab.until('a former owner starts dropping keys', () => first !== undefined);
   lab.run(100);
   // Only drop requests that were already in flight may still complete. Their keys are then fetched again.
   assert.ok(
     (first?.after.length ?? 0) < 32,
-    `${first?.after.length} keys were dropped after it had become their owner`,
+    `${first?.after.length} keys were dropped after the member became their owner again`,
   );
-  lab.until('every key is at all of its primaries', () => lab.difference() === undefined);
+  lab.until('all primaries have their keys', () => lab.difference() === undefined);
 });
 
 test('TR-8 a copy reported before a restart does not count after it', () => {
@@ -86,11 +93,11 @@ test('TR-8 a copy reported before a restart does not count after it', () => {
       lab.member('ben').start();
     });
   };
-  lab.until('ben has shown that it lacks one of two', () => unheard !== undefined);
+  lab.until('ben has reported one of the two keys as missing', () => unheard !== undefined);
   lab.run(14_000);
   assert.deepEqual(lab.holders(shown), ['ada']);
   unheard?.();
-  lab.until('ben has both', () => [shown, lacked].every((ref) => lab.holders(ref).includes('ben')));
+  lab.until('ben has both keys', () => [shown, lacked].every((ref) => lab.holders(ref).includes('ben')));
 });
 
 /** Ada holds two keys of one partition owned by ben, who has lost one of them. */
@@ -107,14 +114,14 @@ function standIn(): { readonly lab: Lab; readonly shown: KeyRef; readonly lacked
   });
   assert.ok(shown !== undefined && lacked !== undefined);
   const isolated = lab.isolate('ben');
-  lab.until('ben is known to be away', () => lab.core('ada').team.liveness('ben') !== 'alive');
+  lab.until('ben is seen as offline', () => lab.core('ada').team.liveness('ben') !== 'alive');
   for (const { key } of [shown, lacked]) lab.put('notes', key, 'x', 'ada', { w: 'any' });
   isolated();
-  lab.until('ben has what is its', () => [shown, lacked].every((ref) => lab.holders(ref).includes('ben')));
+  lab.until('ben has the keys that he owns', () => [shown, lacked].every((ref) => lab.holders(ref).includes('ben')));
   lab.run(4_000);
   assert.ok(
     [shown, lacked].every((ref) => lab.holders(ref).includes('ada')),
-    'no longer than ada keeps its copies',
+    'ada must still have her copies',
   );
   lab.member('ben').feed({ kind: 'rows-lost' });
   lab.member('ben').disk.lose(lacked.id, new SeededRandom(1, 'lost'));
@@ -130,12 +137,12 @@ test('TR-8 a key stays if its owner may have lost it', () => {
   const first = keyOf('ben', 0);
   const second = keyOf('cleo', first.partition + 1);
   const others = ['ben', 'cleo'].map((name) => lab.isolate(name));
-  lab.until('both are known to be away', () =>
+  lab.until('both owners are seen as offline', () =>
     ['ben', 'cleo'].every((name) => lab.core('ada').team.liveness(name) !== 'alive'),
   );
   for (const { key } of [first, second]) lab.put('notes', key, 'x', 'ada', { w: 'any' });
   for (const undo of others) undo();
-  lab.until('both have what was theirs', () => [first, second].every((ref) => lab.holders(ref).length === 2));
+  lab.until('both owners have their keys', () => [first, second].every((ref) => lab.holders(ref).length === 2));
   lab.run(7_000);
   // Ada compares her fallback copies with ben, then with cleo, whose reply never arrives.
   let isSeen = false;
@@ -144,7 +151,7 @@ test('TR-8 a key stays if its owner may have lost it', () => {
     isSeen = true;
     lab.network.mute('cleo', 'ada');
   };
-  lab.until('ben has shown its copy', () => isSeen);
+  lab.until('ben has confirmed his copy', () => isSeen);
   lab.run(20);
   lab.wipe('ben');
   lab.member('ben').start();
@@ -152,7 +159,7 @@ test('TR-8 a key stays if its owner may have lost it', () => {
   lab.run(10_000);
   assert.deepEqual(lab.holders(first), ['ada']);
   for (const undo of unheard) undo();
-  lab.until('ben has it again', () => lab.holders(first).includes('ben'));
+  lab.until('ben has the key again', () => lab.holders(first).includes('ben'));
 });
 
 test('AE-31 a copy stays while its owner’s is damaged', () => {
@@ -164,15 +171,15 @@ test('AE-31 a copy stays while its owner’s is damaged', () => {
   const [owner = ''] = lab.primaries(REF);
   const [standIn = ''] = [...lab.members.keys()].filter((name) => name !== owner);
   lab.member(owner).crash();
-  lab.until('it is known to be away', () => lab.core(standIn).team.liveness(owner) !== 'alive');
+  lab.until('the member is seen as offline', () => lab.core(standIn).team.liveness(owner) !== 'alive');
   lab.put('notes', 'k', 'x', standIn, { w: 'any' });
   lab.member(owner).start();
-  lab.until('its owner has it', () => lab.holders(REF).includes(owner));
+  lab.until('the owner has the key', () => lab.holders(REF).includes(owner));
   const { disk } = lab.member(owner);
   disk.flip(REF.id);
-  assert.ok(lab.holders(REF).includes(standIn), 'it has not been given up yet');
+  assert.ok(lab.holders(REF).includes(standIn), 'the fallback must still have its copy');
   lab.ask(owner, { kind: 'get', bucket: 'notes', key: 'k' });
   lab.run(60_000);
   assert.equal(disk.damaged.size, 0);
-  assert.deepEqual(lab.holders(REF), [owner], 'and then it is given up');
+  assert.deepEqual(lab.holders(REF), [owner], 'the fallback must drop its copy after the repair');
 });

@@ -25,7 +25,7 @@ function withOneAway(bytesMax = BYTES_MAX): {
   const keys = owned.filter((ref) => lab.primaries(ref).includes(away)).slice(0, 40);
   assert.ok(keys.length >= 30);
   lab.member(away).crash();
-  lab.until('it is known to be down', () => lab.core('ada').team.liveness(away) === 'down');
+  lab.until('the owner is seen as down', () => lab.core('ada').team.liveness(away) === 'down');
   return { lab, keys, away };
 }
 
@@ -51,31 +51,27 @@ test('HH-6 hints stop at their size limit, and writes continue', () => {
   for (const { ref, outcome } of outcomes) {
     assert.ok(outcome?.kind === 'written' || outcome?.kind === 'unreachable', JSON.stringify(outcome));
     if (outcome.kind === 'written') assert.deepEqual(missing(lab, ref, outcome.copies), []);
-    else
-      assert.ok(
-        outcome.needed === 3 && outcome.acks <= 2,
-        'the two owners that are there may have it, and nobody else',
-      );
+    else assert.ok(outcome.needed === 3 && outcome.acks <= 2, 'only the two online owners may acknowledge');
   }
   const others = TEAM.filter((name) => name !== 'ada' && name !== away);
   for (const name of others)
-    assert.ok(hintBytes(lab, name) <= BYTES_MAX, `${name} keeps ${hintBytes(lab, name)} bytes`);
+    assert.ok(hintBytes(lab, name) <= BYTES_MAX, `${name} stores ${hintBytes(lab, name)} bytes of hints`);
   assert.ok(
     outcomes.some(({ outcome }) => outcome?.kind === 'written'),
-    'at first there was room',
+    'writes must succeed below the hint limit',
   );
   assert.ok(
     outcomes.some(({ outcome }) => outcome?.kind === 'unreachable'),
-    'in the end all stand-ins were full, and it was said',
+    'writes must fail once all fallbacks are full',
   );
-  assert.ok(refusals.size >= 2, 'one was full, and the next was asked');
+  assert.ok(refusals.size >= 2, 'the next fallback must be tried when one is full');
   const { hintQuota } = lab.member([...refusals][0] ?? '').node?.local ?? assert.fail();
   assert.equal(hintQuota.snapshot(hintBytes(lab, [...refusals][0] ?? '')).isFull, true);
 
-  assert.equal(put(lab, keys[0] as KeyRef, 'quorum')?.kind, 'written', 'a quorum needs no stand-in');
+  assert.equal(put(lab, keys[0] as KeyRef, 'quorum')?.kind, 'written', 'a quorum of primaries needs no fallback');
   lab.member(away).start();
-  lab.until('what was written while they were full came as well', () => lab.difference() === undefined, 120_000);
-  lab.until('there is room again', () => TEAM.every((name) => hintBytes(lab, name) === 0), 120_000);
+  lab.until('the writes without hints are replicated too', () => lab.difference() === undefined, 120_000);
+  lab.until('the hint space is freed', () => TEAM.every((name) => hintBytes(lab, name) === 0), 120_000);
   assert.equal(hintQuota.snapshot(0).isFull, false);
 });
 
@@ -90,14 +86,14 @@ test('HH-6 concurrent writes do not exceed the hint limit together', () => {
   lab.run(10_000);
   for (const name of TEAM)
     if (name !== 'ada' && name !== away)
-      assert.ok(hintBytes(lab, name) <= BYTES_MAX, `${name} keeps ${hintBytes(lab, name)} bytes`);
+      assert.ok(hintBytes(lab, name) <= BYTES_MAX, `${name} stores ${hintBytes(lab, name)} bytes of hints`);
 });
 
 test('HH-6 an isolated device keeps writing beyond the hint limit', () => {
   const { lab, keys, away } = withOneAway(100);
   lab.member(away).start();
   const undo = lab.isolate('ada');
-  lab.until('ada is alone', () =>
+  lab.until("ada's peers are offline", () =>
     TEAM.every((name) => name === 'ada' || lab.core('ada').team.liveness(name) === 'down'),
   );
   for (const ref of keys.slice(0, 10)) {
@@ -106,7 +102,11 @@ test('HH-6 an isolated device keeps writing beyond the hint limit', () => {
   }
   assert.ok(hintBytes(lab, 'ada') > 10 * VALUE.length);
   undo();
-  lab.until('everybody has it', () => lab.difference() === undefined && hintBytes(lab, 'ada') === 0, 120_000);
+  lab.until(
+    'all replicas have the write',
+    () => lab.difference() === undefined && hintBytes(lab, 'ada') === 0,
+    120_000,
+  );
 });
 
 test('HH-6 an invalid hint does not use up the hint budget', () => {
@@ -132,7 +132,7 @@ test('HH-6 an invalid hint does not use up the hint budget', () => {
   });
   lab.member(standIn).feed({ kind: 'wake' });
   lab.run(100);
-  assert.ok(room !== undefined, 'all of it is free');
+  assert.ok(room !== undefined, 'the whole hint budget must be free');
   assert.equal(lab.member(standIn).node?.load().peerRequests, 0);
 });
 

@@ -9,12 +9,12 @@ test('TR-110 members that crash right after joining answer without their founder
     lab.fill('notes', 20);
     lab.join('ben');
     lab.join('cleo');
-    lab.until('both are up', () => lab.status('ben') === 'up' && lab.status('cleo') === 'up');
+    lab.until('both members are up', () => lab.status('ben') === 'up' && lab.status('cleo') === 'up');
     lab.run(afterMs);
     for (const name of ['ada', 'ben', 'cleo']) lab.member(name).crash();
     for (const name of ['ben', 'cleo']) lab.member(name).start();
     lab.until(
-      'they meet',
+      'the members are connected',
       () => lab.core('ben').team.liveness('cleo') === 'alive' && lab.core('cleo').team.liveness('ben') === 'alive',
     );
     lab.run(5_000);
@@ -22,7 +22,7 @@ test('TR-110 members that crash right after joining answer without their founder
       assert.equal(
         lab.member(name).node?.handoff.partitionFetcher.pendingCount,
         0,
-        `${name} owes nothing ${afterMs} ms later`,
+        `${name} must have no pending transfer ${afterMs} ms later`,
       );
       assert.equal(lab.core(name).team.roster.get(name)?.status, 'up');
       assert.equal(lab.ask(name, { kind: 'get', bucket: 'notes', key: 'k7' })?.kind, 'read');

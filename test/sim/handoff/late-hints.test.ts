@@ -35,11 +35,11 @@ test('HH-2 a late hint holds the current object', () => {
   lab.run(3_000);
   const written = first();
   assert.ok(written?.kind === 'written');
-  assert.equal(hint(), undefined, 'its time is not over');
+  assert.equal(hint(), undefined, 'no hint may be stored before the timeout');
   const second = put('v2', written.context);
   lab.run(200);
   assert.ok(second()?.kind === 'written');
-  assert.deepEqual(hint(), ['v2'], 'cleo is doubted by now');
+  assert.deepEqual(hint(), ['v2'], 'the hint must hold the current value');
   lab.run(TIMEOUT_MS);
   assert.deepEqual(hint(), ['v2']);
 });
@@ -61,6 +61,6 @@ test('HH-24 a local-only write stores its hints immediately', () => {
   assert.deepEqual(
     [...lab.member('ada').disk.hints.keys()].toSorted(),
     ['ben', 'cleo'],
-    'a process that ends now still knows of it',
+    'the hints must be on disk before the reply',
   );
 });

@@ -74,7 +74,7 @@ test('TR-34 a member leaves while 8 of 12 are offline, and those never deny its 
   lab.until('the ring has shrunk', () => lab.core('eve').team.placement.machineCount === 11);
   assertMarked();
   keepOnline(lab, ['ada', ...returning]);
-  lab.until('all have the key', () => lab.holders(REF).length === 12);
+  lab.until('all members have the key', () => lab.holders(REF).length === 12);
 });
 
 test('TR-34 two members leave at once, and hand over the versions and hinted writes that only they have', () => {
@@ -91,7 +91,7 @@ test('TR-34 two members leave at once, and hand over the versions and hinted wri
   lab.member('ben').start();
   for (const name of leavers) untilLeft(lab, name);
   keepOnline(lab, ['ben', 'eve', 'fay']);
-  lab.until('the keys have spread', () => [...lab.keys.values()].every((ref) => lab.holders(ref).includes('fay')));
+  lab.until('the keys are replicated', () => [...lab.keys.values()].every((ref) => lab.holders(ref).includes('fay')));
   for (const name of ['ada', 'ben'])
     for (const id of lab.keys.keys()) assert.equal(lab.member(name).disk.versionsOf(id).length, 2);
 });

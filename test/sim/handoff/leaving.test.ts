@@ -29,7 +29,7 @@ function leaver(slowness = 1): { readonly lab: Lab; readonly ref: KeyRef; readon
   for (const { key } of owned.filter((one) => heirOf(one) !== heir).slice(0, 20)) lab.put('notes', key, 'x', 'dan');
   lab.run(3_000);
   const back = lab.isolate(heir);
-  lab.until('the heir is known to be away', () => lab.core('dan').team.liveness(heir) === 'down');
+  lab.until('the successor is seen as down', () => lab.core('dan').team.liveness(heir) === 'down');
   lab.member('dan').disk.slowness = slowness;
   lab.leave('dan');
   return { lab, ref, back };
@@ -74,7 +74,7 @@ test('TR-30 writes that a leaving member acknowledges survive its departure', ()
     lab.run(20_000);
     if (outcome?.kind !== 'written') continue;
     acknowledged += 1;
-    assert.deepEqual(shown(lab, 'ada', ref), [TEXT], `put ${beforeMs} ms before it left`);
+    assert.deepEqual(shown(lab, 'ada', ref), [TEXT], `a write ${beforeMs} ms before the departure must survive`);
   }
   assert.ok(acknowledged > 0);
 });
@@ -100,7 +100,7 @@ for (const sloppy of [true, false]) {
     assert.equal(put('dan')?.kind, 'no-team');
     for (const by of ['ben', 'ada']) {
       const outcome = put(by);
-      assert.equal(outcome?.kind, sloppy ? 'written' : 'unreachable', `by ${by}`);
+      assert.equal(outcome?.kind, sloppy ? 'written' : 'unreachable', `unexpected outcome at the coordinator ${by}`);
       if (outcome?.kind === 'written') assert.ok(outcome.copies.every(({ member }) => member !== 'dan'));
     }
     assert.ok(!lab.holders(ref).includes('dan'));
@@ -124,16 +124,20 @@ test('TR-32 after a power loss, a leaving member has left or resumes leaving', (
     ends.add(`${isHeard ? 'heard' : 'unheard'}, ${hasLeft ? 'left' : 'leaving'}`);
     assert.ok(
       hasLeft || !isHeard,
-      `power lost ${beforeMs} ms before it left: others take it for gone, and it does not`,
+      `after a power loss ${beforeMs} ms before the departure, only the peers see the member as left`,
     );
     const outcome = hasLeft ? undefined : lab.put('notes', ref.key, TEXT, 'dan');
     back();
-    lab.until('all know that it has left', () =>
+    lab.until('all members know of the departure', () =>
       ['ada', 'ben', 'cleo'].every((name) => lab.core(name).team.roster.get('dan')?.said === 'left'),
     );
     lab.run(20_000);
     if (outcome?.kind === 'written')
-      assert.deepEqual(shown(lab, 'ada', ref), [TEXT], `power lost ${beforeMs} ms before it left`);
+      assert.deepEqual(
+        shown(lab, 'ada', ref),
+        [TEXT],
+        `the write must survive a power loss ${beforeMs} ms before the departure`,
+      );
   }
   assert.deepEqual([...ends].sort(), ['heard, left', 'unheard, leaving', 'unheard, left']);
 });
@@ -159,7 +163,7 @@ test('MB-17 a leaving member names its offline successor and accepts writes', ()
   const lab = new Lab({ up: ['ada', 'ben'] });
   lab.leave('ada');
   lab.leave('ben');
-  lab.until('both know', () =>
+  lab.until('both members know that the other is leaving', () =>
     ['ada', 'ben'].every((name) =>
       lab
         .core(name)
@@ -168,7 +172,7 @@ test('MB-17 a leaving member names its offline successor and accepts writes', ()
     ),
   );
   lab.member('ada').crash();
-  lab.until('ada is known to be away', () => lab.core('ben').team.liveness('ada') === 'down');
+  lab.until('ada is seen as offline', () => lab.core('ben').team.liveness('ada') === 'down');
   assert.deepEqual(lab.member('ben').node?.membership.members.departures.waitingFor(), ['ada']);
   for (let turn = 0; turn < 400; turn += 1) {
     assert.equal(lab.put('notes', `k${turn}`, TEXT, 'ben', { w: 'any' })?.kind, 'written');

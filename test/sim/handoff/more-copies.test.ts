@@ -34,7 +34,7 @@ for (const others of [[], ['ben'], ['ben', 'cleo', 'dan'], ['ben', 'cleo', 'dan'
             `${name} k${key}`,
           );
       }
-      lab.until('all have all', () => lab.difference() === undefined);
+      lab.until('all replicas have all keys', () => lab.difference() === undefined);
     }
   });
 }

@@ -39,7 +39,7 @@ function joining(): Change {
   const agrees = (name: string): boolean =>
     lab.core(name).team.pendingPlacement.version === core.team.pendingPlacement.version &&
     [...names, 'eve'].every((other) => lab.core(name).team.liveness(other) === 'alive');
-  lab.until('everybody knows of eve, and lives', () => names.every(agrees));
+  lab.until('all members know eve and are alive', () => names.every(agrees));
   for (let index = 0; index < 500; index += 1) {
     const ref = keyRef('notes', `k${index}`, PARTITIONS);
     const now = core.team.placement.preferenceList(ref.partition, 3).primaries;
@@ -51,7 +51,7 @@ function joining(): Change {
     if (next.includes('eve') && stays !== undefined && other !== undefined && goes !== undefined)
       return { lab, ref, stays, other, goes };
   }
-  throw new Error('eve takes no key over');
+  throw new Error('eve becomes the owner of no key');
 }
 
 function put({ lab, ref, stays }: Change, sloppy: boolean, w: 1 | 2 | 3 = 2): () => Outcome | undefined {
@@ -83,9 +83,9 @@ test('TR-12 a strict write awaits enough of the next owners', () => {
   const outcome = put(change, false);
   lab.run(1_000);
   assert.deepEqual(lab.holders(ref).toSorted(), [stays, goes].toSorted());
-  assert.equal(outcome(), undefined, 'eve and the other make a quorum soon, and know nothing of it');
+  assert.equal(outcome(), undefined, 'the write must wait for a quorum of the future owners');
   for (const free of undo) free();
-  lab.until('it is answered', () => outcome() !== undefined, 2_000);
+  lab.until('the request is answered', () => outcome() !== undefined, 2_000);
   assert.equal(outcome()?.kind, 'written');
 });
 
@@ -94,13 +94,13 @@ test('TR-12 the joining member counts as one of the next owners', () => {
   const { lab, stays, other, goes } = change;
   lab.network.clog(stays, other);
   const outcome = put(change, false);
-  lab.until('it is answered', () => outcome() !== undefined, 300);
+  lab.until('the request is answered', () => outcome() !== undefined, 300);
   const written = outcome();
   assert.ok(written?.kind === 'written');
   assert.deepEqual(
     written.copies.map(({ member }) => member).toSorted(),
     [stays, goes].toSorted(),
-    'who joins is no copy yet',
+    'a joining member must not be reported as a copy',
   );
 });
 
@@ -112,7 +112,7 @@ test('TR-12 a write with w = all waits for the joining member', () => {
   lab.run(300);
   assert.equal(outcome(), undefined);
   free();
-  lab.until('it is answered', () => outcome() !== undefined, 100);
+  lab.until('the request is answered', () => outcome() !== undefined, 100);
   assert.ok(lab.member('eve').disk.objects.has(ref.id));
 });
 
@@ -125,7 +125,7 @@ test('TR-12 a crashed joining member delays only writes with w = all', () => {
     const { lab } = change;
     lab.member('eve').crash();
     const outcome = put(change, false, w);
-    lab.until('it is answered', () => outcome() !== undefined, withinMs);
+    lab.until('the request is answered', () => outcome() !== undefined, withinMs);
     assert.equal(outcome()?.kind, 'written');
   }
 });
@@ -138,7 +138,7 @@ test('TR-12 a strict write waits until silent owners are suspected', () => {
   const outcome = put(change, false);
   lab.run(400);
   assert.equal(outcome(), undefined);
-  lab.until('it is answered', () => outcome() !== undefined, 6_000);
+  lab.until('the request is answered', () => outcome() !== undefined, 6_000);
   assert.equal(outcome()?.kind, 'written');
   lab.until(
     'there is a hint for eve',
@@ -155,7 +155,7 @@ test('TR-12 a sloppy write waits only for the hedging time', () => {
   const outcome = put(change, true);
   lab.run(300);
   assert.equal(outcome(), undefined);
-  lab.until('it is answered', () => outcome() !== undefined, 300);
+  lab.until('the request is answered', () => outcome() !== undefined, 300);
   assert.equal(outcome()?.kind, 'written');
 });
 
@@ -167,10 +167,13 @@ test('TR-12 a next owner with a hung disk delays a write only briefly', () => {
     if (w === 2) lab.network.clog(stays, other);
     const outcome = put(change, false, w);
     lab.run(400);
-    assert.equal(outcome(), undefined, 'she may only be a little slow');
-    lab.until('it is answered', () => outcome() !== undefined, 300);
+    assert.equal(outcome(), undefined, 'the write must wait briefly for the future owner');
+    lab.until('the request is answered', () => outcome() !== undefined, 300);
     assert.equal(outcome()?.kind, 'written');
-    assert.ok(lab.member(stays).disk.hints.get('eve')?.has(ref.id), 'her hint is on disk before anybody is told');
+    assert.ok(
+      lab.member(stays).disk.hints.get('eve')?.has(ref.id),
+      'the hint for eve must be on disk before the reply',
+    );
     assert.equal(lab.member('eve').disk.objects.has(ref.id), false);
   }
 });
@@ -192,7 +195,7 @@ test('TR-12 a write that the next owner has not stored delays reads of its key',
   const { disk } = lab.member('dan');
   disk.slowness = 1_000;
   const outcome = put({ lab, ref, stays: 'ada', other: '', goes: '' }, false, 3);
-  lab.until('it is answered', () => outcome() !== undefined, 700);
+  lab.until('the request is answered', () => outcome() !== undefined, 700);
   assert.equal(outcome()?.kind, 'written');
   disk.slowness = 1;
   for (const name of team) Object.assign(lab.core(name).team, { placement: full, ringChangedMs: lab.queue.nowMs });
@@ -209,8 +212,8 @@ test('TR-12 a write that the next owner has not stored delays reads of its key',
       from: reader,
       message: { kind: 'read', id: 7, bucket: 'notes', key: ref.key, digest: false, asPrimary: true },
     });
-  lab.until('he answers', () => reply !== undefined, 20_000);
-  assert.ok(reply?.kind === 'read-reply' && reply.object !== undefined, 'with the write');
+  lab.until('the future owner replies', () => reply !== undefined, 20_000);
+  assert.ok(reply?.kind === 'read-reply' && reply.object !== undefined, 'the reply must include the write');
 });
 
 test('TR-2 a next owner without room for hints keeps its copy', () => {
@@ -233,15 +236,15 @@ test('TR-2 a next owner without room for hints keeps its copy', () => {
   assert.ok(found !== undefined);
   const { ref, gains, away } = found;
   lab.member(away).crash();
-  lab.until('it is in doubt', () => core.team.liveness(away) !== 'alive');
+  lab.until('the offline owner is suspected', () => core.team.liveness(away) !== 'alive');
   assert.equal(lab.status('eve'), 'leaving');
   const refusals: string[] = [];
   lab.onMessage = (from, _to, { kind }) => {
     if (kind === 'hints-full-reply') refusals.push(from);
   };
   const outcome = put({ lab, ref, stays: 'ada', other: '', goes: '' }, true);
-  lab.until('it is answered', () => outcome() !== undefined, 1_000);
+  lab.until('the request is answered', () => outcome() !== undefined, 1_000);
   lab.run(20);
-  assert.ok(refusals.includes(gains), 'it was asked for a hint too');
+  assert.ok(refusals.includes(gains), 'the future owner must have refused a hint');
   assert.ok(lab.member(gains).disk.objects.has(ref.id));
 });

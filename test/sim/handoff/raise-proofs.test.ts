@@ -103,9 +103,9 @@ test('SC-32 one peer’s epoch proofs are enough to archive a restored store', (
   lab.member('cleo').restore(image);
   lab.member('cleo').disk.isRestored = false;
   for (const name of ['ben', 'cleo']) lab.member(name).start();
-  lab.until('it was set aside', () => lab.on('k').includes('cleo nothing'));
+  lab.until('the store is archived', () => lab.on('k').includes('cleo nothing'));
   lab.until(
-    'it is sure again',
+    "the member's epoch is known again",
     () => lab.core('cleo').fencing.epoch.isSure && lab.core('cleo').fencing.epoch.minEpoch > 0,
   );
   // Cleo now holds the epoch proofs too and can present them to others, although her new store started empty.

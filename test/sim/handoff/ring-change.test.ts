@@ -12,8 +12,8 @@ const KEYS = 60;
 const NOTES = 'notes';
 
 function settled(lab: Lab): void {
-  lab.until(`every key is at all of its primaries: ${lab.difference() ?? ''}`, () => lab.difference() === undefined);
-  lab.until(`no key is elsewhere: ${lab.stray() ?? ''}`, () => lab.stray() === undefined, 120_000);
+  lab.until(`all primaries have their keys: ${lab.difference() ?? ''}`, () => lab.difference() === undefined);
+  lab.until(`no surplus copy remains: ${lab.stray() ?? ''}`, () => lab.stray() === undefined, 120_000);
 }
 
 function owes(lab: Lab, name: string): number {
@@ -25,7 +25,7 @@ test('TR-1 a joiner fetches first, then others drop their copies', () => {
   lab.fill(NOTES, KEYS);
   lab.join('eve');
   lab.until('eve is up', () => lab.status('eve') === 'up');
-  assert.equal(lab.difference(), undefined, 'complete at the moment of the switch');
+  assert.equal(lab.difference(), undefined, 'the new owners must have all keys when ownership changes');
   settled(lab);
   assert.ok([...lab.keys.values()].some((ref) => lab.holders(ref).includes('eve')));
 });
@@ -36,7 +36,7 @@ test('TR-2 a joining member receives new writes immediately', () => {
   lab.join('dan');
   for (let round = 0; lab.status('dan') !== 'up'; round += 1) {
     assert.equal(lab.put(NOTES, `new${round}`, 'x', round % 2 === 0 ? 'ben' : 'cleo')?.kind, 'written');
-    assert.ok(round < 2_000, 'dan comes up under writes');
+    assert.ok(round < 2_000, 'dan must finish joining during writes');
   }
   settled(lab);
 });
@@ -58,7 +58,7 @@ test('TR-2 a joining member that misses a write gets a hint', () => {
   };
   put(first.key);
   lab.run(50);
-  assert.ok(lab.member('dan').disk.objects.has(first.id), 'at once, not by an exchange');
+  assert.ok(lab.member('dan').disk.objects.has(first.id), 'dan must receive the write directly, not by anti-entropy');
   lab.member('dan').crash();
   put(second.key);
   lab.until('ada keeps a hint for dan', () => lab.member('ada').disk.hints.get('dan')?.has(second.id) === true, 10_000);
@@ -70,7 +70,7 @@ test('TR-3 a member leaves only when its successors have all its data', () => {
   lab.leave('eve');
   lab.until('eve has left', () => lab.status('eve') === 'left');
   lab.member('eve').crash();
-  assert.equal(lab.difference(), undefined, 'complete without eve at the moment of the switch');
+  assert.equal(lab.difference(), undefined, 'the new owners must have all keys when ownership changes');
   settled(lab);
 });
 
@@ -92,13 +92,13 @@ test('TR-4 a changed n changes only its own bucket', () => {
   lab.fill('other', 20);
   for (const n of [3, 'all', 2] as readonly BucketSettings['n'][]) {
     assert.equal(lab.ask('ben', { kind: 'set-bucket', bucket: NOTES, settings: { n } })?.kind, 'settings');
-    lab.until('everybody knows', () =>
+    lab.until('all members know of the change', () =>
       [...lab.members.keys()].every((name) => lab.core(name).team.buckets.settings(NOTES).n === n),
     );
     settled(lab);
     for (const ref of lab.keys.values()) {
       const copies = ref.bucket === NOTES ? (n === 'all' ? 5 : n) : 3;
-      assert.equal(lab.holders(ref).length, copies, `${ref.bucket} at n=${n}`);
+      assert.equal(lab.holders(ref).length, copies, `wrong number of copies in ${ref.bucket} at n=${n}`);
     }
   }
 });
@@ -107,9 +107,9 @@ test('TR-15 new transfers are pending as soon as a change is known', () => {
   const lab = new Lab({ up: ['ada', 'ben', 'cleo', 'dan'] });
   lab.fill(NOTES, KEYS);
   lab.ask('ada', { kind: 'set-bucket', bucket: NOTES, settings: { n: 'all' } });
-  lab.until('dan knows', () => lab.core('dan').team.buckets.settings(NOTES).n === 'all');
+  lab.until('dan knows of the change', () => lab.core('dan').team.buckets.settings(NOTES).n === 'all');
   assert.ok(owes(lab, 'dan') > 0);
-  lab.until('dan has fetched it', () => owes(lab, 'dan') === 0);
+  lab.until('dan has fetched the bucket', () => owes(lab, 'dan') === 0);
   assert.ok([...lab.keys.values()].every((ref) => lab.holders(ref).includes('dan')));
 });
 
@@ -141,8 +141,8 @@ test('TR-5 a restored store is refilled before it answers', () => {
   lab.restoreOldest('ben', true);
   assert.equal(owes(lab, 'ben'), PARTITIONS);
   const here = lab.ask('ben', { kind: 'get', bucket: NOTES, key: 'k0', r: 'one', sloppy: false, timeoutMs: 300 });
-  assert.equal(here?.kind, 'unreachable', 'nothing is not what it has to say');
-  lab.until('ben has paid', () => owes(lab, 'ben') === 0);
+  assert.equal(here?.kind, 'unreachable', 'a restored store must refuse the read, not report "not found"');
+  lab.until('ben has no pending transfer', () => owes(lab, 'ben') === 0);
   assert.equal(lab.difference(), undefined);
 });
 
@@ -162,7 +162,7 @@ test('TR-5 an incomplete store refuses reads and takes writes', () => {
     JSON.stringify(written),
   );
   lab.member('cleo').start();
-  lab.until('ben has paid', () => owes(lab, 'ben') === 0);
+  lab.until('ben has no pending transfer', () => owes(lab, 'ben') === 0);
   const again = lab.ask('ada', { kind: 'get', bucket: NOTES, key: 'k0', r: 'all', sloppy: false });
   assert.ok(again?.kind === 'read' && again.siblings.length === 1);
 });
@@ -177,8 +177,8 @@ test('TR-5 a member learns from its peers that its store is stale', () => {
   lab.fill(NOTES, KEYS);
   lab.restoreOldest('ben', false);
   assert.equal(owes(lab, 'ben'), 0);
-  lab.until('ben is told', () => owes(lab, 'ben') === PARTITIONS);
-  lab.until('ben has paid', () => owes(lab, 'ben') === 0);
+  lab.until('ben learns that his store is stale', () => owes(lab, 'ben') === PARTITIONS);
+  lab.until('ben has no pending transfer', () => owes(lab, 'ben') === 0);
   assert.equal(lab.difference(), undefined);
 });
 
@@ -211,14 +211,14 @@ test('TR-6 a source that is gone does not block the fetch', () => {
 test('TR-6 wiped stores do not count as complete sources for each other', () => {
   const lab = new Lab({ up: ['ada', 'ben', 'cleo', 'dan', 'eve'], buckets: { notes: 5 } });
   lab.fill(NOTES, 10);
-  lab.until('all have all', () => lab.difference() === undefined);
+  lab.until('all replicas have all keys', () => lab.difference() === undefined);
   const lost = ['ada', 'ben', 'cleo', 'dan'];
   lab.member('eve').crash();
   for (const name of lost) lab.restoreOldest(name, true);
   lab.run(30_000);
-  for (const name of lost) assert.ok(owes(lab, name) > 0, `${name}: eve may have what they lack`);
+  for (const name of lost) assert.ok(owes(lab, name) > 0, `${name} must wait for eve, the only complete source`);
   lab.member('eve').start();
-  lab.until('all have paid', () => lost.every((name) => owes(lab, name) === 0));
+  lab.until('no transfer is pending', () => lost.every((name) => owes(lab, name) === 0));
   assert.equal(lab.difference(), undefined);
 });
 
@@ -231,11 +231,11 @@ test('TR-6 a wiped store that came up alone refetches everything from returning 
   const reunite = lab.network.block([['ben', 'dan']]);
   for (const name of ['ada', 'cleo']) lab.member(name).node?.membership.members.departures.leave(true);
   lab.member('ben').start();
-  lab.until('ben knows of nobody who stayed', () => lab.core('ben').team.roster.get('ben')?.status === 'up');
+  lab.until('ben is up without a source', () => lab.core('ben').team.roster.get('ben')?.status === 'up');
   reunite();
-  lab.until('ben hears of dan', () => lab.core('ben').team.roster.get('dan') !== undefined);
+  lab.until('ben learns of dan', () => lab.core('ben').team.roster.get('dan') !== undefined);
   assert.equal(owes(lab, 'ben'), PARTITIONS);
-  lab.until('ben has paid', () => owes(lab, 'ben') === 0);
+  lab.until('ben has no pending transfer', () => owes(lab, 'ben') === 0);
 });
 
 test('TR-6 two emptied joiners do not wait for each other', () => {
@@ -245,7 +245,7 @@ test('TR-6 two emptied joiners do not wait for each other', () => {
   lab.wipe('ada');
   for (const name of ['ada', 'ben']) lab.member(name).start();
   lab.until(
-    'both are up again',
+    'both members are up again',
     () =>
       ['ada', 'ben'].every(
         (name) =>
@@ -262,13 +262,17 @@ test('TR-6 two emptied joiners do not wait for each other', () => {
 test('TR-8 nothing is dropped while an owner is away', () => {
   const lab = new Lab({ up: ['ada', 'ben', 'cleo', 'dan', 'eve'], buckets: { notes: 'all' } });
   lab.fill(NOTES, 20);
-  lab.until('all have all', () => lab.difference() === undefined);
+  lab.until('all replicas have all keys', () => lab.difference() === undefined);
   lab.member('ben').crash();
   lab.ask('ada', { kind: 'set-bucket', bucket: NOTES, settings: { n: 2 } });
   lab.run(60_000);
   for (const ref of lab.keys.values()) {
     const isBens = lab.primaries(ref).includes('ben');
-    assert.equal(lab.holders(ref).length, isBens ? 5 : 3, `${ref.key}: ben's disk, and its owners`);
+    assert.equal(
+      lab.holders(ref).length,
+      isBens ? 5 : 3,
+      `${ref.key} must keep its surplus copies only if ben owns it`,
+    );
   }
   lab.member('ben').start();
   settled(lab);
@@ -321,7 +325,7 @@ test('TR-9 a member wrongly addressed as primary refuses and sends its view', ()
   assert.ok(reply?.kind === 'read-reply' && reply.refused && reply.hash === undefined);
   assert.ok(
     heard.some((message) => message.kind === 'gossip-beat'),
-    'so that the two views meet',
+    'the refusal must trigger gossip',
   );
   const object = lab.member(lab.primaries(ref)[0] ?? '').disk.objects.get(ref.id)?.bytes;
   assert.ok(object !== undefined);
@@ -338,7 +342,10 @@ test('TR-9 a member wrongly addressed as primary refuses and sends its view', ()
   lab.member('ben').feed({ kind: 'message', from: 'ada', message: write });
   lab.run(100);
   const kept = heard.find((message) => message.kind === 'replicate-reply' && message.id === 78);
-  assert.ok(kept?.kind === 'replicate-reply' && kept.durable && kept.notOwner, 'kept, and no copy of a primary');
+  assert.ok(
+    kept?.kind === 'replicate-reply' && kept.durable && kept.notOwner,
+    'a non-owner must store the write and reply with notOwner',
+  );
 });
 
 test('TR-9 a request with an old view is tried again', () => {
@@ -397,7 +404,7 @@ test('TR-9 a copy at a non-owner is not counted', () => {
     sloppy: false,
   } as const;
   assert.equal(lab.ask('ada', put)?.kind, 'unreachable');
-  assert.ok(lab.holders(ref).includes('cleo'), 'it is merged all the same');
+  assert.ok(lab.holders(ref).includes('cleo'), 'the non-owner must still store the write');
 });
 
 test('TR-7 two members join at once', () => {
@@ -405,7 +412,7 @@ test('TR-7 two members join at once', () => {
   lab.fill(NOTES, KEYS);
   lab.join('dan');
   lab.join('eve');
-  lab.until('both are up', () => lab.status('dan') === 'up' && lab.status('eve') === 'up');
+  lab.until('both members are up', () => lab.status('dan') === 'up' && lab.status('eve') === 'up');
   settled(lab);
 });
 
@@ -415,11 +422,11 @@ test('TR-9 a member with an old view is corrected and served', () => {
   lab.join('eve');
   lab.join('fay');
   const reconnect = lab.isolate('dan');
-  lab.until('both are up', () => lab.status('eve') === 'up' && lab.status('fay') === 'up', 120_000);
+  lab.until('both members are up', () => lab.status('eve') === 'up' && lab.status('fay') === 'up', 120_000);
   settledWithout(lab, 'dan');
   const old = lab.core('dan').team.placement.version;
   reconnect();
-  lab.until('dan is back', () => lab.network.isWhole);
+  lab.until('dan has reconnected', () => lab.network.isWhole);
   for (let index = 0; index < KEYS; index += 1) {
     const outcome = lab.ask('dan', { kind: 'get', bucket: NOTES, key: `k${index}`, r: 'all' });
     if (outcome?.kind === 'read') assert.equal(outcome.siblings.length, 1, `k${index}`);
@@ -429,7 +436,7 @@ test('TR-9 a member with an old view is corrected and served', () => {
 });
 
 function settledWithout(lab: Lab, away: string): void {
-  lab.until('the others have what they keep', () =>
+  lab.until('the other members have their keys', () =>
     [...lab.members.keys()].every((name) => name === away || owes(lab, name) === 0),
   );
 }
@@ -442,14 +449,17 @@ test('AE-7 one repair refills a wiped replica', () => {
   lab.member('cleo').start();
   const views = (): Set<string> =>
     new Set(['ada', 'ben', 'cleo'].map((name) => JSON.stringify(lab.core(name).team.placementHash())));
-  lab.until('all see the same team', () => lab.core('cleo').team.alivePeers().length === 2 && views().size === 1);
+  lab.until(
+    'all members agree on the membership',
+    () => lab.core('cleo').team.alivePeers().length === 2 && views().size === 1,
+  );
   const outcome = lab.ask('cleo', { kind: 'repair' });
   assert.ok(
     outcome?.kind === 'repaired' && outcome.partitions > 0 && outcome.repaired === outcome.differing,
     JSON.stringify(outcome),
   );
   assert.equal(lab.difference(), undefined);
-  lab.until('cleo is up, and all see it', () => lab.status('cleo') === 'up' && views().size === 1);
+  lab.until('all members see cleo as up', () => lab.status('cleo') === 'up' && views().size === 1);
   const again = lab.ask('cleo', { kind: 'repair', bucket: NOTES });
   assert.deepEqual(again, {
     kind: 'repaired',
@@ -469,14 +479,14 @@ test('AE-8 a damaged record is refused and replaced by others', () => {
   objects.set(id, { ...record, bytes: new Uint8Array([9, 9, 9]) });
   const read = lab.ask('ben', { kind: 'get', bucket: NOTES, key: record.ref.key, r: 'quorum' });
   assert.ok(read?.kind === 'read' && read.siblings.length === 1);
-  assert.ok(!read.replies.some(({ member }) => member === 'ben'), 'what is damaged is no answer');
-  lab.until('the record is whole', () => lab.difference() === undefined, 2_000);
+  assert.ok(!read.replies.some(({ member }) => member === 'ben'), 'a damaged record must not count as a reply');
+  lab.until('the record is repaired', () => lab.difference() === undefined, 2_000);
   let isDeep = false;
   lab.onMessage = (_from, _to, { kind }) => {
     isDeep ||= kind === 'tree-leaves';
   };
   lab.ask('ada', { kind: 'repair' });
-  assert.ok(!isDeep, 'and so is its part of the tree');
+  assert.ok(!isDeep, 'the Merkle leaf must be repaired too');
 });
 
 test('AE-8 a damaged record that a peer reads is repaired too', () => {
@@ -487,5 +497,5 @@ test('AE-8 a damaged record that a peer reads is repaired too', () => {
   assert.ok(id !== undefined && record !== undefined);
   objects.set(id, { ...record, bytes: new Uint8Array([9, 9, 9]) });
   lab.ask('ada', { kind: 'get', bucket: NOTES, key: record.ref.key, r: 'all' });
-  lab.until('the record is whole', () => lab.difference() === undefined, 2_000);
+  lab.until('the record is repaired', () => lab.difference() === undefined, 2_000);
 });

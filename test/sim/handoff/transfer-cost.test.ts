@@ -33,9 +33,9 @@ test('TR-11 a join transfers each key about once', () => {
   lab.join('eve');
   lab.until('eve is up', () => lab.status('eve') === 'up');
   lab.run(20_000);
-  assert.ok(held(lab, 'eve') > KEYS / 4, 'it has a share');
+  assert.ok(held(lab, 'eve') > KEYS / 4, 'eve must own a share of the keys');
   const came = counts.get('eve') ?? 0;
-  assert.ok(came <= TIMES_MAX * held(lab, 'eve'), `${came} came for ${held(lab, 'eve')}`);
+  assert.ok(came <= TIMES_MAX * held(lab, 'eve'), `${came} objects were transferred for ${held(lab, 'eve')} keys`);
 });
 
 test('TR-11 a departure transfers each key about once', () => {
@@ -50,6 +50,6 @@ test('TR-11 a departure transfers each key about once', () => {
   lab.run(20_000);
   const gained = names.reduce((sum, name) => sum + held(lab, name), 0) - before;
   const came = names.reduce((sum, name) => sum + (counts.get(name) ?? 0), 0);
-  assert.ok(gained > KEYS / 4, 'they took over');
-  assert.ok(came <= TIMES_MAX * gained, `${came} came for ${gained}`);
+  assert.ok(gained > KEYS / 4, 'the successors must gain keys');
+  assert.ok(came <= TIMES_MAX * gained, `${came} objects were transferred for ${gained} keys`);
 });

@@ -39,7 +39,7 @@ function joinWithoutPast(lab: Lab, name: string): SimMember {
   lab.until(`ada knows ${name}`, () => lab.core('ada').team.roster.get(name) !== undefined);
   writeOver(lab, 'k', ['third']);
   const [member, { id }] = [lab.member(name), keyRef('notes', 'k', lab.partitions)];
-  lab.until(`${name} has it`, () => member.disk.objects.has(id));
+  lab.until(`${name} has the key`, () => member.disk.objects.has(id));
   lab.run(30);
   member.crash();
   member.start();
@@ -66,7 +66,7 @@ test('CV-21 no earlier version is lost when three devices become six', () => {
     lab.join(name);
     lab.until(`${name} is up`, () => lab.status(name) === 'up');
   }
-  lab.until('each key is where it belongs', () => lab.stray() === undefined, 600_000);
+  lab.until('each key is on exactly its owners', () => lab.stray() === undefined, 600_000);
   for (let key = 0; key < KEYS; key += 1) assert.deepEqual(earlierAt(lab, 'ada', `k${key}`), [`old ${key}`]);
 });
 
@@ -77,11 +77,11 @@ test('CV-21 a new member gets versions that only one of two devices has', () => 
     ['ben', 'ada'],
   ] as const) {
     writeOver(lab, here, ['first'], here);
-    lab.until('both have it', () => lab.difference() === undefined);
+    lab.until('both members have the key', () => lab.difference() === undefined);
     lab.member(away).crash();
     writeOver(lab, here, ['second', 'third', 'fourth'], here);
     lab.member(away).start();
-    lab.until('both have the last', () => lab.difference() === undefined);
+    lab.until('both members have the last version', () => lab.difference() === undefined);
   }
   lab.join('cleo');
   lab.until('cleo is up', () => lab.status('cleo') === 'up');
@@ -101,7 +101,7 @@ test('CV-21 a key written during a join arrives with its history', () => {
   assert.equal(lab.put('notes', 'k', 'third', 'ada', { context })?.kind, 'written');
   lab.until('ben is up', () => lab.status('ben') === 'up');
   const { id } = keyRef('notes', 'k', lab.partitions);
-  lab.until('ben has both', () => lab.member('ben').disk.versionsOf(id).length === 2);
+  lab.until('ben has both versions', () => lab.member('ben').disk.versionsOf(id).length === 2);
   leave(lab, 'ada', 'ben');
   lab.member('ada').crash();
   assert.deepEqual(earlierAt(lab, 'ben', 'k'), ['second', 'first']);
@@ -114,13 +114,13 @@ test('CV-21 a key’s history arrives later if its writer went offline at once',
   lab.until('ada knows ben', () => lab.core('ada').team.roster.get('ben') !== undefined);
   writeOver(lab, 'k', ['third']);
   const { id } = keyRef('notes', 'k', lab.partitions);
-  lab.until('ben has it', () => lab.member('ben').disk.objects.has(id));
+  lab.until('ben has the key', () => lab.member('ben').disk.objects.has(id));
   lab.member('ada').crash();
-  lab.until('ben misses ada', () => lab.core('ben').team.liveness('ada') !== 'alive', 300);
+  lab.until('ada is seen as offline', () => lab.core('ben').team.liveness('ada') !== 'alive', 300);
   lab.run(10_000);
   assert.equal(lab.member('ben').disk.versionsOf(id).length, 0);
   lab.member('ada').start();
-  lab.until('ben has the past', () => lab.member('ben').disk.versionsOf(id).length === 2);
+  lab.until('ben has the history', () => lab.member('ben').disk.versionsOf(id).length === 2);
 });
 
 test('CV-21 after a crash, a joiner gets a key’s history from the owner that drops it', () => {
@@ -128,7 +128,7 @@ test('CV-21 after a crash, a joiner gets a key’s history from the owner that d
     [['ada'], (lab: Lab) => leave(lab, 'ada', 'ben')],
     [
       ['ada', 'cleo'],
-      (lab: Lab) => lab.until('each key is where it belongs', () => lab.stray() === undefined, 600_000),
+      (lab: Lab) => lab.until('each key is on exactly its owners', () => lab.stray() === undefined, 600_000),
     ],
   ] as const) {
     const lab = new Lab({ up: others, buckets: { notes: 1 } });
@@ -154,7 +154,7 @@ test('CV-21 a connection that breaks during a transfer loses no version', () => 
   lab.onMessage = (_from, _to, message) => {
     isBroken ||= message.kind === 'versions' && message.keys.length > 0;
   };
-  lab.until('versions are asked for', () => isBroken);
+  lab.until('the versions are requested', () => isBroken);
   lab.member('ada').crash();
   lab.run(1_000);
   lab.member('ada').start();
@@ -197,7 +197,7 @@ test('CV-21 large versions are split over several replies', () => {
   };
   lab.join('ben');
   lab.until('ben is up', () => lab.status('ben') === 'up');
-  assert.ok(answers > 1, `${answers} answers`);
+  assert.ok(answers > 1, `expected several replies, got ${answers}`);
   leave(lab, 'ada', 'ben');
   lab.member('ada').crash();
   assert.deepEqual(
@@ -226,13 +226,13 @@ test('CV-21 a history too large for one disk query is transferred in full', () =
   lab.until('ben is up', () => lab.status('ben') === 'up');
   leave(lab, 'ada', 'ben');
   assert.equal(lab.member('ben').disk.versionsOf(keyRef('notes', 'k', lab.partitions).id).length, texts.length - 1);
-  assert.ok(most < 40, `${most} versions in memory`);
+  assert.ok(most < 40, `${most} versions were held in memory`);
 });
 
 test('CV-21 a device that worked offline hands off all versions before leaving', () => {
   const { lab, keys, texts } = workedAlone();
   lab.member('ben').start();
-  lab.until('both are there', () => lab.core('ada').team.liveness('ben') === 'alive');
+  lab.until('the members are connected', () => lab.core('ada').team.liveness('ben') === 'alive');
   assert.equal(lab.ask('ada', { kind: 'leave', force: false })?.kind, 'departing');
   lab.until('ada has left', () => lab.core('ben').team.roster.get('ada')?.status === 'left', 300_000);
   for (const key of keys)
@@ -249,21 +249,18 @@ test('CV-21 a device that crashes during a transfer fetches the rest on restart'
   const isWhole = (key: string): boolean =>
     ben.disk.versionsOf(keyRef('notes', key, lab.partitions).id).length === texts.length - 1;
   ben.start();
-  lab.until(
-    'no key is to be given any more',
-    () => lab.difference() === undefined && lab.member('ada').disk.hintBytes === 0,
-  );
+  lab.until('no key awaits handoff', () => lab.difference() === undefined && lab.member('ada').disk.hintBytes === 0);
   assert.ok(!keys.every(isWhole));
   ben.crash();
   ben.start();
   lab.until('ben has all versions', () => keys.every(isWhole), 300_000);
-  lab.until('nothing is owed', () => ben.disk.meta(PENDING_VERSIONS_ROW).length === 0);
+  lab.until('no transfer is pending', () => ben.disk.meta(PENDING_VERSIONS_ROW).length === 0);
 });
 
 test('CV-21 versions written offline while leaving are handed off too', () => {
   const lab = new Lab({ up: ['ada', 'ben'], buckets: { notes: 'all' } });
   writeOver(lab, 'before', ['first', 'second']);
-  lab.until('both have it', () => lab.difference() === undefined);
+  lab.until('both members have the key', () => lab.difference() === undefined);
   let [isOffered, isTaken] = [false, false];
   lab.onMessage = (_from, _to, message) => {
     isTaken ||= isOffered && message.kind === 'versions-offer-reply';
@@ -272,7 +269,7 @@ test('CV-21 versions written offline while leaving are handed off too', () => {
   assert.equal(lab.ask('ada', { kind: 'leave', force: false })?.kind, 'departing');
   while (!isTaken) lab.run(1);
   lab.member('ben').crash();
-  lab.until('ada misses ben', () => lab.core('ada').team.liveness('ben') !== 'alive');
+  lab.until('ada sees ben as offline', () => lab.core('ada').team.liveness('ben') !== 'alive');
   lab.run(5_000);
   assert.equal(lab.status('ada'), 'leaving');
   const keys = Array.from({ length: 15 }, (_, number) => `k${number}`);
@@ -306,7 +303,7 @@ test('CV-21 a device does not leave until a full disk can store its unique versi
     );
     lab.run(1_000);
   }
-  assert.equal(sent, 0, 'versions that had no room');
+  assert.equal(sent, 0, 'no version may be sent to a full disk');
   ben.disk.isFull = false;
   lab.until('ada has left', () => lab.core('ben').team.roster.get('ada')?.status === 'left');
   assert.deepEqual(earlierAt(lab, 'ben', 'k'), ['second', 'first']);
@@ -361,7 +358,7 @@ test('CV-21 while one full disk blocks a departure, other peers get no repeated 
   const lab = new Lab({ up: ['ada', 'ben', 'cleo'], buckets: { notes: 'all' } });
   const cleo = lab.member('cleo');
   writeOver(lab, 'k', ['first', 'second']);
-  lab.until('all have it', () => lab.difference() === undefined);
+  lab.until('all replicas have the write', () => lab.difference() === undefined);
   const { node } = cleo;
   // Cleo lacks the versions and has no space for them.
   intercept(node, (event, step) =>
@@ -377,7 +374,7 @@ test('CV-21 while one full disk blocks a departure, other peers get no repeated 
     if (message.kind === 'versions-offer' && message.keys.length > 0) offered.push(to);
   };
   assert.equal(lab.ask('ada', { kind: 'leave', force: false })?.kind, 'departing');
-  lab.until('cleo was asked thrice', () => offered.filter((to) => to === 'cleo').length >= 3);
+  lab.until('cleo was offered the versions three times', () => offered.filter((to) => to === 'cleo').length >= 3);
   assert.equal(offered.filter((to) => to === 'ben').length, 1);
   cleo.disk.isFull = false;
   lab.until('ada has left', () => lab.core('ben').team.roster.get('ada')?.status === 'left');
@@ -405,7 +402,7 @@ test('CV-21 a hint that arrives between offer and fetch loses no version', () =>
   writeOver(lab, 'k', ['fourth']);
   lab.put('notes', 'other', 'text');
   const [{ id }, ada] = [keyRef('notes', 'k', lab.partitions), lab.member('ada')];
-  lab.until('ben has the fourth', () => disk.versionsOf(id).length === 1);
+  lab.until('ben has the fourth version', () => disk.versionsOf(id).length === 1);
   const object = ada.disk.objects.get(id)?.bytes;
   assert.ok(object !== undefined);
   const say = (message: Message): void => {
@@ -447,7 +444,7 @@ test('CV-21 a device asks again for versions that its full disk refused', () => 
     if (message.kind === 'versions-reply' && message.versions.length > 0) disk.isFull = disk.objects.has(id);
   };
   lab.member('ben').start();
-  lab.until('his disk is full', () => disk.isFull);
+  lab.until("ben's disk is full", () => disk.isFull);
   lab.run(20_000);
   assert.deepEqual([disk.objects.has(id), disk.versionsOf(id).length], [true, 0]);
   lab.onMessage = () => undefined;
@@ -494,8 +491,8 @@ test('CV-21 versions of deleted records are read about once, and not all in memo
   lab.join('ben');
   lab.until('ben is up', () => lab.status('ben') === 'up');
   assert.equal(written(), keys * texts.length);
-  assert.ok(looks <= 3 * keys * texts.length, `${looks} looks at histories`);
-  assert.ok(most < 200, `${most} versions in memory`);
+  assert.ok(looks <= 3 * keys * texts.length, `histories were read ${looks} times`);
+  assert.ok(most < 200, `${most} versions were held in memory`);
 });
 
 test('CV-21 a team of the first release is joined without a wait for each key', () => {
@@ -530,8 +527,8 @@ test('CV-21 a returning first-release device causes no query per key', () => {
   lab.run(10_000);
   looks = 0;
   lab.network.drop('ada', 'ben');
-  lab.until('they have parted', () => lab.core('ben').team.liveness('ada') !== 'alive');
-  lab.until('they have met', () => lab.core('ben').team.liveness('ada') === 'alive');
+  lab.until('the members see each other as offline', () => lab.core('ben').team.liveness('ada') !== 'alive');
+  lab.until('the members are connected', () => lab.core('ben').team.liveness('ada') === 'alive');
   lab.run(10_000);
   assert.equal(looks, 0);
 });

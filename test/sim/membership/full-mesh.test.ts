@@ -38,7 +38,7 @@ for (const size of [3, 4, 12]) {
     lab.onMessage = (from, to, { kind }) => {
       if (kind !== 'gossip-beat' || hung.includes(to)) return;
       const { nowMs } = lab.queue;
-      assert.ok(nowMs - (contactedMs.get(`${from} ${to}`) ?? nowMs) < 4_500, `${from} neglects ${to}`);
+      assert.ok(nowMs - (contactedMs.get(`${from} ${to}`) ?? nowMs) < 4_500, `${from} has not contacted ${to} in time`);
       contactedMs.set(`${from} ${to}`, nowMs);
     };
     lab.run(3_000);

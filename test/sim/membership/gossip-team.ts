@@ -103,7 +103,7 @@ export class GossipTeam {
     const name = nameOf(this.#options.members + this.#joined);
     const record = gossipRecord(this.team, name);
     const [admitter] = this.members.values();
-    if (admitter === undefined) throw new Error('nobody admits');
+    if (admitter === undefined) throw new Error('no member can admit the joiner');
     admitter.at(this.nowMs, () => admitter.desk.offer(name, [record]));
     const member = this.#add(name);
     this.#acquaint(member, this.#lives());

@@ -24,16 +24,16 @@ for (const [members, loss] of [
     const figures = measureGossip({ members, loss, seed: members });
     const roundsMax = ROUNDS_A_DOUBLING_MAX * Math.log2(members);
     assert.ok(figures.joinRounds <= roundsMax, `a join took ${figures.joinRounds} rounds`);
-    assert.ok(figures.deathRounds <= roundsMax, `a death took ${figures.deathRounds} rounds`);
-    assert.ok(figures.sentMessages <= MESSAGES_A_SECOND_MAX, `${figures.sentMessages} messages a second`);
+    assert.ok(figures.deathRounds <= roundsMax, `detecting a failure took ${figures.deathRounds} rounds`);
+    assert.ok(figures.sentMessages <= MESSAGES_A_SECOND_MAX, `a member sent ${figures.sentMessages} messages a second`);
     assert.ok(
       figures.sentBytes <= BYTES_A_SECOND_MAX && figures.receivedBytesMax <= BYTES_A_SECOND_MAX,
       JSON.stringify(figures),
     );
-    assert.ok(Number.isFinite(figures.restBeats), 'it comes to rest');
+    assert.ok(Number.isFinite(figures.restBeats), 'gossip must converge');
     assert.ok(
       figures.newsGap <= 1.05,
-      `members are heard of ${figures.newsGap} times as rarely as their silence is judged by`,
+      `the heartbeat gap is ${figures.newsGap} times what the failure detector assumes`,
     );
     assert.equal(figures.falseAlarms, 0);
   });

@@ -81,9 +81,12 @@ test('MB-9 a hung peer becomes suspect, then down, then alive again', () => {
       seen.map(({ to }) => to),
       ['suspect', 'down'],
     );
-    assert.ok((seen[0]?.atMs ?? 0) > 3_000 && (seen[0]?.atMs ?? 0) < 8_000, `suspected after ${seen[0]?.atMs} ms`);
-    assert.ok((seen[1]?.atMs ?? 0) < 34_000, `down after ${seen[1]?.atMs} ms`);
-    assert.deepEqual(team.of(by, by === 'ada' ? 'ben' : 'ada'), [], 'the others are not');
+    assert.ok(
+      (seen[0]?.atMs ?? 0) > 3_000 && (seen[0]?.atMs ?? 0) < 8_000,
+      `the peer was suspected after ${seen[0]?.atMs} ms`,
+    );
+    assert.ok((seen[1]?.atMs ?? 0) < 34_000, `the peer was marked down after ${seen[1]?.atMs} ms`);
+    assert.deepEqual(team.of(by, by === 'ada' ? 'ben' : 'ada'), [], 'healthy members must not be suspected');
   }
   for (const once of undo) once();
   team.sim.run(5_000);
@@ -99,7 +102,7 @@ test('MB-9 an unanswered request is the first sign of a hang', () => {
   team.writing('ada', 2_500);
   const seen = team.changes().find((change) => change.by === 'ada' && change.of === 'cleo');
   assert.equal(seen?.to, 'suspect');
-  assert.ok((seen?.atMs ?? 0) < 3_500, `suspected after ${seen?.atMs} ms`);
+  assert.ok((seen?.atMs ?? 0) < 3_500, `the peer was suspected after ${seen?.atMs} ms`);
 });
 
 test('MB-9 a one-way connection does not flap, and writes succeed', () => {
@@ -111,7 +114,7 @@ test('MB-9 a one-way connection does not flap, and writes succeed', () => {
   assert.ok(team.outcomes.length >= 160 && team.outcomes.every((outcome) => outcome?.kind === 'written'));
   assert.deepEqual(team.of('ada', 'ben'), ['suspect']);
   assert.deepEqual(team.of('ben', 'ada'), ['suspect']);
-  assert.equal(team.changes().length, 2, 'nobody else is doubted');
+  assert.equal(team.changes().length, 2, 'healthy members must not be suspected');
   undo();
   team.sim.run(6_000);
   assert.deepEqual([team.of('ada', 'ben').at(-1), team.of('ben', 'ada').at(-1)], ['alive', 'alive']);
@@ -141,7 +144,7 @@ for (const [name, directions] of [
     team.sim.run(4_500);
     assert.equal(ends(), 0);
     team.sim.run(4_500);
-    assert.equal(ends(), 2, 'both sides know');
+    assert.equal(ends(), 2, 'both sides must see the disconnect');
   });
 }
 

@@ -15,7 +15,7 @@ test('MB-34 a person’s name is known, changed and removed everywhere', () => {
     ['Hall', undefined],
   ] as const) {
     assert.equal(lab.ask('ada', { kind: 'rename', name, person })?.kind, 'renamed');
-    lab.until('ben and cleo have heard', () =>
+    lab.until('ben and cleo have the new name', () =>
       ['ben', 'cleo'].every((at) => JSON.stringify(called(at)) === JSON.stringify([name, person])),
     );
   }
@@ -29,5 +29,5 @@ test('MB-34 a returning member learns new names', () => {
   lab.ask('ada', { kind: 'rename', name: 'ada', person: 'Anna Berg' });
   lab.run(3_000);
   lab.member('cleo').start();
-  lab.until('cleo has heard', () => lab.core('cleo').team.roster.get('ada')?.person === 'Anna Berg');
+  lab.until('cleo has the new name', () => lab.core('cleo').team.roster.get('ada')?.person === 'Anna Berg');
 });

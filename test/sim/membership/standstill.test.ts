@@ -31,7 +31,7 @@ test('TR-13 an unfinished transfer does not block other transfers', () => {
   lab.member('cleo').crash();
   lab.join('eve');
   lab.run(60_000);
-  assert.equal(lab.status('eve'), 'joining', 'a majority of the old owners is away');
+  assert.equal(lab.status('eve'), 'joining', 'eve must stay joining while most previous owners are offline');
   const undo = lab.network.block([['ada', 'eve']]);
   lab.run(10);
   for (let index = 0; index < 8; index += 1)
@@ -61,5 +61,5 @@ test('TR-13 an unfinished transfer does not block other transfers', () => {
       );
       return lab.core('ada').team.ownersOf(ref.partition, 3).includes('eve') && ours !== theirs;
     });
-  lab.until(`eve has what ada has: ${lacks().join()}`, () => !differs(), 120_000);
+  lab.until(`eve has all of ada's keys: ${lacks().join()}`, () => !differs(), 120_000);
 });

@@ -24,7 +24,9 @@ export async function awaitRest(team: MoveTeam, users: Users): Promise<State> {
     const isQuiet = users.busy === 0 && queue.nowMs - Math.max(healedMs, team.lastWriteMs) >= QUIET_MS;
     const found = isQuiet ? await stateOf(team) : 'members are still writing';
     if (typeof found !== 'string' && queue.nowMs - team.lastWriteMs >= QUIET_MS) return found;
-    demand(queue.nowMs - healedMs < REST_WITHIN_MS, 'M3', () => (typeof found === 'string' ? found : 'a late write'));
+    demand(queue.nowMs - healedMs < REST_WITHIN_MS, 'M3', () =>
+      typeof found === 'string' ? found : 'a member is still writing',
+    );
   }
 }
 

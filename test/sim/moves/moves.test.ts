@@ -17,7 +17,7 @@ test(`seeds 1 to ${SEEDS} lose no edit, double no note and come to rest`, async 
     assert.equal(run.violation?.message, undefined, `seed ${seed}`);
     moves += run.moves;
   }
-  assert.ok(moves > SEEDS, 'notes are moved');
+  assert.ok(moves > SEEDS, 'the runs must move notes');
 });
 
 const DEFECTS: readonly (readonly [title: string, invariant: string, defect: Defect])[] = [

@@ -10,10 +10,10 @@ const SEEDS_MAX = 2_000;
 
 function assertCaught(mutant: (typeof MUTANTS)[number]): void {
   const caught = huntMutant(mutant, mutant.atSeed, 1) ?? huntMutant(mutant, 1, SEEDS_MAX);
-  assert.ok(caught !== undefined, `not noticed in ${SEEDS_MAX} seeds`);
+  assert.ok(caught !== undefined, `the mutant survived ${SEEDS_MAX} seeds`);
   assert.ok(
     mutant.caughtBy.includes(caught.violation.invariant),
-    `seed ${caught.seed}: noticed as ${caught.violation.message}`,
+    `seed ${caught.seed}: caught by an unexpected checker: ${caught.violation.message}`,
   );
 }
 

@@ -28,7 +28,11 @@ test('a lost sibling shrinks to two writes that replay', () => {
     plan.steps.length > 20 && small.steps.length <= 4,
     `${plan.steps.length} steps became ${small.steps.length}`,
   );
-  assert.equal(runPlan(small, mutant.tamper).violation?.message, result.violation.message, 'it fails again');
+  assert.equal(
+    runPlan(small, mutant.tamper).violation?.message,
+    result.violation.message,
+    'the shrunk plan must reproduce the violation',
+  );
   assert.match(playScenario(planText(small)), /^judge\n----\nall holds$/m);
 });
 

@@ -38,7 +38,11 @@ export const ACCESS_OPERATIONS: Readonly<Record<string, Operation>> = {
           throw error;
         },
       );
-      demand(isRefused === paper.isRevoked, 'access', () => `the words of step ${step} ${isRefused ? 'fail' : 'work'}`);
+      demand(
+        isRefused === paper.isRevoked,
+        'access',
+        () => `the recovery words of step ${step} unexpectedly ${isRefused ? 'fail' : 'work'}`,
+      );
       if (isRefused) return;
       world.recovered.set(device, paper);
       if (world.readers.delete(device)) await world.team.pass(HANDOVER_MS);

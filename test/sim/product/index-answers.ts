@@ -25,7 +25,7 @@ export async function* wrongHits({ model, api, view }: State): AsyncIterable<str
     const { found, isMarked } = await search(api, word);
     const expected = placesWith(view, word);
     if (found !== expected) yield `a search for ${word} finds [${found}], not [${expected}]`;
-    if (isMarked) yield `a search for ${word} is marked as short`;
+    if (isMarked) yield `a search for ${word} is marked as incomplete`;
   }
 }
 
@@ -50,7 +50,7 @@ export async function* wrongLinkingNotes({ api, view }: State): AsyncIterable<st
     const found = spell(backlinks.map(placeOf).filter((one) => kindOf(one) === 'note'));
     const expected = spell(new Set(links.flatMap(({ from, to }) => (to === place && from !== place ? from : []))));
     if (found !== expected) yield `${thing} has backlinks from [${found}], not [${expected}]`;
-    if (partial === true || !complete) yield `the backlinks of ${thing} are marked as short`;
+    if (partial === true || !complete) yield `the backlinks of ${thing} are marked as incomplete`;
   }
 }
 

@@ -47,7 +47,7 @@ export async function* damagedFiles({ world, view }: { world: World; view: View 
           (await api.readFile({ ...name, dot, offset })).bytes !==
           expected.toString('base64', offset, offset + READ_BYTES)
         )
-          yield `${device.name} reads other bytes of ${thing} from offset ${offset}`;
+          yield `${device.name} reads wrong bytes of ${thing} from offset ${offset}`;
     }
 }
 

@@ -75,7 +75,8 @@ export const LAWS: Readonly<Record<string, (state: State) => Iterable<string> | 
 
   *private({ model, view, trash }) {
     for (const item of [...view, ...trash])
-      if (item.content.tokens.some((token) => model.secrets.has(token))) yield `the team has ${describe(item)}`;
+      if (item.content.tokens.some((token) => model.secrets.has(token)))
+        yield `the team unexpectedly has ${describe(item)}`;
   },
 
   *once({ view }) {
@@ -85,7 +86,7 @@ export const LAWS: Readonly<Record<string, (state: State) => Iterable<string> | 
 
   *gone({ model, view }) {
     for (const { thing, place, content, texts, isConflict } of view) {
-      if (model.fate(thing) === 'gone') yield `${thing} is back at ${place}`;
+      if (model.fate(thing) === 'gone') yield `${thing} was resurrected at ${place}`;
       const draft = draftIn(texts.join());
       if (draft !== undefined) yield `${thing} has the draft ${draft}, which its author replaced`;
       for (const token of isConflict ? [] : content.tokens)
@@ -106,7 +107,7 @@ export const LAWS: Readonly<Record<string, (state: State) => Iterable<string> | 
         yield `${thing} is at ${place}, not ${[...model.places(thing)].join(' or ')}`;
       const moves = twins.flatMap((twin) => model.events(twin, 'move'));
       if (hasOtherTitle && !moves.some((a) => moves.some((b) => areConcurrent(a, b))))
-        yield `${thing} asks for its title, which no two people chose`;
+        yield `${thing} has a title conflict without concurrent renames`;
     }
   },
 

@@ -18,21 +18,24 @@ test('MB-29 a member with too many addresses stays known', () => {
       kind: 'addresses',
       addresses: ['/ip4/127.0.0.1/tcp/4001', `/ip4/10.0.0.1/tcp/1/http-path/${'x'.repeat(600)}`, ...lan],
     });
-  lab.until('ben has heard', () => (lab.core('ben').team.roster.get('ada')?.addresses.length ?? 0) > 0);
+  lab.until('ben has the record', () => (lab.core('ben').team.roster.get('ada')?.addresses.length ?? 0) > 0);
   const told = lab.core('ben').team.roster.get('ada');
   assert.deepEqual(told, lab.core('ada').team.roster.get('ada'));
-  assert.deepEqual(told?.addresses, lan.slice(0, 16), 'those that lead nowhere go first');
+  assert.deepEqual(told?.addresses, lan.slice(0, 16), 'unroutable addresses must be dropped first');
 
   lab.member('ada').feed({ kind: 'addresses', addresses: ['/ip4/127.0.0.1/tcp/4001', ...lan] });
   lab.run(3_000);
   assert.equal(
     lab.core('ada').team.roster.get('ada')?.incarnation,
     told.incarnation,
-    'nothing is new in what is left out',
+    'a change of omitted addresses must not raise the incarnation',
   );
   lab.member('ada').crash();
   lab.member('ada').start();
-  lab.until('ada is there again', () => lab.core('ben').team.roster.get('ada')?.incarnation !== told.incarnation);
+  lab.until(
+    'ben has the new incarnation of ada',
+    () => lab.core('ben').team.roster.get('ada')?.incarnation !== told.incarnation,
+  );
 });
 
 test('MB-30 unreadable records in a delta do not harm others', () => {

@@ -38,7 +38,11 @@ const keysAt = (lab: Lab, name: string): string[] =>
 test('ST-140 a low disk refuses large values, stores notes, and catches up', () => {
   const lab = new Lab({ up: ['ada', 'ben', 'cleo'] });
   setFree(lab, 'cleo', 200);
-  assert.equal(lab.put('notes', 'large', LARGE, 'ada', { w: 'all' })?.kind, 'unreachable', 'a refusal is no copy');
+  assert.equal(
+    lab.put('notes', 'large', LARGE, 'ada', { w: 'all' })?.kind,
+    'unreachable',
+    'a refused write must not count as a copy',
+  );
   assert.equal(lab.put('notes', 'note', 'text', 'ada', { w: 'all' })?.kind, 'written');
   let resent = 0;
   lab.onMessage = (_from, to, _message, bytes) => void (resent += Number(to === 'cleo' && bytes > LARGE.length));
@@ -59,7 +63,7 @@ test('ST-140 a critical disk stores deletions and its own writes only', () => {
   assert.deepEqual(
     ['ben', 'cleo', 'dan'].flatMap((name) => keysAt(lab, name)),
     [],
-    'not replicated, forwarded or hinted',
+    'no replicated, forwarded or hinted write may be stored',
   );
   const { key } = [...lab.keys.values()].find((ref) =>
     ['ben', 'cleo'].every((name) => lab.primaries(ref).includes(name)),
@@ -102,7 +106,7 @@ test('ST-140 a write with w=any stays on its device when every owner refuses it'
     (lab.member(name).disk.objects.get(`notes\0${key}`)?.summary.size ?? 0) >= LARGE.length;
   assert.deepEqual(['ada', 'ben'].map(hasLarge), [true, false]);
   for (const name of ['ben', 'cleo', 'dan']) setFree(lab, name, 1_000);
-  lab.until('the owners have it', () => ['ben', 'cleo', 'dan'].every(hasLarge));
+  lab.until('all owners have the key', () => ['ben', 'cleo', 'dan'].every(hasLarge));
 });
 
 test('ST-140 the level rises when a commit in flight ends', () => {

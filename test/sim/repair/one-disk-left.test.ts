@@ -13,17 +13,17 @@ const TEAM = ['ada', 'ben', 'cleo'];
 function writeAndLose(w: WriteQuorumSpec, survivor: string | undefined, isAlone: boolean): readonly string[] {
   const lab = new Lab({ up: TEAM });
   const undo = isAlone ? lab.isolate('ada') : undefined;
-  if (isAlone) lab.until('ada is alone', () => lab.core('ada').team.alivePeers().length === 0);
+  if (isAlone) lab.until("ada's peers are offline", () => lab.core('ada').team.alivePeers().length === 0);
   const written = lab.put('notes', 'k', 'kept', 'ada', { w });
   assert.ok(written?.kind === 'written', written?.kind);
   const acknowledged = written.copies.map(({ member }) => member);
-  const kept = survivor ?? acknowledged[0] ?? assert.fail('nobody has it');
+  const kept = survivor ?? acknowledged[0] ?? assert.fail('no disk has the write');
   const lost = TEAM.filter((name) => name !== kept);
   for (const name of lost) lab.wipe(name);
   undo?.();
   for (const name of lost) lab.member(name).start();
   lab.until(
-    'all have it again',
+    'all replicas have the write',
     () => lab.holders(lab.keys.values().next().value ?? assert.fail()).length === TEAM.length,
   );
   for (const name of TEAM) {
@@ -31,7 +31,7 @@ function writeAndLose(w: WriteQuorumSpec, survivor: string | undefined, isAlone:
     assert.deepEqual(
       read?.kind === 'read' && read.siblings.map(({ value }) => new TextDecoder().decode(value)),
       ['kept'],
-      `at ${name}, from ${kept}`,
+      `${name} must read the write that survived on ${kept}`,
     );
   }
   return acknowledged;
@@ -39,7 +39,7 @@ function writeAndLose(w: WriteQuorumSpec, survivor: string | undefined, isAlone:
 
 test('QP-24 any one disk that acknowledged a write keeps it', () => {
   const [, ...others] = writeAndLose('quorum', undefined, false);
-  assert.ok(others.length > 0, 'a majority has it');
+  assert.ok(others.length > 0, 'a majority must have the write');
   for (const survivor of others) writeAndLose('quorum', survivor, false);
 });
 

@@ -44,7 +44,7 @@ function onlyAdaHasIt(): Lab {
   lab.member('ada').disk.readErrors = 1;
   lab.member('cleo').start();
   lab.until(
-    'they meet',
+    'the members are connected',
     () => lab.core('ada').team.liveness('cleo') === 'alive' && lab.core('cleo').team.liveness('ada') === 'alive',
   );
   return lab;
@@ -53,7 +53,7 @@ function onlyAdaHasIt(): Lab {
 test('AE-8 a temporary read error loses no acknowledged write', () => {
   const lab = onlyAdaHasIt();
   const during = lab.ask('ada', { kind: 'get', bucket: NOTES, key: KEY, r: 'all' });
-  assert.equal(during?.kind, 'unreachable', 'nobody takes it for a key that never was');
+  assert.equal(during?.kind, 'unreachable', 'an unreadable key must not be reported as not found');
   lab.run(2_000);
   lab.member('ada').disk.readErrors = 0;
   assert.deepEqual([on(lab, 'ada'), on(lab, 'cleo')], [['v2'], ['v1']]);

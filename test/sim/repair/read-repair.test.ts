@@ -64,10 +64,10 @@ test('QP-16 a refused read repair is retried with backoff', () => {
   assert.equal(lab.ask('ada', { kind: 'get', bucket: NOTES, key: 'k0', r: 'all' })?.kind, 'read');
   lab.run(1_000);
   assert.deepEqual([...offered], ['k0']);
-  assert.ok(refused() >= 3 && refused() < 8, `it was refused ${refused()} times`);
+  assert.ok(refused() >= 3 && refused() < 8, `the repair was refused ${refused()} times`);
   assert.equal(lacks(lab, keys), 1);
   makeRoom();
-  lab.until('ben has it', () => lacks(lab, keys) === 0, 3_000);
+  lab.until('ben has the key', () => lacks(lab, keys) === 0, 3_000);
 });
 
 test('QP-16 waiting read repairs are bounded, and offered again', () => {
@@ -79,10 +79,10 @@ test('QP-16 waiting read repairs are bounded, and offered again', () => {
   lab.run(500);
   assert.equal(offered.size, 32);
   makeRoom();
-  lab.until('those are there', () => lacks(lab, keys) <= 68, 5_000);
+  lab.until('the first 32 keys are repaired', () => lacks(lab, keys) <= 68, 5_000);
   readAll();
   lab.run(3_000);
   assert.ok(lacks(lab, keys) < 68);
   lab.run(15_000);
-  assert.equal(lab.core('ada').kernel.load().requests, 0, 'nothing is left under way');
+  assert.equal(lab.core('ada').kernel.load().requests, 0, 'no request may remain in flight');
 });

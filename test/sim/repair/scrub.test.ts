@@ -32,7 +32,7 @@ test('AE-9 a damaged record is found and repaired without being read', () => {
     isDeep ||= kind === 'tree-leaves';
   };
   lab.ask('ada', { kind: 'repair' });
-  assert.ok(!isDeep, 'its part of the tree is right');
+  assert.ok(!isDeep, 'the Merkle leaf must be repaired too');
 });
 
 test('AE-9 a record damaged on every disk stays unreadable and is counted once', () => {
@@ -42,24 +42,24 @@ test('AE-9 a record damaged on every disk stays unreadable and is counted once',
   lab.run(60_000);
   for (const name of ['ada', 'ben', 'cleo']) {
     assert.deepEqual(counts(lab, name), { found: 1, mended: 0, refused: 1 });
-    assert.ok(lab.member(name).disk.damaged.has(id), 'it is not replaced by nothing');
+    assert.ok(lab.member(name).disk.damaged.has(id), 'the damaged record must not be erased');
   }
   const read = lab.ask('ada', { kind: 'get', bucket: NOTES, key: id.slice(NOTES.length + 1) });
-  assert.equal(read?.kind, 'unreachable', 'and nobody takes it for a key that never was');
+  assert.equal(read?.kind, 'unreachable', 'an unreadable key must not be reported as not found');
 });
 
 test('AE-9 a wrong leaf is recounted, and missing records are fetched', () => {
   const { lab, ids } = filled();
   const { disk } = lab.member('ben');
   disk.objects.delete(ids[5] ?? '');
-  lab.until('it is there again', () => lab.difference() === undefined, 30_000);
+  lab.until('the record is repaired', () => lab.difference() === undefined, 30_000);
   assert.deepEqual(counts(lab, 'ben'), { found: 0, mended: 0, refused: 0 }, 'no record was damaged');
 });
 
 test('AE-13 a leaving device hands off rows that the other disk has lost', () => {
   const lab = new Lab({ up: ['ada', 'ben'], buckets: { notes: 'all' }, config: { scrubIntervalMs: 3_600_000 } });
   lab.fill(NOTES, 12);
-  lab.until('both have all', () => lab.difference() === undefined);
+  lab.until('both members have all keys', () => lab.difference() === undefined);
   const { disk } = lab.member('ben');
   const [id = ''] = disk.objects.keys();
   disk.objects.delete(id);
@@ -72,14 +72,14 @@ test('AE-13 a leaving device hands off rows that the other disk has lost', () =>
 test('AE-9 a scrub continues after a restart', () => {
   const { lab } = filled({ scrubIntervalMs: 500, scrubPauseMs: 60_000 });
   const scrubOf = () => lab.member('ben').node?.repair.scrub;
-  lab.until('it was through once', () => scrubOf()?.finishedMs !== undefined);
+  lab.until('the scrub has completed a pass', () => scrubOf()?.finishedMs !== undefined);
   const finishedMs = scrubOf()?.finishedMs;
   lab.run(1_000);
   lab.member('ben').crash();
   lab.member('ben').start();
   assert.equal(scrubOf()?.finishedMs, finishedMs);
   lab.run(20_000);
-  assert.equal(scrubOf()?.records, 0, 'it rests');
+  assert.equal(scrubOf()?.records, 0, 'the scrub must pause after a pass');
   lab.run(60_000);
   assert.ok((scrubOf()?.finishedMs ?? 0) > (finishedMs ?? 0));
 });

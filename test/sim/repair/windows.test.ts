@@ -77,7 +77,7 @@ test('AE-41 repair without hints ends at 300 ms a leaf', (t) => {
   );
   preload(lab, refs, (ref) => [holderOf(ref)]);
   const isRepaired = (): boolean => held(lab, 'ada') === refs.length && held(lab, 'ben') === refs.length;
-  const tookMs = lab.until('both have every key', isRepaired, 2 * refs.length * 300);
+  const tookMs = lab.until('both members have all keys', isRepaired, 2 * refs.length * 300);
   t.diagnostic(`${tookMs} ms`);
 });
 
@@ -141,7 +141,7 @@ test('AE-43 a join beside ten writes a second moves 300 keys a second, each abou
   preload(lab, keysOf(lab, 4_000));
   const { rate, times } = joinUnderWrites(lab);
   t.diagnostic(`${rate} keys a second, each sent ${times} times`);
-  assert.ok(rate >= 300, `${rate} keys a second`);
+  assert.ok(rate >= 300, `the join moved only ${rate} keys a second`);
   assert.ok(times <= 1.1, `each key was sent ${times} times`);
 });
 

@@ -9,7 +9,7 @@ const PARTITIONS = 64;
 test('AE-6 without differences a comparison costs a few bytes', () => {
   for (const n of [100, 20_000]) {
     const cost = exchangeCost(new ManyKeys(n, PARTITIONS), 0);
-    assert.ok(cost.treeBytes <= 40, `${cost.treeBytes} bytes`);
+    assert.ok(cost.treeBytes <= 40, `the comparison cost ${cost.treeBytes} bytes`);
     assert.deepEqual([cost.objectBytes, cost.roundTrips], [0, 1]);
   }
 });
@@ -24,9 +24,9 @@ test('AE-6 traffic grows with the difference and the logarithm of the key count'
     assert.ok(a.isSameAfter && b.isSameAfter);
     assert.ok(
       b.treeBytes < a.treeBytes + k * 1_200 + 1_000,
-      `${k} of 64 times as many keys: ${a.treeBytes} and ${b.treeBytes} bytes`,
+      `with ${k} differences, 64 times as many keys raised the traffic from ${a.treeBytes} to ${b.treeBytes} bytes`,
     );
-    assert.ok(b.objectBytes < 1.1 * a.objectBytes, 'objects: only those that differ');
+    assert.ok(b.objectBytes < 1.1 * a.objectBytes, 'only differing objects may be transferred');
   }
 });
 

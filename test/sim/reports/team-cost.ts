@@ -56,7 +56,7 @@ export function teamCost(members: number, changes: number): TeamCost {
   const away = all.slice(1, 1 + Math.floor((members * 2) / 5));
   for (const name of away) lab.member(name).crash();
   lab.until(
-    'who is away is known to be',
+    'the offline members are detected',
     () => lab.core('ada').team.alivePeers().length === members - 1 - away.length,
     2 * MINUTE_MS,
   );
@@ -101,7 +101,7 @@ function returnAfter(lab: Lab, all: readonly string[], changes: number): TeamCos
   let tookMs = 0;
   const traffic = measure(lab, false, () => {
     lab.member(returning).start();
-    tookMs = lab.until('it has everything', () => disk.objects.size === wanted, RETURN_MS);
+    tookMs = lab.until('the member has all its keys', () => disk.objects.size === wanted, RETURN_MS);
     // Also count the messages that peers send after the catch-up.
     lab.run(MINUTE_MS);
   });

@@ -233,7 +233,7 @@ test('SC-174 a stalled disk holds a bounded number of keys, and takes batches ag
   assert.equal(valuesOf(lab.ask('ada', get('first0'))), 'first0', 'single requests are still admitted');
   disk.commit = commit;
   for (const given of stalled) commit(...given);
-  lab.until('nothing is under way', () => lab.member('ada').node?.load().clientRequests === 0);
+  lab.until('no request is in flight', () => lab.member('ada').node?.load().clientRequests === 0);
   assert.deepEqual(kindsOf(batch(lab, keysOf('k').map(put))), times(KEYS, 'written'));
 });
 

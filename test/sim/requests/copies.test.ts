@@ -239,7 +239,7 @@ test('MB-28 both clones of a folder are quarantined and keep their writes', () =
     ['by ada#1', 'by ada#2'],
   ]);
   for (const id of ['ada#1', 'ada#2']) {
-    assert.equal(lab.members.get(id)?.node?.core.fencing.clones.isCloned, true, `${id} knows`);
+    assert.equal(lab.members.get(id)?.node?.core.fencing.clones.isCloned, true, `${id} must detect its clone`);
     assert.equal(lab.put(id, 'again')?.kind, 'quarantined');
   }
   lab.run(3 * CLONE_SILENCE_MS);

@@ -34,7 +34,7 @@ function inOneTurn(lab: Lab, commands: readonly KeyCommand[]): readonly Result[]
         answer: (outcome) => void (results[index] = { outcome, tookMs: lab.queue.nowMs - nowMs }),
       })),
     );
-  lab.until('all are answered', () => Object.keys(results).length === commands.length);
+  lab.until('all requests are answered', () => Object.keys(results).length === commands.length);
   return results;
 }
 
@@ -111,7 +111,7 @@ test('SC-179 a group asks the third owner when the second is silent', () => {
   assert.ok(sent.includes('read-hashes ben'));
   for (const { outcome, tookMs } of results) {
     assert.deepEqual(outcome?.kind === 'read' && outcome.replies.map(({ member }) => member), ['ada', 'cleo']);
-    assert.ok(tookMs < 100, `${tookMs} ms`);
+    assert.ok(tookMs < 100, `the read took ${tookMs} ms`);
   }
 });
 

@@ -41,7 +41,7 @@ for (const parts of [
     const sizes = (): readonly number[] =>
       lab.primaries(ref).map((name) => lab.member(name).disk.objects.get(ref.id)?.bytes.length ?? 0);
     lab.until(
-      'all have all',
+      'all replicas have all keys',
       () => lab.difference() === undefined && sizes().every((size) => size > all * VALUE_BYTES),
     );
     for (const name of NAMES) {

@@ -13,12 +13,12 @@ for (const resolution of ['lww', 'siblings'] as const) {
     const { key } =
       Array.from({ length: 200 }, (_, index) => keyRef('notes', `k${index}`, PARTITIONS)).find(
         (one) => !lab.primaries(one).includes('dan'),
-      ) ?? assert.fail('dan keeps all');
+      ) ?? assert.fail('found no key that dan does not own');
     const [first = ''] = lab.primaries(keyRef('notes', key, PARTITIONS));
     lab.member(first).freeze();
     const written = lab.put('notes', key, 'milk', 'dan');
     assert.equal(written?.kind, 'written');
-    lab.until('others know that it is away', () => lab.core('dan').team.liveness(first) !== 'alive');
+    lab.until('the sleeping member is seen as offline', () => lab.core('dan').team.liveness(first) !== 'alive');
     assert.equal(
       lab.ask('dan', { kind: 'put', bucket: 'notes', key, value: undefined, contentType: '', context: written.context })
         ?.kind,
@@ -40,11 +40,11 @@ test('CV-11 a waking device does not apply an abandoned write', () => {
   const { key } =
     Array.from({ length: 200 }, (_, index) => keyRef('notes', `k${index}`, PARTITIONS)).find(
       (one) => !lab.primaries(one).includes('dan'),
-    ) ?? assert.fail('dan keeps all');
+    ) ?? assert.fail('found no key that dan does not own');
   const [first = ''] = lab.primaries(keyRef('notes', key, PARTITIONS));
   lab.member(first).freeze();
   let last = lab.put('notes', key, '0', 'dan');
-  lab.until('others know that it is away', () => lab.core('dan').team.liveness(first) !== 'alive');
+  lab.until('the sleeping member is seen as offline', () => lab.core('dan').team.liveness(first) !== 'alive');
   // Make more edits than the number of write ids that an object remembers.
   for (let edit = 1; edit <= 12; edit += 1) {
     assert.equal(last?.kind, 'written');

@@ -45,8 +45,8 @@ test('QP-15 an overloaded replica is replaced at once, with a hint', () => {
   assert.ok(written?.kind === 'written', JSON.stringify(written));
   assert.ok(written.copies.some(({ role, member }) => role === 'fallback' && member !== full));
   assert.ok(written.copies.every(({ member }) => member !== full));
-  assert.ok(lab.queue.nowMs - askedMs < 200, 'nobody waited for the hedging time');
-  assert.equal(lab.core('ada').team.liveness(full), 'alive', 'it answered');
+  assert.ok(lab.queue.nowMs - askedMs < 200, 'the write must not wait for the hedging delay');
+  assert.equal(lab.core('ada').team.liveness(full), 'alive', 'a peer that replies must stay alive');
   lab.run(1_000);
   assert.ok(TEAM.some((name) => lab.member(name).disk.hints.get(full)?.has(ref.id) === true));
 });
@@ -77,9 +77,9 @@ test('QP-16 a member with a low request limit is still repaired', () => {
     () => ['ada', 'cleo'].every((name) => (lab.member(name).disk.hints.get('ben')?.size ?? 0) === 0),
     180_000,
   );
-  lab.until('hints and exchanges made ben whole', () => lab.difference() === undefined, 180_000);
-  assert.ok(refused > 0, 'it was refused now and then');
+  lab.until('hints and anti-entropy have repaired ben', () => lab.difference() === undefined, 180_000);
+  assert.ok(refused > 0, 'expected some refused requests');
   lab.wipe('ben');
   lab.member('ben').start();
-  lab.until('ben is filled again', () => lab.difference() === undefined, 180_000);
+  lab.until('ben is refilled', () => lab.difference() === undefined, 180_000);
 });

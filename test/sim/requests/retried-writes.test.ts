@@ -28,9 +28,9 @@ function triedAgain(meanwhile: (lab: Lab) => void): Lab {
   lab.run(1);
   lab.member('ada').execute({ kind: 'set-bucket', bucket: 'other', settings: { n: 2, r: 1, w: 1 } }, () => undefined);
   lab.run(40);
-  assert.equal(outcome, undefined, 'it is to be tried again');
+  assert.equal(outcome, undefined, 'the first attempt must stay unanswered');
   meanwhile(lab);
-  lab.until('it is answered', () => outcome !== undefined);
+  lab.until('the request is answered', () => outcome !== undefined);
   return lab;
 }
 
@@ -101,11 +101,11 @@ test('QP-42 every coordinator refuses an id reused for another value', () => {
   const everybody = [...lab.members.keys()];
   assert.equal(writes(lab, 'ada', 'report')?.kind, 'written');
   for (const by of everybody) {
-    assert.equal(writes(lab, by, 'report')?.kind, 'written', `${by} tries the same again`);
+    assert.equal(writes(lab, by, 'report')?.kind, 'written', `${by} must accept an identical retry`);
     const outcome = writes(lab, by, 'another report');
     assert.ok(
       outcome?.kind === 'bad-request' && outcome.code === 'BAD_REQUEST' && outcome.message.includes('Idempotency-Key'),
-      `${by} reuses the id`,
+      `${by} must reject the reused id`,
     );
   }
   assert.deepEqual(shown(lab), ['report']);
@@ -123,7 +123,7 @@ test('QP-42 two values with one id both survive', () => {
   const lab = new Lab({ up: ['ada', 'ben', 'cleo'] });
   const back = lab.isolate('ada');
   lab.until(
-    'they know that they are apart',
+    'the members see each other as offline',
     () => lab.core('ada').team.liveness('ben') === 'down' && lab.core('ben').team.liveness('ada') === 'down',
   );
   assert.equal(writes(lab, 'ada', 'from ada')?.kind, 'unreachable');

@@ -18,7 +18,7 @@ function isLarge(message: Message): boolean {
 test('WR-8 a slow link delivers each missed object once', () => {
   const lab = new Lab({ up: ['ada', 'ben', 'cleo'], config: { valueBytesMax: 2 * BYTES, objectBytesMax: 2 * BYTES } });
   lab.member('ben').crash();
-  lab.until('it is known', () => lab.core('ada').team.liveness('ben') !== 'alive');
+  lab.until('ada sees ben as offline', () => lab.core('ada').team.liveness('ben') !== 'alive');
   assert.equal(lab.put('notes', 'large', 'x'.repeat(BYTES))?.kind, 'written');
   const came: string[] = [];
   lab.onMessage = (from, to, message) => {
@@ -26,10 +26,13 @@ test('WR-8 a slow link delivers each missed object once', () => {
   };
   lab.network.slow('ben', BYTES_A_SECOND);
   lab.member('ben').start();
-  lab.until('he has it', () => lab.difference() === undefined, 150_000);
+  lab.until('ben has the key', () => lab.difference() === undefined, 150_000);
   lab.run(300_000);
   const most = Math.max(...came.map((one) => came.filter((other) => other === one).length));
-  assert.ok(most <= 2 && came.length <= 6, `a hint, and an exchange begun by either side: ${came.join(', ')}`);
+  assert.ok(
+    most <= 2 && came.length <= 6,
+    `expected at most a hint and one exchange from each side, got ${came.join(', ')}`,
+  );
 });
 
 test('TR-11 a slow large transfer does not count as stalled', () => {

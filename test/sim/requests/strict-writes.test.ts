@@ -93,7 +93,7 @@ test('QP-8 a non-primary refuses a strict write and keeps nothing', () => {
     [{ outcome: 'unreachable', needed: 2, acks: 0, copies: [] }],
   );
   assert.deepEqual(lab.holders(REF), []);
-  assert.ok(gossip.length > 0, 'its view is sent');
+  assert.ok(gossip.length > 0, 'the refusal must trigger gossip');
 });
 
 test('QP-8 a strict write moves on to the next primary', () => {
@@ -132,7 +132,7 @@ test('TR-9 a strict write without primaries is tried once more', () => {
   lab.run(60);
   assert.equal(outcome(), undefined);
   undo();
-  lab.until('it is answered', () => outcome() !== undefined, 3_000);
+  lab.until('the request is answered', () => outcome() !== undefined, 3_000);
   const written = outcome();
   assert.ok(written?.kind === 'written' && written.acks === 2, JSON.stringify(written));
   assert.ok(written.copies.every(({ member }) => primaries.includes(member)));
@@ -145,9 +145,13 @@ test('QP-8 a failed strict write says how many it needed', () => {
     others: [one],
   } = team();
   for (const name of primaries) lab.member(name).crash();
-  lab.until('they are down', () => primaries.every((name) => lab.core(one).team.liveness(name) === 'down'), 120_000);
+  lab.until(
+    'the peers are seen as down',
+    () => primaries.every((name) => lab.core(one).team.liveness(name) === 'down'),
+    120_000,
+  );
   const { outcome } = put(lab, one, 3);
-  lab.until('it is answered', () => outcome() !== undefined);
+  lab.until('the request is answered', () => outcome() !== undefined);
   assert.deepEqual(outcome(), { kind: 'unreachable', needed: 3, acks: 0, durable: 0 });
 });
 
@@ -163,9 +167,9 @@ test('QP-5 a former primary does not count itself', () => {
     [first, third],
   ]);
   const { outcome } = put(lab, first, 2);
-  lab.until('its commit is under way', () => lab.holders(REF).includes(first), 1_000);
+  lab.until('the commit is in flight', () => lab.holders(REF).includes(first), 1_000);
   lab.run(500);
   believe(lab, first, [second, one, other]);
-  lab.until('it is answered', () => outcome() !== undefined);
+  lab.until('the request is answered', () => outcome() !== undefined);
   assert.deepEqual(outcome(), { kind: 'unreachable', needed: 2, acks: 1, durable: 1 });
 });

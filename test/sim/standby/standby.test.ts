@@ -86,7 +86,7 @@ for (const batches of [FIVE.map((name) => [name]), [FIVE]])
         for (const ref of office.keys.values()) assert.equal(office.read(name, ref), 'second');
     }
     const { roster } = office.core('ada2').team;
-    office.until('all are up', () => office.living.every((name) => roster.get(name)?.status === 'up'));
+    office.until('all members are up', () => office.living.every((name) => roster.get(name)?.status === 'up'));
     office.until('each key has three copies', () => office.counts().join() === '3');
     assert.deepEqual(office.absent('ada2'), []);
   });
@@ -195,7 +195,7 @@ for (const fault of ['low', 'full'])
     for (const name of office.living) assert.equal(office.snapshot(name).classes[0]?.fewest, 2);
     ben.feed({ kind: 'free-space', bytes: 3 * GIB });
     ben.disk.isFull = false;
-    office.until('the copies count', () => office.snapshot('ada').classes[0]?.short === 0);
+    office.until('the standbys count as copies', () => office.snapshot('ada').classes[0]?.short === 0);
     assert.deepEqual(office.counts(), [3]);
   });
 

@@ -65,7 +65,7 @@ export async function runStock(
       const isQuiet = users.busy === 0 && queue.nowMs - team.lastWriteMs >= QUIET_MS;
       const wrong = isQuiet ? await wrongCount(team, users) : 'members are still writing';
       if (wrong === undefined && queue.nowMs - team.lastWriteMs >= QUIET_MS) break;
-      demand(queue.nowMs - healedMs < REST_WITHIN_MS, 'C1', () => wrong ?? 'a late write');
+      demand(queue.nowMs - healedMs < REST_WITHIN_MS, 'C1', () => wrong ?? 'a member is still writing');
     }
   } catch (error) {
     if (!(error instanceof Violation)) throw error;
@@ -80,7 +80,7 @@ async function wrongCount(team: MoveTeam, { changes, created }: StockUsers): Pro
   for (const name of TITLES.map(nameOf)) {
     const siblings = (await team.readAll(name))?.siblings;
     if (siblings === undefined || (siblings.some(isLive) && siblings.some(isDeparture)))
-      return `${name.key} is unsettled`;
+      return `${name.key} has not converged`;
     const versions = await team.finish(
       Promise.all(siblings.filter(isLive).map((one) => counted(team.portsOf('ada'), name, one))),
     );

@@ -46,7 +46,7 @@ for (const role of ['proposer', 'other'] as const) {
       const sums = [...leaves.values()].flatMap((buckets) => [...buckets.values()]);
       assert.ok(
         sums.every((sum) => sum.every((byte) => byte === 0)),
-        `${name} counts nothing`,
+        `the Merkle leaves of ${name} must be empty`,
       );
     }
   });
@@ -70,7 +70,7 @@ test('AE-30 a damaged newer record is repaired, not dropped', () => {
           { kind: 'put', bucket: 'notes', key: 'k', value: new TextEncoder().encode('eggs'), contentType: 't' },
           () => (isWritten = true),
         );
-      lab.until('it is on disk there', () =>
+      lab.until("the new write is on the peer's disk", () =>
         lab.on('k').some((held) => held.startsWith(other) && held.includes('eggs')),
       );
       disk.flip(refOf('k').id);
@@ -123,6 +123,6 @@ test('RP-4 a drop request is repeated if its reply is lost', () => {
   };
   lab.days(3);
   assert.ok(isLost);
-  assert.equal(drops, 2, 'asked again, and then it is over');
+  assert.equal(drops, 2, 'the drop request must be retried exactly once');
   assert.deepEqual(lab.on('k'), everywhere('nothing'));
 });

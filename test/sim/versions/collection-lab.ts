@@ -56,7 +56,7 @@ export class CollectionLab extends Lab {
    * one phase and returns the indexes of the accepted keys.
    */
   proposal(to: string, key: string) {
-    const node = this.member(to).node ?? assert.fail(`${to} does not run`);
+    const node = this.member(to).node ?? assert.fail(`${to} is not running`);
     const { core } = node;
     const { votes } = node.repair;
     const { bytes } = this.member(to).disk.objects.get(refOf(key).id) ?? assert.fail(`${to} has no ${key}`);
@@ -93,7 +93,7 @@ export class CollectionLab extends Lab {
   }
 
   snapshot(name: string) {
-    return this.member(name).node?.repair.tombstoneCollector.snapshot() ?? assert.fail(`${name} does not run`);
+    return this.member(name).node?.repair.tombstoneCollector.snapshot() ?? assert.fail(`${name} is not running`);
   }
 
   progress(name: string) {

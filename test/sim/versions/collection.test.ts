@@ -46,7 +46,7 @@ test('RP-10 nothing is purged for keys withdrawn from tombstone collection', () 
   lab.delete('k');
   lab.days(29);
   for (const member of lab.members.values()) member.jump(2 * DAY_MS);
-  lab.until('it is held', () =>
+  lab.until('all members have raised their epoch', () =>
     [...lab.members.values()].every(({ node }) => (node?.core.fencing.epoch.highest ?? 0) > 0),
   );
   assert.equal(purges, 0);
@@ -118,19 +118,23 @@ test('RP-9 each waiting tombstone is counted by one member, with the reason', ()
   const mine = (name: string): number => keys.filter((key) => lab.primaries(refOf(key))[0] === name).length;
   assert.ok(
     ALL.every((name) => mine(name) > 0),
-    'each has some to see to',
+    'each member must be the proposer of some tombstones',
   );
   const status = (name: string) => lab.progress(name);
   const nothing = { waiting: 0, reaped: 0, blockedBy: [] };
   for (const key of keys) lab.put('notes', key, 'milk');
   for (const key of keys) lab.delete(key);
   lab.days(20);
-  assert.deepEqual(ALL.map(status), [nothing, nothing, nothing], 'none is old enough');
+  assert.deepEqual(ALL.map(status), [nothing, nothing, nothing], 'no tombstone may be due yet');
   const undo = lab.isolate('cleo');
   lab.days(12);
   assert.deepEqual(status('ada'), { waiting: mine('ada'), reaped: 0, blockedBy: ['cleo'] });
   assert.deepEqual(status('ben'), { waiting: mine('ben'), reaped: 0, blockedBy: ['cleo'] });
-  assert.deepEqual([...(status('cleo')?.blockedBy ?? [])].sort(), ['ada', 'ben'], 'who is alone says so of the others');
+  assert.deepEqual(
+    [...(status('cleo')?.blockedBy ?? [])].sort(),
+    ['ada', 'ben'],
+    'an isolated member must report its peers as blocking',
+  );
   undo();
   lab.days(1);
   const all = { waiting: 0, reaped: keys.length, blockedBy: [] };
@@ -187,8 +191,8 @@ test('RP-3 RP-4 a write between two votes cancels tombstone collection', () => {
       );
   };
   lab.days(32);
-  assert.match(phases, /^hhss/, 'everybody was asked twice');
-  assert.ok(!phases.startsWith('hhssd'), 'and nobody to drop it');
+  assert.match(phases, /^hhss/, 'both voting phases must reach every peer');
+  assert.ok(!phases.startsWith('hhssd'), 'no drop request may follow');
   assert.ok(
     lab.on('k').every((held) => held.includes('eggs')),
     lab.on('k').join(),
@@ -249,7 +253,7 @@ test('RP-5 objects read before a tombstone collection are refused permanently', 
   late(readEpoch - 1);
   assert.deepEqual(lab.on('k'), everywhere('nothing'));
   late(readEpoch);
-  assert.deepEqual(lab.on('k'), everywhere('milk'), 'the test can fail');
+  assert.deepEqual(lab.on('k'), everywhere('milk'), 'the control write must be accepted');
 });
 
 for (const isNoticed of [true, false]) {
@@ -268,7 +272,7 @@ for (const isNoticed of [true, false]) {
     lab.member('cleo').start();
     lab.run(120_000);
     assert.deepEqual(lab.on('k'), everywhere('nothing'));
-    assert.deepEqual(lab.on('lives'), everywhere('bread'), 'and the rest is fetched anew');
+    assert.deepEqual(lab.on('lives'), everywhere('bread'), 'live keys must be fetched again');
     assert.equal(lab.status('cleo'), 'up');
     assert.equal(lab.core('cleo').fencing.epoch.minEpoch, lab.core('ada').fencing.epoch.minEpoch);
   });
@@ -291,7 +295,7 @@ test('RP-7 a restored store is quarantined until it reaches the team', () => {
   lab.run(60_000);
   assert.deepEqual([put(), lab.core('cleo').fencing.epoch.state], ['quarantined', 'unsure']);
   connect();
-  lab.until('it has met somebody', () => lab.core('cleo').fencing.epoch.isSure);
+  lab.until("cleo's epoch is known", () => lab.core('cleo').fencing.epoch.isSure);
   assert.equal(put(), 'written');
 });
 

@@ -55,7 +55,7 @@ for (const restarts of [false, true]) {
     type(lab, 'ada', letters('Plan\nOrder white paint '));
     type(lab, 'ben', letters('Plan of all\nOrder paint\nCancel the contract'));
     meet();
-    lab.until('both versions are met', () => read(lab, 'ada').siblings.length === 2);
+    lab.until('both siblings are replicated', () => read(lab, 'ada').siblings.length === 2);
     const { base, isBaseOld } = read(lab, 'ada');
     assert.deepEqual([textOf(base?.value), isBaseOld], ['Plan\nOrder paint\nCancel the contract', undefined]);
   });
@@ -79,7 +79,7 @@ test('CV-20 a separation soon after a reconnect is remembered across a restart',
     lab.run(5 * 60_000);
   }
   meet();
-  lab.until('both versions are met', () => read(lab, 'ada').siblings.length === 2);
+  lab.until('both siblings are replicated', () => read(lab, 'ada').siblings.length === 2);
   const { base, isBaseOld } = read(lab, 'ada');
   assert.deepEqual([textOf(base?.value), isBaseOld], ['Plan\nOrder paint\nCancel the contract', undefined]);
 });
@@ -97,12 +97,12 @@ test('CV-9 a base older than the latest common version is flagged', () => {
   type(lab, 'ada', ['done']);
   type(lab, 'ben', ['new']);
   meet();
-  lab.until('both versions are met', () => read(lab, 'ada').siblings.length === 2);
+  lab.until('both siblings are replicated', () => read(lab, 'ada').siblings.length === 2);
   const { base, isBaseOld } = read(lab, 'ada');
   assert.deepEqual(
     [textOf(base?.value), isBaseOld],
     ['done', true],
-    'both come from the deletion, which is no version',
+    'the base must be flagged, because the common ancestor is a deletion',
   );
 });
 
@@ -125,13 +125,15 @@ test('CV-9 a merge of the siblings’ common ancestors is their base', () => {
   };
   put('ada', 'ONE two three', start, 'a');
   put('ben', 'one TWO three', start, 'b');
-  lab.until('both have both', () => ['ada', 'ben'].every((name) => read(lab, name).siblings.length === 2));
+  lab.until('both siblings are replicated', () =>
+    ['ada', 'ben'].every((name) => read(lab, name).siblings.length === 2),
+  );
   const meet = lab.isolate('ben');
   put('ada', 'ONE TWO three', read(lab, 'ada').context, createWriteId('merge', 'ab'.padEnd(43, '0')));
   put('ben', 'ONE TWO THREE', read(lab, 'ben').context, 'c');
   meet();
   lab.until(
-    'both versions are met',
+    'both siblings are replicated',
     () => read(lab, 'ada').siblings.length === 2 && read(lab, 'ben').siblings.length === 2,
   );
   for (const name of ['ada', 'ben']) {
@@ -160,12 +162,12 @@ test('a three-sibling merge does not revive deleted text', () => {
   type(lab, 'cleo', ['Mon\n\nTue\n\nWed, late\n']);
   cleoIsBack();
   benIsBack();
-  lab.until('all versions are met', () => read(lab, 'ada').siblings.length === 3);
+  lab.until('all siblings are replicated', () => read(lab, 'ada').siblings.length === 3);
   const { base, isBaseOld } = read(lab, 'ada');
   assert.deepEqual([textOf(base?.value), isBaseOld], ['Mon\n\nTue\n\nWed\n', true]);
   let isOne: boolean | undefined;
   merges.merge({ bucket: 'notes', key: 'plan' }, (answer) => (isOne = answer));
-  lab.until('they are merged', () => isOne !== undefined);
+  lab.until('the siblings are merged', () => isOne !== undefined);
   assert.deepEqual(
     read(lab, 'ada').siblings.map(({ value }) => textOf(value)),
     ['Mon, early\n\nTue\n\nWed, late\n'],
@@ -261,7 +263,7 @@ test('two releases that merge differently at the same time converge', () => {
     }
     lab.run(1_000);
     mergeAtOnce();
-    assert.equal(read(lab, 'ada').siblings.length, 2, 'each has its own');
+    assert.equal(read(lab, 'ada').siblings.length, 2, 'each release must have written its own merge');
     mergeAtOnce();
     const [now, ...others] = read(lab, 'ada').siblings;
     assert.deepEqual([textOf(now?.value)?.split('\n').sort(), others], [['', 'Mon', 'anna', 'ben'], []]);

@@ -132,7 +132,7 @@ test('gaps in a history of blind writes are detected', async () => {
   assert.deepEqual(
     [(await life.restorer.restore(NAME, before, false)).is, life.text],
     ['changed', undefined],
-    'a new record goes',
+    'a record created later must be deleted',
   );
 });
 

@@ -22,7 +22,7 @@ test('CV-3 a write’s context omits what an unseen sibling replaced', () => {
   lab.wipe('ada');
   reconnect();
   lab.member('ada').start();
-  lab.until('ada is back', () => lab.status('ada') === 'up');
+  lab.until('ada is online again', () => lab.status('ada') === 'up');
 
   put('ben', 'cake', baker);
   const reading = lab.ask('cleo', { kind: 'get', bucket: 'notes', key: 'cart', r: 'all' });

@@ -123,7 +123,7 @@ export class Lab {
 
   core(name: string): Core {
     const core = this.member(name).node?.core;
-    if (core === undefined) throw new Error(`${name} does not run`);
+    if (core === undefined) throw new Error(`${name} is not running`);
     return core;
   }
 
@@ -169,7 +169,7 @@ export class Lab {
   until(what: string, holds: () => boolean, withinMs = 60_000): number {
     const startMs = this.queue.nowMs;
     while (!holds()) {
-      assert.ok(this.queue.nowMs - startMs < withinMs, `after ${withinMs} ms: ${what}`);
+      assert.ok(this.queue.nowMs - startMs < withinMs, `timed out after ${withinMs} ms waiting until ${what}`);
       this.run(50);
     }
     return this.queue.nowMs - startMs;
@@ -223,7 +223,7 @@ export class Lab {
       );
       const [, first] = copies[0] ?? [];
       const other = copies.find(([, bytes]) => first === undefined || bytes === undefined || !bytesEqual(first, bytes));
-      if (other !== undefined) return `${ref.id.replace('\0', '/')} is not the same at ${other[0]}`;
+      if (other !== undefined) return `${ref.id.replace('\0', '/')} differs at ${other[0]}`;
     }
     return undefined;
   }
@@ -232,7 +232,7 @@ export class Lab {
   stray(): string | undefined {
     for (const ref of this.keys.values()) {
       const stray = this.holders(ref).find((name) => !this.primaries(ref).includes(name) && this.status(name) === 'up');
-      if (stray !== undefined) return `${stray} has ${ref.key}`;
+      if (stray !== undefined) return `${stray} has a surplus copy of ${ref.key}`;
     }
     return undefined;
   }

@@ -40,11 +40,11 @@ test('a key is not damaged if its only other copy is about to be dropped', () =>
   )
     sim.run(10);
   const moving = KEYS.find((ref) => ownerOf(sim, ref, 'pendingPlacement') === 'dan' && ownerOf(sim, ref) !== 'dan');
-  assert.ok(moving !== undefined, 'dan is to have something');
+  assert.ok(moving !== undefined, 'dan must be the future owner of a key');
   const owner = ownerOf(sim, moving);
   write(sim, moving, owner);
   copy(sim, moving, owner, 'dan');
-  assert.equal(ownerOf(sim, moving), owner, 'dan is not in yet');
+  assert.equal(ownerOf(sim, moving), owner, 'dan must not be an owner yet');
   const { damaged } = sim.member('dan').disk;
   suffer(sim, 'flip', 'dan');
   assert.equal(damaged.size, 0);

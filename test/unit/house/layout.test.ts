@@ -26,7 +26,7 @@ test('no two features import each other, directly or through others', () => {
     imported.delete(featureOf(file));
     imports.set(featureOf(file), imported);
   }
-  assert.ok(imports.size > 40, 'the features were found');
+  assert.ok(imports.size > 40, 'expected over 40 features');
   const inCycles = [...imports].filter(([feature, imported]) => {
     const reached = new Set(imported);
     for (const one of reached) for (const next of imports.get(one) ?? []) reached.add(next);

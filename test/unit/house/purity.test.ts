@@ -51,7 +51,7 @@ const everything = ['p2p', 'storage', 'main', 'renderer', 'test'].flatMap(filesU
 
 test('the engine uses no clock, randomness, timer or promise', () => {
   const pure = filesUnder('p2p').filter((file) => !file.startsWith('p2p/libp2p/') && !IMPURE.includes(file));
-  assert.ok(pure.length > 40, 'the rooms were found');
+  assert.ok(pure.length > 40, 'expected over 40 engine files');
   const words = FORBIDDEN.map(
     (word) => new RegExp(`(?<![\\w.$#])${word.replaceAll(/[.(]/g, '\\$&')}${/\w$/.test(word) ? '\\b' : ''}`),
   );
@@ -84,7 +84,7 @@ test('rule ids are unique, and match the ids in test titles', () => {
   assert.deepEqual(
     rules.filter((id, index) => rules.indexOf(id) !== index),
     [],
-    'ids that stand twice',
+    'duplicate rule ids',
   );
   const titles = everything
     .filter((file) => file.endsWith('.test.ts') || file.startsWith('test/contract/'))

@@ -53,7 +53,7 @@ function isValid(pattern: string): boolean {
 }
 
 test('catalogue names are unique, and German has the same names and ids', () => {
-  assert.ok(catalogues.length > 10, 'the catalogues were found');
+  assert.ok(catalogues.length > 10, 'expected over 10 catalogues');
   const names = catalogues.map(({ name }) => name);
   assert.deepEqual(names, [...new Set(names)]);
   for (const { name, english, german } of catalogues) {

@@ -148,7 +148,7 @@ describe('damage', () => {
         const { absent, corrupt, warnings } = await checkAll(dir);
         if (absent > 0 || corrupt > 0 || warnings.length > 0) noticed += 1;
       }
-      assert.ok(noticed > 5, `only ${noticed} flips were noticed`);
+      assert.ok(noticed > 5, `only ${noticed} flips were detected`);
     });
   }
 
@@ -169,7 +169,7 @@ describe('damage', () => {
     for (const ref of written) if ((await store.read(ref)) === undefined) await write(store, ref);
     const repaired = { counted: store.counts().conflicts.get('faults'), listed: await listed(store) };
     await store.close();
-    assert.ok(damaged.listed < written.length, 'some writes were lost');
+    assert.ok(damaged.listed < written.length, 'the damage must lose some writes');
     assert.deepEqual(
       [damaged.counted, repaired],
       [damaged.listed, { counted: written.length, listed: written.length }],
@@ -272,11 +272,7 @@ describe('actors', () => {
     assert.deepEqual([original.identity.restoredAt, copied.identity.restoredAt > 0], [0, true]);
     await Promise.all([original.close(), copied.close()]);
     const again = await openStore({ dir: copy });
-    assert.equal(
-      again.identity.restoredAt,
-      again.identity.boots - 1,
-      'nor is it forgotten with the opening that noticed it',
-    );
+    assert.equal(again.identity.restoredAt, again.identity.boots - 1, 'restoredAt must survive a reopen');
     await again.close();
     for (const name of await readdir(dir)) if (name !== 'ringleaf-store') await rm(join(dir, name));
     await cp(copy, dir, { recursive: true, filter: (path) => !path.endsWith('ringleaf-store') });

@@ -93,16 +93,16 @@ describe('ST-33 records that were in a lost part of a table', () => {
       ]);
       let store = await openStore({ dir });
       const atOnce = await answers(store);
-      assert.ok(!atOnce.includes('another'), `at ${offset}`);
+      assert.ok(!atOnce.includes('another'), `damage at ${offset} exposed an older value`);
       await store.purge();
-      assert.deepEqual(await answers(store), atOnce, `compacted, at ${offset}`);
+      assert.deepEqual(await answers(store), atOnce, `a compaction changed the results, with damage at ${offset}`);
       await store.close();
       store = await openStore({ dir });
-      assert.deepEqual(await answers(store), atOnce, `opened again, at ${offset}`);
+      assert.deepEqual(await answers(store), atOnce, `reopening changed the results, with damage at ${offset}`);
       await store.close();
       refused += atOnce.filter((answer) => answer === 'refused').length;
     }
-    assert.ok(refused >= KEYS, `${refused} were refused`);
+    assert.ok(refused >= KEYS, `only ${refused} reads were refused`);
   });
 
   it('stay damaged after compactions where nothing is left', async () => {
@@ -123,7 +123,7 @@ describe('ST-33 records that were in a lost part of a table', () => {
     const read = await Promise.allSettled(REFS.map((ref) => store.read(ref)));
     assert.ok(
       read.every((result) => result.status === 'rejected' || result.value !== undefined),
-      'none is absent',
+      'a damaged record must not read as absent',
     );
     const lost = REFS.filter((_, index) => read[index]?.status === 'rejected');
     assert.ok(lost.length > 0 && lost.length < KEYS / 2);

@@ -64,30 +64,24 @@ test('CQ-2 CQ-6 the store reads only a page’s rows, whatever its size', async 
       const found = await ask();
       return [found.length, rows.read];
     };
-    assert.deepEqual(await cost(() => store.list(list)), [21, 21], 'first page');
-    assert.deepEqual(await cost(() => store.list({ ...list, after: name(count / 2) })), [21, 21], 'middle page');
-    assert.deepEqual(await cost(() => store.list({ ...list, prefix: 'folder-7/' })), [21, 21], 'by prefix');
+    assert.deepEqual(await cost(() => store.list(list)), [21, 21]);
+    assert.deepEqual(await cost(() => store.list({ ...list, after: name(count / 2) })), [21, 21]);
+    assert.deepEqual(await cost(() => store.list({ ...list, prefix: 'folder-7/' })), [21, 21]);
     assert.deepEqual(
       await cost(() => store.list({ ...list, prefix: 'folder-7/', after: name(count / 2 + 7) })),
       [21, 21],
-      'by prefix, later',
     );
     assert.deepEqual(
       await cost(() => store.list({ ...list, prefix: `folder-9/key-${String(count - 1).padStart(6, '0')}` })),
       [1, 1],
-      'the last',
     );
-    assert.deepEqual(
-      await cost(() => store.conflicts({ bucket: undefined, after: undefined, limit: 5 })),
-      [5, 5],
-      'conflicts',
-    );
-    assert.deepEqual(await cost(() => store.buckets()), [1, 1], 'buckets');
+    assert.deepEqual(await cost(() => store.conflicts({ bucket: undefined, after: undefined, limit: 5 })), [5, 5]);
+    assert.deepEqual(await cost(() => store.buckets()), [1, 1]);
     rows.read = 0;
     assert.deepEqual(
       [store.counts().keys, store.counts().conflicts, rows.read],
       [count, new Map([['notes', count / CONFLICT_EVERY]]), 0],
-      'counts are kept',
+      'counts must not need a scan',
     );
     await store.close();
   }

@@ -44,7 +44,7 @@ describe('a disk that refuses', () => {
     assert.deepEqual(await store.leaves(1), leaves);
     assert.equal(store.counts().keys, 1);
     full = false;
-    await assert.rejects(store.commit(two$), refused, 'not before the interval');
+    await assert.rejects(store.commit(two$), refused, 'the store must stay read-only until the retry interval ends');
     nowMs = 1001;
     await store.commit(two$);
     assert.equal(store.counts().readOnly, undefined);
@@ -53,7 +53,11 @@ describe('a disk that refuses', () => {
     const { actor } = store.identity;
     await store.close();
     const again = await openStore({ dir });
-    assert.notEqual(again.identity.actor, actor, 'a dot of the refused commit may live on elsewhere');
+    assert.notEqual(
+      again.identity.actor,
+      actor,
+      'a refused commit must change the actor, because peers may have its dot',
+    );
     await again.close();
   });
 });
@@ -104,7 +108,11 @@ describe('a disk that cannot be read for a while', () => {
       failed,
     );
     await assert.rejects(store.scan(undefined, 9), failed);
-    await assert.rejects(store.commit([objectMutation(two, 'two')]), failed, 'its leaves cannot be read');
+    await assert.rejects(
+      store.commit([objectMutation(two, 'two')]),
+      failed,
+      'a commit must fail if its leaves are unreadable',
+    );
     assert.deepEqual([store.counts().readOnly, store.counts().corrupt, store.counts().keys], [undefined, 0, 1]);
     isFailing = false;
     await store.commit([objectMutation(two, 'two')]);

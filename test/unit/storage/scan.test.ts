@@ -135,10 +135,10 @@ describe('scan of real files', () => {
           if (isRead) continue;
           unreadable += 1;
           const isTold = damaged.some(({ id }) => id === ref.id) || places.has(`${ref.partition}/${ref.leaf}`);
-          assert.ok(isTold, `${ref.key} is gone and nobody was told, with a flip at ${at}`);
+          assert.ok(isTold, `${ref.key} was lost without a report, with a flip at ${at}`);
         }
         told += damaged.length + miscounted.length;
-        assert.ok(records >= readable, `of ${readable} records that can be read, ${records} were looked at`);
+        assert.ok(records >= readable, `the scan visited only ${records} of ${readable} readable records`);
       });
     }
     assert.ok(unreadable > 0 && told > 0, `${unreadable} records were unreadable`);

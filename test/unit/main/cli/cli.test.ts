@@ -429,7 +429,7 @@ test('a bucket is imported and exported as a spreadsheet', async () => {
       '/v1/buckets/tools/export?format=csv',
       '/v1/buckets',
     ],
-    'a small table may be of no bucket',
+    'a small export must check that the bucket exists',
   );
 });
 
@@ -589,7 +589,7 @@ test('admit lets a device in after a yes, then stops pairing', async () => {
       'GET /v1/status',
       'DELETE /v1/door',
     ]);
-    assert.equal((await run(dir, 'admit')).code, 4, 'nobody is there to compare');
+    assert.equal((await run(dir, 'admit')).code, 4, 'pairing must fail without a user to compare the words');
     assert.equal(asked.at(-1), 'DELETE /v1/door');
   });
 });
@@ -740,7 +740,7 @@ test('a retry with the same write id is one write', async () => {
       assert.equal((await run(dir, 'del', 'b', 'k', '--context', 'c', '--write-id', 'mine')).code, 0);
       assert.deepEqual(ids.slice(1), [id, 'mine']);
       await run(dir, 'put', 'b', 'k', 'v');
-      assert.notEqual(ids[3], id, 'each command is a write of its own');
+      assert.notEqual(ids[3], id, 'each command must get its own write id');
     },
   );
 });

@@ -38,7 +38,7 @@ test('a command loads neither the member nor a package', () => {
       const modules = modulesOf(args);
       assert.ok(
         modules.some((url) => url.endsWith('/main/cli/index.ts')),
-        'the hook tells what is loaded',
+        'the hook must report loaded modules',
       );
       const heavy = modules.filter((url) =>
         /\/node_modules\/|\/storage\/|\/p2p\/(?:node|index|libp2p\/host)|\/member\/(?:start|member|engine)\.ts$/.test(

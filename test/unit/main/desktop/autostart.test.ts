@@ -21,7 +21,7 @@ test('the autostart entry escapes and quotes its command', () => {
     quoted.replace(/\\(.)/g, '$1').replaceAll('%%', '%'),
   );
   assert.deepEqual(args, ['/opt/Ring "leaf"/a$b`c\\d', '100%', '--hidden']);
-  assert.match(exec, / "100%%" /, 'a percent sign is no field code');
+  assert.match(exec, / "100%%" /, 'a percent sign must be escaped');
   assert.throws(() => autostartText(['a\nExec=evil']));
 });
 
@@ -32,7 +32,7 @@ test('start at login writes and removes its file', () => {
     assert.equal(isAutostartOn(folder), false);
     setAutostart(folder, ['/usr/bin/ringleaf', '--hidden']);
     assert.equal(isAutostartOn(folder), true);
-    assert.deepEqual(readdirSync(folder), ['ringleaf.desktop'], 'nothing half-written is left');
+    assert.deepEqual(readdirSync(folder), ['ringleaf.desktop'], 'no temporary file may remain');
     assert.match(readFileSync(join(folder, 'ringleaf.desktop'), 'utf8'), /^Exec="\/usr\/bin\/ringleaf" "--hidden"$/m);
     setAutostart(folder, null);
     setAutostart(folder, null);

@@ -30,7 +30,7 @@ function run(
     ({ state, wakeAt } = step);
     if (step.show.length > 0) shown.push({ at, keys: step.show.map(({ key }) => key) });
   }
-  assert.fail('timers without end');
+  assert.fail('the timers never stop');
 }
 
 const conflict = (key: string): NotificationEvent => ({ type: 'conflict', bucket: 'b', key });
@@ -55,7 +55,7 @@ test('notifications are rate-limited, however many conflicts arrive', () => {
   const shown = run(storm, 100 * NOTIFICATION_COOLDOWN_MS);
   for (const [nth, { at }] of shown.entries())
     if (nth > 0) assert.ok(at - shown[nth - 1]!.at >= NOTIFICATION_COOLDOWN_MS, String(at));
-  assert.equal(shown.flatMap(({ keys }) => keys).length, 2_000, 'all were told of');
+  assert.equal(shown.flatMap(({ keys }) => keys).length, 2_000, 'every conflict must be reported');
   assert.ok(shown.length <= 5);
 });
 

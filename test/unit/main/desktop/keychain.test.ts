@@ -120,7 +120,7 @@ test('a keychain that loses secrets is not used', async () => {
   await assert.rejects(
     started(forgetful).open(SECRET),
     /has a different key/,
-    'no secret of another length goes to the member',
+    'a secret of the wrong length must be rejected',
   );
   const failing = Object.assign(new FakeSafeStorage(), {
     encryptString: (text: string) => {

@@ -74,7 +74,7 @@ test('a window is restored onto a connected screen', () => {
   assert.deepEqual(windowStateOf(windowStateText(place, true), [screen]), { place, maximized: true });
   const placed = (change: object, screens = [screen]): object | null =>
     windowStateOf(windowStateText({ ...place, ...change }, false), screens).place;
-  assert.deepEqual(placed({ x: -500 }), { ...place, x: -500 }, 'partly off: left alone');
+  assert.deepEqual(placed({ x: -500 }), { ...place, x: -500 }, 'a partly visible window must not move');
   assert.deepEqual(placed({ x: 5_000 }), { x: 700, y: 20, width: 900, height: 600 });
   assert.deepEqual(placed({ x: -5_000, y: 9_000, width: 4_000, height: 3_000 }), {
     x: 0,
@@ -82,12 +82,12 @@ test('a window is restored onto a connected screen', () => {
     width: 1_600,
     height: 1_000,
   });
-  assert.deepEqual(placed({ y: -100 }), { ...place, y: 0 }, 'its title bar can be got hold of');
+  assert.deepEqual(placed({ y: -100 }), { ...place, y: 0 }, 'the title bar must be on screen');
   const second = { x: 1_600, y: 0, width: 1_000, height: 800 };
   assert.deepEqual(
     placed({ x: 1_700, y: 700 }, [screen, second]),
     { ...place, x: 1_700, y: 700 },
-    'on the screen that shows most of it',
+    'the window must stay on the screen that shows most of it',
   );
   assert.equal(placed({}, []), null);
   for (const text of ['', '{', '{"x":1e99}', 'null']) assert.equal(windowStateOf(text, [screen]).place, null);

@@ -30,8 +30,8 @@ test('the log keeps within its files across restarts', () => {
     for (const name of files) assert.ok(statSync(join(folder, 'logs', name)).size <= 1_000);
     const tail = new LogFile(file, 1_000).tail(1_500);
     assert.equal(tail.at(-1), 'line 2 199');
-    assert.match(tail[0] ?? '', /^line 2 \d+$/, 'whole lines only');
-    assert.ok(tail.join('\n').length <= 1_500 && tail.length > 90, 'it reaches into the file before');
+    assert.match(tail[0] ?? '', /^line 2 \d+$/, 'the tail must start with a whole line');
+    assert.ok(tail.join('\n').length <= 1_500 && tail.length > 90, 'the tail must include the previous file');
   });
 });
 

@@ -38,12 +38,12 @@ test('a safe device quits at once', () => {
   assert.deepEqual(
     quitAction(beginQuit(0, true), { ...SAFE, hints: 3 }, 0),
     { kind: 'quit' },
-    'others have enough of it',
+    'hints for replicated writes must not delay quitting',
   );
   assert.deepEqual(
     quitAction(beginQuit(0, true), { ...GONE, isReadOnly: true }, 0),
     { kind: 'quit' },
-    'waiting changes nothing',
+    'a read-only store must not delay quitting',
   );
 });
 
@@ -64,7 +64,11 @@ test('pending copies delay quitting, at first without a window', () => {
       shown.detail,
       /^(On no other device yet|All is well)\. .* within 20 seconds\. Any remaining changes stay on this device/,
     );
-    assert.deepEqual(quitAction(run, waiting, SILENT_MS + 5_000), shown, 'the page is drawn anew only for news');
+    assert.deepEqual(
+      quitAction(run, waiting, SILENT_MS + 5_000),
+      shown,
+      'the action must not change while the status is unchanged',
+    );
   }
 });
 
@@ -97,7 +101,11 @@ test('file transfers delay quitting and are shown', () => {
     assert.match(`${move.words}: ${move.detail}`, /^Files are still transferring: .* in 10 minutes at the latest/);
     assert.equal(quitAction(run, waiting, WAIT_DEADLINE_MS, true).kind, 'quit');
   }
-  assert.equal(quitAction(beginQuit(0, false, true), SAFE, 0, true).kind, 'quit', 'nobody looks on');
+  assert.equal(
+    quitAction(beginQuit(0, false, true), SAFE, 0, true).kind,
+    'quit',
+    'an unattended quit must not wait for transfers',
+  );
 });
 
 test('quitting waits for unsaved typing, and says why', () => {
@@ -107,15 +115,19 @@ test('quitting waits for unsaved typing, and says why', () => {
   assert.ok(move.kind === 'show');
   assert.match(`${move.words}: ${move.detail}`, /^Your changes aren’t saved yet: .* in 20 seconds at the latest/);
   assert.equal(quitAction(run, SAFE, QUIT_DEADLINE_MS, false, true).kind, 'quit');
-  assert.equal(quitAction(beginQuit(0, false), SAFE, SILENT_MS, false, true).kind, 'wait', 'after SIGTERM');
+  assert.equal(
+    quitAction(beginQuit(0, false), SAFE, SILENT_MS, false, true).kind,
+    'wait',
+    'SIGTERM must also wait for unsaved typing',
+  );
 });
 
 test('the short deadline applies once file transfers end', () => {
   const run = afterFiles(beginQuit(0, true, true), 1_000, false);
   assert.deepEqual(quitAction(run, GONE, 1_000 + QUIT_DEADLINE_MS), { kind: 'quit' });
-  assert.deepEqual(afterFiles(run, 2_000, false), run, 'counted once');
+  assert.deepEqual(afterFiles(run, 2_000, false), run, 'the deadline must be set only once');
   const waited = extendDeadline(beginQuit(0, true, true), 500);
-  assert.deepEqual(afterFiles(waited, 1_000, false), waited, 'a person asked for more');
+  assert.deepEqual(afterFiles(waited, 1_000, false), waited, 'a deadline that the user extended must be kept');
 });
 
 test('SIGTERM waits for writes silently, not for absent members', () => {

@@ -17,7 +17,11 @@ const FINE: DesktopFacts = { ...FACTS_UNKNOWN, phase: 'running', team: 'Orchard'
 test('the tray shows the most severe state', () => {
   assert.equal(trayState(FINE), 'fine');
   assert.equal(trayState({ ...FINE, alive: 1 }), 'alone');
-  assert.equal(trayState({ ...FINE, members: 1, alive: 1 }), 'fine', 'a team of one is not alone');
+  assert.equal(
+    trayState({ ...FINE, members: 1, alive: 1 }),
+    'fine',
+    'a single-device team must not be shown as offline',
+  );
   assert.equal(trayState({ ...FINE, alive: 1, conflicts: 2 }), 'conflicts');
   assert.equal(trayState({ ...FINE, conflicts: 2, problem: 'disk' }), 'problem');
   assert.equal(trayState({ ...FINE, phase: 'stopped' }), 'problem');
@@ -42,7 +46,7 @@ test('the menu opens, counts, pauses and quits', () => {
   );
   assert.ok(items.some((item) => item.kind === 'action' && item.checked === true));
   assert.equal(tooltip, 'Ringleaf: Orchard\n1 conflict. Safe to close. 2 changes to sync');
-  assert.equal(trayModel(FINE, false).items.length, 6, 'no conflict, no line for it');
+  assert.equal(trayModel(FINE, false).items.length, 6, 'the menu must omit conflicts if there are none');
   assert.ok(trayModel({ ...FINE, team: 'x'.repeat(500) }, false).tooltip.length <= 120);
 });
 

@@ -40,7 +40,7 @@ test('a restarted member asks only for a changed passphrase', () => {
   unlocking.onLocked(true);
   assert.deepEqual([unlocking.phase, asked(), unlocking.isShown], ['wrong', 2, true]);
   unlocking.onLocked(false);
-  assert.deepEqual([sent.length, asked()], [2, 3], 'what was wrong is forgotten');
+  assert.deepEqual([sent.length, asked()], [2, 3], 'a wrong passphrase must not be cached');
 });
 
 test('the page has no script and explains a lost passphrase', () => {

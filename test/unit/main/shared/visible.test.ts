@@ -152,7 +152,7 @@ test('display names in responses are escaped, keys are not', () => {
     facts: gathered,
   } as unknown as DoctorReport);
   assert.doesNotMatch(JSON.stringify(report), /\u202e/);
-  assert.equal(report.facts, gathered, 'an address is taken out by itself');
+  assert.equal(report.facts, gathered, 'the raw facts must be left unchanged');
   const dialled: DialResult = {
     address: '/dns/a.example/tcp/1',
     outcome: 'reached',

@@ -89,7 +89,7 @@ test('the list has open and used invites, no secret', async () => {
       { inviteId: second.inviteId, madeAt: 1_010, expiresAt: 6_010, usedBy: null, usedAt: null },
       { inviteId: first.inviteId, madeAt: 1_000, expiresAt: 6_000, usedBy: 'ada', usedAt: 1_020 },
     ],
-    'the newest first, without what expired unused',
+    'expected the newest invite first, and no expired unused one',
   );
   for (const { secret } of [first, second, short])
     assert.equal(JSON.stringify(listed).includes(Buffer.from(secret).toString('hex')), false);
@@ -99,7 +99,7 @@ test('a withdrawn invite lets nobody in, also after a restart', async () => {
   const { invites, reopen, rows } = fixture();
   const { inviteId } = await invites.issue(1_000);
   await invites.withdraw(inviteId);
-  assert.equal(rows.size, 0, 'gone from the disk before it was answered');
+  assert.equal(rows.size, 0, 'the invite must be deleted from disk before the reply');
   assert.equal(await invites.redeem(inviteId, knows, 'ada'), false);
   assert.equal(await reopen().redeem(inviteId, knows, 'ada'), false);
   assert.deepEqual(await invites.list(), []);

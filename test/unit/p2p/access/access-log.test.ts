@@ -97,7 +97,8 @@ test('AX-4 switching on again gains nothing after a confirmation or an invitatio
   logs.meet();
   for (const by of ['ada', 'eve', 'puppet']) {
     const forged = signStatement(TEAM, fakeSigner(by), [], { kind: 'enable', members: [], removed: ['dan'] });
-    for (const from of ['ada', 'eve']) assert.deepEqual(logs.dan.offer([forged], from), [], `${by} from ${from}`);
+    for (const from of ['ada', 'eve'])
+      assert.deepEqual(logs.dan.offer([forged], from), [], `a statement by ${by} from ${from} must be rejected`);
   }
 });
 
@@ -134,7 +135,10 @@ test('AX-5 a promotion lets a device that has confirmed grant again', () => {
 test('AX-6 a device admitted apart stays while an editor lists it', () => {
   const logs = teamWith('ada');
   assert.ok(logs.ada.excludes('eve'));
-  assert.ok(!logOf('eve', logs.ada.statements()).excludes('eve'), 'it waits for the listing');
+  assert.ok(
+    !logOf('eve', logs.ada.statements()).excludes('eve'),
+    'eve must not be excluded before the listing arrives',
+  );
   logs.confirm('ben', ['eve']);
   logs.meet();
   assert.ok(!logs.ada.excludes('eve'));

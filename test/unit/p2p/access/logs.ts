@@ -51,7 +51,7 @@ export class Logs {
       const news = NAMES.flatMap((from) => NAMES.map((to) => this.send(from, to)));
       if (news.every((count) => count === 0)) return;
     }
-    throw new Error('gossip does not come to rest');
+    throw new Error('gossip did not converge');
   }
 
   /** Everybody's access in the eyes of one member. */

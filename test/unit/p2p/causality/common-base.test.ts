@@ -73,7 +73,7 @@ test('siblings that have most in common are merged first', () => {
   assert.deepEqual(
     rounds(version(7, [1, 2]), version(8, [1]), version(9, [1])),
     [[7, 8, 9]],
-    'what one alone has seen is nobody else’s',
+    'a write that only one sibling has seen must not affect the order',
   );
   assert.deepEqual(rounds(version(7, [1]), version(8, [1, 2]), version(9, [1, 2])), [
     [8, 9],
@@ -84,14 +84,10 @@ test('siblings that have most in common are merged first', () => {
     [6, 7],
     [6, 9],
   ]);
-  assert.deepEqual(
-    rounds(version(7, [1, 2]), version(8, [1, 2, 3]), version(9, [1, 3])),
-    [
-      [8, 9],
-      [7, 8],
-    ],
-    'two share one write, two another',
-  );
+  assert.deepEqual(rounds(version(7, [1, 2]), version(8, [1, 2, 3]), version(9, [1, 3])), [
+    [8, 9],
+    [7, 8],
+  ]);
 });
 
 test('CV-9 a base is old if two of three siblings have more in common', () => {

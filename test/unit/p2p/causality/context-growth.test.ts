@@ -37,9 +37,9 @@ test("CV-17 each boot adds 11 bytes to a written key's context", () => {
   assert.equal(many.context.upper.size, 1_001);
   const perOpening =
     (contextToken(REF, many.context, SEAL).length - contextToken(REF, one.context, SEAL).length) / 1_000;
-  assert.ok(perOpening < 14.8, `${perOpening} characters of a token an opening`);
+  assert.ok(perOpening < 14.8, `each boot added ${perOpening} characters to the token`);
   const bytes = (encodeObject(many).length - encodeObject(one).length) / 1_000;
-  assert.ok(bytes < 22.2, `${bytes} bytes of the object an opening: its context, and what its sibling has seen`);
+  assert.ok(bytes < 22.2, `each boot added ${bytes} bytes to the object`);
 });
 
 test('CV-17 the token of a key written in 4,000 boots is readable', () => {

@@ -46,7 +46,7 @@ test('QP-41 each write costs 11 bytes; tokens without any stay readable', () => 
   const none = written([]);
   const all = written(Array.from({ length: REPLACED_MAX }, (_, index) => write(ACTOR, 100 + index)));
   const bytes = (token: string): number => fromBase64url(token)?.length ?? 0;
-  assert.ok(bytes(all) - bytes(none) <= 1 + 11 * REPLACED_MAX, `${bytes(all) - bytes(none)} bytes`);
+  assert.ok(bytes(all) - bytes(none) <= 1 + 11 * REPLACED_MAX, `the writes added ${bytes(all) - bytes(none)} bytes`);
   assert.equal(fromBase64url(none)?.[0], 2);
   const reading = readToken(REF, none, SEAL);
   assert.ok(reading.kind === 'context' && reading.writes.length === 0);

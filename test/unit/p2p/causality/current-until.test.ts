@@ -37,7 +37,7 @@ test('a version was current until its direct successor was written', () => {
   const [a1, a2, b1] = [version('a1', 1), version('a2', 10, 'a1'), version('b1', 20, 'a1')];
   const merged = version('a3', 90, 'a1', 'a2', 'b1');
   assert.equal(until(a1, [a2, a1]), 10);
-  assert.equal(until(a2, [merged, b1, a2, a1]), 90, 'a version beside it replaces nothing');
+  assert.equal(until(a2, [merged, b1, a2, a1]), 90, 'a concurrent version must not count as a successor');
 });
 
 test("a blind write does not determine a version's end time", () => {
@@ -45,13 +45,13 @@ test("a blind write does not determine a version's end time", () => {
   assert.equal(until(a1, [a9, a1]), undefined);
   assert.equal(until(a1, [a9, a1], 5), 5);
   const b1 = version('b1', 60, 'a1');
-  assert.equal(until(a1, [b1, a1], 5), 5, 'others have replaced it before');
+  assert.equal(until(a1, [b1, a1], 5), 5, 'the earlier replacement time must apply');
 });
 
 test('the end time is unknown on a device that was offline', () => {
   const [a1, b9] = [version('a1', 1), version('b9', 60, 'a1', 'b1', 'b8')];
-  assert.equal(until(a1, [b9, a1], 60 + 1 / 60), 60 + 1 / 60, 'it was there when b9 was written');
-  assert.equal(until(a1, [b9, a1], 60 + 1 / 12), undefined, 'b1 may have replaced it long before');
+  assert.equal(until(a1, [b9, a1], 60 + 1 / 60), 60 + 1 / 60, 'the time is known if b9 arrived promptly');
+  assert.equal(until(a1, [b9, a1], 60 + 1 / 12), undefined, 'the time is unknown if b9 arrived late');
 });
 
 test('a deletion that arrives late ends a version when it was written', () => {
@@ -63,7 +63,7 @@ test('a deletion that arrives late ends a version when it was written', () => {
     const keptAt = keptAtOf(arrivedAt, [a1], [deletion]);
     assert.equal(Math.floor(keptAt), arrivedAt, 'retention counts from the arrival');
     const earlyMs = deletion.writtenAt - currentUntil(a1, [undelete], [a1], keptAt)!;
-    assert.ok(earlyMs >= 0 && earlyMs <= 0.015 * delay * MINUTE_MS, `${earlyMs} ms early`);
+    assert.ok(earlyMs >= 0 && earlyMs <= 0.015 * delay * MINUTE_MS, `the end time is ${earlyMs} ms early`);
   }
 });
 

@@ -26,7 +26,7 @@ function kept(marks: readonly VersionMark[], retention: Partial<Retention>, nowM
 }
 
 test('CV-13 versions are dropped by count or age, whichever comes first', () => {
-  assert.deepEqual(kept(MARKS, { versions: 2 }), [1, 4, 5], 'the newest, and the landmark of the last minute');
+  assert.deepEqual(kept(MARKS, { versions: 2 }), [1, 4, 5], 'expected the two newest versions and one landmark');
   assert.deepEqual(kept(MARKS, { keptSince: 3 }), [3, 4, 5]);
   assert.deepEqual(kept(MARKS, { versions: 2, keptSince: 5 }), [5]);
   assert.deepEqual(kept(MARKS, { versions: 0 }), []);
@@ -46,7 +46,7 @@ test('CV-6 a late version is inserted before its successors', () => {
   assert.deepEqual(added(5), [1, 3, 4, 5]);
   assert.deepEqual(added(2, upTo(1)), [1, 2, 3, 4]);
   assert.deepEqual(added(0, EMPTY_CONTEXT), [0, 1, 3, 4]);
-  assert.deepEqual(added(3, upTo(2)), [1, 3, 4], 'it is kept already');
+  assert.deepEqual(added(3, upTo(2)), [1, 3, 4], 'a duplicate version must not be added');
 });
 
 test('CV-21 a fetched version is inserted after its ancestors, regardless of time', () => {
@@ -106,7 +106,7 @@ test('CV-13 a replaced version is kept for three quarters of its lifetime', () =
         for (const { dot, keptAt } of before.filter((one) => !marks.includes(one))) {
           assert.ok(
             nowMs - keptAt >= 0.75 * stood[dot.counter]! - MINUTE_MS,
-            `stood ${stood[dot.counter]} ms, dropped after ${nowMs - keptAt} ms`,
+            `a version that was current for ${stood[dot.counter]} ms was dropped after ${nowMs - keptAt} ms`,
           );
         }
       }
@@ -128,13 +128,20 @@ test('CV-13 thirty days of saves leave few versions of every age', () => {
   }
   for (let apart = 20; apart < saves / 20; apart += 1) {
     const base = marks.findLast(({ dot }) => dot.counter <= saves - apart);
-    assert.ok(base !== undefined && saves - base.dot.counter <= 20 * apart, `${apart} saves apart`);
+    assert.ok(
+      base !== undefined && saves - base.dot.counter <= 20 * apart,
+      `expected a recent base for versions ${apart} saves apart`,
+    );
   }
 });
 
 test('CV-20 the version current at a disconnection is kept, with its successor', () => {
   assert.deepEqual(kept(MARKS, { versions: 1, parted: [3] }), [1, 3, 4, 5]);
-  assert.deepEqual(kept(MARKS, { versions: 1, parted: [9] }), [1, 5], 'nothing was replaced since');
+  assert.deepEqual(
+    kept(MARKS, { versions: 1, parted: [9] }),
+    [1, 5],
+    'a disconnection after the last write must retain nothing extra',
+  );
   const many = Array.from({ length: 100 }, (_, index) => mark(index + 1));
   const parted = many.map(({ keptAt }) => keptAt).reverse();
   assert.deepEqual(kept(many, { versions: 1, parted }, 100), [1, ...parted.slice(0, 16).reverse()]);
@@ -143,11 +150,7 @@ test('CV-20 the version current at a disconnection is kept, with its successor',
 test('CV-13 the base stays while siblings conflict', () => {
   assert.deepEqual(kept(MARKS, { versions: 1, siblings: [upTo(2), upTo(4)] }), [1, 2, 5]);
   assert.deepEqual(kept(MARKS, { versions: 0, keptSince: 99, siblings: [upTo(3), upTo(3)] }), [3]);
-  assert.deepEqual(
-    kept(MARKS, { versions: 0, siblings: [upTo(3), EMPTY_CONTEXT] }),
-    [],
-    'who saw nothing comes from nothing',
-  );
+  assert.deepEqual(kept(MARKS, { versions: 0, siblings: [upTo(3), EMPTY_CONTEXT] }), [], 'a blind write has no base');
 });
 
 test('CV-13 within a minute only the oldest, the base and the newest stay', () => {

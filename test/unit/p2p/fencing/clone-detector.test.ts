@@ -93,7 +93,7 @@ test('MB-26 a stale store jumps past the boot that peers report', () => {
   assert.ok(row?.kind === 'meta' && row.bytes !== undefined);
   const again = started(4, [{ name: BOOT_ROW, bytes: row.bytes }]);
   assert.ok(ownBeat(again) > ownBeat(node));
-  assert.equal(again.core.fencing.clones.isStale, true, 'not forgotten by a restart');
+  assert.equal(again.core.fencing.clones.isStale, true, 'the stale state must survive a restart');
 });
 
 for (const when of [
@@ -172,7 +172,7 @@ test('MB-27 a stale store hands over no hint and no partition', () => {
     reply.map(({ verdict }) => verdict),
     ['other-view'],
   );
-  assert.ok(node.handoff.partitionFetcher.pendingCount > 0, 'and it is to fetch everything');
+  assert.ok(node.handoff.partitionFetcher.pendingCount > 0, 'a stale store must refetch its partitions');
   const reconnected = node.step({ kind: 'peer', event: { kind: 'connected', member: 'ben', address: '' } }, at(1_200));
   assert.equal(
     reconnected.some((effect) => effect.kind === 'query' && effect.query.kind === 'hints'),
@@ -235,7 +235,7 @@ test('MB-28 a clone is detected only when its boot overtakes this member a secon
   const node = started(3);
   hears(node, 42 * LIFE + 7, 'later');
   hears(node, 42 * LIFE + 9, 'later');
-  assert.equal(node.core.fencing.clones.isCloned, false, 'ben and another knew different ends of a dead life');
+  assert.equal(node.core.fencing.clones.isCloned, false, 'two heartbeats of one past boot must not count as a clone');
   hears(node, ownBeat(node) + LIFE, 'later', at(3_000));
   assert.equal(node.core.fencing.clones.isCloned, true);
 });
@@ -294,7 +294,7 @@ test('SC-34 an unsigned later boot only triggers a request for proof', () => {
     isTold(node, ownBeat(node) + 1_000 + LIFE, 'made up', at(nowMs));
     showsLife(node, 'made up', 50, at(nowMs), 'ben');
   }
-  assert.equal(ownBeat(node), own, 'not at each word');
+  assert.equal(ownBeat(node), own, 'unsigned claims must not raise the heartbeat again within 20 s');
   isTold(node, own + LIFE, 'another', at(22_000));
   assert.ok(ownBeat(node) > own);
   own = ownBeat(node);
@@ -302,18 +302,22 @@ test('SC-34 an unsigned later boot only triggers a request for proof', () => {
     [node.core.fencing.clones.isStale, node.core.fencing.clones.isCloned, node.core.fencing.epoch.state],
     [false, false, 'sure'],
   );
-  assert.equal(putOutcome(node, at(23_000)), undefined, 'it is under way');
+  assert.equal(putOutcome(node, at(23_000)), undefined, 'the put must be accepted and in flight');
 });
 
 test('SC-34 a boot counts only up to its signed number', () => {
   const node = started(3);
   isTold(node, 42 * LIFE + 7, 'later');
   showsLife(node, 'later', 41);
-  assert.equal(node.core.fencing.clones.isStale, false, 'that life has not got so far');
+  assert.equal(
+    node.core.fencing.clones.isStale,
+    false,
+    'a claim above the signed boot must not mark the store as stale',
+  );
   showsLife(node, 'later', 42);
   assert.deepEqual([node.core.fencing.clones.isStale, node.core.fencing.clones.isCloned], [true, false]);
   isTold(node, ownBeat(node) + LIFE, 'later', at(3_000));
-  assert.equal(node.core.fencing.clones.isCloned, false, 'it is not shown to have passed');
+  assert.equal(node.core.fencing.clones.isCloned, false, 'a claim above the signed boot must not count as a clone');
   showsLife(node, 'later', Math.floor(ownBeat(node) / LIFE) + 4, at(4_000));
   assert.equal(node.core.fencing.clones.isCloned, true);
 });
@@ -352,7 +356,7 @@ test("SC-35 requests for a boot's proof are answered, or forwarded once with a r
     isPassedOn: true,
     isSigned: false,
   }));
-  assert.deepEqual(asks('ben', true, 2_000), [], 'it was passed on already');
+  assert.deepEqual(asks('ben', true, 2_000), [], 'a request must be forwarded only once');
   assert.deepEqual(asks('ben', false, 2_001), passedOn);
   assert.deepEqual(asks('ben', false, 2_002), []);
   const shows = (number: number): unknown =>
@@ -369,7 +373,7 @@ test("SC-35 requests for a boot's proof are answered, or forwarded once with a r
       at(2_100),
     );
   shows(5);
-  assert.deepEqual(asks('ben', true, 2_200), [], 'an earlier word of it');
+  assert.deepEqual(asks('ben', true, 2_200), [], 'an outdated proof must not be sent');
   shows(7);
   assert.deepEqual(asks('ben', true, 2_300), [
     { to: 'ben', member: 'ben', boot: 'b2', number: 7, isPassedOn: true, isSigned: true },

@@ -77,22 +77,22 @@ test("SC-30 a peer's epoch archives a store only with its own signature", () => 
   assert.equal(
     behind(({ core }) => [signEpoch(core.team, fakeSigner('ada'), 8)]),
     'unsure',
-    'an earlier one',
+    'a signature for an earlier epoch must not count',
   );
   assert.equal(
     behind(({ core }) => [signEpoch(core.team, fakeSigner('ben'), 9)]),
     'unsure',
-    'of somebody else',
+    "another member's epoch must not count",
   );
   assert.equal(
     behind(({ core }) => [{ ...signEpoch(core.team, fakeSigner('ben'), 9), member: 'ada' }]),
     'unsure',
-    'signed by somebody else',
+    'a forged signature must not count',
   );
   assert.equal(
     behind(() => [signEpoch({ id: 'other' }, fakeSigner('ada'), 9)]),
     'unsure',
-    'for another team',
+    'a signature for another team must not count',
   );
   assert.equal(
     behind(({ core }) => [signEpoch(core.team, fakeSigner('ada'), 9)]),

@@ -45,7 +45,7 @@ class Opening {
     const command = { kind: 'put', bucket: 'b', key, value: new Uint8Array([1]), contentType: 't', w: 'any' } as const;
     const read =
       this.#step({ kind: 'client', token: this.#nowMs, command }).find((effect) => effect.kind === 'read') ??
-      assert.fail('it asks the disk');
+      assert.fail('expected a disk read');
     const commits = this.#step({ kind: 'read', token: read.token, object: undefined }).filter(
       (effect) => effect.kind === 'commit',
     );
@@ -54,7 +54,7 @@ class Opening {
 
   /** Fails the row's commit. */
   refuses(): void {
-    const token = this.#token ?? assert.fail('it has asked');
+    const token = this.#token ?? assert.fail('expected a pending commit');
     this.#step({ kind: 'store-failed', token, failure: 'transient', message: 'too many open files' });
   }
 
@@ -74,7 +74,8 @@ class Opening {
     core.fencing.epoch.proofs.take([signEpoch(core.team, fakeSigner('ada'), AHEAD.minEpoch)]);
     core.fencing.epoch.receive(member, AHEAD);
     const aside =
-      core.kernel.takeEffects().find((effect) => effect.kind === 'set-aside') ?? assert.fail('it is set aside');
+      core.kernel.takeEffects().find((effect) => effect.kind === 'set-aside') ??
+      assert.fail('expected the store to be archived');
     return aside.writes.map(({ actor, after }) => `${actor} after ${after}`);
   }
 
@@ -134,7 +135,7 @@ test('RP-13 the tracking row is committed before the first write', () => {
   const disk = new Disk();
   const opening = disk.open('a');
   assert.deepEqual(opening.write('first'), [OWN_WRITES_ROW, 'object']);
-  assert.deepEqual(opening.write('second'), ['object'], 'once is enough');
+  assert.deepEqual(opening.write('second'), ['object'], 'the tracking row must be committed only once');
   opening.heard('ben').minutePasses();
   assert.deepEqual(opening.write('third'), [OWN_WRITES_ROW, 'object']);
   assert.deepEqual(disk.open('b').revealedBy('ben'), ['a after 2']);

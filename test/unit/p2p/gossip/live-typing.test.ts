@@ -69,7 +69,7 @@ test('typed text goes only where the key is open', () => {
   assert.deepEqual(told(says(node, undefined, 40)), [['ben', false, '']]);
   assert.ok(
     typed.every((effect) => effect.kind !== 'commit'),
-    'never stored',
+    'typing must not be persisted',
   );
 });
 
@@ -90,7 +90,7 @@ test('rapid updates are coalesced to the latest', () => {
   assert.deepEqual(noticed(hears(node, 'ben', '2', { nowMs: 1 })), []);
   assert.deepEqual(noticed(hears(node, 'ben', '3', { nowMs: 2 })), []);
   assert.deepEqual(noticed(node.step({ kind: 'wake' }, at(TYPING_THROTTLE_MS))), [['ben', '3']]);
-  assert.deepEqual(noticed(hears(node, 'ben', '3', { nowMs: 900 })), [], 'nothing new');
+  assert.deepEqual(noticed(hears(node, 'ben', '3', { nowMs: 900 })), [], 'an unchanged update must cause no notice');
 });
 
 test("two windows on one device receive each other's updates", () => {
@@ -120,7 +120,7 @@ test('a window with the folder open receives updates for every key', () => {
   assert.deepEqual(
     told(hears(node, 'ben', '', { key: ALL_KEYS, nowMs: 10 })),
     [['ben', true, 'a']],
-    'a table that opens later',
+    'a table that opens later must get the current text',
   );
   assert.deepEqual(told(says(node, 'ab', 20)), [['ben', true, 'ab']]);
   hears(node, 'ben', '', { key: ALL_KEYS, nowMs: 30, isOpen: false });
@@ -143,7 +143,11 @@ test('a window with the folder open receives updates for every key', () => {
       at(20),
     );
   close(ALL_KEYS, 'table');
-  assert.deepEqual(noticed(hears(folder, 'ben', 'Ben', { key: 'any', nowMs: 30 })), [], 'nobody looks at it any more');
+  assert.deepEqual(
+    noticed(hears(folder, 'ben', 'Ben', { key: 'any', nowMs: 30 })),
+    [],
+    'a closed folder must get no notice',
+  );
 });
 
 test('the number of tracked windows is bounded', () => {
@@ -153,5 +157,5 @@ test('the number of tracked windows is bounded', () => {
   const reply = says(node, 'a', 1).find((effect) => effect.kind === 'reply');
   assert.ok(reply?.outcome.kind === 'typing');
   assert.equal(reply.outcome.windows.length, WINDOWS_PER_KEY_MAX - 1);
-  assert.deepEqual(noticed(hears(node, 'zoe', 'Z')), [], 'a stranger');
+  assert.deepEqual(noticed(hears(node, 'zoe', 'Z')), [], 'a non-member must be ignored');
 });

@@ -46,7 +46,7 @@ test('MB-20 each liveness change is reported once, including lost members', () =
   assert.deepEqual(
     looked(watcher, watch, 1_000),
     ['m1', 'm2', 'm3', 'm4', 'm5'].map((member) => `${member} suspect alive`),
-    'm6 and m7 were never heard',
+    'm6 and m7 sent no heartbeat, and must not be reported',
   );
   assert.deepEqual(looked(watcher, watch, 2_000), []);
   for (const member of ['m1', 'm2', 'm3']) watcher.core.team.detector.recordIndirectContact(member, 60_000);

@@ -51,7 +51,7 @@ test('members announce and learn who is merging a key', () => {
   assert.deepEqual(effects.find((effect) => effect.kind === 'reply')?.outcome, { kind: 'merging', by: ['cleo'] });
   assert.ok(
     effects.every((effect) => effect.kind !== 'commit'),
-    'never stored',
+    'presence must not be persisted',
   );
 });
 

@@ -59,7 +59,8 @@ function contacts(ours: BucketRecord, theirs: BucketRecord) {
 
 test('facts are rarely compared with a peer that lacks the setting', () => {
   const { answered, begun } = contacts(record(1, 'auto'), record(1));
-  for (const count of [answered, begun]) assert.ok(count > 0 && count < CONTACTS / 8, `${count} of ${CONTACTS}`);
+  for (const count of [answered, begun])
+    assert.ok(count > 0 && count < CONTACTS / 8, `${count} of ${CONTACTS} contacts compared facts`);
 });
 
 test('a changed setting alone spreads at the next contact', () => {

@@ -14,7 +14,7 @@ test('MB-20 a rumour is transmitted twice per doubling of the team', () => {
     rumours.spread('ada', members);
     let told = 0;
     while (rumours.take(8).includes('ada')) told += 1;
-    assert.equal(told, tells, `${members} members`);
+    assert.equal(told, tells, `wrong number of transmissions among ${members} members`);
   }
 });
 

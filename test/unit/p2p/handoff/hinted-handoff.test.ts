@@ -18,12 +18,12 @@ function returning(
   const lab = new Lab({ up: TEAM, buckets: { notes: n }, config: { exchangeIntervalMs: 15_000 } });
   lab.fill('notes', KEYS);
   lab.member('cleo').crash();
-  lab.until('cleo is away', () => writers.every((name) => !lab.core(name).team.alivePeers().includes('cleo')));
+  lab.until('cleo is offline', () => writers.every((name) => !lab.core(name).team.alivePeers().includes('cleo')));
   for (let index = 0; index < KEYS; index += 1)
     lab.put('notes', `k${index}`, 'changed', writers[index % writers.length]);
   const hints = (): number =>
     writers.reduce((sum, name) => sum + (lab.member(name).disk.hints.get('cleo')?.size ?? 0), 0);
-  lab.until('all are hinted', () => hints() >= KEYS);
+  lab.until('all writes have hints', () => hints() >= KEYS);
   let moved = 0;
   lab.onMessage = (_from, _to, message) => {
     if (message.kind === 'fetch-keys-reply') moved += message.objects.length;
@@ -37,9 +37,9 @@ for (const n of ['all', 3] as const) {
   test(`HH-31 each hinted change crosses once, with n=${n}`, () => {
     for (const writers of [['ada'], ['ada', 'ben']]) {
       const { lab, hints, moved } = returning(n, writers);
-      lab.until('cleo has all', () => lab.difference() === undefined && hints() === 0, 10_000);
+      lab.until('cleo has all keys', () => lab.difference() === undefined && hints() === 0, 10_000);
       lab.run(20_000);
-      assert.ok(moved() < 1.1 * KEYS, `${moved()} for ${KEYS} changes of ${writers.join(' and ')}`);
+      assert.ok(moved() < 1.1 * KEYS, `${moved()} objects were sent for ${KEYS} changes by ${writers.join(' and ')}`);
     }
   });
 }
@@ -47,13 +47,13 @@ for (const n of ['all', 3] as const) {
 test('HH-31 changes without a hint are repaired after the handoff', () => {
   const { lab, hints } = returning('all', ['ada', 'ben']);
   lab.member('ben').disk.hints.clear();
-  lab.until('cleo has all', () => lab.difference() === undefined && hints() === 0, 10_000);
+  lab.until('cleo has all keys', () => lab.difference() === undefined && hints() === 0, 10_000);
 });
 
 test('HH-31 an endless stream of hints does not postpone anti-entropy forever', () => {
   const lab = new Lab({ up: ['ada', 'ben'], buckets: { notes: 2, [PARTS_BUCKET]: 2 } });
   const meet = lab.isolate('ben');
-  lab.until('ada is alone', () => lab.core('ada').team.alivePeers().length === 0);
+  lab.until("ada's peers are offline", () => lab.core('ada').team.alivePeers().length === 0);
   lab.put(PARTS_BUCKET, 'part', 'without a hint', 'ada', { w: 'any' });
   lab.put('notes', 'k', 'with a hint', 'ada', { w: 'any' });
   // Ben acknowledges every write too late, so new hints keep arriving.

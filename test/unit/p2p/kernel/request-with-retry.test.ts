@@ -53,7 +53,7 @@ test('WR-8 an answer is awaited ten seconds beyond the last progress', () => {
   assert.equal(
     givenUpAfterMs(undefined, (nowMs) => nowMs > 12_000),
     10_000,
-    'it was given up before',
+    'progress after the timeout must not extend the wait',
   );
 });
 

@@ -15,7 +15,7 @@ test('WR-14 requests on a closed connection are resent on the other', () => {
   assert.deepEqual(
     sent(step({ kind: 'peer', event: { kind: 'moved', member: toCleo.to, address: 'x' } }), 'replicate'),
     [],
-    'it has answered',
+    'an answered request must not be resent',
   );
   assert.deepEqual(
     sent(step({ kind: 'peer', event: { kind: 'moved', member: toBen.to, address: 'x' } }), 'replicate'),
@@ -23,5 +23,5 @@ test('WR-14 requests on a closed connection are resent on the other', () => {
   );
   const reply = { kind: 'replicate-reply', id: toBen.id, durable: true, notOwner: false } as const;
   assert.deepEqual(outcomes(answer(toBen.to, reply)), ['written']);
-  assert.deepEqual(outcomes(answer(toBen.to, reply)), [], 'a second answer says nothing new');
+  assert.deepEqual(outcomes(answer(toBen.to, reply)), [], 'a duplicate reply must be ignored');
 });

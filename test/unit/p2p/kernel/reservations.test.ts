@@ -52,9 +52,9 @@ test('AC-20 writes queued behind their key hold their reservation after a timeou
   assert.deepEqual(outcomes(team.expire()), ['unreachable']);
   assert.deepEqual(outcomes(team.ask(put('other'))), ['overloaded']);
   const next = team.step({ kind: 'committed', token: commit });
-  assert.equal(team.node.load().clientRequests, 1, 'its read is under way');
+  assert.equal(team.node.load().clientRequests, 1, 'the reservation must be held during the disk read');
   team.step({ kind: 'read', token: tokenOf(next, 'read'), object: undefined });
-  assert.equal(team.node.load().clientRequests, 0, 'too late to be written');
+  assert.equal(team.node.load().clientRequests, 0, 'the timed-out write must release its reservation');
 });
 
 test('AC-20 an answered read holds its reservation until the disk responds', () => {
@@ -87,7 +87,7 @@ test('AC-20 a write waiting for a dot holds its reservation until it times out',
   assert.deepEqual(outcomes(team.ask({ ...put('late'), timeoutMs: 200 } as Command)), []);
   assert.deepEqual(outcomes(team.ask(put('k'))), ['overloaded']);
   assert.deepEqual(outcomes(team.expire()), ['unreachable']);
-  assert.equal(team.node.load().clientRequests, 0, 'nothing of it waits for the disk');
+  assert.equal(team.node.load().clientRequests, 0, 'the timed-out write must release its reservation');
 });
 
 test('AC-21 bytes of unfinished requests are bounded, but one always fits', () => {
@@ -96,8 +96,12 @@ test('AC-21 bytes of unfinished requests are bounded, but one always fits', () =
   assert.deepEqual(outcomes(team.ask(put('small'))), ['overloaded']);
   team.step({ kind: 'committed', token: large });
   const small = answered(team, put('small', 4_000));
-  assert.deepEqual(outcomes(team.ask(put('another', 4_000))), ['overloaded'], 'what is to be written counts as well');
-  assert.deepEqual(outcomes(team.ask({ kind: 'get', bucket: 'b', key: 'k' })), [], 'a read has no value');
+  assert.deepEqual(
+    outcomes(team.ask(put('another', 4_000))),
+    ['overloaded'],
+    'queued writes must count against the limit',
+  );
+  assert.deepEqual(outcomes(team.ask({ kind: 'get', bucket: 'b', key: 'k' })), [], 'a read must still be admitted');
   team.step({ kind: 'committed', token: small });
   assert.deepEqual(outcomes(team.ask(put('another', 4_000))), []);
 });

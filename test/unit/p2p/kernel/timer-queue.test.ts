@@ -6,7 +6,7 @@ import { TimerQueue } from '../../../../p2p/kernel/timer-queue.ts';
 test('QP-17 cancelled timers do not pile up until their time', () => {
   const timers = new TimerQueue();
   for (let index = 0; index < 100_000; index += 1) timers.cancel(timers.set(60_000 + index, () => assert.fail()));
-  assert.ok(timers.size <= 1_025, `${timers.size} are kept`);
+  assert.ok(timers.size <= 1_025, `${timers.size} timers are retained`);
   assert.equal(timers.nextMs, undefined);
 });
 

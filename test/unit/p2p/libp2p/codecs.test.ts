@@ -77,7 +77,7 @@ test('WR-8 frames of any size travel in pieces and arrive whole', () => {
   ];
   const frames = sizes.map((size, at) => new Uint8Array(size).fill(at));
   for (const frame of frames) assert.ok(writer.send(frame));
-  assert.equal(writer.send(new Uint8Array(9 * FLUSH_MAX_BYTES)), false, 'a second large one');
+  assert.equal(writer.send(new Uint8Array(9 * FLUSH_MAX_BYTES)), false, 'a second large frame must be refused');
   writer.flush();
   const got: Uint8Array[] = [];
   const reader = new FrameReader();
@@ -124,7 +124,7 @@ test('SC-4 a slow frame takes no more memory than its bytes', () => {
   const before = used();
   const chunk = new Uint8Array(64);
   for (let at = 0; at < BYTES; at += 1) reader.push(chunk.subarray(0, 1), () => assert.fail());
-  assert.ok(used() - before < 64 * 1024 * 1024, `${used() - before} bytes`);
+  assert.ok(used() - before < 64 * 1024 * 1024, `memory grew by ${used() - before} bytes`);
   const got: number[] = [];
   reader.push(new Uint8Array([7]), (frame) => got.push(frame.byteLength, frame.at(-1) ?? 0));
   assert.deepEqual(got, [BYTES + 1, 7]);
@@ -274,10 +274,10 @@ test('SC-11 a team proof is valid only for its own peers and lane', () => {
     assert.deepEqual(meet(proof('dialler'), proof('listener', {}, teamSecret(team))), ['wrong', 'wrong']);
   }
   const heard = proof('listener').take(proof('dialler').opening ?? new Uint8Array()).send ?? new Uint8Array();
-  assert.equal(proof('dialler').take(heard).state, 'wrong', 'an answer to another nonce');
+  assert.equal(proof('dialler').take(heard).state, 'wrong', 'a proof for another nonce must be rejected');
   const listener = proof('listener');
   const own = listener.take(proof('dialler').opening ?? new Uint8Array()).send ?? new Uint8Array();
-  assert.equal(listener.take(own.subarray(32)).state, 'wrong', 'its own words, back');
+  assert.equal(listener.take(own.subarray(32)).state, 'wrong', 'a reflected proof must be rejected');
   for (const length of [0, 31, 33, 64]) assert.equal(proof('listener').take(new Uint8Array(length)).state, 'wrong');
 });
 
@@ -290,12 +290,12 @@ test('SC-5 an old boot nonce that returns marks a clone until one process falls 
   assert.equal(boots.observe('m', 'a', 3), 'copied');
   assert.equal(boots.isRefused('other', 'a', 4), false);
   for (let nowMs = 10_000; nowMs < 600_000; nowMs += 30_000) {
-    assert.ok(boots.isRefused('m', 'a', nowMs), 'as long as both knock');
+    assert.ok(boots.isRefused('m', 'a', nowMs), 'both clones must be refused while both dial');
     assert.ok(boots.isRefused('m', 'b', nowMs + 1));
   }
-  assert.ok(boots.isRefused('m', 'c', 600_000), 'a restart of one of them resolves nothing');
+  assert.ok(boots.isRefused('m', 'c', 600_000), 'restarting one clone must not lift the refusal');
   assert.ok(boots.isRefused('m', 'a', 640_000));
-  assert.equal(boots.isRefused('m', 'a', 700_000), false, 'the others have not knocked for a minute');
+  assert.equal(boots.isRefused('m', 'a', 700_000), false, 'the refusal must end once the other clones stop dialling');
   assert.equal(boots.observe('m', 'a', 700_001), 'same-run');
 });
 
@@ -319,21 +319,21 @@ test('WR-8 a lane reports whether bytes moved since the last tick', () => {
   const lane = new LaneStream(stream as unknown as Stream, proof, () => new Uint8Array(), {} as LaneEvents);
   const looks = (way: 'inbound' | 'outbound'): readonly boolean[] => [0, 1].map(() => lane.tick(0)[way]);
   const bring = (data: Uint8Array): boolean => stream.dispatchEvent(Object.assign(new Event('message'), { data }));
-  assert.deepEqual(looks('inbound'), [false, false], 'nothing is on its way');
+  assert.deepEqual(looks('inbound'), [false, false], 'an idle lane must report no progress');
   bring(frameHeader(60));
-  assert.deepEqual(looks('inbound'), [false, false], 'it has begun, and does not get on');
+  assert.deepEqual(looks('inbound'), [false, false], 'a stalled frame must report no progress');
   bring(new Uint8Array(1));
   assert.deepEqual(looks('inbound'), [true, false]);
   stream.writeStatus = 'paused';
   lane.writer.send(new Uint8Array(2 * FLUSH_MAX_BYTES));
-  assert.deepEqual(looks('outbound'), [false, false], 'it waits');
+  assert.deepEqual(looks('outbound'), [false, false], 'a queued frame must report no progress');
   stream.writeStatus = 'writable';
-  assert.deepEqual(looks('outbound'), [true, false], 'it has left the queue');
+  assert.deepEqual(looks('outbound'), [true, false], 'leaving the queue must count as progress');
   lane.writer.send(new Uint8Array(FLUSH_MAX_BYTES));
   Object.assign(stream, { writeBufferLength: FLUSH_MAX_BYTES });
   lane.tick(0);
   Object.assign(stream, { writeBufferLength: 1 });
-  assert.deepEqual(looks('outbound'), [true, false], 'and then the stream');
+  assert.deepEqual(looks('outbound'), [true, false], 'draining the stream must count as progress');
 });
 
 const TWELVE_MIB = 12 * 1024 * 1024;
@@ -359,7 +359,7 @@ test('WR-11 large frames share one bound; one too many is skipped', () => {
   assert.deepEqual(
     [got, three.skippedFrames],
     [[3, TWELVE_MIB, 2 * TWELVE_MIB], 1],
-    'what came whole, and what ended, gave its room back',
+    'complete frames and closed streams must release their budget',
   );
 });
 
@@ -377,19 +377,19 @@ test("WR-12 slow peers share one budget beyond each lane's allowance", () => {
     while (writer?.send(new Uint8Array(frameBytes - 4)) === true) frames += 1;
     return frames;
   };
-  assert.equal(taken(one, 110), 10, 'its own, and all that is shared');
-  assert.equal(taken(two, 30), 3, 'its own');
+  assert.equal(taken(one, 110), 10, 'the first lane gets its allowance and the shared budget');
+  assert.equal(taken(two, 30), 3, 'the second lane gets only its allowance');
   Object.assign(streams[0] ?? {}, { writeStatus: 'writable' });
   one?.flush();
   assert.equal(one?.queuedBytes, 0);
   assert.equal(taken(three, 55), 20);
   three?.end();
-  assert.equal(three?.send(new Uint8Array(1)), false, 'nothing more leaves');
-  assert.equal(taken(two, 101), 10, 'what left, and what ended, gave its room back');
+  assert.equal(three?.send(new Uint8Array(1)), false);
+  assert.equal(taken(two, 101), 10, 'sent frames and closed lanes must release their budget');
   Object.assign(streams[1] ?? {}, { writeStatus: 'writable' });
   two?.flush();
   Object.assign(streams[0] ?? {}, { writeStatus: 'paused' });
-  assert.equal(taken(one, 110), 10, 'nothing was given back twice');
+  assert.equal(taken(one, 110), 10, 'the budget must not be released twice');
 });
 
 test('WR-11 large outbound frames share one budget too', () => {
@@ -404,7 +404,7 @@ test('WR-11 large outbound frames share one budget too', () => {
   assert.equal(three?.send(new Uint8Array(1)), true);
   Object.assign(streams[0] ?? {}, { writeStatus: 'writable' });
   one?.flush();
-  assert.equal(three?.send(frame), true, 'what has left gave its room back');
+  assert.equal(three?.send(frame), true, 'a sent frame must release its budget');
   two?.end();
-  assert.equal(one?.send(frame), true, 'and what ended');
+  assert.equal(one?.send(frame), true, 'a closed lane must release its budget');
 });

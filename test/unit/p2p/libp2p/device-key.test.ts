@@ -84,7 +84,7 @@ test('SC-14 a new identity keeps the protection, and the old key is archived', a
   const next = await newIdentity();
   assert.equal(await key.replace(next, 'removed'), join(home, 'identity.key.removed-1'));
   assert.deepEqual(await readFile(join(home, 'identity.key.removed-1')), former);
-  assert.ok(isWrapped(await fileIn(home)), 'nobody took the passphrase off');
+  assert.ok(isWrapped(await fileIn(home)), 'the new key must be encrypted too');
   assert.equal((await DeviceKey.open(home, answering(PASSPHRASE))).identity.peerId, next.peerId);
 });
 
@@ -150,7 +150,7 @@ for (const [from, to] of [
       assert.equal(isWrapped(await fileIn(copy)), opens !== null, step);
       const key = await DeviceKey.open(copy, openersOf(opens));
       assert.equal(key.identity.peerId, peerId, step);
-      assert.deepEqual(await readdir(copy), ['identity.key'], `${step}: nothing plain is left beside it`);
+      assert.deepEqual(await readdir(copy), ['identity.key'], `${step}: no plaintext copy may remain`);
     }
   });
 }

@@ -30,6 +30,6 @@ test('ST-11 a key or credentials file is durable before it is used', { skip: SKI
   }
   assert.deepEqual([...(await readFile(path))], [1, 2]);
   await assert.rejects(writeKeyFileDurably(join(dir, 'gone', 'x'), new Uint8Array(1)));
-  assert.deepEqual(await readdir(dir), ['identity.key'], 'nothing is left beside it');
+  assert.deepEqual(await readdir(dir), ['identity.key'], 'no temporary file may remain');
   await rm(dir, { recursive: true });
 });

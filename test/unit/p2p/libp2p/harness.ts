@@ -81,5 +81,5 @@ export async function until(condition: () => boolean, what: string): Promise<voi
     if (condition()) return;
     await delay(20);
   }
-  assert.fail(`timed out: ${what}`);
+  assert.fail(`timed out waiting until ${what}`);
 }

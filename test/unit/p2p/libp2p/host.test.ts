@@ -18,7 +18,7 @@ async function pair(): Promise<[Peer, Peer, Set<string>]> {
 
 async function connect(a: Peer, b: Peer): Promise<void> {
   introduce(a, b);
-  await until(() => isConnected(a, b.id) && isConnected(b, a.id), 'both sides connected');
+  await until(() => isConnected(a, b.id) && isConnected(b, a.id), 'both sides are connected');
 }
 
 function reach(from: Peer, to: Peer): Promise<Reached> {
@@ -45,7 +45,7 @@ test('frames arrive whole and in order on both lanes', TIMEOUT, async () => {
     a.host.transport.send(b.id, 'quorum', frame);
     b.host.transport.send(a.id, 'bulk', frame);
   }
-  await until(() => b.frames.length === 2_000 && a.frames.length === 2_000, 'all frames');
+  await until(() => b.frames.length === 2_000 && a.frames.length === 2_000, 'all frames have arrived');
   for (const [index, { from, frame }] of b.frames.entries()) {
     assert.equal(from, a.id);
     assert.equal(frame.byteLength, index);
@@ -68,7 +68,7 @@ test('WR-8 either lane carries 12 MiB and survives oversized frames', TIMEOUT, a
     a.host.transport.send(b.id, lane, large);
     a.host.transport.send(b.id, lane, new Uint8Array([9]));
   }
-  await until(() => b.frames.length === 4, 'the frames that fit');
+  await until(() => b.frames.length === 4, 'the frames within the limit have arrived');
   const sizes = b.frames.map(({ frame }) => frame.byteLength);
   assert.deepEqual(
     sizes.toSorted((one, other) => one - other),
@@ -96,9 +96,9 @@ test('WR-8 the largest frame neither waits nor holds up a lane', TIMEOUT, async 
     a.host.connections().reduce((sum, info) => sum + info.droppedFrames, 0),
     0,
   );
-  await until(() => b.frames.length === 23, 'all frames');
+  await until(() => b.frames.length === 23, 'all frames have arrived');
   const sizes = b.frames.map(({ frame }) => frame.byteLength);
-  assert.ok(sizes.indexOf(1) < sizes.indexOf(FRAME_BYTES), 'what people wait for comes first');
+  assert.ok(sizes.indexOf(1) < sizes.indexOf(FRAME_BYTES), 'the interactive frame must arrive first');
   await stopAll(a, b);
 });
 
@@ -111,7 +111,7 @@ test('a full lane drops and counts the newest frames', TIMEOUT, async () => {
   a.host.transport.send(b.id, 'quorum', new Uint8Array([5]));
   const dropped = a.host.connections().reduce((sum, info) => sum + info.droppedFrames, 0);
   assert.ok(dropped > 0);
-  await until(() => b.frames.length === 9 - dropped, 'what was kept');
+  await until(() => b.frames.length === 9 - dropped, 'the queued frames have arrived');
   const large = b.frames.filter(({ frame }) => frame.byteLength > 1);
   assert.deepEqual(
     large.map(({ frame }) => frame[0]),
@@ -124,12 +124,12 @@ test('a stopped peer is disconnected, and connected again when back', TIMEOUT, a
   const [a, b, members] = await pair();
   await connect(a, b);
   await b.host.stop();
-  await until(() => a.events.at(-1)?.kind === 'disconnected', 'disconnected');
+  await until(() => a.events.at(-1)?.kind === 'disconnected', 'the peer is disconnected');
   const again = await startPeer(members, { identity: b.identity });
   introduce(a, again);
-  await until(() => a.events.at(-1)?.kind === 'connected' && isConnected(again, a.id), 'connected again');
+  await until(() => a.events.at(-1)?.kind === 'connected' && isConnected(again, a.id), 'both sides have reconnected');
   again.host.transport.send(a.id, 'quorum', new Uint8Array([1]));
-  await until(() => a.frames.length === 1, 'a frame of the new run');
+  await until(() => a.frames.length === 1, 'a frame from the restarted peer has arrived');
   await stopAll(a, again);
 });
 
@@ -144,7 +144,7 @@ test('simultaneous dials end in one member connected once', TIMEOUT, async () =>
     assert.deepEqual(
       events.flatMap(({ kind }) => (kind === 'moved' ? [] : [kind])),
       ['connected'],
-      'one of two that ends is no loss',
+      'closing a duplicate connection must not report a disconnect',
     );
   await stopAll(a, b);
 });
@@ -158,14 +158,17 @@ test('a broadcast reaches both others, and not its sender', TIMEOUT, async () =>
   a.host.transport.broadcast(new Uint8Array([0]));
   introduce(a, b, c);
   introduce(b, c);
-  await until(() => peers.every((peer) => peer.host.connections().filter((x) => x.admitted).length >= 2), 'mesh');
+  await until(
+    () => peers.every((peer) => peer.host.connections().filter((x) => x.admitted).length >= 2),
+    'all pairs are connected',
+  );
   let sent = 0;
   const heard = (peer: Peer): boolean => peer.frames.some(({ from, frame }) => from === a.id && frame[0] === 42);
   await until(() => {
     sent += 1;
     a.host.transport.broadcast(new Uint8Array([42, sent & 255, sent >> 8]));
     return heard(b) && heard(c);
-  }, 'the broadcast');
+  }, 'a broadcast has arrived');
   assert.equal(a.frames.length, 0);
   await stopAll(...peers);
 });
@@ -176,7 +179,7 @@ test('an unresponsive address reports dial-failed repeatedly', TIMEOUT, async ()
   const gone = await newIdentity();
   members.add(gone.peerId);
   a.host.transport.introduce([{ member: gone.peerId, addresses: ['/ip4/127.0.0.1/tcp/9', 'no multiaddr'] }]);
-  await until(() => a.events.filter((event) => event.kind === 'dial-failed').length >= 2, 'two failures');
+  await until(() => a.events.filter((event) => event.kind === 'dial-failed').length >= 2, 'two dials have failed');
   assert.ok(a.events.every((event) => event.member === gone.peerId));
   await a.host.stop();
 });
@@ -201,7 +204,7 @@ test('an address given by hand needs no peer id', TIMEOUT, async () => {
   assert.ok(address !== undefined);
   const a = await startPeer(members, { peers: [address] });
   members.add(a.id).add(b.id);
-  await until(() => isConnected(a, b.id), 'connected by hand');
+  await until(() => isConnected(a, b.id), 'the manual dial has connected');
   await stopAll(a, b);
 });
 
@@ -209,7 +212,7 @@ test('a removed member loses its connection and cannot come back', TIMEOUT, asyn
   const [a, b, members] = await pair();
   await connect(a, b);
   members.delete(b.id);
-  await until(() => a.events.at(-1)?.kind === 'disconnected', 'disconnected');
+  await until(() => a.events.at(-1)?.kind === 'disconnected', 'the peer is disconnected');
   await until(() => !isConnected(b, a.id), 'the removed member is disconnected');
   assert.equal((await reach(b, a)).outcome, 'turned-away');
   assert.equal(isConnected(a, b.id), false);
@@ -233,7 +236,7 @@ test('MB-15 only a member removed while offline receives a verdict', TIMEOUT, as
     return { peer: await startPeer(new Set(), { identity, gate: trusting, peers: host.host.addresses() }), heard };
   };
   const [out, stranger] = [await knock(removed), await knock(await newIdentity())];
-  await until(() => out.heard.length > 0, 'it hears of it');
+  await until(() => out.heard.length > 0, 'the member learns of its removal');
   await until(() => wasTurnedAway(stranger.peer), 'the stranger is refused');
   assert.deepEqual(out.heard[0], verdict);
   assert.deepEqual(stranger.heard, []);
@@ -259,8 +262,8 @@ test('a dropped connection closes on both sides and is reestablished', TIMEOUT, 
   const [a, b] = await pair();
   await connect(a, b);
   a.host.transport.drop(b.id);
-  assert.equal(a.events.length, 1, 'not within the call');
-  await until(() => a.events.length === 3 && b.events.length === 3, 'both sides again');
+  assert.equal(a.events.length, 1, 'the event must not fire synchronously');
+  await until(() => a.events.length === 3 && b.events.length === 3, 'both sides have reconnected');
   for (const { events } of [a, b])
     assert.deepEqual(
       events.map(({ kind }) => kind),
@@ -277,8 +280,8 @@ test('the DHT finds a member whose known address is wrong', TIMEOUT, async () =>
   members.add(a.id).add(b.id).add(c.id);
   introduce(a, b);
   introduce(c, b);
-  await until(() => isConnected(a, b.id) && isConnected(c, b.id), 'two spokes');
+  await until(() => isConnected(a, b.id) && isConnected(c, b.id), 'a and c are connected to b');
   a.host.transport.introduce([{ member: c.id, addresses: ['/ip4/127.0.0.1/tcp/9'] }]);
-  await until(() => isConnected(a, c.id), 'found');
+  await until(() => isConnected(a, c.id), 'a has discovered c');
   await stopAll(a, b, c);
 });

@@ -98,7 +98,7 @@ test('a dialled address has one of six outcomes', TIMEOUT, async () => {
   assert.equal(await outcome(`/ip4/127.0.0.1/tcp/${await port()}`), 'refused');
   assert.equal(await outcome(`${plain(address)}/p2p/${(await newIdentity()).peerId}`), 'other-peer');
   assert.equal(await outcome(plain(stranger.host.addresses()[0])), 'turned-away');
-  await until(() => stranger.host.seen().otherTeams.devices === 1, 'the other team heard a stranger');
+  await until(() => stranger.host.seen().otherTeams.devices === 1, 'the other team has detected the dial');
   assert.equal(
     await outcome(
       `/ip4/127.0.0.1/tcp/${await port((server) => server.on('connection', (socket) => socket.on('error', () => undefined).end('HTTP/1.1 400\r\n\r\n')))}`,
@@ -112,7 +112,7 @@ test('a dialled address has one of six outcomes', TIMEOUT, async () => {
   assert.deepEqual(
     await here.host.reach(address),
     { outcome: 'reached', member: there.id },
-    'also when it is connected already',
+    'a connected member must count as reached',
   );
   assert.equal(here.host.seen().dials.find(({ member }) => member === there.id)?.outcome, 'reached');
   const before = here.host.seen().dials.length;
@@ -140,6 +140,9 @@ test('a refused dial is distinguished from a refused admission', TIMEOUT, async 
     host: { ...gone.host, addresses: () => [`/ip4/127.0.0.1/tcp/1/p2p/${gone.id}`] },
   });
   const outcomeTo = (id: string) => asker.host.seen().dials.find(({ member }) => member === id)?.outcome;
-  await until(() => outcomeTo(there.id) === 'turned-away' && outcomeTo(gone.id) === 'refused', 'both are known');
+  await until(
+    () => outcomeTo(there.id) === 'turned-away' && outcomeTo(gone.id) === 'refused',
+    'both dials have an outcome',
+  );
   assert.equal(isConnected(asker, there.id), false);
 });

@@ -62,7 +62,7 @@ test('WR-13 the fast path is compatible with stock Noise', TIMEOUT, async () => 
     ({ connection }) => connection,
   );
   assert.ok(a && b);
-  assert.ok(installFastPath(dialled, a), 'the pinned libp2p has another shape');
+  assert.ok(installFastPath(dialled, a), 'the internals of the pinned libp2p have changed');
   const sizes = [1, 300, 65_519, 65_520, 1_000_000, 2];
   const said = Buffer.concat(sizes.map((size) => Buffer.from(Uint8Array.from({ length: size }, (_, at) => at % 251))));
   const [atA, atB] = [collect(a), collect(b)];
@@ -72,7 +72,7 @@ test('WR-13 the fast path is compatible with stock Noise', TIMEOUT, async () => 
     for (const end of [a, b]) if (!end.send(piece)) await end.onDrain();
   }
   const length = (chunks: readonly Buffer[]): number => chunks.reduce((sum, chunk) => sum + chunk.length, 0);
-  await until(() => length(atA) >= said.length && length(atB) >= said.length, 'all bytes');
+  await until(() => length(atA) >= said.length && length(atB) >= said.length, 'all bytes have arrived');
   assert.ok(Buffer.concat(atA).equals(said) && Buffer.concat(atB).equals(said));
   a.abort(new Error('over'));
   await stop();

@@ -69,9 +69,9 @@ test('SC-163 a request is withdrawn when its device disconnects', TIMEOUT, async
   await member.host.acceptPairing(OFFER, desk);
   const leaving = new AbortController();
   const asking = ask(member, leaving.signal);
-  await until(() => isAsked, 'its person is asked');
+  await until(() => isAsked, 'the user is asked to confirm');
   leaving.abort();
   assert.deepEqual((await asking).end, { kind: 'unanswered' });
-  await until(() => desk.ends.join() === 'gone', 'nobody asks any more');
+  await until(() => desk.ends.join() === 'gone', 'the pairing request has ended');
   await member.host.stop();
 });

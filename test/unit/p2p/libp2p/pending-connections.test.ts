@@ -30,7 +30,7 @@ test('SC-4 a new connection evicts the oldest from the busiest address', () => {
   for (let at = 0; at < ROOM; at += 1) assert.ok(knock('10.0.0.9').isIn);
   assert.deepEqual(out, []);
   assert.ok(knock('10.0.0.2').isIn);
-  assert.ok(knock('10.0.0.9').isIn, 'and a new one of its own does');
+  assert.ok(knock('10.0.0.9').isIn, 'the busiest address must also evict its own oldest connection');
   assert.deepEqual(out, ['10.0.0.9 0', '10.0.0.9 1']);
   assert.equal(arrivals.count, ROOM);
 });

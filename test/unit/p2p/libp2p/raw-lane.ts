@@ -23,7 +23,7 @@ export async function openRawLane(
   const proof = new TeamProof(secret, { dialler: self, listener: connection.remotePeer.toString() }, 'dialler');
   if (proof.opening !== undefined) raw.say(proof.opening);
   const { state, send } = proof.take(await raw.next());
-  if (state !== 'proven' || send === undefined) throw new Error('the listener is of another team');
+  if (state !== 'proven' || send === undefined) throw new Error('the listener belongs to another team');
   raw.say(send);
   return raw;
 }

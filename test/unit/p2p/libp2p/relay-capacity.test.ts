@@ -35,13 +35,13 @@ test('RL-7 one relay connects every pair of 50 members', async (t) => {
     const earlier = peers.map(({ id }) => ({ member: id, addresses: [] }));
     peers.push(peer);
     peer.host.transport.introduce([relayRecord]);
-    await until(() => relay.host.relayLoad().reservations === peers.length, 'a reservation');
+    await until(() => relay.host.relayLoad().reservations === peers.length, 'each peer has a reservation');
     for (let known = 0; known < earlier.length; known += DIALS_AT_ONCE) {
       const wanted = earlier.slice(0, known + DIALS_AT_ONCE);
       peer.host.transport.introduce([relayRecord, ...wanted]);
-      await until(() => peer.host.routes().size > wanted.length, `the circuits of member ${peers.length}`);
+      await until(() => peer.host.routes().size > wanted.length, `member ${peers.length} has its circuits`);
     }
   }
   const relayedOf = ({ host }: Peer): number => [...host.routes().values()].filter((via) => via === relay.id).length;
-  await until(() => peers.every((peer) => relayedOf(peer) === MEMBERS - 1), 'all pairs');
+  await until(() => peers.every((peer) => relayedOf(peer) === MEMBERS - 1), 'all pairs are connected');
 });

@@ -35,7 +35,7 @@ async function relayedTeam(t: TestContext, init: Partial<HostInit> = {}) {
   for (const { host } of [ada, ben]) host.transport.introduce(known);
   const isRelayed = (): boolean =>
     ada.host.routes().get(ben.id) === relay.id && ben.host.routes().get(ada.id) === relay.id;
-  await until(() => isRelayed() && relay.host.relayLoad().reservations === 2, 'a circuit');
+  await until(() => isRelayed() && relay.host.relayLoad().reservations === 2, 'a circuit is open');
   return { knownToRelay, relay, ada, ben, isRelayed };
 }
 
@@ -64,9 +64,9 @@ test('RL-3 a circuit outlasts renewals', async (t) => {
   let granted = 0;
   const debug = (_facts: unknown, line: string): void => void (granted += Number(line.includes('reservation')));
   const { ada, ben } = await relayedTeam(t, { limits: { reservationMs: 2_000 }, log: { ...quiet, debug } });
-  await until(() => granted >= 20, 'ten renewals each');
+  await until(() => granted >= 20, 'each reservation was renewed ten times');
   ada.host.transport.send(ben.id, 'quorum', Uint8Array.of(7));
-  await until(() => ben.frames.length === 1, 'the frame');
+  await until(() => ben.frames.length === 1, 'the frame has arrived');
   assert.equal(losses(ada), 0);
 });
 
@@ -80,7 +80,7 @@ test('RL-4 a direct connection replaces the circuit, and broadcasts follow it', 
   await until(() => {
     ada.host.transport.broadcast(randomBytes(8));
     return ben.frames.length > 0;
-  }, 'a broadcast');
+  }, 'a broadcast has arrived');
 });
 
 test('RL-4 switching the relay off ends its circuits, and switching it on restores them', async (t) => {
@@ -88,7 +88,7 @@ test('RL-4 switching the relay off ends its circuits, and switching it on restor
   relay.host.setRelay(false);
   await until(() => !ada.host.routes().has(ben.id), 'the circuit closes');
   relay.host.setRelay(true);
-  await until(isRelayed, 'a new circuit');
+  await until(isRelayed, 'a new circuit is open');
 });
 
 test('RL-6 a stranger gets no reservation and no circuit', async (t) => {

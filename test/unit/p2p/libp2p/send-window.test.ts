@@ -101,7 +101,7 @@ for (const [mbit, roundTripMs, senders] of [
     for (const flow of flows) flow.sentBytes = 0;
     assertFullAndShort(path);
     for (const { sentBytes } of flows)
-      assert.ok(sentBytes > (0.5 * 20_000 * path.bytesPerMs) / senders, 'a fair share');
+      assert.ok(sentBytes > (0.5 * 20_000 * path.bytesPerMs) / senders, 'each sender must get a fair share');
   });
 }
 
@@ -129,7 +129,10 @@ test('pieces leave apart on a slow link, and together on a fast one', () => {
     path.run(3_000);
     return window.pauseAfterMs(6 * 1024);
   };
-  assert.ok(pauseMs(2, 100) > 5 && pauseMs(2, 100) < (6 * 1024) / (2 * MBIT), 'but faster than the link');
+  assert.ok(
+    pauseMs(2, 100) > 5 && pauseMs(2, 100) < (6 * 1024) / (2 * MBIT),
+    "pieces must be paced, but faster than the link's rate",
+  );
   assert.equal(pauseMs(1_000, 1), 0);
 });
 

@@ -51,7 +51,7 @@ test('SC-2 a stranger gets no identify, ping, gossip or kad answer', TIMEOUT, as
   const friend = await startPeer(members);
   members.add(host.id).add(friend.id);
   introduce(friend, host);
-  await until(() => isConnected(host, friend.id), 'a member is in');
+  await until(() => isConnected(host, friend.id), 'the member is connected');
   const node = await stranger();
   const startMs = performance.now();
   const connection = await node.dial(multiaddr(host.host.addresses()[0] ?? ''));
@@ -66,7 +66,7 @@ test('SC-2 a stranger gets no identify, ping, gossip or kad answer', TIMEOUT, as
   }
   host.host.transport.broadcast(new Uint8Array([1]));
   await assert.rejects(node.services.identify.identify(connection));
-  await until(() => connection.status !== 'open', 'closed after the deadline');
+  await until(() => connection.status !== 'open', 'the deadline closes the connection');
   assert.ok(performance.now() - startMs > admissionTimeoutMs - 100);
   assert.equal(received, 0);
   assert.ok(isConnected(host, friend.id));
@@ -110,7 +110,7 @@ test('SC-11 a stranger at a member’s address is shown nothing', TIMEOUT, async
   const secret = 'a name, addresses and the chain of admissions';
   const gate = { ...fakeGate(new Set()), credentials: () => new TextEncoder().encode(secret) };
   const host = await startPeer(new Set(), { gate, limits, peers: [String(node.getMultiaddrs()[0])] });
-  await until(() => lanes > answers.length, 'it was dialled again and again');
+  await until(() => lanes > answers.length, 'the peer was redialled repeatedly');
   const length = (bytes: Uint8Array): number => bytes.byteLength;
   assert.deepEqual(new Set(said.map(length)), new Set([32, 0]));
   assert.equal(
@@ -128,9 +128,9 @@ test('SC-11 an unproven connection is reset, a non-member refused at hello', TIM
   const blind = await knock();
   const lane = rawLane(await blind.newStream(LANE_PROTOCOLS.quorum));
   lane.say(new Uint8Array(32));
-  assert.equal((await lane.next()).byteLength, PROOF_MAX_BYTES, 'random to whoever does not know the team');
+  assert.equal((await lane.next()).byteLength, PROOF_MAX_BYTES, 'a stranger must receive only the proof');
   lane.say(new Uint8Array(32));
-  await until(() => blind.status !== 'open', 'closed');
+  await until(() => blind.status !== 'open', 'the connection is closed');
   assert.equal(host.host.seen().otherTeams.devices, 1);
 
   const knowing = await knock();
@@ -140,7 +140,7 @@ test('SC-11 an unproven connection is reset, a non-member refused at hello', TIM
     received += event.data.byteLength;
   });
   proven.say(encodeHello({ version: 1, bootNonce: 'n', credentials: new Uint8Array(3) }));
-  await until(() => knowing.status !== 'open', 'closed');
+  await until(() => knowing.status !== 'open', 'the connection is closed');
   assert.equal(received, 0);
   assert.equal(host.events.length, 0);
   await Promise.all([node.stop(), host.host.stop()]);
@@ -152,7 +152,7 @@ test('a claimed frame of 1 GiB ends the connection', TIMEOUT, async () => {
   const connection = await node.dial(multiaddr(host.host.addresses()[0] ?? ''));
   const stream = await connection.newStream(LANE_PROTOCOLS.quorum);
   stream.send(new Uint8Array([0x40, 0, 0, 0, 1, 2, 3]));
-  await until(() => connection.status !== 'open', 'closed');
+  await until(() => connection.status !== 'open', 'the connection is closed');
   await Promise.all([node.stop(), host.host.stop()]);
 });
 
@@ -166,7 +166,7 @@ test('strangers are bounded in number; a member still gets in', TIMEOUT, async (
   const friend = await startPeer(members);
   members.add(host.id).add(friend.id);
   introduce(friend, host);
-  await until(() => isConnected(host, friend.id), 'the member');
+  await until(() => isConnected(host, friend.id), 'the member is connected');
   await Promise.all([...strangers.map(async (node) => node.stop()), host.host.stop(), friend.host.stop()]);
 });
 
@@ -176,7 +176,7 @@ test('SC-19 an admitted member frees its stranger slot', TIMEOUT, async () => {
   const host = await startPeer(known, { gate, limits: { admissionTimeoutMs: 2 * PATIENCE_MS, strangersMax: 1 } });
   const friend = await startPeer(new Set([host.id]));
   introduce(friend, host);
-  await until(() => isConnected(host, friend.id), 'let in by what it shows');
+  await until(() => isConnected(host, friend.id), 'the member is admitted by its credentials');
   const nodes = [await stranger(), await stranger()];
   gate.admit = () => false;
   for (const node of nodes) await node.dial(multiaddr(host.host.addresses()[0] ?? '')).catch(() => undefined);
@@ -203,7 +203,7 @@ test('a refused peer connects once it is admitted', TIMEOUT, async () => {
     [],
   );
   ofHost.add(other.id);
-  await until(() => isConnected(other, host.id) && isConnected(host, other.id), 'admitted');
+  await until(() => isConnected(other, host.id) && isConnected(host, other.id), 'the member is connected');
   await Promise.all([host.host.stop(), other.host.stop()]);
 });
 
@@ -218,9 +218,9 @@ test('SC-5 one key running twice is refused, with the reason', TIMEOUT, async ()
   ]);
   const isTold = (copy: typeof one): boolean =>
     copy.events.some((event) => event.kind === 'refused-as-copy' && event.member === host.id);
-  await until(() => host.events.some((event) => event.kind === 'copied'), 'the observer knows');
-  await until(() => isTold(one) && isTold(two), 'both are told');
-  await until(() => !isConnected(host, identity.peerId), 'neither copy is in');
+  await until(() => host.events.some((event) => event.kind === 'copied'), 'the observer detects the clone');
+  await until(() => isTold(one) && isTold(two), 'both clones are notified');
+  await until(() => !isConnected(host, identity.peerId), 'both clones are disconnected');
   await Promise.all([host.host.stop(), one.host.stop(), two.host.stop()]);
 });
 
@@ -245,12 +245,12 @@ test(
     };
     for (let at = 0; at < INBOUND_PENDING_MAX + 16; at += 1) hold();
     try {
-      await until(() => sockets.size >= INBOUND_PENDING_MAX, 'they are held');
+      await until(() => sockets.size >= INBOUND_PENDING_MAX, 'all pending slots are taken');
       await delay(300);
       const friend = await startPeer(members);
       members.add(host.id).add(friend.id);
       introduce(friend, host);
-      await until(() => isConnected(host, friend.id), 'the member is in');
+      await until(() => isConnected(host, friend.id), 'the member is connected');
     } finally {
       isOver = true;
       for (const socket of sockets) socket.destroy();

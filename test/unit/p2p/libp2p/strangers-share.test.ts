@@ -72,7 +72,7 @@ const openOf = (knocks: readonly Knock[]): number => knocks.filter(({ status }) 
 test('SC-19 an address that fills every slot yields to another', () => {
   const { links, knock } = door();
   const crowd = Array.from({ length: 3 * ROOM }, (_, port) => knock(from('10.0.0.9', port + 1)));
-  assert.equal(openOf(crowd), ROOM, 'with nobody else about it may have them all');
+  assert.equal(openOf(crowd), ROOM, 'a single address may use all free slots');
   const joiners = ['10.0.0.2', '10.0.0.3'].map((host) => knock(from(host)));
   const more = Array.from({ length: 3 * ROOM }, (_, port) => knock(from('10.0.0.9', port + 99)));
   assert.deepEqual([openOf(joiners), openOf([...crowd, ...more]), links.all().length], [2, ROOM - 2, ROOM]);
@@ -95,7 +95,11 @@ test('SC-19 members, outbound and closed connections use no stranger slot', () =
   strangers[0]?.abort();
   const next = knock(from('10.0.2.1'));
   assert.deepEqual([next.status, openOf(strangers), links.all().length], ['open', ROOM - 1, 3 + 1 + ROOM]);
-  assert.equal(openOf([...members, ...strangers, next, knock(from('10.0.3.1'))]), 3 + ROOM, 'one a place');
+  assert.equal(
+    openOf([...members, ...strangers, next, knock(from('10.0.3.1'))]),
+    3 + ROOM,
+    'each slot must hold one connection',
+  );
 });
 
 test('SC-19 IPv6 addresses are grouped by /64, and others by host', () => {

@@ -106,7 +106,11 @@ test('SC-17 a keychain-protected key opens only with its secret', () => {
   const opened = wrapped.open(SECRET);
   assert.ok(opened.outcome === 'opened');
   assert.deepEqual([opened.plain, opened.lock.by], [PLAIN, 'keychain']);
-  assert.deepEqual(unseal(opened.lock.wrap(PLAIN), SECRET).outcome, 'opened', 'what takes its place opens alike');
+  assert.deepEqual(
+    unseal(opened.lock.wrap(PLAIN), SECRET).outcome,
+    'opened',
+    'a replacement key must open with the same secret',
+  );
   for (const wrong of [new Uint8Array(), new Uint8Array(32), SECRET.subarray(1), new Uint8Array([...SECRET, 0])])
     assert.equal(wrapped.open(wrong).outcome, 'wrong');
   for (const secret of [PLAIN, SECRET]) assert.equal(Buffer.from(file).includes(Buffer.from(secret)), false);
@@ -125,7 +129,7 @@ test('SC-17 a damaged file is distinguished from a lost keychain secret', () => 
   assert.equal(
     unseal(keychainLock(SECRET, new Uint8Array(512)).wrap(new Uint8Array(80)), SECRET).outcome,
     'opened',
-    'the longest',
+    'the longest sealed secret must be accepted',
   );
 });
 

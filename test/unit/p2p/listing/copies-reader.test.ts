@@ -52,7 +52,7 @@ function read(
     timeoutMs: 1,
     done: ({ siblings }, isWhole) => found.push([siblings.length, isWhole]),
   });
-  assert.equal(found.length, 1, 'it is answered once');
+  assert.equal(found.length, 1, 'expected exactly one reply');
   return found[0];
 }
 

@@ -47,13 +47,25 @@ describe('pages of 100 of many keys', () => {
         for (const [index, { name, rows, rowsMost, bytes, frames, shown }] of many.entries()) {
           const small = few[index];
           assert.ok(small);
-          assert.ok(rowsMost <= 130 && rows <= members * 130, `${name}: ${rows} rows, ${rowsMost} at one`);
-          assert.ok(bytes <= members * 130 * WINDOW_BYTES, `${name}: ${bytes} bytes`);
+          assert.ok(
+            rowsMost <= 130 && rows <= members * 130,
+            `${name} read ${rows} rows, up to ${rowsMost} at one member`,
+          );
+          assert.ok(bytes <= members * 130 * WINDOW_BYTES, `${name} sent ${bytes} bytes`);
           // Skip pages of different sizes: a folder has 20 of the 1,000 keys, but 2,000 of the 100,000.
           if (shown !== small.shown) continue;
-          assert.ok(rows <= 1.2 * small.rows + 10, `${name}: ${rows} rows of many, ${small.rows} of few`);
-          assert.ok(bytes <= 1.2 * small.bytes + 1_000, `${name}: ${bytes} bytes of many, ${small.bytes} of few`);
-          assert.ok(frames <= small.frames + 2, `${name}: ${frames} frames of many, ${small.frames} of few`);
+          assert.ok(
+            rows <= 1.2 * small.rows + 10,
+            `${name} read ${rows} rows in the large bucket, ${small.rows} in the small one`,
+          );
+          assert.ok(
+            bytes <= 1.2 * small.bytes + 1_000,
+            `${name} sent ${bytes} bytes in the large bucket, ${small.bytes} in the small one`,
+          );
+          assert.ok(
+            frames <= small.frames + 2,
+            `${name} sent ${frames} frames in the large bucket, ${small.frames} in the small one`,
+          );
         }
       });
 
@@ -61,12 +73,12 @@ describe('pages of 100 of many keys', () => {
         const conflicts = many.find(({ name }) => name === 'conflicts');
         assert.ok(conflicts);
         assert.equal(conflicts.shown, 20);
-        assert.ok(conflicts.rows <= 3 * 20, `${conflicts.rows} rows`);
-        assert.ok(conflicts.frames <= 2 * members, `${conflicts.frames} frames`);
+        assert.ok(conflicts.rows <= 3 * 20, `the page read ${conflicts.rows} rows`);
+        assert.ok(conflicts.frames <= 2 * members, `the page sent ${conflicts.frames} frames`);
       });
 
       it('CQ-3 not every member is queried', () => {
-        for (const { name, asked } of many) assert.ok(asked < members - 1, `${name}: ${asked} besides the asker`);
+        for (const { name, asked } of many) assert.ok(asked < members - 1, `${name} queried ${asked} peers`);
       });
     });
 });
@@ -78,7 +90,7 @@ test('CQ-2 beside an earlier release, deleted keys cost bounded rounds, and the 
   for (const [index, key] of all.entries()) team.put(makeRow('notes', key, PARTITIONS, Number(index === 1_999)));
   const { outcome, cost } = team.ask('m1', { ...LIST, limit: 20 });
   assert.equal(outcome.kind, 'listed');
-  assert.ok(cost.rowsMost <= 8 * 21, `${cost.rowsMost} rows at one member`);
+  assert.ok(cost.rowsMost <= 8 * 21, `one member read ${cost.rowsMost} rows`);
   const page = outcome;
   assert.deepEqual(page.entries, []);
   assert.equal(page.next, all[159]);
@@ -101,7 +113,7 @@ test('CQ-3 a list shows a key that one owner has', () => {
       assert.deepEqual(
         listed(team, asker).entries.map(({ key }) => key),
         names(30),
-        `${without} lacks it, ${asker} asks`,
+        `${asker} must list the key that ${without} lacks`,
       );
   }
 });
@@ -132,7 +144,10 @@ test('CQ-4 a silent member is replaced, and nothing is partial', () => {
   team.silence(silent);
   const { outcome, cost } = team.ask('m1', { ...LIST, limit: 200 });
   assert.deepEqual(outcome.kind === 'listed' && [outcome.entries.length, outcome.partial], [200, []]);
-  assert.ok(cost.tookMs >= 400 && cost.tookMs < 600, `after the hedging time, not after all time: ${cost.tookMs} ms`);
+  assert.ok(
+    cost.tookMs >= 400 && cost.tookMs < 600,
+    `expected a reply right after the hedging delay, got ${cost.tookMs} ms`,
+  );
 });
 
 test('CQ-4 a member does not answer for a partition it lacks', () => {
@@ -145,14 +160,14 @@ test('CQ-4 a member does not answer for a partition it lacks', () => {
   for (const asker of alone.names) {
     const { entries, partial } = listed(alone, asker);
     assert.deepEqual(partial, owned);
-    assert.equal(entries.length, 100, 'what it has is shown');
+    assert.equal(entries.length, 100, 'the stored keys must still be listed');
   }
   const copied = teamWith(3, names(100));
   copied.node('m2').handoff.partitionFetcher.lost();
   for (const key of names(100)) copied.store('m2').remove(makeRow('notes', key, PARTITIONS).ref);
   for (const asker of copied.names) {
     const { entries, partial } = listed(copied, asker);
-    assert.deepEqual([entries.length, partial], [100, []], `${asker} asks`);
+    assert.deepEqual([entries.length, partial], [100, []], `the list at ${asker} must be complete`);
   }
 });
 
@@ -168,11 +183,11 @@ test('CQ-4 a member with another view answers for what it owns', () => {
   assert.ok(change('elsewhere', 2));
   const before = asked.size;
   assert.deepEqual(listed(team, 'm1').partial, []);
-  assert.equal(asked.size, before, 'what it owns is the same');
+  assert.equal(asked.size, before, 'unchanged ownership must need no extra request');
   assert.ok(change('notes', 1));
   const { entries, partial } = listed(team, 'm1');
   assert.deepEqual([entries.length, partial], [100, []]);
-  assert.equal(asked.size, before + 1, 'somebody else is asked for what it does not answer for');
+  assert.equal(asked.size, before + 1, 'another member must cover the refused partitions');
 });
 
 test("CQ-5 uncovered partitions are partial, and show the fallbacks' copies", () => {

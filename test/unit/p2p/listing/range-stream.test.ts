@@ -29,7 +29,7 @@ test('CQ-1 a stream appends its next page and drops consumed rows', () => {
 test('CQ-1 a late stream resumes at the settled position', () => {
   const stream = new RangeStream('m', undefined, false);
   stream.dropThrough(at('c'));
-  assert.ok(stream.take(page(true, 'a', 'b')), 'it was asked from the beginning, and answers that');
+  assert.ok(stream.take(page(true, 'a', 'b')), 'a page for the original cursor must be accepted');
   stream.dropThrough(at('c'));
   assert.deepEqual([stream.end, stream.rows], [at('c'), []]);
 });
@@ -66,7 +66,7 @@ test('TR-111 a stream covers an unknown class only where it covers all classes',
     [false, false, true],
   );
   stream.take({ ...page(false, 'b'), answersFor: [] });
-  assert.equal(stream.answers(0, 2), false, 'a disk that fails answers for nothing');
+  assert.equal(stream.answers(0, 2), false, 'a failed disk must cover no partition');
 });
 
 test('CQ-5 a later page does not cover a partition that an earlier page lacked', () => {

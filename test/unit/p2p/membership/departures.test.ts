@@ -183,7 +183,11 @@ test('MB-13 removal rejects unknown members and oneself, and is idempotent', () 
   const removal = node.core.team.roster.get('ben')?.removal;
   assert.equal(ask(node, { kind: 'remove-member', member: 'ben' }).outcome?.kind, 'removed');
   assert.equal(node.core.team.roster.get('ben')?.removal, removal);
-  assert.equal(ask(node, { kind: 'leave', force: false }).outcome?.kind, 'bad-request', 'nobody stays');
+  assert.equal(
+    ask(node, { kind: 'leave', force: false }).outcome?.kind,
+    'bad-request',
+    'the last member must not leave without force',
+  );
 });
 
 test('MB-15 a removed member has no peers but remembers the team', () => {

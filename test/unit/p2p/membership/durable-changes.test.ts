@@ -101,7 +101,7 @@ test('MB-51 each change starts from the result of the last one', () => {
   assert.deepEqual(
     ask(set({ sloppy: false })).filter(({ kind }) => kind === 'commit'),
     [],
-    'it waits',
+    'the second change must wait for the first commit',
   );
   assert.deepEqual(
     ask(set({ n: 2, r: 2 }, 'other')).filter(({ kind }) => kind === 'commit'),

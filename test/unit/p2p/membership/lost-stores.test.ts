@@ -57,7 +57,7 @@ test('QP-106 removing a device does not make its records appear missing', () => 
   lab.member('dan').crash();
   lab.member('dan').start();
   lab.run(5_000);
-  assert.deepEqual(textsAt(lab, 'dan', ASKED), WITHOUT_BEN, 'after a restart');
+  assert.deepEqual(textsAt(lab, 'dan', ASKED), WITHOUT_BEN, 'the result must survive a restart');
 
   lab.member('ben').start();
   lab.run(30_000);
@@ -68,7 +68,7 @@ test('QP-106 removing a device does not make its records appear missing', () => 
   assert.deepEqual(
     textsAt(lab, 'dan', [PLAN, OLD, LIST, NONE]),
     [...whole, 'nothing'],
-    'all that is left was compared: nothing is in doubt',
+    'reads must be conclusive after anti-entropy with all remaining owners',
   );
 });
 

@@ -33,7 +33,7 @@ test('a setting survives earlier releases that do not know it', () => {
   }
   const registry = new BucketRegistry();
   registry.merge(record('auto'));
-  assert.ok(registry.merge(record('people', 2)), 'a person may take it away');
+  assert.ok(registry.merge(record('people', 2)), 'a user must be able to reset the setting');
   assert.notEqual(registry.settings('b').merging, 'auto');
 });
 
@@ -54,14 +54,15 @@ test('an earlier release that changes another setting keeps it', () => {
     assert.deepEqual(registry.settings('b'), { ...DEFAULT_SETTINGS, historyDays: 7, merging: 'auto' });
     assert.ok(registry.merge(changed(3, 9)));
     assert.equal(registry.settings('b').merging, 'auto');
-    for (const one of order) assert.equal(registry.merge(one), false, 'nothing new');
+    for (const one of order) assert.equal(registry.merge(one), false, 'merging a known record must change nothing');
   }
 });
 
 test('a person can reset it together with other settings', () => {
   const [here, there] = [new BucketRegistry(), new BucketRegistry()];
   for (const registry of [here, there]) registry.merge(record('auto'));
-  const chosen = here.next('b', { merging: 'people', historyDays: 7 }, 'ada') ?? assert.fail('no room');
+  const chosen =
+    here.next('b', { merging: 'people', historyDays: 7 }, 'ada') ?? assert.fail('expected a new settings record');
   for (const registry of [here, there]) {
     assert.ok(registry.merge(chosen));
     assert.deepEqual(registry.settings('b'), { ...DEFAULT_SETTINGS, historyDays: 7 });
@@ -71,9 +72,9 @@ test('a person can reset it together with other settings', () => {
 test('choosing manual merging wins over concurrent changes', () => {
   const [ada, ben] = [new BucketRegistry(), new BucketRegistry()];
   for (const registry of [ada, ben]) registry.merge(record('auto'));
-  const chosen = ada.next('b', { merging: 'people' }, 'ada') ?? assert.fail('no room');
+  const chosen = ada.next('b', { merging: 'people' }, 'ada') ?? assert.fail('expected a new settings record');
   const changes = [5, 6, 7].map((historyDays) => {
-    const change = ben.next('b', { historyDays }, 'ben') ?? assert.fail('no room');
+    const change = ben.next('b', { historyDays }, 'ben') ?? assert.fail('expected a new settings record');
     ben.merge(change);
     return change;
   });

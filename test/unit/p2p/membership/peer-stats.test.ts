@@ -40,7 +40,7 @@ test('a peer’s clock is corrected by half the round trip', () => {
   assert.deepEqual(
     [vitalsOf(node, 'ben').roundTripMs, vitalsOf(node, 'ben').clockOffsetMs],
     [undefined, 120_000],
-    'the way is gone, the clock is not',
+    'a disconnect must clear the round trip and keep the clock offset',
   );
 });
 
@@ -70,7 +70,7 @@ test('peers are asked one at a time, all in turn', () => {
     turns.push(...asked(effects).map(({ to }) => to));
   }
   assert.equal(new Set(turns).size, 40);
-  assert.ok(node.load().requests < 60, 'who does not answer is forgotten');
+  assert.ok(node.load().requests < 60, 'unanswered requests must be released');
 });
 
 test('a member answers with its clock and a valid release', () => {
@@ -85,7 +85,7 @@ test('a member answers with its clock and a valid release', () => {
     release: '',
   });
   answer(node, 12_345, WALL, 6);
-  assert.equal(vitalsOf(node, 'ben').release, undefined, 'nobody asked for this answer');
+  assert.equal(vitalsOf(node, 'ben').release, undefined, 'an unsolicited reply must be ignored');
   const self = vitalsOf(node, 'ada');
   assert.deepEqual([self.roundTripMs, self.clockOffsetMs, self.release], [undefined, undefined, undefined]);
   assert.deepEqual(
@@ -93,6 +93,6 @@ test('a member answers with its clock and a valid release', () => {
       .step({ kind: 'message', from: 'eve', message: { kind: 'about', id: 8 } }, at(7))
       .filter(({ kind }) => kind === 'send'),
     [],
-    'a stranger is told nothing',
+    'a non-member must get no reply',
   );
 });

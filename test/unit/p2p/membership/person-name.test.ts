@@ -68,7 +68,11 @@ test("MB-32 a record's signature covers its user name", () => {
       assert.equal(back.person, name);
       assert.equal(isAuthentic(team, back, known, ada), true);
       const { person: taken, ...nobody } = back;
-      assert.equal(isAuthentic(team, nobody, known, ada), false, `without ${taken ?? ''}`);
+      assert.equal(
+        isAuthentic(team, nobody, known, ada),
+        false,
+        `removing the name ${taken ?? ''} must invalidate the signature`,
+      );
       if (another !== name) assert.equal(isAuthentic(team, { ...back, person: another }, known, ada), false);
     }),
     { numRuns: 100 },
@@ -97,7 +101,7 @@ test('MB-33 a record with an invalid user name is neither written nor read', () 
     assert.throws(() => decodeRecord(saying(text)), MalformedError, what);
     assert.throws(() => recordBody({ ...former, person: text }), RangeError, what);
   }
-  assert.equal(isPersonName('\ud800'), false, 'half of a character');
+  assert.equal(isPersonName('\ud800'), false, 'a lone surrogate must be rejected');
 });
 
 test('MB-33 real-world names are accepted', () => {

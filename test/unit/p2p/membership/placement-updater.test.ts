@@ -59,12 +59,12 @@ test('RG-31 the first ring changes apply immediately, and rapid ones are batched
   assert.deepEqual([rings(), weightOf(node, 'ben')], [CREDIT_MAX, 1 + CREDIT_MAX / 8]);
   wait(CREDIT_EVERY_MS + 200);
   assert.deepEqual([rings(), weightOf(node, 'ben')], [CREDIT_MAX + 1, 13.5]);
-  assert.equal(node.core.team.roster.get('ben')?.weight, 13.5, 'the record was known all the time');
+  assert.equal(node.core.team.roster.get('ben')?.weight, 13.5, 'the roster must be updated immediately');
   for (let second = 0; second < 60; second += 1) {
     for (let index = 0; index < 10; index += 1) offer(recordOf(node, 'ben', 1 + ((second + index) % 7)));
     wait(1_000);
   }
-  assert.ok(rings() <= CREDIT_MAX + 2 + 60_000 / CREDIT_EVERY_MS, `${rings()} rings`);
+  assert.ok(rings() <= CREDIT_MAX + 2 + 60_000 / CREDIT_EVERY_MS, `the ring was computed ${rings()} times`);
 });
 
 test('RG-31 after an idle period, ring changes apply immediately again', () => {

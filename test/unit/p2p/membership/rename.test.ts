@@ -33,7 +33,7 @@ test('MB-34 a renamed member signs and keeps a newer record', () => {
     [after?.name, after?.person, after?.said, after?.incarnation],
     ['Front desk', 'Anna Berg', 'up', (before?.incarnation ?? 0) + 1],
   );
-  assert.equal(node.core.team.placement.version, ring, 'nothing moves');
+  assert.equal(node.core.team.placement.version, ring, 'a rename must not change the ring');
   const kept = effects
     .flatMap((effect) => (effect.kind === 'commit' ? effect.batch : []))
     .filter((one) => one.kind === 'meta' && one.name === `${MEMBER_ROW}ada`);
@@ -62,7 +62,11 @@ test('MB-34 impossible names and endless renaming are refused', () => {
   const last = node.core.team.roster.get('ada');
   assert.equal(rename(node, 'one more').outcome?.kind, 'overloaded');
   assert.equal(node.core.team.roster.get('ada'), last);
-  assert.equal(rename(node, last?.name ?? '').outcome?.kind, 'renamed', 'to say the same costs nothing');
+  assert.equal(
+    rename(node, last?.name ?? '').outcome?.kind,
+    'renamed',
+    'an unchanged name must not count against the limit',
+  );
 });
 
 test('MB-34 a departed member signs no more records', () => {

@@ -79,7 +79,7 @@ test('AE-8 a store without file handles does not lose its records', async () => 
     assert.equal(await replicate('BBBBBBBBBBB', 2), false);
     isOutOfHandles = false;
     assert.equal(driver.scrub().found, 0);
-    assert.equal(store.counts().readOnly, undefined, 'nor does a read that fails close the store to writes');
+    assert.equal(store.counts().readOnly, undefined, 'a failed read must not make the store read-only');
     assert.equal(await replicate('CCCCCCCCCCC', 3), true);
     const kept = decodeObject((await store.read(REF)) ?? new Uint8Array()).siblings.map(({ dot }) => dot.actor);
     assert.deepEqual(kept.sort(), ['AAAAAAAAAAA', 'CCCCCCCCCCC']);

@@ -102,10 +102,10 @@ test('two imports at once still show one sibling', () => {
     assert.ok(read?.kind === 'read');
     assert.equal(read.siblings.length, 1);
     const { length } = stored(twice, 'cleo');
-    assert.equal(exportOf(twice, 'cleo').siblings.length, length, 'an export has all that is stored');
+    assert.equal(exportOf(twice, 'cleo').siblings.length, length, 'an export must include every stored sibling');
     apart += Number(length === 2);
   }
-  assert.ok(apart > 0, 'sometimes neither knew of the other');
+  assert.ok(apart > 0, 'some imports must be concurrent');
 });
 
 // @tier ci
@@ -137,7 +137,7 @@ test('an offline import causes no conflict when peers return', () => {
   assert.deepEqual(
     ask(sim, ['ada', line]).map((outcome) => outcome?.kind),
     ['unreachable'],
-    'a program decides for itself',
+    'the offline fallback must be opt-in',
   );
   const alone = { ...line, acceptsStale: true };
   const away = { away: others };
@@ -186,17 +186,17 @@ test('the highest importable stamp leaves room above it', () => {
     changed: 0,
   });
   assert.deepEqual(ask(sim, [elsewhere, older]), [written(1)]);
-  assert.deepEqual(kept(), [0, 0], 'nothing is there: as far as a file may go');
+  assert.deepEqual(kept(), [0, 0], 'an import into an empty key must keep the highest importable stamp');
   assert.deepEqual(
     [...ask(sim, [elsewhere, newer]), ...ask(sim, [elsewhere, newer]), ...ask(sim, [elsewhere, older])],
     [written(1), written(0), written(0, 1)],
   );
-  assert.deepEqual(kept(), [1, 1], 'just above what is there');
+  assert.deepEqual(kept(), [1, 1], 'an import must be stamped just above the stored value');
   ask(sim, [elsewhere, { kind: 'put', bucket: 'b', key: 'k', value: new Uint8Array([7]), contentType: 't/x' }]);
   assert.deepEqual(
     [kept(), exportOf(sim, elsewhere).siblings.map(({ value }) => value)],
     [[2, 2], [new Uint8Array([7])]],
-    'a write goes above',
+    'a later write must get a higher stamp',
   );
 });
 
@@ -405,7 +405,7 @@ test('another team’s file is imported once and restores no deletion', () => {
   assert.deepEqual(
     ask(sim, ['ada', importOf(sibling())]),
     [{ kind: 'imported', written: 1, present: 0, superseded: 0, changed: 0 }],
-    'its names are none of this team',
+    "another team's dots must not count as seen",
   );
 });
 

@@ -31,7 +31,11 @@ test('QP-13 a write that a failing disk commits late is not replicated', () => {
   const { node, step, ask, expire } = trio();
   node.core.kernel.readOnly = 'the disk was full';
   const committing = step({ kind: 'read', token: tokenOf(ask(PUT), 'read'), object: undefined });
-  assert.deepEqual(sent(committing, 'replicate'), [], 'a disk in doubt is asked first');
+  assert.deepEqual(
+    sent(committing, 'replicate'),
+    [],
+    'after a disk failure, the local commit must precede replication',
+  );
   assert.deepEqual(outcomes(expire()), ['unreachable']);
   const late = step({ kind: 'committed', token: tokenOf(committing, 'commit') });
   assert.deepEqual(sent(late, 'replicate'), []);
@@ -77,7 +81,7 @@ test('QP-13 late copies name the write, also one replaced since', () => {
     [second.dot],
   );
   assert.notEqual(second.dot, first.dot);
-  assert.equal(write({ writeId: 'first' }, second.object).dot, first.dot, 'tried again');
+  assert.equal(write({ writeId: 'first' }, second.object).dot, first.dot, 'a retry must report the original dot');
 });
 
 test('QP-13 copies are reported only while fallbacks must keep them', () => {
@@ -97,7 +101,7 @@ test('QP-13 copies are reported only while fallbacks must keep them', () => {
   assert.deepEqual(
     told(step({ kind: 'committed', token: tokenOf(writing, 'commit') })),
     [],
-    'also before a timer has come',
+    'the deadline must apply even before its timer fires',
   );
 });
 
@@ -113,7 +117,7 @@ test('QP-13 a local read failure after the timeout triggers no requests', () => 
   assert.deepEqual(
     sent(late, 'read').map(({ to }) => to),
     ['ben', 'cleo'],
-    'to mend the record, once each',
+    'expected only one repair read per peer',
   );
 });
 
@@ -128,7 +132,7 @@ test('QP-9 a write that the local disk refused survives on peers', () => {
     failure: 'read-only',
     message: 'full',
   });
-  assert.deepEqual(outcomes(refused), [], 'it lives on elsewhere: how far is not known yet');
+  assert.deepEqual(outcomes(refused), [], "the reply must wait for the peers' acknowledgements");
   const reply = { kind: 'replicate-reply', durable: true, notOwner: false } as const;
   assert.deepEqual(outcomes(answer(ben.to, { ...reply, id: ben.id })), []);
   const done = answer(cleo.to, { ...reply, id: cleo.id }).find((effect) => effect.kind === 'reply');

@@ -50,10 +50,10 @@ test('QP-12 a read does not wait after an invalid answer', () => {
       (effect) => effect.kind === 'trace' && effect.event.kind === 'rejected' && effect.event.from === 'ben',
     ),
   );
-  assert.deepEqual(repliesOf(effects), [], 'cleo runs, and may have a value to show');
+  assert.deepEqual(repliesOf(effects), [], 'the read must still wait for cleo');
   assert.deepEqual(
     repliesOf(answer('cleo')).map(({ kind }) => kind),
     ['unreachable'],
   );
-  assert.equal(node.core.team.liveness('ben'), 'alive', 'it lives');
+  assert.equal(node.core.team.liveness('ben'), 'alive', 'a peer that replies must stay alive');
 });

@@ -88,13 +88,17 @@ test('AE-8 ST-30 an unreadable record is neither overwritten nor damaged', () =>
   const answers = of(effects, 'send').flatMap(({ message }) =>
     message.kind === 'replicate-reply' ? [message.durable] : [],
   );
-  assert.deepEqual(answers, [false], 'who asked tries again');
+  assert.deepEqual(answers, [false], 'the write must be reported as not durable');
   assert.equal(node.repair.corruptionRepair.counts.found, 0);
   const commits = of(failed('damaged'), 'commit');
-  assert.equal(commits.length, 1, 'where a damaged one is replaced');
+  assert.equal(commits.length, 1, 'a damaged record must be overwritten');
   const [first, second] = commits[0]?.batch ?? [];
   assert.ok(first?.kind === 'recount' && second?.kind === 'object');
-  assert.deepEqual([first.replaced?.key, second.keysDelta], ['k', 1], 'it counts, and what it was does no more');
+  assert.deepEqual(
+    [first.replaced?.key, second.keysDelta],
+    ['k', 1],
+    'the new record must replace the damaged one in the counts',
+  );
 });
 
 test('CV-1 invalid bytes on the own disk count as damage', () => {
@@ -105,7 +109,7 @@ test('CV-1 invalid bytes on the own disk count as damage', () => {
   assert.ok(read !== undefined);
   const effects = node.step({ kind: 'read', token: read.token, object: new Uint8Array([9, 9]) }, NOW);
   assert.equal(of(effects, 'reply')[0]?.outcome.kind, 'read-only');
-  assert.equal(of(node.step({ ...PUT, token: 8 }, NOW), 'read').length, 1, 'the key is not locked for ever');
+  assert.equal(of(node.step({ ...PUT, token: 8 }, NOW), 'read').length, 1, "the key's lock must be released");
 });
 
 test('MB-10 a long sleep is forgiven once, not at every event', () => {
@@ -115,7 +119,7 @@ test('MB-10 a long sleep is forgiven once, not at every event', () => {
   detector.connected('ben', NOW.nowMs);
   const awake = { nowMs: NOW.nowMs + 60_000, wallMs: NOW.wallMs + 60_000 };
   for (let times = 0; times < 5; times += 1) node.step({ kind: 'leased', through: 1 }, awake);
-  assert.ok((detector.lastContactMs('ben') ?? 0) <= awake.nowMs, 'nobody was heard in the future');
+  assert.ok((detector.lastContactMs('ben') ?? 0) <= awake.nowMs, 'the last contact must not be in the future');
   assert.equal(detector.liveness('ben', awake.nowMs), 'alive');
   assert.equal(detector.liveness('ben', awake.nowMs + 40_000), 'down');
 });
@@ -129,7 +133,7 @@ test('QP-10 a request over the limit is refused, and accepted once a slot is fre
   const reads = Array.from({ length: DEFAULT_CONFIG.requestsMax }, (_, token) => of(get(token), 'read')[0]);
   const refused = get(9_999);
   assert.equal(of(refused, 'reply')[0]?.outcome.kind, 'overloaded');
-  assert.equal(of(refused, 'read').length, 0, 'it costs nothing');
+  assert.equal(of(refused, 'read').length, 0, 'a refused request must not read the disk');
   const token = reads[0]?.token ?? 0;
   assert.equal(of(node.step({ kind: 'read', token, object: undefined }, NOW), 'reply').length, 1);
   assert.equal(of(get(10_000), 'read').length, 1);
@@ -191,7 +195,7 @@ test('MB-10 repeated short sleeps are forgiven for their own length', () => {
     expected.push(detector.liveness('ben', nowMs));
   }
   assert.deepEqual(expected.slice(0, 3), ['alive', 'alive', 'alive']);
-  assert.notEqual(expected.at(-1), 'alive', 'silent for 12 s of waking time');
+  assert.notEqual(expected.at(-1), 'alive', '12 s of silence while awake must raise suspicion');
 });
 
 test('MB-9 concurrent probes are merged, and a timeout makes the peer suspect', () => {

@@ -66,7 +66,7 @@ test('interactive requests get half of the time', () => {
   const [first = 0, ...others] = world.begun;
   assert.equal(others.length, 3);
   others.reduce((before, atMs) => {
-    assert.ok(atMs - before >= 200, `${atMs - before} ms`);
+    assert.ok(atMs - before >= 200, `the parts were only ${atMs - before} ms apart`);
     return atMs;
   }, first);
 });
@@ -88,7 +88,7 @@ test('parts are not throttled without interactive requests', () => {
   world.bring(4, 10_000);
   assert.equal(world.begun.length, 5);
   world.wait(300, false);
-  assert.equal(world.begun.length, 8, 'people have gone, and none is left behind');
+  assert.equal(world.begun.length, 8, 'all queued parts must start once interactive requests end');
 });
 
 test('a stalled part does not delay others for long', () => {
@@ -133,7 +133,7 @@ test('local part reads and writes are throttled', () => {
   const get = (token: number): number =>
     begun(token, { kind: 'get', bucket: PARTS_BUCKET, key: `part/${token}`, r: 'one' });
   assert.deepEqual([put(2), put(3)], [1, 0]);
-  assert.deepEqual([get(4), get(5), get(6)], [1, 1, 0], 'somebody waits for a file that is read');
+  assert.deepEqual([get(4), get(5), get(6)], [1, 1, 0]);
 });
 
 test("a peer's parts are throttled too", () => {

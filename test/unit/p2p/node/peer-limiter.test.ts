@@ -62,14 +62,18 @@ test('QP-14 only the peer over its limit is refused', () => {
   assert.equal(
     refused.some(({ kind }) => kind === 'read'),
     false,
-    'it costs no look at the disk',
+    'a refused request must not read the disk',
   );
-  assert.equal(isOverloaded(ask(node, 'cleo', read(1))), false, 'another peer has room of its own');
-  assert.equal(isOverloaded(ask(node, 'ben', { ...TOP, id: 5 })), false, 'and so has its repair');
-  assert.deepEqual(repliesIn(ask(node, 'ben', { kind: 'probe', id: 7 })), ['ben probe-reply'], 'it lives all the same');
+  assert.equal(isOverloaded(ask(node, 'cleo', read(1))), false, 'each peer must have its own budget');
+  assert.equal(isOverloaded(ask(node, 'ben', { ...TOP, id: 5 })), false, 'repair must have a separate budget');
+  assert.deepEqual(
+    repliesIn(ask(node, 'ben', { kind: 'probe', id: 7 })),
+    ['ben probe-reply'],
+    'probes must still be answered',
+  );
   const [token = 0] = tokens;
   assert.deepEqual(repliesIn(node.step({ kind: 'read', token, object: undefined }, NOW)), ['ben read-reply']);
-  assert.equal(isOverloaded(ask(node, 'ben', read(100))), false, 'what is answered gives its room back');
+  assert.equal(isOverloaded(ask(node, 'ben', read(100))), false, 'an answered request must release its budget');
   assert.equal(isOverloaded(ask(node, 'ben', read(101))), true);
 });
 
@@ -83,7 +87,7 @@ test('QP-14 closing a connection does not release its reservations early', () =>
 
 test('QP-14 bytes are bounded, but one request always fits', () => {
   const one = started({ peerBytesMax: 10_000 });
-  assert.equal(isOverloaded(ask(one, 'ben', list(1, 1_000))), false, 'larger than all the room, and alone');
+  assert.equal(isOverloaded(ask(one, 'ben', list(1, 1_000))), false, 'a single oversized request must be accepted');
   assert.equal(isOverloaded(ask(one, 'ben', list(2, 1))), true);
   assert.equal(isOverloaded(ask(one, 'cleo', list(1, 1))), false);
   const all = started({ peersBytesMax: 10_000 });
@@ -166,7 +170,7 @@ test('QP-20 only scans are delayed during foreground activity', () => {
     repliesIn(node.step({ kind: 'wake' }, { nowMs, wallMs: nowMs })).filter((text) =>
       text.endsWith('tree-leaves-reply'),
     );
-  assert.equal(look(1, 1_010).length, 1, 'nobody has asked yet');
+  assert.equal(look(1, 1_010).length, 1, 'a scan must not be delayed before any client request');
   node.step(
     { kind: 'client', token: 1, command: { kind: 'get', bucket: 'b', key: 'k' } },
     { nowMs: 1_020, wallMs: 1_020 },
@@ -185,7 +189,7 @@ test('QP-20 only scans are delayed during foreground activity', () => {
     repliesIn(node.step({ kind: 'read', token: read.token, object: undefined }, { nowMs: 1_060, wallMs: 1_060 })),
     ['cleo read-reply'],
   );
-  assert.equal(look(3, 1_300).length, 1, 'some time after the last of them');
+  assert.equal(look(3, 1_300).length, 1, 'a scan must not be delayed after client requests end');
 });
 
 test('AC-25 the writes in a batch message do not wait with its reads for the response budget', () => {

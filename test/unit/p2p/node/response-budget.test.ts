@@ -24,13 +24,13 @@ test('AC-23 memory for a reply is reserved first, and other replies wait', () =>
   const { given, names, take } = turns(100, 1_000);
   for (const name of ['b1', 'b2', 'b3', 'b4']) take('ben', name, 40);
   take('cleo', 'c1', 40);
-  assert.deepEqual(names(), ['b1', 'b2', 'c1'], 'another peer has room of its own');
+  assert.deepEqual(names(), ['b1', 'b2', 'c1'], 'each peer must have its own budget');
   given.get('b1')?.resize(10);
-  assert.deepEqual(names(), ['b1', 'b2', 'c1', 'b3'], 'what it holds is known to be less');
+  assert.deepEqual(names(), ['b1', 'b2', 'c1', 'b3'], 'shrinking a reservation must admit the next reply');
   given.get('b2')?.end();
   given.get('b2')?.end();
   given.get('b2')?.resize(90);
-  assert.deepEqual(names(), ['b1', 'b2', 'c1', 'b3', 'b4'], 'once');
+  assert.deepEqual(names(), ['b1', 'b2', 'c1', 'b3', 'b4'], 'a reservation must be released only once');
 });
 
 test('AC-23 a single reply always fits, and counts with its actual size', () => {
@@ -53,9 +53,9 @@ test('AC-23 answers are bounded together, and peers take turns', () => {
   for (const name of ['b1', 'c1', 'c2']) given.get(name)?.end();
   assert.deepEqual(names().slice(4), ['b3', 'c3']);
   take('eve', 'e1', 10);
-  assert.deepEqual(names().slice(6), [], 'a large one is not passed over for ever');
+  assert.deepEqual(names().slice(6), [], 'a large reply must not be starved');
   given.get('b2')?.end();
-  assert.deepEqual(names().slice(6), ['d1'], 'and then there is no room left');
+  assert.deepEqual(names().slice(6), ['d1'], 'the large reply must exhaust the budget');
 });
 
 test('AC-23 synchronous replies do not recurse', () => {
@@ -120,5 +120,5 @@ test('AC-23 a malformed request releases its grant', () => {
     ),
     ['ben'],
   );
-  assert.equal(effects.filter(({ kind }) => kind === 'query').length, 1, 'the next is worked on');
+  assert.equal(effects.filter(({ kind }) => kind === 'query').length, 1, 'the next request must start');
 });

@@ -26,7 +26,7 @@ test('SC-163 one device pairs at a time', () => {
   assert.equal(door.begin('b', 0), 'busy');
   assert.equal(door.begin('a', 0), 'busy');
   door.end('b', 'gone', 0);
-  assert.equal(door.begin('b', 0), 'busy', 'who has no turn cannot end one');
+  assert.equal(door.begin('b', 0), 'busy', 'only the pairing device may end its turn');
   door.end('a', 'gone', 0);
   assert.equal(door.begin('b', 0), undefined);
 });
@@ -45,17 +45,17 @@ test('SC-164 a declined device is blocked for a while', () => {
 
 test('SC-163 a device that is turned away is not shown', () => {
   const door = openDoor();
-  assert.equal(door.show('a'), false, 'it has no turn');
+  assert.equal(door.show('a'), false, 'a device must not be shown before it begins pairing');
   door.begin('a', 0);
   assert.equal(door.show('b'), false);
   door.close();
-  assert.equal(door.show('a'), true, 'its time was over after it began');
+  assert.equal(door.show('a'), true, 'a request that began before pairing closed must be shown');
   door.reject();
   door.open(0, 1_000);
   assert.equal(door.show('a'), false);
   door.end('a', 'gone', 0);
   door.begin('a', 0);
-  assert.equal(door.show('a'), true, 'it has asked again');
+  assert.equal(door.show('a'), true, 'a new request must be shown');
 });
 
 test('SC-164 aborted sessions do not disable pairing', () => {

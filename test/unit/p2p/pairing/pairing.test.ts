@@ -37,7 +37,7 @@ test('SC-160 two devices that meet show the same words', () => {
     invite: 'link',
   });
   const again = meet(joinerAt('J', 'M'), memberAt('M', 'J'));
-  assert.notDeepEqual(again.here.digest, here.digest, 'words are of one connection');
+  assert.notDeepEqual(again.here.digest, here.digest, 'each connection must have different words');
 });
 
 test('SC-161 a device in between shows both sides different words', () => {

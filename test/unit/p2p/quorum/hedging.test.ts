@@ -52,7 +52,7 @@ test('QP-12 each silent primary has one active fallback at a time', () => {
   timers[0]?.run();
   assert.deepEqual(asked, ['eve for ben', 'fay for cleo']);
   timers[1]?.run();
-  assert.equal(asked.length, 2, 'nobody is left');
+  assert.equal(asked.length, 2, 'no further fallback is available');
   assert.deepEqual(
     timers.map(({ afterMs }) => afterMs),
     [400, 800, 1_600],
@@ -74,7 +74,7 @@ test('QP-12 only a write keeps calling fallbacks after its reply', () => {
     request.response = 'sent';
     timers[0]?.run();
     assert.equal(asked.length, wantsAll ? 2 : 0);
-    assert.equal(timers.length, 1, 'it is looked at once more only while somebody waits');
+    assert.equal(timers.length, 1, 'the hedging timer must be rearmed only while a client waits');
   }
 });
 

@@ -91,7 +91,7 @@ test('saving every second does not evict older versions', () => {
     assert.equal(
       textsOf(versions).includes('yesterday'),
       merging === 'auto',
-      'programs are listed as many as the bucket says',
+      "the number of listed versions must follow the bucket's settings",
     );
     const older = ask('ben', { kind: 'history', bucket: 'b', key: 'k', withOlder: true }) as Extract<
       Outcome,
@@ -132,7 +132,7 @@ test('CV-15 a base that is missing locally is fetched from peers', () => {
   assert.deepEqual(
     textsOf(reading.base === undefined ? [] : [reading.base]),
     ['two'],
-    'cleo itself only ever saw "one" replaced',
+    'the base must come from a peer, because cleo only has "one"',
   );
   assert.ok(seen.some(({ kind }) => kind === 'history'));
 });
@@ -173,7 +173,7 @@ test('CV-15 fetching a merge base does not exceed the read’s timeout', () => {
   const reading = ask('cleo', { kind: 'get', bucket: 'b', key: 'k', r: 1, timeoutMs: 300 });
   assert.ok(reading.kind === 'read');
   assert.equal(reading.siblings.length, 2);
-  assert.ok(sim.queue.nowMs - startMs <= 310, `${sim.queue.nowMs - startMs} ms`);
+  assert.ok(sim.queue.nowMs - startMs <= 310, `the read took ${sim.queue.nowMs - startMs} ms`);
 });
 
 test('a device alone has a history without gaps', () => {

@@ -43,26 +43,26 @@ test('QP-110 a local read queries the owners if there is no local value', () => 
   const [missing, asked] = messages(() =>
     team.ask('ada', { kind: 'get', bucket: 'notes', key: 'nothing', isHere: true }),
   );
-  assert.deepEqual([textsOf(missing), asked > 0], [[], true], 'that there is none is the word of all');
+  assert.deepEqual([textsOf(missing), asked > 0], [[], true], '"not found" must be confirmed by the owners');
 });
 
 test('QP-111 a fully local bucket can be listed offline', () => {
   const { team, messages } = lab();
   team.fill('notes', 5, 'ben');
-  team.until('all have it', () => team.difference() === undefined);
+  team.until('all replicas have the write', () => team.difference() === undefined);
   const list = (): Outcome | undefined =>
     team.ask('ada', { kind: 'list', bucket: 'notes', prefix: '', limit: 10, isHere: true });
   const [listed, asked] = messages(list);
   assert.ok(listed.kind === 'listed');
   assert.deepEqual([listed.entries.length, listed.partial, listed.isMaybeStale, asked], [5, [], undefined, 0]);
   const back = team.isolate('ada');
-  team.until('ada is alone', () => team.core('ada').team.alivePeers().length === 0);
+  team.until("ada's peers are offline", () => team.core('ada').team.alivePeers().length === 0);
   team.put('notes', 'late', 'x', 'ada', { w: 'any' });
   const [alone] = messages(list);
   assert.ok(alone.kind === 'listed');
   assert.deepEqual([alone.entries.length, alone.partial, alone.isMaybeStale], [6, [], true]);
   back();
-  team.until('all have it', () => team.difference() === undefined);
+  team.until('all replicas have the write', () => team.difference() === undefined);
 });
 
 test('QP-111 a local listing names the offline owners that may have more', () => {
@@ -80,7 +80,7 @@ test('QP-111 a local listing names the offline owners that may have more', () =>
     ['dan', ['dan', 'eve']],
   ] as const) {
     team.member(name).stop();
-    team.until(`${name} is missed`, () => team.core('ada').team.liveness(name) !== 'alive');
+    team.until(`${name} is seen as offline`, () => team.core('ada').team.liveness(name) !== 'alive');
     assert.deepEqual({ ...listed(), away: listed().away?.toSorted() }, { rows: 2, away });
   }
 });
@@ -91,12 +91,12 @@ test('QP-111 a local listing queries peers if the bucket is incomplete locally',
   const [usual, here] = [false, true].map((isHere) =>
     messages(() => team.ask('ada', { kind: 'list', bucket: 'stock', prefix: '', limit: 10, isHere })),
   );
-  assert.ok(usual !== undefined && usual[1] > 1, 'a quorum of owners for each partition');
+  assert.ok(usual !== undefined && usual[1] > 1, 'an ordinary list must query a quorum of each partition');
   assert.deepEqual(here, usual);
   team.fill('notes', 5, 'ben');
   team.wipe('eve');
   team.member('eve').start();
-  team.until('eve is not alone', () => team.core('eve').team.alivePeers().length > 0);
+  team.until('eve has an online peer', () => team.core('eve').team.alivePeers().length > 0);
   const wiped = team.ask('eve', { kind: 'list', bucket: 'notes', prefix: '', limit: 10, isHere: true });
   assert.equal(wiped?.kind === 'listed' && wiped.entries.length, 5);
 });
@@ -124,7 +124,7 @@ test('QP-110 a late retry of a replaced write is not a value', () => {
     return read?.kind === 'read' ? read.context : assert.fail();
   };
   const back = team.isolate('cleo');
-  team.until('cleo is alone', () => team.core('cleo').team.alivePeers().length === 0);
+  team.until("cleo's peers are offline", () => team.core('cleo').team.alivePeers().length === 0);
   put('ada', 'old', { writeId: 'once' });
   put('ada', undefined, { context: contextAt('ada') });
   put('cleo', 'old', { writeId: 'once' });

@@ -49,7 +49,7 @@ function lookUp(own: KeyObject | undefined | 'late') {
       effect.kind === 'send' && effect.message.kind === 'read' ? [{ to: effect.to, ...effect.message }] : [],
     );
   const reply = (from: string, over: { hash?: Uint8Array; object?: Uint8Array; refused?: boolean }): void => {
-    const { id } = asked().findLast(({ to }) => to === from) ?? assert.fail(`nothing was asked of ${from}`);
+    const { id } = asked().findLast(({ to }) => to === from) ?? assert.fail(`no request was sent to ${from}`);
     add(
       node.step(
         {

@@ -85,7 +85,7 @@ test("QP-100 with two of three owners offline, the third one's value is returned
         assert.deepEqual(
           KEYS.filter((_, index) => !isFound(outcomes[index])),
           [],
-          `${member} ${JSON.stringify(r)} after ${awayMs} ms`,
+          `${member} must find every key with r=${JSON.stringify(r)} after ${awayMs} ms`,
         );
       }
     }
@@ -173,7 +173,7 @@ test('CQ-100 a thorough listing is complete, or marked as incomplete', () => {
       const isWhole = list.entries.length === KEYS.length;
       assert.ok(
         isWhole || list.isMaybeStale === true || list.partial.length > 0,
-        `${member} lists ${list.entries.length}`,
+        `${member} lists only ${list.entries.length} keys without marking the list`,
       );
     }
     sim.run(500);

@@ -92,13 +92,13 @@ test('AE-10 the scrub starts late and slows down for requests', () => {
   );
   const busy = testNode();
   const { asked } = run(busy, 40 * PACE_MS, endless, { each: () => (busy.core.kernel.foreground += 1) });
-  assert.ok(asked.length >= 9 && asked.length <= 11, `${asked.length} pages`);
+  assert.ok(asked.length >= 9 && asked.length <= 11, `the scrub read ${asked.length} pages`);
 });
 
 test('AE-10 the scrub saves its position and resumes there after a restart', () => {
   const { effects } = run(testNode(), 130 * PACE_MS, endless);
   const rows = rowsOf(effects);
-  assert.equal(rows.length, 2, 'not with every page');
+  assert.equal(rows.length, 2, 'the position must not be saved after every page');
   const { asked } = run(testNode({ remembered: rows.slice(-1) }), 2 * PACE_MS, endless);
   assert.deepEqual(asked[0]?.from, { partition: 0, leaf: 120 });
 });
@@ -112,7 +112,11 @@ test('AE-10 the scrub rests after a pass, also over a restart', () => {
   assert.equal(askedFrom(START_MS + REST_MS / 2), 0);
   assert.equal(askedFrom(START_MS + REST_MS), 1);
   assert.equal(askedFrom(START_MS - REST_MS), 1);
-  assert.equal(askedFrom(START_MS, [{ name: SCRUB_ROW, bytes: new Uint8Array([7, 7]) }]), 1, 'a broken note is none');
+  assert.equal(
+    askedFrom(START_MS, [{ name: SCRUB_ROW, bytes: new Uint8Array([7, 7]) }]),
+    1,
+    'a corrupt position must be ignored',
+  );
 });
 
 test('AE-10 a loss found on opening starts a scrub immediately', () => {
@@ -166,11 +170,11 @@ test('CV-1 AE-12 after rows were lost, writes are made under another actor', () 
         now,
       ),
     ];
-    const read = effects.find((effect) => effect.kind === 'read') ?? assert.fail('nothing is read');
+    const read = effects.find((effect) => effect.kind === 'read') ?? assert.fail('expected a disk read');
     const commit =
       node
         .step({ kind: 'read', token: read.token, object: undefined }, now)
-        .findLast((effect) => effect.kind === 'commit') ?? assert.fail('nothing is written');
+        .findLast((effect) => effect.kind === 'commit') ?? assert.fail('expected a commit');
     const written = commit.batch.find((one) => one.kind === 'object') ?? assert.fail('no object');
     return decodeObject(written.object).siblings[0]?.dot.actor ?? '';
   };

@@ -108,7 +108,7 @@ test('ST-8 a sweep drops old versions but keeps the base', () => {
   }
   assert.ok(
     !effects.some((effect) => effect.kind === 'notify' && effect.notice.kind !== 'members'),
-    'nobody is told of a write',
+    'a sweep must not notify of a write',
   );
 });
 

@@ -40,7 +40,11 @@ function writtenApart(values: { readonly ada: string | undefined; readonly ben: 
     answers.map((answer) => answer?.kind === 'written' && answer.siblings),
     [1, 1],
   );
-  assert.equal(decodeObject(sim.member('cleo').disk.objects.get(REF.id)!.bytes).siblings.length, 2, 'both are kept');
+  assert.equal(
+    decodeObject(sim.member('cleo').disk.objects.get(REF.id)!.bytes).siblings.length,
+    2,
+    'both siblings must be stored',
+  );
   return { sim, notices };
 }
 
@@ -86,10 +90,10 @@ function looks(sim: Simulator): readonly unknown[] {
 test('LW-2 LW-7 the latest concurrent write is shown, and the rest are kept', () => {
   const { sim, notices } = writtenApart({ ada: 'one', ben: 'two' });
   assert.deepEqual(looks(sim), ['two', '1 of 1 by ben', 0]);
-  assert.ok(!notices.includes('conflict'), 'nobody is asked to merge');
+  assert.ok(!notices.includes('conflict'), 'no conflict may be reported');
   const places = ask(sim, { kind: 'placement', bucket: 'b', key: 'k' });
   assert.ok(places.kind === 'placed');
-  assert.deepEqual(places.dots, ['ben1:1'], 'who has the latest has what is there');
+  assert.deepEqual(places.dots, ['ben1:1'], 'the placement must report only the winning write');
 
   change(sim, 'siblings');
   assert.deepEqual(looks(sim), ['one,two', '2 of 2 by ben', 1]);

@@ -10,10 +10,10 @@ const PARTITIONS = 1_024;
 for (const size of [4, 5, 7, 12, 30, 60, 100]) {
   test(`RG-11 among ${size} loads stay within 1.10, moves within 1.25 shares`, () => {
     const { most, least, joinMoves, leaveMoves } = ours(size);
-    assert.ok(most <= 1.1, `most ${most}`);
-    assert.ok(least >= 0.9, `least ${least}`);
-    assert.ok(joinMoves <= 1.25, `join ${joinMoves}`);
-    assert.ok(leaveMoves <= 1.25, `leave ${leaveMoves}`);
+    assert.ok(most <= 1.1, `the highest load is ${most} times the mean`);
+    assert.ok(least >= 0.9, `the lowest load is ${least} times the mean`);
+    assert.ok(joinMoves <= 1.25, `a join moves ${joinMoves} fair shares`);
+    assert.ok(leaveMoves <= 1.25, `a leave moves ${leaveMoves} fair shares`);
   });
 }
 
@@ -25,9 +25,9 @@ test('RG-11 a seed follows from the records and the joiner’s place', () => {
   assert.equal(
     chooseSeed([...team, { ...joiner, seed: 7 }], joiner, PARTITIONS),
     seed,
-    'its own older record does not count',
+    "the joiner's older record must be ignored",
   );
-  assert.ok(seed > 0, 'of five hundred the first is hardly the best');
+  assert.ok(seed > 0, 'expected a better seed than the first candidate');
 });
 
 test('RG-11 no seed is chosen if the joiner stores everything or nothing', () => {

@@ -88,13 +88,13 @@ test('a write made while cut off becomes safe later', () => {
     const lab = new Lab({ up: ['ada', 'ben', 'cleo'] });
     const writes = () => lab.member('ada').node?.handoff.confirmations.snapshot() ?? assert.fail();
     const back = lab.isolate('ada');
-    lab.until('ada is alone', () => lab.core('ada').team.alivePeers().length === 0);
+    lab.until("ada's peers are offline", () => lab.core('ada').team.alivePeers().length === 0);
     assert.equal(lab.put('notes', 'k', 'v', 'ada', { w: 'any' })?.kind, 'written');
     assert.equal(writes().underWay + writes().hereOnly, 1);
     lab.run(openMs);
     back();
-    lab.until('all have it', () => lab.difference() === undefined);
-    lab.until('it is safe', () => writes().underWay + writes().unconfirmed === 0, 3_000);
+    lab.until('all replicas have the write', () => lab.difference() === undefined);
+    lab.until('all writes are confirmed', () => writes().underWay + writes().unconfirmed === 0, 3_000);
   }
 });
 
@@ -111,7 +111,7 @@ test('writes to keys that are not stored here stop being tracked', () => {
   }
   assert.equal(writes().isWhole, false);
   sim.run(60_000);
-  assert.deepEqual(writes(), { underWay: 0, unconfirmed: 0, hereOnly: 0, isWhole: true }, 'nothing of them is here');
+  assert.deepEqual(writes(), { underWay: 0, unconfirmed: 0, hereOnly: 0, isWhole: true });
 });
 
 test('a collected write is not tracked beside a later one', () => {
@@ -141,10 +141,10 @@ test('the bucket’s w, not the request’s, decides when a write is confirmed',
   crash('cleo');
   put('k', { bucket: 'one' });
   sim.run(100);
-  assert.deepEqual(counts(), [0, 0, 0], 'w is one, and Ben has it');
+  assert.deepEqual(counts(), [0, 0, 0], "Ben's copy must satisfy w=one");
   put('k', { w: 'one' });
   sim.run(100);
-  assert.deepEqual(counts(), [0, 1, 0], 'the bucket asks for two, and there are two others');
+  assert.deepEqual(counts(), [0, 1, 0], "the write must stay unconfirmed below the bucket's w");
 });
 
 test('a later write on enough machines confirms the earlier one', () => {
@@ -157,7 +157,7 @@ test('a later write on enough machines confirms the earlier one', () => {
   const later = write(2);
   confirmations.confirm(later, 'ben');
   confirmations.confirm(later, 'ada');
-  assert.deepEqual(counts(), [1, 1, 1], 'the own copy is none elsewhere');
+  assert.deepEqual(counts(), [1, 1, 1], 'the local copy must not count as a remote one');
   confirmations.confirm(later, 'cleo');
   assert.deepEqual(counts(), [0, 0, 0]);
 });
@@ -191,7 +191,7 @@ test('a write stays under way while the local commit is pending', () => {
   assert.equal(answer?.kind, 'unreachable');
   assert.deepEqual(counts(), [1, 0, 0]);
   for (let ms = 0; counts()[0] === 1 && ms < 20_000; ms += 100) sim.run(100);
-  assert.deepEqual(counts(), [0, 1, 1], 'it is here, and nowhere else');
+  assert.deepEqual(counts(), [0, 1, 1], 'the write must count as local-only');
 });
 
 test('removing a member lowers the number of required copies', () => {
@@ -260,7 +260,7 @@ test('a placement leaves out copies known to be replaced', () => {
   }
   const first = seen.find(({ holders }) => holders.length === 2) ?? assert.fail();
   const dotsOf = (name: string): readonly string[] => first.holders.find(({ member }) => member === name)?.dots ?? [];
-  assert.notDeepEqual(dotsOf('cleo'), dotsOf('ben'), 'it was asked before it was given the new one');
+  assert.notDeepEqual(dotsOf('cleo'), dotsOf('ben'), "cleo's reply must predate the new write");
   assert.deepEqual(first.dots, dotsOf('ben'));
 
   function contextOf(key: string): string {

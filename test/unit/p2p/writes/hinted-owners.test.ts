@@ -9,7 +9,7 @@ const TEAM = ['ada', 'ben', 'cleo', 'dan', 'eve', 'fay'];
 function aloneWithOneKey(): { readonly lab: Lab; readonly hinted: readonly string[] } {
   const lab = new Lab({ up: TEAM, buckets: { notes: 'all' } });
   for (const name of TEAM.slice(1)) lab.member(name).crash();
-  lab.until('ada is alone', () => lab.core('ada').team.alivePeers().length === 0);
+  lab.until("ada's peers are offline", () => lab.core('ada').team.alivePeers().length === 0);
   assert.equal(lab.put('notes', 'k', 'v', 'ada', { w: 'any' })?.kind, 'written');
   lab.run(10_000);
   const hinted = [...lab.member('ada').disk.hints].filter(([, hints]) => hints.size > 0).map(([target]) => target);
@@ -20,7 +20,7 @@ test('HH-30 three offline owners get a hint, and the rest use anti-entropy', () 
   const { lab, hinted } = aloneWithOneKey();
   assert.equal(hinted.length, 3);
   for (const name of TEAM.slice(1)) lab.member(name).start();
-  lab.until('all have it', () => lab.difference() === undefined, 10_000);
+  lab.until('all replicas have the write', () => lab.difference() === undefined, 10_000);
 });
 
 test('copies that came without a hint make a write safe', () => {
@@ -30,5 +30,5 @@ test('copies that came without a hint make a write safe', () => {
   const others = TEAM.slice(1).filter((name) => !hinted.includes(name));
   // Four other copies are needed, and only two of them come from hints.
   for (const name of [...others, ...hinted.slice(0, 2)]) lab.member(name).start();
-  lab.until('it is safe', () => unconfirmed() === 0, 20_000);
+  lab.until('all writes are confirmed', () => unconfirmed() === 0, 20_000);
 });

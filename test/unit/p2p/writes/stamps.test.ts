@@ -92,7 +92,7 @@ for (const resolution of ['lww', 'siblings'] as const)
       contextToken(node.core.team.keyRef('b', 'k'), context, node.core.team.seal, { stamp: AHEAD }),
     );
     assert.ok((siblings[0]?.stamp ?? 0) > AHEAD);
-    assert.equal(siblings[0]?.writtenAt, WALL_MS, 'and shows the time of its own clock');
+    assert.equal(siblings[0]?.writtenAt, WALL_MS, 'writtenAt must be the local wall time');
   });
 
 for (const resolution of ['lww', 'siblings'] as const)
@@ -127,7 +127,7 @@ test('CV-19 a context with an impossible stamp is refused', () => {
   const second = put(node, encodeObject(object), first.context);
   assert.ok(
     (second.siblings[0]?.stamp ?? 0) > (first.siblings[0]?.stamp ?? 0),
-    'what was handed out is read, and gone above',
+    'an issued context must be accepted, and its stamp exceeded',
   );
   assert.equal(second.siblings.length, 1);
 });
@@ -195,11 +195,11 @@ test('LW-7 a row says when a late retry may replace it', () => {
     } as const;
     const read =
       node.step({ kind: 'message', from: 'ben', message }, NOW).find((effect) => effect.kind === 'read') ??
-      assert.fail('nothing is read');
+      assert.fail('expected a disk read');
     const commit =
       node
         .step({ kind: 'read', token: read.token, object: undefined }, NOW)
-        .find((effect) => effect.kind === 'commit') ?? assert.fail('nothing is written');
+        .find((effect) => effect.kind === 'commit') ?? assert.fail('expected a commit');
     const { summary } = commit.batch.find((mutation) => mutation.kind === 'object') ?? assert.fail('no object');
     return [summary.live, summary.siblings];
   };

@@ -52,7 +52,7 @@ test('an import into a new folder coalesces folder refreshes', async (context) =
   for (let at = 0; at < 1_000; at += 1)
     for (const handler of handlers) handler({ type: 'put', bucket: 'inventory', key: `${at}`, context: 'x' });
   await new Promise((resolve) => setImmediate(resolve));
-  assert.ok(asked <= 3, `asked ${asked} times`);
+  assert.ok(asked <= 3, `too many requests: ${asked}`);
 });
 
 test('a partial folder listing is fetched again', async (context) => {
@@ -74,7 +74,7 @@ test('a partial folder listing is fetched again', async (context) => {
     buckets: () => Promise.resolve(pages.shift()),
   });
   await app.refreshBuckets();
-  assert.equal(app.buckets, null, 'no team without folders');
+  assert.equal(app.buckets, null, 'a partial listing must not show the team as empty');
   await app.refreshTeam();
   await new Promise((resolve) => setImmediate(resolve));
   assert.deepEqual(app.buckets, ['notes']);

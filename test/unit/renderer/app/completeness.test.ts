@@ -114,11 +114,11 @@ test('every key that a view handles is in the help', () => {
   const listening = [...sources].filter(
     ([, text]) => /KeyboardEvent|onkeydown|keymap\.of/.test(text) && keysIn(text).length > 0,
   );
-  assert.ok(listening.length > 15, 'they were found');
+  assert.ok(listening.length > 15, 'expected over 15 files that handle keys');
   for (const [file, text] of listening) {
     const prefixes = Object.keys(GROUPS_BY_PATH).filter((prefix) => file.startsWith(prefix));
     const groups = GROUPS_BY_PATH[prefixes.toSorted().at(-1) ?? ''];
-    assert.ok(groups !== undefined, `${file} listens to keys, and no group of the help is named for it`);
+    assert.ok(groups !== undefined, `${file} handles keys, but has no group in the shortcut help`);
     const told = new Set(groups.flatMap(toldIn));
     for (const key of keysIn(text)) {
       if (STANDARD_KEYS[basename(file)]?.includes(key)) continue;
@@ -126,7 +126,7 @@ test('every key that a view handles is in the help', () => {
       const word = WRITTEN[key] ?? WRITTEN[last] ?? last;
       assert.ok(
         told.has(word) || (told.has('Mod') && told.has(word.toUpperCase())),
-        `${file}: ${key} is not told in ${groups.join()}`,
+        `${file}: ${key} is missing from the help for ${groups.join()}`,
       );
     }
   }
@@ -207,7 +207,7 @@ test("every shortcut's command exists in the palette", () => {
   const tables = { isTable: () => true, viewsOf: () => [] };
   const ids = commandsOf(appAt({ screen: 'keys', bucket: 'notes' }).app, pairingHost, tables).map(({ id }) => id);
   const known = new Set([...ids, ...offered()]);
-  assert.equal(new Set(ids).size, ids.length, 'each id once');
+  assert.equal(new Set(ids).size, ids.length, 'ids must be unique');
   for (const { title, rows } of SHORTCUTS) {
     for (const { command, description } of rows)
       if (command !== undefined) assert.ok(known.has(command), `${title}: ${description} → ${command}`);

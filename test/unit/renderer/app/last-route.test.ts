@@ -26,10 +26,10 @@ function windowAt(hash: string, kept: Map<string, string>) {
 test('a window reopens the last route', () => {
   const kept = new Map<string, string>();
   const first = windowAt('', kept);
-  assert.equal(first.location.hash, '', 'there was none');
+  assert.equal(first.location.hash, '', 'the first window has no saved route');
   first.goTo('#/keys/Notes/Opening%20hours');
   assert.equal(windowAt('', kept).location.hash, '#/keys/Notes/Opening%20hours');
-  assert.equal(windowAt('#/team', kept).location.hash, '#/team', 'an address that leads somewhere is followed');
+  assert.equal(windowAt('#/team', kept).location.hash, '#/team', 'an explicit route must win');
   first.goTo('#/keys/Notes', 'pagehide');
   for (const passing of ['#/conflicts/Notes/Plan', '#/welcome', '#phone=abc', '']) first.goTo(passing);
   assert.equal(windowAt('', kept).location.hash, '#/keys/Notes');

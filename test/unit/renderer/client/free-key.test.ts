@@ -29,5 +29,5 @@ test('a taken name is detected among thousands with the same prefix', async () =
 test('the next free number is found in few requests', async () => {
   const { api, asked } = folder(['Scan', ...Array.from({ length: 999 }, (_, at) => `Scan ${at + 2}`)]);
   assert.equal(await freeKey(api, 'b', 'Scan'), 'Scan 1001');
-  assert.ok(asked.length < 25, `${asked.length} questions`);
+  assert.ok(asked.length < 25, `too many requests: ${asked.length}`);
 });

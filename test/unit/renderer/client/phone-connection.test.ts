@@ -49,7 +49,7 @@ test('a page that wakes up replaces a dead socket', (t) => {
   lookAgain();
   first?.onmessage({ data: '{"id":0,"result":{}}' });
   t.mock.timers.tick(5_000);
-  assert.deepEqual(states, ['open'], 'it has answered');
+  assert.deepEqual(states, ['open'], 'a responsive socket must stay open');
   lookAgain();
   t.mock.timers.tick(5_000);
   assert.deepEqual(states, ['open', 'lost']);

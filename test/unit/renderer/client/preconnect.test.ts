@@ -83,13 +83,13 @@ test('a response that arrived early is delivered to the first call', async () =>
   await Promise.resolve();
   assert.deepEqual(states, ['connecting', 'open']);
   assert.deepEqual(await Promise.all(rows), [{ keys: ['early'] }]);
-  assert.equal(FakeSocket.last, socket, 'one socket is enough');
+  assert.equal(FakeSocket.last, socket, 'the socket must be reused');
 
   const later = client.keys(FIRST_ROWS);
   const again = socket.sent.at(-1);
   assert.ok(
     again !== undefined && again.call === 'keys' && again.id > asked.id,
-    'whoever asks later gets a newer answer',
+    'a later call must send a new request',
   );
   socket.answer(again.id, { keys: ['late'] });
   assert.deepEqual(await later, { keys: ['late'] });

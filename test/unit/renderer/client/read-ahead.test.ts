@@ -24,17 +24,21 @@ test('a record is fetched once, on mouse-down', async () => {
   assert.deepEqual(asked, [{ ...NAME, here: true }]);
   const reader = ahead.reader(client, NAME, 80);
   assert.equal((await reader.get({ ...NAME, here: true })).context, '1');
-  assert.equal((await reader.get({ ...NAME, r: 'one' })).context, '2', 'another question has its own answer');
-  assert.equal((await ahead.reader(client, NAME, 90).get(NAME)).context, '3', 'and so has another page');
+  assert.equal(
+    (await reader.get({ ...NAME, r: 'one' })).context,
+    '2',
+    'a read with other options must not use the prefetch',
+  );
+  assert.equal((await ahead.reader(client, NAME, 90).get(NAME)).context, '3', 'another page must not use the prefetch');
 });
 
 test('a prefetch that may be stale is discarded', async () => {
   const { client, ahead } = setUp();
   ahead.prefetch(client, NAME, 0);
   ahead.drop();
-  assert.equal((await ahead.reader(client, NAME, 80).get(NAME)).context, '2', 'something was written');
+  assert.equal((await ahead.reader(client, NAME, 80).get(NAME)).context, '2', 'a write must invalidate the prefetch');
   ahead.prefetch(client, NAME, 0);
-  assert.equal((await ahead.reader(client, NAME, 5_000).get(NAME)).context, '4', 'the press led nowhere');
+  assert.equal((await ahead.reader(client, NAME, 5_000).get(NAME)).context, '4', 'an unused prefetch must expire');
   ahead.prefetch(client, NAME, 0);
   assert.equal((await ahead.reader(client, { ...NAME, key: 'other' }, 80).get(NAME)).context, '6');
 });

@@ -67,7 +67,11 @@ test('a failed or unfinished search is marked incomplete', async () => {
     search: () => Promise.resolve({ hits: [hit], complete: true }),
     keys: () => Promise.reject(new Error('busy')),
   };
-  assert.equal((await searchRows(lost, sought)).complete, false, 'a row that could not be read');
+  assert.equal(
+    (await searchRows(lost, sought)).complete,
+    false,
+    'an unreadable row must mark the search as incomplete',
+  );
 });
 
 test('a search is partial if any of its pages is', async () => {

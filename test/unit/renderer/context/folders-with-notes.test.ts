@@ -24,7 +24,7 @@ test('empty folders are left out, and rechecked only after changes', async () =>
   assert.deepEqual(
     [await folders.check(all), asked.slice(4)],
     [false, ['away', 'stale']],
-    'and those that nobody could tell of',
+    'folders with inconclusive results must be rechecked',
   );
   folders.written('empty');
   assert.deepEqual(folders.of(all), all);
@@ -32,7 +32,11 @@ test('empty folders are left out, and rechecked only after changes', async () =>
   pages['full'] = { keys: [] };
   assert.deepEqual([await folders.check(all), folders.of(all)], [true, ['empty', 'away', 'stale']]);
   pages['stale'] = { keys: [] };
-  assert.deepEqual([await folders.check(all), folders.of(all)], [true, ['empty', 'away']], 'the others are back');
+  assert.deepEqual(
+    [await folders.check(all), folders.of(all)],
+    [true, ['empty', 'away']],
+    'the folders must be updated once the peers return',
+  );
 });
 
 test('a deleted folder is not listed although devices are offline', async () => {

@@ -77,7 +77,7 @@ test('a page that stays open renews its key once a day', async (t) => {
   renewal.renewIfDue(day);
   await new Promise((resolve) => setImmediate(resolve));
   renewal.renewIfDue(day + 4_000);
-  assert.equal(mock.callCount(), 3, 'nobody had answered');
+  assert.equal(mock.callCount(), 3, 'a failed renewal must be retried');
 });
 
 test('a keyboard is distinguished from a toolbar and from zooming', () => {

@@ -140,7 +140,7 @@ async function afterDamage(sample: Sample): Promise<Uint8Array | undefined> {
     const entries = first && readEntries(decompressBlock(sliceTableBlock(bytes, first)) ?? assert.fail());
     return entries?.some(({ key, value }) => value.length === 0 && key.subarray(0, -8).equals(end)) ?? false;
   };
-  const name = tablesOf(sample.dir).find(hasEnd) ?? assert.fail('the end is in no table');
+  const name = tablesOf(sample.dir).find(hasEnd) ?? assert.fail('the deletion is in no table');
   const [block] = layoutOf(readFileSync(join(sample.dir, name))).data;
   const { offset } = block ?? assert.fail();
   spoil(sample.dir, name, [

@@ -30,7 +30,7 @@ test('ST-160 a crash at any step keeps what was acknowledged, and leaves no dama
     acknowledged += 1;
   }
   await store.close();
-  assert.ok(copies.length >= (SYNCS_FOLDERS ? 30 : 20), `${copies.length} crashes`);
+  assert.ok(copies.length >= (SYNCS_FOLDERS ? 30 : 20), `only ${copies.length} crash points were tested`);
   for (const { copy, acknowledged: state } of copies) {
     const after = await openStore({ dir: copy, maintenanceDelayMs: 0 });
     const object = await after.read(partRef(1));
@@ -38,7 +38,8 @@ test('ST-160 a crash at any step keeps what was acknowledged, and leaves no dama
       states.slice(state, state + 2).some((one) => Buffer.from(one ?? []).equals(object ?? Buffer.of())),
       copy,
     );
-    if (object?.length === 'tombstone'.length) assert.deepEqual(partFilesOf(copy), [], 'removed before any sweep');
+    if (object?.length === 'tombstone'.length)
+      assert.deepEqual(partFilesOf(copy), [], 'orphaned files must be removed without a sweep');
     await untilFiles(after, copy, Number(object?.length === PART_BYTES));
     await after.close();
   }

@@ -65,7 +65,9 @@ async function finishesMigration(dir: string, parts: number, bytes = PART_BYTES)
   };
   try {
     await hasAll();
-    await soon(async () => assert.ok(databaseBytes(dir) < PART_BYTES, `${databaseBytes(dir)} bytes in ${dir}`));
+    await soon(async () =>
+      assert.ok(databaseBytes(dir) < PART_BYTES, `the database has ${databaseBytes(dir)} bytes in ${dir}`),
+    );
     await untilFiles(store, dir, parts, bytes);
     await hasAll();
     assert.deepEqual([store.counts().corrupt, store.counts().hintBytes.get('ada')], [0, bytes]);
@@ -81,7 +83,7 @@ test('ST-161 a migration that crashes at any step is finished by the next start'
   const store = await openStore({ dir, maintenanceDelayMs: 0, ...crashing(dir, (copy) => copies.push(copy)) });
   await soon(async () => assert.ok(databaseBytes(dir) < PART_BYTES));
   await store.close();
-  assert.ok(copies.length >= 30, `${copies.length} crashes`);
+  assert.ok(copies.length >= 30, `only ${copies.length} crash points were tested`);
   for (const copy of copies) await finishesMigration(copy, 2);
 });
 

@@ -35,7 +35,7 @@ test('ST-150 a large part is a file, and everything else stays in the database',
   const dir = storeDir(t);
   let store = await openStore({ dir });
   await Promise.all([1, 2, 3].map((number) => store.commit([putPart(number)])));
-  assert.ok(databaseBytes(dir) < 5_000, `${databaseBytes(dir)} bytes`);
+  assert.ok(databaseBytes(dir) < 5_000, `the database has ${databaseBytes(dir)} bytes`);
   await store.commit([putPart(4, partBytes(4, 1_000)), objectMutation(keyRef('notes', 'photo'), partBytes('photo'))]);
   await store.close();
   store = await openStore({ dir });
@@ -140,7 +140,11 @@ for (const [name, damage] of Object.entries(DAMAGE)) {
     await store.commit([{ kind: 'recount', partition: 1, leaf: 2 }]);
     await store.close();
     store = await openStore({ dir });
-    assert.deepEqual([await store.leaves(1), await store.leafEntries(1, LEAF)], [[], []], 'peers must not rely on it');
+    assert.deepEqual(
+      [await store.leaves(1), await store.leafEntries(1, LEAF)],
+      [[], []],
+      'a damaged record must be excluded from its Merkle leaf',
+    );
     await store.commit([putPart(1)]);
     assert.deepEqual(await store.read(partRef(1)), partBytes(1));
     assert.deepEqual([partFilesOf(dir).length, store.counts().fileBytes], [2, 2 * PART_BYTES]);
@@ -211,7 +215,7 @@ test('ST-157 an ordinary write does not wait for a part, and parts share the syn
   await store.commit([objectMutation(keyRef('notes', 'plan'), 'text')]);
   release();
   await Promise.all(parts);
-  assert.ok(folderSyncs < parts.length, `${folderSyncs} syncs`);
+  assert.ok(folderSyncs < parts.length, `the folder was synced ${folderSyncs} times`);
   await store.close();
 });
 

@@ -73,7 +73,7 @@ async function counted(store: Store): Promise<void> {
     if (store.counts().isCounted) return;
     await setTimeout(50);
   }
-  assert.fail('it is never counted');
+  assert.fail('the recount did not finish');
 }
 
 test('HH-20 hints are recounted and delivered after their counters are lost', async () => {
@@ -127,7 +127,7 @@ test('HH-20 changes count once while a large store is counted', async () => {
   assert.deepEqual(
     await store.hints({ target: 'cleo', afterId: refOf(count - 5).id, limit: 10, bytesMax: Infinity }),
     [],
-    'what is handed over is gone',
+    'delivered hints must be deleted',
   );
   // Some changes fall before the position that the recount has reached, and some after it.
   for (let index = 0; index < count; index += 7) {

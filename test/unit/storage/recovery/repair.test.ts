@@ -101,7 +101,7 @@ for (const [index, [what, damage]] of Object.entries(DAMAGES).entries()) {
       store.identity.warnings.join('\n'),
       new RegExp(`^made a damaged store anew .* with ${KEYS} records; .*store\\.damaged-1`),
     );
-    assert.ok(store.identity.hasLost, 'a scrub looks for what may be missing');
+    assert.ok(store.identity.hasLost, 'the store must report a possible loss');
     assert.equal(store.identity.boots, before.identity.boots + 1);
     assert.equal(store.identity.restoredAt, store.identity.boots);
     await store.close();
@@ -124,7 +124,7 @@ test('ST-134 an interrupted repair starts again', async () => {
     });
   };
   await assert.rejects(openStore({ dir, createLevel: failing }), /No space left/);
-  assert.ok(!existsSync(`${dir}.damaged-1`), 'the store keeps its place');
+  assert.ok(!existsSync(`${dir}.damaged-1`), 'the store must not be archived yet');
   // The leftovers of a killed process.
   mkdirSync(`${dir}.mending/new`, { recursive: true });
   writeFileSync(`${dir}.mending/new/000005.log`, 'half');
@@ -216,7 +216,7 @@ test('ST-133 a damaged block loses only its own rows', async () => {
   assert.deepEqual(
     readFileSync(join(`${dir}.damaged-1`, table.slice(dir.length + 1))),
     bytes,
-    'the files stay as they were',
+    'the archived files must be unchanged',
   );
 });
 

@@ -79,7 +79,7 @@ test('ST-130 a write to many siblings stores only what is new', async () => {
     (await store.hints(HINTS)).map((hint) => hint.object),
     [encodeObject(object)],
   );
-  assert.ok(bytes < 2 * 12 * size, `${bytes} bytes written for ${size}, twice`);
+  assert.ok(bytes < 2 * 12 * size, `${bytes} bytes were written for two copies of ${size} bytes`);
   await store.close();
 });
 
@@ -143,7 +143,7 @@ test('ST-130 objects read as they were committed, in parts or whole', async () =
       const owners = new Set((await rowsOf(dir, 'p')).map((key) => key.subarray(1, -2).toString('hex')));
       for (const ref of refs)
         if (!model.has(ref))
-          assert.equal(owners.has(objectKey(ref).toString('hex')), false, 'parts go with their object');
+          assert.equal(owners.has(objectKey(ref).toString('hex')), false, 'chunks must be deleted with their object');
     }),
     { numRuns: 12 },
   );
@@ -212,17 +212,17 @@ test('ST-130 a hint with many siblings counts as one', async () => {
   const done: Mutation = { ...hint, kind: 'hint-done' };
   assert.deepEqual([store.counts().hints.get('ben'), store.counts().hintBytes.get('ben')], [1, object.length]);
   await store.commit([{ ...done, object: smaller }]);
-  assert.deepEqual(await store.hints(HINTS), [{ target: 'ben', ref: REF, object }], 'a newer one stays');
+  assert.deepEqual(await store.hints(HINTS), [{ target: 'ben', ref: REF, object }], 'a newer hint must be kept');
   await store.commit([done]);
   assert.deepEqual([await store.hints(HINTS), store.counts().hints.size], [[], 0]);
   await store.commit([hint, done]);
-  assert.equal(store.counts().hints.size, 0, 'within one batch');
+  assert.equal(store.counts().hints.size, 0, 'a hint added and deleted in one batch must not count');
   await store.commit([hint]);
   await store.close();
   assert.ok((await rowsOf(dir, 'p')).some((key) => key[1] === 0x68));
   await spoilRow(dir, chunkKey(hintKey('ben', REF.id), 1));
   store = await openStore({ dir });
-  assert.deepEqual(await store.hints(HINTS), [], 'a damaged one can be given to nobody');
+  assert.deepEqual(await store.hints(HINTS), [], 'a damaged hint must not be delivered');
   assert.equal(store.counts().hints.size, 0);
   assert.deepEqual((await store.read(REF))?.length, object.length);
   await store.close();
@@ -277,7 +277,7 @@ test('ST-132 a store has its version from its first open', async () => {
   store = await openStore({ dir });
   assert.deepEqual(await store.read(REF), encodeObject(many));
   await store.close();
-  assert.equal(await version(), SCHEMA_VERSION, 'also when damage took the row');
+  assert.equal(await version(), SCHEMA_VERSION, 'a lost version row must be restored');
 });
 
 test('ST-132 whole objects of earlier releases are read, then split', async () => {

@@ -99,7 +99,11 @@ describe('Snappy', () => {
       }),
     );
     assert.equal(snappyDecode(Uint8Array.of(...varint(2 ** 40), 0, 1), 5000), undefined);
-    assert.equal(snappyDecode(Uint8Array.of(4, 1, 0), 5000), undefined, 'a copy of nothing');
+    assert.equal(
+      snappyDecode(Uint8Array.of(4, 1, 0), 5000),
+      undefined,
+      'a back-reference into empty output must be rejected',
+    );
   });
 });
 

@@ -61,7 +61,7 @@ async function readAll(store: Store): Promise<readonly number[]> {
     if (object === undefined)
       assert.ok(
         damaged.has(ref.id) || places.has(`${ref.partition}/${ref.leaf}`),
-        `${ref.key} is gone, and nobody was told`,
+        `${ref.key} was lost without a report`,
       );
   }
   for (let partition = 0; partition < 3; partition += 1) {
@@ -85,7 +85,7 @@ async function live(dir: string): Promise<{ readonly lost: readonly number[]; re
   const after = await readAll(store);
   assert.ok(
     after.every((index) => lost.includes(index)),
-    'a compaction has lost something',
+    'a compaction lost more records',
   );
   await store.commit(REFS.map((ref, index) => put(ref, index, 0)));
   await store.close();

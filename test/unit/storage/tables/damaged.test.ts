@@ -33,7 +33,7 @@ function live(
   );
   const lines = stdout.trimEnd().split('\n');
   const last = variants[Number(lines.at(-1)?.split(' ')[0])];
-  assert.deepEqual([status, signal], [0, null], `ended at ${JSON.stringify(last)}\n${stderr}`);
+  assert.deepEqual([status, signal], [0, null], `the process crashed at ${JSON.stringify(last)}\n${stderr}`);
   return lines.map((line) => JSON.parse(line.slice(line.indexOf(' ') + 1)) as { lost: number[]; warnings: string[] });
 }
 

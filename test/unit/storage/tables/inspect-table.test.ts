@@ -17,7 +17,7 @@ const findings = (table: Buffer, size = table.length): readonly Finding[] =>
 describe('a check of a table', () => {
   it('finds nothing in a good one', () => {
     assert.deepEqual(findings(sample.bytes), []);
-    assert.ok(layoutOf(sample.bytes).data.length >= 5, 'the table is too small to say anything');
+    assert.ok(layoutOf(sample.bytes).data.length >= 5, 'the sample table needs at least five blocks');
   });
 
   it('ST-12 corrects any single wrong byte', () => {
@@ -33,13 +33,13 @@ describe('a check of a table', () => {
       assert.deepEqual(
         found.map(({ correction }) => correction && [correction.offset, ...correction.bytes]),
         [[at, bytes[at]]],
-        `byte ${at} of ${bytes.length}`,
+        `byte ${at} of ${bytes.length} must be corrected`,
       );
     }
     const padding = bytes.length - FOOTER_BYTES;
     assert.ok(
       harmless.every((at) => at >= padding && at < bytes.length - 8 && bytes[at] === 0),
-      `${harmless} were not noticed`,
+      `the flips at ${harmless} were not detected`,
     );
   });
 
@@ -50,7 +50,7 @@ describe('a check of a table', () => {
       for (let bits = 1; bits < 256; bits += 6) {
         const found = findings(flipped(bytes, [[at, bits]]));
         const isRight = found.every(({ correction }) => correction?.offset === at && correction.bytes[0] === bytes[at]);
-        assert.ok(isRight, `${bits} at ${at - footer}`);
+        assert.ok(isRight, `flipping ${bits} at footer offset ${at - footer} gave a wrong repair`);
       }
     }
   });
@@ -84,18 +84,18 @@ describe('a check of a table', () => {
         [at + 3, 0x7f],
       ]);
       const [found, ...others] = findings(wrong);
-      assert.ok(found?.hollow !== undefined && others.length === 0, `at ${at}`);
+      assert.ok(found?.hollow !== undefined && others.length === 0, `expected one removable block for damage at ${at}`);
       wrong.set(found.hollow.bytes, found.hollow.offset);
-      assert.deepEqual(findings(wrong), [], `at ${at}`);
+      assert.deepEqual(findings(wrong), [], `expected no finding after blanking the damage at ${at}`);
     }
   });
 
   it('repairs the end of a truncated file', () => {
     for (const length of [0, 1, 47, 2000, sample.bytes.length - 1]) {
       const [found, ...others] = findings(sample.bytes.subarray(0, length), sample.bytes.length);
-      assert.deepEqual([found?.part, others.length], ['table', 0], `cut at ${length}`);
+      assert.deepEqual([found?.part, others.length], ['table', 0], `wrong finding for a file truncated at ${length}`);
       const isOneByte = length === sample.bytes.length - 1;
-      assert.equal(found?.correction !== undefined, isOneByte, `cut at ${length}`);
+      assert.equal(found?.correction !== undefined, isOneByte, `wrong finding for a file truncated at ${length}`);
     }
   });
 

@@ -73,7 +73,7 @@ describe('ST-13 tables are checked', () => {
     );
     assert.equal(new Set(found.flat()).size, TABLES);
     spoilAll(dir);
-    assert.deepEqual(await begin(dir, 1, 'closed'), found[0], 'the turn comes round');
+    assert.deepEqual(await begin(dir, 1, 'closed'), found[0], 'the rotation must wrap around');
     assert.equal((await begin(dir, 1_000_000, 'closed')).length, TABLES - 1);
   });
 
@@ -218,7 +218,7 @@ describe('ST-13 damage that occurs while the store is open', () => {
     assert.deepEqual(await unreadable(store), []);
     await store.close();
     const next = await openStore({ dir });
-    assert.equal(next.identity.hasLost, true, 'it is looked for after the next opening');
+    assert.equal(next.identity.hasLost, true, 'the next open must report the loss');
     await next.close();
   });
 

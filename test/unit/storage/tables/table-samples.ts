@@ -73,7 +73,7 @@ export function layoutOf(table: Buffer): Layout {
   const footer = readFooter(table.subarray(-48), table.length);
   const index = footer && decompressBlock(sliceTableBlock(table, footer.index));
   const data = index && readIndex(index);
-  if (footer === undefined || data === undefined) throw new Error('this is no table');
+  if (footer === undefined || data === undefined) throw new Error('the file is not a table');
   return { ...footer, data };
 }
 

@@ -56,7 +56,7 @@ test('SC-17 each choice of a keychain has its own secret', async () => {
   const given: Uint8Array[] = [];
   const keychain: Keychain = {
     seal: (secret) => Promise.resolve(given.push(secret) > 0 ? SEALED : SEALED),
-    open: () => assert.fail('nothing is opened'),
+    open: () => assert.fail('the keychain must not be opened'),
   };
   const one = await createKeyProtection({ keychain: true }, keychain);
   assert.deepEqual(one, { by: 'keychain', secret: given[0], sealed: SEALED });

@@ -28,7 +28,7 @@ test('MB-35 an unnamed device has its host’s name and no file', async () => {
     assert.deepEqual((await open()).current, { name: HOST, person: undefined });
     assert.deepEqual((await open(['--name', 'Desk'])).current, { name: 'Desk', person: undefined });
     await assert.rejects(readFile(join(dir, 'names.json')), { code: 'ENOENT' });
-    assert.equal((await open()).current.name, HOST, 'a name of the command line is of that start');
+    assert.equal((await open()).current.name, HOST, 'a name from the command line must not persist');
   });
 });
 
@@ -45,7 +45,7 @@ test('MB-35 changed names persist, but the command line wins at startup', async 
     assert.deepEqual(
       (await open([], { RINGLEAF_PERSON: '' })).current.person,
       'Cleo',
-      'an empty variable says nothing',
+      'an empty variable must be ignored',
     );
     assert.deepEqual((await open(['--person', ''])).current, { name: 'Front desk', person: undefined });
     assert.deepEqual((await open()).current, { name: 'Front desk', person: undefined });
@@ -90,7 +90,7 @@ test('MB-35 an invalid person is refused at the start', () => {
   assert.equal(
     parseStartOptions(['--person', ' Ju\u0301lia '], {}).person,
     'J\u00falia',
-    'in NFC, without the blanks around it',
+    'the name must be trimmed and normalized to NFC',
   );
   assert.throws(() => parseStartOptions(['--person', 'a', '--person', 'b'], {}), { exitCode: 1, message: /--person/ });
 });

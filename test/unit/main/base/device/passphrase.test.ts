@@ -14,7 +14,7 @@ class FakeTerminal extends PassThrough {
 
 test('RINGLEAF_PASSPHRASE is removed from the environment and tried once', async () => {
   const env: NodeJS.ProcessEnv = { RINGLEAF_PASSPHRASE: 'correct horse', PATH: '/bin' };
-  const ask = askGiven(takePassphrase(env), () => assert.fail('nobody else is asked'));
+  const ask = askGiven(takePassphrase(env), () => assert.fail('no other passphrase source may be used'));
   assert.deepEqual(env, { PATH: '/bin' });
   assert.equal(await ask(false), 'correct horse');
   await assert.rejects(ask(true), { exitCode: 5, message: /passphrase in RINGLEAF_PASSPHRASE is incorrect/ });

@@ -72,7 +72,7 @@ async function requestsOf(operation: () => Promise<void>): Promise<readonly (rea
 
 async function assertBatched(operation: () => Promise<void>, most = REQUESTS_MAX): Promise<void> {
   const made = await requestsOf(operation);
-  assert.ok(made.flat().length >= KEYS.length && made.length <= most, `${made.length} requests`);
+  assert.ok(made.flat().length >= KEYS.length && made.length <= most, `too many requests: ${made.length}`);
 }
 
 async function fill(bucket: string, keys = KEYS, value: unknown = { count: 1 }): Promise<void> {

@@ -40,7 +40,11 @@ test('a code page is guessed by language, and reported', () => {
     isGuess: true,
   });
   assert.deepEqual(readText(Buffer.from([0xc6, 0x5f, 0xb0, 0xcd]), 'text/plain', 'zh-Hant-TW')?.charset, 'big5');
-  assert.equal(readText(ANSI, 'text/plain', 'ja')?.value, NOTE, 'not what Japanese Windows would have saved');
+  assert.equal(
+    readText(ANSI, 'text/plain', 'ja')?.value,
+    NOTE,
+    "bytes that are invalid in the language's code page must fall back",
+  );
   assert.deepEqual(readText(wide('Lamp, 3'), 'text/plain'), { value: 'Lamp, 3', charset: 'utf-16le', isGuess: true });
 });
 

@@ -22,7 +22,7 @@ test('typed addresses are normalized to one multiaddr', () => {
   for (const [typed, address] of table) {
     assert.equal(toDialAddress(typed), address);
     assert.ok(parseAddress(address) !== undefined, `${address} is a multiaddr`);
-    assert.equal(toDialAddress(address), address, 'again the same');
+    assert.equal(toDialAddress(address), address, 'normalization must be idempotent');
   }
 });
 

@@ -224,7 +224,7 @@ test('changing a file’s type keeps its parts', async () => {
     assert.deepEqual(
       [(await run(dir, 'resolve', 'b', 'k', 'new', '--take', 'a:1')).code, writes.length],
       [1, 2],
-      'one of two values would be dropped',
+      'a value together with --take must be rejected',
     );
   });
   assert.deepEqual(

@@ -120,7 +120,7 @@ test('another file under a used upload id replaces nothing', async () => {
   assert.equal(
     (await files.uploads.received(NAME, 'lift')).length,
     1,
-    'only what both have in common is surely of this file',
+    'only the parts common to both files may count as received',
   );
   const second = manifestOf(await store(files, 'axc'));
   assert.ok((await buffer(files.read(second))).equals(bodyOf('axc')));
@@ -136,7 +136,7 @@ test('a file is kept while the other device is off', async () => {
   assert.deepEqual(
     [kept.acks, kept.copies.map(({ member }) => member), kept.hereOnly],
     [1, ['a'], true],
-    'the record may be on both, and the parts are not',
+    'a peer without the parts must not count as a copy',
   );
 });
 
@@ -147,7 +147,7 @@ test('each part is replicated before the manifest is written', async () => {
   await store(files, 'ab', { w: 'any' });
   const manifest = manifestOf(await store(files, 'ab', { w: 'any' }));
   await assert.rejects(
-    files.keep(NAME, manifest, () => assert.fail('the record is put')),
+    files.keep(NAME, manifest, () => assert.fail('the manifest must not be written yet')),
     { code: 'QUORUM_UNREACHABLE' },
   );
   team.switch('b', true);
@@ -173,7 +173,7 @@ test('local-only files are remembered across a restart', async () => {
   const before = await open();
   team.switch('b', false);
   await storeHere(team, before);
-  assert.equal(before.inherited, 0, 'the writes themselves are counted until then');
+  assert.equal(before.inherited, 0, 'files of the current run must not count as inherited');
   const after = await open();
   await after.refresh();
   assert.equal(after.inherited, 1);
@@ -234,7 +234,7 @@ test('a note dated years ahead does not delay freeing file parts', async () => {
   await new Claims(files.parts).claim(id, NAME, 'unused');
   team.wallMs = rightMs;
   await sweep(team, files, engineOf(team));
-  assert.equal(team.partsAt('a').length, 2, 'it is noted anew');
+  assert.equal(team.partsAt('a').length, 2, 'the grace period must restart');
   await sweep(team, files, engineOf(team));
   assert.deepEqual(team.partsAt('a'), []);
 });
@@ -355,7 +355,7 @@ test('an unreadable file does not block the sweep', async () => {
   assert.deepEqual(
     team.partsAt('a').map((key) => key.split('/')[1]),
     ids.slice(0, 1),
-    'the first one was refused',
+    'only the unreadable file may remain',
   );
   assert.equal(told.length, 1);
 });
@@ -397,7 +397,11 @@ test('a deletion interrupted at its end leaves no note behind', async () => {
     const listed = await team.engine.execute({ kind: 'list', bucket: PARTS_BUCKET, prefix: `file/${id}/`, limit: 10 });
     return listed.kind === 'listed' ? listed.entries.map(({ key }) => key) : assert.fail(listed.kind);
   };
-  assert.equal((await notesLeft(2)).filter((key) => !key.endsWith('/going')).length, 1, 'by this it is found again');
+  assert.equal(
+    (await notesLeft(2)).filter((key) => !key.endsWith('/going')).length,
+    1,
+    'one note must remain, so that the deletion can resume',
+  );
   assert.deepEqual(await notesLeft(Infinity), []);
 });
 
@@ -413,9 +417,13 @@ test('freeing file parts does not need all devices online at once', async () => 
   assert.deepEqual(
     [await sweepWithout('b'), await sweepWithout('b'), await sweepWithout('b')],
     [2, 2, 2],
-    'b may have taken it into use',
+    'the parts must stay while b may be using them',
   );
-  assert.deepEqual([await sweepWithout('c'), await sweepWithout('b')], [2, 0], 'each was there at a look since');
+  assert.deepEqual(
+    [await sweepWithout('c'), await sweepWithout('b')],
+    [2, 0],
+    'the parts must be freed once every device has been online',
+  );
 });
 
 test('an offline leaving device still blocks freeing file parts', async () => {
@@ -450,10 +458,10 @@ test('a file added again on an offline device is kept', async () => {
 
   only('b');
   const again = manifestOf(await store(files, 'ab', { w: 'any' }));
-  assert.deepEqual(manifestOf(await store(files, 'ab', { w: 'any' })), again, 'another attempt goes on');
+  assert.deepEqual(manifestOf(await store(files, 'ab', { w: 'any' })), again, 'a retry must produce the same manifest');
   only('a', 'c');
   await sweep(team, files, engineOf(team));
-  assert.deepEqual(team.partsAt('a'), [], 'b was there since');
+  assert.deepEqual(team.partsAt('a'), [], 'the parts must be freed once b has been online');
   only('a', 'b', 'c');
   assert.ok((await buffer(files.read(again))).equals(bodyOf('ab')));
 });
@@ -488,18 +496,18 @@ test('a file imported offline survives when other devices free its parts', async
     return manifestOf({ value: Buffer.from(outcome.siblings[0].value), contentType: outcome.siblings[0].contentType });
   };
   const returned = await bringBack();
-  assert.deepEqual(await bringBack(), returned, 'the same backup brings the same file');
+  assert.deepEqual(await bringBack(), returned, 'the same backup must restore the same file');
   only('a', 'b');
   await sweep(team, files, engineOf(team));
-  assert.deepEqual(team.partsAt('a'), [], 'each device was there since it was noted');
+  assert.deepEqual(team.partsAt('a'), [], 'the parts must be freed once every device has been online');
   only('a', 'b', 'c', 'd');
   assert.ok((await buffer(files.read(returned))).equals(bodyOf('ab')));
   await sweep(team, files, engineOf(team));
-  assert.deepEqual(await new Claims(files.parts).owners(first.id), [], 'nothing of the old id is left');
+  assert.deepEqual(await new Claims(files.parts).owners(first.id), [], 'no claim on the old id may remain');
   const rehearsed = await importLines(engineOf(team), Readable.from(backup), { dryRun: true });
   assert.deepEqual([rehearsed.written, rehearsed.present], [0, 1]);
   const parts = team.partsAt('a');
-  assert.deepEqual(await bringBack(), returned, 'nor does it make a second version later');
+  assert.deepEqual(await bringBack(), returned, 'a later import must not create a second version');
   assert.deepEqual(team.partsAt('a'), parts);
 });
 
@@ -549,5 +557,5 @@ test('a folder is counted once after its quota was raised', async () => {
     yield bodyOf('bcdef');
   }
   await files.uploads.store(INCOMING, body());
-  assert.equal(counts, 2, 'before the first part, and where the first bound ended');
+  assert.equal(counts, 2, 'expected one count before the first part, and one at the old quota');
 });

@@ -29,7 +29,7 @@ test('an unused download link expires', async () => {
   assert.deepEqual(
     [links.find(first)?.dot, links.find(second)],
     ['a:2', undefined],
-    'the one that was used longest ago goes',
+    'the least recently used link must be evicted',
   );
 });
 
@@ -68,7 +68,7 @@ test('a download link serves one version', async () => {
     const path = links.make(NAME, 'a:1');
     const part = await get(path, { range: 'bytes=6-7' });
     assert.deepEqual([part.status, await part.text()], [206, 'in']);
-    assert.equal(part.headers.get('content-disposition'), 'attachment', 'it never becomes a page');
+    assert.equal(part.headers.get('content-disposition'), 'attachment', 'the file must never be served inline');
     assert.match(part.headers.get('content-security-policy') ?? '', /sandbox/);
     for (const wrong of [links.make(NAME, 'a:2'), `${path}/x`, 'files/AAAA', 'files'])
       assert.equal((await get(wrong)).status, 404, wrong);

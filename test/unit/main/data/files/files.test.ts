@@ -127,7 +127,7 @@ test('a rejected body of unknown size is drained', async () => {
   const [answer] = (await answered) as [IncomingMessage];
   answer.resume();
   assert.equal(answer.statusCode, 400);
-  await until('the whole body is taken', () => Promise.resolve(sent.writableFinished));
+  await until('the whole body is consumed', () => Promise.resolve(sent.writableFinished));
 });
 
 test('ranges of files and of small values', async () => {
@@ -270,7 +270,7 @@ test('an export holds and restores the parts of files', async () => {
     contexts.set(key, deleted.json().context);
   }
   await collect();
-  assert.deepEqual(await storedParts(), before, 'the history has them still');
+  assert.deepEqual(await storedParts(), before, 'the history must retain the parts');
   await http('PUT', '/v1/buckets/manuals', {}, Buffer.from('{"historyVersions":0}'));
   // The next replacement discards all earlier versions.
   for (const [key, context] of contexts) {
@@ -288,7 +288,7 @@ test('an export holds and restores the parts of files', async () => {
   assert.deepEqual([report.failures, report.written], [0, 1], JSON.stringify(report));
   assert.ok((await http('GET', '/v1/buckets/again/keys/lift.pdf')).bytes.equals(BYTES));
   await collect(32 * 24 * HOUR_MS);
-  assert.equal((await storedParts()).length, PARTS, 'parts that came back for keys without them are freed');
+  assert.equal((await storedParts()).length, PARTS, 'imported parts that no key references must be freed');
 });
 
 test('a file without its parts is not imported', async () => {
@@ -342,19 +342,23 @@ test('a folder accepts files up to its quota', async () => {
   const send = (key: string, headers: Headers = {}, body: Uint8Array = BYTES): Promise<Answer> =>
     http('PUT', `${folder}/keys/${key}`, headers, body);
   assert.deepEqual([(await send('a')).status, (await send('b')).status], [200, 200]);
-  assert.equal((await send('a')).status, 200, 'it replaces the one that is there');
+  assert.equal((await send('a')).status, 200, 'replacing a file must fit the quota');
   const refused = await send('c');
   assert.deepEqual([refused.status, refused.json().code], [413, 'VALUE_TOO_LARGE']);
   assert.match(refused.json().message, /"bounded" has only 0\.0 MB left of its 2\.1 MB limit/);
-  assert.equal((await send('c', { 'transfer-encoding': 'chunked' })).status, 413, 'nor one of unknown size');
-  assert.equal((await send('c', {}, Buffer.from('small'))).status, 200, 'a small value is no file');
+  assert.equal(
+    (await send('c', { 'transfer-encoding': 'chunked' })).status,
+    413,
+    'the quota must apply to a file of unknown size',
+  );
+  assert.equal((await send('c', {}, Buffer.from('small'))).status, 200, 'the quota must not apply to a small value');
   assert.deepEqual((await http('GET', `${folder}/files`)).json(), {
     bucket: 'bounded',
     bytes: 2 * size,
     totalBytes: 2 * size + 'small'.length,
     bytesMax: 2 * size,
   });
-  assert.equal((await storedParts()).length - before.length, 2 * PARTS, 'nothing of what was refused');
+  assert.equal((await storedParts()).length - before.length, 2 * PARTS, 'rejected uploads must leave no parts');
   await http('PUT', `${folder}/files`, {}, Buffer.from('{"bytesMax":null}'));
   assert.equal((await send('d')).status, 200);
 });

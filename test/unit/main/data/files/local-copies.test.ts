@@ -245,7 +245,7 @@ test('fetching reports offline holders and a full disk, and then fetches only wh
   assert.deepEqual(await attempt(), [['offline-devices'], 0, 1]);
   [isOffline, ada.state.diskBytes] = [false, 0.5 * PART];
   assert.deepEqual(await attempt(), [['disk-full'], 0, 1]);
-  assert.equal(await ada.partCount(other), 0, 'other copies make room first');
+  assert.equal(await ada.partCount(other), 0, 'other copies must be evicted first');
   ada.state.diskBytes = Infinity;
   await ada.copies.keepPart(file.id, file.parts[1] ?? assert.fail(), file.contents[1] ?? assert.fail(), 'read');
   assert.deepEqual(

@@ -52,7 +52,7 @@ test('a missing part names the devices that may have it', async () => {
     code: 'QUORUM_UNREACHABLE',
     message: 'Part 1 of 3 of this file is on devices that are offline: Front desk, NAS.',
   });
-  assert.deepEqual(asked, [0], 'nothing else is asked for before the first part is there');
+  assert.deepEqual(asked, [0], 'no other part may be requested before the first arrives');
 });
 
 test('a part with wrong bytes is never served', async () => {

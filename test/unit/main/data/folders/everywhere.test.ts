@@ -80,23 +80,31 @@ test('a folder created in a window is stored on every device', async () => {
   team.settings.set('later', { ...DEFAULT_SETTINGS, n: 2 });
   const { n, w, r, merging } = await beginBucket(team.engine, 'notes');
   assert.deepEqual([n, w, r, merging], ['all', 2, 'quorum', 'auto'], 'programs read by a quorum');
-  assert.equal((await beginBucket(team.engine, 'stock')).n, 3, 'a program made it');
-  assert.equal((await beginBucket(team.engine, 'later')).n, 2, 'somebody has set it up');
+  assert.equal(
+    (await beginBucket(team.engine, 'stock')).n,
+    3,
+    'a bucket created through the API must keep its settings',
+  );
+  assert.equal((await beginBucket(team.engine, 'later')).n, 2, 'a configured bucket must keep its settings');
 });
 
 test('a team is asked once about folders that are not on every device', async () => {
   const team = new FakeTeam();
-  assert.equal(await everywhereOffer(team.engine), null, 'there is nothing yet');
+  assert.equal(await everywhereOffer(team.engine), null, 'expected no offer without folders');
   team.buckets.push('notes', 'stock');
   team.settings.set('notes', { ...DEFAULT_SETTINGS, n: 'all' });
   assert.deepEqual(await everywhereOffer(team.engine), { folders: 1, bytes: 3_000_000, isWhole: true });
   team.machines = 3;
-  assert.equal(await everywhereOffer(team.engine), null, 'three copies are one on each');
+  assert.equal(await everywhereOffer(team.engine), null, 'expected no offer while every device has a copy');
   team.machines = 5;
   await answerEverywhere(team.engine, false);
   assert.equal(await everywhereOffer(team.engine), null);
   assert.equal(team.engine.bucketSettings('stock').n, 3);
-  assert.deepEqual(team.engine.bucketSettings(ASKED_BUCKET), DEFAULT_SETTINGS, 'nothing else follows from it');
+  assert.deepEqual(
+    team.engine.bucketSettings(ASKED_BUCKET),
+    DEFAULT_SETTINGS,
+    'the marker bucket must have default settings',
+  );
 });
 
 test('accepting the offer changes only the replication of folders', async () => {
@@ -105,11 +113,7 @@ test('accepting the offer changes only the replication of folders', async () => 
   team.settings.set('stock', { ...DEFAULT_SETTINGS, n: 2, w: 'one', resolution: 'lww' });
   await answerEverywhere(team.engine, true);
   const { settings } = team;
-  assert.deepEqual(
-    settings.get('notes'),
-    { ...DEFAULT_SETTINGS, n: 'all', w: 2 },
-    'two copies are as many as a majority of three',
-  );
+  assert.deepEqual(settings.get('notes'), { ...DEFAULT_SETTINGS, n: 'all', w: 2 }, 'w must stay at two copies');
   assert.deepEqual(settings.get('stock'), { ...DEFAULT_SETTINGS, n: 'all', w: 'one', resolution: 'lww' });
   assert.equal(settings.has(PARTS_BUCKET), false, 'files stay at three copies');
   assert.equal(await everywhereOffer(team.engine), null);

@@ -29,11 +29,11 @@ test('an empty folder exists until it is removed', async () => {
   await keepFolder(engine, 'Projects', true);
   await keepFolder(engine, 'Büro', true);
   assert.deepEqual(madeFolders(engine), ['Projects', 'Büro']);
-  assert.equal(engine.bucketSettings('Projects').n, 'all', 'it is kept like any folder of a window');
+  assert.equal(engine.bucketSettings('Projects').n, 'all', 'the folder must be stored on every device');
   await keepFolder(engine, 'Projects', false);
   assert.deepEqual(madeFolders(engine), ['Büro']);
   await keepFolder(engine, 'Projects', true);
-  assert.deepEqual(madeFolders(engine), ['Projects', 'Büro'], 'and may be made again');
+  assert.deepEqual(madeFolders(engine), ['Projects', 'Büro'], 'a removed folder can be created again');
 });
 
 test('a name too long for the marker prefix is refused', async () => {

@@ -259,7 +259,7 @@ test('a restore interrupted by a full disk can be undone', async () => {
   assert.equal((await restore.undo()).failures[0]?.code, 'STORE_READ_ONLY');
   delete team.room;
   const { kept, failed } = await restore.undo();
-  assert.deepEqual([kept, failed], [0, 0], 'what the first try put back is nobody else’s work');
+  assert.deepEqual([kept, failed], [0, 0], "the first attempt's writes must not count as later changes");
   assert.ok(Object.values(written).every((text) => text === 'now'));
 });
 
@@ -268,7 +268,7 @@ test('an isolated device restores and undoes locally', async () => {
   await assert.rejects(
     restoreBucket(engine, { bucket: 'b', prefix: '', at: 10, dryRun: false }),
     { code: 'QUORUM_UNREACHABLE' },
-    'a program decides for itself',
+    'the offline fallback must be opt-in',
   );
   assert.deepEqual(written, {});
   const restore = await previewRestore(engine, 'b', 10);
@@ -310,7 +310,7 @@ test('a write without context counts as the first within the retention period', 
   ] as const) {
     const { engine, written } = engineWith({ k: [[20, 'new']] }, { lwwAt: days * 24 * 3_600_000 });
     await restoreBucket(engine, { bucket: 'b', prefix: '', at: 10, dryRun: false });
-    assert.deepEqual(written, becomes, `${days} days later`);
+    assert.deepEqual(written, becomes, `wrong result after ${days} days`);
   }
 });
 

@@ -91,5 +91,8 @@ test('a large answer arrives whole, in pages', async (t) => {
     Object.fromEntries(names.map((name) => [name, text])),
   ]);
   assert.deepEqual([await backlinks('Hub.md'), graph.isPartial], [names, false]);
-  assert.ok(ring.largestReply > 900_000 && ring.largestReply < 1_100_000, `${ring.largestReply} bytes`);
+  assert.ok(
+    ring.largestReply > 900_000 && ring.largestReply < 1_100_000,
+    `the largest reply had ${ring.largestReply} bytes`,
+  );
 });

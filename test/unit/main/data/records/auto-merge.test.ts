@@ -86,7 +86,7 @@ test('the first owner merges first, the next one later', async (context) => {
   const ben = start(context, 'ben');
   ben.key.conflict();
   await ben.after(1_900);
-  assert.equal(ben.key.puts.length, 0, 'whoever has it open goes first');
+  assert.equal(ben.key.puts.length, 0, 'the owner must wait for the member that has the key open');
   await ben.after(200);
   assert.deepEqual(
     ben.key.puts.map(({ value, context: seen }) => [String(value), seen]),

@@ -15,6 +15,6 @@ test('LW-110 hidden siblings of last-writer-wins buckets are not counted', () =>
   };
   assert.equal(conflictsShown({ conflicts }, engine), 2);
   resolution = 'siblings';
-  assert.equal(conflictsShown({ conflicts }, engine), 5, 'with the setting they come back');
+  assert.equal(conflictsShown({ conflicts }, engine), 5, 'the conflicts must reappear when the setting is reverted');
   assert.equal(conflictsShown({ conflicts }, undefined), 5);
 });

@@ -58,7 +58,7 @@ test('an unreachable record is a row without a value', async () => {
   assert.deepEqual(
     asked.map((command) => (command.kind === 'get' ? command.r : undefined)),
     [undefined, 'one'],
-    'one device is enough to show it',
+    'the read must be retried with r=one',
   );
   assert.deepEqual(await readRows(new OneBucket().engine, 'b', ['gone']), []);
 });

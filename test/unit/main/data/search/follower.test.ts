@@ -161,7 +161,7 @@ test('the follower does not poll while nothing is pending, or only a key that is
     follower.changed('notes', 'plan');
     await clock.advance(1_000);
   }
-  assert.ok(looks < 60, `${looks} checks of the load`);
+  assert.ok(looks < 60, `the load was polled ${looks} times`);
   follower.changed('notes', 'other');
   await clock.advance(1_000);
   assert.deepEqual(taken, ['plan', 'other']);

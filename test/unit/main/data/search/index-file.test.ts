@@ -25,7 +25,7 @@ test('a killed index loses unsaved keys and their leaves together', async () => 
   killed.add([documentOf('apples', 1)]);
   killed.save();
   killed.add([documentOf('apples', 2), documentOf('pears', 4)]);
-  assert.deepEqual(found(killed).toSorted(), ['apples', 'pears'], 'found before it is saved');
+  assert.deepEqual(found(killed).toSorted(), ['apples', 'pears'], 'unsaved keys must be searchable');
   const next = openIndex(file);
   assert.deepEqual(found(next), ['apples']);
   assert.deepEqual([...(next.sums().get(3) ?? [])].slice(40, 48), [1, 1, 1, 1, 1, 1, 1, 1]);

@@ -16,9 +16,9 @@ test('case, accents and width are ignored', () => {
     ['abc', 'ＡＢＣ'],
     ['lodz', 'Łódź'],
   ] as const) {
-    assert.ok(hasWords(name, splitQueryWords(sought)), `${sought} in ${name}`);
+    assert.ok(hasWords(name, splitQueryWords(sought)), `${sought} must match ${name}`);
   }
-  assert.equal(hasWords('Müllabfuhr.md', splitQueryWords('abfuhr')), false, 'by its beginning');
+  assert.equal(hasWords('Müllabfuhr.md', splitQueryWords('abfuhr')), false, 'only word prefixes may match');
 });
 
 test('transliterated queries find umlauts', () => {
@@ -30,7 +30,7 @@ test('transliterated queries find umlauts', () => {
     ['Aerger', 'Ärger'],
     ['mue', 'Müll'],
   ] as const) {
-    assert.ok(hasWords(name, splitQueryWords(sought)), `${sought} in ${name}`);
+    assert.ok(hasWords(name, splitQueryWords(sought)), `${sought} must match ${name}`);
   }
   assert.equal(hasWords('Poet', splitQueryWords('pot')), false);
 });
@@ -52,15 +52,15 @@ test('queries with umlauts find transliterations', () => {
       [one, one],
       [other, other],
     ] as const)
-      assert.ok(hasWords(`Herr ${name}`, splitQueryWords(sought)), `${sought} in ${name}`);
+      assert.ok(hasWords(`Herr ${name}`, splitQueryWords(sought)), `${sought} must match ${name}`);
   }
-  assert.ok(hasWords('Muller', splitQueryWords('Müller')), 'without the dots');
+  assert.ok(hasWords('Muller', splitQueryWords('Müller')), 'an umlaut must match its base letter');
   assert.match(
     findIn('long', [text(`${'Wort '.repeat(200)}Mueller`)], splitQueryWords('müller'))?.snippet ?? '',
     /Mueller/,
   );
   assert.equal(hasWords('Miller', splitQueryWords('Müller')), false);
-  assert.deepEqual(termsOf('Mueller'), ['mueller'], 'the index grows by nothing');
+  assert.deepEqual(termsOf('Mueller'), ['mueller'], 'the index must gain no extra term');
 });
 
 test('invisible characters and marks do not hide a word', () => {
@@ -75,8 +75,8 @@ test('invisible characters and marks do not hide a word', () => {
     ['हिन्दी', 'हिन्दी नोट'],
     ['வேண்டியவை', 'வாங்க வேண்டியவை'],
   ] as const;
-  for (const [sought, text] of seen) assert.ok(hasWords(text, splitQueryWords(sought)), `${sought} in ${text}`);
-  assert.deepEqual(splitQueryWords('\u26a0\ufe0f 1\ufe0f\u20e3'), [['1']], 'a sign is no word');
+  for (const [sought, text] of seen) assert.ok(hasWords(text, splitQueryWords(sought)), `${sought} must match ${text}`);
+  assert.deepEqual(splitQueryWords('\u26a0\ufe0f 1\ufe0f\u20e3'), [['1']], 'a symbol must not count as a word');
 });
 
 test('a number with signs is found whole and partly', () => {
@@ -94,12 +94,12 @@ test('a word is found anywhere in a text without spaces', () => {
   };
   for (const [text, sought] of Object.entries(texts)) {
     for (const word of sought) {
-      assert.ok(hasWords(text, splitQueryWords(word)), `${word} in ${text}`);
+      assert.ok(hasWords(text, splitQueryWords(word)), `${word} must match ${text}`);
       assert.ok(
         splitQueryWords(word)
           .flatMap(([one]) => termsOf(one))
           .every((asked) => termsOf(text).some((term) => term.startsWith(asked))),
-        `${word} in the index of ${text}`,
+        `${word} must match the index terms of ${text}`,
       );
     }
   }

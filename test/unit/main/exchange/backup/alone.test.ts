@@ -124,7 +124,7 @@ test('an offline import writes what it can and reports the rest', async () => {
 
 test('an offline table export warns that it may be incomplete', async () => {
   const { engine } = new Laptop();
-  await assert.rejects(exportTable(engine, 'b'), { code: 'QUORUM_UNREACHABLE' }, 'a program decides for itself');
+  await assert.rejects(exportTable(engine, 'b'), { code: 'QUORUM_UNREACHABLE' }, 'the offline fallback must be opt-in');
   const calls = transferCalls(() => engine);
   const { transferId } = await calls.startExport({ bucket: 'b', format: 'csv' });
   let part: ExportPart = await calls.nextExport({ transferId });

@@ -97,7 +97,7 @@ test('a new value becomes a sibling, only once', async () => {
   assert.deepEqual(
     [told(await imported(deleted, LAMP)), deleted.puts[0]?.context],
     [[1, 0, 0, 0], 'ctx'],
-    'over its deletion',
+    'the write must replace the tombstone',
   );
 });
 

@@ -263,7 +263,7 @@ test('a line keeps bytes, types, times and ids', () => {
     context: 'ctx',
     siblings: [{ ...sibling('k'), value: Buffer.alloc(1_000) }],
   });
-  assert.ok(nulls.length < 2_000, 'escapes do not blow a line up');
+  assert.ok(nulls.length < 2_000, 'escaping must not inflate the line');
   assert.deepEqual(importCommand({ number: 1, bytes: Buffer.from(settingsLine('b', SETTINGS)) }, false), {
     kind: 'import-bucket',
     bucket: 'b',
@@ -350,7 +350,7 @@ test('lines for one key run in order, other lines concurrently', async () => {
   const engine = unlisted(async (command) => {
     assert.ok(command.kind === 'import' || command.kind === 'import-bucket');
     const id = command.kind === 'import' ? command.key : 'settings';
-    assert.ok(!underWay.has(id), `${id} twice at once`);
+    assert.ok(!underWay.has(id), `two lines for ${id} ran concurrently`);
     if (id === 'settings') assert.equal(underWay.size, 0);
     underWay.add(id);
     most = Math.max(most, underWay.size);

@@ -77,7 +77,10 @@ export async function imported(tree: Tree, bucket: string, prefix = '') {
   const values: Stored[] = [];
   const others: Item[] = [];
   const reader = await detectImportReader({ files });
-  for await (const item of reader.read({ files }, { bucket, prefix, spool: () => assert.fail('spooled') })) {
+  for await (const item of reader.read(
+    { files },
+    { bucket, prefix, spool: () => assert.fail('nothing may be spooled') },
+  )) {
     if (item.kind !== 'value') others.push(item);
     else {
       const { content } = item;

@@ -221,7 +221,7 @@ test('a long import yields to other work', async () => {
   let other = setImmediate(count);
   await take(new OneBucket(), file, { dryRun: true, onTable: () => (isReading = true) });
   clearImmediate(other);
-  assert.ok(turns > 3, `${turns} turns`);
+  assert.ok(turns > 3, `the import yielded only ${turns} times`);
 });
 
 test('the user decides the kind of ambiguous columns', async () => {
@@ -234,7 +234,7 @@ test('the user decides the kind of ambiguous columns', async () => {
   assert.equal(
     kindsOf(await take(new OneBucket(), 'Name,Price\na,1.249\nb,899\n')).Price,
     'text',
-    'a thousand, or a bit more than one',
+    'an ambiguous number must stay text',
   );
   assert.equal(kindsOf(await take(new OneBucket(), 'Name,Weight\na,1.249\nb,2.5\n')).Weight, 'number');
 });
@@ -254,7 +254,7 @@ test('amounts become numbers if the user chooses that kind', async () => {
       { Name: 'e', Price: -3 },
     ],
   );
-  assert.equal((await take(bucket, prices)).written, 0, 'the same file again, without a word');
+  assert.equal((await take(bucket, prices)).written, 0, 'a repeated import without options must write nothing');
 });
 
 /** A file with one column of numbers, for existing records. */
@@ -295,7 +295,7 @@ test('a number that was only reformatted is not written', async () => {
   ];
   for (const [there, cell] of shown) {
     const report = await take(bucketOf(there), columnOf(cell));
-    assert.deepEqual([report.written, report.failures], [0, []], `${there} as ${cell}`);
+    assert.deepEqual([report.written, report.failures], [0, []], `${there} reformatted as ${cell} must not be written`);
   }
   const rounded = bucketOf(3.14159, 2.5);
   assert.equal((await take(rounded, columnOf('3.14', '2.50'))).written, 0, 'the column has two decimals');
@@ -338,11 +338,15 @@ test('a changed number is written, or its row is reported', async () => {
     (await take(bucketOf(...there), columnOf(...cells))).failures.map(({ row, message }) => `${row}: ${message}`);
   const unclear = ['2: The number "118.000" in "n" could be 118 or 118000. Save the file as XLSX.'];
   assert.deepEqual(await why([117_000], '118.000'), unclear);
-  assert.deepEqual(await why([118_000, '12.5'], '118.000', '12.5'), unclear, 'beside a text with a point');
+  assert.deepEqual(
+    await why([118_000, '12.5'], '118.000', '12.5'),
+    unclear,
+    'the number is ambiguous if the column has a text with a point',
+  );
   assert.deepEqual(await why([5], '9,78316E+12'), [
     '2: The number "9,78316E+12" in "n" isn’t exact. Save the file as XLSX.',
   ]);
-  assert.deepEqual(await why([118, 3], '118.000', '2,5'), unclear, 'in place of 118');
+  assert.deepEqual(await why([118, 3], '118.000', '2,5'), unclear, 'the number is ambiguous if it replaces 118');
   const plain = bucketOf(12.54, 12, 0.5, 12, 1, '12345678901234567');
   await take(plain, columnOf('13', '12345678901234567', '60%', 'none', '2e-7', '12345678901234569'));
   assert.deepEqual(numbersIn(plain), [13, '12345678901234567', 0.6, 'none', 2e-7, '12345678901234569']);
@@ -429,7 +433,7 @@ test('the window imports locally while other devices are offline', async () => {
   assert.deepEqual(
     [refused.written, refused.failures[0]?.code],
     [0, 'QUORUM_UNREACHABLE'],
-    'a program decides for itself',
+    'the offline fallback must be opt-in',
   );
   const report = await importSheet(engine, Buffer.from(INVENTORY), { ...options, fallback: true });
   assert.deepEqual([report.written, report.failed], [3, 0]);
@@ -464,7 +468,7 @@ test('changes made after the file was saved are kept', async () => {
   assert.equal(
     (await take(bucket, changed, { ...options, keepsLater: false })).written,
     2,
-    'programs write what the file says',
+    'without keepsLater, the file must win',
   );
 });
 

@@ -19,6 +19,6 @@ test('a record deleted after the file was saved stays deleted', async () => {
   assert.deepEqual(
     [(await take(saved, false)).written, bucket.json('Lamp')],
     [2, { Item: 'Lamp', Count: 3 }],
-    'unless the file is to count',
+    'without keepsLater, the file must win',
   );
 });

@@ -39,7 +39,11 @@ test('reformatted values are not written, even in a mixed column', async () => {
     ['2E3', '2.00E+03'],
   ] as const) {
     const bucket = there([text, 'on request']);
-    assert.equal((await take(bucket, lines([cell, 'on request']))).written, 0, `${text} as ${cell}`);
+    assert.equal(
+      (await take(bucket, lines([cell, 'on request']))).written,
+      0,
+      `${text} reformatted as ${cell} must not be written`,
+    );
   }
 });
 
@@ -116,11 +120,11 @@ test('by default, reformatted names are only reported', async () => {
   const done = await take(bucket, SAVED);
   assert.deepEqual([done.written, done.respelled], [7, respelled]);
   assert.deepEqual([bucket.keys.size, bucket.json('007')], [STOCK.length + 7, { No: '007', Place: 'A1' }]);
-  assert.equal((await take(bucket, SAVED)).respelled, undefined, 'they have records now');
+  assert.equal((await take(bucket, SAVED)).respelled, undefined, 'names that have records must not be reported');
   assert.equal(
     (await take(stock(...STOCK), SAVED, { findsRespelled: false })).respelled,
     undefined,
-    'somebody said that they are others',
+    'findsRespelled: false must disable the report',
   );
 });
 
@@ -147,7 +151,7 @@ test('a row with its own record, or two candidates, is not rematched', async () 
   assert.deepEqual([two.written, two.failures.map(({ row }) => row)], [1, [2]]);
   assert.match(two.failures[0]?.message ?? '', /"7" may be the row "007" or "07"/);
   const books = await take(stock('4006381333931'), ['No,Place', '4.00638E+12,C3', '4.00638E+12,A1'], options);
-  assert.deepEqual([books.written, books.failed], [0, 2], 'two rows about one record');
+  assert.deepEqual([books.written, books.failed], [0, 2], 'two rows that match one record must both fail');
 });
 
 test('thousands of similar long numbers keep candidate lists short', async () => {
@@ -176,5 +180,9 @@ test('a refused row stays refused even if it matches a record', async () => {
     [written, failures.map(({ row }) => row), bucket.json('007')],
     [3, [2, 4], { No: '007', Place: 'A1' }],
   );
-  assert.deepEqual([...bucket.keys.keys()].sort(), ['007', '012', '12', '5', '6'], 'and its name is taken');
+  assert.deepEqual(
+    [...bucket.keys.keys()].sort(),
+    ['007', '012', '12', '5', '6'],
+    'the refused row must still reserve its name',
+  );
 });

@@ -96,7 +96,11 @@ test('a padded key is preferred, and a text cell keeps its zeros', async () => {
     [8, 'Chair', 4567],
     ['8', 'Stool', 4567],
   ]);
-  assert.deepEqual([...texts.keys.keys()], ['7', '8', '0007', '0008'], 'also where another row has the number');
+  assert.deepEqual(
+    [...texts.keys.keys()],
+    ['7', '8', '0007', '0008'],
+    'a text must keep its zeros even if the unpadded key exists',
+  );
 });
 
 // @tier ci

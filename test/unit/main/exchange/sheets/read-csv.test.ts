@@ -40,7 +40,7 @@ test('a list of one column keeps the commas of its texts', async () => {
     [['Name'], ['Meier,Anna'], ['Braun,Carla']],
   );
   const titled = await readCsv(Buffer.from('Inventory\nName, Count\nLamp, 3\nChair, 4\n'), 'text/csv');
-  assert.deepEqual(titled.rows.at(-1), ['Chair', '4'], 'a title above a table');
+  assert.deepEqual(titled.rows.at(-1), ['Chair', '4'], "a title row must not hide the table's delimiter");
   assert.deepEqual((await readCsv(Buffer.from('Guests\n\nName, Room\nAda, B12\n'), 'text/csv')).rows, [
     ['Guests'],
     [''],

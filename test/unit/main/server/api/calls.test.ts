@@ -41,7 +41,7 @@ test('WR-10 a team with unreadable credentials is not created', async () => {
   }
   const again = await startMember(options, log, asking);
   await again.stop();
-  assert.equal(again.ready.teamId, null, 'nothing of it was kept');
+  assert.equal(again.ready.teamId, null, 'the team must not be persisted');
   await rm(dir, { recursive: true });
 });
 

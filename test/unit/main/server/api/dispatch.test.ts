@@ -280,13 +280,13 @@ test('a client receives typing events only for its open keys', async () => {
       ['k', nothing],
       ['k', null],
     ],
-    'what is none of it counts as nothing',
+    'a malformed payload must count as empty',
   );
   session.close();
   assert.deepEqual(
     asked.map((command) => command.kind === 'say-typing' && command.unsaved),
     ['', undefined],
-    'it is closed with the client',
+    'closing the client must end its typing',
   );
 });
 

@@ -54,7 +54,7 @@ test('records are read before the network runs', async () => {
   await member.online;
   assert.equal(member.ready.listen.length, 1);
   const { invite } = await invited;
-  assert.ok(invite.length > 150, 'it names the address that was not known when it was asked for');
+  assert.ok(invite.length > 150, 'the invite must include the address that became known later');
   await member.stop();
 });
 

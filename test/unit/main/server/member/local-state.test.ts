@@ -46,7 +46,7 @@ test('MB-111 a removed device offers the records that it had', async (context) =
   await localState.replaceIdentity(await realParts.newIdentity());
   assert.deepEqual(localState.setAside.all, [{ folder: 'store.removed-1', team: 'Orchard' }]);
   await localState.replaceIdentity(await realParts.newIdentity());
-  assert.equal(localState.setAside.all.length, 1, 'an empty store is no news');
+  assert.equal(localState.setAside.all.length, 1, 'an empty store must not be offered');
   await localState.setAside.settle('store.removed-1');
   assert.deepEqual(localState.setAside.all, []);
 });
@@ -104,7 +104,11 @@ test('MB-110 a device that left says so until it returns', async (context) => {
   assert.deepEqual(localState.setAside.all, []);
   assert.match(localState.warnings.join(), /has left the team "Orchard".*store\.left-1/);
   await localState.take(other);
-  assert.match(localState.warnings.join(), /has left the team "Orchard"/, 'it is in another one');
+  assert.match(
+    localState.warnings.join(),
+    /has left the team "Orchard"/,
+    'the warning must stay after joining another team',
+  );
   await localState.take(orchard);
   assert.deepEqual(localState.warnings, []);
 });
@@ -114,12 +118,12 @@ test('RP-13 a stale store offers only its local-only writes', async (context) =>
   const localState = await seatedIn(dataDir, context);
   await localState.take(realParts.foundTeam({ identity: localState.identity, name: 'Orchard', partitions: 8 }));
   await localState.replaceStaleStore([]);
-  assert.deepEqual(localState.setAside.all, [], 'there are none');
+  assert.deepEqual(localState.setAside.all, [], 'expected no offer without local-only writes');
   assert.doesNotMatch(localState.warnings.join(), /in the app/);
   await localState.replaceStaleStore([{ actor: 'k3J', after: 7 }]);
   assert.deepEqual(localState.setAside.all, [{ folder: 'store.behind-2', team: 'Orchard' }]);
   assert.match(localState.warnings.join(), /restore changes made only on this device in the app/);
   await rm(join(dataDir, 'store.behind-2', 'ringleaf.json'));
   await localState.setAside.refresh();
-  assert.deepEqual(localState.setAside.all, [], 'an earlier release noted nothing');
+  assert.deepEqual(localState.setAside.all, [], 'expected no offer for a store that did not track its writes');
 });

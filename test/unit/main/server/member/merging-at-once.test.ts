@@ -26,7 +26,7 @@ function team(seed: number): { readonly ask: Ask; readonly run: (ms: number) => 
   return {
     ask: (member, command) =>
       new Promise((resolve) =>
-        sim.member(member).execute(command, (outcome) => resolve(outcome ?? assert.fail('it crashed'))),
+        sim.member(member).execute(command, (outcome) => resolve(outcome ?? assert.fail('the member crashed'))),
       ),
     run: async (ms) => {
       for (let passed = 0; passed < ms; passed += 1) {

@@ -25,7 +25,7 @@ async function openedDoor() {
   });
   const { openUntil } = await pairingHost.open(60_000);
   assert.notEqual(openUntil, null);
-  return { pairingHost, desk: desk ?? assert.fail('nobody can ask'), isServed: () => isServed };
+  return { pairingHost, desk: desk ?? assert.fail('pairing is not open'), isServed: () => isServed };
 }
 
 test('SC-163 the user sees the requester and answers only that device', async () => {
@@ -106,7 +106,7 @@ test('an admitted device joins after showing the words long enough', async () =>
   const { asked } = await pairingGuest.ask('anna', undefined);
   assert.deepEqual([asked?.state, asked?.words.length], ['comparing', 6]);
   await clock.advance(4_999);
-  assert.deepEqual(joined, [], 'somebody may still be reading');
+  assert.deepEqual(joined, [], 'the device must not join while the words are still shown');
   await clock.advance(1);
   assert.deepEqual(joined, [{ invite: 'link' }]);
 });
@@ -129,7 +129,7 @@ test('a device that compares the words joins once both users confirm', async () 
   assert.deepEqual(
     [joined, pairingGuest.poll().asked?.state],
     [[], 'comparing'],
-    'whoever answered may be somebody else',
+    'the device must not join before its user confirms',
   );
   assert.equal(pairingGuest.confirm().asked?.toConfirm, false);
   await settled();

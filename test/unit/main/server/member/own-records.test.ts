@@ -192,7 +192,7 @@ test('an unreadable sector does not prevent exporting other records', async () =
   await (await openStore({ dir: store })).close();
   const [table = assert.fail()] = tablesOf(store);
   const { notes, warnings } = await exportedWithout(store, table, 0);
-  assert.ok(notes > 10, `${notes} notes`);
+  assert.ok(notes > 10, `${notes} notes were exported`);
   assert.match(warnings, /cannot be read/);
 });
 
@@ -200,7 +200,7 @@ test('an export reports records lost with a log sector', async () => {
   const store = await storeOfNotes('failing-log');
   const log = readdirSync(store).findLast((name) => name.endsWith('.log')) ?? assert.fail();
   const { notes, lacksSome } = await exportedWithout(store, log, 32 * 1024);
-  assert.ok(notes > 10 && notes < 30, `${notes} notes`);
+  assert.ok(notes > 10 && notes < 30, `${notes} notes were exported`);
   assert.equal(lacksSome, true);
 });
 
@@ -215,7 +215,7 @@ test('ST-135 after losing the key, one call imports the records', async () => {
   assert.deepEqual(await offered(first), foreign);
   await first.stop();
   const member = await started(dataDir, '--create-team', 'Anew', '--partitions', '16');
-  assert.deepEqual(await offered(member), foreign, 'also at later starts');
+  assert.deepEqual(await offered(member), foreign, 'the offer must survive a restart');
   const take = (dryRun: boolean): Promise<ImportReport> => broughtBack(member, { dryRun, from: 'store.foreign-1' });
   assert.deepEqual([(await take(true)).written, (await offered(member))?.length], [1, 1]);
   const { written, failures } = await take(false);
@@ -223,7 +223,7 @@ test('ST-135 after losing the key, one call imports the records', async () => {
     [written, failures, await valuesIn(member), await offered(member)],
     [1, 0, ['a week of work'], undefined],
   );
-  assert.equal((await take(false)).present, 1, 'a second time there is nothing to do');
+  assert.equal((await take(false)).present, 1, 'a second import must find the record present');
   await member.stop();
 });
 
@@ -279,7 +279,11 @@ test('records lost with part of a file are reported every time', async () => {
   cpSync(aside, join(root, 'gaps-now', from), { recursive: true });
   const member = await started(join(root, 'gaps-now'), '--create-team', 'Anew', '--partitions', '8');
   for (const dryRun of [true, false, false]) assert.equal((await broughtBack(member, { from, dryRun })).failures, 1);
-  assert.equal((await member.dispatch.call('status', {})).setAside?.length, 1, 'not all of it is back');
+  assert.equal(
+    (await member.dispatch.call('status', {})).setAside?.length,
+    1,
+    'the offer must stay while records are missing',
+  );
   await member.stop();
 });
 
@@ -337,7 +341,11 @@ test('ST-135 records that are damaged on the disk are named', async () => {
   const { failures, failed } = await broughtBack(member, { from, dryRun: true });
   assert.equal(failures, 1);
   assert.match(failed[0]?.error.message ?? '', /damaged on this disk/);
-  assert.equal((await member.dispatch.call('status', {})).setAside?.length, 1, 'not all of it is back');
+  assert.equal(
+    (await member.dispatch.call('status', {})).setAside?.length,
+    1,
+    'the offer must stay while records are missing',
+  );
   await member.stop();
 });
 

@@ -75,7 +75,7 @@ test('many writes do not evict other events', () => {
       .slice(0, 1)
       .map(({ count }) => count),
     [1],
-    'what was forgotten begins anew',
+    'an evicted entry must restart its count',
   );
 });
 
@@ -105,7 +105,7 @@ test('going down and returning are logged, suspicion is not', () => {
   assert.deepEqual(
     entries().map(({ kind }) => kind),
     ['away'],
-    'half back is not back',
+    'a suspected member must not be logged as returned',
   );
   goes('alive', 'suspect');
   goes('down');

@@ -423,13 +423,13 @@ test('each finding has facts, layer, evidence and advice', () => {
     const finding = found(facts, id);
     assert.ok(
       finding !== undefined,
-      `${id} in ${diagnose(facts)
+      `expected ${id} in ${diagnose(facts)
         .map((one) => one.id)
         .join()}`,
     );
     assert.deepEqual([finding.severity, finding.layer], [severity, layer], id);
     assert.match(text(finding), says, id);
-    if (id !== 'all-well') assert.ok(finding.todo.length > 0, `${id} says what to do`);
+    if (id !== 'all-well') assert.ok(finding.todo.length > 0, `${id} must include advice`);
   }
 });
 
@@ -466,7 +466,7 @@ test('an absent member is no problem, a refusing one is', () => {
   assert.equal(
     found(apart(['ben'], 'turned-away', {}, { refusals: [{ member: 'ben', reason: 'copy', agoMs: 1 }] }), 'away'),
     undefined,
-    'said once',
+    'a refusing member must not also be reported as offline',
   );
 });
 
@@ -551,13 +551,17 @@ test('one machine id on unrelated networks is reported', () => {
     '/ip4/127.0.0.1/tcp/4001',
   ];
   assert.equal(isTold(twins([here, loopback], [there, loopback])), true);
-  assert.equal(isTold(twins([here, loopback], [there, loopback], 'other')), false, 'two machines');
+  assert.equal(
+    isTold(twins([here, loopback], [there, loopback], 'other')),
+    false,
+    'different machine ids must not be reported',
+  );
   assert.equal(
     isTold(twins([here], ['/ip4/192.168.1.20/tcp/4002', '/ip6/fe80::1/tcp/4002'])),
     false,
-    'two members on one machine',
+    'two members on one machine must not be reported',
   );
-  assert.equal(isTold(twins([here], [loopback])), false, 'nobody knows');
+  assert.equal(isTold(twins([here], [loopback])), false, 'a loopback address alone must not be reported');
   const left = twins([here], [there]);
   assert.equal(
     isTold({

@@ -30,5 +30,9 @@ test('HH-6 the status says how much room hints take', () => {
   assert.deepEqual(full, { bytes: 3 * 1024 * 1024 + 1, bytesMax: 3_000_000, refused: 2, isFull: true });
   assert.match(roomWarning(full).map(english).join(), /reached its 4 MiB limit for changes queued for offline devices/);
   assert.deepEqual(roomWarning({ ...full, isFull: false }), []);
-  assert.equal(hintRoomFrom({ hintBytes: new Map() }, undefined).isFull, false, 'without a team nobody asks');
+  assert.equal(
+    hintRoomFrom({ hintBytes: new Map() }, undefined).isFull,
+    false,
+    'the hint quota must not be full without a team',
+  );
 });

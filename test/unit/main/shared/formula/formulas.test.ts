@@ -52,7 +52,7 @@ function evaluate(formula: string, values: Values = {}, others: readonly ColumnS
 
 function errorOf(...args: Parameters<typeof evaluate>): FormulaError {
   const value = evaluate(...args);
-  assert.ok(value instanceof FormulaError, `${args[0]} is an error`);
+  assert.ok(value instanceof FormulaError, `${args[0]} must evaluate to an error`);
   return value;
 }
 

@@ -54,7 +54,7 @@ test('every key can be linked to', () => {
       const target = name ?? /\]\((.*)\)$/.exec(link)?.[1] ?? '';
       assert.ok(
         names(target, name === undefined ? 'address' : 'name').includes(`${bucket}:${key}`),
-        `${bucket}:${key} by ${link}`,
+        `${bucket}:${key} must be the target of ${link}`,
       );
     }
   }

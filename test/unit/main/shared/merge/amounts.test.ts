@@ -82,11 +82,11 @@ test('an ambiguous amount is rejected if the mark is unknown', () => {
 test('the window sums the same values that an import would write', () => {
   for (const text of ['1.516,17 €', '(12,50)', '12,50-', '+7,00', '1.250.000'])
     assert.equal(amountInWindow(text, ','), readAmount(text, ',')?.value, text);
-  assert.equal(amountInWindow('12.5 %', '.'), 12.5, 'as it stands there');
-  assert.equal(decimalMarkOf(['1.250.000', '99.50']), undefined, 'two marks before the decimals');
+  assert.equal(amountInWindow('12.5 %', '.'), 12.5, 'a percentage must not be scaled');
+  assert.equal(decimalMarkOf(['1.250.000', '99.50']), undefined, 'conflicting decimal marks must give no result');
   assert.deepEqual(
     ['1.250.000', '99,50 €', '02.03.2026'].map((text) => amountInWindow(text, '.')),
     [1_250_000, 99.5, undefined],
-    'typed as on another keyboard',
+    "another locale's notation must be parsed",
   );
 });

@@ -9,5 +9,5 @@ test('merging the order of many rows is fast', () => {
   assert.deepEqual(mergeOrder(base, [without, longer, base]), longer);
   // A quadratic algorithm would need minutes. CPU time does not depend on the machine's load.
   const cpuMs = process.cpuUsage(start).user / 1_000;
-  assert.ok(cpuMs < 5_000, `${cpuMs} ms`);
+  assert.ok(cpuMs < 5_000, `the merge took ${cpuMs} ms of CPU time`);
 });

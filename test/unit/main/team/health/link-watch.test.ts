@@ -74,7 +74,7 @@ test('both ends of a throttled connection measure a low rate', TIMEOUT, async (t
   const rates = () => [out.slowBytesPerSecond(receiver.id), into.slowBytesPerSecond(sender.id)];
   for (const endMs = performance.now() + PATIENCE_MS; rates().includes(undefined);) {
     const startMs = performance.now();
-    assert.ok(startMs < endMs, `rates: ${rates().join()}`);
+    assert.ok(startMs < endMs, `timed out with the rates ${rates().join()}`);
     await sleep(2_000);
     out.sample(sender.host.connections(), performance.now() - startMs, false);
     into.sample(receiver.host.connections(), performance.now() - startMs, false);

@@ -39,7 +39,7 @@ test('a photo waits for the connection and is written once', async () => {
     attempt === 1 ? new CallError('ENGINE_UNREACHABLE', 'The computer with the notes is not reached.') : null,
   );
   const kept = attachOrQueue(ports, NOTE, photo('meter.jpg'));
-  assert.deepEqual([...waiting], ['meter.jpg'], 'a window that ends now leaves its name');
+  assert.deepEqual([...waiting], ['meter.jpg'], "the pending upload's name must be persisted");
   assert.match((await kept) ?? '', /^!\[meter\]\(meter%20~[\da-f]{12}\.jpg\)$/);
   assert.equal(waiting.size, 0);
   assert.deepEqual([puts.length, new Set(puts.map(({ key, writeId }) => `${key} ${writeId}`)).size], [2, 1]);

@@ -20,7 +20,7 @@ test('a missing part of a PDF does not block other pages', async () => {
   away.add(3);
   parts.retry();
   await holds(() => assert.equal(came.length, 9));
-  assert.notEqual(said.at(-1), '', 'one is still missing');
+  assert.notEqual(said.at(-1), '', 'the warning must stay while a part is missing');
   away.clear();
   parts.retry();
   parts.retry();
@@ -28,6 +28,6 @@ test('a missing part of a PDF does not block other pages', async () => {
   assert.deepEqual(
     came.toSorted((a, b) => a - b),
     [0, 1, 2, 3, 4, 5, 6, 7, 8, 9],
-    'each once',
+    'each part must arrive once',
   );
 });

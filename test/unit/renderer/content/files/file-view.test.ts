@@ -86,7 +86,7 @@ test('a large file is saved by streaming, and only once', async () => {
   given[0]?.saving.onProgress?.(12_000_000);
   assert.deepEqual(file.transfer, { as: 'save', bytes: 12_000_000 });
   await file.open();
-  assert.equal(given.length, 1, 'one at a time');
+  assert.equal(given.length, 1, 'only one save may run at a time');
   file.stop();
   assert.equal(given[0]?.saving.signal?.aborted, true);
   given[0]?.end({ outcome: 'cancelled', path: '' });
@@ -123,7 +123,7 @@ test('the result of a save is reported after its view has closed', async () => {
   const saved = file.save();
   await holds(() => assert.equal(given.length, 1));
   file.close();
-  assert.equal(given[0]?.saving.signal?.aborted, false, 'it goes on');
+  assert.equal(given[0]?.saving.signal?.aborted, false, 'the save must not be aborted');
   given[0]?.end(SAVED);
   await saved;
   assert.deepEqual(notices, ['Manual.pdf: Saved to /home/anna/Manual']);
@@ -138,7 +138,7 @@ test('an unavailable preview is retried automatically', async () => {
   const { file } = await look('Bins.txt', fileOf('text/plain', 4), { client: { readFile } });
   await holds(() => assert.equal(file.isMissing, true));
   await file.retry();
-  assert.equal(file.previewError, 'It is on a device that is off.', 'the words stay until it is there');
+  assert.equal(file.previewError, 'It is on a device that is off.', 'the error must stay until the preview loads');
   isThere = true;
   await file.retry();
   assert.deepEqual([file.text, file.previewError, file.isMissing], ['Bins', '', false]);
@@ -157,12 +157,12 @@ test('an interrupted video resumes at the same position', async () => {
   await holds(() => assert.equal(given.length, 1));
   given[0]?.end(SAVED);
   await saved;
-  assert.match(file.previewError, /Couldn’t preview/, 'saving it elsewhere changes nothing about that');
+  assert.match(file.previewError, /Couldn’t preview/, 'saving the file must not clear the preview error');
   isThere = true;
   await file.retry();
   assert.deepEqual([file.url, file.resumeAtSeconds, file.previewError, file.isMissing], [ADDRESS, 312, '', false]);
   await file.onPreviewError(312, 0.4);
-  assert.deepEqual([file.url, file.isMissing], ['', false], 'it is damaged there, and not tried for ever');
+  assert.deepEqual([file.url, file.isMissing], ['', false], 'a damaged video must not be retried forever');
 });
 
 test('a video in an unknown format is not retried', async () => {

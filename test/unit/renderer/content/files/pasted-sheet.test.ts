@@ -10,7 +10,7 @@ test('copied cells become a spreadsheet, plain text does not', async () => {
   assert.notEqual(
     pastedSheet(clipboard('Item\nLamp\n', '<table><tr><td>Item'), []),
     null,
-    'one column of a spreadsheet',
+    'a single copied column must count as a spreadsheet',
   );
   for (const words of ['', 'Call Ben', 'Call Ben\nOrder oil', 'one\ttab', 'if:\n\treturn\n'])
     assert.equal(pastedSheet(clipboard(words), []), null, words);

@@ -187,7 +187,7 @@ test('a window lists the unfinished uploads of a closed window', async (context)
   context.mock.timers.tick(30_000);
   const second = open('second');
   context.mock.timers.tick(HEARTBEAT_TIMEOUT_MS);
-  assert.deepEqual(second.all, [], 'the first one goes on');
+  assert.deepEqual(second.all, [], "an open window's upload must not be listed");
   const ended = [...items];
   arrived();
   items.clear();
@@ -202,7 +202,7 @@ test('a window lists the unfinished uploads of a closed window', async (context)
     ],
   );
   assert.match(third.all[0]?.error ?? '', /closed before the upload finished/);
-  assert.equal(items.size, 1, 'until it is there, or given up');
+  assert.equal(items.size, 1, 'the upload must stay recorded until it ends or is dismissed');
   isStuck = false;
   third.dismiss(third.all[1]?.id ?? 0);
   third.add(PLACE, [fileOf('film.mkv')]);
@@ -212,7 +212,7 @@ test('a window lists the unfinished uploads of a closed window', async (context)
   );
   for (let turn = 0; turn < 50; turn += 1) await Promise.resolve();
   await new Promise((resolve) => setImmediate(resolve));
-  assert.equal(items.size, 0, 'it is there');
+  assert.equal(items.size, 0, 'a finished upload must be removed');
 });
 
 test('previews never run a file’s scripts', () => {

@@ -53,7 +53,7 @@ test('an array that loses its last item stays a checklist', () => {
   const source = '[{"id": "a", "text": "Milk", "done": false}]';
   const emptied = removeItem(source, '"a"');
   assert.equal(emptied, '[]');
-  assert.equal(shapeOf(emptied).form, 'none', 'nothing says that it was one');
+  assert.equal(shapeOf(emptied).form, 'none', 'an empty array alone must not count as a checklist');
   assert.deepEqual(shapeOf(emptied, 'checklist'), { form: 'checklist', items: [], fields: [] });
   assert.equal(shapeOf('{}', 'checklist').form, 'record');
   assert.deepEqual(JSON.parse(appendItems(emptied, [{ id: 'b', text: 'Bread', done: false }])), [
@@ -127,7 +127,7 @@ test('the structure of the data decides its form', () => {
   assert.deepEqual(
     shape.form === 'checklist' && shape.fields.map(({ name }) => name),
     ['title'],
-    'what stands beside the items is not hidden',
+    "the checklist's other fields must be shown",
   );
 });
 
@@ -152,7 +152,7 @@ test('an inserted item or field follows the existing layout', () => {
   assert.equal(addField('{}', 'a', '1'), '{\n  "a": 1\n}');
   assert.equal(addField('{\r\n    "a" : 1\r\n}', 'b', '2'), '{\r\n    "a" : 1,\r\n    "b" : 2\r\n}');
   assert.equal(addField('{"a":1}', 'b', '2'), '{"a":1,"b":2}');
-  assert.equal(addField('{"a": 1}', 'a', '2'), '{"a": 1}', 'a name that is there stays as it is');
+  assert.equal(addField('{"a": 1}', 'a', '2'), '{"a": 1}', 'an existing field must not be overwritten');
   assert.equal(removeField('{"a": 1, "b": 2}', 'a'), '{"b": 2}');
   assert.equal(renameField(setField('{"a": 1.0}', 'a', '1.00'), 'a', 'é"'), '{"é\\"": 1.00}');
 });
@@ -204,12 +204,16 @@ test('a field keeps its place and kind while edited', () => {
   const memory = new FieldMemory();
   const look = (source: string) => memory.show(fieldsOf(source)).map(({ key, shown }) => [key, shown] as const);
   const [first, second] = look('{"a":"2026","b":1}');
-  assert.deepEqual(look('{"a":"2026-11-20","b":1}'), [[first?.[0], 'text'], second], 'a day that is typed into a text');
+  assert.deepEqual(
+    look('{"a":"2026-11-20","b":1}'),
+    [[first?.[0], 'text'], second],
+    "typing a date must not change a text field's kind",
+  );
   memory.rename('b', 'c');
   assert.deepEqual(look('{"a":"x","c":2}'), [first, second]);
   memory.choose('a', 'date');
-  assert.deepEqual(look('{"a":"","c":2}')[0], [first?.[0], 'date'], 'a date that is taken away can be filled in again');
-  assert.deepEqual(look('{"a":true,"c":2}')[0], [first?.[0], 'boolean'], 'what somebody else wrote is shown as it is');
+  assert.deepEqual(look('{"a":"","c":2}')[0], [first?.[0], 'date'], 'a cleared date must stay a date field');
+  assert.deepEqual(look('{"a":true,"c":2}')[0], [first?.[0], 'boolean'], 'a remote value must determine the kind');
   memory.choose('d', 'json');
   assert.deepEqual(look('{"a":true,"d":1}')[1]?.[1], 'json');
   assert.equal(new Set([...look('{"a":1,"c":2,"d":3}').map(([key]) => key)]).size, 3);
@@ -237,7 +241,7 @@ test('Enter splits an item at the caret', () => {
   assert.deepEqual(
     itemsOf(enter(LIST, itemsOf(LIST), '2', { from: 0, to: 0 }, 'n').source).map(({ key }) => key),
     ['1', '2', '"n"', '3'],
-    'behind an empty one',
+    'the new item must follow the empty item',
   );
 });
 
@@ -267,11 +271,7 @@ test('a checklist stays a checklist after a paste from an office program', () =>
     itemsOf(setItemText(LIST, '1', typed)).map(({ text }) => text),
     [typed, '', 'three'],
   );
-  assert.notEqual(
-    shapeOf(setItemText(LIST, '1', 'Budget\vQ3')).form,
-    'checklist',
-    'what is there already stays as it is',
-  );
+  assert.notEqual(shapeOf(setItemText(LIST, '1', 'Budget\vQ3')).form, 'checklist');
 });
 
 test('pasted lines become items without list marks', () => {
@@ -402,7 +402,7 @@ test('continuous typing is one undo step, and steps are bounded', () => {
   for (let step = 0; step < 20; step += 1) write(String(step % 10).repeat(1_000_000), 'done', false);
   assert.ok(edits.past.length <= 4 && edits.past.length > 0, String(edits.past.length));
   for (let turned = undoEditStep(edits); turned !== undefined; turned = undoEditStep(edits)) edits = turned.edits;
-  assert.equal(edits.text, '', 'all the way back is still where it began');
+  assert.equal(edits.text, '', 'undoing everything must restore the original text');
 });
 
 test('a keystroke reuses the objects of all other items', () => {

@@ -29,9 +29,9 @@ test('inline formats are toggled on and off', () => {
   assert.equal(
     after(strong, '- |one\n- [ ] two| three'),
     '- **|one**\n- [ ] **two|** three',
-    'each line of its own, without its marks',
+    'each line must be formatted separately, excluding its marker',
   );
-  assert.equal(after(toggleSpan('code'), 'a| b |c'), 'a `|b|` c', 'blanks at the ends stay outside');
+  assert.equal(after(toggleSpan('code'), 'a| b |c'), 'a `|b|` c', 'surrounding spaces must stay outside the markers');
 });
 
 test('line formats are toggled on and off', () => {
@@ -40,7 +40,7 @@ test('line formats are toggled on and off', () => {
   assert.equal(after(setLines('h1'), '# Ti|tle'), 'Ti|tle');
   assert.equal(after(setLines('tick'), '|one\n\ntwo|'), '- [ ] |one\n\n- [ ] two|');
   assert.equal(after(setLines('number'), '|- one\n- two|'), '|1. one\n2. two|');
-  assert.equal(after(setLines('tick'), '- a\n  - |b'), '- a\n  - [ ] |b', 'its place in the list stays');
+  assert.equal(after(setLines('tick'), '- a\n  - |b'), '- a\n  - [ ] |b', 'the indentation must be preserved');
   assert.equal(after(setLines('quote'), '|'), '> |');
   assert.equal(after(setLines('text'), '> - o|ne'), '> o|ne');
 });
@@ -71,7 +71,7 @@ test('Backspace removes a marker, and Tab indents an item', () => {
   assert.equal(after(dropMark, 'a|b'), null);
   assert.equal(after(indent, '1. a\n2. |b\n   - c\n3. d'), '1. a\n   2. |b\n      - c\n3. d');
   assert.equal(after(outdent, '- a\n  - |b\n    - c'), '- a\n- |b\n  - c');
-  assert.equal(after(indent, '- |a'), '- |a', 'the first item can go under nothing');
+  assert.equal(after(indent, '- |a'), '- |a', 'the first item cannot be indented');
   assert.equal(after(indent, 'te|xt'), null);
 });
 
@@ -79,11 +79,11 @@ test('a blank line separates text from a preceding list or quote', () => {
   assert.equal(after(endBlock, '- a\n- |'), '- a\n\n|');
   assert.equal(after(endBlock, '- [x] a\n- [ ] |'), '- [x] a\n\n|');
   assert.equal(after(endBlock, '> a\n> |'), '> a\n\n|');
-  assert.equal(after(endBlock, '> - a\n> - |'), '> - a\n>\n> |', 'the quote around the list goes on');
+  assert.equal(after(endBlock, '> - a\n> - |'), '> - a\n>\n> |', 'the enclosing quote must continue');
   assert.equal(after(endBlock, '1. a\n2. |\n3. c'), '1. a\n\n|\n\n3. c', 'the rest stays a list');
   assert.equal(after(endBlock, '- |'), '|');
   assert.equal(after(endBlock, '- a|'), null);
-  assert.equal(after(endBlock, '- a\n  - |'), null, 'a list within a list ends first');
+  assert.equal(after(endBlock, '- a\n  - |'), null, 'a nested list must end first');
   assert.equal(after(dropMark, '- a\n- |b\n- c'), '- a\n\n|b\n- c');
   assert.equal(after(setLines('text'), '- a\n- b|\n- c'), '- a\n\nb|\n- c');
   assert.equal(after(setLines('text'), '|1. a\n2. b|'), '|a\nb|');
@@ -99,7 +99,7 @@ test('three dashes make a rule, except in code', () => {
   assert.equal(after(third, 'words\n--|'), 'words\n\n---|');
   assert.equal(after(third, 'words\n\n--|'), null);
   assert.equal(after(third, '```yaml\na: 1\n--|\nb: 2\n```'), null);
-  assert.equal(after(third, '```\na: 1\n--|'), null, 'also before the block has its end');
+  assert.equal(after(third, '```\na: 1\n--|'), null, 'an unclosed code block must count as code');
   assert.equal(after(third, '<!--\nwords\n--|'), null);
 });
 

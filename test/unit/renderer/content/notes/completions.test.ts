@@ -90,5 +90,5 @@ test('Enter keeps a path that looks like a slash command', () => {
     'the list was closed',
   );
   const back = (view: EditorView): void => [0, 5].forEach((anchor) => view.dispatch({ selection: { anchor } }));
-  assert.equal(entered('|', { typed: '/code', then: back }), null, 'somebody was elsewhere meanwhile');
+  assert.equal(entered('|', { typed: '/code', then: back }), null, 'moving the cursor away must cancel the command');
 });

@@ -73,5 +73,9 @@ test('a word processor’s pictures are taken from its RTF', () => {
     ],
   );
   const some = convertPastedHtml(html, rtf.replace('jpegblip', 'emfblip'));
-  assert.deepEqual([some?.markdown, some?.pictures, some?.missing], ['ab', [], 2], 'which one it is is not known');
+  assert.deepEqual(
+    [some?.markdown, some?.pictures, some?.missing],
+    ['ab', [], 2],
+    'ambiguous pictures must count as missing',
+  );
 });

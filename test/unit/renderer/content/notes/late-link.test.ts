@@ -16,7 +16,7 @@ function note(...values: readonly (string | null)[]) {
   const client = {
     get: () => Promise.resolve(kept.read),
     put: ({ value, context }: Params<'put'>) => {
-      assert.equal(context, kept.read.context, 'it replaces what was read');
+      assert.equal(context, kept.read.context, 'the write must use the context of the read');
       kept.read = { ...reading([sibling('b:1', value, { contentType: 'text/markdown' })]), context: `${context}+` };
       return Promise.resolve({} as WriteResult);
     },

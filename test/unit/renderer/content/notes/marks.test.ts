@@ -43,7 +43,7 @@ test('markers are hidden except at the cursor', () => {
   assert.equal(
     read(note.replace('One', '|One').replace('six', 'six|')),
     'One two three five *\n▢six\nseven',
-    'who selects does not write',
+    'a selection must not reveal markers',
   );
 });
 
@@ -62,7 +62,7 @@ test('text that looks like a mark stays text', () => {
     if (text !== '24. December') assert.equal(read(text, false), text);
   }
   assert.equal(read('    # code', false), '# code');
-  assert.equal(read('24. December', false), '24. December', 'the number of a list is read too');
+  assert.equal(read('24. December', false), '24. December', 'a list number must stay visible');
 });
 
 test('front matter shows as properties, except at the cursor', () => {

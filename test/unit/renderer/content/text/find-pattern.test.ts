@@ -25,8 +25,8 @@ test('a lenient search ignores case, accents and punctuation variants', () => {
     ['й', 'ЙОД', 'Й'],
   ] as const;
   for (const [words, text, part] of alike) assert.equal(found(words, text), part, words);
-  assert.equal(found('か', 'が'), undefined, 'another letter');
-  assert.equal(found('कि', 'का'), undefined, 'another vowel');
+  assert.equal(found('か', 'が'), undefined, 'a voiced kana must not match its base letter');
+  assert.equal(found('कि', 'का'), undefined, 'different vowel signs must not match');
 });
 
 test('an exact search keeps case, accents and signs', () => {

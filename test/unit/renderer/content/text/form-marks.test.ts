@@ -117,7 +117,7 @@ test('both see a checklist as their merged saves will make it', () => {
     ),
     { ...SEED, numRuns: 400 },
   );
-  assert.ok(compared > 100, `${compared} pairs`);
+  assert.ok(compared > 100, `only ${compared} pairs were checked`);
 });
 
 test('both see a record as their merged saves will make it', () => {
@@ -140,7 +140,7 @@ test('both see a record as their merged saves will make it', () => {
     ),
     { ...SEED, numRuns: 400 },
   );
-  assert.ok(compared > 100, `${compared} pairs`);
+  assert.ok(compared > 100, `only ${compared} pairs were checked`);
 });
 
 test('a conflicting remote value is shown beside the local one', () => {
@@ -154,7 +154,7 @@ test('a conflicting remote value is shown beside the local one', () => {
   assert.deepEqual(
     remoteValuesOf(untouched, untouched?.text, true),
     [{ member: 'ben', text: 'Oat milk' }],
-    'a field in which one writes',
+    'a focused field must show the remote value separately',
   );
 });
 
@@ -184,11 +184,15 @@ test('two people change a sentence in a form, and both stay', () => {
     wovenField(before, 'Bring rye bread for all who come', `${before} early`),
     'Bring rye bread for all who come early',
   );
-  assert.equal(wovenField(before, `${before} early`, `${before} late`), undefined, 'at one place');
+  assert.equal(
+    wovenField(before, `${before} early`, `${before} late`),
+    undefined,
+    'insertions at one position must conflict',
+  );
   assert.equal(
     wovenField(`Ann Smith ${before}`, `Bob Smith ${before}`, `Ann Jones ${before}`),
     undefined,
-    'neighbouring words',
+    'edits of adjacent words must conflict',
   );
 });
 
@@ -225,13 +229,13 @@ test('an interleaved field contains no invented word', () => {
       assert.deepEqual(
         wordsIn(both).filter((each) => !written.has(each)),
         [],
-        `${both} of ${mine} and ${theirs}`,
+        `merging ${mine} and ${theirs} invented a word: ${both}`,
       );
-      assert.equal(wovenField(before, theirs, mine), both, 'the same on both sides');
+      assert.equal(wovenField(before, theirs, mine), both, 'the merge must be commutative');
     }),
     { ...SEED, numRuns: 1_000 },
   );
-  assert.ok(joined > 50, `${joined} pairs`);
+  assert.ok(joined > 50, `only ${joined} pairs were checked`);
 });
 
 test('a short plain-text value is not interleaved like a note', () => {

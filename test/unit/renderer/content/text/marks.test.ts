@@ -88,24 +88,24 @@ test('during a save nothing is seen twice or missed', () => {
   assert.equal(
     seen(ben, computeTypingMarks(ben, begun, [window('anna', third, anna)], typist('ben'))),
     both,
-    'Ben has not read it yet',
+    'both edits must show before Ben reads the save',
   );
   const read = withSaved(begun, second, 'anna');
   const joined = 'one ANNA\n\ntwo BEN\n';
   assert.equal(
     seen(joined, computeTypingMarks(joined, read, [window('anna', third, anna)], typist('ben'))),
     both,
-    'Ben has read it',
+    'both edits must show after Ben reads the save',
   );
   assert.equal(
     seen(joined, computeTypingMarks(joined, read, [window('anna', third, begun)], typist('ben'))),
     joined,
-    'what Anna told before is not shown again',
+    "Anna's outdated typing must not show again",
   );
   assert.equal(
     seen(third, computeTypingMarks(third, anna, [window('ben', ben, begun)], typist('anna'))),
     both,
-    'Anna sees what Ben types over the former text',
+    "Anna must see Ben's typing on the earlier version",
   );
 });
 
@@ -117,16 +117,16 @@ test('a remote cursor is drawn where its owner sees it', () => {
       .map(({ from, insert, cursor: inside }) => [from, insert, inside]);
   assert.deepEqual(at('one two', 3), [[3, '', 0]]);
   assert.deepEqual(at('one 12 two', 6), [[3, ' 12', 3]]);
-  assert.deepEqual(at('one 12 two', 9), [[6, '', 0]], 'behind what was put in');
-  assert.deepEqual(at('one two', 7, 'ones two'), [[8, '', 0]], 'behind what was typed here');
-  assert.deepEqual(at('two', 0), [[0, '', 0]], 'at what was cut out');
-  assert.deepEqual(at('one two', 99), [[7, '', 0]], 'no further than the end');
+  assert.deepEqual(at('one 12 two', 9), [[6, '', 0]], 'the cursor must follow a remote insertion');
+  assert.deepEqual(at('one two', 7, 'ones two'), [[8, '', 0]], 'the cursor must follow a local insertion');
+  assert.deepEqual(at('two', 0), [[0, '', 0]], 'the cursor must be at the deletion');
+  assert.deepEqual(at('one two', 99), [[7, '', 0]], 'the cursor must be clamped to the end');
   const since = withSaved(saved, 'so one two', 'cleo');
   const marks = computeTypingMarks('so one two', since, [window('ben', 'one 12 two', saved, 6)], typist('anna'));
   assert.deepEqual(
     marks.map(({ from, insert, cursor }) => [from, insert, cursor]),
     [[6, ' 12', 3]],
-    'over an earlier text',
+    'marks on an earlier version must be rebased',
   );
 });
 
@@ -147,7 +147,7 @@ test('a table cell in a note shows remote typing', () => {
   });
   const cell = (marks: readonly DrawnMark[]): string | undefined => remoteTextWithin(marks, table, 1, 6)?.text;
   assert.equal(cell([mark(2, 5, ''), mark(5, 5, 'truck')]), ' truck ');
-  assert.equal(cell([mark(5, 5, '', 0)]), ' van ', 'a cursor alone');
-  assert.equal(cell([mark(7, 7, 'x')]), undefined, 'the next cell');
-  assert.equal(cell([mark(5, 5, ' |\n| new')]), undefined, 'a row comes with its save');
+  assert.equal(cell([mark(5, 5, '', 0)]), ' van ', 'a cursor must not change the text');
+  assert.equal(cell([mark(7, 7, 'x')]), undefined, 'typing in the next cell must be ignored');
+  assert.equal(cell([mark(5, 5, ' |\n| new')]), undefined, 'a new row must not show until it is saved');
 });

@@ -14,7 +14,7 @@ test('a window finds an export that is running, follows it and stops it', async 
   const events = jobEvents();
   const jobOf = (): Job => ({ id: run.id, kind: 'export', state: run.state, details: run }) as Job;
   const client = {
-    startFolderExport: () => assert.fail('started twice'),
+    startFolderExport: () => assert.fail('the export was started twice'),
     folderExports: () => Promise.resolve({ exports: [{ ...run, id: 'old', state: 'done' } as const, run] }),
     job: () => nextTurn().then(() => ((run = { ...run, keys: run.keys + 1 }), jobOf())),
     stopFolderExport({ id }: { readonly id: string }) {

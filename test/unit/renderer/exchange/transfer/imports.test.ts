@@ -114,12 +114,12 @@ test('uploads group small files and split large ones', async () => {
   const received = new Map<string, string>();
   for (const { path, bytes } of uploads.flat()) received.set(path, (received.get(path) ?? '') + atob(bytes));
   assert.deepEqual([...received], files);
-  assert.ok(uploads.length < 10, `${uploads.length} calls`);
+  assert.ok(uploads.length < 10, `too many requests: ${uploads.length}`);
   for (const call of uploads) assert.ok(call.reduce((sum, { bytes }) => sum + atob(bytes).length, 0) <= MIB);
 
   const system = member();
   await new ImportDraft(system.api, folderOf('Vault', [['.git/pack', 'large']]), null).start(UPLOADED);
-  assert.equal(system.uploads[0]?.[0]?.bytes, '', 'a system file is only named');
+  assert.equal(system.uploads[0]?.[0]?.bytes, '', "a system file's content must not be uploaded");
 
   const twins = member();
   await new ImportDraft(twins.api, named('a.enex', 'a.enex'), null).start(UPLOADED);

@@ -105,7 +105,11 @@ test('the user can choose column kinds and the key column', async () => {
   assert.deepEqual([sheet.stage, sheet.report?.written], ['done', 2]);
   assert.equal(imported?.job.canUndo, true);
   const settings = member.engine().bucketSettings('stock');
-  assert.deepEqual([settings.n, settings.merging], ['all', 'auto'], 'as every folder that a window makes');
+  assert.deepEqual(
+    [settings.n, settings.merging],
+    ['all', 'auto'],
+    "a folder created in the window must get the window's defaults",
+  );
   assert.deepEqual((await recordsIn('stock'))['03\u221504\u22152026'], {
     Item: 'Lamp',
     Count: '12,5',

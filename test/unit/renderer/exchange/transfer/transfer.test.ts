@@ -38,7 +38,7 @@ const failing = (count: number, code: ErrorCode = 'BAD_REQUEST'): ImportReport =
 });
 
 test('the import of an unusable file stops early', () => {
-  assert.equal(fatalImportError(failing(19), false), null, 'too early to say');
+  assert.equal(fatalImportError(failing(19), false), null, '19 failures must not stop the import');
   assert.match(fatalImportError(failing(20), false)?.title ?? '', /isn’t a Ringleaf export/);
   assert.match(fatalImportError(failing(1), true)?.text ?? '', /only line/);
   assert.match(fatalImportError(failing(40, 'QUORUM_UNREACHABLE'), false)?.title ?? '', /Not enough devices/);
@@ -247,7 +247,7 @@ test('an unsaved file can be saved again', async () => {
   assert.deepEqual([state.stage, state.trouble, state.path], ['done', null, '/home/ada/x.jsonl']);
   outcomes.push({ outcome: 'cancelled', path: '' });
   await state.save();
-  assert.deepEqual([state.stage, state.path], ['done', '/home/ada/x.jsonl'], 'it is still where it was saved before');
+  assert.deepEqual([state.stage, state.path], ['done', '/home/ada/x.jsonl'], 'the earlier path must be kept');
   outcomes.push({ outcome: 'failed', path: '/mnt/stick/x.jsonl' });
   await state.save();
   assert.deepEqual([state.stage, state.trouble?.title], ['unsaved', 'Couldn’t save the file']);

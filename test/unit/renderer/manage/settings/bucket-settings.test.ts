@@ -52,7 +52,7 @@ test('the defaults are explained and cause no warning', () => {
     'previous 10 versions',
     'for 30 days',
   ]) {
-    assert.ok(words.includes(part), `${part} in:\n${words}`);
+    assert.ok(words.includes(part), `expected ${part} in:\n${words}`);
   }
   assert.equal(warned({}), '');
 });

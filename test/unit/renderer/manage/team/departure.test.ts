@@ -41,7 +41,7 @@ async function leave(known: readonly MemberInfo[], staying: number): Promise<rea
 
 test('MB-17 leaving is forced only if the member confirms it is alone', async () => {
   assert.deepEqual(await leave([SELF], 0), [false, true]);
-  assert.deepEqual(await leave([SELF], 1), [false], 'somebody has joined a moment ago');
-  assert.deepEqual(await leave([], 1), [false], 'the members are not known yet');
-  assert.deepEqual(await leave([], 0), [false], 'nobody was told that the records go to nobody');
+  assert.deepEqual(await leave([SELF], 1), [false], 'leaving must not be forced if a member has just joined');
+  assert.deepEqual(await leave([], 1), [false], 'leaving must not be forced while the members are unknown');
+  assert.deepEqual(await leave([], 0), [false], 'leaving must not be forced without a warning');
 });

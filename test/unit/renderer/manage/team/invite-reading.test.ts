@@ -28,7 +28,7 @@ test('the latest invitation wins, in any order of responses', async () => {
   assert.deepEqual(
     waiting.map(({ invite }) => invite),
     ['ab', 'abc'],
-    'not each letter is asked about',
+    'keystrokes must be debounced',
   );
   waiting[1]?.answer(factsOf('late'));
   await settle();

@@ -23,7 +23,7 @@ test('copies are polled until there are enough', async (context) => {
   const { watch, after } = setUp(context, 4);
   watch.now();
   assert.deepEqual([await after(0), await after(1_200), await after(2_400), await after(4_800)], [1, 2, 3, 4]);
-  assert.equal(await after(60_000), 4, 'there are enough');
+  assert.equal(await after(60_000), 4, 'polling must stop once there are enough copies');
 });
 
 test('a closed or hidden window does not poll', async (context) => {
@@ -35,5 +35,5 @@ test('a closed or hidden window does not poll', async (context) => {
   assert.equal(await after(2_400), 1);
   watch.close();
   watch.soon();
-  assert.equal(await after(60_000), 1, 'also where a save ends after it was closed');
+  assert.equal(await after(60_000), 1, 'a save that ends after closing must not start polling');
 });

@@ -73,10 +73,10 @@ test('a copy is held, older, missing or unknown', () => {
   assert.deepEqual(
     several.map(({ state }) => state),
     ['held', 'older', 'missing'],
-    'one version of two is not all',
+    'a copy with one of two siblings must count as older',
   );
   const unsynced = rowsOf(placed([{ member: 'ada', dots: ['x:2'], durable: false }]));
-  assert.equal(unsynced[0]?.state, 'older', 'only what is on disk is held');
+  assert.equal(unsynced[0]?.state, 'older', 'only a durable copy may count as held');
   assert.deepEqual(rowsOf(placed([holds('ada', 'x:2')]), { dots: [] })[0]?.state, 'older');
 });
 

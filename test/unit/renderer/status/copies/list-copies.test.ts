@@ -56,7 +56,7 @@ test('only rows that stay visible are queried', async (t) => {
   assert.deepEqual([copies.of('rests')?.held, copies.of('rests')?.wanted, copies.of('passed')], [3, 3, undefined]);
   copies.watch(row('rests'));
   await tick(300);
-  assert.equal(asked.length, 1, 'what is known is not asked again');
+  assert.equal(asked.length, 1, 'cached rows must not be queried again');
 });
 
 test('under-replicated keys are polled', async (t) => {
@@ -68,12 +68,12 @@ test('under-replicated keys are polled', async (t) => {
   held = 3;
   world.isHidden = true;
   await tick(30_000);
-  assert.equal(asked.length, 1, 'nobody looks');
+  assert.equal(asked.length, 1, 'a hidden list must not poll');
   world.isHidden = false;
   await tick(30_000);
   assert.deepEqual([copies.of('k')?.held, asked.length], [3, 2]);
   await tick(60_000);
-  assert.equal(asked.length, 2, 'it is whole');
+  assert.equal(asked.length, 2, 'polling must stop once there are enough copies');
 });
 
 test('events refresh visible rows, and failures clear the count', async (t) => {

@@ -36,7 +36,7 @@ test('a device is named while it stays offline', async () => {
   away.open('notes');
   world.answer = { keys: [], maybeStale: true, away: ['ben', 'cleo'] };
   assert.deepEqual(await look('ann ben cleo', 1_000), []);
-  assert.deepEqual(world.asked, [], 'after a start, others are found a moment later');
+  assert.deepEqual(world.asked, [], 'no lookup may run right after startup');
   assert.deepEqual(await look('ann ben cleo', 9_000), ['ben', 'cleo']);
   assert.deepEqual(await look('ann cleo', 10_000), ['cleo']);
   assert.deepEqual(await look('', 11_000), []);
@@ -57,7 +57,7 @@ test('offline devices are looked up separately for each folder', async () => {
   away.open('notes');
   assert.deepEqual(away.mayHaveNewer, []);
   await settled();
-  assert.deepEqual(away.mayHaveNewer, ['ann'], 'where none is named, all that are away may have it');
+  assert.deepEqual(away.mayHaveNewer, ['ann'], 'if no device is named, all offline devices must be listed');
   world.answer = { keys: [] };
   away.open('stock');
   await settled();

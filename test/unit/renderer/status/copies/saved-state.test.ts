@@ -20,7 +20,7 @@ const badge = (held: number, copiesWanted: number, selfId = 'm0'): readonly stri
 test('three copies are enough where all devices keep one', () => {
   assert.deepEqual(badge(1, 50), ['here', 'On this device']);
   assert.deepEqual(badge(2, 50), ['spreading', 'On 2 of 50 devices']);
-  assert.deepEqual(badge(30, 50), ['safe', 'On 30 devices'], 'twenty laptops are shut');
+  assert.deepEqual(badge(30, 50), ['safe', 'On 30 devices'], 'offline devices must not make the write unsafe');
   assert.deepEqual(
     [badge(2, 3), badge(3, 3), badge(4, 3)],
     [

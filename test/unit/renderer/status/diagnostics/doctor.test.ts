@@ -107,7 +107,7 @@ test('the first sync says what is here and how long it takes', () => {
   assert.equal(
     at({ owed: 63, sources: 2, keys: 20 }, 91_000),
     '20 items synced. Downloading the rest from 2 devices.',
-    'too early to tell',
+    'expected no estimate at the start',
   );
   assert.equal(
     at({ owed: 48, sources: 1, keys: 320 }, 150_000),
@@ -117,15 +117,15 @@ test('the first sync says what is here and how long it takes', () => {
   assert.equal(
     at({ owed: 48, sources: 1, keys: 320 }, 170_000),
     '320 items synced. Downloading the rest from 1 device.',
-    'nothing comes',
+    'expected no estimate while the sync is stalled',
   );
   sync.skip();
   assert.equal(sync.isShown, false);
   sync.update(statusOf(), undefined, 171_000);
   assert.equal(at({ owed: 3 }, 172_000, 3), 'Nothing synced yet. Looking for other devices.');
-  assert.deepEqual([sync.isShown, sync.total], [true, 3], 'another team, another sync');
+  assert.deepEqual([sync.isShown, sync.total], [true, 3], 'another team must restart the progress');
   assert.equal(at({ owed: 16 }, 173_000), 'Looking for other devices.');
-  assert.deepEqual([sync.done, sync.total], [48, 64], 'the bar includes what arrived before the window looked');
+  assert.deepEqual([sync.done, sync.total], [48, 64], 'the progress must include partitions fetched earlier');
 });
 
 const REPORT: DoctorReport = {
@@ -171,7 +171,7 @@ test('an address is not dialled twice concurrently', async () => {
     await new Promise((resolve) => setImmediate(resolve));
     assert.deepEqual([doctor.report, doctor.keptAddresses, doctor.canDial], [REPORT, ['/ip4/1.2.3.4/tcp/1'], true]);
     await doctor.dial();
-    assert.deepEqual(asked, ['doctor'], 'nothing was typed');
+    assert.deepEqual(asked, ['doctor'], 'an empty address must not be dialled');
     doctor.address = ' desk:1 ';
     await Promise.all([doctor.dial(), doctor.dial()]);
     assert.deepEqual(asked, ['doctor', 'dial desk:1', 'doctor', 'team']);

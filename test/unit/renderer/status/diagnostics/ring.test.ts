@@ -58,7 +58,7 @@ test('a large ring stays a small drawing', () => {
   assert.equal((trackPaths([['a'], ['a']])[0]?.d.match(/A/g) ?? []).length, 2);
   const large = Array.from({ length: 65_536 }, (_, index) => [index % 2 === 0 ? 'a' : 'b', 'c']);
   const length = trackPaths(large).reduce((sum, { d }) => sum + d.length, 0);
-  assert.ok(length < 400_000, `${length} characters`);
+  assert.ok(length < 400_000, `the drawing has ${length} characters`);
 });
 
 test('a single member is centred, and several form a circle', () => {

@@ -13,7 +13,7 @@ function paint({ size, d }: QrPath): { data: Uint8ClampedArray; width: number; h
   const side = size * MODULE_PIXELS;
   const data = new Uint8ClampedArray(side * side * 4).fill(255);
   for (const [, x, y, length, back] of d.matchAll(/M(\d+) (\d+)h(\d+)v1h-(\d+)z/g)) {
-    assert.equal(length, back, 'a closed rectangle');
+    assert.equal(length, back, 'the rectangle must be closed');
     for (let row = Number(y) * MODULE_PIXELS; row < (Number(y) + 1) * MODULE_PIXELS; row += 1) {
       for (let column = Number(x) * MODULE_PIXELS; column < (Number(x) + Number(length)) * MODULE_PIXELS; column += 1)
         data.set([0, 0, 0], (row * side + column) * 4);

@@ -45,7 +45,7 @@ test('a window announces the start and end of a merge', async () => {
   const { merging, said, told } = member();
   const stop = merging.announce(NAME);
   await settled();
-  assert.deepEqual(merging.membersMerging(NAME), ['ben'], 'the answer says who else does');
+  assert.deepEqual(merging.membersMerging(NAME), ['ben'], 'the reply must list the other merging members');
   mock.timers.tick(2 * ANNOUNCE_EVERY_MS);
   told.answers = false;
   stop();
@@ -75,6 +75,6 @@ test('events track who is merging, and a reconnect reloads the list', async () =
   assert.deepEqual(
     merging.membersMerging({ bucket: 'b', key: 'other' }),
     ['cleo'],
-    'what was known stays while nobody answers',
+    'the list must be kept if the reload fails',
   );
 });

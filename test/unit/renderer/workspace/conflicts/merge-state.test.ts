@@ -128,7 +128,7 @@ test('undoing a saved merge restores its choices', async () => {
   assert.deepEqual(
     [merge.phase, merge.draftLost, merge.outcome?.preview],
     ['merging', 0, '{"a":2,"b":1}'],
-    'also after a break',
+    'the choices must survive an interruption',
   );
 });
 
@@ -140,7 +140,7 @@ test('the choices survive a window that closes during an undo', async () => {
   assert.equal(first.storage.size, 0);
   first.api.failures = [undefined, undefined, undefined, { code: 'OVERLOADED', message: 'gone' }];
   const undoing = first.merge.undoSave();
-  assert.equal(first.storage.size, 1, 'before the first write');
+  assert.equal(first.storage.size, 1, 'the choices must be stored before the first write');
   await undoing;
   const second = setUp(first.storage, first.api);
   await second.merge.load();

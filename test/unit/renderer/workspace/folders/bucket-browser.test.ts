@@ -135,7 +135,7 @@ test('a large folder is one row and two pages', async () => {
   while (browser.next !== undefined) await browser.loadMore();
   assert.deepEqual(shown(browser.entries), ['big/ 200+', 'few/ 2', 'last.md']);
   assert.equal(world.asked.length, 2);
-  assert.doesNotThrow(() => toKey(world.asked[1]?.after ?? ''), 'the door takes it as a key');
+  assert.doesNotThrow(() => toKey(world.asked[1]?.after ?? ''), 'the cursor must be a valid key');
 });
 
 test('keys that sort after a folder’s skip cursor do not stall the list', async () => {
@@ -154,7 +154,7 @@ test('small folders get an exact count', async () => {
   while (browser.next !== undefined) await browser.loadMore();
   assert.deepEqual(shown(browser.entries), ['a/ 150', 'b/ 120', 'c/ 700']);
   browser.enter('c/');
-  assert.equal(browser.entries.length, 700, 'what is known is shown at once');
+  assert.equal(browser.entries.length, 700, 'loaded rows must be shown immediately');
   await settle();
   assert.deepEqual(
     [browser.entries.length, browser.nameOf('c/000001'), world.asked.at(-1)?.prefix],
@@ -302,7 +302,7 @@ test('a partial list reloads when devices return', async () => {
   assert.deepEqual([browser.partial, shown(browser.entries)], [[], ['a', 'b']]);
   const asked = world.asked.length;
   await membersChange();
-  assert.equal(world.asked.length, asked, 'a whole list hears of each change by itself');
+  assert.equal(world.asked.length, asked, 'a complete list must not reload');
 });
 
 test('a folder is searched by any word of its notes', async () => {
@@ -319,7 +319,7 @@ test('a folder is searched by any word of its notes', async () => {
   assert.deepEqual(
     shown(browser.entries),
     ['hours.md', 'Opening hours', 'Holidays'],
-    'what begins so comes first, and nothing twice',
+    'prefix matches must come first, without duplicates',
   );
   world.texts.delete('Holidays');
   await tell('Holidays');
@@ -347,7 +347,11 @@ test('pictures in notes are listed on demand, others always', async () => {
   browser.withPictures = false;
   browser.setSearch('Valve');
   await settle();
-  assert.deepEqual(shown(browser.entries), ['Valve 1.png', 'Valve.png', 'Rounds'], 'a search finds them');
+  assert.deepEqual(
+    shown(browser.entries),
+    ['Valve 1.png', 'Valve.png', 'Rounds'],
+    'a search must find embedded pictures',
+  );
   browser.setSearch('');
   await settle();
   assert.equal(browser.entries.length, 4);
@@ -355,7 +359,7 @@ test('pictures in notes are listed on demand, others always', async () => {
   world.keys.push('Now.png');
   world.keys.sort();
   await tell('Now.png');
-  assert.equal(browser.entries.length, 4, 'its note is not saved yet');
+  assert.equal(browser.entries.length, 4);
   world.texts.set('Rounds 2', '![](Now.png)');
   world.writtenAt = '2026-11-20T14:03:00.000Z';
   await tell('Rounds 2');
@@ -385,10 +389,18 @@ test('a changed note’s pictures stay hidden while it is rechecked', async () =
   await answered();
   assert.deepEqual([pictures.has('Valve.png'), pictures.count], [true, 1]);
   pictures.update(rowsAt('2'));
-  assert.deepEqual([pictures.has('Valve.png'), pictures.count], [true, 1], 'nobody has answered yet');
+  assert.deepEqual(
+    [pictures.has('Valve.png'), pictures.count],
+    [true, 1],
+    'the picture must stay hidden until the reply',
+  );
   shows.clear();
   await answered();
-  assert.deepEqual([pictures.has('Valve.png'), pictures.count], [false, 0], 'it was taken out');
+  assert.deepEqual(
+    [pictures.has('Valve.png'), pictures.count],
+    [false, 0],
+    'a picture removed from its note must be listed',
+  );
   pictures.close();
 });
 

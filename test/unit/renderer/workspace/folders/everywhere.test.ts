@@ -28,7 +28,7 @@ function setUp() {
 test('the prompt is checked once, and again only with more devices', async () => {
   const { world, everywhere } = setUp();
   await everywhere.check(members(1));
-  assert.equal(world.asked, 0, 'one device has everything');
+  assert.equal(world.asked, 0, 'a single device needs no check');
   for (let time = 0; time < 3; time += 1) await everywhere.check(members(5));
   assert.deepEqual([world.asked, everywhere.offer], [1, OFFER]);
   await everywhere.answer(false);
@@ -45,11 +45,11 @@ test('the prompt stays if saving the answer fails', async () => {
   assert.equal(everywhere.offer, null);
   world.fails = false;
   await everywhere.check(members(5));
-  assert.equal(everywhere.offer, OFFER, 'it is asked for again');
+  assert.equal(everywhere.offer, OFFER, 'the offer must be fetched again');
   world.fails = true;
   await assert.rejects(everywhere.answer(true));
   assert.deepEqual([everywhere.offer, everywhere.isAnswering], [OFFER, false]);
   everywhere.dismiss();
   await everywhere.check(members(7));
-  assert.equal(everywhere.offer, null, 'put away is put away');
+  assert.equal(everywhere.offer, null, 'a dismissed offer must not return');
 });

@@ -33,7 +33,7 @@ test('a line diff groups changes and folds long equal runs', () => {
   assert.deepEqual(
     rowsOf('b\nc\nd\ne\nz', 'b\nc\nd\ne\ny'),
     [' 1 b', ' 2 c', ' 3 d', ' 4 e', '-5 z', '+5 y'],
-    'a fold of one line is the line',
+    'a single line must not be folded',
   );
   assert.deepEqual(rowsOf('', 'a\nb'), ['+1 a', '+2 b']);
   assert.deepEqual(rowsOf('a\n', ''), ['-1 a']);
@@ -42,7 +42,7 @@ test('a line diff groups changes and folds long equal runs', () => {
     ['-1 one', '+1 two'],
     'lines with nothing in common are not marked word by word',
   );
-  assert.deepEqual(rowsOf('a\r\n', 'a\n'), ['-1 a', '+1 a'], 'another line end is a change');
+  assert.deepEqual(rowsOf('a\r\n', 'a\n'), ['-1 a', '+1 a'], 'a changed line ending must count as a change');
   assert.deepEqual(rowsOf('same', 'same'), []);
 });
 
@@ -87,8 +87,12 @@ test('fields: only those that differ, rows by their id', () => {
     ['#"x" › n', '#"y"', '#"z"'],
   );
   assert.deepEqual(paths([1, 2], [1, 3]), ['2']);
-  assert.deepEqual(paths({ l: [1, 3] }, { l: [1, 2, 3] }), ['l › 2'], 'an item came in');
-  assert.deepEqual(paths({ l: [1, 2, 3] }, { l: [4, 3] }), ['l'], 'nobody knows which one became 4');
+  assert.deepEqual(
+    paths({ l: [1, 3] }, { l: [1, 2, 3] }),
+    ['l › 2'],
+    'an inserted item must be reported by its position',
+  );
+  assert.deepEqual(paths({ l: [1, 2, 3] }, { l: [4, 3] }), ['l'], 'an ambiguous change must report the whole array');
   assert.deepEqual(paths({ l: [{ name: 'Lamp', n: 1 }, { n: 1 }] }, { l: [{ name: 'Lamp', n: 2 }, { n: 2 }] }), [
     'l › Lamp › n',
     'l › 2 › n',
@@ -96,7 +100,7 @@ test('fields: only those that differ, rows by their id', () => {
   assert.deepEqual(
     paths([{ id: 1 }, { id: 2 }], [{ id: 2 }, { id: 1 }, { id: 3 }]),
     [''],
-    'another order is shown whole',
+    'a reordering must report the whole array',
   );
   assert.deepEqual(paths('a', { a: 1 }), ['']);
   assert.deepEqual(paths(JSON.parse('{"__proto__": 1}'), {}), ['__proto__']);
@@ -129,7 +133,7 @@ test('the history of a record says what each save changed', () => {
     'a note has no fields',
   );
   assert.equal(formatChangedValue([{ name: 'Lamp', n: 1 }, null]), 'name Lamp, n 1, empty');
-  assert.equal(formatChangedValue('ab🎉c', 3), 'ab…', 'no half of a character');
+  assert.equal(formatChangedValue('ab🎉c', 3), 'ab…', 'truncation must not split a surrogate pair');
 });
 
 test('one edit of all siblings is listed once, and an edit that is made again twice', () => {
@@ -180,7 +184,7 @@ test('the kind of a comparison follows from both sides', () => {
       sibling('b:1', '{"x": 1}', { contentType: 'application/json' }),
     ),
     'text',
-    'another spelling of the same',
+    'reformatted JSON must be compared as text',
   );
   assert.equal(kind(sibling('a:1', '{oops', { contentType: 'application/json' }), json('b:1', { x: 2 })), 'text');
   assert.equal(kind(sibling('a:1', 'x'), sibling('b:1', 'x')), 'same');

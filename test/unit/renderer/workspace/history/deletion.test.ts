@@ -31,10 +31,10 @@ const undo = { push: () => () => Promise.resolve() };
 
 test('QP-105 a deletion that would replace nothing fails', async () => {
   const read = { context: '', siblings: [], replies: [], needed: 2, acks: 2, maybeStale: true, away: ['m2'] };
-  const client = { get: () => Promise.resolve(read), delete: () => assert.fail('it is deleted') };
+  const client = { get: () => Promise.resolve(read), delete: () => assert.fail('the deletion must not succeed') };
   const deletion = new Deletion({ undo, moves, client: withMemberCalls(client) } as unknown as App);
   deletion.ask({ bucket: 'b', key: 'k' });
-  await deletion.confirm(() => assert.fail('it is gone'));
+  await deletion.confirm(() => assert.fail('the deletion must not succeed'));
   assert.match(deletion.error ?? '', /devices that store it are offline/);
 });
 
@@ -42,7 +42,7 @@ test('deleting a record on offline devices explains the failure', async () => {
   const client = { get: () => Promise.reject(new CallError('QUORUM_UNREACHABLE', '1 answers were needed, 0 came.')) };
   const deletion = new Deletion({ undo, moves, client: withMemberCalls(client) } as unknown as App);
   deletion.ask({ bucket: 'b', key: 'k' });
-  await deletion.confirm(() => assert.fail('it is gone'));
+  await deletion.confirm(() => assert.fail('the deletion must not succeed'));
   assert.match(deletion.error ?? '', /devices that store it are offline\. Try again later/);
 });
 
@@ -87,7 +87,7 @@ test('a write made after the confirmation opened survives', async () => {
     read = at(`with ${since}`, since);
     await deletion.confirm(() => undefined);
   }
-  assert.deepEqual(contexts, ['shown', 'shown', 'with me:1'], 'the own last letters go along');
+  assert.deepEqual(contexts, ['shown', 'shown', 'with me:1'], "the deletion must cover the user's own last save");
 });
 
 /** Record `b` has two siblings. */

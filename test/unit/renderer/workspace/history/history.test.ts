@@ -106,10 +106,14 @@ test('the selected version stays listed while others write', async () => {
   assert.equal(history.chosen?.value, 'two');
   versions.unshift(sibling('ada:3', 'three'));
   await changed();
-  assert.deepEqual([history.index, history.chosen.value], [1, 'two'], 'nobody chose another');
+  assert.deepEqual([history.index, history.chosen.value], [1, 'two'], 'the selection must not change');
   versions.splice(1, 1);
   await changed();
-  assert.deepEqual([history.chosen.value, history.versions.length], ['two', 3], 'newer ones have taken its place');
+  assert.deepEqual(
+    [history.chosen.value, history.versions.length],
+    ['two', 3],
+    'the selected version must stay listed after its eviction',
+  );
   assert.equal(await history.restore(), true);
 });
 
@@ -131,11 +135,11 @@ test('a merge is taken apart into its versions', async () => {
   assert.deepEqual(
     [fake.read.base?.value, fake.read.baseIsOld],
     ['a\n\nb\n', undefined],
-    'so the questions are the same',
+    'the original base must be restored',
   );
   assert.ok(
     fake.writes.every(({ writeId }) => writeId?.startsWith('apart-')),
-    'no member merges them meanwhile',
+    'the write ids must prevent an automatic merge',
   );
   assert.equal(world.written, 1);
 });
@@ -159,7 +163,10 @@ test('an interrupted undo of a merge loses nothing and resumes', async () => {
       { code: 'OVERLOADED', message: 'Too much to do.' },
     ];
     await first.undoMerge();
-    assert.ok(fake.values().includes('A\n\nB\n'), `after ${writes} writes`);
+    assert.ok(
+      fake.values().includes('A\n\nB\n'),
+      `the merged value must survive an interruption after ${writes} writes`,
+    );
     first.close();
     world.unread = new CallError('QUORUM_UNREACHABLE', 'The others are away for a moment.');
     (await open()).close();
@@ -212,11 +219,7 @@ test('undoing a restore brings the conflict back', async () => {
   await settle();
   assert.deepEqual(fake.values().sort(), ['mine', 'yours']);
   const written = fake.writes.map((write) => ('value' in write ? write.value : null));
-  assert.deepEqual(
-    written,
-    ['two', 'two', 'mine', 'yours'],
-    'onto the common version, so that merging says what it said',
-  );
+  assert.deepEqual(written, ['two', 'two', 'mine', 'yours'], 'the siblings must be written on top of their base');
 });
 
 test('a restore that fails says so and leaves everything', async () => {
@@ -236,7 +239,7 @@ test('deletions and the current value cannot be restored', async () => {
   assert.equal(history.canRestore, false);
   assert.equal(await history.restore(), false);
   history.choose(1);
-  assert.equal(history.canRestore, false, 'it is what is there now');
+  assert.equal(history.canRestore, false, 'the current version cannot be restored');
   history.choose(99);
   assert.deepEqual([history.index, history.canRestore], [2, true]);
   assert.deepEqual(fake.writes, []);

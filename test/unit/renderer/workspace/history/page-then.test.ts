@@ -41,7 +41,7 @@ test('a page shows which of its words have changed', () => {
   assert.equal(
     shown(version(then), version(then)),
     'Plan\nAsk Ben about the freezer on Monday.\nOrder oil.\nlamps\ncable\n',
-    'and the whole page where nothing has',
+    'an unchanged page must be shown in full',
   );
 });
 

@@ -175,7 +175,7 @@ test('two passes over the same records are two bulk edits', () => {
   assert.deepEqual(
     findBulkEdits(oneByOne).map(({ count }) => count),
     [30],
-    'three cells of each record',
+    'edits of three cells per record must form one bulk edit',
   );
 });
 
@@ -184,12 +184,12 @@ test('with an incomplete history the restore point precedes the whole edit', () 
   assert.equal(
     timeBefore(anns, work('ann', 20, 14, 10)),
     clock(14, 10) - 600_000,
-    'before anything that may belong to it',
+    'the restore point must precede the whole edit',
   );
   assert.equal(
     timeBefore(anns, [...work('ann', 20, 14, 10), ...work('eva', 3, 14)]),
     clock(14, 2),
-    'what others wrote before it stays',
+    'earlier writes of other users must be preserved',
   );
 });
 
@@ -228,7 +228,7 @@ test('histories reveal the exact start of a hidden bulk edit', async () => {
   await back.preview(beforeMs);
   assert.deepEqual([back.at, calls.asked[0]?.at], [beforeMs, new Date(beforeMs).toISOString()]);
   back.time = '2026-03-02 16:40';
-  assert.equal(back.at, beforeMs, 'what is typed for another look changes nothing of this one');
+  assert.equal(back.at, beforeMs, 'typing another time must not change the current preview');
 });
 
 test('a preview ignores responses for the previous time', async () => {

@@ -109,7 +109,7 @@ test('the list follows what happens to keys', async () => {
   assert.deepEqual(listed(trash), ['a']);
   world.rows = [];
   await tell('a');
-  assert.deepEqual(listed(trash), ['a'], 'who cannot be asked about takes nothing away');
+  assert.deepEqual(listed(trash), ['a'], 'a failed lookup must not remove a row');
 });
 
 test('undelete restores the last value and can be undone', async () => {

@@ -43,7 +43,7 @@ test('a table loads in few pages and sorts in natural order', async () => {
   assert.equal(asked.length, 4);
   assert.deepEqual([names(table).slice(0, 3), names(table).at(-1)], [['Item 1', 'Item 2', 'Item 3'], 'Item 2500']);
   table.filter = 'item 2400';
-  assert.deepEqual(names(table), ['Item 2400', 'Item 2401'], 'a field says 2400 too');
+  assert.deepEqual(names(table), ['Item 2400', 'Item 2401'], 'the search must match field values too');
   table.close();
 });
 
@@ -83,7 +83,7 @@ test('others’ changes stay in place, new rows are sorted', async () => {
     table.columns.map(({ name }) => name),
     ['', 'n', 'place'],
   );
-  assert.deepEqual(asked.at(-1)?.only, ['a', 'c', 'd'], 'one question for all of them');
+  assert.deepEqual(asked.at(-1)?.only, ['a', 'c', 'd'], 'the keys must be fetched in one request');
   table.close();
 });
 
@@ -105,7 +105,7 @@ test('the edited record stays visible until the editor closes', async () => {
   tell('a', 'b');
   await soon(async () => assert.deepEqual(names(table), ['b']));
   await table.reload();
-  assert.deepEqual(names(table), ['b'], 'all was read anew');
+  assert.deepEqual(names(table), ['b'], 'the edited row must survive a reload');
   table.release();
   assert.deepEqual(names(table), []);
   table.close();
@@ -126,7 +126,7 @@ test('filters combine, and edited rows stay visible', async () => {
   assert.deepEqual(
     table.rowsFor('room').map(({ key }) => key),
     ['b', 'c'],
-    'what the other filters leave',
+    'only the other filters must apply',
   );
   const [row] = table.shown;
   assert.ok(row !== undefined);

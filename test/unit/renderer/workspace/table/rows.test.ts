@@ -106,7 +106,7 @@ test('a row is searched as it is written', () => {
   ] as const) {
     assert.ok(seek(text, words), text);
   }
-  assert.equal(seek('{"room":"B12"}', 'room'), false, 'the name of a field is no value');
+  assert.equal(seek('{"room":"B12"}', 'room'), false, 'field names must not match');
   for (const text of ['{"a":1,"a":2}', '{"a":1,"\\u0061":2}', '[1]', '7', '{'])
     assert.equal(toTableRow({ key: 'k', text, context: 'c', siblings: 1 }), undefined, text);
 });
@@ -198,11 +198,11 @@ test('a field that only repeats the names gets no column', () => {
     [true, false],
   );
   assert.equal(repeatsNames([...rows, row('Lamp 3', { Item: 'Lamp three' })], 'Item'), false);
-  assert.equal(repeatsNames([row('Lamp 1', { lent: null })], 'lent'), false, 'empty, and to be filled in');
+  assert.equal(repeatsNames([row('Lamp 1', { lent: null })], 'lent'), false, 'an empty field must get a column');
   assert.deepEqual(
     [1000, 1001].map((number) => repeatsNames([row('1000', { number })], 'number')),
     [true, false],
-    'an inventory number',
+    'a number must count only if it equals the name',
   );
 });
 
@@ -236,7 +236,7 @@ test('a column is as wide as its widest cell', () => {
   assert.ok(names > 280 && place < 150 && note === 360, `${names} ${place} ${note}`);
   const later = [row('Saw', { place: 'Behind the stairs to the cellar' })];
   assert.ok((widenedColumns(columns, later)[1]?.widthPx ?? 0) > 250, 'rows that are read later count as well');
-  assert.ok(fittingWidth(plain('note'), rows) > 700, 'who asks for all of it gets more');
+  assert.ok(fittingWidth(plain('note'), rows) > 700, 'fitting a column may exceed the default maximum');
 });
 
 test('a moved column keeps its position, and new columns go last', () => {

@@ -32,10 +32,10 @@ test('typing goes into the cell where the selection began', async () => {
   editing.begin('Attic');
   editing.commit();
   mark.next({ isBack: false, isAlong: false });
-  assert.deepEqual([mark.row?.key, mark.area.bottom], ['b', 2], 'one goes on within what is chosen');
+  assert.deepEqual([mark.row?.key, mark.area.bottom], ['b', 2], 'the active cell must move within the selection');
   mark.next({ isBack: true, isAlong: false });
   mark.next({ isBack: true, isAlong: true });
-  assert.equal(mark.row?.key, 'c', 'the last cell stands before the first');
+  assert.equal(mark.row?.key, 'c', 'moving back from the first cell must wrap to the last');
   await soon(async () => assert.deepEqual(values(), [{ place: 'Attic', n: 1 }, THREE.b, THREE.c]));
   table.close();
 });
@@ -91,10 +91,14 @@ test('a pasted block fills the selection', async () => {
   const { table, mark, editing } = await choose();
   const typed = (block: readonly (readonly string[])[]): string[] => editing.pasted(block).aims.map((aim) => aim.typed);
   assert.deepEqual(typed([['x']]), ['x', 'x', 'x']);
-  assert.deepEqual(typed([['x'], ['y']]), ['x', 'y'], 'two do not fit into three');
+  assert.deepEqual(typed([['x'], ['y']]), ['x', 'y'], 'two rows must not repeat over three');
   mark.set(2, 1);
   assert.equal(editing.pasted([['x'], ['y']]).beyond, 1);
-  assert.equal(planChanges(editing.pasted([['', '3']]).aims).changes.length, 1, 'what is the same is not written');
+  assert.equal(
+    planChanges(editing.pasted([['', '3']]).aims).changes.length,
+    1,
+    'an unchanged value must not be written',
+  );
   table.close();
 });
 
@@ -122,33 +126,37 @@ test("pasted numbers are read in the spreadsheet's notation", async () => {
   assert.deepEqual(
     written(GERMAN, SHEET, '1.250', '980', '1.250'),
     ['"1.250"', '"980"', '"1.250"'],
-    'where texts are, they stay',
+    'text cells must stay text',
   );
   mark.set(0, 2);
   mark.set(2, 2, true);
   assert.deepEqual(written(GERMAN, SHEET, '1.250', '2.000.000', '1.250'), ['1250', '2000000', '1250']);
   assert.deepEqual(written(AMERICAN, SHEET, '1.250', '1,250', 'x'), ['1.250', '1250', '"x"']);
-  assert.deepEqual(written(AMERICAN, SHEET, '1.250', '12,50', 'x'), ['1250', '12.50', '"x"'], 'the cells tell it');
+  assert.deepEqual(
+    written(AMERICAN, SHEET, '1.250', '12,50', 'x'),
+    ['1250', '12.50', '"x"'],
+    'the notation must be inferred from the cells',
+  );
   assert.deepEqual(
     written(GERMAN, PLAIN, '1.250', '12,50', 'x'),
     ['1.250', '12.50', '"x"'],
-    'one comma says nothing of the points in a text',
+    'one comma in plain text must not decide the notation',
   );
   for (const data of [PLAIN, copied('<p>3.141</p>')])
     assert.deepEqual(
       written(GERMAN, data, '3.141', '12', 'x'),
       ['3.141', '12', '"x"'],
-      'no spreadsheet has written it',
+      'data from other sources must not use the local notation',
     );
   assert.deepEqual(
     written(GERMAN, copied('<span data-sheets-root="1">3.141</span>'), '3.141', '12', 'x'),
     ['3141', '12', '"x"'],
-    'one cell of Google Sheets',
+    'a single Google Sheets cell must use the local notation',
   );
   assert.deepEqual(
     written(AMERICAN, PLAIN, '1.250', '2.500,50', 'x'),
     ['1250', '2500.50', '"x"'],
-    'the cells tell it of any text',
+    'the notation must be inferred from the cells',
   );
   assert.match(String(written(GERMAN, SHEET, '007', '3', 'x')), /^007/);
   const beside = [
@@ -158,7 +166,7 @@ test("pasted numbers are read in the spreadsheet's notation", async () => {
   assert.deepEqual(
     beside.map(([, cell = '']) => pasteConverter(SHEET, beside, GERMAN)(cell, 'number', 1)),
     ['1250', '980'],
-    'a day beside them says nothing',
+    'an adjacent date must not affect the notation',
   );
   assert.deepEqual(asRecords([['1.250', '1.250', '1.250']], pasteConverter(SHEET, [], GERMAN), table), [
     ['1.250', '1.250', '1250'],
@@ -176,7 +184,7 @@ test("pasted dates and booleans are read in the spreadsheet's notation", () => {
   assert.equal(
     pasteConverter(SHEET, column, AMERICAN)('02/03/2026', 'date', 0),
     '2026-03-02',
-    'the others tell which is the month',
+    'the date order must be inferred from the column',
   );
   assert.equal(pasteConverter(SHEET, [['02/03/2026'], ['12/31/2026']], GERMAN)('02/03/2026', 'date', 0), '2026-02-03');
   assert.equal(pasteConverter(SHEET, [], GERMAN)('FALSCH', 'boolean', 0), 'no');
@@ -213,12 +221,12 @@ test('copied numbers use the local notation and paste back unchanged', () => {
       typeof pasteOwnCells
     >[0]);
   pasted({ types: ['text/plain'], getData: (type) => (type === 'text/plain' ? '3,5' : '') });
-  assert.deepEqual([typed, isTaken], ['1', false], 'the field takes it by itself');
+  assert.deepEqual([typed, isTaken], ['1', false], 'the paste must be left to the input');
   pasted({ types: [OWN_CELLS], getData: () => '12\n34' });
-  assert.deepEqual([typed, isTaken], ['1', false], 'two cells are not one number');
+  assert.deepEqual([typed, isTaken], ['1', false], 'two cells must not be pasted as one number');
   field.readOnly = true;
   pasted(clipboard);
-  assert.deepEqual([typed, isTaken], ['1', false], 'nothing goes into a field that is only read');
+  assert.deepEqual([typed, isTaken], ['1', false], 'a read-only field must ignore the paste');
   field.readOnly = false;
   pasted(clipboard);
   assert.deepEqual([typed, isTaken], ['3.125', true]);
@@ -233,7 +241,7 @@ test('pasting one value over whole records keeps their names', async () => {
   mark.set(0, 2, true);
   assert.deepEqual([editing.pasted([['a', 'x', '1']]).beyond, editing.pasted([['b', 'x', '1']]).beyond], [0, 1]);
   mark.set(0, 0);
-  assert.equal(editing.pasted([['x']]).beyond, 1, 'a name alone');
+  assert.equal(editing.pasted([['x']]).beyond, 1, 'a paste over a name must be skipped');
   table.close();
 });
 
@@ -287,8 +295,14 @@ test('records and cells share one undo history', async () => {
   editing.add(step);
   await change('Roof');
   const back = [undoLast(editing), undoLast(editing), undoLast(editing)];
-  await soon(async () => assert.deepEqual(turned, ['back over Attic,Attic,Attic'], 'when the cells are as they were'));
-  assert.deepEqual(places(), ['Attic', 'Attic', 'Attic'], 'what comes next waits for the records');
+  await soon(async () =>
+    assert.deepEqual(
+      turned,
+      ['back over Attic,Attic,Attic'],
+      "the record's undo must run after the later cell edit is undone",
+    ),
+  );
+  assert.deepEqual(places(), ['Attic', 'Attic', 'Attic'], "the next undo must wait for the record's undo");
   slow.resolve(null);
   await Promise.all(back);
   assert.deepEqual(values(), Object.values(THREE));
@@ -297,7 +311,7 @@ test('records and cells share one undo history', async () => {
   await undoLast(editing);
   await undoLast(editing);
   await change('Hall');
-  assert.match((await editing.redo())?.text ?? '', /Nothing to redo/, 'after something new there is nothing to repeat');
+  assert.match((await editing.redo())?.text ?? '', /Nothing to redo/, 'a new edit must clear the redo stack');
   assert.deepEqual(turned.length, 3);
   table.close();
 });
@@ -310,7 +324,7 @@ test('successive local edits of one cell never conflict', async () => {
   const filling = editing.commitToAll();
   api('c').get = (name) => slow.promise.then(() => get(name));
   const back = undoLast(editing);
-  assert.deepEqual(shown('place'), ['"B12"', '"C3"', '"C3"'], 'shown at once');
+  assert.deepEqual(shown('place'), ['"B12"', '"C3"', '"C3"'], 'the edit must be shown immediately');
   mark.set(2, 1);
   editing.begin('Roof');
   editing.commit();
@@ -347,13 +361,17 @@ test('a new record never joins the selection', async () => {
   };
   choose();
   table.sortBy('n');
-  assert.deepEqual([mark.row?.key, mark.isRange, editing.selectedCells], ['a', false, 1], 'they stand apart now');
+  assert.deepEqual(
+    [mark.row?.key, mark.isRange, editing.selectedCells],
+    ['a', false, 1],
+    'a selection that is no longer contiguous must collapse',
+  );
   choose();
   table.showSaved([toTableRow({ key: 'f', text: '{"n":1.5}', context: 'x', siblings: 1 }) ?? assert.fail()]);
   assert.deepEqual([table.shown.map(({ key }) => key), mark.isRange], [['b', 'f', 'd', 'e', 'c', 'a'], false]);
   choose();
   table.showSaved([toTableRow({ key: 'f', text: '{"n":9}', context: 'y', siblings: 1 }) ?? assert.fail()]);
-  assert.equal(editing.selectedCells, 2, 'another value changes nothing');
+  assert.equal(editing.selectedCells, 2, 'a changed value must not affect the selection');
   table.close();
 });
 
@@ -393,7 +411,7 @@ test('a large draft gives up early if the member has stopped', async () => {
   const editing = undoableEditing(table, mark, { ...ports, patch: isGone });
   await editing.resume(table.rows.map((seen) => ({ seen, column: 'place', written: '""' })));
   assert.equal(editing.unsaved[0]?.failed, 200);
-  assert.ok(asked <= 2 * RECORDS_AT_ONCE, `${asked} questions`);
+  assert.ok(asked <= 2 * RECORDS_AT_ONCE, `too many requests: ${asked}`);
   table.close();
 });
 

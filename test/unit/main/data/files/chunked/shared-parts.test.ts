@@ -191,7 +191,7 @@ test('a part goes with the last version that has it, under any key', async () =>
   assert.deepEqual(office.parts, keysOf(first, second), 'the copy has the first version');
   office.expire(COPY, 0);
   await office.sweep();
-  assert.deepEqual(office.parts, keysOf(first, second), 'the parts are only noted');
+  assert.deepEqual(office.parts, keysOf(first, second), 'the first sweep must only mark the parts');
   await office.sweep();
   assert.deepEqual(office.parts, keysOf(second));
   await assert.rejects(office.keep(first), { code: 'NOT_FOUND' });
@@ -279,7 +279,10 @@ test('content that returns on a device apart gets new keys', async () => {
   const reverted = await office.save(FILM, { uploadId: 'always', w: 'any' });
   office.only('a', 'b');
   await office.sweep();
-  assert.ok(!keysOf(first).every((key) => office.parts.includes(key)), 'c was online when they were noted');
+  assert.ok(
+    !keysOf(first).every((key) => office.parts.includes(key)),
+    'some parts must be freed, because c was online when they were marked',
+  );
   office.only('a', 'b', 'c');
   await office.mustRead(reverted, FILM);
 });

@@ -67,12 +67,12 @@ function checkHistories(length: number): void {
     const chosen = own.filter((one) => !own.some((later) => later.hasSeen(one)));
     const winner = moves.find(({ arrival }) => arrival === fate.place);
     const lost = chosen.filter((one) => one !== winner && winner?.hasSeen(one) !== true);
-    demand(fate.isLive === isKept(acts), 'only an unseen edit or own move keeps a record');
+    demand(fate.isLive === isKept(acts), 'only a concurrent edit or direct move may keep a deleted record');
     demand(winner ? !moves.some((one) => one.hasSeen(winner)) : moves.length === 0, 'a latest move wins');
-    demand(chosen.length === 0 || lost.length < chosen.length, 'an own move beats that of a folder');
+    demand(chosen.length === 0 || lost.length < chosen.length, "a direct move must win over a folder's move");
     demand(
       lost.length === fate.overruled.length && lost.every(({ arrival }) => fate.overruled.includes(arrival!)),
-      'only the choice of a person raises a question',
+      "only a user's move may be reported as overruled",
     );
     // Members join two copies at a time, without knowing of the others.
     for (const rival of winner ? moves : []) {

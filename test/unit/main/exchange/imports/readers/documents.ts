@@ -40,7 +40,7 @@ export async function read(given: Readonly<Record<string, string | Uint8Array>>,
     if (item.kind === 'left-out') leftOut.push(`${item.reason} ${item.name}`);
     if (item.kind !== 'value') continue;
     const { key, content, contentType } = item;
-    if (values.has(key)) throw new Error(`${key} came twice`);
+    if (values.has(key)) throw new Error(`${key} was imported twice`);
     if (typeof content === 'string' || content instanceof Uint8Array)
       values.set(key, { bytes: Buffer.from(content), contentType });
     else if ('chunks' in content) values.set(key, { bytes: await buffer(content.chunks()), contentType });

@@ -32,7 +32,7 @@ test('QP-18 request bodies share one memory budget and release it', async () => 
   await assert.rejects(
     readBody(requestOf({}), MEBIBYTE),
     { code: 'OVERLOADED' },
-    'one that does not say its length may be as long as it may',
+    'a body without a length must reserve the maximum',
   );
   const [first, second, ...others] = open;
   first?.end('x');

@@ -39,13 +39,15 @@ test('a route takes every required parameter of its call, and names no unknown o
   for (const { path, operation } of routes) {
     const { id, call, query = {}, parameters = {}, body } = operation;
     const named = [...Object.keys(query), ...[...path.matchAll(/:(\w+)/g)].map(([, name = '']) => name)];
-    for (const name of Object.keys(parameters)) assert.ok(named.includes(name), `${id} describes ${name}`);
+    for (const name of Object.keys(parameters))
+      assert.ok(named.includes(name), `${id} describes the unknown parameter ${name}`);
     if (call === undefined) continue;
     const { entries } = CALLS[call].params;
-    for (const name of named) assert.ok(name in entries || name in parameters, `${id} names ${name}`);
+    for (const name of named)
+      assert.ok(name in entries || name in parameters, `${id} names the unknown parameter ${name}`);
     if (body !== undefined || CALLS[call].http === undefined) continue;
     for (const [name, { type }] of Object.entries(entries))
-      assert.ok(named.includes(name) || type === 'exact_optional', `${id} needs ${name}`);
+      assert.ok(named.includes(name) || type === 'exact_optional', `${id} lacks the required parameter ${name}`);
   }
 });
 

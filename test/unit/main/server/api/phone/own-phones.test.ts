@@ -115,7 +115,7 @@ async function callOver(port: number, headers: Readonly<Record<string, string>>)
 
 test('nothing listens before a phone is added and after the last one', TIMEOUT, () =>
   withDesk(async (desk, phones) => {
-    assert.equal(desk.handlers.size, 0, 'nor is each write told to nobody');
+    assert.equal(desk.handlers.size, 0, 'no event handler may remain');
     assert.deepEqual(phones.list(), { address: null, trouble: null, hosts: ['127.0.0.1'], phones: [] });
     const { phoneId, port } = await comeIn(phones);
     assert.equal(phones.list().address, `http://${hostOf(port)}`);
@@ -184,7 +184,7 @@ test('a key survives restarts, but not 30 idle days or another team', TIMEOUT, (
     await desk.stop();
     desk.wallMs += KEY_IDLE_MS - 1;
     const second = await desk.start();
-    assert.equal(second.list().address, `http://${hostOf(port)}`, 'where the phone looks for it');
+    assert.equal(second.list().address, `http://${hostOf(port)}`, 'the address must not change');
     assert.deepEqual(await callOver(port, { cookie }), { id: 1, result: { called: 'keys' } });
     await soon(() => Promise.resolve(assert.equal(second.list().phones[0]?.isHere, false)));
     desk.wallMs += KEY_IDLE_MS;
@@ -212,7 +212,7 @@ test('a page that stays open for months keeps its key', TIMEOUT, () =>
     }
     await soon(() =>
       Promise.resolve(
-        assert.match(String(desk.kept), new RegExp(`"seenAt":${desk.wallMs}\\b`), 'for a start after a power cut'),
+        assert.match(String(desk.kept), new RegExp(`"seenAt":${desk.wallMs}\\b`), 'the last use must be persisted'),
       ),
     );
 

@@ -41,18 +41,14 @@ test('a hanging window gets few events and one notice', async () => {
   assert.equal(sent.length, UNTAKEN_MAX);
   receive({ id: 1, call: 'status', params: {} });
   await new Promise((resolve) => setImmediate(resolve));
-  assert.deepEqual(
-    sent.at(-1),
-    { id: 1, result: 'answer' },
-    'answers come all the same: they are as many as its calls',
-  );
+  assert.deepEqual(sent.at(-1), { id: 1, result: 'answer' }, 'replies must never be dropped');
   receive({ taken: 64 });
   happen(10);
-  assert.equal(missed(), 0, 'not before it has caught up, or it would ask while it still hangs');
+  assert.equal(missed(), 0, 'the notice must wait until the client has caught up');
   receive({ taken: 256 });
   assert.equal(missed(), 1);
   happen(10);
-  assert.equal(sent.length, UNTAKEN_MAX + 1 + 1 + 10, 'and from then on it is told of everything');
+  assert.equal(sent.length, UNTAKEN_MAX + 1 + 1 + 10, 'events must resume after the client has caught up');
 });
 
 test('a client cannot acknowledge events that were never sent', () => {
@@ -64,7 +60,7 @@ test('a client cannot acknowledge events that were never sent', () => {
   receive({ taken: 500 });
   receive({ taken: 20 });
   happen(10_000);
-  assert.equal(sent.length, 500 + UNTAKEN_MAX, 'nor that it takes one back');
+  assert.equal(sent.length, 500 + UNTAKEN_MAX, 'an acknowledgement must not be retractable');
 });
 
 test('a bounded connection needs no acknowledgements', () => {

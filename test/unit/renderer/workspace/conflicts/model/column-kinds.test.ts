@@ -53,7 +53,7 @@ function modelFor(values: Values, kind?: DeclaredKind) {
   const specs: ColumnSpec[] =
     kind === undefined ? [] : [{ field: 'f', label: 'F', kind, choices: ['oak', 'steel', 'brass'] }];
   const model = mergeModel(readingOf(values), specs);
-  return { model, decision: model.decisions[0] ?? assert.fail('nothing differs') };
+  return { model, decision: model.decisions[0] ?? assert.fail('expected a difference') };
 }
 
 function offers(values: Values, kind?: DeclaredKind): readonly unknown[] {

@@ -53,7 +53,7 @@ test('choices for unchanged decisions survive a change of versions', () => {
   assert.deepEqual(
     restoreMergeDraft(draft, 'c1', again).resolution.choices,
     { [A]: two.choices[A] },
-    'the sum is another one',
+    'a choice must be dropped if its sum has changed',
   );
   const same = mergeModel(
     jsonReading({ a: 1, b: 1 }, [
@@ -74,7 +74,7 @@ test('a choice stays with its decision when the base becomes available', () => {
   const [first, later] = [mergeModel(textReading(undefined, sides)), mergeModel(textReading(base, sides))];
   const idOf = (asked: typeof first, word: string): string =>
     asked.decisions.find(({ cells }) => JSON.stringify(cells).includes(word))?.id ?? assert.fail();
-  assert.equal(idOf(first, 'Alarm'), idOf(later, 'Door'), 'they count other lines');
+  assert.equal(idOf(first, 'Alarm'), idOf(later, 'Door'), 'the two decisions must share an id for this test');
   const answered = reduce(UNTOUCHED, {
     type: 'choose',
     id: idOf(first, 'Alarm'),
@@ -88,7 +88,7 @@ test('a choice stays with its decision when the base becomes available', () => {
   assert.deepEqual(
     restored(reduce(answered, { type: 'reset', ids: [idOf(first, 'Alarm')] })),
     { resolution: UNTOUCHED, lost: 0 },
-    'nor is it one step back',
+    'the dropped choice must not be in the undo history',
   );
 });
 

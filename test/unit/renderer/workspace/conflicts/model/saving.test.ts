@@ -59,7 +59,7 @@ test('without a quorum, a save is stored locally and reported as such', async ()
     [undefined, 'any'],
   );
   const [first, second] = api.writes.map(({ writeId }) => writeId);
-  assert.ok(first !== undefined && first === second, 'both attempts are one write');
+  assert.ok(first !== undefined && first === second, 'a retry must reuse the write id');
   assert.deepEqual(api.values(), ['M']);
 });
 

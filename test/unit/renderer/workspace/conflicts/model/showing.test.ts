@@ -123,7 +123,7 @@ test('two digits choose one of many versions', () => {
   assert.deepEqual(
     [numbers.read(1, 30_000, 2), numbers.read(2, 30_100, 25)],
     [1, 2],
-    'the next question starts afresh',
+    'the next conflict must reset the typed digits',
   );
 });
 

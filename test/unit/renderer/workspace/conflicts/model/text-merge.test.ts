@@ -38,7 +38,7 @@ test('siblings with different line endings merge automatically', () => {
   assert.equal(merged(base, 'A\nb\nc\nd\n', '\uFEFFa\r\nb\r\nc\r\nD\r\nnew\r\n'), '\uFEFFA\r\nb\r\nc\r\nD\r\nnew\r\n');
   assert.equal(merged(base, 'a\nb\nnew\nc\nd', base.replace('a', 'A')), '\uFEFFA\r\nb\r\nnew\r\nc\r\nd');
   assert.equal(merged('a\nb\r\nc\n', 'a\r\nb\r\nC\r\n', 'a\nb\r\nc\n'), 'a\nb\r\nC\r\n');
-  assert.equal(merged('a\nb\nc\n', 'X\r\nb\r\nc\r\n', 'Y\nb\nc\n'), null, 'two edits of one line are still a question');
+  assert.equal(merged('a\nb\nc\n', 'X\r\nb\r\nc\r\n', 'Y\nb\nc\n'), null, 'two edits of one line must still conflict');
 });
 
 test('only passages that cannot be merged safely need a decision', () => {

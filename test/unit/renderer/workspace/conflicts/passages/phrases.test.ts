@@ -13,7 +13,7 @@ import { textReading } from '../support.ts';
 
 function both(base: string, ...versions: string[]): string | undefined {
   const model = mergeModel(textReading(base, versions));
-  assert.equal(computeMergeOutcome(model, {}).ready, false, 'the user is asked');
+  assert.equal(computeMergeOutcome(model, {}).ready, false, 'the merge must need a manual choice');
   const { ready, preview } = computeMergeOutcome(model, { [model.decisions[0]!.id]: { take: 'both' } });
   return ready ? preview : undefined;
 }

@@ -71,8 +71,8 @@ test('a table with unsaved cells is listed', async () => {
   );
   keepIn(items);
   const left = new UnsavedDrafts({
-    get: () => assert.fail('a table is no record'),
-    history: () => assert.fail('a table is no record'),
+    get: () => assert.fail('a table must not be read as a record'),
+    history: () => assert.fail('a table must not be read as a record'),
   });
   left.check('t', 0);
   left.check('t', 20_000);

@@ -46,12 +46,12 @@ test('a version that no other device has keeps its warning', async () => {
   assert.deepEqual(
     await holdersOf('self', ['ben'], { hereOnly: true }),
     ['self'],
-    'written here while the teammate is off',
+    'a local-only write must have one holder',
   );
-  assert.deepEqual(await holdersOf('ben', []), ['self'], 'the writer answers without it');
+  assert.deepEqual(await holdersOf('ben', []), ['self'], 'an author that lacks the version must not count as a holder');
 });
 
 test('copies are unknown while a possible holder is offline', async () => {
-  assert.equal(await holdersOf('self', ['ben']), undefined, 'an older note of this device');
+  assert.equal(await holdersOf('self', ['ben']), undefined, 'the holders of an older local note must be unknown');
   assert.equal(await holdersOf('cleo', ['ben', 'cleo']), undefined, 'the writer is not a primary');
 });

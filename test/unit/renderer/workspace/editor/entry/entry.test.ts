@@ -30,7 +30,7 @@ test('undo after a merge reverts only the local edit', async (context) => {
   const both = TEXT.replace('one', 'one, theirs').replace('three', 'three, mine');
   assert.deepEqual([entry.text, entry.remoteVersion], [both, null]);
   await after(1_000);
-  assert.deepEqual(api.values(), [both], 'one version, of both');
+  assert.deepEqual(api.values(), [both], 'expected one merged version');
   entry.undo();
   await after(1_000);
   assert.deepEqual(api.values(), [TEXT.replace('one', 'one, theirs')]);
@@ -53,7 +53,7 @@ test('closing a key with an open conflict keeps both versions', async (context) 
   await theirs(TEXT.replace('two', 'theirs'));
   entry.flush();
   await after(10_000);
-  assert.equal(api.writes.length, 0, 'the window is only hidden');
+  assert.equal(api.writes.length, 0, 'hiding the window must not save');
   entry.close();
   await settle();
   assert.deepEqual(api.values(), [TEXT.replace('two', 'theirs'), TEXT.replace('two', 'mine')]);
@@ -134,7 +134,7 @@ test('a text discarded for two siblings returns after their merge', async (conte
   assert.equal(drafts.size, 0);
   await haveBack?.();
   await after(1_000);
-  assert.deepEqual([entry.inConflict, drafts.size], [true, 1], 'it waits, also for a later window');
+  assert.deepEqual([entry.inConflict, drafts.size], [true, 1], 'the draft must stay stored during the conflict');
   api.read = { ...api.read, siblings: api.read.siblings.slice(-1), context: 'merged' };
   await tell();
   assert.deepEqual([entry.text, entry.remoteVersion !== null], [mine, true]);
@@ -157,7 +157,7 @@ test('a failed save keeps the draft and is retried', async (context) => {
   assert.deepEqual([entry.saveError, entry.saved.kind, drafts.size], ['The disk is full.', 'failed', 1]);
   await after(2_000);
   assert.deepEqual([api.values(), entry.saveError, drafts.size], [[`${TEXT}a`], null, 0]);
-  assert.equal(api.writes[0]?.writeId, api.writes[1]?.writeId, 'it is one write');
+  assert.equal(api.writes[0]?.writeId, api.writes[1]?.writeId, 'a retry must reuse the write id');
 });
 
 test('a save whose reply was lost is not a remote version', async (context) => {
@@ -225,7 +225,11 @@ test('a draft stays if a longer one does not fit', async (context) => {
   await after(1_000);
   assert.deepEqual([drafts.getItem(DRAFT), drafts.size], [first, 1]);
   await after(10_000);
-  assert.deepEqual([api.values(), drafts.size], [[`${TEXT}a${'b'.repeat(100)}`], 0], 'and goes once all is saved');
+  assert.deepEqual(
+    [api.values(), drafts.size],
+    [[`${TEXT}a${'b'.repeat(100)}`], 0],
+    'the draft must be removed after the save',
+  );
 });
 
 test('removing a saved draft does not drop later edits', async (context) => {
@@ -308,7 +312,7 @@ test('the local copy is shown at once, then updated', async (context) => {
   let answer = (): void => undefined;
   const asked = new Promise<void>((resolve) => (answer = resolve));
   const { entry, api, after } = await open(context, { held: { text: 'one\n\ntwo\n', asked } });
-  assert.equal(entry.text, 'one\n\ntwo\n', 'others are still being asked');
+  assert.equal(entry.text, 'one\n\ntwo\n', 'the local copy must show before the peers reply');
   entry.edit('one, mine\n\ntwo\n', 'source', true);
   answer();
   await settle();
@@ -337,7 +341,7 @@ test('a note is read-only while it is renamed', async (context) => {
   void moves.move({ ...NAME, isFolder: false }, { ...NAME, key: 'later' });
   entry.edit(`${TEXT}ab`, 'source', true);
   await after(1_000);
-  assert.deepEqual(api.values(), [`${TEXT}a`], 'what was typed before is saved');
+  assert.deepEqual(api.values(), [`${TEXT}a`], 'text typed before the rename must be saved');
 });
 
 test('edits are saved before a note is renamed', async (context) => {
@@ -497,7 +501,7 @@ test('invalid input survives closing the record', async (context) => {
   assert.equal(api.writes.length, 0);
   entry.close();
   await after(10_000);
-  assert.deepEqual([api.values(), api.writes.length], [[`${TEXT}a`], 1], 'the rest is saved');
+  assert.deepEqual([api.values(), api.writes.length], [[`${TEXT}a`], 1], 'the valid input must be saved');
   const next = await again();
   assert.deepEqual([next.invalidInputs, next.text, next.draftRestored], [held, `${TEXT}a`, false]);
   next.storeInvalidInputs([]);
@@ -512,7 +516,7 @@ test('invalid input waits until two siblings are merged', async (context) => {
     there: [sibling('ada:1', TEXT), sibling('bo:1', 'two\n')],
   });
   await after(1_000);
-  assert.match(drafts.getItem(DRAFT) ?? '', /ONE/, 'it is kept with the text that it belongs to');
+  assert.match(drafts.getItem(DRAFT) ?? '', /ONE/, 'the invalid input must be stored with its draft');
   api.read = { ...api.read, siblings: api.read.siblings.slice(1) };
   await theirs(TEXT);
   assert.deepEqual(entry.invalidInputs, held);

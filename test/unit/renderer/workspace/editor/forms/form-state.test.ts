@@ -49,13 +49,13 @@ test('a remotely removed item stays while it has the focus', () => {
   assert.deepEqual(form.shownItems([milk, eggs]), [milk, bread, eggs]);
   assert.deepEqual(form.shownItems([eggs]), [bread, eggs]);
   form.setFocus(null);
-  assert.deepEqual(form.shownItems([eggs]), [eggs], 'it is left');
+  assert.deepEqual(form.shownItems([eggs]), [eggs], 'the item must disappear on blur');
 
   form.hidesDone = true;
   form.setFocus({ item: 'Eggs' });
-  assert.equal(form.shownItems([{ ...eggs, done: true }]).length, 1, 'others tick it');
+  assert.equal(form.shownItems([{ ...eggs, done: true }]).length, 1, 'an item ticked remotely must stay visible');
   form.edit('items', () => '{"a":2}');
-  assert.equal(form.shownItems([{ ...eggs, done: true }]).length, 0, 'it is ticked here');
+  assert.equal(form.shownItems([{ ...eggs, done: true }]).length, 0, 'an item ticked locally must be hidden');
 });
 
 test('a remotely removed field stays while it has the focus', () => {
@@ -67,7 +67,7 @@ test('a remotely removed field stays while it has the focus', () => {
   names(room, seats);
   form.setFocus({ field: 'seats' });
   assert.deepEqual(names(room), ['room', 'seats']);
-  assert.deepEqual(names(room, seats), ['room', 'seats'], 'it is there again');
+  assert.deepEqual(names(room, seats), ['room', 'seats'], 'a restored field must be shown once');
   assert.deepEqual(names(room), ['room', 'seats']);
   form.setFocus({ field: 'room' });
   assert.deepEqual(names(room), ['room']);
@@ -117,7 +117,11 @@ test('invalid text follows its field, and delays no save once that is gone', () 
   form.renameField(`name of ${a.key}`, 'a', 'pieces');
   assert.deepEqual(form.restoreInvalid(fields('pieces', 'b')), []);
   assert.deepEqual(entry.invalidInputs, [{ field: 'pieces', ...held }]);
-  assert.deepEqual(form.restoreInvalid(fields('b')), [{ field: 'pieces', ...held }], 'others have removed it');
+  assert.deepEqual(
+    form.restoreInvalid(fields('b')),
+    [{ field: 'pieces', ...held }],
+    'the input of a remotely removed field must be returned',
+  );
   assert.deepEqual([entry.invalidInputs, entry.invalidReason, form.restoreInvalid(fields('b'))], [[], null, []]);
 
   entry.storeInvalidInputs([{ field: 'a', ...held }]);
@@ -125,7 +129,7 @@ test('invalid text follows its field, and delays no save once that is gone', () 
   assert.deepEqual(
     [form.restoreInvalid(fields('b')), entry.invalidInputs.length],
     [[], 1],
-    'a merge may bring the field back',
+    'the input must be kept, because a merge may restore its field',
   );
   entry.readOnly = false;
   assert.deepEqual([form.restoreInvalid(fields('b')).length, entry.invalidInputs], [1, []]);
@@ -137,7 +141,7 @@ test('opening another version clears invalid input', () => {
   entry.invalidReason = null;
   assert.equal(form.invalidAt('value of a'), undefined);
   form.setInvalid('value of b', 'x', 'No.');
-  assert.equal(form.invalidAt('value of a'), undefined, 'nor does it come back');
+  assert.equal(form.invalidAt('value of a'), undefined, 'the invalid input must not reappear');
 });
 
 test('undo first removes invalid text', () => {
@@ -157,7 +161,7 @@ test('undo in a form leaves what others wrote', () => {
   form.endUndoStep();
   form.edit('a', (source) => source.replace('"a":3', '"a":4'), true);
   assert.equal(form.undo(), true);
-  assert.equal(entry.text, '{"a":3,\n"b":1}', 'a pause ends a run of typing');
+  assert.equal(entry.text, '{"a":3,\n"b":1}', 'a pause must start a new undo step');
   assert.equal(form.redo(), true);
   const news = { common: '{"a":1,\n"b":1}', theirs: '{"a":1,\n"b":"theirs"}', contentType: 'application/json' };
   body.receive(news, '{"a":4,\n"b":"theirs"}');
@@ -179,7 +183,7 @@ test('text without a form is shown as source', () => {
     assert.equal(form.show('form'), false);
   }
   assert.equal(setUp('{\n  \n}', { startedAs: 'json' }).form.view, 'source');
-  assert.equal(setUp('').form.view, 'form', 'nothing yet: what it may become');
+  assert.equal(setUp('').form.view, 'form', 'an empty text must open as a form');
   assert.equal(setUp('# note', { contentType: 'text/markdown' }).form.isJson, false);
   const { form } = setUp('{}');
   form.keepSource();

@@ -79,18 +79,18 @@ test('edits made while disconnected are never interleaved', async (context) => {
   await reconnect();
   entry.text = `${COMMON} morning`;
   live.update();
-  assert.notEqual(joined(), undefined, 'both see each other');
+  assert.notEqual(joined(), undefined, 'edits must interleave while connected');
   await reconnect();
   assert.equal(joined(), undefined);
   entry.text += ' at nine';
   live.update();
-  assert.equal(joined(), undefined, 'it is not saved yet');
+  assert.equal(joined(), undefined, 'an unsaved offline edit must not interleave');
   save();
   entry.text += ', or ten';
   live.update();
-  assert.notEqual(joined(), undefined, 'both see each other again');
+  assert.notEqual(joined(), undefined, 'edits must interleave after reconnecting');
   entry.draftRestored = true;
-  assert.equal(joined(), undefined, 'a draft of an earlier day');
+  assert.equal(joined(), undefined, 'a restored draft must not interleave');
 });
 
 test('edits made while disconnected are not published, nor is their save', async (context) => {
@@ -109,7 +109,7 @@ test('a save that no window published is not interleaved', (context) => {
   say('k', NOTHING);
   entry.text = `${COMMON} morning`;
   live.update();
-  assert.equal(merge(`${COMMON} evening`), undefined, 'the window of Ben has shown nothing of it');
+  assert.equal(merge(`${COMMON} evening`), undefined);
   assert.notEqual(joined(), undefined);
 });
 

@@ -19,7 +19,7 @@ test('"Keep mine" also covers text typed during the save', async (context) => {
   const opened = await open(context);
   const { entry, api, after } = opened;
   await decide(opened);
-  assert.equal(entry.remoteVersion, null, 'nobody is asked again');
+  assert.equal(entry.remoteVersion, null, 'the conflict prompt must not reappear');
   await after(10_000);
   assert.deepEqual(
     [api.values(), entry.inConflict],

@@ -22,7 +22,7 @@ async function openBoth(context: TestContext, text: string, at: number, delayMs 
 async function settled(note: Note, windows: readonly TestWindow[]): Promise<string> {
   await note.pass(12_000);
   const [stored = '', ...siblings] = note.api.values();
-  assert.deepEqual(siblings, [], `beside ${stored}`);
+  assert.deepEqual(siblings, [], `${stored} must have no siblings`);
   for (const { entry, wasInterrupted } of windows)
     assert.deepEqual([entry.text, entry.dirty, wasInterrupted()], [stored, false, false]);
   return stored ?? '';

@@ -33,7 +33,11 @@ test('replace all keeps the targets of links and pictures', async () => {
     'A desk, ![desk](lamp%201.jpg), [the desk](Stock/lamp), [[Lamp]] [[Lamp|a desk]] https://desk.org <https://desk.org>\n\n| desk |\n| --- |\n| ![[lamp.png]] |',
   );
   assert.equal(left, 5);
-  assert.equal(matchesToReplace(EditorState.create({ doc }), sought).left, 0, 'in the source one sees them');
+  assert.equal(
+    matchesToReplace(EditorState.create({ doc }), sought).left,
+    0,
+    'the source view must replace link targets too',
+  );
 });
 
 test("replacing one by one keeps a picture's target", async () => {
@@ -64,5 +68,9 @@ test('replace all skips loose matches if exact ones exist', async () => {
   assert.deepEqual(replaced('Schon gut, schön, scho\u0308n, schon', 'schon'), [['Schon', 'schon'], 2]);
   assert.deepEqual(replaced('Schon gut, schön, scho\u0308n, schon', 'schön'), [['schön', 'scho\u0308n'], 2]);
   assert.deepEqual(replaced('KD-5521 – a lamp', '-'), [['-'], 1]);
-  assert.deepEqual(replaced('Müll, MÜLL', 'mull'), [['Müll', 'MÜLL'], 0], 'nothing is spelt as typed');
+  assert.deepEqual(
+    replaced('Müll, MÜLL', 'mull'),
+    [['Müll', 'MÜLL'], 0],
+    'loose matches must be replaced if no exact one exists',
+  );
 });

@@ -131,7 +131,7 @@ test('a bulk edit supersedes an unsaved cell', async () => {
       assert.deepEqual(
         editing.unsavedChanges(true).map(({ seen }) => rowFieldJson(seen, 'place')),
         ['"A"', '"B"', '"C"'],
-        'another window looks for what is saved',
+        'drafts must be based on the saved values',
       );
       editing.retry();
     }
@@ -145,7 +145,7 @@ test('a bulk edit supersedes an unsaved cell', async () => {
         [{ place: 'A' }, { place: 'B' }, { place: 'C' }],
         ['"A"', '"B"', '"C"'],
       ],
-      'as it was saved',
+      'the saved values must be restored',
     );
     assert.equal(await undoLast(editing), undefined);
     table.close();

@@ -65,7 +65,7 @@ test('a cell changes one field of its record', async () => {
   assert.deepEqual(api.values(), [RECORD.replace('B12', 'Attic')]);
   assert.equal(row.text, api.values()[0]);
   await saveField(ports, 'b', { seen: row, column: 'place', written: '"Attic"' });
-  assert.equal(api.writes.length, 1, 'what is there already is not written');
+  assert.equal(api.writes.length, 1, 'an unchanged value must not be written');
 });
 
 test('a concurrent change of another field is merged', async () => {
@@ -159,7 +159,7 @@ test('a cell is saved although its record was deleted meanwhile', async () => {
   editing.begin('Attic');
   elsewhere.isDeleted = true;
   await table.refresh(['k']);
-  assert.equal(mark.row?.key, 'k', 'the cell stays under the fingers');
+  assert.equal(mark.row?.key, 'k', 'the active cell must not move');
   assert.equal(editing.commit(), true);
   await soon(async () => assert.deepEqual(api.values(), ['{"place":"Attic","count":1}']));
   assert.equal(mark.row?.key, 'k');
@@ -201,7 +201,7 @@ test('many cells are one step, even if some are skipped', async () => {
   assert.deepEqual([bulk.saved, bulk.skipped, api.values()], [1, ['l'], ['{"place":"Roof","count":1}']]);
   assert.deepEqual(await undoLast(editing), { tone: 'success', text: '1 cell reverted.' });
   assert.deepEqual(api.values(), ['{"place":"Attic","count":1}']);
-  assert.equal(await editing.undoStep(bulk), null, 'the notice has an undo, too, and it is done');
+  assert.equal(await editing.undoStep(bulk), null, 'a step must not be undone twice');
   table.close();
 });
 

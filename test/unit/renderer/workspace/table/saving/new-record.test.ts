@@ -111,7 +111,7 @@ test('rows that are pasted while others are added wait for them', async () => {
   const row = new NewRowState({
     add: (block) => (
       added.push(...block.map(([name = '']) => name)),
-      answers.shift() ?? assert.fail('an Enter too many')
+      answers.shift() ?? assert.fail('a repeated Enter must be ignored')
     ),
     beyond: () => 0,
   });
@@ -159,7 +159,7 @@ test('undo deletes a new record unless it has changed', async () => {
     const { api, step } = await begun('{"count":5}', last);
     assert.deepEqual([(await step.undo())?.text, api.values()], [words, values]);
     await step.redo();
-    assert.deepEqual(api.values(), [last], 'what stayed is not begun again');
+    assert.deepEqual(api.values(), [last], 'redo must not recreate a record that was kept');
   }
 });
 
@@ -180,6 +180,6 @@ test('redo creates an undone record again', async () => {
   assert.deepEqual(
     [await step.redo(), api.values()],
     [{ tone: 'info', text: '“k” already exists.' }, ['{"count":9}']],
-    'somebody else has begun one',
+    "redo must not overwrite another user's record",
   );
 });

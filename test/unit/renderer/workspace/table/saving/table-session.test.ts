@@ -147,7 +147,7 @@ test('unsaved cells outlive their window', async () => {
   first.selection.set(0, 2);
   first.editing.begin('7');
   closeWindow();
-  assert.equal(beside.editing.failed, 0, 'a window that lives saves what it owes');
+  assert.equal(beside.editing.failed, 0, "an open window's unsaved cells must not be taken over");
   const later = { ...app } as App;
   const again = open(later);
   await soon(async () =>

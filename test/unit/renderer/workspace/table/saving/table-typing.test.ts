@@ -60,9 +60,9 @@ test('a table shows a cell that somebody else types in', async (context) => {
   context.mock.timers.tick(100);
   const mark = anna.marksIn(row).fields.get('seats');
   assert.deepEqual([mark?.field?.written, mark?.here], ['40', ['ben']]);
-  assert.equal(ben.marksIn(row).fields.size, 0, 'one’s own is no news');
+  assert.equal(ben.marksIn(row).fields.size, 0, 'local typing must not be marked');
   ben.leave(() => row.text);
-  assert.equal(anna.marksIn(row).fields.size, 0, 'left as it was');
+  assert.equal(anna.marksIn(row).fields.size, 0, 'an unchanged cell must not be marked');
   anna.close();
   ben.close();
 });
