@@ -7,7 +7,10 @@ import type { KeyRef, MemberId, QuorumSpec } from '../types.ts';
 
 /** The options that `decideRead` obeys. */
 export interface ReadPolicy {
-  /** If owners are reachable but still fetching, return the available data without a quorum, marked as maybe stale. */
+  /**
+   * Without a quorum, return the copy of a peer, a standby or an owner that is still fetching, marked as maybe stale.
+   * A client's get accepts this unless it sets an `r` other than 1.
+   */
   readonly acceptsStale: boolean;
   /**
    * Wait for every reachable owner even after finding a value. Exports and imports would treat missed siblings as
@@ -16,7 +19,8 @@ export interface ReadPolicy {
   readonly isThorough: boolean;
   /**
    * Report "not found" once a quorum replies, even if offline devices alone may have acknowledged a write. Meant for
-   * callers that cannot wait for those devices; the result lists the owners that did not reply.
+   * callers that cannot wait for those devices; the result lists the owners that did not reply. It is the default in a
+   * bucket with W = 1, where the overlap would need every owner.
    */
   readonly acceptsMiss: boolean;
 }

@@ -5,12 +5,14 @@
  * As in the paper, a get returns a value once R replicas have replied. "Not found" needs more, because an empty
  * fallback fills a place in a sloppy quorum but proves nothing. A get answers "not found" when
  *
- *  1. the replies overlap every write quorum (`provesAbsence`),
+ *  1. R replies come from owners or from fallbacks with a copy, and they overlap every write quorum (`provesAbsence`;
+ *     R = 1 or `acceptsMiss` waives the overlap),
  *  2. every live owner has replied, or the wait for it has ended, and
  *  3. the merged copies hold no value. They include this device's copy and, if an owner is silent or has only just
  *     returned, the stray copies that a search finds on other members.
  *
- * Without 1, the get fails with `no-quorum`. `decideWithoutQuorum` has the exceptions for `acceptsStale`.
+ * Without 1, or on timeout, the get fails with `no-quorum`. `decideWithoutQuorum` has the exceptions for
+ * `acceptsStale`. After that, a read-only member may still answer from its own copy (`own-copy.ts`).
  */
 import type { Verdict } from '../quorum/tally.ts';
 import type { ReadPolicy } from './get-request.ts';
@@ -106,7 +108,7 @@ export function conclusiveOwnerCount(needed: number, overlap: number): number {
   return needed === 1 ? 1 : Math.max(needed, overlap);
 }
 
-/** What a get has received. `replies.ts` computes each member on demand. */
+/** What a get has received. `replies.ts` computes each property on demand. */
 export interface ReadReplies {
   /** R. */
   readonly needed: number;
@@ -137,12 +139,12 @@ export interface ReadReplies {
 /** The state of a step that runs at most once for each get. Steps may overlap. */
 export type StepState = 'not-started' | 'running' | 'done';
 
-/** What a get has tried, and whose reply it may still receive. `get.ts` computes each member on demand. */
+/** What a get has tried, and whose reply it may still receive. `get.ts` computes each property on demand. */
 export interface ReadProgress {
   readonly ownerWait: StepState;
   readonly localCheck: StepState;
   readonly search: StepState;
-  /** The hedge delay has passed. */
+  /** The hedge delay has passed, after which silent replicas count as late (`quorum/hedging.ts`). */
   readonly isHedged: boolean;
   readonly isTimedOut: boolean;
   readonly awaitsLocalDisk: boolean;

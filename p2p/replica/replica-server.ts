@@ -36,14 +36,14 @@ const REFUSED: HashedCopy = { state: 'refused', hash: undefined };
 const DEFERRED: HashedCopy = { state: 'deferred', hash: undefined };
 
 /** Minimum interval between gossip contacts with one peer, since refusals come in bursts. */
-const GREET_EVERY_MS = 200;
+const CONTACT_EVERY_MS = 200;
 
 export class ReplicaServer {
   readonly #kernel: Kernel;
   readonly #team: TeamState;
   readonly #fencing: Fencing;
   readonly #parts: ReplicaServerParts;
-  readonly #greetedMs = new Map<MemberId, number>();
+  readonly #contactedMs = new Map<MemberId, number>();
 
   constructor(kernel: Kernel, team: TeamState, fencing: Fencing, parts: ReplicaServerParts) {
     this.#kernel = kernel;
@@ -74,9 +74,9 @@ export class ReplicaServer {
     if (!asPrimary) reply(true);
     else if (!this.#isOwner(from, ref)) reply(false);
     else {
-      this.complete(ref, (isComplete) => {
-        if (!isComplete) this.#kernel.emit({ kind: 'trace', event: { kind: 'refused', from, key: ref.key } });
-        reply(isComplete);
+      this.ensureFetched(ref, (isFetched) => {
+        if (!isFetched) this.#kernel.emit({ kind: 'trace', event: { kind: 'refused', from, key: ref.key } });
+        reply(isFetched);
       });
     }
   }
@@ -140,7 +140,7 @@ export class ReplicaServer {
   }
 
   /** Reports whether this member may answer as the key's primary, fetching the key first if necessary. */
-  complete(ref: KeyRef, done: (isComplete: boolean) => void): void {
+  ensureFetched(ref: KeyRef, done: (isFetched: boolean) => void): void {
     this.#parts.fetch(ref, done);
   }
 
@@ -206,8 +206,8 @@ export class ReplicaServer {
   refuse(from: MemberId, ref: KeyRef): void {
     const { now } = this.#kernel;
     this.#kernel.emit({ kind: 'trace', event: { kind: 'refused', from, key: ref.key } });
-    if (now.nowMs - (this.#greetedMs.get(from) ?? -GREET_EVERY_MS) >= GREET_EVERY_MS) {
-      this.#greetedMs.set(from, now.nowMs);
+    if (now.nowMs - (this.#contactedMs.get(from) ?? -CONTACT_EVERY_MS) >= CONTACT_EVERY_MS) {
+      this.#contactedMs.set(from, now.nowMs);
       this.#parts.contact(from);
     }
   }

@@ -15,8 +15,9 @@
  *     is pending, and has received a         after the hedge delay                   hintPendingOwner
  *       strict put but not committed it
  *
- * It stores hints for at most three current owners, and for none if it owns the key as a file part. Anti-entropy
- * reaches the others.
+ * A pending owner gains the key once a join or leave completes (`pending-replicas.ts`). The coordinator stores hints
+ * for at most three current owners, and for none of them if the key is a file part that it owns. Anti-entropy reaches
+ * the others.
  */
 import type { Fencing } from '../fencing/fencing.ts';
 import type { Kernel } from '../kernel/kernel.ts';
