@@ -6,7 +6,7 @@ import { withoutUnmergedExpiries } from '../product/expiry.ts';
 import { hasLiveValue, latestOnly, liveSiblings } from '../causality/key-object.ts';
 import { asLastChanged } from '../product/last-change.ts';
 import { decodeObject } from '../causality/object-codec.ts';
-import { distinctWrites, replacedBy } from '../causality/replaced-writes.ts';
+import { distinctWrites, writesForToken } from '../causality/replaced-writes.ts';
 import type { KeyObject, StoredSibling } from '../causality/sibling.ts';
 import { latestStamp } from '../causality/stamp.ts';
 import type { TeamState } from '../membership/team-state.ts';
@@ -41,7 +41,7 @@ export function tokenOf(team: TeamState, ref: KeyRef, object: KeyObject): string
   const { context, siblings } = object.siblings.some(isExpiry)
     ? withoutUnmergedExpiries(object, distinctWrites(object.siblings))
     : object;
-  return contextToken(ref, context, team.seal, { stamp: latestStamp(siblings), writes: replacedBy(siblings) });
+  return contextToken(ref, context, team.seal, { stamp: latestStamp(siblings), writes: writesForToken(ref, siblings) });
 }
 
 /** Builds the index row. `siblings` counts what a user would see, so several tombstones alone are not a conflict. */

@@ -7,7 +7,7 @@
 import { type CausalContext, covers } from '../causality/causal-context.ts';
 import { sameDot } from '../causality/dot.ts';
 import { applyWrite, replyContext, writeLatest } from '../causality/key-object.ts';
-import { dotOfWrite, replacedBy } from '../causality/replaced-writes.ts';
+import { dotOfWrite, writesForToken } from '../causality/replaced-writes.ts';
 import type { KeyObject, NewSibling, ReplacedWrite } from '../causality/sibling.ts';
 import { latestStamp, stampOfImport } from '../causality/stamp.ts';
 import type { Refusal } from '../kernel/commands.ts';
@@ -99,5 +99,5 @@ function newestWrites(
 ): readonly ReplacedWrite[] {
   const written = siblings.find((sibling) => sameDot(sibling.dot, dot));
   const replaced = (written?.replaced ?? []).filter((write) => covers(context, write.dot));
-  return replacedBy([{ ...(written ?? request), dot, replaced }], request.seenWrites) ?? [];
+  return writesForToken(request.ref, [{ ...(written ?? request), dot, replaced }], request.seenWrites);
 }

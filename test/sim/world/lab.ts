@@ -49,7 +49,7 @@ export interface LabOptions {
   readonly tampers?: Readonly<Record<string, Tamper>>;
 }
 
-type PutOptions = Pick<Extract<Command, { readonly kind: 'put' }>, 'w' | 'context'>;
+type PutOptions = Pick<Extract<Command, { readonly kind: 'put' }>, 'w' | 'context' | 'writeId'>;
 
 export class Lab {
   readonly partitions: number;

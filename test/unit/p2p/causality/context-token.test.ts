@@ -3,12 +3,15 @@ import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { test } from 'node:test';
 import { sha256 } from '@noble/hashes/sha2.js';
+import { PARTS_BUCKET } from '../../../../p2p/buckets.ts';
 import { fromBase64url, toBase64url } from '../../../../p2p/bytes/base64url.ts';
 import type { CausalContext } from '../../../../p2p/causality/causal-context.ts';
 import { contextToken, readToken, sealOf } from '../../../../p2p/causality/context-token.ts';
 import type { ReplacedWrite } from '../../../../p2p/causality/sibling.ts';
 import { REPLACED_MAX } from '../../../../p2p/causality/replaced-writes.ts';
 import { keyRef } from '../../../../p2p/ring/position.ts';
+import { dotInToken } from '../../../../p2p/writes/client-context.ts';
+import { Lab } from '../../../sim/world/lab.ts';
 
 const REF = keyRef('b', 'k', 8);
 const SEAL = sealOf({ nonce: new Uint8Array(16) });
@@ -85,5 +88,21 @@ test('QP-41 invented writes, too many and empty lists are malformed', () => {
       { kind: 'malformed' },
       `${index - token.length} ${value}`,
     );
+  }
+});
+
+test('QP-40 a file part’s tokens list no writes, and its late retry is still recognized', () => {
+  const lab = new Lab({ up: ['ada', 'ben'], buckets: { notes: 2, [PARTS_BUCKET]: 2 } });
+  lab.run(5_000);
+  for (const bucket of ['notes', PARTS_BUCKET]) {
+    const put = (text: string, context = '') => lab.put(bucket, 'k', text, 'ada', { writeId: text, context });
+    const get = () => lab.ask('ben', { kind: 'get', bucket, key: 'k' });
+    const [first, read] = [put('first'), get()];
+    assert.ok(first?.kind === 'written' && read?.kind === 'read');
+    for (const { context } of [first, read])
+      assert.equal(dotInToken(bucket, 'k', context, 'first') === undefined, bucket === PARTS_BUCKET);
+    assert.deepEqual([put('second', read.context)?.kind, put('first')?.kind], ['written', 'written']);
+    const last = get();
+    assert.deepEqual(last?.kind === 'read' && last.siblings.map(({ writeId }) => writeId), ['second']);
   }
 });
