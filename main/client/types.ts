@@ -275,6 +275,8 @@ export interface ExpiryCounts extends Pick<ExpiryRule, 'paused' | 'warnings'> {
   readonly complete: boolean;
   /** Files that are due were kept, because notes that could not be searched may link to them. */
   readonly filesKept?: true;
+  /** With `filesKept`: the buckets without search that are too large to scan for links. */
+  readonly unindexed?: readonly string[];
 }
 
 export interface ExpiryOptions extends RetryOptions {

@@ -160,7 +160,7 @@ export type ApiEvent =
   | { readonly type: 'edits'; readonly failed: readonly KeyName[] }
   /** The result of `mirrors` changed. */
   | { readonly type: 'mirrors' }
-  /** The bucket's columns, views or rule of expiry changed. */
+  /** The bucket's columns, views, rule of expiry or search setting changed. */
   | { readonly type: 'schema'; readonly bucket: string }
   /** The folder's title changed. */
   | { readonly type: 'title'; readonly bucket: string }

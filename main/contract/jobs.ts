@@ -116,6 +116,8 @@ export type Job = JobSubject & {
   readonly linksIncomplete?: true;
   /** Attachments were not moved, because notes that could not be searched may link to them. */
   readonly attachmentsLeft?: true;
+  /** The buckets without search that a move could not check for links, because they are too large to scan. */
+  readonly unindexed?: readonly string[];
   /** The first keys that were left as they were: 1,000 of a move or deletion, otherwise 100. `failed` counts all. */
   readonly failures: readonly JobFailure[];
   readonly failed: number;

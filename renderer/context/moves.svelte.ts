@@ -268,11 +268,8 @@ export class Moves {
       if (!this.#isEmptyFolder(from, error)) throw error;
     }
     if ((await client.keys({ bucket: to, limit: 1 })).keys.length > 0) throw new Error(t('folderExists'));
-    const { n, r, w, sloppy, resolution, historyVersions, historyDays, merging } = await client.getBucket({
-      bucket: from,
-    });
-    const settings = { n, r, w, sloppy, resolution, historyVersions, historyDays, merging };
-    await client.setBucket({ bucket: to, ...settings }).catch((error: unknown) => {
+    const settings = await client.getBucket({ bucket: from });
+    await client.setBucket({ ...settings, bucket: to }).catch((error: unknown) => {
       // A name that was used before still has settings, which only an administrator may replace.
       if (!hasCode(error, 'FORBIDDEN')) throw error;
     });

@@ -32,6 +32,7 @@ export const EXPIRY_BUCKET = '.ringleaf-expiry';
 export const FOLDER_MOVES_BUCKET = '.ringleaf-folder-moves';
 export const IMPORTS_BUCKET = '.ringleaf-imports';
 export const PEOPLE_BUCKET = '.ringleaf-people';
+export const SEARCH_BUCKET = '.ringleaf-search';
 export const TITLES_BUCKET = '.ringleaf-titles';
 
 /** Every device has the bucket, so that its feature works offline. */
@@ -122,6 +123,15 @@ export const INTERNAL_BUCKETS = {
     settings: REGISTERS,
     needs: 'editor',
     level: { feature: 'people', failure: 'peopleNotImported' },
+    teamBackup: 'any',
+    inBucketBackup: true,
+  },
+  // It needs no level, because older releases index every bucket, which does no harm.
+  [SEARCH_BUCKET]: {
+    holds: 'search settings',
+    settings: REGISTERS,
+    needs: 'admin',
+    level: null,
     teamBackup: 'any',
     inBucketBackup: true,
   },

@@ -48,7 +48,7 @@ export interface JobKind<State extends JobProgress> {
   startUndo?(job: Job<State>): Promise<Job<State>>;
 }
 
-type OptionalFacts = 'relinked' | 'attachmentsLeft' | 'undoes' | 'undoneBy';
+type OptionalFacts = 'relinked' | 'attachmentsLeft' | 'unindexed' | 'undoes' | 'undoneBy';
 
 export interface JobRecord<State> {
   readonly format: number;

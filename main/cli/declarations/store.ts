@@ -208,6 +208,14 @@ bucket has that name.`,
         examples: ["ringleaf title stock 'Workshop stock'"],
         load: async () => (await import('../records/folder-commands.ts')).titleCommand,
       }),
+      defineCommand('indexing', {
+        words: 'BUCKET [on|off]',
+        does: 'Show or change whether a bucket is searchable',
+        more: `Turning it off saves processor time on every write. Search, tags, titles, backlinks, reminders and
+double bookings then leave the bucket out. Turning it on again rebuilds its index.`,
+        examples: ['ringleaf indexing sessions off'],
+        load: async () => (await import('../records/folder-commands.ts')).indexing,
+      }),
       defineCommand('expiry', {
         words: 'BUCKET',
         does: "Manage when a bucket's keys expire",

@@ -1,5 +1,5 @@
 /** Names the offline devices that a result may be missing data from. */
-import type { ApiErrorBody, Indexed } from '../../contract/index.ts';
+import type { ApiErrorBody, Indexed, Unindexed } from '../../contract/index.ts';
 import { CliError } from '../exit-codes.ts';
 import type { Invocation } from '../invocation.ts';
 import { showName } from './table.ts';
@@ -26,10 +26,15 @@ export async function warnOfAbsent(call: Invocation, what: string, away: readonl
 }
 
 /** Warns of the gaps in an answer from the search indexes. */
-export function warnOfIndexGaps(call: Invocation, found: Pick<Indexed, 'partial' | 'maybeStale'>): void {
+export function warnOfIndexGaps(call: Invocation, found: Omit<Indexed, 'complete'>): void {
+  warnOfUnindexed(call, found);
   if (found.partial === true) call.warn("some devices didn't respond, so results may be incomplete");
   if (found.maybeStale === true)
     call.warn('this device was removed from the team: results may be out of date or incomplete');
+}
+
+export function warnOfUnindexed(call: Invocation, { unindexed = [] }: Unindexed): void {
+  for (const bucket of unindexed) call.warn(`${showName(bucket)} wasn't searched, because its indexing is off`);
 }
 
 /** Rewrites the query parameter that a refused read recommends as an option. */

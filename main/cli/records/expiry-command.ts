@@ -4,6 +4,7 @@ import { expiryWarning } from '../../shared/expiry-warning.ts';
 import { CliError, type ExitCode } from '../exit-codes.ts';
 import type { Invocation } from '../invocation.ts';
 import { show, showName } from '../output/table.ts';
+import { warnOfUnindexed } from '../output/absent.ts';
 
 const ACTIONS = ['field', 'after-s', 'remove', 'run'] as const;
 /** The member answers a scan after at most 20 s and one more page. */
@@ -47,6 +48,7 @@ export async function warnOfExpiry(call: Invocation, bucket: string, { isMirror 
 function warnOfKeptFiles(call: Invocation, counts: ExpiryCounts | undefined): void {
   if (counts?.filesKept === true)
     call.warn("expired files are kept, because notes that couldn't be checked may link to them");
+  warnOfUnindexed(call, counts ?? {});
 }
 
 function print<R extends Pick<Expiry, 'warnings'>>(call: Invocation, result: R, text: (result: R) => string): ExitCode {

@@ -1,5 +1,5 @@
-/** The command that reads and sets the titles of folders. */
-import type { ExitCode } from '../exit-codes.ts';
+/** The commands that read and set a folder's title and its search setting. */
+import { CliError, type ExitCode } from '../exit-codes.ts';
 import type { Invocation } from '../invocation.ts';
 import { showName } from '../output/table.ts';
 
@@ -10,4 +10,16 @@ export async function titleCommand(call: Invocation): Promise<ExitCode> {
     ? call.api.folderTitle({ bucket })
     : call.api.setFolderTitle({ bucket, title: given }));
   return call.print(result, () => `${showName(result.title)}\n`);
+}
+
+export async function indexing(call: Invocation): Promise<ExitCode> {
+  const bucket = call.word(0, 'BUCKET');
+  const action = call.words[1];
+  if (action !== undefined && action !== 'on' && action !== 'off')
+    throw new CliError(1, `"${action}" is not a valid action; use on or off`);
+  // Members up to release 0.6 index every bucket, and omit the field.
+  const settings: { readonly search?: boolean } = await (action === undefined
+    ? call.api.getBucket({ bucket })
+    : call.api.setBucket({ bucket, search: action === 'on' }));
+  return call.print(settings, ({ search = true }) => (search ? 'on\n' : 'off\n'));
 }

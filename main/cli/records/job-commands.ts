@@ -9,6 +9,7 @@ import { followJobInTerminal, warnOfStaleLinks } from '../output/follow-job.ts';
 import { keyNamed, type Invocation } from '../invocation.ts';
 import { givenFields } from './key-commands.ts';
 import { show, showName, showState, formatTerminalTable } from '../output/table.ts';
+import { warnOfUnindexed } from '../output/absent.ts';
 
 const DONE: Partial<Record<Job['kind'], string>> = { move: 'moved', deletion: 'deleted', undeletion: 'undeleted' };
 /** A request's body has at most 64 KiB, and one character may take three bytes. */
@@ -98,6 +99,7 @@ function finish(call: Invocation, result: Job | MoveReport, summary: string): Ex
   warnOfStaleLinks(call, result);
   if (result.attachmentsLeft === true)
     call.warn("attachments weren't moved, because notes that couldn't be checked may link to them");
+  warnOfUnindexed(call, result);
   const [first] = result.failures;
   return first === undefined ? 0 : exitCodeOf(first.code);
 }

@@ -9,7 +9,7 @@ import { showName, formatTerminalTable } from '../output/table.ts';
 export async function due(call: Invocation): Promise<ExitCode> {
   const query = { for: call.option('for'), days: call.option('days'), limit: call.option('limit') };
   const list = await call.api.due(query);
-  const { items, total, complete, partial, maybeStale } = list;
+  const { items, total, complete, partial, ...gaps } = list;
   // Scripts may read the rest of a line as the person, so the last columns appear only if they are needed.
   const hasTimes = items.some(({ time }) => time !== undefined);
   const hasTitles = items.some(({ title }) => title !== undefined);
@@ -32,7 +32,7 @@ export async function due(call: Invocation): Promise<ExitCode> {
   if (!complete) call.warn('indexing is in progress, so results may be incomplete');
   for (const bucket of partial)
     call.warn(`some devices that store ${showName(bucket)} didn't respond, so results may be incomplete`);
-  warnOfIndexGaps(call, { ...(maybeStale && { maybeStale }) });
+  warnOfIndexGaps(call, gaps);
   return 0;
 }
 

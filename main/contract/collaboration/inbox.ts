@@ -1,6 +1,6 @@
 /** A person's inbox: comments that mention or answer them, and notices about records. */
 import type { RecordComment } from './comments.ts';
-import type { KeyName } from '../data/records.ts';
+import type { KeyName, Unindexed } from '../data/records.ts';
 
 export interface InboxCalls {
   /** Lists the inbox of this device's user. The event `inbox` reports changes. */
@@ -58,7 +58,7 @@ export interface InboxClash extends KeyName {
   };
 }
 
-export interface InboxList {
+export interface InboxList extends Unindexed {
   /** Unread items come first, and newer before older ones. */
   readonly items: readonly InboxItem[];
   /** Present on request, in the same order and with the same limit. */

@@ -1,5 +1,5 @@
 /** Reminders: the dates in columns that have a `reminder`. Days are ISO 8601, in the time zone of the member's device. */
-import type { KeyName } from '../data/records.ts';
+import type { KeyName, Unindexed } from '../data/records.ts';
 import type { Reminder } from '../data/tables.ts';
 
 export interface ReminderCalls {
@@ -48,7 +48,7 @@ export interface DueItem extends Occurrence {
   readonly repeat?: NonNullable<Reminder['repeat']>;
 }
 
-export interface DueList {
+export interface DueList extends Unindexed {
   readonly today: string;
   readonly items: readonly DueItem[];
   /** The number of items, including those beyond `limit`. */

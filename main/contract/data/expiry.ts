@@ -1,4 +1,5 @@
 /** Expiry: members delete the keys of a bucket whose time has passed. */
+import type { Unindexed } from './records.ts';
 
 export interface ExpiryCalls {
   /** Reads the bucket's rule. Without a rule, the result has only `bucket`. */
@@ -64,7 +65,7 @@ export interface ChangedExpiry extends Expiry {
   readonly preview?: ExpiryCounts;
 }
 
-export interface ExpiryCounts {
+export interface ExpiryCounts extends Unindexed {
   readonly deleted: number;
   /** Keys that are older than `afterS` by their writers' clocks, but that this device has not seen for that long. */
   readonly waiting: number;

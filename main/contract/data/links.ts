@@ -1,6 +1,6 @@
 /** Links, tags and times of last change. They come from the search indexes of the keys' owners. */
 import type { DeletionItem } from '../jobs.ts';
-import type { KeyName, KeyRow } from './records.ts';
+import type { KeyName, KeyRow, Unindexed } from './records.ts';
 
 export interface LinkCalls {
   /** @throws `NOT_FOUND` */
@@ -13,7 +13,7 @@ export interface LinkCalls {
     readonly targets: readonly WrittenTarget[];
     /** Also finds keys that were deleted or moved away. */
     readonly deleted?: boolean;
-  }) => {
+  }) => Unindexed & {
     /** In the order of `targets`; `null` for a web address and for a target that does not exist. */
     readonly resolved: readonly (ResolvedLink | null)[];
     /** The positions of the targets that are `null` because several rows have their title. */
@@ -52,7 +52,7 @@ export interface KeyLinks extends Indexed {
   readonly tags: readonly string[];
 }
 
-export interface Indexed {
+export interface Indexed extends Unindexed {
   /** False while the index is catching up. */
   readonly complete: boolean;
   /** Results may be missing, because no owner answered for some keys, or a linked record is still syncing. */

@@ -50,7 +50,7 @@ export interface RecordMerge {
 }
 
 export interface MoveReport
-  extends ExpiryWarnings, Pick<Job, 'relinked' | 'linksIncomplete' | 'attachmentsLeft' | 'failures'> {
+  extends ExpiryWarnings, Pick<Job, 'relinked' | 'linksIncomplete' | 'attachmentsLeft' | 'unindexed' | 'failures'> {
   readonly moved: number;
   /** The id for `undoJob`. */
   readonly job: string;

@@ -497,6 +497,13 @@ export interface BucketInfo {
   readonly historyDays: number;
   /** `auto`: members merge siblings whose changes do not overlap. `people`: every conflict is merged by hand. */
   readonly merging: 'auto' | 'people';
+  /** If false, the bucket is not indexed: search, tags, titles, backlinks, reminders and double bookings omit it. */
+  readonly search: boolean;
+}
+
+export interface Unindexed {
+  /** The buckets that were left out because their `search` setting is false. */
+  readonly unindexed?: readonly string[];
 }
 
 /** Folders that are not replicated to every device. */

@@ -1,4 +1,5 @@
 /** Full-text search. */
+import type { Unindexed } from './records.ts';
 
 export interface SearchCalls {
   /** Searches the team's records. Each word of `q` must be a prefix of a word in a name, text or field. A permanent id finds its record alone. */
@@ -33,7 +34,7 @@ export interface SearchHit {
   readonly writtenAt: string;
 }
 
-export interface SearchPage {
+export interface SearchPage extends Unindexed {
   /** Name matches come first, and whole words before prefixes. */
   readonly hits: readonly SearchHit[];
   /** Pass as `after` to get the next page. Absent on the last page. */

@@ -16,11 +16,9 @@ import type { MovePorts } from '../moves/ports.ts';
 import { isLive } from '../../base/formats/versions.ts';
 import { JobRun, type RunInit } from './job-run.ts';
 import { BULK_STATE, type BulkPlan, type BulkState, EARLIER_ROW, EARLIER_ROWS, planFile, readPlan } from './plan.ts';
-import { deletionSteps, moveSteps, prepareBuckets, type Quotas } from './steps.ts';
+import { type BucketPorts, deletionSteps, moveSteps, prepareBuckets } from './steps.ts';
 
-export interface BulkInit extends Pick<RunInit, 'folderMoves' | 'forwarder' | 'onUnrecorded'> {
-  readonly quotas: Quotas;
-  readonly engine: Engine;
+export interface BulkInit extends BucketPorts, Pick<RunInit, 'forwarder' | 'onUnrecorded'> {
   readonly portsOf: (engine: Engine) => MovePorts;
   readonly store: Pick<Store, 'meta' | 'commit'>;
   readonly links: Pick<Links, 'planRelink' | 'findExclusiveAttachments'>;
@@ -51,10 +49,11 @@ export async function startBulk(scope: Scope, init: BulkInit): Promise<Bulk> {
     version: name === 'move' ? 2 : 1,
     schema: BULK_STATE,
     limits: { running: Infinity },
-    describe: ({ state: { request, relinked, areAttachmentsLeft, undoes, undoneBy } }) => ({
+    describe: ({ state: { request, relinked, areAttachmentsLeft, unindexed, undoes, undoneBy } }) => ({
       ...request,
       relinked,
       ...(areAttachmentsLeft === true && { attachmentsLeft: true }),
+      ...(unindexed !== undefined && { unindexed }),
       ...(undoes !== undefined && { undoes }),
       ...(undoneBy !== undefined && { undoneBy }),
     }),

@@ -62,12 +62,15 @@ export const BULK_CALLS = defineCalls<BulkHost & LabelsHost>()({
     },
     async handle({ session: { bulk, expiry } }, item) {
       const started = await bulk.startMove([item]);
-      const { id, done, relinked, linksIncomplete, attachmentsLeft, failures } = await bulk.awaitMoveResult(started.id);
+      const { id, done, relinked, linksIncomplete, attachmentsLeft, unindexed, failures } = await bulk.awaitMoveResult(
+        started.id,
+      );
       return {
         moved: done,
         relinked,
         ...(linksIncomplete && { linksIncomplete }),
         ...(attachmentsLeft && { attachmentsLeft }),
+        ...(unindexed && { unindexed }),
         failures: failures.map(({ phrase: _, ...failure }) => failure),
         job: id,
         ...(await expiryWarnings(expiry, enteredBuckets([item]))),

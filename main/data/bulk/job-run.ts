@@ -235,7 +235,7 @@ export class JobRun {
     scope.signal.throwIfAborted();
     // A plan made after some links were rewritten could rewrite them again.
     if (plan.sources.length > 0) await this.#save({ steps: moves, relink: plan });
-    job.report({ areLinksIncomplete: !plan.complete });
+    job.report({ areLinksIncomplete: !plan.complete, ...(plan.unindexed && { unindexed: plan.unindexed }) });
     const names = new Map(moves.map(({ from, to }) => [keyId(from), to]));
     await eachLimit(plan.sources, UNSIZED_KEYS, async ({ bucket, key, rewrites }) => {
       if (scope.signal.aborted) return;

@@ -29,6 +29,7 @@ export interface BulkState extends JobProgress {
   readonly undoneBy?: string;
   readonly relinked: number;
   readonly areAttachmentsLeft?: boolean;
+  readonly unindexed?: readonly string[];
   /** An error came after the keys had moved. The job continues at the next start. */
   readonly isUnfinished?: boolean;
 }
@@ -86,6 +87,7 @@ export const BULK_STATE = v.object({
   undoneBy: v.exactOptional(v.string()),
   relinked: v.number(),
   areAttachmentsLeft: v.exactOptional(v.boolean()),
+  unindexed: v.exactOptional(v.array(v.string())),
   isUnfinished: v.exactOptional(v.boolean()),
 });
 

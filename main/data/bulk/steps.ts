@@ -1,5 +1,5 @@
 /** Expands the items of a request into one step for each key, and refuses a request that cannot work. */
-import { type BucketSettings, type ListOutcome, MOVES_BUCKET } from '../../../p2p/index.ts';
+import { type ListOutcome, MOVES_BUCKET } from '../../../p2p/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { DeletionItem, KeyName, MoveItem } from '../../contract/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
@@ -15,8 +15,9 @@ import { folderOf } from '../../shared/links/resolve.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { isSameKey, keyId } from '../../shared/same-key.ts';
 import type { JobStep } from './plan.ts';
+import type { SearchSwitches } from '../search/switches.ts';
 
-export type Quotas = Pick<FolderQuota, 'inherit'>;
+type Quotas = Pick<FolderQuota, 'inherit'>;
 
 type MoveStep = JobStep & { readonly to: KeyName };
 
@@ -66,34 +67,39 @@ export async function deletionSteps(engine: Engine, items: readonly DeletionItem
   return requireSome([...steps.values()]);
 }
 
+export interface BucketPorts {
+  readonly engine: Engine;
+  readonly folderMoves: FolderMoves;
+  readonly quotas: Quotas;
+  readonly switches: Pick<SearchSwitches, 'inherit'>;
+}
+
 /**
  * Sets up the move log. A bucket that the move creates gets the settings of the bucket that its keys come from. A
  * renamed bucket also keeps its quota, and its settings replace those that an earlier rename has left behind.
  */
 export async function prepareBuckets(
-  {
-    engine,
-    folderMoves,
-    quotas,
-  }: { readonly engine: Engine; readonly folderMoves: FolderMoves; readonly quotas: Quotas },
+  { engine, folderMoves, quotas, switches }: BucketPorts,
   items: readonly MoveItem[],
   emptyTargets: readonly string[],
 ): Promise<void> {
   const configured = new Set(engine.bucketsWithSettings().map(({ bucket }) => bucket));
   await setUp(engine, MOVES_BUCKET);
-  const wanted = new Map<string, BucketSettings>();
   const unset = items.filter(({ from, to }) => configured.has(from.bucket) && !configured.has(to.bucket));
   const used = unset.length === 0 ? [] : (await execute(engine, { kind: 'buckets' }, 'buckets')).buckets;
-  for (const { from, to } of unset)
-    if (!used.includes(to.bucket)) wanted.set(to.bucket, engine.bucketSettings(from.bucket));
-  for (const [bucket, settings] of wanted)
+  for (const [bucket, source] of new Map(unset.map(({ from, to }) => [to.bucket, from.bucket]))) {
+    if (used.includes(bucket)) continue;
+    await switches.inherit(source, bucket);
+    const settings = engine.bucketSettings(source);
     await execute(engine, { kind: 'import-bucket', bucket, settings, dryRun: false }, 'bucket-imported');
+  }
   for (const bucket of emptyTargets) {
     const from = items.find((item) => item.from.key === '' && item.to.bucket === bucket)?.from.bucket;
     if (from === undefined) continue;
     const settings = engine.bucketSettings(from);
     // Only an administrator may change settings or lift a quota.
     const isReplaced = folderMoves.hasLeftoverSettings(bucket) && engine.standing().access === 'admin';
+    if (isReplaced) await switches.inherit(from, bucket);
     if (isReplaced && configured.has(from)) await execute(engine, { kind: 'set-bucket', bucket, settings }, 'settings');
     await quotas.inherit(from, bucket, isReplaced);
   }

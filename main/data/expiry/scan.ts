@@ -133,9 +133,11 @@ export class Scan {
   async finish(mustStop: () => boolean): Promise<boolean> {
     if (this.#files.length === 0) return true;
     const files = this.#files.map(({ row }) => row.key);
-    const linked = await unlessUnreachable(this.#ports.links.linkedFiles(this.#bucket, files, this.#gone));
+    const { linked, unindexed } =
+      (await unlessUnreachable(this.#ports.links.linkedFiles(this.#bucket, files, this.#gone))) ?? {};
     if (linked === undefined) {
       this.counts.filesKept = true;
+      if (unindexed !== undefined) this.counts.unindexed = unindexed;
       return false;
     }
     const loose = this.#files.filter(({ row }) => !linked.has(row.key));

@@ -22,9 +22,10 @@ import type { DatedRecord, SinceQuery } from '../search/protocol.ts';
 import type { Search } from '../search/search.ts';
 import { parseJsonRow } from './addressees.ts';
 import type { BookingCalendar, Cells, OpenBooking } from './bookings.ts';
+import { SEARCH_BUCKET } from '../../base/formats/internal-buckets.ts';
 
 export interface ClashesInit extends RemoteChangesInit {
-  readonly indexQueries: Pick<IndexQueries, 'register'>;
+  readonly indexQueries: Pick<IndexQueries, 'register' | 'unindexed'>;
   readonly engine: Engine;
   readonly search: Pick<Search, 'linkIndex'>;
   readonly people: Pick<People, 'all' | 'resolve' | 'onChange'>;
@@ -80,7 +81,7 @@ export class Clashes {
       if (this.#loading !== undefined) this.#outdate();
       this.#loading = undefined;
     };
-    scope.onStop(init.engine.onKeyChange(COLUMNS_BUCKET, reload));
+    for (const bucket of [COLUMNS_BUCKET, SEARCH_BUCKET]) scope.onStop(init.engine.onKeyChange(bucket, reload));
     scope.onStop(init.people.onChange(() => void (this.#watched.length > 0 && this.#outdate())));
     scope.onStop(
       init.engine.onNotice((notice) => {
@@ -104,11 +105,14 @@ export class Clashes {
    * Lists a person's clashes, earliest first.
    * @param names The person's names, as `personKey` returns them.
    */
-  async list(names: readonly string[]): Promise<Reached<InboxClash> & { readonly complete: boolean }> {
+  async list(
+    names: readonly string[],
+  ): Promise<Reached<InboxClash> & { readonly complete: boolean; readonly unindexed: readonly string[] }> {
     this.#queries += 1;
     try {
       const calendars = await unlessUnreachable(this.#load());
       const watched = calendars?.found ?? [];
+      const unindexed = this.#init.indexQueries.unindexed({ buckets: watched.map(({ calendar }) => calendar.bucket) });
       const isOther = ({ bucket }: KeyName): boolean => !this.#isWatched(bucket);
       const complete =
         calendars !== undefined &&
@@ -122,7 +126,7 @@ export class Clashes {
       const isPartial = calendars?.isPartial === true || uncovered.length > 0 || all.some((one) => one.isPartial);
       this.#remote.noteAnswer(isPartial);
       const found = all.flatMap((one) => one.found).sort((a, b) => a.start.localeCompare(b.start));
-      return { found, complete, isPartial };
+      return { found, complete, isPartial, unindexed };
     } finally {
       this.#queries -= 1;
     }

@@ -31,6 +31,7 @@ import type { InboxRow, NoticeRow } from '../search/protocol.ts';
 import { parseJsonRow } from './addressees.ts';
 import { Clashes, type ClashesInit } from './clashes.ts';
 import { NoticeReader } from './notice-reader.ts';
+import { unindexedField } from '../search/switches.ts';
 
 export interface InboxInit extends ClashesInit {
   readonly store: Pick<Store, 'meta' | 'commit'>;
@@ -117,7 +118,7 @@ export class Inbox {
   async list(params: Params<'inbox'>, phone?: Phone): Promise<InboxList> {
     const list = markedIfRemoved(this.#init.engine, await this.#listMessages(params, phone));
     if (params.clashes !== true) return list;
-    const { found, complete, isPartial } = await this.#clashes.list(this.#names(phone));
+    const { found, complete, isPartial, unindexed } = await this.#clashes.list(this.#names(phone));
     return {
       ...list,
       clashes: found.slice(0, params.limit ?? LIMIT_DEFAULT),
@@ -125,6 +126,7 @@ export class Inbox {
       unread: Math.min(list.unread + found.length, INBOX_ITEMS_MAX),
       complete: list.complete && complete,
       ...(isPartial && { partial: true }),
+      ...unindexedField(unindexed),
     };
   }
 

@@ -10,6 +10,8 @@ import type { Ask, Asked, AskOptions, Gathered, Mode, Question, Share } from './
 export interface IndexQueriesInit extends Pick<BucketNamesInit, 'engine' | 'ring'> {
   readonly bucketNames: BucketNames;
   readonly self: MemberId;
+  /** The buckets that this member does not index. Each change yields a new set. */
+  readonly switches: { readonly off: ReadonlySet<string> };
   /** Indexes pending changes. Resolves with whether the index is up to date. */
   readonly catchUp: (waitMs: number) => Promise<boolean>;
 }
@@ -54,17 +56,28 @@ export class IndexQueries {
     return (params, options = {}) => this.#ask(question, params, options, answer);
   }
 
-  /** The buckets for which a question with these options needs other members. */
+  /** The buckets, indexed or not, for which this member's keys do not suffice. */
   async notHeldWhole(options: AskOptions = {}): Promise<readonly string[]> {
     const { layouts, unknown } = await this.#plan(options);
     return [...bucketsOf(layouts), ...unknown];
   }
 
-  async #plan({ mode = 'display', buckets, scope }: AskOptions) {
+  /** Whether a question with these options needs no other member. */
+  async isLocal(options: AskOptions): Promise<boolean> {
+    return (await this.notHeldWhole(options)).every((bucket) => this.#init.switches.off.has(bucket));
+  }
+
+  /** The buckets that a question with these options leaves out, because their search is off. */
+  unindexed({ buckets, scope }: AskOptions): readonly string[] {
+    const { off } = this.#init.switches;
+    return coverable(buckets ?? [...off], scope).filter((bucket) => off.has(bucket));
+  }
+
+  async #plan({ mode = 'display', buckets, scope }: AskOptions, omitted?: ReadonlySet<string>) {
     const named = buckets ?? scope;
     const names = coverable(named ?? (await this.#names.list(mode)), scope);
     const layouts = this.#init.ring
-      .layouts(names)
+      .layouts(names.filter((bucket) => omitted?.has(bucket) !== true))
       .filter(({ isFullyLocal, isPartitioned }) => !isFullyLocal || (mode === 'proof' && isPartitioned));
     return { layouts, unknown: named === undefined && this.#names.isUninformed ? [UNKNOWN_BUCKETS] : [] };
   }
@@ -76,8 +89,8 @@ export class IndexQueries {
     answer: Handler<P, R>,
   ): Promise<Gathered<R>> {
     const { mode = 'display', scope } = options;
-    const { engine, ring, self } = this.#init;
-    const { layouts, unknown } = await this.#plan(options);
+    const { engine, ring, self, switches } = this.#init;
+    const { layouts, unknown } = await this.#plan(options, switches.off);
     const answerHere = (extraOf: (layout: BucketLayout) => readonly number[]): Promise<R> => {
       const assigned = layouts.map((one) => ({
         buckets: one.buckets,
@@ -126,12 +139,15 @@ export class IndexQueries {
   ): Promise<Reply<R> | undefined> {
     const named = assigned.flatMap(({ buckets }) => buckets);
     if (coverable(named, scope).length < named.length) return undefined;
+    // The member that asks has another view of the switches, and would take an empty answer for a whole one.
+    const { off } = this.#init.switches;
+    if (named.some((bucket) => off.has(bucket))) return undefined;
     const accepted = assigned.map((one) => ({ buckets: one.buckets, partitions: this.#heldOf(one) }));
     if (accepted.every(({ partitions }) => partitions.length === 0)) return undefined;
     if (!(await this.#init.catchUp(TIMES[mode].catchUpMs))) return undefined;
     const result = await answer({ share: shareOf(accepted, false), scope, isLocal: false });
-    // A partition may have been handed off in the meantime.
-    if (!accepted.every((one) => this.#holds(one))) return undefined;
+    // A partition may have been handed off in the meantime, or a bucket's search turned off.
+    if (off !== this.#init.switches.off || !accepted.every((one) => this.#holds(one))) return undefined;
     return { covered: accepted.map(({ partitions }) => partitions), result };
   }
 

@@ -2,7 +2,6 @@
  * Answers questions about links from the team's search indexes. In a partitioned bucket, keys that a link names by their
  * full path are also read, which works with owners whose index cannot answer.
  */
-import type { ReadOutcome } from '../../../p2p/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type {
   DeletionItem,
@@ -12,21 +11,20 @@ import type {
   Params,
   Result,
   Sibling,
+  Unindexed,
   WrittenTarget,
 } from '../../contract/index.ts';
 import { expectWithRetry } from '../../base/engine/backoff.ts';
 import type { Engine } from '../../base/engine/engine.ts';
-import { listPages, requireCompleteListing } from '../../base/engine/every-key.ts';
 import type { Grant } from '../../base/engine/grant.ts';
 import { unlessRefused, unlessUnreachable } from '../../base/engine/outcomes.ts';
 import { toBucket, toKey } from '../../base/formats/names.ts';
 import type { Known } from '../search/protocol.ts';
 import type { LinkIndex } from '../search/search.ts';
 import type { Value } from '../search/texts.ts';
-import { isFile } from '../../shared/content-type.ts';
 import { toTableRow } from '../../shared/table/rows.ts';
 import { type RowTitles, titleOfRow } from '../../shared/meaning/rows.ts';
-import { eachLimit, mapLimit } from '../../shared/each-limit.ts';
+import { mapLimit } from '../../shared/each-limit.ts';
 import { blankKey, distinctNames, sortedNames, type KnownKey } from '../../shared/links/graph.ts';
 import { type LinkMoves, type Move, redirectsOf, type RelinkSource } from '../../shared/links/plan.ts';
 import type { Rewrite } from '../../shared/links/rewrites.ts';
@@ -34,7 +32,6 @@ import { attemptsOf, exactNamesOf, LinkableRows, rowsMeant, type TitledRow } fro
 import { isExternal } from '../../shared/links/targets.ts';
 import { inBatches } from '../../base/engine/batches.ts';
 import { UNSIZED_KEYS } from '../../base/engine/groups.ts';
-import { openKeys } from '../../base/engine/keys.ts';
 import { isSameKey, keyId } from '../../shared/same-key.ts';
 import { listTitles } from '../folders/titles.ts';
 import type { FolderTitles } from '../../shared/folder-titles.ts';
@@ -47,13 +44,16 @@ import { findLinkingRows, isLink, PendingLinks, tablesLinkingTo, type Tables } f
 import { LinkOwners, type LinkOwnersInit } from './link-owners.ts';
 import { RingGraph } from './ring-graph.ts';
 import { jsonOf } from '../../base/formats/values.ts';
+import { type SearchSwitches, unindexedField } from '../search/switches.ts';
+import { BucketScans, valuesIn } from './bucket-scans.ts';
 
 export interface LinksInit extends LinkOwnersInit {
   readonly readTitles: (bucket: string) => Promise<{ readonly titles: RowTitles; readonly isComplete: boolean }>;
   readonly engine: Engine;
+  readonly switches: Pick<SearchSwitches, 'off'>;
 }
 
-export interface RelinkPlan {
+export interface RelinkPlan extends Unindexed {
   /** Apply each source's rewrites with `relinked` from `shared/links/rewrites.ts`. */
   readonly sources: readonly RelinkSource[];
   /** False if notes that could not be checked may link to the moved keys. */
@@ -65,6 +65,15 @@ interface LinksOptions {
   readonly grant?: Grant | undefined;
   /** Code that acts on a missing link needs `proof`, and must check the answer with `isWhole`. */
   readonly mode?: Mode;
+}
+
+interface GraphOptions extends Pick<LinksOptions, 'grant'> {
+  /** The buckets without search, from before the index caught up. A proof must pass them. */
+  readonly off?: ReadonlySet<string>;
+  /** Whether these buckets are scanned. Default: only for a proof. */
+  readonly scans?: boolean;
+  /** A bucket that has keys, although this member may not have heard of it yet. */
+  readonly usedBucket?: string;
 }
 
 interface Attachments {
@@ -80,9 +89,13 @@ type Version = Pick<Sibling, 'value' | 'encoding' | 'contentType' | 'text'>;
 const WAIT_MS = 3_000;
 /** A move waits longer, because a link that it misses stays broken. */
 const MOVE_WAIT_MS = 60_000;
+/** The most keys of a bucket without search that are scanned while somebody waits. */
+const SCANNED_KEYS_MAX = 20_000;
+/** The most notes and records of such a bucket that the expiry of another bucket scans. */
+const SCANNED_SOURCES_MAX = 100_000;
 
-export function isWhole({ complete, partial }: Indexed): boolean {
-  return complete && partial !== true;
+export function isWhole({ complete, partial, unindexed }: Indexed): boolean {
+  return complete && partial !== true && unindexed === undefined;
 }
 
 export class Links {
@@ -92,10 +105,12 @@ export class Links {
   readonly #owners: LinkOwners;
   readonly #pending: PendingLinks;
   readonly #edited = new EditedLinks();
-  /** The last result of `#scanBucket` for each bucket, by version and key. */
-  readonly #scanned = new Map<string, ReadonlyMap<string, KnownKey>>();
+  readonly #switches: LinksInit['switches'];
+  readonly #scans: BucketScans;
 
-  constructor({ engine, search, readTitles, indexQueries }: LinksInit) {
+  constructor({ engine, search, switches, readTitles, indexQueries }: LinksInit) {
+    this.#switches = switches;
+    this.#scans = new BucketScans(engine, search);
     this.#owners = new LinkOwners({ search, indexQueries });
     this.#readTitles = readTitles;
     this.#engine = engine;
@@ -105,6 +120,7 @@ export class Links {
 
   /** @throws ApiError `NOT_FOUND`. */
   async links(name: KeyName, { grant, mode = 'display' }: LinksOptions = {}): Promise<KeyLinks> {
+    const { off } = this.#switches;
     const isVisible = ({ bucket }: { readonly bucket: string }): boolean => grant?.mayRead(bucket) ?? true;
     const index = this.#search.linkIndex();
     const values = await this.#readValues(name);
@@ -119,9 +135,9 @@ export class Links {
       isVisible(one) && !isSameKey(one, name) && !hasLinkColumn(tables, one);
     const edited = await this.#edited.scan(index, index.edited().filter(isScannable), bodies);
     const complete = await index.catchUp(mode === 'proof' ? MOVE_WAIT_MS : WAIT_MS, isAmong([name, ...edited]));
-    const read = [entry, ...(await this.#unindexed(namesIn(entry, folders).filter(isVisible), complete))];
+    const read = [entry, ...(await this.#readLacking(namesIn(entry, folders).filter(isVisible), complete))];
     const known = { keys: withOthers(read, edited), folders, bodies, buckets: grant?.buckets };
-    const graph = await this.#openGraph(mode, grant, name.bucket);
+    const graph = await this.#openGraph(mode, { off, grant, usedBucket: name.bucket });
     const [{ resolved }, texts, { rows, partial }] = await Promise.all([
       this.#resolve(graph, { note: name, targets: scanned.links }, known),
       this.#backlinks(graph, name, rowTitlesOf(name, values, tables), known),
@@ -133,7 +149,8 @@ export class Links {
     });
     const backlinks = sortedNames([...texts, ...rows].filter(isVisible));
     const isPartial = partial === true || graph.isPartial;
-    return { links, backlinks, tags: scanned.tags, complete, ...(isPartial && { partial: true }) };
+    const gaps = { ...(isPartial && { partial: true as const }), ...unindexedField(graph.unindexed) };
+    return { links, backlinks, tags: scanned.tags, complete, ...gaps };
   }
 
   async linkingRows({ items }: Params<'linkingRows'>): Promise<Result<'linkingRows'>> {
@@ -145,7 +162,8 @@ export class Links {
     const isItem = isAmong(items);
     const mayLag = (name: KeyName): boolean => !hasFolder && (isItem(name) || !hasLinkColumn(tables, name));
     const complete = await this.#search.linkIndex().catchUp(WAIT_MS, mayLag);
-    return { ...(await this.#linkingRows(await this.#openGraph('display'), items, tables)), complete };
+    const graph = await this.#openGraph('display');
+    return { ...(await this.#linkingRows(graph, items, tables)), complete, ...unindexedField(graph.unindexed) };
   }
 
   /** Scans the siblings of a key in this bucket. */
@@ -163,17 +181,19 @@ export class Links {
     const index = this.#search.linkIndex();
     const folders = await listTitles(this.#engine);
     const attempt = async (waitMs: number): Promise<Result<'resolveLinks'>> => {
+      const { off } = this.#switches;
       // Resolving needs only the names and aliases of other keys, so body columns do not matter.
       const edited = await this.#edited.scan(index, index.edited());
       const complete = await index.catchUp(waitMs, isAmong(edited));
-      const keys = withOthers(await this.#unindexed(namesIn({ ...note, links: targets }, folders), complete), edited);
-      const graph = await this.#openGraph(mode);
+      const keys = withOthers(await this.#readLacking(namesIn({ ...note, links: targets }, folders), complete), edited);
+      const graph = await this.#openGraph(mode, { off });
       const answer = byTitle
         ? await this.#resolve(graph, params, { keys, folders })
         : { resolved: await graph.query('resolve', { keys, folders }, (all) => [note, targets, all, deleted]) };
       const isDoubtful = (link: WrittenTarget, at: number): boolean =>
         !isExternal(link) && !isPathTo(answer.resolved[at], link, note, folders);
-      return { ...answer, complete, ...(graph.isPartial && targets.some(isDoubtful) && { partial: true }) };
+      if (graph.isWhole || !targets.some(isDoubtful)) return { ...answer, complete };
+      return { ...answer, complete, ...(graph.isPartial && { partial: true }), ...unindexedField(graph.unindexed) };
     };
     const first = await attempt(0);
     return first.complete || !first.resolved.includes(null) ? first : attempt(WAIT_MS);
@@ -189,7 +209,7 @@ export class Links {
     const complete = await index.catchUp(WAIT_MS);
     const folders = await listTitles(this.#engine);
     const unindexed = namesIn({ ...note, links }, folders).filter(
-      ({ bucket }) => !complete || !this.#engine.holdsAll(bucket),
+      ({ bucket }) => !complete || !this.#indexesAll(bucket),
     );
     const graph = await this.#openGraph('display');
     const deleted = await graph.query('deletedTargets', { keys: [], folders }, (all) => [note, links, all]);
@@ -198,6 +218,7 @@ export class Links {
 
   /** Call this after the keys have moved, and before any link is rewritten. */
   async planRelink(moves: readonly Move[]): Promise<RelinkPlan> {
+    const { off } = this.#switches;
     const complete = await this.#search.linkIndex().catchUp(MOVE_WAIT_MS);
     const known = await this.#withTargets(
       moves.map(({ to }) => to),
@@ -206,7 +227,7 @@ export class Links {
     const movedTo = new Map(moves.map(({ from, to }) => [keyId(from), to]));
     // A move within a table changes no title cell.
     const crossing = moves.filter(({ from, to }) => from.bucket !== to.bucket);
-    const proof = await this.#openGraph('proof');
+    const proof = await this.#openGraph('proof', { off });
     const rows = await this.#titledRows(
       proof,
       crossing.flatMap(({ from, to }) => [from.bucket, to.bucket]),
@@ -214,12 +235,12 @@ export class Links {
     const planIn = (graph: RingGraph) => graph.query('planRelink', { ...known, rows }, (all) => [moves, all]);
     const proven = await planIn(proof);
     // The keys have moved already. One owner of each partition suffices to rewrite the short names that are known.
-    const planned = proof.isPartial ? await planIn(await this.#openGraph('display')) : proven;
+    const planned = proof.isPartial ? await planIn(await this.#openGraph('display', { scans: true })) : proven;
     const sources = planned.map((source) => {
       const body = known.bodies?.get((movedTo.get(keyId(source)) ?? source).bucket);
       return body === undefined ? source : { ...source, rewrites: source.rewrites.map((one) => ({ ...one, body })) };
     });
-    return { sources, complete: complete && !proof.isPartial };
+    return { sources, complete: complete && proof.isWhole, ...unindexedField(proof.unindexed) };
   }
 
   /**
@@ -233,6 +254,7 @@ export class Links {
     moves: LinkMoves,
     taken: readonly string[],
   ): Promise<{ readonly rewrites: readonly Rewrite[]; readonly isDead: boolean } | undefined> {
+    const { off } = this.#switches;
     if (!(await this.#search.linkIndex().catchUp(MOVE_WAIT_MS))) return undefined;
     const note = moves.note.to;
     const folders = await listTitles(this.#engine);
@@ -246,8 +268,8 @@ export class Links {
     }));
     // The target may be deleted, or on other devices.
     const meant = blankKey(moves.target.to);
-    const read = await this.#unindexed(namesIn({ ...note, links: [link, ...targets] }, folders), true);
-    const graph = await this.#openGraph('proof');
+    const read = await this.#readLacking(namesIn({ ...note, links: [link, ...targets] }, folders), true);
+    const graph = await this.#openGraph('proof', { off });
     const resolved = await graph.query('resolve', { keys: [...read, meant], folders }, (all) => [
       note,
       [link, ...targets],
@@ -255,10 +277,10 @@ export class Links {
     ]);
     const [holds, ...fits] = resolved.map((to) => to !== null && isSameKey(to, moves.target.to));
     const best = targets.findIndex(
-      (one, at) => fits[at] === true && (!graph.isPartial || isPathTo(meant, one, note, folders)),
+      (one, at) => fits[at] === true && (graph.isWhole || isPathTo(meant, one, note, folders)),
     );
     const rewrite = holds === true ? undefined : options[best];
-    const isDead = resolved[0] === null && !graph.isPartial;
+    const isDead = resolved[0] === null && graph.isWhole;
     if (rewrite === undefined) return { rewrites: [], isDead };
     // `[[C# notes]]` must not be read as a heading of a renamed note `C`.
     const others = (await this.scan(note.bucket, await this.#readValues(note))).links
@@ -270,45 +292,57 @@ export class Links {
 
   /** Returns those of `names` that a text may link to: all of them if some texts could not be checked. */
   async linkedAmong(names: readonly KeyName[]): Promise<readonly KeyName[]> {
+    const { off } = this.#switches;
     if (!(await this.#search.linkIndex().catchUp(WAIT_MS))) return names;
-    const graph = await this.#openGraph('proof');
+    const graph = await this.#openGraph('proof', { off });
     const linked = await graph.query('linkedFiles', await this.#withTargets([], true), (all) => [names, [], all]);
-    return graph.isPartial ? names : linked;
+    return graph.isWhole ? linked : names;
   }
 
   /** Finds the files in or below each note's folder that no key outside `notes` links to. */
   async findExclusiveAttachments(notes: readonly KeyName[]): Promise<Attachments> {
+    const { off } = this.#switches;
     const complete = await this.#search.linkIndex().catchUp(MOVE_WAIT_MS);
-    const graph = await this.#openGraph('proof');
+    const graph = await this.#openGraph('proof', { off });
     const files = await graph.query('attachments', await this.#withTargets(notes, complete), (all) => [notes, all]);
-    return { files, isProven: complete && !graph.isPartial };
+    return { files, isProven: complete && graph.isWhole };
   }
 
   /**
-   * Returns those of a bucket's `files` that a note or record links to, apart from the bucket's keys `without`. Returns
-   * `undefined` if keys that could not be checked may link to the others.
-   * @throws ApiError `QUORUM_UNREACHABLE` if only offline devices have a part of the bucket.
+   * Returns those of a bucket's `files` that a note or record links to, apart from the bucket's keys `without`. `linked`
+   * is absent if keys that could not be checked may link to the others.
    */
   async linkedFiles(
     bucket: string,
     files: readonly string[],
     without: readonly string[],
-  ): Promise<ReadonlySet<string> | undefined> {
-    if (!(await this.#search.linkIndex().catchUp(WAIT_MS))) return undefined;
-    const graph = await this.#openGraph('proof');
+  ): Promise<Unindexed & { readonly linked?: ReadonlySet<string> }> {
+    const { off } = this.#switches;
+    if (!(await this.#search.linkIndex().catchUp(WAIT_MS))) return {};
+    const graph = await this.#openGraph('proof', { off, scans: false });
     const known = { folders: await listTitles(this.#engine), bodies: bodiesOf(await this.#tables()) };
     const nameOf = (key: string): KeyName => ({ bucket, key });
     const find = (keys: readonly KnownKey[]) =>
       graph.query('linkedFiles', { ...known, keys }, (all) => [files.map(nameOf), without.map(nameOf), all]);
-    const indexed = await find([]);
-    // In a bucket that every device stores, the index lacks the edits that this device has missed while it was off.
-    const needsScan = indexed.length < files.length && !graph.isPartial;
-    const linked = needsScan ? await find(await this.#scanBucket(bucket)) : indexed;
-    return linked.length < files.length && graph.isPartial ? undefined : new Set(linked.map(({ key }) => key));
+    let linked = await find([]);
+    if (linked.length < files.length && !graph.isPartial) {
+      const partitioned = off.size === 0 ? [] : await this.#owners.partitionedBuckets('proof', [...off]);
+      const scanned: (readonly KnownKey[])[] = [];
+      // In a bucket that every device stores, the index lacks the edits that this device has missed while it was off.
+      for (const one of new Set([...off, bucket])) {
+        const extent = one === bucket ? { keysMax: Infinity } : { keysMax: SCANNED_SOURCES_MAX, sourcesOnly: true };
+        const needsQuorum = partitioned.includes(one);
+        const keys = await this.#scans.scan({ bucket: one, body: known.bodies.get(one), needsQuorum, ...extent });
+        if (typeof keys === 'string') return keys === 'too-large' ? { unindexed: [one] } : {};
+        scanned.push(keys);
+      }
+      linked = await find(scanned.flat());
+    }
+    return linked.length < files.length && graph.isPartial ? {} : { linked: new Set(linked.map(({ key }) => key)) };
   }
 
-  /** @param usedBucket A bucket that has keys, although this member may not have heard of it yet. */
-  async #openGraph(mode: Mode, grant?: Grant, usedBucket?: string): Promise<RingGraph> {
+  async #openGraph(mode: Mode, options: GraphOptions = {}): Promise<RingGraph> {
+    const { grant, usedBucket, off = this.#switches.off, scans = mode === 'proof' } = options;
     const listed = await this.#owners.partitionedBuckets(mode, grant?.buckets);
     const partitioned =
       usedBucket === undefined || this.#engine.holdsAll(usedBucket) ? listed : [...listed, usedBucket];
@@ -317,7 +351,21 @@ export class Links {
       const read = await unlessRefused(expectWithRetry(this.#engine, command, 'read'));
       return read && valuesIn(read).length > 0;
     };
-    return new RingGraph({ index: this.#search.linkIndex(), owners: this.#owners, mode, partitioned, exists });
+    const scan = async (bucket: string) => {
+      const body = bodiesOf(await this.#tables()).get(bucket);
+      const needsQuorum = mode === 'proof' && partitioned.includes(bucket);
+      return this.#scans.scan({ bucket, body, needsQuorum, keysMax: SCANNED_KEYS_MAX });
+    };
+    return new RingGraph({
+      index: this.#search.linkIndex(),
+      owners: this.#owners,
+      mode,
+      partitioned,
+      exists,
+      off: [...off].filter((bucket) => grant?.mayRead(bucket) ?? true),
+      hasSwitched: () => off !== this.#switches.off,
+      scan: scans ? scan : undefined,
+    });
   }
 
   /** Reads the titles of a table only for links that name no key. */
@@ -374,25 +422,6 @@ export class Links {
     return rows.flat();
   }
 
-  /** Lists a bucket from its owners, and reads the notes and records that have changed since the last call. */
-  async #scanBucket(bucket: string): Promise<readonly KnownKey[]> {
-    const access = openKeys(this.#engine, { batched: true });
-    const before = this.#scanned.get(bucket);
-    const scanned = new Map<string, KnownKey>();
-    for await (const { entries, partial, isGainingCopy } of listPages(this.#engine, { bucket, prefix: '' })) {
-      requireCompleteListing(isGainingCopy ? [] : partial);
-      await eachLimit(entries, UNSIZED_KEYS, async ({ key, hash, contentType }) => {
-        const id = Buffer.from(hash).toString('base64') + key;
-        const { links, aliases } = isFile(contentType)
-          ? { links: [], aliases: [] }
-          : (before?.get(id) ?? (await this.scan(bucket, valuesIn(await access.read({ bucket, key })))));
-        scanned.set(id, { bucket, key, links, aliases, isFile: isFile(contentType) });
-      });
-    }
-    this.#scanned.set(bucket, scanned);
-    return [...scanned.values()];
-  }
-
   async #tables(): Promise<Tables> {
     const schemas = (await unlessUnreachable(listSchemas(this.#engine))) ?? [];
     return new Map(schemas.map(({ bucket, schema }) => [bucket, schema.columns]));
@@ -415,22 +444,26 @@ export class Links {
   /** Reads the keys that the index may lack, and likewise the keys that they link to. */
   async #withTargets(names: readonly KeyName[], isCaughtUp: boolean): Promise<Known> {
     const folders = await listTitles(this.#engine);
-    const sources = await this.#unindexed(names, isCaughtUp);
+    const sources = await this.#readLacking(names, isCaughtUp);
     const read = new Set(names.map(keyId));
     const targets = distinctNames(sources.flatMap((source) => namesIn(source, folders))).filter(
       (name) => !read.has(keyId(name)),
     );
     return {
-      keys: [...sources, ...(await this.#unindexed(targets, isCaughtUp))],
+      keys: [...sources, ...(await this.#readLacking(targets, isCaughtUp))],
       folders,
       bodies: bodiesOf(await this.#tables()),
     };
   }
 
+  #indexesAll(bucket: string): boolean {
+    return this.#engine.holdsAll(bucket) && !this.#switches.off.has(bucket);
+  }
+
   /** Reads the keys that the index may lack. A key that is missing or unreachable is left out. */
-  async #unindexed(names: readonly KeyName[], isCaughtUp: boolean): Promise<readonly KnownKey[]> {
+  async #readLacking(names: readonly KeyName[], isCaughtUp: boolean): Promise<readonly KnownKey[]> {
     const buckets = [...new Set(names.map(({ bucket }) => bucket))];
-    const whole = new Set(isCaughtUp ? buckets.filter((bucket) => this.#engine.holdsAll(bucket)) : []);
+    const whole = new Set(isCaughtUp ? buckets.filter((bucket) => this.#indexesAll(bucket)) : []);
     const wanted = names.filter(({ bucket }) => !whole.has(bucket));
     const batched = inBatches(this.#engine);
     const found = await mapLimit(wanted, UNSIZED_KEYS, async ({ bucket, key }) => {
@@ -454,10 +487,6 @@ function rowTitlesOf({ bucket, key }: KeyName, values: readonly Value[], tables:
     const row = toTableRow({ key, text: jsonOf({ value: bytes, contentType }) ?? '{}', context: '', siblings: 1 });
     return titleOfRow(key, columns, row?.values ?? {});
   });
-}
-
-function valuesIn({ siblings }: ReadOutcome): readonly Value[] {
-  return siblings.flatMap(({ value, contentType }) => (value === undefined ? [] : [{ bytes: value, contentType }]));
 }
 
 /** Whether the link names the key by its full path, so that a namesake in another folder cannot take its place. */

@@ -54,12 +54,15 @@ import { openKeys } from '../../base/engine/keys.ts';
 import { withCheapStoredAt, withStoredAt } from './stored-at.ts';
 import { readSummaries } from './summaries.ts';
 import { listTitles } from '../folders/titles.ts';
+import type { SearchSwitches } from '../search/switches.ts';
+import { ApiError } from '../../contract/api-error.ts';
 
 export type RecordsHost = WriteHost &
   RowsHost & {
     readonly session: {
       readonly credentials: { readonly team: { readonly id: string } };
       readonly local: { readonly own: Pick<OwnStore, 'storedAt'> };
+      readonly switches: Pick<SearchSwitches, 'off' | 'set'>;
       readonly merging: Pick<AutoMerge, 'merge'>;
       /** Lists omit the deletions that were emptied from the Trash. */
       readonly emptyings: { isEmptied(): Promise<(bucket: string, row: IndexEntry) => boolean> };
@@ -324,7 +327,7 @@ export const RECORD_CALLS = defineCalls<RecordsHost>()({
     http: { method: 'GET', path: '/v1/buckets/:bucket', summary: 'Read the settings of a bucket' },
     phone: true,
     scoped: true,
-    handle: (host, { bucket }) => toBucketInfo(bucket, engineOf(host).bucketSettings(bucket)),
+    handle: (host, { bucket }) => toBucketInfo(host, bucket, engineOf(host).bucketSettings(bucket)),
   },
   setBucket: {
     needs: 'editor',
@@ -338,21 +341,26 @@ export const RECORD_CALLS = defineCalls<RecordsHost>()({
       historyVersions: optional(SETTINGS.historyVersions),
       historyDays: optional(SETTINGS.historyDays),
       merging: optional(SETTINGS.merging),
+      search: optionalFlag,
     }),
     http: { method: 'PUT', path: '/v1/buckets/:bucket', summary: 'Change settings of a bucket' },
-    async handle(host, { bucket, ...changes }) {
+    async handle(host, { bucket, search, ...changes }) {
       const engine = engineOf(host);
       if (engine.standing().access !== 'admin' && !(await isNewBucket(engine, bucket))) requireAccess(engine, 'admin');
+      if (search === false && isInternalBucket(bucket))
+        throw new ApiError('BAD_REQUEST', `search: the bucket "${bucket}" is reserved for Ringleaf`);
       if (changes.resolution === 'lww') await requireNoRule(engine, bucket);
       const { settings } = await execute(engine, { kind: 'set-bucket', bucket, settings: changes }, 'settings');
-      return toBucketInfo(bucket, settings);
+      if (search === undefined) return toBucketInfo(host, bucket, settings);
+      await host.session.switches.set(bucket, search);
+      return { ...toBucketInfo(host, bucket, settings), search };
     },
   },
   beginBucket: {
     needs: 'editor',
     params: v.strictObject({ bucket }),
     phone: true,
-    handle: async (host, { bucket }) => toBucketInfo(bucket, await beginBucket(engineOf(host), bucket)),
+    handle: async (host, { bucket }) => toBucketInfo(host, bucket, await beginBucket(engineOf(host), bucket)),
   },
   madeFolders: {
     needs: 'reader',
@@ -464,6 +472,10 @@ async function skipEmptyPages<Cursor, P extends Page<Cursor>>(
   return page;
 }
 
-function toBucketInfo(bucket: string, { merging = 'people', ...settings }: BucketSettings): BucketInfo {
-  return { bucket, ...settings, merging };
+function toBucketInfo(
+  host: RecordsHost,
+  bucket: string,
+  { merging = 'people', ...settings }: BucketSettings,
+): BucketInfo {
+  return { bucket, ...settings, merging, search: !host.session.switches.off.has(bucket) };
 }

@@ -22,14 +22,16 @@ import { EditedDates } from './edited-dates.ts';
 import { NotificationTimer, NOTIFICATION_TICK_MS } from './notification-timer.ts';
 import { RemoteChanges, type RemoteChangesInit } from './remote-changes.ts';
 import { Shown, type ShownPorts } from './shown.ts';
+import { unindexedField } from '../search/switches.ts';
 
 export interface RemindersInit extends ShownPorts, RemoteChangesInit {
   readonly engine: Pick<Engine, 'onNotice' | 'members' | 'holdsAll'>;
-  readonly indexQueries: Pick<IndexQueries, 'register' | 'notHeldWhole'>;
+  readonly indexQueries: Pick<IndexQueries, 'register' | 'notHeldWhole' | 'unindexed'>;
   readonly people: Pick<People, 'list' | 'onChange'>;
   /** Opens the index, which a team without reminders does not need. */
   readonly index: () => Pick<LinkIndex, 'catchUp' | 'dated' | 'edited' | 'read' | 'takeDatedChange'>;
   readonly listSchemas: () => Promise<ReachableSchemas>;
+  /** Also reports that a bucket's search was turned on or off. */
   readonly onSchemaChange: (handler: () => void) => () => void;
 }
 
@@ -39,6 +41,7 @@ interface Declared extends Pick<ReachableSchemas, 'isPartial'> {
 
 interface Derivation extends Pick<DueList, 'today' | 'hasReminders' | 'complete' | 'partial'> {
   readonly found: readonly Derived[];
+  readonly unindexed: readonly string[];
 }
 
 const QUIET_MS = 60_000;
@@ -98,7 +101,7 @@ export class Reminders {
     phone?: Phone,
     mayRead?: Grant['mayRead'],
   ): Promise<DueList> {
-    const { today, found, hasReminders, complete, partial } = await this.#derive(days, phone, mayRead);
+    const { today, found, hasReminders, complete, partial, unindexed } = await this.#derive(days, phone, mayRead);
     const listed = found.filter(({ isMine }) => isMine || whom === 'all');
     return {
       today,
@@ -108,15 +111,16 @@ export class Reminders {
       hasReminders,
       complete,
       partial,
+      ...unindexedField(unindexed),
     };
   }
 
   /** Returns nothing while it is too early to notify. The event `due` follows when the time has come. */
   take(): Promise<NewReminders> {
     return this.#timer.take(async () => {
-      const { today, found, complete, partial } = await this.#derive(0);
+      const { today, found, complete, partial, unindexed } = await this.#derive(0);
       const due = found.flatMap(({ item, isMine, isReminding }) => (isMine && isReminding ? [item] : []));
-      return complete ? this.#shown.take(due, today, partial) : undefined;
+      return complete ? this.#shown.take(due, today, [...partial, ...unindexed]) : undefined;
     });
   }
 
@@ -124,6 +128,7 @@ export class Reminders {
     const declared = await this.#readColumns();
     const columns = declared.columns.filter(({ bucket }) => mayRead(bucket));
     const today = localDay(this.#scope.clock.wallMs());
+    const unindexed = this.#init.indexQueries.unindexed({ buckets: columns.map(({ bucket }) => bucket) });
     const { found, complete: isIndexed, partial: uncovered } = await this.#find(columns, today, days, phone);
     // A missing schema may declare a reminder in any bucket that this device has yet to fetch.
     const unknown = declared.isPartial ? await this.#init.indexQueries.notHeldWhole() : [];
@@ -133,7 +138,7 @@ export class Reminders {
     const complete = isIndexed && !unknown.includes(UNKNOWN_BUCKETS);
     this.#isChanged ||= !complete;
     this.#remote.noteAnswer(partial.length > 0);
-    return { today, found, hasReminders: columns.length > 0, complete, partial };
+    return { today, found, hasReminders: columns.length > 0, complete, partial, unindexed };
   }
 
   async #find(

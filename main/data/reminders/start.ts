@@ -8,6 +8,7 @@ import { movedTo } from '../moves/identity.ts';
 import type { People } from '../people/people.ts';
 import type { Search } from '../search/search.ts';
 import { Reminders, type RemindersInit } from './reminders.ts';
+import { SEARCH_BUCKET } from '../../base/formats/internal-buckets.ts';
 
 export interface ReminderParts extends Pick<RemindersInit, 'indexQueries' | 'newFollower'> {
   readonly engine: Engine;
@@ -29,7 +30,10 @@ export function startReminders(
     newFollower,
     index: () => search.linkIndex(),
     listSchemas: () => listReachableSchemas(engine),
-    onSchemaChange: (handler) => engine.onKeyChange(COLUMNS_BUCKET, handler),
+    onSchemaChange(handler) {
+      const stops = [COLUMNS_BUCKET, SEARCH_BUCKET].map((bucket) => engine.onKeyChange(bucket, handler));
+      return () => stops.forEach((stop) => stop());
+    },
     // If the move cannot be read, the reminder is shown again rather than not at all.
     movedTo: ({ bucket, key }) =>
       moves.keys

@@ -25,6 +25,8 @@ export interface FollowerInit {
   readonly index: Pick<Index, 'sums' | 'compare' | 'add' | 'save'>;
   readonly partitions: number;
   readonly showsLatest: (bucket: string) => boolean;
+  /** Whether the index leaves a bucket out. Call `compareAgain` after a change. */
+  readonly omits?: (bucket: string) => boolean;
   /** Without it, documents are found by name only. */
   readonly documents?: TextSource | undefined;
   /** Whether the member has been busy since the previous call. */
@@ -253,7 +255,7 @@ export class SearchIndexFollower {
       const stored = await this.#init.store.leaves(partition);
       const differing = differingLeaves(
         sums.get(partition),
-        stored.map(({ leaves }) => leaves),
+        stored.filter((one) => this.#includes(one)).map(({ leaves }) => leaves),
       );
       if (differing !== undefined) await this.#take({ partition, ...differing });
       if (this.#scope.clock.nowMs() - this.#tookMs >= SETTLE_MS) await this.#takeChanged();
@@ -284,7 +286,7 @@ export class SearchIndexFollower {
   async #take({ partition, first, last }: Leaves): Promise<void> {
     const { store, index } = this.#init;
     const beganMs = this.#scope.clock.nowMs();
-    const found = await store.leafEntries(partition, { first, last });
+    const found = (await store.leafEntries(partition, { first, last })).filter(({ ref }) => this.#includes(ref));
     const entries = found.map(({ ref, hash }) => ({ bucket: ref.bucket, key: ref.key, leaf: ref.leaf, hash }));
     const differing = await index.compare({ partition, first, last }, entries);
     this.#workedMs += this.#scope.clock.nowMs() - beganMs;
@@ -344,9 +346,13 @@ export class SearchIndexFollower {
     }
   }
 
-  /** @throws CorruptRecordError */
+  #includes({ bucket }: Pick<KeyName, 'bucket'>): boolean {
+    return this.#init.omits?.(bucket) !== true;
+  }
+
+  /** A key of an omitted bucket counts as missing. @throws CorruptRecordError */
   async #read(ref: KeyRef): Promise<StoredKey | undefined> {
-    const object = await this.#init.store.read(ref);
+    const object = this.#includes(ref) ? await this.#init.store.read(ref) : undefined;
     if (object === undefined) return undefined;
     const stored = storedKey(ref, object, this.#init.showsLatest(ref.bucket));
     if (stored === undefined) throw new CorruptRecordError('The record cannot be decoded.');
@@ -354,7 +360,7 @@ export class SearchIndexFollower {
   }
 }
 
-/** Returns the range of leaves in which the index differs from the XOR of all buckets' leaves. */
+/** Returns the range of leaves in which the index differs from the XOR of the buckets' leaves. */
 function differingLeaves(
   sums: Uint8Array | undefined,
   buckets: readonly Uint8Array[],

@@ -12,6 +12,7 @@ import type { AskOptions, Gathered } from '../index-queries/question.ts';
 import type { ChangedQuery, Rank, RowCursor } from './protocol.ts';
 import { encodeCursor, mergeRanked, RANK, rankedSchema } from './rank.ts';
 import type { Search } from './search.ts';
+import { unindexedField } from './switches.ts';
 
 export interface Listings {
   tags(params: Params<'tags'>): Promise<Result<'tags'>>;
@@ -97,6 +98,7 @@ export function openListings(search: Pick<Search, 'linkIndex'>, queries: IndexQu
 
   return {
     async tags(params) {
+      const omitted = unindexedField(queries.unindexed(coverOf(params)));
       const gathered = await askTags(params, coverOf(params));
       const all = [gathered.own, ...gathered.others].flatMap(({ tags }) => tags);
       const tags = [...groupBy(all, ({ tag }) => tagKey(tag))]
@@ -104,16 +106,17 @@ export function openListings(search: Pick<Search, 'linkIndex'>, queries: IndexQu
         .map(([, counts]) =>
           counts.reduce((a, b) => ({ tag: compareText(a.tag, b.tag) < 0 ? a.tag : b.tag, count: a.count + b.count })),
         );
-      return { tags, ...marksOf(gathered) };
+      return { tags, ...marksOf(gathered), ...omitted };
     },
     async titles({ after, ...query }) {
-      if ((after === undefined || 'id' in after) && (await queries.notHeldWhole(coverOf(query))).length === 0)
-        return listLocally({ ...query, after });
+      const omitted = unindexedField(queries.unindexed(coverOf(query)));
+      if ((after === undefined || 'id' in after) && (await queries.isLocal(coverOf(query))))
+        return { ...(await listLocally({ ...query, after })), ...omitted };
       const gathered = await askTitles({ ...query, after: after && toRank(after) }, coverOf(query));
       const ranked = mergeRanked([gathered.own, ...gathered.others]);
       const last = ranked.length > query.limit ? ranked[query.limit - 1] : undefined;
       const keys = ranked.slice(0, query.limit).flatMap(({ item }) => item ?? []);
-      return { keys, ...(last && { next: encodeCursor(last.rank) }), ...marksOf(gathered) };
+      return { keys, ...(last && { next: encodeCursor(last.rank) }), ...marksOf(gathered), ...omitted };
     },
   };
 }

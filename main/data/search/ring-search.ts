@@ -8,6 +8,7 @@ import { NO_COMMENT_HITS } from './comment-hits.ts';
 import type { Rank, Sought } from './protocol.ts';
 import { encodeCursor, mergeRanked, RANK, type Ranked, rankedSchema } from './rank.ts';
 import { completenessOf, parseQuery, type Search, type SearchTerms, type ShareHits } from './search.ts';
+import { unindexedField } from './switches.ts';
 
 export interface RingSearch {
   /**
@@ -71,10 +72,11 @@ export function openRingSearch(search: Search, queries: IndexQueries): RingSearc
   return {
     async find({ after = 0, limit, ...terms }, scope) {
       const options = { buckets: terms.bucket === undefined ? undefined : [terms.bucket], scope };
-      if (typeof after === 'number' && (await queries.notHeldWhole(options)).length === 0)
-        return search.find({ ...terms, buckets: scope, from: after, limit });
+      const omitted = unindexedField(queries.unindexed(options));
+      if (typeof after === 'number' && (await queries.isLocal(options)))
+        return { ...(await search.find({ ...terms, buckets: scope, from: after, limit })), ...omitted };
       const reader = new RankReader((range) => ask({ ...terms, ...range }, options));
-      return findPage(search, parseQuery(terms, scope), reader, { after, limit });
+      return { ...(await findPage(search, parseQuery(terms, scope), reader, { after, limit })), ...omitted };
     },
   };
 }

@@ -18,6 +18,7 @@ import { startIndex, type Index } from './index-thread.ts';
 import type { LinkIndexCalls, Query, RankedKeys, ShareQuery, Sought } from './protocol.ts';
 import type { Ranked } from './rank.ts';
 import type { Found } from './texts.ts';
+import type { SearchSwitches } from './switches.ts';
 
 export interface Search {
   /** @throws ApiError `BAD_REQUEST` as `parseQuery` does. */
@@ -84,6 +85,8 @@ export interface SearchInit {
   readonly engine: Pick<Engine, 'onNotice' | 'bucketSettings'>;
   /** Without it, comments are neither followed nor found. */
   readonly comments?: Engine;
+  /** Without it, every bucket is indexed. */
+  readonly switches?: Pick<SearchSwitches, 'off' | 'onChange'>;
   readonly documents?: FollowerInit['documents'];
 }
 
@@ -133,9 +136,10 @@ interface Opened extends Pick<Search, 'findInShare' | 'findComments'> {
 
 function openIndexOf(
   scope: Scope,
-  { dataDir, store, team, partitions, engine, comments, documents }: SearchInit,
+  { dataDir, store, team, partitions, engine, comments, switches, documents }: SearchInit,
 ): Opened {
   const showsLatest = (bucket: string): boolean => engine.bucketSettings(bucket).resolution === 'lww';
+  const omits = (bucket: string): boolean => switches?.off.has(bucket) === true;
   const file = join(dataDir, SEARCH_INDEX_DIR, `${team}.sqlite`);
   const index = startIndex({ file, secret: scope.files.key?.secret }, () => follower.compareAgain());
   scope.onStop(() => index.close().catch(() => undefined));
@@ -144,14 +148,17 @@ function openIndexOf(
     index,
     partitions,
     showsLatest,
+    omits,
     documents,
     isBusy: loopWatch(),
   });
   scope.onStop(
     engine.onNotice((notice) => {
-      if (CHANGES.has(notice.kind) && 'key' in notice) follower.changed(notice.bucket, notice.key);
+      if (CHANGES.has(notice.kind) && 'key' in notice && !omits(notice.bucket))
+        follower.changed(notice.bucket, notice.key);
     }),
   );
+  if (switches !== undefined) scope.onStop(switches.onChange(() => follower.compareAgain()));
   if (comments !== undefined)
     for (const bucket of [COMMENTS_BUCKET, IDS_BUCKET])
       scope.onStop(

@@ -21,13 +21,19 @@ import type { ImportTeam } from '../imports/ports.ts';
 import type { Item } from '../imports/reader.ts';
 import type { ImportState } from '../imports/record.ts';
 import { NO_IMPORT_TALLY } from '../imports/tally.ts';
+import type { SearchSwitches } from '../../data/search/switches.ts';
 
 export interface Duplicates {
   /** Returns the job's id. @throws ApiError `NOT_FOUND`, `KEY_EXISTS`, `OVERLOADED`. */
   start(params: Params<'duplicateFolder'>): Promise<string>;
 }
 
-type DuplicateTeam = ImportTeam & FindPorts & { readonly engine: Engine; readonly files: Pick<Files, 'read'> };
+type DuplicateTeam = ImportTeam &
+  FindPorts & {
+    readonly engine: Engine;
+    readonly files: Pick<Files, 'read'>;
+    readonly switches: Pick<SearchSwitches, 'inherit'>;
+  };
 
 interface State extends ImportState {
   readonly source: string;
@@ -123,10 +129,14 @@ async function* readItems({ engine, files }: DuplicateTeam, job: Job<State>): As
 }
 
 /** Repeating it after an interruption does no harm. */
-async function createFolder({ engine, level }: DuplicateTeam, { source, bucket, title }: State): Promise<void> {
+async function createFolder(
+  { engine, level, switches }: DuplicateTeam,
+  { source, bucket, title }: State,
+): Promise<void> {
   if (title !== bucket && (await level.reach('titles')))
     await initializeTitle(engine, { bucket, title, formerTitles: [] });
   if (await isNewBucket(engine, bucket)) {
+    await switches.inherit(source, bucket);
     const settings = engine.bucketSettings(source);
     await execute(engine, { kind: 'import-bucket', bucket, settings, dryRun: false }, 'bucket-imported');
   }

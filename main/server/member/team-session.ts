@@ -54,6 +54,7 @@ import { startReminders } from '../../data/reminders/start.ts';
 import { type Listings, openListings } from '../../data/search/listings.ts';
 import { openRingSearch, type RingSearch } from '../../data/search/ring-search.ts';
 import { openSearch, type Search } from '../../data/search/search.ts';
+import { SearchSwitches, SWITCHES } from '../../data/search/switches.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import { eraseEmptiedComments } from '../../data/trash/comment-eraser.ts';
 import { Emptyings } from '../../data/trash/emptyings.ts';
@@ -77,6 +78,7 @@ export interface TeamSession extends OpenTeam {
   readonly rows: RowCache;
   readonly feed: Feed;
   readonly search: Search;
+  readonly switches: SearchSwitches;
   readonly indexQueries: IndexQueries;
   readonly links: Links;
   readonly listings: Listings;
@@ -134,6 +136,7 @@ async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession>
   for (const source of [COLUMNS_BUCKET, EXPIRY_BUCKET])
     scope.onStop(engine.onKeyChange(source, (bucket) => scope.emit({ type: 'schema', bucket })));
   scope.onStop(engine.onKeyChange(TITLES_BUCKET, (bucket) => scope.emit({ type: 'title', bucket })));
+  scope.onStop(parts.switches.onChange((bucket) => scope.emit({ type: 'schema', bucket })));
   const feed = new Feed(scope, { engine: marking, ownership: team.membership.ownership, log: store.changes });
   const localSchema = (bucket: string) => readLocalSchema(marking, store, bucket);
   return { ...parts, scope, credentials, engine, feed, localSchema };
@@ -148,21 +151,24 @@ type WithJobs = WithRecords & Awaited<ReturnType<typeof startJobs>>;
 
 /** Files, search, merging and links. */
 async function startRecords(scope: Scope, parts: WithEngines) {
-  const { device, plain, marking: engine, membership, level, local, folderMoves, linkWrites, bucketNames } = parts;
+  const { device, plain, marking: engine, membership, level, local, folderMoves, linkWrites } = parts;
+  const { bucketNames, switches } = parts;
   const { store, self, dataDir } = device;
   const roomBytes = (): Promise<number> => roomForFiles(dataDir);
   // A join is nobody's change, so it needs no access and must not get the marks of a moved bucket.
-  for (const registers of [SCHEMAS, TITLES, RULES, ALIASES]) registers.keepJoined(scope, plain, self);
+  for (const registers of [SCHEMAS, TITLES, RULES, ALIASES, SWITCHES]) registers.keepJoined(scope, plain, self);
   reportComments(scope, engine);
   const unreplicated = await UnreplicatedFiles.open(scope, { store, parts: new FileParts(engine) });
   const files = new Files({ engine, roomBytes, local: local.copies, team: local.team, unreplicated, level });
   const documents = new FileTexts(scope, { engine, files, self });
-  const search = openSearch(scope, { ...device, partitions: engine.partitions, engine, comments: engine, documents });
+  const { partitions } = engine;
+  const search = openSearch(scope, { ...device, partitions, engine, comments: engine, switches, documents });
   const catchUp = (waitMs: number): Promise<boolean> => search.linkIndex().catchUp(waitMs);
   const indexQueries = new IndexQueries(scope, {
     engine: plain,
     ring: membership.indexRing,
     bucketNames,
+    switches,
     self,
     catchUp,
   });
@@ -174,6 +180,7 @@ async function startRecords(scope: Scope, parts: WithEngines) {
   const links = new Links({
     engine,
     search,
+    switches,
     indexQueries,
     readTitles: (bucket) => readRowTitles({ engine, rows }, bucket),
   });
@@ -201,7 +208,7 @@ async function startRecords(scope: Scope, parts: WithEngines) {
 /** The operations that continue after a restart. */
 async function startJobs(scope: Scope, parts: WithRecords, backups: BackupSources) {
   const { device, marking: engine, withLocalCopies, network, level, local, folderMoves } = parts;
-  const { files, search, portsOf, moves, rows, links, roomBytes } = parts;
+  const { files, search, portsOf, moves, rows, links, roomBytes, switches } = parts;
   const jobs = new Jobs(scope, {
     ...device,
     online: network.online,
@@ -216,6 +223,7 @@ async function startJobs(scope: Scope, parts: WithRecords, backups: BackupSource
     jobs,
     folderMoves,
     forwarder,
+    switches,
     quotas: files.folders,
     onUnrecorded: (folder) => local.folderMoved(folder),
   });
@@ -234,7 +242,7 @@ async function startJobs(scope: Scope, parts: WithRecords, backups: BackupSource
     teamId: device.team,
   });
   const imports = await startImports(jobs, { ...undoPorts, self: device.self });
-  const duplicates = await openDuplicates(jobs, { ...undoPorts, folderMoves, self: device.self });
+  const duplicates = await openDuplicates(jobs, { ...undoPorts, folderMoves, switches, self: device.self });
   const folderExports = await startFolderExports(jobs, { engine: withLocalCopies, files, level });
   const exchange = { sheets, backupRestores, imports, duplicates, folderExports };
   return { ...exchange, jobs, forwarder, bulk, expiry, tableChanges, choiceRenames, keepBothJobs, restores };
@@ -290,6 +298,7 @@ async function openEngines(scope: Scope, init: SessionInit, team: OpenTeam) {
   const bucketNames = new BucketNames(scope, { engine: membership.engine, ring: membership.indexRing, store });
   const plain: Engine = { ...membership.engine, hasReportedKeys: (bucket) => bucketNames.has(bucket) };
   const folderMoves = await FolderMoves.open(scope, { engine: plain, store, team: credentials.team, level });
+  const switches = await SearchSwitches.open(scope, { engine: plain, store });
   const phoneOrders = new PhoneOrders(scope, { ...init, engine: plain, reports: team.reports, self });
   const people = new People(scope, { engine: plain, reports: team.reports, phoneOrders, level, self });
   const linkWrites: WriteListeners = new Set();
@@ -316,5 +325,16 @@ async function openEngines(scope: Scope, init: SessionInit, team: OpenTeam) {
   });
   received.eraseCopiesWith((versions) => local.forget(versions));
   const engines = { plain, marking, withLocalCopies: withSteps(marking, [local.step]) };
-  return { ...engines, folderMoves, phoneOrders, people, received, local, newFollower, linkWrites, bucketNames };
+  return {
+    ...engines,
+    folderMoves,
+    phoneOrders,
+    people,
+    received,
+    local,
+    newFollower,
+    linkWrites,
+    bucketNames,
+    switches,
+  };
 }

@@ -17,6 +17,7 @@ const FIELDS = [
   'historyVersions',
   'historyDays',
   'merging',
+  'search',
 ] as const satisfies readonly (keyof BucketSettings)[];
 
 export class BucketSettingsForm {
@@ -112,8 +113,9 @@ function settingsOf({
   historyVersions,
   historyDays,
   merging,
+  search,
 }: BucketSettings): BucketSettings {
-  return { n, r, w, sloppy, resolution, historyVersions, historyDays, merging };
+  return { n, r, w, sloppy, resolution, historyVersions, historyDays, merging, search };
 }
 
 function changesOf(known: BucketSettings | null, draft: BucketSettings | null): Partial<BucketSettings> {

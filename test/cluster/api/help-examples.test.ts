@@ -107,6 +107,8 @@ async function keys(): Promise<void> {
   await run('ringleaf del notes drafts/b.txt');
   await examples('empty-trash', /^emptied [1-9]/);
   await examples('expiry', /^dry run: keys expire after 86400 s/);
+  await examples('indexing', /^off\n/);
+  await run('ringleaf indexing sessions on', /^on\n/);
   await whileRunning('watch', (watch) =>
     soon(async () => {
       await run('ringleaf put notes watched yes');

@@ -52,6 +52,8 @@ function setUp(t: TestContext, vaults: readonly Record<string, string | null>[])
     owners,
     mode: 'proof',
     partitioned: [bucket],
+    off: [],
+    hasSwitched: () => false,
     exists: async () => ring.exists,
   });
   const backlinks = async (name: string) =>

@@ -45,6 +45,28 @@ test('a busy member indexes pending changes at a query', async () => {
   await scope.stop();
 });
 
+test('a start lists no key of a bucket that the index omits', async (t) => {
+  const leafEntries = t.mock.fn(EMPTY_STORE.leafEntries);
+  const omitted = new Set(['sessions']);
+  const clock = new VirtualClock();
+  const scope = testScope(clock);
+  const follower = new SearchIndexFollower(scope, {
+    store: { ...EMPTY_STORE, leaves: async () => [{ bucket: 'sessions', leaves: Uint8Array.of(1) }], leafEntries },
+    index: { ...EMPTY_INDEX, add: () => Promise.resolve() },
+    partitions: 1,
+    showsLatest: () => false,
+    omits: (bucket) => omitted.has(bucket),
+    isBusy: () => false,
+  });
+  await clock.advance(0);
+  assert.deepEqual([await follower.catchUp(), leafEntries.mock.callCount()], [true, 0]);
+  omitted.clear();
+  follower.compareAgain();
+  await clock.advance(0);
+  assert.equal(leafEntries.mock.callCount(), 1);
+  await scope.stop();
+});
+
 const KEYS = 5_000;
 const BATCH_MS = 50;
 

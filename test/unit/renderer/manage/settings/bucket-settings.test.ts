@@ -20,6 +20,7 @@ const DEFAULTS: BucketSettings = {
   resolution: 'siblings',
   historyVersions: 10,
   historyDays: 30,
+  search: true,
   merging: 'people',
 };
 const said = (change: Partial<BucketSettings>, machines = 5): string => {

@@ -22,6 +22,7 @@ const KEPT: BucketInfo = {
   resolution: 'siblings',
   historyVersions: 2,
   historyDays: 30,
+  search: true,
   merging: 'people',
 };
 const NAME = { bucket: 'b', key: 'k' };

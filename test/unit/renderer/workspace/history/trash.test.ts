@@ -61,6 +61,7 @@ async function setUp(
             resolution: 'siblings',
             historyVersions,
             historyDays: 30,
+            search: true,
             merging: 'people',
           } as const),
         history: () => Promise.resolve({ context: 'c0', versions, replies: [], ...lacks }),
