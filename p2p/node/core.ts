@@ -47,7 +47,7 @@ export class Core {
     this.team = new TeamState(this.kernel, init);
     this.fencing = new Fencing(this.kernel, this.team);
     this.batchPeers = new BatchPeers(this.kernel, 'accepts-batches');
-    this.groupPeers = new BatchPeers(this.kernel, 'accepts-groups');
+    this.groupPeers = new BatchPeers(this.kernel, 'accepts-read-group');
     this.listPeers = new BatchPeers(this.kernel, 'accepts-list-some');
     this.peerStats = new PeerStats(this.kernel, this.team, init.release ?? '');
   }

@@ -24,7 +24,8 @@ type Handlers = {
 const HANDLERS: Handlers = {
   // Gets and puts
   read: ({ local }, from, request, answer) => local.replicaServer.read(from, request, answer),
-  'read-hashes': ({ local }, from, request, answer) => local.replicaServer.readHashes(from, request, answer),
+  'read-group': ({ local }, from, request, answer) => local.groupServer.readGroup(from, request, answer),
+  'read-hashes': ({ local }, from, request, answer) => local.groupServer.readHashes(from, request, answer),
   replicate: ({ local }, from, request, answer) => local.replicaServer.replicate(from, request, answer),
   'forward-put': serveForwardedPut,
 
@@ -85,7 +86,8 @@ const HANDLERS: Handlers = {
 
   // Negotiation of the messages that older releases lack
   'accepts-batches': ({ core }, from, message) => core.batchPeers.receive(from, message),
-  'accepts-groups': ({ core }, from, message) => core.groupPeers.receive(from, message),
+  'accepts-groups': confirmReadHashes,
+  'accepts-read-group': ({ core }, from, message) => core.groupPeers.receive(from, message),
   'accepts-list-some': ({ core }, from, message) => core.listPeers.receive(from, message),
   'accepts-packed': ({ peers }, from, message) => peers.packed.receiveSupport(from, message),
 };
@@ -109,6 +111,11 @@ function serveForwardedPut(node: Parts, from: MemberId, request: MessageOf<'forw
   if (!detector.mayBeLate(from)) return node.requests.clients.forwarded(from, request, answer);
   prober.probe(from);
   answer(replyOf(request.id, { kind: 'unreachable', needed: 1, acks: 0, durable: 0 }));
+}
+
+/** This release serves `read-hashes` but never sends it, so it need not remember who asked. */
+function confirmReadHashes({ core }: Parts, from: MemberId, { kind, isReply }: MessageOf<'accepts-groups'>): void {
+  if (!isReply) core.kernel.send(from, 'quorum', { kind, isReply: true });
 }
 
 /** The survey of standbys reuses this message with a reserved bucket: see `standby/survey.ts`. */

@@ -25,8 +25,10 @@ import { KeptWriteHints } from '../read-only-members/kept-writes.ts';
 import { ReaderRole } from '../read-only-members/reader-role.ts';
 import { ReaderSync } from '../read-only-members/reader-sync.ts';
 import { SurplusKeys } from '../read-only-members/surplus-keys.ts';
+import { CopyCache } from '../reads/copy-cache.ts';
 import { GetCoordinator } from '../reads/get-coordinator.ts';
 import { GetGroups } from '../reads/get-groups.ts';
+import { GroupServer } from '../reads/group-server.ts';
 import { HistoryReader } from '../reads/history-reader.ts';
 import { AntiEntropy } from '../repair/anti-entropy.ts';
 import { CorruptionRepair } from '../repair/corruption-repair.ts';
@@ -131,6 +133,8 @@ export class LocalParts {
   readonly replica: Replica;
   readonly historySweep: HistorySweep;
   readonly replicaServer: ReplicaServer;
+  readonly copyCache: CopyCache;
+  readonly groupServer: GroupServer;
   readonly listingServer: ListingServer;
 
   constructor(node: Parts) {
@@ -141,7 +145,10 @@ export class LocalParts {
     this.dotAllocator = new DotAllocator(kernel);
     this.keptWrites = new KeptWriteHints(kernel, team.self);
     this.replica = new Replica(kernel, team, fencing, this.diskReserve, {
-      changed: (ref) => node.repair.trees.changed(ref),
+      changed: (ref) => {
+        this.copyCache.invalidate(ref);
+        node.repair.trees.changed(ref);
+      },
       committed: (ref) => {
         changeFeed.committed(ref);
         this.keptWrites.committed(ref);
@@ -160,10 +167,18 @@ export class LocalParts {
       hintQuota: this.hintQuota,
       departures: members.departures,
       fetch: (ref, done) => node.handoff.firstCopies.ensureFetched(ref, done),
-      isTransferPending: (ref) => node.handoff.partitionFetcher.isKeyPending(ref),
       damaged: (ref) => node.repair.corruptionRepair.found(ref),
       onDelivered: (ref, object, from, done) => node.repair.versions.onDelivered(ref, object, from, done),
       contact: (peer) => gossip.contact(peer),
+    });
+    this.copyCache = new CopyCache(kernel, team, this);
+    this.groupServer = new GroupServer({
+      team,
+      fencing,
+      replica: this.replica,
+      replicaServer: this.replicaServer,
+      cache: this.copyCache,
+      isTransferPending: (ref) => node.handoff.partitionFetcher.isKeyPending(ref),
     });
     this.listingServer = new ListingServer(kernel, team, {
       isPartitionPending: (scope, partition) => node.handoff.partitionFetcher.isPending(scope, partition),
@@ -239,7 +254,10 @@ export class RepairParts {
     this.corruptionRepair = new CorruptionRepair(kernel, team, {
       replica,
       trees: this.trees,
-      lost: () => dotAllocator.renewActor(),
+      lost: () => {
+        dotAllocator.renewActor();
+        node.local.copyCache.clear();
+      },
       recounted: (partition) => node.handoff.standby.invalidate(partition),
     });
     this.scrub = new Scrub(kernel, team, { replica, corruptionRepair: this.corruptionRepair, trees: this.trees });
@@ -330,6 +348,7 @@ function createReaderRole(node: Parts): ReaderRole {
 
 /** The coordinators of gets and puts (section 4.5), and of clients' other requests. */
 export class RequestParts {
+  readonly gets: GetCoordinator;
   readonly getGroups: GetGroups;
   readonly histories: HistoryReader;
   readonly indexQueries: IndexQueryRouter;
@@ -342,22 +361,18 @@ export class RequestParts {
     const { partitionFetcher, confirmations } = handoff;
     const isTransferPending = (ref: KeyRef): boolean => partitionFetcher.isKeyPending(ref);
     const isLost = (ref: KeyRef): boolean => repair.corruptionRepair.isLost(ref);
+    const hasCaughtUp = (member: MemberId): boolean => gossip.liveness.hasCaughtUp(member);
 
     const gets = new GetCoordinator(kernel, team, fencing, {
       readRepair: new ReadRepair(kernel, team, replica),
       replicaServer,
-      hasCaughtUp: (member) => gossip.liveness.hasCaughtUp(member),
+      hasCaughtUp,
       isGainingCopy: (ref) => partitionFetcher.isGainingCopy(ref),
     });
-    this.getGroups = new GetGroups({
-      kernel,
-      team,
-      gets,
-      replica,
-      replicaServer,
-      acceptsGroups: (peer) => core.groupPeers.accepts(peer),
-      isTransferPending,
-    });
+    this.gets = gets;
+    this.getGroups = new GetGroups({ kernel, team, fencing, hasCaughtUp, gets, server: local.groupServer }, (peer) =>
+      core.groupPeers.accepts(peer),
+    );
     this.histories = new HistoryReader(kernel, team, gets, isLost, replica.forgotten);
 
     const puts = new PutCoordinator(kernel, team, fencing, replica, {
@@ -380,6 +395,7 @@ export class RequestParts {
 
     this.clients = new ClientRequests(kernel, team, fencing, {
       gets: this.getGroups,
+      copyCache: local.copyCache,
       puts,
       router,
       replica,

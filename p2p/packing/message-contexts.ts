@@ -71,6 +71,11 @@ function mapFields(message: Message, lengthMin: number, change: Change): Message
     case 'replicate':
     case 'read-reply':
       return message.object === undefined ? message : { ...message, object: binary(message.object, 'object') };
+    case 'read-group-reply':
+      return {
+        ...message,
+        copies: message.copies.map((one) => (one.object ? { ...one, object: binary(one.object, 'object') } : one)),
+      };
     case 'forward-put':
     case 'forward-put-reply':
       return message.context === undefined ? message : { ...message, context: token(message.context) };

@@ -10,6 +10,7 @@ import type { Message, MessageKind } from '../wire/message.ts';
  */
 const FROM_READER: Readonly<Record<MessageKind, 'take' | 'drop'>> = {
   read: 'take',
+  'read-group': 'take',
   'read-hashes': 'take',
   list: 'take',
   'list-some': 'take',
@@ -30,6 +31,7 @@ const FROM_READER: Readonly<Record<MessageKind, 'take' | 'drop'>> = {
   batch: 'take',
   'accepts-batches': 'take',
   'accepts-groups': 'take',
+  'accepts-read-group': 'take',
   'accepts-packed': 'take',
   segments: 'take',
   follow: 'take',
@@ -67,6 +69,7 @@ const FROM_READER: Readonly<Record<MessageKind, 'take' | 'drop'>> = {
   changed: 'drop',
   merging: 'drop',
   'read-reply': 'drop',
+  'read-group-reply': 'drop',
   'read-hashes-reply': 'drop',
   'replicate-reply': 'drop',
   'overloaded-reply': 'drop',

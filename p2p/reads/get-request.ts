@@ -1,6 +1,6 @@
 /** The request of a read, and its result. */
 import type { KeyObject, StoredSibling } from '../causality/sibling.ts';
-import type { Refusal } from '../kernel/commands.ts';
+import type { KeyState, Refusal } from '../kernel/commands.ts';
 import type { Tally } from '../quorum/tally.ts';
 import type { Target } from '../quorum/targets.ts';
 import type { KeyRef, MemberId, QuorumSpec } from '../types.ts';
@@ -52,10 +52,9 @@ export interface GetPlan {
 /** One replica's reply for one key of a group. */
 export interface ReplicaReply {
   readonly member: MemberId;
-  /** `failed` if the request was lost or rejected. `read-hashes-reply` describes the other states. */
+  /** `failed` if the request was lost or rejected. `read-group-reply` describes the other states. */
   readonly state: 'read' | 'refused' | 'deferred' | 'failed';
   readonly hash: Uint8Array | undefined;
-  /** Only the local copy comes whole. */
   readonly object: KeyObject | undefined;
   readonly readEpoch: number;
 }
@@ -72,4 +71,11 @@ export interface Reading {
   readonly evidence: number;
   /** Owners that did not reply, if there are enough of them to have acknowledged a write on their own. */
   readonly offlineOwners: readonly MemberId[];
+  /** Shared by all readings of the same cached object. */
+  readonly memo?: OutcomeMemo | undefined;
+}
+
+/** Keeps the parts of an outcome that depend only on the key and its object. */
+export interface OutcomeMemo {
+  shown: { readonly context: string; readonly state: KeyState } | undefined;
 }

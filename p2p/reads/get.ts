@@ -62,12 +62,12 @@ export class Get implements ReadProgress, Hedged, Retryable {
   onClose: (() => void) | undefined;
   readonly #view: MemberView;
 
-  constructor(view: MemberView, request: GetRequest, plan: GetPlan, attempt: Attempt) {
+  constructor(view: MemberView, request: GetRequest, plan: GetPlan, attempt: Attempt, replies?: Replies) {
     const { team } = view;
     this.#view = view;
     this.request = request;
     this.tally = plan.tally;
-    this.replies = new Replies(team, request.ref, plan);
+    this.replies = replies ?? new Replies(team, request.ref, plan);
     this.spare = plan.spare;
     this.startedMs = plan.startedMs;
     this.placementHash = plan.placementHash;

@@ -20,8 +20,6 @@ export interface ReplicaServerParts {
   readonly replica: Replica;
   /** Fetches a key that this member owns but has not received yet. */
   readonly fetch: (ref: KeyRef, done: (isFetched: boolean) => void) => void;
-  /** Whether this member has yet to fetch the key's partition. */
-  readonly isTransferPending: (ref: KeyRef) => boolean;
   readonly damaged: (ref: KeyRef) => void;
   /** Handles an object delivered by repair, and fetches its earlier versions before `done`. */
   readonly onDelivered: (ref: KeyRef, object: KeyObject, from: MemberId, done: () => void) => void;
@@ -29,11 +27,6 @@ export interface ReplicaServerParts {
   readonly departures: Departures;
   readonly contact: (peer: MemberId) => void;
 }
-
-type HashedCopy = MessageOf<'read-hashes-reply'>['copies'][number];
-
-const REFUSED: HashedCopy = { state: 'refused', hash: undefined };
-const DEFERRED: HashedCopy = { state: 'deferred', hash: undefined };
 
 /** Minimum interval between gossip contacts with one peer, since refusals come in bursts. */
 const CONTACT_EVERY_MS = 200;
@@ -72,39 +65,13 @@ export class ReplicaServer {
       });
     };
     if (!asPrimary) reply(true);
-    else if (!this.#isOwner(from, ref)) reply(false);
+    else if (!this.isOwner(from, ref)) reply(false);
     else {
       this.ensureFetched(ref, (isFetched) => {
         if (!isFetched) this.#kernel.emit({ kind: 'trace', event: { kind: 'refused', from, key: ref.key } });
         reply(isFetched);
       });
     }
-  }
-
-  readHashes(from: MemberId, { id, bucket, keys }: MessageOf<'read-hashes'>, answer: Answer): void {
-    const { readEpoch } = this.#fencing.epoch;
-    const copies = keys.map(() => DEFERRED);
-    const reply = (): void => answer({ kind: 'read-hashes-reply', id, copies, readEpoch });
-    let left = keys.length;
-    if (left === 0) reply();
-    for (const [index, key] of keys.entries())
-      this.#readHash(from, this.#team.keyRef(bucket, key), (copy) => {
-        copies[index] = copy;
-        left -= 1;
-        if (left === 0) reply();
-      });
-  }
-
-  /** Defers the key wherever `read` would wait for a fetch or a write. */
-  #readHash(from: MemberId, ref: KeyRef, done: (copy: HashedCopy) => void): void {
-    if (!this.#isOwner(from, ref)) return done(REFUSED);
-    const isWriting = this.#parts.replica.isWriting(ref);
-    if (this.#parts.isTransferPending(ref) || (isWriting && this.#isRingChanging)) return done(DEFERRED);
-    this.#readNow(ref, (held) => {
-      if (typeof held === 'string') done(REFUSED);
-      else if (isWriting && !(held && showsValue(this.#team, ref, held.object))) done(DEFERRED);
-      else done({ state: 'read', hash: held && clockHash(ref, held.object) });
-    });
   }
 
   /**
@@ -114,23 +81,24 @@ export class ReplicaServer {
    */
   readLocal(ref: KeyRef, done: (held: Changed | ReadFailure | undefined) => void): void {
     const { replica } = this.#parts;
-    const readLater = (): void => replica.afterWrites(ref, () => this.#readNow(ref, done));
-    if (this.#isRingChanging) readLater();
+    const readLater = (): void => replica.afterWrites(ref, () => this.readNow(ref, done));
+    if (this.isRingChanging) readLater();
     else if (replica.isWriting(ref))
-      this.#readNow(ref, (held) =>
+      this.readNow(ref, (held) =>
         typeof held === 'string' || (held && showsValue(this.#team, ref, held.object)) ? done(held) : readLater(),
       );
-    else this.#readNow(ref, done);
+    else this.readNow(ref, done);
   }
 
   /** Whether the ring is changing, or changed so recently that a write from that period may still be running. */
-  get #isRingChanging(): boolean {
+  get isRingChanging(): boolean {
     const { config, now } = this.#kernel;
     const { placement, pendingPlacement, ringChangedMs } = this.#team;
     return pendingPlacement !== placement || now.nowMs - ringChangedMs < config.requestTimeoutMaxMs;
   }
 
-  #readNow(ref: KeyRef, done: (held: Changed | ReadFailure | undefined) => void): void {
+  /** Like `readLocal`, but never waits for a write. */
+  readNow(ref: KeyRef, done: (held: Changed | ReadFailure | undefined) => void): void {
     this.#kernel.read(ref, (bytes, failure) => {
       const object = bytes && decodeStored(bytes);
       const readFailure = failure ?? (bytes !== undefined && object === undefined ? 'damaged' : undefined);
@@ -155,7 +123,7 @@ export class ReplicaServer {
       this.#storeAsFallback(from, ref, { ...message, standsFor }, answer);
       return;
     }
-    const notOwner = asPrimary && !this.#isOwner(from, ref);
+    const notOwner = asPrimary && !this.isOwner(from, ref);
     this.#parts.replica.merge(ref, object, { readEpoch, mayCount: true }, (result) => {
       const acknowledge = (): void => answer({ kind: 'replicate-reply', id, durable: result.ok, notOwner });
       // A repairing peer may drop its own copy once we acknowledge, so fetch its versions first.
@@ -196,7 +164,8 @@ export class ReplicaServer {
     });
   }
 
-  #isOwner(from: MemberId, ref: KeyRef): boolean {
+  /** Records a refusal if this member is not an owner. */
+  isOwner(from: MemberId, ref: KeyRef): boolean {
     if (this.#team.isOwner(this.#team.self, ref.partition, this.#team.buckets.settings(ref.bucket).n)) return true;
     this.refuse(from, ref);
     return false;

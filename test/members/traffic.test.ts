@@ -39,7 +39,7 @@ test('teammates list a rename without querying each other', TIMEOUT, async (t) =
     assert.match(JSON.stringify(await ben.call('activity', {})), /"to":\{"bucket":"notes","key":"Final.md"/),
   );
   assert.deepEqual(
-    sent.filter(({ by, kind }) => by !== 'ada' && ['read', 'history'].includes(kind)),
+    sent.filter(({ by, kind }) => by !== 'ada' && ['read', 'read-group', 'history'].includes(kind)),
     [],
   );
 });

@@ -183,6 +183,23 @@ const fields: { readonly [K in MessageKind]: fc.Arbitrary<Omit<MessageOf<K>, 'ki
     { id, refused: fc.boolean(), hash: optional(hash), object: optional(bytes()), readEpoch: epoch },
     plain,
   ),
+  'read-group': fc.record(
+    { id, bucket, keys: fc.array(fc.record({ key, hash: optional(hash) }, plain)), bytesMax: fc.nat(1_000_000) },
+    plain,
+  ),
+  'read-group-reply': fc.record(
+    {
+      id,
+      copies: fc.array(
+        fc.record(
+          { state: fc.constantFrom('read', 'refused', 'deferred'), hash: optional(hash), object: optional(bytes()) },
+          plain,
+        ),
+      ),
+      readEpoch: epoch,
+    },
+    plain,
+  ),
   'read-hashes': fc.record({ id, bucket, keys: fc.array(key) }, plain),
   'read-hashes-reply': fc.record(
     {
@@ -361,6 +378,8 @@ const fields: { readonly [K in MessageKind]: fc.Arbitrary<Omit<MessageOf<K>, 'ki
           .constantFrom<KeyMessage['kind']>(
             'read',
             'read-reply',
+            'read-group',
+            'read-group-reply',
             'read-hashes',
             'read-hashes-reply',
             'replicate',
@@ -382,6 +401,7 @@ const fields: { readonly [K in MessageKind]: fc.Arbitrary<Omit<MessageOf<K>, 'ki
   'segments-reply': fc.record({ id: fc.nat(), deltas: fc.array(bytes()) }, plain),
   'new-segment': fc.record({ segment: text(8) }, plain),
   'accepts-batches': fc.record({ isReply: fc.boolean() }, plain),
+  'accepts-read-group': fc.record({ isReply: fc.boolean() }, plain),
   'accepts-groups': fc.record({ isReply: fc.boolean() }, plain),
   'gossip-life': fc.record(
     { member, boot: text(8), number: fc.nat(4_000_000), isPassedOn: fc.boolean(), signature: optional(bytes()) },

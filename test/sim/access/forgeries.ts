@@ -52,6 +52,13 @@ const FORGERIES: Forgeries = {
   read: (a) => [{ ...about(a), digest: false, asPrimary: false }],
   'read-reply': (a) =>
     objectsOf(a).map((object) => ({ id: a.id, refused: false, hash: HASH, object, readEpoch: a.readEpoch })),
+  'read-group': ({ id, ref: { bucket, key } }) => [{ id, bucket, keys: [{ key, hash: HASH }], bytesMax: 1_000 }],
+  'read-group-reply': (a) =>
+    objectsOf(a).map((object) => ({
+      id: a.id,
+      copies: [{ state: 'read', hash: HASH, object }],
+      readEpoch: a.readEpoch,
+    })),
   'read-hashes': ({ id, ref: { bucket, key } }) => [{ id, bucket, keys: [key] }],
   'read-hashes-reply': ({ id, readEpoch }) => [{ id, copies: [{ state: 'read', hash: HASH }], readEpoch }],
   replicate: (a) =>
@@ -110,6 +117,7 @@ const FORGERIES: Forgeries = {
     },
   ],
   'accepts-batches': () => [{ isReply: true }],
+  'accepts-read-group': () => [{ isReply: true }],
   'accepts-groups': () => [{ isReply: true }],
   'accepts-list-some': () => [{ isReply: true }],
   'list-some': ({ id, ref: { bucket, key } }) => [

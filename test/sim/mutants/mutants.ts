@@ -54,6 +54,7 @@ import {
   takeForDamage,
   trustsOldStore,
   trustsOnlyCopy,
+  keepsCachedCopies,
   trustsOwnCopies,
   withoutRecords,
 } from './mutations.ts';
@@ -653,6 +654,14 @@ export const MUTANTS: readonly Mutant[] = [
       faults: { 'disk-full': 2_000 },
     },
     suits: ({ members, faults }) => members === 3 && Object.keys(faults).length <= 4,
+  },
+  {
+    name: 'a write does not invalidate the cache',
+    breaks: 'a quorum of cached copies hides an acknowledged write',
+    caughtBy: ['I1'],
+    atSeed: 1,
+    tamper: { node: keepsCachedCopies },
+    more: { getGroups: true, joins: false, devices: false },
   },
   {
     name: 'a base ignores concurrent ancestors by one actor',

@@ -355,24 +355,22 @@ export function remembersReleases({ core }: Node): void {
 }
 
 /** Defect: a group of reads takes each hash of a peer for that of the local copy. */
-export function trustsOwnCopies({ core: { kernel, team } }: Node): void {
-  const [read, request] = [kernel.read.bind(kernel), kernel.request.bind(kernel)];
-  const stored = new Map<string, Uint8Array | undefined>();
-  kernel.read = (ref, done) =>
-    read(ref, (bytes, failure) => {
-      stored.set(ref.id, bytes);
-      done(bytes, failure);
-    });
+export function trustsOwnCopies({ core: { kernel } }: Node): void {
+  const request = kernel.request.bind(kernel);
   kernel.request = (to, lane, message, done) =>
     request(to, lane, message, (reply, isOverloaded) => {
-      if (message.kind !== 'read-hashes' || reply?.kind !== 'read-hashes-reply') return done(reply, isOverloaded);
+      if (message.kind !== 'read-group' || reply?.kind !== 'read-group-reply') return done(reply, isOverloaded);
       const copies = reply.copies.map((copy, index) => {
-        const ref = team.keyRef(message.bucket, message.keys[index] ?? '');
-        const own = stored.get(ref.id);
-        return own === undefined ? copy : { ...copy, hash: clockHash(ref, decodeObject(own)) };
+        const hash = message.keys[index]?.hash;
+        return hash === undefined ? copy : { ...copy, hash, object: undefined };
       });
       done({ ...reply, copies }, isOverloaded);
     });
+}
+
+/** Defect: a write or a drop leaves its key in the cache. */
+export function keepsCachedCopies({ local }: Node): void {
+  local.copyCache.invalidate = () => undefined;
 }
 
 function misreportsSafety(alter: (said: SafetySnapshot) => Partial<SafetySnapshot>): (node: Node) => void {

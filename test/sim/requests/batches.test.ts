@@ -295,7 +295,10 @@ test('AC-26 at most 16 reads of a batch wait for whole objects from one owner', 
   batch(lab, keys.map(put));
   const waiting = new Map<string, number>();
   let most = 0;
-  lab.onMessage = (from, to, { kind }) => {
+  lab.onMessage = (from, to, message) => {
+    const { kind } = message;
+    if (kind === 'read-group') waiting.set(to, (waiting.get(to) ?? 0) + message.keys.length);
+    if (kind === 'read-group-reply') waiting.set(from, (waiting.get(from) ?? 0) - message.copies.length);
     if (kind === 'read') waiting.set(to, (waiting.get(to) ?? 0) + 1);
     if (kind === 'read-reply') waiting.set(from, (waiting.get(from) ?? 0) - 1);
     most = Math.max(most, ...waiting.values());

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Message } from '../../../p2p/wire/message.ts';
-import { trustsOwnCopies } from '../mutants/mutations.ts';
+import { keepsCachedCopies, trustsOwnCopies } from '../mutants/mutations.ts';
 import { FAULT_KINDS, type FaultKind } from '../plans/fault-kinds.ts';
 import { NAMES } from '../plans/options.ts';
 import type { Plan } from '../plans/step.ts';
@@ -47,12 +47,16 @@ for (const kind of FAULT_KINDS)
   test(`SC-179 groups keep every invariant under the fault ${kind}`, () => {
     let requests = 0;
     const message = (one: Message): Message => {
-      requests += Number(one.kind === 'read-hashes');
+      requests += Number(one.kind === 'read-group');
       return one;
     };
     assert.equal(runPlan(planWith(kind), { message }).violation?.message, undefined);
     assert.ok(requests > 0, 'no group was formed');
   });
+
+test('SC-191 the checkers catch a cache that ignores writes', () => {
+  assert.equal(runPlan(planWith('clock-jump'), { node: keepsCachedCopies }).violation?.invariant, 'I1');
+});
 
 test('SC-179 the checkers catch a group that does not compare hashes', () => {
   assert.equal(runPlan(planWith('disk-full'), { node: trustsOwnCopies }).violation?.invariant, 'I1');

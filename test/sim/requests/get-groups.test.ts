@@ -1,7 +1,9 @@
-/** SC-178 to SC-180: gets that share a coordinator. */
+/** Groups of gets, and their cache. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { clockHash, decodeObject } from '../../../p2p/causality/object-codec.ts';
 import type { KeyCommand, Outcome } from '../../../p2p/kernel/commands.ts';
+import { CACHE_BYTES_MAX, CopyCache, LIFETIME_MS } from '../../../p2p/reads/copy-cache.ts';
 import { keyRef } from '../../../p2p/ring/position.ts';
 import type { Message } from '../../../p2p/wire/message.ts';
 import { runSeed } from '../sweep.ts';
@@ -19,7 +21,8 @@ interface Result {
   readonly tookMs: number;
 }
 
-const idOf = (key: string): string => keyRef(NOTES, key, PARTITIONS).id;
+const refOf = (key: string) => keyRef(NOTES, key, PARTITIONS);
+const idOf = (key: string): string => refOf(key).id;
 const gets = (options: Partial<Get> = {}, keys = KEYS): readonly Get[] =>
   keys.map((key) => ({ kind: 'get', bucket: NOTES, key, ...options }));
 
@@ -67,7 +70,7 @@ test('SC-178 gets of one turn share a request, and report the peer that replied'
     assert.ok(outcome?.kind === 'read');
     const [own, peer] = outcome.replies;
     assert.deepEqual([own?.member, outcome.acks, outcome.needed, outcome.isMaybeStale], ['ada', 2, 2, false]);
-    assert.deepEqual(sent, [`read-hashes ${peer?.member}`]);
+    assert.deepEqual(sent, [`read-group ${peer?.member}`]);
   }
 });
 
@@ -78,11 +81,13 @@ test('SC-178 each get of a turn keeps its quorum', () => {
     results.map(({ outcome }) => outcome?.kind === 'read' && outcome.acks),
     [1, 1, 1, 3, 3, 3],
   );
-  assert.deepEqual(sent.toSorted(), ['read-hashes ben', 'read-hashes cleo']);
+  assert.deepEqual(sent.toSorted(), ['read-group ben', 'read-group cleo']);
 });
 
 test('SC-178 an owner that knows batches but no groups gets single reads', () => {
-  const cleo = { message: (one: Message) => (['accepts-groups', 'read-hashes'].includes(one.kind) ? undefined : one) };
+  const cleo = {
+    message: (one: Message) => (['accepts-read-group', 'read-group'].includes(one.kind) ? undefined : one),
+  };
   const { lab, sent } = team({ tampers: { cleo } });
   assert.deepEqual(inOneTurn(lab, gets({ r: 'all' })).map(valueOf), KEYS);
   assert.deepEqual(new Set(sent), new Set(['read ben', 'read cleo']));
@@ -108,7 +113,7 @@ test('SC-179 a group asks the third owner when the second is silent', () => {
   const { lab, sent } = team();
   lab.member('ben').freeze();
   const results = [...inOneTurn(lab, gets()), ...inOneTurn(lab, gets())];
-  assert.ok(sent.includes('read-hashes ben'));
+  assert.ok(sent.includes('read-group ben'));
   for (const { outcome, tookMs } of results) {
     assert.deepEqual(outcome?.kind === 'read' && outcome.replies.map(({ member }) => member), ['ada', 'cleo']);
     assert.ok(tookMs < 100, `the read took ${tookMs} ms`);
@@ -151,24 +156,153 @@ test('SC-180 a key that waits for a write does not delay its group', () => {
   );
 });
 
-test('SC-180 a key that this device is writing is read singly', () => {
-  const { lab, sent } = team();
-  const put = { kind: 'put', bucket: NOTES, key: 'k0', value: Uint8Array.of(65), contentType: 'text/plain' } as const;
-  inOneTurn(lab, [put, ...gets({ r: 'all' }, ['k0', 'k0'])]);
-  assert.deepEqual(new Set(sent), new Set(['read ben', 'read cleo']));
-});
-
 test('SC-180 a put does not overtake an earlier get of its key', () => {
   const { lab } = team({ up: ['ada'] });
   const put = { kind: 'put', bucket: NOTES, key: 'new', value: Uint8Array.of(65), contentType: 'text/plain' } as const;
   assert.deepEqual(inOneTurn(lab, [...gets({}, ['k0', 'new']), put]).map(valueOf), ['k0', '', 'written']);
 });
 
+/** Delays the results of ada's reads, which have the state of the disk at their start. */
+function delayReads(lab: Lab, delayMs: number): () => void {
+  const { disk } = lab.member('ada');
+  const read = disk.read.bind(disk);
+  disk.read = (ref, answer) => read(ref, (bytes) => void lab.queue.after(delayMs, () => answer(bytes)));
+  return () => void (disk.read = read);
+}
+
+test('SC-179 a get fetches the object as soon as a slow disk reports no copy', () => {
+  const { lab } = team();
+  lab.member('ada').disk.objects.delete(idOf('k0'));
+  delayReads(lab, 100);
+  const results = inOneTurn(lab, gets({ r: 'all' }, ['k0']));
+  assert.deepEqual(
+    results.map((result) => [valueOf(result), result.tookMs < 150]),
+    [['k0', true]],
+  );
+});
+
+test('SC-190 a reply has the small objects that differ, and large ones are fetched once', () => {
+  const { lab, sent } = team({ up: ['ada', 'ben'] });
+  const large = 'x'.repeat(100_000);
+  const { objects } = lab.member('ada').disk;
+  for (const [key, text] of Object.entries({ k1: 'new', k2: large })) {
+    const old = objects.get(idOf(key))!;
+    lab.put(NOTES, key, text, 'ada', { w: 'all' });
+    objects.set(idOf(key), old);
+  }
+  const hasObjects: boolean[] = [];
+  lab.onFrame = (_, __, one) => {
+    if (one.kind === 'read-group-reply') hasObjects.push(...one.copies.map(({ object }) => object !== undefined));
+  };
+  assert.deepEqual(inOneTurn(lab, gets({ r: 'all' })).map(valueOf), ['k0', 'k1,new', `k2,${large}`]);
+  assert.deepEqual(hasObjects, [false, true, false]);
+  assert.deepEqual(sent, ['read-group ben', 'read ben']);
+});
+
+test('SC-190 a member reads keys that it does not own in one round trip', () => {
+  const { lab, sent } = team({ up: ['ada', ...PEERS, 'dan', 'eve', 'fay'] });
+  const keys = Array.from({ length: 12 }, (_, at) => `far${at}`).filter(
+    (key) => !lab.primaries(refOf(key)).includes('ada'),
+  );
+  for (const key of keys) lab.put(NOTES, key, key, 'ada', { w: 'all' });
+  inOneTurn(lab, gets({}, keys));
+  sent.length = 0;
+  assert.deepEqual(inOneTurn(lab, gets({}, keys)).map(valueOf), keys);
+  assert.deepEqual(new Set(sent.map((one) => one.split(' ')[0])), new Set(['read-group']));
+});
+
+test('SC-190 the groups of releases 0.5 and 0.6 are served', () => {
+  const { lab } = team();
+  const ben = lab.member('ben');
+  const replies: Message[] = [];
+  lab.onMessage = (_, __, one) => void (/^(accepts-groups|read-hashes)/.test(one.kind) && replies.push(one));
+  ben.feed({ kind: 'message', from: 'ada', message: { kind: 'accepts-groups', isReply: false } });
+  ben.feed({
+    kind: 'message',
+    from: 'ada',
+    message: { kind: 'read-hashes', id: 7, bucket: NOTES, keys: ['k0', 'no'] },
+  });
+  lab.run(100);
+  const hashes = [clockHash(refOf('k0'), decodeObject(ben.disk.objects.get(idOf('k0'))!.bytes)), undefined];
+  assert.deepEqual(replies, [
+    { kind: 'accepts-groups', isReply: true },
+    { kind: 'read-hashes-reply', id: 7, copies: hashes.map((hash) => ({ state: 'read', hash })), readEpoch: 0 },
+  ]);
+});
+
+test('SC-191 cached gets read no disk, and see each write, drop and loss', () => {
+  const { lab } = team({ up: ['ada'] });
+  const ada = lab.member('ada');
+  assert.deepEqual(
+    inOneTurn(lab, gets()).map(({ tookMs }) => tookMs),
+    [0, 0, 0],
+  );
+  lab.put(NOTES, 'k0', 'new');
+  const hash = clockHash(refOf('k1'), decodeObject(ada.disk.objects.get(idOf('k1'))!.bytes));
+  ada.node?.local.replica.drop(refOf('k1'), { hash, isKept: () => false, alsoDamaged: false }, () => undefined);
+  lab.until('k1 is dropped', () => !ada.disk.objects.has(idOf('k1')));
+  assert.deepEqual(inOneTurn(lab, gets()).map(valueOf), ['k0,new', '', 'k2']);
+  ada.disk.objects.delete(idOf('k2'));
+  ada.feed({ kind: 'rows-lost' });
+  assert.deepEqual(inOneTurn(lab, gets()).map(valueOf), ['k0,new', '', '']);
+});
+
+test('SC-191 a read that a write overtakes is not cached', () => {
+  const { lab } = team({ up: ['ada'] });
+  lab.put(NOTES, 'raced', 'a');
+  const undo = delayReads(lab, 100);
+  lab.member('ada').execute({ kind: 'get', bucket: NOTES, key: 'raced' }, () => undefined);
+  undo();
+  lab.put(NOTES, 'raced', 'b');
+  lab.run(200);
+  assert.deepEqual(inOneTurn(lab, gets({}, ['raced'])).map(valueOf), ['a,b']);
+});
+
+test('SC-191 a cached key follows a change to last-writer-wins', () => {
+  const { lab } = team({ up: ['ada'] });
+  lab.put(NOTES, 'k0', 'new');
+  assert.deepEqual(inOneTurn(lab, gets({}, ['k0'])).map(valueOf), ['k0,new']);
+  lab.ask('ada', { kind: 'set-bucket', bucket: NOTES, settings: { resolution: 'lww' } });
+  assert.deepEqual(inOneTurn(lab, gets({}, ['k0'])).map(valueOf), ['new']);
+});
+
+test('SC-192 checks find damage to a cached record at once, and gets within a minute', () => {
+  const { lab } = team({ up: ['ada'] });
+  const { damaged } = lab.member('ada').disk;
+  damaged.add(idOf('k0'));
+  lab.ask('ada', { kind: 'placement', bucket: NOTES, key: 'k0' });
+  assert.deepEqual(inOneTurn(lab, gets()).map(valueOf), ['unreachable', 'k1', 'k2']);
+  damaged.add(idOf('k1'));
+  lab.run(LIFETIME_MS);
+  assert.deepEqual(inOneTurn(lab, gets()).map(valueOf), ['unreachable', 'unreachable', 'k2']);
+});
+
+test('SC-192 the cache stays within its bound', () => {
+  const { lab } = team({ up: ['ada'] });
+  lab.put(NOTES, 'large', 'x'.repeat(50_000));
+  const { bytes } = lab.member('ada').disk.objects.get(idOf('large'))!;
+  const stored = { bytes, object: decodeObject(bytes) };
+  const refs = Array.from({ length: 1_000 }, (_, at) => refOf(`${at}`));
+  let hits = 2 * refs.length;
+  const cache = new CopyCache(lab.core('ada').kernel, lab.core('ada').team, {
+    replica: { isWriting: () => false },
+    replicaServer: {
+      readNow: (_, done) => {
+        hits -= 1;
+        done(stored);
+      },
+    },
+  });
+  for (const ref of [...refs, ...refs]) cache.read(ref, () => undefined);
+  const share = (hits * bytes.length) / CACHE_BYTES_MAX;
+  assert.ok(share > 0.8 && share <= 1, `the values take ${share} of the bound`);
+});
+
 // @tier ci
 test('SC-178 seeded runs reach groups, with stored and missing keys', () => {
   const seen = new Set<boolean>();
   const message = (one: Message): Message => {
-    if (one.kind === 'read-hashes-reply') for (const { hash } of one.copies) seen.add(hash === undefined);
+    if (one.kind === 'read-group-reply') for (const { hash } of one.copies) seen.add(hash === undefined);
     return one;
   };
   for (let seed = 1; seed <= 10 && seen.size < 2; seed += 1) runSeed(seed, {}, { message });

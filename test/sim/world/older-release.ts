@@ -11,7 +11,14 @@ export interface OlderRelease {
   readonly mayBeMistaken: () => boolean;
 }
 
-const UNKNOWN_KINDS = ['batch', 'accepts-batches', 'read-hashes', 'accepts-groups', 'list-some', 'accepts-list-some'];
+const UNKNOWN_KINDS = [
+  'batch',
+  'accepts-batches',
+  'read-group',
+  'accepts-read-group',
+  'list-some',
+  'accepts-list-some',
+];
 
 /** Emulates a release that predates batches. */
 export function olderTamper(tamper: Tamper, { name, isOlderAt, mayBeMistaken }: OlderRelease): Tamper {
@@ -31,7 +38,7 @@ export function olderTamper(tamper: Tamper, { name, isOlderAt, mayBeMistaken }: 
       if (event.kind === 'message' && isOlderAt(starts)) {
         const { from, message } = event;
         demand(
-          !['batch', 'packed', 'read-hashes', 'list-some'].includes(message.kind) || mayBeMistaken(),
+          !['batch', 'packed', 'read-group', 'list-some'].includes(message.kind) || mayBeMistaken(),
           'I7',
           () => `${from} sends a ${message.kind} to ${name}, whose release drops it`,
         );
@@ -48,15 +55,11 @@ export function withoutGetGroups(tamper: Tamper): Tamper {
     ...tamper,
     node: (node) => {
       tamper.node?.(node);
-      const { getGroups } = node.requests;
-      const add = getGroups.add.bind(getGroups);
-      getGroups.add = (request) => {
-        add(request);
-        getGroups.start();
-      };
+      const { gets, getGroups } = node.requests;
+      getGroups.add = (request) => gets.coordinate(request);
     },
     message: (message) => {
-      if (['accepts-groups', 'read-hashes', 'read-hashes-reply'].includes(message.kind)) return undefined;
+      if (/^(accepts-groups|accepts-read-group|read-hashes|read-group)/.test(message.kind)) return undefined;
       return tamper.message === undefined ? message : tamper.message(message);
     },
   };

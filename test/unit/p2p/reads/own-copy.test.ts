@@ -14,7 +14,7 @@ function lab(): {
   const messages = (ask: () => Outcome | undefined): readonly [Outcome, number] => {
     let count = 0;
     team.onMessage = (from, _to, { kind }) =>
-      (count += Number(from === 'ada' && ['read', 'list', 'history'].includes(kind)));
+      (count += Number(from === 'ada' && ['read', 'read-group', 'list', 'history'].includes(kind)));
     const outcome = ask() ?? assert.fail();
     return [outcome, count];
   };

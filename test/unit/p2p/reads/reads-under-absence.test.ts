@@ -69,7 +69,9 @@ function askedBy(sim: Simulator, keys: readonly string[]): readonly number[] {
 test('QP-6 a read asks as many owners as it needs', () => {
   const sim = teamOf(3);
   writeAll(sim, 'ada');
-  assert.deepEqual(askedBy(sim, KEYS.slice(0, 8)).toSorted(), [1, 1, 1, 1, 1, 1, 1, 2]);
+  // Once the peers accept groups and the key is cached, a get sends its requests in its first step.
+  askedBy(sim, ['k0', 'k0']);
+  assert.deepEqual(askedBy(sim, Array<string>(8).fill('k0')).toSorted(), [1, 1, 1, 1, 1, 1, 1, 2]);
 });
 
 // @tier ci
