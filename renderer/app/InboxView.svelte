@@ -12,6 +12,7 @@
   import ClashesView from './ClashesView.svelte';
   import { provideConflictQueue } from './conflict-queue.svelte.ts';
   import { getFolderTables } from './folder-tables.svelte.ts';
+  import UnindexedNote from '../context/UnindexedNote.svelte';
   import { t } from './messages.ts';
   import { liveRowTitles } from './row-titles.svelte.ts';
   import ScreenPage from './ScreenPage.svelte';
@@ -47,6 +48,7 @@
       showsEmpty={due.query.value !== null && due.rows.length === 0 && items.length + clashes.length === 0}
     />{/if}
   <ClashesView {clashes} count={mentions.value?.clashCount ?? 0} {titleOf} />
+  <UnindexedNote answer={mentions.value} />
   <DueView screen={due} />
   <MentionsView query={mentions} {limit} {titleOf} onMore={showMore} onVersion={(notice) => (overruled = notice)} />
 </ScreenPage>

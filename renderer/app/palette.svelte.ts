@@ -19,7 +19,7 @@ import { findTemplates } from '../content/templates/find-templates.ts';
 import type { Features } from './features.ts';
 import { fetchRowTitles } from './row-titles.svelte.ts';
 import { t } from './messages.ts';
-import { folderName, visibleFolder } from '../client/folder-names.ts';
+import { folderName, visibleFolder, unindexedText } from '../client/folder-names.ts';
 
 const DEBOUNCE_MS = 120;
 /** How long to wait before repeating a search while the index is incomplete. */
@@ -50,6 +50,7 @@ interface Found {
   readonly isCut?: boolean;
   /** Some devices did not answer. */
   readonly isPartial?: boolean;
+  readonly unindexed?: readonly string[] | undefined;
   readonly complete: boolean;
   readonly failure: string;
 }
@@ -73,6 +74,7 @@ export class Palette {
   #hasMore = $state(false);
   #isCut = $state(false);
   #isPartial = $state(false);
+  #unindexed = $state.raw<Found['unindexed']>();
   /** The number of hits to fetch, and the number that `#found` was fetched with. */
   #limit = FIRST_HITS;
   #foundLimit = $state(FIRST_HITS);
@@ -112,7 +114,8 @@ export class Palette {
     if (!this.#isComplete) return t('indexing');
     if (this.#isPartial) return folderText('resultsPartial');
     if (this.#isCut && !this.#hasMore) return folderText('moreFound');
-    return isEmpty ? t('noResults', { query: visible(this.query) }) : '';
+    const omitted = unindexedText(this.#unindexed, this.#app.buckets);
+    return isEmpty ? `${t('noResults', { query: visible(this.query) })} ${omitted}`.trimEnd() : omitted;
   });
 
   constructor(app: App, features: PaletteFeatures) {
@@ -207,9 +210,8 @@ export class Palette {
 
   async #find(query: string): Promise<void> {
     const [search, limit] = [++this.#search, this.#limit];
-    const [{ hits, tags = [], isMore, isCut = false, isPartial = false, complete, failure }, names] = await Promise.all(
-      [this.#hits(query), this.#names(query)],
-    );
+    const [{ hits, tags = [], isMore, isCut = false, isPartial = false, unindexed, complete, failure }, names] =
+      await Promise.all([this.#hits(query), this.#names(query)]);
     const all = new Map(
       [...hits, ...names.hits].toReversed().map((hit) => [JSON.stringify([hit.bucket, hit.key]), hit]),
     );
@@ -219,7 +221,7 @@ export class Palette {
     this.offline = this.#features.offlineDevices.among({ maybeStale: true, away: names.away });
     [this.#hasMore, this.#isCut, this.#isComplete, this.#error] = [isMore, isCut, complete, failure];
     this.#keepingSelection(() => ([this.#found, this.#foundFor, this.#foundLimit] = [found, query, limit]));
-    this.#isPartial = isPartial;
+    [this.#isPartial, this.#unindexed] = [isPartial, unindexed];
     this.#retry.onAnswer(isPartial && complete);
     if (!complete) this.#timer = setTimeout(() => void this.#find(query), RETRY_MS);
   }
@@ -246,6 +248,7 @@ export class Palette {
         complete,
         cut = false,
         partial = false,
+        unindexed,
       } = await searchUpTo(this.#app.client, { q: toSearchQuery(q), loose: true }, this.#limit);
       return {
         hits: hits.map((hit) => ({
@@ -257,6 +260,7 @@ export class Palette {
         isMore: next !== undefined,
         isCut: cut,
         isPartial: partial,
+        unindexed,
         complete: cut || complete,
         failure: '',
       };
@@ -268,12 +272,20 @@ export class Palette {
   /** Finds the notes with this tag, and the tags that contain it. `undefined` if no tag does. */
   async #tagged(typed: string): Promise<Found | undefined> {
     const { client } = this.#app;
-    const { tags: all, complete, partial = false } = await client.tags({});
+    const { tags: all, complete, partial = false, unindexed } = await client.tags({});
     const wanted = typed.normalize('NFC').toLowerCase();
     const tags = all.filter(({ tag }) => tag.toLowerCase().includes(wanted)).slice(0, FIRST_HITS);
     if (tags.length === 0) return undefined;
     const page = typed === '' ? undefined : await client.tagged({ tag: typed, limit: FIRST_HITS });
-    return { hits: page?.keys ?? [], tags, isMore: false, isPartial: page?.partial ?? partial, complete, failure: '' };
+    return {
+      hits: page?.keys ?? [],
+      tags,
+      isMore: false,
+      isPartial: page?.partial ?? partial,
+      unindexed,
+      complete,
+      failure: '',
+    };
   }
 
   #tagCommand({ tag, count }: TagCount): Command {

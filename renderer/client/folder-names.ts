@@ -56,6 +56,15 @@ export function visibleFolder(bucket: string): string {
   return visible(folderName(bucket));
 }
 
+/**
+ * Names the folders that an answer leaves out. Empty if there are none.
+ * @param listed The team's folders, if known. A deleted folder keeps its setting, but is not named.
+ */
+export function unindexedText(unindexed: readonly string[] = [], listed: readonly string[] | null = null): string {
+  const names = unindexed.filter((bucket) => listed?.includes(bucket) ?? true).map(visibleFolder);
+  return names.length === 0 ? '' : t('unindexed', { names: names.join(', ') });
+}
+
 export function visiblePlace(bucket: string, key: string): string {
   return visibleKey(folderName(bucket), shownTitle(key));
 }

@@ -55,6 +55,7 @@ export default {
       [bucket] Geben Sie einen Namen ein.
      *[key] Geben Sie einen Titel ein.
     }`,
+    unindexed: 'Möglicherweise fehlen Ergebnisse, weil die Suche für { $names } deaktiviert ist.',
     earlierFolder: '{ $name } (früher)',
     ambiguousFolder: 'Mehrere Ordner haben diesen Namen. Geben Sie einen davon ein: { $names }.',
     nameHasSpace: 'Namen dürfen nicht mit einem Leerzeichen beginnen oder enden.',

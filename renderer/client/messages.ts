@@ -52,6 +52,7 @@ export const t = translator('client', {
     [bucket] Enter a name.
    *[key] Enter a title.
   }`,
+  unindexed: 'Results may be incomplete because search is turned off for { $names }.',
   earlierFolder: '{ $name } (earlier)',
   ambiguousFolder: 'Several folders have this name. Enter one of these: { $names }.',
   nameHasSpace: 'Names can’t start or end with a space.',

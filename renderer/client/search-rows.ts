@@ -29,6 +29,7 @@ export interface RowsFound {
   readonly complete: boolean;
   /** Some devices did not answer. */
   readonly partial?: true;
+  readonly unindexed?: readonly string[];
 }
 
 /** The limit that follows `limit`. */
@@ -71,6 +72,7 @@ export async function searchRows(
     hasMore: found?.next !== undefined,
     isCut,
     complete: (isCut || found?.complete === true) && !pages.includes(null),
+    ...(found?.unindexed && { unindexed: found.unindexed }),
     ...([found, ...pages].some((page) => page?.partial !== undefined) && { partial: true }),
   };
 }

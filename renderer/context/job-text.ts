@@ -6,7 +6,7 @@ import { errorText } from '../client/error-text.ts';
 import { parentOf } from '../../main/shared/links/resolve.ts';
 import { pathOf, movableTitleOf } from './movable.ts';
 import { t } from './messages.ts';
-import { folderName } from '../client/folder-names.ts';
+import { folderName, visibleFolder } from '../client/folder-names.ts';
 import { isMoveOrDeletion } from '../../main/shared/jobs.ts';
 import type { Notice } from '../ui/feedback/notices.ts';
 import { t as undoText } from './undo/messages.ts';
@@ -55,6 +55,7 @@ export function jobOutcomeText(job: Job): string {
     job.relinked === 0 ? '' : t('linksUpdated', { count: job.relinked }),
     job.linksIncomplete === true ? t('linksMaybeStale') : '',
     job.attachmentsLeft === true ? t('attachmentsLeft') : '',
+    job.unindexed === undefined ? '' : t('linksUnscanned', { names: job.unindexed.map(visibleFolder).join(', ') }),
   ].filter((remark) => remark !== '');
   if (!isComplete(job)) return [shortfallOf(job), ...remarks].join(' ');
   // A success text has no full stop of its own.

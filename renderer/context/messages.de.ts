@@ -50,6 +50,7 @@ export default {
     }`,
     linksMaybeStale:
       'Einige Notizen konnten nicht geprüft oder aktualisiert werden und verweisen möglicherweise noch auf den alten Namen.',
+    linksUnscanned: 'Links in { $names } wurden nicht geprüft, weil die Suche dort deaktiviert ist.',
     attachmentsLeft: 'Anhänge wurden nicht verschoben, weil ungeprüfte Notizen sie möglicherweise verwenden.',
     renamedByOther: '{ $person } hat { $from } in { $to } umbenannt.',
     movedByOther: '{ $person } hat { $from } nach { $folder } / { $to } verschoben.',

@@ -47,6 +47,7 @@ export const t = translator('context', {
    *[other] Updated links in { $count } notes.
   }`,
   linksMaybeStale: 'Some notes couldn’t be checked or updated, and may still link to the old name.',
+  linksUnscanned: 'Links in { $names } weren’t checked because search is turned off there.',
   attachmentsLeft: 'Attachments weren’t moved because notes that couldn’t be checked may use them.',
   renamedByOther: '{ $person } renamed { $from } to { $to }.',
   movedByOther: '{ $person } moved { $from } to { $folder } / { $to }.',

@@ -9,6 +9,7 @@
   import EmptySection from '../../ui/feedback/EmptySection.svelte';
   import { DAYS_AHEAD, DUE_ROWS_MAX, type DueScreen } from './due-screen.svelte.ts';
   import DueRow from './DueRow.svelte';
+  import UnindexedNote from '../../context/UnindexedNote.svelte';
   import { t } from './messages.ts';
   import { visibleFolder } from '../../client/folder-names.ts';
 
@@ -55,6 +56,7 @@
       {#if !app.isPhone}<a href={hrefOf({ screen: 'folder', bucket })}>{t('partialLink')}</a>{/if}
     </Banner>
   {/each}
+  <UnindexedNote answer={query.value} />
 
   {#if query.value === null || (groups.length === 0 && (!query.value.complete || query.error !== null))}
     <LoadingState

@@ -9,13 +9,13 @@ type FindClient = Pick<Client, 'resolveLinks' | 'get'>;
 
 /**
  * The key may exist unless the result is `missing`. With `indexing`, the member's index is still being built after a few
- * seconds. With `unreachable`, some devices did not answer.
+ * seconds. With `unreachable`, some devices did not answer. With `unindexed`, the search of its bucket is off.
  */
 export async function findLinkTarget(
   client: FindClient,
   { kind, target }: WrittenTarget,
   { bucket, key }: KeyName,
-): Promise<ResolvedLink | 'missing' | 'indexing' | 'unreachable' | 'ambiguous'> {
+): Promise<ResolvedLink | 'missing' | 'indexing' | 'unreachable' | 'unindexed' | 'ambiguous'> {
   const link = { kind, target };
   const note = { bucket, key };
   const resolve = (deleted: boolean) => client.resolveLinks({ note, targets: [link], deleted }).catch(() => undefined);
@@ -30,6 +30,7 @@ export async function findLinkTarget(
     if (current !== undefined) return { ...current, fragment };
   }
   if (answer?.complete === false) return 'indexing';
+  if (answer?.unindexed !== undefined) return 'unindexed';
   return answer?.partial === true ? 'unreachable' : 'missing';
 }
 

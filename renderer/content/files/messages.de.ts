@@ -56,6 +56,8 @@ export default {
     pictureMissing: 'Das Bild „{ $name }“ wurde nicht gefunden.',
     embedMissing: 'Die Notiz „{ $name }“ wurde nicht gefunden.',
     severalRows: 'Mehrere Zeilen heißen „{ $name }“. Geben Sie [[ ein, um eine auszuwählen.',
+    targetUnindexed:
+      '„{ $name }“ wurde nicht gefunden. Die Suche ist für den Ordner deaktiviert, daher brauchen Links den vollständigen Pfad.',
     targetUnreachable:
       '„{ $name }“ wurde nicht gefunden und liegt möglicherweise auf einem Gerät, das nicht geantwortet hat.',
     stillIndexing:

@@ -53,6 +53,7 @@ export const t = translator('files', {
   pictureMissing: 'Couldn’t find the image “{ $name }”.',
   embedMissing: 'Couldn’t find the note “{ $name }”.',
   severalRows: 'Several rows are named “{ $name }”. Type [[ to select one.',
+  targetUnindexed: 'Couldn’t find “{ $name }”. Search is turned off for its folder, so links need the full path.',
   targetUnreachable: 'Couldn’t find “{ $name }”. It may be on a device that didn’t respond.',
   stillIndexing: 'Couldn’t find “{ $name }” yet. This device is still indexing notes. Try again in a moment.',
   pictureFailed: 'Couldn’t load the image “{ $name }”. { $reason }',

@@ -120,6 +120,7 @@ export class Pictures {
       found = await findLinkTarget(this.#client, target, this.#note);
     if (found === 'indexing') return t('stillIndexing', { name: visible(shownTarget(target)) });
     if (found === 'unreachable') return t('targetUnreachable', { name: visible(shownTarget(target)) });
+    if (found === 'unindexed') return t('targetUnindexed', { name: visible(shownTarget(target)) });
     if (found === 'ambiguous') return t('severalRows', { name: visible(shownTarget(target)) });
     const blobs =
       found === 'missing' ? [] : await fetchPictures(this.#client, { bucket: found.bucket, key: found.key });

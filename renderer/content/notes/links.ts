@@ -40,7 +40,8 @@ export async function followLink(app: LinkApp, link: WrittenTarget, note: KeyNam
   const path = app.isReader ? undefined : newNameOf(link, note, (folder) => listedBucket(app, folder));
   if (found === 'missing') return path === undefined ? notify('info', t('deadLink')) : openNewNote(app, link, path);
   const create = path && { label: t('createAnyway'), onClick: () => void openNewNote(app, link, path) };
-  notify('info', fileText('targetUnreachable', { name: visible(shownTarget(link)) }), create);
+  const reason = found === 'unindexed' ? 'targetUnindexed' : 'targetUnreachable';
+  notify('info', fileText(reason, { name: visible(shownTarget(link)) }), create);
 }
 
 async function openNewNote(app: LinkApp, link: WrittenTarget, path: KeyName): Promise<void> {

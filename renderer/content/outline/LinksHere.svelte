@@ -6,6 +6,7 @@
   import { getApp } from '../../context/app.svelte.ts';
   import { hrefOf } from '../../context/router.svelte.ts';
   import { backlinksQuery } from './backlinks.ts';
+  import { unindexedText } from '../../client/folder-names.ts';
   import { t } from './messages.ts';
 
   interface Props {
@@ -16,6 +17,7 @@
 
   const query = backlinksQuery(app, () => name);
   const groups = $derived(query.value?.groups ?? []);
+  const omitted = $derived(unindexedText(query.value?.unindexed, app.buckets));
 </script>
 
 <nav aria-labelledby="links-here-title" data-testid="links-here">
@@ -46,6 +48,8 @@
     <p>{t('linksLoading')}</p>
   {:else if query.value.partial}
     <p>{t('linksPartial')}</p>
+  {:else if omitted !== ''}
+    <p>{omitted}</p>
   {:else if groups.length === 0}
     <p>{t('noLinks')}</p>
   {/if}

@@ -32,6 +32,7 @@ interface Backlinks {
   readonly groups: readonly BacklinkGroup[];
   readonly complete: boolean;
   readonly partial: boolean;
+  readonly unindexed: readonly string[];
 }
 
 /** Each change reads the listed rows again. */
@@ -50,9 +51,10 @@ async function readBacklinks(client: Client, name: KeyName): Promise<Backlinks> 
     backlinks,
     complete,
     partial = false,
+    unindexed = [],
   } = await client.links(name).catch((error: unknown) => {
     // A new note is not saved yet.
-    if (hasCode(error, 'NOT_FOUND')) return { backlinks: [], complete: true, partial: false };
+    if (hasCode(error, 'NOT_FOUND')) return { backlinks: [], complete: true, partial: false, unindexed: [] };
     throw error;
   });
   let linking: Result<'linkingRows'> | undefined;
@@ -81,5 +83,6 @@ async function readBacklinks(client: Client, name: KeyName): Promise<Backlinks> 
     groups: groups.sort((a, b) => compareNames(folderName(a.bucket), folderName(b.bucket))),
     complete,
     partial: linking?.partial ?? partial,
+    unindexed,
   };
 }

@@ -14,12 +14,12 @@ const NAMED_MAX = 5;
 /** Returns `undefined` if no row links there. It never rejects, because it must not prevent a deletion. */
 export async function linkingRowsText(client: Client, items: readonly DeletionItem[]): Promise<string | undefined> {
   try {
-    const { rows, complete, partial } = await client.linkingRows({
+    const { rows, complete, partial, unindexed } = await client.linkingRows({
       items: items.map(({ bucket, key, folder = false }) => ({ bucket, key, folder })),
     });
     const tables = [...groupBy(rows, ({ bucket }) => bucket)];
     const texts = await Promise.all(tables.map(([bucket, some]) => describeLostLinks(client, bucket, some)));
-    if (!complete || partial) texts.push(t('rowsUnchecked'));
+    if (!complete || partial || unindexed) texts.push(t('rowsUnchecked'));
     return texts.join(' ') || undefined;
   } catch {
     return t('rowsUnchecked');

@@ -10,6 +10,7 @@
   import Banner from '../../ui/feedback/Banner.svelte';
   import EmptyState from '../../ui/feedback/EmptyState.svelte';
   import TaggedNotes from './TaggedNotes.svelte';
+  import UnindexedNote from '../../context/UnindexedNote.svelte';
   import { t } from './messages.ts';
 
   interface Props {
@@ -23,6 +24,7 @@
 <div class="screen" data-testid="tags">
   <h1 class="screen-title">{SCREENS.tags.label()}</h1>
   {#if query.value?.partial}<Banner tone="warn" testid="tags-partial">{t('partial')}</Banner>{/if}
+  <UnindexedNote answer={query.value} />
   {#if query.value === null || (query.value.tags.length === 0 && !query.value.complete)}
     <Unanswered waiting={t('loading')} title={t('failed')} trouble={query.error} onRetry={() => void query.refresh()} />
   {:else if query.value.tags.length === 0 && !query.value.partial}

@@ -99,6 +99,18 @@
         </select>
       {/snippet}
     </SettingRow>
+    <SettingRow label={t('search')}>
+      {#snippet control(ids)}
+        <select
+          {...ids}
+          bind:value={() => (draft.search ? 'on' : 'off'), (text) => form.change({ search: text === 'on' })}
+          data-testid="setting-search"
+        >
+          <option value="on">{t('searchOn')}</option>
+          <option value="off">{t('searchOff')}</option>
+        </select>
+      {/snippet}
+    </SettingRow>
   {:else}
     <SettingRow label={t('concurrentEdits')}>
       {#snippet control(ids)}

@@ -49,7 +49,8 @@ export function explainSettings(settings: BucketSettings, machines: number): Set
     sloppy ? t('sloppyMeaning') : t('strictMeaning'),
   ];
   const editing = [concurrencyText(settings), historyText(settings)];
-  return { editing, replication, warnings: warningsOf(settings, copies, writeQuorum, readQuorum) };
+  const warnings = warningsOf(settings, copies, writeQuorum, readQuorum);
+  return { editing, replication, warnings: settings.search ? warnings : [...warnings, t('searchOffWarning')] };
 }
 
 function concurrencyText({ resolution, merging }: BucketSettings): string {

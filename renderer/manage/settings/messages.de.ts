@@ -190,7 +190,7 @@ export default {
     discardChanges: 'Änderungen verwerfen',
     saveForTeam: 'Für alle speichern',
 
-    replication: 'Erweitert: Kopien und Quoren',
+    replication: 'Erweitert: Kopien, Quoren und Suche',
     copies: 'Kopien',
     deviceCount: `{ $count ->
       [one] 1 Gerät
@@ -207,6 +207,11 @@ export default {
       [one] Genau 1 Kopie
      *[other] Genau { $count } Kopien
     }`,
+    search: 'Suche',
+    searchOn: 'Aktiviert',
+    searchOff: 'Deaktiviert',
+    searchOffWarning:
+      'Ohne Suche braucht das Speichern weniger Rechenzeit, aber dieser Ordner fehlt in der Suche sowie bei Tags, Backlinks, Erinnerungen und Doppelbuchungen.',
     whileOffline: 'Wenn ein Gerät offline ist',
     sloppy: 'Ersatzgerät verwenden',
     strict: 'Kein Ersatzgerät (strikt)',

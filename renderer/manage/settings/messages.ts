@@ -179,7 +179,7 @@ export const t = translator('settings', {
   discardChanges: 'Discard changes',
   saveForTeam: 'Save for everyone',
 
-  replication: 'Advanced: copies and quorums',
+  replication: 'Advanced: copies, quorums and search',
   copies: 'Copies',
   deviceCount: `{ $count ->
     [one] 1 device
@@ -196,6 +196,11 @@ export const t = translator('settings', {
     [one] Exactly 1 copy
    *[other] Exactly { $count } copies
   }`,
+  search: 'Search',
+  searchOn: 'On',
+  searchOff: 'Off',
+  searchOffWarning:
+    'With search off, saving uses less processor time, but this folder is left out of search, tags, backlinks, reminders and double bookings.',
   whileOffline: 'When a device is offline',
   sloppy: 'Use a fallback device',
   strict: 'No fallback (strict)',

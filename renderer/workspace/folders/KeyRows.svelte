@@ -15,6 +15,7 @@
   import KeyListItem from './KeyListItem.svelte';
   import RemoveFolder from './RemoveFolder.svelte';
   import Unanswered from '../../context/LoadingState.svelte';
+  import { unindexedText } from '../../client/folder-names.ts';
   import { t } from './messages.ts';
 
   interface Props {
@@ -142,6 +143,9 @@
   <p class="partial in-notes" role="status" data-testid="keys-more-found">
     {browser.isSearchCut ? t('moreFound') : t('searchIncomplete')}
   </p>
+{/if}
+{#if browser.isUnindexed}
+  <p class="partial in-notes" role="status" data-testid="unindexed">{unindexedText([browser.bucket])}</p>
 {/if}
 {#if browser.embeddedPictureCount > 0}
   <p class="partial in-notes" data-testid="keys-in-notes">

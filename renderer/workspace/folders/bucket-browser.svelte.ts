@@ -70,6 +70,7 @@ export class BucketBrowser {
   /** The search has skipped loose matches. */
   isSearchCut = $state(false);
   #isSearchPartial = $state(false);
+  #isSearchOff = $state(false);
   readonly #retry = new PartialRetry(() => (this.#isSearching ? this.#findWords() : this.#fillIn()));
   /** The search for which the user has asked for more results, and their number. */
   #expanded = $state.raw<{ readonly search: string; readonly limit: number }>();
@@ -189,7 +190,7 @@ export class BucketBrowser {
     if (search === '') return;
     this.finding = true;
     const query = { bucket, folder, query: search, limit: this.hitsLimit };
-    const { rows, hasMore, isCut, complete, partial = false } = await searchRows(this.#app.client, query);
+    const { rows, hasMore, isCut, complete, partial = false, unindexed } = await searchRows(this.#app.client, query);
     this.finding = false;
     if (folder !== this.folder || search !== this.search) return;
     this.#found = rows;
@@ -197,6 +198,7 @@ export class BucketBrowser {
     this.isMoreFound = hasMore;
     this.isSearchCut = isCut;
     this.#isSearchPartial = partial;
+    this.#isSearchOff = unindexed !== undefined;
     this.#retry.onAnswer(partial && !this.#isClosed);
     this.#show();
     clearTimeout(this.#wordsTimer);
@@ -224,6 +226,11 @@ export class BucketBrowser {
   /** Some devices did not answer the search, or the query for the latest changes. */
   get isIndexPartial(): boolean {
     return this.#isSearching ? this.#isSearchPartial : this.#recent.isPartial;
+  }
+
+  /** The search, or the order by last change, lacks the bucket's index. */
+  get isUnindexed(): boolean {
+    return this.#isSearching ? this.#isSearchOff : this.#recent.unindexed !== undefined;
   }
 
   /** Reloads from the start, fetching only the first page. */

@@ -20,7 +20,7 @@ export function saveListOrder(storage: Pick<Storage, 'setItem'>, order: ListOrde
 }
 
 /** The most recently changed keys of a folder, from the search index. A list needs them until all its pages are loaded. */
-export interface RecentRows {
+export interface RecentRows extends Pick<TitlePage, 'unindexed'> {
   readonly rows: readonly KeyRow[];
   /** The cursor of the next page; `undefined` at the end. */
   readonly next: string | undefined;
@@ -32,12 +32,16 @@ export interface RecentRows {
 
 export const NO_RECENT_ROWS: RecentRows = { rows: [], next: undefined, since: '', isPartial: false };
 
-export function withRecentPage({ rows, isPartial }: RecentRows, { keys, next, partial }: TitlePage): RecentRows {
+export function withRecentPage(
+  { rows, isPartial }: RecentRows,
+  { keys, next, partial, unindexed }: TitlePage,
+): RecentRows {
   return {
     rows: rows.concat(keys),
     next,
     since: next === undefined ? '' : (keys.at(-1)?.writtenAt ?? ''),
     isPartial: partial ?? isPartial,
+    ...(unindexed && { unindexed }),
   };
 }
 

@@ -186,6 +186,9 @@ test('settings change the theme and the replication settings', TIMEOUT, async ()
   await page.getByTestId('setting-resolution').selectOption('lww');
   await page.getByTestId('setting-history-versions').fill('3');
   await page.getByTestId('settings-warning').filter({ hasText: 'discarded without warning' }).waitFor();
+  await page.getByTestId('setting-search').selectOption('off');
+  await page.getByTestId('settings-warning').filter({ hasText: 'With search off' }).scrollIntoViewIfNeeded();
+  await screenshotThemes(page, 'settings-warnings');
   await assertAccessible(page, 'settings with warnings');
   await page.getByTestId('settings-save').click();
   await page.getByText('Settings for notes saved').waitFor();
@@ -199,6 +202,10 @@ test('settings change the theme and the replication settings', TIMEOUT, async ()
   await page.getByTestId('bucket-settings').click();
   await page.waitForURL(/#\/settings\/notes$/);
   await soon(async () => assert.equal(await page.getByTestId('setting-n').inputValue(), '2'));
+  await page.keyboard.press('ControlOrMeta+k');
+  await page.getByTestId('palette-input').fill('walnut');
+  await page.getByTestId('palette').getByText('search is turned off for notes').waitFor();
+  await screenshotThemes(page, 'palette-unindexed');
   await close(opened);
 });
 

@@ -12,6 +12,7 @@ import { PRESS_DONE } from './reminders.ts';
 import { ROUND_TRIP_OPERATIONS } from './round-trips.ts';
 import { STOPPING_OPERATIONS } from './stopping.ts';
 import { TABLE_OPERATIONS } from './tables.ts';
+import { TURN_OFF_SEARCH } from './search-switch.ts';
 
 export const ALL_OPERATIONS: Readonly<Record<string, Operation>> = {
   ...OPERATIONS,
@@ -25,6 +26,7 @@ export const ALL_OPERATIONS: Readonly<Record<string, Operation>> = {
   'limit-copies': LIMIT_COPIES,
   'patch-by-label': LABELLED_PATCH,
   'press-done': PRESS_DONE,
+  'turn-off-search': TURN_OFF_SEARCH,
   upload: UPLOAD,
 };
 

@@ -68,7 +68,9 @@ async function search(api: Api, q: string): Promise<{ found: string; isMarked: b
   }
   return {
     found: spell(pages.flatMap(({ hits }) => hits.map(placeOf))),
-    isMarked: pages.some(({ partial, complete }) => partial === true || !complete),
+    isMarked: pages.some(
+      ({ partial, complete, unindexed }) => partial === true || unindexed !== undefined || !complete,
+    ),
   };
 }
 

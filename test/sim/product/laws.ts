@@ -40,6 +40,7 @@ import {
   viewOf,
 } from './view.ts';
 import type { World } from './world.ts';
+import { restoreSearch } from './search-switch.ts';
 
 interface State {
   readonly world: World;
@@ -317,6 +318,7 @@ export async function checkAtRest(world: World): Promise<void> {
   await world.reunite();
   world.team.clock.jump(SCAN_MS);
   await world.settle();
+  await restoreSearch(world);
   const view = await viewOf(apiOf(world.devices[0]!));
   for (const [at, device] of (world.isPartitioned ? world.devices : world.devices.slice(0, 1)).entries()) {
     const api = apiOf(device);

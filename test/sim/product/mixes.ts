@@ -2,6 +2,26 @@
 import { SeededRandom } from '../world/random.ts';
 import type { Operation } from './operation.ts';
 
+/** Notes link to things and show pictures, which people move, delete and let expire. */
+const LINKS = {
+  create: 3,
+  link: 9,
+  attach: 4,
+  'link-row': 2,
+  move: 10,
+  'move-folder': 3,
+  'move-bucket': 1,
+  undo: 2,
+  delete: 1,
+  undelete: 2,
+  expire: 1,
+  join: 1,
+  separate: 3,
+  crash: 1,
+  start: 2,
+  heal: 3,
+};
+
 /** Each mix lists the weights of its operations. */
 export const MIXES: Readonly<Record<string, Readonly<Record<string, number>>>> = {
   /** Few things, which people often move and edit apart. */
@@ -23,25 +43,8 @@ export const MIXES: Readonly<Record<string, Readonly<Record<string, number>>>> =
     'catch-up': 2,
     'move-to-same': 2,
   },
-  /** Notes link to things and show pictures, which people move, delete and let expire. */
-  links: {
-    create: 3,
-    link: 9,
-    attach: 4,
-    'link-row': 2,
-    move: 10,
-    'move-folder': 3,
-    'move-bucket': 1,
-    undo: 2,
-    delete: 1,
-    undelete: 2,
-    expire: 1,
-    join: 1,
-    separate: 3,
-    crash: 1,
-    start: 2,
-    heal: 3,
-  },
+  links: LINKS,
+  unindexed: { ...LINKS, 'turn-off-search': 8 },
   /** People disagree about a field, and go on working on the row. */
   disputes: {
     create: 1,

@@ -49,3 +49,7 @@ test('further seeds keep every law with more members than copies', () =>
     ...plansOf([2, 3, 4, 5, 6, 7, 8], PARTITIONED_LINKS),
     ...plansOf([23, 24, 25, 26], { partitioned: true }),
   ]));
+
+// @tier full
+test('seeds keep every law while buckets have no search', () =>
+  checkPlans([...plansOf([1, 2, 3], { mix: 'unindexed' }), ...plansOf([1], { mix: 'unindexed', partitioned: true })]));

@@ -4,6 +4,7 @@
   import { visibleTitle } from '../../../../main/shared/meaning/rows.ts';
   import { liveQuery } from '../../../client/live-query.svelte.ts';
   import { getApp } from '../../../context/app.svelte.ts';
+  import { unindexedText } from '../../../client/folder-names.ts';
   import { t } from './messages.ts';
   import OptionList from './OptionList.svelte';
   import { RECORDS_MAX, titledRecordsAmong, withNewRow, type Commit, type Option } from './options.ts';
@@ -27,6 +28,7 @@
   const hint = $derived.by(() => {
     if (query.error !== null || query.value === null) return query.error ?? t('searching');
     if (query.value.isPartial) return t('rowsPartial');
+    if (query.value.isUnindexed) return unindexedText([folder]);
     if (options[0]?.isNew) return t('howToCreate');
     if (options.length === 0) return t('noRecords');
     return query.value.options.length === RECORDS_MAX ? t('moreRecords') : undefined;

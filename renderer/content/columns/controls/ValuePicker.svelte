@@ -12,7 +12,7 @@
   import { currentChoice, withCurrentChoices } from '../../../../main/shared/columns/choices.ts';
   import { visible } from '../../../../main/shared/visible.ts';
   import { displayMessageOf } from '../../../client/client.ts';
-  import { visibleFolder } from '../../../client/folder-names.ts';
+  import { unindexedText, visibleFolder } from '../../../client/folder-names.ts';
   import { getApp } from '../../../context/app.svelte.ts';
   import Button from '../../../ui/controls/Button.svelte';
   import { compareNames } from '../../../ui/format/name-order.ts';
@@ -149,6 +149,7 @@
     const [key, rival] = keysMeant(found.options, title);
     if (rival !== undefined) throw new Error(t('severalRows', { text: visible(title.trim()) }));
     if (key !== undefined) return key;
+    if (found.isUnindexed) throw new Error(unindexedText([folder]));
     throw new Error(t('noSuchRow', { text: visible(title.trim()), folder: visibleFolder(folder) }));
   }
 

@@ -32,6 +32,8 @@ interface FoundRecords {
   readonly options: readonly Option[];
   /** Devices that did not answer may have further matches. */
   readonly isPartial: boolean;
+  /** The bucket's search is off, so only the start of a key matches. */
+  readonly isUnindexed?: true;
 }
 
 export const RECORDS_MAX = 30;
@@ -79,7 +81,11 @@ export async function recordsAmong(
   ]);
   const records = [...keys, ...(found?.hits ?? [])].filter(({ contentType }) => languageOf(contentType) === 'json');
   const options = [...new Set(records.map(({ key }) => key))].slice(0, RECORDS_MAX).map((value) => ({ value }));
-  return { options, isPartial: partial !== undefined || found?.partial === true };
+  return {
+    options,
+    isPartial: partial !== undefined || found?.partial === true,
+    ...(found?.unindexed && { isUnindexed: true }),
+  };
 }
 
 /** Like `recordsAmong`, with the records' titles. Those whose title matches the text come first. */
