@@ -1,11 +1,12 @@
-/** HTTP requests to one member at a time, over a pool of connections. */
+/** Requests to one member at a time, over a pool of HTTP connections and a WebSocket. */
 import { setMaxListeners } from 'node:events';
 import { Agent, request as httpRequest, type IncomingMessage } from 'node:http';
 import { Agent as TlsAgent, request as httpsRequest } from 'node:https';
 import { systemClock, type Cancel } from '../base/runtime/clock.ts';
 import { NO_CONDITIONS, obeysConditions } from '../shared/conditions.ts';
 import { onAbort, untilAborted } from './abort.ts';
-import type { Endpoint, Locate } from './endpoint.ts';
+import { CallSockets, type CallSocket } from './call-socket.ts';
+import { isSameEndpoint, type Endpoint, type Locate } from './endpoint.ts';
 import {
   errorFromResponse,
   isRingleafErrorWithCode,
@@ -16,19 +17,30 @@ import {
   newError,
 } from './error-kinds.ts';
 import type { RingleafError } from './error.ts';
+import { lineReader, parse } from './json.ts';
 import { Backoff } from './retry.ts';
 import type { RetryOptions } from './types.ts';
+
+/** `failover` holds `Failover.since`. The member gets the number of switches since then. */
+type Query = Readonly<Record<string, string | number | boolean | undefined>>;
 
 export interface Request {
   readonly method?: 'GET' | 'PUT' | 'POST' | 'PATCH' | 'DELETE';
   /** The segments after `/v1`. */
   readonly path: readonly string[];
-  /** `failover` holds `Failover.since`. The member gets the number of switches since then. */
-  readonly query?: Readonly<Record<string, string | number | boolean | undefined>>;
+  readonly query?: Query;
   readonly headers?: Readonly<Record<string, string>>;
   readonly body?: Uint8Array | string;
   /** The request neither occupies the pool nor waits for it. */
   readonly isUnpooled?: boolean;
+}
+
+export interface JoinedCalls {
+  readonly bucket: string;
+  readonly query: Query;
+  readonly calls: readonly object[];
+  /** Without a socket, the calls use HTTP. */
+  readonly socket: CallSocket | undefined;
 }
 
 /** One call of the client. Its signal aborts when the caller's does, or when the client is closed. */
@@ -61,6 +73,7 @@ export class Connection {
   readonly #agent = new Agent(POOL);
   readonly #tlsAgent = new TlsAgent(POOL);
   readonly #closing = new AbortController();
+  readonly #sockets = new CallSockets(this.#closing.signal);
   readonly #hasSeveral: boolean;
   readonly #retryForMs: number;
   /** Each function fails one open request. */
@@ -214,15 +227,43 @@ export class Connection {
     return parse((await this.bytes(request, signal)).toString()) as R;
   }
 
-  /** Makes one attempt, and parses each line of the response as it arrives. */
-  async lines(request: Request, signal: AbortSignal, receive: (line: unknown) => void): Promise<void> {
-    const response = await this.open(request, signal);
-    let rest = '';
-    await this.#read(response.setEncoding('utf8'), signal, (chunk) => {
-      const lines = (chunk as string).split('\n');
-      lines[0] = rest + (lines[0] ?? '');
-      rest = lines.pop() ?? '';
-      for (const line of lines) receive(parse(line));
+  /** Returns the WebSocket for a request that is sent now, if one is open to the member in use. */
+  acquireSocket(): CallSocket | undefined {
+    return this.#endpoint && this.#sockets.acquire(this.#endpoint);
+  }
+
+  /** Makes one attempt, and passes on each answer as it arrives. */
+  async joined(joined: JoinedCalls, signal: AbortSignal, receive: (answer: unknown) => void): Promise<void> {
+    const { bucket, query, calls, socket } = joined;
+    if (socket !== undefined && (await this.#sendOver(socket, joined, signal, receive))) return;
+    const path = ['buckets', bucket, 'joined'];
+    const body = JSON.stringify({ calls });
+    const response = await this.open({ method: 'POST', path, query, headers: JSON_HEADERS, body }, signal);
+    const read = lineReader(receive);
+    await this.#read(response.setEncoding('utf8'), signal, (chunk) => read(chunk as string));
+  }
+
+  /** Resolves with false if the request is too large for the socket. */
+  #sendOver(
+    socket: CallSocket,
+    { bucket, query, calls }: JoinedCalls,
+    signal: AbortSignal,
+    receive: (answer: unknown) => void,
+  ): Promise<boolean> {
+    return new Promise((resolve, reject) => {
+      signal.throwIfAborted();
+      const end = (cause?: Error): void => {
+        stopChecks?.();
+        unsubscribe();
+        if (cause === undefined) resolve(true);
+        else if (signal.aborted) reject(signal.reason);
+        else reject(isRingleafErrorWithCode(cause, 'BAD_RESPONSE') ? cause : this.#lost(cause, socket.endpoint.name));
+      };
+      const silenceMs = silenceMsOf(query);
+      const abandon = socket.send({ bucket, query: this.#queryString(query), calls, silenceMs, receive, end });
+      if (abandon === undefined) return resolve(false);
+      const stopChecks = this.#hasSeveral ? this.#supervise(abandon) : undefined;
+      const unsubscribe = onAbort(signal, abandon);
     });
   }
 
@@ -247,7 +288,7 @@ export class Connection {
     }
     if (repeats === 0 || !(this.#hasSeveral || statusCode === 401)) throw refusal;
     const selected = await untilAborted(this.#select(), signal);
-    if (!this.#hasSeveral && JSON.stringify(selected) === JSON.stringify(endpoint)) throw refusal;
+    if (!this.#hasSeveral && isSameEndpoint(selected, endpoint)) throw refusal;
     return this.open(request, signal, repeats - 1);
   }
 
@@ -267,15 +308,14 @@ export class Connection {
     const { method = 'GET', path, query = {}, headers, body, isUnpooled = false } = request;
     signal.throwIfAborted();
     const isTls = endpoint.target.protocol === 'https:';
-    const failover = this.switches - Number(query['failover']) || undefined;
     const sent = (isTls ? httpsRequest : httpRequest)({
       ...endpoint.target,
       method,
-      path: `/v1/${path.map(encodeURIComponent).join('/')}${searchOf({ ...query, failover })}`,
+      path: `/v1/${path.map(encodeURIComponent).join('/')}${this.#queryString(query)}`,
       headers: { ...endpoint.headers, ...headers },
       agent: !isUnpooled && (isTls ? this.#tlsAgent : this.#agent),
       maxHeaderSize: HEADER_BYTES_MAX,
-      timeout: request === CHECK ? CHECK_SILENCE_MS : SILENCE_MS + (Math.max(Number(query['timeoutMs']), 0) || 0),
+      timeout: request === CHECK ? CHECK_SILENCE_MS : silenceMsOf(query),
     });
     return new Promise((resolve, reject) => {
       // A request that waits for a connection of the pool emits its error only when it gets one.
@@ -286,6 +326,10 @@ export class Connection {
       if (this.#hasSeveral && request !== CHECK) sent.on('close', this.#supervise(fail));
       sent.on('response', resolve).on('timeout', fail).on('error', fail).on('close', onAbort(signal, fail)).end(body);
     });
+  }
+
+  #queryString(query: Query): string {
+    return searchOf({ ...query, failover: this.switches - Number(query['failover']) || undefined });
   }
 
   /** Checks the member until the returned function is called. A switch calls `fail`. */
@@ -350,18 +394,14 @@ export class Connection {
 }
 
 /** The query string with its `?`, or `''`. */
-export function searchOf(query: NonNullable<Request['query']>): string {
+export function searchOf(query: Query): string {
   const given: [string, string][] = [];
   for (const name of Object.keys(query)) if (query[name] !== undefined) given.push([name, `${query[name]}`]);
   return given.length === 0 ? '' : `?${String(new URLSearchParams(given))}`;
 }
 
-function parse(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch (cause) {
-    throw newError('BAD_RESPONSE', 'The response is not JSON.', { cause });
-  }
+function silenceMsOf(query: Query): number {
+  return SILENCE_MS + (Math.max(Number(query['timeoutMs']), 0) || 0);
 }
 
 function closed(): RingleafError {

@@ -1,6 +1,7 @@
 /** Turns the options of `connect` into the socket or address of a member. */
 import type { RequestOptions } from 'node:https';
 import { urlToHttpOptions } from 'node:url';
+import { isDeepStrictEqual } from 'node:util';
 import { memberDataDir, socketPath } from '../base/device/data-dir-name.ts';
 import { newError } from './error-kinds.ts';
 import type { Address, ConnectOptions } from './types.ts';
@@ -13,6 +14,10 @@ export interface Endpoint {
 }
 
 export type Locate = () => Promise<Endpoint>;
+
+export function isSameEndpoint(a: Endpoint, b: Endpoint): boolean {
+  return a === b || isDeepStrictEqual(a, b);
+}
 
 /** Returns one function for each member. @throws TypeError for contradictory options. */
 export function locatorsOf(options: ConnectOptions): readonly Locate[] {

@@ -2,9 +2,10 @@
 import { setImmediate } from 'node:timers';
 import { systemClock, type Cancel, type Clock } from '../base/runtime/clock.ts';
 import type { JoinedAnswer, JoinedCall } from '../contract/index.ts';
-import { JOINED_CALLS_MAX, READ_SINGLY } from '../shared/joined-calls.ts';
+import { JOINED_CALLS_MAX, SEND_SINGLY } from '../shared/joined-calls.ts';
 import { onAbort } from './abort.ts';
-import { JSON_HEADERS, searchOf, type Connection, type Request } from './connection.ts';
+import type { CallSocket } from './call-socket.ts';
+import { searchOf, type Connection, type Request } from './connection.ts';
 import { copyOf, errorFromResponse, isRingleafErrorWithCode, isMemberFault, newError } from './error-kinds.ts';
 import { RingleafError } from './error.ts';
 
@@ -27,8 +28,8 @@ interface Attempt {
 const VALUE_BYTES_MAX = 16 * 1024;
 /** A header value that HTTP neither trims nor refuses. */
 const PLAIN_HEADER = /^(?! )[\x20-\x7e]{1,4096}(?<! )$/;
-/** A longer key could exceed the member's limit for a URL, which has its own error. */
-const KEY_CHARS_MAX = 512;
+/** A longer bucket and key could exceed the member's limit for a URL, which has its own error. */
+const NAME_CHARS_MAX = 768;
 /** An attempt that has run for this long no longer holds back others. */
 const HOLD_MS = 50;
 /** Fewer running attempts than this hold back nothing. */
@@ -117,8 +118,9 @@ export class Joiner {
         this.#waiting.delete(attempt);
         this.#running.set(attempt, nowMs);
       }
-      if (attempts.length === 1) this.#sendSingle(attempts[0]);
-      else void this.#sendJoined(attempts[0].request, attempts);
+      const socket = typeof group === 'string' ? this.#connection.acquireSocket() : undefined;
+      if (attempts.length === 1 && socket === undefined) this.#sendSingle(attempts[0]);
+      else void this.#sendJoined(attempts, socket);
     }
     if (holdMs < Infinity) this.#cancelHold = this.#clock.after(holdMs, () => this.#schedule());
   }
@@ -138,14 +140,16 @@ export class Joiner {
     this.#connection.json(request, signal).then(resolve, reject);
   }
 
-  async #sendJoined({ path, query = {} }: KeyRequest, attempts: readonly Attempt[]): Promise<void> {
+  async #sendJoined(attempts: readonly [Attempt, ...Attempt[]], socket: CallSocket | undefined): Promise<void> {
+    const [{ request, signal }] = attempts;
     const pending = new Map(attempts.entries());
-    const abandoned = new AbortController();
+    // Calls with different signals abandon their request once none of them awaits an answer.
+    const abandoned = attempts.every((attempt) => attempt.signal === signal) ? undefined : new AbortController();
     const { switches } = this.#connection;
     let hasAborts = false;
     const remove = (index: number): void => {
       pending.delete(index);
-      if (hasAborts && pending.size === 0) abandoned.abort();
+      if (hasAborts && pending.size === 0) abandoned?.abort();
     };
     for (const [index, attempt] of pending)
       attempt.onAbort = () => {
@@ -153,18 +157,17 @@ export class Joiner {
         remove(index);
       };
     try {
-      const request = {
-        method: 'POST',
-        path: ['buckets', path[1], 'joined'],
-        query: { ...query, base: declinesBase(attempts) ? false : undefined },
-        headers: JSON_HEADERS,
-        body: JSON.stringify({ calls: attempts.map((attempt) => callOf(attempt.request)) }),
-      } as const;
-      await this.#connection.lines(request, abandoned.signal, (line) => {
+      const joined = {
+        bucket: request.path[1],
+        query: { ...request.query, base: declinesBase(attempts) ? false : undefined },
+        calls: attempts.map((attempt) => callOf(attempt.request)),
+        socket,
+      };
+      await this.#connection.joined(joined, abandoned?.signal ?? signal, (line) => {
         const { index = -1, status = 0, body, retryAfterMs } = (line ?? {}) as Partial<JoinedAnswer>;
         const attempt = pending.get(index);
         if (attempt === undefined) return;
-        if (status === READ_SINGLY) this.#sendSingle(attempt);
+        if (status === SEND_SINGLY) this.#sendSingle(attempt);
         else if (status < 400) attempt.resolve(body);
         else this.#fail(attempt, errorFromResponse(status, body, retryAfterMs), switches);
         remove(index);
@@ -195,7 +198,7 @@ function groupOf({ method, path: [, bucket, , key], query = {}, headers = {}, bo
     // The route for joined calls ignores `ownCopy`.
     query['ownCopy'] !== true &&
     (body?.length ?? 0) <= VALUE_BYTES_MAX &&
-    key.length <= KEY_CHARS_MAX &&
+    bucket.length + key.length <= NAME_CHARS_MAX &&
     Object.values(headers).every((value) => typeof value === 'string' && PLAIN_HEADER.test(value));
   // `base` does not split a group, so that reads still share a request with writes.
   return isJoinable ? `${searchOf({ ...query, base: undefined })} ${bucket}` : undefined;

@@ -1,5 +1,11 @@
 /** The most calls of the client that one request carries. */
 export const JOINED_CALLS_MAX = 64;
 
-/** The status of a read whose result does not fit into the response. The client repeats it as a single request. */
-export const READ_SINGLY = 303;
+/** The status of a call that has had no effect, and that the client must repeat as a single HTTP request. */
+export const SEND_SINGLY = 303;
+
+/** The client's WebSocket. A member before 0.7 answers 404 here, but would take a client at `/v1/socket` for a window. */
+export const CLIENT_SOCKET_PATH = '/v1/socket/client';
+
+/** A larger request or answer uses HTTP, because it would delay the other calls on the socket. */
+export const SOCKET_MESSAGE_BYTES_MAX = 256 * 1024;

@@ -10,6 +10,7 @@ import { test, type TestContext } from 'node:test';
 import { connect, type Address } from '../../../main/client/index.ts';
 import { issueCertificate, saveCertificate, testAuthority } from '../../certificates.ts';
 import { PATIENCE_MS, TIMEOUT } from '../../patience.ts';
+import { untilOnSocket } from '../harness/client-socket.ts';
 import { removeDir, samePlace, soon, startMember, startTeam, temporaryDir, until } from '../harness/member-harness.ts';
 import type { RunningMember } from '../harness/member-harness.ts';
 
@@ -249,6 +250,7 @@ test('the client follows the feed of a member that serves HTTPS itself', TIMEOUT
   await assert.rejects(connect({ url, token }), { code: 'NO_CONNECTION' });
   const client = await connect({ url, token, ca: root.cert });
   t.after(() => client.close());
+  await untilOnSocket(client);
   const bucket = client.bucket<number>('b');
   const feed = bucket.watch({ since: 'now', allowPartial: true });
   await feed.next();

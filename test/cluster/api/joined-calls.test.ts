@@ -1,8 +1,9 @@
 /** Compares the client's concurrent calls with the same calls made one at a time. */
 import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
-import { connect, type Written } from '../../../main/client/index.ts';
+import { connect, type Client, type Written } from '../../../main/client/index.ts';
 import { TIMEOUT } from '../../patience.ts';
+import { isOnSocket, untilOnSocket } from '../harness/client-socket.ts';
 import { startProxy } from '../harness/faulty-proxy.ts';
 import { useSharedTeam } from '../harness/shared-team.ts';
 
@@ -23,7 +24,7 @@ async function setUp(t: TestContext, token = members[0]!.token) {
 
 const ONE = Uint8Array.of(0xff);
 
-test('a joined call has the result or error of a single call, with any token', TIMEOUT, async (t) => {
+test('a joined call has the result or error of a single call, with any token or transport', TIMEOUT, async (t) => {
   const owner = await setUp(t);
   const values = { empty: '', text: 'ü\n\u2028', large: '€'.repeat(50_000), file: 'x'.repeat(2 ** 20 + 1) };
   await Promise.all(Object.entries(values).map(([key, value]) => owner.bucket.put(key, Buffer.from(value))));
@@ -55,15 +56,19 @@ test('a joined call has the result or error of a single call, with any token', T
     { timeoutMs: -1 },
     { timeoutMs: -1 },
   ];
-  for (const { client, bucket, proxy, joinedCount } of callers) {
+  const callsOf = (client: Client) => {
+    const bucket = client.bucket('joined', { as: 'bytes' });
     const fixed = { writeId: 'id', context: '' };
-    const calls = [
+    return [
       ...keys.map((key) => () => bucket.read(key)),
       ...refused.map((options, at) => () => bucket.put(`refused ${at}`, ONE, { ...fixed, ...options })),
       ...['a', 'b'].map((key) => () => client.bucket('.ringleaf-trash').put(key, 1, fixed)),
       ...['text', 'empty'].map((key) => () => bucket.put(key, ONE, { ...fixed, ifAbsent: true, timeoutMs: 9_000 })),
       () => bucket.delete('never', { ...fixed, ifMatch: '*' }),
     ].map((call) => () => call().catch((error: unknown) => error));
+  };
+  for (const { client, proxy, joinedCount } of callers) {
+    const calls = callsOf(client);
     const single = [];
     proxy.inject();
     for (const call of calls) single.push(await call());
@@ -72,6 +77,13 @@ test('a joined call has the result or error of a single call, with any token', T
       assert.deepEqual(outcome, single[at]);
     assert.ok(joinedCount() > 0);
   }
+
+  const direct = await connect({ dataDir: members[0]!.dataDir });
+  t.after(() => direct.close());
+  await untilOnSocket(direct);
+  const overHttp = callsOf(owner.client);
+  for (const [at, call] of callsOf(direct).entries()) assert.deepEqual(await call(), await overHttp[at]!());
+  assert.ok(await isOnSocket(direct));
 });
 
 test('joined writes whose answer is lost are stored once, and return their tags', TIMEOUT, async (t) => {

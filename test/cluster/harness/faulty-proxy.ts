@@ -53,6 +53,8 @@ export async function startProxy(port: number): Promise<FaultyProxy> {
     };
     pass().catch(() => response.destroy());
   });
+  // Faults apply to HTTP, so the client must not move to its WebSocket.
+  server.on('upgrade', (_, socket) => socket.destroy());
   await once(server.listen(0, '127.0.0.1'), 'listening');
   return {
     url: `http://127.0.0.1:${(server.address() as AddressInfo).port}`,

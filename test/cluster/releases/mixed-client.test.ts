@@ -1,14 +1,16 @@
 // @tier full: runs an earlier release, which needs the git history
 // @needs history
+import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { connect } from '../../../main/client/index.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { provideRelease } from '../../provide/release.ts';
 import { checkDeclinedBase } from '../api/declined-base.ts';
+import { isOnSocket } from '../harness/client-socket.ts';
 import { removeDir, startMember, temporaryDir } from '../harness/member-harness.ts';
 
-test('the client declines the base at a member of 0.5, which ignores the option', TIMEOUT, async (t) => {
+test('the client works with a member of 0.5, which ignores `base` and has no socket for it', TIMEOUT, async (t) => {
   const released = join(await provideRelease('b5f3b76e'), 'main/ringleaf.js');
   const dir = await temporaryDir();
   const old = await startMember(join(dir, 'old'), 'old', ['--create-team', 'Test', '--partitions', '8'], released);
@@ -18,4 +20,9 @@ test('the client declines the base at a member of 0.5, which ignores the option'
   });
   const client = await connect({ url: old.url, token: old.token });
   await checkDeclinedBase(client).finally(() => client.close());
+
+  // The data folder's socket needs no token, so only the path keeps the client from becoming a window.
+  const local = await connect({ dataDir: old.dataDir, retryForMs: 0 });
+  t.after(() => local.close());
+  for (let round = 0; round < 3; round += 1) assert.equal(await isOnSocket(local), false);
 });

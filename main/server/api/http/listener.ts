@@ -41,7 +41,7 @@ const BACKLOG = 4_096;
 const HEADERS_TIMEOUT_MS = 10_000;
 const KEEP_ALIVE_MS = 10_000;
 /** Closes a connection that is idle while waiting for the client. Watchers get heartbeats more often than this. */
-const IDLE_TIMEOUT_MS = 120_000;
+export const IDLE_TIMEOUT_MS = 120_000;
 
 /** @throws the listener's error, such as `EADDRINUSE`. */
 export async function openListener(init: ListenerInit): Promise<Listener> {

@@ -94,15 +94,15 @@ export function createSocketEndpoint({ admit, onUnexpected }: SocketEndpointInit
       socket.on('error', () => socket.destroy());
       try {
         const { segments, query } = parseTarget(request.url ?? '');
-        if (segments.join('/') !== 'v1/socket') return refuse(socket, 404);
+        if (segments.join('/') !== 'v1/socket') return refuseUpgrade(socket, 404);
         const admission = admit(request, query);
-        if (server.clients.size >= SOCKETS_MAX) return refuse(socket, 429);
+        if (server.clients.size >= SOCKETS_MAX) return refuseUpgrade(socket, 429);
         server.handleUpgrade(request, socket, head, (client) => {
           if ('dismissal' in admission) dismiss(client, admission.dismissal);
           else serve(client, admission);
         });
       } catch (error) {
-        refuse(socket, statusOf(errorBody(error).code));
+        refuseUpgrade(socket, statusOf(errorBody(error).code));
       }
     },
     stop() {
@@ -122,7 +122,7 @@ function dismiss(client: WebSocket, { code, words }: Dismissal): void {
   setTimeout(() => client.terminate(), FAREWELL_MS).unref();
 }
 
-function refuse(socket: Duplex, status: number): void {
+export function refuseUpgrade(socket: Duplex, status: number): void {
   socket.end(`HTTP/1.1 ${status} Refused\r\nConnection: close\r\nContent-Length: 0\r\n\r\n`);
 }
 

@@ -53,7 +53,7 @@ async function setUp(t: TestContext, read?: () => Promise<unknown>) {
 test('a lone call is sent singly, before the event loop continues', async () => {
   let hasTurned = false;
   setImmediate(() => (hasTurned = true));
-  const joiner = new Joiner({ json: async () => hasTurned } as never);
+  const joiner = new Joiner({ json: async () => hasTurned, acquireSocket: () => undefined } as never);
   assert.equal(await joiner.json({ path: ['buckets', 'b', 'keys', 'k'] }, new AbortController().signal), false);
 });
 
@@ -203,7 +203,7 @@ test('a busy group collects calls until it is idle, half a request is ready, or 
   const clock = new VirtualClock();
   const sent: ((line: unknown) => void)[] = [];
   const send = (_: unknown, __: unknown, receive: (line: unknown) => void) => new Promise(() => sent.push(receive));
-  const joiner = new Joiner({ json: send, lines: send } as never, clock);
+  const joiner = new Joiner({ json: send, joined: send, acquireSocket: () => undefined } as never, clock);
   const { signal } = new AbortController();
   const requestsAfter = async (calls: number, bucket = 'b'): Promise<number> => {
     for (let at = 0; at < calls; at += 1) void joiner.json({ path: ['buckets', bucket, 'keys', 'k'] }, signal);
