@@ -30,10 +30,11 @@ const VALUE_BYTES_MAX = 16 * 1024;
 const PLAIN_HEADER = /^(?! )[\x20-\x7e]{1,4096}(?<! )$/;
 /** A longer bucket and key could exceed the member's limit for a URL, which has its own error. */
 const NAME_CHARS_MAX = 768;
-/** An attempt that has run for this long no longer holds back others. */
-const HOLD_MS = 50;
-/** Fewer running attempts than this hold back nothing. */
+/** An attempt that has run for this long may be slow, and no longer holds back others. */
+const HOLD_MS = 5;
+/** This many running attempts indicate a busy member, and hold back others for longer. */
 const BUSY_ATTEMPTS = 4;
+const BUSY_HOLD_MS = 50;
 
 export class Joiner {
   readonly #connection: Connection;
@@ -126,14 +127,14 @@ export class Joiner {
   }
 
   /**
-   * A member handles calls that arrive together at about half the cost. As in Nagle's algorithm, a busy group therefore
+   * A member handles calls that arrive together at about half the cost. As in Nagle's algorithm, a group therefore
    * collects attempts until its running ones end, or until they fill half a request.
    */
   #heldUntil(group: string | Attempt, ready: number): number {
     if (ready >= JOINED_CALLS_MAX / 2) return -Infinity;
     const times: number[] = [];
     for (const [attempt, sentMs] of this.#running) if (attempt.group === group) times.push(sentMs);
-    return (times.at(-BUSY_ATTEMPTS) ?? -Infinity) + HOLD_MS;
+    return Math.max((times.at(-1) ?? -Infinity) + HOLD_MS, (times.at(-BUSY_ATTEMPTS) ?? -Infinity) + BUSY_HOLD_MS);
   }
 
   #sendSingle({ request, signal, resolve, reject }: Attempt): void {

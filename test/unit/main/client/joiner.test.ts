@@ -199,7 +199,7 @@ test('a joined call may take longer than the idle timeout after another has been
   await slow;
 });
 
-test('a busy group collects calls until it is idle, half a request is ready, or 50 ms have passed', async () => {
+test('a group collects calls until it is idle, half a request is ready, or its running calls are slow', async () => {
   const clock = new VirtualClock();
   const sent: ((line: unknown) => void)[] = [];
   const send = (_: unknown, __: unknown, receive: (line: unknown) => void) => new Promise(() => sent.push(receive));
@@ -210,18 +210,24 @@ test('a busy group collects calls until it is idle, half a request is ready, or 
     await nextTurn();
     return sent.length;
   };
-  assert.equal(await requestsAfter(3), 1);
-  assert.equal(await requestsAfter(1), 2);
-  assert.equal(await requestsAfter(2), 2);
-  assert.equal(await requestsAfter(1, 'other'), 3);
+  assert.equal(await requestsAfter(2), 1);
   sent[0]!({ index: 0, status: 200 });
-  assert.equal(await requestsAfter(0), 4);
-  assert.equal(await requestsAfter(31), 4);
-  assert.equal(await requestsAfter(1), 5);
-  assert.equal(await requestsAfter(1), 5);
+  assert.equal(await requestsAfter(3), 1);
+  sent[0]!({ index: 1, status: 200 });
+  assert.equal(await requestsAfter(0), 2);
+  assert.equal(await requestsAfter(1), 2);
+  await clock.advance(5);
+  assert.equal(await requestsAfter(0), 3);
+  await clock.advance(5);
+  assert.equal(await requestsAfter(2), 3);
+  assert.equal(await requestsAfter(1, 'other'), 4);
+  sent[1]!({ index: 0, status: 200 });
+  assert.equal(await requestsAfter(0), 5);
+  assert.equal(await requestsAfter(31), 5);
+  assert.equal(await requestsAfter(1), 6);
+  assert.equal(await requestsAfter(1), 6);
   await clock.advance(50);
-  assert.equal(await requestsAfter(0), 6);
-  assert.equal(await requestsAfter(1), 7);
+  assert.equal(await requestsAfter(0), 7);
 });
 
 test('reads that do not fit into the buffer of a response are repeated singly', TIMEOUT, async (t) => {
