@@ -36,6 +36,11 @@ export function labClient(lab: Lab, member: string) {
     search: () => Promise.resolve({ hits: [], complete: true }),
     keys: () => Promise.resolve({ keys: [] }),
     getBucket: ({ bucket }: Params<'getBucket'>) =>
-      Promise.resolve({ bucket, merging: 'people' as const, ...lab.core(member).team.buckets.settings(bucket) }),
+      Promise.resolve({
+        bucket,
+        merging: 'people' as const,
+        search: true,
+        ...lab.core(member).team.buckets.settings(bucket),
+      }),
   };
 }
