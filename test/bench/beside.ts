@@ -7,17 +7,17 @@ import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { build, PROJECT_ROOT } from '../../main/scripts/build.ts';
 import { removeDir, temporaryDir } from '../cluster/harness/member-harness.ts';
-import { chosen, percentiles, positive } from './peer-cli.ts';
-import { formatRatio } from './ratios.ts';
+import { cpuRatioCell, latencyCells, ratioCells, ratioHead } from './columns.ts';
+import { chosen, positive } from './peer-cli.ts';
 import { printTable } from './results.ts';
 import { RINGLEAF_CLIENTS, startRingleaf, type Ringleaf } from './ringleaf.ts';
-import { runLine, runPreload, timeRatio, total, turnsOf, type Contender, type Round, type Turn } from './turns.ts';
-import { workloads } from './workloads.ts';
+import { runLine, runPreload, timeRatio, turnsOf, type Contender, type Round } from './turns.ts';
+import { preloadOf, workloads } from './workloads.ts';
 
 const { values: options, positionals } = parseArgs({
   allowPositionals: true,
   options: {
-    only: { type: 'string' },
+    only: { type: 'string', default: 'client,http' },
     lines: { type: 'string', default: 'put64,get64,put1,get1' },
     seconds: { type: 'string', default: '60' },
     scale: { type: 'string', default: '1' },
@@ -41,7 +41,7 @@ async function runPass(checkouts: readonly (readonly [string, string])[]): Promi
     for (const { name, open } of clients)
       for (const [side, system] of teams)
         contenders.push({ name: `${side} ${name}`, system, client: await open(system) });
-    await runPreload(contenders, preload);
+    await runPreload(contenders, preloadOf(preload, selected));
     for (const line of selected) {
       const rounds = await runLine(contenders, line, seconds / 2);
       roundsByLine.set(line.title, [...(roundsByLine.get(line.title) ?? []), ...rounds]);
@@ -52,15 +52,12 @@ async function runPass(checkouts: readonly (readonly [string, string])[]): Promi
   }
 }
 
-function cpuOf(turns: readonly Turn[]): number {
-  return total(turns, 'settledMicros') + total(turns, 'clientMicros');
-}
-
 await build({ only: ['main', 'client'] });
 const sides = Object.entries({ our: PROJECT_ROOT, their: resolve(other) });
 await runPass(sides);
 await runPass(sides.toReversed());
-const rows = [['requests', 'through', 'time ratio (range)', 'CPU ratio', 'p50, p99 (ms): this · other', 'rounds']];
+const latencyHead = ['p50 (ms)', 'p99 (ms)', 'other p50', 'other p99'];
+const rows = [['requests', 'through', ...ratioHead('time ratio'), 'CPU ratio', ...latencyHead, 'rounds']];
 for (const [line, rounds] of roundsByLine)
   for (const { name, title } of clients) {
     const [ours, theirs] = [turnsOf(rounds, `our ${name}`), turnsOf(rounds, `their ${name}`)];
@@ -68,9 +65,10 @@ for (const [line, rounds] of roundsByLine)
     rows.push([
       line,
       title,
-      formatRatio(timeRatio(rounds, `our ${name}`, `their ${name}`)),
-      (cpuOf(ours) / cpuOf(theirs)).toFixed(2),
-      `${percentiles(ours)} · ${percentiles(theirs)}`,
+      ...ratioCells(timeRatio(rounds, `our ${name}`, `their ${name}`)),
+      cpuRatioCell(ours, theirs),
+      ...latencyCells(ours),
+      ...latencyCells(theirs),
       String(rounds.length),
     ]);
   }

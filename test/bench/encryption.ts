@@ -23,7 +23,7 @@ import { figure, printTable } from './results.ts';
 import { type Ringleaf, startRingleaf } from './ringleaf.ts';
 import { BUCKET, mutation, PARTITIONS, recordText } from './search/corpus.ts';
 import { type Round, runLine, runPreload, total, turnsOf } from './turns.ts';
-import { workloads } from './workloads.ts';
+import { preloadOf, workloads } from './workloads.ts';
 
 const SIDES = ['plain', 'encrypted'] as const;
 type Side = (typeof SIDES)[number];
@@ -75,7 +75,7 @@ async function compareRequests(dir: string): Promise<void> {
       }
     }
     const contenders = [...teams].map(([name, system]) => ({ name, system, client: system.client }));
-    await runPreload(contenders, preload);
+    await runPreload(contenders, preloadOf(preload, selected));
     for (const line of selected) {
       let run = (): Promise<Round[]> => runLine(contenders, line, seconds);
       if (profile !== undefined)

@@ -1,6 +1,4 @@
-/** Option parsing and formatting for `npm run bench -- peers` and `npm run bench -- beside`. */
-import { quantile } from './ratios.ts';
-import type { Turn } from './turns.ts';
+/** Parses the benchmarks' options. */
 
 /** Selects by a comma-separated list of names, and keeps the order of `all`. */
 export function chosen<T extends { readonly name: string }>(all: readonly T[], list: string | undefined): T[] {
@@ -14,10 +12,4 @@ export function positive(option: string, text: string): number {
   const value = Number(text);
   if (!Number.isFinite(value) || value <= 0) throw new Error(`--${option} must be a positive number`);
   return value;
-}
-
-/** Formats the p50 and p99 of all requests, in ms. */
-export function percentiles(turns: readonly Turn[]): string {
-  const all = turns.flatMap(({ latenciesMs }) => latenciesMs);
-  return [quantile(all, 0.5), quantile(all, 0.99)].map((ms) => ms.toFixed(ms < 10 ? 2 : 0)).join(', ');
 }

@@ -1,7 +1,8 @@
 export const MEMBERS = 3;
 
-/** A three-member database that a benchmark measures through its clients. */
+/** A replicated database that a benchmark measures through its clients. */
 export interface PeerSystem {
+  /** One process for each member. */
   readonly pids: readonly number[];
   /** The system's own client, or plain HTTP. */
   readonly client: PeerClient;

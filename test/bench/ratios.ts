@@ -1,4 +1,5 @@
 /** Quantiles and ratios of measurements. */
+import type { Cells } from './results.ts';
 
 export interface Ratio {
   readonly middle: number;
@@ -6,20 +7,21 @@ export interface Ratio {
   readonly most: number;
 }
 
-export function formatRatio({ middle, least, most }: Ratio): string {
-  return `${middle.toFixed(2)} (${least.toFixed(2)}–${most.toFixed(2)})`;
-}
-
-/** The README's rows for the workloads with the highest and the lowest median ratio. */
-export function bestAndWorst(ratios: ReadonlyMap<string, Ratio>): readonly (readonly string[])[] {
-  const rows = [...ratios]
-    .toSorted(([, a], [, b]) => b.middle - a.middle)
-    .map(([workload, { middle }]) => `${middle.toFixed(2)} × for ${workload}`);
-  const [best, worst] = [rows[0], rows.at(-1)];
+/**
+ * The README's rows for the workloads with the highest and the lowest median ratio.
+ * @param rows A table of `peers`, whose rows begin with the requests and the client.
+ */
+export function bestAndWorst([head = [], ...rows]: readonly Cells[], what: string): readonly Cells[] {
+  const at = head.indexOf('ratio to etcd');
+  const sorted = rows
+    .filter((row) => row[at] !== '')
+    .toSorted((a, b) => Number(b[at]) - Number(a[at]))
+    .map((row) => `${row[at]} × for ${row[0]} (${row[1]})`);
+  const [best, worst] = [sorted[0], sorted.at(-1)];
   if (best === undefined || worst === undefined) return [];
   return [
-    ['best throughput relative to etcd', best],
-    ['worst throughput relative to etcd', worst],
+    [`best ${what}`, best],
+    [`worst ${what}`, worst],
   ];
 }
 

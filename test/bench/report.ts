@@ -1,16 +1,17 @@
 /**
  * `npm run bench -- report [NAME…]` runs the named benchmarks of `report/runs.ts`, or all short ones, and writes their
  * tables into docs/benchmarks.md and the README. `short`, `long` and `counts` each name all benchmarks of that kind.
- * The pages are written after each benchmark. One that fails keeps its earlier tables.
+ * Options after the names go to each benchmark. The pages are written after each benchmark, and after each `printRows`.
  */
-import { spawnSync } from 'node:child_process';
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { existsSync, mkdtempSync, readFileSync, rmSync, watch, writeFileSync } from 'node:fs';
 import { availableParallelism, cpus, release, tmpdir, totalmem, type } from 'node:os';
 import { join } from 'node:path';
 import { build, PROJECT_ROOT } from '../../main/scripts/build.ts';
-import { isFromOtherMachine, readResults, saveResults } from './report/pages.ts';
+import { isFromOtherMachine, readResults, readTables, saveResults } from './report/pages.ts';
 import { RUNS, tablesOf, type Run } from './report/runs.ts';
-import { figure, TABLES_FILE } from './results.ts';
+import { figure, type Table, TABLES_FILE } from './results.ts';
 
 const KILOHERTZ_MAX = '/sys/devices/system/cpu/cpu0/cpufreq/cpuinfo_max_freq';
 const CPU_INFO = '/proc/cpuinfo';
@@ -33,35 +34,43 @@ function describeMachine(): string {
   ].join(', ');
 }
 
+function lacksFigure(table: Table): boolean {
+  return /\bNaN\b|\bundefined\b/.test(JSON.stringify(table));
+}
+
 /** @returns why the run failed, or `undefined` once its tables are saved. */
-function measure(run: Run, machine: string): string | undefined {
+async function measure(run: Run, options: readonly string[], machine: string): Promise<string | undefined> {
   const dir = mkdtempSync(join(tmpdir(), 'ringleaf-report-'));
   const file = join(dir, 'tables.jsonl');
-  try {
-    writeFileSync(file, '');
-    const [script = '', ...args] = run.command.split(' ');
-    const { status, signal, error } = spawnSync(
-      process.execPath,
-      [join(PROJECT_ROOT, 'test', script, 'run.ts'), ...args],
-      {
-        cwd: PROJECT_ROOT,
-        stdio: 'inherit',
-        env: { ...process.env, ...run.env, [TABLES_FILE]: file, TEST_LAUNCHER: join(PROJECT_ROOT, 'dist/main/cli.js') },
-      },
-    );
-    if (status !== 0) return error?.message ?? signal ?? `exit code ${status}`;
-    const printed = readResults(file);
-    const tables = tablesOf(run).flatMap((name) => printed.get(name) ?? []);
-    if (tables.length < tablesOf(run).length) return 'a table is missing';
-    if (tables.some((table) => /\bNaN\b|\bundefined\b/.test(JSON.stringify(table)))) return 'a figure is missing';
+  const printed = (): Table[] => readTables(file).filter(({ name }) => tablesOf(run).includes(name));
+  const save = (tables: readonly Table[]): void =>
     saveResults(tables.map((table) => (run.kind === 'counts' ? table : { ...table, machine })));
+  writeFileSync(file, '');
+  const watcher = watch(file, () => save(printed().filter((table) => table.isPartial === true && !lacksFigure(table))));
+  try {
+    const [script = '', ...args] = run.command.split(' ');
+    const child = spawn(process.execPath, [join(PROJECT_ROOT, 'test', script, 'run.ts'), ...args, ...options], {
+      cwd: PROJECT_ROOT,
+      stdio: 'inherit',
+      env: { ...process.env, ...run.env, [TABLES_FILE]: file, TEST_LAUNCHER: join(PROJECT_ROOT, 'dist/main/cli.js') },
+    });
+    await once(child, 'exit');
+    if (child.exitCode !== 0) return child.signalCode ?? `exit code ${child.exitCode}`;
+    const tables = printed();
+    if (new Set(tables.map(({ name }) => name)).size < tablesOf(run).length) return 'a table is missing';
+    if (tables.some(lacksFigure)) return 'a figure is missing';
+    save(tables);
     return undefined;
   } finally {
+    watcher.close();
     rmSync(dir, { recursive: true, force: true });
   }
 }
 
-async function main(names: readonly string[]): Promise<number> {
+async function main(args: readonly string[]): Promise<number> {
+  const firstOption = args.findIndex((word, at) => at > 0 && word.startsWith('--'));
+  const names = firstOption < 0 ? args : args.slice(0, firstOption);
+  const options = args.slice(names.length);
   const runsOf = (word: string): Run[] => RUNS.filter(({ name, kind }) => word === name || word === kind);
   const unknown = names.find((name) => runsOf(name).length === 0);
   if (unknown !== undefined) {
@@ -74,9 +83,9 @@ async function main(names: readonly string[]): Promise<number> {
   console.error(`Machine: ${machine}`);
   await build();
   for (const run of runs) {
-    console.error(`\n# ${run.name} (about ${run.minutes} min): ${run.command}`);
+    console.error(`\n# ${run.name} (about ${run.minutes} min): ${[run.command, ...options].join(' ')}`);
     const beganMs = performance.now();
-    const failure = measure(run, machine);
+    const failure = await measure(run, options, machine);
     if (failure !== undefined) failures.push(`${run.name} (${failure})`);
     console.error(`# ${run.name}: ${failure ?? 'written'} after ${figure((performance.now() - beganMs) / 1_000)} s`);
   }
@@ -84,7 +93,7 @@ async function main(names: readonly string[]): Promise<number> {
   const others = [...results.values()].filter((result) => isFromOtherMachine(result, results));
   if (others.length > 0)
     console.error(`\nLabelled as from another machine: ${others.map(({ name }) => name).join(', ')}`);
-  if (failures.length > 0) console.error(`\nFailed, and not written: ${failures.join(', ')}`);
+  if (failures.length > 0) console.error(`\nFailed: ${failures.join(', ')}`);
   return failures.length > 0 ? 1 : 0;
 }
 

@@ -13,13 +13,25 @@ export interface Table {
   readonly rows: readonly Cells[];
   /** Rows for the README's table of figures. */
   readonly headlines: readonly Cells[];
+  /** The rows replace only the saved rows with the same first cell. */
+  readonly isPartial?: true;
 }
 
 export function printTable(name: string, rows: readonly Cells[], headlines: readonly Cells[] = []): void {
-  const [head = [], ...body] = rows;
+  print({ name, rows, headlines });
+}
+
+/** Prints a heading and the rows of one workload, which the report saves at once. */
+export function printRows(name: string, rows: readonly Cells[]): void {
+  console.log(`${name}:`);
+  print({ name, rows, headlines: [], isPartial: true });
+}
+
+function print(table: Table): void {
+  const [head = [], ...body] = table.rows;
   console.log(`\n${[head, head.map(() => '---'), ...body].map((cells) => `| ${cells.join(' | ')} |\n`).join('')}`);
   const file = process.env[TABLES_FILE];
-  if (file !== undefined) appendFileSync(file, `${JSON.stringify({ name, rows, headlines } satisfies Table)}\n`);
+  if (file !== undefined) appendFileSync(file, `${JSON.stringify(table)}\n`);
 }
 
 /** Formats a number with thousands separators. */

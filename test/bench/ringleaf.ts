@@ -1,25 +1,41 @@
-/** Three ordinary members of a built checkout, with a plain HTTP client and that checkout's typed client. */
+/** Ordinary members of a built checkout, with a plain HTTP client and that checkout's typed client. */
 import assert from 'node:assert/strict';
 import { isUtf8 } from 'node:buffer';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Client, connect, ReadOptions } from '../../main/client/index.ts';
-import { startTeam, until, type RunningMember } from '../cluster/harness/member-harness.ts';
+import { startTeam, until, type Answer, type RunningMember } from '../cluster/harness/member-harness.ts';
 import { KeptConnections, type HttpAnswer } from './kept-connections.ts';
 import { MEMBERS, type PeerClient, type PeerSystem } from './peer-system.ts';
 
 export interface Ringleaf extends PeerSystem {
   readonly members: readonly RunningMember[];
-  connectTyped(): Promise<PeerClient>;
+  connectTyped(hasSearch: boolean): Promise<PeerClient>;
+  connectHttp(hasSearch: boolean): Promise<PeerClient>;
 }
 
-export const RINGLEAF_CLIENTS = [
-  { name: 'client', title: 'typed client', open: (team: Ringleaf) => team.connectTyped() },
-  { name: 'http', title: 'plain HTTP', open: (team: Ringleaf) => Promise.resolve(team.client) },
-];
+interface Buckets {
+  readonly siblings: string;
+  readonly lww: string;
+}
 
-const BUCKET = 'bench';
-const LWW_BUCKET = 'bench-lww';
+const BASE_CLIENTS = [
+  { name: 'client', title: 'typed client', method: 'connectTyped' },
+  { name: 'http', title: 'plain HTTP', method: 'connectHttp' },
+] as const;
+
+export const RINGLEAF_CLIENTS = [true, false].flatMap((hasSearch) =>
+  BASE_CLIENTS.map((base) => ({
+    name: hasSearch ? base.name : `${base.name}-nosearch`,
+    title: hasSearch ? base.title : `${base.title}, without search`,
+    base,
+    hasSearch,
+    open: (team: Ringleaf) => team[base.method](hasSearch),
+  })),
+);
+
+const WITH_SEARCH: Buckets = { siblings: 'bench', lww: 'bench-lww' };
+const WITHOUT_SEARCH: Buckets = { siblings: 'plain', lww: 'plain-lww' };
 const SUCCEEDED = Buffer.from('"status":200');
 const HAS_SIBLINGS = 300;
 
@@ -27,23 +43,29 @@ export async function startRingleaf(
   dir: string,
   checkout: string,
   contentType = 'application/octet-stream',
+  size = MEMBERS,
 ): Promise<Ringleaf> {
-  const members = await startTeam(dir, MEMBERS, 'Test', () => [], join(checkout, 'dist/main/cli.js'));
-  await createLwwBucket(members);
+  const members = await startTeam(dir, size, 'Test', () => [], join(checkout, 'dist/main/cli.js'));
+  await configure(members, WITH_SEARCH.lww, { resolution: 'lww' });
+  let withoutSearch: Promise<Buckets> | undefined;
+  const bucketsOf = async (hasSearch: boolean): Promise<Buckets> =>
+    hasSearch ? WITH_SEARCH : (withoutSearch ??= createWithoutSearch(members));
   const endpoints = members.map(({ port, token }) => ({
     connections: new KeptConnections(port),
     headers: `Host: 127.0.0.1:${port}\r\nAuthorization: Bearer ${token}\r\n`,
   }));
-  let clients: readonly Client[] = [];
+  const clients: Client[] = [];
   return {
     members,
     pids: members.flatMap(({ child }) => child.pid ?? []),
-    client: httpClient(endpoints, contentType),
-    async connectTyped() {
+    client: httpClient(endpoints, WITH_SEARCH, contentType),
+    connectHttp: async (hasSearch) => httpClient(endpoints, await bucketsOf(hasSearch), contentType),
+    async connectTyped(hasSearch) {
       const source = pathToFileURL(join(checkout, 'dist/client/index.js'));
       const library = (await import(source.href)) as { connect: typeof connect };
-      clients = await Promise.all(members.map(({ url, token }) => library.connect({ url, token })));
-      return typedClient(clients, contentType);
+      const opened = await Promise.all(members.map(({ url, token }) => library.connect({ url, token })));
+      clients.push(...opened);
+      return typedClient(opened, await bucketsOf(hasSearch), contentType);
     },
     isIndexed: async () => (await Promise.all(members.map(isIndexed))).every(Boolean),
     async stop() {
@@ -54,15 +76,24 @@ export async function startRingleaf(
   };
 }
 
-async function createLwwBucket(members: readonly RunningMember[]): Promise<void> {
-  const path = `/v1/buckets/${LWW_BUCKET}`;
+async function createWithoutSearch(members: readonly RunningMember[]): Promise<Buckets> {
+  await configure(members, WITHOUT_SEARCH.siblings, { search: false });
+  await configure(members, WITHOUT_SEARCH.lww, { search: false, resolution: 'lww' });
+  return WITHOUT_SEARCH;
+}
+
+async function configure(members: readonly RunningMember[], bucket: string, settings: object): Promise<void> {
+  const path = `/v1/buckets/${bucket}`;
+  const isShownIn = (answer: Answer): boolean =>
+    Object.entries(settings).every(([name, value]) => answer.json()[name] === value);
   const answer = await members[0]?.ask('PUT', path, {
-    body: JSON.stringify({ resolution: 'lww' }),
+    body: JSON.stringify(settings),
     headers: { 'content-type': 'application/json' },
   });
   assert.equal(answer?.status, 200, answer?.text);
+  assert.ok(isShownIn(answer), `this checkout ignores ${JSON.stringify(settings)}`);
   for (const member of members)
-    await until('the settings have spread', async () => (await member.ask('GET', path)).json().resolution === 'lww');
+    await until('the settings have spread', async () => isShownIn(await member.ask('GET', path)));
 }
 
 /** A search makes the member index its pending changes at once. */
@@ -72,7 +103,7 @@ async function isIndexed(member: RunningMember): Promise<boolean> {
   return answer.json().complete === true;
 }
 
-function typedClient(clients: readonly Client[], contentType: string): PeerClient {
+function typedClient(clients: readonly Client[], names: Buckets, contentType: string): PeerClient {
   const open = (name: string, options: Pick<ReadOptions, 'base'> = {}): PeerClient => {
     const buckets = clients.map((client) =>
       client.bucket(name, { as: 'bytes', contentType, resolve: ([first]) => first, ...options }),
@@ -81,17 +112,18 @@ function typedClient(clients: readonly Client[], contentType: string): PeerClien
     return {
       put: async (member, key, value) => void (await at(member).put(key, value)),
       async update(member, key, value) {
-        const context = name === LWW_BUCKET ? '' : (await at(member).read(key)).context;
+        const context = name === names.lww ? '' : (await at(member).read(key)).context;
         await at(member).put(key, value, { context });
       },
       get: async (member, key) => (await at(member).get(key))?.length ?? 0,
     };
   };
-  return { ...open(BUCKET), readFirst: open(BUCKET, { base: false }), blind: open(LWW_BUCKET) };
+  return { ...open(names.siblings), readFirst: open(names.siblings, { base: false }), blind: open(names.lww) };
 }
 
 function httpClient(
   endpoints: readonly { connections: KeptConnections; headers: string }[],
+  names: Buckets,
   contentType: string,
 ): PeerClient {
   const call = async (member: number, method: string, path: string, body?: Buffer, extra = ''): Promise<HttpAnswer> => {
@@ -105,7 +137,7 @@ function httpClient(
   };
   /** Counts the statuses instead of parsing the answer, as the client of etcd does not decode its answers either. */
   const batch = async (member: number, request: object, keys: number): Promise<number> => {
-    const { body } = await call(member, 'POST', `${BUCKET}/batch`, Buffer.from(JSON.stringify(request)));
+    const { body } = await call(member, 'POST', `${names.siblings}/batch`, Buffer.from(JSON.stringify(request)));
     let succeeded = 0;
     for (let at = body.indexOf(SUCCEEDED); at >= 0; at = body.indexOf(SUCCEEDED, at + 1)) succeeded += 1;
     if (succeeded === keys) return body.length;
@@ -123,10 +155,10 @@ function httpClient(
       get: async (member, key) => (await read(member, key)).body.length,
     };
   };
-  const lww = open(LWW_BUCKET);
+  const lww = open(names.lww);
   return {
-    ...open(BUCKET),
-    readFirst: open(BUCKET, '?base=false'),
+    ...open(names.siblings),
+    readFirst: open(names.siblings, '?base=false'),
     blind: { get: lww.get, update: lww.put },
     batches: {
       async put(member, entries) {

@@ -10,6 +10,8 @@ const BENCHMARKS = new Map<string, readonly [script: string, subject: string]>([
   ['report', ['report.ts', 'the figures of docs/benchmarks.md and the README, which it rewrites']],
   ['requests', ['requests.ts', 'puts and gets, beside a minimal replicated store']],
   ['peers', ['peers.ts', 'puts, gets and YCSB, beside etcd']],
+  ['sustained', ['sustained.ts', 'a minute of puts, and gets beyond the caches, beside etcd']],
+  ['six', ['six-members.ts', 'puts and gets among six members, beside three']],
   ['beside', ['beside.ts', 'puts, gets and YCSB, beside another checkout']],
   ['saving', ['saving.ts', 'a note that is saved once a second, beside another checkout']],
   ['overload', ['overload.ts', 'a member under ten times the writes that it can carry']],

@@ -8,7 +8,7 @@ import { cpuMicros as ownCpuMicros } from './load.ts';
 import { MEMBERS, type PeerClient, type PeerSystem } from './peer-system.ts';
 import { cpuMicros } from './processes.ts';
 import { median, type Ratio } from './ratios.ts';
-import type { Line, Request } from './workloads.ts';
+import type { Line, Request, Traffic } from './workloads.ts';
 
 export interface Contender {
   readonly name: string;
@@ -30,31 +30,44 @@ export interface Turn {
 /** One turn of each contender with the same requests, by the contender's name. */
 export type Round = ReadonlyMap<string, Turn>;
 
-const ROUNDS_MIN = 2;
-/** The window covers etcd's commit interval. The allowance is two ticks of `/proc`, for heartbeats and rounding. */
-const IDLE = { windowMs: 100, micros: 25_000 };
-
-/** Writes and reads the existing keys, which also warms up members and clients. */
-export async function runPreload(contenders: readonly Contender[], preload: readonly Line[]): Promise<void> {
-  for (const line of preload) await runRound(contenders, line, 0, MEMBERS);
+/** Where the requests of a turn go. */
+interface Route {
+  /** The contender's position among all, which separates its keys. */
+  readonly position: number;
+  readonly firstMember: number;
+  /** The number of members that receive requests. By default all. */
+  readonly spread?: number | undefined;
 }
 
-/**
- * Runs a round to warm up, and then measured rounds until about `seconds` have passed in all.
- * @param spread The number of members that receive the requests of a turn.
- */
+const ROUNDS_MIN = 2;
+/** The window covers etcd's commit interval. Three members may use two ticks of `/proc`, for heartbeats and rounding. */
+const IDLE = { windowMs: 100, microsPerMember: 25_000 / MEMBERS };
+
+/** Writes and reads the existing keys, which also warms up members and clients. All systems load at once. */
+export async function runPreload(contenders: readonly Contender[], preload: readonly Line[]): Promise<void> {
+  const systems = new Set(contenders.map(({ system }) => system));
+  const turns = preload.map((line) => ({ line, requests: line.nextTurn() }));
+  const load = async (system: PeerSystem): Promise<void> => {
+    for (const { line, requests } of turns)
+      for (const [position, contender] of contenders.entries())
+        if (contender.system === system && supports(contender.client, line))
+          await runTurn(contender, line, requests.values(), { position, firstMember: 0 });
+  };
+  await Promise.all([...systems].map(load));
+}
+
+/** Runs a round to warm up, and then measures at least `roundsMin`, until about `seconds` have passed in all. */
 export async function runLine(
   contenders: readonly Contender[],
   line: Line,
   seconds: number,
-  spread = MEMBERS,
+  { spread, roundsMin = ROUNDS_MIN }: Pick<Route, 'spread'> & { readonly roundsMin?: number } = {},
 ): Promise<Round[]> {
   if (!contenders.some(({ client }) => supports(client, line))) return [];
-  await runPreload(contenders, line.preload ?? []);
   const startMs = performance.now();
   const rounds: Round[] = [];
   const nextRoundFits = (): boolean => (performance.now() - startMs) * (1 + 1 / rounds.length) < seconds * 1_000;
-  while (rounds.length <= ROUNDS_MIN || nextRoundFits())
+  while (rounds.length <= roundsMin || nextRoundFits())
     rounds.push(await runRound(contenders, line, rounds.length, spread));
   return rounds.slice(1);
 }
@@ -64,31 +77,31 @@ function supports(client: PeerClient, { needs }: Line): boolean {
 }
 
 /** The order reverses in each round. The first member rotates, because only one member of etcd is the leader. */
-async function runRound(contenders: readonly Contender[], line: Line, number: number, spread: number): Promise<Round> {
+async function runRound(contenders: readonly Contender[], line: Line, number: number, spread?: number): Promise<Round> {
   const requests = line.nextTurn();
   const round = new Map<string, Turn>();
   for (const contender of number % 2 === 0 ? contenders : contenders.toReversed()) {
-    const { name, system, client } = contender;
-    if (!supports(client, line)) continue;
-    const prefix = `${contenders.indexOf(contender)}-`;
-    const send = (request: Request, index: number) => request(client, (number + (index % spread)) % MEMBERS, prefix);
-    round.set(name, await runTurn(system, line, requests, send));
+    if (!supports(contender.client, line)) continue;
+    const route = { position: contenders.indexOf(contender), firstMember: number, spread };
+    round.set(contender.name, await runTurn(contender, line, requests.values(), route));
   }
   return round;
 }
 
-async function runTurn(
-  system: PeerSystem,
-  line: Line,
-  requests: readonly Request[],
-  send: (request: Request, index: number) => Promise<void>,
+/** Sends the requests, and waits until the members are idle. */
+export async function runTurn(
+  { system, client }: Contender,
+  line: Traffic,
+  requests: IterableIterator<Request>,
+  { position, firstMember, spread = system.pids.length }: Route,
 ): Promise<Turn> {
   const latenciesMs: number[] = [];
-  const pending = requests.entries();
+  const prefix = `${position}-`;
+  let sent = 0;
   const lane = async (): Promise<void> => {
-    for (const [index, request] of pending) {
+    for (const request of requests) {
       const sentMs = performance.now();
-      await send(request, index);
+      await request(client, (firstMember + (sent++ % spread)) % system.pids.length, prefix);
       latenciesMs.push(performance.now() - sentMs);
     }
   };
@@ -99,17 +112,17 @@ async function runTurn(
   const answeredMicros = cpuMicros(system.pids) - before;
   await settle(system, line);
   const settledMicros = cpuMicros(system.pids) - before;
-  const keys = requests.length * line.keysPerRequest;
+  const keys = sent * line.keysPerRequest;
   return { keys, seconds, latenciesMs, answeredMicros, settledMicros, clientMicros };
 }
 
 /** Waits for indexing and compaction, which would otherwise slow the next contender's turn. */
-async function settle({ pids, isIndexed }: PeerSystem, { writes }: Line): Promise<void> {
+async function settle({ pids, isIndexed }: PeerSystem, { writes }: Traffic): Promise<void> {
   await until('the members have indexed all writes and are idle', async () => {
     if (writes && (await isIndexed?.()) === false) return false;
     const before = cpuMicros(pids);
     await sleep(IDLE.windowMs);
-    return cpuMicros(pids) - before < IDLE.micros;
+    return cpuMicros(pids) - before < IDLE.microsPerMember * pids.length;
   });
 }
 
@@ -121,8 +134,9 @@ export function total(turns: readonly Turn[], field: Exclude<keyof Turn, 'latenc
   return turns.reduce((sum, turn) => sum + turn[field], 0);
 }
 
-/** The median and range of one contender's time divided by another's in the same round. */
-export function timeRatio(rounds: readonly Round[], dividend: string, divisor: string): Ratio {
+/** The median and range of one contender's time divided by another's in the same round, if both took part. */
+export function timeRatio(rounds: readonly Round[], dividend: string, divisor: string): Ratio | undefined {
+  if (!rounds.some((round) => round.has(dividend) && round.has(divisor))) return undefined;
   const ratios = rounds.map((round) => (round.get(dividend)?.seconds ?? NaN) / (round.get(divisor)?.seconds ?? NaN));
   // `median` takes the upper of two middle values, which would favour one side.
   const middle = (median(ratios) - median(ratios.map((ratio) => -ratio))) / 2;

@@ -1,24 +1,25 @@
-/**
- * The requests of `npm run bench -- peers` and `npm run bench -- beside`. A turn is generated once, and every client
- * replays it.
- */
+/** The requests of the comparisons in `turns.ts`. A turn is generated once, and every client replays it. */
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { SeededRandom } from '../sim/world/random.ts';
 import type { PeerClient, Updates } from './peer-system.ts';
+import { figure } from './results.ts';
 
 /** @param prefix Separates the keys of clients that share a system. */
 export type Request = (client: PeerClient, member: number, prefix: string) => Promise<void>;
 
 type UpdateStyle = 'readFirst' | 'blind';
 
-export interface Line {
-  /** The name in `--lines`. */
-  readonly name: string;
-  readonly title: string;
+export interface Traffic {
   readonly inFlight: number;
   readonly keysPerRequest: number;
   readonly writes: boolean;
+}
+
+export interface Line extends Traffic {
+  /** The name in `--lines`. */
+  readonly name: string;
+  readonly title: string;
   /** Clients without this part skip the line. */
   readonly needs?: 'batches' | UpdateStyle;
   /** Writes the keys that only this line uses. */
@@ -33,8 +34,22 @@ export interface Workloads {
   readonly lines: readonly Line[];
 }
 
+export interface LargeWorkload {
+  /** `gets` expects the keys with the indexes below this number to exist. */
+  readonly keys: number;
+  readonly puts: Traffic;
+  readonly putAt: (index: number) => Request;
+  readonly gets: Line;
+}
+
 const VALUE_BYTES = 1024;
 const EXISTING_KEYS = 6_000;
+/** 195 MiB of values. A member has two caches of 32 MiB, and at most two write buffers of 56 MiB. */
+const UNCACHED_KEYS = 200_000;
+const GETS_PER_TURN = 2_000;
+const CONCURRENT = { inFlight: 64, keysPerRequest: 1 };
+/** A line with its own keys repeats this many draws, so that only the drawn keys need to exist. */
+const ALIKE_DRAWS = 3_000;
 const BATCH_KEYS = 64;
 const VOCABULARY_WORDS = 10_000;
 /** YCSB's default. */
@@ -53,19 +68,15 @@ export function workloads(scale: number, isText = false): Workloads {
   const newKey = (): string => keyAt(written++);
   const existingKey = (): string => keyAt(read++ % existing);
 
-  const write = (verb: 'put' | 'update', key: string): Request => {
-    const value = nextValue();
-    return (client, member, prefix) => client[verb](member, prefix + key, value);
-  };
+  const write = (verb: 'put' | 'update', key: string): Request => writeOf(verb, key, nextValue());
   const put = (): Request => write('put', newKey());
-  const get =
-    (key = existingKey()): Request =>
-    async (client, member, prefix) =>
-      checkSize(await client.get(member, prefix + key), 1);
-  const mix = (updateShare: number) => (): Request => {
-    const key = keyAt(nextRank());
-    return random.chance(updateShare) ? write('update', key) : get(key);
-  };
+  const get = (key = existingKey()): Request => getOf(key);
+  const mix =
+    (updateShare: number, draw = nextRank) =>
+    (): Request => {
+      const key = keyAt(draw());
+      return random.chance(updateShare) ? write('update', key) : get(key);
+    };
   const putBatch = (): Request => {
     const entries = Array.from({ length: BATCH_KEYS }, () => ({ key: newKey(), value: nextValue() }));
     return ({ batches }, member, prefix) => {
@@ -88,7 +99,6 @@ export function workloads(scale: number, isText = false): Workloads {
   const turns = (requests: number, next: () => Request) => () =>
     Array.from({ length: Math.ceil(requests * scale) }, () => next());
   const lone = { inFlight: 1, keysPerRequest: 1 };
-  const concurrent = { inFlight: 64, keysPerRequest: 1 };
   const batched = { inFlight: 6, keysPerRequest: BATCH_KEYS, needs: 'batches' } as const;
   /** YCSB A on keys of its own, so that it meets no siblings or versions of another line. */
   const alike = (name: string, title: string, needs: UpdateStyle): Line => {
@@ -100,28 +110,58 @@ export function workloads(scale: number, isText = false): Workloads {
         const put = needs === 'blind' ? updates.update : client.put;
         return request({ ...updates, put }, member, `${prefix}${name}-`);
       };
-    const line = { name, title, needs, ...concurrent, writes: true };
-    const load = () => Array.from({ length: existing }, (_, index) => through(write('put', keyAt(index))));
-    return { ...line, preload: [{ ...line, nextTurn: load }], nextTurn: turns(500, () => through(mix(0.5)())) };
+    const line = { name, title, needs, ...CONCURRENT, writes: true };
+    const ranks = Array.from({ length: Math.ceil(ALIKE_DRAWS * scale) }, nextRank);
+    let drawn = 0;
+    const next = mix(0.5, () => ranks[drawn++ % ranks.length] ?? 0);
+    const load = () => [...new Set(ranks)].map((rank) => through(write('put', keyAt(rank))));
+    return { ...line, preload: [{ ...line, nextTurn: load }], nextTurn: turns(500, () => through(next())) };
   };
   return {
     preload: [
-      { name: 'load', title: 'load', ...concurrent, writes: true, nextTurn: turns(EXISTING_KEYS, put) },
-      { name: 'verify', title: 'verify', ...concurrent, writes: false, nextTurn: turns(EXISTING_KEYS, get) },
+      { name: 'load', title: 'load', ...CONCURRENT, writes: true, nextTurn: turns(EXISTING_KEYS, put) },
+      { name: 'verify', title: 'verify', ...CONCURRENT, writes: false, nextTurn: turns(EXISTING_KEYS, get) },
     ],
     lines: [
-      { name: 'put64', title: 'put, 64 in flight', ...concurrent, writes: true, nextTurn: turns(1_000, put) },
-      { name: 'get64', title: 'get, 64 in flight', ...concurrent, writes: false, nextTurn: turns(2_000, get) },
+      { name: 'put64', title: 'put, 64 in flight', ...CONCURRENT, writes: true, nextTurn: turns(1_000, put) },
+      { name: 'get64', title: 'get, 64 in flight', ...CONCURRENT, writes: false, nextTurn: turns(GETS_PER_TURN, get) },
       { name: 'put1', title: 'put, 1 in flight', ...lone, writes: true, nextTurn: turns(60, put) },
       { name: 'get1', title: 'get, 1 in flight', ...lone, writes: false, nextTurn: turns(150, get) },
       { name: 'putbatch', title: 'put, batches of 64', ...batched, writes: true, nextTurn: turns(30, putBatch) },
       { name: 'getbatch', title: 'get, batches of 64', ...batched, writes: false, nextTurn: turns(60, getBatch) },
-      { name: 'a', title: 'YCSB A', ...concurrent, writes: true, nextTurn: turns(500, mix(0.5)) },
-      { name: 'b', title: 'YCSB B', ...concurrent, writes: true, nextTurn: turns(1_000, mix(0.05)) },
+      { name: 'a', title: 'YCSB A', ...CONCURRENT, writes: true, nextTurn: turns(500, mix(0.5)) },
+      { name: 'b', title: 'YCSB B', ...CONCURRENT, writes: true, nextTurn: turns(1_000, mix(0.05)) },
       alike('aread', 'YCSB A, both read first', 'readFirst'),
       alike('ablind', 'YCSB A, both blind', 'blind'),
     ],
   };
+}
+
+/** The shared keys come last, so that they are as recent whichever lines are selected. */
+export function preloadOf(shared: readonly Line[], lines: readonly Line[]): readonly Line[] {
+  return [...lines.flatMap(({ preload = [] }) => preload), ...shared];
+}
+
+/** Puts of any number of new keys, and uniformly random gets of more keys than a member's caches hold. */
+export function largeWorkload(scale: number): LargeWorkload {
+  const random = new SeededRandom(1, 'uncached');
+  const keys = Math.ceil(UNCACHED_KEYS * scale);
+  const nextTurn = (): Request[] =>
+    Array.from({ length: Math.ceil(GETS_PER_TURN * scale) }, () => getOf(keyAt(random.between(0, keys - 1))));
+  return {
+    keys,
+    puts: { ...CONCURRENT, writes: true },
+    putAt: (index) => writeOf('put', keyAt(index), randomBytes(VALUE_BYTES)),
+    gets: { name: 'uncached', title: `get among ${figure(keys)} keys`, ...CONCURRENT, writes: false, nextTurn },
+  };
+}
+
+function writeOf(verb: 'put' | 'update', key: string, value: Buffer): Request {
+  return (client, member, prefix) => client[verb](member, prefix + key, value);
+}
+
+function getOf(key: string): Request {
+  return async (client, member, prefix) => checkSize(await client.get(member, prefix + key), 1);
 }
 
 /** An odd multiplier permutes the 32-bit integers, so keys are distinct and not written in their sort order. */

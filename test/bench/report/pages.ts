@@ -1,7 +1,9 @@
 /** Generates the tables of docs/benchmarks.md and of the README from the saved results. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { filled } from '../../../main/scripts/reference.ts';
+import { bestAndWorst } from '../ratios.ts';
 import type { Cells, Table } from '../results.ts';
 import { KINDS, RUNS, type Run } from './runs.ts';
 
@@ -9,7 +11,12 @@ const ROOT = join(import.meta.dirname, '../../..');
 const RESULTS_FILE = join(import.meta.dirname, 'results.jsonl');
 export const PAGES = ['docs/benchmarks.md', 'README.md'] as const;
 /** The tables whose headlines the README shows, in its order. */
-const HEADLINES = ['start', 'typing', 'peers', 'slow-link', 'query', 'files', 'merkle', 'placement'];
+const HEADLINES = ['start', 'typing', 'peers', 'peers-nosearch', 'slow-link', 'query', 'files', 'merkle', 'placement'];
+/** The tables whose headlines are their best and worst rows. */
+const EXTREMES = new Map([
+  ['peers', 'throughput relative to etcd'],
+  ['peers-nosearch', 'in a bucket without search'],
+]);
 
 export interface Result extends Table {
   /** Absent if the figures do not depend on the machine. */
@@ -19,20 +26,38 @@ export interface Result extends Table {
 /** The latest result of each table, by its name. */
 export type Results = ReadonlyMap<string, Result>;
 
-export function readResults(file = RESULTS_FILE): Results {
-  const lines = readFileSync(file, 'utf8').split('\n').filter(Boolean);
-  return new Map(lines.map((line) => JSON.parse(line) as Result).map((result) => [result.name, result]));
+/** Skips a last line that is still being written. */
+export function readTables(file: string): Result[] {
+  const lines = readFileSync(file, 'utf8').split('\n').slice(0, -1);
+  return lines.map((line) => JSON.parse(line) as Result);
+}
+
+export function readResults(): Results {
+  return new Map(readTables(RESULTS_FILE).map((result) => [result.name, result]));
 }
 
 /** Replaces the saved results that have the same names, and rewrites the pages. */
 export function saveResults(added: readonly Result[]): void {
   const results = new Map(readResults());
-  for (const result of added) results.set(result.name, result);
+  for (const result of added) results.set(result.name, mergeResult(results.get(result.name), result));
   writeFileSync(RESULTS_FILE, [...results.values()].map((result) => `${JSON.stringify(result)}\n`).join(''));
   for (const page of PAGES) {
     const path = join(ROOT, page);
     writeFileSync(path, withResults(readFileSync(path, 'utf8'), results));
   }
+}
+
+/** A partial result keeps the saved rows of other workloads, if they have its columns and its machine. */
+export function mergeResult(saved: Result | undefined, { isPartial, ...added }: Result): Result {
+  if (isPartial === undefined) return added;
+  const isComparable = saved?.machine === added.machine && isDeepStrictEqual(saved?.rows[0], added.rows[0]);
+  const kept = isComparable ? (saved?.rows ?? []) : [];
+  const rows = [...new Set([...kept, ...added.rows].map(([first]) => first))].flatMap((workload) => {
+    const isOfWorkload = ([first]: Cells): boolean => first === workload;
+    return (added.rows.some(isOfWorkload) ? added.rows : kept).filter(isOfWorkload);
+  });
+  const what = EXTREMES.get(added.name);
+  return { ...added, rows, headlines: what === undefined ? [] : bestAndWorst(rows, what) };
 }
 
 /** The pages name the machine of the comparison with etcd. Every result from another machine is labelled. */

@@ -16,7 +16,16 @@ export interface Run {
 }
 
 export const RUNS: readonly Run[] = [
-  { name: 'peers', kind: 'short', minutes: 5, command: 'bench peers --seconds 25' },
+  {
+    name: 'peers',
+    kind: 'short',
+    minutes: 4,
+    command:
+      'bench peers --seconds 8 --rounds 5 --only client,http,client-nosearch,http-nosearch,client-release,http-release,etcd',
+    tables: ['peers', 'peers-nosearch', 'peers-release'],
+  },
+  { name: 'sustained', kind: 'short', minutes: 2.5, command: 'bench sustained', tables: ['sustained', 'uncached'] },
+  { name: 'six', kind: 'short', minutes: 1.5, command: 'bench six --seconds 10 --only client,client-release' },
   { name: 'start', kind: 'short', minutes: 0.5, command: 'bench start' },
   { name: 'typing', kind: 'short', minutes: 1, command: 'bench typing', env: { RINGLEAF_BENCH_ROUNDS: '3' } },
   { name: 'query', kind: 'short', minutes: 0.5, command: 'bench query 20000' },

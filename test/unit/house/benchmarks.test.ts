@@ -3,8 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { bestAndWorst } from '../../bench/ratios.ts';
-import { PAGES, readResults, withResults } from '../../bench/report/pages.ts';
+import { mergeResult, PAGES, readResults, withResults } from '../../bench/report/pages.ts';
 import { RUNS, tablesOf } from '../../bench/report/runs.ts';
 import { pageAt, pages, ROOT } from './documents.ts';
 
@@ -64,16 +63,24 @@ test('both pages label a result from another machine, but no counts', () => {
   assert.match(labelled.join('\n'), /^\| \*\*Measured on another machine:\*\* laptop .*\n\| a keystroke .*$/);
 });
 
-test('the best and the worst ratio are chosen by their medians', () => {
-  const ratios = new Map([
-    ['puts', { middle: 0.8, least: 0.1, most: 12 }],
-    ['gets', { middle: 10, least: 9, most: 11 }],
-    ['YCSB A', { middle: 0.27, least: 0.2, most: 0.3 }],
-    ['batches', { middle: 2, least: 1, most: 3 }],
-  ]);
-  assert.deepEqual(bestAndWorst(ratios), [
-    ['best throughput relative to etcd', '10.00 × for gets'],
-    ['worst throughput relative to etcd', '0.27 × for YCSB A'],
-  ]);
-  assert.deepEqual(bestAndWorst(new Map()), []);
+test('a repeated workload replaces its own rows, and the best and the worst ratio follow', () => {
+  const head = ['requests', 'through', 'ratio to etcd'];
+  const rowsOf = (line: string, ratio: string) => [
+    [line, 'HTTP', ratio],
+    [line, 'etcd', ''],
+  ];
+  const rows = [head, ...rowsOf('puts', '0.27'), ...rowsOf('gets', '0.10'), ...rowsOf('batches', '2.00')];
+  const saved = { name: 'peers', machine: 'desk', headlines: [], rows };
+  const added = { ...saved, rows: [head, ...rowsOf('gets', '10.00')], isPartial: true } as const;
+  assert.deepEqual(mergeResult(saved, added), {
+    ...saved,
+    rows: rows.with(3, ['gets', 'HTTP', '10.00']),
+    headlines: [
+      ['best throughput relative to etcd', '10.00 × for gets (HTTP)'],
+      ['worst throughput relative to etcd', '0.27 × for puts (HTTP)'],
+    ],
+  });
+  assert.deepEqual(mergeResult({ ...saved, machine: 'laptop' }, added).rows, added.rows);
+  assert.deepEqual(mergeResult({ ...saved, rows: rows.with(0, ['other columns']) }, added).rows, added.rows);
+  assert.deepEqual(mergeResult(undefined, { ...added, rows: [head] }).headlines, []);
 });
