@@ -71,6 +71,8 @@ export interface NodeConfig extends DetectorConfig {
   readonly batchKeysAtOnce: number;
   /** Most keys of all admitted batches. A further batch is rejected as overloaded. A single batch is always admitted. */
   readonly batchKeysMax: number;
+  /** Most writes to one key that share a commit. Higher values drain a hot key's queue sooner, but make steps longer. */
+  readonly roundWritesMax: number;
   /**
    * Most concurrent requests from one peer; further requests are rejected as overloaded. Foreground and background
    * requests (repair, hints, transfers) are counted separately. Twice `requestsMax`, because a peer also coordinates
@@ -124,6 +126,7 @@ export const DEFAULT_CONFIG: NodeConfig = {
   requestsBytesMax: 128 * 1024 * 1024,
   batchKeysAtOnce: 256,
   batchKeysMax: 16_000,
+  roundWritesMax: 32,
   peerRequestsMax: 512,
   peerBytesMax: 32 * 1024 * 1024,
   peersBytesMax: 128 * 1024 * 1024,

@@ -75,13 +75,18 @@ export class MemoryReservations {
     }
   }
 
+  /** Holds the current request's reservation. The caller must release it. */
+  hold(): Reservation | undefined {
+    this.#current?.hold();
+    return this.#current;
+  }
+
   /**
    * Wraps a continuation that waits for the local disk, holding the reservation until it has run. Call the result
    * exactly once.
    */
   held<Args extends unknown[]>(done: (...args: Args) => void): (...args: Args) => void {
-    const reservation = this.#current;
-    reservation?.hold();
+    const reservation = this.hold();
     return (...args) => {
       try {
         this.within(reservation, () => done(...args));

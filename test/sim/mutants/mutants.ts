@@ -18,6 +18,7 @@ import {
   boastLater,
   claimAll,
   commitsFirstKey,
+  commitsFirstWrite,
   denies,
   dropDeletions,
   dropsAnEdit,
@@ -627,6 +628,14 @@ export const MUTANTS: readonly Mutant[] = [
     atSeed: 3,
     tamper: { effects: (effects) => effects.map(commitsFirstKey) },
     more: { batches: true },
+  },
+  {
+    name: 'a round stores only its first write',
+    breaks: 'the later writes are acknowledged and on no disk',
+    caughtBy: ['I5', 'I1'],
+    atSeed: 1,
+    tamper: { effects: (effects) => effects.map(commitsFirstWrite) },
+    more: { batches: true, getGroups: true },
   },
   {
     name: 'a peer is assumed to keep its release',

@@ -8,6 +8,7 @@ import type { Effect, Event } from '../../../p2p/kernel/events.ts';
 import { wait } from '../../../p2p/kernel/task.ts';
 import type { SafetySnapshot } from '../../../p2p/handoff/safety.ts';
 import type { Node } from '../../../p2p/node/node.ts';
+import type { Mutation } from '../../../p2p/ports.ts';
 import type { Copy } from '../../../p2p/types.ts';
 import type { Message } from '../../../p2p/wire/message.ts';
 import type { PutCommand } from './tamper.ts';
@@ -347,6 +348,18 @@ export function commitsFirstKey(effect: Effect): Effect {
   if (effect.kind !== 'commit') return effect;
   const first = effect.batch.find(({ kind }) => kind === 'object');
   return { ...effect, batch: effect.batch.filter((mutation) => mutation.kind !== 'object' || mutation === first) };
+}
+
+/** Defect: a round stores only its first write, and succeeds for all. */
+export function commitsFirstWrite(effect: Effect): Effect {
+  const later = laterWritesIn(effect);
+  return effect.kind === 'commit' ? { ...effect, batch: effect.batch.filter((one) => !later.includes(one)) } : effect;
+}
+
+/** The objects of a commit that follow another object of their key. */
+export function laterWritesIn(effect: Effect): readonly Mutation[] {
+  const objects = effect.kind === 'commit' ? effect.batch.filter((one) => one.kind === 'object') : [];
+  return objects.filter((one) => one !== objects.find(({ ref }) => ref.id === one.ref.id));
 }
 
 /** Defect: a peer that once accepted batches is assumed to accept them on every later connection. */

@@ -13,6 +13,7 @@ import { GROUP_KINDS } from './step.ts';
 const OPERATIONS_MAX = 90;
 const SIZES = [1, 2, 2, 3, 3, 5, 8, 12, 30];
 const READ_SERIES = 6;
+const WRITE_SERIES = 2;
 
 /** Draws one operation of a client. */
 export type DrawOperation = (random: SeededRandom, client: string, value: string) => Operation;
@@ -87,7 +88,7 @@ export function drawReadGroups(
 ): readonly Operation[] {
   if (swarm.batches === undefined || !swarm.hasGetGroups) return [];
   const random = new SeededRandom(swarm.seed, 'read groups');
-  const edges = faults.flatMap(({ atMs, forMs = 0 }) => [atMs, atMs + forMs]).filter((atMs) => atMs < swarm.safetyMs);
+  const edges = faultEdges(swarm, faults);
   const operations: Operation[] = [];
   for (let series = 1; series <= READ_SERIES; series += 1) {
     const edgeMs = random.pick([...edges, random.between(100, swarm.safetyMs - 1)]);
@@ -102,6 +103,36 @@ export function drawReadGroups(
     }
   }
   return operations;
+}
+
+/** Draws overlapping groups of writes to one key, which form rounds, at the start or the end of a fault. */
+export function drawRounds(
+  swarm: Swarm,
+  names: readonly string[],
+  faults: readonly FaultStep[],
+  draw: DrawOperation,
+): readonly Operation[] {
+  if (swarm.batches === undefined || !swarm.hasGetGroups) return [];
+  const random = new SeededRandom(swarm.seed, 'rounds');
+  const operations: Operation[] = [];
+  for (let series = 1; series <= WRITE_SERIES; series += 1) {
+    const edgeMs = random.pick([...faultEdges(swarm, faults), random.between(100, swarm.safetyMs - 1)]);
+    const startMs = edgeMs + random.between(0, 10) - 7;
+    const key = `k${random.between(1, swarm.keys)}`;
+    for (const [index, offsetMs] of [0, random.between(1, 4)].entries()) {
+      const member = random.pick(names);
+      const atMs = Math.min(Math.max(100, startMs + offsetMs), swarm.safetyMs - 1);
+      const group = { kind: random.pick(GROUP_KINDS), name: `u${series}.${index}` };
+      const drawn = Array.from({ length: 16 }, (_, at) => draw(random, 'c1', `w0.${series}.${index}.${at}`));
+      const writes = drawn.filter(({ verb }) => verb === 'put' || verb === 'delete').slice(0, 5);
+      operations.push(...writes.map((write) => ({ ...write, key, atMs, member, group })));
+    }
+  }
+  return operations;
+}
+
+function faultEdges(swarm: Swarm, faults: readonly FaultStep[]): readonly number[] {
+  return faults.flatMap(({ atMs, forMs = 0 }) => [atMs, atMs + forMs]).filter((atMs) => atMs < swarm.safetyMs);
 }
 
 /** Replaces an operation that cannot be part of a batch. Runs with histories also batch those, and imports. */

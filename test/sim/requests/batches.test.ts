@@ -1,4 +1,4 @@
-/** SC-167 to SC-177: the cost of a batch, and the independence of its keys. */
+/** SC-167 to SC-177, SC-195, SC-196: the cost of a batch, and the independence of its keys. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { KeyCommand, Outcome } from '../../../p2p/kernel/commands.ts';
@@ -305,4 +305,33 @@ test('AC-26 at most 16 reads of a batch wait for whole objects from one owner', 
   };
   assert.deepEqual(batch(lab, keys.map(get)).map(valuesOf), keys);
   assert.ok(most > 1 && most <= 16, `${most} reads waited`);
+});
+
+test('SC-195 the writes to one key share a commit, and each replaced value is kept', () => {
+  const lab = team();
+  lab.ask('ada', { kind: 'set-bucket', bucket: NOTES, settings: { resolution: 'lww' } });
+  lab.run(10_000);
+  const commits = watchCommits(lab);
+  batch(
+    lab,
+    keysOf('v', 8).map((value) => ({ ...put(value), key: 'hot' })),
+  );
+  lab.run(1_000);
+  assert.deepEqual(commits, { ada: [8], ben: [8], cleo: [8] });
+  assert.equal(valuesOf(lab.ask('ben', get('hot'))), 'v7');
+  for (const { disk } of lab.members.values()) assert.equal(disk.versionsOf(idOf('hot')).length, 7);
+});
+
+test('SC-196 a repeated write fails with the commit of its first attempt', () => {
+  const lab = team({ up: ['ada'] });
+  lab.member('ada').disk.isFull = true;
+  assert.deepEqual(kindsOf(batch(lab, times(4, { ...put('a'), writeId: 'once' }))), times(4, 'read-only'));
+});
+
+test('SC-195 a round is bounded in writes and in bytes', () => {
+  const lab = team({ up: ['ada'], config: { roundWritesMax: 3 } });
+  const commits = watchCommits(lab);
+  batch(lab, times(7, put('small')));
+  batch(lab, times(2, { ...put('large'), value: new Uint8Array(300_000) }));
+  assert.deepEqual(commits, { ada: [3, 3, 1, 1, 1] });
 });

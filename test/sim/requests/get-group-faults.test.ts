@@ -1,9 +1,10 @@
 // @tier ci
-/** SC-179: the simulator's checkers judge groups of gets before, during and after each kind of fault. */
+/** SC-179, SC-196: the checkers judge groups of gets and rounds of puts before, during and after each kind of fault. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import type { Effect } from '../../../p2p/kernel/events.ts';
 import type { Message } from '../../../p2p/wire/message.ts';
-import { keepsCachedCopies, trustsOwnCopies } from '../mutants/mutations.ts';
+import { keepsCachedCopies, laterWritesIn, trustsOwnCopies } from '../mutants/mutations.ts';
 import { FAULT_KINDS, type FaultKind } from '../plans/fault-kinds.ts';
 import { NAMES } from '../plans/options.ts';
 import type { Plan } from '../plans/step.ts';
@@ -29,15 +30,23 @@ const ARGUMENTS: Partial<Record<FaultKind, string>> = {
   'clock-jump': 'ada amount=86400000',
 };
 
-function planWith(kind: FaultKind): Plan {
+function gets(atMs: number): readonly string[] {
+  return ['ada', 'ben', 'cleo'].flatMap((name) => KEYS.map((key) => `get ${name} ${key} turn=${name}${atMs}`));
+}
+
+function puts(atMs: number): readonly string[] {
+  return ['ada', 'ben'].flatMap((name) =>
+    [...KEYS, ...KEYS].map((key, index) => `put ${name} ${key} w${name}${atMs}.${index} turn=${name}${atMs}`),
+  );
+}
+
+function planWith(kind: FaultKind, requests = gets): Plan {
   const at = (atMs: number, line: string) => parseStep(atMs, wordsOf(line)) ?? assert.fail(line);
   const steps = [
     ...KEYS.map((key) => at(1_500, `put ben ${key} old-${key}`)),
     at(FAULT_MS, `${kind} ${ARGUMENTS[kind] ?? 'ada'} for=2`),
     at(FAULT_MS + 100, 'put ben k1 new'),
-    ...GROUPS_MS.flatMap((atMs) =>
-      ['ada', 'ben', 'cleo'].flatMap((name) => KEYS.map((key) => at(atMs, `get ${name} ${key} turn=${name}${atMs}`))),
-    ),
+    ...GROUPS_MS.flatMap((atMs) => requests(atMs).map((line) => at(atMs, line))),
   ];
   const team = parseTeam(wordsOf(OF_FIVE.includes(kind) ? 'team 5 n=5' : 'team 3'));
   return { options: { ...team, safetyMs: FAULT_MS + 4_000 }, steps: steps.toSorted((a, b) => a.atMs - b.atMs) };
@@ -61,3 +70,14 @@ test('SC-191 the checkers catch a cache that ignores writes', () => {
 test('SC-179 the checkers catch a group that does not compare hashes', () => {
   assert.equal(runPlan(planWith('disk-full'), { node: trustsOwnCopies }).violation?.invariant, 'I1');
 });
+
+for (const kind of FAULT_KINDS)
+  test(`SC-196 rounds keep every invariant under the fault ${kind}`, () => {
+    let rounds = 0;
+    const effects = (all: readonly Effect[]): readonly Effect[] => {
+      rounds += all.filter((one) => laterWritesIn(one).length > 0).length;
+      return all;
+    };
+    assert.equal(runPlan(planWith(kind, puts), { effects }).violation?.message, undefined);
+    assert.ok(rounds > 0, 'no round was formed');
+  });

@@ -1,4 +1,5 @@
 /** Emulates older releases, which neither send nor understand the later message kinds. */
+import type { Node } from '../../../p2p/node/node.ts';
 import { isPacking } from '../../../p2p/packing/packed-messages.ts';
 import type { Tamper } from '../mutants/tamper.ts';
 import { demand } from '../checkers/violation.ts';
@@ -33,6 +34,7 @@ export function olderTamper(tamper: Tamper, { name, isOlderAt, mayBeMistaken }: 
       node.core.groupPeers.accepts = () => false;
       node.core.listPeers.accepts = () => false;
       node.core.kernel.sendPacked = () => false;
+      disableRounds(node);
     },
     event: (event) => {
       if (event.kind === 'message' && isOlderAt(starts)) {
@@ -49,12 +51,13 @@ export function olderTamper(tamper: Tamper, { name, isOlderAt, mayBeMistaken }: 
   };
 }
 
-/** Emulates release 0.4, which sends batches but coordinates each get separately. */
+/** Emulates release 0.4, which sends batches but coordinates each get separately, and has no rounds. */
 export function withoutGetGroups(tamper: Tamper): Tamper {
   return {
     ...tamper,
     node: (node) => {
       tamper.node?.(node);
+      disableRounds(node);
       const { gets, getGroups } = node.requests;
       getGroups.add = (request) => gets.coordinate(request);
     },
@@ -63,4 +66,9 @@ export function withoutGetGroups(tamper: Tamper): Tamper {
       return tamper.message === undefined ? message : tamper.message(message);
     },
   };
+}
+
+/** Releases up to 0.6 commit the writes to a key one by one. The members share their config, so it is copied. */
+function disableRounds({ core: { kernel } }: Node): void {
+  Object.assign(kernel, { config: { ...kernel.config, roundWritesMax: 1 } });
 }

@@ -103,3 +103,29 @@ test('AC-26 a batch reads no more once its values fill the memory of requests', 
     ['read', 'read', 'read', 'overloaded', 'overloaded'],
   );
 });
+
+test('SC-195 each write of a round has its notice and its entry in the change log', async (context) => {
+  const { driver, engine, store } = await alone(context);
+  await engine.execute({ kind: 'set-bucket', bucket: 'b', settings: { resolution: 'lww' } });
+  const query = { after: undefined, includes: () => true, prefix: '', limit: 10, isSalted: false };
+  const start = await store.changes.read(query);
+  const keysBefore = store.counts().keys;
+  const notices: string[] = [];
+  driver.onNotice((notice) => void ('key' in notice && notices.push(notice.kind)));
+  const { mock } = context.mock.method(store, 'commit');
+  const values = [Uint8Array.of(1), Uint8Array.of(2), undefined, Uint8Array.of(3)];
+  await Promise.all(
+    values.map((value) => engine.execute({ kind: 'put', bucket: 'b', key: 'hot', value, contentType: 'text/plain' })),
+  );
+  assert.equal(mock.calls.filter(({ arguments: [batch] }) => batch.some(({ kind }) => kind === 'object')).length, 1);
+  assert.deepEqual(notices, ['put', 'put', 'delete', 'put']);
+  const logged = await store.changes.read({ ...query, after: start?.cursor });
+  assert.deepEqual(
+    logged?.changes.map(({ type }) => type),
+    notices,
+  );
+  const history = await engine.execute({ kind: 'history', bucket: 'b', key: 'hot' });
+  assert.equal(history.kind === 'history' && history.versions.length, 2);
+  assert.deepEqual([store.counts().keys - keysBefore, await store.deletions(undefined, 1)], [1, []]);
+  assert.deepEqual((await store.scan(undefined, 10)).miscounted, []);
+});
