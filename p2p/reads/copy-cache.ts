@@ -90,7 +90,8 @@ export class CopyCache {
   }
 
   #reserve(ref: KeyRef): Entry | undefined {
-    if (!this.#hasSpace) return undefined;
+    // A refused commit may have reached the store's log, and then takes effect when the store reopens.
+    if (!this.#hasSpace || this.#kernel.readOnly !== undefined) return undefined;
     const entry = { ref, copy: undefined, bytes: 0 };
     this.#entries.set(ref.id, entry);
     return entry;

@@ -258,6 +258,20 @@ test('SC-191 a read that a write overtakes is not cached', () => {
   assert.deepEqual(inOneTurn(lab, gets({}, ['raced'])).map(valueOf), ['a,b']);
 });
 
+test('SC-191 gets see a refused write that the store recovers from its log', () => {
+  const { lab } = team({ up: ['ada'] });
+  const { objects } = lab.member('ada').disk;
+  const old = objects.get(idOf('k0'))!;
+  lab.put(NOTES, 'k0', 'new');
+  const logged = objects.get(idOf('k0'))!;
+  objects.set(idOf('k0'), old);
+  lab.core('ada').kernel.readOnly = 'the disk refuses writes';
+  assert.deepEqual(inOneTurn(lab, gets({}, ['k0'])).map(valueOf), ['k0']);
+  objects.set(idOf('k0'), logged);
+  lab.put(NOTES, 'other', 'a');
+  assert.deepEqual(inOneTurn(lab, gets({}, ['k0'])).map(valueOf), ['k0,new']);
+});
+
 test('SC-191 a cached key follows a change to last-writer-wins', () => {
   const { lab } = team({ up: ['ada'] });
   lab.put(NOTES, 'k0', 'new');
