@@ -124,6 +124,28 @@ test('a bucket without search, with more members than copies', TIMEOUT, async (t
     assert.partialDeepStrictEqual(run, { deleted: 0, filesKept: true, unindexed: ['kv'] });
   });
 
+  await t.test('its writes are announced, logged and merged', async () => {
+    const name = nameOf('rows/saw.json');
+    await ada.call('setBucket', { bucket: 'rows', n: 'all', merging: 'auto', search: false });
+    const { cursor: since } = await team.until(async () => {
+      assert.equal(await isOn(ben, 'rows'), false);
+      return ben.call('changes', { bucket: 'rows' });
+    });
+    const put = { ...name, encoding: 'utf8', contentType: 'application/json', w: 'all' } as const;
+    const { context } = await ada.call('put', { ...put, value: '{"a":1,"b":1}' });
+    assert.ok(ben.events.some((event) => event.type === 'put' && event.key === name.key));
+    const { changes } = await ben.call('changes', { bucket: 'rows', since });
+    assert.partialDeepStrictEqual(changes, [{ type: 'put', key: name.key }]);
+    for (const value of ['{"a":2,"b":1}', '{"a":1,"b":2}']) await ada.call('put', { ...put, value, context });
+    await team.until(async () => {
+      const { siblings } = await ben.call('get', name);
+      assert.deepEqual(
+        siblings.map(({ value }) => value),
+        ['{"a":2,"b":2}'],
+      );
+    });
+  });
+
   await t.test('an editor decides only for a new bucket, and a rename or a duplicate keeps the setting', async () => {
     await ada.call('enableAccess', { enabled: true });
     await team.until(() => assert.equal(sessionOf(cy).engine.standing().access, 'editor'));
@@ -148,7 +170,8 @@ test('a bucket without search, with more members than copies', TIMEOUT, async (t
   });
 
   await t.test('turning search on indexes the keys that were written meanwhile', async () => {
-    for (const bucket of ['kv', 'new', 'renamed', 'copy']) await ada.call('setBucket', { bucket, search: true });
+    for (const bucket of ['kv', 'rows', 'new', 'renamed', 'copy'])
+      await ada.call('setBucket', { bucket, search: true });
     for (const device of [ada, ben, cy])
       await untilFound(team, device, ['Home.md', 'deep/Draft.md', 'early.md'], { complete: true });
   });
