@@ -20,7 +20,8 @@ import { asLinked, folderName } from '../../client/folder-names.ts';
 
 export interface LinkSuggestions {
   readonly notes: readonly (KeyName & { readonly title?: string | undefined })[];
-  readonly isPartial: boolean;
+  /** Why notes may be missing, or empty. */
+  readonly notice: string;
 }
 
 export interface CompletionParts {
@@ -45,7 +46,7 @@ export function completions({ note, notesFor, people }: CompletionParts): Extens
     const typed = found.text.slice(2);
     const behind = context.state.sliceDoc(context.pos, context.pos + 2);
     const isEmbed = context.state.sliceDoc(found.from - 1, found.from) === '!';
-    const [{ notes: names, isPartial }, views] = await Promise.all([notesFor(typed), isEmbed ? viewsFor(typed) : []]);
+    const [{ notes: names, notice }, views] = await Promise.all([notesFor(typed), isEmbed ? viewsFor(typed) : []]);
     const isNew =
       typed.trim() !== '' &&
       !names.some(({ key, title = titleOf(key) }) => title.toLowerCase() === typed.trim().toLowerCase());
@@ -61,7 +62,7 @@ export function completions({ note, notesFor, people }: CompletionParts): Extens
         ),
       ),
       ...(isNew ? [offer(t('newNote', { name: visible(typed.trim()) }), '', `[[${typed.trim()}]]`)] : []),
-    ].map((option) => (isPartial ? { ...option, section: t('suggestionsPartial') } : option));
+    ].map((option) => (notice === '' ? option : { ...option, section: notice }));
     return { from: found.from, to: context.pos + (behind === ']]' ? 2 : 0), options, filter: false };
   };
   const mentions = ({ state, pos }: CompletionContext): CompletionResult | null => {

@@ -18,7 +18,7 @@ import type { EmbedParts } from './embedded-note.ts';
 import { viewLoader, viewOf, viewSource } from './view-links.ts';
 import { t } from './messages.ts';
 import { bucketsCalled } from '../../../main/shared/folder-titles.ts';
-import { folderTitle, folderTitles } from '../../client/folder-names.ts';
+import { folderTitle, folderTitles, unindexedText } from '../../client/folder-names.ts';
 
 const OFFERED_MAX = 12;
 
@@ -78,7 +78,7 @@ export function picturesOf(app: LinkApp, note: KeyName): Pictures {
 
 /** Suggests notes whose name or text matches `typed`. For empty input it returns the first notes of the bucket. */
 export async function notesFor(
-  { client }: Pick<App, 'client'>,
+  { client, buckets }: Pick<App, 'client' | 'buckets'>,
   typed: string,
   { bucket, key }: KeyName,
 ): Promise<LinkSuggestions> {
@@ -109,7 +109,8 @@ export async function notesFor(
       records.has(keyId(name)) ? { ...name, title: await readTitleCell(client, name).catch(() => undefined) } : name,
     ),
   );
-  return { notes, isPartial: searched?.partial === true || (listed?.partial ?? []).length > 0 };
+  const isPartial = searched?.partial === true || (listed?.partial ?? []).length > 0;
+  return { notes, notice: isPartial ? t('suggestionsPartial') : unindexedText(searched?.unindexed, buckets) };
 }
 
 async function readTitleCell(client: App['client'], { bucket, key }: KeyName): Promise<string | undefined> {

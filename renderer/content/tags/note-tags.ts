@@ -3,13 +3,16 @@ import type { CompletionContext, CompletionResult } from '@codemirror/autocomple
 import { syntaxTree } from '@codemirror/language';
 import { Facet, Prec, type EditorState, type Extension } from '@codemirror/state';
 import { keymap, ViewPlugin, type EditorView } from '@codemirror/view';
-import type { TagCount } from '../../../main/contract/index.ts';
+import type { TagCount, Unindexed } from '../../../main/contract/index.ts';
 import { visible } from '../../../main/shared/visible.ts';
+import { unindexedText } from '../../client/folder-names.ts';
 import { t } from './messages.ts';
 
-interface KnownTags {
+interface KnownTags extends Unindexed {
   readonly tags: readonly TagCount[];
   readonly partial?: boolean;
+  /** The team's folders, if known. */
+  readonly buckets?: readonly string[] | null;
 }
 
 export interface TagParts {
@@ -76,15 +79,12 @@ function offers(known: KnownTags, { state, pos }: CompletionContext): Completion
   const matching = known.tags.filter(({ tag }) => tag.toLowerCase().startsWith(typed));
   // After a whole tag, Enter starts a new line and does not pick a longer tag.
   if (matching.length === 0 || matching.some(({ tag }) => tag.toLowerCase() === typed)) return null;
+  const section = known.partial === true ? t('suggestionsPartial') : unindexedText(known.unindexed, known.buckets);
   return {
     from: found.from,
     options: matching
       .slice(0, OFFERED_MAX)
-      .map(({ tag }) => ({
-        label: `#${visible(tag)}`,
-        apply: `#${tag}`,
-        ...(known.partial === true && { section: t('suggestionsPartial') }),
-      })),
+      .map(({ tag }) => ({ label: `#${visible(tag)}`, apply: `#${tag}`, ...(section !== '' && { section }) })),
     filter: false,
     // Keeps the list from the first letter, because autosave adds the half-typed tag to the index.
     update: (_result, _from, _to, context) => offers(known, context),

@@ -149,7 +149,8 @@
         tell: (words) => notify('info', words),
       });
       const onTag = (tag: string): void => app.router.go({ screen: 'tags', tag });
-      page = [page, noteTags({ allTags: () => app.client.tags({}), onTag })];
+      const allTags = async () => ({ ...(await app.client.tags({})), buckets: app.buckets });
+      page = [page, noteTags({ allTags, onTag })];
       others = othersTyping((at) => (shared.cursor = at === null ? null : storedOffset(edited.text, at)));
       editor = new Editor({
         parent,

@@ -10,8 +10,8 @@ import { PATIENCE_MS } from '../../../../patience.ts';
 const TAGS = Object.entries({ boiler: 9, oil: 1, 'Oil/filter': 2 }).map(([tag, count]) => ({ tag, count }));
 
 /** @param marked The text, with `|` at the cursor. */
-async function optionsFor(marked: string, partial = false) {
-  const tags = noteTags({ allTags: () => Promise.resolve({ tags: TAGS, partial }), onTag: () => undefined });
+async function optionsFor(marked: string, gaps = {}) {
+  const tags = noteTags({ allTags: () => Promise.resolve({ tags: TAGS, ...gaps }), onTag: () => undefined });
   const state = EditorState.create({ doc: marked.replace('|', ''), extensions: [markdownSupport(), tags] });
   ensureSyntaxTree(state, state.doc.length, PATIENCE_MS);
   const result = await completeTag(new CompletionContext(state.update({}).state, marked.indexOf('|'), false));
@@ -22,7 +22,15 @@ const offered = async (marked: string) => (await optionsFor(marked)).map(({ labe
 
 test('a heading marks tags from a partial answer', async () => {
   assert.equal((await optionsFor('#b|'))[0]!.section, undefined);
-  assert.equal((await optionsFor('#b|', true))[0]!.section, 'Tags may be missing because some devices didn’t respond.');
+  assert.equal(
+    (await optionsFor('#b|', { partial: true }))[0]!.section,
+    'Tags may be missing because some devices didn’t respond.',
+  );
+});
+
+test('a heading names the existing folders without search', async () => {
+  const [option] = await optionsFor('#b|', { unindexed: ['deleted', 'kv'], buckets: ['kv'] });
+  assert.equal(option?.section, 'Results may be incomplete because search is turned off for kv.');
 });
 
 test('tags that continue the typed one are offered, most used first', async () => {
