@@ -11,7 +11,7 @@ test('a list that silently omits an offline owner’s partition is caught', () =
   sim.member('ben').crash();
   const judge = watchPartial(sim, sim.member('cleo'), 'notes');
   sim.run(2_000);
-  assert.throws(() => judge([]), /none of ben runs/);
+  assert.throws(() => judge([]), /none of ben is running/);
   judge(Array.from({ length: QUIET.partitions }, (_, partition) => partition));
 });
 
