@@ -27,6 +27,7 @@ const HANDLERS: Handlers = {
   'read-group': ({ local }, from, request, answer) => local.groupServer.readGroup(from, request, answer),
   'read-hashes': ({ local }, from, request, answer) => local.groupServer.readHashes(from, request, answer),
   replicate: ({ local }, from, request, answer) => local.replicaServer.replicate(from, request, answer),
+  'replicate-group': ({ local }, from, request, answer) => local.replicaServer.replicateGroup(from, request, answer),
   'forward-put': serveForwardedPut,
 
   // Lists, history and queries
@@ -88,6 +89,7 @@ const HANDLERS: Handlers = {
   'accepts-batches': ({ core }, from, message) => core.batchPeers.receive(from, message),
   'accepts-groups': confirmReadHashes,
   'accepts-read-group': ({ core }, from, message) => core.groupPeers.receive(from, message),
+  'accepts-replicate-group': ({ core }, from, message) => core.putGroupPeers.receive(from, message),
   'accepts-list-some': ({ core }, from, message) => core.listPeers.receive(from, message),
   'accepts-packed': ({ peers }, from, message) => peers.packed.receiveSupport(from, message),
 };

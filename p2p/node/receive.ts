@@ -79,6 +79,9 @@ function rejectStale({ core: { kernel }, membership }: Parts, from: MemberId, me
   });
   membership.gossip.contact(from);
   if (isReply(message)) kernel.abandon(from, message.id);
-  else if ((message.kind === 'replicate' || message.kind === 'hand-over') && message.id !== 0)
+  else if (
+    (message.kind === 'replicate' || message.kind === 'replicate-group' || message.kind === 'hand-over') &&
+    message.id !== 0
+  )
     kernel.send(from, 'quorum', { kind: 'replicate-reply', id: message.id, durable: false, notOwner: false });
 }

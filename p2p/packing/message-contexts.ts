@@ -76,6 +76,8 @@ function mapFields(message: Message, lengthMin: number, change: Change): Message
         ...message,
         copies: message.copies.map((one) => (one.object ? { ...one, object: binary(one.object, 'object') } : one)),
       };
+    case 'replicate-group':
+      return { ...message, copies: message.copies.map((one) => ({ ...one, object: binary(one.object, 'object') })) };
     case 'forward-put':
     case 'forward-put-reply':
       return message.context === undefined ? message : { ...message, context: token(message.context) };

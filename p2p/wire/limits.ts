@@ -41,7 +41,7 @@ export const RANGE_BYTES = 64 * 1024;
 export const MESSAGES_IN_BATCH = 256;
 /** Values and objects in one `batch` message. Its first key waits for all of it: 0.2 s on a link of 10 Mbit/s. */
 export const BATCH_BYTES = 256 * 1024;
-/** Keys in one `read-group`. Further reads form another group. */
+/** Keys in one `read-group` or `replicate-group`. Further keys form another group. */
 export const KEYS_IN_GROUP = 64;
 /** Objects in one `read-group-reply`. The largest value fits, and further objects are fetched singly. */
 export const GROUP_REPLY_BYTES = 2 * 1024 * 1024;

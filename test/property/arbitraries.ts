@@ -215,6 +215,10 @@ const fields: { readonly [K in MessageKind]: fc.Arbitrary<Omit<MessageOf<K>, 'ki
     { id, bucket, key, object: bytes(), standsFor: optional(member), asPrimary: fc.boolean(), readEpoch: epoch },
     plain,
   ),
+  'replicate-group': fc.record(
+    { id, bucket, copies: fc.array(fc.record({ key, object: bytes() }, plain)), readEpoch: epoch },
+    plain,
+  ),
   'replicate-reply': fc.record({ id, durable: fc.boolean(), notOwner: fc.boolean() }, plain),
   'overloaded-reply': fc.record({ id }, plain),
   'hints-full-reply': fc.record({ id }, plain),
@@ -402,6 +406,7 @@ const fields: { readonly [K in MessageKind]: fc.Arbitrary<Omit<MessageOf<K>, 'ki
   'new-segment': fc.record({ segment: text(8) }, plain),
   'accepts-batches': fc.record({ isReply: fc.boolean() }, plain),
   'accepts-read-group': fc.record({ isReply: fc.boolean() }, plain),
+  'accepts-replicate-group': fc.record({ isReply: fc.boolean() }, plain),
   'accepts-groups': fc.record({ isReply: fc.boolean() }, plain),
   'gossip-life': fc.record(
     { member, boot: text(8), number: fc.nat(4_000_000), isPassedOn: fc.boolean(), signature: optional(bytes()) },

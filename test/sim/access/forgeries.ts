@@ -69,6 +69,14 @@ const FORGERIES: Forgeries = {
         { standsFor: otherOf(a), asPrimary: false },
       ].map((role) => ({ ...about(a), object, ...role, readEpoch: a.readEpoch })),
     ),
+  'replicate-group': (a) => [
+    {
+      id: a.id,
+      bucket: a.ref.bucket,
+      copies: objectsOf(a).map((object) => ({ key: a.ref.key, object })),
+      readEpoch: a.readEpoch,
+    },
+  ],
   'replicate-reply': ({ id }) => [{ id, durable: true, notOwner: false }],
   'overloaded-reply': ({ id }) => [{ id }],
   'hints-full-reply': ({ id }) => [{ id }],
@@ -118,6 +126,7 @@ const FORGERIES: Forgeries = {
   ],
   'accepts-batches': () => [{ isReply: true }],
   'accepts-read-group': () => [{ isReply: true }],
+  'accepts-replicate-group': () => [{ isReply: true }],
   'accepts-groups': () => [{ isReply: true }],
   'accepts-list-some': () => [{ isReply: true }],
   'list-some': ({ id, ref: { bucket, key } }) => [

@@ -58,6 +58,7 @@ import {
   keepsCachedCopies,
   trustsOwnCopies,
   withoutRecords,
+  storesFirstCopy,
 } from './mutations.ts';
 import type { Swarm } from '../plans/options.ts';
 
@@ -628,6 +629,14 @@ export const MUTANTS: readonly Mutant[] = [
     atSeed: 3,
     tamper: { effects: (effects) => effects.map(commitsFirstKey) },
     more: { batches: true },
+  },
+  {
+    name: 'a replica stores only the first copy of a group',
+    breaks: 'the other puts count a copy that is on no disk',
+    caughtBy: ['I5'],
+    atSeed: 3,
+    tamper: { message: storesFirstCopy },
+    more: { batches: true, getGroups: true },
   },
   {
     name: 'a round stores only its first write',

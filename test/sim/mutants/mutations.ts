@@ -350,6 +350,11 @@ export function commitsFirstKey(effect: Effect): Effect {
   return { ...effect, batch: effect.batch.filter((mutation) => mutation.kind !== 'object' || mutation === first) };
 }
 
+/** Defect: a replica stores only the first copy of a group, and acknowledges all. */
+export function storesFirstCopy(message: Message): Message {
+  return message.kind === 'replicate-group' ? { ...message, copies: message.copies.slice(0, 1) } : message;
+}
+
 /** Defect: a round stores only its first write, and succeeds for all. */
 export function commitsFirstWrite(effect: Effect): Effect {
   const later = laterWritesIn(effect);

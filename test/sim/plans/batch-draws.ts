@@ -131,6 +131,33 @@ export function drawRounds(
   return operations;
 }
 
+/** Draws puts of different keys that share a coordinator. The first group makes the member ask its peers for support. */
+export function drawPutGroups(
+  swarm: Swarm,
+  names: readonly string[],
+  faults: readonly FaultStep[],
+  draw: DrawOperation,
+): readonly Operation[] {
+  if (swarm.batches === undefined || !swarm.hasGetGroups) return [];
+  const random = new SeededRandom(swarm.seed, 'put groups');
+  const operations: Operation[] = [];
+  for (let series = 1; series <= WRITE_SERIES; series += 1) {
+    const edges = [...faultEdges(swarm, faults), random.between(100, swarm.safetyMs - 1)];
+    // Groups need a stable team, which is most likely before the first fault.
+    const edgeMs = series === 1 ? Math.min(...edges) : random.pick(edges);
+    const drawn = Array.from({ length: 16 }, () => draw(random, 'c1', '')).find(({ verb }) => verb === 'put');
+    if (drawn === undefined) continue;
+    const member = random.pick(names);
+    for (const [index, offsetMs] of [-300, random.between(0, 8) - 6].entries()) {
+      const atMs = Math.min(Math.max(100, edgeMs + offsetMs), swarm.safetyMs - 1);
+      const group = { kind: random.pick(GROUP_KINDS), name: `p${series}.${index}` };
+      for (const key of [1, 2, 3, 4])
+        operations.push({ ...drawn, atMs, member, group, key: `k${key}`, value: `w0.0.${series}.${index}.${key}` });
+    }
+  }
+  return operations;
+}
+
 function faultEdges(swarm: Swarm, faults: readonly FaultStep[]): readonly number[] {
   return faults.flatMap(({ atMs, forMs = 0 }) => [atMs, atMs + forMs]).filter((atMs) => atMs < swarm.safetyMs);
 }

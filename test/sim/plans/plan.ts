@@ -4,7 +4,14 @@
  */
 import type { BucketSettings } from '../../../p2p/types.ts';
 import { asInvites, drawAccess } from '../access/draws.ts';
-import { drawDowngrades, drawGroups, type DrawOperation, drawReadGroups, drawRounds } from './batch-draws.ts';
+import {
+  drawDowngrades,
+  drawGroups,
+  type DrawOperation,
+  drawPutGroups,
+  drawReadGroups,
+  drawRounds,
+} from './batch-draws.ts';
 import { drawFaults } from './fault-draws.ts';
 import { drawLostWriter } from './folders.ts';
 import type { Mix, Swarm } from './options.ts';
@@ -39,6 +46,7 @@ export function drawPlan(swarm: Swarm): Plan {
     ...drawLostWriter(swarm, names),
     ...drawDowngrades(swarm),
     ...drawGroups(swarm, names, drawGrouped),
+    ...drawPutGroups(swarm, names, faults, drawGrouped),
     ...drawRounds(swarm, names, faults, drawGrouped),
     ...drawReadGroups(swarm, names, faults, drawGrouped),
   ];

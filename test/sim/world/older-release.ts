@@ -17,6 +17,8 @@ const UNKNOWN_KINDS = [
   'accepts-batches',
   'read-group',
   'accepts-read-group',
+  'replicate-group',
+  'accepts-replicate-group',
   'list-some',
   'accepts-list-some',
 ];
@@ -40,7 +42,7 @@ export function olderTamper(tamper: Tamper, { name, isOlderAt, mayBeMistaken }: 
       if (event.kind === 'message' && isOlderAt(starts)) {
         const { from, message } = event;
         demand(
-          !['batch', 'packed', 'read-group', 'list-some'].includes(message.kind) || mayBeMistaken(),
+          !['batch', 'packed', 'read-group', 'replicate-group', 'list-some'].includes(message.kind) || mayBeMistaken(),
           'I7',
           () => `${from} sends a ${message.kind} to ${name}, whose release drops it`,
         );
@@ -62,13 +64,15 @@ export function withoutGetGroups(tamper: Tamper): Tamper {
       getGroups.add = (request) => gets.coordinate(request);
     },
     message: (message) => {
-      if (/^(accepts-groups|accepts-read-group|read-hashes|read-group)/.test(message.kind)) return undefined;
+      if (/^(accepts-groups|accepts-read-group|read-hashes|read-group|(accepts-)?replicate-group)/.test(message.kind))
+        return undefined;
       return tamper.message === undefined ? message : tamper.message(message);
     },
   };
 }
 
-/** Releases up to 0.6 commit the writes to a key one by one. The members share their config, so it is copied. */
-function disableRounds({ core: { kernel } }: Node): void {
+/** Releases up to 0.6 coordinate and commit writes one by one. The members share their config, so it is copied. */
+function disableRounds({ core: { kernel }, requests: { puts, putGroups } }: Node): void {
+  putGroups.add = (request) => puts.coordinate(request);
   Object.assign(kernel, { config: { ...kernel.config, roundWritesMax: 1 } });
 }
