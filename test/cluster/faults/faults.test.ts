@@ -125,7 +125,7 @@ describe('process failures', TIMEOUT, () => {
     const dir = await temporaryDir();
     const member = await startMember(dir, 'm1', ['--create-team', 'Test', '--partitions', '8']);
     try {
-      await assert.rejects(startMember(dir, 'm1'), /ended with 5 .*already/s);
+      await assert.rejects(startMember(dir, 'm1'), /exited with 5 .*already/s);
       assert.equal((await member.ask('GET', '/healthz')).status, 200);
       assert.equal(await member.stop(), 0);
     } finally {

@@ -16,7 +16,7 @@ const VALUES = [
   { key: 'note', type: 'text/plain', body: Buffer.from('quetzalcoatl') },
   { key: 'file', type: 'application/octet-stream', body: randomBytes(1_100_000) },
 ];
-const REFUSED = /ended with [1-9]\d* before it was ready/;
+const REFUSED = /exited with [1-9]\d* before it was ready/;
 
 test('0.4 refuses an encrypted folder without harming it, and opens it after decryption', TIMEOUT, async (t) => {
   const root = await temporaryDir();

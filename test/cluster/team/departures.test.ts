@@ -218,7 +218,7 @@ describe('removal', TIMEOUT, () => {
         assert.equal((await third.ask('GET', `${KEYS}/k${number}`)).text, `${number}`);
       assert.equal((await third.ask('GET', '/v1/export')).text.trim().split('\n').length >= COUNT, true);
       assert.equal((await writeToAll(first, `${KEYS}/after`, { body: 'v' })).json().acks, 2);
-      await assert.rejects(startMember(join(dir, 'm9'), 'm9', ['--join', pending]), /ended with [15] /);
+      await assert.rejects(startMember(join(dir, 'm9'), 'm9', ['--join', pending]), /exited with [15] /);
 
       assert.equal(await third.stop(), 0);
       const again = await startMember(join(dir, 'm3'), 'm3');

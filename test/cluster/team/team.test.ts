@@ -39,10 +39,10 @@ test('SC-3 an invite admits one device, once', TIMEOUT, async () => {
     const [founder] = members as [(typeof members)[0]];
     const { invite } = (await founder.ask('POST', '/v1/invites')).json();
     members.push(await startMember(join(dir, 'a'), 'a', ['--join', invite]));
-    await assert.rejects(startMember(join(dir, 'b'), 'b', ['--join', invite]), /ended with 1 /);
+    await assert.rejects(startMember(join(dir, 'b'), 'b', ['--join', invite]), /exited with 1 /);
     const { invite: short } = (await founder.ask('POST', '/v1/invites', { body: '{"expiresInS":1}' })).json();
     await new Promise((resolve) => setTimeout(resolve, 1_200));
-    await assert.rejects(startMember(join(dir, 'c'), 'c', ['--join', short]), /ended with 1 /);
+    await assert.rejects(startMember(join(dir, 'c'), 'c', ['--join', short]), /exited with 1 /);
   } finally {
     await Promise.all(members.map((member) => member.kill()));
     await removeDir(dir);
@@ -68,7 +68,7 @@ test('a withdrawn invite is refused, also after a kill', TIMEOUT, async () => {
       founder.listen[0]?.replace(/\/p2p\/.*/, '') ?? assert.fail(),
     ]);
     members.push(again);
-    await assert.rejects(startMember(join(dir, 'a'), 'a', ['--join', withdrawn.invite]), /ended with 1 .*refused/s);
+    await assert.rejects(startMember(join(dir, 'a'), 'a', ['--join', withdrawn.invite]), /exited with 1 .*refused/s);
     members.push(await startMember(join(dir, 'b'), 'b', ['--join', used.invite.slice('ringleaf://join/'.length)]));
     await until(
       "the new member's name is known",
@@ -163,7 +163,7 @@ test('without a team data calls end with 503 NO_TEAM', TIMEOUT, async () => {
     }
     const bad = await member.ask('POST', '/v1/join', { body: '{"invite":"ringleaf://join/AAAA"}' });
     assert.deepEqual([bad.status, bad.json().code], [400, 'INVITE_INVALID']);
-    await assert.rejects(startMember(dir, 'm1'), /ended with 5 .*already/s);
+    await assert.rejects(startMember(dir, 'm1'), /exited with 5 .*already/s);
     assert.equal((await member.ask('POST', '/v1/team', { body: '{"name":"T","partitions":8}' })).status, 200);
     assert.equal((await member.ask('PUT', '/v1/buckets/b/keys/k', { body: 'v' })).status, 200);
     assert.equal(await member.stop(), 0);

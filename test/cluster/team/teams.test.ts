@@ -62,7 +62,7 @@ test('the command line joins a further team, moves a note there and chooses it',
   assert.deepEqual([isSafe, ...teams.map(({ closing }) => closing?.isSafe)], [false, true, false]);
 
   await anna.kill();
-  await assert.rejects(startMember(join(dir, 'anna'), 'anna', ['--team', 'Nobody']), /ended with 1 .*no team/s);
+  await assert.rejects(startMember(join(dir, 'anna'), 'anna', ['--team', 'Nobody']), /exited with 1 .*no team/s);
   anna = await startMember(join(dir, 'anna'), 'anna', ['--team', 'Owners']);
   assert.equal(anna.teamId, ben.teamId);
   assert.match(ringleaf('copies').stdout, /move +notes +Owners +done/);

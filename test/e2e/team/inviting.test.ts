@@ -168,7 +168,7 @@ test('the Team screen shows words and founder, and withdraws invitations', TIMEO
   await page.getByTestId('withdraw-invite').focus();
   await page.keyboard.press('Enter');
   await page.locator('[data-testid=invitation][data-state=open]').waitFor({ state: 'detached' });
-  await assert.rejects(stage.start('eve', ['--join', invite]), /ended with 1 /);
+  await assert.rejects(stage.start('eve', ['--join', invite]), /exited with 1 /);
   await page.keyboard.press('Escape');
   await page.getByTestId('invitations').waitFor({ state: 'hidden' });
   await page.getByTestId('invitations-open').waitFor({ state: 'detached' });
