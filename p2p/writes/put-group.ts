@@ -16,7 +16,7 @@ import type { Reservation } from '../kernel/reservations.ts';
 import type { TeamState } from '../membership/team-state.ts';
 import type { Change, Changed, GroupWrite, Replica } from '../replica/replica.ts';
 import type { KeyRef, MemberId } from '../types.ts';
-import { KEYS_IN_GROUP } from '../wire/limits.ts';
+import { BATCH_BYTES, KEYS_IN_GROUP } from '../wire/limits.ts';
 import { type AppliedPut, applyPut } from './apply-put.ts';
 import type { Confirmation, Confirmations } from './confirmations.ts';
 import type { DotAllocator } from './dot-allocator.ts';
@@ -66,6 +66,7 @@ export class PutGroup implements GroupWrite<GroupedPut> {
   readonly #shared: Put;
   readonly #written: Written[] = [];
   #timer: ReturnType<Kernel['after']> | undefined;
+  #writtenBytes = 0;
   #isSplit = false;
 
   constructor(parts: GroupParts, first: GroupedPut) {
@@ -104,11 +105,14 @@ export class PutGroup implements GroupWrite<GroupedPut> {
   change(put: GroupedPut, before: KeyObject): Change | undefined {
     const { team, puts, confirmations, fencing } = this.#parts;
     const { ref, request, primaries, counter } = put;
+    if (this.#writtenBytes >= BATCH_BYTES) return undefined;
     // A change of the bucket's settings may have given the key other owners.
     if (team.preferenceList(ref).primaries.length !== primaries.length) return undefined;
     const applied = applyPut(puts.writer, request, before, counter);
     if (applied.kind !== 'applied') return undefined;
     const changed = { object: applied.object, bytes: encodeObject(applied.object), hintTargets: [] };
+    this.#writtenBytes += changed.bytes.length;
+    put.reservation?.grow(changed.bytes.length);
     const confirmation = applied.dot && confirmations.begin(ref, applied.dot, applied.context);
     const { tally, pendingTally, isHedged } = this.#shared;
     const { readEpoch } = fencing.epoch;
