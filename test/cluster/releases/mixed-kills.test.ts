@@ -16,7 +16,8 @@ import {
 } from '../harness/member-harness.ts';
 import { allSeeAll } from '../harness/team-steps.ts';
 
-const NAMES = ['old', 'ada', 'ben'] as const;
+/** Requests form groups only for the keys that the old member does not own. */
+const NAMES = ['old', 'ada', 'ben', 'cleo'] as const;
 type Name = (typeof NAMES)[number];
 
 const BUCKET = 'load';
@@ -103,8 +104,11 @@ test('killed members, one of them of 0.6, lose none of the concurrent writes', T
   const killAll = () => Promise.all([...members.values()].map((member) => member.kill()));
   t.after(() => killAll().then(() => removeDir(dir)));
 
-  await start('old', ['--create-team', 'Test', '--partitions', '8']);
-  for (const name of ['ada', 'ben'] as const)
+  await start('old', ['--create-team', 'Test', '--partitions', '32']);
+  // Without fallbacks, the last reads must find each write at once.
+  const settings = { body: JSON.stringify({ sloppy: false }), headers: { 'content-type': 'application/json' } };
+  assert.equal((await at('old').ask('PUT', `/v1/buckets/${BUCKET}`, settings)).status, 200);
+  for (const name of NAMES.slice(1))
     await start(name, ['--join', (await at('old').ask('POST', '/v1/invites')).json().invite]);
   await allSeeAll(NAMES.map(at));
   const clients = new Map<Name, Client>();
@@ -123,7 +127,7 @@ test('killed members, one of them of 0.6, lose none of the concurrent writes', T
   await load.stop();
 
   // Ada stays off, so a write that she acknowledged without a second copy would be missing.
-  await Promise.all([start('old'), start('ben')]);
+  await Promise.all([start('old'), start('ben'), start('cleo')]);
   await assertNoneLost(at('ben'), load);
   await assertNoneLost(at('old'), load);
   t.diagnostic(`${load.acknowledged.length} acknowledged writes`);
