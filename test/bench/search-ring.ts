@@ -114,7 +114,8 @@ const dir = await temporaryDir();
 const started: RunningMember[] = [];
 
 async function startLoaded(count: number): Promise<Team> {
-  const team = await startTeam(join(dir, String(count)), count, 'Test', () => [], BUILT, PARTITIONS);
+  const argsOf = (index: number): string[] => (index === 0 ? ['--partitions', String(PARTITIONS)] : []);
+  const team = await startTeam(join(dir, String(count)), count, 'Test', argsOf, BUILT);
   started.push(...team);
   await load(team);
   return team;

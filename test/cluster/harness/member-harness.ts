@@ -210,14 +210,10 @@ export async function startTeam(
   team = 'Test',
   argsOf: (index: number) => readonly string[] = () => [],
   launcher = LAUNCHER,
-  partitions = 64,
 ): Promise<RunningMember[]> {
-  const founder = await startMember(
-    join(dir, 'm1'),
-    'm1',
-    ['--create-team', team, '--partitions', String(partitions), ...argsOf(0)],
-    launcher,
-  );
+  const args = argsOf(0);
+  const partitions = args.includes('--partitions') ? [] : ['--partitions', '64'];
+  const founder = await startMember(join(dir, 'm1'), 'm1', ['--create-team', team, ...partitions, ...args], launcher);
   const members = [founder];
   try {
     for (let number = 2; number <= count; number += 1) {
