@@ -1,6 +1,6 @@
 /**
  * `npm run bench -- files`: measures two built members, and then two Syncthing devices, with the same steps. The
- * benchmark runs itself in a new network namespace that has only a loopback. test/bench/README.md has the method.
+ * benchmark runs itself in a new network namespace that has only a loopback. `files/` has the method.
  *
  *     --phases new,edit   some of: new, edit, memory, read, latency, crash
  *     --mib 256           the file's size
