@@ -108,7 +108,7 @@ export function conclusiveOwnerCount(needed: number, overlap: number): number {
   return needed === 1 ? 1 : Math.max(needed, overlap);
 }
 
-/** What a get has received. `replies.ts` computes each property on demand. */
+/** The replies to a get. `replies.ts` computes each property on demand. */
 export interface ReadReplies {
   /** R. */
   readonly needed: number;
@@ -124,7 +124,7 @@ export interface ReadReplies {
   readonly mayMissLostWrite: boolean;
   /** The merged replies hold a value. */
   readonly hasValue: boolean;
-  /** What the replies hold once they are merged with the stray copies. */
+  /** The content of the replies once they are merged with the stray copies. */
   readonly contentWithStrays: 'value' | 'tombstone' | 'nothing';
   /** A replica sent a clock hash whose object has yet to arrive. */
   readonly hasUnfetchedObject: boolean;
@@ -139,7 +139,7 @@ export interface ReadReplies {
 /** The state of a step that runs at most once for each get. Steps may overlap. */
 export type StepState = 'not-started' | 'running' | 'done';
 
-/** What a get has tried, and whose reply it may still receive. `get.ts` computes each property on demand. */
+/** The steps of a get, and its outstanding replies. `get.ts` computes each property on demand. */
 export interface ReadProgress {
   readonly ownerWait: StepState;
   readonly localCheck: StepState;

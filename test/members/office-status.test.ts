@@ -1,5 +1,5 @@
 // @tier ci
-/** What the status and the doctor say while devices are off, distant, isolated or downgraded. */
+/** The status and the doctor report devices that are off, distant, isolated or downgraded. */
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { Readable } from 'node:stream';

@@ -160,7 +160,7 @@ export interface Known {
 
 export type GraphCall = 'resolve' | 'deletedTargets' | 'backlinks' | 'planRelink' | 'attachments' | 'linkedFiles';
 
-/** What a call has looked up in `Known.partitioned`. Each name is a bucket and a `titleKey`. */
+/** The names that a call has looked up in `Known.partitioned`. Each name is a bucket and a `titleKey`. */
 export interface Lookups {
   readonly titles: KeyName[];
   readonly mentions: KeyName[];
