@@ -8,12 +8,16 @@ import { serveHttp } from './virtual-http.ts';
 import { type Device, formTeam } from './virtual-team.ts';
 
 const bucket = 'stock';
+/** A part also ends after some time, and virtual time passes while an archive is compressed. */
+const PARTS_MAX = 10_000;
 
 async function warningsInWindow(device: Device, format: 'csv' | 'zip' = 'csv') {
   const { transferId } = await device.call('startExport', { bucket, format });
-  const { isDone, withoutBase, baseNeedsUpdate, formulaRisks } = await device.call('nextExport', { transferId });
-  assert.ok(isDone);
-  return [withoutBase, baseNeedsUpdate, formulaRisks];
+  for (let part = 0; part < PARTS_MAX; part += 1) {
+    const { isDone, withoutBase, baseNeedsUpdate, formulaRisks } = await device.call('nextExport', { transferId });
+    if (isDone) return [withoutBase, baseNeedsUpdate, formulaRisks];
+  }
+  return assert.fail('the export must end');
 }
 
 test('the window and programs are told of missing bases and of embedded formulas', TIMEOUT, async (t) => {
