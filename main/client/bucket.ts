@@ -3,15 +3,20 @@ import { runClientBatch } from './batch.ts';
 import { beginWrite, normalizedKeyId } from './calls.ts';
 import type { Operation } from './connection.ts';
 import type { Contexts } from './contexts.ts';
-import { createBucketExpiry } from './expiry.ts';
 import { forValue, resolveEntryValue, type Keys } from './keys.ts';
 import { streamListedKeys } from './list.ts';
 import { streamQueriedRecords } from './query.ts';
+import { createBucketExpiry, createBucketSettings } from './settings.ts';
 import type { Turns } from './turns.ts';
-import type { Bucket, BucketOptions, Conditions, WriteIdentity, WriteOptions, Written } from './types.ts';
+import type { Bucket, BucketOptions, Conditions, StoreBucket, WriteIdentity, WriteOptions, Written } from './types.ts';
 import { streamWatchEvents } from './watch.ts';
 
-export function bucketOf<T>(keys: Keys<T>, contexts: Contexts, turns: Turns, defaults: BucketOptions<T>): Bucket<T> {
+export function bucketOf<T>(
+  keys: Keys<T>,
+  contexts: Contexts,
+  turns: Turns,
+  defaults: BucketOptions<T>,
+): StoreBucket<T> {
   const { connection, bucket, codec } = keys;
 
   /** Runs a call. Its options override the bucket's, unless they are `undefined`. */
@@ -39,6 +44,7 @@ export function bucketOf<T>(keys: Keys<T>, contexts: Contexts, turns: Turns, def
 
   return {
     name: bucket,
+    settings: createBucketSettings(connection, bucket, defaults),
     expiry: createBucketExpiry(connection, bucket, defaults),
     get: (key, given) =>
       call(given, async (options, operation) => {

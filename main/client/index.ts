@@ -9,13 +9,19 @@ import { ClientKeyOrder } from './key-order.ts';
 import { Keys, type Transport } from './keys.ts';
 import { tokensOf } from './tokens.ts';
 import { Turns } from './turns.ts';
-import type { BucketOptions, Client, ConnectOptions } from './types.ts';
+import type { BucketOptions, Client, ConnectOptions, StoreClient } from './types.ts';
 
 export { RingleafError, type RingleafErrorCode } from './error.ts';
 export type * from './types.ts';
 
 /** Connects to a running member. Fails at once if there is none, unless `retryForMs` is given. */
-export async function connect(options: ConnectOptions = {}): Promise<Client> {
+export function connect<Connected extends StoreClient = StoreClient>(options?: ConnectOptions): Promise<Connected>;
+/**
+ * The signature of release 0.6 keeps test doubles compiling: `ReturnType` takes the last overload, and an assignment to
+ * `typeof connect` erases the type parameter of the first.
+ */
+export function connect(options?: ConnectOptions): Promise<Client>;
+export async function connect(options: ConnectOptions = {}): Promise<StoreClient> {
   const connection = new Connection(locatorsOf(options), options.retryForMs);
   try {
     await connection.retry({ signal: options.signal, retryForMs: options.retryForMs ?? 0 }, (signal) =>
@@ -25,10 +31,11 @@ export async function connect(options: ConnectOptions = {}): Promise<Client> {
     connection.close();
     throw error;
   }
-  return sessionOf({ connection, joiner: new Joiner(connection), order: new ClientKeyOrder() }, new Turns());
+  const transport = { connection, joiner: new Joiner(connection), order: new ClientKeyOrder() };
+  return { ...sessionOf(transport, new Turns()), [Symbol.asyncDispose]: async () => connection.close() };
 }
 
-function sessionOf(transport: Transport, turns: Turns): Client {
+function sessionOf(transport: Transport, turns: Turns): StoreClient {
   const { connection } = transport;
   const contexts = new Contexts();
   const bucket = (name: string, { as = 'json', ...defaults }: BucketOptions<unknown> & { as?: string } = {}) => {
@@ -37,9 +44,11 @@ function sessionOf(transport: Transport, turns: Turns): Client {
     return bucketOf(new Keys(transport, checkText(name, 'bucket'), codec), contexts, turns, defaults);
   };
   return {
-    bucket: bucket as Client['bucket'],
+    bucket: bucket as StoreClient['bucket'],
     tokens: tokensOf(connection),
     session: () => sessionOf(transport, turns),
     close: () => connection.close(),
+    // A session owns no connection, and other sessions may be in use.
+    [Symbol.asyncDispose]: async () => undefined,
   };
 }

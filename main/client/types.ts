@@ -38,6 +38,22 @@ export interface Client {
   close(): void;
 }
 
+/** Supports `await using`. The type is empty in a program whose `lib` lacks `Symbol.asyncDispose`. */
+export type AsyncClosable = Record<
+  SymbolConstructor extends { readonly asyncDispose: infer Key } ? Key & symbol : never,
+  () => Promise<void>
+>;
+
+/** The result of `connect`. Programs implement `Client`, so it cannot gain these methods. */
+export interface StoreClient extends Client, AsyncClosable {
+  bucket(name: string, options: BucketOptions<string> & { readonly as: 'text' }): StoreBucket<string>;
+  bucket(name: string, options: BucketOptions<Uint8Array> & { readonly as: 'bytes' }): StoreBucket<Uint8Array>;
+  /** Values are not checked against `T`. */
+  bucket<T = unknown>(name: string, options?: BucketOptions<T> & { readonly as?: 'json' }): StoreBucket<T>;
+  /** Shares the connections, and has its own contexts. Disposing of a session leaves the client open. */
+  session(): StoreClient;
+}
+
 /** The scoped tokens of the member in use. */
 export interface Tokens {
   /** The token cannot be read again. Never retried. */
@@ -326,4 +342,28 @@ export interface Bucket<T> {
   watch(options: FeedOptions): AsyncGenerator<FeedEvent, void, undefined>;
   /** Reports changes on this member. */
   watch(options?: WatchOptions): AsyncGenerator<WatchEvent, void, undefined>;
+}
+
+export interface BucketSettings {
+  /** The number of copies. */
+  readonly n: number | 'all';
+  readonly r: Quorum;
+  readonly w: Quorum | 'any';
+  readonly sloppy: boolean;
+  readonly resolution: 'siblings' | 'lww';
+  /** With `auto`, members merge siblings whose changes do not overlap, such as additions to a count. */
+  readonly merging: 'auto' | 'people';
+  readonly historyVersions: number;
+  readonly historyDays: number;
+  /** Absent if the member is older than 0.7. */
+  readonly search?: boolean;
+}
+
+/** A bucket of a `StoreClient`. Programs implement `Bucket`, so it cannot gain these methods. */
+export interface StoreBucket<T> extends Bucket<T> {
+  readonly settings: {
+    get(options?: RetryOptions): Promise<BucketSettings>;
+    /** Changes the given settings, and returns all of them. */
+    set(changes: Partial<BucketSettings>, options?: RetryOptions): Promise<BucketSettings>;
+  };
 }
