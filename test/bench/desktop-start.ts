@@ -61,7 +61,9 @@ try {
     'desktop',
     `await import(${JSON.stringify(pathToFileURL(join(DESKTOP_APP, 'index.js')).href)});`,
   );
-  const rows: Cells[] = [[`Electron ${electron.version}`, 'usable after', 'CPU time', 'the first start: usable after']];
+  const rows: Cells[] = [
+    [`Electron ${electron.version}`, 'usable after (s)', 'CPU time (s)', 'the first start: usable after (s)'],
+  ];
   const usable: string[] = [];
   for (const [name, app, awaited] of [
     ['an empty page', floor, '#there'],
@@ -76,8 +78,11 @@ try {
     usable.push(seconds(later, usableMs));
     rows.push([name, seconds(later, usableMs), seconds(later, cpuMs), seconds(starts.slice(0, 1), usableMs)]);
   }
-  const [empty, ours] = usable;
-  printTable('start', rows, [['desktop start to its first list', `${ours}; an empty Electron page takes ${empty}`]]);
+  const [empty = '', ours = ''] = usable;
+  printTable('start', rows, [
+    ['desktop start to its first list (s)', ours],
+    ['an empty Electron page (s)', empty],
+  ]);
 } finally {
   await xvfb.stop();
   await rm(dir, { recursive: true, force: true });
@@ -167,7 +172,7 @@ function cpuMs({ cpu }: Start): number {
 }
 
 function seconds(starts: readonly Start[], msOf: (one: Start) => number): string {
-  return `${figure(median(starts.map(msOf)) / 1_000, 1)} s`;
+  return figure(median(starts.map(msOf)) / 1_000, 1);
 }
 
 function tell(name: string, starts: readonly Start[]): void {

@@ -19,7 +19,7 @@ import { chosen, positive } from './peer-cli.ts';
 import { cpuMicros } from './processes.ts';
 import { enableProfiles, profiled } from './profiles.ts';
 import { median } from './ratios.ts';
-import { figure, printTable } from './results.ts';
+import { figure, LIMIT_HEAD, limitCells, printTable } from './results.ts';
 import { type Ringleaf, startRingleaf } from './ringleaf.ts';
 import { BUCKET, mutation, PARTITIONS, recordText } from './search/corpus.ts';
 import { type Round, runLine, runPreload, total, turnsOf } from './turns.ts';
@@ -49,13 +49,12 @@ const { values: options } = parseArgs({
 const keys = positive('keys', options.keys);
 const starts = positive('starts', options.starts);
 const seconds = positive('seconds', options.seconds);
-const rows = [['figure', ...SIDES, 'ratio', 'target']];
+const rows = [['figure', ...SIDES, 'ratio', ...LIMIT_HEAD]];
 
 function report(title: string, figureOf: (side: Side) => number, mark?: number): void {
   const [plain, encrypted] = [figureOf('plain'), figureOf('encrypted')];
   const ratio = encrypted / plain;
-  const verdict = mark === undefined ? '' : `at most ${mark}: ${ratio <= mark ? 'met' : 'missed'}`;
-  rows.push([title, figure(plain), figure(encrypted), ratio.toFixed(2), verdict]);
+  rows.push([title, figure(plain), figure(encrypted), ratio.toFixed(2), ...limitCells(ratio, mark)]);
 }
 
 async function compareRequests(dir: string): Promise<void> {
@@ -121,7 +120,7 @@ function convert(dir: string, enabled: boolean): Promise<void> {
     const startMs = performance.now();
     await setEncryption(member, enabled, CONVERSION_MS_MAX);
     const took = ((performance.now() - startMs) / 1_000).toFixed(1);
-    rows.push([`${enabled ? 'encrypting' : 'decrypting'} ${figure(keys)} records: s`, '', took, '', '']);
+    rows.push([`${enabled ? 'encrypting' : 'decrypting'} ${figure(keys)} records: s`, '', took, '', '', '']);
   });
 }
 

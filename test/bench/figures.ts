@@ -165,7 +165,7 @@ async function idleCpu(): Promise<void> {
 }
 
 async function siblingBytes(): Promise<void> {
-  const rows = [['members', 'MB written by each', 'MB if each write stored all values', 'ms a write']];
+  const rows = [['members', 'most MB written by one', 'MB if each write stored all values', 'ms a write']];
   const wholeBytes = (VALUE_BYTES * SIBLINGS * (SIBLINGS + 1)) / 2;
   for (const count of [1, 3]) {
     const dir = await temporaryDir();
@@ -182,10 +182,8 @@ async function siblingBytes(): Promise<void> {
         if (answer?.status !== 200) throw new Error(`write ${written}: ${answer?.text}`);
       }
       const tookMs = (performance.now() - beganMs) / SIBLINGS;
-      const megabytes = members.map((member, index) =>
-        ((writtenBytes(member) - (before[index] ?? 0)) / 1e6).toFixed(1),
-      );
-      rows.push([String(count), megabytes.join(', '), figure(wholeBytes / 1e6), figure(tookMs, 1)]);
+      const mostBytes = Math.max(...members.map((member, index) => writtenBytes(member) - (before[index] ?? 0)));
+      rows.push([String(count), figure(mostBytes / 1e6, 1), figure(wholeBytes / 1e6), figure(tookMs, 1)]);
     } finally {
       await Promise.all(members.map((member) => member.kill()));
       await removeDir(dir);

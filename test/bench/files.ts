@@ -17,7 +17,7 @@ import type { Pair } from './files/pair.ts';
 import { CHANGED, Phases, PHASES, type Row, wireLabel } from './files/phases.ts';
 import { startRingleafPair } from './files/ringleaf-pair.ts';
 import { startSyncthingPair } from './files/syncthing-pair.ts';
-import { printTable } from './results.ts';
+import { type Cells, LIMIT_HEAD, limitCells, printTable } from './results.ts';
 
 const SIGNALS = ['SIGINT', 'SIGTERM'] as const;
 const { values: options } = parseArgs({
@@ -50,15 +50,12 @@ async function compare(): Promise<void> {
   const ours = await measure((dir) => startRingleafPair(dir, launcher));
   const theirs = syncthing === undefined ? [] : await measure((dir) => startSyncthingPair(dir, syncthing));
   const version = syncthing && /v([\d.]+)/.exec(execFileSync(syncthing, ['--version']).toString())?.[1];
-  const rows = ours.map((row) => {
-    const other = theirs.find(({ label }) => label === row.label)?.value;
-    return [row.label, shown(row.value), shown(other), verdict(row, other)];
-  });
+  const rows = ours.flatMap((row) => tableRows(row, theirs.find(({ label }) => label === row.label)?.value));
   const sent = ours.filter(({ label }) => label === wireLabel(CHANGED));
   printTable(
     'files',
-    [[`a file of ${options.mib} MiB`, 'Ringleaf', `Syncthing ${version ?? ''}`.trim(), 'target'], ...rows],
-    sent.map(({ value }) => [`${CHANGED} in a file of ${options.mib} MiB`, `${shown(value)} MiB sent`]),
+    [[`a file of ${options.mib} MiB`, 'Ringleaf', `Syncthing ${version ?? ''}`.trim(), ...LIMIT_HEAD], ...rows],
+    sent.map(({ value }) => [`${CHANGED} in a file of ${options.mib} MiB (MiB sent)`, shown(value)]),
   );
 }
 
@@ -89,12 +86,13 @@ async function measure(start: (dir: string) => Promise<Pair>): Promise<readonly 
   }
 }
 
-function verdict({ value, mark }: Row, other: number | undefined): string {
-  if (mark === undefined) return '';
-  if ('most' in mark) return `at most ${mark.most}: ${value <= mark.most ? 'met' : 'missed'}`;
-  if (other === undefined) return `at most ${mark.times} × Syncthing`;
-  const outcome = value <= mark.times * other ? 'met' : 'missed';
-  return `at most ${mark.times} × Syncthing: ${outcome} (${shown(value / other)} ×)`;
+/** A limit that is relative to Syncthing gets a row of its own. */
+function tableRows({ label, value, mark }: Row, other: number | undefined): readonly Cells[] {
+  const cells = [label, shown(value), shown(other)];
+  if (mark === undefined || 'most' in mark) return [[...cells, ...limitCells(value, mark?.most)]];
+  const row = [...cells, '', ''];
+  if (other === undefined) return [row];
+  return [row, ['ratio to Syncthing', shown(value / other), '', ...limitCells(value / other, mark.times)]];
 }
 
 function shown(value: number | undefined): string {

@@ -52,10 +52,10 @@ const sum = (column: 'samples' | 'merged' | 'wrong' | 'git'): number =>
   rows.reduce((total, row) => total + row[column], 0);
 const all = { name: 'all', samples: sum('samples'), merged: sum('merged'), wrong: sum('wrong'), git: sum('git') };
 printTable('merges', [
-  ['document', 'Ringleaf', '`git merge-file`', 'wrong merges by Ringleaf'],
+  ['document', 'Ringleaf (%)', '`git merge-file` (%)', 'wrong merges by Ringleaf'],
   ...[...rows, all].map(({ name, samples, merged, wrong, git }) => [
     name,
-    ...[merged, git].map((count) => `${figure((100 * count) / samples)} %`),
+    ...[merged, git].map((count) => figure((100 * count) / samples)),
     figure(wrong),
   ]),
 ]);

@@ -25,13 +25,15 @@ try {
   });
   const rows = [
     [
-      'load',
+      'load (×)',
       'offered a second',
       'accepted',
       'refused',
       'failed',
-      'p50, p99 of accepted writes (ms)',
-      'memory: start, peak (MiB)',
+      'accepted: p50 (ms)',
+      'p99 (ms)',
+      'memory: start (MiB)',
+      'peak (MiB)',
     ],
   ];
   for (const times of [0.5, 1, 10]) {
@@ -42,12 +44,11 @@ try {
       valueBytes: VALUE_BYTES,
     });
     rows.push([
-      `${times} ×`,
+      String(times),
       figure(perSecond),
       ...[accepted, refused].map((count) => figure(count / SECONDS)),
       (failed / SECONDS).toLocaleString('en'),
-      `${figure(p50Ms)}, ${figure(p99Ms)}`,
-      `${figure(rssStartBytes / MEBIBYTE)}, ${figure(rssMaxBytes / MEBIBYTE)}`,
+      ...[p50Ms, p99Ms, rssStartBytes / MEBIBYTE, rssMaxBytes / MEBIBYTE].map((value) => figure(value)),
     ]);
   }
   printTable('overload', rows);

@@ -16,7 +16,7 @@ import { removeDir, type RunningMember, startMember, temporaryDir } from '../clu
 import { allSeeAll } from '../cluster/harness/team-steps.ts';
 import { cpuMicros, untilQuiet } from './processes.ts';
 import { median } from './ratios.ts';
-import { type Cells, figure, printTable } from './results.ts';
+import { type Cells, figure, printTable, type Table } from './results.ts';
 
 const { values: options, positionals } = parseArgs({
   options: { members: { type: 'string', default: '1' }, n: { type: 'string' }, beside: { type: 'string' } },
@@ -59,14 +59,14 @@ for (const rows of positionals.length > 0 ? positionals.map(Number) : [20_000, 2
   const other = options.beside === undefined ? undefined : await withTeam(options.beside, rows, serveTable);
   await withTeam(PROJECT_ROOT, rows, async (team) => {
     const own = await serveTable(team);
-    const served = (['first', 'again'] as const).map((name) =>
-      rowOf(`serving the table, ${name}`, own[name], other && [options.beside ?? '', other[name]]),
+    const served = (['first', 'again'] as const).flatMap((name) =>
+      rowsOf(`serving the table, ${name}`, own[name], other && [options.beside ?? '', other[name]]),
     );
     const queried = await runQueries(team);
     printTable(
       'query',
-      [[`${figure(rows)} rows`, 'CPU time', 'beside'], ...served, ...queried.rows],
-      [queried.headline],
+      [[`${figure(rows)} rows`, 'CPU time (ms)', 'ratio'], ...served, ...queried.rows],
+      queried.headlines,
     );
   });
 }
@@ -154,7 +154,7 @@ async function serveTable(team: Team): Promise<Record<'first' | 'again', number>
   return { first, again: median(again) };
 }
 
-async function runQueries(team: Team): Promise<{ readonly rows: readonly Cells[]; readonly headline: Cells }> {
+async function runQueries(team: Team): Promise<Pick<Table, 'rows' | 'headlines'>> {
   const { rows, member } = team;
   const sqlite = new DatabaseSync(':memory:');
   sqlite.exec('CREATE TABLE stock (key TEXT PRIMARY KEY, value TEXT) WITHOUT ROWID');
@@ -177,15 +177,19 @@ async function runQueries(team: Team): Promise<{ readonly rows: readonly Cells[]
     scan.all().map(({ key }) => key),
   );
   const lines: Cells[] = [];
-  let filter = '';
+  const headlines: Cells[] = [];
   for (const [name, params] of Object.entries(QUERIES)) {
     const [own, other]: [number[], number[]] = [[], []];
     while (own.length < TURNS) {
       own.push(await timed(team, () => query(params)));
       if (name === 'filter') other.push(await timed(self, () => scan.all()));
     }
-    lines.push(rowOf(`a ${name}`, median(own), other.length > 0 ? ['SQLite', median(other)] : undefined));
-    if (name === 'filter') filter = `${figure(median(own))} ms of CPU time; SQLite takes ${figure(median(other))} ms`;
+    lines.push(...rowsOf(`a ${name}`, median(own), other.length > 0 ? ['SQLite', median(other)] : undefined));
+    if (name === 'filter')
+      headlines.push(
+        [`a repeated filter over ${figure(rows)} rows (CPU ms)`, figure(median(own))],
+        ['the same in SQLite', figure(median(other))],
+      );
   }
   sqlite.close();
   let added = rows;
@@ -193,8 +197,8 @@ async function runQueries(team: Team): Promise<{ readonly rows: readonly Cells[]
     await ask(member, 'POST', '/batch', { puts: [putOf((added += 1), rows)] });
     await query(QUERIES.filter);
   };
-  lines.push(rowOf('a write, then the filter', await timed(team, writeAndFilter, TURNS)));
-  return { rows: lines, headline: [`a repeated filter over ${figure(rows)} rows`, filter] };
+  lines.push(...rowsOf('a write, then the filter', await timed(team, writeAndFilter, TURNS)));
+  return { rows: lines, headlines };
 }
 
 /** Returns the mean processor time of `work`, in ms. */
@@ -208,9 +212,13 @@ async function timed(
   return (cpuMs() - before) / times;
 }
 
-function rowOf(what: string, ms: number, other?: readonly [name: string, ms: number]): Cells {
-  const beside = other ? `${other[0]}: ${figure(other[1])} ms, a ratio of ${figure(ms / other[1], 2)}` : '';
-  return [what, `${figure(ms)} ms`, beside];
+function rowsOf(what: string, ms: number, other?: readonly [name: string, ms: number]): readonly Cells[] {
+  if (other === undefined) return [[what, figure(ms), '']];
+  const [name, otherMs] = other;
+  return [
+    [what, figure(ms), figure(ms / otherMs, 2)],
+    [`the same in ${name}`, figure(otherMs), ''],
+  ];
 }
 
 /** Fifty rows are below their minimum. They do not fill a page, so the filter reads every row. */

@@ -13,16 +13,13 @@ export interface Ratio {
  */
 export function bestAndWorst([head = [], ...rows]: readonly Cells[], what: string): readonly Cells[] {
   const at = head.indexOf('ratio to etcd');
-  const sorted = rows
-    .filter((row) => row[at] !== '')
-    .toSorted((a, b) => Number(b[at]) - Number(a[at]))
-    .map((row) => `${row[at]} × for ${row[0]} (${row[1]})`);
+  const sorted = rows.filter((row) => row[at] !== '').toSorted((a, b) => Number(b[at]) - Number(a[at]));
   const [best, worst] = [sorted[0], sorted.at(-1)];
   if (best === undefined || worst === undefined) return [];
-  return [
-    [`best ${what}`, best],
-    [`worst ${what}`, worst],
-  ];
+  return Object.entries({ best, worst }).map(([rank, row]) => [
+    `${rank} ${what}: ${row[0]} (${row[1]})`,
+    row[at] ?? '',
+  ]);
 }
 
 /** Prints a baseline, a measurement and their ratio. */

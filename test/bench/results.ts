@@ -9,7 +9,7 @@ export type Cells = readonly string[];
 export interface Table {
   /** The name of its block in docs/benchmarks.md. */
   readonly name: string;
-  /** The first row is the heading. */
+  /** The first row is the heading. A cell holds one number, and its row or column names the unit. */
   readonly rows: readonly Cells[];
   /** Rows for the README's table of figures. */
   readonly headlines: readonly Cells[];
@@ -32,6 +32,13 @@ function print(table: Table): void {
   console.log(`\n${[head, head.map(() => '---'), ...body].map((cells) => `| ${cells.join(' | ')} |\n`).join('')}`);
   const file = process.env[TABLES_FILE];
   if (file !== undefined) appendFileSync(file, `${JSON.stringify(table)}\n`);
+}
+
+export const LIMIT_HEAD = ['at most', 'result'];
+
+/** The cells under `LIMIT_HEAD`: a figure's upper limit, and whether the figure meets it. */
+export function limitCells(value: number, limit: number | undefined): Cells {
+  return limit === undefined ? ['', ''] : [String(limit), value <= limit ? 'met' : 'missed'];
 }
 
 /** Formats a number with thousands separators. */

@@ -79,8 +79,10 @@ async function measured(team: ChangingTeam): Promise<number> {
       'answered a second',
       'refused',
       'failed',
-      'get p50, p99 (ms)',
-      'put p50, p99 (ms)',
+      'get p50 (ms)',
+      'get p99 (ms)',
+      'put p50 (ms)',
+      'put p99 (ms)',
     ],
     rowOf('no change', quiet),
     ...changing.map((stretch, index) => rowOf(CHANGES[index] ?? '', stretch)),
@@ -138,9 +140,9 @@ function p99({ tookMs }: Stretch, kind: 'get' | 'put'): number {
 
 function rowOf(name: string, { startMs, endMs, tookMs, refused, failed }: Stretch): Cells {
   const seconds = (endMs - startMs) / 1_000;
-  const times = (['get', 'put'] as const).map((kind) => {
+  const times = (['get', 'put'] as const).flatMap((kind) => {
     const sorted = tookMs[kind].toSorted((a, b) => a - b);
-    return `${percentile(sorted, 0.5).toFixed(1)}, ${percentile(sorted, 0.99).toFixed(1)}`;
+    return [0.5, 0.99].map((share) => figure(percentile(sorted, share), 1));
   });
   const answered = (tookMs.get.length + tookMs.put.length) / seconds;
   return [name, ...[seconds, answered, refused, failed].map((value) => figure(value)), ...times];

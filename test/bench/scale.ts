@@ -37,15 +37,18 @@ async function untilIdle(team: Ringleaf): Promise<void> {
   await untilQuiet(() => team.pids);
 }
 
-function memory({ pids }: Ringleaf): string {
+function memoryRows({ pids }: Ringleaf, when: string): readonly Cells[] {
   const all = pids.map(memoryOf);
   const most = (field: 'residentBytes' | 'ownBytes') => figure(Math.max(...all.map((one) => one[field])) / MEBIBYTE);
-  return `${most('residentBytes')}, ${most('ownBytes')} MiB`;
+  return [
+    [`resident memory ${when} (MiB)`, most('residentBytes')],
+    ['the same without mapped files', most('ownBytes')],
+  ];
 }
 
 async function load(team: Ringleaf): Promise<readonly Cells[]> {
   await untilIdle(team);
-  const empty = memory(team);
+  const empty = memoryRows(team, 'when empty');
   const [beganMs, beganMicros] = [performance.now(), cpuMicros(team.pids)];
   await eachLimit([...values.entries()], IN_FLIGHT, ([at, value]) => team.client.put(at % MEMBERS, nameOf(at), value));
   const perSecond = (): string => figure((1_000 * KEYS) / (performance.now() - beganMs));
@@ -55,11 +58,11 @@ async function load(team: Ringleaf): Promise<readonly Cells[]> {
     ['puts a second', answered],
     ['puts a second, until all are indexed', perSecond()],
     [
-      'CPU time of a put on three members, with indexing',
-      `${figure((cpuMicros(team.pids) - beganMicros) / KEYS / 1_000, 1)} ms`,
+      'CPU time of a put on three members, with indexing (ms)',
+      figure((cpuMicros(team.pids) - beganMicros) / KEYS / 1_000, 1),
     ],
-    ["an empty member's memory: resident, without mapped files", empty],
-    ['the same after the puts', memory(team)],
+    ...empty,
+    ...memoryRows(team, 'after the puts'),
   ];
 }
 
@@ -75,12 +78,11 @@ async function fill(inviter: RunningMember, joiner: RunningMember, pids: readonl
   const keys: number = (await status()).counts.keys;
   assert.ok(keys > KEYS / 2, `The new member has only ${keys} keys.`);
   return [
-    ['a new member fills', `${figure(keys)} keys in ${figure(seconds, 1)} s`],
-    [
-      'the same, a second',
-      `${figure(keys / seconds)} keys, ${figure((keys * valueBytes) / seconds / 1e6, 2)} MB of values`,
-    ],
-    ['CPU time of all members meanwhile, for each key', `${figure(cpuMs / keys, 2)} ms`],
+    ['join: keys fetched', figure(keys)],
+    ['join: seconds', figure(seconds, 1)],
+    ['join: keys a second', figure(keys / seconds)],
+    ['join: MB of values a second', figure((keys * valueBytes) / seconds / 1e6, 2)],
+    ['join: CPU time of all members for each key (ms)', figure(cpuMs / keys, 2)],
   ];
 }
 
@@ -88,7 +90,7 @@ async function fill(inviter: RunningMember, joiner: RunningMember, pids: readonl
 async function measureDisk(member: RunningMember, started: RunningMember[]): Promise<readonly Cells[]> {
   const perKey = (folder: string): string => {
     const bytes = filesBelow(join(member.dataDir, folder)).reduce((sum, file) => sum + statSync(file).size, 0);
-    return `${figure(bytes / KEYS)} bytes`;
+    return figure(bytes / KEYS);
   };
   await member.stop();
   const index = perKey('search');
@@ -96,8 +98,8 @@ async function measureDisk(member: RunningMember, started: RunningMember[]): Pro
   started.push(again);
   await untilQuiet(() => [again.child.pid ?? 0]);
   return [
-    ['store on disk, for each copy of a key', perKey('store')],
-    ['search index on disk, for each copy of a key', index],
+    ['store on disk, for each copy of a key (bytes)', perKey('store')],
+    ['search index on disk, for each copy of a key (bytes)', index],
   ];
 }
 

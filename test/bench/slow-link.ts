@@ -23,7 +23,7 @@ import type { LinkShape } from '../cluster/harness/shaped-wire.ts';
 import { type Office, openOffice, upload, watchTransfer, writeNote } from '../cluster/harness/slow-office.ts';
 import { checkNamespaces, namespacePrefix } from '../provide/namespaces.ts';
 import { median, quantile } from './ratios.ts';
-import { figure, printTable } from './results.ts';
+import { type Cells, figure, printTable } from './results.ts';
 
 const DIRECTIONS = ['to', 'from'] as const;
 const QUIET_NOTES = 60;
@@ -90,8 +90,11 @@ async function report(): Promise<void> {
   if (options.only !== 'copies') await reportFile();
   if (options.only === 'file') return;
   console.error('Measuring photos and a download…');
-  const rows = [await inOffice([], measurePhotos), await inOffice(['third', 'fourth'], measureDownload)];
-  printTable('slow-link-copies', [['the laptop', 'result', 'target'], ...rows]);
+  const rows = [...(await inOffice([], measurePhotos)), await inOffice(['third', 'fourth'], measureDownload)];
+  printTable('slow-link-copies', [
+    ['the laptop', 'notes', 'refused', 'p95 (ms)', 'sent (MB)', 'received (MB)', 'received ÷ size'],
+    ...rows,
+  ]);
 }
 
 async function reportFile(): Promise<void> {
@@ -113,10 +116,8 @@ async function reportFile(): Promise<void> {
     'slow-link',
     [head, ...rows],
     [
-      [
-        `saving a note while a file crosses a link of ${shape.kbitPerSecond / 1_000} Mbit/s`,
-        `p95 ${figure(p95Ms)} ms; the file gets ${figure(100 * share)} % of the link`,
-      ],
+      [`saving a note while a file crosses a link of ${shape.kbitPerSecond / 1_000} Mbit/s, p95 (ms)`, figure(p95Ms)],
+      ["the file's share of the link (%)", figure(100 * share)],
     ],
   );
   console.log('For a file on loopback, run: npm run bench -- files --alone --phases new');
@@ -149,43 +150,48 @@ async function measureFile(office: Office, direction: (typeof DIRECTIONS)[number
   const usefulBytes = direction === 'to' ? fileBytes : Math.min(2 * fileBytes, sent * PAYLOAD_SHARE);
   const share = (usefulBytes * 8) / shape.kbitPerSecond / transfer.everywhereMs;
   const laptopP95Ms = p95(transfer.laptopNotesMs);
+  const deskP95Ms = p95(transfer.deskNotesMs);
+  const fastUploadMs = median(fastUploadsMs);
+  const uploadCell = (value: number, decimals = 0): string => (direction === 'to' ? figure(value, decimals) : '');
   const rows: Row[] = [
-    ['new note at a desk, p95: with and without the file', ratio(p95(transfer.deskNotesMs), deskQuietMs), '1.5 ×'],
-    [
-      "a desk's upload: with and without the slow link",
-      direction === 'to' ? ratio(transfer.uploadMs, median(fastUploadsMs)) : '–',
-      '2 ×',
-    ],
-    ['new note on the laptop, p95: with and without the file', pair(laptopP95Ms, laptopQuietMs), '600 ms'],
-    ['samples with a suspected member', `${transfer.suspected} of ${transfer.samples}`, '0'],
-    ["resets of the laptop's connections", String(transfer.resets), '0'],
-    ["the file's share of the link's rate", `${(100 * share).toFixed(0)} %`, '80 %'],
-    ['until every member has the file', `${(transfer.everywhereMs / 1_000).toFixed(0)} s`, ''],
-    ['the laptop received and sent', `${(received / 1e6).toFixed(1)}, ${(sent / 1e6).toFixed(1)} MB`, ''],
+    ['new note at a desk, p95 (ms)', figure(deskP95Ms), ''],
+    ['the same without the file', figure(deskQuietMs), ''],
+    ['their ratio', figure(deskP95Ms / deskQuietMs, 1), '1.5'],
+    ["a desk's upload (ms)", uploadCell(transfer.uploadMs), ''],
+    ['the same without the slow link', uploadCell(fastUploadMs), ''],
+    ['their ratio', uploadCell(transfer.uploadMs / fastUploadMs, 1), '2'],
+    ['new note on the laptop, p95 (ms)', figure(laptopP95Ms), '600'],
+    ['the same without the file', figure(laptopQuietMs), ''],
+    ['samples with a suspected member', figure(transfer.suspected), '0'],
+    ['all samples', figure(transfer.samples), ''],
+    ["resets of the laptop's connections", figure(transfer.resets), '0'],
+    ["the file's share of the link's rate (%)", figure(100 * share), '80'],
+    ['until every member has the file (s)', figure(transfer.everywhereMs / 1_000), ''],
+    ['the laptop received (MB)', figure(received / 1e6, 1), ''],
+    ['the laptop sent (MB)', figure(sent / 1e6, 1), ''],
   ];
   return { rows, laptopP95Ms, share };
 }
 
-async function measurePhotos(office: Office): Promise<Row> {
+async function measurePhotos(office: Office): Promise<readonly Cells[]> {
   const { lab, laptop } = office;
   await office.slowDown(shape);
-  const send = async (...sizes: number[]): Promise<string> => {
+  const send = async (...sizes: number[]): Promise<Cells> => {
     const before = lab.traffic('laptop').sent;
     const { laptopNotesMs } = await watchTransfer(office, laptop, ...sizes);
     await delay(AFTERMATH_MS);
     const refused = laptopNotesMs.filter((ms) => ms === Infinity).length;
     const sent = figure((lab.traffic('laptop').sent - before) / 1e6, 1);
-    return `notes: p95 ${figure(p95(laptopNotesMs))} ms, ${refused} of ${laptopNotesMs.length} refused; ${sent} MB sent`;
+    return [figure(laptopNotesMs.length), figure(refused), figure(p95(laptopNotesMs)), sent, '', ''];
   };
   return [
-    `uploads two photos of ${PHOTO_BYTES / 1e6} MB`,
-    await send(PHOTO_BYTES, PHOTO_BYTES),
-    `as with one file of ${(2 * PHOTO_BYTES) / 1e6} MB (${await send(2 * PHOTO_BYTES)})`,
+    [`uploads two photos of ${PHOTO_BYTES / 1e6} MB`, ...(await send(PHOTO_BYTES, PHOTO_BYTES))],
+    [`uploads one file of ${(2 * PHOTO_BYTES) / 1e6} MB`, ...(await send(2 * PHOTO_BYTES))],
   ];
 }
 
 /** The download starts while the parts that the laptop owns are still in transit. */
-async function measureDownload(office: Office): Promise<Row> {
+async function measureDownload(office: Office): Promise<Cells> {
   const { lab, desk, laptop } = office;
   await office.slowDown(shape);
   const before = lab.traffic('laptop').received;
@@ -194,11 +200,8 @@ async function measureDownload(office: Office): Promise<Row> {
   if (status !== 200) throw new Error(`The download failed with status ${status}.`);
   await delay(AFTERMATH_MS);
   const received = lab.traffic('laptop').received - before;
-  return [
-    `opens a new file of ${DOWNLOAD_BYTES / 1e6} MB, among five members`,
-    `${figure(received / 1e6, 1)} MB received: ${figure(received / DOWNLOAD_BYTES, 1)} ×`,
-    '1.5 ×',
-  ];
+  const label = `opens a new file of ${DOWNLOAD_BYTES / 1e6} MB, among five members`;
+  return [label, '', '', '', '', figure(received / 1e6, 1), figure(received / DOWNLOAD_BYTES, 1)];
 }
 
 async function quietP95(member: SeatedMember): Promise<number> {
@@ -212,12 +215,4 @@ async function quietP95(member: SeatedMember): Promise<number> {
 
 function p95(values: readonly number[]): number {
   return quantile(values, 0.95);
-}
-
-function pair(ms: number, baselineMs: number): string {
-  return `${ms.toFixed(0)}, ${baselineMs.toFixed(0)} ms`;
-}
-
-function ratio(ms: number, baselineMs: number): string {
-  return `${pair(ms, baselineMs)}: ${(ms / baselineMs).toFixed(1)} ×`;
 }

@@ -74,13 +74,16 @@ export function withResults(page: string, results: Results): string {
   const machine = resultOf('peers').machine ?? '';
   return filled(page, ([name = '']) => {
     if (name === 'machine') return [['machine'], [machine]];
-    if (name === 'runs') return [['kind', 'minutes in all', 'benchmarks, with their minutes'], ...KINDS.map(runRow)];
-    if (name === 'figures')
+    if (name === 'runs') return [['kind', 'minutes in all', 'benchmarks'], ...KINDS.map(runRow)];
+    if (name === 'figures') {
+      const shown = HEADLINES.map(resultOf);
+      const footnote = shown.some((result) => isFromOtherMachine(result, results)) ? '; † on another machine' : '';
       return [
         ['what', 'figure'],
-        ...HEADLINES.flatMap((one) => headlinesOf(resultOf(one), results)),
-        ['measured on', machine],
+        ...shown.flatMap((result) => headlinesOf(result, results)),
+        ['measured on', machine + footnote],
       ];
+    }
     return rowsOf(resultOf(name), results);
   });
 }
@@ -93,15 +96,11 @@ function rowsOf(result: Result, results: Results): readonly Cells[] {
 
 function headlinesOf(result: Result, results: Results): readonly Cells[] {
   if (!isFromOtherMachine(result, results)) return result.headlines;
-  return result.headlines.map(([what = '', value]) => [what, `${value} (on another machine)`]);
+  return result.headlines.map(([what, value = '']) => [`${what}†`, value]);
 }
 
 function runRow(kind: Run['kind']): Cells {
   const runs = RUNS.filter((run) => run.kind === kind);
   const total = runs.reduce((sum, { minutes }) => sum + minutes, 0);
-  return [
-    `\`${kind}\``,
-    String(Math.ceil(total)),
-    runs.map(({ name, minutes }) => `\`${name}\` ${minutes}`).join(', '),
-  ];
+  return [`\`${kind}\``, String(Math.ceil(total)), runs.map(({ name }) => `\`${name}\``).join(', ')];
 }

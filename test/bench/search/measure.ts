@@ -54,7 +54,7 @@ await untilWhole();
 const [builtMs, builtCpuMs] = [performance.now() - beganMs, cpuMs() - beganCpuMs];
 const builtBytes = residentBytes() - beforeBytes;
 
-const queries = [['query', 'p50, p95, p99 (ms)', 'with a hit', 'cut short']];
+const queries = [['query', 'p50 (ms)', 'p95 (ms)', 'p99 (ms)', 'with a hit (%)', 'cut short (%)']];
 let [slowestMs, queriedBytes] = [0, 0];
 for (const loose of [false, true]) {
   for (const [name, question] of Object.entries(loose ? LOOSE : EXACT)) {
@@ -63,9 +63,9 @@ for (const loose of [false, true]) {
     const best = (of: number): number => Math.min(...rounds.map(({ times }) => quantile(times, of)));
     slowestMs = Math.max(slowestMs, best(0.95));
     queriedBytes = Math.max(queriedBytes, residentBytes() - beforeBytes);
-    const times = [0.5, 0.95, 0.99].map((of) => figure(best(of), 1)).join(', ');
-    const shares = [rounds[0]?.found, rounds[0]?.cut].map((count = NaN) => `${figure((100 * count) / QUESTIONS)} %`);
-    queries.push([`${loose ? 'loose: ' : ''}${name}`, times, ...shares]);
+    const times = [0.5, 0.95, 0.99].map((of) => figure(best(of), 1));
+    const shares = [rounds[0]?.found, rounds[0]?.cut].map((count = NaN) => figure((100 * count) / QUESTIONS));
+    queries.push([`${loose ? 'loose: ' : ''}${name}`, ...times, ...shares]);
   }
 }
 
@@ -92,16 +92,20 @@ await store.close();
 
 printTable('search', queries);
 printTable('search-index', [
-  [`${figure(keys)} records, ${mb(dataBytes)}`, 'figure'],
-  ['index on disk', `${mb(indexBytes)}, ${figure((100 * indexBytes) / dataBytes)} % of the records`],
-  ['building it: elapsed, CPU time', `${seconds(builtMs)}, ${seconds(builtCpuMs)}`],
-  ['a change is found after', `${figure(median(foundMs))} ms`],
-  ['after a restart: first answer, index checked', `${figure(openedMs)} ms, ${seconds(comparedMs)}`],
-  ['added memory without mapped files: after building, peak between queries', `${mb(builtBytes)}, ${mb(queriedBytes)}`],
+  [`${figure(keys)} records, ${mb(dataBytes)} MB`, 'figure'],
+  ['index on disk (MB)', mb(indexBytes)],
+  ['relative to the records (%)', figure((100 * indexBytes) / dataBytes)],
+  ['building: elapsed (s)', seconds(builtMs)],
+  ['building: CPU time (s)', seconds(builtCpuMs)],
+  ['a change is found after (ms)', figure(median(foundMs))],
+  ['restart: first answer (ms)', figure(openedMs)],
+  ['restart: index checked (s)', seconds(comparedMs)],
+  ['added memory after building, without mapped files (MB)', mb(builtBytes)],
+  ['its peak between queries (MB)', mb(queriedBytes)],
 ]);
 console.log(`  p95 within ${P95_MS_MAX} ms: ${slowestMs <= P95_MS_MAX ? 'met' : 'MISSED'}`);
 console.log(
-  `  memory within ${mb(MEMORY_BYTES_MAX)}: ${Math.max(builtBytes, queriedBytes) <= MEMORY_BYTES_MAX ? 'met' : 'MISSED'}`,
+  `  memory within ${mb(MEMORY_BYTES_MAX)} MB: ${Math.max(builtBytes, queriedBytes) <= MEMORY_BYTES_MAX ? 'met' : 'MISSED'}`,
 );
 
 interface Round {
@@ -143,11 +147,11 @@ function cpuMs(): number {
 }
 
 function mb(bytes: number): string {
-  return `${(bytes / 1e6).toFixed(1)} MB`;
+  return figure(bytes / 1e6, 1);
 }
 
 function seconds(ms: number): string {
-  return `${(ms / 1e3).toFixed(1)} s`;
+  return figure(ms / 1e3, 1);
 }
 
 /** Omits mapped files, which LevelDB unmaps as it compacts. Collects the garbage of the store and the queries first. */

@@ -43,12 +43,10 @@ export function main(args: readonly string[]): number {
   console.log(HEAD);
   console.log(HEAD.replaceAll(/[^|]+/g, ' --- '));
   const losses = values.losses.split(',').map(Number);
-  const lost = losses.map((loss) => loss * 100).join(', ');
   const rows = [
     [
       'members',
-      `rounds until all know of a join, at ${lost} % loss`,
-      'of a failure',
+      ...['join', 'failure'].flatMap((event) => losses.map((loss) => `${event}, ${loss * 100} % loss`)),
       'messages sent',
       'kB sent',
       'false suspicions',
@@ -66,8 +64,8 @@ export function main(args: readonly string[]): number {
     }
     rows.push([
       figure(members),
-      runs.map(({ joinRounds }) => joinRounds).join(', '),
-      runs.map(({ deathRounds }) => deathRounds).join(', '),
+      ...runs.map(({ joinRounds }) => String(joinRounds)),
+      ...runs.map(({ deathRounds }) => String(deathRounds)),
       figure(runs[0]?.sentMessages ?? NaN, 1),
       figure((runs[0]?.sentBytes ?? NaN) / 1_000, 1),
       figure(runs.reduce((sum, { falseAlarms }) => sum + falseAlarms, 0)),

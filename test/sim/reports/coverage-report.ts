@@ -31,7 +31,8 @@ export function printCoverageReport(counts: readonly number[], teams: readonly n
       'members',
       'page',
       'keys shown',
-      'rows read (most at one member)',
+      'rows read',
+      'most at one member',
       'other members asked',
       'messages',
       'bytes',
@@ -43,8 +44,8 @@ export function printCoverageReport(counts: readonly number[], teams: readonly n
     for (const members of teams) {
       for (const cost of pageCosts(rows, members)) {
         const { name, shown, rows: read, rowsMost, asked, frames, bytes, tookMs } = cost;
-        const costs = [asked, frames, bytes, Math.ceil(tookMs / 2)].map((value) => figure(value));
-        table.push([figure(count), figure(members), name, figure(shown), `${read} (${rowsMost})`, ...costs]);
+        const costs = [read, rowsMost, asked, frames, bytes, Math.ceil(tookMs / 2)].map((value) => figure(value));
+        table.push([figure(count), figure(members), name, figure(shown), ...costs]);
       }
     }
   }

@@ -39,8 +39,8 @@ export interface ExchangeCost {
 }
 
 export function printMerkleReport(counts: readonly number[]): void {
-  const rows = [['keys', ...DIFFERING.map((k) => `${figure(k)} different`)]];
-  const headlines: string[][] = [];
+  const rows = [['keys', ...DIFFERING.flatMap((k) => [`${figure(k)} different: bytes`, 'round trips'])]];
+  let headlines: string[][] = [];
   console.log('n keys     k differ  compared, bytes  objects, bytes  frames  round trips');
   for (const n of counts) {
     const keys = new ManyKeys(n, PARTITIONS);
@@ -59,14 +59,14 @@ export function printMerkleReport(counts: readonly number[]): void {
       if (cost.repaired !== cost.k || !cost.isSameAfter)
         throw new Error(`${cost.repaired} of ${cost.k} keys were repaired`);
     }
-    const bytes = costs.map(({ treeBytes }) => figure(treeBytes));
-    rows.push([figure(n), ...costs.map(({ roundTrips }, at) => `${bytes[at]} (${figure(roundTrips)})`)]);
-    headlines.push([
-      `comparing ${figure(n)} keys between two members`,
-      `${bytes[0]} bytes if all are equal, ${bytes[1]} if one differs`,
-    ]);
+    rows.push([figure(n), ...costs.flatMap(({ treeBytes, roundTrips }) => [figure(treeBytes), figure(roundTrips)])]);
+    const [equal = '', oneDiffers = ''] = costs.map(({ treeBytes }) => figure(treeBytes));
+    headlines = [
+      [`comparing ${figure(n)} equal keys between two members (bytes)`, equal],
+      ['the same if one differs', oneDiffers],
+    ];
   }
-  printTable('merkle', rows, headlines.slice(-1));
+  printTable('merkle', rows, headlines);
 }
 
 /** ada has n keys; ben has newer versions of k of them; ada repairs. */

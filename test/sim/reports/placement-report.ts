@@ -25,6 +25,7 @@ export const COPIES = 3;
 const GROWN_MAX = 100;
 const LEAVERS_TRIED = 5;
 const PLAIN_TOKENS = [32, 128, 512];
+const FIGURES = { most: 'most', least: 'least', join: 'joinMoves', leave: 'leaveMoves' } as const;
 
 export interface Evenness {
   /** Load of the most and least loaded member, relative to a fair share. */
@@ -40,7 +41,8 @@ export function printPlacementReport(sizes: readonly number[]): void {
   const rows = [
     [
       'members',
-      'Ringleaf: most, least, join, leave',
+      'figure',
+      'Ringleaf',
       ...PLAIN_TOKENS.map((tokens) => `${tokens} random tokens`),
       'strategy 1',
       'strategy 3',
@@ -50,18 +52,16 @@ export function printPlacementReport(sizes: readonly number[]): void {
   for (const size of sizes) {
     const own = ours(size);
     const others = [...PLAIN_TOKENS.map((tokens) => plain(size, tokens)), arcs(size, 128), equalShares(size)];
-    rows.push([figure(size), ...[own, ...others].map(cellOf)]);
+    for (const [label, field] of Object.entries(FIGURES))
+      rows.push([figure(size), label, ...[own, ...others].map((scheme) => cellOf(scheme[field]))]);
     if (size === GROWN_MAX)
-      headlines.push([
-        `data moved by a join among ${size} members`,
-        `${figure(own.joinMoves, 2)} × the new member's fair share`,
-      ]);
+      headlines.push([`data moved by a join among ${size} members (fair shares)`, figure(own.joinMoves, 2)]);
   }
   printTable('placement', rows, headlines);
 }
 
-function cellOf({ most, least, joinMoves, leaveMoves }: Evenness): string {
-  return [most, least, joinMoves, leaveMoves].map((value) => figure(value, value < 10 ? 2 : 1)).join(', ');
+function cellOf(value: number): string {
+  return figure(value, value < 10 ? 2 : 1);
 }
 
 const grown: RingMember[] = [];

@@ -167,9 +167,14 @@ export function printTeamCosts(counts: readonly number[], changes: number): void
   const rows = [
     [
       'members',
-      'a save: messages; kB',
-      'with two fifths offline: messages; kB; hints',
-      `catching up on ${figure(changes)} changes: messages; MB; seconds`,
+      'a save: messages',
+      'kB',
+      'with two fifths offline: messages',
+      'kB',
+      'hints',
+      `catching up on ${figure(changes)} changes: messages`,
+      'MB',
+      'seconds',
     ],
   ];
   for (const count of counts) {
@@ -197,9 +202,14 @@ export function printTeamCosts(counts: readonly number[], changes: number): void
     );
     rows.push([
       figure(members),
-      `${figure(save.messages)}; ${figure(save.bytes / 1e3, 1)}`,
-      `${figure(away.messages)}; ${figure(away.bytes / 1e3, 1)}; ${figure(away.hints)}`,
-      `${figure(back.messages)}; ${figure(back.bytes / 1e6, 1)}; ${figure(back.tookMs / 1_000)}`,
+      figure(save.messages),
+      figure(save.bytes / 1e3, 1),
+      figure(away.messages),
+      figure(away.bytes / 1e3, 1),
+      figure(away.hints),
+      figure(back.messages),
+      figure(back.bytes / 1e6, 1),
+      figure(back.tookMs / 1_000),
     ]);
   }
   printTable('team', rows);

@@ -47,20 +47,34 @@ test('the pages show the saved results', () => {
   for (const { text } of PAGES.map(pageAt)) assert.equal(withResults(text, readResults()), text);
 });
 
+test('a cell holds at most one number, without its unit', () => {
+  const cells = [...readResults().values()].flatMap(({ rows: [head = [], ...body], headlines }) => [
+    ...body.flatMap((row) => row.filter((_, at) => at > 0 && head[at] !== 'through')),
+    ...headlines.flatMap((row) => row.slice(1)),
+  ]);
+  assert.deepEqual(
+    cells.filter((cell) => !/^(?:-?[\d,]+(?:\.\d+)?|\D*)$/.test(cell)),
+    [],
+  );
+});
+
 test('both pages label a result from another machine, but no counts', () => {
   const measuredOn = (machineOf: (name: string) => string): readonly string[] => {
     const results = new Map(readResults());
     for (const [name, result] of results)
       if (result.machine !== undefined) results.set(name, { ...result, machine: machineOf(name) });
     const lines = PAGES.flatMap((page) => withResults(pageAt(page).text, results).split('\n'));
-    return lines.filter((line) => line.includes('another machine'));
+    return lines.filter((line) => /another machine|†/.test(line));
   };
   assert.deepEqual(
     measuredOn(() => 'desk'),
     [],
   );
   const labelled = measuredOn((name) => (name === 'typing' ? 'laptop' : 'desk'));
-  assert.match(labelled.join('\n'), /^\| \*\*Measured on another machine:\*\* laptop .*\n\| a keystroke .*$/);
+  assert.match(
+    labelled.join('\n'),
+    /^\| \*\*Measured on another machine:\*\* laptop .*\n\| a keystroke .*\n\| the same, p99 .*\n.* desk; † on another machine \|$/,
+  );
 });
 
 test('a repeated workload replaces its own rows, and the best and the worst ratio follow', () => {
@@ -76,8 +90,8 @@ test('a repeated workload replaces its own rows, and the best and the worst rati
     ...saved,
     rows: rows.with(3, ['gets', 'HTTP', '10.00']),
     headlines: [
-      ['best throughput relative to etcd', '10.00 × for gets (HTTP)'],
-      ['worst throughput relative to etcd', '0.27 × for puts (HTTP)'],
+      ['best throughput relative to etcd: gets (HTTP)', '10.00'],
+      ['worst throughput relative to etcd: puts (HTTP)', '0.27'],
     ],
   });
   assert.deepEqual(mergeResult({ ...saved, machine: 'laptop' }, added).rows, added.rows);
