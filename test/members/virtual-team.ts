@@ -100,6 +100,14 @@ export class VirtualTeam {
     return device;
   }
 
+  /** Starts a device on the existing data folder `name` in `dir`. */
+  async open(name: string): Promise<Device> {
+    const device = new Device(this, name, (code) => this.#partsOf(name, code));
+    this.devices.push(device);
+    await device.start();
+    return device;
+  }
+
   /** OpenSSL would generate another key in each run, and with it another member id and another ring. */
   async #writeKey({ name, dataDir }: Device): Promise<void> {
     const seed = createHash('sha256').update(`${SEED} ${this.#testName} ${name}`).digest();

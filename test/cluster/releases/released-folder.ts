@@ -3,12 +3,9 @@ import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
-import { mkdir, readFile, rm, utimes, writeFile } from 'node:fs/promises';
+import { readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { buffer } from 'node:stream/consumers';
 import type { TestContext } from 'node:test';
-import { gunzipSync } from 'node:zlib';
-import { extract } from 'tar-stream';
 import { keyOfWords } from '../../../main/base/formats/printed-words.ts';
 import { IDENTITY_KEY, identityOperation, type SavedIdentity } from '../../../storage/identity.ts';
 import { Database } from '../../../storage/level/database.ts';
@@ -17,6 +14,7 @@ import { rowCodec } from '../../../storage/level/row-codec.ts';
 import { readMarker } from '../../../storage/marker-file.ts';
 import { PATIENCE_MS } from '../../patience.ts';
 import type { Json } from '../../replay/normalize.ts';
+import { untar } from '../../untar.ts';
 import { PASSPHRASE } from '../harness/encryption-steps.ts';
 import { LAUNCHER, removeDir, startMember, temporaryDir, type RunningMember } from '../harness/member-harness.ts';
 
@@ -178,22 +176,6 @@ export class ReleasedFolder {
       Date.now = () => now() + ${this.#clockOffsetMs};`;
     return ['--import', `data:text/javascript,${encodeURIComponent(script)}`];
   }
-}
-
-/** Returns a time just after the archive's last change. */
-async function untar(archive: string, root: string): Promise<number> {
-  const entries = extract();
-  entries.end(gunzipSync(await readFile(archive)));
-  let latestMs = 0;
-  for await (const entry of entries) {
-    const { name, type, mode, mtime = new Date(0) } = entry.header;
-    const [path, bytes] = [join(root, name), await buffer(entry)];
-    await (type === 'directory' ? mkdir(path, { recursive: true, mode }) : writeFile(path, bytes, { mode }));
-    await utimes(path, mtime, mtime);
-    latestMs = Math.max(latestMs, mtime.getTime());
-  }
-  // An archive's times are whole seconds.
-  return latestMs + 1_000;
 }
 
 async function edit(path: string, change: (text: string) => string): Promise<void> {
