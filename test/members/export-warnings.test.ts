@@ -8,8 +8,7 @@ import { serveHttp } from './virtual-http.ts';
 import { type Device, formTeam } from './virtual-team.ts';
 
 const bucket = 'stock';
-/** A part also ends after some time, and virtual time passes while an archive is compressed. */
-const PARTS_MAX = 10_000;
+const PARTS_MAX = 100;
 
 async function warningsInWindow(device: Device, format: 'csv' | 'zip' = 'csv') {
   const { transferId } = await device.call('startExport', { bucket, format });

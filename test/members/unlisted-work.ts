@@ -1,11 +1,16 @@
 /** Counts pending work in the thread pool that `process.getActiveResourcesInfo` does not list. */
 import fs from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
+import { createGzip } from 'node:zlib';
 
+/** The native part of a zlib stream. */
+type ZlibHandle = Record<'init' | 'write' | 'close', (this: ZlibHandle, ...args: unknown[]) => unknown>;
+
+const busyHandles = new Set<ZlibHandle>();
 let pending = 0;
 
 export function countUnlisted(): number {
-  return pending;
+  return pending + busyHandles.size;
 }
 
 export function trackUnlisted<T>(work: Promise<T>): Promise<T> {
@@ -21,3 +26,28 @@ for (const name of ['readFile', 'writeFile', 'appendFile'] as const) {
   Object.assign(fs.promises, { [name]: tracked });
 }
 syncBuiltinESMExports();
+
+// A zlib stream may wait for its reader in the middle of a chunk, so only its native writes count. Each ends with the
+// callback that `init` has received, or with `close` after an error.
+const sample = createGzip();
+const handles = Reflect.getPrototypeOf(Reflect.get(sample, '_handle') as ZlibHandle) as ZlibHandle;
+sample.close();
+const { init, write, close } = handles;
+handles.init = function (...args) {
+  const trackCallback = (arg: unknown): unknown => {
+    if (typeof arg !== 'function') return arg;
+    return function (this: ZlibHandle) {
+      busyHandles.delete(this);
+      Reflect.apply(arg, this, []);
+    };
+  };
+  return init.apply(this, args.map(trackCallback));
+};
+handles.write = function (...args) {
+  busyHandles.add(this);
+  return write.apply(this, args);
+};
+handles.close = function (...args) {
+  busyHandles.delete(this);
+  return close.apply(this, args);
+};
