@@ -27,7 +27,7 @@ export async function exportStored(call: Invocation, folder: string): Promise<Ex
   try {
     for (const warning of records.warnings) call.warn(warning);
     if (!isUnsynced && isArchive(folder)) call.warn(MAY_REVIVE);
-    const lines = Readable.from(inBytes(isUnsynced ? records.unsyncedLines() : records.lines));
+    const lines = Readable.from(inBytes(isUnsynced ? records.divide().unsynced : records.lines));
     const file = call.option('file') ?? '-';
     if (file === '-')
       await pipeline(process.platform === 'win32' ? inAscii(lines) : lines, process.stdout, { end: false });

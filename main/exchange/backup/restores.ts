@@ -27,7 +27,7 @@ import type { DailyBackups } from './daily/daily-backups.ts';
 import { findOlderItems, hasRecord, keysOfItems, OLDER_SELECTION } from './older-items.ts';
 import { repairRestoredLinks } from './restored-links.ts';
 import { revertTitles } from './restored-titles.ts';
-import { inBytes, type RecordTest, type StoredRecords } from './stored-records.ts';
+import { inBytes, type StoredRecords } from './stored-records.ts';
 import { type ImportChoice, importLines, noLines } from './transfer-import.ts';
 
 export interface BackupSources {
@@ -309,17 +309,12 @@ async function openRestoreSource(
     return { ...backup, lines: inBytes(backup.lines) };
   }
   const records = await archives.open(source.folder);
-  const { lines, unsyncedLines, olderLines } = records;
   // Another team cannot have deleted any of these records.
   if (source.unsynced !== true || records.teamId !== teamId || selection === 'all')
-    return { ...records, lines: inBytes(lines) };
+    return { ...records, lines: inBytes(records.lines) };
   const keys = openKeys(engine, { fallback: true });
-  const isInTeam: RecordTest = (record) => hasRecord(keys, record);
-  return {
-    ...records,
-    lines: inBytes(unsyncedLines(keysOfItems(selection), isInTeam)),
-    older: inBytes(olderLines(isInTeam)),
-  };
+  const { unsynced, older } = records.divide(keysOfItems(selection), (record) => hasRecord(keys, record));
+  return { ...records, lines: inBytes(unsynced), older: inBytes(older) };
 }
 
 function importChoice(

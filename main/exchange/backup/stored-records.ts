@@ -75,13 +75,17 @@ export interface StoredRecords {
 export interface DividedRecords extends StoredRecords {
   /** `undefined` if the store has no credentials. */
   readonly teamId: Team['id'] | undefined;
-  /** The lines of the unsynced writes, and of all writes to the keys that `isWanted` selects. */
-  readonly unsyncedLines: (isWanted?: (ref: KeyRef) => boolean, isInTeam?: RecordTest) => AsyncIterable<string>;
-  /** If the backup is limited to given writes, those count as the unsynced ones, and only derived writes are older. */
-  readonly olderLines: (isInTeam: RecordTest) => AsyncIterable<string>;
+  readonly divide: (isWanted?: (ref: KeyRef) => boolean, isInTeam?: RecordTest) => DividedLines;
 }
 
-export type RecordTest = (record: DerivedFrom) => Promise<boolean>;
+interface DividedLines {
+  /** The lines of the unsynced writes, and of all writes to the keys that `isWanted` selects. */
+  readonly unsynced: AsyncIterable<string>;
+  /** If the backup is limited to given writes, those count as the unsynced ones, and only derived writes are older. */
+  readonly older: AsyncIterable<string>;
+}
+
+type RecordTest = (record: DerivedFrom) => Promise<boolean>;
 type BackupOf = ReturnType<typeof storedBackups>;
 
 /**
@@ -121,20 +125,25 @@ export async function openStoredRecords(
   return {
     lines: linesOf(writes && unsyncedOf),
     teamId: team.id,
-    async *unsyncedLines(isWanted = () => false, isInTeam) {
-      const derived = await findDerived(store, team, unsynced, isInTeam);
-      yield* linesOf((ref, bytes) => {
-        if (isWanted(ref)) return offeredOf(ref, bytes);
-        const backup = unsyncedOf(ref, bytes);
-        return backup && derived.has(writesId(ref, backup)) ? undefined : backup;
-      });
-      // Derived writes come last: their selection can change, and an interrupted restore skips lines by their number.
-      yield* linesWhere((ref, backup) => !isWanted(ref) && derived.get(writesId(ref, backup)) === true);
-    },
-    async *olderLines(isInTeam) {
-      const derived = await findDerived(store, team, unsynced, isInTeam);
-      yield* linesOf(olderOf);
-      yield* linesWhere((ref, backup) => derived.get(writesId(ref, backup)) === false);
+    divide(isWanted = () => false, isInTeam) {
+      let found: ReturnType<typeof findDerived> | undefined;
+      const findOnce = () => (found ??= findDerived(store, team, unsynced, isInTeam));
+      async function* unsyncedLines(): AsyncGenerator<string> {
+        const derived = await findOnce();
+        yield* linesOf((ref, bytes) => {
+          if (isWanted(ref)) return offeredOf(ref, bytes);
+          const backup = unsyncedOf(ref, bytes);
+          return backup && derived.has(writesId(ref, backup)) ? undefined : backup;
+        });
+        // Derived writes come last: their selection can change, and an interrupted restore skips lines by their number.
+        yield* linesWhere((ref, backup) => !isWanted(ref) && derived.get(writesId(ref, backup)) === true);
+      }
+      async function* olderLines(): AsyncGenerator<string> {
+        const derived = await findOnce();
+        yield* linesOf(olderOf);
+        yield* linesWhere((ref, backup) => derived.get(writesId(ref, backup)) === false);
+      }
+      return { unsynced: unsyncedLines(), older: olderLines() };
     },
     warnings: store.identity.warnings,
     lacksSome: () => !isWhole || store.counts().corrupt > 0,
