@@ -89,7 +89,7 @@ export class FileExport {
     await this.save();
   }
 
-  /** What to know before opening or importing an exported spreadsheet. */
+  /** Warnings that the user should read before opening or importing the exported spreadsheet. */
   get sheetWarnings(): readonly string[] {
     const { withoutBase, baseNeedsUpdate, formulaRisks } = this.missed;
     const warnings: string[] = [];
