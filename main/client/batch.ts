@@ -31,8 +31,11 @@ export async function runClientBatch<T>(
 ): Promise<BatchResults<T>> {
   // An invalid argument must fail the call before anything is written.
   const ids = gets.map((key) => normalizedKeyId(run.keys.bucket, key));
+  const { codec } = run.keys;
+  if (puts.length > 0 && codec.decodeStream !== undefined)
+    throw new TypeError('A batch cannot write streams. Use put.');
   const written = await writeAll(run, [
-    ...puts.map((put) => ({ ...put, value: run.keys.codec.encode(put.value) })),
+    ...puts.map((put) => ({ ...put, value: codec.encode(put.value) as Buffer })),
     ...deletes.map((one) => ({ ...(typeof one === 'string' ? { key: one } : one), value: undefined })),
   ]);
   return {

@@ -1,10 +1,11 @@
 /** The handle of a bucket. */
+import { Readable } from 'node:stream';
 import { runClientBatch } from './batch.ts';
 import { beginWrite, normalizedKeyId } from './calls.ts';
 import type { Operation } from './connection.ts';
-import type { Contexts } from './contexts.ts';
+import type { Contexts, Use } from './contexts.ts';
 import { forValue, resolveEntryValue, type Keys } from './keys.ts';
-import { streamListedKeys } from './list.ts';
+import { streamConflicts, streamListedKeys, streamListedValues } from './list.ts';
 import { streamQueriedRecords } from './query.ts';
 import { createBucketExpiry, createBucketSettings } from './settings.ts';
 import type { Turns } from './turns.ts';
@@ -19,26 +20,34 @@ export function bucketOf<T>(
 ): StoreBucket<T> {
   const { connection, bucket, codec } = keys;
 
-  /** Runs a call. Its options override the bucket's, unless they are `undefined`. */
-  function call<O extends object, R>(given: O | undefined, work: (options: O, operation: Operation) => Promise<R>) {
+  /** The options of a call override the bucket's, unless they are `undefined`. */
+  function withDefaults<O extends object>(given: O | undefined): O {
     const options: Record<string, unknown> = { ...defaults };
     for (const [name, value] of Object.entries(given ?? {})) if (value !== undefined) options[name] = value;
-    return connection.run(options, (operation) => work(options as O, operation));
+    return options as O;
+  }
+
+  function call<O extends object, R>(given: O | undefined, work: (options: O, operation: Operation) => Promise<R>) {
+    const options = withDefaults(given);
+    return connection.run(options, (operation) => work(options, operation));
   }
 
   async function write(
     key: string,
-    value: Buffer | undefined,
+    value: Buffer | Readable | undefined,
     options: WriteOptions & WriteIdentity & Conditions,
     operation: Operation,
   ): Promise<Written> {
     const contentType = options.contentType ?? codec.contentType;
-    const begun = beginWrite(contexts, bucket, { key, value, contentType }, options);
+    let use: Use | undefined;
     let written: Written | undefined;
     try {
+      const begun = beginWrite(contexts, bucket, { key, value, contentType }, options);
+      use = begun.use;
       return (written = await keys.write(begun.write, options, operation));
     } finally {
-      begun.use.end(written?.context);
+      use?.end(written?.context);
+      if (value instanceof Readable) value.destroy();
     }
   }
 
@@ -60,6 +69,7 @@ export function bucketOf<T>(
         }
       }),
     read: (key, given) => call(given, (options, operation) => keys.read(key, options, operation)),
+    history: (key, given) => call(given, (options, operation) => keys.history(key, options, operation)),
     put: (key, value, given) =>
       call(given, (options, operation) => write(key, codec.encode(value), options, operation)),
     delete: (key, given) => call(given, (options, operation) => write(key, undefined, options, operation)),
@@ -80,6 +90,8 @@ export function bucketOf<T>(
         runClientBatch({ keys, contexts, options: forValue(options), operation }, batch),
       ),
     list: (options) => streamListedKeys(connection, bucket, { retryForMs: defaults.retryForMs, ...options }),
+    entries: (given) => streamListedValues(keys, forValue(withDefaults(given))),
+    conflicts: (given) => streamConflicts(connection, bucket, withDefaults(given)),
     query: (options) => streamQueriedRecords(connection, bucket, { retryForMs: defaults.retryForMs, ...options }),
     watch: ((options = {}) => streamWatchEvents(connection, bucket, options)) as Bucket<T>['watch'],
   };

@@ -1,5 +1,6 @@
 /** Starts a read or a write for the caller: checks its arguments, and takes its context from the memory. */
 import { randomUUID } from 'node:crypto';
+import type { Readable } from 'node:stream';
 import { keyId } from '../shared/same-key.ts';
 import { checkText } from './codecs.ts';
 import type { Contexts, Use } from './contexts.ts';
@@ -7,10 +8,10 @@ import { newError } from './error-kinds.ts';
 import type { Conditions, WriteIdentity } from './types.ts';
 
 /** Everything that identifies a write, fixed before its first attempt. */
-export interface Write {
+export interface Write<Body = Buffer> {
   readonly key: string;
   /** `undefined` for a deletion. */
-  readonly value: Buffer | undefined;
+  readonly value: Body | undefined;
   readonly contentType: string;
   readonly context: string;
   readonly writeId: string;
@@ -27,12 +28,12 @@ export function normalizedKeyId(bucket: string, key: string): string {
  * Fixes the context at the time of the call, so that a read that ends later cannot widen it.
  * @throws RingleafError `CONTEXT_REQUIRED`.
  */
-export function beginWrite(
+export function beginWrite<Body extends Buffer | Readable>(
   contexts: Contexts,
   bucket: string,
-  { key, value, contentType }: Pick<Write, 'key' | 'value' | 'contentType'>,
+  { key, value, contentType }: Pick<Write<Body>, 'key' | 'value' | 'contentType'>,
   { context: given, writeId = randomUUID(), ifMatch, ifAbsent }: WriteIdentity & Conditions,
-): { readonly write: Write; readonly use: Use } {
+): { readonly write: Write<Body>; readonly use: Use } {
   const id = normalizedKeyId(bucket, key);
   const conditions = { ...(ifMatch !== undefined && { ifMatch }), ...(ifAbsent === true && { ifAbsent }) };
   const isConditional = Object.keys(conditions).length > 0;

@@ -1,12 +1,17 @@
 /** Converts between a program's values and stored bytes. */
 import { isUtf8 } from 'node:buffer';
+import type { Readable } from 'node:stream';
+import { openUpload, StoredStream } from './streams.ts';
+import type { ByteStream } from './types.ts';
 
 export interface Codec<T> {
   readonly contentType: string;
-  /** Returns a copy, so that a retry sends the same bytes. @throws TypeError */
-  encode(value: T): Buffer;
+  /** A buffer is a copy, so that a retry sends the same bytes. The caller must destroy a stream. @throws TypeError */
+  encode(value: T): Buffer | Readable;
   /** @param text The member's reading of a text that is not UTF-8. @throws if the bytes are not of this kind. */
   decode(bytes: Buffer, text: string | undefined): T;
+  /** Without this method, a file is downloaded whole and given to `decode`. */
+  decodeStream?(file: ByteStream): T;
 }
 
 const LONE_SURROGATE = /\p{Cs}/u;
@@ -46,4 +51,11 @@ const bytes: Codec<Uint8Array> = {
   decode: (stored) => new Uint8Array(stored),
 };
 
-export const CODECS: ReadonlyMap<string, Codec<unknown>> = new Map(Object.entries({ json, text, bytes }));
+const stream: Codec<ByteStream> = {
+  contentType: bytes.contentType,
+  encode: openUpload,
+  decode: (stored) => new StoredStream(stored.length, () => [new Uint8Array(stored)]),
+  decodeStream: (file) => file,
+};
+
+export const CODECS: ReadonlyMap<string, Codec<unknown>> = new Map(Object.entries({ json, text, bytes, stream }));

@@ -1,7 +1,8 @@
 /** Requests to one member at a time, over a pool of HTTP connections and a WebSocket. */
 import { setMaxListeners } from 'node:events';
-import { Agent, request as httpRequest, type IncomingMessage } from 'node:http';
+import { Agent, request as httpRequest, type ClientRequest, type IncomingMessage } from 'node:http';
 import { Agent as TlsAgent, request as httpsRequest } from 'node:https';
+import { finished, type Readable } from 'node:stream';
 import { systemClock, type Cancel } from '../base/runtime/clock.ts';
 import { NO_CONDITIONS, obeysConditions } from '../shared/conditions.ts';
 import { onAbort, untilAborted } from './abort.ts';
@@ -31,6 +32,8 @@ export interface Request {
   readonly query?: Query;
   readonly headers?: Readonly<Record<string, string>>;
   readonly body?: Uint8Array | string;
+  /** Is sent instead of `body`, on a connection of its own. */
+  readonly upload?: Readable;
   /** The request neither occupies the pool nor waits for it. */
   readonly isUnpooled?: boolean;
 }
@@ -272,6 +275,26 @@ export class Connection {
     return this.#readResponseBody(await this.open(request, signal), signal);
   }
 
+  /** Makes one attempt on a connection of its own, and yields the response from the byte at `start`. */
+  async *chunks(request: Request, start: number, signal: AbortSignal): AsyncGenerator<Buffer, void, undefined> {
+    const headers = { ...request.headers, ...(start > 0 && { range: `bytes=${start}-` }) };
+    const response = await this.open({ ...request, headers, isUnpooled: true }, signal);
+    const { statusCode: status } = response;
+    if (status !== (start > 0 ? 206 : 200)) {
+      response.destroy();
+      throw newError('BAD_RESPONSE', `The download from byte ${start} has status ${status}.`, { status });
+    }
+    try {
+      for await (const chunk of response) {
+        signal.throwIfAborted();
+        yield chunk as Buffer;
+      }
+    } catch (error) {
+      signal.throwIfAborted();
+      throw this.#lost(error as Error, 'the member');
+    }
+  }
+
   /** Makes one attempt. A request that an unfit member or an outdated address has refused is repeated at once. */
   async open(request: Request, signal: AbortSignal, repeats = this.#members.length): Promise<IncomingMessage> {
     const endpoint = this.#endpoint ?? (await untilAborted(this.#select(), signal));
@@ -288,7 +311,7 @@ export class Connection {
     }
     if (repeats === 0 || !(this.#hasSeveral || statusCode === 401)) throw refusal;
     const selected = await untilAborted(this.#select(), signal);
-    if (!this.#hasSeveral && isSameEndpoint(selected, endpoint)) throw refusal;
+    if (!isRepeatable(request) || (!this.#hasSeveral && isSameEndpoint(selected, endpoint))) throw refusal;
     return this.open(request, signal, repeats - 1);
   }
 
@@ -305,7 +328,7 @@ export class Connection {
   }
 
   #send(endpoint: Endpoint, request: Request, signal: AbortSignal): Promise<IncomingMessage> {
-    const { method = 'GET', path, query = {}, headers, body, isUnpooled = false } = request;
+    const { method = 'GET', path, query = {}, headers, body, upload, isUnpooled = upload !== undefined } = request;
     signal.throwIfAborted();
     const isTls = endpoint.target.protocol === 'https:';
     const sent = (isTls ? httpsRequest : httpRequest)({
@@ -324,7 +347,9 @@ export class Connection {
         sent.destroy();
       };
       if (this.#hasSeveral && request !== CHECK) sent.on('close', this.#supervise(fail));
-      sent.on('response', resolve).on('timeout', fail).on('error', fail).on('close', onAbort(signal, fail)).end(body);
+      sent.on('response', resolve).on('timeout', fail).on('error', fail).on('close', onAbort(signal, fail));
+      if (upload === undefined) sent.end(body);
+      else sendUpload(upload, sent, reject);
     });
   }
 
@@ -391,6 +416,24 @@ export class Connection {
       : `The connection to ${name} failed: ${cause.message}`;
     return newError('NO_CONNECTION', message, { cause });
   }
+}
+
+/** Whether another attempt would send the whole body. */
+export function isRepeatable({ upload }: Request): boolean {
+  return upload === undefined || !(upload.readableDidRead || upload.errored);
+}
+
+function sendUpload(upload: Readable, sent: ClientRequest, fail: (error: Error) => void): void {
+  // The upload stays unread, and thus repeatable, until a member accepts the connection.
+  sent.on('socket', (socket) => socket.once('connect', () => upload.pipe(sent)));
+  sent.on('response', () => upload.unpipe(sent));
+  const unsubscribe = finished(upload, (error) => {
+    if (!error) return;
+    fail(error);
+    // Without its final chunk, the member does not take the bytes so far for the value.
+    sent.destroy();
+  });
+  sent.on('close', unsubscribe);
 }
 
 /** The query string with its `?`, or `''`. */

@@ -7,6 +7,7 @@ import { locatorsOf } from './endpoint.ts';
 import { Joiner } from './joiner.ts';
 import { ClientKeyOrder } from './key-order.ts';
 import { Keys, type Transport } from './keys.ts';
+import { streamConflicts } from './list.ts';
 import { tokensOf } from './tokens.ts';
 import { Turns } from './turns.ts';
 import type { BucketOptions, Client, ConnectOptions, StoreClient } from './types.ts';
@@ -18,9 +19,9 @@ export type * from './types.ts';
 export function connect<Connected extends StoreClient = StoreClient>(options?: ConnectOptions): Promise<Connected>;
 /**
  * The signature of release 0.6 keeps test doubles compiling: `ReturnType` takes the last overload, and an assignment to
- * `typeof connect` erases the type parameter of the first.
+ * `typeof connect` erases the type parameter of the first. Both declare it, or a double's argument would have no type.
  */
-export function connect(options?: ConnectOptions): Promise<Client>;
+export function connect<_Connected extends StoreClient = StoreClient>(options?: ConnectOptions): Promise<Client>;
 export async function connect(options: ConnectOptions = {}): Promise<StoreClient> {
   const connection = new Connection(locatorsOf(options), options.retryForMs);
   try {
@@ -40,11 +41,12 @@ function sessionOf(transport: Transport, turns: Turns): StoreClient {
   const contexts = new Contexts();
   const bucket = (name: string, { as = 'json', ...defaults }: BucketOptions<unknown> & { as?: string } = {}) => {
     const codec = CODECS.get(as);
-    if (codec === undefined) throw new TypeError('"as" must be "json", "text" or "bytes".');
+    if (codec === undefined) throw new TypeError('"as" must be "json", "text", "bytes" or "stream".');
     return bucketOf(new Keys(transport, checkText(name, 'bucket'), codec), contexts, turns, defaults);
   };
   return {
     bucket: bucket as StoreClient['bucket'],
+    conflicts: (options = {}) => streamConflicts(connection, undefined, options),
     tokens: tokensOf(connection),
     session: () => sessionOf(transport, turns),
     close: () => connection.close(),

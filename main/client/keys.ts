@@ -1,17 +1,22 @@
 /** Reads and writes single keys of one bucket, with retries. The caller supplies contexts. */
 import { randomUUID } from 'node:crypto';
-import type { ReadResult, Sibling } from '../contract/index.ts';
+import type { Readable } from 'node:stream';
+import type { HistoryResult, ReadResult, Sibling } from '../contract/index.ts';
 import { readForWrite } from '../shared/reads.ts';
 import { normalizedKeyId, type Write } from './calls.ts';
 import { checkText, type Codec } from './codecs.ts';
-import { JSON_HEADERS, type Connection, type Operation } from './connection.ts';
+import { isRepeatable, JSON_HEADERS, type Connection, type Operation } from './connection.ts';
 import { copyOf, isRingleafErrorWithCode, newError } from './error-kinds.ts';
 import { Failover } from './failover.ts';
 import type { Joiner, KeyRequest } from './joiner.ts';
 import type { ClientKeyOrder } from './key-order.ts';
+import { downloadFile, StoredStream } from './streams.ts';
 import type {
   Conditions,
+  EarlierVersion,
   Entry,
+  HistoryOptions,
+  KeyHistory,
   OwnCopy,
   Patch,
   Patched,
@@ -47,7 +52,17 @@ export class Keys<T> {
 
   /** @param write The options of the write that is based on this read, if there is one. */
   async read(key: string, options: ReadOptions, operation: Operation, write: WriteOptions = {}): Promise<Entry<T>> {
-    const { w, fallback } = write;
+    const { used, result } = await this.fetch(key, options, operation, write);
+    return this.decodeEntry(key, result, used, operation);
+  }
+
+  /** Reads a key without decoding its values or downloading its files. `used` has the quorum that answered. */
+  fetch(
+    key: string,
+    options: ReadOptions,
+    operation: Operation,
+    { w, fallback }: WriteOptions = {},
+  ): Promise<{ readonly used: ReadOptions; readonly result: Found }> {
     const attempt = async (used: ReadOptions) => {
       const request = { path: this.#path(key), query: readQuery(used), headers: { accept: 'application/json' } };
       const send = () => this.#joiner.json<ReadResult>(request, operation.signal);
@@ -55,13 +70,28 @@ export class Keys<T> {
       const call = { isWrite: false, signal: operation.signal, timeoutMs: used.timeoutMs, retryForMs: 0 };
       return { used, result: await this.#order.run(normalizedKeyId(this.bucket, key), call, send).catch(absent) };
     };
-    const { used, result } = await operation
+    return operation
       .backoff()
       .retry(() => readForWrite({ w, fallback, r: options.r }, ({ r }) => attempt(r ? { ...options, r } : options)));
-    return this.decodeEntry(key, result, used, operation);
   }
 
-  async write(write: Write, options: WriteOptions, operation: Operation): Promise<Written> {
+  async history(key: string, options: HistoryOptions, operation: Operation): Promise<KeyHistory<T>> {
+    const { r, timeoutMs, withOlder } = options;
+    const request = { path: [...this.#path(key), 'history'], query: { r, timeoutMs, withOlder } };
+    const found: Partial<HistoryResult> = await operation
+      .backoff()
+      .retry(() => this.connection.json<HistoryResult>(request, operation.signal))
+      .catch(absent);
+    const versions: EarlierVersion<T>[] = [];
+    for (const earlier of found.versions ?? []) {
+      const { at, otherRecord } = earlier;
+      const version = await this.#decodeSibling(key, earlier, options, operation);
+      versions.push({ ...version, ...(at && { at }), ...(otherRecord && { otherRecord }) });
+    }
+    return { versions, partial: (found.partial ?? found.gap ?? found.maybeStale) !== undefined };
+  }
+
+  async write(write: Write<Buffer | Readable>, options: WriteOptions, operation: Operation): Promise<Written> {
     const { key, value, contentType, context } = write;
     const request = {
       method: value === undefined ? 'DELETE' : 'PUT',
@@ -70,7 +100,7 @@ export class Keys<T> {
         ...(context !== '' && { 'x-causal-context': context }),
         ...(value && { 'content-type': contentType }),
       },
-      ...(value && { body: value }),
+      ...(value && (Buffer.isBuffer(value) ? { body: value } : { upload: value })),
     } as const;
     return writtenOf(await this.#send(request, write, options, operation));
   }
@@ -81,7 +111,11 @@ export class Keys<T> {
     // A member of an earlier release refuses the parameter.
     const query = inConflict === true ? { inConflict } : {};
     const request = { method: 'PATCH', path: this.#path(key), headers: JSON_HEADERS, query, body } as const;
-    const result = await this.#send(request, { writeId, ifMatch }, options, operation);
+    const result = await this.#send(request, { writeId, ifMatch }, options, operation).catch((error: unknown) => {
+      if (patch.add !== undefined && isRingleafErrorWithCode(error, 'HAS_SIBLINGS') && !error.details.disputed)
+        error.message += ' Concurrent additions need settings.set({ merging: "auto" }) on the bucket.';
+      throw error;
+    });
     return { ...writtenOf(result), ...(result.warnings && { warnings: result.warnings }) };
   }
 
@@ -99,12 +133,14 @@ export class Keys<T> {
       ...(ifAbsent && { 'if-none-match': '*' }),
     };
     const { signal, retryForMs } = operation;
-    const call = { isWrite: true, signal, timeoutMs, retryForMs };
+    const call = { isWrite: true, signal, timeoutMs, retryForMs, canRepeat: () => isRepeatable(request) };
+    // A slow upload must not take one of the joiner's places.
+    const sender = request.upload === undefined ? this.#joiner : this.connection;
     const failover = new Failover(this.connection);
     const send = async (): Promise<Patched> => {
       if (ifMatch !== undefined || ifAbsent) await this.connection.requireConditions(signal);
       const query = { ...request.query, w, sloppy, timeoutMs, fallback, failover: failover.since };
-      return this.#joiner.json<Patched>({ ...request, headers, query }, signal).catch((error: unknown) => {
+      return sender.json<Patched>({ ...request, headers, query }, signal).catch((error: unknown) => {
         throw failover.failed(error);
       });
     };
@@ -139,6 +175,10 @@ export class Keys<T> {
     };
     if (value === null) return { value: undefined, ...facts };
     const request = { path: this.#path(key), query: { version: dot, ...readQuery(options) } };
+    if (file !== undefined && this.codec.decodeStream !== undefined) {
+      const stored = new StoredStream(file.size, () => downloadFile(this.connection, request, file.size, options));
+      return { value: this.codec.decodeStream(stored), ...facts };
+    }
     const bytes =
       file === undefined
         ? Buffer.from(value, encoding)

@@ -29,13 +29,13 @@ export class Backoff {
     return true;
   }
 
-  /** Repeats `attempt` while it fails transiently. @throws its last error. */
-  async retry<R>(attempt: () => Promise<R>): Promise<R> {
+  /** Repeats `attempt` while it fails transiently and `canRepeat` allows it. @throws its last error. */
+  async retry<R>(attempt: () => Promise<R>, canRepeat?: () => boolean): Promise<R> {
     for (;;) {
       try {
         return await attempt();
       } catch (error) {
-        if (!isTransient(error) || !(await this.pause(error.retryAfterMs))) throw error;
+        if (!isTransient(error) || canRepeat?.() === false || !(await this.pause(error.retryAfterMs))) throw error;
       }
     }
   }

@@ -48,10 +48,13 @@ export type AsyncClosable = Record<
 export interface StoreClient extends Client, AsyncClosable {
   bucket(name: string, options: BucketOptions<string> & { readonly as: 'text' }): StoreBucket<string>;
   bucket(name: string, options: BucketOptions<Uint8Array> & { readonly as: 'bytes' }): StoreBucket<Uint8Array>;
+  bucket(name: string, options: BucketOptions<ByteStream> & { readonly as: 'stream' }): StoreBucket<ByteStream>;
   /** Values are not checked against `T`. */
   bucket<T = unknown>(name: string, options?: BucketOptions<T> & { readonly as?: 'json' }): StoreBucket<T>;
   /** Shares the connections, and has its own contexts. Disposing of a session leaves the client open. */
   session(): StoreClient;
+  /** Lists the keys that have siblings, by bucket and key. */
+  conflicts(options?: ConflictOptions): AsyncGenerator<Conflict, void, undefined>;
 }
 
 /** The scoped tokens of the member in use. */
@@ -359,6 +362,44 @@ export interface BucketSettings {
   readonly search?: boolean;
 }
 
+/** A value in chunks, such as a Node stream or a web stream. A stored file is downloaded on each iteration. */
+export interface ByteStream extends AsyncIterable<Uint8Array> {
+  /** The number of bytes. Every value that is read has it, and a write ignores it. */
+  readonly size?: number;
+}
+
+export interface HistoryOptions extends Omit<ReadOptions, 'sloppy' | 'base'> {
+  /** Adds the versions that are kept beyond `historyVersions`. */
+  readonly withOlder?: boolean | undefined;
+}
+
+export interface EarlierVersion<T> extends Version<T> {
+  /** Where the version was written, if the record has moved since. */
+  readonly at?: { readonly bucket: string; readonly key: string };
+  /** The version belongs to a deleted record that had this key before. Such versions come last. */
+  readonly otherRecord?: true;
+}
+
+export interface KeyHistory<T> {
+  /** Newest first, without the current siblings. */
+  readonly versions: readonly EarlierVersion<T>[];
+  /** Versions may be missing, because a replica did not answer or the member truncated the list. */
+  readonly partial: boolean;
+}
+
+export interface EntriesOptions<T> extends Omit<ListOptions, 'storedAt'>, GetOptions<T> {}
+
+export interface ListedValue<T> extends Pick<Entry<T>, 'context' | 'etag' | 'maybeStale'> {
+  readonly key: string;
+  readonly value: T;
+}
+
+export interface ConflictOptions extends RetryOptions, Pick<ListOptions, 'allowPartial' | 'onWarning'> {}
+
+export interface Conflict extends Omit<ListedKey, 'storedAt'> {
+  readonly bucket: string;
+}
+
 /** A bucket of a `StoreClient`. Programs implement `Bucket`, so it cannot gain these methods. */
 export interface StoreBucket<T> extends Bucket<T> {
   readonly settings: {
@@ -366,4 +407,10 @@ export interface StoreBucket<T> extends Bucket<T> {
     /** Changes the given settings, and returns all of them. */
     set(changes: Partial<BucketSettings>, options?: RetryOptions): Promise<BucketSettings>;
   };
+  /** Returns the earlier versions that are kept, also of a deleted key. */
+  history(key: string, options?: HistoryOptions): Promise<KeyHistory<T>>;
+  /** Lists the keys with their values, and remembers no context. Siblings need `resolve`. */
+  entries(options?: EntriesOptions<T>): AsyncGenerator<ListedValue<T>, void, undefined>;
+  /** Lists the keys that have siblings. */
+  conflicts(options?: ConflictOptions): AsyncGenerator<Conflict, void, undefined>;
 }

@@ -4,11 +4,12 @@ import { randomBytes } from 'node:crypto';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { after, before, describe, it } from 'node:test';
-import { connect, RingleafError, type Client, type Settled } from '../../../main/client/index.ts';
+import { connect, RingleafError, type Settled, type StoreClient } from '../../../main/client/index.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { startProxy, type FaultyProxy } from '../harness/faulty-proxy.ts';
 import { removeDir, samePlace, startMember, startTeam, temporaryDir, until } from '../harness/member-harness.ts';
 import type { RunningMember } from '../harness/member-harness.ts';
+import { checkEntriesAndConflicts, checkHistory, checkSettings, checkStreams, toArray } from './client-store.ts';
 import { checkDeclinedBase, CONFLICT } from './declined-base.ts';
 
 const MIB = 1024 * 1024;
@@ -22,9 +23,9 @@ describe('the client', TIMEOUT, () => {
   let first: RunningMember;
   let second: RunningMember;
   let proxy: FaultyProxy;
-  let client: Client;
-  let other: Client;
-  let proxied: Client;
+  let client: StoreClient;
+  let other: StoreClient;
+  let proxied: StoreClient;
   const stored = async (bucket: string, key: string): Promise<readonly unknown[]> =>
     (await client.bucket(bucket).read(key)).siblings.map(({ value }) => value).sort();
 
@@ -184,6 +185,74 @@ describe('the client', TIMEOUT, () => {
     const add = { add: { stock: 1 } };
     await assert.rejects(bucket.patch('nut', add, { ifMatch: '"other"' }), { code: 'PRECONDITION_FAILED' });
     await assert.rejects(bucket.patch('missing', add), { code: 'NOT_FOUND' });
+  });
+
+  it('with `merging: "auto"`, six concurrent additions all count', async () => {
+    const [here, there] = [client.bucket('stock'), other.bucket('stock')];
+    for (const qty of [1, 2]) await here.put('nut', { qty }, { context: '' });
+    await assert.rejects(here.patch('nut', { add: { qty: 1 } }), { code: 'HAS_SIBLINGS', message: /merging: "auto"/ });
+
+    await here.settings.set({ merging: 'auto' });
+    await until('the other member has the setting', async () => (await there.settings.get()).merging === 'auto');
+    await here.put('bolt', { qty: 0 });
+    await Promise.all([here, there, here, there, here, there].map((stock) => stock.patch('bolt', { add: { qty: 1 } })));
+    for (const stock of [here, there]) assert.deepEqual(await stock.get('bolt'), { qty: 6 });
+  });
+
+  it('settings are read, changed and copied', () => checkSettings(client));
+
+  it('a scoped token reads histories, entries, conflicts and streams', async (t) => {
+    const { token } = await client.tokens.create({
+      name: 'Store',
+      buckets: ['past', 'listed', 'streamed'],
+      write: true,
+    });
+    const scoped = await connect({ url: first.url, token });
+    t.after(() => scoped.close());
+    for (const check of [checkHistory, checkEntriesAndConflicts, checkStreams]) await check(scoped);
+    assert.equal((await scoped.bucket('past').settings.get()).merging, 'people');
+    await assert.rejects(scoped.bucket('past').settings.set({ n: 1 }), { code: 'FORBIDDEN' });
+    await assert.rejects(scoped.bucket('stock').history('bolt'), { code: 'FORBIDDEN' });
+  });
+
+  // @tier ci
+  it('a short history, list of values or list of conflicts is marked', async () => {
+    const bucket = proxied.bucket<number>('short', { retryForMs: 0, resolve: ([value]) => value });
+    for (const value of [1, 2]) await bucket.put('a', value, { context: '' });
+    for (const mark of [{ partial: { silent: [], cut: true } }, { gap: true }, { maybeStale: true }]) {
+      proxy.inject((answer) => ({ ...answer, ...mark }));
+      assert.equal((await bucket.history('a')).partial, true);
+    }
+    for (const list of ['entries', 'conflicts'] as const) {
+      const short = (page: object) => ({ ...page, partial: [1] });
+      proxy.inject(short, short);
+      await assert.rejects(bucket[list]().next(), { code: 'QUORUM_UNREACHABLE' });
+      const codes: string[] = [];
+      const rows = await toArray<object>(
+        bucket[list]({ allowPartial: true, onWarning: ({ code }) => codes.push(code) }),
+      );
+      assert.deepEqual([rows.length, codes], [1, ['MAYBE_STALE']]);
+    }
+    proxy.inject((page) => page, { status: 503, code: 'QUORUM_UNREACHABLE' });
+    await assert.rejects(bucket.entries().next(), { code: 'QUORUM_UNREACHABLE' });
+  });
+
+  // @tier ci
+  it('a download from a member resumes where it broke', async () => {
+    const bytes = randomBytes(MIB + 1);
+    await client.bucket('resumed', { as: 'stream' }).put('a', new Blob([bytes]).stream());
+    const file = await proxied.bucket('resumed', { as: 'stream' }).get('a');
+    proxy.inject('cut', 'cut');
+    assert.ok(bytes.equals(Buffer.concat(await toArray(file!))));
+    assert.equal(proxy.requests.length, 3);
+  });
+
+  it('disposing closes a client, but a session leaves it open', async () => {
+    const own = await connect({ dataDir: first.dataDir });
+    await own.session()[Symbol.asyncDispose]();
+    assert.equal(await own.bucket('disposed').get('a'), undefined);
+    await own[Symbol.asyncDispose]();
+    await assert.rejects(own.bucket('disposed').get('a'), { code: 'CLOSED' });
   });
 
   it('retries wait for Retry-After, and end', async () => {

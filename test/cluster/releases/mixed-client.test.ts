@@ -6,6 +6,7 @@ import { test } from 'node:test';
 import { connect } from '../../../main/client/index.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { provideRelease } from '../../provide/release.ts';
+import { checkEntriesAndConflicts, checkHistory, checkSettings, checkStreams } from '../api/client-store.ts';
 import { checkDeclinedBase } from '../api/declined-base.ts';
 import { isOnSocket } from '../harness/client-socket.ts';
 import { removeDir, startMember, temporaryDir } from '../harness/member-harness.ts';
@@ -25,4 +26,18 @@ test('the client works with a member of 0.5, which ignores `base` and has no soc
   const local = await connect({ dataDir: old.dataDir, retryForMs: 0 });
   t.after(() => local.close());
   for (let round = 0; round < 3; round += 1) assert.equal(await isOnSocket(local), false);
+});
+
+test('settings, histories, entries, conflicts and streams work with a member of 0.6', TIMEOUT, async (t) => {
+  const released = join(await provideRelease('fcc70895'), 'main/ringleaf.js');
+  const dir = await temporaryDir();
+  const old = await startMember(join(dir, 'old'), 'old', ['--create-team', 'Test', '--partitions', '8'], released);
+  t.after(async () => {
+    await old.kill();
+    await removeDir(dir);
+  });
+  const client = await connect({ dataDir: old.dataDir });
+  t.after(() => client.close());
+  for (const check of [checkSettings, checkHistory, checkEntriesAndConflicts, checkStreams]) await check(client);
+  await assert.rejects(client.bucket('tuned').settings.set({ search: false }), { code: 'BAD_REQUEST' });
 });
