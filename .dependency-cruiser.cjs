@@ -29,7 +29,7 @@ const LAYERS = {
     ['exchange'],
     ['server'],
     ['cli', 'client'],
-    ['desktop'],
+    ['desktop', 'embed'],
     ['scripts'],
   ],
   renderer: [

@@ -10,7 +10,7 @@ import { parseArgs } from 'node:util';
 import { createServer as createViteServer, type ViteDevServer } from 'vite';
 import { PROJECT_ROOT } from './build.ts';
 import { LOOPBACK, startProxy } from './dev-proxy.ts';
-import { runUntilStopped, SampleTeam } from './sample-team.ts';
+import { runUntilStopped, type SampleTeam } from './sample-team.ts';
 import { messageOf } from '../shared/message-of.ts';
 
 const DATA_DIR = '.cache/dev';
@@ -29,14 +29,13 @@ const inProject = (path: string): string => join(PROJECT_ROOT, path);
 
 const { values } = parseArgs({ options: { port: { type: 'string', default: '5173' } } });
 const firstPort = Number(values.port);
-const team = new SampleTeam(inProject(DATA_DIR), { showErrors: true });
+const logLevel = (['debug', 'info', 'warn'] as const).find((one) => one === process.env['RINGLEAF_LOG_LEVEL']);
 
-await runUntilStopped(main, () => team.close());
+await runUntilStopped({ dir: inProject(DATA_DIR), onLog: console.error, logLevel: logLevel ?? 'error' }, main);
 
-async function main(): Promise<void> {
+async function main(team: SampleTeam): Promise<void> {
   const { vite, port: vitePort } = await startVite();
-  await team.open();
-  restartOnChange(vite);
+  restartOnChange(team, vite);
   for (const [index, member] of team.members.entries()) {
     const proxy = await startProxy({
       port: firstPort === 0 ? 0 : firstPort + index,
@@ -64,7 +63,7 @@ async function startVite(): Promise<{ vite: ViteDevServer; port: number }> {
   return { vite, port: (server.address() as AddressInfo).port };
 }
 
-function restartOnChange({ watcher }: ViteDevServer): void {
+function restartOnChange(team: SampleTeam, { watcher }: ViteDevServer): void {
   let timer: NodeJS.Timeout | undefined;
   let restarts = Promise.resolve();
   watcher.add(MEMBER_FOLDERS.map(inProject)).on('all', (_event, file) => {
@@ -72,17 +71,18 @@ function restartOnChange({ watcher }: ViteDevServer): void {
     if (!MEMBER_SOURCE.test(path)) return;
     clearTimeout(timer);
     timer = setTimeout(() => {
-      restarts = restarts.then(() => restart(path));
+      restarts = restarts.then(() => restart(team, path));
     }, DEBOUNCE_MS);
   });
 }
 
-async function restart(changedPath: string): Promise<void> {
+async function restart({ cluster }: SampleTeam, changedPath: string): Promise<void> {
   console.log(`${changedPath} changed. Restarting the members…`);
   try {
-    await team.restart();
+    await cluster.restart(...cluster.members);
     console.log('The members are running.');
   } catch (error) {
-    console.log(`${messageOf(error)}. Waiting for the next change.`);
+    // Further lines repeat the member's log.
+    console.log(`${messageOf(error).split('\n')[0]} Waiting for the next change.`);
   }
 }

@@ -1,14 +1,16 @@
 /** The team of `npm run demo` and `npm run dev`: three members with sample records and two real conflicts. */
-import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
+import type { Bucket } from '../client/index.ts';
+import { type Cluster, type ClusterMemberOptions, startCluster } from '../embed/testing.ts';
 import { DISPUTED_ITEM, writeWorkshop } from './demo-workshop.ts';
 import { SampleMember } from './sample-member.ts';
 import { messageOf } from '../shared/message-of.ts';
 
-const SETTLE_TIMEOUT_MS = 60_000;
-const POLL_MS = 200;
-const NOTE_KEY = 'notes/shopping.md';
+const ANNA = { name: 'Front desk', person: 'Anna Demo' };
+const BEN = { name: 'Workshop', person: 'Ben Demo' };
+const CLEO = { name: 'Office', person: 'Cleo Demo' };
+const NOTE_KEY = 'shopping.md';
 const NOTE = 'Shopping\n\n- Coffee\n- Paper\n';
 const MEETING =
   '## To order\n\n![Below minimum](view:inventory/below-minimum)\n\n## To do\n\n- [x] Empty the dust extractor\n- [ ] Service the [[/machines/Band saw|band saw]]\n';
@@ -23,42 +25,56 @@ const COMMENTS = [
   [1, 'machines/Planer', { text: '@Cleo Demo is the motor still under warranty?', mentions: ['Cleo Demo'] }],
   [2, 'notes/Monday meeting.md', { text: 'That was the last bag.', quote: 'Empty the dust extractor' }],
 ] as const;
-const STOCK_KEY = `${DISPUTED_ITEM.bucket}/${DISPUTED_ITEM.key}`;
 const CLOSING_UP = ['Switch off the compressor', 'Put oily rags in the metal bin', 'Lock the timber store'];
 
-export class SampleTeam {
-  readonly members: readonly [SampleMember, SampleMember, SampleMember];
-  readonly #dir: string;
-  /** Lists the members' addresses. It is written last, so it exists only if the team is complete. */
-  readonly #addressFile: string;
-  #isClosed = false;
+interface SampleOptions extends Pick<ClusterMemberOptions, 'onLog' | 'logLevel'> {
+  /** Keeps the team between runs. */
+  readonly dir?: string;
+}
 
-  constructor(dir: string, { showErrors = false } = {}) {
-    this.#dir = dir;
-    this.#addressFile = join(dir, 'addresses.txt');
-    const addresses = existsSync(this.#addressFile) ? readFileSync(this.#addressFile, 'utf8').split('\n') : [];
-    const member = (index: number, name: string, person: string): SampleMember => {
-      const listen = addresses[index] ?? '/ip4/127.0.0.1/tcp/0';
-      return new SampleMember({
-        name,
-        person,
-        dir: this.#dirOf(index),
-        machine: `demo-${index + 1}`,
-        listen,
-        showErrors,
-      });
-    };
+export class SampleTeam {
+  readonly cluster: Cluster<3>;
+  readonly members: readonly [SampleMember, SampleMember, SampleMember];
+
+  private constructor(cluster: Cluster<3>) {
+    const [anna, ben, cleo] = cluster.members;
+    this.cluster = cluster;
     this.members = [
-      member(0, 'Front desk', 'Anna Demo'),
-      member(1, 'Workshop', 'Ben Demo'),
-      member(2, 'Office', 'Cleo Demo'),
+      new SampleMember(anna, ANNA.person),
+      new SampleMember(ben, BEN.person),
+      new SampleMember(cleo, CLEO.person),
     ];
   }
 
-  async open(): Promise<void> {
+  static async open({ dir, ...logging }: SampleOptions = {}): Promise<SampleTeam> {
     console.log('Starting three members on this machine…');
-    if (existsSync(this.#addressFile)) return this.restart();
-    await this.#create();
+    // The marker is written last, so an interrupted first run starts over.
+    const marker = dir === undefined ? undefined : join(dir, 'complete');
+    const isComplete = marker !== undefined && existsSync(marker);
+    if (dir !== undefined && !isComplete) rmSync(dir, { recursive: true, force: true });
+    const members = [
+      { ...ANNA, ...logging },
+      { ...BEN, ...logging },
+      { ...CLEO, ...logging },
+    ] as const;
+    const team = new SampleTeam(await startCluster({ members, createTeam: 'Demo joinery', partitions: 256, dir }));
+    if (!isComplete) await team.#writeSamples();
+    if (marker !== undefined) writeFileSync(marker, '');
+    return team;
+  }
+
+  async setOn({ node }: SampleMember, isOn: boolean): Promise<void> {
+    if (!isOn) await this.cluster.stop(node);
+    else if (node.state === 'stopped') await this.cluster.restart(node);
+  }
+
+  setCut(member: SampleMember, isCut: boolean): Promise<void> {
+    member.isCut = isCut;
+    const isolated = this.members.filter((one) => one.isCut).map(({ node }) => [node]);
+    return isolated.length === 0 ? this.cluster.heal() : this.cluster.partition(...isolated);
+  }
+
+  async #writeSamples(): Promise<void> {
     await writeWorkshop(this.members);
     await this.#writeNotes();
     // With fewer copies than members, a write can go to a fallback.
@@ -66,51 +82,12 @@ export class SampleTeam {
     for (const [author, record, comment] of COMMENTS)
       await this.members[author].json('POST', `${pathOf(record)}/comments`, comment);
     await this.#writeConflicts();
-    writeFileSync(this.#addressFile, this.members.map(({ listen }) => listen).join('\n'));
-  }
-
-  async restart(): Promise<void> {
-    await this.#stopAll();
-    await Promise.all(this.members.map((member) => this.#start(member)));
-  }
-
-  async setOn(member: SampleMember, isOn: boolean): Promise<void> {
-    if (!isOn) await member.stop();
-    else if (member.power === 'off') await this.#start(member);
-  }
-
-  /** After a cut, the member dials its peers at once. Its own retries back off to 30 s. */
-  async setCut(member: SampleMember, isCut: boolean): Promise<void> {
-    await member.setCut(isCut);
-    if (isCut || member.power !== 'on') return;
-    for (const peer of this.members) {
-      if (peer === member || peer.isCut || peer.power !== 'on') continue;
-      await member.json('POST', '/v1/dial', { address: peer.listen });
-      await member.json('POST', '/v1/dial/forget', { address: peer.listen });
-    }
-  }
-
-  /** Stops all members. An `open` or `restart` that is still running starts no more of them. */
-  async close(): Promise<void> {
-    this.#isClosed = true;
-    await this.#stopAll();
-  }
-
-  async #create(): Promise<void> {
-    for (const index of this.members.keys()) rmSync(this.#dirOf(index), { recursive: true, force: true });
-    const [founder, ...joiners] = this.members;
-    await this.#start(founder, ['--create-team', 'Demo joinery', '--partitions', '256']);
-    for (const joiner of joiners) {
-      const { invite } = await founder.json<{ invite: string }>('POST', '/v1/invites');
-      await this.#start(joiner, ['--join', invite]);
-    }
-    await this.#untilConnected();
   }
 
   async #writeNotes(): Promise<void> {
     const [first] = this.members;
-    await write(first, NOTE_KEY, NOTE, 'text/markdown');
-    await write(first, 'notes/Monday meeting.md', MEETING, 'text/markdown');
+    await notesOf(first).put(NOTE_KEY, NOTE);
+    await notesOf(first).put('Monday meeting.md', MEETING);
     const items = CLOSING_UP.map((text, at) => ({ id: `step-${at}`, text, done: at === 0 }));
     await first.json('PUT', pathOf('notes/Closing up'), { items });
     await first.json('PUT', '/v1/buckets/notes/title', { title: 'Notes' });
@@ -120,101 +97,51 @@ export class SampleTeam {
   async #writeConflicts(): Promise<void> {
     console.log('Creating sample conflicts between two disconnected members…');
     const [first, second] = this.members;
-    const note = await readContext(first, NOTE_KEY);
-    const stock = await readContext(first, STOCK_KEY);
-    const item = await first.json<object>('GET', pathOf(STOCK_KEY));
-    await this.setCut(second, true);
-    await write(first, NOTE_KEY, `${NOTE}- Tea\n`, 'text/markdown', note);
-    await write(first, STOCK_KEY, JSON.stringify({ ...item, 'In stock': 10 }), 'application/json', stock);
-    await write(second, NOTE_KEY, `${NOTE}- Envelopes\n`, 'text/markdown', note);
-    await write(second, STOCK_KEY, JSON.stringify({ ...item, 'In stock': 9, Minimum: 6 }), 'application/json', stock);
-    await this.setCut(second, false);
-    await this.#untilConnected();
-    await until('every member lists both conflicts', async () => {
-      // Read repair brings the two versions together without waiting for anti-entropy.
-      for (const key of [NOTE_KEY, STOCK_KEY]) await readContext(first, key);
-      const lists = await this.#getFromAll<{ conflicts: readonly unknown[] }>('/v1/conflicts');
-      return lists.every(({ conflicts }) => conflicts.length >= 2);
-    });
-  }
-
-  #untilConnected(): Promise<void> {
-    return until('the members are connected', async () => {
-      const views = await this.#getFromAll<readonly { status: string; liveness: string }[]>('/v1/members');
-      return views.every(
-        (view) =>
-          view.filter(({ status, liveness }) => status === 'up' && liveness === 'alive').length === views.length,
-      );
-    });
-  }
-
-  #getFromAll<T>(path: string): Promise<T[]> {
-    return Promise.all(this.members.map((member) => member.json<T>('GET', path)));
-  }
-
-  async #start(member: SampleMember, args?: readonly string[]): Promise<void> {
-    if (this.#isClosed) throw new Error('the team is closed');
-    await member.start(args);
-  }
-
-  async #stopAll(): Promise<void> {
-    await Promise.all(this.members.map((member) => member.stop()));
-  }
-
-  #dirOf(index: number): string {
-    return join(this.#dir, `member-${index + 1}`);
+    await this.cluster.settle();
+    await this.cluster.partition([second.node]);
+    await editOffline(first, 'Tea', { 'In stock': 10 });
+    await editOffline(second, 'Envelopes', { 'In stock': 9, Minimum: 6 });
+    await this.cluster.heal();
+    await this.cluster.settle();
   }
 }
 
-/** Runs `main`, waits for Ctrl-C or another stop signal, runs `cleanUp` and exits. */
-export async function runUntilStopped(main: () => Promise<void>, cleanUp: () => Promise<void>): Promise<never> {
+/** Opens the team, runs `main`, and exits after Ctrl-C or another stop signal. Members end with this process. */
+export async function runUntilStopped(
+  options: SampleOptions,
+  main: (team: SampleTeam) => Promise<void>,
+): Promise<never> {
+  let team: SampleTeam | undefined;
+  const run = async (): Promise<void> => {
+    team = await SampleTeam.open(options);
+    await main(team);
+  };
   const stopped = new Promise((resolve) => {
     for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, resolve);
   });
   try {
-    await Promise.race([main(), stopped]);
+    await Promise.race([run(), stopped]);
     await stopped;
   } catch (error) {
     console.error(messageOf(error));
     process.exitCode = 1;
   }
-  await cleanUp();
+  await team?.cluster.close();
   process.exit();
 }
 
-async function readContext(member: SampleMember, record: string): Promise<string> {
-  let context = '';
-  await until(`${member.name} can read ${record}`, async () => {
-    context = (await member.request('GET', pathOf(record))).headers.get('x-causal-context') ?? '';
-    return context !== '';
-  });
-  return context;
+async function editOffline(member: SampleMember, purchase: string, fields: object): Promise<void> {
+  const stock = member.node.client.bucket<object>(DISPUTED_ITEM.bucket);
+  await notesOf(member).update(NOTE_KEY, () => `${NOTE}- ${purchase}\n`, { w: 'any' });
+  await stock.update(DISPUTED_ITEM.key, (item) => ({ ...item, ...fields }), { w: 'any' });
 }
 
-/** An update uses `w=any`, so that it succeeds on an isolated member. */
-async function write(
-  member: SampleMember,
-  record: string,
-  body: string,
-  type: string,
-  context?: string,
-): Promise<void> {
-  const headers = { 'content-type': type, ...(context === undefined ? {} : { 'x-causal-context': context }) };
-  const query = context === undefined ? '' : '?w=any';
-  const response = await member.request('PUT', pathOf(record) + query, { headers, body });
-  if (!response.ok) throw new Error(`${member.name} could not write ${record}: ${await response.text()}`);
+function notesOf({ node }: SampleMember): Bucket<string> {
+  return node.client.bucket('notes', { as: 'text', contentType: 'text/markdown' });
 }
 
 /** @param record `bucket/key` */
 function pathOf(record: string): string {
   const [bucket = '', ...key] = record.split('/');
   return `/v1/buckets/${bucket}/keys/${encodeURIComponent(key.join('/'))}`;
-}
-
-async function until(description: string, condition: () => Promise<boolean>): Promise<void> {
-  const deadline = performance.now() + SETTLE_TIMEOUT_MS;
-  while (!(await condition())) {
-    if (performance.now() > deadline) throw new Error(`timed out waiting until ${description}`);
-    await sleep(POLL_MS);
-  }
 }

@@ -4,8 +4,8 @@ export class StartError extends Error {
   /** 1 for wrong usage, 5 if something cannot be opened or reached. */
   readonly exitCode: 1 | 5;
 
-  constructor(exitCode: 1 | 5, message: string) {
-    super(message);
+  constructor(exitCode: 1 | 5, message: string, options?: ErrorOptions) {
+    super(message, options);
     this.exitCode = exitCode;
   }
 }

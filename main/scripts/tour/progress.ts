@@ -1,5 +1,5 @@
 /** Derives the tour's current step from what the members report. */
-import type { Power } from '../sample-member.ts';
+import type { ClusterMember } from '../../embed/cluster-types.ts';
 
 export interface Version {
   readonly dot: string;
@@ -19,7 +19,7 @@ export interface MemberState {
   readonly name: string;
   readonly person: string;
   readonly url: string;
-  readonly power: Power;
+  readonly power: ClusterMember['state'];
   readonly isCut: boolean;
   /** `null` if the member is off or did not answer. */
   readonly report: Report | null;

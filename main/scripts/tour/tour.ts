@@ -54,8 +54,9 @@ export class Tour {
   async #observe(): Promise<TourState> {
     const members = await Promise.all(
       this.#team.members.map(async (member) => {
-        const { name, person, url, power, isCut } = member;
-        const report = power === 'on' ? await fetchMemberReport(member).catch(() => null) : null;
+        const { name, person, url, isCut } = member;
+        const power = member.node.state;
+        const report = power === 'running' ? await fetchMemberReport(member).catch(() => null) : null;
         return { name, person, url: url.href, power, isCut, report };
       }),
     );
@@ -96,7 +97,7 @@ async function fetchMemberReport(member: SampleMember): Promise<Report> {
   ]);
   return {
     peers: members
-      .filter(({ memberId }) => memberId !== member.id)
+      .filter(({ memberId }) => memberId !== member.node.memberId)
       .map(({ name, liveness, hintsFor }) => ({ name, liveness, hints: hintsFor }))
       .sort((a, b) => a.name.localeCompare(b.name, 'en')),
     versions: siblings.map(({ dot, value, writtenByPerson, writtenByName }) => ({
@@ -117,7 +118,7 @@ async function read(member: SampleMember): Promise<Partial<ReadResult>> {
 
 /** Writes with the offline fallback, as the window does. */
 async function edit(member: SampleMember, { raise, set }: (typeof EDITS)[number]): Promise<void> {
-  if (member.power !== 'on') throw new Error(`${member.name} is off. Turn it on first.`);
+  if (member.node.state !== 'running') throw new Error(`${member.name} is off. Turn it on first.`);
   const [current] = (await read(member)).siblings ?? [];
   if (current === undefined)
     throw new Error(`“${TOUR_RECORD.key}” was deleted or renamed. Undo that change in Ringleaf first.`);

@@ -207,7 +207,8 @@ async function enterTeam(
       return;
     }
     const code = codeOf(error);
-    throw new StartError(code === 'INVITER_UNREACHABLE' || code === 'CANNOT_LISTEN' ? 5 : 1, messageOf(error));
+    const exitCode = code === 'INVITER_UNREACHABLE' || code === 'CANNOT_LISTEN' ? 5 : 1;
+    throw new StartError(exitCode, messageOf(error), { cause: error });
   }
 }
 

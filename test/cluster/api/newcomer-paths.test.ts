@@ -34,7 +34,7 @@ const END_OF_OUTPUT = '<end of output>';
 const SHELL_SETUP = `exec 2>&1; trap 'for pid in $(jobs -p); do kill -KILL $pid; done; wait' EXIT`;
 
 test('the programmer’s tutorial prints what it shows', TIMEOUT, async (t) => {
-  assert.deepEqual(await follow(t, pageAt('docs/start/programmer.md')), ['cart.mjs']);
+  assert.deepEqual(await follow(t, pageAt('docs/start/programmer.md')), ['cart.mjs', 'runs.mjs']);
 });
 
 test('the operator’s tutorial prints what it shows, and its Prometheus jobs work', TIMEOUT, async (t) => {
@@ -103,24 +103,8 @@ async function follow(
   return saved;
 }
 
-/** In `shown`, `…` stands for an id or a time. A write's third copy may be confirmed together with the second. */
 function assertShown(printed: string, shown: string, commands: string): void {
-  const masked = printed
-    .replaceAll(/^kept by 3 \(2 needed\), [23]/gm, 'kept by 2 (2 needed), 2')
-    .replaceAll(/^context \S+$/gm, 'context …')
-    .replaceAll(/^--- \S+( +\S+ +)\S+/gm, '--- …$1…');
-  const [actual, expected] = [masked, shown].map((text) => sortSiblings(text.trimEnd()));
-  assert.equal(actual, expected, `${commands}\nprinted:\n${printed}\n\nThe page shows:\n${shown}`);
-}
-
-/** `get` orders siblings by their random ids. */
-function sortSiblings(output: string): string {
-  return output.replace(/(?:^--- .*\n.*\n)+/m, (siblings) =>
-    siblings
-      .split(/^(?=--- )/m)
-      .sort()
-      .join(''),
-  );
+  assert.equal(printed.trimEnd(), shown.trimEnd(), `${commands}\nprinted:\n${printed}\n\nThe page shows:\n${shown}`);
 }
 
 /** Starts bash in a temporary clone, in a network namespace that has only a loopback. */

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { before, test } from 'node:test';
 import { gzipSync } from 'node:zlib';
 import { minifySync } from 'vite';
-import { build, filesBelow, PROJECT_ROOT } from '../../../main/scripts/build.ts';
+import { build, PROJECT_ROOT } from '../../../main/scripts/build.ts';
 
 const DIST = join(PROJECT_ROOT, 'dist/renderer');
 const FIRST_BYTES_MAX = 400_000;
@@ -63,9 +63,8 @@ test('the first bundle is below 400 kB; screens load later', () => {
 
 test('the minified client is below 50 kB', () => {
   // Type declarations and their comments reach no program's bundle, so they do not count.
-  const files = filesBelow(join(PROJECT_ROOT, 'dist/client')).filter((file) => file.endsWith('.js'));
-  const bytes = files
-    .map((file) => minifySync(file, readFileSync(file, 'utf8'), { module: true }).code)
-    .reduce((sum, code) => sum + Buffer.byteLength(code), 0);
+  const source = readFileSync(join(PROJECT_ROOT, 'dist/client/index.js'), 'utf8');
+  assert.doesNotMatch(source, /(from|import)[ (]*["'`]\./, 'the client must be one file');
+  const bytes = Buffer.byteLength(minifySync('index.js', source, { module: true }).code);
   assert.ok(bytes > 0 && bytes < CLIENT_BYTES_MAX, `the client has ${bytes} bytes`);
 });

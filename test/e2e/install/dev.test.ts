@@ -95,11 +95,11 @@ describe('npm run dev', TIMEOUT, () => {
   });
 
   test('stopping ends every member, and the next run has the same data', async () => {
-    const addresses = readFileSync(join(root, '.cache/dev/addresses.txt'), 'utf8').split('\n');
+    const ports = [1, 2, 3].map((n) => Number(readFileSync(join(root, `.cache/dev/member-${n}/http-port`), 'utf8')));
     await stop();
     assert.equal(dev.exitCode, 0);
-    for (const address of addresses) {
-      const socket = connect(Number(address.split('/').at(-1)), '127.0.0.1');
+    for (const port of ports) {
+      const socket = connect(port, '127.0.0.1');
       await assert.rejects(once(socket, 'connect'), { code: 'ECONNREFUSED' });
     }
     await start();

@@ -39,14 +39,11 @@ function codeIn(page: string, wanted: string): readonly string[] {
     .map(({ text }) => text);
 }
 
-/** Runs the README's code against a member of the installed package. */
+/** Runs the README's code, with nothing started. */
 export async function runsCart(project: string, env: NodeJS.ProcessEnv): Promise<void> {
-  const cart = codeIn('README.md', 'js').find((code) => code.includes("from 'ringleaf'")) ?? assert.fail('no cart');
-  await writeFile(join(project, 'cart.mjs'), cart);
-  await withMember(project, env, async ({ dataDir }) => {
-    const options = { cwd: project, env: { ...env, RINGLEAF_DATA_DIR: dataDir }, timeout: PATIENCE_MS };
-    assert.deepEqual(await run('node', ['cart.mjs'], options), { stdout: "[ 'bread', 'milk', 'tea' ]\n", stderr: '' });
-  });
+  await writeFile(join(project, 'cart.mjs'), codeIn('README.md', 'js').join('\n'));
+  const output = await run('node', ['cart.mjs'], { cwd: project, env, timeout: PATIENCE_MS });
+  assert.deepEqual(output, { stdout: "[ 'bread', 'milk', 'tea' ]\n", stderr: '' });
 }
 
 /** Lets the official MCP client start the installed command, write a row and find it again. */
@@ -96,9 +93,10 @@ async function withMember(
   }
 }
 
-/** Compiles the examples of the reference page, without the types of Node. */
+/** Compiles the examples of the reference pages, without the types of Node. */
 export async function checksTypes(project: string): Promise<void> {
   await writeFile(join(project, 'reference.mts'), codeIn('docs/reference/client.md', 'ts').join('\n'));
+  await writeFile(join(project, 'embedding.mts'), codeIn('docs/reference/embedding.md', 'ts').join('\n'));
   await writeFile(join(project, 'misuse.mts'), MISUSE);
   const compilerOptions = {
     module: 'nodenext',

@@ -73,7 +73,7 @@ describe('installing', { concurrency: false, timeout: 4 * INSTALL_TIMEOUT_MS }, 
     });
     packed = (JSON.parse(stdout) as [Packed])[0];
     const known =
-      /^(package\.json|LICENSE|README\.md|main\/ringleaf\.js|dist\/main\/([\w-]+\.js|THIRD-PARTY\.txt)|dist\/client\/(index\.js|types\/\w+\/[\w-]+\.d\.ts)|dist\/renderer\/(index\.html|THIRD-PARTY\.txt|assets\/[\w.-]+\.\w+|pdf\/((cmaps|fonts)\/)?[\w-]+(\.(js|bcmap|pfb))?))$/;
+      /^(package\.json|LICENSE|README\.md|main\/ringleaf\.js|dist\/main\/([\w-]+\.js|THIRD-PARTY\.txt)|dist\/client\/([\w-]+\.js|types\/\w+\/[\w-]+\.d\.ts)|dist\/renderer\/(index\.html|THIRD-PARTY\.txt|assets\/[\w.-]+\.\w+|pdf\/((cmaps|fonts)\/)?[\w-]+(\.(js|bcmap|pfb))?))$/;
     assert.deepEqual(
       packed.files.filter(({ path }) => !known.test(path)),
       [],
@@ -115,17 +115,17 @@ describe('installing', { concurrency: false, timeout: 4 * INSTALL_TIMEOUT_MS }, 
   });
 
   // @needs git
-  test('the package installs from a git URL and runs', async () => {
+  test('the package installs from a git URL and runs', async (t) => {
     const git = async (...args: string[]): Promise<unknown> =>
       await run('git', ['-c', 'user.name=Test', '-c', 'user.email=test@localhost', ...args], { cwd: checkout });
     await git('init', '--quiet');
     await git('add', '--all');
     await git('commit', '--quiet', '--message=All');
     // npm installs the build dependencies into a clone; most are cached by now.
-    await teamOfOne(
-      await installed('from git', `git+${pathToFileURL(checkout).href}`, '--prefer-offline'),
-      await surroundings(oldest),
-    );
+    const project = await installed('from git', `git+${pathToFileURL(checkout).href}`, '--prefer-offline');
+    await teamOfOne(project, await surroundings(oldest));
+    for (const version of ['20.11.0', '24'])
+      await t.test(`the cart on Node ${version}`, (one) => withNode(one, version, (env) => runsCart(project, env)));
   });
 
   async function installed(name: string, address: string, ...options: string[]): Promise<string> {

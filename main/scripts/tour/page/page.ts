@@ -4,7 +4,7 @@ import type { TourState } from '../tour.ts';
 
 const POLL_MS = 500;
 const EUROS = new Intl.NumberFormat('en', { style: 'currency', currency: 'EUR' });
-const POWER_LABELS = { off: 'Off', starting: 'Starting…', stopping: 'Stopping…' };
+const POWER_LABELS = { stopped: 'Off', starting: 'Starting…', stopping: 'Stopping…' };
 
 let shownState = '';
 let commandError = '';
@@ -47,7 +47,7 @@ function versionRow({ author, fields: { price, status, finish } }: Version): HTM
 }
 
 function statusOf({ power, isCut, report }: MemberState): readonly [label: string, tone: string] {
-  if (power !== 'on') return [POWER_LABELS[power], 'neutral'];
+  if (power !== 'running') return [POWER_LABELS[power], 'neutral'];
   if (isCut) return ['Disconnected', 'danger'];
   return report === null ? ['Not responding', 'warn'] : ['Online', 'ok'];
 }
@@ -72,7 +72,7 @@ function showMember(member: MemberState, index: number, record: string): void {
     input.checked = isOn;
     input.dataset['command'] = `${isOn ? off : on}/${index}`;
   };
-  showSwitch('.power', 'Power', power === 'on' || power === 'starting', ['on', 'off']);
+  showSwitch('.power', 'Power', power === 'running' || power === 'starting', ['on', 'off']);
   showSwitch('.network', 'Network', !isCut, ['connect', 'cut']);
 
   const showList = (selector: string, rows: readonly HTMLElement[], empty: string): void =>
@@ -93,7 +93,7 @@ function showMember(member: MemberState, index: number, record: string): void {
  * which merge leads back to the tour (`renderer/workspace/conflicts/tour.ts`).
  */
 function setLink(link: Element, member: MemberState | undefined, record: string, screen?: string): void {
-  if (member?.power !== 'on') return link.removeAttribute('href');
+  if (member?.power !== 'running') return link.removeAttribute('href');
   link.setAttribute('href', screen === undefined ? member.url : `${member.url}#/${screen}/${record}`);
   link.setAttribute('target', `ringleaf-tour ${member.name} #/conflicts/${record}`);
 }
@@ -114,11 +114,11 @@ function showSteps({ step }: TourState): void {
 
 /** Aims the steps' buttons at the sides of whichever cut the user has made. */
 function showActions({ members, record, agreed }: TourState): void {
-  const isOn = members[1]?.power === 'on';
+  const isOn = members[1]?.power === 'running';
   setText(find('#cut'), isOn ? 'Disconnect Workshop' : 'Turn on Workshop first');
   find('#cut').dataset['command'] = isOn ? 'cut/1' : 'on/1';
 
-  const running = members.filter(({ power }) => power === 'on');
+  const running = members.filter(({ power }) => power === 'running');
   const isolated = running.find(({ isCut }) => isCut);
   const connected = running.find(({ isCut }) => !isCut);
   const other = connected ?? [...running, ...members].find((member) => member !== isolated);

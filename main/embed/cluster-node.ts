@@ -1,0 +1,86 @@
+/** One member of a cluster, across its restarts. */
+import type { StoreClient } from '../client/index.ts';
+import type { ClusterMember } from './cluster-types.ts';
+import { connectTo, MemberProcess } from './member-process.ts';
+import type { MemberOptions } from './member-types.ts';
+import { toFlags } from './options.ts';
+
+type NodeOptions = Omit<MemberOptions, 'passphrase'> & { readonly name: string };
+
+export class ClusterNode {
+  readonly name: string;
+  /** Members reach each other if their groups are equal. */
+  group = '';
+  /** Set if the last run ended without `stop`. */
+  crash: Error | undefined;
+  readonly #options: NodeOptions;
+  readonly #temporaryDir: string | undefined;
+  #process: MemberProcess | undefined;
+  #client: StoreClient | undefined;
+  #member: ClusterMember | undefined;
+
+  constructor(options: NodeOptions, temporaryDir: string | undefined) {
+    this.name = options.name;
+    this.#options = options;
+    this.#temporaryDir = temporaryDir;
+  }
+
+  /** The program's view. It is updated in place, so that references stay valid after a restart. */
+  get member(): ClusterMember {
+    if (this.#member === undefined) throw new Error(`${this.name} has not started.`);
+    return this.#member;
+  }
+
+  get process(): MemberProcess {
+    if (this.#process === undefined) throw new Error(`${this.name} has not started.`);
+    return this.#process;
+  }
+
+  get isRunning(): boolean {
+    return this.#member?.state === 'running';
+  }
+
+  /** @param invite Is called if the folder has no team. */
+  async start(blocked: readonly string[], invite?: () => Promise<string>): Promise<void> {
+    const { onLog, logLevel, ...start } = this.#options;
+    const child = new MemberProcess({ onLog, logLevel }, this.#temporaryDir);
+    this.#process = child;
+    this.crash = undefined;
+    this.#setState('starting');
+    void child.exited.then((crash) => this.#onExit(crash));
+    try {
+      const flags = toFlags({ ...start, http: '127.0.0.1:0' });
+      const { hasTeam } = await child.call('open', { flags, passphrase: undefined, blocked });
+      if (!hasTeam && invite !== undefined) await child.call('join', await invite());
+      const details = await child.call('details');
+      const { http, ui } = details;
+      if (http === null || ui === null) throw new Error(`${this.name} does not serve HTTP.`);
+      this.#client ??= await connectTo(() => this.#member ?? details);
+      const current: ClusterMember = { ...details, http, ui, name: this.name, state: 'running', client: this.#client };
+      this.#member = Object.assign(this.#member ?? {}, current);
+    } catch (error) {
+      await child.stop();
+      throw error;
+    }
+  }
+
+  async stop(): Promise<void> {
+    this.#setState('stopping');
+    await this.#process?.stop();
+    this.#onExit(undefined);
+  }
+
+  close(): Promise<void> {
+    this.#client?.close();
+    return this.stop();
+  }
+
+  #onExit(crash: Error | undefined): void {
+    this.crash = crash;
+    this.#setState('stopped');
+  }
+
+  #setState(state: ClusterMember['state']): void {
+    if (this.#member !== undefined) Object.assign(this.#member, { state });
+  }
+}
