@@ -114,6 +114,8 @@ const PLAIN_WRITERS = [
   'main/exchange/backup/daily/age.ts',
   'main/exchange/imports/{plan-writer,sources/source}.ts',
   'main/server/status/folder.ts',
+  // It creates only the parent of a cluster's data folders.
+  'main/embed/testing.ts',
   // They do not ship.
   'main/scripts/**',
 ];

@@ -12,8 +12,11 @@ export async function compareWithPeers({ engine }: TeamSession, peers: readonly 
   const unfinished = findUnfinishedWork(engine, peers);
   const differences = unfinished.length > 0 ? unfinished : await repair(engine);
   const view: Record<string, string> = { 'the ring': engine.ring().version };
-  for (const { bucket, settings } of engine.bucketsWithSettings())
-    view[`the settings of "${bucket}"`] = JSON.stringify(settings, Object.keys(settings).sort());
+  for (const { bucket, settings } of engine.bucketsWithSettings()) {
+    // Gossip omits the default of `merging`.
+    const complete = { merging: 'people', ...settings };
+    view[`the settings of "${bucket}"`] = JSON.stringify(complete, Object.keys(complete).sort());
+  }
   return { differences, view };
 }
 

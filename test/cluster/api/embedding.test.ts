@@ -243,6 +243,7 @@ test('a cluster with more members than copies', TIMEOUT, async (t) => {
 
   await t.test('settling includes automatic merges', async () => {
     await ask(a, 'PUT', '/v1/buckets/stock', { n: 'all', merging: 'auto' });
+    await ask(a, 'PUT', '/v1/buckets/stock/title', { title: 'Stock' });
     await bucketOf(a, 'stock').put('bolt', { count: 0 });
     await bucketOf(a, 'stock').put('nut', {});
     await cluster.settle();

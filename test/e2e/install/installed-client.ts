@@ -103,6 +103,7 @@ export async function checksTypes(project: string): Promise<void> {
     target: 'es2022',
     types: [],
     strict: true,
+    noUncheckedIndexedAccess: true,
     exactOptionalPropertyTypes: true,
     skipLibCheck: false,
     noEmit: true,
