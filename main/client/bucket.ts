@@ -3,7 +3,7 @@ import { Readable } from 'node:stream';
 import { runClientBatch } from './batch.ts';
 import { beginWrite, normalizedKeyId } from './calls.ts';
 import type { Operation } from './connection.ts';
-import type { Contexts, Use } from './contexts.ts';
+import type { Contexts } from './contexts.ts';
 import { forValue, resolveEntryValue, type Keys } from './keys.ts';
 import { streamConflicts, streamListedKeys, streamListedValues } from './list.ts';
 import { streamQueriedRecords } from './query.ts';
@@ -39,15 +39,22 @@ export function bucketOf<T>(
     operation: Operation,
   ): Promise<Written> {
     const contentType = options.contentType ?? codec.contentType;
-    let use: Use | undefined;
+    const begun = beginWrite(contexts, bucket, { key, value, contentType }, options);
     let written: Written | undefined;
     try {
-      const begun = beginWrite(contexts, bucket, { key, value, contentType }, options);
-      use = begun.use;
       return (written = await keys.write(begun.write, options, operation));
     } finally {
-      use?.end(written?.context);
-      if (value instanceof Readable) value.destroy();
+      begun.use.end(written?.context);
+    }
+  }
+
+  /** Encodes a value for `send`, and closes a stream however `send` ends. */
+  async function withBody(value: T, send: (body: Buffer | Readable) => Promise<Written>): Promise<Written> {
+    const body = codec.encode(value);
+    try {
+      return await send(body);
+    } finally {
+      if (body instanceof Readable) body.destroy();
     }
   }
 
@@ -71,7 +78,7 @@ export function bucketOf<T>(
     read: (key, given) => call(given, (options, operation) => keys.read(key, options, operation)),
     history: (key, given) => call(given, (options, operation) => keys.history(key, options, operation)),
     put: (key, value, given) =>
-      call(given, (options, operation) => write(key, codec.encode(value), options, operation)),
+      withBody(value, (body) => call(given, (options, operation) => write(key, body, options, operation))),
     delete: (key, given) => call(given, (options, operation) => write(key, undefined, options, operation)),
     patch: (key, patch, given) => call(given, (options, operation) => keys.patch(key, patch, options, operation)),
     update: (key, change, given) =>
@@ -80,8 +87,10 @@ export function bucketOf<T>(
           const entry = await keys.read(key, forValue(options), operation, options);
           const value = await change(await resolveEntryValue(key, entry, options.resolve));
           if (value === undefined) throw new TypeError('The function given to update returned no value.');
-          operation.signal.throwIfAborted();
-          await write(key, codec.encode(value), { ...options, context: entry.context }, operation);
+          await withBody(value, (body) => {
+            operation.signal.throwIfAborted();
+            return write(key, body, { ...options, context: entry.context }, operation);
+          });
           return value;
         }),
       ),

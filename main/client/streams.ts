@@ -60,14 +60,23 @@ export async function* downloadFile(
 /** A finished generator looks like an empty one, so a second upload of it would store an empty value. */
 const usedSources = new WeakSet<ByteStream>();
 
+/** Node's types omit that this function accepts web streams. */
+const isDisturbed = (stream: unknown): boolean => Readable.isDisturbed(stream as Readable);
+
+function isUsed(source: ByteStream): boolean {
+  if (usedSources.has(source)) return true;
+  // A web stream reveals only whether any of it was read. `fetch` applies the same rule to a body.
+  if (source instanceof ReadableStream) return isDisturbed(source);
+  return source instanceof Readable && source.readableEnded;
+}
+
 /**
  * Returns the body of an upload. Destroying it closes the source. The source is attached at once, because an error of a
  * Node stream without a listener would end the program. @throws TypeError
  */
 export function openUpload(source: ByteStream): Readable {
   if (!(Symbol.asyncIterator in Object(source))) throw new TypeError('The value is not a stream or an async iterable.');
-  if (usedSources.has(source) || (source instanceof Readable && source.readableEnded))
-    throw new TypeError('The stream has already been read. Pass a new one.');
+  if (isUsed(source)) throw new TypeError('The stream has already been read. Pass a new one.');
   if (!(source instanceof StoredStream)) usedSources.add(source);
   const body = new Transform({
     writableObjectMode: true,

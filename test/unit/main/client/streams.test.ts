@@ -146,6 +146,24 @@ test('a failed upload ends a generator, and cancels a stalled web stream', TIMEO
   }
 });
 
+test('a write that is refused before its upload closes its source', TIMEOUT, async (t) => {
+  const { client, files } = await setUp(t);
+  const controller = new AbortController();
+  const { signal } = controller;
+  const [changed, aborted] = [new PassThrough(), new PassThrough()];
+  const closed = [changed, aborted].map(closeOf);
+  const change = (): Readable => {
+    controller.abort();
+    return changed;
+  };
+  await assert.rejects(files.update('a', change, { signal }), { name: 'AbortError' });
+  await assert.rejects(files.put('a', aborted, { signal }), { name: 'AbortError' });
+  client.close();
+  // Without a listener, this stream's error would end the program.
+  const missing = createReadStream(join(import.meta.dirname, 'missing'));
+  await Promise.all([assert.rejects(files.put('a', missing), { code: 'CLOSED' }), closeOf(missing), ...closed]);
+});
+
 test('an upload reads its source only as fast as the member receives', TIMEOUT, async (t) => {
   const { first, files } = await setUp(t);
   const mebibyte = Buffer.alloc(1024 * 1024);
@@ -171,9 +189,9 @@ test('an invalid or failing source rejects the put', TIMEOUT, async (t) => {
   const { files } = await setUp(t);
   await assert.rejects(files.put('a', createReadStream(join(import.meta.dirname, 'missing'))), { code: 'ENOENT' });
   await assert.rejects(files.put('a', new PassThrough().destroy()), { code: 'ERR_STREAM_PREMATURE_CLOSE' });
-  const ended = Readable.from(['abc']);
-  await text(ended);
-  for (const value of [undefined, 'abc', Readable.from([1]), ended])
+  const ended = [Readable.from(['abc']), new Blob(['abc']).stream()];
+  for (const stream of ended) await text(stream);
+  for (const value of [undefined, 'abc', Readable.from([1]), ...ended])
     await assert.rejects(files.put('a', value as never), TypeError);
   await assert.rejects(files.batch({ puts: [{ key: 'a', value: Readable.from([]) }] }), TypeError);
 });
