@@ -57,6 +57,10 @@ const calls: Calls = {
     if (teamId === null) throw new ApiError('NO_TEAM', 'The member has left its team.');
     return { pid, memberId, teamId, dataDir, listen, http, ui };
   },
+  async isInTeam({ teamId, memberId }) {
+    const { ready, backend } = opened().member;
+    return ready.teamId === teamId && ready.memberId === memberId && backend.membership()?.status !== 'removed';
+  },
   invite: async (options) => (await opened().member.dispatch.call('invite', options)).invite,
   block: async (members) => network.block(members),
   reconnect: (peers) => network.reconnect(opened().member.backend, peers),

@@ -11,6 +11,8 @@ export class ClusterNode {
   readonly name: string;
   /** Members reach each other if their groups are equal. */
   group = '';
+  /** The result of the last `checkTeam`. The cluster does not wait for a member outside its team. */
+  isInTeam = true;
   /** Set if the last run ended without `stop`. */
   crash: Error | undefined;
   readonly #options: NodeOptions;
@@ -49,7 +51,9 @@ export class ClusterNode {
     this.#setState('starting');
     void child.exited.then((crash) => this.#onExit(crash));
     try {
-      const flags = toFlags({ ...start, http: '127.0.0.1:0' });
+      // With this option, a restart after a removal would create a second team.
+      const createTeam = this.#member === undefined ? start.createTeam : undefined;
+      const flags = toFlags({ ...start, createTeam, http: '127.0.0.1:0' });
       const { hasTeam } = await child.call('open', { flags, passphrase: undefined, blocked });
       if (!hasTeam && invite !== undefined) await child.call('join', await invite());
       const details = await child.call('details');
@@ -62,6 +66,11 @@ export class ClusterNode {
       await child.stop();
       throw error;
     }
+  }
+
+  async checkTeam(): Promise<void> {
+    const { teamId, memberId } = this.member;
+    this.isInTeam = await this.process.call('isInTeam', { teamId, memberId });
   }
 
   async stop(): Promise<void> {

@@ -44,6 +44,7 @@ export interface Cluster<Count extends number = number> extends AsyncClosable {
   /**
    * Waits until the running members of each group agree: their settings and replicas are equal, their hints for each
    * other are delivered, and automatic merges are done. After the timeout, it rejects with the remaining differences.
+   * It ignores members that have left the team or were removed.
    */
   settle(options?: SettleOptions): Promise<void>;
   /** Closes the clients, stops the members and deletes their temporary folder. Repeated calls are harmless. */

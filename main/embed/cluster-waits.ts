@@ -14,7 +14,7 @@ const POLL_MS = 50;
 
 export function untilConnected(nodes: Nodes): Promise<void> {
   const block: Check = (node) => node.process.call('block', blockedFor(nodes, node)).then(() => []);
-  return untilAllPass(nodes, [block, checkConnections], TIMEOUT_MS);
+  return untilAllPass(nodes, [block, checkTeam, ifInTeam(checkConnections)], TIMEOUT_MS);
 }
 
 export async function untilSettled(nodes: Nodes, timeoutMs = TIMEOUT_MS): Promise<void> {
@@ -25,7 +25,7 @@ export async function untilSettled(nodes: Nodes, timeoutMs = TIMEOUT_MS): Promis
     return differences;
   };
   const compareViews: Check = async (node) => {
-    const first = nodes.find(({ isRunning, group }) => isRunning && group === node.group) ?? node;
+    const first = nodes.find(({ isRunning, isInTeam, group }) => isRunning && isInTeam && group === node.group) ?? node;
     const [own, other] = [views.get(node), views.get(first)];
     return Object.keys({ ...own, ...other })
       .filter((subject) => own?.[subject] !== other?.[subject])
@@ -33,7 +33,8 @@ export async function untilSettled(nodes: Nodes, timeoutMs = TIMEOUT_MS): Promis
   };
   const merge: Check = async (node) => (await node.process.call('merge')).map((bucket) => `is merging "${bucket}"`);
   // One comparison is no snapshot: a hint or a scheduled merge may reach a member just after its turn.
-  await untilAllPass(nodes, [checkConnections, compareKeys, compareViews, merge, compareKeys, merge], timeoutMs);
+  const checks = [checkConnections, compareKeys, compareViews, merge, compareKeys, merge];
+  await untilAllPass(nodes, [checkTeam, ...checks.map(ifInTeam)], timeoutMs);
   for (const { name, crash } of nodes)
     if (crash !== undefined) throw new RingleafError('NO_CONNECTION', `${name}: ${crash.message}`, { cause: crash });
 }
@@ -78,6 +79,14 @@ async function untilAllPass(nodes: Nodes, checks: readonly Check[], timeoutMs: n
   }
 }
 
+function checkTeam(node: ClusterNode): Promise<readonly string[]> {
+  return node.checkTeam().then(() => []);
+}
+
+function ifInTeam(check: Check): Check {
+  return async (node, nodes) => (node.isInTeam ? check(node, nodes) : []);
+}
+
 function checkConnections(node: ClusterNode, nodes: Nodes): Promise<readonly string[]> {
   return node.process.call('reconnect', peersOf(nodes, node));
 }
@@ -88,7 +97,7 @@ export function blockedFor(nodes: Nodes, self: ClusterNode): readonly string[] {
 
 function peersOf(nodes: Nodes, self: ClusterNode): readonly Peer[] {
   return nodes
-    .filter((node) => node !== self)
+    .filter((node) => node !== self && node.isInTeam)
     .map(({ member: { memberId, name, listen }, isRunning, group }) => ({
       memberId,
       name,

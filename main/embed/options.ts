@@ -69,7 +69,7 @@ export function toFlags(options: Omit<MemberOptions, 'passphrase' | 'onLog' | 'l
 /** Replaces the flags in a member's message with the names of options, except in a command that it suggests. */
 export function withOptionNames(message: string): string {
   return message.replaceAll(
-    /ringleaf start .*|(?<!\S)--[a-z-]+/g,
+    /ringleaf start .*|(?<![^\s"])--[a-z-]+/g,
     (text) => Object.keys(MEMBER_RULES).find((name) => flagOf(name) === text) ?? text,
   );
 }

@@ -36,6 +36,8 @@ export interface Calls {
   join(invite: string): Promise<void>;
   /** Waits for the network to start. */
   details(): Promise<MemberDetails>;
+  /** False if the member has left, was removed, or has entered a team under other ids since its start. */
+  isInTeam(started: Pick<MemberDetails, 'teamId' | 'memberId'>): Promise<boolean>;
   invite(options: InviteOptions): Promise<string>;
   block(members: readonly string[]): Promise<void>;
   /** Opens and closes connections, and returns those that still differ from `isReachable`. */

@@ -128,6 +128,7 @@ test('a failed start says why and releases its folder, and a folder keeps its te
   await a.client.bucket('notes').put('a', 1);
   await fails(start('a'), 'TEAM_UNAVAILABLE', /already running on .* another dataDir/);
   await assert.rejects(start('b', { httpHost: 'a b' }), { name: 'TypeError', message: /^httpHost: "a b"/ });
+  await fails(start('b', { dataDir: import.meta.filename }), 'TEAM_UNAVAILABLE', /another folder with "dataDir"/);
   await fails(start('b', { join: 'no invite' }), 'INVITE_INVALID');
   await fails(start('b', { http: new URL(a.http!).host }), 'TEAM_UNAVAILABLE', /cannot listen/);
   await fails(start('b', { listen: a.listen }), 'CANNOT_LISTEN');
@@ -185,6 +186,27 @@ test('a killed host leaves no member and no temporary folder', TIMEOUT, async (t
     assert.equal(existsSync(dirname(members[1]!.dataDir)), false);
   });
   await soon(async () => assert.equal((await start('a')).teamId, members[0]!.teamId));
+});
+
+test('a cluster does not wait for a member that was removed or has left', TIMEOUT, async (t) => {
+  const cluster = await startCluster({ members: 3, partitions: 8 });
+  t.after(() => cluster.close());
+  const [a, b, c] = cluster.members;
+  await ask(b, 'POST', `/v1/members/${a.memberId}/remove`, {});
+  await cluster.settle();
+  await cluster.restart(a);
+  assert.equal(a.teamId, b.teamId, 'the founder must not create another team');
+
+  await cluster.partition([c]);
+  await b.client.bucket('notes').put('a', 1, { w: 'any' });
+  await cluster.heal();
+  await cluster.settle();
+  await cluster.partition([c]);
+  assert.equal(await c.client.bucket('notes').get('a', { r: 1 }), 1);
+
+  await cluster.heal();
+  await ask(c, 'POST', '/v1/leave', {});
+  await cluster.settle();
 });
 
 test('a cluster with more members than copies', TIMEOUT, async (t) => {
