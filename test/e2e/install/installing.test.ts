@@ -187,8 +187,10 @@ async function teamOfOne(folder: string, env: NodeJS.ProcessEnv): Promise<void> 
   const npx = spawn('npx', ['--no', 'ringleaf', 'start', ...options], {
     cwd: folder,
     env,
-    stdio: ['ignore', 'pipe', 'inherit'],
+    stdio: ['ignore', 'pipe', 'pipe'],
   });
+  let log = '';
+  npx.stderr.on('data', (chunk) => (log += chunk)).pipe(process.stderr);
   const exited = once(npx, 'exit');
   try {
     const { pid, ui } = await readyLine(npx);
@@ -201,6 +203,7 @@ async function teamOfOne(folder: string, env: NodeJS.ProcessEnv): Promise<void> 
       process.kill(pid, 'SIGTERM');
     }
     assert.deepEqual(await exited, [0, null]);
+    assert.doesNotMatch(log, /^\(node:\d+\)/m, 'Node must print no warning');
   } finally {
     npx.kill('SIGKILL');
     rmSync(dataDir, { recursive: true, force: true });
