@@ -6,12 +6,10 @@ import type { HostInit, RunningHost } from '../../../main/base/engine/engine.ts'
 import { realParts } from '../../../main/server/member/parts.ts';
 import { start } from '../../../main/server/member/start.ts';
 
-const HASTE = { limits: { reservationMs: 4_000 } };
-
 async function startHost(init: HostInit): Promise<RunningHost> {
   const host = await realParts.startHost({
     ...init,
-    ...HASTE,
+    limits: { reservationMs: 4_000 },
     log: (level, line, facts) => {
       if (line === 'A relay granted a reservation.') process.stderr.write('reserved\n');
       init.log(level, line, facts);
