@@ -445,7 +445,8 @@ test('importing an archived store does not undo newer writes', async () => {
   const member = await started(dataDir);
   const { context: seen } = await member.dispatch.call('get', RECORD);
   await put(member, 'newer', seen);
-  assert.equal(await exported('--from', aside, '--file', backup), '');
+  const warning = await exported('--from', aside, '--file', backup);
+  assert.match(warning, /^ringleaf: importing this archive .* use --unsynced\n$/);
   const { written, superseded } = await imported(member, backup);
   assert.deepEqual([written, superseded], [0, 1]);
   assert.deepEqual(await valuesIn(member), ['newer']);
