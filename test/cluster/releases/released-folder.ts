@@ -88,8 +88,8 @@ export class ReleasedFolder {
     this.machine = expected.encryption === undefined ? 'depot' : 'vault';
     this.root = root;
     this.dataDir = join(root, 'member');
-    // Past versions, notices, cursors and jobs expire, so the folder's clock continues where it stopped.
-    this.#clockOffsetMs = writtenAtMs - Date.now();
+    // Notices, cursors and encrypted jobs expire, so the clock of a folder with them continues where it stopped.
+    this.#clockOffsetMs = expected.dated === undefined ? 0 : writtenAtMs - Date.now();
     this.#passphrase = expected.encryption?.passphrase ?? PASSPHRASE;
   }
 
