@@ -85,7 +85,9 @@ export class Get implements ReadProgress, Hedged, Retryable {
   }
 
   get awaitsLiveOwner(): boolean {
-    return this.tally.awaits((target) => isPrimary(target) && this.#isAlive(target.member));
+    const isAlive = ({ member }: Target): boolean => this.#isAlive(member);
+    // A spare replaces a suspected owner once that owner's request fails or is overdue.
+    return this.tally.awaits((target) => isPrimary(target) && (isAlive(target) || this.spare.some(isAlive)));
   }
 
   get awaitsRequiredOwner(): boolean {

@@ -148,8 +148,9 @@ export interface ReadProgress {
   readonly isHedged: boolean;
   readonly isTimedOut: boolean;
   readonly awaitsLocalDisk: boolean;
+  /** A live owner has yet to reply, or is a spare that will replace a suspected one. */
   readonly awaitsLiveOwner: boolean;
-  /** Like `awaitsLiveOwner`, but ignores slow owners if the request has `skipsSlow`. */
+  /** Like `awaitsLiveOwner`, but ignores spares, and slow owners if the request has `skipsSlow`. */
   readonly awaitsRequiredOwner: boolean;
   /** An owner other than this device has yet to reply. Suspected owners count. */
   readonly awaitsRemoteOwner: boolean;

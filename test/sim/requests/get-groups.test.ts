@@ -120,6 +120,29 @@ test('SC-179 a group asks the third owner when the second is silent', () => {
   }
 });
 
+// @tier ci
+test('SC-179 a get that needs four of five owners asks the fifth when the fourth disconnects', () => {
+  const { lab } = team({ up: ['ada', ...PEERS, 'dan', 'eve'] });
+  lab.ask('ada', { kind: 'set-bucket', bucket: 'wide', settings: { n: 'all', r: 'quorum', w: 2 } });
+  lab.run(5_000);
+  lab.put('wide', 'k0', 'k0', 'ada', { w: 'all' });
+  const commands = gets({ bucket: 'wide' }, ['k0']);
+  inOneTurn(lab, commands);
+  lab.run(500);
+  let queried = 0;
+  lab.onMessage = (_, member, { kind }) => {
+    if (kind !== 'read-group') return;
+    queried += 1;
+    if (queried > 1) return;
+    lab.member(member).freeze();
+    lab.queue.after(20, () => lab.member('ada').feed({ kind: 'peer', event: { kind: 'disconnected', member } }));
+  };
+  const outcome = inOneTurn(lab, commands)[0]?.outcome;
+  assert.equal(queried, 3);
+  assert.ok(outcome?.kind === 'read');
+  assert.deepEqual([outcome.acks, outcome.isMaybeStale], [4, false]);
+});
+
 test('SC-179 each get of a group is refused at its own timeout', () => {
   const { lab } = team();
   for (const peer of PEERS) lab.member(peer).freeze();
