@@ -417,7 +417,11 @@ export const OPERATIONS: Readonly<Record<string, Operation>> = {
           one === thing ? [undefined] : isAttached(person, one, [item]) ? [old?.content, undefined] : undefined,
         { end: 'depart' },
       );
-      const copies = (await viewOf(apiOf(other))).filter(({ place }) => nameOf(place).bucket === copy.toBucket);
+      const copies = (await viewOf(apiOf(other))).filter((one) => {
+        // An attachment from another bucket arrives in a bucket of the same name.
+        const source = nameOf((itemOf(person.view, one.thing) ?? item).place).bucket;
+        return nameOf(one.place).bucket === (source === bucket ? copy.toBucket : source);
+      });
       for (const left of person.view.filter((one) => !itemOf(view, one.thing)))
         demandSame(
           'arrived',
