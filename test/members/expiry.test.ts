@@ -1,5 +1,6 @@
 /** Expiry among whole members. */
 import assert from 'node:assert/strict';
+import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { test, type TestContext } from 'node:test';
 import type { Parts } from '../../main/base/engine/engine.ts';
@@ -325,6 +326,25 @@ for (const merging of ['people', 'auto'] as const) {
     await write(ada, 'b/renamed', { until: '2025-05-01' });
     await run(ada);
     assert.deepEqual(await keysOn(ada), ['b/deleted', 'b/restored']);
+  });
+
+  // @tier ci
+  test(`a late save keeps an edit that has moved and expired, with merging ${merging}`, TIMEOUT, async (t) => {
+    const { team, ada } = await form(t, ['ada']);
+    await ada.call('setBucket', { bucket, merging });
+    await write(ada, 'old/a.json', { edited: 'no', saved: 'no' });
+    const copy = await ada.call('edit', { bucket, key: 'old/a.json' });
+    assert.ok(copy.state !== 'fetching');
+    const edit = { edited: 'yes', saved: 'no' };
+    const save = { edited: 'no', saved: 'yes' };
+    await write(ada, 'old/a.json', edit);
+    await move(ada, 'old/', 'new/');
+    await ada.call('setExpiry', { bucket, afterS: 1 });
+    await team.until(async () => assert.deepEqual(await keysOn(ada), []));
+    await ada.call('removeExpiry', { bucket });
+    await writeFile(copy.path, JSON.stringify(save));
+    const expected = new Set(merging === 'auto' ? [{ edited: 'yes', saved: 'yes' }] : [edit, save]);
+    await team.until(async () => assert.deepEqual(new Set(await valuesOn(ada, 'new/a.json')), expected));
   });
 
   // @tier ci
