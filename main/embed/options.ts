@@ -1,7 +1,7 @@
 /** Checks the names and types of options, and converts them to the flags of `ringleaf start`, whose parser checks the values. */
 import type { MemberOptions } from './member-types.ts';
 
-/** What an option must be, and the test for it. */
+/** The validator of an option. The error message quotes `expected`. */
 export type Rule = readonly [expected: string, accepts: (value: unknown) => boolean];
 
 export const DEFAULT_TEAM_NAME = 'Ringleaf';
