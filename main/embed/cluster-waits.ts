@@ -43,9 +43,9 @@ export async function untilSettled(nodes: Nodes, timeoutMs = TIMEOUT_MS): Promis
 async function untilAllPass(nodes: Nodes, checks: readonly Check[], timeoutMs: number): Promise<void> {
   const awaited = new Set<ClusterNode>();
   let differences: readonly string[] = [];
-  const timeout = new AbortController();
+  let cancel: (() => void) | undefined;
   const timedOut = new Promise<never>((_, reject) => {
-    timeout.signal.addEventListener('abort', () => {
+    cancel = systemClock.after(timeoutMs, () => {
       const reasons = [...differences, ...[...awaited].map(({ name }) => `${name} has not answered`)];
       reject(
         new RingleafError(
@@ -61,7 +61,6 @@ async function untilAllPass(nodes: Nodes, checks: readonly Check[], timeoutMs: n
     awaited.delete(node);
     return found.map((difference) => `${node.name} ${difference}`);
   };
-  const cancel = systemClock.after(timeoutMs, () => timeout.abort());
   try {
     for (;;) {
       let found: readonly string[] = [];
@@ -75,7 +74,7 @@ async function untilAllPass(nodes: Nodes, checks: readonly Check[], timeoutMs: n
       await Promise.race([timedOut, sleep(POLL_MS)]);
     }
   } finally {
-    cancel();
+    cancel?.();
   }
 }
 
