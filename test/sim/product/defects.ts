@@ -4,6 +4,7 @@
  */
 import type { Api, CallName, Params, Result } from '../../../main/contract/index.ts';
 import type { Device } from '../../members/virtual-team.ts';
+import { valueOf } from './content.ts';
 
 type Replacement<C extends CallName> = (api: Api, params: Params<C>, device: Device) => unknown;
 type Calls = { readonly [C in CallName]?: Replacement<C> };
@@ -11,6 +12,8 @@ type Defect = readonly [law: string, steps: string, calls: Calls];
 
 const NOTE = '4 ada create shop/N4.md';
 const ROW = '4 ada create shop/N4.json';
+const DELAYED_MERGE =
+  '4 cleo create office/N4.json; 5 ada separate; 6 ada delete t4; 7 cleo separate; 8 cleo stocktake t4; 9 ben edit t4; 10 ada heal; 11 ben move t4 shop/N4.json; 12 ada duplicate-and-undo shop';
 const N4 = { bucket: 'shop', key: 'N4.md' };
 const TEXT = { encoding: 'utf8', contentType: 'text/markdown' } as const;
 const nothing = (): object => ({});
@@ -34,6 +37,8 @@ export const DEFECTS: Readonly<Record<string, Defect>> = {
     `${NOTE}; 5 ada delete t4; 6 ada undelete t4`,
     after('undelete', (api) => move(api, 'N4.md', 'N4 2.md')),
   ],
+  'a delayed merge changes the count': ['effect', DELAYED_MERGE, spoilsMerge('8000000', '8000001')],
+  'a delayed merge drops an edit': ['effect', DELAYED_MERGE, spoilsMerge('w9', '')],
   'a job fails': ['calls', `${NOTE}; 5 ada move t4 shop/A.md`, answers('awaitJob', { state: 'failed' })],
   'the feed omits changes': ['feed', `${NOTE}; 5 ada edit t4`, answers('changes', { changes: [] })],
   'a member never stops writing': [
@@ -232,6 +237,15 @@ function after<C extends CallName>(name: C, effect: Replacement<C>): Calls {
 /** Changes each text that is saved. */
 function writes(change: (text: string) => string): Calls {
   return { put: (api, params) => api.put({ ...params, value: change(params.value) }) };
+}
+
+/** Changes the merged row at the end of `DELAYED_MERGE`. */
+function spoilsMerge(from: string, to: string): Calls {
+  return after('emptyTrash', async (api) => {
+    const name = { ...N4, key: 'N4.json' };
+    const { siblings, context } = await api.get(name);
+    await api.put({ ...name, ...valueOf(name.key, siblings[0]!.value!.replace(from, to)), context });
+  });
 }
 
 async function move(api: Api, from: string, to: string): Promise<unknown> {

@@ -4,8 +4,8 @@ import type { Api, Job, WriteResult } from '../../../main/contract/index.ts';
 import { hasCode, readKey } from '../../../main/shared/reads.ts';
 import type { Device } from '../../members/virtual-team.ts';
 import { demand } from '../checkers/violation.ts';
-import { contentOf, differingFields, drafted, firstText, kindOf, valueOf } from './content.ts';
-import { type Change, type Content, latest, type Model, type Moment } from './model.ts';
+import { contentOf, differingFields, drafted, firstText, kindOf, overlaps, valueOf } from './content.ts';
+import { areConcurrent, type Change, type Content, latest, type Model, type Moment } from './model.ts';
 import type { Step } from './step.ts';
 import { apiOf, type Item, itemOf, nameOf, type View, viewOf } from './view.ts';
 import type { Register, World } from './world.ts';
@@ -179,8 +179,10 @@ export class Person {
       const places = view.filter((one) => one.thing === thing).map(({ place }) => place);
       demand(places.length <= 1, 'once', () => `${thing} is at ${places.join(' and ')}`);
       const states = allowed(thing, old) ?? [before];
+      const isAllowed = (content?: Content): boolean => states.some((state) => matches(state, content));
+      const hasOnlyMerged = !isAllowed(after) && isAllowed(before) && this.#isAutomaticMerge(old, item);
       demand(
-        states.some((state) => matches(state, after)),
+        isAllowed(after) || hasOnlyMerged,
         'effect',
         () => `${thing} was ${spell(before)} and is ${spell(after)}, not ${states.map(spell).join(' or ')}`,
       );
@@ -206,12 +208,32 @@ export class Person {
         continue;
       }
       if (isPut && old.place !== item.place) record(move, { from: old.place });
+      if (hasOnlyMerged) continue;
       const fields = differingFields([...old.texts, ...item.texts]);
       if (spell(before) !== spell(after)) record('write', { fields });
       else if (old.texts.join() !== item.texts.join() && (fields.length > 0 || isRollback))
         record('rewrite', { fields });
     }
     return view;
+  }
+
+  /**
+   * Whether `item` is the predicted merge of versions whose edits do not overlap. Members merge after a delay, so a
+   * merge can happen during any step: for example, after a move has ended the versions' conflict with a deletion.
+   */
+  #isAutomaticMerge(old: Item | undefined, item: Item | undefined): boolean {
+    if (old === undefined || old.texts.length < 2 || item === undefined || item.isConflict) return false;
+    const { thing, content } = item;
+    const known = this.model.knownAt(this.now);
+    const counts = new Set(known.counts(thing, false));
+    const edits = known.events(thing, 'write', 'count', 'rewrite', 'revive');
+    return (
+      !edits.some((a) => edits.some((b) => areConcurrent(a, b) && overlaps(a, b))) &&
+      known.requiredTokens(thing).every((token) => content.tokens.includes(token)) &&
+      content.tokens.every((token) => known.allowsToken(thing, token)) &&
+      counts.size === 1 &&
+      counts.has(content.count)
+    );
   }
 
   /** Whether earlier steps explain the place. A thing returns where it was deleted, and then follows its folder. */

@@ -11,6 +11,11 @@ export const REGRESSIONS: readonly (readonly [rule: string, seed: number, steps:
     '1 ada create shop/N1.md; 5 ada mention t1 Bert; 6 ada print-words; 7 ben read 5; 8 ada separate; 9 ben recover 6; 10 ada comment t1; 11 ben delete t1; 12 ben empty-trash; 13 ada heal; 14 ben demote; 15 cleo recover 6',
   ],
   [
+    'a stocktaking and an edit merge during a later step, once a move has ended their conflict with a deletion',
+    1,
+    '4 cleo create office/N4.json; 5 ada separate; 6 ada delete t4; 7 cleo separate; 8 cleo stocktake t4; 9 ben edit t4; 10 ada heal; 11 ben move t4 shop/N4.json; 12 ada duplicate-and-undo shop',
+  ],
+  [
     'a late row follows its folder',
     1,
     '1 ada create shop/N1.md; 5 ben separate; 6 ada move-bucket shop/ yard/; 7 ben create shop/N7.json',
