@@ -1,6 +1,16 @@
 /** Lists of steps that once failed, or that few seeds draw. The seed decides the team's size and the members' randomness. */
 export const REGRESSIONS: readonly (readonly [rule: string, seed: number, steps: string])[] = [
   [
+    'a row that is undeleted after another has left its key counts each movement once, beside a late deletion',
+    520153,
+    '2 cleo create office/a/N2.json; 3 ada create office/a/N3.json; 8 ada take t2; 11 ben separate; 12 ada delete t2; 14 ben delete t2; 16 ben move t3 office/a/N2.json; 17 ben undo 16; 19 ben undelete t2; 20 ben heal',
+  ],
+  [
+    'a row that is undeleted after another has left its key counts each movement once, beside a late addition',
+    520153,
+    '2 cleo create office/a/N2.json; 3 ada create office/a/N3.json; 8 ada take t2; 11 ben separate; 12 ada take t2; 14 ben delete t2; 16 ben move t3 office/a/N2.json; 17 ben undo 16; 19 ben undelete t2; 20 ben heal',
+  ],
+  [
     'mentions, read marks and assignments follow a name that is corrected apart',
     1,
     '1 ada create shop/N1.json; 5 ada assign t1 Bert; 6 ada separate; 7 ben comment t1; 8 ben correct-name; 9 ada mention t1 Bert; 10 ben move t1 shop/N10.json; 11 ada heal; 12 ben read 9; 13 cleo correct-name; 14 ada comment t1',

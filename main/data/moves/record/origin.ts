@@ -5,6 +5,7 @@
 import { EMPTY_CONTEXT, union, unionOf, type CausalContext, type ReadSibling } from '../../../../p2p/index.ts';
 import type { KeyName } from '../../../contract/index.ts';
 import { Lineage } from './lineage.ts';
+import { movementMarksOf, movementsIn } from '../../../base/formats/movements.ts';
 import { hashOfParts, isLive } from '../../../base/formats/versions.ts';
 import {
   arrivalMark,
@@ -133,17 +134,26 @@ export async function marksToRestore(
   const own = arrivalsIn(over).filter((arrival) => isResumable(stayOf(arrival)));
   const resumed = marksToKeep(lineage, ended, own);
   if (staysOf(lineage, union(over, resumed)).some(isResumable)) return resumed;
+  const staysWithoutArrival = ['', ...lineage.moves.map(stayOf)];
+  // A new stay must mark the movements of the earlier stays again, or a merge would apply them a second time.
+  const movements = movementsIn(over, [...arrivalsIn(over).map(stayOf), ...staysWithoutArrival].filter(isOwn));
+  const beginStay = (birth: CausalContext): CausalContext =>
+    unionOf([
+      marksToKeep(lineage, ended, []),
+      birth,
+      ...arrivalsIn(birth).map((arrival) => movementMarksOf(movements, stayOf(arrival))),
+    ]);
   const rebirth = rebirthMarks(name, origin);
-  const reborn = union(marksToKeep(lineage, ended, []), rebirth);
+  const reborn = beginStay(rebirth);
   const isUsable = !hasMark(over, rebirth) && lineage.arrivalsOf(union(over, reborn)).length > 0;
-  if (isUsable && ['', ...lineage.moves.map(stayOf)].some(isResumable)) return reborn;
+  if (isUsable && staysWithoutArrival.some(isResumable)) return reborn;
   const unused = hashOfParts(
     seed,
     ...arrivalsIn(over)
       .map(({ id }) => id)
       .toSorted(),
   );
-  return union(marksToKeep(lineage, ended, []), birthMarks(name, unused, origin));
+  return beginStay(birthMarks(name, unused, origin));
 }
 
 /**
