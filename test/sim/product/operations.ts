@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { ColumnSpec } from '../../../main/contract/index.ts';
 import { withField } from '../../../main/shared/fields/record.ts';
 import { bodyFieldOf } from '../../../main/shared/merge/body-field.ts';
-import { readKey } from '../../../main/shared/reads.ts';
+import { hasCode, readKey } from '../../../main/shared/reads.ts';
 import { demand } from '../checkers/violation.ts';
 import { ACCESS_OPERATIONS } from './access.ts';
 import { COMMENT_OPERATIONS, commentsOn } from './comments.ts';
@@ -198,7 +198,11 @@ export const OPERATIONS: Readonly<Record<string, Operation>> = {
     draw: (choose) => [choose.bucket()],
     async run(person, bucket) {
       const title = `Title ${person.now.step}`;
-      await person.api.setFolderTitle({ bucket, title });
+      await person.api.setFolderTitle({ bucket, title }).catch(async (error: unknown) => {
+        // A rename must outrank the current title, which a device that is still joining has to read at another one.
+        if (hasCode(error, 'QUORUM_UNREACHABLE')) await person.skipIfUnfetched();
+        throw error;
+      });
       person.wrote(
         `the title of ${bucket}`,
         title,
