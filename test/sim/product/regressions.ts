@@ -655,6 +655,21 @@ export const REGRESSIONS: readonly (readonly [rule: string, seed: number, steps:
     '3 ada create office/N3.json; 20 ada separate; 26 ben join; 30 eve move t3 office/N30.json; 40 eve import office/N40',
   ],
   [
+    'a rival copy keeps its edits after another row has replaced the deletion of the winning copy',
+    520183,
+    '2 ada create shop/c/N2.json; 4 eve create shop/N4.json; 8 ben delete t2; 14 dan separate; 15 dan edit t4; 16 ada separate; 17 ben edit t4; 18 ada take t4; 21 ben separate; 22 eve move t4 shop/N22.json; 23 cleo move t4 shop/c/N2.json; 24 eve delete t4; 25 ada move t4 office/a/N4.json; 28 dan undelete t2; 30 ben move t4 shop/N30.json; 32 ben edit t4',
+  ],
+  [
+    'a rival copy keeps its edits after the deleted winner has returned under a numbered key',
+    1,
+    '4 ada create shop/N4.json; 5 ada create shop/N5.json; 8 ben delete t5; 14 ada separate; 15 ada edit t4; 17 ben edit t4; 21 ben separate; 22 cleo move t4 shop/N22.json; 23 cleo move t4 shop/N5.json; 24 cleo delete t4; 28 ada undelete t5; 30 ben move t4 shop/N30.json; 32 ben edit t4',
+  ],
+  [
+    'a row does not inherit the title conflict of a row that has left its key',
+    520183,
+    '1 dan create office/a/N1.md; 2 ada create office/a/N2.json; 3 ada create office/N3.json; 4 eve create shop/N4.json; 6 dan edit t2; 7 ben separate; 8 ben delete t2; 12 ada move-folder office/a/ shop/c/; 13 eve catch-up t4 edit 5; 14 dan separate; 15 dan edit t4; 16 ada separate; 17 ben edit t4; 18 ada take t4; 21 ben separate; 22 eve move t4 shop/N22.json; 23 cleo move t4 shop/c/N2.json; 24 eve delete t4; 25 ada move t4 office/a/N4.json; 28 dan undelete t2; 29 ada move-bucket office/ shop/; 30 ben move t4 shop/N30.json crash-alone=5; 33 cleo separate; 35 ada undelete t2; 36 ada edit t2 12',
+  ],
+  [
     'a joining device adds a comment offline',
     1,
     '4 ada create shop/N4.md; 5 ada comment t4; 6 ada separate; 7 ada join; 8 ada separate; 9 dan comment t4',

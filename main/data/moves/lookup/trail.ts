@@ -3,6 +3,7 @@ import { covers, unionOf } from '../../../../p2p/index.ts';
 import type { CausalContext, EarlierVersion, HistoryOutcome, KeyState, ReadSibling } from '../../../../p2p/index.ts';
 import { hasSameValue } from '../../../base/formats/values.ts';
 import type { KeyName } from '../../../contract/index.ts';
+import { isSameKey } from '../../../shared/same-key.ts';
 import { homeAfter, HOPS_MAX, loadLineage, moveContextParts, type Lineage } from '../record/lineage.ts';
 import { covering, dotOf, isLive } from '../../../base/formats/versions.ts';
 import { answerMark, arrivalsIn, deletionsOf, departuresIn, isBirth, logOf, openQuestionsIn } from '../record/marks.ts';
@@ -211,8 +212,14 @@ export async function findRivalMoveTarget(
   if (questions.length === 0 || !siblings.some(isLive)) return undefined;
   const gone = (await loadLineage(ports, name, state)).seenBy(context);
   const earlier = gone.flatMap((move) => openQuestionsIn(move.context).map(({ id }) => id));
-  const question = questions.find(({ id }) => !earlier.includes(id));
-  return question && (await findMove(ports, question))?.from;
+  for (const question of questions.filter(({ id }) => !earlier.includes(id))) {
+    const join = await findMove(ports, question);
+    if (join === undefined) return undefined;
+    // The question may have arrived while its record was leaving. The record that stays then inherits the mark.
+    const home = gone.length === 0 ? undefined : await homeAfter(ports, join);
+    if (home === undefined || isSameKey(home.name, name)) return join.from;
+  }
+  return undefined;
 }
 
 /** Answers the question of `findRivalMoveTarget` in favour of the current key. */
