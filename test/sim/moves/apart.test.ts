@@ -3,8 +3,10 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { moveKey } from '../../../main/data/moves/moving/move-key.ts';
 import { keepTitle, movedTo, findRivalMoveTarget, loadHistoryTrail } from '../../../main/data/moves/lookup/trail.ts';
+import { Acts, writesOf } from '../../../main/data/moves/record/acts.ts';
 import { isLive } from '../../../main/base/formats/versions.ts';
-import type { ReadOutcome } from '../../../p2p/index.ts';
+import { MOVES_BUCKET, type ReadOutcome } from '../../../p2p/index.ts';
+import { writeKind } from '../../../p2p/write-id.ts';
 import { FOLDER, MoveTeam, textOf, type TeamOptions } from './team.ts';
 import { nameOf, TITLES } from './users.ts';
 
@@ -186,3 +188,22 @@ test('a bucket that people merge keeps its siblings where they arose', async () 
   const { titles } = await apart(work, { settings: { ...FOLDER, merging: 'people' } });
   assert.deepEqual(titles, { a: '- 12Y', b: '789', c: '123' });
 });
+
+for (const isEdited of [false, true])
+  test(`merged equal copies ${isEdited ? 'with a reverted edit survive' : 'lose to'} a move to another team`, async () => {
+    const { team, ben: reader } = await apart(
+      async (ada, ben) => {
+        if (isEdited) for (const letters of ['X23', '123']) await ada.write('a', letters);
+        await ada.move('ac');
+        await ben.move('ad dc');
+      },
+      // The copies are merged before their moves are joined.
+      { defect: { ignores: ({ bucket }) => bucket === MOVES_BUCKET } },
+    );
+    const { siblings } = await reader.read('c');
+    assert.deepEqual(siblings.map(writeKind), ['follow']);
+    const { versions } = await team.finish(reader.ports.keys.history(nameOf('a')));
+    const departure = { ...writesOf(nameOf('a'), versions.at(-1)!), hasLeft: true };
+    const acts = await team.finish(Acts.read(reader.ports, [writesOf(nameOf('c'), siblings[0]!)]));
+    assert.equal(acts?.survives(nameOf('c'), siblings[0]!, [departure]), isEdited);
+  });

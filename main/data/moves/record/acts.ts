@@ -366,16 +366,17 @@ export class Acts {
     const missing = isRepeated ? EMPTY_CONTEXT : withoutMarks(unknown);
     if (ancestors.length > 0 && writeKind(version) !== 'follow' && hasBackupImportMark(added)) return itself;
     if (writeKind(version) !== 'follow') return withoutMarks(past).upper.size === 0 ? itself : missing;
+    // A context also covers unused counters below its ancestors. A missing parent would have a higher counter.
+    const missingParents = difference(missing, { ...covering(ancestors), except: [] });
     // A sibling that is rewritten to replace deletions inherits their carried marks, but is not a carried edit.
     if (hasCarried(added) && !(isRepeated && withoutMarks(added).upper.size > 0)) {
       if (hasCarried(difference(added, unionOf(this.#carried.map(({ mark }) => mark))))) return itself;
-      // A context also covers unused counters below its ancestors. A missing parent would have a higher counter.
-      return difference(missing, { ...covering(ancestors), except: [] });
+      return missingParents;
     }
     const isBehind = this.#behind([{ name, context: past }]);
     const repeats = (site: Site): boolean =>
       [...site.own].some((one) => isSame(one, version) && isBehind({ ...site, context: only(dotOf(one.dot)) }));
-    return [...this.#sites.values()].some(repeats) ? missing : itself;
+    return [...this.#sites.values()].some(repeats) ? missingParents : itself;
   }
 
   #sees(starts: readonly Writes[]): Act['hasSeen'] {
