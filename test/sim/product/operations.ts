@@ -341,7 +341,14 @@ export const OPERATIONS: Readonly<Record<string, Operation>> = {
     async run(person) {
       const dir = join(person.world.team.dir, `export-${person.now.step}`);
       await person.finish(await person.api.startFolderExport({ dir, reachable: true }));
-      demandFiles('export', dir, person.view);
+      const list = join(dir, 'Not exported.txt');
+      const omitted = existsSync(list) ? readFileSync(list, 'utf8') : '';
+      const expected: Item[] = [];
+      // An export may omit a file only if it names the file, and a part is really offline.
+      for (const item of person.view)
+        if (!omitted.includes(`/${nameOf(item.place).key}: `) || !(await isPartOffline(person, item)))
+          expected.push(item);
+      demandFiles('export', dir, expected);
     },
   },
   mirror: {

@@ -726,6 +726,11 @@ export const REGRESSIONS: readonly (readonly [rule: string, seed: number, steps:
     '4 ada join; 5 ada upload shop/N5.png; 7 ben separate; 8 ben move-to-team t5',
   ],
   [
+    'an export names a file with offline parts',
+    1,
+    '4 ada join; 5 ada upload shop/N5.png; 7 ben separate; 8 ben export',
+  ],
+  [
     'a late edit of a deleted record does not revive the expired record at its key',
     260147,
     '4 ada create shop/N4.md; 6 ben separate dan; 7 ben replace t4; 9 ada edit t4; 12 ben expire shop',
