@@ -140,14 +140,14 @@ export const LAWS: Readonly<Record<string, (state: State) => Iterable<string> | 
     if (hasWon(a) && hasWon(b)) yield `${a.from} and ${b.from} have both moved into each other`;
   },
 
-  *counts({ model, view }) {
+  *counts({ world, model, view }) {
     const isCounted = (thing: string): boolean => model.events(thing).some(({ after }) => (after?.count ?? 0) !== 0);
     for (const { thing, texts } of view) {
       if (model.withTwins(thing).some((twin) => twin !== thing && isCounted(twin))) continue;
       const counts = texts.map((text) => contentOf([text]).count);
       const isRight =
         counts.some((count) => model.counts(thing, false).includes(count)) &&
-        counts.every((count) => model.counts(thing, true).includes(count));
+        counts.every((count) => model.counts(thing, true, world.expiries).includes(count));
       if (!isRight) yield `${thing} counts ${counts.join(' and ')}, not ${model.counts(thing, false).join(' or ')}`;
     }
   },

@@ -213,13 +213,15 @@ export class Model {
    * The counts that the thing may show. A restore is a stocktaking, to which the takings that it has not seen apply.
    * A taking that was deleted with the thing may be missing from a concurrent version. In a conflict, a version
    * that has not seen a stocktaking shows the count without it.
+   * @param expiries The steps whose deletions were expiries. An expired version returns beside a concurrent edit.
    */
-  counts(thing: string, isConflict: boolean): number[] {
+  counts(thing: string, isConflict: boolean, expiries?: ReadonlySet<number>): number[] {
+    const versions = this.#unseenByDeletions(thing, expiries);
     const survivors = this.#unseenByDeletions(thing);
     const stocktakings = this.events(thing, 'create', 'write', 'revive').filter(
       ({ before, after }) => before?.count !== after?.count,
     );
-    const isDisputed = (one: Event): boolean => isConflict && survivors.some((other) => areConcurrent(one, other));
+    const isDisputed = (one: Event): boolean => isConflict && versions.some((other) => areConcurrent(one, other));
     const isReplaced = (one: Event): boolean =>
       stocktakings.some(
         (other) => saw(other, one) && other.kind !== 'revive' && survivors.includes(other) && !isDisputed(other),
@@ -404,8 +406,8 @@ export class Model {
       .some((one) => titleOf(one.place) === titleOf(end.place) && (one.step === end.step || saw(one, end)));
   }
 
-  #unseenByDeletions(thing: string): Event[] {
-    const ends = this.events(thing, 'delete', 'depart');
+  #unseenByDeletions(thing: string, ignoredSteps?: ReadonlySet<number>): Event[] {
+    const ends = this.events(thing, 'delete', 'depart').filter(({ step }) => ignoredSteps?.has(step) !== true);
     return this.events(thing, 'create', 'write', 'count', 'revive', 'move', 'rewrite').filter(
       (event) => !ends.some((end) => saw(end, event)),
     );

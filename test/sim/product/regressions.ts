@@ -36,6 +36,11 @@ export const REGRESSIONS: readonly (readonly [rule: string, seed: number, steps:
     '4 cleo create office/N4.json; 5 ada separate; 6 ada delete t4; 7 cleo separate; 8 cleo stocktake t4; 9 ben edit t4; 10 ada heal; 11 ben move t4 shop/N4.json; 12 ada duplicate-and-undo shop',
   ],
   [
+    'an expired version keeps its count in a conflict with a late stocktaking',
+    530103,
+    '12 cleo create office/N12.json; 13 eve separate eve; 15 eve stocktake t12; 16 ben edit t12; 20 ada expire office; 30 eve edit t12',
+  ],
+  [
     'a late row follows its folder',
     1,
     '1 ada create shop/N1.md; 5 ben separate; 6 ada move-bucket shop/ yard/; 7 ben create shop/N7.json',
