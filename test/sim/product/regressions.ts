@@ -41,6 +41,11 @@ export const REGRESSIONS: readonly (readonly [rule: string, seed: number, steps:
     '12 cleo create office/N12.json; 13 eve separate eve; 15 eve stocktake t12; 16 ben edit t12; 20 ada expire office; 30 eve edit t12',
   ],
   [
+    'the label of an expired note does not pass to a note that was created apart at its key',
+    530031,
+    '1 dan create shop/a/N1.json; 2 eve create shop/a/N2.md; 3 ben create shop/N3.json; 4 cleo create office/a/N4.json; 5 ben rename-folder shop; 6 ada edit t2; 7 ada move t1 shop/a/N7.json; 8 dan back-up; 9 ada edit-if-unchanged t1; 10 ada export-folder office; 11 eve take t4; 12 eve take t1; 13 cleo import-export 10 crash=2; 14 eve separate eve; 15 eve comment t3; 16 dan move-to-team t4; 17 ada bring-back 8; 18 ada label t2; 19 eve attach t2; 20 ben mirror shop; 21 cleo move t2 shop/a/N21.md; 22 eve edit-body t4; 23 cleo expire shop; 24 dan create office/N24.md; 25 eve create-at-same shop/a/N21.md; 26 ben create-at-same shop/a/N21.md; 27 ben save-in-mirror t26; 28 ada attach t26; 29 dan separate cleo; 30 cleo expire shop; 31 dan separate ada; 32 ben mention t28 Anna; 33 ada separate; 34 dan mention t24 Anna; 35 ben comment t26; 36 ben move-to-team t26',
+  ],
+  [
     'a late row follows its folder',
     1,
     '1 ada create shop/N1.md; 5 ben separate; 6 ada move-bucket shop/ yard/; 7 ben create shop/N7.json',

@@ -141,12 +141,14 @@ function staying(sighting: Sighted, { read, lineage, versions }: KeyNow): Locate
   );
   const [only, ...others] = read.siblings;
   if (only === undefined || others.length > 0) return own.length === 0 ? undefined : at(sighting, read, own);
+  // The sighting may be of the deletion itself, so only the record's values show whether `only` follows that deletion.
+  const values = versions.filter((one) => isLive(one) && isOwn(one) && !hasDeleted(lineage, only, one.past));
   // Another record came here concurrently and conflicted with this one, and a user has merged the two.
   const isBeside = (arrived: ReadSibling): boolean =>
     (arrived.origin === 'moved' || arrived.isFirst === true) &&
     !isOwn(arrived) &&
     lineage.isSameNote(arrived.past, only.past) &&
-    versions.some((one) => isOwn(one) && !covers(arrived.past, dotOf(one.dot)) && covers(only.past, dotOf(one.dot)));
+    values.some((one) => !covers(arrived.past, dotOf(one.dot)) && covers(only.past, dotOf(one.dot)));
   const isJoined = !hasDeleted(lineage, only, sighting.context) && versions.some(isBeside);
   if (isDeparture(only) || (own.length === 0 && !isJoined)) return undefined;
   return at(sighting, read, [only], sightingOf(sighting, read, only));
