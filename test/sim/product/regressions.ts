@@ -11,16 +11,6 @@ export const REGRESSIONS: readonly (readonly [rule: string, seed: number, steps:
     '2 cleo create office/a/N2.json; 3 ada create office/a/N3.json; 8 ada take t2; 11 ben separate; 12 ada take t2; 14 ben delete t2; 16 ben move t3 office/a/N2.json; 17 ben undo 16; 19 ben undelete t2; 20 ben heal',
   ],
   [
-    'a row that is undeleted after another has left its key follows a concurrent rename',
-    520153,
-    '2 cleo create office/a/N2.json; 3 ada create office/a/N3.json; 8 ada take t2; 11 ben separate; 12 ada move t2 office/N12.json; 13 ada take t2; 14 ben delete t2; 16 ben move t3 office/a/N2.json; 17 ben undo 16; 19 ben undelete t2; 20 ben take t2',
-  ],
-  [
-    'a row that is undeleted after another has left its key follows its folder without a conflict',
-    520153,
-    '2 cleo create office/a/N2.json; 3 ada create office/a/N3.json; 8 ada take t2; 11 ben separate; 12 ada move-folder office/a/ shop/b/; 14 ben delete t2; 16 ben move t3 office/a/N2.json; 17 ben undo 16; 19 ben undelete t2',
-  ],
-  [
     'mentions, read marks and assignments follow a name that is corrected apart',
     1,
     '1 ada create shop/N1.json; 5 ada assign t1 Bert; 6 ada separate; 7 ben comment t1; 8 ben correct-name; 9 ada mention t1 Bert; 10 ben move t1 shop/N10.json; 11 ada heal; 12 ben read 9; 13 cleo correct-name; 14 ada comment t1',

@@ -119,15 +119,8 @@ async function carryDeletion(
   );
   // Concurrent deletions have the same mark, so a moved version may have the mark without having seen this deletion.
   const isUnseen = isDeletion(sibling) && move.versions.length > 0 && !covers(move.context, dotOf(sibling.dot));
-  // An undelete that began a new stay is carried as a late edit, like one that resumed the deleted stay.
-  const isReborn = (part: CausalContext): boolean =>
-    isLive(sibling) &&
-    lineage.hasTaken(move, past) &&
-    originsOf(move.from, part, staysOf(lineage, part)).some((one) =>
-      lineage.isSameNote(past, rebirthMarks(move.from, one)),
-    );
   const parts = unmoved.filter(
-    (part) => (hasDeleted(lineage, sibling, part) && !isReborn(part)) || (isUnseen && sharesStay(lineage, past, part)),
+    (part) => hasDeleted(lineage, sibling, part) || (isUnseen && sharesStay(lineage, past, part)),
   );
   const hasLeft = parts.some((part) => staysOf(lineage, part).some((stay) => hasLeftTeam(past, stay)));
   if (parts.length > 0 && (!isOwnMove(move) || hasLeft)) {

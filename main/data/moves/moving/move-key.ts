@@ -37,7 +37,7 @@ import {
 import { latestIn } from '../late/merge-base.ts';
 import { addMove, lastChangeOf, type Move, NO_JOB, readMoves } from '../record/move-log.ts';
 import { isFollowedIn, type MovePorts, stillArriving } from '../ports.ts';
-import { isOwnRecord, lineageSeenBy, originsOf, rebirthsOf, stayOf } from '../record/origin.ts';
+import { isOwnRecord, lineageSeenBy, originsOf, stayOf } from '../record/origin.ts';
 import { markedSourcesOf } from '../record/rewrites.ts';
 import { unusedKey } from './unused-key.ts';
 import { DEPARTED, isDeletion, isDeparture, type Step, writeStep } from './writes.ts';
@@ -83,7 +83,7 @@ async function moveSiblings(
   );
   const depth = depthAfter(arrivalsIn(context), outranks === true ? 'move' : 'forward');
   const versions = live.map(({ dot }) => dot);
-  const parts = await describeParts(ports, from, live, context);
+  const parts = live.length > 1 && { parts: live.map((version) => covering([version])) };
   const change = folder !== undefined && (await describeLastChange(ports, from, live));
   const by = ports.self !== undefined && { by: ports.self };
   const move = {
@@ -109,17 +109,6 @@ async function moveSiblings(
   await depart(ports, move, source.context);
   if (ports.bucketSettings(from.bucket).resolution === 'lww')
     await copyOverwritten(ports, move, live[0]?.writtenAt ?? 0);
-}
-
-async function describeParts(
-  ports: MovePorts,
-  name: KeyName,
-  live: readonly ReadSibling[],
-  context: CausalContext,
-): Promise<Pick<Move, 'parts'>> {
-  const moved = live.length > 1 ? live.map((version) => covering([version])) : [context];
-  const parts = [...moved, ...(await rebirthsOf(ports, name, moved))];
-  return parts.length > 1 ? { parts } : {};
 }
 
 async function describeLastChange(

@@ -23,10 +23,7 @@ export interface Move {
   readonly context: CausalContext;
   /** The dots of the versions that moved. */
   readonly versions: readonly string[];
-  /**
-   * The context of each version, then the `rebirthMarks` of records without an arrival. Absent if there is only one part.
-   * The versions may be different records that met at the old key.
-   */
+  /** The context of each version, if there were several. They may be different records that met at the old key. */
   readonly parts?: readonly CausalContext[];
   /**
    * From level 4 on: `lastChangeOf` the only version that a forward took. The log outlasts the history, so it still

@@ -90,25 +90,10 @@ export function birthMarks(name: KeyName, seed: string, origin?: string): Causal
 
 /**
  * The birth for undeleting a record that has no arrival, and so cannot resume its stay once another record has left the
- * key. A move of the record names this birth in advance, so that a concurrent undelete follows the move.
+ * key. A move of the deleted record names this birth in advance, so that a concurrent undelete follows the move.
  */
 export function rebirthMarks(name: KeyName, origin: string): CausalContext {
   return birthMarks(name, 'rebirth', origin);
-}
-
-/** The `rebirthMarks` of each record in `contexts` that has no arrival. */
-export async function rebirthsOf(
-  ports: MovePorts,
-  name: KeyName,
-  contexts: readonly CausalContext[],
-): Promise<readonly CausalContext[]> {
-  if (!isFollowedIn(ports, name.bucket)) return [];
-  const lineage = await knownLineage(ports, name, unionOf(contexts));
-  if (!lineage.isComplete) return [];
-  const origins = contexts
-    .filter((context) => lineage.arrivalsOf(context).length === 0)
-    .flatMap((context) => originsOf(name, context, staysOf(lineage, context)));
-  return [...new Set(origins)].map((origin) => rebirthMarks(name, origin));
 }
 
 /** The marks for a write over `over` that keeps the arrivals in `kept` and ends all others. */
