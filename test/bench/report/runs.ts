@@ -54,7 +54,7 @@ export const RUNS: readonly Run[] = [
   {
     name: 'largering',
     kind: 'long',
-    minutes: 35,
+    minutes: 18,
     command: 'bench largering',
     tables: ['largering', 'largering-growth'],
   },
