@@ -1,5 +1,6 @@
 /** Runs whole members against the model, and lists the seeds that fail. */
 import { parseArgs } from 'node:util';
+import type { ExemptionCount } from '../product/exemptions.ts';
 import { MIXES } from '../product/mixes.ts';
 import { groupBy } from '../product/model.ts';
 import type { Run } from '../product/run-seed.ts';
@@ -44,9 +45,11 @@ export async function main(args: readonly string[]): Promise<number> {
     lists.map((list) => ({ seed, trace, shrink, only, mix, partitioned, ...list })),
   );
   const failed: Run[] = [];
+  const exemptions: ExemptionCount[] = [];
   let stepCount = 0;
   await runPlans(plans, workers, (run, plan) => {
     stepCount += run.steps.length;
+    exemptions.push(...run.exemptions);
     if (run.failure !== undefined) {
       failed.push(run);
       console.log(`seed ${plan.seed}, after ${run.steps.at(-1)?.operation}: ${run.failure.message}`);
@@ -54,6 +57,7 @@ export async function main(args: readonly string[]): Promise<number> {
       for (const step of plan.steps ?? [])
         if (!run.steps.some(({ number }) => number === step.number)) console.log(`skipped: ${formatStep(step)}`);
   });
+  printExemptions(exemptions);
   failed.sort((a, b) => a.steps.length - b.steps.length);
   for (const [law, runs] of groupBy(failed, ({ failure }) => failure!.law)) {
     console.log(`\n${law}: ${runs.length}`);
@@ -61,4 +65,14 @@ export async function main(args: readonly string[]): Promise<number> {
   }
   console.log(`${plans.length} runs, ${stepCount} steps, ${failed.length} failures`);
   return failed.length > 0 ? 1 : 0;
+}
+
+function printExemptions(counts: readonly ExemptionCount[]): void {
+  console.log('exemptions:');
+  const sorted = counts.toSorted((a, b) => a.name.localeCompare(b.name));
+  for (const [name, runs] of groupBy(sorted, (one) => one.name)) {
+    const sum = (field: 'applied' | 'total'): string =>
+      String(runs.reduce((all, run) => all + run[field], 0)).padStart(5);
+    console.log(`${sum('applied')} of ${sum('total')}  ${name}`);
+  }
 }

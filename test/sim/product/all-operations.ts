@@ -34,6 +34,7 @@ export const ALL_OPERATIONS: Readonly<Record<string, Operation>> = {
 export const TEXT_OPERATIONS = new Set([
   'edit',
   'edit-if-unchanged',
+  'take-back',
   'resolve',
   'keep-one',
   'catch-up',

@@ -36,9 +36,20 @@ export function draftIn(text: string): string | undefined {
   return /\bd\d+-\d+\b/.exec(text)?.[0];
 }
 
-function withSlot(text: string, slot: number, word: string, suffix: string): string {
+/** Replaces the token of `step` with the one among `replaced` that its slot had, or empties the slot. */
+export function takenBack(text: string, step: number, replaced: readonly string[]): string {
+  const former = replaced.find((token) => Number(token.slice(1)) % SLOTS === step % SLOTS);
+  return withSlot(text, step % SLOTS, former, '');
+}
+
+/** The steps whose tokens are in the slots. */
+export function editsIn(text: string): number[] {
+  return [...text.matchAll(/slot ?\d\W+w(\d+)/g)].map(([, step]) => Number(step));
+}
+
+function withSlot(text: string, slot: number, word: string | undefined, suffix: string): string {
   if (text.startsWith('{')) return JSON.stringify({ ...(JSON.parse(text) as object), [`slot${slot}`]: word });
-  return text.replace(new RegExp(`^slot ${slot}.*$`, 'm'), `slot ${slot} ${word}${suffix}`);
+  return text.replace(new RegExp(`^slot ${slot}.*$`, 'm'), `slot ${slot} ${word ?? ''}${suffix}`.trimEnd());
 }
 
 export function thingIn(text: string): string | undefined {

@@ -62,6 +62,21 @@ export const DEFECTS: Readonly<Record<string, Defect>> = {
           await api.deleteRecord({ ...N4, key });
     }),
   ],
+  'a deletion reverts the edit of a note that survives it': [
+    'whole',
+    `${NOTE}; 5 ben separate; 6 ada edit t4; 7 ada delete t4; 8 ben move t4 shop/M.md`,
+    writes((text) => text.replace(' w6', '')),
+  ],
+  'a deletion loses the text that was typed again': [
+    'whole',
+    `${NOTE}; 5 ada edit t4; 12 ada edit t4; 13 ben separate; 14 ben take-back t4; 15 ben delete t4; 16 ada move t4 shop/M.md`,
+    writes((text, { name }) => (name === 'ben' ? text.replace(' w5', '') : text)),
+  ],
+  'a deletion returns the text that was taken back': [
+    'gone',
+    `${NOTE}; 5 ada edit t4; 6 ben separate; 7 ben take-back t4; 8 ben delete t4; 9 ada edit t4`,
+    writes((text, { name }) => (name === 'ben' ? text.replace('slot 5', 'slot 5 w5') : text)),
+  ],
   'a draft outlives its edit': ['gone', `${NOTE}; 5 ada edit t4 3`, writes((text) => text.replace('w5', 'w5 d5-2'))],
   'a replaced line stays': [
     'gone',
@@ -235,8 +250,8 @@ function after<C extends CallName>(name: C, effect: Replacement<C>): Calls {
 }
 
 /** Changes each text that is saved. */
-function writes(change: (text: string) => string): Calls {
-  return { put: (api, params) => api.put({ ...params, value: change(params.value) }) };
+function writes(change: (text: string, device: Device) => string): Calls {
+  return { put: (api, params, device) => api.put({ ...params, value: change(params.value, device) }) };
 }
 
 /** Changes the merged row at the end of `DELAYED_MERGE`. */

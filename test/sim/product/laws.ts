@@ -74,6 +74,16 @@ export const LAWS: Readonly<Record<string, (state: State) => Iterable<string> | 
     }
   },
 
+  *whole({ world, model, view }) {
+    for (const { thing, content } of view)
+      for (const token of model.typedTokens(thing)) {
+        const isMissing = !content.tokens.includes(token);
+        const isErased = isMissing && model.isErased(thing, token);
+        world.exemptions.note('whole: tokens lost with an expired or emptied Trash', `${thing} ${token}`, isErased);
+        if (isMissing && !isErased) yield `${thing} lives without ${token}`;
+      }
+  },
+
   *private({ model, view, trash }) {
     for (const item of [...view, ...trash])
       if (item.content.tokens.some((token) => model.secrets.has(token)))
@@ -86,11 +96,11 @@ export const LAWS: Readonly<Record<string, (state: State) => Iterable<string> | 
   },
 
   *gone({ model, view }) {
-    for (const { thing, place, content, texts, isConflict } of view) {
+    for (const { thing, place, content, texts } of view) {
       if (model.fate(thing) === 'gone') yield `${thing} was resurrected at ${place}`;
       const draft = draftIn(texts.join());
       if (draft !== undefined) yield `${thing} has the draft ${draft}, which its author replaced`;
-      for (const token of isConflict ? [] : content.tokens)
+      for (const token of content.tokens.filter((one) => texts.every((text) => contentOf([text]).tokens.includes(one))))
         if (!model.allowsToken(thing, token)) yield `${thing} has ${token}, which is replaced or foreign`;
     }
   },
@@ -140,14 +150,12 @@ export const LAWS: Readonly<Record<string, (state: State) => Iterable<string> | 
     if (hasWon(a) && hasWon(b)) yield `${a.from} and ${b.from} have both moved into each other`;
   },
 
-  *counts({ world, model, view }) {
-    const isCounted = (thing: string): boolean => model.events(thing).some(({ after }) => (after?.count ?? 0) !== 0);
+  *counts({ model, view }) {
     for (const { thing, texts } of view) {
-      if (model.withTwins(thing).some((twin) => twin !== thing && isCounted(twin))) continue;
       const counts = texts.map((text) => contentOf([text]).count);
       const isRight =
         counts.some((count) => model.counts(thing, false).includes(count)) &&
-        counts.every((count) => model.counts(thing, true, world.expiries).includes(count));
+        counts.every((count) => model.counts(thing, true).includes(count));
       if (!isRight) yield `${thing} counts ${counts.join(' and ')}, not ${model.counts(thing, false).join(' or ')}`;
     }
   },

@@ -30,6 +30,7 @@ export const MIXES: Readonly<Record<string, Readonly<Record<string, number>>>> =
     'move-folder': 6,
     'move-bucket': 2,
     edit: 8,
+    'take-back': 5,
     take: 3,
     link: 2,
     label: 1,

@@ -46,6 +46,8 @@ export interface FolderMove extends Moment {
 
 /** A history with more changes may be thinned, at the default of `historyVersions`. */
 const CHANGES_KEPT = 7;
+/** The changes that can outlive a concurrent deletion. */
+const ACTS = ['create', 'write', 'count', 'revive', 'move', 'rewrite'] as const;
 
 export const saw = (later: Moment, earlier: Moment): boolean => later.seen.has(earlier.step);
 /** The entry of a folder's move spreads as the negated step, because backups deliver only the moved keys. */
@@ -202,22 +204,42 @@ export class Model {
       .flatMap((event) => event.after?.tokens.filter((token) => isKept(token, event)) ?? []);
   }
 
-  /** Whether a token may be in the thing's only version. */
+  /**
+   * The tokens that were ever typed into the thing, except those that somebody removed from their screen and nobody put
+   * back, and those that a return to an earlier version left out. It does not matter who had received which step.
+   */
+  typedTokens(thing: string): string[] {
+    const events = this.events(thing);
+    const isTakenBack = (edit: Event, token: string): boolean =>
+      events.some((later) => later.step > edit.step && adds(later, token) && drops(later, `w${edit.step}`));
+    const removes = (event: Event, token: string): boolean =>
+      event.kind === 'revive' && event.isRollback === true
+        ? !event.after!.tokens.includes(token) && Number(token.slice(1)) < event.step
+        : drops(event, token) && !isTakenBack(event, token);
+    const tokens = new Set(events.flatMap(({ after }) => after?.tokens ?? []));
+    return [...tokens].filter((token) => !events.some((event) => removes(event, token)));
+  }
+
+  /** Whether every version with the token was deleted, and has then expired or been emptied from the Trash. */
+  isErased(thing: string, token: string): boolean {
+    return !this.#unerased(thing).some(({ after }) => after?.tokens.includes(token));
+  }
+
+  /** Whether a token may be in all versions of the thing. A deletion does not revert the removal of a token. */
   allowsToken(thing: string, token: string): boolean {
     const events = this.events(thing);
-    const replacements = this.#unseenByDeletions(thing).filter((event) => drops(event, token));
+    const replacements = this.#unerased(thing).filter((event) => drops(event, token));
     return events.some((event) => adds(event, token) && !replacements.some((other) => saw(other, event)));
   }
 
   /**
    * The counts that the thing may show. A restore is a stocktaking, to which the takings that it has not seen apply.
-   * A taking that was deleted with the thing may be missing from a concurrent version. In a conflict, a version
+   * A taking that was erased with the thing may be missing from a concurrent version. In a conflict, a version
    * that has not seen a stocktaking shows the count without it.
-   * @param expiries The steps whose deletions were expiries. An expired version returns beside a concurrent edit.
    */
-  counts(thing: string, isConflict: boolean, expiries?: ReadonlySet<number>): number[] {
-    const versions = this.#unseenByDeletions(thing, expiries);
-    const survivors = this.#unseenByDeletions(thing);
+  counts(thing: string, isConflict: boolean): number[] {
+    const versions = this.events(thing, ...ACTS);
+    const survivors = this.isBelowActs ? this.#unseenByDeletions(thing) : this.#unerased(thing);
     const stocktakings = this.events(thing, 'create', 'write', 'revive').filter(
       ({ before, after }) => before?.count !== after?.count,
     );
@@ -406,11 +428,16 @@ export class Model {
       .some((one) => titleOf(one.place) === titleOf(end.place) && (one.step === end.step || saw(one, end)));
   }
 
-  #unseenByDeletions(thing: string, ignoredSteps?: ReadonlySet<number>): Event[] {
-    const ends = this.events(thing, 'delete', 'depart').filter(({ step }) => ignoredSteps?.has(step) !== true);
-    return this.events(thing, 'create', 'write', 'count', 'revive', 'move', 'rewrite').filter(
-      (event) => !ends.some((end) => saw(end, event)),
+  #unseenByDeletions(thing: string, ends = this.events(thing, 'delete', 'depart')): Event[] {
+    return this.events(thing, ...ACTS).filter((event) => !ends.some((end) => saw(end, event)));
+  }
+
+  /** The acts whose versions are live or in the Trash. A thing that survives a deletion has the effects of them all. */
+  #unerased(thing: string): Event[] {
+    const erased = this.events(thing, 'delete', 'depart').filter(
+      (end) => end.step < this.expiredAt || this.events(thing, 'purge').some((purge) => saw(purge, end)),
     );
+    return this.#unseenByDeletions(thing, erased);
   }
 }
 

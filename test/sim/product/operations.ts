@@ -9,7 +9,7 @@ import { demand } from '../checkers/violation.ts';
 import { ACCESS_OPERATIONS } from './access.ts';
 import { COMMENT_OPERATIONS, commentsOn } from './comments.ts';
 import { CONDITIONAL_EDIT } from './conditions.ts';
-import { contentOf, DUE, edited, firstText, kindOf, thingIn } from './content.ts';
+import { contentOf, DUE, edited, editsIn, firstText, kindOf, takenBack, thingIn } from './content.ts';
 import { EXPIRY_OPERATIONS } from './expiry.ts';
 import { isPartOffline } from './large-files.ts';
 import { backUp, checkAtRest, demandFiles, demandSame } from './laws.ts';
@@ -47,6 +47,19 @@ export const OPERATIONS: Readonly<Record<string, Operation>> = {
       await person.save(item, edited(item.texts[0]!, person.now.step), Number(saves) - 1);
       // A thing may follow its folder during a burst. The later saves then follow it as late edits.
       if (saves !== '1' && itemOf(await viewOf(person.api), thing)?.place !== item.place) await person.world.settle();
+    },
+  },
+  /** Types the former text over the newest edit that the thing shows: A, B, A. */
+  'take-back': {
+    weight: 4,
+    isBasic: true,
+    draw: (choose) => [choose.thing()],
+    run(person, thing) {
+      const item = person.open(thing);
+      const step = Math.max(...editsIn(item.texts[0]!));
+      const { before, after } = person.model.events(thing, 'write').find((one) => one.step === step) ?? skip();
+      const replaced = before!.tokens.filter((token) => !after!.tokens.includes(token));
+      return person.save(item, takenBack(item.texts[0]!, step, replaced));
     },
   },
   'edit-if-unchanged': CONDITIONAL_EDIT,

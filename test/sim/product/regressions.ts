@@ -970,4 +970,24 @@ export const REGRESSIONS: readonly (readonly [rule: string, seed: number, steps:
     900332,
     '3 cleo create office/N3.json; 14 ada separate ben; 18 ada delete t3; 27 ada heal; 28 ada undelete t3; 29 ada delete t3; 30 cleo go-back office 14',
   ],
+  [
+    'a note that a rename saves from a deletion has the deleted edit',
+    1,
+    '4 ada create shop/N.md; 5 ben separate; 6 ada edit t4; 7 ada delete t4; 8 ben move t4 shop/M.md',
+  ],
+  [
+    'resolving a conflict with a deletion keeps the deleted edit',
+    1,
+    '4 ada create shop/N.md; 5 cleo separate; 6 ada edit t4; 7 ada separate; 8 ada edit t4; 9 cleo edit t4; 10 ben delete t4; 11 ben separate cleo; 12 ben resolve t4',
+  ],
+  [
+    'a field that was filled and reverted stays reverted after rival moves',
+    1,
+    '4 ada create shop/a/N.json; 5 cleo separate; 6 ada fill-column shop/a/; 7 ada separate; 8 ada undo-fill 6; 9 ben move-folder shop/a/ shop/b/; 10 cleo move t4 shop/a/M.json; 11 ben separate cleo',
+  ],
+  [
+    'different rows that are created apart over one deletion keep their own keys and counts',
+    1,
+    '4 ada create shop/N.json; 5 ada delete t4; 6 ben separate; 7 ada create shop/N.json; 8 ben create shop/N.json; 9 ada move t7 shop/Drill.json; 10 ben move t8 shop/Saw.json; 11 ada take t7; 12 ben take t8',
+  ],
 ];

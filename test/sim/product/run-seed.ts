@@ -7,6 +7,7 @@ import { ALL_OPERATIONS, TEXT_OPERATIONS } from './all-operations.ts';
 import { Choices } from './choices.ts';
 import { Consumers } from './consumers.ts';
 import { injectDefect } from './defects.ts';
+import type { ExemptionCount } from './exemptions.ts';
 import { checkSearch } from './index-answers.ts';
 import { checkAtRest, checkBackup } from './laws.ts';
 import { operationsOf } from './mixes.ts';
@@ -38,6 +39,7 @@ export interface Plan {
 export interface Run {
   readonly seed: number;
   readonly steps: readonly Step[];
+  readonly exemptions: readonly ExemptionCount[];
   readonly failure?: {
     readonly law: string;
     readonly message: string;
@@ -67,12 +69,13 @@ async function runOnce(plan: Plan): Promise<Run> {
   try {
     await world.open(hasOpening(plan, 'join-older'));
     await world.team.run(play(world, plan, steps), RUN_MS_MAX);
-    return { seed, steps };
+    return { seed, steps, exemptions: world.exemptions.counts() };
   } catch (error) {
     if (trace) console.log(error);
     const law = error instanceof Violation ? error.invariant : error instanceof ApiError ? error.code : 'exception';
     const message = error instanceof Violation ? error.message : `${law}: ${String(error)}`;
-    return { seed, steps, failure: { law, message, suspects: suspectsOf(world.model, steps, message) } };
+    const failure = { law, message, suspects: suspectsOf(world.model, steps, message) };
+    return { seed, steps, exemptions: world.exemptions.counts(), failure };
   } finally {
     removeDefect();
     if (trace) await world.team.run(printEnd(world));

@@ -7,6 +7,7 @@ import { loadRelease } from '../../members/releases.ts';
 import { type Device, formTeam, type Release, type VirtualTeam } from '../../members/virtual-team.ts';
 import { fakeSigner } from '../world/fake-signer.ts';
 import { demand } from '../checkers/violation.ts';
+import { Exemptions } from './exemptions.ts';
 import { Model, type Moment } from './model.ts';
 import { apiOf, type View } from './view.ts';
 
@@ -51,6 +52,7 @@ interface Paper {
 
 export class World {
   readonly model = new Model();
+  readonly exemptions = new Exemptions();
   /** The team has more members than some buckets have copies. */
   readonly isPartitioned: boolean;
   team!: VirtualTeam;
