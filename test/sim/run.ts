@@ -7,6 +7,7 @@
  *     npm run sim -- shrink 123                  shrinks a failing run to a scenario
  *     npm run sim -- mutants                     finds a seed that catches each mutant
  *     npm run sim -- product --count 500         runs seeds of whole members against a model
+ *     npm run sim -- histories --acts 3          plays all short histories of one record
  *     npm run sim -- moves --first 1 --count 500 runs seeds in which users move notes
  *     npm run sim -- counts --first 1 --count 50 runs seeds in which users change counts
  *     npm run sim:long -- --hours 8              keeps running new seeds
@@ -29,6 +30,7 @@ const COMMANDS: Readonly<Record<string, () => Promise<Command>>> = {
   shrink: () => import('./commands/shrink.ts'),
   mutants: () => import('./commands/mutants.ts'),
   product: () => import('./commands/product.ts'),
+  histories: () => import('./commands/histories.ts'),
   moves: () => import('./commands/moves.ts'),
   counts: () => import('./commands/counts.ts'),
   long: () => import('./commands/long.ts'),
