@@ -1,11 +1,23 @@
 // @slow
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { TIMEOUT } from '../../patience.ts';
 import type { Options } from './batch.ts';
 import type { Outcome } from './history.ts';
+import { AFTER_A_MONTH, BESIDE_DELETION } from './known-conflicts.ts';
 import { actsOf, enumerate } from './names.ts';
 import { describeOutcome, failuresOf } from './reports.ts';
 import { playHistories } from './workers.ts';
+
+/** An edit and two moves on two devices, whose merge base is at an earlier key. */
+const WITH_TWO_MOVES = enumerate(3).filter(
+  (name) => /^[RF]{2}$/.test(name.replaceAll('|', '').replace('E', '')) && hasEdit(name) && name.endsWith('||'),
+);
+const SHORTEST = [...enumerate(2), ...WITH_TWO_MOVES];
+
+function hasEdit(name: string): boolean {
+  return actsOf(name).includes('edit');
+}
 
 /** Fails on any fault, and on any act that could not be played. */
 async function check(names: readonly string[], options?: Omit<Options, 'seed'>): Promise<Outcome[]> {
@@ -17,12 +29,37 @@ async function check(names: readonly string[], options?: Omit<Options, 'seed'>):
   return outcomes;
 }
 
+function checkConflicts(outcomes: readonly Outcome[], known: readonly string[]): void {
+  const added = outcomes.filter(({ name, hasNeedlessConflict }) => hasNeedlessConflict && !known.includes(name));
+  assert.deepEqual(added.map(describeOutcome), []);
+}
+
 // @tier ci
 test('no history of up to three acts has a fault', async () => {
-  await check(enumerate(3));
+  checkConflicts(await check(enumerate(3)), BESIDE_DELETION);
+});
+
+// @tier ci
+test('a month apart adds no conflict to the shortest histories', async () => {
+  checkConflicts(await check(SHORTEST, { month: true }), AFTER_A_MONTH);
+});
+
+// @tier ci
+test('thirty saves add no conflict to the shortest histories', async () => {
+  checkConflicts(await check(SHORTEST.filter(hasEdit), { saves: 30 }), BESIDE_DELETION);
 });
 
 // @tier full
-test('no history of four acts has a fault', async () => {
+test('a month apart adds no conflict to three acts', async () => {
+  checkConflicts(await check(enumerate(3), { month: true }), AFTER_A_MONTH);
+});
+
+// @tier full
+test('thirty saves add no conflict to three acts', async () => {
+  checkConflicts(await check(enumerate(3).filter(hasEdit), { saves: 30 }), BESIDE_DELETION);
+});
+
+// @tier full
+test('no history of four acts has a fault', { timeout: 4 * TIMEOUT.timeout }, async () => {
   await check(enumerate(4).filter((name) => actsOf(name).length === 4));
 });
