@@ -78,13 +78,13 @@ function isPossible([p = '', a = '', b = '', c = '', q = '']: readonly string[])
 
 /** Whether one person can do these acts, starting from a live record with one edit. */
 function isPossibleInOrder(word: string): boolean {
-  let [isLive, hasVacated, isRenamed, edits] = [true, false, false, 1];
+  let [isLive, hasVacated, lastRename, edits] = [true, false, 'B', 1];
   for (const letter of word) {
     if (letter === 'N' ? !hasVacated : isLive === (letter === 'U')) return false;
-    if ((letter === 'B' && !isRenamed) || (letter === 'V' && edits === 0)) return false;
+    if (('SB'.includes(letter) && letter === lastRename) || (letter === 'V' && edits === 0)) return false;
     if ('EV'.includes(letter)) edits += letter === 'E' ? 1 : -1;
     if ('DU'.includes(letter)) isLive = letter === 'U';
-    if ('RSB'.includes(letter)) isRenamed = letter !== 'B';
+    if ('RSB'.includes(letter)) lastRename = letter;
     if ('RSBDUNF'.includes(letter)) hasVacated = 'RSBD'.includes(letter);
   }
   return true;
