@@ -121,7 +121,7 @@ async function versionsOf(device: Device, prefix: string): Promise<string[]> {
     lines.push(key);
     for (const version of [...siblings, ...versions]) {
       const star = siblings.includes(version) ? '*' : ' ';
-      const text = version.value === null ? 'deletion' : Buffer.from(version.value).toString();
+      const text = version.value === undefined ? 'deletion' : Buffer.from(version.value).toString();
       lines.push(`  ${star} ${version.dot} ${writeKind(version)} ${text}`);
     }
   }
