@@ -83,6 +83,35 @@ test('a restore keeps rewritten links, and reports a key that another note had',
   assert.equal((await read(ada, 'Index.md')).siblings[0]?.value, '[[B]]');
 });
 
+// @tier ci
+test('a restore keeps merged link rewrites, and reverts a late edit', TIMEOUT, async (t) => {
+  const { team, ada, ben } = await formTeam(t, ['ada', 'ben']);
+  const textsAt = async (key: string) => (await read(ada, key)).siblings.map(({ value }) => value);
+  await ada.call('beginBucket', { bucket });
+  await ada.call('setBucket', { bucket, r: 'one', w: 'one' });
+  await save(ada, 'A.md', 'oak');
+  await save(ada, 'B.md', 'pine');
+  await save(ada, 'Index.md', '[[A]]\n\nand\n\n[[B]]');
+  await save(ada, 'Draft.md', '[[A]]\n\nis\n\ndry');
+  await team.pass(5_000);
+  const at = new Date(team.clock.wallMs()).toISOString();
+  await team.pass(5_000);
+  await team.separate([ada], [ben]);
+  await move(ada, 'A.md', 'Oak.md');
+  await move(ada, 'Draft.md', 'Plan.md');
+  await move(ben, 'B.md', 'Pine.md');
+  await save(ben, 'Draft.md', '[[A]]\n\nis\n\nwet');
+  await team.heal();
+  const index = ['[[Oak]]\n\nand\n\n[[Pine]]'];
+  await team.until(async () => {
+    assert.deepEqual(await textsAt('Index.md'), index);
+    assert.deepEqual(await textsAt('Plan.md'), ['[[Oak]]\n\nis\n\nwet']);
+  });
+  await ada.call('restoreBucket', { bucket, at });
+  assert.deepEqual(await textsAt('Index.md'), index);
+  assert.deepEqual(await textsAt('Plan.md'), ['[[Oak]]\n\nis\n\ndry']);
+});
+
 for (const key of ['Draft', 'Rival'])
   // @tier ci
   test(`the history has the versions that were written at ${key} apart from a move`, TIMEOUT, async (t) => {

@@ -4,7 +4,7 @@
  */
 import { asLastChanged, EMPTY_CONTEXT } from '../../../p2p/index.ts';
 import type { BucketSettings, CausalContext, HistoryOutcome, ReadOutcome } from '../../../p2p/index.ts';
-import { writeKind } from '../../../p2p/write-id.ts';
+import { isByMember, writeKind } from '../../../p2p/write-id.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { OfflineDeviceCollector } from '../../base/engine/away.ts';
 import type { KeyName, RestoreChange } from '../../contract/index.ts';
@@ -245,8 +245,8 @@ function isOnlyRelinkedSince(
   const count = newestFirst.findIndex(({ writtenAt }) => writtenAt <= at);
   const since = newestFirst.slice(0, count);
   const isRelinked = (one: Version): boolean => writeKind(one) === 'relink';
-  const isMechanical = (version: Version): boolean =>
-    isLive(version) && (isRelinked(version) || version.origin === 'moved');
+  // The edits in a merge are listed themselves, but a late edit is listed only as the write that carried it here.
+  const isMechanical = (one: Version): boolean => isLive(one) && isByMember(one) && writeKind(one) !== 'follow';
   return count > 0 && count <= historyVersions && since.some(isRelinked) && since.every(isMechanical);
 }
 
