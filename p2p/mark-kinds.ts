@@ -9,7 +9,7 @@ export const MARKS = {
   ended: { prefix: '@-', means: 'another record took the key of a deleted one' },
   deletion: { prefix: '@x', means: 'the record was deleted' },
   otherTeam: { prefix: '@/', means: 'the record moved to another team' },
-  carried: { prefix: '@+', means: 'a move copied this version here' },
+  carried: { prefix: '@+', means: 'this version was copied here by a move, or recovered from a deletion' },
   rewritten: { prefix: '@r', means: 'the version that several link rewrites began with' },
   numbered: { prefix: '@&', means: 'the record was renamed before it followed its folder, and keeps its `@~`' },
   question: { prefix: '@?', means: 'the record got two titles concurrently' },

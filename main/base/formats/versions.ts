@@ -1,8 +1,8 @@
 /** Helpers for the versions of a key and their causal contexts. */
 import { createHash } from 'node:crypto';
 import * as v from 'valibot';
-import { only, parseDot, sharedVector, union, unionOf } from '../../../p2p/index.ts';
-import type { CausalContext, Dot, KeyState, ReadSibling } from '../../../p2p/index.ts';
+import { covers, only, parseDot, sharedVector, union, unionOf } from '../../../p2p/index.ts';
+import type { CausalContext, Dot, EarlierVersion, KeyState, ReadSibling } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
 
 /** 84 bits. Two hashes and a prefix must fit into an actor's 32 bytes. */
@@ -52,4 +52,14 @@ export function dotOf(name: string): Dot {
 
 export function isLive({ value }: Pick<ReadSibling, 'value'>): boolean {
   return value !== undefined;
+}
+
+/** Whether the context covers any of the version's dots. A retry or a restore stores one write under several. */
+export function isIn(context: CausalContext, { dot, attempts = [dotOf(dot)] }: EarlierVersion): boolean {
+  return attempts.some((attempt) => covers(context, attempt));
+}
+
+/** The versions that none of the others has replaced. */
+export function latestVersions<V extends EarlierVersion>(versions: readonly V[]): readonly V[] {
+  return versions.filter((one) => !versions.some((other) => other !== one && isIn(other.past, one)));
 }

@@ -9,6 +9,7 @@ import { contextOf, isLive } from '../../base/formats/versions.ts';
 import { hasArrivedFrom, moveKey, type MoveOptions } from '../moves/moving/move-key.ts';
 import { isFollowedIn, type MovePorts } from '../moves/ports.ts';
 import { cameFrom, resolveRecordOrigin, locateVersionRecord } from '../moves/identity.ts';
+import { mergeLastVersions, readLastVersions } from '../history/deleted-content.ts';
 import { revive } from '../moves/deleted/revive.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { hasCode } from '../../shared/reads.ts';
@@ -155,11 +156,16 @@ export async function undeleteVersions(
   if (found.state === 'live' && isResumed)
     return { from: found.name, restored: found.siblings.filter(isLive).map(hashOfVersion) };
   if (found.state === 'live' || (found.state === 'departed' && known !== undefined)) throw changed();
-  const saved = deleted.length > 0 && deleted.length === dots.length ? deleted : await journal.replaced(name);
+  const at = found.state === 'unknown' ? name : found.name;
+  // A concurrent deletion may have covered further edits.
+  const saved =
+    deleted.length === dots.length && dots.length > 0
+      ? await mergeLastVersions(ports, at, await readLastVersions(ports, at, origin))
+      : await journal.replaced(name);
   const restored =
     [saved, deleted].find(({ length }) => length > 0) ?? (await findNewestRecordVersion(ports, name, origin, versions));
   if (restored.length === 0) throw new ApiError('NOT_FOUND', t.phrase('noEarlierVersion'));
-  const from = await revive(ports, found.state === 'unknown' ? name : found.name, origin, restored);
+  const from = await revive(ports, at, origin, restored);
   return { from, restored: restored.map(hashOfVersion) };
 }
 

@@ -134,7 +134,9 @@ export const HISTORY_CALLS = defineCalls<WriteHost & LinksHost & RestoresHost>()
     async handle(host, { version, ...name }) {
       const api = { ...recordApi(host), links: host.session.links };
       const result = await engineOf(host).keyOrder.run(name, () =>
-        version === undefined ? undelete(api, name) : undeleteVersion(api, host.session.moves, name, version),
+        version === undefined
+          ? undelete(api, name, host.session.moves)
+          : undeleteVersion(api, host.session.moves, name, version),
       );
       return { ...result, undeleted: await inTheirFolders(host, result.undeleted) };
     },

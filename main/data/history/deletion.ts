@@ -1,15 +1,15 @@
 /** Deletes and undeletes records. Undeleting or restoring a note also undeletes the files that it links to. */
 import { randomUUID } from 'node:crypto';
-import type { HistoryOutcome } from '../../../p2p/index.ts';
+import type { HistoryOutcome, ReadSibling } from '../../../p2p/index.ts';
 import { createWriteId } from '../../../p2p/write-id.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { Api, KeyName, Params, ReadResult, Result, Sibling, UndeletedKey } from '../../contract/index.ts';
 import type { Links } from '../links/links.ts';
-import { listParents, locateVersionRecord } from '../moves/identity.ts';
+import { listParents, locateVersionRecord, resolveRecordOrigin } from '../moves/identity.ts';
 import { alignedDeleted } from '../moves/record/counted.ts';
 import { type Remains, replacedAt } from '../moves/deleted/deleted-records.ts';
 import { hashOfParts } from '../../base/formats/versions.ts';
-import { type MovePorts, movePortsOf } from '../moves/ports.ts';
+import { isFollowedIn, type MovePorts, movePortsOf } from '../moves/ports.ts';
 import { revive } from '../moves/deleted/revive.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { toHistoryResult, whoIn } from '../../base/engine/outcomes.ts';
@@ -19,6 +19,7 @@ import { isFile } from '../../shared/content-type.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { readHistory, readKey } from '../../shared/reads.ts';
 import { isSameKey } from '../../shared/same-key.ts';
+import { mergeLastVersions, readLastVersions } from './deleted-content.ts';
 
 type Records = Pick<Api, 'get' | 'put' | 'delete' | 'history'>;
 type RecordsAndLinks = Records & { readonly links: Pick<Links, 'deletedTargets'> };
@@ -48,8 +49,15 @@ export async function deleteRecord(
   return { write, ...(isCurrentCovered && { replaced: current }) };
 }
 
-/** @throws ApiError `NOT_FOUND` if the history has no value for the key. */
-export async function undelete(api: RecordsAndLinks, { bucket, key }: KeyName): Promise<Result<'undelete'>> {
+/**
+ * @param ports Without them, only the newest of several last versions returns.
+ * @throws ApiError `NOT_FOUND` if the history has no value for the key.
+ */
+export async function undelete(
+  api: RecordsAndLinks,
+  { bucket, key }: KeyName,
+  ports?: MovePorts,
+): Promise<Result<'undelete'>> {
   const name = { bucket, key };
   const [history, current] = await Promise.all([readHistory(api, name), readKey(api, name)]);
   if (current.siblings.some(({ deleted }) => !deleted)) return { undeleted: [] };
@@ -57,7 +65,10 @@ export async function undelete(api: RecordsAndLinks, { bucket, key }: KeyName): 
     throw new ApiError('NOT_FOUND', t.phrase('keyWasMoved'), { movedTo: current.movedTo });
   const last = lastValue(history.versions);
   if (last === null) throw new ApiError('NOT_FOUND', t.phrase('noEarlierVersion'));
-  const undeleted = [await writeOver(api, name, last, current), ...(await undeleteAttachments(api, name, last))];
+  const undeleted = (ports && (await undeleteConcurrent(api, ports, name, last.dot))) ?? [
+    await writeOver(api, name, last, current),
+    ...(await undeleteAttachments(api, name, last)),
+  ];
   return { undeleted, ...(history.gap === true && { maybeNewerOn: history.partial?.silent ?? [] }) };
 }
 
@@ -72,17 +83,49 @@ export async function undeleteVersion(
   dot: string,
 ): Promise<Result<'undelete'>> {
   const history = await ports.keys.history(name);
-  if (history.siblings.some((one) => one.dot === dot && one.value === undefined)) return undelete(api, name);
+  if (history.siblings.some((one) => one.dot === dot && one.value === undefined)) return undelete(api, name, ports);
   const own = (await remainsWith(ports, name, history, dot))[0];
   const deleted = own === undefined ? history : { siblings: [], versions: own.versions };
   const version = (await alignedDeleted(ports, name, deleted)).find((one) => one.dot === dot);
   if (version?.value === undefined) throw new ApiError('NOT_FOUND', t.phrase('noEarlierVersion'));
   const { origin, found } = await locateVersionRecord(ports, name, version);
   if (found.state === 'live') return { undeleted: [] };
-  const to = await revive(ports, found.state === 'unknown' ? name : found.name, origin, [version]);
-  const { context } = await ports.keys.read(to);
-  const shown = { ...encodeValue(version.value), contentType: version.contentType };
-  return { undeleted: [{ ...to, context }, ...(await undeleteAttachments(api, to, shown))] };
+  const at = found.state === 'unknown' ? name : found.name;
+  return {
+    undeleted:
+      (await undeleteConcurrent(api, ports, at, dot)) ??
+      (await writeRevived(api, ports, { name: at, origin }, [version])),
+  };
+}
+
+/** Undeletes the record if `dot` is one of its several last versions, and else returns `undefined`. */
+async function undeleteConcurrent(
+  api: RecordsAndLinks,
+  ports: MovePorts,
+  name: KeyName,
+  dot: string,
+): Promise<readonly UndeletedKey[] | undefined> {
+  if (!isFollowedIn(ports, name.bucket)) return undefined;
+  const version = (await ports.keys.history(name)).versions.find((one) => one.dot === dot);
+  const origin = version && (await resolveRecordOrigin(ports, name, version));
+  if (origin === undefined) return undefined;
+  const last = await readLastVersions(ports, name, origin);
+  if (last.length < 2 || !last.some((one) => one.dot === dot)) return undefined;
+  return writeRevived(api, ports, { name, origin }, await mergeLastVersions(ports, name, last));
+}
+
+async function writeRevived(
+  api: RecordsAndLinks,
+  ports: MovePorts,
+  { name, origin }: { readonly name: KeyName; readonly origin: string },
+  versions: readonly ReadSibling[],
+): Promise<readonly UndeletedKey[]> {
+  const to = await revive(ports, name, origin, versions);
+  const undeleted: UndeletedKey[] = [{ ...to, context: (await ports.keys.read(to)).context }];
+  for (const { value, contentType } of versions)
+    if (value !== undefined)
+      undeleted.push(...(await undeleteAttachments(api, to, { ...encodeValue(value), contentType })));
+  return undeleted;
 }
 
 /** The history of the replaced record whose last version is `dot`. It is empty once the record has left the Trash. */

@@ -1,6 +1,7 @@
-import { type BucketSettings, contextOfToken } from '../../../p2p/index.ts';
+import { type BucketSettings, type CausalContext, contextOfToken, type ReadSibling } from '../../../p2p/index.ts';
 import type { Clock } from '../../base/runtime/clock.ts';
 import { ApiError } from '../../contract/api-error.ts';
+import type { KeyName } from '../../contract/index.ts';
 import { t } from '../../shared/messages/errors.ts';
 import type { Keys } from '../../base/engine/keys.ts';
 
@@ -16,6 +17,16 @@ export interface MovePorts {
     readonly reach: (feature: 'acts') => Promise<boolean>;
     readonly isAt: (feature: 'loggedChanges') => boolean;
   };
+  /** Saves a deletion whose last version may be only on an offline device, so that the version is carried later. */
+  readonly awaitDeleted?: (awaited: AwaitedDeletion) => Promise<void>;
+}
+
+export interface AwaitedDeletion {
+  readonly name: KeyName;
+  /** The deletion, or another record's write over it. */
+  readonly deletion: Pick<ReadSibling, 'dot' | 'past' | 'writtenAt'>;
+  /** Contexts that the deleted record has had at the key. */
+  readonly parts: readonly CausalContext[];
 }
 
 export function movePortsOf(keys: Keys): MovePorts {

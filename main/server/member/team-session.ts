@@ -34,6 +34,7 @@ import { type KeepBothJobs, keepBothKind } from '../../exchange/working-copies/k
 import { Mirrors } from '../../exchange/mirror/mirrors.ts';
 import { sharedFollowing } from '../../base/engine/shared-following.ts';
 import { delayPacking } from '../../team/level.ts';
+import { awaitDeletedVersions } from '../../data/moves/deleted/awaited.ts';
 import { followLateDeletions } from '../../data/moves/late/late-deletions.ts';
 import { type MovePorts, movePortsOf } from '../../data/moves/ports.ts';
 import { LocalFiles } from '../../data/files/local/local-files.ts';
@@ -172,7 +173,9 @@ async function startRecords(scope: Scope, parts: WithEngines) {
     self,
     catchUp,
   });
-  const portsOf = (one: Engine) => ({ ...movePortsOf(openKeys(one, { files })), self, level });
+  const basicPortsOf = (one: Engine) => ({ ...movePortsOf(openKeys(one, { files })), self, level });
+  const awaitDeleted = await awaitDeletedVersions(scope, store, basicPortsOf(engine));
+  const portsOf = (one: Engine) => ({ ...basicPortsOf(one), awaitDeleted });
   const moves = portsOf(engine);
   const merging = new AutoMerge(scope, { engine, moves, isPaused: () => isReader(engine), self });
   await followLateDeletions(scope, { engine, store, moves, self });

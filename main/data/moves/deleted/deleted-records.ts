@@ -4,7 +4,7 @@
  */
 import { covers, difference, EMPTY_CONTEXT, intersection, only, unionOf } from '../../../../p2p/index.ts';
 import type { CausalContext, EarlierVersion, HistoryOutcome, ReadSibling } from '../../../../p2p/index.ts';
-import { isByMember, writeKind } from '../../../../p2p/write-id.ts';
+import { isByMember } from '../../../../p2p/write-id.ts';
 import type { KeyName } from '../../../contract/index.ts';
 import { groupBy } from '../../../shared/group-by.ts';
 import { isSameKey, keyId } from '../../../shared/same-key.ts';
@@ -158,11 +158,11 @@ export async function findLateCopies(
   const lateMove = lineage.moves.find(
     (move) => !hasMark(context, departureMark(move)) && move.versions.length > 0 && move.versions.every(isErased),
   );
-  const isLateRewrite = ({ writeId, dot, past }: ReadSibling): boolean =>
-    writeKind({ writeId }) === 'relink' &&
+  const isLateCopy = ({ writeId, dot, past }: ReadSibling): boolean =>
+    isByMember({ writeId }) &&
     !isErased(dot) &&
     staysOf(lineage, past).some((stay) => deletionsOf(context, stay) > deletionsOf(past, stay));
-  const late = lateMove?.context ?? [...history.siblings, ...history.versions].find(isLateRewrite)?.past;
+  const late = lateMove?.context ?? [...history.siblings, ...history.versions].find(isLateCopy)?.past;
   if (late === undefined) return lineage.isComplete ? none : undefined;
   const stays = await allStays(ports, staysAt(await loadDeletedKey(ports, name, history), late));
   if (stays === undefined) return undefined;

@@ -1,25 +1,14 @@
 /** Handles deletions that meet moves: carries them to the new key, and moves deleted records out of reused keys. */
-import {
-  covers,
-  difference,
-  EMPTY_CONTEXT,
-  isExpiry,
-  union,
-  unionOf,
-  type CausalContext,
-  type EarlierVersion,
-  type ReadSibling,
-} from '../../../../p2p/index.ts';
-import { isByMember, writeKind } from '../../../../p2p/write-id.ts';
+import { contextOfToken, covers, difference, EMPTY_CONTEXT, isExpiry, union, unionOf } from '../../../../p2p/index.ts';
+import type { CausalContext, EarlierVersion, HistoryOutcome, ReadSibling } from '../../../../p2p/index.ts';
+import { isByMember } from '../../../../p2p/write-id.ts';
 import { movementsIn } from '../../../base/formats/movements.ts';
-import { hasSameValue } from '../../../base/formats/values.ts';
 import type { KeyName } from '../../../contract/index.ts';
 import { isSameKey } from '../../../shared/same-key.ts';
-import { markedSourcesOf } from '../record/rewrites.ts';
 import { Acts, arrivalOf, isOwnMove, writesOf } from '../record/acts.ts';
 import { aligned, counted, type Counted, deletedMovements, countedRecordMarks } from '../record/counted.ts';
 import { homeAfter, type Lineage, loadLineage, moveContextParts } from '../record/lineage.ts';
-import { contextOf, covering, dotOf, hashOfParts, isLive } from '../../../base/formats/versions.ts';
+import { contextOf, covering, dotOf, hashOfParts, isIn, isLive } from '../../../base/formats/versions.ts';
 import {
   arrivalMark,
   carriedMark,
@@ -29,15 +18,14 @@ import {
   hasCarried,
   hasLeftTeam,
   hasMark,
-  hasOpenDeletion,
   logOf,
   otherTeamMark,
+  recoveredMark,
 } from '../record/marks.ts';
 import { addMove, type Move } from '../record/move-log.ts';
 import { isFollowedIn, type MovePorts } from '../ports.ts';
 import {
   hasDeleted,
-  isOwnRecord,
   knownLineage,
   marksToKeep,
   originsOf,
@@ -46,8 +34,9 @@ import {
   stayOf,
   staysOf,
 } from '../record/origin.ts';
+import { carryDeleted, lastDeleted } from './survivors.ts';
 import { unusedKey } from '../moving/unused-key.ts';
-import { DELETED_CONTENT, DEPARTED, isDeletion, isDeparture, writeStep } from '../moving/writes.ts';
+import { DELETED_CONTENT, DEPARTED, isDeletion, writeStep } from '../moving/writes.ts';
 
 /**
  * Moves a deleted record to a free key, where the Trash lists it. Its late edits follow it there.
@@ -90,19 +79,13 @@ export async function moveDeleted(
 }
 
 /**
- * Applies each deletion that was concurrent with a move to the copy at the new key, unless that copy survives it.
- * @param earlier The history of the old key, newest first.
- * @returns False if a copy has not arrived yet.
+ * Applies each deletion that was concurrent with a move to the copy at the new key, unless that copy survives it. The
+ * deleted edits follow in either case. Returns false if a copy has not arrived yet.
  */
-export async function carryDeletions(
-  ports: MovePorts,
-  lineage: Lineage,
-  siblings: readonly ReadSibling[],
-  earlier: readonly ReadSibling[],
-): Promise<boolean> {
-  for (const move of lineage.moves.filter(({ isDeleted }) => isDeleted !== true))
-    for (const sibling of siblings)
-      if (!(await carryDeletion(ports, move, sibling, { lineage, earlier }))) return false;
+export async function carryDeletions(ports: MovePorts, lineage: Lineage, history: HistoryOutcome): Promise<boolean> {
+  for (const move of lineage.moves)
+    for (const sibling of history.siblings)
+      if (!(await carryDeletion(ports, move, sibling, { lineage, history }))) return false;
   return true;
 }
 
@@ -110,10 +93,11 @@ async function carryDeletion(
   ports: MovePorts,
   move: Move,
   sibling: ReadSibling,
-  { lineage, earlier }: { readonly lineage: Lineage; readonly earlier: readonly ReadSibling[] },
+  { lineage, history }: { readonly lineage: Lineage; readonly history: HistoryOutcome },
 ): Promise<boolean> {
   const { past } = sibling;
-  if (hasMark(past, departureMark(move)) || !isFollowedIn(ports, move.to.bucket)) return true;
+  const isFollowed = isFollowedIn(ports, move.to.bucket);
+  if (hasMark(past, departureMark(move)) || !(isFollowed || isExpiry(sibling))) return true;
   const unmoved = moveContextParts(move).filter(
     (part) => !lineage.seenBy(past).some((one) => !one.isDeleted && lineage.hasTaken(one, part)),
   );
@@ -123,14 +107,16 @@ async function carryDeletion(
     (part) => hasDeleted(lineage, sibling, part) || (isUnseen && sharesStay(lineage, past, part)),
   );
   const hasLeft = parts.some((part) => staysOf(lineage, part).some((stay) => hasLeftTeam(past, stay)));
-  if (parts.length > 0 && (!isOwnMove(move) || hasLeft)) {
-    const seen = earlier.filter(
-      (one) => covers(past, dotOf(one.dot)) && parts.some((part) => sharesStay(lineage, one.past, part)),
-    );
-    const known = knownToDeletion(lineage, sibling, parts, earlier);
-    const result = await deleteCopy(ports, move, { sibling, seen, known, hasLeft });
+  const last = parts.length > 0 ? lastDeleted(ports, { name: move.from, lineage, history }, sibling, parts) : [];
+  if (last === undefined) await ports.awaitDeleted?.({ name: move.from, deletion: sibling, parts });
+  const hasCopy = isFollowed && move.isDeleted !== true;
+  if (hasCopy && parts.length > 0 && (!isOwnMove(move) || hasLeft)) {
+    const known = knownToDeletion(lineage, sibling, parts, history.versions);
+    const result = await deleteCopy(ports, move, { sibling, last: last ?? [], known, hasLeft });
     if (result !== 'survived') return result === 'deleted';
   }
+  if (!(await carryDeleted(ports, { lineage, history }, last ?? []))) return false;
+  if (!hasCopy) return true;
   for (const part of unmoved) if (!(await carryMovements(ports, move, sibling, staysOf(lineage, part)))) return false;
   return true;
 }
@@ -183,8 +169,8 @@ async function carryMovements(
 interface LateDeletion {
   /** The deletion, or a later write at the old key. */
   readonly sibling: ReadSibling;
-  /** The versions that it deleted, and their ancestors, newest first. */
-  readonly seen: readonly ReadSibling[];
+  /** The versions that it deleted. */
+  readonly last: readonly ReadSibling[];
   /** The writes at the old key that the deletion had seen. */
   readonly known: CausalContext;
   /** The deletion moved the record to another team. */
@@ -195,7 +181,7 @@ interface LateDeletion {
 async function deleteCopy(
   ports: MovePorts,
   move: Move,
-  { sibling, seen, known, hasLeft }: LateDeletion,
+  { sibling, last, known, hasLeft }: LateDeletion,
 ): Promise<'deleted' | 'survived' | 'waiting'> {
   const history = await ports.keys.history(move.to);
   const lineage = await loadLineage(ports, move.to, history);
@@ -231,17 +217,18 @@ async function deleteCopy(
   if (isSameKey(move.from, move.to) && copies.every(({ dot }) => covers(sibling.past, dotOf(dot)))) return 'deleted';
   const id = [...carried.upper.keys(), ...copies.map(({ dot }) => dot).toSorted()];
   const past = covering(copies);
-  // The Trash must restore the value that was deleted, which may be newer than the copy.
-  const [last] = seen;
-  const isNewer = last !== undefined && !hasLeft && !own.some((one) => hasSameValue(one, last));
-  const context = isNewer
-    ? await writeStep(ports, move.to, last, {
-        id,
-        past: unionOf([past, carriedMark(move, last), countedRecordMarks(stay, await counted(ports, move.from, last))]),
-      })
-    : '';
-  const marks = unionOf([past, carried, hasLeft ? otherTeamMark(past, stay) : EMPTY_CONTEXT]);
-  await writeStep(ports, move.to, isExpiry(sibling) ? sibling : DELETED_CONTENT, { id, context, past: marks });
+  let marks = unionOf([past, carried, hasLeft ? otherTeamMark(past, stay) : EMPTY_CONTEXT]);
+  // The Trash must restore the values that were deleted, which may be newer than the copy.
+  for (const version of last.filter((one) => !isIn(move.context, one))) {
+    const late = await counted(ports, move.from, version);
+    if (own.some((one) => acts.contains({ name: move.to, version: one }, late))) continue;
+    const older = kept.filter((one) => acts.contains(late, { name: move.to, version: one }));
+    const record = unionOf([arrivalMark(move.arrival), folderMarksIn(past), countedRecordMarks(stay, late)]);
+    const over = unionOf([covering(older), record, carriedMark(move, version), recoveredMark(version)]);
+    const token = await writeStep(ports, move.to, version, { id, past: over });
+    marks = union(marks, contextOfToken(move.to.bucket, move.to.key, token));
+  }
+  await writeStep(ports, move.to, isExpiry(sibling) ? sibling : DELETED_CONTENT, { id, past: marks });
   return 'deleted';
 }
 
@@ -253,7 +240,8 @@ export async function settleUnedited(
   siblings: readonly ReadSibling[],
 ): Promise<'changed' | 'waiting' | undefined> {
   for (const value of siblings.filter((one) => isLive(one) && isByMember(one))) {
-    const deletions = siblings.filter((one) => isDeletion(one) && lineage.isSameNote(one.past, value.past));
+    const own = siblings.filter((one) => lineage.isSameNote(one.past, value.past));
+    const deletions = own.filter(isDeletion);
     // Siblings are copied one at a time, so a deletion may have seen the move, but not this sibling.
     const isLateCopy = value.origin === 'moved' && hasCarried(difference(value.past, covering(deletions)));
     if (deletions.length === 0 || isLateCopy) continue;
@@ -265,11 +253,13 @@ export async function settleUnedited(
     }));
     const survives = acts.survives(name, value, ends);
     const replaced = [value, ...deletions];
+    // If the record lives, `mergeDeleted` has found that this value clashes with the survivor.
+    if (!survives && own.some((one) => isLive(one) && acts.survives(name, one, ends))) continue;
     if (survives && (replaced.length < siblings.length || acts.hasUnseenEdit({ name, version: value }, ends))) continue;
     const over = covering(replaced);
     const past = survives ? union(over, marksToKeep(lineage, over, lineage.arrivalsOf(value.past))) : over;
     const content = survives ? (await counted(ports, name, value, deletions)).version : DELETED_CONTENT;
-    const context = survives ? '' : await repeatDeleted(ports, name, lineage, value, covering(deletions));
+    const context = survives ? '' : await repeatDeleted(ports, { name, lineage, acts }, [value], covering(deletions));
     await writeStep(ports, name, content, { id: replaced.map(({ dot }) => dot), context, past, isCopy: true });
     return 'changed';
   }
@@ -277,40 +267,20 @@ export async function settleUnedited(
 }
 
 /**
- * Writes the deleted version again, over a link rewrite that had not seen it, because the Trash restores the last
+ * Writes the deleted version again after automatic writes that had not seen it, because the Trash shows the last
  * version. Returns the token of that write, or `''` if none was needed.
  */
-async function repeatDeleted(
+export async function repeatDeleted(
   ports: MovePorts,
-  name: KeyName,
-  lineage: Lineage,
-  value: ReadSibling,
+  { name, lineage, acts }: { readonly name: KeyName; readonly lineage: Lineage; readonly acts: Acts },
+  values: readonly ReadSibling[],
   deleted: CausalContext,
 ): Promise<string> {
-  if (writeKind(value) !== 'relink' && markedSourcesOf(value).length === 0) return '';
   const { versions } = await ports.keys.history(name);
-  const last = versions.find(
-    (one) => isLive(one) && covers(deleted, dotOf(one.dot)) && lineage.isSameNote(covering([one]), value.past),
-  );
-  if (last === undefined || covers(value.past, dotOf(last.dot))) return '';
-  return writeStep(ports, name, last, { id: [value.dot, last.dot], kind: 'relink', past: covering([value, last]) });
-}
-
-/** Whether `deletion` deleted a different record than the values in `live`, and so does not conflict with them. */
-export function isOtherDeletion(
-  name: KeyName,
-  lineage: Lineage,
-  deletion: ReadSibling,
-  live: readonly ReadSibling[],
-): boolean {
-  if (isLive(deletion) || isDeparture(deletion) || !hasOpenDeletion(deletion.past) || live.length === 0) return false;
-  const originsAt = (past: CausalContext): readonly string[] => originsOf(name, past, staysOf(lineage, past));
-  const deleted = originsAt(deletion.past);
-  // Rival moves to one key give a record two stays there.
-  return live.every(
-    ({ past }) =>
-      isOwnRecord(lineage, past) &&
-      !sharesStay(lineage, past, deletion.past) &&
-      !originsAt(past).some((origin) => deleted.includes(origin)),
-  );
+  const seen = covering(values);
+  const last = versions.find((one) => isLive(one) && isIn(deleted, one) && lineage.isSameNote(covering([one]), seen));
+  if (last === undefined || isIn(seen, last)) return '';
+  const replaced = [...values.filter((version) => acts.contains({ name, version: last }, { name, version })), last];
+  const id = [...values, last].map(({ dot }) => dot);
+  return writeStep(ports, name, last, { id, kind: 'relink', past: covering(replaced) });
 }

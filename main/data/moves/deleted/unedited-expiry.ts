@@ -4,6 +4,7 @@ import { isByMember } from '../../../../p2p/write-id.ts';
 import { covering } from '../../../base/formats/versions.ts';
 import type { KeyName } from '../../../contract/index.ts';
 import { Acts, writesOf } from '../record/acts.ts';
+import { repeatDeleted } from './deleted.ts';
 import { expiredBy } from './expired.ts';
 import { loadLineage } from '../record/lineage.ts';
 import type { MovePorts } from '../ports.ts';
@@ -32,13 +33,8 @@ export async function expireUnedited(
   if (siblings.some((one) => acts.survives(name, one, ends))) return undefined;
   const replaced = [...siblings, ...overruled];
   const id = replaced.map(({ dot }) => dot);
-  let context = '';
-  if (expiries[0] !== undefined) {
-    // The Trash restores the last version, which must have the edits that the automatic write had not seen.
-    const last = expiredBy(expiries[0], versions);
-    if (last === undefined || expiries.length > 1) return undefined;
-    context = await writeStep(ports, name, last, { id, kind: 'relink', past: covering([...siblings, last]) });
-  }
+  if (expiries.length > 1 || expiries.some((one) => expiredBy(one, versions) === undefined)) return undefined;
+  const context = await repeatDeleted(ports, { name, lineage, acts }, siblings, covering(expiries));
   await writeStep(ports, name, expiry, { id, context, past: covering(replaced) });
   return 'expired';
 }

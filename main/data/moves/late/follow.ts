@@ -4,23 +4,15 @@
  * (`deleted.ts`). A new record at the old key stays; a late edit of the deleted one that it replaced gets its own key
  * (`displaced.ts`).
  */
-import {
-  covers,
-  EMPTY_CONTEXT,
-  isExpiry,
-  union,
-  unionOf,
-  type CausalContext,
-  type ReadOutcome,
-  type ReadSibling,
-} from '../../../../p2p/index.ts';
+import { covers, EMPTY_CONTEXT, union, unionOf } from '../../../../p2p/index.ts';
+import type { CausalContext, ReadOutcome, ReadSibling } from '../../../../p2p/index.ts';
 import { isByMember } from '../../../../p2p/write-id.ts';
 import type { KeyName } from '../../../contract/index.ts';
-import { isSameKey } from '../../../shared/same-key.ts';
-import { carryLateEdit, carryExpired } from './carry.ts';
+import { carryLateEdit } from './carry.ts';
 import { aligned, counted, marksFor } from '../record/counted.ts';
-import { carryDeletions, settleUnedited, isOtherDeletion, moveDeleted } from '../deleted/deleted.ts';
+import { carryDeletions, settleUnedited, moveDeleted } from '../deleted/deleted.ts';
 import { keepDisplaced } from '../deleted/displaced.ts';
+import { hidesEdits, mergeDeleted } from '../deleted/survivors.ts';
 import { loadLineage, type Lineage } from '../record/lineage.ts';
 import { contextOf, covering, dotOf, isLive } from '../../../base/formats/versions.ts';
 import {
@@ -34,7 +26,7 @@ import {
 } from '../record/marks.ts';
 import type { Move } from '../record/move-log.ts';
 import type { MovePorts } from '../ports.ts';
-import { isDisplaced, marksToKeep, sharesStay } from '../record/origin.ts';
+import { isDisplaced, isOtherDeletion, marksToKeep, sharesStay } from '../record/origin.ts';
 import { type Content, DEPARTED, isDeletion, isDeparture, writeStep } from '../moving/writes.ts';
 
 export interface Followed {
@@ -52,7 +44,7 @@ export interface Followed {
 /** Upper limit of steps per call. Four are enough unless edits keep arriving. */
 const ROUNDS_MAX = 8;
 
-/** Whether a move may have caused the key's conflict. This needs no reads. */
+/** Whether a move may have caused the key's conflict, or a deletion in it may cover edits. This needs no reads. */
 export function needsFollowing(read: ReadOutcome): boolean {
   const { siblings } = read;
   if (siblings.length < 2) return false;
@@ -61,6 +53,7 @@ export function needsFollowing(read: ReadOutcome): boolean {
       siblings.some(isDeparture) || new Set(siblings.map(({ past }) => idsOf(departuresIn(past)))).size > 1;
     return hasMetMove && siblings.some(({ past }) => hasOpenDeletion(past));
   }
+  if (hidesEdits(siblings)) return true;
   if (siblings.some(isDeletion) && siblings.some((one) => isLive(one) && isByMember(one))) return true;
   const moves = ({ past }: ReadSibling): string =>
     idsOf([...arrivalsIn(past).map((one) => `${one.id} ${isEnded(past, one)}`), ...departuresIn(past)]);
@@ -103,11 +96,13 @@ function classifySiblings(name: KeyName, lineage: Lineage, siblings: readonly Re
 }
 
 async function step(ports: MovePorts, name: KeyName, read: ReadOutcome): Promise<Followed['state'] | 'changed'> {
-  const { versions } = await ports.keys.history(name);
-  const { siblings } = read;
+  const history = { ...(await ports.keys.history(name)), siblings: read.siblings };
+  const { siblings, versions } = history;
   const lineage = await loadLineage(ports, name, read, versions);
-  if (!lineage.isComplete || !(await carryDeletions(ports, lineage, siblings, versions))) return 'waiting';
+  if (!lineage.isComplete || !(await carryDeletions(ports, lineage, history))) return 'waiting';
   if (await isOutdated(ports, name, lineage, siblings)) return 'changed';
+  const recovered = await mergeDeleted(ports, { name, lineage, history });
+  if (recovered === 'changed' || recovered === 'waiting') return recovered;
   const { displaced, late, obsolete, keeper } = classifySiblings(name, lineage, siblings);
   if (displaced !== undefined) {
     const kept = await keepDisplaced(ports, name, lineage, siblings, versions);
@@ -119,16 +114,12 @@ async function step(ports: MovePorts, name: KeyName, read: ReadOutcome): Promise
     return 'changed';
   }
   const results = new Set<string>();
-  const old = { earlier: versions, beside: siblings };
-  for (const [edit, move] of late) {
-    if (isLive(edit)) results.add(await carryLateEdit(ports, move, edit, old));
-    else if (isExpiry(edit)) results.add(await carryExpired(ports, move, edit, old));
-  }
+  for (const [edit, move] of late) if (isLive(edit)) results.add(await carryLateEdit(ports, move, edit, history));
   if (results.has('waiting')) return 'waiting';
   // If the record has moved back, its edits are carried to this same key, so `siblings` may be out of date.
   if (results.has('written')) return 'changed';
   if (obsolete.length === 0) {
-    const settled = await settleUnedited(ports, name, lineage, siblings);
+    const settled = recovered === 'missing' ? undefined : await settleUnedited(ports, name, lineage, siblings);
     return settled ?? (isOneNote(lineage, read) ? 'one-note' : 'several-notes');
   }
   const replaced = keeper === undefined ? obsolete : [keeper, ...obsolete];
@@ -144,8 +135,8 @@ async function step(ports: MovePorts, name: KeyName, read: ReadOutcome): Promise
 }
 
 /**
- * Whether the key has changed since `siblings` were read. If rival copies have met at this key, their join carries a
- * deletion to this same key. Rewriting the deleted sibling would then undelete the record.
+ * Whether the key has changed since `siblings` were read. If the record has returned, or rival copies have met here,
+ * deletions are carried to this same key. Rewriting the deleted sibling would then undelete the record.
  */
 async function isOutdated(
   ports: MovePorts,
@@ -153,7 +144,7 @@ async function isOutdated(
   lineage: Lineage,
   siblings: readonly ReadSibling[],
 ): Promise<boolean> {
-  if (!lineage.moves.some(({ to }) => isSameKey(to, name))) return false;
+  if (lineage.moves.length === 0) return false;
   const known = covering(siblings);
   return (await ports.keys.read(name)).siblings.some(({ dot }) => !covers(known, dotOf(dot)));
 }

@@ -67,9 +67,9 @@ export async function followLateDeletions(
 async function reconcile(ports: MovePorts, name: KeyName): Promise<boolean> {
   const first = await ports.keys.read(name);
   if (first.overruled !== undefined && isFollowedIn(ports, name.bucket)) {
-    const { versions } = await ports.keys.history(name);
-    const lineage = await loadLineage(ports, name, first, versions);
-    if (!lineage.isComplete || !(await carryDeletions(ports, lineage, first.overruled, versions))) return false;
+    const history = { ...(await ports.keys.history(name)), siblings: first.overruled };
+    const lineage = await loadLineage(ports, name, first, history.versions);
+    if (!lineage.isComplete || !(await carryDeletions(ports, lineage, history))) return false;
   }
   const followed = isFollowedIn(ports, name.bucket) ? await followMoves(ports, name, first) : undefined;
   if (followed?.state === 'waiting') return false;

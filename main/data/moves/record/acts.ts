@@ -4,22 +4,15 @@
  * as an edit, unless the log proves that it was a copy, so a gap in the history never deletes a record.
  */
 import { covers, difference, EMPTY_CONTEXT, intersection, only } from '../../../../p2p/index.ts';
-import {
-  type CausalContext,
-  type Dot,
-  type EarlierVersion,
-  type ReadSibling,
-  unionOf,
-  withoutMarks,
-  withWrite,
-} from '../../../../p2p/index.ts';
+import type { CausalContext, Dot, EarlierVersion, ReadSibling } from '../../../../p2p/index.ts';
+import { unionOf, withoutMarks, withWrite } from '../../../../p2p/index.ts';
 import { isByMember, writeKind } from '../../../../p2p/write-id.ts';
 import type { KeyName } from '../../../contract/index.ts';
 import { keyId } from '../../../shared/same-key.ts';
 import { type Act, type Fate, fateOf } from './fate.ts';
 import { HOPS_MAX, type Lineage, loadLineage, moveContextParts } from './lineage.ts';
-import { covering, dotOf, isLive } from '../../../base/formats/versions.ts';
-import { arrivalMark, arrivalsIn, carriedMark, departuresIn, hasCarried, hasDeletion } from './marks.ts';
+import { covering, dotOf, isIn, isLive } from '../../../base/formats/versions.ts';
+import { arrivalMark, arrivalsIn, carriedMark, hasCarried, hasOpenDeletion, recoveredMark } from './marks.ts';
 import { hasMark, isBirth, hasBackupImportMark, rewrittenCounterIn } from './marks.ts';
 import { ABANDONED_MS, lastChangeOf, type Move, readMoves } from './move-log.ts';
 import { markedSourcesOf } from './rewrites.ts';
@@ -52,6 +45,8 @@ interface Site {
   readonly values: readonly EarlierVersion[];
   /** The subset of `values` that belongs to this record. */
   readonly own: Set<ReadSibling>;
+  /** The dot of the key's only sibling. */
+  readonly sole: string | undefined;
 }
 
 export function writesOf(name: KeyName, version: ReadSibling): Writes {
@@ -68,9 +63,16 @@ export class Acts {
   /** Maps each act to its writes. A context that covers them has seen the act. */
   readonly #acts = new Map<Act, Writes>();
   /** The versions that a move may have carried, each with the mark that its carried copy would have. */
-  readonly #carried: (Writes & VersionAt & { readonly mark: CausalContext })[] = [];
+  readonly #carried: (Writes & VersionAt & { readonly mark: CausalContext; readonly isRecovered?: true })[] = [];
+  /** The deletions that members have replaced after recovering the deleted versions. */
+  readonly #recovered: Deletion[] = [];
   /** The arrivals whose moves are missing from the log. Each counts as an own move. */
   readonly #unlogged = new Map<string, Pick<Move, 'to' | 'arrival'>>();
+
+  static readFor(ports: MovePorts, values: readonly VersionAt[]): Promise<Acts | undefined> {
+    const starts = values.map(({ name, version }) => writesOf(name, version));
+    return Acts.read(ports, starts);
+  }
 
   /** Returns `undefined` while a move of the record is still arriving. */
   static async read(ports: MovePorts, starts: readonly Writes[]): Promise<Acts | undefined> {
@@ -94,6 +96,7 @@ export class Acts {
     }
     if (await acts.#awaitsRival(ports)) return undefined;
     for (const move of acts.#moves.values()) acts.#addMove(move);
+    acts.#addRecovered();
     for (const move of acts.#unlogged.values()) acts.#add('move', arrivalOf(move), move);
     for (const site of acts.#sites.values())
       for (const version of site.own) acts.#add('edit', { name: site.name, context: acts.#editsIn(site, version) });
@@ -108,13 +111,15 @@ export class Acts {
 
   /** Whether a value survives these deletions. A value that `read` did not find always survives. */
   survives(name: KeyName, version: ReadSibling, deletions: readonly Deletion[]): boolean {
-    return !this.#isKnown({ name, version }) || this.fateOf([writesOf(name, version)], deletions).isLive;
+    const ends = [...deletions, ...this.#recovered];
+    return !this.#isKnown({ name, version }) || this.fateOf([writesOf(name, version)], ends).isLive;
   }
 
   /** Whether a value may have an edit that none of these deletions had seen. */
   hasUnseenEdit(value: VersionAt, deletions: readonly Writes[]): boolean {
     if (!this.#isKnown(value) || this.#unlogged.size > 0) return true;
-    const [isInValue, isSeen] = [this.#sees([writesOf(value.name, value.version)]), this.#sees(deletions)];
+    const isInValue = this.#sees([writesOf(value.name, value.version)]);
+    const isSeen = this.#sees([...deletions, ...this.#recovered]);
     return [...this.#acts.keys()].some((act) => act.kind === 'edit' && isInValue(act) && !isSeen(act));
   }
 
@@ -124,12 +129,16 @@ export class Acts {
    */
   basesOf(a: VersionAt, b: VersionAt): readonly VersionAt[] {
     if (!this.#isKnown(a) || !this.#isKnown(b)) return [];
-    const [inA, inB] = [this.#ancestryOf(a), this.#ancestryOf(b)];
     const { latest, required } = this.#sharedBy(a, b);
     return [
       ...latest.filter((one) => containsAll(this.#ancestryOf(one), required)),
-      ...(containsAll(inA, this.#editsOf(b)) ? [b] : containsAll(inB, this.#editsOf(a)) ? [a] : []),
+      ...(this.contains(a, b) ? [b] : this.contains(b, a) ? [a] : []),
     ];
+  }
+
+  /** Whether `a` certainly has every edit of `b`. */
+  contains(a: VersionAt, b: VersionAt): boolean {
+    return this.#isKnown(a) && this.#isKnown(b) && containsAll(this.#ancestryOf(a), this.#editsOf(b));
   }
 
   /** Two common ancestors, at different keys, of which neither has all shared writes. Their merge is the base. */
@@ -156,18 +165,19 @@ export class Acts {
       ...site,
       context: intersection(inA.get(id) ?? EMPTY_CONTEXT, inB.get(id) ?? EMPTY_CONTEXT),
     }));
-    const required = [
-      ...shared.map(({ name, values, context }) => ({ name, context: withoutGaps(context, values) })),
-      ...this.#editsOf(a)
-        .filter(this.#behind([this.#sourcesOf(a)], 'siblings'))
-        .filter(this.#behind([this.#sourcesOf(b)], 'siblings')),
-    ];
     const latest = shared.flatMap(({ name, values, context }) =>
       values
         .filter((one) => isIn(context, one))
         .slice(0, 1)
         .map((version) => ({ name, version })),
     );
+    const mayBeIn = (...values: VersionAt[]) => this.#behind(values.map(this.#sourcesOf, this), 'siblings');
+    // The history may be too short to show whether an edit is in a common ancestor. Both values then inherit that doubt.
+    const [mayBeInA, mayBeInB, isInherited] = [mayBeIn(a), mayBeIn(b), mayBeIn(...latest)];
+    const required = [
+      ...shared.map(({ name, values, context }) => ({ name, context: withoutGaps(context, values) })),
+      ...this.#editsOf(a).filter((edit) => mayBeInA(edit) && mayBeInB(edit) && !isInherited(edit)),
+    ];
     return { latest, required };
   }
 
@@ -243,12 +253,11 @@ export class Acts {
     const ancestry = new Map<string, CausalContext>();
     const add = (name: KeyName, contexts: readonly CausalContext[]): void =>
       void ancestry.set(keyId(name), withoutMarks(unionOf([ancestry.get(keyId(name)) ?? EMPTY_CONTEXT, ...contexts])));
-    const queue = new Map([[start.version, start.name]]);
-    for (const [version, name] of queue) {
+    const queue = new Map<ReadSibling | Move, Writes>([[start.version, writesOf(start.name, start.version)]]);
+    for (const [item, { name, context: seen }] of queue) {
       const site = this.#sites.get(keyId(name));
       if (site === undefined) continue;
       const { lineage, values } = site;
-      const seen = covering([version]);
       const others = values.filter((one) => isIn(seen, one) && !lineage.isSameNote(covering([one]), seen));
       const own = difference(seen, unionOf([covering(others), ...lineage.seenBy(seen).map(({ context }) => context)]));
       const ancestors = values.filter((one) => isIn(own, one));
@@ -256,22 +265,31 @@ export class Acts {
       // A copy replaces the tombstones at its new key, but does not descend from them.
       const since = difference(own, unionOf(copies.map(({ past }) => past)));
       add(name, [since, ...ancestors.flatMap(({ dot, attempts = [dotOf(dot)] }) => attempts.map(only))]);
-      // A late edit adds only its own changes to a sibling of the moved copy, so its ancestors do not count.
-      if (trustsMerges && copies.length === 0 && lineage.lastArrivalOf(seen)) return this.#ancestryOf(start, false);
+      const arrival = lineage.lastArrivalOf(seen);
+      const isRoot = ({ past }: ReadSibling): boolean => withoutMarks(past).upper.size === 0;
+      // The history may have dropped the copy. Only a carried version can be at this key without descending from it.
+      const hasCopy =
+        copies.length > 0 ||
+        ('dot' in item ? item.dot === site.sole : item.versions.length === 1) ||
+        ancestors.some((one) => !isRoot(one) && !hasCarried(intersection(own, one.past)));
+      // Releases up to 0.7 add only a late edit's own changes to a sibling of the copy, so its ancestors do not count.
+      if (trustsMerges && arrival && !hasCopy && ancestors.some(isRoot)) return this.#ancestryOf(start, false);
       for (const source of this.#carried.filter(({ mark }) => hasMark(own, mark))) {
         const isWhole = (one: ReadSibling): boolean =>
-          hasMark(one.past, source.mark) && (withoutMarks(one.past).upper.size === 0 || isSame(one, source.version));
-        if (trustsMerges || ancestors.some(isWhole)) queue.set(source.version, source.name);
+          hasMark(one.past, source.mark) && (isRoot(one) || isSame(one, source.version));
+        if (trustsMerges || source.isRecovered || ancestors.some(isWhole)) queue.set(source.version, source);
       }
-      for (const { past } of copies) {
-        const move = this.#moves.get(lineage.lastArrivalOf(past)?.id ?? '');
-        if (move?.versions.length !== 1) continue;
-        const moved = unionOf(move.versions.map((dot) => only(dotOf(dot))));
+      for (const one of hasCopy ? [arrival, ...copies.map(({ past }) => lineage.lastArrivalOf(past))] : []) {
+        const move = this.#moves.get(one?.id ?? '');
+        if (move === undefined || move.versions.length === 0) continue;
+        const moved = unionOf(move.versions.length === 1 ? move.versions.map((dot) => only(dotOf(dot))) : []);
         add(move.from, [moved]);
-        const source = this.#sites.get(keyId(move.from))?.values.find((one) => isIn(moved, one));
-        if (source !== undefined) queue.set(source, move.from);
-        // The history lacks the moved version. Without a deletion or departure, the move covers only its ancestry.
-        else if (!hasDeletion(move.context) && departuresIn(move.context).length === 0) add(move.from, [move.context]);
+        const source = this.#sites.get(keyId(move.from))?.values.find((version) => isIn(moved, version));
+        const context = moveContextParts(move).reduce((all, part) => intersection(all, part));
+        if (source !== undefined) queue.set(source, writesOf(move.from, source));
+        // The log stands in for a dropped version, unless the move also covered a deletion beside it.
+        else if (!hasOpenDeletion(context) && !this.#hasTracedSiblings(move))
+          queue.set(move, { name: move.from, context });
       }
     }
     return ancestry;
@@ -282,12 +300,9 @@ export class Acts {
     if (known !== undefined) return known;
     const history = await ports.keys.history(name);
     const lineage = await loadLineage(ports, name, history, history.versions);
-    const site: Site = {
-      name,
-      lineage,
-      values: [...history.siblings, ...history.versions].filter(isLive),
-      own: new Set(),
-    };
+    const values = [...history.siblings, ...history.versions].filter(isLive);
+    const sole = history.siblings.length === 1 && !history.overruled ? history.siblings[0]?.dot : undefined;
+    const site: Site = { name, lineage, values, own: new Set(), sole };
     this.#sites.set(keyId(name), site);
     return site;
   }
@@ -301,6 +316,15 @@ export class Acts {
       if (lost.length === 0 && moves.every((move) => move.at <= at)) return true;
     }
     return false;
+  }
+
+  #addRecovered(): void {
+    const marks = covering([...this.#sites.values()].flatMap(({ own }) => [...own]));
+    for (const { name, own } of hasCarried(marks) ? this.#sites.values() : [])
+      for (const version of [...own].filter((one) => hasMark(marks, recoveredMark(one)))) {
+        this.#carried.push({ ...writesOf(name, version), version, mark: recoveredMark(version), isRecovered: true });
+        this.#recovered.push({ ...writesOf(name, version), hasLeft: false });
+      }
   }
 
   #addMove(move: Move): void {
@@ -444,11 +468,6 @@ export class Acts {
 
 export function arrivalOf({ to, arrival }: Pick<Move, 'to' | 'arrival'>): Writes {
   return { name: to, context: arrivalMark(arrival) };
-}
-
-/** Whether the context covers any of the version's dots. A retry or a restore stores one write under several. */
-function isIn(context: CausalContext, { dot, attempts = [dotOf(dot)] }: EarlierVersion): boolean {
-  return attempts.some((attempt) => covers(context, attempt));
 }
 
 /** Drops the counters that the writer used for other keys. A token covers them, but they are not writes at this key. */

@@ -46,20 +46,18 @@ export async function counted(
   name: KeyName,
   version: ReadSibling,
   beside: readonly ReadSibling[] = [],
-): Promise<Counted> {
+): Promise<Counted & { readonly name: KeyName }> {
   const { past } = version;
   // A record without movements does not have to wait for the log.
   const lineage = await lineageSeenBy(ports, name, past).catch((error: unknown) => {
     if (hasMovements(past)) throw error;
   });
   const kept = expiryMarksIn(past);
-  if (lineage === undefined) return { version, kept, movements: EMPTY_CONTEXT, origins: [] };
+  if (lineage === undefined) return { name, version, kept, movements: EMPTY_CONTEXT, origins: [] };
   const stays = staysOf(lineage, past);
   const own = { version, kept, movements: movementsIn(past, stays), origins: originsOf(name, past, stays) };
-  return aligned(
-    own,
-    beside.map((other) => ({ ...own, movements: deletedMovements(other.past, stays) })),
-  );
+  const deleted = beside.map((other) => ({ ...own, movements: deletedMovements(other.past, stays) }));
+  return { ...aligned(own, deleted), name };
 }
 
 /** The movements of those `stays` that have a deletion mark in the context. */

@@ -8,7 +8,7 @@
  *     @-  id       while the counter is odd: this arrival's record was deleted, and another has taken its key
  *     @x  stay     the record of this stay was deleted. The next value raises the odd counter to an even one.
  *     @/  stay     the record's nth deletion moved it to another team
- *     @+  hash     a move carried this version here
+ *     @+  hash     a move carried this version here, or it was recovered from a deletion (`survivors.ts`)
  *     @r  hash     the counter and the hashed actor are the dot that a chain of link rewrites began with (`rewrites.ts`)
  *     @&           the record was numbered, or renamed before it had followed its folder, and keeps its folder marks
  *     @?  log id   *title question*: a concurrent move gave the record another title
@@ -125,6 +125,14 @@ export function carriedMark(
   { writeId, dot, value }: Pick<ReadSibling, 'writeId' | 'dot' | 'value'>,
 ): CausalContext {
   return mark(CARRIED + hashOfParts(id, writeId === '' ? dot : writeId, value));
+}
+
+/**
+ * Marks that a write contains this deleted version, whose edits keep no record alive. Release 0.7 finds no source for
+ * the mark, so it counts the write as an edit and keeps it.
+ */
+export function recoveredMark(version: ReadSibling): CausalContext {
+  return carriedMark({ id: 'recovered' }, version);
 }
 
 /** @param name The last change of a rewrite, or the write id of a merge. */

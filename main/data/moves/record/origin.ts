@@ -30,6 +30,7 @@ import {
 import type { Arrival, MoveRef } from './marks.ts';
 import { EMPTY_LOG, readLog } from './move-log.ts';
 import { isFollowedIn, type MovePorts, stillArriving } from '../ports.ts';
+import { isDeparture } from '../moving/writes.ts';
 
 const STAY_CHARS = 8;
 
@@ -215,4 +216,23 @@ export function isOwnRecord(lineage: Lineage, past: CausalContext): boolean {
 export function sharesStay(lineage: Lineage, a: CausalContext, b: CausalContext): boolean {
   const stays = staysOf(lineage, b);
   return staysOf(lineage, a).some((stay) => stays.includes(stay));
+}
+
+/** Whether `deletion` deleted a different record than the values in `live`, and so does not conflict with them. */
+export function isOtherDeletion(
+  name: KeyName,
+  lineage: Lineage,
+  deletion: ReadSibling,
+  live: readonly ReadSibling[],
+): boolean {
+  if (isLive(deletion) || isDeparture(deletion) || !hasOpenDeletion(deletion.past) || live.length === 0) return false;
+  const originsAt = (past: CausalContext): readonly string[] => originsOf(name, past, staysOf(lineage, past));
+  const deleted = originsAt(deletion.past);
+  // Rival moves to one key give a record two stays there.
+  return live.every(
+    ({ past }) =>
+      isOwnRecord(lineage, past) &&
+      !sharesStay(lineage, past, deletion.past) &&
+      !originsAt(past).some((origin) => deleted.includes(origin)),
+  );
 }

@@ -1,0 +1,44 @@
+/** The content that an undelete restores. A record has several last versions if it was deleted twice, or in a conflict. */
+import type { ReadSibling } from '../../../p2p/index.ts';
+import { covering, isLive, latestVersions } from '../../base/formats/versions.ts';
+import type { KeyName } from '../../contract/index.ts';
+import { readPeriods } from '../columns/schemas.ts';
+import { mergedOf, tracedRounds } from '../moves/late/merge-base.ts';
+import { isSame } from '../moves/moving/writes.ts';
+import { isFollowedIn, type MovePorts } from '../moves/ports.ts';
+import { aligned, counted } from '../moves/record/counted.ts';
+import { loadLineage } from '../moves/record/lineage.ts';
+
+/** The last versions of the record's latest stay at the key. Empty in a bucket that does not merge automatically. */
+export async function readLastVersions(
+  ports: MovePorts,
+  name: KeyName,
+  origin: string,
+): Promise<readonly ReadSibling[]> {
+  if (!isFollowedIn(ports, name.bucket)) return [];
+  const history = await ports.keys.history(name);
+  const lineage = await loadLineage(ports, name, history, history.versions);
+  const values = history.versions.filter((one) => isLive(one) && lineage.departureOf(one) === undefined);
+  const records = await Promise.all(values.map((one) => counted(ports, name, one)));
+  const own = latestVersions(records.filter(({ origins }) => origins.includes(origin)).map(({ version }) => version));
+  return own.filter((one) => lineage.isSameNote(covering([one]), covering(own.slice(0, 1))));
+}
+
+/** Merges concurrent versions into one. If they clash, it returns each different one, with all movements of counts. */
+export async function mergeLastVersions(
+  ports: MovePorts,
+  name: KeyName,
+  versions: readonly ReadSibling[],
+): Promise<readonly ReadSibling[]> {
+  const records = await Promise.all(versions.map((one) => counted(ports, name, one)));
+  const values = records.map((one) => ({ ...aligned(one, records), name }));
+  const left = new Map(values.map(({ version }) => [version.dot, version]));
+  const periods = await readPeriods(ports.keys.engine, name.bucket);
+  for (const { of, base } of (values.length > 1 && (await tracedRounds(ports, values))) || []) {
+    const [a, b] = of.map((dot) => left.get(dot));
+    const merged = a && b && mergedOf(a, b, base, true, periods);
+    if (a === undefined || b === undefined || merged === undefined) break;
+    left.set(a.dot, { ...a, value: merged.value, contentType: merged.contentType }).delete(b.dot);
+  }
+  return [...left.values()].filter((one, at, all) => all.findIndex((other) => isSame(one, other)) === at);
+}
