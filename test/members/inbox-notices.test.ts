@@ -218,3 +218,46 @@ test('keeping both causes no notice if the member crashes right afterwards', asy
   await shows(desk);
   await shows(desk);
 });
+
+/** Ada renames and edits notes that Ben edits apart. Their keys differ, so several members carry his edits. */
+async function editApartFromMoves(t: TestContext, lateText: string) {
+  const { team, ada, ben, cy } = await formTeam(t, ['ada', 'ben', 'cy'], { partitions: 8 });
+  const drafts = ['a', 'b', 'c', 'd', 'e', 'f'].map((key) => ({ ...NOTE, key }));
+  const notes = drafts.map(({ key }) => ({ ...NOTE, key: `${key}2` }));
+  for (const device of team.devices) await device.call('rename', { person: device.name });
+  await ada.call('beginBucket', { bucket: 'lab' });
+  await ada.call('setBucket', { bucket: 'lab', r: 'one', w: 'one' });
+  for (const draft of drafts) await save(ada, draft, 'Monday\n\nat\n\nten');
+  await team.pass(5_000);
+  await team.separate([ben]);
+  const arrivals: string[] = [];
+  for (const [at, from] of drafts.entries()) {
+    await ada.call('move', { from, to: notes[at]! });
+    arrivals.push((await ada.call('get', notes[at]!)).context);
+    await save(ada, notes[at]!, 'Friday\n\nat\n\nten');
+    await save(ben, from, lateText);
+  }
+  await team.heal();
+  await team.pass(90_000);
+  const countNotices = async () => {
+    await team.pass(10_000);
+    const inboxes = await Promise.all(team.devices.map((device) => device.call('inbox', { notices: true })));
+    return inboxes.map(({ notices }) => notices?.length);
+  };
+  return { ada, cy, notes, arrivals, countNotices };
+}
+
+test('a dropped late edit notifies its author, not its carrier', async (t) => {
+  const { ada, notes, countNotices } = await editApartFromMoves(t, 'Tuesday\n\nat\n\nten');
+  for (const note of notes) await save(ada, note, 'Friday\n\nat\n\nten');
+  assert.deepEqual(await countNotices(), [0, notes.length, 0]);
+});
+
+test('an edit keeps its author when a late edit joins it', async (t) => {
+  const { cy, notes, arrivals, countNotices } = await editApartFromMoves(t, 'Monday\n\nat\n\nnoon');
+  for (const [at, note] of notes.entries()) {
+    await save(cy, note, 'Sunday\n\nat\n\nten', { context: arrivals[at]! });
+    await save(cy, note, 'Sunday\n\nat\n\nnoon');
+  }
+  assert.deepEqual(await countNotices(), [notes.length, 0, 0]);
+});

@@ -1,7 +1,7 @@
 /** Finds the versions that a merge does not take. */
 import { asLastChanged, type CausalContext, covers, isExpiry } from '../../../p2p/index.ts';
 import type { ReadOutcome, ReadSibling } from '../../../p2p/index.ts';
-import { hasLastChange } from '../../../p2p/write-id.ts';
+import { hasLastChange, isByMember } from '../../../p2p/write-id.ts';
 import type { ColumnSpec } from '../../contract/index.ts';
 import { dotOf, isLive } from '../../base/formats/versions.ts';
 import { isDeparture } from '../moves/moving/writes.ts';
@@ -17,10 +17,10 @@ interface Overruling {
   readonly columns: readonly ColumnSpec[];
 }
 
-/** Whether an automatic merge, or the undo of a merge, wrote the version. Its writer is then not its author. */
+/** Whether a member, or the undo of a merge, wrote the version. Its writer is then not its author. */
 export function isDerived(version: ReadSibling): boolean {
-  // A merge of amendments names the author of its side.
-  return version.origin === 'apart' || (version.origin === 'merged' && !hasLastChange(version));
+  // A copy, a link rewrite and a merge of amendments name their author.
+  return version.origin === 'apart' || (isByMember(version) && !hasLastChange(version));
 }
 
 /** Returns each dropped version as its author wrote it, with the sibling that carried it. */
