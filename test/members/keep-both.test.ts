@@ -43,7 +43,7 @@ async function rowAt(device: Device, key: string): Promise<string> {
  * @param deleted A key that is deleted first, which raises the team's level.
  */
 async function setUp(t: TestContext, deleted?: string) {
-  const hasOrigins = deleted !== undefined && deleted !== NAME.key;
+  const hasOrigins = deleted !== undefined;
   const { team, ada, ben, cleo } = await formTeam(t, ['ada', 'ben', 'cleo']);
   await ada.call('beginBucket', { bucket });
   if (deleted !== undefined) {

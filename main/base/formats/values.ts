@@ -6,6 +6,8 @@ import { writeTraits } from '../../../p2p/write-id.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { Encoding } from '../../contract/index.ts';
 import { isJsonType } from './charset.ts';
+import { hashOfBytes } from './content-hash.ts';
+import { decodeManifest } from './manifest.ts';
 import { isWellFormed } from './names.ts';
 import type { Version } from '../../shared/merge/versions.ts';
 import { t } from '../../shared/messages/errors.ts';
@@ -78,4 +80,13 @@ function fromBase64(value: string): Uint8Array {
 /** Whether both versions have a value, with the same bytes. */
 export function hasSameValue(a: Pick<ReadSibling, 'value'>, b: Pick<ReadSibling, 'value'>): boolean {
   return a.value !== undefined && b.value !== undefined && Buffer.compare(a.value, b.value) === 0;
+}
+
+/** Hashes a version's bytes. A large file counts by its parts, because its manifest also names its upload. */
+export function hashOfValue({
+  value = new Uint8Array(),
+  contentType,
+}: Pick<ReadSibling, 'value' | 'contentType'>): string {
+  const parts = decodeManifest(value, contentType)?.parts;
+  return hashOfBytes(parts === undefined ? value : Buffer.concat(parts.map(({ hash }) => hash)));
 }

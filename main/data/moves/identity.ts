@@ -5,6 +5,7 @@
 import { type CausalContext, EMPTY_CONTEXT, type ReadSibling, withoutMarks } from '../../../p2p/index.ts';
 import { writeKind } from '../../../p2p/write-id.ts';
 import type { KeyName } from '../../contract/index.ts';
+import { hashOfValue } from '../../base/formats/values.ts';
 import { isLive } from '../../base/formats/versions.ts';
 import { locate } from './lookup/locate.ts';
 import { arrivalsIn, byRank, departureMark, departuresIn, hasMark, logOf } from './record/marks.ts';
@@ -86,8 +87,8 @@ export function hasAnyArrived(now: CausalContext, since = EMPTY_CONTEXT): boolea
   return arrivalsIn(now).length > arrivalsIn(since).length;
 }
 
-/** Whether the version created a record: it has seen no write, or has the birth that 0.4 derives from a deletion. */
-export function isCreation(name: KeyName, { past }: ReadSibling): boolean {
+/** Whether the version created a record: at a new key, or over a deletion. Up to 0.7, births ignore the value. */
+export function isCreation(name: KeyName, { past, ...content }: ReadSibling): boolean {
   const seen = [...withoutMarks(past).upper].map(String).toSorted().join();
-  return seen === '' || hasMark(past, birthMarks(name, seen));
+  return seen === '' || ['', hashOfValue(content)].some((seed) => hasMark(past, birthMarks(name, seed + seen)));
 }

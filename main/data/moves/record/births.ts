@@ -18,7 +18,7 @@ import { unlessRefused, unlessUnreachable } from '../../../base/engine/outcomes.
 import { isSetUp, setUp } from '../../../base/engine/internal-buckets.ts';
 import { openKeys } from '../../../base/engine/keys.ts';
 import type { EngineStep, KeyEngine } from '../../../base/engine/steps.ts';
-import { hasSameValue } from '../../../base/formats/values.ts';
+import { hashOfValue, hasSameValue } from '../../../base/formats/values.ts';
 import { ApiError } from '../../../contract/api-error.ts';
 import type { TeamLevel } from '../../../team/level.ts';
 import { alignedDeleted } from './counted.ts';
@@ -126,8 +126,8 @@ async function marksOverDeletion(ports: MovePorts, put: Put, seen: CausalContext
     );
   const restoring = await restoringMarks(ports, put, { lineage, seen }, versions.filter(isSeen));
   if (restoring !== undefined || !hasRoom(seen)) return restoring ?? closingMarks(seen);
-  // Concurrent creations over one deletion are one record. At a vacated key they are unrelated, as at a new key.
-  const seed = isVacated(seen) ? (put.writeId ?? randomUUID()) : '';
+  // Equal creations over one deletion are one record. At a vacated key they are unrelated, as at a new key.
+  const seed = isVacated(seen) ? (put.writeId ?? randomUUID()) : hashOfValue(put);
   const deletion = [...withoutMarks(seen).upper].map(String).toSorted().join();
   return union(marksToKeep(lineage, seen, []), birthMarks(put, seed + deletion));
 }

@@ -138,7 +138,8 @@ export interface AlignedRead {
 export async function alignedRead(ports: MovePorts, name: KeyName, read: ReadOutcome): Promise<AlignedRead> {
   const withDeletion = read.siblings.filter(({ past }) => hasDeletion(past));
   const all = await Promise.all(read.siblings.map((sibling) => counted(ports, name, sibling, withDeletion)));
-  const align = alignerFor(all);
+  // A deletion of several records has the movements of all. `counted` has given each value those of its own.
+  const align = alignerFor(all.filter(({ version, origins }) => isLive(version) || new Set(origins).size === 1));
   const siblings = all.map(align);
   const alignedBase = async (base: ReadSibling): Promise<Counted> => align(await counted(ports, name, base));
   const base = read.base && (await alignedBase(read.base));
@@ -217,8 +218,7 @@ export async function stayAt(ports: MovePorts, name: KeyName, past: CausalContex
 
 /**
  * Aligns a sibling only with the siblings that descend from the same creation. Records that were created concurrently
- * at one key can share an origin, if they predate level 2 or replaced the same deletion. This keeps their counts
- * separate.
+ * at one key can share an origin, if they predate level 2 or replaced the same deletion. Their counts stay separate.
  */
 export async function alignedApart(
   ports: MovePorts,

@@ -1,0 +1,142 @@
+/** Two devices create a record over the same deletion, apart. */
+import assert from 'node:assert/strict';
+import { test, type TestContext } from 'node:test';
+import { TIMEOUT } from '../patience.ts';
+import { loadRelease } from './releases.ts';
+import { type Device, formTeam, type Release } from './virtual-team.ts';
+
+const bucket = 'shop';
+const NAME = { bucket, key: 'New' };
+const JSON_VALUE = { encoding: 'utf8', contentType: 'application/json', fallback: true } as const;
+const FILE_BYTES = 2 ** 20 + 1;
+
+const read = (device: Device, key = NAME.key) => device.call('get', { bucket, key, r: 'one' });
+const keysAt = async (device: Device) => (await device.call('keys', { bucket })).keys.map(({ key }) => key);
+const rename = (device: Device, key: string) => device.call('move', { from: NAME, to: { bucket, key } });
+
+async function createAndTake(device: Device, row: object, amount: number): Promise<void> {
+  const { context } = await read(device);
+  await device.call('put', { ...NAME, ...JSON_VALUE, value: JSON.stringify(row), context });
+  await device.call('patch', { ...NAME, fields: [], add: [{ field: 'n', amount: `-${amount}` }], fallback: true });
+}
+
+async function upload(device: Device, filling: string): Promise<void> {
+  const file = { ...NAME, uploadId: `upload-of-device-${device.name}` };
+  const { fileId, partBytes } = await device.call('beginFile', { ...file, size: FILE_BYTES });
+  const hashes: string[] = [];
+  for (let at = 0; at < FILE_BYTES; at += partBytes) {
+    const bytes = Buffer.alloc(FILE_BYTES, filling).toString('base64', at, at + partBytes);
+    hashes.push((await device.call('putPart', { ...file, fileId, index: hashes.length, bytes, fallback: true })).hash);
+  }
+  const { context } = await read(device);
+  await device.call('putFile', {
+    ...file,
+    fileId,
+    size: FILE_BYTES,
+    hashes,
+    contentType: 'image/png',
+    context,
+    fallback: true,
+  });
+}
+
+/** @param release The release that Ben runs. */
+async function setUp(t: TestContext, release?: Release) {
+  const { team, ada } = await formTeam(t, ['ada']);
+  const ben = await team.add('ben', release);
+  await ben.call('join', { invite: (await ada.call('invite', {})).invite });
+  await team.pass(30_000);
+  await ada.call('beginBucket', { bucket });
+  await ada.call('put', { ...NAME, ...JSON_VALUE, value: '{}' });
+  await ada.call('deleteRecord', NAME);
+  await team.pass(5_000);
+  await team.separate([ada], [ben]);
+
+  /** Returns the values of each key, which both devices must have, and must have stopped writing. */
+  async function meet() {
+    await team.heal();
+    await team.pass(60_000);
+    const settled = await versionsAt(ada);
+    await team.pass(60_000);
+    for (const device of [ada, ben]) assert.deepEqual([await versionsAt(device), device.errors], [settled, []]);
+    return Object.fromEntries(settled.map(({ key, values }) => [key, values]));
+  }
+  return { ada, ben, meet };
+}
+
+async function versionsAt(device: Device) {
+  const versions = (await keysAt(device)).map(async (key) => {
+    const { siblings, context } = await read(device, key);
+    return { key, context, values: siblings.map(({ value }) => String(value)).toSorted() };
+  });
+  return Promise.all(versions);
+}
+
+async function checkDifferentRows(t: TestContext, release?: Release): Promise<void> {
+  const { ada, ben, meet } = await setUp(t, release);
+  await createAndTake(ada, { tool: 'drill', n: 10 }, 1);
+  await createAndTake(ben, { tool: 'saw', n: 10 }, 3);
+  await rename(ada, 'Drill');
+  await rename(ben, 'Saw');
+  assert.deepEqual(await meet(), { Drill: ['{"tool":"drill","n":9}'], Saw: ['{"tool":"saw","n":7}'] });
+}
+
+test('different rows keep their own titles and counts', TIMEOUT, (t) => checkDifferentRows(t));
+
+test('equal counters are one record with the additions of both', TIMEOUT, async (t) => {
+  const { ada, ben, meet } = await setUp(t);
+  await createAndTake(ada, { n: 10 }, 1);
+  await createAndTake(ben, { n: 10 }, 3);
+  assert.deepEqual(await meet(), { New: ['{"n":6}'] });
+});
+
+test('equal rows that are edited apart and both kept have their own counts', TIMEOUT, async (t) => {
+  const { ada, ben, meet } = await setUp(t);
+  for (const [device, amount] of [
+    [ada, 1],
+    [ben, 3],
+  ] as const) {
+    await createAndTake(device, { n: 10 }, amount);
+    await device.call('patch', { ...NAME, fields: [{ field: 'by', to: `"${device.name}"` }], fallback: true });
+  }
+  await meet();
+  await ada.call('keepBoth', { ...NAME, dot: (await read(ada)).siblings[0]!.dot });
+  assert.deepEqual(
+    Object.values(await meet())
+      .flat()
+      .toSorted(),
+    ['{"n":7,"by":"ben"}', '{"n":9,"by":"ada"}'],
+  );
+});
+
+for (const [filling, records] of [
+  ['a', 1],
+  ['b', 2],
+] as const)
+  test(
+    `large files are ${records === 1 ? 'one record if their bytes are equal' : 'two records if they differ'}`,
+    TIMEOUT,
+    async (t) => {
+      const { ada, ben, meet } = await setUp(t);
+      await upload(ada, 'a');
+      await upload(ben, filling);
+      await rename(ada, 'A');
+      await rename(ben, 'B');
+      assert.equal(Object.keys(await meet()).length, records);
+    },
+  );
+
+// @tier full: runs an earlier release
+// @needs history
+test('a row stays separate from one that 0.7 has created', TIMEOUT, async (t) =>
+  checkDifferentRows(t, await loadRelease('b900e349')),
+);
+
+// @tier full: runs an earlier release
+// @needs history
+test('a counter conflicts with an equal one that 0.7 has created, and each keeps its additions', TIMEOUT, async (t) => {
+  const { ada, ben, meet } = await setUp(t, await loadRelease('b900e349'));
+  await createAndTake(ada, { n: 10 }, 1);
+  await createAndTake(ben, { n: 10 }, 1);
+  assert.deepEqual(await meet(), { New: ['{"n":9}', '{"n":9}'] });
+});
