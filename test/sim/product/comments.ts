@@ -54,7 +54,8 @@ export async function* wrongThreads({ world, view }: { world: World; view: View 
   for (const device of world.comments.size > 0 ? world.devices : []) {
     const shown = await threadsOf(apiOf(device), view);
     for (const [step, { id, thing, writes }] of world.comments) {
-      const twins = model.withTwins(thing);
+      const twins = model.withJoined(thing);
+      world.exemptions.note('comments, erased: comments that may pass to a joined twin', id, model.isJoined(thing));
       const places = twins.map((twin) => view.find((item) => item.thing === twin)?.place);
       const texts = latest(writes).flatMap(({ text }) => text ?? []);
       const expected = places.map((place) =>
@@ -86,7 +87,6 @@ export async function* wrongInboxes({ world, view }: { world: World; view: View 
         yield `${device.name} reports the current version of ${placeOf(notice)} as overruled`;
     }
     for (const [step, { id, thing, author, mentioned, readBy, writes }] of world.comments) {
-      if (world.model.hasTwin(thing)) continue;
       const at = shown.findIndex((one) => one.id === id);
       const place = shown[at]?.place;
       const earlier = shown.slice(0, at).map((one) => byId.get(one.id));
@@ -117,16 +117,16 @@ export async function* unerasedComments({ world }: { world: World }): AsyncItera
 }
 
 function isErased(model: Model, { thing, writes }: Comment): boolean {
-  if (model.fate(thing) !== 'gone' || model.hasTwin(thing)) return false;
+  if (model.fate(thing) !== 'gone') return false;
   const end = model.events(thing, 'delete', 'depart').at(-1)!;
   if (end.kind === 'depart' && model.isSequential(thing) && writes.every((write) => saw(end, write))) return true;
   // A thing whose deletion has expired is not in the Trash.
-  return end.step > model.expiredAt && model.isEmptied(thing);
+  return end.step > model.expiredAt && model.withJoined(thing).every((twin) => model.isEmptied(twin));
 }
 
 /** The texts of each comment that the person's device has received. The device is asked only if some may be erased. */
 export async function commentsOn({ api, world, model, now }: Person, item: Item): Promise<string[]> {
-  if (model.events(item.thing, 'purge', 'depart').length > 0 || model.hasTwin(item.thing))
+  if (model.events(item.thing, 'purge', 'depart').length > 0 || model.isJoined(item.thing))
     return (await threadsOf(api, [item])).map(({ texts }) => texts);
   return [...world.comments.values()]
     .filter(({ thing }) => thing === item.thing)

@@ -3,7 +3,7 @@ import { kindOf, linksIn } from './content.ts';
 import { areConcurrent, type Event, type Model } from './model.ts';
 import type { Operation } from './operation.ts';
 import { type Allowed, type Person, skip } from './person.ts';
-import { nameOf, type Item, type View } from './view.ts';
+import { nameOf, sharesPlace, type Item, type View } from './view.ts';
 import type { World } from './world.ts';
 
 /** Long enough for every owner to see the keys, and for the first one to delete them. */
@@ -74,10 +74,11 @@ export function* disputedExpiries({
   model: Model;
   view: View;
 }): Iterable<string> {
-  for (const { thing, place, texts, isConflict } of view) {
+  for (const item of view) {
+    const { thing, place, texts, isConflict } = item;
     const ends = model.events(thing, 'delete', 'depart');
     const hasOnlyExpired = ends.length > 0 && ends.every(({ step }) => world.expiries.has(step));
-    if (hasOnlyExpired && isConflict && texts.length === 1 && !model.hasTwin(thing))
+    if (hasOnlyExpired && isConflict && texts.length === 1 && !sharesPlace(view, item))
       yield `${thing} at ${place} conflicts with its expiry`;
   }
 }

@@ -33,6 +33,7 @@ import {
   itemOf,
   nameOf,
   placeOf,
+  sharesPlace,
   textsOf,
   threadsOf,
   trashOf,
@@ -111,9 +112,10 @@ export const LAWS: Readonly<Record<string, (state: State) => Iterable<string> | 
         yield `${items.map(({ thing }) => thing).join(' and ')} share ${place}`;
   },
 
-  *place({ model, view }) {
+  *place({ world, model, view }) {
     for (const { thing, place, hasOtherTitle } of view) {
-      const twins = model.withTwins(thing);
+      const twins = model.withMovedAlong(thing);
+      world.exemptions.note('place: twins that were moved as one key', thing, twins.length > 1);
       if (!twins.some((twin) => model.allowsPlace(twin, place)))
         yield `${thing} is at ${place}, not ${[...model.places(thing)].join(' or ')}`;
       const moves = twins.flatMap((twin) => model.events(twin, 'move'));
@@ -122,8 +124,18 @@ export const LAWS: Readonly<Record<string, (state: State) => Iterable<string> | 
     }
   },
 
-  *merged({ model, view }) {
-    for (const { thing } of view.filter((item) => item.isConflict && !model.hasTwin(item.thing))) {
+  *merged({ world, model, view }) {
+    for (const item of view) {
+      const { thing, isConflict } = item;
+      if (
+        world.exemptions.note(
+          'merged, expiry: things that still share a key with a twin',
+          thing,
+          sharesPlace(view, item),
+        ) ||
+        !isConflict
+      )
+        continue;
       const edits = model.events(thing, 'write', 'count', 'rewrite', 'revive');
       const wholes = model.events(thing, 'delete', 'depart', 'revive');
       // A merge needs the version that both edits have seen.
@@ -135,7 +147,7 @@ export const LAWS: Readonly<Record<string, (state: State) => Iterable<string> | 
 
   *folders({ model, view }) {
     for (const things of model.neighbours()) {
-      const items = view.filter(({ thing }) => things.includes(thing) && !model.hasTwin(thing));
+      const items = view.filter(({ thing }) => things.includes(thing));
       if (new Set(items.map(({ place }) => folderOf(place))).size > 1)
         yield `a folder is split: ${items.map(describe).join(', ')}`;
     }
@@ -160,13 +172,19 @@ export const LAWS: Readonly<Record<string, (state: State) => Iterable<string> | 
     }
   },
 
-  *trash({ model, view, trash }) {
-    for (const thing of [...model.things.keys()].filter((one) => !model.hasTwin(one))) {
+  *trash({ world, model, view, trash }) {
+    for (const thing of model.things.keys()) {
       const items = trash.filter((item) => item.thing === thing);
       if (items.length > (itemOf(view, thing) ? 0 : 1))
         yield `${thing} is also in the Trash, at ${items.at(-1)!.place}`;
       if (model.fate(thing) !== 'gone' || !model.isRetained(thing)) continue;
       const { before } = model.events(thing, 'delete', 'depart').at(-1)!;
+      const isListedAsTwin =
+        items.length === 0 &&
+        model
+          .withJoined(thing)
+          .some((twin) => itemOf([...view, ...trash], twin) !== undefined || !model.isRetained(twin));
+      if (world.exemptions.note('trash: deleted things that a joined twin stands for', thing, isListedAsTwin)) continue;
       if (items[0] === undefined) yield `${thing} is not in the Trash`;
       else if (model.isSequential(thing) && !isDeepStrictEqual(items[0].content, before))
         yield `the Trash has ${describe(items[0])}, which is not the deleted version`;
@@ -174,8 +192,14 @@ export const LAWS: Readonly<Record<string, (state: State) => Iterable<string> | 
   },
 
   async *emptied({ world, model, view, trash }) {
-    const things = [...model.things.keys()].filter((thing) =>
-      model.withTwins(thing).every((twin) => model.isEmptied(twin)),
+    const things = [...model.things.keys()].filter(
+      (thing) =>
+        model.isEmptied(thing) &&
+        !world.exemptions.note(
+          'emptied: things whose joined twin remains',
+          thing,
+          !model.withJoined(thing).every((twin) => model.isEmptied(twin)),
+        ),
     );
     const places = new Set([
       ...[...view, ...trash, ...things.flatMap((thing) => model.events(thing))].map(({ place }) => place),
@@ -258,25 +282,28 @@ export const LAWS: Readonly<Record<string, (state: State) => Iterable<string> | 
   async *backlinks({ world, model, api, view }) {
     if (world.isPartitioned) yield* wrongLinkingNotes({ model, api, view });
     for (const { thing, place } of view) {
-      const ids = [...world.labels].flatMap(([id, owner]) => (itemOf(view, owner)?.place === place ? [id] : []));
-      if (ids.length === 0 || model.hasTwin(thing)) continue;
+      const ids = [...world.labels].flatMap(([id, owner]) =>
+        model.withJoined(owner).some((twin) => itemOf(view, twin)?.place === place) ? [id] : [],
+      );
+      if (ids.length === 0) continue;
       const rows = view.filter((row) => row.place !== place && ids.some((id) => row.texts.join().includes(id)));
       const found = (await api.links(nameOf(place))).backlinks.map(placeOf).filter((one) => kindOf(one) === 'row');
       yield* differences(`the list of rows that link to ${thing}`, found, [...new Set(rows.map((row) => row.place))]);
     }
   },
 
-  async *history({ model, api, view }) {
+  async *history({ world, model, api, view }) {
     for (const { thing, place, texts } of view) {
-      if (!model.isRetained(thing) || model.isThinned(thing)) continue;
       const versions = [...texts, ...textsOf((await readHistory(api, nameOf(place))).versions)];
       const kept = versions.filter((text) => thingIn(text) === thing).map((text) => contentOf([text]).tokens.join());
-      const ends = model.events(thing, 'delete', 'depart');
       for (const event of model.events(thing, 'create', 'write')) {
         const { step, after } = event;
-        if (!model.isSequential(thing) && ends.some((end) => saw(end, event))) continue;
         const isKept = kept.some((tokens) => tokens === after!.tokens.join() || tokens.split(',').includes(`w${step}`));
-        if (!isKept) yield `${thing} at ${place} lacks the version of step ${step}`;
+        const note = (reason: string, applies: boolean): boolean =>
+          world.exemptions.note(`history: versions missing after ${reason}`, `${thing} ${step}`, !isKept && applies);
+        const hasLapsed = note('expiry or emptying', model.hasLapsed(thing, event));
+        const isThinned = note('many newer ones', !hasLapsed && model.isThinned(thing, event));
+        if (!isKept && !hasLapsed && !isThinned) yield `${thing} at ${place} lacks the version of step ${step}`;
       }
     }
   },
@@ -396,7 +423,8 @@ async function* wrongLabels({ world, api, view }: Pick<State, 'world' | 'api' | 
   for (const [id, thing] of world.labels) {
     const record = await api.findRecord({ id });
     const found = record.state === 'found' ? placeOf(record) : record.state;
-    const expected = world.model.withTwins(thing).map((twin) => itemOf(view, twin)?.place ?? 'deleted');
+    world.exemptions.note('labels: labels that may open a joined twin', id, world.model.isJoined(thing));
+    const expected = world.model.withJoined(thing).map((twin) => itemOf(view, twin)?.place ?? 'deleted');
     if (!expected.includes(found)) yield `the label of ${thing} says ${found}, not ${expected.join(' or ')}`;
   }
 }

@@ -151,9 +151,20 @@ export class Model {
     return this.events(thing).every(({ kind, step }) => kind !== 'purge' && step > this.expiredAt);
   }
 
-  /** Whether the thing has so many versions that its history may have dropped some. */
-  isThinned(thing: string): boolean {
-    return this.events(thing).reduce((sum, { drafts = 0 }) => sum + 1 + drafts, 0) > CHANGES_KEPT;
+  /** Whether a version was emptied from the Trash, or replaced before the history expired. */
+  hasLapsed(thing: string, version: Event): boolean {
+    const isReplaced = this.events(thing).some(
+      (one) => one.step < this.expiredAt && one !== version && !saw(version, one),
+    );
+    return (
+      (version.step < this.expiredAt && isReplaced) || this.events(thing, 'purge').some((one) => saw(one, version))
+    );
+  }
+
+  /** Whether the thing has so many versions that its history may have dropped this one, or by default any. */
+  isThinned(thing: string, version = this.events(thing)[0]!): boolean {
+    const newer = this.events(thing).filter((one) => one !== version && !saw(version, one));
+    return newer.reduce((sum, { drafts = 0 }) => sum + 1 + drafts, 1) > CHANGES_KEPT;
   }
 
   /** The other things that may have been at one of this thing's places. */
@@ -164,7 +175,7 @@ export class Model {
     );
   }
 
-  /** Things that are created apart at one place are versions of one record, which share their count and label. */
+  /** Things that are created apart at one place are siblings there, until a person separates them. */
   withTwins(thing: string): string[] {
     const twins = new Set([thing]);
     for (const twin of twins) {
@@ -175,8 +186,21 @@ export class Model {
     return [...twins];
   }
 
-  hasTwin(thing: string): boolean {
-    return this.withTwins(thing).length > 1;
+  /** Twins become one record if a person keeps only one of them, or if both are deleted at one key. */
+  withJoined(thing: string): string[] {
+    return this.#withPaired(
+      thing,
+      (a, b) => a.kind === 'delete' && (b.kind === 'delete' || (b.kind === 'write' && a.step === b.step)),
+    );
+  }
+
+  /** Twins that were moved while they shared a key follow each other's concurrent moves. */
+  withMovedAlong(thing: string): string[] {
+    return this.#withPaired(thing, (a, b) => a.step === b.step && (a.kind === 'move' || a.kind === 'carry'));
+  }
+
+  isJoined(thing: string): boolean {
+    return this.withJoined(thing).length > 1;
   }
 
   /** The tokens that nobody has replaced or deleted. */
@@ -279,6 +303,16 @@ export class Model {
       const moments = [...events, ...this.folderMoves];
       return this.events(thing, 'revive').length > 0 || events.some((a) => moments.some((b) => areConcurrent(a, b)));
     });
+  }
+
+  /** The thing, and the twins that are linked to it by such pairs of changes at one place. */
+  #withPaired(thing: string, isPair: (a: Event, b: Event) => boolean): string[] {
+    const arePaired = (a: string, b: string): boolean =>
+      this.events(a).some((one) => this.events(b).some((other) => one.place === other.place && isPair(one, other)));
+    const paired = new Set([thing]);
+    for (const one of paired)
+      for (const twin of this.withTwins(one)) if (arePaired(one, twin) || arePaired(twin, one)) paired.add(twin);
+    return [...paired];
   }
 
   /** The folder that a person chose, and those to which moves of folders lead from there. */

@@ -550,7 +550,7 @@ async function labelOf(person: Person, thing: string): Promise<string> {
   const [id] = (await person.api.recordIds({ bucket, keys: [key] })).ids;
   demand(typeof id === 'string', 'labels', () => `${thing} gets no label`);
   const owner = person.world.labels.get(id) ?? thing;
-  demand(person.model.withTwins(thing).includes(owner), 'labels', () => `${thing} gets the label of ${owner}`);
+  demand(person.model.withJoined(thing).includes(owner), 'labels', () => `${thing} gets the label of ${owner}`);
   person.world.labels.set(id, thing);
   return id;
 }

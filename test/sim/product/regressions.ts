@@ -990,4 +990,9 @@ export const REGRESSIONS: readonly (readonly [rule: string, seed: number, steps:
     1,
     '4 ada create shop/N.json; 5 ada delete t4; 6 ben separate; 7 ada create shop/N.json; 8 ben create shop/N.json; 9 ada move t7 shop/Drill.json; 10 ben move t8 shop/Saw.json; 11 ada take t7; 12 ben take t8',
   ],
+  [
+    'a row that survives the deletion of its key lacks the takings of its twin',
+    1,
+    '4 ada create shop/N.json; 5 ben separate; 6 ada create shop/X.json; 7 ben create shop/X.json; 8 ada take t6; 9 ben take t7; 10 cleo separate ben; 11 ada take t6; 12 ben delete t7',
+  ],
 ];

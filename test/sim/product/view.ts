@@ -34,6 +34,10 @@ export function itemOf<T extends Item>(view: readonly T[], thing: string): T | u
   return view.find((item) => item.thing === thing);
 }
 
+export function sharesPlace(view: View, { thing, place }: Item): boolean {
+  return view.some((other) => other.place === place && other.thing !== thing);
+}
+
 /** The calls of a device, as a window has them. They do not move the clock. */
 export function apiOf(device: Device): Api {
   const get = (_: Api, name: CallName) => (params: unknown) => callWithDefect(device, name, params);
