@@ -211,13 +211,8 @@ export class Model {
       event.isRollback === true &&
       event.after?.tokens.includes(token) === false &&
       events.some((earlier) => adds(earlier, token) && saw(event, earlier));
-    // An undelete returns one version of a deleted conflict, which replaces the others.
-    const leavesDeleted = (event: Event, token: string): boolean =>
-      event.kind === 'revive' &&
-      event.after?.tokens.includes(token) === false &&
-      this.events(thing, 'delete').some((end) => saw(event, end) && end.before?.tokens.includes(token) === true);
     const isDropped = (token: string): boolean =>
-      events.some((event) => drops(event, token) || rollsBack(event, token) || leavesDeleted(event, token));
+      events.some((event) => drops(event, token) || rollsBack(event, token));
     const isKept = (token: string, event: Event): boolean =>
       event.before?.tokens.includes(token) === true
         ? !isDropped(token)

@@ -18,7 +18,15 @@ import type { Operation } from './operation.ts';
 import { drawCompanions, startWithOwner } from './partitioned.ts';
 import { PEOPLE_OPERATIONS } from './people.ts';
 import { type Person, skip } from './person.ts';
-import { afterRestoreToTime, afterUndo, hasLeft, isAttached, placesAfterMove, placesAfterUndo } from './predictions.ts';
+import {
+  afterRestoreToTime,
+  afterUndelete,
+  afterUndo,
+  hasLeft,
+  isAttached,
+  placesAfterMove,
+  placesAfterUndo,
+} from './predictions.ts';
 import { SHEET_ROW_OPERATIONS } from './sheet-rows.ts';
 import { apiOf, filesIn, type Item, itemOf, nameOf, placeOf, textsOf, threadsOf, trashOf, viewOf } from './view.ts';
 
@@ -270,7 +278,7 @@ export const OPERATIONS: Readonly<Record<string, Operation>> = {
         ...(item.version !== undefined && { version: item.version }),
       });
       await person.review((other, old) => {
-        if (other === thing) return [item.content];
+        if (other === thing) return afterUndelete(person, item);
         return old === undefined && isAttached(person, other, [item]) ? [itemOf(trash, other)?.content] : undefined;
       });
     },

@@ -1,6 +1,6 @@
 /** Predicts the effects of moves, undos and going back, from the steps that the person's device has received. */
 import { isDeepStrictEqual } from 'node:util';
-import { kindOf, linksIn } from './content.ts';
+import { kindOf, linksIn, overlaps } from './content.ts';
 import { afterUndoneMove } from './expiry.ts';
 import { areConcurrent, type Event, folderOf, latest, saw } from './model.ts';
 import type { Allowed, Person } from './person.ts';
@@ -42,6 +42,18 @@ export function placesAfterUndo(
   if (item.place !== done.place || person.view.some(({ place }) => place === done.from)) return undefined;
   const hasStayed = since(person, thing, done).every(({ kind }) => !['move', 'carry', 'revive'].includes(kind));
   return hasStayed && !person.model.isTorn(thing, person.now) ? [done.from] : [done.from, item.place];
+}
+
+/** An undelete returns the version that the Trash shows, with the edits of the other versions that were deleted. */
+export function afterUndelete({ model, now }: Person, { thing, content }: Item): Allowed {
+  const known = model.knownAt(now);
+  if (known.isSequential(thing)) return [content];
+  const deleted = latest(known.events(thing, 'delete', 'depart')).map(({ before }) => before);
+  const edits = known.events(thing, 'write', 'revive');
+  const mayClash = edits.some((a) => edits.some((b) => areConcurrent(a, b) && overlaps(a, b)));
+  const tokens = [...new Set([content, ...deleted].flatMap((one) => one?.tokens ?? []))].sort();
+  const merged = { ...content, tokens: tokens.filter((token) => known.allowsToken(thing, token)) };
+  return mayClash || !known.isRetained(thing) ? [{ of: [content, ...deleted] }] : [merged];
 }
 
 /** An undo reverts each thing that still holds what the job left. */

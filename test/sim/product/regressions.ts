@@ -821,7 +821,7 @@ export const REGRESSIONS: readonly (readonly [rule: string, seed: number, steps:
     '1 ada create office/a/N1.md; 2 ben create office/a/N2.md; 3 dan create office/a/N3.json; 4 cleo create office/a/N4.json; 5 cleo separate ada; 6 cleo move-folder office/a/ attic/c/; 7 eve take t3; 8 ada link t2 t3; 9 ben correct-name; 10 cleo comment t3; 11 ben move-bucket office/ yard/ crash=5; 12 ben link t1 t4; 13 eve export; 14 dan move-bucket yard/ attic/ crash-alone=2; 15 ada take t4; 16 eve export-folder yard; 17 cleo link-row t3 t4; 18 cleo delete t3; 19 ben take t4; 20 dan choose t3 a; 21 ben delete t3; 22 ada export; 23 cleo delete t1; 24 eve correct-name; 25 ada move t4 office/a/N4.json; 26 cleo edit t4; 27 ben add-column t4; 28 eve mirror yard; 29 ben move t1 shop/a/N1.md; 30 dan correct-name; 31 dan edit-body t4; 32 ben export-folder yard; 33 cleo edit-body t4; 34 eve move-to-same t4 office/a/N4.json; 35 cleo import attic/c/N35.md; 36 ada create shop/N36.json; 37 dan new-folder attic; 38 cleo comment t2; 39 dan edit t1; 40 cleo edit t36',
   ],
   [
-    'a late edit does not return the deleted side of a conflict',
+    'both sides of a deleted conflict survive its undelete and a late edit',
     1,
     '4 cleo create office/N4.json; 10 ben separate; 11 cleo add-column t4; 14 ada open-file t4; 16 ada crash; 18 ben edit t4; 19 ada heal; 22 ben delete t4; 23 ada separate ada; 27 cleo undelete t4; 40 ada save-file 14',
   ],
