@@ -7,11 +7,7 @@ import { readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { TestContext } from 'node:test';
 import { keyOfWords } from '../../../main/base/formats/printed-words.ts';
-import { IDENTITY_KEY, identityOperation, type SavedIdentity } from '../../../storage/identity.ts';
-import { Database } from '../../../storage/level/database.ts';
-import { createLevel } from '../../../storage/level/level.ts';
-import { rowCodec } from '../../../storage/level/row-codec.ts';
-import { readMarker } from '../../../storage/marker-file.ts';
+import { markAsOriginal } from '../../original-store.ts';
 import { PATIENCE_MS } from '../../patience.ts';
 import type { Json } from '../../replay/normalize.ts';
 import { untar } from '../../untar.ts';
@@ -122,20 +118,9 @@ export class ReleasedFolder {
     return this.#run(join(this.root, 'new'), 'new', ['--create-team', 'New', '--partitions', '16'], use);
   }
 
-  /** Makes the store count as the one that the release closed. After unpacking, its marker file shows it to be a copy. */
   async markAsOriginal(): Promise<void> {
-    const dir = join(this.dataDir, 'store');
     const { encryption } = this.expected;
-    const codec = rowCodec(encryption && (await keyOfWords(encryption.words)));
-    const level = createLevel(dir);
-    await level.open();
-    const database = new Database(dir, createLevel, level, { codec });
-    try {
-      const saved = JSON.parse(String(database.get(IDENTITY_KEY))) as SavedIdentity;
-      await database.write([identityOperation({ ...saved, marker: readMarker(dir) })]);
-    } finally {
-      await database.close();
-    }
+    await markAsOriginal(this.dataDir, encryption && (await keyOfWords(encryption.words)));
   }
 
   /** Deletes the device key, and restores it under a new passphrase with `start --recover` and the unlock words. */

@@ -22,7 +22,7 @@ const CORRECTIONS: Readonly<Record<string, Partial<Exchange>>> = {
 
 const sha256 = (bytes: Uint8Array): string => createHash('sha256').update(bytes).digest('hex');
 
-for (const release of ['4a5ccde', '8983cfe2', 'b48c349a', 'd6e6b334', 'b5f3b76e', 'fcc70895']) {
+for (const release of ['4a5ccde', '8983cfe2', 'b48c349a', 'd6e6b334', 'b5f3b76e', 'fcc70895', 'b900e349']) {
   test(`ST-129 a data folder from release ${release} opens without loss`, (t) => opensWithoutLoss(t, release));
 
   // @tier full
@@ -36,7 +36,7 @@ test('the contexts, write ids and undo of 0.4 work in an encrypted folder', (t) 
 test('an encrypted folder of 0.5 opens without loss by its passphrase, and by its unlock words', (t) =>
   opensWithoutLoss(t, 'b5f3b76e-encrypted', ['open', 'recover']));
 
-for (const name of ['b5f3b76e', 'b5f3b76e-encrypted', 'fcc70895'])
+for (const name of ['b5f3b76e', 'b5f3b76e-encrypted', 'fcc70895', 'b900e349'])
   test(`a cursor of the change feed stays valid when the folder ${name} is upgraded in place`, async (t) => {
     const folder = await ReleasedFolder.unpack(t, name);
     const { bucket, cursor, changes } = folder.expected.feed ?? assert.fail('the fixture has no cursor');
