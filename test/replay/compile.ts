@@ -1,6 +1,6 @@
-/** Compiles the programs in `test/fixtures/programs` against the client's declarations. */
+/** Compiles the programs in `test/fixtures/programs` against the package's declarations. */
 import { execFile } from 'node:child_process';
-import { copyFile, writeFile } from 'node:fs/promises';
+import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { writeDeclarations } from '../../main/scripts/declarations.ts';
 import { PATIENCE_MS } from '../patience.ts';
@@ -8,11 +8,16 @@ import type { Json } from './normalize.ts';
 
 const PROGRAMS = join(import.meta.dirname, '../fixtures/programs');
 const COMPILER = join(import.meta.dirname, '../../node_modules/@typescript/native/bin/tsc');
+const ENTRIES = Object.entries({
+  ringleaf: 'client/index',
+  'ringleaf/member': 'embed/member',
+  'ringleaf/testing': 'embed/testing',
+});
 const OPTIONS = {
   module: 'nodenext',
   target: 'es2022',
   types: [],
-  paths: { ringleaf: ['./types/client/index.d.ts'] },
+  paths: Object.fromEntries(ENTRIES.map(([specifier, entry]) => [specifier, [`./types/${entry}.d.ts`]])),
   strict: true,
   exactOptionalPropertyTypes: true,
   skipDefaultLibCheck: true,
@@ -26,8 +31,11 @@ const OPTIONS = {
  */
 export async function compileProgram(root: string, project: string, name: string): Promise<Json> {
   const file = `${name}.mts`;
-  await writeDeclarations(join(root, 'main'), 'client/index.ts', join(project, 'types'));
-  await copyFile(join(PROGRAMS, `${file}.txt`), join(project, file));
+  const source = await readFile(join(PROGRAMS, `${file}.txt`), 'utf8');
+  for (const [specifier, entry] of ENTRIES)
+    if (source.includes(`from '${specifier}'`))
+      await writeDeclarations(join(root, 'main'), `${entry}.ts`, join(project, 'types'));
+  await writeFile(join(project, file), source);
   await writeFile(join(project, 'tsconfig.json'), JSON.stringify({ compilerOptions: OPTIONS, files: [file] }));
   return new Promise((resolve, reject) => {
     execFile(process.execPath, [COMPILER], { cwd: project, timeout: PATIENCE_MS }, (cause, stdout) => {
