@@ -14,8 +14,11 @@ import { unlessUnreachable } from '../../base/engine/outcomes.ts';
 import { workerRankOf } from '../../base/engine/turns.ts';
 import { type Keys, openKeys } from '../../base/engine/keys.ts';
 import { isJsonType } from '../../base/formats/charset.ts';
+import { fileFactsOf } from '../../base/formats/manifest.ts';
+import { DEFAULT_CONTENT_TYPE } from '../../base/formats/values.ts';
 import { type Read, savedRows, type SavedRows, savedValueOrUndefined } from '../../base/runtime/saved.ts';
 import { isFile } from '../../shared/content-type.ts';
+import { essenceOf } from '../../shared/type-essence.ts';
 import { readSchema } from '../columns/schemas.ts';
 import type { Links } from '../links/links.ts';
 import { expiredMarks, mergeExpired } from '../moves/deleted/expired.ts';
@@ -54,6 +57,15 @@ interface Timed {
 
 /** Programs keep times in text and number columns too. */
 const TIME_KINDS: readonly DeclaredKind[] = ['date', 'text', 'number'];
+
+/** Matches `plan.dwg` and `plans.7z`, but not `session.1042`. */
+const FILE_EXTENSION = /[^/]\.\d?[a-z]\w{0,11}$/i;
+
+/** Whether neither the type nor the key suggests a file, as with the bytes that a program stores. */
+function isBinaryValue({ key, contentType }: IndexEntry): boolean {
+  const type = fileFactsOf(contentType)?.contentType ?? contentType;
+  return essenceOf(type) === DEFAULT_CONTENT_TYPE && !FILE_EXTENSION.test(key);
+}
 
 /** A lost note only delays expiry. */
 export function notesOf({ store }: ExpiryPorts, bucket: string): SavedRows<Note> {
@@ -131,16 +143,30 @@ export class Scan {
 
   /** Deletes the due files that nothing links to. Call this after the last `check`. Returns false if it ended early. */
   async finish(mustStop: () => boolean): Promise<boolean> {
-    if (this.#files.length === 0) return true;
-    const files = this.#files.map(({ row }) => row.key);
+    const isFolder = this.#ports.engine.bucketSettings(this.#bucket).merging === 'auto';
+    const isValue = ({ row }: Timed): boolean => !isFolder && isBinaryValue(row);
+    const [values, attachments] = [this.#files.filter(isValue), this.#files.filter((file) => !isValue(file))];
+    return (
+      (await this.#deleteUnlinked(values, { reachableOnly: true }, mustStop)) &&
+      this.#deleteUnlinked(attachments, { reachableOnly: false }, mustStop)
+    );
+  }
+
+  async #deleteUnlinked(
+    due: readonly Timed[],
+    extent: { reachableOnly: boolean },
+    mustStop: () => boolean,
+  ): Promise<boolean> {
+    if (due.length === 0) return true;
+    const files = due.map(({ row }) => row.key);
     const { linked, unindexed } =
-      (await unlessUnreachable(this.#ports.links.linkedFiles(this.#bucket, files, this.#gone))) ?? {};
+      (await unlessUnreachable(this.#ports.links.linkedFiles(this.#bucket, files, this.#gone, extent))) ?? {};
     if (linked === undefined) {
       this.counts.filesKept = true;
       if (unindexed !== undefined) this.counts.unindexed = unindexed;
       return false;
     }
-    const loose = this.#files.filter(({ row }) => !linked.has(row.key));
+    const loose = due.filter(({ row }) => !linked.has(row.key));
     for (const group of groupsOf(loose, ({ row }) => row.size))
       if (!(await this.#deleteAll(group)) || mustStop()) return false;
     return true;

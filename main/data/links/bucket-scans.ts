@@ -23,6 +23,8 @@ export interface ScanRequest {
   readonly sourcesOnly?: boolean;
   /** Requires so many owners that the listing has every acknowledged write. */
   readonly needsQuorum: boolean;
+  /** Leaves out the partitions whose owners are all offline, instead of failing. */
+  readonly reachableOnly?: boolean;
 }
 
 export type ScanResult = readonly KnownKey[] | 'too-large' | 'unreachable';
@@ -54,10 +56,14 @@ export class BucketScans {
   }
 
   async #scan(request: ScanRequest): Promise<ScanResult> {
-    const { bucket, keysMax, sourcesOnly = false, needsQuorum } = request;
+    const { bucket, keysMax, sourcesOnly = false, needsQuorum, reachableOnly = false } = request;
     const rows: IndexEntry[] = [];
-    for await (const page of listPages(this.#engine, { bucket, prefix: '', isThorough: needsQuorum })) {
-      if (page.partial.length > 0 && page.isGainingCopy !== true) return 'unreachable';
+    for await (const page of listPages(this.#engine, {
+      bucket,
+      prefix: '',
+      isThorough: needsQuorum || reachableOnly,
+    })) {
+      if (!reachableOnly && page.partial.length > 0 && page.isGainingCopy !== true) return 'unreachable';
       if (needsQuorum && (page.isMaybeStale === true || page.away !== undefined)) return 'unreachable';
       if (rows.push(...(sourcesOnly ? page.entries.filter(mayBeSource) : page.entries)) > keysMax) return 'too-large';
     }

@@ -310,12 +310,14 @@ export class Links {
 
   /**
    * Returns those of a bucket's `files` that a note or record links to, apart from the bucket's keys `without`. `linked`
-   * is absent if keys that could not be checked may link to the others.
+   * is absent if keys that could not be checked may link to the others. With `reachableOnly`, the keys that only
+   * offline devices have do not count.
    */
   async linkedFiles(
     bucket: string,
     files: readonly string[],
     without: readonly string[],
+    { reachableOnly = false } = {},
   ): Promise<Unindexed & { readonly linked?: ReadonlySet<string> }> {
     const { off } = this.#switches;
     if (!(await this.#search.linkIndex().catchUp(WAIT_MS))) return {};
@@ -324,21 +326,32 @@ export class Links {
     const nameOf = (key: string): KeyName => ({ bucket, key });
     const find = (keys: readonly KnownKey[]) =>
       graph.query('linkedFiles', { ...known, keys }, (all) => [files.map(nameOf), without.map(nameOf), all]);
+    const isInDoubt = (): boolean => (reachableOnly ? off !== this.#switches.off : graph.isPartial);
     let linked = await find([]);
-    if (linked.length < files.length && !graph.isPartial) {
-      const partitioned = off.size === 0 ? [] : await this.#owners.partitionedBuckets('proof', [...off]);
+    if (linked.length < files.length && !isInDoubt()) {
+      const partitioned =
+        off.size === 0 || reachableOnly ? [] : await this.#owners.partitionedBuckets('proof', [...off]);
       const scanned: (readonly KnownKey[])[] = [];
       // In a bucket that every device stores, the index lacks the edits that this device has missed while it was off.
-      for (const one of new Set([...off, bucket])) {
+      // An uncovered bucket may have online owners whose index cannot answer, such as members of 0.6.
+      for (const one of new Set([...off, bucket, ...graph.uncovered])) {
         const extent = one === bucket ? { keysMax: Infinity } : { keysMax: SCANNED_SOURCES_MAX, sourcesOnly: true };
         const needsQuorum = partitioned.includes(one);
-        const keys = await this.#scans.scan({ bucket: one, body: known.bodies.get(one), needsQuorum, ...extent });
+        const keys = await this.#scans.scan({
+          bucket: one,
+          body: known.bodies.get(one),
+          needsQuorum,
+          reachableOnly,
+          ...extent,
+        });
+        // A large bucket with search must not stop expiry, so the answers of its indexes suffice.
+        if (keys === 'too-large' && !off.has(one)) continue;
         if (typeof keys === 'string') return keys === 'too-large' ? { unindexed: [one] } : {};
         scanned.push(keys);
       }
       linked = await find(scanned.flat());
     }
-    return linked.length < files.length && graph.isPartial ? {} : { linked: new Set(linked.map(({ key }) => key)) };
+    return linked.length < files.length && isInDoubt() ? {} : { linked: new Set(linked.map(({ key }) => key)) };
   }
 
   async #openGraph(mode: Mode, options: GraphOptions = {}): Promise<RingGraph> {

@@ -61,6 +61,11 @@ export class RingGraph {
     return this.#uncovered.size > 0 || this.#init.hasSwitched();
   }
 
+  /** The known buckets for which too few owners have answered so far. */
+  get uncovered(): readonly string[] {
+    return [...this.#uncovered].filter((bucket) => bucket !== UNKNOWN_BUCKETS);
+  }
+
   /** The buckets without search that the results so far have left out. */
   get unindexed(): ReadonlySet<string> {
     return this.#unindexed;
