@@ -134,9 +134,12 @@ test('a row stays separate from one that 0.7 has created', TIMEOUT, async (t) =>
 
 // @tier full: runs an earlier release
 // @needs history
-test('a counter conflicts with an equal one that 0.7 has created, and each keeps its additions', TIMEOUT, async (t) => {
+test('a counter is one record with an equal one that 0.7 has created', TIMEOUT, async (t) => {
   const { ada, ben, meet } = await setUp(t, await loadRelease('b900e349'));
   await createAndTake(ada, { n: 10 }, 1);
   await createAndTake(ben, { n: 10 }, 1);
-  assert.deepEqual(await meet(), { New: ['{"n":9}', '{"n":9}'] });
+  assert.deepEqual(await meet(), { New: ['{"n":8}'] });
+  for (const device of [ada, ben])
+    await device.call('patch', { ...NAME, fields: [], add: [{ field: 'n', amount: '-1' }] });
+  assert.deepEqual(await meet(), { New: ['{"n":6}'] });
 });

@@ -13,11 +13,11 @@ const remove = (device: Device, key = 'N') => device.call('deleteRecord', { buck
 const rename = (device: Device) => device.call('move', { from: { bucket, key: 'N' }, to: { bucket, key: 'M' } });
 
 /** Saves a note that has each word of `words` in a section of its own. */
-async function save(device: Device, words: string, key = 'N'): Promise<void> {
-  const { context } = await read(device, key);
+async function save(device: Device, words: string, key = 'N', seen?: string): Promise<string> {
+  const context = seen ?? (await read(device, key)).context;
   const value = words.replaceAll(' ', '\n\n---\n\n');
   const content = { value, encoding: 'utf8', contentType: 'text/markdown', fallback: true } as const;
-  await device.call('put', { bucket, key, ...content, ...(context !== '' && { context }) });
+  return (await device.call('put', { bucket, key, ...content, ...(context !== '' && { context }) })).context;
 }
 
 /** The words of each key's siblings, with `-` for a deletion. */
@@ -50,7 +50,13 @@ async function setUp(t: TestContext, merging: 'auto' | 'people' = 'auto') {
     await team.separate([ada], [ben], [cleo]);
     return found;
   }
-  return { team, ada, ben, cleo, meet };
+  /** Cleo receives Ada's current versions, but not the earlier ones. */
+  async function meetWithoutHistory(): Promise<void> {
+    team.network.loses = (frame, sender) => sender === 'ada' && /versions|history/.test(decodeMessage(frame).kind);
+    await meet(ada, cleo);
+    team.network.loses = () => false;
+  }
+  return { team, ada, ben, cleo, meet, meetWithoutHistory };
 }
 
 async function restart(device: Device, release?: Release): Promise<void> {
@@ -102,21 +108,21 @@ test('an undelete restores the clashing edits of two deletions as siblings', asy
   assert.deepEqual(await meet(ada, ben), {});
   await ben.call('undelete', { bucket, key: 'N' });
   assert.deepEqual(await meet(ada, ben), { N: ['ash red', 'elm red'] });
+  const { base, baseIsOld } = await read(ada, 'N');
+  assert.deepEqual([base?.value?.slice(0, 3), baseIsOld], ['oak', undefined]);
 });
 
 for (const successor of [undefined, 'new'])
   // @tier ci
   test(`only the last deleted version follows, once its device is back: ${successor ?? 'no'} successor`, async (t) => {
-    const { team, ada, ben, cleo, meet } = await setUp(t);
+    const { ada, ben, cleo, meet, meetWithoutHistory } = await setUp(t);
     await save(ada, 'oak draft');
     await meet(ada, cleo);
     await save(ada, 'ash red');
     await remove(ada);
     if (successor !== undefined) await save(ada, successor);
     await rename(ben);
-    team.network.loses = (frame, sender) => sender === 'ada' && /versions|history/.test(decodeMessage(frame).kind);
-    await meet(ada, cleo);
-    team.network.loses = () => false;
+    await meetWithoutHistory();
     const others = successor === undefined ? {} : { N: [successor] };
     assert.deepEqual(await meet(ben, cleo), { M: ['oak red'], ...others });
     for (const device of [ben, cleo]) await restart(device);
@@ -136,6 +142,61 @@ test('an earlier version does not stand in for a deleted one that has expired', 
     await team.pass(11_000);
   }
   assert.deepEqual(await meet(ada, ben, cleo), { M: ['oak red'] });
+});
+
+// @tier ci
+test('an earlier version does not stand in for one that left with a removed device', async (t) => {
+  const { ada, ben, cleo, meet, meetWithoutHistory } = await setUp(t);
+  const { memberId } = await ada.call('status', {});
+  await save(ada, 'oak draft');
+  await meet(ada, cleo);
+  await save(ada, 'ash red');
+  await remove(ada);
+  await meetWithoutHistory();
+  await cleo.call('removeMember', { memberId });
+  await rename(ben);
+  assert.deepEqual(await meet(ben, cleo), { M: ['oak red'] });
+});
+
+// @tier ci
+test('a deleted edit follows a note that was renamed while its device was offline', async (t) => {
+  const { ada, ben, cleo, meet, meetWithoutHistory } = await setUp(t);
+  await save(ada, 'ash red');
+  await remove(ada);
+  await meetWithoutHistory();
+  await save(ben, 'oak blue');
+  assert.deepEqual(await meet(ben, cleo), { N: ['-', 'oak blue'] });
+  await rename(ben);
+  assert.deepEqual(await meet(ada, ben, cleo), { M: ['ash blue'] });
+});
+
+// @tier ci
+test('an undelete has the additions of a version that only an offline device has', async (t) => {
+  const { ada, cleo, meet, meetWithoutHistory } = await setUp(t);
+  const row = { bucket, key: 'Row', fallback: true };
+  await ada.call('put', { ...row, value: '{"n":10}', encoding: 'utf8', contentType: 'application/json' });
+  await meet(ada, cleo);
+  await ada.call('patch', { ...row, fields: [], add: [{ field: 'n', amount: '-3' }] });
+  await remove(ada, 'Row');
+  await meetWithoutHistory();
+  await cleo.call('undelete', { bucket, key: 'Row' });
+  assert.deepEqual((await meet(ada, cleo))['Row'], ['n 7']);
+});
+
+test('a read has the deleted edit at once, and further saves keep it', async (t) => {
+  const { team, ada, ben, meet } = await setUp(t);
+  await team.heal();
+  await team.pass(5_000);
+  let { context } = await read(ben, 'N');
+  await save(ada, 'ash red');
+  await remove(ada);
+  context = await save(ben, 'oak b', 'N', context);
+  assert.deepEqual(await notesAt(ben), { N: ['-', 'ash b'] });
+  for (const words of ['oak bl', 'oak blue']) {
+    context = await save(ben, words, 'N', context);
+    await team.pass(15_000);
+  }
+  assert.deepEqual(await meet(ada, ben), { N: ['-', 'ash blue'] });
 });
 
 test('text that was emptied from the Trash does not return', async (t) => {

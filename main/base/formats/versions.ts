@@ -1,7 +1,7 @@
 /** Helpers for the versions of a key and their causal contexts. */
 import { createHash } from 'node:crypto';
 import * as v from 'valibot';
-import { covers, only, parseDot, sharedVector, union, unionOf } from '../../../p2p/index.ts';
+import { covers, only, parseDot, sharedVector, union, unionOf, withoutMarks } from '../../../p2p/index.ts';
 import type { CausalContext, Dot, EarlierVersion, KeyState, ReadSibling } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
 
@@ -62,4 +62,9 @@ export function isIn(context: CausalContext, { dot, attempts = [dotOf(dot)] }: E
 /** The versions that none of the others has replaced. */
 export function latestVersions<V extends EarlierVersion>(versions: readonly V[]): readonly V[] {
   return versions.filter((one) => !versions.some((other) => other !== one && isIn(other.past, one)));
+}
+
+/** A name for the latest writes in a version's context. Empty if it has seen none. */
+export function writesSeenBy({ past }: Pick<ReadSibling, 'past'>): string {
+  return [...withoutMarks(past).upper].map(String).toSorted().join();
 }

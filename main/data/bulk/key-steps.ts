@@ -113,7 +113,7 @@ async function reviveExpired(ports: MovePorts, source: KeyName, name: KeyName): 
   if (version === undefined) return false;
   const origin = await resolveRecordOrigin(ports, name, version);
   if (origin === undefined || !(await cameFrom(ports, name, version, source))) return false;
-  await revive(ports, name, origin, [version]);
+  await revive(ports, name, origin, { contents: [version] });
   return hasArrivedFrom(ports, source, name);
 }
 
@@ -158,14 +158,14 @@ export async function undeleteVersions(
   if (found.state === 'live' || (found.state === 'departed' && known !== undefined)) throw changed();
   const at = found.state === 'unknown' ? name : found.name;
   // A concurrent deletion may have covered further edits.
-  const saved =
+  const { contents: saved, base } =
     deleted.length === dots.length && dots.length > 0
       ? await mergeLastVersions(ports, at, await readLastVersions(ports, at, origin))
-      : await journal.replaced(name);
+      : { contents: await journal.replaced(name) };
   const restored =
     [saved, deleted].find(({ length }) => length > 0) ?? (await findNewestRecordVersion(ports, name, origin, versions));
   if (restored.length === 0) throw new ApiError('NOT_FOUND', t.phrase('noEarlierVersion'));
-  const from = await revive(ports, at, origin, restored);
+  const from = await revive(ports, at, origin, { contents: restored, base });
   return { from, restored: restored.map(hashOfVersion) };
 }
 

@@ -3,11 +3,18 @@ import type { ReadSibling } from '../../../p2p/index.ts';
 import { covering, isLive, latestVersions } from '../../base/formats/versions.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { readPeriods } from '../columns/schemas.ts';
-import { mergedOf, tracedRounds } from '../moves/late/merge-base.ts';
+import { mergedOf, sharedBase, tracedRounds } from '../moves/late/merge-base.ts';
 import { isSame } from '../moves/moving/writes.ts';
 import { isFollowedIn, type MovePorts } from '../moves/ports.ts';
+import { Acts } from '../moves/record/acts.ts';
 import { aligned, counted } from '../moves/record/counted.ts';
-import { loadLineage } from '../moves/record/lineage.ts';
+import { readKeyHistory } from '../moves/record/lineage.ts';
+
+export interface DeletedContent {
+  readonly contents: readonly ReadSibling[];
+  /** The common ancestor of two contents that clash. */
+  readonly base?: ReadSibling | undefined;
+}
 
 /** The last versions of the record's latest stay at the key. Empty in a bucket that does not merge automatically. */
 export async function readLastVersions(
@@ -16,8 +23,7 @@ export async function readLastVersions(
   origin: string,
 ): Promise<readonly ReadSibling[]> {
   if (!isFollowedIn(ports, name.bucket)) return [];
-  const history = await ports.keys.history(name);
-  const lineage = await loadLineage(ports, name, history, history.versions);
+  const { history, lineage } = await readKeyHistory(ports, name);
   const values = history.versions.filter((one) => isLive(one) && lineage.departureOf(one) === undefined);
   const records = await Promise.all(values.map((one) => counted(ports, name, one)));
   const own = latestVersions(records.filter(({ origins }) => origins.includes(origin)).map(({ version }) => version));
@@ -29,8 +35,9 @@ export async function mergeLastVersions(
   ports: MovePorts,
   name: KeyName,
   versions: readonly ReadSibling[],
-): Promise<readonly ReadSibling[]> {
-  const records = await Promise.all(versions.map((one) => counted(ports, name, one)));
+): Promise<DeletedContent> {
+  const { siblings } = await ports.keys.read(name);
+  const records = await Promise.all(versions.map((one) => counted(ports, name, one, siblings)));
   const values = records.map((one) => ({ ...aligned(one, records), name }));
   const left = new Map(values.map(({ version }) => [version.dot, version]));
   const periods = await readPeriods(ports.keys.engine, name.bucket);
@@ -40,5 +47,10 @@ export async function mergeLastVersions(
     if (a === undefined || b === undefined || merged === undefined) break;
     left.set(a.dot, { ...a, value: merged.value, contentType: merged.contentType }).delete(b.dot);
   }
-  return [...left.values()].filter((one, at, all) => all.findIndex((other) => isSame(one, other)) === at);
+  const contents = [...left.values()].filter((one, at, all) => all.findIndex((other) => isSame(one, other)) === at);
+  const [a, b, ...more] = values;
+  if (contents.length < 2 || a === undefined || b === undefined || more.length > 0) return { contents };
+  const acts = await Acts.readFor(ports, values);
+  const base = acts && (await sharedBase(ports, acts, a, b));
+  return { contents, base: base && aligned(base, values).version };
 }

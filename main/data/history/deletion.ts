@@ -1,6 +1,6 @@
 /** Deletes and undeletes records. Undeleting or restoring a note also undeletes the files that it links to. */
 import { randomUUID } from 'node:crypto';
-import type { HistoryOutcome, ReadSibling } from '../../../p2p/index.ts';
+import type { HistoryOutcome } from '../../../p2p/index.ts';
 import { createWriteId } from '../../../p2p/write-id.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { Api, KeyName, Params, ReadResult, Result, Sibling, UndeletedKey } from '../../contract/index.ts';
@@ -19,7 +19,7 @@ import { isFile } from '../../shared/content-type.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { readHistory, readKey } from '../../shared/reads.ts';
 import { isSameKey } from '../../shared/same-key.ts';
-import { mergeLastVersions, readLastVersions } from './deleted-content.ts';
+import { type DeletedContent, mergeLastVersions, readLastVersions } from './deleted-content.ts';
 
 type Records = Pick<Api, 'get' | 'put' | 'delete' | 'history'>;
 type RecordsAndLinks = Records & { readonly links: Pick<Links, 'deletedTargets'> };
@@ -94,7 +94,7 @@ export async function undeleteVersion(
   return {
     undeleted:
       (await undeleteConcurrent(api, ports, at, dot)) ??
-      (await writeRevived(api, ports, { name: at, origin }, [version])),
+      (await writeRevived(api, ports, { name: at, origin }, { contents: [version] })),
   };
 }
 
@@ -118,11 +118,11 @@ async function writeRevived(
   api: RecordsAndLinks,
   ports: MovePorts,
   { name, origin }: { readonly name: KeyName; readonly origin: string },
-  versions: readonly ReadSibling[],
+  deleted: DeletedContent,
 ): Promise<readonly UndeletedKey[]> {
-  const to = await revive(ports, name, origin, versions);
+  const to = await revive(ports, name, origin, deleted);
   const undeleted: UndeletedKey[] = [{ ...to, context: (await ports.keys.read(to)).context }];
-  for (const { value, contentType } of versions)
+  for (const { value, contentType } of deleted.contents)
     if (value !== undefined)
       undeleted.push(...(await undeleteAttachments(api, to, { ...encodeValue(value), contentType })));
   return undeleted;

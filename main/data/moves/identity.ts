@@ -2,11 +2,11 @@
  * The API through which other features ask about a record: which one it is, where it is, and where it has been. Origins
  * and contexts are opaque to callers, who may store both and compare origins.
  */
-import { type CausalContext, EMPTY_CONTEXT, type ReadSibling, withoutMarks } from '../../../p2p/index.ts';
+import { type CausalContext, EMPTY_CONTEXT, type ReadSibling } from '../../../p2p/index.ts';
 import { writeKind } from '../../../p2p/write-id.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { hashOfValue } from '../../base/formats/values.ts';
-import { isLive } from '../../base/formats/versions.ts';
+import { isLive, writesSeenBy } from '../../base/formats/versions.ts';
 import { locate } from './lookup/locate.ts';
 import { arrivalsIn, byRank, departureMark, departuresIn, hasMark, logOf } from './record/marks.ts';
 import { type Move, readMoves } from './record/move-log.ts';
@@ -89,6 +89,6 @@ export function hasAnyArrived(now: CausalContext, since = EMPTY_CONTEXT): boolea
 
 /** Whether the version created a record: at a new key, or over a deletion. Up to 0.7, births ignore the value. */
 export function isCreation(name: KeyName, { past, ...content }: ReadSibling): boolean {
-  const seen = [...withoutMarks(past).upper].map(String).toSorted().join();
+  const seen = writesSeenBy({ past });
   return seen === '' || ['', hashOfValue(content)].some((seed) => hasMark(past, birthMarks(name, seed + seen)));
 }

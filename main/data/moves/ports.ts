@@ -24,7 +24,7 @@ export interface MovePorts {
 export interface AwaitedDeletion {
   readonly name: KeyName;
   /** The deletion, or another record's write over it. */
-  readonly deletion: Pick<ReadSibling, 'dot' | 'past' | 'writtenAt'>;
+  readonly deletion: Pick<ReadSibling, 'dot' | 'past' | 'writtenAt' | 'writtenBy'>;
   /** Contexts that the deleted record has had at the key. */
   readonly parts: readonly CausalContext[];
 }

@@ -19,6 +19,8 @@ import { aligned, alignedDeleted, alignedRead, counted, needsAligning } from './
 import { withSides } from './disputes/dispute.ts';
 import { hasAmendments } from './disputes/field-marks.ts';
 import { mergeExpired } from './deleted/expired.ts';
+import { hidesEdits, mergeDeleted } from './deleted/survivors.ts';
+import { readKeyHistory } from './record/lineage.ts';
 import { contextOf } from '../../base/formats/versions.ts';
 import { hasQuestions } from './record/marks.ts';
 import { isFollowedIn, type MovePorts, movePortsOf } from './ports.ts';
@@ -28,16 +30,17 @@ import { isDeparture } from './moving/writes.ts';
 
 type Merge = NonNullable<HistoryOutcome['merge']>;
 
-/** Reads a key as it is stored, after merging its expiries. */
+/** Reads a key after merging its expired and deleted edits. A write with the read's context would drop them unseen. */
 export async function readSettled(engine: Engine, params: Params<'get'>): Promise<ReadOutcome> {
-  let read = await readKeyOutcome(engine, params);
-  if (read.expiries !== undefined && params.here !== true && params.ownCopy !== true) {
-    // No notice announces an expiry that release 0.4 has left unmerged.
-    const name = { bucket: params.bucket, key: params.key };
-    await unlessRefused(mergeExpired(movePortsOf(openKeys(engine, { timeoutMs: params.timeoutMs })), name));
-    read = await readKeyOutcome(engine, params);
-  }
-  return read;
+  const read = await readKeyOutcome(engine, params);
+  if (params.here === true || params.ownCopy === true || !(read.expiries ?? hidesEdits(read.siblings))) return read;
+  const name = { bucket: params.bucket, key: params.key };
+  const ports = movePortsOf(openKeys(engine, { timeoutMs: params.timeoutMs }));
+  // No notice announces an expiry that release 0.4 has left unmerged.
+  if (read.expiries !== undefined) await unlessRefused(mergeExpired(ports, name));
+  for (let left = read.siblings.length; left > 1; left -= 1)
+    if ((await unlessRefused(readKeyHistory(ports, name).then((key) => mergeDeleted(ports, key)))) !== 'changed') break;
+  return readKeyOutcome(engine, params);
 }
 
 /** Reads a key. Concurrent changes of counts are added up, before any member has merged them. */

@@ -127,7 +127,7 @@ export async function writeBack(
   const versions = entry.before.length === 0 ? [DELETION] : versionsBefore(entry);
   const isDeleted = !siblings.some(isLive);
   const keepsOrigin = origin !== undefined && isFollowedIn(ports, name.bucket) && (await hasOrigins());
-  if (isDeleted && isShared) return keepsOrigin ? revive(ports, name, origin, versions) : undefined;
+  if (isDeleted && isShared) return keepsOrigin ? revive(ports, name, origin, { contents: versions }) : undefined;
   const id = isDeleted ? createWriteId('revive', writeId) : writeId;
   const over = isShared ? covering(siblings) : contextOf(read);
   const marks = keepsOrigin

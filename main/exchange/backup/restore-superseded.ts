@@ -118,12 +118,9 @@ async function reviveAt(
     writeKind(put) === 'revive'
       ? reach.write({ ...put, past: union(put.past ?? EMPTY_CONTEXT, marks) })
       : ports.keys.write(put);
-  return revive(
-    { ...ports, keys: { ...ports.keys, write } },
-    to,
-    origin,
-    group.map(({ version }) => version.sibling),
-  );
+  return revive({ ...ports, keys: { ...ports.keys, write } }, to, origin, {
+    contents: group.map(({ version }) => version.sibling),
+  });
 }
 
 function nameOf({ version, found }: Wanted): KeyName {

@@ -184,7 +184,7 @@ async function restoreKey(
   if (found?.state === 'live') return found.name;
   const origin = version && (await resolveRecordOrigin(ports, name, version));
   if (found?.state === 'departed' && origin !== undefined) {
-    const revived = await revive(ports, found.name, origin, await journal.replaced(name));
+    const revived = await revive(ports, found.name, origin, { contents: await journal.replaced(name) });
     return isSameKey(revived, name) ? undefined : revived;
   }
   if (siblings.some(isLive)) return name;

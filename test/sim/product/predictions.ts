@@ -45,15 +45,20 @@ export function placesAfterUndo(
 }
 
 /** An undelete returns the version that the Trash shows, with the edits of the other versions that were deleted. */
-export function afterUndelete({ model, now }: Person, { thing, content }: Item): Allowed {
+export function afterUndelete({ model, now, world }: Person, { thing, content }: Item): Allowed {
   const known = model.knownAt(now);
   if (known.isSequential(thing)) return [content];
   const deleted = latest(known.events(thing, 'delete', 'depart')).map(({ before }) => before);
   const edits = known.events(thing, 'write', 'revive');
-  const mayClash = edits.some((a) => edits.some((b) => areConcurrent(a, b) && overlaps(a, b)));
+  const isResolved = (a: Event, b: Event): boolean =>
+    known.events(thing, 'write').some((one) => saw(one, a) && saw(one, b) && one.fields === undefined);
+  const mayClash = edits.some((a) => edits.some((b) => areConcurrent(a, b) && overlaps(a, b) && !isResolved(a, b)));
   const tokens = [...new Set([content, ...deleted].flatMap((one) => one?.tokens ?? []))].sort();
   const merged = { ...content, tokens: tokens.filter((token) => known.allowsToken(thing, token)) };
-  return mayClash || !known.isRetained(thing) ? [{ of: [content, ...deleted] }] : [merged];
+  const name = 'effect: undeletes of versions that clash, or may lack their base';
+  return world.exemptions.note(name, `${now.step}`, mayClash || !known.isRetained(thing))
+    ? [{ of: [content, ...deleted] }]
+    : [merged];
 }
 
 /** An undo reverts each thing that still holds what the job left. */

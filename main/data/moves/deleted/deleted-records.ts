@@ -8,7 +8,7 @@ import { isByMember } from '../../../../p2p/write-id.ts';
 import type { KeyName } from '../../../contract/index.ts';
 import { groupBy } from '../../../shared/group-by.ts';
 import { isSameKey, keyId } from '../../../shared/same-key.ts';
-import { HOPS_MAX, loadLineage, moveContextParts, type Lineage } from '../record/lineage.ts';
+import { HOPS_MAX, loadLineage, moveContextParts, type KeyHistory } from '../record/lineage.ts';
 import { endedStays, locate } from '../lookup/locate.ts';
 import { contextOf, covering, dotOf, isLive } from '../../../base/formats/versions.ts';
 import {
@@ -47,10 +47,7 @@ export interface LateCopies {
   readonly remains: readonly Remains[];
 }
 
-interface Key {
-  readonly name: KeyName;
-  readonly history: HistoryOutcome;
-  readonly lineage: Lineage;
+interface Key extends KeyHistory {
   readonly isFollowed: boolean;
   /** Earlier versions that no mark assigns to a record, such as a put without a context that was later merged. */
   readonly strays: ReadonlySet<ReadSibling>;

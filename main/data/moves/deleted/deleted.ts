@@ -1,13 +1,13 @@
 /** Handles deletions that meet moves: carries them to the new key, and moves deleted records out of reused keys. */
 import { contextOfToken, covers, difference, EMPTY_CONTEXT, isExpiry, union, unionOf } from '../../../../p2p/index.ts';
-import type { CausalContext, EarlierVersion, HistoryOutcome, ReadSibling } from '../../../../p2p/index.ts';
+import type { CausalContext, EarlierVersion, ReadSibling } from '../../../../p2p/index.ts';
 import { isByMember } from '../../../../p2p/write-id.ts';
 import { movementsIn } from '../../../base/formats/movements.ts';
 import type { KeyName } from '../../../contract/index.ts';
 import { isSameKey } from '../../../shared/same-key.ts';
 import { Acts, arrivalOf, isOwnMove, writesOf } from '../record/acts.ts';
 import { aligned, counted, type Counted, deletedMovements, countedRecordMarks } from '../record/counted.ts';
-import { homeAfter, type Lineage, loadLineage, moveContextParts } from '../record/lineage.ts';
+import { homeAfter, type KeyHistory, type Lineage, loadLineage, moveContextParts } from '../record/lineage.ts';
 import { contextOf, covering, dotOf, hashOfParts, isIn, isLive } from '../../../base/formats/versions.ts';
 import {
   arrivalMark,
@@ -82,19 +82,14 @@ export async function moveDeleted(
  * Applies each deletion that was concurrent with a move to the copy at the new key, unless that copy survives it. The
  * deleted edits follow in either case. Returns false if a copy has not arrived yet.
  */
-export async function carryDeletions(ports: MovePorts, lineage: Lineage, history: HistoryOutcome): Promise<boolean> {
-  for (const move of lineage.moves)
-    for (const sibling of history.siblings)
-      if (!(await carryDeletion(ports, move, sibling, { lineage, history }))) return false;
+export async function carryDeletions(ports: MovePorts, key: KeyHistory): Promise<boolean> {
+  for (const move of key.lineage.moves)
+    for (const sibling of key.history.siblings) if (!(await carryDeletion(ports, move, sibling, key))) return false;
   return true;
 }
 
-async function carryDeletion(
-  ports: MovePorts,
-  move: Move,
-  sibling: ReadSibling,
-  { lineage, history }: { readonly lineage: Lineage; readonly history: HistoryOutcome },
-): Promise<boolean> {
+async function carryDeletion(ports: MovePorts, move: Move, sibling: ReadSibling, key: KeyHistory): Promise<boolean> {
+  const { lineage, history } = key;
   const { past } = sibling;
   const isFollowed = isFollowedIn(ports, move.to.bucket);
   if (hasMark(past, departureMark(move)) || !(isFollowed || isExpiry(sibling))) return true;
@@ -107,7 +102,7 @@ async function carryDeletion(
     (part) => hasDeleted(lineage, sibling, part) || (isUnseen && sharesStay(lineage, past, part)),
   );
   const hasLeft = parts.some((part) => staysOf(lineage, part).some((stay) => hasLeftTeam(past, stay)));
-  const last = parts.length > 0 ? lastDeleted(ports, { name: move.from, lineage, history }, sibling, parts) : [];
+  const last = parts.length > 0 ? lastDeleted(ports, key, sibling, parts) : [];
   if (last === undefined) await ports.awaitDeleted?.({ name: move.from, deletion: sibling, parts });
   const hasCopy = isFollowed && move.isDeleted !== true;
   if (hasCopy && parts.length > 0 && (!isOwnMove(move) || hasLeft)) {
@@ -115,7 +110,7 @@ async function carryDeletion(
     const result = await deleteCopy(ports, move, { sibling, last: last ?? [], known, hasLeft });
     if (result !== 'survived') return result === 'deleted';
   }
-  if (!(await carryDeleted(ports, { lineage, history }, last ?? []))) return false;
+  if (!(await carryDeleted(ports, key, last ?? []))) return false;
   if (!hasCopy) return true;
   for (const part of unmoved) if (!(await carryMovements(ports, move, sibling, staysOf(lineage, part)))) return false;
   return true;

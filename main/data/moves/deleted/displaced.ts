@@ -8,7 +8,7 @@ import { covering, dotOf } from '../../../base/formats/versions.ts';
 import type { KeyName } from '../../../contract/index.ts';
 import { Acts, type Deletion, type VersionAt, type Writes, writesOf } from '../record/acts.ts';
 import { counted, marksFor } from '../record/counted.ts';
-import { type Lineage, loadLineage } from '../record/lineage.ts';
+import { type Lineage, readKeyHistory } from '../record/lineage.ts';
 import { closingMarks, deletionMark, deletionsOf, hasLeftTeam, resumedMark } from '../record/marks.ts';
 import { hasDeleted, isDisplaced, staysOf } from '../record/origin.ts';
 import type { MovePorts } from '../ports.ts';
@@ -51,8 +51,7 @@ export async function keepDisplaced(
  * @returns `undefined` while a move of the record is still arriving.
  */
 export async function outlives(ports: MovePorts, value: VersionAt, stay: Writes): Promise<boolean | undefined> {
-  const history = await ports.keys.history(stay.name);
-  const lineage = await loadLineage(ports, stay.name, history, history.versions);
+  const { history, lineage } = await readKeyHistory(ports, stay.name);
   return outlivesAll(ports, value, replacedDeletions(stay, lineage, [...history.siblings, ...history.versions]));
 }
 

@@ -24,12 +24,12 @@ import { birthMarks, lineageSeenBy, marksToKeep, marksToRestore, originsOf, stay
 import { unusedKey } from '../moving/unused-key.ts';
 import { type Content, DEPARTED, writeStep } from '../moving/writes.ts';
 
-/** Writes `contents` as siblings at the key of the deletion, or at a free key if that is taken. Returns the key. */
+/** Writes `contents` as siblings over their `base`, at the deletion's key or else a free one. Returns the key. */
 export async function revive(
   ports: MovePorts,
   { bucket, key }: KeyName,
   origin: string,
-  contents: readonly Content[],
+  { contents, base }: { readonly contents: readonly Content[]; readonly base?: Content | undefined },
 ): Promise<KeyName> {
   const name = { bucket, key };
   const first = await ports.keys.read(name);
@@ -41,8 +41,9 @@ export async function revive(
   const past = union(over, await marksToRestore(ports, to, over, origin, id.join()));
   // Add the device, as a deletion may see only one of two equal undeletes. Without auto-merge, the two would conflict.
   if (isFollowedIn(ports, to.bucket)) id.push(ports.self ?? randomUUID());
-  for (const content of contents)
-    await writeStep(ports, to, content, { id, context: read.context, past, kind: 'revive' });
+  const step = { id, context: read.context, past, kind: 'revive' } as const;
+  const context = base ? await writeStep(ports, to, base, { ...step, id: [...id, 'base'] }) : read.context;
+  for (const content of contents) await writeStep(ports, to, content, { ...step, context });
   return to;
 }
 

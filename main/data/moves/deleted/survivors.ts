@@ -1,28 +1,22 @@
 /** A deletion never changes content: a record that survives one *recovers* the edits that the deletion covered. */
-import { covers, union, unionOf, withoutMarks } from '../../../../p2p/index.ts';
-import type { CausalContext, HistoryOutcome, ReadSibling } from '../../../../p2p/index.ts';
+import { covers, EMPTY_CONTEXT, isActive, union, unionOf, withoutMarks } from '../../../../p2p/index.ts';
+import type { CausalContext, ReadSibling } from '../../../../p2p/index.ts';
 import { isByMember } from '../../../../p2p/write-id.ts';
 import { covering, isIn, isLive, latestVersions } from '../../../base/formats/versions.ts';
-import type { KeyName } from '../../../contract/index.ts';
 import { DAY_MS } from '../../../shared/time-of-day.ts';
 import { carryLateEdit } from '../late/carry.ts';
 import { mergeValues } from '../late/merge-base.ts';
 import { isDeletion, writeStep } from '../moving/writes.ts';
 import { type AwaitedDeletion, isFollowedIn, type MovePorts } from '../ports.ts';
-import { Acts, writesOf } from '../record/acts.ts';
+import { Acts, type VersionAt, writesOf } from '../record/acts.ts';
 import { counted } from '../record/counted.ts';
-import type { Lineage } from '../record/lineage.ts';
+import type { KeyHistory } from '../record/lineage.ts';
 import { hasOpenDeletion, recoveredMark } from '../record/marks.ts';
 import { hasDeleted, sharesStay } from '../record/origin.ts';
 
-interface KeyHistory {
-  readonly name: KeyName;
-  readonly lineage: Lineage;
-  readonly history: HistoryOutcome;
-}
-
 /** Whether a deletion covers writes that the values beside it lack. This needs no reads. */
 export function hidesEdits(siblings: readonly ReadSibling[]): boolean {
+  if (siblings.length < 2 || !siblings.some(isLive)) return false;
   return siblings.some(({ past }) => hasOpenDeletion(past) && !hasLatest(covering(siblings.filter(isLive)), past));
 }
 
@@ -37,7 +31,7 @@ function hasLatest(known: CausalContext, past: CausalContext): boolean {
 export function lastDeleted(
   ports: MovePorts,
   { name, lineage, history: { versions, silent } }: KeyHistory,
-  { past, writtenAt }: AwaitedDeletion['deletion'],
+  { past, writtenAt, writtenBy }: AwaitedDeletion['deletion'],
   parts: AwaitedDeletion['parts'],
 ): readonly ReadSibling[] | undefined {
   const isOwn = (one: ReadSibling): boolean => parts.some((part) => lineage.isSameNote(covering([one]), part));
@@ -45,21 +39,29 @@ export function lastDeleted(
   if (hasLatest(unionOf([covering(last), ...parts]), past)) return last;
   // The other writes may be deletions, which no history keeps. A version's end is known only from its direct successor.
   if (last.length > 0 && last.every(({ until }) => until !== undefined)) return last;
-  const keptSince = ports.clock.wallMs() - ports.bucketSettings(name.bucket).historyDays * DAY_MS;
+  const keptSince = historyStart(ports, name.bucket);
   if (silent.length > 0 && writtenAt > keptSince) return undefined;
-  return last.filter((one) => one.writtenAt > keptSince);
+  // Every owner has replied, so a later version would be here, unless it has expired or left with the writer's device.
+  const writer = ports.keys.engine.members?.().find(({ record }) => record.member === writtenBy);
+  return writer && isActive(writer.record.status) ? last.filter((one) => one.writtenAt > keptSince) : [];
+}
+
+export function historyStart({ clock, bucketSettings }: MovePorts, bucket: string): number {
+  return clock.wallMs() - bucketSettings(bucket).historyDays * DAY_MS;
 }
 
 /** Carries deleted versions to their record's new key, unless a copy or a later edit takes them there. */
 export async function carryDeleted(
   ports: MovePorts,
-  { lineage, history }: Omit<KeyHistory, 'name'>,
+  { lineage, history }: KeyHistory,
   deleted: readonly ReadSibling[],
 ): Promise<boolean> {
   const values = [...history.siblings, ...history.versions].filter(isLive);
   for (const version of deleted) {
     const move = lineage.departureOf(version);
-    const later = [...values.map(({ past }) => past), ...lineage.moves.map(({ context }) => context)];
+    // A move also covers a deletion beside the value that it copied.
+    const copies = lineage.moves.filter((one) => !hasOpenDeletion(one.context) || one.versions.includes(version.dot));
+    const later = [...values.map(({ past }) => past), ...copies.map(({ context }) => context)];
     if (move === undefined || later.some((one) => isIn(one, version) && sharesStay(lineage, one, version.past)))
       continue;
     if ((await carryLateEdit(ports, move, version, history)) === 'waiting') return false;
@@ -87,22 +89,39 @@ export async function mergeDeleted(ports: MovePorts, key: KeyHistory) {
     const values = own.filter(isLive);
     const survivors = values.filter((one) => !isByMember(one) || acts.survives(name, one, ends));
     if (survivors[0] !== value) continue;
-    const found = deletions.map((one) => lastDeleted(ports, key, one, [covering(values)]));
-    isMissing ||= found.includes(undefined);
-    for (const version of latestVersions([...new Set([...values, ...found.flatMap((last) => last ?? [])])])) {
-      if (survivors.includes(version)) continue;
-      const late = await counted(ports, name, version);
-      const recover = async (content: ReadSibling, ...held: ReadSibling[]) => {
-        const past = union(covering([version, ...held]), recoveredMark(version));
-        await writeStep(ports, name, content, { id: [version, ...held].map(({ dot }) => dot), past, isCopy: true });
-        return 'changed' as const;
-      };
-      for (const holder of survivors) {
-        const merged = await mergeValues(ports, acts, await counted(ports, name, holder), late);
-        if (merged) return recover({ ...holder, value: merged.value, contentType: merged.contentType }, holder);
-      }
-      if (!values.includes(version)) return recover(version);
+    const [parts, deleted] = [[covering(values)], new Set<ReadSibling>()];
+    for (const deletion of deletions) {
+      const last = lastDeleted(ports, key, deletion, parts);
+      // The record may move before the version arrives.
+      if (last === undefined) await ports.awaitDeleted?.({ name, deletion, parts });
+      isMissing ||= last === undefined;
+      for (const version of last ?? []) deleted.add(version);
+    }
+    for (const version of latestVersions([...values, ...deleted])) {
+      // A member's write is merged too, because a writer who keeps saving has not seen it.
+      if (!deleted.has(version) && !isByMember(version)) continue;
+      if (await recover(ports, { name, version }, { acts, survivors, isDeleted: deleted.has(version) }))
+        return 'changed';
     }
   }
   return isMissing ? 'missing' : undefined;
+}
+
+/** Returns false if the version is already a sibling, and clashes with every survivor. */
+async function recover(
+  ports: MovePorts,
+  { name, version }: VersionAt,
+  { acts, survivors, isDeleted }: { acts: Acts; survivors: readonly ReadSibling[]; isDeleted: boolean },
+): Promise<boolean> {
+  const mark = survivors.includes(version) ? EMPTY_CONTEXT : recoveredMark(version);
+  const write = (content: ReadSibling, inputs: readonly ReadSibling[]) => {
+    const step = { id: inputs.map(({ dot }) => dot), past: union(covering(inputs), mark), isCopy: true };
+    return writeStep(ports, name, content, step).then(() => true);
+  };
+  const late = await counted(ports, name, version);
+  for (const holder of survivors.filter((one) => one !== version)) {
+    const merged = await mergeValues(ports, acts, await counted(ports, name, holder), late);
+    if (merged) return write({ ...holder, value: merged.value, contentType: merged.contentType }, [version, holder]);
+  }
+  return isDeleted && write(version, [version]);
 }

@@ -9,7 +9,7 @@ import type { CausalContext, ReadOutcome, ReadSibling } from '../../../../p2p/in
 import { isByMember } from '../../../../p2p/write-id.ts';
 import type { KeyName } from '../../../contract/index.ts';
 import { carryLateEdit } from './carry.ts';
-import { aligned, counted, marksFor } from '../record/counted.ts';
+import { aligned, counted, joinEqualCreations, marksFor } from '../record/counted.ts';
 import { carryDeletions, settleUnedited, moveDeleted } from '../deleted/deleted.ts';
 import { keepDisplaced } from '../deleted/displaced.ts';
 import { hidesEdits, mergeDeleted } from '../deleted/survivors.ts';
@@ -99,7 +99,7 @@ async function step(ports: MovePorts, name: KeyName, read: ReadOutcome): Promise
   const history = { ...(await ports.keys.history(name)), siblings: read.siblings };
   const { siblings, versions } = history;
   const lineage = await loadLineage(ports, name, read, versions);
-  if (!lineage.isComplete || !(await carryDeletions(ports, lineage, history))) return 'waiting';
+  if (!lineage.isComplete || !(await carryDeletions(ports, { name, lineage, history }))) return 'waiting';
   if (await isOutdated(ports, name, lineage, siblings)) return 'changed';
   const recovered = await mergeDeleted(ports, { name, lineage, history });
   if (recovered === 'changed' || recovered === 'waiting') return recovered;
@@ -120,7 +120,8 @@ async function step(ports: MovePorts, name: KeyName, read: ReadOutcome): Promise
   if (results.has('written')) return 'changed';
   if (obsolete.length === 0) {
     const settled = recovered === 'missing' ? undefined : await settleUnedited(ports, name, lineage, siblings);
-    return settled ?? (isOneNote(lineage, read) ? 'one-note' : 'several-notes');
+    if (settled !== undefined || isOneNote(lineage, read)) return settled ?? 'one-note';
+    return (await joinEqualCreations(ports, { name, lineage, history })) ? 'changed' : 'several-notes';
   }
   const replaced = keeper === undefined ? obsolete : [keeper, ...obsolete];
   const departures = [...late.values()].flatMap((move) => [move.context, departureMark(move)]);

@@ -69,7 +69,7 @@ async function reconcile(ports: MovePorts, name: KeyName): Promise<boolean> {
   if (first.overruled !== undefined && isFollowedIn(ports, name.bucket)) {
     const history = { ...(await ports.keys.history(name)), siblings: first.overruled };
     const lineage = await loadLineage(ports, name, first, history.versions);
-    if (!lineage.isComplete || !(await carryDeletions(ports, lineage, history))) return false;
+    if (!lineage.isComplete || !(await carryDeletions(ports, { name, lineage, history }))) return false;
   }
   const followed = isFollowedIn(ports, name.bucket) ? await followMoves(ports, name, first) : undefined;
   if (followed?.state === 'waiting') return false;

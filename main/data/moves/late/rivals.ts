@@ -26,7 +26,8 @@ export async function resolveLog(ports: MovePorts, log: string, read: ReadOutcom
   for (const move of open) await finishIfArrived(ports, move);
   let isDone = open.every((move) => ports.clock.wallMs() - move.at > ABANDONED_MS);
   // Two departures do not conflict at their key, but one of them may have seen a deletion that must be carried.
-  if (isFollowedIn(ports, from.bucket) && !(await carryDeletions(ports, lineage, history))) isDone = false;
+  if (isFollowedIn(ports, from.bucket) && !(await carryDeletions(ports, { name: from, lineage, history })))
+    isDone = false;
   for (const [index, a] of lineage.moves.entries())
     for (const b of lineage.moves.slice(index + 1))
       if (moveContextParts(b).some((part) => lineage.hasTaken(a, part)) && !(await join(ports, a, b))) isDone = false;

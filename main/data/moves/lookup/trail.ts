@@ -4,7 +4,8 @@ import type { CausalContext, EarlierVersion, HistoryOutcome, KeyState, ReadSibli
 import { hasSameValue } from '../../../base/formats/values.ts';
 import type { KeyName } from '../../../contract/index.ts';
 import { isSameKey } from '../../../shared/same-key.ts';
-import { homeAfter, HOPS_MAX, loadLineage, moveContextParts, type Lineage } from '../record/lineage.ts';
+import { homeAfter, HOPS_MAX, loadLineage, moveContextParts, readKeyHistory } from '../record/lineage.ts';
+import type { KeyHistory, Lineage } from '../record/lineage.ts';
 import { covering, dotOf, isLive } from '../../../base/formats/versions.ts';
 import { answerMark, arrivalsIn, deletionsOf, departuresIn, isBirth, logOf, openQuestionsIn } from '../record/marks.ts';
 import type { Arrival, MoveRef } from '../record/marks.ts';
@@ -47,11 +48,6 @@ interface Hop {
   readonly own: readonly TrailVersion[];
 }
 
-interface KeyHistory {
-  readonly history: HistoryOutcome;
-  readonly lineage: Lineage;
-}
-
 /**
  * A key's history, without the notes that have left it, and with the note's versions under its earlier keys.
  * @param withLate Whether to list the versions of a live note that were written concurrently with its moves.
@@ -75,7 +71,7 @@ export async function loadHistoryTrail(
   const here = splitByOrigin(name, lineage, context, history.versions);
   const hops: Hop[] = [];
   // A note that moves back and forth passes the same keys again.
-  const keys = new Map([[logOf(name), { history, lineage }]]);
+  const keys = new Map([[logOf(name), { name, history, lineage }]]);
   const read = async (key: KeyName): Promise<KeyHistory> => {
     const found = keys.get(logOf(key)) ?? (await readKeyHistory(ports, key));
     keys.set(logOf(key), found);
@@ -102,11 +98,6 @@ export async function loadHistoryTrail(
   const versions = [...here.own, ...earlier];
   const unbroken = Math.min(history.unbroken, versions.length);
   return { ...history, versions: [...versions, ...here.others], unbroken, silent: [...silent], isWhole, hasMoved };
-}
-
-async function readKeyHistory(ports: MovePorts, name: KeyName): Promise<KeyHistory> {
-  const history = await ports.keys.history(name);
-  return { history, lineage: await loadLineage(ports, name, history, history.versions) };
 }
 
 /** Lists each hop's late versions before its own. A late edit that was carried unchanged is listed only at its new key. */

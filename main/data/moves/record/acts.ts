@@ -10,7 +10,7 @@ import { isByMember, writeKind } from '../../../../p2p/write-id.ts';
 import type { KeyName } from '../../../contract/index.ts';
 import { keyId } from '../../../shared/same-key.ts';
 import { type Act, type Fate, fateOf } from './fate.ts';
-import { HOPS_MAX, type Lineage, loadLineage, moveContextParts } from './lineage.ts';
+import { HOPS_MAX, type Lineage, readKeyHistory, moveContextParts } from './lineage.ts';
 import { covering, dotOf, isIn, isLive } from '../../../base/formats/versions.ts';
 import { arrivalMark, arrivalsIn, carriedMark, hasCarried, hasOpenDeletion, recoveredMark } from './marks.ts';
 import { hasMark, isBirth, hasBackupImportMark, rewrittenCounterIn } from './marks.ts';
@@ -298,8 +298,7 @@ export class Acts {
   async #siteAt(ports: MovePorts, name: KeyName): Promise<Site> {
     const known = this.#sites.get(keyId(name));
     if (known !== undefined) return known;
-    const history = await ports.keys.history(name);
-    const lineage = await loadLineage(ports, name, history, history.versions);
+    const { history, lineage } = await readKeyHistory(ports, name);
     const values = [...history.siblings, ...history.versions].filter(isLive);
     const sole = history.siblings.length === 1 && !history.overruled ? history.siblings[0]?.dot : undefined;
     const site: Site = { name, lineage, values, own: new Set(), sole };
@@ -400,7 +399,7 @@ export class Acts {
     const isBehind = this.#behind([{ name, context: past }]);
     const repeats = (site: Site): boolean =>
       [...site.own].some((one) => isSame(one, version) && isBehind({ ...site, context: only(dotOf(one.dot)) }));
-    return [...this.#sites.values()].some(repeats) ? missingParents : itself;
+    return isRepeated || [...this.#sites.values()].some(repeats) ? missingParents : itself;
   }
 
   #sees(starts: readonly Writes[]): Act['hasSeen'] {

@@ -23,7 +23,7 @@ import { ApiError } from '../../../contract/api-error.ts';
 import type { TeamLevel } from '../../../team/level.ts';
 import { alignedDeleted } from './counted.ts';
 import type { Lineage } from './lineage.ts';
-import { contextOf, dotOf, isLive } from '../../../base/formats/versions.ts';
+import { contextOf, dotOf, isLive, latestVersions, writesSeenBy } from '../../../base/formats/versions.ts';
 import { arrivalsIn, closingMarks, deletionMark, hasMark, hasOpenDeletion, isBirth, isVacated } from './marks.ts';
 import { isFollowedIn, type MovePorts, movePortsOf } from '../ports.ts';
 import {
@@ -128,8 +128,7 @@ async function marksOverDeletion(ports: MovePorts, put: Put, seen: CausalContext
   if (restoring !== undefined || !hasRoom(seen)) return restoring ?? closingMarks(seen);
   // Equal creations over one deletion are one record. At a vacated key they are unrelated, as at a new key.
   const seed = isVacated(seen) ? (put.writeId ?? randomUUID()) : hashOfValue(put);
-  const deletion = [...withoutMarks(seen).upper].map(String).toSorted().join();
-  return union(marksToKeep(lineage, seen, []), birthMarks(put, seed + deletion));
+  return union(marksToKeep(lineage, seen, []), birthMarks(put, seed + writesSeenBy({ past: seen })));
 }
 
 /** The marks that revive a deleted record. `undefined` unless the put is an undelete or repeats the deleted bytes. */
@@ -148,7 +147,7 @@ async function restoringMarks(
       ? marksToRevive(lineage, seen, own, isSame)
       : marksToRestore(ports, put, seen, origin, put.writeId);
   }
-  const last = own.filter(({ dot }) => !own.some(({ past }) => covers(past, dotOf(dot))));
+  const last = latestVersions(own);
   const sums = await alignedDeleted(ports, put, { siblings: [], versions: last });
   return [...last, ...sums].some(isSame) ? marksToRevive(lineage, seen, own, isSame) : undefined;
 }

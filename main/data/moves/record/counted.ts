@@ -20,13 +20,13 @@ import { fieldsOfText } from '../../../shared/fields/resolved-record.ts';
 import { encodeValue, mergeVersionOf } from '../../../base/formats/values.ts';
 import { areRivalStocktakings } from '../../../shared/merge/stocktakings.ts';
 import { groupEqual, mergeKindOf } from '../../../shared/merge/versions.ts';
-import { covering, dotOf, isLive } from '../../../base/formats/versions.ts';
+import { covering, dotOf, isLive, latestVersions, writesSeenBy } from '../../../base/formats/versions.ts';
 import { isCreation } from '../identity.ts';
-import { homeAfter, loadLineage, moveContextParts } from './lineage.ts';
+import { homeAfter, type KeyHistory, loadLineage, moveContextParts } from './lineage.ts';
 import { deletionsOf, expiryMarksIn, hasDeletion, originMark } from './marks.ts';
 import { isFollowedIn, type MovePorts } from '../ports.ts';
 import { lineageSeenBy, originsOf, staysOf } from './origin.ts';
-import { type Content } from '../moving/writes.ts';
+import { type Content, isSame, writeStep } from '../moving/writes.ts';
 
 export interface Counted<V extends Content = ReadSibling> {
   readonly version: V;
@@ -166,13 +166,11 @@ export async function alignedDeleted<V extends ReadSibling>(
   name: KeyName,
   { siblings, versions }: { readonly siblings: readonly ReadSibling[]; readonly versions: readonly V[] },
 ): Promise<readonly V[]> {
-  if (siblings.some(isLive) || !versions.some(({ past }) => hasMovements(past))) return versions;
-  const last = versions.filter(({ dot }) => !versions.some(({ past }) => covers(past, dotOf(dot))));
-  const all = await Promise.all(last.map(async (version) => ({ ...(await counted(ports, name, version)), version })));
-  return versions.map((version) => {
-    const one = all.find((other) => other.version === version);
-    return one === undefined ? version : aligned(one, all).version;
-  });
+  if (siblings.some(isLive) || ![...siblings, ...versions].some(({ past }) => hasMovements(past))) return versions;
+  const beside = isFollowedIn(ports, name.bucket) ? siblings : [];
+  const all = await Promise.all(latestVersions(versions).map((version) => counted(ports, name, version, beside)));
+  const sums = new Map(all.map((one) => [one.version.dot, aligned(one, all).version]));
+  return versions.map((version) => ({ ...version, ...sums.get(version.dot) }));
 }
 
 /** @param bases Latest common ancestors. If equal siblings differ from a base in a count, each has set that count. */
@@ -241,4 +239,19 @@ export async function alignedApart(
   );
   const others = await Promise.all(related.map((one) => counted(ports, name, one, related)));
   return aligned(await counted(ports, name, version, related), others).version;
+}
+
+/** Gives one origin to equal creations over one deletion. Theirs differ if a release up to 0.7 wrote only one of them. */
+export async function joinEqualCreations(ports: MovePorts, { name, lineage, history }: KeyHistory): Promise<boolean> {
+  const values = history.siblings.filter(isLive);
+  const creations = [...values, ...history.versions].filter((one) => isCreation(name, one));
+  const [first, ...others] = await Promise.all(values.map((one) => counted(ports, name, one)));
+  const other = first && others.find((one) => !isSameRecord(one, first));
+  if (first === undefined || other === undefined) return false;
+  const [a, b] = [first, other].map((one) => creations.find(({ past }) => lineage.isSameNote(past, one.version.past)));
+  if (!a || !b || !isSame(a, b) || writesSeenBy(a) === '' || writesSeenBy(a) !== writesSeenBy(b)) return false;
+  const { version } = first;
+  const marks = [...first.origins, ...other.origins].map((one) => originMark(one, staysOf(lineage, version.past)[0]));
+  const past = unionOf([covering([version]), ...marks]);
+  return writeStep(ports, name, version, { id: ['equal', version.dot], past, isCopy: true }).then(() => true);
 }

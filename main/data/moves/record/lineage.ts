@@ -1,5 +1,5 @@
 /** Decides which record a version belongs to; a key may hold several in turn. `Note` in a name means any record. */
-import { covers, difference, intersection, unionOf, withoutMarks } from '../../../../p2p/index.ts';
+import { covers, difference, type HistoryOutcome, intersection, unionOf, withoutMarks } from '../../../../p2p/index.ts';
 import type { CausalContext, Dot, EarlierVersion, KeyState, ReadOutcome, ReadSibling } from '../../../../p2p/index.ts';
 import { isByMember } from '../../../../p2p/write-id.ts';
 import type { KeyName } from '../../../contract/index.ts';
@@ -157,6 +157,17 @@ export async function loadLineage(
   const context = contextOf(state);
   const log = departuresIn(context).length === 0 ? EMPTY_LOG : await readLog(ports, logOf(name));
   return new Lineage(context, log, [...state.siblings, ...earlier]);
+}
+
+export interface KeyHistory {
+  readonly name: KeyName;
+  readonly history: HistoryOutcome;
+  readonly lineage: Lineage;
+}
+
+export async function readKeyHistory(ports: MovePorts, name: KeyName): Promise<KeyHistory> {
+  const history = await ports.keys.history(name);
+  return { name, history, lineage: await loadLineage(ports, name, history, history.versions) };
 }
 
 /** The key that now holds a moved record. */
