@@ -153,21 +153,22 @@ test('an earlier version does not stand in for one that left with a removed devi
   await save(ada, 'ash red');
   await remove(ada);
   await meetWithoutHistory();
-  await cleo.call('removeMember', { memberId });
+  await cleo.call('removeMember', { member: memberId });
   await rename(ben);
   assert.deepEqual(await meet(ben, cleo), { M: ['oak red'] });
 });
 
 // @tier ci
 test('a deleted edit follows a note that was renamed while its device was offline', async (t) => {
-  const { ada, ben, cleo, meet, meetWithoutHistory } = await setUp(t);
+  const { team, ada, ben, cleo, meet, meetWithoutHistory } = await setUp(t);
   await save(ada, 'ash red');
   await remove(ada);
   await meetWithoutHistory();
   await save(ben, 'oak blue');
   assert.deepEqual(await meet(ben, cleo), { N: ['-', 'oak blue'] });
   await rename(ben);
-  assert.deepEqual(await meet(ada, ben, cleo), { M: ['ash blue'] });
+  await team.heal();
+  await team.until(async () => assert.deepEqual(await notesAt(ben), { M: ['ash blue'] }));
 });
 
 // @tier ci

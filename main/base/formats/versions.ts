@@ -55,7 +55,10 @@ export function isLive({ value }: Pick<ReadSibling, 'value'>): boolean {
 }
 
 /** Whether the context covers any of the version's dots. A retry or a restore stores one write under several. */
-export function isIn(context: CausalContext, { dot, attempts = [dotOf(dot)] }: EarlierVersion): boolean {
+export function isIn(
+  context: CausalContext,
+  { dot, attempts = [dotOf(dot)] }: Pick<EarlierVersion, 'dot' | 'attempts'>,
+): boolean {
   return attempts.some((attempt) => covers(context, attempt));
 }
 

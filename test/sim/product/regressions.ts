@@ -995,4 +995,14 @@ export const REGRESSIONS: readonly (readonly [rule: string, seed: number, steps:
     1,
     '4 ada create shop/N.json; 5 ben separate; 6 ada create shop/X.json; 7 ben create shop/X.json; 8 ada take t6; 9 ben take t7; 10 cleo separate ben; 11 ada take t6; 12 ben delete t7',
   ],
+  [
+    'edits merge from a base that a link rewrite wrote',
+    2,
+    '4 dan create shop/a/N3.json; 5 dan create shop/a/N4.md; 6 ben link t5 t4; 9 cleo move-folder shop/a/ shop/b/; 12 dan separate; 14 cleo edit t5; 17 dan edit t5',
+  ],
+  [
+    'edits merge after equal moves of their folder',
+    2,
+    '4 ada create shop/a/N.json; 5 ben separate; 6 ada move-folder shop/a/ shop/b/; 7 ben move-folder shop/a/ shop/b/; 8 ada edit t4; 9 ben edit t4',
+  ],
 ];

@@ -35,7 +35,9 @@ export const ROUND_TRIP_OPERATIONS: Readonly<Record<string, Operation>> = {
       await world.settle();
       const copies = (await viewOf(api)).filter(({ place }) => nameOf(place).bucket === title);
       const spell = ({ place, content }: Item): string => JSON.stringify([nameOf(place).key, content]);
-      const [copied, expected] = [copies, items.filter(({ isConflict }) => !isConflict)].map((all) => all.map(spell));
+      // A value that conflicts only with a deletion is copied.
+      const single = items.filter(({ texts, place }) => texts.length === 1 && person.at(place).length === 1);
+      const [copied, expected] = [copies, single].map((all) => all.map(spell));
       demandSame('effect', 'the copy', copied!, expected!);
       await api.awaitJob({ id: (await api.undoJob({ id })).id });
       await api.emptyTrash({ bucket: title });

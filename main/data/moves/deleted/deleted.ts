@@ -7,7 +7,7 @@ import type { KeyName } from '../../../contract/index.ts';
 import { isSameKey } from '../../../shared/same-key.ts';
 import { Acts, arrivalOf, isOwnMove, writesOf } from '../record/acts.ts';
 import { aligned, counted, type Counted, deletedMovements, countedRecordMarks } from '../record/counted.ts';
-import { homeAfter, type KeyHistory, type Lineage, loadLineage, moveContextParts } from '../record/lineage.ts';
+import { homeAfter, type KeyHistory, type Lineage, moveContextParts, readKeyHistory } from '../record/lineage.ts';
 import { contextOf, covering, dotOf, hashOfParts, isIn, isLive } from '../../../base/formats/versions.ts';
 import {
   arrivalMark,
@@ -59,17 +59,8 @@ export async function moveDeleted(
   const { id } = arrival;
   const hasArrival = (await knownLineage(ports, from, context)).arrivalsOf(context).length > 0;
   const parts = hasArrival ? {} : { parts: [context, ...record.origins.map((one) => rebirthMarks(from, one))] };
-  await addMove(ports, {
-    id,
-    from,
-    to,
-    arrival,
-    context,
-    ...parts,
-    versions: [],
-    at: ports.clock.wallMs(),
-    isDeleted: true,
-  });
+  const at = ports.clock.wallMs();
+  await addMove(ports, { id, from, to, arrival, context, ...parts, versions: [], at, isDeleted: true });
   await writeStep(ports, to, DELETED_CONTENT, {
     id: [id],
     past: unionOf([arrivalMark(arrival), countedRecordMarks(stayOf(arrival), record), folderMarksIn(context)]),
@@ -178,8 +169,7 @@ async function deleteCopy(
   move: Move,
   { sibling, last, known, hasLeft }: LateDeletion,
 ): Promise<'deleted' | 'survived' | 'waiting'> {
-  const history = await ports.keys.history(move.to);
-  const lineage = await loadLineage(ports, move.to, history);
+  const { history, lineage } = await readKeyHistory(ports, move.to);
   const carried = carriedMark(move, { ...sibling, value: undefined });
   if (hasMark(contextOf(history), carried)) return 'deleted';
   if (!hasMark(contextOf(history), arrivalMark(move.arrival)) || !lineage.isComplete) return 'waiting';
@@ -205,8 +195,7 @@ async function deleteCopy(
   ];
   // Several writes at the old key can imply one deletion. Carrying it twice would conflict with its undelete.
   const isUndelete = (one: ReadSibling): boolean =>
-    deletionsOf(one.past, stay) > 0 &&
-    copies.every(({ dot, attempts = [dotOf(dot)] }) => attempts.some((attempt) => covers(one.past, attempt)));
+    deletionsOf(one.past, stay) > 0 && copies.every((copy) => isIn(one.past, copy));
   if (copies.length === 0 || (!hasLeft && own.some(isUndelete))) return 'survived';
   // If rival copies met at one key, the carried deletion is a sibling of its source, and must not be carried again.
   if (isSameKey(move.from, move.to) && copies.every(({ dot }) => covers(sibling.past, dotOf(dot)))) return 'deleted';

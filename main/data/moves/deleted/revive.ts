@@ -1,6 +1,13 @@
 /** Undeletes a record by its origin. */
 import { randomUUID } from 'node:crypto';
-import { type CausalContext, EMPTY_CONTEXT, intersection, union, unionOf } from '../../../../p2p/index.ts';
+import {
+  type CausalContext,
+  EMPTY_CONTEXT,
+  intersection,
+  type ReadSibling,
+  union,
+  unionOf,
+} from '../../../../p2p/index.ts';
 import type { KeyName } from '../../../contract/index.ts';
 import { addMove, type Move } from '../record/move-log.ts';
 import { isSameKey } from '../../../shared/same-key.ts';
@@ -18,6 +25,7 @@ import {
   hasDeletion,
   logOf,
   originMark,
+  recoveredMark,
 } from '../record/marks.ts';
 import { isFollowedIn, type MovePorts } from '../ports.ts';
 import { birthMarks, lineageSeenBy, marksToKeep, marksToRestore, originsOf, stayOf } from '../record/origin.ts';
@@ -29,7 +37,7 @@ export async function revive(
   ports: MovePorts,
   { bucket, key }: KeyName,
   origin: string,
-  { contents, base }: { readonly contents: readonly Content[]; readonly base?: Content | undefined },
+  { contents, base }: { contents: readonly (Content | ReadSibling)[]; base?: Content | undefined },
 ): Promise<KeyName> {
   const name = { bucket, key };
   const first = await ports.keys.read(name);
@@ -43,7 +51,15 @@ export async function revive(
   if (isFollowedIn(ports, to.bucket)) id.push(ports.self ?? randomUUID());
   const step = { id, context: read.context, past, kind: 'revive' } as const;
   const context = base ? await writeStep(ports, to, base, { ...step, id: [...id, 'base'] }) : read.context;
-  for (const content of contents) await writeStep(ports, to, content, { ...step, context });
+  for (const content of contents) {
+    // At another key, only a mark tells later merges which version the record continues.
+    const isMarked = to !== name && 'past' in content && isFollowedIn(ports, bucket);
+    await writeStep(ports, to, content, {
+      ...step,
+      context,
+      past: isMarked ? union(past, recoveredMark(content)) : past,
+    });
+  }
   return to;
 }
 

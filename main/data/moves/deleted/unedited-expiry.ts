@@ -24,10 +24,8 @@ export async function expireUnedited(
   if (!lineage.isComplete) return 'waiting';
   // An expiry also covers the records that had the key before, and one of them may have returned.
   if (!siblings.every(({ past }) => overruled.every((one) => lineage.isSameNote(one.past, past)))) return undefined;
-  const acts = await Acts.read(
-    ports,
-    siblings.map((one) => writesOf(name, one)),
-  );
+  const values = siblings.map((version) => ({ name, version }));
+  const acts = await Acts.readFor(ports, values);
   if (acts === undefined) return 'waiting';
   const ends = overruled.map((one) => ({ ...writesOf(name, one), hasLeft: false }));
   if (siblings.some((one) => acts.survives(name, one, ends))) return undefined;

@@ -1,12 +1,12 @@
 /** The step that the merge scheduler runs before it merges a conflict. */
 import { difference, MOVES_BUCKET, union, type ReadOutcome, type ReadSibling } from '../../../../p2p/index.ts';
-import { writeKind, writeTraits } from '../../../../p2p/write-id.ts';
+import { isByMember, writeKind, writeTraits } from '../../../../p2p/write-id.ts';
 import type { KeyName } from '../../../contract/index.ts';
 import { aligned, alignedRead, counted, isSameRecord, marksFor, needsAligning } from '../record/counted.ts';
 import { isOneNote, needsFollowing, type Followed } from './follow.ts';
 import { loadLineage } from '../record/lineage.ts';
 import { covering, isLive } from '../../../base/formats/versions.ts';
-import { hasCarried } from '../record/marks.ts';
+import { arrivalsIn, hasCarried, isBirth } from '../record/marks.ts';
 import { mergedOf, tracedRounds } from './merge-base.ts';
 import { followAndSeparate } from '../moving/move-key.ts';
 import type { MovePorts } from '../ports.ts';
@@ -47,7 +47,9 @@ function withoutBases({ rounds: _, isBaseOld: __, ...read }: ReadOutcome): ReadO
 function needsTracing({ siblings, base, isBaseOld, rounds }: ReadOutcome): boolean {
   const [a, b] = siblings;
   if (a === undefined || b === undefined || siblings.length > TRACED_MAX || !siblings.every(isLive)) return false;
-  if (!siblings.some((one) => hasCarried(one.past) || writeKind(one) === 'relink')) return false;
+  // The store cannot prove a base that a member wrote: its context has gaps, and two members may have written it.
+  const isUnproven = base ? isBaseOld === true && isByMember(base) : !arrivalsIn(a.past).every(isBirth);
+  if (!isUnproven && !siblings.some((one) => hasCarried(one.past) || writeKind(one) === 'relink')) return false;
   if (siblings.some((one) => siblings.some((other) => carriesMore(one, other) && carriesMore(other, one)))) return true;
   if (siblings.length > 2) return rounds === undefined && (base === undefined || isBaseOld === true);
   return base === undefined || isBaseOld === true || mergedOf(a, b, base, true) === undefined;
