@@ -52,14 +52,14 @@ const MOVES_API = [
   'moves/(identity|write-marks|ports)',
   // Operations and reads that follow moves.
   'moves/(reads|hidden|moving/(move-key|unused-key|writes)|lookup/follow-record)',
-  'moves/(late/(follow|settle|late-edits)|deleted/revive|backups/note-walk)',
+  'moves/(late/(follow|settle|late-edits|merge-base)|deleted/revive|backups/note-walk)',
   // The parts of backups, counts, expiry and the Trash that decode marks.
   'moves/(backups/(backed-up|copies)|record/counted|deleted/(expired|deleted-records))',
   // The sides of a conflict, and the marks for a patch of its undisputed fields.
   'moves/disputes/(dispute|patch-marks)',
   'folder-moves/(entries|folder-moves|forwarder|routes|targets)',
   // The steps of a write and the background work, which the member starts.
-  'moves/(record/births|lookup/departures|late/late-deletions)',
+  'moves/(record/births|lookup/departures|late/late-deletions|deleted/awaited)',
   'folder-moves/(late-edits|marking)',
 ].map((modules) => `^main/data/${modules}\\.ts$`);
 

@@ -184,6 +184,20 @@ test('an undelete has the additions of a version that only an offline device has
   assert.deepEqual((await meet(ada, cleo))['Row'], ['n 7']);
 });
 
+// @tier ci
+test('a deleted edit under a new note does not wait for a device that never had it', async (t) => {
+  const { team, ada, ben, cleo, meet } = await setUp(t);
+  await team.heal();
+  await (await team.join('dan', ada)).stop();
+  await team.separate([ada, ben]);
+  await save(ada, 'ash red');
+  await meet(ada, ben);
+  await remove(ada);
+  await save(ada, 'new');
+  await rename(cleo);
+  assert.deepEqual(await meet(ada, ben, cleo), { M: ['ash red'], N: ['new'] });
+});
+
 test('a read has the deleted edit at once, and further saves keep it', async (t) => {
   const { team, ada, ben, meet } = await setUp(t);
   await team.heal();

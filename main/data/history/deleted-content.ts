@@ -1,33 +1,16 @@
 /** The content that an undelete restores. A record has several last versions if it was deleted twice, or in a conflict. */
 import type { ReadSibling } from '../../../p2p/index.ts';
-import { covering, isLive, latestVersions } from '../../base/formats/versions.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { readPeriods } from '../columns/schemas.ts';
 import { mergedOf, sharedBase, tracedRounds } from '../moves/late/merge-base.ts';
 import { isSame } from '../moves/moving/writes.ts';
-import { isFollowedIn, type MovePorts } from '../moves/ports.ts';
-import { Acts } from '../moves/record/acts.ts';
+import type { MovePorts } from '../moves/ports.ts';
 import { aligned, counted } from '../moves/record/counted.ts';
-import { readKeyHistory } from '../moves/record/lineage.ts';
 
 export interface DeletedContent {
   readonly contents: readonly ReadSibling[];
   /** The common ancestor of two contents that clash. */
   readonly base?: ReadSibling | undefined;
-}
-
-/** The last versions of the record's latest stay at the key. Empty in a bucket that does not merge automatically. */
-export async function readLastVersions(
-  ports: MovePorts,
-  name: KeyName,
-  origin: string,
-): Promise<readonly ReadSibling[]> {
-  if (!isFollowedIn(ports, name.bucket)) return [];
-  const { history, lineage } = await readKeyHistory(ports, name);
-  const values = history.versions.filter((one) => isLive(one) && lineage.departureOf(one) === undefined);
-  const records = await Promise.all(values.map((one) => counted(ports, name, one)));
-  const own = latestVersions(records.filter(({ origins }) => origins.includes(origin)).map(({ version }) => version));
-  return own.filter((one) => lineage.isSameNote(covering([one]), covering(own.slice(0, 1))));
 }
 
 /** Merges concurrent versions into one. If they clash, it returns each different one, with all movements of counts. */
@@ -50,7 +33,6 @@ export async function mergeLastVersions(
   const contents = [...left.values()].filter((one, at, all) => all.findIndex((other) => isSame(one, other)) === at);
   const [a, b, ...more] = values;
   if (contents.length < 2 || a === undefined || b === undefined || more.length > 0) return { contents };
-  const acts = await Acts.readFor(ports, values);
-  const base = acts && (await sharedBase(ports, acts, a, b));
+  const base = await sharedBase(ports, a, b);
   return { contents, base: base && aligned(base, values).version };
 }

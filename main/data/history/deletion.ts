@@ -7,7 +7,7 @@ import type { Api, KeyName, Params, ReadResult, Result, Sibling, UndeletedKey } 
 import type { Links } from '../links/links.ts';
 import { listParents, locateVersionRecord, resolveRecordOrigin } from '../moves/identity.ts';
 import { alignedDeleted } from '../moves/record/counted.ts';
-import { type Remains, replacedAt } from '../moves/deleted/deleted-records.ts';
+import { readLastVersions, type Remains, replacedAt } from '../moves/deleted/deleted-records.ts';
 import { hashOfParts } from '../../base/formats/versions.ts';
 import { isFollowedIn, type MovePorts, movePortsOf } from '../moves/ports.ts';
 import { revive } from '../moves/deleted/revive.ts';
@@ -19,7 +19,7 @@ import { isFile } from '../../shared/content-type.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { readHistory, readKey } from '../../shared/reads.ts';
 import { isSameKey } from '../../shared/same-key.ts';
-import { type DeletedContent, mergeLastVersions, readLastVersions } from './deleted-content.ts';
+import { type DeletedContent, mergeLastVersions } from './deleted-content.ts';
 
 type Records = Pick<Api, 'get' | 'put' | 'delete' | 'history'>;
 type RecordsAndLinks = Records & { readonly links: Pick<Links, 'deletedTargets'> };

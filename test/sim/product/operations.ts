@@ -391,6 +391,9 @@ export const OPERATIONS: Readonly<Record<string, Operation>> = {
       const { place, content } = person.open(thing);
       await person.world.team.pass(SAVE_MS);
       const { path } = filesIn(dir).find((file) => file.thing === thing) ?? skip();
+      const [mirror] = (await person.api.mirrors({})).mirrors;
+      // A mirror that could not follow its folder has stopped, and says so. A save would only change the file.
+      if (mirror?.state === 'failed' && mirror.bucket !== nameOf(place).bucket) skip();
       const after = contentOf([await saveFile(person, join(dir, path))]);
       person.record(thing, { kind: 'write', place, before: content, after });
     },

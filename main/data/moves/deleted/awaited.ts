@@ -23,10 +23,10 @@ export async function awaitDeletedVersions(scope: Scope, store: Pick<Store, 'met
     failure: 'A deleted edit could not be merged into its record.',
     isDetached: true,
     async run(awaited) {
-      const { name, deletion, parts } = awaited;
+      const { name, deletion } = awaited;
       if (deletion.writtenAt > historyStart(ports, name.bucket)) {
         const key = await readKeyHistory(ports, name);
-        const last = key.lineage.isComplete ? lastDeleted(ports, key, deletion, parts) : undefined;
+        const last = key.lineage.isComplete ? lastDeleted(ports, key, awaited) : undefined;
         if (last === undefined || !(await carryDeleted(ports, key, last))) return 'retry';
       }
       return rows.remove(idOf(awaited)).then(() => 'done');

@@ -10,16 +10,9 @@ import { groupBy } from '../../../shared/group-by.ts';
 import { isSameKey, keyId } from '../../../shared/same-key.ts';
 import { HOPS_MAX, loadLineage, moveContextParts, type KeyHistory } from '../record/lineage.ts';
 import { endedStays, locate } from '../lookup/locate.ts';
-import { contextOf, covering, dotOf, isLive } from '../../../base/formats/versions.ts';
-import {
-  type Arrival,
-  arrivalMark,
-  arrivalsIn,
-  deletionsOf,
-  departureMark,
-  departuresIn,
-  hasMark,
-} from '../record/marks.ts';
+import { contextOf, covering, dotOf, isLive, latestVersions } from '../../../base/formats/versions.ts';
+import { arrivalMark, arrivalsIn, deletionsOf, departureMark, departuresIn, hasMark } from '../record/marks.ts';
+import type { Arrival } from '../record/marks.ts';
 import type { Move } from '../record/move-log.ts';
 import { isFollowedIn, type MovePorts } from '../ports.ts';
 import { marksToDelete, marksToRevive, originsOf, sharesStay, stayOf, staysOf } from '../record/origin.ts';
@@ -130,6 +123,15 @@ function lastOrigins(key: Key): readonly string[] {
   if (last === undefined || !key.isFollowed) return deleted;
   const revived = unionOf([over, marksToRevive(key.lineage, over, own, (one) => one === last)]);
   return [last.past, revived].flatMap((one) => originsAt(key, one)).filter((one) => deleted.includes(one));
+}
+
+/** The last versions of a record's latest stay at the key. Empty in a bucket that does not merge automatically. */
+export async function readLastVersions(ports: MovePorts, name: KeyName, origin: string): Promise<ReadSibling[]> {
+  if (!isFollowedIn(ports, name.bucket)) return [];
+  const key = await loadDeletedKey(ports, name, await ports.keys.history(name));
+  const values = key.history.versions.filter((one) => isLive(one) && key.lineage.departureOf(one) === undefined);
+  const last = latestVersions(values.filter(({ past }) => originsAt(key, past).includes(origin)));
+  return last.filter((one) => key.lineage.isSameNote(covering([one]), covering(last.slice(0, 1))));
 }
 
 /** Reads a key's history, and adds the departure mark to versions that were put at a vacated key without a context. */

@@ -28,20 +28,21 @@ function hasLatest(known: CausalContext, past: CausalContext): boolean {
  * The last versions of a record that a deletion had seen. An earlier one never stands in, because it may have text that
  * its author removed. Returns `undefined` while an offline owner may have a later version.
  */
-export function lastDeleted(
-  ports: MovePorts,
-  { name, lineage, history: { versions, silent } }: KeyHistory,
-  { past, writtenAt, writtenBy }: AwaitedDeletion['deletion'],
-  parts: AwaitedDeletion['parts'],
-): readonly ReadSibling[] | undefined {
+export function lastDeleted(ports: MovePorts, { lineage, history }: KeyHistory, awaited: AwaitedDeletion) {
+  const [{ siblings, versions, silent }, { name, deletion, parts }] = [history, awaited];
+  const { past, writtenAt, writtenBy } = deletion;
   const isOwn = (one: ReadSibling): boolean => parts.some((part) => lineage.isSameNote(covering([one]), part));
   const last = latestVersions(versions.filter((one) => isLive(one) && isIn(past, one) && isOwn(one)));
   if (hasLatest(unionOf([covering(last), ...parts]), past)) return last;
-  // The other writes may be deletions, which no history keeps. A version's end is known only from its direct successor.
-  if (last.length > 0 && last.every(({ until }) => until !== undefined)) return last;
+  // The other writes may be deletions, which no history keeps. A version's end is known only from a direct successor,
+  // which was this deletion unless a concurrent write has seen the version too.
+  const concurrent = siblings.filter((one) => !isIn(covering([one]), deletion)).map((one) => one.past);
+  const others = unionOf([...parts, ...concurrent]);
+  if (last.length > 0 && last.every((one) => one.until !== undefined && !isIn(others, one))) return last;
   const keptSince = historyStart(ports, name.bucket);
-  if (silent.length > 0 && writtenAt > keptSince) return undefined;
-  // Every owner has replied, so a later version would be here, unless it has expired or left with the writer's device.
+  const isAway = ports.bucketSettings(name.bucket).n === 'all' ? silent.includes(writtenBy) : silent.length > 0;
+  if (isAway && writtenAt > keptSince) return undefined;
+  // A later version would be among the replies, unless it has expired or left with the writer's device.
   const writer = ports.keys.engine.members?.().find(({ record }) => record.member === writtenBy);
   return writer && isActive(writer.record.status) ? last.filter((one) => one.writtenAt > keptSince) : [];
 }
@@ -51,13 +52,9 @@ export function historyStart({ clock, bucketSettings }: MovePorts, bucket: strin
 }
 
 /** Carries deleted versions to their record's new key, unless a copy or a later edit takes them there. */
-export async function carryDeleted(
-  ports: MovePorts,
-  { lineage, history }: KeyHistory,
-  deleted: readonly ReadSibling[],
-): Promise<boolean> {
+export async function carryDeleted(ports: MovePorts, { lineage, history }: KeyHistory, last: readonly ReadSibling[]) {
   const values = [...history.siblings, ...history.versions].filter(isLive);
-  for (const version of deleted) {
+  for (const version of last) {
     const move = lineage.departureOf(version);
     // A move also covers a deletion beside the value that it copied.
     const copies = lineage.moves.filter((one) => !hasOpenDeletion(one.context) || one.versions.includes(version.dot));
@@ -91,7 +88,7 @@ export async function mergeDeleted(ports: MovePorts, key: KeyHistory) {
     if (survivors[0] !== value) continue;
     const [parts, deleted] = [[covering(values)], new Set<ReadSibling>()];
     for (const deletion of deletions) {
-      const last = lastDeleted(ports, key, deletion, parts);
+      const last = lastDeleted(ports, key, { name, deletion, parts });
       // The record may move before the version arrives.
       if (last === undefined) await ports.awaitDeleted?.({ name, deletion, parts });
       isMissing ||= last === undefined;

@@ -288,8 +288,7 @@ export class Acts {
         const context = moveContextParts(move).reduce((all, part) => intersection(all, part));
         if (source !== undefined) queue.set(source, writesOf(move.from, source));
         // The log stands in for a dropped version, unless the move also covered a deletion beside it.
-        else if (!hasOpenDeletion(context) && !this.#hasTracedSiblings(move))
-          queue.set(move, { name: move.from, context });
+        else if (!hasOpenDeletion(context) && !this.#copiedBy(move)) queue.set(move, { name: move.from, context });
       }
     }
     return ancestry;
@@ -430,10 +429,10 @@ export class Acts {
     return { name, context: difference(context, difference(earlier, later)) };
   }
 
-  /** Whether the move copied several siblings and the history has them all, so each copy's mark finds its source. */
-  #hasTracedSiblings({ from, versions }: Move): boolean {
-    const own = [...(this.#sites.get(keyId(from))?.own ?? [])];
-    return versions.length > 1 && versions.every((dot) => own.some((one) => one.dot === dot));
+  /** The versions that the move copied, if the history has them all. */
+  #copiedBy({ from, versions }: Move): readonly ReadSibling[] | undefined {
+    const found = [...(this.#sites.get(keyId(from))?.own ?? [])].filter(({ dot }) => versions.includes(dot));
+    return found.length > 0 && found.length === versions.length ? found : undefined;
   }
 
   /**
@@ -444,13 +443,13 @@ export class Acts {
   #behind(starts: readonly Writes[], skips?: 'siblings' | 'earlier-stays'): (writes: Writes) => boolean {
     const seen = new Map<string, CausalContext>();
     const at = (name: KeyName): CausalContext => seen.get(keyId(name)) ?? EMPTY_CONTEXT;
-    const moves = [...this.#moves.values()].filter(
-      (move) => move.fork === undefined && !(skips === 'siblings' && this.#hasTracedSiblings(move)),
-    );
-    const sources = new Set([
-      ...moves.map(({ from, context, arrival }) => ({ name: from, context, mark: arrivalMark(arrival) })),
-      ...this.#carried,
-    ]);
+    const sources = new Set<Writes & { readonly mark: CausalContext }>(this.#carried);
+    for (const move of [...this.#moves.values()].filter(({ fork }) => fork === undefined)) {
+      const copied = skips === 'siblings' ? this.#copiedBy(move) : undefined;
+      // Each of several copies has a carried mark that finds its source.
+      const context = copied === undefined ? move.context : covering(copied.length === 1 ? copied : []);
+      sources.add({ name: move.from, context, mark: arrivalMark(move.arrival) });
+    }
     const queue = [...starts];
     for (const writes of queue) {
       const { name, context } = skips === undefined ? writes : this.#sinceReturn(writes);
@@ -472,7 +471,9 @@ export function arrivalOf({ to, arrival }: Pick<Move, 'to' | 'arrival'>): Writes
 /** Drops the counters that the writer used for other keys. A token covers them, but they are not writes at this key. */
 function withoutGaps(context: CausalContext, values: readonly EarlierVersion[]): CausalContext {
   const known = values.filter((one) => isIn(context, one));
-  const filled = unionOf(known.map(({ past, dot }) => withWrite(past, dotOf(dot))));
+  // A member's write names the versions that it replaces one by one, so its context lacks the counters between them.
+  const pastOf = (one: ReadSibling): CausalContext => (isByMember(one) ? { ...one.past, except: [] } : one.past);
+  const filled = unionOf(known.map((one) => withWrite(pastOf(one), dotOf(one.dot))));
   return difference(context, difference(filled, covering(known)));
 }
 

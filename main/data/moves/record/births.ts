@@ -3,15 +3,8 @@
  * creation. Only deletions, puts over them and puts without a context may need a read. Edits pass through unchanged.
  */
 import { randomUUID } from 'node:crypto';
-import {
-  contextOfToken,
-  covers,
-  EMPTY_CONTEXT,
-  isInternalBucket,
-  MOVES_BUCKET,
-  VACATED,
-} from '../../../../p2p/index.ts';
-import { union, withoutMarks } from '../../../../p2p/index.ts';
+import { contextOfToken, covers, EMPTY_CONTEXT, isInternalBucket, MOVES_BUCKET } from '../../../../p2p/index.ts';
+import { union, VACATED, withoutMarks } from '../../../../p2p/index.ts';
 import type { CausalContext, HistoryOutcome, KeyCommand, Outcome, ReadSibling } from '../../../../p2p/index.ts';
 import { writeKind } from '../../../../p2p/write-id.ts';
 import { unlessRefused, unlessUnreachable } from '../../../base/engine/outcomes.ts';
