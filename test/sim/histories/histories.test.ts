@@ -49,6 +49,12 @@ test('thirty saves add no conflict to the shortest histories', async () => {
   checkConflicts(await check(SHORTEST.filter(hasEdit), { saves: 30 }), BESIDE_DELETION);
 });
 
+// @tier ci
+test('a row that is undeleted to a numbered key merges with late edits', async () => {
+  const outcomes = await check(['|EDNU|T|TE|']);
+  assert.deepEqual(outcomes.filter(({ hasNeedlessConflict }) => hasNeedlessConflict).map(describeOutcome), []);
+});
+
 // @tier full
 test('a month apart adds no conflict to three acts', async () => {
   checkConflicts(await check(enumerate(3), { month: true }), AFTER_A_MONTH);

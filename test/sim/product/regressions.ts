@@ -1005,4 +1005,14 @@ export const REGRESSIONS: readonly (readonly [rule: string, seed: number, steps:
     2,
     '4 ada create shop/a/N.json; 5 ben separate; 6 ada move-folder shop/a/ shop/b/; 7 ben move-folder shop/a/ shop/b/; 8 ada edit t4; 9 ben edit t4',
   ],
+  [
+    'a backup keeps the comments of a row whose twin has expired',
+    1,
+    '5 ben separate; 6 ada create shop/a/X.json; 7 ben create shop/a/X.json; 8 ada take t6; 11 ben comment t7; 15 ada expire shop',
+  ],
+  [
+    'edits merge from a base that an undelete of another row rewrote',
+    1,
+    '4 ada create shop/N.json; 5 ben replace t4; 6 ada undelete t4; 7 ben separate; 8 ada edit t5; 9 ben edit t5',
+  ],
 ];

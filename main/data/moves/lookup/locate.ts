@@ -20,7 +20,7 @@ import {
 } from '../record/marks.ts';
 import { ABANDONED_MS, EMPTY_LOG, type Move, type MoveLog, readLog } from '../record/move-log.ts';
 import { isFollowedIn, type MovePorts } from '../ports.ts';
-import { isDisplaced, resolveRecordOrigin, originsOf, stayOf, staysOf } from '../record/origin.ts';
+import { isDisplaced, knownLineage, originsOf, stayOf, staysOf } from '../record/origin.ts';
 import { ARRIVING, followSighting, type Located, NO_TRACE, type Sighted, sightingOf } from './sightings.ts';
 import { isDeparture } from '../moving/writes.ts';
 
@@ -36,7 +36,11 @@ export async function locate(ports: MovePorts, ref: RecordRef): Promise<Located>
   if (sighted.state === 'live' || sighted === ARRIVING) return sighted;
   // Without a birth or a move, the origin is a hash of the key, which recurs once the key's deletion is collected.
   if (sighted === NO_TRACE && arrivalsIn(ref.context).length === 0) return sighted;
-  const origin = await resolveRecordOrigin(ports, name, { past: ref.context });
+  const lineage = await knownLineage(ports, name, ref.context);
+  const stays = lineage.isComplete ? staysOf(lineage, ref.context) : [];
+  // The key may also have had the deletion of another record that was created there apart.
+  const kept = stays.filter((stay) => deletionsOf(ref.context, stay) === 0);
+  const [origin] = originsOf(name, ref.context, kept.length > 0 ? kept : stays);
   const found = origin === undefined ? NO_TRACE : await followOrigin(ports, await keysUpTo(ports, ref), origin);
   if (found.state === 'unknown') return sighted;
   // The sighting leads to no live record. Only a restore can have revived it, and a restore leaves a mark.
