@@ -50,9 +50,8 @@ test('thirty saves add no conflict to the shortest histories', async () => {
 });
 
 // @tier ci
-test('a row that is undeleted to a numbered key merges with late edits', async () => {
-  const outcomes = await check(['|EDNU|T|TE|']);
-  assert.deepEqual(outcomes.filter(({ hasNeedlessConflict }) => hasNeedlessConflict).map(describeOutcome), []);
+test('an undeleted row has every edit after another row has taken its key', async () => {
+  checkConflicts(await check(['|EDNU|T|TE|', '|EDN|DU||', 'V||DN|DU|', '|EDN|DUR||', '|EDN|DUF||']), []);
 });
 
 // @tier full

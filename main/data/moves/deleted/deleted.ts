@@ -93,8 +93,9 @@ async function carryDeletion(ports: MovePorts, move: Move, sibling: ReadSibling,
     (part) => hasDeleted(lineage, sibling, part) || (isUnseen && sharesStay(lineage, past, part)),
   );
   const hasLeft = parts.some((part) => staysOf(lineage, part).some((stay) => hasLeftTeam(past, stay)));
-  const deleted = { name: move.from, deletion: sibling, parts };
-  const last = parts.length > 0 ? lastDeleted(ports, key, deleted) : [];
+  const ended = unmoved.filter((part) => parts.includes(part) || hasDeleted(lineage, sibling, part, EMPTY_CONTEXT));
+  const deleted = { name: move.from, deletion: sibling, parts: ended };
+  const last = ended.length > 0 ? lastDeleted(ports, key, deleted) : [];
   if (last === undefined) await ports.awaitDeleted?.(deleted);
   const hasCopy = isFollowed && move.isDeleted !== true;
   if (hasCopy && parts.length > 0 && (!isOwnMove(move) || hasLeft)) {

@@ -77,7 +77,7 @@ export async function mergeDeleted(ports: MovePorts, key: KeyHistory) {
   for (const value of isFollowedIn(ports, name.bucket) ? siblings.filter(isLive) : []) {
     const own = siblings.filter((one) => lineage.isSameNote(covering([one]), covering([value])));
     const deletions = siblings.filter((one) =>
-      own.includes(one) ? isDeletion(one) : hasDeleted(lineage, one, value.past),
+      own.includes(one) ? isDeletion(one) : hasDeleted(lineage, one, value.past, EMPTY_CONTEXT),
     );
     if (deletions.length === 0 || lineage.departureOf(value) !== undefined) continue;
     const acts = await Acts.read(ports, [writesOf(name, value)]);

@@ -186,11 +186,11 @@ export async function marksToDepart(ports: MovePorts, name: KeyName, past: Causa
   return unionOf(staysOf(await lineageSeenBy(ports, name, past), past).map((stay) => otherTeamMark(past, stay)));
 }
 
-/** Whether `later` is or has seen a deletion of the record that `past` has not seen, and is not its undelete. */
-export function hasDeleted(lineage: Lineage, later: ReadSibling, past: CausalContext): boolean {
+/** Whether `later` is or has seen a deletion of the record of `past` that `seen` lacks, and is not its undelete. */
+export function hasDeleted(lineage: Lineage, later: ReadSibling, past: CausalContext, seen = past): boolean {
   const living: readonly string[] = isLive(later) ? staysOf(lineage, later.past) : [];
   return staysOf(lineage, past).every(
-    (stay) => deletionsOf(later.past, stay) > deletionsOf(past, stay) && !living.includes(stay),
+    (stay) => deletionsOf(later.past, stay) > deletionsOf(seen, stay) && !living.includes(stay),
   );
 }
 
