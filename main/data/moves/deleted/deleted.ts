@@ -9,19 +9,8 @@ import { Acts, arrivalOf, isOwnMove, writesOf } from '../record/acts.ts';
 import { aligned, counted, type Counted, deletedMovements, countedRecordMarks } from '../record/counted.ts';
 import { homeAfter, type KeyHistory, type Lineage, moveContextParts, readKeyHistory } from '../record/lineage.ts';
 import { contextOf, covering, dotOf, hashOfParts, isIn, isLive } from '../../../base/formats/versions.ts';
-import {
-  arrivalMark,
-  carriedMark,
-  deletionsOf,
-  departureMark,
-  folderMarksIn,
-  hasCarried,
-  hasLeftTeam,
-  hasMark,
-  logOf,
-  otherTeamMark,
-  recoveredMark,
-} from '../record/marks.ts';
+import { arrivalMark, carriedMark, deletionsOf, departureMark, folderMarksIn, hasCarried } from '../record/marks.ts';
+import { hasLeftTeam, hasMark, logOf, otherTeamMark, recoveredMark } from '../record/marks.ts';
 import { addMove, type Move } from '../record/move-log.ts';
 import { isFollowedIn, type MovePorts } from '../ports.ts';
 import {
@@ -34,7 +23,7 @@ import {
   stayOf,
   staysOf,
 } from '../record/origin.ts';
-import { carryDeleted, lastDeleted } from './survivors.ts';
+import { carryDeleted, lastOrAwait } from './survivors.ts';
 import { unusedKey } from '../moving/unused-key.ts';
 import { DELETED_CONTENT, DEPARTED, isDeletion, writeStep } from '../moving/writes.ts';
 
@@ -94,16 +83,14 @@ async function carryDeletion(ports: MovePorts, move: Move, sibling: ReadSibling,
   );
   const hasLeft = parts.some((part) => staysOf(lineage, part).some((stay) => hasLeftTeam(past, stay)));
   const ended = unmoved.filter((part) => parts.includes(part) || hasDeleted(lineage, sibling, part, EMPTY_CONTEXT));
-  const deleted = { name: move.from, deletion: sibling, parts: ended };
-  const last = ended.length > 0 ? lastDeleted(ports, key, deleted) : [];
-  if (last === undefined) await ports.awaitDeleted?.(deleted);
+  const last = (await lastOrAwait(ports, key, { name: move.from, deletion: sibling, parts: ended })) ?? [];
   const hasCopy = isFollowed && move.isDeleted !== true;
   if (hasCopy && parts.length > 0 && (!isOwnMove(move) || hasLeft)) {
     const known = knownToDeletion(lineage, sibling, parts, history.versions);
-    const result = await deleteCopy(ports, move, { sibling, last: last ?? [], known, hasLeft });
+    const result = await deleteCopy(ports, move, { sibling, last, known, hasLeft });
     if (result !== 'survived') return result === 'deleted';
   }
-  if (!(await carryDeleted(ports, key, last ?? []))) return false;
+  if (!(await carryDeleted(ports, key, last))) return false;
   if (!hasCopy) return true;
   for (const part of unmoved) if (!(await carryMovements(ports, move, sibling, staysOf(lineage, part)))) return false;
   return true;

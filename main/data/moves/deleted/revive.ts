@@ -17,16 +17,8 @@ import { historyWithStays } from './deleted-records.ts';
 import { depthAfter } from '../record/fate.ts';
 import { followMoves } from '../late/follow.ts';
 import { contextOf, covering, hashOfParts, isLive } from '../../../base/formats/versions.ts';
-import {
-  arrivalMark,
-  arrivalsIn,
-  departureMark,
-  folderMarksIn,
-  hasDeletion,
-  logOf,
-  originMark,
-  recoveredMark,
-} from '../record/marks.ts';
+import { arrivalMark, arrivalsIn, departureMark, folderMarksIn } from '../record/marks.ts';
+import { hasDeletion, logOf, originMark, recoveredMark } from '../record/marks.ts';
 import { isFollowedIn, type MovePorts } from '../ports.ts';
 import { birthMarks, lineageSeenBy, marksToKeep, marksToRestore, originsOf, stayOf } from '../record/origin.ts';
 import { unusedKey } from '../moving/unused-key.ts';

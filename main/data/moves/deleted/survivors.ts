@@ -47,6 +47,13 @@ export function lastDeleted(ports: MovePorts, { lineage, history }: KeyHistory, 
   return writer && isActive(writer.record.status) ? last.filter((one) => one.writtenAt > keptSince) : [];
 }
 
+/** Like `lastDeleted`, but saves the deletion if a version is missing, because a move ends the key's conflict. */
+export async function lastOrAwait(ports: MovePorts, key: KeyHistory, awaited: AwaitedDeletion) {
+  const last = awaited.parts.length > 0 ? lastDeleted(ports, key, awaited) : [];
+  if (last === undefined) await ports.awaitDeleted?.(awaited);
+  return last;
+}
+
 export function historyStart({ clock, bucketSettings }: MovePorts, bucket: string): number {
   return clock.wallMs() - bucketSettings(bucket).historyDays * DAY_MS;
 }
@@ -88,9 +95,7 @@ export async function mergeDeleted(ports: MovePorts, key: KeyHistory) {
     if (survivors[0] !== value) continue;
     const [parts, deleted] = [[covering(values)], new Set<ReadSibling>()];
     for (const deletion of deletions) {
-      const last = lastDeleted(ports, key, { name, deletion, parts });
-      // The record may move before the version arrives.
-      if (last === undefined) await ports.awaitDeleted?.({ name, deletion, parts });
+      const last = await lastOrAwait(ports, key, { name, deletion, parts });
       isMissing ||= last === undefined;
       for (const version of last ?? []) deleted.add(version);
     }

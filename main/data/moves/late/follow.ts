@@ -15,15 +15,8 @@ import { keepDisplaced } from '../deleted/displaced.ts';
 import { hidesEdits, mergeDeleted } from '../deleted/survivors.ts';
 import { loadLineage, type Lineage } from '../record/lineage.ts';
 import { contextOf, covering, dotOf, isLive } from '../../../base/formats/versions.ts';
-import {
-  arrivalsIn,
-  closingMarks,
-  departureMark,
-  departuresIn,
-  folderMarksIn,
-  hasOpenDeletion,
-  isEnded,
-} from '../record/marks.ts';
+import { arrivalsIn, closingMarks, departureMark, departuresIn } from '../record/marks.ts';
+import { folderMarksIn, hasOpenDeletion, isEnded } from '../record/marks.ts';
 import type { Move } from '../record/move-log.ts';
 import type { MovePorts } from '../ports.ts';
 import { isDisplaced, isOtherDeletion, marksToKeep, sharesStay } from '../record/origin.ts';

@@ -279,19 +279,23 @@ export class Acts {
           hasMark(one.past, source.mark) && (isRoot(one) || isSame(one, source.version));
         if (trustsMerges || source.isRecovered || ancestors.some(isWhole)) queue.set(source.version, source);
       }
-      for (const one of hasCopy ? [arrival, ...copies.map(({ past }) => lineage.lastArrivalOf(past))] : []) {
-        const move = this.#moves.get(one?.id ?? '');
-        if (move === undefined || move.versions.length === 0) continue;
-        const moved = unionOf(move.versions.length === 1 ? move.versions.map((dot) => only(dotOf(dot))) : []);
-        add(move.from, [moved]);
-        const source = this.#sites.get(keyId(move.from))?.values.find((version) => isIn(moved, version));
-        const context = moveContextParts(move).reduce((all, part) => intersection(all, part));
-        if (source !== undefined) queue.set(source, writesOf(move.from, source));
-        // The log stands in for a dropped version, unless the move also covered a deletion beside it.
-        else if (!hasOpenDeletion(context) && !this.#copiedBy(move)) queue.set(move, { name: move.from, context });
+      const arrivals = hasCopy ? [arrival, ...copies.map(({ past }) => lineage.lastArrivalOf(past))] : [];
+      for (const move of arrivals.flatMap((one) => this.#moves.get(one?.id ?? '') ?? [])) {
+        if (move.versions.length === 1) add(move.from, move.versions.map(dotOf).map(only));
+        const source = this.#ancestorOfCopies(move);
+        if (source !== undefined) queue.set(...source);
       }
     }
     return ancestry;
+  }
+
+  /** The log stands in for versions that the history has dropped, unless the move also covered a deletion. */
+  #ancestorOfCopies(move: Move): [ReadSibling | Move, Writes] | undefined {
+    const [dot, ...others] = move.versions.map(dotOf);
+    const source = dot && this.#sites.get(keyId(move.from))?.values.find((one) => isIn(only(dot), one));
+    if (source && others.length === 0) return [source, writesOf(move.from, source)];
+    const context = moveContextParts(move).reduce((all, part) => intersection(all, part));
+    return dot && !hasOpenDeletion(context) && !this.#copiedBy(move) ? [move, { name: move.from, context }] : undefined;
   }
 
   async #siteAt(ports: MovePorts, name: KeyName): Promise<Site> {
