@@ -13,14 +13,9 @@ import { ABSENT, type Cell, type Decision } from './decision.ts';
 import { modelOf, buildMergedText, UNDECLARED, type MergeModel } from './merge-model.ts';
 import type { Period } from './periods.ts';
 import { groupAgreeing } from './stocktakings.ts';
-import { columnOf, mergeKindOf, representativeOf, type Version } from './versions.ts';
+import { columnOf, isProse, mergeKindOf, representativeOf, type Version } from './versions.ts';
 
-/** Content types whose lines are independent. In other texts, such as code, adjacent lines may depend on each other. */
-const PROSE = /^text\/(plain|markdown)\b/i;
-
-export function isProse(contentType: string): boolean {
-  return PROSE.test(contentType);
-}
+export { isProse };
 
 export interface Merged {
   readonly value: string;

@@ -17,7 +17,7 @@ import { lineHunks } from './text-diff.ts';
 type Lines = readonly string[];
 
 /** Replaces the lines `[at, end)` of the base. */
-interface Edit {
+export interface Edit {
   readonly at: number;
   readonly end: number;
   readonly lines: Lines;
@@ -53,6 +53,13 @@ export function mergeLines(base: Lines, sides: readonly Lines[], above = ''): Li
   return applied(base, edits, above);
 }
 
+/** Whether several sides add different lines at one position, where only the order of the sides orders them. */
+export function haveRivalInsertions(base: Lines, sides: readonly Lines[]): boolean {
+  const added = sides.flatMap((side) => editsOf(base, side)).filter(({ at, end, lines }) => lines.length > end - at);
+  const distinct = new Set(added.map(({ end, lines }) => JSON.stringify([end, lines.map(bareLine)])));
+  return distinct.size > new Set(added.map(({ end }) => end)).size;
+}
+
 /**
  * Lists one side's edits. Lines that differ only in their checkbox are treated as the same item, and the tick becomes a
  * separate edit.
@@ -79,7 +86,8 @@ function editsOf(base: Lines, side: Lines): readonly Edit[] {
   return edits.filter(({ at, end, lines }) => at < end || lines.length > 0);
 }
 
-function clashes(base: Lines, a: Edit, b: Edit): boolean {
+/** Whether two touching edits of different sides exclude each other. */
+export function clashes(base: Lines, a: Edit, b: Edit): boolean {
   if (a.at === a.end) return isCutOff(base, a, b);
   if (b.at === b.end) return isCutOff(base, b, a);
   return a.at < b.end && b.at < a.end && a.lines.length + b.lines.length > 0;

@@ -13,19 +13,22 @@
  * If the edits of a conflict touch without overlapping, it also carries their line-by-line merge (line-merge.ts). The
  * whole result is then checked against merge-law.ts, and regions that fail the check are left to the user.
  *
+ * In a note, a conflict is split between its edits (cuts.ts), so that a question covers only the disputed lines.
+ *
  * Line endings are ignored, since an editor that writes CRLF would otherwise conflict on every line. The result uses
  * the base's line endings.
  *
  * Source: Khanna, Kunal, Pierce, "A Formal Investigation of Diff3", 2007.
  */
+import { Cutter, type Cut, type Span } from './cuts.ts';
 import { cellOf, decide, DELETED_CELL, interdependent, joinedOf, type Cell, type Decision } from './decision.ts';
 import { BYTE_ORDER_MARK } from './json-source.ts';
 import { linesLike, withLineEnds } from './line-ends.ts';
-import { mergeLines } from './line-merge.ts';
+import { haveRivalInsertions, mergeLines } from './line-merge.ts';
 import { unlawfulLines } from './merge-law.ts';
 import { normalizeLineContent, isBlankLine } from './outline.ts';
 import { lineHunks, splitLinesWithEndings, type Hunk } from './text-diff.ts';
-import type { MergeInput } from './versions.ts';
+import { isProse, type MergeInput } from './versions.ts';
 import { t } from '../messages.ts';
 
 export type Passage =
@@ -42,6 +45,13 @@ interface Region {
   readonly end: number;
 }
 
+/** A region, or a part of one. It has no decision if no version changed it. */
+interface Piece extends Span {
+  readonly decision: Decision | undefined;
+}
+
+type PieceOf = (span: Span) => Piece;
+
 export function mergeText(input: MergeInput): readonly Passage[] {
   const known = input.base !== undefined;
   const pivot = input.base ?? input.columns.find((column) => !column.deleted);
@@ -50,26 +60,44 @@ export function mergeText(input: MergeInput): readonly Passage[] {
   const living = sides.filter((side) => side !== undefined);
   // Emptying a text conflicts with every concurrent edit, including insertions.
   const isEmptied = !lines.every(isBlankLine) && living.some((side) => side.lines.every(isBlankLine));
-  const passages: Passage[] = [];
-  let done = 0;
-  for (const region of regionsOf(living.flatMap(({ hunks }) => hunks))) {
-    settle(passages, lines.slice(done, region.start));
-    done = region.end;
-    const cells = sides.map((side) => (side === undefined ? DELETED_CELL : cellOf(sliceOf(side, region))));
-    const before = cellOf(lines.slice(region.start, region.end).join(''));
-    const decision = decisionAt(region, lines, cells, known ? before : undefined);
-    if (decision === undefined) settle(passages, lines.slice(region.start, region.end));
-    else
-      passages.push({ is: 'decision', decision: isEmptied ? decision : withJoined(decision, lines[region.start - 1]) });
-  }
-  settle(passages, lines.slice(done));
   const changed = living.filter(({ hunks }) => hunks.length > 0).map((side) => side.lines);
-  return known && changed.length > 1 ? checked(passages, lines, changed) : passages;
+  const decisionOf = ({ from, to }: Span): Decision | undefined => {
+    const cells = sides.map((side, index) =>
+      side === undefined ? DELETED_CELL : cellOf(side.lines.slice(from.sides[index], to.sides[index]).join('')),
+    );
+    const before = cellOf(lines.slice(from.base, to.base).join(''));
+    const decision = decisionAt({ start: from.base, end: to.base }, lines, cells, known ? before : undefined);
+    return decision === undefined || isEmptied ? decision : withJoined(decision, lines[from.base - 1]);
+  };
+  const pieceOf = (span: Span): Piece => ({ ...span, decision: decisionOf(span) });
+  const regions = regionsOf(living.flatMap(({ hunks }) => hunks)).map(({ start, end }) =>
+    pieceOf({ from: cutAt(sides, start, false), to: cutAt(sides, end, true) }),
+  );
+  if (!known || changed.length < 2) return passagesOf(lines, regions);
+  const check = (pieces: readonly Piece[]): readonly Passage[] => checked(passagesOf(lines, pieces), lines, changed);
+  const isNote = [input.base, ...input.columns].every((one) => one.deleted || isProse(one.contentType));
+  const whole = check(regions);
+  if (!isNote || isEmptied) return whole;
+  const cutter = new Cutter(
+    lines,
+    sides.map((side) => side?.lines),
+  );
+  if (disputedIn(whole).size === 0) return withoutDispute(regions, lines, cutter, pieceOf);
+  const split = neighbouring(regions, lines).flatMap((run) => splitRegions(run, lines, cutter, pieceOf));
+  const asked = disputedIn(check(split.flat()));
+  const narrowed = check(split.flatMap((pieces) => rejoinDependent(pieces, asked, pieceOf)));
+  // Narrowing must never answer the last question, or a member would merge by its estimates.
+  return (disputedIn(narrowed).size > 0 ? narrowed : whole).map(takeUndisputed);
 }
 
 export function buildText(passages: readonly Passage[], cellFor: (decision: Decision) => Cell): string {
-  return passages
+  const texts = passages
     .map((passage) => (passage.is === 'settled' ? passage.text : textIn(cellFor(passage.decision))))
+    .filter((text) => text !== '');
+  // One version's last line may lack its line break, and be followed by lines that another version appended.
+  const lineEnd = texts.some((text) => text.includes('\r\n')) ? '\r\n' : '\n';
+  return texts
+    .map((text, index) => (text.endsWith('\n') || index === texts.length - 1 ? text : text + lineEnd))
     .join('');
 }
 
@@ -98,6 +126,154 @@ function sideOf(base: readonly string[], text: string): Side {
   return { lines, hunks: lineHunks(base, lines) };
 }
 
+function cutAt(sides: readonly (Side | undefined)[], base: number, isEnd: boolean): Cut {
+  return { base, sides: sides.map((side) => shifted(side?.hunks ?? [], base, isEnd)) };
+}
+
+function passagesOf(lines: readonly string[], pieces: readonly Piece[], start = 0, end = lines.length): Passage[] {
+  const passages: Passage[] = [];
+  let done = start;
+  for (const { from, to, decision } of pieces) {
+    if (decision === undefined) continue;
+    settle(passages, lines.slice(done, from.base));
+    passages.push({ is: 'decision', decision });
+    done = to.base;
+  }
+  settle(passages, lines.slice(done, end));
+  return passages;
+}
+
+/** Whether even a note needs a person for this decision. */
+function isDisputed(decision: Decision | undefined): boolean {
+  const verdict = decision?.verdict;
+  return verdict?.state === 'choose' && (verdict.why !== 'changed-differently' || verdict.joined === undefined);
+}
+
+/** Groups the regions that only blank lines separate. */
+function neighbouring(regions: readonly Piece[], lines: readonly string[]): readonly (readonly Piece[])[] {
+  const runs: Piece[][] = [];
+  for (const region of regions) {
+    const run = runs.at(-1);
+    if (run !== undefined && lines.slice(run.at(-1)?.to.base, region.from.base).every(isBlankLine)) run.push(region);
+    else runs.push([region]);
+  }
+  return runs;
+}
+
+/** Blank lines all match, so a diff can set a paragraph against its neighbour. Around a dispute, they are aligned anew. */
+function splitRegions(
+  run: readonly Piece[],
+  lines: readonly string[],
+  cutter: Cutter,
+  pieceOf: PieceOf,
+): readonly (readonly Piece[])[] {
+  const [first, last] = [run[0], run.at(-1)];
+  if (first !== undefined && last !== undefined && first !== last && hasDispute(run)) {
+    const pieces = joinAlike(cutter.split({ from: first.from, to: last.to }, 'lines').map(pieceOf), pieceOf);
+    if (hasDispute(pieces)) return touching(pieces);
+  }
+  return run.map((region) => splitRegion(region, lines, cutter, pieceOf));
+}
+
+/** Groups the changed pieces that no unchanged piece separates. */
+function touching(pieces: readonly Piece[]): readonly (readonly Piece[])[] {
+  const groups: Piece[][] = [[]];
+  for (const piece of pieces) {
+    if (piece.decision === undefined) groups.push([]);
+    else groups.at(-1)?.push(piece);
+  }
+  return groups;
+}
+
+function disputedIn(passages: readonly Passage[]): ReadonlySet<string> {
+  return new Set(decisionsAmong(passages).flatMap((decision) => (isDisputed(decision) ? decision.id : [])));
+}
+
+function hasDispute(pieces: readonly Piece[]): boolean {
+  return pieces.some(({ decision }) => isDisputed(decision));
+}
+
+/** Splits a conflict as finely as its outcome allows: a dispute stays one, and joined edits give the same text. */
+function splitRegion(region: Piece, lines: readonly string[], cutter: Cutter, pieceOf: PieceOf): readonly Piece[] {
+  if (region.decision?.verdict.state !== 'choose') return [region];
+  const outcomeOf = (pieces: readonly Piece[]): string | undefined =>
+    hasDispute(pieces) ? undefined : buildText(passagesOf(lines, pieces, region.from.base, region.to.base), proposalOf);
+  for (const grain of ['lines', 'runs'] as const) {
+    const pieces = cutter.split(region, grain).map(pieceOf);
+    const joined = joinAlike(pieces, pieceOf);
+    if (outcomeOf(joined) === outcomeOf([region])) return joined;
+  }
+  return [region];
+}
+
+/** Joins neighbouring pieces that the same versions have changed, if all are automatic or all are disputed. */
+function joinAlike(pieces: readonly Piece[], pieceOf: PieceOf): readonly Piece[] {
+  const runs: { readonly from: Cut; to: Cut; readonly kind: string }[] = [];
+  for (const { from, to, decision } of pieces) {
+    const kind = JSON.stringify([decision?.verdict.state, isDisputed(decision), decision && changersOf(decision)]);
+    const last = runs.at(-1);
+    if (last?.kind === kind) last.to = to;
+    else runs.push({ from, to, kind });
+  }
+  return runs.map(pieceOf);
+}
+
+/** If the merge law rejects a piece, the region's questions depend on each other, and become one again. */
+function rejoinDependent(pieces: readonly Piece[], asked: ReadonlySet<string>, pieceOf: PieceOf): readonly Piece[] {
+  const open = pieces.filter(({ decision }) => decision !== undefined && asked.has(decision.id));
+  const [first, last] = [open[0], open.at(-1)];
+  if (first === undefined || last === undefined || open.every(({ decision }) => isDisputed(decision))) return pieces;
+  const start = pieces.indexOf(first);
+  return pieces.toSpliced(start, pieces.indexOf(last) - start + 1, pieceOf({ from: first.from, to: last.to }));
+}
+
+/** Such a note reaches only people who merge by hand. They still choose among lines that were added at one position. */
+function withoutDispute(
+  regions: readonly Piece[],
+  lines: readonly string[],
+  cutter: Cutter,
+  pieceOf: PieceOf,
+): readonly Passage[] {
+  const split = regions.flatMap((region) => {
+    const pieces = hasRivals(region) ? splitRegion(region, lines, cutter, pieceOf) : [];
+    return pieces.some(hasRivals) ? pieces : [region];
+  });
+  const [whole, narrowed] = [passagesOf(lines, regions), passagesOf(lines, split)];
+  return (buildText(narrowed, proposalOf) === buildText(whole, proposalOf) ? narrowed : whole).map((passage) =>
+    passage.is === 'decision' && hasRivals(passage) ? passage : takeUndisputed(passage),
+  );
+}
+
+function hasRivals({ decision }: Pick<Piece, 'decision'>): boolean {
+  if (decision?.verdict.state !== 'choose') return false;
+  const { base = DELETED_CELL, cells } = decision;
+  const linesIn = (cell: Cell): readonly string[] => splitLinesWithEndings(textIn(cell));
+  return haveRivalInsertions(linesIn(base), cells.map(linesIn));
+}
+
+/** Takes edits that only touch, as a member does. */
+function takeUndisputed(passage: Passage): Passage {
+  if (passage.is === 'settled') return passage;
+  const { decision } = passage;
+  if (decision.verdict.state === 'auto' || isDisputed(decision)) return passage;
+  const verdict = {
+    state: 'auto',
+    rule: 'parts-changed',
+    by: changersOf(decision),
+    take: proposalOf(decision),
+  } as const;
+  return { is: 'decision', decision: { ...decision, verdict } };
+}
+
+function changersOf({ base = DELETED_CELL, cells }: Decision): readonly number[] {
+  return cells.flatMap((cell, index) => (cell.is === 'value' && textIn(cell) !== textIn(base) ? [index] : []));
+}
+
+/** The passage with all changes, or the original if they exclude each other. */
+function proposalOf({ verdict, base }: Decision): Cell {
+  return joinedOf(verdict) ?? base ?? DELETED_CELL;
+}
+
 /** Adds the line-by-line merge to a conflict whose edits touch without overlapping. */
 function withJoined(decision: Decision, above: string | undefined): Decision {
   const { base, cells, verdict } = decision;
@@ -116,7 +292,7 @@ function checked(
   base: readonly string[],
   sides: readonly (readonly string[])[],
 ): readonly Passage[] {
-  const result = buildText(passages, (decision) => joinedOf(decision.verdict) ?? decision.base ?? DELETED_CELL);
+  const result = buildText(passages, proposalOf);
   const unlawful = unlawfulLines(base, sides, splitLinesWithEndings(result));
   if (unlawful.size === 0) return passages;
   const hasUnlawful = (cell: Cell): boolean =>
@@ -178,9 +354,5 @@ function placeOf({ start, end }: Region, lines: readonly string[]): string {
 }
 
 function settle(passages: Passage[], lines: readonly string[]): void {
-  const last = passages.at(-1);
-  const text = lines.join('');
-  if (text === '') return;
-  if (last?.is === 'settled') passages[passages.length - 1] = { is: 'settled', text: last.text + text };
-  else passages.push({ is: 'settled', text });
+  if (lines.length > 0) passages.push({ is: 'settled', text: lines.join('') });
 }

@@ -100,3 +100,10 @@ function splitDot(dot: string): [string, number] {
   const at = dot.lastIndexOf(':');
   return [dot.slice(0, at), Number(dot.slice(at + 1))];
 }
+
+/** Content types whose lines are independent. In other texts, such as code, adjacent lines may depend on each other. */
+const PROSE = /^text\/(plain|markdown)\b/i;
+
+export function isProse(contentType: string): boolean {
+  return PROSE.test(contentType);
+}

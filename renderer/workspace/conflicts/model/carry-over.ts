@@ -113,6 +113,13 @@ function carrierOf(before: Snapshot, current: Choices, after: MergeModel): (choi
   const { lines, ranges } = originalOf(after);
   const hasSameLines = fingerprint(lines.join('')) === before.original;
   const rangeOf = new Map(hasSameLines ? ranges.map((range) => [range.decision.id, range]) : []);
+  // An insertion lies at the edge of both its neighbours, but only one passage may take its text.
+  const successors = new Map(
+    before.passages.map(({ id, start, end }) => [
+      id,
+      rangeOf.get(id) ?? ranges.find((range) => range.start <= start && end <= range.end),
+    ]),
+  );
 
   function sameChoice(decision: Decision, choice: Choice | undefined): Choice | undefined {
     if (choice?.take !== 'sibling') return isOffered(decision, choice) ? choice : undefined;
@@ -135,7 +142,10 @@ function carrierOf(before: Snapshot, current: Choices, after: MergeModel): (choi
     }
     if (question.isAutomatic) return undefined;
     const range = rangeOf.get(id);
-    if (range !== undefined) return widenTyped({ ...range, id }, lines, before.passages, choices);
+    if (range !== undefined) {
+      const inside = before.passages.filter((passage) => successors.get(passage.id) === range);
+      return widenTyped({ ...range, id }, lines, inside, choices);
+    }
     if (kind === 'text' || choice?.take !== 'edit') return undefined;
     return { id, choice: { ...choice, review: true }, from: [id] };
   }
@@ -151,10 +161,9 @@ function carrierOf(before: Snapshot, current: Choices, after: MergeModel): (choi
 function widenTyped(
   { id, start, end }: Range & { readonly id: string },
   lines: readonly string[],
-  earlier: Snapshot['passages'],
+  inside: Snapshot['passages'],
   choices: Choices,
 ): Kept | undefined {
-  const inside = earlier.filter((passage) => passage.start >= start && passage.end <= end);
   if (!inside.some((passage) => choices[passage.id]?.take === 'edit')) return undefined;
   const parts: string[] = [];
   let line = start;

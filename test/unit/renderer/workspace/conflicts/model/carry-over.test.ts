@@ -33,18 +33,29 @@ test('a typed passage outlives a third version, needs a review, and can be undon
 });
 
 test('a typed passage that grows keeps the automatic change that it absorbs', () => {
-  assert.deepEqual(carried(note(), TYPED, note('a\nb\nCy\nd\ne\n')).resolution.choices, {
+  assert.deepEqual(carried(note(), TYPED, note('a\nCy\ne\n')).resolution.choices, {
     'text[1,4]': { take: 'edit', text: 'typed\nc\nD\n', review: true },
   });
 });
 
 test('a passage typed without a line break does not run into the lines that it absorbs', () => {
-  const after = note('a\nb\nCy\nd\ne\n');
+  const after = note('a\nCy\ne\n');
   const previews = ['typed', ''].map((text) => {
     const { choices } = carried(note(), { 'text[1,2]': { take: 'edit', text } }, after).resolution;
     return computeMergeOutcome(after, choices).preview;
   });
   assert.deepEqual(previews, ['a\ntyped\nc\nD\ne\n', 'a\nc\nD\ne\n']);
+});
+
+test('a typed passage is unaffected by a late edit of the next line', () => {
+  assert.deepEqual(carried(note(), TYPED, note('a\nb\nCy\nd\ne\n')).resolution.choices, TYPED);
+});
+
+test('a typed passage does not repeat the insertion beside it', () => {
+  const inserted = 'a\nb\nnew\nc\nd\ne\n';
+  const after = note(inserted, 'a\nDi\nc\nd\ne\n');
+  const { choices } = carried(note(inserted), TYPED, after).resolution;
+  assert.equal(computeMergeOutcome(after, choices).preview, 'a\ntyped\nnew\nc\nD\ne\n');
 });
 
 test('typed text is kept apart if its lines or its conflict are gone', () => {

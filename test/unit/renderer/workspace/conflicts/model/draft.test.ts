@@ -106,6 +106,19 @@ test('a draft of release 0.6 is restored', () => {
   });
 });
 
+test('a draft of release 0.7 answers no question that has become narrower', () => {
+  const stored = readFileSync(new URL('../../../../../fixtures/merge-draft-0.7.json', import.meta.url), 'utf8');
+  const note = mergeModel(
+    textReading('- [ ] a\n- b\n=\n- [ ] c\n- d\n=\n- e\n', [
+      '- [x] a\n- B\n=\n- [x] c\n- D\n=\n- E\n',
+      '- [ ] a\n- X\n=\n- [ ] c\n- Y\n=\n- Z\n',
+    ]),
+  );
+  const { resolution, lost } = restoreMergeDraft(readDraft(stored) ?? assert.fail(), 'c0', note);
+  assert.deepEqual(resolution.choices, { 'text[6,7]': { take: 'sibling', dot: 'bo:1' } });
+  assert.deepEqual([lost, resolution.unplaced.map(({ text }) => text)], [1, ['typed\n']]);
+});
+
 test('invalid stored text is not accepted as a draft', () => {
   const good = JSON.parse(writeDraft('c0', model, two)) as Record<string, unknown>;
   const bad = [

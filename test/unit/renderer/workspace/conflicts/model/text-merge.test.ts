@@ -3,13 +3,14 @@ import { test } from 'node:test';
 import { mergeModel } from '../../../../../../renderer/workspace/conflicts/model/merge-model.ts';
 import { computeMergeOutcome } from '../../../../../../renderer/workspace/conflicts/model/outcome.ts';
 import { hunks, wordDiff } from '../../../../../../main/shared/merge/text-diff.ts';
+import { textIn } from '../../../../../../main/shared/merge/text-merge.ts';
 import { textReading } from '../support.ts';
 
 const EXAMPLES: readonly (readonly [string, string | undefined, readonly string[], string | null])[] = [
   ['two places', 'a\nb\nc\nd\n', ['A\nb\nc\nd\n', 'a\nb\nc\nD\n'], 'A\nb\nc\nD\n'],
   ['the same edit', 'a\nb\n', ['x\nb\n', 'x\nb\ny\n'], 'x\nb\ny\n'],
   ['one place, unlike', 'a\nb\nc\n', ['a\nX\nc\n', 'a\nY\nc\n'], null],
-  ['neighbouring lines', 'a\nb\n', ['A\nb\n', 'a\nB\n'], null],
+  ['neighbouring lines', 'a\nb\n', ['A\nb\n', 'a\nB\n'], 'A\nB\n'],
   ['two insertions at one place', 'a\n', ['a\nx\n', 'a\ny\n'], null],
   [
     'three siblings, three places',
@@ -50,6 +51,38 @@ test('only passages that cannot be merged safely need a decision', () => {
     decisions.map(({ verdict }) => (verdict.state === 'auto' ? verdict.rule : verdict.why)),
     ['one-changed', 'interdependent', 'one-changed'],
   );
+});
+
+/** The original lines of each question. */
+function askedIn(base: string, ...versions: readonly string[]): readonly string[] {
+  return mergeModel(textReading(base, versions)).decisions.flatMap((one) =>
+    one.verdict.state === 'auto' ? [] : textIn(one.base!),
+  );
+}
+
+test('"Keep both" doubles only the disputed item, and keeps the ticks around it', () => {
+  const model = mergeModel(
+    textReading('- [ ] milk\n- [ ] eggs\n- [ ] tea\n', [
+      '- [x] milk\n- [ ] 6 eggs\n- [ ] tea\n',
+      '- [ ] milk\n- [ ] 12 eggs\n- [x] tea\n',
+    ]),
+  );
+  const { preview } = computeMergeOutcome(model, { 'text[1,2]': { take: 'both' } });
+  assert.equal(preview, '- [x] milk\n- [ ] 6 eggs\n- [ ] 12 eggs\n- [x] tea\n');
+});
+
+test('a rewrapped paragraph and a table with a new column are each asked about whole', () => {
+  const text = 'Lock the door and do not\nleave the key inside.\n';
+  assert.deepEqual(askedIn(text, 'Lock the door and\ndo not leave the key inside.\n', text.replace('key', 'card')), [
+    text,
+  ]);
+  const table = '| Item |\n| - |\n| Desk |\n| Sofa |\n';
+  const wider = '| Item | Room |\n| - | - |\n| Desk | Lab |\n| Sofa | Hall |\n';
+  assert.deepEqual(askedIn(table, wider, table.replace('Desk', 'Old desk')), [table]);
+});
+
+test('lines added at one position are all kept beside a dispute', () => {
+  assert.deepEqual(askedIn('a\nb\n', 'X\nb\nann\n', 'Y\nb\nben\n'), ['a\n']);
 });
 
 test('a conflict keeps every variant and the base', () => {

@@ -1,0 +1,76 @@
+/** A note's questions cover only its disputed lines, so no answer reverts another change. */
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import fc from 'fast-check';
+import { mergeModel } from '../../renderer/workspace/conflicts/model/merge-model.ts';
+import { computeMergeOutcome } from '../../renderer/workspace/conflicts/model/outcome.ts';
+import { optionsOf, questionsOf, wholeVersion } from '../../renderer/workspace/conflicts/model/questions.ts';
+import { textReading } from '../unit/renderer/workspace/conflicts/support.ts';
+
+const RUNS = { seed: 20_270_101, numRuns: 300 };
+const PEOPLE = ['ann', 'ben', 'cy'];
+const NAMES = ['milk', 'eggs', 'bread', 'tea', 'rice', 'salt'];
+
+const STYLES = {
+  checklist: { head: '# Shop\n', gap: '\n', line: (name: string, words: string) => `- [ ] ${name} from ${words}` },
+  table: {
+    head: '| Item | From |\n| --- | --- |\n',
+    gap: '\n',
+    line: (name: string, words: string) => `| ${name} | ${words} |`,
+  },
+  lines: { head: '', gap: '\n', line: (name: string, words: string) => `Get ${name} from ${words}.` },
+  paragraphs: { head: '# Shop\n\n', gap: '\n\n', line: (name: string, words: string) => `Get ${name} from ${words}.` },
+};
+
+/** What one person does to each line. In a dispute, the next person rewords the line too. */
+const steps = fc.array(
+  fc.record({ does: fc.constantFrom('keep', 'tick', 'reword', 'add', 'remove', 'dispute'), who: fc.nat(2) }),
+  { minLength: 2, maxLength: NAMES.length },
+);
+
+for (const [style, { head, gap, line }] of Object.entries(STYLES)) {
+  test(`whatever cards are chosen, an undisputed change is in the result: ${style}`, () => {
+    const picks = fc.array(fc.nat(11), { minLength: NAMES.length, maxLength: NAMES.length });
+    fc.assert(
+      fc.property(steps, picks, fc.constantFrom(2, 3), fc.constantFrom('', '\n'), (plan, picked, people, end) => {
+        // The last paragraph is removed with the blank line above it. An insertion between the two disputes that removal.
+        const lastKept = plan.findLast(({ does }) => does !== 'remove');
+        fc.pre(style !== 'paragraphs' || lastKept?.does !== 'add' || lastKept === plan.at(-1));
+        const rows = plan.map(({ does, who }, at) => {
+          const name = NAMES[at]!;
+          const before = line(name, 'town');
+          const changed = (person: string): string[] => {
+            if (does === 'keep') return [before];
+            if (does === 'tick') return [before.replace('[ ]', '[x]')];
+            if (does === 'add') return [before, line(`more${name}`, person)];
+            return does === 'remove' ? [] : [line(name, person)];
+          };
+          const authors = (does === 'dispute' ? [who, who + 1] : [who]).map((one) => PEOPLE[one % people]!);
+          return { before, authors, changed };
+        });
+        const textOf = (lines: readonly string[]): string => head + lines.join(gap) + end;
+        const base = textOf(rows.map(({ before }) => before));
+        const versions = PEOPLE.slice(0, people).map((person) =>
+          textOf(rows.flatMap(({ before, authors, changed }) => (authors.includes(person) ? changed(person) : before))),
+        );
+        const model = mergeModel(textReading(base, versions));
+        const choices = questionsOf(model)
+          .filter(({ isAutomatic }) => !isAutomatic)
+          .flatMap((question, at) => {
+            const options = optionsOf(model, question);
+            return Object.entries(options[picked[at]! % options.length]!.choices);
+          });
+        const { preview } = computeMergeOutcome(model, Object.fromEntries(choices));
+        const result = (preview ?? '').slice(head.length).split('\n').filter(Boolean);
+        const expected = rows.flatMap(({ before, authors, changed }) => {
+          const wordings = authors.flatMap(changed);
+          return authors.length === 1 ? wordings : (wordings.find((one) => result.includes(one)) ?? before);
+        });
+        assert.deepEqual(result, expected, JSON.stringify([base, ...versions, preview]));
+        for (const [column, { value }] of model.columns.entries())
+          assert.equal(computeMergeOutcome(model, wholeVersion(model, column)).preview, value);
+      }),
+      RUNS,
+    );
+  });
+}
