@@ -165,6 +165,24 @@ test('a new row and changed columns in one table need a manual merge', () => {
   );
 });
 
+test('a heading’s new level merges with an edit below it, if every line keeps its parent', () => {
+  const base = '# Lab\n\n### Mon\n\nboiler\n\n### Tue\n\nroof\n';
+  const edited = base.replace('roof', 'van');
+  assert.equal(together(base, base.replaceAll('###', '##'), edited), edited.replaceAll('###', '##'));
+  for (const heading of ['#### Tue', '# Tue', '## Wed', 'Tue'])
+    assert.equal(together(base, base.replace('### Tue', heading), edited), undefined, heading);
+  assert.equal(together(base, base.replace('### Mon', '## Mon'), edited), undefined);
+});
+
+test('equal corrections merge, if each line keeps its numbers in order', () => {
+  const both = (lines: string) =>
+    together('10 lmaps\n9 dseks, 2 old\n\nAnn\n', `${lines}\n\nAnn\n`, `${lines}\n\nBen\n`);
+  assert.equal(both('10 lamps\n9 desks, 2 old'), '10 lamps\n9 desks, 2 old\n\nBen\n');
+  for (const lines of ['9 lamps\n9 desks, 2 old', '10 lamps\n2 desks, 9 old', '9 lamps, 2 old\n10 desks'])
+    assert.equal(both(lines), undefined, lines);
+  assert.equal(together('9 desks\n10 lamps\n', '9 lamps\n10 beds\n', '9 lamps\n10 beds\nmore\n'), undefined);
+});
+
 test('a merged note keeps the line endings of its base', () => {
   const [unix, windows] = ['Mon\nTue\n', 'Mon\r\nTue\r\n'];
   assert.equal(together(unix, `${windows}anna\r\n`, `${unix}ben\n`), 'Mon\nTue\nanna\nben\n');

@@ -3,16 +3,19 @@
  * (see outline.ts), never by similarity or position.
  *
  * 1. Under each parent, a line occurs as often as in the base, plus the most copies that one version added, minus the
- *    most that one version removed. No line is lost, duplicated or moved under another heading.
+ *    most that one version removed. No line is lost, duplicated or moved under another heading. A heading that only
+ *    changes its level is still the same parent.
  * 2. A line that one version moved is neither removed nor moved elsewhere by another.
- * 3. No two versions changed a number in the same way: two people who each take one of ten both write 9.
+ * 3. No two versions changed a number in the same way: two people who each take one of ten both write 9. Lines that
+ *    keep their numbers in order may be corrected alike.
  *
  * Lines without content, such as `---` or an empty list item, are exempt like blank lines.
  *
  * The check is independent of the merge algorithm, so a poor diff leads to a manual decision, never to a wrong text.
  */
 import { BYTE_ORDER_MARK } from './json-source.ts';
-import { normalizeLineContent, isTicked, Places } from './outline.ts';
+import { normalizeLineContent, isBlankLine, isHeading, isTicked, outlineOf, Places, withoutLevel } from './outline.ts';
+import { hunks } from './text-diff.ts';
 
 type Lines = readonly string[];
 
@@ -46,14 +49,20 @@ export function unlawfulLines(base: Lines, versions: readonly Lines[], result: L
   return new Set(unlawful.filter((content) => MEANINGFUL.test(content)));
 }
 
-/** Each line is counted twice: as an item, and as a ticked or an open item. */
+/** Levels are tried first, because they may be all that tells two headings apart. */
 function misplaced(texts: Merge<Lines>): Lines {
+  return miscounted(texts, (line) => line).length === 0 ? [] : miscounted(texts, withoutLevel);
+}
+
+/** Each line is counted twice: as an item, and as a ticked or an open item. */
+function miscounted(texts: Merge<Lines>, asParent: (line: string) => string): Lines {
   const places = new Places();
   const contents = new Map<string, string>();
   const keysOf = (lines: Lines): Lines =>
-    places.of(lines).flatMap((place, index) => {
+    places.of(lines.map(asParent), outlineOf(lines)).flatMap((place, index) => {
       const line = lines[index] ?? '';
-      const keys = [`${place}`, `${place} ${isTicked(line)}`];
+      const item = isHeading(line) ? `${place} ${normalizeLineContent(line)}` : `${place}`;
+      const keys = [item, `${isTicked(line)} ${item}`];
       for (const key of keys) contents.set(key, line);
       return keys;
     });
@@ -76,12 +85,36 @@ function numbersChangedAlike(contents: Merge<Lines>): Lines {
   const changes = changesOf(contents);
   const bySeveral = (sign: number): Lines =>
     changes.filter(({ versions }) => versions.filter((change) => change * sign > 0).length > 1).map(({ key }) => key);
-  return withOtherNumbers(bySeveral(-1), bySeveral(1));
+  const suspects = withOtherNumbers(bySeveral(-1), bySeveral(1));
+  if (suspects.length === 0) return [];
+  const renumbered = new Set(contents.versions.flatMap((version) => renumberedLines(contents.base, version)));
+  return suspects.filter((line) => renumbered.has(line));
+}
+
+/** A version's new lines, except where they replace lines with the same numbers in the same order. */
+function renumberedLines(base: Lines, version: Lines): Lines {
+  const [before = [], after = []] = [base, version].map((lines) => lines.filter((line) => !isBlankLine(line)));
+  const numbered = (lines: Lines): Lines => lines.filter((line) => numbersIn(line) !== undefined);
+  const wordsIn = (line: string): string => line.replace(NUMBER, '');
+  const runs = hunks(before, after).map(({ at, removed, to, added }) => ({
+    old: numbered(before.slice(at, at + removed)),
+    now: numbered(after.slice(to, to + added)),
+  }));
+  // A line that has the words of a removed line is no correction, wherever the diff has placed it.
+  const removedWords = new Set(runs.flatMap(({ old }) => old.map(wordsIn)));
+  return runs.flatMap(({ old, now }) =>
+    old.map(numbersIn).join('\n') === now.map(numbersIn).join('\n')
+      ? now.filter((line) => removedWords.has(wordsIn(line)))
+      : now,
+  );
+}
+
+function numbersIn(line: string): string | undefined {
+  return line.match(NUMBER)?.join(' ');
 }
 
 /** The lines of `added` that have other numbers than some line of `removed`. Lines without numbers do not count. */
 export function withOtherNumbers(removed: Lines, added: Lines): Lines {
-  const numbersIn = (line: string): string | undefined => line.match(NUMBER)?.join(' ');
   const before = new Set(removed.flatMap((line) => numbersIn(line) ?? []));
   return added.filter((line) => {
     const numbers = numbersIn(line);

@@ -86,6 +86,11 @@ export function isHeading(line: string): boolean {
   return HEADING.test(line);
 }
 
+/** Gives every heading the same level. */
+export function withoutLevel(line: string): string {
+  return line.replace(HEADING, '# ');
+}
+
 function depthOf(line: string, next = ''): number {
   const level = HEADING.exec(line)?.[1]?.length;
   if (level !== undefined) return level;
