@@ -48,6 +48,15 @@ export interface DeclaredField {
   readonly combination: Combination;
 }
 
+/** Why the merge law rejects some passages of a text. They are one question. */
+export interface Cause {
+  /** The id of the first of these decisions. */
+  readonly id: string;
+  /** The line changed above another version's edit, is affected by several changes, or has a number changed alike. */
+  readonly kind: 'parent' | 'line' | 'number';
+  readonly line: string;
+}
+
 export interface Decision {
   /** Derived from the path or line range, so it is stable across reads. */
   readonly id: string;
@@ -64,6 +73,7 @@ export interface Decision {
   readonly sum?: number;
   /** The ids of the decisions about a start and an end that are one question. Both decisions have it. */
   readonly period?: { readonly start: string; readonly end: string };
+  readonly cause?: Cause;
 }
 
 export const ABSENT: Cell = { is: 'absent' };

@@ -26,6 +26,9 @@ export interface Merge<T> {
   readonly result: T;
 }
 
+/** The rejected lines. `number` stands for rule 3. */
+export type Violations = ReadonlyMap<string, 'line' | 'number'>;
+
 const NUMBER = /-?\d+(?:[.,]\d+)*/g;
 const MEANINGFUL = /[\p{L}\p{N}\p{So}]/u;
 
@@ -33,7 +36,7 @@ const MEANINGFUL = /[\p{L}\p{N}\p{So}]/u;
  * Returns the lines, normalized by `normalizeLineContent`, for which `result` breaks a rule listed at the top of this
  * file.
  */
-export function unlawfulLines(base: Lines, versions: readonly Lines[], result: Lines): ReadonlySet<string> {
+export function unlawfulLines(base: Lines, versions: readonly Lines[], result: Lines): Violations {
   const distinct = new Map(
     versions.map((lines) => [
       lines
@@ -45,8 +48,11 @@ export function unlawfulLines(base: Lines, versions: readonly Lines[], result: L
   );
   const texts = mapped({ base, versions: [...distinct.values()], result }, withoutMark);
   const contents = mapped(texts, (lines) => lines.map(normalizeLineContent));
-  const unlawful = [...misplaced(texts), ...movedApart(contents), ...numbersChangedAlike(contents)];
-  return new Set(unlawful.filter((content) => MEANINGFUL.test(content)));
+  const unlawful = [
+    ...[...misplaced(texts), ...movedApart(contents)].map((line) => [line, 'line'] as const),
+    ...numbersChangedAlike(contents).map((line) => [line, 'number'] as const),
+  ];
+  return new Map(unlawful.filter(([content]) => MEANINGFUL.test(content)));
 }
 
 /** Levels are tried first, because they may be all that tells two headings apart. */

@@ -20,6 +20,7 @@
  *
  * Source: Khanna, Kunal, Pierce, "A Formal Investigation of Diff3", 2007.
  */
+import { withCauses, type Excerpt } from './causes.ts';
 import { Cutter, type Cut, type Span } from './cuts.ts';
 import { cellOf, decide, DELETED_CELL, interdependent, joinedOf, type Cell, type Decision } from './decision.ts';
 import { BYTE_ORDER_MARK } from './json-source.ts';
@@ -77,7 +78,7 @@ export function mergeText(input: MergeInput): readonly Passage[] {
   const check = (pieces: readonly Piece[]): readonly Passage[] => checked(passagesOf(lines, pieces), lines, changed);
   const isNote = [input.base, ...input.columns].every((one) => one.deleted || isProse(one.contentType));
   const whole = check(regions);
-  if (!isNote || isEmptied) return whole;
+  if (!isNote || isEmptied) return explained(whole, lines, changed);
   const cutter = new Cutter(
     lines,
     sides.map((side) => side?.lines),
@@ -87,7 +88,7 @@ export function mergeText(input: MergeInput): readonly Passage[] {
   const asked = disputedIn(check(split.flat()));
   const narrowed = check(split.flatMap((pieces) => rejoinDependent(pieces, asked, pieceOf)));
   // Narrowing must never answer the last question, or a member would merge by its estimates.
-  return (disputedIn(narrowed).size > 0 ? narrowed : whole).map(takeUndisputed);
+  return explained(disputedIn(narrowed).size > 0 ? narrowed : whole, lines, changed).map(takeUndisputed);
 }
 
 export function buildText(passages: readonly Passage[], cellFor: (decision: Decision) => Cell): string {
@@ -308,6 +309,31 @@ function checked(
     if (passage.is === 'settled' || !asked.has(passage.decision)) return passage;
     return { is: 'decision', decision: { ...passage.decision, verdict: interdependent(passage.decision.verdict) } };
   });
+}
+
+/** Adds the cause to each passage that `checked` has rejected. */
+function explained(
+  passages: readonly Passage[],
+  base: readonly string[],
+  sides: readonly (readonly string[])[],
+): readonly Passage[] {
+  const decisions = decisionsAmong(passages);
+  const rejected = decisions.filter(({ verdict }) => verdict.state === 'choose' && verdict.why === 'interdependent');
+  if (rejected[0] === undefined) return passages;
+  const excerptsOf = (cellFor: (decision: Decision) => Cell | undefined): readonly Excerpt[] =>
+    passages.map((one) =>
+      one.is === 'settled' ? one : { ...one, text: textIn(cellFor(one.decision) ?? DELETED_CELL) },
+    );
+  const texts = [
+    excerptsOf((decision) => decision.base),
+    ...rejected[0].cells.map((_, column) => excerptsOf(({ cells }) => cells[column])),
+    excerptsOf(proposalOf),
+  ];
+  const violations = unlawfulLines(base, sides, splitLinesWithEndings(buildText(passages, proposalOf)));
+  const caused = withCauses(decisions, new Set(rejected), texts, violations);
+  return passages.map((one) =>
+    one.is === 'settled' ? one : { ...one, decision: caused.get(one.decision) ?? one.decision },
+  );
 }
 
 /** Joins hunks that overlap or touch, so two insertions at the same position conflict. */

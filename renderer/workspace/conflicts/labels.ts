@@ -9,6 +9,7 @@ import { truncateValueView, type Links } from '../../content/columns/values/valu
 import { variantView } from './values/decision-view.ts';
 import { textIn } from '../../../main/shared/merge/text-merge.ts';
 import { summaryOf } from './passages/excerpt.ts';
+import { t as passageText } from './passages/messages.ts';
 import type { NamedDecision } from './model/merge-model.ts';
 import type { Question } from './model/questions.ts';
 import { t } from './messages.ts';
@@ -16,11 +17,17 @@ import { t } from './messages.ts';
 const SUMMARY_CHARS_MAX = 80;
 
 export function questionLabel({ decisions: [first, second] }: Question): string {
-  return second === undefined ? first.label : t('twoNames', { first: first.label, second: second.label });
+  return second === undefined || first.cause !== undefined
+    ? first.label
+    : t('twoNames', { first: first.label, second: second.label });
 }
 
 /** Explains a question whose options do not visibly contradict each other. */
-export function reasonText({ decisions: [{ verdict }, end] }: Question): string | undefined {
+export function reasonText({ decisions: [{ verdict, cause }, end] }: Question): string | undefined {
+  if (cause !== undefined) {
+    const line = summaryOf(cause.line, [''], { is: 'page' }) || visibleText(cause.line);
+    return passageText('cause', { kind: cause.kind, line });
+  }
   if (verdict.state === 'auto' || end !== undefined) return undefined;
   if (verdict.why === 'same-number') return t('whySameNumber');
   return verdict.why === 'interdependent' ? t('whyInterdependent') : undefined;

@@ -162,6 +162,28 @@ test('a long note shows each version once, and keeps a typed result for review',
   await close(opened);
 });
 
+test('a renamed heading is one question, and a disputed item leaves the ticks around it', TIMEOUT, async () => {
+  const week = (day: string, task: string, [milk, eggs, tea]: readonly string[]): string =>
+    `## ${day}\n\n${task} the boiler.\n\nLunch is at noon.\n\n${task} the roof.\n\n## Shop\n\n- [${milk}] milk\n- [ ] ${eggs} eggs\n- [${tea}] tea\n`;
+  await conflict('Week.md', 'text/markdown', week('Monday', 'Check', [' ', 'some', ' ']), [
+    week('Tuesday', 'Check', ['x', 'six', ' ']),
+    week('Monday', 'Repair', [' ', 'twelve', 'x']),
+  ]);
+  const opened = await stage.open('#/conflicts/Lab/Week.md');
+  const { page } = opened;
+  const { card, check, save } = stepsOn(page);
+  await card('Monday').getByText('One version changes “Monday”, and another edits the text below it.').waitFor();
+  assert.equal(await page.getByTestId('merge-card').count(), 2);
+  await card('Monday').getByRole('radio').first().click();
+  await page.getByTestId('dependent-passage').last().locator('ins', { hasText: 'Repair' }).waitFor();
+  await card('Shop').getByTestId('merge-take').filter({ hasText: 'twelve' }).click();
+  await check('cause');
+  await card('Monday').getByTestId('result-cell').click();
+  await card('Monday').getByRole('textbox').first().fill('## Friday');
+  await save('Week.md', week('Friday', 'Repair', ['x', 'twelve', 'x']));
+  await close(opened);
+});
+
 test('plain text stays unformatted, and "Keep both" shows its result', TIMEOUT, async () => {
   await conflict('Order.txt', 'text/plain', '# Order\n', ['# Order\n*Tips*\n', '# Order\nGloves\n']);
   const opened = await stage.open('#/conflicts/Lab/Order.txt');

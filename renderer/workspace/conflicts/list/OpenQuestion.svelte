@@ -4,6 +4,7 @@
   import { writerShort } from '../../../client/writer.ts';
   import { compareNames } from '../../../ui/format/name-order.ts';
   import { t } from './messages.ts';
+  import { reasonText } from '../labels.ts';
   import type { MergeModel, NamedDecision } from '../model/merge-model.ts';
   import { optionsOf, type Option, type Question } from '../model/questions.ts';
   import { phraseOf, plainTextOf } from '../passages/excerpt.ts';
@@ -55,6 +56,8 @@
     {t('askExistence')}
   {:else if decision.kind === 'whole'}
     {t('askFile')}
+  {:else if decision.cause !== undefined}
+    {reasonText(question)}
   {:else}
     {question.decisions.map(({ label }) => label).join(' – ')}:
     {#each options as { cells }, at (at)}

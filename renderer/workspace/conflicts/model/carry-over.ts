@@ -151,7 +151,13 @@ function carrierOf(before: Snapshot, current: Choices, after: MergeModel): (choi
   }
 
   return (choices) =>
-    questions.flatMap((question) => question.decisions.flatMap((decision) => keep(question, decision, choices) ?? []));
+    questions.flatMap((question) => {
+      const kept = question.decisions.flatMap((decision) => keep(question, decision, choices) ?? []);
+      // Passages may have been answered separately, before they had one cause. That is no answer to their question.
+      const answers = new Set(kept.map(({ choice }) => (choice.take === 'edit' ? 'edit' : JSON.stringify(choice))));
+      const isWhole = kept.length === question.decisions.length && answers.size === 1;
+      return isWhole || question.decisions[0].cause === undefined ? kept : [];
+    });
 }
 
 /**

@@ -18,6 +18,7 @@ import { phrasingOf, withAllChanges } from '../passages/phrases.ts';
 export function bothOf(decision: Decision): Cell | undefined {
   const { kind, base, cells, verdict, declared } = decision;
   if (kind !== 'field' && kind !== 'text') return undefined;
+  if (decision.cause !== undefined) return joinedOf(verdict);
   const baseKey = base === undefined ? undefined : cellKey(base);
   const distinct = new Map(cells.map((cell) => [cellKey(cell), cell]));
   const changed = [...distinct].flatMap(([key, cell]) => (cell.is === 'value' && key !== baseKey ? [cell.value] : []));

@@ -1,6 +1,6 @@
 /**
- * The questions of a merge, their options and their states. A question is one decision, or a start and an end that must
- * be decided together. An option is one distinct value, with the versions that have it.
+ * The questions of a merge, their options and their states. A question is one decision, a start and an end, or the
+ * passages of a text that have one cause. An option is one distinct value, with the versions that have it.
  *
  *   Base 4 │ S1 5 │ S2 4 │ S3 5 │ S4 7      →   5 (S1, S3) · 7 (S4) · 4 (the original, S2)
  */
@@ -45,7 +45,12 @@ export interface Discarded {
 
 export function questionsOf({ decisions }: MergeModel): readonly Question[] {
   return decisions.flatMap((decision): Question[] => {
-    const { id, period, verdict } = decision;
+    const { id, period, verdict, cause } = decision;
+    if (cause !== undefined) {
+      if (cause.id !== id) return [];
+      const others = decisions.filter((other) => other !== decision && other.cause?.id === id);
+      return [{ id, decisions: [decision, ...others], isAutomatic: false }];
+    }
     if (period?.end === id) return [];
     const ends = period === undefined ? [] : decisions.filter((other) => other.id === period.end);
     return [{ id, decisions: [decision, ...ends], isAutomatic: verdict.state === 'auto' }];
@@ -161,7 +166,7 @@ function optionsWith(model: MergeModel, question: Question, column: number): rea
   return optionsOf(model, question).filter(({ columns }) => columns.includes(column));
 }
 
-function answer({ decisions }: Question, choice: Choice): Choices {
+export function answer({ decisions }: Question, choice: Choice): Choices {
   return Object.fromEntries(decisions.map(({ id }) => [id, choice]));
 }
 

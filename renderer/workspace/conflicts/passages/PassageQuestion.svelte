@@ -17,7 +17,7 @@
   const merge = getMerge();
 
   const decision: NamedDecision = $derived(question.decisions[0]);
-  const { id, label, base, verdict, enclosure } = $derived(decision);
+  const { id, label, base, enclosure } = $derived(decision);
   const options = $derived(merge.optionsOf(question));
   const changes = $derived(options.filter(({ isOriginal }) => !isOriginal));
   /** Against a single change, the original is the alternative, and gets a card. */
@@ -25,13 +25,10 @@
   const original = $derived(options.find((option) => !cards.includes(option)));
   const keepsOriginal = $derived(original !== undefined && merge.isSelected(question, original));
   const keepsBoth = $derived(merge.choiceOf(decision)?.take === 'both');
-  const hint = $derived(
-    verdict.state === 'choose' && verdict.why === 'interdependent' ? t('interdependent') : undefined,
-  );
 </script>
 
 <div class="passage">
-  <Question {id} {label} {hint} isLabelHidden layout="large" testid="merge-card">
+  <Question {id} {label} isLabelHidden layout="large" testid="merge-card">
     {#snippet aside()}
       {#if original !== undefined && base !== undefined}
         {const text = $derived(

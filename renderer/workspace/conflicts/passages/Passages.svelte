@@ -4,8 +4,11 @@
   import { getMerge } from '../merge.svelte.ts';
   import { structureOf } from '../model/merge-model.ts';
   import AutomaticPassage from './AutomaticPassage.svelte';
+  import CauseQuestion from './CauseQuestion.svelte';
   import PassageQuestion from './PassageQuestion.svelte';
+  import PassageText from './PassageText.svelte';
   import SettledText from './SettledText.svelte';
+  import { t } from './messages.ts';
 
   let { passages }: { passages: readonly Passage[] } = $props();
   const merge = getMerge();
@@ -24,6 +27,14 @@
       {const question = $derived(merge.questionOf(passage.decision.id))}
       {#if question?.isAutomatic}
         <AutomaticPassage {question} />
+      {:else if question !== undefined && question.id !== passage.decision.id}
+        {const decision = $derived(question.decisions.find(({ id }) => id === passage.decision.id) ?? passage.decision)}
+        <div data-testid="dependent-passage">
+          <PassageText {decision} cell={merge.cellOf(decision) ?? decision.base} showsReplaced />
+          <p class="fine-print">{t('partOfQuestion')}</p>
+        </div>
+      {:else if question !== undefined && passage.decision.cause !== undefined}
+        <CauseQuestion {question} />
       {:else if question !== undefined}
         <PassageQuestion {question} />
       {/if}

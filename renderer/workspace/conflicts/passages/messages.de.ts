@@ -12,7 +12,12 @@ export default {
       [2] Beide behalten
      *[other] Alle behalten
     }`,
-    interdependent: 'Diese Änderung widerspricht möglicherweise einer anderen Änderung in diesem Text.',
+    cause: `{ $kind ->
+      [parent] Eine Version ändert „{ $line }“, eine andere den Text darunter.
+      [number] Mehrere Versionen ändern „{ $line }“ auf dieselbe Weise. Bitte die Zahlen prüfen.
+     *[line] Mehrere Änderungen betreffen „{ $line }“. Die Zeile könnte doppelt oder an falscher Stelle stehen.
+    }`,
+    partOfQuestion: 'Teil des Konflikts weiter oben',
     automatic: 'Automatisch zusammengeführt',
     review: 'Prüfen',
     unchangedLines: `{ $count ->

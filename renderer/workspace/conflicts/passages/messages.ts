@@ -10,7 +10,12 @@ export const t = translator('passages', {
     [2] Keep both
    *[other] Keep all
   }`,
-  interdependent: 'This change may conflict with another change in this text.',
+  cause: `{ $kind ->
+    [parent] One version changes “{ $line }”, and another edits the text below it.
+    [number] Several versions change “{ $line }” in the same way. Check its numbers.
+   *[line] Several changes affect “{ $line }”. Together they may repeat or misplace it.
+  }`,
+  partOfQuestion: 'Part of the conflict above',
   automatic: 'Merged automatically',
   review: 'Review',
   unchangedLines: `{ $count ->

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The card for a result that no version has. It becomes an option once the user has entered a value. */
   import { Pencil } from '@lucide/svelte';
-  import type { Cell, Decision } from '../../../../main/shared/merge/decision.ts';
+  import { joinedOf, type Cell, type Decision } from '../../../../main/shared/merge/decision.ts';
   import { isReversed } from '../../../../main/shared/merge/periods.ts';
   import Button from '../../../ui/controls/Button.svelte';
   import { getMerge } from '../merge.svelte.ts';
@@ -23,20 +23,21 @@
   const decisions = $derived(question?.decisions ?? []);
   const status = $derived(question && merge.stateOf(question));
   const isTyped = $derived(decisions.some((one) => merge.choiceOf(one)?.take === 'edit'));
-  const isPeriod = $derived(decisions.length > 1);
+  const isPeriod = $derived(decision.period !== undefined);
   const [start, end] = $derived(decisions.map((one) => merge.cellOf(one)));
   const endsEarly = $derived(
-    isTyped && start?.is === 'value' && end?.is === 'value' && isReversed(start.value, end.value),
+    isPeriod && isTyped && start?.is === 'value' && end?.is === 'value' && isReversed(start.value, end.value),
   );
 
-  /** Editing starts from the current result, or else from the first option. */
+  /** Editing starts from the current result, or else from the first card. */
   function startOf(one: Decision, at: number): Cell | undefined {
-    return merge.cellOf(one) ?? (question && merge.optionsOf(question)[0]?.cells[at]);
+    const joined = one.cause && joinedOf(one.verdict);
+    return merge.cellOf(one) ?? joined ?? (question && merge.optionsOf(question)[0]?.cells[at]);
   }
 
-  /** A start and its end are answered together, so both become typed values at once. */
-  function prefillPeriod(): void {
-    if (!isPeriod || isTyped) return;
+  /** A question's decisions are answered together, so all become typed values at once. */
+  function prefillAll(): void {
+    if (decisions.length < 2 || isTyped) return;
     const edits = decisions.map((one, at): [string, Choice] => {
       const cell = startOf(one, at);
       const text = editText(one, cell);
@@ -70,7 +71,7 @@
     <div class="fields one-column">
       {#each isTyped ? decisions : [decision] as one, at (one.id)}
         {#if isPeriod && isTyped}<span class="fine-print" aria-hidden="true">{one.label}</span>{/if}
-        <ResultEdit decision={one} initial={startOf(one, at)} {large} onStart={prefillPeriod} />
+        <ResultEdit decision={one} initial={startOf(one, at)} {large} onStart={prefillAll} />
       {/each}
       {#if endsEarly}<p role="status">{t('endBeforeStart')}</p>{/if}
       {#if status === 'review'}

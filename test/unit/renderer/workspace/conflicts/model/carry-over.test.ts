@@ -58,6 +58,14 @@ test('a typed passage does not repeat the insertion beside it', () => {
   assert.equal(computeMergeOutcome(after, choices).preview, 'a\ntyped\nnew\nc\nD\ne\n');
 });
 
+test('a choice for one passage does not answer the question of its whole cause', () => {
+  const renamed = mergeModel(textReading('# Mon\n\na\n', ['# Tue\n\na\n', '# Mon\n\nb\n']));
+  const bo = { take: 'sibling', dot: 'bo:1' } as const;
+  const all = { 'text[0,1]': bo, 'text[2,3]': bo };
+  assert.deepEqual(carried(renamed, { 'text[2,3]': bo }, renamed), { resolution: UNTOUCHED, lost: 1 });
+  assert.deepEqual(carried(renamed, all, renamed).resolution.choices, all);
+});
+
 test('typed text is kept apart if its lines or its conflict are gone', () => {
   for (const after of [mergeModel(textReading(undefined, VERSIONS)), null]) {
     const { choices, unplaced } = carried(note(), TYPED, after).resolution;

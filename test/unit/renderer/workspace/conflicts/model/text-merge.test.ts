@@ -49,7 +49,7 @@ test('only passages that cannot be merged safely need a decision', () => {
   );
   assert.deepEqual(
     decisions.map(({ verdict }) => (verdict.state === 'auto' ? verdict.rule : verdict.why)),
-    ['one-changed', 'interdependent', 'one-changed'],
+    ['interdependent', 'interdependent', 'one-changed'],
   );
 });
 
