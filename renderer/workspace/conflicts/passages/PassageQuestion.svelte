@@ -24,7 +24,13 @@
   const cards = $derived(changes.length > 1 ? changes : options);
   const original = $derived(options.find((option) => !cards.includes(option)));
   const keepsOriginal = $derived(original !== undefined && merge.isSelected(question, original));
-  const keepsBoth = $derived(merge.choiceOf(decision)?.take === 'both');
+  /** An automatic result that no version has combines their changes. */
+  const isCombined = $derived(
+    question.isAutomatic &&
+      merge.choiceOf(decision) === undefined &&
+      !options.some((option) => merge.isSelected(question, option)),
+  );
+  const keepsBoth = $derived(isCombined || merge.choiceOf(decision)?.take === 'both');
 </script>
 
 <div class="passage">
