@@ -51,6 +51,7 @@ const SANITIZERS: Sanitizers = {
   history: ({ merge, ...history }) => ({
     ...history,
     versions: history.versions.map(sibling),
+    ...(history.current && { current: history.current.map(sibling) }),
     ...(merge && { merge: { ...merge, versions: merge.versions.map(sibling), base: sibling(merge.base) } }),
   }),
   doctor,

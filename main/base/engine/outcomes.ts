@@ -1,5 +1,6 @@
 /** Converts the engine's outcomes to the contract's types, and its refusals to `ApiError`s. */
 import { asLastChanged, EXPIRED_TYPE, isActive, isInternalBucket, isRelayMark } from '../../../p2p/index.ts';
+import { isByMember } from '../../../p2p/write-id.ts';
 import type {
   Command,
   ConflictsOutcome,
@@ -203,6 +204,7 @@ function toSibling(
     ...(otherRecord && { otherRecord }),
     ...(parents && { parents }),
     ...(skipsVersions && { skipsVersions }),
+    ...(parents && origin === undefined && isByMember(sibling) && { derived: true }),
     ...(file && { file: { size: file.size, contentType: file.contentType } }),
   };
 }

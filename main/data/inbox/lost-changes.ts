@@ -1,4 +1,4 @@
-/** Decides whether a merge has dropped a change that one of its versions made. */
+/** Finds the changes of a version that a merge has dropped. */
 import { isUtf8 } from 'node:buffer';
 import { isDeepStrictEqual } from 'node:util';
 import type { ColumnSpec } from '../../contract/index.ts';
@@ -6,6 +6,9 @@ import { parseJson } from '../../base/formats/parse.ts';
 import { withCurrentNames } from '../../shared/columns/renamed-record.ts';
 import { languageOf } from '../../shared/content-type.ts';
 import { bodyFieldOf } from '../../shared/merge/body-field.ts';
+import { childrenOf, entriesOf, placesInText, placesInValue, tokensOf } from '../../shared/merge/change-places.ts';
+import type { ChangePlace, ValuePath } from '../../shared/merge/change-places.ts';
+import { isArray, isObject, type Json } from '../../shared/merge/json-value.ts';
 import { hunks } from '../../shared/merge/text-diff.ts';
 import type { Content } from './addressees.ts';
 
@@ -16,64 +19,104 @@ interface Merge<T> {
   readonly result: T;
 }
 
+type Value = Json | undefined;
+
 /** Spaces and punctuation do not count, because joining two passages adjusts them. */
-const WORDS = /[\p{L}\p{M}\p{N}]+|\p{S}/gu;
+const WORD = /^[\p{L}\p{M}\p{N}\p{S}]/u;
 const SUM_TOLERANCE = 1e-6;
 
-export function losesChange(merge: Merge<Content>, columns: readonly ColumnSpec[]): boolean {
+export function lostChanges(merge: Merge<Content>, columns: readonly ColumnSpec[]): readonly ChangePlace[] {
   const { base, mine, result } = merge;
-  if (hasSameBytes(mine, result) || (base !== undefined && hasSameBytes(mine, base))) return false;
-  if (mine.value === undefined || result.value === undefined || !isUtf8(mine.value)) return true;
-  const texts = mapMerge(merge, ({ value }) => new TextDecoder().decode(value));
-  if (languageOf(mine.contentType) !== 'json') return losesWords(texts);
-  const rows = mapMerge(texts, (value): unknown => parseJson(withCurrentNames({ value }, columns).value));
-  if (rows.mine === undefined) return losesWords(texts);
-  if (!isObject(rows.mine) || !isObject(rows.result)) return losesValue(rows);
-  return fieldsOf(rows).some(([field, cells]) => {
-    if (field === bodyFieldOf(columns)) return losesWords(mapMerge(cells, textOf));
+  if (hasSameBytes(mine, result) || (base !== undefined && hasSameBytes(mine, base))) return [];
+  if (mine.value === undefined || !isUtf8(mine.value)) return [{ path: [], is: 'value' }];
+  const values = mapMerge(merge, (one) => parseContent({ ...one, contentType: mine.contentType }, columns));
+  const body = bodyFieldOf(columns);
+  if (result.value === undefined) return [{ path: [], is: 'somewhere' }, ...allChanges(values, body)];
+  if (typeof values.mine === 'string')
+    return lostWords(
+      [],
+      mapMerge(values, (one) => (typeof one === 'string' ? one : JSON.stringify(one ?? ''))),
+    );
+  if (!isObject(values.mine) || !isObject(values.result)) return lostValues([], values);
+  return fieldsOf(values).flatMap(([field, cells]) => {
+    if (field === body) return lostWords([field], mapMerge(cells, textOf));
     // A merged count also includes movements that no sibling shows.
     const isCount = columns.some((column) => column.field === field && column.kind === 'count');
-    return losesValue(cells) && (!isCount || cells.others.includes(cells.result));
+    return !isCount || cells.others.includes(cells.result) ? lostValues([field], cells) : [];
   });
+}
+
+/** The JSON or text that the places of `lostChanges` refer to. Other bytes are read as Latin-1. */
+export function parseContent({ value: bytes, contentType }: Content, columns: readonly ColumnSpec[]): Value {
+  if (bytes === undefined) return undefined;
+  if (!isUtf8(bytes)) return Buffer.from(bytes).toString('latin1');
+  const value = new TextDecoder().decode(bytes);
+  if (languageOf(contentType) !== 'json') return value;
+  return (parseJson(withCurrentNames({ value }, columns).value) as Value) ?? value;
 }
 
 export function hasSameBytes({ value: a }: Content, { value: b }: Content): boolean {
   return a === undefined || b === undefined ? a === b : Buffer.compare(a, b) === 0;
 }
 
-function losesValue(merge: Merge<unknown>): boolean {
+function allChanges({ base, mine }: Merge<Value>, body: string): readonly ChangePlace[] {
+  if (typeof mine === 'string') return placesInText([], textOf(base), mine);
+  const bodyOf = (row: Value): string => textOf(childrenOf(row)?.get(body));
+  return [...placesInValue([], base, mine), ...placesInText([body], bodyOf(base), bodyOf(mine))];
+}
+
+function lostValues(path: ValuePath, merge: Merge<Value>): readonly ChangePlace[] {
   const { base, mine, others, result } = merge;
-  if (includes([base, result], mine)) return false;
-  if (isObject(mine) && isObject(result)) return fieldsOf(merge).some(([, cells]) => losesValue(cells));
-  if (Array.isArray(mine) && Array.isArray(result)) {
-    const before: readonly unknown[] = Array.isArray(base) ? base : [];
-    if (mine.some(isObject)) return losesWords(mapMerge(merge, (one) => JSON.stringify(one ?? [])));
-    const [old, own, kept] = [new Set(before), new Set<unknown>(mine), new Set<unknown>(result)];
-    if (mine.some(Array.isArray)) return includes(others, result);
-    return [...old, ...own].some((item) => own.has(item) !== old.has(item) && own.has(item) !== kept.has(item));
+  if (includes([base, result], mine)) return [];
+  if (isArray(mine) === isArray(result) && childrenOf(mine) !== undefined && childrenOf(result) !== undefined)
+    return fieldsOf(merge).flatMap(([name, cells]) => lostValues([...path, name], cells));
+  const all = placesInValue(path, base, mine);
+  if (isArray(mine) && isArray(result)) {
+    const [own, kept] = [entriesOf(mine), entriesOf(result)];
+    const lost = all.filter((place) => place.is === 'entry' && own.has(place.entry) !== kept.has(place.entry));
+    const nested = [...lost, { path, is: 'somewhere' } as const];
+    if (mine.some(isObject))
+      return lostWords(
+        path,
+        mapMerge(merge, (one) => JSON.stringify(one ?? [])),
+      ).length > 0
+        ? nested
+        : [];
+    if (mine.some(isArray)) return includes(others, result) ? nested : [];
+    return lost;
   }
-  if (includes(others, result)) return true;
+  if (includes(others, result)) return all;
   if (typeof mine === 'number' && typeof result === 'number') {
     const start = typeof base === 'number' ? base : 0;
     const sum = others.reduce<number>((total, one) => total + (typeof one === 'number' ? one - start : 0), mine);
-    return Math.abs(sum - result) > SUM_TOLERANCE;
+    return Math.abs(sum - result) > SUM_TOLERANCE ? all : [];
   }
-  return typeof mine !== 'string' || typeof result !== 'string' || losesWords(mapMerge(merge, textOf));
+  return typeof mine === 'string' && typeof result === 'string' ? lostWords(path, mapMerge(merge, textOf)) : all;
 }
 
-/** Whether the result lacks a word that the version added, or has a passage that the version deleted. */
-function losesWords(merge: Merge<string>): boolean {
-  const { base = [], mine, result } = mapMerge(merge, (text): readonly string[] => text.match(WORDS) ?? []);
+/** The words that the version added and the result lacks, and the passages that it deleted and the result has. */
+function lostWords(path: ValuePath, merge: Merge<string>): readonly ChangePlace[] {
+  const tokens = mapMerge(merge, tokensOf);
+  const { base = [], mine, result } = mapMerge(tokens, (all) => all.filter((token) => WORD.test(token)));
+  const positions = tokens.mine.flatMap((token, at) => (WORD.test(token) ? [at] : []));
   const [dropped, deleted] = [removedFrom(mine, result), removedFrom(base, result)];
   // The counts tell a word that is missing from one that has moved.
   const surplus = new Map<string, number>();
   for (const word of result) surplus.set(word, (surplus.get(word) ?? 0) + 1);
   for (const word of mine) surplus.set(word, (surplus.get(word) ?? 0) - 1);
-  return hunks(base, mine).some(({ at, removed, to, added }) =>
-    added > 0
-      ? mine.slice(to, to + added).some((word, index) => dropped[to + index] === 1 && (surplus.get(word) ?? 0) < 0)
-      : base.slice(at, at + removed).some((word, index) => deleted[at + index] === 0 && (surplus.get(word) ?? 0) > 0),
-  );
+  return hunks(base, mine).flatMap(({ at, removed, to, added }): ChangePlace[] => {
+    if (added > 0)
+      return positions
+        .slice(to, to + added)
+        .filter((_, index) => dropped[to + index] === 1 && (surplus.get(mine[to + index] ?? '') ?? 0) < 0)
+        .map((position) => ({ path, is: 'token', at: position }));
+    const isBack = base
+      .slice(at, at + removed)
+      .some((word, index) => deleted[at + index] === 0 && (surplus.get(word) ?? 0) > 0);
+    return isBack
+      ? [{ path, is: 'removal', from: (positions[to - 1] ?? -1) + 1, to: positions[to] ?? tokens.mine.length }]
+      : [];
+  });
 }
 
 /** Has a 1 for each word of `before` that `after` lacks. */
@@ -83,16 +126,14 @@ function removedFrom(before: readonly string[], after: readonly string[]): Uint8
   return flags;
 }
 
-function fieldsOf(merge: Merge<unknown>): readonly (readonly [string, Merge<unknown>])[] {
-  const fields = new Set([merge.base, merge.mine].filter(isObject).flatMap((row) => Object.keys(row)));
-  return [...fields].map((field) => [
-    field,
-    mapMerge(merge, (row) => (isObject(row) ? cellOf(row[field]) : undefined)),
-  ]);
+function fieldsOf(merge: Merge<Value>): readonly (readonly [string, Merge<Value>])[] {
+  const rows = mapMerge(merge, childrenOf);
+  const fields = new Set([...(rows.base?.keys() ?? []), ...(rows.mine?.keys() ?? [])]);
+  return [...fields].map((field) => [field, mapMerge(rows, (row) => cellOf(row?.get(field)))]);
 }
 
 /** All forms of an empty cell are equal. */
-function cellOf(value: unknown): unknown {
+function cellOf(value: Value): Value {
   return value === null || value === '' ? undefined : value;
 }
 
@@ -107,10 +148,6 @@ function mapMerge<T, U>({ base, mine, others, result }: Merge<T>, map: (one: T) 
 
 function includes(values: readonly unknown[], value: unknown): boolean {
   return values.some((one) => isDeepStrictEqual(one, value));
-}
-
-function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
 function textOf(value: unknown): string {

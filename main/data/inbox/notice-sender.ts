@@ -6,7 +6,7 @@ import { createHash } from 'node:crypto';
 import * as v from 'valibot';
 import { COLUMNS_BUCKET, contextOfToken, covers, EMPTY_CONTEXT, EXPIRED_TYPE } from '../../../p2p/index.ts';
 import { isInternalBucket, union } from '../../../p2p/index.ts';
-import type { KeyCommand, MemberId, Outcome, ReadSibling, Store } from '../../../p2p/index.ts';
+import type { HistoryOutcome, KeyCommand, MemberId, Outcome, Store } from '../../../p2p/index.ts';
 import { writeTraits } from '../../../p2p/write-id.ts';
 import type { ColumnSpec, KeyName } from '../../contract/index.ts';
 import { isReader } from '../../base/engine/access.ts';
@@ -30,7 +30,7 @@ import { Registry } from '../ids/registry.ts';
 import { resolveRecordOrigin } from '../moves/identity.ts';
 import type { People } from '../people/people.ts';
 import { addedCauses, addresseesOf, isPutBack, namesPerson } from './addressees.ts';
-import { isDerived, overruledVersions } from './overruled.ts';
+import { overruledVersions } from './overruled.ts';
 
 interface SenderInit {
   readonly engine: Engine;
@@ -55,6 +55,8 @@ type Put = Extract<KeyCommand, { readonly kind: 'put' }>;
 
 /** Leaves time to finish the sentence. */
 const DELAY_MS = 3_000;
+/** A merge waits for the history of its key. */
+const HISTORY_TIMEOUT_MS = 2_000;
 const REMEMBERED_MAX = 10_000;
 const AT_SIGN = 0x40;
 
@@ -192,9 +194,18 @@ export class NoticeSender {
     const notices = addedCauses(now, before).map((cause) => unsent(cause));
     if (read === undefined || siblings.length < 2) this.#forget(name);
     else {
-      const earlier = siblings.some(isDerived) ? await this.#readVersions(name) : [];
-      for (const { version, sibling } of overruledVersions({ read, earlier, result: put, seen, columns })) {
+      const overruled = await overruledVersions({
+        read,
+        readHistory: () => this.#readHistory(name, HISTORY_TIMEOUT_MS),
+        result: put,
+        seen,
+        columns,
+      });
+      const notified = new Set<string>();
+      for (const { version, sibling } of overruled) {
         const to = people.resolve(engine.personOf(version.writtenBy) ?? '');
+        if (notified.has(`${sibling.dot} ${to}`)) continue;
+        notified.add(`${sibling.dot} ${to}`);
         const cause = {
           reason: 'overruled',
           to,
@@ -230,15 +241,21 @@ export class NoticeSender {
     const { ports } = new Registry(engine);
     const columns = await this.#loadColumns(name.bucket);
     const earlier = [];
-    for (const version of await this.#readVersions(name))
+    for (const version of (await this.#readHistory(name)).versions)
       if (covers(past, dotOf(version.dot)) && (await resolveRecordOrigin(ports, name, version)) === origin)
         earlier.push(addresseesOf(version, columns, people.all));
     return !isPutBack(cause, earlier);
   }
 
-  async #readVersions(name: KeyName): Promise<readonly ReadSibling[]> {
-    const outcome = await this.#init.engine.execute({ kind: 'history', ...name, r: 'one', withOlder: true });
-    return outcome.kind === 'history' ? outcome.versions : [];
+  async #readHistory(name: KeyName, timeoutMs?: number): Promise<Pick<HistoryOutcome, 'siblings' | 'versions'>> {
+    const outcome = await this.#init.engine.execute({
+      kind: 'history',
+      ...name,
+      r: 'one',
+      withOlder: true,
+      ...(timeoutMs !== undefined && { timeoutMs }),
+    });
+    return outcome.kind === 'history' ? outcome : { siblings: [], versions: [] };
   }
 
   async #loadColumns(bucket: string): Promise<readonly ColumnSpec[]> {

@@ -1,46 +1,80 @@
 /** Finds the versions that a merge does not take. */
-import { asLastChanged, type CausalContext, covers, isExpiry } from '../../../p2p/index.ts';
-import type { ReadOutcome, ReadSibling } from '../../../p2p/index.ts';
+import { asLastChanged, type CausalContext, covers, hasKnownParents, isExpiry } from '../../../p2p/index.ts';
+import type { HistoryOutcome, ReadOutcome, ReadSibling } from '../../../p2p/index.ts';
 import { hasLastChange, isByMember } from '../../../p2p/write-id.ts';
 import type { ColumnSpec } from '../../contract/index.ts';
 import { dotOf, isLive } from '../../base/formats/versions.ts';
+import { Authorship } from '../../shared/merge/authorship.ts';
+import type { ChangePlace } from '../../shared/merge/change-places.ts';
+import { listParents } from '../moves/identity.ts';
 import { isDeparture } from '../moves/moving/writes.ts';
 import type { Content } from './addressees.ts';
-import { hasSameBytes, losesChange } from './lost-changes.ts';
+import { hasSameBytes, lostChanges, parseContent } from './lost-changes.ts';
 
 interface Overruling {
   readonly read: ReadOutcome;
-  /** The key's earlier versions, newest first. Needed only if a sibling `isDerived`. */
-  readonly earlier: readonly ReadSibling[];
+  readonly readHistory: () => Promise<Pick<HistoryOutcome, 'siblings' | 'versions'>>;
   readonly result: Content;
   readonly seen: CausalContext;
   readonly columns: readonly ColumnSpec[];
 }
 
 /** Whether a member, or the undo of a merge, wrote the version. Its writer is then not its author. */
-export function isDerived(version: ReadSibling): boolean {
+function isDerived(version: ReadSibling): boolean {
   // A copy, a link rewrite and a merge of amendments name their author.
   return version.origin === 'apart' || (isByMember(version) && !hasLastChange(version));
 }
 
-/** Returns each dropped version as its author wrote it, with the sibling that carried it. */
-export function overruledVersions({
+function isCopy(version: ReadSibling): boolean {
+  return version.origin === 'apart' || isByMember(version);
+}
+
+/** Returns the versions that made the dropped changes, newest first, each with the sibling that carried it. */
+export async function overruledVersions({
   read,
-  earlier,
+  readHistory,
   result,
   seen,
   columns,
-}: Overruling): readonly { readonly version: ReadSibling; readonly sibling: ReadSibling }[] {
+}: Overruling): Promise<readonly { readonly version: ReadSibling; readonly sibling: ReadSibling }[]> {
   const replaced = read.siblings.filter((one) => covers(seen, dotOf(one.dot)) && !isDeparture(one) && !isExpiry(one));
   if (replaced.length < 2) return [];
-  return replaced.flatMap((sibling) => {
+  const losers = replaced.flatMap((sibling) => {
     const others = replaced.filter((one) => one !== sibling);
-    const isLost = (mine: ReadSibling): boolean =>
-      basesOf(sibling, read).some((base) => losesChange({ base, mine, others, result }, columns));
-    if (!isLost(sibling)) return [];
-    const versions = isDerived(sibling) ? sourcesOf(sibling, others, earlier).filter(isLost) : [sibling];
-    return versions.map((version) => ({ version: asLastChanged(version), sibling }));
+    const lostIn = (mine: ReadSibling): readonly ChangePlace[] =>
+      basesOf(sibling, read).flatMap((base) => lostChanges({ base, mine, others, result }, columns));
+    const places = lostIn(sibling);
+    return places.length === 0 ? [] : [{ sibling, others, lostIn, places }];
   });
+  if (losers.every(({ sibling }) => isOnlyEdit(sibling, read)))
+    return losers.map(({ sibling }) => ({ version: asLastChanged(sibling), sibling }));
+  const { current, versions } = listParents(await readHistory());
+  const authorship = new Authorship<ReadSibling>({
+    siblings: replaced.map(asLastChanged),
+    history: [...current, ...versions],
+    contentOf: (version) => parseContent(version, columns),
+    isCopy,
+  });
+  return losers.flatMap(({ sibling, others, lostIn, places }) => {
+    const writersOf = (version: ReadSibling): readonly ReadSibling[] =>
+      (isDerived(version)
+        ? sourcesOf(version, others, versions).filter((one) => lostIn(one).length > 0)
+        : [version]
+      ).map(asLastChanged);
+    const last = writersOf(sibling);
+    const authors = authorship
+      .sourcesOf(asLastChanged(sibling), places)
+      .flatMap(({ version, isAuthor }) => (isAuthor ? [version] : writersOf(version)))
+      // The last writer's version also has their later work.
+      .map((version) => last.find(({ writtenBy }) => writtenBy === version.writtenBy) ?? version);
+    return (authors.length > 0 ? authors : last).map((version) => ({ version, sibling }));
+  });
+}
+
+/** Whether the sibling directly follows the base, so that its writer made all of its changes. */
+function isOnlyEdit(sibling: ReadSibling, { base }: ReadOutcome): boolean {
+  const known = base === undefined ? [] : [{ dot: dotOf(base.dot), seen: base.past }];
+  return !isCopy(sibling) && hasKnownParents({ seen: sibling.past }, known);
 }
 
 /** The versions against which a sibling's changes show. Against an old base alone, a revert looks like no change. */

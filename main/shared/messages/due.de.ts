@@ -23,7 +23,7 @@ export default {
      *[other] { $count } neue Elemente im Posteingang
     }`,
     assignedLine: '{ $by } hat Ihnen { $title } zugewiesen',
-    overruledLine: '{ $by } hat { $title } ohne eine Ihrer Änderungen zusammengeführt',
+    overruledLine: '{ $by } hat { $title } ohne eine Änderung aus Ihrer Version zusammengeführt',
     commentsWithoutNames: 'Öffnen Sie Ringleaf, um mehr zu lesen.',
     line: '{ $title }: { $column }, { $when }',
     count: `{ $count ->

@@ -21,7 +21,7 @@ export const t = translator('dueText', {
    *[other] { $count } new items in your Inbox
   }`,
   assignedLine: '{ $by } assigned { $title } to you',
-  overruledLine: '{ $by } merged { $title } without one of your changes',
+  overruledLine: '{ $by } merged { $title } without a change from your version',
   commentsWithoutNames: 'Open Ringleaf to read more.',
   line: '{ $title }: { $column }, { $when }',
   count: `{ $count ->

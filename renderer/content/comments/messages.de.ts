@@ -33,7 +33,7 @@ export default {
     gone: 'Dieser Kommentar ist nicht mehr verfügbar.',
     mentions: 'Für Sie',
     assigned: 'Ihnen zugewiesen ({ $column })',
-    overruled: 'Eine Ihrer Änderungen wurde beim Zusammenführen nicht übernommen.',
+    overruled: 'Eine Änderung in Ihrer Version wurde beim Zusammenführen nicht übernommen.',
     deletionOverruled: 'Ihre Löschung wurde beim Zusammenführen nicht übernommen.',
     showVersion: 'Ihre Version ansehen',
     versionGone: 'Ihre Version ist auf diesem Gerät nicht verfügbar.',

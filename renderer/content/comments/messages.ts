@@ -31,7 +31,7 @@ export const t = translator('thread', {
   gone: 'This comment is no longer available.',
   mentions: 'For you',
   assigned: 'Assigned to you ({ $column })',
-  overruled: 'One of your changes wasn’t included in a merge.',
+  overruled: 'A change in your version wasn’t included in a merge.',
   deletionOverruled: 'You deleted this item, but it was kept in a merge.',
   showVersion: 'View your version',
   versionGone: 'Your version isn’t available on this device.',

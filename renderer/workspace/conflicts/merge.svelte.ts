@@ -22,6 +22,7 @@ import {
   type MergeModel,
   type MergeRead,
 } from './model/merge-model.ts';
+import { Credits, readMergeHistory, type Credit, type TextPart } from './model/credits.ts';
 import { computeMergeOutcome } from './model/outcome.ts';
 import { inDisplayOrder } from './model/display-order.ts';
 import { chosenCell, reduce, UNTOUCHED, type Action, type Choice, type Choices } from './model/resolution.ts';
@@ -55,7 +56,7 @@ import type { UndoStack } from '../../context/undo/undo-stack.svelte.ts';
 export const [getMerge, setMerge] = createContext<Merge>();
 
 export interface MergePorts {
-  readonly api: WriteApi & Pick<Api, 'schema'>;
+  readonly api: WriteApi & Pick<Api, 'schema' | 'history'>;
   readonly storage: DraftStorage;
   readonly undo?: Pick<UndoStack, 'push'>;
   readonly onEvent: (handler: (event: ApiEvent) => void) => () => void;
@@ -105,6 +106,9 @@ export class Merge {
   /** The model in display order. */
   readonly model: MergeModel | null = $derived.by(() =>
     this.#dotOrdered === null ? null : inDisplayOrder(this.#dotOrdered, this.#ports.self, this.#shownAuthors),
+  );
+  readonly #credits = $derived.by(
+    () => this.model && this.read && new Credits(this.model, this.read, this.#ports.self),
   );
   readonly #allQuestions = $derived(this.model === null ? [] : questionsOf(this.model));
   readonly #questionByDecision: ReadonlyMap<string, Question> = $derived(
@@ -241,6 +245,11 @@ export class Merge {
     return this.model === null ? [] : optionsOf(this.model, question);
   }
 
+  /** Names who changed these decisions in these versions. Without decisions, names the versions. */
+  creditsOf(columns: readonly number[], decisions: readonly Decision[] = [], part?: TextPart): readonly Credit[] {
+    return this.#credits?.of(columns, decisions, part) ?? [];
+  }
+
   isSelected(question: Question, option: Option): boolean {
     return this.model !== null && isSelected(this.model, question, option, this.resolution.choices);
   }
@@ -350,7 +359,12 @@ export class Merge {
   }
 
   #fetch(): Promise<MergeRead> {
-    return withColumns(this.#ports.api, this.name.bucket, this.#fetchVersions());
+    const { api } = this.#ports;
+    const reading = this.#fetchVersions().then(async (read) => ({
+      ...read,
+      history: await readMergeHistory(api, this.name, read),
+    }));
+    return withColumns(api, this.name.bucket, reading);
   }
 
   async #fetchVersions(): Promise<ReadResult> {

@@ -56,6 +56,9 @@ export default {
     before: 'Original',
     nameOfYou: '{ $name } (Sie)',
     letteredVersion: '{ $name }, Version { $letter }',
+    inVersionOf: 'in der Version von { $name }',
+    inYourVersion: 'in Ihrer Version',
+    inLetteredVersion: 'in „{ $name }“',
     twoNames: '{ $first } und { $second }',
     nameAndMore: `{ $count ->
       [one] { $name } und eine weitere Person
@@ -63,7 +66,7 @@ export default {
     }`,
     you: 'Sie',
     moreActions: 'Weitere Aktionen',
-    answerFrom: 'Rest lösen mit den Änderungen von',
+    answerFrom: 'Rest lösen mit der Version von',
     wholeVersionOpen: 'Ganze Version übernehmen…',
     wholeVersion: 'Ganze Version übernehmen',
     useVersion: 'Version übernehmen',

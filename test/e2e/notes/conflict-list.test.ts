@@ -106,7 +106,7 @@ test('sixty conflicts are resolved with one person’s prices, and restored', TI
   await page.getByRole('button', { name: 'Use Ben Ito’s' }).click();
   await shows('safe-skipped', 'No version by Ben Ito: Summer');
   await shows('safe-dialog', '1 item will be deleted.');
-  await shows('safe-discarded', /€31.00\s+Cleo Diaz/);
+  await shows('safe-discarded', /€31.00\s+Version by Cleo Diaz/);
   await inspect(page, 'inbox-preview');
   await press('Escape');
   await page.getByTestId('safe-dialog').waitFor({ state: 'detached' });

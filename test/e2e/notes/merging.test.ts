@@ -161,6 +161,27 @@ test('one of four versions answers the rest, and a whole version says what it di
   await close(opened);
 });
 
+test('each change of a row names its own author', TIMEOUT, async () => {
+  const write = async (member: number, change: object, seen?: string): Promise<string> => {
+    const headers = { 'content-type': JSON_TYPE, 'x-causal-context': seen };
+    const body = JSON.stringify({ Price: 10, Count: 4, ...change });
+    const written = await writeToAll(stage.member(member), pathOf('Shop', 'Bell'), { headers, body });
+    return String(written.headers['x-causal-context']);
+  };
+  const start = await write(0, {});
+  await write(0, { Price: 12 }, start);
+  await write(2, { Price: 13, Count: 3 }, await write(1, { Price: 13 }, start));
+  const opened = await stage.open('#/conflicts/Shop/Bell');
+  const { page } = opened;
+  await option(page, /^13 Ben Ito .*\d:\d\d/).waitFor();
+  await shows(page, 'merge-automatic', 'Count: 3 (Cleo Diaz)');
+  await shows(page, 'merge-ask', 'Ask Ben Ito');
+  await screenshotThemes(page, 'merge-authors');
+  await option(page, /^12 Anna Berg/).check();
+  await saved(page);
+  await close(opened);
+});
+
 test('a shifted digit answers one question, arrows choose, and an empty value is typed', TIMEOUT, async () => {
   const opened = await openBooking('Porch', [
     { Price: 950, Customer: 'Mr Green' },

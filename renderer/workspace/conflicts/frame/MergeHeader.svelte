@@ -24,7 +24,17 @@
   const merge = getMerge();
 
   const model = $derived(merge.model);
-  const authors = $derived(model?.columns.flatMap((column) => column.authors) ?? []);
+  /** The authors of the disputed changes, or of the versions if nothing is disputed. */
+  const authors = $derived.by(() => {
+    const credits = merge.questions.flatMap((question) =>
+      merge
+        .optionsOf(question)
+        .flatMap(({ columns, isOriginal }) => (isOriginal ? [] : merge.creditsOf(columns, question.decisions))),
+    );
+    return (credits.length > 0 ? credits : merge.creditsOf([...(model?.columns.keys() ?? [])])).flatMap(
+      (credit) => credit.authors,
+    );
+  });
   /** The other authors who are still in the team, by their current names. */
   const others = $derived(
     people.names.filter(

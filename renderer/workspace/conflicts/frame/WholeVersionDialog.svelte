@@ -77,7 +77,9 @@
           {:else}
             {questionLabel(question)}: {cellsText(question, cells, links)}
           {/if}
-          <span class="small-print">{formatNames(columns.map((column) => merge.names[column + 1] ?? ''))}</span>
+          <span class="small-print">
+            {formatNames(merge.creditsOf(columns, question.decisions).map(({ name }) => name))}
+          </span>
         </li>
       {/each}
     </ul>

@@ -63,7 +63,7 @@
               <div class="change small-print" data-testid="safe-discarded">
                 <span class="visually-hidden">{t('discarded')}</span>
                 <del>{@render value(decision, cell)}</del>
-                <span class="fine-print">{writersShort(authors)}</span>
+                <span class="fine-print">{t('versionBy', { names: writersShort(authors) })}</span>
               </div>
             {/each}
           {/if}

@@ -1,5 +1,5 @@
 /** The shared merge model, with author details and with field names that are safe to display. */
-import type { Api, ColumnSpec, ReadResult, TableSchema } from '../../../../main/contract/index.ts';
+import type { Api, ColumnSpec, ReadResult, Sibling, TableSchema } from '../../../../main/contract/index.ts';
 import { declaredFields } from '../../../../main/shared/fields/column-types.ts';
 import { withCurrentNames } from '../../../../main/shared/columns/renamed-record.ts';
 import { itemText, rowsById } from '../../../../main/shared/merge/array-rows.ts';
@@ -118,6 +118,8 @@ export function passagesOf({ body, decisions }: MergeModel): readonly Passage[] 
 export interface MergeRead extends ReadResult {
   readonly specs: readonly ColumnSpec[];
   readonly periods: readonly Period[];
+  /** The current and earlier versions, with their parents. */
+  readonly history?: readonly Sibling[];
 }
 
 export async function withColumns(

@@ -51,6 +51,6 @@ function shownColumn(group: EqualVersions<Sibling>, kind: MergeKind, common?: Si
   };
 }
 
-function authorOf(sibling: Sibling): Author {
+export function authorOf(sibling: Sibling): Author {
   return { ...writerOf(sibling), dot: sibling.dot, at: sibling.writtenAt };
 }

@@ -21,7 +21,7 @@
   const decision: NamedDecision = $derived(question.decisions[0]);
   const { id, verdict, enclosure } = $derived(decision);
   const columns = $derived(verdict.state === 'auto' ? verdict.by : []);
-  const author = $derived(merge.model?.columns[columns[0] ?? -1]?.authors[0]);
+  const author = $derived(merge.creditsOf(columns, question.decisions)[0]?.authors[0]);
   let isUnfolded = $state(false);
 
   async function unfold(): Promise<void> {
@@ -60,7 +60,7 @@
       onclick={unfold}
     >
       <span class="visually-hidden">{t('automatic')}:</span>
-      <Authors {columns} />
+      <Authors {columns} {question} />
       <span class="action">{t('review')}</span>
     </button>
   </div>

@@ -9,9 +9,11 @@
   import { isTyping } from '../../../ui/dialogs/layers.ts';
   import { shortcutKey } from '../../../ui/keyboard/shortcut-key.ts';
   import Avatar from '../../../ui/people/Avatar.svelte';
+  import { formatNames } from '../../../client/format-names.ts';
   import { writerShort } from '../../../client/writer.ts';
   import { focusPlace, nextOpen } from '../merge-keys.ts';
   import { getMerge } from '../merge.svelte.ts';
+  import type { Credit } from '../model/credits.ts';
   import type { NamedDecision } from '../model/merge-model.ts';
   import { buildPassageExcerpt, phraseOf, plainTextOf, type Part } from './excerpt.ts';
   import { t } from './messages.ts';
@@ -69,6 +71,19 @@
         parts: areDistinct ? parts : [visibleText(wordings[wording] ?? '')],
       }))
       .sort((a, b) => a.column - b.column);
+  }
+
+  function creditsOf(index: number, column: number): readonly Credit[] {
+    const own = phrases.map(({ wordings, byColumn }) => wordings[byColumn[column] ?? 0] ?? '');
+    const lead = shared
+      .slice(0, index + 1)
+      .map((words, at) => (own[at - 1] ?? '') + words)
+      .join('');
+    return merge.creditsOf([column], [decision], {
+      lead,
+      before: phrases[index]?.wordings[0] ?? '',
+      after: own[index] ?? '',
+    });
   }
 
   function drawn(parts: readonly Part[]): Attachment {
@@ -131,10 +146,12 @@
   >
     {#each optionsOf(index) as { wording, column, parts } (wording)}
       {const text = $derived(plainTextOf(parts))}
-      {const author = $derived(merge.model?.columns[column]?.authors[0])}
+      {const credits = $derived(column < 0 ? [] : creditsOf(index, column))}
+      {const author = $derived(credits[0]?.authors[0])}
+      {const names = $derived(column < 0 ? t('original') : formatNames(credits.map(({ name }) => name)))}
       <button
         type="button"
-        title={merge.names[column + 1]}
+        title={names}
         disabled={merge.phase !== 'merging'}
         aria-pressed={picks[index] === wording}
         data-testid="take-phrase"
@@ -142,7 +159,7 @@
         onkeydown={(event) => onDigit(event, index)}
       >
         {#if author !== undefined}<Avatar name={writerShort(author)} size="small" />{/if}
-        <span class={author === undefined ? 'fine-print' : 'visually-hidden'}>{merge.names[column + 1]}:</span>
+        <span class={author === undefined ? 'fine-print' : 'visually-hidden'}>{names}:</span>
         {#if text.trim() === ''}
           <i>{t(text === '' ? 'nothing' : text.includes('\n') ? 'newLine' : 'space')}</i>
         {:else}

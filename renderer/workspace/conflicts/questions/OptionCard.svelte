@@ -45,7 +45,7 @@
     <span class="content">
       <span class="shown">{@render children()}</span>
       {#if caption !== undefined || columns.length > 0}
-        <span class="by small-print">{caption} <Authors {columns} /></span>
+        <span class="by small-print">{caption} <Authors {columns} question={merge.questionOf(name)} showsTime /></span>
       {/if}
     </span>
     {#if shortcut !== undefined}<span class="shortcut" aria-hidden="true"><Kbd keys={[String(shortcut)]} /></span>{/if}

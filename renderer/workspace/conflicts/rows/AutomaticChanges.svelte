@@ -2,7 +2,8 @@
   /** The fields that merge automatically, folded into one line. Opening the line lets the user overrule them. */
   import { ChevronRight } from '@lucide/svelte';
   import { untrack } from 'svelte';
-  import { writersShort } from '../../../client/writer-lists.ts';
+  import { formatNames } from '../../../client/format-names.ts';
+  import { getApp } from '../../../context/app.svelte.ts';
   import { getFieldLabels } from '../../../content/columns/field-labels.ts';
   import { cellsText, questionLabel } from '../labels.ts';
   import { getMerge } from '../merge.svelte.ts';
@@ -11,6 +12,7 @@
   import FieldQuestion from './FieldQuestion.svelte';
 
   let { questions }: { questions: readonly Question[] } = $props();
+  const app = getApp();
   const merge = getMerge();
   const { links } = getFieldLabels();
 
@@ -25,9 +27,9 @@
   function summaryOf(question: Question): string {
     const cells = question.decisions.flatMap((decision) => merge.cellOf(decision) ?? []);
     const columns = question.decisions.flatMap(({ verdict }) => (verdict.state === 'auto' ? verdict.by : []));
-    const names = columns.every((column) => column === merge.ownColumn)
-      ? t('you')
-      : writersShort(columns.flatMap((column) => merge.model?.columns[column]?.authors ?? []));
+    const credits = merge.creditsOf(columns, question.decisions);
+    const isOwn = credits.every(({ at, authors }) => at !== undefined && authors[0]?.memberId === app.status?.memberId);
+    const names = isOwn ? t('you') : formatNames(credits.map(({ name }) => name));
     return `${questionLabel(question)}: ${cellsText(question, cells, links)} (${names})`;
   }
 </script>

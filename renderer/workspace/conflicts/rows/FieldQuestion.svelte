@@ -43,8 +43,9 @@
   const hint = $derived(merge.read?.hasResolutions === true ? changes.map(whoChose).join(', ') : reasonText(question));
 
   function whoChose({ columns, cells }: Option): string {
-    const names = formatNames(columns.map((column) => merge.names[column + 1] ?? ''));
-    return t('chose', { names, value: cellsText(question, cells, links) });
+    const credits = merge.creditsOf(columns, decisions);
+    const [names, value] = [formatNames(credits.map(({ name }) => name)), cellsText(question, cells, links)];
+    return credits.every(({ at }) => at !== undefined) ? t('chose', { names, value }) : `${value} (${names})`;
   }
 </script>
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { losesChange } from '../../../../../main/data/inbox/lost-changes.ts';
+import { lostChanges } from '../../../../../main/data/inbox/lost-changes.ts';
 
 type Written = string | object;
 
@@ -9,10 +9,10 @@ const contentOf = (one: Written) =>
     ? { value: Buffer.from(one), contentType: 'text/markdown' }
     : { value: Buffer.from(JSON.stringify(one)), contentType: 'application/json' };
 const loses = (base: Written, mine: Written, other: Written, result: Written): boolean =>
-  losesChange(
+  lostChanges(
     { base: contentOf(base), mine: contentOf(mine), others: [contentOf(other)], result: contentOf(result) },
     [],
-  );
+  ).length > 0;
 
 test('a text loses a change only if its words are dropped or return', () => {
   assert.ok(!loses('Monday at 9', 'Friday at 9', 'Monday at 10', 'Friday at 10'));

@@ -1,6 +1,7 @@
 /** A fake member with one key. As in the real one, a write replaces the versions that its context covers. */
 import type {
   ColumnSpec,
+  HistoryResult,
   Params,
   ReadResult,
   Sibling,
@@ -42,6 +43,8 @@ export class FakeApi implements WriteApi {
   }
 
   schema = (): Promise<TableSchema> => Promise.resolve({ columns: this.columns, views: [] });
+
+  history = (): Promise<HistoryResult> => Promise.resolve({ context: this.read.context, versions: [], replies: [] });
 
   get = (params: Params<'get'>): Promise<ReadResult> =>
     params.key === 'k' ? Promise.resolve(this.read) : Promise.resolve(reading(this.others.get(params.key) ?? []));
