@@ -27,11 +27,15 @@ export function mergeKeys(merge: Merge, moves: MergeNavigation): (event: Keyboar
   const numbers = new DigitReader();
   return (event) => {
     if (event.defaultPrevented || moves.isCovered(event) || belongsToPane(event)) return;
-    if ((event.ctrlKey || event.metaKey) && event.key === 'Enter') void merge.save();
+    if (isSaveShortcut(event)) void merge.save();
     else if (event.key === 'Escape') escape(event, moves);
     else if (isTyping(event) || !plainKey(event, merge, moves, numbers)) return;
     event.preventDefault();
   };
+}
+
+export function isSaveShortcut({ ctrlKey, metaKey, key }: KeyboardEvent): boolean {
+  return (ctrlKey || metaKey) && key === 'Enter';
 }
 
 /** Arrow keys scroll a preview or the comments, and Ctrl+Enter in the comments never saves the merge. */

@@ -182,6 +182,19 @@ test('each change of a row names its own author', TIMEOUT, async () => {
   await close(opened);
 });
 
+test('Ctrl+Enter saves after the menu has resolved the rest', TIMEOUT, async () => {
+  const opened = await openBooking('Shed', [{ Price: 950 }, { Price: 990 }]);
+  const { page } = opened;
+  await page.getByTestId('merge-menu').press('Enter');
+  await page.getByRole('menuitem', { name: 'Cleo Diaz' }).press('Enter');
+  await page.getByRole('menu').waitFor({ state: 'detached' });
+  await page.getByTestId('merge-menu').press('Control+Enter');
+  assert.equal(await page.getByRole('menu').count(), 0);
+  await page.getByTestId('merge-saved').waitFor();
+  await soon(async () => assert.deepEqual(await only('Bookings', 'Shed'), { ...BOOKING, Price: 990 }));
+  await close(opened);
+});
+
 test('a shifted digit answers one question, arrows choose, and an empty value is typed', TIMEOUT, async () => {
   const opened = await openBooking('Porch', [
     { Price: 950, Customer: 'Mr Green' },

@@ -6,6 +6,7 @@
   import MenuTrigger from '../../../ui/MenuTrigger.svelte';
   import { present } from '../../menus/menu-item.ts';
   import MenuItems from '../../menus/MenuItems.svelte';
+  import { isSaveShortcut } from '../merge-keys.ts';
   import { getMerge } from '../merge.svelte.ts';
   import { t } from '../messages.ts';
   import { answersFrom } from '../model/questions.ts';
@@ -29,10 +30,17 @@
       merge.touched && { id: 'start-over', icon: RotateCcw, label: t('startOver'), run: () => merge.startOver() },
     ]),
   );
+
+  /** The button has the focus after the menu closes, and would take Ctrl+Enter for Enter. */
+  function saveOnShortcut(event: KeyboardEvent): void {
+    if (!isSaveShortcut(event)) return;
+    event.preventDefault();
+    void merge.save();
+  }
 </script>
 
 <DropdownMenu.Root>
-  <MenuTrigger label={t('moreActions')} data-testid="merge-menu" />
+  <MenuTrigger label={t('moreActions')} data-testid="merge-menu" onkeydown={saveOnShortcut} />
   <MenuContent>
     {#if answering.length > 0}
       <DropdownMenu.Group>
