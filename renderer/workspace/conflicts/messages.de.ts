@@ -87,6 +87,7 @@ export default {
     deleted: 'gelöscht',
     empty: 'leer',
     removed: 'entfernt',
+    removedText: 'Entfernt: { $text }',
     noSuchField: 'nicht gesetzt',
     keepOrDelete: 'Möchten Sie { $subject } behalten oder löschen?',
     youDeleted: 'Sie haben { $subject } gelöscht. Gleichzeitig gab es Änderungen von { $names }.',

@@ -80,6 +80,7 @@ export const t = translator('conflicts', {
   deleted: 'deleted',
   empty: 'empty',
   removed: 'removed',
+  removedText: 'Removed: { $text }',
   noSuchField: 'not set',
   keepOrDelete: 'Keep or delete { $subject }?',
   youDeleted: 'You deleted { $subject } while { $names } edited it.',

@@ -181,6 +181,17 @@ test('a renamed heading is one question, and a disputed item leaves the ticks ar
   await card('Monday').getByTestId('result-cell').click();
   await card('Monday').getByRole('textbox').first().fill('## Friday');
   await save('Week.md', week('Friday', 'Repair', ['x', 'twelve', 'x']));
+});
+
+test('a card is read out as its resulting text, and then what it removes', TIMEOUT, async () => {
+  await conflict('Chain.md', 'text/markdown', 'Do not grease it.\n', ['Do grease it.\n', 'Do not oil it.\n']);
+  const opened = await stage.open('#/conflicts/Lab/Chain.md');
+  const { page } = opened;
+  await page.getByRole('radio', { name: /^Do not oil/ }).waitFor();
+  const card = page.getByRole('radio', { name: /^Do grease it\. Removed: not / });
+  assert.equal(await card.count(), 1);
+  await card.check();
+  await stepsOn(page).save('Chain.md', 'Do grease it.\n');
   await close(opened);
 });
 

@@ -8,7 +8,7 @@
   import { getApp } from '../../../context/app.svelte.ts';
   import { t } from '../messages.ts';
   import { UNDECIDED } from '../model/outcome.ts';
-  import { buildPassageExcerpt, type Part } from './excerpt.ts';
+  import { buildPassageExcerpt, plainTextOf, type Part } from './excerpt.ts';
   import { getNoteName } from './note-context.ts';
   import type { Enclosure } from './note-structure.ts';
   import '../../../content/notes/static-page.css';
@@ -49,6 +49,27 @@
     return part.split(UNDECIDED).flatMap((words, index) => (index === 0 ? [words] : [mark, words]));
   }
 
+  function removalsIn(part: Part): readonly string[] {
+    if (typeof part === 'string') return [];
+    return part.change === 'gone' ? [plainTextOf([part]).trim()] : part.in.flatMap(removalsIn);
+  }
+
+  /** An accessible name has no strikethrough, so removed words would be read as part of the text. */
+  function readRemovalsLast(root: HTMLElement): void {
+    for (const gone of root.querySelectorAll('[data-change="gone"]')) gone.ariaHidden = 'true';
+    const text = parts
+      .flatMap(removalsIn)
+      .filter((words) => words !== '')
+      .join(', ');
+    if (text === '') return;
+    root.append(
+      Object.assign(document.createElement('span'), {
+        className: 'visually-hidden',
+        textContent: t('removedText', { text }),
+      }),
+    );
+  }
+
   function link(element: HTMLElement, target: WrittenTarget): void {
     if (element.textContent !== shownTarget(target)) element.title = shownTarget(target);
   }
@@ -69,6 +90,7 @@
     root.replaceChildren(...draw(parts, { link, picture }));
     // The note's headings are not part of the screen's outline.
     for (const heading of root.querySelectorAll('h1, h2, h3, h4, h5, h6')) heading.role = 'none';
+    if (root.closest('label') !== null) readRemovalsLast(root);
     return () => pictures?.close();
   }
 </script>
