@@ -11,6 +11,10 @@ export interface ReadChoice {
   readonly skipsSlow?: boolean;
   /** For a record in conflict, also return its disputed fields and the merged values of the others. */
   readonly inConflict?: true;
+  /** Give each sibling its own context. */
+  readonly contexts?: true;
+  /** Mark the siblings that continue the version with this context. */
+  readonly ownContext?: string;
 }
 
 /** Returns `NOTHING_READ` for a key that does not exist. */

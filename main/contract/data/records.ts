@@ -9,6 +9,10 @@ export interface RecordCalls {
       ReadOptions & {
         /** Adds `disputed` and `merged` for a record in conflict. For the window. Not in HTTP. */
         readonly inConflict?: boolean;
+        /** In a conflict, gives each sibling a `context` with which a write replaces only that sibling. */
+        readonly contexts?: boolean;
+        /** With `contexts`: the context of an earlier read or write, for `continues`. For the window. Not in HTTP. */
+        readonly ownContext?: string;
       },
   ) => ReadResult;
   /** Without `context` or a condition, adds a sibling instead of overwriting. */
@@ -20,6 +24,8 @@ export interface RecordCalls {
         readonly encoding: Encoding;
         readonly contentType: string;
         readonly context?: string;
+        /** If the write replaces a sibling whose `origin` is `apart`, it keeps that origin. */
+        readonly keepApart?: boolean;
       },
   ) => WriteResult;
   /** Needs `context` or a condition. */
@@ -146,6 +152,13 @@ export interface Sibling {
   readonly expired?: true;
   /** `actor:counter`. */
   readonly dot: string;
+  /**
+   * With `contexts`, in a conflict: covers this sibling and no other. Absent for a deletion, and if the value includes
+   * counts or patches of other siblings.
+   */
+  readonly context?: string;
+  /** @internal With `ownContext`: this sibling is that version, or has replaced it. */
+  readonly continues?: true;
   /** Member id. */
   readonly writtenBy: string;
   readonly writtenByName: string;

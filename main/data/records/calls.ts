@@ -8,6 +8,7 @@ import { defineCalls, engineOf } from '../../base/engine/call.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { withTimeLimit } from '../../base/engine/time-limit.ts';
 import { readDisputedFields } from './disputes/disputed.ts';
+import { siblingContext } from './disputes/one-sibling.ts';
 import type { WriteHost } from '../files/calls.ts';
 import { requireNoRule } from '../expiry/rules.ts';
 import { fromCursor } from '../../base/formats/cursor.ts';
@@ -109,11 +110,15 @@ export const RECORD_CALLS = defineCalls<RecordsHost>()({
       skipsSlow: optionalFlag,
       base: optionalFlag,
       inConflict: optionalFlag,
+      contexts: optionalFlag,
+      ownContext: optional(context),
     }),
     phone: true,
     scoped: readWithin,
-    handle: (host, { inConflict, ...params }) =>
-      inConflict === true ? readWithDisputed(engineOf(host), params) : recordApi(host).get(params),
+    handle: (host, params) =>
+      params.inConflict === true || params.contexts === true
+        ? readToEdit(engineOf(host), params)
+        : recordApi(host).get(params),
   },
   put: { needs: 'editor', params: putParams, phone: true, handle: (host, params) => recordApi(host).put(params) },
   delete: {
@@ -394,14 +399,23 @@ export const RECORD_CALLS = defineCalls<RecordsHost>()({
   },
 });
 
-/** Both parts of the result come from one read. */
-async function readWithDisputed(engine: Engine, params: Params<'get'>): Promise<ReadResult> {
+/** Adds what `contexts` and `inConflict` ask for. All parts of the result come from one read. */
+async function readToEdit(engine: Engine, { inConflict, ...params }: Params<'get'>): Promise<ReadResult> {
   const name = { bucket: params.bucket, key: params.key };
   const stored = await readSettled(engine, { ...params, base: true });
   const limited = withTimeLimit(engine, params);
-  const read = await withMoves(engine, params, await withCounts(limited, name, stored));
+  const shown = await withCounts(limited, name, stored);
+  const read = await withMoves(
+    engine,
+    params,
+    params.base === false ? { ...shown, base: undefined, isBaseOld: false } : shown,
+  );
   if (read.siblings.length < 2) return read;
-  return { ...read, ...(await readDisputedFields(movePortsOf(openKeys(limited)), name, stored)) };
+  return {
+    ...read,
+    siblings: read.siblings.map((one) => ({ ...one, ...siblingContext(params, { stored, shown }, one.dot) })),
+    ...(inConflict === true && (await readDisputedFields(movePortsOf(openKeys(limited)), name, stored))),
+  };
 }
 
 function requireContext(params: unknown): void {

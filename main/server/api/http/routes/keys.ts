@@ -39,9 +39,9 @@ const KEY = '/v1/buckets/:bucket/keys/:key';
 /** Stands in for a streamed body when choosing its content type. It is invalid UTF-8, so no charset is added. */
 const UNSEEN = Uint8Array.of(0xff);
 
-const GET_QUERY = { ...READ_QUERY, ownCopy: 'boolean', version: 'text' } as const;
+const GET_QUERY = { ...READ_QUERY, ownCopy: 'boolean', version: 'text', contexts: 'boolean' } as const;
 const UPLOAD_QUERY = { upload: 'text' } as const;
-const PUT_QUERY = { ...WRITE_QUERY, ...UPLOAD_QUERY, defaults: 'boolean' } as const;
+const PUT_QUERY = { ...WRITE_QUERY, ...UPLOAD_QUERY, defaults: 'boolean', keepApart: 'boolean' } as const;
 const PATCH_QUERY = { ...WRITE_QUERY, labels: 'boolean', inConflict: 'boolean' } as const;
 const HISTORY_QUERY = {
   r: READ_QUERY.r,
@@ -116,10 +116,17 @@ export function keyRoutes(dispatch: Dispatch, inTurn?: Limit): readonly Route[] 
         },
       },
       async handle(exchange, args) {
-        const { version, ...options } = parseQueryParameters(exchange.query, GET_QUERY);
+        const { version, contexts, ...options } = parseQueryParameters(exchange.query, GET_QUERY);
+        const advise = (error: unknown): never => rethrowWithAdvice(error, options['r']);
+        if (contexts === true && version === undefined)
+          return sendRead(
+            exchange,
+            await dispatch.call('get', { ...args, ...options, contexts }).catch(advise),
+            transfers,
+          );
         const read = await dispatch
           .read({ ...args, ...options, ...(version !== undefined && { base: false }) })
-          .catch((error: unknown) => rethrowWithAdvice(error, options['r']));
+          .catch(advise);
         if (typeof version === 'string') {
           const { r: _r, sloppy: _sloppy, here: _here, ownCopy: _ownCopy, base: _base, ...name } = read.params;
           await transfers.sendVersion(exchange, name, version, (await read.result()).siblings);
