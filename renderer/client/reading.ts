@@ -5,19 +5,26 @@ import { hasCode, NOTHING_READ, readKey } from '../../main/shared/reads.ts';
 import type { Client } from './client.ts';
 
 /**
- * Asks the member to merge the siblings now, and reads again if that succeeds. A reader cannot merge. A record that
- * stays in conflict is read again for its disputed fields.
+ * Asks the member to merge the siblings now, and reads again. A reader cannot merge. A conflict that stays comes with
+ * the context of each sibling, and with a record's disputed fields.
+ * @param ownContext The context of the version on screen.
  */
 export async function merged(
   { client, isReader }: { readonly client: Pick<Client, 'get' | 'mergeItself'>; readonly isReader: boolean },
   { bucket, key }: KeyName,
   read: ReadResult,
+  ownContext = '',
 ): Promise<ReadResult> {
   if (read.siblings.length < 2) return read;
-  const merging = isReader ? undefined : await client.mergeItself({ bucket, key }).catch(() => undefined);
-  if (read.siblings.every(({ contentType }) => languageOf(contentType) === 'json'))
-    return readKey(client, { bucket, key }, { inConflict: true });
-  return merging?.isOne === true ? readKey(client, { bucket, key }) : read;
+  const name = { bucket, key };
+  const inConflict = read.siblings.every(({ contentType }) => languageOf(contentType) === 'json');
+  if (isReader) return inConflict ? readKey(client, name, { inConflict }) : read;
+  await client.mergeItself(name).catch(() => undefined);
+  return readKey(client, name, {
+    contexts: true,
+    ...(ownContext !== '' && { ownContext }),
+    ...(inConflict && { inConflict }),
+  });
 }
 
 /**

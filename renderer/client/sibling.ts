@@ -22,8 +22,8 @@ export function declaredAs(
 }
 
 /** The sibling with the latest timestamp. Clocks can be wrong, so use this only to choose what to show first. */
-export function newest(siblings: readonly Sibling[]): Sibling | null {
-  return siblings.reduce<Sibling | null>(
+export function newest<T extends Sibling>(siblings: readonly T[]): T | null {
+  return siblings.reduce<T | null>(
     (best, sibling) => (best === null || sibling.writtenAt > best.writtenAt ? sibling : best),
     null,
   );

@@ -30,7 +30,8 @@
     const { disputed, declared } = entry;
     const count = entry.read?.siblings.length ?? 0;
     if (app.isReader) return t.rich('inConflictReader', { count });
-    // Only a record's page declares columns. A checklist stays read-only.
+    if (entry.editsSibling) return otherVersionsText();
+    // Only a record's page declares columns.
     if (disputed === undefined || declared === undefined) return t.rich('inConflict', { count });
     if (disputed.length === 0) return t.rich('editableConflict', { count });
     const labels = disputed.map((field) => visible(declared.get(field)?.spec.label ?? field));
@@ -50,6 +51,15 @@
     if (entry.invalidInputs.length > 0) return title + EXTENSIONS.text;
     return /\.\w+$/.test(title) ? title : title + EXTENSIONS[languageOf(entry.contentType)];
   });
+
+  function otherVersionsText(): ReturnType<typeof t.rich> {
+    const others = (entry.read?.siblings ?? []).filter(({ dot }) => dot !== entry.current?.dot);
+    // The device that wrote an automatic merge is not its author.
+    const authored = others.filter(({ origin }) => origin !== 'merged');
+    if (authored.length === 0) return t.rich('conflictWithMerge');
+    const writers = [...new Set(authored.map((one) => writerText(writerOf(one))))].join(', ');
+    return t.rich(others.every(({ deleted }) => deleted) ? 'conflictWithDeletion' : 'conflictWith', { writers });
+  }
 
   /** The text, followed by a line for each form input that is not a valid value. */
   function draftText(): string {
@@ -99,7 +109,7 @@
     {#snippet actions()}<Button onclick={() => void entry.save()}>{t('retry')}</Button>{/snippet}
   </Banner>
 {/if}
-{#if entry.remoteVersion !== null && !isStranded}
+{#if entry.needsDecision && !isStranded}
   <Banner tone="warn" testid="changed-elsewhere">
     <strong>
       {other === undefined

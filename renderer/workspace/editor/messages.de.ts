@@ -53,6 +53,12 @@ export default {
     savedAsUtf8: 'Beim Speichern von Änderungen wird sie in UTF-8 umgewandelt.',
     inConflict:
       '<strong>{ $count } Versionen stehen in Konflikt.</strong> Alle bleiben erhalten. Führen Sie sie zusammen, um weiterzuschreiben.',
+    conflictWith:
+      '<strong>Diese Version steht in Konflikt mit Änderungen von { $writers }.</strong> Sie können weiterschreiben.',
+    conflictWithDeletion:
+      '<strong>Diese Version steht in Konflikt mit einer Löschung durch { $writers }.</strong> Sie können weiterschreiben.',
+    conflictWithMerge:
+      '<strong>Diese Version steht in Konflikt mit einer automatischen Zusammenführung.</strong> Sie können weiterschreiben.',
     fieldConflict: 'Konflikt',
     conflictIn: 'Konflikt in { $fields }',
     fieldsInConflict: '<strong>Konflikt in { $fields }.</strong> Die anderen Felder können Sie weiter bearbeiten.',

@@ -347,8 +347,9 @@ test('forms handle remote versions and conflicts like the text editor', TIMEOUT,
   await soon(async () => assert.deepEqual(await texts(page), ['one, mine', 'two']));
   await write('shared', base.replace('two', 'two, theirs'), { by: 1, context });
   await page.getByTestId('conflict-banner').waitFor();
-  await soon(async () => assert.equal(await page.getByTestId('item-text').first().getAttribute('readonly'), ''));
-  await soon(async () => assert.equal(await page.getByTestId('item-done').first().isDisabled(), true));
+  assert.deepEqual(await texts(page), ['one, mine', 'two']);
+  await page.getByTestId('item-text').first().fill('one, still mine');
+  await save(page);
   await assertAccessible(page, 'checklist in conflict');
   await page.getByTestId('open-conflict').click();
   await page.getByTestId('merge-save').click();
@@ -356,7 +357,7 @@ test('forms handle remote versions and conflicts like the text editor', TIMEOUT,
   const merged = JSON.parse(await valueOf('shared')) as { items: { text: string }[] };
   assert.deepEqual(
     merged.items.map(({ text }) => text),
-    ['one, mine', 'two, theirs'],
+    ['one, still mine', 'two, theirs'],
     'edits of different items must merge automatically',
   );
 

@@ -55,7 +55,7 @@ export class UnsavedDrafts {
 
   async #isSaved(name: KeyName, draft: Draft): Promise<boolean> {
     if (draft.held !== undefined) return false;
-    const read = await readKey(this.#api, name, { here: true });
+    const read = await readKey(this.#api, name, { here: true, contexts: true });
     const current = newest(read.siblings.filter(({ deleted }) => !deleted));
     const isCurrent =
       current?.contentType === draft.contentType && splitBom(asText(current).value ?? '')[1] === draft.text;

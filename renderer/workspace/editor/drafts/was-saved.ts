@@ -13,9 +13,9 @@ export async function wasSaved(
   api: Pick<Api, 'history'>,
   name: KeyName,
   draft: DraftText,
-  read: Pick<ReadResult, 'context'>,
+  read: Pick<ReadResult, 'context' | 'siblings'>,
 ): Promise<boolean> {
-  if (draft.context === read.context) return false;
+  if (isBaseCurrent(draft, read)) return false;
   const { versions } = await readHistory(api, name);
   const texts = versions.map(({ value }) => (value === null ? undefined : splitBom(value)[1]));
   // Search only versions newer than the draft's base: the user may have gone back to an older text.
@@ -30,12 +30,16 @@ export async function isSavedOrCurrent(
   sent: DraftText,
   read: Pick<ReadResult, 'context' | 'siblings' | 'merged'>,
 ): Promise<boolean> {
-  if (sent.context === read.context) return false;
+  if (isBaseCurrent(sent, read)) return false;
   return (
     (read.merged !== undefined && splitBom(read.merged)[1] === sent.text) ||
     read.siblings.some(({ value }) => value !== null && splitBom(value)[1] === sent.text) ||
     wasSaved(api, name, sent, read)
   );
+}
+
+function isBaseCurrent({ context }: DraftText, read: Pick<ReadResult, 'context' | 'siblings'>): boolean {
+  return context === read.context || read.siblings.some((one) => one.context === context);
 }
 
 /** Splits off a leading byte order mark. */

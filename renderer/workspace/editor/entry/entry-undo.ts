@@ -90,7 +90,7 @@ export class EntryUndo {
   /** A step must not change a disputed field. */
   #isAllowed(direction: Direction, id: number): boolean {
     const { text } = this.#context;
-    if (!text.inConflict) return true;
+    if (text.disputed === undefined) return true;
     const trial = text.body.copy();
     applyWhole(trial, direction, id);
     return text.allows(trial.text);

@@ -1,4 +1,4 @@
-/** Fetches what others save in an open key and merges it into the text. The user is asked only about conflicts. */
+/** Fetches what others save in an open key and merges it into the text. */
 import type { ReadResult } from '../../../../main/contract/index.ts';
 import { readKey } from '../../../../main/shared/reads.ts';
 import { merged } from '../../../client/reading.ts';
@@ -33,7 +33,7 @@ export class RemoteChanges {
     if (saving.deferRefresh()) return;
     const before = text.read;
     const read = await readKey(app.client, name())
-      .then((found) => merged(app, name(), found))
+      .then((found) => merged(app, name(), found, before?.context))
       .catch(() => null);
     if (read === null) return;
     const move = await follower.find(read);
@@ -57,7 +57,7 @@ export class RemoteChanges {
     copies.refreshSoon();
   }
 
-  /** Merges or shows a newer version if possible, and otherwise leaves the decision to the user. */
+  /** Merges or shows a newer version if possible, and otherwise leaves it to the next save or to the user. */
   apply(read: ReadResult): void {
     const { text, isClosed, collaborators } = this.#context;
     // If the editor is closed, the user cannot resolve a conflict; the edits are saved as a sibling.

@@ -5,6 +5,7 @@ import { displayMessageOf } from '../../../client/client.ts';
 import { readKey } from '../../../../main/shared/reads.ts';
 import { declaredAs } from '../../../client/sibling.ts';
 import { Autosave } from './autosave.ts';
+import { holdsNotes } from '../entry/editable-siblings.ts';
 import type { EntryContext } from '../entry/entry-context.ts';
 import type { Collaborators, KeyText, TypedText } from '../entry/key-text.svelte.ts';
 import { fieldPatches } from './field-values.ts';
@@ -49,11 +50,17 @@ export class EntrySaving {
     return this.#queue.isBusy;
   }
 
-  /** Invalid input waits for a correction, and a conflict with a remote version for the user's decision. */
+  /** Whether the user must decide about the remote version. Typing in a note is saved beside it without a question. */
+  get needsDecision(): boolean {
+    const { remoteVersion } = this.#text;
+    return remoteVersion !== null && !(this.needsSave && holdsNotes(remoteVersion));
+  }
+
+  /** Invalid input waits for a correction. */
   get canAutosave(): boolean {
-    const { isEditable, invalidReason, remoteVersion } = this.#text;
+    const { isEditable, invalidReason } = this.#text;
     const isWritable = isEditable && !this.#context.app.isReader;
-    return isWritable && invalidReason === null && remoteVersion === null && this.#syntaxError === null;
+    return isWritable && invalidReason === null && !this.needsDecision && this.#syntaxError === null;
   }
 
   get #syntaxError(): string | null {
@@ -222,7 +229,7 @@ export class EntrySaving {
   async #refreshAndRun(): Promise<void> {
     const before = this.#text.remoteVersion?.context;
     await this.#context.refresh();
-    const hasNewConflict = this.#text.remoteVersion?.context !== before;
+    const hasNewConflict = this.needsDecision && this.#text.remoteVersion?.context !== before;
     if (!this.isRunning && !this.#autosave.isSuspended && !hasNewConflict && this.#isUnsaved) await this.#run();
   }
 
@@ -245,9 +252,17 @@ export class EntrySaving {
 
   async #write(): Promise<void> {
     const { app, name, collaborators, onWritten, onReadBack } = this.#context;
-    const { text, value, savedText, contentType, read, inConflict } = this.#text;
+    const { text, value, savedText, contentType, read, current, inConflict, editsSibling } = this.#text;
+    const isPatch = inConflict && !editsSibling;
     const context = read?.context ?? '';
-    const put = { ...name(), value, encoding: 'utf8' as const, contentType, ...(context !== '' && { context }) };
+    const put = {
+      ...name(),
+      value,
+      encoding: 'utf8' as const,
+      contentType,
+      ...(context !== '' && { context }),
+      ...(editsSibling && current?.origin === 'apart' && { keepApart: true }),
+    };
     this.runningText = text;
     this.unconfirmed = { text, contentType };
     this.#text.body.markSaving();
@@ -256,16 +271,16 @@ export class EntrySaving {
       // Turns on automatic merging for a new bucket. If that fails, its conflicts are left to people.
       if (context === '') await app.beginBucket(put.bucket).catch(() => undefined);
       // A put with the context of all siblings would decide the conflict.
-      const result = inConflict ? await this.#saveFields(savedText, text, context) : await this.#writer.put(put);
+      const result = isPatch ? await this.#saveFields(savedText, text, context) : await this.#writer.put(put);
       this.unconfirmed = null;
       this.mustExist = false;
       this.error = null;
-      if (inConflict) this.#text.markAmended({ text, contentType });
+      if (isPatch) this.#text.markAmended({ text, contentType });
       else this.#text.markSaved({ text, contentType });
       this.#autosave.succeeded();
       this.needsSave = this.#text.dirty;
       onWritten(text, result);
-      if (inConflict || result === undefined) this.#isRefreshDue = true;
+      if (isPatch || result === undefined) this.#isRefreshDue = true;
       else {
         const readBack = await readKey(app.client, name(), { r: 'one', here: true }).catch(() => null);
         if (!this.#text.confirmSaved(readBack, result.context)) this.#isRefreshDue = true;

@@ -47,7 +47,7 @@ export class FakeApi implements WriteApi {
   history = (): Promise<HistoryResult> => Promise.resolve({ context: this.read.context, versions: [], replies: [] });
 
   get = (params: Params<'get'>): Promise<ReadResult> =>
-    params.key === 'k' ? Promise.resolve(this.read) : Promise.resolve(reading(this.others.get(params.key) ?? []));
+    Promise.resolve(params.key === 'k' ? this.#withContexts(params) : reading(this.others.get(params.key) ?? []));
 
   put = (params: Params<'put'>): Promise<WriteResult> =>
     withFallback(params, (options) => this.#write(options, params.value, params.contentType));
@@ -102,6 +102,19 @@ export class FakeApi implements WriteApi {
 
   values(): (string | null)[] {
     return this.read.siblings.map(({ value }) => value);
+  }
+
+  #withContexts({ contexts, ownContext = '' }: Params<'get'>): ReadResult {
+    if (contexts !== true || this.read.siblings.length < 2) return this.read;
+    const siblings = this.read.siblings.map((one): Sibling => {
+      if (one.deleted) return one;
+      const covered = [...(this.#versions.find(({ version }) => version.dot === one.dot)?.seen ?? []), one.dot];
+      const continues = this.#covers.get(ownContext)?.every((dot) => covered.includes(dot)) === true;
+      const context = `only ${one.dot}`;
+      this.#covers.set(context, covered);
+      return { ...one, context, ...(continues && { continues }) };
+    });
+    return { ...this.read, siblings };
   }
 
   #write(

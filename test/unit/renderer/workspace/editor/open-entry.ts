@@ -16,6 +16,9 @@ const { Moves } = await import('../../../../../renderer/context/moves.svelte.ts'
 
 export const NAME = { bucket: 'b', key: 'k' };
 export const TEXT = 'one\n\ntwo\n\nthree\n';
+/** Overlapping edits of a row wait for a decision, unlike those of a note. */
+export const ROW = '{"name":"two"}';
+export const WITH_ROW = { there: [sibling('ada:1', ROW, { contentType: 'application/json' })] };
 const WINDOW = 'this-window';
 /** The storage item of this window's draft. */
 export const DRAFT = `ringleaf.draft:["t","b","k"]${WINDOW}`;
@@ -147,7 +150,10 @@ export async function open(
     await settle();
   };
   /** Saves a remote version that replaces all siblings. */
-  const theirs = async (value: string, contentType = 'text/plain'): Promise<void> => {
+  const theirs = async (
+    value: string,
+    contentType = there[0]?.value === ROW ? 'application/json' : 'text/plain',
+  ): Promise<void> => {
     await api.put({ ...NAME, value, encoding: 'utf8', contentType, context: api.read.context });
     api.writes.pop();
     await tell();

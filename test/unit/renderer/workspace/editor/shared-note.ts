@@ -46,9 +46,9 @@ export function sharedNote(context: TestContext, text: string, delayMs: number) 
   const renders = new Set<() => void>();
   const delayed = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, delayMs));
   const broadcast = (event: ApiEvent): void => void delayed().then(() => handlers.forEach((handler) => handler(event)));
-  const read = (): ReadResult => ({
-    ...api.read,
-    siblings: api.read.siblings.map((one) => ({ ...one, ...authors.get(one.dot) })),
+  const withAuthors = (read: ReadResult): ReadResult => ({
+    ...read,
+    siblings: read.siblings.map((one) => ({ ...one, ...authors.get(one.dot) })),
   });
   const write = (params: Params<'put'>, author: Partial<Sibling>) => {
     const result = api.put(params);
@@ -57,7 +57,7 @@ export function sharedNote(context: TestContext, text: string, delayMs: number) 
     return result;
   };
   const clientOf = (member: string) => ({
-    get: () => Promise.resolve(read()),
+    get: (params: Params<'get'>) => api.get(params).then(withAuthors),
     put: (params: Params<'put'>) => delayed().then(() => write(params, { writtenBy: member })),
     placement: () => new Promise(() => undefined),
     history: () => Promise.resolve({ versions: [] }),
@@ -112,7 +112,7 @@ export function sharedNote(context: TestContext, text: string, delayMs: number) 
       const isAtLineStart = cursor < shown.length && (cursor === 0 || shown[cursor - 1] === '\n');
       cursor = mapOffset(shownSplices(shown, entry.text, live.remoteEdit), cursor, !isAtLineStart);
       shown = entry.text;
-      wasInterrupted ||= entry.remoteVersion !== null || entry.readOnly;
+      wasInterrupted ||= entry.remoteVersion !== null || entry.inConflict || entry.readOnly;
       live.cursor = cursor;
       live.update();
     };

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { sibling } from '../../conflicts/support.ts';
-import { DRAFT, draftOf, LEFT_DRAFT, NAME, open, settle, TEXT } from '../open-entry.ts';
+import { DRAFT, draftOf, LEFT_DRAFT, NAME, open, ROW, settle, TEXT, WITH_ROW } from '../open-entry.ts';
 
 test('typed text is saved after a second', async (context) => {
   const { entry, api, after } = await open(context);
@@ -36,47 +36,47 @@ test('undo after a merge reverts only the local edit', async (context) => {
   assert.deepEqual(api.values(), [TEXT.replace('one', 'one, theirs')]);
 });
 
-test('two edits of one line wait for a decision', async (context) => {
-  const { entry, api, after, theirs } = await open(context);
-  entry.edit(TEXT.replace('two', 'mine'), 'source', true);
-  await theirs(TEXT.replace('two', 'theirs'));
+test('two edits of one field wait for a decision', async (context) => {
+  const { entry, api, after, theirs } = await open(context, WITH_ROW);
+  entry.edit(ROW.replace('two', 'mine'), 'source', true);
+  await theirs(ROW.replace('two', 'theirs'));
   await after(10_000);
   assert.deepEqual([entry.remoteVersion !== null, api.writes.length, entry.text.includes('mine')], [true, 0, true]);
   entry.keepMine();
   await settle();
-  assert.deepEqual(api.values(), [TEXT.replace('two', 'theirs'), TEXT.replace('two', 'mine')]);
+  assert.deepEqual(api.values(), [ROW.replace('two', 'theirs'), ROW.replace('two', 'mine')]);
 });
 
 test('closing a key with an open conflict keeps both versions', async (context) => {
-  const { entry, api, after, theirs } = await open(context);
-  entry.edit(TEXT.replace('two', 'mine'), 'source', true);
-  await theirs(TEXT.replace('two', 'theirs'));
+  const { entry, api, after, theirs } = await open(context, WITH_ROW);
+  entry.edit(ROW.replace('two', 'mine'), 'source', true);
+  await theirs(ROW.replace('two', 'theirs'));
   entry.flush();
   await after(10_000);
   assert.equal(api.writes.length, 0, 'hiding the window must not save');
   entry.close();
   await settle();
-  assert.deepEqual(api.values(), [TEXT.replace('two', 'theirs'), TEXT.replace('two', 'mine')]);
+  assert.deepEqual(api.values(), [ROW.replace('two', 'theirs'), ROW.replace('two', 'mine')]);
 });
 
 test('a decision holds also after a failed save', async (context) => {
   for (const isLost of [true, false]) {
     for (const way of ['keepMine', 'save'] as const) {
-      const { entry, api, after, theirs } = await open(context);
+      const { entry, api, after, theirs } = await open(context, WITH_ROW);
       if (isLost) api.lost = 1;
       else api.failures = [{ code: 'STORE_READ_ONLY', message: 'The disk is full.' }];
-      entry.edit(TEXT.replace('two', 'mine'), 'source', true);
+      entry.edit(ROW.replace('two', 'mine'), 'source', true);
       await after(1_000);
-      entry.edit(TEXT.replace('two', 'mine, more'), 'source', true);
-      await theirs(TEXT.replace('two', 'theirs'));
+      entry.edit(ROW.replace('two', 'mine, more'), 'source', true);
+      await theirs(ROW.replace('two', 'theirs'));
       await after(10_000);
-      assert.deepEqual([entry.remoteVersion !== null, api.values()], [true, [TEXT.replace('two', 'theirs')]]);
+      assert.deepEqual([entry.remoteVersion !== null, api.values()], [true, [ROW.replace('two', 'theirs')]]);
       void entry[way]();
       await after(1_000);
       await after(1_000);
       assert.deepEqual(
         [api.values(), entry.inConflict],
-        [[TEXT.replace('two', 'theirs'), TEXT.replace('two', 'mine, more')], true],
+        [[ROW.replace('two', 'theirs'), ROW.replace('two', 'mine, more')], true],
       );
       context.mock.timers.reset();
     }
@@ -272,10 +272,10 @@ test('a draft that equals an older version is not treated as saved', async (cont
   assert.deepEqual([entry.draftRestored, drafts.size], [true, 1]);
 });
 
-test("a draft is restored once its key's conflict is resolved", async (context) => {
+test('a draft is restored once a conflict with a file is resolved', async (context) => {
   const { entry, api, drafts, theirs } = await open(context, {
     draft: draftOf('ONE\n'),
-    there: [sibling('ada:1', TEXT), sibling('bo:1', 'two\n')],
+    there: [sibling('ada:1', TEXT), sibling('bo:1', '/w==', { encoding: 'base64' })],
   });
   assert.deepEqual([entry.inConflict, entry.draftRestored], [true, false]);
   await theirs(TEXT);

@@ -1,41 +1,41 @@
 /** Remote saves that race with local ones. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { NAME, open, settle, TEXT } from '../open-entry.ts';
+import { NAME, open, ROW, settle, TEXT, WITH_ROW } from '../open-entry.ts';
 
 /** The user chooses "Keep mine" and continues typing during the save. */
 async function decide({ entry, theirs, holdWrites }: Awaited<ReturnType<typeof open>>): Promise<void> {
-  entry.edit(TEXT.replace('two', 'mine'), 'source', true);
-  await theirs(TEXT.replace('two', 'theirs'));
+  entry.edit(ROW.replace('two', 'mine'), 'source', true);
+  await theirs(ROW.replace('two', 'theirs'));
   const goOn = holdWrites();
   entry.keepMine();
   await settle();
-  entry.edit(TEXT.replace('two', 'mine, more'), 'source', true);
+  entry.edit(ROW.replace('two', 'mine, more'), 'source', true);
   await goOn();
   await settle();
 }
 
 test('"Keep mine" also covers text typed during the save', async (context) => {
-  const opened = await open(context);
+  const opened = await open(context, WITH_ROW);
   const { entry, api, after } = opened;
   await decide(opened);
   assert.equal(entry.remoteVersion, null, 'the conflict prompt must not reappear');
   await after(10_000);
   assert.deepEqual(
     [api.values(), entry.inConflict],
-    [[TEXT.replace('two', 'theirs'), TEXT.replace('two', 'mine, more')], true],
+    [[ROW.replace('two', 'theirs'), ROW.replace('two', 'mine, more')], true],
   );
 });
 
 test('a decision does not hold for what others write later', async (context) => {
-  const opened = await open(context);
+  const opened = await open(context, WITH_ROW);
   const { entry, api, after, tell } = opened;
   await decide(opened);
-  api.intrude(TEXT.replace('two', 'others'));
+  api.intrude(ROW.replace('two', 'others'));
   await tell();
   await after(10_000);
   assert.deepEqual(
-    [entry.remoteVersion !== null, api.values().includes(TEXT.replace('two', 'mine, more'))],
+    [entry.remoteVersion !== null, api.values().includes(ROW.replace('two', 'mine, more'))],
     [true, false],
   );
 });
