@@ -1,9 +1,9 @@
-/** Work on a row while one of its fields is disputed. */
+/** Work on a row while one of its fields is disputed, and on a note that is. */
 import type { Params, ReadResult } from '../../../main/contract/index.ts';
 import { withField } from '../../../main/shared/fields/record.ts';
 import { demand } from '../checkers/violation.ts';
 import type { Choices } from './choices.ts';
-import { contentOf, edited, kindOf, SLOTS } from './content.ts';
+import { contentOf, drafted, edited, type Kind, kindOf, SLOTS, valueOf } from './content.ts';
 import type { Operation } from './operation.ts';
 import { TAKINGS_MAX } from './operations.ts';
 import { type Person, skip } from './person.ts';
@@ -21,7 +21,7 @@ export const DISPUTE_OPERATIONS: Readonly<Record<string, Operation>> = {
   },
   'edit-in-conflict': {
     weight: 3,
-    draw: drawRowInConflict,
+    draw: (choose) => drawInConflict(choose, 'row'),
     async run(person, thing) {
       const { step } = person.now;
       const item = person.find(thing);
@@ -47,9 +47,61 @@ export const DISPUTE_OPERATIONS: Readonly<Record<string, Operation>> = {
       });
     },
   },
+  /** Like `quote`, for a line of a note. */
+  reword: {
+    weight: 0,
+    draw: (choose) => [choose.thing('note')],
+    async run(person, thing) {
+      const { place, texts, context, content } = person.open(thing);
+      await person.put(place, texts[0]!.replace(/^end 0.*$/m, `end 0 of step ${person.now.step}`), context);
+      person.record(thing, { kind: 'write', place, before: content, after: content, fields: ['end0'] });
+    },
+  },
+  /** Saves a draft and then an edit in the person's own version, or else in the first. The mix `typing` draws it. */
+  'type-in-conflict': {
+    weight: 0,
+    draw: (choose) => drawInConflict(choose, 'note'),
+    async run(person, thing) {
+      const { api, device, now } = person;
+      const { place } = person.find(thing);
+      if (person.at(place).length > 1) skip();
+      const read = () => api.get({ ...nameOf(place), r: 'one', here: true, contexts: true });
+      await api.mergeItself(nameOf(place));
+      const before = await read();
+      const values = before.siblings.filter(({ deleted }) => !deleted);
+      const own = values.find(({ writtenByName }) => writtenByName === device.name) ?? values[0] ?? skip();
+      const text = edited(own.value!, now.step);
+      let context = own.context ?? skip();
+      for (const value of [drafted(own.value!, now.step, 1), text])
+        ({ context } = await api.put({
+          ...nameOf(place),
+          ...valueOf(place, value),
+          context,
+          keepApart: true,
+          fallback: true,
+        }));
+      const [expected, actual] = [
+        before.siblings.map((one) => (one === own ? { ...one, value: text } : one)),
+        (await read()).siblings,
+      ].map((siblings) =>
+        siblings
+          .map(({ value, origin }) => `${value} ${origin === 'apart'}`)
+          .toSorted()
+          .join(),
+      );
+      demand(actual === expected, 'effect', () => `the versions of ${thing} are ${actual}, not ${expected}`);
+      person.record(thing, {
+        kind: 'write',
+        place,
+        before: contentOf([own.value!]),
+        after: contentOf([text]),
+        drafts: 1,
+      });
+    },
+  },
   'take-in-conflict': {
     weight: 2,
-    draw: drawRowInConflict,
+    draw: (choose) => drawInConflict(choose, 'row'),
     async run(person, thing) {
       const item = person.find(thing);
       const takings = [...person.model.things.values()].flat().filter(({ kind }) => kind === 'count').length;
@@ -62,9 +114,9 @@ export const DISPUTE_OPERATIONS: Readonly<Record<string, Operation>> = {
   },
 };
 
-function drawRowInConflict(choose: Choices): readonly string[] {
-  const rows = choose.person.view.filter(({ place, isConflict }) => isConflict && kindOf(place) === 'row');
-  return [choose.among(rows.map(({ thing }) => thing))];
+function drawInConflict(choose: Choices, kind: Kind): readonly string[] {
+  const items = choose.person.view.filter(({ place, isConflict }) => isConflict && kindOf(place) === kind);
+  return [choose.among(items.map(({ thing }) => thing))];
 }
 
 /** Skips a locked row and a disputed field, as the window does. Returns the read after the patch. */

@@ -22,6 +22,10 @@ export const EXAMPLES: Readonly<Record<string, string>> = {
     '4 ada create shop/N4.json; 5 ben separate; 6 ada quote t4; 7 ben quote t4; 8 ada heal; 9 ben separate; 10 ada move t4 shop/A.json; 11 ben edit-in-conflict t4; 12 ben take-in-conflict t4; 13 ada resolve t4',
   'the undo of a merge restores a dispute, also after a move':
     '4 ada create shop/N4.json; 5 ben separate; 6 ada quote t4; 7 ben quote t4; 8 ada heal; 9 cleo take-in-conflict t4; 10 cleo merge-and-undo t4; 11 ada move t4 shop/A.json; 12 ben merge-and-undo t4; 13 ben edit-in-conflict t4; 14 ada resolve t4',
+  'typing in a disputed note crosses its resolution':
+    '4 ada create shop/N4.md; 5 ben separate; 6 ada edit t4; 13 ben edit t4; 14 ada heal; 15 ada type-in-conflict t4; 16 cleo type-in-conflict t4; 17 ben separate; 18 ben type-in-conflict t4; 19 cleo resolve t4',
+  'typing keeps restored versions apart, and follows a move':
+    '4 ada create shop/N4.md; 5 ben separate; 6 ada edit t4; 13 ben edit t4; 14 ada heal; 15 cleo merge-and-undo t4; 16 ada type-in-conflict t4; 17 ben separate; 18 ben type-in-conflict t4; 19 ada move t4 shop/A.md',
   'the undo of keeping both restores the conflict':
     '4 ada create shop/N4.md; 5 ben separate; 6 ada create shop/X.json; 7 ben create-at-same shop/X.json; 8 ben comment t7; 9 ben label t7; 10 ada heal; 11 ada keep-both-and-undo t6; 12 ben keep-both t7',
   'a duplicate and its undo leave the original as it is':

@@ -81,6 +81,17 @@ export const MIXES: Readonly<Record<string, Readonly<Record<string, number>>>> =
     separate: 7,
     heal: 5,
   },
+  /** People go on typing in notes that are in conflict. */
+  typing: {
+    create: 1,
+    reword: 20,
+    'type-in-conflict': 30,
+    'merge-and-undo': 3,
+    resolve: 3,
+    move: 1,
+    separate: 8,
+    heal: 4,
+  },
   /** One device runs the previous release until it is updated. */
   older: {
     create: 1,

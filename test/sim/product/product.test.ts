@@ -53,3 +53,7 @@ test('further seeds keep every law with more members than copies', () =>
 // @tier full
 test('seeds keep every law while buckets have no search', () =>
   checkPlans([...plansOf([1, 2, 3], { mix: 'unindexed' }), ...plansOf([1], { mix: 'unindexed', partitioned: true })]));
+
+// @tier full
+test('seeds keep every law while people type in disputed notes', () =>
+  checkPlans(plansOf([1, 4, 5, 6], { mix: 'typing' })));
