@@ -181,6 +181,7 @@ test('a renamed heading is one question, and a disputed item leaves the ticks ar
   await card('Monday').getByTestId('result-cell').click();
   await card('Monday').getByRole('textbox').first().fill('## Friday');
   await save('Week.md', week('Friday', 'Repair', ['x', 'twelve', 'x']));
+  await close(opened);
 });
 
 test('a card is read out as its resulting text, and then what it removes', TIMEOUT, async () => {
