@@ -57,7 +57,26 @@ export function unlawfulLines(base: Lines, versions: readonly Lines[], result: L
 
 /** Levels are tried first, because they may be all that tells two headings apart. */
 function misplaced(texts: Merge<Lines>): Lines {
-  return miscounted(texts, (line) => line).length === 0 ? [] : miscounted(texts, withoutLevel);
+  if (miscounted(texts, (line) => line).length === 0) return [];
+  const titles = titlesWithNewLevel(texts);
+  return miscounted(texts, (line) => (titles.has(titleOf(line)) ? withoutLevel(line) : line));
+}
+
+/** The headings that one version has removed at one level and added at another. */
+function titlesWithNewLevel(texts: Merge<Lines>): ReadonlySet<string> {
+  const changes = changesOf(mapped(texts, (lines) => lines.filter(isHeading).map(normalizeLineContent)));
+  return new Set(
+    texts.versions.flatMap((_, index) => {
+      const titles = (sign: number): Lines =>
+        changes.filter(({ versions }) => (versions[index] ?? 0) * sign > 0).map(({ key }) => titleOf(key));
+      const removed = new Set(titles(-1));
+      return titles(1).filter((title) => removed.has(title));
+    }),
+  );
+}
+
+function titleOf(line: string): string {
+  return normalizeLineContent(withoutLevel(line));
 }
 
 /** Each line is counted twice: as an item, and as a ticked or an open item. */

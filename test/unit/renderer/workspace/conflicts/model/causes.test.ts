@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { autoMerge } from '../../../../../../main/shared/merge/auto-merge.ts';
 import { mergeModel } from '../../../../../../renderer/workspace/conflicts/model/merge-model.ts';
 import { computeMergeOutcome } from '../../../../../../renderer/workspace/conflicts/model/outcome.ts';
 import { answer, optionsOf, questionsOf } from '../../../../../../renderer/workspace/conflicts/model/questions.ts';
@@ -42,4 +43,9 @@ test('a line that was moved to two places is one question', () => {
 
 test('a number that both changed alike is named as the cause', () => {
   assert.deepEqual(merging('10 lamps\n\na\n', '9 lamps\n\na\n', '9 lamps\n\nb\n').causes, ['number: 9 lamps']);
+});
+
+test('a heading that both add at different levels is not doubled', () => {
+  const { siblings, base } = textReading('Intro\n- saw\n', ['Intro\n# Tools\n- saw\n', 'Intro\n## Tools\n- saw\n']);
+  assert.equal(autoMerge(siblings, base), undefined);
 });
