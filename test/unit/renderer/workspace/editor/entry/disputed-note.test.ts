@@ -105,3 +105,12 @@ test('a checklist is edited like a note, and stays apart', async (context) => {
   assert.deepEqual(api.values(), [list('Tea'), list('Milk', true)]);
   assert.ok(api.writes.every((write) => 'keepApart' in write));
 });
+
+test('a save beside a remote version asks nothing while it is read back', async (context) => {
+  const { entry, api, after, theirs, answerLate } = await openNote(context, {});
+  entry.edit(MINE, 'source', true);
+  await theirs(THEIRS);
+  answerLate();
+  await after(1_000);
+  assert.deepEqual([api.values(), entry.needsDecision], [[THEIRS, MINE], false]);
+});
