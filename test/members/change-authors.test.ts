@@ -86,7 +86,7 @@ for (const [kind, format] of Object.entries(FORMATS))
     for (const [run, [left, right, answer]] of stories.entries()) {
       const key = `k${run}`;
       const start = await put(devices.anna, key, format(ORIGINAL));
-      const sides = [];
+      const sides: { changes: { by: string; place: number; word: string | null }[]; content: unknown }[] = [];
       for (const [index, edits] of [left, right].entries()) {
         let [words, context]: [Words, string] = [ORIGINAL, start];
         const last = new Map<number, { by: string; place: number; word: string | null }>();

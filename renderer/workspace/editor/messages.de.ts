@@ -54,7 +54,7 @@ export default {
     inConflict:
       '<strong>{ $count } Versionen stehen in Konflikt.</strong> Alle bleiben erhalten. Führen Sie sie zusammen, um weiterzuschreiben.',
     conflictWith:
-      '<strong>Diese Version steht in Konflikt mit Änderungen von { $writers }.</strong> Sie können weiterschreiben.',
+      '<strong>Diese Version steht in Konflikt mit dem zuletzt von { $writers } gespeicherten Stand.</strong> Sie können weiterschreiben.',
     conflictWithDeletion:
       '<strong>Diese Version steht in Konflikt mit einer Löschung durch { $writers }.</strong> Sie können weiterschreiben.',
     conflictWithMerge:

@@ -49,7 +49,7 @@ export const t = translator('editor', {
   unreadableCharacters: 'Unreadable characters appear as \uFFFD.',
   savedAsUtf8: 'Saving changes converts it to UTF-8.',
   inConflict: '<strong>{ $count } versions are in conflict.</strong> Nothing is lost. Merge them to keep editing.',
-  conflictWith: '<strong>This version conflicts with changes by { $writers }.</strong> You can keep editing.',
+  conflictWith: '<strong>This version conflicts with one last saved by { $writers }.</strong> You can keep editing.',
   conflictWithDeletion:
     '<strong>This version conflicts with a deletion by { $writers }.</strong> You can keep editing.',
   conflictWithMerge: '<strong>This version conflicts with an automatic merge.</strong> You can keep editing.',
