@@ -49,7 +49,9 @@ export function lastDeleted(ports: MovePorts, { lineage, history }: KeyHistory, 
 
 /** Like `lastDeleted`, but saves the deletion if a version is missing, because a move ends the key's conflict. */
 export async function lastOrAwait(ports: MovePorts, key: KeyHistory, awaited: AwaitedDeletion) {
-  const last = awaited.parts.length > 0 ? lastDeleted(ports, key, awaited) : [];
+  // The undo of a merge writes its deletion again, over the very result that the person has rejected.
+  const isUndo = key.history.siblings.some((one) => one === awaited.deletion && !isLive(one) && one.origin === 'apart');
+  const last = awaited.parts.length > 0 && !isUndo ? lastDeleted(ports, key, awaited) : [];
   if (last === undefined) await ports.awaitDeleted?.(awaited);
   return last;
 }
