@@ -423,8 +423,8 @@ async function* wrongLabels({ world, api, view }: Pick<State, 'world' | 'api' | 
   for (const [id, thing] of world.labels) {
     const record = await api.findRecord({ id });
     const found = record.state === 'found' ? placeOf(record) : record.state;
-    world.exemptions.note('labels: labels that may open a joined twin', id, world.model.isJoined(thing));
-    const expected = world.model.withJoined(thing).map((twin) => itemOf(view, twin)?.place ?? 'deleted');
+    world.exemptions.note('labels: labels that may open a joined twin', id, world.model.withSharedId(thing).length > 1);
+    const expected = world.model.withSharedId(thing).map((twin) => itemOf(view, twin)?.place ?? 'deleted');
     if (!expected.includes(found)) yield `the label of ${thing} says ${found}, not ${expected.join(' or ')}`;
   }
 }

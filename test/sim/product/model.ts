@@ -199,6 +199,11 @@ export class Model {
     return this.#withPaired(thing, (a, b) => a.step === b.step && (a.kind === 'move' || a.kind === 'carry'));
   }
 
+  /** The twins to which the thing's permanent id may lead. Twins that were moved as one key share their stay there. */
+  withSharedId(thing: string): string[] {
+    return [...new Set([...this.withJoined(thing), ...this.withMovedAlong(thing)])];
+  }
+
   isJoined(thing: string): boolean {
     return this.withJoined(thing).length > 1;
   }

@@ -993,7 +993,7 @@ export const REGRESSIONS: readonly (readonly [rule: string, seed: number, steps:
   [
     'a row that survives the deletion of its key lacks the takings of its twin',
     1,
-    '4 ada create shop/N.json; 5 ben separate; 6 ada create shop/X.json; 7 ben create shop/X.json; 8 ada take t6; 9 ben take t7; 10 cleo separate ben; 11 ada take t6; 12 ben delete t7',
+    '4 ada create shop/N.json; 5 ben separate; 6 ada create shop/X.json; 7 ben create shop/X.json; 8 ada take t6; 9 ben take t7; 10 cleo separate ben; 11 ada take t6; 12 ben delete t7; 13 ada heal; 14 ada resolve t6',
   ],
   [
     'edits merge from a base that a link rewrite wrote',
