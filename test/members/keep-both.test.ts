@@ -94,6 +94,22 @@ test('a row that is kept beside another takes along its id, comments, history an
   assert.ok(!versions.some(({ value }) => value?.includes('"A"')));
 });
 
+test('rows that are renamed as one key still conflict, and keep their ids', TIMEOUT, async (t) => {
+  const { team, ada, expect } = await setUp(t, 'Scrap');
+  const other = { bucket, key: 'Reader' };
+  await ada.call('move', { from: NAME, to: other });
+  await team.pass(30_000);
+  assert.deepEqual((await rowAt(ada, other.key)).split(',').toSorted(), ['A 9', 'B 48']);
+  await ada.call('move', { from: other, to: NAME });
+  await keep(ada, 'A');
+  await expect(['A 9', 'B 48']);
+  await undo(ada);
+  await team.pass(30_000);
+  assert.deepEqual(await keysAt(ada), [NAME.key]);
+  await keep(ada, 'B');
+  await expect(['A 9', 'B 48']);
+});
+
 const DELETED = { 'below level 2': undefined, 'at level 3': 'Scrap', 'over a deletion': NAME.key };
 for (const [when, deleted] of Object.entries(DELETED))
   test(`keeping both rows apart makes no third row ${when}`, TIMEOUT, async (t) => {

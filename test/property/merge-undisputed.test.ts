@@ -22,7 +22,7 @@ const STYLES = {
   paragraphs: { head: '# Shop\n\n', gap: '\n\n', line: (name: string, words: string) => `Get ${name} from ${words}.` },
 };
 
-/** What one person does to each line. In a dispute, the next person rewords the line too. */
+/** The edit applied to each line. In a dispute, the next person rewords the line too. */
 const steps = fc.array(
   fc.record({ does: fc.constantFrom('keep', 'tick', 'reword', 'add', 'remove', 'dispute'), who: fc.nat(2) }),
   { minLength: 2, maxLength: NAMES.length },

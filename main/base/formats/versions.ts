@@ -71,3 +71,8 @@ export function latestVersions<V extends EarlierVersion>(versions: readonly V[])
 export function writesSeenBy({ past }: Pick<ReadSibling, 'past'>): string {
   return [...withoutMarks(past).upper].map(String).toSorted().join();
 }
+
+/** Whether `known` covers each actor's latest write in `past`. */
+export function hasLatest(known: CausalContext, past: CausalContext): boolean {
+  return [...withoutMarks(past).upper].every(([actor, counter]) => covers(known, { actor, counter }));
+}

@@ -54,8 +54,8 @@ export async function* wrongThreads({ world, view }: { world: World; view: View 
   for (const device of world.comments.size > 0 ? world.devices : []) {
     const shown = await threadsOf(apiOf(device), view);
     for (const [step, { id, thing, writes }] of world.comments) {
-      const twins = model.withSharedId(thing);
-      world.exemptions.note('comments, erased: comments that may pass to a joined twin', id, twins.length > 1);
+      const twins = model.withJoined(thing);
+      world.exemptions.note('comments, erased: comments that may pass to a joined twin', id, model.isJoined(thing));
       const places = twins.map((twin) => view.find((item) => item.thing === twin)?.place);
       const texts = latest(writes).flatMap(({ text }) => text ?? []);
       const expected = places.map((place) =>

@@ -112,13 +112,11 @@ export const LAWS: Readonly<Record<string, (state: State) => Iterable<string> | 
         yield `${items.map(({ thing }) => thing).join(' and ')} share ${place}`;
   },
 
-  *place({ world, model, view }) {
+  *place({ model, view }) {
     for (const { thing, place, hasOtherTitle } of view) {
-      const twins = model.withMovedAlong(thing);
-      world.exemptions.note('place: twins that were moved as one key', thing, twins.length > 1);
-      if (!twins.some((twin) => model.allowsPlace(twin, place)))
+      if (!model.allowsPlace(thing, place))
         yield `${thing} is at ${place}, not ${[...model.places(thing)].join(' or ')}`;
-      const moves = twins.flatMap((twin) => model.events(twin, 'move'));
+      const moves = model.events(thing, 'move');
       if (hasOtherTitle && !moves.some((a) => moves.some((b) => areConcurrent(a, b))))
         yield `${thing} has a title conflict without concurrent renames`;
     }
@@ -423,8 +421,8 @@ async function* wrongLabels({ world, api, view }: Pick<State, 'world' | 'api' | 
   for (const [id, thing] of world.labels) {
     const record = await api.findRecord({ id });
     const found = record.state === 'found' ? placeOf(record) : record.state;
-    world.exemptions.note('labels: labels that may open a joined twin', id, world.model.withSharedId(thing).length > 1);
-    const expected = world.model.withSharedId(thing).map((twin) => itemOf(view, twin)?.place ?? 'deleted');
+    world.exemptions.note('labels: labels that may open a joined twin', id, world.model.isJoined(thing));
+    const expected = world.model.withJoined(thing).map((twin) => itemOf(view, twin)?.place ?? 'deleted');
     if (!expected.includes(found)) yield `the label of ${thing} says ${found}, not ${expected.join(' or ')}`;
   }
 }

@@ -188,20 +188,14 @@ export class Model {
 
   /** Twins become one record if a person keeps only one of them, or if both are deleted at one key. */
   withJoined(thing: string): string[] {
-    return this.#withPaired(
-      thing,
-      (a, b) => a.kind === 'delete' && (b.kind === 'delete' || (b.kind === 'write' && a.step === b.step)),
-    );
-  }
-
-  /** Twins that were moved while they shared a key follow each other's concurrent moves. */
-  withMovedAlong(thing: string): string[] {
-    return this.#withPaired(thing, (a, b) => a.step === b.step && (a.kind === 'move' || a.kind === 'carry'));
-  }
-
-  /** The twins to which the thing's permanent id may lead. Twins that were moved as one key share their stay there. */
-  withSharedId(thing: string): string[] {
-    return [...new Set([...this.withJoined(thing), ...this.withMovedAlong(thing)])];
+    const joins = (a: Event, b: Event): boolean =>
+      a.place === b.place && (b.kind === 'delete' || (b.kind === 'write' && a.step === b.step));
+    const isJoinedTo = (a: string, b: string): boolean =>
+      this.events(a, 'delete').some((one) => this.events(b).some((other) => joins(one, other)));
+    const joined = new Set([thing]);
+    for (const one of joined)
+      for (const twin of this.withTwins(one)) if (isJoinedTo(one, twin) || isJoinedTo(twin, one)) joined.add(twin);
+    return [...joined];
   }
 
   isJoined(thing: string): boolean {
@@ -303,16 +297,6 @@ export class Model {
       const moments = [...events, ...this.folderMoves];
       return this.events(thing, 'revive').length > 0 || events.some((a) => moments.some((b) => areConcurrent(a, b)));
     });
-  }
-
-  /** The thing, and the twins that are linked to it by such pairs of changes at one place. */
-  #withPaired(thing: string, isPair: (a: Event, b: Event) => boolean): string[] {
-    const arePaired = (a: string, b: string): boolean =>
-      this.events(a).some((one) => this.events(b).some((other) => one.place === other.place && isPair(one, other)));
-    const paired = new Set([thing]);
-    for (const one of paired)
-      for (const twin of this.withTwins(one)) if (arePaired(one, twin) || arePaired(twin, one)) paired.add(twin);
-    return [...paired];
   }
 
   /** The folder that a person chose, and those to which moves of folders lead from there. */

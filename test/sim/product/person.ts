@@ -241,10 +241,7 @@ export class Person {
     const known = this.model.knownAt(this.now);
     for (const end of hasReturned ? latest(known.events(thing, 'delete', 'depart')) : [])
       known.record(thing, { ...this.now, kind: 'revive', place: end.place });
-    return (
-      this.model.withMovedAlong(thing).some((twin) => known.allowsPlace(twin, place)) ||
-      this.model.isTorn(thing, this.now)
-    );
+    return known.allowsPlace(thing, place) || this.model.isTorn(thing, this.now);
   }
 
   /** A thing is at two places while the device that crashed in its move is unreachable. People leave it alone. */

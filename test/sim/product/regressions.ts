@@ -993,7 +993,22 @@ export const REGRESSIONS: readonly (readonly [rule: string, seed: number, steps:
   [
     'a row that survives the deletion of its key lacks the takings of its twin',
     1,
-    '4 ada create shop/N.json; 5 ben separate; 6 ada create shop/X.json; 7 ben create shop/X.json; 8 ada take t6; 9 ben take t7; 10 cleo separate ben; 11 ada take t6; 12 ben delete t7; 13 ada heal; 14 ada resolve t6',
+    '4 ada create shop/N.json; 5 ben separate; 6 ada create shop/X.json; 7 ben create shop/X.json; 8 ada take t6; 9 ben take t7; 10 cleo separate ben; 11 ada take t6; 12 ben delete t7',
+  ],
+  [
+    'twins that are moved as one key do not follow each other',
+    1,
+    '1 ada create shop/N1.md; 2 ada delete t1; 5 ben separate; 6 ada create shop/a/X.json; 7 ben create shop/a/X.json; 8 ada label t6; 9 ben label t7; 10 cleo separate ben; 11 ada take t6; 12 ada move t6 shop/Z.json; 13 ben move-folder shop/a/ shop/b/',
+  ],
+  [
+    'a move of twins resumes after write 3',
+    1,
+    '1 ada create shop/N1.md; 2 ada delete t1; 5 ben separate; 6 ada create shop/a/X.json; 7 ben create shop/a/X.json; 8 ada label t6; 9 ben label t7; 10 ada heal; 11 ada move t6 shop/Y.json crash=3; 12 ada keep-both t6',
+  ],
+  [
+    'a move of twins resumes after write 4',
+    1,
+    '1 ada create shop/N1.md; 2 ada delete t1; 5 ben separate; 6 ada create shop/a/X.json; 7 ben create shop/a/X.json; 8 ada label t6; 9 ben label t7; 10 ada heal; 11 ada move t6 shop/Y.json crash=4; 12 ada keep-both t6',
   ],
   [
     'edits merge from a base that a link rewrite wrote',

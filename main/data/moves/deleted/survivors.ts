@@ -1,8 +1,7 @@
 /** A deletion never changes content: a record that survives one *recovers* the edits that the deletion covered. */
-import { covers, EMPTY_CONTEXT, isActive, union, unionOf, withoutMarks } from '../../../../p2p/index.ts';
-import type { CausalContext, ReadSibling } from '../../../../p2p/index.ts';
+import { EMPTY_CONTEXT, isActive, type ReadSibling, union, unionOf } from '../../../../p2p/index.ts';
 import { isByMember } from '../../../../p2p/write-id.ts';
-import { covering, isIn, isLive, latestVersions } from '../../../base/formats/versions.ts';
+import { covering, hasLatest, isIn, isLive, latestVersions } from '../../../base/formats/versions.ts';
 import { DAY_MS } from '../../../shared/time-of-day.ts';
 import { carryLateEdit } from '../late/carry.ts';
 import { mergeValues } from '../late/merge-base.ts';
@@ -18,10 +17,6 @@ import { hasDeleted, sharesStay } from '../record/origin.ts';
 export function hidesEdits(siblings: readonly ReadSibling[]): boolean {
   if (siblings.length < 2 || !siblings.some(isLive)) return false;
   return siblings.some(({ past }) => hasOpenDeletion(past) && !hasLatest(covering(siblings.filter(isLive)), past));
-}
-
-function hasLatest(known: CausalContext, past: CausalContext): boolean {
-  return [...withoutMarks(past).upper].every(([actor, counter]) => covers(known, { actor, counter }));
 }
 
 /**

@@ -37,7 +37,7 @@ import {
 import { latestIn } from '../late/merge-base.ts';
 import { addMove, lastChangeOf, type Move, NO_JOB, readMoves } from '../record/move-log.ts';
 import { isFollowedIn, type MovePorts, stillArriving } from '../ports.ts';
-import { isOwnRecord, lineageSeenBy, originsOf, stayOf } from '../record/origin.ts';
+import { companionId, companionsOf, isOwnRecord, lineageSeenBy, originsOf, stayOf } from '../record/origin.ts';
 import { markedSourcesOf } from '../record/rewrites.ts';
 import { unusedKey } from './unused-key.ts';
 import { DEPARTED, isDeletion, isDeparture, type Step, writeStep } from './writes.ts';
@@ -82,40 +82,50 @@ async function moveSiblings(
     ...(outranks === true ? ['move', ports.self] : []),
   );
   const depth = depthAfter(arrivalsIn(context), outranks === true ? 'move' : 'forward');
-  const versions = live.map(({ dot }) => dot);
-  const parts = live.length > 1 && { parts: live.map((version) => covering([version])) };
-  const change = folder !== undefined && (await describeLastChange(ports, from, live));
-  const by = ports.self !== undefined && { by: ports.self };
-  const move = {
-    id,
-    from,
-    to,
-    arrival: { log, id, depth },
-    context,
-    versions,
-    ...parts,
-    ...change,
-    ...by,
-    ...(folder !== undefined && { folder }),
-    at: ports.clock.wallMs(),
-  };
-  await addMove(ports, move);
-  await arrive(ports, move, live, {
-    base: source.isBaseOld === true ? undefined : source.base,
-    target,
-    marks: inherit && (folder !== undefined || outranks === true) ? union(marks, inherit(context)) : marks,
-    siblings: source.siblings,
-  });
-  await depart(ports, move, source.context);
+  const shared = { from, to, at: ports.clock.wallMs(), ...(ports.self && { by: ports.self }) };
+  const moves = new Map<Move, Source>();
+  for (const record of await splitByRecord(ports, from, to, source)) {
+    const own = record === source ? id : companionId(id, record.siblings);
+    const forward = folder !== undefined && { folder, ...(await describeLastChange(ports, from, record)) };
+    const move = { id: own, arrival: { log, id: own, depth }, ...shared, ...describeVersions(record), ...forward };
+    await addMove(ports, move);
+    moves.set(move, record);
+  }
+  const all = inherit && (folder !== undefined || outranks === true) ? union(marks, inherit(context)) : marks;
+  for (const [move, record] of moves) await arrive(ports, move, [record, target], all);
+  await depart(ports, from, [...moves.keys()], source.context);
   if (ports.bucketSettings(from.bucket).resolution === 'lww')
-    await copyOverwritten(ports, move, live[0]?.writtenAt ?? 0);
+    for (const move of moves.keys()) await copyOverwritten(ports, move, live[0]?.writtenAt ?? 0);
+}
+
+/** Records that were created apart at one key each get a move, or they would share a stay at the new key. */
+async function splitByRecord(ports: MovePorts, name: KeyName, to: KeyName, read: Source): Promise<readonly Source[]> {
+  const values = read.siblings.filter(isLive);
+  if (values.length < 2 || ![name, to].every(({ bucket }) => isFollowedIn(ports, bucket))) return [read];
+  const lineage = await loadLineage(ports, name, read);
+  const records = await Promise.all(values.map((one) => counted(ports, name, one)));
+  const sources: Source[] = [];
+  for (const record of records) {
+    if (sources.some(({ siblings }) => siblings.includes(record.version))) continue;
+    const source = await isolateRecord(ports, { name, read, lineage, records }, record);
+    if (source === undefined || lineage.arrivalsOf(record.version.past).length === 0) return [read];
+    sources.push(source);
+  }
+  return sources;
+}
+
+function describeVersions({ siblings }: Source): Pick<Move, 'context' | 'versions' | 'parts'> {
+  const live = siblings.filter(isLive);
+  const parts = live.length > 1 && { parts: live.map((version) => covering([version])) };
+  return { context: covering(siblings), versions: live.map(({ dot }) => dot), ...parts };
 }
 
 async function describeLastChange(
   ports: MovePorts,
   name: KeyName,
-  [version, ...others]: readonly ReadSibling[],
+  { siblings }: Source,
 ): Promise<Pick<Move, 'lastChange' | 'lastEdit'>> {
+  const [version, ...others] = siblings.filter(isLive);
   if (version === undefined || others.length > 0 || !isFollowedIn(ports, name.bucket)) return {};
   if (ports.level?.isAt('loggedChanges') !== true) return {};
   const lastChange = lastChangeOf(version);
@@ -188,12 +198,14 @@ async function separateOne(ports: MovePorts, name: KeyName, read: ReadOutcome): 
   const lineage = await loadLineage(ports, name, read);
   const values = read.siblings.filter((one) => isLive(one) && isOwnRecord(lineage, one.past));
   const records = await Promise.all(values.map((one) => counted(ports, name, one)));
+  const waitsForPerson = (arrival: Arrival): boolean =>
+    hasRejoined(lineage, arrival) || companionsOf(arrival, arrivalsIn(contextOf(read))).length > 0;
   const stays = records.map((record) => {
     const { past } = record.version;
     const [arrival] = lineage.arrivalsOf(past);
     const hasCome =
       arrival === undefined ||
-      (!hasRejoined(lineage, arrival) && (!isBirth(arrival) || isReturn(name, arrival, past))) ||
+      (isBirth(arrival) ? isReturn(name, arrival, past) : !waitsForPerson(arrival)) ||
       values.some((one) => isEnded(one.past, arrival));
     // A record without an arrival must be the one to leave: another's departure would change the name of its stay.
     return { arrival, record, hasCome, order: arrival ? folderMarksIn(past).upper.size : -1 };
@@ -264,7 +276,7 @@ export async function separateRecord(
 
 interface SharedKey {
   readonly name: KeyName;
-  readonly read: ReadOutcome;
+  readonly read: Source;
   readonly lineage: Lineage;
   readonly records: readonly Counted[];
 }
@@ -274,13 +286,12 @@ export interface Separated {
   readonly siblings: readonly ReadSibling[];
 }
 
-/** The move's id does not include the device, so devices that separate the same versions make the same writes. */
-async function moveApart(
+/** The siblings of one record. `undefined` if they are related to the other values, or the team is below level 3. */
+async function isolateRecord(
   ports: MovePorts,
   { name, read, lineage, records }: SharedKey,
   { origins, version: { past: own } }: Counted,
-  wanted: KeyName,
-): Promise<Separated | undefined> {
+): Promise<Source | undefined> {
   const [arrival] = lineage.arrivalsOf(own);
   const siblings = read.siblings.filter(({ past }) =>
     arrival ? lineage.hasArrival(past, arrival) : past === own || lineage.isSameNote(past, own),
@@ -291,12 +302,23 @@ async function moveApart(
     isSameRecord(other, { origins }) || lineage.isSameNote(other.version.past, context);
   if (origins.length === 0 || others.length === 0 || others.some(isRelated)) return undefined;
   if ((await ports.level?.reach('acts')) !== true) return undefined;
+  const shared = siblings.reduce((all, { past }) => intersection(all, past), context);
+  const base = latestIn(shared, (await ports.keys.history(name)).versions);
+  return { siblings, withHidden: contextOf(read), context: '', base };
+}
+
+/** The move's id does not include the device, so devices that separate the same versions make the same writes. */
+async function moveApart(ports: MovePorts, at: SharedKey, record: Counted, wanted: KeyName) {
+  const { name, lineage } = at;
+  const source = await isolateRecord(ports, at, record);
+  if (source === undefined) return undefined;
+  const [arrival] = lineage.arrivalsOf(record.version.past);
   const isBegun = (there: CausalContext): boolean =>
     arrivalsIn(there).some(
       (one) =>
         one.log === logOf(name) &&
         one.depth > (arrival?.depth ?? 0) &&
-        isSameRecord({ origins }, { origins: originsIn(there, stayOf(one)) }),
+        isSameRecord(record, { origins: originsIn(there, stayOf(one)) }),
     );
   const isFormerKey = (there: readonly ReadSibling[], key: KeyName): boolean =>
     arrival?.log === logOf(key) && hasRejoined(lineage, arrival) && there.every(isDeparture);
@@ -305,12 +327,9 @@ async function moveApart(
     wanted,
     (there, key) => there.length === 0 || isFormerKey(there, key) || isBegun(covering(there)),
   );
-  const shared = siblings.reduce((all, { past }) => intersection(all, past), context);
-  const base = latestIn(shared, (await ports.keys.history(name)).versions);
-  const source = { siblings, withHidden: contextOf(read), context: '', base };
-  const marks = union(folderMarksIn(context), numberedMark());
+  const marks = union(folderMarksIn(covering(source.siblings)), numberedMark());
   await moveSiblings(ports, name, to, [source, await ports.keys.read(to)], { folder: NO_JOB, marks });
-  return { to, siblings };
+  return { to, siblings: source.siblings };
 }
 
 /** Whether a birth restores an earlier record. False for imports, so that a backup's siblings stay siblings. */
@@ -398,42 +417,33 @@ async function unfinished(
   return moves.find((move) => descendsFrom(source, move));
 }
 
-async function finish(ports: MovePorts, move: Move, source: Source, target: ReadOutcome): Promise<void> {
-  if (move.versions.length > 1) {
+async function finish(ports: MovePorts, begun: Move, source: Source, target: ReadOutcome): Promise<void> {
+  const moves = [begun, ...companionsOf(begun, await readMoves(ports, logOf(begun.from)))];
+  const there = contextOf(target);
+  for (const move of moves.filter((one) => one.versions.length > 1 || !hasMark(there, arrivalMark(one.arrival)))) {
     const { versions } = await ports.keys.history(move.from);
     const moved = [...source.siblings, ...versions].filter(({ dot }) => move.versions.includes(dot));
-    const there = contextOf(target);
     for (const version of moved.filter((one) => !hasMark(there, carriedMark(move, one))))
-      await copy(ports, move, version, { context: '', past: EMPTY_CONTEXT });
+      await copy(ports, move, version, { past: EMPTY_CONTEXT });
   }
-  await depart(ports, move, '');
+  await depart(ports, begun.from, moves, '');
 }
 
 /** Writes the copies. Siblings are written over a copy of their common ancestor, so that they keep their merge base. */
 async function arrive(
   ports: MovePorts,
   move: Move,
-  versions: readonly ReadSibling[],
-  {
-    base,
-    target,
-    marks,
-    siblings,
-  }: {
-    readonly siblings: readonly ReadSibling[];
-    readonly marks: CausalContext;
-    readonly base: ReadSibling | undefined;
-    readonly target: ReadOutcome;
-  },
+  [{ siblings, base, isBaseOld }, target]: readonly [Source, ReadOutcome],
+  marks: CausalContext,
 ): Promise<void> {
-  const hasBase = versions.length > 1 && base?.value !== undefined;
+  const versions = siblings.filter(isLive);
+  const hasBase = versions.length > 1 && base?.value !== undefined && isBaseOld !== true;
   const there = contextOf(target);
   const deleted = (await loadLineage(ports, move.to, target)).arrivalsOf(there);
   const ended = unionOf(deleted.filter(({ id }) => id !== move.id).map((one) => endedMark(there, one)));
   // Reads add a sibling deletion's movements to the value. The deletion does not move, so the copy must include them.
   const beside = isFollowedIn(ports, move.from.bucket) ? siblings : [];
-  const others = await Promise.all(beside.filter((one) => !isLive(one)).map((one) => counted(ports, move.from, one)));
-  const over = { context: target.context, past: union(ended, marks), others, beside };
+  const over = { context: target.context, past: union(ended, marks), beside };
   const parent = hasBase ? { ...over, context: await copy(ports, move, base, over) } : over;
   for (const version of versions) await copy(ports, move, version, parent);
 }
@@ -442,26 +452,16 @@ async function copy(
   ports: MovePorts,
   move: Move,
   version: ReadSibling,
-  {
-    context,
-    past: over,
-    others = [],
-    beside,
-  }: Required<Pick<Step, 'context' | 'past'>> & {
-    readonly others?: readonly Counted[];
-    readonly beside?: readonly ReadSibling[];
-  },
+  { context = '', past: over, beside = [] }: Pick<Step, 'context' | 'past'> & { beside?: readonly ReadSibling[] },
 ): Promise<string> {
+  const others = await Promise.all(beside.filter((one) => !isLive(one)).map((one) => counted(ports, move.from, one)));
   const record = aligned(await counted(ports, move.from, version, beside), others);
   const arrival = unionOf([over, arrivalMark(move.arrival), countedRecordMarks(stayOf(move), record)]);
   const past = move.versions.length > 1 ? union(arrival, carriedMark(move, version)) : arrival;
   return writeStep(ports, move.to, record.version, { id: [move.id, version.dot], context, past, kind: 'move' });
 }
 
-async function depart(ports: MovePorts, move: Move, context: string): Promise<void> {
-  await writeStep(ports, move.from, DEPARTED, {
-    id: [move.id],
-    context,
-    past: union(move.context, departureMark(move)),
-  });
+async function depart(ports: MovePorts, from: KeyName, moves: readonly Move[], context: string): Promise<void> {
+  const past = unionOf(moves.flatMap((move) => [move.context, departureMark(move)]));
+  await writeStep(ports, from, DEPARTED, { id: moves.map(({ id }) => id).toSorted(), context, past });
 }

@@ -38,6 +38,15 @@ export function stayOf({ id }: Pick<MoveRef, 'id'>): string {
   return id.slice(0, STAY_CHARS);
 }
 
+/** *Companions* are the moves of several records in one move of their key. Their ids differ only in the stay. */
+export function companionId(id: string, siblings: readonly ReadSibling[]): string {
+  return stayOf({ id: hashOfParts(id, ...siblings.map(({ dot }) => dot)) }) + id.slice(STAY_CHARS);
+}
+
+export function companionsOf<M extends Pick<MoveRef, 'id'>>({ id }: M, moves: readonly M[]): readonly M[] {
+  return moves.filter((one) => one.id !== id && one.id.endsWith(id.slice(STAY_CHARS)));
+}
+
 /**
  * The names of the record's stay; new marks use the first. A name is a prefix of the id of the record's birth, of the
  * move that brought it, or else of the move that vacated the key. Concurrent moves give a stay several names.
