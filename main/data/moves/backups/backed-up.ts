@@ -44,6 +44,7 @@ import {
   marksToKeep,
   marksToRestore,
   originsOf,
+  sharesStay,
   staysOf,
 } from '../record/origin.ts';
 import { NO_TRACE } from '../lookup/sightings.ts';
@@ -103,7 +104,10 @@ export class BackupRecords {
     const name = { bucket, key };
     const past = contextOfToken(bucket, key, siblings.length === 1 ? context : sibling.seen);
     const lineage = await this.#loadLineage(name, past);
-    const stays = staysOf(lineage, past);
+    // A deletion of several records counts as that of the record that has survived it, so that the two still conflict.
+    const values = isLive(sibling) ? [] : siblings.filter(isLive).map(({ seen }) => contextOfToken(bucket, key, seen));
+    const survivor = lineage.arrivalsOf(past).length > 1 && values.find((one) => sharesStay(lineage, one, past));
+    const stays = staysOf(lineage, survivor || past);
     const origins = lineage.isComplete ? originsOf(name, past, stays) : [];
     const dot = dotOf(sibling.dot);
     return {
@@ -112,7 +116,7 @@ export class BackupRecords {
       isForeign,
       dot: isForeign ? { ...dot, actor: foreignActor(dot.actor) } : dot,
       past,
-      origin: sibling.record ?? origins[0],
+      origin: survivor ? (origins[0] ?? sibling.record) : (sibling.record ?? origins[0]),
       origins,
       moves: isForeign ? await movesUpTo(lineage.lastArrivalOf(past), (log) => this.#log(log)) : [],
       stay: stays[0],
