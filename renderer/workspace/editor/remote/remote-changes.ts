@@ -69,8 +69,9 @@ export class RemoteChanges {
   /** @returns false if `read` cannot be edited, or conflicts with the edits. */
   merge(read: ReadResult): boolean {
     const { text, copies, saving, draft, collaborators, onAllSaved } = this.#context;
+    const shown = text.current?.dot;
     if (!text.merge(read, collaborators())) return false;
-    copies.set(null);
+    if (!text.editsSibling || text.current?.dot !== shown) copies.set(null);
     if (read.siblings.length > 1 && !text.inConflict) {
       draft.storeSoon();
       saving.onJoined();
