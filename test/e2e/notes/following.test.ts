@@ -165,3 +165,29 @@ test('a note that two people renamed apart asks for its title', TIMEOUT, async (
   }
   await close(opened);
 });
+
+test('a note that was renamed apart has the sentence that was typed before its deletion', TIMEOUT, async () => {
+  await write('Gate.md', 'Oil it.\n');
+  await stage.member(1).stop();
+  await move(0, 'Gate.md', 'Garden gate.md');
+  await stage.member(0).stop();
+  await start(1);
+  const opened = await stage.open('#/keys/desk/Gate.md', stage.member(1));
+  const { page } = opened;
+  await page.getByTestId('editor-text').getByText('Oil it.').click();
+  await page.keyboard.press('End');
+  await page.keyboard.insertText(' Paint it.');
+  await page.locator('[data-testid=saved-state][data-state=here]').waitFor();
+  await page.getByTestId('editor-menu').click();
+  await page.getByTestId('delete-key').click();
+  await page.getByTestId('confirm-delete').click();
+  await soon(async () => assert.ok(!(await siblingsOf(stage.member(1), 'desk', 'Gate.md')).some(Boolean)));
+  await start(0);
+  await soon(async () =>
+    assert.deepEqual(await siblingsOf(stage.member(1), 'desk', 'Garden gate.md'), ['Oil it. Paint it.\n']),
+  );
+  await goTo(page, '#/keys/desk/Garden%20gate.md');
+  await page.getByTestId('editor-text').getByText('Oil it. Paint it.').waitFor();
+  await screenshotThemes(page, 'renamed-and-deleted');
+  await close(opened);
+});
