@@ -42,6 +42,8 @@ export const OPTIONS = {
   dir: { value: 'DIR', help: 'Write the files to this new or empty folder' },
   from: { value: 'DIR', help: "Back up a data folder or archived store that isn't in use" },
   context: { value: 'CONTEXT', help: 'Replace the values that were read with this context' },
+  contexts: { help: 'Print a context for each sibling, which replaces only that sibling' },
+  'keep-apart': { help: 'Keep an undone merge from being merged again' },
   'if-match': { value: 'ETAG', help: 'Require this etag from "get --json", or * for any value' },
   'if-absent': { help: 'Require that the key has no value' },
   'write-id': { value: 'ID', help: 'Retry a write that exited with 4, without duplicating it' },

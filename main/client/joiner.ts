@@ -30,6 +30,7 @@ const VALUE_BYTES_MAX = 16 * 1024;
 const PLAIN_HEADER = /^(?! )[\x20-\x7e]{1,4096}(?<! )$/;
 /** A longer bucket and key could exceed the member's limit for a URL, which has its own error. */
 const NAME_CHARS_MAX = 768;
+const SINGLE_OPTIONS = ['ownCopy', 'contexts', 'keepApart'];
 /** An attempt that has run for this long may be slow, and no longer holds back others. */
 const HOLD_MS = 5;
 /** This many running attempts indicate a busy member, and hold back others for longer. */
@@ -196,8 +197,8 @@ export class Joiner {
 function groupOf({ method, path: [, bucket, , key], query = {}, headers = {}, body }: KeyRequest): string | undefined {
   const isJoinable =
     method !== 'PATCH' &&
-    // The route for joined calls ignores `ownCopy`.
-    query['ownCopy'] !== true &&
+    // The route for joined calls ignores these options.
+    SINGLE_OPTIONS.every((name) => query[name] !== true) &&
     (body?.length ?? 0) <= VALUE_BYTES_MAX &&
     bucket.length + key.length <= NAME_CHARS_MAX &&
     Object.values(headers).every((value) => typeof value === 'string' && PLAIN_HEADER.test(value));

@@ -16,6 +16,7 @@ import type {
   EarlierVersion,
   Entry,
   HistoryOptions,
+  KeepApart,
   KeyHistory,
   OwnCopy,
   Patch,
@@ -23,6 +24,7 @@ import type {
   PatchOptions,
   ReadOptions,
   Resolver,
+  SiblingContexts,
   Version,
   WriteOptions,
   Written,
@@ -63,8 +65,9 @@ export class Keys<T> {
     operation: Operation,
     { w, fallback }: WriteOptions = {},
   ): Promise<{ readonly used: ReadOptions; readonly result: Found }> {
-    const attempt = async (used: ReadOptions) => {
-      const request = { path: this.#path(key), query: readQuery(used), headers: { accept: 'application/json' } };
+    const attempt = async (used: ReadOptions & SiblingContexts) => {
+      const query = { ...readQuery(used), ...(used.contexts === true && { contexts: true }) };
+      const request = { path: this.#path(key), query, headers: { accept: 'application/json' } };
       const send = () => this.#joiner.json<ReadResult>(request, operation.signal);
       // A read gives up its place after each attempt.
       const call = { isWrite: false, signal: operation.signal, timeoutMs: used.timeoutMs, retryForMs: 0 };
@@ -91,7 +94,11 @@ export class Keys<T> {
     return { versions, partial: (found.partial ?? found.gap ?? found.maybeStale) !== undefined };
   }
 
-  async write(write: Write<Buffer | Readable>, options: WriteOptions, operation: Operation): Promise<Written> {
+  async write(
+    write: Write<Buffer | Readable>,
+    options: WriteOptions & KeepApart,
+    operation: Operation,
+  ): Promise<Written> {
     const { key, value, contentType, context } = write;
     const request = {
       method: value === undefined ? 'DELETE' : 'PUT',
@@ -100,6 +107,7 @@ export class Keys<T> {
         ...(context !== '' && { 'x-causal-context': context }),
         ...(value && { 'content-type': contentType }),
       },
+      ...(value && options.keepApart === true && { query: { keepApart: true } }),
       ...(value && (Buffer.isBuffer(value) ? { body: value } : { upload: value })),
     } as const;
     return writtenOf(await this.#send(request, write, options, operation));
@@ -165,13 +173,14 @@ export class Keys<T> {
   }
 
   async #decodeSibling(key: string, sibling: Sibling, options: ReadOptions, operation: Operation): Promise<Version<T>> {
-    const { value, encoding, text, file, dot, writtenBy, writtenAt, storedAt } = sibling;
+    const { value, encoding, text, file, dot, writtenBy, writtenAt, storedAt, context } = sibling;
     const facts = {
       contentType: (file ?? sibling).contentType,
       dot,
       writtenBy,
       writtenAt,
       ...(storedAt !== undefined && { storedAt }),
+      ...(context !== undefined && { context }),
     };
     if (value === null) return { value: undefined, ...facts };
     const request = { path: this.#path(key), query: { version: dot, ...readQuery(options) } };

@@ -100,6 +100,16 @@ export interface OwnCopy {
   readonly ownCopy?: boolean | undefined;
 }
 
+export interface SiblingContexts {
+  /** In a conflict, gives each sibling a `context` with which a put replaces only that sibling. */
+  readonly contexts?: boolean | undefined;
+}
+
+export interface KeepApart {
+  /** If the put replaces a sibling that the undo of a merge has restored, members still do not merge it. */
+  readonly keepApart?: boolean | undefined;
+}
+
 export interface GetOptions<T> extends ReadOptions {
   readonly resolve?: Resolver<T> | undefined;
 }
@@ -147,6 +157,8 @@ export interface Version<T> {
   readonly writtenAt: string;
   /** When a write, move or import put the value under this key. */
   readonly storedAt?: string;
+  /** With `contexts`, in a conflict. Absent for a deletion, and if the value includes changes of other siblings. */
+  readonly context?: string;
 }
 
 export interface Entry<T> {
@@ -206,7 +218,7 @@ export interface ListOptions extends RetryOptions, OwnCopy {
   readonly allowPartial?: boolean | undefined;
 }
 
-export interface ListedKey extends Omit<Version<unknown>, 'value' | 'dot'> {
+export interface ListedKey extends Omit<Version<unknown>, 'value' | 'dot' | 'context'> {
   readonly key: string;
   readonly siblings: number;
   readonly size: number;
@@ -320,9 +332,9 @@ export interface Bucket<T> {
   /** Returns the value or `undefined`, and remembers its context. Siblings need `resolve`. */
   get(key: string, options?: GetOptions<T> & OwnCopy): Promise<T | undefined>;
   /** Returns all siblings and their context, and remembers nothing. */
-  read(key: string, options?: ReadOptions & OwnCopy): Promise<Entry<T>>;
+  read(key: string, options?: ReadOptions & OwnCopy & SiblingContexts): Promise<Entry<T>>;
   /** Replaces what this client last read or wrote. Other versions stay as siblings. */
-  put(key: string, value: T, options?: WriteOptions & WriteIdentity & Conditions): Promise<Written>;
+  put(key: string, value: T, options?: WriteOptions & WriteIdentity & Conditions & KeepApart): Promise<Written>;
   /** Deletes what this client last read or wrote. */
   delete(key: string, options?: WriteOptions & WriteIdentity & Conditions): Promise<Written>;
   /** Changes fields of a JSON record. Neither needs nor remembers a context. */

@@ -11,7 +11,7 @@ export const STORE_GROUPS: readonly CommandGroup[] = [
       defineCommand('get', {
         words: 'BUCKET KEY',
         does: "Print a key's value",
-        options: ['file', ...READING],
+        options: ['file', 'contexts', ...READING],
         optionHelp: { file: 'Save the value to a file' },
         more: `If the key has siblings, prints all of them and exits with 3. In PowerShell 5.1, use --file instead
 of ">", which changes bytes.`,
@@ -21,7 +21,7 @@ of ">", which changes bytes.`,
       defineCommand('put', {
         words: 'BUCKET KEY VALUE|-',
         does: 'Write a value to a key',
-        options: ['file', 'type', 'context', 'defaults', ...CONDITIONS, ...WRITING],
+        options: ['file', 'type', 'context', 'keep-apart', 'defaults', ...CONDITIONS, ...WRITING],
         optionHelp: { file: 'Read the value from a file' },
         more: `Use "-" to read the value from standard input. Quote a value that has spaces, and put "--" before
 one that looks like an option, such as --verbose. The content type comes from the extension of the

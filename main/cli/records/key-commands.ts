@@ -41,7 +41,7 @@ const HALF_RESTORED =
 const LETTER_BYTES_MAX = 4;
 
 export async function get(call: Invocation): Promise<ExitCode> {
-  const result = await read(call);
+  const result = await read(call, call.has('contexts') ? { contexts: true } : {});
   const [only, ...more] = result.siblings;
   const target = call.option('file') ?? '-';
   const isToFile = target !== '-' && only !== undefined && more.length === 0;
@@ -281,8 +281,8 @@ function preview(sibling: Sibling): string {
     : line;
 }
 
-async function read(call: Invocation, { r }: ReadChoice = {}): Promise<ReadResult> {
-  const query = { ...readQuery(call), ...(r && { r }) };
+async function read(call: Invocation, { r, contexts }: ReadChoice = {}): Promise<ReadResult> {
+  const query = { ...readQuery(call), ...(r && { r }), ...(contexts && { contexts }) };
   const result = await call.client
     .json<ReadResult>({ path: keyPath(call), query, headers: { accept: 'application/json' } })
     .catch((error: unknown) => refusedWithNames(call, error));
@@ -299,7 +299,11 @@ async function write(
   type?: string,
 ): Promise<ExitCode> {
   const headers = { 'x-causal-context': context, 'content-type': type ?? usualType(value) };
-  const query = { ...writeQuery(call), ...(call.has('defaults') && { defaults: true }) };
+  const query = {
+    ...writeQuery(call),
+    ...(call.has('defaults') && { defaults: true }),
+    ...(call.has('keep-apart') && { keepApart: true }),
+  };
   const ask = { method: 'PUT', path: keyPath(call), query, headers } as const;
   return value instanceof Uint8Array
     ? sendWrite(call, { ...ask, body: value })
@@ -395,7 +399,10 @@ function printSiblings(call: Invocation, result: ReadResult): void {
     return;
   }
   for (const sibling of result.siblings) {
-    call.out(`--- ${sibling.dot}  ${show(writerOf(sibling))}  ${sibling.writtenAt}  ${show(typeOf(sibling))}\n`);
+    const context = sibling.context === undefined ? '' : `  context ${sibling.context}`;
+    call.out(
+      `--- ${sibling.dot}  ${show(writerOf(sibling))}  ${sibling.writtenAt}  ${show(typeOf(sibling))}${context}\n`,
+    );
     const text = textOf(sibling) ?? `(${sizeOf(sibling)} bytes)`;
     call.out(sibling.deleted ? '(deleted)\n' : `${text.split('\n').map(show).join('\n')}\n`);
   }

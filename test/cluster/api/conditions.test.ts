@@ -8,6 +8,7 @@ import { type IncomingMessage, request } from 'node:http';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { connect } from '../../../main/client/index.ts';
+import type { ReadResult } from '../../../main/contract/index.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { run } from '../../unit/main/cli/fake-member.ts';
 import { startProxy } from '../harness/faulty-proxy.ts';
@@ -198,4 +199,30 @@ test('a false condition ends a command with 6', TIMEOUT, async () => {
     [6, 6, 1],
   );
   assert.equal((await cli('del', '--if-match', JSON.parse((await cli('get', '--json')).out).etag)).code, 0);
+});
+
+test('the client and the command line edit one sibling, and keep it apart', TIMEOUT, async (t) => {
+  const client = await connect({ dataDir: member.dataDir });
+  t.after(() => client.close());
+  const notes = client.bucket('b', { as: 'text' });
+  const ringleaf = (...words: string[]) => run(member.dataDir, ...words);
+  await put('sides', 'ada', { 'idempotency-key': `apart-${'0'.repeat(24)}` });
+  await put('sides', 'ben');
+  // Concurrent calls would share a request.
+  const [{ siblings }] = await Promise.all([
+    notes.read('sides', { contexts: true }),
+    notes.read('none', { contexts: true }),
+  ]);
+  await notes.put('sides', 'ada 2', {
+    context: siblings.find(({ value }) => value === 'ada')?.context,
+    keepApart: true,
+  });
+  const { out } = await ringleaf('get', 'b', 'sides', '--contexts');
+  const [, context = ''] = /context (\S+)\nada 2/.exec(out) ?? [];
+  await ringleaf('put', 'b', 'sides', 'ada 3', `--context=${context}`, '--keep-apart');
+  const after = JSON.parse((await get('sides')).text) as ReadResult;
+  assert.deepEqual(after.siblings.map(({ value, origin }) => `${value} ${origin}`).toSorted(), [
+    'ada 3 apart',
+    'ben undefined',
+  ]);
 });
