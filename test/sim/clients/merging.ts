@@ -1,4 +1,5 @@
 /** Runs the real auto-merge (`main/data/records/merge-scheduler.ts`) on simulated members, in virtual time. */
+import { hasSameValue } from '../../../main/base/formats/values.ts';
 import { MergeScheduler, type MergePorts } from '../../../main/data/records/merge-scheduler.ts';
 import type { Notice, Outcome, ReadOutcome } from '../../../p2p/kernel/commands.ts';
 import { keyRef } from '../../../p2p/ring/position.ts';
@@ -133,7 +134,9 @@ export class Merging {
   }
 }
 
-function roundsIn({ siblings, base, rounds }: ReadOutcome): readonly Round[] {
+function roundsIn({ siblings, base, isBaseOld, rounds }: ReadOutcome): readonly Round[] {
   if (rounds !== undefined) return rounds.map((round) => ({ of: round.of, base: round.base.dot }));
+  // Equal siblings are joined without their old base.
+  if (isBaseOld === true && siblings.every((one) => hasSameValue(one, siblings[0]!))) return [];
   return base === undefined ? [] : [{ of: siblings.map(({ dot }) => dot), base: base.dot }];
 }

@@ -57,6 +57,15 @@ export const DISPUTE_OPERATIONS: Readonly<Record<string, Operation>> = {
       person.record(thing, { kind: 'write', place, before: content, after: content, fields: ['end0'] });
     },
   },
+  /** Keeps the first version as it is, so that people who are apart resolve alike. */
+  'choose-first': {
+    weight: 0,
+    draw: (choose) => drawInConflict(choose, 'note'),
+    run(person, thing) {
+      const item = person.find(thing);
+      return person.at(item.place).length > 1 || item.texts.length < 2 ? skip() : person.save(item, item.texts[0]!);
+    },
+  },
   /** Saves a draft and then an edit in the person's own version, or else in the first. The mix `typing` draws it. */
   'type-in-conflict': {
     weight: 0,

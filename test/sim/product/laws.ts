@@ -30,6 +30,7 @@ import {
   apiOf,
   describe,
   filesIn,
+  type Item,
   itemOf,
   nameOf,
   placeOf,
@@ -122,7 +123,7 @@ export const LAWS: Readonly<Record<string, (state: State) => Iterable<string> | 
     }
   },
 
-  *merged({ world, model, view }) {
+  async *merged({ world, model, api, view }) {
     for (const item of view) {
       const { thing, isConflict } = item;
       if (
@@ -134,6 +135,7 @@ export const LAWS: Readonly<Record<string, (state: State) => Iterable<string> | 
         !isConflict
       )
         continue;
+      if (await hasEqualResolutions(api, item)) yield `${thing} has a conflict of equal resolutions`;
       const edits = model.events(thing, 'write', 'count', 'rewrite', 'revive');
       const wholes = model.events(thing, 'delete', 'depart', 'revive');
       // A merge needs the version that both edits have seen.
@@ -425,4 +427,10 @@ async function* wrongLabels({ world, api, view }: Pick<State, 'world' | 'api' | 
     const expected = world.model.withJoined(thing).map((twin) => itemOf(view, twin)?.place ?? 'deleted');
     if (!expected.includes(found)) yield `the label of ${thing} says ${found}, not ${expected.join(' or ')}`;
   }
+}
+
+async function hasEqualResolutions(api: Api, { place, texts }: Item): Promise<boolean> {
+  if (kindOf(place) === 'row' || texts.length < 2 || new Set(texts).size > 1) return false;
+  const { siblings, hasResolutions = false } = await api.get(nameOf(place));
+  return hasResolutions && siblings.every(({ deleted, origin }) => !deleted && origin !== 'apart');
 }

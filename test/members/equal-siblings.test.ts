@@ -1,0 +1,70 @@
+// @tier ci
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import type { Params } from '../../main/contract/index.ts';
+import { type Device, formTeam } from './virtual-team.ts';
+
+const bucket = 'lab';
+const SIZE = 2 ** 20 + 1;
+const put = (device: Device, key: string, value: string, options: Partial<Params<'put'>> = {}) =>
+  device.call('put', { bucket, key, value, encoding: 'utf8', contentType: 'text/markdown', w: 'any', ...options });
+
+async function upload(device: Device, key: string, fill: string, context: string): Promise<void> {
+  const file = { bucket, key, uploadId: `upload-of-${key}-by-${device.name}` };
+  const { fileId, partBytes } = await device.call('beginFile', { ...file, size: SIZE });
+  const hashes: string[] = [];
+  for (let at = 0; at < SIZE; at += partBytes) {
+    const bytes = Buffer.alloc(SIZE, fill).toString('base64', at, at + partBytes);
+    hashes.push((await device.call('putPart', { ...file, fileId, index: hashes.length, bytes, fallback: true })).hash);
+  }
+  await device.call('putFile', {
+    ...file,
+    fileId,
+    size: SIZE,
+    hashes,
+    contentType: 'video/mp4',
+    context,
+    fallback: true,
+  });
+}
+
+test('members join equal notes and files once, and nothing else', async (t) => {
+  const { team, ada, ben } = await formTeam(t, ['ada', 'ben'], { partitions: 8 });
+  await ada.call('beginBucket', { bucket });
+  await team.pass(2_000);
+  const picture = { encoding: 'base64', contentType: 'image/png' } as const;
+  const resolutions: Record<string, (device: Device, key: string, context: string) => Promise<unknown>> = {
+    note: (device, key, context) => put(device, key, 'Friday', { context }),
+    picture: (device, key, context) => put(device, key, '/wAA', { ...picture, context }),
+    film: (device, key, context) => upload(device, key, 'same', context),
+    otherFilm: (device, key, context) => upload(device, key, device.name, context),
+    otherPicture: (device, key, context) => put(device, key, `/${device.name}`, { ...picture, context }),
+    otherType: (device, key, context) => put(device, key, 'Friday', { context, contentType: `text/${device.name}` }),
+    row: (device, key, context) => put(device, key, '{"stock":9}', { context, contentType: 'application/json' }),
+    apart: (device, key, context) =>
+      put(device, key, 'Friday', { context, ...(device === ada && { writeId: `apart-${'0'.repeat(24)}` }) }),
+  };
+  for (const key of Object.keys(resolutions)) {
+    const { context } = await put(ada, key, 'Monday', { w: 'all' });
+    for (const device of [ada, ben]) await put(device, key, device.name, { context, w: 'all' });
+  }
+  await team.separate([ben]);
+  for (const device of [ada, ben]) {
+    for (const [key, resolve] of Object.entries(resolutions))
+      await resolve(device, key, (await device.call('get', { bucket, key, r: 'one' })).context);
+    await put(device, 'created', 'Friday');
+  }
+  await team.heal();
+  const keys = [...Object.keys(resolutions), 'created'];
+  for (const key of keys) await Promise.all([ada, ben].map((device) => device.call('mergeItself', { bucket, key })));
+  await team.pass(20_000);
+  for (const key of keys) {
+    const { siblings } = await ben.call('get', { bucket, key, r: 'all' });
+    assert.equal(siblings.length, ['note', 'picture', 'film'].includes(key) ? 1 : 2, key);
+    const { versions } = await ben.call('history', { bucket, key });
+    assert.ok(
+      versions.every(({ origin }) => origin !== 'merged'),
+      `${key} was joined twice`,
+    );
+  }
+});
