@@ -1,45 +1,38 @@
 /** Finds the versions that a merge does not take. */
-import { asLastChanged, type CausalContext, covers, hasKnownParents, isExpiry } from '../../../p2p/index.ts';
-import type { HistoryOutcome, ReadOutcome, ReadSibling } from '../../../p2p/index.ts';
-import { hasLastChange, isByMember } from '../../../p2p/write-id.ts';
+import { asLastChanged, covers, hasKnownParents } from '../../../p2p/index.ts';
+import type { ReadOutcome, ReadSibling } from '../../../p2p/index.ts';
+import { hasLastChange, isByMember, writeKind } from '../../../p2p/write-id.ts';
 import type { ColumnSpec } from '../../contract/index.ts';
 import { dotOf, isLive } from '../../base/formats/versions.ts';
 import { Authorship } from '../../shared/merge/authorship.ts';
 import type { ChangePlace } from '../../shared/merge/change-places.ts';
 import { listParents } from '../moves/identity.ts';
-import { isDeparture } from '../moves/moving/writes.ts';
-import type { Content } from './addressees.ts';
 import { hasSameBytes, lostChanges, parseContent } from './lost-changes.ts';
+import { type Resolution, resolvedSides } from './resolved-sides.ts';
 
-interface Overruling {
-  readonly read: ReadOutcome;
-  readonly readHistory: () => Promise<Pick<HistoryOutcome, 'siblings' | 'versions'>>;
-  readonly result: Content;
-  readonly seen: CausalContext;
-  readonly columns: readonly ColumnSpec[];
+/** Whether the undo of a merge wrote the version, or a member has copied such a version. */
+export function isRestored(version: ReadSibling): boolean {
+  return writeKind(version) === 'apart';
 }
 
 /** Whether a member, or the undo of a merge, wrote the version. Its writer is then not its author. */
 function isDerived(version: ReadSibling): boolean {
   // A copy, a link rewrite and a merge of amendments name their author.
-  return version.origin === 'apart' || (isByMember(version) && !hasLastChange(version));
+  return isRestored(version) || (isByMember(version) && !hasLastChange(version));
 }
 
 function isCopy(version: ReadSibling): boolean {
-  return version.origin === 'apart' || isByMember(version);
+  return isRestored(version) || isByMember(version);
 }
 
 /** Returns the versions that made the dropped changes, newest first, each with the sibling that carried it. */
-export async function overruledVersions({
-  read,
-  readHistory,
-  result,
-  seen,
-  columns,
-}: Overruling): Promise<readonly { readonly version: ReadSibling; readonly sibling: ReadSibling }[]> {
-  const replaced = read.siblings.filter((one) => covers(seen, dotOf(one.dot)) && !isDeparture(one) && !isExpiry(one));
-  if (replaced.length < 2) return [];
-  const losers = replaced.flatMap((sibling) => {
+export async function overruledVersions(
+  resolution: Resolution,
+): Promise<readonly { readonly version: ReadSibling; readonly sibling: ReadSibling }[]> {
+  const { read, readHistory, columns } = resolution;
+  const sides = await resolvedSides(resolution);
+  const replaced = sides.map(({ sibling }) => sibling);
+  const losers = sides.flatMap(({ sibling, result }) => {
     const others = replaced.filter((one) => one !== sibling);
     const lostIn = (mine: ReadSibling): readonly ChangePlace[] =>
       basesOf(sibling, read).flatMap((base) => lostChanges({ base, mine, others, result }, columns));
@@ -49,12 +42,7 @@ export async function overruledVersions({
   if (losers.every(({ sibling }) => isOnlyEdit(sibling, read)))
     return losers.map(({ sibling }) => ({ version: asLastChanged(sibling), sibling }));
   const { current, versions } = listParents(await readHistory());
-  const authorship = new Authorship<ReadSibling>({
-    siblings: replaced.map(asLastChanged),
-    history: [...current, ...versions],
-    contentOf: (version) => parseContent(version, columns),
-    isCopy,
-  });
+  const authorship = authorshipOf(replaced, [...current, ...versions], columns);
   return losers.flatMap(({ sibling, others, lostIn, places }) => {
     const writersOf = (version: ReadSibling): readonly ReadSibling[] =>
       (isDerived(version)
@@ -68,6 +56,21 @@ export async function overruledVersions({
       // The last writer's version also has their later work.
       .map((version) => last.find(({ writtenBy }) => writtenBy === version.writtenBy) ?? version);
     return (authors.length > 0 ? authors : last).map((version) => ({ version, sibling }));
+  });
+}
+
+/** @param history Newest first, and with parents. */
+export function authorshipOf(
+  siblings: readonly ReadSibling[],
+  history: readonly ReadSibling[],
+  columns: readonly ColumnSpec[],
+): Authorship<ReadSibling> {
+  return new Authorship({
+    siblings: siblings.map(asLastChanged),
+    // The last change of a restored version leads to its original.
+    history: history.map((one) => (isRestored(one) ? asLastChanged(one) : one)),
+    contentOf: (version) => parseContent(version, columns),
+    isCopy,
   });
 }
 

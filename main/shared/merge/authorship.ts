@@ -154,10 +154,14 @@ export class Authorship<V extends Written> {
     return all;
   }
 
-  #parentsOf({ origin, parents = [] }: V): readonly V[] {
+  #parentsOf(version: V): readonly V[] {
+    const isRestored = (one: V): boolean => one.origin === 'apart' && this.#init.isCopy(one);
     // A restored version has seen the undone merge, but has nothing from it.
-    if (origin === 'apart') return [];
-    return parents.map((dot) => this.#byDot.get(dot)).filter((parent) => parent !== undefined);
+    if (isRestored(version)) return [];
+    return (version.parents ?? [])
+      .map((dot) => this.#byDot.get(dot))
+      .map((parent) => (version.origin === 'apart' && parent && isRestored(parent) ? this.#originalOf(parent) : parent))
+      .filter((parent) => parent !== undefined);
   }
 
   #agree(a: V, b: V, path: ValuePath): boolean {

@@ -40,6 +40,22 @@ export function autoMerge(
   return text === undefined || contentType === undefined ? undefined : { value: text, contentType };
 }
 
+/** Merges two values, and answers each question with `preferred`. Returns `undefined` for binary values. */
+export function mergePreferring(
+  preferred: Version,
+  other: Version,
+  base: Version,
+  specs: readonly ColumnSpec[],
+): string | undefined {
+  // Columns are in the order of their dots.
+  const versions = [preferred, other].map((version, at) => ({ ...version, dot: `:${at}` }));
+  const model = automaticModelOf(versions, base, specs, []);
+  const { body } = model;
+  const taken = takenAutomatically(model, isProse(preferred.contentType));
+  if (body.kind === 'binary') return undefined;
+  return buildMergedText({ ...model, body }, (decision) => taken(decision) ?? decision.cells[0] ?? ABSENT);
+}
+
 export function automaticModelOf(
   versions: readonly Version[],
   base: Version,

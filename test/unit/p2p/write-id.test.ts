@@ -17,6 +17,7 @@ const JOB = '0123456789abcdef';
 /** Every form that a release has written. */
 const RELEASED: Record<Exclude<WriteKind, 'edit' | 'amend'>, readonly string[]> = {
   merge: ['merged-B15w-bTzUTicNKo1rPe0MG64r1zWU6fJ9iZNQNmwyoI'],
+  apartEdit: [`apart-edit-${HASH.slice('edit-'.length)}`],
   apart: [
     'apart-0123456789abcdef01234567',
     `apart-${HASH}`,

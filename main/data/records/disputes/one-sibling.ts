@@ -6,6 +6,8 @@ import { hasSameValue } from '../../../base/formats/values.ts';
 import { dotOf, hashOfParts } from '../../../base/formats/versions.ts';
 import type { Params, Sibling } from '../../../contract/index.ts';
 
+const APART_ID_CHARS = 9;
+
 /**
  * The fields that a read with `contexts` adds to a sibling.
  * @param shown The read with the counts and amendments that each sibling lacks.
@@ -26,7 +28,7 @@ export function siblingContext(
 
 /** The id that gives a write the origin `apart`. Each retry gets the same one. */
 export function apartWriteId(writeId: string = randomUUID()): string {
-  return createWriteId('apart', hashOfParts(writeId));
+  return createWriteId('apartEdit', hashOfParts(writeId).slice(0, APART_ID_CHARS));
 }
 
 export function replacesApart(
