@@ -7,7 +7,7 @@ import { periodsOf } from '../shared/merge/periods.ts';
 import type { Waiting } from './quit-plan.ts';
 import type { DesktopFacts, MemberPhase } from './tray-model.ts';
 import { t } from './messages.ts';
-import type { NewComments, NewReminders } from '../contract/index.ts';
+import type { ColumnSpec, NewComments, NewReminders } from '../contract/index.ts';
 import type { Phrase } from '../contract/phrase.ts';
 import { closingText } from '../shared/phrases.ts';
 import type { FolderTitles } from '../shared/folder-titles.ts';
@@ -190,6 +190,14 @@ const reminders = v.object({
   ),
 });
 
+const column = v.object({ field: v.string(), label: v.string(), kind: v.string() });
+const choice = v.object({
+  chosen: v.unknown(),
+  yours: v.unknown(),
+  label: v.exactOptional(v.string()),
+  column: v.exactOptional(v.custom<ColumnSpec>((spec) => v.is(column, spec))),
+});
+
 const comments = v.object({
   count: v.number(),
   items: v.array(
@@ -200,6 +208,8 @@ const comments = v.object({
       by: v.string(),
       text: v.string(),
       notice: v.exactOptional(v.picklist(['assigned', 'mentioned', 'overruled'])),
+      choice: v.exactOptional(choice),
+      moreCount: v.exactOptional(v.number()),
       title: v.exactOptional(v.string()),
     }),
   ),

@@ -1,5 +1,7 @@
-/** Words new comments and notices for the window's toast and for the desktop's notification. */
-import type { NewComments } from '../contract/index.ts';
+/** Words new comments and notices for the window and for the desktop's notification. */
+import type { MergeChoice, NewComments } from '../contract/index.ts';
+import { columnTypeOf, isEmptyValue } from './fields/column-types.ts';
+import { formatValue } from './fields/kinds.ts';
 import { titleOf } from './links/targets.ts';
 import { t } from './messages/due.ts';
 import { visible } from './visible.ts';
@@ -24,11 +26,30 @@ export function commentsText(
     : '#/inbox';
   const title = t(hasNotices ? 'noticeCount' : 'commentCount', { count });
   if (!showsNames) return { title, body: t('commentsWithoutNames'), route };
-  const lines = items.map(({ by, key, text, notice = 'comment' as const, title: name = titleOf(key) }) =>
-    t(LINES[notice], { by: visible(by), title: visible(name), text: visible(excerpt(text)) }),
-  );
+  const lines = items.map(lineOf);
   const more = count > items.length ? [t('more', { count: count - items.length })] : [];
   return { title, body: [...lines, ...more].join('\n'), route };
+}
+
+function lineOf(item: NewComments['items'][number]): string {
+  const { by, key, text, notice = 'comment' as const, title = titleOf(key), choice, moreCount } = item;
+  const line =
+    choice === undefined
+      ? t(LINES[notice], { by: visible(by), title: visible(title), text: visible(excerpt(text)) })
+      : t('choiceLine', { title: visible(title), choice: choiceText(by, choice) });
+  return moreCount === undefined ? line : t('foldedLine', { line, count: moreCount });
+}
+
+/** For example, "Anna chose €12 over your €13 for Price". */
+export function choiceText(by: string, { chosen, yours, label, column }: MergeChoice): string {
+  const show = (value: unknown): string => {
+    if (isEmptyValue(value)) return t('emptyValue');
+    if (typeof value === 'boolean') return t(value ? 'checkedValue' : 'uncheckedValue');
+    const text = visible(excerpt(column === undefined ? formatValue(value) : columnTypeOf(column).format(value)));
+    return typeof value === 'number' ? text : t('quotedValue', { text });
+  };
+  const values = { by: visible(by), chosen: show(chosen), yours: show(yours) };
+  return label === undefined ? t('chose', values) : t('choseFor', { ...values, column: visible(label) });
 }
 
 function excerpt(text: string): string {

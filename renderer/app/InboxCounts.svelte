@@ -13,9 +13,11 @@
     when: ({ type }) => type === 'due' || type === 'team',
   });
   const dueCount = $derived(due.value?.reminding ?? 0);
-  const inbox = liveQuery(app, () => app.client.inbox({ limit: 1, unread: true, notices: true, clashes: true }), {
-    when: ({ type }) => type === 'inbox' || type === 'team',
-  });
+  const inbox = liveQuery(
+    app,
+    () => app.client.inbox({ limit: 1, unread: true, notices: true, fold: true, clashes: true }),
+    { when: ({ type }) => type === 'inbox' || type === 'team' },
+  );
   const unread = $derived(inbox.value?.unread ?? 0);
   const hasConflicts = $derived(!app.isReader && app.conflictCount !== '');
   const total = $derived((hasConflicts ? Number.parseInt(app.conflictCount, 10) : 0) + dueCount + unread);

@@ -23,10 +23,11 @@
   let scroller = $state<HTMLElement>();
   const due = new DueScreen(app);
   let limit = $state(50);
-  const mentions = liveQuery(app, () => app.client.inbox({ limit, notices: true, clashes: true }), {
+  const mentions = liveQuery(app, () => app.client.inbox({ limit, notices: true, fold: true, clashes: true }), {
     when: ({ type }) => type === 'inbox',
   });
-  const items = $derived([...(mentions.value?.items ?? []), ...(mentions.value?.notices ?? [])]);
+  const notices = $derived((mentions.value?.notices ?? []).flatMap((notice) => [notice, ...(notice.more ?? [])]));
+  const items = $derived([...(mentions.value?.items ?? []), ...notices]);
   const clashes = $derived(mentions.value?.clashes ?? []);
   let overruled = $state.raw<InboxNotice>();
   const titleOf = liveRowTitles(app, tables, () => [

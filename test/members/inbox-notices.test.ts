@@ -261,3 +261,113 @@ test('an edit keeps its author when a late edit joins it', async (t) => {
   }
   assert.deepEqual(await countNotices(), [notes.length, 0, 0]);
 });
+
+const plan = (day: string, end = 'end'): string => `${day}\n\nmiddle\n\n${end}\n`;
+
+/** Ada wants Friday and Ben Tuesday. Cy resolves. */
+async function setUpTypists(t: TestContext) {
+  const { team, ada, ben, cy } = await formTeam(t, ['ada', 'ben', 'cy'], { partitions: 8 });
+  for (const device of team.devices) await device.call('rename', { person: device.name });
+  await ada.call('beginBucket', { bucket: 'lab' });
+  await team.pass(5_000);
+  const dispute = async (name: KeyName) => {
+    const { context } = await save(ada, name, plan('Monday'));
+    await save(ada, name, plan('Friday'), { context });
+    await save(ben, name, plan('Tuesday'), { context });
+    await team.pass(1_000);
+    return cy.call('get', name);
+  };
+  const type = async (device: Device, name: KeyName, day: string, text: string) => {
+    const { siblings } = await device.call('get', { ...name, contexts: true });
+    const context = siblings.find(({ value }) => value?.startsWith(day))?.context ?? assert.fail(day);
+    await device.call('put', { ...name, ...noteOf(text), context, keepApart: true, w: 'all' });
+  };
+  const notifies = async (...lines: string[]) => {
+    await team.pass(10_000);
+    await team.until(async () => {
+      const found = [];
+      for (const device of team.devices)
+        for (const { reason, key } of (await device.call('inbox', { notices: true })).notices ?? [])
+          found.push(`${device.name} ${reason} ${key}`);
+      assert.deepEqual(found.toSorted(), lines);
+    });
+  };
+  return { ada, ben, cy, dispute, type, notifies };
+}
+
+test('a resolution that crosses a save notifies whoever loses a change', async (t) => {
+  const { ada, ben, cy, dispute, type, notifies } = await setUpTypists(t);
+  for (const [key, typed, day] of [
+    ['won', plan('Tuesday', 'typed'), 'Tuesday'],
+    ['lost', plan('Tuesday', 'typed'), 'Friday'],
+    ['both', plan('Tuesday', 'typed'), 'Sunday'],
+    ['agreed', plan('Friday', 'typed'), 'Friday'],
+    ['reopened', plan('Tuesday noon'), 'Friday'],
+  ] as const) {
+    const name = { ...NOTE, key };
+    const { context } = await dispute(name);
+    await type(ben, name, 'Tuesday', typed);
+    if (key === 'both') await type(ada, name, 'Friday', plan('Friday', 'typed'));
+    await save(cy, name, plan(day), { context });
+    if (key === 'reopened') await save(cy, name, plan('Friday or Tuesday noon'));
+  }
+  await notifies('ada overruled both', 'ada overruled won', 'ben overruled both', 'ben overruled lost');
+});
+
+test('an edit of a restored version sends and gets notices', async (t) => {
+  const { ada, cy, dispute, type, notifies } = await setUpTypists(t);
+  for (const [key, result] of [
+    ['day', plan('Friday', 'Ask @cy')],
+    ['typed', plan('Friday or Tuesday')],
+    ['open', undefined],
+  ] as const) {
+    const name = { ...NOTE, key };
+    const conflict = await dispute(name);
+    const { context } = await save(cy, name, plan('Sunday'));
+    await runUndo(apiOf(cy), undoOf(name, conflict, { context, value: noteOf(plan('Sunday')) }));
+    await type(ada, name, 'Tuesday', plan('Tuesday', 'Ask @cy'));
+    if (result !== undefined) await save(cy, name, result);
+  }
+  await notifies('ada overruled typed', 'ben overruled day', 'cy mentioned day', 'cy mentioned open');
+});
+
+test('merges in a row fold into one notice with values', async (t) => {
+  const { team, ada, desk } = await setUp(t);
+  const columns = [{ field: 'price', label: 'Price', kind: 'money', currency: 'EUR' }] as const;
+  await ada.call('setColumns', { bucket: 'lab', columns });
+  const overrule = async (key: string, base: object, lost: object, chosen: object) => {
+    const name = { ...TASK, key };
+    const { context } = await save(ada, name, base);
+    await save(desk, name, lost, { context });
+    await save(ada, name, chosen, { context });
+    await team.pass(1_000);
+    await save(ada, name, chosen);
+  };
+  const list = (text: string, done = false) => ({ items: [{ id: 'a', text, done }] });
+  await overrule('Reworded', list('Tea'), list('Milk'), list('Rice'));
+  await overrule('Bell', { room: 'A', price: 10 }, { room: 'A', price: 13 }, { room: 'B', price: 12 });
+  await overrule('Removed', list('Tea'), list('Tea', true), { items: [] });
+  const folded = (count: number) =>
+    team.until(async () => {
+      const { notices = [], unread } = await desk.call('inbox', { notices: true, fold: true });
+      assert.deepEqual([notices.length, unread, notices[0]?.more?.length], [1, 1, count - 1]);
+      return notices[0]!;
+    });
+  assert.deepEqual(
+    (await folded(3)).more?.map(({ choice }) => choice),
+    [undefined, { chosen: 'Rice', yours: 'Milk' }],
+  );
+  assert.equal((await desk.call('inbox', { notices: true })).unread, 3);
+  await save(ada, { ...TASK, key: 'Bell' }, { price: 99 });
+  const fresh = await team.until(async () => {
+    const taken = await desk.call('takeComments', { notices: true });
+    assert.equal(taken.count, 1);
+    return taken;
+  });
+  assert.match(commentsText(fresh, true).body, /Bell.*Ada.* chose .*€12.* over your .*€13.*2.* more/);
+  assert.doesNotMatch(commentsText(fresh, false).body, /12|Bell/);
+  await overrule('Late', { price: 1 }, { price: 2 }, { price: 3 });
+  await folded(4);
+  await team.pass(15_000);
+  assert.equal((await desk.call('takeComments', { notices: true })).count, 0);
+});

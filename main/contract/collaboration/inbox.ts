@@ -1,6 +1,7 @@
 /** A person's inbox: comments that mention or answer them, and notices about records. */
 import type { RecordComment } from './comments.ts';
 import type { KeyName, Unindexed } from '../data/records.ts';
+import type { ColumnSpec } from '../data/tables.ts';
 
 export interface InboxCalls {
   /** Lists the inbox of this device's user. The event `inbox` reports changes. */
@@ -9,6 +10,8 @@ export interface InboxCalls {
     readonly unread?: boolean;
     /** Also lists and counts notices. */
     readonly notices?: boolean;
+    /** Lists and counts a person's consecutive merges as one notice. For the window. Not in HTTP. */
+    readonly fold?: boolean;
     /** Also lists and counts double bookings. */
     readonly clashes?: boolean;
     /** 50 by default, at most 1,000. */
@@ -38,6 +41,19 @@ export interface InboxNotice extends KeyName {
   /** The dot of the overruled version in the record's history. Absent if that version was a deletion. */
   readonly version?: string;
   readonly isRead: boolean;
+  /** @internal With `fold`, while the history has both values. */
+  readonly choice?: MergeChoice;
+  /** @internal With `fold`: the notices that are folded into this one. */
+  readonly more?: readonly InboxNotice[];
+}
+
+/** A value that a merge took instead of the user's. Both are stored values, which the window formats. */
+export interface MergeChoice {
+  readonly chosen: unknown;
+  readonly yours: unknown;
+  /** Absent for the text of a checklist's item. */
+  readonly label?: string;
+  readonly column?: ColumnSpec;
 }
 
 /** A booking of the user's that overlaps another one of the same resource. It is listed while they overlap. */
@@ -86,6 +102,10 @@ export interface NewComments {
 interface NotifiedComment extends Pick<InboxItem, 'id' | 'bucket' | 'key' | 'by' | 'text'> {
   /** Present if the item is a notice. Notices come before comments. */
   readonly notice?: InboxNotice['reason'];
+  /** @internal */
+  readonly choice?: MergeChoice;
+  /** The number of notices that are folded into this one. */
+  readonly moreCount?: number;
   /** The row's text in its title column. */
   readonly title?: string;
 }

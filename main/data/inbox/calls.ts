@@ -13,6 +13,7 @@ export const INBOX_CALLS = defineCalls<InboxHost>()({
     params: v.strictObject({
       unread: optionalFlag,
       notices: optionalFlag,
+      fold: optionalFlag,
       clashes: optionalFlag,
       limit: optional(integer(1, INBOX_ITEMS_MAX)),
     }),

@@ -30,6 +30,7 @@ import { RemoteChanges } from '../reminders/remote-changes.ts';
 import type { InboxRow, NoticeRow } from '../search/protocol.ts';
 import { parseJsonRow } from './addressees.ts';
 import { Clashes, type ClashesInit } from './clashes.ts';
+import { foldNotices } from './folding.ts';
 import { NoticeReader } from './notice-reader.ts';
 import { unindexedField } from '../search/switches.ts';
 
@@ -136,7 +137,9 @@ export class Inbox {
     const comments = await buildInboxPage(rows, params, (some, most) => this.#locate(some, most, coverage));
     const items = await this.#items(comments.page);
     const asked = params.notices === true ? notices : [];
-    const { page, unread } = await buildInboxPage(asked, params, (some, most) => this.#notices(some, most, coverage));
+    const { page, unread } = await buildInboxPage(asked, params, (some, most) =>
+      this.#notices(some, most, coverage, params.fold),
+    );
     this.#remote.noteAnswer(coverage.isPartial);
     return {
       items,
@@ -175,7 +178,7 @@ export class Inbox {
     if (!hasComments(this.#init.engine)) return { count: 0, items: [] };
     const { count, items } = await this.#timer.take(() => this.#takeNew(notices));
     const fresh: readonly Notified[] = [
-      ...items.flatMap((item) => ('reason' in item ? { ...item, notice: item.reason } : [])),
+      ...items.flatMap((item) => ('reason' in item ? toNotified(item) : [])),
       ...(await this.#items(items.filter((item) => 'record' in item))),
     ];
     // The items count as notified by now, so an unreadable title must not fail the call.
@@ -198,14 +201,19 @@ export class Inbox {
     const notified = await this.#notified.all();
     const isNew = (row: InboxRow | NoticeRow): boolean => isUnread(row) && !notified.has(row.id);
     const coverage = { isPartial: false };
+    const fresh = await this.#notices(withNotices ? notices.filter(isNew) : [], Infinity, coverage);
+    // A bulk merge arrives in parts, and only its first part notifies.
+    const groups = fresh.some(({ reason }) => reason === 'overruled')
+      ? await this.#notices(notices.filter(isUnread), Infinity, coverage, true)
+      : fresh;
     const found = [
-      ...(await this.#notices(withNotices ? notices.filter(isNew) : [], Infinity, coverage)),
+      ...groups.filter((group) => !idsOf(group).some((id) => notified.has(id))),
       ...(await this.#locate(rows.filter(isNew), Infinity, coverage)),
     ];
     this.#remote.noteAnswer(coverage.isPartial);
     const isRead = this.#holdsComments() ? [] : await mapLimit(found, UNSIZED_KEYS, ({ id }) => this.#hasReadMark(id));
     const changes = [
-      ...found.map(({ id }) => this.#notified.mutation(id, true)),
+      ...[...new Set([...fresh, ...found].flatMap(idsOf))].map((id) => this.#notified.mutation(id, true)),
       ...[...rows, ...notices]
         .filter((row) => !isUnread(row) && notified.has(row.id))
         .map(({ id }) => this.#notified.mutation(id, undefined)),
@@ -243,9 +251,16 @@ export class Inbox {
     return { rows: rows.map(marked), notices: notices.map(marked), complete };
   }
 
-  #notices(rows: readonly NoticeRow[], most: number, coverage: Coverage): Promise<readonly InboxNotice[]> {
+  async #notices(
+    rows: readonly NoticeRow[],
+    most: number,
+    coverage: Coverage,
+    fold = false,
+  ): Promise<readonly InboxNotice[]> {
     const onUnreachable = (): void => void (coverage.isPartial = true);
-    return new NoticeReader({ ...this.#init, watch: (name) => this.#watch(name), onUnreachable }).read(rows, most);
+    const watch = (name: KeyName): void => this.#watch(name);
+    const notices = await new NoticeReader({ ...this.#init, withChoices: fold, watch, onUnreachable }).read(rows, most);
+    return fold ? foldNotices(notices) : notices;
   }
 
   #watch(name: KeyName): void {
@@ -317,6 +332,14 @@ async function buildInboxPage<Row extends InboxRow | NoticeRow, Item>(
   const unread = await find(rows.filter(isUnread), INBOX_ITEMS_MAX);
   const read = onlyUnread === true ? [] : rows.filter((row) => !isUnread(row));
   return { page: [...unread.slice(0, limit), ...(await find(read, limit - unread.length))], unread: unread.length };
+}
+
+function idsOf({ id, more = [] }: Pick<InboxNotice, 'id' | 'more'>): readonly string[] {
+  return [id, ...more.map((one) => one.id)];
+}
+
+function toNotified({ more, ...notice }: InboxNotice): Notified {
+  return { ...notice, notice: notice.reason, ...(more && { moreCount: more.length }) };
 }
 
 /** The index builds inboxes from internal buckets only. */

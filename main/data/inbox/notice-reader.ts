@@ -2,6 +2,7 @@
 import { covers, type ReadSibling } from '../../../p2p/index.ts';
 import type { ColumnSpec, InboxNotice, KeyName } from '../../contract/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
+import { unlessUnreachable } from '../../base/engine/outcomes.ts';
 import { dotOf, hashOfParts, isLive } from '../../base/formats/versions.ts';
 import { hasCode } from '../../shared/reads.ts';
 import { readSchema } from '../columns/schemas.ts';
@@ -12,10 +13,14 @@ import type { MovePorts } from '../moves/ports.ts';
 import type { People } from '../people/people.ts';
 import type { NoticeRow } from '../search/protocol.ts';
 import { addresseesOf } from './addressees.ts';
+import { findChoice } from './chosen-value.ts';
+import { isRestored } from './overruled.ts';
 
 interface ReaderInit {
   readonly engine: Engine;
   readonly people: Pick<People, 'all' | 'resolve'>;
+  /** Adds `choice` to the notices of merges. */
+  readonly withChoices: boolean;
   /** Receives each key whose change may change the result. */
   readonly watch: (name: KeyName) => void;
   /** Called for each notice that is omitted because its record's owners did not reply. */
@@ -66,13 +71,26 @@ export class NoticeReader {
       return text === undefined ? undefined : { ...notice, text };
     }
     const { siblings, versions } = await this.#ports.keys.history({ bucket: record.bucket, key: record.key });
-    const isUndone = [...siblings, ...versions].some(
-      ({ origin, past }) => origin === 'apart' && covers(past, dotOf(cause.sibling)),
-    );
+    const isApart = ({ origin, past }: ReadSibling): boolean =>
+      origin === 'apart' && covers(past, dotOf(cause.sibling));
+    // Edits may have pushed the restored versions out of the history.
+    const isUndone =
+      [...siblings, ...versions].filter(isRestored).some(isApart) || (siblings.length > 1 && siblings.some(isApart));
     const isGone = found.state === 'deleted' && !versions.some(({ dot }) => dot === cause.dot);
     // The notice may arrive before the merge.
     if (isUndone || isGone || siblings.some(({ dot }) => dot === cause.sibling)) return undefined;
-    return { ...notice, text: '', ...(cause.dot !== undefined && { version: cause.dot }) };
+    const columns =
+      this.#init.withChoices && found.state !== 'deleted'
+        ? await unlessUnreachable(this.#readColumns(record.bucket))
+        : undefined;
+    const choice = columns && findChoice({ siblings, versions }, cause, columns);
+    return { ...notice, text: '', ...(cause.dot !== undefined && { version: cause.dot }), ...(choice && { choice }) };
+  }
+
+  async #readColumns(bucket: string): Promise<readonly ColumnSpec[]> {
+    const columns = this.#columns.get(bucket) ?? (await readSchema(this.#init.engine, bucket)).columns;
+    this.#columns.set(bucket, columns);
+    return columns;
   }
 
   /** Returns `undefined` if the record does not assign or mention the person. */
@@ -81,9 +99,8 @@ export class NoticeReader {
     bucket: string,
     siblings: readonly ReadSibling[],
   ): Promise<string | undefined> {
-    const { engine, people } = this.#init;
-    const columns = this.#columns.get(bucket) ?? (await readSchema(engine, bucket)).columns;
-    this.#columns.set(bucket, columns);
+    const { people } = this.#init;
+    const columns = await this.#readColumns(bucket);
     const person = people.resolve(cause.to);
     const all = siblings.map((one) => addresseesOf(one, columns, people.all));
     if (cause.reason === 'assigned') {

@@ -1,7 +1,8 @@
 <script lang="ts">
   /** The Inbox's section of comments and notices. It renders nothing if there are none. */
   import { Check } from '@lucide/svelte';
-  import type { InboxList, InboxNotice, KeyName } from '../../../main/contract/index.ts';
+  import type { InboxItem, InboxList, InboxNotice, KeyName } from '../../../main/contract/index.ts';
+  import { choiceText } from '../../../main/shared/comment-text.ts';
   import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
   import { visible } from '../../../main/shared/visible.ts';
   import { action } from '../../client/action.svelte.ts';
@@ -17,6 +18,8 @@
   import CommentText from './CommentText.svelte';
   import { ITEMS_MAX, unreadIds } from './unread.ts';
   import { t } from './messages.ts';
+
+  type Item = InboxItem | InboxNotice;
 
   interface Props {
     query: LiveQuery<InboxList>;
@@ -38,21 +41,48 @@
   );
   let heading = $state<HTMLElement>();
 
-  /** Without an id, marks all. The pressed button disappears, so `next` takes the focus. */
-  const markRead = action(async (next: HTMLElement | null | undefined, id?: string) => {
+  /** Without an item, marks all. The pressed button disappears, so `next` takes the focus. */
+  const markRead = action(async (next: HTMLElement | null | undefined, item?: Item) => {
     next?.focus();
-    const ids = id === undefined ? [...(await unreadIds(app.client, true))] : [id];
+    const ids = item === undefined ? [...(await unreadIds(app.client, true))] : idsOf(item);
     await app.client.markRead({ ids: ids.slice(0, ITEMS_MAX) });
     await query.refresh();
   });
 
-  function open(event: MouseEvent, notice: InboxNotice): void {
-    if (!notice.isRead) void markRead.run(null, notice.id);
+  function idsOf(item: Item): readonly string[] {
+    return [item, ...('more' in item ? (item.more ?? []) : [])].map(({ id }) => id);
+  }
+
+  function open(event: MouseEvent, notice: InboxNotice, group: Item): void {
+    if (!notice.isRead) void markRead.run(null, group);
     if (notice.version === undefined) return;
     event.preventDefault();
     onVersion(notice);
   }
 </script>
+
+{#snippet link(item: Item, group: Item)}
+  {const author = $derived(app.people.resolve(item.by))}
+  <a
+    href={'record' in item ? hrefOfComment(item) : hrefOf({ screen: 'keys', bucket: item.bucket, key: item.key })}
+    onclick={(event) => 'record' in item || open(event, item, group)}
+  >
+    {#if !item.isRead && item === group}<span class="dot" role="img" aria-label={t('unread')}></span>{/if}
+    <strong>{titleOf(item) ?? visibleTitle(item.key)}</strong>
+    <span class="small-print">{keyLocationText(item)} · {visible(author)} · <RelativeTime at={item.at} /></span>
+    <p class={{ 'line-clamp': item.reason !== 'overruled' }} dir="auto">
+      {#if item.reason === 'assigned'}
+        {t('assigned', { column: visible(item.text) })}
+      {:else if item.reason === 'overruled'}
+        {#if item.version === undefined}{t('deletionOverruled')}{:else}
+          {item.choice === undefined ? t('overruled') : `${choiceText(author, item.choice)}.`} <u>{t('showVersion')}</u>
+        {/if}
+      {:else}
+        <CommentText text={item.text} mentions={'record' in item ? item.mentions : app.people.names} />
+      {/if}
+    </p>
+  </a>
+{/snippet}
 
 {#if items.length > 0 || query.error !== null}
   <div class="stack one-column" data-testid="mentions">
@@ -67,34 +97,23 @@
     <ErrorText error={markRead.error ?? (query.error && t('notRead', { reason: query.error }))} />
     <ul>
       {#each items as item (item.id)}
-        {const author = $derived(app.people.resolve(item.by))}
         <li class={['inline', { read: item.isRead }]} data-testid="mention-row">
-          <Avatar name={author} />
-          <a
-            href={'record' in item
-              ? hrefOfComment(item)
-              : hrefOf({ screen: 'keys', bucket: item.bucket, key: item.key })}
-            onclick={(event) => 'record' in item || open(event, item)}
-          >
-            {#if !item.isRead}<span class="dot" role="img" aria-label={t('unread')}></span>{/if}
-            <strong>{titleOf(item) ?? visibleTitle(item.key)}</strong>
-            <span class="small-print">{keyLocationText(item)} · {visible(author)} · <RelativeTime at={item.at} /></span>
-            <p class="line-clamp" dir="auto">
-              {#if item.reason === 'assigned'}
-                {t('assigned', { column: visible(item.text) })}
-              {:else if item.reason === 'overruled'}
-                {#if item.version === undefined}{t('deletionOverruled')}{:else}
-                  {t('overruled')} <u>{t('showVersion')}</u>
-                {/if}
-              {:else}
-                <CommentText text={item.text} mentions={'record' in item ? item.mentions : app.people.names} />
-              {/if}
-            </p>
-          </a>
+          <Avatar name={app.people.resolve(item.by)} />
+          <div class="notice">
+            {@render link(item, item)}
+            {#if 'more' in item && item.more !== undefined}
+              <details data-testid="folded-notices">
+                <summary class="small-print">{t('folded', { count: item.more.length })}</summary>
+                <ul>
+                  {#each item.more as notice (notice.id)}<li>{@render link(notice, item)}</li>{/each}
+                </ul>
+              </details>
+            {/if}
+          </div>
           {#if !item.isRead}
             <IconButton
               label={t('markRead')}
-              onclick={({ currentTarget }) => markRead.run(currentTarget.parentElement?.querySelector('a'), item.id)}
+              onclick={({ currentTarget }) => markRead.run(currentTarget.parentElement?.querySelector('a'), item)}
             >
               <Check />
             </IconButton>
@@ -103,7 +122,7 @@
       {/each}
     </ul>
     {#if !complete}<p class="small-print" role="status">{t('loading')}</p>{/if}
-    {#if items.length === limit && limit < ITEMS_MAX}
+    {#if items.flatMap(idsOf).length >= limit && limit < ITEMS_MAX}
       <div><Button onclick={() => onMore(ITEMS_MAX)}>{t('showMore')}</Button></div>
     {/if}
   </div>
@@ -119,12 +138,22 @@
     font-size: var(--size-l);
   }
   li {
+    align-items: start;
     padding: var(--space-2) 0;
     border-top: 1px solid var(--line);
   }
-  a {
+  .notice {
     flex: 1;
     min-width: 0;
+  }
+  summary {
+    width: fit-content;
+    margin: var(--space-1) 0;
+    padding: var(--space-1) 0;
+    cursor: pointer;
+  }
+  a {
+    display: block;
     color: var(--text);
     text-decoration: none;
     overflow-wrap: anywhere;

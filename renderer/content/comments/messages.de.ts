@@ -35,6 +35,10 @@ export default {
     assigned: 'Ihnen zugewiesen ({ $column })',
     overruled: 'Eine Änderung in Ihrer Version wurde beim Zusammenführen nicht übernommen.',
     deletionOverruled: 'Ihre Löschung wurde beim Zusammenführen nicht übernommen.',
+    folded: `{ $count ->
+      [one] 1 weitere Änderung wurde nicht übernommen
+     *[other] { $count } weitere Änderungen wurden nicht übernommen
+    }`,
     showVersion: 'Ihre Version ansehen',
     versionGone: 'Ihre Version ist auf diesem Gerät nicht verfügbar.',
     unread: 'Ungelesen',

@@ -33,6 +33,10 @@ export const t = translator('thread', {
   assigned: 'Assigned to you ({ $column })',
   overruled: 'A change in your version wasn’t included in a merge.',
   deletionOverruled: 'You deleted this item, but it was kept in a merge.',
+  folded: `{ $count ->
+    [one] 1 more change wasn’t kept
+   *[other] { $count } more changes weren’t kept
+  }`,
   showVersion: 'View your version',
   versionGone: 'Your version isn’t available on this device.',
   unread: 'Unread',

@@ -77,3 +77,42 @@ test('a task, a mention and an overruled version reach a colleague who was off',
   await ben.waitForURL(/Tasks\/Order%20tips$/);
   await close(second);
 });
+
+test('a bulk merge is one notice with its values', TIMEOUT, async () => {
+  const columns = [{ field: 'price', label: 'Price', kind: 'money', currency: 'EUR' }];
+  await stage.member().ask('PUT', '/v1/buckets/Shop/columns', { body: JSON.stringify({ columns }) });
+  const opened = await stage.open('#/inbox', stage.member(2));
+  const { page } = opened;
+  for (const key of ['Bell', 'Chain', 'Saddle']) {
+    const path = pathOf('Shop', key);
+    const read = async () =>
+      (
+        JSON.parse((await stage.member().ask('GET', path, { headers: { accept: contentType } })).text) as {
+          context: string;
+        }
+      ).context;
+    const put = (member: number, price: number, context?: string) =>
+      stage
+        .member(member)
+        .ask('PUT', `${path}?w=all`, {
+          body: JSON.stringify({ price }),
+          headers: { 'content-type': contentType, ...(context && { 'x-causal-context': context }) },
+        });
+    await put(0, 10);
+    const base = await read();
+    await put(2, 13, base);
+    await put(0, 12, base);
+    await put(0, 12, await read());
+  }
+  const row = page.getByTestId('mention-row').filter({ hasText: /chose .*€12.* over your .*€13/ });
+  await row.getByText(/2.* more changes/).press('Enter');
+  const badge = page.getByTestId('nav-inbox-count');
+  await badge.filter({ hasText: '1' }).waitFor();
+  await screenshotThemes(page, 'inbox-folded');
+  await assertUsable(page, 'a folded notice');
+  await page.setViewportSize({ width: 390, height: 760 });
+  await screenshot(page, 'inbox-folded-narrow');
+  await row.getByRole('button', { name: 'Mark as read' }).click();
+  await page.getByTestId('mentions-read').waitFor({ state: 'detached' });
+  await close(opened);
+});
