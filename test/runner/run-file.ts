@@ -75,6 +75,7 @@ const ENV = {
   NODE_COMPILE_CACHE: join(CACHE, 'compiled'),
 };
 const SEED = new URL('../seed.ts', import.meta.url).href;
+const TEST_CONTEXT = new URL('test-context.ts', import.meta.url).href;
 const IS_AMERICAN = new Intl.NumberFormat().resolvedOptions().locale === 'en-US';
 const DEFAULT_LOCALE = new URL('../default-locale.ts', import.meta.url).href;
 const GROUP_ENTRY = join(import.meta.dirname, 'group-entry.ts');
@@ -148,6 +149,7 @@ async function run(files: readonly string[], filter: Filter, options: ProcessOpt
     process.execPath,
     '--test-reporter=spec',
     `--test-timeout=${TIMEOUT.timeout}`,
+    `--import=${TEST_CONTEXT}`,
     ...(lowPriority ? [LARGE_YOUNG_GENERATION] : []),
     ...(files.some((file) => readFileSync(file, 'utf8').includes('fast-check')) ? ['--import', SEED] : []),
     ...(IS_AMERICAN ? [] : ['--import', DEFAULT_LOCALE]),

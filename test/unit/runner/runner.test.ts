@@ -54,6 +54,30 @@ test('a group counts its tests, limits hooks to their file and continues after f
   assert.equal((await runGroup([good])).ok, true);
 });
 
+test('an uncaught error or rejection fails the test that caused it', async () => {
+  const stray = sample(
+    'stray',
+    `import { stat } from 'node:fs';
+    const fail = () => { throw new Error('stray'); };
+    const starts = {
+      timer: () => setTimeout(fail),
+      tick: () => process.nextTick(fail),
+      file: () => stat('.', fail),
+      promise: () => Promise.resolve().then(fail),
+    };
+    for (const [name, start] of Object.entries(starts))
+      test(name, async () => { await null; await new Promise(start); });
+    test('passes', () => {});`,
+  );
+  const { ok, passed, failed, output } = await runFile(stray);
+  assert.deepEqual({ ok, passed, failed }, { ok: false, passed: 1, failed: 4 }, output);
+});
+
+test('an error after the end of its test fails the file', async () => {
+  const late = sample('late', `test('a', () => void setTimeout(() => { throw new Error('late'); }));`);
+  assert.equal((await runFile(late)).ok, false);
+});
+
 test('a file that exits the process fails its group', async () => {
   assert.equal((await runGroup([sample('exits', 'process.exit(0);'), file])).ok, false);
 });

@@ -6,6 +6,7 @@ import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { test } from 'node:test';
 
+const TEST_CONTEXT = new URL('../../runner/test-context.ts', import.meta.url).href;
 const SUBJECTS = [
   'damaged-counts',
   'failing-drives',
@@ -29,7 +30,8 @@ const SUBJECTS = [
 for (const subject of SUBJECTS)
   test(`ST-180 an encrypted store passes the tests of ${subject}`, () => {
     const file = join(import.meta.dirname, `${subject}.test.ts`);
-    const { status, stdout, stderr } = spawnSync(process.execPath, ['--test-reporter=tap', file], {
+    const args = ['--test-reporter=tap', `--import=${TEST_CONTEXT}`, file];
+    const { status, stdout, stderr } = spawnSync(process.execPath, args, {
       env: { ...process.env, TEST_ENCRYPTED: '1', NODE_TEST_CONTEXT: undefined },
       encoding: 'utf8',
       timeout: 300_000,
