@@ -55,7 +55,9 @@ const BROWSERS = [
   'chromium',
   'chromium-browser',
 ];
-const DEBIAN_PACKAGES = ['chromium', 'chromium-headless-shell', 'fonts-dejavu-core'];
+/** The name of both the program and its Debian package. */
+const HEADLESS_SHELL = 'chromium-headless-shell';
+const DEBIAN_PACKAGES = ['chromium', HEADLESS_SHELL, 'fonts-dejavu-core'];
 const OS_RELEASE = '/etc/os-release';
 
 /**
@@ -71,7 +73,12 @@ export function provideChromium(): Promise<Chromium> {
  * That saves about 2 s of CPU time for the first page and 0.7 s for each further one.
  */
 export function provideHeadlessChromium(): Promise<Chromium> {
-  return provide(['chromium-headless-shell', ...BROWSERS]);
+  return provide([HEADLESS_SHELL, ...BROWSERS]);
+}
+
+/** The packages that would make the tests faster than with this browser, although they run without them. */
+export function fasterPackages(executablePath: string, osRelease = readOsRelease()): readonly string[] {
+  return executablePath === '/usr/bin/chromium' && isDebian(osRelease) ? [HEADLESS_SHELL] : [];
 }
 
 async function provide(names: readonly string[]): Promise<Chromium> {
@@ -84,8 +91,7 @@ async function provide(names: readonly string[]): Promise<Chromium> {
     ...installLocations(process.platform, process.env).filter(isExecutable),
   ];
   const executablePath = configured ?? candidates.find(isBrowser);
-  if (executablePath === undefined)
-    throw missingBrowser(existsSync(OS_RELEASE) ? readFileSync(OS_RELEASE, 'utf8') : '');
+  if (executablePath === undefined) throw missingBrowser(readOsRelease());
   return { executablePath, args: ARGS };
 }
 
@@ -117,7 +123,15 @@ export function installLocations(platform: NodeJS.Platform, env: NodeJS.ProcessE
 /** Only Debian's packages can be named. Ubuntu and its derivatives have Chromium only as a snap. */
 export function missingBrowser(osRelease: string): Unavailable {
   const reason = 'no Chrome, Chromium or Edge was found';
-  const isLike = (name: string): boolean => new RegExp(`^ID(_LIKE)?=.*\\b${name}\\b`, 'm').test(osRelease);
-  if (isLike('debian') && !isLike('ubuntu')) return lacksPackages(reason, DEBIAN_PACKAGES);
+  if (isDebian(osRelease)) return lacksPackages(reason, DEBIAN_PACKAGES);
   return new Unavailable(reason, 'install one of them, or set RINGLEAF_CHROMIUM to its path');
+}
+
+function isDebian(osRelease: string): boolean {
+  const isLike = (name: string): boolean => new RegExp(`^ID(_LIKE)?=.*\\b${name}\\b`, 'm').test(osRelease);
+  return isLike('debian') && !isLike('ubuntu');
+}
+
+function readOsRelease(): string {
+  return existsSync(OS_RELEASE) ? readFileSync(OS_RELEASE, 'utf8') : '';
 }

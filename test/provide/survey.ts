@@ -1,6 +1,6 @@
 /** Finds out which needs of the tests this machine meets. */
 import { installPackages } from './apt.ts';
-import { provideHeadlessChromium } from './chromium.ts';
+import { fasterPackages, provideHeadlessChromium } from './chromium.ts';
 import { provideElectron } from './electron.ts';
 import { findLibreOffice } from './libreoffice.ts';
 import { checkNamespaces } from './namespaces.ts';
@@ -14,6 +14,8 @@ export interface Survey {
   readonly unmet: ReadonlyMap<Need, Unavailable>;
   /** Names the Electron if it is not the official one. */
   readonly substitute: string | undefined;
+  /** Missing Debian packages that only make the tests faster. */
+  readonly recommended: readonly string[];
 }
 
 /** Installing Xvfb can reveal that Electron lacks a library. */
@@ -23,7 +25,8 @@ const INSTALL_ROUNDS = 2;
 export async function surveyNeeds(needs: Iterable<Need>, mayInstall: boolean): Promise<Survey> {
   let survey = await checkNeeds(needs);
   for (let round = 0; mayInstall && round < INSTALL_ROUNDS; round += 1) {
-    const packages = new Set([...survey.unmet.values()].flatMap((unavailable) => unavailable.packages));
+    const required = [...survey.unmet.values()].flatMap((unavailable) => unavailable.packages);
+    const packages = new Set([...required, ...survey.recommended]);
     if (packages.size === 0) break;
     installPackages([...packages]);
     survey = await checkNeeds(needs);
@@ -33,8 +36,12 @@ export async function surveyNeeds(needs: Iterable<Need>, mayInstall: boolean): P
 
 async function checkNeeds(needs: Iterable<Need>): Promise<Survey> {
   let substitute: string | undefined;
+  let recommended: readonly string[] = [];
   const checks: Record<Need, () => unknown> = {
-    browser: provideHeadlessChromium,
+    browser: async () => {
+      const { executablePath } = await provideHeadlessChromium();
+      if (process.env['RINGLEAF_CHROMIUM'] === undefined) recommended = fasterPackages(executablePath);
+    },
     electron: async () => {
       findXvfb();
       ({ substitute } = await provideElectron());
@@ -58,7 +65,7 @@ async function checkNeeds(needs: Iterable<Need>): Promise<Survey> {
       unmet.set(need, error);
     }
   }
-  return { unmet, substitute };
+  return { unmet, substitute, recommended };
 }
 
 function checkCurl(): void {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { DISABLED_FEATURES, installLocations, missingBrowser } from '../../provide/chromium.ts';
+import { DISABLED_FEATURES, fasterPackages, installLocations, missingBrowser } from '../../provide/chromium.ts';
 
 test('the tests disable every Chromium feature that Playwright disables', () => {
   const bundle = readFileSync(
@@ -21,6 +21,13 @@ test('Chromium is requested from Debian, but not from Ubuntu or other systems', 
   assert.ok(missingBrowser('NAME="Debian GNU/Linux"\nID=debian\n').packages.includes('chromium-headless-shell'));
   for (const release of ['ID=ubuntu\nID_LIKE=debian\n', 'ID=pop\nID_LIKE="ubuntu debian"\n', 'ID=fedora\n', ''])
     assert.deepEqual(missingBrowser(release).packages, []);
+});
+
+test("the headless shell is recommended only beside Debian's Chromium", () => {
+  assert.deepEqual(fasterPackages('/usr/bin/chromium', 'ID=debian\n'), ['chromium-headless-shell']);
+  assert.deepEqual(fasterPackages('/usr/bin/chromium', 'ID=fedora\n'), []);
+  for (const path of ['/usr/bin/chromium-headless-shell', '/usr/bin/google-chrome'])
+    assert.deepEqual(fasterPackages(path, 'ID=debian\n'), []);
 });
 
 test('browsers are sought where their installers put them', () => {
