@@ -4,7 +4,7 @@
  * after that window has stored, saved or discarded its content.
  */
 import type { WindowPresence } from '../../../client/window-presence.ts';
-import { readStoredItems, parseDraft, removeIfUnchanged } from './drafts.ts';
+import { readStoredItems, parseDraft, POSTPONED_OWNER, removeIfUnchanged } from './drafts.ts';
 import type { DraftFormat, DraftStorage, StoredItem } from './drafts.ts';
 
 const DEBOUNCE_MS = 250;
@@ -47,9 +47,9 @@ export class DraftSlot<T> {
   /** Takes over at most `max` drafts of closed windows. */
   async adopt(max = Infinity): Promise<readonly T[]> {
     const { storage, life, format, prefix } = this.#options;
-    const living = [...(await life.openWindowIds())];
+    const owners = [POSTPONED_OWNER, ...(await life.openWindowIds())];
     const found = readStoredItems(storage, prefix)
-      .filter(({ item }) => !living.some((id) => item.startsWith(prefix + id)))
+      .filter(({ item }) => !owners.some((id) => item.startsWith(prefix + id)))
       .flatMap((item) => {
         const draft = parseDraft(format, item.stored);
         return draft === null ? [] : [{ ...item, draft }];

@@ -47,6 +47,8 @@ export interface StoredDraft extends StoredItem {
   readonly name: KeyName;
 }
 
+/** Stands in place of the window id in the name of a postponed draft. */
+export const POSTPONED_OWNER = 'postponed:';
 const TEXT_PREFIX = 'ringleaf.draft:';
 const CELLS_PREFIX = 'ringleaf.cells:';
 

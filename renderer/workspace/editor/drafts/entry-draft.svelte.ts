@@ -7,6 +7,7 @@ import type { EntryContext } from '../entry/entry-context.ts';
 import type { EntrySaving } from '../saving/entry-saving.svelte.ts';
 import type { KeyText } from '../entry/key-text.svelte.ts';
 import { t } from '../messages.ts';
+import { PostponedDrafts } from './postponed-drafts.ts';
 import { isSavedOrCurrent, wasSaved } from './was-saved.ts';
 import { windowStorage } from '../../../client/window-storage.ts';
 
@@ -31,8 +32,7 @@ export class EntryDraft {
   #slot: DraftSlot<Draft>;
   /** The previous editor of this key. Cleared once its edits are shown in this editor. */
   #previous: ClosedEntry | undefined;
-  /** A draft whose restore is postponed until the key's value is editable again. */
-  #postponed: Draft | null = null;
+  #postponed: PostponedDrafts;
   /** Whether the text is a restored draft that has not been saved since. */
   isRestored = $state(false);
 
@@ -41,6 +41,7 @@ export class EntryDraft {
     this.#text = context.text;
     this.#previous = context.previous;
     this.#slot = this.#newSlot();
+    this.#postponed = new PostponedDrafts(windowStorage, this.#prefix());
   }
 
   get isOutOfSpace(): boolean {
@@ -48,7 +49,7 @@ export class EntryDraft {
   }
 
   get unsaved(): Draft | null {
-    return this.#postponed ?? this.#text.toDraft(this.#context.saving.unconfirmed?.text);
+    return this.#text.toDraft(this.#context.saving.unconfirmed?.text);
   }
 
   /** The closed entry whose edits were never shown here, because the key could not be read or has siblings. */
@@ -101,10 +102,19 @@ export class EntryDraft {
     this.#slot = this.#newSlot();
     this.#slot.flush(this.unsaved);
     old.flush(null);
+    const postponed = this.#postponed;
+    this.#postponed = new PostponedDrafts(windowStorage, this.#prefix());
+    for (const draft of postponed.all) {
+      postponed.remove(draft);
+      this.#postpone(draft);
+    }
   }
 
   async find(read: ReadResult): Promise<FoundDraft> {
     const { app, name } = this.#context;
+    for (const draft of this.#postponed.all)
+      if (draft.held === undefined && (await wasSaved(app.client, name(), draft, read).catch(() => false)))
+        this.#postponed.remove(draft);
     const stored = this.#slot.read() ?? (await this.#slot.adopt(1))[0] ?? null;
     // The closed entry may have newer text than the stored draft, if storage was full.
     const isComplete = this.#previous === undefined || this.#previous.text.text === stored?.text;
@@ -126,25 +136,37 @@ export class EntryDraft {
   restore({ draft, inputs }: FoundDraft, read: ReadResult): void {
     this.#restore(draft, read);
     this.storeInvalidInputs(inputs);
+    this.restorePostponed(read);
   }
 
   restorePostponed(read: ReadResult): void {
-    if (this.#postponed !== null && this.#canShow(this.#postponed)) this.#restore(this.#postponed, read);
+    // A postponed draft must not replace the edits that were made meanwhile.
+    const draft = this.#text.dirty ? undefined : this.#postponed.all.find((one) => this.#text.canShowDraft(one));
+    if (draft === undefined) return;
+    this.#postponed.remove(draft);
+    this.#slot.flush(draft);
+    this.#restore(draft, read);
   }
 
-  /** A postponed draft must not replace the edits that were made in other fields meanwhile. */
-  #canShow(draft: Draft): boolean {
-    return !this.#text.dirty && this.#text.canShowDraft(draft);
+  /** Frees the slot first, because the storage may have no room for a second copy. */
+  #postpone(draft: Draft): void {
+    const { unsaved } = this;
+    this.#slot.flush(unsaved);
+    if (!this.#postponed.add(draft) && unsaved === null) this.#slot.flush(draft);
+  }
+
+  #prefix(): string {
+    const { app, name } = this.#context;
+    return textPrefix(app.status?.team?.teamId ?? '', name());
   }
 
   #newSlot(): DraftSlot<Draft> {
-    const { app, name } = this.#context;
-    const prefix = textPrefix(app.status?.team?.teamId ?? '', name());
-    return new DraftSlot({ storage: windowStorage, life: app.presence, format: TEXT_FORMAT, prefix });
+    const life = this.#context.app.presence;
+    return new DraftSlot({ storage: windowStorage, life, format: TEXT_FORMAT, prefix: this.#prefix() });
   }
 
   #remove(): void {
-    if (this.#postponed === null) this.#slot.flush(null);
+    this.#slot.flush(null);
     this.isRestored = false;
   }
 
@@ -152,17 +174,16 @@ export class EntryDraft {
     const { saving, isClosed } = this.#context;
     // Edits made since the discard become a version of their own.
     if (!(await saving.settle())) throw new Error(t('newerEditsUnsaved'));
-    if (!this.#text.canShowDraft(draft)) this.#postponed = draft;
-    else if (this.#text.read !== null) this.#show(draft, this.#text.read);
+    if (!this.#text.canShowDraft(draft)) return this.#postpone(draft);
+    if (this.#text.read !== null) this.#show(draft, this.#text.read);
     this.#slot.storeSoon(() => (isClosed() ? draft : this.unsaved));
     if (isClosed()) this.flush();
   }
 
   #restore(draft: Draft | null, read: ReadResult): void {
     const { saving } = this.#context;
-    const canShow = draft === null ? this.#text.isEditable : this.#text.canShowDraft(draft);
-    this.#postponed = canShow ? null : draft;
-    if (!canShow) return;
+    if (draft !== null && !this.#text.canShowDraft(draft)) return this.#postpone(draft);
+    if (draft === null && !this.#text.isEditable) return;
     const previous = this.#previous;
     this.#previous = undefined;
     if (draft === null) {

@@ -1,6 +1,7 @@
 /** Drafts of an open key. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { json } from '../../conflicts/support.ts';
 import { open, settle, TEXT } from '../open-entry.ts';
 
 const FULL_DISK = { code: 'STORE_READ_ONLY', message: 'The disk is full.' };
@@ -46,4 +47,24 @@ test('a failed save of an empty note creates no sibling later', async (context) 
   next.close();
   await after(10_000);
   assert.deepEqual(api.values(), ['a']);
+});
+
+test('edits beside a postponed draft survive a failed save and a closed window', async (context) => {
+  const list = (text: string, done = false) => ({ items: [{ id: 'a', text, done }] });
+  const source = (text: string, done = false): string => JSON.stringify(list(text, done));
+  const contentType = 'application/json';
+  const { entry, api, drafts, after, again, theirs } = await open(context, {
+    there: [json('ada:1', list('Milk')), json('bo:1', list('Tea'))],
+    draft: { text: source('Rice'), saved: source('Salt'), contentType, context: 'old' },
+  });
+  entry.edit(source('Milk', true), 'items', false);
+  api.failures = [FULL_DISK];
+  await after(1_000);
+  const next = await again('next-window');
+  assert.equal(next.text, source('Milk', true));
+  await next.save();
+  await theirs(source('Salt'), contentType);
+  assert.equal(next.text, source('Rice'));
+  await next.save();
+  assert.deepEqual([api.values(), drafts.size], [[source('Rice')], 0]);
 });
