@@ -71,7 +71,11 @@ function typedIn(tree: Tree, cellFor: (decision: Decision) => Cell): string | un
     return cell.is === 'value' && cell.text !== undefined ? cellOf(`\0${texts.push(cell.text)}`) : cell;
   });
   if (texts.length === 0 || marked.is !== 'value') return undefined;
-  return JSON.stringify(marked.value).replace(/"\\u0000(\d+)"/g, (mark, number) => texts[Number(number) - 1] ?? mark);
+  // Numbers that nobody typed must keep their stored notation. An id stays, because it locates its row.
+  const typed = JSON.stringify(marked.value, (name, value: unknown) =>
+    typeof value === 'number' && name !== 'id' ? null : value,
+  );
+  return typed.replace(/"\\u0000(\d+)"/g, (mark, number) => texts[Number(number) - 1] ?? mark);
 }
 
 function bodyOf(input: MergeInput, fields: Fields): Body {
