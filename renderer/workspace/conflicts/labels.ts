@@ -6,6 +6,8 @@ import { formatDuration } from '../../ui/format/durations.ts';
 import type { ClockEvidence } from './model/clock-evidence.ts';
 import { visibleText } from '../../../main/shared/visible.ts';
 import { truncateValueView, type Links } from '../../content/columns/values/value-view.ts';
+import { checklistQuestion, itemChangeText } from './checklists/item-labels.ts';
+import { isItemDecision } from './checklists/items.ts';
 import { variantView } from './values/decision-view.ts';
 import { textIn } from '../../../main/shared/merge/text-merge.ts';
 import { summaryOf } from './passages/excerpt.ts';
@@ -23,20 +25,23 @@ export function questionLabel({ decisions: [first, second] }: Question): string 
 }
 
 /** Explains a question whose options do not visibly contradict each other. */
-export function reasonText({ decisions: [{ verdict, cause }, end] }: Question): string | undefined {
+export function reasonText({ decisions: [first, end] }: Question): string | undefined {
+  const { verdict, cause } = first;
   if (cause !== undefined) {
     const line = summaryOf(cause.line, [''], { is: 'page' }) || visibleText(cause.line);
     return passageText('cause', { kind: cause.kind, line });
   }
   if (verdict.state === 'auto' || end !== undefined) return undefined;
   if (verdict.why === 'same-number') return t('whySameNumber');
-  return verdict.why === 'interdependent' ? t('whyInterdependent') : undefined;
+  return checklistQuestion(first) ?? (verdict.why === 'interdependent' ? t('whyInterdependent') : undefined);
 }
 
 /** An answer as a short line of text. `cells` has one value for each decision of the question. */
 export function cellsText({ decisions }: Question, cells: readonly Cell[], links: Links): string {
   const texts = decisions.map((decision: NamedDecision, at) => {
     const cell = cells[at];
+    const change = isItemDecision(decision) ? itemChangeText(decision, cell) : undefined;
+    if (change !== undefined) return change;
     if (cell?.is !== 'value') return t(decision.base?.is === 'value' ? 'removed' : 'empty');
     const { kind, base, enclosure } = decision;
     const value =

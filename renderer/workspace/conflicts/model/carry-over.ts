@@ -13,6 +13,7 @@ import { ABSENT, cellKey, type Cell, type Decision } from '../../../../main/shar
 import { splitLinesWithEndings } from '../../../../main/shared/merge/text-diff.ts';
 import { textIn } from '../../../../main/shared/merge/text-merge.ts';
 import { fingerprint } from '../../../client/fingerprint.ts';
+import { isItemDecision, upgradeTypedItem } from '../checklists/items.ts';
 import { phrasingOf } from '../passages/phrases.ts';
 import { bothOf } from './keep-both.ts';
 import { passagesOf, type MergeModel } from './merge-model.ts';
@@ -135,7 +136,10 @@ function carrierOf(before: Snapshot, current: Choices, after: MergeModel): (choi
 
   function keep(question: Question, decision: Decision, choices: Choices): Kept | undefined {
     const { id, kind } = decision;
-    const choice = choices[id];
+    const choice = upgraded(decision, choices[id]);
+    // If a version is no longer a checklist, an item's text would be read as JSON.
+    const isStrayItem = choice?.take === 'edit' && choice.done !== undefined && !isItemDecision(decision);
+    if (isStrayItem) return undefined;
     if (unchanged.has(question)) {
       const same = sameChoice(decision, choice);
       return same && { id, choice: same, from: [id] };
@@ -158,6 +162,11 @@ function carrierOf(before: Snapshot, current: Choices, after: MergeModel): (choi
       const isWhole = kept.length === question.decisions.length && answers.size === 1;
       return isWhole || question.decisions[0].cause === undefined ? kept : [];
     });
+}
+
+function upgraded(decision: Decision, choice: Choice | undefined): Choice | undefined {
+  const isJsonItem = isItemDecision(decision) && choice?.take === 'edit' && choice.done === undefined;
+  return isJsonItem ? { ...choice, ...upgradeTypedItem(decision, choice.text) } : choice;
 }
 
 /**

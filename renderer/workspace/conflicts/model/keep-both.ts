@@ -12,18 +12,20 @@ import {
 import { canonical, isArray, type Json } from '../../../../main/shared/merge/json-value.ts';
 import { isBlankLine, isItem } from '../../../../main/shared/merge/outline.ts';
 import { splitLinesWithEndings } from '../../../../main/shared/merge/text-diff.ts';
+import { isItemDecision, type ChecklistDecision } from '../checklists/items.ts';
 import { phrasingOf, withAllChanges } from '../passages/phrases.ts';
 
 /** Combines texts, or unites lists. Returns `undefined` if the field's kind allows neither, or a sentence would double. */
-export function bothOf(decision: Decision): Cell | undefined {
+export function bothOf(decision: ChecklistDecision): Cell | undefined {
   const { kind, base, cells, verdict, declared } = decision;
-  if (kind !== 'field' && kind !== 'text') return undefined;
+  if ((kind !== 'field' && kind !== 'text') || decision.checklist === 'structure') return undefined;
   if (decision.cause !== undefined) return joinedOf(verdict);
   const baseKey = base === undefined ? undefined : cellKey(base);
   const distinct = new Map(cells.map((cell) => [cellKey(cell), cell]));
   const changed = [...distinct].flatMap(([key, cell]) => (cell.is === 'value' && key !== baseKey ? [cell.value] : []));
   if (changed.length < 2) return undefined;
   const joined = joinedOf(verdict);
+  if (isItemDecision(decision)) return joined;
   if (kind === 'text') return joined ?? (changed.every(isString) ? bothTexts(decision, changed) : undefined);
   const values = changed.filter((value) => !isEmptyValue(value));
   const allows = (combination: Combination): boolean =>

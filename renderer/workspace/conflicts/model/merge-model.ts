@@ -2,10 +2,8 @@
 import type { Api, ColumnSpec, ReadResult, Sibling, TableSchema } from '../../../../main/contract/index.ts';
 import { declaredFields } from '../../../../main/shared/fields/column-types.ts';
 import { withCurrentNames } from '../../../../main/shared/columns/renamed-record.ts';
-import { itemText, rowsById } from '../../../../main/shared/merge/array-rows.ts';
 import { bodyFieldOf } from '../../../../main/shared/merge/body-field.ts';
-import type { Decision } from '../../../../main/shared/merge/decision.ts';
-import { isObject, member, type Json } from '../../../../main/shared/merge/json-value.ts';
+import { isObject } from '../../../../main/shared/merge/json-value.ts';
 import { periodsOf, type Period } from '../../../../main/shared/merge/periods.ts';
 import type { Passage } from '../../../../main/shared/merge/text-merge.ts';
 import { titleOfRow } from '../../../../main/shared/meaning/rows.ts';
@@ -14,19 +12,17 @@ import { visible } from '../../../../main/shared/visible.ts';
 import { t } from '../../../content/columns/messages.ts';
 import { languageOf, recordKindOf, type RecordKind } from '../../../../main/shared/content-type.ts';
 import { shapeOf } from '../../../content/forms/shape.ts';
+import { checklistModel, isChecklistMerge } from '../checklists/item-decisions.ts';
+import type { ChecklistDecision } from '../checklists/items.ts';
 import { NoteStructure, type Enclosure } from '../passages/note-structure.ts';
 import { mergeInput, type Column } from './siblings.ts';
 
 export type MergeModel = Model<Column>;
 
-export interface NamedDecision extends Decision {
-  /** For an order, the texts of a checklist's items by `#id`. */
-  readonly itemNames?: ReadonlyMap<string, string>;
+export interface NamedDecision extends ChecklistDecision {
   /** Present for a passage of Markdown. */
   readonly enclosure?: Enclosure;
 }
-
-const ITEM_CHARS_MAX = 60;
 
 export function mergeModel(
   read: Pick<ReadResult, 'siblings' | 'base' | 'baseIsOld'>,
@@ -38,19 +34,16 @@ export function mergeModel(
     siblings: read.siblings.map((sibling) => withCurrentNames(sibling, specs)),
     ...(read.base && { base: withCurrentNames(read.base, specs) }),
   });
-  const itemNames = new Map([...input.columns, input.base].flatMap((version) => itemNamesIn(version?.json)));
   const body = bodyFieldOf(specs);
-  const names = new Map(itemNames);
-  if (!specs.some(({ field }) => field === body)) names.set(body, t('pageText'));
-  const model = modelOf(input, {
-    shown: (name) => visible(names.get(name) ?? name),
+  const isBodyDeclared = specs.some(({ field }) => field === body);
+  const fields = {
+    shown: (name: string) => visible(name === body && !isBodyDeclared ? t('pageText') : name),
     declared: declaredFields(specs),
     periods,
-  });
+  };
+  const model = isChecklistMerge(input) ? checklistModel(input, (one) => modelOf(one, fields)) : modelOf(input, fields);
   const located = locatedPassages(model);
-  const named = (one: Decision): NamedDecision =>
-    one.kind === 'order' ? { ...one, itemNames } : (located.get(one.id) ?? one);
-  return { ...model, decisions: model.decisions.map(named) };
+  return { ...model, decisions: model.decisions.map((one) => located.get(one.id) ?? one) };
 }
 
 /** The structure of a note or of a record's body; `undefined` for plain text. */
@@ -72,18 +65,6 @@ function locatedPassages(model: MergeModel): ReadonlyMap<string, NamedDecision> 
     located.set(decision.id, { ...decision, label, enclosure: structure.enclosureOf(index) });
   }
   return located;
-}
-
-function itemNamesIn(json: Json | undefined): readonly (readonly [string, string])[] {
-  const items = rowsById((isObject(json) ? member(json, 'items') : json) ?? null) ?? [];
-  return [...items].flatMap(([id, item]) => {
-    const text =
-      itemText(item)
-        ?.slice(0, ITEM_CHARS_MAX)
-        .replace(/[\s\p{Cs}]+/gu, ' ')
-        .trim() ?? '';
-    return text === '' ? [] : [[`#${id}`, text] as const];
-  });
 }
 
 /** The kind of the merged item; `undefined` if only deletions are known. */

@@ -3,6 +3,7 @@ import type { Encoding } from '../../../../main/contract/index.ts';
 import { cellOf, type Cell, type Decision } from '../../../../main/shared/merge/decision.ts';
 import type { Json } from '../../../../main/shared/merge/json-value.ts';
 import { buildMergedText } from '../../../../main/shared/merge/merge-model.ts';
+import { isItemDecision, typedItem } from '../checklists/items.ts';
 import type { MergeModel } from './merge-model.ts';
 import { chosenCell, needsReview, type Choices } from './resolution.ts';
 import type { Column } from './siblings.ts';
@@ -85,5 +86,6 @@ function bytesOf(
 }
 
 function markFor(decision: Decision): Json {
+  if (isItemDecision(decision)) return typedItem(decision, { text: `${decision.label} ${UNDECIDED}`, done: false });
   return decision.kind === 'text' ? `${UNDECIDED}\n` : UNDECIDED;
 }

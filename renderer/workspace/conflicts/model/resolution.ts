@@ -5,8 +5,10 @@ import { columnTypeOf, type ColumnType } from '../../../../main/shared/fields/co
 import { fieldKindOfValue } from '../../../../main/shared/fields/kinds.ts';
 import { systemNotation } from '../../../../main/shared/fields/notation.ts';
 import { valueJson, valueText } from '../../../../main/shared/meaning/values.ts';
+import { itemText } from '../../../../main/shared/merge/array-rows.ts';
 import { cellOf, type Cell, type Decision } from '../../../../main/shared/merge/decision.ts';
 import { parseLossless, type Json } from '../../../../main/shared/merge/json-value.ts';
+import { isItemDecision, itemIn, typedItem, type ChecklistDecision } from '../checklists/items.ts';
 import { pickedCell } from '../passages/phrases.ts';
 import { bothOf } from './keep-both.ts';
 import type { MergeModel } from './merge-model.ts';
@@ -20,6 +22,8 @@ export const choiceSchema = v.variant('take', [
     take: v.literal('edit'),
     text: v.string(),
     json: v.optional(v.string()),
+    /** The tick of a checklist item. */
+    done: v.optional(v.boolean()),
     review: v.optional(v.literal(true)),
   }),
 ]);
@@ -91,6 +95,8 @@ export function chosenCell(model: MergeModel, decision: Decision, choices: Choic
     case 'phrases':
       return pickedCell(decision, choice.picks);
     case 'edit':
+      if (!isEditable(decision)) return undefined;
+      if (isItemDecision(decision)) return cellOf(typedItem(decision, choice));
       return choice.json === undefined ? parseEdit(decision, choice.text) : jsonCell(choice.json);
     case 'all':
       return undefined;
@@ -102,8 +108,8 @@ export function needsReview(choice: Choice | undefined): boolean {
 }
 
 /** Whether the user can give a result that no version has. */
-export function isEditable({ kind }: Decision): boolean {
-  return kind !== 'existence' && kind !== 'whole' && kind !== 'order';
+export function isEditable({ kind, checklist }: ChecklistDecision): boolean {
+  return kind !== 'existence' && kind !== 'whole' && kind !== 'order' && checklist !== 'structure';
 }
 
 /**
@@ -130,6 +136,7 @@ function valuesOf({ base, cells }: Decision): readonly Json[] {
 
 /** The text for editing a cell: the input of its column, the raw string if all variants are strings, or else JSON. */
 export function editText(decision: Decision, cell: Cell | undefined): string {
+  if (isItemDecision(decision)) return itemText(itemIn(cell) ?? {}) ?? '';
   if (cell?.is !== 'value' || (cell.value === null && isEditedAsText(decision))) return '';
   const spec = inputSpecOf(decision);
   if (spec !== undefined) return valueText(cell.value, spec, systemNotation());
@@ -172,6 +179,7 @@ function jsonCell(json: string): Cell | undefined {
 
 /** True if the value is edited as raw text rather than as JSON. */
 export function isEditedAsText(decision: Decision): boolean {
+  if (isItemDecision(decision)) return true;
   if (decision.kind === 'text' || decision.kind === 'type' || inputTypeOf(decision) !== undefined) return true;
   const isText = decision.declared?.combination === 'join';
   return valuesOf(decision).every((value) => (isText ? typeof value !== 'object' : typeof value === 'string'));

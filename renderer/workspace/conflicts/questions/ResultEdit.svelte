@@ -10,6 +10,8 @@
   import { getFieldLabels } from '../../../content/columns/field-labels.ts';
   import { today } from '../../../content/forms/today.ts';
   import ErrorText from '../../../ui/feedback/ErrorText.svelte';
+  import { isDone, isItemDecision, itemIn } from '../checklists/items.ts';
+  import { t as itemText } from '../checklists/messages.ts';
   import { editText, inputTypeOf, isAddition, isEditedAsText, type Choice } from '../model/resolution.ts';
   import { getMerge } from '../merge.svelte.ts';
   import { EditedText } from '../../../content/text/edited-text.svelte.ts';
@@ -45,6 +47,7 @@
   /** The time of day that a date keeps when only its day is chosen. */
   let time = '';
   const column = $derived(inputTypeOf(decision));
+  const isItem = $derived(isItemDecision(decision));
   const cell = $derived(merge.cellOf(decision));
   const value = $derived(cell?.is === 'value' ? cell.value : undefined);
   const date = $derived(
@@ -79,7 +82,8 @@
     chooseText(written);
   }
 
-  function chooseText(written: string): void {
+  function chooseText(written: string, done = isDone(itemIn(initial))): void {
+    if (isItem) return merge.choose(decision.id, { take: 'edit', text: written, done });
     const context = { notation: systemNotation(), today: today(), time };
     const read = column?.control === 'calendar' ? readDate(written, context) : undefined;
     merge.choose(decision.id, { take: 'edit', text: written, ...(read !== undefined && { json: `"${read}"` }) });
@@ -110,7 +114,8 @@
   function onkeydown(event: KeyboardEvent): void {
     if (event.isComposing) return;
     if (event.altKey && event.key === 'ArrowDown') return calendar?.open();
-    if (event.key !== 'Enter' || column === undefined || event.ctrlKey || event.metaKey) return onUndoRedo(event);
+    const isOneLine = column !== undefined || (isItem && !event.shiftKey);
+    if (event.key !== 'Enter' || !isOneLine || event.ctrlKey || event.metaKey) return onUndoRedo(event);
     event.preventDefault();
     if (choice?.take !== 'edit') chooseText(text);
     if (!invalid) void close();
@@ -184,8 +189,32 @@
     />
   {/if}
 {/if}
+{#if isItem && choice?.take === 'edit'}
+  <label class="small-print">
+    <input
+      type="checkbox"
+      checked={isDone(itemIn(initial))}
+      disabled={merge.phase !== 'merging'}
+      data-testid="result-done"
+      onchange={(event) => chooseText(text, event.currentTarget.checked)}
+    />
+    {itemText('done')}
+  </label>
+{/if}
 
 <style>
+  label {
+    display: flex;
+    align-items: center;
+    justify-self: start;
+    gap: var(--space-2);
+    min-height: 1.5rem;
+    cursor: pointer;
+  }
+  input {
+    margin: 0;
+    accent-color: var(--accent);
+  }
   button {
     min-height: 1.5rem;
     margin-block: -0.09375rem;

@@ -4,6 +4,7 @@
   import { joinedOf, type Cell, type Decision } from '../../../../main/shared/merge/decision.ts';
   import { isReversed } from '../../../../main/shared/merge/periods.ts';
   import Button from '../../../ui/controls/Button.svelte';
+  import { isItemDecision } from '../checklists/items.ts';
   import { getMerge } from '../merge.svelte.ts';
   import { t } from '../messages.ts';
   import { editText, type Choice } from '../model/resolution.ts';
@@ -29,10 +30,13 @@
     isPeriod && isTyped && start?.is === 'value' && end?.is === 'value' && isReversed(start.value, end.value),
   );
 
-  /** Editing starts from the current result, or else from the first card. */
+  /** Editing starts from the current result, or else from the first card. A removed item has no text to edit. */
   function startOf(one: Decision, at: number): Cell | undefined {
     const joined = one.cause && joinedOf(one.verdict);
-    return merge.cellOf(one) ?? joined ?? (question && merge.optionsOf(question)[0]?.cells[at]);
+    const cards = question === undefined ? [] : merge.optionsOf(question).map(({ cells }) => cells[at]);
+    return [merge.cellOf(one), joined, ...cards].find((cell) =>
+      isItemDecision(one) ? cell?.is === 'value' : cell !== undefined,
+    );
   }
 
   /** A question's decisions are answered together, so all become typed values at once. */

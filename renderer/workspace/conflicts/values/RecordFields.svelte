@@ -1,8 +1,10 @@
 <script lang="ts">
-  /** A version of a record, with each value under its column's label. */
+  /** A version of a record, with each value under its column's label. A checklist's items come first. */
   import { isObject, member, parseLossless } from '../../../../main/shared/merge/json-value.ts';
   import { visible } from '../../../../main/shared/visible.ts';
   import { getFieldLabels } from '../../../content/columns/field-labels.ts';
+  import { shapeOf } from '../../../content/forms/shape.ts';
+  import ItemList from '../checklists/ItemList.svelte';
   import ComparedValue from './ComparedValue.svelte';
   import { isWords } from './decision-view.ts';
   import { t } from '../messages.ts';
@@ -23,10 +25,14 @@
   const labels = getFieldLabels();
   const record = $derived(parseLossless(json));
   const before = $derived(against === undefined ? undefined : parseLossless(against));
+  const isChecklist = $derived(record !== undefined && shapeOf(json).form === 'checklist');
+  const fields = $derived(
+    isObject(record) ? labels.fieldsOf(record).filter((field) => !isChecklist || field !== 'items') : [],
+  );
 </script>
 
-{#if isObject(record)}
-  {const fields = $derived(labels.fieldsOf(record))}
+{#if isChecklist}<ItemList checklist={record} against={before} />{/if}
+{#if isObject(record) && (fields.length > 0 || !isChecklist)}
   <dl>
     {#each fields.slice(0, FIELDS_MAX) as field (field)}
       {const value = $derived(member(record, field))}
@@ -52,7 +58,7 @@
     {/each}
   </dl>
   {#if fields.length > FIELDS_MAX}<p class="small-print">{t('moreRows', { count: fields.length - FIELDS_MAX })}</p>{/if}
-{:else}
+{:else if !isChecklist}
   <p><UndecidedText text={record === undefined ? json : labels.view('', record).text} /></p>
 {/if}
 

@@ -3,6 +3,9 @@
   import type { Cell } from '../../../../main/shared/merge/decision.ts';
   import { visibleText } from '../../../../main/shared/visible.ts';
   import { getFieldLabels } from '../../../content/columns/field-labels.ts';
+  import { itemChangeText } from '../checklists/item-labels.ts';
+  import { differingMembers, isItemDecision, itemIn } from '../checklists/items.ts';
+  import ItemValue from '../checklists/ItemValue.svelte';
   import ComparedValue from './ComparedValue.svelte';
   import { isWords, variantDetail, variantView } from './decision-view.ts';
   import { textIn } from '../../../../main/shared/merge/text-merge.ts';
@@ -23,7 +26,14 @@
   const { links } = getFieldLabels();
 </script>
 
-{#if cell.is === 'value' && decision.kind === 'text'}
+{#if isItemDecision(decision)}
+  {const item = $derived(itemIn(cell))}
+  {#if item === undefined}
+    {itemChangeText(decision, cell)}
+  {:else}
+    <ItemValue {item} against={itemIn(against)} members={differingMembers(decision)} {charsMax} />
+  {/if}
+{:else if cell.is === 'value' && decision.kind === 'text'}
   {const { enclosure } = $derived(decision)}
   {#if textIn(cell).trim() === ''}
     <span class="none small-print">
@@ -44,7 +54,7 @@
     view={variantView(cell.value, decision, links)}
     against={against?.is === 'value' ? variantView(against.value, decision, links).text : undefined}
     marksWhole={false}
-    isWords={isWords(cell.value)}
+    isWords={decision.itemNames === undefined && isWords(cell.value)}
     {charsMax}
   />{#if detail !== undefined}<span class="detail fine-print">{visibleText(detail)}</span>{/if}
 {:else}

@@ -2,18 +2,23 @@
 import { columnTypeOf } from '../../../../main/shared/fields/column-types.ts';
 import { fieldKindOfValue } from '../../../../main/shared/fields/kinds.ts';
 import { systemNotation } from '../../../../main/shared/fields/notation.ts';
-import { canonical, isArray, type Json } from '../../../../main/shared/merge/json-value.ts';
+import { canonical, isArray, isObject, type Json } from '../../../../main/shared/merge/json-value.ts';
 import type { LinkedRecord, LinkedRecords } from '../../../content/columns/linked-records.svelte.ts';
 import { namesakeDetail } from '../../../content/columns/namesakes.ts';
 import { valueView, type Links, type ValueView } from '../../../content/columns/values/value-view.ts';
+import { orderText } from '../checklists/item-labels.ts';
+import { isDone, isItemDecision } from '../checklists/items.ts';
 import type { NamedDecision } from '../model/merge-model.ts';
 
 type LinkedTables = Links & Pick<LinkedRecords, 'columnsOf'>;
 
 /** A field's value is shown as its table shows it. */
-export function variantView(value: Json, { kind, declared, itemNames }: NamedDecision, links: Links): ValueView {
+export function variantView(value: Json, decision: NamedDecision, links: Links): ValueView {
+  const { kind, declared, itemNames } = decision;
   if (kind === 'order' && isArray(value))
-    return { shape: 'text', text: value.map((id) => itemNames?.get(`#${canonical(id)}`) ?? canonical(id)).join('\n') };
+    return { shape: 'text', text: itemNames ? orderText(value, decision) : value.map(canonical).join('\n') };
+  if (isItemDecision(decision) && isObject(value))
+    return valueView({ ...value, done: isDone(value) }, undefined, links);
   if (kind !== 'field' && typeof value === 'string') return { shape: 'text', text: value };
   return valueView(value, declared?.spec, links);
 }

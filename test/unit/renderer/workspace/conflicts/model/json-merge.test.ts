@@ -40,7 +40,7 @@ const EXAMPLES: readonly Example[] = [
     what: 'text and tick of one item',
     base: [{ id: 1, text: 'a', done: false }],
     siblings: [[{ id: 1, text: 'b', done: false }], [{ id: 1, text: 'a', done: true }]],
-    rows: ['a › text: interdependent', 'a › done: interdependent'],
+    rows: ['a: changed-differently'],
   },
   { what: 'conflicting changes', base: { a: 1 }, siblings: [{ a: 2 }, { a: 3 }], rows: ['a: changed-differently'] },
   { what: 'edited against removed', base: { a: 1 }, siblings: [{ a: 2 }, {}], rows: ['a: edited-removed'] },

@@ -80,8 +80,8 @@ test('two names of one choice are no question', () => {
 test('items of a checklist are named by their text', () => {
   const [a, b, c] = ['Milk', 'Tea', 'Rice'].map((text, id) => ({ id, text, done: false }));
   const { decisions } = mergeModel(jsonReading({ items: [a, b] }, [{ items: [b, a] }, { items: [a, b, c] }]));
-  assert.equal(variantView([1, 0], decisions[0]!, NO_LINKS).text, 'Tea\nMilk');
-  assert.deepEqual([decisions[1]!.label, variantView(c!, decisions[1]!, NO_LINKS).text], ['items › Rice', '☐ Rice']);
+  assert.equal(variantView([1, 0], decisions[0]!, NO_LINKS).text, 'Tea → Milk');
+  assert.deepEqual([decisions[1]!.label, variantView(c!, decisions[1]!, NO_LINKS).text], ['Rice', '☐ Rice']);
 });
 
 test('a negative sum is not offered if no version is negative', () => {
