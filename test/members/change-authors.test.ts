@@ -5,6 +5,7 @@ import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
 import fc from 'fast-check';
 import type { Api, KeyName } from '../../main/contract/index.ts';
+import { bothOf } from '../../renderer/workspace/conflicts/model/keep-both.ts';
 import { TIMEOUT } from '../patience.ts';
 import { type Device, formTeam } from './virtual-team.ts';
 
@@ -127,6 +128,67 @@ for (const [kind, format] of Object.entries(FORMATS))
     }
     await assertNotified(losers);
   });
+
+test('whichever cards of a checklist are chosen, the right people are named and notified', TIMEOUT, async (t) => {
+  const { put, open, assertNotified, ...devices } = await setUp(t);
+  const original = [0, 1].map((id) => ({ id, text: ORIGINAL[id]!, done: false }));
+  type Item = (typeof original)[number];
+  const losers: string[] = [];
+  for (const [run, [left, right]] of stories.entries()) {
+    const key = `k${run}`;
+    const start = await put(devices.anna, key, { items: original });
+    const sides = [];
+    for (const [index, edits] of [left, right].entries()) {
+      let [items, context] = [original, start];
+      let changes: { by: string; id: number; does: string; isIn: (item: Item | undefined) => boolean }[] = [];
+      for (const [step, { by, place, roll }] of edits.entries()) {
+        const id = place % original.length;
+        const item = items.find((one) => one.id === id);
+        if (item === undefined) continue;
+        // One side may tick an item and the other may remove it, so that no two people make the same change.
+        const does = roll > 1 || item.done ? 'text' : id === index ? 'done' : 'remove';
+        const next =
+          does === 'done'
+            ? { ...item, done: true }
+            : { ...item, text: `W${'lr'.charAt(index)}${'abcd'.charAt(step)}W` };
+        items = items.flatMap((one) => (one !== item ? one : does === 'remove' ? [] : next));
+        changes = changes.filter((one) => one.id !== id || (does !== 'remove' && one.does !== does));
+        changes.push({
+          by,
+          id,
+          does,
+          isIn: (one) => (does === 'remove' ? one === undefined : one?.[does] === next[does]),
+        });
+        context = await put(devices[by], key, { items }, context);
+      }
+      sides.push({ changes, value: JSON.stringify({ items }) });
+    }
+    const merge = await open(key);
+    for (const { question, columns, credits } of cardsOf(merge)) {
+      const own = sides.find(({ value }) => value === merge.model?.columns[columns[0]!]?.value);
+      const made = own?.changes.filter(({ id }) => question.decisions[0].label === ORIGINAL[id]) ?? [];
+      const named = credits.flatMap(({ authors, at }) => authors.map(({ person }) => (at && person) ?? 'unknown'));
+      assert.deepEqual(distinct(named), distinct(made.map(({ by }) => by)), `${key} ${question.id}`);
+    }
+    for (const [at, question] of merge.questions.entries()) {
+      const cards = merge.optionsOf(question).map(({ choices }) => choices);
+      if (bothOf(question.decisions[0])) cards.push({ [question.id]: { take: 'both' } });
+      merge.chooseAll(cards[(run + at) % cards.length]!);
+    }
+    await merge.save();
+    const result = JSON.parse(merge.saved?.value?.value ?? assert.fail(key)) as { items: Item[] };
+    for (const { changes } of sides) {
+      const lost = changes.filter(({ id, isIn }) => !isIn(result.items.find((one) => one.id === id)));
+      for (const { id } of lost)
+        assert.ok(
+          sides.every((one) => one.changes.some((change) => change.id === id)),
+          key,
+        );
+      losers.push(...distinct(lost.filter(({ by }) => by !== 'anna').map(({ by }) => `${by} ${key}`)));
+    }
+  }
+  await assertNotified(losers);
+});
 
 test('a price keeps its author and time after an offline spell, and after an undo', TIMEOUT, async (t) => {
   const { team, anna, ben, cleo, put, open, assertNotified } = await setUp(t);
