@@ -133,14 +133,15 @@ test('whichever cards of a checklist are chosen, the right people are named and 
   const { put, open, assertNotified, ...devices } = await setUp(t);
   const original = [0, 1].map((id) => ({ id, text: ORIGINAL[id]!, done: false }));
   type Item = (typeof original)[number];
+  type Change = { by: string; id: number; does: string; isIn: (item: Item | undefined) => boolean };
   const losers: string[] = [];
   for (const [run, [left, right]] of stories.entries()) {
     const key = `k${run}`;
     const start = await put(devices.anna, key, { items: original });
-    const sides = [];
+    const sides: { changes: Change[]; value: string }[] = [];
     for (const [index, edits] of [left, right].entries()) {
       let [items, context] = [original, start];
-      let changes: { by: string; id: number; does: string; isIn: (item: Item | undefined) => boolean }[] = [];
+      let changes: Change[] = [];
       for (const [step, { by, place, roll }] of edits.entries()) {
         const id = place % original.length;
         const item = items.find((one) => one.id === id);

@@ -64,7 +64,7 @@ function byItem(tree: Tree, path: readonly string[], { base, columns }: MergeInp
   const lists = [base, ...columns].map((version) => version && rowsById(listOf(version) ?? null));
   const [before, ...versions] = lists;
   const itemNames = new Map(
-    [...tree.rows.keys()].map((id) => [id, nameOf(lists.flatMap((items) => items?.get(id) ?? []))]),
+    [...tree.rows.keys()].map((id) => [id, nameOf(lists.map((items) => items?.get(id)).filter(isObject))]),
   );
   const rows = [...tree.rows].map(([id, row]): [string, Tree] => {
     if (row.is === 'settled') return [id, row];

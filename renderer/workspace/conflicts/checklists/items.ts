@@ -37,7 +37,7 @@ export function isDone(item: JsonObject | undefined): boolean {
 
 /** The names of the members in which the original and the versions differ. */
 export function differingMembers({ base, cells }: Decision): readonly string[] {
-  const items = [base, ...cells].flatMap((cell) => itemIn(cell) ?? []);
+  const items = [base, ...cells].map(itemIn).filter(isObject);
   const [first = {}] = items;
   return namesIn(items).filter((name) => items.some((item) => !isSameValue(member(item, name), member(first, name))));
 }
@@ -45,7 +45,7 @@ export function differingMembers({ base, cells }: Decision): readonly string[] {
 /** The item with a typed text. Each other member has the value of the first version that changed it. */
 export function typedItem({ base, cells }: Decision, { text, done }: TypedItem): JsonObject {
   const before = itemIn(base) ?? {};
-  const versions = cells.flatMap((cell) => itemIn(cell) ?? []);
+  const versions = cells.map(itemIn).filter(isObject);
   const item = jsonObjectFromEntries(
     namesIn([before, ...versions]).flatMap((name) => {
       const source = versions.find((one) => !isSameValue(member(one, name), member(before, name))) ?? before;
