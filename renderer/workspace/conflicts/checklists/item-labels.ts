@@ -1,4 +1,5 @@
 /** Display texts for the questions of a checklist. */
+import { mergeOrder } from '../../../../main/shared/merge/array-rows.ts';
 import type { Cell, Decision } from '../../../../main/shared/merge/decision.ts';
 import { canonical, isArray, type Json } from '../../../../main/shared/merge/json-value.ts';
 import { differingMembers, isDone, isItemDecision, itemIn, type ChecklistDecision } from './items.ts';
@@ -31,8 +32,10 @@ export function orderText(ids: readonly Json[], { base, cells, itemNames }: Chec
     cell?.is === 'value' && isArray(cell.value) ? [new Set(cell.value.map(canonical))] : [],
   );
   const isShared = (id: string): boolean => lists.filter((list) => list.has(id)).length > 1;
-  const others = lists.map((list) => [...list].filter(isShared));
-  const own = ids.map(canonical).filter(isShared);
+  const shared = lists.map((list) => [...list].filter(isShared));
+  // Choosing an order removes nothing, so every card has the same items.
+  const others = shared.map((list) => mergeOrder(list, shared));
+  const own = mergeOrder(ids.map(canonical).filter(isShared), shared);
   const start = own.findIndex((id, at) => others.some((list) => list[at] !== id));
   const last = own.findLastIndex((id, at) => others.some((list) => list.at(at - own.length) !== id));
   const names = own.map((id) => itemNames?.get(id) ?? id);

@@ -56,6 +56,8 @@
     {t('askExistence')}
   {:else if decision.kind === 'whole'}
     {t('askFile')}
+  {:else if decision.itemNames !== undefined}
+    {decision.label}
   {:else if decision.cause !== undefined}
     {reasonText(question)}
   {:else}

@@ -16,6 +16,7 @@
   import { getMerge } from '../merge.svelte.ts';
   import { EditedText } from '../../../content/text/edited-text.svelte.ts';
   import { undoCommandOf } from '../../../ui/keyboard/undo-command.ts';
+  import ComparedValue from '../values/ComparedValue.svelte';
   import ValueText from '../values/ValueText.svelte';
   import { t } from '../messages.ts';
 
@@ -170,7 +171,9 @@
   >
     {#if choice?.take === 'edit'}
       <span class="visually-hidden">{t('editResult', { label })}</span>
-      {#if cell === undefined}{t('resultInvalid')}{:else}<ValueText {decision} {cell} absentWords={t('empty')} />{/if}
+      {#if cell === undefined}{t('resultInvalid')}{:else if isItem}<ComparedValue
+          view={{ shape: 'text', text }}
+        />{:else}<ValueText {decision} {cell} absentWords={t('empty')} />{/if}
     {:else}
       {t(large ? 'anotherText' : 'anotherValue')}
     {/if}

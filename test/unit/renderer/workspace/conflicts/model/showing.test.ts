@@ -84,6 +84,12 @@ test('items of a checklist are named by their text', () => {
   assert.deepEqual([decisions[1]!.label, variantView(c!, decisions[1]!, NO_LINKS).text], ['Rice', '☐ Rice']);
 });
 
+test('an order shows only the items that differ, even beside a removal', () => {
+  const list = (ids: string) => ids.split('').map((id) => ({ id, text: id }));
+  const { decisions } = mergeModel(jsonReading(list('abcde'), [list('bdce'), list('abedc')]));
+  assert.equal(variantView(['b', 'd', 'c', 'e'], decisions[0]!, NO_LINKS).text, '… → d → c → e');
+});
+
 test('a negative sum is not offered if no version is negative', () => {
   const [less, more] = [
     [5, 7],
