@@ -57,6 +57,14 @@ export interface Cause {
   readonly line: string;
 }
 
+/** One answer to a cause's question: a passage with the changes of all versions that agree with each other. */
+export interface CauseSide {
+  readonly columns: readonly number[];
+  readonly cell: Cell;
+  /** The side has only the changes that agree with every version. */
+  readonly isOriginal: boolean;
+}
+
 export interface Decision {
   /** Derived from the path or line range, so it is stable across reads. */
   readonly id: string;
@@ -74,6 +82,8 @@ export interface Decision {
   /** The ids of the decisions about a start and an end that are one question. Both decisions have it. */
   readonly period?: { readonly start: string; readonly end: string };
   readonly cause?: Cause;
+  /** In the same order for all decisions of a cause. Absent if each version stands alone. */
+  readonly sides?: readonly CauseSide[];
 }
 
 export const ABSENT: Cell = { is: 'absent' };

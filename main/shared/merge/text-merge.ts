@@ -20,6 +20,7 @@
  *
  * Source: Khanna, Kunal, Pierce, "A Formal Investigation of Diff3", 2007.
  */
+import { causeSides } from './cause-sides.ts';
 import { withCauses, type Excerpt } from './causes.ts';
 import { Cutter, type Cut, type Span } from './cuts.ts';
 import { cellOf, decide, DELETED_CELL, interdependent, joinedOf, type Cell, type Decision } from './decision.ts';
@@ -331,9 +332,32 @@ function explained(
   ];
   const violations = unlawfulLines(base, sides, splitLinesWithEndings(buildText(passages, proposalOf)));
   const caused = withCauses(decisions, new Set(rejected), texts, violations);
-  return passages.map((one) =>
-    one.is === 'settled' ? one : { ...one, decision: caused.get(one.decision) ?? one.decision },
+  return withSides(
+    passages.map((one) =>
+      one.is === 'settled' ? one : { ...one, decision: caused.get(one.decision) ?? one.decision },
+    ),
   );
+}
+
+function withSides(passages: readonly Passage[]): readonly Passage[] {
+  const found = causeSides(decisionsAmong(passages), {
+    cellOf: proposalAmong,
+    linesOf: (cellFor) => splitLinesWithEndings(buildText(passages, cellFor)),
+  });
+  return passages.map((one) => {
+    if (one.is === 'settled') return one;
+    const sides = found.get(one.decision);
+    return sides === undefined ? one : { ...one, decision: { ...one.decision, sides } };
+  });
+}
+
+/** As `proposalOf`, but for some of the versions. */
+function proposalAmong(decision: Decision, columns: readonly number[]): Cell {
+  if (changersOf(decision).every((column) => columns.includes(column))) return proposalOf(decision);
+  const cells = decision.cells.filter((_, column) => columns.includes(column));
+  const verdict = decide(decision.base, cells);
+  if (verdict === 'same') return decision.base ?? DELETED_CELL;
+  return proposalOf(withJoined({ ...decision, cells, verdict }, undefined));
 }
 
 /** Joins hunks that overlap or touch, so two insertions at the same position conflict. */

@@ -1,0 +1,81 @@
+/**
+ * Groups the versions in a cause's question into sides. The merge law accepts the changes of one side together, so
+ * choosing a side drops only the versions that contradict it.
+ *
+ *   Ann renames a heading │ Ben edits below it │ Cy edits below it      →   Ann · Ben and Cy
+ */
+import { groupBy } from '../group-by.ts';
+import { cellKey, sameCell, type CauseSide, type Cell, type Decision } from './decision.ts';
+import { unlawfulLines } from './merge-law.ts';
+import { normalizeLineContent } from './outline.ts';
+
+type Columns = readonly number[];
+
+export interface PartialMerges {
+  /** A passage with the changes of only these versions, or the original if they overlap. */
+  readonly cellOf: (decision: Decision, columns: Columns) => Cell;
+  /** The lines of the whole text, given each passage. */
+  readonly linesOf: (cellFor: (decision: Decision) => Cell) => readonly string[];
+}
+
+/** Returns the sides of each decision whose cause has versions that agree. */
+export function causeSides(
+  decisions: readonly Decision[],
+  merges: PartialMerges,
+): ReadonlyMap<Decision, readonly CauseSide[]> {
+  const caused = decisions.filter(({ cause, cells }) => cause !== undefined && cells.length > 2);
+  return new Map([...groupBy(caused, ({ cause }) => cause?.id).values()].flatMap((group) => sidesOf(group, merges)));
+}
+
+function sidesOf(group: readonly Decision[], merges: PartialMerges): readonly [Decision, readonly CauseSide[]][] {
+  const keyOf = (columns: Columns): string => group.map((one) => cellKey(merges.cellOf(one, columns))).join('\n');
+  // The order follows the texts, so that a draft's choice of a side survives new dots.
+  const changers = [...(group[0]?.cells.keys() ?? [])]
+    .filter((column) => group.some((one) => !sameCell(merges.cellOf(one, [column]), merges.cellOf(one, []))))
+    .sort((a, b) => (keyOf([a]) < keyOf([b]) ? -1 : 1));
+  const variants = [...groupBy(changers, (column) => keyOf([column])).values()];
+  const parties = partiesOf(variants, (columns) => agree(group, columns, merges));
+  if (parties.length === variants.length) return [];
+  const bystanders = changers.filter((column) => parties.length > 1 && parties.every((one) => one.includes(column)));
+  return group.map((decision) => [
+    decision,
+    [
+      ...parties.map((party) => ({
+        columns: party.filter((column) => !bystanders.includes(column)).sort((a, b) => a - b),
+        cell: merges.cellOf(decision, party),
+        isOriginal: false,
+      })),
+      { columns: [], cell: merges.cellOf(decision, bystanders), isOriginal: true },
+    ],
+  ]);
+}
+
+/** Each variant is in at least one party, and no party could take a further variant. */
+function partiesOf(variants: readonly Columns[], agrees: (columns: Columns) => boolean): readonly Columns[] {
+  const parties: Columns[][] = [];
+  for (const first of variants) {
+    if (parties.some((party) => party.includes(first))) continue;
+    const party = [first];
+    for (const other of variants) if (other !== first && agrees([...party, other].flat())) party.push(other);
+    parties.push(party);
+  }
+  return parties.map((party) => party.flat());
+}
+
+/** Checks the group's changes alone, and again among all changes, because the cause may be a separate question. */
+function agree(group: readonly Decision[], columns: Columns, { cellOf, linesOf }: PartialMerges): boolean {
+  const violations = (isApplied: (decision: Decision) => boolean): ReadonlyMap<string, unknown> => {
+    const textOf = (some: Columns): readonly string[] => linesOf((one) => cellOf(one, isApplied(one) ? some : []));
+    return unlawfulLines(
+      textOf([]),
+      columns.map((column) => textOf([column])),
+      textOf(columns),
+    );
+  };
+  if (violations((one) => group.includes(one)).size > 0) return false;
+  const unlawful = violations(() => true);
+  return group
+    .flatMap(({ cells }) => cells)
+    .flatMap((cell) => (cell.is === 'value' && typeof cell.value === 'string' ? cell.value.split('\n') : []))
+    .every((line) => !unlawful.has(normalizeLineContent(line)));
+}
