@@ -30,6 +30,7 @@ export default {
     nextWithKey: 'Nächster Konflikt ( ] )',
     oneAuthor: '{ $name } hat diese Versionen getrennt gespeichert, bevor sie synchronisiert wurden.',
     severalAuthors: '{ $names } haben { $subject } unabhängig voneinander bearbeitet.',
+    disputants: '{ $names } haben { $subject } unterschiedlich geändert.',
     noOriginal: 'Das Original ist nicht verfügbar.',
     resolvedDifferently: 'Derselbe Konflikt wurde von { $names } unterschiedlich gelöst.',
     chose: '{ $value } gewählt von { $names }',
@@ -126,7 +127,7 @@ export default {
      *[other] Die anderen fragen
     }`,
     askText: 'Welche Version ist richtig?',
-    undecided: '⟨offen⟩',
+    undecided: 'Offen',
     versionKeepsTitle: 'Die Version von { $name } behält diesen Titel.',
     othersGetTitles: `{ $count ->
       [one] Die andere Version wird separat gespeichert, mit dem Namen des Verfassers im Titel.

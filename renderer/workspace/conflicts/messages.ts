@@ -28,6 +28,7 @@ export const t = translator('conflicts', {
   nextWithKey: 'Next conflict ( ] )',
   oneAuthor: '{ $name } saved these versions separately, before they synced.',
   severalAuthors: '{ $names } edited { $subject } without seeing each other’s changes.',
+  disputants: '{ $names } made conflicting changes to { $subject }.',
   noOriginal: 'The original version isn’t available.',
   resolvedDifferently: '{ $names } resolved the same conflict in different ways.',
   chose: '{ $names } chose { $value }',
@@ -119,7 +120,7 @@ export const t = translator('conflicts', {
    *[other] Ask the others
   }`,
   askText: 'Which version is right?',
-  undecided: '⟨unresolved⟩',
+  undecided: 'Unresolved',
   versionKeepsTitle: 'The version by { $name } keeps this title.',
   othersGetTitles: `{ $count ->
     [one] The other version is saved separately, with the author’s name in the title.

@@ -6,6 +6,7 @@
   import { visible } from '../../../../main/shared/visible.ts';
   import IconButton from '../../../ui/controls/IconButton.svelte';
   import { getMerge } from '../merge.svelte.ts';
+  import { disputantsOf } from '../model/credits.ts';
   import { mergeTitle } from '../model/merge-model.ts';
   import { t } from '../messages.ts';
   import { visibleFolder } from '../../../client/folder-names.ts';
@@ -26,14 +27,8 @@
   const model = $derived(merge.model);
   /** The authors of the disputed changes, or of the versions if nothing is disputed. */
   const authors = $derived.by(() => {
-    const credits = merge.questions.flatMap((question) =>
-      merge
-        .optionsOf(question)
-        .flatMap(({ columns, isOriginal }) => (isOriginal ? [] : merge.creditsOf(columns, question.decisions))),
-    );
-    return (credits.length > 0 ? credits : merge.creditsOf([...(model?.columns.keys() ?? [])])).flatMap(
-      (credit) => credit.authors,
-    );
+    const disputants = disputantsOf(merge);
+    return disputants.length > 0 ? disputants : (model?.columns.flatMap((column) => column.authors) ?? []);
   });
   /** The other authors who are still in the team, by their current names. */
   const others = $derived(
@@ -84,7 +79,7 @@
       auto auto;
     align-items: center;
     gap: 0 var(--space-2);
-    padding: var(--space-4) var(--gutter) var(--space-1);
+    padding: var(--space-5) var(--gutter) var(--space-1);
   }
   nav,
   div {

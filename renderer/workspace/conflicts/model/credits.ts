@@ -14,6 +14,7 @@ import { writerNames } from '../../../client/writer-lists.ts';
 import { t } from '../messages.ts';
 import { authorNames, columnNames } from './column-names.ts';
 import { passagesOf, type MergeModel, type MergeRead } from './merge-model.ts';
+import type { Option, Question } from './questions.ts';
 import { authorOf, type Author } from './siblings.ts';
 
 export interface Credit {
@@ -44,6 +45,22 @@ export async function readMergeHistory(
   return api.history({ ...name, r: 'one', withOlder: true, parents: true, timeoutMs: HISTORY_TIMEOUT_MS }).then(
     ({ current = [], versions }) => [...current, ...versions],
     () => [],
+  );
+}
+
+interface CreditedQuestions {
+  readonly questions: readonly Question[];
+  optionsOf(question: Question): readonly Option[];
+  creditsOf(columns: readonly number[], decisions: readonly Decision[]): readonly Credit[];
+}
+
+/** The authors of the changes that the questions are about. */
+export function disputantsOf(merge: CreditedQuestions): readonly Author[] {
+  return merge.questions.flatMap((question) =>
+    merge
+      .optionsOf(question)
+      .flatMap(({ columns, isOriginal }) => (isOriginal ? [] : merge.creditsOf(columns, question.decisions)))
+      .flatMap(({ authors }) => authors),
   );
 }
 
