@@ -6,6 +6,7 @@
   import FileQuestion from './documents/FileQuestion.svelte';
   import { getMerge } from './merge.svelte.ts';
   import { t } from './messages.ts';
+  import { disputantsOf } from './model/credits.ts';
   import { passagesOf, type MergeModel } from './model/merge-model.ts';
   import type { Question } from './model/questions.ts';
   import { setNoteName } from './passages/note-context.ts';
@@ -24,7 +25,9 @@
   const automatic = $derived(merge.automatic.filter(isField));
   const passages = $derived(passagesOf(model));
   const file = $derived(model.decisions.find(({ kind }) => kind === 'whole'));
-  const authors = $derived(model.columns.flatMap((column) => column.authors));
+  const disputants = $derived(disputantsOf(merge));
+  const hasDisputants = $derived(new Set(disputants.map(writerShort)).size > 1);
+  const authors = $derived(hasDisputants ? disputants : model.columns.flatMap((column) => column.authors));
   const existence = $derived(merge.questions.find(({ decisions }) => decisions[0].kind === 'existence'));
   const isDeleted = $derived(model.existence !== undefined && merge.cellOf(model.existence)?.is === 'deleted');
 
@@ -37,7 +40,10 @@
     if (merge.read?.hasResolutions === true) return t('resolvedDifferently', { names });
     if (existence !== undefined) return deletionStory();
     const [name = '', other] = new Set(authors.map(writerShort));
-    const edits = other === undefined ? t('oneAuthor', { name }) : t('severalAuthors', { names, subject });
+    const edits =
+      other === undefined
+        ? t('oneAuthor', { name })
+        : t(hasDisputants ? 'disputants' : 'severalAuthors', { names, subject });
     return model.base === undefined ? `${edits} ${t('noOriginal')}` : edits;
   }
 
@@ -66,7 +72,6 @@
 <style>
   div {
     gap: var(--space-5);
-    max-width: 72rem;
   }
   p {
     color: var(--text-muted);

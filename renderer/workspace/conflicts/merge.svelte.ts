@@ -23,6 +23,7 @@ import {
   type MergeRead,
 } from './model/merge-model.ts';
 import { Credits, readMergeHistory, type Credit, type TextPart } from './model/credits.ts';
+import { bothOf } from './model/keep-both.ts';
 import { computeMergeOutcome } from './model/outcome.ts';
 import { inDisplayOrder } from './model/display-order.ts';
 import { chosenCell, reduce, UNTOUCHED, type Action, type Choice, type Choices } from './model/resolution.ts';
@@ -231,6 +232,12 @@ export class Merge {
     return this.#dotOrdered === null || made === undefined
       ? undefined
       : chosenCell(this.#dotOrdered, made, this.resolution.choices);
+  }
+
+  /** The result of "Keep both" as it would be saved, which is not in display order. */
+  bothOf({ id }: Decision): Cell | undefined {
+    const made = this.#dotOrderedById.get(id);
+    return made && bothOf(made);
   }
 
   choiceOf(decision: Decision): Choice | undefined {

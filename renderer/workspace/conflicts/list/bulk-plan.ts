@@ -57,10 +57,14 @@ export function planMerge(summary: ConflictSummary | 'unavailable', person: stri
 function discardedValues(model: MergeModel, decision: Decision, kept: Cell | undefined): PlannedChange['discarded'] {
   const { kind, base, cells, verdict } = decision;
   if (verdict.state === 'auto' && kept !== undefined) return [];
+  // The passage of a side contains the changes of all its versions.
+  const joined = (decision.sides ?? [])
+    .filter(({ cell }) => kept !== undefined && sameCell(cell, kept))
+    .flatMap(({ columns }) => columns.map((column) => cells[column]));
   const isDiscarded = (cell: Cell): boolean =>
     kind === 'existence'
       ? cell.is !== kept?.is
-      : cell.is !== 'deleted' && ![base, kept].some((other) => other !== undefined && sameCell(cell, other));
+      : cell.is !== 'deleted' && ![base, kept, ...joined].some((other) => other !== undefined && sameCell(cell, other));
   return cells
     .filter((cell, index) => isDiscarded(cell) && cells.findIndex((other) => sameCell(cell, other)) === index)
     .map((cell) => ({

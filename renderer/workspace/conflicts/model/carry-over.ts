@@ -219,11 +219,19 @@ function isOffered(decision: Decision, choice: Choice | undefined): boolean {
   return choice?.take !== 'both' || bothOf(decision) !== undefined;
 }
 
-/** Fingerprints a decision by its base, its distinct changed values, the offered sum and its period. */
-function decisionFingerprint({ base, cells, sum, period }: Decision): string {
+/** Fingerprints a decision by its base, its distinct changed values, the offered sum, its period and its sides. */
+function decisionFingerprint({ base, cells, sum, period, sides = [] }: Decision): string {
   const before = base === undefined ? null : cellKey(base);
   const changes = new Set(cells.map(cellKey).filter((key) => key !== before));
-  return fingerprint(JSON.stringify([before, [...changes].sort(), sum ?? null, ...(period ? [period] : [])]));
+  return fingerprint(
+    JSON.stringify([
+      before,
+      [...changes].sort(),
+      sum ?? null,
+      ...(period ? [period] : []),
+      ...sides.map(({ cell }) => cellKey(cell)),
+    ]),
+  );
 }
 
 function cellFingerprint(cell: Cell): string {

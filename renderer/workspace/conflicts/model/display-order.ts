@@ -47,13 +47,14 @@ function placeAmong({ authors }: Column, seen: readonly string[]): number {
 }
 
 function reorder(decision: Decision, order: readonly number[], placeOf: ReadonlyMap<number, number>): Decision {
-  const { cells, verdict } = decision;
-  const by =
-    verdict.state === 'auto' ? verdict.by.map((column) => placeOf.get(column) ?? column).sort((a, b) => a - b) : [];
+  const { cells, verdict, sides } = decision;
+  const placed = (columns: readonly number[]): readonly number[] =>
+    columns.map((column) => placeOf.get(column) ?? column).sort((a, b) => a - b);
   return {
     ...decision,
     cells: inOrder(cells, order),
-    verdict: verdict.state === 'auto' ? { ...verdict, by } : verdict,
+    verdict: verdict.state === 'auto' ? { ...verdict, by: placed(verdict.by) } : verdict,
+    ...(sides && { sides: sides.map((side) => ({ ...side, columns: placed(side.columns) })) }),
   };
 }
 

@@ -60,6 +60,19 @@ export function questionsOf({ decisions }: MergeModel): readonly Question[] {
 /** The options in the order of their first versions. The original, or a deletion, comes last. */
 export function optionsOf(model: MergeModel, question: Question): readonly Option[] {
   const { decisions } = question;
+  const options = decisions[0].sides?.map(({ columns, isOriginal }, index) => ({
+    cells: decisions.flatMap(({ sides }) => sides?.[index]?.cell ?? []),
+    columns,
+    isOriginal,
+    choices: answer(question, { take: 'side', index }),
+  }));
+  const placeOf = ({ columns }: Option): number => columns[0] ?? model.columns.length;
+  return options?.sort((a, b) => placeOf(a) - placeOf(b)) ?? variantsOf(model, question);
+}
+
+/** The distinct values exactly as the versions have them. */
+function variantsOf(model: MergeModel, question: Question): readonly Option[] {
+  const { decisions } = question;
   const isExistence = decisions[0].kind === 'existence';
   const original = isExistence ? [] : decisions.flatMap(({ base }) => base ?? []);
   const options = new Map<string, Option & { readonly columns: number[] }>();
@@ -84,7 +97,7 @@ export function optionsOf(model: MergeModel, question: Question): readonly Optio
 export function isSelected(model: MergeModel, { decisions }: Question, { cells }: Option, choices: Choices): boolean {
   const results = decisions.flatMap((decision) => {
     const take = choices[decision.id]?.take;
-    return take === undefined || take === 'base' || take === 'sibling'
+    return take === undefined || take === 'base' || take === 'sibling' || take === 'side'
       ? (chosenCell(model, decision, choices) ?? [])
       : [];
   });
@@ -135,13 +148,14 @@ export function answersFrom(model: MergeModel, choices: Choices, column: number)
 
 /** The choices that make one version the whole result. */
 export function wholeVersion(model: MergeModel, column: number): Choices {
-  return choicesOf(questionsOf(model).flatMap((question) => optionsWith(model, question, column)));
+  const variants = questionsOf(model).flatMap((question) => variantsOf(model, question));
+  return choicesOf(variants.filter(({ columns }) => columns.includes(column)));
 }
 
 /** The other versions' changes that `wholeVersion` drops. */
 export function discardedBy(model: MergeModel, column: number): readonly Discarded[] {
   return questionsOf(model).flatMap((question) => {
-    const options = optionsOf(model, question).filter((one) => !one.isOriginal && !one.columns.includes(column));
+    const options = variantsOf(model, question).filter((one) => !one.isOriginal && !one.columns.includes(column));
     return options.length === 0 ? [] : [{ question, options }];
   });
 }

@@ -17,6 +17,7 @@ import { columnByDot } from './siblings.ts';
 export const choiceSchema = v.variant('take', [
   v.strictObject({ take: v.picklist(['base', 'sum', 'both', 'all']) }),
   v.strictObject({ take: v.literal('sibling'), dot: v.string() }),
+  v.strictObject({ take: v.literal('side'), index: v.number() }),
   v.strictObject({ take: v.literal('phrases'), picks: v.array(v.nullable(v.number())) }),
   v.strictObject({
     take: v.literal('edit'),
@@ -88,6 +89,8 @@ export function chosenCell(model: MergeModel, decision: Decision, choices: Choic
       return decision.base;
     case 'sibling':
       return fromSibling(decision, decision.cells[columnByDot(model.columns, choice.dot)]);
+    case 'side':
+      return decision.sides?.[choice.index]?.cell;
     case 'sum':
       return decision.sum === undefined ? undefined : cellOf(decision.sum);
     case 'both':

@@ -90,7 +90,6 @@
 
 <style>
   .card {
-    --mark: color-mix(in oklab, var(--text) 11%, transparent);
     position: relative;
     display: flex;
     gap: 0.625rem;
@@ -123,7 +122,7 @@
     --ink: var(--accent);
     --ground: var(--accent-soft);
     border: 1px solid var(--ink);
-    background: color-mix(in oklab, var(--ground) 55%, var(--surface));
+    background: color-mix(in oklab, var(--ground) 20%, var(--surface));
     box-shadow: inset 0 0 0 1px var(--ink);
   }
   .review,

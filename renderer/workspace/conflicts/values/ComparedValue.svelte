@@ -64,7 +64,7 @@
   ins {
     padding: 0 1px;
     border-radius: 3px;
-    background: var(--mark, var(--added-soft));
+    background: var(--added-soft);
     text-decoration: underline;
     text-decoration-color: color-mix(in oklab, currentcolor 45%, transparent);
     text-decoration-thickness: 1px;
