@@ -14,6 +14,7 @@
   import MergeFooter from './frame/MergeFooter.svelte';
   import MergeHeader from './frame/MergeHeader.svelte';
   import MergeSaved from './frame/MergeSaved.svelte';
+  import RowResult from './rows/RowResult.svelte';
   import Unanswered from '../../context/LoadingState.svelte';
   import { getMergePresence } from './merge-presence.svelte.ts';
   import { getConflictQueue } from './list/queue.svelte.ts';
@@ -152,6 +153,7 @@
         <!-- svelte-ignore a11y_no_noninteractive_tabindex (scrolls by keyboard) -->
         <div class="work scroll-region" tabindex="0" role="region" aria-label={t('differences')}>
           <MergeBody model={merge.model} />
+          <RowResult model={merge.model} />
         </div>
       </div>
     </div>
@@ -180,31 +182,34 @@
 
 <style>
   .merge {
-    --gutter: var(--space-5);
+    --column: 56rem;
+    /* Each part centres itself by this inset, so the margins beside the column scroll it too. */
+    --gutter: max(var(--space-5), (100% - var(--column)) / 2);
     height: 100%;
     overflow: auto;
     min-width: 0;
   }
+  /* Save follows the last question, and stays in view if the questions scroll. */
   .middle {
-    flex: 1;
+    flex: 0 1 auto;
     overflow: auto;
   }
   .work {
     position: relative;
     container: merge / inline-size;
     flex: 1;
-    padding: 0 var(--gutter) var(--space-5);
+    padding: 0 var(--gutter) var(--space-4);
     overflow: auto;
   }
   .panes {
     display: flex;
-    flex: 1;
+    flex: 0 1 auto;
     flex-direction: row-reverse;
-    min-height: 12rem;
+    min-height: 8rem;
   }
   .comments {
     position: relative;
-    width: 19rem;
+    width: calc(18rem + var(--gutter));
     padding: var(--space-1) var(--gutter) var(--space-4) 0;
     overflow: auto;
   }
@@ -214,6 +219,14 @@
   .comments > :global(section[data-comments]) {
     border: 1px solid var(--line);
     border-radius: var(--radius-l);
+  }
+  @media (width > 64rem) {
+    .merge:has(.comments :global(:is(ol, form))) {
+      --column: 75.5rem;
+    }
+    .comments:has(:global(:is(ol, form))) + .work {
+      padding-right: var(--space-5);
+    }
   }
   @media (max-width: 64rem) {
     .panes {
@@ -228,6 +241,9 @@
   @media (max-width: 52rem) {
     .merge {
       --gutter: var(--space-4);
+    }
+    .middle {
+      flex: 1;
     }
     .work {
       padding-top: var(--space-3);

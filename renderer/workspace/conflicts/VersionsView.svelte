@@ -92,7 +92,7 @@
 <style>
   .versions {
     height: 100%;
-    padding: var(--space-5);
+    padding: var(--space-5) max(var(--space-5), (100% - 56rem) / 2);
     overflow: auto;
     overflow-wrap: anywhere;
   }

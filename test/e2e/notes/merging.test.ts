@@ -108,6 +108,7 @@ test('a start and its end are one question, and can be typed', TIMEOUT, async ()
   await option(page, '€950.00 Ben Ito').check();
   await shows(page, 'merge-progress', '1 of 3 resolved');
   assert.equal(await period.getByRole('radio').count(), 3);
+  await shows(page, 'merge-row-result', /Price\s*€950\.00.*Customer\s*Unresolved.*Bench 2/s);
   await inspect(page, 'merge-record');
   await option(page, /^Brown family/).check();
   await period.getByRole('button', { name: 'Another value…' }).click();
@@ -176,8 +177,14 @@ test('each change of a row names its own author', TIMEOUT, async () => {
   await option(page, /^13 Ben Ito .*\d:\d\d/).waitFor();
   await shows(page, 'merge-automatic', 'Count: 3 (Cleo Diaz)');
   await shows(page, 'merge-ask', 'Ask Ben Ito');
-  await screenshotThemes(page, 'merge-authors');
+  await shows(page, 'merge-people', /^Anna Berg and Ben Ito /);
   await option(page, /^12 Anna Berg/).check();
+  await shows(page, 'merge-row-result', /Price\s*12\s*Count\s*3/);
+  const boxOf = async (testid: string) => (await page.getByTestId(testid).boundingBox()) ?? assert.fail(testid);
+  const [view, result, save] = await Promise.all([boxOf('merge-view'), boxOf('merge-row-result'), boxOf('merge-save')]);
+  assert.ok(Math.abs(result.x + result.width / 2 - view.x - view.width / 2) < 1, 'the column is centred');
+  assert.ok(save.y - result.y - result.height < save.height, 'Save follows the result');
+  await screenshotThemes(page, 'merge-authors');
   await saved(page);
   await close(opened);
 });

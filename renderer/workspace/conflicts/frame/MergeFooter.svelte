@@ -1,6 +1,7 @@
 <script lang="ts">
   /** The progress of a merge, and its Save button. */
   import { ArrowDown, Undo2 } from '@lucide/svelte';
+  import { on } from 'svelte/events';
   import Button from '../../../ui/controls/Button.svelte';
   import IconButton from '../../../ui/controls/IconButton.svelte';
   import { modifierKey } from '../../../ui/keyboard/modifier-key.ts';
@@ -31,6 +32,19 @@
     const column = columnByDot(merge.model?.columns ?? [], first?.authors[0].dot ?? '');
     return t('versionKeepsTitle', { name: merge.names[column + 1] ?? '' });
   }
+
+  /** A text field shrinks when it loses the focus, which would move a button away between the press and the click. */
+  function focusOnClick(footer: HTMLElement): () => void {
+    const buttonOf = ({ target }: Event): HTMLElement | null =>
+      target instanceof Element ? target.closest('button') : null;
+    const stops = [
+      on(footer, 'mousedown', (event) => buttonOf(event) && event.preventDefault()),
+      on(footer, 'click', (event) => buttonOf(event)?.focus(), { capture: true }),
+    ];
+    return () => {
+      for (const stop of stops) stop();
+    };
+  }
 </script>
 
 {#if plan?.do === 'delete'}
@@ -41,7 +55,7 @@
     {t('othersGetTitles', { count: plan.columns.length - 1 })}
   </p>
 {/if}
-<footer>
+<footer {@attach focusOnClick}>
   <div class="progress">
     <span role="status" data-testid="merge-progress">
       {plan === null
@@ -83,7 +97,6 @@
 <style>
   p {
     padding: var(--space-2) var(--gutter);
-    background: var(--bg-sunken);
   }
   footer,
   div {
@@ -103,6 +116,15 @@
     flex-wrap: nowrap;
     justify-content: flex-start;
     font-size: var(--size-s);
+  }
+  @media (width > 52rem) {
+    footer {
+      margin: 0 var(--gutter) var(--space-4);
+      padding-inline: var(--space-4) var(--space-2);
+      border: 1px solid var(--line);
+      border-radius: var(--radius-l);
+      box-shadow: var(--shadow-s);
+    }
   }
   /* On a phone, the status and the buttons share one line. */
   @media (max-width: 37.4375rem) {

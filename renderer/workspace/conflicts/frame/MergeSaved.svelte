@@ -76,4 +76,11 @@
     min-height: var(--control-height);
     font-weight: var(--weight-medium);
   }
+  @media (width > 52rem) {
+    .saved {
+      margin: 0 var(--gutter) var(--space-4);
+      padding: var(--space-2) var(--space-2) var(--space-2) var(--space-4);
+      border-radius: var(--radius-l);
+    }
+  }
 </style>

@@ -60,7 +60,6 @@
     font-size: var(--size-m);
   }
   div {
-    max-width: 46rem;
     padding: var(--space-4);
   }
 </style>

@@ -101,8 +101,13 @@
     margin-top: var(--space-2);
   }
   @container merge (min-width: 30rem) {
+    /* The cards of each line share its whole width. */
     .small {
-      grid-template-columns: repeat(auto-fill, minmax(13rem, 1fr));
+      display: flex;
+      flex-wrap: wrap;
+    }
+    .small > :global(*) {
+      flex: 1 1 14rem;
     }
     .large {
       grid-template-columns: repeat(auto-fit, minmax(20rem, 1fr));
