@@ -30,16 +30,6 @@
       {#snippet children(preview)}
         <Question {id} label={t('question')} layout="large">
           {#snippet aside()}
-            <OptionCard
-              name={id}
-              isPlain
-              shortcut="b"
-              testid="take-all"
-              checked={merge.choiceOf(decision)?.take === 'all'}
-              onChoose={() => merge.choose(id, { take: 'all' })}
-            >
-              {t('keepAll', { count: cards.length })}
-            </OptionCard>
             {#if original !== undefined}
               <OptionCard
                 name={id}
@@ -73,6 +63,18 @@
               {/snippet}
             </OptionCard>
           {/each}
+          <div class="all">
+            <OptionCard
+              name={id}
+              shortcut="b"
+              testid="take-all"
+              checked={merge.choiceOf(decision)?.take === 'all'}
+              onChoose={() => merge.choose(id, { take: 'all' })}
+            >
+              <strong class="title inline-s">{t('keepAll', { count: cards.length })}</strong>
+              <span class="small-print">{t('keepAllText')}</span>
+            </OptionCard>
+          </div>
           {#snippet below()}
             {#if keepsOriginal && model.base !== undefined}
               <div class="original">
@@ -91,6 +93,9 @@
   .title {
     flex-wrap: wrap;
     margin-bottom: var(--space-2);
+  }
+  .all {
+    grid-column: 1 / -1;
   }
   .original {
     max-width: 30rem;

@@ -34,7 +34,7 @@
       {#if context !== ''}<p class="context fine-print truncate">{t('after', { text: visibleText(context) })}</p>{/if}
       <div class="sides">
         {#each versions as version, index (version.number)}
-          <div class="side">
+          <div class={['side', { original: version.number === 0 }]}>
             <p class="fine-print">{version.label}</p>
             {#if texts[index] === ''}
               <p class="small-print"><i>{t('nothing')}</i></p>
@@ -85,9 +85,12 @@
   }
   mark {
     border-radius: 3px;
-    background: color-mix(in oklab, var(--text) 11%, transparent);
+    background: var(--added-soft);
     color: inherit;
     text-decoration: underline dotted;
     text-underline-offset: 3px;
+  }
+  .original mark {
+    background: var(--removed-soft);
   }
 </style>

@@ -25,6 +25,7 @@ export default {
       [2] Beide behalten
      *[other] Alle behalten
     }`,
+    keepAllText: 'Jede Version wird als eigene Datei gespeichert.',
     original: 'Original',
     image: 'Bild: { $label }',
     imageFailed: 'Die Vorschau konnte nicht geladen werden.',

@@ -22,6 +22,7 @@ export const t = translator('documents', {
     [2] Keep both
    *[other] Keep all
   }`,
+  keepAllText: 'Each version is saved as a separate file.',
   original: 'Original',
   image: 'Image: { $label }',
   imageFailed: 'Couldn’t load the preview.',

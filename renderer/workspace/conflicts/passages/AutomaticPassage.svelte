@@ -68,7 +68,6 @@
 
 <style>
   .automatic {
-    --mark: color-mix(in oklab, var(--text) 11%, transparent);
     position: relative;
     display: flex;
     flex-wrap: wrap;
@@ -82,8 +81,12 @@
     border-left: 2px solid var(--ink);
   }
   .text {
-    flex: 0 1 46rem;
+    flex: 1 1 24rem;
     min-width: 0;
+  }
+  /* A table's columns line up with those of its other excerpts. */
+  .text:has(:global(table)) {
+    flex-basis: 100%;
   }
   button {
     flex-wrap: wrap;

@@ -99,10 +99,12 @@
 
 <style>
   div {
-    --added-soft: var(--mark, var(--ok-soft));
     grid-template-columns: minmax(0, 1fr);
     gap: 0.5em;
     font-size: var(--size-m);
+  }
+  div.static-page {
+    max-width: none;
   }
   div.static-page :global(h1) {
     font-size: 1.4em;
@@ -117,10 +119,8 @@
     white-space: pre-wrap;
     overflow-wrap: anywhere;
   }
-  div.static-page :global([data-change='gone']) {
-    background: none;
-    color: var(--text-muted);
-    text-decoration: line-through;
+  :global(label) div.static-page > :global(:is(h1, h2, h3, h4, h5, h6)) {
+    margin-top: 0;
   }
   /* A removed item takes no number. */
   div :global(li[data-change='gone']) {

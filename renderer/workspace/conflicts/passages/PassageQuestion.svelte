@@ -1,8 +1,7 @@
 <script lang="ts">
-  /** A passage to decide: a card for each changed version. The original and "Keep both" show their text once chosen. */
+  /** A passage to decide: a card for each changed version, and for "Keep both". The original shows its text once chosen. */
   import { textIn } from '../../../../main/shared/merge/text-merge.ts';
   import { getMerge } from '../merge.svelte.ts';
-  import { bothOf } from '../model/keep-both.ts';
   import type { NamedDecision } from '../model/merge-model.ts';
   import type { Question as MergeQuestion } from '../model/questions.ts';
   import OptionCard from '../questions/OptionCard.svelte';
@@ -30,11 +29,12 @@
       merge.choiceOf(decision) === undefined &&
       !options.some((option) => merge.isSelected(question, option)),
   );
+  const both = $derived(merge.bothOf(decision));
   const keepsBoth = $derived(isCombined || merge.choiceOf(decision)?.take === 'both');
 </script>
 
 <div class="passage">
-  <Question {id} {label} isLabelHidden layout="large" testid="merge-card">
+  <Question {id} {label} isLabelHidden layout="stack" testid="merge-card">
     {#snippet aside()}
       {#if original !== undefined && base !== undefined}
         {const text = $derived(
@@ -54,18 +54,6 @@
           <span class="summary truncate">{text === '' ? t('addNothing') : t('originalText', { text })}</span>
         </OptionCard>
       {/if}
-      {#if bothOf(decision) !== undefined}
-        <OptionCard
-          name={id}
-          isPlain
-          shortcut="b"
-          testid="take-both"
-          checked={keepsBoth}
-          onChoose={() => merge.choose(id, { take: 'both' })}
-        >
-          {t('keepBoth', { count: changes.length })}
-        </OptionCard>
-      {/if}
     {/snippet}
     <div class="cards">
       {#each cards as option, index (index)}
@@ -81,7 +69,19 @@
         </OptionCard>
       {/each}
     </div>
-    {#if keepsOriginal || keepsBoth}
+    {#if both !== undefined}
+      <OptionCard
+        name={id}
+        shortcut="b"
+        testid="take-both"
+        caption={t('keepBoth', { count: changes.length })}
+        checked={keepsBoth}
+        onChoose={() => merge.choose(id, { take: 'both' })}
+      >
+        <div data-testid={keepsBoth ? 'passage-result' : undefined}><PassageText {decision} cell={both} /></div>
+      </OptionCard>
+    {/if}
+    {#if keepsOriginal}
       <div class="result" data-testid="passage-result"><PassageText {decision} cell={merge.cellOf(decision)} /></div>
     {/if}
     <TypedOption {decision} large />
@@ -97,19 +97,16 @@
   }
   .cards {
     display: grid;
-    grid-column: 1 / -1;
-    grid-template-columns: repeat(auto-fit, minmax(min(20rem, 100%), 1fr));
+    grid-template-columns: repeat(auto-fit, minmax(min(16rem, 100%), 1fr));
     gap: inherit;
   }
   .summary {
     display: block;
   }
   .result {
-    --mark: color-mix(in oklab, var(--text) 11%, transparent);
-    grid-column: 1 / -1;
     padding: var(--space-3);
     border: 2px solid var(--accent);
     border-radius: var(--radius-m);
-    background: color-mix(in oklab, var(--accent-soft) 55%, var(--surface));
+    background: color-mix(in oklab, var(--accent-soft) 20%, var(--surface));
   }
 </style>

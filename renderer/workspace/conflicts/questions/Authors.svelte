@@ -21,20 +21,28 @@
 </script>
 
 {#each merge.creditsOf(columns, question?.decisions) as { name: label, authors, at } (label)}
-  <span
-    class="author"
-    title={authors.map((author) => `${writerText(author)}, ${exactTime(author.at)}`).join('\n')}
-    data-testid="merge-author"
-  >
-    {#each [...new Set(authors.map(writerShort))].slice(0, 2) as name (name)}<Avatar {name} size="small" />{/each}
-    <span>{label}</span>
+  <span class="credit">
+    <span
+      class="author"
+      title={authors.map((author) => `${writerText(author)}, ${exactTime(author.at)}`).join('\n')}
+      data-testid="merge-author"
+    >
+      {#each [...new Set(authors.map(writerShort))].slice(0, 2) as name (name)}<Avatar {name} size="small" />{/each}
+      <span>{label}</span>
+    </span>
+    {#if showsTime && at !== undefined}<time class="fine-print" datetime={at}>
+        {formatTimestamp(at, app.clock.nowMs)}
+      </time>{/if}
   </span>
-  {#if showsTime && at !== undefined}<time class="fine-print" datetime={at}>
-      {formatTimestamp(at, app.clock.nowMs)}
-    </time>{/if}
 {/each}
 
 <style>
+  .credit {
+    display: inline-flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 0 var(--space-2);
+  }
   .author {
     display: inline-flex;
     align-items: center;

@@ -14,7 +14,7 @@
     shortcut?: string | number | undefined;
     /** Indexes of the versions that have this value. */
     columns?: readonly number[];
-    /** Stands before the authors, as in "Keep both". */
+    /** The card's title, such as "Keep both". */
     caption?: string | undefined;
     /** Draws one quiet line instead of a card. */
     isPlain?: boolean;
@@ -44,8 +44,9 @@
     <input class="merge-radio" type="radio" {name} {checked} {disabled} data-shortcut={shortcut} onclick={onChoose} />
     <span class="content">
       <span class="shown">{@render children()}</span>
-      {#if caption !== undefined || columns.length > 0}
-        <span class="by small-print">{caption} <Authors {columns} question={merge.questionOf(name)} showsTime /></span>
+      {#if caption !== undefined}<strong>{caption}</strong>{/if}
+      {#if columns.length > 0}
+        <span class="by small-print"><Authors {columns} question={merge.questionOf(name)} showsTime /></span>
       {/if}
     </span>
     {#if shortcut !== undefined}<span class="shortcut" aria-hidden="true"><Kbd keys={[String(shortcut)]} /></span>{/if}
@@ -55,7 +56,6 @@
 
 <style>
   .option {
-    --mark: color-mix(in oklab, var(--text) 11%, transparent);
     display: flex;
     flex-direction: column;
     min-width: 0;
@@ -76,7 +76,9 @@
     border-color: var(--accent);
     background: color-mix(in oklab, var(--accent-soft) 55%, var(--surface));
   }
+  /* A stronger tint would hide the green marks. */
   .card.checked {
+    background: color-mix(in oklab, var(--accent-soft) 20%, var(--surface));
     box-shadow: inset 0 0 0 1px var(--accent);
   }
   label {
@@ -103,7 +105,11 @@
     display: flex;
     flex-wrap: wrap;
     align-items: center;
-    gap: var(--space-1) var(--space-2);
+    gap: var(--space-1) var(--space-3);
+  }
+  strong {
+    order: -1;
+    font-weight: var(--weight-medium);
   }
   .shortcut {
     display: flex;
@@ -117,6 +123,10 @@
   }
   .actions {
     padding: 0 var(--space-3) var(--space-3) 2.375rem;
+  }
+  .plain {
+    justify-self: start;
+    max-width: 100%;
   }
   .plain label {
     gap: 0.375rem;

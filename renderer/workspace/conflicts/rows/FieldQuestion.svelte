@@ -6,7 +6,6 @@
   import { cellsText, questionLabel, reasonText, sumEquationText } from '../labels.ts';
   import { getMerge } from '../merge.svelte.ts';
   import { t } from '../messages.ts';
-  import { bothOf } from '../model/keep-both.ts';
   import type { Option, Question as Asked } from '../model/questions.ts';
   import { inputTypeOf, isEditable } from '../model/resolution.ts';
   import PhraseChooser from '../passages/PhraseChooser.svelte';
@@ -28,7 +27,7 @@
   const changes = $derived(options.filter(({ isOriginal }) => !isOriginal));
   const original = $derived(options.find(({ isOriginal }) => isOriginal));
   const take = $derived(merge.choiceOf(decision)?.take);
-  const both = $derived(question.isAutomatic || decisions.length > 1 ? undefined : bothOf(decision));
+  const both = $derived(question.isAutomatic || decisions.length > 1 ? undefined : merge.bothOf(decision));
   /** The automatic result, if it combines several versions and equals none of them. */
   const combined = $derived.by(() => {
     const { verdict, cells } = decision;
@@ -83,18 +82,6 @@
 <Question {id} label={questionLabel(question)} {hint} layout={isLong ? 'large' : 'small'}>
   {#snippet aside()}
     {#if !isLong}{@render originalOption()}{/if}
-    {#if both !== undefined}
-      <OptionCard
-        name={id}
-        shortcut="b"
-        testid="take-both"
-        isPlain
-        checked={take === 'both'}
-        onChoose={() => merge.choose(id, { take: 'both' })}
-      >
-        {t(changes.length > 2 ? 'keepAll' : 'keepBoth')}{#if take === 'both'}: {@render values([both])}{/if}
-      </OptionCard>
-    {/if}
   {/snippet}
   {#each changes as option, index (index)}
     <OptionCard
@@ -107,6 +94,18 @@
       {@render values(option.cells)}
     </OptionCard>
   {/each}
+  {#if both !== undefined}
+    <OptionCard
+      name={id}
+      shortcut="b"
+      testid="take-both"
+      caption={t(changes.length > 2 ? 'keepAll' : 'keepBoth')}
+      checked={take === 'both'}
+      onChoose={() => merge.choose(id, { take: 'both' })}
+    >
+      {@render values([both])}
+    </OptionCard>
+  {/if}
   {#if combined !== undefined}
     <OptionCard
       name={id}
