@@ -74,3 +74,39 @@ for (const [style, { head, gap, line }] of Object.entries(STYLES)) {
     );
   });
 }
+
+for (const [style, { head, gap, line }] of Object.entries(STYLES)) {
+  test(`below a renamed heading, a card keeps all edits that it does not dispute: ${style}`, () => {
+    // Each line is kept, or reworded by one of the two people who did not rename the heading.
+    const editors = fc.array(fc.nat(2), { minLength: 3, maxLength: NAMES.length });
+    fc.assert(
+      fc.property(editors, fc.nat(2), (plan, renamer) => {
+        fc.pre(plan.slice(1).some((who) => who !== renamer));
+        const linesOf = (people: readonly number[]): string[] =>
+          plan.map((who, at) => line(NAMES[at]!, who !== renamer && people.includes(who) ? PEOPLE[who]! : 'town'));
+        // The first line stands above the heading, so nobody disputes its change.
+        const textOf = (people: readonly number[], above = people): string => {
+          const heading = people.includes(renamer) ? '# Tuesday' : '# Monday';
+          const header = style === 'table' ? head : '';
+          return `${[header + linesOf(above)[0], heading, header + linesOf(people).slice(1).join(gap)].join(gap)}\n`;
+        };
+        const everyone = [...PEOPLE.keys()];
+        const model = mergeModel(
+          textReading(
+            textOf([]),
+            everyone.map((who) => textOf([who])),
+          ),
+        );
+        const results = questionsOf(model)
+          .filter(({ isAutomatic }) => !isAutomatic)
+          .flatMap((question) => optionsOf(model, question))
+          .map(({ choices }) => computeMergeOutcome(model, choices).preview);
+        const sides = [[renamer], everyone.filter((who) => who !== renamer), []];
+        assert.deepEqual(results.sort(), sides.map((people) => textOf(people, everyone)).sort());
+        for (const [column, { value }] of model.columns.entries())
+          assert.equal(computeMergeOutcome(model, wholeVersion(model, column)).preview, value);
+      }),
+      { ...RUNS, numRuns: 60 },
+    );
+  });
+}

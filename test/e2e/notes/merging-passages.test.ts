@@ -184,6 +184,26 @@ test('a renamed heading is one question, and a disputed item leaves the ticks ar
   await close(opened);
 });
 
+test('two people’s edits below a renamed heading share a card', TIMEOUT, async () => {
+  const rota = (day: string, boiler: string, roof: string): string =>
+    `## ${day}\n\n${boiler} the boiler.\n\nLunch is at noon.\n\n${roof} the roof.\n`;
+  await conflict('Rota.md', 'text/markdown', rota('Monday', 'Check', 'Check'), [
+    rota('Tuesday', 'Check', 'Check'),
+    rota('Monday', 'Repair', 'Check'),
+    rota('Monday', 'Check', 'Paint'),
+  ]);
+  const opened = await stage.open('#/conflicts/Lab/Rota.md');
+  const { page } = opened;
+  const { check, save } = stepsOn(page);
+  const name = /Repair.*Paint.*Ben Ito.*Cleo Diaz/;
+  await page.getByRole('radio', { name }).check();
+  await check('sides');
+  await page.reload();
+  await page.getByRole('radio', { name, checked: true }).waitFor();
+  await save('Rota.md', rota('Monday', 'Repair', 'Paint'));
+  await close(opened);
+});
+
 test('a card is read out as its resulting text, and then what it removes', TIMEOUT, async () => {
   await conflict('Chain.md', 'text/markdown', 'Do not grease it.\n', ['Do grease it.\n', 'Do not oil it.\n']);
   const opened = await stage.open('#/conflicts/Lab/Chain.md');
@@ -200,8 +220,14 @@ test('plain text stays unformatted, and "Keep both" shows its result', TIMEOUT, 
   await conflict('Order.txt', 'text/plain', '# Order\n', ['# Order\n*Tips*\n', '# Order\nGloves\n']);
   const opened = await stage.open('#/conflicts/Lab/Order.txt');
   const { page } = opened;
+  await page.getByTestId('take-both').getByText('Gloves').waitFor();
   await page.getByRole('radio', { name: 'Keep both' }).click();
   for (const line of ['*Tips*', 'Gloves']) await page.getByTestId('passage-result').getByText(line).waitFor();
+  const card = await page.getByTestId('passage-result').textContent();
+  await page.getByTestId('merge-show-preview').click();
+  const preview = await page.getByTestId('merge-preview').innerText();
+  assert.deepEqual(card?.match(/Tips|Gloves/g), preview.match(/Tips|Gloves/g), 'the card has the saved order');
+  await page.keyboard.press('Escape');
   await page.getByRole('radio', { name: 'Add nothing' }).click();
   await stepsOn(page).save('Order.txt', '# Order\n');
   await close(opened);
@@ -222,7 +248,7 @@ test('passages are formatted under their headings, and each change is taken by a
   await page.reload();
   await card('Spinning').getByText('1 unresolved change').waitFor();
   await card('Spinning').getByTestId('take-phrase').filter({ hasText: '20' }).click();
-  await card('Storage').locator('td', { hasText: 'Fridge' }).click();
+  await card('Storage').getByTestId('merge-take').locator('td', { hasText: 'Fridge' }).click();
   await check('note');
   await save('Prep.md', note(10, 20, 'Fridge'));
 
