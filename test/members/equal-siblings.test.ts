@@ -32,11 +32,15 @@ test('members join equal notes and files once, and nothing else', async (t) => {
   const { team, ada, ben } = await formTeam(t, ['ada', 'ben'], { partitions: 8 });
   await ada.call('beginBucket', { bucket });
   await team.pass(2_000);
+  await upload(ada, 'source', 'same', (await put(ada, 'source', '')).context);
+  const { value: manifest, encoding, contentType } = (await ada.call('get', { bucket, key: 'source' })).siblings[0]!;
   const picture = { encoding: 'base64', contentType: 'image/png' } as const;
   const resolutions: Record<string, (device: Device, key: string, context: string) => Promise<unknown>> = {
     note: (device, key, context) => put(device, key, 'Friday', { context }),
     picture: (device, key, context) => put(device, key, '/wAA', { ...picture, context }),
-    film: (device, key, context) => upload(device, key, 'same', context),
+    film: (device, key, context) => put(device, key, manifest!, { encoding, contentType, context, fallback: true }),
+    // Each upload has parts of its own, and those of either may be offline.
+    uploadedTwice: (device, key, context) => upload(device, key, 'same', context),
     otherFilm: (device, key, context) => upload(device, key, device.name, context),
     otherPicture: (device, key, context) => put(device, key, `/${device.name}`, { ...picture, context }),
     otherType: (device, key, context) => put(device, key, 'Friday', { context, contentType: `text/${device.name}` }),
