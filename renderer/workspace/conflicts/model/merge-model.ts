@@ -70,7 +70,10 @@ function locatedPassages(model: MergeModel): ReadonlyMap<string, NamedDecision> 
 /** The kind of the merged item; `undefined` if only deletions are known. */
 export function itemKindOf({ kind, columns, base }: MergeModel): RecordKind | undefined {
   const version = [...columns, base].find((column) => column?.deleted === false);
-  return version && recordKindOf(version.contentType, kind === 'json' && shapeOf(version.value).form === 'checklist');
+  return (
+    version &&
+    recordKindOf(version.contentType, kind === 'json' && shapeOf(version.value, 'checklist').form === 'checklist')
+  );
 }
 
 /** The record's title, safe to display. */

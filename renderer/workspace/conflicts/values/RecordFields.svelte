@@ -25,7 +25,7 @@
   const labels = getFieldLabels();
   const record = $derived(parseLossless(json));
   const before = $derived(against === undefined ? undefined : parseLossless(against));
-  const isChecklist = $derived(record !== undefined && shapeOf(json).form === 'checklist');
+  const isChecklist = $derived(record !== undefined && shapeOf(json, 'checklist').form === 'checklist');
   const fields = $derived(
     isObject(record) ? labels.fieldsOf(record).filter((field) => !isChecklist || field !== 'items') : [],
   );

@@ -2,7 +2,7 @@
 import type { ReadResult, Sibling } from '../../../../main/contract/index.ts';
 import { essenceOf, languageOf } from '../../../../main/shared/content-type.ts';
 import { parseSource } from '../../../../main/shared/merge/json-source.ts';
-import { readChecklist } from '../../../content/forms/checklist.ts';
+import { rowsOf } from '../../../content/forms/checklist.ts';
 import { splitBom } from '../drafts/was-saved.ts';
 
 export type EditableSibling = Sibling & { readonly context: string };
@@ -32,5 +32,5 @@ function isNoteOrChecklist(sibling: Sibling): boolean {
   if (encoding !== 'utf8' || text !== undefined || file !== undefined || isPdf(sibling)) return false;
   if (languageOf(contentType) !== 'json') return true;
   const parsed = parseSource(textOf(sibling));
-  return 'root' in parsed && readChecklist(parsed.root) !== undefined;
+  return 'root' in parsed && rowsOf(parsed.root) !== undefined;
 }

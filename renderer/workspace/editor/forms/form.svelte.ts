@@ -7,7 +7,7 @@ import { FieldMemory, type ShownField } from '../../../content/forms/field-memor
 import { renameField, type FieldKind, type RecordField } from '../../../../main/shared/fields/record.ts';
 import { reuseUnchanged, type ChecklistItem } from '../../../content/forms/checklist.ts';
 import { offsetOf, type FormPlace } from '../../../content/forms/places.ts';
-import { shapeOf, type Shape } from '../../../content/forms/shape.ts';
+import { shapeOf } from '../../../content/forms/shape.ts';
 import { keepFocusedRow } from '../../../content/forms/focused-row.ts';
 import { NO_MARKS, type FormMarks } from '../../../content/text/form-marks.ts';
 import { languageOf } from '../../../../main/shared/content-type.ts';
@@ -70,7 +70,6 @@ export class Form {
   readonly #invalid = new SvelteMap<string, InvalidText>();
   /** The items of the last parse. */
   #items: readonly ChecklistItem[] = [];
-  #lastShape: Shape['form'] = 'none';
   /** The focused item and field. They stay on screen when someone else removes them, but not when the user does. */
   #item = $state<string | null>(null);
   #field = $state<string | null>(null);
@@ -80,8 +79,8 @@ export class Form {
 
   readonly isJson = $derived.by(() => languageOf(this.entry.contentType) === 'json' && !this.entry.binary);
   readonly shape = $derived.by(() => {
-    const shape = this.isJson ? shapeOf(this.entry.text, this.#lastShape) : null;
-    this.#lastShape = shape?.form ?? 'none';
+    // A merge or another device may have removed the last item of a bare array.
+    const shape = this.isJson ? shapeOf(this.entry.text, 'checklist') : null;
     if (shape?.form !== 'checklist') return shape;
     this.#items = reuseUnchanged(this.#items, shape.items);
     return { ...shape, items: this.#items };

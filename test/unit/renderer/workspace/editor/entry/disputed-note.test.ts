@@ -114,3 +114,14 @@ test('a save beside a remote version asks nothing while it is read back', async 
   await after(1_000);
   assert.deepEqual([api.values(), entry.needsDecision], [[THEIRS, MINE], false]);
 });
+
+test('a checklist stays editable beside a version without items', async (context) => {
+  const there = ['[]', '[{"id":1,"text":"Tea"}]'].map((text, at) =>
+    sibling(`a${at}:1`, text, { contentType: 'application/json' }),
+  );
+  const { entry, api, after } = await openNote(context, { there });
+  const edited = '[{"id":2,"text":"Rice"}]';
+  entry.edit(edited, 'items', false);
+  await after(1_000);
+  assert.deepEqual(api.values().slice(1), [edited]);
+});

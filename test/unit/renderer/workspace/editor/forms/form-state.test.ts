@@ -196,3 +196,8 @@ test('new items get unique ids', () => {
   assert.equal(new Set(ids).size, 1_000);
   assert.ok(ids.every((id) => /^[0-9a-z]{10}$/.test(id)));
 });
+
+test('an array that has lost every item opens as a checklist', () => {
+  const { form } = setUp('[]');
+  assert.deepEqual([form.shape?.form, form.view], ['checklist', 'form']);
+});
