@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
 import { autoMerge } from '../../main/shared/merge/auto-merge.ts';
+import type { ChecklistItem } from '../../renderer/content/forms/checklist.ts';
 import { shapeOf } from '../../renderer/content/forms/shape.ts';
 import { bothOf } from '../../renderer/workspace/conflicts/model/keep-both.ts';
 import { mergeModel } from '../../renderer/workspace/conflicts/model/merge-model.ts';
@@ -22,11 +23,16 @@ const EXTRA = '"kg": 1.50, "by": "\\u00e9"';
 const item = (id: string, text = id, done = false): string =>
   `{"id": "${id}", ${EXTRA}, "text": "${text}", "done": ${done}}`;
 
+const NOTE = '"note": "cold"';
+const noted = (source: string): string => source.replace('}', `, ${NOTE}}`);
+
 const EDITS = {
   keep: (id: string) => [item(id)],
   tick: (id: string) => [item(id, id, true)],
   reword: (id: string, by: string) => [item(id, `${id} for ${by}`)],
   rewordAndTick: (id: string, by: string) => [item(id, `${id} for ${by}`, true)],
+  note: (id: string) => [noted(item(id))],
+  rewordAndNote: (id: string, by: string) => [noted(item(id, `${id} for ${by}`))],
   remove: () => [],
   add: (id: string, by: string) => [item(id), item(`${id}-${by}`)],
 };
@@ -39,6 +45,18 @@ const side = fc.record({
 const sides = fc.array(side, { minLength: 2, maxLength: 3 });
 const picks = fc.array(fc.nat(59), { minLength: 5, maxLength: 5 });
 const typed = fc.constantFrom('', 'plain', '"quoted"', '{"a": 1}', 'null', 'a\r\nb\nc\r', '\0\v');
+
+/** Rival wordings dispute nothing else of their item. A removal disputes all of it. */
+function assertMembersKept(
+  versions: readonly (string | undefined)[],
+  result: ChecklistItem | undefined,
+  isTyped: boolean,
+) {
+  const count = (part: string): number => versions.filter((one) => one?.includes(part)).length;
+  if (versions.includes(undefined) || count(' for ') < 2) return;
+  assert.equal(result?.more.includes('note'), count(NOTE) > 0);
+  if (!isTyped) assert.equal(result?.done, count('"done": true') > 0);
+}
 
 test('any answers give a checklist that has each undisputed change', () => {
   fc.assert(
@@ -79,6 +97,11 @@ test('any answers give a checklist that has each undisputed change', () => {
           const changes = new Set(edited.map((one) => one[place]![0] ?? null).filter((one) => one !== item(id)));
           const [only = item(id)] = changes;
           if (changes.size < 2) assert.ok(only === null ? !preview.includes(`"${id}"`) : preview.includes(only));
+          assertMembersKept(
+            edited.map((one) => one[place]![0]),
+            shape.items.find(({ key }) => key === `"${id}"`),
+            choices[open[labels.indexOf(id)]?.id ?? '']?.take === 'edit',
+          );
         }
       }
       const { ready, preview } = computeMergeOutcome(model, {});

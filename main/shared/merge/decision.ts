@@ -57,7 +57,7 @@ export interface Cause {
   readonly line: string;
 }
 
-/** One answer to a cause's question: a passage with the changes of all versions that agree with each other. */
+/** One answer about a cause or a checklist item. It has the changes of all versions that agree with each other. */
 export interface CauseSide {
   readonly columns: readonly number[];
   readonly cell: Cell;

@@ -12,6 +12,7 @@ import { isFullyAutomatic, type MergeModel } from '../../../../main/shared/merge
 import type { Column, MergeInput } from '../../../../main/shared/merge/versions.ts';
 import { visible } from '../../../../main/shared/visible.ts';
 import { rowsOf } from '../../../content/forms/checklist.ts';
+import { itemSides } from './item-sides.ts';
 import type { ChecklistDecision } from './items.ts';
 import { t } from './messages.ts';
 
@@ -79,7 +80,7 @@ function byItem(tree: Tree, path: readonly string[], { base, columns }: MergeInp
       verdict: verdictOf(row, original, cells),
       ...(original && { base: original }),
     };
-    return [id, { is: 'decision', decision }];
+    return [id, { is: 'decision', decision: { ...decision, ...itemSides(row, decision) } }];
   });
   const order: ChecklistDecision | undefined = tree.order && { ...tree.order, label: t('order'), itemNames };
   return { ...tree, rows: new Map(rows), ...(order && { order }) };

@@ -12,7 +12,7 @@ export function checklistQuestion(decision: ChecklistDecision): string | undefin
   if (!isItemDecision(decision) || verdict.state === 'auto') return undefined;
   if (verdict.why === 'interdependent' && base?.is === 'absent') return t('askDuplicate');
   if (base?.is !== 'absent' && cells.some(({ is }) => is === 'absent')) return t('askRemoved');
-  const differing = differingMembers(decision).join();
+  const differing = (decision.disputedMembers ?? differingMembers(decision)).join();
   if (differing === 'text') return t('askWording');
   return t(differing === 'done' ? 'askDone' : 'askVersion');
 }

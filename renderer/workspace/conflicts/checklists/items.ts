@@ -14,6 +14,8 @@ import { fromField } from '../../../../main/shared/fields/text-field.ts';
 export interface ChecklistDecision extends Decision {
   /** The cells are whole items, or something that makes the value a checklist and therefore cannot be typed. */
   readonly checklist?: 'item' | 'structure';
+  /** For an item with `sides`, the names of the members in which they differ. */
+  readonly disputedMembers?: readonly string[];
   /** For an order, the names of the items by canonical id. */
   readonly itemNames?: ReadonlyMap<string, string>;
 }

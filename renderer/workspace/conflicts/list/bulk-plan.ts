@@ -57,9 +57,9 @@ export function planMerge(summary: ConflictSummary | 'unavailable', person: stri
 function discardedValues(model: MergeModel, decision: Decision, kept: Cell | undefined): PlannedChange['discarded'] {
   const { kind, base, cells, verdict } = decision;
   if (verdict.state === 'auto' && kept !== undefined) return [];
-  // The passage of a side contains the changes of all its versions.
+  // A side contains the changes of all its versions, and of the versions that dispute nothing.
   const joined = (decision.sides ?? [])
-    .filter(({ cell }) => kept !== undefined && sameCell(cell, kept))
+    .filter(({ cell, isOriginal }) => kept !== undefined && (isOriginal || sameCell(cell, kept)))
     .flatMap(({ columns }) => columns.map((column) => cells[column]));
   const isDiscarded = (cell: Cell): boolean =>
     kind === 'existence'

@@ -66,7 +66,7 @@ export function optionsOf(model: MergeModel, question: Question): readonly Optio
     isOriginal,
     choices: answer(question, { take: 'side', index }),
   }));
-  const placeOf = ({ columns }: Option): number => columns[0] ?? model.columns.length;
+  const placeOf = ({ columns: [first = 0], isOriginal }: Option): number => (isOriginal ? model.columns.length : first);
   return options?.sort((a, b) => placeOf(a) - placeOf(b)) ?? variantsOf(model, question);
 }
 

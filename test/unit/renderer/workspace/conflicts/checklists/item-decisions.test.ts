@@ -10,7 +10,7 @@ import {
 } from '../../../../../../renderer/workspace/conflicts/model/draft.ts';
 import { mergeModel } from '../../../../../../renderer/workspace/conflicts/model/merge-model.ts';
 import { computeMergeOutcome } from '../../../../../../renderer/workspace/conflicts/model/outcome.ts';
-import { questionsOf } from '../../../../../../renderer/workspace/conflicts/model/questions.ts';
+import { optionsOf, questionsOf } from '../../../../../../renderer/workspace/conflicts/model/questions.ts';
 import { isEditable, UNTOUCHED } from '../../../../../../renderer/workspace/conflicts/model/resolution.ts';
 import { jsonReading, reading, sibling } from '../support.ts';
 
@@ -28,6 +28,7 @@ for (const [name, base, versions, asked] of [
   ['removed and ticked', list('Tea'), [EMPTY, list('Tea', true)], /Keep or remove/],
   ['reworded and ticked', list('Tea'), [list('Rice'), list('Tea', true)], /Which version/],
   ['reworded twice', list('Tea'), [list('Rice'), list('Milk')], /Which wording/],
+  ['reworded twice and ticked', list('Tea'), [list('Rice'), list('Milk', true)], /Which wording/],
   ['added twice', EMPTY, [list('Tea'), list('Tea', false, 2)], /more than once/],
   ['without an original', undefined, [list('Tea'), list('Tea', true)], /done\?/],
   ['whose original is no checklist', { items: 'Tea' }, [list('Tea'), list('Rice')], /Which wording/],
@@ -44,6 +45,17 @@ for (const [name, base, versions, asked] of [
 test('Keep both takes a tick and a new wording', () => {
   const model = mergeModel(jsonReading(list('Tea'), [list('Rice'), list('Tea', true)]));
   assert.deepEqual(JSON.parse(computeMergeOutcome(model, { [ID]: { take: 'both' } }).preview), list('Rice', true));
+});
+
+test('another member stays whether the tick or the wording is chosen', () => {
+  const noted = (text: string, done = false) => ({ items: [{ id: 1, text, done, note: 'cold' }] });
+  const model = mergeModel(jsonReading(list('Tea'), [list('Rice'), noted('Tea', true)]));
+  assert.deepEqual(
+    optionsOf(model, questionsOf(model)[0]!).map(({ choices }): unknown =>
+      JSON.parse(computeMergeOutcome(model, choices).preview),
+    ),
+    [noted('Rice'), noted('Tea', true), noted('Tea')],
+  );
 });
 
 test('typed results leave all other members as they are written', () => {
