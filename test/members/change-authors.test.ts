@@ -9,6 +9,7 @@ import { bothOf } from '../../renderer/workspace/conflicts/model/keep-both.ts';
 import { TIMEOUT } from '../patience.ts';
 import { type Device, formTeam } from './virtual-team.ts';
 
+const { BulkMerge } = await import('../../renderer/workspace/conflicts/list/bulk-merge.svelte.ts');
 const { Merge } = await import('../../renderer/workspace/conflicts/merge.svelte.ts');
 
 /** The word at each place; `null` if the place was removed. No two edits write the same word. */
@@ -28,6 +29,8 @@ const FORMATS = {
 };
 const has = (value: unknown, word: string | undefined): boolean => JSON.stringify(value).includes(word ?? '');
 const distinct = (names: readonly string[]): string[] => [...new Set(names)].sort();
+const apiOf = (device: Device): Api =>
+  new Proxy({} as Api, { get: (_, call: 'get') => (params: KeyName) => device.call(call, params) });
 
 async function setUp(t: TestContext) {
   const formed = await formTeam(t, PEOPLE, { partitions: 8 });
@@ -43,7 +46,7 @@ async function setUp(t: TestContext) {
     return written.context;
   };
   const open = async (key: string) => {
-    const api = new Proxy({} as Api, { get: (_, call: 'get') => (params: KeyName) => anna.call(call, params) });
+    const api = apiOf(anna);
     const storage = { getItem: () => null, setItem() {}, removeItem() {} };
     const merge = new Merge({ bucket: 'shop', key }, { api, storage, onEvent: () => () => {}, team: '', self: '' });
     await merge.load();
@@ -164,10 +167,13 @@ test('whichever cards of a checklist are chosen, the right people are named and 
       }
       sides.push({ changes, value: JSON.stringify({ items }) });
     }
+    const isUndisputedTick = ({ id, does }: Change): boolean =>
+      does === 'done' && sides.every(({ changes }) => changes.some((one) => one.id === id && one.does === 'text'));
     const merge = await open(key);
     for (const { question, columns, credits } of cardsOf(merge)) {
       const own = sides.find(({ value }) => value === merge.model?.columns[columns[0]!]?.value);
-      const made = own?.changes.filter(({ id }) => question.decisions[0].label === ORIGINAL[id]) ?? [];
+      const made =
+        own?.changes.filter((one) => question.decisions[0].label === ORIGINAL[one.id] && !isUndisputedTick(one)) ?? [];
       const named = credits.flatMap(({ authors, at }) => authors.map(({ person }) => (at && person) ?? 'unknown'));
       assert.deepEqual(distinct(named), distinct(made.map(({ by }) => by)), `${key} ${question.id}`);
     }
@@ -180,6 +186,7 @@ test('whichever cards of a checklist are chosen, the right people are named and 
     const result = JSON.parse(merge.saved?.value?.value ?? assert.fail(key)) as { items: Item[] };
     for (const { changes } of sides) {
       const lost = changes.filter(({ id, isIn }) => !isIn(result.items.find((one) => one.id === id)));
+      assert.ok(!lost.some(isUndisputedTick), key);
       for (const { id } of lost)
         assert.ok(
           sides.every((one) => one.changes.some((change) => change.id === id)),
@@ -222,4 +229,49 @@ test('a change in a gap of the history names only its version', TIMEOUT, async (
   for (let count = 1; count < 30; count += 1)
     context = await put(count === 5 ? ben : cleo, 'Bell', { price: count < 5 ? 10 : 13, count }, context);
   assert.deepEqual(namesOn(await open('Bell')), ['anna', 'in cleo’s version', 'cleo']);
+});
+
+test('an edit of a restored version has its own author', TIMEOUT, async (t) => {
+  const { team, anna, ben, cleo, put, open } = await setUp(t);
+  const name = { bucket: 'shop', key: 'Plan' };
+  const start = await put(anna, 'Plan', lines(['Monday', 'Tea']));
+  await put(anna, 'Plan', lines(['Friday', 'Tea']), start);
+  await put(ben, 'Plan', lines(['Sunday', 'Tea']), start);
+  const merge = await open('Plan');
+  merge.answerFrom(0);
+  await merge.save();
+  await merge.undoSave();
+  await team.pass(1_000);
+  const { siblings } = await cleo.call('get', { ...name, contexts: true });
+  const context = siblings.find(({ value }) => value?.includes('Sunday'))?.context ?? assert.fail();
+  const note = { value: lines(['Sunday', 'Rice']), encoding: 'utf8', contentType: 'text/markdown' } as const;
+  await cleo.call('put', { ...name, ...note, context, keepApart: true, w: 'all' });
+  assert.deepEqual(namesOn(await open('Plan')), ['anna', 'ben', 'cleo']);
+});
+
+test('a bulk merge keeps undisputed ticks, and gives one notice', TIMEOUT, async (t) => {
+  const { team, anna, ben, cleo, put, assertNotified } = await setUp(t);
+  const list = (text: string, done = false) => ({ items: [{ id: 1, text, done }] });
+  const keys = Array.from({ length: 9 }, (_, at) => `k${at}`);
+  for (const key of keys) {
+    const start = await put(anna, key, list('Tea'));
+    await put(anna, key, list('Rice'), start);
+    await put(ben, key, list('Milk'), start);
+    await put(cleo, key, list('Tea', true), start);
+  }
+  const bulk = new BulkMerge(apiOf(anna), ({ id }) => anna.call('awaitJob', { id }), 'anna');
+  await bulk.preview((await anna.call('conflicts', {})).conflicts);
+  const discarded = bulk.planned.flatMap(({ changes }) => changes).flatMap((change) => change.discarded);
+  assert.deepEqual(
+    discarded.flatMap(({ authors }) => authors.map(({ person }) => person)),
+    keys.map(() => 'ben'),
+  );
+  await bulk.save();
+  await assertNotified(keys.map((key) => `ben ${key}`));
+  const { notices = [], unread } = await ben.call('inbox', { notices: true, fold: true });
+  assert.deepEqual(
+    [unread, notices.map(({ choice, more }) => [choice, more?.length])],
+    [1, [[{ chosen: 'Rice', yours: 'Milk' }, 8]]],
+  );
+  await team.until(async () => assert.equal((await ben.call('takeComments', { notices: true })).count, 1));
 });

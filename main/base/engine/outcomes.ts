@@ -1,6 +1,6 @@
 /** Converts the engine's outcomes to the contract's types, and its refusals to `ApiError`s. */
 import { asLastChanged, EXPIRED_TYPE, isActive, isInternalBucket, isRelayMark } from '../../../p2p/index.ts';
-import { isByMember } from '../../../p2p/write-id.ts';
+import { isByMember, writeKind } from '../../../p2p/write-id.ts';
 import type {
   Command,
   ConflictsOutcome,
@@ -204,9 +204,14 @@ function toSibling(
     ...(otherRecord && { otherRecord }),
     ...(parents && { parents }),
     ...(skipsVersions && { skipsVersions }),
-    ...(parents && origin === undefined && isByMember(sibling) && { derived: true }),
+    ...(parents && isDerived(sibling) && { derived: true }),
     ...(file && { file: { size: file.size, contentType: file.contentType } }),
   };
+}
+
+/** Whether the version is a copy whose `origin` does not say so. A user's edit can be `apart` too. */
+function isDerived(sibling: ReadSibling): boolean {
+  return sibling.origin === undefined ? isByMember(sibling) : writeKind(sibling) === 'apart';
 }
 
 function shownValue(bytes: Uint8Array, contentType: string): ShownValue {

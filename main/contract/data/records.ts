@@ -181,7 +181,7 @@ export interface Sibling {
   readonly parents?: readonly string[];
   /** In a history with `parents`: the writer had seen a version that is not listed, and is newer than `parents`. */
   readonly skipsVersions?: true;
-  /** In a history with `parents`: the writer only carried an edit after a move, or rewrote links. */
+  /** In a history with `parents`: the writer only carried an edit after a move, rewrote links, or undid a merge. */
   readonly derived?: true;
   /**
    * Present for a file. `value` and `contentType` then describe its manifest; writing these to another key copies the

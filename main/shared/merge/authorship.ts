@@ -148,6 +148,17 @@ export class Authorship<V extends Written> {
     return history.find(isOriginal) ?? stored;
   }
 
+  /** A history may name who undid the merge as a restored version's writer. Then only its content shows the original. */
+  #restoredFrom(restored: V): V | undefined {
+    const original = this.#originalOf(restored);
+    if (original !== restored) return original;
+    const { history, isCopy } = this.#init;
+    const equal = history
+      .slice(history.indexOf(restored))
+      .filter((one) => !isCopy(one) && this.#agree(one, restored, []));
+    return equal.length === 1 ? equal[0] : restored;
+  }
+
   #withAncestors(version: V | undefined): ReadonlySet<V> {
     const all = new Set(version === undefined ? [] : [version]);
     for (const one of all) for (const parent of this.#parentsOf(one)) all.add(parent);
@@ -160,7 +171,9 @@ export class Authorship<V extends Written> {
     if (isRestored(version)) return [];
     return (version.parents ?? [])
       .map((dot) => this.#byDot.get(dot))
-      .map((parent) => (version.origin === 'apart' && parent && isRestored(parent) ? this.#originalOf(parent) : parent))
+      .map((parent) =>
+        version.origin === 'apart' && parent && isRestored(parent) ? this.#restoredFrom(parent) : parent,
+      )
       .filter((parent) => parent !== undefined);
   }
 

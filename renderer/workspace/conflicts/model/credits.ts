@@ -11,6 +11,7 @@ import { textIn } from '../../../../main/shared/merge/text-merge.ts';
 import { mergeKindOf } from '../../../../main/shared/merge/versions.ts';
 import { asText } from '../../../client/sibling.ts';
 import { writerNames } from '../../../client/writer-lists.ts';
+import type { ChecklistDecision } from '../checklists/items.ts';
 import { t } from '../messages.ts';
 import { authorNames, columnNames } from './column-names.ts';
 import { passagesOf, type MergeModel, type MergeRead } from './merge-model.ts';
@@ -82,7 +83,7 @@ export class Credits {
     this.#authorship = new Authorship<Sibling>({
       siblings: read.siblings,
       history: read.history ?? [],
-      isCopy: ({ origin, derived }) => origin !== undefined || derived === true,
+      isCopy: ({ origin, derived }) => origin === 'merged' || origin === 'moved' || derived === true,
       contentOf(version) {
         const { value } = asText(withCurrentNames(version, read.specs));
         return model.kind === 'json' ? parseLossless(value ?? '') : value;
@@ -119,14 +120,14 @@ export class Credits {
     });
   }
 
-  #placesOf({ id, kind, base, cells }: Decision, column: number, part: TextPart | undefined): readonly ChangePlace[] {
+  #placesOf(decision: Decision, column: number, part: TextPart | undefined): readonly ChangePlace[] {
+    const { id, kind, base, cells } = decision;
     if (kind === 'type') return [];
     const path = kind === 'text' ? this.#textPath() : (JSON.parse(id.slice(kind.length)) as ValuePath);
     const somewhere = { path, is: 'somewhere' } as const;
     if (kind === 'order') return [somewhere];
     const cell = cells[column] ?? ABSENT;
-    if (kind === 'field' && part === undefined)
-      return base === undefined ? [{ path, is: 'value' }] : placesInValue(path, valueIn(base), valueIn(cell));
+    if (kind === 'field' && part === undefined) return placesInField(decision, path, cell);
     const start = kind === 'text' ? this.#startsIn(column).get(id) : 0;
     if (start === undefined) return [somewhere];
     const { lead, before, after } = part ?? { lead: '', before: textIn(base ?? ABSENT), after: textIn(cell) };
@@ -157,6 +158,16 @@ export class Credits {
     this.#starts.set(column, starts);
     return starts;
   }
+}
+
+function placesInField(
+  { base, disputedMembers }: ChecklistDecision,
+  path: ValuePath,
+  cell: Cell,
+): readonly ChangePlace[] {
+  if (base === undefined) return [{ path, is: 'value' }];
+  const places = placesInValue(path, valueIn(base), valueIn(cell));
+  return places.filter((place) => disputedMembers?.includes(place.path[path.length] ?? '') ?? true);
 }
 
 function valueIn(cell: Cell): Json | undefined {
