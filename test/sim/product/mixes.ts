@@ -86,6 +86,7 @@ export const MIXES: Readonly<Record<string, Readonly<Record<string, number>>>> =
     create: 1,
     reword: 20,
     'type-in-conflict': 30,
+    'choose-first': 6,
     'merge-and-undo': 3,
     resolve: 3,
     move: 1,
