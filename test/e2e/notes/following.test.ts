@@ -181,7 +181,7 @@ test('a note that was renamed apart has the sentence that was typed before its d
   await page.getByTestId('editor-menu').click();
   await page.getByTestId('delete-key').click();
   await page.getByTestId('confirm-delete').click();
-  await soon(async () => assert.ok(!(await siblingsOf(stage.member(1), 'desk', 'Gate.md')).some(Boolean)));
+  await page.getByTestId('editor').waitFor({ state: 'detached' });
   await start(0);
   await soon(async () =>
     assert.deepEqual(await siblingsOf(stage.member(1), 'desk', 'Garden gate.md'), ['Oil it. Paint it.\n']),
