@@ -8,7 +8,8 @@ import { carryOver, snapshotOf, snapshotSchema, versionsOf, type Carried } from 
 import type { MergeModel } from './merge-model.ts';
 import { choiceSchema, type Choice, type Choices, type Resolution } from './resolution.ts';
 
-const VERSION = 2;
+/** Version 3 adds choices: a side of a cause, and the tick of a typed checklist item. */
+const VERSION = 3;
 const CHARS_MAX = 2_000_000;
 
 /** Version 1 could remove a field's value. An empty value is typed instead. */
@@ -22,7 +23,7 @@ const choicesSchema = v.pipe(
 );
 const draftSchema = v.strictObject({
   /** Absent in version 1. */
-  version: v.optional(v.literal(VERSION)),
+  version: v.optional(v.picklist([2, VERSION])),
   /** The causal context of the versions that the choices refer to. */
   context: v.string(),
   choices: choicesSchema,
