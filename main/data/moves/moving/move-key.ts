@@ -418,15 +418,17 @@ async function unfinished(
 }
 
 async function finish(ports: MovePorts, begun: Move, source: Source, target: ReadOutcome): Promise<void> {
-  const moves = [begun, ...companionsOf(begun, await readMoves(ports, logOf(begun.from)))];
+  const companions = companionsOf(begun, await readMoves(ports, logOf(begun.from)));
   const there = contextOf(target);
-  for (const move of moves.filter((one) => one.versions.length > 1 || !hasMark(there, arrivalMark(one.arrival)))) {
+  const arrived = new Set([begun, ...companions.filter(({ arrival }) => hasMark(there, arrivalMark(arrival)))]);
+  for (const move of [begun, ...companions].filter((one) => one.versions.length > 1 || !arrived.has(one))) {
     const { versions } = await ports.keys.history(move.from);
     const moved = [...source.siblings, ...versions].filter(({ dot }) => move.versions.includes(dot));
     for (const version of moved.filter((one) => !hasMark(there, carriedMark(move, one))))
       await copy(ports, move, version, { past: EMPTY_CONTEXT });
+    if (moved.length > 0) arrived.add(move);
   }
-  await depart(ports, begun.from, moves, '');
+  await depart(ports, begun.from, [...arrived], '');
 }
 
 /** Writes the copies. Siblings are written over a copy of their common ancestor, so that they keep their merge base. */
