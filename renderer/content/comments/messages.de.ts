@@ -36,8 +36,8 @@ export default {
     overruled: 'Eine Änderung in Ihrer Version wurde beim Zusammenführen nicht übernommen.',
     deletionOverruled: 'Ihre Löschung wurde beim Zusammenführen nicht übernommen.',
     folded: `{ $count ->
-      [one] 1 weitere Änderung wurde nicht übernommen
-     *[other] { $count } weitere Änderungen wurden nicht übernommen
+      [one] Änderungen an 1 weiteren Element wurden nicht übernommen
+     *[other] Änderungen an { $count } weiteren Elementen wurden nicht übernommen
     }`,
     showVersion: 'Ihre Version ansehen',
     versionGone: 'Ihre Version ist auf diesem Gerät nicht verfügbar.',

@@ -34,8 +34,8 @@ export const t = translator('thread', {
   overruled: 'A change in your version wasn’t included in a merge.',
   deletionOverruled: 'You deleted this item, but it was kept in a merge.',
   folded: `{ $count ->
-    [one] 1 more change wasn’t kept
-   *[other] { $count } more changes weren’t kept
+    [one] Changes to 1 more item weren’t kept
+   *[other] Changes to { $count } more items weren’t kept
   }`,
   showVersion: 'View your version',
   versionGone: 'Your version isn’t available on this device.',

@@ -105,7 +105,7 @@ test('a bulk merge is one notice with its values', TIMEOUT, async () => {
     await put(0, 12, await read());
   }
   const row = page.getByTestId('mention-row').filter({ hasText: /chose .*€12.* over your .*€13/ });
-  await row.getByText(/2.* more changes/).press('Enter');
+  await row.getByText(/2.* more items/).press('Enter');
   const badge = page.getByTestId('nav-inbox-count');
   await badge.filter({ hasText: '1' }).waitFor();
   await screenshotThemes(page, 'inbox-folded');
