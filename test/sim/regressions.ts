@@ -251,7 +251,7 @@ const BEFORE_GET_GROUPS: readonly Regression[] = [
 export const REGRESSIONS: readonly Regression[] = [
   ...BEFORE_GET_GROUPS.map(({ more, ...one }) => ({
     ...one,
-    more: { ...more, getGroups: false, slowLinks: false, deaths: false },
+    more: { ...more, release04: true, slowLinks: false, deaths: false },
   })),
   { seed: 748, more: {}, found: 'AE-40: comparisons of equal trees kept a turn for ever' },
   { seed: 750, more: {}, found: 'a fallback reported a key as missing before it had read its own copy' },

@@ -13,7 +13,7 @@ const REGRESSIONS = [34, 71, 111, 207, 303, 442, 598, 755, 772, 939, 1_177];
 test(`seeds 1 to ${SEEDS} lose no edit, double no note and come to rest`, async () => {
   let moves = 0;
   for (const seed of new Set([...Array.from({ length: SEEDS }, (_, index) => index + 1), ...REGRESSIONS])) {
-    const run = await runMoves(seed, { hasGetGroups: !REGRESSIONS.includes(seed) });
+    const run = await runMoves(seed, { emulatesRelease04: REGRESSIONS.includes(seed) });
     assert.equal(run.violation?.message, undefined, `seed ${seed}`);
     moves += run.moves;
   }

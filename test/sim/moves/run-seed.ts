@@ -23,7 +23,7 @@ const START_MS = 2_000;
 
 export async function runMoves(
   seed: number,
-  options: Pick<TeamOptions, 'defect' | 'print' | 'hasGetGroups'> = {},
+  options: Pick<TeamOptions, 'defect' | 'print' | 'emulatesRelease04'> = {},
 ): Promise<MoveRun> {
   const drawn = drawSwarm(seed, {
     without: WITHOUT,

@@ -19,7 +19,7 @@ export function huntMutant({ tamper, more, suits }: Mutant, first: number, count
       crowds: false,
       papers: false,
       batches: false,
-      getGroups: false,
+      release04: true,
       slowLinks: false,
       steadyWrites: false,
       deaths: false,

@@ -636,7 +636,7 @@ export const MUTANTS: readonly Mutant[] = [
     caughtBy: ['I5'],
     atSeed: 3,
     tamper: { message: storesFirstCopy },
-    more: { batches: true, getGroups: true },
+    more: { batches: true, release04: false },
   },
   {
     name: 'a round stores only its first write',
@@ -644,7 +644,7 @@ export const MUTANTS: readonly Mutant[] = [
     caughtBy: ['I5', 'I1'],
     atSeed: 1,
     tamper: { effects: (effects) => effects.map(commitsFirstWrite) },
-    more: { batches: true, getGroups: true },
+    more: { batches: true, release04: false },
   },
   {
     name: 'a peer is assumed to keep its release',
@@ -664,7 +664,7 @@ export const MUTANTS: readonly Mutant[] = [
     // Groups form only in a stable team. A full disk outdates a copy while its member stays online.
     more: {
       batches: true,
-      getGroups: true,
+      release04: false,
       joins: false,
       devices: false,
       folders: false,
@@ -679,7 +679,7 @@ export const MUTANTS: readonly Mutant[] = [
     caughtBy: ['I1'],
     atSeed: 1,
     tamper: { node: keepsCachedCopies },
-    more: { getGroups: true, joins: false, devices: false },
+    more: { release04: false, joins: false, devices: false },
   },
   {
     name: 'a base ignores concurrent ancestors by one actor',

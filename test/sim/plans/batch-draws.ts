@@ -86,7 +86,7 @@ export function drawReadGroups(
   faults: readonly FaultStep[],
   draw: DrawOperation,
 ): readonly Operation[] {
-  if (swarm.batches === undefined || !swarm.hasGetGroups) return [];
+  if (swarm.batches === undefined || swarm.emulatesRelease04) return [];
   const random = new SeededRandom(swarm.seed, 'read groups');
   const edges = faultEdges(swarm, faults);
   const operations: Operation[] = [];
@@ -112,7 +112,7 @@ export function drawRounds(
   faults: readonly FaultStep[],
   draw: DrawOperation,
 ): readonly Operation[] {
-  if (swarm.batches === undefined || !swarm.hasGetGroups) return [];
+  if (swarm.batches === undefined || swarm.emulatesRelease04) return [];
   const random = new SeededRandom(swarm.seed, 'rounds');
   const operations: Operation[] = [];
   for (let series = 1; series <= WRITE_SERIES; series += 1) {
@@ -138,7 +138,7 @@ export function drawPutGroups(
   faults: readonly FaultStep[],
   draw: DrawOperation,
 ): readonly Operation[] {
-  if (swarm.batches === undefined || !swarm.hasGetGroups) return [];
+  if (swarm.batches === undefined || swarm.emulatesRelease04) return [];
   const random = new SeededRandom(swarm.seed, 'put groups');
   const operations: Operation[] = [];
   for (let series = 1; series <= WRITE_SERIES; series += 1) {

@@ -50,8 +50,8 @@ export interface SimOptions {
   readonly older: readonly string[];
   /** Members that emulate that release at every second start. */
   readonly downgraded: readonly string[];
-  /** Whether the gets of one step may share a coordinator. */
-  readonly hasGetGroups: boolean;
+  /** True if all members emulate release 0.4: no groups of gets or puts, and no rounds. */
+  readonly emulatesRelease04: boolean;
   /** Member weights other than the default of 1. */
   readonly weights: Readonly<Record<string, number>>;
   /** The zone of each member that has one. */
@@ -155,7 +155,7 @@ export const QUIET: SimOptions = {
   released: [],
   older: [],
   downgraded: [],
-  hasGetGroups: true,
+  emulatesRelease04: false,
   weights: {},
   zones: {},
 };

@@ -17,7 +17,7 @@ test('a lost sibling shrinks to two writes that replay', () => {
   const mutant = MUTANTS.find(({ name }) => name === 'a sibling is dropped at a merge');
   assert.ok(mutant !== undefined);
   const plan = drawPlan(
-    drawSwarm(mutant.atSeed, { ...mutant.more, batches: false, getGroups: false, slowLinks: false }),
+    drawSwarm(mutant.atSeed, { ...mutant.more, batches: false, release04: true, slowLinks: false }),
   );
   const { plan: small, result } = shrink(plan, () => mutant.tamper, WITHIN_MS);
   assert.ok(

@@ -67,8 +67,8 @@ export interface DrawMore {
   readonly folders?: boolean;
   /** Adds batches. `true`: all runs; `false`: none; default: most. */
   readonly batches?: boolean;
-  /** `false` disables groups of gets and their extra reads, for replaying seeds that predate them. */
-  readonly getGroups?: boolean;
+  /** All members emulate release 0.4, for replaying seeds that predate groups and rounds. Off by default. */
+  readonly release04?: boolean;
   /** `false` draws no `slow-link` faults, for replaying seeds that predate them. */
   readonly slowLinks?: boolean;
   /** Checks background work under steady writes. `true`: all runs; `false`: none; default: some. */
@@ -127,7 +127,7 @@ export function drawSwarm(seed: number, more: DrawMore = {}): Swarm {
     faults: papers === undefined ? faults : withoutLostHistory(faults),
     papers,
     ...drawBatches(seed, members, more.batches),
-    hasGetGroups: more.getGroups !== false,
+    emulatesRelease04: more.release04 === true,
     foldBytes: more.packing === true ? new SeededRandom(seed, 'packing').pick([8, 48]) : QUIET.foldBytes,
     released: papers?.released ?? [],
     exports: more.exports === false ? 0 : drawExports(new SeededRandom(seed, 'exports')),

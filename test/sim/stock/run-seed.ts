@@ -27,7 +27,7 @@ const REST_WITHIN_MS = 23 * 60_000;
 
 export async function runStock(
   seed: number,
-  options: Pick<TeamOptions, 'defect' | 'print' | 'hasGetGroups'> = {},
+  options: Pick<TeamOptions, 'defect' | 'print' | 'emulatesRelease04'> = {},
 ): Promise<StockRun> {
   const drawn = drawSwarm(seed, {
     without: WITHOUT,

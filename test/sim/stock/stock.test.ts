@@ -12,7 +12,7 @@ const REGRESSIONS = [26, 38, 49, 73, 76, 143];
 test(`seeds 1 to ${SEEDS} count every change once`, async () => {
   let retries = 0;
   for (const seed of new Set([...Array.from({ length: SEEDS }, (_, index) => index + 1), ...REGRESSIONS])) {
-    const run = await runStock(seed, { hasGetGroups: !REGRESSIONS.includes(seed) });
+    const run = await runStock(seed, { emulatesRelease04: REGRESSIONS.includes(seed) });
     assert.equal(run.violation?.message, undefined, `seed ${seed}`);
     retries += run.retries;
   }

@@ -53,8 +53,8 @@ export function olderTamper(tamper: Tamper, { name, isOlderAt, mayBeMistaken }: 
   };
 }
 
-/** Emulates release 0.4, which sends batches but coordinates each get separately, and has no rounds. */
-export function withoutGetGroups(tamper: Tamper): Tamper {
+/** Emulates release 0.4, which sends batches but coordinates each get and put separately, and has no rounds. */
+export function asRelease04(tamper: Tamper): Tamper {
   return {
     ...tamper,
     node: (node) => {

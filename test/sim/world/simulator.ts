@@ -26,7 +26,7 @@ import { asReleased, releasedTamper } from './first-release.ts';
 import { fakeSigner } from './fake-signer.ts';
 import { SimMember } from './member.ts';
 import { cloneOf, identityOf, Network } from './network.ts';
-import { olderTamper, withoutGetGroups } from './older-release.ts';
+import { asRelease04, olderTamper } from './older-release.ts';
 import type { SimOptions } from '../plans/options.ts';
 import { NAMES } from '../plans/options.ts';
 import { EventQueue } from './queue.ts';
@@ -415,8 +415,8 @@ export class Simulator {
 
   /** Adds the emulation of the member's release to the test's own changes. */
   #tamperOf(name: string): Tamper {
-    const { released, older, downgraded, hasGetGroups } = this.options;
-    const tamper = hasGetGroups ? this.#tamper : withoutGetGroups(this.#tamper);
+    const { released, older, downgraded, emulatesRelease04 } = this.options;
+    const tamper = emulatesRelease04 ? asRelease04(this.#tamper) : this.#tamper;
     const isOlder = released.includes(name) || older.includes(name);
     if (!isOlder && !downgraded.includes(name)) return tamper;
     return olderTamper(released.includes(name) ? releasedTamper(tamper) : tamper, {
