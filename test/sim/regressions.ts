@@ -1,4 +1,4 @@
-/** Seeds that once failed, with the defect that each one found. They are always run. */
+/** Seeds that once failed, with the defect that each one found. The full tier runs them. */
 import type { DrawMore } from './plans/swarm.ts';
 
 export interface Regression {
@@ -206,8 +206,8 @@ const BEFORE_BATCHES: readonly Regression[] = [
   },
 ];
 
-/** These seeds predate groups of gets. */
-const BEFORE_GET_GROUPS: readonly Regression[] = [
+/** These seeds predate groups and rounds. */
+const BEFORE_GROUPS: readonly Regression[] = [
   ...BEFORE_BATCHES.map(({ more, ...one }) => ({ ...one, more: { ...more, batches: false } })),
   { seed: 1728, found: 'test bug: the simulator allowed one timeout for both the read and the write of an import' },
   { seed: 3, more: { access: true }, found: "AX-112: a reader's copy kept a write that no owner ever got" },
@@ -249,10 +249,10 @@ const BEFORE_GET_GROUPS: readonly Regression[] = [
 ];
 
 export const REGRESSIONS: readonly Regression[] = [
-  ...BEFORE_GET_GROUPS.map(({ more, ...one }) => ({
-    ...one,
-    more: { ...more, release04: true, slowLinks: false, deaths: false },
-  })),
+  // Groups and rounds change the schedule in which these seeds found their defects, so each also runs without them.
+  ...BEFORE_GROUPS.flatMap(({ more, ...one }) =>
+    [false, true].map((release04) => ({ ...one, more: { ...more, release04, slowLinks: false, deaths: false } })),
+  ),
   { seed: 748, more: {}, found: 'AE-40: comparisons of equal trees kept a turn for ever' },
   { seed: 750, more: {}, found: 'a fallback reported a key as missing before it had read its own copy' },
 ];

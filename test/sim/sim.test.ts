@@ -34,8 +34,9 @@ test('seeds 11 to 60 keep every invariant', () => checkSeeds(11, 60));
 test('seeds 61 to 700 keep every invariant', () => checkSeeds(61, 700));
 
 for (const { seed, more, found } of REGRESSIONS) {
+  const release = more?.release04 === true ? ' as release 0.4' : '';
   // @tier full
-  test(`seed ${seed} keeps every invariant${more?.access === true ? ' with access on' : ''}`, () => {
+  test(`seed ${seed} keeps every invariant${more?.access === true ? ' with access on' : ''}${release}`, () => {
     const { violation, tail } = runSeed(seed, more, {}, 'kept');
     assert.equal(violation, undefined, `${violation?.message}\nThis seed originally found: ${found}\n${tail}`);
   });

@@ -7,17 +7,24 @@ import { runMoves } from './run-seed.ts';
 import { textOf, type Defect } from './team.ts';
 
 const SEEDS = Math.ceil(Number(process.env['SIM_SEEDS'] ?? 700) / 4);
-/** Each of these seeds once found a bug, and predates groups of gets. */
+/** Each of these seeds once found a bug, and predates groups and rounds. */
 const REGRESSIONS = [34, 71, 111, 207, 303, 442, 598, 755, 772, 939, 1_177];
 
 test(`seeds 1 to ${SEEDS} lose no edit, double no note and come to rest`, async () => {
   let moves = 0;
   for (const seed of new Set([...Array.from({ length: SEEDS }, (_, index) => index + 1), ...REGRESSIONS])) {
-    const run = await runMoves(seed, { emulatesRelease04: REGRESSIONS.includes(seed) });
+    const run = await runMoves(seed);
     assert.equal(run.violation?.message, undefined, `seed ${seed}`);
     moves += run.moves;
   }
   assert.ok(moves > SEEDS, 'the runs must move notes');
+});
+
+test('the regression seeds also hold as release 0.4', async () => {
+  for (const seed of REGRESSIONS) {
+    const run = await runMoves(seed, { emulatesRelease04: true });
+    assert.equal(run.violation?.message, undefined, `seed ${seed}`);
+  }
 });
 
 const DEFECTS: readonly (readonly [title: string, invariant: string, defect: Defect])[] = [
