@@ -27,6 +27,13 @@ function changed(bytes: Uint8Array, change: (object: KeyObject) => KeyObject): U
   return encodeObject(change(decodeObject(bytes)));
 }
 
+/** Alters the objects that a replica is asked to store, singly or in a group. */
+function changeCopies(message: Message, change: (object: KeyObject) => KeyObject): Message {
+  if (message.kind === 'replicate') return { ...message, object: changed(message.object, change) };
+  if (message.kind !== 'replicate-group') return message;
+  return { ...message, copies: message.copies.map((copy) => ({ ...copy, object: changed(copy.object, change) })) };
+}
+
 function onlyLast(object: KeyObject): KeyObject {
   return { ...object, siblings: object.siblings.slice(-1) };
 }
@@ -55,7 +62,7 @@ export function keepOwnSibling(effect: Effect): Effect {
 }
 
 export function onlyLastObject(message: Message): Message {
-  return message.kind === 'replicate' ? { ...message, object: changed(message.object, onlyLast) } : message;
+  return changeCopies(message, onlyLast);
 }
 
 /** Defect: a write remembers only one of the write ids that it replaced. */
@@ -75,39 +82,41 @@ export function dropDeletions(effect: Effect): Effect {
 }
 
 export function pruneContext(message: Message): Message {
-  if (message.kind !== 'replicate') return message;
   const prune = (object: KeyObject): KeyObject => {
     const upper = new Map<string, number>();
     for (const { dot } of object.siblings) upper.set(dot.actor, Math.max(dot.counter, upper.get(dot.actor) ?? 0));
     return { ...object, context: difference(object.context, difference(object.context, { upper, except: [] })) };
   };
-  return { ...message, object: changed(message.object, prune) };
+  return changeCopies(message, prune);
 }
 
 /** Defect: a read reply's context claims slightly higher counters than it has seen. */
 export function claimAll(message: Message): Message {
-  if (message.kind !== 'read-reply' || message.object === undefined) return message;
   const claim = (object: KeyObject): KeyObject => {
     const upper = new Map([...object.context.upper].map(([actor, counter]) => [actor, counter + 2]));
     return { ...object, context: { ...object.context, upper } };
   };
-  return { ...message, object: changed(message.object, claim) };
+  if (message.kind === 'read-reply') return { ...message, object: message.object && changed(message.object, claim) };
+  if (message.kind !== 'read-group-reply') return message;
+  const copies = message.copies.map((copy) => ({ ...copy, object: copy.object && changed(copy.object, claim) }));
+  return { ...message, copies };
 }
 
 export function mergedAcrossKeys(message: Message): Message {
+  if (message.kind === 'replicate-group')
+    return { ...message, copies: message.copies.map((copy) => ({ ...copy, key: 'k1' })) };
   return message.kind === 'replicate' && message.key !== 'k1' ? { ...message, key: 'k1' } : message;
 }
 
 export function arrivalTimes(): (message: Message) => Message {
   let arrivals = 0;
   return (message) => {
-    if (message.kind !== 'replicate') return message;
     arrivals += 1;
     const retime = (object: KeyObject): KeyObject => ({
       ...object,
       siblings: object.siblings.map((sibling) => ({ ...sibling, stamp: 2 ** 50 + arrivals })),
     });
-    return { ...message, object: changed(message.object, retime) };
+    return changeCopies(message, retime);
   };
 }
 
@@ -164,6 +173,8 @@ export function forgetContext(event: Event): Event {
 }
 
 export function isFromDisk(event: Event): Event {
+  if (event.kind === 'answered' && event.answer.kind === 'objects')
+    return { ...event, answer: { ...event.answer, objects: event.answer.objects.map(() => 'absent' as const) } };
   return event.kind === 'read' ? { ...event, object: undefined } : event;
 }
 
