@@ -5,7 +5,7 @@
  *     npm run sim -- seed 123 [--trace]          replays one run
  *     npm run sim -- sweep --first 1 --count 500 runs seeds in two processes
  *     npm run sim -- shrink 123                  shrinks a failing run to a scenario
- *     npm run sim -- mutants                     finds a seed that catches each mutant
+ *     npm run sim -- mutants                     checks that each mutant is caught
  *     npm run sim -- product --count 500         runs seeds of whole members against a model
  *     npm run sim -- histories --acts 3          plays all short histories of one record
  *     npm run sim -- moves --first 1 --count 500 runs seeds in which users move notes

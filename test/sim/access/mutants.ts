@@ -1,21 +1,37 @@
 /** Deliberate defects of access, for the list in `../mutants.ts`. */
-import type { Effect } from '../../../p2p/kernel/events.ts';
+import type { Effect, Event } from '../../../p2p/kernel/events.ts';
 import type { Node } from '../../../p2p/node/node.ts';
 import type { MessageKind } from '../../../p2p/wire/message.ts';
-import { intercept } from '../world/intercept.ts';
+import { focused } from '../mutants/focused.ts';
 import type { Mutant } from '../mutants/mutant.ts';
+import type { Swarm } from '../plans/options.ts';
+import { drawPlan } from '../plans/plan.ts';
 
 const more = { access: true };
+
+/** Unlike `intercept`, keeps the events of a step together, so that its requests still form groups. */
+function wrapSteps(
+  node: Node,
+  around: (events: readonly Event[], step: () => readonly Effect[]) => readonly Effect[],
+): void {
+  const stepAll = node.stepAll.bind(node);
+  node.stepAll = (events, now) => around(events, () => stepAll(events, now));
+}
+
+/** The simulator delivers each frame in a step of its own. */
+function senderOf([event]: readonly Event[], kind: MessageKind): string | undefined {
+  return event?.kind === 'message' && event.message.kind === kind ? event.from : undefined;
+}
 
 /** Defect: messages of this kind are handled as if their sender were no reader. */
 function trustsReaders(kind: MessageKind): (node: Node) => void {
   return (node) => {
     const { access } = node.core.team;
     const isReader = access.isReader.bind(access);
-    intercept(node, (event, step) => {
-      if (event.kind !== 'message' || event.message.kind !== kind) return step(event);
-      access.isReader = (member) => member !== event.from && isReader(member);
-      const effects = step(event);
+    wrapSteps(node, (events, step) => {
+      const sender = senderOf(events, kind);
+      access.isReader = (member) => member !== sender && isReader(member);
+      const effects = step();
       access.isReader = isReader;
       return effects;
     });
@@ -26,9 +42,9 @@ function trustsReaders(kind: MessageKind): (node: Node) => void {
 function takesLateHandovers(node: Node): void {
   const { access } = node.core.team;
   const isHandingOver = access.isHandingOver.bind(access);
-  intercept(node, (event, step) => {
-    if (event.kind === 'message' && event.message.kind === 'hand-over') access.isHandingOver = () => true;
-    const effects = step(event);
+  wrapSteps(node, (events, step) => {
+    if (senderOf(events, 'hand-over') !== undefined) access.isHandingOver = () => true;
+    const effects = step();
     access.isHandingOver = isHandingOver;
     return effects;
   });
@@ -41,7 +57,7 @@ function keepsNothing(node: Node): void {
     effect.kind === 'commit'
       ? { ...effect, batch: effect.batch.filter((row) => row.kind !== 'hint' || row.target !== self) }
       : effect;
-  intercept(node, (event, step) => step(event).map(without));
+  wrapSteps(node, (_, step) => step().map(without));
 }
 
 /** Defect: every demotion counts as forced. */
@@ -57,10 +73,8 @@ function ranksItselfFirst({ core: { team } }: Node): void {
 
 /** Defect: a reader takes no keys but those that coordinators send it. */
 function neverFetches(node: Node): void {
-  intercept(node, (event, step) =>
-    event.kind === 'message' && event.message.kind === 'fetch-keys-reply' && node.core.team.isCopyOnly
-      ? []
-      : step(event),
+  wrapSteps(node, (events, step) =>
+    senderOf(events, 'fetch-keys-reply') !== undefined && node.core.team.isCopyOnly ? [] : step(),
   );
 }
 
@@ -75,11 +89,18 @@ function dropsNothing(node: Node): void {
     effect.kind === 'commit' && node.core.team.isCopyOnly && node.core.fencing.epoch.teamMinEpoch > 0
       ? { ...effect, batch: effect.batch.filter(({ kind }) => kind !== 'drop') }
       : effect;
-  intercept(node, (event, step) => step(event).map(without));
+  wrapSteps(node, (_, step) => step().map(without));
+}
+
+/** Leaves out runs with a forger, in which A1 may fail first. */
+function switchesOnTwice(swarm: Swarm): boolean {
+  const kinds = drawPlan(swarm).steps.flatMap((step) => (step.type === 'access' ? [step.kind] : []));
+  return kinds.filter((kind) => kind === 'enable').length > 1 && !kinds.includes('forge');
 }
 
 const TRUSTED: readonly (readonly [MessageKind, string])[] = [
   ['replicate', 'a reader replaces and deletes values'],
+  ['replicate-group', 'a reader replaces and deletes values'],
   ['batch', 'a reader replaces and deletes values'],
   ['gossip-delta', 'a reader changes settings'],
   ['typing', "a reader's text appears in an editor's window"],
@@ -115,7 +136,7 @@ export const ACCESS_MUTANTS: readonly Mutant[] = [
     name: 'a demoted device hands nothing over',
     breaks: 'the team loses writes that only this device stored',
     caughtBy: ['A2'],
-    atSeed: 18,
+    atSeed: 3,
     tamper: { node: skipsHandovers },
     more,
   },
@@ -123,9 +144,10 @@ export const ACCESS_MUTANTS: readonly Mutant[] = [
     name: 'members differ on seniority',
     breaks: 'concurrent grants end differently',
     caughtBy: ['A3'],
-    atSeed: 19,
+    atSeed: 6,
     tamper: { node: ranksItselfFirst },
-    more,
+    more: { ...focused({}), ...more },
+    suits: switchesOnTwice,
   },
   {
     name: 'a reader never fetches',
@@ -139,15 +161,15 @@ export const ACCESS_MUTANTS: readonly Mutant[] = [
     name: 'a collection waits for readers',
     breaks: 'tombstones stay forever',
     caughtBy: ['A5'],
-    atSeed: 7,
+    atSeed: 2,
     tamper: { node: waitsForReaders },
-    more: { ...more, reaping: true },
+    more: { ...focused({ collectionDayMs: 1 }), ...more },
   },
   {
     name: 'a reader keeps the keys that were collected',
     breaks: "the reader's promotion resurrects a deleted value",
     caughtBy: ['I3', 'A4', 'I2'],
-    atSeed: 3,
+    atSeed: 2,
     tamper: { node: dropsNothing },
     more: { ...more, reaping: true },
   },

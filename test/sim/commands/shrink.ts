@@ -1,5 +1,6 @@
 /** Shrinks a failing run and prints it as a replayable scenario. */
 import { parseArgs } from 'node:util';
+import { huntSettings } from '../mutants/hunt.ts';
 import { MUTANTS } from '../mutants/mutants.ts';
 import { drawPlan } from '../plans/plan.ts';
 import { shrink } from '../plans/shrink.ts';
@@ -19,7 +20,7 @@ export function main(args: readonly string[]): number {
     options: { ...MORE_OPTIONS, seconds: { type: 'string', default: String(SECONDS) }, mutant: { type: 'string' } },
   });
   const mutant = MUTANTS.find(({ name }) => name === values.mutant);
-  const more = { ...moreOf(values), ...mutant?.more };
+  const more = { ...moreOf(values), ...(mutant && huntSettings(mutant)) };
   const text = shrunkText(Number(positionals[0] ?? 1), {
     more,
     tamper: () => mutant?.tamper ?? {},

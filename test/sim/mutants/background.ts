@@ -1,5 +1,6 @@
 /** Defects of handoff and repair: they drop a copy too early, or keep background work from ending. */
 import type { Node } from '../../../p2p/node/node.ts';
+import { focused } from './focused.ts';
 import type { Mutant } from './mutant.ts';
 
 const STEADY = { more: { steadyWrites: true }, suits: ({ members }) => members > 3 } satisfies Partial<Mutant>;
@@ -65,9 +66,9 @@ export const BACKGROUND_MUTANTS: readonly Mutant[] = [
     isSample: true,
     breaks: 'surplus copies remain while their keys are being written',
     caughtBy: ['B2'],
-    atSeed: 7,
+    atSeed: 1,
     tamper: { node: countsFetches },
-    ...STEADY,
+    more: focused({ members: 4, steadyWriteMs: 500, latencyMs: 20 }),
   },
   {
     name: 'a handoff waits for writes to buckets that the member owns',
@@ -81,9 +82,9 @@ export const BACKGROUND_MUTANTS: readonly Mutant[] = [
     name: 'a handoff confirms a repaired key only in the next round',
     breaks: 'the surplus copy of a busy key stays',
     caughtBy: ['B2'],
-    atSeed: 17,
+    atSeed: 2,
     tamper: { node: comparesOnce },
-    ...STEADY,
+    more: focused({ members: 4, steadyWriteMs: 100, latencyMs: 5 }),
   },
   {
     name: 'a handoff never backs off',
@@ -98,11 +99,9 @@ export const BACKGROUND_MUTANTS: readonly Mutant[] = [
     name: 'a leaving member hands its folders to one successor',
     breaks: 'fewer owners have a write than reads rely on',
     caughtBy: ['I5'],
-    atSeed: 1_559,
+    atSeed: 2,
     tamper: { node: ({ handoff: { partitionHandoff } }) => (partitionHandoff.successors.quorum = () => 1) },
-    more: { devices: true, folders: true, faults: { absence: 3_000 } },
-    suits: ({ members, ringChanges, buckets }) =>
-      members > 2 && ringChanges > 0 && buckets.every(({ settings }) => settings.n === 'all'),
+    more: focused({ ringChanges: 3, faults: { stop: 2_000 } }, 'all'),
   },
   {
     name: 'a handoff ignores running writes',
@@ -116,7 +115,7 @@ export const BACKGROUND_MUTANTS: readonly Mutant[] = [
     name: 'a handoff compares fewer leaves than it drops',
     breaks: "a copy is dropped without any owner's confirmation",
     caughtBy: ['I5'],
-    atSeed: 8,
+    atSeed: 7,
     tamper: { node: skipsFirstLeaf },
     ...STEADY,
   },

@@ -1,8 +1,8 @@
-/** Finds the first seed at which a mutant is caught. */
+/** Finds a seed at which a mutant is caught. */
 import type { Mutant } from './mutant.ts';
 import { drawPlan } from '../plans/plan.ts';
 import { runPlan } from '../run-plan.ts';
-import { drawSwarm } from '../plans/swarm.ts';
+import { type DrawMore, drawSwarm } from '../plans/swarm.ts';
 import type { Violation } from '../checkers/violation.ts';
 
 export interface Caught {
@@ -10,25 +10,39 @@ export interface Caught {
   readonly violation: Violation;
 }
 
-export function huntMutant({ tamper, more, suits }: Mutant, first: number, count: number): Caught | undefined {
-  for (let seed = first; seed < first + count; seed += 1) {
-    // Disable features that most mutants do not need, so that a failing seed is found sooner.
-    const swarm = drawSwarm(seed, {
-      exports: false,
-      joinerCrashes: false,
-      crowds: false,
-      papers: false,
-      batches: false,
-      release04: true,
-      slowLinks: false,
-      steadyWrites: false,
-      deaths: false,
-      without: ['absence'],
-      ...more,
-    });
-    if (suits?.(swarm) === false) continue;
-    const { violation } = runPlan(drawPlan(swarm), tamper);
+const SEEDS_MAX = 20_000;
+
+/**
+ * All members run the current release, and batches make them form groups and rounds. The other settings leave out
+ * requests and faults that most mutants do not need. None may disable a part of the engine.
+ */
+const HUNT: DrawMore = {
+  olderReleases: false,
+  batches: true,
+  exports: false,
+  joinerCrashes: false,
+  crowds: false,
+  papers: false,
+  slowLinks: false,
+  steadyWrites: false,
+  without: ['absence'],
+};
+
+/** Tries `atSeed`, then the suitable seeds from 1. Returns `undefined` if the mutant survives `runsMax` runs. */
+export function huntMutant(mutant: Mutant, runsMax: number): Caught | undefined {
+  const more = huntSettings(mutant);
+  let runs = 0;
+  for (const seed of new Set([mutant.atSeed, ...Array.from({ length: SEEDS_MAX }, (_, index) => index + 1)])) {
+    const swarm = drawSwarm(seed, more);
+    if (mutant.suits?.(swarm) === false) continue;
+    const { violation } = runPlan(drawPlan(swarm), mutant.tamper);
     if (violation !== undefined) return { seed, violation };
+    runs += 1;
+    if (runs >= runsMax) break;
   }
   return undefined;
+}
+
+export function huntSettings({ more }: Mutant): DrawMore {
+  return { ...HUNT, ...more };
 }

@@ -13,7 +13,7 @@ export interface Mutant {
   /** CI hunts only the samples: one quickly caught mutant for each invariant but A2 to A5. */
   readonly isSample?: boolean;
   readonly tamper: Tamper;
-  /** Faults that must be enabled for the defect to show. */
+  /** Settings that the defect needs to show, in addition to those in `hunt.ts`. */
   readonly more?: DrawMore;
   /** Selects the runs in which the defect can show. */
   readonly suits?: (swarm: Swarm) => boolean;

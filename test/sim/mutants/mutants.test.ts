@@ -6,11 +6,11 @@ import { test } from 'node:test';
 import { huntMutant } from './hunt.ts';
 import { MUTANTS } from './mutants.ts';
 
-const SEEDS_MAX = 2_000;
+const RUNS_MAX = 200;
 
 function assertCaught(mutant: (typeof MUTANTS)[number]): void {
-  const caught = huntMutant(mutant, mutant.atSeed, 1) ?? huntMutant(mutant, 1, SEEDS_MAX);
-  assert.ok(caught !== undefined, `the mutant survived ${SEEDS_MAX} seeds`);
+  const caught = huntMutant(mutant, RUNS_MAX);
+  assert.ok(caught !== undefined, `the mutant survived ${RUNS_MAX} runs`);
   assert.ok(
     mutant.caughtBy.includes(caught.violation.invariant),
     `seed ${caught.seed}: caught by an unexpected checker: ${caught.violation.message}`,

@@ -3,11 +3,12 @@
  * mechanisms back each other up (hints and anti-entropy), a mutant breaks both, since either would mask a defect in the
  * other.
  *
- * `atSeed` is the first seed that catches the mutant. After changing the generators, update it with `npm run sim --
- * mutants`.
+ * `atSeed` is a seed that catches the mutant, and `npm run sim -- mutants` reports when it is stale. Choose `more` and
+ * `suits` so that many seeds do, because any change of the engine's timing changes the runs.
  */
 import { ACCESS_MUTANTS } from '../access/mutants.ts';
 import { BACKGROUND_MUTANTS } from './background.ts';
+import { focused, mixOf } from './focused.ts';
 import type { Mutant } from './mutant.ts';
 import {
   arrivalTimes,
@@ -60,7 +61,9 @@ import {
   withoutRecords,
   storesFirstCopy,
 } from './mutations.ts';
+import { drawFaults } from '../plans/fault-draws.ts';
 import type { Swarm } from '../plans/options.ts';
+import { drawPlan } from '../plans/plan.ts';
 
 const many = ({ members }: Swarm): boolean => members > 2;
 const withKey =
@@ -69,9 +72,31 @@ const withKey =
     members > n && buckets.some(({ settings }) => settings.n !== 1);
 const lww = ({ buckets, members }: Swarm): boolean =>
   members > 1 && buckets.some(({ settings }) => settings.resolution === 'lww' && settings.n !== 1);
-/** Selects runs in which a whole tombstone collection fits between taking a backup and restoring it. */
-const fewAndHasty = ({ members, collectionDayMs, collectionQuietMs }: Swarm): boolean =>
-  members > 1 && members < 5 && collectionDayMs < 50 && collectionQuietMs === 2_000;
+/** One client deletes its own writes, and a whole collection fits between taking a backup and restoring it. */
+const COLLECTING: Partial<Swarm> = {
+  members: 2,
+  clients: 1,
+  keys: 10,
+  thinkMs: 300,
+  safetyMs: 20_000,
+  mix: mixOf({ informed: 1, delete: 2 }),
+  batches: undefined,
+  collectionDayMs: 1,
+  collectionQuietMs: 500,
+};
+
+/** Selects runs whose first backup has values, and returns late enough for some of them to be collected. */
+function restoresOldBackup(swarm: Swarm): boolean {
+  const [backup] = drawFaults(swarm);
+  return backup !== undefined && backup.atMs > 4_000 && backup.atMs < 12_000 && (backup.amount ?? 0) > 4_000;
+}
+
+/** Selects runs whose joiner has had time to announce that it is up. */
+function crashesAfterJoining(swarm: Swarm): boolean {
+  const [join, crash] = drawPlan(swarm).steps.filter(({ type }) => type !== 'operation');
+  return join !== undefined && crash !== undefined && crash.atMs - join.atMs > 3_800 && crash.atMs < swarm.safetyMs;
+}
+
 export const MUTANTS: readonly Mutant[] = [
   {
     name: 'commits are acknowledged before they are durable',
@@ -85,7 +110,7 @@ export const MUTANTS: readonly Mutant[] = [
     name: 'a removed device is forgotten at once',
     breaks: 'a key whose other copy is offline is reported as not found',
     caughtBy: ['I1'],
-    atSeed: 20,
+    atSeed: 10,
     tamper: { node: forgetsLostStores },
     more: { folders: true },
     suits: ({ losesWriter }) => losesWriter,
@@ -111,7 +136,7 @@ export const MUTANTS: readonly Mutant[] = [
     name: 'a restored backup is trusted',
     breaks: 'counters roll back (riak_kv #679)',
     caughtBy: ['dots', 'I1', 'I3', 'I4', 'replies'],
-    atSeed: 2,
+    atSeed: 1,
     tamper: { disk: { trustsBackups: true, keepsActorAndCounter: true } },
     more: { faults: { backup: 4_000 } },
     suits: many,
@@ -143,9 +168,9 @@ export const MUTANTS: readonly Mutant[] = [
     name: 'vector clocks are pruned to the current siblings',
     breaks: 'replaced values are resurrected (Riak’s clock pruning)',
     caughtBy: ['I3', 'I4', 'I1', 'I5'],
-    atSeed: 75,
+    atSeed: 4,
     tamper: { message: pruneContext },
-    suits: many,
+    more: focused({ keys: 10, mix: mixOf({ merge: 1 }), faults: { wipe: 3_000 } }),
   },
   {
     name: 'a deletion leaves no tombstone',
@@ -177,7 +202,7 @@ export const MUTANTS: readonly Mutant[] = [
     name: 'a transient read error is treated as corruption',
     breaks: 'a merge overwrites an intact record',
     caughtBy: ['I1', 'I2', 'I3', 'I4', 'I5'],
-    atSeed: 2,
+    atSeed: 1,
     tamper: { event: takeForDamage },
     more: { faults: { 'read-errors': 2_000 } },
     suits: many,
@@ -193,9 +218,9 @@ export const MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'the latest write is the one that arrives last',
-    breaks: 'replicas of a last-writer-wins key never agree',
-    caughtBy: ['I2', 'I4'],
-    atSeed: 14,
+    breaks: 'replicas of a last-writer-wins key never agree, or lose the latest write',
+    caughtBy: ['I1', 'I2', 'I4'],
+    atSeed: 2,
     tamper: { message: arrivalTimes() },
     suits: lww,
   },
@@ -230,7 +255,7 @@ export const MUTANTS: readonly Mutant[] = [
     name: 'stale Merkle roots are compared, and hints are dropped',
     breaks: 'anti-entropy finds no differences',
     caughtBy: ['I2'],
-    atSeed: 3,
+    atSeed: 1,
     tamper: { disk: { staleLeaves: true, forgetsHints: true } },
     suits: many,
   },
@@ -251,7 +276,7 @@ export const MUTANTS: readonly Mutant[] = [
     name: 'joiners miss new writes, and anti-entropy finds no differences',
     breaks: 'a new owner lacks what was written while it joined',
     caughtBy: ['I2', 'I1', 'I4', 'I5'],
-    atSeed: 3,
+    atSeed: 1,
     tamper: { disk: { forgetsHints: true, staleLeaves: true }, node: swallowsWrites },
     suits: ({ joiners, members }) => joiners > 0 && members > 1,
   },
@@ -260,20 +285,25 @@ export const MUTANTS: readonly Mutant[] = [
     isSample: true,
     breaks: 'after a crash, the joiner refuses reads until its sources return',
     caughtBy: ['I7'],
-    atSeed: 47,
+    atSeed: 9,
     tamper: { effects: (effects) => effects.map(keepsNoLedger) },
-    more: { joinerCrashes: true },
-    suits: ({ joiners, members }) => joiners > 0 && members > 1,
+    more: focused({ members: 2, joiners: 1, crashesJoiners: true }),
+    suits: crashesAfterJoining,
   },
   {
     name: 'a large merge remembers one of its replaced writes',
     isSample: true,
     breaks: 'a write retried at another coordinator reappears as a sibling',
     caughtBy: ['I4'],
-    atSeed: 18,
+    atSeed: 2,
     tamper: { effects: (effects) => effects.map(remembersOne) },
-    more: { crowds: true, joins: false, faults: { crash: 3_000, partition: 4_000 } },
-    suits: (swarm) => many(swarm) && swarm.idShare < 1,
+    more: focused({
+      isCrowded: true,
+      keys: 3,
+      idShare: 0.2,
+      mix: mixOf({ blind: 4, merge: 1 }),
+      faults: { partition: 2_000 },
+    }),
   },
   {
     name: 'an automatic merge drops an edit',
@@ -289,7 +319,7 @@ export const MUTANTS: readonly Mutant[] = [
     isSample: true,
     breaks: 'each merge adds a sibling',
     caughtBy: ['I9', 'I4'],
-    atSeed: 2,
+    atSeed: 1,
     tamper: { merge: replacesNothing },
     more: { papers: true },
     suits: many,
@@ -324,7 +354,7 @@ export const MUTANTS: readonly Mutant[] = [
     name: 'a machine is counted twice',
     breaks: 'one disk failure loses two copies',
     caughtBy: ['I5'],
-    atSeed: 60,
+    atSeed: 16,
     tamper: { node: ({ core }) => Object.assign(core.team, { machineOf: (member: string) => member }) },
     suits: ({ sharedMachine }) => sharedMachine,
   },
@@ -401,7 +431,7 @@ export const MUTANTS: readonly Mutant[] = [
     name: 'timers run by the wall clock',
     breaks: 'a corrected clock stops a member for days',
     caughtBy: ['replies', 'I2', 'I7', 'I8'],
-    atSeed: 4,
+    atSeed: 2,
     tamper: { now: ({ wallMs }) => ({ nowMs: wallMs, wallMs }) },
     more: { faults: { 'clock-jump': 2_000 } },
   },
@@ -409,7 +439,7 @@ export const MUTANTS: readonly Mutant[] = [
     name: 'a suspicion is never cleared',
     breaks: 'one slow reply excludes a member permanently',
     caughtBy: ['I2', 'I7'],
-    atSeed: 7,
+    atSeed: 1,
     tamper: { node: stopsBeingAlive },
     more: { faults: { cut: 3_000 } },
     suits: many,
@@ -435,9 +465,9 @@ export const MUTANTS: readonly Mutant[] = [
     name: "a peer's requests never release their budget",
     breaks: 'all requests of that peer are eventually refused',
     caughtBy: ['I7', 'I8'],
-    atSeed: 3,
+    atSeed: 1,
     tamper: { node: keepsPeerWork },
-    suits: many,
+    more: focused({}),
   },
   {
     name: 'every frame is sent a hundred times',
@@ -462,7 +492,7 @@ export const MUTANTS: readonly Mutant[] = [
     name: 'gossiped bucket settings are ignored',
     breaks: 'members keep different numbers of copies',
     caughtBy: ['I2'],
-    atSeed: 16,
+    atSeed: 14,
     tamper: { message: (message) => (message.kind === 'gossip-delta' ? { ...message, buckets: [] } : message) },
     suits: ({ mix, members }) => mix.settings > 0 && members > 1,
   },
@@ -497,15 +527,15 @@ export const MUTANTS: readonly Mutant[] = [
     name: 'a page forgets the frontier of an unfinished member',
     breaks: 'pagination skips keys that have not arrived yet',
     caughtBy: ['I4'],
-    atSeed: 64,
+    atSeed: 1,
     tamper: { message: (message) => (message.kind === 'list-reply' ? { ...message, isMore: false } : message) },
-    suits: many,
+    more: focused({ members: 2, weights: { ben: 0 }, keys: 10 }, 1),
   },
   {
     name: 'a partial list is reported as complete',
     breaks: 'unreachable keys appear deleted',
     caughtBy: ['I5'],
-    atSeed: 62,
+    atSeed: 1,
     tamper: {
       effects: (effects) =>
         effects.map((effect) =>
@@ -514,13 +544,13 @@ export const MUTANTS: readonly Mutant[] = [
             : effect,
         ),
     },
-    suits: ({ mix, members }) => mix.look > 0 && members > 1,
+    more: focused({ mix: mixOf({ blind: 1, look: 3 }), faults: { stop: 2_000 } }, 1),
   },
   {
     name: 'histories do not report unresponsive owners',
     breaks: 'versions on an unresponsive device appear lost',
     caughtBy: ['I5'],
-    atSeed: 62,
+    atSeed: 1,
     tamper: {
       effects: (effects) =>
         effects.map((effect) =>
@@ -529,25 +559,23 @@ export const MUTANTS: readonly Mutant[] = [
             : effect,
         ),
     },
-    more: { exports: true },
-    suits: ({ histories, members }) => histories > 0 && members > 1,
+    more: focused({ histories: 40, keys: 5, mix: mixOf({ informed: 1 }), loss: 0.15 }, 1),
   },
   {
     name: 'earlier versions are not handed off',
     breaks: 'history is lost when devices leave',
     caughtBy: ['I5'],
-    atSeed: 47,
+    atSeed: 1,
     tamper: {
       message: (message) => (message.kind === 'versions' || message.kind === 'versions-offer' ? undefined : message),
     },
-    more: { devices: true },
-    suits: ({ keys, members, mix, loss }) => members > 1 && loss === 0 && keys > 10 && mix.informed > 0,
+    more: focused({ ringChanges: 3, keys: 30, mix: mixOf({ merge: 1 }) }, 1),
   },
   {
     name: "a read's context covers future writes",
     breaks: 'the next writes count as replaced',
     caughtBy: ['I1', 'I2', 'I3', 'I4', 'I5', 'replies'],
-    atSeed: 1,
+    atSeed: 2,
     tamper: { message: claimAll },
     more: { joins: false },
     suits: many,
@@ -563,7 +591,7 @@ export const MUTANTS: readonly Mutant[] = [
     name: 'tombstone collection skips offline members, and hints are dropped',
     breaks: 'a returning member is refused, and then resurrects deleted values',
     caughtBy: ['I7', 'I4', 'I3', 'I1'],
-    atSeed: 7,
+    atSeed: 3,
     tamper: { disk: { forgetsHints: true }, node: asksOnlyThoseWhoAreHere },
     more: { reaping: true, faults: { crash: 4_000, partition: 4_000 } },
     suits: many,
@@ -573,43 +601,41 @@ export const MUTANTS: readonly Mutant[] = [
     isSample: true,
     breaks: 'an object in transit resurrects a deleted value',
     caughtBy: ['I3', 'I1', 'I4'],
-    atSeed: 34,
+    atSeed: 6,
     tamper: { node: sealsNothing },
-    more: { reaping: true, faults: { backup: 12_000 } },
-    suits: fewAndHasty,
+    more: focused({ ...COLLECTING, faults: { backup: 12_000 } }),
+    suits: restoresOldBackup,
   },
   {
     name: 'tombstone collection also drops later writes',
     breaks: 'a recreated key is lost',
     caughtBy: ['I5', 'I1', 'I4', 'I2', 'I3'],
-    atSeed: 15,
+    atSeed: 1,
     tamper: { node: dropsWhatever },
-    more: { reaping: true },
-    suits: many,
+    more: focused({ ...COLLECTING, keys: 3, latencyMs: 80 }),
   },
   {
     name: 'an old backup ignores later tombstone collections',
     breaks: 'a backup resurrects values whose tombstones were collected',
     caughtBy: ['I3', 'I4'],
-    atSeed: 532,
+    atSeed: 6,
     tamper: { node: ignoresHorizons },
-    more: { reaping: true, faults: { backup: 12_000 } },
-    suits: fewAndHasty,
+    more: focused({ ...COLLECTING, faults: { backup: 12_000 } }),
+    suits: restoresOldBackup,
   },
   {
     name: 'tombstones are collected without purging older tables',
     breaks: "losing the block with a key's deletion exposes its old value",
     caughtBy: ['I3', 'I4'],
-    atSeed: 17,
+    atSeed: 1,
     tamper: { disk: { purgesNothing: true } },
-    more: { reaping: true, faults: { 'lost-block': 1_000 } },
-    suits: fewAndHasty,
+    more: focused({ ...COLLECTING, faults: { 'lost-block': 2_000 } }),
   },
   {
     name: 'the engine is not notified of lost rows',
     breaks: 'a context covers a lost local write, so peers drop it too; Merkle roots stay stale',
     caughtBy: ['I2', 'I1', 'I4', 'I5'],
-    atSeed: 1,
+    atSeed: 2,
     tamper: { event: isUnaware },
     more: { faults: { 'lost-block': 1_500 } },
     suits: many,
@@ -618,17 +644,15 @@ export const MUTANTS: readonly Mutant[] = [
     name: 'the read results of a batch are swapped',
     breaks: 'a key is answered with the value of another',
     caughtBy: ['I6', 'I1'],
-    atSeed: 2,
+    atSeed: 1,
     tamper: { effects: (effects) => effects.map(swapsReads) },
-    more: { batches: true },
   },
   {
     name: 'a shared commit stores only its first key',
     breaks: 'the other keys are acknowledged and on no disk',
     caughtBy: ['I5', 'I1'],
-    atSeed: 3,
+    atSeed: 1,
     tamper: { effects: (effects) => effects.map(commitsFirstKey) },
-    more: { batches: true },
   },
   {
     name: 'a replica stores only the first copy of a group',
@@ -636,7 +660,6 @@ export const MUTANTS: readonly Mutant[] = [
     caughtBy: ['I5'],
     atSeed: 3,
     tamper: { message: storesFirstCopy },
-    more: { batches: true, release04: false },
   },
   {
     name: 'a round stores only its first write',
@@ -644,7 +667,6 @@ export const MUTANTS: readonly Mutant[] = [
     caughtBy: ['I5', 'I1'],
     atSeed: 1,
     tamper: { effects: (effects) => effects.map(commitsFirstWrite) },
-    more: { batches: true, release04: false },
   },
   {
     name: 'a peer is assumed to keep its release',
@@ -652,25 +674,17 @@ export const MUTANTS: readonly Mutant[] = [
     caughtBy: ['I7'],
     atSeed: 8,
     tamper: { node: remembersReleases },
-    more: { batches: true },
+    more: { olderReleases: true },
     suits: ({ downgraded, members }) => downgraded.length > 0 && members > 1,
   },
   {
     name: 'a group of reads does not compare hashes',
     breaks: 'an outdated local copy is returned as the answer of a quorum',
     caughtBy: ['I1'],
-    atSeed: 53,
+    atSeed: 1,
     tamper: { node: trustsOwnCopies },
     // Groups form only in a stable team. A full disk outdates a copy while its member stays online.
-    more: {
-      batches: true,
-      release04: false,
-      joins: false,
-      devices: false,
-      folders: false,
-      settings: false,
-      faults: { 'disk-full': 2_000 },
-    },
+    more: { joins: false, devices: false, folders: false, settings: false, faults: { 'disk-full': 2_000 } },
     suits: ({ members, faults }) => members === 3 && Object.keys(faults).length <= 4,
   },
   {
@@ -679,7 +693,7 @@ export const MUTANTS: readonly Mutant[] = [
     caughtBy: ['I1'],
     atSeed: 1,
     tamper: { node: keepsCachedCopies },
-    more: { release04: false, joins: false, devices: false },
+    more: { joins: false, devices: false },
   },
   {
     name: 'a base ignores concurrent ancestors by one actor',

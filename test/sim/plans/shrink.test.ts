@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { playScenario } from '../../scenarios/scenario.ts';
 import { shrunkText } from '../commands/shrink.ts';
+import { huntSettings } from '../mutants/hunt.ts';
 import { MUTANTS } from '../mutants/mutants.ts';
 import { drawPlan } from './plan.ts';
 import { runPlan } from '../run-plan.ts';
@@ -16,9 +17,7 @@ const WITHIN_MS = 5 * 60_000;
 test('a lost sibling shrinks to two writes that replay', () => {
   const mutant = MUTANTS.find(({ name }) => name === 'a sibling is dropped at a merge');
   assert.ok(mutant !== undefined);
-  const plan = drawPlan(
-    drawSwarm(mutant.atSeed, { ...mutant.more, batches: false, release04: true, slowLinks: false }),
-  );
+  const plan = drawPlan(drawSwarm(mutant.atSeed, huntSettings(mutant)));
   const { plan: small, result } = shrink(plan, () => mutant.tamper, WITHIN_MS);
   assert.ok(
     result.violation !== undefined && mutant.caughtBy.includes(result.violation.invariant),

@@ -69,6 +69,8 @@ export interface DrawMore {
   readonly batches?: boolean;
   /** All members emulate release 0.4, for replaying seeds that predate groups and rounds. Off by default. */
   readonly release04?: boolean;
+  /** `false` draws no members of older releases. By default, some runs with batches or papers have them. */
+  readonly olderReleases?: boolean;
   /** `false` draws no `slow-link` faults, for replaying seeds that predate them. */
   readonly slowLinks?: boolean;
   /** Checks background work under steady writes. `true`: all runs; `false`: none; default: some. */
@@ -77,6 +79,8 @@ export interface DrawMore {
   readonly deaths?: boolean;
   /** Switches access on, and adds grants and a forging reader. Off by default. */
   readonly access?: boolean;
+  /** Replaces drawn options. */
+  readonly fixed?: Partial<Swarm>;
 }
 
 export function drawSwarm(seed: number, more: DrawMore = {}): Swarm {
@@ -130,6 +134,7 @@ export function drawSwarm(seed: number, more: DrawMore = {}): Swarm {
     emulatesRelease04: more.release04 === true,
     foldBytes: more.packing === true ? new SeededRandom(seed, 'packing').pick([8, 48]) : QUIET.foldBytes,
     released: papers?.released ?? [],
+    ...(more.olderReleases === false && { released: [], older: [], downgraded: [] }),
     exports: more.exports === false ? 0 : drawExports(new SeededRandom(seed, 'exports')),
     histories: more.exports === false ? 0 : drawHistories(new SeededRandom(seed, 'histories')),
     idShare: 0.7,
@@ -143,6 +148,7 @@ export function drawSwarm(seed: number, more: DrawMore = {}): Swarm {
     }),
     ...drawCrowd(new SeededRandom(seed, 'crowd'), more.crowds),
     ...(hasFolder && lastingCut === undefined && papers === undefined && drawLoss(seed, members)),
+    ...more.fixed,
   };
   return more.access === true ? withAccess(swarm) : withDeaths(swarm, more.deaths);
 }
