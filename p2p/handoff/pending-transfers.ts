@@ -189,11 +189,15 @@ function classesOf({ classes }: PlacementSnapshot): readonly number[] {
   return [...new Set([DEFAULT_CLASS, ...classes.values()])].sort((a, b) => a - b);
 }
 
+export function transferName({ scope, source, sourceClass }: PendingTransfer): string {
+  return `${scopeName(scope)}\0${source.version}\0${sourceClass}`;
+}
+
 /** Merges transfers with the same scope and source, and drops empty ones. */
-function joined(transfers: readonly PendingTransfer[]): readonly PendingTransfer[] {
+export function joined(transfers: readonly PendingTransfer[]): readonly PendingTransfer[] {
   const known = new Map<string, PendingTransfer>();
   for (const transfer of transfers) {
-    const name = `${scopeName(transfer.scope)}\0${transfer.source.version}\0${transfer.sourceClass}`;
+    const name = transferName(transfer);
     const other = known.get(name);
     known.set(
       name,

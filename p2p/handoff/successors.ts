@@ -7,14 +7,12 @@
  * A read hears all owners but w − 1, or else is marked (QP-104). A write that w remaining owners have is therefore as
  * safe as when it was acknowledged, and anti-entropy brings it to the others.
  */
-import { LEVEL_BUCKETS } from '../buckets.ts';
 import type { Kernel } from '../kernel/kernel.ts';
-import { ask } from '../kernel/request-with-retry.ts';
 import type { Task } from '../kernel/task.ts';
 import type { TeamState } from '../membership/team-state.ts';
 import { quorumSize } from '../quorum/quorum-size.ts';
-import { EMPTY_ROOT, hashOfAll, splitPartitionRuns } from '../repair/merkle-hash.ts';
 import type { Roots } from '../repair/merkle-trees.ts';
+import { sharesPlacement } from '../repair/shared-placement.ts';
 import { classOf, type Scope, toCopiesSetting } from '../ring/scope.ts';
 import type { MemberId, PartitionId } from '../types.ts';
 import type { Receipts } from './receipts.ts';
@@ -93,18 +91,8 @@ export class Successors {
     return [...awaited];
   }
 
-  /**
-   * Whether the peer has this member's placement. If so, it has not begun to leave unnoticed, and a later leave hands
-   * over what it has now. Every release checks the placement before it compares trees, here those of an empty bucket.
-   */
-  *sharesPlacement(peer: MemberId): Task<boolean> {
-    const groups = splitPartitionRuns(this.#team.sharedPartitions(this.#team.self, peer, 'all'));
-    const reply = yield* ask(this.#kernel, peer, {
-      kind: 'tree-top',
-      scope: { n: classOf('all'), bucket: LEVEL_BUCKETS },
-      view: this.#team.placementHash(),
-      top: hashOfAll(groups.map((group) => hashOfAll(group.map(() => EMPTY_ROOT)))),
-    });
-    return reply?.kind === 'tree-top-reply' && reply.verdict !== 'other-view';
+  /** A peer with this placement has not begun to leave unnoticed, and a later leave hands over what it has now. */
+  sharesPlacement(peer: MemberId): Task<boolean> {
+    return sharesPlacement(this.#kernel, this.#team, peer, classOf('all'));
   }
 }

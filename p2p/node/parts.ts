@@ -10,6 +10,7 @@ import { ReportExchange } from '../gossip/report-exchange.ts';
 import { Absences } from '../handoff/absences.ts';
 import { FirstCopies } from '../handoff/first-copies.ts';
 import { HintedHandoff } from '../handoff/hinted-handoff.ts';
+import { PROVISIONAL_BUCKET } from '../handoff/provisional-partitions.ts';
 import { PartitionFetcher } from '../handoff/partition-fetcher.ts';
 import { PartitionHandoff } from '../handoff/partition-handoff.ts';
 import { Safety } from '../handoff/safety.ts';
@@ -167,6 +168,7 @@ export class LocalParts {
       replica: this.replica,
       hintQuota: this.hintQuota,
       departures: members.departures,
+      isProvisional: (ref) => node.handoff.partitionFetcher.isKeyProvisional(ref),
       fetch: (ref, done) => node.handoff.firstCopies.ensureFetched(ref, done),
       damaged: (ref) => node.repair.corruptionRepair.found(ref),
       onDelivered: (ref, object, from, done) => node.repair.versions.onDelivered(ref, object, from, done),
@@ -243,7 +245,9 @@ export class RepairParts {
       reserve: diskReserve,
       turns: this.turns,
       isDeferred,
-      isPartitionPending: (scope, partition) => fetcher().isPending(scope, partition),
+      isPartitionPending: (scope, partition) =>
+        fetcher().isPending(scope, partition) ||
+        (scope.bucket === PROVISIONAL_BUCKET && fetcher().isProvisional(scope.n, partition)),
       isFetching: () => fetcher().isFetching,
       check: (partitions, done) => this.scrub.check(partitions, done),
       contact: (peer) => gossip.contact(peer),

@@ -43,6 +43,7 @@ export class GetPlanner {
       overlap,
       spare,
       startedMs: this.#kernel.now.nowMs,
+      placement: team.placement,
       placementHash: team.placementHash(),
       readEpoch: this.#fencing.epoch.readEpoch,
     };

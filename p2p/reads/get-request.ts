@@ -3,6 +3,7 @@ import type { KeyObject, StoredSibling } from '../causality/sibling.ts';
 import type { KeyState, Refusal } from '../kernel/commands.ts';
 import type { Tally } from '../quorum/tally.ts';
 import type { Target } from '../quorum/targets.ts';
+import type { Placement } from '../ring/placement.ts';
 import type { KeyRef, MemberId, QuorumSpec } from '../types.ts';
 
 /** The options that `decideRead` obeys. */
@@ -45,6 +46,7 @@ export interface GetPlan {
   /** Owners that have not been queried yet. */
   readonly spare: readonly Target[];
   readonly startedMs: number;
+  readonly placement: Placement;
   readonly placementHash: Uint8Array;
   readonly readEpoch: number;
 }
@@ -71,6 +73,8 @@ export interface Reading {
   readonly evidence: number;
   /** Owners that did not reply, if there are enough of them to have acknowledged a write on their own. */
   readonly offlineOwners: readonly MemberId[];
+  /** See `quorum/ring-overlap.ts`. */
+  readonly mayMissOtherRing?: boolean;
   /** Shared by all readings of the same cached object. */
   readonly memo?: OutcomeMemo | undefined;
 }

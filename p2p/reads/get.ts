@@ -45,6 +45,7 @@ export class Get implements ReadProgress, Hedged, Retryable {
   search: StepState = 'not-started';
   /** See `part-reads.ts`. */
   partWait: StepState = 'not-started';
+  isCheckingRings = false;
   isHedged = false;
 
   readonly request: GetRequest;
@@ -152,6 +153,7 @@ export class Get implements ReadProgress, Hedged, Retryable {
       needed: replies.needed,
       evidence: replies.evidence,
       offlineOwners: replies.isLocalEnough ? offline.filter((member) => member !== team.self) : offline,
+      mayMissOtherRing: replies.mayMissOtherRing,
     };
   }
 

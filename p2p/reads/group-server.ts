@@ -44,11 +44,12 @@ export class GroupServer {
     this.#compare(from, request, (copies) => answer({ kind: 'read-hashes-reply', id, copies, readEpoch }));
   }
 
-  /** Defers the key wherever a single read would wait for a fetch or a write. Calls `done` at once if it is cached. */
+  /** Defers a key whose single read would wait or be provisional. Calls `done` at once if the key is cached. */
   read(ref: KeyRef, done: (copy: ServedCopy) => void): void {
     const { team, replica, replicaServer, cache, isTransferPending } = this.#parts;
     const isWriting = replica.isWriting(ref);
-    if (isTransferPending(ref) || (isWriting && replicaServer.isRingChanging)) return done('deferred');
+    if (isTransferPending(ref) || replicaServer.isProvisional(ref) || (isWriting && replicaServer.isRingChanging))
+      return done('deferred');
     cache.read(ref, (copy) => {
       if (typeof copy === 'string') done('refused');
       else if (isWriting && !(copy && showsValue(team, ref, copy.object))) done('deferred');

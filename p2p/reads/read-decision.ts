@@ -13,6 +13,8 @@
  *
  * Without 1, or on timeout, the get fails with `no-quorum`. `decideWithoutQuorum` has the exceptions for
  * `acceptsStale`. After that, a read-only member may still answer from its own copy (`own-copy.ts`).
+ *
+ * During a ring change, `decideAcrossRings` may ask further members. That never makes a get fail.
  */
 import type { Verdict } from '../quorum/tally.ts';
 import type { ReadPolicy } from './get-request.ts';
@@ -26,6 +28,8 @@ export type ReadDecision =
   | 'check-local'
   /** Look for stray copies on the members that have not replied. */
   | 'search-others'
+  /** Ask the remaining owners, because the ring is changing. */
+  | 'check-rings'
   /** Return the merged replies. */
   | 'found'
   /** Return the replies, merged with any stray copies. */
@@ -37,6 +41,23 @@ export type ReadDecision =
   | 'no-quorum';
 
 export function decideRead(replies: ReadReplies, progress: ReadProgress, policy: ReadPolicy): ReadDecision {
+  if (progress.isCheckingRings) return decideAcrossRings(replies, progress);
+  const decision = decideInRing(replies, progress, policy);
+  const isAnswer = decision === 'found' || decision === 'found-with-strays' || decision === 'not-found';
+  return isAnswer && replies.mayMissOtherRing ? 'check-rings' : decision;
+}
+
+/** The get has an answer, but a quorum of another ring may have a later write (`quorum/ring-overlap.ts`). */
+function decideAcrossRings(replies: ReadReplies, progress: ReadProgress): ReadDecision {
+  if (replies.mayMissOtherRing && !progress.isTimedOut) {
+    if (progress.awaitsLiveOwner && !progress.isHedged) return 'wait';
+    if (progress.localCheck !== 'done') return 'check-local';
+    if (progress.search !== 'done') return 'search-others';
+  }
+  return replies.contentWithStrays === 'value' ? 'found-with-strays' : 'not-found';
+}
+
+function decideInRing(replies: ReadReplies, progress: ReadProgress, policy: ReadPolicy): ReadDecision {
   if (progress.isTimedOut) return decideWithoutQuorum(replies, progress, policy);
   const { quorum } = replies;
   if (quorum === 'pending') return 'wait';
@@ -122,6 +143,8 @@ export interface ReadReplies {
   readonly evidence: number;
   /** A lost store and the silent owners may have formed a write quorum. */
   readonly mayMissLostWrite: boolean;
+  /** A write quorum of the previous or the next ring may lie outside the replies. */
+  readonly mayMissOtherRing: boolean;
   /** The merged replies hold a value. */
   readonly hasValue: boolean;
   /** The content of the replies once they are merged with the stray copies. */
@@ -144,6 +167,7 @@ export interface ReadProgress {
   readonly ownerWait: StepState;
   readonly localCheck: StepState;
   readonly search: StepState;
+  readonly isCheckingRings: boolean;
   /** The hedge delay has passed, after which silent replicas count as late (`quorum/hedging.ts`). */
   readonly isHedged: boolean;
   readonly isTimedOut: boolean;

@@ -8,9 +8,11 @@ import { clockHash } from '../causality/object-codec.ts';
 import type { KeyObject } from '../causality/sibling.ts';
 import type { TeamState } from '../membership/team-state.ts';
 import { couldFormWriteQuorum } from '../quorum/absent-owners.ts';
+import { mayMissOtherRing } from '../quorum/ring-overlap.ts';
 import type { Tally, Verdict } from '../quorum/tally.ts';
 import { isPrimary, type Target } from '../quorum/targets.ts';
 import { showsValue } from '../replica/object-summary.ts';
+import type { Placement } from '../ring/placement.ts';
 import type { KeyRef, MemberId } from '../types.ts';
 import type { GetPlan } from './get-request.ts';
 import type { ReadReplies } from './read-decision.ts';
@@ -30,6 +32,11 @@ export class Replies implements ReadReplies {
   readEpoch: number;
   hasRefusal = false;
   isLocalEnough = false;
+  /** The owners that sent an empty hash: see `read-reply`. */
+  provisional: readonly MemberId[] = NONE;
+  /** The members whose stores were checked for a stray copy. */
+  searched: readonly MemberId[] = NONE;
+  readonly #placement: Placement;
   readonly #team: TeamState;
   readonly #ref: KeyRef;
   readonly #tally: Tally;
@@ -40,7 +47,8 @@ export class Replies implements ReadReplies {
   #merged: KeyObject | undefined;
   #mergedWithStrays: KeyObject | undefined;
 
-  constructor(team: TeamState, ref: KeyRef, { tally, overlap, readEpoch }: GetPlan) {
+  constructor(team: TeamState, ref: KeyRef, { tally, overlap, readEpoch, placement }: GetPlan) {
+    this.#placement = placement;
     this.#team = team;
     this.#ref = ref;
     this.#tally = tally;
@@ -51,6 +59,7 @@ export class Replies implements ReadReplies {
   /** Records a member's latest reply. Without `hash` and `object`, the member lacks the key. */
   add(member: MemberId, hash: Uint8Array | undefined, object: KeyObject | undefined, readEpoch = this.readEpoch): void {
     this.readEpoch = Math.min(this.readEpoch, readEpoch);
+    if (hash?.length === 0) this.provisional = [...this.provisional, member];
     const known = object === undefined ? hash : clockHash(this.#ref, object);
     const text = known === undefined ? NO_COPY : toHex(known);
     if (object !== undefined) this.#objects.set(text, object);
@@ -148,6 +157,16 @@ export class Replies implements ReadReplies {
 
   get mayMissLostWrite(): boolean {
     return this.#team.lostStores.count > 0 && this.mayMissWriteOf(this.silentOwners());
+  }
+
+  get mayMissOtherRing(): boolean {
+    const { placement, pendingPlacement } = this.#team;
+    const { provisional } = this;
+    const hasRingChanged = placement !== this.#placement;
+    if (this.needed === 1 || (provisional.length === 0 && !hasRingChanged && placement === pendingPlacement))
+      return false;
+    const hasReplied = (member: MemberId): boolean => this.#tally.hasAnswered(member) || this.searched.includes(member);
+    return mayMissOtherRing(this.#team, this.#ref, { provisional, hasRingChanged, hasReplied });
   }
 
   silentOwners(): readonly MemberId[] {

@@ -22,7 +22,8 @@ export interface StraySearch {
   readonly ref: KeyRef;
   readonly isExcluded: (member: MemberId) => boolean;
   readonly withinMs: number;
-  readonly done: (found: readonly StrayCopy[]) => void;
+  /** `replied` includes the members that have no copy. */
+  readonly done: (found: readonly StrayCopy[], replied: readonly MemberId[]) => void;
 }
 
 /** @returns A function that cancels the search without calling `done`. */
@@ -34,6 +35,7 @@ export function findStrayCopies(
 ): () => void {
   const waiting = new Set(membersToAsk(team, ref, isExcluded));
   const found: StrayCopy[] = [];
+  const replied: MemberId[] = [];
   const requestIds: number[] = [];
   const stop = (): void => {
     waiting.clear();
@@ -42,7 +44,7 @@ export function findStrayCopies(
   };
   const finish = (): void => {
     stop();
-    done(found);
+    done(found, replied);
   };
   const timer = kernel.after(waiting.size === 0 ? 0 : withinMs, finish);
   const query = { kind: 'read', bucket: ref.bucket, key: ref.key, digest: false, asPrimary: false } as const;
@@ -51,6 +53,7 @@ export function findStrayCopies(
       if (!waiting.delete(member)) return;
       // A copy read before tombstone collection may contain a deleted value.
       const isUsable = reply?.kind === 'read-reply' && !reply.refused && !fencing.epoch.isBefore(reply.readEpoch);
+      if (isUsable) replied.push(member);
       if (isUsable && reply.object !== undefined) found.push({ member, object: decodeObject(reply.object) });
       if (waiting.size === 0) finish();
     });

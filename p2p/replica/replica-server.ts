@@ -3,6 +3,7 @@
  * if it is not an owner in its own view or has not fetched the partition yet. If it is not an owner, it also gossips
  * with the sender so that their views converge.
  */
+import { PARTS_BUCKET } from '../buckets.ts';
 import { MalformedError } from '../bytes/byte-reader.ts';
 import { clockHash, decodeObject } from '../causality/object-codec.ts';
 import type { KeyObject } from '../causality/sibling.ts';
@@ -20,6 +21,7 @@ import { type Changed, joined, type Replica } from './replica.ts';
 
 export interface ReplicaServerParts {
   readonly replica: Replica;
+  readonly isProvisional: (ref: KeyRef) => boolean;
   /** Fetches a key that this member owns but has not received yet. */
   readonly fetch: (ref: KeyRef, done: (isFetched: boolean) => void) => void;
   readonly damaged: (ref: KeyRef) => void;
@@ -61,13 +63,15 @@ export class ReplicaServer {
         refuse();
         return;
       }
+      const isProvisional = asPrimary && this.isProvisional(ref);
       this.readLocal(ref, (held) => {
         if (typeof held === 'string') {
           refuse();
           return;
         }
-        const hash = held && clockHash(ref, held.object);
-        answer({ kind: 'read-reply', id, refused: false, hash, object: digest ? undefined : held?.bytes, readEpoch });
+        const hash = isProvisional ? new Uint8Array() : held && clockHash(ref, held.object);
+        const object = digest && !isProvisional ? undefined : held?.bytes;
+        answer({ kind: 'read-reply', id, refused: false, hash, object, readEpoch });
       });
     };
     if (!asPrimary) reply(true);
@@ -111,6 +115,11 @@ export class ReplicaServer {
       if (readFailure === 'damaged') this.#parts.damaged(ref);
       done(readFailure ?? (bytes && object && { bytes, object }));
     });
+  }
+
+  /** Whether the local copy proves no overlap with a write quorum. A file's parts never change, and need none. */
+  isProvisional(ref: KeyRef): boolean {
+    return ref.bucket !== PARTS_BUCKET && this.#parts.isProvisional(ref);
   }
 
   /** Reports whether this member may answer as the key's primary, fetching the key first if necessary. */

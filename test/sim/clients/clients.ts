@@ -7,6 +7,7 @@ import type { KeyRef } from '../../../p2p/types.ts';
 import { watchForbidden } from '../checkers/access.ts';
 import { checkCopies, checkHolders, isRingMoving } from '../checkers/copies.ts';
 import { checkReading } from '../checkers/corruption.ts';
+import { watchOverlap } from '../checkers/overlap.ts';
 import { watchDenied } from '../checkers/denied.ts';
 import { watchFound } from '../checkers/found.ts';
 import { watchListed, watchOverlooked } from '../checkers/overlooked.ts';
@@ -333,6 +334,7 @@ export class Clients {
       command.kind === 'get' ? watchOverlooked(this.#sim, this.#history, member, command) : undefined;
     const ref = command.kind === 'get' ? keyRef(command.bucket, command.key, this.#sim.options.partitions) : undefined;
     const judgeDenied = ref && watchDenied(this.#sim, this.#history, member, [ref], operation.r);
+    const judgeOverlap = command.kind === 'get' ? watchOverlap(this.#sim, this.#history, member, command) : undefined;
     const judgeVersions =
       command.kind === 'history'
         ? watchVersions(
@@ -355,6 +357,7 @@ export class Clients {
       judge(outcome);
       judgeForbidden(outcome);
       judgeOverlooked?.(outcome);
+      judgeOverlap?.(outcome);
       if (ref !== undefined && this.#history.knowsAll && outcome?.kind === 'read' && !outcome.isMaybeStale)
         judgeDenied?.(ref, new Set(outcome.siblings.map(({ dot }) => this.#history.writeOf(ref, dot).id)));
       judgeVersions?.(outcome);

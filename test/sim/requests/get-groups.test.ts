@@ -295,6 +295,16 @@ test('SC-191 gets see a refused write that the store recovers from its log', () 
   assert.deepEqual(inOneTurn(lab, gets({}, ['k0'])).map(valueOf), ['k0,new']);
 });
 
+test('SC-191 the cache of a member with a full disk hides no write that the others have acknowledged', () => {
+  for (const full of ['ada', PEERS[0]!]) {
+    const { lab } = team();
+    lab.member(full).disk.isFull = true;
+    assert.equal(lab.put(NOTES, 'k0', 'new', PEERS[1], { w: 2 })?.kind, 'written');
+    for (let turn = 0; turn < 4; turn += 1)
+      assert.deepEqual(inOneTurn(lab, gets({ r: 2, sloppy: false }, ['k0', 'k1'])).map(valueOf), ['k0,new', 'k1']);
+  }
+});
+
 test('SC-191 a cached key follows a change to last-writer-wins', () => {
   const { lab } = team({ up: ['ada'] });
   lab.put(NOTES, 'k0', 'new');

@@ -15,6 +15,8 @@ const BASE: State = {
   ownerCount: 3,
   evidence: 3,
   mayMissLostWrite: false,
+  mayMissOtherRing: false,
+  isCheckingRings: false,
   hasValue: false,
   contentWithStrays: 'nothing',
   hasUnfetchedObject: false,

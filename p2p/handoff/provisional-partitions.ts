@@ -1,0 +1,161 @@
+/**
+ * A member that displaces an owner is *provisional*: the previous owners may have acknowledged a write after they sent
+ * the partition. It answers reads, but proves no overlap with a write quorum (`quorum/ring-overlap.ts`).
+ *
+ *     pending ──► fetched ──► owner, provisional ──► a majority of the previous owners knows that, and delivers again
+ *
+ * `partition-fetcher.ts` reports the ring changes, and saves this state together with its own.
+ */
+import { INTERNAL_PREFIX } from '../buckets.ts';
+import { batchesOf } from '../kernel/batches.ts';
+import type { Kernel } from '../kernel/kernel.ts';
+import { ask } from '../kernel/request-with-retry.ts';
+import { runTask, type Task } from '../kernel/task.ts';
+import type { TeamState } from '../membership/team-state.ts';
+import type { Exchange } from '../repair/exchange.ts';
+import { sharesPlacement } from '../repair/shared-placement.ts';
+import type { Placement } from '../ring/placement.ts';
+import { toCopiesSetting } from '../ring/scope.ts';
+import type { MemberId, PartitionId } from '../types.ts';
+import { PARTITIONS_IN_TREE } from '../wire/limits.ts';
+import { Deliveries } from './deliveries.ts';
+import { isTransferComplete, joined, type PendingTransfer, sourcesOf } from './pending-transfers.ts';
+
+/** Has no keys. A reply to `tree-roots` for this bucket lists the provisional partitions as pending, from 0.8 on. */
+export const PROVISIONAL_BUCKET = `${INTERNAL_PREFIX}provisional`;
+/** The pause after a visit to a source. It doubles until the ring or the connection changes. */
+const PAUSE_MS = { first: 500, longest: 30_000 };
+
+export class ProvisionalPartitions {
+  readonly deliveries = new Deliveries();
+  transfers: readonly PendingTransfer[] = [];
+  readonly #kernel: Kernel;
+  readonly #team: TeamState;
+  readonly #exchange: Exchange;
+  readonly #onChange: () => void;
+  readonly #pauses = new Map<MemberId, { readonly untilMs: number; readonly nextMs: number }>();
+  #visit: { readonly peer: MemberId; isWanted: boolean } | undefined;
+
+  constructor(kernel: Kernel, team: TeamState, exchange: Exchange, onChange: () => void) {
+    this.#kernel = kernel;
+    this.#team = team;
+    this.#exchange = exchange;
+    this.#onChange = onChange;
+  }
+
+  has(n: number, partition: PartitionId): boolean {
+    return this.transfers.some(({ scope, partitions }) => scope.n === n && partitions.has(partition));
+  }
+
+  /** Adds the partitions in which this member has displaced an owner that remains in the team. */
+  ringChanged(before: Placement): void {
+    const { self, placement, partitions: count } = this.#team;
+    const all = Array.from({ length: before.version === placement.version ? 0 : count }, (_, partition) => partition);
+    const gained = this.#team.classes().map((scope): PendingTransfer => {
+      const n = toCopiesSetting(scope);
+      const hasDisplaced = (partition: PartitionId): boolean =>
+        !before.isPrimary(self, partition, n) &&
+        before
+          .preferenceList(partition, n)
+          .primaries.some((owner) => this.#team.isSource(owner) && !placement.isPrimary(owner, partition, n));
+      return { scope, source: before, sourceClass: scope.n, partitions: new Set(all.filter(hasDisplaced)) };
+    });
+    this.transfers = [...this.transfers, ...gained];
+    this.#pauses.clear();
+    if (this.#visit !== undefined) this.#visit.isWanted = false;
+    this.#prune();
+  }
+
+  /** Call when delivered keys may be gone. */
+  forgetDeliveries(): void {
+    this.deliveries.clear();
+    if (this.#visit !== undefined) this.#visit.isWanted = false;
+  }
+
+  /** Ends the visit, because the peer may reconnect with an empty disk. */
+  connectionChanged(peer: MemberId): void {
+    this.#pauses.delete(peer);
+    if (this.#visit?.peer === peer) this.#visit.isWanted = false;
+  }
+
+  /** Visits the next source that is due. */
+  work(): void {
+    if (this.transfers.length === 0 || this.#visit !== undefined) return;
+    const { nowMs } = this.#kernel.now;
+    const dueMs = (peer: MemberId): number => this.#pauses.get(peer)?.untilMs ?? Number.MIN_SAFE_INTEGER;
+    const [peer] = this.#team.alivePeers().toSorted((a, b) => dueMs(a) - dueMs(b));
+    if (peer !== undefined && dueMs(peer) <= nowMs) runTask(this.#fetchFrom(peer));
+  }
+
+  *#fetchFrom(peer: MemberId): Task {
+    const visit = (this.#visit = { peer, isWanted: true });
+    for (const transfer of this.transfers) {
+      const isDue = (partition: PartitionId): boolean =>
+        this.#sources(transfer, partition).includes(peer) &&
+        !this.deliveries.of(transfer, partition).complete.has(peer);
+      const due = [...transfer.partitions].filter(isDue).sort((a, b) => a - b);
+      if (due.length > 0 && (yield* this.knowsRing(peer, transfer.scope.n)))
+        for (const batch of batchesOf(due, PARTITIONS_IN_TREE)) yield* this.#fetch(visit, transfer, batch);
+    }
+    const pauseMs = this.#pauses.get(peer)?.nextMs ?? PAUSE_MS.first;
+    const nextMs = Math.min(2 * pauseMs, PAUSE_MS.longest);
+    this.#pauses.set(peer, { untilMs: this.#kernel.now.nowMs + pauseMs, nextMs });
+    this.#visit = undefined;
+    this.#prune();
+    this.work();
+  }
+
+  /** A source that does not know the new ring may still acknowledge writes together with the displaced owner. */
+  knowsRing(peer: MemberId, n: number): Task<boolean> {
+    return sharesPlacement(this.#kernel, this.#team, peer, n);
+  }
+
+  *#fetch(
+    visit: { readonly peer: MemberId; readonly isWanted: boolean },
+    transfer: PendingTransfer,
+    partitions: readonly PartitionId[],
+  ): Task {
+    const [{ peer }, { scope }] = [visit, transfer];
+    const query = { kind: 'tree-roots', scope: { n: scope.n, bucket: PROVISIONAL_BUCKET }, partitions } as const;
+    const reply = yield* ask(this.#kernel, peer, query);
+    if (reply?.kind !== 'tree-roots-reply') return;
+    const unproven = new Set(reply.owing);
+    yield* this.#exchange.sync({
+      peer,
+      scope,
+      partitions,
+      skipsPendingTransfers: true,
+      isWanted: () => visit.isWanted,
+      onPartition: ({ partition, isPulled, isPendingOnPeer }) => {
+        const kind = isPendingOnPeer || unproven.has(partition) ? 'partial' : 'complete';
+        if (isPulled && visit.isWanted && this.deliveries.add(transfer, partition, peer, kind)) this.#onChange();
+      },
+    });
+  }
+
+  #sources(transfer: PendingTransfer, partition: PartitionId): readonly MemberId[] {
+    return sourcesOf(transfer, partition, this.#team.self, (member) => this.#team.isSource(member));
+  }
+
+  /** Drops the partitions that enough sources have delivered, and those that this member does not own. */
+  #prune(): void {
+    const { self, placement } = this.#team;
+    const classes = new Set(this.#team.classes().map(({ n }) => n));
+    const open = this.transfers.map((transfer) => {
+      const isOpen = (partition: PartitionId): boolean =>
+        classes.has(transfer.scope.n) &&
+        placement.isPrimary(self, partition, toCopiesSetting(transfer.scope)) &&
+        !isTransferComplete(
+          transfer,
+          partition,
+          this.#sources(transfer, partition),
+          this.deliveries.of(transfer, partition),
+        );
+      const partitions = new Set([...transfer.partitions].filter(isOpen));
+      if (partitions.size < transfer.partitions.size) this.#onChange();
+      return { ...transfer, partitions };
+    });
+    this.transfers = joined(open);
+    this.deliveries.retain(this.transfers);
+  }
+}
