@@ -1,7 +1,9 @@
 /** A join in which Eve displaces one of a key's three owners, and devices are on in turns. */
 import assert from 'node:assert/strict';
+import type { Node } from '../../../p2p/node/node.ts';
 import type { KeyRef } from '../../../p2p/types.ts';
-import { Lab, type LabOptions } from '../world/lab.ts';
+import type { Tamper } from '../mutants/tamper.ts';
+import { Lab } from '../world/lab.ts';
 
 const OWNERS = ['ada', 'ben', 'cleo'];
 const STRICT = { bucket: 'notes', sloppy: false } as const;
@@ -13,8 +15,8 @@ export class Displacement extends Lab {
   readonly goes: string;
 
   /** Eve has fetched everything from Ada, and the other two have heard of her. Only Ada and Eve are on. */
-  constructor(options: Partial<LabOptions> = {}) {
-    super({ up: OWNERS, partitions: 16, ...options });
+  constructor(tamper: Tamper = {}) {
+    super({ up: OWNERS, partitions: 16, tampers: Object.fromEntries([...OWNERS, 'eve'].map((one) => [one, tamper])) });
     this.fill('notes', 20);
     this.only('ada');
     this.join('eve');
@@ -50,4 +52,10 @@ export class Displacement extends Lab {
     const found = outcome.siblings.some(({ value }) => new TextDecoder().decode(value) === 'new') ? 'new' : 'old';
     return outcome.isMaybeStale ? `${found}, marked` : found;
   }
+}
+
+/** Asserts that a comparison in the scenario fails if each node is mutated. */
+export function assertCaught(scenario: (lab: Displacement) => void, mutate: (node: Node) => void): void {
+  const lab = new Displacement({ node: mutate });
+  assert.throws(() => scenario(lab), { operator: 'strictEqual' });
 }

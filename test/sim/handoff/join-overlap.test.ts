@@ -1,64 +1,38 @@
 /** R + W > N holds through a join: a strict read has every acknowledged strict write, or is marked. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Displacement } from './displacement.ts';
+import { DELIVERIES_ROW } from '../../../p2p/handoff/partition-fetcher.ts';
+import { assertCaught, Displacement } from './displacement.ts';
 
-/** Ada and the displaced owner acknowledge a write while Eve is cut off. Eve then fetches from the third owner. */
-function missedByJoiner(): Displacement {
-  const lab = new Displacement();
-  const reconnect = lab.isolate('eve');
-  lab.only('ada', lab.goes, 'eve');
+/** Ada and the displaced owner acknowledge a write while Eve is off. Eve then fetches from the third owner. */
+function writePastJoiner(lab: Displacement): void {
+  lab.only('ada', lab.goes);
   lab.write('ada');
   lab.only(lab.stays, 'eve');
-  reconnect();
-  lab.until('Eve is an owner', () => lab.core(lab.stays).team.roster.get('eve')?.status === 'up');
-  return lab;
+  assert.ok(lab.isUp);
 }
 
-test('TR-40 a read through a provisional owner is marked, also after a restart', () => {
-  const lab = missedByJoiner();
+function readThroughNewOwner(lab: Displacement): void {
+  writePastJoiner(lab);
   for (let day = 0; day < 2; day += 1) {
     for (const name of ['eve', lab.stays]) assert.equal(lab.read(name), 'old, marked');
     lab.only();
     lab.only(lab.stays, 'eve');
   }
-});
+}
 
-test('TR-40 an owner stops being provisional once a second previous owner has delivered, on another day', () => {
-  const lab = missedByJoiner();
-  lab.run(10_000);
-  for (const peer of [lab.goes, lab.stays]) {
-    lab.only();
-    lab.only(peer, 'eve');
-  }
-  for (const name of ['eve', lab.stays]) assert.equal(lab.read(name), 'new');
-});
-
-test('TR-41 a read asks a further owner, also in a group', () => {
-  const lab = missedByJoiner();
+function writeThroughUninformedSource(lab: Displacement): void {
+  lab.only(lab.stays, 'eve');
   lab.member('ada').start();
-  lab.member('ada').node!.handoff.hintedHandoff.drain = () => undefined;
-  for (const name of ['ada', lab.stays, 'eve']) {
-    const { exchange } = lab.member(name).node!.repair;
-    const sync = exchange.sync.bind(exchange);
-    exchange.sync = (request) => sync({ ...request, partitions: [] });
-  }
-  lab.run(10_000);
-  // Read repair would hide a wrong choice of owners from the later reads.
-  for (const name of [lab.stays, 'eve']) lab.member(name).node!.local.replica.merge = () => undefined;
-  for (let turn = 0; turn < 4; turn += 1) for (const name of [lab.stays, 'eve']) assert.equal(lab.read(name), 'new');
-});
+  const { members } = lab.member('ada').node!.membership;
+  members.offer = members.offerCredentials = () => undefined;
+  lab.only('ada', 'eve');
+  assert.ok(lab.status('eve') === 'joining');
+  writePastJoiner(lab);
+  assert.equal(lab.read('eve'), 'old, marked');
+}
 
-test('TR-41 a further owner that hangs does not make the read fail', () => {
-  const lab = missedByJoiner();
-  lab.network.block([['ada', 'eve']]);
-  lab.only('ada', lab.stays, 'eve');
-  lab.network.clog('ada', lab.stays);
-  assert.equal(lab.read(lab.stays, 100), 'new, marked');
-});
-
-test('TR-41 previous owners mark a read that the next owners may have overtaken', () => {
-  const lab = new Displacement();
+function readThroughPreviousOwners(lab: Displacement): void {
   const { members } = lab.member('eve').node!.membership;
   const complete = members.complete.bind(members);
   members.complete = () => undefined;
@@ -70,4 +44,73 @@ test('TR-41 previous owners mark a read that the next owners may have overtaken'
   lab.write('ada');
   lab.only(lab.goes, lab.stays);
   assert.equal(lab.read(lab.stays), 'old, marked');
+}
+
+test('TR-40 a read through a provisional owner is marked, also after a restart', () =>
+  readThroughNewOwner(new Displacement()));
+
+test('TR-40 a source that does not know the new ring does not count', () =>
+  writeThroughUninformedSource(new Displacement()));
+
+test('TR-41 previous owners mark a read that the next owners may have overtaken', () =>
+  readThroughPreviousOwners(new Displacement()));
+
+test('TR-40 an owner stops being provisional once a second previous owner has delivered, on another day', () => {
+  const lab = new Displacement();
+  writePastJoiner(lab);
+  lab.only();
+  lab.only(lab.goes, 'eve');
+  assert.deepEqual(lab.member('eve').disk.meta(DELIVERIES_ROW), []);
+  lab.only(lab.stays, 'eve');
+  for (const name of ['eve', lab.stays]) assert.equal(lab.read(name), 'new');
 });
+
+test('TR-41 a read asks a further owner, also in a group', () => {
+  const lab = new Displacement();
+  writePastJoiner(lab);
+  // Any repair would hide a wrong choice of owners.
+  for (const name of [lab.stays, 'eve']) lab.member(name).node!.local.replica.merge = () => undefined;
+  lab.only('ada', lab.stays, 'eve');
+  for (let turn = 0; turn < 4; turn += 1) for (const name of [lab.stays, 'eve']) assert.equal(lab.read(name), 'new');
+});
+
+test('TR-41 a further owner that hangs does not make the read fail', () => {
+  const lab = new Displacement();
+  writePastJoiner(lab);
+  lab.network.block([['ada', 'eve']]);
+  lab.only('ada', lab.stays, 'eve');
+  lab.network.clog('ada', lab.stays);
+  assert.equal(lab.read(lab.stays, 100), 'new, marked');
+});
+
+test('caught: a new owner is never provisional', () =>
+  assertCaught(readThroughNewOwner, ({ handoff }) => (handoff.partitionFetcher.provisional.has = () => false)));
+
+test('caught: a restart forgets the provisional partitions', () =>
+  assertCaught(readThroughNewOwner, ({ handoff: { partitionFetcher } }) => {
+    const start = partitionFetcher.start.bind(partitionFetcher);
+    partitionFetcher.start = (remembered) => {
+      start(remembered);
+      partitionFetcher.provisional.transfers = [];
+    };
+  }));
+
+test('caught: a source counts whichever ring it has', () =>
+  assertCaught(writeThroughUninformedSource, ({ handoff: { partitionFetcher } }) => {
+    const knowsRing = partitionFetcher.provisional.knowsRing.bind(partitionFetcher.provisional);
+    partitionFetcher.provisional.knowsRing = function* (peer, n) {
+      yield* knowsRing(peer, n);
+      return true;
+    };
+  }));
+
+test('caught: a read does not report its doubt about the next ring', () =>
+  assertCaught(readThroughPreviousOwners, ({ requests: { gets } }) => {
+    const coordinate = gets.coordinate.bind(gets);
+    gets.coordinate = (request) =>
+      coordinate({
+        ...request,
+        respond: (result) =>
+          request.respond(result.kind === 'reading' ? { ...result, mayMissOtherRing: false } : result),
+      });
+  }));

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { DELIVERIES_ROW } from '../../../p2p/handoff/partition-fetcher.ts';
 import { SeededRandom } from '../world/random.ts';
-import { Displacement } from './displacement.ts';
+import { assertCaught, Displacement } from './displacement.ts';
 
 test('TR-42 a join that meets its sources on different days ends, and leaves no row', () => {
   const lab = new Displacement();
@@ -27,15 +27,22 @@ const LOSSES: Readonly<Record<string, (lab: Displacement) => void>> = {
   },
 };
 
+function joinAfter(lose: (lab: Displacement) => void, lab: Displacement): void {
+  lab.only('eve');
+  lose(lab);
+  lab.only('eve');
+  lab.only();
+  lab.only('ben', 'eve');
+  assert.equal(lab.isUp, false);
+  lab.only('ada', 'ben', 'eve');
+  assert.equal(lab.isUp, true);
+}
+
 for (const [name, lose] of Object.entries(LOSSES))
-  test(`TR-42 a source delivers again after ${name}`, () => {
-    const lab = new Displacement();
-    lab.only('eve');
-    lose(lab);
-    lab.only('eve');
-    lab.only();
-    lab.only('ben', 'eve');
-    assert.equal(lab.isUp, false);
-    lab.only('ada', 'ben', 'eve');
-    assert.equal(lab.isUp, true);
-  });
+  test(`TR-42 a source delivers again after ${name}`, () => joinAfter(lose, new Displacement()));
+
+test('caught: deliveries outlive a loss of rows', () =>
+  assertCaught(
+    (lab) => joinAfter(LOSSES['a loss of rows']!, lab),
+    ({ handoff }) => (handoff.partitionFetcher.rowsLost = () => undefined),
+  ));
