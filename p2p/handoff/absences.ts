@@ -30,6 +30,8 @@ const SAVE_AFTER_MS = 1_000;
 const SAVE_EVERY_MS = 5 * 60_000;
 
 type LastContact = MessageOf<'roll-call-reply'>['contacts'][number];
+/** The contacts that each online member knows. */
+type Reports = ReadonlyMap<MemberId, readonly LastContact[]>;
 
 export class Absences {
   /** Called when the list of long-absent members is up to date. */
@@ -152,10 +154,7 @@ export class Absences {
   rollCall(done: (signedOff: readonly MemberId[]) => void): void {
     const members = this.#offline();
     const peers = members.length === 0 ? [] : this.#team.alivePeers();
-    const timeoutMs = this.#kernel.config.requestTimeoutMs / 2;
-    askEach(this.#kernel, peers, { message: { kind: 'roll-call', members }, timeoutMs }, (replies) => {
-      const reports = new Map([[this.#team.self, this.#report(members)]]);
-      for (const [peer, reply] of replies) if (reply.kind === 'roll-call-reply') reports.set(peer, reply.contacts);
+    this.#gatherReports(peers, members, (reports) => {
       this.#undated.clear();
       for (const contact of [...reports.values()].flat()) this.#merge(contact);
       this.#seeOnline();
@@ -167,6 +166,31 @@ export class Absences {
       this.save();
       this.onChecked();
       done(members.filter((member) => this.#isCovered(member, reports)));
+    });
+  }
+
+  /** @param done Receives the classes that the offline members' sign-offs name, for each member that answered. */
+  signedOffClasses(
+    peers: readonly MemberId[],
+    done: (classes: ReadonlyMap<MemberId, readonly number[]>) => void,
+  ): void {
+    this.#gatherReports(peers, this.#offline(), (reports) => {
+      const classes = new Map<MemberId, readonly number[]>();
+      for (const [witness, contacts] of reports)
+        classes.set(
+          witness,
+          contacts.flatMap(({ signOff }) => signOff?.classes ?? []),
+        );
+      done(classes);
+    });
+  }
+
+  #gatherReports(peers: readonly MemberId[], members: readonly MemberId[], done: (reports: Reports) => void): void {
+    const timeoutMs = this.#kernel.config.requestTimeoutMs / 2;
+    askEach(this.#kernel, peers, { message: { kind: 'roll-call', members }, timeoutMs }, (replies) => {
+      const reports = new Map([[this.#team.self, this.#report(members)]]);
+      for (const [peer, reply] of replies) if (reply.kind === 'roll-call-reply') reports.set(peer, reply.contacts);
+      done(reports);
     });
   }
 
@@ -201,7 +225,7 @@ export class Absences {
   }
 
   /** Whether every partition has an online owner to which the member signed off. */
-  #isCovered(member: MemberId, reports: ReadonlyMap<MemberId, readonly LastContact[]>): boolean {
+  #isCovered(member: MemberId, reports: Reports): boolean {
     const { roster, placement, partitions } = this.#team;
     const incarnation = roster.get(member)?.incarnation ?? Infinity;
     const witnesses = [...reports].flatMap(([witness, contacts]) => {

@@ -320,6 +320,7 @@ export class HandoffParts {
     });
     this.standby = new Standby(kernel, team, fencing, {
       absences,
+      listBuckets: (peers, done) => node.requests.coverage.buckets(done, peers),
       exchange,
       fetcher: this.partitionFetcher,
       trees,
@@ -353,6 +354,7 @@ function createReaderRole(node: Parts): ReaderRole {
 
 /** The coordinators of gets and puts (section 4.5), and of clients' other requests. */
 export class RequestParts {
+  readonly coverage: Coverage;
   readonly gets: GetCoordinator;
   readonly getGroups: GetGroups;
   readonly puts: PutCoordinator;
@@ -403,7 +405,7 @@ export class RequestParts {
     });
     const router = new PutRouter(kernel, team, puts, this.putGroups);
 
-    const coverage = new Coverage(kernel, team, fencing, {
+    this.coverage = new Coverage(kernel, team, fencing, {
       trees: repair.trees,
       copies: new CopiesReader(kernel, team, replicaServer),
       listingServer: local.listingServer,
@@ -420,7 +422,7 @@ export class RequestParts {
       router,
       replica,
       replicaServer,
-      coverage,
+      coverage: this.coverage,
       indexQueries: this.indexQueries,
       backups: new KeyBackups(kernel, team, { gets, router, members, dotAllocator, isLost }),
       histories: this.histories,

@@ -1,4 +1,5 @@
 /** Counts the copies that remain while members are long absent. The count reads no keys. */
+import { DEFAULT_SETTINGS } from '../buckets.ts';
 import type { PartitionFetcher } from '../handoff/partition-fetcher.ts';
 import { allPartitions } from '../handoff/store-check.ts';
 import type { TeamState } from '../membership/team-state.ts';
@@ -23,6 +24,8 @@ export interface RedundancySnapshot {
   readonly absent: readonly LongAbsence[];
   readonly partitions: number;
   readonly classes: readonly ClassRedundancy[];
+  /** The counts that people are shown (`reportedClasses`). `undefined` until the empty classes are known. */
+  readonly reported: readonly ClassRedundancy[] | undefined;
   /** The offline members that this member's join or other pending transfers wait for. */
   readonly waitsFor: readonly MemberId[];
   /** Why this member does not pull the copies that it should keep. */
@@ -45,6 +48,27 @@ export function countCopies(team: TeamState, scope: Scope, hasCopy: HasCopy): Cl
     return new Set(holders.map((member) => team.machineOf(member))).size;
   });
   return { n, wanted, short: counts.filter((count) => count < wanted).length, fewest: Math.min(wanted, ...counts) };
+}
+
+/**
+ * Skips the empty classes. A bucket with `n: "all"` lacks the absent members' copies by definition, and has at least as
+ * many as the default class. It is therefore reported only in place of that class, and against that class's target.
+ */
+export function reportedClasses(
+  team: TeamState,
+  classes: readonly ClassRedundancy[],
+  empty: readonly number[],
+): readonly ClassRedundancy[] {
+  return classes.flatMap((counted): ClassRedundancy[] => {
+    const { n, wanted } = counted;
+    if (n === 'all') return [];
+    if (!empty.includes(n)) return [counted];
+    if (n !== DEFAULT_SETTINGS.n) return [];
+    const onOwners = countCopies(team, { n: 0, bucket: undefined }, () => true).fewest;
+    // The default class also counts joiners, which keep copies while their join waits for the absent members.
+    const fewest = Math.min(wanted, Math.max(onOwners, counted.fewest));
+    return [{ n: 'all', wanted, short: fewest < wanted ? team.partitions : 0, fewest }];
+  });
 }
 
 /**

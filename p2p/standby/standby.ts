@@ -9,7 +9,6 @@
  */
 import { bytesEqual } from '../bytes/bytes.ts';
 import type { Fencing } from '../fencing/fencing.ts';
-import type { Absences } from '../handoff/absences.ts';
 import type { PartitionFetcher } from '../handoff/partition-fetcher.ts';
 import { allPartitions } from '../handoff/store-check.ts';
 import { batchesOf } from '../kernel/batches.ts';
@@ -26,8 +25,9 @@ import { classOf, toCopiesSetting } from '../ring/scope.ts';
 import type { KeyRef, MemberId, PartitionId } from '../types.ts';
 import { PARTITIONS_IN_TREE } from '../wire/limits.ts';
 import type { MessageOf } from '../wire/message.ts';
+import { EmptyClasses, type EmptyClassesParts } from './empty-classes.ts';
 import { KnownCopies } from './known-copies.ts';
-import { countCopies, countLastOwned, type HasCopy, type RedundancySnapshot } from './redundancy.ts';
+import { countCopies, countLastOwned, type HasCopy, type RedundancySnapshot, reportedClasses } from './redundancy.ts';
 import { type PeerCopy, pullsReply, type Survey, survey } from './survey.ts';
 
 /** A standby pulls only while this much disk space is free. */
@@ -35,8 +35,7 @@ const FREE_BYTES_MIN = 2 * 1024 * 1024 * 1024;
 /** Further members that are asked for a partition that no online owner has. */
 const SEARCHED_MAX = 16;
 
-export interface StandbyParts {
-  readonly absences: Absences;
+export interface StandbyParts extends EmptyClassesParts {
   readonly exchange: Exchange;
   readonly fetcher: PartitionFetcher;
   readonly trees: MerkleTrees;
@@ -51,6 +50,7 @@ export class Standby {
   readonly #team: TeamState;
   readonly #fencing: Fencing;
   readonly #parts: StandbyParts;
+  readonly #emptyClasses: EmptyClasses;
   /** By partition, then `n` and peer: the peer's root before the last completed pull. */
   readonly #pulledRoots = new Map<PartitionId, Map<string, string>>();
   /** The running visit. Clearing it cancels the pull. */
@@ -63,12 +63,14 @@ export class Standby {
     this.#fencing = fencing;
     this.#parts = parts;
     this.copies = new KnownCopies(kernel);
+    this.#emptyClasses = new EmptyClasses(kernel, team, parts);
   }
 
   start(remembered: readonly { readonly name: string; readonly bytes: Uint8Array }[]): void {
     this.copies.start(this.#team.self, remembered);
     if (this.#fencing.epoch.wasRestored || this.#fencing.clones.isStale) this.lost();
     this.#parts.absences.onChecked = () => this.run();
+    this.#emptyClasses.refresh([]);
     this.#schedule();
   }
 
@@ -78,10 +80,13 @@ export class Standby {
     const isNeeded = ({ n }: { readonly n: number }): boolean =>
       this.#affected(n).some((partition) => this.shouldPull(partition, n));
     const paused = this.#pauseReason();
+    const classes = team.classes().map((scope) => countCopies(team, scope, this.#hasCopy));
+    const emptyClasses = this.#emptyClasses.list();
     return {
       absent: absences.longAbsent,
       partitions: team.partitions,
-      classes: team.classes().map((scope) => countCopies(team, scope, this.#hasCopy)),
+      classes,
+      reported: emptyClasses && reportedClasses(team, classes, emptyClasses),
       waitsFor: fetcher.waitsFor(),
       ...(paused !== undefined && team.classes().some(isNeeded) && { paused }),
     };
@@ -99,8 +104,9 @@ export class Standby {
     );
   }
 
-  /** The peer may reconnect with an empty disk, whose leaves would pass as pulled. */
   connectionChanged(peer: MemberId): void {
+    this.#emptyClasses.connectionChanged(peer);
+    // The peer may reconnect with an empty disk, whose leaves would pass as pulled.
     if (this.#visiting?.peer === peer) this.#visiting = undefined;
   }
 
@@ -132,6 +138,7 @@ export class Standby {
 
   run(): void {
     this.#updateCopies();
+    this.#emptyClasses.refresh();
     if (this.#isRunning) return;
     this.#isRunning = true;
     runTask(this.#round(), () => (this.#isRunning = false));

@@ -260,6 +260,37 @@ test('an absence is a note after a week, and a warning after 30 days', TIMEOUT, 
   assert.equal(await copiesAt(ada), undefined);
 });
 
+// @tier full: six whole members; test/sim/standby checks the rule
+test('SB-9 a holiday is a note in a team with only folders', TIMEOUT, async (t) => {
+  const names = ['ada', 'ben', 'cleo', 'dan', 'eve', 'fay'] as const;
+  const { team, ada } = await formTeam(t, names, { partitions: PARTITIONS });
+  await ada.call('beginBucket', { bucket: FOLDER });
+  await save(ada, { bucket: FOLDER, key: 'plan' }, 'plan');
+  await team.pass(5_000);
+  const idOf = (device: Device) => device.member.backend.memberId;
+  const owners = sessionOf(ada).engine.ownersOf(bucket, 'unwritten');
+  for (const device of team.devices.filter((one) => owners.includes(idOf(one)))) await device.stop();
+  const [last, others] = [living(team)[0]!, living(team).slice(1)];
+  await skipDays(team, 8);
+  await inHours(team, async () => assert.equal((await copiesAt(last))?.absent.length, 3));
+  const calm = { partitions: 0, isUrgent: false };
+  assert.partialDeepStrictEqual(await copiesAt(last), calm);
+  assert.equal((await findingAt(last, 'long-absent'))?.severity, 'note');
+  assert.ok((await last.call('removalRisk', { members: [...owners] })).partitions > 0);
+
+  await last.stop();
+  await last.start();
+  await team.until(async () => assert.ok(await copiesAt(last)));
+  assert.partialDeepStrictEqual(await copiesAt(last), calm);
+
+  for (const [index, device] of others.entries()) {
+    await device.stop();
+    await skipDays(team, 8);
+    const expected = { fewest: 2 - index, isUrgent: index === 1 };
+    await inHours(team, async () => assert.partialDeepStrictEqual(await copiesAt(last), expected));
+  }
+});
+
 test('the last of three devices reports that one copy is left', TIMEOUT, async (t) => {
   const { team, ada, ben, cleo } = await formTeam(t, ['ada', 'ben', 'cleo'], { partitions: PARTITIONS });
   await cleo.crash();
@@ -293,6 +324,9 @@ test('the removal of a last owner is accepted with a warning', TIMEOUT, async (t
   assert.ok((await admin.call('removalRisk', { members })).partitions > 0);
   await skipDays(team, 8);
   await inHours(team, async () => assert.partialDeepStrictEqual(await copiesAt(admin), { fewest: 0, isUrgent: true }));
+  const advice = (await findingAt(admin, 'long-absent'))!.todo.join();
+  assert.match(advice, /Turn on/);
+  assert.doesNotMatch(advice, /remove/i);
   // The ring names new owners after each removal, but they have nobody to fetch from.
   for (const member of members) {
     const { status, warning = '' } = await admin.call('removeMember', { member });

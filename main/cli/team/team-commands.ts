@@ -1,6 +1,7 @@
 /** Commands about the team and whole buckets. */
 import { keyTexts } from '../connection/titled-rows.ts';
 import type { InviteInfo, KeyPage, MemberInfo, Result, Status } from '../../contract/index.ts';
+import { isStranded } from '../../shared/copies-text.ts';
 import { formatAuthor } from '../../base/formats/author.ts';
 import { outdatedDevices } from '../../shared/outdated-devices.ts';
 import { formatMemberNames, warnOfIndexGaps } from '../output/absent.ts';
@@ -122,12 +123,19 @@ function safetyText({ closing, safety = closing }: Pick<Status, 'closing'> & Par
   return `${isSafe ? 'yes' : 'no'}: ${detail}`;
 }
 
-async function absentRows(call: Invocation, { reaping }: Status): Promise<readonly (readonly [string, string])[]> {
+const TURN_ON = 'turn it on to sync its data';
+
+/** Scripts rely on the piped wording, so only a terminal changes the advice. */
+async function absentRows(
+  call: Invocation,
+  { reaping, copies }: Status,
+): Promise<readonly (readonly [string, string])[]> {
   if (reaping.absent === undefined) return [];
   const all = await call.api.members({});
   return reaping.absent.map(({ member, name, days }) => {
     const person = all.find(({ memberId }) => memberId === member)?.person ?? null;
     const device = showName(person === null ? name : `${name} (${person})`);
+    if (process.stdout.isTTY && isStranded(copies)) return ['absent', `${device}, for ${days} days; ${TURN_ON}`];
     return [
       'absent',
       `${device}, for ${days} days; deleted data stays until it returns, or: ringleaf remove ${member}`,
@@ -141,16 +149,15 @@ async function riskRows(call: Invocation, { copies, reaping, transfers, team }: 
   const rows = transfers.waitingFor ? [['sync waits for', await formatMemberNames(call, transfers.waitingFor)]] : [];
   if (copies === undefined) return rows;
   const { absent, partitions, fewest } = copies;
+  const adviceFor = (member: string): string =>
+    isStranded(copies) ? TURN_ON : `if it is lost: ringleaf remove ${member}`;
   const short = `too few in ${partitions} of ${team.partitions} partitions`;
   return [
     ...rows,
     ['copies', fewest === undefined ? 'complete' : `${short}, down to ${fewest}`],
     ...absent
       .filter(({ member }) => reaping.absent?.some((listed) => listed.member === member) !== true)
-      .map(({ member, name, days }) => [
-        'offline',
-        `${showName(name)}, for ${days} days; if it is lost: ringleaf remove ${member}`,
-      ]),
+      .map(({ member, name, days }) => ['offline', `${showName(name)}, for ${days} days; ${adviceFor(member)}`]),
   ];
 }
 

@@ -2,7 +2,7 @@
 export interface Redundancy {
   /** The members that nobody has seen for seven days or more. The longest absence comes first. */
   readonly absent: readonly { readonly member: string; readonly name: string; readonly days: number }[];
-  /** Partitions with fewer than `n` copies on the other members, for the numeric `n` that has the most. */
+  /** Partitions with fewer than `n` copies on the other members, for the `n` in use that has the most. */
   readonly partitions: number;
   /** The fewest copies of a partition that lacks some. Absent if none does. */
   readonly fewest?: number;

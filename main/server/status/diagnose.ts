@@ -1,7 +1,7 @@
 /** Turns the facts about a running member into findings. The checks are pure, and report only what the facts show. */
 import type { DoctorFacts } from '../../contract/status/doctor-facts.ts';
 import { bySeverity, isFine, type Finding } from '../../contract/status/doctor-report.ts';
-import { describeCopies } from '../../shared/copies-text.ts';
+import { describeCopies, isStranded } from '../../shared/copies-text.ts';
 import { t } from '../../shared/messages/findings.ts';
 import { t as redundancyText } from '../../shared/messages/redundancy.ts';
 import { plainCount } from '../../shared/phrases.ts';
@@ -74,7 +74,7 @@ function absenceFindings({ copies }: DoctorFacts): readonly Finding[] {
     finding('long-absent', isUrgent ? 'warning' : 'note', 'sync', {
       title: redundancyText.phrase('absent', subjectOf(absent)),
       seen: [...devices, ...describeCopies(copies, total)],
-      todo: [redundancyText.phrase('absentTodo', { count: absent.length })],
+      todo: [redundancyText.phrase(isStranded(copies) ? 'turnOn' : 'absentTodo', { count: absent.length })],
     }),
   ];
 }

@@ -12,6 +12,10 @@ export default {
       [one] Starten Sie Ringleaf auf dem Gerät. Ist es verloren oder defekt, entfernen Sie es unter „Team“ oder mit „ringleaf remove“.
      *[other] Starten Sie Ringleaf auf den Geräten. Entfernen Sie verlorene oder defekte unter „Team“ oder mit „ringleaf remove“.
     }`,
+    turnOn: `{ $count ->
+      [one] Schalten Sie das Gerät ein und öffnen Sie Ringleaf, um seine Daten zu synchronisieren.
+     *[other] Schalten Sie eines dieser Geräte ein und öffnen Sie Ringleaf, um seine Daten zu synchronisieren.
+    }`,
     complete: 'Die anderen Geräte haben genug Kopien aller synchronisierten Daten.',
     short: 'Bis zu { $percent } % der Teamdaten haben weniger Kopien als vorgesehen.',
     fewest: `{ $count ->

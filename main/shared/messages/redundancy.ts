@@ -10,6 +10,10 @@ export const t = translator('redundancy', {
     [one] Start Ringleaf on that device. If it’s lost or broken, remove it in Team or with “ringleaf remove”.
    *[other] Start Ringleaf on those devices. If one is lost or broken, remove it in Team or with “ringleaf remove”.
   }`,
+  turnOn: `{ $count ->
+    [one] Turn on that device and open Ringleaf to sync its data.
+   *[other] Turn on one of these devices and open Ringleaf to sync its data.
+  }`,
   complete: 'The other devices have enough copies of all synced data.',
   short: 'Up to { $percent }% of the team’s data has fewer copies than it should.',
   fewest: `{ $count ->

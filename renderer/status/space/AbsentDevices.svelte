@@ -1,6 +1,7 @@
 <script lang="ts">
-  /** Names the long absent devices, says which copies are missing, and offers to remove the devices. */
-  import { describeCopies } from '../../../main/shared/copies-text.ts';
+  /** Names the long absent devices, and says which copies are missing and what to do. */
+  import { describeCopies, isStranded } from '../../../main/shared/copies-text.ts';
+  import { t as redundancyText } from '../../../main/shared/messages/redundancy.ts';
   import { translated } from '../../../main/shared/phrases.ts';
   import { action } from '../../client/action.svelte.ts';
   import { getApp } from '../../context/app.svelte.ts';
@@ -17,6 +18,8 @@
   const app = getApp();
   const isShown = $derived(!app.isPhone && app.status?.membership?.status !== 'removed');
   const copies = $derived(app.status?.copies);
+  const isUrgent = $derived(copies?.isUrgent !== false);
+  const offersRemoval = $derived(isUrgent && !isStranded(copies));
   const absent = $derived(
     (isShown ? (copies?.absent ?? app.status?.reaping.absent ?? []) : []).map(({ member, days }) => {
       // Several devices may have the same name.
@@ -45,12 +48,12 @@
 </script>
 
 {#if absent.length > 0 && app.status?.team}
-  <Banner tone={copies?.isUrgent === false ? 'neutral' : 'warn'} testid="absent-devices">
+  <Banner tone={isUrgent ? 'warn' : 'neutral'} testid="absent-devices">
     <div class="stack-s">
       {#each absent.slice(0, SHOWN_MAX) as { member, name, days } (member)}
         <div class="device inline-s" data-testid="absent-device">
           <strong>{t('absentDevice', { name, days })}</strong>
-          {#if app.isAdmin}
+          {#if offersRemoval && app.isAdmin}
             <Button
               aria-label={t('removeAbsentNamed', { name })}
               data-testid="remove-absent"
@@ -64,8 +67,12 @@
       <p>
         {#if absent.length > SHOWN_MAX}{t('absentMore', { count: absent.length - SHOWN_MAX })}{/if}
         {#if copies}{describeCopies(copies, app.status.team.partitions).map(translated).join(' ')}{/if}
-        {t('absentAdvice', { count: absent.length })}
-        {#if !app.isAdmin}{t('absentAskAdmin')}{/if}
+        {#if isStranded(copies)}
+          {redundancyText('turnOn', { count: absent.length })}
+        {:else}
+          {t('absentAdvice', { count: absent.length })}
+        {/if}
+        {#if offersRemoval && !app.isAdmin}{t('absentAskAdmin')}{/if}
       </p>
     </div>
   </Banner>

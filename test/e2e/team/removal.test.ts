@@ -35,6 +35,8 @@ test('Remove lists the admitted devices, and asks before it removes a last owner
   const spare = await admit('Spare', laptop);
   await allSeeAll([desk, laptop, spare]);
   await desk.ask('PUT', '/v1/buckets/scratch', { body: '{"n":1}' });
+  // An empty bucket raises no warning. Of 32 keys, Desk owns some.
+  for (let at = 0; at < 32; at += 1) await desk.ask('PUT', `/v1/buckets/scratch/keys/k${at}`, { body: 'draft' });
   for (const member of [laptop, spare]) await member.kill();
 
   const joiner = await admit('Workshop', desk);
@@ -48,6 +50,8 @@ test('Remove lists the admitted devices, and asks before it removes a last owner
   const opened = await stage.open('#/team', desk);
   const { page } = opened;
   await page.getByTestId('absent-devices').filter({ hasText: 'only on offline devices' }).waitFor();
+  await page.getByTestId('absent-devices').filter({ hasText: 'Turn on one of these devices' }).waitFor();
+  assert.equal(await page.getByTestId('remove-absent').count(), 0);
   await page.getByTestId('status-hint').filter({ hasText: 'Check offline devices' }).waitFor();
   const rowOf = ({ memberId }: RunningMember) => page.locator(`[data-member="${memberId}"]`);
   await rowOf(spare).getByTestId('member-details').click();
