@@ -35,6 +35,8 @@ export interface NodeConfig extends DetectorConfig {
   readonly standbyAfterDays: number;
   /** Interval between a standby's pulls. */
   readonly standbyIntervalMs: number;
+  /** Time online after which a standby measures absences by the wall clock. Lower values copy more after a closure. */
+  readonly standbyOnlineMs: number;
   /** Length of a day. Tests shorten it. */
   readonly dayMs: number;
   /**
@@ -114,6 +116,7 @@ export const DEFAULT_CONFIG: NodeConfig = {
   collectAfterDays: 30,
   standbyAfterDays: 7,
   standbyIntervalMs: 600_000,
+  standbyOnlineMs: 3_600_000,
   dayMs: 86_400_000,
   dateFollowsBy: 24,
   collectionIntervalMs: 600_000,

@@ -28,6 +28,8 @@ const AHEAD_MAX_MS = 24 * 3_600_000;
 const SAVE_AFTER_MS = 1_000;
 /** After a crash, the last contact with a member that was online is too early by at most this. */
 const SAVE_EVERY_MS = 5 * 60_000;
+/** A longer gap between two checks means that the device slept, or that its clock was changed. */
+const GAP_MAX_MS = 2 * 3_600_000;
 
 type LastContact = MessageOf<'roll-call-reply'>['contacts'][number];
 /** The contacts that each online member knows. */
@@ -47,6 +49,8 @@ export class Absences {
   #isSaveDue = false;
   /** Set by a roll call. Before it, a device that was off itself would report all of its peers. */
   #checkedAt = Number.NEGATIVE_INFINITY;
+  /** Since when, on the monotonic clock, every check has found a peer online, and the wall time of the last one. */
+  #online: { readonly sinceMs: number; readonly wallMs: number } | undefined;
 
   constructor(kernel: Kernel, team: TeamState, fencing: Fencing) {
     this.#kernel = kernel;
@@ -61,6 +65,7 @@ export class Absences {
     };
     for (const contact of load(ROW, lastContacts)) this.#contacts.set(contact.member, contact);
     this.#team.keepers.absent = new Set(load(LONG_ABSENT_ROW, LONG_ABSENT));
+    this.#team.earlyKeepers.absent = this.#team.keepers.absent;
     this.#kernel.after(SAVE_EVERY_MS, () => this.#saveRegularly());
   }
 
@@ -99,10 +104,17 @@ export class Absences {
 
   /** Updates the long-absent members. Sends nothing if this device knows a recent contact with every member. */
   check(): void {
-    const isInDoubt = (member: MemberId): boolean => !this.#contactOf(member).isSeen || this.#isOverdue(member);
+    const { nowMs, wallMs } = this.#kernel.now;
+    this.#online = this.#team.alivePeers().length === 0 ? undefined : { sinceMs: nowMs - this.#onlineMs(), wallMs };
+    const isInDoubt = (member: MemberId): boolean => !this.#contactOf(member).isSeen || this.#needsStandby(member);
     if (this.#offline().some(isInDoubt)) return this.rollCall(() => undefined);
-    this.#setLongAbsent([]);
+    this.#setAbsent([]);
     this.onChecked();
+  }
+
+  /** The offline members that this device has known no contact with for `standbyAfterDays`, by the wall clock. */
+  unseen(): readonly MemberId[] {
+    return this.#offline().filter((member) => this.#isOverdue(member, this.#kernel.now.wallMs));
   }
 
   #describe(members: readonly MemberId[], atMs: number): readonly LongAbsence[] {
@@ -115,20 +127,42 @@ export class Absences {
       .sort((a, b) => b.days - a.days);
   }
 
-  #isOverdue(member: MemberId): boolean {
-    const { calendar, config } = this.#kernel;
-    return calendar.earliestMs - this.#contactOf(member).at >= config.standbyAfterDays * config.dayMs;
+  /**
+   * The calendar of a device that is seldom on lags by months. Pulls only add copies, so they trust the wall clock once
+   * teammates have had time to turn their devices on.
+   */
+  #needsStandby(member: MemberId): boolean {
+    const { calendar, config, now } = this.#kernel;
+    const trustsClock = this.#onlineMs() >= config.standbyOnlineMs || this.#team.earlyKeepers.absent.has(member);
+    return this.#isOverdue(member, trustsClock ? now.wallMs : calendar.earliestMs);
+  }
+
+  #onlineMs(): number {
+    const { nowMs, wallMs } = this.#kernel.now;
+    const online = this.#online;
+    return online === undefined || Math.abs(wallMs - online.wallMs) > GAP_MAX_MS ? 0 : nowMs - online.sinceMs;
+  }
+
+  #isOverdue(member: MemberId, atMs: number): boolean {
+    const { config } = this.#kernel;
+    return atMs - this.#contactOf(member).at >= config.standbyAfterDays * config.dayMs;
   }
 
   #markPresent(member: MemberId): void {
-    const { absent } = this.#team.keepers;
-    if (absent.has(member)) this.#setLongAbsent([...absent].filter((other) => other !== member));
+    const { keepers, earlyKeepers } = this.#team;
+    if (!earlyKeepers.absent.has(member)) return;
+    earlyKeepers.setAbsent([...earlyKeepers.absent].filter((other) => other !== member));
+    this.#setLongAbsent([...keepers.absent].filter((other) => other !== member));
+  }
+
+  /** @param members The members that need a standby. They include the long-absent ones. */
+  #setAbsent(members: readonly MemberId[]): void {
+    this.#team.earlyKeepers.setAbsent(members);
+    this.#setLongAbsent(members.filter((member) => this.#isOverdue(member, this.#kernel.calendar.earliestMs)));
   }
 
   #setLongAbsent(members: readonly MemberId[]): void {
-    const { keepers } = this.#team;
-    if (members.length === keepers.absent.size && members.every((member) => keepers.absent.has(member))) return;
-    keepers.absent = new Set(members);
+    if (!this.#team.keepers.setAbsent(members)) return;
     const writer = new ByteWriter();
     LONG_ABSENT.write(writer, members);
     // If the commit fails, the first roll call after a start corrects the list.
@@ -162,7 +196,7 @@ export class Absences {
       if (peers.length > 0 || members.length <= 1) this.#checkedAt = this.#kernel.calendar.earliestMs;
       const expected = this.#team.peers().filter((peer) => !this.#team.keepers.absent.has(peer));
       if (reports.size > 1 || expected.length <= 1)
-        this.#setLongAbsent(this.#offline().filter((member) => this.#isOverdue(member)));
+        this.#setAbsent(this.#offline().filter((member) => this.#needsStandby(member)));
       this.save();
       this.onChecked();
       done(members.filter((member) => this.#isCovered(member, reports)));

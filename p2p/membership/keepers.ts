@@ -15,12 +15,19 @@ interface Rings {
 }
 
 export class Keepers {
-  /** The long-absent members. `handoff/absences.ts` replaces the set when it changes. */
+  /** The long-absent members. The set is replaced only when it changes. */
   absent: ReadonlySet<MemberId> = new Set();
   readonly #rings: Rings;
 
   constructor(rings: Rings) {
     this.#rings = rings;
+  }
+
+  /** Returns whether the set has changed. */
+  setAbsent(members: readonly MemberId[]): boolean {
+    if (members.length === this.absent.size && members.every((member) => this.absent.has(member))) return false;
+    this.absent = new Set(members);
+    return true;
   }
 
   /** Whether the partition has a long-absent owner, for which another member could stand by. */

@@ -60,6 +60,8 @@ export class TeamState implements Team {
   readonly prober: Prober;
   readonly slowPeers = new SlowPeers();
   readonly keepers: Keepers = new Keepers(this);
+  /** Also replaces the members that are long absent only by the wall clock. It decides pulls, and never alarms. */
+  readonly earlyKeepers: Keepers = new Keepers(this);
   readonly disconnections: Disconnections;
   readonly lostStores: LostStores;
   /** The current placement, on members that are up or leaving. */
@@ -175,7 +177,8 @@ export class TeamState implements Team {
   /** A partition's owners, then its standbys. A standby may lag, so its lack of a key proves nothing. */
   holdersOf(partition: PartitionId, n: number | 'all'): readonly MemberId[] {
     const [owners, keepers] = [this.ownersOf(partition, n), this.keepers.of(partition, n)];
-    return keepers.length === 0 ? owners : [...new Set([...owners, ...keepers])];
+    const early = this.earlyKeepers.absent.size > this.keepers.absent.size ? this.earlyKeepers.of(partition, n) : [];
+    return keepers.length + early.length === 0 ? owners : [...new Set([...owners, ...keepers, ...early])];
   }
 
   /**

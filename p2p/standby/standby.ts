@@ -133,7 +133,10 @@ export class Standby {
 
   /** True for standbys, and for owners whose transfer may be waiting for the long-absent members. */
   shouldPull(partition: PartitionId, n: number): boolean {
-    return this.#team.keepers.of(partition, n).includes(this.#team.self) && !this.#isOwned(partition, n);
+    const { keepers, earlyKeepers, self } = this.#team;
+    return (
+      [earlyKeepers, keepers].some((chosen) => chosen.of(partition, n).includes(self)) && !this.#isOwned(partition, n)
+    );
   }
 
   run(): void {
@@ -170,15 +173,18 @@ export class Standby {
         for (const owner of team.placement.preferenceList(partition, n).primaries)
           if (owner !== team.self) this.copies.set(owner, partition, n, true);
       }
-    this.copies.retain(
-      (member, partition, n) =>
-        team.keepers.areNeeded(partition, n) && (member === team.self || team.holdersOf(partition, n).includes(member)),
+    // Early pulls resume an hour after a start. Until then, peers must still learn of the completed ones.
+    const unseen = new Set(this.#parts.absences.unseen());
+    this.copies.retain((member, partition, n) =>
+      team.earlyKeepers.areNeeded(partition, n)
+        ? member === team.self || team.holdersOf(partition, n).includes(member)
+        : team.ownersOf(partition, n).some((owner) => unseen.has(owner)),
     );
   }
 
   *#round(): Task {
     const team = this.#team;
-    if (team.keepers.absent.size === 0) return this.#pulledRoots.clear();
+    if (team.earlyKeepers.absent.size === 0) return this.#pulledRoots.clear();
     if (this.#fencing.isQuarantined) return;
     for (const { n } of team.classes()) {
       const affected = this.#affected(n);
@@ -220,11 +226,11 @@ export class Standby {
     const { peer, n } = visit;
     const team = this.#team;
     const source = `${n} ${peer}`;
-    const [{ absent }, view] = [team.keepers, team.placementHash()];
+    const [{ absent }, view] = [team.earlyKeepers, team.placementHash()];
     // After a return or a ring change, the handoff may drop what this pull would add.
     const isWanted = (): boolean =>
       this.#visiting === visit &&
-      team.keepers.absent === absent &&
+      team.earlyKeepers.absent === absent &&
       bytesEqual(team.placementHash(), view) &&
       this.#pauseReason() === undefined;
     const wanted = found.filter(({ partition }) => this.shouldPull(partition, n));
@@ -283,7 +289,7 @@ export class Standby {
 
   #affected(n: number): readonly PartitionId[] {
     return allPartitions(this.#team).filter((partition) =>
-      this.#team.keepers.areNeeded(partition, toCopiesSetting({ n })),
+      this.#team.earlyKeepers.areNeeded(partition, toCopiesSetting({ n })),
     );
   }
 
