@@ -3,10 +3,12 @@
  *
  *     any n       every future owner has the partition                        TR-3
  *     n = all     or a write quorum of them has it, and at least two          TR-34
+ *     numeric n   likewise, but also a majority, and all that are online      TR-34
  *
  * A read hears all owners but w − 1, or else is marked (QP-104). A write that w remaining owners have is therefore as
  * safe as when it was acknowledged, and anti-entropy brings it to the others.
  */
+import { DEFAULT_SETTINGS } from '../buckets.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { Task } from '../kernel/task.ts';
 import type { TeamState } from '../membership/team-state.ts';
@@ -27,7 +29,7 @@ export type Holdings = ReadonlyMap<Scope, Roots>;
 export interface Confirmation {
   /** The owner has everything that the partition held. */
   readonly isPushed: boolean;
-  /** The owner is still fetching this partition of the fully replicated buckets. */
+  /** The owner is still fetching this partition. */
   readonly isFetching: boolean;
 }
 
@@ -50,27 +52,45 @@ export class Successors {
     return primaries.filter((owner) => owner !== this.#team.self);
   }
 
-  /** The number of owners that suffices for the fully replicated buckets. */
-  quorum(): number {
+  /** The partition's other leaving owners, if `n` is numeric. They remain owners after this member has left. */
+  otherLeavers(scope: Pick<Scope, 'n'>, partition: PartitionId): readonly MemberId[] {
+    const { placement, roster, self } = this.#team;
+    const n = toCopiesSetting(scope);
+    const owners = n === 'all' ? [] : placement.preferenceList(partition, n).primaries;
+    return owners.filter((owner) => owner !== self && roster.get(owner)?.status === 'leaving');
+  }
+
+  /** The number of owners that suffices for the buckets of this class. */
+  quorum(scope: Pick<Scope, 'n'>): number {
     const { buckets, placement, pendingPlacement, self } = this.#team;
     // Joining and other leaving members count, because a reader's ring may have either.
     const others = [...placement.members, ...pendingPlacement.members].filter(({ member }) => member !== self);
     const machines = new Set(others.map(({ machine }) => machine)).size;
+    const n = toCopiesSetting(scope);
+    const copies = n === 'all' ? machines : Math.min(n, machines);
+    // A later owner fetches from any majority (TR-6).
+    const least = n === 'all' ? QUORUM_MIN : Math.max(QUORUM_MIN, quorumSize('quorum', copies));
     return buckets
       .all()
       .map(({ bucket }) => buckets.settings(bucket))
-      .reduce((most, { n, w }) => (n === 'all' ? Math.max(most, quorumSize(w, machines)) : most), QUORUM_MIN);
+      .filter((settings) => settings.n === n)
+      .reduce((most, { w }) => Math.max(most, quorumSize(w, copies)), least);
+  }
+
+  /** Whether no quorum stands in for this owner. Waiting for the online owners keeps all `n` copies if possible. */
+  isRequired(scope: Pick<Scope, 'n'>, owner: MemberId): boolean {
+    return toCopiesSetting(scope) !== 'all' && this.#team.liveness(owner) === 'alive';
   }
 
   /**
-   * Returns the unconfirmed owners of each partition that has too few confirmations.
+   * Returns the unconfirmed owners of each partition that has too few confirmations, and the required ones.
    * @param mayCount Restricts the owners that count towards a quorum.
    */
   awaited(held: Holdings, offers: OfferResult, mayCount: (owner: MemberId) => boolean = () => true): MemberId[] {
     const team = this.#team;
-    const quorum = this.quorum();
     const awaited = new Set<MemberId>();
     for (const [scope, roots] of held) {
+      const quorum = this.quorum(scope);
       for (const partition of roots.keys()) {
         const hasConfirmed = (owner: MemberId): boolean =>
           team.liveness(owner) === 'alive' &&
@@ -82,17 +102,30 @@ export class Successors {
           !offers.unsupported.has(owner) &&
           this.#confirmations.get(owner, scope, partition)?.isFetching === false &&
           team.roster.get(owner)?.status === 'up' &&
-          team.placement.isPrimary(owner, partition, 'all');
+          (toCopiesSetting(scope) !== 'all' || team.placement.isPrimary(owner, partition, 'all'));
         const owners = this.of(scope, partition);
-        if (toCopiesSetting(scope) === 'all' && owners.filter(counts).length >= quorum) continue;
-        for (const owner of owners) if (!hasConfirmed(owner)) awaited.add(owner);
+        const hasQuorum =
+          owners.filter(counts).length >= quorum && this.#coversInterimRing(scope, partition, hasConfirmed);
+        for (const owner of owners)
+          if (!hasConfirmed(owner) && (!hasQuorum || this.isRequired(scope, owner))) awaited.add(owner);
       }
     }
     return [...awaited];
   }
 
+  /**
+   * Between two departures, only some future owners are owners. A write keeps its quorum in that ring if whoever
+   * replaces this member has it, or a quorum of the current owners.
+   */
+  #coversInterimRing(scope: Scope, partition: PartitionId, hasConfirmed: (owner: MemberId) => boolean): boolean {
+    if (this.otherLeavers(scope, partition).length === 0) return true;
+    const { primaries } = this.#team.placement.preferenceList(partition, toCopiesSetting(scope));
+    const gaining = this.of(scope, partition).filter((owner) => !primaries.includes(owner));
+    return gaining.every(hasConfirmed) || primaries.filter(hasConfirmed).length >= this.quorum(scope);
+  }
+
   /** A peer with this placement has not begun to leave unnoticed, and a later leave hands over what it has now. */
   sharesPlacement(peer: MemberId): Task<boolean> {
-    return sharesPlacement(this.#kernel, this.#team, peer, classOf('all'));
+    return sharesPlacement(this.#kernel, this.#team, peer, classOf(DEFAULT_SETTINGS.n));
   }
 }

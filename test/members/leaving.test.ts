@@ -1,8 +1,11 @@
 // @tier ci
-/** A whole member leaves a team with a folder while most devices are offline. */
+/** A whole member leaves a team with a folder or a large file while other devices are offline. */
 import assert from 'node:assert/strict';
+import { randomBytes } from 'node:crypto';
 import { test } from 'node:test';
 import { TIMEOUT } from '../patience.ts';
+import { readLargeFile, storeLargeFile } from './large-files.ts';
+import { loadRelease } from './releases.ts';
 import { formTeam } from './virtual-team.ts';
 
 const bucket = 'notes';
@@ -41,4 +44,33 @@ test('a leave names the devices that it waits for, and needs two of them for a f
     assert.match(JSON.stringify(await eve.call('comments', PLAN)), /Early.*Late/);
     assert.equal((await eve.call('buckets', {})).titles?.[bucket], 'Handbook');
   }, 60_000);
+});
+
+// @tier full: runs an earlier release
+// @needs history
+test('TR-34 a future owner of 0.7 that missed the leave fetches before it answers reads', TIMEOUT, async (t) => {
+  const released = await loadRelease('b900e3495');
+  const { team, ada, ben, cleo, dan } = await formTeam(t, ['ada', 'ben', 'cleo', 'dan']);
+  const { ownership } = cleo.member.backend.activeSession.membership;
+  const key = Array.from({ length: 50 }, (_, index) => `k${index}`).find((one) => !ownership.owns(bucket, one))!;
+  const read = () => cleo.call('get', { bucket, key, r: 2, sloppy: false });
+  for (const device of [ben, cleo]) {
+    await device.stop();
+    device.release = released;
+  }
+  const bytes = randomBytes(8_000_000);
+  const manifest = await storeLargeFile(team, dan, { bucket, key: 'site.zip' }, bytes);
+  await dan.call('put', { bucket, key, value: 'text', encoding: 'utf8', contentType: 'text/plain', sloppy: false });
+  await ben.start();
+  assert.equal((await dan.call('leave', { timeoutMs: 60_000 })).status, 'left');
+
+  for (const device of [dan, ada]) await device.stop();
+  await cleo.start();
+  await team.until(async () => assert.equal((await cleo.call('status', {})).counts.members, 3));
+  await assert.rejects(read, { code: 'QUORUM_UNREACHABLE' });
+  assert.ok(bytes.equals(await readLargeFile(team, cleo, manifest)));
+  await ada.start();
+  await team.until(async () => assert.equal((await cleo.call('status', {})).transfers.owed, 0));
+  await ben.stop();
+  assert.equal((await read()).siblings[0]?.value, 'text');
 });

@@ -1,6 +1,8 @@
-/** TR-34: checks the copies of fully replicated keys at the moment when their holder decides to leave. */
+/** TR-34: checks the copies of each key at the moment when its holder decides to leave. */
 import { covers } from '../../../p2p/causality/causal-context.ts';
+import type { TeamState } from '../../../p2p/membership/team-state.ts';
 import { quorumSize } from '../../../p2p/quorum/quorum-size.ts';
+import type { KeyRef } from '../../../p2p/types.ts';
 import type { Simulator } from '../world/simulator.ts';
 import { decoded } from './decoded.ts';
 import type { History } from './history.ts';
@@ -21,10 +23,8 @@ export function watchDeparture(sim: Simulator, history: History, process: string
   };
   const check = (): void => {
     for (const { ref, bytes } of rows.values()) {
-      const { n, w } = team.buckets.settings(ref.bucket);
-      if (n !== 'all' || member.disk.damaged.has(ref.id) || member.disk.lossesOf(ref.id) > 0) continue;
-      const owners = team.pendingPlacement.preferenceList(ref.partition, n).primaries;
-      const needed = Math.min(owners.length, Math.max(2, quorumSize(w, owners.length)));
+      if (member.disk.damaged.has(ref.id) || member.disk.lossesOf(ref.id) > 0) continue;
+      const { owners, needed } = successorsNeeded(team, ref);
       for (const { dot } of decoded(bytes).siblings) {
         const holders = owners.filter((owner) => covers(history.everSeenBy(owner, ref.id), dot));
         demand(
@@ -40,4 +40,12 @@ export function watchDeparture(sim: Simulator, history: History, process: string
     if (departures.isLeaving && departures.hasSuccessors && !team.isCopyOnly && !sim.hadClones) check();
     handedOver();
   };
+}
+
+/** A key's future owners, and how many of them must have it before its holder leaves. */
+export function successorsNeeded(team: TeamState, ref: KeyRef): { owners: readonly string[]; needed: number } {
+  const { n, w } = team.buckets.settings(ref.bucket);
+  const owners = team.pendingPlacement.preferenceList(ref.partition, n).primaries;
+  const majority = n === 'all' ? 0 : Math.floor(owners.length / 2) + 1;
+  return { owners, needed: Math.min(owners.length, Math.max(2, majority, quorumSize(w, owners.length))) };
 }

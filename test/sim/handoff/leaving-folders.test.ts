@@ -165,10 +165,12 @@ test('TR-36 a key with a numeric n waits for its future owners, and the leave na
   const [leaver = '', ...others] = lab.primaries(ref);
   write(lab, leaver, 'k', ['text']);
   lab.put('parts', 'k', 'text', leaver, { w: 'all' });
-  keepOnline(lab, [leaver, ...others]);
+  const { fallbacks } = lab.core(leaver).team.preferenceList(ref);
+  const online = [leaver, ...others.slice(1), ...fallbacks.slice(-1)];
+  keepOnline(lab, online);
   lab.leave(leaver);
   const { primaries } = lab.core(leaver).team.pendingPlacement.preferenceList(ref.partition, 3);
-  assertWaits(lab, leaver, primaries.filter((name) => !others.includes(name)).toSorted());
+  assertWaits(lab, leaver, primaries.filter((name) => !online.includes(name)).toSorted());
   keepOnline(lab, [leaver, ...others, ...primaries]);
   untilLeft(lab, leaver);
 });
