@@ -10,6 +10,7 @@
  *     npm run sim -- histories --acts 3          plays all short histories of one record
  *     npm run sim -- moves --first 1 --count 500 runs seeds in which users move notes
  *     npm run sim -- counts --first 1 --count 50 runs seeds in which users change counts
+ *     npm run sim -- office --count 100          runs seeds in which the whole team never meets
  *     npm run sim:long -- --hours 8              keeps running new seeds
  *     npm run sim -- merkle                      cost of an exchange at 1,000 to 1,000,000 keys
  *     npm run sim -- gossip                      rounds and bytes in teams of 10 to 10,000
@@ -33,6 +34,7 @@ const COMMANDS: Readonly<Record<string, () => Promise<Command>>> = {
   histories: () => import('./commands/histories.ts'),
   moves: () => import('./commands/moves.ts'),
   counts: () => import('./commands/counts.ts'),
+  office: () => import('./commands/office.ts'),
   long: () => import('./commands/long.ts'),
   merkle: () => import('./commands/merkle.ts'),
   gossip: () => import('./commands/gossip.ts'),
