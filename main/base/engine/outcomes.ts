@@ -43,6 +43,7 @@ import { toTypingWindow } from '../formats/unsaved.ts';
 import { encodeValue, MOVED_TYPE } from '../formats/values.ts';
 import { t as accessText } from '../../shared/messages/access.ts';
 import { t } from '../../shared/messages/errors.ts';
+import { nameList, sentences } from '../../shared/phrases.ts';
 
 /** A member's device name and user name. Empty until its record arrives. */
 export interface Who {
@@ -121,10 +122,11 @@ function refusalError(refusal: Refusal): ApiError {
 }
 
 function unreachable(refusal: Extract<Refusal, { kind: 'unreachable' }>): ApiError {
-  const { needed, acks, durable } = refusal;
+  const { needed, acks, durable, removable } = refusal;
   const counts = { needed: String(needed), acks: String(acks), durable: String(durable) };
   const message = t.phrase(durable > 0 ? 'tooFewAnswersButStored' : 'tooFewAnswers', counts);
-  return new ApiError('QUORUM_UNREACHABLE', message, unreachableFacts(refusal));
+  const advice = removable ? [t.phrase('removeIfLost', { names: nameList(removable), count: removable.length })] : [];
+  return new ApiError('QUORUM_UNREACHABLE', sentences(message, ...advice), unreachableFacts(refusal));
 }
 
 export function unreachableFacts(refusal: Extract<Refusal, { kind: 'unreachable' }>): ApiError['facts'] {

@@ -88,7 +88,13 @@ export interface DoctorFacts {
   /** One message for each other device that is low on disk space. */
   readonly lowPeerDisks?: readonly string[];
   /** Partitions left to fetch, keys transferred since startup, and the ids of the offline sources that are needed. */
-  readonly sync: { readonly owed: number; readonly keysMoved: number; readonly waitingFor?: readonly string[] };
+  readonly sync: {
+    readonly owed: number;
+    readonly keysMoved: number;
+    readonly waitingFor?: readonly string[];
+    readonly caughtUp?: boolean;
+    readonly mayHaveOnlyCopies?: boolean;
+  };
   /** As in the status. `total` is the number of the team's partitions. */
   readonly copies?: Redundancy & { readonly total: number };
 }

@@ -94,6 +94,10 @@ export interface Status {
     }[];
     /** Ids of the offline members that this member's join or other transfers wait for. Absent if there are none. */
     readonly waitingFor?: readonly string[];
+    /** With `waitingFor`: some data has arrived, and the online members have no more for this member. */
+    readonly caughtUp?: boolean;
+    /** The members in `waitingFor` may have the only copies of some data, so removing them may lose it. */
+    readonly mayHaveOnlyCopies?: boolean;
   };
   /** Present while a member has not been seen for seven days. */
   readonly copies?: Redundancy;

@@ -89,7 +89,10 @@ function syncFindings(facts: DoctorFacts): readonly Finding[] {
   const awaited = facts.members
     .filter(({ memberId }) => sync.waitingFor?.includes(memberId))
     .sort((a, b) => a.name.localeCompare(b.name, 'en'));
-  const advice = awaited.length > 0 ? redundancyText.phrase('waitingFor', subjectOf(awaited)) : t.phrase('syncTodo');
+  const waiting = sync.mayHaveOnlyCopies
+    ? t.phrase('syncStartTodo', subjectOf(awaited))
+    : redundancyText.phrase('waitingFor', subjectOf(awaited));
+  const advice = awaited.length > 0 ? waiting : t.phrase('syncTodo');
   const todo = [isConnected ? advice : t.phrase('syncIsolatedTodo')];
   if (team.standing === 'joining')
     return [finding('first-sync', 'note', 'sync', { title: t.phrase('firstSync'), seen, todo })];

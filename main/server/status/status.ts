@@ -104,7 +104,13 @@ function antiEntropyFrom(source: StatusSource): Status['antiEntropy'] {
 export function transfersFrom(engine: Engine | undefined): Status['transfers'] {
   if (engine === undefined) return { owed: 0, keysMoved: 0, underWay: [] };
   const { waitsFor } = engine.redundancy();
-  return { ...engine.transfers(), ...(waitsFor.length > 0 && { waitingFor: waitsFor }) };
+  if (waitsFor.length === 0) return engine.transfers();
+  return {
+    ...engine.transfers(),
+    waitingFor: waitsFor,
+    ...(engine.isCaughtUp() && { caughtUp: true }),
+    ...(engine.lastOwned(waitsFor) > 0 && { mayHaveOnlyCopies: true }),
+  };
 }
 
 function diskFrom(counts: StoreCounts, engine: Engine | undefined, low: readonly string[] = []): Status['disk'] {

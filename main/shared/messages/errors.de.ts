@@ -180,6 +180,10 @@ export default {
     tooFewAnswers: 'Es haben zu wenige Geräte geantwortet: { $acks } von { $needed }.',
     tooFewAnswersButStored:
       'Es haben zu wenige Geräte geantwortet: { $acks } von { $needed }. Die Änderung bleibt vielleicht erhalten (gespeicherte Kopien: { $durable }).',
+    removeIfLost: `{ $count ->
+      [one] { $names } ist offline, und ein neues Gerät tritt noch bei. Ist { $names } verloren oder defekt, entfernen Sie das Gerät unter „Team“ oder mit „ringleaf remove“, um das Quorum wiederherzustellen.
+     *[other] { $names } sind offline, und ein neues Gerät tritt noch bei. Sind sie verloren oder defekt, entfernen Sie sie unter „Team“ oder mit „ringleaf remove“, um das Quorum wiederherzustellen.
+    }`,
     partUnreachable: 'Teil { $part } von { $parts } dieser Datei kann gerade nicht geladen werden.',
     partOnOfflineDevices:
       'Teil { $part } von { $parts } dieser Datei liegt auf Geräten, die nicht erreichbar sind: { $names }.',

@@ -156,6 +156,10 @@ export const t = translator('memberErrors', {
   tooFewAnswers: 'Not enough devices responded ({ $acks } of { $needed } needed).',
   tooFewAnswersButStored:
     'Not enough devices responded ({ $acks } of { $needed } needed). The change may still take effect (copies saved: { $durable }).',
+  removeIfLost: `{ $count ->
+    [one] { $names } is offline, and a new device is still joining. If { $names } is lost or broken, remove it in Team or with "ringleaf remove" to restore the quorum.
+   *[other] { $names } are offline, and a new device is still joining. If they are lost or broken, remove them in Team or with "ringleaf remove" to restore the quorum.
+  }`,
   partUnreachable: 'Couldn’t download part { $part } of { $parts } of this file. Try again later.',
   partOnOfflineDevices: 'Part { $part } of { $parts } of this file is on devices that are offline: { $names }.',
   partOnNoDevice: 'Part { $part } of { $parts } of this file isn’t on any online device.',

@@ -131,6 +131,10 @@ export default {
      *[other] { $keyDigits } Schlüssel
     } seit dem Start übertragen.`,
     syncTodo: 'Lassen Sie dieses und mindestens ein weiteres Gerät online, bis die Synchronisierung abgeschlossen ist.',
+    syncStartTodo: `Die Synchronisierung wartet auf { $names }. Starten Sie Ringleaf auf { $count ->
+      [one] dem Gerät
+     *[other] den Geräten
+    }.`,
     syncIsolatedTodo: 'Die Synchronisierung wird fortgesetzt, sobald ein anderes Gerät online ist.',
 
     noNetwork: 'Dieses Gerät ist mit keinem Netzwerk verbunden',

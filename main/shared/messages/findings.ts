@@ -127,6 +127,10 @@ export const t = translator('findings', {
    *[other] { $keyDigits } keys
   } transferred since startup.`,
   syncTodo: 'Keep this device and at least one other online until syncing finishes.',
+  syncStartTodo: `Syncing is waiting for { $names }. Start Ringleaf on { $count ->
+    [one] that device
+   *[other] those devices
+  }.`,
   syncIsolatedTodo: 'Syncing will resume when another device is online.',
 
   noNetwork: 'This device isn’t connected to a network',

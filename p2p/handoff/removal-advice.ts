@@ -1,0 +1,49 @@
+/**
+ * Explains a missed quorum during a join. A new device does not replace a dead one until somebody removes that, and only
+ * a person knows whether an offline device is dead.
+ */
+import type { Command, Refusal } from '../kernel/commands.ts';
+import type { Kernel } from '../kernel/kernel.ts';
+import type { TeamState } from '../membership/team-state.ts';
+import type { MemberId } from '../types.ts';
+
+type Unreachable = Extract<Refusal, { readonly kind: 'unreachable' }>;
+
+/** `lastOwned` visits every partition, and an import may miss its quorum once per key. */
+const CACHE_MS = 5_000;
+
+export class RemovalAdvice {
+  readonly #kernel: Kernel;
+  readonly #team: TeamState;
+  readonly #lastOwned: (members: readonly MemberId[]) => number;
+  #cached = { state: '', untilMs: 0, isSafe: false };
+
+  constructor(kernel: Kernel, team: TeamState, lastOwned: (members: readonly MemberId[]) => number) {
+    this.#kernel = kernel;
+    this.#team = team;
+    this.#lastOwned = lastOwned;
+  }
+
+  /** Names the key's offline owners, unless offline members may have the only copies of some data. Has no effects. */
+  addTo(refusal: Unreachable, command: Command): Unreachable {
+    const team = this.#team;
+    if (command.kind !== 'put' && command.kind !== 'get') return refusal;
+    if (team.placement === team.pendingPlacement || !team.roster.all().some(({ status }) => status === 'joining'))
+      return refusal;
+    const { primaries } = team.preferenceList(team.keyRef(command.bucket, command.key));
+    const offline = primaries.filter((member) => team.liveness(member) !== 'alive');
+    const isCause = offline.length > 0 && primaries.length - offline.length < refusal.needed;
+    if (!isCause || !this.#isSafe()) return refusal;
+    return { ...refusal, removable: offline.map((member) => team.roster.get(member)?.name ?? member).sort() };
+  }
+
+  #isSafe(): boolean {
+    const team = this.#team;
+    const { nowMs } = this.#kernel.now;
+    const offline = team.peers().filter((member) => team.liveness(member) !== 'alive');
+    const state = `${team.placement.version} ${team.buckets.revision} ${offline.join()}`;
+    if (state !== this.#cached.state || nowMs >= this.#cached.untilMs)
+      this.#cached = { state, untilMs: nowMs + CACHE_MS, isSafe: this.#lastOwned(offline) === 0 };
+    return this.#cached.isSafe;
+  }
+}
