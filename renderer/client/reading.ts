@@ -1,5 +1,5 @@
 /** The window's reads for special cases. The basic ones are in `main/shared/reads.ts`. */
-import type { KeyName, ReadResult } from '../../main/contract/index.ts';
+import type { KeyName, ReadResult, Status } from '../../main/contract/index.ts';
 import { languageOf } from '../../main/shared/content-type.ts';
 import { hasCode, NOTHING_READ, readKey } from '../../main/shared/reads.ts';
 import type { Client } from './client.ts';
@@ -33,6 +33,15 @@ export async function merged(
  */
 export function readTarget(client: Pick<Client, 'get'>, to: KeyName): Promise<ReadResult> {
   return readKey(client, to, { skipsSlow: true }).catch(newIfUnreachable);
+}
+
+/** Reads the key of a new row. A joining device that is alone cannot prove a key absent, so it takes the key as new. */
+export function readNewRow(
+  { client, status }: { readonly client: Pick<Client, 'get'>; readonly status: Pick<Status, 'membership'> | null },
+  name: KeyName,
+): Promise<ReadResult> {
+  const read = readKey(client, name);
+  return status?.membership?.status === 'joining' ? read.catch(newIfUnreachable) : read;
 }
 
 /** @param isBegun The user asked for a new key, which can be written even if no owner is reachable. */

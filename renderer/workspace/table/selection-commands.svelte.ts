@@ -21,7 +21,7 @@ import type { Deletion } from '../history/deletion/deletion.svelte.ts';
 import { RECORDS_AT_ONCE } from './saving/cell-writes.ts';
 import { addRecords, CreatedRecords, planRecords, type NewRecordPorts } from './saving/new-record.ts';
 import { notify } from '../../ui/feedback/notices.ts';
-import { readKey } from '../../../main/shared/reads.ts';
+import { readNewRow } from '../../client/reading.ts';
 import { isRowLocked } from './saving/save-field.ts';
 import type { TableSession } from './saving/table-session.svelte.ts';
 import { t } from './messages.ts';
@@ -315,7 +315,10 @@ export class SelectionCommands {
   ): Promise<{ readonly first: TableRow | undefined; readonly fault: string | null }> {
     const { table, editing, saving } = this.#session;
     const { client } = this.#app;
-    const ports: NewRecordPorts = { read: (wanted) => readKey(client, wanted), put: (params) => saving.put(params) };
+    const ports: NewRecordPorts = {
+      read: (wanted) => readNewRow(this.#app, wanted),
+      put: (params) => saving.put(params),
+    };
     const pasted = block.map((cells) => cells.map((typed, at) => ({ kind: table.columns[at]?.spec, typed })));
     const prepared = await this.pasteOffer.prepare(pasted.flat(), true);
     if (prepared === null) return { first: undefined, fault: null };

@@ -2,11 +2,11 @@
 import type { ColumnSpec } from '../../../../main/contract/index.ts';
 import { titleColumn } from '../../../../main/shared/columns/roles.ts';
 import { withField } from '../../../../main/shared/fields/record.ts';
-import { readKey } from '../../../../main/shared/reads.ts';
 import { storedTitle } from '../../../../main/shared/meaning/rows.ts';
 import { visible } from '../../../../main/shared/visible.ts';
 import { visibleFolder } from '../../../client/folder-names.ts';
 import { validateName } from '../../../client/key-name.ts';
+import { readNewRow } from '../../../client/reading.ts';
 import { titledKey } from '../../../client/typed-keys.ts';
 import { putWithFallback } from '../../../client/writing.ts';
 import type { App } from '../../../context/app.svelte.ts';
@@ -30,7 +30,7 @@ export async function createLinkedRow(app: App, bucket: string, title: string): 
   const name = { bucket, key };
   const error = validateName('key', name.key);
   if (error !== null) throw new Error(error);
-  const { siblings, context } = await readKey(client, name);
+  const { siblings, context } = await readNewRow(app, name);
   if (siblings.some(({ deleted }) => !deleted)) return name.key;
   await putWithFallback(client, {
     ...name,
