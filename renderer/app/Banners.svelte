@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The states that demand action now. All others belong to the status indicator. */
+  /** The states that demand action now, and a join that waits. All others belong to the status indicator. */
   import { ArchiveRestore, DoorOpen, X } from '@lucide/svelte';
   import { getClosedEntries } from '../workspace/editor/saving/closed-entries.ts';
   import Banner from '../ui/feedback/Banner.svelte';
@@ -126,6 +126,9 @@
       {/if}
     {/snippet}
   </Banner>
+{/if}
+{#if firstSync.isInBackground}
+  {#await import('../manage/team/AwaitedDevices.svelte') then { default: AwaitedDevices }}<AwaitedDevices />{/await}
 {/if}
 {#if hasDataFolder}
   {#await import('./DiskBanners.svelte') then { default: DiskBanners }}<DiskBanners />{/await}

@@ -15,6 +15,7 @@ import { Panes, setPanes } from '../context/panes.svelte.ts';
 import { Isolation, setIsolation } from '../status/copies/isolated.svelte.ts';
 import { FirstSync, setFirstSync } from '../manage/team/first-sync.svelte.ts';
 import { FolderTables, setFolderTables } from './folder-tables.svelte.ts';
+import { perTeam } from '../client/preconnect.ts';
 import { windowStorage } from '../client/window-storage.ts';
 
 export class Features {
@@ -30,7 +31,7 @@ export class Features {
   readonly typedAhead = new TypedAhead();
   readonly panes = new Panes();
   readonly isolation = new Isolation();
-  readonly firstSync = new FirstSync();
+  readonly firstSync = new FirstSync(windowStorage, perTeam('ringleaf.first-sync-skipped'));
 
   constructor(app: App) {
     const { client } = app;

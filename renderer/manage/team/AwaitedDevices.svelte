@@ -1,16 +1,15 @@
 <script lang="ts">
   /** Names the offline devices without which this device cannot finish syncing. */
-  import { t } from '../../../main/shared/messages/redundancy.ts';
-  import { nameList, translated } from '../../../main/shared/phrases.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import Banner from '../../ui/feedback/Banner.svelte';
+  import { awaitedText } from './first-sync-text.ts';
 
   const app = getApp();
-  const names = $derived((app.status?.transfers.waitingFor ?? []).map((member) => app.nameOf(member)));
+  const text = $derived(
+    app.status === null || app.members.length === 0
+      ? ''
+      : awaitedText(app.status.transfers, (member) => app.nameOf(member), app.isAdmin && !app.isPhone),
+  );
 </script>
 
-{#if names.length > 0}
-  <Banner tone="neutral" testid="awaited-devices">
-    {t('waitingFor', { names: translated(nameList(names)), count: names.length })}
-  </Banner>
-{/if}
+{#if text !== ''}<Banner tone="neutral" testid="awaited-devices">{text}</Banner>{/if}

@@ -126,7 +126,8 @@
   <LevelNotices />
   {#if !isOut}<SharedMachine />{/if}
   <div class="absent"><AbsentDevices /></div>
-  <div class="absent"><AwaitedDevices /></div>
+  <!-- During a join, every screen has this note among its banners. -->
+  {#if app.status?.membership?.status !== 'joining'}<div class="absent"><AwaitedDevices /></div>{/if}
   {#if members.length > 1 && !isOut}<FileAvailability />{/if}
   {#if app.members.length === 0}
     <Unanswered

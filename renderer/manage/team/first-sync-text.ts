@@ -1,4 +1,7 @@
 /** Describes the progress of the first sync. */
+import type { Status } from '../../../main/contract/index.ts';
+import { nameList, translated } from '../../../main/shared/phrases.ts';
+import { compareNames } from '../../ui/format/name-order.ts';
 import type { FirstSync } from './first-sync.svelte.ts';
 import { t } from './messages.ts';
 
@@ -7,10 +10,34 @@ export function firstSyncText({
   here,
   done,
   sources,
+  connected,
   minutesLeft,
-}: Pick<FirstSync, 'here' | 'done' | 'sources' | 'minutesLeft'>): string {
+}: Pick<FirstSync, 'here' | 'done' | 'sources' | 'connected' | 'minutesLeft'>): string {
   const progress = { sources, received: here, minutes: minutesLeft ?? 0 };
-  const rest = t(minutesLeft === null ? 'syncSources' : 'syncSourcesWithEstimate', progress);
+  const rest =
+    sources === 0 && connected > 0
+      ? t('syncConnected', { count: connected })
+      : t(minutesLeft === null ? 'syncSources' : 'syncSourcesWithEstimate', progress);
   // Empty partitions fill the bar too, which "Nothing synced yet" would contradict.
   return here === 0 && done > 0 ? rest : `${t('syncReceived', { count: here })} ${rest}`;
+}
+
+/** Names the awaited devices, or returns an empty string. Suggests a removal only if other devices have their data. */
+export function awaitedText(
+  {
+    waitingFor = [],
+    caughtUp,
+    mayHaveOnlyCopies,
+  }: Pick<Status['transfers'], 'waitingFor' | 'caughtUp' | 'mayHaveOnlyCopies'>,
+  nameOf: (member: string) => string,
+  canRemove: boolean,
+): string {
+  const count = waitingFor.length;
+  if (count === 0) return '';
+  const names = translated(nameList(waitingFor.map(nameOf).toSorted(compareNames)));
+  return [
+    ...(caughtUp ? [t('syncUsable')] : []),
+    t('syncAwaits', { names, count }),
+    ...(mayHaveOnlyCopies ? [] : [t(canRemove ? 'syncRemoveIfLost' : 'syncAskAdminIfLost', { count })]),
+  ].join(' ');
 }

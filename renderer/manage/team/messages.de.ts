@@ -121,6 +121,23 @@ export default {
       [one] eine Minute
      *[other] { $minutes } Minuten
     }.`,
+    syncConnected: `Mit { $count ->
+      [one] einem Gerät
+     *[other] { $count } Geräten
+    } verbunden.`,
+    syncUsable: 'Sie können weiterarbeiten.',
+    syncAwaits: `{ $count ->
+      [one] Die Synchronisierung wird abgeschlossen, sobald { $names } wieder online ist.
+     *[other] Die Synchronisierung wird abgeschlossen, sobald { $names } wieder online sind.
+    }`,
+    syncRemoveIfLost: `{ $count ->
+      [one] Ist das Gerät verloren oder defekt, entfernen Sie es unter „Team“, um sie jetzt abzuschließen.
+     *[other] Ist ein Gerät verloren oder defekt, entfernen Sie es unter „Team“, um nicht länger darauf zu warten.
+    }`,
+    syncAskAdminIfLost: `{ $count ->
+      [one] Ist das Gerät verloren oder defekt, kann ein Administrator es entfernen, um sie jetzt abzuschließen.
+     *[other] Ist ein Gerät verloren oder defekt, kann ein Administrator es entfernen, um nicht länger darauf zu warten.
+    }`,
     skipSync: 'Im Hintergrund fortsetzen',
 
     devicesOnline: `{ $alive } von { $count ->

@@ -117,6 +117,23 @@ export const t = translator('team', {
     [one] a minute
    *[other] { $minutes } minutes
   } left.`,
+  syncConnected: `Connected to { $count ->
+    [one] 1 device
+   *[other] { $count } devices
+  }.`,
+  syncUsable: 'You can keep working.',
+  syncAwaits: `{ $count ->
+    [one] Syncing will finish when { $names } is back online.
+   *[other] Syncing will finish as { $names } come back online.
+  }`,
+  syncRemoveIfLost: `{ $count ->
+    [one] If that device is lost or broken, remove it in Team to finish now.
+   *[other] If a device is lost or broken, remove it in Team to stop waiting for it.
+  }`,
+  syncAskAdminIfLost: `{ $count ->
+    [one] If that device is lost or broken, an admin can remove it to finish now.
+   *[other] If a device is lost or broken, an admin can remove it to stop waiting for it.
+  }`,
   skipSync: 'Continue in background',
 
   devicesOnline: `{ $alive } of { $count ->

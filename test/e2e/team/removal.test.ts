@@ -41,7 +41,8 @@ test('Remove lists the admitted devices, and asks before it removes a last owner
 
   const joiner = await admit('Workshop', desk);
   const joining = await openWindow(stage.browser, joiner);
-  await joining.page.getByTestId('awaited-devices').filter({ hasText: 'Laptop' }).waitFor();
+  await joining.page.getByTestId('nav-keys').waitFor();
+  await joining.page.getByTestId('awaited-devices').filter({ hasText: 'Laptop', hasNotText: 'remove' }).waitFor();
   await inspect(joining.page, 'risk-join');
   await close(joining);
 

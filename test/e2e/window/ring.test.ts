@@ -8,7 +8,7 @@ import { promisify } from 'node:util';
 import type { Page } from 'playwright-core';
 import { LAUNCHER, soon } from '../../cluster/harness/member-harness.ts';
 import { TIMEOUT } from '../../patience.ts';
-import { assertUsable, close, openWindow } from '../harness/browser.ts';
+import { assertUsable, close, goTo, openWindow } from '../harness/browser.ts';
 import { setStage } from '../harness/stage.ts';
 import { screenshot, screenshotThemes } from '../harness/story.ts';
 
@@ -114,7 +114,9 @@ test('a join shows its progress in both windows and on a terminal, and changes n
   assert.match(await run(members), /joining +\w+ +0 +\d+ /);
 
   const joiner = await openWindow(stage.browser, van);
-  const bar = joiner.page.getByTestId('first-sync').getByRole('progressbar');
+  await joiner.page.getByTestId('nav-keys').waitFor();
+  await goTo(joiner.page, '#/ring');
+  const bar = joiner.page.getByTestId('ring-join').getByRole('progressbar');
   await soon(async () => assert.ok((await bar.evaluate(({ position }: HTMLProgressElement) => position)) > 0));
   await screenshot(joiner.page, 'ring-joiner');
   await close(joiner);

@@ -11,7 +11,7 @@ import {
 
 const { Doctor } = await import('../../../../../renderer/status/diagnostics/doctor.svelte.ts');
 const { FirstSync } = await import('../../../../../renderer/manage/team/first-sync.svelte.ts');
-const { firstSyncText } = await import('../../../../../renderer/manage/team/first-sync-text.ts');
+const { awaitedText, firstSyncText } = await import('../../../../../renderer/manage/team/first-sync-text.ts');
 const { Isolation, ISOLATED_AFTER_MS } = await import('../../../../../renderer/status/copies/isolated.svelte.ts');
 
 interface Over {
@@ -21,9 +21,18 @@ interface Over {
   readonly quarantine?: string;
   readonly sources?: number;
   readonly keys?: number;
+  readonly caughtUp?: boolean;
 }
 
-function statusOf({ standing = 'up', members = 3, alive = 1, quarantine, sources = 0, keys = 0 }: Over = {}): Status {
+function statusOf({
+  standing = 'up',
+  members = 3,
+  alive = 1,
+  quarantine,
+  sources = 0,
+  keys = 0,
+  caughtUp,
+}: Over = {}): Status {
   const underWay = Array.from({ length: sources }, () => ({ peer: 'p', direction: 'in', partitions: 1 }));
   return {
     team: standing === null ? null : { teamId: 't', name: 'T', partitions: 64 },
@@ -31,7 +40,7 @@ function statusOf({ standing = 'up', members = 3, alive = 1, quarantine, sources
     membership: standing === null ? null : { status: standing, removed: null },
     counts: { members, alive, keys },
     quarantine: quarantine ?? null,
-    transfers: { keysMoved: 5, underWay },
+    transfers: { keysMoved: 5, underWay, caughtUp },
   } as unknown as Status;
 }
 
@@ -94,8 +103,50 @@ test('isolation ends when a device is reached', () => {
   assert.equal(lone.isIsolated, false);
 });
 
+function openFirstSync(items = new Map<string, string>()) {
+  const storage = {
+    getItem: (name: string) => items.get(name) ?? null,
+    setItem: (name: string, value: string) => void items.set(name, value),
+    removeItem: (name: string) => void items.delete(name),
+  };
+  return new FirstSync(storage, 'skipped');
+}
+
+test('the first sync does not look for devices while some are connected', () => {
+  const sync = openFirstSync();
+  sync.update(statusOf({ standing: 'joining', alive: 3, keys: 5 }), { received: 1, total: 8 }, 0);
+  assert.equal(firstSyncText(sync), '5 items synced. Connected to 2 devices.');
+});
+
+test('a skipped or caught-up first sync stays in the background until the join ends', () => {
+  for (const caughtUp of [false, true]) {
+    const items = new Map<string, string>();
+    const [first, reloaded] = [openFirstSync(items), openFirstSync(items)];
+    first.update(statusOf({ standing: 'joining', caughtUp }), undefined, 0);
+    assert.equal(first.isShown, !caughtUp);
+    if (!caughtUp) first.skip();
+    reloaded.update(null, undefined, 0);
+    for (const sync of [first, reloaded]) {
+      sync.update(statusOf({ standing: 'joining', sources: 1 }), undefined, 0);
+      assert.deepEqual([sync.isShown, sync.isInBackground], [false, true]);
+    }
+    reloaded.update(statusOf(), undefined, 0);
+    assert.deepEqual([reloaded.isInBackground, items.size], [false, 0]);
+  }
+});
+
+test('the note suggests a removal only if others have the data', () => {
+  assert.equal(awaitedText({}, String, true), '');
+  assert.match(awaitedText({ waitingFor: ['Van'] }, String, true), /^Syncing.*Van.*If .* lost or broken, remove it/);
+  assert.match(awaitedText({ waitingFor: ['Van'] }, String, false), /an admin can remove it/);
+  assert.equal(
+    awaitedText({ waitingFor: ['Van', 'Desk'], caughtUp: true, mayHaveOnlyCopies: true }, String, true),
+    'You can keep working. Syncing will finish as Desk and Van come back online.',
+  );
+});
+
 test('the first sync says what is here and how long it takes', () => {
-  const sync = new FirstSync();
+  const sync = openFirstSync();
   const at = ({ owed, ...over }: Over & { owed: number }, nowMs: number, total = 64): string => (
     sync.update(statusOf({ standing: 'joining', ...over }), { received: total - owed, total }, nowMs),
     firstSyncText(sync)
