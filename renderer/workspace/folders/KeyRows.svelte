@@ -30,6 +30,7 @@
   let { browser, selection, openKey, onOpen, onCopies, copies, lines }: Props = $props();
 
   const app = getApp();
+  const isJoining = $derived(app.status?.membership?.status === 'joining');
   const NEAR_END_PX = 400;
   const MARGIN_PX = 8;
   let list = $state<Virtualizer<ListEntry>>();
@@ -164,8 +165,8 @@
   </p>
 {/if}
 {#if browser.partial.length > 0 || browser.isIndexPartial}
-  <p class="partial" role="status" data-testid="keys-partial">
-    <TriangleAlert size={14} aria-hidden="true" />
+  <p class={['partial', { 'in-notes': isJoining }]} role="status" data-testid="keys-partial">
+    {#if !isJoining}<TriangleAlert size={14} aria-hidden="true" />{/if}
     {t(browser.partial.length > 0 ? 'partial' : 'resultsPartial')}
   </p>
 {/if}
