@@ -71,6 +71,9 @@ export class Standby {
     if (this.#fencing.epoch.wasRestored || this.#fencing.clones.isStale) this.lost();
     this.#parts.absences.onChecked = () => this.run();
     this.#emptyClasses.refresh([]);
+    // Members may have returned, and standbys may have pulled, while this device was off.
+    if (this.#team.keepers.absent.size > 0)
+      this.#kernel.after(this.#kernel.config.suspectAfterMs, () => this.#parts.absences.check());
     this.#schedule();
   }
 
