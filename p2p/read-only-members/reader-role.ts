@@ -290,7 +290,8 @@ export class ReaderRole {
       return done();
     }
     const alignedAt = task.kind === 'align' ? Math.max(task.epoch, this.#stored.alignedAt) : this.#stored.alignedAt;
-    this.#save({ hasCopy: true, keeps: 'none', alignedAt });
+    // Only an alignment finds the writes to keep. A promoted device that follows may be demoted again.
+    this.#save({ hasCopy: true, keeps: task.kind === 'align' ? 'none' : this.#stored.keeps, alignedAt });
     if (task.epoch > epoch.readEpoch) epoch.raise(Math.max(task.epoch, epoch.highest), done);
     else done();
   }
