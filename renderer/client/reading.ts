@@ -35,13 +35,22 @@ export function readTarget(client: Pick<Client, 'get'>, to: KeyName): Promise<Re
   return readKey(client, to, { skipsSlow: true }).catch(newIfUnreachable);
 }
 
-/** Reads the key of a new row. A joining device that is alone cannot prove a key absent, so it takes the key as new. */
+/**
+ * Reads the key of a new row. A joining device that is alone cannot prove a key absent, so it takes the key as new,
+ * provided that an existing value would survive as a sibling.
+ */
 export function readNewRow(
-  { client, status }: { readonly client: Pick<Client, 'get'>; readonly status: Pick<Status, 'membership'> | null },
+  {
+    client,
+    status,
+  }: { readonly client: Pick<Client, 'get' | 'getBucket'>; readonly status: Pick<Status, 'membership'> | null },
   name: KeyName,
 ): Promise<ReadResult> {
-  const read = readKey(client, name);
-  return status?.membership?.status === 'joining' ? read.catch(newIfUnreachable) : read;
+  return readKey(client, name).catch(async (error: unknown) => {
+    if (status?.membership?.status !== 'joining') throw error;
+    if ((await client.getBucket({ bucket: name.bucket })).resolution === 'lww') throw error;
+    return newIfUnreachable(error);
+  });
 }
 
 /** @param isBegun The user asked for a new key, which can be written even if no owner is reachable. */
