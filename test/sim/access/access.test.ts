@@ -184,6 +184,39 @@ test('AX-105 a write made before hearing of a demotion stays on its device, and 
   team.run.judge();
 });
 
+/** Cleo alone has a write, and is demoted and promoted. She follows the owners before they report their epoch. */
+function promoteUnaligned(): { readonly team: Team; readonly reportEpoch: () => void } {
+  const team = new Team('3');
+  team.play('put ada cart milk as=x', 'enable ada', 'partition cleo / ada ben', 'grant cleo reader by=ada');
+  team.play('put cleo cart eggs seen=x w=any', 'grant cleo editor by=ada');
+  const { core } = team.run.sim.member('cleo').node!;
+  const { epoch } = core.fencing;
+  Object.defineProperty(epoch, 'teamReportedMs', { get: () => -Infinity, set: () => undefined });
+  team.heal();
+  assert.ok(core.team.isCopyOnly && core.team.hasCopy);
+  const reportEpoch = (): void =>
+    void Object.defineProperty(epoch, 'teamReportedMs', { value: -Infinity, writable: true });
+  return { team, reportEpoch };
+}
+
+test('AX-105 a device that is demoted again before its promotion takes effect keeps its writes', () => {
+  const { team, reportEpoch } = promoteUnaligned();
+  team.play('grant cleo reader by=ada force');
+  reportEpoch();
+  team.heal();
+  assert.equal(team.kept('cleo'), 'eggs');
+  team.run.judge();
+});
+
+test('a promoted device that has followed without an alignment becomes an owner, and its writes spread', () => {
+  const { team, reportEpoch } = promoteUnaligned();
+  reportEpoch();
+  team.heal();
+  assert.equal(team.run.sim.member('ada').team?.roster.get('cleo')?.status, 'up');
+  assert.equal(team.read('cleo', 'cart'), 'eggs');
+  team.run.judge();
+});
+
 /** Ada writes twenty keys with one copy each, so cleo alone has some of them. Cleo is then demoted while she is off. */
 function demoteOnlyOwner(grant: string): { readonly team: Team; readonly keys: readonly string[] } {
   const team = new Team('3 n=1');
