@@ -94,3 +94,22 @@ test('nothing advises removing a device that may have the only copy', TIMEOUT, a
   assert.equal(await adviceAt(eve), 'Syncing is waiting for ben. Start Ringleaf on that device.');
   for (const device of [ada, eve]) await assert.rejects(put(device), PLAIN_REFUSAL);
 });
+
+test('a condition that was compared without the next owners is marked, and keeps its quorum', TIMEOUT, async (t) => {
+  const { team, ada, ben, cleo } = await formTeam(t, ['ada', 'ben', 'cleo']);
+  for (const device of [ben, cleo]) await device.stop();
+  const eve = await startJoin(team, ada);
+  await untilCaughtUp(team, eve);
+  await eve.stop();
+  await ben.start();
+  await team.pass(40_000);
+  let marked = 0;
+  for (let index = 0; index < 30; index += 1) {
+    const name = { bucket, key: `k${index}` };
+    const written = await ada.call('put', { ...name, ...CONTENT, ifAbsent: true });
+    const { maybeStale } = await ada.call('get', name);
+    assert.deepEqual([written.maybeStale, written.needed], [maybeStale, 2]);
+    if (maybeStale) marked += 1;
+  }
+  assert.ok(marked > 0);
+});

@@ -31,7 +31,7 @@ export interface Comparison {
   readonly shown: ReadResult;
   /** The options with which the next conditional read cannot miss the write. */
   readonly quorum: Pick<WriteOptions, 'w' | 'sloppy' | 'fallback'>;
-  /** Fields for the answer. `maybeStale` is set if no majority took part in the comparison. */
+  /** Fields for the answer. `maybeStale` is set if the comparison may have missed a majority's write. */
   readonly staleness: Pick<WriteResult, 'maybeStale'>;
   /** The error of the first condition that is false. */
   readonly failure: ApiError | undefined;
@@ -105,7 +105,10 @@ export async function compareWithStored(engine: Engine, params: Write): Promise<
   const fallback = params.w === 'any' || params.fallback === true;
   const { bucket, key, w = engine.bucketSettings(bucket).w } = params;
   const get = { bucket, key, ...readOptionsOf(params) };
-  const { stored, ...staleness } = await readToCompare(engine, get, fallback);
+  const { stored, maybeStale: lacksMajority } = await readToCompare(engine, get, fallback);
+  // `away` reports writes below a majority, which conditions do not cover. A mark without it is due to a ring change.
+  const isInDoubt = lacksMajority === true || (stored.isMaybeStale && stored.away === undefined);
+  const staleness: Comparison['staleness'] = isInDoubt ? { maybeStale: true } : {};
   const shown = await withMoves(engine, get, await withCounts(withTimeLimit(engine, get), get, stored));
   const isAboveMajority = w === 'all' || (typeof w === 'number' && w > stored.needed);
   const reason = reasonAgainst(params, shown);
@@ -113,7 +116,7 @@ export async function compareWithStored(engine: Engine, params: Write): Promise<
   return {
     stored,
     shown,
-    quorum: staleness.maybeStale ? { w: 'any' } : { w: isAboveMajority ? w : 'quorum', sloppy: false, fallback },
+    quorum: lacksMajority ? { w: 'any' } : { w: isAboveMajority ? w : 'quorum', sloppy: false, fallback },
     staleness,
     failure: reason === undefined ? undefined : new ApiError('PRECONDITION_FAILED', reason, facts),
   };
