@@ -68,7 +68,6 @@ async function moveSiblings(
 ): Promise<void> {
   const begun = await unfinished(ports, from, source, target);
   if (begun !== undefined) return finish(ports, begun, source, target);
-  const live = source.siblings.filter(isLive);
   await requireMovable(ports, from, to, [source, target], folder);
   const outranks = folder === undefined && isFollowedIn(ports, from.bucket) && (await ports.level?.reach('acts'));
   const context = covering(source.siblings);
@@ -95,7 +94,7 @@ async function moveSiblings(
   for (const [move, record] of moves) await arrive(ports, move, [record, target], all);
   await depart(ports, from, [...moves.keys()], source.context);
   if (ports.bucketSettings(from.bucket).resolution === 'lww')
-    for (const move of moves.keys()) await copyOverwritten(ports, move, live[0]?.writtenAt ?? 0);
+    for (const move of moves.keys()) await copyOverwritten(ports, move, source);
 }
 
 /** Records that were created apart at one key each get a move, or they would share a stay at the new key. */
@@ -341,7 +340,8 @@ function isReturn(name: KeyName, birth: Arrival, past: CausalContext): boolean {
 }
 
 /** In a last-writer-wins bucket, the move's deletion can overwrite a concurrent write. Copies that to the new key. */
-async function copyOverwritten(ports: MovePorts, move: Move, movedAt: number): Promise<void> {
+async function copyOverwritten(ports: MovePorts, move: Move, { siblings: moved }: Source): Promise<void> {
+  const movedAt = moved.find(isLive)?.writtenAt ?? 0;
   const [last] = (await ports.keys.history(move.from)).versions;
   if (last === undefined || covers(move.context, dotOf(last.dot)) || last.writtenAt < movedAt) return;
   const { siblings } = await ports.keys.read(move.to);
