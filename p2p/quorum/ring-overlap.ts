@@ -17,17 +17,19 @@ export interface RingEvidence {
   readonly provisional: readonly MemberId[];
   /** The ring has changed since the read chose its targets. */
   readonly hasRingChanged: boolean;
+  /** The owners that have not replied as owners. A search does not tell whether they are provisional. */
+  readonly silent: readonly MemberId[];
   /** Whether the member has sent its copy, or has said that it has none. */
   readonly hasReplied: (member: MemberId) => boolean;
 }
 
 /** Whether a write quorum of the previous or the next ring may lie outside the replies. */
 export function mayMissOtherRing(team: TeamState, ref: KeyRef, evidence: RingEvidence): boolean {
-  const { provisional, hasRingChanged, hasReplied } = evidence;
+  const { provisional, silent, hasRingChanged, hasReplied } = evidence;
   const { n, w } = team.buckets.settings(ref.bucket);
   const { primaries } = team.preferenceList(ref);
   if (provisional.length > 0 || hasRingChanged) {
-    const unproven = primaries.filter((owner) => !hasReplied(owner) || provisional.includes(owner));
+    const unproven = primaries.filter((owner) => silent.includes(owner) || provisional.includes(owner));
     if (unproven.length >= quorumSize(w, primaries.length) && ![team.self, ...team.peers()].every(hasReplied))
       return true;
   }

@@ -17,6 +17,7 @@
  * During a ring change, `decideAcrossRings` may ask further members. That never makes a get fail.
  */
 import type { Verdict } from '../quorum/tally.ts';
+import type { MemberId } from '../types.ts';
 import type { ReadPolicy } from './get-request.ts';
 
 export type ReadDecision =
@@ -43,6 +44,8 @@ export type ReadDecision =
 export function decideRead(replies: ReadReplies, progress: ReadProgress, policy: ReadPolicy): ReadDecision {
   if (progress.isCheckingRings) return decideAcrossRings(replies, progress);
   const decision = decideInRing(replies, progress, policy);
+  // Searched members count as having replied, so their copies belong in the result.
+  if (decision === 'found' && replies.searched.length > 0) return 'check-rings';
   const isAnswer = decision === 'found' || decision === 'found-with-strays' || decision === 'not-found';
   return isAnswer && replies.mayMissOtherRing ? 'check-rings' : decision;
 }
@@ -145,6 +148,8 @@ export interface ReadReplies {
   readonly mayMissLostWrite: boolean;
   /** A write quorum of the previous or the next ring may lie outside the replies. */
   readonly mayMissOtherRing: boolean;
+  /** The members whose stores were checked for a stray copy. */
+  readonly searched: readonly MemberId[];
   /** The merged replies hold a value. */
   readonly hasValue: boolean;
   /** The content of the replies once they are merged with the stray copies. */

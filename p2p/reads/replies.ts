@@ -34,7 +34,6 @@ export class Replies implements ReadReplies {
   isLocalEnough = false;
   /** The owners that sent an empty hash: see `read-reply`. */
   provisional: readonly MemberId[] = NONE;
-  /** The members whose stores were checked for a stray copy. */
   searched: readonly MemberId[] = NONE;
   readonly #placement: Placement;
   readonly #team: TeamState;
@@ -166,7 +165,12 @@ export class Replies implements ReadReplies {
     if (this.needed === 1 || (provisional.length === 0 && !hasRingChanged && placement === pendingPlacement))
       return false;
     const hasReplied = (member: MemberId): boolean => this.#tally.hasAnswered(member) || this.searched.includes(member);
-    return mayMissOtherRing(this.#team, this.#ref, { provisional, hasRingChanged, hasReplied });
+    return mayMissOtherRing(this.#team, this.#ref, {
+      provisional,
+      silent: this.silentOwners(),
+      hasRingChanged,
+      hasReplied,
+    });
   }
 
   silentOwners(): readonly MemberId[] {

@@ -106,6 +106,10 @@ test('a condition that was compared without the next owners is marked, and keeps
   let marked = 0;
   for (let index = 0; index < 30; index += 1) {
     const name = { bucket, key: `k${index}` };
+    await assert.rejects(ada.call('patch', { ...name, fields: [], add: [{ field: 'n', amount: '1' }] }), {
+      code: 'NOT_FOUND',
+    });
+    await assert.rejects(ada.call('patch', { ...name, fields: [{ field: 'n', to: '1' }] }), { code: 'NOT_FOUND' });
     const written = await ada.call('put', { ...name, ...CONTENT, ifAbsent: true });
     const { maybeStale } = await ada.call('get', name);
     assert.deepEqual([written.maybeStale, written.needed], [maybeStale, 2]);

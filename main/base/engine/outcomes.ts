@@ -147,6 +147,7 @@ export function toReadResult(outcome: CountedRead, whoIs: WhoIs): ReadResult {
     needed,
     acks,
     ...(isMaybeStale && { maybeStale: true }),
+    ...(outcome.ownersChanging && { ownersChanging: true }),
     ...(away && { away }),
   };
 }

@@ -271,6 +271,8 @@ export interface ReadResult {
   readonly maybeStale?: true;
   /** Offline devices, if there are enough of them to have acknowledged newer writes among themselves. */
   readonly away?: readonly string[];
+  /** The read has its quorum, and has `maybeStale` only because the key is changing owners. */
+  readonly ownersChanging?: true;
 }
 
 export interface WriteOptions {

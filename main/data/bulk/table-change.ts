@@ -203,7 +203,7 @@ function plan(read: ReadOutcome, change: Exclude<RecordChange, RecordMerge>): Pl
     if (exists) return { error: new ApiError('KEY_EXISTS', t.phrase('moveTargetTaken')) };
     return { write: { read, value: Buffer.from(change.create), contentType: 'application/json' } };
   }
-  if (read.siblings.length === 0 && read.isMaybeStale)
+  if (read.siblings.length === 0 && read.isMaybeStale && !read.ownersChanging)
     return { error: new ApiError('QUORUM_UNREACHABLE', t.phrase('recordOffline')) };
   if (!exists) return { error: new ApiError('NOT_FOUND', t.phrase('noSuchRecord')) };
   if ('delete' in change) return { write: { read: { ...read, context: change.context ?? read.context }, ...DELETION } };

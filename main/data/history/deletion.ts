@@ -42,7 +42,8 @@ export async function deleteRecord(
   const context = isCurrentCovered ? current.context : seen.context;
   // A deletion without a context replaces nothing, so the record would return with the device that has it.
   if (context === '') {
-    if (current.maybeStale !== true) throw new ApiError('NOT_FOUND', 'Couldn’t find this item.');
+    if (current.maybeStale !== true || current.ownersChanging)
+      throw new ApiError('NOT_FOUND', 'Couldn’t find this item.');
     throw new ApiError('QUORUM_UNREACHABLE', 'The devices that have this item are offline.');
   }
   const write = await api.delete({ bucket, key, context, fallback: true });

@@ -106,8 +106,7 @@ export async function compareWithStored(engine: Engine, params: Write): Promise<
   const { bucket, key, w = engine.bucketSettings(bucket).w } = params;
   const get = { bucket, key, ...readOptionsOf(params) };
   const { stored, maybeStale: lacksMajority } = await readToCompare(engine, get, fallback);
-  // `away` reports writes below a majority, which conditions do not cover. A mark without it is due to a ring change.
-  const isInDoubt = lacksMajority === true || (stored.isMaybeStale && stored.away === undefined);
+  const isInDoubt = lacksMajority === true || stored.ownersChanging === true;
   const staleness: Comparison['staleness'] = isInDoubt ? { maybeStale: true } : {};
   const shown = await withMoves(engine, get, await withCounts(withTimeLimit(engine, get), get, stored));
   const isAboveMajority = w === 'all' || (typeof w === 'number' && w > stored.needed);

@@ -139,8 +139,8 @@ export function parseRecord(text: string, context = ''): RecordVersion | undefin
   return fields && { text, context, fields: new Map(fields.map(({ name, written }) => [name, written])) };
 }
 
-function notOneRecord({ siblings, maybeStale, movedTo }: ReadResult): ApiError {
-  if (siblings.length === 0 && maybeStale === true)
+function notOneRecord({ siblings, maybeStale, ownersChanging, movedTo }: ReadResult): ApiError {
+  if (siblings.length === 0 && maybeStale === true && !ownersChanging)
     return new ApiError('QUORUM_UNREACHABLE', t.phrase('recordOffline'));
   if (siblings.every(({ deleted }) => deleted))
     return new ApiError('NOT_FOUND', t.phrase('noSuchRecord'), movedTo && { movedTo });

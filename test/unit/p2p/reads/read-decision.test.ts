@@ -16,6 +16,7 @@ const BASE: State = {
   evidence: 3,
   mayMissLostWrite: false,
   mayMissOtherRing: false,
+  searched: [],
   isCheckingRings: false,
   hasValue: false,
   contentWithStrays: 'nothing',
@@ -162,4 +163,17 @@ test('QP-6 a get first queries exactly the owners that decide it', () => {
         ['one owner fewer', [...state, owners(count - 1)], 'wait'],
       ]);
     }
+});
+
+test('TR-41 a doubt about another ring asks further members, and never fails', () => {
+  const doubt: Change = { ...owners(2), ...value, mayMissOtherRing: true };
+  const checking: Change = { ...doubt, isCheckingRings: true };
+  assertTable([
+    ['an answer in doubt', [doubt], 'check-rings'],
+    ['a value that arrives after a search', [value, searched, { searched: ['eve'] }], 'check-rings'],
+    ['an owner has yet to reply', [checking, ownerPending], 'wait'],
+    ['that owner is late', [checking, ownerPending, hedged], 'search-others'],
+    ['the search has ended', [checking, searched], 'found-with-strays'],
+    ['the time is up', [checking, ownerPending, timedOut], 'found-with-strays'],
+  ]);
 });
