@@ -439,7 +439,7 @@ export const MUTANTS: readonly Mutant[] = [
     name: 'a suspicion is never cleared',
     breaks: 'one slow reply excludes a member permanently',
     caughtBy: ['I2', 'I7'],
-    atSeed: 1,
+    atSeed: 7,
     tamper: { node: stopsBeingAlive },
     more: { faults: { cut: 3_000 } },
     suits: many,
