@@ -10,8 +10,3 @@ export function describeCopies({ partitions, fewest, paused }: Redundancy, total
     ...(paused === 'low-disk' ? [t.phrase('lowDisk')] : []),
   ];
 }
-
-/** Whether some data may exist only on the absent devices. Removing them would lose it, so no advice suggests that. */
-export function isStranded(copies: Redundancy | undefined): boolean {
-  return copies?.fewest === 0;
-}

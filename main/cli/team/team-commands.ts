@@ -1,7 +1,7 @@
 /** Commands about the team and whole buckets. */
 import { keyTexts } from '../connection/titled-rows.ts';
 import type { InviteInfo, KeyPage, MemberInfo, Result, Status } from '../../contract/index.ts';
-import { isStranded } from '../../shared/copies-text.ts';
+import { isStranded } from '../../shared/stranded.ts';
 import { formatAuthor } from '../../base/formats/author.ts';
 import { outdatedDevices } from '../../shared/outdated-devices.ts';
 import { formatMemberNames, warnOfIndexGaps } from '../output/absent.ts';

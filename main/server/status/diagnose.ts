@@ -1,7 +1,8 @@
 /** Turns the facts about a running member into findings. The checks are pure, and report only what the facts show. */
 import type { DoctorFacts } from '../../contract/status/doctor-facts.ts';
 import { bySeverity, isFine, type Finding } from '../../contract/status/doctor-report.ts';
-import { describeCopies, isStranded } from '../../shared/copies-text.ts';
+import { describeCopies } from '../../shared/copies-text.ts';
+import { isStranded } from '../../shared/stranded.ts';
 import { t } from '../../shared/messages/findings.ts';
 import { t as redundancyText } from '../../shared/messages/redundancy.ts';
 import { plainCount } from '../../shared/phrases.ts';

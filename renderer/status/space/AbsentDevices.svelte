@@ -1,6 +1,7 @@
 <script lang="ts">
   /** Names the long absent devices, and says which copies are missing and what to do. */
-  import { describeCopies, isStranded } from '../../../main/shared/copies-text.ts';
+  import { describeCopies } from '../../../main/shared/copies-text.ts';
+  import { isStranded } from '../../../main/shared/stranded.ts';
   import { t as redundancyText } from '../../../main/shared/messages/redundancy.ts';
   import { translated } from '../../../main/shared/phrases.ts';
   import { action } from '../../client/action.svelte.ts';
