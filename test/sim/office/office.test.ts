@@ -22,7 +22,9 @@ test('seeds 1 and 2 keep the laws of the office', () => sweep(1, 2));
 // @tier full: a long simulation
 test('seeds 3 to 40 keep the laws of the office', () => sweep(3, 40));
 
-for (const [title, play] of Object.entries(LEAVES)) test(title, () => play({}));
+test('TR-34 TR-35 TR-37 a device leaves safely while others are off', async (t) => {
+  for (const [title, play] of Object.entries(LEAVES)) await t.test(title, () => play({}));
+});
 
 for (const { name, caughtBy, at, tamper } of OFFICE_MUTANTS) {
   // @tier full: tests the checkers
