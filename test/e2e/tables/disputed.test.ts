@@ -62,8 +62,16 @@ async function typeInCell(page: Page, key: string, field: string, text: string):
   await page.keyboard.press('Enter');
 }
 
+/** A folder becomes a table only while none of its keys is open. */
+async function openBesideGrid(key: string) {
+  const opened = await stage.open('#/keys/Orders');
+  await cell(opened.page, key, 'remarks').waitFor();
+  await goTo(opened.page, `#/keys/Orders/${key}`);
+  return opened;
+}
+
 test('a field is edited on its page and in the grid without a pause', TIMEOUT, async () => {
-  const opened = await stage.open('#/keys/Orders/Bench');
+  const opened = await openBesideGrid('Bench');
   const { page } = opened;
   await input(page, 'remarks').fill('Ash');
   await typeInCell(page, 'Bench', 'remarks', 'Elm');
@@ -133,7 +141,7 @@ test('a paste into many rows includes the one in conflict, and is undone at once
 });
 
 test('a page edits the undisputed fields, and the merge asks only about the price', TIMEOUT, async () => {
-  const opened = await stage.open('#/keys/Orders/Table');
+  const opened = await openBesideGrid('Table');
   const { page } = opened;
   await input(page, 'remarks').fill('Ash');
   await typeInCell(page, 'Table', 'remarks', 'Elm');
