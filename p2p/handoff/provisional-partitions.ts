@@ -20,6 +20,7 @@ import type { MemberId, PartitionId } from '../types.ts';
 import { PARTITIONS_IN_TREE } from '../wire/limits.ts';
 import { Deliveries } from './deliveries.ts';
 import { isTransferComplete, joined, type PendingTransfer, sourcesOf } from './pending-transfers.ts';
+import { allPartitions } from './store-check.ts';
 
 /** Has no keys. A reply to `tree-roots` for this bucket lists the provisional partitions as pending, from 0.8 on. */
 export const PROVISIONAL_BUCKET = `${INTERNAL_PREFIX}provisional`;
@@ -49,8 +50,8 @@ export class ProvisionalPartitions {
 
   /** Adds the partitions in which this member has displaced an owner that remains in the team. */
   ringChanged(before: Placement): void {
-    const { self, placement, partitions: count } = this.#team;
-    const all = Array.from({ length: before.version === placement.version ? 0 : count }, (_, partition) => partition);
+    const { self, placement } = this.#team;
+    const all = before.version === placement.version ? [] : allPartitions(this.#team);
     const gained = this.#team.classes().map((scope): PendingTransfer => {
       const n = toCopiesSetting(scope);
       const hasDisplaced = (partition: PartitionId): boolean =>

@@ -34,7 +34,7 @@ test('SB-9 AE-46 beside 0.7, a holiday is calm and everybody catches up', TIMEOU
   }
   assert.partialDeepStrictEqual(await copies(), { partitions: 0, isUrgent: false });
 
-  // Of four absent owners, one gets no hint.
+  // Hints cover only three of the four offline owners, so the fourth depends on anti-entropy.
   await cleo.stop();
   for (const key of KEYS)
     await ada.call('put', { bucket, key, value: key, contentType: 'text/plain', encoding: 'utf8', fallback: true });

@@ -53,8 +53,6 @@ test('a joiner with all that is online can work, also alone after a restart', TI
     }
   };
   await work('2');
-  // The progress is saved once a second.
-  await team.pass(2_000);
   for (const device of [ada, eve]) await device.stop();
   await eve.start();
   assert.equal((await transfersAt(eve)).caughtUp, true);

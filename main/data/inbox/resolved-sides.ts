@@ -5,7 +5,7 @@
  *           └─ B ─┬───┘
  *                 └─ B'      stays, and loses what the resolution has changed in B
  */
-import { type CausalContext, covers, difference, isExpiry, withoutMarks } from '../../../p2p/index.ts';
+import { type CausalContext, covers, difference, intersection, isExpiry, withoutMarks } from '../../../p2p/index.ts';
 import type { EarlierVersion, HistoryOutcome, ReadOutcome, ReadSibling } from '../../../p2p/index.ts';
 import { mergeVersionOf } from '../../base/formats/values.ts';
 import { covering, dotOf, isLive } from '../../base/formats/versions.ts';
@@ -35,7 +35,7 @@ export async function resolvedSides(resolution: Resolution): Promise<readonly Si
   const replaced = siblings.filter((one) => isCovered(one, seen));
   const beyond = withoutMarks(difference(seen, covering(replaced)));
   // This spares a typist's saves the history.
-  const crossing = siblings.filter(({ past }) => difference(beyond, difference(beyond, past)).upper.size > 0);
+  const crossing = siblings.filter(({ past }) => intersection(beyond, past).upper.size > 0);
   const earlier = crossing.length === 0 ? [] : (await readHistory()).versions;
   const known = [...replaced, ...earlier.filter((one) => isCovered(one, seen))];
   const shown = known.filter((one) => !known.some((later) => later !== one && isCovered(one, later.past)));
