@@ -32,6 +32,11 @@ export function median(values: readonly number[]): number {
   return quantile(values, 0.5);
 }
 
+/** The median, with the mean of two middle values. `median` takes the upper one, which would favour one side. */
+export function middleOf(values: readonly number[]): number {
+  return (median(values) - median(values.map((value) => -value))) / 2;
+}
+
 export function quantile(values: readonly number[], of: number): number {
   const sorted = [...values].sort((a, b) => a - b);
   return sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * of))] ?? NaN;

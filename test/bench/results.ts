@@ -1,5 +1,6 @@
 /** Prints a benchmark's tables, and hands them to `npm run bench -- report`. */
 import { appendFileSync } from 'node:fs';
+import { middleOf } from './ratios.ts';
 
 /** The report sets this variable to a file, which gets one line of JSON for each table. */
 export const TABLES_FILE = 'RINGLEAF_BENCH_TABLES';
@@ -9,7 +10,7 @@ export type Cells = readonly string[];
 export interface Table {
   /** The name of its block in docs/benchmarks.md. */
   readonly name: string;
-  /** The first row is the heading. A cell holds one number, and its row or column names the unit. */
+  /** The first row is the heading. A cell holds one number, or a median and its range. Its row or column names the unit. */
   readonly rows: readonly Cells[];
   /** Rows for the README's table of figures. */
   readonly headlines: readonly Cells[];
@@ -44,4 +45,11 @@ export function limitCells(value: number, limit: number | undefined): Cells {
 /** Formats a number with thousands separators. */
 export function figure(value: number, decimals = 0): string {
   return value.toLocaleString('en', { minimumFractionDigits: decimals, maximumFractionDigits: decimals });
+}
+
+/** Formats the median of several runs, followed by their range unless all agree: `27 (25–30)`. */
+export function spreadCell(values: readonly number[], decimals = 0): string {
+  const middle = figure(middleOf(values), decimals);
+  const [least, most] = [figure(Math.min(...values), decimals), figure(Math.max(...values), decimals)];
+  return least === most ? middle : `${middle} (${least}–${most})`;
 }

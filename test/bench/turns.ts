@@ -7,7 +7,7 @@ import { until } from '../cluster/harness/member-harness.ts';
 import { cpuMicros as ownCpuMicros } from './load.ts';
 import { MEMBERS, type PeerClient, type PeerSystem } from './peer-system.ts';
 import { cpuMicros } from './processes.ts';
-import { median, type Ratio } from './ratios.ts';
+import { middleOf, type Ratio } from './ratios.ts';
 import type { Line, Request, Traffic } from './workloads.ts';
 
 export interface Contender {
@@ -138,7 +138,5 @@ export function total(turns: readonly Turn[], field: Exclude<keyof Turn, 'latenc
 export function timeRatio(rounds: readonly Round[], dividend: string, divisor: string): Ratio | undefined {
   if (!rounds.some((round) => round.has(dividend) && round.has(divisor))) return undefined;
   const ratios = rounds.map((round) => (round.get(dividend)?.seconds ?? NaN) / (round.get(divisor)?.seconds ?? NaN));
-  // `median` takes the upper of two middle values, which would favour one side.
-  const middle = (median(ratios) - median(ratios.map((ratio) => -ratio))) / 2;
-  return { middle, least: Math.min(...ratios), most: Math.max(...ratios) };
+  return { middle: middleOf(ratios), least: Math.min(...ratios), most: Math.max(...ratios) };
 }
