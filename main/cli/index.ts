@@ -5,6 +5,7 @@ import type { Command, CommandHelp } from './command.ts';
 import { commandNamed } from './commands.ts';
 import { COMPLETION } from './declarations/built-in.ts';
 import { CliError } from './exit-codes.ts';
+import { commandFirst } from './input/command-first.js';
 import { helpOf, helpTopic, overview, usageOf, wordsMax } from './output/help.ts';
 import { closestCommands } from './output/suggestions.ts';
 import { unitHint } from './output/unit-hint.ts';
@@ -132,17 +133,4 @@ function withOption(message: string, given: readonly string[]): string {
     const option = `--${HEADERS[parameter] ?? parameter.replaceAll(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
     return given.some((word) => word === option || word.startsWith(`${option}=`)) ? option : parameter;
   });
-}
-
-/** Moves leading global options after the command's name, as in `ringleaf --data-dir D get notes lamp`. */
-function commandFirst(argv: readonly string[]): readonly string[] {
-  let at = 0;
-  while (at < argv.length) {
-    const word = argv[at] ?? '';
-    if (word === '--json' || /^--(?:data-dir|team)=/.test(word)) at += 1;
-    else if (word === '--data-dir' || word === '--team') at += 2;
-    else break;
-  }
-  const [name, ...rest] = argv.slice(at);
-  return name === undefined ? [] : [name, ...argv.slice(0, at), ...rest];
 }

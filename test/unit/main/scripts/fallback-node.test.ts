@@ -24,7 +24,13 @@ interface Facts {
 }
 
 const ROOT = new URL('../../../../', import.meta.url);
-const COPIED = ['main/ringleaf.js', 'main/base/device/checkout-node.js', 'main/scripts/fallback-node.js', 'build/node'];
+const COPIED = [
+  'main/ringleaf.js',
+  'main/cli/input/command-first.js',
+  'main/base/device/checkout-node.js',
+  'main/scripts/fallback-node.js',
+  'build/node',
+];
 const WITH_SH = { skip: process.platform === 'win32' && 'the stand-ins are shell scripts' };
 const OLD: Facts = { versions: { node: '20.20.2' }, features: {} };
 const RECENT: Facts = { versions: { node: '24.2.0' }, features: { typescript: 'strip' } };

@@ -1,0 +1,1 @@
+export function commandFirst(argv: readonly string[]): readonly string[];
