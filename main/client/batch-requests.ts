@@ -14,8 +14,9 @@ import {
 } from './error-kinds.ts';
 import { RingleafError } from './error.ts';
 import { Failover } from './failover.ts';
-import type { Keys } from './keys.ts';
-import type { ReadOptions, WriteOptions } from './types.ts';
+import type { Route } from './hedged-reads.ts';
+import { isFresh, type Keys } from './keys.ts';
+import type { ReadOptions, WriteOptions, Written } from './types.ts';
 
 const LISTS = ['puts', 'deletes', 'gets'] as const;
 /** The route takes 16 MiB. The rest is for the names of the lists. */
@@ -86,7 +87,7 @@ function fieldsOf({ value, contentType, context, ...rest }: Write): BatchPut | B
 
 /** Gives each item an answer. Returns an error if the last request failed as a whole, or if every key still fails. */
 async function sendChunk<T>(
-  { connection, bucket }: Keys<T>,
+  { connection, reads, bucket }: Keys<T>,
   chunk: readonly Encoded[],
   { w, r, base, sloppy, timeoutMs, fallback }: ReadOptions & WriteOptions,
   operation: Operation,
@@ -99,20 +100,17 @@ async function sendChunk<T>(
     const lists = LISTS.map((list) => ({ list, sent: pending.filter(({ item }) => item.list === list) }));
     const body = `{${lists.map(({ list, sent }) => `"${list}":[${sent.map(({ json }) => json).join()}]`).join()}}`;
     const request = { method: 'POST', path: ['buckets', bucket, 'batch'], headers: JSON_HEADERS, body } as const;
-    const send = () =>
-      connection
-        .json<BatchResult>(
-          {
-            ...request,
-            query: { w, r, base: failover ? undefined : base, sloppy, timeoutMs, fallback, failover: failover?.since },
-          },
-          operation.signal,
-        )
-        .catch((error: unknown) => {
-          throw failed(error);
-        });
+    const { signal } = operation;
+    const send = (route: Pick<Route, 'connection'>) => {
+      const query = { w, r, base: failover ? undefined : base, sloppy, timeoutMs, fallback, failover: failover?.since };
+      return route.connection.json<BatchResult>({ ...request, query }, signal).catch((error: unknown) => {
+        throw failed(error);
+      });
+    };
+    const attempt = () =>
+      failover ? send({ connection }) : reads.run({ bucket, options: { r }, signal, send, accepts: hasFreshGets });
     const { switches } = connection;
-    const answers = await backoff.retry(send).catch(keyFailure);
+    const answers = await backoff.retry(attempt).catch(keyFailure);
     operation.signal.throwIfAborted();
     if (answers instanceof RingleafError) {
       // This 404 is about the route. The gets must not report their keys as missing.
@@ -124,6 +122,7 @@ async function sendChunk<T>(
       for (const [index, { item }] of sent.entries()) {
         const { key: _, status = 500, ...fields } = answers[list][index] ?? {};
         item.answer = status < 400 ? fields : errorFromResponse(status, fields);
+        if (failover) reads.recordWrite(bucket, { w }, fields as Partial<Written>);
       }
     // The refused keys share one check of the member.
     await Promise.all(
@@ -143,6 +142,11 @@ async function sendChunk<T>(
     const last = pending[0]?.item.answer;
     return pending.length === chunk.length && last instanceof RingleafError ? last : undefined;
   }
+}
+
+/** 413 marks a get that is cut off, and is asked for again. */
+function hasFreshGets({ gets }: BatchResult): boolean {
+  return gets.every((get) => (get.status < 400 || get.status === 404 || get.status === 413) && isFresh(get));
 }
 
 /** The member refuses the remaining gets once its answer is full. */

@@ -20,7 +20,7 @@ import {
 import type { RingleafError } from './error.ts';
 import { lineReader, parse } from './json.ts';
 import { Backoff } from './retry.ts';
-import type { RetryOptions } from './types.ts';
+import type { ConnectOptions, RetryOptions } from './types.ts';
 
 /** `failover` holds `Failover.since`. The member gets the number of switches since then. */
 type Query = Readonly<Record<string, string | number | boolean | undefined>>;
@@ -70,6 +70,9 @@ const POOL = { keepAlive: true, maxSockets: SOCKETS_MAX };
 /** Among several members, an open request checks its member at this interval. That tells a hung one from slow work. */
 const CHECK_EVERY_MS = 3_000;
 const CHECK_SILENCE_MS = 5_000;
+/** A member that leaves a check unanswered for this long counts as silent. */
+export const PROMPT_MS = 1_000;
+const FAST_CHECK_EVERY_MS = 1_000;
 const CHECK: Request = { path: ['team-id'], isUnpooled: true };
 
 export class Connection {
@@ -77,9 +80,10 @@ export class Connection {
   readonly #tlsAgent = new TlsAgent(POOL);
   readonly #closing = new AbortController();
   readonly #sockets = new CallSockets(this.#closing.signal);
-  readonly #hasSeveral: boolean;
+  readonly hasSeveral: boolean;
   readonly #retryForMs: number;
-  /** Each function fails one open request. */
+  readonly #failsOverFast: boolean;
+  /** Each function ends one open request or wait. */
   readonly #open = new Set<() => void>();
   /** The member in use comes first. */
   #members: readonly Locate[];
@@ -90,10 +94,11 @@ export class Connection {
   /** How often the client has changed its member. */
   switches = 0;
 
-  constructor(members: readonly Locate[], retryForMs = RETRY_FOR_MS) {
+  constructor(members: readonly Locate[], { retryForMs = RETRY_FOR_MS, fastFailover }: ConnectOptions) {
     this.#members = members;
-    this.#hasSeveral = members.length > 1;
+    this.hasSeveral = members.length > 1;
     this.#retryForMs = retryForMs;
+    this.#failsOverFast = this.hasSeveral && fastFailover === true;
     setMaxListeners(0, this.#closing.signal);
   }
 
@@ -105,6 +110,28 @@ export class Connection {
     this.#closing.abort(closed());
     this.#agent.destroy();
     this.#tlsAgent.destroy();
+    // The request of a hedged read can outlive its operation.
+    for (const fail of this.#open) fail();
+  }
+
+  /** Opens a second connection to the team, which tries the member in use last. The caller closes it. */
+  openBackup(): Connection {
+    const backup = new Connection([...this.#members.slice(1), ...this.#members.slice(0, 1)], { fastFailover: true });
+    backup.#teamId = this.#teamId;
+    return backup;
+  }
+
+  /** Resolves once the member in use has answered a check, or the client has switched to another. */
+  waitForMember(): Promise<unknown> {
+    const [locate] = this.#members as readonly [Locate];
+    return new Promise((resolve, reject) => {
+      const onSwitch = (): void => resolve(undefined);
+      this.#open.add(onSwitch);
+      void this.#check(locate, 'member')
+        .catch(() => this.#select())
+        .then(resolve, reject)
+        .finally(() => this.#open.delete(onSwitch));
+    });
   }
 
   begin({ signal, retryForMs = this.#retryForMs }: RetryOptions): Operation {
@@ -146,7 +173,7 @@ export class Connection {
 
   /** Checks that the member answers. A scoped token may not read the status, and a member without a team lists no buckets. */
   async probe(signal: AbortSignal): Promise<void> {
-    if (this.#hasSeveral) return untilAborted(this.#probeAll(), signal);
+    if (this.hasSeveral) return untilAborted(this.#probeAll(), signal);
     try {
       this.#obeysConditions = obeysConditions(await this.json({ path: ['status'] }, signal));
     } catch (error) {
@@ -171,7 +198,7 @@ export class Connection {
   /** Locates a member. One of several must also answer, meet the requirement, and be in the team of the others. */
   async #check(locate: Locate, required: Requirement): Promise<Endpoint> {
     const located = await locate();
-    if (!this.#hasSeveral) return located;
+    if (!this.hasSeveral) return located;
     const endpoint = { ...located, headers: { ...located.headers, 'x-require': required } };
     const { signal } = this.#closing;
     const response = await this.#send(endpoint, CHECK, signal);
@@ -187,21 +214,26 @@ export class Connection {
 
   /** Concurrent requests share one search among several members. */
   #select(): Promise<Endpoint> {
-    if (!this.#hasSeveral) return this.#search();
+    if (!this.hasSeveral) return this.#search();
     return (this.#selecting ??= this.#search().finally(() => (this.#selecting = undefined)));
   }
 
   /**
    * Keeps the member in use if it passes its check, or else switches to the next that does. Members that are leaving or
-   * read-only come last, because they can still serve some calls.
+   * read-only come last, because they can still serve some calls. With `fastFailover`, so do silent members.
    */
   async #search(): Promise<Endpoint> {
     const members = this.#members;
     let failure: unknown;
-    const candidates = members.map((locate): [Locate, Requirement] => [locate, 'writable']);
-    for (const [locate, required] of candidates) {
+    const candidates = members.map((locate): [Locate, Requirement, Promise<Endpoint>?] => [locate, 'writable']);
+    for (const [locate, required, deferred] of candidates) {
       try {
-        const endpoint = await this.#check(locate, required);
+        const check = deferred ?? this.#check(locate, required);
+        const endpoint = await (this.#failsOverFast && deferred === undefined ? unlessSilent(check) : check);
+        if (endpoint === undefined) {
+          candidates.push([locate, required, check]);
+          continue;
+        }
         const index = members.indexOf(locate);
         if (index > 0) {
           this.#members = [...members.slice(index), ...members.slice(0, index)];
@@ -265,7 +297,7 @@ export class Connection {
       const silenceMs = silenceMsOf(query);
       const abandon = socket.send({ bucket, query: this.#queryString(query), calls, silenceMs, receive, end });
       if (abandon === undefined) return resolve(false);
-      const stopChecks = this.#hasSeveral ? this.#supervise(abandon) : undefined;
+      const stopChecks = this.hasSeveral ? this.#supervise(abandon) : undefined;
       const unsubscribe = onAbort(signal, abandon);
     });
   }
@@ -304,14 +336,14 @@ export class Connection {
     if (statusCode < 400) return response;
     const refusal = await this.#readErrorResponse(response, signal);
     if (refusal.code === 'NO_CONNECTION') this.#endpoint = undefined;
-    if (this.#hasSeveral && !refusal.details.unfit) {
+    if (this.hasSeveral && !refusal.details.unfit) {
       // A member that is stopping still answers.
       const isSuspect = statusCode === 401 || isMemberFault(refusal) || (statusCode > 500 && !isTransient(refusal));
       throw isSuspect ? await this.reconsider(refusal, switches, signal) : refusal;
     }
-    if (repeats === 0 || !(this.#hasSeveral || statusCode === 401)) throw refusal;
+    if (repeats === 0 || !(this.hasSeveral || statusCode === 401)) throw refusal;
     const selected = await untilAborted(this.#select(), signal);
-    if (!isRepeatable(request) || (!this.#hasSeveral && isSameEndpoint(selected, endpoint))) throw refusal;
+    if (!isRepeatable(request) || (!this.hasSeveral && isSameEndpoint(selected, endpoint))) throw refusal;
     return this.open(request, signal, repeats - 1);
   }
 
@@ -321,7 +353,7 @@ export class Connection {
    * @returns the refusal if the client stays with that member, or else the error to handle in its place.
    */
   async reconsider(refusal: RingleafError, switches: number, signal: AbortSignal): Promise<RingleafError> {
-    if (!this.#hasSeveral) return refusal;
+    if (!this.hasSeveral) return refusal;
     const failure = await untilAborted(this.#select(), signal).then(() => undefined, keyFailure);
     const message = `The client has changed its member: ${refusal.message}`;
     return failure ?? (this.switches === switches ? refusal : newError('NO_CONNECTION', message, { cause: refusal }));
@@ -346,7 +378,7 @@ export class Connection {
         reject(signal.aborted ? signal.reason : this.#lost(cause, endpoint.name));
         sent.destroy();
       };
-      if (this.#hasSeveral && request !== CHECK) sent.on('close', this.#supervise(fail));
+      if (this.hasSeveral && request !== CHECK) sent.on('close', this.#supervise(fail));
       sent.on('response', resolve).on('timeout', fail).on('error', fail).on('close', onAbort(signal, fail));
       if (upload === undefined) sent.end(body);
       else sendUpload(upload, sent, reject);
@@ -359,11 +391,12 @@ export class Connection {
 
   /** Checks the member until the returned function is called. A switch calls `fail`. */
   #supervise(fail: () => void): Cancel {
+    const everyMs = this.#failsOverFast ? FAST_CHECK_EVERY_MS : CHECK_EVERY_MS;
     const check = (): void => {
       this.#select().catch(() => undefined);
-      cancel = systemClock.after(CHECK_EVERY_MS, check);
+      cancel = systemClock.after(everyMs, check);
     };
-    let cancel = systemClock.after(CHECK_EVERY_MS, check);
+    let cancel = systemClock.after(everyMs, check);
     this.#open.add(fail);
     return () => {
       cancel();
@@ -416,6 +449,12 @@ export class Connection {
       : `The connection to ${name} failed: ${cause.message}`;
     return newError('NO_CONNECTION', message, { cause });
   }
+}
+
+function unlessSilent(check: Promise<Endpoint>): Promise<Endpoint | undefined> {
+  return new Promise((resolve, reject) => {
+    void check.then(resolve, reject).finally(systemClock.after(PROMPT_MS, () => resolve(undefined)));
+  });
 }
 
 /** Whether another attempt would send the whole body. */

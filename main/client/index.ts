@@ -4,6 +4,7 @@ import { checkText, CODECS } from './codecs.ts';
 import { Connection } from './connection.ts';
 import { Contexts } from './contexts.ts';
 import { locatorsOf } from './endpoint.ts';
+import { HedgedReads } from './hedged-reads.ts';
 import { Joiner } from './joiner.ts';
 import { ClientKeyOrder } from './key-order.ts';
 import { Keys, type Transport } from './keys.ts';
@@ -23,7 +24,7 @@ export function connect<Connected extends StoreClient = StoreClient>(options?: C
  */
 export function connect<_Connected extends StoreClient = StoreClient>(options?: ConnectOptions): Promise<Client>;
 export async function connect(options: ConnectOptions = {}): Promise<StoreClient> {
-  const connection = new Connection(locatorsOf(options), options.retryForMs);
+  const connection = new Connection(locatorsOf(options), options);
   try {
     await connection.retry({ signal: options.signal, retryForMs: options.retryForMs ?? 0 }, (signal) =>
       connection.probe(signal),
@@ -32,7 +33,8 @@ export async function connect(options: ConnectOptions = {}): Promise<StoreClient
     connection.close();
     throw error;
   }
-  const transport = { connection, joiner: new Joiner(connection), order: new ClientKeyOrder() };
+  const route = { connection, joiner: new Joiner(connection) };
+  const transport = { ...route, reads: new HedgedReads(route), order: new ClientKeyOrder() };
   return { ...sessionOf(transport, new Turns()), [Symbol.asyncDispose]: async () => connection.close() };
 }
 

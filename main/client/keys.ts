@@ -8,6 +8,7 @@ import { checkText, type Codec } from './codecs.ts';
 import { isRepeatable, JSON_HEADERS, type Connection, type Operation } from './connection.ts';
 import { copyOf, isRingleafErrorWithCode, newError } from './error-kinds.ts';
 import { Failover } from './failover.ts';
+import type { HedgedReads, Route } from './hedged-reads.ts';
 import type { Joiner, KeyRequest } from './joiner.ts';
 import type { ClientKeyOrder } from './key-order.ts';
 import { downloadFile, StoredStream } from './streams.ts';
@@ -31,9 +32,8 @@ import type {
 } from './types.ts';
 
 /** The parts that all sessions of a client share. */
-export interface Transport {
-  readonly connection: Connection;
-  readonly joiner: Joiner;
+export interface Transport extends Route {
+  readonly reads: HedgedReads;
   readonly order: ClientKeyOrder;
 }
 
@@ -41,19 +41,21 @@ export class Keys<T> {
   readonly connection: Connection;
   readonly bucket: string;
   readonly codec: Codec<T>;
+  readonly reads: HedgedReads;
   readonly #joiner: Joiner;
   readonly #order: ClientKeyOrder;
 
-  constructor({ connection, joiner, order }: Transport, bucket: string, codec: Codec<T>) {
+  constructor({ connection, joiner, reads, order }: Transport, bucket: string, codec: Codec<T>) {
     this.connection = connection;
     this.bucket = bucket;
     this.codec = codec;
+    this.reads = reads;
     this.#joiner = joiner;
     this.#order = order;
   }
 
   /** @param write The options of the write that is based on this read, if there is one. */
-  async read(key: string, options: ReadOptions, operation: Operation, write: WriteOptions = {}): Promise<Entry<T>> {
+  async read(key: string, options: ReadOptions, operation: Operation, write?: WriteOptions): Promise<Entry<T>> {
     const { used, result } = await this.fetch(key, options, operation, write);
     return this.decodeEntry(key, result, used, operation);
   }
@@ -63,15 +65,22 @@ export class Keys<T> {
     key: string,
     options: ReadOptions,
     operation: Operation,
-    { w, fallback }: WriteOptions = {},
+    write?: WriteOptions,
   ): Promise<{ readonly used: ReadOptions; readonly result: Found }> {
+    const { w, fallback } = write ?? {};
+    const { signal } = operation;
     const attempt = async (used: ReadOptions & SiblingContexts) => {
       const query = { ...readQuery(used), ...(used.contexts === true && { contexts: true }) };
       const request = { path: this.#path(key), query, headers: { accept: 'application/json' } };
-      const send = () => this.#joiner.json<ReadResult>(request, operation.signal);
+      const send = ({ joiner }: Pick<Route, 'joiner'>) => joiner.json<Found>(request, signal).catch(absent);
+      // The read for a write stays with the member that gets the write.
+      const read = () =>
+        write === undefined
+          ? this.reads.run({ bucket: this.bucket, options: used, signal, send, accepts: isFresh })
+          : send({ joiner: this.#joiner });
       // A read gives up its place after each attempt.
-      const call = { isWrite: false, signal: operation.signal, timeoutMs: used.timeoutMs, retryForMs: 0 };
-      return { used, result: await this.#order.run(normalizedKeyId(this.bucket, key), call, send).catch(absent) };
+      const call = { isWrite: false, signal, timeoutMs: used.timeoutMs, retryForMs: 0 };
+      return { used, result: await this.#order.run(normalizedKeyId(this.bucket, key), call, read) };
     };
     return operation
       .backoff()
@@ -148,9 +157,11 @@ export class Keys<T> {
     const send = async (): Promise<Patched> => {
       if (ifMatch !== undefined || ifAbsent) await this.connection.requireConditions(signal);
       const query = { ...request.query, w, sloppy, timeoutMs, fallback, failover: failover.since };
-      return sender.json<Patched>({ ...request, headers, query }, signal).catch((error: unknown) => {
+      const written = await sender.json<Patched>({ ...request, headers, query }, signal).catch((error: unknown) => {
         throw failover.failed(error);
       });
+      this.reads.recordWrite(this.bucket, { w }, written);
+      return written;
     };
     try {
       return await this.#order.run(normalizedKeyId(this.bucket, request.path[3]), call, send);
@@ -188,10 +199,14 @@ export class Keys<T> {
       const stored = new StoredStream(file.size, () => downloadFile(this.connection, request, file.size, options));
       return { value: this.codec.decodeStream(stored), ...facts };
     }
+    const { signal } = operation;
+    const send = ({ connection }: Route) => connection.bytes(request, signal);
     const bytes =
       file === undefined
         ? Buffer.from(value, encoding)
-        : await operation.backoff().retry(() => this.connection.bytes(request, operation.signal));
+        : await operation
+            .backoff()
+            .retry(() => this.reads.run({ bucket: this.bucket, options, signal, send, accepts: () => true }));
     try {
       return { value: this.codec.decode(bytes, text?.value), ...facts };
     } catch (cause) {
@@ -214,6 +229,10 @@ export function forValue<O extends ReadOptions & { readonly resolve?: unknown }>
 }
 
 export type Found = Pick<ReadResult, 'siblings' | 'context' | 'etag' | 'base' | 'baseIsOld' | 'maybeStale'>;
+
+export function isFresh(result: object): boolean {
+  return !('maybeStale' in result);
+}
 
 /** Converts `NOT_FOUND` to a read without siblings, and throws any other error. */
 export function absent(error: unknown): Found {

@@ -20,6 +20,8 @@ export interface ConnectOptions extends RetryOptions, Partial<Address> {
   readonly dataDir?: string | undefined;
   /** Members of one team. The client uses one until it fails. */
   readonly members?: readonly Address[] | undefined;
+  /** With `members`: all calls, including writes, leave a silent member after 2 s instead of 8 s. */
+  readonly fastFailover?: boolean | undefined;
   /** The roots to trust for `https:`, as PEM. */
   readonly ca?: string | undefined;
   /** Is called again after a lost connection or a refused token. */
