@@ -19,15 +19,26 @@ import { ownersToHint } from '../quorum/hinted-owners.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { MemberId } from '../types.ts';
 import type { Confirmations } from '../writes/confirmations.ts';
-
-/** Limits the hints in flight to one member. This bounds both the load on a returning member and memory use here. */
-const WINDOW = { limit: 32, bytesMax: 8 * 1024 * 1024 };
+import { type HintWindow, mayBeFull, NARROW, nextWindow } from './hint-window.ts';
 
 /** Processes one hint, and reports whether it can be deleted. */
 type Handle = (hint: ReadHint, finish: (isDone: boolean) => void) => void;
 
 /** A hint tagged with this member's epoch from before it was read. */
 type ReadHint = StoredHint & { readonly readEpoch: number };
+
+interface Page {
+  readonly afterId: string | undefined;
+  readonly window: HintWindow;
+  /**
+   * Whether this page is still part of the backlog. Hints that follow a partial page are new, and with a slow target
+   * they may never end, so nothing waits for them.
+   */
+  readonly isBacklog: boolean;
+}
+
+/** `next` is `undefined` if the page was empty, or one of its hints must be kept. */
+type PageDone = (deletions: readonly Mutation[], next: Page | undefined) => void;
 
 export class HintedHandoff {
   readonly #kernel: Kernel;
@@ -83,22 +94,45 @@ export class HintedHandoff {
   #begin(target: MemberId, handle: Handle): void {
     if (this.#draining.has(target)) return;
     this.#draining.add(target);
-    this.#page(target, undefined, handle, true);
+    const first = { afterId: undefined, window: NARROW, isBacklog: true };
+    this.#page(target, first, handle, (deletions, next) => this.#advance(target, handle, deletions, next));
   }
 
-  /**
-   * @param isBacklog Whether this page is still part of the backlog. Hints that follow a partial page are new, and with
-   * a slow target they may never end, so nothing waits for them.
-   */
-  #page(target: MemberId, afterId: string | undefined, handle: Handle, isBacklog: boolean): void {
+  /** Deletes a page's hints, and processes the next page. On a fast link, the next page does not wait for the deletion. */
+  #advance(target: MemberId, handle: Handle, deletions: readonly Mutation[], page: Page | undefined): void {
+    if (page === undefined) return this.#commit(deletions, () => this.#end(target));
+    let hasFailed = false;
+    let result: Parameters<PageDone> = [[], undefined];
+    const deleteHints = (done: () => void): void =>
+      this.#commit(deletions, (isCommitted) => {
+        hasFailed = !isCommitted;
+        done();
+      });
+    const processPage = (done: () => void): void => {
+      if (hasFailed) return done();
+      this.#page(target, page, handle, (...processed) => {
+        result = processed;
+        done();
+      });
+    };
+    forEachLimit(
+      [deleteHints, processPage],
+      page.window === NARROW ? 1 : 2,
+      (step, done) => step(done),
+      () => {
+        const [delivered, next] = result;
+        this.#advance(target, handle, delivered, hasFailed ? undefined : next);
+      },
+    );
+  }
+
+  #page(target: MemberId, { afterId, window, isBacklog }: Page, handle: Handle, finish: PageDone): void {
     const { readEpoch } = this.#fencing.epoch;
-    this.#kernel.query({ kind: 'hints', target, afterId, ...WINDOW }, (answer) => {
+    this.#kernel.query({ kind: 'hints', target, afterId, ...window }, (answer) => {
       const hints = answer?.kind === 'hints' ? answer.hints : [];
       const last = hints.at(-1);
-      if (last === undefined) {
-        this.#end(target);
-        return;
-      }
+      if (last === undefined) return finish([], undefined);
+      const startMs = this.#kernel.now.nowMs;
       if (isBacklog) this.#delivering.add(target);
       else this.#delivering.delete(target);
       const done: Mutation[] = [];
@@ -111,12 +145,14 @@ export class HintedHandoff {
             next();
           });
         },
-        () =>
-          this.#commit(done, (isCommitted) => {
-            if (isCommitted && done.length === hints.length)
-              this.#page(target, last.ref.id, handle, isBacklog && isFull(hints));
-            else this.#end(target);
-          }),
+        () => {
+          if (done.length < hints.length) return finish(done, undefined);
+          finish(done, {
+            afterId: last.ref.id,
+            window: nextWindow(hints, this.#kernel.now.nowMs - startMs),
+            isBacklog: isBacklog && mayBeFull(hints, window),
+          });
+        },
       );
     });
   }
@@ -163,11 +199,4 @@ export class HintedHandoff {
       finish(true);
     });
   }
-}
-
-/** A page over half the byte limit counts as full, since the next hint may not have fit. */
-function isFull(hints: readonly StoredHint[]): boolean {
-  return (
-    hints.length === WINDOW.limit || hints.reduce((sum, { object }) => sum + object.length, 0) > WINDOW.bytesMax / 2
-  );
 }
