@@ -10,17 +10,26 @@ export interface ChangingTeam {
   readonly running: RunningMember[];
 }
 
+/** When the second joiner is killed, and how it is restarted. */
+interface Kill {
+  /** How many keys the joiner holds by then. */
+  readonly keys: number;
+  /** The pause between requests for that count. */
+  readonly pollMs: number;
+  /** Lets a benchmark leave the process startup out of its measurement. */
+  readonly aroundRestart?: (restart: () => Promise<unknown>) => Promise<unknown>;
+}
+
+const LIST_EVERY_MS = 500;
+const REJOINS_MAX = 10;
 /** The maximum request timeout. */
 const LEAVE_MS_MAX = 60_000;
-
-export const CHANGES = ['join', 'join, killed half-way', 'leave', 'leave'] as const;
 
 /**
  * Returns the steps in order; each resolves once its change has settled. The joiners are started beforehand, because
  * process startup is not part of a ring change and would use another machine's CPU on a real LAN.
- * @param keysAtKill How many keys the second joiner holds when it is killed.
  */
-export async function ringChanges(team: ChangingTeam, keysAtKill: number): Promise<readonly (() => Promise<void>)[]> {
+export async function ringChanges(team: ChangingTeam, kill: Kill): Promise<readonly (() => Promise<void>)[]> {
   const { first, running } = team;
   const [, second, third] = running;
   if (second === undefined || third === undefined) throw new Error('expected at least three members');
@@ -29,7 +38,7 @@ export async function ringChanges(team: ChangingTeam, keysAtKill: number): Promi
   const other = await started(team, `m${next + 1}`, []);
   return [
     () => comes(team, newcomer),
-    () => comesInTwoGoes(team, other, keysAtKill),
+    () => comesInTwoGoes(team, other, kill),
     () => goes(first, second),
     () => goes(first, third),
   ];
@@ -53,29 +62,35 @@ async function comes({ first }: ChangingTeam, joiner: RunningMember): Promise<vo
 }
 
 /** Joins a member, kills it mid-transfer and restarts it. */
-async function comesInTwoGoes(team: ChangingTeam, joiner: RunningMember, keysAtKill: number): Promise<void> {
+async function comesInTwoGoes(team: ChangingTeam, joiner: RunningMember, kill: Kill): Promise<void> {
   await join(team.first, joiner);
   // If the transfer finished between two polls, leave and join again.
-  while (!(await fetches(joiner, keysAtKill))) {
+  for (let rejoins = 0; !(await fetches(joiner, kill)); rejoins += 1) {
+    if (rejoins === REJOINS_MAX) throw new Error('every transfer finished before the kill; use more keys');
     await goes(team.first, joiner, LEAVE_MS_MAX);
     await join(team.first, joiner);
   }
   await joiner.kill();
   team.running.splice(team.running.indexOf(joiner), 1);
-  await started(team, basename(joiner.dataDir), ['--peer', team.first.listen[0] ?? '']);
+  const restart = (): Promise<unknown> =>
+    started(team, basename(joiner.dataDir), ['--peer', team.first.listen[0] ?? '']);
+  await (kill.aroundRestart?.(restart) ?? restart());
   await listed(team.first, joiner.memberId, 'up');
 }
 
 /**
- * Polls without pause until the joiner holds `keys` keys.
+ * Polls until the joiner holds `keys` keys.
  * @returns whether the transfer is still running.
  */
-async function fetches(joiner: RunningMember, keys: number): Promise<boolean> {
-  for (;;) {
+async function fetches(joiner: RunningMember, { keys, pollMs }: Kill): Promise<boolean> {
+  let isJoining = true;
+  const hasKeys = async (): Promise<boolean> => {
     const { counts, membership } = (await joiner.ask('GET', '/v1/status')).json();
-    if (membership.status !== 'joining') return false;
-    if (counts.keys >= keys) return true;
-  }
+    isJoining = membership.status === 'joining';
+    return !isJoining || counts.keys >= keys;
+  };
+  await until(`the joiner holds ${keys} keys`, hasKeys, pollMs);
+  return isJoining;
 }
 
 async function goes(witness: RunningMember, leaver: RunningMember, timeoutMs = 1_000): Promise<void> {
@@ -97,8 +112,12 @@ async function join(inviter: RunningMember, joiner: RunningMember): Promise<void
 }
 
 async function listed(member: RunningMember, memberId: string, status: string): Promise<void> {
-  await until(`${memberId} is listed as ${status}`, async () => {
-    const all: { memberId: string; status: string }[] = (await member.ask('GET', '/v1/members')).json();
-    return all.find((one) => one.memberId === memberId)?.status === status;
-  });
+  await until(
+    `${memberId} is listed as ${status}`,
+    async () => {
+      const all: { memberId: string; status: string }[] = (await member.ask('GET', '/v1/members')).json();
+      return all.find((one) => one.memberId === memberId)?.status === status;
+    },
+    LIST_EVERY_MS,
+  );
 }

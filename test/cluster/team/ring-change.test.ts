@@ -22,7 +22,7 @@ test('TR-10 joins, leaves and a kill lose no acknowledged write', TIMEOUT, async
     t.after(() => load.close());
     await load.fill(LANES);
     load.start(PER_SECOND);
-    for (const change of await ringChanges({ dir, first, running }, 1)) await change();
+    for (const change of await ringChanges({ dir, first, running }, { keys: 1, pollMs: 0 })) await change();
     await load.stop();
     await settled(running);
     assert.equal(load.acknowledged, KEYS);
