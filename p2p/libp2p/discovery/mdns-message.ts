@@ -13,27 +13,65 @@ const MESSAGE_BYTES_MAX = 1_400;
 const TEXT_BYTES_MAX = 255;
 const PREFIX = 'dnsaddr=';
 const TTL_S = 120;
+/** This many compressed records fit in a query. */
+const KNOWN_ANSWERS_MAX = 40;
+const INSTANCE_NAME = /^[\da-f]{16}$/;
+const ANSWER_COUNT_OFFSET = 6;
+/** A compression pointer to the question's name, which follows the header (RFC 1035, section 4.1.4). */
+const SERVICE_POINTER = [0xc0, 12];
+const TYPE_PTR_CLASS_IN = [0, 12, 0, 1];
 
-export interface MdnsMessage {
-  readonly kind: 'question' | 'answer';
+export type MdnsMessage = MdnsQuery | MdnsResponse;
+
+interface MdnsQuery {
+  readonly kind: 'question';
   /** The sender's instance name, which is stable while it runs. */
   readonly by: string;
-  /** The member named in a response, taken from the `/p2p/<member>` suffix of its addresses. */
-  readonly member: MemberId | undefined;
+  /** The instances whose response the sender has cached, with at least half of its TTL left. */
+  readonly known: readonly string[];
+}
+
+interface MdnsResponse {
+  readonly kind: 'answer';
+  readonly by: string;
+  /** Taken from the `/p2p/<member>` suffix of the addresses. */
+  readonly member: MemberId;
   readonly addresses: readonly string[];
   /** The response's other TXT strings. */
   readonly texts: readonly string[];
 }
 
 /**
- * The query lists its sender as a known answer (RFC 6762, section 7.1), so that the sender can recognize its own query.
+ * The first known answer (RFC 6762, section 7.1) names the sender, which recognizes its own query by it. The cached
+ * responses follow, sorted so that all members of a large team omit the same ones.
  */
-export function encodeQuery(service: string, by: string): Uint8Array {
-  return encode({
+export function encodeQuery(
+  service: string,
+  by: string,
+  cached: readonly { readonly name: string; readonly ageMs: number }[] = [],
+): Uint8Array {
+  const known = cached
+    .map(({ name, ageMs }) => ({ name, ttl: TTL_S - Math.ceil(ageMs / 1_000) }))
+    .filter(({ name, ttl }) => INSTANCE_NAME.test(name) && isFresh(ttl))
+    .toSorted((one, other) => (one.name < other.name ? -1 : 1))
+    .slice(0, KNOWN_ANSWERS_MAX);
+  const head = encode({
     type: 'query',
     questions: [{ name: service, type: 'PTR' }],
     answers: [{ name: service, type: 'PTR', ttl: TTL_S, data: `${by}.${service}` }],
   });
+  head.writeUInt16BE(1 + known.length, ANSWER_COUNT_OFFSET);
+  return Buffer.concat([head, ...known.map(({ name, ttl }) => encodeKnownAnswer(name, ttl))]);
+}
+
+function isFresh(ttl = 0): boolean {
+  return ttl >= TTL_S / 2;
+}
+
+/** `dns-packet` does not compress names, and would fit only 15 records. The TTL and the length are below 256. */
+function encodeKnownAnswer(name: string, ttl: number): Uint8Array {
+  const data = [name.length, ...Buffer.from(name), ...SERVICE_POINTER];
+  return Uint8Array.of(...SERVICE_POINTER, ...TYPE_PTR_CLASS_IN, 0, 0, 0, ttl, 0, data.length, ...data);
 }
 
 /**
@@ -64,14 +102,18 @@ export function decodeMdnsMessage(service: string, bytes: Uint8Array): MdnsMessa
   const message = decoded(bytes);
   if (message === undefined) return undefined;
   const records = [...(message.answers ?? []), ...(message.additionals ?? [])];
-  const pointer = records.find(({ type, name }) => type === 'PTR' && name === service);
-  const by = pointer?.type === 'PTR' ? pointer.data.slice(0, -service.length - 1) : '';
+  const instances = records.flatMap((record) =>
+    record.type === 'PTR' && record.name === service
+      ? [{ name: record.data.slice(0, -service.length - 1), ttl: record.ttl }]
+      : [],
+  );
+  const by = instances[0]?.name ?? '';
   if (message.type === 'query') {
     return message.questions?.some(({ name }) => name === service) === true
-      ? { kind: 'question', by, member: undefined, addresses: [], texts: [] }
+      ? { kind: 'question', by, known: instances.filter(({ ttl }) => isFresh(ttl)).map(({ name }) => name) }
       : undefined;
   }
-  if (pointer === undefined) return undefined;
+  if (instances.length === 0) return undefined;
   const all = records.flatMap((record) => (record.type === 'TXT' ? textsOf(record.data) : []));
   const addresses = all.flatMap((text) => (text.startsWith(PREFIX) ? [text.slice(PREFIX.length)] : []));
   const [first] = addresses.flatMap((text) => parseAddress(text) ?? []);

@@ -5,28 +5,21 @@
  * an adapter disappears or the machine sleeps. This class therefore listens for its own queries, which loop back on
  * every working interface. If one does not, or the interfaces change, the sockets are reopened.
  *
- *     every 10 s   query ──▶ group ──▶ peers respond to the group
+ *     every 10 s   query ──▶ group ──▶ peers that it does not list respond to the group
  *                    ▲─────────┘ looped back, or else the interface is "deaf"
  */
 import { randomBytes } from 'node:crypto';
 import { createSocket } from 'node:dgram';
 import type { RemoteInfo, Socket } from 'node:dgram';
 import { isDeepStrictEqual } from 'node:util';
-import { addressesToAdvertise } from '../../membership/listen-addresses.ts';
-import type { MemberId } from '../../types.ts';
 import { reasonOf } from '../log.ts';
 import type { NetLog } from '../log.ts';
 import { currentEndpoints } from './mdns-endpoints.ts';
 import type { Endpoint } from './mdns-endpoints.ts';
-import { decodeMdnsMessage, encodeMdnsAnswer, encodeQuery } from './mdns-message.ts';
+import { MdnsExchange } from './mdns-exchange.ts';
+import type { ExchangeInit } from './mdns-exchange.ts';
 
-export interface MdnsInit {
-  readonly service: string;
-  /** The addresses to advertise. If empty, this instance only queries. */
-  readonly addresses: () => readonly string[];
-  /** Extra TXT strings to advertise. */
-  readonly texts?: readonly string[];
-  readonly onFound: (member: MemberId, addresses: readonly string[], texts: readonly string[]) => void;
+export interface MdnsInit extends ExchangeInit {
   /** Defaults to 10 s. Must exceed `LOOPBACK_TIMEOUT_MS`. */
   readonly queryEveryMs?: number;
   readonly log: NetLog;
@@ -47,7 +40,7 @@ const TTL = 255;
 
 export class Mdns {
   readonly #init: MdnsInit;
-  readonly #name = randomBytes(8).toString('hex');
+  readonly #exchange: MdnsExchange;
   readonly #timer: NodeJS.Timeout;
   readonly #sockets = new Map<Endpoint['type'], Socket>();
   #endpoints: readonly Endpoint[] = [];
@@ -61,6 +54,7 @@ export class Mdns {
 
   constructor(init: MdnsInit) {
     this.#init = init;
+    this.#exchange = new MdnsExchange(init, randomBytes(8).toString('hex'), () => performance.now());
     this.#timer = setInterval(() => this.#poll(), POLL_EVERY_MS);
     this.#timer.unref();
     this.#poll();
@@ -116,15 +110,13 @@ export class Mdns {
 
   #query(): void {
     this.#lastQuery = { atMs: performance.now(), isChecked: false, receivedOn: new Set() };
-    this.#send(encodeQuery(this.#init.service, this.#name));
+    this.#send(this.#exchange.query());
   }
 
   #receive(message: Uint8Array, from: RemoteInfo): void {
-    const decoded = decodeMdnsMessage(this.#init.service, message);
-    if (decoded === undefined) return;
-    if (decoded.by === this.#name) this.#lastQuery.receivedOn.add(from.address.replace(/%.*/, ''));
-    else if (decoded.kind === 'question') this.#scheduleResponse();
-    else if (decoded.member !== undefined) this.#init.onFound(decoded.member, decoded.addresses, decoded.texts);
+    const outcome = this.#exchange.receive(message);
+    if (outcome === 'own') this.#lastQuery.receivedOn.add(from.address.replace(/%.*/, ''));
+    else if (outcome === 'respond') this.#scheduleResponse();
   }
 
   /** Sends one response for all queries within a second. */
@@ -133,14 +125,14 @@ export class Mdns {
     this.#responseTimer ??= setTimeout(() => {
       this.#responseTimer = undefined;
       this.#respondedMs = performance.now();
-      const addresses = addressesToAdvertise(this.#init.addresses());
-      if (addresses.length > 0)
-        this.#send(encodeMdnsAnswer(this.#init.service, this.#name, addresses, this.#init.texts));
+      const response = this.#exchange.respond();
+      if (response !== undefined) this.#send(response);
     }, waitMs).unref();
   }
 
   #open(endpoints: readonly Endpoint[]): void {
     this.#close();
+    this.#exchange.flush();
     this.#endpoints = endpoints;
     this.#openedMs = performance.now();
     const types = new Set(endpoints.map(({ type }) => type));

@@ -11,13 +11,7 @@ const ADDRESS = `/ip4/10.0.0.1/tcp/4001/p2p/${MEMBER}`;
 
 test('MB-153 messages are compatible with @libp2p/mdns', () => {
   const question = encode({ type: 'query', questions: [{ name: SERVICE, type: 'PTR' }] });
-  assert.deepEqual(decodeMdnsMessage(SERVICE, question), {
-    kind: 'question',
-    by: '',
-    member: undefined,
-    addresses: [],
-    texts: [],
-  });
+  assert.deepEqual(decodeMdnsMessage(SERVICE, question), { kind: 'question', by: '', known: [] });
   const answer = encode({
     type: 'response',
     answers: [
@@ -48,7 +42,8 @@ test('MB-153 an answer fits into one datagram; other services are ignored', () =
     Array.from({ length: 64 }, () => ADDRESS),
   );
   assert.ok(answer.byteLength <= 1_400);
-  assert.ok((decodeMdnsMessage(SERVICE, answer)?.addresses.length ?? 0) > 4);
+  const decoded = decodeMdnsMessage(SERVICE, answer);
+  assert.ok(decoded?.kind === 'answer' && decoded.addresses.length > 4);
   assert.equal(decodeMdnsMessage('_other._udp.local', answer), undefined);
 });
 
