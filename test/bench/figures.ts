@@ -1,15 +1,13 @@
 /**
- * `npm run bench -- figures [start|search|idle|siblings]` measures:
+ * `npm run bench -- figures [start|search|siblings]` measures:
  * - startup time of a member with 100,000 keys (target: under 2 s);
  * - latency of one page of a prefix search over HTTP, alone and in a team of three (target: under 100 ms);
- * - CPU usage of an idle member in a team of five (target: under 2 % of a core);
  * - disk writes per member for 1,000 unmerged writes to one key, alone and in a team of three.
  *
  * Uses loopback only. Run it on an otherwise idle machine.
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { setTimeout as delay } from 'node:timers/promises';
 import { EMPTY_OBJECT, applyWrite } from '../../p2p/causality/key-object.ts';
 import { EMPTY_CONTEXT } from '../../p2p/causality/causal-context.ts';
 import { clockHash, encodeObject } from '../../p2p/causality/object-codec.ts';
@@ -27,10 +25,7 @@ const PARTITIONS = 1_024;
 const STARTS = 3;
 const SEARCHES = 200;
 const SEARCH_LIMIT = 100;
-const TEAM = 5;
 const WRITTEN_AT = Date.UTC(2026, 0, 1);
-const SETTLE_MS = 10_000;
-const IDLE_MS = 20_000;
 const SIBLINGS = 1_000;
 /** Unit of the times in `/proc/<pid>/stat` on Linux. */
 const TICKS_PER_SECOND = 100;
@@ -38,7 +33,6 @@ const TICKS_PER_SECOND = 100;
 const FIGURES: Readonly<Record<string, () => Promise<void>>> = {
   start: startToReady,
   search: prefixSearch,
-  idle: idleCpu,
   siblings: siblingBytes,
 };
 const [only] = process.argv.slice(2);
@@ -144,24 +138,6 @@ async function fill(dir: string, writtenBy: string): Promise<void> {
     await store.commit(Array.from({ length: KEYS_A_BATCH }, (_, index) => mutation(from + index)));
   }
   await store.close();
-}
-
-async function idleCpu(): Promise<void> {
-  const dir = await temporaryDir();
-  const members: RunningMember[] = [];
-  try {
-    members.push(...(await startTeam(dir, TEAM)));
-    await delay(SETTLE_MS);
-    const before = members.map(cpuMs);
-    await delay(IDLE_MS);
-    const shares = members.map((member, index) => ((cpuMs(member) - (before[index] ?? 0)) / IDLE_MS) * 100);
-    console.log(
-      `CPU of an idle member in a team of ${TEAM}: ${shares.map((share) => share.toFixed(1)).join(', ')} % of a core`,
-    );
-  } finally {
-    await Promise.all(members.map((member) => member.kill()));
-    await removeDir(dir);
-  }
 }
 
 async function siblingBytes(): Promise<void> {

@@ -141,6 +141,14 @@ export class NamespaceLab {
     await started.ready;
   }
 
+  /** Starts counting the UDP packets that a member sends to a port, and returns a function that reads the count. */
+  countDatagrams(name: string, port: number): () => number {
+    const nft = (command: string): string => ip('netns', 'exec', this.#space(name), 'nft', command);
+    const table = `table inet sent${port}`;
+    nft(`${table} { chain output { type filter hook output priority 0; oifname "eth0" udp dport ${port} counter; }; }`);
+    return () => Number(/packets (\d+)/.exec(nft(`list ${table}`))?.[1]);
+  }
+
   /** The bytes that a member's adapter has received and sent, with all headers. */
   traffic(name: string): { readonly received: number; readonly sent: number } {
     const [{ stats64 }] = JSON.parse(ip('-n', this.#space(name), '-json', '-stats', 'link', 'show', 'eth0'));
