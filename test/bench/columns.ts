@@ -1,32 +1,24 @@
 /** The columns that the comparisons of `turns.ts` share. Each cell holds one number. */
-import { quantile, type Ratio } from './ratios.ts';
+import { quantile } from './ratios.ts';
 import { type Cells, figure } from './results.ts';
-import { total, type Turn } from './turns.ts';
+import { type Round, total, type Turn, turnsOf } from './turns.ts';
 
-export const COST_HEAD = ['p50 (ms)', 'p99 (ms)', 'CPU µs: answered', 'idle', 'client'];
+export const COST_HEAD = ['p99 (ms)', 'CPU (µs)'];
 
 export function rateOf(turns: readonly Turn[]): number {
   return total(turns, 'keys') / total(turns, 'seconds');
 }
 
-export function ratioHead(title: string): Cells {
-  return [title, 'lowest', 'highest'];
+/** One contender's rate divided by another's. Empty if the other did not take part. */
+export function ratioCell(rounds: readonly Round[], name: string, other: string): string {
+  const others = turnsOf(rounds, other);
+  return others.length === 0 ? '' : (rateOf(turnsOf(rounds, name)) / rateOf(others)).toFixed(2);
 }
 
-export function ratioCells(ratio: Ratio | undefined): Cells {
-  return [ratio?.middle, ratio?.least, ratio?.most].map((value) => value?.toFixed(2) ?? '');
-}
-
-/** The p50 and p99 of all requests, in ms. */
-export function latencyCells(turns: readonly Turn[]): Cells {
-  const all = turns.flatMap(({ latenciesMs }) => latenciesMs);
-  return [quantile(all, 0.5), quantile(all, 0.99)].map((ms) => figure(ms, ms < 10 ? 2 : 0));
-}
-
-/** Latencies, and CPU time for each key. */
+/** The p99 of all requests, and the members' CPU time for each key, with indexing. */
 export function costCells(turns: readonly Turn[]): Cells {
-  const fields = ['answeredMicros', 'settledMicros', 'clientMicros'] as const;
-  return [...latencyCells(turns), ...fields.map((field) => figure(total(turns, field) / total(turns, 'keys')))];
+  const latenciesMs = turns.flatMap((turn) => turn.latenciesMs);
+  return [figure(quantile(latenciesMs, 0.99)), figure(total(turns, 'settledMicros') / total(turns, 'keys'))];
 }
 
 /** The CPU time includes indexing and the client. */

@@ -1,47 +1,66 @@
 /** The clients and systems that `--only` selects. Each system starts with its first client. */
 import { join } from 'node:path';
-import { pathToFileURL } from 'node:url';
-import { type build, PROJECT_ROOT } from '../../main/scripts/build.ts';
+import { build, PROJECT_ROOT } from '../../main/scripts/build.ts';
 import { removeDir, temporaryDir } from '../cluster/harness/member-harness.ts';
-import { provideRelease } from '../provide/release.ts';
+import { findProgram } from '../provide/programs.ts';
+import { startCouchdb } from './couchdb.ts';
 import { startEtcd } from './etcd.ts';
 import { startFloor } from './floor-over-http.ts';
 import { MEMBERS, type PeerSystem } from './peer-system.ts';
+import { TABLES_FILE } from './results.ts';
 import { RINGLEAF_CLIENTS, startRingleaf, type Ringleaf } from './ringleaf.ts';
 import type { Contender } from './turns.ts';
 
-export const RELEASE = { name: '0.6', commit: 'fcc70895' };
+export const RINGLEAF_ENTRIES = RINGLEAF_CLIENTS.map((client) => ({ ...client, size: MEMBERS }));
 
-/** This checkout has buckets with and without search. The release cannot switch search off. */
-export const RINGLEAF_ENTRIES = [
-  ...RINGLEAF_CLIENTS.map((client) => ({ ...client, isRelease: false, size: MEMBERS })),
-  ...RINGLEAF_CLIENTS.filter(({ hasSearch }) => hasSearch).map((client) => ({
-    ...client,
-    name: `${client.name}-release`,
-    title: `${client.title} of ${RELEASE.name}`,
-    isRelease: true,
-    size: MEMBERS,
-  })),
-];
+export const COUCHDB = {
+  name: 'couchdb',
+  title: 'CouchDB',
+  start: startCouchdb,
+  needs: {
+    program: 'couchdb',
+    install: 'micromamba create -p DIR -c conda-forge couchdb=3.3.1, and add DIR/bin to PATH',
+  },
+};
 
-export const ENTRIES = [
-  ...RINGLEAF_ENTRIES,
-  { name: 'etcd', title: 'etcd', start: startEtcd },
-  { name: 'floor', title: 'floor', start: startFloor },
-];
+export const ETCD = {
+  name: 'etcd',
+  title: 'etcd',
+  start: startEtcd,
+  needs: { program: 'etcd', install: 'apt-get install etcd-server' },
+};
+
+export const ENTRIES = [...RINGLEAF_ENTRIES, COUCHDB, ETCD, { name: 'floor', title: 'floor', start: startFloor }];
 
 export type Entry = (typeof ENTRIES)[number];
 
+/**
+ * Leaves out the peers that are not installed, and says how to install them.
+ * @throws in the report, which must not publish a comparison without its peer.
+ */
+export function installed<T extends { readonly title: string; readonly needs?: typeof ETCD.needs }>(
+  entries: readonly T[],
+): T[] {
+  return entries.filter(({ title, needs }) => {
+    if (needs === undefined || findProgram(needs.program) !== undefined) return true;
+    const advice = `${needs.program} is not installed. To install it: ${needs.install}`;
+    if (process.env[TABLES_FILE] !== undefined) throw new Error(advice);
+    console.error(`${title} is left out, because ${advice}`);
+    return false;
+  });
+}
+
 /** Starts the entries' systems, and stops them after `measure`. */
-export async function withContenders(
+export async function withContenders<T>(
   entries: readonly Entry[],
-  measure: (contenders: readonly Contender[]) => Promise<void>,
+  measure: (contenders: readonly Contender[]) => Promise<T>,
   contentType?: string,
-): Promise<void> {
+): Promise<T> {
+  await build({ only: ['main', 'client'] });
   const dir = await temporaryDir();
-  const teams = new Map<string, Promise<Ringleaf>>();
+  const teams = new Map<number, Promise<Ringleaf>>();
   const systems: PeerSystem[] = [];
-  const track = <T extends PeerSystem>(system: T): T => {
+  const track = <System extends PeerSystem>(system: System): System => {
     systems.push(system);
     return system;
   };
@@ -51,26 +70,17 @@ export async function withContenders(
       const system = track(await entry.start(dir));
       return { name, system, client: system.client };
     }
-    const { isRelease, size } = entry;
-    const id = `${isRelease ? 'release' : 'team'}${size}`;
-    const start = async () => startRingleaf(join(dir, id), await buildCheckout(isRelease), contentType, size);
-    const team = teams.get(id) ?? start().then(track);
-    teams.set(id, team);
+    const { size } = entry;
+    const team =
+      teams.get(size) ?? startRingleaf(join(dir, `team${size}`), PROJECT_ROOT, contentType, size).then(track);
+    teams.set(size, team);
     return { name, system: await team, client: await entry.open(await team) };
   });
   try {
-    await measure(await Promise.all(starting));
+    return await measure(await Promise.all(starting));
   } finally {
     await Promise.allSettled(starting);
     await Promise.all(systems.map((system) => system.stop()));
     await removeDir(dir);
   }
-}
-
-/** The release is built by its own script, with this checkout's packages. @returns the checkout's folder. */
-async function buildCheckout(isRelease: boolean): Promise<string> {
-  const root = isRelease ? await provideRelease(RELEASE.commit) : PROJECT_ROOT;
-  const script = (await import(pathToFileURL(join(root, 'main/scripts/build.ts')).href)) as { build: typeof build };
-  await script.build({ only: ['main', 'client'] });
-  return root;
 }

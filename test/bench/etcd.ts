@@ -6,8 +6,9 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { type ClientHttp2Session, connect } from 'node:http2';
 import { join } from 'node:path';
-import { freePort, until } from '../cluster/harness/member-harness.ts';
-import { MEMBERS, type PeerSystem } from './peer-system.ts';
+import { ask, freePort, until } from '../cluster/harness/member-harness.ts';
+import { type Cluster, MEMBERS } from './peer-system.ts';
+import { killProcess } from './processes.ts';
 
 /** Protobuf tags of the `PutRequest` and `RangeRequest` fields: field number and wire type 2 (length-delimited). */
 const KEY = 0x0a;
@@ -19,12 +20,18 @@ const PUT = 0x12;
 const GRPC_PREFIX_BYTES = 5;
 const SEVEN_BITS = 0x7f;
 
-export async function startEtcd(dir: string): Promise<PeerSystem> {
+interface Status {
+  readonly header: { readonly member_id: string };
+  readonly leader?: string;
+}
+
+export async function startEtcd(dir: string): Promise<Cluster> {
   const ports = await Promise.all(
     Array.from({ length: MEMBERS }, async () => ({ client: await freePort(), peer: await freePort() })),
   );
   const cluster = ports.map(({ peer }, index) => `m${index}=https://127.0.0.1:${peer}`).join(',');
-  const children = ports.map(({ client, peer }, index) => {
+  const start = (index: number): ChildProcess => {
+    const { client, peer } = ports[index] ?? missing();
     const urls = { client: `http://127.0.0.1:${client}`, peer: `https://127.0.0.1:${peer}` };
     return spawn(
       'etcd',
@@ -53,9 +60,12 @@ export async function startEtcd(dir: string): Promise<PeerSystem> {
       ],
       { stdio: ['ignore', 'ignore', 'inherit'] },
     );
-  });
-  await Promise.all(children.map(startedOrMissing));
-  const sessions = await Promise.all(ports.map(({ client }) => connected(`http://127.0.0.1:${client}`)));
+  };
+  const portOf = (index: number): number => ports[index]?.client ?? missing();
+  const post = async <T>(index: number, path: string, body: object): Promise<T> =>
+    (await ask(portOf(index), 'POST', `/v3/${path}`, { body: JSON.stringify(body) })).json() as T;
+  const children = [...ports.keys()].map(start);
+  const sessions = await Promise.all(ports.map(({ client }) => connected(client)));
   const session = (index: number): ClientHttp2Session => sessions[index] ?? missing();
   await until('etcd has a leader', async () => {
     try {
@@ -71,7 +81,23 @@ export async function startEtcd(dir: string): Promise<PeerSystem> {
     void (await call(session(index), 'Put', putRequest(key, value)));
   const get = (index: number, key: string): Promise<number> => call(session(index), 'Range', message(KEY, key));
   return {
-    pids: children.flatMap(({ pid }) => pid ?? []),
+    get pids() {
+      return children.flatMap(({ pid }) => pid ?? []);
+    },
+    async restart(index) {
+      children[index] = start(index);
+      sessions[index] = await connected(portOf(index));
+    },
+    async countKeys(index) {
+      const all = { key: btoa('\0'), range_end: btoa('\0'), count_only: true, serializable: true };
+      return Number((await post<{ count?: string }>(index, 'kv/range', all)).count ?? 0);
+    },
+    async leader() {
+      const statuses = await Promise.all(ports.map((_, index) => post<Status>(index, 'maintenance/status', {})));
+      const index = statuses.findIndex(({ header, leader }) => header.member_id === leader);
+      if (index < 0) throw new Error('etcd has no leader');
+      return index;
+    },
     client: {
       put,
       update: put,
@@ -91,40 +117,28 @@ export async function startEtcd(dir: string): Promise<PeerSystem> {
     },
     async stop() {
       for (const one of sessions) one.destroy();
-      await Promise.all(children.map(stopped));
+      // After SIGTERM, the leader would wait to hand over to members that are stopping too.
+      await Promise.all(children.map(killProcess));
     },
   };
 }
 
-async function startedOrMissing(child: ChildProcess): Promise<void> {
-  try {
-    await once(child, 'spawn');
-  } catch (error) {
-    throw new Error('etcd cannot be started; on Debian: apt-get install etcd-server', { cause: error });
-  }
-}
-
 /** Retries until connected: etcd accepts clients only once the cluster has formed. */
-async function connected(url: string): Promise<ClientHttp2Session> {
+async function connected(port: number): Promise<ClientHttp2Session> {
+  const url = `http://127.0.0.1:${port}`;
   let found: ClientHttp2Session | undefined;
   await until(`etcd listens at ${url}`, async () => {
     const session = connect(url);
     try {
       await once(session, 'connect');
-      found = session;
+      // A killed member resets the connection. Its open calls fail by themselves.
+      found = session.on('error', () => undefined);
     } catch {
       session.destroy();
     }
     return found !== undefined;
   });
   return found ?? missing();
-}
-
-async function stopped(child: ChildProcess): Promise<void> {
-  const exited = once(child, 'exit');
-  // After SIGTERM, the leader would wait to hand over to members that are stopping too.
-  child.kill('SIGKILL');
-  await exited;
 }
 
 function missing(): never {

@@ -21,6 +21,14 @@ const STATUS_AT = 'HTTP/1.1 '.length;
 const STATUS_CHARS = 3;
 const HEAD_END = Buffer.from('\r\n\r\n');
 
+/** Counts the successes in a batch's answer without parsing it, as the client of etcd decodes no answers either. */
+export function countIn(body: Buffer, text: string): number {
+  const bytes = Buffer.from(text);
+  let count = 0;
+  for (let at = body.indexOf(bytes); at >= 0; at = body.indexOf(bytes, at + 1)) count += 1;
+  return count;
+}
+
 /** A pool of keep-alive connections to one member. */
 export class KeptConnections {
   readonly #port: number;

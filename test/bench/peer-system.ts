@@ -6,9 +6,21 @@ export interface PeerSystem {
   readonly pids: readonly number[];
   /** The system's own client, or plain HTTP. */
   readonly client: PeerClient;
+  /** How long a kind of request must run until the members' code is optimized. */
+  readonly warmUpMs?: number;
   /** Indexes pending writes for search. @returns whether every member's index is complete. */
   readonly isIndexed?: () => Promise<boolean>;
   stop(): Promise<void>;
+}
+
+/** A system whose members can be killed and restarted. */
+export interface Cluster extends PeerSystem {
+  /** Starts a killed member with its data, and waits until it answers. */
+  restart(member: number): Promise<void>;
+  /** The keys in the member's own store, plus a constant. */
+  countKeys(member: number): Promise<number>;
+  /** The current leader, in a system that has one. */
+  readonly leader?: () => Promise<number>;
 }
 
 /** Each call goes to the member with the index `member`, and rejects if any key fails. */

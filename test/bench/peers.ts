@@ -1,22 +1,24 @@
 /**
- * `npm run bench -- peers`: compares Ringleaf, through its typed client and plain HTTP, with etcd over gRPC and with
- * the last release. It prints Markdown tables after each line. test/bench/README.md has the method and the options.
+ * `npm run bench -- peers`: compares Ringleaf, through its typed client and plain HTTP, with CouchDB and etcd.
+ * test/bench/README.md has the method and the options.
  */
 import { parseArgs } from 'node:util';
-import { ENTRIES, withContenders } from './contenders.ts';
+import { ENTRIES, installed, withContenders } from './contenders.ts';
 import { chosen, positive } from './peer-cli.ts';
-import { peerTables } from './peer-tables.ts';
+import { peerHead, peerRows } from './peer-tables.ts';
 import { enableProfiles, profiled } from './profiles.ts';
-import { printRows } from './results.ts';
+import { combineRuns, repeat, RUNS_OPTION } from './repeats.ts';
+import { type Cells, printRows } from './results.ts';
 import { RINGLEAF_CLIENTS } from './ringleaf.ts';
 import { runLine, runPreload, type Contender, type Round } from './turns.ts';
 import { preloadOf, workloads } from './workloads.ts';
 
 const { values: options } = parseArgs({
   options: {
-    only: { type: 'string', default: 'client,http,etcd' },
+    ...RUNS_OPTION,
+    only: { type: 'string', default: 'client,http,couchdb,etcd' },
     lines: { type: 'string' },
-    seconds: { type: 'string', default: '30' },
+    seconds: { type: 'string', default: '5' },
     rounds: { type: 'string', default: '2' },
     scale: { type: 'string', default: '1' },
     text: { type: 'boolean', default: false },
@@ -28,19 +30,26 @@ const { profile } = options;
 const seconds = positive('seconds', options.seconds);
 const roundsMin = positive('rounds', options.rounds);
 const spread = options['one-member'] ? 1 : undefined;
-const workload = workloads(positive('scale', options.scale), options.text);
-const lines = chosen(workload.lines, options.lines);
+const scale = positive('scale', options.scale);
+const entries = installed(chosen(ENTRIES, options.only));
 
-async function measure(contenders: readonly Contender[]): Promise<void> {
+async function measure(contenders: readonly Contender[]): Promise<Cells[]> {
+  const workload = workloads(scale, options.text);
+  const lines = chosen(workload.lines, options.lines);
+  const rows = [peerHead(entries)];
   const team = contenders.find(({ name }) => RINGLEAF_CLIENTS.some((client) => client.name === name))?.system;
   await runPreload(contenders, preloadOf(workload.preload, lines));
   for (const line of lines) {
     console.error(`${line.title}, after ${process.uptime().toFixed(0)} s…`);
     const run = (): Promise<Round[]> => runLine(contenders, line, seconds, { spread, roundsMin });
     const rounds = await (profile !== undefined && team ? profiled(profile, line.name, team, run) : run());
-    for (const [name, rows] of peerTables(line, rounds)) printRows(name, rows);
+    rows.push(...peerRows(entries, line, rounds));
   }
+  return rows;
 }
 
 if (profile !== undefined) await enableProfiles(profile);
-await withContenders(chosen(ENTRIES, options.only), measure, options.text ? 'text/plain' : undefined);
+const runs = await repeat(options.runs, () =>
+  withContenders(entries, measure, options.text ? 'text/plain' : undefined),
+);
+printRows('peers', combineRuns(runs));

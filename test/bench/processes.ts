@@ -1,4 +1,6 @@
-/** Reads the CPU usage of processes from Linux's `/proc`. */
+/** Stops the processes of a benchmark, and reads their CPU usage from Linux's `/proc`. */
+import type { ChildProcess } from 'node:child_process';
+import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 
@@ -23,4 +25,8 @@ export async function untilQuiet(pids: () => readonly number[]): Promise<void> {
     await sleep(QUIET.everyMs);
     if (cpuMicros(pids()) - before > QUIET.share * 1_000 * QUIET.everyMs) looks = -1;
   }
+}
+
+export async function killProcess(child: ChildProcess): Promise<void> {
+  if (child.kill('SIGKILL')) await once(child, 'exit');
 }

@@ -1,26 +1,4 @@
 /** Quantiles and ratios of measurements. */
-import type { Cells } from './results.ts';
-
-export interface Ratio {
-  readonly middle: number;
-  readonly least: number;
-  readonly most: number;
-}
-
-/**
- * The README's rows for the workloads with the highest and the lowest median ratio.
- * @param rows A table of `peers`, whose rows begin with the requests and the client.
- */
-export function bestAndWorst([head = [], ...rows]: readonly Cells[], what: string): readonly Cells[] {
-  const at = head.indexOf('ratio to etcd');
-  const sorted = rows.filter((row) => row[at] !== '').toSorted((a, b) => Number(b[at]) - Number(a[at]));
-  const [best, worst] = [sorted[0], sorted.at(-1)];
-  if (best === undefined || worst === undefined) return [];
-  return Object.entries({ best, worst }).map(([rank, row]) => [
-    `${rank} ${what}: ${row[0]} (${row[1]})`,
-    row[at] ?? '',
-  ]);
-}
 
 /** Prints a baseline, a measurement and their ratio. */
 export function line(what: string, floor: number, value: number, wanted: string): void {

@@ -1,11 +1,11 @@
 /**
  * `npm run bench -- report [NAME…]` runs the named benchmarks of `report/runs.ts`, or all short ones, and writes their
  * tables into docs/benchmarks.md and the README. `short`, `long` and `counts` each name all benchmarks of that kind.
- * Options after the names go to each benchmark. The pages are written after each benchmark, and after each `printRows`.
+ * Options after the names go to each benchmark. The pages are written after each benchmark.
  */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, mkdtempSync, readFileSync, rmSync, watch, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { availableParallelism, cpus, release, tmpdir, totalmem, type } from 'node:os';
 import { join } from 'node:path';
 import { build, PROJECT_ROOT } from '../../main/scripts/build.ts';
@@ -42,11 +42,7 @@ function lacksFigure(table: Table): boolean {
 async function measure(run: Run, options: readonly string[], machine: string): Promise<string | undefined> {
   const dir = mkdtempSync(join(tmpdir(), 'ringleaf-report-'));
   const file = join(dir, 'tables.jsonl');
-  const printed = (): Table[] => readTables(file).filter(({ name }) => tablesOf(run).includes(name));
-  const save = (tables: readonly Table[]): void =>
-    saveResults(tables.map((table) => (run.kind === 'counts' ? table : { ...table, machine })));
   writeFileSync(file, '');
-  const watcher = watch(file, () => save(printed().filter((table) => table.isPartial === true && !lacksFigure(table))));
   try {
     const [script = '', ...args] = run.command.split(' ');
     const child = spawn(process.execPath, [join(PROJECT_ROOT, 'test', script, 'run.ts'), ...args, ...options], {
@@ -56,13 +52,12 @@ async function measure(run: Run, options: readonly string[], machine: string): P
     });
     await once(child, 'exit');
     if (child.exitCode !== 0) return child.signalCode ?? `exit code ${child.exitCode}`;
-    const tables = printed();
+    const tables = readTables(file).filter(({ name }) => tablesOf(run).includes(name));
     if (new Set(tables.map(({ name }) => name)).size < tablesOf(run).length) return 'a table is missing';
     if (tables.some(lacksFigure)) return 'a figure is missing';
-    save(tables);
+    saveResults(tables.map((table) => (run.kind === 'counts' ? table : { ...table, machine })));
     return undefined;
   } finally {
-    watcher.close();
     rmSync(dir, { recursive: true, force: true });
   }
 }

@@ -16,13 +16,25 @@ export interface Table {
   readonly headlines: readonly Cells[];
   /** The rows replace only the saved rows with the same first cell. */
   readonly isPartial?: true;
+  readonly chart?: Chart;
+}
+
+/** Latencies at equal intervals, while a member freezes and continues. */
+export interface Chart {
+  readonly seconds: number;
+  readonly frozen: readonly [fromS: number, untilS: number];
+  readonly lines: readonly { readonly title: string; readonly pointsMs: readonly number[] }[];
 }
 
 export function printTable(name: string, rows: readonly Cells[], headlines: readonly Cells[] = []): void {
   print({ name, rows, headlines });
 }
 
-/** Prints a heading and the rows of one workload, which the report saves at once. */
+export function printChartedTable(name: string, rows: readonly Cells[], chart: Chart): void {
+  print({ name, rows, headlines: [], chart });
+}
+
+/** Prints a heading and the rows of some workloads. The report keeps the saved rows of the others. */
 export function printRows(name: string, rows: readonly Cells[]): void {
   console.log(`${name}:`);
   print({ name, rows, headlines: [], isPartial: true });

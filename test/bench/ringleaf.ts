@@ -4,11 +4,18 @@ import { isUtf8 } from 'node:buffer';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Client, connect, ReadOptions } from '../../main/client/index.ts';
-import { startTeam, until, type Answer, type RunningMember } from '../cluster/harness/member-harness.ts';
-import { KeptConnections, type HttpAnswer } from './kept-connections.ts';
-import { MEMBERS, type PeerClient, type PeerSystem } from './peer-system.ts';
+import {
+  samePlace,
+  startMember,
+  startTeam,
+  until,
+  type Answer,
+  type RunningMember,
+} from '../cluster/harness/member-harness.ts';
+import { countIn, KeptConnections, type HttpAnswer } from './kept-connections.ts';
+import { type Cluster, MEMBERS, type PeerClient } from './peer-system.ts';
 
-export interface Ringleaf extends PeerSystem {
+export interface Ringleaf extends Cluster {
   readonly members: readonly RunningMember[];
   connectTyped(hasSearch: boolean): Promise<PeerClient>;
   connectHttp(hasSearch: boolean): Promise<PeerClient>;
@@ -36,7 +43,8 @@ export const RINGLEAF_CLIENTS = [true, false].flatMap((hasSearch) =>
 
 const WITH_SEARCH: Buckets = { siblings: 'bench', lww: 'bench-lww' };
 const WITHOUT_SEARCH: Buckets = { siblings: 'plain', lww: 'plain-lww' };
-const SUCCEEDED = Buffer.from('"status":200');
+/** The product's default. The harness gives teams fewer. */
+const PARTITIONS = ['--partitions', '1024'];
 const HAS_SIBLINGS = 300;
 
 export async function startRingleaf(
@@ -45,7 +53,10 @@ export async function startRingleaf(
   contentType = 'application/octet-stream',
   size = MEMBERS,
 ): Promise<Ringleaf> {
-  const members = await startTeam(dir, size, 'Test', () => [], join(checkout, 'dist/main/cli.js'));
+  const launcher = join(checkout, 'dist/main/cli.js');
+  const members = await startTeam(dir, size, 'Test', (index) => (index === 0 ? PARTITIONS : []), launcher);
+  const memberAt = (index: number): RunningMember => members[index] ?? assert.fail('no such member');
+  const running = (): RunningMember[] => members.filter(({ child }) => child.signalCode === null);
   await configure(members, WITH_SEARCH.lww, { resolution: 'lww' });
   let withoutSearch: Promise<Buckets> | undefined;
   const bucketsOf = async (hasSearch: boolean): Promise<Buckets> =>
@@ -57,7 +68,10 @@ export async function startRingleaf(
   const clients: Client[] = [];
   return {
     members,
-    pids: members.flatMap(({ child }) => child.pid ?? []),
+    warmUpMs: 4_000,
+    get pids() {
+      return members.flatMap(({ child }) => child.pid ?? []);
+    },
     client: httpClient(endpoints, WITH_SEARCH, contentType),
     connectHttp: async (hasSearch) => httpClient(endpoints, await bucketsOf(hasSearch), contentType),
     async connectTyped(hasSearch) {
@@ -67,7 +81,13 @@ export async function startRingleaf(
       clients.push(...opened);
       return typedClient(opened, await bucketsOf(hasSearch), contentType);
     },
-    isIndexed: async () => (await Promise.all(members.map(isIndexed))).every(Boolean),
+    isIndexed: async () => (await Promise.all(running().map(isIndexed))).every(Boolean),
+    async restart(index) {
+      const killed = memberAt(index);
+      const args = [...samePlace(killed), '--http', `127.0.0.1:${killed.port}`];
+      members[index] = await startMember(killed.dataDir, `m${index + 1}`, args, launcher);
+    },
+    countKeys: async (index) => (await memberAt(index).ask('GET', '/v1/status')).json().counts.keys,
     async stop() {
       for (const client of clients) client.close();
       for (const { connections } of endpoints) connections.close();
@@ -135,11 +155,9 @@ function httpClient(
     if (answer.status === 200 || answer.status === HAS_SIBLINGS) return answer;
     throw new Error(`${method} ${path}: ${answer.status} ${String(answer.body)}`);
   };
-  /** Counts the statuses instead of parsing the answer, as the client of etcd does not decode its answers either. */
   const batch = async (member: number, request: object, keys: number): Promise<number> => {
     const { body } = await call(member, 'POST', `${names.siblings}/batch`, Buffer.from(JSON.stringify(request)));
-    let succeeded = 0;
-    for (let at = body.indexOf(SUCCEEDED); at >= 0; at = body.indexOf(SUCCEEDED, at + 1)) succeeded += 1;
+    const succeeded = countIn(body, '"status":200');
     if (succeeded === keys) return body.length;
     throw new Error(`${keys - succeeded} keys of a batch failed: ${/"code":[^}]*/.exec(String(body))?.[0]}`);
   };

@@ -1,13 +1,14 @@
 /**
  * `npm run bench -- sustained`: each client puts new keys for `--seconds` without a pause. Then the clients take turns
- * at getting more keys than a member's caches hold. `--only` and `--scale` are those of `peers`.
+ * at getting more keys than a member's caches hold. `--only`, `--runs` and `--scale` are those of `peers`.
  */
 import { parseArgs } from 'node:util';
 import { COST_HEAD, costCells, rateOf } from './columns.ts';
-import { ENTRIES, withContenders } from './contenders.ts';
+import { ENTRIES, installed, withContenders } from './contenders.ts';
 import { chosen, positive } from './peer-cli.ts';
-import { PEER_HEAD, peerRow } from './peer-tables.ts';
-import { type Cells, figure, printRows } from './results.ts';
+import { peerHead, peerRows } from './peer-tables.ts';
+import { combineRuns, repeat, RUNS_OPTION } from './repeats.ts';
+import { type Cells, figure, printTable } from './results.ts';
 import { runLine, runTurn, type Contender, type Turn } from './turns.ts';
 import { largeWorkload, type Request } from './workloads.ts';
 
@@ -22,13 +23,14 @@ interface Sustained {
 
 const { values: options } = parseArgs({
   options: {
+    ...RUNS_OPTION,
     only: { type: 'string', default: 'client-nosearch,etcd' },
     seconds: { type: 'string', default: '60' },
     scale: { type: 'string', default: '1' },
   },
 });
 const seconds = Math.ceil(positive('seconds', options.seconds));
-const entries = chosen(ENTRIES, options.only);
+const entries = installed(chosen(ENTRIES, options.only));
 const { keys, putAt, puts, gets } = largeWorkload(positive('scale', options.scale));
 
 /** A put starts when another is answered, so the puts that start in a second are that second's rate. */
@@ -64,14 +66,19 @@ function figuresOf({ turn, putsBySecond }: Sustained, etcd: Turn | undefined): C
   ];
 }
 
-await withContenders(entries, async (contenders) => {
+async function measure(contenders: readonly Contender[]): Promise<Record<'sustained' | 'uncached', Cells[]>> {
   const results = new Map<string, Sustained>();
   for (const contender of contenders) results.set(contender.name, await sustain(contenders, contender));
   const rows = entries.flatMap(({ name, title }) => {
     const result = results.get(name);
     return result ? [[`put for ${seconds} s`, title, ...figuresOf(result, results.get('etcd')?.turn)]] : [];
   });
-  printRows('sustained', [[...HEAD, ...COST_HEAD], ...rows]);
   const rounds = await runLine(contenders, gets, seconds * GET_SHARE);
-  printRows('uncached', [PEER_HEAD, ...entries.map((entry) => peerRow(gets, rounds, entry))]);
-});
+  return {
+    sustained: [[...HEAD, ...COST_HEAD], ...rows],
+    uncached: [peerHead(entries), ...peerRows(entries, gets, rounds)],
+  };
+}
+
+const runs = await repeat(options.runs, () => withContenders(entries, measure));
+for (const name of ['sustained', 'uncached'] as const) printTable(name, combineRuns(runs.map((run) => run[name])));

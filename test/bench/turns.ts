@@ -7,7 +7,6 @@ import { until } from '../cluster/harness/member-harness.ts';
 import { cpuMicros as ownCpuMicros } from './load.ts';
 import { MEMBERS, type PeerClient, type PeerSystem } from './peer-system.ts';
 import { cpuMicros } from './processes.ts';
-import { middleOf, type Ratio } from './ratios.ts';
 import type { Line, Request, Traffic } from './workloads.ts';
 
 export interface Contender {
@@ -20,8 +19,6 @@ export interface Turn {
   readonly keys: number;
   readonly seconds: number;
   readonly latenciesMs: readonly number[];
-  /** CPU time of all members until the last response. */
-  readonly answeredMicros: number;
   /** CPU time of all members until they have indexed the writes and are idle. */
   readonly settledMicros: number;
   readonly clientMicros: number;
@@ -40,6 +37,8 @@ interface Route {
 }
 
 const ROUNDS_MIN = 2;
+/** Enough to open the connections of a system that is compiled ahead of time. */
+const WARM_UP_MS = 500;
 /** The window covers etcd's commit interval. Three members may use two ticks of `/proc`, for heartbeats and rounding. */
 const IDLE = { windowMs: 100, microsPerMember: 25_000 / MEMBERS };
 
@@ -56,20 +55,31 @@ export async function runPreload(contenders: readonly Contender[], preload: read
   await Promise.all([...systems].map(load));
 }
 
-/** Runs a round to warm up, and then measures at least `roundsMin`, until about `seconds` have passed in all. */
+/** Warms the contenders up, and then measures at least `roundsMin`, until about `seconds` have passed. */
 export async function runLine(
   contenders: readonly Contender[],
   line: Line,
   seconds: number,
   { spread, roundsMin = ROUNDS_MIN }: Pick<Route, 'spread'> & { readonly roundsMin?: number } = {},
 ): Promise<Round[]> {
-  if (!contenders.some(({ client }) => supports(client, line))) return [];
+  const taking = contenders.filter(({ client }) => supports(client, line));
+  if (taking.length === 0) return [];
+  for (const contender of taking) {
+    const clients = taking.filter(({ system }) => system === contender.system).length;
+    const route = { position: contenders.indexOf(contender), firstMember: 0 };
+    await runTurn(contender, line, requestsFor(line, (contender.system.warmUpMs ?? WARM_UP_MS) / clients), route);
+  }
   const startMs = performance.now();
   const rounds: Round[] = [];
   const nextRoundFits = (): boolean => (performance.now() - startMs) * (1 + 1 / rounds.length) < seconds * 1_000;
-  while (rounds.length <= roundsMin || nextRoundFits())
+  while (rounds.length < roundsMin || nextRoundFits())
     rounds.push(await runRound(contenders, line, rounds.length, spread));
-  return rounds.slice(1);
+  return rounds;
+}
+
+function* requestsFor(line: Line, ms: number): Generator<Request> {
+  const endMs = performance.now() + ms;
+  while (performance.now() < endMs) for (const request of line.nextTurn()) if (performance.now() < endMs) yield request;
 }
 
 function supports(client: PeerClient, { needs }: Line): boolean {
@@ -109,15 +119,14 @@ export async function runTurn(
   await Promise.all(Array.from({ length: line.inFlight }, lane));
   const seconds = (performance.now() - startMs) / 1_000;
   const clientMicros = ownCpuMicros() - ownBefore;
-  const answeredMicros = cpuMicros(system.pids) - before;
   await settle(system, line);
   const settledMicros = cpuMicros(system.pids) - before;
   const keys = sent * line.keysPerRequest;
-  return { keys, seconds, latenciesMs, answeredMicros, settledMicros, clientMicros };
+  return { keys, seconds, latenciesMs, settledMicros, clientMicros };
 }
 
 /** Waits for indexing and compaction, which would otherwise slow the next contender's turn. */
-async function settle({ pids, isIndexed }: PeerSystem, { writes }: Traffic): Promise<void> {
+export async function settle({ pids, isIndexed }: PeerSystem, { writes }: Pick<Traffic, 'writes'>): Promise<void> {
   await until('the members have indexed all writes and are idle', async () => {
     if (writes && (await isIndexed?.()) === false) return false;
     const before = cpuMicros(pids);
@@ -132,11 +141,4 @@ export function turnsOf(rounds: readonly Round[], name: string): Turn[] {
 
 export function total(turns: readonly Turn[], field: Exclude<keyof Turn, 'latenciesMs'>): number {
   return turns.reduce((sum, turn) => sum + turn[field], 0);
-}
-
-/** The median and range of one contender's time divided by another's in the same round, if both took part. */
-export function timeRatio(rounds: readonly Round[], dividend: string, divisor: string): Ratio | undefined {
-  if (!rounds.some((round) => round.has(dividend) && round.has(divisor))) return undefined;
-  const ratios = rounds.map((round) => (round.get(dividend)?.seconds ?? NaN) / (round.get(divisor)?.seconds ?? NaN));
-  return { middle: middleOf(ratios), least: Math.min(...ratios), most: Math.max(...ratios) };
 }

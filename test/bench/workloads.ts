@@ -42,7 +42,7 @@ export interface LargeWorkload {
   readonly gets: Line;
 }
 
-const VALUE_BYTES = 1024;
+export const VALUE_BYTES = 1024;
 const EXISTING_KEYS = 6_000;
 /** 195 MiB of values. A member has two caches of 32 MiB, and at most two write buffers of 56 MiB. */
 const UNCACHED_KEYS = 200_000;
@@ -50,7 +50,7 @@ const GETS_PER_TURN = 2_000;
 const CONCURRENT = { inFlight: 64, keysPerRequest: 1 };
 /** A line with its own keys repeats this many draws, so that only the drawn keys need to exist. */
 const ALIKE_DRAWS = 3_000;
-const BATCH_KEYS = 64;
+export const BATCH_KEYS = 64;
 const VOCABULARY_WORDS = 10_000;
 /** YCSB's default. */
 const ZIPF_EXPONENT = 0.99;
@@ -165,11 +165,11 @@ function getOf(key: string): Request {
 }
 
 /** An odd multiplier permutes the 32-bit integers, so keys are distinct and not written in their sort order. */
-function keyAt(index: number): string {
+export function keyAt(index: number): string {
   return (Math.imul(index, 0x9e3779b1) >>> 0).toString(16).padStart(8, '0');
 }
 
-function checkSize(bytes: number, keys: number): void {
+export function checkSize(bytes: number, keys: number): void {
   if (bytes < keys * VALUE_BYTES) throw new Error('a value is missing');
 }
 

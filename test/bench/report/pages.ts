@@ -3,20 +3,17 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { filled } from '../../../main/scripts/reference.ts';
-import { bestAndWorst } from '../ratios.ts';
 import type { Cells, Table } from '../results.ts';
+import { drawChart } from './chart.ts';
 import { KINDS, RUNS, type Run } from './runs.ts';
+import { summaryOf } from './summary.ts';
 
 const ROOT = join(import.meta.dirname, '../../..');
 const RESULTS_FILE = join(import.meta.dirname, 'results.jsonl');
+export const CHART_FILE = join(ROOT, 'docs/screens/failure.svg');
 export const PAGES = ['docs/benchmarks.md', 'README.md'] as const;
 /** The tables whose headlines the README shows, in its order. */
-const HEADLINES = ['start', 'typing', 'peers', 'peers-nosearch', 'slow-link', 'query', 'files', 'merkle', 'placement'];
-/** The tables whose headlines are their best and worst rows. */
-const EXTREMES = new Map([
-  ['peers', 'throughput relative to etcd'],
-  ['peers-nosearch', 'in a bucket without search'],
-]);
+const HEADLINES = ['start', 'typing', 'slow-link', 'query', 'files', 'merkle', 'placement'];
 
 export interface Result extends Table {
   /** Absent if the figures do not depend on the machine. */
@@ -26,7 +23,6 @@ export interface Result extends Table {
 /** The latest result of each table, by its name. */
 export type Results = ReadonlyMap<string, Result>;
 
-/** Skips a last line that is still being written. */
 export function readTables(file: string): Result[] {
   const lines = readFileSync(file, 'utf8').split('\n').slice(0, -1);
   return lines.map((line) => JSON.parse(line) as Result);
@@ -41,6 +37,7 @@ export function saveResults(added: readonly Result[]): void {
   const results = new Map(readResults());
   for (const result of added) results.set(result.name, mergeResult(results.get(result.name), result));
   writeFileSync(RESULTS_FILE, [...results.values()].map((result) => `${JSON.stringify(result)}\n`).join(''));
+  for (const { chart } of added) if (chart !== undefined) writeFileSync(CHART_FILE, drawChart(chart));
   for (const page of PAGES) {
     const path = join(ROOT, page);
     writeFileSync(path, withResults(readFileSync(path, 'utf8'), results));
@@ -56,8 +53,7 @@ export function mergeResult(saved: Result | undefined, { isPartial, ...added }: 
     const isOfWorkload = ([first]: Cells): boolean => first === workload;
     return (added.rows.some(isOfWorkload) ? added.rows : kept).filter(isOfWorkload);
   });
-  const what = EXTREMES.get(added.name);
-  return { ...added, rows, headlines: what === undefined ? [] : bestAndWorst(rows, what) };
+  return { ...added, rows };
 }
 
 /** The pages name the machine of the comparison with etcd. Every result from another machine is labelled. */
@@ -74,6 +70,7 @@ export function withResults(page: string, results: Results): string {
   const machine = resultOf('peers').machine ?? '';
   return filled(page, ([name = '']) => {
     if (name === 'machine') return [['machine'], [machine]];
+    if (name === 'summary') return summaryOf(resultOf('peers').rows, resultOf('faults').rows);
     if (name === 'runs') return [['kind', 'minutes in all', 'benchmarks'], ...KINDS.map(runRow)];
     if (name === 'figures') {
       const shown = HEADLINES.map(resultOf);

@@ -16,16 +16,12 @@ export interface Run {
 }
 
 export const RUNS: readonly Run[] = [
-  {
-    name: 'peers',
-    kind: 'short',
-    minutes: 4,
-    command:
-      'bench peers --seconds 8 --rounds 5 --only client,http,client-nosearch,http-nosearch,client-release,http-release,etcd',
-    tables: ['peers', 'peers-nosearch', 'peers-release'],
-  },
-  { name: 'sustained', kind: 'short', minutes: 2.5, command: 'bench sustained', tables: ['sustained', 'uncached'] },
-  { name: 'six', kind: 'short', minutes: 1.5, command: 'bench six --seconds 10 --only client,client-release' },
+  { name: 'peers', kind: 'long', minutes: 12, command: 'bench peers --only client,http,client-nosearch,couchdb,etcd' },
+  { name: 'faults', kind: 'long', minutes: 15, command: 'bench faults' },
+  { name: 'client-waits', kind: 'short', minutes: 1, command: 'bench client-waits' },
+  { name: 'idle', kind: 'long', minutes: 5, command: 'bench idle' },
+  { name: 'sustained', kind: 'long', minutes: 8, command: 'bench sustained', tables: ['sustained', 'uncached'] },
+  { name: 'six', kind: 'short', minutes: 3, command: 'bench six' },
   { name: 'start', kind: 'short', minutes: 0.5, command: 'bench start' },
   { name: 'typing', kind: 'short', minutes: 1, command: 'bench typing', env: { RINGLEAF_BENCH_ROUNDS: '3' } },
   { name: 'query', kind: 'short', minutes: 0.5, command: 'bench query 20000' },

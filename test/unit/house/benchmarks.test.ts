@@ -3,8 +3,11 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { mergeResult, PAGES, readResults, withResults } from '../../bench/report/pages.ts';
+import { combineRuns } from '../../bench/repeats.ts';
+import { drawChart } from '../../bench/report/chart.ts';
+import { CHART_FILE, mergeResult, PAGES, readResults, withResults } from '../../bench/report/pages.ts';
 import { RUNS, tablesOf } from '../../bench/report/runs.ts';
+import { TABLES_FILE } from '../../bench/results.ts';
 import { pageAt, pages, ROOT } from './documents.ts';
 
 const RUNNER = join(ROOT, 'test/bench/run.ts');
@@ -35,7 +38,10 @@ test('an unknown benchmark is an error that lists the names', () => {
 test('the page has a block for each table of the report, and names the command of each long run', () => {
   const { text } = pageAt('docs/benchmarks.md');
   const tables = RUNS.flatMap(tablesOf).toSorted();
-  assert.deepEqual(captures(text, /<!-- generated: (.*) -->/g).toSorted(), [...tables, 'machine', 'runs'].toSorted());
+  assert.deepEqual(
+    captures(text, /<!-- generated: (.*) -->/g).toSorted(),
+    [...tables, 'machine', 'runs', 'summary'].toSorted(),
+  );
   assert.deepEqual([...readResults().keys()].toSorted(), tables);
   assert.deepEqual(
     captures(text, /npm run bench -- report ([a-z-]+)/g).toSorted(),
@@ -45,15 +51,16 @@ test('the page has a block for each table of the report, and names the command o
 
 test('the pages show the saved results', () => {
   for (const { text } of PAGES.map(pageAt)) assert.equal(withResults(text, readResults()), text);
+  assert.equal(readFileSync(CHART_FILE, 'utf8'), drawChart(readResults().get('faults')!.chart!));
 });
 
-test('a cell holds at most one number, without its unit', () => {
+test('a cell holds at most one number and its range, without its unit', () => {
   const cells = [...readResults().values()].flatMap(({ rows: [head = [], ...body], headlines }) => [
     ...body.flatMap((row) => row.filter((_, at) => at > 0 && head[at] !== 'through')),
     ...headlines.flatMap((row) => row.slice(1)),
   ]);
   assert.deepEqual(
-    cells.filter((cell) => !/^(?:-?[\d,]+(?:\.\d+)?|\D*)$/.test(cell)),
+    cells.filter((cell) => !/^(?:-?[\d,]+(?:\.\d+)?(?: \([\d,.]+–[\d,.]+\))?|\D*)$/.test(cell)),
     [],
   );
 });
@@ -77,7 +84,7 @@ test('both pages label a result from another machine, but no counts', () => {
   );
 });
 
-test('a repeated workload replaces its own rows, and the best and the worst ratio follow', () => {
+test('a repeated workload replaces its own rows', () => {
   const head = ['requests', 'through', 'ratio to etcd'];
   const rowsOf = (line: string, ratio: string) => [
     [line, 'HTTP', ratio],
@@ -86,15 +93,23 @@ test('a repeated workload replaces its own rows, and the best and the worst rati
   const rows = [head, ...rowsOf('puts', '0.27'), ...rowsOf('gets', '0.10'), ...rowsOf('batches', '2.00')];
   const saved = { name: 'peers', machine: 'desk', headlines: [], rows };
   const added = { ...saved, rows: [head, ...rowsOf('gets', '10.00')], isPartial: true } as const;
-  assert.deepEqual(mergeResult(saved, added), {
-    ...saved,
-    rows: rows.with(3, ['gets', 'HTTP', '10.00']),
-    headlines: [
-      ['best throughput relative to etcd: gets (HTTP)', '10.00'],
-      ['worst throughput relative to etcd: puts (HTTP)', '0.27'],
-    ],
-  });
+  assert.deepEqual(mergeResult(saved, added), { ...saved, rows: rows.with(3, ['gets', 'HTTP', '10.00']) });
   assert.deepEqual(mergeResult({ ...saved, machine: 'laptop' }, added).rows, added.rows);
   assert.deepEqual(mergeResult({ ...saved, rows: rows.with(0, ['other columns']) }, added).rows, added.rows);
-  assert.deepEqual(mergeResult(undefined, { ...added, rows: [head] }).headlines, []);
+});
+
+test('runs combine to their median and range', () => {
+  const runs = [
+    ['put', '900', '1.01', '0', ''],
+    ['put', '12,000', '0.62', '0', ''],
+    ['put', '1,000', '0.70', '0', ''],
+  ];
+  assert.deepEqual(combineRuns(runs.map((row) => [row])), [['put', '1,000 (900–12,000)', '0.70 (0.62–1.01)', '0', '']]);
+});
+
+test('a missing peer is named with its installation, and the report refuses to run without it', () => {
+  const env = { ...process.env, PATH: '', [TABLES_FILE]: 'unused' };
+  const { status, stderr } = spawnSync(process.execPath, [RUNNER, 'faults'], { encoding: 'utf8', env });
+  assert.equal(status, 1);
+  assert.match(stderr, /couchdb is not installed. To install it: micromamba/);
 });
