@@ -11,7 +11,7 @@ import { cpuRatioCell, rateOf, ratioCell } from './columns.ts';
 import { chosen, positive } from './peer-cli.ts';
 import { combineRuns, repeat, RUNS_OPTION } from './repeats.ts';
 import { type Cells, figure, printTable } from './results.ts';
-import { RINGLEAF_CLIENTS, startRingleaf, type Ringleaf } from './ringleaf.ts';
+import { RINGLEAF_CLIENTS, startRingleaf } from './ringleaf.ts';
 import { runLine, runPreload, turnsOf, type Contender } from './turns.ts';
 import { preloadOf, workloads } from './workloads.ts';
 
@@ -36,13 +36,13 @@ async function measure(checkouts: readonly (readonly [string, string])[]): Promi
   const { preload, lines } = workloads(scale);
   const selected = chosen(lines, options.lines);
   const dir = await temporaryDir();
-  const teams = new Map<string, Ringleaf>();
+  const teams = new Map(checkouts.map(([side, checkout]) => [side, startRingleaf(join(dir, side), checkout)]));
   try {
-    for (const [side, checkout] of checkouts) teams.set(side, await startRingleaf(join(dir, side), checkout));
+    await Promise.all(teams.values());
     const contenders: Contender[] = [];
     for (const { name, open } of clients)
-      for (const [side, system] of teams)
-        contenders.push({ name: `${side} ${name}`, system, client: await open(system) });
+      for (const [side, team] of teams)
+        contenders.push({ name: `${side} ${name}`, system: await team, client: await open(await team) });
     await runPreload(contenders, preloadOf(preload, selected));
     for (const line of selected) {
       const rounds = await runLine(contenders, line, seconds);
@@ -55,7 +55,7 @@ async function measure(checkouts: readonly (readonly [string, string])[]): Promi
     }
     return rows;
   } finally {
-    await Promise.all([...teams.values()].map((team) => team.stop()));
+    await Promise.allSettled([...teams.values()].map(async (team) => (await team).stop()));
     await removeDir(dir);
   }
 }
