@@ -17,6 +17,10 @@ interface Backup extends Route {
   readonly settings: Map<string, Promise<BucketSettings>>;
 }
 
+interface Acknowledgement extends Partial<Written> {
+  readonly copies?: readonly { readonly role: string }[];
+}
+
 interface Read<R> {
   readonly bucket: string;
   readonly options: ReadOptions & OwnCopy;
@@ -38,9 +42,12 @@ export class HedgedReads {
     this.#primary = primary;
   }
 
-  /** `needed` is 1 despite `w` after a fallback, and in a team on one machine. */
-  recordWrite(bucket: string, { w }: WriteOptions, { needed }: Partial<Written>): void {
-    const quorum = needed === 1 ? 1 : w;
+  /**
+   * `needed` is 1 despite `w` after a fallback, and in a team on one machine. A sloppy quorum counts as 1 too, because
+   * the other owners may all lack the write.
+   */
+  recordWrite(bucket: string, { w }: WriteOptions, { needed, copies = [] }: Acknowledgement): void {
+    const quorum = needed === 1 || copies.some(({ role }) => role === 'fallback') ? 1 : w;
     if (quorum === undefined || !this.#primary.connection.hasSeveral) return;
     const name = bucket.normalize('NFC');
     this.#writeQuorums.set(name, (this.#writeQuorums.get(name) ?? new Set()).add(quorum));

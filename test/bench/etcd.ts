@@ -87,6 +87,8 @@ export async function startEtcd(dir: string): Promise<Cluster> {
     async restart(index) {
       children[index] = start(index);
       sessions[index] = await connected(portOf(index));
+      // etcd listens before it has replayed its log.
+      await post(index, 'maintenance/status', {});
     },
     async countKeys(index) {
       const all = { key: btoa('\0'), range_end: btoa('\0'), count_only: true, serializable: true };

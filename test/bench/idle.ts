@@ -13,7 +13,8 @@ import { parseArgs } from 'node:util';
 import { build } from '../../main/scripts/build.ts';
 import { removeDir, temporaryDir } from '../cluster/harness/member-harness.ts';
 import { NamespaceLab } from '../cluster/harness/namespace-lab.ts';
-import { findProgram, installAdvice, isRoot, requireProgram } from '../provide/programs.ts';
+import { installAdvice, isRoot, requireProgram } from '../provide/programs.ts';
+import { installed } from './contenders.ts';
 import { cpuSeconds, memoryOf } from './files/usage.ts';
 import { startRingleaf, startSyncthing, type Site, type Team } from './idle/teams.ts';
 import { printTable, spreadCell, type Cells } from './results.ts';
@@ -60,11 +61,9 @@ function parseCount(option: string, text: string): number {
 }
 
 function findSyncthing(): readonly System[] {
-  const program = findProgram('syncthing');
-  if (program === undefined) {
-    console.error(`Syncthing is missing, so its rows are left out. To provide it: ${installAdvice(['syncthing'])}`);
-    return [];
-  }
+  const needs = { program: 'syncthing', install: installAdvice(['syncthing']) };
+  if (installed([{ title: 'Syncthing', needs }]).length === 0) return [];
+  const program = requireProgram(needs.program);
   const version = /v([\d.]+)/.exec(execFileSync(program, ['--version']).toString())?.[1] ?? '';
   return [{ name: `Syncthing ${version}`, discoveryPort: 21_027, start: (site) => startSyncthing(site, program) }];
 }

@@ -19,7 +19,7 @@ const { values: options } = parseArgs({
     only: { type: 'string', default: 'client,http,couchdb,etcd' },
     lines: { type: 'string' },
     seconds: { type: 'string', default: '5' },
-    rounds: { type: 'string', default: '2' },
+    rounds: { type: 'string', default: '4' },
     scale: { type: 'string', default: '1' },
     text: { type: 'boolean', default: false },
     'one-member': { type: 'boolean', default: false },

@@ -20,7 +20,7 @@ import { MdnsExchange } from './mdns-exchange.ts';
 import type { ExchangeInit } from './mdns-exchange.ts';
 
 export interface MdnsInit extends ExchangeInit {
-  /** Defaults to 10 s. Must exceed `LOOPBACK_TIMEOUT_MS`. */
+  /** Defaults to 10 s, and is rounded up to whole polls. Below `LOOPBACK_TIMEOUT_MS`, deaf interfaces go unnoticed. */
   readonly queryEveryMs?: number;
   readonly log: NetLog;
 }

@@ -101,6 +101,8 @@ async function findByMdns({ invite, mdns, log }: SearchInit, signal: AbortSignal
   const listener = new Mdns({
     service: teamTags(invite.teamId).mdnsService,
     log,
+    // An idle team seldom responds, so only another query makes up for a lost packet.
+    queryEveryMs: AGAIN_AFTER_MS,
     addresses: () => [],
     onFound: (member, addresses) => {
       if (member === invite.inviter) resolve(addresses);

@@ -21,7 +21,8 @@ async function serve(t: TestContext, token: string) {
     if (key === 'refused' && token !== 'a') return { status: 403, code: 'FORBIDDEN' };
     const siblings = [{ value: JSON.stringify(token), encoding: 'utf8' }];
     const needed = key === 'one-copy' ? 1 : 2;
-    return { status: 200, context: 'c', siblings, needed, ...(key === 'stale' && { maybeStale: true }) };
+    const copies = [{ role: 'primary' }, { role: key === 'hinted' ? 'fallback' : 'primary' }];
+    return { status: 200, context: 'c', siblings, needed, copies, ...(key === 'stale' && { maybeStale: true }) };
   };
   const respond = (method: string, path: string, sent: string): (object & { status?: number })[] => {
     const [bucket = '', route, key = ''] = path.split('/').slice(3);
@@ -77,10 +78,11 @@ describe('while the member in use is paused', { concurrency: true }, () => {
     const { a, b, client, bucket } = await setUp(t);
     await client.session().bucket('weak').put('k', 1, { w: 1 });
     await client.bucket('fallback').put('one-copy', 1, { fallback: true });
+    await client.bucket('sloppy').put('hinted', 1);
     const resume = a.pause();
     const writing = bucket.put('written', 'v', { ifAbsent: true });
     const reads = [
-      ...['r1', 'w1', 'n5', 'weak', 'fallback'].map((name) => client.bucket(name).get('k')),
+      ...['r1', 'w1', 'n5', 'weak', 'fallback', 'sloppy'].map((name) => client.bucket(name).get('k')),
       ...['written', 'stale', 'refused'].map((key) => bucket.get(key)),
       bucket.get('k', { r: 'one' }),
       bucket.get('k', { ownCopy: true }),
