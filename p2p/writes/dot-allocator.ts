@@ -29,11 +29,6 @@ export class DotAllocator {
     this.#leasedThrough = this.#next - 1;
   }
 
-  /** Whether `ready` would call back at once. */
-  get isReady(): boolean {
-    return this.#waiting.length === 0 && this.#next <= this.#leasedThrough;
-  }
-
   start(): void {
     this.#lease();
   }
@@ -44,7 +39,7 @@ export class DotAllocator {
    */
   ready(then: (counter: number) => void): () => void {
     if (this.#leasedThrough - this.#next < this.#kernel.config.dotLease / 2) this.#lease();
-    if (this.isReady) {
+    if (this.#waiting.length === 0 && this.#next <= this.#leasedThrough) {
       this.#issue(then);
       return () => undefined;
     }

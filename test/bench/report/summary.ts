@@ -14,7 +14,9 @@ export function summaryOf(peers: readonly Cells[], faults: readonly Cells[]): Ce
     .filter(([title = '']) => /^(?:frozen|restarting|memory)/.test(title))
     .map(([title = '', ...cells]) => {
       // A median of 0 could hide failed requests.
-      const [ringleaf = '', couchdb = '', follower = '', leader] = title.includes('failed') ? cells : cells.map(medianOf);
+      const [ringleaf = '', couchdb = '', follower = '', leader] = title.includes('failed')
+        ? cells
+        : cells.map(medianOf);
       return title.startsWith('frozen')
         ? [`one member ${title}`, ringleaf, couchdb, `${follower}; its leader: ${leader}`]
         : [title, ringleaf, couchdb, follower];

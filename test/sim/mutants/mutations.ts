@@ -27,11 +27,9 @@ function changed(bytes: Uint8Array, change: (object: KeyObject) => KeyObject): U
   return encodeObject(change(decodeObject(bytes)));
 }
 
-/** Alters the objects that a replica is asked to store, singly or in a group. */
+/** Alters the object that a replica is asked to store. */
 function changeCopies(message: Message, change: (object: KeyObject) => KeyObject): Message {
-  if (message.kind === 'replicate') return { ...message, object: changed(message.object, change) };
-  if (message.kind !== 'replicate-group') return message;
-  return { ...message, copies: message.copies.map((copy) => ({ ...copy, object: changed(copy.object, change) })) };
+  return message.kind === 'replicate' ? { ...message, object: changed(message.object, change) } : message;
 }
 
 function onlyLast(object: KeyObject): KeyObject {
@@ -103,8 +101,6 @@ export function claimAll(message: Message): Message {
 }
 
 export function mergedAcrossKeys(message: Message): Message {
-  if (message.kind === 'replicate-group')
-    return { ...message, copies: message.copies.map((copy) => ({ ...copy, key: 'k1' })) };
   return message.kind === 'replicate' && message.key !== 'k1' ? { ...message, key: 'k1' } : message;
 }
 
@@ -173,8 +169,6 @@ export function forgetContext(event: Event): Event {
 }
 
 export function isFromDisk(event: Event): Event {
-  if (event.kind === 'answered' && event.answer.kind === 'objects')
-    return { ...event, answer: { ...event.answer, objects: event.answer.objects.map(() => 'absent' as const) } };
   return event.kind === 'read' ? { ...event, object: undefined } : event;
 }
 
@@ -359,11 +353,6 @@ export function commitsFirstKey(effect: Effect): Effect {
   if (effect.kind !== 'commit') return effect;
   const first = effect.batch.find(({ kind }) => kind === 'object');
   return { ...effect, batch: effect.batch.filter((mutation) => mutation.kind !== 'object' || mutation === first) };
-}
-
-/** Defect: a replica stores only the first copy of a group, and acknowledges all. */
-export function storesFirstCopy(message: Message): Message {
-  return message.kind === 'replicate-group' ? { ...message, copies: message.copies.slice(0, 1) } : message;
 }
 
 /** Defect: a round stores only its first write, and succeeds for all. */
