@@ -46,7 +46,7 @@ export const RUNS: readonly Run[] = [
   },
   { name: 'search', kind: 'long', minutes: 2, command: 'bench search 100000', tables: ['search', 'search-index'] },
   { name: 'search-ring', kind: 'long', minutes: 2, command: 'bench search-ring' },
-  { name: 'ringchange', kind: 'long', minutes: 3.5, command: 'bench ringchange 4000 --quiet-s 15 --any-latency' },
+  { name: 'ringchange', kind: 'long', minutes: 6, command: 'bench ringchange 8000 --quiet-s 15 --any-latency' },
   {
     name: 'largering',
     kind: 'long',
