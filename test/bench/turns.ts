@@ -39,6 +39,8 @@ interface Route {
 const ROUNDS_MIN = 2;
 /** Enough to open the connections of a system that is compiled ahead of time. */
 const WARM_UP_MS = 500;
+/** V8 optimizes code after a number of calls, which lone requests take longer to reach. */
+const LONE_WARM_UP_FACTOR = 4;
 /** The window covers etcd's commit interval. Three members may use two ticks of `/proc`, for heartbeats and rounding. */
 const IDLE = { windowMs: 100, microsPerMember: 25_000 / MEMBERS };
 
@@ -67,7 +69,8 @@ export async function runLine(
   for (const contender of taking) {
     const clients = taking.filter(({ system }) => system === contender.system).length;
     const route = { position: contenders.indexOf(contender), firstMember: 0 };
-    await runTurn(contender, line, requestsFor(line, (contender.system.warmUpMs ?? WARM_UP_MS) / clients), route);
+    const ms = (contender.system.warmUpMs ?? WARM_UP_MS) * (line.inFlight === 1 ? LONE_WARM_UP_FACTOR : 1);
+    await runTurn(contender, line, requestsFor(line, ms / clients), route);
   }
   const startMs = performance.now();
   const rounds: Round[] = [];
