@@ -16,7 +16,7 @@ export interface Run {
 }
 
 export const RUNS: readonly Run[] = [
-  { name: 'peers', kind: 'long', minutes: 12, command: 'bench peers --scale 0.5' },
+  { name: 'peers', kind: 'long', minutes: 15, command: 'bench peers --scale 0.5' },
   { name: 'faults', kind: 'long', minutes: 17, command: 'bench faults' },
   { name: 'client-waits', kind: 'short', minutes: 1, command: 'bench client-waits' },
   { name: 'idle', kind: 'long', minutes: 5, command: 'bench idle' },
@@ -46,7 +46,7 @@ export const RUNS: readonly Run[] = [
   },
   { name: 'search', kind: 'long', minutes: 2, command: 'bench search 100000', tables: ['search', 'search-index'] },
   { name: 'search-ring', kind: 'long', minutes: 2, command: 'bench search-ring' },
-  { name: 'ringchange', kind: 'long', minutes: 6, command: 'bench ringchange 8000 --quiet-s 15 --any-latency' },
+  { name: 'ringchange', kind: 'long', minutes: 7, command: 'bench ringchange 8000 --quiet-s 15 --any-latency' },
   {
     name: 'largering',
     kind: 'long',
