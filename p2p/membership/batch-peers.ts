@@ -1,7 +1,7 @@
 /**
  * Knows which peers understand a message for several keys: `batch` since release 0.3, `list-some` since 0.6, or
- * `read-group` since 0.7. Older releases drop unknown messages, so a peer gets the earlier ones until it has said
- * otherwise on the current connection. It is queried only when the newer message would help.
+ * `read-group` and `replicate-group` since 0.7. Older releases drop unknown messages, so a peer gets the earlier ones
+ * until it has said otherwise on the current connection. It is queried only when the newer message would help.
  *
  *     A ── accepts-batches ──────────► B      both now send batches
  *     A ◄── accepts-batches, reply ─── B
@@ -14,7 +14,7 @@ import type { MessageOf } from '../wire/message.ts';
 const FIRST_PAUSE_MS = 2_000;
 const PAUSE_GROWTH = 4;
 
-type Greeting = 'accepts-batches' | 'accepts-read-group' | 'accepts-list-some';
+type Greeting = 'accepts-batches' | 'accepts-read-group' | 'accepts-replicate-group' | 'accepts-list-some';
 
 export class BatchPeers {
   readonly #kernel: Kernel;

@@ -27,6 +27,7 @@ export class Core {
   readonly peerStats: PeerStats;
   readonly batchPeers: BatchPeers;
   readonly groupPeers: BatchPeers;
+  readonly putGroupPeers: BatchPeers;
   readonly listPeers: BatchPeers;
 
   constructor(init: CoreInit) {
@@ -48,6 +49,7 @@ export class Core {
     this.fencing = new Fencing(this.kernel, this.team);
     this.batchPeers = new BatchPeers(this.kernel, 'accepts-batches');
     this.groupPeers = new BatchPeers(this.kernel, 'accepts-read-group');
+    this.putGroupPeers = new BatchPeers(this.kernel, 'accepts-replicate-group');
     this.listPeers = new BatchPeers(this.kernel, 'accepts-list-some');
     this.peerStats = new PeerStats(this.kernel, this.team, init.release ?? '');
   }

@@ -89,9 +89,7 @@ const HANDLERS: Handlers = {
   'accepts-batches': ({ core }, from, message) => core.batchPeers.receive(from, message),
   'accepts-groups': confirmReadHashes,
   'accepts-read-group': ({ core }, from, message) => core.groupPeers.receive(from, message),
-  'accepts-replicate-group': ({ core }, from, { kind, isReply }) => {
-    if (!isReply) core.kernel.send(from, 'quorum', { kind, isReply: true });
-  },
+  'accepts-replicate-group': ({ core }, from, message) => core.putGroupPeers.receive(from, message),
   'accepts-list-some': ({ core }, from, message) => core.listPeers.receive(from, message),
   'accepts-packed': ({ peers }, from, message) => peers.packed.receiveSupport(from, message),
 };

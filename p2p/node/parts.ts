@@ -58,6 +58,7 @@ import { CopyCheck } from '../writes/copy-check.ts';
 import { DotAllocator } from '../writes/dot-allocator.ts';
 import { PutCoordinator } from '../writes/put-coordinator.ts';
 import { PutRouter } from '../writes/put-forward.ts';
+import { PutGroups } from '../writes/put-groups.ts';
 import { ClientRequests } from './client-requests.ts';
 import type { Core } from './core.ts';
 import { IndexQueryRouter } from './index-query-router.ts';
@@ -356,6 +357,8 @@ export class RequestParts {
   readonly coverage: Coverage;
   readonly gets: GetCoordinator;
   readonly getGroups: GetGroups;
+  readonly puts: PutCoordinator;
+  readonly putGroups: PutGroups;
   readonly histories: HistoryReader;
   readonly indexQueries: IndexQueryRouter;
   readonly clients: ClientRequests;
@@ -387,7 +390,20 @@ export class RequestParts {
       departures: members.departures,
       isLost,
     });
-    const router = new PutRouter(kernel, team, puts);
+    this.puts = puts;
+    this.putGroups = new PutGroups({
+      kernel,
+      team,
+      fencing,
+      replica,
+      puts,
+      dotAllocator,
+      confirmations,
+      isStable: (primaries) =>
+        team.departed === undefined && !members.departures.isClosed && gets.planner.isStable(primaries),
+      acceptsGroups: (peer) => core.putGroupPeers.accepts(peer),
+    });
+    const router = new PutRouter(kernel, team, puts, this.putGroups);
 
     this.coverage = new Coverage(kernel, team, fencing, {
       trees: repair.trees,

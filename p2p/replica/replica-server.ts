@@ -7,17 +7,17 @@ import { PARTS_BUCKET } from '../buckets.ts';
 import { MalformedError } from '../bytes/byte-reader.ts';
 import { clockHash, decodeObject } from '../causality/object-codec.ts';
 import type { KeyObject } from '../causality/sibling.ts';
+import { EMPTY_OBJECT } from '../causality/key-object.ts';
+import { latestStamp } from '../causality/stamp.ts';
 import type { Fencing } from '../fencing/fencing.ts';
-import { forEachLimit } from '../kernel/for-each-limit.ts';
 import type { Answer, Kernel, ReadFailure } from '../kernel/kernel.ts';
 import type { Departures } from '../membership/departures.ts';
 import type { TeamState } from '../membership/team-state.ts';
 import type { KeyRef, MemberId } from '../types.ts';
-import { KEYS_IN_GROUP } from '../wire/limits.ts';
 import type { MessageOf } from '../wire/message.ts';
 import type { HintQuota } from './hint-quota.ts';
 import { decodeStored, showsValue } from './object-summary.ts';
-import type { Changed, Replica } from './replica.ts';
+import { type Changed, joined, type Replica } from './replica.ts';
 
 export interface ReplicaServerParts {
   readonly replica: Replica;
@@ -30,6 +30,10 @@ export interface ReplicaServerParts {
   readonly hintQuota: HintQuota;
   readonly departures: Departures;
   readonly contact: (peer: MemberId) => void;
+}
+
+interface GroupedCopy extends Changed {
+  readonly ref: KeyRef;
 }
 
 /** Minimum interval between gossip contacts with one peer, since refusals come in bursts. */
@@ -143,7 +147,7 @@ export class ReplicaServer {
     });
   }
 
-  /** Serves a member of release 0.7, and acknowledges its group only if this member owns and has stored all its copies. */
+  /** Acknowledges a group only if this member owns and has stored all its copies. */
   replicateGroup(
     from: MemberId,
     { id, bucket, copies, readEpoch }: MessageOf<'replicate-group'>,
@@ -152,20 +156,33 @@ export class ReplicaServer {
     const { replica, departures } = this.#parts;
     if (departures.isClosed) return answer(leavingReply(id));
     let durable = true;
-    forEachLimit(
-      copies,
-      KEYS_IN_GROUP,
-      ({ key, object }, next) => {
-        const done = ({ ok }: { readonly ok: boolean }): void => {
-          durable &&= ok;
-          next();
-        };
-        const ref = this.#team.keyRef(bucket, key);
-        if (decodeStored(object) === undefined || !this.isOwner(from, ref)) done({ ok: false });
-        else replica.merge(ref, object, { readEpoch, mayCount: true }, done);
-      },
-      () => answer({ kind: 'replicate-reply', id, durable, notOwner: false }),
-    );
+    let pending = 1;
+    const done = ({ ok }: { readonly ok: boolean }): void => {
+      durable &&= ok;
+      pending -= 1;
+      if (pending === 0) answer({ kind: 'replicate-reply', id, durable, notOwner: false });
+    };
+    const writeAlone = ({ ref, bytes }: GroupedCopy): void => {
+      pending += 1;
+      replica.merge(ref, bytes, { readEpoch, mayCount: true }, done);
+    };
+    const keys: GroupedCopy[] = [];
+    for (const { key, object: bytes } of copies) {
+      const ref = this.#team.keyRef(bucket, key);
+      const object = decodeStored(bytes);
+      if (object === undefined || !this.isOwner(from, ref)) durable = false;
+      else if (replica.tryLock(ref)) keys.push({ ref, bytes, object });
+      else writeAlone({ ref, bytes, object });
+    }
+    for (const { object } of keys) this.#kernel.clock.observe(latestStamp(object.siblings));
+    replica.writeGroup({
+      keys,
+      mayWrite: () => !this.#fencing.epoch.isBefore(readEpoch),
+      change: ({ object, bytes }, before) =>
+        before === EMPTY_OBJECT ? { object, bytes, hintTargets: [] } : { ...joined(before, object), hintTargets: [] },
+      writeAlone,
+      done,
+    });
   }
 
   /** Stores a write as a fallback, with a hint, if the quota allows. */

@@ -29,6 +29,11 @@ export class DotAllocator {
     this.#leasedThrough = this.#next - 1;
   }
 
+  /** Whether `ready` would call back at once. */
+  get isReady(): boolean {
+    return this.#waiting.length === 0 && this.#next <= this.#leasedThrough;
+  }
+
   start(): void {
     this.#lease();
   }
@@ -39,7 +44,7 @@ export class DotAllocator {
    */
   ready(then: (counter: number) => void): () => void {
     if (this.#leasedThrough - this.#next < this.#kernel.config.dotLease / 2) this.#lease();
-    if (this.#waiting.length === 0 && this.#next <= this.#leasedThrough) {
+    if (this.isReady) {
       this.#issue(then);
       return () => undefined;
     }

@@ -18,6 +18,7 @@ import type { MemberId } from '../types.ts';
 import type { MessageOf } from '../wire/message.ts';
 import { extensionMs, LARGE_VALUE_BYTES } from './large-writes.ts';
 import type { PutCoordinator } from './put-coordinator.ts';
+import type { PutGroups } from './put-groups.ts';
 import type { PutRequest } from './put-request.ts';
 import { isStrict } from './put-request.ts';
 
@@ -39,10 +40,12 @@ export class PutRouter {
   readonly #kernel: Kernel;
   readonly #team: TeamState;
   readonly #puts: PutCoordinator;
+  readonly #groups: PutGroups;
   /** When a large part last reached another machine within the hedge delay, which proves this device's link fast. */
   #quickPartMs = Number.NEGATIVE_INFINITY;
 
-  constructor(kernel: Kernel, team: TeamState, puts: PutCoordinator) {
+  constructor(kernel: Kernel, team: TeamState, puts: PutCoordinator, groups: PutGroups) {
+    this.#groups = groups;
     this.#kernel = kernel;
     this.#team = team;
     this.#puts = puts;
@@ -56,7 +59,7 @@ export class PutRouter {
     const request = isLargePart(asked) ? this.#timed(asked) : asked;
     const primaries = this.#primariesOf(request);
     if (primaries.includes(this.#team.self)) {
-      this.#puts.coordinate(request);
+      this.#groups.add(request);
       return;
     }
     const forwarded = { ...request, writeId: retryable(request.writeId) };

@@ -13,7 +13,7 @@ import type { Retryable } from '../quorum/retry-on-ring-change.ts';
 import { Tally } from '../quorum/tally.ts';
 import { chooseTargets, type Target } from '../quorum/targets.ts';
 import type { Changed } from '../replica/replica.ts';
-import type { KeyRef, MemberId } from '../types.ts';
+import type { Copy, KeyRef, MemberId } from '../types.ts';
 import type { AppliedPut } from './apply-put.ts';
 import type { Confirmation } from './confirmations.ts';
 import { isStrict, type PutRequest } from './put-request.ts';
@@ -103,6 +103,32 @@ export function createPut(team: TeamState, request: PutRequest, nowMs: number, f
   };
 }
 
+/** Creates the state of one put from that of its group. */
+export function forkPut(team: TeamState, group: Put, { request, primaries }: Pick<Put, 'request' | 'primaries'>): Put {
+  const tally = createTally(team, primaries.map(primaryTarget), group.tally.needed);
+  for (const { member } of group.tally.answered()) tally.answer(member);
+  return {
+    ...group,
+    request,
+    primaries,
+    tally,
+    pendingOwners: new Set(),
+    hinted: new Set(),
+    requestIds: [],
+    timers: [],
+  };
+}
+
+/** The durable copies in the order of the key's preference list. A group's tally has the order of its first key. */
+export function copiesOf({ tally, primaries }: Pick<PutProgress, 'tally' | 'primaries'>): readonly Copy[] {
+  const rank = ({ member, role }: Copy): number => (role === 'primary' ? primaries.indexOf(member) : primaries.length);
+  return tally.copies().toSorted((a, b) => rank(a) - rank(b));
+}
+
+export function primaryTarget(member: MemberId): Target {
+  return { member, role: 'primary', standsFor: undefined };
+}
+
 /** A coordinator always stores the write. Unless the write is strict, that copy counts as a fallback's at least. */
 function targetsOf(team: TeamState, request: PutRequest): readonly Target[] {
   const list = team.preferenceList(request.ref);
@@ -119,8 +145,7 @@ function createPendingTally(
 ): Tally | undefined {
   const pending = pendingPrimaries(team, ref);
   if (pending === primaries || pending.every((member) => primaries.includes(member))) return undefined;
-  const targets = pending.map((member): Target => ({ member, role: 'primary', standsFor: undefined }));
-  return createTally(team, targets, quorumSize(w, pending.length));
+  return createTally(team, pending.map(primaryTarget), quorumSize(w, pending.length));
 }
 
 function createTally(team: TeamState, targets: readonly Target[], needed: number): Tally {

@@ -11,7 +11,7 @@ import { summarize, visibleSiblings } from '../replica/object-summary.ts';
 import type { AppliedPut } from './apply-put.ts';
 import { isPartOnMajority } from './part-writes.ts';
 import { isStrict } from './put-request.ts';
-import type { PutProgress } from './put.ts';
+import { copiesOf, type PutProgress } from './put.ts';
 
 export type WriteDecision = 'wait' | 'acknowledge' | 'no-quorum';
 
@@ -42,9 +42,10 @@ function awaitsPendingOwners({ request, pendingTally, isHedged }: PutProgress, t
   return pendingTally.awaits(({ member }) => team.liveness(member) === 'alive');
 }
 
-export function writtenOutcome({ request, tally }: PutProgress, applied: AppliedPut, team: TeamState): WriteOutcome {
+export function writtenOutcome(put: PutProgress, applied: AppliedPut, team: TeamState): WriteOutcome {
+  const { request, tally } = put;
   const { ref, w } = request;
-  const copies = tally.copies();
+  const copies = copiesOf(put);
   const isOnOtherOwner = copies.some(({ member, role }) => role === 'primary' && member !== team.self);
   const { primaries } = team.preferenceList(ref);
   const isSoleOwner = primaries.length === 1 && primaries[0] === team.self;

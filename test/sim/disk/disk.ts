@@ -308,6 +308,7 @@ export class Disk {
         answer,
         (found) => this.#scan(query.kind, rowsIn(found)),
       );
+    if (query.kind === 'objects') this.#count('read', query.refs.length);
     if (query.kind === 'purge') this.#queue.after(this.purgeMs, ask);
     else ask();
   }

@@ -97,6 +97,8 @@ export class LightStore {
 
   answer(query: StoreQuery): StoreAnswer {
     switch (query.kind) {
+      case 'objects':
+        return { kind: 'objects', objects: query.refs.map((ref) => this.read(ref) ?? 'absent') };
       case 'leaves': {
         const from = query.partition * LEAVES_PER_PARTITION * HASH_BYTES;
         return {

@@ -56,6 +56,8 @@ export class RowStore {
 
   answer(query: StoreQuery): StoreAnswer {
     switch (query.kind) {
+      case 'objects':
+        return { kind: 'objects', objects: query.refs.map((ref) => this.get(ref)?.object ?? 'absent') };
       case 'list': {
         const { bucket, prefix, after, limit } = query;
         const from =

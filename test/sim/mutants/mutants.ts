@@ -59,6 +59,7 @@ import {
   keepsCachedCopies,
   trustsOwnCopies,
   withoutRecords,
+  storesFirstCopy,
 } from './mutations.ts';
 import { drawFaults } from '../plans/fault-draws.ts';
 import type { Swarm } from '../plans/options.ts';
@@ -652,6 +653,13 @@ export const MUTANTS: readonly Mutant[] = [
     caughtBy: ['I5', 'I1'],
     atSeed: 1,
     tamper: { effects: (effects) => effects.map(commitsFirstKey) },
+  },
+  {
+    name: 'a replica stores only the first copy of a group',
+    breaks: 'the other puts count a copy that is on no disk',
+    caughtBy: ['I5'],
+    atSeed: 3,
+    tamper: { message: storesFirstCopy },
   },
   {
     name: 'a round stores only its first write',

@@ -27,9 +27,11 @@ function changed(bytes: Uint8Array, change: (object: KeyObject) => KeyObject): U
   return encodeObject(change(decodeObject(bytes)));
 }
 
-/** Alters the object that a replica is asked to store. */
+/** Alters the objects that a replica is asked to store, singly or in a group. */
 function changeCopies(message: Message, change: (object: KeyObject) => KeyObject): Message {
-  return message.kind === 'replicate' ? { ...message, object: changed(message.object, change) } : message;
+  if (message.kind === 'replicate') return { ...message, object: changed(message.object, change) };
+  if (message.kind !== 'replicate-group') return message;
+  return { ...message, copies: message.copies.map((copy) => ({ ...copy, object: changed(copy.object, change) })) };
 }
 
 function onlyLast(object: KeyObject): KeyObject {
@@ -101,6 +103,8 @@ export function claimAll(message: Message): Message {
 }
 
 export function mergedAcrossKeys(message: Message): Message {
+  if (message.kind === 'replicate-group')
+    return { ...message, copies: message.copies.map((copy) => ({ ...copy, key: 'k1' })) };
   return message.kind === 'replicate' && message.key !== 'k1' ? { ...message, key: 'k1' } : message;
 }
 
@@ -169,6 +173,8 @@ export function forgetContext(event: Event): Event {
 }
 
 export function isFromDisk(event: Event): Event {
+  if (event.kind === 'answered' && event.answer.kind === 'objects')
+    return { ...event, answer: { ...event.answer, objects: event.answer.objects.map(() => 'absent' as const) } };
   return event.kind === 'read' ? { ...event, object: undefined } : event;
 }
 
@@ -353,6 +359,11 @@ export function commitsFirstKey(effect: Effect): Effect {
   if (effect.kind !== 'commit') return effect;
   const first = effect.batch.find(({ kind }) => kind === 'object');
   return { ...effect, batch: effect.batch.filter((mutation) => mutation.kind !== 'object' || mutation === first) };
+}
+
+/** Defect: a replica stores only the first copy of a group, and acknowledges all. */
+export function storesFirstCopy(message: Message): Message {
+  return message.kind === 'replicate-group' ? { ...message, copies: message.copies.slice(0, 1) } : message;
 }
 
 /** Defect: a round stores only its first write, and succeeds for all. */

@@ -131,7 +131,7 @@ export function drawRounds(
   return operations;
 }
 
-/** Draws puts of different keys that share a step. The first step makes the member ask whether its peers accept batches. */
+/** Draws puts of different keys that share a coordinator. The first group makes the member ask its peers for support. */
 export function drawPutGroups(
   swarm: Swarm,
   names: readonly string[],
@@ -143,6 +143,7 @@ export function drawPutGroups(
   const operations: Operation[] = [];
   for (let series = 1; series <= WRITE_SERIES; series += 1) {
     const edges = [...faultEdges(swarm, faults), random.between(100, swarm.safetyMs - 1)];
+    // Groups need a stable team, which is most likely before the first fault.
     const edgeMs = series === 1 ? Math.min(...edges) : random.pick(edges);
     const drawn = Array.from({ length: 16 }, () => draw(random, 'c1', '')).find(({ verb }) => verb === 'put');
     if (drawn === undefined) continue;

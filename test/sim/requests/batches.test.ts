@@ -1,4 +1,4 @@
-/** SC-167 to SC-177, SC-195, SC-196: the cost of a batch, and the independence of its keys. */
+/** SC-167 to SC-177, SC-195 to SC-197: the cost of a batch, and the independence of its keys. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { KeyCommand, Outcome } from '../../../p2p/kernel/commands.ts';
@@ -87,10 +87,10 @@ function keysUntilRefused(lab: Lab, batchesMax: number): number {
 
 test('SC-167 64 puts in one batch cost each replica one message and one commit', () => {
   const lab = team();
-  const [frames, commits] = [watchFrames(lab, 'replicate'), watchCommits(lab)];
+  const [frames, commits] = [watchFrames(lab, 'replicate-group'), watchCommits(lab)];
   assert.deepEqual(kindsOf(batch(lab, keysOf('k').map(put))), times(KEYS, 'written'));
   lab.run(1_000);
-  assert.deepEqual(frames, { ben: [KEYS], cleo: [KEYS] });
+  assert.deepEqual(frames, { ben: [1], cleo: [1] });
   assert.deepEqual(commits, { ada: [KEYS], ben: [KEYS], cleo: [KEYS] });
 });
 
@@ -99,7 +99,7 @@ test('SC-167 each replica acknowledges 64 puts in one message', () => {
   const frames = watchFrames(lab, 'replicate-reply');
   batch(lab, keysOf('k').map(put));
   lab.run(1_000);
-  assert.deepEqual(frames, { ada: [KEYS, KEYS] });
+  assert.deepEqual(frames, { ada: [1, 1] });
 });
 
 test('SC-168 64 gets in one batch cost a replica at most one message, and each has its own value', () => {
@@ -117,14 +117,14 @@ test('SC-168 64 gets in one batch cost a replica at most one message, and each h
 
 test('SC-169 single requests of one turn share their messages and commits', () => {
   const lab = team();
-  const [frames, commits] = [watchFrames(lab, 'replicate'), watchCommits(lab)];
+  const [frames, commits] = [watchFrames(lab, 'replicate-group'), watchCommits(lab)];
   const kinds: unknown[] = [];
   lab
     .member('ada')
     .executeAll(keysOf('k').map((key) => ({ command: put(key), answer: (outcome) => void kinds.push(outcome?.kind) })));
   lab.run(1_000);
   assert.deepEqual(kinds, times(KEYS, 'written'));
-  assert.deepEqual(frames, { ben: [KEYS], cleo: [KEYS] });
+  assert.deepEqual(frames, { ben: [1], cleo: [1] });
   assert.deepEqual(commits, { ada: [KEYS], ben: [KEYS], cleo: [KEYS] });
 });
 
@@ -204,8 +204,12 @@ test('SC-172 a damaged record on one replica does not affect the other writes of
 });
 
 test('SC-172 an undecodable object in a message fails only its key', () => {
-  const spoil = (message: Message): Message =>
-    message.kind === 'replicate' && message.key === 'b' ? { ...message, object: Uint8Array.of(255) } : message;
+  const spoilCopy = <Copy extends { readonly key: string }>(copy: Copy): Copy =>
+    copy.key === 'b' ? { ...copy, object: Uint8Array.of(255) } : copy;
+  const spoil = (message: Message): Message => {
+    if (message.kind === 'replicate-group') return { ...message, copies: message.copies.map(spoilCopy) };
+    return message.kind === 'replicate' ? spoilCopy(message) : message;
+  };
   const lab = team({ tampers: { ben: { message: spoil } } });
   const outcomes = batch(
     lab,
@@ -254,6 +258,7 @@ test('SC-175 silent peers hold a bounded number of keys', () => {
   const sent = new Set<string>();
   lab.onMessage = (_from, _to, message) => {
     if (isBatchable(message) && 'key' in message) sent.add(message.key);
+    if (message.kind === 'replicate-group') for (const { key } of message.copies) sent.add(key);
   };
   assert.equal(keysUntilRefused(lab, 20), 4 * KEYS);
   assert.equal(sent.size, batchKeysAtOnce);
@@ -334,4 +339,31 @@ test('SC-195 a round is bounded in writes and in bytes', () => {
   batch(lab, times(7, put('small')));
   batch(lab, times(2, { ...put('large'), value: new Uint8Array(300_000) }));
   assert.deepEqual(commits, { ada: [3, 3, 1, 1, 1] });
+});
+
+test('SC-197 in a team of five, each put of a group reports its own owners in order', () => {
+  const lab = team({ up: [...TEAM, 'dan', 'eve'] });
+  batch(lab, keysOf('earlier').map(put));
+  lab.run(1_000);
+  const frames = watchFrames(lab, 'replicate-group');
+  const outcomes = batch(
+    lab,
+    keysOf('k').map((key) => ({ ...put(key), w: 'all' })),
+  );
+  assert.deepEqual(
+    outcomes.map((one) => one.kind === 'written' && one.copies.map(({ member }) => member)),
+    keysOf('k').map((key) => lab.primaries(keyRef(NOTES, key, PARTITIONS))),
+  );
+  assert.equal(Object.keys(frames).length, 4);
+});
+
+test('SC-197 a silent owner gets a hint for each put of a group, and no put is written twice', () => {
+  const lab = team();
+  const frames = watchFrames(lab, 'replicate-group');
+  lab.network.mute('ada', 'cleo');
+  const keys = keysOf('k', 8);
+  assert.deepEqual(kindsOf(batch(lab, keys.map(put))), times(8, 'written'));
+  lab.until('ada has the hints', () => lab.member('ada').disk.hints.get('cleo')?.size === 8);
+  assert.deepEqual(frames['ben'], [1]);
+  assert.deepEqual(batch(lab, keys.map(get)).map(valuesOf), keys);
 });

@@ -36,7 +36,9 @@ function gets(atMs: number): readonly string[] {
 
 function puts(atMs: number): readonly string[] {
   return ['ada', 'ben'].flatMap((name) =>
-    [...KEYS, ...KEYS].map((key, index) => `put ${name} ${key} w${name}${atMs}.${index} turn=${name}${atMs}`),
+    [...KEYS, ...KEYS, `a-${name}${atMs}`, `b-${name}${atMs}`].map(
+      (key, index) => `put ${name} ${key} w${name}${atMs}.${index} turn=${name}${atMs}`,
+    ),
   );
 }
 
@@ -72,12 +74,18 @@ test('SC-179 the checkers catch a group that does not compare hashes', () => {
 });
 
 for (const kind of FAULT_KINDS)
-  test(`SC-196 rounds keep every invariant under the fault ${kind}`, () => {
+  test(`SC-196 SC-197 rounds and groups of puts keep every invariant under the fault ${kind}`, () => {
     let rounds = 0;
+    let groups = 0;
+    const message = (one: Message): Message => {
+      groups += Number(one.kind === 'replicate-group');
+      return one;
+    };
     const effects = (all: readonly Effect[]): readonly Effect[] => {
       rounds += all.filter((one) => laterWritesIn(one).length > 0).length;
       return all;
     };
-    assert.equal(runPlan(planWith(kind, puts), { effects }).violation?.message, undefined);
+    assert.equal(runPlan(planWith(kind, puts), { effects, message }).violation?.message, undefined);
     assert.ok(rounds > 0, 'no round was formed');
+    assert.ok(groups > 0, 'no group was formed');
   });

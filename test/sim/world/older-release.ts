@@ -64,13 +64,15 @@ export function asRelease04(tamper: Tamper): Tamper {
       getGroups.add = (request) => gets.coordinate(request);
     },
     message: (message) => {
-      if (/^(accepts-groups|accepts-read-group|read-hashes|read-group)/.test(message.kind)) return undefined;
+      if (/^(accepts-groups|accepts-read-group|read-hashes|read-group|(accepts-)?replicate-group)/.test(message.kind))
+        return undefined;
       return tamper.message === undefined ? message : tamper.message(message);
     },
   };
 }
 
-/** Releases up to 0.6 commit the writes to a key one by one. The members share their config, so it is copied. */
-function disableRounds({ core: { kernel } }: Node): void {
+/** Releases up to 0.6 coordinate and commit writes one by one. The members share their config, so it is copied. */
+function disableRounds({ core: { kernel }, requests: { puts, putGroups } }: Node): void {
+  putGroups.add = (request) => puts.coordinate(request);
   Object.assign(kernel, { config: { ...kernel.config, roundWritesMax: 1 } });
 }

@@ -1,0 +1,55 @@
+/**
+ * Collects the ordinary puts of one step, and sorts them into groups (`put-group.ts`) by bucket, owners, quorum and
+ * timeout. A put takes its key's lock and its counter at once, so later commands cannot overtake it. Puts that cannot
+ * join a group go to `PutCoordinator`.
+ */
+import { PARTS_BUCKET } from '../buckets.ts';
+import { GROUPED_BYTES_MAX } from '../replica/replica.ts';
+import { type GroupedPut, type GroupParts, PutGroup } from './put-group.ts';
+import type { PutRequest } from './put-request.ts';
+
+/** A longer context could make the group's message large. */
+const CONTEXT_ENTRIES_MAX = 32;
+
+export class PutGroups {
+  readonly #parts: GroupParts;
+  #waiting: PutGroup[] = [];
+
+  constructor(parts: GroupParts) {
+    this.#parts = parts;
+  }
+
+  /** Takes a put of a key that this member owns. It begins at the next `start`, within the current step. */
+  add(request: PutRequest): void {
+    const { kernel, team, replica, dotAllocator, puts, isStable } = this.#parts;
+    const { ref } = request;
+    const { primaries } = team.preferenceList(ref);
+    const mayGroup = this.#isOrdinary(request) && dotAllocator.isReady && isStable(primaries);
+    if (!mayGroup || !replica.tryLock(ref)) return puts.coordinate(request);
+    const reservation = kernel.reservations.hold();
+    dotAllocator.ready((counter) => this.#join({ ref, request, primaries, counter, reservation, single: undefined }));
+  }
+
+  start(): void {
+    if (this.#waiting.length === 0) return;
+    const waiting = this.#waiting;
+    this.#waiting = [];
+    for (const group of waiting) group.start();
+  }
+
+  #join(put: GroupedPut): void {
+    const group = this.#waiting.findLast((one) => one.accepts(put));
+    if (group === undefined) this.#waiting.push(new PutGroup(this.#parts, put));
+    else group.keys.push(put);
+  }
+
+  #isOrdinary({ ref, value, seen, imported, timeoutMs }: PutRequest): boolean {
+    return (
+      imported === undefined &&
+      ref.bucket !== PARTS_BUCKET &&
+      (value?.length ?? 0) <= GROUPED_BYTES_MAX &&
+      seen.upper.size + seen.except.length <= CONTEXT_ENTRIES_MAX &&
+      timeoutMs <= this.#parts.kernel.config.requestTimeoutMaxMs
+    );
+  }
+}
