@@ -2,7 +2,7 @@
 import { type Chart, figure } from '../results.ts';
 
 const SIZE = { width: 720, height: 320 };
-const PLOT = { left: 76, right: 704, top: 44, bottom: 284 };
+const PLOT = { left: 88, right: 696, top: 44, bottom: 284 };
 /** The axis is logarithmic, from 1 ms to 10 s. */
 const DECADES = 4;
 const TICK_S = 3;
