@@ -107,8 +107,8 @@ async function sendChunk<T>(
         throw failed(error);
       });
     };
-    const attempt = () =>
-      failover ? send({ connection }) : reads.run({ bucket, options: { r }, signal, send, accepts: hasFreshGets });
+    const read = { bucket, keys: pending.map(({ item }) => item.key), options: { r }, signal, send };
+    const attempt = () => (failover ? send({ connection }) : reads.run({ ...read, accepts: hasFreshGets }));
     const { switches } = connection;
     const answers = await backoff.retry(attempt).catch(keyFailure);
     operation.signal.throwIfAborted();
@@ -122,7 +122,7 @@ async function sendChunk<T>(
       for (const [index, { item }] of sent.entries()) {
         const { key: _, status = 500, ...fields } = answers[list][index] ?? {};
         item.answer = status < 400 ? fields : errorFromResponse(status, fields);
-        if (failover) reads.recordWrite(bucket, { w }, fields as Partial<Written>);
+        if (failover) reads.recordWrite(bucket, item.key, { w }, fields as Partial<Written>);
       }
     // The refused keys share one check of the member.
     await Promise.all(

@@ -1,12 +1,15 @@
 /** Sends quorum reads to another member while the member in use is silent. All other calls stay with that member. */
 import { systemClock, type Cancel } from '../base/runtime/clock.ts';
 import { untilAborted } from './abort.ts';
+import { normalizedKeyId } from './calls.ts';
 import { PROMPT_MS, type Connection } from './connection.ts';
 import { Joiner } from './joiner.ts';
 import type { BucketSettings, OwnCopy, ReadOptions, WriteOptions, Written } from './types.ts';
 
 /** An unanswered read checks its member at this interval. */
 const CHECK_EVERY_MS = 500;
+/** Beyond this many keys with a weak write, such a write counts for its whole bucket. */
+const WEAK_KEYS_MAX = 10_000;
 
 export interface Route {
   readonly connection: Connection;
@@ -23,6 +26,7 @@ interface Acknowledgement extends Partial<Written> {
 
 interface Read<R> {
   readonly bucket: string;
+  readonly keys: readonly string[];
   readonly options: ReadOptions & OwnCopy;
   readonly signal: AbortSignal;
   readonly send: (route: Route) => Promise<R>;
@@ -34,6 +38,8 @@ export class HedgedReads {
   readonly #primary: Route;
   /** The write quorums that this client has used, by bucket. */
   readonly #writeQuorums = new Map<string, Set<WriteOptions['w']>>();
+  /** The keys with a write that only one owner may have, despite its `w`. */
+  readonly #weakKeys = new Set<string>();
   #checking: Promise<Backup | undefined> | undefined;
   /** Exists while the member in use is silent. */
   #backup: Backup | undefined;
@@ -46,9 +52,15 @@ export class HedgedReads {
    * `needed` is 1 despite `w` after a fallback, and in a team on one machine. A sloppy quorum counts as 1 too, because
    * the other owners may all lack the write.
    */
-  recordWrite(bucket: string, { w }: WriteOptions, { needed, copies = [] }: Acknowledgement): void {
-    const quorum = needed === 1 || copies.some(({ role }) => role === 'fallback') ? 1 : w;
-    if (quorum === undefined || !this.#primary.connection.hasSeveral) return;
+  recordWrite(bucket: string, key: string, { w }: WriteOptions, { needed, copies = [] }: Acknowledgement): void {
+    if (!this.#primary.connection.hasSeveral) return;
+    const isWeak = needed === 1 || copies.some(({ role }) => role === 'fallback');
+    if (isWeak && this.#weakKeys.size < WEAK_KEYS_MAX) {
+      this.#weakKeys.add(normalizedKeyId(bucket, key));
+      return;
+    }
+    const quorum = isWeak ? 1 : w;
+    if (quorum === undefined) return;
     const name = bucket.normalize('NFC');
     this.#writeQuorums.set(name, (this.#writeQuorums.get(name) ?? new Set()).add(quorum));
   }
@@ -101,11 +113,13 @@ export class HedgedReads {
   }
 
   /** Resolves with `undefined` if the backup fails, or could miss a write that only the silent member has. */
-  async #tryBackup<R>(backup: Backup, { bucket, options, signal, send, accepts }: Read<R>): Promise<R | undefined> {
+  async #tryBackup<R>(backup: Backup, read: Read<R>): Promise<R | undefined> {
+    const { bucket, keys, options, signal, send, accepts } = read;
     try {
       const { n, r, w } = await untilAborted(fetchSettings(backup, bucket), signal);
       const quorums = [options.r ?? r, w, ...(this.#writeQuorums.get(bucket.normalize('NFC')) ?? [])];
       if (!quorums.every((quorum) => isMajority(quorum, n))) return undefined;
+      if (keys.some((key) => this.#weakKeys.has(normalizedKeyId(bucket, key)))) return undefined;
       const result = await send(backup);
       return accepts(result) ? result : undefined;
     } catch {

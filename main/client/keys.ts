@@ -76,7 +76,7 @@ export class Keys<T> {
       // The read for a write stays with the member that gets the write.
       const read = () =>
         write === undefined
-          ? this.reads.run({ bucket: this.bucket, options: used, signal, send, accepts: isFresh })
+          ? this.reads.run({ bucket: this.bucket, keys: [key], options: used, signal, send, accepts: isFresh })
           : send({ joiner: this.#joiner });
       // A read gives up its place after each attempt.
       const call = { isWrite: false, signal, timeoutMs: used.timeoutMs, retryForMs: 0 };
@@ -160,7 +160,7 @@ export class Keys<T> {
       const written = await sender.json<Patched>({ ...request, headers, query }, signal).catch((error: unknown) => {
         throw failover.failed(error);
       });
-      this.reads.recordWrite(this.bucket, { w }, written);
+      this.reads.recordWrite(this.bucket, request.path[3], { w }, written);
       return written;
     };
     try {
@@ -206,7 +206,9 @@ export class Keys<T> {
         ? Buffer.from(value, encoding)
         : await operation
             .backoff()
-            .retry(() => this.reads.run({ bucket: this.bucket, options, signal, send, accepts: () => true }));
+            .retry(() =>
+              this.reads.run({ bucket: this.bucket, keys: [key], options, signal, send, accepts: () => true }),
+            );
     try {
       return { value: this.codec.decode(bytes, text?.value), ...facts };
     } catch (cause) {

@@ -77,17 +77,19 @@ describe('while the member in use is paused', { concurrency: true }, () => {
   test('writes, and reads that could miss a write, wait', TIMEOUT, async (t) => {
     const { a, b, client, bucket } = await setUp(t);
     await client.session().bucket('weak').put('k', 1, { w: 1 });
-    await client.bucket('fallback').put('one-copy', 1, { fallback: true });
-    await client.bucket('sloppy').put('hinted', 1);
+    await bucket.put('one-copy', 'v', { fallback: true });
+    await bucket.put('hinted', 'v');
     const resume = a.pause();
     const writing = bucket.put('written', 'v', { ifAbsent: true });
     const reads = [
-      ...['r1', 'w1', 'n5', 'weak', 'fallback', 'sloppy'].map((name) => client.bucket(name).get('k')),
-      ...['written', 'stale', 'refused'].map((key) => bucket.get(key)),
+      ...['r1', 'w1', 'n5', 'weak'].map((name) => client.bucket(name).get('k')),
+      ...['written', 'stale', 'refused', 'one-copy', 'hinted'].map((key) => bucket.get(key)),
       bucket.get('k', { r: 'one' }),
       bucket.get('k', { ownCopy: true }),
       bucket.update('updated', (value = '') => value),
-      bucket.batch({ gets: ['k', 'stale'] }).then(({ gets: [get] }) => get?.ok && get.value),
+      ...['stale', 'hinted'].map((key) =>
+        bucket.batch({ gets: ['k', key] }).then(({ gets: [get] }) => get?.ok && get.value),
+      ),
     ];
     for (const key of ['x', 'y', 'z']) assert.equal(await bucket.get(key), 'b');
     resume();
