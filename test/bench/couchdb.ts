@@ -49,7 +49,7 @@ export async function startCouchdb(parent: string): Promise<Cluster> {
   };
   const stop = async (): Promise<void> => {
     for (const pool of pools) pool.close();
-    await Promise.all([...nodes, portMapper].map(killProcess));
+    await Promise.all([...nodes, portMapper].map((child) => killProcess(child)));
   };
   try {
     await Promise.all([...ports.keys()].map(start));

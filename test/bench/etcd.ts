@@ -120,7 +120,7 @@ export async function startEtcd(dir: string): Promise<Cluster> {
     async stop() {
       for (const one of sessions) one.destroy();
       // After SIGTERM, the leader would wait to hand over to members that are stopping too.
-      await Promise.all(children.map(killProcess));
+      await Promise.all(children.map((child) => killProcess(child)));
     },
   };
 }

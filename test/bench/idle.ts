@@ -17,6 +17,7 @@ import { installAdvice, isRoot, requireProgram } from '../provide/programs.ts';
 import { installed } from './contenders.ts';
 import { cpuSeconds, memoryOf } from './files/usage.ts';
 import { startRingleaf, startSyncthing, type Site, type Team } from './idle/teams.ts';
+import { RUNS_OPTION } from './repeats.ts';
 import { printTable, spreadCell, type Cells } from './results.ts';
 
 interface System {
@@ -31,11 +32,7 @@ interface Run extends Team {
 
 const HEAD = ['idle team', 'CPU s an hour per member', 'resident MiB per member', 'discovery packets a second'];
 const { values: options } = parseArgs({
-  options: {
-    sizes: { type: 'string', default: '3,10' },
-    runs: { type: 'string', default: '3' },
-    seconds: { type: 'string', default: '60' },
-  },
+  options: { sizes: { type: 'string', default: '3,10' }, ...RUNS_OPTION, seconds: { type: 'string', default: '60' } },
 });
 const sizes = options.sizes.split(',').map((size) => parseCount('sizes', size));
 const runCount = parseCount('runs', options.runs);

@@ -27,6 +27,6 @@ export async function untilQuiet(pids: () => readonly number[]): Promise<void> {
   }
 }
 
-export async function killProcess(child: ChildProcess): Promise<void> {
-  if (child.kill('SIGKILL')) await once(child, 'exit');
+export async function killProcess(child: ChildProcess, signal: NodeJS.Signals = 'SIGKILL'): Promise<void> {
+  if (child.kill(signal)) await once(child, 'exit');
 }

@@ -16,18 +16,17 @@ import { ringChanges, settled } from '../cluster/team/ring-change-steps.ts';
 import type { Stretch } from '../cluster/harness/steady-load.ts';
 import { percentile, SteadyLoad } from '../cluster/harness/steady-load.ts';
 import { median } from './ratios.ts';
+import { repeat, RUNS_OPTION } from './repeats.ts';
 import { type Cells, figure, LIMIT_HEAD, limitCells, printTable, spreadCell } from './results.ts';
 
 const { values: options, positionals } = parseArgs({
   allowPositionals: true,
   options: {
-    runs: { type: 'string', default: '3' },
+    ...RUNS_OPTION,
     'quiet-s': { type: 'string', default: '60' },
     'any-latency': { type: 'boolean', default: false },
   },
 });
-const RUNS = Number(options.runs);
-if (!Number.isInteger(RUNS) || RUNS < 1) throw new Error('--runs must be a positive integer');
 const MEMBERS = 4;
 const KEYS = Number(positionals[0] ?? 20_000);
 const VALUE_BYTES = 200;
@@ -56,11 +55,7 @@ interface Run {
   readonly lost: number;
 }
 
-const runs: Run[] = [];
-for (let number = 1; number <= RUNS; number += 1) {
-  logProgress(`run ${number} of ${RUNS}`);
-  runs.push(await runOnFreshTeam());
-}
+const runs = await repeat(options.runs, runOnFreshTeam);
 printTable('ringchange', [
   [`${figure(KEYS)} keys`, 'no change', 'joins and leaves', 'ratio', ...LIMIT_HEAD],
   ...KINDS.flatMap((kind) => [

@@ -1,6 +1,5 @@
 /** Creates, starts and queries Syncthing devices. */
 import { execFile, spawn, type ChildProcess } from 'node:child_process';
-import { once } from 'node:events';
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
@@ -39,10 +38,6 @@ export function serve({ dir }: Device, [program = '', ...args]: readonly string[
     stdio: 'ignore',
     env: { ...process.env, STMONITORED: 'yes' },
   });
-}
-
-export async function end(child: ChildProcess, signal: NodeJS.Signals): Promise<void> {
-  if (child.exitCode === null && child.signalCode === null && child.kill(signal)) await once(child, 'exit');
 }
 
 export function rest({ dir }: Device, method: string, path: string): Promise<Answer> {

@@ -7,7 +7,8 @@ import { createReadStream, createWriteStream } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
-import { end, guiConfig, makeDevice, OFFLINE_OPTIONS, rest, serve, untilConnected, type Device } from '../syncthing.ts';
+import { killProcess } from '../processes.ts';
+import { guiConfig, makeDevice, OFFLINE_OPTIONS, rest, serve, untilConnected, type Device } from '../syncthing.ts';
 import type { Pair } from './pair.ts';
 
 const FINISHED = '/rest/events?events=ItemFinished';
@@ -18,7 +19,8 @@ export async function startSyncthingPair(dir: string, program: string): Promise<
   for (const device of [first, second])
     await writeFile(join(device.dir, 'config.xml'), config(device, [first, second]));
   const children: [ChildProcess, ChildProcess] = [serve(first, [program]), serve(second, [program])];
-  const stop = async (): Promise<void> => void (await Promise.all(children.map((child) => end(child, 'SIGTERM'))));
+  const stop = async (): Promise<void> =>
+    void (await Promise.all(children.map((child) => killProcess(child, 'SIGTERM'))));
   await untilConnected(second, [first]).catch(async (error: unknown) => {
     await stop();
     throw error;
@@ -42,7 +44,7 @@ export async function startSyncthingPair(dir: string, program: string): Promise<
     },
     read: (name) => Promise.resolve(createReadStream(join(second.dir, 'shared', name))),
     async crash() {
-      await end(children[1], 'SIGKILL');
+      await killProcess(children[1]);
       children[1] = serve(second, [program]);
       await untilConnected(second, [first]);
     },

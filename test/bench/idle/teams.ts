@@ -4,7 +4,8 @@ import { join } from 'node:path';
 import { startMemberIn, type SeatedMember } from '../../cluster/harness/member-harness.ts';
 import type { NamespaceLab } from '../../cluster/harness/namespace-lab.ts';
 import { allSeeAll } from '../../cluster/harness/team-steps.ts';
-import { end, guiConfig, makeDevice, OFFLINE_OPTIONS, serve, untilConnected, type Device } from '../syncthing.ts';
+import { killProcess } from '../processes.ts';
+import { guiConfig, makeDevice, OFFLINE_OPTIONS, serve, untilConnected, type Device } from '../syncthing.ts';
 
 export interface Site {
   readonly dir: string;
@@ -40,7 +41,7 @@ export async function startSyncthing({ dir, lab, names, cleanup }: Site, program
   for (const [index, device] of devices.entries()) {
     await writeFile(join(device.dir, 'config.xml'), config(device, devices));
     const child = serve(device, [...lab.prefix(device.name), program]);
-    cleanup(() => end(child, 'SIGKILL'));
+    cleanup(() => killProcess(child));
     if (child.pid !== undefined) pids.push(child.pid);
     // Devices that dial each other at once may drop both connections.
     await untilConnected(device, devices.slice(0, index));

@@ -1,7 +1,7 @@
 /** The small table that opens docs/benchmarks.md and the README's figures. It repeats medians of two larger ones. */
 import type { Cells } from '../results.ts';
 
-const LINES = ['put, 64 in flight', 'get, 64 in flight', 'put, 1 in flight', 'put, batches of 64'];
+const LINES = ['put, 64 in flight', 'get, 64 in flight', 'put, 1 in flight', 'get, 1 in flight', 'put, batches of 64'];
 
 export function summaryOf(peers: readonly Cells[], faults: readonly Cells[]): Cells[] {
   const rates = LINES.map((line) => [
