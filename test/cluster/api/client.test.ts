@@ -9,6 +9,7 @@ import { TIMEOUT } from '../../patience.ts';
 import { startProxy, type FaultyProxy } from '../harness/faulty-proxy.ts';
 import { removeDir, samePlace, startMember, startTeam, temporaryDir, until } from '../harness/member-harness.ts';
 import type { RunningMember } from '../harness/member-harness.ts';
+import { checkAdvice, checkOverwrite } from './client-overwrite.ts';
 import { checkEntriesAndConflicts, checkHistory, checkSettings, checkStreams, toArray } from './client-store.ts';
 import { checkDeclinedBase, CONFLICT } from './declined-base.ts';
 
@@ -111,6 +112,10 @@ describe('the client', TIMEOUT, () => {
     assert.equal(await theirs.get('é'), undefined);
     assert.equal((await theirs.put('é', 5)).siblings, 1);
   });
+
+  it('`overwrite` replaces unseen versions, unless a context or condition is given', () => checkOverwrite(client));
+
+  it('errors about contexts advise what works', () => checkAdvice(client));
 
   it('tasks that share a client keep each other’s writes', async () => {
     const carts = client.bucket<string[]>('tasks', { resolve: union });

@@ -4,9 +4,10 @@ import assert from 'node:assert/strict';
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
-import { readdir } from 'node:fs/promises';
+import { cp, mkdir, readdir, symlink, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { createInterface } from 'node:readline';
+import { Readable } from 'node:stream';
 import { test, type TestContext } from 'node:test';
 import { promisify } from 'node:util';
 import type * as ClientModule from '../../../main/client/index.ts';
@@ -55,6 +56,14 @@ async function ask<T>({ ui }: MemberModule.MemberDetails, method: string, path: 
   return JSON.parse(text) as T;
 }
 
+/** Saves the page's first example in this language, in a project that has the package. */
+async function writeExample(dir: string, wanted: string): Promise<void> {
+  await mkdir(join(dir, 'node_modules'), { recursive: true });
+  await symlink(ROOT, join(dir, 'node_modules/ringleaf'), 'junction');
+  const { text } = blocksOf(pageAt('docs/reference/embedding.md')).find(({ language }) => language === wanted)!;
+  await writeFile(join(dir, 'example.mjs'), text);
+}
+
 async function fails(work: Promise<unknown>, code: string, message = /./): Promise<void> {
   await assert.rejects(work, { code, message });
   await assert.rejects(work, RingleafError);
@@ -95,7 +104,7 @@ test('an empty folder becomes a team of one on loopback, and its member leaves t
   assert.notEqual(await member.invite(), await member.invite());
   await fails(member.invite({ expiresInS: 0 }), 'BAD_REQUEST', /expiresInS/);
 
-  await Promise.all([member[Symbol.asyncDispose](), member.close()]);
+  await Promise.all([notes.put('a', 2), member[Symbol.asyncDispose](), member.close()]);
   assert.throws(() => process.kill(member.pid, 0), { code: 'ESRCH' });
   assert.equal(await member.exited, undefined);
   await member.close();
@@ -146,6 +155,167 @@ test('a failed start says why and releases its folder, and a folder keeps its te
   process.kill(again.pid, 'SIGKILL');
   assert.match(String(await again.exited), /exited unexpectedly/);
   assert.match(log.join(), /stays in its team/);
+});
+
+test('the first example writes right after its join, on busy cores', TIMEOUT, async (t) => {
+  const { dir } = await workspace(t);
+  const runs = ['a', 'b', 'c'].map(async (name) => {
+    await writeExample(join(dir, name), 'ts');
+    await run(process.execPath, ['example.mjs'], { cwd: join(dir, name), timeout: PATIENCE_MS });
+  });
+  await Promise.allSettled(runs);
+  await Promise.all(runs);
+});
+
+test('a start waits for the first sync up to a bound, and never for a quorum', TIMEOUT, async (t) => {
+  const { dir, start } = await workspace(t);
+  const log: string[] = [];
+  const b = { machine: 'b', onLog: (line: string) => log.push(line) };
+  const write = ({ client }: MemberModule.Member) => client.bucket('notes').put('a', 1, { w: 'any' });
+  const founder = await start('a', SMALL);
+  const joiner = await start('b', { ...b, join: await founder.invite() });
+  await write(joiner);
+  await Promise.all([founder.close(), joiner.close()]);
+  await (await start('b', b)).close();
+  assert.doesNotMatch(log.join(), /first sync/);
+
+  await cp(join(dir, 'b'), join(dir, 'restored'), { recursive: true });
+  const alone = await start('restored', b);
+  await fails(write(alone), 'QUARANTINED');
+  await alone.close();
+  assert.match(log.join(), /first sync/);
+  await write(await start('restored', { ...b, peer: (await start('a')).listen }));
+});
+
+test('the small server handles a restart, parallel requests and absent keys', TIMEOUT, async (t) => {
+  const { dir } = await workspace(t);
+  await writeExample(dir, 'js');
+  for (const value of ['first', 'second']) {
+    const env = { ...process.env, PORT: '0' };
+    const server = spawn(process.execPath, ['example.mjs'], { cwd: dir, env, stdio: ['ignore', 'pipe', 'inherit'] });
+    const exited = once(server, 'exit');
+    try {
+      const [origin] = (await once(createInterface({ input: server.stdout }), 'line')) as [string];
+      const send = async (method: string, key: string) => {
+        const response = await fetch(`${origin}/${key}`, { method, body: method === 'PUT' ? value : null });
+        return (await response.text()) || response.status;
+      };
+      assert.deepEqual([await send('PUT', 'kept'), await send('GET', 'kept')], [204, value]);
+      for (const [method, answer] of [['DELETE', 204], ['PUT', 204], ['GET', value], ['DELETE', 204], ['GET', 404]] as const)
+        assert.deepEqual(await Promise.all([1, 2, 3].map(() => send(method, 'k'))), [answer, answer, answer]);
+    } finally {
+      server.kill();
+      await exited;
+    }
+    assert.equal(server.exitCode, 0);
+  }
+});
+
+test('closing stores pending writes up to a bound, and refuses the rest at once', TIMEOUT, async (t) => {
+  const { start } = await workspace(t);
+  const member = await start('a', SMALL);
+  const notes = member.client.session().bucket('notes', { overwrite: true });
+  const watch = member.client.bucket('quiet').watch();
+  await watch.next();
+  await notes.put('patched', {});
+  await notes.put('deleted', 1);
+  const keys = Array.from({ length: 100 }, (_, index) => `key-${index}`);
+  // The update goes on only after the watch has ended and new calls were refused.
+  const refused = watch.next().then(async ({ done }) => {
+    assert.ok(done);
+    for (const call of [() => notes.put('late', 1), () => notes.get('late'), () => member.invite()]) await fails(call(), 'CLOSED');
+  });
+  await Promise.all([
+    ...keys.map((key) => member.client.bucket('notes').put(key, 1)),
+    notes.update('updated', () => refused.then(() => 1)),
+    notes.batch({ puts: [{ key: 'batched', value: 1 }] }),
+    notes.patch('patched', { set: { a: 1 } }),
+    notes.delete('deleted'),
+    notes.settings.set({ historyDays: 3 }),
+    member.client.bucket('notes', { as: 'stream' }).put('streamed', Readable.from(['1'])),
+    fails(notes.get('read'), 'CLOSED'),
+    fails(notes.update('stuck', () => new Promise(() => undefined)), 'CLOSED'),
+    member.close(),
+  ]);
+  const { client } = await start('a');
+  const stored = await Array.fromAsync(client.bucket('notes').list(), ({ key }) => key);
+  assert.deepEqual(stored, [...keys, 'updated', 'batched', 'patched', 'streamed'].sort());
+  const dropped = client.bucket('notes').put('dropped', 1);
+  client.close();
+  await fails(dropped, 'CLOSED');
+});
+
+// @tier ci
+test('after a crash, calls fail without retries, until the folder has a member again', TIMEOUT, async (t) => {
+  const { start } = await workspace(t);
+  const member = await start('a', SMALL);
+  const options = { retryForMs: TIMEOUT.timeout };
+  const notes = member.client.bucket('notes', options);
+  const files = member.client.bucket('files', { ...options, as: 'stream' });
+  await files.put('a', Readable.from([Buffer.alloc(2 ** 20 + 1)]));
+  const file = await files.get('a');
+  const warnings: string[] = [];
+  const watch = notes.watch({ onWarning: ({ code }) => warnings.push(code) });
+  await watch.next();
+  const event = watch.next();
+  process.kill(member.pid, 'SIGKILL');
+  for (const call of [() => notes.put('a', 1), () => notes.get('a'), () => Array.fromAsync(file!)])
+    await fails(call(), 'NO_CONNECTION', /exited unexpectedly.*startMember/s);
+  assert.equal((await notes.batch({ gets: ['a'] })).gets[0]!.ok, false);
+  await soon(async () => assert.deepEqual(warnings, ['NO_CONNECTION']));
+  await start('a');
+  assert.deepEqual((await event).value, { type: 'missed' });
+  await notes.put('a', 1);
+});
+
+// @tier ci
+test('a bundled program is told to keep the package external', TIMEOUT, async (t) => {
+  const { dir } = await workspace(t);
+  const { build } = await import('vite');
+  const input = join(dir, 'program.js');
+  await writeFile(
+    input,
+    `import { startMember } from ${JSON.stringify(join(ROOT, 'dist/client/member.js'))};
+    startMember({ dataDir: 'data' }).catch((error) => console.log(error.message));`,
+  );
+  for (const [format, file] of [['cjs', 'out.cjs'], ['es', 'out.mjs']] as const) {
+    // On this platform, CommonJS gets an empty `import.meta`, as it does from esbuild.
+    const rolldownOptions = { input, platform: 'neutral', output: { format, entryFileNames: file } } as const;
+    await build({ root: dir, configFile: false, logLevel: 'silent', build: { ssr: true, rolldownOptions } });
+    const { stdout } = await run(process.execPath, [join('dist', file)], { cwd: dir, timeout: PATIENCE_MS });
+    assert.match(stdout, /--external:ringleaf/);
+  }
+});
+
+test('a cluster with a folder of its own', TIMEOUT, async (t) => {
+  const dir = await temporaryDir();
+  const cluster = await startCluster({ members: 2, partitions: 8, dir });
+  t.after(() => cluster.close().then(() => removeDir(dir)));
+  const [a, b] = cluster.members;
+
+  await t.test('an overwrite does not take a doubtful miss for an absence', async () => {
+    await cluster.partition([a]);
+    await b.client.bucket('notes').put('a', 1, { w: 'any' });
+    const notes = a.client.bucket('notes', { overwrite: true, w: 'any', retryForMs: 0 });
+    await fails(notes.delete('a'), 'QUORUM_UNREACHABLE');
+    assert.equal((await notes.batch({ deletes: ['a'] })).deletes[0]!.ok, false);
+    assert.equal((await notes.put('a', 2)).maybeStale, true);
+  });
+
+  await t.test('a call to a crashed or stopped member advises a restart', async () => {
+    await cluster.heal();
+    const notes = b.client.bucket('notes', { retryForMs: TIMEOUT.timeout });
+    await cluster.stop(b);
+    await fails(notes.get('b', { retryForMs: 0 }), 'NO_CONNECTION', /cluster\.restart/);
+    await Promise.all([notes.get('b'), cluster.restart(b)]);
+    process.kill(b.pid, 'SIGKILL');
+    await fails(notes.get('b'), 'NO_CONNECTION', /exited unexpectedly.*cluster\.restart/s);
+  });
+
+  await t.test('closing keeps all members running for pending writes', async () => {
+    await cluster.restart(b);
+    await Promise.all([a.client.bucket('notes').update('c', () => 1, { w: 'all' }), cluster.close()]);
+  });
 });
 
 test('an encrypted folder opens only with its passphrase', TIMEOUT, async (t) => {

@@ -51,3 +51,13 @@ test('SC-8 a shortened or lengthened link is damaged, unless the whole link foll
 test('SC-8 a text with two different invites is refused', () => {
   assert.throws(() => decodeInvite(`${LINK} or ${encodeInvite({ ...INVITE, teamId: 'team-2' })}`), /several invites/);
 });
+
+test('SC-8 only a well-formed invite of a higher level advises an update', () => {
+  const body = Buffer.from(LINK.slice('ringleaf://join/'.length), 'base64url').subarray(1);
+  const codeOf = (version: number): string => Buffer.from([version, ...body, 1, 2, 3]).toString('base64url');
+  assert.throws(() => decodeInvite(`ringleaf://join/${codeOf(50)}`), /Update this device/);
+  for (const code of ['abc', 'a', 'PASTE-YOUR-INVITE-HERE', codeOf(0)])
+    assert.throws(() => decodeInvite(`ringleaf://join/${code}`), /is damaged\. Copy/, code);
+  for (const code of ['abc'.repeat(60), codeOf(1).slice(1), codeOf(50).slice(0, 60)])
+    assert.throws(() => decodeInvite(`ringleaf://join/${code}`), /is damaged.* Copy/, code);
+});

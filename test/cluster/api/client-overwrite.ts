@@ -1,0 +1,49 @@
+/** Checks of the bucket option `overwrite`, which share the members of the client's tests. */
+import assert from 'node:assert/strict';
+import { Readable } from 'node:stream';
+import type { StoreClient } from '../../../main/client/index.ts';
+
+export async function checkOverwrite(client: StoreClient): Promise<void> {
+  const plain = client.session().bucket<number>('overwritten');
+  const numbers = client.bucket<number>('overwritten', { overwrite: true });
+  const stored = async (key: string) => (await plain.read(key)).siblings.map(({ value }) => value).sort();
+  for (const key of ['a', 'b', 'c', 'd']) for (const value of [1, 2]) await plain.put(key, value, { context: '' });
+
+  const calls = [3, 4, 5].flatMap((value) => [numbers.put('a', value).then((put) => put.siblings), numbers.get('a')]);
+  assert.deepEqual(await Promise.all(calls), [1, 3, 1, 4, 1, 5]);
+  const increment = () => numbers.update('a', (value = 0) => value + 1);
+  await Promise.all([increment(), numbers.put('a', 1), increment()]);
+  assert.deepEqual(await stored('a'), [2]);
+
+  await numbers.put('a', 3, { context: '' });
+  await assert.rejects(numbers.put('a', 4, { ifAbsent: true }), { code: 'PRECONDITION_FAILED' });
+  assert.deepEqual(await stored('a'), [2, 3]);
+  await Promise.all([numbers.delete('a'), numbers.delete('a')]);
+  assert.deepEqual(await stored('a'), []);
+  assert.deepEqual(await numbers.delete('absent'), { context: '', acks: 0, needed: 0, siblings: 0 });
+  await client.bucket('overwritten', { overwrite: true, r: 'one', retryForMs: 0 }).delete('absent');
+  await assert.rejects(numbers.delete('absent', { ifMatch: '*' }), { code: 'PRECONDITION_FAILED' });
+  await assert.rejects(numbers.update('a', () => undefined as never), TypeError);
+
+  const { puts, deletes } = await numbers.batch({
+    puts: [{ key: 'b', value: 3 }, { key: 'd', value: 3, context: '' }, { key: '\n', value: 3 }],
+    deletes: ['c', 'absent'],
+  });
+  assert.deepEqual([...puts, ...deletes].map(({ ok }) => ok), [true, true, false, true, true]);
+  assert.deepEqual(await Promise.all(['b', 'c', 'd'].map(stored)), [[3], [], [1, 2, 3]]);
+
+  await client.bucket('overwritten', { as: 'stream', overwrite: true }).put('d', Readable.from(['no JSON']));
+  await numbers.put('d', 4, { writeId: 'repeated' });
+  await numbers.put('d', 5);
+  await numbers.put('d', 4, { writeId: 'repeated' });
+  assert.deepEqual(await stored('d'), [5]);
+}
+
+export async function checkAdvice(client: StoreClient): Promise<void> {
+  const plain = client.bucket('advice');
+  await assert.rejects(plain.delete('k'), { code: 'CONTEXT_REQUIRED', message: /overwrite: true/ });
+  await Promise.all([plain.get('k'), plain.get('k')]);
+  await assert.rejects(plain.delete('k'), { code: 'CONTEXT_REQUIRED', message: /^(?!.*update).*overwrite: true/ });
+  for (const value of [1, 2]) await client.session().bucket('advice').put('k', value);
+  await assert.rejects(plain.get('k'), { code: 'HAS_SIBLINGS', message: /resolve.*overwrite: true/ });
+}

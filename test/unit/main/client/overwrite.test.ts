@@ -1,0 +1,23 @@
+import assert from 'node:assert/strict';
+import { once } from 'node:events';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { test } from 'node:test';
+import { connect } from '../../../../main/client/index.ts';
+
+test('an overwrite reads once, and its retries reuse that context', async (t) => {
+  const requests: string[] = [];
+  const server = createServer(({ method, url, headers }, response) => {
+    if (url!.includes('/keys/')) requests.push([method, headers['x-causal-context']].join(' ').trim());
+    if (requests.length % 3 === 2) response.destroy();
+    else response.end(JSON.stringify({ context: `after-${requests.length}`, siblings: [{}] }));
+  }).listen(0, '127.0.0.1');
+  t.after(() => server.close());
+  await once(server, 'listening');
+  const client = await connect({ url: `http://127.0.0.1:${(server.address() as AddressInfo).port}`, token: 't' });
+  t.after(() => client.close());
+  const bucket = client.bucket('b', { overwrite: true });
+  await bucket.put('k', 1);
+  await bucket.delete('k');
+  assert.deepEqual(requests, ['GET', 'PUT after-1', 'PUT after-1', 'GET', 'DELETE after-4', 'DELETE after-4']);
+});
