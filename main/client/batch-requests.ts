@@ -57,7 +57,7 @@ export async function sendAll<T>(
 }
 
 /** A file may exceed the size of a batch, so it gets a request of its own. */
-function isFile(item: Item): item is Item & { readonly write: Write } {
+export function isFile(item: Item): item is Item & { readonly write: Write } {
   return (item.write?.value?.length ?? 0) > VALUE_BYTES_MAX;
 }
 

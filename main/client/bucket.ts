@@ -1,6 +1,6 @@
 /** The handle of a bucket. */
 import { Readable } from 'node:stream';
-import { runClientBatch } from './batch.ts';
+import { hasWrites, runClientBatch } from './batch.ts';
 import { beginWrite, normalizedKeyId } from './calls.ts';
 import type { Operation } from './connection.ts';
 import type { Contexts } from './contexts.ts';
@@ -32,6 +32,14 @@ export function bucketOf<T>(
     return connection.run(options, (operation) => work(options, operation));
   }
 
+  function callWrite<O extends object, R>(
+    given: O | undefined,
+    work: (options: O, operation: Operation) => Promise<R>,
+  ) {
+    const options = withDefaults(given);
+    return connection.runWrite(options, (operation) => work(options, operation));
+  }
+
   async function write(
     key: string,
     value: Buffer | Readable | undefined,
@@ -40,9 +48,14 @@ export function bucketOf<T>(
   ): Promise<Written> {
     const contentType = options.contentType ?? codec.contentType;
     const begun = beginWrite(contexts, bucket, { key, value, contentType }, options);
+    const send = () => keys.write(begun.write, options, operation);
     let written: Written | undefined;
     try {
-      return (written = await keys.write(begun.write, options, operation));
+      // Between the read and the write of an update, an overwrite would leave siblings.
+      written = await (begun.write.overwrites
+        ? turns.runAfterPending(normalizedKeyId(bucket, key), operation.signal, send)
+        : send());
+      return written;
     } finally {
       begun.use.end(written?.context);
     }
@@ -78,15 +91,16 @@ export function bucketOf<T>(
     read: (key, given) => call(given, (options, operation) => keys.read(key, options, operation)),
     history: (key, given) => call(given, (options, operation) => keys.history(key, options, operation)),
     put: (key, value, given) =>
-      withBody(value, (body) => call(given, (options, operation) => write(key, body, options, operation))),
-    delete: (key, given) => call(given, (options, operation) => write(key, undefined, options, operation)),
-    patch: (key, patch, given) => call(given, (options, operation) => keys.patch(key, patch, options, operation)),
+      withBody(value, (body) => callWrite(given, (options, operation) => write(key, body, options, operation))),
+    delete: (key, given) => callWrite(given, (options, operation) => write(key, undefined, options, operation)),
+    patch: (key, patch, given) => callWrite(given, (options, operation) => keys.patch(key, patch, options, operation)),
     update: (key, change, given) =>
-      call(given, (options, operation) =>
+      callWrite(given, (options, operation) =>
         turns.run(normalizedKeyId(bucket, key), operation.signal, async () => {
           const entry = await keys.read(key, forValue(options), operation, options);
           const value = await change(await resolveEntryValue(key, entry, options.resolve));
-          if (value === undefined) throw new TypeError('The function given to update returned no value.');
+          if (value === undefined)
+            throw new TypeError('The function given to update returned no value. To remove the key, use delete().');
           await withBody(value, (body) => {
             operation.signal.throwIfAborted();
             return write(key, body, { ...options, context: entry.context }, operation);
@@ -94,8 +108,8 @@ export function bucketOf<T>(
           return value;
         }),
       ),
-    batch: (batch, given) =>
-      call(given, (options, operation) =>
+    batch: async (batch, given) =>
+      (hasWrites(batch) ? callWrite : call)(given, (options, operation) =>
         runClientBatch({ keys, contexts, options: forValue(options), operation }, batch),
       ),
     list: (options) => streamListedKeys(connection, bucket, { retryForMs: defaults.retryForMs, ...options }),

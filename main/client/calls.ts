@@ -3,9 +3,9 @@ import { randomUUID } from 'node:crypto';
 import type { Readable } from 'node:stream';
 import { keyId } from '../shared/same-key.ts';
 import { checkText } from './codecs.ts';
-import type { Contexts, Use } from './contexts.ts';
+import { CONTEXT_ADVICE, type Contexts, type Use } from './contexts.ts';
 import { newError } from './error-kinds.ts';
-import type { Conditions, WriteIdentity } from './types.ts';
+import type { BucketOptions, Conditions, WriteIdentity } from './types.ts';
 
 /** Everything that identifies a write, fixed before its first attempt. */
 export interface Write<Body = Buffer> {
@@ -17,6 +17,8 @@ export interface Write<Body = Buffer> {
   readonly writeId: string;
   readonly ifMatch?: string;
   readonly ifAbsent?: true;
+  /** `Keys.write` reads the context. */
+  readonly overwrites?: true;
 }
 
 /** Identifies a key as the member does, which normalizes names. @throws TypeError */
@@ -32,15 +34,23 @@ export function beginWrite<Body extends Buffer | Readable>(
   contexts: Contexts,
   bucket: string,
   { key, value, contentType }: Pick<Write<Body>, 'key' | 'value' | 'contentType'>,
-  { context: given, writeId = randomUUID(), ifMatch, ifAbsent }: WriteIdentity & Conditions,
+  {
+    context: given,
+    writeId = randomUUID(),
+    ifMatch,
+    ifAbsent,
+    overwrite,
+  }: WriteIdentity & Conditions & Pick<BucketOptions<unknown>, 'overwrite'>,
 ): { readonly write: Write<Body>; readonly use: Use } {
   const id = normalizedKeyId(bucket, key);
   const conditions = { ...(ifMatch !== undefined && { ifMatch }), ...(ifAbsent === true && { ifAbsent }) };
   const isConditional = Object.keys(conditions).length > 0;
   const context = given ?? (isConditional ? '' : undefined);
+  if (context === undefined && overwrite === true)
+    return { write: { key, value, contentType, context: '', writeId, overwrites: true }, use: contexts.writeApart(id) };
   const use = context === undefined ? contexts.write(id) : { ...contexts.writeApart(id), context };
   if (value !== undefined || use.context !== '' || isConditional)
     return { write: { key, value, contentType, context: use.context, writeId, ...conditions }, use };
   use.end();
-  throw newError('CONTEXT_REQUIRED', `No version of "${key}" was read, so none can be deleted.`);
+  throw newError('CONTEXT_REQUIRED', `No version of "${key}" was read, so none can be deleted. ${CONTEXT_ADVICE}`);
 }

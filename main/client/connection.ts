@@ -7,8 +7,10 @@ import { systemClock, type Cancel } from '../base/runtime/clock.ts';
 import { NO_CONDITIONS, obeysConditions } from '../shared/conditions.ts';
 import { onAbort, untilAborted } from './abort.ts';
 import { CallSockets, type CallSocket } from './call-socket.ts';
+import type { Downtime, EmbedderHooks } from './embedder.ts';
 import { isSameEndpoint, type Endpoint, type Locate } from './endpoint.ts';
 import {
+  downtimeError,
   errorFromResponse,
   isRingleafErrorWithCode,
   isMemberFault,
@@ -75,10 +77,13 @@ export const PROMPT_MS = 1_000;
 const FAST_CHECK_EVERY_MS = 1_000;
 const CHECK: Request = { path: ['team-id'], isUnpooled: true };
 
-export class Connection {
+export class Connection implements EmbedderHooks {
   readonly #agent = new Agent(POOL);
   readonly #tlsAgent = new TlsAgent(POOL);
   readonly #closing = new AbortController();
+  /** Aborts all operations except writes. */
+  readonly #draining = new AbortController();
+  readonly #writes = new Set<Promise<unknown>>();
   readonly #sockets = new CallSockets(this.#closing.signal);
   readonly hasSeveral: boolean;
   readonly #retryForMs: number;
@@ -93,20 +98,27 @@ export class Connection {
   #obeysConditions = false;
   /** How often the client has changed its member. */
   switches = 0;
+  explainDowntime?: () => Downtime | undefined;
 
   constructor(members: readonly Locate[], { retryForMs = RETRY_FOR_MS, fastFailover }: ConnectOptions) {
     this.#members = members;
     this.hasSeveral = members.length > 1;
     this.#retryForMs = retryForMs;
     this.#failsOverFast = this.hasSeveral && fastFailover === true;
-    setMaxListeners(0, this.#closing.signal);
+    setMaxListeners(0, this.#closing.signal, this.#draining.signal);
   }
 
   get isClosed(): boolean {
-    return this.#closing.signal.aborted;
+    return this.#draining.signal.aborted;
+  }
+
+  drain(): Promise<unknown> {
+    this.#draining.abort(closed());
+    return Promise.allSettled(this.#writes);
   }
 
   close(): void {
+    this.#draining.abort(closed());
     this.#closing.abort(closed());
     this.#agent.destroy();
     this.#tlsAgent.destroy();
@@ -134,9 +146,8 @@ export class Connection {
     });
   }
 
-  begin({ signal, retryForMs = this.#retryForMs }: RetryOptions): Operation {
+  begin({ signal, retryForMs = this.#retryForMs }: RetryOptions, closing = this.#draining.signal): Operation {
     if (this.isClosed) throw closed();
-    const closing = this.#closing.signal;
     if (signal === undefined)
       return { signal: closing, retryForMs, backoff: () => new Backoff(retryForMs, closing), end: () => undefined };
     signal.throwIfAborted();
@@ -162,6 +173,19 @@ export class Connection {
     try {
       return await work(operation);
     } finally {
+      operation.end();
+    }
+  }
+
+  /** Like `run`, but `drain` lets the call finish. */
+  async runWrite<R>(options: RetryOptions, work: (operation: Operation) => Promise<R>): Promise<R> {
+    const operation = this.begin(options, this.#closing.signal);
+    let result: Promise<R> | undefined;
+    try {
+      this.#writes.add((result = work(operation)));
+      return await result;
+    } finally {
+      if (result !== undefined) this.#writes.delete(result);
       operation.end();
     }
   }
@@ -444,6 +468,8 @@ export class Connection {
 
   #lost(cause: Error, name: string): RingleafError {
     this.#endpoint = undefined;
+    const downtime = this.explainDowntime?.();
+    if (downtime !== undefined) return downtimeError(downtime, cause);
     const message = isNotListening(cause)
       ? `No member runs on ${name}: start one with "ringleaf start".`
       : `The connection to ${name} failed: ${cause.message}`;

@@ -10,6 +10,9 @@ const KEYS_MAX = 10_000;
 /** Bounds names and contexts together. A context grows with each restart of a member that writes its key. */
 const CHARS_MAX = 4_000_000;
 
+export const CONTEXT_ADVICE =
+  'Pass the context from read(), or use bucket(name, { overwrite: true }), which also replaces unseen versions.';
+
 interface Memory {
   readonly id: string;
   older: Memory | undefined;
@@ -48,10 +51,7 @@ export class Contexts {
     const { memory, end } = this.#use(id, (written, context) => this.#set(written, context, false));
     if (!memory.isShared) return { context: memory.context, end };
     end();
-    throw newError(
-      'CONTEXT_REQUIRED',
-      'Calls on this key have overlapped in this session. Use update(), pass a context, or use a session() for each task.',
-    );
+    throw newError('CONTEXT_REQUIRED', `Calls on this key have overlapped in this session. ${CONTEXT_ADVICE}`);
   }
 
   /** Starts a write that has its own context. The result is remembered unless a read still awaits its write. */

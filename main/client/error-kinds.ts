@@ -1,9 +1,12 @@
 /** Creates and classifies the client's errors. */
 import type { ApiErrorBody } from '../contract/error-code.ts';
+import type { Downtime } from './embedder.ts';
 import { RingleafError, type ErrorInit, type RingleafErrorCode } from './error.ts';
 
 const NOT_LISTENING: readonly unknown[] = ['ENOENT', 'ECONNREFUSED', 'ENOTDIR', 'ENOTSOCK'];
 const GATEWAY_STATUSES = [502, 503, 504];
+/** Holds causes, because the copies of an error share them. */
+const crashCauses = new WeakSet<object>();
 
 /** The build shortens the name of this function, but keeps the name of the class. */
 export function newError(code: RingleafErrorCode, message: string, init?: ErrorInit): RingleafError {
@@ -36,6 +39,16 @@ export function isRingleafErrorWithCode(
 /** A write that fails like this may have taken effect. Its retry is safe because it keeps the write id. */
 export function isTransient(error: unknown): error is RingleafError {
   return isRingleafErrorWithCode(error, 'NO_CONNECTION', 'OVERLOADED', 'QUORUM_UNREACHABLE');
+}
+
+export function downtimeError(downtime: Downtime, cause: Error): RingleafError {
+  if (downtime.isCrash) crashCauses.add(cause);
+  return newError('NO_CONNECTION', downtime.message, { cause });
+}
+
+/** Whether the client's embedded member has crashed. Only its host program can start it again. */
+export function isCrash({ cause }: RingleafError): boolean {
+  return crashCauses.has(cause as object);
 }
 
 /** Whether the member itself cannot write, so that another member might. */

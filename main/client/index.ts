@@ -3,6 +3,7 @@ import { bucketOf } from './bucket.ts';
 import { checkText, CODECS } from './codecs.ts';
 import { Connection } from './connection.ts';
 import { Contexts } from './contexts.ts';
+import { EMBEDDER_HOOKS } from './embedder.ts';
 import { locatorsOf } from './endpoint.ts';
 import { HedgedReads } from './hedged-reads.ts';
 import { Joiner } from './joiner.ts';
@@ -35,7 +36,8 @@ export async function connect(options: ConnectOptions = {}): Promise<StoreClient
   }
   const route = { connection, joiner: new Joiner(connection) };
   const transport = { ...route, reads: new HedgedReads(route), order: new ClientKeyOrder() };
-  return { ...sessionOf(transport, new Turns()), [Symbol.asyncDispose]: async () => connection.close() };
+  const client = { ...sessionOf(transport, new Turns()), [Symbol.asyncDispose]: async () => connection.close() };
+  return Object.defineProperty(client, EMBEDDER_HOOKS, { value: connection });
 }
 
 function sessionOf(transport: Transport, turns: Turns): StoreClient {

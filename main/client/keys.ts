@@ -122,6 +122,30 @@ export class Keys<T> {
     return writtenOf(await this.#send(request, write, options, operation));
   }
 
+  /** Makes one attempt to read the versions that an overwrite replaces. The write already holds the key's turn. */
+  async #readReplaced(
+    { method, path }: KeyRequest,
+    options: ReadOptions & WriteOptions,
+    signal: AbortSignal,
+  ): Promise<Found> {
+    const read = (choice: Pick<ReadOptions, 'r'>): Promise<Found> => {
+      const query = readQuery({ ...options, ...choice, base: false });
+      return this.#joiner.json<Found>({ path, query, headers: { accept: 'application/json' } }, signal).catch(absent);
+    };
+    // The member does not flag a read that has met its `r`, however low that is.
+    const found = await readForWrite(options, async (choice): Promise<Found> => {
+      const r = choice.r ?? options.r;
+      return { ...(await read(choice)), ...((r === 'one' || r === 1) && { maybeStale: true }) };
+    });
+    if (method !== 'DELETE' || !isDoubtfulMiss(found)) return found;
+    const confirmed = await read({ r: 'quorum' });
+    if (!isDoubtfulMiss(confirmed)) return confirmed;
+    throw newError(
+      'QUORUM_UNREACHABLE',
+      `Too few owners answered to tell whether "${path[3]}" exists. Try again later.`,
+    );
+  }
+
   async patch(key: string, patch: Patch<T>, options: PatchOptions, operation: Operation): Promise<Patched> {
     const { labels, inConflict, writeId = randomUUID(), ifMatch } = options;
     const body = Buffer.from(JSON.stringify({ labels, ...patch }));
@@ -139,11 +163,12 @@ export class Keys<T> {
   /** Sends a write in its turn, and retries it under the same id. */
   async #send(
     request: KeyRequest,
-    { writeId, ifMatch, ifAbsent }: Pick<Write, 'writeId'> & Conditions,
-    { w, sloppy, timeoutMs, fallback }: WriteOptions,
+    { writeId, ifMatch, ifAbsent, overwrites }: Pick<Write, 'writeId' | 'overwrites'> & Conditions,
+    options: WriteOptions,
     operation: Operation,
   ): Promise<Patched> {
-    const headers = {
+    const { w, sloppy, timeoutMs, fallback } = options;
+    const headers: Record<string, string> = {
       ...request.headers,
       'idempotency-key': writeId,
       ...(ifMatch !== undefined && { 'if-match': ifMatch }),
@@ -163,8 +188,16 @@ export class Keys<T> {
       this.reads.recordWrite(this.bucket, request.path[3], { w }, written);
       return written;
     };
+    let replaced: Found | undefined;
+    const overwrite = async (): Promise<Patched> => {
+      // A new read for a retry could cover writes that followed the first attempt.
+      const { context, maybeStale } = (replaced ??= await this.#readReplaced(request, options, signal));
+      if (context !== '') headers['x-causal-context'] = context;
+      else if (request.method === 'DELETE') return { context, acks: 0, needed: 0, siblings: 0 };
+      return { ...(await send()), ...(maybeStale && { maybeStale }) };
+    };
     try {
-      return await this.#order.run(normalizedKeyId(this.bucket, request.path[3]), call, send);
+      return await this.#order.run(normalizedKeyId(this.bucket, request.path[3]), call, overwrites ? overwrite : send);
     } catch (error) {
       throw copyOf(error, writeId);
     }
@@ -236,6 +269,10 @@ export function isFresh(result: object): boolean {
   return !('maybeStale' in result);
 }
 
+function isDoubtfulMiss({ siblings, maybeStale }: Found): boolean {
+  return siblings.length === 0 && maybeStale === true;
+}
+
 /** Converts `NOT_FOUND` to a read without siblings, and throws any other error. */
 export function absent(error: unknown): Found {
   if (!isRingleafErrorWithCode(error, 'NOT_FOUND')) throw error;
@@ -252,7 +289,10 @@ export async function resolveEntryValue<T>(
   const values = entry.siblings.map(({ value }) => value);
   if (values.length <= 1) return values[0];
   if (resolve !== undefined) return resolve(values, entry.base?.value, entry);
-  throw newError('HAS_SIBLINGS', `"${key}" has ${values.length} siblings. Pass "resolve" to merge them.`);
+  throw newError(
+    'HAS_SIBLINGS',
+    `"${key}" has ${values.length} siblings. Pass "resolve" to merge them, or replace them with a put through bucket(name, { overwrite: true }).`,
+  );
 }
 
 export function writtenOf({ context, etag, maybeStale, acks, needed, siblings }: Written): Written {

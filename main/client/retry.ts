@@ -1,7 +1,7 @@
 /** Repeats attempts that fail transiently. */
 import { backoff, systemClock } from '../base/runtime/clock.ts';
 import { onAbort } from './abort.ts';
-import { isTransient } from './error-kinds.ts';
+import { isCrash, isTransient } from './error-kinds.ts';
 
 const PAUSES = { firstMs: 50, maxMs: 2_000 };
 
@@ -29,13 +29,19 @@ export class Backoff {
     return true;
   }
 
+  /** Like `pause`, but also returns false if the error allows no retry. Only unlimited retries outlast a crash. */
+  async pauseAfter(error: unknown): Promise<boolean> {
+    if (!isTransient(error) || (isCrash(error) && this.#forMs < Infinity)) return false;
+    return this.pause(error.retryAfterMs);
+  }
+
   /** Repeats `attempt` while it fails transiently and `canRepeat` allows it. @throws its last error. */
   async retry<R>(attempt: () => Promise<R>, canRepeat?: () => boolean): Promise<R> {
     for (;;) {
       try {
         return await attempt();
       } catch (error) {
-        if (!isTransient(error) || canRepeat?.() === false || !(await this.pause(error.retryAfterMs))) throw error;
+        if (canRepeat?.() === false || !(await this.pauseAfter(error))) throw error;
       }
     }
   }

@@ -34,5 +34,7 @@ export function createBucketExpiry(connection: Connection, bucket: string, defau
 
 function senderOf(connection: Connection, defaults: RetryOptions) {
   return <R>(request: Request, { signal, retryForMs = defaults.retryForMs }: RetryOptions): Promise<R> =>
-    connection.retry({ signal, retryForMs }, (own) => connection.json<R>(request, own));
+    connection[request.method === undefined ? 'run' : 'runWrite']({ signal, retryForMs }, (operation) =>
+      operation.backoff().retry(() => connection.json<R>(request, operation.signal)),
+    );
 }

@@ -2,7 +2,7 @@
 import { pipeline, Readable, Transform } from 'node:stream';
 import { ReadableStream } from 'node:stream/web';
 import type { Connection, Request } from './connection.ts';
-import { isTransient, newError } from './error-kinds.ts';
+import { newError } from './error-kinds.ts';
 import type { ByteStream, RetryOptions } from './types.ts';
 
 /** A stored value. Each iteration reads it from the start, and nothing is open before or after one. */
@@ -49,7 +49,7 @@ export async function* downloadFile(
         yield* attempt();
       } catch (error) {
         if (received > start) backoff = operation.backoff();
-        if (!isTransient(error) || !(await backoff.pause(error.retryAfterMs))) throw error;
+        if (!(await backoff.pauseAfter(error))) throw error;
       }
     }
   } finally {

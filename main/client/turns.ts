@@ -4,6 +4,11 @@ import { untilAborted } from './abort.ts';
 export class Turns {
   readonly #last = new Map<string, Promise<unknown>>();
 
+  /** Like `run`, but starts the task at once, without a turn, if no other task has this id. */
+  runAfterPending<R>(id: string, signal: AbortSignal, task: () => Promise<R>): Promise<R> {
+    return this.#last.has(id) ? this.run(id, signal, task) : task();
+  }
+
   /** An abort rejects at once. A task that has not started by then is skipped. */
   run<R>(id: string, signal: AbortSignal, task: () => Promise<R>): Promise<R> {
     const result = (this.#last.get(id) ?? Promise.resolve()).then(() => {

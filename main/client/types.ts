@@ -139,7 +139,13 @@ export interface Conditions {
 }
 
 /** Defaults for the calls of a bucket. */
-export interface BucketOptions<T> extends Omit<GetOptions<T> & WriteOptions, 'signal'> {}
+export interface BucketOptions<T> extends Omit<GetOptions<T> & WriteOptions, 'signal'> {
+  /**
+   * A put or delete without a context or condition first reads the key's context, and thus overwrites versions that
+   * the program has not seen. Deleting an absent key succeeds.
+   */
+  readonly overwrite?: boolean | undefined;
+}
 
 /** Merges concurrent values. `undefined` stands for a deletion, and `base` is a common ancestor: see `baseIsOld`. */
 export type Resolver<T> = (
@@ -181,7 +187,7 @@ export interface Written {
   readonly context: string;
   /** After a conditional put: the tag of the written value. */
   readonly etag?: string;
-  /** No majority answered, so the condition was compared with the reachable copies. */
+  /** No majority answered, so the condition or `overwrite` covered only the reachable copies. */
   readonly maybeStale?: true;
   readonly acks: number;
   readonly needed: number;
@@ -335,9 +341,9 @@ export interface Bucket<T> {
   get(key: string, options?: GetOptions<T> & OwnCopy): Promise<T | undefined>;
   /** Returns all siblings and their context, and remembers nothing. */
   read(key: string, options?: ReadOptions & OwnCopy & SiblingContexts): Promise<Entry<T>>;
-  /** Replaces what this client last read or wrote. Other versions stay as siblings. */
+  /** Replaces what this client last read or wrote. Other versions stay as siblings, unless the bucket has `overwrite`. */
   put(key: string, value: T, options?: WriteOptions & WriteIdentity & Conditions & KeepApart): Promise<Written>;
-  /** Deletes what this client last read or wrote. */
+  /** Deletes what this client last read or wrote, or with `overwrite` all versions. */
   delete(key: string, options?: WriteOptions & WriteIdentity & Conditions): Promise<Written>;
   /** Changes fields of a JSON record. Neither needs nor remembers a context. */
   patch(key: string, patch: Patch<T>, options?: PatchOptions): Promise<Patched>;

@@ -3,7 +3,7 @@ import type { IncomingMessage } from 'node:http';
 import { systemClock } from '../base/runtime/clock.ts';
 import { PARTIAL_COMMENT, PARTIAL_HEADER } from '../shared/partial-watch.ts';
 import type { Connection } from './connection.ts';
-import { isRingleafErrorWithCode, newError } from './error-kinds.ts';
+import { isCrash, isRingleafErrorWithCode, isTransient, newError } from './error-kinds.ts';
 import type { FeedEvent, FeedOptions, WatchEvent } from './types.ts';
 
 const EVENT = /^event: (put|delete|conflict|resolved|dropped|cursor)\ndata: ([^\n]*)/;
@@ -30,9 +30,21 @@ export async function* streamWatchEvents(
       });
     return connection.open({ path: ['watch'], query, isUnpooled: true }, signal);
   };
+  const openWithRetries = (): Promise<IncomingMessage> => {
+    let hasWarned = false;
+    return operation.backoff().retry(() =>
+      open().catch((error: unknown) => {
+        if (!hasWarned && isTransient(error) && isCrash(error)) {
+          hasWarned = true;
+          onWarning?.({ code: error.code, message: error.message });
+        }
+        throw error;
+      }),
+    );
+  };
   try {
     for (let type: 'ready' | 'missed' = 'ready'; ; type = 'missed') {
-      const response = await operation.backoff().retry(open);
+      const response = await openWithRetries();
       try {
         if (response.headers[PARTIAL_HEADER] === 'true') warn();
         // The new stream is open by now, so a caller that reads the keys again misses nothing.

@@ -29,6 +29,7 @@ function findUnfinishedWork(engine: Engine, peers: readonly Peer[]): readonly st
     .map(({ record, hintsFor }) => `has hints for ${record.name} (${hintsFor})`);
   if (reachable.size < peers.length) return work;
   for (const { record } of members) if (record.status === 'joining') work.push(`waits for ${record.name} to join`);
+  if (engine.condition().awaitsFirstSync) work.push('waits for its first sync');
   const { owed, underWay } = engine.transfers();
   if (owed > 0 || underWay.length > 0) work.push('is transferring partitions');
   return work;

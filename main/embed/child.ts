@@ -23,6 +23,9 @@ interface Running extends Pick<StartOptions, 'partitions'> {
   readonly member: Member;
 }
 
+const FIRST_SYNC_MS = 10_000;
+const POLL_MS = 20;
+
 const { logLevel, temporaryDir } = JSON.parse(process.argv[2] ?? '') as Launch;
 const log = openLog(logLevel);
 const network = new PartitionedNetwork();
@@ -49,6 +52,17 @@ const calls: Calls = {
   },
   async join(invite) {
     await opened().member.dispatch.call('join', { invite });
+  },
+  async waitForFirstSync() {
+    const { backend } = opened().member;
+    await backend.online();
+    const untilMs = systemClock.nowMs() + FIRST_SYNC_MS;
+    // Polling outlasts the engine, which restarts if a restored store turns out to be too old.
+    while (backend.engine()?.condition().awaitsFirstSync ?? true) {
+      if (systemClock.nowMs() >= untilMs)
+        return log('warn', 'The first sync is pending. Writes fail until another member of the team is reachable.');
+      await systemClock.sleep(POLL_MS);
+    }
   },
   async details() {
     const { member } = opened();

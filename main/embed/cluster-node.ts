@@ -1,7 +1,9 @@
 /** One member of a cluster, across its restarts. */
+import type { Downtime } from '../client/embedder.ts';
 import type { StoreClient } from '../client/index.ts';
 import type { ClusterMember } from './cluster-types.ts';
-import { connectTo, MemberProcess } from './member-process.ts';
+import { closeAfterWrites, connectTo } from './member-client.ts';
+import { MemberProcess } from './member-process.ts';
 import type { MemberOptions } from './member-types.ts';
 import { toFlags } from './options.ts';
 
@@ -59,7 +61,10 @@ export class ClusterNode {
       const details = await child.call('details');
       const { http, ui } = details;
       if (http === null || ui === null) throw new Error(`${this.name} does not serve HTTP.`);
-      this.#client ??= await connectTo(() => this.#member ?? details);
+      this.#client ??= await connectTo(
+        () => this.#member ?? details,
+        () => this.#explainDowntime(),
+      );
       const current: ClusterMember = { ...details, http, ui, name: this.name, state: 'running', client: this.#client };
       this.#member = Object.assign(this.#member ?? {}, current);
     } catch (error) {
@@ -79,9 +84,21 @@ export class ClusterNode {
     this.#onExit(undefined);
   }
 
+  async closeClientAfterWrites(): Promise<void> {
+    if (this.isRunning) await closeAfterWrites(this.member.client);
+    else this.#client?.close();
+  }
+
   close(): Promise<void> {
     this.#client?.close();
     return this.stop();
+  }
+
+  /** Calls to a member that was stopped keep their retries, because a test may be about to restart it. */
+  #explainDowntime(): Downtime | undefined {
+    if (this.#member?.state !== 'stopped') return undefined;
+    const reason = this.crash?.message ?? 'The member is stopped.';
+    return { message: `${this.name}: ${reason}\nStart it with cluster.restart().`, isCrash: this.crash !== undefined };
   }
 
   #onExit(crash: Error | undefined): void {

@@ -4,17 +4,15 @@
  * file locks and any crash of a native addon with its host.
  */
 import { type ChildProcess, fork } from 'node:child_process';
+import { existsSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
-import { socketPath } from '../base/device/data-dir-name.ts';
 import { systemClock } from '../base/runtime/clock.ts';
-import { connect, RingleafError, type StoreClient } from '../client/index.ts';
-import type { MemberDetails, MemberOptions } from './member-types.ts';
+import { RingleafError } from '../client/index.ts';
+import type { MemberOptions } from './member-types.ts';
 import { withOptionNames } from './options.ts';
 import { type Calls, type Failure, type Launch, type Reply, type Request, STOP_TIMEOUT_MS } from './protocol.ts';
 
-/** The build puts this module into `dist/client`. */
-const SCRIPT = new URL(import.meta.url.endsWith('.ts') ? 'child.ts' : '../main/embedded.js', import.meta.url);
 /** Ringleaf's settings, and the host's loaders, debugger, test runner and `--watch`. */
 const HOST_VARIABLES = /^(RINGLEAF_.*|NODE_OPTIONS|NODE_TEST_CONTEXT|WATCH_REPORT_DEPENDENCIES)$/i;
 /** The error for a crash quotes the end of the log. */
@@ -32,12 +30,13 @@ export class MemberProcess {
   readonly #pending = new Map<number, PendingCall>();
   #lastId = 0;
   #logTail = '';
+  #isStopping = false;
   /** Set once the process accepts no more calls. */
   #refusal: Error | undefined;
 
   constructor({ onLog, logLevel = 'info' }: Pick<MemberOptions, 'onLog' | 'logLevel'>, temporaryDir?: string) {
     const launch: Launch = { logLevel: onLog === undefined ? 'error' : logLevel, temporaryDir };
-    const child = fork(fileURLToPath(SCRIPT), [JSON.stringify(launch)], {
+    const child = fork(locateScript(), [JSON.stringify(launch)], {
       execArgv: [],
       env: Object.fromEntries(Object.entries(process.env).filter(([name]) => !HOST_VARIABLES.test(name))),
       stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
@@ -66,9 +65,14 @@ export class MemberProcess {
     }) as ReturnType<Calls[Name]>;
   }
 
-  /** Uses a message, because Windows has no signal that a process can handle. */
-  async stop(): Promise<void> {
+  /**
+   * Uses a message, because Windows has no signal that a process can handle.
+   * @param drained Delays the message. Calls are refused at once.
+   */
+  async stop(drained?: Promise<void>): Promise<void> {
     this.#refusal ??= new RingleafError('CLOSED', 'The member is closed.');
+    if (drained !== undefined) await drained;
+    this.#isStopping = true;
     this.#send('stop');
     const cancel = systemClock.after(STOP_TIMEOUT_MS, () => this.#child.kill('SIGKILL'));
     await this.exited;
@@ -88,27 +92,25 @@ export class MemberProcess {
   }
 
   #onExit(reason: string): Error | undefined {
-    const isExpected = this.#refusal !== undefined;
-    this.#refusal ??= new RingleafError('NO_CONNECTION', `The member exited unexpectedly (${reason}).${this.#logTail}`);
+    const crash = new RingleafError('NO_CONNECTION', `The member exited unexpectedly (${reason}).${this.#logTail}`);
+    this.#refusal ??= crash;
     for (const { reject } of this.#pending.values()) reject(this.#refusal);
     this.#pending.clear();
-    return isExpected ? undefined : this.#refusal;
+    return this.#isStopping ? undefined : crash;
   }
 }
 
-/**
- * Connects over the folder's socket, or over HTTP if the path is too long for one.
- * @param current Returns the latest details, because a restart may change the port.
- */
-export function connectTo(current: () => MemberDetails): Promise<StoreClient> {
-  const { dataDir } = current();
-  if (socketPath(dataDir) !== undefined) return connect({ dataDir });
-  return connect({
-    locate: () => {
-      const { origin, searchParams } = new URL(current().ui ?? '');
-      return { url: origin, token: searchParams.get('token') ?? '' };
-    },
-  });
+/** The build puts this module into `dist/client`. A program's bundler moves it, and may leave `import.meta` empty. */
+function locateScript(): string {
+  const url = import.meta.url as string | undefined;
+  if (url?.startsWith('file:') === true) {
+    const script = fileURLToPath(new URL(url.endsWith('.ts') ? 'child.ts' : '../main/embedded.js', url));
+    if (existsSync(script)) return script;
+  }
+  throw new RingleafError(
+    'NO_CONNECTION',
+    'The member cannot start without the files of its package. If you use a bundler, mark "ringleaf" and its subpaths as external (esbuild: --external:ringleaf). Otherwise reinstall the package.',
+  );
 }
 
 function errorOf({ code, message }: Failure): Error {

@@ -87,6 +87,6 @@ export interface Member extends MemberDetails, AsyncClosable {
   readonly exited: Promise<Error | undefined>;
   /** Creates a single-use invite, which another member passes as `join`. */
   invite(options?: InviteOptions): Promise<string>;
-  /** Closes the client, stops the member and releases its folder. Repeated calls are harmless. */
+  /** Waits up to 5 s for pending writes, closes the client, stops the member and releases its folder. Repeated calls are harmless. */
   close(): Promise<void>;
 }

@@ -1,5 +1,6 @@
 /** `ringleaf/member`: see docs/reference/embedding.md. */
-import { connectTo, MemberProcess } from './member-process.ts';
+import { closeAfterWrites, connectTo } from './member-client.ts';
+import { MemberProcess } from './member-process.ts';
 import type { Member, MemberOptions } from './member-types.ts';
 import { checkOptions, DEFAULT_TEAM_NAME, MEMBER_RULES, toFlags } from './options.ts';
 
@@ -18,12 +19,15 @@ export async function startMember(options: MemberOptions): Promise<Member> {
   try {
     const { hasTeam } = await child.call('open', { flags: toFlags(start), passphrase, blocked: [] });
     if (!hasTeam) await child.call('createTeam', DEFAULT_TEAM_NAME);
+    await child.call('waitForFirstSync');
     const details = await child.call('details');
-    const client = await connectTo(() => details);
-    const close = (): Promise<void> => {
-      client.close();
-      return child.stop();
-    };
+    let crash: Error | undefined;
+    void child.exited.then((error) => (crash = error));
+    const client = await connectTo(
+      () => details,
+      () => crash && { message: `${crash.message}\nCall startMember() again, and use its client.`, isCrash: true },
+    );
+    const close = (): Promise<void> => child.stop(closeAfterWrites(client));
     return {
       ...details,
       client,

@@ -34,6 +34,8 @@ export interface Calls {
   open(request: OpenRequest): Promise<{ readonly hasTeam: boolean }>;
   createTeam(name: string): Promise<void>;
   join(invite: string): Promise<void>;
+  /** Waits, up to a bound, until a new or restored store accepts writes (RP-7). */
+  waitForFirstSync(): Promise<void>;
   /** Waits for the network to start. */
   details(): Promise<MemberDetails>;
   /** False if the member has left, was removed, or has entered a team under other ids since its start. */

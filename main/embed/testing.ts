@@ -60,6 +60,8 @@ export async function startCluster(options: ClusterOptions = {}): Promise<Cluste
     );
   });
   const release = async (): Promise<void> => {
+    // Pending writes matter only if the data is kept. They need the other members for their quorums.
+    if (temporaryDir === undefined) await Promise.all(nodes.map((node) => node.closeClientAfterWrites()));
     await Promise.all(nodes.map((node) => node.close()));
     if (temporaryDir !== undefined) await rm(temporaryDir, { recursive: true, force: true, maxRetries: 5 });
   };

@@ -52,7 +52,7 @@ export function statusFrom(source: StatusSource): Status {
   const backup = source.backups.summary();
   const copies = copiesOf(engine);
   const hintRoom = hintRoomFrom(counts, engine);
-  const condition = engine?.condition() ?? { quarantine: undefined, warnings: [] };
+  const condition = engine?.condition() ?? { quarantine: undefined, awaitsFirstSync: false, warnings: [] };
   const warnings = [...source.warnings(), ...condition.warnings, ...roomWarning(hintRoom), ...backupWarning(source)];
   return {
     memberId: source.memberId,

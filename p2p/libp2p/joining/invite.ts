@@ -114,9 +114,28 @@ function isKnownVersion(version: number): boolean {
 /** @param mayEnd Whether the code ends at a word boundary if so many bytes stay unread. */
 function decodeBody(reader: ByteReader, mayEnd: (bytesLeft: number) => boolean): Invite {
   const version = reader.u8();
-  if (!isKnownVersion(version))
-    throw new InviteInvalidError('The invite was created by another version of Ringleaf. Update this device.');
+  if (!isKnownVersion(version)) throw new InviteInvalidError(explainUnknownVersion(version, reader));
   const level = version - FIRST_VERSION;
+  const fields = decodeFields(reader);
+  const { left } = reader;
+  const access = level > 0 && left > 0 && mayEnd(left - 1) ? ACCESS[reader.u8()] : undefined;
+  if (access === undefined && !mayEnd(left)) throw new InviteInvalidError(DAMAGED);
+  return { ...fields, ...(level > 0 && { level }), ...(access && { access }) };
+}
+
+/** Almost any text begins with an unknown version, so only the fields after it show that a newer release wrote it. */
+function explainUnknownVersion(version: number, reader: ByteReader): string {
+  if (version < FIRST_VERSION || reader.left < INVITE_ID_BYTES + INVITE_SECRET_BYTES) return DAMAGED;
+  try {
+    decodeFields(reader);
+    return 'The invite was created by another version of Ringleaf. Update this device.';
+  } catch {
+    return 'The invite is damaged, or from another version of Ringleaf. Copy the whole link, or ask for a new one.';
+  }
+}
+
+/** Reads the fields that all levels share. */
+function decodeFields(reader: ByteReader): Invite {
   const teamId = reader.text(MEMBER_BYTES_MAX);
   const teamName = reader.text(TEAM_NAME_BYTES_MAX);
   const inviter = reader.text(MEMBER_BYTES_MAX);
@@ -126,19 +145,6 @@ function decodeBody(reader: ByteReader, mayEnd: (bytesLeft: number) => boolean):
   const count = reader.varint(ADVERTISED_ADDRESSES_MAX);
   const addresses: string[] = [];
   for (let index = 0; index < count; index += 1) addresses.push(reader.text(ADDRESS_BYTES_MAX));
-  const { left } = reader;
-  const access = level > 0 && left > 0 && mayEnd(left - 1) ? ACCESS[reader.u8()] : undefined;
-  if (access === undefined && !mayEnd(left)) throw new InviteInvalidError(DAMAGED);
   if (teamId === '' || inviter === '' || count === 0) throw new InviteInvalidError('The invite is empty.');
-  return {
-    teamId,
-    teamName,
-    inviter,
-    addresses,
-    inviteId,
-    secret,
-    expiresAt,
-    ...(level > 0 && { level }),
-    ...(access && { access }),
-  };
+  return { teamId, teamName, inviter, addresses, inviteId, secret, expiresAt };
 }

@@ -23,13 +23,23 @@ export async function checkOverwrite(client: StoreClient): Promise<void> {
   assert.deepEqual(await numbers.delete('absent'), { context: '', acks: 0, needed: 0, siblings: 0 });
   await client.bucket('overwritten', { overwrite: true, r: 'one', retryForMs: 0 }).delete('absent');
   await assert.rejects(numbers.delete('absent', { ifMatch: '*' }), { code: 'PRECONDITION_FAILED' });
-  await assert.rejects(numbers.update('a', () => undefined as never), TypeError);
+  await assert.rejects(
+    numbers.update('a', () => undefined as never),
+    TypeError,
+  );
 
   const { puts, deletes } = await numbers.batch({
-    puts: [{ key: 'b', value: 3 }, { key: 'd', value: 3, context: '' }, { key: '\n', value: 3 }],
+    puts: [
+      { key: 'b', value: 3 },
+      { key: 'd', value: 3, context: '' },
+      { key: '\n', value: 3 },
+    ],
     deletes: ['c', 'absent'],
   });
-  assert.deepEqual([...puts, ...deletes].map(({ ok }) => ok), [true, true, false, true, true]);
+  assert.deepEqual(
+    [...puts, ...deletes].map(({ ok }) => ok),
+    [true, true, false, true, true],
+  );
   assert.deepEqual(await Promise.all(['b', 'c', 'd'].map(stored)), [[3], [], [1, 2, 3]]);
 
   await client.bucket('overwritten', { as: 'stream', overwrite: true }).put('d', Readable.from(['no JSON']));

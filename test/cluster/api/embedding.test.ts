@@ -17,6 +17,7 @@ import type * as TestingModule from '../../../main/embed/testing.ts';
 import { PATIENCE_MS, TIMEOUT } from '../../patience.ts';
 import { blocksOf, pageAt, ROOT } from '../../unit/house/documents.ts';
 import { removeDir, soon, temporaryDir } from '../harness/member-harness.ts';
+import { toArray } from './client-store.ts';
 
 if (process.env['TEST_LAUNCHER'] === undefined)
   await (await import('../../../main/scripts/build.ts')).build({ only: ['main', 'client'] });
@@ -201,7 +202,13 @@ test('the small server handles a restart, parallel requests and absent keys', TI
         return (await response.text()) || response.status;
       };
       assert.deepEqual([await send('PUT', 'kept'), await send('GET', 'kept')], [204, value]);
-      for (const [method, answer] of [['DELETE', 204], ['PUT', 204], ['GET', value], ['DELETE', 204], ['GET', 404]] as const)
+      for (const [method, answer] of [
+        ['DELETE', 204],
+        ['PUT', 204],
+        ['GET', value],
+        ['DELETE', 204],
+        ['GET', 404],
+      ] as const)
         assert.deepEqual(await Promise.all([1, 2, 3].map(() => send(method, 'k'))), [answer, answer, answer]);
     } finally {
       server.kill();
@@ -223,7 +230,8 @@ test('closing stores pending writes up to a bound, and refuses the rest at once'
   // The update goes on only after the watch has ended and new calls were refused.
   const refused = watch.next().then(async ({ done }) => {
     assert.ok(done);
-    for (const call of [() => notes.put('late', 1), () => notes.get('late'), () => member.invite()]) await fails(call(), 'CLOSED');
+    for (const call of [() => notes.put('late', 1), () => notes.get('late'), () => member.invite()])
+      await fails(call(), 'CLOSED');
   });
   await Promise.all([
     ...keys.map((key) => member.client.bucket('notes').put(key, 1)),
@@ -234,11 +242,14 @@ test('closing stores pending writes up to a bound, and refuses the rest at once'
     notes.settings.set({ historyDays: 3 }),
     member.client.bucket('notes', { as: 'stream' }).put('streamed', Readable.from(['1'])),
     fails(notes.get('read'), 'CLOSED'),
-    fails(notes.update('stuck', () => new Promise(() => undefined)), 'CLOSED'),
+    fails(
+      notes.update('stuck', () => new Promise(() => undefined)),
+      'CLOSED',
+    ),
     member.close(),
   ]);
   const { client } = await start('a');
-  const stored = await Array.fromAsync(client.bucket('notes').list(), ({ key }) => key);
+  const stored = (await toArray(client.bucket('notes').list())).map(({ key }) => key);
   assert.deepEqual(stored, [...keys, 'updated', 'batched', 'patched', 'streamed'].sort());
   const dropped = client.bucket('notes').put('dropped', 1);
   client.close();
@@ -259,7 +270,7 @@ test('after a crash, calls fail without retries, until the folder has a member a
   await watch.next();
   const event = watch.next();
   process.kill(member.pid, 'SIGKILL');
-  for (const call of [() => notes.put('a', 1), () => notes.get('a'), () => Array.fromAsync(file!)])
+  for (const call of [() => notes.put('a', 1), () => notes.get('a'), () => toArray(file!)])
     await fails(call(), 'NO_CONNECTION', /exited unexpectedly.*startMember/s);
   assert.equal((await notes.batch({ gets: ['a'] })).gets[0]!.ok, false);
   await soon(async () => assert.deepEqual(warnings, ['NO_CONNECTION']));
@@ -278,7 +289,10 @@ test('a bundled program is told to keep the package external', TIMEOUT, async (t
     `import { startMember } from ${JSON.stringify(join(ROOT, 'dist/client/member.js'))};
     startMember({ dataDir: 'data' }).catch((error) => console.log(error.message));`,
   );
-  for (const [format, file] of [['cjs', 'out.cjs'], ['es', 'out.mjs']] as const) {
+  for (const [format, file] of [
+    ['cjs', 'out.cjs'],
+    ['es', 'out.mjs'],
+  ] as const) {
     // On this platform, CommonJS gets an empty `import.meta`, as it does from esbuild.
     const rolldownOptions = { input, platform: 'neutral', output: { format, entryFileNames: file } } as const;
     await build({ root: dir, configFile: false, logLevel: 'silent', build: { ssr: true, rolldownOptions } });
