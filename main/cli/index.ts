@@ -1,5 +1,5 @@
 /** `ringleaf COMMAND …`: runs one command and ends with its exit code. */
-import { readFileSync } from 'node:fs';
+import { readResourceSync } from '../base/disk/app-resources.ts';
 import { messageOf } from '../shared/message-of.ts';
 import type { Command, CommandHelp } from './command.ts';
 import { commandNamed } from './commands.ts';
@@ -79,7 +79,7 @@ function help(topic: string): number {
 }
 
 function version(): number {
-  const { version: release } = JSON.parse(readFileSync(new URL('../../package.json', import.meta.url), 'utf8')) as {
+  const { version: release } = JSON.parse(readResourceSync(new URL('../../package.json', import.meta.url), 'utf8')) as {
     readonly version: string;
   };
   process.stdout.write(`${release}\n`);

@@ -1,8 +1,8 @@
 /* eslint-disable ringleaf/no-bare-text -- HTTP status texts */
 import { randomBytes } from 'node:crypto';
-import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { app, protocol, shell, type Session, type WebContents, type WebFrameMain } from 'electron';
+import { readResource } from '../base/disk/app-resources.ts';
 import { APP_SCHEME, appFileOf, isAppUrl, isHomeUrl, isExternalUrl } from './app-files.ts';
 import { contentSecurityPolicy, SCRIPT_POLICY, withNonce } from '../server/api/http/csp.ts';
 import { QUIT_URL, SAFE_MODE_URL, passphraseIn, UNLOCK_BODY_BYTES_MAX, UNLOCK_URL } from './pages.ts';
@@ -45,7 +45,7 @@ async function answer(request: Request, pages: AppPages): Promise<Response> {
   const file = appFileOf(request.url);
   if (file === null) return plain(404, 'Not found');
   try {
-    const bytes = await readFile(join(pages.root, ...file.path.split('/')));
+    const bytes = await readResource(join(pages.root, ...file.path.split('/')));
     const body = file.path.endsWith('.html') ? withNonce(bytes.toString('utf8'), nonce) : new Uint8Array(bytes);
     return respond(body, file.contentType, nonce);
   } catch {

@@ -11,6 +11,7 @@ import { basename, dirname } from 'node:path';
 import { compileFunction } from 'node:vm';
 import type { Database } from 'node-sqlite3-wasm';
 import type { Cipher } from '../../../storage/cipher/data-key.ts';
+import { readResourceSync } from '../../base/disk/app-resources.ts';
 import { BlockFile } from './block-file.ts';
 
 const load = createRequire(import.meta.url);
@@ -28,7 +29,7 @@ export class EncryptedSqlite {
       throw new Error(`SQLite must not load ${id}, which could bypass encryption.`);
     };
     const globals = { module, exports: module.exports, require, __filename: script, __dirname: dirname(script) };
-    const evaluate = compileFunction(fs.readFileSync(script, 'utf8'), Object.keys(globals), { filename: script });
+    const evaluate = compileFunction(readResourceSync(script, 'utf8'), Object.keys(globals), { filename: script });
     Reflect.apply(evaluate, module.exports, Object.values(globals));
     this.#Database = module.exports.Database;
   }
@@ -56,8 +57,8 @@ export class EncryptedSqlite {
 
 /** The subset of `node:fs` that the package calls. It reports an exception to SQLite as an I/O error. */
 function fileCalls(files: Map<number, BlockFile>, cipher: Cipher): object {
-  const { constants, accessSync, fsyncSync, mkdirSync, readFileSync, rmdirSync, unlinkSync } = fs;
-  const unchanged = { constants, accessSync, fsyncSync, mkdirSync, readFileSync, rmdirSync, unlinkSync };
+  const { constants, accessSync, fsyncSync, mkdirSync, rmdirSync, unlinkSync } = fs;
+  const unchanged = { constants, accessSync, fsyncSync, mkdirSync, rmdirSync, unlinkSync };
   const fileOf = (fd: number): BlockFile => {
     const file = files.get(fd);
     if (file === undefined) throw new Error('The file is closed.');
@@ -65,6 +66,8 @@ function fileCalls(files: Map<number, BlockFile>, cipher: Cipher): object {
   };
   return {
     ...unchanged,
+    // The package reads only its WebAssembly this way.
+    readFileSync: readResourceSync,
     openSync(path: string, flags: fs.OpenMode, mode?: fs.Mode): number {
       const fd = fs.openSync(path, flags, mode);
       files.set(fd, new BlockFile(fd, basename(path), cipher));

@@ -38,12 +38,16 @@ export function databaseBytes(dataDir: string): Promise<number> {
 
 /** A folder or file that is missing, or disappears meanwhile, counts as empty. */
 async function measureDirectoryBytes(dir: string, recursive: boolean): Promise<number> {
-  // Node 20.11 lacks `Dirent.parentPath`, so this lists relative paths.
-  const paths = await readdir(dir, { recursive }).catch(() => []);
-  return sum(
-    await mapLimit(paths, FILES_AT_ONCE, async (path) => {
-      const stats = await lstat(join(dir, path)).catch(() => undefined);
+  // In Electron, a recursive `readdir` fails at a `*.asar` file, even with `original-fs`.
+  const folders = [dir];
+  let bytes = 0;
+  for (const folder of folders) {
+    const sizes = await mapLimit(await readdir(folder).catch(() => []), FILES_AT_ONCE, async (name) => {
+      const stats = await lstat(join(folder, name)).catch(() => undefined);
+      if (recursive && stats?.isDirectory() === true) folders.push(join(folder, name));
       return stats?.isFile() === true ? stats.size : 0;
-    }),
-  );
+    });
+    bytes += sum(sizes);
+  }
+  return bytes;
 }

@@ -1,8 +1,8 @@
 /** Extracts the text of a PDF with pdf.js. No script of the PDF runs, and nothing is rendered. */
 import '../../base/runtime/older-node.ts';
-import { readdir, readFile } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
 import type * as PdfJs from 'pdfjs-dist/legacy/build/pdf.mjs';
+import { listResources, readResource } from '../../base/disk/app-resources.ts';
 
 const IS_SOURCE = import.meta.url.endsWith('.ts');
 /** The bundle uses the window's copy of pdf.js and of the character maps, which are 2.5 MB. */
@@ -16,7 +16,7 @@ const CMAPS = new URL(
 class BinaryDataFactory {
   async fetch({ kind, filename }: { readonly kind: string; readonly filename: string }): Promise<Uint8Array> {
     if (kind !== 'cMapUrl') throw new Error(`${filename} is not a character map.`);
-    return new Uint8Array(await readFile(fileURLToPath(new URL(encodeURIComponent(filename), CMAPS))));
+    return new Uint8Array(await readResource(fileURLToPath(new URL(encodeURIComponent(filename), CMAPS))));
   }
 }
 
@@ -78,7 +78,7 @@ function typedTexts(annotation: Annotation): readonly string[] {
 async function importPart(part: 'pdf' | 'pdf.worker'): Promise<unknown> {
   if (IS_SOURCE) return import(/* @vite-ignore */ `pdfjs-dist/legacy/build/${part}.mjs`);
   const prefix = part === 'pdf' ? 'pdf.min-' : 'pdf.worker-';
-  const name = (await readdir(fileURLToPath(ASSETS))).find((one) => one.startsWith(prefix));
+  const name = (await listResources(fileURLToPath(ASSETS))).find((one) => one.startsWith(prefix));
   if (name === undefined) throw new Error('The window’s PDF parser is not installed.');
   return import(/* @vite-ignore */ new URL(name, ASSETS).href);
 }

@@ -3,9 +3,10 @@
  * starts the engine and the network if there is a team, and finally opens the client endpoints.
  */
 import { chmod } from 'node:fs/promises';
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { readResourceSync } from '../../base/disk/app-resources.ts';
 import { codeOf } from '../../base/disk/local-file.ts';
 import { createDispatch, type Dispatch } from '../api/dispatch.ts';
 import { socketGuard, tcpGuard } from '../api/http/guard.ts';
@@ -259,5 +260,5 @@ async function openEndpoints(
 }
 
 function packageVersion(): string {
-  return (JSON.parse(readFileSync(PACKAGE_FILE, 'utf8')) as { readonly version: string }).version;
+  return (JSON.parse(readResourceSync(PACKAGE_FILE, 'utf8')) as { readonly version: string }).version;
 }

@@ -129,14 +129,17 @@ test('a downloaded copy of an archive is shown in its folder', TIMEOUT, async ()
   await desktop.app.evaluate(({ shell }) => {
     shell.showItemInFolder = (path) => void (process.env['SHOWN_FILE'] = path);
   });
-  await desktop.page.evaluate(async (bytes) => {
-    const url = URL.createObjectURL(new Blob([new Uint8Array(bytes)]));
-    await new Promise<void>((resolve) => {
-      window.addEventListener('message', ({ data }) => data.type === 'ringleaf-desktop-state' && resolve());
-      window.postMessage({ type: 'ringleaf-desktop-ask', request: { type: 'open-file', url } }, '/');
-    });
-    Object.assign(document.createElement('a'), { href: url, download: 'app.asar' }).click();
-  }, [...archive]);
+  await desktop.page.evaluate(
+    async (bytes) => {
+      const url = URL.createObjectURL(new Blob([new Uint8Array(bytes)]));
+      await new Promise<void>((resolve) => {
+        window.addEventListener('message', ({ data }) => data.type === 'ringleaf-desktop-state' && resolve());
+        window.postMessage({ type: 'ringleaf-desktop-ask', request: { type: 'open-file', url } }, '/');
+      });
+      Object.assign(document.createElement('a'), { href: url, download: 'app.asar' }).click();
+    },
+    [...archive],
+  );
   await soon(async () => {
     const path = await desktop.app.evaluate(() => process.env['SHOWN_FILE']);
     assert.deepEqual(await readFile(path ?? assert.fail('no file was shown')), archive);

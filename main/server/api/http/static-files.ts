@@ -3,10 +3,10 @@
  * fresh style nonce.
  */
 import { randomBytes } from 'node:crypto';
-import { readFile } from 'node:fs/promises';
 import type { ServerResponse } from 'node:http';
 import { extname, join, resolve, sep } from 'node:path';
 import { contentSecurityPolicy, SCRIPT_POLICY, withNonce } from './csp.ts';
+import { readResource } from '../../../base/disk/app-resources.ts';
 import { ApiError } from '../../../contract/api-error.ts';
 import { sendBytes } from './exchange.ts';
 
@@ -39,7 +39,8 @@ export function serveFiles(root: string): ServeFile {
     if (extname(name) === '') return servePage(root, response);
     const type = WINDOW_FILE_TYPES[extname(name)];
     const path = within(root, segments);
-    const bytes = type === undefined || path === undefined ? undefined : await readFile(path).catch(() => undefined);
+    const bytes =
+      type === undefined || path === undefined ? undefined : await readResource(path).catch(() => undefined);
     if (type === undefined || bytes === undefined) throw new ApiError('NOT_FOUND', 'There is no such file.');
     if (HASHED.test(segments.join('/'))) response.setHeader('Cache-Control', 'private, max-age=31536000, immutable');
     if (extname(name) === '.js') response.setHeader('Content-Security-Policy', SCRIPT_POLICY);
@@ -48,7 +49,7 @@ export function serveFiles(root: string): ServeFile {
 }
 
 async function servePage(root: string, response: ServerResponse): Promise<void> {
-  const page = await readFile(join(root, 'index.html'), 'utf8').catch(() => undefined);
+  const page = await readResource(join(root, 'index.html'), 'utf8').catch(() => undefined);
   if (page === undefined) {
     const hint = 'The interface is not built here: run "npm run build" in the checkout, then reload.\n';
     return sendBytes(response, 404, 'text/plain; charset=utf-8', Buffer.from(hint));
