@@ -68,7 +68,7 @@ const PURE_RULES: Rules = {
 /** The member's files that may use the system's time and timers. */
 const REAL_TIME = [
   // They implement the clock, and choose it.
-  'main/base/runtime/clock.ts',
+  'main/base/runtime/{clock,timers}.ts',
   'main/server/member/parts.ts',
   // It measures how long the event loop has been blocked.
   'main/base/engine/backoff.ts',

@@ -1,12 +1,13 @@
 /** Carries joined calls over a WebSocket. `main/server/api/socket/client-socket.ts` describes the messages. */
 import type { Socket } from 'node:net';
+import type { WebSocket } from 'ws';
 import { systemClock, type Cancel, type Clock } from '../base/runtime/clock.ts';
 import type { JoinedAnswer } from '../contract/index.ts';
 import { CLIENT_SOCKET_PATH, JOINED_CALLS_MAX, SEND_SINGLY, SOCKET_MESSAGE_BYTES_MAX } from '../shared/joined-calls.ts';
 import { onAbort } from './abort.ts';
 import { isSameEndpoint, type Endpoint } from './endpoint.ts';
 import { lineReader } from './json.ts';
-import { encodeFrame, frameReader, OPCODE, openWebSocket } from './websocket.ts';
+import type { OpenWebSocket } from './websocket.ts';
 
 /** A socket opens after this many requests, so that a short script saves the handshake. */
 const REQUESTS_BEFORE_SOCKET = 8;
@@ -14,6 +15,7 @@ const REQUESTS_BEFORE_SOCKET = 8;
 const PAUSE_MS = 30_000;
 /** Matches HTTP's keep-alive. A connection that has been idle for longer may have been dropped unnoticed. */
 const IDLE_MS = 10_000;
+const NORMAL_CLOSURE = 1000;
 
 /** Opens a socket to the member in use, in the background. No call waits for it. */
 export class CallSockets {
@@ -46,7 +48,9 @@ export class CallSockets {
     const pause = (): void => void (this.#pausedUntilMs = this.#clock.nowMs() + PAUSE_MS);
     pause();
     // The HTTP request reports an invalid token or address.
-    const socket = await openWebSocket(endpoint, CLIENT_SOCKET_PATH, this.#closing).catch(() => undefined);
+    const socket = await import('./websocket.ts')
+      .then(({ openWebSocket }) => openWebSocket(endpoint, CLIENT_SOCKET_PATH, this.#closing))
+      .catch(() => undefined);
     if (socket === undefined) return;
     this.#requests = 0;
     this.#pausedUntilMs = -Infinity;
@@ -78,8 +82,8 @@ export class CallSocket {
   readonly endpoint: Endpoint;
   /** The member has answered a ping. A proxy may pass the upgrade, and then no frames. */
   isReady = false;
-  /** The socket takes no further requests, and closes when the running ones have ended. */
-  isDraining = false;
+  #isDraining = false;
+  readonly #webSocket: WebSocket;
   readonly #socket: Socket;
   readonly #clock: Clock;
   readonly #onUnusable: () => void;
@@ -87,7 +91,8 @@ export class CallSocket {
   readonly #running = new Map<number, Running>();
   #nextIndex = 0;
 
-  constructor(socket: Socket, endpoint: Endpoint, clock: Clock, onUnusable: () => void) {
+  constructor({ webSocket, socket }: OpenWebSocket, endpoint: Endpoint, clock: Clock, onUnusable: () => void) {
+    this.#webSocket = webSocket;
     this.#socket = socket;
     this.endpoint = endpoint;
     this.#clock = clock;
@@ -99,27 +104,31 @@ export class CallSocket {
     };
     // node:http reports a closed connection with the same error.
     const close = (): void => fail(Object.assign(new Error('socket hang up'), { code: 'ECONNRESET' }));
-    const text = lineReader((line) => this.#receive(line ?? {}));
-    const read = frameReader({ text, reply: (frame) => socket.write(frame), close });
-    socket.setTimeout(IDLE_MS, () => this.drain());
-    socket.on('error', fail).on('end', close).on('close', close);
-    socket.on('data', (chunk: Buffer) => {
-      this.isReady = true;
+    const read = lineReader((line) => this.#receive(line ?? {}));
+    socket.setTimeout(IDLE_MS, () => this.drain()).on('error', fail);
+    webSocket.on('error', fail).on('close', close);
+    webSocket.on('pong', () => (this.isReady = true));
+    webSocket.on('message', (message: Buffer) => {
       try {
-        read(chunk);
+        read(message.toString());
       } catch (error) {
         fail(error as Error);
       }
     });
-    socket.write(encodeFrame('', OPCODE.ping));
+    webSocket.ping();
+  }
+
+  /** The socket takes no further requests, and closes when the running ones have ended. */
+  get isDraining(): boolean {
+    return this.#isDraining || this.#webSocket.readyState !== this.#webSocket.OPEN;
   }
 
   /** @returns a function that abandons the request, or `undefined` if the request is too large and was not sent. */
   send(request: SocketRequest): Cancel | undefined {
     const { bucket, query, calls, silenceMs } = request;
     const first = this.#nextIndex;
-    const frame = encodeFrame(JSON.stringify({ first, bucket, query, calls }));
-    if (frame.length > SOCKET_MESSAGE_BYTES_MAX) {
+    const message = Buffer.from(JSON.stringify({ first, bucket, query, calls }));
+    if (message.length > SOCKET_MESSAGE_BYTES_MAX) {
       this.#giveUp();
       return undefined;
     }
@@ -134,13 +143,14 @@ export class CallSocket {
     const running: Running = { request, unanswered: calls.length, heardMs: clock.nowMs(), cancelTimer };
     this.#nextIndex += JOINED_CALLS_MAX;
     this.#running.set(first, running);
-    this.#socket.ref().write(frame);
+    this.#socket.ref();
+    this.#webSocket.send(message, { binary: false });
     return abandon;
   }
 
   drain(): void {
-    this.isDraining = true;
-    if (this.#running.size === 0) this.#socket.destroy();
+    this.#isDraining = true;
+    if (this.#running.size === 0) this.#webSocket.close(NORMAL_CLOSURE);
   }
 
   #giveUp(): void {

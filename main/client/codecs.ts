@@ -1,6 +1,7 @@
 /** Converts between a program's values and stored bytes. */
 import { isUtf8 } from 'node:buffer';
 import type { Readable } from 'node:stream';
+import { types } from 'node:util';
 import { openUpload, StoredStream } from './streams.ts';
 import type { ByteStream } from './types.ts';
 
@@ -44,7 +45,7 @@ const json: Codec<unknown> = {
 const bytes: Codec<Uint8Array> = {
   contentType: 'application/octet-stream',
   encode(value) {
-    if (!(value instanceof Uint8Array)) throw new TypeError('The value is not a Uint8Array.');
+    if (!types.isUint8Array(value)) throw new TypeError('The value is not a Uint8Array.');
     return Buffer.from(value);
   },
   // A small Buffer is a view of a pool, which holds other data.

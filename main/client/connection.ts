@@ -1,5 +1,4 @@
 /** Requests to one member at a time, over a pool of HTTP connections and a WebSocket. */
-import { setMaxListeners } from 'node:events';
 import { Agent, request as httpRequest, type ClientRequest, type IncomingMessage } from 'node:http';
 import { Agent as TlsAgent, request as httpsRequest } from 'node:https';
 import { finished, type Readable } from 'node:stream';
@@ -105,7 +104,6 @@ export class Connection implements EmbedderHooks {
     this.hasSeveral = members.length > 1;
     this.#retryForMs = retryForMs;
     this.#failsOverFast = this.hasSeveral && fastFailover === true;
-    setMaxListeners(0, this.#closing.signal, this.#draining.signal);
   }
 
   get isClosed(): boolean {
@@ -152,17 +150,14 @@ export class Connection implements EmbedderHooks {
       return { signal: closing, retryForMs, backoff: () => new Backoff(retryForMs, closing), end: () => undefined };
     signal.throwIfAborted();
     const own = new AbortController();
-    const abort = (): void => own.abort(signal.reason);
-    // Any number of calls may share a signal.
-    setMaxListeners(0, signal);
-    signal.addEventListener('abort', abort);
+    const releaseSignal = onAbort(signal, () => own.abort(signal.reason));
     const unsubscribe = onAbort(closing, () => own.abort(closed()));
     return {
       signal: own.signal,
       retryForMs,
       backoff: () => new Backoff(retryForMs, own.signal),
       end: () => {
-        signal.removeEventListener('abort', abort);
+        releaseSignal();
         unsubscribe();
       },
     };

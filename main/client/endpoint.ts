@@ -1,6 +1,6 @@
 /** Turns the options of `connect` into the socket or address of a member. */
 import type { RequestOptions } from 'node:https';
-import { urlToHttpOptions } from 'node:url';
+import { URL, urlToHttpOptions } from 'node:url';
 import { isDeepStrictEqual } from 'node:util';
 import { memberDataDir, socketPath } from '../base/device/data-dir-name.ts';
 import { newError } from './error-kinds.ts';

@@ -8,7 +8,7 @@ const GATEWAY_STATUSES = [502, 503, 504];
 /** Holds causes, because the copies of an error share them. */
 const crashCauses = new WeakSet<object>();
 
-/** The build shortens the name of this function, but keeps the name of the class. */
+/** A minifier shortens the name of this function, but may keep the name of the class. */
 export function newError(code: RingleafErrorCode, message: string, init?: ErrorInit): RingleafError {
   return new RingleafError(code, message, init);
 }

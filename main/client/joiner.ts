@@ -1,6 +1,6 @@
 /** Sends concurrent attempts with the same bucket and options in one request. Retries are left to each call. */
-import { setImmediate } from 'node:timers';
 import { systemClock, type Cancel, type Clock } from '../base/runtime/clock.ts';
+import { nextTick, setImmediate } from '../base/runtime/timers.ts';
 import type { JoinedAnswer, JoinedCall } from '../contract/index.ts';
 import { JOINED_CALLS_MAX, SEND_SINGLY } from '../shared/joined-calls.ts';
 import { onAbort } from './abort.ts';
@@ -93,7 +93,7 @@ export class Joiner {
   #schedule(): void {
     if (this.#isScheduled || this.#waiting.size === 0) return;
     this.#isScheduled = true;
-    if (this.#running.size === 0) process.nextTick(() => this.#flush());
+    if (this.#running.size === 0) nextTick(() => this.#flush());
     else setImmediate(() => this.#flush());
   }
 

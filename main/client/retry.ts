@@ -1,6 +1,6 @@
 /** Repeats attempts that fail transiently. */
 import { backoff, systemClock } from '../base/runtime/clock.ts';
-import { onAbort } from './abort.ts';
+import { delay } from './abort.ts';
 import { isCrash, isTransient } from './error-kinds.ts';
 
 const PAUSES = { firstMs: 50, maxMs: 2_000 };
@@ -23,9 +23,7 @@ export class Backoff {
     const pauseMs = minimumMs + (backoff(PAUSES, this.#failures + 1) * (1 + Math.random())) / 2;
     if (!(systemClock.nowMs() + pauseMs <= this.#untilMs)) return false;
     this.#failures += 1;
-    const own = new AbortController();
-    await systemClock.sleep(pauseMs, own.signal).finally(onAbort(this.#signal, () => own.abort()));
-    this.#signal.throwIfAborted();
+    await delay(pauseMs, this.#signal);
     return true;
   }
 

@@ -1,6 +1,7 @@
 /** Values that pass through the client in chunks, with backpressure. */
 import { pipeline, Readable, Transform } from 'node:stream';
 import { ReadableStream } from 'node:stream/web';
+import { types } from 'node:util';
 import type { Connection, Request } from './connection.ts';
 import { newError } from './error-kinds.ts';
 import type { ByteStream, RetryOptions } from './types.ts';
@@ -83,7 +84,7 @@ export function openUpload(source: ByteStream): Readable {
     writableHighWaterMark: 1,
     transform(chunk: unknown, _, done) {
       // The copy lets a source reuse its buffer.
-      if (chunk instanceof Uint8Array || typeof chunk === 'string') done(null, Buffer.from(chunk));
+      if (types.isUint8Array(chunk) || typeof chunk === 'string') done(null, Buffer.from(chunk));
       else done(new TypeError('A chunk of the stream is neither a Uint8Array nor a string.'));
     },
   });

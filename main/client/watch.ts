@@ -1,7 +1,7 @@
 /** Reads a bucket's server-sent events, and reconnects. */
 import type { IncomingMessage } from 'node:http';
-import { systemClock } from '../base/runtime/clock.ts';
 import { PARTIAL_COMMENT, PARTIAL_HEADER } from '../shared/partial-watch.ts';
+import { delay } from './abort.ts';
 import type { Connection } from './connection.ts';
 import { isCrash, isRingleafErrorWithCode, isTransient, newError } from './error-kinds.ts';
 import type { FeedEvent, FeedOptions, WatchEvent } from './types.ts';
@@ -57,8 +57,7 @@ export async function* streamWatchEvents(
       } finally {
         response.destroy();
       }
-      await systemClock.sleep(RECONNECT_MS, signal);
-      signal.throwIfAborted();
+      await delay(RECONNECT_MS, signal);
     }
   } catch (error) {
     given?.throwIfAborted();

@@ -1,5 +1,4 @@
 /** Polls a cluster's members until their connections match its partition, or until they agree. */
-import { setTimeout as sleep } from 'node:timers/promises';
 import { systemClock } from '../base/runtime/clock.ts';
 import { RingleafError } from '../client/index.ts';
 import type { ClusterNode } from './cluster-node.ts';
@@ -71,7 +70,7 @@ async function untilAllPass(nodes: Nodes, checks: readonly Check[], timeoutMs: n
       }
       if (found.length === 0) return;
       differences = found;
-      await Promise.race([timedOut, sleep(POLL_MS)]);
+      await Promise.race([timedOut, systemClock.sleep(POLL_MS)]);
     }
   } finally {
     cancel?.();

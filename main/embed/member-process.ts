@@ -6,7 +6,7 @@
 import { type ChildProcess, fork } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { createInterface } from 'node:readline';
-import { fileURLToPath } from 'node:url';
+import { fileURLToPath, URL } from 'node:url';
 import { systemClock } from '../base/runtime/clock.ts';
 import { RingleafError } from '../client/index.ts';
 import type { MemberOptions } from './member-types.ts';

@@ -1,5 +1,6 @@
 /** The member's source of time. Nothing else in the member reads the system's clock or starts a timer. */
-import { setTimeout as sleep } from 'node:timers/promises';
+import { performance } from 'node:perf_hooks';
+import { clearTimeout, setTimeout, sleep } from './timers.ts';
 
 export type Cancel = () => void;
 

@@ -3,12 +3,13 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test } from 'node:test';
+import { pathToFileURL } from 'node:url';
 import { connect } from '../../../main/client/index.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { provideRelease } from '../../provide/release.ts';
 import { checkEntriesAndConflicts, checkHistory, checkSettings, checkStreams } from '../api/client-store.ts';
 import { checkDeclinedBase } from '../api/declined-base.ts';
-import { isOnSocket } from '../harness/client-socket.ts';
+import { isOnSocket, untilOnSocket } from '../harness/client-socket.ts';
 import { removeDir, startMember, temporaryDir } from '../harness/member-harness.ts';
 
 test('the client works with a member of 0.5, which ignores `base` and has no socket for it', TIMEOUT, async (t) => {
@@ -40,4 +41,34 @@ test('settings, histories, entries, conflicts and streams work with a member of 
   t.after(() => client.close());
   for (const check of [checkSettings, checkHistory, checkEntriesAndConflicts, checkStreams]) await check(client);
   await assert.rejects(client.bucket('tuned').settings.set({ search: false }), { code: 'BAD_REQUEST' });
+});
+
+test('the WebSocket connects the client of 0.7 to this member, and the reverse', TIMEOUT, async (t) => {
+  const folder = await provideRelease('b900e349');
+  const released = (await import(pathToFileURL(join(folder, 'main/client/index.ts')).href)) as {
+    connect: typeof connect;
+  };
+  const pairs = [
+    { open: released.connect, launcher: undefined },
+    { open: connect, launcher: join(folder, 'main/ringleaf.js') },
+  ];
+  for (const { open, launcher } of pairs) {
+    const dir = await temporaryDir();
+    // A `ws+unix:` URL could not name this folder.
+    const member = await startMember(
+      join(dir, 'a #b'),
+      'ada',
+      ['--create-team', 'Test', '--partitions', '8'],
+      launcher,
+    );
+    t.after(() => member.kill().then(() => removeDir(dir)));
+    for (const address of [{ dataDir: member.dataDir }, { url: member.url, token: member.token }]) {
+      const client = await open(address);
+      t.after(() => client.close());
+      await untilOnSocket(client);
+      const value = await client.bucket<string>('b').update('k', (text = '') => text + '€'.repeat(1_000));
+      assert.equal(await client.bucket('b').get('k'), value);
+      assert.ok(await isOnSocket(client));
+    }
+  }
 });

@@ -1,12 +1,14 @@
 // @tier ci
-/** The size of the files that the window loads before its first paint, and of the client. */
+/** The size of the files that the window loads before its first paint, and the client's build. */
 import assert from 'node:assert/strict';
+import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { before, test } from 'node:test';
 import { gzipSync } from 'node:zlib';
 import { minifySync } from 'vite';
 import { build, PROJECT_ROOT } from '../../../main/scripts/build.ts';
+import { TIMEOUT } from '../../patience.ts';
 
 const DIST = join(PROJECT_ROOT, 'dist/renderer');
 const FIRST_BYTES_MAX = 400_000;
@@ -61,10 +63,29 @@ test('the first bundle is below 400 kB; screens load later', () => {
   }
 });
 
-test('the minified client is below 50 kB', () => {
+test('the minified client is below 50 kB, and so is ws, which it loads later', () => {
   // Type declarations and their comments reach no program's bundle, so they do not count.
-  const source = readFileSync(join(PROJECT_ROOT, 'dist/client/index.js'), 'utf8');
-  assert.doesNotMatch(source, /(from|import)[ (]*["'`]\./, 'the client must be one file');
-  const bytes = Buffer.byteLength(minifySync('index.js', source, { module: true }).code);
-  assert.ok(bytes > 0 && bytes < CLIENT_BYTES_MAX, `the client has ${bytes} bytes`);
+  for (const [file, imports] of Object.entries({ 'index.js': ['import("./websocket.js'], 'websocket.js': null })) {
+    const source = readFileSync(join(PROJECT_ROOT, 'dist/client', file), 'utf8');
+    assert.deepEqual(source.match(/(from|import)[ (]*["'`]\.[^"'`]*/g), imports, `${file} must load no further file`);
+    const bytes = Buffer.byteLength(minifySync(file, source, { module: true }).code);
+    assert.ok(bytes > 0 && bytes < CLIENT_BYTES_MAX, `${file} has ${bytes} bytes`);
+  }
+});
+
+const node = (...args: string[]) =>
+  spawnSync(process.execPath, args, { cwd: PROJECT_ROOT, encoding: 'utf8', ...TIMEOUT });
+
+test('an uncaught error of the client quotes a short line of source', () => {
+  const { stderr } = node('-e', `import('ringleaf').then(({ connect }) => connect({ dataDir: 'absent' }))`);
+  assert.match(stderr, /NO_CONNECTION/);
+  const longest = Math.max(...stderr.split('\n').map((line) => line.length));
+  assert.ok(longest < 500, `a line has ${longest} characters`);
+});
+
+test('require gets the ES module where it can, and CommonJS elsewhere', () => {
+  const same = `import('ringleaf').then(({ connect }) => assert.equal(connect, require('ringleaf').connect))`;
+  assert.equal(node('-e', same).stderr, '');
+  const all = `for (const path of ['', '/member', '/testing']) require('ringleaf' + path)`;
+  assert.equal(node('--no-experimental-require-module', '-e', all).stderr, '');
 });

@@ -2,12 +2,13 @@
 /** The client's WebSocket, against the member's listener and a dispatcher whose writes end when the test says so. */
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
-import { once } from 'node:events';
+import { getEventListeners, once } from 'node:events';
 import { createServer, type IncomingMessage } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { test, type TestContext } from 'node:test';
 import { promisify } from 'node:util';
+import { runInNewContext } from 'node:vm';
 import { WebSocket, WebSocketServer } from 'ws';
 import { CallSockets } from '../../../../main/client/call-socket.ts';
 import { locatorsOf } from '../../../../main/client/endpoint.ts';
@@ -118,6 +119,36 @@ test('a slow, failed or aborted call does not affect the others on its socket', 
   client.close();
   await assert.rejects(closed, { code: 'CLOSED' });
   await soon(async () => assert.ok(lastSocket().destroyed));
+});
+
+test('the client masks its frames, and ends with a Close frame', TIMEOUT, async (t) => {
+  const { address, lastSocket } = await serve(t);
+  const { client, bucket } = await onSocket(t, address);
+  const chunks: Buffer[] = [];
+  const socket = lastSocket().prependListener('data', (chunk: Buffer) => chunks.push(Buffer.from(chunk)));
+  await bucket.get('a readable key');
+  assert.doesNotMatch(String(Buffer.concat(chunks.splice(0))), /a readable key/);
+  client.close();
+  await once(socket, 'close');
+  const frame = Buffer.concat(chunks);
+  assert.deepEqual([frame[0], frame.readUInt16BE(2) ^ frame.readUInt16BE(6)], [0x88, 1000]);
+});
+
+test('a call ignores fake timers, takes bytes of another realm, and releases its signal', TIMEOUT, async (t) => {
+  const { address, held, arrived, lastSocket } = await serve(t);
+  const { client } = await onSocket(t, { ...address, retryForMs: 0 });
+  const { signal } = new AbortController();
+  t.mock.timers.enable({ apis: ['setTimeout'] });
+  const put = client
+    .bucket('b', { as: 'bytes' })
+    .put('k', runInNewContext('new Uint8Array(1)') as Uint8Array, { signal });
+  await once(lastSocket(), 'data');
+  t.mock.timers.tick(3_600_000);
+  t.mock.timers.reset();
+  await arrived(1);
+  held[0]!.end();
+  await put;
+  assert.deepEqual(getEventListeners(signal, 'abort'), []);
 });
 
 test('after a lost socket, each call follows its own retry limit', TIMEOUT, async (t) => {

@@ -7,6 +7,7 @@ import { keyLine } from '../../../../../main/exchange/backup/backup-line.ts';
 import type { Engine } from '../../../../../main/base/engine/engine.ts';
 import type { BackupSibling, Command, IndexEntry, Outcome } from '../../../../../p2p/index.ts';
 import { systemClock } from '../../../../../main/base/runtime/clock.ts';
+import { VirtualClock } from '../../../../virtual-time.ts';
 
 const sibling = (text: string): BackupSibling => ({
   dot: 'a:1',
@@ -80,12 +81,12 @@ test('an export that fails says why and ends', async () => {
   await assert.rejects(async () => calls.nextExport({ transferId }), { code: 'NOT_FOUND' });
 });
 
-test('concurrent transfers are limited, and idle ones expire', async (t) => {
-  t.mock.timers.enable({ apis: ['setTimeout'] });
-  const calls = transferCalls(() => holding(new Map()));
+test('concurrent transfers are limited, and idle ones expire', async () => {
+  const clock = new VirtualClock();
+  const calls = transferCalls(() => holding(new Map()), clock);
   const start = async (): Promise<unknown> => calls.startExport({});
   for (let count = 0; count < WINDOW_TRANSFERS_MAX; count += 1) await start();
   await assert.rejects(start(), { code: 'OVERLOADED' });
-  t.mock.timers.tick(IDLE_TIMEOUT_MS);
+  await clock.advance(IDLE_TIMEOUT_MS);
   await start();
 });

@@ -14,10 +14,10 @@ export type TransferCalls = {
 };
 
 /** Binds the handlers of the export and import calls to an engine. They take parameters that are already validated. */
-export function transferCalls(engine: () => Engine): TransferCalls {
+export function transferCalls(engine: () => Engine, clock = systemClock): TransferCalls {
   const host: BackupHost = {
     engine: () => ({ ...engine(), standing: () => ({ access: 'admin' }) }) as Engine,
-    transfers: new WindowTransfers(systemClock),
+    transfers: new WindowTransfers(clock),
     backups: {} as never,
     session: {
       backupRestores: {} as never,
