@@ -17,8 +17,9 @@ const OTHER = 'Bolt ~ba9876543210';
 const FIRST = 'Qty,Part\n1,Fuse\n2,Relay';
 const SECOND = 'Qty,Part\n1,Switch\n4,Diode';
 const NAME = { field: 'Name', label: 'Name', kind: 'text', role: 'title' } as const;
+const WORKBOOK = await readFile(new URL('../fixtures/workbooks/office.xlsx', import.meta.url));
 
-async function start(device: Device, csv: string, options: Options = {}): Promise<string> {
+async function start(device: Device, csv: string | Buffer, options: Options = {}): Promise<string> {
   const { id } = await device.call('openSheetImport', { name: 'a.csv', bucket, dryRun: false, ...options });
   await device.call('uploadSheet', { id, bytes: Buffer.from(csv).toString('base64'), isLast: true });
   return id;
@@ -30,7 +31,7 @@ async function reportOf(device: Device, id: string): Promise<SheetReport> {
   return job.details.report;
 }
 
-const take = async (device: Device, csv: string, options?: Options) =>
+const take = async (device: Device, csv: string | Buffer, options?: Options) =>
   reportOf(device, await start(device, csv, options));
 const undo = async (device: Device, id: string) =>
   device.call('awaitJob', { id: (await device.call('undoJob', { id })).id });
@@ -68,7 +69,11 @@ async function alone(t: TestContext) {
       }),
     );
   /** Kills the member at its first write, and returns the id of the resumed job. */
-  const interrupted = async (csv: string, options?: Options): Promise<string> => {
+  const interrupted = async (
+    csv: string | Buffer,
+    options?: Options,
+    whileDown?: (id: string) => Promise<void>,
+  ): Promise<string> => {
     const crashed = Promise.withResolvers<void>();
     let crash: Promise<void> | undefined;
     ada.member.dispatch.onEvent((event) => {
@@ -76,6 +81,7 @@ async function alone(t: TestContext) {
     });
     const id = await start(ada, csv, options);
     await team.run(crashed.promise);
+    await whileDown?.(id);
     await ada.start();
     return id;
   };
@@ -262,14 +268,14 @@ test('a rename warns of a link that it cannot rewrite', TIMEOUT, async (t) => {
   assert.deepEqual(codesOf(await take(ada, (await exported()).replace('Bolt,', 'Öse,'))), ['LINKS_INCOMPLETE']);
 });
 
-test('a job is saved in a format that 0.5 leaves alone, and format 1 is still read', TIMEOUT, async (t) => {
+test('a job is saved in a format that 0.7 leaves alone, and format 1 is still read', TIMEOUT, async (t) => {
   const { ada } = await alone(t);
   const id = await start(ada, FIRST);
   await reportOf(ada, id);
   await ada.crash();
   const path = join(ada.dataDir, 'jobs', 'sheet-import', id, 'job.json');
   const saved = JSON.parse(await readFile(path, 'utf8')) as Values;
-  assert.equal(saved['format'], 4);
+  assert.equal(saved['format'], 5);
   await writeFile(path, JSON.stringify({ ...saved, format: 1 }));
   await ada.start();
   await undo(ada, id);
@@ -335,4 +341,16 @@ test('the slash of a new title makes no folder, as when it is typed', TIMEOUT, a
   assert.equal((await take(ada, 'Name,Qty\nDMEM/F-12,2')).changed, 1);
   await take(ada, 'Name,Qty\nDMEM/F-12,3', { asNew: true });
   assert.deepEqual(Object.keys(await records(ada)), ['DMEM\u2215F-12', 'DMEM\u2215F-12 (2)', 'shelf/1']);
+});
+
+// @tier ci
+test('a job of 0.7 resumes with the heading row that it began with', TIMEOUT, async (t) => {
+  const { ada, interrupted } = await alone(t);
+  const resumed = await interrupted(WORKBOOK, { sheet: 'Table' }, async (id) => {
+    const path = join(ada.dataDir, 'jobs', 'sheet-import', id, 'job.json');
+    const saved = JSON.parse(await readFile(path, 'utf8')) as { state: Values };
+    await writeFile(path, JSON.stringify({ ...saved, format: 4, state: { ...saved.state, readsMarkup: undefined } }));
+  });
+  assert.partialDeepStrictEqual(await reportOf(ada, resumed), { headerRow: 1, rows: 3 });
+  assert.equal((await take(ada, WORKBOOK, { sheet: 'Table', dryRun: true })).headerRow, 3);
 });

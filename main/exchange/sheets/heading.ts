@@ -63,7 +63,7 @@ export function detectHeadingRow(
 }
 
 /** Whether the row reads as headings, such as `Name, 2025` or `Name:, Count:`, rather than as a label with its value. */
-function mayBeHeadings(row: TableRow): boolean {
+export function mayBeHeadings(row: TableRow): boolean {
   const last = columnName(row.cells.findLast((cell) => !isEmpty(cell)));
   return YEAR.test(last) || LABEL.test(last) || (isAllNames(row) && !row.cells.some(isAmount));
 }
@@ -95,6 +95,37 @@ export function laterHeading(
     (index) => shapeOf(later.cells[index]) === 'text' && usualShape(data, index) !== 'text',
   );
   return isLonger && namesValues && data.filter(isWider).length > data.length / 2 ? later : undefined;
+}
+
+/** The row that may have the real headings, if `head` reads as labels with values: `Department:, Sales`. */
+export function headingBelowLabels(
+  head: TableRow,
+  below: readonly TableRow[],
+  used: readonly number[],
+): TableRow | undefined {
+  const at = below
+    .slice(0, HEAD_ROWS_MAX)
+    .findIndex(
+      (row) => filledIn(row, used).length >= HEAD_SHARE * used.length && mayBeHeadings(row) && !isLabelRow(row),
+    );
+  const later = below[at];
+  if (later === undefined || isLabelRow(head)) return later;
+  const isApart = at === 0 && later.number > head.number + 1;
+  const hasLabel = /: [^:]+$/.test(head.cells.map(columnName).join(' ').trim());
+  return isApart && (hasLabel || namesColumns(later, below.slice(1), used)) ? later : undefined;
+}
+
+/** Whether the row has values, and each follows a label. */
+function isLabelRow({ cells }: TableRow): boolean {
+  const labels = cells.filter((cell) => !isEmpty(cell)).map((cell) => LABEL.test(cellToText(cell)));
+  return labels.includes(false) && labels.every((isLabel, at) => isLabel || labels[at - 1] === true);
+}
+
+/** Whether `data` has columns of numbers or dates, and the row has a name in each of them. */
+export function namesColumns(row: TableRow, data: readonly TableRow[], used: readonly number[]): boolean {
+  const sample = data.slice(0, SAMPLE_ROWS);
+  const typed = used.filter((index) => usualShape(sample, index) !== 'text').map((index) => row.cells[index]);
+  return typed.length > 0 && typed.every((cell) => isName(cell) && shapeOf(cell) === 'text');
 }
 
 /** Whether the row has numbers and dates wherever the rows below have them. These can also be headings, as sizes are. */
@@ -165,7 +196,7 @@ function isNumbered(head: TableRow, rows: readonly TableRow[], [first = 0]: read
  * The last row of a multi-row heading, such as "Street" and "City" below "Address". A heading cell that is merged
  * across rows reveals it.
  */
-function lastHeadingRow(head: TableRow, rows: readonly TableRow[]): TableRow {
+export function lastHeadingRow(head: TableRow, rows: readonly TableRow[]): TableRow {
   const next = rows[rows.indexOf(head) + 1];
   const isPart = next?.repeated?.some((column) => next.cells[column] === head.cells[column]) === true;
   return next !== undefined && isPart ? lastHeadingRow(next, rows) : head;
@@ -216,7 +247,7 @@ function isBlock(row: TableRow, used: readonly number[], columns: HeadingHints['
   );
 }
 
-function filledIn({ cells }: TableRow, columns: readonly number[]): readonly number[] {
+export function filledIn({ cells }: TableRow, columns: readonly number[]): readonly number[] {
   return columns.filter((index) => !isEmpty(cells[index]));
 }
 

@@ -76,6 +76,8 @@ export class ImportedRow {
 
   #isUnchanged(column: Column, hashes = ''): boolean {
     const cell = this.#cells[column.index];
+    const number = column.storedNumbers?.get(cellToText(cell));
+    if (number !== undefined && hashes.startsWith(fieldHash(number))) return true;
     return hashes.startsWith(fieldHash(cellToText(cell))) || hashes.endsWith(fieldHash(importedText(cell, column)));
   }
 }

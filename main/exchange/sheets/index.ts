@@ -16,15 +16,16 @@ import type { ConflictOptions } from './changes/decide-conflicts.ts';
 import type { FileBases } from './changes/export-base.ts';
 import { inChunks } from './chunks.ts';
 import { type Folder, planColumns } from './columns/column-plan.ts';
+import { withDisplayedCells } from './columns/displayed-cells.ts';
 import { ColumnDeclarations, readFolder } from './columns/import-columns.ts';
 import { type ImportOptions, importTable, EXISTING_SAMPLE_ROWS } from './import-table.ts';
 import { withPlainKeys } from './padded-names.ts';
 import { withRowIds } from './row-ids.ts';
 import type { Rename, Renamed } from './row-renames.ts';
 import { readCsv } from './read-csv.ts';
-import { KEY_COLUMN, keyRows, type KeyedTable } from './row-keys.ts';
+import { keyRows, type KeyedTable } from './row-keys.ts';
 import { normalizedNamesForReport, normalizedNames, withMatchedKeys, type NormalizedName } from './normalized-names.ts';
-import { REPORTED_ROWS_MAX, type Rows, type Sheet, type TableRow } from './sheet.ts';
+import { KEY_COLUMN, REPORTED_ROWS_MAX, type Rows, type Sheet, type TableRow } from './sheet.ts';
 import type { Column, Table } from './table.ts';
 import { type Layout, type LayoutOptions, readLayout } from './layout.ts';
 import { readWorkbookInWorker } from './workbook-thread.ts';
@@ -77,6 +78,8 @@ export interface SheetImport extends LayoutOptions, ConflictOptions, EditedCellC
   readonly findsRespelled?: boolean;
   /** Reads a new column of amounts with a currency or with grouped digits as numbers. By default it stays text. */
   readonly readsAmounts?: boolean;
+  /** Ignores a workbook's declared ranges and displayed units, as releases before 0.8 did. */
+  readonly ignoresMarkup?: boolean;
   /** See `PlanOptions`. */
   readonly keepsText?: boolean;
   /** Adds a translatable `phrase` to failures and warnings, for the window. */
@@ -116,21 +119,25 @@ export async function importSheet(engine: Engine, bytes: Uint8Array, request: Sh
   );
   const { folder, respelled: known, save } = basis;
   const withFields = exported?.withExportedFields(named.columns, folder.declared) ?? named.columns;
-  const plan = await planColumns({ ...named, columns: withFields }, folder, {
+  const reading = {
     choices: new Map(table.columns.map(({ index, name }) => [index, request.choices?.get(name)])),
-    formats: sheet.formats ?? [],
     readsAmounts: request.readsAmounts === true,
+  };
+  const displayed = await withDisplayedCells({ ...named, columns: withFields }, folder.declared, reading);
+  const plan = await planColumns(displayed.table, folder, {
+    ...reading,
+    formats: sheet.formats ?? [],
     keepsText: request.keepsText,
     titles: request.titles,
   });
   const keyed = {
-    ...(sheet.hasInvalidBytes === true ? failDamagedRows(named) : named),
+    ...(sheet.hasInvalidBytes === true ? failDamagedRows(displayed.table) : displayed.table),
     columns: withEmptyCheckboxes(plan.columns, table, request),
   };
   const onColumns = (imported: readonly Column[]): void => {
     const known = new Map([...imported, ...plan.ignored].map((column) => [column.index, column]));
     const columns = table.columns.map((column) => ({ ...(known.get(column.index) ?? column), name: column.name }));
-    onTable?.({ ...table, columns }, source);
+    onTable?.({ ...table, columns, rows: keyed.rows }, source);
   };
   onColumns(plan.columns);
   const respelled = known ?? (await findNormalizedNames(keyed, engine, request));
@@ -161,7 +168,11 @@ export async function importSheet(engine: Engine, bytes: Uint8Array, request: Sh
   const ofWritten = report.written === 0 ? [] : [...plan.warnings, ...keyWarnings, ...added];
   const ofColumns = asExport.ambiguousCells?.addWarnings(ofWritten, report.ambiguous) ?? ofWritten;
   // A change of `mW` to `MW` writes nothing, and needs its warning all the same.
-  const warnings = warningsOf(sheet, layout, report, [...ofColumns, ...plan.choiceWarnings]);
+  const warnings = warningsOf(sheet, layout, report, [
+    ...ofColumns,
+    ...plan.choiceWarnings,
+    ...withoutReported(displayed.warnings, report),
+  ]);
   const deleted = plan.ignored.filter(({ spec }) => spec?.deleted === true).map(({ name }) => name);
   return {
     ...report,
@@ -175,6 +186,17 @@ export async function importSheet(engine: Engine, bytes: Uint8Array, request: Sh
     ...fileNotes(sheet, layout, deleted),
     ...(respelled.length > 0 && { respelled: respelled.slice(0, REPORTED_ROWS_MAX) }),
   };
+}
+
+/** Omits the warning of a column if the cell that it names has its own. */
+function withoutReported(
+  ofColumns: readonly SheetWarning[],
+  { warnings }: Pick<SheetReport, 'warnings'>,
+): readonly SheetWarning[] {
+  return ofColumns.filter(
+    ({ row, column }) =>
+      !warnings.some((one) => one.code === 'NOT_A_NUMBER' && one.row === row && one.phrase?.values.column === column),
+  );
 }
 
 /** The options that apply if the file has the key column, the ids or the bases of an export. */
@@ -311,18 +333,23 @@ function findNormalizedNames(
 
 function readSheet(
   bytes: Uint8Array,
-  { contentType, sheet, headerRow, hasHeadings, separator, quotedRows }: SheetImport,
+  { contentType, sheet, headerRow, hasHeadings, separator, quotedRows, ignoresMarkup }: SheetImport,
 ): Promise<Sheet> {
   const begins = (mark: readonly number[]): boolean => mark.every((byte, at) => bytes[at] === byte);
   if (begins(COMPOUND)) throw new ApiError('BAD_REQUEST', t.phrase('oldOrProtected'));
   // The magic bytes decide, because the declared content type is often wrong.
-  if (begins(ZIP)) return readWorkbookInWorker({ bytes, sheet });
+  if (begins(ZIP))
+    return readWorkbookInWorker({ bytes, sheet }).then((read) => (ignoresMarkup === true ? withoutMarkup(read) : read));
   if (sheet !== undefined) throw new ApiError('BAD_REQUEST', t.phrase('noSheets', { sheet }));
   return readCsv(bytes, contentType, {
     isHeadless: headerRow === 0 || hasHeadings === false,
     separator,
     splitsQuotedRows: quotedRows === 'split',
   });
+}
+
+function withoutMarkup(sheet: Sheet): Sheet {
+  return { ...sheet, ranges: [], rows: sheet.rows.map(({ displays: _, ...row }) => row) };
 }
 
 function sourceOf({ workbook, separator }: Sheet, { head }: Table): SheetSource {

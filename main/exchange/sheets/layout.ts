@@ -3,10 +3,10 @@ import type { Phrase } from '../../contract/phrase.ts';
 import type { QuotedRowsChoice, SheetWarning, TotalRowChoice } from '../../contract/exchange/sheet-report.ts';
 import { isEmpty } from '../../shared/fields/cell.ts';
 import { t } from '../../shared/messages/sheets.ts';
-import { laterHeading, mayBeDataRow } from './heading.ts';
+import { secondList, unusedHeading } from './declared-ranges.ts';
+import { headingBelowLabels, laterHeading, mayBeDataRow } from './heading.ts';
 import { renamedKeyColumn } from './row-ids.ts';
-import { KEY_COLUMN } from './row-keys.ts';
-import type { Sheet } from './sheet.ts';
+import { KEY_COLUMN, type Sheet } from './sheet.ts';
 import { readSheetTable, type Table, type TableOptions } from './table.ts';
 import { findTotalRow } from './total-row.ts';
 
@@ -45,9 +45,12 @@ export async function readLayout(sheet: Sheet, options: LayoutOptions): Promise<
     total?.isSkipped === true
       ? await readSheetTable({ ...sheet, rows: sheet.rows.filter(({ number }) => number !== total.row) }, options)
       : whole;
+  const lists = listWarnings(sheet, table);
+  const headings = isNamed ? [] : headingWarnings(sheet, table, options);
   const warnings = [
     ...textWarnings(sheet, options),
-    ...(isNamed ? [] : headingWarnings(table, options)),
+    ...headings.filter(({ row }) => row !== lists[0]?.row),
+    ...lists,
     ...(total !== undefined && choice === undefined ? [warning(total.row, 'TOTAL_ROW', t.phrase('mayBeTotal'))] : []),
   ];
   return { table, isNamed, total, warnings };
@@ -64,13 +67,26 @@ function textWarnings(
   ];
 }
 
+/** No option separates two lists, so this warning has no hint. */
+function listWarnings(sheet: Sheet, { head, rows, columns }: Table): readonly SheetWarning[] {
+  const used = columns.map(({ index }) => index);
+  const second = head && secondList(sheet, head, rows, used);
+  if (second === undefined) return [];
+  const phrase = t.phrase('secondList');
+  return [{ row: second.number, code: 'HEADING_ROW', message: phrase.text, phrase }];
+}
+
 function headingWarnings(
+  sheet: Sheet,
   { head, rows, columns }: Table,
   { headerRow, hasHeadings }: LayoutOptions,
 ): readonly SheetWarning[] {
-  if (head === undefined || headerRow !== undefined) return [];
+  if (hasHeadings === false || headerRow !== undefined) return [];
+  const unused = unusedHeading(sheet, head);
+  if (unused !== undefined) return [warning(unused.number, 'HEADING_ROW', t.phrase('declaredHeadings'))];
+  if (head === undefined) return [];
   const used = columns.map(({ index }) => index);
-  const later = laterHeading(head, rows, used);
+  const later = laterHeading(head, rows, used) ?? headingBelowLabels(head, rows, used);
   if (later !== undefined) return [warning(later.number, 'HEADING_ROW', t.phrase('mayBeHeadings'))];
   return hasHeadings === undefined && mayBeDataRow(head, rows, used)
     ? [warning(head.number, 'HEADING_ROW', t.phrase('mayBeRecord'))]

@@ -45,7 +45,7 @@ export async function normalizedNames(
     const readings =
       row.namedBy === undefined || row.id !== undefined
         ? []
-        : readingsOfCell(row.cells[row.namedBy.index], row.namedBy);
+        : readingsOfCell((row.storedCells ?? row.cells)[row.namedBy.index], row.namedBy);
     if (readings.length > 0) candidates.push({ row, name: nameIn(row), readings });
   }
   if (candidates.length === 0) return [];
@@ -117,6 +117,6 @@ function ambiguousName(name: string, keys: readonly string[]): ApiError {
   return new ApiError('BAD_REQUEST', t.phrase(id, { name, records }));
 }
 
-function nameIn({ cells, namedBy }: KeyedRow): string {
-  return cellToText(cells[namedBy?.index ?? 0]).trim();
+function nameIn({ cells, storedCells = cells, namedBy }: KeyedRow): string {
+  return cellToText(storedCells[namedBy?.index ?? 0]).trim();
 }

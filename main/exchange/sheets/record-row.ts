@@ -208,6 +208,8 @@ function isEquivalent(node: SourceNode | undefined, text: string, cell: Cell | u
   if (isEmpty(cell)) return cellToText(stored) === cellToText(cell) || isEmpty(stored);
   if (cellToText(stored) === cellToText(cell)) return true;
   if (node === undefined) return false;
+  const number = column.storedNumbers?.get(cellToText(cell));
+  if (number !== undefined) return cellToText(stored) === number;
   const cellText = cellToText(cell).trim();
   if (node.kind === 'boolean') return (booleanOf(cellText) ?? valueOf(cell, column)) === node.flag;
   if (node.kind === 'number') return isNumberShown(node.value, cell, column);
@@ -286,7 +288,8 @@ function isReformatted(text: string, cell: Cell | undefined, { decimalMark }: Co
 function writtenLike(node: SourceNode, cell: Cell | undefined, column: Column): string {
   if (column.spec?.kind === 'choices' || (column.spec !== undefined && isForeign(cell, column.spec)))
     return jsonOf(cell, column);
-  if (node.kind === 'number' && typeof cell === 'string') return numberLike(node.value, cell, column);
+  if (node.kind === 'number' && typeof cell === 'string')
+    return column.storedNumbers?.has(cell) === true ? jsonOf(cell, column) : numberLike(node.value, cell, column);
   if (column.isStrict === true && node.kind !== 'array' && node.kind !== 'object') return jsonOf(cell, column);
   if (node.kind !== 'array' && node.kind !== 'object') return JSON.stringify(valueLike(node, cell, column));
   const text = cellToText(cell).trim();

@@ -5,18 +5,16 @@
 import { KEY_BYTES_MAX } from '../../../p2p/bounds.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import { toKey } from '../../base/formats/names.ts';
-import { isEmpty, cellToText } from '../../shared/fields/cell.ts';
+import { isEmpty, cellToText, type Cell } from '../../shared/fields/cell.ts';
 import { plainTitle } from '../../shared/meaning/rows.ts';
 import type { Phrase } from '../../contract/phrase.ts';
 import type { AmbiguousColumn } from '../../contract/exchange/sheet-report.ts';
 import { keyOfCode } from './key-codes.ts';
 import type { RowMatch } from './tally.ts';
-import type { TableRow } from './sheet.ts';
+import { KEY_COLUMN, type TableRow } from './sheet.ts';
 import { type Column, repeatedIn, type Table } from './table.ts';
 import { t } from '../../shared/messages/sheets.ts';
 
-/** The column that an export puts first. */
-export const KEY_COLUMN = 'key';
 /** Leaves room for a suffix such as " (1234567)". */
 const DERIVED_BYTES_MAX = KEY_BYTES_MAX - 12;
 
@@ -41,6 +39,8 @@ export interface KeyedRow extends TableRow {
   readonly plainKey?: string;
   /** True if the key belongs to an existing record and the cell holds a reformatted version of that key. */
   readonly isNormalized?: true;
+  /** Set if `cells` has displayed texts in place of numbers. Keys and titles follow from the numbers. */
+  readonly storedCells?: readonly Cell[];
   readonly match?: RowMatch;
   /** The row's new title may be a spreadsheet's conversion of the exported one. */
   readonly ambiguousTitle?: AmbiguousColumn;
@@ -160,8 +160,8 @@ export function keyFromText(text: string): string {
 }
 
 /** A cell's text as titles are compared. */
-export function comparedText({ cells }: KeyedRow, column: Column | undefined): string {
-  return column === undefined ? '' : plainTitle(cellToText(cells[column.index]));
+export function comparedText({ cells, storedCells = cells }: KeyedRow, column: Column | undefined): string {
+  return column === undefined ? '' : plainTitle(cellToText(storedCells[column.index]));
 }
 
 /** Truncates at a character boundary. */

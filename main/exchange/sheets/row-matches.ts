@@ -265,7 +265,7 @@ class Matcher {
     const valid = this.#table.rows.filter(({ key }) => typeof key === 'string');
     const rows = deriveKeys({
       columns: [column, ...this.#table.columns],
-      rows: valid.map(({ number, cells }) => ({ number, cells })),
+      rows: valid.map(({ number, cells, storedCells }) => ({ number, cells: storedCells ?? cells })),
     });
     for (const row of rows)
       if (typeof row.key === 'string') this.#set(row, { name: row.key, ...(row.isNumbered && { isNumbered: true }) });

@@ -79,6 +79,8 @@ const state = v.object({
   ...PROGRESS,
   request,
   hasWritten: v.boolean(),
+  /** Absent if an earlier release began the job. Its progress counts the rows as that release read them. */
+  readsMarkup: optionalFlag,
   details: reported<SheetDetails>({ name: v.string(), written: v.number() }),
 });
 
@@ -92,8 +94,8 @@ export function sheetImportKind(
     name: 'sheet-import',
     // An earlier release would resume a job without its newer options, and overwrite what the user chose to keep.
     // Version 2 added `asNew` and `titles`, and version 3 `onConflict`.
-    // Version 4 added `linksIncomplete`, `editedNumbers` and `editedTexts`.
-    version: 4,
+    // Version 4 added `linksIncomplete`, `editedNumbers` and `editedTexts`, and version 5 `readsMarkup`.
+    version: 5,
     schema: state,
     // The route has never refused an import because others were running.
     limits: { running: Number.POSITIVE_INFINITY },
@@ -142,7 +144,13 @@ export function openImport(
   name: string,
   options: SheetState['request'],
 ): Job<SheetState> {
-  return runner.create({ ...NO_PROGRESS, request: options, hasWritten: false, details: { name, written: 0 } });
+  return runner.create({
+    ...NO_PROGRESS,
+    request: options,
+    hasWritten: false,
+    readsMarkup: true,
+    details: { name, written: 0 },
+  });
 }
 
 /** Appends to the job's file. The last piece starts the import. @throws ApiError `VALUE_TOO_LARGE`. */
@@ -203,6 +211,7 @@ async function runImport(
   if (options.makesFolder === true && !options.dryRun) await beginBucket(engine, options.bucket);
   const report = await importSheet(engine, bytes, {
     ...importOf(options),
+    ignoresMarkup: job.state.readsMarkup !== true,
     rows: cache,
     signal: job.signal,
     ...(!options.dryRun && { job, ...writing }),

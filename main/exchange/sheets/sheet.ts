@@ -2,6 +2,8 @@
 import type { ColumnSpec, DeclaredKind, TextReading } from '../../contract/index.ts';
 import { CalendarDate, type Cell } from '../../shared/fields/cell.ts';
 
+/** The column that an export puts first. */
+export const KEY_COLUMN = 'key';
 /** The maximum length of each list of rows in a report. */
 export const REPORTED_ROWS_MAX = 100;
 /** Excel's limit for a cell. */
@@ -12,6 +14,27 @@ export type AmountFormat = Pick<ColumnSpec, 'decimals' | 'currency'> & {
   /** The format follows from a formula's operands. CSV ignores it, so that programs keep reading the same digits. */
   readonly isDerived?: boolean;
 };
+
+/** The currency or unit that a number format shows. */
+export interface UnitFormat {
+  /** The literal text around the digits. */
+  readonly before: string;
+  readonly after: string;
+  readonly isGrouped: boolean;
+  readonly decimals: number;
+  /** The ISO 4217 code, if the workbook says which currency its symbol means. */
+  readonly currency?: string | undefined;
+}
+
+/** What a workbook shows besides a number: its unit, or its whole text if that has a leading zero. */
+export type NumberDisplay = UnitFormat | string;
+
+/** A table or filter that a workbook declares. Rows are one-based, and columns zero-based. */
+export interface DeclaredRange {
+  readonly first: { readonly row: number; readonly column: number };
+  readonly last: DeclaredRange['first'];
+  readonly hasHeadings: boolean;
+}
 
 /** A table to export, with the heading row first. It can be iterated more than once. */
 export interface Rows extends Iterable<readonly Cell[]> {
@@ -30,6 +53,7 @@ export interface Sheet {
   readonly columns?: readonly number[];
   /** For each index of `cells`, the format of most of a workbook's numbers. */
   readonly formats?: readonly (AmountFormat | undefined)[];
+  readonly ranges?: readonly DeclaredRange[];
   /**
    * True for a workbook, which declares the type of each cell. In a text file, types are inferred from the spelling.
    */
@@ -62,6 +86,8 @@ export interface TableRow {
   readonly repeated?: readonly number[];
   /** By column, the stored number of a cell that is shown with leading zeros: `7` for `0007`. */
   readonly unpadded?: ReadonlyMap<number, string>;
+  /** By column, for the cells that are numbers. */
+  readonly displays?: readonly (NumberDisplay | undefined)[];
   readonly id?: RowId;
 }
 

@@ -8,6 +8,7 @@ import type { ColumnSpec, DeclaredKind } from '../../contract/index.ts';
 import type { EditedCellChoices } from '../../contract/exchange/sheet-report.ts';
 import { readingKind } from './columns/declared-cells.ts';
 import { createYielder } from '../../base/engine/backoff.ts';
+import { declaredHeading } from './declared-ranges.ts';
 import { columnName, detectHeadingRow, rowsAbove } from './heading.ts';
 import {
   parseDateToIso,
@@ -17,7 +18,7 @@ import {
   type DayOrder,
 } from '../../shared/fields/spellings.ts';
 import { isEmpty, cellToText } from '../../shared/fields/cell.ts';
-import { columnLetters, isFormulaError, type Sheet, type TableRow } from './sheet.ts';
+import { columnLetters, isFormulaError, KEY_COLUMN, type Sheet, type TableRow } from './sheet.ts';
 import type { CellNotation } from '../../shared/fields/kind.ts';
 import { COLUMN_KINDS, type ColumnKindName } from '../../shared/fields/kinds.ts';
 import { t } from '../../shared/messages/sheets.ts';
@@ -42,6 +43,8 @@ export interface Column extends CellNotation, Partial<Omit<SpelledNumbers, 'deci
   readonly isStrict?: true;
   /** The number of decimals to which a new record's number is padded, as in the file. */
   readonly decimals?: number;
+  /** The workbook's number for each cell that is read as its displayed text. A field with that number is unchanged. */
+  readonly storedNumbers?: ReadonlyMap<string, string>;
 
   /** The index into a row's cells. */
   readonly index: number;
@@ -95,7 +98,10 @@ export interface TableOptions {
 /** @throws ApiError `BAD_REQUEST` if the chosen heading row is empty. */
 export async function readSheetTable(sheet: Sheet, options: TableOptions = {}): Promise<Table> {
   const filled = sheet.rows.filter(({ cells }) => !cells.every(isEmpty));
-  const head = await headingRow(filled, sheet.columns, options);
+  const head =
+    options.headerRow === undefined
+      ? await findHeadingRow({ ...sheet, rows: filled }, options)
+      : chosenHeadingRow(filled, options.headerRow);
   const headAt = head === undefined ? -1 : filled.indexOf(head);
   const rows = filled.slice(headAt + 1);
   const used = await usedColumns(filled.slice(Math.max(0, headAt)));
@@ -121,19 +127,19 @@ export async function readSheetTable(sheet: Sheet, options: TableOptions = {}): 
   return { columns, rows, head, above: rowsAbove(head, filled).map(({ number }) => number) };
 }
 
-async function headingRow(
-  rows: readonly TableRow[],
-  columns: Sheet['columns'],
-  { headerRow, hasHeadings, keyColumn }: TableOptions,
-): Promise<TableRow | undefined> {
-  if (headerRow === undefined)
-    return hasHeadings === false
-      ? undefined
-      : detectHeadingRow(rows, await usedColumns(rows), {
-          hasHeadings: hasHeadings === true,
-          wanted: keyColumn,
-          columns,
-        });
+async function findHeadingRow(sheet: Sheet, { hasHeadings, keyColumn }: TableOptions): Promise<TableRow | undefined> {
+  if (hasHeadings === false) return undefined;
+  const { rows, columns } = sheet;
+  const used = await usedColumns(rows);
+  const detected = detectHeadingRow(rows, used, { hasHeadings: hasHeadings === true, wanted: keyColumn, columns });
+  const declared = declaredHeading(sheet, used);
+  if (declared === undefined || detected === undefined) return declared ?? detected;
+  const hasKey = ({ cells }: TableRow): boolean => cells.some((cell) => columnName(cell) === (keyColumn ?? KEY_COLUMN));
+  // A filter on the whole sheet begins at its title. A row that names the key column determines the records' keys.
+  return declared.number < detected.number || (hasKey(detected) && !hasKey(declared)) ? detected : declared;
+}
+
+function chosenHeadingRow(rows: readonly TableRow[], headerRow: number): TableRow | undefined {
   if (headerRow === 0) return undefined;
   const head = rows.find(({ number }) => number === headerRow);
   if (head !== undefined) return head;

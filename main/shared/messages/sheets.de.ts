@@ -125,12 +125,21 @@ export default {
       'Die Datei hält nicht fest, welche Zellen bearbeitet wurden, und kann daher neuere Werte überschreiben, etwa die von „{ $title }“. Exportieren Sie mit base=true oder --base, oder verwenden Sie onConflict oder --on-conflict mit keep oder overwrite.',
     readAsNumber:
       '„{ $column }“ wird als Zahl gelesen, aus „{ $cell }“ wird also { $number }. keepText=true oder --keep-text behält den Text.',
+    unitKept:
+      '„{ $column }“ enthält sowohl { $other } als auch { $unit }. Neue Werte wie „{ $cell }“ werden deshalb als Text importiert.',
+    unitDropped:
+      '„{ $column }“ enthält sowohl { $other } als auch { $unit }, aber „{ $cell }“ wird ohne Umrechnung als { $number } importiert.',
+    zeroDropped: '„{ $cell }“ in „{ $column }“ wird ohne führende Null als { $number } importiert.',
     readAsChoice:
       '„{ $cell }“ in „{ $column }“ wird der Option „{ $choice }“ zugeordnet. Ist etwas anderes gemeint, fügen Sie zuerst die Option „{ $cell }“ hinzu.',
     countKept:
       '„{ $column }“ bleibt bei { $stored }, weil { $cell } in der Datei einem früheren Bestand entspricht. Wurde { $cell } neu gezählt, tragen Sie die Zahl in der Tabelle ein.',
     separatorAmbiguous: 'Diese Datei verwendet möglicherweise ein anderes Trennzeichen. Prüfen Sie die Spalten.',
     mayBeHeadings: 'Diese Zeile sieht nach Überschriften aus, wird aber als Datenzeile importiert.',
+    secondList:
+      'Hier scheint eine zweite Liste zu beginnen. Ihre Zeilen werden in dieselbe Tabelle importiert. Auf einem eigenen Blatt lässt sie sich getrennt importieren.',
+    declaredHeadings:
+      'In dieser Zeile beginnt eine Tabelle oder ein Filter der Arbeitsmappe, aber sie wird nicht für die Überschriften verwendet.',
     mayBeRecord: 'Diese Zeile wird für die Überschriften verwendet, sieht aber wie eine Datenzeile aus.',
     mayBeTotal: 'Diese Zeile sieht wie eine Summe aus, wird aber als Datenzeile importiert und in Summen mitgezählt.',
     quotedRow: 'Diese ganze Zeile steht in Anführungszeichen und wird deshalb als eine Zelle gelesen.',

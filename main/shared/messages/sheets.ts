@@ -106,12 +106,19 @@ export const t = translator('sheets', {
     'The file does not record which cells were edited, so it may overwrite newer values, such as those of "{ $title }". Export with base=true or --base, or use onConflict or --on-conflict with keep or overwrite.',
   readAsNumber:
     '"{ $column }" is read as numbers, so "{ $cell }" becomes { $number }. Use keepText=true or --keep-text to keep the text.',
+  unitKept: '"{ $column }" has both { $other } and { $unit }, so new values such as "{ $cell }" are imported as text.',
+  unitDropped:
+    '"{ $column }" has both { $other } and { $unit }, but "{ $cell }" is imported as { $number } without conversion.',
+  zeroDropped: '"{ $cell }" in "{ $column }" is imported as { $number }, without its leading zero.',
   readAsChoice:
     '"{ $cell }" in "{ $column }" is matched to the choice "{ $choice }". To keep them separate, add "{ $cell }" as a choice first.',
   countKept:
     '"{ $column }" stays at { $stored } because { $cell } in the file matches an earlier count. If { $cell } is a new count, enter it in the table.',
   separatorAmbiguous: 'This file may use a different separator. Check the columns.',
   mayBeHeadings: 'This row looks like a header row but is imported as data.',
+  secondList:
+    'A second list seems to start here, and its rows are added to the same table. To import it separately, move it to its own sheet.',
+  declaredHeadings: 'A table or filter in the workbook starts in this row, but it isn’t used as the header row.',
   mayBeRecord: 'This row is used as the header row but looks like data.',
   mayBeTotal: 'This row looks like a total but is imported as data, so sums will include it.',
   quotedRow: 'This whole row is in quotes, so it is read as one cell.',

@@ -2,6 +2,7 @@
 // @needs browser
 /** Tests the questions of a spreadsheet's preview, in Chromium with a real member. */
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import type { Page } from 'playwright-core';
 import { soon } from '../../cluster/harness/member-harness.ts';
@@ -20,18 +21,18 @@ const stage = setStage(1, async () => {
     .ask('POST', '/v1/buckets/Guests/import', { headers, body: 'key,Name,Room\na,Miller,1\nb,Miller,2' });
 });
 
-async function drop(page: Page, name: string, text: string): Promise<void> {
+async function drop(page: Page, name: string, content: string | Buffer): Promise<void> {
   await page.getByTestId('bucket-menu').waitFor();
   await page.evaluate(
     (file) => {
       const dataTransfer = new DataTransfer();
-      dataTransfer.items.add(new File([file.text], file.name, { type: 'text/csv' }));
+      dataTransfer.items.add(new File([new Uint8Array(file.bytes)], file.name, { type: 'text/csv' }));
       for (const type of ['dragover', 'drop'])
         document
           .querySelector('main')
           ?.dispatchEvent(new DragEvent(type, { dataTransfer, bubbles: true, cancelable: true }));
     },
-    { name, text },
+    { name, bytes: [...Buffer.from(content)] },
   );
   await page.getByTestId('sheet-dialog').getByText(name).waitFor();
 }
@@ -137,5 +138,24 @@ test('the preview of an edited export asks about conflicting and ambiguous cells
   await screenshotThemes(page, 'import-ambiguous');
   await radio(page, 'Keep the table’s values').check();
   assert.match(await importInto(page, 'Stock'), /Bolt,70,2.5,3\/4\r\nNut,49,1.125,M8/);
+  await close(opened);
+});
+
+// @tier full
+test('the preview warns of a workbook’s units and second list, in both languages', TIMEOUT, async () => {
+  const workbook = readFileSync(new URL('../../fixtures/workbooks/office.xlsx', import.meta.url));
+  const opened = await stage.open('#/keys/Parts');
+  const { page } = opened;
+  for (const [language, units, list] of [
+    ['en', 'has both € and JPY', 'A second list'],
+    ['de', 'sowohl € als auch JPY', 'eine zweite Liste'],
+  ] as const) {
+    await page.evaluate((chosen) => localStorage.setItem('ringleaf.language', chosen), language);
+    await page.reload();
+    await drop(page, 'Office.xlsx', workbook);
+    await page.getByText(units).waitFor();
+    await page.getByTestId('sheet-name').selectOption('Second');
+    await page.getByTestId('sheet-warnings').getByText(list).waitFor();
+  }
   await close(opened);
 });

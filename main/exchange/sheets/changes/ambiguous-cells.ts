@@ -155,7 +155,8 @@ export class AmbiguousCells {
 }
 
 /** A cell whose unit keeps it from becoming a number has no readings. */
-function hasTwoReadings(text: string, { spec, isStrict }: Column): boolean {
+function hasTwoReadings(text: string, { spec, isStrict, storedNumbers }: Column): boolean {
+  if (storedNumbers?.has(text) === true) return false;
   if (!THREE_DECIMALS.test(text) || (spec !== undefined && isForeign(text, spec))) return false;
   return (isStrict !== true || BARE_NUMBER.test(text.replace(/%$/, ''))) && readingsOf(text, undefined).length > 1;
 }

@@ -253,7 +253,7 @@ function textLeftIn(
   )
     return undefined;
   if (source.choices.get(column.index)?.kind !== undefined) return misfitWarning(column, rows);
-  if (column.kind !== 'text' || source.staysText) return undefined;
+  if (column.kind !== 'text' || source.staysText || column.storedNumbers !== undefined) return undefined;
   if (isDetected) return textWarning(column, rows, needsOption);
   const isInferredText =
     column.isMatched === true && column.spec?.kind === 'text' && column.spec.inferredKind === 'text';

@@ -6,9 +6,9 @@ import { fromDuration, fromIso } from '../workbook/dates.ts';
 import { NOT_CALCULATED, type GridCell } from '../workbook/grid.ts';
 import type { Attributes } from '../workbook/package.ts';
 import { isTrue } from '../xlsx/cells.ts';
-import { formatCode, type NumberFormat } from '../xlsx/number-formats.ts';
+import { describeNumber, formatCode, type NumberFormat } from '../xlsx/number-formats.ts';
 
-export type CellValue = Pick<GridCell, 'value' | 'unpadded' | 'amountFormat'>;
+export type CellValue = Pick<GridCell, 'value' | 'unpadded' | 'amountFormat' | 'display'>;
 
 const NUMBERS = new Set(['float', 'percentage', 'currency']);
 
@@ -17,10 +17,10 @@ export function cellValue(attributes: Attributes, shown: string | undefined, for
   const stored = attributes['office:value']?.trim() ?? '';
   const isCode = format?.kind === 'code' && attributes['office:value-type'] === 'float' && /^\d+$/.test(stored);
   if (isCode && !isError(attributes))
-    return { value: formatCode(stored, format), unpadded: stored, amountFormat: undefined };
+    return { value: formatCode(stored, format), unpadded: stored, amountFormat: undefined, display: undefined };
   const value =
     logicalResult(attributes, shown) ?? typedValue(attributes, stored, format) ?? textValue(attributes, shown);
-  return { value, unpadded: undefined, amountFormat: format?.kind === 'amount' ? format : undefined };
+  return { value, unpadded: undefined, ...describeNumber(value, format, shown) };
 }
 
 function isError(attributes: Attributes): boolean {

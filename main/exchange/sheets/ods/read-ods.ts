@@ -2,17 +2,23 @@
 import { ApiError } from '../../../contract/api-error.ts';
 import { isEmpty } from '../../../shared/fields/cell.ts';
 import { t } from '../../../shared/messages/sheets.ts';
-import type { Sheet } from '../sheet.ts';
+import type { DeclaredRange, Sheet } from '../sheet.ts';
 import { checkCells, Grid } from '../workbook/grid.ts';
 import type { Package } from '../workbook/package.ts';
 import { contentOfWidths, defaultSheet, sheetNamed, type Content } from '../workbook/sheet-choice.ts';
 import { withUsualPrefixes } from './namespaces.ts';
+import { databaseRange } from './ranges.ts';
 import { Styles } from './styles.ts';
 import { TableReader, type OdsTable, type RowRun } from './tables.ts';
 
 const MANIFEST = 'META-INF/manifest.xml';
 /** LibreOffice caches the cells that formulas use from another file in a hidden sheet: `'file:///…'#Sheet1`. */
 const CACHED_SHEET = /^'.*'#/;
+
+interface OdsSheet extends OdsTable {
+  readonly content: Content;
+  readonly ranges: DeclaredRange[];
+}
 
 export function isOpenDocument(archive: Package): boolean {
   return archive.has('content.xml') || (archive.has('mimetype') && archive.has(MANIFEST));
@@ -27,12 +33,13 @@ export async function readOds(archive: Package, wanted: string | undefined): Pro
   return {
     ...gridOf(chosen.rows).finish(chosen.merges),
     ...chosen.omitted.toSheet(),
+    ranges: chosen.ranges,
     isTyped: true,
     workbook: { sheet: chosen.name, sheets: filled.map(({ name }) => name) },
   };
 }
 
-async function readTables(archive: Package): Promise<readonly (OdsTable & { readonly content: Content })[]> {
+async function readTables(archive: Package): Promise<readonly OdsSheet[]> {
   if (archive.has(MANIFEST))
     await archive.parse(MANIFEST, {
       open(name) {
@@ -41,9 +48,10 @@ async function readTables(archive: Package): Promise<readonly (OdsTable & { read
     });
   const styles = new Styles();
   if (archive.has('styles.xml')) await archive.parse('styles.xml', withUsualPrefixes(styles));
-  const tables: (OdsTable & { readonly content: Content })[] = [];
+  const tables: OdsSheet[] = [];
   const reader = new TableReader(styles, (table) => {
-    if (!(table.isHidden && CACHED_SHEET.test(table.name))) tables.push({ ...table, content: contentOf(table.rows) });
+    if (!(table.isHidden && CACHED_SHEET.test(table.name)))
+      tables.push({ ...table, content: contentOf(table.rows), ranges: [] });
   });
   // The styles of the part precede its body.
   let visitor: Styles | TableReader = styles;
@@ -55,6 +63,8 @@ async function readTables(archive: Package): Promise<readonly (OdsTable & { read
           if (name !== 'spreadsheet') throw new ApiError('BAD_REQUEST', t.phrase('isDocument'));
           visitor = reader;
         }
+        const range = name === 'database-range' ? databaseRange(attributes) : undefined;
+        if (range !== undefined) tables.find((table) => table.name === range.sheet)?.ranges.push(range);
         visitor.open(name, attributes, parent);
       },
       text: (text) => reader.text(text),
@@ -84,9 +94,9 @@ function gridOf(rows: readonly RowRun[]): Grid {
   for (const run of rows) {
     const cells = run.cells.filter(({ value, count }) => count === 1 || !isEmpty(value));
     for (let row = run.row; row < run.row + run.count; row += 1)
-      for (const { column: first, count, value, unpadded, amountFormat } of cells)
+      for (const { column: first, count, value, unpadded, amountFormat, display } of cells)
         for (let column = first; column < first + count; column += 1)
-          grid.add({ row, column, value, unpadded, amountFormat });
+          grid.add({ row, column, value, unpadded, amountFormat, display });
   }
   return grid;
 }

@@ -1,4 +1,5 @@
 /** The number formats of cell styles, and the styles that hide a sheet (OpenDocument 1.3, part 3, 16.29). */
+import { currencyInLocale } from '../columns/currencies.ts';
 import type { Attributes, XmlVisitor } from '../workbook/package.ts';
 import { formatOfCode, type NumberFormat } from '../xlsx/number-formats.ts';
 
@@ -7,6 +8,8 @@ interface DataStyle {
   code: string;
   /** The style of the first condition, which formats positive numbers. */
   first?: string | undefined;
+  /** The country of its currency symbol. */
+  country?: string | undefined;
 }
 
 const DATA_STYLES = new Set(['number-style', 'currency-style', 'percentage-style', 'date-style', 'time-style']);
@@ -46,7 +49,10 @@ export class Styles implements XmlVisitor {
   close(name: string, text: string, parent: string): void {
     if (name === 'embedded-text') this.#embedded.set(this.#position, text);
     if (!DATA_STYLES.has(parent)) return;
-    if (name === 'text' || name === 'currency-symbol') this.#style.code += literal(text);
+    const { country = '' } = this.#style;
+    if (name === 'currency-symbol' && currencyInLocale(text, country) !== undefined)
+      this.#style.code += `[$${text}-${country}]`;
+    else if (name === 'text' || name === 'currency-symbol') this.#style.code += literal(text);
     else if (name === 'number') this.#style.code += numberCode(this.#number, this.#embedded);
   }
 
@@ -62,8 +68,7 @@ export class Styles implements XmlVisitor {
     const id = `${currency} ${cellStyle}`;
     if (!this.#formats.has(id)) {
       const format = formatOfCode(this.#codeOf(cellStyle) || 'General', true);
-      const amount = format?.kind === 'amount' ? format : undefined;
-      this.#formats.set(id, /^[A-Z]{3}$/.test(currency) ? { ...amount, kind: 'amount', currency } : format);
+      this.#formats.set(id, /^[A-Z]{3}$/.test(currency) ? withCurrency(format, currency) : format);
     }
     return this.#formats.get(id);
   }
@@ -71,6 +76,7 @@ export class Styles implements XmlVisitor {
   #openPart(name: string, attributes: Attributes): void {
     const style = this.#style;
     if (name === 'map') style.first ??= attributes['style:apply-style-name'];
+    else if (name === 'currency-symbol') style.country = attributes['number:country'];
     else if (name === 'number') {
       this.#number = attributes;
       this.#embedded = new Map<number, string>();
@@ -91,6 +97,12 @@ export class Styles implements XmlVisitor {
     const data = this.#data.get(style?.data ?? '');
     return (this.#data.get(data?.first ?? '') ?? data)?.code ?? '';
   }
+}
+
+function withCurrency(format: NumberFormat, currency: string): NumberFormat {
+  const { amount, unit } = format?.kind === 'amount' ? format : {};
+  const shown = unit ?? { before: '', after: ` ${currency}`, isGrouped: false, decimals: amount?.decimals ?? 0 };
+  return { kind: 'amount', amount: { ...amount, currency }, unit: { ...shown, currency } };
 }
 
 function numberCode(attributes: Attributes, embedded: ReadonlyMap<number, string>): string {

@@ -2,7 +2,7 @@
 import { ApiError } from '../../../contract/api-error.ts';
 import { isEmpty, type Cell } from '../../../shared/fields/cell.ts';
 import { t } from '../../../shared/messages/sheets.ts';
-import { columnLetters, type AmountFormat, type Sheet } from '../sheet.ts';
+import { columnLetters, type AmountFormat, type NumberDisplay, type Sheet } from '../sheet.ts';
 import { damaged } from './package.ts';
 
 /** Rows times columns: each record gets a field for each column. */
@@ -29,6 +29,7 @@ export interface GridCell extends Position {
   /** The stored number, if `value` is a code with leading zeros. */
   readonly unpadded: string | undefined;
   readonly amountFormat: AmountFormat | undefined;
+  readonly display: NumberDisplay | undefined;
 }
 
 export function referenceOf({ row, column }: Position): string {
@@ -64,6 +65,7 @@ interface GridRow {
   /** Indexed like `cells`. */
   repeated?: number[];
   unpadded?: Map<number, string>;
+  displays?: (NumberDisplay | undefined)[];
 }
 
 /** Sparse storage: a column gets the next free slot when its first value arrives. Cells may arrive in any order. */
@@ -74,7 +76,7 @@ export class Grid {
   readonly #formats = new Map<number, Map<AmountFormat | undefined, number>>();
   #chars = 0;
 
-  add({ row: number, column, value, unpadded, amountFormat }: GridCell): void {
+  add({ row: number, column, value, unpadded, amountFormat, display }: GridCell): void {
     const slot = this.#slots.get(column) ?? this.#slots.size;
     const row = this.#rows.get(number) ?? { number, cells: [] };
     this.#slots.set(column, slot);
@@ -83,6 +85,7 @@ export class Grid {
     this.#set(row, slot, value);
     if (unpadded !== undefined) (row.unpadded ??= new Map()).set(slot, unpadded);
     if (typeof value !== 'number') return;
+    if (display !== undefined) (row.displays ??= [])[slot] = display;
     const counts = this.#formats.get(slot) ?? new Map<AmountFormat | undefined, number>();
     this.#formats.set(slot, counts.set(amountFormat, (counts.get(amountFormat) ?? 0) + 1));
   }
@@ -101,6 +104,7 @@ export class Grid {
     const indexOf = (slot: number): number => indexes.get(slot) ?? 0;
     for (const row of rows) {
       row.cells = sorted.map(([, slot]) => row.cells[slot] ?? null);
+      if (row.displays !== undefined) row.displays = sorted.map(([, slot]) => row.displays?.[slot]);
       if (row.repeated !== undefined) row.repeated = row.repeated.map(indexOf);
       if (row.unpadded !== undefined)
         row.unpadded = new Map([...row.unpadded].map(([slot, number]) => [indexOf(slot), number]));
@@ -118,6 +122,7 @@ export class Grid {
       const value = this.valueAt(first) ?? null;
       if (isEmpty(value)) continue;
       const slot = this.#slots.get(first.column) ?? 0;
+      const display = this.#rows.get(first.row)?.displays?.[slot];
       for (let index = (indexes.get(first.row) ?? 0) + 1; ; index += 1) {
         const row = rows[index];
         if (row === undefined || row.number > last.row) break;
@@ -125,6 +130,7 @@ export class Grid {
         if (unvisited < 0) throw damaged(t.phrase('causeMerges'));
         if (!isEmpty(row.cells[slot])) continue;
         this.#set(row, slot, value);
+        if (display !== undefined) (row.displays ??= [])[slot] = display;
         (row.repeated ??= []).push(slot);
       }
     }

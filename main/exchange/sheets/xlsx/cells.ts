@@ -2,9 +2,9 @@
 import { unescapeFormula } from '../formula-escape.ts';
 import type { Cell } from '../../../shared/fields/cell.ts';
 import { columnAt } from '../sheet.ts';
-import { NOT_CALCULATED, referenceOf, type GridCell, type Position } from '../workbook/grid.ts';
+import { NOT_CALCULATED, referenceOf, type GridCell, type Position, type Range } from '../workbook/grid.ts';
 import { fromIso, fromSerial } from '../workbook/dates.ts';
-import { formatCode, type NumberFormat } from './number-formats.ts';
+import { describeNumber, formatCode, type NumberFormat } from './number-formats.ts';
 import { damaged, type Attributes, type XmlVisitor } from '../workbook/package.ts';
 import { decodeText, RichText } from './strings.ts';
 import { t } from '../../../shared/messages/sheets.ts';
@@ -72,7 +72,7 @@ export class CellReader implements XmlVisitor {
       column: this.#column,
       value,
       unpadded: isCode ? stored : undefined,
-      amountFormat: format?.kind === 'amount' ? format : undefined,
+      ...describeNumber(value, format),
       formula: this.#formula,
     });
   }
@@ -119,4 +119,10 @@ export function isTrue(text: string | undefined): boolean {
 export function positionOf(reference: string): Position | undefined {
   const [, letters, row] = REFERENCE.exec(reference) ?? [];
   return letters === undefined ? undefined : { row: Number(row), column: columnAt(letters.toUpperCase()) };
+}
+
+/** The range of a reference such as `A3:D9`. */
+export function rangeOf(reference: string): Range | undefined {
+  const [first, last] = reference.split(':').map(positionOf);
+  return first && last && { first, last };
 }

@@ -1,8 +1,10 @@
 /** A workbook stores dates, times and codes as numbers. Only the number format of a cell tells them apart (ECMA-376, part 1, 18.8.30). */
 import * as numfmt from 'numfmt';
-import { currencyOf, signIn } from '../columns/currencies.ts';
-import type { AmountFormat } from '../sheet.ts';
+import { currencyInLocale, currencyOf, signIn } from '../columns/currencies.ts';
+import type { AmountFormat, UnitFormat } from '../sheet.ts';
 import type { TimeFormat } from '../workbook/dates.ts';
+import type { Cell } from '../../../shared/fields/cell.ts';
+import type { GridCell } from '../workbook/grid.ts';
 import type { Package } from '../workbook/package.ts';
 
 /** A code with leading zeros, such as `"D-"00000`. */
@@ -12,8 +14,19 @@ export interface CodeFormat {
   readonly pattern: readonly (string | null)[];
 }
 
+/** A format under which a cell stays a number. */
+interface NumericFormat {
+  readonly kind: 'amount';
+  readonly amount?: AmountFormat | undefined;
+  readonly unit?: UnitFormat | undefined;
+  /** A format code with optional digits that can add a leading zero, such as `0#" "##`. */
+  readonly mask?: string;
+}
+
+type Tokens = ReturnType<typeof numfmt.tokenize>;
+
 /** `undefined` for a plain number. */
-export type NumberFormat = TimeFormat | CodeFormat | (AmountFormat & { readonly kind: 'amount' }) | undefined;
+export type NumberFormat = TimeFormat | CodeFormat | NumericFormat | undefined;
 
 /** Built-in formats of East Asian and Thai locales, whose codes depend on the locale. */
 const LOCALE_DATES: readonly number[] = [
@@ -38,6 +51,7 @@ const LITERALS: readonly string[] = [
 ];
 
 const NOT_AMOUNTS: readonly string[] = [numfmt.TOKEN_PERCENT, numfmt.TOKEN_EXP, numfmt.TOKEN_SCALE];
+const DIGITS: readonly string[] = [numfmt.TOKEN_ZERO, numfmt.TOKEN_HASH, numfmt.TOKEN_QMARK, numfmt.TOKEN_GENERAL];
 const DECIMALS_MAX = 15;
 
 /** The number format of each cell style, indexed by a cell's `s` attribute. */
@@ -63,6 +77,20 @@ export function formatCode(digits: string, { pattern }: CodeFormat): string {
   return pattern.map((part) => part ?? filling.next().value).join('');
 }
 
+/** @param shown The cell's text, if the file stores it. */
+export function describeNumber(
+  value: Cell,
+  format: NumberFormat,
+  shown?: string,
+): Pick<GridCell, 'amountFormat' | 'display'> {
+  if (format?.kind !== 'amount' || typeof value !== 'number') return { amountFormat: undefined, display: undefined };
+  const { amount, unit, mask } = format;
+  if (amount !== undefined || unit?.after || value <= 0) return { amountFormat: amount, display: unit };
+  const text = shown ?? (mask === undefined ? '' : numfmt.format(mask, value, { throws: false }));
+  const isPadded = /^0+(\d+)$/.exec(text.replace(/\D/g, ''))?.[1] === String(value);
+  return { amountFormat: undefined, display: isPadded ? text.trim() : unit };
+}
+
 function formatOf(id: number, customCode: string | undefined): NumberFormat {
   if (customCode === undefined && LOCALE_DATES.includes(id)) return { kind: 'date' };
   if (customCode === undefined && LOCALE_TIMES.includes(id)) return { kind: 'time' };
@@ -78,7 +106,7 @@ export function formatOfCode(code: string, isCustom: boolean): NumberFormat {
   const tokens = numfmt.tokenize(code);
   const has = (wanted: string): boolean => tokens.some((token) => token.type === wanted);
   if (type !== 'date' && type !== 'datetime' && type !== 'time')
-    return codeFormat(tokens) ?? amountFormat(tokens, isCustom);
+    return codeFormat(tokens) ?? numericFormat(code, tokens, isCustom);
   return {
     kind: has(numfmt.TOKEN_DURATION) ? 'duration' : type === 'time' ? 'time' : 'date',
     showsFractions: has(numfmt.TOKEN_ZERO),
@@ -86,7 +114,7 @@ export function formatOfCode(code: string, isCustom: boolean): NumberFormat {
 }
 
 /** A format is a code if its first section has only literals and at least two zeros, unless it is a quantity such as `00" kg"`. */
-function codeFormat(tokens: ReturnType<typeof numfmt.tokenize>): CodeFormat | undefined {
+function codeFormat(tokens: Tokens): CodeFormat | undefined {
   const pattern: (string | null)[] = [];
   for (const { type, value } of tokens) {
     if (type === numfmt.TOKEN_BREAK) break;
@@ -100,10 +128,10 @@ function codeFormat(tokens: ReturnType<typeof numfmt.tokenize>): CodeFormat | un
 }
 
 /**
- * The fixed decimals and the currency in a format's first section.
+ * The fixed decimals, the currency and the unit in a format's first section.
  * @param isCustom The currency of a built-in format is that of the reader's system, so it is unknown.
  */
-function amountFormat(all: ReturnType<typeof numfmt.tokenize>, isCustom: boolean): NumberFormat {
+function numericFormat(code: string, all: Tokens, isCustom: boolean): NumberFormat {
   const end = all.findIndex(({ type }) => type === numfmt.TOKEN_BREAK);
   const tokens = end < 0 ? all : all.slice(0, end);
   if (tokens.some(({ type }) => NOT_AMOUNTS.includes(type))) return undefined;
@@ -111,12 +139,44 @@ function amountFormat(all: ReturnType<typeof numfmt.tokenize>, isCustom: boolean
   const fraction = point < 0 ? [] : tokens.slice(point + 1).map(({ type }) => type);
   const isFixed = !fraction.includes(numfmt.TOKEN_HASH) && !fraction.includes(numfmt.TOKEN_QMARK);
   const decimals = isFixed ? fraction.filter((type) => type === numfmt.TOKEN_ZERO).length : 0;
-  const shown = tokens.map(({ type, value }) => {
-    if (type === numfmt.TOKEN_LOCALE) return String(value).replace(/-.*/s, '');
-    return LITERALS.includes(type) ? String(value) : ' ';
+  const sign = isCustom ? signIn(tokens.map((token) => literalOf(token) ?? ' ').join('')) : undefined;
+  const unit = isCustom ? unitFormat(tokens, Math.min(decimals, DECIMALS_MAX)) : undefined;
+  const currency = sign && (unit?.currency ?? currencyOf(sign));
+  const amount = { ...(decimals > 0 && decimals <= DECIMALS_MAX && { decimals }), ...(currency && { currency }) };
+  if (Object.keys(amount).length > 0) return { kind: 'amount', amount, unit };
+  return { kind: 'amount', unit, ...(isMask(tokens) && { mask: code }) };
+}
+
+function unitFormat(tokens: Tokens, decimals: number): UnitFormat | undefined {
+  const textOf = (part: Tokens): string => part.map((token) => literalOf(token) ?? '').join('');
+  const first = tokens.findIndex(isDigit);
+  const before = textOf(tokens.slice(0, first)).replace(/^[\s+-]+/, '');
+  const after = textOf(tokens.slice(tokens.findLastIndex(isDigit) + 1)).trimEnd();
+  // Under a condition, the other sections may have other units.
+  const isConditional = tokens.some(({ type }) => type === numfmt.TOKEN_CONDITION);
+  if (first < 0 || !(isConditional ? /\p{Sc}/u : /[\p{L}\p{Sc}]/u).test(before + after)) return undefined;
+  const [currency] = tokens.flatMap(({ type, value }) => {
+    const [symbol = '', ...locale] = String(value).split('-');
+    return type === numfmt.TOKEN_LOCALE ? (currencyInLocale(symbol, locale.at(-1) ?? '') ?? []) : [];
   });
-  const sign = isCustom ? signIn(shown.join('')) : undefined;
-  const currency = sign && currencyOf(sign);
-  const format = { ...(decimals > 0 && decimals <= DECIMALS_MAX && { decimals }), ...(currency && { currency }) };
-  return Object.keys(format).length === 0 ? undefined : { kind: 'amount', ...format };
+  return { before, after, decimals, currency, isGrouped: tokens.some(({ type }) => type === numfmt.TOKEN_GROUP) };
+}
+
+/** Whether an integer format without grouping has a zero before its last digit. */
+function isMask(tokens: Tokens): boolean {
+  return (
+    !tokens.some(({ type }) => type === numfmt.TOKEN_POINT || type === numfmt.TOKEN_GROUP) &&
+    tokens
+      .slice(0, tokens.findLastIndex(isDigit))
+      .some((token) => token.type === numfmt.TOKEN_ZERO || literalOf(token)?.includes('0') === true)
+  );
+}
+
+function isDigit({ type }: Tokens[number]): boolean {
+  return DIGITS.includes(type);
+}
+
+function literalOf({ type, value }: Tokens[number]): string | undefined {
+  if (type === numfmt.TOKEN_LOCALE) return String(value).replace(/-.*/s, '');
+  return LITERALS.includes(type) ? String(value) : undefined;
 }

@@ -1,17 +1,19 @@
 /** One worksheet as a table of the rows and columns that have a value. Its declared dimension is ignored. */
-import type { Sheet } from '../sheet.ts';
+import { unless } from '../../../base/disk/local-file.ts';
+import type { DeclaredRange, Sheet } from '../sheet.ts';
 import { Grid, referenceOf, type Range } from '../workbook/grid.ts';
 import { hidesAddress, hidesLinkFormula, Omissions } from '../workbook/omissions.ts';
-import { CellReader, positionOf, type CellContext } from './cells.ts';
+import { CellReader, positionOf, rangeOf, type CellContext } from './cells.ts';
 import { relationshipId, type Package } from '../workbook/package.ts';
 
-type Worksheet = Pick<Sheet, 'rows' | 'columns' | 'links' | 'comments'>;
+type Worksheet = Pick<Sheet, 'rows' | 'columns' | 'links' | 'comments' | 'ranges'>;
 
 /** @throws ApiError `BAD_REQUEST`, `VALUE_TOO_LARGE`. */
 export async function readWorksheet(archive: Package, part: string, context: CellContext): Promise<Worksheet> {
   const relationships = await archive.relationships(part);
   const grid = new Grid();
   const merges: Range[] = [];
+  const ranges: DeclaredRange[] = [];
   const omitted = new Omissions();
   const cells = new CellReader(context, (cell) => {
     grid.add(cell);
@@ -22,8 +24,10 @@ export async function readWorksheet(archive: Package, part: string, context: Cel
       cells.open(name, attributes, parent);
       const { ref } = attributes;
       if (ref === undefined) return;
-      const [first, last] = name === 'mergeCell' ? ref.split(':').map(positionOf) : [];
-      if (first !== undefined && last !== undefined) merges.push({ first, last });
+      const range = rangeOf(ref);
+      if (range !== undefined && name === 'mergeCell') merges.push(range);
+      if (range !== undefined && name === 'autoFilter' && parent === 'worksheet')
+        ranges.push({ ...range, hasHeadings: true });
       const address = name === 'hyperlink' ? relationships.get(relationshipId(attributes))?.target : undefined;
       if (address !== undefined && hidesAddress(address, grid.valueAt(positionOf(ref)))) omitted.add('links', ref);
     },
@@ -36,5 +40,21 @@ export async function readWorksheet(archive: Package, part: string, context: Cel
     await archive.parse(commentsPart.target, {
       open: (name, { ref }) => name === 'comment' && ref !== undefined && omitted.add('comments', ref),
     });
-  return { ...grid.finish(merges), ...omitted.toSheet() };
+  for (const { type, target } of relationships.values())
+    if (type === 'table') ranges.push(...(await readTableRanges(archive, target)));
+  return { ...grid.finish(merges), ...omitted.toSheet(), ranges };
+}
+
+/** A missing or damaged table part is ignored, because the cells are complete without it. */
+async function readTableRanges(archive: Package, part: string): Promise<readonly DeclaredRange[]> {
+  const ranges: DeclaredRange[] = [];
+  await archive
+    .parse(part, {
+      open(_name, { ref = '', headerRowCount }, parent) {
+        const range = parent === '' ? rangeOf(ref) : undefined;
+        if (range !== undefined) ranges.push({ ...range, hasHeadings: headerRowCount !== '0' });
+      },
+    })
+    .catch(unless('BAD_REQUEST'));
+  return ranges;
 }

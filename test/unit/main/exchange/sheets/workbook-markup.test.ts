@@ -1,0 +1,142 @@
+/** Units, currencies and declared ranges, in workbooks that openpyxl and LibreOffice wrote. */
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { test } from 'node:test';
+import type { ColumnSpec, SheetReport } from '../../../../../main/contract/index.ts';
+import { changeSchema } from '../../../../../main/data/columns/schemas.ts';
+import { importSheet, type SheetImport } from '../../../../../main/exchange/sheets/index.ts';
+import { readLayout } from '../../../../../main/exchange/sheets/layout.ts';
+import { readWorkbook } from '../../../../../main/exchange/sheets/read-workbook.ts';
+import { OneBucket } from './one-bucket.ts';
+
+const [XLSX, ODS] = [fixture('xlsx'), fixture('ods')];
+const WINDOW = { titles: true, readsAmounts: true, keepsLater: true, findsRespelled: true };
+const EUROS = { Price: { kind: 'money', currency: 'EUR' } } as const;
+
+function fixture(format: string): Buffer {
+  return readFileSync(new URL(`../../../../fixtures/workbooks/office.${format}`, import.meta.url));
+}
+
+async function declare(columns: Record<string, Partial<ColumnSpec>>): Promise<OneBucket> {
+  const bucket = new OneBucket();
+  await changeSchema(
+    bucket.engine,
+    'b',
+    Object.entries(columns).map(([column, set]) => ({ column, set: { label: column, ...set } })),
+  );
+  return bucket;
+}
+
+const take = (bucket: OneBucket, file: Buffer, options: Partial<SheetImport>) =>
+  importSheet(bucket.engine, file, { bucket: 'b', contentType: '', dryRun: false, ...options });
+const valuesOf = (bucket: OneBucket, field: string) =>
+  [...bucket.keys.keys()].sort().map((key) => (bucket.json(key) as Record<string, unknown>)[field]);
+const warningsOf = ({ warnings }: Pick<SheetReport, 'warnings'>) =>
+  warnings.map(({ row, column, code }) => `${column ?? row} ${code}`);
+
+test('with amounts, another currency is text in a column of euros', async () => {
+  for (const file of [XLSX, ODS]) {
+    const bucket = await declare(EUROS);
+    const report = await take(bucket, file, { sheet: 'Prices', ...WINDOW });
+    assert.deepEqual(valuesOf(bucket, 'Price'), ['¥9,000', 12.5, 2, 30, '-₹70.5']);
+    assert.deepEqual(warningsOf(report), ['3 NOT_A_NUMBER', '5 NOT_A_NUMBER']);
+  }
+});
+
+test('with amounts, new columns keep mixed units and leading zeros, and yuan are CNY', async () => {
+  for (const file of [XLSX, ODS]) {
+    const bucket = new OneBucket();
+    const report = await take(bucket, file, { sheet: 'Units', ...WINDOW });
+    assert.deepEqual(valuesOf(bucket, 'Weight'), ['5 kg', '500 g']);
+    assert.partialDeepStrictEqual(bucket.json('Rice'), { Yuan: 80, Phone: '06 12 34 56 78', Net: 4, Time: 1 });
+    assert.equal(report.declared?.find(({ field }) => field === 'Yuan')?.currency, 'CNY');
+    assert.deepEqual(warningsOf(report), ['Weight LEFT_AS_TEXT', 'Time READ_AS_NUMBER']);
+  }
+});
+
+// @tier full
+test('without amounts, another currency stays a number, with a warning', async () => {
+  const bucket = await declare(EUROS);
+  assert.deepEqual(warningsOf(await take(bucket, XLSX, { sheet: 'Prices' })), ['Price READ_AS_NUMBER']);
+  assert.deepEqual(valuesOf(bucket, 'Price'), [9000, 12.5, 2, 30, -70.5]);
+  const again = await take(bucket, XLSX, { sheet: 'Prices', ...WINDOW });
+  assert.deepEqual([again.written, warningsOf(again)], [0, ['Price LEFT_AS_TEXT']]);
+});
+
+// @tier full
+test('a declared column keeps its numbers and its currency unless the cells certainly differ', async () => {
+  const bucket = await declare({
+    Weight: { kind: 'number' },
+    Yuan: { kind: 'money', currency: 'JPY' },
+    Dollars: { kind: 'money', currency: 'HKD' },
+    Net: EUROS.Price,
+  });
+  const report = await take(bucket, XLSX, { sheet: 'Units', ...WINDOW });
+  assert.partialDeepStrictEqual(bucket.json('Salt'), { Weight: 500, Yuan: 9, Dollars: 4, Net: '0.5kg' });
+  assert.deepEqual(
+    report.declared?.map(({ field }) => field),
+    ['Item', 'Phone', 'Time'],
+  );
+  assert.deepEqual(
+    report.warnings.flatMap(({ column }) => column ?? []),
+    ['Yuan', 'Weight', 'Time'],
+  );
+});
+
+// @tier full
+test('a displayed text changes no key, and replaces another number as text', async () => {
+  const bucket = new OneBucket();
+  await take(bucket, XLSX, { sheet: 'Keys', ...WINDOW });
+  assert.deepEqual(bucket.json('5 (2)'), { Size: '5 g', Phone: '01 45 67 89 01' });
+  const prices = new OneBucket().put('Fan', '{"Item":"Fan","Price":9}');
+  await take(prices, XLSX, { sheet: 'Prices', ...WINDOW });
+  assert.deepEqual(prices.json('Fan'), { Item: 'Fan', Price: '¥9,000' });
+});
+
+test('without amounts, numbers stay with a warning, and a later import with amounts writes nothing', async () => {
+  const bucket = new OneBucket();
+  assert.deepEqual(warningsOf(await take(bucket, XLSX, { sheet: 'Keys' })), [
+    'Phone READ_AS_NUMBER',
+    'Size READ_AS_NUMBER',
+  ]);
+  assert.deepEqual(bucket.json('5'), { Size: 5, Phone: 612_345_678 });
+  assert.partialDeepStrictEqual(await take(bucket, XLSX, { sheet: 'Keys', ...WINDOW }), { written: 0, unchanged: 2 });
+});
+
+test('the only declared range decides the heading row, and doubts and second lists get a warning', async () => {
+  for (const file of [XLSX, ODS])
+    for (const [sheet, options, head, rows, warned] of [
+      ['Table', {}, 3, 2, []],
+      ['Table', { headerRow: 1 }, 1, 3, []],
+      ['Table', { keyColumn: 'Sales' }, 1, 3, []],
+      ["Ana's filter", {}, 3, 2, []],
+      ['Plain', {}, 1, 3, [3]],
+      ['Narrow', {}, 1, 3, [3]],
+      ['Headless', {}, 1, 3, [3]],
+      ['Two', {}, 1, 5, [3]],
+      ['Two', { headerRow: 3 }, 3, 4, [7]],
+      ['Second', {}, 3, 4, [7]],
+      ['Title', {}, 3, 2, []],
+    ] as const) {
+      const layout = await readLayout(await readWorkbook(file, sheet), options);
+      assert.deepEqual(
+        [sheet, layout.table.head?.number, layout.table.rows.length, warningsOf(layout)],
+        [sheet, head, rows, warned.map((row) => `${row} HEADING_ROW`)],
+      );
+    }
+});
+
+test('labels above the headings of a text file or a paste get a warning', async () => {
+  for (const [text, warnings] of [
+    ['Department:,Sales,Updated by:,Ana\n\nName,Role,Room,Mail\nBen,Lead,A1,b', ['3 HEADING_ROW']],
+    ['Team:\tSales\nBy:\tAna\nName\tRole\nBen\tLead', ['3 HEADING_ROW']],
+    ['Team,Sales\n\nName,Room\nBen,12', ['3 HEADING_ROW']],
+    ['Name,Role\n\nBen,Lead\nCy,Rep', []],
+    ['Name:,Role:\nBen,Lead\nCy,Rep', []],
+  ] as const)
+    assert.deepEqual(
+      warningsOf(await take(new OneBucket(), Buffer.from(text), {})).filter((one) => one.endsWith('ROW')),
+      warnings,
+      text,
+    );
+});
