@@ -91,6 +91,12 @@ test('a command killed by a signal does not report success', TIMEOUT, async () =
   assert.deepEqual(await once(child, 'exit'), [null, 'SIGTERM']);
 });
 
+test('without a member, the advice is to open the app', TIMEOUT, async () => {
+  const { code, stderr } = await readSlowly(ringleaf('status', '--data-dir', join(dir, 'closed')));
+  assert.equal(code, 5);
+  assert.match(stderr, /no member is running on .*closed\. Open the Ringleaf app/);
+});
+
 function ringleaf(...args: string[]): ChildProcessWithoutNullStreams {
   return spawn(electron, argsOf(args), { env: environment() });
 }

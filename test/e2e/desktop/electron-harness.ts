@@ -105,6 +105,14 @@ export async function untilShown(holds: () => boolean): Promise<void> {
   assert.fail(`timed out waiting until ${holds.toString()}`);
 }
 
+export async function chooseMenuItem(app: ElectronApplication, label: string): Promise<void> {
+  await app.evaluate(({ BrowserWindow, Menu }, wanted) => {
+    const items = Menu.getApplicationMenu()!.items.flatMap(({ submenu }) => submenu?.items ?? []);
+    const [window] = BrowserWindow.getAllWindows();
+    items.find((item) => item.label === wanted)!.click({}, window, window?.webContents);
+  }, label);
+}
+
 interface Shown {
   readonly title: string;
   readonly body: string;

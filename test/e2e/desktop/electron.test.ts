@@ -19,7 +19,7 @@ import {
 import { allKept, allSeeAll, type Asked, writeUntilDead } from '../../cluster/harness/team-steps.ts';
 import { PATIENCE_MS, TIMEOUT } from '../../patience.ts';
 import { goTo } from '../harness/browser.ts';
-import { type DesktopUnderTest, withDesktop } from './electron-harness.ts';
+import { chooseMenuItem, type DesktopUnderTest, withDesktop } from './electron-harness.ts';
 import { hostilePdf } from '../harness/hostile-pdf.ts';
 import { assertMerged, makeConflicts, mergeNote, mergeRecord, screenshot, writeNote } from '../harness/story.ts';
 import { describeToken, startAssistant } from '../harness/tokens.ts';
@@ -88,16 +88,16 @@ test('a desktop makes a team, merges conflicts and undoes by menu', TIMEOUT, asy
 /** Edit ▸ Undo takes back typing in a note, and elsewhere the last step. */
 async function undoByMenu(desktop: DesktopUnderTest): Promise<void> {
   const { app, page } = desktop;
-  const undo = () =>
-    app.evaluate(({ Menu }) => {
-      const items = Menu.getApplicationMenu()?.items.flatMap(({ submenu }) => submenu?.items ?? []);
-      items?.find(({ label }) => label === 'Undo')?.click();
-    });
+  const undo = () => chooseMenuItem(app, 'Undo');
   const isStored = (text: string) =>
     soon(async () => assert.equal((await overSocket(desktop).ask('GET', WELCOME)).text, text));
   await goTo(page, '#/keys/notes/welcome.md');
   await page.getByTestId('editor-text').press('Control+End');
   await page.keyboard.insertText(' Oops');
+  await isStored('Written in the window. Oops');
+  await undo();
+  await isStored('Written in the window.');
+  await chooseMenuItem(app, 'Redo');
   await isStored('Written in the window. Oops');
   await undo();
   await isStored('Written in the window.');

@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { execFile, spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
+import { copyFileSync, existsSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, statSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -167,6 +167,43 @@ describe('the packed app', { concurrency: false }, () => {
     });
   });
 
+  test('the icon of About is a file that the system can read', async () => {
+    await withDesktop({ executablePath: join(appDir, 'ringleaf') }, async (desktop) => {
+      const about = await desktop.app.evaluateHandle(({ app }) => {
+        const options = { iconPath: '' };
+        app.setAboutPanelOptions = (given) => void Object.assign(options, given);
+        return options;
+      });
+      // The menu is rebuilt for the team's screens.
+      await makeTeam(desktop);
+      await soon(async () => assert.match(readFileSync((await about.jsonValue()).iconPath, 'latin1'), /^.PNG/));
+    });
+  });
+
+  test('after an upgrade, the app offers to restart', async () => {
+    const program = join(appDir, 'ringleaf');
+    await withDesktop({ executablePath: program }, async ({ app, page, dataDir }) => {
+      await page.getByTestId('welcome').waitFor();
+      await app.evaluate(({ dialog }) => {
+        dialog.showMessageBox = () => Promise.resolve({ response: 0, checkboxChecked: false });
+      });
+      copyFileSync(program, `${program}.dpkg-new`);
+      renameSync(`${program}.dpkg-new`, program);
+      let pid = 0;
+      await soon(async () => {
+        const log = await readFile(join(dataDir, 'logs/ringleaf.log'), 'utf8');
+        const [, restart] = log.matchAll(/"pid":(\d+).*The app started/g);
+        pid = Number(restart?.[1] ?? assert.fail('no restart'));
+        assert.equal((await ask(join(dataDir, 'ringleaf.sock'), 'GET', '/v1/status')).status, 200);
+      });
+      const [restarted, own] = [pid, process.pid].map(
+        (id) => /NoNewPrivs.*/.exec(readFileSync(`/proc/${id}/status`, 'utf8'))?.[0],
+      );
+      process.kill(pid, 'SIGTERM');
+      assert.equal(restarted, own, 'the setuid sandbox must stay usable');
+    });
+  });
+
   test('the Debian package installs only into its own paths', async () => {
     const deb = debIn(outDir);
     const field = async (name: string): Promise<string> =>
@@ -179,6 +216,7 @@ describe('the packed app', { concurrency: false }, () => {
       await field('Version'),
       (JSON.parse(readFileSync(join(PROJECT_ROOT, 'package.json'), 'utf8')) as { version: string }).version,
     );
+    assert.match(await field('Depends'), /\blibc6 \(>= 2\.\d+\).*libstdc\+\+6/);
     assert.ok(Number(await field('Installed-Size')) > 100_000);
     const listing = (await run('dpkg-deb', ['--contents', deb], { maxBuffer: 1 << 24 })).stdout
       .trim()

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { test } from 'node:test';
@@ -34,6 +34,10 @@ test('start at login writes and removes its file', () => {
     assert.equal(isAutostartOn(folder), true);
     assert.deepEqual(readdirSync(folder), ['ringleaf.desktop'], 'no temporary file may remain');
     assert.match(readFileSync(join(folder, 'ringleaf.desktop'), 'utf8'), /^Exec="\/usr\/bin\/ringleaf" "--hidden"$/m);
+    for (const line of ['Hidden=true', 'X-GNOME-Autostart-enabled = false']) {
+      writeFileSync(join(folder, 'ringleaf.desktop'), `[Desktop Entry]\n${line}\n`);
+      assert.equal(isAutostartOn(folder), false, line);
+    }
     setAutostart(folder, null);
     setAutostart(folder, null);
     assert.deepEqual(readdirSync(folder), []);
