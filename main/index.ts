@@ -63,8 +63,12 @@ import { t } from './desktop/messages.ts';
 import { translate } from './shared/i18n/translator.ts';
 import { messageOf } from './shared/message-of.ts';
 import { quitAtSessionEnd, quitAtShutdown } from './desktop/session-end.ts';
+import { wasOpenedAtLogin } from './desktop/login-item.ts';
+import { relaunch } from './desktop/relaunch.ts';
+import { offerRestartAfterUpgrade } from './desktop/upgrade-notice.ts';
 
 const built = import.meta.dirname;
+const unpacked = app.isPackaged ? join(process.resourcesPath, 'app.asar.unpacked/dist/main') : built;
 const CHANGED_COPIES_LISTED = 10;
 const PROGRAMS: Programs = {
   open: (path) => shell.openPath(path),
@@ -93,6 +97,8 @@ class Desktop {
   #safeModeReason: string | null = null;
   /** The route to open next, from a deep link or a notification. */
   #route: string;
+  /** The arguments with which the app restarts after quitting, or `null` for no restart. */
+  #restartArgs: string[] | null = null;
 
   constructor(launch: Launch) {
     this.#launch = launch;
@@ -141,11 +147,15 @@ class Desktop {
       hasUnsavedTyping: () => this.#companion.hasUnsavedTyping,
       onBegin: () => this.#toPage('ringleaf-desktop-command', 'save-typing' satisfies DesktopCommand),
       onQuit: () => app.quit(),
-      onStay: () => this.show(null),
+      onStay: () => {
+        this.#restartArgs = null;
+        this.show(null);
+      },
     });
   }
 
   async start(): Promise<void> {
+    this.#log.write('info', 'The app started.', { version: app.getVersion() });
     applyLanguage(this.#companion.language, app.getPreferredSystemLanguages());
     restrictSession(session.defaultSession, { spelling: this.#companion.checksSpelling });
     const changedCopies = sweepCopies(this.#copies);
@@ -202,11 +212,19 @@ class Desktop {
     quitAtShutdown(powerMonitor, () => this.#quitting.begin(false));
     powerMonitor.on('suspend', () => this.#host.setAsleep(true));
     powerMonitor.on('resume', () => this.#host.setAsleep(false));
+    app.once('quit', () => {
+      if (this.#restartArgs !== null) relaunch(this.#restartArgs);
+    });
+    offerRestartAfterUpgrade(() => {
+      this.#restartArgs = relaunchArgs(process.argv.slice(1), null);
+      app.quit();
+    });
     this.#host.start();
+    const hidden = this.#launch.hidden || wasOpenedAtLogin();
     // Start hidden only if there is a tray to restore the window from.
-    if (this.#launch.hidden) await this.#companion.start();
-    this.#open(this.#launch.hidden && this.#companion.hasTray);
-    if (!this.#launch.hidden) await this.#companion.start();
+    if (hidden) await this.#companion.start();
+    this.#open(hidden && this.#companion.hasTray);
+    if (!hidden) await this.#companion.start();
     await this.#reportChangedCopies(await changedCopies);
   }
 
@@ -214,7 +232,7 @@ class Desktop {
   reopen(route: string | null, link: DeepLink | null = null, team?: string): void {
     this.#quitting.stay();
     // If the app is already quitting, it cannot show a window; relaunch it after it exits.
-    if (this.#quitting.allowed) app.relaunch({ args: relaunchArgs(process.argv.slice(1), link) });
+    if (this.#quitting.allowed) this.#restartArgs = relaunchArgs(process.argv.slice(1), link);
     else this.show(link === null ? route : welcomeRoute(link), team);
   }
 
@@ -323,7 +341,7 @@ class Desktop {
 
   #setMenu(): void {
     const actions: MenuActions = {
-      icon: join(built, 'tray/window.png'),
+      icon: join(unpacked, 'tray/window.png'),
       onRoute: (route) => this.show(route),
       onCommand: (command) => this.#command(command),
       onSaveDiagnostics: () => void this.#companion.saveDiagnostics(this.#window),

@@ -3,9 +3,10 @@
  * Start at login on Linux, using a file that follows the freedesktop.org Autostart and Desktop Entry specifications. On
  * other systems, `app.setLoginItemSettings` does this.
  */
-import { existsSync, rmSync } from 'node:fs';
+import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { replaceFileSync } from '../base/disk/durable.ts';
+import { readTextOrEmpty } from '../base/disk/local-file.ts';
 import type { Env } from '../base/device/data-dir-name.ts';
 
 export const AUTOSTART_FILE = 'ringleaf.desktop';
@@ -46,8 +47,10 @@ function execArgument(argument: string): string {
   return `"${quoted}"`.replaceAll('\\', '\\\\').replaceAll('%', '%%');
 }
 
+/** The desktop's own settings disable an entry with a key, and keep its file. */
 export function isAutostartOn(folder: string): boolean {
-  return existsSync(join(folder, AUTOSTART_FILE));
+  const entry = readTextOrEmpty(join(folder, AUTOSTART_FILE));
+  return entry !== '' && !/^(?:Hidden *= *true|X-GNOME-Autostart-enabled *= *false)$/m.test(entry);
 }
 
 /** @throws if the folder is not writable. */

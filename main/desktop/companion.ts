@@ -46,6 +46,7 @@ export class Companion {
   readonly #shownNotifications: Notification[] = [];
   #tray: TrayIcon | null = null;
   #lastMessage = '';
+  #lastFolder: string | undefined;
   #hasUnsavedTyping = false;
 
   constructor(parts: CompanionParts) {
@@ -153,7 +154,7 @@ export class Companion {
     if (request.type === 'typing') this.hasUnsavedTyping = request.isUnsaved;
     if (request.type === 'show-log') this.showLog();
     if (request.type === 'save-diagnostics') void this.saveDiagnostics(window);
-    if (request.type === 'choose-folder') void chooseFolder(window);
+    if (request.type === 'choose-folder') void this.#chooseFolder(window);
   }
 
   showLog(): void {
@@ -177,6 +178,18 @@ export class Companion {
     } catch (error) {
       this.#failed(t.phrase('diagnosticsFailed'), error);
     }
+  }
+
+  async #chooseFolder(window: BrowserWindow): Promise<void> {
+    const { filePaths } = await dialog.showOpenDialog(window, {
+      // Electron would always open Downloads.
+      defaultPath: this.#lastFolder ?? app.getPath('documents'),
+      properties: ['openDirectory', 'createDirectory'],
+    });
+    const [path] = filePaths;
+    if (path === undefined || window.isDestroyed()) return;
+    this.#lastFolder = path;
+    window.webContents.send('ringleaf-desktop-folder', path);
   }
 
   async #diagnostics(at: Date): Promise<string> {
@@ -261,10 +274,4 @@ export class Companion {
     this.#shownNotifications.splice(0, this.#shownNotifications.length - NOTIFICATIONS_KEPT);
     notification.show();
   }
-}
-
-async function chooseFolder(window: BrowserWindow): Promise<void> {
-  const { filePaths } = await dialog.showOpenDialog(window, { properties: ['openDirectory', 'createDirectory'] });
-  const [path] = filePaths;
-  if (path !== undefined && !window.isDestroyed()) window.webContents.send('ringleaf-desktop-folder', path);
 }

@@ -18,7 +18,15 @@ function entryArgs(dataDirArgs: readonly string[]): string[] {
 /** @param dataDirArgs Arguments that select a non-default data folder. */
 export function startsAtLogin(dataDirArgs: readonly string[]): boolean {
   if (process.platform === 'linux') return isAutostartOn(autostartDir(process.env, homedir()));
-  return app.getLoginItemSettings({ args: entryArgs(dataDirArgs) }).openAtLogin;
+  const { openAtLogin } = app.getLoginItemSettings({ args: entryArgs(dataDirArgs) });
+  if (process.platform !== 'win32' || !openAtLogin) return openAtLogin;
+  // Task Manager can disable the entry. Electron finds a path with spaces only in quotes (electron/electron#53911).
+  return app.getLoginItemSettings({ path: `"${process.execPath}"` }).executableWillLaunchAtLogin;
+}
+
+/** Replaces `--hidden` on macOS, which passes no arguments to login items. Call this after the app is ready. */
+export function wasOpenedAtLogin(): boolean {
+  return process.platform === 'darwin' && app.getLoginItemSettings().wasOpenedAtLogin;
 }
 
 /** @throws if the system refuses, or on macOS if the data folder is not the default. */

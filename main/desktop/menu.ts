@@ -8,7 +8,7 @@ type Item = MenuItemConstructorOptions;
 type Role = NonNullable<Item['role']> & keyof typeof t.english;
 
 export interface MenuActions {
-  /** Path of the icon for the About box. */
+  /** Path of the icon for the About box. GTK reads it, so it must be outside the asar archive. */
   readonly icon: string;
   readonly onRoute: (route: string) => void;
   readonly onCommand: (command: DesktopCommand) => void;
@@ -18,6 +18,7 @@ export interface MenuActions {
 
 const { platform } = process;
 const IS_MAC = platform === 'darwin';
+const REDO_KEY = platform === 'win32' ? 'Ctrl+Y' : 'CmdOrCtrl+Shift+Z';
 const SEPARATOR: Item = { type: 'separator' };
 
 /** Builds the application menu in the current language. */
@@ -66,9 +67,10 @@ function fileMenu(actions: MenuActions, isReadOnly: boolean): Item[] {
 
 function editMenu({ onCommand }: MenuActions): Item[] {
   const common = [
-    // The role `undo` would reach only text fields.
+    // The roles `undo` and `redo` would reach only the browser's history of text fields.
     { label: t('undo'), accelerator: 'CmdOrCtrl+Z', registerAccelerator: false, click: () => onCommand('undo') },
-    ...roles('redo', '-', 'cut', 'copy', 'paste'),
+    { label: t('redo'), accelerator: REDO_KEY, registerAccelerator: false, click: () => onCommand('redo') },
+    ...roles('-', 'cut', 'copy', 'paste'),
   ];
   if (!IS_MAC) return [...common, ...roles('delete', '-', 'selectAll')];
   const substitutions = roles(

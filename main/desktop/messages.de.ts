@@ -122,6 +122,10 @@ export default {
       'Um die Änderungen mit Ihrem Team zu teilen, fügen Sie die Dateien erneut zu Ringleaf hinzu. Diese Kopien bleiben auf diesem Gerät, bis Sie sie löschen:',
     showFiles: 'Dateien anzeigen',
     remindLater: 'Beim nächsten Start erinnern',
+    upgraded: 'Ringleaf wurde aktualisiert',
+    upgradedDetail: 'Starten Sie Ringleaf neu, um die neue Version zu verwenden.',
+    restartNow: 'Jetzt neu starten',
+    later: 'Später',
 
     keyring: 'System-Schlüsselbund',
     kwallet: 'KWallet',

@@ -122,6 +122,10 @@ export const t = translator('desktop', {
     'To share these changes with your team, add the files to Ringleaf again. These copies stay on this device until you delete them:',
   showFiles: 'Show files',
   remindLater: 'Remind me next time',
+  upgraded: 'Ringleaf has been updated',
+  upgradedDetail: 'Restart Ringleaf to use the new version.',
+  restartNow: 'Restart now',
+  later: 'Later',
 
   // The names of keychains are used inside sentences.
   keyring: 'the system keyring',

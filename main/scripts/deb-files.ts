@@ -11,17 +11,23 @@ export interface DebFacts {
   readonly installedKib: number;
 }
 
-/** Libraries that Electron needs. The `t64` alternatives are the names after Debian's 64-bit time_t transition. */
+/**
+ * Libraries that Electron and LevelDB need. LevelDB's binary sets the version of libc6. The `t64` alternatives are the
+ * names after Debian's 64-bit time_t transition.
+ */
 export const DEPENDS = [
   'libasound2 | libasound2t64',
   'libatk-bridge2.0-0 | libatk-bridge2.0-0t64',
   'libatspi2.0-0 | libatspi2.0-0t64',
+  'libc6 (>= 2.28)',
   'libcups2 | libcups2t64',
   'libdrm2',
   'libgbm1',
   'libgtk-3-0 | libgtk-3-0t64',
   'libnotify4',
   'libnss3',
+  'libstdc++6',
+  'libudev1',
   'libxkbcommon0',
   'xdg-utils',
 ];

@@ -26,10 +26,10 @@ export class Desktop {
       if (event.source !== window || !isFromShell(event.data)) return;
       if (event.data.type === 'ringleaf-desktop-state') this.state = event.data.detail as DesktopState;
       else if (event.data.detail === 'new-key') overlays.showNewKey(folder());
-      else if (event.data.detail === 'undo') undoFromMenu();
+      else if (event.data.detail === 'undo' || event.data.detail === 'redo') undoFromMenu(event.data.detail);
       else if (event.data.detail === 'print') actions.print();
       else if (event.data.detail === 'save-typing') typing.saveAll();
-      else overlays.show(event.data.detail as Exclude<DesktopCommand, 'undo' | 'print' | 'save-typing'>);
+      else overlays.show(event.data.detail as Exclude<DesktopCommand, 'undo' | 'redo' | 'print' | 'save-typing'>);
     });
     this.send({ type: 'state' });
     $effect.root(() => {

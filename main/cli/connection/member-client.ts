@@ -98,12 +98,18 @@ function send(socket: string, dataDir: string, ask: MemberRequest): Promise<Inco
   });
 }
 
+/** `ringleaf start` locks the data folder, so the desktop app's own command recommends the app. */
+const START_ADVICE =
+  'electron' in process.versions
+    ? 'Open the Ringleaf app. On a computer without a desktop, run "ringleaf start"'
+    : 'Start one with "ringleaf start"';
+
 function lost(error: Error, dataDir: string): CliError {
   // Reading the request body failed.
   if (error instanceof CliError) return error;
   const code = codeOf(error);
   if (['ENOENT', 'ECONNREFUSED', 'ENOTDIR', 'ENOTSOCK'].includes(code))
-    return new CliError(5, `no member is running on ${dataDir}. Start one with "ringleaf start"`);
+    return new CliError(5, `no member is running on ${dataDir}. ${START_ADVICE}`);
   if (['EACCES', 'EPERM'].includes(code))
     return new CliError(5, `the member on ${dataDir} belongs to another user of this computer`);
   if (code === 'ETIMEDOUT') return new CliError(5, `the member on ${dataDir} isn't responding`);

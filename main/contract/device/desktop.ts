@@ -65,6 +65,7 @@ export type DesktopCommand =
   | 'export'
   | 'print'
   | 'undo'
+  | 'redo'
   | 'save-typing';
 
 /** The query parameters of a file's URL, which identify one version of the file. */

@@ -23,8 +23,9 @@ export function undoCommandOf(event: KeyboardEvent | InputEvent): Direction | un
   return letter === 'z' ? 'undo' : undefined;
 }
 
-/** Runs the desktop's Edit ▸ Undo. The focused editor may handle it, then the window, and last the browser. */
-export function undoFromMenu(): void {
-  const event = new InputEvent('beforeinput', { inputType: 'historyUndo', bubbles: true, cancelable: true });
-  if ((document.activeElement ?? document.body).dispatchEvent(event)) document.execCommand('undo');
+/** Runs the desktop's Edit ▸ Undo or Redo. The focused editor may handle it, then the window, and last the browser. */
+export function undoFromMenu(direction: Direction): void {
+  const inputType = direction === 'undo' ? 'historyUndo' : 'historyRedo';
+  const event = new InputEvent('beforeinput', { inputType, bubbles: true, cancelable: true });
+  if ((document.activeElement ?? document.body).dispatchEvent(event)) document.execCommand(direction);
 }

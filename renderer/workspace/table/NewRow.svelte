@@ -7,7 +7,7 @@
   import ErrorText from '../../ui/feedback/ErrorText.svelte';
   import { NewRowState } from './saving/new-row.svelte.ts';
   import { blockIn } from '../../ui/platform/clipboard-blocks.ts';
-  import { shortcutKey } from '../../ui/keyboard/shortcut-key.ts';
+  import { undoCommandOf } from '../../ui/keyboard/undo-command.ts';
   import { TypeAhead } from './cells/type-ahead.ts';
   import { t } from './messages.ts';
 
@@ -71,9 +71,11 @@
     return row.error === null;
   }
 
-  /** The empty input has no typing to undo, so the shortcut takes back the last row. */
-  function isUndo(event: KeyboardEvent): boolean {
-    return shortcutKey(event) === 'z' && (event.ctrlKey || event.metaKey) && !event.shiftKey && row.name === '';
+  /** The empty input has no typing to undo, so Undo takes back the last row. */
+  function undoRow(event: KeyboardEvent | InputEvent): void {
+    if (undoCommandOf(event) !== 'undo' || row.name !== '') return;
+    event.preventDefault();
+    void app.undo.undoLast();
   }
 
   function onkeydown(event: KeyboardEvent): void {
@@ -84,12 +86,10 @@
       typeAhead.holdUntil(row.create().then(cellReady));
     } else if (event.key === 'Enter') {
       if (isNamed) typeAhead.holdUntil(createAndStay());
-    } else if (isUndo(event)) {
-      void app.undo.undoLast();
     } else if (event.key === 'Escape' || event.key === 'ArrowUp') {
       if (event.key === 'Escape') row.cancel();
       onLeave();
-    } else return;
+    } else return undoRow(event);
     event.preventDefault();
   }
 </script>
@@ -110,6 +110,7 @@
       {onfocus}
       {onblur}
       {onkeydown}
+      onbeforeinput={undoRow}
       oninput={() => (row.error = null)}
       placeholder={`+ ${t('newRow')}`}
       aria-label={t('newRecordName', { column: visible(title) })}

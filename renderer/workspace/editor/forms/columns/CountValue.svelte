@@ -82,10 +82,12 @@
   function onkeydown(event: KeyboardEvent): void {
     if (typed === undefined || event.isComposing) return;
     if (event.key === 'Enter' || ((event.ctrlKey || event.metaKey) && shortcutKey(event) === 's')) takeStock();
-    else if (event.key === 'Escape' || undoCommandOf(event) === 'undo') {
-      event.preventDefault();
-      typed = undefined;
-    }
+    else if (event.key === 'Escape' || undoCommandOf(event) === 'undo') discardTyping(event);
+  }
+
+  function discardTyping(event: Event): void {
+    event.preventDefault();
+    typed = undefined;
   }
 
   async function move(by: string): Promise<void> {
@@ -146,6 +148,7 @@
       oninput={(event) => oninput(event.currentTarget.value, event instanceof InputEvent ? event.data : null)}
       onblur={takeStock}
       {onkeydown}
+      onbeforeinput={(event) => typed !== undefined && undoCommandOf(event) === 'undo' && discardTyping(event)}
     />
     {@render step('add', '1', Plus)}
   </div>
