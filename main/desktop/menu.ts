@@ -112,7 +112,7 @@ function goMenu({ onRoute, onCommand }: MenuActions, screens: readonly GoMenuEnt
 }
 
 function windowMenu(): Item[] {
-  return IS_MAC ? roles('minimize', 'zoom', '-', 'front') : roles('minimize', 'zoom', 'close');
+  return IS_MAC ? roles('minimize', 'zoom', '-', 'front') : roles('minimize', 'close');
 }
 
 function helpMenu({ onCommand, onSaveDiagnostics, onShowLog }: MenuActions): Item[] {
