@@ -26,8 +26,8 @@ files:
   - 'node_modules/node-sqlite3-wasm/{package.json,LICENSE*,dist/*}'
   - 'node_modules/sodium-native/{package.json,LICENSE*}'
   - '!node_modules/node-gyp-build/{bin,build-test,optional}.js'
-# The system's About box cannot read its icon from the archive.
-asarUnpack: ['**/*.node', dist/main/tray/window.png]
+# The system's About box cannot read an icon from the archive. Nor can the tray, after an upgrade has replaced it.
+asarUnpack: ['**/*.node', 'dist/main/tray/*.png']
 protocols: { name: Ringleaf invite, schemes: [ringleaf] }
 electronFuses:
   # Flipping fuses and replacing the UUID invalidate the signature, and Apple Silicon does not run unsigned programs.
