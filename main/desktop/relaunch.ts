@@ -3,6 +3,7 @@ import { app } from 'electron';
 import { ownCommand } from '../base/device/own-command.ts';
 
 /** Waits up to 30 s for process `$0` to exit and release its locks, then runs the arguments. */
+// eslint-disable-next-line ringleaf/no-bare-text -- a shell script
 const AFTER_EXIT = 'for _ in $(seq 300); do kill -0 "$0" || break; sleep 0.1; done; exec "$@"';
 
 /**
