@@ -5,7 +5,7 @@ import * as v from 'valibot';
 import { contextOfToken, covers, difference, type ReadOutcome, type WriteOutcome } from '../../../p2p/index.ts';
 import { createWriteId } from '../../../p2p/write-id.ts';
 import { ApiError } from '../../contract/api-error.ts';
-import type { FieldPatch, KeyName, Params, RecordChange, RecordMerge } from '../../contract/index.ts';
+import type { KeyName, Params, RecordChange, RecordMerge } from '../../contract/index.ts';
 import { syncFolder } from '../../base/disk/durable.ts';
 import { createYielder } from '../../base/engine/backoff.ts';
 import { UNSIZED_KEYS } from '../../base/engine/groups.ts';
@@ -15,13 +15,12 @@ import { decodeValue } from '../../base/formats/values.ts';
 import { type KeyFailure, NO_PROGRESS, PROGRESS, withGroup } from '../../base/runtime/job-progress.ts';
 import type { Job, JobKind } from '../../base/runtime/job.ts';
 import type { JobRunner } from '../../base/runtime/jobs.ts';
-import { withField } from '../../shared/fields/record.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { keyId } from '../../shared/same-key.ts';
 import { dotOf, isLive } from '../../base/formats/versions.ts';
 import { splitNonEmptyLines } from '../../base/runtime/data-files.ts';
 import { withCounts } from '../moves/reads.ts';
-import { fieldPatches, parseRecord, parseSoleRecord } from '../records/patch.ts';
+import { fieldPatches, meetsCondition, parseRecord, parseSoleRecord, withChanges } from '../records/patch.ts';
 import { DELETION } from '../undo/journal.ts';
 import { describeMerge } from '../undo/revert-merge.ts';
 import { revertJournal, type UndoPorts } from '../undo/revert.ts';
@@ -211,10 +210,9 @@ function plan(read: ReadOutcome, change: Exclude<RecordChange, RecordMerge>): Pl
   const record = parseSoleRecord(read.siblings);
   if (record === undefined) return { error: new ApiError('BAD_REQUEST', t.phrase('notARecord')) };
 
-  const valueOf = ({ field }: FieldPatch): string | null => record.fields.get(field) ?? null;
-  const differing = change.fields.filter((patch) => valueOf(patch) !== patch.to);
-  const applied = differing.filter((patch) => patch.ifOneOf?.includes(valueOf(patch)) ?? true);
-  const text = applied.reduce((source, { field, to }) => withField(source, field, to ?? undefined), record.text);
+  const differing = change.fields.filter(({ field, to }) => (record.fields.get(field) ?? null) !== to);
+  const applied = differing.filter((patch) => meetsCondition(patch, record.fields));
+  const text = withChanges(record.text, applied);
   const fields = applied.map(({ field, to }) => ({ field, to }));
   return {
     ...(applied.length > 0 && {

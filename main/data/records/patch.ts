@@ -49,11 +49,9 @@ export async function applyRecordPatch(
   const { bucket, key, fields, seen, ...options } = params;
   const read = await readForWrite(options, (choice) => api.get({ bucket, key, ...readOptionsOf(options), ...choice }));
   const current = recordIn(read);
-  const isConditional = fields.every(({ ifOneOf }) => ifOneOf !== undefined);
-  if (current === undefined && !isConditional) throw notOneRecord(read);
+  if (current === undefined && !isConditional(fields)) throw notOneRecord(read);
 
-  const holds = ({ field, ifOneOf }: FieldPatch): boolean =>
-    current !== undefined && (ifOneOf?.includes(current.fields.get(field) ?? null) ?? true);
+  const holds = (patch: FieldPatch): boolean => current !== undefined && meetsCondition(patch, current.fields);
   const applied = seen === undefined ? fields.filter(holds) : fields;
   // A sibling must continue the text that its context stands for, or a count would get later movements twice.
   const isCurrent =
@@ -65,7 +63,7 @@ export async function applyRecordPatch(
 
   const changes = applied.filter(({ field, to }) => (base.fields.get(field) ?? null) !== to);
   const result = { applied: applied.map(({ field }) => field), text: base.text, context: base.context };
-  if (changes.length === 0 && isConditional) return result;
+  if (changes.length === 0 && isConditional(fields)) return result;
 
   const text = withChanges(base.text, changes);
   const { context } = base;
@@ -86,7 +84,7 @@ export async function applyRecordPatch(
   };
 
   // A retry may be based on a newer version, and so produce another text. Conditions make it safe to write that text.
-  if (isConditional) return save(text, [text, context]);
+  if (isConditional(fields)) return save(text, [text, context]);
   try {
     return await save(text, fields);
   } catch (error) {
@@ -97,6 +95,15 @@ export async function applyRecordPatch(
       write: { context: base.context, acks: 0, needed: 0, copies: [], siblings: 1, hereOnly: false },
     };
   }
+}
+
+/** @param values The JSON text of each field of the record. */
+export function meetsCondition({ field, ifOneOf }: FieldPatch, values: RecordVersion['fields'] | undefined): boolean {
+  return ifOneOf?.includes(values?.get(field) ?? null) ?? true;
+}
+
+export function isConditional(fields: readonly FieldPatch[]): boolean {
+  return fields.every(({ ifOneOf }) => ifOneOf !== undefined);
 }
 
 export function withChanges(text: string, changes: readonly FieldPatch[]): string {

@@ -31,7 +31,7 @@ import { readForWrite, readOptionsOf } from '../../../shared/reads.ts';
 import { readPeriods } from '../../columns/schemas.ts';
 import { type MovePorts, movePortsOf } from '../../moves/ports.ts';
 import { hasWrite } from '../conditions.ts';
-import { parseRecord, patchWriteId, reversedUnseen, withChanges } from '../patch.ts';
+import { isConditional, meetsCondition, parseRecord, patchWriteId, reversedUnseen, withChanges } from '../patch.ts';
 import {
   amendmentMarks,
   beyond,
@@ -152,8 +152,7 @@ async function amend(
   const { fields, seen } = attempt.patch;
   const [now, before] = [merged, textOf(dispute.base)].map((text) => parseRecord(text)?.fields);
   const reversed = reversedUnseen(merged, attempt.patch, periods);
-  const holds = ({ field, ifOneOf }: FieldPatch): boolean =>
-    !reversed.includes(field) && (ifOneOf?.includes(now?.get(field) ?? null) ?? true);
+  const holds = (patch: FieldPatch): boolean => !reversed.includes(patch.field) && meetsCondition(patch, now);
   const isChange = ({ field, to }: FieldPatch): boolean => (now?.get(field) ?? null) !== to;
   const rivals = seen === undefined ? [] : fields.filter((one) => !holds(one) && isChange(one));
   const refused = [
@@ -190,10 +189,6 @@ async function amend(
     disputed: [...disputed, ...rivals.map(({ field }) => field)],
     ...(write && { write }),
   };
-}
-
-function isConditional(fields: readonly FieldPatch[]): boolean {
-  return fields.every(({ ifOneOf }) => ifOneOf !== undefined);
 }
 
 function seenBy({ bucket, key, seen }: Patch): CausalContext {
