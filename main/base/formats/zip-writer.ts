@@ -4,6 +4,9 @@
  *
  * Each file is compressed as gzip, whose body is the deflate stream and whose trailer is the CRC-32 and the size. Node
  * 20.11 has no other access to zlib's checksum.
+ *
+ * `yazl` 3 does not fit: Java's `ZipInputStream` rejects its uncompressed streams, and it scans all entries for
+ * each one.
  */
 import { pipeline, Readable } from 'node:stream';
 import { createGzip, gzipSync } from 'node:zlib';

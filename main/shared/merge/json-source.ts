@@ -7,6 +7,8 @@
  *
  * It accepts the same texts as `JSON.parse`, up to a maximum depth. It also accepts a leading byte order mark, which
  * Windows programs add. Source: RFC 8259.
+ *
+ * `jsonc-parser` 3 does not fit: it reports errors at other positions, and does not bound its recursion.
  */
 import type { Phrase } from '../../contract/phrase.ts';
 import { translate } from '../i18n/translator.ts';
