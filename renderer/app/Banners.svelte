@@ -8,7 +8,7 @@
   import { translated } from '../../main/shared/phrases.ts';
   import { visibleTitle } from '../../main/shared/meaning/rows.ts';
   import { visible } from '../../main/shared/visible.ts';
-  import { writerAt, writerText } from '../client/writer.ts';
+  import { writerOfMember, writerText } from '../client/writer.ts';
   import { perTeam } from '../client/preconnect.ts';
   import { getApp } from '../context/app.svelte.ts';
   import { getUnsavedDrafts } from '../workspace/editor/drafts/unsaved-drafts.svelte.ts';
@@ -72,7 +72,7 @@
 {#if asking !== null && app.isAdmin && app.router.route.screen !== 'team'}
   <Banner tone="info" testid="asks-in">
     {#snippet icon()}<DoorOpen />{/snippet}
-    <strong>{t('wantsToJoin', { person: writerText(writerAt(asking)) })}</strong>
+    <strong>{t('wantsToJoin', { person: writerText(writerOfMember(asking)) })}</strong>
     {#snippet actions()}<Button data-testid="asks-in-look" onclick={() => app.router.go({ screen: 'team' })}>
         {t('compareWords')}
       </Button>{/snippet}

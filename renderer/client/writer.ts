@@ -12,7 +12,7 @@ export interface Writer {
   readonly person: string | null;
 }
 
-export function writerOf({
+export function writerOfSibling({
   writtenBy,
   writtenByName,
   writtenByPerson,
@@ -20,12 +20,12 @@ export function writerOf({
   return { memberId: writtenBy, device: writtenByName, person: writtenByPerson };
 }
 
-export function writerAt({ memberId, name, person }: Pick<MemberInfo, 'memberId' | 'name' | 'person'>): Writer {
+export function writerOfMember({ memberId, name, person }: Pick<MemberInfo, 'memberId' | 'name' | 'person'>): Writer {
   return { memberId, device: name, person };
 }
 
 /** The author of a removal, or the user of an invitation. */
-export function writerBy({
+export function writerOfAction({
   by,
   byName,
   byPerson,

@@ -6,7 +6,7 @@ import type { ApiEvent, ConflictPage, LocalTeam, MemberInfo, Status } from '../.
 import { createContext, untrack } from 'svelte';
 import { createSubscriber } from 'svelte/reactivity';
 import { compareNames } from '../ui/format/name-order.ts';
-import { writerAt, writerShort, type Writer } from '../client/writer.ts';
+import { writerOfMember, writerShort, type Writer } from '../client/writer.ts';
 import { accessOf, isAllowed, type Restricted } from './access.ts';
 import { Actions } from './actions.svelte.ts';
 import { isChange, isCode, displayMessageOf, type Client, type Unsubscribe } from '../client/client.ts';
@@ -133,7 +133,7 @@ export class App {
   /** The message to show while the connection is lost. */
   readonly connectionLostText = $derived(connectionLostText(this.status, window.location));
   readonly self = $derived(this.members.find((member) => member.self) ?? null);
-  readonly #writers = $derived(new Map(this.members.map((member) => [member.memberId, writerAt(member)])));
+  readonly #writers = $derived(new Map(this.members.map((member) => [member.memberId, writerOfMember(member)])));
   /** The team's default N, capped at the number of members. Used until a key's placement is known. */
   readonly copiesByDefault = $derived.by(() => {
     const n = this.status?.quorum.n ?? 3;

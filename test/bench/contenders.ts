@@ -32,7 +32,7 @@ export const ETCD = {
 
 export const ENTRIES = [...RINGLEAF_ENTRIES, COUCHDB, ETCD, { name: 'floor', title: 'floor', start: startFloor }];
 
-export type Entry = (typeof ENTRIES)[number];
+export type ContenderSpec = (typeof ENTRIES)[number];
 
 /**
  * Leaves out the peers that are not installed, and says how to install them.
@@ -52,7 +52,7 @@ export function installed<T extends { readonly title: string; readonly needs?: t
 
 /** Starts the entries' systems, and stops them after `measure`. */
 export async function withContenders<T>(
-  entries: readonly Entry[],
+  entries: readonly ContenderSpec[],
   measure: (contenders: readonly Contender[]) => Promise<T>,
   contentType?: string,
 ): Promise<T> {

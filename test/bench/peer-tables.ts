@@ -1,16 +1,16 @@
 /** The rows of a comparison with other systems. */
 import { COST_HEAD, costCells, rateOf, ratioCell } from './columns.ts';
-import type { Entry } from './contenders.ts';
+import type { ContenderSpec } from './contenders.ts';
 import { type Cells, figure } from './results.ts';
 import { type Round, turnsOf } from './turns.ts';
 import type { Line } from './workloads.ts';
 
-export function peerHead(entries: readonly Entry[]): Cells {
+export function peerHead(entries: readonly ContenderSpec[]): Cells {
   const ratios = entries.filter(isPeer).map(({ title }) => `ratio to ${title}`);
   return ['requests', 'through', 'keys a second', ...ratios, ...COST_HEAD];
 }
 
-export function peerRows(entries: readonly Entry[], line: Line, rounds: readonly Round[]): Cells[] {
+export function peerRows(entries: readonly ContenderSpec[], line: Line, rounds: readonly Round[]): Cells[] {
   return entries.flatMap((entry) => {
     const turns = turnsOf(rounds, entry.name);
     if (turns.length === 0) return [];
@@ -19,6 +19,6 @@ export function peerRows(entries: readonly Entry[], line: Line, rounds: readonly
   });
 }
 
-function isPeer(entry: Entry): boolean {
+function isPeer(entry: ContenderSpec): boolean {
   return 'needs' in entry;
 }

@@ -98,7 +98,7 @@ test('demoting a device that has seen the words revokes them', async (t) => {
 });
 
 // @tier ci
-test('the words are no successor for the last administrator', async (t) => {
+test('a recovery key does not replace the last administrator', async (t) => {
   const { ada, grant } = await withWords(t);
   await assert.rejects(grant(ada, ada, 'editor'), /needs at least one admin/);
   await assert.rejects(ada.call('leave', { force: true }), /needs at least one admin/);

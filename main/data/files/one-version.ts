@@ -6,7 +6,7 @@ import { ApiError } from '../../contract/api-error.ts';
 import type { HistoryResult, KeyName, ReadOptions, ReadResult, Sibling } from '../../contract/index.ts';
 import { t } from '../../shared/messages/errors.ts';
 
-export interface Asked {
+export interface VersionReader {
   readonly get: (params: KeyName & { readonly r?: 'one' }) => ReadResult | Promise<ReadResult>;
   readonly history: (
     params: KeyName & { readonly r: 'one'; readonly withOlder: true },
@@ -20,16 +20,16 @@ export type VersionedKey = KeyName & Pick<ReadOptions, 'timeoutMs'>;
  * to be sure.
  */
 export async function findVersion(
-  { get, history }: Asked,
+  { get, history }: VersionReader,
   name: VersionedKey,
   dot: string,
 ): Promise<Sibling | undefined> {
-  const isIt = (one: Sibling): boolean => one.dot === dot;
+  const hasDot = (one: Sibling): boolean => one.dot === dot;
   const r = 'one';
-  const here = (await get({ ...name, r })).siblings.find(isIt);
+  const here = (await get({ ...name, r })).siblings.find(hasDot);
   if (here !== undefined) return here;
   const earlier = await history({ ...name, r, withOlder: true });
-  const found = earlier.versions.find(isIt) ?? (await get(name)).siblings.find(isIt);
+  const found = earlier.versions.find(hasDot) ?? (await get(name)).siblings.find(hasDot);
   const silent = earlier.partial?.silent ?? [];
   if (found !== undefined || silent.length === 0) return found;
   const asked = new Set([...earlier.replies.map(({ member }) => member), ...silent]).size;

@@ -83,7 +83,7 @@ export class Routes {
     return this.#byBucket.get(bucket)?.filter(({ from }) => key.startsWith(from.key)) ?? [];
   }
 
-  /** The marks of something that is put here on purpose. */
+  /** Marks that keep a new key from following earlier folder moves. */
   marksAt(name: KeyName): Marks {
     return this.#marksOf(this.rulesAt(name).map(({ job }) => job));
   }

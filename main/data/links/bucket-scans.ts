@@ -28,15 +28,15 @@ export interface ScanRequest {
 }
 
 export type ScanResult = readonly KnownKey[] | 'too-large' | 'unreachable';
-type Found = Pick<KnownKey, 'links' | 'aliases'>;
+type KeyLinks = Pick<KnownKey, 'links' | 'aliases'>;
 
-const NO_LINKS: Found = { links: [], aliases: [] };
+const NO_LINKS: KeyLinks = { links: [], aliases: [] };
 
 export class BucketScans {
   readonly #engine: Engine;
   readonly #search: Pick<Search, 'linkIndex'>;
   /** The links that the last scan of each bucket found, by version and key. */
-  readonly #last = new Map<string, Pick<ScanRequest, 'body'> & { readonly found: ReadonlyMap<string, Found> }>();
+  readonly #last = new Map<string, Pick<ScanRequest, 'body'> & { readonly found: ReadonlyMap<string, KeyLinks> }>();
   /** A job wants proofs for dozens of files at once. Equal requests share a scan until it has begun. */
   readonly #turns = new Map<string, { readonly queue: SerialQueue; next?: Promise<ScanResult> | undefined }>();
 
@@ -74,7 +74,7 @@ export class BucketScans {
     const access = openKeys(this.#engine, { batched: true, fallback: !needsQuorum });
     const last = this.#last.get(bucket);
     const before = last?.body === body ? last?.found : undefined;
-    const found = new Map<string, Found>();
+    const found = new Map<string, KeyLinks>();
     const keys = await mapLimit(rows, UNSIZED_KEYS, async (row) => {
       const { key, hash, contentType } = row;
       if (!mayBeSource(row)) return { bucket, key, ...NO_LINKS, isFile: isFile(contentType) };
@@ -87,7 +87,7 @@ export class BucketScans {
     return keys;
   }
 
-  async #linksIn(values: readonly Value[], body: string | undefined): Promise<Found> {
+  async #linksIn(values: readonly Value[], body: string | undefined): Promise<KeyLinks> {
     const texts = values.map(decodeValueText);
     if (!texts.some(({ text = '', contentType }) => mayHaveLinks(text, contentType))) return NO_LINKS;
     const { links, aliases } = await this.#search.linkIndex().scan(values, body);

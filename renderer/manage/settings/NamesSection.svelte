@@ -4,7 +4,7 @@
   import Button from '../../ui/controls/Button.svelte';
   import ErrorText from '../../ui/feedback/ErrorText.svelte';
   import Field from '../../ui/controls/Field.svelte';
-  import { writerAt, writerText } from '../../client/writer.ts';
+  import { writerOfMember, writerText } from '../../client/writer.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { notify } from '../../ui/feedback/notices.ts';
   import { OwnNamesForm } from './own-names.svelte.ts';
@@ -21,7 +21,7 @@
       void app.refreshTeam();
     },
   });
-  const shown = $derived(app.self === null ? '' : writerText(writerAt(app.self)));
+  const shown = $derived(app.self === null ? '' : writerText(writerOfMember(app.self)));
   let isAsking = $state(false);
 
   // Loads the names whenever the connection opens.

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { writerAt, writerText } from '../../client/writer.ts';
+  import { writerOfMember, writerText } from '../../client/writer.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import RevokesWords from '../../status/access/RevokesWords.svelte';
   import RemovalEffects from '../../status/removal/RemovalEffects.svelte';
@@ -30,7 +30,7 @@
       return { title: t('removeTitle', { name: asked.name }), text: t('removePersonText'), action: t('remove') };
     if (asked?.kind === 'remove') {
       return {
-        title: t('removeTitle', { name: writerText(writerAt(asked.member)) }),
+        title: t('removeTitle', { name: writerText(writerOfMember(asked.member)) }),
         text: t('removeText'),
         action: t('remove'),
       };

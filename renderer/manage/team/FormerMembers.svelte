@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { MemberInfo } from '../../../main/contract/index.ts';
 
-  import { writerAt, writerBy, writerText } from '../../client/writer.ts';
+  import { writerOfMember, writerOfAction, writerText } from '../../client/writer.ts';
   import DeviceEncryption from '../../status/encryption/DeviceEncryption.svelte';
   import TimeMessage from './TimeMessage.svelte';
   import { t } from './messages.ts';
@@ -17,14 +17,14 @@
   <ul>
     {#each members as member (member.memberId)}
       <li data-testid="former-member" data-member={member.memberId}>
-        <strong>{writerText(writerAt(member))}</strong>
+        <strong>{writerText(writerOfMember(member))}</strong>
         {#if member.status === 'left'}
           {t('formerLeft')}
         {:else if member.removed === null}
           {t('formerRemoved')}
         {:else}
           <TimeMessage
-            parts={t.rich('formerRemovedBy', { name: writerText(writerBy(member.removed)) })}
+            parts={t.rich('formerRemovedBy', { name: writerText(writerOfAction(member.removed)) })}
             at={member.removed.at}
           />
         {/if}

@@ -5,7 +5,7 @@
   import Button from '../../ui/controls/Button.svelte';
   import MemberWords from '../../ui/words/MemberWords.svelte';
 
-  import { writerBy, writerText } from '../../client/writer.ts';
+  import { writerOfAction, writerText } from '../../client/writer.ts';
   import Message from '../../ui/Message.svelte';
   import TimeMessage from './TimeMessage.svelte';
   import { t } from './messages.ts';
@@ -39,7 +39,7 @@
     </div>
     <Button {busy} data-testid="withdraw-invite" onclick={onWithdraw}>{t('withdraw')}</Button>
   {:else}
-    {const name = $derived(invite.used.byName === '' ? t('unknownDevice') : writerText(writerBy(invite.used)))}
+    {const name = $derived(invite.used.byName === '' ? t('unknownDevice') : writerText(writerOfAction(invite.used)))}
     <span class="used"><UserCheck size={18} aria-hidden="true" /></span>
     <div>
       <p>

@@ -7,7 +7,7 @@
   import IconButton from '../../ui/controls/IconButton.svelte';
   import MemberWords from '../../ui/words/MemberWords.svelte';
   import { clockWarning } from '../../client/doctor-text.ts';
-  import { writerAt, writerText } from '../../client/writer.ts';
+  import { writerOfMember, writerText } from '../../client/writer.ts';
   import { hrefOf } from '../../context/router.svelte.ts';
   import MemberAccess from '../../status/access/MemberAccess.svelte';
   import MemberNotices from '../../status/access/MemberNotices.svelte';
@@ -30,7 +30,7 @@
   const app = getApp();
 
   const isAccessOn = $derived(app.status?.teamAccess.enabled === true);
-  const writer = $derived(writerAt(member));
+  const writer = $derived(writerOfMember(member));
 
   const warning = $derived(member.self ? null : clockWarning(member));
   const route = $derived.by(() => {

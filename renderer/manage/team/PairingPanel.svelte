@@ -5,7 +5,7 @@
   import Button from '../../ui/controls/Button.svelte';
   import ErrorText from '../../ui/feedback/ErrorText.svelte';
   import MemberWords from '../../ui/words/MemberWords.svelte';
-  import { writerAt, writerParts } from '../../client/writer.ts';
+  import { writerOfMember, writerParts } from '../../client/writer.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { notify } from '../../ui/feedback/notices.ts';
   import AccessChoice from '../../status/access/AccessChoice.svelte';
@@ -25,7 +25,7 @@
     if (access !== undefined && access !== grant.access) grant.access = access;
   });
   const asking = $derived(pairingHost.info.asking);
-  const who = $derived(asking === null ? null : writerParts(writerAt(asking)));
+  const who = $derived(asking === null ? null : writerParts(writerOfMember(asking)));
   const minutes = $derived(
     Math.max(1, Math.ceil((Date.parse(pairingHost.info.openUntil ?? '') - app.clock.nowMs) / 60_000)),
   );

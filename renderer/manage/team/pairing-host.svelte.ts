@@ -1,7 +1,7 @@
 /** The admitting side of pairing: whether it is open, and which device is asking. All screens share this state. */
 import type { Access, DoorInfo } from '../../../main/contract/index.ts';
 import { action } from '../../client/action.svelte.ts';
-import { writerAt, writerShort } from '../../client/writer.ts';
+import { writerOfMember, writerShort } from '../../client/writer.ts';
 import { isCode, type Client } from '../../client/client.ts';
 import { createContext } from 'svelte';
 
@@ -50,7 +50,7 @@ export class PairingHostState {
         ...(isWelcome && access !== undefined && { access }),
       }),
     );
-    return isWelcome && isAnswered ? writerShort(writerAt(asking)) : null;
+    return isWelcome && isAnswered ? writerShort(writerOfMember(asking)) : null;
   }
 
   #do(call: () => Promise<DoorInfo>): Promise<boolean> {

@@ -2,7 +2,7 @@
   /** A device's access. For an administrator it is a menu. */
   import type { Access, MemberInfo } from '../../../main/contract/index.ts';
   import { displayMessageOf } from '../../client/client.ts';
-  import { writerAt, writerText } from '../../client/writer.ts';
+  import { writerOfMember, writerText } from '../../client/writer.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import Badge from '../../ui/feedback/Badge.svelte';
   import { notify } from '../../ui/feedback/notices.ts';
@@ -17,7 +17,7 @@
   let { member }: Props = $props();
 
   const app = getApp();
-  const name = $derived(writerText(writerAt(member)));
+  const name = $derived(writerText(writerOfMember(member)));
   /** A team always keeps an administrator. */
   const isLastAdmin = $derived(member.access === 'admin' && adminsAmong(app.members).length === 1);
   /** The lower access that this device chose for itself, until the user confirms it. */

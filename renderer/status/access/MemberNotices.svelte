@@ -1,7 +1,7 @@
 <script lang="ts">
   /** A device's open handover, and a removal that does not count. */
   import type { MemberInfo } from '../../../main/contract/index.ts';
-  import { writerAt, writerText } from '../../client/writer.ts';
+  import { writerOfMember, writerText } from '../../client/writer.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import Button from '../../ui/controls/Button.svelte';
   import GrantDialog from './GrantDialog.svelte';
@@ -24,7 +24,7 @@
   {#if isForcing}
     <GrantDialog
       change={{ members: [member.memberId], access: 'reader', force: true }}
-      title={t('forceTitle', { name: writerText(writerAt(member)) })}
+      title={t('forceTitle', { name: writerText(writerOfMember(member)) })}
       description={t('forceText')}
       label={t('force')}
       onClose={() => (isForcing = false)}

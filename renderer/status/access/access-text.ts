@@ -1,6 +1,6 @@
 /** Names and sentences about access. */
 import type { Access, MemberInfo } from '../../../main/contract/index.ts';
-import { writerAt } from '../../client/writer.ts';
+import { writerOfMember } from '../../client/writer.ts';
 import { writersShort } from '../../client/writer-lists.ts';
 import { t } from './messages.ts';
 
@@ -17,5 +17,5 @@ export function whomToAsk(
   members: readonly MemberInfo[],
 ): string {
   const admins = adminsAmong(members);
-  return admins.length === 0 ? '' : t(sentence, { names: writersShort(admins.map(writerAt)) });
+  return admins.length === 0 ? '' : t(sentence, { names: writersShort(admins.map(writerOfMember)) });
 }

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** A device's encryption in Team, as a button that opens the explanation. */
   import type { MemberInfo } from '../../../main/contract/index.ts';
-  import { writerAt, writerText } from '../../client/writer.ts';
+  import { writerOfMember, writerText } from '../../client/writer.ts';
   import Dialog from '../../ui/dialogs/Dialog.svelte';
   import EncryptionAdvice from './EncryptionAdvice.svelte';
   import EncryptionIcon from './EncryptionIcon.svelte';
@@ -10,7 +10,7 @@
 
   const { member }: { member: MemberInfo } = $props();
   const { encryption, status } = $derived(member);
-  const name = $derived(writerText(writerAt(member)));
+  const name = $derived(writerText(writerOfMember(member)));
   const title = $derived(t('state', { state: indicatorOf(encryption) }));
   let isOpen = $state(false);
 </script>

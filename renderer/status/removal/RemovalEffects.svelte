@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The part of a Remove dialog that asks about last copies, and lists the devices that were admitted. */
   import { liveQuery } from '../../client/live-query.svelte.ts';
-  import { writerAt, writerText } from '../../client/writer.ts';
+  import { writerOfMember, writerText } from '../../client/writer.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import Badge from '../../ui/feedback/Badge.svelte';
   import Banner from '../../ui/feedback/Banner.svelte';
@@ -36,7 +36,7 @@
   <ul class="stack-s" data-testid="admitted-devices">
     {#each admitted as member (member.memberId)}
       <li>
-        {writerText(writerAt(member))}
+        {writerText(writerOfMember(member))}
         {#if member.self}<Badge tone="ok">{t('thisDevice')}</Badge>{/if}
         {#if app.status?.teamAccess.enabled && member.access === 'admin'}<Badge>{t('admin')}</Badge>{/if}
         <p class="fine-print"><AdmittedBy {member} /></p>

@@ -9,7 +9,7 @@
   import Message from '../../ui/Message.svelte';
   import CharsetSelect from '../../client/CharsetSelect.svelte';
   import { fromBase64 } from '../../client/base64.ts';
-  import { writerOf, writerText } from '../../client/writer.ts';
+  import { writerOfSibling, writerText } from '../../client/writer.ts';
   import { displayMessageOf } from '../../client/client.ts';
   import type { Entry } from './entry/entry.svelte.ts';
   import { offerUndo } from './drafts/undo-discard.ts';
@@ -57,7 +57,7 @@
     // The device that wrote an automatic merge is not its author.
     const authored = others.filter(({ origin }) => origin !== 'merged');
     if (authored.length === 0) return t.rich('conflictWithMerge');
-    const writers = [...new Set(authored.map((one) => writerText(writerOf(one))))].join(', ');
+    const writers = [...new Set(authored.map((one) => writerText(writerOfSibling(one))))].join(', ');
     return t.rich(others.every(({ deleted }) => deleted) ? 'conflictWithDeletion' : 'conflictWith', { writers });
   }
 
@@ -114,7 +114,7 @@
     <strong>
       {other === undefined
         ? t('changedByUnknown')
-        : t(other.deleted ? 'deletedRemotely' : 'changedRemotely', { writer: writerText(writerOf(other)) })}
+        : t(other.deleted ? 'deletedRemotely' : 'changedRemotely', { writer: writerText(writerOfSibling(other)) })}
     </strong>
     {entry.dirty ? t('bothChanged') : t('showingOlderVersion')}
     {#snippet actions()}

@@ -5,7 +5,7 @@
   import IconButton from '../../ui/controls/IconButton.svelte';
   import RelativeTime from '../../context/RelativeTime.svelte';
   import { keyLocationText } from '../../client/key-place.ts';
-  import { writerOf, writerShort, writerText } from '../../client/writer.ts';
+  import { writerOfSibling, writerShort, writerText } from '../../client/writer.ts';
   import type { Deletion } from '../history/deletion/deletion.svelte.ts';
   import type { Entry } from './entry/entry.svelte.ts';
   import { getApp } from '../../context/app.svelte.ts';
@@ -35,7 +35,7 @@
   const panes = getPanes();
   const title = $derived(entry.declared && titleFieldOf(specsOf(entry.declared), entry.text));
   const version = $derived(entry.current ?? entry.tombstone);
-  const writer = $derived(version === null ? null : writerOf(version));
+  const writer = $derived(version === null ? null : writerOfSibling(version));
 </script>
 
 <header class="inline">

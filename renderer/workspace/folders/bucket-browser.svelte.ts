@@ -377,9 +377,9 @@ export class BucketBrowser {
   }
 
   #indexOf(id: string | null): number {
-    const isIt = (entry: ListEntry | undefined): boolean => entry !== undefined && listEntryId(entry) === id;
-    if (id === null || isIt(this.entries[this.#selectedAt])) return id === null ? -1 : this.#selectedAt;
-    return this.entries.findIndex(isIt);
+    const hasId = (entry: ListEntry | undefined): boolean => entry !== undefined && listEntryId(entry) === id;
+    if (id === null || hasId(this.entries[this.#selectedAt])) return id === null ? -1 : this.#selectedAt;
+    return this.entries.findIndex(hasId);
   }
 
   async #page(limit: number, after?: string, prefix = this.#prefix): Promise<KeyPage> {

@@ -10,7 +10,7 @@
   import Spinner from '../../ui/feedback/Spinner.svelte';
   import { formatNames } from '../../client/format-names.ts';
   import { emptyHistoryText, historyNotes } from '../../client/history-text.ts';
-  import { writerOf, writerShort } from '../../client/writer.ts';
+  import { writerOfSibling, writerShort } from '../../client/writer.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { provideFieldLabels } from '../../content/columns/field-labels.ts';
   import { t as inboxText } from '../../content/comments/messages.ts';
@@ -113,7 +113,9 @@
         {/if}{/snippet}
     </Banner>
   {:else if loaded?.history.merge !== undefined}
-    {const writers = $derived(new Set(loaded.history.merge.versions.map((version) => writerShort(writerOf(version)))))}
+    {const writers = $derived(
+      new Set(loaded.history.merge.versions.map((version) => writerShort(writerOfSibling(version)))),
+    )}
     <Banner tone="info" testid="history-merged">
       {#snippet icon()}<GitMerge />{/snippet}
       <Message parts={t.rich('autoMerged', { names: formatNames([...writers]) })} />

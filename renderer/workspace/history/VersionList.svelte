@@ -6,7 +6,7 @@
   import { getApp } from '../../context/app.svelte.ts';
   import type { KeyHistory } from './key-history.svelte.ts';
   import ChangedFields from './ChangedFields.svelte';
-  import { writerOf, writerShort, writerText } from '../../client/writer.ts';
+  import { writerOfSibling, writerShort, writerText } from '../../client/writer.ts';
   import { t as deletionText } from './deletion/messages.ts';
   import { t } from './messages.ts';
 
@@ -27,7 +27,7 @@
 
 <div class="versions">
   {#if history.current !== null}
-    {const name = $derived(writerText(writerOf(history.current)))}
+    {const name = $derived(writerText(writerOfSibling(history.current)))}
     <div class="now small-print" data-testid="history-now">
       <strong>{t('now')}</strong>
       <span>
@@ -41,7 +41,7 @@
       {#if saveNow !== undefined}<ChangedFields save={saveNow} />{/if}
       {#each history.currentSaves.later as { version, save } (version.dot)}
         <span class="later">
-          {writerText(writerOf(version))}, {formatTimestamp(version.writtenAt, app.clock.nowMs)}
+          {writerText(writerOfSibling(version))}, {formatTimestamp(version.writtenAt, app.clock.nowMs)}
         </span>
         <ChangedFields {save} />
       {/each}
@@ -72,10 +72,10 @@
           if (index === history.index) node.scrollIntoView({ block: 'nearest' });
         }}
       >
-        <Avatar name={writerShort(writerOf(version))} size="small" />
+        <Avatar name={writerShort(writerOfSibling(version))} size="small" />
         <span class="when">{formatTimestamp(version.writtenAt, app.clock.nowMs)}</span>
-        <span class="who truncate fine-print" title={writerText(writerOf(version))}>
-          {writerText(writerOf(version))}
+        <span class="who truncate fine-print" title={writerText(writerOfSibling(version))}>
+          {writerText(writerOfSibling(version))}
         </span>
         {#if version.origin === 'merged'}<span class="merged fine-print">
             <GitMerge size={13} aria-hidden="true" />{t('mergedByItself')}

@@ -284,11 +284,11 @@ const months = namesOf(12, { month: 'long' }, (index) => new Date(2026, index, 1
 /** Also accepts a language's own abbreviations, such as "Mo" in German. */
 function weekdayOf(word: string): number {
   const long = indexIn(weekdays, word);
-  const isIt = (name: string): boolean => name.replace('.', '') === word.replace('.', '');
+  const matchesWord = (name: string): boolean => name.replace('.', '') === word.replace('.', '');
   return long >= 0
     ? long
     : (shortWeekdays()
-        .map((some) => some.findIndex(isIt))
+        .map((some) => some.findIndex(matchesWord))
         .find((index) => index >= 0) ?? -1);
 }
 

@@ -18,7 +18,7 @@ import {
   BUCKET as bucket,
   describe,
   entriesOf,
-  type Entry,
+  type ShownKey,
   FINAL,
   RECORD,
   type Row,
@@ -180,7 +180,7 @@ export class History {
     return {};
   }
 
-  async #edit({ api, number }: Turn, { key, context, rows }: Entry): Promise<Effect> {
+  async #edit({ api, number }: Turn, { key, context, rows }: ShownKey): Promise<Effect> {
     if (rows.length > 1) return undefined;
     const token = `w${number}`;
     let latest = context;
@@ -197,7 +197,7 @@ export class History {
     return {};
   }
 
-  async #renameLinked({ api, number }: Turn, { key, rows }: Entry): Promise<Effect> {
+  async #renameLinked({ api, number }: Turn, { key, rows }: ShownKey): Promise<Effect> {
     const { keys } = await api.keys({ bucket, prefix: this.#notePrefix, here: true });
     const note = keys.find((one) => rows.some((row) => row.ringleaf_body === `[[${one.key.replace('.md', '')}]]`));
     if (note === undefined) return undefined;
@@ -213,7 +213,7 @@ export class History {
   }
 }
 
-async function takeBack(api: Api, { key, context, rows }: Entry): Promise<Effect> {
+async function takeBack(api: Api, { key, context, rows }: ShownKey): Promise<Effect> {
   const token = tokensOf(rows[0]!).at(-1);
   if (rows.length > 1 || token === undefined) return undefined;
   await put(api, key, { ...rows[0]!, [token]: undefined }, context);

@@ -17,7 +17,7 @@ export interface Row {
   readonly [token: string]: unknown;
 }
 
-export interface Entry {
+export interface ShownKey {
   readonly key: string;
   readonly context: string;
   /** The siblings that are no deletions. */
@@ -25,7 +25,7 @@ export interface Entry {
   readonly hasDeletion: boolean;
 }
 
-export type Screen = readonly Entry[];
+export type Screen = readonly ShownKey[];
 
 /** Reads the device's own copies, so that looking repairs nothing. */
 export async function screenOf(api: Api, prefix: string): Promise<Screen> {
@@ -41,7 +41,7 @@ export async function screenOf(api: Api, prefix: string): Promise<Screen> {
   );
 }
 
-export function entriesOf(screen: Screen, id: string): Entry[] {
+export function entriesOf(screen: Screen, id: string): ShownKey[] {
   return screen.filter(({ rows }) => rows.some((row) => row.id === id));
 }
 

@@ -10,7 +10,7 @@ import type { Sibling, UploadProgress } from '../../../contract/index.ts';
 import type { Dispatch } from '../dispatch.ts';
 import { discard, type Exchange } from './exchange.ts';
 import { toBucket, toKey } from '../../../base/formats/names.ts';
-import { type Asked, findVersion, type VersionedKey } from '../../../data/files/one-version.ts';
+import { type VersionReader, findVersion, type VersionedKey } from '../../../data/files/one-version.ts';
 import { checkParams, checkWriteId } from '../../../base/formats/schemas.ts';
 import { conditionalParams, isConditional, requireConditions } from '../../../data/records/conditions.ts';
 
@@ -107,11 +107,11 @@ export class FileTransfers {
     dot: string,
     known: readonly Sibling[] = [],
   ): Promise<void> {
-    const asked: Asked = {
+    const reader: VersionReader = {
       get: (params) => this.#dispatch.call('get', params),
       history: (params) => this.#dispatch.call('history', params),
     };
-    const found = known.find((one) => one.dot === dot) ?? (await findVersion(asked, name, dot));
+    const found = known.find((one) => one.dot === dot) ?? (await findVersion(reader, name, dot));
     if (found === undefined || found.deleted) throw new ApiError('NOT_FOUND', 'There is no such version.');
     await this.send(exchange, found);
   }

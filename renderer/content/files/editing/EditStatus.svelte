@@ -6,7 +6,7 @@
   import { translated } from '../../../../main/shared/phrases.ts';
   import { visible } from '../../../../main/shared/visible.ts';
   import { displayMessageOf } from '../../../client/client.ts';
-  import { writerAt } from '../../../client/writer.ts';
+  import { writerOfMember } from '../../../client/writer.ts';
   import { writersShort } from '../../../client/writer-lists.ts';
   import { getApp } from '../../../context/app.svelte.ts';
   import Banner from '../../../ui/feedback/Banner.svelte';
@@ -32,7 +32,9 @@
 </script>
 
 {#each ['yes', 'maybe'] as const as open (open)}
-  {const writers = $derived(app.members.filter(({ memberId }) => copies.others(open).includes(memberId)).map(writerAt))}
+  {const writers = $derived(
+    app.members.filter(({ memberId }) => copies.others(open).includes(memberId)).map(writerOfMember),
+  )}
   {#if writers.length > 0 && !app.isReader}
     <Banner tone="warn" testid="open-elsewhere">
       {#snippet icon()}<Users />{/snippet}

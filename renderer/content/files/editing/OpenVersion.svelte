@@ -4,7 +4,7 @@
   import { plainFileName } from '../../../../main/shared/meaning/rows.ts';
   import { action } from '../../../client/action.svelte.ts';
   import { displayMessageOf } from '../../../client/client.ts';
-  import { writerOf, writerShort } from '../../../client/writer.ts';
+  import { writerOfSibling, writerShort } from '../../../client/writer.ts';
   import { getApp } from '../../../context/app.svelte.ts';
   import Button from '../../../ui/controls/Button.svelte';
   import { notify } from '../../../ui/feedback/notices.ts';
@@ -29,7 +29,7 @@
     // Some programs refuse to open two files of one name.
     const title = plainFileName(name.key).replace(
       /(?:\.\w+)?$/,
-      (extension) => ` (${writerShort(writerOf(version))})${extension}`,
+      (extension) => ` (${writerShort(writerOfSibling(version))})${extension}`,
     );
     try {
       const file =

@@ -11,7 +11,7 @@
   import { provideFieldLabels } from '../../../content/columns/field-labels.ts';
   import { action } from '../../../client/action.svelte.ts';
   import { displayMessageOf } from '../../../client/client.ts';
-  import { writerAt, writerShort } from '../../../client/writer.ts';
+  import { writerOfMember, writerShort } from '../../../client/writer.ts';
   import LoadingState from '../../../context/LoadingState.svelte';
   import { isForScreen } from '../../../context/shortcuts.ts';
   import ErrorText from '../../../ui/feedback/ErrorText.svelte';
@@ -46,7 +46,7 @@
   const page = $derived(app.conflicts);
   const count = $derived(queue.rows.length);
   const unseen = $derived(page?.partial?.length ?? 0);
-  const ownName = $derived(app.self === null ? undefined : writerShort(writerAt(app.self)));
+  const ownName = $derived(app.self === null ? undefined : writerShort(writerOfMember(app.self)));
   const loadMore = action(() => queue.loadMore());
   let bulk = $state.raw<BulkMerge | null>(null);
   let barHeight = $state(0);

@@ -10,7 +10,7 @@ import {
   type MergeInput,
   type MergeKind,
 } from '../../../../main/shared/merge/versions.ts';
-import { writerOf, type Writer } from '../../../client/writer.ts';
+import { writerOfSibling, type Writer } from '../../../client/writer.ts';
 import { asText, commonAncestorOf } from '../../../client/sibling.ts';
 
 export interface Author extends Writer {
@@ -52,5 +52,5 @@ function shownColumn(group: EqualVersions<Sibling>, kind: MergeKind, common?: Si
 }
 
 export function authorOf(sibling: Sibling): Author {
-  return { ...writerOf(sibling), dot: sibling.dot, at: sibling.writtenAt };
+  return { ...writerOfSibling(sibling), dot: sibling.dot, at: sibling.writtenAt };
 }

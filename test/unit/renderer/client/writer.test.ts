@@ -4,9 +4,9 @@ import { test } from 'node:test';
 import fc from 'fast-check';
 import { formatAuthor } from '../../../../main/base/formats/author.ts';
 import {
-  writerAt,
-  writerBy,
-  writerOf,
+  writerOfMember,
+  writerOfAction,
+  writerOfSibling,
   writerShort,
   writerText,
   type Writer,
@@ -26,10 +26,14 @@ test('a writer is shown as person and device, or as an unknown device', () => {
   ]);
   assert.deepEqual([anna, nas, gone].map(writerShort), ['Anna Berg', 'NAS', '…12345678']);
   assert.deepEqual(
-    writerOf({ writtenBy: 'm', writtenByName: 'Desk', writtenByPerson: 'Bo' }),
-    writerAt({ memberId: 'm', name: 'Desk', person: 'Bo' }),
+    writerOfSibling({ writtenBy: 'm', writtenByName: 'Desk', writtenByPerson: 'Bo' }),
+    writerOfMember({ memberId: 'm', name: 'Desk', person: 'Bo' }),
   );
-  assert.deepEqual(writerBy({ by: 'm', byName: '', byPerson: null }), { memberId: 'm', device: '', person: null });
+  assert.deepEqual(writerOfAction({ by: 'm', byName: '', byPerson: null }), {
+    memberId: 'm',
+    device: '',
+    person: null,
+  });
 });
 
 test('several writers never look alike', () => {
