@@ -51,6 +51,8 @@ export interface JoinedCalls {
 export interface Operation {
   readonly signal: AbortSignal;
   readonly retryForMs: number;
+  /** The caller gave `retryForMs`. */
+  readonly isRetryExplicit: boolean;
   /** Starts a new series of attempts. */
   backoff(): Backoff;
   end(): void;
@@ -144,10 +146,14 @@ export class Connection implements EmbedderHooks {
     });
   }
 
-  begin({ signal, retryForMs = this.#retryForMs }: RetryOptions, closing = this.#draining.signal): Operation {
+  begin({ signal, retryForMs: given }: RetryOptions, closing = this.#draining.signal): Operation {
     if (this.isClosed) throw closed();
-    if (signal === undefined)
-      return { signal: closing, retryForMs, backoff: () => new Backoff(retryForMs, closing), end: () => undefined };
+    const retryForMs = given ?? this.#retryForMs;
+    const isRetryExplicit = given !== undefined;
+    if (signal === undefined) {
+      const backoff = () => new Backoff(retryForMs, closing, isRetryExplicit);
+      return { signal: closing, retryForMs, isRetryExplicit, backoff, end: () => undefined };
+    }
     signal.throwIfAborted();
     const own = new AbortController();
     const releaseSignal = onAbort(signal, () => own.abort(signal.reason));
@@ -155,7 +161,8 @@ export class Connection implements EmbedderHooks {
     return {
       signal: own.signal,
       retryForMs,
-      backoff: () => new Backoff(retryForMs, own.signal),
+      isRetryExplicit,
+      backoff: () => new Backoff(retryForMs, own.signal, isRetryExplicit),
       end: () => {
         releaseSignal();
         unsubscribe();

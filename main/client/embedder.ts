@@ -6,8 +6,8 @@ export const EMBEDDER_HOOKS = Symbol.for('ringleaf.embedderHooks');
 /** Why the member is not running. */
 export interface Downtime {
   readonly message: string;
-  /** A crash ends the retries. */
-  readonly isCrash: boolean;
+  /** The member has crashed, and its host is not restarting it. */
+  readonly isAbandoned: boolean;
 }
 
 export interface EmbedderHooks {

@@ -6,7 +6,7 @@ import { RingleafError, type ErrorInit, type RingleafErrorCode } from './error.t
 const NOT_LISTENING: readonly unknown[] = ['ENOENT', 'ECONNREFUSED', 'ENOTDIR', 'ENOTSOCK'];
 const GATEWAY_STATUSES = [502, 503, 504];
 /** Holds causes, because the copies of an error share them. */
-const crashCauses = new WeakSet<object>();
+const abandonedCauses = new WeakSet<object>();
 
 /** A minifier shortens the name of this function, but may keep the name of the class. */
 export function newError(code: RingleafErrorCode, message: string, init?: ErrorInit): RingleafError {
@@ -42,13 +42,13 @@ export function isTransient(error: unknown): error is RingleafError {
 }
 
 export function downtimeError(downtime: Downtime, cause: Error): RingleafError {
-  if (downtime.isCrash) crashCauses.add(cause);
+  if (downtime.isAbandoned) abandonedCauses.add(cause);
   return newError('NO_CONNECTION', downtime.message, { cause });
 }
 
-/** Whether the client's embedded member has crashed. Only its host program can start it again. */
-export function isCrash({ cause }: RingleafError): boolean {
-  return crashCauses.has(cause as object);
+/** Whether the client's embedded member has crashed, and its host is not restarting it. */
+export function isAbandoned({ cause }: RingleafError): boolean {
+  return abandonedCauses.has(cause as object);
 }
 
 /** Whether the member itself cannot write, so that another member might. */

@@ -1,7 +1,7 @@
 /** Repeats attempts that fail transiently. */
 import { backoff, systemClock } from '../base/runtime/clock.ts';
 import { delay } from './abort.ts';
-import { isCrash, isTransient } from './error-kinds.ts';
+import { isAbandoned, isTransient } from './error-kinds.ts';
 
 const PAUSES = { firstMs: 50, maxMs: 2_000 };
 
@@ -9,10 +9,13 @@ const PAUSES = { firstMs: 50, maxMs: 2_000 };
 export class Backoff {
   readonly #forMs: number;
   readonly #signal: AbortSignal;
+  readonly #isExplicit: boolean;
   #untilMs: number | undefined;
   #failures = 0;
 
-  constructor(forMs: number, signal: AbortSignal) {
+  /** @param isExplicit The caller chose `forMs`, so a crash of its embedded member does not shorten it. */
+  constructor(forMs: number, signal: AbortSignal, isExplicit = false) {
+    this.#isExplicit = isExplicit;
     this.#forMs = forMs;
     this.#signal = signal;
   }
@@ -27,9 +30,9 @@ export class Backoff {
     return true;
   }
 
-  /** Like `pause`, but also returns false if the error allows no retry. Only unlimited retries outlast a crash. */
+  /** Like `pause`, but also returns false if the error allows no retry. */
   async pauseAfter(error: unknown): Promise<boolean> {
-    if (!isTransient(error) || (isCrash(error) && this.#forMs < Infinity)) return false;
+    if (!isTransient(error) || (isAbandoned(error) && !this.#isExplicit)) return false;
     return this.pause(error.retryAfterMs);
   }
 

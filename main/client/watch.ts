@@ -3,7 +3,7 @@ import type { IncomingMessage } from 'node:http';
 import { PARTIAL_COMMENT, PARTIAL_HEADER } from '../shared/partial-watch.ts';
 import { delay } from './abort.ts';
 import type { Connection } from './connection.ts';
-import { isCrash, isRingleafErrorWithCode, isTransient, newError } from './error-kinds.ts';
+import { isAbandoned, isRingleafErrorWithCode, isTransient, newError } from './error-kinds.ts';
 import type { FeedEvent, FeedOptions, WatchEvent } from './types.ts';
 
 const EVENT = /^event: (put|delete|conflict|resolved|dropped|cursor)\ndata: ([^\n]*)/;
@@ -34,7 +34,7 @@ export async function* streamWatchEvents(
     let hasWarned = false;
     return operation.backoff().retry(() =>
       open().catch((error: unknown) => {
-        if (!hasWarned && isTransient(error) && isCrash(error)) {
+        if (!hasWarned && isTransient(error) && isAbandoned(error)) {
           hasWarned = true;
           onWarning?.({ code: error.code, message: error.message });
         }

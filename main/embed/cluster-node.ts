@@ -98,7 +98,10 @@ export class ClusterNode {
   #explainDowntime(): Downtime | undefined {
     if (this.#member?.state !== 'stopped') return undefined;
     const reason = this.crash?.message ?? 'The member is stopped.';
-    return { message: `${this.name}: ${reason}\nStart it with cluster.restart().`, isCrash: this.crash !== undefined };
+    return {
+      message: `${this.name}: ${reason}\nStart it with cluster.restart().`,
+      isAbandoned: this.process.isRestartOverdue,
+    };
   }
 
   #onExit(crash: Error | undefined): void {

@@ -238,6 +238,9 @@ test('closing stores pending writes up to a bound, and refuses the rest at once'
     notes.update('updated', () => refused.then(() => 1)),
     notes.batch({ puts: [{ key: 'batched', value: 1 }] }),
     notes.patch('patched', { set: { a: 1 } }),
+    notes.update('ordered', () => ({})),
+    notes.put('ordered', { put: 1 }),
+    notes.patch('ordered', { set: { patch: 1 } }),
     notes.delete('deleted'),
     notes.settings.set({ historyDays: 3 }),
     member.client.bucket('notes', { as: 'stream' }).put('streamed', Readable.from(['1'])),
@@ -250,19 +253,21 @@ test('closing stores pending writes up to a bound, and refuses the rest at once'
   ]);
   const { client } = await start('a');
   const stored = (await toArray(client.bucket('notes').list())).map(({ key }) => key);
-  assert.deepEqual(stored, [...keys, 'updated', 'batched', 'patched', 'streamed'].sort());
+  assert.deepEqual(stored, [...keys, 'updated', 'batched', 'patched', 'ordered', 'streamed'].sort());
+  assert.deepEqual(await client.bucket('notes').get('patched'), { a: 1 });
+  assert.deepEqual(await client.bucket('notes').get('ordered'), { put: 1, patch: 1 });
+  assert.equal((await client.bucket('notes').settings.get()).historyDays, 3);
   const dropped = client.bucket('notes').put('dropped', 1);
   client.close();
   await fails(dropped, 'CLOSED');
 });
 
 // @tier ci
-test('after a crash, calls fail without retries, until the folder has a member again', TIMEOUT, async (t) => {
+test('after a crash, calls give up early, unless the program restarts the member', TIMEOUT, async (t) => {
   const { start } = await workspace(t);
   const member = await start('a', SMALL);
-  const options = { retryForMs: TIMEOUT.timeout };
-  const notes = member.client.bucket('notes', options);
-  const files = member.client.bucket('files', { ...options, as: 'stream' });
+  const notes = member.client.bucket('notes');
+  const files = member.client.bucket('files', { as: 'stream' });
   await files.put('a', Readable.from([Buffer.alloc(2 ** 20 + 1)]));
   const file = await files.get('a');
   const warnings: string[] = [];
@@ -270,13 +275,16 @@ test('after a crash, calls fail without retries, until the folder has a member a
   await watch.next();
   const event = watch.next();
   process.kill(member.pid, 'SIGKILL');
+  // This call would expire first, if the next four each used their 30 s.
+  const patient = notes.put('b', 1, { retryForMs: 100_000 });
   for (const call of [() => notes.put('a', 1), () => notes.get('a'), () => toArray(file!)])
     await fails(call(), 'NO_CONNECTION', /exited unexpectedly.*startMember/s);
   assert.equal((await notes.batch({ gets: ['a'] })).gets[0]!.ok, false);
   await soon(async () => assert.deepEqual(warnings, ['NO_CONNECTION']));
-  await start('a');
+  const [second] = await Promise.all([start('a'), notes.put('a', 1), patient]);
   assert.deepEqual((await event).value, { type: 'missed' });
-  await notes.put('a', 1);
+  process.kill(second.pid, 'SIGKILL');
+  await Promise.all([notes.put('c', 1), second.exited.then(() => start('a'))]);
 });
 
 // @tier ci
@@ -318,7 +326,7 @@ test('a cluster with a folder of its own', TIMEOUT, async (t) => {
 
   await t.test('a call to a crashed or stopped member advises a restart', async () => {
     await cluster.heal();
-    const notes = b.client.bucket('notes', { retryForMs: TIMEOUT.timeout });
+    const notes = b.client.bucket('notes');
     await cluster.stop(b);
     await fails(notes.get('b', { retryForMs: 0 }), 'NO_CONNECTION', /cluster\.restart/);
     await Promise.all([notes.get('b'), cluster.restart(b)]);
