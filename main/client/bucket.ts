@@ -40,6 +40,21 @@ export function bucketOf<T>(
     return connection.runWrite(options, (operation) => work(options, operation));
   }
 
+  /**
+   * Between the read and the write of an update, an overwrite would leave siblings, so it waits. The handle's other
+   * writes wait too, or an earlier overwrite would replace them.
+   */
+  function callKeyWrite<O extends object, R>(
+    key: string,
+    given: O | undefined,
+    work: (options: O, operation: Operation) => Promise<R>,
+  ) {
+    if (defaults.overwrite !== true) return callWrite(given, work);
+    return callWrite(given, (options, operation) =>
+      turns.runAfterPending(normalizedKeyId(bucket, key), operation.signal, () => work(options, operation)),
+    );
+  }
+
   async function write(
     key: string,
     value: Buffer | Readable | undefined,
@@ -48,14 +63,9 @@ export function bucketOf<T>(
   ): Promise<Written> {
     const contentType = options.contentType ?? codec.contentType;
     const begun = beginWrite(contexts, bucket, { key, value, contentType }, options);
-    const send = () => keys.write(begun.write, options, operation);
     let written: Written | undefined;
     try {
-      // Between the read and the write of an update, an overwrite would leave siblings.
-      written = await (begun.write.overwrites
-        ? turns.runAfterPending(normalizedKeyId(bucket, key), operation.signal, send)
-        : send());
-      return written;
+      return (written = await keys.write(begun.write, options, operation));
     } finally {
       begun.use.end(written?.context);
     }
@@ -91,9 +101,10 @@ export function bucketOf<T>(
     read: (key, given) => call(given, (options, operation) => keys.read(key, options, operation)),
     history: (key, given) => call(given, (options, operation) => keys.history(key, options, operation)),
     put: (key, value, given) =>
-      withBody(value, (body) => callWrite(given, (options, operation) => write(key, body, options, operation))),
-    delete: (key, given) => callWrite(given, (options, operation) => write(key, undefined, options, operation)),
-    patch: (key, patch, given) => callWrite(given, (options, operation) => keys.patch(key, patch, options, operation)),
+      withBody(value, (body) => callKeyWrite(key, given, (options, operation) => write(key, body, options, operation))),
+    delete: (key, given) => callKeyWrite(key, given, (options, operation) => write(key, undefined, options, operation)),
+    patch: (key, patch, given) =>
+      callKeyWrite(key, given, (options, operation) => keys.patch(key, patch, options, operation)),
     update: (key, change, given) =>
       callWrite(given, (options, operation) =>
         turns.run(normalizedKeyId(bucket, key), operation.signal, async () => {
