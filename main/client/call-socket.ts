@@ -7,7 +7,7 @@ import { CLIENT_SOCKET_PATH, JOINED_CALLS_MAX, SEND_SINGLY, SOCKET_MESSAGE_BYTES
 import { onAbort } from './abort.ts';
 import { isSameEndpoint, type Endpoint } from './endpoint.ts';
 import { lineReader } from './json.ts';
-import type { OpenWebSocket } from './websocket.ts';
+import { openWebSocket, type OpenWebSocket } from './websocket.ts';
 
 /** A socket opens after this many requests, so that a short script saves the handshake. */
 const REQUESTS_BEFORE_SOCKET = 8;
@@ -48,9 +48,7 @@ export class CallSockets {
     const pause = (): void => void (this.#pausedUntilMs = this.#clock.nowMs() + PAUSE_MS);
     pause();
     // The HTTP request reports an invalid token or address.
-    const socket = await import('./websocket.ts')
-      .then(({ openWebSocket }) => openWebSocket(endpoint, CLIENT_SOCKET_PATH, this.#closing))
-      .catch(() => undefined);
+    const socket = await openWebSocket(endpoint, CLIENT_SOCKET_PATH, this.#closing).catch(() => undefined);
     if (socket === undefined) return;
     this.#requests = 0;
     this.#pausedUntilMs = -Infinity;

@@ -1,4 +1,4 @@
-/** Opens a WebSocket. The build puts this module and `ws` into a file that the client loads on first use. */
+/** Opens a WebSocket. The build puts this module and `ws` into a file of their own. */
 import { connect, type Socket } from 'node:net';
 import { WebSocket } from 'ws';
 import { onAbort } from './abort.ts';

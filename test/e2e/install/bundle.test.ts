@@ -63,9 +63,10 @@ test('the first bundle is below 400 kB; screens load later', () => {
   }
 });
 
-test('the minified client is below 50 kB, and so is ws, which it loads later', () => {
+test('the minified client is below 50 kB, and so is ws', () => {
   // Type declarations and their comments reach no program's bundle, so they do not count.
-  for (const [file, imports] of Object.entries({ 'index.js': ['import("./websocket.js'], 'websocket.js': null })) {
+  // A dynamic import would break programs that Rollup bundles into one file.
+  for (const [file, imports] of Object.entries({ 'index.js': ['from "./websocket.js'], 'websocket.js': null })) {
     const source = readFileSync(join(PROJECT_ROOT, 'dist/client', file), 'utf8');
     assert.deepEqual(source.match(/(from|import)[ (]*["'`]\.[^"'`]*/g), imports, `${file} must load no further file`);
     const bytes = Buffer.byteLength(minifySync(file, source, { module: true }).code);
