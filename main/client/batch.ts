@@ -5,7 +5,7 @@ import { beginWrite, normalizedKeyId, type Write } from './calls.ts';
 import type { Operation } from './connection.ts';
 import type { Contexts, Use } from './contexts.ts';
 import { copyOf, isTransient, keyFailure } from './error-kinds.ts';
-import { absent, resolveEntryValue, writtenOf, type Found, type Keys } from './keys.ts';
+import { absent, resolveEntryValue, writtenOf, type ReadResponse, type Keys } from './keys.ts';
 import type { Batch, BatchResults, BucketOptions, Conditions, Settled, WriteIdentity, Written } from './types.ts';
 
 export interface BatchRun<T> {
@@ -100,7 +100,7 @@ async function getAll<T>(
       try {
         const entry = await keys.decodeEntry(
           key,
-          answer instanceof Error ? absent(answer) : (answer as Found),
+          answer instanceof Error ? absent(answer) : (answer as ReadResponse),
           options,
           operation,
         );

@@ -66,13 +66,13 @@ export class Keys<T> {
     options: ReadOptions,
     operation: Operation,
     write?: WriteOptions,
-  ): Promise<{ readonly used: ReadOptions; readonly result: Found }> {
+  ): Promise<{ readonly used: ReadOptions; readonly result: ReadResponse }> {
     const { w, fallback } = write ?? {};
     const { signal } = operation;
     const attempt = async (used: ReadOptions & SiblingContexts) => {
       const query = { ...readQuery(used), ...(used.contexts === true && { contexts: true }) };
       const request = { path: this.#path(key), query, headers: { accept: 'application/json' } };
-      const send = ({ joiner }: Pick<Route, 'joiner'>) => joiner.json<Found>(request, signal).catch(absent);
+      const send = ({ joiner }: Pick<Route, 'joiner'>) => joiner.json<ReadResponse>(request, signal).catch(absent);
       // The read for a write stays with the member that gets the write.
       const read = () =>
         write === undefined
@@ -127,13 +127,15 @@ export class Keys<T> {
     { method, path }: KeyRequest,
     options: ReadOptions & WriteOptions,
     signal: AbortSignal,
-  ): Promise<Found> {
-    const read = (choice: Pick<ReadOptions, 'r'>): Promise<Found> => {
+  ): Promise<ReadResponse> {
+    const read = (choice: Pick<ReadOptions, 'r'>): Promise<ReadResponse> => {
       const query = readQuery({ ...options, ...choice, base: false });
-      return this.#joiner.json<Found>({ path, query, headers: { accept: 'application/json' } }, signal).catch(absent);
+      return this.#joiner
+        .json<ReadResponse>({ path, query, headers: { accept: 'application/json' } }, signal)
+        .catch(absent);
     };
     // The member does not flag a read that has met its `r`, however low that is.
-    const found = await readForWrite(options, async (choice): Promise<Found> => {
+    const found = await readForWrite(options, async (choice): Promise<ReadResponse> => {
       const r = choice.r ?? options.r;
       return { ...(await read(choice)), ...((r === 'one' || r === 1) && { maybeStale: true }) };
     });
@@ -195,7 +197,7 @@ export class Keys<T> {
       this.reads.recordWrite(this.bucket, request.path[3], { w }, written);
       return written;
     };
-    let replaced: Found | undefined;
+    let replaced: ReadResponse | undefined;
     const overwrite = async (): Promise<Patched> => {
       // A new read for a retry could cover writes that followed the first attempt.
       const { context, maybeStale } = (replaced ??= await this.#readReplaced(request, options, signal));
@@ -211,7 +213,7 @@ export class Keys<T> {
   }
 
   /** @throws RingleafError `BAD_VALUE` if a sibling cannot be decoded. */
-  async decodeEntry(key: string, result: Found, options: ReadOptions, operation: Operation): Promise<Entry<T>> {
+  async decodeEntry(key: string, result: ReadResponse, options: ReadOptions, operation: Operation): Promise<Entry<T>> {
     const siblings: Version<T>[] = [];
     for (const sibling of result.siblings) siblings.push(await this.#decodeSibling(key, sibling, options, operation));
     // A declined base still arrives from release 0.5, and in a request shared with reads that want theirs.
@@ -270,18 +272,18 @@ export function forValue<O extends ReadOptions & { readonly resolve?: unknown }>
   return options.resolve === undefined ? { ...options, base: false } : options;
 }
 
-export type Found = Pick<ReadResult, 'siblings' | 'context' | 'etag' | 'base' | 'baseIsOld' | 'maybeStale'>;
+export type ReadResponse = Pick<ReadResult, 'siblings' | 'context' | 'etag' | 'base' | 'baseIsOld' | 'maybeStale'>;
 
 export function isFresh(result: object): boolean {
   return !('maybeStale' in result);
 }
 
-function isDoubtfulMiss({ siblings, maybeStale }: Found): boolean {
+function isDoubtfulMiss({ siblings, maybeStale }: ReadResponse): boolean {
   return siblings.length === 0 && maybeStale === true;
 }
 
 /** Converts `NOT_FOUND` to a read without siblings, and throws any other error. */
-export function absent(error: unknown): Found {
+export function absent(error: unknown): ReadResponse {
   if (!isRingleafErrorWithCode(error, 'NOT_FOUND')) throw error;
   const { context = '', maybeStale } = error.details;
   return { siblings: [], context, ...(maybeStale && { maybeStale }) };
