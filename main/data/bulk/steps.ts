@@ -4,20 +4,17 @@ import { ApiError } from '../../contract/api-error.ts';
 import type { DeletionItem, KeyName, MoveItem } from '../../contract/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { everyKey, requireCompleteListing } from '../../base/engine/every-key.ts';
-import { execute } from '../../base/engine/outcomes.ts';
 import { setUp } from '../../base/engine/internal-buckets.ts';
 import { KEY_BYTES_MAX } from '../../../p2p/bounds.ts';
 import { toKey } from '../../base/formats/names.ts';
-import type { FolderQuota } from '../files/folder-quota.ts';
+import { isNewBucket } from '../columns/contents.ts';
 import type { FolderMoves } from '../folder-moves/folder-moves.ts';
+import { copyProperties, type PropertyPorts } from '../folder-properties/properties.ts';
 import type { Links } from '../links/links.ts';
 import { folderOf } from '../../shared/links/resolve.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { isSameKey, keyId } from '../../shared/same-key.ts';
 import type { JobStep } from './plan.ts';
-import type { SearchSwitches } from '../search/switches.ts';
-
-type Quotas = Pick<FolderQuota, 'inherit'>;
 
 type MoveStep = JobStep & { readonly to: KeyName };
 
@@ -67,41 +64,28 @@ export async function deletionSteps(engine: Engine, items: readonly DeletionItem
   return requireSome([...steps.values()]);
 }
 
-export interface BucketPorts {
-  readonly engine: Engine;
+export interface BucketPorts extends PropertyPorts {
   readonly folderMoves: FolderMoves;
-  readonly quotas: Quotas;
-  readonly switches: Pick<SearchSwitches, 'inherit'>;
 }
 
-/**
- * Sets up the move log. A bucket that the move creates gets the settings of the bucket that its keys come from. A
- * renamed bucket also keeps its quota, and its settings replace those that an earlier rename has left behind.
- */
+/** Sets up the move log, and gives new and empty target buckets the properties of their sources. */
 export async function prepareBuckets(
-  { engine, folderMoves, quotas, switches }: BucketPorts,
+  ports: BucketPorts,
   items: readonly MoveItem[],
   emptyTargets: readonly string[],
 ): Promise<void> {
+  const { engine, folderMoves } = ports;
   const configured = new Set(engine.bucketsWithSettings().map(({ bucket }) => bucket));
   await setUp(engine, MOVES_BUCKET);
   const unset = items.filter(({ from, to }) => configured.has(from.bucket) && !configured.has(to.bucket));
-  const used = unset.length === 0 ? [] : (await execute(engine, { kind: 'buckets' }, 'buckets')).buckets;
-  for (const [bucket, source] of new Map(unset.map(({ from, to }) => [to.bucket, from.bucket]))) {
-    if (used.includes(bucket)) continue;
-    await switches.inherit(source, bucket);
-    const settings = engine.bucketSettings(source);
-    await execute(engine, { kind: 'import-bucket', bucket, settings, dryRun: false }, 'bucket-imported');
-  }
+  for (const [bucket, source] of new Map(unset.map(({ from, to }) => [to.bucket, from.bucket])))
+    if (await isNewBucket(engine, bucket)) await copyProperties(ports, source, bucket, 'move');
   for (const bucket of emptyTargets) {
     const from = items.find((item) => item.from.key === '' && item.to.bucket === bucket)?.from.bucket;
     if (from === undefined) continue;
-    const settings = engine.bucketSettings(from);
     // Only an administrator may change settings or lift a quota.
     const isReplaced = folderMoves.hasLeftoverSettings(bucket) && engine.standing().access === 'admin';
-    if (isReplaced) await switches.inherit(from, bucket);
-    if (isReplaced && configured.has(from)) await execute(engine, { kind: 'set-bucket', bucket, settings }, 'settings');
-    await quotas.inherit(from, bucket, isReplaced);
+    await copyProperties(ports, from, bucket, isReplaced ? 'renameBack' : 'rename');
   }
 }
 

@@ -6,7 +6,7 @@ import { listPages } from '../../base/engine/every-key.ts';
 import { UNSIZED_KEYS } from '../../base/engine/groups.ts';
 import { type Keys, openKeys } from '../../base/engine/keys.ts';
 import type { KeyName } from '../../contract/index.ts';
-import { COMMENTS_BUCKET, PEOPLE_BUCKET, SEARCH_BUCKET, TITLES_BUCKET } from '../../base/formats/internal-buckets.ts';
+import { COMMENTS_BUCKET, PEOPLE_BUCKET } from '../../base/formats/internal-buckets.ts';
 import { Ids } from '../../data/ids/ids.ts';
 import { hashOfKey } from '../../base/formats/versions.ts';
 import { isFollowedIn, type MovePorts, movePortsOf } from '../../data/moves/ports.ts';
@@ -47,11 +47,9 @@ export class LineIdentity {
     return withRelated ? { ...line, related: await this.#related(name, found, hasOrigins) } : line;
   }
 
-  /** The folder's title and search setting, and the aliases that its person cells and comments may need. */
-  async ofBucket(bucket: string): Promise<readonly RelatedKey[]> {
-    const title = this.#settings.has(TITLES_BUCKET) ? await this.#read(TITLES_BUCKET, [bucket]) : [];
-    const search = this.#settings.has(SEARCH_BUCKET) ? await this.#read(SEARCH_BUCKET, [bucket]) : [];
-    return [...title, ...search, ...(await this.#readAll(PEOPLE_BUCKET, ['']))];
+  /** The aliases that a folder's person cells and comments may need. */
+  readAliases(): Promise<readonly RelatedKey[]> {
+    return this.#readAll(PEOPLE_BUCKET, ['']);
   }
 
   async #related(name: KeyName, found: ExportOutcome, withIds: boolean): Promise<readonly RelatedKey[]> {

@@ -26,7 +26,7 @@ import { LINE_BYTES_MAX } from './backup-line.ts';
 import type { DailyBackups } from './daily/daily-backups.ts';
 import { findOlderItems, hasRecord, keysOfItems, OLDER_SELECTION } from './older-items.ts';
 import { repairRestoredLinks } from './restored-links.ts';
-import { revertTitles } from './restored-titles.ts';
+import { FOLDER_PROPERTIES } from '../../data/folder-properties/properties.ts';
 import { inBytes, type StoredRecords } from './stored-records.ts';
 import { type ImportChoice, importLines, noLines } from './transfer-import.ts';
 
@@ -126,7 +126,7 @@ export class BackupRestores {
         // The archive may again have the only copy of some records.
         if (source.kind === 'archive') await ports.archives.settle(source.folder, false).catch(() => undefined);
         await revertJournal(ports, job);
-        await revertTitles(ports.engine, new UndoJournal(job));
+        for (const { undo } of Object.values(FOLDER_PROPERTIES)) await undo?.revert(ports.engine, new UndoJournal(job));
       },
     });
     return new BackupRestores(ports, runner);

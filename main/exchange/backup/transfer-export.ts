@@ -52,7 +52,7 @@ import { inBatches } from '../../base/engine/batches.ts';
 import { openKeys } from '../../base/engine/keys.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { isLive } from '../../base/formats/versions.ts';
-import { quotaKey } from '../../data/files/folder-quota.ts';
+import { FOLDER_PROPERTIES } from '../../data/folder-properties/properties.ts';
 import { NoteWalk } from '../../data/moves/backups/note-walk.ts';
 
 /** Keeps the line of a record with very many comments within the limits of an import. */
@@ -102,22 +102,22 @@ export async function* exportLines(
   // `LineIdentity` lists these buckets locally, for each record.
   for (const bucket of only === undefined ? [] : [IDS_BUCKET, COMMENTS_BUCKET, PEOPLE_BUCKET])
     if (settings.has(bucket)) await fetchMissed(engine, bucket);
-  const { quotas, isComplete } = await readQuotas(engine, settings.has(PARTS_BUCKET) ? names : []);
+  const { properties, isComplete } = await readProperties(engine, { names, settings, isTeam: only === undefined });
   if (!isComplete && !reading.isTold) choice.onStale?.({});
-  const lines = bucketLines(engine, { names, settings, quotas, isTeam: only === undefined }, reading);
+  const lines = bucketLines(engine, { names, settings, properties, isTeam: only === undefined }, reading);
   const ofColumns = settings.get(COLUMNS_BUCKET);
   yield* only === undefined || ofColumns === undefined ? lines : withSchema(engine, only, ofColumns, lines);
   if (choice.kept !== undefined) yield* keptLines(choice.kept, only);
 }
 
 interface Buckets extends Pick<Exported, 'names' | 'settings'> {
-  readonly quotas: ReadonlyMap<string, readonly RelatedKey[]>;
+  readonly properties: ReadonlyMap<string, readonly RelatedKey[]>;
   readonly isTeam: boolean;
 }
 
 async function* bucketLines(
   engine: Engine,
-  { names, settings, quotas, isTeam }: Buckets,
+  { names, settings, properties, isTeam }: Buckets,
   reading: Reading,
 ): AsyncGenerator<ExportLine, void> {
   const { acceptsStale, isTold } = reading;
@@ -138,13 +138,18 @@ async function* bucketLines(
       yield name.bucket === COLUMNS_BUCKET ? { ...line, kind: 'settings' } : line;
     }
   }
-  for (const bucket of names.filter((name) => name !== PARTS_BUCKET)) {
-    const own = settings.get(bucket);
-    const quota = quotas.get(bucket) ?? [];
-    if (quota.length > 0) yield* partsSettings.splice(0);
-    const related = [...quota, ...(isTeam ? [] : await identity.ofBucket(bucket))];
+  function* firstLines(
+    bucket: string,
+    own?: BucketSettings,
+    related: readonly RelatedKey[] = [],
+  ): Generator<ExportLine> {
+    if (related.some((one) => one.bucket === PARTS_BUCKET)) yield* partsSettings.splice(0);
     if (own !== undefined || related.length > 0)
       yield { text: withRelated(settingsLine(bucket, own ?? DEFAULT_SETTINGS), related), kind: 'settings' };
+  }
+  for (const bucket of names.filter((name) => name !== PARTS_BUCKET)) {
+    const aliases = isTeam ? [] : await identity.readAliases();
+    yield* firstLines(bucket, settings.get(bucket), [...(properties.get(bucket) ?? []), ...aliases]);
     for await (const { key, found } of everyKey(engine, {
       bucket,
       ...(bucket === COUNTS_BUCKET ? await ledgerListing(engine) : { withDeleted: true }),
@@ -165,27 +170,42 @@ async function* bucketLines(
   }
   const begun = new Set(names);
   for await (const { name, found } of notes.catchUp()) {
-    if (!begun.has(name.bucket)) yield* furtherBucket(engine, name.bucket);
-    begun.add(name.bucket);
+    const { bucket } = name;
+    // Notes have moved to a further bucket during the export, so the earlier lines may lack its properties.
+    if (!begun.has(bucket)) {
+      const own = engine.bucketsWithSettings().find((one) => one.bucket === bucket)?.settings;
+      const late = await readProperties(engine, { names: [bucket], settings, isTeam: false });
+      const lines = firstLines(bucket, own, late.properties.get(bucket));
+      yield* withSchema(engine, bucket, engine.bucketSettings(COLUMNS_BUCKET), lines);
+    }
+    begun.add(bucket);
     yield* streamKeyLines(name, await identity.addRecordOrigins(name, found, true));
   }
 }
 
-/** The keys with the buckets' file quotas. Each has few owners, and their absence must not prevent a backup. */
-async function readQuotas(
+/** Reads the properties that belong in each bucket's `related`. */
+async function readProperties(
   engine: Engine,
-  buckets: readonly string[],
-): Promise<Pick<Buckets, 'quotas'> & { readonly isComplete: boolean }> {
-  const quotas = new Map<string, readonly RelatedKey[]>();
+  { names, settings, isTeam }: Omit<Buckets, 'properties'>,
+): Promise<Pick<Buckets, 'properties'> & { readonly isComplete: boolean }> {
+  const properties = new Map<string, RelatedKey[]>(names.map((name) => [name, []]));
   const keys = openKeys(engine);
   let isComplete = true;
-  for (const bucket of buckets.filter((name) => !isInternalBucket(name))) {
-    const name = { bucket: PARTS_BUCKET, key: quotaKey(bucket) };
-    const found = await unlessUnreachable(keys.export(name));
-    isComplete &&= found !== undefined && engine.ownersOf(name.bucket, name.key).length > 0;
-    if (found?.siblings.some(isLive) === true) quotas.set(bucket, [{ ...name, ...found }]);
-  }
-  return { quotas, isComplete };
+  for (const [folder, related] of properties)
+    for (const [bucket, { backup, key }] of Object.entries(FOLDER_PROPERTIES)) {
+      if (!settings.has(bucket)) continue;
+      const name = { bucket, key: key?.(folder) ?? folder };
+      if (backup === 'alwaysRelated' && !isInternalBucket(folder)) {
+        // The key has few owners, and their absence must not prevent a backup.
+        const found = await unlessUnreachable(keys.export(name));
+        isComplete &&= found !== undefined && engine.ownersOf(bucket, name.key).length > 0;
+        if (found?.siblings.some(isLive) === true) related.push({ ...name, ...found });
+      } else if (backup === 'related' && !isTeam) {
+        const found = await keys.export(name);
+        if (found.siblings.length > 0) related.push({ ...name, ...found });
+      }
+    }
+  return { properties, isComplete };
 }
 
 /**
@@ -194,13 +214,6 @@ async function readQuotas(
  */
 async function ledgerListing(engine: Engine): Promise<{ readonly withDeleted: false; readonly isHere: boolean }> {
   return { withDeleted: false, isHere: await fetchMissed(engine, COUNTS_BUCKET) };
-}
-
-/** The settings and columns of a bucket that notes have moved to during the export. */
-function furtherBucket(engine: Engine, bucket: string): AsyncGenerator<ExportLine, void> {
-  const own = engine.bucketsWithSettings().filter((one) => one.bucket === bucket);
-  const lines = own.map(({ settings }): ExportLine => ({ text: settingsLine(bucket, settings), kind: 'settings' }));
-  return withSchema(engine, bucket, engine.bucketSettings(COLUMNS_BUCKET), lines);
 }
 
 /**

@@ -25,7 +25,7 @@ import { BackupRecords } from '../../data/moves/backups/backed-up.ts';
 import { restoreSuperseded, type RestoreSupersededInit } from './restore-superseded.ts';
 import { type Defer, importKey } from './key-import.ts';
 import { restoreComment, isComment, isOfDeparted } from './restored-comments.ts';
-import { journalingTitle } from './restored-titles.ts';
+import { propertyIn } from '../../data/folder-properties/properties.ts';
 import { noteMove } from './restored-links.ts';
 import type { Files } from '../../data/files/files.ts';
 import { isFollowedIn, movePortsOf, withHiddenContexts } from '../../data/moves/ports.ts';
@@ -40,7 +40,7 @@ import { NewKeys } from '../../base/engine/new-keys.ts';
 import { expectWithRetry } from '../../base/engine/backoff.ts';
 import { importRecord } from './record-line.ts';
 import { toUtf8 } from '../../base/formats/utf8-body.ts';
-import { internalBucket, TITLES_BUCKET } from '../../base/formats/internal-buckets.ts';
+import { internalBucket } from '../../base/formats/internal-buckets.ts';
 import { inBatches } from '../../base/engine/batches.ts';
 import { STOPPED } from '../../base/runtime/job.ts';
 import type { UndoJournal } from '../../data/undo/journal.ts';
@@ -314,8 +314,10 @@ class ImportRun {
     try {
       const { journal } = this.#choice;
       const write = (): Promise<void> => this.#write(line, asked, isNew);
-      const isTitle = asked.kind === 'import' && asked.bucket === TITLES_BUCKET;
-      await (isTitle && journal ? journalingTitle(this.#engine, journal, asked.key, write) : write());
+      const undo = propertyIn(asked.bucket)?.undo;
+      await (asked.kind === 'import' && undo && journal
+        ? undo.record(this.#engine, journal, asked.key, write)
+        : write());
       // Reset the outage timer only if this line had to wait. Other lines may have different owners, so their success
       // does not prove that the offline devices are back.
       if (hasWaited) this.#silentMs = undefined;

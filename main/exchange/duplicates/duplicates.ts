@@ -3,14 +3,13 @@ import * as v from 'valibot';
 import { createImportUndoId } from '../../../p2p/write-id.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { Params } from '../../contract/index.ts';
-import type { Engine } from '../../base/engine/engine.ts';
-import { execute } from '../../base/engine/outcomes.ts';
 import { type Failures, PROGRESS, reported, withFailures } from '../../base/runtime/job-progress.ts';
 import type { Job } from '../../base/runtime/job.ts';
 import type { Jobs } from '../../base/runtime/jobs.ts';
 import { hasNoLiveKeys, isKnownEmpty, isNewBucket } from '../../data/columns/contents.ts';
 import { readSchema } from '../../data/columns/schemas.ts';
 import type { Files } from '../../data/files/files.ts';
+import { copyProperties, type PropertyPorts } from '../../data/folder-properties/properties.ts';
 import { findFolder, type FindPorts } from '../../data/folders/find-folder.ts';
 import { keepFolder, MADE_NAME_BYTES_MAX } from '../../data/folders/made-folders.ts';
 import { initializeTitle, readTitle } from '../../data/folders/titles.ts';
@@ -21,19 +20,13 @@ import type { ImportTeam } from '../imports/ports.ts';
 import type { Item } from '../imports/reader.ts';
 import type { ImportState } from '../imports/record.ts';
 import { NO_IMPORT_TALLY } from '../imports/tally.ts';
-import type { SearchSwitches } from '../../data/search/switches.ts';
 
 export interface Duplicates {
   /** Returns the job's id. @throws ApiError `NOT_FOUND`, `KEY_EXISTS`, `OVERLOADED`. */
   start(params: Params<'duplicateFolder'>): Promise<string>;
 }
 
-type DuplicateTeam = ImportTeam &
-  FindPorts & {
-    readonly engine: Engine;
-    readonly files: Pick<Files, 'read'>;
-    readonly switches: Pick<SearchSwitches, 'inherit'>;
-  };
+type DuplicateTeam = ImportTeam & FindPorts & PropertyPorts & { readonly files: Pick<Files, 'read'> };
 
 interface State extends ImportState {
   readonly source: string;
@@ -129,16 +122,10 @@ async function* readItems({ engine, files }: DuplicateTeam, job: Job<State>): As
 }
 
 /** Repeating it after an interruption does no harm. */
-async function createFolder(
-  { engine, level, switches }: DuplicateTeam,
-  { source, bucket, title }: State,
-): Promise<void> {
+async function createFolder(team: DuplicateTeam, { source, bucket, title }: State): Promise<void> {
+  const { engine, level } = team;
   if (title !== bucket && (await level.reach('titles')))
     await initializeTitle(engine, { bucket, title, formerTitles: [] });
-  if (await isNewBucket(engine, bucket)) {
-    await switches.inherit(source, bucket);
-    const settings = engine.bucketSettings(source);
-    await execute(engine, { kind: 'import-bucket', bucket, settings, dryRun: false }, 'bucket-imported');
-  }
+  if (await isNewBucket(engine, bucket)) await copyProperties(team, source, bucket, 'duplicate');
   await keepFolder(engine, bucket, true);
 }

@@ -221,13 +221,13 @@ async function startJobs(scope: Scope, parts: WithRecords, backups: BackupSource
   });
   const movePorts = { ...device, engine, portsOf, links };
   const forwarder = await Forwarder.open(scope, { ...movePorts, search, moves: folderMoves, level });
+  const propertyPorts = { switches, quotas: files.folders };
   const bulk = await startBulk(scope, {
     ...movePorts,
     jobs,
     folderMoves,
     forwarder,
-    switches,
-    quotas: files.folders,
+    ...propertyPorts,
     onUnrecorded: (folder) => local.folderMoved(folder),
   });
   const expiry = { ...device, engine, links };
@@ -245,7 +245,7 @@ async function startJobs(scope: Scope, parts: WithRecords, backups: BackupSource
     teamId: device.team,
   });
   const imports = await startImports(jobs, { ...undoPorts, self: device.self });
-  const duplicates = await openDuplicates(jobs, { ...undoPorts, folderMoves, switches, self: device.self });
+  const duplicates = await openDuplicates(jobs, { ...undoPorts, ...propertyPorts, folderMoves, self: device.self });
   const folderExports = await startFolderExports(jobs, { engine: withLocalCopies, files, level });
   const exchange = { sheets, backupRestores, imports, duplicates, folderExports };
   return { ...exchange, jobs, forwarder, bulk, expiry, tableChanges, choiceRenames, keepBothJobs, restores };

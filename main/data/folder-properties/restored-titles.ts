@@ -1,9 +1,9 @@
 /** Lets an undo give a folder back the title that a restore has replaced. */
 import * as v from 'valibot';
 import type { Engine } from '../../base/engine/engine.ts';
-import { isKnownEmpty } from '../../data/columns/contents.ts';
-import { readTitle, setTitle } from '../../data/folders/titles.ts';
-import type { UndoJournal } from '../../data/undo/journal.ts';
+import { isKnownEmpty } from '../columns/contents.ts';
+import { readTitle, setTitle } from '../folders/titles.ts';
+import type { UndoJournal } from '../undo/journal.ts';
 
 const RENAME = v.object({ bucket: v.string(), before: v.string(), after: v.string() });
 
