@@ -6,6 +6,7 @@ import { test, type TestContext } from 'node:test';
 import type { Params, SheetReport } from '../../main/contract/index.ts';
 import { importSheet, type SheetImport } from '../../main/exchange/sheets/index.ts';
 import { TIMEOUT } from '../patience.ts';
+import { untar } from '../untar.ts';
 import { type Device, formTeam } from './virtual-team.ts';
 
 type Options = Partial<Params<'openSheetImport'>>;
@@ -69,11 +70,7 @@ async function alone(t: TestContext) {
       }),
     );
   /** Kills the member at its first write, and returns the id of the resumed job. */
-  const interrupted = async (
-    csv: string | Buffer,
-    options?: Options,
-    whileDown?: (id: string) => Promise<void>,
-  ): Promise<string> => {
+  const interrupted = async (csv: string, options?: Options): Promise<string> => {
     const crashed = Promise.withResolvers<void>();
     let crash: Promise<void> | undefined;
     ada.member.dispatch.onEvent((event) => {
@@ -81,7 +78,6 @@ async function alone(t: TestContext) {
     });
     const id = await start(ada, csv, options);
     await team.run(crashed.promise);
-    await whileDown?.(id);
     await ada.start();
     return id;
   };
@@ -345,12 +341,20 @@ test('the slash of a new title makes no folder, as when it is typed', TIMEOUT, a
 
 // @tier ci
 test('a job of 0.7 resumes with the heading row that it began with', TIMEOUT, async (t) => {
-  const { ada, interrupted } = await alone(t);
-  const resumed = await interrupted(WORKBOOK, { sheet: 'Table' }, async (id) => {
-    const path = join(ada.dataDir, 'jobs', 'sheet-import', id, 'job.json');
-    const saved = JSON.parse(await readFile(path, 'utf8')) as { state: Values };
-    await writeFile(path, JSON.stringify({ ...saved, format: 4, state: { ...saved.state, readsMarkup: undefined } }));
+  const { ada } = await alone(t);
+  const team = ada.member.dispatch.engine().teamId;
+  await ada.stop();
+  // 0.7 was killed after it had journaled the rows of the sheet `Table`. Only the job's team is replaced here.
+  await untar(join(import.meta.dirname, '../fixtures/sheet-job-b900e349.tar.gz'), ada.dataDir);
+  const id = '3dfa8fae74e5f449';
+  const path = join(ada.dataDir, 'jobs', 'sheet-import', id, 'job.json');
+  await writeFile(path, JSON.stringify({ ...(JSON.parse(await readFile(path, 'utf8')) as Values), team }));
+  await ada.start();
+  assert.partialDeepStrictEqual(await reportOf(ada, id), { headerRow: 1, rows: 3, added: 3, failed: 0 });
+  assert.deepEqual(await records(ada), {
+    Name: { 'Department:': 'Name', Sales: 'Role', 'Updated by:': 'Room', Ana: 'Mail' },
+    Ben: { 'Department:': 'Ben', Sales: 'Lead', 'Updated by:': 'A1', Ana: 'ben@example.com' },
+    Cy: { 'Department:': 'Cy', Sales: 'Rep', 'Updated by:': 'A2', Ana: 'cy@example.com' },
   });
-  assert.partialDeepStrictEqual(await reportOf(ada, resumed), { headerRow: 1, rows: 3 });
   assert.equal((await take(ada, WORKBOOK, { sheet: 'Table', dryRun: true })).headerRow, 3);
 });

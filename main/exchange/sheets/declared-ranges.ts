@@ -1,6 +1,15 @@
 /** Finds headings and further lists by the tables and filters that a workbook declares. */
 import { isEmpty } from '../../shared/fields/cell.ts';
-import { columnName, filledIn, lastHeadingRow, mayBeDataRow, mayBeHeadings, namesColumns } from './heading.ts';
+import {
+  columnName,
+  filledIn,
+  isFull,
+  isLabelRow,
+  lastHeadingRow,
+  mayBeDataRow,
+  mayBeHeadings,
+  namesColumns,
+} from './heading.ts';
 import type { DeclaredRange, Sheet, TableRow } from './sheet.ts';
 
 /** The heading row of the sheet's only range, if the range spans every column that its rows fill. */
@@ -22,6 +31,31 @@ export function declaredHeading({ rows, columns, ranges = [] }: Sheet, used: rea
   // A filter can be set on a row of data. The headings of a table are always text.
   const isText = head.cells.every((cell) => cell === null || typeof cell === 'string');
   return !isText && mayBeDataRow(head, data, used) ? undefined : lastHeadingRow(head, rows);
+}
+
+/** Whether full rows run without a gap from the detected headings down to `declared`, which is then a row of data. */
+export function isInsideList(
+  declared: TableRow,
+  detected: TableRow,
+  rows: readonly TableRow[],
+  used: readonly number[],
+): boolean {
+  const run = rows.slice(rows.indexOf(detected), rows.indexOf(declared));
+  return (
+    run.length === declared.number - detected.number && !isLabelRow(detected) && run.every((row) => isFull(row, used))
+  );
+}
+
+/** The first row that the sheet's only range leaves out, although it is neither a title nor a row of labels. */
+export function skippedRecord(
+  { rows, ranges: [range] = [] }: Sheet,
+  head: TableRow,
+  detected: TableRow | undefined,
+): TableRow | undefined {
+  const widthMin = Math.min(2, widthOf(head));
+  return rows
+    .filter(({ number }) => number >= (detected?.number ?? 0) && number < (range?.first.row ?? 0))
+    .find((row) => widthOf(row) >= widthMin && !isLabelRow(row));
 }
 
 /** The first declared heading row, if the table begins at none of them. A title does not count. */

@@ -105,9 +105,7 @@ export function headingBelowLabels(
 ): TableRow | undefined {
   const at = below
     .slice(0, HEAD_ROWS_MAX)
-    .findIndex(
-      (row) => filledIn(row, used).length >= HEAD_SHARE * used.length && mayBeHeadings(row) && !isLabelRow(row),
-    );
+    .findIndex((row) => isFull(row, used) && mayBeHeadings(row) && !isLabelRow(row));
   const later = below[at];
   if (later === undefined || isLabelRow(head)) return later;
   const isApart = at === 0 && later.number > head.number + 1;
@@ -115,8 +113,13 @@ export function headingBelowLabels(
   return isApart && (hasLabel || namesColumns(later, below.slice(1), used)) ? later : undefined;
 }
 
+/** Whether the row fills most columns. */
+export function isFull(row: TableRow, used: readonly number[]): boolean {
+  return filledIn(row, used).length >= HEAD_SHARE * used.length;
+}
+
 /** Whether the row has values, and each follows a label. */
-function isLabelRow({ cells }: TableRow): boolean {
+export function isLabelRow({ cells }: TableRow): boolean {
   const labels = cells.filter((cell) => !isEmpty(cell)).map((cell) => LABEL.test(cellToText(cell)));
   return labels.includes(false) && labels.every((isLabel, at) => isLabel || labels[at - 1] === true);
 }

@@ -7,7 +7,7 @@ import type { ReadSibling } from '../../../p2p/index.ts';
 import { type Cell, cellToText } from '../../shared/fields/cell.ts';
 import type { Hashes } from '../import-bases/bases.ts';
 import { decodeFields, encodeFields, fieldHash } from '../import-bases/field-hashes.ts';
-import { differingColumns, importedText, storedCell } from './record-row.ts';
+import { importedText, matchesRecord, storedCell } from './record-row.ts';
 import type { Column } from './table.ts';
 
 /** Stands for a field in a base, whose value is the id of the imported export. No column has an empty name. */
@@ -32,9 +32,7 @@ export class ImportedRow {
   matchesValue(values: readonly ReadSibling[]): boolean {
     const plain = this.#columns.filter(({ spec }) => spec?.kind !== 'link');
     const columns = plain.length > 0 ? plain : this.#columns;
-    return values.some(
-      ({ value = [] }) => differingColumns(Buffer.from(value).toString(), columns, this.#cells)?.length === 0,
-    );
+    return values.some(({ value = [] }) => matchesRecord(Buffer.from(value).toString(), columns, this.#cells));
   }
 
   /**

@@ -27,7 +27,7 @@ import { keyRows, type KeyedTable } from './row-keys.ts';
 import { normalizedNamesForReport, normalizedNames, withMatchedKeys, type NormalizedName } from './normalized-names.ts';
 import { KEY_COLUMN, REPORTED_ROWS_MAX, type Rows, type Sheet, type TableRow } from './sheet.ts';
 import type { Column, Table } from './table.ts';
-import { type Layout, type LayoutOptions, readLayout } from './layout.ts';
+import { type Layout, type LayoutOptions, rangeWarnings, readLayout } from './layout.ts';
 import { readWorkbookInWorker } from './workbook-thread.ts';
 import { writeCsv } from './write-csv.ts';
 import { writeWorkbook } from './xlsx/write-workbook.ts';
@@ -169,6 +169,7 @@ export async function importSheet(engine: Engine, bytes: Uint8Array, request: Sh
   const ofColumns = asExport.ambiguousCells?.addWarnings(ofWritten, report.ambiguous) ?? ofWritten;
   // A change of `mW` to `MW` writes nothing, and needs its warning all the same.
   const warnings = warningsOf(sheet, layout, report, [
+    ...rangeWarnings(sheet, layout.table, folder.fields),
     ...ofColumns,
     ...plan.choiceWarnings,
     ...withoutReported(displayed.warnings, report),

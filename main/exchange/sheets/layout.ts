@@ -3,8 +3,8 @@ import type { Phrase } from '../../contract/phrase.ts';
 import type { QuotedRowsChoice, SheetWarning, TotalRowChoice } from '../../contract/exchange/sheet-report.ts';
 import { isEmpty } from '../../shared/fields/cell.ts';
 import { t } from '../../shared/messages/sheets.ts';
-import { secondList, unusedHeading } from './declared-ranges.ts';
-import { headingBelowLabels, laterHeading, mayBeDataRow } from './heading.ts';
+import { secondList, skippedRecord, unusedHeading } from './declared-ranges.ts';
+import { columnName, headingBelowLabels, laterHeading, mayBeDataRow } from './heading.ts';
 import { renamedKeyColumn } from './row-ids.ts';
 import { KEY_COLUMN, type Sheet } from './sheet.ts';
 import { readSheetTable, type Table, type TableOptions } from './table.ts';
@@ -54,6 +54,30 @@ export async function readLayout(sheet: Sheet, options: LayoutOptions): Promise<
     ...(total !== undefined && choice === undefined ? [warning(total.row, 'TOTAL_ROW', t.phrase('mayBeTotal'))] : []),
   ];
   return { table, isNamed, total, warnings };
+}
+
+/**
+ * Warns if a declared range overrules the detected heading row, and so adds a second set of columns or leaves out records.
+ * @param fields The fields of the folder's records.
+ */
+export function rangeWarnings(
+  sheet: Sheet,
+  { head, detected }: Table,
+  fields: ReadonlySet<string> | undefined,
+): readonly SheetWarning[] {
+  if (head === undefined || head === detected) return [];
+  const headings = new Set(head.cells.map(columnName));
+  const names = detected?.cells.map(columnName).filter((name) => name !== '' && !headings.has(name)) ?? [];
+  // The value beside a label may have changed since the last import.
+  const isKnown = names.length > 0 && 2 * names.filter((name) => fields?.has(name) === true).length >= names.length;
+  const values = { row: String(head.number) };
+  const skipped = skippedRecord(sheet, head, detected);
+  return [
+    ...(detected !== undefined && isKnown
+      ? [warning(detected.number, 'HEADING_ROW', t.phrase('earlierHeadings', values))]
+      : []),
+    ...(skipped === undefined ? [] : [warning(skipped.number, 'HEADING_ROW', t.phrase('aboveRange', values))]),
+  ];
 }
 
 function textWarnings(

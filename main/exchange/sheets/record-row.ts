@@ -140,6 +140,17 @@ export function differingColumns(
   );
 }
 
+/** Whether the row equals the record, apart from units and leading zeros that an earlier import dropped. */
+export function matchesRecord(text: string, columns: readonly Column[], cells: readonly Cell[]): boolean {
+  return differingColumns(text, columns, cells)?.every((column) => hasBareNumber(text, column, cells)) === true;
+}
+
+/** Whether the record has the number behind the cell's displayed text: 5 for `5 kg`. */
+export function hasBareNumber(text: string, column: Column, cells: readonly Cell[]): boolean {
+  const number = column.storedNumbers?.get(cellToText(cells[column.index]));
+  return number !== undefined && number === cellToText(storedCell(text, column));
+}
+
 /** The cell of a record's field, or `undefined` if the record lacks the field. */
 export function storedCell(text: string, column: Column): Cell | undefined {
   const members = membersIn(text);
@@ -207,9 +218,7 @@ function isEquivalent(node: SourceNode | undefined, text: string, cell: Cell | u
   if (node?.kind === 'boolean' && !node.flag && valueLike(node, cell, column) === false) return true;
   if (isEmpty(cell)) return cellToText(stored) === cellToText(cell) || isEmpty(stored);
   if (cellToText(stored) === cellToText(cell)) return true;
-  if (node === undefined) return false;
-  const number = column.storedNumbers?.get(cellToText(cell));
-  if (number !== undefined) return cellToText(stored) === number;
+  if (node === undefined || column.storedNumbers?.has(cellToText(cell)) === true) return false;
   const cellText = cellToText(cell).trim();
   if (node.kind === 'boolean') return (booleanOf(cellText) ?? valueOf(cell, column)) === node.flag;
   if (node.kind === 'number') return isNumberShown(node.value, cell, column);

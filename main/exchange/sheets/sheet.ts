@@ -22,6 +22,10 @@ export interface UnitFormat {
   readonly after: string;
   readonly isGrouped: boolean;
   readonly decimals: number;
+  /** How many times the displayed number is divided by 1,000. */
+  readonly thousands?: number;
+  /** The format of negative numbers, if its own text marks them: `5 Cr` beside `5 Dr`. */
+  readonly negative?: UnitFormat;
   /** The ISO 4217 code, if the workbook says which currency its symbol means. */
   readonly currency?: string | undefined;
 }

@@ -8,7 +8,7 @@ import type { ColumnSpec, DeclaredKind } from '../../contract/index.ts';
 import type { EditedCellChoices } from '../../contract/exchange/sheet-report.ts';
 import { readingKind } from './columns/declared-cells.ts';
 import { createYielder } from '../../base/engine/backoff.ts';
-import { declaredHeading } from './declared-ranges.ts';
+import { declaredHeading, isInsideList } from './declared-ranges.ts';
 import { columnName, detectHeadingRow, rowsAbove } from './heading.ts';
 import {
   parseDateToIso,
@@ -43,7 +43,7 @@ export interface Column extends CellNotation, Partial<Omit<SpelledNumbers, 'deci
   readonly isStrict?: true;
   /** The number of decimals to which a new record's number is padded, as in the file. */
   readonly decimals?: number;
-  /** The workbook's number for each cell that is read as its displayed text. A field with that number is unchanged. */
+  /** The workbook's number for each cell that is read as its displayed text. Rows are matched by that number. */
   readonly storedNumbers?: ReadonlyMap<string, string>;
 
   /** The index into a row's cells. */
@@ -66,6 +66,8 @@ export interface Table {
   readonly rows: readonly TableRow[];
   /** `undefined` if the table has no headings. */
   readonly head: TableRow | undefined;
+  /** The heading row that detection finds. It differs from `head` if a declared range decides. */
+  readonly detected?: TableRow | undefined;
   /** The numbers of the rows above the heading row that have more than one filled cell. */
   readonly above: readonly number[];
   /** Present if the file has a column of row ids. `titles` is the column that its heading names. */
@@ -98,10 +100,11 @@ export interface TableOptions {
 /** @throws ApiError `BAD_REQUEST` if the chosen heading row is empty. */
 export async function readSheetTable(sheet: Sheet, options: TableOptions = {}): Promise<Table> {
   const filled = sheet.rows.filter(({ cells }) => !cells.every(isEmpty));
-  const head =
-    options.headerRow === undefined
+  const chosen = options.headerRow === undefined ? undefined : chosenHeadingRow(filled, options.headerRow);
+  const { head, detected } =
+    options.headerRow === undefined && options.hasHeadings !== false
       ? await findHeadingRow({ ...sheet, rows: filled }, options)
-      : chosenHeadingRow(filled, options.headerRow);
+      : { head: chosen, detected: chosen };
   const headAt = head === undefined ? -1 : filled.indexOf(head);
   const rows = filled.slice(headAt + 1);
   const used = await usedColumns(filled.slice(Math.max(0, headAt)));
@@ -124,19 +127,22 @@ export async function readSheetTable(sheet: Sheet, options: TableOptions = {}): 
       ...detectFormat(rows, index, sheet.isTyped, options.choices?.get(name)),
     });
   }
-  return { columns, rows, head, above: rowsAbove(head, filled).map(({ number }) => number) };
+  return { columns, rows, head, detected, above: rowsAbove(head, filled).map(({ number }) => number) };
 }
 
-async function findHeadingRow(sheet: Sheet, { hasHeadings, keyColumn }: TableOptions): Promise<TableRow | undefined> {
-  if (hasHeadings === false) return undefined;
+async function findHeadingRow(
+  sheet: Sheet,
+  { hasHeadings, keyColumn }: TableOptions,
+): Promise<Pick<Table, 'head' | 'detected'>> {
   const { rows, columns } = sheet;
   const used = await usedColumns(rows);
   const detected = detectHeadingRow(rows, used, { hasHeadings: hasHeadings === true, wanted: keyColumn, columns });
   const declared = declaredHeading(sheet, used);
-  if (declared === undefined || detected === undefined) return declared ?? detected;
+  if (declared === undefined || detected === undefined) return { head: declared ?? detected, detected };
   const hasKey = ({ cells }: TableRow): boolean => cells.some((cell) => columnName(cell) === (keyColumn ?? KEY_COLUMN));
   // A filter on the whole sheet begins at its title. A row that names the key column determines the records' keys.
-  return declared.number < detected.number || (hasKey(detected) && !hasKey(declared)) ? detected : declared;
+  const keepsDetected = declared.number < detected.number || (hasKey(detected) && !hasKey(declared));
+  return { head: keepsDetected || isInsideList(declared, detected, rows, used) ? detected : declared, detected };
 }
 
 function chosenHeadingRow(rows: readonly TableRow[], headerRow: number): TableRow | undefined {

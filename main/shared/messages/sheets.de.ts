@@ -140,6 +140,10 @@ export default {
       'Hier scheint eine zweite Liste zu beginnen. Ihre Zeilen werden in dieselbe Tabelle importiert. Auf einem eigenen Blatt lässt sie sich getrennt importieren.',
     declaredHeadings:
       'In dieser Zeile beginnt eine Tabelle oder ein Filter der Arbeitsmappe, aber sie wird nicht für die Überschriften verwendet.',
+    earlierHeadings:
+      'Diese Zeile passt zu den vorhandenen Spalten, aber die Überschriften stammen aus Zeile { $row }. Dadurch können Spalten hinzukommen.',
+    aboveRange:
+      'Diese Zeile scheint zu einer Liste zu gehören, wird aber nicht importiert, weil die Tabelle oder der Filter der Arbeitsmappe in Zeile { $row } beginnt.',
     mayBeRecord: 'Diese Zeile wird für die Überschriften verwendet, sieht aber wie eine Datenzeile aus.',
     mayBeTotal: 'Diese Zeile sieht wie eine Summe aus, wird aber als Datenzeile importiert und in Summen mitgezählt.',
     quotedRow: 'Diese ganze Zeile steht in Anführungszeichen und wird deshalb als eine Zelle gelesen.',

@@ -119,6 +119,10 @@ export const t = translator('sheets', {
   secondList:
     'A second list seems to start here, and its rows are added to the same table. To import it separately, move it to its own sheet.',
   declaredHeadings: 'A table or filter in the workbook starts in this row, but it isn’t used as the header row.',
+  earlierHeadings:
+    'This row matches the existing columns, but row { $row } is used as the header row, which may add columns.',
+  aboveRange:
+    'This row looks like part of a list but isn’t imported, because the workbook’s table or filter starts in row { $row }.',
   mayBeRecord: 'This row is used as the header row but looks like data.',
   mayBeTotal: 'This row looks like a total but is imported as data, so sums will include it.',
   quotedRow: 'This whole row is in quotes, so it is read as one cell.',

@@ -17,7 +17,7 @@ import type { KeyName } from '../../../contract/index.ts';
 import { encodeValue } from '../../../base/formats/values.ts';
 import type { MovePorts } from '../../../data/moves/ports.ts';
 import { historyAcrossMoves } from '../../import-bases/ancestry.ts';
-import { differingColumns } from '../record-row.ts';
+import { differingColumns, matchesRecord } from '../record-row.ts';
 import type { Cell } from '../../../shared/fields/cell.ts';
 import type { Column } from '../table.ts';
 import type { Keys } from '../../../base/engine/keys.ts';
@@ -53,7 +53,7 @@ export async function matchesDeleted(
   const versions = history.siblings.some(isUndo) ? [] : history.versions;
   return versions.some(({ value }) => {
     const earlier = value && encodeValue(value);
-    return earlier?.encoding === 'utf8' && differingColumns(earlier.value, columns, cells)?.length === 0;
+    return earlier?.encoding === 'utf8' && matchesRecord(earlier.value, columns, cells);
   });
 }
 

@@ -117,15 +117,17 @@ function findMixed(cells: readonly Displayed[]): Finding | undefined {
   return codes[0] && { texts: codes, example: codes[0] };
 }
 
-/** Unlike the spreadsheet, it never rounds, and always shows a minus. */
+/** Unlike the spreadsheet, it never rounds, and shows a minus where only a colour marks a negative number. */
 function textOf({ number, display }: Displayed): string {
   if (typeof display === 'string') return display;
-  const { before, after, decimals, isGrouped } = display;
+  const negative = number < 0 ? display.negative : undefined;
+  const { before, after, decimals, isGrouped, thousands = 0 } = negative ?? display;
+  const scaled = number / 1000 ** thousands;
   // Spreadsheets keep 15 digits; the rest is floating-point error.
-  const size = Math.abs(Number.isInteger(number) ? number : Number(number.toPrecision(15)));
+  const size = Math.abs(Number.isInteger(scaled) ? scaled : Number(scaled.toPrecision(15)));
   const digits = withDecimals(size, decimals);
   const grouped = isGrouped ? digits.replace(/^\d+/, (whole) => whole.replace(/\B(?=(?:\d{3})+$)/g, ',')) : digits;
-  return `${number < 0 ? '-' : ''}${before}${grouped}${after}`;
+  return `${number < 0 && negative === undefined ? '-' : ''}${before}${grouped}${after}`;
 }
 
 function warningsOf(

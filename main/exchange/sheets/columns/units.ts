@@ -2,7 +2,7 @@
  * Compares the currencies and units of number formats.
  *
  *     same         € and EUR     $ and CAD          kg and kg.
- *     doubtful     Fr. and CHF   ¥ of China and JPY   day and days
+ *     doubtful     Fr. and CHF   ¥ of China and JPY   pcs and Stk
  *     different    ¥ and EUR     kg and EUR         kg and g
  */
 import type { UnitFormat } from '../sheet.ts';
@@ -18,13 +18,22 @@ export interface Unit {
 
 export type UnitMatch = 'same' | 'doubtful' | 'different';
 
-/** Any other word may be a local name of a currency, or a remark such as "net". */
-const MEASURE = /^(?:[mk]?g|t|lbs?|oz|[mck]?m[23]?|mi|[mc]?l|min|h|hrs?|k?Wh?|pcs|Stk|Stück)$/i;
-/** Shorter names are symbols, and `m` is no abbreviation of `mm`. */
-const WORD_CHARS_MIN = 3;
+/** Any other word may be a translation, a local name of a currency, or a remark such as "net". */
+const MEASURE =
+  /^(?:[μmk]?g|t|lbs?|oz|[μmck]?m[23]?|ft|yd|mi|[μmcdh]?l|gal|m?s|min|h|hrs?|days?|k?Wh?|pcs|Stk|Stück)$/i;
+/** The names in `MEASURE` that can mean the same. */
+const SYNONYMS = [/^lbs?$/i, /^(?:h|hrs?)$/i, /^days?$/i, /^(?:pcs|Stk|Stück)$/i, /^(?:m|min)$/i, /^mi?$/i];
+/** The symbols for thousands, millions and billions. */
+const MAGNITUDES = [/^(?:[kKMT]|Tsd\.?)$/, /^m(?:m|n|io\.?)?$/i, /^(?:bn?|G|Mrd\.?)$/i];
 
-export function unitOf({ before, after, currency }: UnitFormat): Unit {
-  const words = `${before} ${after}`.normalize('NFKC').match(/[\p{L}\p{Sc}\d]+/gu) ?? [];
+/** Whether the word only names the scale of its format: in `$5K` and `2M`, it means neither kyats nor metres. */
+export function isMagnitude(word: string, thousands: number): boolean {
+  return MAGNITUDES[thousands - 1]?.test(word) === true;
+}
+
+export function unitOf({ before, after, currency, thousands = 0 }: UnitFormat): Unit {
+  const all = `${before} ${after}`.normalize('NFKC').match(/[\p{L}\p{Sc}\d]+/gu) ?? [];
+  const words = all.filter((word) => !isMagnitude(word, thousands));
   // In `$5 CAD`, the code is more exact than the symbol.
   const [candidates = []] = words
     .map(possibleCurrencies)
@@ -44,15 +53,12 @@ export function unitOfCurrency(currency: string): Unit {
 export function compareUnits(one: Unit, other: Unit): UnitMatch {
   if (one.name === other.name || one.candidates.some((code) => other.candidates.includes(code)))
     return (one.currency ?? other.currency) === (other.currency ?? one.currency) ? 'same' : 'doubtful';
-  const [word, otherWord] = [one, other].filter(({ candidates }) => candidates.length === 0);
-  if (word === undefined) return 'different';
-  if (mayAbbreviate(one.name, other.name) || mayAbbreviate(other.name, one.name)) return 'doubtful';
-  return otherWord !== undefined || MEASURE.test(word.name) ? 'different' : 'doubtful';
+  const mayBeSame =
+    one.name.toLowerCase() === other.name.toLowerCase() ||
+    SYNONYMS.some((names) => names.test(one.name) && names.test(other.name));
+  return isKnown(one) && isKnown(other) && !mayBeSame ? 'different' : 'doubtful';
 }
 
-/** Whether `long` has the initial of `short`, and its other letters in order. */
-function mayAbbreviate(short: string, long: string): boolean {
-  const [letters, word] = [short.toLowerCase(), long.toLowerCase()];
-  if (word.length < WORD_CHARS_MIN || letters[0] !== word[0]) return letters === word;
-  return Array.from(word).reduce((found, letter) => found + Number(letters[found] === letter), 0) === letters.length;
+function isKnown({ name, candidates }: Unit): boolean {
+  return candidates.length > 0 || MEASURE.test(name);
 }

@@ -8,6 +8,8 @@ interface DataStyle {
   code: string;
   /** The style of the first condition, which formats positive numbers. */
   first?: string | undefined;
+  /** The style that formats negative numbers. */
+  negative?: string | undefined;
   /** The country of its currency symbol. */
   country?: string | undefined;
 }
@@ -75,8 +77,12 @@ export class Styles implements XmlVisitor {
 
   #openPart(name: string, attributes: Attributes): void {
     const style = this.#style;
-    if (name === 'map') style.first ??= attributes['style:apply-style-name'];
-    else if (name === 'currency-symbol') style.country = attributes['number:country'];
+    if (name === 'map') {
+      const { 'style:condition': condition, 'style:apply-style-name': applied } = attributes;
+      if (condition === 'value()>=0') style.negative = this.#name;
+      if (condition === 'value()<0' && style.first !== undefined) style.negative = applied;
+      style.first ??= applied;
+    } else if (name === 'currency-symbol') style.country = attributes['number:country'];
     else if (name === 'number') {
       this.#number = attributes;
       this.#embedded = new Map<number, string>();
@@ -95,7 +101,8 @@ export class Styles implements XmlVisitor {
     for (let step = 0; step < PARENTS_MAX && style?.data === undefined; step += 1)
       style = this.#cells.get(style?.parent ?? '');
     const data = this.#data.get(style?.data ?? '');
-    return (this.#data.get(data?.first ?? '') ?? data)?.code ?? '';
+    const sections = [this.#data.get(data?.first ?? '') ?? data, this.#data.get(data?.negative ?? '')];
+    return sections.flatMap((section) => section?.code ?? []).join(';');
   }
 }
 
@@ -115,11 +122,11 @@ function numberCode(attributes: Attributes, embedded: ReadonlyMap<number, string
     (attributes['number:grouping'] === 'true' ? '#,##' : zeros === 0 ? '#' : '') +
     digits +
     (places === 0 ? '' : `.${'0'.repeat(fixed).padEnd(places, '#')}`) +
-    (Number(attributes['number:display-factor']) > 1 ? ',' : '')
+    ','.repeat(digitsOf(Math.ceil(Math.log10(Number(attributes['number:display-factor'])) / 3)))
   );
 }
 
-function digitsOf(attribute: string | undefined): number {
+function digitsOf(attribute: string | number | undefined): number {
   return Math.min(DIGITS_MAX, Math.max(0, Math.trunc(Number(attribute)) || 0));
 }
 

@@ -2,6 +2,7 @@
 import * as numfmt from 'numfmt';
 import { currencyInLocale, currencyOf, signIn } from '../columns/currencies.ts';
 import type { AmountFormat, UnitFormat } from '../sheet.ts';
+import { isMagnitude } from '../columns/units.ts';
 import type { TimeFormat } from '../workbook/dates.ts';
 import type { Cell } from '../../../shared/fields/cell.ts';
 import type { GridCell } from '../workbook/grid.ts';
@@ -50,7 +51,7 @@ const LITERALS: readonly string[] = [
   numfmt.TOKEN_CHAR,
 ];
 
-const NOT_AMOUNTS: readonly string[] = [numfmt.TOKEN_PERCENT, numfmt.TOKEN_EXP, numfmt.TOKEN_SCALE];
+const NOT_AMOUNTS: readonly string[] = [numfmt.TOKEN_PERCENT, numfmt.TOKEN_EXP];
 const DIGITS: readonly string[] = [numfmt.TOKEN_ZERO, numfmt.TOKEN_HASH, numfmt.TOKEN_QMARK, numfmt.TOKEN_GENERAL];
 const DECIMALS_MAX = 15;
 
@@ -132,34 +133,70 @@ function codeFormat(tokens: Tokens): CodeFormat | undefined {
  * @param isCustom The currency of a built-in format is that of the reader's system, so it is unknown.
  */
 function numericFormat(code: string, all: Tokens, isCustom: boolean): NumberFormat {
-  const end = all.findIndex(({ type }) => type === numfmt.TOKEN_BREAK);
-  const tokens = end < 0 ? all : all.slice(0, end);
+  const tokens = firstSection(all);
   if (tokens.some(({ type }) => NOT_AMOUNTS.includes(type))) return undefined;
-  const point = tokens.findIndex(({ type }) => type === numfmt.TOKEN_POINT);
-  const fraction = point < 0 ? [] : tokens.slice(point + 1).map(({ type }) => type);
-  const isFixed = !fraction.includes(numfmt.TOKEN_HASH) && !fraction.includes(numfmt.TOKEN_QMARK);
-  const decimals = isFixed ? fraction.filter((type) => type === numfmt.TOKEN_ZERO).length : 0;
+  const unit = isCustom ? signedUnitFormat(all) : undefined;
+  // The decimals of a scaled number are not those of the stored one.
+  if (thousandsIn(tokens) > 0) return unit && { kind: 'amount', unit };
+  const decimals = fixedDecimals(tokens);
   const sign = isCustom ? signIn(tokens.map((token) => literalOf(token) ?? ' ').join('')) : undefined;
-  const unit = isCustom ? unitFormat(tokens, Math.min(decimals, DECIMALS_MAX)) : undefined;
   const currency = sign && (unit?.currency ?? currencyOf(sign));
   const amount = { ...(decimals > 0 && decimals <= DECIMALS_MAX && { decimals }), ...(currency && { currency }) };
   if (Object.keys(amount).length > 0) return { kind: 'amount', amount, unit };
   return { kind: 'amount', unit, ...(isMask(tokens) && { mask: code }) };
 }
 
-function unitFormat(tokens: Tokens, decimals: number): UnitFormat | undefined {
+function firstSection(tokens: Tokens): Tokens {
+  const end = tokens.findIndex(({ type }) => type === numfmt.TOKEN_BREAK);
+  return end < 0 ? tokens : tokens.slice(0, end);
+}
+
+function fixedDecimals(tokens: Tokens): number {
+  const point = tokens.findIndex(({ type }) => type === numfmt.TOKEN_POINT);
+  const fraction = point < 0 ? [] : tokens.slice(point + 1).map(({ type }) => type);
+  const isFixed = !fraction.includes(numfmt.TOKEN_HASH) && !fraction.includes(numfmt.TOKEN_QMARK);
+  return isFixed ? fraction.filter((type) => type === numfmt.TOKEN_ZERO).length : 0;
+}
+
+function thousandsIn(tokens: Tokens): number {
+  return tokens.reduce((sum, { type, raw }) => sum + (type === numfmt.TOKEN_SCALE ? raw.length : 0), 0);
+}
+
+/** The second section formats negative numbers, unless the format has conditions. */
+function signedUnitFormat(all: Tokens): UnitFormat | undefined {
+  const first = firstSection(all);
+  const shown = unitFormat(first);
+  if (shown === undefined) return undefined;
+  const unit = { ...shown, before: shown.before.replace(/^[\s+-]+/, '') };
+  const negative = unitFormat(firstSection(all.slice(first.length + 1)));
+  if (negative === undefined || all.some(({ type }) => type === numfmt.TOKEN_CONDITION)) return unit;
+  const marksOf = ({ before, after }: UnitFormat): string => (before + after).replace(/\s/g, '');
+  return marksOf(negative) === marksOf(unit) ? unit : { ...unit, negative };
+}
+
+function unitFormat(tokens: Tokens): UnitFormat | undefined {
   const textOf = (part: Tokens): string => part.map((token) => literalOf(token) ?? '').join('');
   const first = tokens.findIndex(isDigit);
-  const before = textOf(tokens.slice(0, first)).replace(/^[\s+-]+/, '');
+  const before = textOf(tokens.slice(0, first)).trimStart();
   const after = textOf(tokens.slice(tokens.findLastIndex(isDigit) + 1)).trimEnd();
   // Under a condition, the other sections may have other units.
   const isConditional = tokens.some(({ type }) => type === numfmt.TOKEN_CONDITION);
   if (first < 0 || !(isConditional ? /\p{Sc}/u : /[\p{L}\p{Sc}]/u).test(before + after)) return undefined;
+  const thousands = thousandsIn(tokens);
+  if (isMagnitude((before + after).trim(), thousands)) return undefined;
+  const decimals = Math.min(fixedDecimals(tokens), DECIMALS_MAX);
   const [currency] = tokens.flatMap(({ type, value }) => {
     const [symbol = '', ...locale] = String(value).split('-');
     return type === numfmt.TOKEN_LOCALE ? (currencyInLocale(symbol, locale.at(-1) ?? '') ?? []) : [];
   });
-  return { before, after, decimals, currency, isGrouped: tokens.some(({ type }) => type === numfmt.TOKEN_GROUP) };
+  return {
+    before,
+    after,
+    decimals,
+    thousands,
+    currency,
+    isGrouped: tokens.some(({ type }) => type === numfmt.TOKEN_GROUP),
+  };
 }
 
 /** Whether an integer format without grouping has a zero before its last digit. */

@@ -60,7 +60,8 @@ test('without amounts, another currency stays a number, with a warning', async (
   assert.deepEqual(warningsOf(await take(bucket, XLSX, { sheet: 'Prices' })), ['Price READ_AS_NUMBER']);
   assert.deepEqual(valuesOf(bucket, 'Price'), [9000, 12.5, 2, 30, -70.5]);
   const again = await take(bucket, XLSX, { sheet: 'Prices', ...WINDOW });
-  assert.deepEqual([again.written, warningsOf(again)], [0, ['Price LEFT_AS_TEXT']]);
+  assert.partialDeepStrictEqual(again, { added: 0, changed: 2 });
+  assert.deepEqual(valuesOf(bucket, 'Price'), ['¥9,000', 12.5, 2, 30, '-₹70.5']);
 });
 
 // @tier full
@@ -93,14 +94,54 @@ test('a displayed text changes no key, and replaces another number as text', asy
   assert.deepEqual(prices.json('Fan'), { Item: 'Fan', Price: '¥9,000' });
 });
 
-test('without amounts, numbers stay with a warning, and a later import with amounts writes nothing', async () => {
+test('without amounts, numbers stay with a warning, and a later import with amounts keeps the keys', async () => {
   const bucket = new OneBucket();
   assert.deepEqual(warningsOf(await take(bucket, XLSX, { sheet: 'Keys' })), [
     'Phone READ_AS_NUMBER',
     'Size READ_AS_NUMBER',
   ]);
   assert.deepEqual(bucket.json('5'), { Size: 5, Phone: 612_345_678 });
-  assert.partialDeepStrictEqual(await take(bucket, XLSX, { sheet: 'Keys', ...WINDOW }), { written: 0, unchanged: 2 });
+  assert.partialDeepStrictEqual(await take(bucket, XLSX, { sheet: 'Keys', ...WINDOW }), { added: 0, changed: 2 });
+  assert.deepEqual(bucket.json('5'), { Size: 5, Phone: '06 12 34 56 78' });
+});
+
+// @tier ci
+test('a corrected unit replaces the stored numbers once', async () => {
+  const bucket = new OneBucket();
+  await take(bucket, XLSX, { sheet: 'Weights', ...WINDOW });
+  assert.deepEqual(valuesOf(bucket, 'Weight'), [5, 7]);
+  for (const written of [2, 0]) {
+    assert.equal((await take(bucket, XLSX, { sheet: 'Corrected', ...WINDOW })).written, written);
+    assert.deepEqual(valuesOf(bucket, 'Weight'), ['5 g', '7 kg']);
+  }
+});
+
+// @tier ci
+test('a text has its negative section and its scale, and only known measures differ', async () => {
+  for (const file of [XLSX, ODS]) {
+    const bucket = await declare(EUROS);
+    const report = await take(bucket, file, { sheet: 'Formats', ...WINDOW });
+    assert.deepEqual(valuesOf(bucket, 'Mixed'), ['5 Cr', '5 t', '-2 kg', '1.25 t', '-3 g']);
+    assert.partialDeepStrictEqual(bucket.json('A'), { Count: 5, Packs: 1, Price: 2_000_000, Balance: -5 });
+    assert.partialDeepStrictEqual(bucket.json('B'), { Count: 7, Packs: 2, Price: 3000, Balance: 5 });
+    assert.deepEqual(warningsOf(report), ['Count READ_AS_NUMBER', 'Packs READ_AS_NUMBER', 'Mixed LEFT_AS_TEXT']);
+  }
+});
+
+// @tier ci
+test('a range that leaves out records gets a warning, even with a key column', async () => {
+  const report = await take(new OneBucket(), XLSX, { sheet: 'Gap', keyColumn: 'Ben' });
+  assert.deepEqual([report.headerRow, warningsOf(report)], [4, ['1 HEADING_ROW']]);
+});
+
+// @tier ci
+test('a range gets a warning if the folder has the fields of the detected row', async () => {
+  const bucket = new OneBucket();
+  const preview = () => take(bucket, XLSX, { sheet: 'Table', dryRun: true });
+  assert.deepEqual(warningsOf(await preview()), []);
+  await take(bucket, XLSX, { sheet: 'Table', ignoresMarkup: true });
+  const again = await preview();
+  assert.deepEqual([again.headerRow, again.added, warningsOf(again)], [3, 0, ['1 HEADING_ROW']]);
 });
 
 test('the only declared range decides the heading row, and doubts and second lists get a warning', async () => {
@@ -117,6 +158,8 @@ test('the only declared range decides the heading row, and doubts and second lis
       ['Two', { headerRow: 3 }, 3, 4, [7]],
       ['Second', {}, 3, 4, [7]],
       ['Title', {}, 3, 2, []],
+      ['Inside', {}, 1, 4, [3]],
+      ['Adjacent', {}, 2, 2, []],
     ] as const) {
       const layout = await readLayout(await readWorkbook(file, sheet), options);
       assert.deepEqual(
