@@ -2,6 +2,7 @@
 import { writeFile } from 'node:fs/promises';
 import { release } from 'node:os';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { app, type BrowserWindow, dialog, Notification, shell } from 'electron';
 import type { DesktopRequest, DesktopState, KeychainStatus } from '../contract/device/desktop.ts';
 import type { Launch } from './launch.ts';
@@ -23,6 +24,8 @@ import { t } from './messages.ts';
 import { messageOf } from '../shared/message-of.ts';
 
 const NOTIFICATIONS_KEPT = 8;
+/** At login, the app can start before the panel that provides the tray. */
+const TRAY_RETRY_DELAYS_MS = [1_000, 2_000, 4_000, 8_000, 15_000, 30_000, 60_000];
 
 export interface CompanionParts {
   readonly launch: Launch;
@@ -105,9 +108,20 @@ export class Companion {
     this.#drawTray();
   }
 
-  /** Creates the tray icon if the desktop has a tray. */
+  /** Creates the tray icon if the desktop has a tray. Otherwise resolves, and keeps looking in the background. */
   async start(): Promise<void> {
-    if (!(await hasTrayHost(process.platform))) return;
+    if (await hasTrayHost(process.platform)) this.#createTray();
+    else void this.#retryTray();
+  }
+
+  async #retryTray(): Promise<void> {
+    for (const delayMs of TRAY_RETRY_DELAYS_MS) {
+      await sleep(delayMs, undefined, { ref: false });
+      if (await hasTrayHost(process.platform)) return this.#createTray();
+    }
+  }
+
+  #createTray(): void {
     this.#tray = new TrayIcon(this.#parts.icons, (action, team) => this.#onTray(action, team));
     this.#drawTray();
     this.#publishState();

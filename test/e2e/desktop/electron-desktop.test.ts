@@ -60,7 +60,10 @@ describe('desktop integration', { concurrency: false }, () => {
     rmSync(home, { recursive: true, force: true });
   });
 
-  const launch = async (tray: 'tray' | 'no-tray', answers: object = { status: STATUS }): Promise<DesktopUnderTest> => {
+  const launch = async (
+    tray: 'tray' | 'no-tray' | 'late-tray',
+    answers: object = { status: STATUS },
+  ): Promise<DesktopUnderTest> => {
     const env = {
       PATH: `${join(home, tray)}${delimiter}${process.env['PATH'] ?? ''}`,
       XDG_CONFIG_HOME: join(home, 'config'),
@@ -84,6 +87,17 @@ describe('desktop integration', { concurrency: false }, () => {
     await soon(async () => assert.match(await readFile(join(dataDir, 'desktop.json'), 'utf8'), /"closeToTray": true/));
     await app.evaluate(({ app: electron }) => void electron.emit('second-instance', {}, []));
     await untilIn(app, ({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]?.isVisible() === true);
+    await desktop.stop();
+  });
+
+  test('a tray that starts after the app gets the icon', async () => {
+    const program = join(home, 'late-tray', 'dbus-send');
+    mkdirSync(join(home, 'late-tray'));
+    // Only the first query finds no tray.
+    const script = 'if [ -e "$0.asked" ]; then echo "boolean true"; else : > "$0.asked"; echo "boolean false"; fi';
+    writeFileSync(program, `#!/bin/sh\n${script}\n`, { mode: 0o755 });
+    const desktop = await launch('late-tray');
+    await untilState(desktop.page, { tray: true });
     await desktop.stop();
   });
 
