@@ -14,6 +14,7 @@ import {
 } from './choice-registers.ts';
 import { inOrder, newPlaces } from './places.ts';
 import { type Path, pathKey, problemIn, type Register, type Registers } from '../../base/formats/registers.ts';
+import { isColumnKind } from '../../shared/fields/kinds.ts';
 import { COLUMN_PROPERTIES, VIEW_PROPERTIES } from './validation.ts';
 import { CARRIED_COLUMN } from './schema-registers.ts';
 
@@ -24,8 +25,6 @@ const KNOWN: Readonly<Record<List, ReadonlyMap<string, v.GenericSchema>>> = {
   column: new Map(Object.entries(COLUMN_PROPERTIES)),
   view: new Map(Object.entries(VIEW_PROPERTIES)),
 };
-/** The kinds that a table infers for undeclared columns. */
-const INFERRED: ReadonlySet<unknown> = new Set(['text', 'number', 'date', 'boolean']);
 
 /** A schema that is being changed. It writes only the registers whose values change. */
 export class SchemaDraft {
@@ -179,7 +178,7 @@ export class SchemaDraft {
     for (const name of changed) {
       const value = after.get(name) ?? null;
       const isInferred =
-        (name === 'label' && value === id) || (name === 'kind' && INFERRED.has(value)) || name === 'inferredKind';
+        (name === 'label' && value === id) || (name === 'kind' && isColumnKind(value)) || name === 'inferredKind';
       this.#write(
         [list, id, 'property', name],
         list === 'column' ? propertyValue(name, value) : value,

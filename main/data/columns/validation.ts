@@ -4,6 +4,7 @@ import { isWellFormed } from '../../base/formats/names.ts';
 import { bucket, integer, list, optional, text } from '../../base/formats/schemas.ts';
 import { problemIn } from '../../base/formats/registers.ts';
 import { EVERY_MAX } from '../../shared/columns/reminder-rules.ts';
+import { KIND_NAMES } from '../../shared/fields/column-types.ts';
 import { isRecord } from '../../shared/objects.ts';
 
 export const COLUMNS_MAX = 1_000;
@@ -12,21 +13,6 @@ export const CHOICES_MAX = 1_000;
 export const NAME_CHARS_MAX = 1_024;
 const FORMULA_CHARS_MAX = 10_000;
 const CHANGES_MAX = 4 * COLUMNS_MAX;
-
-/** All kinds but `formula`, which stores no value. */
-export const STORED_KINDS = [
-  'text',
-  'number',
-  'money',
-  'count',
-  'date',
-  'boolean',
-  'choice',
-  'choices',
-  'person',
-  'link',
-  'file',
-] as const;
 
 const name = v.pipe(text(NAME_CHARS_MAX), v.check(isWellFormed, 'not valid Unicode'));
 const id = v.pipe(
@@ -48,8 +34,8 @@ export const choiceRenames = v.pipe(
 
 export const COLUMN_PROPERTIES = {
   label: name,
-  kind: v.picklist([...STORED_KINDS, 'formula']),
-  inferredKind: v.picklist([...STORED_KINDS, 'formula']),
+  kind: v.picklist(KIND_NAMES),
+  inferredKind: v.picklist(KIND_NAMES),
   hidden: v.boolean(),
   deleted: v.boolean(),
   decimals: integer(0, 20),

@@ -7,7 +7,7 @@ import { isDeepStrictEqual } from 'node:util';
 import * as v from 'valibot';
 import { asLastChanged, EXPIRED_TYPE, type IndexEntry, type Store } from '../../../p2p/index.ts';
 import { createWriteId } from '../../../p2p/write-id.ts';
-import type { DeclaredKind, ExpiryCounts, ExpiryPause } from '../../contract/index.ts';
+import type { ExpiryCounts, ExpiryPause } from '../../contract/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { groupsOf } from '../../base/engine/groups.ts';
 import { unlessUnreachable } from '../../base/engine/outcomes.ts';
@@ -23,6 +23,7 @@ import { readSchema } from '../columns/schemas.ts';
 import type { Links } from '../links/links.ts';
 import { expiredMarks, mergeExpired } from '../moves/deleted/expired.ts';
 import { hashOfParts, isLive } from '../../base/formats/versions.ts';
+import { hasTrait } from '../../shared/fields/column-types.ts';
 import { movePortsOf } from '../moves/ports.ts';
 import { confirmedTime, type Interval } from './confirmed-time.ts';
 import { versionExpiryMs, type Flaw, flawIn, FLAWS } from './field-time.ts';
@@ -55,9 +56,6 @@ interface Timed {
   readonly ms: number;
 }
 
-/** Programs keep times in text and number columns too. */
-const TIME_KINDS: readonly DeclaredKind[] = ['date', 'text', 'number'];
-
 /** Matches `plan.dwg` and `plans.7z`, but not `session.1042`. */
 const FILE_EXTENSION = /[^/]\.\d?[a-z]\w{0,11}$/i;
 
@@ -84,7 +82,7 @@ export async function timeFor(
   if ('field' in rule) {
     const column = (await readSchema(engine, bucket, { withQuorum })).columns.find(({ field }) => field === rule.field);
     const fits =
-      rule.isDate === true ? column?.kind === 'date' : column === undefined || TIME_KINDS.includes(column.kind);
+      rule.isDate === true ? column?.kind === 'date' : column === undefined || hasTrait(column.kind, 'timestamp');
     if (!fits || column?.deleted === true) return 'column';
   }
   return confirmedTime(engine, self);

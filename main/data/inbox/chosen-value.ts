@@ -4,6 +4,7 @@ import { isByMember } from '../../../p2p/write-id.ts';
 import { isJsonType } from '../../base/formats/charset.ts';
 import { dotOf, isLive } from '../../base/formats/versions.ts';
 import type { ColumnSpec, MergeChoice } from '../../contract/index.ts';
+import { hasTrait } from '../../shared/fields/column-types.ts';
 import { bodyFieldOf } from '../../shared/merge/body-field.ts';
 import { childrenOf, type ValuePath } from '../../shared/merge/change-places.ts';
 import { isArray, isObject, type Json } from '../../shared/merge/json-value.ts';
@@ -53,7 +54,6 @@ function choiceAt(
   if (field === undefined || field === bodyFieldOf(columns) || !isPlain(chosen) || !isPlain(yours)) return undefined;
   const isItemText = path.at(-1) === 'text' && path.at(-2)?.startsWith('#') === true;
   if (path.length > 1) return isItemText ? { chosen, yours } : undefined;
-  // These cells hold ids and paths.
-  if (column?.kind === 'link' || column?.kind === 'file') return undefined;
+  if (hasTrait(column?.kind, 'reference')) return undefined;
   return { chosen, yours, label: column?.label ?? field, ...(column && { column }) };
 }

@@ -1,7 +1,6 @@
 /** Calls that import a spreadsheet from the window. Exports go through `startExport` in backup/calls.ts. */
 import * as v from 'valibot';
 import { type ActorHost, autoContext } from '../../data/columns/auto-context.ts';
-import { STORED_KINDS } from '../../data/columns/validation.ts';
 import type { RowCache } from '../../data/records/row-cache.ts';
 import { defineCalls, engineOf, type EngineHost } from '../../base/engine/call.ts';
 import {
@@ -16,6 +15,7 @@ import {
 } from '../../base/formats/schemas.ts';
 import { decodeValue } from '../../base/formats/values.ts';
 import type { JobRunner, Jobs } from '../../base/runtime/jobs.ts';
+import { STORED_KINDS } from '../../shared/fields/column-types.ts';
 import { CONFLICT_OPTIONS, EDITED_CELL_OPTIONS } from './changes/conflict-options.ts';
 import { LAYOUT_OPTIONS } from './layout-options.ts';
 import { openImport, SHEET_BYTES_MAX, appendSheetUpload, type SheetState } from './sheet-job.ts';

@@ -1,6 +1,7 @@
 /** The raw rows and cells of a spreadsheet file, in any format. */
 import type { ColumnSpec, DeclaredKind, TextReading } from '../../contract/index.ts';
 import { CalendarDate, type Cell } from '../../shared/fields/cell.ts';
+import type { SheetFormat } from '../../shared/fields/kind.ts';
 
 /** The column that an export puts first. */
 export const KEY_COLUMN = 'key';
@@ -10,7 +11,9 @@ export const REPORTED_ROWS_MAX = 100;
 export const CELL_CHARS_MAX = 32_767;
 
 /** How a column shows its numbers. */
-export type AmountFormat = Pick<ColumnSpec, 'decimals' | 'currency'> & {
+export type AmountFormat = Pick<ColumnSpec, 'decimals' | 'currency'>;
+
+export type ExportFormat = SheetFormat & {
   /** The format follows from a formula's operands. CSV ignores it, so that programs keep reading the same digits. */
   readonly isDerived?: boolean;
 };
@@ -43,7 +46,7 @@ export interface DeclaredRange {
 /** A table to export, with the heading row first. It can be iterated more than once. */
 export interface Rows extends Iterable<readonly Cell[]> {
   /** By column. */
-  readonly formats?: readonly (AmountFormat | undefined)[];
+  readonly formats?: readonly (ExportFormat | undefined)[];
   /** By column, if it is declared. */
   readonly kinds?: readonly (DeclaredKind | undefined)[];
   /** The last column has the rows' bases. A workbook hides it. */

@@ -3,7 +3,7 @@
  * value under these properties, so their shape is checked here. A value that does not fit its column has no effect.
  */
 import type { AutoValue, ColumnSpec } from '../../contract/data/tables.ts';
-import { isEmptyValue, columnTypeOf } from '../fields/column-types.ts';
+import { isEmptyValue, columnTypeOf, baseOf } from '../fields/column-types.ts';
 import { withField } from '../fields/record.ts';
 import { withCurrentChoices } from './choices.ts';
 
@@ -24,7 +24,7 @@ export function fittingValue(column: ColumnSpec, given: unknown): AutoValue | un
     return undefined;
   if ('dynamic' in given) {
     const { dynamic } = given;
-    return (dynamic === 'today' && kind === 'date') || (dynamic === 'me' && kind === 'person')
+    return (dynamic === 'today' && baseOf(kind) === 'date') || (dynamic === 'me' && kind === 'person')
       ? { dynamic }
       : undefined;
   }

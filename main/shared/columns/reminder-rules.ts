@@ -3,12 +3,13 @@
  * kind. Release 0.3 stored any value under these properties, so their shape is checked here.
  */
 import type { ColumnSpec, Reminder, ReminderCondition } from '../../contract/data/tables.ts';
+import { isPlainNumber } from '../fields/column-types.ts';
 import { hasChoices, withCurrentChoices } from './choices.ts';
 
 export const EVERY_MAX = 10_000;
 
 export function canHoldInterval({ kind, deleted }: ColumnSpec): boolean {
-  return (kind === 'number' || kind === 'count') && deleted !== true;
+  return isPlainNumber(kind) && deleted !== true;
 }
 
 export function canHoldCondition(column: ColumnSpec): boolean {

@@ -4,6 +4,7 @@ import { valueJson } from '../meaning/values.ts';
 import type { Notation } from './kind.ts';
 import { numberKind } from './kinds/number.ts';
 import { decimals } from '../merge/decision.ts';
+import { declaredKind, isNumeric } from './column-types.ts';
 
 /**
  * The amount that the input adds, or `undefined` if it is a plain value. `-5` takes only from a count, because other
@@ -11,10 +12,11 @@ import { decimals } from '../merge/decision.ts';
  * @param spec `undefined` for a number in an undeclared column.
  */
 export function typedAmount(input: string, spec: ColumnSpec | undefined, notation: Notation): number | undefined {
-  const [, sign, digits = ''] = /^([-+\u2212])\s*([^-+\u2212%(\s][^-+\u2212%]*)$/.exec(input.trim()) ?? [];
+  const [, sign, digits = ''] = /^([-+\u2212])\s*([^-+\u2212%(\s][^-+\u2212]*)$/.exec(input.trim()) ?? [];
   const kind = spec?.kind ?? 'number';
-  const adds = kind === 'count' || (sign === '+' && (kind === 'number' || kind === 'money'));
+  const adds = kind === 'count' || (sign === '+' && isNumeric(kind));
   if (sign === undefined || !adds) return undefined;
+  if (spec && digits.includes('%') && declaredKind(kind).acceptsUnit?.('%', spec) !== true) return undefined;
   const amount = Number(spec === undefined ? numberKind.parse(digits) : valueJson(digits, spec, { notation }));
   return amount <= Number.MAX_SAFE_INTEGER ? amount * (sign === '+' ? 1 : -1) : undefined;
 }
@@ -25,7 +27,7 @@ export function typedSum(
   spec: ColumnSpec | undefined,
   notation: Notation,
 ): { readonly from: number; readonly amount: number } | undefined {
-  if (spec === undefined || !['number', 'money', 'count'].includes(spec.kind)) return undefined;
+  if (!isNumeric(spec?.kind)) return undefined;
   const [, first = '', sign, second = ''] = /^(-?[\d.,]+)\s*([-+\u2212])\s*([\d.,]+)$/.exec(input.trim()) ?? [];
   if (sign === undefined) return undefined;
   const [from = NaN, size = NaN] = [first, second].map((operand) => Number(valueJson(operand, spec, { notation })));

@@ -5,7 +5,7 @@
 import { decimalMarkIn, readAmount, type DecimalMark } from '../merge/amounts.ts';
 
 /** A leading zero marks a code, not an amount. */
-const LEADING_ZERO = /^0\d/;
+export const LEADING_ZERO = /^0\d/;
 const SYMBOL = /[€$£¥]/;
 const CODE = /[A-Z]{3}/;
 /** Most currencies have fewer decimals than this. The Kuwaiti dinar is one of the exceptions. */
@@ -41,6 +41,11 @@ export function amountOf(value: unknown, decimalMark: DecimalMark | undefined): 
   const amount = readAmount(value, decimalMark);
   const needsOtherMark = amount === undefined || (amount.decimals === THOUSAND_DIGITS && isMoney(value));
   return ((needsOtherMark ? readAmount(value, decimalMark === '.' ? ',' : '.') : undefined) ?? amount)?.shown;
+}
+
+/** The currency, percent sign or three-letter unit of an amount, or `''`. */
+export function unitIn(text: string): string {
+  return /\d/.test(text) ? (/[€$£¥%]|[A-Z]{3}/.exec(text)?.[0] ?? '') : '';
 }
 
 /** Money does not have three decimals, so `1.500 €` is 1500 with either decimal mark. */

@@ -1,9 +1,9 @@
 /** The kinds that a column can declare, and the behaviour of a declared column's values. */
-import type { ColumnSpec } from '../../contract/data/tables.ts';
+import type { ColumnSpec, DeclaredKind } from '../../contract/data/tables.ts';
 import type { DeclaredField } from '../merge/decision.ts';
 import type { Cell } from './cell.ts';
-import type { Declared, Notation, ValueType } from './kind.ts';
-import { fieldKindOfValue } from './kinds.ts';
+import type { Declared, Notation, ValueType, Kind, Trait } from './kind.ts';
+import { fieldKindOfValue, kindNamed } from './kinds.ts';
 import { declaredBoolean } from './kinds/boolean.ts';
 import { declaredChoice, declaredChoices } from './kinds/choice.ts';
 import { declaredDate } from './kinds/date.ts';
@@ -14,35 +14,58 @@ import { declaredMoney } from './kinds/money.ts';
 import { declaredCount, declaredNumber } from './kinds/number.ts';
 import { declaredPerson } from './kinds/person.ts';
 import { declaredText } from './kinds/text.ts';
+import { t } from './messages.ts';
 
 /** In menu order. */
-export const DECLARED_KINDS: readonly Declared[] = [
-  declaredText,
-  declaredNumber,
-  declaredMoney,
-  declaredCount,
-  declaredDate,
-  declaredBoolean,
-  declaredChoice,
-  declaredChoices,
-  declaredPerson,
-  declaredLink,
-  declaredFile,
-  declaredFormula,
-];
+const BY_NAME: Readonly<Record<DeclaredKind, Declared>> = {
+  text: declaredText,
+  number: declaredNumber,
+  money: declaredMoney,
+  count: declaredCount,
+  date: declaredDate,
+  boolean: declaredBoolean,
+  choice: declaredChoice,
+  choices: declaredChoices,
+  person: declaredPerson,
+  link: declaredLink,
+  file: declaredFile,
+  formula: declaredFormula,
+};
+
+export const KIND_NAMES = Object.keys(BY_NAME) as readonly DeclaredKind[];
+/** All kinds but `formula`, which stores no value. */
+export const STORED_KINDS = KIND_NAMES.filter((name) => name !== 'formula');
+
+/** A kind that this release does not know is text, but its values are never combined. */
+export function declaredKind(name = 'text'): Declared {
+  return Object.hasOwn(BY_NAME, name) ? BY_NAME[name as DeclaredKind] : { ...declaredText, combination: 'none' };
+}
+
+export const kindLabel = (name: DeclaredKind): string => t(`${name}Label`);
+export const kindHint = (name: DeclaredKind): string => t(`${name}Hint`);
+export const hasTrait = (name: string | undefined, trait: Trait): boolean =>
+  declaredKind(name).traits?.includes(trait) === true;
+export const baseOf = (name: string | undefined): Declared['base'] => declaredKind(name).base;
+export const isNumeric = (name: string | undefined): boolean => baseOf(name) === 'number';
+export const mayBeNumeric = (name: DeclaredKind): boolean => isNumeric(name) || name === 'formula';
+export const hasUnit = (name: DeclaredKind): boolean => declaredKind(name).acceptsUnit !== undefined;
+/** A number without a unit may be a stock or an interval. */
+export const isPlainNumber = (name: DeclaredKind): boolean => isNumeric(name) && !hasUnit(name);
+/** Whether the stored value is one that people type and read. */
+export const isTypable = (name: string | undefined): boolean => name !== 'formula' && !hasTrait(name, 'reference');
 
 /**
  * A `ValueType` whose functions accept any value. A value that does not fit is shown and exported as it is stored.
  * The value of a `formula` is its result, and that of a `link` is the linked record's title.
  */
-export interface ColumnType extends Pick<ValueType<unknown>, 'filter' | 'control'> {
+export interface ColumnType extends Pick<Kind, 'filter'>, Pick<ValueType<unknown>, 'control'> {
   /** An empty value always fits. */
   readonly fits: (value: unknown) => boolean;
   readonly misfit: () => string;
   readonly format: (value: unknown) => string;
   /** Returns the JSON to store, or `undefined` if the input is ambiguous or not of this kind. Empty input is blank. */
   readonly parse: (input: string, notation: Notation) => string | undefined;
-  readonly toInput: (value: unknown, notation: Notation) => string;
+  readonly toInput: (value: unknown, notation: Notation, written?: string) => string;
   readonly sortKey: (value: unknown) => number | string;
   /** An empty value has the single entry `''`. */
   readonly filterValues: (value: unknown) => readonly string[];
@@ -53,32 +76,27 @@ export interface ColumnType extends Pick<ValueType<unknown>, 'filter' | 'control
 
 const types = new WeakMap<ColumnSpec, ColumnType>();
 
-/** A kind that this release does not know is text. */
 export function columnTypeOf(spec: ColumnSpec): ColumnType {
   let type = types.get(spec);
   if (type === undefined) {
-    type = forAnyValue((DECLARED_KINDS.find(({ name }) => name === spec.kind) ?? declaredText).type(spec));
+    type = forAnyValue(declaredKind(spec.kind), spec);
     types.set(spec, type);
   }
   return type;
 }
 
-/** The columns by field, for a merge. The values of a kind that this release does not know are never combined. */
+/** The columns by field, for a merge. */
 export function declaredFields(specs: readonly ColumnSpec[]): ReadonlyMap<string, DeclaredField> {
-  return new Map(
-    specs.map((spec) => {
-      const combination = DECLARED_KINDS.find(({ name }) => name === spec.kind)?.combination ?? 'none';
-      return [spec.field, { spec, combination }];
-    }),
-  );
+  return new Map(specs.map((spec) => [spec.field, { spec, combination: declaredKind(spec.kind).combination }]));
 }
 
 export function isEmptyValue(value: unknown): boolean {
   return value === undefined || value === null || value === '' || (Array.isArray(value) && value.length === 0);
 }
 
-function forAnyValue(type: ValueType<unknown>): ColumnType {
-  const { filter, control, blank = 'null' } = type;
+function forAnyValue(kind: Declared, spec: ColumnSpec): ColumnType {
+  const type = kind.type(spec);
+  const { filter = kindNamed(kind.base ?? 'text').filter, control, blank = 'null' } = type;
   const isFilled = (value: unknown): boolean => !isEmptyValue(value) && type.fits(value);
   const format = (value: unknown): string => (isFilled(value) ? type.format(value) : storedText(value));
   return {
@@ -89,7 +107,8 @@ function forAnyValue(type: ValueType<unknown>): ColumnType {
     fits: (value) => isEmptyValue(value) || type.fits(value),
     misfit: () => type.misfit(),
     parse: (input, notation) => (input.trim() === '' ? blank : type.parse(input.trim(), notation)),
-    toInput: (value, notation) => (isFilled(value) ? type.toInput?.(value, notation) : undefined) ?? format(value),
+    toInput: (value, notation, written) =>
+      (isFilled(value) ? type.toInput?.(value, notation, written) : undefined) ?? format(value),
     sortKey: (value) => (isFilled(value) ? type.sortKey?.(value) : undefined) ?? format(value),
     filterValues: (value) => (isFilled(value) ? type.filterValues?.(value) : undefined) ?? [format(value)],
     toCell(value) {

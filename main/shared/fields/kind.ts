@@ -1,10 +1,9 @@
 /**
  * The interface of a field kind. A record is plain JSON without a schema, so a field's kind follows from its value.
- * To add a kind, implement `ColumnKind` in `kinds/` and list it in `kinds.ts`.
  *
  * `text` is a value as plain text: the content of a string, or the JSON source of any other value.
  */
-import type { ColumnSpec, DeclaredKind } from '../../contract/data/tables.ts';
+import type { ColumnSpec } from '../../contract/data/tables.ts';
 import type { DecimalMark } from '../merge/amounts.ts';
 import type { Combination } from '../merge/decision.ts';
 import type { Cell } from './cell.ts';
@@ -88,18 +87,41 @@ export interface CellNotation {
   readonly dayOrder?: DayOrder;
 }
 
-/**
- * A kind that a column can declare. Unlike a `Kind`, it follows from the column and not from the value.
- * To add one, export it from a file in `kinds/` and list it in `column-types.ts`.
- */
+export type Trait =
+  /** A cell stores an id or a path, which people neither type nor read. */
+  | 'reference'
+  /** A cell's text depends on other records or on the team. */
+  | 'computed'
+  /** Done on a reminder offers to set the column. */
+  | 'state'
+  /** An expiry rule can read a time from the column. Programs keep times in texts and numbers too. */
+  | 'timestamp';
+
+/** A kind that a column can declare. Unlike a `Kind`, it follows from the column and not from the value. */
 export interface Declared<Value = unknown> {
-  readonly name: DeclaredKind;
-  readonly label: () => string;
+  /** The outline as SVG path data, in a box of 24 by 24. The existing icons are Lucide's. */
+  readonly icon: string;
+  /** The kind of its cells in spreadsheets, filters and formulas. `undefined` if the column stores nothing. */
+  readonly base: 'text' | 'number' | 'date' | 'boolean' | undefined;
+  readonly traits?: readonly Trait[];
   /** The combination that a merge offers for values that were changed concurrently. */
   readonly combination: Combination;
+  /** `minPx` is the least width in a crowded table, and `controlsPx` the room for a cell's buttons and chips. */
+  readonly width?: { readonly minPx?: number; readonly controlsPx?: number };
+  /** Set if the kind's numbers have a unit. An amount in a unit that it refuses stays text. */
+  readonly acceptsUnit?: (unit: string, spec: ColumnSpec) => boolean;
+  readonly sheetFormat?: (spec: ColumnSpec) => SheetFormat | undefined;
+  /**
+   * Reads stored texts when a column changes to this kind. A result that does not fit is dropped. Default: the text.
+   * @param texts All texts of the column, which reveal its decimal mark and its order of day and month.
+   */
+  converter?(spec: ColumnSpec, texts: readonly string[]): (text: string) => Value | undefined;
   /** Binds the kind to a column's settings. */
   type(spec: ColumnSpec): ValueType<Value>;
 }
+
+/** The format of exported numbers. CSV pads them to `decimals`, and a workbook uses `code`, such as `#,##0.00`. */
+export type SheetFormat = Pick<ColumnSpec, 'decimals' | 'currency'> & { readonly code: string };
 
 /** The behaviour of a column's values. Except for `fits`, the functions get only filled values that fit. */
 export interface ValueType<Value> {
@@ -110,15 +132,16 @@ export interface ValueType<Value> {
   format(value: Value): string;
   /** Turns trimmed input into JSON. Returns `undefined` if the input is ambiguous or not of this kind. */
   parse(input: string, notation: Notation): string | undefined;
-  /** Input that `parse` reads as the same value. Default: `format`. */
-  toInput?(value: Value, notation: Notation): string;
+  /** Input that `parse` reads as the same value. `written` is a number's stored spelling. Default: `format`. */
+  toInput?(value: Value, notation: Notation, written?: string): string;
   /** Default: `format`. */
   sortKey?(value: Value): number | string;
   /** The entries under which a `values` filter lists the value. Default: `format`. */
   filterValues?(value: Value): readonly string[];
   /** Default: `format`. */
   toCell?(value: Value): Cell;
-  readonly filter: Kind['filter'];
+  /** Default: the filter of the kind's `base`. */
+  readonly filter?: Kind['filter'];
   /** `picker` chooses from a list or from files, and `none` is read-only. */
   readonly control: 'line' | 'calendar' | 'switch' | 'picker' | 'none';
   /** The JSON of this field in a new record. Default: `null`. */

@@ -19,6 +19,10 @@ export function kindNamed(name: FieldKind): Kind<FieldKind> {
   return KINDS.find((kind) => kind.name === name) ?? jsonKind;
 }
 
+export function isColumnKind(name: unknown): name is ColumnKindName {
+  return COLUMN_KINDS.some((kind) => kind.name === name);
+}
+
 /** An unknown name is text. */
 export function columnKindNamed(name: string): ColumnKind<ColumnKindName> {
   return COLUMN_KINDS.find((kind) => kind.name === name) ?? textKind;

@@ -1,5 +1,6 @@
 /** Infers the kind of an expression's values without evaluating it. */
 import type { ColumnSpec, DeclaredKind } from '../../contract/data/tables.ts';
+import { isNumeric, baseOf } from '../fields/column-types.ts';
 import { columnsNamed, columnsShownAs } from '../meaning/columns.ts';
 import { Day, isZoned } from './day.ts';
 import { FormulaError } from './formula-error.ts';
@@ -101,7 +102,7 @@ export class Kinds {
     const others = operandsOf(expression)
       .map((operand) => this.of(operand)?.kind)
       .filter((kind) => !isNumeric(kind));
-    if (others.some((kind) => kind !== 'date')) return undefined;
+    if (others.some((kind) => baseOf(kind) !== 'date')) return undefined;
     // The difference of two dates is a number.
     return others.length % 2 === 0 ? 'number' : 'date';
   }
@@ -109,10 +110,6 @@ export class Kinds {
 
 export function isComparison({ rest }: Operations): boolean {
   return PRECEDENCE[0].some((operator) => operator === rest[0]?.operator);
-}
-
-export function isNumeric(kind: DeclaredKind | undefined): boolean {
-  return kind === 'number' || kind === 'money' || kind === 'count';
 }
 
 /** `undefined` for an empty cell or an error. */

@@ -1,9 +1,9 @@
 /** Judges a constant that a formula compares with a column. */
 import type { ColumnSpec } from '../../contract/data/tables.ts';
 import { formerNames, hasChoices } from '../columns/choices.ts';
+import { isNumeric, baseOf } from '../fields/column-types.ts';
 import { valueJson } from '../meaning/values.ts';
 import { Day } from './day.ts';
-import { isNumeric } from './expression-kinds.ts';
 import { t } from './messages.ts';
 import { OPERATORS } from './operators.ts';
 import { quoteText } from './tokens.ts';
@@ -22,8 +22,8 @@ export function misfitOf(
 ): string | undefined {
   const { kind, choices = [] } = column;
   if (fits(value, column)) return undefined;
-  if (kind === 'date') return t('comparedDate', names);
-  if (kind === 'boolean') return t('comparedBoolean', names);
+  if (baseOf(kind) === 'date') return t('comparedDate', names);
+  if (baseOf(kind) === 'boolean') return t('comparedBoolean', names);
   if (isNumeric(kind)) return t('comparedNumber', names);
   const listed = choices.length > LISTED_MAX ? [...choices.slice(0, LISTED_MAX), '…'] : choices;
   return isEquality ? t('comparedChoice', { ...names, choices: listed.join(', ') }) : undefined;
@@ -42,8 +42,8 @@ export function literalFor(text: string, column: ColumnSpec): string | undefined
 function fits(value: Constant, column: ColumnSpec): boolean {
   const { kind, choices = [] } = column;
   if (value === '') return true;
-  if (kind === 'date') return typeof value === 'string' && Day.parse(value) !== undefined;
-  if (kind === 'boolean') return toNumber(value) === 0 || toNumber(value) === 1;
+  if (baseOf(kind) === 'date') return typeof value === 'string' && Day.parse(value) !== undefined;
+  if (baseOf(kind) === 'boolean') return toNumber(value) === 0 || toNumber(value) === 1;
   if (isNumeric(kind)) return typeof value !== 'string' || parseFormulaNumber(value) !== undefined;
   if (!hasChoices(column) || choices.length === 0) return true;
   const names = [...choices, ...formerNames(column).keys()];

@@ -1,6 +1,7 @@
 /** Reads a record's fields as the values of a formula. */
 import type { ColumnSpec } from '../../contract/data/tables.ts';
 import { withCurrentChoices } from '../columns/choices.ts';
+import { baseOf } from '../fields/column-types.ts';
 import { fieldNamed } from '../meaning/columns.ts';
 import { Day } from './day.ts';
 import { FormulaError } from './formula-error.ts';
@@ -24,7 +25,7 @@ export function storedValue({ values }: FormulaRecord, field: string): unknown {
 export function readDeclared(record: FormulaRecord, column: ColumnSpec): Value {
   const { field, label, kind } = column;
   const value = fromJson(withCurrentChoices(column, storedValue(record, field)), label);
-  if (kind !== 'date') return value;
+  if (baseOf(kind) !== 'date') return value;
   if (value === null) return NO_DATE;
   return withDay(value);
 }

@@ -1,5 +1,6 @@
 /** Finds the parts of a formula that can hardly be meant, and suggests a correction. A review changes no result. */
 import type { ColumnSpec } from '../../contract/data/tables.ts';
+import { baseOf } from '../fields/column-types.ts';
 import { nameOfColumn } from '../meaning/columns.ts';
 import { bracketName } from './bracket-name.ts';
 import { isComparison, Kinds, type ReviewScope } from './expression-kinds.ts';
@@ -102,7 +103,7 @@ class Reviewer {
   #chain(expression: Operations): Doubt | undefined {
     const { rest, spans } = expression;
     const comparesTruth = ({ operator, operand }: (typeof rest)[number]): boolean =>
-      isEquality(operator) && this.#kinds.of(operand)?.kind === 'boolean';
+      isEquality(operator) && baseOf(this.#kinds.of(operand)?.kind) === 'boolean';
     const halves = operandsOf(expression).map((operand, at) =>
       at > 0 && at < rest.length && operand.kind === 'operations' && operand.rest[0]?.operator === '&'
         ? operand.spans
@@ -129,7 +130,7 @@ class Reviewer {
       const meant = functionName(name) === 'TODAY' ? 'TODAY()' : literalFor(name, column);
       return { reason: t('unknownColumn', { name }), span, meant };
     }
-    if (own.kind !== 'constant' && !(column.kind === 'date' && UNQUOTED.test(source))) return undefined;
+    if (own.kind !== 'constant' && !(baseOf(column.kind) === 'date' && UNQUOTED.test(source))) return undefined;
     const value = own.kind === 'constant' ? own.value : source;
     const names = { name: this.#source(expression.spans[1 - side]), text: source };
     const reason = misfitOf(value, column, isEquality(expression.rest[0]?.operator), names);

@@ -1,7 +1,7 @@
 /** Converts between the text of a cell and its value in a column. Each kind's syntax is in `fields/kinds/`. */
 import type { ColumnSpec } from '../../contract/data/tables.ts';
 import { hasChoices } from '../columns/choices.ts';
-import { isEmptyValue, columnTypeOf } from '../fields/column-types.ts';
+import { isEmptyValue, columnTypeOf, baseOf } from '../fields/column-types.ts';
 import type { Notation } from '../fields/kind.ts';
 import { plainText } from '../fields/kinds.ts';
 import { choicesNamed } from '../fields/kinds/choice.ts';
@@ -103,7 +103,7 @@ function datesMeant(text: string, { notation, today, time = '' }: ValueContext):
 
 function readingsIn(text: string, spec: ColumnSpec | undefined, context: ValueContext): readonly string[] {
   const { notation } = context;
-  if (text !== '' && spec?.kind === 'date') return datesMeant(text, context).map(toJson);
+  if (text !== '' && baseOf(spec?.kind) === 'date') return datesMeant(text, context).map(toJson);
   if (spec === undefined && !PLAIN_NUMBER.test(text)) return [];
   const parse = spec === undefined ? parseNumberAsJson : columnTypeOf(spec).parse;
   const marks = notation.decimalMark === undefined ? (['.', ','] as const) : [notation.decimalMark];

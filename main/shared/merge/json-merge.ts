@@ -10,6 +10,7 @@
  *      leaf    descend while every non-deleted sibling has an object
  */
 import type { ColumnSpec } from '../../contract/data/tables.ts';
+import { isPlainNumber } from '../fields/column-types.ts';
 import { addedTwice, decideOrder, itemText, mergeOrder, rowsById } from './array-rows.ts';
 import { bodyFieldOf } from './body-field.ts';
 import {
@@ -180,8 +181,6 @@ function declaredAt({ names: [field, inner], declared }: Path): DeclaredField | 
   return field === undefined || inner !== undefined ? undefined : declared.get(field);
 }
 
-const COUNTING_KINDS: ReadonlySet<string> = new Set(['count', 'number', 'text']);
-
 function fieldVerdict(
   { base, cells }: Versions,
   verdict: Decision['verdict'],
@@ -189,7 +188,7 @@ function fieldVerdict(
 ): Decision['verdict'] {
   if (verdict.state === 'auto') {
     // Two people who set the same price agree. A number column may hold a stock, of which each person took one.
-    const mayCount = declared === undefined || COUNTING_KINDS.has(declared.spec.kind);
+    const mayCount = declared === undefined || declared.combination === 'join' || isPlainNumber(declared.spec.kind);
     return mayCount && verdict.by.length > 1 && changesNumber(base, verdict.take)
       ? { state: 'choose', why: 'same-number' }
       : verdict;

@@ -1,5 +1,6 @@
 /** Two people who each set a stock from 10 to 9 write equal versions, but may have taken two. A user has to decide. */
 import type { ColumnSpec } from '../../contract/data/tables.ts';
+import { isPlainNumber } from '../fields/column-types.ts';
 import { isObject, member } from './json-value.ts';
 import { columnOf, type EqualVersions, groupEqual, mergeKindOf, type MergeKind, type Version } from './versions.ts';
 
@@ -11,8 +12,7 @@ export function isStocktaking(version: Version, base: Version, specs: readonly C
   if (before === undefined || after === undefined || !isObject(before) || !isObject(after)) return false;
   return Object.entries(after).some(([field, value]) => {
     if (typeof value !== 'number' || value === member(before, field)) return false;
-    const declared = specs.find((spec) => spec.field === field)?.kind ?? 'number';
-    return declared === 'count' || declared === 'number';
+    return isPlainNumber(specs.find((spec) => spec.field === field)?.kind ?? 'number');
   });
 }
 

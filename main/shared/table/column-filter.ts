@@ -3,10 +3,10 @@ import { naturalOrder } from './natural-order.ts';
 import { amountOf } from '../fields/amounts.ts';
 import { columnKind, KIND_SAMPLE_ROWS, type TableColumn } from './columns.ts';
 import { plainText, kindNamed } from '../fields/kinds.ts';
-import { isEmptyValue } from '../fields/column-types.ts';
+import { isEmptyValue, baseOf } from '../fields/column-types.ts';
 import type { TableRow } from './rows.ts';
 import { dateKind } from '../fields/kinds/date.ts';
-import { currentChoice } from '../columns/choices.ts';
+import { currentChoice, hasChoices } from '../columns/choices.ts';
 
 export type ColumnFilter =
   /** The values as `filterValues` returns them. `''` matches empty cells. */
@@ -63,7 +63,7 @@ export function passes(filter: ColumnFilter, column: TableColumn): (row: TableRo
   const { valueOf, decimalMark, spec } = column;
   switch (filter.kind) {
     case 'values': {
-      const isChoice = spec?.kind === 'choice' || spec?.kind === 'choices';
+      const isChoice = spec !== undefined && hasChoices(spec);
       const wanted = isChoice ? new Set([...filter.values].map((name) => currentChoice(spec, name))) : filter.values;
       return (row) => filterValues(column, row).some((value) => wanted.has(value));
     }
@@ -99,6 +99,6 @@ function filterValues({ valueOf, type, spec }: TableColumn, row: TableRow): read
   const value = valueOf(row);
   if (typeof value === 'boolean') return [String(value)];
   // An empty cell of a yes/no column is drawn as an empty box.
-  if (isEmptyValue(value)) return [spec?.kind === 'boolean' ? 'false' : ''];
+  if (isEmptyValue(value)) return [baseOf(spec?.kind) === 'boolean' ? 'false' : ''];
   return (type?.filterValues(value) ?? [plainText(value)]).map((text) => text.trim());
 }

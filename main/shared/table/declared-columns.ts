@@ -1,6 +1,6 @@
 /** Declared columns, whose cells may differ from the stored values: results of formulas, titles of links, and people. */
 import type { ColumnSpec } from '../../contract/index.ts';
-import { columnTypeOf } from '../fields/column-types.ts';
+import { columnTypeOf, hasTrait, hasUnit } from '../fields/column-types.ts';
 import type { DecimalMark } from '../merge/amounts.ts';
 import { isRecordId } from '../record-id.ts';
 import type { TableColumn } from './columns.ts';
@@ -16,9 +16,6 @@ export interface CellSources {
   /** A formula column with the currency of its results. It is for display, and must not be saved. */
   shown(spec: ColumnSpec): ColumnSpec;
 }
-
-/** The cells of these kinds show text that their records do not contain. */
-const REWORDED: ReadonlySet<ColumnSpec['kind']> = new Set(['formula', 'link', 'money', 'person']);
 
 /**
  * @param observedMark Set if the field's strings are amounts.
@@ -57,7 +54,7 @@ export function computedTextOf(
   cells: CellSources,
 ): ((row: TableRow) => string) | undefined {
   const columns = specs
-    .filter(({ kind, deleted }) => REWORDED.has(kind) && deleted !== true)
+    .filter(({ kind, deleted }) => (hasTrait(kind, 'computed') || hasUnit(kind)) && deleted !== true)
     .map((spec) => declaredColumn(spec, cells));
   return columns.length === 0
     ? undefined

@@ -1,7 +1,7 @@
 /** Tells rows with the same title apart without their keys, which may differ only in a random suffix. */
 import type { ColumnSpec } from '../../../main/contract/index.ts';
 import { titleColumn } from '../../../main/shared/columns/roles.ts';
-import { columnTypeOf } from '../../../main/shared/fields/column-types.ts';
+import { columnTypeOf, isTypable } from '../../../main/shared/fields/column-types.ts';
 import { bodyFieldOf } from '../../../main/shared/merge/body-field.ts';
 import { isRecordId } from '../../../main/shared/record-id.ts';
 import { shownTitle } from '../../../main/shared/meaning/rows.ts';
@@ -33,10 +33,7 @@ export function namesakeDetail(row: Row, namesakes: readonly Row[], columns: rea
 
 function comparableColumns(columns: readonly ColumnSpec[]): readonly ColumnSpec[] {
   const omitted = new Set([titleColumn(columns)?.field, bodyFieldOf(columns)]);
-  return columns.filter(
-    ({ field, kind, deleted }) =>
-      deleted !== true && !omitted.has(field) && !['link', 'file', 'formula'].includes(kind),
-  );
+  return columns.filter(({ field, kind, deleted }) => deleted !== true && !omitted.has(field) && isTypable(kind));
 }
 
 function textOf({ values }: Row, spec: ColumnSpec): string {

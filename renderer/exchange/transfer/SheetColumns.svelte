@@ -4,7 +4,7 @@
   import type { SheetColumnPreview } from '../../../main/contract/index.ts';
   import type { SheetWarning } from '../../../main/contract/exchange/sheet-report.ts';
   import { LINK_OPTION, type SheetImport } from './sheet-import.svelte.ts';
-  import { DECLARED_KINDS } from '../../../main/shared/fields/column-types.ts';
+  import { kindLabel, STORED_KINDS } from '../../../main/shared/fields/column-types.ts';
   import { t } from './messages.ts';
   import { visibleFolder } from '../../client/folder-names.ts';
 
@@ -16,7 +16,7 @@
   }
   let { sheet, folders, rowText }: Props = $props();
 
-  const KINDS = DECLARED_KINDS.filter(({ name }) => name !== 'link' && name !== 'formula');
+  const KINDS = STORED_KINDS.filter((name) => name !== 'link');
   const SEPARATORS = { ',': 'comma', ';': 'semicolon', '\t': 'tab', '|': 'verticalBar', ' ': 'space' } as const;
   const linkable = $derived([
     ...new Set([...folders, sheet.folder, ...sheet.columns.map(({ spec }) => spec?.folder ?? '')].filter(Boolean)),
@@ -119,12 +119,12 @@
           data-column={name}
           bind:value={() => sheet.choices.get(name) ?? optionOf(column), (word) => void sheet.choose(name, word)}
         >
-          {#each KINDS as option (option.name)}
-            {const currency = $derived(option.name === 'money' && spec?.kind === 'money' ? spec.currency : undefined)}
-            <option value={option.name}>
-              {currency === undefined ? option.label() : t('moneyIn', { kind: option.label(), currency })}
+          {#each KINDS as option (option)}
+            {const currency = $derived(option === 'money' && spec?.kind === 'money' ? spec.currency : undefined)}
+            <option value={option}>
+              {currency === undefined ? kindLabel(option) : t('moneyIn', { kind: kindLabel(option), currency })}
             </option>
-            {#if option.name === 'date'}
+            {#if option === 'date'}
               <option value="day-first">{t('dayFirst')}</option>
               <option value="month-first">{t('monthFirst')}</option>
             {/if}

@@ -17,7 +17,7 @@ import { transferErrorOf, type TransferError } from '../../client/transfer-text.
 import { CallError, displayMessageOf } from '../../client/client.ts';
 import type { FollowJob } from '../../client/follow-job.ts';
 import { validateName } from '../../client/key-name.ts';
-import { DECLARED_KINDS } from '../../../main/shared/fields/column-types.ts';
+import { STORED_KINDS } from '../../../main/shared/fields/column-types.ts';
 import { t } from './messages.ts';
 import { bucketOfTyped, folderName } from '../../client/folder-names.ts';
 import { hasExpiry } from './has-expiry.ts';
@@ -339,8 +339,8 @@ function folderOf(fileName: string): string {
 function choiceOf(name: string, option: string): SheetColumnChoice {
   if (option === 'day-first' || option === 'month-first') return { name, kind: 'date', dayOrder: option };
   if (option.startsWith(LINK_OPTION)) return { name, kind: 'link', folder: option.slice(LINK_OPTION.length) };
-  const kind = DECLARED_KINDS.find((one) => one.name === option)?.name;
-  return kind === undefined || kind === 'formula' ? { name } : { name, kind };
+  const kind = STORED_KINDS.find((one) => one === option);
+  return kind === undefined ? { name } : { name, kind };
 }
 
 function troubleOf(error: unknown): TransferError {

@@ -1,5 +1,6 @@
 <script lang="ts">
   /** Previews a bulk edit, and starts it as a job. Additions to counts are movements instead. */
+  import { isTypable } from '../../../main/shared/fields/column-types.ts';
   import ConfirmDialog from '../../ui/dialogs/ConfirmDialog.svelte';
   import Field from '../../ui/controls/Field.svelte';
   import { visible, visibleText } from '../../../main/shared/visible.ts';
@@ -46,10 +47,7 @@
   const SHOWN_MAX = 8;
   const id = $props.id();
   /** A formula has no stored value, and a link or a file cannot be typed. Pasting and filling down set those two. */
-  const UNTYPED: readonly (string | undefined)[] = ['formula', 'link', 'file'];
-  const fields = $derived(
-    table.columns.filter(({ name, spec }) => name !== NAME_COLUMN && !UNTYPED.includes(spec?.kind)),
-  );
+  const fields = $derived(table.columns.filter(({ name, spec }) => name !== NAME_COLUMN && isTypable(spec?.kind)));
   let chosen = $state('');
   let isSubmitted = $state(false);
   const name = $derived((fields.find((one) => one.name === (chosen || column)) ?? fields[0])?.name ?? '');

@@ -1,5 +1,6 @@
 <script lang="ts">
   /** The filter of one column: a list of values, or a range of days or numbers. */
+  import { baseOf } from '../../../main/shared/fields/column-types.ts';
   import { untrack } from 'svelte';
   import Button from '../../ui/controls/Button.svelte';
   import Field from '../../ui/controls/Field.svelte';
@@ -55,7 +56,7 @@
     if (isDayRange || column.isNumeric) return [];
     const used = valueChoices(rule ? table.rows : table.rowsFor(column.name), column, table.locale);
     // A rule may wait for a value that no row has yet.
-    const declared = column.spec?.kind === 'boolean' ? ['true', 'false'] : (column.spec?.choices ?? []);
+    const declared = baseOf(column.spec?.kind) === 'boolean' ? ['true', 'false'] : (column.spec?.choices ?? []);
     const unused = [...new Set(rule ? [...declared, ...values] : [])].filter((one) =>
       used.every(({ words }) => words !== one),
     );

@@ -2,7 +2,6 @@
   /** The column headers. A click sorts, dragging reorders, dragging the right edge resizes, and each has a menu. */
   import { ArrowDown, ArrowUp, Plus } from '@lucide/svelte';
   import { tick } from 'svelte';
-  import type { DeclaredKind } from '../../../main/contract/index.ts';
   import { visible } from '../../../main/shared/visible.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { columnKind } from '../../../main/shared/table/columns.ts';
@@ -14,7 +13,7 @@
   import ColumnFilterButton from './ColumnFilterButton.svelte';
   import { getColumnCommands } from './heading/column-commands.svelte.ts';
   import ColumnMenu from './heading/ColumnMenu.svelte';
-  import { KIND_ICONS } from './heading/kind-icons.ts';
+  import KindIcon from './heading/KindIcon.svelte';
   import { t as headingText } from './heading/messages.ts';
   import { t } from './messages.ts';
 
@@ -43,11 +42,6 @@
   let isFromCell = false;
   let head = $state<HTMLElement>();
   const grid = () => head?.closest<HTMLElement>('[role=grid]');
-
-  function kindOf({ name, spec }: Column): DeclaredKind {
-    const kind = spec?.kind ?? columnKind(table.rows, name);
-    return kind === 'json' || kind === 'empty' || !Object.hasOwn(KIND_ICONS, kind) ? 'text' : kind;
-  }
 
   /** Shows the top of the sorted table. The active cell moves there too, because the grid keeps it in view. */
   function sort(name: string, place: number, isDown?: boolean): void {
@@ -183,8 +177,7 @@
         ondragend={() => ([moving, over] = [null, null])}
       >
         {#if column.name !== NAME_COLUMN}
-          {const Icon = $derived(KIND_ICONS[kindOf(column)])}
-          <Icon size={13} aria-hidden="true" />
+          <KindIcon kind={column.spec?.kind ?? columnKind(table.rows, column.name)} size={13} />
         {/if}
         <span class="truncate">{heading}</span>
         {#if isSorted}<Arrow size={13} aria-hidden="true" />{/if}

@@ -1,6 +1,6 @@
 /** Converts between a field and the text in a cell editor. */
 import type { ColumnSpec } from '../../../main/contract/index.ts';
-import { columnTypeOf } from '../../../main/shared/fields/column-types.ts';
+import { columnTypeOf, isNumeric, baseOf } from '../../../main/shared/fields/column-types.ts';
 import type { Notation } from '../../../main/shared/fields/kind.ts';
 import { kindNamed } from '../../../main/shared/fields/kinds.ts';
 import { systemNotation } from '../../../main/shared/fields/notation.ts';
@@ -42,7 +42,8 @@ export function editorText(field: RecordField | undefined, ofColumn?: CellKind, 
     return kindNamed(field.kind).toInput?.(fieldPlainText(field)) ?? fieldPlainText(field);
   if (field.kind !== 'number') return valueText(valueOfField(field), ofColumn, notation);
   // The source keeps trailing zeros, and the digits of a long integer.
-  return columnTypeOf(ofColumn).filter === 'numbers' ? field.written.replace('.', notation.decimalMark) : field.written;
+  const { written } = field;
+  return isNumeric(ofColumn.kind) ? columnTypeOf(ofColumn).toInput(Number(written), notation, written) : written;
 }
 
 /** Whether a cell can edit the field. Other arrays than choices, objects and multi-line text need the record's form. */
@@ -101,11 +102,11 @@ export function expandTyped(
 ): Expanded {
   const spec = typeof ofColumn === 'object' ? ofColumn : undefined;
   const kind = typeof ofColumn === 'object' ? ofColumn.kind : inputKind(field, ofColumn);
-  if (kind === 'date') {
+  if (baseOf(kind) === 'date') {
     const time = field?.kind === 'date' ? timePart(field.text) : '';
     return { text: readDate(input, { notation, today: today(), time }) ?? input };
   }
-  if (!['number', 'money', 'count'].includes(kind)) return { text: input };
+  if (!isNumeric(kind)) return { text: input };
   return expandNumber(input, editorText(field) === '' ? 0 : valueOfField(field), spec, notation);
 }
 

@@ -1,5 +1,5 @@
 /** The widths and the order of a grid's columns. */
-import type { ColumnSpec } from '../../../main/contract/index.ts';
+import { declaredKind } from '../../../main/shared/fields/column-types.ts';
 import {
   observeField,
   KIND_SAMPLE_ROWS,
@@ -37,20 +37,10 @@ const PADDING_PX = 28;
 const HEAD_PX = 104;
 /** A heading in a crowded table shows its two buttons only on hover or focus. */
 const COMPACT_HEAD = { characterPx: 7.5, paddingPx: 44, minPx: 108 };
-/** These kinds keep room for values that are entered later. */
-const COMPACT_MIN_PX: Partial<Record<ColumnSpec['kind'], number>> = {
-  formula: 124,
-  date: 128,
-  link: 136,
-  person: 136,
-  choice: 136,
-};
 /** The names in a crowded table keep at least this width. */
 const NAME_MIN_PX = 200;
 /** The width of the names beside the label of a colour rule. */
 const MARKED_NAME_PX = 180;
-/** Room in a cell for buttons and chips. */
-const CONTROLS_PX: Partial<Record<ColumnSpec['kind'], number>> = { count: 56, choice: 16, choices: 32, person: 16 };
 /** The icon and padding of a conflict's mark beside a name. */
 const MARK_CHARACTERS = 4;
 
@@ -99,7 +89,7 @@ export function fittingWidth(column: Measured, rows: readonly TableRow[]): numbe
 function cellsWidth({ name, textOf, spec }: Measured, rows: readonly TableRow[]): number {
   const mark = name === NAME_COLUMN ? charactersIn(t('conflict')) + MARK_CHARACTERS : 0;
   const cells = rows.reduce((most, row) => Math.max(most, charactersIn(textOf(row)) + (row.inConflict ? mark : 0)), 0);
-  return cells * CHARACTER_PX + PADDING_PX + (CONTROLS_PX[spec?.kind ?? 'text'] ?? 0);
+  return cells * CHARACTER_PX + PADDING_PX + (declaredKind(spec?.kind).width?.controlsPx ?? 0);
 }
 
 export function initialWidth(column: Measured, rows: readonly TableRow[]): number {
@@ -136,7 +126,7 @@ export function compactWidth(column: Measured, rows: readonly TableRow[]): numbe
   // Titles of links vary widely, and may be cut off like names.
   const cellsPx = kind === 'link' ? 0 : cellsWidth(column, rows);
   return clampWidth(
-    Math.max(COMPACT_MIN_PX[kind] ?? minPx, charactersIn(column.label) * characterPx + paddingPx, cellsPx),
+    Math.max(declaredKind(kind).width?.minPx ?? minPx, charactersIn(column.label) * characterPx + paddingPx, cellsPx),
   );
 }
 

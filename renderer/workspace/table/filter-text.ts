@@ -9,6 +9,7 @@ import { ME, type ColumnFilter } from '../../../main/shared/table/column-filter.
 import type { Column } from './columns.ts';
 import { t } from './messages.ts';
 import type { ColumnSpec } from '../../../main/contract/index.ts';
+import { isNumeric } from '../../../main/shared/fields/column-types.ts';
 import { currentPerson } from '../../client/people.ts';
 
 /** A filter's label lists up to this many values, and otherwise their count. */
@@ -29,7 +30,7 @@ export function parseBound(typed: string, column: Bounded): number | null | unde
 
 /** The inverse of `parseBound`. */
 export function formatBound(end: number | null, column: Bounded): string {
-  return valueText(end, undefined, notationOf(column));
+  return valueText(end, isNumeric(column.spec?.kind) ? column.spec : undefined, notationOf(column));
 }
 
 /** Amounts that are stored as text have their own decimal mark. */
@@ -47,8 +48,14 @@ export function filterLabel(filter: ColumnFilter, spec?: ColumnSpec): string {
     case 'days':
       return rangeLabel(filter.from && dateKind.format(filter.from), filter.to && dateKind.format(filter.to));
     case 'numbers':
-      return rangeLabel(filter.from?.toLocaleString() ?? '', filter.to?.toLocaleString() ?? '');
+      return rangeLabel(boundLabel(filter.from, spec), boundLabel(filter.to, spec));
   }
+}
+
+/** Groups the digits, unless the column's kind has its own notation. */
+function boundLabel(end: number | null, spec: ColumnSpec | undefined): string {
+  const text = formatBound(end, { ...(spec && { spec }) });
+  return end !== null && text === formatBound(end, {}) ? end.toLocaleString() : text;
 }
 
 function rangeLabel(from: string, to: string): string {

@@ -4,6 +4,7 @@
  */
 import { untrack } from 'svelte';
 import type { ApiEvent, ColourRule, RecordPage, SchemaChange } from '../../../main/contract/index.ts';
+import { hasTrait } from '../../../main/shared/fields/column-types.ts';
 import { filterFor, passes, type ColumnFilter } from '../../../main/shared/table/column-filter.ts';
 import { clampWidth, fittingWidth, type Column } from './columns.ts';
 import type { ViewSettings } from '../../context/view-settings.ts';
@@ -17,7 +18,7 @@ import {
   type Order,
   type TableRow,
 } from '../../../main/shared/table/rows.ts';
-import { COMPUTED_KINDS, ComputedCells, viewer } from './model/computed-cells.svelte.ts';
+import { ComputedCells, viewer } from './model/computed-cells.svelte.ts';
 import {
   grouped,
   inserted,
@@ -493,7 +494,7 @@ export class RecordTable {
       this.#order.column === BY_NAME.column ? this.#columns.title : this.schema.column(this.#order.column),
     );
     const declaration = $derived(JSON.stringify(spec));
-    const generation = $derived(spec !== undefined && COMPUTED_KINDS.has(spec.kind) ? this.#computed.generation : null);
+    const generation = $derived(hasTrait(spec?.kind, 'computed') ? this.#computed.generation : null);
     $effect(() => {
       void [declaration, generation];
       // Deferred, so that the effect does not depend on the rows.

@@ -18,6 +18,7 @@ import { t } from '../../../shared/formula/messages.ts';
 import { columnsOfHeadings } from '../../../shared/meaning/columns.ts';
 import { kindOfTexts } from '../../../shared/meaning/values.ts';
 import { cellToText, isEmpty, type Cell } from '../../../shared/fields/cell.ts';
+import { isNumeric, isPlainNumber, baseOf } from '../../../shared/fields/column-types.ts';
 import { parseDateToIso, withoutTime } from '../../../shared/fields/spellings.ts';
 import type { KeyedTable } from '../row-keys.ts';
 import { isFormulaError, type AmountFormat, type TableRow } from '../sheet.ts';
@@ -203,9 +204,9 @@ function withReading(column: Column, { cells, titles = false }: Source): Column 
   const read = { ...column, readAs: spec };
   if (hasChoices(spec))
     return titles ? { ...column, readAs: { ...spec, choices: withDistinctChoices(spec, cells) } } : read;
-  if (spec.kind === 'date') return needsDayOrder(cells, read) ? { ...read, isEitherDate: true } : read;
+  if (baseOf(spec.kind) === 'date') return needsDayOrder(cells, read) ? { ...read, isEitherDate: true } : read;
   const isOptional = spec.kind === 'person' || (column.kind === 'number' && column.isMatched === true);
-  return spec.kind === 'boolean' || (titles && isOptional) ? read : column;
+  return baseOf(spec.kind) === 'boolean' || (titles && isOptional) ? read : column;
 }
 
 function needsDayOrder(cells: readonly Cell[], { dayOrder }: Column): boolean {
@@ -285,11 +286,7 @@ function withNumbers(
   { column, cells, choices, readsAmounts, fileMark, staysText }: Source,
   spec: Proposal | undefined,
 ): Column {
-  if (
-    staysText ||
-    column.isTyped ||
-    (spec === undefined ? column.kind !== 'text' : readingKind(spec.kind) !== 'number')
-  )
+  if (staysText || column.isTyped || (spec === undefined ? column.kind !== 'text' : !isNumeric(spec.kind)))
     return column;
   const textOf = (cell: Cell | undefined): string => cellToText(cell).trim();
   // Most columns end here, before their cells are collected.
@@ -323,13 +320,13 @@ function declaredColumn(source: Source, declared: ColumnSpec): Column {
   const spec = isKept ? declared : { ...declared, ...chosenKind(source, kind, declared.choices) };
   return {
     ...column,
-    ...(isEitherDate && (spec.kind === 'date' || spec.kind === 'text') && { isEitherDate }),
+    ...(isEitherDate && (baseOf(spec.kind) === 'date' || spec.kind === 'text') && { isEitherDate }),
     kind: readingKind(spec.kind),
     decimalMark: column.decimalMark ?? decimalMarkBy(spec, source.cells),
     field: spec.field,
     spec,
     isMatched: true,
-    ...(isKept && (spec.kind === 'number' || spec.kind === 'count') && { isStrict: true }),
+    ...(isKept && isPlainNumber(spec.kind) && { isStrict: true }),
   };
 }
 
@@ -398,12 +395,12 @@ function chosenKind(
   old: readonly string[] = [],
 ): Proposal {
   const { folder } = choices.get(column.index) ?? {};
-  if (kind === 'number' || kind === 'money' || kind === 'count')
+  if (isNumeric(kind))
     return numberProposal(
       kind,
       formats[column.index] ?? amountsIn(cells.filter((cell) => /\d/.test(cellToText(cell)))),
     );
-  if (kind !== 'choice' && kind !== 'choices') return { kind, ...(kind === 'link' && folder && { folder }) };
+  if (!hasChoices({ kind })) return { kind, ...(kind === 'link' && folder && { folder }) };
   return { kind, choices: withDistinctChoices({ field: '', label: '', kind, choices: old }, cells) };
 }
 

@@ -4,6 +4,7 @@ import type { Phrase } from '../../../contract/phrase.ts';
 import type { SheetWarning } from '../../../contract/exchange/sheet-report.ts';
 import { formerNames, hasChoices } from '../../../shared/columns/choices.ts';
 import { CalendarDate, cellToText, isEmpty, type Cell } from '../../../shared/fields/cell.ts';
+import { baseOf } from '../../../shared/fields/column-types.ts';
 import { columnKindNamed } from '../../../shared/fields/kinds.ts';
 import { choiceNamed, foldSpacing, listEntries } from '../../../shared/fields/kinds/choice.ts';
 import { dateKind } from '../../../shared/fields/kinds/date.ts';
@@ -68,7 +69,7 @@ export function serialWarning(
   declared: ColumnSpec | undefined,
   rows: readonly TableRow[],
 ): SheetWarning | undefined {
-  if (declared?.kind !== 'date' || column.kind !== 'number' || column.spec !== undefined) return undefined;
+  if (baseOf(declared?.kind) !== 'date' || column.kind !== 'number' || column.spec !== undefined) return undefined;
   const [first] = filledIn(column, rows);
   if (first === undefined) return undefined;
   const phrase = t.phrase('numbersInDates', { column: column.name, cell: first.text });

@@ -4,7 +4,8 @@ import type { Phrase } from '../../../contract/phrase.ts';
 import type { SheetWarning } from '../../../contract/exchange/sheet-report.ts';
 import { currentChoice } from '../../../shared/columns/choices.ts';
 import { cellToText, isEmpty, type Cell } from '../../../shared/fields/cell.ts';
-import { columnTypeOf } from '../../../shared/fields/column-types.ts';
+import { columnTypeOf, declaredKind, baseOf } from '../../../shared/fields/column-types.ts';
+import { signIn } from '../../../shared/fields/currencies.ts';
 import type { ColumnKindName } from '../../../shared/fields/kinds.ts';
 import { splitChoices, stringsIn } from '../../../shared/fields/kinds/choice.ts';
 import { t as fieldText } from '../../../shared/fields/messages.ts';
@@ -14,20 +15,17 @@ import { firstReadings, readValue, valueText, type ValueReading } from '../../..
 import { t } from '../../../shared/messages/sheets.ts';
 import type { CellNotation } from '../../../shared/fields/kind.ts';
 import { readingsOf, type DecimalMark } from '../../../shared/merge/amounts.ts';
-import { currencyOf, isSignOf, signIn } from './currencies.ts';
 
 /** The kind that reads the cells of a declared column. */
 export function readingKind(kind: DeclaredKind): ColumnKindName {
-  if (kind === 'money' || kind === 'count') return 'number';
-  return kind === 'number' || kind === 'date' || kind === 'boolean' ? kind : 'text';
+  return baseOf(kind) ?? 'text';
 }
 
-/** Whether a cell of a money column has another unit, which a number would lose. */
-export function isForeign(cell: Cell | undefined, { kind, currency }: ColumnSpec): boolean {
-  if (kind !== 'money' || typeof cell !== 'string') return false;
-  const sign = signIn(cell);
-  if (cell.includes('%')) return true;
-  return sign !== undefined && (currency === undefined ? currencyOf(sign) === undefined : !isSignOf(sign, currency));
+/** Whether a cell has another unit than its column, which a number would lose. */
+export function isForeign(cell: Cell | undefined, spec: ColumnSpec): boolean {
+  const { acceptsUnit } = declaredKind(spec.kind);
+  if (acceptsUnit === undefined || typeof cell !== 'string') return false;
+  return [signIn(cell), /%/.exec(cell)?.[0]].some((unit) => unit !== undefined && !acceptsUnit(unit, spec));
 }
 
 /** Digits and separators, without a unit, a plus sign, brackets or leading zeros. */

@@ -9,6 +9,7 @@
 import { createYielder } from '../../../base/engine/backoff.ts';
 import type { SheetWarning } from '../../../contract/exchange/sheet-report.ts';
 import type { ColumnSpec, DeclaredKind } from '../../../contract/index.ts';
+import { isNumeric, baseOf } from '../../../shared/fields/column-types.ts';
 import { matchHeadings } from '../../../shared/meaning/columns.ts';
 import { t } from '../../../shared/messages/sheets.ts';
 import type { KeyedRow, KeyedTable } from '../row-keys.ts';
@@ -16,7 +17,6 @@ import { type NumberDisplay, withDecimals } from '../sheet.ts';
 import type { Column } from '../table.ts';
 import type { PlanOptions } from './column-plan.ts';
 import { columnWarning } from './column-warnings.ts';
-import { readingKind } from './declared-cells.ts';
 import { compareUnits, type Unit, type UnitMatch, unitOf, unitOfCurrency } from './units.ts';
 
 interface Displayed {
@@ -38,8 +38,6 @@ interface Finding {
 
 /** Each unit is compared with this many of its column's units. */
 const COMPARED_UNITS_MAX = 16;
-/** A link cell names a key, and the other kinds hold no amounts. */
-const SKIPPED_KINDS: ReadonlySet<DeclaredKind | undefined> = new Set(['link', 'formula', 'date', 'boolean']);
 
 export async function withDisplayedCells(
   table: KeyedTable,
@@ -91,10 +89,12 @@ function inspectColumn(
   chosen: DeclaredKind | undefined,
 ): Finding | undefined {
   const kind = chosen ?? (spec?.inferredKind === spec?.kind ? undefined : spec?.kind);
-  if (spec?.deleted === true || SKIPPED_KINDS.has(kind)) return undefined;
+  // A link cell names a key.
+  const holdsAmounts = isNumeric(kind) || (baseOf(kind) === 'text' && kind !== 'link');
+  if (spec?.deleted === true || !holdsAmounts) return undefined;
   if (kind === 'money' && spec?.currency !== undefined) return findForeign(cells, unitOfCurrency(spec.currency));
   const finding = findMixed(cells);
-  return finding && kind !== undefined && readingKind(kind) === 'number' ? { ...finding, texts: [] } : finding;
+  return finding && isNumeric(kind) ? { ...finding, texts: [] } : finding;
 }
 
 function findForeign(cells: readonly Displayed[], other: Unit): Finding | undefined {

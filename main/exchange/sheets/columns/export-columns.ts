@@ -3,15 +3,12 @@ import type { ColumnSpec } from '../../../contract/index.ts';
 import { valuesOf, type TableSources } from '../../../data/queries/table-sources.ts';
 import { currentChoice } from '../../../shared/columns/choices.ts';
 import { CalendarDate, type Cell } from '../../../shared/fields/cell.ts';
-import { columnTypeOf } from '../../../shared/fields/column-types.ts';
+import { columnTypeOf, declaredKind, baseOf } from '../../../shared/fields/column-types.ts';
 import { dateKind } from '../../../shared/fields/kinds/date.ts';
 import { isRecordId } from '../../../shared/record-id.ts';
 import { isStoredName } from '../key-cells.ts';
-import type { AmountFormat } from '../sheet.ts';
+import type { ExportFormat } from '../sheet.ts';
 import { choicesCell } from './declared-cells.ts';
-import { decimalsOf } from './proposals.ts';
-
-const MONEY_DECIMALS = 2;
 
 export class ExportColumns {
   /** The declared columns that are exported. */
@@ -37,12 +34,13 @@ export class ExportColumns {
     this.#sources = sources;
   }
 
-  formats(): Promise<readonly (AmountFormat | undefined)[]> {
+  formats(): Promise<readonly (ExportFormat | undefined)[]> {
     const sources = this.#sources;
     return sources.evaluate(() =>
       this.shown.map((column) => {
-        const format = formatOf(sources.unlessForbidden(() => sources.shown(column)) ?? column);
-        return format && formatOf(column) === undefined ? { ...format, isDerived: true } : format;
+        const { sheetFormat } = declaredKind(column.kind);
+        const format = sheetFormat?.(sources.unlessForbidden(() => sources.shown(column)) ?? column);
+        return format && sheetFormat?.(column) === undefined ? { ...format, isDerived: true } : format;
       }),
     );
   }
@@ -62,7 +60,7 @@ export class ExportColumns {
         if (kind === 'link') return sources.unlessForbidden(() => this.#linkCell(cell)) ?? cell;
         if (kind === 'choice') return currentChoice(column, cell);
         if (kind === 'person') return sources.person(cell);
-        if (kind === 'date' && dateKind.recognizes(cell)) return new CalendarDate(cell);
+        if (baseOf(kind) === 'date' && dateKind.recognizes(cell)) return new CalendarDate(cell);
         return kind === 'choices' ? (choicesCell(column, cell) ?? cell) : cell;
       }),
     );
@@ -75,12 +73,4 @@ export class ExportColumns {
     this.hasStoredNames ||= isStoredName(key);
     return key;
   }
-}
-
-function formatOf({ kind, currency, decimals }: ColumnSpec): AmountFormat | undefined {
-  if (kind !== 'number' && kind !== 'count' && kind !== 'money' && kind !== 'formula') return undefined;
-  if (currency !== undefined && (kind === 'money' || kind === 'formula'))
-    return { currency, decimals: decimals ?? decimalsOf(currency) };
-  if (kind === 'money') return { decimals: decimals ?? MONEY_DECIMALS };
-  return decimals === undefined ? undefined : { decimals };
 }

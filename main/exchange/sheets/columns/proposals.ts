@@ -1,13 +1,14 @@
 /** Proposes the kind of a new column from its cells. */
 import { CHOICES_MAX, NAME_CHARS_MAX } from '../../../data/columns/validation.ts';
-import type { ColumnSpec } from '../../../contract/index.ts';
+import type { ColumnSpec, DeclaredKind } from '../../../contract/index.ts';
 import { decimalMarkOf } from '../../../shared/fields/amounts.ts';
 import { CalendarDate, cellToText, type Cell } from '../../../shared/fields/cell.ts';
+import { currencyOf, signIn, decimalsOf } from '../../../shared/fields/currencies.ts';
+import { isColumnKind } from '../../../shared/fields/kinds.ts';
 import { choicesNamed } from '../../../shared/fields/kinds/choice.ts';
 import { readAmount, type DecimalMark } from '../../../shared/merge/amounts.ts';
 import type { AmountFormat } from '../sheet.ts';
 import type { Column } from '../table.ts';
-import { currencyOf, signIn } from './currencies.ts';
 import { currentCellChoices } from './declared-cells.ts';
 
 export type Proposal = Omit<ColumnSpec, 'field' | 'label'>;
@@ -20,7 +21,6 @@ export interface Amounts extends AmountFormat {
 }
 
 const PLAIN_DECIMAL = /^-?(?:0|[1-9]\d*)[.,]\d+$/;
-const INFERRED_KINDS: ReadonlySet<string> = new Set(['text', 'number', 'date', 'boolean', 'choice']);
 const DECIMALS_MAX = 15;
 const PROPOSED_CHOICES_MAX = 12;
 const CHOICE_CHARS_MAX = 40;
@@ -80,20 +80,14 @@ export function proposeKind(column: Column, cells: readonly Cell[], format: Amou
 
 /** Marks a kind that nobody chose. Other kinds rest on more than the cells' spelling, such as a currency. */
 export function asInferred(proposal: Proposal): Proposal {
-  return INFERRED_KINDS.has(proposal.kind) ? { ...proposal, inferredKind: proposal.kind } : proposal;
+  const { kind } = proposal;
+  return isColumnKind(kind) || kind === 'choice' ? { ...proposal, inferredKind: kind } : proposal;
 }
 
-export function numberProposal(
-  kind: 'number' | 'money' | 'count',
-  { currency, decimals }: AmountFormat = {},
-): Proposal {
+export function numberProposal(kind: DeclaredKind, { currency, decimals }: AmountFormat = {}): Proposal {
   const isMoney = kind === 'money' && currency !== undefined;
   const isUsual = isMoney && decimals === decimalsOf(currency);
   return { kind, ...(isMoney && { currency }), ...(decimals !== undefined && !isUsual && { decimals }) };
-}
-
-export function decimalsOf(currency: string): number {
-  return new Intl.NumberFormat('en', { style: 'currency', currency }).resolvedOptions().maximumFractionDigits ?? 2;
 }
 
 /** Appends the values that can be choices, as far as there is room. */

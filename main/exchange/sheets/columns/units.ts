@@ -5,8 +5,8 @@
  *     doubtful     Fr. and CHF   ¥ of China and JPY   pcs and Stk
  *     different    ¥ and EUR     kg and EUR         kg and g
  */
+import { possibleCurrencies } from '../../../shared/fields/currencies.ts';
 import type { UnitFormat } from '../sheet.ts';
-import { possibleCurrencies } from './currencies.ts';
 
 export interface Unit {
   readonly name: string;

@@ -1,5 +1,5 @@
 /** The number formats of cell styles, and the styles that hide a sheet (OpenDocument 1.3, part 3, 16.29). */
-import { currencyInLocale } from '../columns/currencies.ts';
+import { currencyInLocale } from '../../../shared/fields/currencies.ts';
 import type { Attributes, XmlVisitor } from '../workbook/package.ts';
 import { formatOfCode, type NumberFormat } from '../xlsx/number-formats.ts';
 

@@ -1,10 +1,10 @@
 /** A workbook stores dates, times and codes as numbers. Only the number format of a cell tells them apart (ECMA-376, part 1, 18.8.30). */
 import * as numfmt from 'numfmt';
-import { currencyInLocale, currencyOf, signIn } from '../columns/currencies.ts';
 import type { AmountFormat, UnitFormat } from '../sheet.ts';
 import { isMagnitude } from '../columns/units.ts';
 import type { TimeFormat } from '../workbook/dates.ts';
 import type { Cell } from '../../../shared/fields/cell.ts';
+import { currencyInLocale, currencyOf, signIn } from '../../../shared/fields/currencies.ts';
 import type { GridCell } from '../workbook/grid.ts';
 import type { Package } from '../workbook/package.ts';
 

@@ -3,12 +3,12 @@ import { ApiError } from '../../../contract/api-error.ts';
 import type { DeclaredKind } from '../../../contract/index.ts';
 import { createYielder } from '../../../base/engine/backoff.ts';
 import { CalendarDate, cellToText, type Cell } from '../../../shared/fields/cell.ts';
+import { baseOf } from '../../../shared/fields/column-types.ts';
 import { t } from '../../../shared/messages/sheets.ts';
 import { dateMs, timePart } from '../../../shared/time-of-day.ts';
-import { symbolOf } from '../columns/currencies.ts';
 import { escapeInWorkbook } from '../formula-escape.ts';
 import { keyOfCode } from '../key-codes.ts';
-import { CELL_CHARS_MAX, type AmountFormat, type Rows } from '../sheet.ts';
+import { CELL_CHARS_MAX, type ExportFormat, type Rows } from '../sheet.ts';
 
 /** Codes of number formats. With the text format, `01069` stays text when it is typed. */
 export const GENERAL_CODE = 'General';
@@ -31,22 +31,6 @@ const FULL_WIDTH = /[\u1100-\u115f\u2e80-\ud7a3\uf900-\ufaff\uff00-\uff60]/g;
 const BROAD = /[\p{Lu}mw@%&]/gu;
 
 type Content = 'text' | 'date' | 'other';
-
-/** The cells decide for a formula, as for an undeclared column. */
-const CONTENTS: Readonly<Record<DeclaredKind, Content | undefined>> = {
-  text: 'text',
-  choice: 'text',
-  choices: 'text',
-  person: 'text',
-  link: 'text',
-  file: 'text',
-  date: 'date',
-  number: 'other',
-  money: 'other',
-  count: 'other',
-  boolean: 'other',
-  formula: undefined,
-};
 
 export interface SheetLayout {
   readonly height: number;
@@ -85,13 +69,15 @@ class ColumnLayout {
   /** The format that shows the column's most precise date. */
   dateCode = DATE_CODE;
   readonly #declared: Content | undefined;
-  readonly #amount: AmountFormat | undefined;
+  readonly #amount: ExportFormat | undefined;
   #found: Content | undefined;
   #width: number;
 
-  constructor(kind: DeclaredKind | undefined, amount: AmountFormat | undefined) {
-    this.numberCode = amount === undefined ? GENERAL_CODE : amountCode(amount);
-    this.#declared = kind && CONTENTS[kind];
+  constructor(kind: DeclaredKind | undefined, amount: ExportFormat | undefined) {
+    this.numberCode = amount?.code ?? GENERAL_CODE;
+    // The cells decide for a formula, as for an undeclared column.
+    const base = kind && baseOf(kind);
+    this.#declared = base === 'number' || base === 'boolean' ? 'other' : base;
     this.#amount = amount;
     this.#width = amount === undefined ? WIDTH_MIN : AMOUNT_WIDTH_MIN;
   }
@@ -147,14 +133,7 @@ function lineWidths(text: string): readonly number[] {
   );
 }
 
-function amountWidth(amount: number, { decimals = 0, currency = '' }: AmountFormat): number {
+function amountWidth(amount: number, { decimals = 0, currency = '' }: ExportFormat): number {
   const digits = Math.floor(Math.log10(Math.abs(amount) + 1)) + 1;
   return digits + Math.floor(digits / 3) + decimals + `-. ${currency}`.length;
-}
-
-function amountCode({ decimals = 0, currency }: AmountFormat): string {
-  const digits = `#,##0${decimals === 0 ? '' : '.'}${'0'.repeat(decimals)}`;
-  if (currency === undefined) return digits;
-  const symbol = symbolOf(currency);
-  return symbol === undefined ? `${digits}\\ [$${currency}]` : `"${symbol}"${digits}`;
 }

@@ -7,7 +7,7 @@ const FOREIGN = /^(?:wahr|falsch|vrai|faux)$/i;
 
 export const booleanKind: ColumnKind<'boolean'> = {
   name: 'boolean',
-  label: () => t('kindBoolean'),
+  label: () => t('booleanLabel'),
   recognizes: (value) => typeof value === 'boolean',
   isString: false,
   initial: () => 'false',
@@ -39,9 +39,11 @@ function oneOf(text: string, trueWords: readonly string[], falseWords: readonly 
 }
 
 export const declaredBoolean: Declared<boolean> = {
-  name: 'boolean',
-  label: booleanKind.label,
+  icon: 'M5 3h14a2 2 0 0 1 2 2v14a2 2 0 0 1-2 2H5a2 2 0 0 1-2-2V5a2 2 0 0 1 2-2zM16 9l-5.5 5.5L8 12',
+  base: 'boolean',
+  traits: ['state'],
   combination: 'none',
+  converter: () => (text) => booleanOf(convert(text) ?? text),
   type: () => ({
     fits: (value) => typeof value === 'boolean',
     misfit: () => t('notBoolean'),
@@ -50,7 +52,6 @@ export const declaredBoolean: Declared<boolean> = {
     parse: (input) => booleanOf(input)?.toString() ?? booleanKind.parse(input) ?? oneOf(input, ['ja', 'j'], ['nein']),
     sortKey: Number,
     toCell: (value) => value,
-    filter: 'values',
     control: 'switch',
     blank: 'false',
   }),

@@ -9,8 +9,10 @@ const AFTER_SEPARATOR = /(?<=[,;])/;
 const PLACE_DIGITS = 5;
 
 export const declaredChoice: Declared<string> = {
-  name: 'choice',
-  label: () => t('kindChoice'),
+  icon: 'M2 12a10 10 0 0 0 20 0a10 10 0 0 0-20 0M16 10l-4 4-4-4',
+  base: 'text',
+  traits: ['state'],
+  width: { minPx: 136, controlsPx: 16 },
   combination: 'none',
   type(spec) {
     const { current, placeOf } = choicesOf(spec);
@@ -23,16 +25,17 @@ export const declaredChoice: Declared<string> = {
         return choice === undefined ? undefined : JSON.stringify(choice);
       },
       sortKey: (value) => placeOf(value) ?? 0,
-      filter: 'values',
       control: 'picker',
     };
   },
 };
 
 export const declaredChoices: Declared<readonly string[]> = {
-  name: 'choices',
-  label: () => t('kindChoices'),
+  icon: 'M13 5h8M13 12h8M13 19h8M3 17l2 2 4-4M3 7l2 2 4-4',
+  base: 'text',
+  width: { controlsPx: 32 },
   combination: 'union',
+  converter: (spec) => (text) => (spec.choices?.includes(text) === true ? [text] : [...new Set(splitItems(text))]),
   type(spec) {
     const { current, placeOf } = choicesOf(spec);
     const allCurrent = (values: readonly string[]): readonly string[] =>
@@ -58,7 +61,6 @@ export const declaredChoices: Declared<readonly string[]> = {
           .toSorted()
           .join(' '),
       filterValues: allCurrent,
-      filter: 'values',
       control: 'picker',
       blank: '[]',
     };
@@ -154,4 +156,9 @@ export function stringsIn(text: string): readonly string[] | undefined {
   } catch {
     return undefined;
   }
+}
+
+/** Splits a list at every separator, regardless of a column's choices. */
+export function splitItems(text: string): readonly string[] {
+  return text.split(/[,;\n]/).flatMap((item) => item.trim() || []);
 }

@@ -2,7 +2,7 @@
 import { CalendarDate, type Cell } from '../cell.ts';
 import type { CellNotation, ColumnKind, Declared, Notation } from '../kind.ts';
 import { t } from '../messages.ts';
-import { parseDateToIso, dateTimeOf, splitTime, YEAR_LAST } from '../spellings.ts';
+import { parseDateToIso, dateTimeOf, splitTime, YEAR_LAST, inferDayOrder } from '../spellings.ts';
 import { DAY_MS, dayPart, formatTime, ISO_DATE, timeMs, timePart } from '../../time-of-day.ts';
 
 const YEAR_FIRST = /^(\d{4})[./](\d{1,2})[./](\d{1,2})$/;
@@ -10,7 +10,7 @@ const CACHED_DAYS_MAX = 20_000;
 
 export const dateKind: ColumnKind<'date'> = {
   name: 'date',
-  label: () => t('kindDate'),
+  label: () => t('dateLabel'),
   recognizes: (value) => typeof value === 'string' && isDate(value),
   isString: true,
   initial: (today) => JSON.stringify(today),
@@ -88,9 +88,16 @@ function fromCell(cell: Cell, text: string, { dayOrder }: CellNotation): string 
 }
 
 export const declaredDate: Declared<string> = {
-  name: 'date',
-  label: dateKind.label,
+  icon: 'M5 3h14a2 2 0 0 1 2 2v14a2 2 0 0 1-2 2H5a2 2 0 0 1-2-2V5a2 2 0 0 1 2-2zM8 2v3M16 2v3M3 9h18',
+  base: 'date',
+  traits: ['state', 'timestamp'],
+  width: { minPx: 128 },
   combination: 'none',
+  converter(_, texts) {
+    const orders = new Set(texts.flatMap((text) => inferDayOrder([text]) ?? []));
+    const [order] = orders.size === 1 ? orders : [];
+    return (text) => (dateTimeOf(text, order) === 'either' ? undefined : dateTimeOf(text, order));
+  },
   type: () => ({
     fits: (value): value is string => dateKind.recognizes(value),
     misfit: () => t('notDate'),
@@ -99,7 +106,6 @@ export const declaredDate: Declared<string> = {
     toInput: (day) => day,
     sortKey,
     toCell: (day) => new CalendarDate(day),
-    filter: 'days',
     control: 'calendar',
   }),
 };

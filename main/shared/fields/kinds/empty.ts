@@ -5,7 +5,7 @@ import { numberKind } from './number.ts';
 
 export const emptyKind: Kind<'empty'> = {
   name: 'empty',
-  label: () => t('kindEmpty'),
+  label: () => t('emptyLabel'),
   recognizes: (value) => value === null || value === undefined,
   isString: false,
   initial: () => 'null',

@@ -6,9 +6,11 @@ import type { Declared } from '../kind.ts';
 import { t } from '../messages.ts';
 
 export const declaredFile: Declared<string> = {
-  name: 'file',
-  label: () => t('kindFile'),
+  icon: 'm16 6-8.414 8.586a2 2 0 0 0 2.829 2.829l8.414-8.586a4 4 0 1 0-5.657-5.657l-8.379 8.551a6 6 0 1 0 8.485 8.485l8.379-8.551',
+  base: 'text',
+  traits: ['reference'],
   combination: 'none',
+  converter: () => () => undefined,
   type: () => ({
     fits: (value): value is string => typeof value === 'string' && linksIn(value).length > 0,
     misfit: () => t('notFile'),
@@ -17,7 +19,6 @@ export const declaredFile: Declared<string> = {
     toInput: (text) => text,
     // The target must survive an export and an import.
     toCell: (text) => text,
-    filter: 'values',
     control: 'picker',
   }),
 };

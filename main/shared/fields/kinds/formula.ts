@@ -4,14 +4,17 @@ import { CalendarDate } from '../cell.ts';
 import type { Declared } from '../kind.ts';
 import { t } from '../messages.ts';
 import { dateKind } from './date.ts';
-import { numberFormat } from './number.ts';
+import { numberFormat, amountSheetFormat } from './number.ts';
 
 type Result = number | string | boolean | FormulaError;
 
 export const declaredFormula: Declared<Result> = {
-  name: 'formula',
-  label: () => t('kindFormula'),
+  icon: 'M18 7V5a1 1 0 0 0-1-1H6.5a.5.5 0 0 0-.4.8l4.5 6a2 2 0 0 1 0 2.4l-4.5 6a.5.5 0 0 0 .4.8H17a1 1 0 0 0 1-1v-2',
+  base: undefined,
+  traits: ['computed'],
+  width: { minPx: 124 },
   combination: 'none',
+  sheetFormat: ({ decimals, currency }) => amountSheetFormat(decimals, currency),
   type(spec) {
     const formatNumber = numberFormat(spec);
     const format = (result: Result): string => {

@@ -4,7 +4,7 @@ import { t } from '../messages.ts';
 
 export const jsonKind: Kind<'json'> = {
   name: 'json',
-  label: () => t('kindJson'),
+  label: () => t('jsonLabel'),
   recognizes: (value) => typeof value === 'object' && value !== null,
   isString: false,
   initial: () => '{}',

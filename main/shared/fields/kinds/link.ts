@@ -4,8 +4,10 @@ import type { Declared } from '../kind.ts';
 import { t } from '../messages.ts';
 
 export const declaredLink: Declared<string> = {
-  name: 'link',
-  label: () => t('kindLink'),
+  icon: 'M9 17H7A5 5 0 0 1 7 7h2M15 7h2a5 5 0 1 1 0 10h-2M8 12h8',
+  base: 'text',
+  traits: ['computed', 'reference'],
+  width: { minPx: 136 },
   combination: 'none',
   type: () => ({
     fits: (value) => typeof value === 'string',
@@ -15,7 +17,6 @@ export const declaredLink: Declared<string> = {
       const id = parseRecordId(input);
       return id === undefined ? undefined : JSON.stringify(id);
     },
-    filter: 'values',
     control: 'picker',
   }),
 };

@@ -1,14 +1,17 @@
 /** An amount is a JSON number. Its currency belongs to the column. */
+import { currencyOf, isSignOf } from '../currencies.ts';
 import type { Declared } from '../kind.ts';
 import { t } from '../messages.ts';
-import { CURRENCY_CODE, numberFormat, numberType, parseNumberAsJson } from './number.ts';
+import { CURRENCY_CODE, numberFormat, numberType, parseNumberAsJson, amountSheetFormat, NUMERIC } from './number.ts';
 
 const DEFAULT_DECIMALS = 2;
 
 export const declaredMoney: Declared<number> = {
-  name: 'money',
-  label: () => t('kindMoney'),
-  combination: 'none',
+  ...NUMERIC,
+  icon: 'M4 6h16a2 2 0 0 1 2 2v8a2 2 0 0 1-2 2H4a2 2 0 0 1-2-2V8a2 2 0 0 1 2-2zM10 12a2 2 0 0 0 4 0a2 2 0 0 0-4 0M6 12h.01M18 12h.01',
+  acceptsUnit: (unit, { currency }) =>
+    currency === undefined ? currencyOf(unit) !== undefined : isSignOf(unit, currency),
+  sheetFormat: ({ decimals, currency }) => amountSheetFormat(decimals, currency) ?? amountSheetFormat(DEFAULT_DECIMALS),
   type(spec) {
     const currency = CURRENCY_CODE.test(spec.currency ?? '') ? spec.currency : undefined;
     let signs: readonly string[] | undefined;

@@ -1,7 +1,9 @@
 /** A number keeps its JSON spelling, such as `1.50` or `2e3`. */
 import type { ColumnSpec } from '../../../contract/data/tables.ts';
-import { parseExactAmount, numberOf, readAmount } from '../../merge/amounts.ts';
-import type { ColumnKind, Declared, Notation, ValueType } from '../kind.ts';
+import { parseExactAmount, numberOf, readAmount, decimalMarkIn } from '../../merge/amounts.ts';
+import { amountOf, decimalMarkOf, LEADING_ZERO, unitIn } from '../amounts.ts';
+import { decimalsOf, symbolOf } from '../currencies.ts';
+import type { ColumnKind, Declared, Notation, ValueType, SheetFormat } from '../kind.ts';
 import { t } from '../messages.ts';
 import { systemNotation } from '../notation.ts';
 
@@ -12,7 +14,7 @@ const GROUPED = /^[-+\u2212]?(?!0\d)\d(?:[\d.,'’\s]*\d)?$/;
 
 export const numberKind: ColumnKind<'number'> = {
   name: 'number',
-  label: () => t('kindNumber'),
+  label: () => t('numberLabel'),
   recognizes: (value) => typeof value === 'number',
   isString: false,
   initial: () => '0',
@@ -43,17 +45,37 @@ export const numberKind: ColumnKind<'number'> = {
   fromCell: (cell, text, { decimalMark }) => (typeof cell === 'number' ? cell : parseExactAmount(text, decimalMark)),
 };
 
-export const declaredNumber: Declared<number> = {
-  name: 'number',
-  label: numberKind.label,
+/** The defaults of the kinds that store a number. */
+export const NUMERIC: Omit<Declared<number>, 'icon'> = {
+  base: 'number',
   combination: 'none',
+  sheetFormat: ({ decimals }) => amountSheetFormat(decimals),
+  converter(spec, texts) {
+    const mark = decimalMarkOf(texts) ?? decimalMarkIn(texts);
+    const units = new Set(texts.map(unitIn).filter((unit) => unit !== ''));
+    // Dropping a unit must not make different amounts look alike, and `50%` could mean 50 or 0.5.
+    const canDrop = (unit: string): boolean => this.acceptsUnit?.(unit, spec) ?? (units.size === 1 && unit !== '%');
+    return (text) => {
+      const unit = unitIn(text);
+      if (LEADING_ZERO.test(text) || (unit !== '' && !canDrop(unit))) return undefined;
+      const isAsShown = mark === undefined || readAmount(text, mark)?.shown === amountOf(text, mark);
+      return isAsShown ? parseExactAmount(text, mark) : undefined;
+    };
+  },
   type: numberType,
+};
+
+export const declaredNumber: Declared<number> = {
+  ...NUMERIC,
+  icon: 'M4 9h16M4 15h16M10 3 8 21M16 3l-2 18',
+  traits: ['timestamp'],
 };
 
 /** A number that the table changes by additions, which all count if they are made apart. */
 export const declaredCount: Declared<number> = {
-  name: 'count',
-  label: () => t('kindCount'),
+  ...NUMERIC,
+  icon: 'M12 3v14M5 10h14M5 21h14',
+  width: { controlsPx: 56 },
   combination: 'sum',
   type: (spec) => ({ ...numberType(spec), blank: '0' }),
 };
@@ -64,10 +86,9 @@ export function numberType(spec: ColumnSpec): ValueType<number> {
     misfit: () => t('notNumber'),
     format: numberFormat({ decimals: spec.decimals }),
     parse: parseNumberAsJson,
-    toInput: (value, { decimalMark }) => String(value).replace('.', decimalMark),
+    toInput: (value, { decimalMark }, written = String(value)) => written.replace('.', decimalMark),
     sortKey: (value) => value,
     toCell: (value) => value,
-    filter: 'numbers',
     control: 'line',
   };
 }
@@ -99,6 +120,15 @@ export function numberFormat({
     });
   formats.set(id, format);
   return (value) => format.format(value);
+}
+
+export function amountSheetFormat(declared: number | undefined, currency?: string): SheetFormat | undefined {
+  const decimals = declared ?? (currency === undefined ? undefined : decimalsOf(currency));
+  if (decimals === undefined) return undefined;
+  const digits = `#,##${(0).toFixed(decimals)}`;
+  if (currency === undefined) return { decimals, code: digits };
+  const symbol = symbolOf(currency);
+  return { decimals, currency, code: symbol === undefined ? `${digits}\\ [$${currency}]` : `"${symbol}"${digits}` };
 }
 
 /** Any unit but the percent sign. Storing only the number would lose it. */

@@ -9,7 +9,7 @@ import { fitsField } from '../text-field.ts';
 
 export const textKind: ColumnKind<'text'> = {
   name: 'text',
-  label: () => t('kindText'),
+  label: () => t('textLabel'),
   recognizes: (value) => typeof value === 'string',
   isString: true,
   initial: () => '""',
@@ -40,15 +40,15 @@ function isSingleValue(text: string): boolean {
 
 /** A number or a boolean fits too, so that a column of any simple kind can become text. */
 export const declaredText: Declared<string | number | boolean> = {
-  name: 'text',
-  label: textKind.label,
+  icon: 'M12 4v16M4 7V5a1 1 0 0 1 1-1h14a1 1 0 0 1 1 1v2M9 20h6',
+  base: 'text',
+  traits: ['timestamp'],
   combination: 'join',
   type: () => ({
     fits: (value) => typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean',
     misfit: () => t('notText'),
     format: String,
     parse: (input) => JSON.stringify(input),
-    filter: 'values',
     control: 'line',
     blank: '""',
   }),

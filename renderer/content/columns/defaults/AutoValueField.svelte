@@ -3,7 +3,7 @@
   import { untrack } from 'svelte';
   import type { AutoValue, ColumnSpec } from '../../../../main/contract/index.ts';
   import { fittingValue } from '../../../../main/shared/columns/auto-values.ts';
-  import { columnTypeOf } from '../../../../main/shared/fields/column-types.ts';
+  import { columnTypeOf, isTypable, baseOf } from '../../../../main/shared/fields/column-types.ts';
   import { systemNotation } from '../../../../main/shared/fields/notation.ts';
   import { problemText, readValue, valueText } from '../../../../main/shared/meaning/values.ts';
   import { visible } from '../../../../main/shared/visible.ts';
@@ -32,9 +32,9 @@
 
   function offered(): readonly AutoValue[] {
     const { kind, choices = [] } = column;
-    if (kind === 'date') return [{ dynamic: 'today' }];
+    if (baseOf(kind) === 'date') return [{ dynamic: 'today' }];
     if (kind === 'person') return [{ dynamic: 'me' }, ...app.people.names.map((name) => ({ value: name }))];
-    if (kind === 'boolean') return [{ value: true }, { value: false }];
+    if (baseOf(kind) === 'boolean') return [{ value: true }, { value: false }];
     return choices.map((choice) => ({ value: kind === 'choices' ? [choice] : choice }));
   }
 
@@ -58,7 +58,7 @@
   }
 </script>
 
-{#if ['text', 'number', 'money', 'count'].includes(column.kind)}
+{#if columnTypeOf(column).control === 'line'}
   <Field
     {label}
     bind:value={text}
@@ -67,7 +67,7 @@
     oninput={({ currentTarget }) => read(currentTarget)}
     {oninvalid}
   />
-{:else if ['date', 'person', 'boolean', 'choice', 'choices'].includes(column.kind)}
+{:else if isTypable(column.kind)}
   <SelectField {label} bind:value={() => (value ? JSON.stringify(value) : ''), (json) => onChange(options.get(json))}>
     <option value="">{none}</option>
     {#each options as [json, option] (json)}<option value={json}>{nameOf(option)}</option>{/each}

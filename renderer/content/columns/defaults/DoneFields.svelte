@@ -3,6 +3,7 @@
   import type { AutoValue, ColumnSpec } from '../../../../main/contract/index.ts';
   import { doneValue } from '../../../../main/shared/columns/auto-values.ts';
   import { conditionColumn, meetsCondition } from '../../../../main/shared/columns/reminder-rules.ts';
+  import { hasTrait } from '../../../../main/shared/fields/column-types.ts';
   import { visible } from '../../../../main/shared/visible.ts';
   import AutoValueField from './AutoValueField.svelte';
   import { t } from './messages.ts';
@@ -16,10 +17,7 @@
 
   const id = $props.id();
   const offered = $derived(
-    columns.filter(
-      ({ field, kind, deleted }) =>
-        field !== date.field && deleted !== true && ['choice', 'boolean', 'date', 'person'].includes(kind),
-    ),
+    columns.filter(({ field, kind, deleted }) => field !== date.field && deleted !== true && hasTrait(kind, 'state')),
   );
   /** The column whose new value would silence the next date. */
   const silencing = $derived.by(() => {

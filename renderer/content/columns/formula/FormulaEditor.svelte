@@ -2,7 +2,7 @@
   /** The input for a formula, with its live result and a list that completes columns and functions. */
   import { onDestroy } from 'svelte';
   import type { ColumnSpec } from '../../../../main/contract/index.ts';
-  import { DECLARED_KINDS } from '../../../../main/shared/fields/column-types.ts';
+  import { kindLabel } from '../../../../main/shared/fields/column-types.ts';
   import { withCurrency } from '../../../../main/shared/formula/currency.ts';
   import type { FormulaRecord } from '../../../../main/shared/formula/formulas.ts';
   import { signatureOf } from '../../../../main/shared/formula/functions/all.ts';
@@ -200,7 +200,7 @@
             <code translate="no">{visible(captionOf(suggestion))}</code>
           {/if}
           <small class="fine-print">
-            {DECLARED_KINDS.find(({ name }) => name === suggestion.column?.kind)?.label()}
+            {suggestion.column && kindLabel(suggestion.column.kind)}
           </small>
         </li>
       {/each}

@@ -1,5 +1,5 @@
 /** Ready formulas over the rows that link to a table, named in words: "Sum of Price in Stock". */
-import type { ColumnSpec } from '../../../../main/contract/index.ts';
+import { mayBeNumeric, baseOf } from '../../../../main/shared/fields/column-types.ts';
 import { bracketName } from '../../../../main/shared/formula/bracket-name.ts';
 import { quoteName } from '../../../../main/shared/formula/tokens.ts';
 import { nameOfColumn } from '../../../../main/shared/meaning/columns.ts';
@@ -7,13 +7,13 @@ import { shownTable, type Scope } from './column-names.ts';
 import type { Suggestion } from './completion.ts';
 import { t } from './messages.ts';
 
-const NUMERIC: readonly ColumnSpec['kind'][] = ['number', 'money', 'count', 'formula'];
+const isDate = (kind: string): boolean => baseOf(kind) === 'date';
 const OFFERS = [
-  { call: 'SUM', message: 'offerSum', kinds: NUMERIC },
-  { call: 'MIN', message: 'offerLowest', kinds: NUMERIC },
-  { call: 'MAX', message: 'offerHighest', kinds: NUMERIC },
-  { call: 'MIN', message: 'offerEarliest', kinds: ['date'] },
-  { call: 'MAX', message: 'offerLatest', kinds: ['date'] },
+  { call: 'SUM', message: 'offerSum', suits: mayBeNumeric },
+  { call: 'MIN', message: 'offerLowest', suits: mayBeNumeric },
+  { call: 'MAX', message: 'offerHighest', suits: mayBeNumeric },
+  { call: 'MIN', message: 'offerEarliest', suits: isDate },
+  { call: 'MAX', message: 'offerLatest', suits: isDate },
 ] as const;
 
 /** @param field The formula's own column in `bucket`. */
@@ -26,9 +26,9 @@ export function rollupOffers(scope: Scope, bucket: string, field: string): reado
     return links.flatMap((link): readonly Suggestion[] => {
       const rows = quoteName(title) + bracketName(nameOfColumn(link, among));
       const table = links.length > 1 ? `${title} (${link.label})` : title;
-      const ofColumns = OFFERS.flatMap(({ call, message, kinds }) =>
+      const ofColumns = OFFERS.flatMap(({ call, message, suits }) =>
         live
-          .filter(({ kind }) => kinds.some((one) => one === kind))
+          .filter(({ kind }) => suits(kind))
           .map((column) => ({
             name: t(message, { column: column.label, table }),
             insert: `${call}(${rows}.${quoteName(nameOfColumn(column, among))})`,

@@ -1,7 +1,7 @@
 /** Decides how a column's value is shown. It runs for every visible cell while a table scrolls. */
 import type { ColumnSpec, KeyName } from '../../../../main/contract/index.ts';
 import { choiceColour, withCurrentChoices } from '../../../../main/shared/columns/choices.ts';
-import { isEmptyValue, columnTypeOf } from '../../../../main/shared/fields/column-types.ts';
+import { isEmptyValue, columnTypeOf, baseOf } from '../../../../main/shared/fields/column-types.ts';
 import { formatValue } from '../../../../main/shared/fields/kinds.ts';
 import { FormulaError } from '../../../../main/shared/formula/formula-error.ts';
 import { linksIn, type FieldLink } from '../../../../main/shared/links/field-links.ts';
@@ -41,7 +41,7 @@ export function valueView(value: unknown, spec: ColumnSpec | undefined, links: L
   const fits = spec.kind === 'link' ? isEmpty || isId(value) : type.fits(value);
   if (!fits)
     return { shape: 'marked', text: misfitText(withCurrentChoices(spec, value), spec, links), reason: type.misfit() };
-  if (spec.kind === 'boolean') return tickView(value === true);
+  if (baseOf(spec.kind) === 'boolean') return tickView(value === true);
   const text = type.format(value);
   if (isEmpty && spec.kind !== 'count') return { shape: 'text', text };
   switch (spec.kind) {

@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import type { ColumnSpec } from '../../../../main/contract/index.ts';
 import { columnTypeOf, type ColumnType } from '../../../../main/shared/fields/column-types.ts';
-import { fieldKindOfValue } from '../../../../main/shared/fields/kinds.ts';
+import { fieldKindOfValue, isColumnKind } from '../../../../main/shared/fields/kinds.ts';
 import { systemNotation } from '../../../../main/shared/fields/notation.ts';
 import { valueJson, valueText } from '../../../../main/shared/meaning/values.ts';
 import { itemText } from '../../../../main/shared/merge/array-rows.ts';
@@ -129,7 +129,7 @@ function inputSpecOf(decision: Decision): ColumnSpec | undefined {
   if (decision.kind !== 'field' || declared?.combination === 'join') return undefined;
   if (declared !== undefined) return declared.spec.kind === 'formula' ? undefined : declared.spec;
   const [kind, other] = new Set(valuesOf(decision).map((value) => fieldKindOfValue(value).name));
-  const isShared = other === undefined && (kind === 'number' || kind === 'date' || kind === 'boolean');
+  const isShared = other === undefined && isColumnKind(kind) && kind !== 'text';
   return isShared ? { field: '', label: '', kind } : undefined;
 }
 

@@ -1,4 +1,5 @@
 /** The values that a new row takes from the filters and from its group. */
+import { hasTrait } from '../../../../main/shared/fields/column-types.ts';
 import { PLAIN_NOTATION } from '../../../../main/shared/fields/notation.ts';
 import { cellJson } from '../../../../main/shared/meaning/values.ts';
 import { filterFor, passes, type ColumnFilter } from '../../../../main/shared/table/column-filter.ts';
@@ -39,7 +40,7 @@ function onlyValue(filter: ColumnFilter, column: Column, rows: readonly TableRow
   const [text = '', other] = filter.values;
   if (text === '' || other !== undefined) return undefined;
   const { name, spec, type } = column;
-  if (spec !== undefined && spec.kind !== 'link' && spec.kind !== 'file')
+  if (spec !== undefined && !hasTrait(spec.kind, 'reference'))
     return cellJson(text, spec, { notation: PLAIN_NOTATION });
   // The filter holds a displayed text, such as a title. The matching rows hold the stored value.
   const [stored, rival] = new Set(rows.filter(passes(filter, column)).map((row) => rowFieldJson(row, name)));

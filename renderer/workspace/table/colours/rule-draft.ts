@@ -1,5 +1,6 @@
 /** Converts between stored colour rules and the form that edits them. */
 import type { ColourRule, RowColour, ViewFilter } from '../../../../main/contract/index.ts';
+import { baseOf } from '../../../../main/shared/fields/column-types.ts';
 import { quoteName } from '../../../../main/shared/formula/tokens.ts';
 import { comparisonFormula, pastFormula, soonFormula } from '../../../../main/shared/table/colour-formulas.ts';
 import { filterKindOf } from '../../../../main/shared/table/column-filter.ts';
@@ -35,7 +36,7 @@ export function conditionsOf(table: Table, column: TableColumn): readonly { labe
   const kind = filterKindOf(column, table.rows);
   const filter = { label: t(kind === 'values' ? 'oneOf' : 'between'), formula: '' };
   const empty = { label: t('isEmpty'), formula: `ISBLANK(${quoteName(name)})` };
-  if (kind === 'values') return column.spec?.kind === 'boolean' ? [filter] : [filter, empty];
+  if (kind === 'values') return baseOf(column.spec?.kind) === 'boolean' ? [filter] : [filter, empty];
   if (kind === 'days')
     return [
       { label: t('isPast'), formula: pastFormula(name) },

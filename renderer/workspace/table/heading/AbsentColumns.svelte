@@ -5,7 +5,7 @@
   import { visible } from '../../../../main/shared/visible.ts';
   import Button from '../../../ui/controls/Button.svelte';
   import { getColumnCommands } from './column-commands.svelte.ts';
-  import { KIND_ICONS } from './kind-icons.ts';
+  import KindIcon from './KindIcon.svelte';
   import { t } from './messages.ts';
 
   interface Props {
@@ -27,10 +27,9 @@
 
 <ul bind:this={list}>
   {#each commands.absent as spec (spec.field)}
-    {const Icon = $derived(KIND_ICONS[spec.kind])}
     {const column = $derived(visible(spec.label))}
     <li class="inline-s">
-      <Icon size={14} aria-hidden="true" />
+      <KindIcon kind={spec.kind} size={14} />
       <span class="label">{column}</span>
       <span class="state small-print">{t(spec.deleted === true ? 'isDeleted' : 'isHidden')}</span>
       <Button aria-label={t('showColumn', { column })} data-testid="restore-column" onclick={() => void restore(spec)}>

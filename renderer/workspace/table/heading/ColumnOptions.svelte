@@ -1,6 +1,7 @@
 <script lang="ts">
   /** The options of the kind that a column's dialog has chosen. */
   import type { ColumnSpec } from '../../../../main/contract/index.ts';
+  import { hasChoices } from '../../../../main/shared/columns/choices.ts';
   import { getApp } from '../../../context/app.svelte.ts';
   import AutoValueField from '../../../content/columns/defaults/AutoValueField.svelte';
   import DoneFields from '../../../content/columns/defaults/DoneFields.svelte';
@@ -35,7 +36,7 @@
   }
 </script>
 
-{#if draft.kind === 'choice' || draft.kind === 'choices'}
+{#if hasChoices(draft)}
   <ChoiceList
     bind:choices={draft.choices}
     bind:typed={draft.typedChoice}

@@ -1,8 +1,8 @@
 <script lang="ts">
   /** The kinds of a column as radio buttons, with the explanation of the chosen or hovered one. */
   import type { DeclaredKind } from '../../../../main/contract/index.ts';
-  import { DECLARED_KINDS } from '../../../../main/shared/fields/column-types.ts';
-  import { KIND_ICONS } from './kind-icons.ts';
+  import { KIND_NAMES, kindHint, kindLabel } from '../../../../main/shared/fields/column-types.ts';
+  import KindIcon from './KindIcon.svelte';
   import { t } from './messages.ts';
 
   interface Props {
@@ -11,28 +11,13 @@
   let { kind = $bindable() }: Props = $props();
 
   const id = $props.id();
-  const HINTS = {
-    text: 'aboutText',
-    number: 'aboutNumber',
-    money: 'aboutMoney',
-    count: 'aboutCount',
-    date: 'aboutDate',
-    boolean: 'aboutBoolean',
-    choice: 'aboutChoice',
-    choices: 'aboutChoices',
-    person: 'aboutPerson',
-    link: 'aboutLink',
-    file: 'aboutFile',
-    formula: 'aboutFormula',
-  } as const;
 </script>
 
 <fieldset aria-describedby={id}>
   <legend class="form-label">{t('kind')}</legend>
   <div>
-    {#each DECLARED_KINDS as { name, label } (name)}
-      {const Icon = $derived(KIND_ICONS[name])}
-      <label class={['inline-s', { chosen: name === kind }]} title={t(HINTS[name])}>
+    {#each KIND_NAMES as name (name)}
+      <label class={['inline-s', { chosen: name === kind }]} title={kindHint(name)}>
         <input
           class="cover-input"
           type="radio"
@@ -42,11 +27,11 @@
           aria-describedby={name === kind ? id : undefined}
           data-testid="kind-{name}"
         />
-        <Icon size={15} aria-hidden="true" /><span>{label()}</span>
+        <KindIcon kind={name} size={15} /><span>{kindLabel(name)}</span>
       </label>
     {/each}
   </div>
-  <p class="small-print" {id}>{t(HINTS[kind])}</p>
+  <p class="small-print" {id}>{kindHint(kind)}</p>
 </fieldset>
 
 <style>

@@ -2,6 +2,7 @@
 import type { AutoValue, ChoiceRename, ColumnSpec, DeclaredKind, Reminder } from '../../../../main/contract/index.ts';
 import { fittingValue } from '../../../../main/shared/columns/auto-values.ts';
 import { choiceColour, hasChoices, ownerOfName, withCurrentChoices } from '../../../../main/shared/columns/choices.ts';
+import { mayBeNumeric } from '../../../../main/shared/fields/column-types.ts';
 import { visible } from '../../../../main/shared/visible.ts';
 import { rowFieldValue, type TableRow } from '../../../../main/shared/table/rows.ts';
 import { localCurrency } from '../../../ui/format/local-currency.ts';
@@ -57,7 +58,7 @@ export class ColumnDraft {
   readonly valueChoices = $derived.by(() =>
     this.#before?.kind === 'link' ? [] : distinctChoices(this.values, this.kind === 'choices'),
   );
-  readonly hasDecimals = $derived(['number', 'money', 'count', 'formula'].includes(this.kind));
+  readonly hasDecimals = $derived(mayBeNumeric(this.kind));
   /** The column without its label, so that typing a label does not check all values again. */
   readonly options = $derived.by(() => this.#options());
 

@@ -1,27 +1,14 @@
 /** Examines the stored values of a column for its dialog: the options that they suggest, and their exact conversion. */
 import type { ColumnSpec } from '../../../../main/contract/index.ts';
-import { amountOf as displayedAmountOf, decimalMarkOf } from '../../../../main/shared/fields/amounts.ts';
-import { isEmptyValue, columnTypeOf } from '../../../../main/shared/fields/column-types.ts';
-import { booleanKind } from '../../../../main/shared/fields/kinds/boolean.ts';
-import { booleanOf, dateTimeOf, inferDayOrder } from '../../../../main/shared/fields/spellings.ts';
-import { parseExactAmount, decimalMarkIn } from '../../../../main/shared/merge/amounts.ts';
+import { unitIn } from '../../../../main/shared/fields/amounts.ts';
+import { isEmptyValue, columnTypeOf, declaredKind } from '../../../../main/shared/fields/column-types.ts';
+import { currencyOf } from '../../../../main/shared/fields/currencies.ts';
+import { splitItems } from '../../../../main/shared/fields/kinds/choice.ts';
 import { isRecordId } from '../../../../main/shared/record-id.ts';
 import { compareNames } from '../../../ui/format/name-order.ts';
 import type { Changes } from '../bulk-edit.ts';
 import { rowFieldValue, type TableRow } from '../../../../main/shared/table/rows.ts';
 import { rowFieldJson } from '../saving/save-field.ts';
-
-/** The currencies that each symbol can mean, the most common first. */
-const SYMBOLS: Readonly<Record<string, readonly string[]>> = {
-  '€': ['EUR'],
-  '£': ['GBP'],
-  '¥': ['JPY', 'CNY'],
-  $: ['USD', 'CAD', 'AUD', 'NZD', 'SGD', 'HKD', 'MXN'],
-};
-const UNIT = /[€$£¥%]|[A-Z]{3}/;
-/** A leading zero marks a code, and a number would lose it. */
-const LEADING_ZERO = /^0\d/;
-const LIST_SEPARATOR = /[,;\n]/;
 
 /** A name that no record and no column uses as a field: the label, with a number if it is taken. */
 export function freeField(label: string, rows: readonly TableRow[], columns: readonly ColumnSpec[]): string {
@@ -41,7 +28,7 @@ export function filledRows(rows: readonly TableRow[], field: string): readonly T
 /** The distinct values as choices, in natural order. @param isList Texts are lists, such as `red, blue`. */
 export function distinctChoices(values: readonly unknown[], isList: boolean): readonly string[] {
   const items = values.flatMap((value): readonly unknown[] =>
-    Array.isArray(value) ? value : isList && typeof value === 'string' ? itemsOf(value) : [value],
+    Array.isArray(value) ? value : isList && typeof value === 'string' ? splitItems(value) : [value],
   );
   const texts = items.flatMap((item) => (typeof item === 'object' ? [] : [String(item as string).trim()]));
   return [...new Set(texts)].filter((text) => text !== '').toSorted(compareNames);
@@ -49,10 +36,7 @@ export function distinctChoices(values: readonly unknown[], isList: boolean): re
 
 /** The first currency that the values name. */
 export function currencyIn(values: readonly unknown[]): string | undefined {
-  const known = new Set(Intl.supportedValuesOf('currency'));
-  return textsIn(values)
-    .map((text) => SYMBOLS[unitOf(text)]?.[0] ?? unitOf(text))
-    .find((code) => known.has(code));
+  return [...new Set(textsIn(values).map(unitIn))].map(currencyOf).find((code) => code !== undefined);
 }
 
 export interface Conversion {
@@ -86,11 +70,12 @@ export function misfitsIn(rows: readonly TableRow[], spec: ColumnSpec, sources: 
   const misfits = filled.filter(
     (row) => !fits(rowFieldValue(row, field)) || titleOf(rowFieldValue(row, field)) !== undefined,
   );
-  const convert = converterTo(spec, textsIn(filled.map((row) => rowFieldValue(row, field))), sources);
+  const texts = textsIn(filled.map((row) => rowFieldValue(row, field)));
+  const convert = spec.kind === 'link' ? sources.keyOf : (declaredKind(spec.kind).converter?.(spec, texts) ?? String);
   const conversions = misfits.flatMap((row) => {
     const value = rowFieldValue(row, field);
     const text = row.inConflict ? undefined : (titleOf(value) ?? plainText(row, spec));
-    const converted = text === undefined ? undefined : convert(text);
+    const converted = text === undefined ? undefined : convert?.(text);
     const isValid = converted !== undefined && (spec.kind === 'link' || fits(converted));
     return isValid ? [{ row, value: converted }] : [];
   });
@@ -113,65 +98,6 @@ function plainText(row: TableRow, { field, kind }: ColumnSpec): string | undefin
   return isList && (value.length === 1 || kind === 'text') ? value.join(', ') : undefined;
 }
 
-/** @param texts All texts of the column, which reveal its decimal mark and its order of day and month. */
-function converterTo(
-  spec: ColumnSpec,
-  texts: readonly string[],
-  { keyOf }: ConversionSources,
-): (text: string) => unknown {
-  switch (spec.kind) {
-    case 'number':
-    case 'money':
-    case 'count':
-      return amountConverter(spec, texts);
-    case 'date': {
-      const orders = new Set(texts.flatMap((text) => inferDayOrder([text]) ?? []));
-      const [order] = orders.size === 1 ? orders : [];
-      return (text) => (dateTimeOf(text, order) === 'either' ? undefined : dateTimeOf(text, order));
-    }
-    case 'boolean':
-      return (text) => booleanOf(booleanKind.convert?.(text) ?? text);
-    case 'choices':
-      return (text) => (spec.choices?.includes(text) === true ? [text] : [...new Set(itemsOf(text))]);
-    case 'link':
-      return (text) => keyOf?.(text);
-    case 'text':
-    case 'choice':
-    case 'person':
-      return (text) => text;
-    case 'file':
-    case 'formula':
-      return () => undefined;
-  }
-}
-
-function amountConverter({ kind, currency = '' }: ColumnSpec, texts: readonly string[]): (text: string) => unknown {
-  const mark = decimalMarkOf(texts) ?? decimalMarkIn(texts);
-  const units = new Set(texts.map(unitOf).filter((unit) => unit !== ''));
-  // Dropping a unit must not make different amounts look alike, and `50%` could mean 50 or 0.5.
-  const canDrop = (unit: string): boolean =>
-    kind === 'money'
-      ? unit === currency || SYMBOLS[unit]?.includes(currency) === true
-      : units.size === 1 && unit !== '%';
-  return (text) => {
-    const unit = unitOf(text);
-    if (LEADING_ZERO.test(text) || (unit !== '' && !canDrop(unit))) return undefined;
-    const amount = parseExactAmount(text, mark);
-    return mark === undefined || amount === displayedAmountOf(text, mark) ? amount : undefined;
-  };
-}
-
-function unitOf(text: string): string {
-  return /\d/.test(text) ? (UNIT.exec(text)?.[0] ?? '') : '';
-}
-
 function textsIn(values: readonly unknown[]): readonly string[] {
   return values.flatMap((value) => (typeof value === 'string' ? [value.trim()] : []));
-}
-
-function itemsOf(text: string): readonly string[] {
-  return text
-    .split(LIST_SEPARATOR)
-    .map((item) => item.trim())
-    .filter((item) => item !== '');
 }

@@ -8,8 +8,6 @@ import type { TableRow } from '../../../../main/shared/table/rows.ts';
 import type { Viewer } from '../../../../main/shared/table/column-filter.ts';
 import { currentPerson, ownPerson, personResolver } from '../../../client/people.ts';
 
-export const COMPUTED_KINDS: ReadonlySet<ColumnSpec['kind']> = new Set(['formula', 'link', 'person']);
-
 /** Reactive. */
 export function viewer(): Viewer {
   return { me: ownPerson(), person: personResolver() };

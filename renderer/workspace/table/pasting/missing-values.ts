@@ -1,5 +1,6 @@
 /** Finds the choices and linked rows that pasted cells name, but that do not exist. */
 import type { Api, ColumnSpec } from '../../../../main/contract/index.ts';
+import { hasChoices } from '../../../../main/shared/columns/choices.ts';
 import { choicesNamed, splitChoices } from '../../../../main/shared/fields/kinds/choice.ts';
 import { foldedTitle } from '../../../../main/shared/meaning/rows.ts';
 import { loadTitles, type PastedCell, titleIn } from '../cells/pasted-links.ts';
@@ -22,7 +23,7 @@ export async function findMissing(
     missing.push({ bucket, names: distinct(unknown.map(({ key }) => key)) });
   }
   for (const column of new Set(cells.map(({ kind }) => kind))) {
-    if (typeof column !== 'object' || (column.kind !== 'choice' && column.kind !== 'choices')) continue;
+    if (typeof column !== 'object' || !hasChoices(column)) continue;
     const names = cells
       .filter(({ kind }) => kind === column)
       .flatMap(({ typed }) => (column.kind === 'choice' ? typed : splitChoices(column, typed.trim())));

@@ -60,7 +60,7 @@
   function toInput(of: RecordField): string {
     if (of.kind === 'empty') return '';
     return of.kind === 'number' && shown === 'number'
-      ? of.written.replace('.', systemNotation().decimalMark)
+      ? type.toInput(Number(of.written), systemNotation(), of.written)
       : fieldPlainText(of);
   }
 

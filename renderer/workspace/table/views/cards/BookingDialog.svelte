@@ -2,6 +2,7 @@
   /** Adds a row with a start and an end. It warns of an overlap, but accepts it. */
   import { untrack } from 'svelte';
   import { defaultsOf } from '../../../../../main/shared/columns/auto-values.ts';
+  import { hasChoices } from '../../../../../main/shared/columns/choices.ts';
   import { NAME_COLUMN, toTableRow } from '../../../../../main/shared/table/rows.ts';
   import { dayPart, HOUR_MS, timePart } from '../../../../../main/shared/time-of-day.ts';
   import { visible } from '../../../../../main/shared/visible.ts';
@@ -63,7 +64,7 @@
   /** The labels of the column's choices, or else of the values in use, by their JSON. */
   function optionsOf({ name, spec, textOf }: Column): ReadonlyMap<string, string> {
     if (name === NAME_COLUMN || spec?.kind === 'formula') return new Map();
-    if (spec?.kind === 'choice' || spec?.kind === 'choices')
+    if (spec !== undefined && hasChoices(spec))
       return new Map(spec.choices?.map((one) => [JSON.stringify(spec.kind === 'choice' ? one : [one]), one]));
     const samples = new Map(table.rows.map((row) => [JSON.stringify(row.values[name]), row]));
     const filled = [...samples.values()].filter((row) => textOf(row) !== '');

@@ -2,7 +2,12 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { ColumnSpec, DeclaredKind } from '../../../../../main/contract/data/tables.ts';
 import { CalendarDate } from '../../../../../main/shared/fields/cell.ts';
-import { DECLARED_KINDS, columnTypeOf, type ColumnType } from '../../../../../main/shared/fields/column-types.ts';
+import {
+  KIND_NAMES,
+  columnTypeOf,
+  type ColumnType,
+  isNumeric,
+} from '../../../../../main/shared/fields/column-types.ts';
 import { notationIn } from '../../../../../main/shared/fields/notation.ts';
 
 const [BRITISH, AMERICAN, GERMAN] = [notationIn('en-GB'), notationIn('en-US'), notationIn('de')];
@@ -21,8 +26,8 @@ function assertParses(
 }
 
 test('every kind accepts an empty value, and shows and exports a value that does not fit as it is', () => {
-  assert.equal(new Set(DECLARED_KINDS.map(({ name }) => name)).size, 12);
-  for (const { name } of DECLARED_KINDS) {
+  assert.equal(new Set(KIND_NAMES).size, 12);
+  for (const name of KIND_NAMES) {
     const { fits, format, toCell, parse, blank } = type(name);
     for (const empty of [undefined, null, '', []])
       assert.deepEqual([fits(empty), format(empty), toCell(empty)], [true, '', null], name);
@@ -130,4 +135,11 @@ test('a former name counts as its current choice', () => {
     assert.deepEqual(many[use](['Dnoe', 'Open', 'Done']), many[use](['Done', 'Open']), use);
   }
   assert.equal(many.parse('dnoe, open', { decimalMark: '.', isMonthFirst: false }), '["Done","Open"]');
+});
+
+test('every numeric kind reads an exported number, and its own input, as the stored value', () => {
+  for (const name of KIND_NAMES.filter(isNumeric)) {
+    const { parse, toInput } = type(name);
+    assert.deepEqual([parse('0.07', BRITISH), parse(toInput(0.07, GERMAN), GERMAN)], ['0.07', '0.07'], name);
+  }
 });

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { ColumnSpec, DeclaredKind } from '../../../../../../main/contract/index.ts';
-import { DECLARED_KINDS, declaredFields } from '../../../../../../main/shared/fields/column-types.ts';
+import { KIND_NAMES, declaredFields } from '../../../../../../main/shared/fields/column-types.ts';
 import { autoMerge } from '../../../../../../main/shared/merge/auto-merge.ts';
 import { RANDOM_LETTERS, spellRecordId } from '../../../../../../main/shared/record-id.ts';
 import {
@@ -63,7 +63,7 @@ function offers(values: Values, kind?: DeclaredKind): readonly unknown[] {
 }
 
 test('only text, several choices and a count can be combined, and never automatically', () => {
-  for (const { name } of DECLARED_KINDS) {
+  for (const name of KIND_NAMES) {
     const [values, ...offered] = CASES[name];
     assert.deepEqual(offers(values, name), offered, name);
     assert.equal(modelFor(values, name).decision.verdict.state, 'choose', name);

@@ -78,3 +78,10 @@ test('empty values fit, and records in conflict are counted but not changed', ()
   const { changes, leftOut } = clearingPlan(rows, 'v');
   assert.deepEqual([changes.map(({ written }) => written), leftOut], [[undefined, undefined], 1]);
 });
+
+test('the dialog reads $ as an import does', (t) => {
+  assert.deepEqual(converted(['$5', '£5'], { kind: 'money', currency: 'TWD' }), [5, '£5']);
+  const canadian = new Intl.NumberFormat('en-CA').resolvedOptions();
+  t.mock.method(Intl.NumberFormat.prototype, 'resolvedOptions', () => canadian);
+  assert.equal(currencyIn(['$5']), 'CAD');
+});

@@ -1,5 +1,5 @@
 /** Recognizes the currency in an amount or in a number format. */
-import { groupBy } from '../../../shared/group-by.ts';
+import { groupBy } from '../group-by.ts';
 
 const SYMBOLS: ReadonlyMap<string, string> = new Map([
   ['€', 'EUR'],
@@ -82,11 +82,14 @@ export function possibleCurrencies(sign: string): readonly string[] {
 }
 
 export function isSignOf(sign: string, currency: string): boolean {
-  if (sign === currency || SYMBOLS.get(sign) === currency) return true;
-  return [...REGIONAL].some(([regional, code]) => code === currency && regional.startsWith(sign));
+  return sign === currency || SYMBOLS.get(sign) === currency || LOCALE_IDS.get(sign)?.[currency] !== undefined;
 }
 
 /** The symbol that `currencyOf` reads as this currency, if there is one. */
 export function symbolOf(currency: string): string | undefined {
   return [...SYMBOLS.keys()].find((symbol) => currencyOf(symbol) === currency);
+}
+
+export function decimalsOf(currency: string): number {
+  return new Intl.NumberFormat('en', { style: 'currency', currency }).resolvedOptions().maximumFractionDigits ?? 2;
 }
