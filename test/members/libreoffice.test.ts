@@ -133,7 +133,7 @@ for (const [language, calc] of Object.entries(CALCS)) {
   });
 
   test(`${language}: an export that is only opened and saved changes nothing`, TIMEOUT, async () => {
-    const { rows } = await exportTable(officeBucket().engine, 'b', { base: true });
+    const { rows } = await exportTable((await officeBucket()).engine, 'b', { base: true });
     for (const from of ['csv', 'xlsx'] as const) {
       const document = await calc.openBytes(await buffer(writeTable(rows, from)), from);
       for (const to of ['csv', 'xlsx', 'ods'] as const) {
@@ -168,7 +168,7 @@ for (const [language, calc] of Object.entries(CALCS)) {
 }
 
 test('a workbook shows texts that resemble formulas and numbers unchanged', TIMEOUT, async () => {
-  const { rows } = await exportTable(officeBucket().engine, 'b');
+  const { rows } = await exportTable((await officeBucket()).engine, 'b');
   const document = await CALCS.English.openBytes(await buffer(writeTable(rows, 'xlsx')), 'xlsx');
   const cells = (await document.read()).flat();
   for (const cell of ['=1+1', '007', '+49 30 123', '1.10', '12345678901234567890', '12/03', '-5', '@home'])

@@ -39,14 +39,18 @@ export class MemoryDisks {
       mkdirSync(dir, { recursive: true });
       writeFileSync(file, `d${this.#disks.size}-`);
     }
-    const name = readFileSync(file, 'utf8');
+    return this.openNamed(readFileSync(file, 'utf8')).store;
+  }
+
+  /** Opens a store that has no folder. */
+  openNamed(name: string): { readonly store: Store; readonly disk: Disk } {
     const disk =
       this.#disks.get(name) ??
       new Disk(name, this.#queue, new SeededRandom(1, name), { readMs: 0, rowMs: 0, syncMs: 0 }, {});
     this.#disks.set(name, disk);
     const logRows = this.#logs.get(name) ?? new Map<string, Buffer>();
     this.#logs.set(name, logRows);
-    return storeOn(disk, this.#queue, logRows, this.#wallMs);
+    return { store: storeOn(disk, this.#queue, logRows, this.#wallMs), disk };
   }
 }
 

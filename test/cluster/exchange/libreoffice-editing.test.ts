@@ -83,7 +83,7 @@ async function openWindows(index: number): Promise<readonly string[]> {
 }
 
 test('LibreOffice saves an open document across restarts, and apart from a teammate', TIMEOUT, async () => {
-  const { rows } = await exportTable(officeBucket().engine, 'b');
+  const { rows } = await exportTable((await officeBucket()).engine, 'b');
   await writeToAll(at(ADA), KEY, { body: await buffer(writeTable(rows, 'xlsx')) });
   const path = cli(ADA, 'edit', 'files', 'Budget.xlsx');
   const adas = await calc.open(path);

@@ -3,7 +3,6 @@ import assert from 'node:assert/strict';
 import { Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
 import { test } from 'node:test';
-import { setImmediate } from 'node:timers/promises';
 import type { ApiError } from '../../../../../main/contract/api-error.ts';
 import type { WriteResult } from '../../../../../main/contract/index.ts';
 import { importLines } from '../../../../../main/exchange/backup/transfer-import.ts';
@@ -11,13 +10,12 @@ import { Claims } from '../../../../../main/data/files/equal/claims.ts';
 import { Files } from '../../../../../main/data/files/files.ts';
 import type { EncodedManifest, Incoming } from '../../../../../main/data/files/uploads.ts';
 import { decodeManifest, PART_BYTES, type Manifest } from '../../../../../main/base/formats/manifest.ts';
-import { UnreplicatedFiles, type UnreplicatedInit } from '../../../../../main/data/files/unreplicated-files.ts';
+import { UnreplicatedFiles } from '../../../../../main/data/files/unreplicated-files.ts';
 import type { Engine } from '../../../../../main/base/engine/engine.ts';
 import { PARTS_BUCKET, type Command } from '../../../../../p2p/index.ts';
 import { testScope, VirtualClock } from '../../../../virtual-time.ts';
 import { collectorAt } from './collector-at.ts';
-import { SmallTeam } from './small-team.ts';
-import { systemClock } from '../../../../../main/base/runtime/clock.ts';
+import { FileTeam } from './file-team.ts';
 
 const HOUR_MS = 3_600_000;
 const NAME = { bucket: 'films', key: 'lift.mkv' };
@@ -33,7 +31,7 @@ const WRITTEN: WriteResult = {
   hereOnly: false,
 };
 
-function filesOf(team: SmallTeam, roomBytes = Infinity): Files {
+function filesOf(team: FileTeam, roomBytes = Infinity): Files {
   return new Files({ engine: team.engine, roomBytes: () => Promise.resolve(roomBytes) });
 }
 
@@ -51,7 +49,7 @@ function manifestOf({ value, contentType }: EncodedManifest): Manifest {
   return manifest;
 }
 
-async function storeHere(team: SmallTeam, unreplicated: UnreplicatedFiles | undefined): Promise<void> {
+async function storeHere(team: FileTeam, unreplicated: UnreplicatedFiles | undefined): Promise<void> {
   const files = new Files({
     engine: team.engine,
     roomBytes: () => Promise.resolve(Infinity),
@@ -68,16 +66,8 @@ async function storeHere(team: SmallTeam, unreplicated: UnreplicatedFiles | unde
     });
 }
 
-/** An engine whose only member is assigned every file. */
-function engineOf(team: SmallTeam): Engine {
-  return {
-    ...team.engine,
-    members: () => [{ record: { member: 'a', status: 'up' }, liveness: 'alive' }],
-  } as unknown as Engine;
-}
-
 /** Backup lines for a file: its parts, then its manifest under a new key. */
-async function backupOf(team: SmallTeam, { value, contentType }: EncodedManifest): Promise<readonly Buffer[]> {
+async function backupOf(team: FileTeam, { value, contentType }: EncodedManifest): Promise<readonly Buffer[]> {
   const lines: object[] = [];
   for (const key of team.partsAt('a')) {
     const outcome = await team.engine.execute({ kind: 'get', bucket: PARTS_BUCKET, key });
@@ -97,23 +87,25 @@ async function backupOf(team: SmallTeam, { value, contentType }: EncodedManifest
   return lines.map((line) => Buffer.from(`${JSON.stringify(line)}\n`));
 }
 
-/** Runs one sweep, by default two hours in the future so that unused file parts are old enough to free. */
+/** Sweeps once per online device, by default two hours in the future so that unused parts are old enough to free. */
 async function sweep(
-  team: SmallTeam,
+  team: FileTeam,
   files: Files,
   engine: Engine,
   warned: (line: string) => void = (line) => assert.fail(line),
   dateMs = team.wallMs + 2 * HOUR_MS,
 ): Promise<void> {
-  await collectorAt(
-    () => team.wallMs,
-    { engine, parts: files.parts, self: 'a', earliestMs: () => dateMs },
-    warned,
-  ).sweep();
+  for (const self of team.online)
+    await collectorAt(
+      () => team.wallMs,
+      { engine, parts: files.parts, self, earliestMs: () => dateMs },
+      warned,
+    ).sweep();
+  await team.idle();
 }
 
 test('another file under a used upload id replaces nothing', async () => {
-  const files = filesOf(new SmallTeam('a'));
+  const files = filesOf(await new FileTeam().start('a'));
   const first = manifestOf(await store(files, 'abc'));
   await assert.rejects(store(files, 'ax', { size: 3 * PART_BYTES }), { code: 'BAD_REQUEST' });
   assert.ok((await buffer(files.read(first))).equals(bodyOf('abc')));
@@ -128,9 +120,10 @@ test('another file under a used upload id replaces nothing', async () => {
 });
 
 test('a file is kept while the other device is off', async () => {
-  const team = new SmallTeam('a', 'b');
+  const team = await new FileTeam().start('a', 'b');
   const files = filesOf(team);
-  team.switch('b', false);
+  team.stopRepairs();
+  await team.only('a');
   const manifest = manifestOf(await store(files, 'abc', { w: 'any' }));
   const kept = await files.keep({ ...NAME, w: 'any' }, manifest, () => Promise.resolve(WRITTEN));
   assert.deepEqual(
@@ -141,62 +134,56 @@ test('a file is kept while the other device is off', async () => {
 });
 
 test('each part is replicated before the manifest is written', async () => {
-  const team = new SmallTeam('a', 'b');
+  const team = await new FileTeam().start('a', 'b');
   const files = filesOf(team);
-  team.switch('b', false);
+  team.stopRepairs();
+  await team.only('a');
   await store(files, 'ab', { w: 'any' });
   const manifest = manifestOf(await store(files, 'ab', { w: 'any' }));
   await assert.rejects(
     files.keep(NAME, manifest, () => assert.fail('the manifest must not be written yet')),
     { code: 'QUORUM_UNREACHABLE' },
   );
-  team.switch('b', true);
+  await team.only('a', 'b');
   assert.deepEqual(team.partsAt('b'), []);
   assert.deepEqual(await files.keep(NAME, manifest, () => Promise.resolve(WRITTEN)), WRITTEN);
   assert.equal(team.partsAt('b').length, 2);
 });
 
 test('local-only files are remembered across a restart', async () => {
-  const team = new SmallTeam('a', 'b');
-  const rows = new Map<string, Uint8Array>();
-  const store: UnreplicatedInit['store'] = {
-    meta: (prefix) =>
-      Promise.resolve([...rows].filter(([name]) => name.startsWith(prefix)).map(([name, bytes]) => ({ name, bytes }))),
-    commit: (operations) => {
-      for (const one of operations)
-        if (one.kind === 'meta') one.bytes === undefined ? rows.delete(one.name) : rows.set(one.name, one.bytes);
-      return Promise.resolve();
-    },
-  };
+  const team = await new FileTeam().start('a', 'b');
+  const { store } = team.device();
   const open = (): Promise<UnreplicatedFiles> =>
     UnreplicatedFiles.open(testScope(new VirtualClock()), { store, parts: filesOf(team).parts });
   const before = await open();
-  team.switch('b', false);
+  team.stopRepairs();
+  await team.only('a');
   await storeHere(team, before);
   assert.equal(before.inherited, 0, 'files of the current run must not count as inherited');
   const after = await open();
   await after.refresh();
   assert.equal(after.inherited, 1);
-  team.switch('b', true);
+  await team.only('a', 'b');
   await storeHere(team, undefined);
   await after.refresh();
   assert.deepEqual([after.inherited, (await open()).inherited], [0, 0]);
 });
 
 test('a file written with w=all has each part on all its owners', async () => {
-  const team = new SmallTeam('a', 'b', 'c');
+  const team = await new FileTeam().start('a', 'b', 'c');
   const files = filesOf(team);
-  team.switch('c', false);
+  team.stopRepairs();
+  await team.only('a', 'b');
   const manifest = manifestOf(await store(files, 'ab'));
   const keep = (): Promise<WriteResult> => files.keep({ ...NAME, w: 'all' }, manifest, () => Promise.resolve(WRITTEN));
   await assert.rejects(keep(), { code: 'QUORUM_UNREACHABLE' });
-  team.switch('c', true);
+  await team.only('a', 'b', 'c');
   await keep();
   assert.equal(team.partsAt('c').length, 2);
 });
 
 test('a failed upload without an id is marked unused', async () => {
-  const team = new SmallTeam('a');
+  const team = await new FileTeam().start('a');
   const files = filesOf(team);
   const { uploadId: _, ...nameless } = INCOMING;
   async function* broken(): AsyncGenerator<Buffer, void> {
@@ -205,15 +192,15 @@ test('a failed upload without an id is marked unused', async () => {
   }
   await assert.rejects(files.uploads.store(nameless, broken()), /went dead/);
   assert.ok(team.partsAt('a').length > 0);
-  await sweep(team, files, engineOf(team));
+  await sweep(team, files, team.engine);
   assert.deepEqual(team.partsAt('a'), []);
 });
 
 test('an upload outlives a clock that is ahead for a while', async () => {
-  const team = new SmallTeam('a');
+  const team = await new FileTeam().start('a');
   const files = filesOf(team);
   const dateMs = team.wallMs;
-  const look = (): Promise<void> => sweep(team, files, engineOf(team), undefined, dateMs);
+  const look = (): Promise<void> => sweep(team, files, team.engine, undefined, dateMs);
   const begin = (uploadId: string): Promise<unknown> =>
     store(files, 'ab', { uploadId, size: 3 * PART_BYTES }).catch(() => undefined);
   await begin('before');
@@ -226,21 +213,21 @@ test('an upload outlives a clock that is ahead for a while', async () => {
 });
 
 test('a note dated years ahead does not delay freeing file parts', async () => {
-  const team = new SmallTeam('a');
+  const team = await new FileTeam().start('a');
   const files = filesOf(team);
   const { id } = manifestOf(await store(files, 'ab'));
   const rightMs = team.wallMs;
   team.wallMs += 9_000 * 24 * HOUR_MS;
   await new Claims(files.parts).claim(id, NAME, 'unused');
   team.wallMs = rightMs;
-  await sweep(team, files, engineOf(team));
+  await sweep(team, files, team.engine);
   assert.equal(team.partsAt('a').length, 2, 'the grace period must restart');
-  await sweep(team, files, engineOf(team));
+  await sweep(team, files, team.engine);
   assert.deepEqual(team.partsAt('a'), []);
 });
 
 test('a resumed upload needs space only for the remainder', async () => {
-  const team = new SmallTeam('a');
+  const team = await new FileTeam().start('a');
   const size = 3 * PART_BYTES;
   await store(filesOf(team), 'ab');
   await store(filesOf(team, PART_BYTES), 'abc', { size });
@@ -249,7 +236,7 @@ test('a resumed upload needs space only for the remainder', async () => {
 });
 
 test('an upload continues without a file id', async () => {
-  const files = filesOf(new SmallTeam('a'));
+  const files = filesOf(await new FileTeam().start('a'));
   const size = PART_BYTES;
   const { id } = await files.uploads.begin(NAME, 'lift', size);
   const hash = await files.uploads.storePart(NAME, { uploadId: 'lift', offset: 0, bytes: bodyOf('a') });
@@ -263,7 +250,7 @@ test('an upload continues without a file id', async () => {
 });
 
 test('a read waiting for a device does not block other reads', async () => {
-  const team = new SmallTeam('a');
+  const team = await new FileTeam().start('a');
   const files = filesOf(team);
   const lost = manifestOf(await store(files, 'abcdefghij'));
   const there = manifestOf(await store(files, 'x', { key: 'there' }));
@@ -281,7 +268,7 @@ test('a read waiting for a device does not block other reads', async () => {
 });
 
 test('a file that gains a reference during a sweep is kept', async () => {
-  const team = new SmallTeam('a');
+  const team = await new FileTeam().start('a');
   const files = filesOf(team);
   const record = await store(files, 'abc');
   await new Claims(files.parts).claim(manifestOf(record).id, NAME, 'unused');
@@ -289,11 +276,10 @@ test('a file that gains a reference during a sweep is kept', async () => {
     if (kind === 'buckets') await team.engine.execute({ kind: 'put', ...NAME, ...record });
     return undefined;
   };
-  const engine = engineOf(team);
+  const engine = team.engine;
   // The scan of all buckets has already passed this one.
   const { execute } = engine;
   Object.assign(engine, {
-    clock: systemClock,
     execute: (command: Parameters<typeof execute>[0]) =>
       command.kind === 'list' && command.bucket === NAME.bucket
         ? Promise.resolve({ kind: 'listed', entries: [], next: undefined, partial: [] })
@@ -307,7 +293,7 @@ test('a file that gains a reference during a sweep is kept', async () => {
 async function keptWhileFreed(
   isThen: (command: Extract<Command, { readonly kind: 'put' }>) => boolean,
 ): Promise<{ readonly parts: number; readonly isThere: boolean }> {
-  const team = new SmallTeam('a');
+  const team = await new FileTeam().start('a');
   const files = filesOf(team);
   const manifest = manifestOf(await store(files, 'abc'));
   await new Claims(files.parts).claim(manifest.id, NAME, 'unused');
@@ -322,7 +308,7 @@ async function keptWhileFreed(
   team.before = async (command) => {
     if (keeping !== undefined || command.kind !== 'put' || !isThen(command)) return undefined;
     keeping = keep();
-    await Promise.race([keeping, setImmediate()]);
+    await Promise.race([keeping, team.idle()]);
     return undefined;
   };
   await new Claims(files.parts).drop(manifest.id);
@@ -338,7 +324,7 @@ test('a file copied while its parts are being freed stays complete', async () =>
 });
 
 test('an unreadable file does not block the sweep', async () => {
-  const team = new SmallTeam('a');
+  const team = await new FileTeam().start('a');
   const files = filesOf(team);
   const names = ['one', 'two', 'three'].map((key) => ({ bucket: 'films', key }));
   for (const name of names)
@@ -351,7 +337,7 @@ test('an unreadable file does not block the sweep', async () => {
     return command.key === refused ? { kind: 'unreachable', needed: 2, acks: 1, durable: 0 } : undefined;
   };
   const told: string[] = [];
-  await sweep(team, files, engineOf(team), (line) => told.push(line));
+  await sweep(team, files, team.engine, (line) => told.push(line));
   assert.deepEqual(
     team.partsAt('a').map((key) => key.split('/')[1]),
     ids.slice(0, 1),
@@ -361,7 +347,7 @@ test('an unreadable file does not block the sweep', async () => {
 });
 
 test('an interrupted deletion is resumed', async () => {
-  const team = new SmallTeam('a');
+  const team = await new FileTeam().start('a');
   const files = filesOf(team);
   const { id } = manifestOf(await store(files, 'abc'));
   await new Claims(files.parts).claim(id, NAME, 'unused');
@@ -372,15 +358,16 @@ test('an interrupted deletion is resumed', async () => {
     return deletions > 2 ? { kind: 'unreachable', needed: 2, acks: 1, durable: 1 } : undefined;
   };
   await assert.rejects(new Claims(files.parts).drop(id), { code: 'QUORUM_UNREACHABLE' });
+  await team.idle();
   assert.equal(team.partsAt('a').length, 1);
   team.before = () => undefined;
-  await sweep(team, files, engineOf(team));
+  await sweep(team, files, team.engine);
   assert.deepEqual(team.partsAt('a'), []);
   assert.deepEqual(await new Claims(files.parts).owners(id), []);
 });
 
 test('a deletion interrupted at its end leaves no note behind', async () => {
-  const team = new SmallTeam('a');
+  const team = await new FileTeam().start('a');
   const files = filesOf(team);
   // This key's claim sorts before the deletion note.
   const name = { ...NAME, key: 'door.mkv' };
@@ -406,12 +393,12 @@ test('a deletion interrupted at its end leaves no note behind', async () => {
 });
 
 test('freeing file parts does not need all devices online at once', async () => {
-  const team = new SmallTeam('a', 'b', 'c');
+  const team = await new FileTeam().start('a', 'b', 'c');
   const files = filesOf(team);
   await new Claims(files.parts).claim(manifestOf(await store(files, 'ab')).id, NAME, 'kept');
   const sweepWithout = async (name: string): Promise<number> => {
-    for (const device of team.devices) device.isOn = device.name !== name;
-    await sweep(team, files, engineOf(team));
+    await team.only(...['a', 'b', 'c'].filter((other) => other !== name));
+    await sweep(team, files, team.engine);
     return team.partsAt('a').length;
   };
   assert.deepEqual(
@@ -431,43 +418,40 @@ test('an offline leaving device still blocks freeing file parts', async () => {
     ['leaving', 2],
     ['left', 0],
   ] as const) {
-    const team = new SmallTeam('a');
+    const team = await new FileTeam().start('a');
     const files = filesOf(team);
     await new Claims(files.parts).claim(manifestOf(await store(files, 'ab')).id, NAME, 'kept');
-    const here = engineOf(team);
-    const members = [...here.members(), { record: { member: 'b', status }, liveness: 'down' }];
-    const engine = { ...here, members: () => members } as unknown as Engine;
+    const self = team.engine.members()[0]!;
+    const other = { ...self, record: { ...self.record, member: 'b', status }, liveness: 'down' } as const;
+    const engine = { ...team.engine, members: () => [self, other] };
     for (let look = 0; look < 3; look += 1) await sweep(team, files, engine);
     assert.equal(team.partsAt('a').length, parts);
   }
 });
 
 test('a file added again on an offline device is kept', async () => {
-  const team = new SmallTeam('a', 'b', 'c');
+  const team = await new FileTeam().start('a', 'b', 'c');
   const files = filesOf(team);
-  const only = (...names: readonly string[]): void => {
-    for (const device of team.devices) device.isOn = names.includes(device.name);
-  };
   const first = manifestOf(await store(files, 'ab'));
   await new Claims(files.parts).claim(first.id, NAME, 'kept');
-  await sweep(team, files, engineOf(team));
+  await sweep(team, files, team.engine);
   assert.deepEqual(
     (await new Claims(files.parts).owners(first.id)).map(({ state }) => state),
     ['unused'],
   );
 
-  only('b');
+  await team.only('b');
   const again = manifestOf(await store(files, 'ab', { w: 'any' }));
   assert.deepEqual(manifestOf(await store(files, 'ab', { w: 'any' })), again, 'a retry must produce the same manifest');
-  only('a', 'c');
-  await sweep(team, files, engineOf(team));
+  await team.only('a', 'c');
+  await sweep(team, files, team.engine);
   assert.deepEqual(team.partsAt('a'), [], 'the parts must be freed once b has been online');
-  only('a', 'b', 'c');
+  await team.only('a', 'b', 'c');
   assert.ok((await buffer(files.read(again))).equals(bodyOf('ab')));
 });
 
 test('an upload of unknown size stops when the disk is full', async () => {
-  const team = new SmallTeam('a');
+  const team = await new FileTeam().start('a');
   const files = filesOf(team, 0);
   const body = Readable.from(Array.from({ length: 200 }, (_, index) => Buffer.alloc(PART_BYTES, index)));
   await assert.rejects(files.uploads.store(INCOMING, body), { code: 'VALUE_TOO_LARGE' });
@@ -475,36 +459,36 @@ test('an upload of unknown size stops when the disk is full', async () => {
 });
 
 test('a file imported offline survives when other devices free its parts', async () => {
-  const team = new SmallTeam('a', 'b', 'c', 'd');
-  team.copies = 3;
+  const team = await new FileTeam().start('a', 'b', 'c');
   const files = filesOf(team);
-  const only = (...names: readonly string[]): void => {
-    for (const device of team.devices) device.isOn = names.includes(device.name);
-  };
   const record = await store(files, 'ab');
   const first = manifestOf(record);
   const backup = await backupOf(team, record);
   await new Claims(files.parts).claim(first.id, NAME, 'kept');
-  await sweep(team, files, engineOf(team));
+  await sweep(team, files, team.engine);
 
-  only('c', 'd');
+  await team.only('c');
   const bringBack = async (): Promise<Manifest> => {
-    const report = await importLines(engineOf(team), Readable.from(backup), { dryRun: false });
+    const report = await importLines(team.engine, Readable.from(backup), {
+      dryRun: false,
+      fallback: { note: async () => undefined },
+    });
     assert.deepEqual(report.failed, []);
-    const outcome = await team.engine.execute({ kind: 'get', ...NAME });
+    const outcome = await team.engine.execute({ kind: 'get', ...NAME, r: 'one' });
     assert.ok(outcome.kind === 'read' && outcome.siblings[0]?.value !== undefined);
     return manifestOf({ value: Buffer.from(outcome.siblings[0].value), contentType: outcome.siblings[0].contentType });
   };
   const returned = await bringBack();
   assert.deepEqual(await bringBack(), returned, 'the same backup must restore the same file');
-  only('a', 'b');
-  await sweep(team, files, engineOf(team));
+  await team.only('a', 'b');
+  await sweep(team, files, team.engine);
   assert.deepEqual(team.partsAt('a'), [], 'the parts must be freed once every device has been online');
-  only('a', 'b', 'c', 'd');
+  await team.only('a', 'b', 'c');
+  await team.device('c').engine.execute({ kind: 'repair' });
   assert.ok((await buffer(files.read(returned))).equals(bodyOf('ab')));
-  await sweep(team, files, engineOf(team));
+  await sweep(team, files, team.engine);
   assert.deepEqual(await new Claims(files.parts).owners(first.id), [], 'no claim on the old id may remain');
-  const rehearsed = await importLines(engineOf(team), Readable.from(backup), { dryRun: true });
+  const rehearsed = await importLines(team.engine, Readable.from(backup), { dryRun: true });
   assert.deepEqual([rehearsed.written, rehearsed.present], [0, 1]);
   const parts = team.partsAt('a');
   assert.deepEqual(await bringBack(), returned, 'a later import must not create a second version');
@@ -512,12 +496,12 @@ test('a file imported offline survives when other devices free its parts', async
 });
 
 test('a device alone imports a file, and notes that others lack it', async () => {
-  const old = new SmallTeam('a');
+  const old = await new FileTeam().start('a');
   const backup = await backupOf(old, await store(filesOf(old), 'ab'));
-  const team = new SmallTeam('a', 'b', 'c');
-  for (const name of ['b', 'c']) team.switch(name, false);
+  const team = await new FileTeam().start('a', 'b', 'c');
+  await team.only('a');
   const noted = new Set<string>();
-  const { failed, written } = await importLines(engineOf(team), Readable.from(backup), {
+  const { failed, written } = await importLines(team.engine, Readable.from(backup), {
     dryRun: false,
     fallback: { note: (id) => Promise.resolve(void noted.add(id)) },
   });
@@ -533,17 +517,17 @@ test('a device alone imports a file, and notes that others lack it', async () =>
 });
 
 test('a resumable upload over the quota leaves no parts', async () => {
-  const team = new SmallTeam('a');
+  const team = await new FileTeam().start('a');
   const files = filesOf(team);
   await files.folders.limit(NAME.bucket, 2 * PART_BYTES);
   await assert.rejects(store(files, 'abc'), { code: 'VALUE_TOO_LARGE' });
   assert.equal(team.partsAt('a').length, 2);
-  await sweep(team, files, engineOf(team));
+  await sweep(team, files, team.engine);
   assert.deepEqual(team.partsAt('a'), []);
 });
 
 test('a folder is counted once after its quota was raised', async () => {
-  const team = new SmallTeam('a');
+  const team = await new FileTeam().start('a');
   const files = filesOf(team);
   await files.folders.limit(NAME.bucket, PART_BYTES);
   let counts = 0;

@@ -6,10 +6,10 @@ import { Files } from '../../../../../main/data/files/files.ts';
 import { PART_BYTES } from '../../../../../main/base/formats/manifest.ts';
 import { Parts, type PartsEngine } from '../../../../../main/data/files/parts.ts';
 import { manifestFor } from './manifests.ts';
-import { SmallTeam } from './small-team.ts';
 import { DEFAULT_SETTINGS, type Command, type Outcome } from '../../../../../p2p/index.ts';
 import { EMPTY_CONTEXT } from '../../../../../p2p/causality/causal-context.ts';
 import { systemClock } from '../../../../../main/base/runtime/clock.ts';
+import { loneDevice } from '../../../../members/engine-team.ts';
 
 const PARTS = [Buffer.alloc(PART_BYTES, 1), Buffer.alloc(PART_BYTES, 2), Buffer.alloc(10, 3)];
 const MANIFEST = manifestFor(PARTS, 'a/b');
@@ -76,7 +76,7 @@ test('a range is read from the parts that it touches', async () => {
 });
 
 test('an editor’s first two files may set up the bucket of parts at the same time', async () => {
-  const { engine } = new SmallTeam('Editor');
+  const { engine } = await loneDevice();
   let settings = DEFAULT_SETTINGS;
   const execute = async (command: Command): Promise<Outcome> => {
     if (command.kind !== 'set-bucket') return engine.execute(command);

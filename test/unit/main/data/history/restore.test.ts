@@ -1,11 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Engine } from '../../../../../main/base/engine/engine.ts';
-import { KeyOrder } from '../../../../../main/base/engine/key-order.ts';
-import type { Command, EarlierVersion, Outcome, ReadSibling } from '../../../../../p2p/index.ts';
-import { EMPTY_CONTEXT } from '../../../../../p2p/causality/causal-context.ts';
-import { systemClock } from '../../../../../main/base/runtime/clock.ts';
+import type { Outcome } from '../../../../../p2p/index.ts';
 import { previewRestore, restoreBucket } from './restoring.ts';
+import { expect } from '../../../../../main/base/engine/outcomes.ts';
+import { EngineTeam, replaceKey } from '../../../../members/engine-team.ts';
 
 /**
  * Versions of a key as `[timestamp, text]`, oldest first. `null` is a deletion, and the last entry is the current
@@ -19,9 +18,9 @@ const WRITTEN_AT = 50;
 interface Team {
   /** The other devices are offline, so their history is missing and no write reaches a quorum. */
   readonly isAlone?: boolean;
-  /** If absent, the history has no gaps. */
-  readonly unbroken?: number;
-  /** Simulates writes without a context; the value is the current wall-clock time in milliseconds. */
+  /** This device cannot tell until when a version was current. */
+  readonly hasGaps?: boolean;
+  /** Makes the bucket last-writer-wins; the value is the engine's date in milliseconds. */
   readonly lwwAt?: number;
   /** Devices that are offline while a majority is online. */
   readonly silent?: readonly string[];
@@ -29,111 +28,44 @@ interface Team {
   room?: number;
 }
 
-function engineWith(
+/** `written` collects the last successful write to each key. */
+async function engineWith(
   lives: Readonly<Record<string, Life>>,
-  team: Team = {},
-): { readonly engine: Engine; readonly written: Record<string, string | null> } {
-  const { isAlone = false, unbroken, lwwAt, silent = [] } = team;
-  const written: Record<string, string | null> = {};
-  const later: Record<string, Life> = {};
-  const siblingsOf = (key: string): readonly ReadSibling[] =>
-    [...(lives[key] ?? []), ...(later[key] ?? [])].map(([writtenAt, text], at) => ({
-      value: text === null ? undefined : Buffer.from(text),
-      contentType: text === null ? '' : 'text/plain',
-      dot: `a:${at + 1}`,
-      writtenBy: 'ada',
-      writtenAt,
-      writeId: '',
-      past: EMPTY_CONTEXT,
-      ...(at === 0 && { isFirst: true }),
-    }));
-  const historyOf = (key: string): readonly EarlierVersion[] =>
-    siblingsOf(key)
-      .flatMap((version, at, all): readonly EarlierVersion[] => {
-        const next = all[at + 1];
-        if (next === undefined || version.value === undefined) return [];
-        return [{ ...version, ...(unbroken !== 0 && { until: next.writtenAt }) }];
-      })
-      .slice(-VERSIONS_MAX)
-      .reverse();
-  const contextOf = (key: string): string => `seen ${siblingsOf(key).length}`;
-  const execute = (command: Command): Outcome => {
-    switch (command.kind) {
-      case 'list':
-        return {
-          kind: 'listed',
-          next: undefined,
-          partial: [],
-          ...(isAlone && { isMaybeStale: true, away: ['ben', 'cleo'] }),
-          entries: Object.keys(lives).map((key) => ({
-            key,
-            live: 1,
-            siblings: 1,
-            contentType: '',
-            size: 1,
-            writtenBy: 'ada',
-            writtenAt: siblingsOf(key).at(-1)?.writtenAt ?? 0,
-            hash: new Uint8Array(8),
-          })),
-        };
-      case 'get':
-        if (isAlone && command.r !== 'one') return { kind: 'unreachable', needed: 2, acks: 1, durable: 0 };
-        return {
-          kind: 'read',
-          context: contextOf(command.key),
-          siblings: siblingsOf(command.key).slice(-1),
-          base: undefined,
-          replies: [],
-          needed: 1,
-          acks: 1,
-          isMaybeStale: isAlone,
-        };
-      case 'history':
-        if (isAlone && command.r !== 'one') return { kind: 'unreachable', needed: 2, acks: 1, durable: 0 };
-        return {
-          kind: 'history',
-          context: 'now',
-          siblings: siblingsOf(command.key).slice(-1),
-          versions: historyOf(command.key),
-          unbroken: unbroken ?? historyOf(command.key).length,
-          replies: [],
-          silent: isAlone ? ['ben', 'cleo'] : silent,
-          isWhole: true,
-        };
-      case 'put':
-        if (isAlone && command.w !== 'any') return { kind: 'unreachable', needed: 2, acks: 1, durable: 0 };
-        if (team.room === 0) return { kind: 'read-only', message: 'The disk is full.' };
-        if (team.room !== undefined) team.room -= 1;
-        assert.equal(command.context, contextOf(command.key));
-        written[command.key] = command.value === undefined ? null : Buffer.from(command.value).toString();
-        later[command.key] = [...(later[command.key] ?? []), [WRITTEN_AT, written[command.key] ?? null]];
-        return {
-          kind: 'written',
-          context: contextOf(command.key),
-          copies: [],
-          needed: 1,
-          acks: 1,
-          siblings: 1,
-          hereOnly: false,
-        };
-      default:
-        throw new Error(command.kind);
+  options: Team = {},
+): Promise<{ readonly engine: Engine; readonly written: Record<string, string | null> }> {
+  const { isAlone = false, hasGaps = false, lwwAt, silent = isAlone ? ['ben', 'cleo'] : [] } = options;
+  const team = new EngineTeam();
+  team.wallMs = 0;
+  await team.start('ada', ...(silent.length > 0 ? ['ben', 'cleo'] : []));
+  const { engine } = team.device();
+  const settings = { historyVersions: VERSIONS_MAX, resolution: lwwAt === undefined ? 'siblings' : 'lww' } as const;
+  await engine.execute({ kind: 'set-bucket', bucket: 'b', settings });
+  for (const [key, life] of Object.entries(lives))
+    for (const [writtenAt, text] of life) {
+      team.wallMs = writtenAt;
+      await replaceKey(engine, { bucket: 'b', key }, [text ?? undefined], 'text/plain');
     }
+  team.wallMs = WRITTEN_AT;
+  await team.only(...team.online.filter((name) => !silent.includes(name)));
+  const written: Record<string, string | null> = {};
+  const execute: Engine['execute'] = async (command) => {
+    if (command.kind !== 'put')
+      return engine.execute(command).then((outcome) => (hasGaps ? withGaps(outcome) : outcome));
+    if (options.room === 0) return { kind: 'read-only', message: 'The disk is full.' };
+    if (options.room !== undefined) options.room -= 1;
+    const read = expect(await engine.execute({ kind: 'get', bucket: 'b', key: command.key, r: 'one' }), 'read');
+    const outcome = await engine.execute(command);
+    if (outcome.kind !== 'written') return outcome;
+    assert.equal(command.context, read.context);
+    written[command.key] = command.value === undefined ? null : Buffer.from(command.value).toString();
+    return outcome;
   };
-  return {
-    written,
-    engine: {
-      clock: systemClock,
-      keyOrder: new KeyOrder(),
-      execute: (command: Command) => Promise.resolve(execute(command)),
-      bucketSettings: () => ({
-        historyVersions: VERSIONS_MAX,
-        historyDays: 30,
-        ...(lwwAt !== undefined && { resolution: 'lww' }),
-      }),
-      earliestMs: () => lwwAt ?? WRITTEN_AT,
-    } as unknown as Engine,
-  };
+  return { engine: { ...engine, execute, earliestMs: () => lwwAt ?? engine.earliestMs() }, written };
+}
+
+function withGaps(outcome: Outcome): Outcome {
+  if (outcome.kind !== 'history') return outcome;
+  return { ...outcome, unbroken: 0, versions: outcome.versions.map(({ until: _, ...version }) => version) };
 }
 
 const LIVES: Readonly<Record<string, Life>> = {
@@ -152,7 +84,9 @@ const LIVES: Readonly<Record<string, Life>> = {
     [15, 'y'],
     [20, 'x'],
   ],
+  // The history retains the first version and the last three, but not `a`.
   forgotten: [
+    [0, 'first'],
     [1, 'a'],
     [20, 'b'],
     [21, 'c'],
@@ -162,7 +96,7 @@ const LIVES: Readonly<Record<string, Life>> = {
 };
 
 test('a bucket is restored to an earlier time, including deleted keys', async () => {
-  const { engine, written } = engineWith(LIVES);
+  const { engine, written } = await engineWith(LIVES);
   const { job, ...report } = await restoreBucket(engine, { bucket: 'b', prefix: '', at: 10, dryRun: false });
   assert.deepEqual(written, { changed: 'then', deleted: 'then', created: null });
   assert.match(job ?? '', /^[0-9a-f]{16}$/);
@@ -179,8 +113,9 @@ test('a bucket is restored to an earlier time, including deleted keys', async ()
 });
 
 test('a key with an incomplete history is reported as unknown, not restored', async () => {
-  const { engine, written } = engineWith({
+  const { engine, written } = await engineWith({
     often: [
+      [0, 'first'],
       [1, 'a'],
       [11, 'b'],
       [12, 'c'],
@@ -193,13 +128,13 @@ test('a key with an incomplete history is reported as unknown, not restored', as
 });
 
 test('a dry run gives the same report and writes nothing', async () => {
-  const { engine, written } = engineWith(LIVES);
+  const { engine, written } = await engineWith(LIVES);
   assert.equal((await restoreBucket(engine, { bucket: 'b', prefix: '', at: 10, dryRun: true })).restored, 3);
   assert.deepEqual(written, {});
 });
 
 test('selected keys are restored, and one undo reverts them all', async () => {
-  const { engine, written } = engineWith(LIVES);
+  const { engine, written } = await engineWith(LIVES);
   const only = ['changed', 'deleted', 'created', 'untouched', 'forgotten'];
   const looked = await previewRestore(engine, 'b', 10, only);
   assert.deepEqual(
@@ -213,7 +148,7 @@ test('selected keys are restored, and one undo reverts them all', async () => {
 });
 
 test('an undo skips records that were changed since', async () => {
-  const { engine, written } = engineWith({
+  const { engine, written } = await engineWith({
     changed: [
       [1, 'then'],
       [20, 'now'],
@@ -225,14 +160,7 @@ test('an undo skips records that were changed since', async () => {
   });
   const restore = await previewRestore(engine, 'b', 10);
   await restore.run();
-  await engine.execute({
-    kind: 'put',
-    bucket: 'b',
-    key: 'other',
-    value: Buffer.from('newer'),
-    contentType: 'text/plain',
-    context: 'seen 3',
-  });
+  await replaceKey(engine, { bucket: 'b', key: 'other' }, ['newer'], 'text/plain');
   assert.equal((await restore.undo()).kept, 1);
   assert.deepEqual(written, { changed: 'now', other: 'newer' });
 });
@@ -240,7 +168,7 @@ test('an undo skips records that were changed since', async () => {
 test('a restore interrupted by a full disk can be undone', async () => {
   const keys = Array.from({ length: 40 }, (_, at) => `k${at}`);
   const team: Team = { room: 20 };
-  const { engine, written } = engineWith(
+  const { engine, written } = await engineWith(
     Object.fromEntries(
       keys.map((key) => [
         key,
@@ -264,7 +192,7 @@ test('a restore interrupted by a full disk can be undone', async () => {
 });
 
 test('an isolated device restores and undoes locally', async () => {
-  const { engine, written } = engineWith(LIVES, { isAlone: true });
+  const { engine, written } = await engineWith(LIVES, { isAlone: true });
   await assert.rejects(
     restoreBucket(engine, { bucket: 'b', prefix: '', at: 10, dryRun: false }),
     { code: 'QUORUM_UNREACHABLE' },
@@ -274,7 +202,7 @@ test('an isolated device restores and undoes locally', async () => {
   const restore = await previewRestore(engine, 'b', 10);
   const { unknown, away } = await restore.run();
   assert.deepEqual(
-    [written, unknown, away],
+    [written, unknown, away?.toSorted()],
     [{ changed: 'then', deleted: 'then', created: null }, ['forgotten'], ['ben', 'cleo']],
   );
   assert.equal((await restore.undo()).kept, 0);
@@ -282,7 +210,7 @@ test('an isolated device restores and undoes locally', async () => {
 });
 
 test('versions that only others may have are not guessed', async () => {
-  const { engine, written } = engineWith(
+  const { engine, written } = await engineWith(
     {
       changed: [
         [1, 'then'],
@@ -290,7 +218,7 @@ test('versions that only others may have are not guessed', async () => {
       ],
       created: [[20, 'new']],
     },
-    { isAlone: true, unbroken: 0 },
+    { isAlone: true, hasGaps: true },
   );
   const { changes, run } = await previewRestore(engine, 'b', 10);
   const { unknown } = await run();
@@ -298,7 +226,7 @@ test('versions that only others may have are not guessed', async () => {
 });
 
 test('a restore names offline devices that may have the earlier state', async () => {
-  const { engine } = engineWith({ k: [[20, 'new']] }, { lwwAt: 1, silent: ['cleo'] });
+  const { engine } = await engineWith({ k: [[20, 'new']] }, { lwwAt: 1, silent: ['cleo'] });
   const { unknown, away } = await restoreBucket(engine, { bucket: 'b', prefix: '', at: 10, dryRun: true });
   assert.deepEqual([unknown, away], [['k'], ['cleo']]);
 });
@@ -308,7 +236,7 @@ test('a write without context counts as the first within the retention period', 
     [29, { k: null }],
     [31, {}],
   ] as const) {
-    const { engine, written } = engineWith({ k: [[20, 'new']] }, { lwwAt: days * 24 * 3_600_000 });
+    const { engine, written } = await engineWith({ k: [[20, 'new']] }, { lwwAt: days * 24 * 3_600_000 });
     await restoreBucket(engine, { bucket: 'b', prefix: '', at: 10, dryRun: false });
     assert.deepEqual(written, becomes, `wrong result after ${days} days`);
   }
@@ -316,7 +244,7 @@ test('a write without context counts as the first within the retention period', 
 
 test('a restore reports how to undo it despite fast clocks', async () => {
   const ahead = Date.now() + 180_000;
-  const { engine } = engineWith({
+  const { engine } = await engineWith({
     changed: [
       [1, 'then'],
       [20, 'now'],
@@ -335,12 +263,13 @@ test('a restore reports how to undo it despite fast clocks', async () => {
       [ahead, null],
     ],
   });
+  const { siblings } = expect(await engine.execute({ kind: 'get', bucket: 'b', key: 'misdated' }), 'read');
   const restoring = { bucket: 'b', prefix: '', at: 10 };
   assert.equal((await restoreBucket(engine, { ...restoring, dryRun: true })).undoAt, undefined);
   const { restored, undoAt, undoApart, undoneApart } = await restoreBucket(engine, { ...restoring, dryRun: false });
   assert.deepEqual([restored, undoAt, undoneApart], [3, '1970-01-01T00:00:00.031Z', 2]);
   assert.deepEqual(undoApart, [
-    { key: 'misdated', version: 'a:2' },
     { key: 'gone', version: null },
+    { key: 'misdated', version: siblings[0]!.dot },
   ]);
 });

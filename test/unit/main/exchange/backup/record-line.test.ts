@@ -4,53 +4,22 @@ import { test } from 'node:test';
 import type { ImportReport } from '../../../../../main/contract/index.ts';
 import { importLines } from '../../../../../main/exchange/backup/transfer-import.ts';
 import type { Engine } from '../../../../../main/base/engine/engine.ts';
-import type { Command, ExportOutcome, Outcome } from '../../../../../p2p/index.ts';
-import { EMPTY_CONTEXT } from '../../../../../p2p/causality/causal-context.ts';
-import { systemClock } from '../../../../../main/base/runtime/clock.ts';
+import type { Command } from '../../../../../p2p/index.ts';
+import { expect } from '../../../../../main/base/engine/outcomes.ts';
+import { EngineTeam, replaceKey } from '../../../../members/engine-team.ts';
 
 type Put = Extract<Command, { readonly kind: 'put' }>;
 
-const copy = (value: string | undefined) => ({
-  dot: 'a:1',
-  value: value === undefined ? undefined : Buffer.from(value),
-  contentType: 'text/plain',
-  writtenBy: 'm',
-  writtenAt: 1,
-  writeId: '',
-  seen: '',
-});
-
-/** A fake key with these current and earlier values, which records its writes. */
-function holding(
-  now: readonly (string | undefined)[],
-  before: readonly string[] = [],
-): { readonly engine: Engine; readonly puts: Put[] } {
+/** An engine that records its writes. The key of `LAMP` has these current and earlier values, and this `context`. */
+async function holding(now: readonly (string | undefined)[], before: readonly string[] = []) {
+  const team = await new EngineTeam().start('ada');
+  const { engine } = team.device();
+  const name = { bucket: 'notes', key: 'a' };
+  for (const texts of [before, now]) await replaceKey(engine, name, texts, 'text/plain');
+  const { context } = expect(await engine.execute({ kind: 'export', ...name }), 'exported');
   const puts: Put[] = [];
-  const exported: ExportOutcome = { kind: 'exported', context: now.length === 0 ? '' : 'ctx', siblings: now.map(copy) };
-  const answer = (command: Command): Outcome => {
-    if (command.kind === 'export') return exported;
-    if (command.kind === 'history')
-      return {
-        kind: 'history',
-        context: 'ctx',
-        siblings: [],
-        versions: before.map(copy).map((version) => ({ ...version, past: EMPTY_CONTEXT })),
-        unbroken: before.length,
-        replies: [],
-        silent: [],
-        isWhole: true,
-      };
-    assert.ok(command.kind === 'put');
-    puts.push(command);
-    return { kind: 'written', context: 'c', copies: [], needed: 1, acks: 1, siblings: 1, hereOnly: false };
-  };
-  return {
-    engine: {
-      clock: systemClock,
-      execute: (command: Command) => Promise.resolve(answer(command)),
-    } as unknown as Engine,
-    puts,
-  };
+  team.before = (command) => void (command.kind === 'put' && puts.push(command));
+  return { engine, puts, context };
 }
 
 async function* chunks(bytes: Buffer, size: number): AsyncGenerator<Buffer, void> {
@@ -77,26 +46,26 @@ async function imported(
 }
 
 test('a line with a value alone is a new write', async () => {
-  const team = holding([]);
+  const team = await holding([]);
   assert.deepEqual(told(await imported(team, LAMP)), [1, 0, 0, 0]);
   const [put] = team.puts;
   assert.deepEqual(
     [put?.bucket, put?.key, Buffer.from(put?.value ?? []).toString(), put?.contentType, put?.context],
     ['notes', 'a', 'Lamp', 'text/plain; charset=utf-8', undefined],
   );
-  const looked = holding([]);
+  const looked = await holding([]);
   assert.deepEqual([told(await imported(looked, LAMP, { dryRun: true })), looked.puts.length], [[1, 0, 0, 0], 0]);
 });
 
 test('a new value becomes a sibling, only once', async () => {
-  assert.deepEqual(told(await imported(holding(['Lamp']), LAMP)), [0, 1, 0, 0]);
-  assert.deepEqual(told(await imported(holding(['Desk'], ['Lamp']), LAMP)), [0, 0, 1, 0]);
-  const other = holding(['Desk']);
+  assert.deepEqual(told(await imported(await holding(['Lamp']), LAMP)), [0, 1, 0, 0]);
+  assert.deepEqual(told(await imported(await holding(['Desk'], ['Lamp']), LAMP)), [0, 0, 1, 0]);
+  const other = await holding(['Desk']);
   assert.deepEqual([told(await imported(other, LAMP)), other.puts[0]?.context], [[1, 0, 0, 0], undefined]);
-  const deleted = holding([undefined], ['Lamp']);
+  const deleted = await holding([undefined], ['Lamp']);
   assert.deepEqual(
     [told(await imported(deleted, LAMP)), deleted.puts[0]?.context],
-    [[1, 0, 0, 0], 'ctx'],
+    [[1, 0, 0, 0], deleted.context],
     'the write must replace the tombstone',
   );
 });
@@ -104,7 +73,7 @@ test('a new value becomes a sibling, only once', async () => {
 test('a non-string value keeps its JSON spelling', async () => {
   const spelled = '{ "price": 1.50, "id": 12345678901234567890, "of": {"a":[[{}]], "value": "}\\"," } }';
   const line = `{"value": 1, "bucket":"b","key":"k.txt", "value" : ${spelled} }`;
-  const team = holding([]);
+  const team = await holding([]);
   await imported(
     team,
     `${line}\n{"bucket":"b","key":"s.json","value":"[1]"}\n{"bucket":"b","key":"p.png","value":"iVA=","encoding":"base64"}\n{"bucket":"b","key":"q","value":false,"contentType":"text/x"}`,
@@ -131,7 +100,7 @@ test('an unusable line says what is wrong', async () => {
     [Buffer.from('{"bucket":"b","key":"k","value":"Caf\xe9"}', 'latin1'), /not in UTF-8.*charset=windows-1252/],
   ];
   for (const [line, message] of cases) {
-    const { failed } = await imported(holding([]), line);
+    const { failed } = await imported(await holding([]), line);
     assert.match(failed[0]?.error.message ?? '', message);
   }
 });
@@ -147,12 +116,12 @@ test('a file is read in its marked or declared encoding', async () => {
   ];
   for (const [bytes] of saved) {
     for (const size of [1, 3, 1_000]) {
-      const team = holding([]);
+      const team = await holding([]);
       assert.deepEqual(told(await imported(team, bytes, { size })), [1, 0, 0, 0]);
       assert.equal(Buffer.from(team.puts[0]?.value ?? []).toString(), 'Überspannung, 3 € 🔌');
     }
   }
-  const team = holding([]);
+  const team = await holding([]);
   await imported(team, Buffer.from(LAMP.replace('Lamp', 'Café'), 'latin1'), {
     type: 'text/plain; charset=windows-1252',
   });
@@ -164,7 +133,7 @@ test('a file is read in its marked or declared encoding', async () => {
     ['latin1', 'text/plain; charset=windows-1252'],
   ] as const) {
     for (const size of [1, 2, 3, 1_000]) {
-      const told = holding([]);
+      const told = await holding([]);
       await imported(told, Buffer.from(encoding === 'latin1' ? dear.replace('€', 'EUR') : dear, encoding), {
         type,
         size,
@@ -177,7 +146,7 @@ test('a file is read in its marked or declared encoding', async () => {
       assert.deepEqual(values, ['Café', 'Überspannung, 3 €'], `${type}, ${size}`);
     }
   }
-  await assert.rejects(imported(holding([]), Buffer.from(`\ufeff${LAMP}`, 'utf16le').subarray(0, -1)), {
+  await assert.rejects(imported(await holding([]), Buffer.from(`\ufeff${LAMP}`, 'utf16le').subarray(0, -1)), {
     code: 'BAD_REQUEST',
     message: /utf-16le.*incomplete/,
   });

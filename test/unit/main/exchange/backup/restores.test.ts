@@ -4,14 +4,12 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { test } from 'node:test';
-import type { Engine } from '../../../../../main/base/engine/engine.ts';
-import { KeyOrder } from '../../../../../main/base/engine/key-order.ts';
-import { systemClock } from '../../../../../main/base/runtime/clock.ts';
 import { keyLine } from '../../../../../main/exchange/backup/backup-line.ts';
 import { contextToken } from '../../../../../p2p/causality/context-token.ts';
-import { type Command, DEFAULT_SETTINGS, only, type Outcome } from '../../../../../p2p/index.ts';
+import { only } from '../../../../../p2p/index.ts';
 import { keyRef } from '../../../../../p2p/ring/position.ts';
 import { restoresOn } from '../../data/history/restoring.ts';
+import { EngineTeam } from '../../../../members/engine-team.ts';
 
 const CHOICE = { name: 'backup.jsonl', bringBack: false, fallback: false };
 const SIBLING = { dot: 'a:1', contentType: 't/x', writtenBy: 'm1', writtenAt: 1_000, writeId: 'w', seen: '' };
@@ -24,35 +22,18 @@ function fileOf(count: number): Buffer {
   return Buffer.from(Array.from({ length: count }, (_, at) => lineOf(`k${at}`)).join(''));
 }
 
-/** An empty team that accepts every key. */
+/** An empty team that records the imported keys. */
 async function emptyTeam(onWrite?: () => void) {
   const keys: string[] = [];
-  const answer = (command: Command): Outcome => {
-    if (command.kind === 'list') return { kind: 'listed', entries: [], next: undefined, partial: [] };
-    if (command.kind === 'get')
-      return {
-        kind: 'read',
-        context: '',
-        siblings: [],
-        base: undefined,
-        replies: [],
-        needed: 1,
-        acks: 1,
-        isMaybeStale: false,
-      };
+  const team = await new EngineTeam().start('ada');
+  team.before = (command) => {
     if (command.kind === 'import' && !command.dryRun) {
       keys.push(command.key);
       onWrite?.();
     }
-    return { kind: 'imported', written: 1, present: 0, superseded: 0, changed: 0 };
+    return undefined;
   };
-  const engine = {
-    clock: systemClock,
-    keyOrder: new KeyOrder(),
-    bucketSettings: () => DEFAULT_SETTINGS,
-    execute: (command: Command) => Promise.resolve(answer(command)),
-  };
-  return { ...(await restoresOn(engine as unknown as Engine)), keys };
+  return { ...(await restoresOn(team.device().engine)), keys };
 }
 
 test('a backup that arrives in chunks is restored like a whole one, and then deleted', async () => {

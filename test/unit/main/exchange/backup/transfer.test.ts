@@ -11,6 +11,7 @@ import type { BackupSibling, Command, IndexEntry, Outcome } from '../../../../..
 import { PARTS_BUCKET, STAMP_MAX } from '../../../../../p2p/index.ts';
 import { TOKEN_CHARS_MAX } from '../../../../../p2p/bounds.ts';
 import { systemClock } from '../../../../../main/base/runtime/clock.ts';
+import { loneDevice, replaceKey } from '../../../../members/engine-team.ts';
 
 const SETTINGS = {
   n: 1,
@@ -22,18 +23,15 @@ const SETTINGS = {
   historyDays: 60,
 } as const;
 
-function engineOf(answer: (command: Command) => Outcome | Promise<Outcome>): Engine {
-  return {
-    clock: systemClock,
-    members: () => [],
-    execute: (command: Command) => Promise.resolve(answer(command)),
-    standing: () => ({ status: 'up' }),
-  } as unknown as Engine;
-}
+const { engine: EMPTY } = await loneDevice();
 
 /** An engine whose listings fail, so that the import cannot tell which keys are new. */
 function unlisted(answer: (command: Command) => Outcome | Promise<Outcome>): Engine {
-  return engineOf((command) => (command.kind === 'list' ? { kind: 'overloaded', message: '' } : answer(command)));
+  return {
+    ...EMPTY,
+    clock: systemClock,
+    execute: async (command) => (command.kind === 'list' ? { kind: 'overloaded', message: '' } : answer(command)),
+  };
 }
 
 function sibling(key: string): BackupSibling {
@@ -48,9 +46,9 @@ function sibling(key: string): BackupSibling {
   };
 }
 
-const entry = (key: string, live = 1): IndexEntry => ({
+const entry = (key: string): IndexEntry => ({
   key,
-  live,
+  live: 1,
   siblings: 1,
   contentType: 't/x',
   size: 1,
@@ -59,34 +57,20 @@ const entry = (key: string, live = 1): IndexEntry => ({
   hash: new Uint8Array(8),
 });
 
-/** A team with these keys, two per page. */
-function holding(keys: readonly string[], change: (command: Command) => Outcome | undefined = () => undefined): Engine {
-  return engineOf((command) => {
-    const changed = change(command);
-    if (changed !== undefined) return changed;
-    switch (command.kind) {
-      case 'buckets':
-        return { kind: 'buckets', buckets: ['b'], configured: [{ bucket: 'z', settings: SETTINGS }], partial: [] };
-      case 'list': {
-        const all =
-          command.bucket === 'b' && command.withDeleted === true
-            ? keys.filter((key) => command.after === undefined || key > command.after)
-            : [];
-        const [page, next] = [all.slice(0, 2), all.length > 2 ? all[1] : undefined];
-        return { kind: 'listed', entries: page.map((key) => entry(key, key === 'gone' ? 0 : 1)), next, partial: [] };
-      }
-      case 'export': {
-        const one = sibling(command.key);
-        return {
-          kind: 'exported',
-          context: 'ctx',
-          siblings: [command.key === 'gone' ? { ...one, value: undefined, contentType: '' } : one],
-        };
-      }
-      default:
-        throw new Error(command.kind);
-    }
-  });
+/** A team with these keys, two per page. The key `gone` is deleted. */
+async function holding(
+  keys: readonly string[],
+  change: (command: Command) => Outcome | undefined = () => undefined,
+): Promise<Engine> {
+  const { engine } = await loneDevice();
+  await engine.execute({ kind: 'set-bucket', bucket: 'z', settings: SETTINGS });
+  for (const key of keys) await replaceKey(engine, { bucket: 'b', key }, [key], 't/x');
+  if (keys.includes('gone')) await replaceKey(engine, { bucket: 'b', key: 'gone' }, [undefined]);
+  return {
+    ...engine,
+    execute: async (command) =>
+      change(command) ?? engine.execute(command.kind === 'list' ? { ...command, limit: 2 } : command),
+  };
 }
 
 async function exported(engine: Engine, bucket?: string): Promise<string[]> {
@@ -106,7 +90,7 @@ const keyLineOf = (key: string, change: object = {}): string =>
   });
 
 test('an export has all keys in order, and all settings', async () => {
-  const lines = (await exported(holding(['a', 'b', 'c', 'gone', 'x']))).map((line) => JSON.parse(line));
+  const lines = (await exported(await holding(['a', 'b', 'c', 'gone', 'x']))).map((line) => JSON.parse(line));
   assert.deepEqual(
     lines.map(({ key, bucket }) => key ?? bucket),
     ['a', 'b', 'c', 'gone', 'x', 'z'],
@@ -124,7 +108,7 @@ test('an export fails at an unreachable key', async () => {
     (command) => (command.kind === 'list' ? { kind: 'listed', entries: [], next: undefined, partial: [3] } : undefined),
   ];
   for (const change of broken)
-    await assert.rejects(exported(holding(['a', 'b', 'c'], change)), { code: 'QUORUM_UNREACHABLE' });
+    await assert.rejects(exported(await holding(['a', 'b', 'c'], change)), { code: 'QUORUM_UNREACHABLE' });
 });
 
 test('an export fails if a listing may be incomplete', async () => {
@@ -132,7 +116,7 @@ test('an export fails if a listing may be incomplete', async () => {
     command.kind === 'list'
       ? { kind: 'listed', entries: [], next: undefined, partial: [], isMaybeStale: true }
       : undefined;
-  await assert.rejects(exported(holding(['a'], short)), { code: 'QUORUM_UNREACHABLE' });
+  await assert.rejects(exported(await holding(['a'], short)), { code: 'QUORUM_UNREACHABLE' });
 });
 
 test('on request an offline device exports what it has, and says so', async () => {
@@ -144,7 +128,7 @@ test('on request an offline device exports what it has, and says so', async () =
       ? { kind: 'buckets', buckets: ['b'], configured: [], partial: [3], isMaybeStale: true }
       : undefined;
   };
-  for await (const { text } of exportLines(holding(['a', 'b'], cutOff), undefined, {
+  for await (const { text } of exportLines(await holding(['a', 'b'], cutOff), undefined, {
     isReachable: true,
     onStale: () => told.push('stale'),
   }))
@@ -166,11 +150,11 @@ test('on request an export has what can be reached', async () => {
     };
   };
   const told: unknown[] = [];
-  await assert.rejects(exported(holding(['a'], short), 'b'), {
+  await assert.rejects(exported(await holding(['a'], short), 'b'), {
     code: 'QUORUM_UNREACHABLE',
     facts: { needed: 1, acks: 0, durable: 0, silent: ['m2', 'm3'] },
   });
-  for await (const { text } of exportLines(holding(['a'], short), 'b', {
+  for await (const { text } of exportLines(await holding(['a'], short), 'b', {
     isReachable: true,
     onStale: (missed) => told.push(missed),
   }))
@@ -192,7 +176,7 @@ test('a backup lists files whose parts are unreachable', async () => {
     };
   };
   const lines: unknown[] = [];
-  for await (const { kind, isWithoutContents } of exportLines(holding([], beyond), 'b', { isReachable: true }))
+  for await (const { kind, isWithoutContents } of exportLines(await holding([], beyond), 'b', { isReachable: true }))
     lines.push([kind, isWithoutContents]);
   assert.deepEqual(lines, [['key', true]]);
 });
@@ -211,9 +195,11 @@ test('an export fails if devices go offline after it started', async () => {
       ...(lists > 1 && { away: ['m2', 'm3'] }),
     };
   };
-  await assert.rejects(exported(holding(['a'], leaving), 'b'), { code: 'QUORUM_UNREACHABLE' });
+  await assert.rejects(exported(await holding(['a'], leaving), 'b'), { code: 'QUORUM_UNREACHABLE' });
   const told: unknown[] = [];
-  for await (const { text } of exportLines(holding(['a'], leaving), 'b', { onStale: (missed) => told.push(missed) }))
+  for await (const { text } of exportLines(await holding(['a'], leaving), 'b', {
+    onStale: (missed) => told.push(missed),
+  }))
     told.push(JSON.parse(text).key);
   assert.deepEqual(told, [{ away: ['m2', 'm3'] }, 'a']);
 });

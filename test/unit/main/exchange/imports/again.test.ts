@@ -16,7 +16,7 @@ async function withExportedConflict(t: TestContext) {
   const { office, team } = made;
   for (const text of ['old', 'new']) {
     await office.ben.moves.keys.write({ ...at('a.md'), value: Buffer.from(text), contentType: 'text/markdown' });
-    office.sim.run(1_000);
+    office.engines.wallMs += 1_000;
   }
   return { ...made, folder: await exportOf(t, { engine: team.engine, files: office.ada.files }) };
 }

@@ -1,8 +1,7 @@
-/** Ada imports into a simulated team, with a real worker and a real disk. */
+/** Ada imports into a team in memory, with a real worker and a real disk. */
 import assert from 'node:assert/strict';
 import type { TestContext } from 'node:test';
 import type { FileImport } from '../../../../../main/contract/index.ts';
-import type { Engine } from '../../../../../main/base/engine/engine.ts';
 import { Jobs } from '../../../../../main/base/runtime/jobs.ts';
 import { DataFiles } from '../../../../../main/base/runtime/data-files.ts';
 import { type NewImport, startImports } from '../../../../../main/exchange/imports/imports.ts';
@@ -16,9 +15,9 @@ export const numbers = ({ state, written, changed, unchanged, failed }: FileImpo
   `${state}: ${written} written, ${changed} changed, ${unchanged} unchanged, ${failed} failed`;
 
 export async function setUp(t: TestContext, key?: DataKey) {
-  const office = new Office(t, 'people');
+  const office = await Office.start(t, 'people');
   const team: ImportTeam = {
-    engine: { ...office.ada.engine, members: () => [], standing: () => ({ status: 'up' }) } as unknown as Engine,
+    engine: office.ada.engine,
     self: 'ada',
     files: office.ada.files,
     links: {

@@ -3,11 +3,12 @@ import assert from 'node:assert/strict';
 import { buffer } from 'node:stream/consumers';
 import { test } from 'node:test';
 import { exportTable, importSheet, writeTable, type SheetImport } from '../../../../../main/exchange/sheets/index.ts';
-import { OneBucket } from './one-bucket.ts';
+import { type Bucket, openBucket } from './bucket.ts';
 
 const WINDOW = { readsAmounts: true };
 
-async function take(file: string | Buffer, options: Partial<SheetImport> = {}, bucket = new OneBucket()) {
+async function take(file: string | Buffer, options: Partial<SheetImport> = {}, into?: Bucket) {
+  const bucket = into ?? (await openBucket());
   const request = { bucket: 'b', contentType: 'text/csv', dryRun: false, ...options };
   const report = await importSheet(bucket.engine, Buffer.from(file), request);
   assert.deepEqual(report.failures, []);
@@ -17,7 +18,7 @@ async function take(file: string | Buffer, options: Partial<SheetImport> = {}, b
     bucket,
     kinds: report.declared?.map(({ kind }) => kind),
     named: report.warnings.map(({ column = '-', row, code }) => `${column} ${row} ${code}`),
-    values: (field = 'v') => [...bucket.keys.keys()].map((key) => (bucket.json(key) as Record<string, unknown>)[field]),
+    values: (field = 'v') => bucket.keys.map((key) => (bucket.json(key) as Record<string, unknown>)[field]),
   };
 }
 
@@ -26,7 +27,7 @@ const fileOf = (cells: readonly string[]): string => `id;v\n${cells.map((cell, a
 test('computed numbers are numbers, also in a later file', async () => {
   const cells = ['0.5', '0.6666666666666666', '0.10000000000000001', '1500.0', '9.99E+01', '1e-05'];
   for (const file of [fileOf(cells), fileOf(cells).replaceAll('.', ',')])
-    for (const bucket of [new OneBucket(), (await take(fileOf(['1', '2', '3', '4', '5']))).bucket]) {
+    for (const bucket of [await openBucket(), (await take(fileOf(['1', '2', '3', '4', '5']))).bucket]) {
       const { values, named } = await take(file, { keyColumn: 'id' }, bucket);
       assert.deepEqual([values(), named], [cells.map(Number), []]);
       assert.match(bucket.text('r3') ?? '', /1500\.0\n/);
@@ -154,7 +155,7 @@ test('a file with reordered columns finds its records, and another table does no
     ],
   );
   await take('Order,Name\nA1,Lamp\n', {}, bucket);
-  assert.deepEqual([...bucket.keys.keys()], ['Lamp', 'Saw', 'Saw (2)', 'Tape', 'A1']);
+  assert.deepEqual(bucket.keys, ['Lamp', 'Saw', 'Saw (2)', 'Tape', 'A1']);
 });
 
 test('a JSON document is refused by name', async () => {
@@ -166,7 +167,7 @@ test('a JSON document is refused by name', async () => {
 test('a mostly empty first column still gives its keys when the file is imported again', async () => {
   const people = Array.from({ length: 30 }, (_, at) => `,Person ${at}\n`).join('');
   const { bucket } = await take(`Company,Name\n${people}Velo Trade,Ben\n`);
-  assert.deepEqual([...bucket.keys.keys()].slice(30), ['Velo Trade']);
+  assert.deepEqual(bucket.keys.slice(30), ['Velo Trade']);
 });
 
 test('a number with an exponent stays text if a double would lose its digits', async () => {
@@ -198,7 +199,7 @@ test('a table that only resembles JSON is read', async () => {
   ] as const) {
     const { bucket } = await take(file);
     assert.deepEqual(
-      [...bucket.keys.keys()].map((key) => bucket.json(key)),
+      bucket.keys.map((key) => bucket.json(key)),
       [record],
     );
   }
@@ -208,7 +209,10 @@ test('a table that only resembles JSON is read', async () => {
 });
 
 test('a column in which no tick is left means no', async () => {
-  const undeclared = new OneBucket().put('r0', '{"id":"r0","v":true}').put('r1', '{"id":"r1","v":false}');
+  const undeclared = await openBucket([
+    ['r0', '{"id":"r0","v":true}'],
+    ['r1', '{"id":"r1","v":false}'],
+  ]);
   for (const bucket of [(await take(fileOf(['checked', '']))).bucket, undeclared]) {
     const { values, written } = await take(fileOf(['', '']), {}, bucket);
     assert.deepEqual([values(), written], [[false, false], 1]);
@@ -222,5 +226,6 @@ test('1500.0 is an edit of 1500.04, unless the column shows one decimal', async 
   }
   const shown = fileOf(['1500.0', '2.5']);
   const { bucket } = await take(shown);
-  assert.equal((await take(shown, {}, bucket.put('r0', '{"id":"r0","v":1500.04}'))).written, 0);
+  await bucket.put('r0', '{"id":"r0","v":1500.04}');
+  assert.equal((await take(shown, {}, bucket)).written, 0);
 });

@@ -5,28 +5,27 @@ import { BaseCipher } from '../../../../../main/exchange/sheets/changes/export-b
 import { exportTable, importSheet, writeTable } from '../../../../../main/exchange/sheets/index.ts';
 import { cellToText, type Cell } from '../../../../../main/shared/fields/cell.ts';
 import { changesAfterEdits, officeBucket } from './office-records.ts';
-import { OneBucket } from './one-bucket.ts';
+import { type Bucket, openBucket } from './bucket.ts';
 
 const LONG = 'A remark that is too long to be kept whole.\nIt has two lines.';
 
-const rowsOf = async (bucket: OneBucket) => [...(await exportTable(bucket.engine, 'b', { base: true })).rows];
-const take = async (bucket: OneBucket, rows: readonly (readonly Cell[])[]) =>
+const rowsOf = async (bucket: Bucket) => [...(await exportTable(bucket.engine, 'b', { base: true })).rows];
+const take = async (bucket: Bucket, rows: readonly (readonly Cell[])[]) =>
   importSheet(bucket.engine, await buffer(writeTable(rows, 'csv')), { bucket: 'b', contentType: '', dryRun: false });
 
 for (const format of ['csv', 'xlsx'] as const)
   test(`an unedited ${format} file reverts none of the values that spreadsheets respell`, async () => {
-    const { rows } = await exportTable(officeBucket().engine, 'b', { base: true });
+    const { rows } = await exportTable((await officeBucket()).engine, 'b', { base: true });
     assert.deepEqual(await changesAfterEdits(await buffer(writeTable(rows, format))), []);
   });
 
 test('a rounded number, a reformatted date or code, and other line breaks are no edits', async () => {
-  const bucket = new OneBucket().put(
-    'a',
-    JSON.stringify({ share: 0.3333, due: '2026-03-22', code: '007', note: LONG }),
-  );
+  const bucket = await openBucket([
+    ['a', JSON.stringify({ share: 0.3333, due: '2026-03-22', code: '007', note: LONG })],
+  ]);
   const [heading = [], row = []] = await rowsOf(bucket);
   const now = { share: 0.5, due: '2026-04-01', code: '008', note: 'Short' };
-  bucket.put('a', JSON.stringify(now));
+  await bucket.put('a', JSON.stringify(now));
   const saved = ['a', '33%', '22.03.2026', '7', LONG.replace('\n', '\r\n'), row.at(-1) ?? null];
   assert.equal((await take(bucket, [heading, saved])).conflicts, undefined);
   assert.deepEqual(bucket.json('a'), now);
@@ -35,16 +34,19 @@ test('a rounded number, a reformatted date or code, and other line breaks are no
 
 test('a number that a spreadsheet with a decimal comma has misread is a question', async () => {
   const stored = { a: 1249.505, b: 1.249, c: 1.5, d: 1.5 };
-  const bucket = new OneBucket().put('r', JSON.stringify(stored));
+  const bucket = await openBucket([['r', JSON.stringify(stored)]]);
   const [heading = [], row = []] = await rowsOf(bucket);
   const { conflicts = [] } = await take(bucket, [heading, ['r', 1249505, 1249, '01. Mai', 15, row.at(-1) ?? null]]);
   assert.deepEqual([conflicts.map(({ column }) => column), bucket.json('r')], [['a', 'b', 'c'], { ...stored, d: 15 }]);
 });
 
 test('columns may be moved, deleted and added, and a sort may leave the bases behind', async () => {
-  const bucket = new OneBucket().put('a', '{"x":1,"y":1,"z":1}').put('b', '{"x":2,"y":2,"z":2}');
+  const bucket = await openBucket([
+    ['a', '{"x":1,"y":1,"z":1}'],
+    ['b', '{"x":2,"y":2,"z":2}'],
+  ]);
   const [heading, a, b] = (await rowsOf(bucket)).map((row) => row.at(-1) ?? null);
-  bucket.put('a', '{"x":9,"y":1,"z":1}');
+  await bucket.put('a', '{"x":9,"y":1,"z":1}');
   await take(bucket, [
     ['key', heading ?? null, 'y', 'x', 'w'],
     ['b', a ?? null, 2, 2, 5],
@@ -60,7 +62,7 @@ test('columns may be moved, deleted and added, and a sort may leave the bases be
 });
 
 test('only the team can read a base, and a damaged one is no base', async () => {
-  const [, row = []] = await rowsOf(new OneBucket().put('a', '{"salary":"secret"}'));
+  const [, row = []] = await rowsOf(await openBucket([['a', '{"salary":"secret"}']]));
   const cell = cellToText(row.at(-1));
   assert.doesNotMatch(Buffer.from(cell.slice('base1:'.length), 'base64url').toString('latin1'), /secret/);
   assert.match(new BaseCipher('team').open(cell) ?? '', /"secret"/);
@@ -70,7 +72,7 @@ test('only the team can read a base, and a damaged one is no base', async () => 
 });
 
 test('a base of format 1 stays readable', async () => {
-  const bucket = new OneBucket().put('a', JSON.stringify({ n: 70, price: 1, note: 'Short' }));
+  const bucket = await openBucket([['a', JSON.stringify({ n: 70, price: 1, note: 'Short' })]]);
   await take(bucket, [
     ['key', 'n', 'price', 'note', 'Original values (Ringleaf)'],
     ['a', 85, 2, LONG, 'base1:Oy3-BEIsxq4B5Pbm7ErWy-HGyAV_HIZIZHMgmZCAci0QcapqS1RnAAphtU56eHlP8Xl2jUd7q0xo'],
@@ -80,6 +82,6 @@ test('a base of format 1 stays readable', async () => {
 
 test('a row whose base would not fit into a cell has none', async () => {
   const wide = Object.fromEntries(Array.from({ length: 1000 }, (_, at) => [`f${at}`, 'x'.repeat(40)]));
-  const [, row = []] = await rowsOf(new OneBucket().put('a', JSON.stringify(wide)));
+  const [, row = []] = await rowsOf(await openBucket([['a', JSON.stringify(wide)]]));
   assert.equal(row.at(-1), null);
 });

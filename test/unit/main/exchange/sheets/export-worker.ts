@@ -6,7 +6,7 @@ import { parentPort, workerData } from 'node:worker_threads';
 import { sheetExport } from '../../../../../main/exchange/sheets/sheet-export.ts';
 import type { Engine } from '../../../../../main/base/engine/engine.ts';
 import type { Command, Outcome } from '../../../../../p2p/index.ts';
-import { entryOf, siblingOf } from './one-bucket.ts';
+import { EMPTY_CONTEXT } from '../../../../../p2p/causality/causal-context.ts';
 import { systemClock } from '../../../../../main/base/runtime/clock.ts';
 
 export interface ExportJob {
@@ -15,6 +15,7 @@ export interface ExportJob {
 }
 
 const { rows, note } = workerData as ExportJob;
+const WRITTEN = { contentType: 'application/json', writtenBy: 'ada', writtenAt: 0 };
 
 function execute(command: Command): Outcome {
   if (command.kind === 'get') {
@@ -27,7 +28,7 @@ function execute(command: Command): Outcome {
     return {
       kind: 'read',
       context: 'seen',
-      siblings: [siblingOf(Buffer.from(record), 0)],
+      siblings: [{ ...WRITTEN, value: Buffer.from(record), dot: 'a:1', writeId: '', past: EMPTY_CONTEXT }],
       base: undefined,
       replies: [],
       needed: 1,
@@ -40,7 +41,7 @@ function execute(command: Command): Outcome {
   const keys = Array.from({ length: Math.min(command.limit, rows - from) }, (_, at) => String(from + at));
   return {
     kind: 'listed',
-    entries: keys.map(entryOf),
+    entries: keys.map((key) => ({ ...WRITTEN, key, live: 1, siblings: 1, size: 1, hash: new Uint8Array(8) })),
     next: from + keys.length < rows ? keys.at(-1) : undefined,
     partial: [],
   };

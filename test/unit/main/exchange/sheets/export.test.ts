@@ -6,11 +6,11 @@ import { strFromU8, unzipSync } from 'fflate';
 import { exportTable, importSheet, withoutKeys, writeTable } from '../../../../../main/exchange/sheets/index.ts';
 import { CalendarDate } from '../../../../../main/shared/fields/cell.ts';
 import type { Rows } from '../../../../../main/exchange/sheets/sheet.ts';
-import { OneBucket } from './one-bucket.ts';
+import { type Bucket, openBucket } from './bucket.ts';
 
 const OPTIONS = { bucket: 'b', contentType: 'text/csv', dryRun: false };
 
-async function csvOf(bucket: OneBucket): Promise<string> {
+async function csvOf(bucket: Bucket): Promise<string> {
   return String(await buffer(writeTable((await exportTable(bucket.engine, 'b')).rows, 'csv')));
 }
 
@@ -19,11 +19,13 @@ function filesOf(rows: Rows): Promise<Buffer[]> {
 }
 
 test('a bucket is exported with the key as its first column', async () => {
-  const bucket = new OneBucket()
-    .put('a', '{"Name":"Müller, \\"K\\"","Qty":5,"Due":"2026-03-02"}')
-    .put('b', '{"Name":"x","Works":true}')
-    .put('note', 'words')
-    .put('c', '{"Qty":1}', '{"Qty":2}');
+  const bucket = await openBucket([
+    ['a', '{"Name":"Müller, \\"K\\"","Qty":5,"Due":"2026-03-02"}'],
+    ['b', '{"Name":"x","Works":true}'],
+    ['note', 'words'],
+    ['c', '{"Qty":1}'],
+    ['c', '{"Qty":2}'],
+  ]);
   assert.equal(
     await csvOf(bucket),
     '\uFEFFkey,Name,Qty,Due,Works\r\na,"Müller, ""K""",5,2026-03-02,\r\nb,x,,,true\r\nc,,2,,\r\n',
@@ -39,9 +41,10 @@ test('a bucket is exported with the key as its first column', async () => {
 
 // @tier ci
 test("the window's export omits keys that a field duplicates", async () => {
-  const bucket = new OneBucket()
-    .put('00031', '{"Item":"Scales","No.":"00031"}')
-    .put('00032', '{"Item":"Oven","No.":"00032","Room":"B12"}');
+  const bucket = await openBucket([
+    ['00031', '{"Item":"Scales","No.":"00031"}'],
+    ['00032', '{"Item":"Oven","No.":"00032","Room":"B12"}'],
+  ]);
   const rows = await withoutKeys((await exportTable(bucket.engine, 'b')).rows);
   assert.deepEqual(
     [...rows],
@@ -75,10 +78,10 @@ test("the window's export omits keys that a field duplicates", async () => {
 
 test('a record named Total survives export and import', async () => {
   const costs = { Rent: 100, Staff: 200, Total: 300 };
-  const bucket = new OneBucket();
-  for (const [Item, Cost] of Object.entries(costs)) bucket.put(Item, JSON.stringify({ Item, Cost }));
+  const bucket = await openBucket();
+  for (const [Item, Cost] of Object.entries(costs)) await bucket.put(Item, JSON.stringify({ Item, Cost }));
   const file = await buffer(writeTable(await withoutKeys((await exportTable(bucket.engine, 'b')).rows), 'csv'));
-  const fresh = new OneBucket();
+  const fresh = await openBucket();
   assert.equal((await importSheet(fresh.engine, file, OPTIONS)).written, 3);
 });
 
@@ -89,7 +92,7 @@ test('a large workbook survives export and import', async () => {
     ...Array.from({ length: 9_000 }, (_, at) => [`k${at}`, at, new CalendarDate('2026-03-02')]),
   ];
   const file = await buffer(writeTable(rows, 'xlsx'));
-  const bucket = new OneBucket();
+  const bucket = await openBucket();
   const { rows: count, columns, written } = await importSheet(bucket.engine, file, OPTIONS);
   assert.deepEqual([count, written, columns.map(({ kind }) => kind)], [9_000, 9_000, ['number', 'date']]);
   assert.deepEqual(bucket.json('k8999'), { Number: 8_999, Due: '2026-03-02' });
@@ -97,7 +100,10 @@ test('a large workbook survives export and import', async () => {
 
 test('packed rows keep their types and get later columns', async () => {
   const note = 'n'.repeat(70_000);
-  const bucket = new OneBucket().put('a', JSON.stringify({ Due: '2026-03-02', Note: note })).put('b', '{"Qty":2}');
+  const bucket = await openBucket([
+    ['a', JSON.stringify({ Due: '2026-03-02', Note: note })],
+    ['b', '{"Qty":2}'],
+  ]);
   const { rows } = await exportTable(bucket.engine, 'b');
   assert.deepEqual(
     [...rows],
@@ -143,7 +149,10 @@ test('a sheet gets a name that Excel accepts', async () => {
 });
 
 test('a CSV row with an embedded formula stands between quotes, and keeps its values', async () => {
-  const bucket = new OneBucket().put('a', '{"text":"x;=5+5;y","n":1}').put('b', '{"text":"x;y"}');
+  const bucket = await openBucket([
+    ['a', '{"text":"x;=5+5;y","n":1}'],
+    ['b', '{"text":"x;y"}'],
+  ]);
   assert.equal(await csvOf(bucket), '\uFEFFkey,text,n\r\n"a","x;=5+5;y","1"\r\nb,"x;y",\r\n');
 });
 
@@ -161,16 +170,16 @@ test('an overlong cell is refused before the first byte', async () => {
 });
 
 test('a number too long for a double is exported as written', async () => {
-  assert.match(await csvOf(new OneBucket().put('a', '{"id":12345678901234567890}')), /a,12345678901234567890/);
+  assert.match(await csvOf(await openBucket([['a', '{"id":12345678901234567890}']])), /a,12345678901234567890/);
 });
 
 test('text that looks like a formula stays text', async () => {
   const texts = ['=1+1', '+49 30 123', '-5', '@home', "'=1", '\tx', "it's"];
-  const bucket = new OneBucket();
-  for (const [at, text] of texts.entries()) bucket.put(`k${at}`, JSON.stringify({ text }));
+  const bucket = await openBucket();
+  for (const [at, text] of texts.entries()) await bucket.put(`k${at}`, JSON.stringify({ text }));
   const csv = await csvOf(bucket);
   for (const cell of csv.split(/\r\n|,/)) assert.doesNotMatch(cell, /^"?[=+\-@\t]/);
-  const fresh = new OneBucket();
+  const fresh = await openBucket();
   await importSheet(fresh.engine, Buffer.from(csv), OPTIONS);
   assert.deepEqual(
     texts.map((_, at) => (fresh.json(`k${at}`) as { text: string }).text),
@@ -208,7 +217,7 @@ const VALUE = fc.oneof(
 
 test('a field name with surrounding spaces is matched on import', async () => {
   const record = '{" sp ":1,"a\\nb":2,"=f":3,"":4,"x":5,"x (2)":6,"sp":7}';
-  const bucket = new OneBucket().put('k', record);
+  const bucket = await openBucket([['k', record]]);
   const { rows } = await exportTable(bucket.engine, 'b');
   for (const file of await filesOf(rows)) {
     await importSheet(bucket.engine, file, OPTIONS);
@@ -218,9 +227,9 @@ test('a field name with surrounding spaces is matched on import', async () => {
 
 test('an exported table has the same fields in another bucket', async () => {
   const record = { ' x': 1, 'y  z': 't', 'a\nb': 2, x: 3, key: 'k' };
-  const { rows } = await exportTable(new OneBucket().put('a', JSON.stringify(record)).engine, 'b');
+  const { rows } = await exportTable((await openBucket([['a', JSON.stringify(record)]])).engine, 'b');
   for (const file of await filesOf(rows)) {
-    for (const other of [new OneBucket(), new OneBucket().put('a', '{}')]) {
+    for (const other of [await openBucket(), await openBucket([['a', '{}']])]) {
       await importSheet(other.engine, file, OPTIONS);
       assert.deepEqual(other.json('a'), record);
     }
@@ -233,8 +242,8 @@ test('an exported table writes nothing when imported', async () => {
     fc.asyncProperty(
       fc.array(fc.dictionary(NAME, VALUE, { maxKeys: 4 }), { minLength: 1, maxLength: 4 }),
       async (records) => {
-        const bucket = new OneBucket();
-        for (const [at, record] of records.entries()) bucket.put(`row ${at}`, JSON.stringify(record));
+        const bucket = await openBucket();
+        for (const [at, record] of records.entries()) await bucket.put(`row ${at}`, JSON.stringify(record));
         const { rows } = await exportTable(bucket.engine, 'b');
         for (const file of await filesOf(rows)) {
           const report = await importSheet(bucket.engine, file, OPTIONS);
@@ -247,7 +256,7 @@ test('an exported table writes nothing when imported', async () => {
 });
 
 test('new rows get the field names of existing records', async () => {
-  const bucket = new OneBucket().put('a', JSON.stringify({ Name: 'Lamp', 'Price (EUR)': 3 }));
+  const bucket = await openBucket([['a', JSON.stringify({ Name: 'Lamp', 'Price (EUR)': 3 })]]);
   await importSheet(
     bucket.engine,
     Buffer.from('key,Name ,"Price\n(EUR)",Place \nnew,Saw,5,B2\na,Lamp,3,A1\n'),

@@ -8,12 +8,12 @@ import type { SheetReport } from '../../../../../main/contract/index.ts';
 import { importSheet, type SheetImport } from '../../../../../main/exchange/sheets/index.ts';
 import type { Command, Outcome } from '../../../../../p2p/index.ts';
 import { TIMEOUT } from '../../../../patience.ts';
-import { OneBucket } from './one-bucket.ts';
+import { type Bucket, openBucket } from './bucket.ts';
 
 const INVENTORY =
   'Number;Name;Room;Bought;Price\n007;Microscope "Alpha";B12;02.03.2026;1.249,50\n012;Scales, large;B12;17.11.2025;89,00\n0130;Überspannungsschutz;C3;;12,90\n';
 
-function take(bucket: OneBucket, file: string | Uint8Array, options: Partial<SheetImport> = {}): Promise<SheetReport> {
+function take(bucket: Bucket, file: string | Uint8Array, options: Partial<SheetImport> = {}): Promise<SheetReport> {
   return importSheet(bucket.engine, Buffer.from(file), {
     bucket: 'b',
     contentType: 'text/csv',
@@ -26,7 +26,7 @@ const kindsOf = ({ columns }: SheetReport): Record<string, string> =>
   Object.fromEntries(columns.map(({ name, kind }) => [name, kind]));
 
 test('a German inventory becomes records, with its leading zeros', async () => {
-  const bucket = new OneBucket();
+  const bucket = await openBucket();
   const report = await take(bucket, INVENTORY, { keyColumn: 'Number' });
   assert.deepEqual([report.rows, report.written, report.failures], [3, 3, []]);
   assert.deepEqual(kindsOf(report), { Number: 'text', Name: 'text', Room: 'text', Bought: 'date', Price: 'text' });
@@ -47,7 +47,7 @@ test('a German inventory becomes records, with its leading zeros', async () => {
 });
 
 test('every common form of a spreadsheet is read', async () => {
-  const expected = new OneBucket();
+  const expected = await openBucket();
   await take(expected, INVENTORY);
   const forms: Record<string, string | Uint8Array> = {
     'with a mark': `\uFEFF${INVENTORY}`,
@@ -61,15 +61,15 @@ test('every common form of a spreadsheet is read', async () => {
     'empty rows and columns': INVENTORY.replaceAll('\n', ';;\n').replace('012', ';;;;;;\n012'),
   };
   for (const [what, file] of Object.entries(forms)) {
-    const bucket = new OneBucket();
+    const bucket = await openBucket();
     await take(bucket, file);
-    assert.deepEqual([...bucket.keys.keys()], [...expected.keys.keys()], what);
-    for (const key of expected.keys.keys()) assert.equal(bucket.text(key), expected.text(key), what);
+    assert.deepEqual(bucket.keys, expected.keys, what);
+    for (const key of expected.keys) assert.equal(bucket.text(key), expected.text(key), what);
   }
 });
 
 test('a second import writes only what changed', async () => {
-  const bucket = new OneBucket();
+  const bucket = await openBucket();
   await take(bucket, INVENTORY);
   const again = await take(bucket, INVENTORY);
   assert.deepEqual([again.written, again.unchanged, bucket.writes], [0, 3, 3]);
@@ -80,7 +80,7 @@ test('a second import writes only what changed', async () => {
 
 test('a row changes only its own fields', async () => {
   const text = '{ "lenses" : 4.0, "Room":"B12",\r\n  "Qty": "5" }';
-  const bucket = new OneBucket().put('M1', text);
+  const bucket = await openBucket([['M1', text]]);
   assert.equal((await take(bucket, 'No,Room,Qty\nM1,B12,5\n', { keyColumn: 'No' })).written, 1);
   assert.equal(bucket.text('M1'), '{ "lenses" : 4.0, "Room":"B12",\r\n  "Qty": "5", "No": "M1" }');
   await take(bucket, 'No,Room,Qty\nM1,C3,5\n', { keyColumn: 'No' });
@@ -88,7 +88,11 @@ test('a row changes only its own fields', async () => {
 });
 
 test('invalid rows are reported and the others imported', async () => {
-  const bucket = new OneBucket().put('note', 'Just words').put('two', '{}', '{"a":1}');
+  const bucket = await openBucket([
+    ['note', 'Just words'],
+    ['two', '{}'],
+    ['two', '{"a":1}'],
+  ]);
   const report = await take(bucket, 'Id,a\nx,1\n,2\nx,3\nnote,4\ntwo,5\ny,6\n', { keyColumn: 'Id' });
   assert.deepEqual([report.written, report.failed], [2, 4]);
   assert.deepEqual(
@@ -123,7 +127,7 @@ test('a file that is not a table is refused', async () => {
     ['{\\rtf1\\ansi a;b\\par\n}', /text document/],
   ];
   for (const [file, message] of files)
-    await assert.rejects(take(new OneBucket(), file, { contentType: '' }), { code: 'BAD_REQUEST', message });
+    await assert.rejects(take(await openBucket(), file, { contentType: '' }), { code: 'BAD_REQUEST', message });
 });
 
 test('a text file is read regardless of its content type', async () => {
@@ -132,20 +136,20 @@ test('a text file is read regardless of its content type', async () => {
     'application/csv; charset=windows-1252',
     'application/octet-stream',
   ]) {
-    const bucket = new OneBucket();
+    const bucket = await openBucket();
     await take(bucket, Buffer.from('Name;City\r\nAda;Zürich\r\n', 'latin1'), { contentType });
     assert.deepEqual(bucket.json('Ada'), { Name: 'Ada', City: 'Zürich' }, contentType);
   }
-  const page = new OneBucket();
+  const page = await openBucket();
   await take(page, 'Tag,Means\n<b>,bold\n');
   assert.deepEqual(page.json('<b>'), { Tag: '<b>', Means: 'bold' });
-  const sales = new OneBucket();
+  const sales = await openBucket();
   await take(sales, '<DIVISION>,<TABLE>\nNorth,4\n');
   assert.deepEqual(sales.json('North'), { '<DIVISION>': 'North', '<TABLE>': 4 });
 });
 
 test('unnamed and equally named columns are told apart', async () => {
-  const report = await take(new OneBucket(), 'Name,Size,,Size,Size (2)\na,1,x,2,3\nb,1,y,2,3\n');
+  const report = await take(await openBucket(), 'Name,Size,,Size,Size (2)\na,1,x,2,3\nb,1,y,2,3\n');
   assert.deepEqual(
     report.columns.map(({ name }) => name),
     ['Name', 'Size', 'C', 'Size (3)', 'Size (2)'],
@@ -153,17 +157,17 @@ test('unnamed and equally named columns are told apart', async () => {
 });
 
 test('rows with the same name never overwrite each other', async () => {
-  const bucket = new OneBucket();
+  const bucket = await openBucket();
   await take(bucket, 'What,Kind\nTool,Saw\nTool,Drill\nLamp,Desk\n');
-  assert.deepEqual([...bucket.keys.keys()], ['Tool', 'Tool (2)', 'Lamp']);
-  bucket.put('Tool', '{"What":"Tool","Kind":"Saw","Lent to":"Ada"}');
+  assert.deepEqual(bucket.keys, ['Tool', 'Tool (2)', 'Lamp']);
+  await bucket.put('Tool', '{"What":"Tool","Kind":"Saw","Lent to":"Ada"}');
   const swapped = await take(bucket, 'What,Kind\nTool,Drill\nTool,Saw\nLamp,Floor\n');
   assert.deepEqual([swapped.written, swapped.failures.map(({ row }) => row)], [1, [2, 3]]);
   assert.deepEqual(bucket.json('Tool'), { What: 'Tool', Kind: 'Saw', 'Lent to': 'Ada' });
 });
 
 test('an array in a cell is imported whole or refused', async () => {
-  const bucket = new OneBucket().put('a', '{"tags": ["x", "y"]}');
+  const bucket = await openBucket([['a', '{"tags": ["x", "y"]}']]);
   await take(bucket, 'key,tags\na,"[""x"", ""z""]"\n');
   assert.deepEqual(bucket.json('a'), { tags: ['x', 'z'] });
   assert.match((await take(bucket, 'key,tags\na,x and z\n')).failures[0]?.message ?? '', /isn’t valid JSON/);
@@ -175,7 +179,7 @@ test('a title page before the list is left out', async () => {
     ['Name', 'Room'],
     ['Scales', 'B12'],
   ].map((row) => row.map((value) => ({ value })));
-  const bucket = new OneBucket();
+  const bucket = await openBucket();
   const { leftOut } = await take(
     bucket,
     await writeWorkbookFile([
@@ -193,7 +197,7 @@ test('a one-column list is preferred to later sheets', async () => {
     sheet,
     data: rows.map((row) => row.map((value) => ({ value }))),
   });
-  const bucket = new OneBucket();
+  const bucket = await openBucket();
   const { leftOut } = await take(
     bucket,
     await writeWorkbookFile([
@@ -202,45 +206,52 @@ test('a one-column list is preferred to later sheets', async () => {
       sheetOf('Remark', ['Bring cake']),
     ]).toBuffer(),
   );
-  assert.deepEqual([[...bucket.keys.keys()], leftOut], [['Ada', 'Grace'], { sheets: ['Legend', 'Remark'] }]);
+  assert.deepEqual([bucket.keys, leftOut], [['Ada', 'Grace'], { sheets: ['Legend', 'Remark'] }]);
 });
 
 test('a preview writes nothing', async () => {
-  const bucket = new OneBucket();
+  const bucket = await openBucket();
   assert.deepEqual([(await take(bucket, INVENTORY, { dryRun: true })).written, bucket.writes], [3, 0]);
 });
 
 // @tier ci
 test('a long import yields to other work', async () => {
   const file = ['Name,Room', ...Array.from({ length: 20_000 }, (_, at) => `Item ${at},B12`)].join('\n');
+  const bucket = await openBucket();
+  // The engine takes a turn for each read, which would hide an import that never yields.
+  const missing = await bucket.engine.execute({ kind: 'get', bucket: 'b', key: 'missing' });
+  const execute = async (command: Command) => (command.kind === 'get' ? missing : bucket.engine.execute(command));
   let [turns, isReading] = [0, false];
   const count = (): void => {
     if (isReading) turns += 1;
     other = setImmediate(count);
   };
   let other = setImmediate(count);
-  await take(new OneBucket(), file, { dryRun: true, onTable: () => (isReading = true) });
+  await take({ ...bucket, engine: { ...bucket.engine, execute } }, file, {
+    dryRun: true,
+    onTable: () => (isReading = true),
+  });
   clearImmediate(other);
   assert.ok(turns > 3, `the import yielded only ${turns} times`);
 });
 
 test('the user decides the kind of ambiguous columns', async () => {
   const dates = 'Name,Due\na,03/04/2026\nb,05/06/2026\n';
-  const report = await take(new OneBucket(), dates);
+  const report = await take(await openBucket(), dates);
   assert.deepEqual(report.columns[1], { name: 'Due', kind: 'text', isEitherDate: true });
-  const bucket = new OneBucket();
+  const bucket = await openBucket();
   await take(bucket, dates, { choices: new Map([['Due', { kind: 'date', dayOrder: 'day-first' }]]) });
   assert.deepEqual(bucket.json('a'), { Name: 'a', Due: '2026-04-03' });
   assert.equal(
-    kindsOf(await take(new OneBucket(), 'Name,Price\na,1.249\nb,899\n')).Price,
+    kindsOf(await take(await openBucket(), 'Name,Price\na,1.249\nb,899\n')).Price,
     'text',
     'an ambiguous number must stay text',
   );
-  assert.equal(kindsOf(await take(new OneBucket(), 'Name,Weight\na,1.249\nb,2.5\n')).Weight, 'number');
+  assert.equal(kindsOf(await take(await openBucket(), 'Name,Weight\na,1.249\nb,2.5\n')).Weight, 'number');
 });
 
 test('amounts become numbers if the user chooses that kind', async () => {
-  const bucket = new OneBucket();
+  const bucket = await openBucket();
   const prices = 'Name;Price\na;1.516,17 €\nb;850,07 €\nc;on request\nd;(12,50)\ne;\u22123,00\n';
   assert.equal(kindsOf(await take(bucket, prices, { dryRun: true })).Price, 'text');
   await take(bucket, prices, { choices: new Map([['Price', { kind: 'number' }]]) });
@@ -262,14 +273,12 @@ function columnOf(...cells: readonly string[]): string {
   return `key;n\n${cells.map((cell, at) => `${at};"${cell}"\n`).join('')}`;
 }
 
-function numbersIn(bucket: OneBucket): readonly unknown[] {
-  return [...bucket.keys.keys()].map((key) => (bucket.json(key) as { readonly n: unknown }).n);
+function numbersIn(bucket: Bucket): readonly unknown[] {
+  return bucket.keys.map((key) => (bucket.json(key) as { readonly n: unknown }).n);
 }
 
-function bucketOf(...numbers: readonly unknown[]): OneBucket {
-  const bucket = new OneBucket();
-  for (const [at, n] of numbers.entries()) bucket.put(String(at), JSON.stringify({ n }));
-  return bucket;
+function bucketOf(...numbers: readonly unknown[]): Promise<Bucket> {
+  return openBucket(numbers.map((n, at) => [String(at), JSON.stringify({ n })]));
 }
 
 test('a number that was only reformatted is not written', async () => {
@@ -294,10 +303,10 @@ test('a number that was only reformatted is not written', async () => {
     ['1.249', '1249'],
   ];
   for (const [there, cell] of shown) {
-    const report = await take(bucketOf(there), columnOf(cell));
+    const report = await take(await bucketOf(there), columnOf(cell));
     assert.deepEqual([report.written, report.failures], [0, []], `${there} reformatted as ${cell} must not be written`);
   }
-  const rounded = bucketOf(3.14159, 2.5);
+  const rounded = await bucketOf(3.14159, 2.5);
   assert.equal((await take(rounded, columnOf('3.14', '2.50'))).written, 0, 'the column has two decimals');
 });
 
@@ -323,7 +332,7 @@ test('a file in any language leaves its numbers alone', async () => {
         minimumFractionDigits: decimals,
         maximumFractionDigits: decimals,
       });
-      const report = await take(bucketOf(...values), columnOf(...values.map((value) => show(value))));
+      const report = await take(await bucketOf(...values), columnOf(...values.map((value) => show(value))));
       assert.deepEqual([report.written, report.failures], [0, []]);
     }),
     { seed: 4, numRuns: 300 },
@@ -331,11 +340,11 @@ test('a file in any language leaves its numbers alone', async () => {
 });
 
 test('a changed number is written, or its row is reported', async () => {
-  const bucket = bucketOf(117_000, 1_250_000);
+  const bucket = await bucketOf(117_000, 1_250_000);
   assert.equal((await take(bucket, columnOf('118.000', '1.250.000'))).written, 1);
   assert.deepEqual(numbersIn(bucket), [118_000, 1_250_000]);
   const why = async (there: readonly unknown[], ...cells: readonly string[]): Promise<readonly string[]> =>
-    (await take(bucketOf(...there), columnOf(...cells))).failures.map(({ row, message }) => `${row}: ${message}`);
+    (await take(await bucketOf(...there), columnOf(...cells))).failures.map(({ row, message }) => `${row}: ${message}`);
   const unclear = ['2: The number "118.000" in "n" could be 118 or 118000. Save the file as XLSX.'];
   assert.deepEqual(await why([117_000], '118.000'), unclear);
   assert.deepEqual(
@@ -347,10 +356,10 @@ test('a changed number is written, or its row is reported', async () => {
     '2: The number "9,78316E+12" in "n" isn’t exact. Save the file as XLSX.',
   ]);
   assert.deepEqual(await why([118, 3], '118.000', '2,5'), unclear, 'the number is ambiguous if it replaces 118');
-  const plain = bucketOf(12.54, 12, 0.5, 12, 1, '12345678901234567');
+  const plain = await bucketOf(12.54, 12, 0.5, 12, 1, '12345678901234567');
   await take(plain, columnOf('13', '12345678901234567', '60%', 'none', '2e-7', '12345678901234569'));
   assert.deepEqual(numbersIn(plain), [13, '12345678901234567', 0.6, 'none', 2e-7, '12345678901234569']);
-  const long = new OneBucket().put('0', '{"n":12345678901234567}');
+  const long = await openBucket([['0', '{"n":12345678901234567}']]);
   await take(long, columnOf('12345678901234569'));
   assert.equal(long.text('0'), '{"n":12345678901234569}');
 });
@@ -375,7 +384,7 @@ test('an amount with two readings stays text', async () => {
       [0.5, '1.2.3'],
     ],
   ] as const) {
-    const bucket = new OneBucket();
+    const bucket = await openBucket();
     await take(bucket, columnOf(...cells), { choices });
     assert.deepEqual(numbersIn(bucket), numbers);
   }
@@ -383,12 +392,12 @@ test('an amount with two readings stays text', async () => {
 
 test('a row that adds up the others is left out', async () => {
   for (const total of ['Total,3,20.00', 'Summe:,,20', ',Total,20.00']) {
-    const bucket = new OneBucket();
+    const bucket = await openBucket();
     const { rows, written, failed, leftOut } = await take(bucket, `Name,Count,Price\na,1,12.50\nb,2,7.50\n${total}\n`);
     assert.deepEqual([rows, written, failed, leftOut], [2, 2, 0, { totalRow: 4 }], total);
   }
   for (const item of ['Total,4,9.50', 'Total station,3,20.00', 'c,3,20.00']) {
-    assert.equal((await take(new OneBucket(), `Name,Count,Price\na,1,12.50\nb,2,7.50\n${item}\n`)).written, 3, item);
+    assert.equal((await take(await openBucket(), `Name,Count,Price\na,1,12.50\nb,2,7.50\n${item}\n`)).written, 3, item);
   }
 });
 
@@ -398,14 +407,14 @@ test('with a key column, a row named Total is a record', async () => {
     [`key,${costs}`, {}],
     [`Name,${costs}`, { keyColumn: 'Name' }],
   ] as const) {
-    const bucket = new OneBucket();
+    const bucket = await openBucket();
     const { written, leftOut } = await take(bucket, file, options);
-    assert.deepEqual([written, leftOut, [...bucket.keys.keys()]], [3, undefined, ['Rent', 'Staff', 'Total']]);
+    assert.deepEqual([written, leftOut, bucket.keys], [3, undefined, ['Rent', 'Staff', 'Total']]);
   }
 });
 
 test('a row with an invalid byte fails, and the others are written', async () => {
-  const bucket = new OneBucket();
+  const bucket = await openBucket();
   const [before, after] = ['No,Name\n1,Müller\n2,Caf', '\n3,Löwe\n'].map((text) => Buffer.from(text));
   const { written, failures } = await take(
     bucket,
@@ -415,7 +424,7 @@ test('a row with an invalid byte fails, and the others are written', async () =>
 });
 
 test('the window imports locally while other devices are offline', async () => {
-  const bucket = new OneBucket();
+  const bucket = await openBucket();
   const asked: string[] = [];
   const { execute } = bucket.engine;
   const engine = {
@@ -441,18 +450,10 @@ test('the window imports locally while other devices are offline', async () => {
 });
 
 test('changes made after the file was saved are kept', async () => {
-  const bucket = new OneBucket();
+  const bucket = await openBucket();
   const saved = 'Item,Place,Count\nLamp,A,3\nChair,A,4\nDesk,A,5\n';
   await take(bucket, saved, { keyColumn: 'Item' });
-  for (const key of ['Lamp', 'Chair'])
-    await bucket.engine.execute({
-      kind: 'put',
-      bucket: 'b',
-      key,
-      context: 'seen',
-      contentType: 'application/json',
-      value: Buffer.from(bucket.text(key)?.replace('"A"', '"B"') ?? ''),
-    });
+  for (const key of ['Lamp', 'Chair']) await bucket.put(key, bucket.text(key)?.replace('"A"', '"B"') ?? '');
   const changed = saved.replace('A,4', 'A,40').replace('A,5', 'A,50');
   const options = { keyColumn: 'Item', keepsLater: true };
   const { written, unchanged, later } = await take(bucket, changed, options);
@@ -478,7 +479,7 @@ test('importing a wide record takes time linear in its columns', TIMEOUT, async 
   const lineOf = (cell: (at: number) => string): string =>
     Array.from({ length: COLUMNS }, (_, at) => cell(at)).join(',');
   const file = (change: string): string => `${lineOf((at) => `c${at}`)}\nlamp,${lineOf((at) => `${change}${at}`)}\n`;
-  const bucket = new OneBucket();
+  const bucket = await openBucket();
   for (const change of ['a', 'b']) {
     assert.equal((await take(bucket, file(change), { keyColumn: 'c0' })).written, 1);
     assert.equal(Object.values(bucket.json('lamp') as object).at(COLUMNS - 1), `${change}${COLUMNS - 2}`);
@@ -492,7 +493,7 @@ test("new fields are appended in the record's own layout", async () => {
     ['{ "a": 1.0, "id": "k", "z": [] }', '{ "a": 1.0, "id": "k", "z": [], "b": "x" }'],
     ['{\n\t"id": "k",\n\t"a": 7\n}\n', '{\n\t"id": "k",\n\t"a": 1,\n\t"b": "x"\n}\n'],
   ] as const) {
-    const bucket = new OneBucket().put('k', before);
+    const bucket = await openBucket([['k', before]]);
     await take(bucket, 'id,a,b\nk,1,x\n', { keyColumn: 'id' });
     assert.equal(bucket.text('k'), after);
   }
@@ -515,12 +516,12 @@ test('a formula error never overwrites a value', async () => {
     zipSync({ ...others, 'xl/worksheets/sheet1.xml': strToU8(faulty) }),
     'id,price,sum\na,1.5,#DIV/0!\nb,2.5,5\n',
   ]) {
-    const bucket = new OneBucket().put('a', '{"id":"a","price":1,"sum":2}');
+    const bucket = await openBucket([['a', '{"id":"a","price":1,"sum":2}']]);
     const report = await take(bucket, file, { keyColumn: 'id' });
     assert.match(report.failures[0]?.message ?? '', /"sum" has a formula error \(#DIV\/0!\)/);
     assert.equal(bucket.text('a'), '{"id":"a","price":1,"sum":2}');
     assert.deepEqual(bucket.json('b'), { id: 'b', price: 2.5, sum: 5 });
-    const fresh = new OneBucket();
+    const fresh = await openBucket();
     await take(fresh, file, { keyColumn: 'id' });
     assert.deepEqual(fresh.json('a'), { id: 'a', price: 1.5, sum: '#DIV/0!' });
   }
@@ -528,8 +529,8 @@ test('a formula error never overwrites a value', async () => {
 
 test('only a report for the window has phrases, which repeat the English messages', async () => {
   const file = 'Name,Room\nLamp,"B12\n,C3\n';
-  const plain = await take(new OneBucket(), file, { keyColumn: 'Name' });
-  const forWindow = await take(new OneBucket(), file, { keyColumn: 'Name', withPhrases: true });
+  const plain = await take(await openBucket(), file, { keyColumn: 'Name' });
+  const forWindow = await take(await openBucket(), file, { keyColumn: 'Name', withPhrases: true });
   assert.deepEqual([...plain.failures, ...plain.warnings].map(Object.keys), [
     ['row', 'code', 'message'],
     ['row', 'code', 'message'],
@@ -544,7 +545,7 @@ test('only a report for the window has phrases, which repeat the English message
 test('an error keeps its phrase on the way out of the workbook worker', async () => {
   const notAWorkbook = zipSync({ 'other.xml': strToU8('<document/>') });
   await assert.rejects(
-    take(new OneBucket(), notAWorkbook),
+    take(await openBucket(), notAWorkbook),
     (error) => error instanceof ApiError && error.phrase?.id === 'isOtherArchive',
   );
 });

@@ -1,19 +1,19 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { importSheet, type SheetImport } from '../../../../../main/exchange/sheets/index.ts';
-import { OneBucket } from './one-bucket.ts';
+import { openBucket } from './bucket.ts';
 
 const LAYOUT_CODES = new Set(['SEPARATOR', 'HEADING_ROW', 'TOTAL_ROW', 'QUOTED_ROW']);
 const CASH_BOOK = 'Tag;Zweck;Betrag\n02.03.2026;Leim;-4,50';
 const COSTS = 'Item,Cost\nGlue,2.5\nTape,1.5\nPaint,6\n';
 
 async function take(file: string, options: Partial<SheetImport> = {}) {
-  const bucket = new OneBucket();
+  const bucket = await openBucket();
   const request = { bucket: 'b', contentType: 'text/csv', dryRun: false, ...options };
   const report = await importSheet(bucket.engine, Buffer.from(file), request);
   return {
     ...report,
-    records: [...bucket.keys.keys()].toSorted().map((key) => bucket.json(key)),
+    records: bucket.keys.toSorted().map((key) => bucket.json(key)),
     doubts: report.warnings.filter(({ code }) => LAYOUT_CODES.has(code)).map(({ row, code }) => `${row} ${code}`),
   };
 }

@@ -2,9 +2,9 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { SheetReport } from '../../../../../main/contract/index.ts';
 import { importSheet, type SheetImport } from '../../../../../main/exchange/sheets/index.ts';
-import { OneBucket } from './one-bucket.ts';
+import { type Bucket, openBucket } from './bucket.ts';
 
-const take = (bucket: OneBucket, lines: readonly string[], options: Partial<SheetImport> = {}): Promise<SheetReport> =>
+const take = (bucket: Bucket, lines: readonly string[], options: Partial<SheetImport> = {}): Promise<SheetReport> =>
   importSheet(bucket.engine, Buffer.from(lines.join('\r\n')), {
     bucket: 'b',
     contentType: 'text/csv',
@@ -12,14 +12,11 @@ const take = (bucket: OneBucket, lines: readonly string[], options: Partial<Shee
     ...options,
   });
 
-const there = (texts: readonly (string | number)[]): OneBucket => {
-  const bucket = new OneBucket();
-  for (const [at, t] of texts.entries()) bucket.put(`k${at}`, JSON.stringify({ t }));
-  return bucket;
-};
+const there = (texts: readonly (string | number)[]): Promise<Bucket> =>
+  openBucket(texts.map((t, at) => [`k${at}`, JSON.stringify({ t })]));
 const lines = (cells: readonly string[]): readonly string[] => ['key;t', ...cells.map((cell, at) => `k${at};${cell}`)];
-const textsIn = (bucket: OneBucket): readonly unknown[] =>
-  [...bucket.keys.keys()].map((key) => (bucket.json(key) as { readonly t: unknown }).t);
+const textsIn = (bucket: Bucket): readonly unknown[] =>
+  bucket.keys.map((key) => (bucket.json(key) as { readonly t: unknown }).t);
 
 test('reformatted values are not written, even in a mixed column', async () => {
   for (const [text, cell] of [
@@ -38,7 +35,7 @@ test('reformatted values are not written, even in a mixed column', async () => {
     ['1.10', '1,1'],
     ['2E3', '2.00E+03'],
   ] as const) {
-    const bucket = there([text, 'on request']);
+    const bucket = await there([text, 'on request']);
     assert.equal(
       (await take(bucket, lines([cell, 'on request']))).written,
       0,
@@ -48,14 +45,14 @@ test('reformatted values are not written, even in a mixed column', async () => {
 });
 
 test('existing records reveal the order of day and month', async () => {
-  const bucket = there(['2026-03-02', '2026-04-05', '2026-05-06']);
+  const bucket = await there(['2026-03-02', '2026-04-05', '2026-05-06']);
   const seen: unknown[] = [];
   const { written, columns } = await take(bucket, lines(['3/2/2026', '4/7/2026', '5/6/2026']), {
     onTable: ({ columns: found }) => void seen.push(found.at(-1)?.kind),
   });
   assert.deepEqual([written, columns[0]?.kind, seen.at(-1)], [1, 'date', 'date']);
   assert.deepEqual(textsIn(bucket), ['2026-03-02', '2026-04-07', '2026-05-06']);
-  const unclear = there(['2026-03-02', 'soon']);
+  const unclear = await there(['2026-03-02', 'soon']);
   assert.match(
     (await take(unclear, lines(['4/5/2026', 'soon']))).failures[0]?.message ?? '',
     /could be 2026-05-04 or 2026-04-05/,
@@ -63,13 +60,13 @@ test('existing records reveal the order of day and month', async () => {
 });
 
 test('a changed date stays a date in a mixed column', async () => {
-  const bucket = there(['2026-03-02', '2026-03-02 14:30', 'soon', 'never']);
+  const bucket = await there(['2026-03-02', '2026-03-02 14:30', 'soon', 'never']);
   await take(bucket, lines(['03.03.2026', '03.03.2026 9:00', '04.04.2026', 'never']));
   assert.deepEqual(textsIn(bucket), ['2026-03-03', '2026-03-03 09:00', '04.04.2026', 'never']);
 });
 
 test('added zeros count as an edit', async () => {
-  const bucket = there(['1.1', '7', '1.5']);
+  const bucket = await there(['1.1', '7', '1.5']);
   await take(bucket, lines(['1.10', '007', '1.50']));
   assert.deepEqual(textsIn(bucket), ['1.10', '007', '1.50']);
 });
@@ -87,22 +84,20 @@ const SAVED = [
   '13;A1',
 ];
 
-function stock(...names: readonly string[]): OneBucket {
-  const bucket = new OneBucket();
-  for (const name of names) bucket.put(name, JSON.stringify({ No: name, Place: 'A1' }));
-  return bucket;
+function stock(...names: readonly string[]): Promise<Bucket> {
+  return openBucket(names.map((name) => [name, JSON.stringify({ No: name, Place: 'A1' })]));
 }
 
 test('a record is matched although its name was reformatted', async () => {
   const saved = SAVED.map((line, at) => `${at === 0 ? 'key' : (line.split(';')[0] ?? '')};${line}`);
   for (const file of [SAVED, saved]) {
-    const bucket = stock(...STOCK);
+    const bucket = await stock(...STOCK);
     const { written, failed, respelled } = await take(bucket, file, { findsRespelled: true });
     assert.deepEqual(
       [written, failed, respelled?.length, respelled?.[0]],
       [2, 0, 6, { row: 2, name: '7', keys: ['007'] }],
     );
-    assert.deepEqual([...bucket.keys.keys()], [...STOCK, '13']);
+    assert.deepEqual(bucket.keys, [...STOCK, '13']);
     assert.deepEqual(
       [bucket.json('007'), bucket.json('1-2')],
       [
@@ -114,23 +109,23 @@ test('a record is matched although its name was reformatted', async () => {
 });
 
 test('by default, reformatted names are only reported', async () => {
-  const bucket = stock(...STOCK);
+  const bucket = await stock(...STOCK);
   const { written, respelled } = await take(bucket, SAVED, { dryRun: true });
   assert.deepEqual([written, respelled?.length], [7, 6]);
   const done = await take(bucket, SAVED);
   assert.deepEqual([done.written, done.respelled], [7, respelled]);
-  assert.deepEqual([bucket.keys.size, bucket.json('007')], [STOCK.length + 7, { No: '007', Place: 'A1' }]);
+  assert.deepEqual([bucket.keys.length, bucket.json('007')], [STOCK.length + 7, { No: '007', Place: 'A1' }]);
   assert.equal((await take(bucket, SAVED)).respelled, undefined, 'names that have records must not be reported');
   assert.equal(
-    (await take(stock(...STOCK), SAVED, { findsRespelled: false })).respelled,
+    (await take(await stock(...STOCK), SAVED, { findsRespelled: false })).respelled,
     undefined,
     'findsRespelled: false must disable the report',
   );
 });
 
 test('reporting reformatted names neither delays nor fails an import', async () => {
-  const large = stock('007', ...Array.from({ length: 5_000 }, (_, at) => `B${at}`));
-  const small = stock('007');
+  const large = await stock('007', ...Array.from({ length: 5_000 }, (_, at) => `B${at}`));
+  const small = await stock('007');
   const { execute } = small.engine;
   Object.assign(small.engine, {
     execute: (command: Parameters<typeof execute>[0]) =>
@@ -144,20 +139,20 @@ test('reporting reformatted names neither delays nor fails an import', async () 
 
 test('a row with its own record, or two candidates, is not rematched', async () => {
   const options = { findsRespelled: true };
-  const own = stock('7', '007', '1.1');
+  const own = await stock('7', '007', '1.1');
   assert.deepEqual((await take(own, ['No,Place', '7,C3', '007,A1', '1.10,A1'], options)).respelled, undefined);
-  assert.deepEqual([own.json('7'), own.keys.size], [{ No: '7', Place: 'C3' }, 4]);
-  const two = await take(stock('007', '07'), ['No,Place', '7,C3', '5,A1'], options);
+  assert.deepEqual([own.json('7'), own.keys.length], [{ No: '7', Place: 'C3' }, 4]);
+  const two = await take(await stock('007', '07'), ['No,Place', '7,C3', '5,A1'], options);
   assert.deepEqual([two.written, two.failures.map(({ row }) => row)], [1, [2]]);
   assert.match(two.failures[0]?.message ?? '', /"7" may be the row "007" or "07"/);
-  const books = await take(stock('4006381333931'), ['No,Place', '4.00638E+12,C3', '4.00638E+12,A1'], options);
+  const books = await take(await stock('4006381333931'), ['No,Place', '4.00638E+12,C3', '4.00638E+12,A1'], options);
   assert.deepEqual([books.written, books.failed], [0, 2], 'two rows that match one record must both fail');
 });
 
 test('thousands of similar long numbers keep candidate lists short', async () => {
   const numbers = Array.from({ length: 3_000 }, (_, at) => String(4_006_381_000_000 + at));
   const { failed, failures, respelled } = await take(
-    stock(...numbers),
+    await stock(...numbers),
     ['No,Place', ...numbers.map(() => '4.00638E+12,C3')],
     { findsRespelled: true },
   );
@@ -166,7 +161,7 @@ test('thousands of similar long numbers keep candidate lists short', async () =>
 });
 
 test('a refused row stays refused even if it matches a record', async () => {
-  const bucket = stock('007', '012');
+  const bucket = await stock('007', '012');
   const damaged = Buffer.from('No,Place\n7,K#che\n12,M\u00fcller\n012,K#che\n5,L\u00f6we\n6,B\u00e4r\n').map((byte) =>
     byte === 0x23 ? 0xfc : byte,
   );
@@ -181,7 +176,7 @@ test('a refused row stays refused even if it matches a record', async () => {
     [3, [2, 4], { No: '007', Place: 'A1' }],
   );
   assert.deepEqual(
-    [...bucket.keys.keys()].sort(),
+    bucket.keys.toSorted(),
     ['007', '012', '12', '5', '6'],
     'the refused row must still reserve its name',
   );

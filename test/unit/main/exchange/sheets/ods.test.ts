@@ -4,7 +4,7 @@ import { strToU8, zipSync } from 'fflate';
 import { cellToText } from '../../../../../main/shared/fields/cell.ts';
 import { importSheet } from '../../../../../main/exchange/sheets/index.ts';
 import { readWorkbook } from '../../../../../main/exchange/sheets/read-workbook.ts';
-import { OneBucket } from './one-bucket.ts';
+import { openBucket } from './bucket.ts';
 
 const cell = (attributes: string, content = ''): string =>
   `<table:table-cell ${attributes}>${content}</table:table-cell>`;
@@ -37,7 +37,7 @@ test('the rows of an ODS file become records with declared columns', async () =>
   const line = (name: string, price: string): string =>
     row(text(name) + typed('currency', price, 'office:currency="CAD"') + typed('boolean', 'true'));
   const rows = row(text('Stock')) + row(text('Name') + text('Price') + text('Lent')) + line('Saw', '12.5');
-  const bucket = new OneBucket();
+  const bucket = await openBucket();
   const file = ods(table('Tools', columns + rows + line('Lamp', '3')), money);
   const report = await importSheet(bucket.engine, file, { bucket: 'b', contentType: '', dryRun: false });
   assert.deepEqual([report.written, report.sheet, report.headerRow], [2, 'Tools', 2]);

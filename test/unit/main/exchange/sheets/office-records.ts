@@ -1,6 +1,6 @@
 /** Records with values that spreadsheets tend to reformat. */
 import { importSheet } from '../../../../../main/exchange/sheets/index.ts';
-import { OneBucket } from './one-bucket.ts';
+import { type Bucket, openBucket } from './bucket.ts';
 
 export const OFFICE_RECORDS = [
   {
@@ -45,15 +45,13 @@ export const OFFICE_RECORDS = [
   },
 ] as const;
 
-export function officeBucket(): OneBucket {
-  const bucket = new OneBucket();
-  for (const [at, record] of OFFICE_RECORDS.entries()) bucket.put(`row ${at}`, JSON.stringify(record));
-  return bucket;
+export function officeBucket(): Promise<Bucket> {
+  return openBucket(OFFICE_RECORDS.map((record, at) => [`row ${at}`, JSON.stringify(record)]));
 }
 
 /** The fields that importing the file would change, such as `row 1 Name`. */
 export async function changesBy(file: Uint8Array): Promise<readonly string[]> {
-  const bucket = officeBucket();
+  const bucket = await officeBucket();
   const { failures } = await importSheet(bucket.engine, file, { bucket: 'b', contentType: 'text/csv', dryRun: false });
   const changed = OFFICE_RECORDS.flatMap((record, at) => {
     const now = bucket.json(`row ${at}`) as Readonly<Record<string, unknown>>;
@@ -66,9 +64,12 @@ export async function changesBy(file: Uint8Array): Promise<readonly string[]> {
 
 /** What a file with a base would write or ask about, after every field of every record has been edited. */
 export async function changesAfterEdits(file: Uint8Array): Promise<readonly string[]> {
-  const bucket = new OneBucket();
+  const bucket = await openBucket();
   for (const [at, record] of OFFICE_RECORDS.entries())
-    bucket.put(`row ${at}`, JSON.stringify(Object.fromEntries(Object.keys(record).map((name) => [name, 'edited']))));
+    await bucket.put(
+      `row ${at}`,
+      JSON.stringify(Object.fromEntries(Object.keys(record).map((name) => [name, 'edited']))),
+    );
   const request = { bucket: 'b', contentType: 'text/csv', dryRun: false };
   const { failures, conflicts = [], written } = await importSheet(bucket.engine, file, request);
   return [

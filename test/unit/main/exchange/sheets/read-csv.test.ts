@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { importSheet } from '../../../../../main/exchange/sheets/index.ts';
 import { writeCsv } from '../../../../../main/exchange/sheets/write-csv.ts';
 import { readCsv as readSheet } from '../../../../../main/exchange/sheets/read-csv.ts';
-import { OneBucket } from './one-bucket.ts';
+import { openBucket } from './bucket.ts';
 
 const PEOPLE = ['Ada', 'Bob', 'Cy', 'Dee', 'Eve', 'Flo', 'Gus', 'Hal', 'Ida', 'Jo', 'Kim', 'Lea'];
 
@@ -68,7 +68,7 @@ test('rare letters survive in a file of any length', async () => {
 
 test('the report names a guessed charset', async () => {
   const take = async (bytes: Uint8Array, contentType = 'text/csv'): Promise<readonly unknown[]> => {
-    const { charset, isGuess } = await importSheet(new OneBucket().engine, bytes, {
+    const { charset, isGuess } = await importSheet((await openBucket()).engine, bytes, {
       bucket: 'b',
       contentType,
       dryRun: true,
@@ -213,7 +213,7 @@ test('HTML in cells does not make the file a web page', async () => {
 
 test('a row with too many cells is named in a warning', async () => {
   const warned = async (file: string): Promise<readonly unknown[]> => {
-    const { warnings } = await importSheet(new OneBucket().engine, Buffer.from(file), {
+    const { warnings } = await importSheet((await openBucket()).engine, Buffer.from(file), {
       bucket: 'b',
       contentType: 'text/csv',
       dryRun: true,
@@ -232,7 +232,7 @@ test('a row with too many cells is named in a warning', async () => {
 });
 
 test('the caller chooses the heading row', async () => {
-  const bucket = new OneBucket();
+  const bucket = await openBucket();
   const file = Buffer.from('Stock list,,,\nmade by,office,on,Monday\n,,,\nitem,room,count,price\nsaw,shed,2,10.5\n');
   const take = (headerRow: number) =>
     importSheet(bucket.engine, file, { bucket: 'b', contentType: 'text/csv', dryRun: false, headerRow });

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { importSheet, type SheetImport } from '../../../../../main/exchange/sheets/index.ts';
-import { OneBucket } from './one-bucket.ts';
+import { type Bucket, openBucket } from './bucket.ts';
 
 const AMOUNTS = { readsAmounts: true };
 const PROGRAM = { keepsText: false };
@@ -11,10 +11,11 @@ const DEBITS = `${HEAD}2026-01-02,Glue,4.50,\n2026-01-03,Tape,3.00,\n`;
 const JANUARY = `${DEBITS}2026-01-25,Salary,,2400.00`;
 const FEBRUARY = `${HEAD}2026-02-10,Refund,,12.50\n2026-02-25,Salary,,2400.00`;
 
-async function take(file: string | Buffer, options: Partial<SheetImport> = {}, bucket = new OneBucket()) {
+async function take(file: string | Buffer, options: Partial<SheetImport> = {}, into?: Bucket) {
+  const bucket = into ?? (await openBucket());
   const request = { bucket: 'b', contentType: 'text/csv', dryRun: false, ...options };
   const report = await importSheet(bucket.engine, Buffer.from(file), request);
-  const records = [...bucket.keys.keys()].toSorted().map((key) => bucket.json(key) as Record<string, unknown>);
+  const records = bucket.keys.toSorted().map((key) => bucket.json(key) as Record<string, unknown>);
   return {
     ...report,
     bucket,

@@ -3,7 +3,7 @@ import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
 import { test } from 'node:test';
 import writeWorkbookFile from 'write-excel-file/node';
 import { importSheet } from '../../../../../main/exchange/sheets/index.ts';
-import { OneBucket } from './one-bucket.ts';
+import { type Bucket, openBucket } from './bucket.ts';
 
 type Rows = readonly (readonly (string | number | null)[])[];
 
@@ -11,13 +11,13 @@ async function imported(
   sheets: Readonly<Record<string, Rows>>,
   file: string,
   change: (xml: string) => string,
-): Promise<readonly [OneBucket, unknown]> {
+): Promise<readonly [Bucket, unknown]> {
   const data = Object.entries(sheets).map(([sheet, rows]) => ({
     sheet,
     data: rows.map((row) => row.map((value) => (value === null ? null : { value }))),
   }));
   const files = unzipSync(await writeWorkbookFile(data).toBuffer());
-  const bucket = new OneBucket();
+  const bucket = await openBucket();
   const workbook = zipSync({ ...files, [file]: strToU8(change(strFromU8(files[file] ?? new Uint8Array()))) });
   const { leftOut } = await importSheet(bucket.engine, workbook, { bucket: 'b', contentType: '', dryRun: false });
   return [bucket, leftOut];
@@ -40,7 +40,7 @@ test('a cell over several rows counts in each of them', async () => {
     ['C3', 'Shelf', 2],
   ];
   const [bucket] = await imported({ Items: rooms }, 'xl/worksheets/sheet1.xml', merging('A2:A4'));
-  assert.deepEqual([...bucket.keys.keys()], ['B12', 'Chair', 'C3']);
+  assert.deepEqual(bucket.keys, ['B12', 'Chair', 'C3']);
   assert.deepEqual(bucket.json('Chair'), { Room: 'B12', Item: 'Chair', Count: 4 });
 });
 
@@ -54,7 +54,7 @@ test('a two-row heading is read from its lower row', async () => {
   ];
   const [bucket, leftOut] = await imported({ People: people }, 'xl/worksheets/sheet1.xml', merging('A1:A2', 'B1:C1'));
   assert.deepEqual(
-    [bucket.keys.size, bucket.json('Ada'), leftOut],
+    [bucket.keys.length, bucket.json('Ada'), leftOut],
     [2, { Name: 'Ada', Street: 'Main 1', City: 'Berlin' }, { above: [1] }],
   );
 });
@@ -77,7 +77,7 @@ test('a visible sheet is preferred to a hidden one', async () => {
     'xl/workbook.xml',
     (xml) => xml.replace('<sheet ', '<sheet state="hidden" '),
   );
-  assert.deepEqual([[...bucket.keys.keys()], leftOut], [['Lamp', 'Chair'], { sheets: ['Choices'] }]);
+  assert.deepEqual([bucket.keys, leftOut], [['Lamp', 'Chair'], { sheets: ['Choices'] }]);
 });
 
 // @tier ci
@@ -93,5 +93,5 @@ test('a chart sheet is skipped', async () => {
       '"http://schemas.openxmlformats.org/officeDocument/2006/relationships/chartsheet"',
     );
   const [bucket] = await imported({ Chart: [['x']], Items: list }, 'xl/_rels/workbook.xml.rels', toChart);
-  assert.deepEqual([...bucket.keys.keys()], ['Lamp', 'Chair']);
+  assert.deepEqual(bucket.keys, ['Lamp', 'Chair']);
 });

@@ -7,7 +7,7 @@ import { changeSchema } from '../../../../../main/data/columns/schemas.ts';
 import { importSheet, type SheetImport } from '../../../../../main/exchange/sheets/index.ts';
 import { readLayout } from '../../../../../main/exchange/sheets/layout.ts';
 import { readWorkbook } from '../../../../../main/exchange/sheets/read-workbook.ts';
-import { OneBucket } from './one-bucket.ts';
+import { type Bucket, openBucket } from './bucket.ts';
 
 const [XLSX, ODS] = [fixture('xlsx'), fixture('ods')];
 const WINDOW = { titles: true, readsAmounts: true, keepsLater: true, findsRespelled: true };
@@ -17,8 +17,8 @@ function fixture(format: string): Buffer {
   return readFileSync(new URL(`../../../../fixtures/workbooks/office.${format}`, import.meta.url));
 }
 
-async function declare(columns: Record<string, Partial<ColumnSpec>>): Promise<OneBucket> {
-  const bucket = new OneBucket();
+async function declare(columns: Record<string, Partial<ColumnSpec>>): Promise<Bucket> {
+  const bucket = await openBucket();
   await changeSchema(
     bucket.engine,
     'b',
@@ -27,10 +27,10 @@ async function declare(columns: Record<string, Partial<ColumnSpec>>): Promise<On
   return bucket;
 }
 
-const take = (bucket: OneBucket, file: Buffer, options: Partial<SheetImport>) =>
+const take = (bucket: Bucket, file: Buffer, options: Partial<SheetImport>) =>
   importSheet(bucket.engine, file, { bucket: 'b', contentType: '', dryRun: false, ...options });
-const valuesOf = (bucket: OneBucket, field: string) =>
-  [...bucket.keys.keys()].sort().map((key) => (bucket.json(key) as Record<string, unknown>)[field]);
+const valuesOf = (bucket: Bucket, field: string) =>
+  bucket.keys.toSorted().map((key) => (bucket.json(key) as Record<string, unknown>)[field]);
 const warningsOf = ({ warnings }: Pick<SheetReport, 'warnings'>) =>
   warnings.map(({ row, column, code }) => `${column ?? row} ${code}`);
 
@@ -45,7 +45,7 @@ test('with amounts, another currency is text in a column of euros', async () => 
 
 test('with amounts, new columns keep mixed units and leading zeros, and yuan are CNY', async () => {
   for (const file of [XLSX, ODS]) {
-    const bucket = new OneBucket();
+    const bucket = await openBucket();
     const report = await take(bucket, file, { sheet: 'Units', ...WINDOW });
     assert.deepEqual(valuesOf(bucket, 'Weight'), ['5 kg', '500 g']);
     assert.partialDeepStrictEqual(bucket.json('Rice'), { Yuan: 80, Phone: '06 12 34 56 78', Net: 4, Time: 1 });
@@ -86,16 +86,16 @@ test('a declared column keeps its numbers and its currency unless the cells cert
 
 // @tier full
 test('a displayed text changes no key, and replaces another number as text', async () => {
-  const bucket = new OneBucket();
+  const bucket = await openBucket();
   await take(bucket, XLSX, { sheet: 'Keys', ...WINDOW });
   assert.deepEqual(bucket.json('5 (2)'), { Size: '5 g', Phone: '01 45 67 89 01' });
-  const prices = new OneBucket().put('Fan', '{"Item":"Fan","Price":9}');
+  const prices = await openBucket([['Fan', '{"Item":"Fan","Price":9}']]);
   await take(prices, XLSX, { sheet: 'Prices', ...WINDOW });
   assert.deepEqual(prices.json('Fan'), { Item: 'Fan', Price: '¥9,000' });
 });
 
 test('without amounts, numbers stay with a warning, and a later import with amounts keeps the keys', async () => {
-  const bucket = new OneBucket();
+  const bucket = await openBucket();
   assert.deepEqual(warningsOf(await take(bucket, XLSX, { sheet: 'Keys' })), [
     'Phone READ_AS_NUMBER',
     'Size READ_AS_NUMBER',
@@ -107,7 +107,7 @@ test('without amounts, numbers stay with a warning, and a later import with amou
 
 // @tier ci
 test('a corrected unit replaces the stored numbers once', async () => {
-  const bucket = new OneBucket();
+  const bucket = await openBucket();
   await take(bucket, XLSX, { sheet: 'Weights', ...WINDOW });
   assert.deepEqual(valuesOf(bucket, 'Weight'), [5, 7]);
   for (const written of [2, 0]) {
@@ -130,13 +130,13 @@ test('a text has its negative section and its scale, and only known measures dif
 
 // @tier ci
 test('a range that leaves out records gets a warning, even with a key column', async () => {
-  const report = await take(new OneBucket(), XLSX, { sheet: 'Gap', keyColumn: 'Ben' });
+  const report = await take(await openBucket(), XLSX, { sheet: 'Gap', keyColumn: 'Ben' });
   assert.deepEqual([report.headerRow, warningsOf(report)], [4, ['1 HEADING_ROW']]);
 });
 
 // @tier ci
 test('a range gets a warning if the folder has the fields of the detected row', async () => {
-  const bucket = new OneBucket();
+  const bucket = await openBucket();
   const preview = () => take(bucket, XLSX, { sheet: 'Table', dryRun: true });
   assert.deepEqual(warningsOf(await preview()), []);
   await take(bucket, XLSX, { sheet: 'Table', ignoresMarkup: true });
@@ -178,7 +178,7 @@ test('labels above the headings of a text file or a paste get a warning', async 
     ['Name:,Role:\nBen,Lead\nCy,Rep', []],
   ] as const)
     assert.deepEqual(
-      warningsOf(await take(new OneBucket(), Buffer.from(text), {})).filter((one) => one.endsWith('ROW')),
+      warningsOf(await take(await openBucket(), Buffer.from(text), {})).filter((one) => one.endsWith('ROW')),
       warnings,
       text,
     );

@@ -5,7 +5,7 @@ import { importSheet, type SheetImport } from '../../../../../main/exchange/shee
 import { cellToText } from '../../../../../main/shared/fields/cell.ts';
 import { readWorkbookInWorker } from '../../../../../main/exchange/sheets/workbook-thread.ts';
 import { readWorkbook } from '../../../../../main/exchange/sheets/read-workbook.ts';
-import { OneBucket } from './one-bucket.ts';
+import { type Bucket, openBucket } from './bucket.ts';
 
 const SHEET = 'xl/worksheets/sheet0.xml';
 const relationship = (id: string, type: string, target: string): string =>
@@ -41,8 +41,13 @@ async function valueOf(cell: string, format = 'General', properties = ''): Promi
 
 const shown = (number: number, format: string, properties = ''): Promise<string> =>
   valueOf(`<c s="1"><v>${number}</v></c>`, format, properties);
-const take = (file: Uint8Array, options: Partial<SheetImport> = {}, bucket = new OneBucket()) =>
-  importSheet(bucket.engine, file, { bucket: 'b', contentType: '', dryRun: false, ...options });
+const take = async (file: Uint8Array, options: Partial<SheetImport> = {}, bucket?: Bucket) =>
+  importSheet((bucket ?? (await openBucket())).engine, file, {
+    bucket: 'b',
+    contentType: '',
+    dryRun: false,
+    ...options,
+  });
 
 test('the 1904 date system is read in each spelling', async () => {
   for (const flag of ['1', 'true']) assert.equal(await shown(44_621, 'yyyy-mm-dd', `date1904="${flag}"`), '2026-03-02');
@@ -197,9 +202,9 @@ test('the caller chooses the sheet, and the report lists all sheets', async () =
     Tools: textRow('item', 'room') + textRow('saw', 'shed'),
     People: textRow('name', 'room') + textRow('Ada', 'B12'),
   });
-  const bucket = new OneBucket();
+  const bucket = await openBucket();
   const { sheet, sheets } = await take(file, { sheet: 'people' }, bucket);
-  assert.deepEqual([sheet, sheets, [...bucket.keys.keys()]], ['People', ['Tools', 'People'], ['Ada']]);
+  assert.deepEqual([sheet, sheets, bucket.keys], ['People', ['Tools', 'People'], ['Ada']]);
   await assert.rejects(readWorkbook(file, 'Rooms'), {
     code: 'BAD_REQUEST',
     message: 'Couldn’t find the sheet "Rooms". Available sheets: "Tools", "People".',

@@ -32,7 +32,7 @@ const LARGE = 'x'.repeat(1_200_000);
 const MOVED = { bucket: 'b', key: 'Costs.xlsx' };
 
 async function opened(t: TestContext, merging?: 'people') {
-  const office = new Office(t, merging);
+  const office = await Office.start(t, merging);
   await office.benWrites('0');
   const { path } = await office.open();
   const save = async (text: string, to = path): Promise<void> => {
@@ -114,8 +114,8 @@ test('a half-written file is not published', async (t) => {
 
 test('a crash after a write, and a save while the member is down, cause no conflict', async (t) => {
   const { office, path, save } = await opened(t);
-  office.around = (command, run) => {
-    const outcome = run();
+  office.around = async (command, run) => {
+    const outcome = await run();
     if (command.kind === 'put') throw new Error('the process ends before the reply');
     return outcome;
   };
@@ -130,7 +130,7 @@ test('a crash after a write, and a save while the member is down, cause no confl
 
 test('a save is stored while all other devices are offline', async (t) => {
   const { office, save } = await opened(t);
-  for (const name of ['ben', 'cleo']) office.sim.member(name).crash();
+  await office.engines.only('ada');
   await save('1');
   await save(LARGE);
   assert.deepEqual(office.states, ['stored']);
@@ -157,12 +157,11 @@ for (const merging of [undefined, 'people'] as const) {
 
 test('saves made apart from a move end as one version at the new key', async (t) => {
   const { office, save } = await opened(t);
-  const others = ['ben', 'cleo'];
-  const heal = office.sim.network.block(others.flatMap((one) => [['ada', one] as const, [one, 'ada'] as const]));
+  await office.engines.only('ben', 'cleo');
   await moveKey(office.ben.moves, NAME, MOVED);
   await save('1');
-  heal();
-  office.sim.run(60_000);
+  await office.engines.only('ada', 'ben', 'cleo');
+  await office.engines.clock.sleep(60_000);
   await save('2');
   await followMoves(office.ben.moves, NAME, await office.ben.moves.keys.read(NAME));
   await save('3');
@@ -338,7 +337,7 @@ test('a save under another letter case of the name stays with its key', async (t
 });
 
 test('a working copy gets the Mark of the Web', async (t) => {
-  const office = new Office(t);
+  const office = await Office.start(t);
   await office.benWrites('0');
   assert.deepEqual(await markedFiles(() => office.open()), ['Budget.xlsx']);
 });

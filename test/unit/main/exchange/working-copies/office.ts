@@ -1,4 +1,4 @@
-/** Ada's working copies on a real disk, in a simulated team with Ben and Cleo. The test moves the clock. */
+/** Ada's working copies on a real disk, in a team of real engines with Ben and Cleo. The test moves the clock. */
 import assert from 'node:assert/strict';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -10,38 +10,45 @@ import { SETTLE_MS } from '../../../../../main/base/disk/saves.ts';
 import { Editing } from '../../../../../main/exchange/working-copies/editing.ts';
 import type { EditingTeam } from '../../../../../main/exchange/working-copies/ports.ts';
 import type { Engine } from '../../../../../main/base/engine/engine.ts';
-import { KeyOrder } from '../../../../../main/base/engine/key-order.ts';
 import { openKeys } from '../../../../../main/base/engine/keys.ts';
 import { Files } from '../../../../../main/data/files/files.ts';
 import { decodeManifest } from '../../../../../main/base/formats/manifest.ts';
 import { movePortsOf } from '../../../../../main/data/moves/ports.ts';
-import { DEFAULT_SETTINGS, type BucketSettings, type Command, type Outcome } from '../../../../../p2p/index.ts';
-import { QUIET } from '../../../../sim/plans/options.ts';
-import { Simulator, UNWATCHED } from '../../../../sim/world/simulator.ts';
+import type { Command, Outcome } from '../../../../../p2p/index.ts';
 import { systemClock } from '../../../../../main/base/runtime/clock.ts';
 import { testScope, type TestScope } from '../../../../virtual-time.ts';
+import { expect } from '../../../../../main/base/engine/outcomes.ts';
+import { type EngineStep, withSteps } from '../../../../../main/base/engine/steps.ts';
+import { EngineTeam } from '../../../../members/engine-team.ts';
 
 export const NAME = { bucket: 'b', key: 'plans/Budget.xlsx' };
-const COMMAND_MS_MAX = 120_000;
 
 export class Office {
-  readonly sim: Simulator;
+  readonly engines: EngineTeam;
   readonly ada: EditingTeam & { readonly files: Files };
   readonly ben: EditingTeam;
   readonly dataDir = mkdtempSync(join(tmpdir(), 'ringleaf-editing-'));
   /** Wraps each of Ada's commands. */
-  around: (command: Command, run: () => Outcome) => Outcome = (_, run) => run();
+  around: (command: Command, run: () => Promise<Outcome>) => Outcome | Promise<Outcome> = (_, run) => run();
   team: EditingTeam | undefined;
   nowMs = 1_800_000_000_000;
   scope!: TestScope;
   editing: Editing;
-  readonly #settings: BucketSettings;
 
-  constructor(t: TestContext, merging: 'auto' | 'people' = 'auto') {
-    this.#settings = { ...DEFAULT_SETTINGS, merging };
-    this.sim = new Simulator({ ...QUIET, buckets: [{ name: 'b', settings: this.#settings }] }, UNWATCHED);
-    this.sim.startAll();
-    this.sim.run(5_000);
+  static async start(t: TestContext, merging: 'auto' | 'people' = 'auto'): Promise<Office> {
+    const engines = await new EngineTeam().start('ada', 'ben', 'cleo');
+    const { settings } = expect(
+      await engines.device().engine.execute({ kind: 'set-bucket', bucket: 'b', settings: { merging } }),
+      'settings',
+    );
+    await engines.until(() =>
+      engines.online.every((name) => engines.device(name).engine.bucketSettings('b').merging === settings.merging),
+    );
+    return new Office(t, engines);
+  }
+
+  private constructor(t: TestContext, engines: EngineTeam) {
+    this.engines = engines;
     [this.ada, this.ben] = [this.#member('ada'), this.#member('ben')];
     this.team = this.ada;
     this.editing = this.#newEditing();
@@ -104,25 +111,8 @@ export class Office {
   }
 
   #member(name: string): EditingTeam & { readonly files: Files } {
-    const run = (command: Command): Outcome => {
-      const outcomes: (Outcome | undefined)[] = [];
-      this.sim.member(name).execute(command, (outcome) => outcomes.push(outcome));
-      for (let ms = 0; outcomes.length === 0 && ms < COMMAND_MS_MAX; ms += 20) this.sim.run(20);
-      return outcomes[0] ?? assert.fail(`no answer to ${command.kind}`);
-    };
-    const engine = {
-      clock: systemClock,
-      keyOrder: new KeyOrder(),
-      execute: async (command: Command) => {
-        await Promise.resolve();
-        return name === 'ada' ? this.around(command, () => run(command)) : run(command);
-      },
-      onNotice: () => () => undefined,
-      bucketSettings: () => this.#settings,
-      nameOf: (member: string) => member,
-      members: () => [],
-      partitions: 16,
-    } as unknown as Engine;
+    const around: EngineStep = async (command, next) => this.around(command, () => next.execute(command));
+    const engine = withSteps<Engine>(this.engines.device(name).engine, name === 'ada' ? [around] : []);
     const files = new Files({
       engine,
       roomBytes: () => Promise.resolve(Infinity),

@@ -16,7 +16,7 @@ export type TransferCalls = {
 /** Binds the handlers of the export and import calls to an engine. They take parameters that are already validated. */
 export function transferCalls(engine: () => Engine, clock = systemClock): TransferCalls {
   const host: BackupHost = {
-    engine: () => ({ ...engine(), standing: () => ({ access: 'admin' }) }) as Engine,
+    engine,
     transfers: new WindowTransfers(clock),
     backups: {} as never,
     session: {

@@ -9,14 +9,15 @@ import { checkParams } from '../../../../../main/base/formats/schemas.ts';
 import { CALLS } from '../../../../../main/server/api/calls.ts';
 import { transferCalls } from '../../../main/server/api/transfer-calls.ts';
 import { loneMember, putRecord } from '../../../main/data/columns/lone-member.ts';
-import { OneBucket } from '../../../main/exchange/sheets/one-bucket.ts';
+import type { Engine } from '../../../../../main/base/engine/engine.ts';
+import { loneDevice, replaceKey } from '../../../../members/engine-team.ts';
 
 const { SheetImport } = await import('../../../../../renderer/exchange/transfer/sheet-import.svelte.ts');
 const { FileExport } = await import('../../../../../renderer/exchange/transfer/file-export.svelte.ts');
 
-/** A member's calls for this bucket, with their parameters validated as in production. */
-function apiOf(bucket: OneBucket): Api {
-  const calls = transferCalls(() => bucket.engine);
+/** A member's calls on this engine, with their parameters validated as in production. */
+function apiOf(engine: Engine): Api {
+  const calls = transferCalls(() => engine);
   const call =
     <C extends CallName & keyof typeof calls>(name: C) =>
     async (params: Params<C>): Promise<Result<C>> => {
@@ -197,12 +198,15 @@ test('a file that is not a table is refused', async () => {
 
 // @tier ci
 test('a folder survives export and import as a spreadsheet', async () => {
-  const bucket = new OneBucket().put('Lamp', '{"Count":3,"Place":"=B12"}').put('Küche', '{"Count":null}');
-  for (const key of bucket.keys.keys()) await putRecord(member, 'exported', key, bucket.json(key) as object);
+  const { engine } = await loneDevice();
+  for (const [key, record] of Object.entries({ Lamp: { Count: 3, Place: '=B12' }, Küche: { Count: null } })) {
+    await replaceKey(engine, { bucket: 'stock', key }, [JSON.stringify(record)]);
+    await putRecord(member, 'exported', key, record);
+  }
   for (const format of ['csv', 'xlsx'] as const) {
     const saved: { name: string; file: Blob }[] = [];
     const file = new FileExport({
-      api: apiOf(bucket),
+      api: apiOf(engine),
       save: (name, blob) => (saved.push({ name, file: blob }), Promise.resolve({ outcome: 'given' })),
       now: () => '2026-12-21T07:00:00Z',
     });

@@ -2,13 +2,10 @@
 import assert from 'node:assert/strict';
 import { createCipheriv } from 'node:crypto';
 import { Readable } from 'node:stream';
-import { buffer } from 'node:stream/consumers';
 import { test } from 'node:test';
-import { setImmediate } from 'node:timers/promises';
 import fc from 'fast-check';
 import type { ApiError } from '../../../../../../main/contract/api-error.ts';
 import type { KeyName, WriteResult } from '../../../../../../main/contract/index.ts';
-import type { Engine } from '../../../../../../main/base/engine/engine.ts';
 import { expect, toWriteResult } from '../../../../../../main/base/engine/outcomes.ts';
 import type { Collector } from '../../../../../../main/data/files/collector.ts';
 import { Files } from '../../../../../../main/data/files/files.ts';
@@ -22,12 +19,14 @@ import {
   partKey,
   storedTypeOf,
 } from '../../../../../../main/base/formats/manifest.ts';
-import { FEATURE_LEVELS, PARTS_BUCKET } from '../../../../../../p2p/index.ts';
+import { FEATURE_LEVELS } from '../../../../../../p2p/index.ts';
 import { hashOfName } from '../../../../../../main/data/files/parts.ts';
 import { noteKey, noteUser } from '../../../../../../main/data/files/chunked/notes.ts';
 import { partsOf } from '../manifests.ts';
-import { SmallTeam } from '../small-team.ts';
+import { FileTeam } from '../file-team.ts';
 import { collectorAt } from '../collector-at.ts';
+import { keyRef } from '../../../../../../p2p/ring/position.ts';
+import { replaceKey } from '../../../../../members/engine-team.ts';
 
 const HOUR_MS = 3_600_000;
 const MIB = 1024 * 1024;
@@ -49,16 +48,16 @@ async function* brokenAfter(bytes: Buffer): AsyncGenerator<Buffer, void> {
   throw new Error('the line went dead');
 }
 
-class Office extends SmallTeam {
+class Office extends FileTeam {
   level = 2;
-  readonly files = new Files({
-    engine: this.engine,
-    roomBytes: () => Promise.resolve(Infinity),
-    level: { reach: (feature) => Promise.resolve(FEATURE_LEVELS[feature] <= this.level) },
-  });
+  #files: Files | undefined;
 
-  only(...names: readonly string[]): void {
-    for (const device of this.devices) device.isOn = names.includes(device.name);
+  get files(): Files {
+    return (this.#files ??= new Files({
+      engine: this.engine,
+      roomBytes: () => Promise.resolve(Infinity),
+      level: { reach: (feature) => Promise.resolve(FEATURE_LEVELS[feature] <= this.level) },
+    }));
   }
 
   /** Lets listings report a partition without a quorum: the file's home, or some other. */
@@ -81,9 +80,13 @@ class Office extends SmallTeam {
 
   keep(manifest: Manifest, name: KeyName & { readonly w?: 'any' } = NAME): Promise<WriteResult> {
     const put = { kind: 'put', ...name, value: encodeManifest(manifest), contentType: storedTypeOf(manifest) } as const;
-    return this.files.keep(name, manifest, async () =>
-      toWriteResult(expect(await this.engine.execute(put), 'written')),
-    );
+    return this.files.keep(name, manifest, async () => {
+      const get = { kind: 'get', bucket: name.bucket, key: name.key, r: 'one', acceptsMiss: true } as const;
+      const { context } = expect(await this.engine.execute(get), 'read');
+      return toWriteResult(
+        expect(await this.engine.execute({ ...put, ...(context !== '' && { context }) }), 'written'),
+      );
+    });
   }
 
   async save(bytes: Buffer, more: Partial<Incoming> = {}): Promise<Manifest> {
@@ -92,44 +95,31 @@ class Office extends SmallTeam {
     return manifest;
   }
 
-  /** Expires all but the newest `kept` versions of a key on the devices that are on. */
-  expire({ bucket, key }: KeyName, kept: number): void {
-    const id = `${bucket}\0${key}`;
-    for (const { rows, isOn } of this.devices)
-      if (isOn) rows.set(id, kept === 0 ? [] : (rows.get(id) ?? []).slice(-kept));
+  /** Drops a key's earlier versions on the devices that are online. If no version is `kept`, deletes the key first. */
+  async expire(name: KeyName, kept: 0 | 1): Promise<void> {
+    if (kept === 0) await replaceKey(this.engine, name, [undefined]);
+    await this.idle();
+    const ref = keyRef(name.bucket, name.key, this.engine.partitions);
+    const retention = { versions: 0, keptSince: 0, siblings: [], parted: [] };
+    for (const device of this.online)
+      await this.device(device).store.commit([{ kind: 'history', ref, added: [], keptAt: this.wallMs, retention }]);
   }
 
-  /** Runs `work` on a collector of the first device that is on. */
-  async collecting<T>(work: (collector: Collector) => Promise<T>): Promise<T> {
-    const members = () =>
-      this.devices.map(({ name, isOn }) => ({
-        record: { member: name, status: name === self ? 'up' : 'joining' },
-        liveness: isOn ? 'alive' : 'down',
-      }));
-    const self = this.devices.find(({ isOn }) => isOn)?.name ?? '';
-    const collector = collectorAt(() => this.wallMs, {
-      engine: { ...this.engine, members } as unknown as Engine,
-      parts: this.files.parts,
-      self,
-    });
-    return work(collector);
+  /** Runs `work` on a device's collector. */
+  async collecting<T>(work: (collector: Collector) => Promise<T>, self = 'a'): Promise<T> {
+    const result = await work(
+      collectorAt(() => this.wallMs, { engine: this.device(self).engine, parts: this.files.parts, self }),
+    );
+    await this.idle();
+    return result;
   }
 
   /** Sweeps `count` times, each an hour after the last event. */
   async sweep(count = 1): Promise<void> {
     for (let swept = 0; swept < count; swept += 1) {
       this.wallMs += HOUR_MS;
-      await this.collecting((collector) => collector.sweep());
+      for (const self of this.online) await this.collecting((collector) => collector.sweep(), self);
     }
-  }
-
-  /** The live keys of the parts bucket on a device. */
-  keysAt(name: string, prefix: string): readonly string[] {
-    const rows = this.devices.find((device) => device.name === name)?.rows ?? assert.fail(name);
-    return [...rows]
-      .filter(([id, found]) => id.startsWith(`${PARTS_BUCKET}\0${prefix}`) && found.at(-1)?.value !== undefined)
-      .map(([id]) => id.slice(PARTS_BUCKET.length + 1))
-      .toSorted();
   }
 
   get parts(): readonly string[] {
@@ -137,7 +127,9 @@ class Office extends SmallTeam {
   }
 
   async mustRead(manifest: Manifest, bytes: Buffer): Promise<void> {
-    assert.ok((await buffer(this.files.read(manifest))).equals(bytes));
+    const pieces: Buffer[] = [];
+    for await (const piece of this.files.read(manifest)) pieces.push(piece);
+    assert.ok(Buffer.concat(pieces).equals(bytes));
   }
 }
 
@@ -147,7 +139,7 @@ const keysOf = (...manifests: readonly Manifest[]): readonly string[] =>
 test('a small edit anywhere stores at most three parts', async () => {
   await fc.assert(
     fc.asyncProperty(fc.nat(FILM.length), fc.nat(1024), fc.nat(1024), async (at, removed, added) => {
-      const office = new Office('a');
+      const office = await new Office().start('a');
       const first = await office.save(FILM);
       const edited = spliced(FILM, at, removed, noise(3, added));
       const second = await office.save(edited);
@@ -164,7 +156,7 @@ test('the cuts are fixed, and do not depend on how the bytes arrive', async () =
   const pieces = Array.from({ length: Math.ceil(FILM.length / 70_001) }, (_, at) =>
     FILM.subarray(at * 70_001, (at + 1) * 70_001),
   );
-  const { parts } = await new Office('a').upload(Readable.from(pieces));
+  const { parts } = await (await new Office().start('a')).upload(Readable.from(pieces));
   assert.deepEqual(
     parts.map(({ size }) => size),
     partsOf(FILM).map(({ length }) => length),
@@ -176,37 +168,37 @@ test('the cuts are fixed, and do not depend on how the bytes arrive', async () =
 });
 
 test('format 2 uses no key that an earlier release collects', async () => {
-  const office = new Office('a');
+  const office = await new Office().start('a');
   await office.save(FILM);
   assert.deepEqual([office.keysAt('a', 'part/'), office.keysAt('a', 'file/')], [[], []]);
 });
 
 test('a part goes with the last version that has it, under any key', async () => {
-  const office = new Office('a', 'b');
+  const office = await new Office().start('a', 'b');
   const first = await office.save(FILM);
   const second = await office.save(CHANGED);
   await office.keep(first, COPY);
-  office.expire(NAME, 1);
+  await office.expire(NAME, 1);
   await office.sweep(3);
   assert.deepEqual(office.parts, keysOf(first, second), 'the copy has the first version');
-  office.expire(COPY, 0);
+  await office.expire(COPY, 0);
   await office.sweep();
   assert.deepEqual(office.parts, keysOf(first, second), 'the first sweep must only mark the parts');
   await office.sweep();
   assert.deepEqual(office.parts, keysOf(second));
   await assert.rejects(office.keep(first), { code: 'NOT_FOUND' });
-  office.expire(NAME, 0);
+  await office.expire(NAME, 0);
   await office.sweep(2);
   assert.deepEqual(office.keysAt('b', 'chunk'), [], 'no note remains either');
 });
 
 test("parts from level 2 need a quorum in the file's home, and earlier ones in all partitions", async () => {
-  const office = new Office('a', 'b');
+  const office = await new Office().start('a', 'b');
   office.level = 1;
   const early = await office.save(FILM);
   office.level = 2;
   const late = await office.save(CHANGED);
-  office.expire(NAME, 0);
+  await office.expire(NAME, 0);
   for (const [where, left] of [
     ['home', [early, late]],
     ['elsewhere', [early]],
@@ -219,18 +211,18 @@ test("parts from level 2 need a quorum in the file's home, and earlier ones in a
 });
 
 test('a further key begins the wait again, because its version may still be on an offline device', async () => {
-  const office = new Office('a', 'b', 'c');
+  const office = await new Office().start('a', 'b', 'c');
   const manifest = await office.save(FILM);
-  office.expire(NAME, 0);
+  await office.expire(NAME, 0);
   await office.sweep();
   await noteUser(office.files.parts, manifest.id, COPY);
-  office.only('a', 'b');
+  await office.only('a', 'b');
   await office.sweep(3);
   assert.deepEqual(office.parts, keysOf(manifest));
 });
 
 test('a hold of release 0.3 ends with its upload, and its key note is copied home', async () => {
-  const office = new Office('a', 'b');
+  const office = await new Office().start('a', 'b');
   const { parts } = office.files;
   const manifest = await office.upload(FILM);
   const { id } = manifest;
@@ -247,53 +239,53 @@ test('a hold of release 0.3 ends with its upload, and its key note is copied hom
 });
 
 test('a copy that has no note keeps its parts', async () => {
-  const office = new Office('a');
+  const office = await new Office().start('a');
   const first = await office.save(FILM);
   await office.engine.execute({ kind: 'put', ...COPY, value: encodeManifest(first), contentType: storedTypeOf(first) });
-  office.expire(NAME, 0);
+  await office.expire(NAME, 0);
   await office.sweep(3);
   await office.mustRead(first, FILM);
 });
 
 test('parts wait for a device that may share them in a new version', async () => {
-  const office = new Office('a', 'b', 'c');
+  const office = await new Office().start('a', 'b', 'c');
   await office.save(FILM);
-  office.only('a', 'b');
+  await office.only('a', 'b');
   await office.save(noise(4, 2 * MIB));
-  office.expire(NAME, 1);
+  await office.expire(NAME, 1);
   await office.sweep(3);
-  office.only('c');
+  await office.only('c');
   const apart = await office.save(CHANGED, { w: 'any' });
-  office.only('a', 'b', 'c');
+  await office.only('a', 'b', 'c');
   await office.sweep(3);
   await office.mustRead(apart, CHANGED);
 });
 
 test('content that returns on a device apart gets new keys', async () => {
-  const office = new Office('a', 'b', 'c');
+  const office = await new Office().start('a', 'b', 'c');
   const first = await office.save(FILM, { uploadId: 'always' });
   await office.save(CHANGED, { uploadId: 'always' });
-  office.expire(NAME, 1);
+  await office.expire(NAME, 1);
   await office.sweep();
-  office.only('c');
+  await office.only('c');
   const reverted = await office.save(FILM, { uploadId: 'always', w: 'any' });
-  office.only('a', 'b');
+  await office.only('a', 'b');
   await office.sweep();
   assert.ok(
     !keysOf(first).every((key) => office.parts.includes(key)),
     'some parts must be freed, because c was online when they were marked',
   );
-  office.only('a', 'b', 'c');
+  await office.only('a', 'b', 'c');
   await office.mustRead(reverted, FILM);
 });
 
 test('a version restored during a deletion is whole or refused', async () => {
   const outcomes = [];
   for (const prefix of ['chunked/', 'chunk/']) {
-    const office = new Office('a');
+    const office = await new Office().start('a');
     const first = await office.save(FILM);
     await office.save(CHANGED);
-    office.expire(NAME, 1);
+    await office.expire(NAME, 1);
     let restored: Promise<boolean> | undefined;
     office.before = async (command) => {
       if (restored !== undefined || command.kind !== 'put' || !command.key.startsWith(prefix)) return undefined;
@@ -303,14 +295,11 @@ test('a version restored during a deletion is whole or refused', async () => {
           () => true,
           (error: unknown) => (assert.equal((error as ApiError).code, 'NOT_FOUND'), false),
         );
-      await Promise.race([restored, setImmediate()]);
+      await Promise.race([restored, office.idle()]);
       return undefined;
     };
-    // The refused write polls with a timer that does not keep the process alive.
-    const alive = setInterval(() => undefined, 1_000);
     await office.collecting((collector) => collector.free([first.id]));
     outcomes.push([await restored, keysOf(first).every((key) => office.parts.includes(key))]);
-    clearInterval(alive);
   }
   assert.deepEqual(outcomes, [
     [true, true],
@@ -319,27 +308,27 @@ test('a version restored during a deletion is whole or refused', async () => {
 });
 
 test('emptied files are freed at once, but only with all devices online', async () => {
-  const office = new Office('a', 'b', 'c');
+  const office = await new Office().start('a', 'b', 'c');
   const { id } = await office.save(FILM);
   const old = new Files({ engine: office.engine, roomBytes: () => Promise.resolve(Infinity) });
   const { value, contentType } = await old.uploads.store({ ...COPY, contentType: 'a/b' }, Readable.from([FILM]));
   const equal = decodeManifest(value, contentType) ?? assert.fail();
   await office.keep(equal, COPY);
-  await setImmediate();
-  for (const name of [NAME, COPY]) office.expire(name, 0);
+  await office.idle();
+  for (const name of [NAME, COPY]) await office.expire(name, 0);
   const free = async (): Promise<readonly unknown[]> => [
     await office.collecting((collector) => collector.free([id, equal.id])),
     office.parts.length > 0,
     office.partsAt('a').length > 0,
   ];
-  office.only('a', 'b');
+  await office.only('a', 'b');
   assert.deepEqual(await free(), [false, true, true]);
-  office.only('a', 'b', 'c');
+  await office.only('a', 'b', 'c');
   assert.deepEqual(await free(), [true, false, false]);
 });
 
 test('an upload resumes at any multiple, with the parts of an uninterrupted one', async () => {
-  const office = new Office('a');
+  const office = await new Office().start('a');
   const more = { uploadId: 'u', size: FILM.length };
   let from = 0;
   for (const end of [700_000, 2_700_000, 4 * MIB]) {
@@ -359,18 +348,18 @@ test('an upload resumes at any multiple, with the parts of an uninterrupted one'
 });
 
 test('a repeated upload has the same manifest, also with equal parts', async () => {
-  const office = new Office('a');
+  const office = await new Office().start('a');
   await office.save(FILM);
   const padded = Buffer.concat([CHANGED, Buffer.alloc(4 * MIB)]);
   assert.deepEqual(await office.save(padded, { uploadId: 'u' }), await office.upload(padded, { uploadId: 'u' }));
 });
 
 test('an abandoned upload keeps only its own parts, for a month', async () => {
-  const office = new Office('a');
+  const office = await new Office().start('a');
   const first = await office.save(FILM);
   await assert.rejects(office.upload(brokenAfter(CHANGED), { uploadId: 'u' }));
   const own = office.parts.filter((key) => !keysOf(first).includes(key));
-  office.expire(NAME, 0);
+  await office.expire(NAME, 0);
   await office.sweep(3);
   assert.deepEqual([office.parts, own.length > 0], [own, true]);
   office.wallMs += 30 * 24 * HOUR_MS;
@@ -378,29 +367,29 @@ test('an abandoned upload keeps only its own parts, for a month', async () => {
   assert.deepEqual(office.keysAt('a', 'chunk'), []);
 });
 
-test('a long upload fails if the version whose parts it shares is gone', async (t) => {
-  t.mock.timers.enable({ apis: ['Date'] });
-  const office = new Office('a');
+test('a long upload fails if the version whose parts it shares is gone', async () => {
+  const office = await new Office().start('a');
   await office.save(FILM);
   async function* slow(): AsyncGenerator<Buffer, void> {
     yield await Promise.resolve(CHANGED);
-    t.mock.timers.tick(2 * HOUR_MS);
-    office.expire(NAME, 0);
+    office.wallMs += 2 * HOUR_MS;
+    await office.expire(NAME, 0);
   }
   await assert.rejects(office.upload(slow()), { code: 'NOT_FOUND' });
 });
 
 test('shared parts that were written apart get their copies first', async () => {
-  const office = new Office('a', 'b');
-  office.only('a');
+  const office = await new Office().start('a', 'b');
+  office.stopRepairs();
+  await office.only('a');
   await office.save(FILM, { w: 'any' });
-  office.only('a', 'b');
+  await office.only('a', 'b');
   const second = await office.save(CHANGED);
   assert.deepEqual(office.keysAt('b', 'chunk/'), keysOf(second));
 });
 
 test('a window’s upload is cut by content, and a retry has the same manifest', async () => {
-  const office = new Office('a');
+  const office = await new Office().start('a');
   const send = async (): Promise<Manifest> => {
     const { id, generation } = await office.files.uploads.begin(NAME, 'u', FILM.length, true);
     const upload = { uploadId: 'u', fileId: id, generation };
@@ -427,7 +416,7 @@ test('a window’s upload is cut by content, and a retry has the same manifest',
 });
 
 test('attempts that are shorter than a part still finish', async () => {
-  const office = new Office('a');
+  const office = await new Office().start('a');
   const more = { uploadId: 'u', size: FILM.length };
   for (let from = 0; from + 600_000 < FILM.length; from += PART_BYTES) {
     await assert.rejects(office.upload(brokenAfter(FILM.subarray(from, from + 600_000)), { ...more, from }), /dead/);
@@ -436,7 +425,7 @@ test('attempts that are shorter than a part still finish', async () => {
 });
 
 test('a new version resumes after the parts that it shares', async () => {
-  const office = new Office('a');
+  const office = await new Office().start('a');
   await office.save(FILM);
   const more = { uploadId: 'u', size: CHANGED.length };
   await assert.rejects(office.upload(brokenAfter(CHANGED.subarray(0, 2 * MIB)), more));
@@ -451,10 +440,10 @@ test('a new version resumes after the parts that it shares', async () => {
 });
 
 test('an interrupted upload does not hold back the other parts', async () => {
-  const office = new Office('a');
+  const office = await new Office().start('a');
   const first = await office.save(FILM);
   await assert.rejects(office.upload(brokenAfter(CHANGED), { uploadId: 'u' }));
-  office.expire(NAME, 0);
+  await office.expire(NAME, 0);
   assert.equal(await office.collecting((collector) => collector.free([first.id])), true);
   assert.deepEqual(
     office.parts.filter((key) => keysOf(first).includes(key)),
@@ -464,24 +453,28 @@ test('an interrupted upload does not hold back the other parts', async () => {
 });
 
 test('a deletion writes only notes that a full device accepts', async () => {
-  const office = new Office('a');
+  const office = await new Office().start('a');
   const { id } = await office.save(FILM);
-  for (let place = 1; place <= 400; place += 1)
-    await office.files.parts.write(
-      partKey({ id, generation: id, place, hash: sha256(FILM.subarray(0, 1)) }),
-      FILM.subarray(0, 1),
-      { isAwaited: false },
-    );
-  office.expire(NAME, 0);
+  await Promise.all(
+    Array.from({ length: 400 }, (_, at) =>
+      office.files.parts.write(
+        partKey({ id, generation: id, place: at + 1, hash: sha256(FILM.subarray(0, 1)) }),
+        FILM.subarray(0, 1),
+        { isAwaited: false },
+      ),
+    ),
+  );
+  await office.expire(NAME, 0);
   office.before = (command) => void assert.ok(command.kind !== 'put' || (command.value?.length ?? 0) < 3_500);
   assert.deepEqual([await office.collecting((collector) => collector.free([id])), office.parts], [true, []]);
 });
 
 test('parts that were written apart are verified until all have their copies', async () => {
-  const office = new Office('a', 'b');
-  office.only('a');
+  const office = await new Office().start('a', 'b');
+  office.stopRepairs();
+  await office.only('a');
   await office.save(FILM, { w: 'any' });
-  office.only('a', 'b');
+  await office.only('a', 'b');
   await office.save(FILM.subarray(0, 2 * MIB));
   const again = await office.save(FILM);
   assert.deepEqual(
