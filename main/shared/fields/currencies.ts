@@ -1,11 +1,12 @@
 /** Recognizes the currency in an amount or in a number format. */
 import { groupBy } from '../group-by.ts';
 
-const SYMBOLS: ReadonlyMap<string, string> = new Map([
-  ['€', 'EUR'],
-  ['£', 'GBP'],
-  ['$', 'USD'],
-  ['¥', 'JPY'],
+/** The currencies whose columns accept a symbol. The first is the symbol's default meaning. */
+const SYMBOLS: ReadonlyMap<string, readonly string[]> = new Map([
+  ['€', ['EUR']],
+  ['£', ['GBP']],
+  ['$', ['USD', 'AUD', 'CAD', 'HKD', 'MXN', 'NZD', 'SGD']],
+  ['¥', ['JPY', 'CNY']],
 ]);
 /** The regions in which a symbol means another currency. */
 const REGIONAL: ReadonlyMap<string, string> = new Map([
@@ -50,7 +51,7 @@ export function signIn(text: string): string | undefined {
 export function currencyOf(sign: string): string | undefined {
   if (CODES.has(sign)) return sign;
   const { region = '' } = new Intl.Locale(new Intl.NumberFormat().resolvedOptions().locale);
-  return REGIONAL.get(sign + region) ?? SYMBOLS.get(sign);
+  return REGIONAL.get(sign + region) ?? SYMBOLS.get(sign)?.[0];
 }
 
 /** @param locale A hexadecimal locale id, or a region. An ISO 4217 code begins with its region. */
@@ -82,7 +83,7 @@ export function possibleCurrencies(sign: string): readonly string[] {
 }
 
 export function isSignOf(sign: string, currency: string): boolean {
-  return sign === currency || SYMBOLS.get(sign) === currency || LOCALE_IDS.get(sign)?.[currency] !== undefined;
+  return sign === currency || SYMBOLS.get(sign)?.includes(currency) === true;
 }
 
 /** The symbol that `currencyOf` reads as this currency, if there is one. */

@@ -468,11 +468,11 @@ test("a formula reads a linked table's former choice as the current one", async 
   }
 });
 
-test('$ fits a column of any currency that is written with it', async () => {
+test('$ fits a column of HKD, but not TWD or EUR', async () => {
   await declare(
     'dollars',
     ['HKD', 'TWD', 'EUR'].map((currency) => ({ field: currency, kind: 'money', currency })),
   );
   await take('dollars', 'key,HKD,TWD,EUR\nsaw,$5,$6,$7\n');
-  assert.deepEqual(await recordOf('dollars', 'saw'), { HKD: 5, TWD: 6, EUR: '$7' });
+  assert.deepEqual(await recordOf('dollars', 'saw'), { HKD: 5, TWD: '$6', EUR: '$7' });
 });

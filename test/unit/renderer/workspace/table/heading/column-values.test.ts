@@ -80,7 +80,7 @@ test('empty values fit, and records in conflict are counted but not changed', ()
 });
 
 test('the dialog reads $ as an import does', (t) => {
-  assert.deepEqual(converted(['$5', '£5'], { kind: 'money', currency: 'TWD' }), [5, '£5']);
+  assert.deepEqual(converted(['$5', '£5'], { kind: 'money', currency: 'HKD' }), [5, '£5']);
   const canadian = new Intl.NumberFormat('en-CA').resolvedOptions();
   t.mock.method(Intl.NumberFormat.prototype, 'resolvedOptions', () => canadian);
   assert.equal(currencyIn(['$5']), 'CAD');
