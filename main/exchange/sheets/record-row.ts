@@ -16,6 +16,7 @@ import { hasRepeatedNames, parseSource, type SourceNode, type SourceObject } fro
 import { ApiError } from '../../contract/api-error.ts';
 import { booleanOf } from '../../shared/fields/spellings.ts';
 import { isEmpty, cellToText, type Cell } from '../../shared/fields/cell.ts';
+import { isGeneralNumber } from '../../shared/fields/column-types.ts';
 import { currentChoice } from '../../shared/columns/choices.ts';
 import {
   BARE_NUMBER,
@@ -361,7 +362,7 @@ function numberLike(stored: number, cell: string, column: Column): string {
         : t.phrase('ambiguousNumber', { ...values, first: String(amount.value), second: String(other.value) });
     throw new ApiError('BAD_REQUEST', message);
   }
-  const digits = column.spec?.kind === 'number' ? text.replace(/%$/, '') : text;
+  const digits = isGeneralNumber(column.spec?.kind) ? text.replace(/%$/, '') : text;
   if (amount?.isExact !== true || (column.isStrict === true && !BARE_NUMBER.test(digits))) return jsonOf(cell, column);
   return withDecimals(amount.value, spelledDecimals(text, column));
 }

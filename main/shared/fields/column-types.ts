@@ -51,6 +51,9 @@ export const mayBeNumeric = (name: DeclaredKind): boolean => isNumeric(name) || 
 export const hasUnit = (name: DeclaredKind): boolean => declaredKind(name).acceptsUnit !== undefined;
 /** A number without a unit may be a stock or an interval. */
 export const isPlainNumber = (name: DeclaredKind): boolean => isNumeric(name) && !hasUnit(name);
+/** A number that has no unit and is not a count. */
+export const isGeneralNumber = (name: DeclaredKind | undefined): boolean =>
+  name !== undefined && isPlainNumber(name) && declaredKind(name).combination !== 'sum';
 /** Whether the stored value is one that people type and read. */
 export const isTypable = (name: string | undefined): boolean => name !== 'formula' && !hasTrait(name, 'reference');
 

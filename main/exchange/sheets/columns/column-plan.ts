@@ -18,7 +18,7 @@ import { t } from '../../../shared/formula/messages.ts';
 import { columnsOfHeadings } from '../../../shared/meaning/columns.ts';
 import { kindOfTexts } from '../../../shared/meaning/values.ts';
 import { cellToText, isEmpty, type Cell } from '../../../shared/fields/cell.ts';
-import { isNumeric, isPlainNumber, baseOf } from '../../../shared/fields/column-types.ts';
+import { isGeneralNumber, isNumeric, isPlainNumber, baseOf } from '../../../shared/fields/column-types.ts';
 import { parseDateToIso, withoutTime } from '../../../shared/fields/spellings.ts';
 import type { KeyedTable } from '../row-keys.ts';
 import { isFormulaError, type AmountFormat, type TableRow } from '../sheet.ts';
@@ -335,7 +335,7 @@ function fitsKind({ column, cells, staysText }: Source, spec: ColumnSpec): boole
   if (cells.length === 0 || column.kind === readingKind(spec.kind)) return true;
   // `checked` is also an ordinary remark or state.
   if (readingKind(spec.kind) === 'text') return cells.every((cell) => /checked/i.test(cellToText(cell)));
-  if (staysText || spec.kind !== 'number' || spec.decimals === undefined) return false;
+  if (staysText || !isGeneralNumber(spec.kind) || spec.decimals === undefined) return false;
   const mark = column.decimalMark ?? decimalMarkBy(spec, cells);
   return cells.every((cell) => isExactNumber(cellToText(cell).trim(), mark, spec));
 }

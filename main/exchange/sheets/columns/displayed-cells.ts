@@ -17,7 +17,7 @@ import { type NumberDisplay, withDecimals } from '../sheet.ts';
 import type { Column } from '../table.ts';
 import type { PlanOptions } from './column-plan.ts';
 import { columnWarning } from './column-warnings.ts';
-import { compareUnits, type Unit, type UnitMatch, unitOf, unitOfCurrency } from './units.ts';
+import { compareUnits, type Unit, type UnitMatch, unitOf, unitOfColumn } from './units.ts';
 
 interface Displayed {
   /** The index into the table's rows. */
@@ -92,7 +92,8 @@ function inspectColumn(
   // A link cell names a key.
   const holdsAmounts = isNumeric(kind) || (baseOf(kind) === 'text' && kind !== 'link');
   if (spec?.deleted === true || !holdsAmounts) return undefined;
-  if (kind === 'money' && spec?.currency !== undefined) return findForeign(cells, unitOfCurrency(spec.currency));
+  const unit = kind && unitOfColumn({ field: '', label: '', ...spec, kind });
+  if (unit !== undefined) return findForeign(cells, unit);
   const finding = findMixed(cells);
   return finding && isNumeric(kind) ? { ...finding, texts: [] } : finding;
 }

@@ -5,6 +5,8 @@
  *     doubtful     Fr. and CHF   ¥ of China and JPY   pcs and Stk
  *     different    ¥ and EUR     kg and EUR         kg and g
  */
+import type { ColumnSpec } from '../../../contract/index.ts';
+import { declaredKind } from '../../../shared/fields/column-types.ts';
 import { possibleCurrencies } from '../../../shared/fields/currencies.ts';
 import type { UnitFormat } from '../sheet.ts';
 
@@ -46,8 +48,11 @@ export function unitOf({ before, after, currency, thousands = 0 }: UnitFormat): 
   };
 }
 
-export function unitOfCurrency(currency: string): Unit {
-  return { name: currency, candidates: [currency], currency };
+/** The column's currency or the percent sign, if its kind accepts that unit. Both are compared as currencies. */
+export function unitOfColumn(spec: ColumnSpec): Unit | undefined {
+  const { acceptsUnit } = declaredKind(spec.kind);
+  const name = [spec.currency, '%'].find((unit) => unit !== undefined && acceptsUnit?.(unit, spec) === true);
+  return name === undefined ? undefined : { name, candidates: [name], currency: name };
 }
 
 export function compareUnits(one: Unit, other: Unit): UnitMatch {
