@@ -7,7 +7,7 @@ import { everyKey, requireCompleteListing } from '../../base/engine/every-key.ts
 import { setUp } from '../../base/engine/internal-buckets.ts';
 import { KEY_BYTES_MAX } from '../../../p2p/bounds.ts';
 import { toKey } from '../../base/formats/names.ts';
-import { isNewBucket } from '../columns/contents.ts';
+import { findNewBuckets } from '../columns/contents.ts';
 import type { FolderMoves } from '../folder-moves/folder-moves.ts';
 import { copyProperties, type PropertyPorts } from '../folder-properties/properties.ts';
 import type { Links } from '../links/links.ts';
@@ -78,8 +78,10 @@ export async function prepareBuckets(
   const configured = new Set(engine.bucketsWithSettings().map(({ bucket }) => bucket));
   await setUp(engine, MOVES_BUCKET);
   const unset = items.filter(({ from, to }) => configured.has(from.bucket) && !configured.has(to.bucket));
-  for (const [bucket, source] of new Map(unset.map(({ from, to }) => [to.bucket, from.bucket])))
-    if (await isNewBucket(engine, bucket)) await copyProperties(ports, source, bucket, 'move');
+  const sources = new Map(unset.map(({ from, to }) => [to.bucket, from.bucket]));
+  const newBuckets = await findNewBuckets(engine, [...sources.keys()]);
+  for (const [bucket, source] of sources)
+    if (newBuckets.has(bucket)) await copyProperties(ports, source, bucket, 'move');
   for (const bucket of emptyTargets) {
     const from = items.find((item) => item.from.key === '' && item.to.bucket === bucket)?.from.bucket;
     if (from === undefined) continue;

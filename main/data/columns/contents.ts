@@ -9,9 +9,19 @@ import { parseSource } from '../../shared/merge/json-source.ts';
 
 /** Whether the bucket has neither keys nor settings. Keys that offline devices have reported count too. */
 export async function isNewBucket(engine: KeyEngine, bucket: string): Promise<boolean> {
+  return (await findNewBuckets(engine, [bucket])).has(bucket);
+}
+
+/** `isNewBucket` for several buckets, with at most one listing. */
+export async function findNewBuckets(engine: KeyEngine, names: readonly string[]): Promise<ReadonlySet<string>> {
+  const found = new Set<string>();
+  if (names.length === 0) return found;
   const { buckets, configured, partial } = expect(await engine.execute({ kind: 'buckets' }), 'buckets');
-  if (buckets.includes(bucket) || configured.some((one) => one.bucket === bucket)) return false;
-  return partial.length === 0 || (await engine.hasReportedKeys?.(bucket)) !== true;
+  for (const bucket of names) {
+    if (buckets.includes(bucket) || configured.some((one) => one.bucket === bucket)) continue;
+    if (partial.length === 0 || (await engine.hasReportedKeys?.(bucket)) !== true) found.add(bucket);
+  }
+  return found;
 }
 
 /** False also if only offline devices can tell. */
