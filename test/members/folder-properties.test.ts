@@ -110,6 +110,22 @@ test('a folder that is renamed during a team’s backup keeps its properties', T
   assert.deepEqual(await propertiesOf(await restore(team, 'other', lines, start), 'renamed'), RENAMED);
 });
 
+test('a backup warns if a renamed folder’s quota is unreachable', TIMEOUT, async (t) => {
+  const { team, ada } = await formTeam(t, ['ada'], { partitions: 8 });
+  await createFolder(ada, 'stock');
+  await setProperties(ada, 'stock');
+  const engine = { ...ada.member.dispatch.engine() };
+  const onStale = t.mock.fn();
+  const lines = exportLines(engine, undefined, { onStale });
+  let start = '';
+  while (!start.includes('{"bucket":"stock","settings"')) start += (await team.run(lines.next())).value!.text;
+  await rename(ada, 'stock', 'renamed');
+  assert.equal(onStale.mock.callCount(), 0);
+  t.mock.method(engine, 'ownersOf', () => []);
+  await team.run(Readable.from(lines).toArray());
+  assert.equal(onStale.mock.callCount(), 1);
+});
+
 // @tier ci
 test('a move gives no settings to a bucket whose keys are on offline devices', TIMEOUT, async (t) => {
   const { team, ada } = await formTeam(t, ['ada', 'ben', 'cleo', 'dan'], { partitions: 8 });

@@ -63,7 +63,10 @@ export interface ExportChoice {
   readonly isReachable?: boolean;
   /** Appends the changes that this device has kept since its demotion. */
   readonly kept?: KeptSource;
-  /** Called before the first line if newer writes may be missing, with the devices that may have them. */
+  /**
+   * Called before the first line if newer writes may be missing, with the devices that may have them. Called later if
+   * the properties of a bucket that appears during the export are unreachable.
+   */
   readonly onStale?: (missed: { readonly away?: readonly string[] }) => void;
   /** Called with each page of keys. Further devices may go offline during the export. */
   readonly onPage?: (page: ListOutcome) => void;
@@ -175,6 +178,7 @@ async function* bucketLines(
     if (!begun.has(bucket)) {
       const own = engine.bucketsWithSettings().find((one) => one.bucket === bucket)?.settings;
       const late = await readProperties(engine, { names: [bucket], settings, isTeam: false });
+      if (!late.isComplete && !isTold) reading.onStale?.({});
       const lines = firstLines(bucket, own, late.properties.get(bucket));
       yield* withSchema(engine, bucket, engine.bucketSettings(COLUMNS_BUCKET), lines);
     }
@@ -240,7 +244,7 @@ async function* withSchema(
     yield { text: appendLineField(settingsLine(bucket, DEFAULT_SETTINGS), field), kind: 'settings' };
 }
 
-interface Reading extends Pick<ExportChoice, 'partLine' | 'keyLine' | 'onPage'> {
+interface Reading extends Pick<ExportChoice, 'partLine' | 'keyLine' | 'onPage' | 'onStale'> {
   readonly acceptsStale: boolean;
   /** True if the export continues without partitions and files of which no copy is reachable. */
   readonly acceptsGaps: boolean;
@@ -260,7 +264,7 @@ interface Exported {
 async function prepareExportReading(
   engine: Engine,
   { names, settings, unasked, isMaybeStale }: Exported,
-  { isReachable = false, onStale, ...lines }: ExportChoice,
+  { isReachable = false, ...callbacks }: ExportChoice,
 ): Promise<Reading> {
   // File parts may be unreachable even if all records are reachable.
   const looked = names
@@ -280,8 +284,8 @@ async function prepareExportReading(
     for (const page of pages) requireEveryPartition(page);
   }
   const isTold = acceptsStale || away.field.away !== undefined;
-  if (isTold) onStale?.(away.field);
-  return { acceptsStale, acceptsGaps, isTold, ...lines };
+  if (isTold) callbacks.onStale?.(away.field);
+  return { acceptsStale, acceptsGaps, isTold, ...callbacks };
 }
 
 function requireEveryPartition({ partial, isFromOldCopy, away }: ListOutcome): void {

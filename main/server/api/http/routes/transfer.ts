@@ -110,7 +110,9 @@ export function transferRoutes(dispatch: Dispatch, watchers: Watchers, inTurn: L
           const lines = exportLines(dispatch.engine(), only, {
             isReachable,
             kept: dispatch.session().kept,
-            onStale: (missed) => markStale(response, missed),
+            onStale: (missed) => {
+              if (!response.headersSent) markStale(response, missed);
+            },
           });
           await sendLines(exchange, lines, isReachable);
         }),
