@@ -66,10 +66,13 @@ async function storeHere(team: FileTeam, unreplicated: UnreplicatedFiles | undef
     });
 }
 
+const onlineParts = (team: FileTeam): readonly string[] =>
+  [...new Set(team.online.flatMap((name) => team.partsAt(name)))].toSorted();
+
 /** Backup lines for a file: its parts, then its manifest under a new key. */
 async function backupOf(team: FileTeam, { value, contentType }: EncodedManifest): Promise<readonly Buffer[]> {
   const lines: object[] = [];
-  for (const key of team.partsAt('a')) {
+  for (const key of onlineParts(team)) {
     const outcome = await team.engine.execute({ kind: 'get', bucket: PARTS_BUCKET, key });
     assert.ok(outcome.kind === 'read');
     const siblings = outcome.siblings.map((one) => ({
@@ -459,15 +462,20 @@ test('an upload of unknown size stops when the disk is full', async () => {
 });
 
 test('a file imported offline survives when other devices free its parts', async () => {
-  const team = await new FileTeam().start('a', 'b', 'c');
+  const team = await new FileTeam().start('a', 'b', 'c', 'd');
   const files = filesOf(team);
   const record = await store(files, 'ab');
+  // A claim replaces the previous one only on devices that have the settings of the parts bucket.
+  await team.until(() =>
+    team.online.every((name) => team.device(name).engine.bucketSettings(PARTS_BUCKET).resolution === 'lww'),
+  );
   const first = manifestOf(record);
   const backup = await backupOf(team, record);
   await new Claims(files.parts).claim(first.id, NAME, 'kept');
   await sweep(team, files, team.engine);
 
-  await team.only('c');
+  // The sweep on a and b needs two of the key's three owners, so the import on c and d needs `fallback`.
+  await team.only('c', 'd');
   const bringBack = async (): Promise<Manifest> => {
     const report = await importLines(team.engine, Readable.from(backup), {
       dryRun: false,
@@ -482,17 +490,21 @@ test('a file imported offline survives when other devices free its parts', async
   assert.deepEqual(await bringBack(), returned, 'the same backup must restore the same file');
   await team.only('a', 'b');
   await sweep(team, files, team.engine);
-  assert.deepEqual(team.partsAt('a'), [], 'the parts must be freed once every device has been online');
-  await team.only('a', 'b', 'c');
-  await team.device('c').engine.execute({ kind: 'repair' });
+  assert.deepEqual(onlineParts(team), [], 'the parts must be freed once every device has been online');
+  await team.only('a', 'b', 'c', 'd');
+  await team.until(() =>
+    returned.parts.every(({ key }) =>
+      team.engine.ownersOf(PARTS_BUCKET, key).every((owner) => team.partsAt(owner).includes(key)),
+    ),
+  );
   assert.ok((await buffer(files.read(returned))).equals(bodyOf('ab')));
   await sweep(team, files, team.engine);
   assert.deepEqual(await new Claims(files.parts).owners(first.id), [], 'no claim on the old id may remain');
   const rehearsed = await importLines(team.engine, Readable.from(backup), { dryRun: true });
   assert.deepEqual([rehearsed.written, rehearsed.present], [0, 1]);
-  const parts = team.partsAt('a');
+  const parts = onlineParts(team);
   assert.deepEqual(await bringBack(), returned, 'a later import must not create a second version');
-  assert.deepEqual(team.partsAt('a'), parts);
+  assert.deepEqual(onlineParts(team), parts);
 });
 
 test('a device alone imports a file, and notes that others lack it', async () => {

@@ -18,7 +18,10 @@ async function holding(now: readonly (string | undefined)[], before: readonly st
   for (const texts of [before, now]) await replaceKey(engine, name, texts, 'text/plain');
   const { context } = expect(await engine.execute({ kind: 'export', ...name }), 'exported');
   const puts: Put[] = [];
-  team.before = (command) => void (command.kind === 'put' && puts.push(command));
+  team.before = (command): undefined => {
+    if (command.kind === 'put') puts.push(command);
+    else assert.match(command.kind, /^(?:export|history)$/);
+  };
   return { engine, puts, context };
 }
 
