@@ -1,0 +1,144 @@
+/** The grid and the form write through one writer, here to a real member. */
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { test } from 'node:test';
+import { CallError } from '../../../../../../renderer/client/client.ts';
+import { soon } from '../../../../../cluster/harness/member-harness.ts';
+import { createParts, items, member, openWindow, STOCK } from './real-window.ts';
+
+const stopped = (): Promise<never> => Promise.reject(new CallError('ENGINE_UNREACHABLE', 'Stopped.'));
+
+/** A teammate renames Bolt to Screw, and adds another Bolt. */
+async function reuseKey(bucket: string): Promise<void> {
+  const move = { from: { bucket, key: 'Bolt' }, to: { bucket, key: 'Screw' } };
+  await member.call('awaitJob', { id: (await member.call('startMove', { items: [move] })).id });
+  const { context } = await member.call('get', move.from);
+  const value = '{"place":"New","stock":100}';
+  await member.call('put', { ...move.from, value, encoding: 'utf8', contentType: 'application/json', context });
+}
+
+for (const place of ['grid', 'form'])
+  test(`undoing a count in the ${place} follows a moved row whose key was reused`, async (context) => {
+    const stored = await createParts(place);
+    const { undo, openGrid, openForm } = openWindow(context, place);
+    if (place === 'grid') await (await openGrid()).type(0, 2, '-2.5');
+    else await (await openForm()).counts.add(STOCK, '-2.5');
+    await reuseKey(place);
+    await undo.undoLast();
+    assert.deepEqual(await stored(), ['Bolt New 100', 'Screw B12 10']);
+    await undo.redoLast();
+    assert.deepEqual(await stored(), ['Bolt New 100', 'Screw B12 7.5']);
+  });
+
+test('the draft of an undone count follows its row too', async (context) => {
+  const stored = await createParts('undone');
+  const { undo, link, close, openGrid } = openWindow(context, 'undone');
+  await (await openGrid()).type(0, 2, '-1');
+  link.write = stopped;
+  await undo.undoLast();
+  close();
+  await reuseKey('undone');
+  const { editing } = await openWindow(context, 'undone').openGrid();
+  await editing.written();
+  assert.deepEqual(await stored(), ['Bolt New 100', 'Screw B12 10']);
+});
+
+test('a failed undo in the grid can be tried again, and counts once', async (context) => {
+  const stored = await createParts('again');
+  const { undo, link, toasts, openGrid } = openWindow(context, 'again');
+  const { editing, type } = await openGrid();
+  for (const [column, text] of [
+    [1, 'Attic'],
+    [2, '-1'],
+  ] as const) {
+    await type(0, column, text);
+    link.write = (send) => send().then(stopped);
+    await undo.undoLast();
+    link.write = (send) => send();
+    toasts.at(-1)?.onClick?.();
+    await editing.written();
+    assert.deepEqual([await stored(), editing.failed], [['Bolt B12 10'], 0]);
+  }
+});
+
+test("the form's unsaved movement outlives its window", async (context) => {
+  const stored = await createParts('closed');
+  const { link, calls, openForm } = openWindow(context, 'closed');
+  const { entry, counts } = await openForm();
+  link.write = () => new Promise(() => undefined);
+  void counts.add(STOCK, '-1');
+  await soon(async () => assert.ok(calls.includes('patch')));
+  entry.flush();
+  await (await openWindow(context, 'closed').openGrid()).editing.written();
+  assert.deepEqual(await stored(), ['Bolt B12 9']);
+});
+
+test('a stocktaking in the form replaces a movement that failed', async (context) => {
+  const stored = await createParts('replaced');
+  const { link, calls, openForm } = openWindow(context, 'replaced');
+  const { entry, counts } = await openForm();
+  link.write = stopped;
+  const adding = counts.add(STOCK, '-1');
+  await soon(async () => assert.ok(calls.includes('patch')));
+  link.write = (send) => send();
+  entry.edit(entry.text.replace('10', '50'), 'stock', false);
+  await Promise.all([entry.settle(), adding]);
+  assert.deepEqual(await stored(), ['Bolt B12 50']);
+});
+
+test('a stocktaking in the grid follows a movement that is still being saved', async (context) => {
+  const stored = await createParts('follows');
+  const { type } = await openWindow(context, 'follows').openGrid();
+  await member.call('patch', { bucket: 'follows', key: 'Bolt', fields: [], add: [{ field: 'stock', amount: '5' }] });
+  await Promise.all([type(0, 2, '-1'), type(0, 2, '50')]);
+  assert.deepEqual(await stored(), ['Bolt B12 50']);
+});
+
+test('a movement is refused after an unsaved stocktaking, but not after other unsaved edits', async (context) => {
+  const stored = await createParts('refused');
+  const { undo, openForm } = openWindow(context, 'refused');
+  const { entry, counts } = await openForm();
+  entry.invalidReason = 'Another field is invalid.';
+  entry.edit(entry.text.replace('B12', 'Attic'), 'place', false);
+  assert.equal(await counts.add(STOCK, '-1'), true);
+  entry.edit(entry.text.replace('9', '20'), 'stock', false);
+  const { last } = undo;
+  assert.equal(await counts.add(STOCK, '-1'), false);
+  assert.equal(undo.last, last);
+  assert.deepEqual(await stored(), ['Bolt B12 9']);
+});
+
+test('quick movements follow a stocktaking and count once each, and an undo waits for them', async (context) => {
+  const stored = await createParts('quick');
+  const { undo, link, calls, openForm } = openWindow(context, 'quick');
+  const { entry, counts } = await openForm();
+  link.write = (send) => (calls.indexOf('patch') === calls.length - 1 ? send().then(stopped) : send());
+  entry.edit(entry.text.replace('B12', 'Attic'), 'place', false);
+  void entry.save();
+  entry.edit(entry.text.replace('10', '50'), 'stock', false);
+  await Promise.all([...['-1', '-2', '-4'].map((amount) => counts.add(STOCK, amount)), undo.undoLast()]);
+  assert.deepEqual(await stored(), ['Bolt Attic 47']);
+});
+
+test('editing a cell or a count is one request', async (context) => {
+  await createParts('requests');
+  const { calls, link, openGrid } = openWindow(context, 'requests');
+  const { type } = await openGrid();
+  link.write = async () => ({ applied: ['place', 'stock'], text: '{"place":"Attic","stock":11}', context: 'c' });
+  calls.length = 0;
+  await type(0, 1, 'Attic');
+  await type(0, 2, '+1');
+  assert.deepEqual(calls, ['patch', 'patch']);
+});
+
+test('the drafts of grid and form that 0.7 stored still open', async (context) => {
+  const stored = await createParts('parts', ['Bolt', 'Nut', 'Pin', 'Rod']);
+  const fixture = readFileSync(new URL('../../../../../fixtures/row-drafts-b900e349.json', import.meta.url), 'utf8');
+  for (const [item, draft] of Object.entries(JSON.parse(fixture) as Record<string, string>)) items.set(item, draft);
+  const { openGrid, openForm } = openWindow(context, 'parts');
+  await (await openGrid()).editing.written();
+  const { entry } = await openForm('Rod');
+  assert.equal(entry.draftRestored, true);
+  await entry.save();
+  assert.deepEqual(await stored(), ['Bolt Attic 7', 'Nut Shed 15', 'Pin Shed 10', 'Rod Cellar 10']);
+});
