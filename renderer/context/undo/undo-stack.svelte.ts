@@ -25,13 +25,18 @@ export interface UndoStep {
   readonly isFinal?: true;
   /** The id of the member's job that made the change. */
   readonly job?: string | undefined;
-  /** The editor that the step keeps in memory. It orders its own undos, so they do not wait for each other. */
+  /** The editor that the step keeps in memory. */
   readonly editor?: object;
+  /** The undo joins its records' queues at once, so such steps of one editor do not wait for each other. */
+  readonly isQueued?: boolean;
 }
+
+/** Receives the result of an undo instead of a toast. */
+type Report = (notice: Notice | null) => void;
 
 /** A toast of a successful undo or redo replaces the previous one. */
 const TOPIC = 'undo';
-export const UNDO_STEPS_MAX = 500;
+const UNDO_STEPS_MAX = 500;
 /** A table's editor holds all its rows. */
 const EDITORS_MAX = 8;
 
@@ -139,20 +144,20 @@ export class UndoStack {
   }
 
   /** Undoes a step at any position, unless it was undone already. */
-  async undo(step: UndoStep): Promise<void> {
+  async undo(step: UndoStep, report?: Report): Promise<void> {
     if (!this.#steps.includes(step)) return;
     this.#steps = this.#steps.filter((one) => one !== step);
-    await this.run(step);
+    await this.run(step, report);
   }
 
   /** Reverts a step that is not on the stack, after the undos that were requested earlier. */
-  async run(step: UndoStep): Promise<void> {
+  async run(step: UndoStep, report?: Report): Promise<void> {
     if (this.#running.has(step)) return;
     const earlier = [...this.#running, ...this.#redoing];
-    const mustWait = earlier.some(([{ editor }]) => editor === undefined || editor !== step.editor);
+    const mustWait = earlier.some(([other]) => !other.isQueued || !step.isQueued || other.editor !== step.editor);
     const running = mustWait
-      ? Promise.all(earlier.map(([, ended]) => ended)).then(() => this.#revert(step))
-      : this.#revert(step);
+      ? Promise.all(earlier.map(([, ended]) => ended)).then(() => this.#revert(step, report))
+      : this.#revert(step, report);
     this.#running.set(step, running);
     await running;
     this.#running.delete(step);
@@ -163,13 +168,14 @@ export class UndoStack {
     this.#undone = [...this.#undone.filter((one) => one !== step), step];
   }
 
-  async redoLast(): Promise<void> {
-    // An undo that waits for its turn has not offered its redo yet.
-    while (this.#pending.length > 0) await Promise.allSettled(this.#pending);
-    await this.#redo(this.#undone.at(-1));
+  redoLast(): Promise<void> {
+    return this.#redo();
   }
 
-  async #redo(step: UndoStep | undefined): Promise<void> {
+  async #redo(chosen?: UndoStep): Promise<void> {
+    // An undo that waits for its turn has not offered its redo yet.
+    while (this.#pending.length > 0) await Promise.allSettled(this.#pending);
+    const step = chosen ?? this.#undone.at(-1);
     if (step?.redo === undefined || !this.#undone.includes(step)) return this.#notify('info', t('nothingToRedo'));
     let onEnd = (): void => undefined;
     this.#redoing.set(step, new Promise((resolve) => (onEnd = resolve)));
@@ -191,11 +197,12 @@ export class UndoStack {
     this.#steps = [];
   }
 
-  async #revert(step: UndoStep): Promise<void> {
+  async #revert(step: UndoStep, report?: Report): Promise<void> {
     if (!isLive(step)) return;
     const { label } = step;
     try {
       const notice = await step.undo();
+      if (report !== undefined) return report(notice ?? null);
       const redo = this.#undone.includes(step) ? { label: t('redo'), onClick: () => void this.#redo(step) } : undefined;
       if (notice && notice.tone !== 'success') this.#notify(notice.tone, notice.text);
       else this.#notify('success', t('undone', { label }), redo, TOPIC);

@@ -143,7 +143,7 @@
   /** One line per unsaved cell: the record, the column, and the new value or the addition. */
   function unsavedCells(): string {
     return writeBlock(
-      editing.unsavedChanges(true).map(({ seen, column, written = '', addition }) => {
+      editing.unsavedChanges.map(({ seen, column, written = '', addition }) => {
         const value = written.startsWith('"') ? String(JSON.parse(written)) : written;
         const added = addition && `${addition.amount > 0 ? '+' : ''}${addition.amount}`;
         return [seen.key, table.schema.column(column)?.label ?? column, added ?? value];
@@ -220,7 +220,7 @@
     {/await}
   {:else if editing.failed > 0}
     <Banner tone="danger" testid="table-unsaved">
-      {t('unsaved', { count: editing.failed, reason: editing.unsaved[0]?.error ?? '' })}
+      {t('unsaved', { count: editing.failed, reason: editing.error })}
       {#snippet actions()}<Button onclick={() => editing.retry()}>{t('saveAgain')}</Button>{/snippet}
     </Banner>
   {/if}

@@ -18,7 +18,7 @@ import { NAME_COLUMN, type TableRow } from '../../../main/shared/table/rows.ts';
 import type { App } from '../../context/app.svelte.ts';
 import type { StepNotice } from './saving/cell-editing.svelte.ts';
 import type { Deletion } from '../history/deletion/deletion.svelte.ts';
-import { RECORDS_AT_ONCE } from './saving/cell-writes.ts';
+import { RECORDS_AT_ONCE } from '../editor/saving/row-writer.svelte.ts';
 import { addRecords, CreatedRecords, planRecords, type NewRecordPorts } from './saving/new-record.ts';
 import { notify } from '../../ui/feedback/notices.ts';
 import { readNewRow } from '../../client/reading.ts';

@@ -12,7 +12,7 @@ import type { EntryContext } from './entry-context.ts';
 import type { EntryCopies } from './entry-copies.svelte.ts';
 import type { EntryDraft } from '../drafts/entry-draft.svelte.ts';
 import type { EntrySaving } from '../saving/entry-saving.svelte.ts';
-import { openRowsOf } from '../saving/open-rows.ts';
+import { rowWriterOf } from '../saving/open-rows.ts';
 import { t } from '../messages.ts';
 import type { MoveFollower } from '../remote/move-follower.ts';
 import type { RemoteChanges } from '../remote/remote-changes.ts';
@@ -78,9 +78,7 @@ export class EntryOpening {
     const { app, name, previous } = this.#context;
     const { bucket, key } = name();
     // The read must include the running saves of tables and of the closed entry, which a prefetched read may lack.
-    const saves = openRowsOf(app)
-      .tablesOf(bucket)
-      .flatMap((table) => table.written(key) ?? []);
+    const saves = rowWriterOf(app, bucket).attemptsOf(key);
     if (previous !== undefined) saves.push(Promise.resolve(previous.saving.lastSave));
     if (saves.length > 0) await Promise.all(saves);
     const reader = saves.length === 0 ? app.readAhead.reader(app.client, name(), performance.now()) : app.client;

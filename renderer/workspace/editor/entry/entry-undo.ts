@@ -19,13 +19,13 @@ import type { EntryContext } from './entry-context.ts';
 import { t } from '../messages.ts';
 import { titleFieldOf } from '../page/title-field.ts';
 import { fieldPatches, keepsDisputed } from '../saving/field-values.ts';
-import { IdempotentWriter } from '../saving/saving.svelte.ts';
+import { IdempotentWriter } from '../saving/saving.ts';
 import { splitBom } from '../drafts/was-saved.ts';
 
 interface UndoContext extends EntryContext {
   readonly closedEntries: Pick<ClosedEntries, 'names'>;
   readonly isReadOnly: () => boolean;
-  readonly onEdit: () => void;
+  readonly onEdit: (before: string) => void;
   readonly settle: () => Promise<boolean>;
 }
 
@@ -65,10 +65,11 @@ export class EntryUndo {
     const { app, text, isReadOnly, onEdit, settle } = this.#context;
     const step = app.undo.ready(direction);
     const id = step && this.#ids.get(step);
+    const before = text.text;
     const at =
       id === undefined || isReadOnly() || !this.#isAllowed(direction, id) ? undefined : text.body[direction](id);
     if (step === undefined || at === undefined) return undefined;
-    onEdit();
+    onEdit(before);
     app.undo.markApplied(step, direction, text.body.nextId(direction) === id);
     const following = app.undo.ready(direction);
     // A step of another editor may change the same record, and must find this result stored.
@@ -119,8 +120,9 @@ export class EntryUndo {
     if (isClosed()) return this.#applyToStored(direction, id, edited);
     const isOutdated = text.remoteVersion !== null && !text.dirty;
     if (isReadOnly() || isOutdated || !this.#isAllowed(direction, id)) return false;
+    const before = text.text;
     if (!applyWhole(text.body, direction, id)) return false;
-    onEdit();
+    onEdit(before);
     await settle();
     return true;
   }

@@ -1,4 +1,5 @@
 /** Saves an open key, automatically or on request, and retries until the save succeeds. */
+import { untrack } from 'svelte';
 import type { WriteResult } from '../../../../main/contract/index.ts';
 import { jsonErrorOf, languageOf } from '../../../../main/shared/content-type.ts';
 import { displayMessageOf } from '../../../client/client.ts';
@@ -9,10 +10,12 @@ import { holdsNotes } from '../entry/editable-siblings.ts';
 import type { EntryContext } from '../entry/entry-context.ts';
 import type { Collaborators, KeyText, TypedText } from '../entry/key-text.svelte.ts';
 import { fieldPatches } from './field-values.ts';
-import { IdempotentWriter, SaveQueue } from './saving.svelte.ts';
+import { IdempotentWriter } from './saving.ts';
 
 interface SavingContext extends EntryContext {
   readonly collaborators: () => Collaborators | null;
+  /** Runs a write in the key's queue. */
+  readonly enqueue: <T>(write: () => Promise<T>) => Promise<T>;
   /** Called when a save has succeeded. `result` is absent if it had nothing to write. */
   readonly onWritten: (text: string, result: WriteResult | undefined) => void;
   /** Called when the key has been read back after that write. */
@@ -23,7 +26,7 @@ export class EntrySaving {
   readonly #context: SavingContext;
   readonly #text: Readonly<KeyText>;
   readonly #writer: IdempotentWriter;
-  readonly #queue = new SaveQueue();
+  #writesRunning = $state(0);
   readonly #autosave = new Autosave(() => void this.autosave());
   /** Whether to refresh the key when the running save ends. */
   #isRefreshDue = false;
@@ -47,7 +50,7 @@ export class EntrySaving {
   }
 
   get isRunning(): boolean {
-    return this.#queue.isBusy;
+    return this.#writesRunning > 0;
   }
 
   /** Whether the user must decide about the remote version. Typing in a note is saved beside it without a question. */
@@ -182,13 +185,13 @@ export class EntrySaving {
   /** Saves all edits, including a restored draft. @returns false if that is not possible now. */
   async settle(): Promise<boolean> {
     if (this.isRunning) await this.lastSave;
-    if (this.#isUnsaved && !this.isRunning && this.canAutosave) await this.#start();
+    if (this.#isUnsaved && this.canAutosave) await (this.isRunning ? this.lastSave : this.#start());
     return !this.#isUnsaved;
   }
 
   /** Runs another write of the key in the save queue, after the edits that are ready to be saved. */
   runAfterEdits<T>(write: () => Promise<T>): Promise<T> {
-    const result = this.#queue.run(async () => {
+    const result = this.#enqueue(async () => {
       const isReady = this.needsSave && this.canAutosave && this.unconfirmed === null && !this.#autosave.isSuspended;
       if (isReady && this.#isUnsaved) await this.#write();
       this.#isRefreshDue = true;
@@ -204,13 +207,18 @@ export class EntrySaving {
     if (current === null || read === null || dirty || this.isRunning) return;
     const put = { ...this.#context.name(), ...declaredAs(current, charset), context: read.context };
     try {
-      await this.#queue.run(() => this.#writer.put(put));
+      await this.#enqueue(() => this.#writer.put(put));
       this.#context.app.undo.pushFinal('format');
     } finally {
       // Edits and remote changes had to wait for this write.
       this.scheduleSoon();
       await this.#context.refresh();
     }
+  }
+
+  #enqueue<T>(write: () => Promise<T>): Promise<T> {
+    untrack(() => (this.#writesRunning += 1));
+    return this.#context.enqueue(write).finally(() => (this.#writesRunning -= 1));
   }
 
   #start(): Promise<void> {
@@ -234,7 +242,7 @@ export class EntrySaving {
   }
 
   async #run(): Promise<void> {
-    await this.#queue.run(() => this.#write());
+    await this.#enqueue(() => this.#write());
     await this.#resumeAfterWrite();
   }
 

@@ -1,58 +1,43 @@
-/** The open pages and tables of one window. They share each row's state, so a user's own edits never conflict. */
+/** The writers and pages of a window. They are kept outside `App`, because pages and tables are loaded lazily. */
 import { SvelteSet } from 'svelte/reactivity';
-import type { KeyName, PatchResult } from '../../../../main/contract/index.ts';
 import { isSameKey } from '../../../../main/shared/same-key.ts';
-import type { FieldValues } from './field-values.ts';
-import type { RowTurn } from './row-patches.ts';
+import { newWriteId } from '../../../../main/shared/write-id.ts';
+import { windowStorage } from '../../../client/window-storage.ts';
+import type { App } from '../../../context/app.svelte.ts';
+import { CELLS_FORMAT } from '../../table/saving/cell-drafts.ts';
+import { DraftSlot } from '../drafts/draft-slot.svelte.ts';
+import { cellsPrefix, type DraftStorage } from '../drafts/drafts.ts';
+import type { RowPage } from './row-page.ts';
+import { RowWriter } from './row-writer.svelte.ts';
 
-export interface OpenPage extends KeyName {
-  readonly text: string;
-  /** The fields that differ from the saved record. */
-  readonly unsavedFields: FieldValues;
-  /** Whether the page has closed and has nothing left to save. */
-  readonly isFinished: boolean;
-  settle(): Promise<boolean>;
-  takeTurn(): RowTurn;
+interface OpenRows {
+  readonly pages: Set<RowPage>;
+  readonly writers: Map<string, RowWriter>;
 }
 
-interface OpenTable {
-  readonly bucket: string;
-  /** Settles when the row's queued writes have ended. `undefined` if there are none. */
-  written(key: string): Promise<unknown> | undefined;
-  /** Called when a page has added to a count. */
-  onAdded(key: string, result: PatchResult): void;
+const byWindow = new WeakMap<App, OpenRows>();
+
+export function rowWriterOf(app: App, bucket: string, storage: DraftStorage = windowStorage): RowWriter {
+  const { pages, writers } = openRowsOf(app);
+  const prefix = cellsPrefix(app.status?.team?.teamId ?? '', bucket);
+  let writer = writers.get(prefix);
+  if (writer === undefined) {
+    const drafts = new DraftSlot({ storage, life: app.presence, format: CELLS_FORMAT, prefix, suffix: newWriteId() });
+    writer = new RowWriter(bucket, { moves: app.moves, drafts, pages });
+    writers.set(prefix, writer);
+  }
+  return writer;
 }
 
-export class OpenRows {
-  readonly #pages = new SvelteSet<OpenPage>();
-  readonly #tables = new Set<OpenTable>();
-
-  /** A page stays after it has closed, until its edits are saved or its row is opened again. */
-  addPage(page: OpenPage): void {
-    for (const other of this.#pages) if (other.isFinished || isSameKey(other, page)) this.#pages.delete(other);
-    this.#pages.add(page);
-  }
-
-  /** @returns a function that removes the table. */
-  addTable(table: OpenTable): () => void {
-    this.#tables.add(table);
-    return () => void this.#tables.delete(table);
-  }
-
-  pagesIn(bucket: string): readonly OpenPage[] {
-    return [...this.#pages].filter((page) => page.bucket === bucket && !page.isFinished);
-  }
-
-  tablesOf(bucket: string): readonly OpenTable[] {
-    return [...this.#tables].filter((table) => table.bucket === bucket);
-  }
+/** A page stays after it has closed, until its edits are saved or its row is opened again. */
+export function addPage(app: App, page: RowPage): void {
+  const { pages } = openRowsOf(app);
+  for (const other of pages) if (other.isFinished || isSameKey(other.name, page.name)) pages.delete(other);
+  pages.add(page);
 }
 
-/** Kept outside `App`, because pages and tables are loaded lazily. */
-const byWindow = new WeakMap<object, OpenRows>();
-
-export function openRowsOf(app: object): OpenRows {
-  const rows = byWindow.get(app) ?? new OpenRows();
+function openRowsOf(app: App): OpenRows {
+  const rows = byWindow.get(app) ?? { pages: new SvelteSet(), writers: new Map() };
   byWindow.set(app, rows);
   return rows;
 }

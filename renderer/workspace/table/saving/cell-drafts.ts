@@ -1,4 +1,4 @@
-/** The stored format of a table's unsaved cells. */
+/** The stored format of a folder's unsaved field edits. */
 import { hasStrings, type DraftFormat } from '../../editor/drafts/drafts.ts';
 import { toTableRow } from '../../../../main/shared/table/rows.ts';
 import { rowFieldJson, type Addition, type FieldChange } from './save-field.ts';
@@ -61,5 +61,9 @@ function isDraft(value: unknown): value is CellDraft {
 }
 
 function isAddition(value: unknown): value is Addition {
-  return hasStrings(value, ['writeId'], []) && Number.isFinite(Reflect.get(value, 'amount'));
+  return (
+    hasStrings(value, ['writeId'], []) &&
+    Number.isFinite(Reflect.get(value, 'amount')) &&
+    (!('target' in value) || hasStrings(value.target, ['bucket', 'key', 'context']))
+  );
 }

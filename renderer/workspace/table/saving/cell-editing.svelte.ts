@@ -1,7 +1,4 @@
-/**
- * Edits the active cell or the whole selection of a table, with undo and redo. A cell is saved when the user leaves it.
- * Changes are shown immediately; a change that fails is kept and reported until it is saved.
- */
+/** Edits the active cell or the whole selection of a table. A cell is saved when the user leaves it. */
 import { visibleTitle } from '../../../../main/shared/meaning/rows.ts';
 import { visible, visibleText } from '../../../../main/shared/visible.ts';
 import {
@@ -21,23 +18,22 @@ import { isToggle, withField } from '../../../../main/shared/fields/record.ts';
 import { planChanges, planTyped, filledDown, type Addition, type CellTarget, type Changes } from '../bulk-edit.ts';
 import type { PasteConverter } from '../pasted-values.ts';
 import { NAME_COLUMN, rowFieldValue, type TableRow } from '../../../../main/shared/table/rows.ts';
-import { isCellLocked, rowFieldJson, withContextOf, type FieldChange } from './save-field.ts';
+import { isCellLocked, rowFieldJson, withContextOf, withRowFields, type FieldChange } from './save-field.ts';
 import type { CellSelection } from './cell-selection.svelte.ts';
-import { CellStep } from './cell-step.svelte.ts';
-import { CellWrites, RECORDS_AT_ONCE, type CellPorts } from './cell-writes.ts';
+import { EditStep } from '../../editor/saving/edit-step.ts';
+import type { EditPorts, FieldEdit } from '../../editor/saving/field-edit.svelte.ts';
+import { RECORDS_AT_ONCE, type RowView, type RowWriter } from '../../editor/saving/row-writer.svelte.ts';
 import { JobStep, recordChanges, type JobPlan, type JobPorts } from './job-step.svelte.ts';
-import { CountStep } from './count-step.svelte.ts';
-import type { RecordTable } from '../record-table.svelte.ts';
+import { windowStep, type Step } from './window-step.ts';
+import type { RecordTable, UnsavedCell } from '../record-table.svelte.ts';
 import type { EditedCell } from './table-typing.svelte.ts';
-import type { RecordStep, StepResult } from '../../history/deletion/deleted-records.ts';
+import type { StepResult } from '../../history/deletion/deleted-records.ts';
 import { newWriteId } from '../../../../main/shared/write-id.ts';
-import { UNDO_STEPS_MAX } from '../../../context/undo/undo-stack.svelte.ts';
+import { displayMessageOf } from '../../../client/client.ts';
+import type { UndoStack, UndoStep } from '../../../context/undo/undo-stack.svelte.ts';
 import { t } from './messages.ts';
 
 export type StepNotice = StepResult<Step>;
-
-type StepMessage = 'cellsUndone' | 'cellsRedone';
-export type Step = CellStep | CountStep | RecordStep;
 
 export interface Pasted {
   readonly aims: readonly CellTarget[];
@@ -56,11 +52,10 @@ interface OpenCell {
 
 export type BeginResult = 'editing' | 'elsewhere' | 'in-conflict' | 'computed';
 
-interface EditingPorts extends CellPorts {
+interface EditingPorts extends EditPorts {
   readonly jobs: JobPorts;
-  /** Called when a step is done or redone. */
-  readonly onStep?: (step: Step) => void;
-  readonly onUndone?: (step: Step) => void;
+  readonly writer: RowWriter;
+  readonly undo: UndoStack;
   /** Reports a refused addition, and the cells that a retry skipped because others had changed them. */
   readonly onNotice?: (notice: StepNotice) => void;
 }
@@ -71,27 +66,17 @@ const NAMED_MAX = 5;
 export class CellEditing {
   readonly #table: RecordTable;
   readonly #selection: CellSelection;
-  readonly #writes: CellWrites;
-  readonly #jobPorts: JobPorts;
-  readonly #onStep: EditingPorts['onStep'];
-  readonly #onUndone: EditingPorts['onUndone'];
-  readonly #onNotice: EditingPorts['onNotice'];
+  readonly #writer: RowWriter;
+  readonly #ports: EditingPorts;
+  readonly #view: RowView;
+  readonly #windowSteps = new WeakMap<Step, UndoStep>();
   /** The selection may have moved by the time the edited cell is saved. */
   #cell: OpenCell | undefined;
   /** Resumes the late pick that waits for the open cell's editor to close. */
   #onEditorClosed: (() => void) | undefined;
-  #done = $state.raw<readonly Step[]>([]);
-  /** The redo stack. */
-  #undone = $state.raw<readonly Step[]>([]);
-  /** The running undos and redos of cells. Undoing or redoing whole records waits for them. */
-  #cellUndos: Promise<unknown> = Promise.resolve();
-  /** The running undo or redo of whole records. The next undo or redo waits for it. */
-  #recordUndo: Promise<void> | null = null;
-  /** Running and failed steps. They are tracked separately because the undo stack is bounded. */
-  #pending = $state.raw<readonly (CellStep | CountStep)[]>([]);
   /** The cells of closed pickers whose value is not known yet. A newer edit of a cell removes its entry. */
   #latePicks = $state.raw<readonly OpenCell[]>([]);
-  /** The jobs that run or can be undone or redone. */
+  /** The running jobs, and the one that started last. */
   #jobs = $state.raw<readonly JobStep[]>([]);
 
   /** The text in the cell editor, or `null` if it is closed. */
@@ -105,26 +90,36 @@ export class CellEditing {
   /** The input was pasted, or began as a negative number, so its sign adds nothing. The editor resets this flag. */
   isLiteral = $state(false);
   validationError = $state<string | null>(null);
-  /** Steps with cells that could not be saved. */
-  readonly unsaved = $derived(this.#pending.filter(({ failed }) => failed > 0));
   /** The number of cells that could not be saved. */
-  readonly failed = $derived(this.unsaved.reduce((sum, step) => sum + step.failed, 0));
-  readonly isSettled = $derived(
-    this.typed === null &&
+  readonly failed = $derived.by(() => this.#writer.failed.length);
+  readonly isSettled = $derived.by(
+    () =>
+      this.typed === null &&
       this.#latePicks.length === 0 &&
       this.#jobs.every(({ isRunning, job }) => !isRunning || job !== null) &&
-      this.#pending.every(({ isRunning, failed }) => !isRunning && failed === 0),
+      this.#writer.unsaved.length === 0,
   );
   readonly runningJob = $derived(this.#jobs.find(({ isRunning }) => isRunning) ?? null);
 
   constructor(table: RecordTable, mark: CellSelection, ports: EditingPorts) {
     this.#table = table;
     this.#selection = mark;
-    this.#writes = new CellWrites(ports, table.bucket, (row) => this.#rebaseOpenCell(row));
-    this.#jobPorts = ports.jobs;
-    this.#onStep = ports.onStep;
-    this.#onUndone = ports.onUndone;
-    this.#onNotice = ports.onNotice;
+    this.#ports = ports;
+    this.#writer = ports.writer;
+    this.#view = { table, onValue: (cell) => this.#onValue(cell), onAdded: (row) => this.#onAdded(row) };
+    this.#writer.views.add(this.#view);
+    if (this.#writer.unsaved.length > 0) table.showUnsaved(this.#writer.unsaved);
+  }
+
+  /** Stops showing edits. The steps can still be undone. */
+  close(): void {
+    this.#writer.views.delete(this.#view);
+  }
+
+  /** Why the first failed cell could not be saved. */
+  get error(): string {
+    const [first] = this.#writer.failed;
+    return first === undefined ? '' : displayMessageOf(first.error);
   }
 
   /** The number of selected cells, excluding the name column. */
@@ -205,10 +200,9 @@ export class CellEditing {
       this.validationError = input.fault;
       return false;
     }
-    const addition = this.#addition;
+    const changes = this.#openCellChange();
     this.cancel();
-    if (addition !== undefined) this.#add(cell.seen, cell.column, addition.amount, addition.writeId);
-    else if (input !== undefined) this.#change({ seen: cell.seen, column: cell.column, written: input.written });
+    void this.#save(changes);
     return true;
   }
 
@@ -250,7 +244,7 @@ export class CellEditing {
     const kind = kindIn(this.#table, column);
     if (row?.text === undefined || typeof kind !== 'object' || !isCount(kind)) return false;
     if (!columnTypeOf(kind).fits(rowFieldValue(row, column))) return false;
-    this.#add(row, column, amount);
+    this.addToAll([{ seen: row, column, written: undefined, amount }]);
     return true;
   }
 
@@ -355,166 +349,121 @@ export class CellEditing {
     if (keys.size > RECORDS_AT_ONCE) return this.changeInJob(changes, leftOut);
     const [only, ...others] = changes;
     if (only !== undefined && others.length === 0 && leftOut === 0) this.#change(only);
-    else if (only !== undefined || leftOut > 0) return this.run(this.stepOf(changes), leftOut);
+    else if (only !== undefined || leftOut > 0) return this.run(changes, leftOut);
     return Promise.resolve(null);
   }
 
   /** Runs additions as one undo step. */
   addToAll(additions: readonly Addition[]): void {
-    if (additions.length === 0) return;
-    const steps = additions.map(({ seen, column, amount }) => this.#countStep(seen, column, amount));
-    const apply = async (way: 'run' | 'undo'): Promise<null> => {
-      await Promise.all(steps.map((step) => this.#awaitCountUndo(step, step[way]())));
-      return null;
-    };
-    this.add({ undo: () => apply('undo'), redo: () => apply('run') });
-    void apply('run');
+    void this.#save(additions.map(({ amount, ...cell }) => ({ ...cell, addition: { amount, writeId: newWriteId() } })));
   }
 
   /** Applies changes as one job of the member. Rows in conflict are patched beside it, in the same undo step. */
   changeInJob(changes: readonly FieldChange[], leftOut = 0): Promise<StepNotice | null> {
     const cells = changes.filter(({ seen }) => !seen.inConflict);
-    const disputed = this.stepOf(changes.filter(({ seen }) => seen.inConflict));
-    if (cells.length === 0 && disputed.size > 0) return this.run(disputed, leftOut);
-    this.#takeOver(disputed);
-    const earlier = this.#pending.filter(({ isRunning, failed }) => isRunning || failed > 0);
-    const records = recordChanges(cells, (key, column) => handOver(earlier, key, column));
-    this.#dropLatePicks((late) =>
-      cells.some(({ seen, column }) => seen.key === late.seen.key && column === late.column),
-    );
-    const writeDisputed = async (isUndo: boolean): Promise<number> => {
-      const writing = isUndo ? disputed.undo() : disputed.run();
-      this.#track(disputed);
-      await writing;
-      return disputed.savedRows;
-    };
+    const disputed = changes.filter(({ seen }) => seen.inConflict);
+    if (cells.length === 0 && disputed.length > 0) return this.run(disputed, leftOut);
+    const records = recordChanges(cells, (cell) => this.#writer.replace(cell, 'table'));
+    const step = new EditStep(this.#writer, this.#ports, disputed);
+    const writeDisputed = (isUndo: boolean): Promise<number> =>
+      step.apply(isUndo ? 'undo' : 'redo').then(() => new Set(step.keysOf('saved')).size);
     const plan = { message: 'recordsChanged', records: () => records, cells, leftOut } as const;
-    return this.runJob(disputed.size === 0 ? plan : { ...plan, writeDisputed });
+    return this.runJob(disputed.length === 0 ? plan : { ...plan, writeDisputed });
   }
 
   runJob(plan: JobPlan): Promise<StepNotice | null> {
-    const step = new JobStep(this.#table, this.#writes, this.#jobPorts, plan);
+    const onStart = (): void => void (this.#jobs = [...this.#jobs.filter(({ isRunning }) => isRunning), step]);
+    const step = new JobStep(this.#table, this.#writer, { ...this.#ports.jobs, onStart }, plan);
     this.add(step);
-    this.#jobs = [...this.#jobs.filter((one) => one.isRunning || this.#done.includes(one)), step];
     return step.redo();
   }
 
   /** Resolves when the changes that were made so far are saved or have failed. */
   written(): Promise<void> {
-    return this.#writes.alone(() => Promise.resolve());
+    return this.#writer.alone(() => Promise.resolve());
   }
 
-  /** Like `written`, for one record. `undefined` if it has no queued writes. */
-  writtenRow(key: string): Promise<unknown> | undefined {
-    return this.#writes.written(key);
-  }
-
-  /** Call when the user has edited a field on the record's page. That edit replaces the cell's unsaved ones. */
-  yieldToPage(key: string, column: string): void {
-    handOver(this.#pending, key, column);
-    this.#dropLatePicks((late) => late.seen.key === key && late.column === column);
-    const cell = this.#cell;
-    if (cell?.seen.key !== key || cell.column !== column) return;
-    const isUntouched = this.isTyping && !this.isChanged;
-    const seen = this.#table.rows.find((row) => row.key === key) ?? cell.seen;
-    this.#cell = { ...cell, seen };
-    if (isUntouched) this.typed = editorText(seen.fields.get(column), cell.kind);
-  }
-
-  stepOf(changes: readonly FieldChange[]): CellStep {
-    return new CellStep(this.#table, this.#writes, changes);
-  }
-
-  /** @returns `null` if the step was undone before it finished. */
-  async run(step: CellStep, leftOut = 0): Promise<StepNotice | null> {
-    if (step.size > 0) this.#remember(step);
-    if (!(await step.run())) return null;
-    if (step.saved === 0 && step.failed === 0) this.#done = this.#done.filter((one) => one !== step);
-    const skipped = leftOut + step.skipped.length;
-    const changed = t('cellsChanged', { count: step.saved });
+  /** Writes changes record by record, as one undo step. @returns `null` if it was undone before it finished. */
+  async run(changes: readonly FieldChange[], leftOut = 0): Promise<StepNotice | null> {
+    const step = await this.#save(changes);
+    if (step === null) return null;
+    const saved = step.keysOf('saved').length;
+    const skipped = leftOut + step.keysOf('skipped').length;
+    const changed = t('cellsChanged', { count: saved });
     const text = skipped === 0 ? changed : `${changed} ${t('cellsSkipped', { count: skipped })}`;
-    return { tone: skipped === 0 && step.failed === 0 ? 'success' : 'info', text, ...(step.saved > 0 && { step }) };
+    return {
+      tone: skipped + step.keysOf('failed').length === 0 ? 'success' : 'info',
+      text,
+      ...(saved > 0 && { step }),
+    };
   }
 
-  /** Adds a step that is not written cell by cell to the undo stack. */
-  add(step: RecordStep): void {
-    this.#undone = [];
-    this.#done = [...this.#done, step].slice(-UNDO_STEPS_MAX);
-    this.#onStep?.(step);
+  /** Adds a step to the window's undo stack. */
+  add(step: Step): void {
+    const adapted = windowStep(this.#ports.undo, this.#table, step);
+    this.#windowSteps.set(step, adapted);
+    this.#ports.undo.push(adapted);
   }
 
-  canUndo(step: Step): boolean {
-    return this.#done.includes(step) && !('isSuperseded' in step && step.isSuperseded);
-  }
-
-  /** Undoes a step at any position in the undo stack. @returns `null` if the cell itself shows the result. */
+  /** Undoes the step of a toast. @returns the notice to show, if any. */
   async undoStep(step: Step): Promise<StepNotice | null> {
-    while (this.#recordUndo !== null) await this.#recordUndo;
-    if (!this.#done.includes(step)) return null;
-    this.#done = this.#done.filter((one) => one !== step);
-    this.#undone = [...this.#undone, step];
-    this.#onUndone?.(step);
-    if (step instanceof CountStep) return this.#awaitCountUndo(step, step.undo());
-    return step instanceof CellStep
-      ? this.#awaitCellUndo(step, step.undo(), 'cellsUndone')
-      : this.#queueRecordUndo(() => step.undo());
+    const adapted = this.#windowSteps.get(step);
+    let result: StepNotice | null = null;
+    if (adapted !== undefined) await this.#ports.undo.undo(adapted, (notice) => (result = notice));
+    return result;
   }
 
-  /** @param step Defaults to the step that was undone last. */
-  async redo(step?: Step): Promise<StepNotice | null> {
-    while (this.#recordUndo !== null) await this.#recordUndo;
-    const last = this.#undone.findLast((one) => step === undefined || one === step);
-    if (last === undefined) return { tone: 'info', text: t('nothingToRedo') };
-    this.#undone = this.#undone.filter((one) => one !== last);
-    this.#done = [...this.#done, last];
-    this.#onStep?.(last);
-    if (last instanceof CountStep) return this.#awaitCountUndo(last, last.run());
-    return last instanceof CellStep
-      ? this.#awaitCellUndo(last, last.run(), 'cellsRedone')
-      : this.#queueRecordUndo(() => last.redo());
-  }
-
-  /**
-   * Returns a function that lists the unsaved changes, with `isClosing` also the open cell. Reading this property
-   * subscribes an effect without building the list, which may be long.
-   */
-  get unsavedChanges(): (isClosing: boolean) => readonly FieldChange[] {
-    const steps = this.#pending.filter(({ isRunning, failed }) => isRunning || failed > 0);
-    return (isClosing) => [
-      ...steps.flatMap(({ unsavedChanges }) => unsavedChanges),
-      ...(isClosing ? this.#openCellChange() : []),
-    ];
+  /** The unsaved changes, including that of the open cell. */
+  get unsavedChanges(): readonly FieldChange[] {
+    return [...this.#writer.unsavedChanges, ...this.#openCellChange()];
   }
 
   /** Applies the changes that a closed window could not save. Invalid input is put back into its cell editor. */
   async resume(changes: readonly FieldChange[]): Promise<StepNotice | null> {
-    const step = this.stepOf(changes.filter(({ typed, addition }) => typed === undefined && addition === undefined));
     const lost = changes
       .filter((change) => change.typed !== undefined && !this.#reopen(change))
       .map(notRestoredSentence);
-    const running = step.size === 0 ? null : this.run(step);
-    for (const { seen, column, addition } of changes)
-      if (addition !== undefined) this.#add(seen, column, addition.amount, addition.writeId);
-    const notice = await running;
+    const saving = this.#save(changes.filter(({ typed, addition }) => typed === undefined && addition === undefined));
+    for (const change of changes) if (change.addition !== undefined) void this.#save([change]);
+    const step = await saving;
+    const saved = step?.keysOf('saved').length ?? 0;
     const sentences = [
-      ...(step.saved === 0 ? [] : [t('draftsSaved', { count: step.saved })]),
-      ...(notice === null ? [] : skippedSentences(step.skipped)),
+      ...(saved === 0 ? [] : [t('draftsSaved', { count: saved })]),
+      ...skippedSentences(step?.edits ?? []),
       ...lost,
     ];
-    return sentences.length === 0 ? null : { tone: 'info', ...notice, text: sentences.join(' ') };
+    const tone = saved > 0 && saved === step?.edits.length ? 'success' : 'info';
+    return sentences.length === 0 ? null : { tone, text: sentences.join(' '), ...(step && saved > 0 && { step }) };
   }
 
   /** Retries failed cells. Cells that others have changed meanwhile are skipped and reported. */
   retry(): void {
-    void Promise.all(this.unsaved.map((step) => step.retry())).then((left) => {
-      const [text] = skippedSentences(left.flat());
-      if (text !== undefined) this.#onNotice?.({ tone: 'info', text });
+    const { failed } = this.#writer;
+    void this.#writer.retry(failed).then(() => {
+      this.#reportRefused(failed);
+      for (const text of skippedSentences(failed)) this.#ports.onNotice?.({ tone: 'info', text });
     });
   }
 
   /** Gives up the cells that could not be saved. */
   discard(): void {
-    for (const step of this.unsaved) step.discard();
+    this.#writer.discard(this.#writer.failed);
+  }
+
+  /** @returns `null` if the step was undone before it finished. */
+  async #save(changes: readonly FieldChange[]): Promise<EditStep | null> {
+    const step = new EditStep(this.#writer, this.#ports, changes);
+    if (changes.length === 0) return step;
+    const running = step.apply('redo');
+    this.add(step);
+    if (!(await running)) return null;
+    this.#reportRefused(step.edits);
+    return step;
+  }
+
+  #reportRefused(edits: readonly FieldEdit[]): void {
+    for (const { state, error } of edits)
+      if (state === 'refused') this.#ports.onNotice?.({ tone: 'error', text: displayMessageOf(error) });
   }
 
   /** Reopens a cell with its invalid input. @returns false if the cell is not shown or another cell is being edited. */
@@ -559,26 +508,6 @@ export class CellEditing {
     return this.isLiteral || typed === field?.text ? { text: typed } : expandTyped(typed, field, kind);
   }
 
-  async #awaitCellUndo(step: CellStep, turning: Promise<boolean>, message: StepMessage): Promise<StepNotice | null> {
-    this.#track(step);
-    this.#cellUndos = Promise.all([this.#cellUndos, turning]);
-    return (await turning) ? noticeOf(step, message) : null;
-  }
-
-  async #awaitCountUndo(step: CountStep, turning: Promise<void>): Promise<null> {
-    this.#track(step);
-    this.#cellUndos = Promise.all([this.#cellUndos, turning]);
-    await turning;
-    return null;
-  }
-
-  async #queueRecordUndo(turn: () => Promise<StepNotice | null>): Promise<StepNotice | null> {
-    const turning = this.#cellUndos.then(turn);
-    const isOver = (): void => void (this.#recordUndo = null);
-    this.#recordUndo = turning.then(isOver, isOver);
-    return turning;
-  }
-
   #isNameOf(row: TableRow | undefined, text: string): boolean {
     return row !== undefined && (text === row.key || text === this.#table.columns[0]?.textOf(row));
   }
@@ -616,66 +545,31 @@ export class CellEditing {
    * A cell that was opened during an addition shows the sum, but has the context from before it. Saving with that
    * context would apply the addition again.
    */
-  #rebaseOpenCell(saved: TableRow): void {
+  #onAdded(saved: TableRow): void {
     const cell = this.#cell;
     if (cell?.seen.key === saved.key && rowFieldJson(saved, cell.column) === rowFieldJson(cell.seen, cell.column))
       this.#cell = { ...cell, seen: withContextOf(saved, cell.seen) };
   }
 
+  /** A cell's later value cancels its late pick, and is the base of what is typed into its open editor. */
+  #onValue({ key, column, written }: UnsavedCell): void {
+    const isAffected = (cell: OpenCell): boolean => cell.seen.key === key && cell.column === column;
+    this.#dropLatePicks(isAffected);
+    const cell = this.#cell;
+    if (cell === undefined || !isAffected(cell)) return;
+    const isUntouched = this.isTyping && !this.isChanged;
+    const seen = withRowFields(cell.seen, new Map([[column, written]]));
+    this.#cell = { ...cell, seen };
+    if (isUntouched) this.typed = editorText(seen.fields.get(column), cell.kind);
+  }
+
   #change(change: FieldChange): void {
-    const step = this.stepOf([{ ...change, isTyped: true }]);
-    this.#remember(step);
-    void step.run();
-  }
-
-  #add(seen: TableRow, column: string, amount: number, writeId?: string): void {
-    const step = this.#countStep(seen, column, amount);
-    this.#remember(step);
-    void step.run(writeId);
-  }
-
-  #countStep(seen: TableRow, column: string, amount: number): CountStep {
-    return new CountStep(this.#table, this.#writes, { seen, column, amount }, (text) =>
-      this.#onNotice?.({ tone: 'error', text }),
-    );
-  }
-
-  #remember(step: CellStep | CountStep): void {
-    if (step instanceof CellStep) this.#takeOver(step);
-    this.#undone = [];
-    this.#done = [...this.#done, step].slice(-UNDO_STEPS_MAX);
-    this.#onStep?.(step);
-    this.#track(step);
-  }
-
-  #takeOver(step: CellStep): void {
-    for (const one of this.#pending) {
-      if (one instanceof CountStep) one.yieldTo(step);
-      else step.takeOver(one);
-    }
+    void this.#save([{ ...change, isTyped: true }]);
   }
 
   #dropLatePicks(isDropped: (cell: OpenCell) => boolean): void {
     if (this.#latePicks.some(isDropped)) this.#latePicks = this.#latePicks.filter((cell) => !isDropped(cell));
   }
-
-  #track(step: CellStep | CountStep): void {
-    if (step instanceof CellStep) this.#dropLatePicks(({ seen, column }) => step.changes(seen.key, column));
-    this.#pending = [...this.#pending.filter((one) => one !== step && (one.isRunning || one.failed > 0)), step];
-  }
-}
-
-/** Makes the steps give up a cell that is edited again. @returns the values that the cell may have. */
-function handOver(
-  steps: readonly (CellStep | CountStep)[],
-  key: string,
-  column: string,
-): readonly (string | undefined)[] {
-  return steps.flatMap((step) => {
-    if (step instanceof CellStep) return step.handOver(key, column);
-    step.yieldTo({ changes: (other, field) => other === key && field === column });
-    return [];
-  });
 }
 
 function isSameCell(one: OpenCell, other: OpenCell | undefined): boolean {
@@ -688,16 +582,9 @@ function isSwitch(row: TableRow, column: string, kind: CellKind): boolean {
   return columnTypeOf(kind).control === 'switch' && columnTypeOf(kind).fits(rowFieldValue(row, column));
 }
 
-/** Returns `null` for a single cell that shows the result itself. */
-function noticeOf({ size, saved, skipped, failed }: CellStep, message: StepMessage): StepNotice | null {
-  if (size === 1) return skipped.length === 0 ? null : { tone: 'info', text: t('cellChangedSince') };
-  const text = t(message, { count: saved });
-  if (skipped.length === 0) return { tone: failed === 0 ? 'success' : 'info', text };
-  return { tone: 'info', text: `${text} ${t('cellsNotReverted', { count: skipped.length })}` };
-}
-
-/** @param keys The record of each skipped cell. @returns one sentence, or none. */
-function skippedSentences(keys: readonly string[]): readonly string[] {
+/** @returns one sentence, or none. */
+function skippedSentences(edits: readonly FieldEdit[]): readonly string[] {
+  const keys = edits.filter(({ state }) => state === 'skipped').map(({ key }) => key);
   const names = [...new Set(keys)].map(visibleTitle);
   if (names.length === 0) return [];
   const listed = names.slice(0, NAMED_MAX).join(', ');

@@ -6,13 +6,15 @@ import { displayMessageOf } from '../../../client/client.ts';
 import { errorText } from '../../../client/error-text.ts';
 import type { FollowJob } from '../../../client/follow-job.ts';
 import type { RecordStep, StepResult } from '../../history/deletion/deleted-records.ts';
-import type { RecordTable } from '../record-table.svelte.ts';
-import type { CellWrites } from './cell-writes.ts';
+import type { RecordTable, UnsavedCell } from '../record-table.svelte.ts';
+import type { RowWriter } from '../../editor/saving/row-writer.svelte.ts';
 import { t } from './messages.ts';
 import { rowFieldJson, type FieldChange } from './save-field.ts';
 
 export interface JobPorts extends Pick<Api, 'startTableChange' | 'stopJob' | 'undoJob'> {
   readonly follow: FollowJob;
+  /** Called for each run and undo. */
+  readonly onStart?: () => void;
 }
 
 export interface JobPlan {
@@ -31,7 +33,7 @@ type JobTable = Pick<RecordTable, 'bucket' | 'showUnsaved' | 'settle' | 'refresh
 
 export class JobStep implements RecordStep {
   readonly #table: JobTable;
-  readonly #writes: Pick<CellWrites, 'alone'>;
+  readonly #writer: Pick<RowWriter, 'alone'>;
   readonly #ports: JobPorts;
   readonly #plan: JobPlan;
   #keys: readonly string[] = [];
@@ -40,9 +42,9 @@ export class JobStep implements RecordStep {
   /** `null` until the member has the whole change. */
   job = $state.raw<Job | null>(null);
 
-  constructor(table: JobTable, writes: Pick<CellWrites, 'alone'>, ports: JobPorts, plan: JobPlan) {
+  constructor(table: JobTable, writer: Pick<RowWriter, 'alone'>, ports: JobPorts, plan: JobPlan) {
     this.#table = table;
-    this.#writes = writes;
+    this.#writer = writer;
     this.#ports = ports;
     this.#plan = plan;
   }
@@ -93,9 +95,10 @@ export class JobStep implements RecordStep {
       written: isUndo ? rowFieldJson(seen, column) : written,
     }));
     this.#passes += 1;
+    this.#ports.onStart?.();
     this.#table.showUnsaved(shown);
     try {
-      return await this.#writes.alone(work);
+      return await this.#writer.alone(work);
     } catch (error) {
       return { tone: 'error', text: displayMessageOf(error), ...(!isUndo && this.job !== null && { step: this }) };
     } finally {
@@ -124,11 +127,13 @@ export class JobStep implements RecordStep {
  */
 export function recordChanges(
   cells: readonly FieldChange[],
-  savedValues: (key: string, column: string) => readonly (string | undefined)[],
+  savedValues: (cell: UnsavedCell) => readonly (string | undefined)[],
 ): readonly RecordChange[] {
   const byKey = new Map<string, readonly FieldPatch[]>();
   for (const { seen, column, written } of cells) {
-    const ifOneOf = [rowFieldJson(seen, column), ...savedValues(seen.key, column)].map((value) => value ?? null);
+    const ifOneOf = [rowFieldJson(seen, column), ...savedValues({ key: seen.key, column, written })].map(
+      (value) => value ?? null,
+    );
     byKey.set(seen.key, [...(byKey.get(seen.key) ?? []), { field: column, to: written ?? null, ifOneOf }]);
   }
   return [...byKey].map(([key, fields]) => ({ key, fields }));

@@ -56,7 +56,6 @@ export default {
      *[other] { $count } Zeilen wurden übersprungen, darunter { $record }. { $reason }
     }`,
     cellChangedSince: 'Die Zelle wurde übersprungen, da sie inzwischen geändert wurde.',
-    nothingToRedo: 'Es gibt nichts zu wiederholen.',
     draftsSaved: `{ $count ->
       [one] { $count } Änderung aus der letzten Sitzung wiederhergestellt und gespeichert.
      *[other] { $count } Änderungen aus der letzten Sitzung wiederhergestellt und gespeichert.

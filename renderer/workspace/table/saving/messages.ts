@@ -51,7 +51,6 @@ export const t = translator('tableSaving', {
    *[other] Skipped { $count } rows, including { $record }. { $reason }
   }`,
   cellChangedSince: 'Skipped this cell because it has changed in the meantime.',
-  nothingToRedo: 'Nothing to redo.',
   draftsSaved: `{ $count ->
     [one] Recovered and saved { $count } change from your last session.
    *[other] Recovered and saved { $count } changes from your last session.

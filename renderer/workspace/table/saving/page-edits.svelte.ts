@@ -2,10 +2,9 @@
 import { untrack } from 'svelte';
 import { bodyFieldOf } from '../../../../main/shared/merge/body-field.ts';
 import { fieldValuesOf, type FieldValues } from '../../editor/saving/field-values.ts';
-import type { OpenPage, OpenRows } from '../../editor/saving/open-rows.ts';
+import type { RowPage } from '../../editor/saving/row-page.ts';
+import type { RowWriter } from '../../editor/saving/row-writer.svelte.ts';
 import type { RecordTable } from '../record-table.svelte.ts';
-import type { CellEditing } from './cell-editing.svelte.ts';
-import { rowAfter } from './save-field.ts';
 
 interface PageEdits {
   readonly key: string;
@@ -13,26 +12,14 @@ interface PageEdits {
 }
 
 /** Shows the pages' unsaved fields in the table. Call in an effect. */
-export function followPages(rows: OpenRows, table: RecordTable, editing: CellEditing): void {
-  const { bucket } = table;
-  $effect(() =>
-    rows.addTable({
-      bucket,
-      written: (key) => editing.writtenRow(key),
-      onAdded: (key, result) => {
-        const row = rowAfter(key, result);
-        if (row !== undefined) table.showSaved([row]);
-      },
-    }),
-  );
-
-  let shown: ReadonlyMap<OpenPage, PageEdits> = new Map();
+export function followPages(writer: RowWriter, table: RecordTable): void {
+  let shown: ReadonlyMap<RowPage, PageEdits> = new Map();
   $effect(() => {
     const body = bodyFieldOf(table.schema.columns);
     const edits = new Map(
-      rows.pagesIn(bucket).map((page) => {
-        const fields = new Map([...page.unsavedFields].filter(([field]) => field !== body));
-        return [page, { key: page.key, fields }];
+      writer.pages.map((page) => {
+        const fields = new Map([...page.text.unsavedFields].filter(([field]) => field !== body));
+        return [page, { key: page.name.key, fields }];
       }),
     );
     untrack(() => {
@@ -40,7 +27,7 @@ export function followPages(rows: OpenRows, table: RecordTable, editing: CellEdi
         const now = edits.get(page);
         const ended = [...fields.keys()].filter((field) => now?.key !== key || !now.fields.has(field));
         if (ended.length === 0) continue;
-        const values = fieldValuesOf(page.text);
+        const values = fieldValuesOf(page.text.text);
         table.endPageEdits(key, new Map(ended.map((field) => [field, values?.get(field)])));
       }
       for (const [page, { key, fields }] of edits) {
@@ -48,9 +35,7 @@ export function followPages(rows: OpenRows, table: RecordTable, editing: CellEdi
         const changed = [...fields].filter(
           ([field, value]) => before?.has(field) !== true || before.get(field) !== value,
         );
-        if (changed.length === 0) continue;
-        table.showPageEdits(key, new Map(changed));
-        for (const [field] of changed) editing.yieldToPage(key, field);
+        if (changed.length > 0) table.showPageEdits(key, new Map(changed));
       }
       shown = edits;
     });

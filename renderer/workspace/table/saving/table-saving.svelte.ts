@@ -4,7 +4,7 @@ import type { App } from '../../../context/app.svelte.ts';
 import type { Unsubscribe } from '../../../client/client.ts';
 import { CopiesWatch } from '../../../status/copies/copies-watch.ts';
 import { savedState, type SavedState } from '../../../status/copies/saved-state.ts';
-import { IdempotentWriter } from '../../editor/saving/saving.svelte.ts';
+import { IdempotentWriter } from '../../editor/saving/saving.ts';
 
 export class TableSaving {
   readonly #app: App;

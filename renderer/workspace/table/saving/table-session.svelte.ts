@@ -3,22 +3,19 @@
  * user finds them again on returning.
  */
 import { untrack } from 'svelte';
-import { newWriteId } from '../../../../main/shared/write-id.ts';
 import { followJob } from '../../../client/follow-job.ts';
 import type { App } from '../../../context/app.svelte.ts';
-import { DraftSlot } from '../../editor/drafts/draft-slot.svelte.ts';
-import { cellsPrefix, type DraftStorage } from '../../editor/drafts/drafts.ts';
-import { openRowsOf } from '../../editor/saving/open-rows.ts';
+import type { DraftStorage } from '../../editor/drafts/drafts.ts';
+import { rowWriterOf } from '../../editor/saving/open-rows.ts';
+import type { RowWriter } from '../../editor/saving/row-writer.svelte.ts';
 import type { ViewSettings } from '../../../context/view-settings.ts';
 import { RecordTable } from '../record-table.svelte.ts';
 import type { FieldChange } from './save-field.ts';
-import { CELLS_FORMAT } from './cell-drafts.ts';
 import { CellEditing, type StepNotice } from './cell-editing.svelte.ts';
 import { CellSelection } from './cell-selection.svelte.ts';
 import { t } from './messages.ts';
 import { followPages } from './page-edits.svelte.ts';
 import { TableSaving } from './table-saving.svelte.ts';
-import { windowStep } from './window-step.ts';
 import { visibleFolder } from '../../../client/folder-names.ts';
 
 export interface SessionOptions {
@@ -46,7 +43,6 @@ export class TableSession {
   readonly selection: CellSelection;
   readonly saving: TableSaving;
   readonly editing: CellEditing;
-  readonly #drafts: DraftSlot<readonly FieldChange[]>;
   readonly #report: (notice: StepNotice | null) => void;
   #isInBackground = $state(false);
   #isClosed = $state(false);
@@ -78,7 +74,7 @@ export class TableSession {
       const step = notice?.step;
       if (notice !== null) onLateResult(notice, step === undefined ? null : () => void editing.undoStep(step));
     };
-    const openRows = openRowsOf(app);
+    const writer = rowWriterOf(app, bucket, storage);
     const editing: CellEditing = (this.editing = new CellEditing(table, this.selection, {
       // A demoted device keeps its unsaved cells as failed ones.
       patch: (params) => (app.isReader ? Promise.reject(new Error(t('mayOnlyRead'))) : this.saving.patch(params)),
@@ -86,7 +82,7 @@ export class TableSession {
         startTableChange: async (params) => {
           // The job's conditions name the values that the pages show.
           await Promise.all(
-            openRows.pagesIn(bucket).flatMap((open) => (open.unsavedFields.size > 0 ? [open.settle()] : [])),
+            writer.pages.flatMap(({ text, saving }) => (text.unsavedFields.size > 0 ? [saving.settle()] : [])),
           );
           return app.client.startTableChange(params);
         },
@@ -94,27 +90,15 @@ export class TableSession {
         undoJob: (params) => app.client.undoJob(params),
         follow: (job, onChange) => followJob(app, job.id, onChange),
       },
-      hold: (text) => app.moves.hold(text),
-      takeTurn: (key) =>
-        openRows
-          .pagesIn(bucket)
-          .find((open) => open.key === key)
-          ?.takeTurn(),
+      followRecord: (params) => app.client.followRecord(params),
+      writer,
+      undo: app.undo,
       onNotice: this.#report,
-      onStep: (step) => void app.undo.push(windowStep(table, editing, step)),
-      onUndone: (step) => app.undo.offerRedo(windowStep(table, editing, step)),
     }));
     $effect(() => {
-      if (!this.#isClosed) followPages(openRows, table, editing);
+      if (!this.#isClosed) followPages(writer, table);
     });
-    const drafts = (this.#drafts = new DraftSlot({
-      storage,
-      life: app.presence,
-      format: CELLS_FORMAT,
-      prefix: cellsPrefix(app.status?.team?.teamId ?? '', bucket),
-      suffix: newWriteId(),
-    }));
-    const onPageHide = (): void => drafts.flush(orNull(editing.unsavedChanges(true)));
+    const onPageHide = (): void => writer.drafts.flush(orNull(editing.unsavedChanges));
     page.addEventListener('pagehide', onPageHide);
     const unsubscribe = app.onReconnect(() => editing.retry());
 
@@ -133,18 +117,14 @@ export class TableSession {
     $effect(() => {
       if (!isLoaded || isRestored) return;
       isRestored = true;
-      untrack(() => void this.#restoreDrafts());
-    });
-    $effect(() => {
-      const { unsavedChanges } = editing;
-      drafts.storeSoon(() => orNull(unsavedChanges(false)));
+      untrack(() => void this.#restoreDrafts(writer));
     });
 
-    const hasFailed = $derived.by(() => this.#isInBackground && editing.failed > 0);
+    const hasFailed = $derived.by(() => this.#isInBackground && !this.#isClosed && editing.failed > 0);
     $effect(() => {
       if (!hasFailed) return;
       untrack(() => {
-        const reason = editing.unsaved[0]?.error ?? '';
+        const reason = editing.error;
         onUnsaved(t('unsavedInFolder', { folder: visibleFolder(bucket), count: editing.failed, reason }), () =>
           editing.retry(),
         );
@@ -161,7 +141,8 @@ export class TableSession {
         unsubscribe();
         page.removeEventListener('pagehide', onPageHide);
         table.closeRows();
-        drafts.flush();
+        editing.close();
+        writer.drafts.flush();
         this.saving.close();
         this.#isClosed = true;
       });
@@ -169,10 +150,9 @@ export class TableSession {
 
     // The window can undo a step after the table has closed, which needs the current columns.
     $effect(() => {
-      if (!this.#isClosed || app.undo.hasStepOf(editing)) return;
+      if (!this.#isClosed || app.undo.hasStepOf(table)) return;
       queueMicrotask(() => {
         table.close();
-        drafts.flush();
         this.saving.close();
         destroy();
       });
@@ -187,8 +167,9 @@ export class TableSession {
   }
 
   /** Applies the changes that closed windows left unsaved: each cell's last value, and the additions after it. */
-  async #restoreDrafts(): Promise<void> {
-    const changes = (await this.#drafts.adopt()).flat();
+  async #restoreDrafts(writer: RowWriter): Promise<void> {
+    const changes = (await writer.drafts.adopt()).flat();
+    writer.storeDraftSoon();
     const byCell = new Map<string, readonly FieldChange[]>();
     for (const change of changes) {
       const cell = JSON.stringify([change.seen.key, change.column]);

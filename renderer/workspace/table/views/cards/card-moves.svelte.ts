@@ -48,7 +48,7 @@ export class CardMoves {
     if (!this.#checkEditable(row, column) || written === rowFieldJson(row, column.name)) return null;
     const text = t('resized', { record: table.titleOf(row), time: label });
     this.lastKey = row.key;
-    const notice = await editing.run(editing.stepOf([{ seen: row, column: column.name, written }]));
+    const notice = await editing.run([{ seen: row, column: column.name, written }]);
     return notice?.tone === 'success' ? { ...notice, text } : notice;
   }
 

@@ -49,7 +49,7 @@ test('a bulk edit is applied and undone as a whole', async () => {
     b: { place: 'B12' },
     c: { place: 'B12' },
   });
-  const step = editing.stepOf(table.rows.map((seen) => ({ seen, column: 'place', written: '"Attic"' })));
+  const changes = table.rows.map((seen) => ({ seen, column: 'place', written: '"Attic"' }));
   await api('b').put({
     bucket: 'b',
     key: 'k',
@@ -58,12 +58,12 @@ test('a bulk edit is applied and undone as a whole', async () => {
     contentType: 'application/json',
     context: api('b').read.context,
   });
-  await editing.run(step);
+  const notice = await editing.run(changes);
   assert.deepEqual(values(), [{ place: 'Attic' }, { place: 'Cellar' }, { place: 'Attic' }]);
-  assert.deepEqual([step.phase, step.saved, step.skipped], ['done', 2, ['b']]);
-  await editing.undoStep(step);
+  assert.match(notice?.text ?? '', /^2 cells changed\. Skipped 1 cell/);
+  const undone = await editing.undoStep(notice?.step ?? assert.fail());
   assert.deepEqual(values(), [{ place: 'B12' }, { place: 'Cellar' }, { place: 'B12' }]);
-  assert.deepEqual([step.phase, step.saved], ['undone', 2]);
+  assert.deepEqual(undone, { tone: 'success', text: '2 cells reverted.' });
   table.close();
 });
 

@@ -8,9 +8,9 @@ import { asRecords, clipboardText, pasteConverter } from '../../../../../rendere
 import { toTableRow } from '../../../../../main/shared/table/rows.ts';
 import { soon } from '../../../../cluster/harness/member-harness.ts';
 import { openTable } from './saving/open-table.ts';
-import { undoableEditing, undoLast } from './saving/undo-last.ts';
+import { undoableEditing, undoLast, redoLast } from './saving/undo-last.ts';
 
-const { RECORDS_AT_ONCE } = await import('../../../../../renderer/workspace/table/saving/cell-writes.ts');
+const { RECORDS_AT_ONCE } = await import('../../../../../renderer/workspace/editor/saving/row-writer.svelte.ts');
 const { watch } = await import('../../effects.svelte.ts');
 
 const THREE = { a: { place: 'B12', n: 1 }, b: { place: 'C3', n: 2 }, c: { place: 'C3', n: 3 } };
@@ -57,7 +57,7 @@ test('input fills all selected cells as one step', async () => {
   );
   assert.deepEqual(await undoLast(editing), { tone: 'success', text: '3 cells reverted.' });
   assert.deepEqual(values(), Object.values(THREE));
-  await editing.redo();
+  await redoLast(editing);
   assert.deepEqual(values()[2], { place: 'Attic', n: 3 });
   table.close();
 });
@@ -306,12 +306,12 @@ test('records and cells share one undo history', async () => {
   slow.resolve(null);
   await Promise.all(back);
   assert.deepEqual(values(), Object.values(THREE));
-  await Promise.all([editing.redo(), editing.redo(), editing.redo()]);
+  await Promise.all([redoLast(editing), redoLast(editing), redoLast(editing)]);
   assert.deepEqual([turned.at(-1), places()], ['again', ['Roof', 'Roof', 'Roof']]);
   await undoLast(editing);
   await undoLast(editing);
   await change('Hall');
-  assert.match((await editing.redo())?.text ?? '', /Nothing to redo/, 'a new edit must clear the redo stack');
+  assert.match(await redoLast(editing), /Nothing to redo/, 'a new edit must clear the redo stack');
   assert.deepEqual(turned.length, 3);
   table.close();
 });
@@ -343,11 +343,11 @@ test('cells that could not be saved stay, and are saved later', async () => {
   editing.begin('Attic');
   await editing.commitToAll();
   assert.deepEqual(
-    [editing.unsaved[0]?.failed, editing.unsaved[0]?.error, shown('place')[1], values()[1]],
+    [editing.failed, editing.error, shown('place')[1], values()[1]],
     [1, 'The disk is full.', '"Attic"', THREE.b],
   );
   editing.retry();
-  await soon(async () => assert.deepEqual([editing.unsaved.length, values()[1]], [0, { place: 'Attic', n: 2 }]));
+  await soon(async () => assert.deepEqual([editing.failed, values()[1]], [0, { place: 'Attic', n: 2 }]));
   await undoLast(editing);
   assert.deepEqual(values(), Object.values(THREE));
   table.close();
@@ -410,7 +410,7 @@ test('a large draft gives up early if the member has stopped', async () => {
   };
   const editing = undoableEditing(table, mark, { ...ports, patch: isGone });
   await editing.resume(table.rows.map((seen) => ({ seen, column: 'place', written: '""' })));
-  assert.equal(editing.unsaved[0]?.failed, 200);
+  assert.equal(editing.failed, 200);
   assert.ok(asked <= 2 * RECORDS_AT_ONCE, `too many requests: ${asked}`);
   table.close();
 });

@@ -6,7 +6,7 @@ import type { Params, WriteResult } from '../../../../../../main/contract/index.
 import type { DraftStorage } from '../../../../../../renderer/workspace/editor/drafts/drafts.ts';
 
 const { DraftSlot } = await import('../../../../../../renderer/workspace/editor/drafts/draft-slot.svelte.ts');
-const { IdempotentWriter } = await import('../../../../../../renderer/workspace/editor/saving/saving.svelte.ts');
+const { IdempotentWriter } = await import('../../../../../../renderer/workspace/editor/saving/saving.ts');
 
 test('a retry reuses its write id, also after a write to another key', async () => {
   const ids: (string | undefined)[] = [];

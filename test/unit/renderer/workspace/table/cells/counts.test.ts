@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { soon } from '../../../../../cluster/harness/member-harness.ts';
 import { declaredTable } from './declared-table.ts';
-import { undoLast } from '../saving/undo-last.ts';
+import { undoLast, redoLast } from '../saving/undo-last.ts';
 
 const { CallError } = await import('../../../../../../renderer/client/client.ts');
 const { CELLS_FORMAT } = await import('../../../../../../renderer/workspace/table/saving/cell-drafts.ts');
@@ -38,7 +38,7 @@ test('quick presses show at once, and not twice if the record arrives before the
 test('an addition whose answer is lost is reported, and its retry counts once', async () => {
   const { editing, counts, settled, takeWithLostAnswer } = await stock();
   await takeWithLostAnswer();
-  assert.equal(editing.unsaved[0]?.error, 'No answer.');
+  assert.equal(editing.error, 'No answer.');
   editing.addToCount(-1);
   await soon(async () => assert.deepEqual([counts(), editing.failed], [[8, 8], 1]));
   editing.retry();
@@ -52,7 +52,7 @@ test('the next window completes the additions of a closed one, once each', async
   member.refusal = new Error('Stopped.');
   editing.addToCount(-1);
   await soon(async () => assert.equal(editing.failed, 2));
-  const [draft = ''] = CELLS_FORMAT.encode(editing.unsavedChanges(true));
+  const [draft = ''] = CELLS_FORMAT.encode(editing.unsavedChanges);
   member.refusal = undefined;
   const next = newEditing();
   await next.resume(CELLS_FORMAT.decode(JSON.parse(draft)) ?? []);
@@ -66,7 +66,7 @@ test('undo and redo keep what a teammate has added, also after a lost answer', a
   set('bolt', 'n', '29');
   await undoLast(editing);
   assert.deepEqual([counts(), editing.failed], [[30, 30], 0]);
-  await editing.redo();
+  await redoLast(editing);
   assert.deepEqual(counts(), [29, 29]);
 });
 

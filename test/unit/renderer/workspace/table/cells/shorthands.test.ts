@@ -68,7 +68,7 @@ test('a movement typed into several counts is one undo step', async () => {
 test('a typed movement counts once if its draft is resumed too', async () => {
   const { editing, newEditing, stored, settled } = await stock();
   editing.begin('+5');
-  const draft = editing.unsavedChanges(true);
+  const draft = editing.unsavedChanges;
   editing.commit();
   await settled();
   const next = newEditing();

@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import type { ColumnSpec } from '../../../../../../main/contract/index.ts';
 import type { StepNotice } from '../../../../../../renderer/workspace/table/saving/cell-editing.svelte.ts';
 import { openTable } from '../saving/open-table.ts';
-import { undoLast } from '../saving/undo-last.ts';
+import { undoLast, redoLast } from '../saving/undo-last.ts';
 
 const { ColumnCommands } = await import('../../../../../../renderer/workspace/table/heading/column-commands.svelte.ts');
 const { ColumnDraft } = await import('../../../../../../renderer/workspace/table/heading/column-draft.svelte.ts');
@@ -34,7 +34,7 @@ test('undoing the only change leaves the folder undeclared, and redo repeats it'
   assert.deepEqual(labels(), ['a', 'New', 'b', 'c']);
   await undoLast(editing);
   assert.deepEqual([labels(), table.schema.columns], [['a', 'b', 'c'], []]);
-  await editing.redo();
+  await redoLast(editing);
   assert.deepEqual(labels(), ['a', 'New', 'b', 'c']);
 });
 

@@ -86,11 +86,11 @@ test('an unsaved change survives any number of later changes', async () => {
     editing.begin('new');
     editing.commit();
   }
-  await soon(async () => assert.equal(editing.unsaved.length, many.length));
+  await soon(async () => assert.equal(editing.failed, many.length));
   isGone = false;
   editing.retry();
   await soon(async () => assert.ok(values().every((value) => (value as { place: string }).place === 'new')));
-  assert.equal(editing.unsaved.length, 0);
+  assert.equal(editing.failed, 0);
   table.close();
 });
 
@@ -129,7 +129,7 @@ test('a bulk edit supersedes an unsaved cell', async () => {
     if (isStillFull) {
       await filled;
       assert.deepEqual(
-        editing.unsavedChanges(true).map(({ seen }) => rowFieldJson(seen, 'place')),
+        editing.unsavedChanges.map(({ seen }) => rowFieldJson(seen, 'place')),
         ['"A"', '"B"', '"C"'],
         'drafts must be based on the saved values',
       );

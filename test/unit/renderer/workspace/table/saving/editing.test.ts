@@ -2,19 +2,20 @@
 import '../../../svelte-modules.ts';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Params, RecordPage } from '../../../../../../main/contract/index.ts';
+import type { Api, Params, RecordPage } from '../../../../../../main/contract/index.ts';
 import { parseCell } from '../../../../../../renderer/workspace/table/cell-edit.ts';
 import { toTableRow, type TableRow } from '../../../../../../main/shared/table/rows.ts';
 import { withMemberCalls } from '../../../member-calls.ts';
-import { saveField } from '../../../../../../renderer/workspace/table/saving/save-field.ts';
+import { rowAfter, type FieldChange } from '../../../../../../renderer/workspace/table/saving/save-field.ts';
 import { FakeApi } from '../../conflicts/fake-api.ts';
 import { sibling } from '../../conflicts/support.ts';
 import { soon } from '../../../../../cluster/harness/member-harness.ts';
 import { NO_JOBS, tablePorts } from '../table-ports.ts';
-import { undoableEditing, undoLast } from './undo-last.ts';
+import { newWriter, undoableEditing, undoLast } from './undo-last.ts';
 
 const { RecordTable } = await import('../../../../../../renderer/workspace/table/record-table.svelte.ts');
 const { CellSelection } = await import('../../../../../../renderer/workspace/table/saving/cell-selection.svelte.ts');
+const { EditStep } = await import('../../../../../../renderer/workspace/editor/saving/edit-step.ts');
 
 const JSON_TYPE = { contentType: 'application/json' };
 const RECORD =
@@ -57,6 +58,15 @@ function setUp(text = RECORD) {
   const ports = withMemberCalls(api);
   const seen = toTableRow({ key: 'k', text, context: api.read.context, siblings: 1 }) ?? assert.fail();
   return { api, ports, seen };
+}
+
+async function saveField(ports: Pick<Api, 'patch'>, bucket: string, change: FieldChange) {
+  let row: TableRow | undefined;
+  const patch: Api['patch'] = (params) => ports.patch(params).then((result) => ((row = rowAfter('k', result)), result));
+  await new EditStep(newWriter(bucket), { patch, followRecord: () => assert.fail() }, [
+    { ...change, isTyped: true },
+  ]).apply('redo');
+  return { row: row ?? assert.fail() };
 }
 
 test('a cell changes one field of its record', async () => {
@@ -103,13 +113,11 @@ async function openTable(text = '{"place":"B12","count":1}') {
   mark.set(0, 1);
   const editing = undoableEditing(table, mark, { patch: (params) => ports.patch(params), jobs: NO_JOBS });
   const placeTo = (place: string, ...others: TableRow[]) => {
-    return editing.stepOf(
-      [table.rows[0] ?? assert.fail(), ...others].map((seen) => ({
-        seen,
-        column: 'place',
-        written: JSON.stringify(place),
-      })),
-    );
+    return [table.rows[0] ?? assert.fail(), ...others].map((seen) => ({
+      seen,
+      column: 'place',
+      written: JSON.stringify(place),
+    }));
   };
   return { api, table, mark, elsewhere, placeTo, editing };
 }
@@ -196,9 +204,12 @@ test('many cells are one step, even if some are skipped', async () => {
   editing.commit();
   await soon(async () => assert.deepEqual(api.values(), ['{"place":"Attic","count":1}']));
   const changedSince = toTableRow({ key: 'l', text: '{"place":"Attic"}', context: 'x', siblings: 1 }) ?? assert.fail();
-  const bulk = placeTo('Roof', changedSince);
-  await editing.run(bulk);
-  assert.deepEqual([bulk.saved, bulk.skipped, api.values()], [1, ['l'], ['{"place":"Roof","count":1}']]);
+  const bulk = (await editing.run(placeTo('Roof', changedSince)))?.step;
+  assert.ok(bulk instanceof EditStep);
+  assert.deepEqual(
+    [bulk.keysOf('saved'), bulk.keysOf('skipped'), api.values()],
+    [['k'], ['l'], ['{"place":"Roof","count":1}']],
+  );
   assert.deepEqual(await undoLast(editing), { tone: 'success', text: '1 cell reverted.' });
   assert.deepEqual(api.values(), ['{"place":"Attic","count":1}']);
   assert.equal(await editing.undoStep(bulk), null, 'a step must not be undone twice');
@@ -228,15 +239,8 @@ test('an unsaved change is reported and can be repeated', async () => {
   api.failures.push({ code: 'STORE_READ_ONLY', message: 'The disk is full.' });
   editing.begin('Attic');
   editing.commit();
-  await soon(async () =>
-    assert.deepEqual(
-      editing.unsaved.map(({ error }) => error),
-      ['The disk is full.'],
-    ),
-  );
+  await soon(async () => assert.deepEqual([editing.failed, editing.error], [1, 'The disk is full.']));
   editing.retry();
-  await soon(async () =>
-    assert.deepEqual([editing.unsaved.length, api.values()], [0, ['{"place":"Attic","count":1}']]),
-  );
+  await soon(async () => assert.deepEqual([editing.failed, api.values()], [0, ['{"place":"Attic","count":1}']]));
   table.close();
 });

@@ -7,7 +7,7 @@ import type { JobPorts } from '../../../../../../renderer/workspace/table/saving
 import { soon } from '../../../../../cluster/harness/member-harness.ts';
 import { loneMember } from '../../../../main/data/columns/lone-member.ts';
 import { tablePorts } from '../table-ports.ts';
-import { undoableEditing, undoLast } from './undo-last.ts';
+import { undoableEditing, undoLast, redoLast } from './undo-last.ts';
 
 const { RecordTable } = await import('../../../../../../renderer/workspace/table/record-table.svelte.ts');
 const { CellSelection } = await import('../../../../../../renderer/workspace/table/saving/cell-selection.svelte.ts');
@@ -71,7 +71,7 @@ test('clearing many records is one job, in order with the edits before and after
   await undoLast(editing);
   assert.equal((await undoLast(editing))?.text, `${COUNT} rows reverted.`);
   assert.deepEqual(await stored(), [record('before'), record('B12')]);
-  await editing.redo();
+  await redoLast(editing);
   assert.deepEqual(await stored(), [record(''), record('')]);
   table.close();
 });

@@ -9,6 +9,7 @@ import { sibling } from '../../conflicts/support.ts';
 import { NAME, open, settle } from '../../editor/open-entry.ts';
 import { tablePorts } from '../table-ports.ts';
 
+const { CountChanges } = await import('../../../../../../renderer/workspace/editor/forms/columns/count-changes.ts');
 const { TableSession } = await import('../../../../../../renderer/workspace/table/saving/table-session.svelte.ts');
 
 const [PLACE, STOCK] = [1, 2];
@@ -108,6 +109,18 @@ test('the last edit wins while saves are slow, in either order', async (context)
   await assertAll({ place: 'Yard', stock: 5 });
 });
 
+test("undoing a cell restores the page's edit, not an earlier cell that was still being saved", async (context) => {
+  const { app, onPage, inGrid, holdWrites, assertAll } = await openBoth(context);
+  const release = holdWrites();
+  await inGrid(PLACE, 'Cellar');
+  await onPage('place', 'Attic');
+  await inGrid(PLACE, 'Shed');
+  await release();
+  await assertAll({ place: 'Shed', stock: 5 });
+  await app.undo.undoLast();
+  await assertAll({ place: 'Attic', stock: 5 });
+});
+
 test('a cell replaces a field that the page cannot save yet', async (context) => {
   const { entry, onPage, inGrid, assertAll } = await openBoth(context);
   await onPage('place', 'Attic');
@@ -138,13 +151,13 @@ test('a cell that stayed open during an edit on the page replaces that edit', as
 });
 
 test('movements and stocktakings keep their order', async (context) => {
-  const { entry, onPage, inGrid, holdWrites, assertAll } = await openBoth(context);
+  const { app, entry, onPage, inGrid, holdWrites, assertAll } = await openBoth(context);
   await onPage('stock', 20);
   await inGrid(STOCK, '+1');
   await assertAll({ place: 'B12', stock: 21 });
 
   const release = holdWrites();
-  void entry.addTo({ ...NAME, fields: [], add: [{ field: 'stock', amount: '-1' }] });
+  void new CountChanges(app, entry).add({ field: 'stock', label: 'Stock' }, '-1');
   await inGrid(STOCK, '50');
   await release();
   await assertAll({ place: 'B12', stock: 50 });

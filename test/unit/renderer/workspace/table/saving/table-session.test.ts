@@ -9,8 +9,8 @@ import { soon } from '../../../../../cluster/harness/member-harness.ts';
 import { withMemberCalls } from '../../../member-calls.ts';
 import { tablePorts } from '../table-ports.ts';
 import { openTable } from './open-table.ts';
+import { newWriter, undoableEditing } from './undo-last.ts';
 
-const { CellEditing } = await import('../../../../../../renderer/workspace/table/saving/cell-editing.svelte.ts');
 const { backgroundSessions, TableSession } =
   await import('../../../../../../renderer/workspace/table/saving/table-session.svelte.ts');
 
@@ -94,7 +94,7 @@ test('a demoted device keeps an edited cell unsaved until it is discarded', asyn
   editing.commit();
   await soon(async () => assert.equal(editing.failed, 1));
   assert.deepEqual(
-    editing.unsavedChanges(true).map(({ written }) => written),
+    editing.unsavedChanges.map(({ written }) => written),
     ['"Attic"'],
   );
 
@@ -305,10 +305,10 @@ test('a cell is saved before its record moves or is deleted', async () => {
   const { table, mark, ports, values } = await openTable({ a: { place: 'B12' } });
   const answer = Promise.withResolvers<undefined>();
   const texts = new Set<OpenText>();
-  const editing = new CellEditing(table, mark, {
+  const editing = undoableEditing(table, mark, {
     ...ports,
     patch: (params) => answer.promise.then(() => ports.patch(params)),
-    hold: (text) => (texts.add(text), () => texts.delete(text)),
+    writer: newWriter('b', (text) => (texts.add(text), () => texts.delete(text))),
   });
   mark.set(0, 1);
   editing.begin('Attic');

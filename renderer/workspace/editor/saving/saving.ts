@@ -10,19 +10,18 @@ import { putWithFallback, rememberWrite } from '../../../client/writing.ts';
 export class SaveQueue {
   #length = 0;
   #last: Promise<unknown> = Promise.resolve();
-  #isBusy = $state(false);
+  readonly #onIdle: () => void;
 
-  get isBusy(): boolean {
-    return this.#isBusy;
+  constructor(onIdle: () => void) {
+    this.#onIdle = onIdle;
   }
 
   /** Starts `save` synchronously if the queue is idle. A failed save does not stop the next one. */
   run<T>(save: () => Promise<T>): Promise<T> {
     this.#length += 1;
-    this.#isBusy = true;
     const result = (this.#length === 1 ? save() : this.#last.then(save)).finally(() => {
       this.#length -= 1;
-      this.#isBusy = this.#length > 0;
+      if (this.#length === 0) this.#onIdle();
     });
     this.#last = result.catch(() => undefined);
     return result;
