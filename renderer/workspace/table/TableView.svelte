@@ -56,8 +56,8 @@
     TableSession.open(app, bucket, {
       look: folder.settings,
       onUnsaved: (words, saveAgain) => notify('error', words, { label: t('saveAgain'), onClick: saveAgain }),
-      onLateResult: ({ tone, text }, takeBack) =>
-        notify(tone, text, takeBack === null ? undefined : { label: t('undo'), onClick: takeBack }),
+      onLateResult: ({ tone, text }, undo) =>
+        notify(tone, text, undo === null ? undefined : { label: t('undo'), onClick: undo }),
       page: window,
       storage: windowStorage,
     }),

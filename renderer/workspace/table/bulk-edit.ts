@@ -31,22 +31,26 @@ const COUNTS_MAX = 100;
 
 /** Like `planChanges`, for typed input, in which `+5` adds to each cell. */
 export function planTyped(
-  aims: readonly CellTarget[],
+  targets: readonly CellTarget[],
   expand = ({ row, column, kind, typed }: CellTarget): Expanded => expandTyped(typed, row?.fields.get(column), kind),
 ): Changes & { readonly additions: readonly Addition[] } {
   const values: CellTarget[] = [];
   const additions: Addition[] = [];
   let fault: string | undefined;
-  for (const aim of aims) {
-    const { row, column, kind } = aim;
-    const { text, amount } = expand(aim);
-    if (row?.text === undefined) values.push(aim);
+  for (const target of targets) {
+    const { row, column, kind } = target;
+    const { text, amount } = expand(target);
+    if (row?.text === undefined) values.push(target);
     else if (amount !== undefined && amount !== 0 && isCount(kind))
       additions.push({ seen: row, column, amount, written: String(plus(rowFieldValue(row, column), amount)) });
     // The input would add to an empty cell, but would replace the value of this one.
-    else if (amount === undefined && holdsNoNumber(aim) && expand({ ...aim, row: undefined }).amount !== undefined)
+    else if (
+      amount === undefined &&
+      holdsNoNumber(target) &&
+      expand({ ...target, row: undefined }).amount !== undefined
+    )
       fault ??= t('noNumberToAddTo', { name: visibleTitle(row.key) });
-    else values.push({ ...aim, typed: text });
+    else values.push({ ...target, typed: text });
   }
   if (additions.length > COUNTS_MAX) fault = t('tooManyCounts', { count: COUNTS_MAX });
   const plan = planChanges(values);
@@ -59,10 +63,10 @@ function holdsNoNumber({ row, column, kind }: CellTarget): boolean {
   return row !== undefined && !isCellLocked(row, column) && field?.kind !== 'number' && fitsCell(field, kind);
 }
 
-export function planChanges(aims: readonly CellTarget[]): Changes {
+export function planChanges(targets: readonly CellTarget[]): Changes {
   const changes: FieldChange[] = [];
   let [leftOut, fault] = [0, null as string | null];
-  for (const { row, column, kind, typed } of aims) {
+  for (const { row, column, kind, typed } of targets) {
     const field = row?.fields.get(column);
     if (row?.text === undefined || isCellLocked(row, column) || !fitsCell(field, kind)) {
       leftOut += 1;

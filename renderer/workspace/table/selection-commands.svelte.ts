@@ -88,10 +88,10 @@ export class SelectionCommands {
     return this.rows.map(({ key }) => key);
   }
 
-  async report(telling: Promise<StepNotice | null>): Promise<void> {
-    const told = await telling;
-    if (told === null) return;
-    const { tone, text, step } = told;
+  async report(pendingNotice: Promise<StepNotice | null>): Promise<void> {
+    const notice = await pendingNotice;
+    if (notice === null) return;
+    const { tone, text, step } = notice;
     notify(
       tone,
       text,
@@ -161,18 +161,18 @@ export class SelectionCommands {
     this.pendingEdit = { rows: this.rows, pasted: null, beyond: 0 };
   }
 
-  changed(told: Promise<StepNotice | null>): void {
+  changed(notice: Promise<StepNotice | null>): void {
     this.pendingEdit = null;
     this.#focus();
-    void this.report(told);
+    void this.report(notice);
   }
 
   /** Writes the editor's input to all selected cells. */
   fill(): void {
-    const told = this.#session.editing.commitToAll();
-    if (told === null) return;
+    const notice = this.#session.editing.commitToAll();
+    if (notice === null) return;
     this.#focus();
-    void this.report(told);
+    void this.report(notice);
   }
 
   move(): void {
@@ -281,20 +281,20 @@ export class SelectionCommands {
     // A multi-row, multi-column block pasted on the name column is a whole table, not cell values, so the grid does not
     // handle it.
     if (selection.area.left === 0 && block.length > 1 && first.length > 1) return false;
-    const { aims, beyond } = editing.pasted(block, warningConverter(data, block));
-    if (aims.some((aim) => titleIn(aim) !== undefined) || planChanges(aims).fault !== null)
-      void this.pasteOffer.prepare(aims, false).then((cells) => cells && this.#pasteInto(cells, beyond, block));
-    else this.#pasteInto(aims, beyond, block);
+    const { targets, beyond } = editing.pasted(block, warningConverter(data, block));
+    if (targets.some((target) => titleIn(target) !== undefined) || planChanges(targets).fault !== null)
+      void this.pasteOffer.prepare(targets, false).then((cells) => cells && this.#pasteInto(cells, beyond, block));
+    else this.#pasteInto(targets, beyond, block);
     return true;
   }
 
-  #pasteInto(aims: readonly CellTarget[], beyond: number, block: Block): void {
+  #pasteInto(targets: readonly CellTarget[], beyond: number, block: Block): void {
     const { selection, editing } = this.#session;
     const [first = []] = block;
-    const plan = planChanges(aims);
+    const plan = planChanges(targets);
     if (plan.fault === null && plan.leftOut === 0 && beyond === 0) void this.report(editing.changeMany(plan));
     else if (selection.isRange || block.length > 1 || first.length > 1)
-      this.pendingEdit = { rows: [], pasted: aims, beyond };
+      this.pendingEdit = { rows: [], pasted: targets, beyond };
     else if (selection.column > 0) this.edit(first[0]);
   }
 

@@ -36,7 +36,7 @@ import { t } from './messages.ts';
 export type StepNotice = StepResult<Step>;
 
 export interface Pasted {
-  readonly aims: readonly CellTarget[];
+  readonly targets: readonly CellTarget[];
   /** The number of cells that fall outside the table or on the name column. */
   readonly beyond: number;
 }
@@ -101,9 +101,9 @@ export class CellEditing {
   );
   readonly runningJob = $derived(this.#jobs.find(({ isRunning }) => isRunning) ?? null);
 
-  constructor(table: RecordTable, mark: CellSelection, ports: EditingPorts) {
+  constructor(table: RecordTable, selection: CellSelection, ports: EditingPorts) {
     this.#table = table;
-    this.#selection = mark;
+    this.#selection = selection;
     this.#ports = ports;
     this.#writer = ports.writer;
     this.#view = { table, onValue: (cell) => this.#onValue(cell), onAdded: (row) => this.#onAdded(row) };
@@ -264,10 +264,12 @@ export class CellEditing {
     if (this.isTitle) return this.commit() ? Promise.resolve(null) : null;
     const edited = this.#cell;
     // Compare with the record as it was when editing began: the editor hides later remote changes to its cell.
-    const aims = this.#targetsWith(typed).map((aim) =>
-      aim.row?.key === edited?.seen.key && aim.column === edited?.column ? { ...aim, row: edited?.seen } : aim,
+    const targets = this.#targetsWith(typed).map((target) =>
+      target.row?.key === edited?.seen.key && target.column === edited?.column
+        ? { ...target, row: edited?.seen }
+        : target,
     );
-    const { changes, additions, leftOut, fault } = planTyped(aims, (aim) => this.#expand(aim));
+    const { changes, additions, leftOut, fault } = planTyped(targets, (target) => this.#expand(target));
     this.validationError = fault;
     if (this.validationError !== null) return null;
     this.cancel();
@@ -287,8 +289,10 @@ export class CellEditing {
     if (row === undefined || isCellLocked(row, this.#column) || !this.canToggle) return Promise.resolve(null);
     const written = field?.written === 'true' ? 'false' : 'true';
     const flags = this.#targetsWith('').filter(
-      (aim) =>
-        aim.row?.text !== undefined && !isCellLocked(aim.row, aim.column) && isSwitch(aim.row, aim.column, aim.kind),
+      (target) =>
+        target.row?.text !== undefined &&
+        !isCellLocked(target.row, target.column) &&
+        isSwitch(target.row, target.column, target.kind),
     );
     const changes = flags.flatMap(({ row: seen, column }) =>
       seen === undefined || seen.fields.get(column)?.written === written ? [] : [{ seen, column, written }],
@@ -300,7 +304,7 @@ export class CellEditing {
     const targets = this.#targetsWith('');
     // A cell that waits for its link may still be empty, and then no step changes it.
     this.#dropLatePicks(({ seen, column }) =>
-      targets.some((aim) => aim.row?.key === seen.key && aim.column === column),
+      targets.some((target) => target.row?.key === seen.key && target.column === column),
     );
     return this.changeMany(planChanges(targets));
   }
@@ -316,13 +320,13 @@ export class CellEditing {
    * Maps a pasted block to cells, starting at the top left of the selection. If the selection is a multiple of the
    * block's size, the block is repeated to fill it.
    */
-  pasted(block: readonly (readonly string[])[], meant: PasteConverter = (cell) => cell): Pasted {
+  pasted(block: readonly (readonly string[])[], convert: PasteConverter = (cell) => cell): Pasted {
     const { top, bottom, left, right } = this.#selection.area;
     const width = Math.max(1, ...block.map((row) => row.length));
     const [chosenRows, chosenColumns] = [bottom - top + 1, right - left + 1];
     const isFilling = chosenRows % block.length === 0 && chosenColumns % width === 0;
     const [rows, columns] = isFilling ? [chosenRows, chosenColumns] : [block.length, width];
-    const aims: CellTarget[] = [];
+    const targets: CellTarget[] = [];
     let beyond = 0;
     for (let along = 0; along < columns; along += 1) {
       const column = this.#table.columns[left + along]?.name;
@@ -335,12 +339,12 @@ export class CellEditing {
         if (column === NAME_COLUMN && (width < columns || this.#isNameOf(row, typed))) continue;
         if (row === undefined || column === undefined || column === NAME_COLUMN) beyond += 1;
         else {
-          const ofCell = typeof kind === 'object' ? kind : inputKind(row.fields.get(column), kind);
-          aims.push({ row, column, kind, typed: meant(typed, ofCell, along % width) });
+          const cellKind = typeof kind === 'object' ? kind : inputKind(row.fields.get(column), kind);
+          targets.push({ row, column, kind, typed: convert(typed, cellKind, along % width) });
         }
       }
     }
-    return { aims, beyond };
+    return { targets, beyond };
   }
 
   /** Applies changes as one undo step. @returns a notice, or `null` for a single cell. */

@@ -89,21 +89,21 @@ export class JobStep implements RecordStep {
   }
 
   async #pass(isUndo: boolean, work: () => Promise<StepResult | null>): Promise<StepResult | null> {
-    const shown = (this.#plan.cells ?? []).map(({ seen, column, written }) => ({
+    const optimisticCells = (this.#plan.cells ?? []).map(({ seen, column, written }) => ({
       key: seen.key,
       column,
       written: isUndo ? rowFieldJson(seen, column) : written,
     }));
     this.#passes += 1;
     this.#ports.onStart?.();
-    this.#table.showUnsaved(shown);
+    this.#table.showUnsaved(optimisticCells);
     try {
       return await this.#writer.alone(work);
     } catch (error) {
       return { tone: 'error', text: displayMessageOf(error), ...(!isUndo && this.job !== null && { step: this }) };
     } finally {
-      for (const cell of shown) this.#table.settle(cell, undefined);
-      if (shown.length === 0) await this.#table.refresh(this.#keys).catch(() => undefined);
+      for (const cell of optimisticCells) this.#table.settle(cell, undefined);
+      if (optimisticCells.length === 0) await this.#table.refresh(this.#keys).catch(() => undefined);
       this.#passes -= 1;
     }
   }

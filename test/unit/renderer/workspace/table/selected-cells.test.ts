@@ -89,13 +89,14 @@ test('selected cells are cleared or filled down together', async () => {
 
 test('a pasted block fills the selection', async () => {
   const { table, mark, editing } = await choose();
-  const typed = (block: readonly (readonly string[])[]): string[] => editing.pasted(block).aims.map((aim) => aim.typed);
+  const typed = (block: readonly (readonly string[])[]): string[] =>
+    editing.pasted(block).targets.map((target) => target.typed);
   assert.deepEqual(typed([['x']]), ['x', 'x', 'x']);
   assert.deepEqual(typed([['x'], ['y']]), ['x', 'y'], 'two rows must not repeat over three');
   mark.set(2, 1);
   assert.equal(editing.pasted([['x'], ['y']]).beyond, 1);
   assert.equal(
-    planChanges(editing.pasted([['', '3']]).aims).changes.length,
+    planChanges(editing.pasted([['', '3']]).targets).changes.length,
     1,
     'an unchanged value must not be written',
   );
@@ -120,7 +121,7 @@ test("pasted numbers are read in the spreadsheet's notation", async () => {
   });
   const written = (writing: typeof GERMAN | typeof AMERICAN, data: Copied, ...cells: readonly string[]): unknown[] => {
     const block = cells.map((cell) => [cell]);
-    const { changes, fault } = planChanges(editing.pasted(block, pasteConverter(data, block, writing)).aims);
+    const { changes, fault } = planChanges(editing.pasted(block, pasteConverter(data, block, writing)).targets);
     return fault === null ? changes.map((change) => change.written) : [fault];
   };
   assert.deepEqual(
@@ -235,8 +236,8 @@ test('copied numbers use the local notation and paste back unchanged', () => {
 test('pasting one value over whole records keeps their names', async () => {
   const { table, mark, editing } = await choose();
   mark.selectAll();
-  const { aims, beyond } = editing.pasted([['x']]);
-  assert.deepEqual([aims.length, beyond], [6, 0]);
+  const { targets, beyond } = editing.pasted([['x']]);
+  assert.deepEqual([targets.length, beyond], [6, 0]);
   mark.set(0, 0);
   mark.set(0, 2, true);
   assert.deepEqual([editing.pasted([['a', 'x', '1']]).beyond, editing.pasted([['b', 'x', '1']]).beyond], [0, 1]);

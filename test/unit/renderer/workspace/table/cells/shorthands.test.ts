@@ -47,7 +47,7 @@ test('a number adds or stays negative, and a date keeps its time', async () => {
 
 test('pasted cells are plain values', async () => {
   const { editing, stored } = await stock();
-  await editing.changeMany(planChanges(editing.pasted([['-5', '+5', 'tomorrow']]).aims));
+  await editing.changeMany(planChanges(editing.pasted([['-5', '+5', 'tomorrow']]).targets));
   assert.deepEqual(stored('a'), { count: -5, number: 5, date: 'tomorrow' });
 });
 
