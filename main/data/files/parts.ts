@@ -372,7 +372,9 @@ export function partGone({ parts }: Manifest, index: number): ApiError {
   return new ApiError('NOT_FOUND', t.phrase('partGone', { part: String(index + 1), parts: String(parts.length) }));
 }
 
+/** A device returns siblings until the bucket's settings reach it. It must still act on the latest version. */
 function noteIn(outcome: Outcome): Note | undefined {
-  const { value, writtenAt = 0 } = expect(outcome, 'read').siblings.find((one) => one.value !== undefined) ?? {};
+  const oldestFirst = expect(outcome, 'read').siblings.toSorted((a, b) => a.writtenAt - b.writtenAt);
+  const { value, writtenAt = 0 } = oldestFirst.at(-1) ?? {};
   return value && { facts: parseJson(Buffer.from(value).toString()), writtenAt };
 }

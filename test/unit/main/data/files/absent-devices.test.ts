@@ -461,14 +461,20 @@ test('an upload of unknown size stops when the disk is full', async () => {
   assert.ok(team.partsAt('a').length < 128);
 });
 
+test('a device without the settings of the parts bucket reads the latest version of a note', async () => {
+  const team = await new FileTeam().start('a');
+  const { parts } = filesOf(team);
+  for (const state of ['coming', 'kept', 'unused']) {
+    const version = { value: Buffer.from(JSON.stringify({ state })), contentType: 'application/json', writeId: state };
+    await team.engine.execute({ kind: 'put', bucket: PARTS_BUCKET, key: 'note', context: '', ...version });
+    assert.deepEqual((await parts.quorumNote('note'))?.facts, { state });
+  }
+});
+
 test('a file imported offline survives when other devices free its parts', async () => {
   const team = await new FileTeam().start('a', 'b', 'c', 'd');
   const files = filesOf(team);
   const record = await store(files, 'ab');
-  // A claim replaces the previous one only on devices that have the settings of the parts bucket.
-  await team.until(() =>
-    team.online.every((name) => team.device(name).engine.bucketSettings(PARTS_BUCKET).resolution === 'lww'),
-  );
   const first = manifestOf(record);
   const backup = await backupOf(team, record);
   await new Claims(files.parts).claim(first.id, NAME, 'kept');
