@@ -71,11 +71,8 @@
     return row.error === null;
   }
 
-  /** The empty input has no typing to undo, so Undo takes back the last row. */
   function undoRow(event: KeyboardEvent | InputEvent): void {
-    if (undoCommandOf(event) !== 'undo' || row.name !== '') return;
-    event.preventDefault();
-    void app.undo.undoLast();
+    if (row.forwardUndo(undoCommandOf(event), app.undo)) event.preventDefault();
   }
 
   function onkeydown(event: KeyboardEvent): void {

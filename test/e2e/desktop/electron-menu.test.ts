@@ -53,7 +53,7 @@ test('Undo and Redo reach a cell of the grid', TIMEOUT, async () => {
   await assertUndoAndRedo(async () => (await get('parts/keys/Bolt')).json().note, 'new', 'used');
 });
 
-test('Undo in the empty new row removes the added record', TIMEOUT, async () => {
+test('Undo in the empty new row removes the added record, and Redo restores it', TIMEOUT, async () => {
   const { page } = desktop;
   await goTo(page, '#/keys/parts');
   await page.getByTestId('new-record-name').pressSequentially('Washer\n');
@@ -61,6 +61,8 @@ test('Undo in the empty new row removes the added record', TIMEOUT, async () => 
   await soon(async () => assert.equal(await page.getByTestId('new-record-name').inputValue(), ''));
   await choose('Undo');
   await soon(async () => assert.equal((await get('parts/keys/Washer')).status, 404));
+  await choose('Redo');
+  await soon(async () => assert.equal((await get('parts/keys/Washer')).status, 200));
 });
 
 test('Undo and Redo reach a form', TIMEOUT, async () => {

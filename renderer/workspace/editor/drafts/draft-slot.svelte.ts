@@ -38,6 +38,11 @@ export class DraftSlot<T> {
     return this.#isOutOfSpace;
   }
 
+  /** Whether any window has stored a draft. */
+  get hasAny(): boolean {
+    return readStoredItems(this.#options.storage, this.#options.prefix).length > 0;
+  }
+
   /** Reads this window's own draft. */
   read(): T | null {
     this.#stored = this.#options.storage.getItem(this.#item);

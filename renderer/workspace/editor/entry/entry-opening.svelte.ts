@@ -12,6 +12,8 @@ import type { EntryContext } from './entry-context.ts';
 import type { EntryCopies } from './entry-copies.svelte.ts';
 import type { EntryDraft } from '../drafts/entry-draft.svelte.ts';
 import type { EntrySaving } from '../saving/entry-saving.svelte.ts';
+import { EditStep } from '../saving/edit-step.ts';
+import { pagePorts } from '../saving/field-edit.svelte.ts';
 import { rowWriterOf } from '../saving/open-rows.ts';
 import { t } from '../messages.ts';
 import type { MoveFollower } from '../remote/move-follower.ts';
@@ -77,8 +79,13 @@ export class EntryOpening {
   async #read(): Promise<ReadResult> {
     const { app, name, previous } = this.#context;
     const { bucket, key } = name();
+    const writer = rowWriterOf(app, bucket);
+    // After a lasting failure, the change stays in the writer's draft, and the table reports it.
+    if (writer.hasDrafts)
+      for (const change of await writer.takeDrafts(key))
+        new EditStep(writer, pagePorts(app.client), [change]).applyUntilReachable('redo').catch(() => undefined);
     // The read must include the running saves of tables and of the closed entry, which a prefetched read may lack.
-    const saves = rowWriterOf(app, bucket).attemptsOf(key);
+    const saves = writer.attemptsOf(key);
     if (previous !== undefined) saves.push(Promise.resolve(previous.saving.lastSave));
     if (saves.length > 0) await Promise.all(saves);
     const reader = saves.length === 0 ? app.readAhead.reader(app.client, name(), performance.now()) : app.client;

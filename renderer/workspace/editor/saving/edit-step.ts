@@ -5,6 +5,7 @@
 import { plus } from '../../../../main/shared/fields/additions.ts';
 import { rowFieldValue, type TableRow } from '../../../../main/shared/table/rows.ts';
 import { newWriteId } from '../../../../main/shared/write-id.ts';
+import { retryUntilReachable } from '../../../content/files/retry-until-reachable.ts';
 import type { Direction } from '../../../ui/keyboard/undo-command.ts';
 import { withRowFields, type Addition, type FieldChange } from '../../table/saving/save-field.ts';
 import { FieldEdit, type EditPorts } from './field-edit.svelte.ts';
@@ -61,6 +62,10 @@ export class EditStep {
     const { edits } = this;
     await Promise.all(edits.map(({ attempt }) => attempt));
     return edits === this.edits;
+  }
+
+  applyUntilReachable(direction: Direction): Promise<void> {
+    return retryUntilReachable(() => this.apply(direction).then(() => this.throwIfFailed()));
   }
 
   throwIfFailed(): void {

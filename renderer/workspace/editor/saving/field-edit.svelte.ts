@@ -6,15 +6,30 @@
  *   failed ─▶ dropped
  */
 import type { Api, FieldPatch, Params } from '../../../../main/contract/index.ts';
+import { isUnreachable } from '../../../content/files/retry-until-reachable.ts';
 import { rowFieldJson, withRowFields, type FieldChange } from '../../table/saving/save-field.ts';
 
 /** JSON, or `undefined` for an absent field. */
 export type FieldValue = string | undefined;
-export type EditPorts = Pick<Api, 'patch' | 'followRecord'>;
+
+export interface EditPorts extends Pick<Api, 'patch' | 'followRecord'> {
+  /** A page's edits do not wait for a table's job, and the page retries them until the member is reachable. */
+  readonly isPage?: true;
+}
+
+export function pagePorts(client: Pick<Api, 'patch' | 'followRecord'>): EditPorts {
+  return {
+    isPage: true,
+    patch: (params) => client.patch({ ...params, fallback: true, inConflict: true }),
+    followRecord: (params) => client.followRecord(params),
+  };
+}
 
 export class FieldEdit {
-  readonly change: FieldChange;
-  readonly key: string;
+  change: FieldChange;
+  key: string;
+  /** The folder in which `target` was found. */
+  foundIn: string | undefined;
   readonly column: string;
   readonly ports: EditPorts;
   /** Checked just before the write, because the edit that an undo reverts may never be saved. */
@@ -43,6 +58,15 @@ export class FieldEdit {
 
   get isUnsaved(): boolean {
     return this.state === 'queued' || this.state === 'failed';
+  }
+
+  get isRetrying(): boolean {
+    return this.state === 'failed' && this.ports.isPage === true && isUnreachable(this.error);
+  }
+
+  /** False while `key` may belong to another record than `target`. */
+  get isLocated(): boolean {
+    return this.target === undefined || this.foundIn !== undefined;
   }
 
   /** Whether the edit is skipped if someone else has changed the field. */

@@ -23,7 +23,12 @@ export function rowWriterOf(app: App, bucket: string, storage: DraftStorage = wi
   let writer = writers.get(prefix);
   if (writer === undefined) {
     const drafts = new DraftSlot({ storage, life: app.presence, format: CELLS_FORMAT, prefix, suffix: newWriteId() });
-    writer = new RowWriter(bucket, { moves: app.moves, drafts, pages });
+    writer = new RowWriter(bucket, {
+      moves: app.moves,
+      drafts,
+      pages,
+      writerOf: (other) => rowWriterOf(app, other, storage),
+    });
     writers.set(prefix, writer);
   }
   return writer;

@@ -3,8 +3,9 @@
  * its fields. An edit is shown at once, and is kept, also as a draft, until it is saved or the field gets a later value.
  */
 import type { KeyName, Params } from '../../../../main/contract/index.ts';
+import { plus } from '../../../../main/shared/fields/additions.ts';
 import { isSameKey } from '../../../../main/shared/same-key.ts';
-import type { TableRow } from '../../../../main/shared/table/rows.ts';
+import { rowFieldValue, toTableRow, type TableRow } from '../../../../main/shared/table/rows.ts';
 import { isCode } from '../../../client/client.ts';
 import type { Moves } from '../../../context/moves.svelte.ts';
 import type { RecordTable, UnsavedCell } from '../../table/record-table.svelte.ts';
@@ -24,7 +25,8 @@ export interface RowView {
 
 interface WriterPorts {
   readonly moves: Pick<Moves, 'hold'>;
-  readonly drafts: Pick<DraftSlot<readonly FieldChange[]>, 'storeSoon' | 'flush' | 'adopt'>;
+  readonly drafts: Pick<DraftSlot<readonly FieldChange[]>, 'storeSoon' | 'flush' | 'adopt' | 'hasAny'>;
+  readonly writerOf: (bucket: string) => RowWriter;
   /** The window's pages, of all folders. */
   readonly pages: ReadonlySet<RowPage>;
 }
@@ -53,6 +55,9 @@ export class RowWriter {
   #running = 0;
   /** Settles when the work that was given to `alone` has ended. */
   #gate: Promise<unknown> = Promise.resolve();
+  /** The changes of closed windows that no table or page has taken yet, by cell. */
+  readonly #adopted = new Map<string, readonly FieldChange[]>();
+  #adopting: Promise<void> | undefined;
 
   constructor(bucket: string, ports: WriterPorts) {
     this.bucket = bucket;
@@ -69,12 +74,42 @@ export class RowWriter {
     return this.#unsavedKeys.size === 0 ? [] : [...this.#unsavedByKey.values()].flat();
   }
 
+  /** The edits that wait for the user to retry them. */
   get failed(): readonly FieldEdit[] {
-    return this.unsaved.filter(({ state }) => state === 'failed');
+    return this.unsaved.filter(({ state, isRetrying }) => state === 'failed' && !isRetrying);
   }
 
   get unsavedChanges(): readonly FieldChange[] {
-    return this.unsaved.filter(({ replacedIn }) => replacedIn !== 'page').map((edit) => edit.toDraft());
+    const edits = this.unsaved.filter((edit) => !isOutdated(edit));
+    return [...this.#adopted.values(), edits.map((edit) => edit.toDraft())].flat();
+  }
+
+  get hasDrafts(): boolean {
+    return this.#adopted.size > 0 || this.drafts.hasAny;
+  }
+
+  /**
+   * Hands out the changes that closed windows left unsaved: each cell's last value, and the additions after it.
+   * @param key Takes only this record's cells with additions, which must precede a number typed on its page.
+   */
+  async takeDrafts(key?: string): Promise<readonly FieldChange[]> {
+    await (this.#adopting ??= this.#adopt().finally(() => (this.#adopting = undefined)));
+    const taken = [...this.#adopted].filter(
+      ([, changes]) => key === undefined || changes.some(({ seen, addition }) => addition && seen.key === key),
+    );
+    for (const [cell] of taken) this.#adopted.delete(cell);
+    this.storeDraftSoon();
+    return taken.flatMap(([, changes]) => changes).filter(({ typed }) => key === undefined || typed === undefined);
+  }
+
+  async #adopt(): Promise<void> {
+    const changes = (await this.drafts.adopt()).flat();
+    for (const change of changes) {
+      const cell = JSON.stringify([change.seen.key, change.column]);
+      this.#adopted.set(cell, change.addition ? [...(this.#adopted.get(cell) ?? []), change] : [change]);
+    }
+    // Storing removes the closed windows' items, so that they are adopted once.
+    if (changes.length > 0) this.drafts.flush(this.unsavedChanges);
   }
 
   /** Queues the edits synchronously, so that any later edit of their records is written after them. */
@@ -96,24 +131,26 @@ export class RowWriter {
   replace(cell: UnsavedCell, place: 'table' | 'page'): readonly FieldValue[] {
     const earlier = this.#unsavedOf(cell);
     for (const edit of earlier) if (edit.replacedIn !== 'page') edit.replacedIn = place;
-    this.discard(earlier);
+    this.discard(earlier.filter(({ isLocated }) => isLocated));
     for (const view of this.views) view.onValue(cell);
     return earlier.at(-1)?.possibleValues ?? [];
   }
 
   /** Sends the failed ones of these edits again. */
   async retry(edits: readonly FieldEdit[]): Promise<void> {
-    this.#send(edits.filter(({ state }) => state === 'failed'));
+    const failed = edits.filter(({ state }) => state === 'failed');
+    for (const writer of new Set(failed.map((edit) => this.#writerOf(edit))))
+      writer.#send(failed.filter((edit) => this.#writerOf(edit) === writer));
     await Promise.all(edits.map(({ attempt }) => attempt));
   }
 
   /** Gives up the failed ones of these edits. */
   discard(edits: readonly FieldEdit[]): void {
-    for (const edit of edits) if (edit.state === 'failed') this.#end(edit, 'dropped');
+    for (const edit of edits) if (edit.state === 'failed') this.#writerOf(edit).#end(edit, 'dropped');
   }
 
   storeDraftSoon(): void {
-    this.drafts.storeSoon(() => (this.unsaved.length === 0 ? null : this.unsavedChanges));
+    this.drafts.storeSoon(() => (this.unsaved.length + this.#adopted.size === 0 ? null : this.unsavedChanges));
   }
 
   /** Runs a write in the record's queue. */
@@ -143,15 +180,21 @@ export class RowWriter {
     return this.pages.find((page) => page.name.key === key && page.text.isEditable);
   }
 
-  #send(edits: readonly FieldEdit[]): void {
+  #writerOf({ foundIn = this.bucket }: FieldEdit): RowWriter {
+    return foundIn === this.bucket ? this : this.#ports.writerOf(foundIn);
+  }
+
+  #send(edits: readonly FieldEdit[], gate = this.#gate): void {
     const device: { error?: Error } = {};
     for (const batch of batchesOf(edits)) {
-      const [{ key }] = batch;
+      const [first] = batch;
+      const { key, ports } = first;
       // The gate comes before the queue, because a job waits for the saves of pages.
-      const attempt = this.#gate.then(async () => {
+      const attempt = (ports.isPage ? Promise.resolve<unknown>(null) : gate).then(async () => {
         const page = this.#pageOf(key);
         const write = (): Promise<boolean> => this.#attempt(batch, page, device);
-        return (page?.saving.runAfterEdits(write) ?? this.run(key, write)).finally(release);
+        const isWritten = await (page?.saving.runAfterEdits(write) ?? this.run(key, write)).finally(release);
+        return first.key === key && this.#writerOf(first) === this ? isWritten : (await first.attempt) === true;
       });
       const release: () => void = this.#ports.moves.hold({
         bucket: this.bucket,
@@ -166,16 +209,13 @@ export class RowWriter {
   /** @param device Holds an error that would also fail the remaining batches. @returns false if the write failed. */
   async #attempt(batch: Batch, page: RowPage | undefined, device: { error?: Error }): Promise<boolean> {
     await this.#takeSlot();
-    for (const edit of batch) {
-      // The page has saved first, so an older value would overwrite its edit.
-      const isOutdated = edit.replacedIn === 'page' && edit.change.addition === undefined;
-      if (isOutdated || !edit.isWanted()) this.#end(edit, 'dropped');
-    }
+    for (const edit of batch) if ((edit.isLocated && isOutdated(edit)) || !edit.isWanted()) this.#end(edit, 'dropped');
     const [first, ...others] = batch.filter(({ isUnsaved }) => isUnsaved);
     try {
       if (first === undefined) return true;
       if (device.error !== undefined) throw device.error;
-      await this.#write([first, ...others], page);
+      if (first.target === undefined || (await this.#locate(first, first.target)))
+        await this.#write([first, ...others], page);
       return true;
     } catch (error) {
       if (error instanceof Error && DEVICE_ERRORS.some((code) => isCode(error, code))) device.error = error;
@@ -186,18 +226,51 @@ export class RowWriter {
     }
   }
 
+  /** Finds the record of an undo or redo. @returns whether the edit is to be written in this queue. */
+  async #locate(edit: FieldEdit, target: Params<'followRecord'>): Promise<boolean> {
+    const wasOutdated = isOutdated(edit);
+    const name = (await edit.ports.followRecord(target)).found?.name;
+    edit.foundIn = name?.bucket;
+    if (name === undefined) this.#end(edit, 'skipped');
+    else if (!isSameKey(name, { bucket: this.bucket, key: edit.key })) {
+      this.#hide(edit);
+      this.#end(edit, 'queued');
+      this.#writerOf(edit).#receive(edit, name.key);
+    } else if (wasOutdated) this.#end(edit, 'dropped');
+    else return true;
+    return false;
+  }
+
+  /** Takes over an addition whose record has moved to `key`. It skips the gate, because a job may be waiting for it. */
+  #receive(edit: FieldEdit, key: string): void {
+    const { change } = edit;
+    const [view] = this.views;
+    const seen =
+      view?.table.rows.find((row) => row.key === key) ??
+      toTableRow({ key, text: change.seen.text ?? '{}', context: '', siblings: 1 }) ??
+      change.seen;
+    const written = String(plus(rowFieldValue(seen, edit.column), change.addition?.amount ?? 0));
+    [edit.key, edit.change] = [key, { ...change, seen, written }];
+    edit.replacedIn = edit.previous = edit.error = undefined;
+    this.#setUnsaved(key, [...(this.#unsavedByKey.get(key) ?? []), edit]);
+    for (const { table } of this.views) table.showUnsaved([edit]);
+    this.#send([edit], Promise.resolve());
+  }
+
   async #write(batch: Batch, page: RowPage | undefined): Promise<void> {
     const [first] = batch;
-    const { key, ports, target, reverts, change } = first;
+    const { key, ports, reverts, change } = first;
     // An addition without an answer must be confirmed before its opposite is sent.
     if (change.addition && reverts?.isUnsaved === true) throw reverts.error;
-    const here: KeyName = { bucket: this.bucket, key };
-    const name = target === undefined ? here : (await ports.followRecord(target)).found?.name;
-    if (name === undefined) return this.#end(first, 'skipped');
+    // A page's retry goes before its next movement.
+    const edits = this.#unsavedOf(first);
+    const earlier = edits.slice(0, edits.indexOf(first)).find(({ isRetrying }) => isRetrying);
+    if (ports.isPage && earlier !== undefined) throw earlier.error;
+    const name: KeyName = { bucket: this.bucket, key };
     const result = await ports.patch({ ...name, ...this.#requestOf(batch, page) });
     const applied = batch.filter(({ column }) => result.applied.includes(column));
-    const row = isSameKey(name, here) && applied.length > 0 ? rowAfter(key, result) : undefined;
-    if (isSameKey(name, here)) page?.continueFrom(result, change.addition ? [] : applied);
+    const row = applied.length > 0 ? rowAfter(key, result) : undefined;
+    page?.continueFrom(result, change.addition ? [] : applied);
     for (const edit of applied) {
       const value = change.addition ? row && rowFieldJson(row, edit.column) : edit.written;
       edit.saved = { record: { ...name, context: result.context }, value };
@@ -230,9 +303,20 @@ export class RowWriter {
     return { fields, seen: { text, context } };
   }
 
+  /** Shows the cell's earlier value again, because the row at the edit's key may be another record. */
+  #hide(edit: FieldEdit): void {
+    const isShown = edit.error === undefined && edit.replacedIn === undefined && this.#unsavedOf(edit).at(-1) === edit;
+    const cell = { key: edit.key, column: edit.column, written: edit.before };
+    for (const { table } of this.views) {
+      if (isShown) table.showUnsaved([cell]);
+      table.settle(isShown ? cell : edit, undefined);
+    }
+  }
+
   #fail(edit: FieldEdit, error: unknown): void {
+    if (!edit.isLocated) this.#hide(edit);
     edit.error = error;
-    if (edit.replacedIn !== undefined) this.#end(edit, 'dropped');
+    if (edit.isLocated && edit.replacedIn !== undefined) this.#end(edit, 'dropped');
     else if (edit.change.addition && REFUSALS.some((code) => isCode(error, code))) this.#end(edit, 'refused');
     else edit.state = 'failed';
   }
@@ -263,6 +347,11 @@ export class RowWriter {
     this.#running = next.length;
     for (const start of next) start();
   }
+}
+
+/** Whether the edit would be written after the field's later value: a page saves first, and a retry is queued last. */
+function isOutdated({ replacedIn, isLocated, error }: FieldEdit): boolean {
+  return replacedIn === 'page' || (replacedIn === 'table' && !isLocated && error !== undefined);
 }
 
 /** A record's conditional edits share a write, because its history holds a limited number of versions. */

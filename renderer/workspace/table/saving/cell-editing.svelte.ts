@@ -108,12 +108,18 @@ export class CellEditing {
     this.#writer = ports.writer;
     this.#view = { table, onValue: (cell) => this.#onValue(cell), onAdded: (row) => this.#onAdded(row) };
     this.#writer.views.add(this.#view);
-    if (this.#writer.unsaved.length > 0) table.showUnsaved(this.#writer.unsaved);
+    const unsaved = this.#writer.unsaved.filter(({ isLocated }) => isLocated);
+    if (unsaved.length > 0) table.showUnsaved(unsaved);
   }
 
   /** Stops showing edits. The steps can still be undone. */
   close(): void {
     this.#writer.views.delete(this.#view);
+  }
+
+  /** Whether a step of this table has a failed cell. */
+  get hasOwnFailure(): boolean {
+    return this.#writer.failed.some(({ ports }) => ports === this.#ports);
   }
 
   /** Why the first failed cell could not be saved. */

@@ -1,6 +1,8 @@
 /** The state of the row below the last record. Names typed there and pasted rows become records, in order. */
 import { SerialQueue } from '../../../../main/shared/serial-queue.ts';
 import { displayMessageOf } from '../../../client/client.ts';
+import type { UndoStack } from '../../../context/undo/undo-stack.svelte.ts';
+import type { Direction } from '../../../ui/keyboard/undo-command.ts';
 
 type Block = readonly (readonly string[])[];
 
@@ -52,6 +54,13 @@ export class NewRowState {
     const { toConfirm } = this;
     this.toConfirm = null;
     if (toConfirm !== null) await this.#add(toConfirm.block);
+  }
+
+  /** An empty input has no typing to undo, so the window gets the command. @returns whether it was forwarded. */
+  forwardUndo(direction: Direction | undefined, stack: Pick<UndoStack, 'undoLast' | 'redoLast'>): boolean {
+    if (direction === undefined || this.name !== '') return false;
+    void (direction === 'undo' ? stack.undoLast() : stack.redoLast());
+    return true;
   }
 
   cancel(): void {

@@ -120,7 +120,9 @@ export class TableSession {
       untrack(() => void this.#restoreDrafts(writer));
     });
 
-    const hasFailed = $derived.by(() => this.#isInBackground && !this.#isClosed && editing.failed > 0);
+    const hasFailed = $derived.by(
+      () => this.#isInBackground && (this.#isClosed ? editing.hasOwnFailure : editing.failed > 0),
+    );
     $effect(() => {
       if (!hasFailed) return;
       untrack(() => {
@@ -166,16 +168,10 @@ export class TableSession {
     this.#isInBackground = true;
   }
 
-  /** Applies the changes that closed windows left unsaved: each cell's last value, and the additions after it. */
+  /** Applies the changes that closed windows left unsaved. */
   async #restoreDrafts(writer: RowWriter): Promise<void> {
-    const changes = (await writer.drafts.adopt()).flat();
-    writer.storeDraftSoon();
-    const byCell = new Map<string, readonly FieldChange[]>();
-    for (const change of changes) {
-      const cell = JSON.stringify([change.seen.key, change.column]);
-      byCell.set(cell, change.addition === undefined ? [change] : [...(byCell.get(cell) ?? []), change]);
-    }
-    if (byCell.size > 0) this.#report(await this.editing.resume([...byCell.values()].flat()));
+    const changes = await writer.takeDrafts();
+    if (changes.length > 0) this.#report(await this.editing.resume(changes));
   }
 }
 

@@ -6,14 +6,13 @@ import type { ColumnSpec } from '../../../../../main/contract/index.ts';
 import { toTableRow, type TableRow } from '../../../../../main/shared/table/rows.ts';
 import { visible } from '../../../../../main/shared/visible.ts';
 import { newWriteId } from '../../../../../main/shared/write-id.ts';
-import { retryUntilReachable } from '../../../../content/files/retry-until-reachable.ts';
 import type { App } from '../../../../context/app.svelte.ts';
 import { t } from '../../../../context/undo/messages.ts';
 import { changedNotice } from '../../../../context/undo/own-writes.ts';
 import type { Direction } from '../../../../ui/keyboard/undo-command.ts';
 import type { Entry } from '../../entry/entry.svelte.ts';
 import { EditStep } from '../../saving/edit-step.ts';
-import type { EditPorts } from '../../saving/field-edit.svelte.ts';
+import { pagePorts, type EditPorts } from '../../saving/field-edit.svelte.ts';
 
 export class CountChanges {
   readonly #undo: App['undo'];
@@ -23,10 +22,7 @@ export class CountChanges {
   constructor({ client, undo }: Pick<App, 'client' | 'undo'>, entry: Entry) {
     this.#undo = undo;
     this.#entry = entry;
-    this.#ports = {
-      patch: (params) => client.patch({ ...params, fallback: true, inConflict: true }),
-      followRecord: (params) => client.followRecord(params),
-    };
+    this.#ports = pagePorts(client);
   }
 
   /**
@@ -65,7 +61,7 @@ export class CountChanges {
     const row = this.#row;
     const { writer } = this.#entry;
     if (row !== undefined) step.moveTo(writer, row);
-    await retryUntilReachable(() => step.apply(direction).then(() => step.throwIfFailed())).finally(() => {
+    await step.applyUntilReachable(direction).finally(() => {
       // Only a failed undo has a button that tries again.
       if (direction === 'redo') writer.discard(step.edits);
     });

@@ -61,7 +61,10 @@ test('a bulk edit is applied and undone as a whole', async () => {
   const notice = await editing.run(changes);
   assert.deepEqual(values(), [{ place: 'Attic' }, { place: 'Cellar' }, { place: 'Attic' }]);
   assert.match(notice?.text ?? '', /^2 cells changed\. Skipped 1 cell/);
-  const undone = await editing.undoStep(notice?.step ?? assert.fail());
+  const step = notice?.step;
+  assert.ok(step !== undefined && 'keysOf' in step);
+  assert.deepEqual(step.keysOf('skipped'), ['b']);
+  const undone = await editing.undoStep(step);
   assert.deepEqual(values(), [{ place: 'B12' }, { place: 'Cellar' }, { place: 'B12' }]);
   assert.deepEqual(undone, { tone: 'success', text: '2 cells reverted.' });
   table.close();

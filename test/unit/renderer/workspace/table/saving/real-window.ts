@@ -13,7 +13,8 @@ import { loneMember, putRecord } from '../../../../main/data/columns/lone-member
 const { UndoStack } = await import('../../../../../../renderer/context/undo/undo-stack.svelte.ts');
 const { Entry } = await import('../../../../../../renderer/workspace/editor/entry/entry.svelte.ts');
 const { CountChanges } = await import('../../../../../../renderer/workspace/editor/forms/columns/count-changes.ts');
-const { TableSession } = await import('../../../../../../renderer/workspace/table/saving/table-session.svelte.ts');
+const { TableSession, backgroundSessions } =
+  await import('../../../../../../renderer/workspace/table/saving/table-session.svelte.ts');
 
 export const member = await loneMember();
 export const STOCK = { field: 'stock', label: 'Stock' };
@@ -29,8 +30,8 @@ const storage = {
 };
 
 /** @returns a function that reads the folder's records. */
-export async function createParts(bucket: string, keys: readonly string[] = ['Bolt']) {
-  await member.call('beginBucket', { bucket });
+export async function createParts(bucket: string, keys: readonly string[] = ['Bolt'], autoMerges = true) {
+  if (autoMerges) await member.call('beginBucket', { bucket });
   const changes = [
     { column: 'place', set: { label: 'Place', kind: 'text' } },
     { column: 'stock', set: { label: 'Stock', kind: 'count' } },
@@ -50,12 +51,14 @@ export function openWindow(context: TestContext, bucket: string) {
   Object.defineProperty(globalThis, 'document', { value: { hidden: false }, configurable: true });
   Object.defineProperty(globalThis, 'localStorage', { value: storage, configurable: true });
   const calls: CallName[] = [];
-  /** `patch` and `put` pass through `write`, which a test may replace. */
-  const link = { write: (send: () => Promise<unknown>) => send() };
+  /** `patch` and `put` pass through `write`, and `followRecord` through `follow`. A test may replace both. */
+  const pass = (send: () => Promise<unknown>, _params: { readonly writeId?: string }) => send();
+  const link = { write: pass, follow: pass };
   const call = (name: CallName) => (params: never) => {
     calls.push(name);
     const send = () => member.call(name, params);
-    return name === 'patch' || name === 'put' ? link.write(send) : send();
+    if (name === 'followRecord') return link.follow(send, params);
+    return name === 'patch' || name === 'put' ? link.write(send, params) : send();
   };
   const id = newWriteId();
   const toasts: { readonly text: string; readonly onClick: (() => void) | undefined }[] = [];
@@ -69,7 +72,7 @@ export function openWindow(context: TestContext, bucket: string) {
     presence: { id, openWindowIds: () => Promise.resolve(new Set([id])) },
     overlays: { takeNewKey: () => null, isNewKey: () => false },
     readAhead: new ReadAhead(),
-    moves: { hold: subscribe, isMoving: () => false, follow: () => undefined },
+    moves: { hold: subscribe, isMoving: () => false, abandon: () => undefined, follow: () => undefined },
     undo: new UndoStack((_tone, text, action) => void toasts.push({ text, onClick: action?.onClick })),
     unsavedTyping: { add: subscribe },
     onEvent: subscribe,
@@ -77,6 +80,7 @@ export function openWindow(context: TestContext, bucket: string) {
   } as unknown as App;
   const page = new EventTarget();
   return {
+    app,
     undo: app.undo,
     link,
     calls,
@@ -86,7 +90,7 @@ export function openWindow(context: TestContext, bucket: string) {
       const ignore = () => undefined;
       const session = TableSession.open(app, bucket, {
         look: {},
-        onUnsaved: ignore,
+        onUnsaved: (text, onClick) => void toasts.push({ text, onClick }),
         onLateResult: ignore,
         page,
         storage,
@@ -100,7 +104,11 @@ export function openWindow(context: TestContext, bucket: string) {
         editing.commit();
         return editing.written();
       };
-      return { table, selection, editing, type };
+      const leave = (): Promise<void> => {
+        session.leave(app);
+        return soon(async () => assert.equal(backgroundSessions(app).size, 0));
+      };
+      return { table, selection, editing, type, leave };
     },
     openForm: async (key = 'Bolt') => {
       const entry = new Entry(app, new ClosedEntries(app.moves), bucket, key);

@@ -6,6 +6,12 @@ import { CallError } from '../../../../../../renderer/client/client.ts';
 import { soon } from '../../../../../cluster/harness/member-harness.ts';
 import { createParts, items, member, openWindow, STOCK } from './real-window.ts';
 
+const { addRecords, CreatedRecords, planRecords } =
+  await import('../../../../../../renderer/workspace/table/saving/new-record.ts');
+const { NewRowState } = await import('../../../../../../renderer/workspace/table/saving/new-row.svelte.ts');
+const { DeletedRecord, deleteSeen } =
+  await import('../../../../../../renderer/workspace/history/deletion/deleted-records.ts');
+
 const stopped = (): Promise<never> => Promise.reject(new CallError('ENGINE_UNREACHABLE', 'Stopped.'));
 
 /** A teammate renames Bolt to Screw, and adds another Bolt. */
@@ -141,4 +147,146 @@ test('the drafts of grid and form that 0.7 stored still open', async (context) =
   assert.equal(entry.draftRestored, true);
   await entry.save();
   assert.deepEqual(await stored(), ['Bolt Attic 7', 'Nut Shed 15', 'Pin Shed 10', 'Rod Cellar 10']);
+});
+
+test("a form saves a closed window's movement before a stocktaking, and leaves other drafts to the grid", async (context) => {
+  const stored = await createParts('adopted', ['Bolt', 'Nut']);
+  const first = openWindow(context, 'adopted');
+  first.link.write = stopped;
+  await (await first.openGrid()).type(1, 1, 'Attic');
+  first.link.write = () => new Promise(() => undefined);
+  void (await first.openForm()).counts.add(STOCK, '-1');
+  first.close();
+  const { entry } = await openWindow(context, 'adopted').openForm();
+  const opened = entry.text;
+  entry.edit('{"place":"B12","stock":50}', 'stock', false);
+  await entry.settle();
+  entry.flush();
+  await (await openWindow(context, 'adopted').openGrid()).editing.written();
+  assert.deepEqual(await stored(), ['Bolt B12 50', 'Nut Attic 10']);
+  assert.match(opened, /"stock": ?9/);
+});
+
+test("a table's job does not put a form's movement after a later stocktaking", async (context) => {
+  const stored = await createParts('job');
+  const { entry, counts } = await openWindow(context, 'job').openForm();
+  const job = Promise.withResolvers<void>();
+  void entry.writer.alone(() => job.promise);
+  const adding = counts.add(STOCK, '-1');
+  entry.edit(entry.text.replace('10', '9'), 'stock', false);
+  await entry.settle();
+  job.resolve();
+  await adding;
+  assert.deepEqual(await stored(), ['Bolt B12 9']);
+  void entry.writer.alone(() => new Promise(() => undefined));
+  void counts.add(STOCK, '-2');
+  await soon(async () => assert.deepEqual(await stored(), ['Bolt B12 7']));
+});
+
+for (const autoMerges of [true, false]) {
+  const folder = `${autoMerges ? 'with' : 'without'} automatic merging`;
+  test(`a count is redone in a row that a redo has recreated, ${folder}`, async (context) => {
+    const bucket = `recreated-${autoMerges}`;
+    const stored = await createParts(bucket, [], autoMerges);
+    const { app, undo, openGrid } = openWindow(context, bucket);
+    const { table, editing, type } = await openGrid();
+    const ports = { client: app.client, read: app.client.get, put: app.client.put };
+    editing.add(
+      new CreatedRecords(ports, table, (await addRecords(ports, table, planRecords(table, [['Bolt', 'B12']]))).rows),
+    );
+    await type(0, 2, '+5');
+    await undo.undoLast();
+    await undo.undoLast();
+    assert.deepEqual(await stored(), []);
+    await undo.redoLast();
+    await undo.redoLast();
+    assert.deepEqual(await stored(), ['Bolt B12 5']);
+  });
+
+  test(`a count is undone in a restored row, ${folder}`, async (context) => {
+    const name = { bucket: `restored-${autoMerges}`, key: 'Bolt' };
+    const stored = await createParts(name.bucket, ['Bolt'], autoMerges);
+    const { app, undo, openGrid } = openWindow(context, name.bucket);
+    const { editing, type } = await openGrid();
+    await type(0, 2, '+5');
+    const ports = { client: app.client, moves: app.moves, onGone: () => undefined };
+    editing.add(new DeletedRecord(ports, await deleteSeen(ports, name, await member.call('get', name))));
+    await undo.undoLast();
+    await undo.undoLast();
+    assert.deepEqual(await stored(), ['Bolt B12 10']);
+  });
+}
+
+test('a movement that the form retries is no failed cell, and goes before the next movement', async (context) => {
+  const stored = await createParts('retried');
+  const { link, openForm, openGrid } = openWindow(context, 'retried');
+  const { editing } = await openGrid();
+  const { counts } = await openForm();
+  const ids: unknown[] = [];
+  link.write = (send, { writeId }) => (ids.push(writeId) === 1 ? send().then(stopped) : send());
+  const adding = Promise.all([counts.add(STOCK, '-1'), counts.add(STOCK, '-1')]);
+  await editing.written();
+  const { failed } = editing;
+  await adding;
+  assert.deepEqual([failed, ids.map((id) => ids.indexOf(id)), await stored()], [0, [0, 0, 2], ['Bolt B12 8']]);
+});
+
+for (const call of ['write', 'follow'] as const)
+  test(`an undo that fails to ${call} a moved row leaves the new row at its key alone`, async (context) => {
+    const stored = await createParts(call);
+    const { undo, link, toasts, openGrid } = openWindow(context, call);
+    const { table, editing, type } = await openGrid();
+    await type(0, 2, '-1');
+    await reuseKey(call);
+    await table.refresh(['Bolt', 'Screw']);
+    link[call] = stopped;
+    await undo.undoLast();
+    assert.deepEqual(
+      table.shown.map(({ fields }) => fields.get('stock')?.written),
+      ['100', call === 'write' ? '10' : '9'],
+    );
+    link[call] = (send) => send();
+    await type(0, 2, '50');
+    toasts.at(-1)?.onClick?.();
+    await editing.written();
+    assert.deepEqual(await stored(), ['Bolt New 50', 'Screw B12 10']);
+  });
+
+test('a stocktaking replaces an undo that failed to find its row', async (context) => {
+  const stored = await createParts('unmoved');
+  const { undo, link, openGrid } = openWindow(context, 'unmoved');
+  const { editing, type } = await openGrid();
+  await type(0, 2, '-1');
+  link.follow = stopped;
+  await undo.undoLast();
+  link.follow = (send) => send();
+  await type(0, 2, '50');
+  editing.retry();
+  await editing.written();
+  assert.deepEqual([await stored(), editing.failed], [['Bolt B12 50'], 0]);
+});
+
+test('a failed redo on a closed table can be saved again', async (context) => {
+  const stored = await createParts('left');
+  const { undo, link, toasts, openGrid } = openWindow(context, 'left');
+  const { editing, type, leave } = await openGrid();
+  await type(0, 1, 'Attic');
+  await leave();
+  await undo.undoLast();
+  toasts.length = 0;
+  link.write = stopped;
+  await undo.redoLast();
+  await stored();
+  link.write = (send) => send();
+  for (const { onClick } of toasts) onClick?.();
+  await editing.written();
+  assert.deepEqual(await stored(), ['Bolt Attic 10']);
+});
+
+test('only an empty new row passes undo and redo to the window', () => {
+  const row = new NewRowState({ add: async () => null, beyond: () => 0 });
+  const calls: string[] = [];
+  const stack = { undoLast: async () => void calls.push('undo'), redoLast: async () => void calls.push('redo') };
+  for (row.name of ['', 'Bolt']) for (const direction of ['undo', 'redo'] as const) row.forwardUndo(direction, stack);
+  assert.deepEqual(calls, ['undo', 'redo']);
 });

@@ -12,9 +12,9 @@ type Arguments = ConstructorParameters<typeof CellEditing>;
 
 const windows = new WeakMap<Editing, { undo: InstanceType<typeof UndoStack>; toasts: string[] }>();
 
-export function newWriter(bucket: string, hold: Moves['hold'] = () => () => undefined) {
-  const drafts = { storeSoon: () => undefined, flush: () => undefined, adopt: async () => [] };
-  return new RowWriter(bucket, { moves: { hold }, drafts, pages: new Set() });
+export function newWriter(bucket: string, hold: Moves['hold'] = () => () => undefined): InstanceType<typeof RowWriter> {
+  const drafts = { storeSoon: () => undefined, flush: () => undefined, adopt: async () => [], hasAny: false };
+  return new RowWriter(bucket, { moves: { hold }, drafts, pages: new Set(), writerOf: newWriter });
 }
 
 export function undoableEditing(
