@@ -6,7 +6,7 @@
 import { posix } from 'node:path';
 import ts from 'typescript';
 
-export const LIMIT_PAGES = ['docs/limits.md', 'test/rules/bounds.md'];
+export const LIMIT_PAGES = ['docs/limits.md', 'docs/design/growth.md'];
 /** The title is a constant or a property of one. It may list several, separated by commas, if they are equal. */
 export const LIMIT_LINK = /\[[^[\]\n]*\]\((\S+\.ts) "([^"]*)"\)/g;
 
