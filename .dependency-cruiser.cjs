@@ -199,7 +199,7 @@ module.exports = {
     ),
     forbid(
       'identity-public-api',
-      'Only the move code decodes marks, lineage and origins. Ask main/data/moves/identity.ts about the record.',
+      'The move code hides how it decodes lineage and origins. Ask main/data/moves/identity.ts about the record.',
       { path: PRODUCT, pathNot: MOVE_CODE },
       { path: MOVE_CODE, pathNot: MOVES_API },
     ),

@@ -1,6 +1,6 @@
 /**
  * Every kind of mark that a causal context can carry. Contexts are never pruned, so a prefix can never be reused.
- * `npm run openapi` copies this table into docs/architecture.md.
+ * `npm run openapi` copies this table into p2p/README.md.
  */
 
 export const MARKS = {

@@ -46,7 +46,7 @@ function commandRow(command: Command | CommandHelp): readonly string[] {
 }
 
 /** @param kindsSource The text of `p2p/write-id.ts`, whose comments describe the kinds of write. */
-export function withArchitecture(page: string, kindsSource: string): string {
+export function withRegistries(page: string, kindsSource: string): string {
   const describe = (kind: string): string => new RegExp(`/\\*\\* (.*) \\*/\n  ${kind}: `).exec(kindsSource)?.[1] ?? '';
   const kinds = Object.entries(WRITE_KINDS).map(([kind, { prefix }]) => [
     code(kind),

@@ -12,7 +12,7 @@ export interface Table {
   readonly name: string;
   /** The first row is the heading. A cell holds one number, or a median and its range. Its row or column names the unit. */
   readonly rows: readonly Cells[];
-  /** Rows for the README's table of figures. */
+  /** Rows for the table of headline figures. */
   readonly headlines: readonly Cells[];
   /** The rows replace only the saved rows with the same first cell. */
   readonly isPartial?: true;

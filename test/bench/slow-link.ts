@@ -109,7 +109,7 @@ async function reportFile(): Promise<void> {
     ...columns.map((column) => column.rows[index]?.[1] ?? ''),
     target,
   ]);
-  // The README has the worse of the two directions.
+  // The headline has the worse of the two directions.
   const p95Ms = Math.max(...columns.map(({ laptopP95Ms }) => laptopP95Ms));
   const share = Math.min(...columns.map((column) => column.share));
   printTable(

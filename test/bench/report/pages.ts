@@ -12,7 +12,7 @@ const ROOT = join(import.meta.dirname, '../../..');
 const RESULTS_FILE = join(import.meta.dirname, 'results.jsonl');
 export const CHART_FILE = join(ROOT, 'docs/screens/failure.svg');
 export const PAGES = ['docs/benchmarks.md', 'README.md'] as const;
-/** The tables whose headlines the README shows, in its order. */
+/** The tables whose headlines docs/benchmarks.md shows, in its order. */
 const HEADLINES = ['start', 'typing', 'slow-link', 'query', 'files', 'merkle', 'placement'];
 
 export interface Result extends Table {

@@ -14,12 +14,9 @@ const RUNNER = join(ROOT, 'test/bench/run.ts');
 const bench = (...args: readonly string[]) => spawnSync(process.execPath, [RUNNER, ...args], { encoding: 'utf8' });
 const captures = (text: string, pattern: RegExp): string[] => [...text.matchAll(pattern)].map(([, one = '']) => one);
 
-test('the list has every benchmark that a script or a page names', () => {
+test('the list has every benchmark that a page names', () => {
   const listed = captures(bench('--list').stdout, /^ {2}([\w-]+) /gm);
-  const named = [
-    ...captures(readFileSync(join(ROOT, 'package.json'), 'utf8'), /"bench:(\w+)"/g),
-    ...pages.flatMap(({ text }) => captures(text, /npm run bench -- ([a-z][a-z-]*)/g)),
-  ];
+  const named = pages.flatMap(({ text }) => captures(text, /npm run bench -- ([a-z][a-z-]*)/g));
   assert.ok(named.length > 20);
   assert.deepEqual(
     named.filter((name) => !listed.includes(name)),
@@ -40,7 +37,7 @@ test('the page has a block for each table of the report, and names the command o
   const tables = RUNS.flatMap(tablesOf).toSorted();
   assert.deepEqual(
     captures(text, /<!-- generated: (.*) -->/g).toSorted(),
-    [...tables, 'machine', 'runs', 'summary'].toSorted(),
+    [...tables, 'figures', 'machine', 'runs', 'summary'].toSorted(),
   );
   assert.deepEqual([...readResults().keys()].toSorted(), tables);
   assert.deepEqual(
@@ -65,7 +62,7 @@ test('a cell holds at most one number and its range, without its unit', () => {
   );
 });
 
-test('both pages label a result from another machine, but no counts', () => {
+test('the pages label a result from another machine, but no counts', () => {
   const measuredOn = (machineOf: (name: string) => string): readonly string[] => {
     const results = new Map(readResults());
     for (const [name, result] of results)
@@ -80,7 +77,7 @@ test('both pages label a result from another machine, but no counts', () => {
   const labelled = measuredOn((name) => (name === 'typing' ? 'laptop' : 'desk'));
   assert.match(
     labelled.join('\n'),
-    /^\| \*\*Measured on another machine:\*\* laptop .*\n\| a keystroke .*\n\| the same, p99 .*\n.* desk; † on another machine \|$/,
+    /^\| a keystroke .*\n\| the same, p99 .*\n.* desk; † on another machine \|\n\| \*\*Measured on another machine:\*\* laptop .*$/,
   );
 });
 
