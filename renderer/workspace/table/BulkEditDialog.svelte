@@ -11,7 +11,7 @@
   import { kindIn } from './cell-edit.ts';
   import { planChanges, planTyped, sharedValue, type CellTarget, type Changes } from './bulk-edit.ts';
   import { formatField, NAME_COLUMN, type TableRow } from '../../../main/shared/table/rows.ts';
-  import { withRowFields } from './saving/save-field.ts';
+  import { withRowFields } from '../editor/saving/field-change.ts';
   import { t } from './messages.ts';
 
   interface Props {

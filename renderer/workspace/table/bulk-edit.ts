@@ -4,7 +4,7 @@ import { t } from './cells/messages.ts';
 import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
 import { plus } from '../../../main/shared/fields/additions.ts';
 import { rowFieldValue, type TableRow } from '../../../main/shared/table/rows.ts';
-import { isCellLocked, rowFieldJson, type FieldChange } from './saving/save-field.ts';
+import { isCellLocked, rowFieldJson, type FieldChange } from '../editor/saving/field-change.ts';
 
 export interface Changes {
   readonly changes: readonly FieldChange[];

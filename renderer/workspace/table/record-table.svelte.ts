@@ -9,7 +9,7 @@ import { filterFor, passes, type ColumnFilter } from '../../../main/shared/table
 import { clampWidth, fittingWidth, type Column } from './columns.ts';
 import type { ViewSettings } from '../../context/view-settings.ts';
 import type { FieldValues } from '../editor/saving/field-values.ts';
-import { isRowLocked, withContextOf, withRowFields } from './saving/save-field.ts';
+import { isRowLocked, withContextOf, withRowFields, type UnsavedCell } from '../editor/saving/field-change.ts';
 import {
   BY_NAME,
   looseRowMatcherOf,
@@ -54,13 +54,6 @@ const SLICE_MS = 6;
 
 /** Batches the display of saved rows, because a bulk edit saves many and each update scans the whole table. */
 const SETTLED_PAUSE_MS = 50;
-
-/** An unsaved local edit of a cell. `written` is `undefined` if the edit removes the field. */
-export interface UnsavedCell {
-  readonly key: string;
-  readonly column: string;
-  readonly written: string | undefined;
-}
 
 export type TablePorts = SchemaPorts & LinkPorts & { readonly clock: Pick<App['clock'], 'nowMs'> };
 

@@ -22,7 +22,7 @@ import { RECORDS_AT_ONCE } from '../editor/saving/row-writer.svelte.ts';
 import { addRecords, CreatedRecords, planRecords, type NewRecordPorts } from './saving/new-record.ts';
 import { notify } from '../../ui/feedback/notices.ts';
 import { readNewRow } from '../../client/reading.ts';
-import { isRowLocked } from './saving/save-field.ts';
+import { isRowLocked } from '../editor/saving/field-change.ts';
 import type { TableSession } from './saving/table-session.svelte.ts';
 import { t } from './messages.ts';
 import { filterPreset, type Preset } from './adding/presets.ts';

@@ -7,7 +7,7 @@ import { rowFieldValue, type TableRow } from '../../../../main/shared/table/rows
 import { newWriteId } from '../../../../main/shared/write-id.ts';
 import { retryUntilReachable } from '../../../content/files/retry-until-reachable.ts';
 import type { Direction } from '../../../ui/keyboard/undo-command.ts';
-import { withRowFields, type Addition, type FieldChange } from '../../table/saving/save-field.ts';
+import { withRowFields, type Addition, type FieldChange } from './field-change.ts';
 import { FieldEdit, type EditPorts } from './field-edit.svelte.ts';
 import type { RowWriter } from './row-writer.svelte.ts';
 

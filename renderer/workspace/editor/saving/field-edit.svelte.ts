@@ -7,7 +7,7 @@
  */
 import type { Api, FieldPatch, Params } from '../../../../main/contract/index.ts';
 import { isUnreachable } from '../../../content/files/retry-until-reachable.ts';
-import { rowFieldJson, withRowFields, type FieldChange } from '../../table/saving/save-field.ts';
+import { rowFieldJson, withRowFields, type FieldChange } from './field-change.ts';
 
 /** JSON, or `undefined` for an absent field. */
 export type FieldValue = string | undefined;

@@ -4,7 +4,7 @@ import { isSameKey } from '../../../../main/shared/same-key.ts';
 import { newWriteId } from '../../../../main/shared/write-id.ts';
 import { windowStorage } from '../../../client/window-storage.ts';
 import type { App } from '../../../context/app.svelte.ts';
-import { CELLS_FORMAT } from '../../table/saving/cell-drafts.ts';
+import { CELLS_FORMAT } from './cell-drafts.ts';
 import { DraftSlot } from '../drafts/draft-slot.svelte.ts';
 import { cellsPrefix, type DraftStorage } from '../drafts/drafts.ts';
 import type { RowPage } from './row-page.ts';

@@ -8,8 +8,7 @@ import { isSameKey } from '../../../../main/shared/same-key.ts';
 import { rowFieldValue, toTableRow, type TableRow } from '../../../../main/shared/table/rows.ts';
 import { isCode } from '../../../client/client.ts';
 import type { Moves } from '../../../context/moves.svelte.ts';
-import type { RecordTable, UnsavedCell } from '../../table/record-table.svelte.ts';
-import { rowAfter, rowFieldJson, type FieldChange } from '../../table/saving/save-field.ts';
+import { rowAfter, rowFieldJson, type FieldChange, type UnsavedCell } from './field-change.ts';
 import type { DraftSlot } from '../drafts/draft-slot.svelte.ts';
 import type { FieldEdit, FieldValue } from './field-edit.svelte.ts';
 import type { RowPage } from './row-page.ts';
@@ -17,7 +16,11 @@ import { SaveQueue } from './saving.ts';
 
 /** A table that shows the folder. */
 export interface RowView {
-  readonly table: Pick<RecordTable, 'rows' | 'showUnsaved' | 'settle'>;
+  readonly table: {
+    readonly rows: readonly TableRow[];
+    showUnsaved(cells: readonly UnsavedCell[], seen?: TableRow): void;
+    settle(cell: UnsavedCell, row: TableRow | undefined): void;
+  };
   /** Called when the user gives a field a value, anywhere in the window. */
   onValue(cell: UnsavedCell): void;
   onAdded(row: TableRow): void;

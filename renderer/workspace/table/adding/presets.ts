@@ -7,7 +7,7 @@ import type { RowGroup } from '../../../../main/shared/table/row-order.ts';
 import { NAME_COLUMN, type TableRow } from '../../../../main/shared/table/rows.ts';
 import type { Column } from '../columns.ts';
 import type { RecordTable } from '../record-table.svelte.ts';
-import { rowFieldJson } from '../saving/save-field.ts';
+import { rowFieldJson } from '../../editor/saving/field-change.ts';
 import { viewer } from '../model/computed-cells.svelte.ts';
 
 export type Preset = readonly (readonly [field: string, written: string])[];

@@ -8,7 +8,7 @@ import { isRecordId } from '../../../../main/shared/record-id.ts';
 import { compareNames } from '../../../ui/format/name-order.ts';
 import type { Changes } from '../bulk-edit.ts';
 import { rowFieldValue, type TableRow } from '../../../../main/shared/table/rows.ts';
-import { rowFieldJson } from '../saving/save-field.ts';
+import { rowFieldJson } from '../../editor/saving/field-change.ts';
 
 /** A name that no record and no column uses as a field: the label, with a number if it is taken. */
 export function freeField(label: string, rows: readonly TableRow[], columns: readonly ColumnSpec[]): string {

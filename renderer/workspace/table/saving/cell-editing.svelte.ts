@@ -18,14 +18,21 @@ import { isToggle, withField } from '../../../../main/shared/fields/record.ts';
 import { planChanges, planTyped, filledDown, type Addition, type CellTarget, type Changes } from '../bulk-edit.ts';
 import type { PasteConverter } from '../pasted-values.ts';
 import { NAME_COLUMN, rowFieldValue, type TableRow } from '../../../../main/shared/table/rows.ts';
-import { isCellLocked, rowFieldJson, withContextOf, withRowFields, type FieldChange } from './save-field.ts';
+import {
+  isCellLocked,
+  rowFieldJson,
+  withContextOf,
+  withRowFields,
+  type FieldChange,
+  type UnsavedCell,
+} from '../../editor/saving/field-change.ts';
 import type { CellSelection } from './cell-selection.svelte.ts';
 import { EditStep } from '../../editor/saving/edit-step.ts';
 import type { EditPorts, FieldEdit } from '../../editor/saving/field-edit.svelte.ts';
 import { RECORDS_AT_ONCE, type RowView, type RowWriter } from '../../editor/saving/row-writer.svelte.ts';
 import { JobStep, recordChanges, type JobPlan, type JobPorts } from './job-step.svelte.ts';
 import { windowStep, type Step } from './window-step.ts';
-import type { RecordTable, UnsavedCell } from '../record-table.svelte.ts';
+import type { RecordTable } from '../record-table.svelte.ts';
 import type { EditedCell } from './table-typing.svelte.ts';
 import type { StepResult } from '../../history/deletion/deleted-records.ts';
 import { newWriteId } from '../../../../main/shared/write-id.ts';

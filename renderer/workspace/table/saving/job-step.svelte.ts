@@ -6,10 +6,10 @@ import { displayMessageOf } from '../../../client/client.ts';
 import { errorText } from '../../../client/error-text.ts';
 import type { FollowJob } from '../../../client/follow-job.ts';
 import type { RecordStep, StepResult } from '../../history/deletion/deleted-records.ts';
-import type { RecordTable, UnsavedCell } from '../record-table.svelte.ts';
+import type { RecordTable } from '../record-table.svelte.ts';
 import type { RowWriter } from '../../editor/saving/row-writer.svelte.ts';
 import { t } from './messages.ts';
-import { rowFieldJson, type FieldChange } from './save-field.ts';
+import { rowFieldJson, type FieldChange, type UnsavedCell } from '../../editor/saving/field-change.ts';
 
 export interface JobPorts extends Pick<Api, 'startTableChange' | 'stopJob' | 'undoJob'> {
   readonly follow: FollowJob;

@@ -6,7 +6,7 @@ import { withField } from '../../../../main/shared/fields/record.ts';
 import { columnTypeOf } from '../../../../main/shared/fields/column-types.ts';
 import { fitsCell, kindIn, parseCell } from '../cell-edit.ts';
 import { toTableRow, type TableRow } from '../../../../main/shared/table/rows.ts';
-import { rowFieldJson } from './save-field.ts';
+import { rowFieldJson } from '../../editor/saving/field-change.ts';
 import { displayMessageOf, type Client } from '../../../client/client.ts';
 import { validateName } from '../../../client/key-name.ts';
 import { readKey } from '../../../../main/shared/reads.ts';

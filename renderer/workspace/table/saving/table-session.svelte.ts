@@ -10,7 +10,7 @@ import { rowWriterOf } from '../../editor/saving/open-rows.ts';
 import type { RowWriter } from '../../editor/saving/row-writer.svelte.ts';
 import type { ViewSettings } from '../../../context/view-settings.ts';
 import { RecordTable } from '../record-table.svelte.ts';
-import type { FieldChange } from './save-field.ts';
+import type { FieldChange } from '../../editor/saving/field-change.ts';
 import { CellEditing, type StepNotice } from './cell-editing.svelte.ts';
 import { CellSelection } from './cell-selection.svelte.ts';
 import { t } from './messages.ts';

@@ -15,7 +15,7 @@
   import type { Column } from '../../columns.ts';
   import { t as tableText } from '../../messages.ts';
   import type { RecordTable } from '../../record-table.svelte.ts';
-  import { rowFieldJson } from '../../saving/save-field.ts';
+  import { rowFieldJson } from '../../../editor/saving/field-change.ts';
   import type { SelectionCommands } from '../../selection-commands.svelte.ts';
   import { intersects, resourcesOf, shiftDateTime, spanOf, type Booking } from './bookings.ts';
   import { t } from './messages.ts';

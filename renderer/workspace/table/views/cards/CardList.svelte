@@ -13,7 +13,7 @@
   import RuleMark from '../../colours/RuleMark.svelte';
   import { tintOf } from '../../colours/tints.ts';
   import { cellView } from '../../cells/cell-view.ts';
-  import { isRowLocked } from '../../saving/save-field.ts';
+  import { isRowLocked } from '../../../editor/saving/field-change.ts';
   import type { RecordTable } from '../../record-table.svelte.ts';
 
   interface Props {

@@ -4,7 +4,7 @@ import { notify } from '../../../../ui/feedback/notices.ts';
 import type { Column } from '../../columns.ts';
 import type { TableRow } from '../../../../../main/shared/table/rows.ts';
 import type { StepNotice } from '../../saving/cell-editing.svelte.ts';
-import { isRowLocked, rowFieldJson } from '../../saving/save-field.ts';
+import { isRowLocked, rowFieldJson } from '../../../editor/saving/field-change.ts';
 import type { TableSession } from '../../saving/table-session.svelte.ts';
 import type { Place } from './lanes.ts';
 import { t } from './messages.ts';

@@ -5,7 +5,7 @@ import { declaredTable } from './declared-table.ts';
 import { undoLast, redoLast } from '../saving/undo-last.ts';
 
 const { CallError } = await import('../../../../../../renderer/client/client.ts');
-const { CELLS_FORMAT } = await import('../../../../../../renderer/workspace/table/saving/cell-drafts.ts');
+const { CELLS_FORMAT } = await import('../../../../../../renderer/workspace/editor/saving/cell-drafts.ts');
 
 async function stock(n: unknown = 10) {
   const opened = await declaredTable([{ field: 'n', kind: 'count' }], { bolt: { n } });

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { soon } from '../../../../../cluster/harness/member-harness.ts';
-import { rowFieldJson } from '../../../../../../renderer/workspace/table/saving/save-field.ts';
+import { rowFieldJson } from '../../../../../../renderer/workspace/editor/saving/field-change.ts';
 import { openTable } from './open-table.ts';
 import { undoableEditing, undoLast } from './undo-last.ts';
 

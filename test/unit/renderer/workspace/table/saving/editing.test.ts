@@ -6,7 +6,7 @@ import type { Api, Params, RecordPage } from '../../../../../../main/contract/in
 import { parseCell } from '../../../../../../renderer/workspace/table/cell-edit.ts';
 import { toTableRow, type TableRow } from '../../../../../../main/shared/table/rows.ts';
 import { withMemberCalls } from '../../../member-calls.ts';
-import { rowAfter, type FieldChange } from '../../../../../../renderer/workspace/table/saving/save-field.ts';
+import { rowAfter, type FieldChange } from '../../../../../../renderer/workspace/editor/saving/field-change.ts';
 import { FakeApi } from '../../conflicts/fake-api.ts';
 import { sibling } from '../../conflicts/support.ts';
 import { soon } from '../../../../../cluster/harness/member-harness.ts';

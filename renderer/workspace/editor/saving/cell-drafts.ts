@@ -1,7 +1,7 @@
 /** The stored format of a folder's unsaved field edits. */
-import { hasStrings, type DraftFormat } from '../../editor/drafts/drafts.ts';
+import { hasStrings, type DraftFormat } from '../drafts/drafts.ts';
 import { toTableRow } from '../../../../main/shared/table/rows.ts';
-import { rowFieldJson, type Addition, type FieldChange } from './save-field.ts';
+import { rowFieldJson, type Addition, type FieldChange } from './field-change.ts';
 
 interface CellDraft {
   readonly key: string;

@@ -17,6 +17,13 @@ export interface FieldChange {
   readonly addition?: Addition;
 }
 
+/** An unsaved local edit of a cell. `written` is `undefined` if the edit removes the field. */
+export interface UnsavedCell {
+  readonly key: string;
+  readonly column: string;
+  readonly written: string | undefined;
+}
+
 export interface Addition {
   readonly amount: number;
   readonly writeId: string;
