@@ -77,6 +77,7 @@ export class App {
   readonly overlays: Overlays = new Overlays((overlay) => this.allows(overlay));
   readonly layers = new Layers();
   readonly actions = new Actions();
+  readonly notify = notify;
   readonly undo = new UndoStack(notify);
   readonly moves = new Moves(this, notify);
   readonly #folders: FoldersWithNotes;

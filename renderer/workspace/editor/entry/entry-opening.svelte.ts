@@ -15,6 +15,7 @@ import type { EntrySaving } from '../saving/entry-saving.svelte.ts';
 import { EditStep } from '../saving/edit-step.ts';
 import { pagePorts } from '../saving/field-edit.svelte.ts';
 import { rowWriterOf } from '../saving/open-rows.ts';
+import { t as formText } from '../forms/messages.ts';
 import { t } from '../messages.ts';
 import type { MoveFollower } from '../remote/move-follower.ts';
 import type { RemoteChanges } from '../remote/remote-changes.ts';
@@ -80,10 +81,11 @@ export class EntryOpening {
     const { app, name, previous } = this.#context;
     const { bucket, key } = name();
     const writer = rowWriterOf(app, bucket);
-    // After a lasting failure, the change stays in the writer's draft, and the table reports it.
+    const report = (error: unknown): void =>
+      app.notify('error', formText('countFailed', { name: visibleTitle(key), reason: displayMessageOf(error) }));
     if (writer.hasDrafts)
       for (const change of await writer.takeDrafts(key))
-        new EditStep(writer, pagePorts(app.client), [change]).applyUntilReachable('redo').catch(() => undefined);
+        new EditStep(writer, pagePorts(app.client), [change]).applyUntilReachable('redo').catch(report);
     // The read must include the running saves of tables and of the closed entry, which a prefetched read may lack.
     const saves = writer.attemptsOf(key);
     if (previous !== undefined) saves.push(Promise.resolve(previous.saving.lastSave));

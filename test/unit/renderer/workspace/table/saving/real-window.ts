@@ -74,6 +74,7 @@ export function openWindow(context: TestContext, bucket: string) {
     readAhead: new ReadAhead(),
     moves: { hold: subscribe, isMoving: () => false, abandon: () => undefined, follow: () => undefined },
     undo: new UndoStack((_tone, text, action) => void toasts.push({ text, onClick: action?.onClick })),
+    notify: (_tone: string, text: string) => void toasts.push({ text, onClick: undefined }),
     unsavedTyping: { add: subscribe },
     onEvent: subscribe,
     onReconnect: subscribe,

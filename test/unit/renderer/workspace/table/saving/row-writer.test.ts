@@ -167,6 +167,19 @@ test("a form saves a closed window's movement before a stocktaking, and leaves o
   assert.match(opened, /"stock": ?9/);
 });
 
+test("a form reports a closed window's movement that the member refuses", async (context) => {
+  await createParts('refused-draft');
+  const first = openWindow(context, 'refused-draft');
+  first.link.write = () => new Promise(() => undefined);
+  const { entry, counts } = await first.openForm();
+  void counts.add(STOCK, '-1');
+  entry.flush();
+  const { link, openForm, toasts } = openWindow(context, 'refused-draft');
+  link.write = () => Promise.reject(new CallError('HAS_SIBLINGS', 'Merge first.'));
+  await openForm();
+  assert.match(toasts[0]?.text ?? '', /Bolt.* may not have been updated/);
+});
+
 test("a table's job does not put a form's movement after a later stocktaking", async (context) => {
   const stored = await createParts('job');
   const { entry, counts } = await openWindow(context, 'job').openForm();
