@@ -33,7 +33,7 @@ export interface UnitFormat {
   readonly currency?: string | undefined;
 }
 
-/** What a workbook shows besides a number: its unit, or its whole text if that has a leading zero. */
+/** A number's displayed unit, or its whole displayed text if that has a leading zero. */
 export type NumberDisplay = UnitFormat | string;
 
 /** A table or filter that a workbook declares. Rows are one-based, and columns zero-based. */

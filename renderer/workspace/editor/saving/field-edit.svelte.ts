@@ -83,7 +83,7 @@ export class FieldEdit {
     return this.isConditional && this.reverts ? this.reverts.possibleValues.at(-1) : this.change.written;
   }
 
-  /** What the field may hold before this edit, ending with its saved value. A failed write may have arrived. */
+  /** The field's possible values before this edit, ending with its saved value. A failed write may have arrived. */
   get possibleValues(): readonly FieldValue[] {
     const values = [this.before];
     for (let edit = this.previous; edit !== undefined; edit = edit.previous) {

@@ -31,7 +31,7 @@ export class RowPage {
     return toTableRow({ key: this.name.key, text, context: read?.context ?? '', siblings: 1 });
   }
 
-  /** What the member may hold instead of the value that an edit replaces, if that value is the page's. */
+  /** The field's possible stored values, if the edit replaces the value on this page. */
   storedValues({ column, before }: FieldEdit): readonly FieldValue[] {
     const { text, savedText } = this.text;
     const sent = this.saving.unconfirmed?.text ?? savedText;
