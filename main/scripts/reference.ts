@@ -1,9 +1,7 @@
-/** Fills the tables of the manual from the declarations of routes, commands, options, writes and internal buckets. */
-import { MARKS } from '../../p2p/index.ts';
-import { WRITE_KINDS } from '../../p2p/write-id.ts';
+/** Fills the tables of the manual from the declarations of routes, commands, write steps and internal buckets. */
 import type { Command, CommandHelp } from '../cli/command.ts';
 import { GROUPS } from '../cli/commands.ts';
-import { GLOBAL_OPTIONS, OPTIONS, type Option } from '../cli/options.ts';
+import { GLOBAL_OPTIONS } from '../cli/options.ts';
 import type { Route } from '../server/api/http/router.ts';
 import type { ContractSchemas } from '../server/api/openapi/contract.ts';
 import { parametersOf } from '../server/api/openapi/schemas.ts';
@@ -30,12 +28,7 @@ export function withRoutes(page: string, routes: readonly Route[], calls: Contra
 
 export function withCommands(page: string): string {
   const commands = GROUPS.flatMap((group) => [[`**${group.title}**`, ''], ...group.commands.map(commandRow)]);
-  const options = Object.entries<Option>(OPTIONS)
-    .toSorted(([a], [b]) => (a < b ? -1 : 1))
-    .map(([name, { value = '', help }]) => [code(`--${name}`, value), help]);
-  return filled(page, ([name]) =>
-    name === 'commands' ? [['command', 'action'], ...commands] : [['option', 'meaning'], ...options],
-  );
+  return filled(page, () => [['command', 'action'], ...commands]);
 }
 
 function commandRow(command: Command | CommandHelp): readonly string[] {
@@ -45,18 +38,9 @@ function commandRow(command: Command | CommandHelp): readonly string[] {
   return [code(command.name, command.words, ...own), command.does];
 }
 
-/** @param kindsSource The text of `p2p/write-id.ts`, whose comments describe the kinds of write. */
-export function withRegistries(page: string, kindsSource: string): string {
-  const describe = (kind: string): string => new RegExp(`/\\*\\* (.*) \\*/\n  ${kind}: `).exec(kindsSource)?.[1] ?? '';
-  const kinds = Object.entries(WRITE_KINDS).map(([kind, { prefix }]) => [
-    code(kind),
-    prefix && code(prefix),
-    describe(kind),
-  ]);
+export function withRegistries(page: string): string {
   const tables: Readonly<Record<string, readonly (readonly string[])[]>> = {
     buckets: bucketTable(),
-    kinds: [['kind', 'its id begins with', 'meaning'], ...kinds],
-    marks: [['mark', 'meaning'], ...Object.values(MARKS).map(({ prefix, means }) => [code(prefix), means])],
     steps: [
       ['step', 'code', 'action', 'reason for its position'],
       ...WRITE_STEPS.map(({ file, does, why }, at) => [String(at + 1), code(file), does, why]),
