@@ -64,7 +64,6 @@ try {
   const rows: Cells[] = [
     [`Electron ${electron.version}`, 'usable after (s)', 'CPU time (s)', 'the first start: usable after (s)'],
   ];
-  const usable: string[] = [];
   for (const [name, app, awaited] of [
     ['an empty page', floor, '#there'],
     ['Ringleaf', desktop, '[data-testid=key-row]'],
@@ -75,14 +74,9 @@ try {
     tell(`${name}, first start`, starts.slice(0, 1));
     tell(name, starts.slice(1));
     const later = starts.slice(1);
-    usable.push(seconds(later, usableMs));
     rows.push([name, seconds(later, usableMs), seconds(later, cpuMs), seconds(starts.slice(0, 1), usableMs)]);
   }
-  const [empty = '', ours = ''] = usable;
-  printTable('start', rows, [
-    ['desktop start to its first list (s)', ours],
-    ['an empty Electron page (s)', empty],
-  ]);
+  printTable('start', rows);
 } finally {
   await xvfb.stop();
   await rm(dir, { recursive: true, force: true });

@@ -14,7 +14,7 @@ import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { requireProgram } from '../provide/programs.ts';
 import type { Pair } from './files/pair.ts';
-import { CHANGED, Phases, PHASES, type Row, wireLabel } from './files/phases.ts';
+import { Phases, PHASES, type Row } from './files/phases.ts';
 import { startRingleafPair } from './files/ringleaf-pair.ts';
 import { startSyncthingPair } from './files/syncthing-pair.ts';
 import { type Cells, LIMIT_HEAD, limitCells, printTable } from './results.ts';
@@ -51,12 +51,10 @@ async function compare(): Promise<void> {
   const theirs = syncthing === undefined ? [] : await measure((dir) => startSyncthingPair(dir, syncthing));
   const version = syncthing && /v([\d.]+)/.exec(execFileSync(syncthing, ['--version']).toString())?.[1];
   const rows = ours.flatMap((row) => tableRows(row, theirs.find(({ label }) => label === row.label)?.value));
-  const sent = ours.filter(({ label }) => label === wireLabel(CHANGED));
-  printTable(
-    'files',
-    [[`a file of ${options.mib} MiB`, 'Ringleaf', `Syncthing ${version ?? ''}`.trim(), ...LIMIT_HEAD], ...rows],
-    sent.map(({ value }) => [`${CHANGED} in a file of ${options.mib} MiB (MiB sent)`, shown(value)]),
-  );
+  printTable('files', [
+    [`a file of ${options.mib} MiB`, 'Ringleaf', `Syncthing ${version ?? ''}`.trim(), ...LIMIT_HEAD],
+    ...rows,
+  ]);
 }
 
 async function measure(start: (dir: string) => Promise<Pair>): Promise<readonly Row[]> {

@@ -16,7 +16,7 @@ import { removeDir, type RunningMember, startMember, temporaryDir } from '../clu
 import { allSeeAll } from '../cluster/harness/team-steps.ts';
 import { cpuMicros, untilQuiet } from './processes.ts';
 import { median } from './ratios.ts';
-import { type Cells, figure, printTable, type Table } from './results.ts';
+import { type Cells, figure, printTable } from './results.ts';
 
 const { values: options, positionals } = parseArgs({
   options: { members: { type: 'string', default: '1' }, n: { type: 'string' }, beside: { type: 'string' } },
@@ -63,11 +63,7 @@ for (const rows of positionals.length > 0 ? positionals.map(Number) : [20_000, 2
       rowsOf(`serving the table, ${name}`, own[name], other && [options.beside ?? '', other[name]]),
     );
     const queried = await runQueries(team);
-    printTable(
-      'query',
-      [[`${figure(rows)} rows`, 'CPU time (ms)', 'ratio'], ...served, ...queried.rows],
-      queried.headlines,
-    );
+    printTable('query', [[`${figure(rows)} rows`, 'CPU time (ms)', 'ratio'], ...served, ...queried]);
   });
 }
 
@@ -154,7 +150,7 @@ async function serveTable(team: Team): Promise<Record<'first' | 'again', number>
   return { first, again: median(again) };
 }
 
-async function runQueries(team: Team): Promise<Pick<Table, 'rows' | 'headlines'>> {
+async function runQueries(team: Team): Promise<readonly Cells[]> {
   const { rows, member } = team;
   const sqlite = new DatabaseSync(':memory:');
   sqlite.exec('CREATE TABLE stock (key TEXT PRIMARY KEY, value TEXT) WITHOUT ROWID');
@@ -177,7 +173,6 @@ async function runQueries(team: Team): Promise<Pick<Table, 'rows' | 'headlines'>
     scan.all().map(({ key }) => key),
   );
   const lines: Cells[] = [];
-  const headlines: Cells[] = [];
   for (const [name, params] of Object.entries(QUERIES)) {
     const [own, other]: [number[], number[]] = [[], []];
     while (own.length < TURNS) {
@@ -185,11 +180,6 @@ async function runQueries(team: Team): Promise<Pick<Table, 'rows' | 'headlines'>
       if (name === 'filter') other.push(await timed(self, () => scan.all()));
     }
     lines.push(...rowsOf(`a ${name}`, median(own), other.length > 0 ? ['SQLite', median(other)] : undefined));
-    if (name === 'filter')
-      headlines.push(
-        [`a repeated filter over ${figure(rows)} rows (CPU ms)`, figure(median(own))],
-        ['the same in SQLite', figure(median(other))],
-      );
   }
   sqlite.close();
   let added = rows;
@@ -198,7 +188,7 @@ async function runQueries(team: Team): Promise<Pick<Table, 'rows' | 'headlines'>
     await query(QUERIES.filter);
   };
   lines.push(...rowsOf('a write, then the filter', await timed(team, writeAndFilter, TURNS)));
-  return { rows: lines, headlines };
+  return lines;
 }
 
 /** Returns the mean processor time of `work`, in ms. */

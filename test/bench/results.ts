@@ -12,8 +12,6 @@ export interface Table {
   readonly name: string;
   /** The first row is the heading. A cell holds one number, or a median and its range. Its row or column names the unit. */
   readonly rows: readonly Cells[];
-  /** Rows for the table of headline figures. */
-  readonly headlines: readonly Cells[];
   /** The rows replace only the saved rows with the same first cell. */
   readonly isPartial?: true;
   readonly chart?: Chart;
@@ -26,18 +24,18 @@ export interface Chart {
   readonly lines: readonly { readonly title: string; readonly pointsMs: readonly number[] }[];
 }
 
-export function printTable(name: string, rows: readonly Cells[], headlines: readonly Cells[] = []): void {
-  print({ name, rows, headlines });
+export function printTable(name: string, rows: readonly Cells[]): void {
+  print({ name, rows });
 }
 
 export function printChartedTable(name: string, rows: readonly Cells[], chart: Chart): void {
-  print({ name, rows, headlines: [], chart });
+  print({ name, rows, chart });
 }
 
 /** Prints a heading and the rows of some workloads. The report keeps the saved rows of the others. */
 export function printRows(name: string, rows: readonly Cells[]): void {
   console.log(`${name}:`);
-  print({ name, rows, headlines: [], isPartial: true });
+  print({ name, rows, isPartial: true });
 }
 
 function print(table: Table): void {

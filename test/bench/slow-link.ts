@@ -70,11 +70,7 @@ const laptopLauncher = resolve(options['laptop-launcher'] ?? deskLauncher);
 
 type Row = readonly [label: string, figure: string, target: string];
 
-interface Column {
-  readonly rows: readonly Row[];
-  readonly laptopP95Ms: number;
-  readonly share: number;
-}
+type Column = readonly Row[];
 
 if (options.inside) await report();
 else await restartInside();
@@ -104,22 +100,12 @@ async function reportFile(): Promise<void> {
     columns.push(await inOffice([], (office) => measureFile(office, direction)));
   }
   const head = [`a file of ${options.mb} MB`, ...directions.map((direction) => `${direction} the laptop`), 'target'];
-  const rows = (columns[0]?.rows ?? []).map(([label, , target], index) => [
+  const rows = (columns[0] ?? []).map(([label, , target], index) => [
     label,
-    ...columns.map((column) => column.rows[index]?.[1] ?? ''),
+    ...columns.map((column) => column[index]?.[1] ?? ''),
     target,
   ]);
-  // The headline has the worse of the two directions.
-  const p95Ms = Math.max(...columns.map(({ laptopP95Ms }) => laptopP95Ms));
-  const share = Math.min(...columns.map((column) => column.share));
-  printTable(
-    'slow-link',
-    [head, ...rows],
-    [
-      [`saving a note while a file crosses a link of ${shape.kbitPerSecond / 1_000} Mbit/s, p95 (ms)`, figure(p95Ms)],
-      ["the file's share of the link (%)", figure(100 * share)],
-    ],
-  );
+  printTable('slow-link', [head, ...rows]);
   console.log('For a file on loopback, run: npm run bench -- files --alone --phases new');
 }
 
@@ -153,7 +139,7 @@ async function measureFile(office: Office, direction: (typeof DIRECTIONS)[number
   const deskP95Ms = p95(transfer.deskNotesMs);
   const fastUploadMs = median(fastUploadsMs);
   const uploadCell = (value: number, decimals = 0): string => (direction === 'to' ? figure(value, decimals) : '');
-  const rows: Row[] = [
+  return [
     ['new note at a desk, p95 (ms)', figure(deskP95Ms), ''],
     ['the same without the file', figure(deskQuietMs), ''],
     ['their ratio', figure(deskP95Ms / deskQuietMs, 1), '1.5'],
@@ -170,7 +156,6 @@ async function measureFile(office: Office, direction: (typeof DIRECTIONS)[number
     ['the laptop received (MB)', figure(received / 1e6, 1), ''],
     ['the laptop sent (MB)', figure(sent / 1e6, 1), ''],
   ];
-  return { rows, laptopP95Ms, share };
 }
 
 async function measurePhotos(office: Office): Promise<readonly Cells[]> {

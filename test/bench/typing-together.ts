@@ -56,20 +56,12 @@ try {
   }
   const [floor, typed, listed] = times;
   const percentiles = (ms: readonly number[]) => [median(ms), quantile(ms, 0.99)].map((one) => figure(one));
-  const [p50 = '', p99 = ''] = percentiles(typed);
-  printTable(
-    'typing',
-    [
-      [`${figure(typed.length)} keystrokes`, 'p50 (ms)', 'p99 (ms)'],
-      ['in a note', ...percentiles(typed)],
-      ['in a checklist', ...percentiles(listed)],
-      ['through a bare WebSocket relay', ...percentiles(floor)],
-    ],
-    [
-      ["a keystroke on a teammate's screen, p50 (ms)", p50],
-      ['the same, p99 (ms)', p99],
-    ],
-  );
+  printTable('typing', [
+    [`${figure(typed.length)} keystrokes`, 'p50 (ms)', 'p99 (ms)'],
+    ['in a note', ...percentiles(typed)],
+    ['in a checklist', ...percentiles(listed)],
+    ['through a bare WebSocket relay', ...percentiles(floor)],
+  ]);
 } finally {
   await browser.close();
   relay.close();

@@ -23,7 +23,6 @@ export interface Row {
   readonly mark?: { readonly most: number } | { readonly times: number };
 }
 
-export const CHANGED = '1 KiB changed';
 export const PHASES = ['new', 'edit', 'memory', 'read', 'latency', 'crash'] as const;
 export type Phase = (typeof PHASES)[number];
 
@@ -63,7 +62,7 @@ export class Phases {
   async edit(): Promise<readonly Row[]> {
     await this.#haveFiles(1);
     return [
-      ...(await this.#edit(CHANGED, Math.floor(this.#bytes / 2), EDIT_BYTES)),
+      ...(await this.#edit('1 KiB changed', Math.floor(this.#bytes / 2), EDIT_BYTES)),
       ...(await this.#edit('1 KiB inserted', Math.floor(this.#bytes / 3), 0)),
     ];
   }
@@ -156,14 +155,10 @@ export class Phases {
   }
 }
 
-export function wireLabel(step: string): string {
-  return `${step}: on the wire, MiB`;
-}
-
 function transferRows(label: string, usage: Usage, mark: Pick<Row, 'mark'> = {}): readonly Row[] {
   return [
     { label: `${label}: written by both devices, MiB`, value: usage.writtenBytes / MEBIBYTE },
-    { label: wireLabel(label), value: usage.wireBytes / MEBIBYTE, ...mark },
+    { label: `${label}: on the wire, MiB`, value: usage.wireBytes / MEBIBYTE, ...mark },
     ...usage.storedBytes.map((bytes, device) => ({
       label: `${label}: growth of the ${device === 0 ? 'sender' : 'receiver'}'s folder, MiB`,
       value: bytes / MEBIBYTE,

@@ -12,8 +12,6 @@ const ROOT = join(import.meta.dirname, '../../..');
 const RESULTS_FILE = join(import.meta.dirname, 'results.jsonl');
 export const CHART_FILE = join(ROOT, 'docs/screens/failure.svg');
 export const PAGES = ['docs/benchmarks.md', 'README.md'] as const;
-/** The tables whose headlines docs/benchmarks.md shows, in its order. */
-const HEADLINES = ['start', 'typing', 'slow-link', 'query', 'files', 'merkle', 'placement'];
 
 export interface Result extends Table {
   /** Absent if the figures do not depend on the machine. */
@@ -56,7 +54,7 @@ export function mergeResult(saved: Result | undefined, { isPartial, ...added }: 
   return { ...added, rows };
 }
 
-/** The pages name the machine of the comparison with etcd. Every result from another machine is labelled. */
+/** Machine 1 is that of the comparison with etcd. Every result from another machine is labelled. */
 export function isFromOtherMachine({ machine }: Result, results: Results): boolean {
   return machine !== undefined && machine !== results.get('peers')?.machine;
 }
@@ -67,33 +65,17 @@ export function withResults(page: string, results: Results): string {
     if (result === undefined) throw new Error(`No benchmark has a result for the block "${name}".`);
     return result;
   };
-  const machine = resultOf('peers').machine ?? '';
+  const machines = [...new Set([resultOf('peers'), ...results.values()].flatMap(({ machine }) => machine ?? []))];
   return filled(page, ([name = '']) => {
-    if (name === 'machine') return [['machine'], [machine]];
+    if (name === 'machine') return [['machine', 'description'], ...machines.map((one, at) => [String(at + 1), one])];
     if (name === 'summary') return summaryOf(resultOf('peers').rows, resultOf('faults').rows);
     if (name === 'runs') return [['kind', 'minutes in all', 'benchmarks'], ...KINDS.map(runRow)];
-    if (name === 'figures') {
-      const shown = HEADLINES.map(resultOf);
-      const footnote = shown.some((result) => isFromOtherMachine(result, results)) ? '; † on another machine' : '';
-      return [
-        ['what', 'figure'],
-        ...shown.flatMap((result) => headlinesOf(result, results)),
-        ['measured on', machine + footnote],
-      ];
-    }
-    return rowsOf(resultOf(name), results);
+    const result = resultOf(name);
+    if (!isFromOtherMachine(result, results)) return result.rows;
+    const label = `**Measured on machine ${machines.indexOf(result.machine ?? '') + 1}**`;
+    const [head = []] = result.rows;
+    return [...result.rows, head.map((_, at) => (at === 0 ? label : ''))];
   });
-}
-
-function rowsOf(result: Result, results: Results): readonly Cells[] {
-  if (!isFromOtherMachine(result, results)) return result.rows;
-  const [head = []] = result.rows;
-  return [...result.rows, head.map((_, at) => (at === 0 ? `**Measured on another machine:** ${result.machine}` : ''))];
-}
-
-function headlinesOf(result: Result, results: Results): readonly Cells[] {
-  if (!isFromOtherMachine(result, results)) return result.headlines;
-  return result.headlines.map(([what, value = '']) => [`${what}†`, value]);
 }
 
 function runRow(kind: Run['kind']): Cells {

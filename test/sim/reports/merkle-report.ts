@@ -40,7 +40,6 @@ export interface ExchangeCost {
 
 export function printMerkleReport(counts: readonly number[]): void {
   const rows = [['keys', ...DIFFERING.flatMap((k) => [`${figure(k)} different: bytes`, 'round trips'])]];
-  let headlines: string[][] = [];
   console.log('n keys     k differ  compared, bytes  objects, bytes  frames  round trips');
   for (const n of counts) {
     const keys = new ManyKeys(n, PARTITIONS);
@@ -60,13 +59,8 @@ export function printMerkleReport(counts: readonly number[]): void {
         throw new Error(`${cost.repaired} of ${cost.k} keys were repaired`);
     }
     rows.push([figure(n), ...costs.flatMap(({ treeBytes, roundTrips }) => [figure(treeBytes), figure(roundTrips)])]);
-    const [equal = '', oneDiffers = ''] = costs.map(({ treeBytes }) => figure(treeBytes));
-    headlines = [
-      [`comparing ${figure(n)} equal keys between two members (bytes)`, equal],
-      ['the same if one differs', oneDiffers],
-    ];
   }
-  printTable('merkle', rows, headlines);
+  printTable('merkle', rows);
 }
 
 /** ada has n keys; ben has newer versions of k of them; ada repairs. */

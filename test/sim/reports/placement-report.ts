@@ -48,16 +48,13 @@ export function printPlacementReport(sizes: readonly number[]): void {
       'strategy 3',
     ],
   ];
-  const headlines: string[][] = [];
   for (const size of sizes) {
     const own = ours(size);
     const others = [...PLAIN_TOKENS.map((tokens) => plain(size, tokens)), arcs(size, 128), equalShares(size)];
     for (const [label, field] of Object.entries(FIGURES))
       rows.push([figure(size), label, ...[own, ...others].map((scheme) => cellOf(scheme[field]))]);
-    if (size === GROWN_MAX)
-      headlines.push([`data moved by a join among ${size} members (fair shares)`, figure(own.joinMoves, 2)]);
   }
-  printTable('placement', rows, headlines);
+  printTable('placement', rows);
 }
 
 function cellOf(value: number): string {

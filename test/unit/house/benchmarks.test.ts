@@ -37,7 +37,7 @@ test('the page has a block for each table of the report, and names the command o
   const tables = RUNS.flatMap(tablesOf).toSorted();
   assert.deepEqual(
     captures(text, /<!-- generated: (.*) -->/g).toSorted(),
-    [...tables, 'figures', 'machine', 'runs', 'summary'].toSorted(),
+    [...tables, 'machine', 'runs', 'summary'].toSorted(),
   );
   assert.deepEqual([...readResults().keys()].toSorted(), tables);
   assert.deepEqual(
@@ -52,10 +52,9 @@ test('the pages show the saved results', () => {
 });
 
 test('a cell holds at most one number and its range, without its unit', () => {
-  const cells = [...readResults().values()].flatMap(({ rows: [head = [], ...body], headlines }) => [
-    ...body.flatMap((row) => row.filter((_, at) => at > 0 && head[at] !== 'through')),
-    ...headlines.flatMap((row) => row.slice(1)),
-  ]);
+  const cells = [...readResults().values()].flatMap(({ rows: [head = [], ...body] }) =>
+    body.flatMap((row) => row.filter((_, at) => at > 0 && head[at] !== 'through')),
+  );
   assert.deepEqual(
     cells.filter((cell) => !/^(?:-?[\d,]+(?:\.\d+)?(?: \([\d,.]+–[\d,.]+\))?|\D*)$/.test(cell)),
     [],
@@ -68,16 +67,13 @@ test('the pages label a result from another machine, but no counts', () => {
     for (const [name, result] of results)
       if (result.machine !== undefined) results.set(name, { ...result, machine: machineOf(name) });
     const lines = PAGES.flatMap((page) => withResults(pageAt(page).text, results).split('\n'));
-    return lines.filter((line) => /another machine|†/.test(line));
+    return lines.filter((line) => /Measured on|\| (?:desk|laptop) \||bare WebSocket relay/.test(line));
   };
-  assert.deepEqual(
-    measuredOn(() => 'desk'),
-    [],
-  );
+  assert.match(measuredOn(() => 'desk').join('\n'), /^\| 1 \| desk \|\n\| through a bare .*$/);
   const labelled = measuredOn((name) => (name === 'typing' ? 'laptop' : 'desk'));
   assert.match(
     labelled.join('\n'),
-    /^\| a keystroke .*\n\| the same, p99 .*\n.* desk; † on another machine \|\n\| \*\*Measured on another machine:\*\* laptop .*$/,
+    /^\| 1 \| desk \|\n\| 2 \| laptop \|\n\| through a bare .*\n\| \*\*Measured on machine 2\*\* .*$/,
   );
 });
 
@@ -88,7 +84,7 @@ test('a repeated workload replaces its own rows', () => {
     [line, 'etcd', ''],
   ];
   const rows = [head, ...rowsOf('puts', '0.27'), ...rowsOf('gets', '0.10'), ...rowsOf('batches', '2.00')];
-  const saved = { name: 'peers', machine: 'desk', headlines: [], rows };
+  const saved = { name: 'peers', machine: 'desk', rows };
   const added = { ...saved, rows: [head, ...rowsOf('gets', '10.00')], isPartial: true } as const;
   assert.deepEqual(mergeResult(saved, added), { ...saved, rows: rows.with(3, ['gets', 'HTTP', '10.00']) });
   assert.deepEqual(mergeResult({ ...saved, machine: 'laptop' }, added).rows, added.rows);
