@@ -8,7 +8,7 @@ import type { Route } from '../server/api/http/router.ts';
 import type { CallSchemas, ContractSchemas } from '../server/api/openapi/contract.ts';
 import { isEntryPoint } from './entry-point.ts';
 import { LIMIT_PAGES, withLimits } from './limits.ts';
-import { withCommands, withRegistries, withRoutes } from './reference.ts';
+import { withCommands, withRoutes } from './reference.ts';
 import { TypeSchemas } from './type-schemas.ts';
 
 const ROOT = resolve(import.meta.dirname, '../..');
@@ -17,7 +17,6 @@ const CONTRACT_INDEX = resolve(ROOT, 'main/contract/index.ts');
 const NETWORK_FACTS = resolve(ROOT, 'p2p/libp2p/dialling/facts.ts');
 const HTTP_PAGE = 'docs/reference/http.md';
 const COMMANDS_PAGE = 'docs/reference/command-line.md';
-const REGISTRY_PAGES = ['docs/architecture.md', 'main/base/formats/README.md'];
 
 /** Git may check a file out with CRLF. */
 export const read = (path: string): string => readFileSync(resolve(ROOT, path), 'utf8').replaceAll('\r\n', '\n');
@@ -32,7 +31,6 @@ export function generatedFiles(): Readonly<Record<string, string>> {
     'main/cli/connection/routes.json': routeTable(routes),
     [HTTP_PAGE]: withRoutes(read(HTTP_PAGE), routes, contract.calls),
     [COMMANDS_PAGE]: withCommands(read(COMMANDS_PAGE)),
-    ...Object.fromEntries(REGISTRY_PAGES.map((path) => [path, withRegistries(read(path))])),
     ...Object.fromEntries(LIMIT_PAGES.map((path) => [path, withLimits(path, read)])),
   };
 }

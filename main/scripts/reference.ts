@@ -1,12 +1,10 @@
-/** Fills the tables of the manual from the declarations of routes, commands, write steps and internal buckets. */
+/** Fills the tables of the manual from the declarations of routes and commands. */
 import type { Command, CommandHelp } from '../cli/command.ts';
 import { GROUPS } from '../cli/commands.ts';
 import { GLOBAL_OPTIONS } from '../cli/options.ts';
 import type { Route } from '../server/api/http/router.ts';
 import type { ContractSchemas } from '../server/api/openapi/contract.ts';
 import { parametersOf } from '../server/api/openapi/schemas.ts';
-import { INTERNAL_BUCKETS } from '../base/formats/internal-buckets.ts';
-import { WRITE_STEPS } from '../server/member/write-steps.ts';
 
 /** A table stands between `<!-- generated: NAME… -->` and `<!-- end -->`. */
 const BLOCK = /(<!-- generated: (.*) -->\n)[^]*?(?=<!-- end -->)/g;
@@ -36,30 +34,6 @@ function commandRow(command: Command | CommandHelp): readonly string[] {
   const options = 'options' in command ? command.options : [];
   const own = options.filter((option) => !COMMON.includes(option)).map((option) => `[--${option}]`);
   return [code(command.name, command.words, ...own), command.does];
-}
-
-export function withRegistries(page: string): string {
-  const tables: Readonly<Record<string, readonly (readonly string[])[]>> = {
-    buckets: bucketTable(),
-    steps: [
-      ['step', 'code', 'action', 'reason for its position'],
-      ...WRITE_STEPS.map(({ file, does, why }, at) => [String(at + 1), code(file), does, why]),
-    ],
-  };
-  return filled(page, ([name = '']) => tables[name] ?? []);
-}
-
-function bucketTable(): readonly (readonly string[])[] {
-  return [
-    ['bucket', 'holds', 'a client that writes needs', "in a team's backup", "in a bucket's backup"],
-    ...Object.entries(INTERNAL_BUCKETS).map(([name, { holds, needs, teamBackup, inBucketBackup }]) => [
-      code(name),
-      holds,
-      needs ?? 'closed to clients',
-      { first: 'first', any: 'yes', last: 'last', never: 'no' }[teamBackup],
-      inBucketBackup ? 'yes' : 'no',
-    ]),
-  ];
 }
 
 function requestOf({ method, path, operation }: Route): string {

@@ -307,7 +307,7 @@ async function openEngines(scope: Scope, init: SessionInit, team: OpenTeam) {
   const linkWrites: WriteListeners = new Set();
   const notices = new NoticeSender(scope, { engine: plain, store, people, self });
   await notices.resume();
-  const steps = WRITE_STEPS.map(({ create }) => create({ folderMoves, level, linkWrites, notices }));
+  const steps = WRITE_STEPS.map((create) => create({ folderMoves, level, linkWrites, notices }));
   const marking = withSteps(withPeople(plain, people), [delayPacking(level), ...steps]);
   const received = await ReceivedMarkers.open(marking, store, scope.files);
   network.start();
