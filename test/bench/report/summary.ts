@@ -1,4 +1,4 @@
-/** The small table that opens docs/benchmarks.md and the README's figures. It repeats medians of two larger ones. */
+/** The small table of the README's figures. It repeats medians of two larger ones. */
 import type { Cells } from '../results.ts';
 
 const LINES = ['put, 64 in flight', 'get, 64 in flight', 'put, 1 in flight', 'get, 1 in flight', 'put, batches of 64'];
