@@ -55,7 +55,7 @@ const fileSchema = v.object({
       IDS_MAX,
     ),
   ),
-  /** The SHA-256, in base64url, of a derived file or a note that may have links. It shows whether the file was edited. */
+  /** The SHA-256, in base64url, of a derived file or of a note that may have links. It reveals edits. */
   hash: optional(v.string()),
   /** The dot of the exported version, the hash of its value as in a base, and the origin of its record. */
   exported: optional(v.object({ dot: v.string(), hash: v.string(), record: v.exactOptional(v.string()) })),

@@ -5,7 +5,6 @@ import { isDeepStrictEqual } from 'node:util';
 import { filled } from '../../../main/scripts/reference.ts';
 import type { Cells, Table } from '../results.ts';
 import { drawChart } from './chart.ts';
-import { KINDS, RUNS, type Run } from './runs.ts';
 import { summaryOf } from './summary.ts';
 
 const ROOT = join(import.meta.dirname, '../../..');
@@ -69,17 +68,10 @@ export function withResults(page: string, results: Results): string {
   return filled(page, ([name = '']) => {
     if (name === 'machine') return [['machine', 'description'], ...machines.map((one, at) => [String(at + 1), one])];
     if (name === 'summary') return summaryOf(resultOf('peers').rows, resultOf('faults').rows);
-    if (name === 'runs') return [['kind', 'minutes in all', 'benchmarks'], ...KINDS.map(runRow)];
     const result = resultOf(name);
     if (!isFromOtherMachine(result, results)) return result.rows;
     const label = `**Measured on machine ${machines.indexOf(result.machine ?? '') + 1}**`;
     const [head = []] = result.rows;
     return [...result.rows, head.map((_, at) => (at === 0 ? label : ''))];
   });
-}
-
-function runRow(kind: Run['kind']): Cells {
-  const runs = RUNS.filter((run) => run.kind === kind);
-  const total = runs.reduce((sum, { minutes }) => sum + minutes, 0);
-  return [`\`${kind}\``, String(Math.ceil(total)), runs.map(({ name }) => `\`${name}\``).join(', ')];
 }

@@ -1,11 +1,9 @@
 /** The benchmarks whose tables are in docs/benchmarks.md, at the sizes that the page shows. */
 
-/** `short` ones run by default. The figures of `counts` do not depend on the machine. */
-export const KINDS = ['short', 'long', 'counts'] as const;
-
 export interface Run {
   readonly name: string;
-  readonly kind: (typeof KINDS)[number];
+  /** `short` ones run by default. The figures of `counts` do not depend on the machine. */
+  readonly kind: 'short' | 'long' | 'counts';
   /** The approximate duration on two idle cores. */
   readonly minutes: number;
   /** The npm script and its arguments. */

@@ -35,7 +35,7 @@ test('an unknown benchmark is an error that lists the names', () => {
 test('the page has a block for each table of the report, and names the command of each long run', () => {
   const { text } = pageAt('docs/benchmarks.md');
   const tables = RUNS.flatMap(tablesOf).toSorted();
-  assert.deepEqual(captures(text, /<!-- generated: (.*) -->/g).toSorted(), [...tables, 'machine', 'runs'].toSorted());
+  assert.deepEqual(captures(text, /<!-- generated: (.*) -->/g).toSorted(), [...tables, 'machine'].toSorted());
   assert.deepEqual([...readResults().keys()].toSorted(), tables);
   assert.deepEqual(
     captures(text, /npm run bench -- report ([a-z-]+)/g).toSorted(),
