@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { PATIENCE_MS, TIMEOUT } from '../../patience.ts';
-import { assertUsable, close } from '../harness/browser.ts';
+import { assertAccessible, assertUsable, close } from '../harness/browser.ts';
 import { setStage } from '../harness/stage.ts';
 import { screenshotThemes } from '../harness/story.ts';
 
@@ -72,7 +72,7 @@ test('a supplier shows what it delivers, and its sum', TIMEOUT, async () => {
   await close(opened);
 });
 
-test('a typo in a link creates no row, and choosing Create does', TIMEOUT, async () => {
+test('a link without a match keeps its text, and Enter then creates the row', TIMEOUT, async () => {
   const opened = await stage.open('#/keys/Stock');
   const { page } = opened;
   const cell = page.getByTestId('record').filter({ hasText: 'Bell' }).getByTestId('cell').nth(2);
@@ -81,15 +81,40 @@ test('a typo in a link creates no row, and choosing Create does', TIMEOUT, async
     await page.keyboard.type(text);
     await page.getByRole('option', { name: `Create “${text}”` }).waitFor();
   };
+  const selected = async (text: string): Promise<void> => {
+    await page.locator('.highlighted', { hasText: `Create “${text}”` }).waitFor();
+    assert.equal(await page.locator('[data-testid=picker-input]:focus').inputValue(), text);
+  };
   for (const key of ['Enter', 'Tab']) {
     await type(`Typo${key}`);
     await page.keyboard.press(key);
-    await page.getByText(`Couldn’t find “Typo${key}”`).waitFor();
+    await selected(`Typo${key}`);
+    await page.keyboard.press('Escape');
     await cell.getByText('North').waitFor();
   }
-  await type('Acme');
-  await page.getByText('No matching rows.').waitFor();
-  for (const key of ['ArrowDown', 'Enter']) await page.keyboard.press(key);
+
+  // The keys come in one task, before the search can answer.
+  const typeAhead = async (text: string, keys: readonly string[]): Promise<void> => {
+    await type(text.slice(0, -1));
+    await page.evaluate(
+      ({ last, pressed }) => {
+        document.execCommand('insertText', false, last);
+        for (const key of pressed)
+          document.activeElement?.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true }));
+      },
+      { last: text.slice(-1), pressed: keys },
+    );
+  };
+  await typeAhead('Typo', ['Enter']);
+  await selected('Typo');
+  await screenshotThemes(page, 'new-supplier');
+  await assertAccessible(page, 'a new supplier');
+  await page.keyboard.press('Escape');
+  await typeAhead('Acme', ['Enter', 'ArrowLeft']);
+  await page.getByText('Couldn’t find “Acme” in Suppliers.').waitFor();
+  await page.getByRole('button', { name: 'Edit link' }).click();
+  await selected('Acme');
+  await page.keyboard.press('Enter');
   await cell.getByText('Acme').waitFor();
   assert.doesNotMatch((await stage.member().ask('GET', '/v1/buckets/Suppliers/keys')).text, /Typo/);
   await close(opened);

@@ -1,3 +1,8 @@
+<script lang="ts" module>
+  /** The text that a closed picker hands to the one that `onReopen` has opened. */
+  let returnedText: string | undefined;
+</script>
+
 <script lang="ts">
   /**
    * The editor of a choice, several choices, a person, a link or a file, in a popover below `anchor`. It calls `onPick`
@@ -6,13 +11,12 @@
    * A key that ends the input closes the picker before the next key arrives, so no typing is lost or misplaced.
    */
   import { Popover } from 'bits-ui';
-  import { onDestroy, untrack } from 'svelte';
+  import { onDestroy, tick, untrack } from 'svelte';
   import { SvelteMap } from 'svelte/reactivity';
   import type { ColumnSpec } from '../../../../main/contract/index.ts';
   import { currentChoice, withCurrentChoices } from '../../../../main/shared/columns/choices.ts';
   import { visible } from '../../../../main/shared/visible.ts';
   import { displayMessageOf } from '../../../client/client.ts';
-  import { unindexedText, visibleFolder } from '../../../client/folder-names.ts';
   import { getApp } from '../../../context/app.svelte.ts';
   import Button from '../../../ui/controls/Button.svelte';
   import { compareNames } from '../../../ui/format/name-order.ts';
@@ -28,7 +32,6 @@
   import OptionList from './OptionList.svelte';
   import {
     entriesOf,
-    keysMeant,
     optionsAmong,
     peopleAmong,
     titledRecordsAmong,
@@ -37,6 +40,7 @@
     type Option,
   } from './options.ts';
   import RecordOptions from './RecordOptions.svelte';
+  import { hasInputDuring, matchLink } from './typed-link.ts';
   import { currentPerson, ownPerson } from '../../../client/people.ts';
 
   interface Props {
@@ -55,6 +59,8 @@
     onPickLater: (written: Promise<string | undefined>) => void;
     /** Receives the Tab or Enter that closed the picker. The default action of Tab is not prevented. */
     onClose: (event?: KeyboardEvent) => void;
+    /** Opens the closed picker again, because its text has no match. Returns false if the field is gone or busy. */
+    onReopen: () => boolean;
     /** In a table, Tab always leaves the picker, and so does Enter after a typed choice. */
     isCell?: boolean;
     /** For the `aria-controls` of the element that opened the picker. */
@@ -72,12 +78,14 @@
     onPick,
     onPickLater,
     onClose,
+    onReopen,
     isCell = false,
     id,
   }: Props = $props();
 
   const app = getApp();
-  let text = $state(untrack(() => typed));
+  let text = $state(returnedText ?? untrack(() => typed));
+  let refusedText = $state(returnedText);
   let isEnded = false;
   onDestroy(() => (isEnded = true));
 
@@ -137,34 +145,44 @@
 
   /** The listed records may be those of an earlier text, so a typed text is searched again. */
   function commitLink(folder: string, { event, option, isTyped }: Commit): void {
-    if (isTyped) link(folder, firstRecord(folder, text), event);
+    if (isTyped) link(folder, findRow(folder, text), event);
     else if (option === undefined) finish(event);
     else link(folder, ensureRow(folder, option), event);
   }
 
-  /** A text without a match may be a typo, so it creates no row. */
-  async function firstRecord(folder: string, title: string): Promise<string> {
-    const found = await titledRecordsAmong(app.client, folder, title);
-    if (found.isPartial) throw new Error(t('matchUncertain', { text: visible(title.trim()) }));
-    const [key, rival] = keysMeant(found.options, title);
-    if (rival !== undefined) throw new Error(t('severalRows', { text: visible(title.trim()) }));
-    if (key !== undefined) return key;
-    if (found.isUnindexed) throw new Error(unindexedText([folder]));
-    throw new Error(t('noSuchRow', { text: visible(title.trim()), folder: visibleFolder(folder) }));
+  /** Without a match, the picker returns with its text. If the user has gone on meanwhile, a toast offers that. */
+  async function findRow(folder: string, title: string): Promise<string | undefined> {
+    const openPicker = onReopen;
+    const reopen = (): boolean => {
+      if (!openPicker()) return false;
+      returnedText = title;
+      void tick().then(() => (returnedText = undefined));
+      return true;
+    };
+    const searching = titledRecordsAmong(app.client, folder, title);
+    const hasGoneOn = await hasInputDuring(searching);
+    const match = await searching.then(
+      (found) => matchLink(found, folder, title),
+      (error: unknown) => ({ error: displayMessageOf(error) }),
+    );
+    if ('key' in match) return match.key;
+    const onClick = (): void => void (reopen() || notify('info', t('fieldClosed')));
+    if (hasGoneOn || !reopen()) notify('error', match.error, { label: t('editLink'), onClick, isLasting: true });
+    return undefined;
   }
 
   function ensureRow(folder: string, option: Option): Promise<string> {
     return option.isNew ? createLinkedRow(app, folder, option.value) : Promise.resolve(option.value);
   }
 
-  function link(folder: string, finding: Promise<string>, event?: KeyboardEvent): void {
+  function link(folder: string, finding: Promise<string | undefined>, event?: KeyboardEvent): void {
     // Props must not be read after the picker has closed.
     const [records, before] = [links, value];
     onPickLater(
       finding
-        .then((record) => records.ensureRecordId(folder, record))
+        .then((record) => (record === undefined ? undefined : records.ensureRecordId(folder, record)))
         .then(
-          (id) => (id === before ? undefined : JSON.stringify(id)),
+          (id) => (id === undefined || id === before ? undefined : JSON.stringify(id)),
           (error: unknown) => void report(error),
         ),
     );
@@ -211,6 +229,7 @@
           <RecordOptions
             {folder}
             bind:text
+            bind:refusedText
             linked={linked?.bucket === folder ? linked.key : undefined}
             onChoose={(record) => link(folder, ensureRow(folder, record))}
             onCommit={(commit) => commitLink(folder, commit)}

@@ -28,7 +28,7 @@ export interface Commit {
   readonly isTyped: boolean;
 }
 
-interface FoundRecords {
+export interface FoundRecords {
   readonly options: readonly Option[];
   /** Devices that did not answer may have further matches. */
   readonly isPartial: boolean;

@@ -189,6 +189,7 @@
       onPick={pick}
       onPickLater={(finding) => void merge.pickLater(decision.id, finding)}
       onClose={(event) => void close(event)}
+      onReopen={() => (editing = button?.isConnected === true && merge.phase === 'merging')}
     />
   {/if}
 {/if}

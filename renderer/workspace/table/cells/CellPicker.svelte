@@ -52,6 +52,7 @@
     onPick={(written) => editing.pick(written)}
     onPickLater={(written) => void app.undo.expect(editing.pickLater(written))}
     onClose={close}
+    onReopen={() => editing.reopen(row.key, spec.field)}
     isCell
   />
 {/if}

@@ -163,6 +163,16 @@ export class CellEditing {
     return 'editing';
   }
 
+  /** Activates a cell and opens its editor. @returns false if it is not shown, or another cell must stay open. */
+  reopen(key: string, field: string): boolean {
+    if (!this.#writer.views.has(this.#view) || !this.commit()) return false;
+    const index = this.#table.shown.findIndex((row) => row.key === key);
+    const column = this.#table.columns.findIndex(({ name }) => name === field);
+    if (index < 0 || column < 0) return false;
+    this.#selection.set(index, column);
+    return this.begin() === 'editing';
+  }
+
   /** The edited record with the typed value applied, or `null` if the cell editor is closed. */
   get editedCell(): EditedCell | null {
     if (this.typed === null || this.#cell === undefined) return null;

@@ -90,6 +90,12 @@
     if (!isFocusElsewhere) button?.focus();
   }
 
+  function reopen(): boolean {
+    if (button?.isConnected !== true || typed !== undefined || entry.isLocked(spec.field)) return false;
+    typed = '';
+    return true;
+  }
+
   function ondrop(event: DragEvent): void {
     const dropped = [...(event.dataTransfer?.files ?? [])];
     if (spec.kind !== 'file' || entry.isLocked(spec.field) || dropped.length === 0) return;
@@ -177,6 +183,7 @@
     onPick={write}
     onPickLater={(finding) => void app.undo.expect(writeLater(finding))}
     onClose={close}
+    onReopen={reopen}
   />
 {/if}
 
