@@ -2,6 +2,7 @@ import './ui/styles/tokens.css';
 import './ui/styles/base.css';
 import './ui/styles/patterns.css';
 import './ui/styles/workspace.css';
+import './ui/styles/page.css';
 import './ui/styles/phone.css';
 import { mount } from 'svelte';
 import Root from './app/Root.svelte';

@@ -15,8 +15,11 @@
   import { getOfflineDevices } from '../status/copies/offline-devices.svelte.ts';
   import ExpiryNotice from '../status/expiry/ExpiryNotice.svelte';
   import { SCREENS } from '../context/screens.ts';
+  import { getFolderTables } from './folder-tables.svelte.ts';
   import { t } from './messages.ts';
   import Message from '../ui/Message.svelte';
+  import { folderName } from '../client/folder-names.ts';
+  import { FIRST_FOLDER } from '../client/key-name.ts';
   import { windowStorage } from '../client/window-storage.ts';
 
   interface Props {
@@ -27,6 +30,7 @@
 
   const app = getApp();
   const offlineDevices = getOfflineDevices();
+  const tables = getFolderTables();
   const panes = getPanes();
   const isWide = $derived(panes.wide.isOn && entryKey !== undefined);
   const deletion = new Deletion(app);
@@ -39,8 +43,11 @@
   });
   const isNew = $derived(app.overlays.open === 'new-key');
   const isTable = $derived(folder.view === 'table');
-  /** Beside a table, a page for another folder would look like a new row. */
-  const isAlone = $derived(shown === undefined || (isNew && isTable && app.overlays.newKeyBucket === ''));
+  /** Beside a list or table, a page for another folder would seem to belong to it. */
+  const isAlone = $derived(
+    shown === undefined ||
+      (isNew && app.overlays.newKeyBucket === '' && (isTable || folderName(shown) !== FIRST_FOLDER)),
+  );
   /** Loaded lazily, because not every team has records. */
   const table = () => import('../workspace/table/TableView.svelte');
   const deleteDialog = import('../workspace/folders/DeleteDialog.svelte').catch(() => null);
@@ -106,7 +113,7 @@
       {/if}
       <!-- Rendered outside the list's block, so that typed text survives if the team's first folder appears meanwhile. -->
       {#if isNew}
-        <NewPage />
+        <NewPage noteFolders={app.buckets?.filter((name) => !tables.isTable(name)) ?? []} />
       {:else if shown !== undefined && entryKey !== undefined}
         {#key app.moves.editorIdOf({ bucket: shown, key: entryKey })}<EditorPane
             bucket={shown}

@@ -32,7 +32,7 @@
 
   /** A new note is edited on the notes screen, so switch to it. */
   $effect(() => {
-    if (app.overlays.open !== 'new-key' || app.router.route.screen === 'keys') return;
+    if (app.overlays.open !== 'new-key' || untrack(() => route.screen) === 'keys') return;
     const bucket = app.overlays.newKeyBucket;
     untrack(() => app.router.go(bucket === '' ? { screen: 'keys' } : { screen: 'keys', bucket }));
   });

@@ -96,7 +96,7 @@ function globalActions(
   });
   const writing = (...args: Parameters<typeof action>): Command => ({ ...action(...args), needs: 'editor' });
   const admitting = (...args: Parameters<typeof action>): Command => ({ ...action(...args), needs: 'admin' });
-  // A table would not show a note, so the blank page asks for its folder.
+  // A table would not show a note, so the new page offers other folders.
   const create = (id: string, kind: 'note' | 'checklist' | 'record'): Command =>
     writing(id, folderText('newKind', { kind }), t('writeGroup'), () =>
       overlays.showNewKey(isTable && kind !== 'record' ? '' : bucket, kind),

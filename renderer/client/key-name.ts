@@ -15,3 +15,8 @@ export function validateName(kind: 'bucket' | 'key', name: string): string | nul
   if (bytes > BYTES_MAX[kind]) return t('nameTooLong', { bytes: String(bytes), max: String(BYTES_MAX[kind]) });
   return null;
 }
+
+/** A title field wraps, so it accepts pasted line breaks. They become spaces. */
+export function typedTitle(text: string): string {
+  return text.trim().replaceAll(/\n+/g, ' ');
+}

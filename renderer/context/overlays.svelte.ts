@@ -94,6 +94,8 @@ export class Overlays {
   searchTarget = $state.raw<{ readonly name: KeyName; readonly words: string } | null>(null);
   /** The heading or block that a link led to. The editor scrolls to it. */
   linkTarget = $state.raw<(KeyName & { readonly fragment: string }) | null>(null);
+  /** The field whose cell led to a merge. Its question takes the focus. */
+  mergeTarget: (KeyName & { readonly field: string }) | null = null;
   /** The state of the restore dialog. `keys` is `null` for the whole folder. */
   restore = $state.raw<{ readonly bucket: string; readonly keys: readonly string[] | null } | null>(null);
   /** The backup, or the archived store of this device, that is being imported. */
@@ -215,8 +217,8 @@ export class Overlays {
     this.newKeyTemplate = template;
   }
 
-  /** Marks the key that is opened next as new. @param text Initial text that replaces the kind's template. */
-  beginKey(name: KeyName, kind: KeyKind, text?: string): void {
+  /** Marks the key that is opened next as new. */
+  beginKey(name: KeyName, kind: KeyKind, text: string): void {
     this.#newKey = { name, kind, text, savesAtOnce: true };
   }
 
@@ -228,6 +230,10 @@ export class Overlays {
   /** Whether the key is marked as new. */
   isNewKey({ bucket, key }: KeyName): boolean {
     return this.#newKey?.name.bucket === bucket && this.#newKey.name.key === key;
+  }
+
+  isNewNote(name: KeyName): boolean {
+    return this.isNewKey(name) && this.#newKey?.kind === 'note';
   }
 
   /** Returns the key's "new" mark, if it has one, and clears any mark. */

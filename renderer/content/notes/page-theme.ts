@@ -8,14 +8,23 @@ const INSET = `calc(var(--lists, 0) * ${ITEM} + var(--quotes, 0) * ${QUOTE})`;
 
 export const pageTheme = EditorView.theme({
   '&': { fontSize: '1rem' },
-  '.cm-scroller': { fontFamily: 'var(--font)', lineHeight: '1.65', padding: '1.25rem 0' },
-  '.cm-content': { width: '100%', maxWidth: 'var(--note-width, 46rem)', margin: '0 auto', padding: '0 1.5rem 30vh' },
+  '.cm-scroller': { fontFamily: 'var(--font)', lineHeight: '1.5', padding: '1.25rem 0' },
+  '.cm-content': {
+    width: '100%',
+    maxWidth: 'var(--note-width)',
+    margin: '0 auto',
+    padding: '0 var(--note-margin) 30vh',
+  },
   '.cm-line': { padding: '0', paddingInlineStart: INSET },
+  // Each plain line is a paragraph. The space is below it, so that typing in an empty line does not move the cursor.
+  '.cm-line:not([class*=note-], :has(> br:only-child))': { paddingBottom: '0.5rem' },
+  '.cm-line:not([class*=note-], :last-child):has(> br:only-child)': { lineHeight: '1' },
   // Widget buffers are images, which would allow a line break between a word and its comma.
   '.cm-widgetBuffer': { position: 'absolute' },
-  '.note-h': { color: 'var(--syntax-heading)', fontWeight: '650', lineHeight: '1.3', paddingTop: '0.35em' },
-  '.note-h1': { fontSize: '1.4375rem', letterSpacing: '-0.015em' },
-  '.note-h2': { fontSize: '1.25rem', letterSpacing: '-0.01em' },
+  '.note-h': { color: 'var(--syntax-heading)', fontWeight: '650', lineHeight: '1.3', paddingBlock: '0.6em 0.3rem' },
+  '.note-h:first-child': { paddingTop: '0' },
+  '.note-h1': { fontSize: '1.625rem', letterSpacing: '-0.015em' },
+  '.note-h2': { fontSize: '1.3125rem', letterSpacing: '-0.01em' },
   '.note-h3': { fontSize: '1.125rem' },
   '.note-h4, .note-h5, .note-h6': { fontSize: '1rem' },
   '.note-strong': { fontWeight: '650' },
@@ -77,6 +86,7 @@ export const pageTheme = EditorView.theme({
   },
   '.note-link-closed': { cursor: 'pointer' },
   '.note-link-closed:hover': { textDecorationColor: 'currentColor' },
+  '.note-item, .note-in-item': { paddingBottom: '0.375rem' },
   '.note-item': { textIndent: `-${ITEM}` },
   '.note-item > *': { textIndent: '0' },
   ...Object.fromEntries(
@@ -120,6 +130,7 @@ export const pageTheme = EditorView.theme({
   '.cm-line.note-callout-title': { paddingTop: '0.375rem', color: 'var(--tone)', fontWeight: '650' },
   '.cm-line.note-callout:not(:has(+ .note-callout))': { paddingBottom: '0.375rem' },
   '.cm-line.note-code': {
+    paddingBlock: '0.125em',
     paddingInline: `calc(${INSET} + 1rem) 1rem`,
     background: 'var(--bg-sunken)',
     borderRadius: '0',
@@ -148,7 +159,7 @@ export const pageTheme = EditorView.theme({
     minWidth: '4.5rem',
     padding: '0',
     border: '1px solid var(--line)',
-    textAlign: 'left',
+    textAlign: 'start',
     verticalAlign: 'top',
   },
   '.note-frame th': { background: 'var(--bg-sunken)', fontWeight: '600' },
@@ -191,7 +202,7 @@ export const pageTheme = EditorView.theme({
   '.note-cell:focus-within .note-words': { visibility: 'hidden' },
   '.note-beside': {
     width: '100%',
-    height: '1.65em',
+    height: '1.5em',
     padding: '0',
     border: '0',
     outline: 'none',
@@ -276,7 +287,6 @@ export const pageTheme = EditorView.theme({
   '.cm-completionDetail': { color: 'var(--text-muted)', fontSize: '0.75rem', fontStyle: 'normal' },
   '.cm-completionMatchedText': { textDecoration: 'none', fontWeight: '600' },
   '.note-underline': { lineHeight: '0.75' },
-  '@media (max-width: 40rem)': { '.cm-content': { padding: '0 1rem 30vh' } },
   '@media (max-width: 37.4375rem) and (min-height: 30rem)': {
     '.cm-line:has(.note-tick)': { paddingBlock: '0.4375rem' },
     '.note-tick': { position: 'relative' },

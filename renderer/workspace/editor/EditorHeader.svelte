@@ -26,11 +26,13 @@
   interface Props {
     entry: Entry;
     deletion: Deletion;
+    /** A note's title is not in the header: it scrolls with the text. */
+    showsTitle: boolean;
     onHistory: () => void;
     onPanel: () => void;
     onPrint: () => void;
   }
-  let { entry, deletion, onHistory, onPanel, onPrint }: Props = $props();
+  let { entry, deletion, showsTitle, onHistory, onPanel, onPrint }: Props = $props();
   const app = getApp();
   const panes = getPanes();
   const title = $derived(entry.declared && titleFieldOf(specsOf(entry.declared), entry.text));
@@ -38,8 +40,8 @@
   const writer = $derived(version === null ? null : writerOfSibling(version));
 </script>
 
-<header class="inline">
-  <div class="title inline-s">
+<header>
+  <div class="page-bar">
     <span class="fold">
       <IconButton
         label={t(panes.wide.isOn ? 'showListAndMenu' : 'hideListAndMenu')}
@@ -53,83 +55,75 @@
     <a class="back" href={hrefOf({ screen: 'keys', bucket: entry.bucket })} aria-label={t('backToList')}>
       <ArrowLeft size={16} />
     </a>
-    {#if title === undefined}<TitleField {entry} />{:else}<RecordTitle {entry} {...title} />{/if}
+    {#if entry.key.includes('/') && !hasPathInTitle(entry)}<p
+        class="place truncate small-print"
+        data-testid="editor-place"
+      >
+        {keyLocationText(entry)}
+      </p>{/if}
+    <p class="by inline-s small-print" data-testid="last-editor">
+      {#if version !== null && writer !== null}
+        {#if entry.current !== null}<Avatar name={writerShort(writer)} size="small" />{/if}
+        <span class="truncate" title={writerText(writer)}>
+          {version.expired === true
+            ? deletionText('deletedByRule')
+            : entry.current === null
+              ? t('deletedBy', { writer: writerText(writer) })
+              : writerText(writer)} · <RelativeTime at={version.writtenAt} />
+        </span>
+      {:else if entry.read !== null && !app.isReader}
+        <span class="truncate">{t('notSavedYet')}</span>
+      {/if}
+    </p>
+    <div class="tools inline-s">
+      {#if entry.read !== null && !app.isReader}
+        <CopiesBadge {entry} />
+        <!-- Notes and forms show the content type in their source view. -->
+        {#if !entry.binary && languageOf(entry.contentType) === 'text'}<ContentTypeSelect {entry} />{/if}
+      {/if}
+      <IconButton
+        label={t('sidePanel')}
+        title={t('sidePanelHint', { mod: modifierKey() })}
+        aria-pressed={panes.side.isOn}
+        data-testid="toggle-side-panel"
+        onclick={onPanel}
+      >
+        <TableOfContents />
+      </IconButton>
+      <IconButton
+        label={t('history')}
+        title={t('historyHint')}
+        disabled={entry.isNew && entry.tombstone === null}
+        data-testid="open-history"
+        onclick={onHistory}
+      >
+        <History />
+      </IconButton>
+    </div>
     <EditorMenu {entry} {deletion} {onPrint} />
   </div>
-  {#if entry.key.includes('/') && !hasPathInTitle(entry)}<p
-      class="place truncate small-print"
-      data-testid="editor-place"
-    >
-      {keyLocationText(entry)}
-    </p>{/if}
-  <p class="by inline-s small-print" data-testid="last-editor">
-    {#if version !== null && writer !== null}
-      {#if entry.current !== null}<Avatar name={writerShort(writer)} size="small" />{/if}
-      <span class="truncate" title={writerText(writer)}>
-        {version.expired === true
-          ? deletionText('deletedByRule')
-          : entry.current === null
-            ? t('deletedBy', { writer: writerText(writer) })
-            : writerText(writer)} · <RelativeTime at={version.writtenAt} />
-      </span>
-    {:else if entry.read !== null && !app.isReader}
-      <span class="truncate">{t('notSavedYet')}</span>
-    {/if}
-  </p>
-  <div class="tools inline-s">
-    {#if entry.read !== null && !app.isReader}
-      <CopiesBadge {entry} />
-      <!-- Notes and forms show the content type in their source view. -->
-      {#if !entry.binary && languageOf(entry.contentType) === 'text'}<ContentTypeSelect {entry} />{/if}
-    {/if}
-    <IconButton
-      label={t('sidePanel')}
-      title={t('sidePanelHint', { mod: modifierKey() })}
-      aria-pressed={panes.side.isOn}
-      data-testid="toggle-side-panel"
-      onclick={onPanel}
-    >
-      <TableOfContents />
-    </IconButton>
-    <IconButton
-      label={t('history')}
-      title={t('historyHint')}
-      disabled={entry.isNew && entry.tombstone === null}
-      data-testid="open-history"
-      onclick={onHistory}
-    >
-      <History />
-    </IconButton>
-  </div>
+  {#if showsTitle}
+    <div class="item-heading inline-s">
+      {#if title === undefined}<TitleField {entry} />{:else}<RecordTitle {entry} {...title} />{/if}
+    </div>
+  {/if}
 </header>
 
 <style>
-  header {
-    flex-wrap: wrap;
-    gap: 0 var(--space-4);
-    padding: var(--space-3) var(--space-4) var(--space-1) var(--space-5);
-  }
   .back {
     display: none;
     flex: none;
     color: var(--text-muted);
   }
-  .title {
-    flex: 1 1 100%;
-    min-width: 0;
-  }
-  .title :global(.menu-trigger) {
-    margin-left: auto;
-  }
   .fold {
     display: grid;
-    margin-left: calc(-1 * var(--space-2));
   }
   .place {
-    max-width: 40%;
+    max-width: 30%;
   }
   .by {
-    flex: 1 1 8rem;
+    flex: 1 1 0;
+    overflow: hidden;
     min-width: 0;
     min-height: 1.25rem;
   }
@@ -144,20 +138,17 @@
     }
   }
   @media (max-width: 37.4375rem) and (min-height: 30rem) {
-    header {
-      gap: 0 var(--space-1);
-      padding: var(--space-1) var(--space-2);
-    }
     .back {
       place-items: center;
       width: var(--control-height);
       height: var(--control-height);
     }
-    .title {
-      gap: var(--space-1);
-    }
-    .by {
-      padding-left: var(--space-2);
+    /* Only the avatar fits. Screen readers still get the text. */
+    .place,
+    .by .truncate {
+      position: absolute;
+      width: 1px;
+      clip-path: inset(50%);
     }
     .tools {
       gap: 0;
@@ -168,6 +159,16 @@
     }
     :global([data-keyboard]) :is(.place, .by, .tools) {
       display: none;
+    }
+    :global([data-keyboard]) header {
+      --lines: 1;
+      display: flex;
+    }
+  }
+  /* A low window needs its height for the text. */
+  @media (max-height: 30rem) {
+    header {
+      --lines: 1;
     }
   }
 </style>

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { FileX } from '@lucide/svelte';
   import { onDestroy, onMount, untrack } from 'svelte';
-  import { isFile } from '../../../main/shared/content-type.ts';
+  import { isFile, languageOf } from '../../../main/shared/content-type.ts';
   import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import EmptyState from '../../ui/feedback/EmptyState.svelte';
@@ -14,6 +14,7 @@
   import EditorHeader from './EditorHeader.svelte';
   import EntryBody from './EntryBody.svelte';
   import InvalidJsonDialog from './InvalidJsonDialog.svelte';
+  import TitleField from './title/TitleField.svelte';
   import Later from '../../ui/Lazy.svelte';
   import Unanswered from '../../context/LoadingState.svelte';
   import { getClosedEntries } from './saving/closed-entries.ts';
@@ -44,6 +45,11 @@
   $effect(() => app.unsavedTyping.add({ isUnsaved: () => entry.dirty, save: () => entry.flush() }));
   /** Saves the edits that were left by a demotion, once the device may write again. */
   $effect(() => void (app.isReader || untrack(() => entry.autosaveNow())));
+
+  const isMissing = $derived(app.isReader && entry.isNew && !entry.dirty);
+  const isNote = $derived(!isMissing && !entry.binary && languageOf(entry.contentType) === 'markdown');
+  /** The typed title stays in place while the note opens. */
+  const isNewNote = app.overlays.isNewNote(entry);
 
   let showHistory = $state(false);
   const fileArea = () => import('../../content/files/FileArea.svelte');
@@ -157,12 +163,16 @@
   <EditorHeader
     {entry}
     {deletion}
+    showsTitle={entry.read === null ? entry.loadError !== null : !isNote}
     onHistory={() => (showHistory = true)}
     onPanel={togglePanel}
     onPrint={() => void body?.print()}
   />
   <EditorBanners {entry} />
-  {#if entry.read === null}
+  {#if entry.read === null && entry.loadError === null && isNewNote}
+    <div class="note-bar"></div>
+    <div class="note-heading"><TitleField {entry} /></div>
+  {:else if entry.read === null}
     <Unanswered
       waiting={t('reading')}
       title={entry.offline?.title ?? t('readFailed')}
@@ -170,7 +180,7 @@
       isCalm={entry.offline !== null}
       onRetry={() => void entry.load()}
     />
-  {:else if app.isReader && entry.isNew && !entry.dirty}
+  {:else if isMissing}
     <EmptyState title={t(entry.tombstone === null ? 'noSuchNote' : 'noteDeleted')}>
       {#snippet icon()}<FileX />{/snippet}
     </EmptyState>

@@ -191,8 +191,4 @@
     flex: 1;
     min-width: 0;
   }
-  .note-bar {
-    flex: none;
-    min-height: 2.75rem;
-  }
 </style>

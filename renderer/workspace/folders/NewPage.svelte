@@ -1,88 +1,83 @@
 <script lang="ts">
   /**
-   * The blank page for a new note, checklist or row. It asks only for the title, and writes nothing before that is
-   * confirmed. If no kind was chosen, a folder of rows gets a row with the same fields.
+   * The page of a new note, checklist or row while its title is typed. The title is the key, so nothing is written until
+   * the cursor leaves it. If no kind was chosen, a folder of rows gets a row with the same fields.
    */
-  import { Braces, CornerDownLeft, FileText, ListChecks, Rows3 } from '@lucide/svelte';
+  import { ArrowLeft } from '@lucide/svelte';
+  import { onDestroy, untrack } from 'svelte';
+  import type { KeyName } from '../../../main/contract/index.ts';
   import { titleOf } from '../../../main/shared/links/targets.ts';
   import { storedTitle, visibleTitle } from '../../../main/shared/meaning/rows.ts';
-  import { titleColumn } from '../../../main/shared/columns/roles.ts';
-  import { withField } from '../../../main/shared/fields/record.ts';
-  import { untrack } from 'svelte';
-  import Button from '../../ui/controls/Button.svelte';
-  import { freeKey } from '../../client/free-key.ts';
-  import { findSameTitleKey, titledKey } from '../../client/typed-keys.ts';
-  import { fieldsIn, isAmongRecords, recordTemplate } from '../../content/forms/record-template.ts';
-  import { FIRST_TEXTS, kindOfName } from '../../content/forms/templates.ts';
-  import { displayMessageOf } from '../../client/client.ts';
-  import { isSameKey } from '../../../main/shared/same-key.ts';
   import { visible } from '../../../main/shared/visible.ts';
-  import type { ColumnSpec, KeyName } from '../../../main/contract/index.ts';
+  import { displayMessageOf } from '../../client/client.ts';
+  import { folderName, visibleFolder } from '../../client/folder-names.ts';
+  import { FIRST_FOLDER, typedTitle, validateName } from '../../client/key-name.ts';
+  import { fieldsIn, isAmongRecords, recordTemplate } from '../../content/forms/record-template.ts';
+  import { kindOfName } from '../../content/forms/templates.ts';
+  import { NoteView } from '../../content/notes/note-view.svelte.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import { FIRST_FOLDER, validateName } from '../../client/key-name.ts';
+  import { hrefOf } from '../../context/router.svelte.ts';
+  import { pushCreation } from '../../context/undo/own-writes.ts';
+  import Button from '../../ui/controls/Button.svelte';
+  import IconButton from '../../ui/controls/IconButton.svelte';
   import ErrorText from '../../ui/feedback/ErrorText.svelte';
   import { notify } from '../../ui/feedback/notices.ts';
-  import { pushCreation } from '../../context/undo/own-writes.ts';
-  import { hrefOf } from '../../context/router.svelte.ts';
-  import { getTypedAhead } from '../editor/text/typed-ahead.ts';
-  import type { KeyKind } from '../../context/overlays.svelte.ts';
-  import { t } from './messages.ts';
   import Message from '../../ui/Message.svelte';
   import { preventDefault } from '../../ui/prevent-default.ts';
-  import { bucketOfTyped, folderName, visibleFolder } from '../../client/folder-names.ts';
+  import { noteBar } from '../editor/text/text-chunks.ts';
+  import { getTypedAhead } from '../editor/text/typed-ahead.ts';
+  import { t } from './messages.ts';
+  import { chooseKey, columnsOf, firstText, saveItem, type ItemRequest } from './new-item.ts';
+
+  interface Props {
+    /** The buckets that are offered for a note that starts outside a folder. */
+    noteFolders: readonly string[];
+  }
+  let { noteFolders }: Props = $props();
 
   const app = getApp();
   const typedAhead = getTypedAhead();
-  const { overlays } = app;
+  const { overlays, client } = app;
   const NEIGHBOURS = 20;
-  const UNTITLED = 'Untitled'; // eslint-disable-line ringleaf/no-bare-text -- stored as the key
   const NO_NEIGHBOURS = { record: '{}', areRecords: false, labels: [] as readonly string[] };
 
-  /** The target folder can change while this page is open. The typed title is kept. */
-  const inBucket = $derived(overlays.newKeyBucket);
-  /** Outside a folder, the page asks for the folder's name. */
-  let bucket = $derived(inBucket || FIRST_FOLDER);
-  const title = $derived(overlays.newKeyTitle);
-  let tried = $state(false);
-  let isBeginning = false;
-  let titleField = $state<HTMLInputElement>();
-  /** The last title that was found to be taken, and the key that has it. */
-  let taken = $state.raw<{ readonly wanted: KeyName; readonly holder: KeyName } | null>(null);
-  /** The typed name in NFC, the form in which members store names. */
-  const asked = $derived({ bucket: bucket.normalize('NFC'), key: overlays.newKeyPath + storedTitle(title) });
-  const isTaken = $derived(taken !== null && isSameKey(taken.wanted, asked));
-  const chosen = $derived(overlays.newKeyKind);
   let neighbours = $state.raw(NO_NEIGHBOURS);
-  const source = $derived(overlays.newKeyTemplate);
-  const kind = $derived(kindOf(chosen, source));
-
-  const fields = $derived(kind === 'record' ? [...neighbours.labels, ...fieldsIn(neighbours.record)] : []);
-
-  const icons = { note: FileText, checklist: ListChecks, record: Rows3, json: Braces } as const satisfies Record<
-    KeyKind,
-    unknown
-  >;
-  const Icon = $derived(icons[kind]);
-  const bucketFault = $derived(validateName('bucket', bucket));
-  const titleFault = $derived(title === '' ? null : validateName('key', storedTitle(title)));
-
-  $effect(() => {
-    const [of, prefix] = [overlays.newKeyBucket, overlays.newKeyPath];
-    untrack(() => void loadNeighbours(of, prefix));
-  });
-
-  function kindOf(picked: KeyKind | null, template: typeof source): KeyKind {
+  let chosenFolder = $state(FIRST_FOLDER);
+  const folders = $derived([...new Set([FIRST_FOLDER, ...noteFolders.map(folderName)])]);
+  /** The target folder can change while this page is open. The typed title is kept. */
+  const { newKeyBucket: bucket, newKeyPath: path, newKeyTemplate: template } = $derived(overlays);
+  const title = $derived(typedTitle(overlays.newKeyTitle));
+  const kind = $derived.by(() => {
     if (template !== null) return 'note';
-    const wanted = picked ?? (neighbours.areRecords ? 'record' : 'note');
+    const wanted = overlays.newKeyKind ?? (neighbours.areRecords ? 'record' : 'note');
     return wanted === 'note' ? kindOfName(title) : wanted;
-  }
+  });
+  const folder = $derived(bucket === '' ? { name: chosenFolder } : { bucket });
+  const request = $derived<ItemRequest>({ folder, path, title, kind, template, emptyRow: neighbours.record });
+  const fields = $derived(kind === 'record' ? [...neighbours.labels, ...fieldsIn(neighbours.record)] : []);
+  const titleError = $derived(title === '' ? null : validateName('key', storedTitle(title)));
+
+  /** The last request whose title was found to be taken, and the item that has it. */
+  let taken = $state.raw<(ItemRequest & { readonly holder: KeyName }) | null>(null);
+  const holder = $derived(taken?.title === title && taken.folder === folder ? taken.holder : undefined);
+  const isValid = $derived(titleError === null && holder === undefined);
+
+  let titleField = $state<HTMLTextAreaElement>();
+  let phase: 'typing' | 'creating' | 'cancelled' = 'typing';
+  let isClosed = false;
+
+  let neighboursLoaded = Promise.resolve();
+  $effect(() => {
+    const [of, prefix] = [bucket, path];
+    neighboursLoaded = untrack(() => loadNeighbours(of, prefix));
+  });
 
   async function loadNeighbours(of: string, prefix: string): Promise<void> {
     neighbours = NO_NEIGHBOURS;
     if (of === '') return;
-    const [page, { columns }] = await Promise.all([
-      app.client.rows({ bucket: of, limit: NEIGHBOURS, ...(prefix !== '' && { prefix }) }).catch(() => null),
-      app.client.schema({ bucket: of }).catch(() => ({ columns: [] })),
+    const [page, columns] = await Promise.all([
+      client.rows({ bucket: of, limit: NEIGHBOURS, ...(prefix !== '' && { prefix }) }).catch(() => null),
+      columnsOf(client, of),
     ]);
     if (page === null || of !== overlays.newKeyBucket || prefix !== overlays.newKeyPath) return;
     const labels = columns.flatMap(({ label, deleted, role }) => (deleted === true || role === 'body' ? [] : [label]));
@@ -90,273 +85,206 @@
     neighbours = { record: recordTemplate(page.rows, columns), areRecords, labels };
   }
 
-  /** Navigating away cancels the page. Compare URLs, because a route event can arrive after the page has opened. */
+  /** Navigating away closes the page. Compare URLs, because a route event can arrive after the page has opened. */
   const address = untrack(() => hrefOf(app.router.route));
   $effect(() => {
     if (hrefOf(app.router.route) !== address) untrack(() => overlays.close());
   });
 
-  async function begin(): Promise<void> {
-    tried = true;
-    if (bucketFault !== null || titleFault !== null || isBeginning) return;
-    const typed = title === '' ? { ...asked, key: asked.key + UNTITLED } : asked;
-    // The page may close while this waits, and its derived state with it.
-    const picked = chosen;
-    const typedTitle = title;
-    isBeginning = true;
-    typedAhead.begin(typed);
-    const wanted = inBucket === '' ? await inTypedFolder(typed) : typed;
-    if (wanted === null) {
-      isBeginning = false;
-      return typedAhead.end();
-    }
-    const isRow = kindOf(picked, overlays.newKeyTemplate) === 'record';
-    const titled = isRow ? await titledRow(wanted.bucket, typedTitle.trim()) : undefined;
-    if (titled !== undefined) return open(titled.name, 'record', titled.text);
-    const [free, namesake] = await Promise.all([
-      freeKeyFor(wanted),
-      findSameTitleKey(app.client, wanted, isRow).catch(() => undefined),
-    ]);
-    const key =
-      namesake !== undefined && free === wanted.key ? await freeKeyFor({ ...wanted, key: `${free} 2` }) : free;
-    const holder = { ...wanted, key: namesake ?? wanted.key };
-    const isRefused = typedTitle !== '' && key !== wanted.key && !(await continueUnderFreeTitle(typed, holder, key));
-    const name = { bucket: wanted.bucket, key };
-    const firstKind = kindOf(picked, overlays.newKeyTemplate);
-    open(name, firstKind, isRefused ? null : await firstText(name, firstKind));
+  /** A copy of the request, because derived state must not be read after the page has closed. */
+  let unsaved: ItemRequest | undefined;
+  $effect(() => void (unsaved = title !== '' && isValid ? request : undefined));
+
+  // A teardown sees the state from before the change that caused it.
+  onDestroy(() => queueMicrotask(onClosed));
+
+  /** Leaving the page saves a typed title, unless New takes it to another folder or kind. */
+  function onClosed(): void {
+    isClosed = true;
+    if (overlays.open === 'new-key' && app.router.route.screen !== 'keys') overlays.close();
+    if (phase !== 'typing' || unsaved === undefined || app.isReader) return;
+    if (overlays.open !== 'new' && overlays.open !== 'new-key') create(unsaved).catch(report);
   }
 
-  async function addNamesake(table: string): Promise<void> {
-    open({ bucket: table, key: overlays.newKeyPath + titledKey(title.trim()) }, 'record', await newRow(table));
-  }
-
-  async function newRow(table: string): Promise<string | null> {
-    const { columns } = await app.client.schema({ bucket: table }).catch(() => ({ columns: [] }));
-    return rowWithDefaults(columns);
-  }
-
-  /** Returns `null` after reporting an error. */
-  async function rowWithDefaults(columns: readonly ColumnSpec[]): Promise<string | null> {
-    if (columns.every((column) => column.default === undefined)) return neighbours.record;
-    try {
-      const { withDefaults } = await import('../../content/columns/defaults/new-row.ts');
-      return withDefaults(neighbours.record, columns);
-    } catch (error) {
-      notify('error', displayMessageOf(error));
-      return null;
-    }
-  }
-
-  /** Stays on the blank page if `text` is `null`. */
-  function open(name: KeyName, firstKind: KeyKind, text: string | null | undefined): void {
-    isBeginning = false;
-    if (overlays.open !== 'new-key' || text === null) return typedAhead.end();
-    typedAhead.rename(name);
-    overlays.close();
-    overlays.beginKey(name, firstKind, text);
-    pushCreation(app, name, text ?? FIRST_TEXTS[firstKind]);
-    app.router.go({ screen: 'keys', ...name });
-  }
-
-  /** `undefined` unless the table has a title column, in which titles may repeat. */
-  async function titledRow(table: string, typed: string): Promise<{ name: KeyName; text: string | null } | undefined> {
-    const { columns } = await app.client.schema({ bucket: table }).catch(() => ({ columns: [] }));
-    const column = titleColumn(columns);
-    if (column === undefined) return undefined;
-    const name = { bucket: table, key: overlays.newKeyPath + titledKey(typed || UNTITLED) };
-    const row = await rowWithDefaults(columns);
-    return { name, text: row === null ? null : withField(row, column.field, JSON.stringify(typed)) };
-  }
-
-  function freeKeyFor(name: KeyName): Promise<string> {
-    return freeKey({ keys: (params) => app.client.keys({ ...params, here: true }) }, name.bucket, name.key).catch(
-      () => name.key,
-    );
-  }
-
-  /** Replaces the typed name of a folder by its bucket. Returns `null` after reporting an error. */
-  async function inTypedFolder({ bucket: folder, key }: KeyName): Promise<KeyName | null> {
-    try {
-      return { bucket: await bucketOfTyped(folder, app.client.claimFolder), key };
-    } catch (error) {
-      notify('error', displayMessageOf(error));
-      return null;
-    }
-  }
-
-  /** `undefined` starts with the blank text of the kind. `null` if the template cannot be read. */
-  async function firstText(name: KeyName, firstKind: KeyKind): Promise<string | null | undefined> {
-    const template = overlays.newKeyTemplate;
-    if (template === null) return firstKind === 'record' ? newRow(name.bucket) : undefined;
-    try {
-      const { fillTemplate } = await import('../../content/templates/fill-template.ts');
-      const text = await fillTemplate(app.client, template, name, new Date());
-      if (text === null) notify('error', t('templateGone'));
-      return text;
-    } catch (error) {
-      notify('error', t('templateFailed', { reason: displayMessageOf(error) }));
-      return null;
-    }
+  /** Moves the cursor from the title to the text. */
+  async function begin(allowsNamesake = false): Promise<void> {
+    if (titleError !== null || phase !== 'typing') return;
+    phase = 'creating';
+    const typed = request;
+    typedAhead.begin({ bucket, key: storedTitle(title || t('untitled')) });
+    if (kind === 'record') await neighboursLoaded;
+    if (await create({ ...typed, emptyRow: neighbours.record, allowsNamesake }).catch(report)) return;
+    phase = 'typing';
+    if (typedAhead.hasFocus) titleField?.focus();
+    typedAhead.end();
   }
 
   /**
-   * Handles a title that is taken; the existing record is never opened in its place. If the user is already typing the
-   * body, returns true to continue under the free title. Otherwise the user has to pick another title.
+   * Opens the new item, or saves it if the page has closed. An item that has the title is never opened in its place.
+   * @returns false if the title is taken, unless the user has gone on to the text or left; the title then gets a number.
    */
-  async function continueUnderFreeTitle(wanted: KeyName, holder: KeyName, free: string): Promise<boolean> {
-    taken = { wanted, holder };
-    const isWriting = await typedAhead.isTyping();
-    if (overlays.open !== 'new-key') return false;
-    if (isWriting) notify('info', t('titleChanged', { wanted: visibleTitle(wanted.key), title: visibleTitle(free) }));
-    else if (typedAhead.hasFocus) titleField?.focus();
-    return isWriting;
+  async function create(item: ItemRequest): Promise<boolean> {
+    const { name, holder: other } = await chooseKey(client, item);
+    if (other !== undefined) {
+      taken = { ...item, holder: other };
+      const isWriting = await typedAhead.isTyping();
+      if (!isWriting && phase !== 'typing') return false;
+      notify('info', t('titleChanged', { wanted: visible(item.title), title: visible(titleOf(name.key)) }));
+    }
+    let text = await firstText(client, item, name);
+    if (phase === 'cancelled') return false;
+    if (phase === 'creating') typedAhead.rename(name);
+    if (isClosed) {
+      const typed = typedAhead.take(name) ?? '';
+      if (item.kind === 'note') text += typed;
+      await saveItem(client, name, item.kind, text);
+    } else {
+      overlays.close();
+      overlays.beginKey(name, item.kind, text);
+      app.router.go({ screen: 'keys', ...name });
+    }
+    pushCreation(app, name, text);
+    return true;
   }
 
-  /** Enter in the folder field moves on to the empty title instead of submitting. */
-  function onfolderkey(event: KeyboardEvent): void {
-    if (event.key !== 'Enter' || event.isComposing || title !== '') return;
-    event.preventDefault();
-    titleField?.focus();
+  function report(error: unknown): false {
+    notify('error', displayMessageOf(error));
+    return false;
   }
 
   /** Cancelling returns the focus to this element. */
   const before = document.activeElement;
   function cancel(): void {
+    phase = 'cancelled';
     overlays.close();
     if (before instanceof HTMLElement && before.isConnected) before.focus();
   }
 
   function onkeydown(event: KeyboardEvent): void {
-    if (event.key !== 'Escape') return;
+    if (event.key !== 'Escape' || event.isComposing) return;
     event.preventDefault();
     cancel();
   }
 
-  function focusFirst(field: HTMLInputElement): void {
-    field.focus();
+  function ontitlekey(event: KeyboardEvent): void {
+    const { key, shiftKey, isComposing } = event;
+    const isAtEnd = titleField?.selectionStart === overlays.newKeyTitle.length;
+    const goesDown = (key === 'Tab' || (key === 'ArrowDown' && isAtEnd)) && !shiftKey && title !== '' && isValid;
+    if (isComposing || (key !== 'Enter' && !goesDown)) return;
+    event.preventDefault();
+    void begin();
+  }
+
+  /** A typed character starts the text, instead of running a shortcut. */
+  function ontextkey(event: KeyboardEvent): void {
+    if (!/^\S$/u.test(event.key) || event.ctrlKey || event.metaKey) return;
+    event.stopPropagation();
+    void begin();
   }
 </script>
 
-<!-- svelte-ignore a11y_no_noninteractive_element_interactions (Esc gives the page up wherever one is on it) -->
-<form class="page stack" aria-label={t('newPage')} data-testid="new-page" {onkeydown} onsubmit={preventDefault(begin)}>
-  {#if inBucket === ''}
-    <label class="folder">
-      <span>{t('folder')}</span>
-      <input
-        bind:value={bucket}
-        onkeydown={onfolderkey}
-        autocomplete="off"
-        spellcheck="false"
-        placeholder={t('folderPlaceholder')}
-        aria-invalid={tried && bucketFault !== null}
-        data-testid="new-key-bucket"
-        list="new-page-folders"
-      />
-      <datalist id="new-page-folders">
-        {#each app.buckets ?? [] as name (name)}<option value={folderName(name)}></option>{/each}
-      </datalist>
-    </label>
-    <ErrorText error={tried ? bucketFault : null} small />
-  {:else}
-    <p class="folder">
-      {visibleFolder(inBucket)}{#if overlays.newKeyPath !== ''}/{visibleTitle(overlays.newKeyPath)}{/if}
-    </p>
-  {/if}
-  <input
-    class="title"
-    bind:this={titleField}
-    bind:value={overlays.newKeyTitle}
-    autocomplete="off"
-    placeholder={t('title')}
-    aria-label={t('title')}
-    aria-invalid={titleFault !== null || isTaken}
-    data-testid="new-key-name"
-    {@attach focusFirst}
-  />
-  <ErrorText error={titleFault} small />
-  {#if taken !== null && isTaken}
-    {const href = $derived(hrefOf({ screen: 'keys', ...taken.holder }))}
-    <p class="error" role="alert" data-testid="new-key-taken">
-      <Message parts={t.rich('titleTaken', { title: visible(title) })}>
-        {#snippet link(text)}<a {href} onclick={() => overlays.close()}>{text}</a>{/snippet}
-      </Message>
-    </p>
-    {#if kind === 'record'}
-      {const table = $derived(taken.holder.bucket)}
-      <div><Button data-testid="new-key-namesake" onclick={() => addNamesake(table)}>{t('addNamesake')}</Button></div>
+<!-- svelte-ignore a11y_no_noninteractive_element_interactions (Esc cancels from anywhere on the page) -->
+<form
+  class="page pane-column"
+  aria-label={t('newKind', { kind })}
+  data-testid="new-page"
+  {onkeydown}
+  onsubmit={preventDefault(() => begin())}
+>
+  <div class="page-bar small-print">
+    <IconButton label={t('cancel')} onclick={cancel}><ArrowLeft /></IconButton>
+    {#if bucket === '' && folders.length > 1}
+      <select bind:value={chosenFolder} aria-label={t('folder')} data-testid="new-key-bucket">
+        {#each folders as name (name)}<option value={name}>{visible(name)}</option>{/each}
+      </select>
+    {:else}
+      <span class="truncate">
+        {bucket === '' ? chosenFolder : visibleFolder(bucket)}{path && `/${visibleTitle(path.slice(0, -1))}`}
+      </span>
     {/if}
+    <span aria-hidden="true">/</span>
+    <span class="truncate" data-testid="new-key-kind" data-kind={kind}>{t('newKind', { kind })}</span>
+  </div>
+  {#if kind === 'note'}
+    <div class="note-bar" inert>
+      {#await noteBar() then { default: NoteBar }}<NoteBar
+          note={new NoteView()}
+          readOnly
+          onDo={() => undefined}
+        />{/await}
+    </div>
   {/if}
-  <p class="small-print inline-s" data-testid="new-key-kind" data-kind={kind}>
-    <Icon size={15} aria-hidden="true" />{t('newKind', { kind })}
-  </p>
-  {#if source !== null}<p class="small-print" data-testid="new-key-template">
-      {t('template', { name: visible(titleOf(source.key)) })}
-    </p>{/if}
-  {#if fields.length > 0}<p class="small-print" data-testid="new-key-fields">
-      {t('inheritedFields', { fields: fields.map(visible).join(', ') })}
-    </p>{/if}
-  <div class="go">
-    <Button variant="primary" type="submit" data-testid="new-key-submit">
-      {t('startWriting')}
-      <CornerDownLeft aria-hidden="true" />
-    </Button>
-    <Button variant="ghost" onclick={cancel}>{t('cancel')}</Button>
+  <div class={['sheet pane-column', kind === 'note' ? 'note-heading' : 'item-heading']}>
+    <textarea
+      class="page-title bare-input"
+      rows="1"
+      dir="auto"
+      bind:this={titleField}
+      bind:value={overlays.newKeyTitle}
+      autocomplete="off"
+      enterkeyhint="next"
+      placeholder={t('untitled')}
+      aria-label={t('title')}
+      aria-invalid={!isValid}
+      data-testid="new-key-name"
+      onkeydown={ontitlekey}
+      {@attach (field) => field.focus()}></textarea>
+    <ErrorText error={titleError} small />
+    {#if holder !== undefined}
+      {const href = $derived(hrefOf({ screen: 'keys', ...holder }))}
+      <p class="error" role="alert" data-testid="new-key-taken">
+        <Message parts={t.rich('titleTaken', { title: visible(title) })}>
+          {#snippet link(text)}<a {href} onclick={() => overlays.close()}>{text}</a>{/snippet}
+        </Message>
+      </p>
+      {#if kind === 'record'}
+        <div><Button data-testid="new-key-namesake" onclick={() => begin(true)}>{t('addNamesake')}</Button></div>
+      {/if}
+    {/if}
+    <button class="text pane-column" type="submit" data-testid="new-key-submit" onkeydown={ontextkey}>
+      {t('startWriting', { kind })}
+      {#if template !== null}<span class="small-print" data-testid="new-key-template">
+          {t('template', { name: visible(titleOf(template.key)) })}
+        </span>{/if}
+      {#if fields.length > 0}<span class="small-print" data-testid="new-key-fields">
+          {t('inheritedFields', { fields: fields.map(visible).join(', ') })}
+        </span>{/if}
+    </button>
   </div>
 </form>
 
 <style>
   .page {
-    align-content: start;
     min-width: 0;
-    min-height: 0;
-    padding: var(--space-5);
     overflow: auto;
   }
-  .folder {
-    display: flex;
-    align-items: center;
-    gap: var(--space-2);
-    color: var(--text-muted);
-    font-size: var(--size-s);
-  }
-  .folder input {
-    flex: 0 1 16rem;
+  select {
     min-width: 0;
-    height: var(--control-height);
-    padding: 0 var(--space-2);
-    border: 1px solid var(--line-strong);
-    border-radius: var(--radius-m);
-    background: var(--surface);
-    color: var(--text);
-  }
-  .title {
-    width: 100%;
     padding: 0;
     border: 0;
-    outline: none;
     background: none;
-    box-shadow: none;
-    font-size: var(--size-2xl);
-    font-weight: var(--weight-strong);
+    color: inherit;
+    font: inherit;
+    field-sizing: content;
   }
-  .title::placeholder {
-    color: var(--text-faint);
+  .sheet {
+    flex: 1 0 auto;
+    gap: var(--space-4);
   }
   .error {
     color: var(--danger);
     font-size: var(--size-s);
   }
-  @media (max-width: 37.4375rem) and (min-height: 30rem) {
-    .page {
-      padding: var(--space-4) var(--space-3);
-    }
-    .title {
-      min-height: var(--control-height);
-    }
-  }
-  .go {
-    display: flex;
+  .text {
+    flex: 1 0 auto;
     gap: var(--space-2);
-    padding-top: var(--space-3);
+    padding: 0;
+    border: 0;
+    background: none;
+    color: var(--text-faint);
+    font-size: var(--size-l);
+    line-height: 1.5;
+    text-align: start;
+    cursor: text;
   }
 </style>

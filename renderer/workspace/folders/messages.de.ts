@@ -107,7 +107,12 @@ export default {
       '„{ $title }“ existiert bereits. <link>Öffnen Sie das Element</link> oder wählen Sie einen anderen Titel.',
     addNamesake: 'Weitere Zeile mit diesem Namen hinzufügen',
     titleChanged: '„{ $wanted }“ existiert bereits, daher heißt dieses Element „{ $title }“.',
-    startWriting: 'Erstellen',
+    untitled: 'Unbenannt',
+    startWriting: `{ $kind ->
+      [checklist] Punkt hinzufügen
+      [record] Details hinzufügen…
+     *[note] Schreiben Sie etwas…
+    }`,
     moveTitle: 'Umbenennen oder verschieben',
     moveManyTitle: '{ $count } Elemente verschieben',
     renameFolderTitle: '{ $folder } umbenennen',

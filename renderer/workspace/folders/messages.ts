@@ -103,7 +103,12 @@ export const t = translator('folders', {
   titleTaken: '“{ $title }” already exists. <link>Open it</link> or choose another title.',
   addNamesake: 'Add another row with this name',
   titleChanged: 'Named “{ $title }” because “{ $wanted }” already exists.',
-  startWriting: 'Create',
+  untitled: 'Untitled',
+  startWriting: `{ $kind ->
+    [checklist] Add item
+    [record] Add details…
+   *[note] Write something…
+  }`,
   moveTitle: 'Rename or move',
   moveManyTitle: 'Move { $count } items',
   renameFolderTitle: 'Rename { $folder }',

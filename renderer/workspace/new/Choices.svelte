@@ -74,7 +74,7 @@
   );
   const templates = untrack(() => findTemplates(app.client, app.buckets ?? [], bucket));
 
-  /** A table would not show the note, so the blank page asks for its folder. */
+  /** A table would not show the note, so the new page offers other folders. */
   function beginPage(kind: 'note' | 'checklist', template: KeyName | null = null): void {
     if (isTable) overlays.showNewKey('', kind);
     else overlays.showNewKey(bucket, kind, path);

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { answered, writeToAll, type Asked } from '../../cluster/harness/team-steps.ts';
 import { soon, until } from '../../cluster/harness/member-harness.ts';
-import { settled } from './browser.ts';
+import { goTo, settled } from './browser.ts';
 
 /** Set `RINGLEAF_SCREENS=.cache/screens` to save screenshots. */
 const SCREENS = process.env['RINGLEAF_SCREENS'];
@@ -67,8 +67,10 @@ async function changedTwice(
 
 /** Types a new note and waits until it is replicated. */
 export async function writeNote(page: Page): Promise<void> {
-  await page.getByTestId('new-key').first().click();
-  await page.getByTestId('new-key-bucket').fill('notes');
+  await page.getByTestId('new-key').first().waitFor();
+  await goTo(page, '#/keys/notes');
+  await page.getByTestId('key-list').getByTestId('new-key').click();
+  await page.getByTestId('new-choice-note').click();
   await page.getByTestId('new-key-name').fill('welcome.md');
   await page.getByTestId('new-key-submit').click();
   await page.getByTestId('editor-text').click();

@@ -92,16 +92,11 @@ async function follow(word: string, { page }: Machine, carried: { link: string }
     await page.getByLabel('Your name').fill(PEOPLE[machines.length - 1]?.person ?? '');
   else if (word === 'copy the link') carried.link = await page.getByLabel('Invite link', { exact: true }).inputValue();
   else if (word === 'paste the link') await page.getByLabel('Invite link or code').fill(carried.link);
-  else if (word === 'enter a title') await nameKey(page);
+  else if (word === 'enter a title') await page.locator('[aria-label=Title]:focus').fill('Welcome');
   else if (word === 'type the text') await page.getByTestId('editor-text').pressSequentially(NOTE);
   else if (word.startsWith('*')) await press(page, text);
   else if (word.startsWith('`')) await page.keyboard.press(text.replace('Ctrl', 'Control'));
   else await page.getByText(text, { exact: true }).first().waitFor();
-}
-
-async function nameKey(page: Page): Promise<void> {
-  await page.getByLabel('Folder', { exact: true }).fill('notes');
-  await page.getByLabel('Title', { exact: true }).fill('welcome.md');
 }
 
 /** Clicks the button, link or radio button with this name. */
@@ -128,7 +123,7 @@ test('the steps of the README lead to a shared note', TIMEOUT, async () => {
   }
   assert.equal(machines.length, 2);
   for (const { page } of machines) {
-    await goTo(page, '#/keys/notes/welcome.md');
+    await goTo(page, '#/keys/Notes/Welcome');
     await page.getByTestId('editor-text').filter({ hasText: NOTE }).waitFor();
   }
 });

@@ -37,10 +37,10 @@ async function openKey(key: string, opened?: OpenWindow): Promise<OpenWindow> {
 }
 
 async function begin(page: Page, key: string, kind: string): Promise<void> {
+  await goTo(page, '#/keys/desk');
+  await page.getByTestId('key-list').waitFor();
   await page.getByTestId('nav-new').click();
   await page.getByTestId(kind === 'checklist' ? 'new-choice-checklist' : 'new-choice-note').click();
-  await page.getByTestId('new-key-name').waitFor();
-  if (await page.getByTestId('new-key-bucket').isVisible()) await page.getByTestId('new-key-bucket').fill('desk');
   await page.getByTestId('new-key-name').fill(key);
   await page.locator(`[data-testid=new-key-kind][data-kind=${kind}]`).waitFor();
   await page.getByTestId('new-key-submit').click();

@@ -107,7 +107,7 @@ test('two new computers share a note after eight clicks', TIMEOUT, async (t) => 
   await here.keyboard.type('Anna Berg');
   await here.keyboard.press('Enter');
   await click(here.getByTestId('new-key'));
-  await here.getByTestId('new-page').locator('input:focus').waitFor();
+  await here.getByTestId('new-page').locator('textarea:focus').waitFor();
   await here.keyboard.type('Bins');
   await here.keyboard.press('Enter');
   await here.locator('[data-testid=editor-text]:focus-within').waitFor();

@@ -62,11 +62,14 @@
 
 <svelte:window onkeydown={onscreenkey} />
 
-<h2 class={app.isReader ? 'line-clamp' : 'visually-hidden'}>{visible(text.trim()) || visibleTitle(entry.key)}</h2>
+<h2 class={app.isReader ? 'page-title line-clamp' : 'visually-hidden'}>
+  {visible(text.trim()) || visibleTitle(entry.key)}
+</h2>
 {#if !app.isReader}
   <textarea
     bind:this={input}
-    class="bare-input"
+    class="page-title bare-input"
+    dir="auto"
     rows="1"
     placeholder={visibleTitle(entry.key)}
     readonly={entry.isLocked(spec.field)}
@@ -81,18 +84,8 @@
 <DisputedLink {entry} field={spec.field} label={visible(spec.label)} />
 
 <style>
-  h2,
-  textarea.bare-input {
-    font-size: var(--size-2xl);
-    line-height: 1.25;
-    font-weight: var(--weight-strong);
-  }
   textarea {
-    width: 100%;
-    min-width: 0;
     max-height: 3lh;
-    resize: none;
-    field-sizing: content;
   }
   textarea:focus {
     box-shadow: 0 1px var(--accent);

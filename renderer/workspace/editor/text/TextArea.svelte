@@ -24,6 +24,7 @@
   import { getUploads } from '../../../content/files/uploads.svelte.ts';
   import { getTypedAhead } from './typed-ahead.ts';
   import type { BodyText } from '../page/body-text.svelte.ts';
+  import TitleField from '../title/TitleField.svelte';
   import { t } from '../messages.ts';
   import { shortcutKey } from '../../../ui/keyboard/shortcut-key.ts';
 
@@ -205,7 +206,13 @@
 
 <svelte:window {onkeydown} />
 
-<div class={['text', { whole: body === undefined }]} {@attach codemirror}></div>
+<div class={['text', { whole: body === undefined }]} {@attach codemirror}>
+  {#if body === undefined}
+    <div class="heading" {@attach (heading) => editor?.setHeading(heading)}>
+      {#if languageOf(entry.contentType) === 'markdown'}<div class="note-heading"><TitleField {entry} /></div>{/if}
+    </div>
+  {/if}
+</div>
 
 <style>
   .whole {
@@ -217,7 +224,22 @@
   .text :global(.cm-content:focus-visible) {
     box-shadow: none;
   }
-  .whole:focus-within {
-    box-shadow: inset 2px 0 0 var(--accent);
+  /* The heading spans the line numbers and the text. CodeMirror declares its flex layout as important. */
+  .whole :global(.cm-editor > .cm-scroller) {
+    display: grid !important;
+    grid-template: max-content minmax(max-content, 1fr) / auto minmax(0, 1fr);
+    padding-top: 0;
+  }
+  .whole :global(.cm-content) {
+    grid-column: 2;
+  }
+  .heading {
+    grid-column: 1 / -1;
+    min-height: var(--space-3);
+  }
+  /* A text that cannot be edited has no cursor to show the focus. */
+  .whole:has(:global(.cm-content[contenteditable='false']:focus-visible)) {
+    outline: 2px solid var(--accent);
+    outline-offset: -2px;
   }
 </style>

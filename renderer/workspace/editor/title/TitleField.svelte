@@ -7,7 +7,7 @@
   import { getApp } from '../../../context/app.svelte.ts';
   import { isFocusFree, recoverFocus } from '../../../ui/keyboard/focus.ts';
   import type { Entry } from '../entry/entry.svelte.ts';
-  import { validateName } from '../../../client/key-name.ts';
+  import { typedTitle, validateName } from '../../../client/key-name.ts';
   import { notify } from '../../../ui/feedback/notices.ts';
   import { t } from '../messages.ts';
   import { isRenameKey } from './rename-key.ts';
@@ -20,7 +20,7 @@
   const app = getApp();
 
   let typed = $state<string | null>(null);
-  let field = $state<HTMLInputElement>();
+  let field = $state<HTMLTextAreaElement>();
   const isRowWithPath = $derived(hasPathInTitle(entry));
   const shown = $derived(isRowWithPath ? shownTitle(entry.key) : titleOf(entry.key));
   const canRename = $derived(entry.current !== null && !app.isReader);
@@ -33,7 +33,7 @@
   }
 
   async function rename(): Promise<void> {
-    const title = typed?.trim() ?? '';
+    const title = typedTitle(typed ?? '');
     typed = null;
     if (title === shown || title === '') return;
     const key = (isRowWithPath ? retitledRow : retitled)(entry.key, title);
@@ -86,7 +86,7 @@
 <svelte:window onkeydown={onscreenkey} />
 
 {#if typed === null || app.isReader}
-  <h2 title={visible(shown)}>
+  <h2 class="page-title" dir="auto" title={visible(shown)}>
     {#if canRename}<button
         type="button"
         title={t('renameHint')}
@@ -98,8 +98,10 @@
       </button>{:else}<span class="line-clamp">{visible(shown)}</span>{/if}
   </h2>
 {:else}
-  <input
-    class="bare-input"
+  <textarea
+    class="page-title bare-input"
+    rows="1"
+    dir="auto"
     bind:this={field}
     bind:value={typed}
     {onkeydown}
@@ -107,30 +109,10 @@
     aria-label={t('title')}
     autocomplete="off"
     spellcheck="false"
-    data-testid="title-edit"
-  />
+    data-testid="title-edit"></textarea>
 {/if}
 
 <style>
-  h2,
-  input {
-    width: 100%;
-    font-size: var(--size-2xl);
-    line-height: 1.25;
-    font-weight: var(--weight-strong);
-  }
-  h2 {
-    min-width: 0;
-  }
-  /* A low window needs its height for the text. */
-  :global([data-keyboard]) span {
-    --lines: 1;
-  }
-  @media (max-height: 30rem) {
-    span {
-      --lines: 1;
-    }
-  }
   button {
     display: block;
     max-width: 100%;
@@ -138,6 +120,7 @@
     border: 0;
     border-radius: var(--radius-s);
     background: none;
+    letter-spacing: inherit;
     text-align: start;
     cursor: text;
   }
@@ -149,7 +132,8 @@
       min-height: 2.5rem;
     }
   }
-  input {
-    border-bottom: 1px solid var(--accent);
+  textarea {
+    display: block;
+    box-shadow: 0 1px var(--accent);
   }
 </style>
