@@ -86,6 +86,11 @@ export interface Decision {
   readonly sides?: readonly CauseSide[];
 }
 
+/** The id of a decision about a JSON value. @param path The names that lead to the value. */
+export function decisionId(kind: DecisionKind, path: readonly string[]): string {
+  return `${kind}${JSON.stringify(path)}`;
+}
+
 export const ABSENT: Cell = { is: 'absent' };
 export const DELETED_CELL: Cell = { is: 'deleted' };
 

@@ -22,6 +22,7 @@ import {
   joinedOf,
   sameCell,
   sumConcurrentChanges,
+  decisionId,
   type Cell,
   type Decision,
   type DecisionKind,
@@ -382,7 +383,7 @@ function decisionAt(path: Path, kind: DecisionKind, { base, cells }: Versions, v
   const declared = kind === 'field' ? declaredAt(path) : undefined;
   const sum = declared?.combination === 'sum' ? sumConcurrentChanges(base, cells) : undefined;
   return {
-    id: `${kind}${JSON.stringify(path.names)}`,
+    id: decisionId(kind, path.names),
     kind,
     label: labelOf(path, kind),
     cells,

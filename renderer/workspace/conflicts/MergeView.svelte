@@ -2,6 +2,7 @@
   /** The screen for merging one key: its questions, beside the key's comments. */
   import { CircleCheck } from '@lucide/svelte';
   import { onDestroy, onMount, tick, untrack, type Snippet } from 'svelte';
+  import { isSameKey } from '../../../main/shared/same-key.ts';
   import Button from '../../ui/controls/Button.svelte';
   import EmptyState from '../../ui/feedback/EmptyState.svelte';
   import { isFocusFree } from '../../ui/keyboard/focus.ts';
@@ -14,6 +15,7 @@
   import MergeFooter from './frame/MergeFooter.svelte';
   import MergeHeader from './frame/MergeHeader.svelte';
   import MergeSaved from './frame/MergeSaved.svelte';
+  import { questionOfField } from './model/questions.ts';
   import RowResult from './rows/RowResult.svelte';
   import Unanswered from '../../context/LoadingState.svelte';
   import { getMergePresence } from './merge-presence.svelte.ts';
@@ -73,9 +75,13 @@
   const merges = $derived(merge.phase === 'merging' || merge.phase === 'saving');
   $effect(() => (merges ? mergingNow.announce({ bucket, key }) : undefined));
 
-  /** Loads the merge and focuses the first open question, unless something else has the focus. */
+  /** Loads the merge and focuses the clicked cell's question or the first open one, unless something else has the focus. */
   async function begin(): Promise<void> {
+    const target = app.overlays.mergeTarget;
+    app.overlays.mergeTarget = null;
     await merge.load();
+    if (target !== null && isSameKey(target, merge.name) && merge.model !== null)
+      merge.focused = questionOfField(merge.model, target.field)?.id ?? merge.focused;
     await tick();
     if (isFocusFree() && merge.focused !== null) focusPlace(root, merge.focused);
   }

@@ -313,6 +313,7 @@
   function onclick(event: MouseEvent): void {
     const button = countButtonAt(event);
     if (button !== null) return addToCount(button);
+    if (cellAt(event) !== null && !mark.isRange && records.openQuestion()) return;
     if (isOnTick(event) && !app.isReader && !event.shiftKey && !mark.isRange && editing.typed === null)
       void records.report(editing.toggle());
     else if (isTouchScreen && isTappedAgain && cellAt(event) !== null) records.edit();

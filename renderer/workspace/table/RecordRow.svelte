@@ -9,6 +9,7 @@
   import type { CellEditing } from './saving/cell-editing.svelte.ts';
   import type { RecordTable } from './record-table.svelte.ts';
   import type { TableRow } from '../../../main/shared/table/rows.ts';
+  import Value from '../../content/columns/values/Value.svelte';
   import CellEditor from './CellEditor.svelte';
   import CellValue from './CellValue.svelte';
   import { cellView } from './cells/cell-view.ts';
@@ -164,17 +165,10 @@
         {#if isEdited && editing.control !== 'picker'}
           {@render editor(column.label, column.spec !== undefined)}
         {:else if isDisputed}
-          <a
-            class="dispute"
-            href={hrefOf({ screen: 'merge', bucket, key: row.key })}
-            tabindex="-1"
-            title={t('conflict')}
-            aria-label={t('conflict')}
-            data-testid="cell-conflict"
-          >
+          <span class="dispute" role="img" title={t('conflict')} aria-label={t('conflict')} data-testid="cell-conflict">
             <GitMerge size={13} aria-hidden="true" />
-          </a>
-          <span class="words truncate"><CellValue {view} {record} isActive={false} /></span>
+          </span>
+          <span class="words truncate"><Value {view} /></span>
         {:else if people.length > 0}
           <span class="words truncate">
             <CellValue {view} {record} isActive={active === at} />
@@ -206,6 +200,7 @@
     text-overflow: ellipsis;
     white-space: nowrap;
     cursor: default;
+    unicode-bidi: plaintext;
   }
   /* The browser can then reuse a cell's painting while the table scrolls. Only the active cell may overflow. */
   .cell:not(.active) {
@@ -236,6 +231,7 @@
     display: flex;
     padding-left: 0;
     background: var(--conflict-soft);
+    cursor: pointer;
   }
   .dispute {
     display: grid;
@@ -247,6 +243,7 @@
   .words {
     flex: 1;
     min-width: 0;
+    unicode-bidi: plaintext;
   }
   .chosen.chosen {
     background: var(--surface-selected);
@@ -274,6 +271,7 @@
     color: var(--text);
     text-decoration: none;
     text-overflow: ellipsis;
+    unicode-bidi: plaintext;
   }
   .name a:first-child:hover {
     color: var(--accent);

@@ -110,6 +110,7 @@ export class SelectionCommands {
   /** Edits the active cell, or opens the record or its merge screen if the cell cannot be edited in place. */
   edit(typed?: string): void {
     if (this.#app.isReader) return this.open();
+    if (typed === undefined && this.openQuestion()) return;
     const { editing, selection } = this.#session;
     const begun = editing.begin(typed);
     if (selection.row === undefined || begun === 'editing') return;
@@ -142,7 +143,20 @@ export class SelectionCommands {
     return editing.isComposed;
   }
 
+  /** Opens the merge at the question about the active cell. @returns false unless that cell is disputed. */
+  openQuestion(): boolean {
+    const { table, selection, editing } = this.#session;
+    const { row } = selection;
+    const field = table.columns[selection.column]?.name;
+    if (field === undefined || row?.disputed?.includes(field) !== true || editing.typed !== null) return false;
+    const name = { bucket: table.bucket, key: row.key };
+    this.#app.overlays.mergeTarget = { ...name, field };
+    this.#app.router.go({ screen: 'merge', ...name });
+    return true;
+  }
+
   addToCount(amount: number): void {
+    if (this.openQuestion()) return;
     if (!this.#session.editing.addToCount(amount)) notify('info', cellText('notACount'));
   }
 

@@ -29,6 +29,8 @@ const stage = setStage(3, async () => {
   const base = { bucket: 'Orders', contentType: 'application/json', base: JSON.stringify(ROW) };
   for (const key of ['Table', 'Shelf']) await writeApart(stage.members, { ...base, key, versions: prices });
   await writeApart(stage.members, { ...base, key: 'Stool', versions: [...prices.slice(1), null] });
+  const recounts = [7, 9].map((stock) => JSON.stringify({ ...ROW, price: stock, stock }));
+  await writeApart(stage.members, { ...base, key: 'Lamp', versions: recounts });
   await stage.member(2).kill();
 });
 
@@ -100,8 +102,16 @@ test('the grid and the board edit the undisputed cells of a row', TIMEOUT, async
   await cell(page, 'Stool', 'remarks').click();
   await page.keyboard.type('x');
   await page.getByText('This row has a conflict.').waitFor();
-  await typeInCell(page, 'Shelf', 'price', '1');
+  await cell(page, 'Shelf', 'remarks').click();
+  await page.keyboard.press('ArrowLeft');
+  await page.keyboard.type('1\n');
   await page.getByTestId('merge-view').waitFor();
+
+  await goTo(page, '#/keys/Orders');
+  await cell(page, 'Lamp', 'stock').getByTestId('cell-conflict').waitFor();
+  assert.equal(await cell(page, 'Lamp', 'stock').getByRole('button').count(), 0);
+  await cell(page, 'Lamp', 'stock').click();
+  await page.locator('[data-testid=merge-row][data-label="In stock"]:focus-within').waitFor();
 
   await goTo(page, '#/keys/Orders');
   await page.getByTestId('table-grid').waitFor();

@@ -4,7 +4,7 @@
  *
  *   Base 4 │ S1 5 │ S2 4 │ S3 5 │ S4 7      →   5 (S1, S3) · 7 (S4) · 4 (the original, S2)
  */
-import { cellKey, sameCell, type Cell, type Decision } from '../../../../main/shared/merge/decision.ts';
+import { cellKey, decisionId, sameCell, type Cell, type Decision } from '../../../../main/shared/merge/decision.ts';
 import type { MergeModel } from './merge-model.ts';
 import { chosenCell, needsReview, type Choice, type Choices } from './resolution.ts';
 
@@ -55,6 +55,12 @@ export function questionsOf({ decisions }: MergeModel): readonly Question[] {
     const ends = period === undefined ? [] : decisions.filter((other) => other.id === period.end);
     return [{ id, decisions: [decision, ...ends], isAutomatic: verdict.state === 'auto' }];
   });
+}
+
+/** The question about the whole value of a row's field. */
+export function questionOfField(model: MergeModel, field: string): Question | undefined {
+  const id = decisionId('field', [field]);
+  return questionsOf(model).find(({ decisions }) => decisions.some((decision) => decision.id === id));
 }
 
 /** The options in the order of their first versions. The original, or a deletion, comes last. */

@@ -2,6 +2,7 @@
   /** Marks a field that is in conflict, and leads to the merge view. */
   import { GitMerge } from '@lucide/svelte';
   import type { Entry } from '../entry/entry.svelte.ts';
+  import { getApp } from '../../../context/app.svelte.ts';
   import { hrefOf } from '../../../context/router.svelte.ts';
   import { t } from '../messages.ts';
 
@@ -12,6 +13,7 @@
     label: string;
   }
   let { entry, field, label }: Props = $props();
+  const { overlays } = getApp();
 </script>
 
 {#if entry.disputed?.includes(field) === true}
@@ -19,6 +21,7 @@
     href={hrefOf({ screen: 'merge', bucket: entry.bucket, key: entry.key })}
     aria-label={t('conflictIn', { fields: label })}
     data-testid="field-conflict"
+    onclick={() => (overlays.mergeTarget = { bucket: entry.bucket, key: entry.key, field })}
   >
     <GitMerge size={13} aria-hidden="true" />{t('fieldConflict')}
   </a>

@@ -37,6 +37,7 @@
   const id = $props.id();
   const name = $derived(visible(spec.label));
   const held = $derived(form.invalidAt(place));
+  const hasButtons = $derived(!app.isReader && record.entry.disputed?.includes(spec.field) !== true);
   /** While another version awaits the user's decision, the form could not show the result of a movement. */
   const isBlocked = $derived(
     form.entry.isLocked(spec.field) || !fits || held !== undefined || record.entry.remoteVersion !== null,
@@ -117,7 +118,7 @@
 <svelte:window onpopstate={takeStock} />
 
 {#snippet step(way: 'take' | 'add', by: string, Icon: typeof Plus)}
-  {#if !app.isReader}
+  {#if hasButtons}
     <Button
       variant="ghost"
       disabled={isBlocked}
@@ -153,7 +154,7 @@
     {@render step('add', '1', Plus)}
   </div>
   <!-- As a form, it keeps the input's own undo. Enter does not submit, because it would have to guess the sign. -->
-  {#if !app.isReader}
+  {#if hasButtons}
     <form class="button-row" onsubmit={(event) => event.preventDefault()}>
       <input
         class="text-box"
