@@ -33,7 +33,7 @@ function elementOf(piece: Piece, parts: DrawParts): HTMLElement {
   if (tag === 'img') return pictureOf(piece, parts);
   const element = document.createElement(tag);
   element.append(...draw(piece.in, parts));
-  if (WRITTEN.has(tag)) element.dir = 'auto';
+  if (WRITTEN.has(tag)) setAutoDirection(element);
   if (element instanceof HTMLAnchorElement && target !== undefined) parts.link(element, target);
   if (element instanceof HTMLOListElement && start !== undefined) element.start = start;
   if (align !== undefined && align !== null) element.style.textAlign = align;
@@ -53,9 +53,17 @@ function elementOf(piece: Piece, parts: DrawParts): HTMLElement {
       element.prepend(
         Object.assign(document.createElement('span'), {
           className: 'visually-hidden',
+          // Otherwise the label would set the direction of its block.
+          dir: 'auto',
           textContent: `${t(change === 'gone' ? 'removed' : 'added')} `,
         }),
       );
   }
   return element;
+}
+
+/** `dir=auto` skips children that have their own direction, so a quote or an item takes over that of its first block. */
+function setAutoDirection(element: HTMLElement): void {
+  if (element.firstChild instanceof HTMLElement) element.firstChild.removeAttribute('dir');
+  element.dir = 'auto';
 }

@@ -21,6 +21,8 @@ export function runShortcut(view: EditorView, event: KeyboardEvent): boolean {
 export function newCell(isHeader: boolean): HTMLElement {
   const cell = createElementWithClass(isHeader ? 'th' : 'td', '');
   const field = createElementWithClass('textarea', '');
+  cell.dir = 'auto';
+  field.dir = 'auto';
   field.rows = 1;
   markTracked(field);
   const frame = createElementWithClass('div', 'note-cell');

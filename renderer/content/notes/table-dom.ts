@@ -365,7 +365,10 @@ export class TableDom {
   }
 
   /** Arrow keys leave a cell only at the edge of its text. */
-  #byArrow(key: string, { value, selectionStart, selectionEnd }: HTMLTextAreaElement): boolean {
+  #byArrow(key: string, field: HTMLTextAreaElement): boolean {
+    const { value, selectionStart, selectionEnd } = field;
+    const [leftEdge, rightEdge] = field.matches(':dir(rtl)') ? [value.length, 0] : [0, value.length];
+    const isAt = (edge: number): boolean => selectionStart === edge && selectionEnd === edge;
     const { row, column } = this.#at;
     const [before, behind] = [value.slice(0, selectionStart), value.slice(selectionEnd)];
     switch (key) {
@@ -374,9 +377,9 @@ export class TableDom {
       case 'ArrowDown':
         return !behind.includes('\n') && (row === this.lastRow ? this.#leave(1) : this.#to({ row: row + 1, column }));
       case 'ArrowLeft':
-        return before === '' && behind.length === value.length && this.#next(-1, 'end');
+        return isAt(leftEdge) && this.#next(-1, 'end');
       case 'ArrowRight':
-        return behind === '' && before.length === value.length && this.#next(1, 'start');
+        return isAt(rightEdge) && this.#next(1, 'start');
       default:
         return false;
     }

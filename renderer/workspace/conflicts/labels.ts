@@ -29,7 +29,8 @@ export function reasonText({ decisions: [first, end] }: Question): string | unde
   const { verdict, cause } = first;
   if (cause !== undefined) {
     const line = summaryOf(cause.line, [''], { is: 'page' }) || visibleText(cause.line);
-    return passageText('cause', { kind: cause.kind, line });
+    // The isolates give the quotation its own direction.
+    return passageText('cause', { kind: cause.kind, line: `\u2068${line}\u2069` });
   }
   if (verdict.state === 'auto' || end !== undefined) return undefined;
   if (verdict.why === 'same-number') return t('whySameNumber');

@@ -172,7 +172,9 @@ test('a renamed heading is one question, and a disputed item leaves the ticks ar
   const opened = await stage.open('#/conflicts/Lab/Week.md');
   const { page } = opened;
   const { card, check, save } = stepsOn(page);
-  await card('Monday').getByText('One version changes “Monday”, and another edits the text below it.').waitFor();
+  await card('Monday')
+    .getByText('One version changes “\u2068Monday\u2069”, and another edits the text below it.')
+    .waitFor();
   assert.equal(await page.getByTestId('merge-card').count(), 2);
   await card('Monday').getByRole('radio').first().click();
   await page.getByTestId('dependent-passage').last().locator('ins', { hasText: 'Repair' }).waitFor();

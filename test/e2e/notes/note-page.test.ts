@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import type { Locator } from 'playwright-core';
 import { soon } from '../../cluster/harness/member-harness.ts';
 import { TIMEOUT } from '../../patience.ts';
-import { pathOf } from '../harness/apart.ts';
+import { pathOf, writeApart } from '../harness/apart.ts';
 import { assertAccessible, assertUsable, close, goTo, runCommand, chooseCompletion } from '../harness/browser.ts';
 import { setStage } from '../harness/stage.ts';
 import { screenshotThemes } from '../harness/story.ts';
@@ -156,5 +156,79 @@ test('tags are completed, opened by a click and found by the palette', TIMEOUT, 
   await page.getByTestId('palette-input').fill('#outside');
   const items = page.getByTestId('palette-item').locator('.label');
   await soon(async () => assert.deepEqual(await items.allInnerTexts(), ['Roof', '#outside/top']));
+  await close(opened);
+});
+
+// @tier ci
+test('a new note starts in its title, and untitled notes share no key', TIMEOUT, async () => {
+  const opened = await stage.open('#/keys/Drafts');
+  const { page } = opened;
+  const title = page.locator('[data-testid=new-key-name]:focus');
+  const start = async (): Promise<void> => {
+    await page.getByTestId('new-key').click();
+    await page.getByTestId('new-choice-note').click();
+    await title.waitFor();
+  };
+  const assertKeys = (expected: RegExp) =>
+    soon(async () => {
+      const { keys } = (await stage.member().ask('GET', '/v1/buckets/Drafts/keys')).json();
+      assert.match(keys.map(({ key }: { key: string }) => key).join(), expected);
+    });
+  await start();
+  await assertUsable(page, 'a new note');
+  const typed = await title.boundingBox();
+  await page.keyboard.type('Agenda \nBudget');
+  await soon(async () => assert.equal((await stage.member().ask('GET', pathOf('Drafts', 'Agenda'))).text, 'Budget'));
+  const saved = await page.getByTestId('title').boundingBox();
+  assert.deepEqual([saved?.x, saved?.y], [typed?.x, typed?.y], 'the title stays in place');
+
+  await start();
+  await page.keyboard.type('Cancelled');
+  await page.keyboard.press('Escape');
+  await start();
+  await page.keyboard.press('Tab');
+  await page.keyboard.type('no title yet');
+  await page.getByTestId('editor-text').getByText('no title yet').waitFor();
+  await assertKeys(/^Agenda,Untitled ~[\da-f]{12}$/);
+  await page.getByTestId('title').getByText('Untitled', { exact: true }).click();
+  await page.getByTestId('title-edit').fill('Ideas');
+  await page.keyboard.press('Enter');
+  await page.waitForURL(/Ideas$/);
+
+  await start();
+  await page.keyboard.type('Left behind');
+  await goTo(page, '#/home');
+  await assertKeys(/^Agenda,Ideas,Left behind$/);
+  assert.match(page.url(), /home$/);
+  await close(opened);
+});
+
+// @tier ci
+test('cells and quotations have the direction of their own text', TIMEOUT, async () => {
+  const note = (day: string) =>
+    `| Name | الاسم |\n| --- | --- |\n| שלום! | Hello! |\n\n> ציטוט!\n\nנפגשים ביום ${day}.\n`;
+  await writeApart([stage.member(), stage.member()], {
+    bucket: 'Letters',
+    key: 'Visit',
+    contentType: 'text/markdown',
+    base: note('ראשון'),
+    versions: [note('שני'), note('שלישי')],
+  });
+  const opened = await stage.open('#/keys/Letters/Visit');
+  const { page } = opened;
+  const assertDirections = (selector: string, expected: string) =>
+    soon(async () => {
+      const directions = await page
+        .locator(selector)
+        .evaluateAll((all) => all.map((one) => getComputedStyle(one).direction));
+      assert.equal(directions.join(), expected, selector);
+    });
+  await assertDirections('.note-words', 'ltr,rtl,rtl,ltr');
+  await assertDirections('.note-cell textarea', 'ltr,rtl,rtl,ltr');
+  await screenshotThemes(page, 'directions');
+  await goTo(page, '#/conflicts/Letters/Visit');
+  await assertDirections('[data-number="0"] bdi', 'rtl');
+  await assertDirections('[data-testid=merge-view] blockquote', 'rtl');
+  await screenshotThemes(page, 'directions-merge');
   await close(opened);
 });

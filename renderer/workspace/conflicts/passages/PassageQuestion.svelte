@@ -51,7 +51,9 @@
           checked={keepsOriginal}
           onChoose={() => merge.chooseAll(original.choices)}
         >
-          <span class="summary truncate">{text === '' ? t('addNothing') : t('originalText', { text })}</span>
+          <span class="summary">
+            {#if text === ''}{t('addNothing')}{:else}{t('original')}: <bdi class="truncate">{text}</bdi>{/if}
+          </span>
         </OptionCard>
       {/if}
     {/snippet}
@@ -101,7 +103,8 @@
     gap: inherit;
   }
   .summary {
-    display: block;
+    display: flex;
+    gap: 0.3em;
   }
   .result {
     padding: var(--space-3);

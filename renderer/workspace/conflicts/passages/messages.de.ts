@@ -4,7 +4,6 @@ import type { t } from './messages.ts';
 export default {
   passages: {
     original: 'Original',
-    originalText: 'Original: { $text }',
     addNothing: 'Nichts hinzufügen',
     removed: 'Entfernt',
     blank: 'Kein Text',

@@ -2,7 +2,6 @@ import { translator } from '../../../../main/shared/i18n/translator.ts';
 
 export const t = translator('passages', {
   original: 'Original',
-  originalText: 'Original: { $text }',
   addNothing: 'Add nothing',
   removed: 'Removed',
   blank: 'No text',

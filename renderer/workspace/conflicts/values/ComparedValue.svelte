@@ -41,7 +41,7 @@
 {#if text === ''}
   <span class="none small-print">{t('empty')}</span>
 {:else}
-  <span class="value">
+  <span class="value" dir="auto">
     {#if parts.some((part) => !part.changed && part.text.trim() !== '')}
       {#each parts as part, index (index)}{#if part.changed}<ins>
             {visibleText(part.text)}
