@@ -64,7 +64,7 @@ export { keyRef, partitionOfKey } from './ring/position.ts';
 export { TOKENS_PER_WEIGHT } from './ring/virtual-nodes.ts';
 export type { CollectionSnapshot } from './tombstones/tombstone-collector.ts';
 export type { SafetySnapshot } from './handoff/safety.ts';
-export type { WritesSnapshot } from './writes/confirmations.ts';
+export type { HereOnlyWrite, WritesSnapshot } from './writes/confirmations.ts';
 export { contextOfToken, dotInToken, foreignActor, foreignContext } from './writes/client-context.ts';
 export { REPLACED_MAX, writesWithId } from './causality/replaced-writes.ts';
 export { quorumSize } from './quorum/quorum-size.ts';

@@ -79,10 +79,7 @@ export default {
     starting: 'Wird gestartet…',
     stopped: 'Angehalten',
     noTeam: 'Noch in keinem Team',
-    hintsQueued: `Kann beendet werden. { $count ->
-      [one] 1 Änderung zu synchronisieren
-     *[other] { $count } Änderungen zu synchronisieren
-    }`,
+    hintsQueued: 'Kann beendet werden. Einige Geräte werden später synchronisiert',
     alone: 'Noch keine anderen Geräte',
     isolated: 'Keine anderen Geräte online',
     fetching: 'Teamdaten werden synchronisiert…',

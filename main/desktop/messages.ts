@@ -80,10 +80,7 @@ export const t = translator('desktop', {
   starting: 'Starting…',
   stopped: 'Stopped',
   noTeam: 'Not in a team yet',
-  hintsQueued: `Safe to close. { $count ->
-    [one] 1 change to sync
-   *[other] { $count } changes to sync
-  }`,
+  hintsQueued: 'Safe to close. Some devices will sync later',
   alone: 'No other devices yet',
   isolated: 'No other devices online',
   fetching: 'Syncing team data…',

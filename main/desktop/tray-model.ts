@@ -138,8 +138,8 @@ export function trayStateText(facts: DesktopFacts): string {
   if (facts.team === null) return t('noTeam');
   if (facts.hasUnsavedTyping === true) return t('unsavedTyping');
   if (facts.members <= 1) return t('alone');
-  if (facts.waiting > 0) return facts.notSafe ?? t('hintsQueued', { count: facts.waiting });
-  if (facts.alive <= 1) return t('isolated');
+  if (facts.waiting > 0) return facts.notSafe ?? t('hintsQueued');
+  if (facts.alive <= 1) return facts.notSafe ?? t('isolated');
   if (facts.isFetching) return t('fetching');
   if (facts.notSafe !== null) return facts.notSafe;
   return t('inSync', { count: facts.alive - 1 });

@@ -22,7 +22,13 @@ import type { TeamState } from '../membership/team-state.ts';
 import { quorumSize } from '../quorum/quorum-size.ts';
 import type { Placement } from '../ring/placement.ts';
 import type { Dot, KeyRef, MachineId, MemberId } from '../types.ts';
-import { PARTS_BUCKET } from '../buckets.ts';
+import { MOVED_TYPE, PARTS_BUCKET } from '../buckets.ts';
+import { isByMember, writeKind } from '../write-id.ts';
+import type { PutRequest } from './put-request.ts';
+
+type Written = Pick<PutRequest, 'value' | 'contentType' | 'writeId'>;
+/** A `departure` is the deletion that a move leaves. Merges and rewritten links are `automatic`. */
+type Effect = 'edit' | 'deletion' | 'departure' | 'automatic';
 
 /** One write, and the other machines that are known to have it on disk. */
 export interface Confirmation {
@@ -40,7 +46,11 @@ export interface Confirmation {
   /** The number of other machines with which the write is safe. */
   machinesNeeded: number;
   isOpen: boolean;
+  /** Set once the write is remembered. */
+  effect?: Effect;
 }
+
+export type HereOnlyWrite = Readonly<Pick<Confirmation, 'ref' | 'order' | 'effect'>>;
 
 export interface WritesSnapshot {
   /** Writes still being replicated that have not reached enough other machines. */
@@ -113,9 +123,10 @@ export class Confirmations {
    * Stops awaiting acks.
    * @param isStoredLocally False if the local commit failed, which leaves nothing to confirm.
    */
-  finish(confirmation: Confirmation, isStoredLocally: boolean): void {
+  finish(confirmation: Confirmation, isStoredLocally: boolean, written: Written): void {
     if (!confirmation.isOpen) return;
     this.#close(confirmation);
+    confirmation.effect = effectOf(written);
     if (isStoredLocally) this.#remember(confirmation);
   }
 
@@ -194,6 +205,12 @@ export class Confirmations {
     return this.#count('machinesNeeded');
   }
 
+  /** The latest write of each key that is on no other machine. */
+  hereOnly(): readonly HereOnlyWrite[] {
+    this.#reconsider();
+    return [...this.#byKey.values()].filter(({ machines }) => machines.size === 0);
+  }
+
   #count(needed: 'wanted' | 'machinesNeeded'): UnsafeWrites {
     this.#reconsider();
     const waiting = new Set<string>();
@@ -265,10 +282,10 @@ export class Confirmations {
   #remember(confirmation: Confirmation): void {
     const known = this.#byKey.get(confirmation.ref.id);
     if (known !== undefined && known.order > confirmation.order) {
-      addConcurrent(known, confirmation);
+      absorb(known, confirmation);
       return;
     }
-    if (known !== undefined) addConcurrent(confirmation, known);
+    if (known !== undefined) absorb(confirmation, known);
     if (known === undefined && this.#byKey.size >= UNCONFIRMED_MAX) {
       this.#isComplete = false;
       if (confirmation.machines.size < confirmation.machinesNeeded) this.skip();
@@ -278,7 +295,15 @@ export class Confirmations {
   }
 }
 
-function addConcurrent(later: Confirmation, earlier: Confirmation): void {
+function effectOf(written: Written): Effect {
+  if (written.value === undefined && written.contentType === MOVED_TYPE) return 'departure';
+  if (isByMember(written) && writeKind(written) !== 'move') return 'automatic';
+  return written.value === undefined ? 'deletion' : 'edit';
+}
+
+/** Makes `later` stand for both writes of a key. */
+function absorb(later: Confirmation, earlier: Confirmation): void {
+  if (later.effect === 'automatic' && earlier.machines.size === 0) later.effect = earlier.effect ?? 'automatic';
   later.concurrent = [...later.concurrent, ...earlier.concurrent, earlier.dot].filter(
     (dot) => !covers(later.known, dot),
   );

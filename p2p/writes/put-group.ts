@@ -180,7 +180,8 @@ export class PutGroup implements GroupWrite<GroupedPut> {
     else if (decision === 'acknowledge') this.#acknowledge();
     if (shared.tally.isAwaiting) return;
     kernel.timers.cancel(this.#timer);
-    for (const { confirmation } of this.#written) if (confirmation) confirmations.finish(confirmation, true);
+    for (const { confirmation, put } of this.#written)
+      if (confirmation) confirmations.finish(confirmation, true, put.request);
   }
 
   #acknowledge(): void {

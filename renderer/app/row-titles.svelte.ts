@@ -1,7 +1,7 @@
 /** Reads the titles of rows whose table has a title column. Other keys cause no call. */
 import type { Api, KeyName } from '../../main/contract/index.ts';
 import { titleColumn } from '../../main/shared/columns/roles.ts';
-import { titleCell } from '../../main/shared/meaning/rows.ts';
+import { titleCell, visibleTitle } from '../../main/shared/meaning/rows.ts';
 import { isSameKey, keyId } from '../../main/shared/same-key.ts';
 import { visible } from '../../main/shared/visible.ts';
 import { isChange } from '../client/client.ts';
@@ -53,6 +53,12 @@ export function liveRowTitles(app: App, tables: Tables, names: () => readonly Ke
     void query.refresh();
   });
   return (name) => query.value?.(name);
+}
+
+/** Also titles a row such as "Tube 26/28", whose slash separates no folder. */
+export function withKeyTitles(tables: Pick<FolderTables, 'isTable'>, titles: RowTitles): RowTitles {
+  return (name) =>
+    titles(name) ?? (name.key.includes('/') && tables.isTable(name.bucket) ? visibleTitle(name.key) : undefined);
 }
 
 function titled(tables: Tables, names: readonly KeyName[]): readonly KeyName[] {

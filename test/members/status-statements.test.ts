@@ -33,7 +33,7 @@ test('a merge that deletes a note is listed as a deletion, also after a restart'
   await ada.stop();
   await ada.start();
   const { entries } = await ada.call('activity', {});
-  const names = { self: (await ada.call('status', {})).memberId, nameOf: String, writerOf: String };
+  const names = { self: (await ada.call('status', {})).memberId, nameOf: String, personOf: String, writerOf: String };
   assert.match(buildActivityLines(entries, names, new Set(), 'Plan')[0]?.words ?? '', /^You deleted /);
 });
 

@@ -79,7 +79,12 @@ async function history(device: Device, name = ROW) {
 
 async function home(device: Device) {
   const { entries } = await device.call('activity', {});
-  const names = { nameOf: String, writerOf: () => 'Somebody', self: (await device.call('status', {})).memberId };
+  const names = {
+    nameOf: String,
+    writerOf: String,
+    personOf: () => 'Somebody',
+    self: (await device.call('status', {})).memberId,
+  };
   const api: Parameters<typeof readRowChanges>[0] = {
     get: (params) => device.call('get', params),
     history: (params) => device.call('history', params),

@@ -1,3 +1,4 @@
+import type { KeyName } from '../data/records.ts';
 import type { Phrase } from '../phrase.ts';
 
 /**
@@ -52,8 +53,20 @@ export interface Closing {
  */
 export interface Safety extends Pick<Closing, 'isSafe' | 'words' | 'detail' | 'underWay' | 'hereOnly'> {
   readonly verdict: ClosingVerdict | 'one-copy';
-  /** @internal Translatable forms of `words` and `detail`. A disk's error message has none. */
+  /** @internal The texts of the window and the tray, which count items instead of keys and hints. */
   readonly phrases?: NonNullable<Closing['phrases']>;
   /** Keys written here since startup whose latest write is not safe. */
   readonly unconfirmed: number;
+}
+
+export interface UnsyncedChange extends KeyName {
+  /** `folder`: the columns, views, title or rules of the bucket. Its key is empty. */
+  readonly kind: 'edit' | 'deletion' | 'comments' | 'folder';
+}
+
+export interface UnsyncedChanges {
+  /** The latest 100, newest first. */
+  readonly changes: readonly UnsyncedChange[];
+  /** Includes those that are not listed. */
+  readonly count: number;
 }

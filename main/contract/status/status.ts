@@ -1,7 +1,7 @@
 /** This member's health. */
 import type { TeamAccess } from '../team/access.ts';
 import type { ActivityPage } from './activity.ts';
-import type { Closing, Safety } from '../device/closing.ts';
+import type { Closing, Safety, UnsyncedChanges } from '../device/closing.ts';
 import type { BackupSummary } from '../exchange/daily-backups.ts';
 import type { Conversion } from '../device/data-encryption.ts';
 import type { WindowKeys } from '../device/desktop.ts';
@@ -16,6 +16,8 @@ import type { MembershipInfo, TeamInfo } from '../team/team.ts';
 
 export interface StatusCalls {
   status: (params: Record<string, never>) => Status;
+  /** Lists what people have changed here since the start, and no other machine has. */
+  unsyncedChanges: (params: Record<string, never>) => UnsyncedChanges;
   /** How a program on this device starts this installation's command line, and the data folder of this team. */
   commandLine: (params: Record<string, never>) => {
     readonly command: string;

@@ -9,6 +9,7 @@ import { bucket, integer, KEYS_LIMIT_MAX, noParams, optional, pageLimit } from '
 import type { ActivityLog } from './activity.ts';
 import { memberReport, type ReportSource } from './member-report.ts';
 import type { StatusSource } from './status.ts';
+import { listUnsyncedChanges } from './unsynced-changes.ts';
 
 export type StatusHost = StatusSource &
   ReportSource & { readonly activity: Pick<ActivityLog, 'page'>; status(): Status };
@@ -36,6 +37,7 @@ export const STATUS_CALLS = defineCalls<StatusHost>()({
     }),
     handle: (host) => host.status(),
   },
+  unsyncedChanges: { needs: 'reader', params: noParams, handle: (host) => listUnsyncedChanges(engineOf(host)) },
   commandLine: { needs: 'reader', params: noParams, handle: (host) => ({ ...ownCommand(), dataDir: host.dataDir }) },
   doctor: {
     needs: 'reader',

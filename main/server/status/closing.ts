@@ -39,6 +39,8 @@ export interface ClosingFacts {
 
 export interface SafetyFacts extends ClosingFacts {
   readonly safety: SafetySnapshot;
+  /** The number of people's changes that no other machine has. */
+  readonly changes: number;
   /** Names of the other editors that are offline. */
   readonly offline: readonly string[];
   /** Names of the other editors that only teammates reach. */
@@ -54,7 +56,8 @@ const NAMES_MAX = 3;
 export function safetyOf(facts: SafetyFacts): Safety {
   const { unconfirmed, isChecked, hasOnlyCopy, hasUnsyncedSettings } = facts.safety;
   const known = { ...facts, writes: { ...facts.safety, isWhole: true, inherited: 0 } };
-  const { inherited: _, ...base } = closingOf(known);
+  const { inherited: _, ...closing } = closingOf(known);
+  const base = { ...closing, phrases: windowPhrases(closing.verdict, known) };
   const says = (verdict: Safety['verdict'], words: Phrase, detail: Phrase): Safety => ({
     ...base,
     verdict,
@@ -72,6 +75,22 @@ export function safetyOf(facts: SafetyFacts): Safety {
   const absent = [...describeDevices('catchUp', facts.offline), ...describeDevices('indirect', facts.indirect)];
   if (unconfirmed > 0 || absent.length === 0) return base;
   return says(base.verdict, t.phrase('safe'), sentences(t.phrase('copiedDetail'), ...absent));
+}
+
+/** Programs rely on `words` and `detail`, which count keys and hints. The window's only figure is `changes`. */
+function windowPhrases(verdict: ClosingVerdict, facts: SafetyFacts): NonNullable<Closing['phrases']> {
+  const { changes, safety, unstored, access } = facts;
+  if (verdict === 'here-only') {
+    if (changes === 0) return { words: t.phrase('waiting'), detail: t.phrase('otherDataDetail') };
+    // An unconfirmed store may hold changes that are not tracked, such as those from before the start.
+    const words = t.phrase(safety.isChecked ? 'changesHere' : 'changesHereAtLeast', { count: changes });
+    return { words, detail: t.phrase('changesHereDetail') };
+  }
+  if (verdict === 'saving' && unstored.length === 0)
+    return { words: t.phrase('syncing'), detail: t.phrase('syncingDetail') };
+  const phrases = phrasesOf(verdict, { ...facts, hints: [] });
+  const needsCopies = verdict === 'waiting' && safety.unconfirmed > 0 && access?.handingOver !== true;
+  return needsCopies ? { ...phrases, detail: t.phrase('needsCopiesDetail') } : phrases;
 }
 
 function describeDevices(id: 'catchUp' | 'indirect', names: readonly string[]): readonly Phrase[] {

@@ -12,6 +12,7 @@ import type { DeviceReports } from '../../team/reports/device-reports.ts';
 import { english, type Text } from '../../shared/phrases.ts';
 import { type ClosingFacts, closingOf, type SafetyFacts, safetyOf } from './closing.ts';
 import { copiesOf } from './copies.ts';
+import { countUnsyncedChanges } from './unsynced-changes.ts';
 import type {
   AccessInfo,
   BackupSummary,
@@ -204,6 +205,7 @@ function placementFacts(
       hasOnlyCopy: false,
       hasUnsyncedSettings: false,
     },
+    changes: countUnsyncedChanges(engine),
     offline: namesOf(editors.filter(({ liveness, isIndirect }) => liveness !== 'alive' && !isIndirect)),
     indirect: namesOf(editors.filter(({ isIndirect }) => isIndirect)),
     sameMachine: namesOf(editors.filter(({ record }) => record.machine === machine)),

@@ -27,6 +27,22 @@ export default {
      *[other] Änderungen an { $digits } Elementen sind nur auf diesem Gerät.
     }`,
     keepOn: 'Lassen Sie dieses Gerät eingeschaltet, bis die Synchronisierung abgeschlossen ist.',
+    changesHere: `{ $count ->
+      [one] 1 Änderung ist nur auf diesem Computer
+     *[other] { $count } Änderungen sind nur auf diesem Computer
+    }`,
+    changesHereAtLeast: `{ $count ->
+      [one] Mindestens 1 Änderung ist nur auf diesem Computer
+     *[other] Mindestens { $count } Änderungen sind nur auf diesem Computer
+    }`,
+    changesHereDetail:
+      'Änderungen werden automatisch synchronisiert, sobald dieser Computer und ein anderes Gerät online sind.',
+    otherDataDetail:
+      'Einige Daten sind noch nicht synchronisiert. Das geschieht, sobald dieser Computer und ein anderes Gerät online sind.',
+    syncing: 'Wird synchronisiert …',
+    syncingDetail: 'Die Synchronisierung mit anderen Geräten dauert einen Moment.',
+    needsCopiesDetail:
+      'Ihre letzten Änderungen sind auf einem anderen Gerät, müssen aber noch mit weiteren synchronisiert werden.',
     copying: 'Synchronisiert { $digits }…',
     copyingDetail: `{ $count ->
       [one] 1 Änderung wird mit anderen Geräten synchronisiert.

@@ -24,6 +24,19 @@ export const t = translator('closing', {
    *[other] Changes to { $digits } items are only on this device.
   }`,
   keepOn: 'Keep this device on until syncing finishes.',
+  changesHere: `{ $count ->
+    [one] 1 change is only on this computer
+   *[other] { $count } changes are only on this computer
+  }`,
+  changesHereAtLeast: `{ $count ->
+    [one] At least 1 change is only on this computer
+   *[other] At least { $count } changes are only on this computer
+  }`,
+  changesHereDetail: 'Changes sync automatically when this computer and another device are online.',
+  otherDataDetail: 'Some data hasn’t synced yet. It will sync when this computer and another device are online.',
+  syncing: 'Syncing…',
+  syncingDetail: 'Syncing with other devices. This should only take a moment.',
+  needsCopiesDetail: 'Your latest changes are on another device but need to sync to more.',
   copying: 'Syncing { $digits }…',
   copyingDetail: `{ $count ->
     [one] Syncing 1 change to other devices.

@@ -6,7 +6,7 @@
   import ActivityView from '../../status/diagnostics/ActivityView.svelte';
   import FirstSteps from '../FirstSteps.svelte';
   import { getFolderTables } from '../folder-tables.svelte.ts';
-  import { liveRowTitles } from '../row-titles.svelte.ts';
+  import { liveRowTitles, withKeyTitles } from '../row-titles.svelte.ts';
   import ScreenPage from '../ScreenPage.svelte';
   import RecentWork from './RecentWork.svelte';
   import RowChanges from './RowChanges.svelte';
@@ -18,7 +18,8 @@
   /** A phone may not read the log of its computer. */
   const activity = app.isPhone ? undefined : new ActivityScreen(app);
   onDestroy(() => activity?.updates.close());
-  const rowTitles = liveRowTitles(app, getFolderTables(), () =>
+  const tables = getFolderTables();
+  const rowTitles = liveRowTitles(app, tables, () =>
     (activity?.entries ?? []).filter((entry) => 'key' in entry).slice(0, TITLED_ENTRIES_MAX),
   );
 </script>
@@ -26,7 +27,7 @@
 <ScreenPage title={SCREENS.home.label()} testid="home">
   {#if app.buckets?.length === 0}<FirstSteps />{:else}<RecentWork entries={activity?.entries ?? []} />{/if}
   {#if activity !== undefined}
-    <ActivityView screen={activity} titleOf={rowTitles}>
+    <ActivityView screen={activity} titleOf={withKeyTitles(tables, rowTitles)}>
       {#snippet changes(name, saves)}<RowChanges {name} {saves} />{/snippet}
     </ActivityView>
   {/if}

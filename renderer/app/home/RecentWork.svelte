@@ -1,6 +1,6 @@
 <script lang="ts">
   /** The tables that this device last wrote in, and the pages that it last opened. */
-  import { FileText, Table2 } from '@lucide/svelte';
+  import { Table2 } from '@lucide/svelte';
   import type { ActivityEntry } from '../../../main/contract/index.ts';
   import { recordKindOf } from '../../../main/shared/content-type.ts';
   import { isSameKey, keyId } from '../../../main/shared/same-key.ts';
@@ -13,7 +13,6 @@
   import { movableTitleOf } from '../../context/movable.ts';
   import { existingPages } from '../../context/recent-pages.ts';
   import { hrefOf } from '../../context/router.svelte.ts';
-  import EmptySection from '../../ui/feedback/EmptySection.svelte';
   import KindIcon from '../../workspace/folders/KindIcon.svelte';
   import { fetchRecordKinds } from '../../workspace/folders/record-kinds.ts';
   import { getFolderTables } from '../folder-tables.svelte.ts';
@@ -55,11 +54,9 @@
   }
 </script>
 
-<section class="stack one-column" aria-labelledby="recent-work">
-  <h2 id="recent-work">{t('recentWork')}</h2>
-  {#if pages.value?.length === 0 && tables.length === 0}
-    <EmptySection icon={FileText} title={t('noRecentWork')} text={t('noRecentWorkHint')} />
-  {:else}
+{#if (pages.value?.length ?? 0) + tables.length > 0}
+  <section class="stack one-column" aria-labelledby="recent-work">
+    <h2 id="recent-work">{t('recentWork')}</h2>
     <ul>
       {#each pages.value?.slice(0, CARDS_MAX - tables.length) ?? [] as { bucket, key, kind } (keyId({ bucket, key }))}
         <li>
@@ -82,8 +79,11 @@
         </li>
       {/each}
     </ul>
-  {/if}
-</section>
+  </section>
+{:else if app.isPhone && pages.value !== null}
+  <!-- A phone's Home has no other section. -->
+  <p class="small-print">{t('noRecentWorkHint')}</p>
+{/if}
 
 <style>
   h2 {

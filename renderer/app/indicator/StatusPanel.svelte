@@ -11,12 +11,13 @@
   import { t } from '../messages.ts';
   import type { Safety } from './indicator-state.ts';
   import Suggestions from './Suggestions.svelte';
+  import UnsyncedChanges from './UnsyncedChanges.svelte';
 
   const { safety, close }: { safety: Safety; close: () => void } = $props();
   const app = getApp();
 </script>
 
-<div class="panel stack-l">
+<div class="panel stack-l one-column">
   <section>
     {#if app.isPhone}
       <h2>{safety.text}</h2>
@@ -29,6 +30,7 @@
       <p>{visible(closingText(safety.closing).detail)}</p>
     {:else}
       <ClosingCard closing={safety.closing} />
+      {#if safety.verdict === 'here-only'}<UnsyncedChanges {close} />{/if}
     {/if}
   </section>
   {#if safety.verdict !== 'lost'}

@@ -12,6 +12,14 @@ export default {
     away: '{ $name } ist offline',
     indirect: 'Keine Verbindung zu { $name }',
     catchUp: '{ $name } wird später synchronisiert',
+    changePlace: `{ $kind ->
+      [deletion] Aus { $folder } gelöscht
+      [comments] Kommentare
+      [folder] Einstellungen
+      [table] Spalten oder Einstellungen
+     *[edit] { $folder }
+    }`,
+    moreChanges: 'und { $count } weitere',
     checkBackup: 'Sicherung prüfen',
     keepEverywhere: 'Alles auf jedem Gerät behalten?',
     updateAvailable: 'Update verfügbar',

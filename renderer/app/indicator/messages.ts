@@ -10,6 +10,14 @@ export const t = translator('indicator', {
   away: '{ $name } is offline',
   indirect: 'No connection to { $name }',
   catchUp: '{ $name } will sync later',
+  changePlace: `{ $kind ->
+    [deletion] Deleted from { $folder }
+    [comments] Comments
+    [folder] Settings
+    [table] Columns or settings
+   *[edit] { $folder }
+  }`,
+  moreChanges: 'and { $count } more',
   checkBackup: 'Check backup',
   keepEverywhere: 'Keep everything on every device?',
   updateAvailable: 'Update available',

@@ -63,18 +63,19 @@
 
 {#snippet link(item: Item, group: Item)}
   {const author = $derived(app.people.resolve(item.by))}
+  {const title = $derived(titleOf(item) ?? visibleTitle(item.key))}
   <a
     href={'record' in item ? hrefOfComment(item) : hrefOf({ screen: 'keys', bucket: item.bucket, key: item.key })}
     onclick={(event) => 'record' in item || open(event, item, group)}
   >
     {#if !item.isRead && item === group}<span class="dot" role="img" aria-label={t('unread')}></span>{/if}
-    <strong>{titleOf(item) ?? visibleTitle(item.key)}</strong>
+    <strong>{title}</strong>
     <span class="small-print">{keyLocationText(item)} · {visible(author)} · <RelativeTime at={item.at} /></span>
     <p class={{ 'line-clamp': item.reason !== 'overruled' }} dir="auto">
       {#if item.reason === 'assigned'}
         {t('assigned', { column: visible(item.text) })}
       {:else if item.reason === 'overruled'}
-        {#if item.version === undefined}{t('deletionOverruled')}{:else}
+        {#if item.version === undefined}{t('deletionOverruled', { title })}{:else}
           {item.choice === undefined ? t('overruled') : `${choiceText(author, item.choice)}.`} <u>{t('showVersion')}</u>
         {/if}
       {:else}

@@ -34,7 +34,7 @@ export default {
     mentions: 'Für Sie',
     assigned: 'Ihnen zugewiesen ({ $column })',
     overruled: 'Eine Änderung in Ihrer Version wurde beim Zusammenführen nicht übernommen.',
-    deletionOverruled: 'Ihre Löschung wurde beim Zusammenführen nicht übernommen.',
+    deletionOverruled: 'Ihre Löschung von { $title } wurde beim Zusammenführen nicht übernommen.',
     folded: `{ $count ->
       [one] Änderungen an 1 weiteren Element wurden nicht übernommen
      *[other] Änderungen an { $count } weiteren Elementen wurden nicht übernommen

@@ -32,7 +32,7 @@ export const t = translator('thread', {
   mentions: 'For you',
   assigned: 'Assigned to you ({ $column })',
   overruled: 'A change in your version wasn’t included in a merge.',
-  deletionOverruled: 'You deleted this item, but it was kept in a merge.',
+  deletionOverruled: 'You deleted { $title }, but it was kept in a merge.',
   folded: `{ $count ->
     [one] Changes to 1 more item weren’t kept
    *[other] Changes to { $count } more items weren’t kept

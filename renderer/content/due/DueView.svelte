@@ -1,12 +1,10 @@
 <script lang="ts">
   /** The Inbox's section "Due": the reminders of all folders. */
-  import { CalendarCheck } from '@lucide/svelte';
   import { getApp } from '../../context/app.svelte.ts';
   import LoadingState from '../../context/LoadingState.svelte';
   import { hrefOf } from '../../context/router.svelte.ts';
   import Banner from '../../ui/feedback/Banner.svelte';
   import Button from '../../ui/controls/Button.svelte';
-  import EmptySection from '../../ui/feedback/EmptySection.svelte';
   import { DAYS_AHEAD, DUE_ROWS_MAX, type DueScreen } from './due-screen.svelte.ts';
   import DueRow from './DueRow.svelte';
   import UnindexedNote from '../../context/UnindexedNote.svelte';
@@ -66,13 +64,7 @@
       onRetry={() => void query.refresh()}
     />
   {:else if groups.length === 0 && query.value.partial.length === 0}
-    <EmptySection
-      title={query.value.hasReminders ? t('nothing') : t('noReminders')}
-      text={query.value.hasReminders
-        ? t(screen.whom, { count: screen.days })
-        : t(app.isReader ? 'noRemindersReader' : 'noRemindersHint')}
-      icon={CalendarCheck}
-    />
+    <p>{t(screen.whom, { count: screen.days })}</p>
   {:else}
     {const { total, items, complete } = $derived(query.value)}
     {#each groups as { name, rows } (name)}

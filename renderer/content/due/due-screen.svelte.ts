@@ -44,6 +44,22 @@ export class DueScreen {
     });
   }
 
+  /** Whether the team has reminders, or there is a problem to report. */
+  get isShown(): boolean {
+    return this.query.value?.hasReminders === true || this.#hasContent;
+  }
+
+  /** Whether it is certain that nothing is due. */
+  get isEmpty(): boolean {
+    const list = this.query.value;
+    return list !== null && (list.complete || !list.hasReminders) && !this.#hasContent;
+  }
+
+  get #hasContent(): boolean {
+    const { partial = [], unindexed = [] }: Partial<DueList> = this.query.value ?? {};
+    return this.rows.length + partial.length + unindexed.length > 0 || this.query.error !== null;
+  }
+
   show(choice: Partial<Pick<DueScreen, 'whom' | 'days' | 'limit'>>): void {
     Object.assign(this, choice);
     void this.query.refresh();

@@ -37,7 +37,7 @@
       </span>
     {/if}
     {#if member.hintsFor > 0}
-      <span class="heard fine-print" data-testid="hints-for">{t('hintsQueued', { count: member.hintsFor })}</span>
+      <span class="heard fine-print" data-testid="hints-for">{t('hintsQueued')}</span>
     {/if}
   </span>
 </div>

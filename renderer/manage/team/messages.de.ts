@@ -191,10 +191,7 @@ export default {
     connecting: 'Wird verbunden',
     neverSeen: 'Noch nicht verbunden',
     lastSeen: 'Zuletzt online: { $when }',
-    hintsQueued: `{ $count ->
-      [one] 1 Änderung zu synchronisieren
-     *[other] { $count } Änderungen zu synchronisieren
-    }`,
+    hintsQueued: 'Synchronisierung ausstehend',
     needsUpdate: 'Update erforderlich',
     updateAwaited: `{ $count ->
       [one] Ein Gerät muss auf Ringleaf { $release } aktualisiert werden und online gehen. Bis dahin werden geänderte Dateien vollständig übertragen und gespeichert, und der Papierkorb lässt sich nicht leeren.

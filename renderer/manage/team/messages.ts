@@ -184,10 +184,7 @@ export const t = translator('team', {
   connecting: 'Connecting',
   neverSeen: 'Not connected yet',
   lastSeen: 'Last seen { $when }',
-  hintsQueued: `{ $count ->
-    [one] 1 change to sync
-   *[other] { $count } changes to sync
-  }`,
+  hintsQueued: 'Sync pending',
   needsUpdate: 'Update needed',
   updateAwaited: `{ $count ->
     [one] 1 device needs to update to Ringleaf { $release } and go online. Until then, changed files are synced and stored in full, and the Trash can’t be emptied.

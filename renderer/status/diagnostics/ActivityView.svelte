@@ -1,11 +1,10 @@
 <script lang="ts">
   /** Home's section "Changes", which lists recent events seen by this device. */
-  import { Download, History, SearchX } from '@lucide/svelte';
+  import { Download } from '@lucide/svelte';
   import type { ComponentProps } from 'svelte';
   import { daysOf, buildActivityLines, TOPICS, toJsonLines, type Names } from './activity-lines.ts';
   import Banner from '../../ui/feedback/Banner.svelte';
   import Button from '../../ui/controls/Button.svelte';
-  import EmptySection from '../../ui/feedback/EmptySection.svelte';
   import Kbd from '../../ui/keyboard/Kbd.svelte';
   import SearchField from '../../ui/controls/SearchField.svelte';
   import { saveFile } from '../../ui/platform/save-file.ts';
@@ -13,7 +12,7 @@
   import { getApp } from '../../context/app.svelte.ts';
   import { notify } from '../../ui/feedback/notices.ts';
   import { isForScreen } from '../../context/shortcuts.ts';
-  import { writerText } from '../../client/writer.ts';
+  import { writerParts, writerText } from '../../client/writer.ts';
   import { fileWriteError } from '../../client/transfer-text.ts';
   import ActivityLine from './ActivityLine.svelte';
   import Unanswered from '../../context/LoadingState.svelte';
@@ -31,6 +30,7 @@
   const names = $derived({
     nameOf: (member: string) => app.nameOf(member),
     writerOf: (member: string) => writerText(app.writerOf(member)),
+    personOf: (member: string) => writerParts(app.writerOf(member)).who,
     titleOf,
     self: app.status?.memberId ?? '',
   });
@@ -80,10 +80,7 @@
 
 <div class="stack one-column" data-testid="activity">
   <header>
-    <div class="words">
-      <h2>{t('changes')}</h2>
-      <p class="small-print">{t('activityIntro')}</p>
-    </div>
+    <h2>{t('changes')}</h2>
     <Button
       variant="ghost"
       disabled={(screen.entries?.length ?? 0) === 0}
@@ -139,10 +136,10 @@
         testid="activity-retry"
       />
     {:else if lines.length === 0 && screen.isFiltered}
-      <EmptySection icon={SearchX} title={t('noMatches')} text={t('noMatchesText')} />
+      <p data-testid="empty-state">{t('noMatches')}</p>
       <div><Button data-testid="activity-show-all" onclick={() => screen.showAll()}>{t('showAll')}</Button></div>
     {:else if lines.length === 0}
-      <EmptySection icon={History} title={t('noActivity')} text={t('noActivityText')} />
+      <p data-testid="empty-state">{t('noActivity')}</p>
     {:else}
       {#each days as { day, lines: ofDay } (day)}
         <section aria-label={day}>
@@ -154,6 +151,7 @@
       {/each}
     {/if}
   </div>
+  {#if screen.entries !== null}<p class="small-print">{t('activityScope')}</p>{/if}
 </div>
 
 <style>
@@ -163,9 +161,6 @@
     flex-wrap: wrap;
     align-items: center;
     gap: var(--space-2) var(--space-3);
-  }
-  .words {
-    flex: 1;
   }
   .field {
     width: 16rem;
@@ -195,6 +190,7 @@
     font-weight: var(--weight-medium);
   }
   h2 {
+    flex: 1;
     font-size: var(--size-l);
   }
   h3 {

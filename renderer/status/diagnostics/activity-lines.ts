@@ -6,7 +6,8 @@ import type { ActivityEntry, KeyName } from '../../../main/contract/index.ts';
 import { dateFormat } from '../../ui/format/date-format.ts';
 import { t } from './messages.ts';
 import { isDepartureEntry, isSameBatch, movesOnce, moveText } from './move-lines.ts';
-import { folderName, visibleFolder, visiblePlace } from '../../client/folder-names.ts';
+import { folderName, visibleFolder } from '../../client/folder-names.ts';
+import { itemPlace } from '../../client/key-place.ts';
 import { keyId } from '../../../main/shared/same-key.ts';
 
 export type Topic = 'writes' | 'conflicts' | 'members' | 'copies' | 'trouble';
@@ -50,7 +51,9 @@ export interface Line {
 export interface Names {
   /** The name of a device. */
   readonly nameOf: (member: string) => string;
-  /** The author's name and device. */
+  /** The name of a device's user, or else of the device. */
+  readonly personOf: (member: string) => string;
+  /** Both names, for permissions, which can differ between a person's devices. */
   readonly writerOf: (member: string) => string;
   readonly titleOf?: (name: KeyName) => KeyLink['title'];
   readonly self: string;
@@ -123,10 +126,16 @@ export function countAutoMerged(entries: readonly ActivityEntry[]): number {
   return new Set(entries.flatMap((entry) => (isMerged(entry) ? [keyId(entry)] : []))).size;
 }
 
-/** Keeps a conflict only if it is its key's last entry. A later one has settled or repeated it. */
+/** Keeps a conflict, or a join or leave in progress, only until a later entry settles or repeats it. */
 function unsettled(entries: readonly ActivityEntry[]): readonly ActivityEntry[] {
   const written = new Set<string>();
+  const members = new Set<string>();
   return entries.filter((entry) => {
+    if (entry.kind === 'status') {
+      const isOutdated = members.has(entry.member) && (entry.status === 'joining' || entry.status === 'leaving');
+      members.add(entry.member);
+      return !isOutdated;
+    }
     if (!('key' in entry)) return true;
     const isLast = !written.has(keyId(entry));
     written.add(keyId(entry));
@@ -238,8 +247,10 @@ type LineText = Pick<Line, 'words' | 'detail'>;
 function textOf(bundle: Bundle, names: Names): LineText {
   const [entry, ...others] = bundle;
   if (isDepartureEntry(entry))
-    return moveText([entry, ...others.filter(isDepartureEntry)], (by) =>
-      by === names.self ? null : names.writerOf(by),
+    return moveText(
+      [entry, ...others.filter(isDepartureEntry)],
+      (by) => (by === names.self ? null : names.personOf(by)),
+      (name) => names.titleOf?.(name) !== undefined,
     );
   return 'by' in entry ? writeText(entry, bundle, names) : eventText(entry, names);
 }
@@ -249,20 +260,17 @@ function eventText(entry: Exclude<ActivityEntry, Write>, names: Names): LineText
   switch (entry.kind) {
     case 'columns':
     case 'access': {
-      const person = { who: entry.member === names.self ? 'you' : 'other', name: writerName(entry.member, names) };
+      const person = authorOf(entry.member, names);
       return entry.kind === 'access'
-        ? { words: t(`${entry.access}Now`, person), detail: '' }
+        ? { words: t(`${entry.access}Now`, { ...person, name: names.writerOf(entry.member) }), detail: '' }
         : { words: t('columnsChanged', { ...person, folder: visibleFolder(entry.folder) }), detail: lateText(entry) };
     }
     case 'away':
       return { words: repeated(t('wentOffline', { name }), entry.count), detail: t('wentOfflineDetail') };
     case 'back':
       return { words: repeated(t('cameBack', { name }), entry.count), detail: '' };
-    case 'status': {
-      const { status } = entry;
-      const isGone = status === 'left' || status === 'removed';
-      return { words: t('status', { name, status }), detail: isGone ? '' : t('statusDetail', { status }) };
-    }
+    case 'status':
+      return { words: t('status', { name, status: entry.status }), detail: '' };
     case 'trouble':
       return { words: repeated(t('diskError'), entry.count), detail: entry.message };
     case 'hints':
@@ -283,20 +291,17 @@ type Write = Extract<ActivityEntry, { readonly by: string }>;
 function writeText(entry: Write, bundle: Bundle, names: Names): LineText {
   const { by } = entry;
   const kind = entry.deleted === true ? 'delete' : entry.kind;
-  const key = visiblePlace(entry.bucket, names.titleOf?.(entry) ?? entry.key);
+  const key = t('itemIn', itemPlace(entry, names.titleOf?.(entry)));
   if (isMerged(entry))
     return { words: t('autoMerged', { key, count: countAutoMerged(bundle) }), detail: t('autoMergedDetail') };
   const count = new Set(bundle.flatMap((part) => ('key' in part ? [part.key] : []))).size;
   const what = count === 1 ? key : t('recordsIn', { count, folder: visibleFolder(entry.bucket) });
   if (entry.expired === true) return { words: t('expired', { what }), detail: '' };
-  const name = writerName(by, names);
-  if (kind === 'conflict') return { words: t('conflict', { what }), detail: t('conflictDetail', { name }) };
-  if (kind !== 'resolved' && isLate(entry))
-    return { words: t('arrived', { kind, what, name }), detail: t('arrivedDetail') };
-  const saves = bundle.reduce((sum, part) => sum + part.count, 0);
+  const { who, name } = authorOf(by, names);
+  if (kind === 'conflict') return { words: t('conflict', { what }), detail: t('conflictDetail', { who, name }) };
   return {
-    words: by === names.self ? t('youChanged', { kind, what }) : t('otherChanged', { kind, what, name }),
-    detail: kind !== 'resolved' && saves > count ? t('saves', { count: saves }) : '',
+    words: who === 'you' ? t('youChanged', { kind, what }) : t('otherChanged', { kind, what, name }),
+    detail: kind === 'resolved' ? '' : lateText(entry),
   };
 }
 
@@ -308,9 +313,8 @@ function memberName(member: string, { nameOf, self }: Names): string {
   return member === self ? t('thisDevice') : nameOf(member);
 }
 
-function writerName(member: string, { writerOf, self }: Names): string {
-  if (member === self) return t('thisDevice');
-  return member === '' ? t('somebody') : writerOf(member);
+function authorOf(member: string, { personOf, self }: Names): { readonly who: string; readonly name: string } {
+  return { who: member === self ? 'you' : 'other', name: member === '' ? t('somebody') : personOf(member) };
 }
 
 function repeated(event: string, count: number): string {

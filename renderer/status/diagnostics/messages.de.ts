@@ -7,7 +7,8 @@ export default {
     thisDevice: 'dieses Gerät',
 
     changes: 'Änderungen',
-    activityIntro: 'Die letzten Änderungen, die dieses Gerät kennt. Ältere finden Sie im Versionsverlauf des Elements.',
+    activityScope:
+      'Diese Liste zeigt die letzten Änderungen, die dieses Gerät kennt. Mehr finden Sie im Versionsverlauf eines Elements.',
     export: 'Exportieren',
     exportAction: 'Änderungen exportieren',
     exportHint: 'Alle bekannten Ereignisse als Textdatei, eines pro Zeile',
@@ -27,9 +28,7 @@ export default {
     activityLoading: 'Änderungen werden geladen…',
     activityUnknown: 'Die Änderungen konnten nicht geladen werden',
     noMatches: 'Keine Treffer',
-    noMatchesText: 'Keine der letzten Änderungen passt zu Ihrer Suche.',
     noActivity: 'Noch keine Änderungen',
-    noActivityText: 'Hier erscheinen Bearbeitungen, Zusammenführungen und Löschungen Ihres Teams.',
     today: 'Heute',
     yesterday: 'Gestern',
     moreKeys: 'und { $count } weitere',
@@ -39,27 +38,29 @@ export default {
       [one] 1 Element
      *[other] { $count } Elemente
     }`,
+    itemIn: '{ $title } in { $folder }',
     recordsIn: '{ $count } Elemente in { $folder }',
     repeated: '{ $event } ({ $count }-mal)',
     youChanged: `{ $kind ->
       [delete] Sie haben { $what } gelöscht
       [resolved] Sie haben { $what } zusammengeführt
-     *[put] Sie haben { $what } gespeichert
+     *[put] Sie haben { $what } geändert
     }`,
     expired: 'Die Regel des Ordners hat { $what } automatisch gelöscht',
     otherChanged: `{ $kind ->
       [delete] { $name } hat { $what } gelöscht
       [resolved] { $name } hat { $what } zusammengeführt
-     *[put] { $name } hat { $what } gespeichert
+     *[put] { $name } hat { $what } geändert
     }`,
     renamed: `{ $who ->
-      [you] Sie haben { $from } in { $to } umbenannt
-     *[other] { $name } hat { $from } in { $to } umbenannt
+      [you] Sie haben { $from } in { $folder } zu { $to } umbenannt
+     *[other] { $name } hat { $from } in { $folder } zu { $to } umbenannt
     }`,
     moved: `{ $who ->
-      [you] Sie haben { $from } nach { $to } verschoben
-     *[other] { $name } hat { $from } nach { $to } verschoben
+      [you] Sie haben { $title } von { $from } nach { $to } verschoben
+     *[other] { $name } hat { $title } von { $from } nach { $to } verschoben
     }`,
+    movedAs: 'In { $title } umbenannt.',
     movedAway: `{ $who ->
       [you] Sie haben { $from } umbenannt oder verschoben
      *[other] { $name } hat { $from } umbenannt oder verschoben
@@ -90,14 +91,12 @@ export default {
   }`,
     renamedTwice: 'Eine Notiz wurde sowohl in { $to } als auch in { $from } umbenannt',
     renamedTwiceDetail: 'Die Notiz wurde nicht dupliziert. Öffnen Sie sie, um einen Titel zu wählen.',
-    saves: '{ $count }-mal gespeichert.',
-    arrived: `{ $kind ->
-      [delete] { $name } hat { $what } gelöscht
-     *[put] { $name } hat { $what } gespeichert
-    }`,
     arrivedDetail: 'Früher geändert und synchronisiert, als die Geräte wieder verbunden waren.',
-    conflict: 'Konflikt in { $what }',
-    conflictDetail: 'Zuletzt von { $name } bearbeitet. Alle Versionen bleiben erhalten, bis der Konflikt gelöst ist.',
+    conflict: 'Konflikt bei { $what }',
+    conflictDetail: `{ $who ->
+      [you] Zuletzt von Ihnen bearbeitet.
+     *[other] Zuletzt von { $name } bearbeitet.
+    } Alle Versionen bleiben erhalten, bis der Konflikt gelöst ist.`,
     autoMerged: `{ $count ->
       [one] { $key } wurde automatisch zusammengeführt
      *[other] { $count } Elemente wurden automatisch zusammengeführt
@@ -113,11 +112,6 @@ export default {
       [left] { $name } hat das Team verlassen
       [removed] { $name } wurde aus dem Team entfernt
      *[up] { $name } ist dem Team beigetreten
-    }`,
-    statusDetail: `{ $status ->
-      [joining] Das Gerät lädt seinen Anteil der Daten herunter.
-      [leaving] Das Gerät überträgt seine Daten an das Team.
-     *[up] Das Gerät ist auf dem neuesten Stand.
     }`,
     diskError: 'Schreiben auf den Datenträger fehlgeschlagen',
     hints: '{ $records } an { $name } übertragen',

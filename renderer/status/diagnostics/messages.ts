@@ -5,7 +5,7 @@ export const t = translator('diagnostics', {
   thisDevice: 'this device',
 
   changes: 'Changes',
-  activityIntro: 'Recent changes seen by this device. For older changes, open an item’s version history.',
+  activityScope: 'This list shows recent changes seen by this device. For more, open an item’s version history.',
   export: 'Export',
   exportAction: 'Export changes',
   exportHint: 'Export all events as a text file, one per line',
@@ -25,9 +25,7 @@ export const t = translator('diagnostics', {
   activityLoading: 'Loading changes…',
   activityUnknown: 'Couldn’t load changes',
   noMatches: 'No results',
-  noMatchesText: 'No recent changes match your filters.',
   noActivity: 'No changes yet',
-  noActivityText: 'Your team’s edits, merges and deletions will appear here.',
   today: 'Today',
   yesterday: 'Yesterday',
   moreKeys: 'and { $count } more',
@@ -37,27 +35,29 @@ export const t = translator('diagnostics', {
     [one] 1 item
    *[other] { $count } items
   }`,
+  itemIn: '{ $title } in { $folder }',
   recordsIn: '{ $count } items in { $folder }',
   repeated: '{ $event } ({ $count } times)',
   youChanged: `{ $kind ->
     [delete] You deleted { $what }
     [resolved] You merged { $what }
-   *[put] You saved { $what }
+   *[put] You changed { $what }
   }`,
   expired: 'A folder rule automatically deleted { $what }',
   otherChanged: `{ $kind ->
     [delete] { $name } deleted { $what }
     [resolved] { $name } merged { $what }
-   *[put] { $name } saved { $what }
+   *[put] { $name } changed { $what }
   }`,
   renamed: `{ $who ->
-    [you] You renamed { $from } to { $to }
-   *[other] { $name } renamed { $from } to { $to }
+    [you] You renamed { $from } to { $to } in { $folder }
+   *[other] { $name } renamed { $from } to { $to } in { $folder }
   }`,
   moved: `{ $who ->
-    [you] You moved { $from } to { $to }
-   *[other] { $name } moved { $from } to { $to }
+    [you] You moved { $title } from { $from } to { $to }
+   *[other] { $name } moved { $title } from { $from } to { $to }
   }`,
+  movedAs: 'Renamed to { $title }.',
   movedAway: `{ $who ->
     [you] You renamed or moved { $from }
    *[other] { $name } renamed or moved { $from }
@@ -88,14 +88,12 @@ export const t = translator('diagnostics', {
   }`,
   renamedTwice: 'A note was renamed to both { $to } and { $from }',
   renamedTwiceDetail: 'The note wasn’t duplicated. Open it to choose a title.',
-  saves: 'Saved { $count } times.',
-  arrived: `{ $kind ->
-    [delete] { $name } deleted { $what }
-   *[put] { $name } saved { $what }
-  }`,
   arrivedDetail: 'Changed earlier and synced when the devices reconnected.',
-  conflict: 'Conflict in { $what }',
-  conflictDetail: 'Last edited by { $name }. All versions are kept until the conflict is resolved.',
+  conflict: '{ $what } has a conflict',
+  conflictDetail: `{ $who ->
+    [you] Last edited by you.
+   *[other] Last edited by { $name }.
+  } All versions are kept until the conflict is resolved.`,
   autoMerged: `{ $count ->
     [one] { $key } was merged automatically
    *[other] { $count } items were merged automatically
@@ -110,11 +108,6 @@ export const t = translator('diagnostics', {
     [left] { $name } left the team
     [removed] { $name } was removed from the team
    *[up] { $name } joined the team
-  }`,
-  statusDetail: `{ $status ->
-    [joining] The device is downloading its share of the data.
-    [leaving] The device is transferring its data to the team.
-   *[up] The device is up to date.
   }`,
   diskError: 'Couldn’t write to disk',
   // These ids are the kinds of `ActivityEntry`.

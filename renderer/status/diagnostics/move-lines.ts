@@ -4,6 +4,7 @@ import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
 import { visible } from '../../../main/shared/visible.ts';
 import { t } from './messages.ts';
 import { folderName, visibleFolder, visiblePlace } from '../../client/folder-names.ts';
+import { itemPlace } from '../../client/key-place.ts';
 
 /** The deletion that a move left at the old key. */
 export type Departure = Extract<ActivityEntry, { readonly by: string }> & { readonly moved: true };
@@ -47,13 +48,13 @@ export function isSameBatch(a: Departure, b: Departure): boolean {
 export function moveText(
   bundle: readonly [Departure, ...Departure[]],
   writerOf: (member: string) => string | null,
+  isRow: (name: KeyName) => boolean,
 ): { readonly words: string; readonly detail: string } {
   const [entry] = bundle;
   const { move } = entry;
   const mover = move === undefined ? (entry.kind === 'delete' ? entry.by : undefined) : move.by;
   const name = mover === undefined ? t('somebody') : writerOf(mover);
   const by = { who: name === null ? 'you' : 'other', name: name ?? '' };
-  const from = visiblePlace(entry.bucket, entry.key);
   const count = bundle.reduce((sum, part) => sum + part.count, 0);
   if (count > 1) {
     const [route, ...others] = bundle.filter((part) => part.move !== undefined).map(routeOf);
@@ -63,12 +64,19 @@ export function moveText(
       : t('movedMany', { ...by, count, folder: visibleFolder(entry.bucket) });
     return { words, detail: '' };
   }
-  if (move === undefined) return { words: t('movedAway', { ...by, from }), detail: '' };
-  const to = visiblePlace(move.to.bucket, move.to.key);
-  if (move.joins === true) return { words: t('renamedTwice', { from, to }), detail: t('renamedTwiceDetail') };
-  const isRenamed = JSON.stringify(pathOf(entry).slice(0, -1)) === JSON.stringify(pathOf(move.to).slice(0, -1));
-  const title = visibleTitle(pathOf(move.to).at(-1) ?? '');
-  return { words: isRenamed ? t('renamed', { ...by, from, to: title }) : t('moved', { ...by, from, to }), detail: '' };
+  const placeOf = (item: KeyName) => itemPlace(item, isRow(item) ? visibleTitle(item.key) : undefined);
+  const old = placeOf(entry);
+  if (move === undefined) return { words: t('movedAway', { ...by, from: t('itemIn', old) }), detail: '' };
+  if (move.joins === true) {
+    const paths = { from: visiblePlace(entry.bucket, entry.key), to: visiblePlace(move.to.bucket, move.to.key) };
+    return { words: t('renamedTwice', paths), detail: t('renamedTwiceDetail') };
+  }
+  const { title, folder } = placeOf(move.to);
+  if (folder === old.folder) return { words: t('renamed', { ...by, from: old.title, to: title, folder }), detail: '' };
+  return {
+    words: t('moved', { ...by, title: old.title, from: old.folder, to: folder }),
+    detail: title === old.title ? '' : t('movedAs', { title }),
+  };
 }
 
 /** The folders that a note moved between, without the subfolders that moved with it. `undefined` for a new title. */

@@ -33,28 +33,11 @@ export default {
     closingTitle: `{ $verdict ->
       [saving] Gleich fertig …
       [waiting] Gerät zum Synchronisieren eingeschaltet lassen
-      [here-only] Einige Änderungen sind nur auf diesem Gerät
       [one-copy] Einige Elemente haben keine zweite Kopie
       [alone] Nichts zu synchronisieren
       [unstored] Eine gespeicherte Datei ist nur auf diesem Gerät
       [read-only] Dieses Gerät kann keine Änderungen speichern
      *[other] Kann beendet werden
     }`,
-    inFlight: 'Wird synchronisiert',
-    unconfirmed: 'Elemente mit zu wenigen Kopien',
-    localOnly: 'Elemente nur auf diesem Gerät',
-    hintsFor: `Ausstehende Änderungen für { $name } ({ $liveness ->
-      [alive] online
-      [suspect] antwortet nicht
-     *[down] offline
-    })`,
-    handingOver: 'Wird an { $name } übertragen',
-    partitions: `{ $count ->
-      [one] 1 Partition
-     *[other] { $count } Partitionen
-    }`,
-    partitionsToFetch: 'Noch zu ladende Partitionen',
-    closingScope: 'Gezählt werden Änderungen auf diesem Gerät seit dem Start von Ringleaf.',
-    closingFigures: 'Details',
   },
 } satisfies Translation<typeof t>;

@@ -31,27 +31,10 @@ export const t = translator('statusPanel', {
   closingTitle: `{ $verdict ->
     [saving] Finishing up…
     [waiting] Keep this device on to finish syncing
-    [here-only] Some changes are only on this device
     [one-copy] Some items have no second copy
     [alone] Nothing to sync
     [unstored] A saved file is only on this device
     [read-only] This device can’t save changes
    *[other] Safe to close
   }`,
-  inFlight: 'Syncing now',
-  unconfirmed: 'Items that need more copies',
-  localOnly: 'Items only on this device',
-  hintsFor: `Changes to sync to { $name } ({ $liveness ->
-    [alive] online
-    [suspect] not responding
-   *[down] offline
-  })`,
-  handingOver: 'Transferring to { $name }',
-  partitions: `{ $count ->
-    [one] 1 partition
-   *[other] { $count } partitions
-  }`,
-  partitionsToFetch: 'Partitions left to download',
-  closingScope: 'Includes changes made on this device since Ringleaf started.',
-  closingFigures: 'Details',
 });

@@ -110,8 +110,8 @@ test('history, Trash and Home know that a folder was renamed', TIMEOUT, async ()
 
   await goTo(page, '#/home');
   const lines = page.getByTestId('activity-line');
-  await lines.filter({ hasText: 'Ben Ito on Workshop moved 2 items from desk/draft to desk/final' }).waitFor();
-  await lines.filter({ hasText: 'Ben Ito on Workshop renamed desk/final/a to c' }).waitFor();
+  await lines.filter({ hasText: 'Ben Ito moved 2 items from desk/draft to desk/final' }).waitFor();
+  await lines.filter({ hasText: 'Ben Ito renamed a to c in desk/final' }).waitFor();
   assert.equal(await lines.filter({ hasText: 'deleted' }).count(), 1);
   await close(opened);
 });

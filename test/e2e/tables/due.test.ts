@@ -29,7 +29,8 @@ test('the Inbox counts due dates, and marks them as done', TIMEOUT, async () => 
   const opened = await stage.open();
   const { page } = opened;
   await runCommand(page, 'Due');
-  await page.getByText('No reminders yet').waitFor();
+  await page.getByText('You’re all caught up').waitFor();
+  assert.equal(await page.getByTestId('due').count(), 0);
   assert.equal(await page.getByTestId('nav-due-count').count(), 0);
 
   const columns = [

@@ -162,7 +162,7 @@ test('favourites, Home and the palette name a row by its title column', TIMEOUT,
   await stage.member().ask('PATCH', pathOf('Orders', '17'), { body: JSON.stringify({ set: { f1: 'Baker' } }) });
   await item(page, 'Baker').waitFor();
   await page.getByTestId('recent').getByText('Baker').waitFor();
-  await page.getByText('You saved Orders/Baker').waitFor();
+  await page.getByText('You changed Baker in Orders').waitFor();
   await page.keyboard.press('Control+k');
   for (const [words, hasText] of [
     ['tandem', /Baker\s+Model: Tandem/],

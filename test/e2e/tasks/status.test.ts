@@ -151,7 +151,12 @@ test("a colleague's closed laptop is said once, in grey", TIMEOUT, async () => {
   await page.setViewportSize({ width: 390, height: 780 });
   await indicator.click();
   await page.getByTestId('find-out-why').waitFor();
+  await page.getByRole('heading', { name: '1 change is only on this computer' }).waitFor();
+  const link = page.getByTestId('unsynced-changes').getByRole('link', { name: 'Monday' });
+  assert.equal(await link.getAttribute('href'), '#/keys/rota/Monday');
   await screenshotThemes(page, 'status-narrow');
   await assertAccessible(page, 'the status at 390 px');
+  await link.press('Enter');
+  await page.getByTestId('closing-popover').waitFor({ state: 'detached' });
   await close(opened);
 });

@@ -128,10 +128,7 @@ test('keys, versions and deletions name their writers with their devices', TIMEO
     .filter({ hasText: `Deleted by ${BEN}` })
     .waitFor();
   await page.getByTestId('nav-activity').click();
-  await page
-    .getByTestId('activity-line')
-    .filter({ hasText: `${BEN} deleted notes/gone` })
-    .waitFor();
+  await page.getByTestId('activity-line').filter({ hasText: 'Ben Ōtani deleted gone in notes' }).waitFor();
   await goTo(page, '#/keys/notes/gone.md');
   await page
     .getByTestId('last-editor')

@@ -371,8 +371,11 @@ test('the window shows pending changes and unreachable devices', TIMEOUT, async 
   await page.getByTestId('history').waitFor({ state: 'detached' });
   await page.getByTestId('status-footer').click();
   await page.getByTestId('closing-detail').filter({ hasText: 'Office will sync' }).waitFor();
-  await page.getByTestId('closing-figures').locator('summary').click();
-  await page.getByTestId('closing-hint').filter({ hasText: 'Office (offline)' }).waitFor();
+  await page
+    .getByTestId('status-devices')
+    .getByRole('listitem')
+    .filter({ hasText: /Office\s+Offline/ })
+    .waitFor();
   await screenshotThemes(page, 'closing');
   await assertAccessible(page, 'closing');
   await page.keyboard.press('Escape');

@@ -294,7 +294,7 @@ test('the conflict list and every kind of merge show payloads as text', TIMEOUT,
     await page.keyboard.press('e');
     await calm(`merging ${kind} with a choice`);
     await page.keyboard.press('Escape');
-    await page.getByTestId('merge-view').or(page.getByTestId('conflicts-view')).waitFor();
+    await page.getByTestId('merge-view').or(page.getByTestId('inbox')).waitFor();
   }
   await go(page, 'conflicts', BUCKET, `safe ${TURNED}`);
   await page.locator('[data-testid=merge-save]:enabled').click();

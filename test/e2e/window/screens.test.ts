@@ -9,7 +9,7 @@ import type { RunningMember } from '../../cluster/harness/member-harness.ts';
 import { samePlace, soon, until } from '../../cluster/harness/member-harness.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { assertAccessible, close, goTo } from '../harness/browser.ts';
-import { ALONE, setStage, writer } from '../harness/stage.ts';
+import { ALONE, setStage } from '../harness/stage.ts';
 import { screenshotThemes } from '../harness/story.ts';
 
 const TEXT = { 'content-type': 'text/plain' };
@@ -290,11 +290,11 @@ test('activity updates live and can be filtered and exported', TIMEOUT, async ()
   const line = (words: string | RegExp) => page.getByTestId('activity-line').filter({ hasText: words });
   await page.getByTestId('activity').waitFor();
   await write(member(1), 'diary/monday', 'a', '?w=all');
-  await line(`${writer(1)} saved diary/monday`).waitFor();
+  await line('Ben Ito changed monday in diary').waitFor();
   for (let count = 0; count < 7; count += 1) await write(member(0), `diary/day-${count}`, 'x');
-  await line('You saved 7 items in diary').waitFor();
+  await line('You changed 7 items in diary').waitFor();
   await write(member(1), 'diary/monday', 'b', '?w=all');
-  await line('Conflict in diary/monday').waitFor();
+  await line('monday in diary has a conflict').waitFor();
 
   const gone = member(2);
   await gone.kill();
@@ -344,7 +344,7 @@ test('activity updates live and can be filtered and exported', TIMEOUT, async ()
     assert.equal(news.entries.length, 1);
     assert.deepEqual((await member(0).ask('GET', `/v1/activity?after=${news.latest}`)).json().entries, []);
   });
-  await line('Conflict in diary/monday').getByRole('link').click();
+  await line('monday in diary has a conflict').getByRole('link').click();
   await page.getByTestId('merge-save').waitFor();
   await close(opened);
 });
@@ -355,7 +355,7 @@ test('activity shows an empty state and reports a stopped member', TIMEOUT, asyn
   await page.getByTestId('empty-state').filter({ hasText: 'No changes yet' }).waitFor();
   await assertAccessible(page, 'quiet activity');
   await write(alone, 'notes/first', 'a');
-  await page.getByTestId('activity-line').filter({ hasText: 'You saved notes/first' }).waitFor();
+  await page.getByTestId('activity-line').filter({ hasText: 'You changed first in notes' }).waitFor();
   await alone.kill();
   await page.getByTestId('engine-lost').waitFor();
   await soon(async () =>

@@ -287,7 +287,7 @@ const EMPTY: readonly (readonly [string, string | RegExp])[] = [
   ['#/keys', 'Write your first note'],
   ['#/keys/nothing', 'No notes yet'],
   ['#/trash/nothing', 'Trash is empty'],
-  ['#/conflicts', 'No conflicts'],
+  ['#/conflicts', 'You’re all caught up'],
   ['#/conflicts/notes/none', /No conflict(?!s)/],
   ['#/team', 'No other devices yet'],
   ['#/activity', 'No changes yet'],

@@ -69,7 +69,7 @@
           {/if}
         </div>
       {:else}
-        <p class="small-print">{t(merge.write.merge === null ? 'staysDeleted' : 'bulkAllAlike')}</p>
+        <p class="small-print">{merge.write.merge === null ? t('staysDeleted', { title }) : t('bulkAllAlike')}</p>
       {/each}
       {#if changes.length > CHANGES_SHOWN}
         <button class="link-button" aria-expanded={showsAll} onclick={() => (showsAll = !showsAll)}>

@@ -1,10 +1,9 @@
 <script lang="ts">
   /** The Inbox's section "Conflicts": all keys that have more than one version. */
-  import { CircleCheck, Sparkles } from '@lucide/svelte';
+  import { Sparkles } from '@lucide/svelte';
   import { onDestroy } from 'svelte';
   import Banner from '../../../ui/feedback/Banner.svelte';
   import Button from '../../../ui/controls/Button.svelte';
-  import EmptySection from '../../../ui/feedback/EmptySection.svelte';
   import Kbd from '../../../ui/keyboard/Kbd.svelte';
   import { followJob } from '../../../client/follow-job.ts';
   import { getApp } from '../../../context/app.svelte.ts';
@@ -29,13 +28,11 @@
   import { ConflictSummaries } from './summaries.svelte.ts';
 
   interface Props {
-    /** Keeps the section when there is nothing to merge. */
-    showsEmpty: boolean;
     /** The scrolling page; `undefined` until it is mounted. */
     scroller: HTMLElement | undefined;
     isTable: (bucket: string) => boolean;
   }
-  let { showsEmpty, scroller, isTable }: Props = $props();
+  let { scroller, isTable }: Props = $props();
 
   const app = getApp();
   const queue = getConflictQueue();
@@ -96,7 +93,7 @@
 
 <svelte:window {onkeydown} />
 
-{#if showsEmpty || page === null || count > 0 || unseen > 0}
+{#if page === null || count > 0 || unseen > 0}
   <div class="stack one-column" style:--selection-bar-height="{barHeight}px" data-testid="conflicts-view">
     <header class="inline">
       <div class="words">
@@ -128,9 +125,7 @@
         trouble={app.errors.conflicts ?? null}
         onRetry={() => void app.refreshConflicts()}
       />
-    {:else if count === 0}
-      <EmptySection icon={CircleCheck} title={t('listEmpty')} text={t('listEmptyText')} />
-    {:else if scroller !== undefined}
+    {:else if count > 0 && scroller !== undefined}
       <ConflictRows bind:this={list} {lines} {summaries} {scroller} {isTable} />
       {#if queue.hasMore}
         <div><Button busy={loadMore.isBusy} onclick={() => void loadMore.run()}>{t('loadMore')}</Button></div>

@@ -8,9 +8,6 @@ export default {
     listPartial: 'Einige Elemente konnten noch nicht geprüft werden. Möglicherweise gibt es weitere Konflikte.',
     listLoading: 'Konflikte werden geladen…',
     listFailed: 'Konflikte konnten nicht geladen werden',
-    listEmpty: 'Keine Konflikte',
-    listEmptyText:
-      'Wenn zwei Personen gleichzeitig dieselbe Stelle bearbeiten, erscheinen beide Versionen hier zur Prüfung.',
     mergedLately: `{ $count ->
       [one] { $count } Element wurde automatisch zusammengeführt, da sich die Änderungen nicht überschnitten.
      *[other] { $count } Elemente wurden automatisch zusammengeführt, da sich die Änderungen nicht überschnitten.
@@ -79,7 +76,7 @@ export default {
      *[other] { $count } Elemente können automatisch zusammengeführt werden. Prüfen Sie vorher die Ergebnisse.
     }`,
     bulkMoreLeft: 'Sie können { $count } Konflikte auf einmal lösen. Die übrigen bleiben im Posteingang.',
-    staysDeleted: 'Dieses Element wurde in allen Versionen gelöscht und bleibt gelöscht.',
+    staysDeleted: '{ $title } wurde in allen Versionen gelöscht und bleibt gelöscht.',
     bulkAllAlike: 'Alle Versionen sind identisch.',
     onlyChangedFile: 'Behält die einzige geänderte Version',
     bulkSave: `{ $count ->

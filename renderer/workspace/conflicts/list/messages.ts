@@ -6,8 +6,6 @@ export const t = translator('conflictList', {
   listPartial: 'Some items couldn’t be checked yet, so there may be more conflicts.',
   listLoading: 'Loading conflicts…',
   listFailed: 'Couldn’t load conflicts',
-  listEmpty: 'No conflicts',
-  listEmptyText: 'When two people edit the same text at the same time, both versions appear here for review.',
   mergedLately: `{ $count ->
     [one] { $count } item was merged automatically because the changes didn’t overlap.
    *[other] { $count } items were merged automatically because the changes didn’t overlap.
@@ -76,7 +74,7 @@ export const t = translator('conflictList', {
    *[other] { $count } items can be merged automatically. Review the results before merging.
   }`,
   bulkMoreLeft: 'You can resolve { $count } conflicts at a time. The rest stay in the Inbox.',
-  staysDeleted: 'Deleted in every version, so this item stays deleted.',
+  staysDeleted: '{ $title } was deleted in every version, so it stays deleted.',
   bulkAllAlike: 'All versions are identical.',
   onlyChangedFile: 'Keeps the only changed version',
   bulkSave: `{ $count ->

@@ -34,7 +34,7 @@ test('the menu opens, counts, pauses and quits', () => {
   assert.deepEqual(labels, [
     'Open Ringleaf',
     '1 conflict',
-    'Safe to close. 2 changes to sync',
+    'Safe to close. Some devices will sync later',
     '-',
     'Pause notifications',
     '-',
@@ -45,7 +45,7 @@ test('the menu opens, counts, pauses and quits', () => {
     ['open', 'conflicts', 'notifications', 'quit'],
   );
   assert.ok(items.some((item) => item.kind === 'action' && item.checked === true));
-  assert.equal(tooltip, 'Ringleaf: Orchard\n1 conflict. Safe to close. 2 changes to sync');
+  assert.equal(tooltip, 'Ringleaf: Orchard\n1 conflict. Safe to close. Some devices will sync later');
   assert.equal(trayModel(FINE, false).items.length, 6, 'the menu must omit conflicts if there are none');
   assert.ok(trayModel({ ...FINE, team: 'x'.repeat(500) }, false).tooltip.length <= 120);
 });
@@ -57,6 +57,7 @@ test("the tray's text follows the member's state", () => {
   assert.equal(trayStateText({ ...FINE, team: null }), 'Not in a team yet');
   assert.equal(trayStateText({ ...FINE, isFetching: true }), 'Syncing team data…');
   assert.equal(trayStateText({ ...FINE, notSafe: '2 not synced' }), '2 not synced');
+  assert.equal(trayStateText({ ...FINE, alive: 1, notSafe: 'Sync pending' }), 'Sync pending');
   assert.equal(trayStateText(FACTS_UNKNOWN), 'Starting…');
 });
 

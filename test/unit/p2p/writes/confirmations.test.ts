@@ -21,6 +21,8 @@ import type { SimOptions } from '../../../sim/plans/options.ts';
 import { QUIET } from '../../../sim/plans/options.ts';
 import { Simulator, UNWATCHED } from '../../../sim/world/simulator.ts';
 
+const WRITTEN = { value: new Uint8Array(), contentType: '', writeId: '' };
+
 const OPTIONS: SimOptions = {
   ...QUIET,
   buckets: [
@@ -107,6 +109,7 @@ test('writes to keys that are not stored here stop being tracked', () => {
     confirmations.finish(
       confirmations.begin(core.team.keyRef('b', `k${number}`), { actor: 'a', counter: number }),
       true,
+      WRITTEN,
     );
   }
   assert.equal(writes().isWhole, false);
@@ -119,7 +122,7 @@ test('a collected write is not tracked beside a later one', () => {
   const { core, handoff } = ada.node ?? assert.fail();
   const { confirmations } = handoff;
   put('k', { w: 'all' });
-  confirmations.finish(confirmations.begin(core.team.keyRef('b', 'k'), { actor: 'a', counter: 1 }), true);
+  confirmations.finish(confirmations.begin(core.team.keyRef('b', 'k'), { actor: 'a', counter: 1 }), true, WRITTEN);
   assert.deepEqual(counts(), [0, 1, 1]);
   sim.run(5_000);
   assert.deepEqual(counts(), [0, 0, 0]);
@@ -131,7 +134,7 @@ test('confirming an earlier write does not confirm a later one', () => {
   const { confirmations } = handoff;
   const write = (counter: number) => confirmations.begin(core.team.keyRef('b', 'k'), { actor: 'a', counter });
   const [earlier, later] = [write(1), write(2)];
-  confirmations.finish(later, true);
+  confirmations.finish(later, true, WRITTEN);
   for (const member of ['ben', 'cleo']) confirmations.confirm(earlier, member);
   assert.deepEqual(counts(), [0, 1, 1]);
 });
@@ -152,7 +155,7 @@ test('a later write on enough machines confirms the earlier one', () => {
   const { core, handoff } = ada.node ?? assert.fail();
   const { confirmations } = handoff;
   const write = (counter: number) => confirmations.begin(core.team.keyRef('b', 'k'), { actor: 'a', counter });
-  confirmations.finish(write(1), true);
+  confirmations.finish(write(1), true, WRITTEN);
   assert.deepEqual(counts(), [0, 1, 1]);
   const later = write(2);
   confirmations.confirm(later, 'ben');
@@ -171,7 +174,7 @@ test('confirming the latest write does not confirm its sibling', () => {
     { actor: 'a', counter: 1 },
     { actor: 'a', counter: 2 },
   ];
-  for (const dot of [first, second]) confirmations.finish(confirmations.begin(ref, dot, only(dot)), true);
+  for (const dot of [first, second]) confirmations.finish(confirmations.begin(ref, dot, only(dot)), true, WRITTEN);
   for (const member of ['ben', 'cleo']) confirmations.held(ref, member, only(second));
   assert.deepEqual(counts(), [0, 1, 1]);
   for (const member of ['ben', 'cleo']) confirmations.held(ref, member, withWrite(only(first), second));
@@ -212,6 +215,7 @@ test('the record of writes is bounded, and says when exceeded', () => {
     confirmations.finish(
       confirmations.begin(core.team.keyRef('b', `k${number}`), { actor: 'a', counter: number }),
       true,
+      WRITTEN,
     );
   }
   assert.deepEqual([writes().unconfirmed, writes().isWhole], [UNCONFIRMED_MAX, false]);
@@ -221,7 +225,7 @@ test('a write that the local disk refused is not tracked', () => {
   const { ada, counts } = team();
   const { core, handoff } = ada.node ?? assert.fail();
   const { confirmations } = handoff;
-  confirmations.finish(confirmations.begin(core.team.keyRef('b', 'k'), { actor: 'a', counter: 1 }), false);
+  confirmations.finish(confirmations.begin(core.team.keyRef('b', 'k'), { actor: 'a', counter: 1 }), false, WRITTEN);
   assert.deepEqual(counts(), [0, 0, 0]);
 });
 

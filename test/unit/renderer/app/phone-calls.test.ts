@@ -44,6 +44,7 @@ const ON_COMPUTERS = [
   'setMachine',
   'takeComments',
   'takeReminders',
+  'unsyncedChanges',
 ];
 
 const IMPORTED =

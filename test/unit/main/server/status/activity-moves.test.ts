@@ -5,7 +5,7 @@ import { ActivityLog } from '../../../../../main/server/status/activity.ts';
 import { buildActivityLines } from '../../../../../renderer/status/diagnostics/activity-lines.ts';
 import { testScope, VirtualClock } from '../../../../virtual-time.ts';
 
-const NAMES = { nameOf: String, writerOf: String, self: 'me' };
+const NAMES = { nameOf: String, personOf: String, writerOf: String, self: 'me' };
 const AT = '2026-01-01T00:00:00.000Z';
 
 function setUp(targetOf: (key: string) => string | undefined) {
@@ -36,7 +36,7 @@ test('a rename is one line, even if a late edit followed it', async () => {
   notice('conflict', 'old', 'ben');
   notice('resolved', 'old', 'ben');
   const { entries, lines } = await finish();
-  assert.deepEqual(lines, ['ada renamed b/old to new']);
+  assert.deepEqual(lines, ['ada renamed old to new in b']);
   assert.deepEqual(entries.map(({ kind }) => kind).sort(), ['conflict', 'delete', 'put', 'resolved']);
 });
 

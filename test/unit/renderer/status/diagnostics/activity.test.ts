@@ -17,6 +17,7 @@ const NOON = new Date(2026, 10, 24, 12, 0, 0).getTime();
 const NAMES = {
   nameOf: (member: string) => member.toUpperCase(),
   writerOf: (member: string) => `${member} on ${member.toUpperCase()}`,
+  personOf: String,
   self: 'me',
 };
 const ALL: ReadonlySet<Topic> = new Set();
@@ -55,10 +56,10 @@ test('successive writes of one person are one line', () => {
     put('z', 'ada', 40),
   ];
   assert.deepEqual(said(entries), [
-    'ada on ADA saved 3 items in b',
-    'You saved b/x',
-    'ada on ADA saved b/y',
-    'ada on ADA saved b/z',
+    'ada changed 3 items in b',
+    'You changed x in b',
+    'ada changed y in b',
+    'ada changed z in b',
   ]);
   assert.deepEqual(
     buildActivityLines(entries, NAMES, ALL)[0]?.keys.map(({ key }) => key),
@@ -81,8 +82,12 @@ test('automatic merges share one line without an author', () => {
     entry(fact('conflict', 'x', 'ada'), 2),
     entry(fact('conflict', 'z', 'ada'), 3),
   ];
-  assert.deepEqual(said(entries), ['2 items were merged automatically', '2 items synced to BEN', 'Conflict in b/z']);
-  assert.deepEqual(said(entries.slice(0, 1)), ['b/x was merged automatically']);
+  assert.deepEqual(said(entries), [
+    '2 items were merged automatically',
+    '2 items synced to BEN',
+    'z in b has a conflict',
+  ]);
+  assert.deepEqual(said(entries.slice(0, 1)), ['x in b was merged automatically']);
   assert.equal(countAutoMerged(entries), 2);
   assert.deepEqual(
     buildActivityLines(entries, NAMES, new Set(['conflicts'])).map(({ keys }) => keys.map(({ key }) => key)),
@@ -92,11 +97,23 @@ test('automatic merges share one line without an author', () => {
 
 test('several saves of one record are one line', () => {
   const [line] = buildActivityLines([put('a', 'ada', 0, 0, { count: 4 })], NAMES, ALL);
-  assert.deepEqual([line?.words, line?.detail], ['ada on ADA saved b/a', 'Saved 4 times.']);
+  assert.deepEqual([line?.words, line?.detail], ['ada changed a in b', '']);
+});
+
+test('a slash separates the folder of a note, but belongs to the title of a row', () => {
+  const entries = [put('Tube 26/28', 'ada')];
+  assert.deepEqual(said(entries), ['ada changed 28 in b/Tube 26']);
+  const [line] = buildActivityLines(entries, { ...NAMES, titleOf: ({ key }) => key }, ALL);
+  assert.equal(line?.words, 'ada changed Tube 26/28 in b');
+});
+
+test('a finished join is one line', () => {
+  const entries = (['up', 'joining'] as const).map((status) => entry({ kind: 'status', member: 'ben', status }));
+  assert.deepEqual(said(entries), ['BEN joined the team']);
 });
 
 test('a delayed write is shown as having arrived', () => {
-  assert.deepEqual(said([put('a', 'ada', 0, 600)]), ['ada on ADA saved b/a']);
+  assert.deepEqual(said([put('a', 'ada', 0, 600)]), ['ada changed a in b']);
 });
 
 test('every kind of entry has a text that names its member', () => {
@@ -104,15 +121,15 @@ test('every kind of entry has a text that names its member', () => {
   const facts: readonly (readonly [ActivityFact, RegExp])[] = [
     [
       { kind: 'delete', bucket: 'b', key: 'k', by: 'me', writtenAt: new Date(NOON).toISOString() },
-      /^You deleted b\/k$/,
+      /^You deleted k in b$/,
     ],
     [
       { kind: 'conflict', bucket: 'b', key: 'k', by: 'ada', writtenAt: new Date(NOON).toISOString() },
-      /^Conflict in b\/k$/,
+      /^k in b has a conflict$/,
     ],
     [
       { kind: 'resolved', bucket: 'b', key: 'k', by: 'ada', writtenAt: new Date(NOON).toISOString() },
-      /^ada on ADA merged b\/k$/,
+      /^ada merged k in b$/,
     ],
     [{ kind: 'away', member }, /^BEN disconnected$/],
     [{ kind: 'back', member }, /^BEN reconnected$/],
