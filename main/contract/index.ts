@@ -176,7 +176,7 @@ export type ApiEvent =
   | { readonly type: 'local' }
   /** Items were emptied from the Trash, or the result of the `emptying` call changed. */
   | { readonly type: 'trash' }
-  /** A member joined, left, went offline or came back, or its access or this device's kept changes changed. */
+  /** A member joined, left, went offline or came back, or its access, the kept changes or the team's title changed. */
   | { readonly type: 'members' }
   /** The result of `people` changed. */
   | { readonly type: 'people' }

@@ -21,7 +21,7 @@ const phraseSchema: v.GenericSchema<Phrase> = v.object({
 });
 const statusSchema = v.object({
   memberId: v.string(),
-  team: v.nullable(v.object({ name: v.string() })),
+  team: v.nullable(v.object({ name: v.string(), title: v.optional(v.string()) })),
   membership: v.nullish(v.object({ status: v.string() })),
   counts: v.object({ members: count, alive: count }),
   hints: v.record(v.string(), count),
@@ -65,7 +65,7 @@ export interface MemberSnapshot {
 export function toDesktopFacts({ phase, status, conflicts, safeModeReason }: MemberSnapshot): DesktopFacts {
   return {
     phase,
-    team: status?.team?.name ?? null,
+    team: teamTitleOf(status),
     conflicts,
     members: status?.counts.members ?? 0,
     alive: status?.counts.alive ?? 0,
@@ -75,6 +75,10 @@ export function toDesktopFacts({ phase, status, conflicts, safeModeReason }: Mem
     ...(status?.converting && { isConverting: true }),
     problem: problemOf(status, safeModeReason),
   };
+}
+
+function teamTitleOf(status: ParsedStatus | null): string | null {
+  return status?.team?.title ?? status?.team?.name ?? null;
 }
 
 function problemOf(status: ParsedStatus | null, safeModeReason: string | null): string | null {

@@ -1,11 +1,6 @@
 /** Calls that create, join and leave a team, and that manage its members, invites and addresses. */
 import * as v from 'valibot';
-import {
-  ADDRESS_BYTES_MAX,
-  PAIRING_OPEN_MAX_MS,
-  PARTITIONS_FOUNDED_MAX,
-  TEAM_NAME_BYTES_MAX,
-} from '../../p2p/bounds.ts';
+import { ADDRESS_BYTES_MAX, PAIRING_OPEN_MAX_MS, PARTITIONS_FOUNDED_MAX } from '../../p2p/bounds.ts';
 import { ApiError } from '../contract/api-error.ts';
 import type {
   Access,
@@ -37,7 +32,6 @@ import {
   person,
   text,
   timeoutMs,
-  displayNameSchema,
 } from '../base/formats/schemas.ts';
 import { DEFAULT_ACCESS, type Invites } from './invites.ts';
 import type { PairingGuest } from './pairing-guest.ts';
@@ -49,6 +43,7 @@ import { t } from '../shared/messages/access.ts';
 import { t as peopleText } from '../shared/messages/people.ts';
 import { t as redundancyText } from '../shared/messages/redundancy.ts';
 import type { TeamNetwork } from './network.ts';
+import { teamNameSchema, type TeamTitle } from './title.ts';
 
 export interface TeamHost extends MembersHost {
   readonly session: TeamServices & MembersHost['session'];
@@ -70,6 +65,7 @@ export type NewTeam = Params<'createTeam'> & { readonly partitions: number };
 
 export interface TeamServices {
   readonly joins: JoinReports;
+  readonly teamTitle: Pick<TeamTitle, 'read' | 'set'>;
   readonly invites: Pick<Invites, 'list' | 'withdraw'>;
   readonly pairingHost: Pick<PairingHost, 'info' | 'open' | 'close' | 'answer'>;
   readonly phoneOrders: Pick<PhoneOrders, 'give' | 'handOver'>;
@@ -103,11 +99,7 @@ const partitions = v.pipe(
 export const TEAM_CALLS = defineCalls<TeamHost>()({
   createTeam: {
     needs: 'reader',
-    params: v.strictObject({
-      name: displayNameSchema(TEAM_NAME_BYTES_MAX),
-      partitions: optional(partitions),
-      person: optional(person),
-    }),
+    params: v.strictObject({ name: teamNameSchema, partitions: optional(partitions), person: optional(person) }),
     http: {
       method: 'POST',
       path: '/v1/team',
@@ -115,6 +107,18 @@ export const TEAM_CALLS = defineCalls<TeamHost>()({
       errors: ['ALREADY_IN_TEAM', 'FOREIGN_RECORDS', 'CANNOT_LISTEN'],
     },
     handle: (host, team) => host.createTeam({ partitions: PARTITIONS_DEFAULT, ...team }),
+  },
+  teamTitle: {
+    needs: 'reader',
+    params: noParams,
+    http: { method: 'GET', path: '/v1/team/title', summary: 'Read the title of the team' },
+    handle: (host) => host.session.teamTitle.read(),
+  },
+  setTeamTitle: {
+    needs: 'admin',
+    params: v.strictObject({ title: teamNameSchema }),
+    http: { method: 'PUT', path: '/v1/team/title', summary: 'Rename the team', errors: ['NEEDS_UPDATE'] },
+    handle: (host, { title }) => host.session.teamTitle.set(title),
   },
   join: {
     needs: 'reader',

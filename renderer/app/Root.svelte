@@ -35,9 +35,7 @@
   const joinLink = () => import('../manage/team/JoinLinkDialog.svelte');
   const switcher = () => import('../exchange/other-teams/TeamSwitcher.svelte');
   const teamDown = () => import('../exchange/other-teams/TeamDownView.svelte');
-  const title = $derived(
-    app.status?.team && app.connection !== 'refused' ? `${app.status.team.name} · Ringleaf` : 'Ringleaf',
-  );
+  const title = $derived(app.status?.team && app.connection !== 'refused' ? `${app.teamTitle} · Ringleaf` : 'Ringleaf');
   const conflictCount = $derived(app.isReader || app.connection === 'refused' ? '' : app.conflictCount);
 </script>
 

@@ -51,7 +51,7 @@
   <DropdownMenu.Root>
     <DropdownMenu.Trigger class="team-trigger" data-testid="team-switcher">
       <span class="mark"><Leaf /></span>
-      <span class={isCompact ? 'visually-hidden' : 'truncate'}>{app.status?.team?.name}</span>
+      <span class={isCompact ? 'visually-hidden' : 'truncate'}>{app.teamTitle}</span>
     </DropdownMenu.Trigger>
     <DropdownMenu.Content class="menu" align="start" collisionPadding={12} strategy="fixed" data-testid="team-menu">
       {@render items()}

@@ -16,6 +16,12 @@ type Views = {
   readonly [S in Screen]: View<Extract<Route, { screen: S }>>;
 };
 
+/** Both tabs share one view, so that switching keeps the header and the focus. */
+const TEAM: View = view(
+  () => import('../manage/team/TeamView.svelte'),
+  (route: Route) => ({ route }),
+);
+
 export const VIEWS: Views = {
   welcome: view(
     () => ({ default: KeysView }),
@@ -35,7 +41,7 @@ export const VIEWS: Views = {
     () => import('./ConflictScreen.svelte'),
     ({ bucket, key }) => ({ bucket, key }),
   ),
-  team: view(() => import('../manage/team/TeamView.svelte')),
+  team: TEAM,
   trash: {
     ...view(
       () => import('../workspace/history/TrashView.svelte'),
@@ -50,10 +56,7 @@ export const VIEWS: Views = {
   settings: view(() => import('../manage/settings/SettingsView.svelte')),
   space: view(() => import('../manage/settings/SpaceView.svelte')),
   advanced: view(() => import('../manage/settings/AdvancedView.svelte')),
-  ring: view(
-    () => import('../status/diagnostics/RingView.svelte'),
-    ({ bucket, key }) => ({ bucket, entryKey: key }),
-  ),
+  ring: TEAM,
 };
 
 type PropsOf<R, Props> = (route: R) => NoInfer<Props>;

@@ -3,7 +3,7 @@
  * and the team, and sentences that contain them. The window never sends these back.
  *
  * Keys and buckets stay unchanged because they are used in requests, so the code that displays them calls `visible()`.
- * The response of `rename` also stays unchanged, because the user edits it.
+ * The responses of `rename` and `teamTitle` also stay unchanged, because the user edits them.
  */
 import type {
   ActivityEntry,
@@ -80,7 +80,7 @@ function status(answer: Status): Status {
 }
 
 function team(answer: TeamInfo): TeamInfo {
-  return { ...answer, name: visible(answer.name) };
+  return { ...answer, name: visible(answer.name), ...(answer.title !== undefined && { title: visible(answer.title) }) };
 }
 
 function invite(answer: InviteInfo): InviteInfo {

@@ -121,6 +121,8 @@ export class App {
 
   /** Empty if no conflict is known. */
   readonly conflictCount = $derived(formatConflictCount(this.conflicts));
+  /** The name to show for the team. Empty without a team. */
+  readonly teamTitle = $derived(this.status?.team?.title ?? this.status?.team?.name ?? '');
   /** Whether this window runs on a paired phone. */
   readonly isPhone = $derived(this.status?.phone !== undefined);
   readonly access = $derived(accessOf(this.status));

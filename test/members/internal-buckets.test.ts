@@ -128,6 +128,7 @@ test('backups hold and restore the buckets that the table lists', async (t) => {
   await ada.call('mergePeople', { from: 'Adah', to: 'ada' });
   await ada.call('move', { from: { ...old, key: 'old/' }, to: { ...old, key: 'new/' }, folder: true });
   await ada.call('setBucket', { bucket: 'stock', search: false });
+  await ada.call('setTeamTitle', { title: 'Joinery' });
   const file = { bucket: 'stock', key: 'Manual.zip', contentType: 'application/zip' };
   const { value, contentType } = await team.run(
     sessionOf(ada).files.uploads.store(file, Readable.from([Buffer.alloc(1_100_000)])),

@@ -69,6 +69,7 @@ export async function writeSample(team: VirtualTeam, writer: Device) {
 
   const bucket = 'stock';
   await writer.call('setFolderTitle', { bucket, title: 'Tools' });
+  await writer.call('setTeamTitle', { title: 'Joinery' });
   await writer.call('setColumns', {
     bucket,
     columns: [

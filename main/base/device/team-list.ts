@@ -4,6 +4,7 @@
  *
  *     Ringleaf/                    the first team
  *     Ringleaf-teams/teams.json    the list
+ *     Ringleaf-teams/titles.json   the titles of renamed teams, apart from the list, which release 0.7 also reads
  *     Ringleaf-teams/3fa9c2d1/     a further team
  */
 import { readFileSync } from 'node:fs';
@@ -13,10 +14,13 @@ export interface ListedTeam {
   readonly id: string;
   /** The last known name, for a team that is not running. */
   readonly name: string | null;
+  /** The last known title, if the team was renamed. */
+  readonly title?: string | undefined;
 }
 
 export const FIRST_TEAM = 'first';
 const VERSION = 1;
+const TITLES_VERSION = 1;
 const SUFFIX = '-teams';
 const FURTHER_ID = /^[\da-f]{8}$/;
 
@@ -55,6 +59,15 @@ export function encodeTeamList(teams: readonly ListedTeam[]): string {
   return `${JSON.stringify({ version: VERSION, teams: teams.map(({ id, name }) => ({ id, name })) })}\n`;
 }
 
+export function teamTitlesPath(firstDir: string): string {
+  return join(teamsDirOf(firstDir), 'titles.json');
+}
+
+export function encodeTeamTitles(teams: readonly ListedTeam[]): string {
+  const titles = Object.fromEntries(teams.map(({ id, title }) => [id, title]));
+  return `${JSON.stringify({ version: TITLES_VERSION, titles })}\n`;
+}
+
 /** Returns an empty list if no further team was ever added. @throws if the file is unreadable. */
 export function readTeamList(firstDir: string): readonly ListedTeam[] {
   const path = teamListPath(firstDir);
@@ -62,7 +75,11 @@ export function readTeamList(firstDir: string): readonly ListedTeam[] {
     const { version, teams } = JSON.parse(readFileSync(path, 'utf8')) as { version?: unknown; teams?: unknown };
     if (version !== VERSION) throw new Error(`its version is not ${VERSION}`);
     if (!Array.isArray(teams) || !teams.every(isListed)) throw new Error('an entry is damaged');
-    return teams;
+    const titles = readTitles(firstDir);
+    return teams.map(({ id, name }) => {
+      const title = titles[id];
+      return { id, name, ...(typeof title === 'string' && { title }) };
+    });
   } catch (error) {
     const { code = '', message } = error as NodeJS.ErrnoException;
     if (code === 'ENOENT' || code === 'ENOTDIR') return [];
@@ -70,10 +87,25 @@ export function readTeamList(firstDir: string): readonly ListedTeam[] {
   }
 }
 
-/** Returns the team with this id, or else all teams with this name, ignoring case. */
+/** An unreadable file counts as empty, because each team restores its title when it starts. */
+function readTitles(firstDir: string): Readonly<Record<string, unknown>> {
+  try {
+    const { version, titles } = JSON.parse(readFileSync(teamTitlesPath(firstDir), 'utf8')) as Record<string, unknown>;
+    return version === TITLES_VERSION ? (Object(titles) as Record<string, unknown>) : {};
+  } catch {
+    return {};
+  }
+}
+
+/** Finds teams by id, or else by name, or else by title, ignoring case. A rename therefore redirects no script. */
 export function teamsNamed<Team extends ListedTeam>(teams: readonly Team[], wanted: string): readonly Team[] {
-  const byId = teams.filter(({ id }) => id === wanted);
-  return byId.length > 0 ? byId : teams.filter(({ name }) => name !== null && folded(name) === folded(wanted));
+  const isWanted = (text?: string | null): boolean => typeof text === 'string' && folded(text) === folded(wanted);
+  const matches = [
+    teams.filter(({ id }) => id === wanted),
+    teams.filter(({ name }) => isWanted(name)),
+    teams.filter(({ title }) => isWanted(title)),
+  ];
+  return matches.find((found) => found.length > 0) ?? [];
 }
 
 /** Resolves `--team` to a data folder. @throws unless exactly one listed team matches. */

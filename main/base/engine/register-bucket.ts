@@ -3,7 +3,7 @@
  * siblings that it joined, so a conflict never reaches a user.
  */
 import { createHash, randomUUID } from 'node:crypto';
-import type { MemberId, ReadOutcome } from '../../../p2p/index.ts';
+import { keyRef, type MemberId, type ReadOutcome, type Store, storedValues } from '../../../p2p/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { hasCode } from '../../shared/reads.ts';
@@ -54,6 +54,14 @@ export class RegisterBucket {
     const versions = siblings.map(({ value }) => value && parseRegisters(Buffer.from(value).toString()));
     const registers = this.#afterJoin(joinRegisters(versions.filter((version) => typeof version === 'object')));
     return { registers, context, siblings, hasLaterFormat: versions.includes('later') };
+  }
+
+  /** Reads this device's store without the engine, and so never waits for another member. */
+  async readStored(store: Pick<Store, 'read'>, key: string, partitions: number): Promise<Registers> {
+    const object = await store.read(keyRef(this.#bucket, key, partitions));
+    const values = object === undefined ? [] : storedValues(object, false);
+    const versions = values.map(({ value }) => parseRegisters(Buffer.from(value).toString()));
+    return this.#afterJoin(joinRegisters(versions.filter((version) => typeof version === 'object')));
   }
 
   /**

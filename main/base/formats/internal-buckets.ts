@@ -33,6 +33,7 @@ export const FOLDER_MOVES_BUCKET = '.ringleaf-folder-moves';
 export const IMPORTS_BUCKET = '.ringleaf-imports';
 export const PEOPLE_BUCKET = '.ringleaf-people';
 export const SEARCH_BUCKET = '.ringleaf-search';
+export const TEAM_BUCKET = '.ringleaf-team';
 export const TITLES_BUCKET = '.ringleaf-titles';
 
 /** Every device has the bucket, so that its feature works offline. */
@@ -134,6 +135,15 @@ export const INTERNAL_BUCKETS = {
     level: null,
     teamBackup: 'any',
     inBucketBackup: true,
+  },
+  // A restore renames no team. Older releases replicate the bucket and show the first name, so it needs no level.
+  [TEAM_BUCKET]: {
+    holds: 'the team’s title',
+    settings: REGISTERS,
+    needs: 'admin',
+    level: null,
+    teamBackup: 'never',
+    inBucketBackup: false,
   },
   // Without titles, folders show their bucket names.
   [TITLES_BUCKET]: {

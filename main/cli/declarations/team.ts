@@ -114,12 +114,13 @@ a device is added, after ten minutes, or on Ctrl-C.`,
     title: 'Multiple teams',
     commands: [
       defineCommand('teams', {
-        words: '[create|join|open|remove] [NAME|INVITE]',
+        words: '[create|join|open|rename|remove] [NAME|INVITE]',
         does: "List and manage this device's teams",
         actions: {
           'create NAME': 'Create a team',
           'join INVITE': 'Join another team',
           'open NAME': 'Unlock and start a team',
+          'rename NAME': 'Give the current team this name',
           'remove NAME': 'Remove a team from this device',
         },
         more: 'To run another command in one of these teams, add --team NAME.',

@@ -89,7 +89,7 @@ export async function status(call: Invocation): Promise<ExitCode> {
         ['member', now.memberId],
         ['name', now.name],
         ['person', now.person],
-        ['team', now.team?.name],
+        ['team', process.stdout.isTTY ? (now.team?.title ?? now.team?.name) : now.team?.name],
         ['membership', now.membership?.status],
         ['keys', now.counts.keys],
         ['conflicts', now.counts.siblings],

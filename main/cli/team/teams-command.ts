@@ -1,4 +1,4 @@
-/** `ringleaf teams`: lists, adds, opens and removes the teams of this device, and copies or moves keys between them. */
+/** `ringleaf teams`: lists, adds, opens, renames and removes this device's teams, and copies or moves keys between them. */
 import { standardInput } from '../../base/device/standard-input.ts';
 import type { LocalTeam, Params, TeamCopy } from '../../contract/index.ts';
 import { askAtTerminal, askGiven, takePassphrase } from '../../base/device/passphrase.ts';
@@ -13,7 +13,9 @@ export async function teams(call: Invocation): Promise<ExitCode> {
   if (action === 'create') return add(call, { name: call.word(1, 'NAME') });
   if (action === 'join') return add(call, { invite: call.word(1, 'INVITE') });
   if (action === 'open') return open(call, call.word(1, 'TEAM'));
-  if (action !== 'remove') throw new CliError(1, `"${action}" is not a valid action; use create, join, open or remove`);
+  if (action === 'rename') return rename(call, call.word(1, 'NAME'));
+  if (action !== 'remove')
+    throw new CliError(1, `"${action}" is not a valid action; use create, join, open, rename or remove`);
   const result = await call.api.removeTeam({ team: call.word(1, 'TEAM') });
   const words = result.keptAt === null ? 'removed' : `removed; its data stays in ${result.keptAt}`;
   return call.print(result, () => `${words}\n`);
@@ -69,17 +71,22 @@ async function open(call: Invocation, team: string): Promise<ExitCode> {
   return show(call, await call.api.openTeam({ team, passphrase }));
 }
 
+async function rename(call: Invocation, title: string): Promise<ExitCode> {
+  const names = await call.api.setTeamTitle({ title });
+  return call.print(names, () => `renamed the team to ${printable(names.title)}\n`);
+}
+
 function show(call: Invocation, team: LocalTeam): ExitCode {
   call.print(team, () => tableOf([team]));
   if (team.error !== undefined) call.warn(team.error);
   return team.state === 'running' ? 0 : 4;
 }
 
-/** Scripts rely on `closing`, so only a terminal shows `safety`. */
+/** Scripts rely on `name` and `closing`, so only a terminal shows `title` and `safety`. */
 function tableOf(all: readonly LocalTeam[]): string {
-  const rows = all.map(({ id, name, state, conflicts, closing, safety, dataDir }) => [
+  const rows = all.map(({ id, name, title, state, conflicts, closing, safety, dataDir }) => [
     id,
-    showName(name ?? '-'),
+    showName((process.stdout.isTTY ? (title ?? name) : name) ?? '-'),
     (process.stdout.isTTY ? (safety ?? closing) : closing)?.words ?? state,
     String(conflicts),
     dataDir,

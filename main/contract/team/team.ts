@@ -14,6 +14,9 @@ export interface TeamCalls {
     readonly partitions?: number;
     readonly person?: string | null;
   }) => TeamInfo;
+  teamTitle: (params: Record<string, never>) => TeamNames;
+  /** Renames the team, also offline. Of concurrent renames, the latest wins. */
+  setTeamTitle: (params: { readonly title: string }) => TeamNames;
   /** `invite` is a link or its code. Spaces and line breaks in it are ignored. */
   join: (params: { readonly invite: string; readonly person?: string | null }) => TeamInfo;
   /** Hands off this device's data and leaves, waiting at most `timeoutMs`. `force` leaves without the handoff. */
@@ -67,7 +70,16 @@ export interface TeamCalls {
 export interface TeamInfo {
   readonly teamId: string;
   readonly name: string;
+  /** The name that windows show. Present in the status while a rename makes it differ from `name`. */
+  readonly title?: string;
   readonly partitions: number;
+}
+
+export interface TeamNames {
+  /** The name that the team was created with. It never changes. */
+  readonly name: string;
+  /** The name that windows show. It equals `name` until the team is renamed. */
+  readonly title: string;
 }
 
 export interface MemberInfo {

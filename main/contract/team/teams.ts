@@ -67,6 +67,8 @@ export interface LocalTeam {
   readonly id: string;
   /** The team's last known name; `null` if the member has never been in a team. */
   readonly name: string | null;
+  /** The last known title, if the team was renamed. */
+  readonly title?: string;
   /** True for the team that answers this call. */
   readonly current: boolean;
   /** A `locked` team waits for the passphrase of its key. */

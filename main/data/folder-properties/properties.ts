@@ -39,7 +39,16 @@ interface FolderProperty {
 }
 
 /** A new internal bucket fails to compile until it is listed here or has an entry in the table. */
-type WithoutProperty = 'comments' | 'counts' | 'folder-moves' | 'ids' | 'imports' | 'moves' | 'people' | 'trash';
+type WithoutProperty =
+  | 'comments'
+  | 'counts'
+  | 'folder-moves'
+  | 'ids'
+  | 'imports'
+  | 'moves'
+  | 'people'
+  | 'team'
+  | 'trash';
 /** A restore skips a related key unless its bucket has `inBucketBackup`. */
 type Restorable<Name extends InternalBucketName> = FolderProperty & {
   readonly backup: (typeof INTERNAL_BUCKETS)[Name]['inBucketBackup'] extends true ? unknown : 'team';

@@ -2,12 +2,12 @@
  * The buckets whose search is turned off. Each has a register in `.ringleaf-search`, because release 0.6 would drop a
  * further field of the bucket's settings. Every write consults the switches, so they are kept in memory.
  */
-import { isInternalBucket, keyRef, type Store, storedValues } from '../../../p2p/index.ts';
+import { isInternalBucket, type Store } from '../../../p2p/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { storedRows } from '../../base/engine/every-key.ts';
 import { type Change, RegisterBucket } from '../../base/engine/register-bucket.ts';
 import { SEARCH_BUCKET } from '../../base/formats/internal-buckets.ts';
-import { joinRegisters, parseRegisters, pathKey, type Registers } from '../../base/formats/registers.ts';
+import { pathKey, type Registers } from '../../base/formats/registers.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import type { Unindexed } from '../../contract/index.ts';
 import { SerialQueue } from '../../shared/serial-queue.ts';
@@ -72,10 +72,7 @@ export class SearchSwitches {
   #load(bucket: string): Promise<void> {
     const { engine, store } = this.#init;
     return this.#loads.run(async () => {
-      const object = await store.read(keyRef(SEARCH_BUCKET, bucket, engine.partitions));
-      const values = object === undefined ? [] : storedValues(object, false);
-      const versions = values.map(({ value }) => parseRegisters(Buffer.from(value).toString()));
-      const isOn = isOnIn(joinRegisters(versions.filter((version) => typeof version === 'object')));
+      const isOn = isOnIn(await SWITCHES.readStored(store, bucket, engine.partitions));
       if (isOn !== this.#off.has(bucket) || isInternalBucket(bucket)) return;
       this.#off = new Set(isOn ? [...this.#off].filter((one) => one !== bucket) : [...this.#off, bucket]);
       for (const handler of this.#handlers) handler(bucket);

@@ -298,7 +298,7 @@ class LocalBackend implements MemberBackend {
 
   team(): TeamInfo | undefined {
     const { session } = this.#lifecycle;
-    return this.#suspended?.team ?? (session && infoOf(session.credentials));
+    return this.#suspended?.team ?? (session && infoOf(session.credentials, session.teamTitle.current));
   }
 
   founder(): MemberId | undefined {
@@ -475,6 +475,6 @@ class LocalBackend implements MemberBackend {
   }
 }
 
-function infoOf({ team }: TeamCredentials): TeamInfo {
-  return { teamId: team.id, name: team.name, partitions: team.partitions };
+function infoOf({ team }: TeamCredentials, title = team.name): TeamInfo {
+  return { teamId: team.id, name: team.name, ...(title !== team.name && { title }), partitions: team.partitions };
 }

@@ -15,6 +15,7 @@ import type { AskPassphrase, KeySources } from '../../base/device/key-secrets.ts
 import { furtherOptions, type StartOptions } from '../../base/device/options.ts';
 import {
   encodeTeamList,
+  encodeTeamTitles,
   FIRST_TEAM,
   parseTeamDir,
   readTeamList,
@@ -22,6 +23,7 @@ import {
   teamListPath,
   teamsDirOf,
   teamsNamed,
+  teamTitlesPath,
   type ListedTeam,
 } from '../../base/device/team-list.ts';
 import { writeDurably } from '../../base/disk/durable.ts';
@@ -55,6 +57,7 @@ export class MemberGroup implements TeamDispatches {
   readonly #listError: ApiError | undefined;
   /** The list as it is on disk; `undefined` while there is no file. */
   #saved: string | undefined;
+  #savedTitles: string;
   readonly #saving = new SerialQueue();
   readonly #changing = new SerialQueue();
   #isStopped = false;
@@ -71,15 +74,16 @@ export class MemberGroup implements TeamDispatches {
       this.#listError = new ApiError('TEAM_UNAVAILABLE', t.phrase('listUnreadable', { reason: messageOf(error) }));
     }
     if (listed.length > 0) this.#saved = encodeTeamList(listed);
+    this.#savedTitles = encodeTeamTitles(listed);
     // Starting with the folder of a team that was taken off the list puts it back.
-    const names = new Map([[FIRST_TEAM, null], ...listed.map((one) => [one.id, one.name] as const)]);
-    this.#lead = this.#slotOf({ id, name: names.get(id) ?? null });
-    this.#slots = [...new Set([...names.keys(), id])].map((one) =>
-      one === id ? this.#lead : this.#slotOf({ id: one, name: names.get(one) ?? null }),
-    );
+    const ids = new Set([FIRST_TEAM, ...listed.map((one) => one.id), id]);
+    const slotOf = (one: string): TeamSlot =>
+      this.#slotOf(listed.find((team) => team.id === one) ?? { id: one, name: null });
+    this.#lead = slotOf(id);
+    this.#slots = [...ids].map((one) => (one === id ? this.#lead : slotOf(one)));
   }
 
-  get teams(): readonly Pick<TeamSlot, 'id' | 'name' | 'state' | 'dataDir'>[] {
+  get teams(): readonly Pick<TeamSlot, 'id' | 'name' | 'title' | 'state' | 'dataDir'>[] {
     return this.#slots;
   }
 
@@ -178,7 +182,7 @@ export class MemberGroup implements TeamDispatches {
     };
   }
 
-  #slotOf({ id, name }: ListedTeam, isNew = false): TeamSlot {
+  #slotOf({ id, name, title }: ListedTeam, isNew = false): TeamSlot {
     const { options, keychain, parts = realParts } = this.#init;
     const dataDir = teamDirOf(this.#firstDir, id);
     const log: Log =
@@ -203,7 +207,7 @@ export class MemberGroup implements TeamDispatches {
       hasEncryptedTeam: async () =>
         (await Promise.all(this.#slots.map((slot) => slot.hasEncryptedData()))).includes(true),
     };
-    return new TeamSlot({ id, name, ports, start, onChange: () => this.#onChange() });
+    return new TeamSlot({ id, name, title, ports, start, onChange: () => this.#onChange() });
   }
 
   async #add({ name, invite }: Params<'addTeam'>, from: string): Promise<TeamSlot> {
@@ -212,7 +216,7 @@ export class MemberGroup implements TeamDispatches {
     const invitedTo = invite === undefined ? undefined : asking?.readInvite(invite).teamId;
     const present = this.#slots.find((slot) => slot.isInTeam && slot.member?.ready.teamId === invitedTo);
     if (present !== undefined)
-      throw new ApiError('ALREADY_IN_TEAM', t.phrase('alreadyAdded', { team: present.name ?? '' }));
+      throw new ApiError('ALREADY_IN_TEAM', t.phrase('alreadyAdded', { team: present.title ?? present.name ?? '' }));
     const unused = this.#slots.find((slot) => slot.id !== FIRST_TEAM && slot.name === null && slot.state === 'running');
     const slot = unused ?? (await this.#create());
     try {
@@ -261,7 +265,8 @@ export class MemberGroup implements TeamDispatches {
   async #remove(slot: TeamSlot): Promise<Result<'removeTeam'>> {
     if (slot.id === FIRST_TEAM || slot === this.#lead) throw new ApiError('BAD_REQUEST', t.phrase('firstStays'));
     const member = await slot.running().catch(() => undefined);
-    if (slot.isInTeam) throw new ApiError('ALREADY_IN_TEAM', t.phrase('leaveFirst', { team: slot.name ?? '' }));
+    if (slot.isInTeam)
+      throw new ApiError('ALREADY_IN_TEAM', t.phrase('leaveFirst', { team: slot.title ?? slot.name ?? '' }));
     const status = await member?.dispatch.call('status', {});
     const isEmpty = slot.name === null && status?.counts.keys === 0 && status.setAside === undefined;
     const before = this.#slots;
@@ -305,9 +310,12 @@ export class MemberGroup implements TeamDispatches {
     return this.#saving.run(async () => {
       const text = encodeTeamList(this.#slots);
       const isUnneeded = this.#saved === undefined && this.#slots.length === 1;
-      if (this.#listError !== undefined || isUnneeded || text === this.#saved) return;
-      await writeDurably(teamListPath(this.#firstDir), text);
+      if (this.#listError !== undefined || isUnneeded) return;
+      if (text !== this.#saved) await writeDurably(teamListPath(this.#firstDir), text);
       this.#saved = text;
+      const titles = encodeTeamTitles(this.#slots);
+      if (titles !== this.#savedTitles) await writeDurably(teamTitlesPath(this.#firstDir), titles);
+      this.#savedTitles = titles;
     });
   }
 }

@@ -69,6 +69,7 @@ import { withSteps } from '../../base/engine/steps.ts';
 import { EXPIRY_BUCKET, TITLES_BUCKET } from '../../base/formats/internal-buckets.ts';
 import { type OpenTeam, openTeam, type TeamInit } from '../../team/open-team.ts';
 import { PhoneOrders, type PhoneSource } from '../../team/reports/phone-orders.ts';
+import { TEAM_SETTINGS, TeamTitle } from '../../team/title.ts';
 import { WRITE_STEPS } from './write-steps.ts';
 
 export interface TeamSession extends OpenTeam {
@@ -76,6 +77,7 @@ export interface TeamSession extends OpenTeam {
   readonly scope: Scope;
   readonly credentials: TeamCredentials;
   readonly engine: Engine;
+  readonly teamTitle: TeamTitle;
   readonly rows: RowCache;
   readonly feed: Feed;
   readonly search: Search;
@@ -157,7 +159,8 @@ async function startRecords(scope: Scope, parts: WithEngines) {
   const { store, self, dataDir } = device;
   const roomBytes = (): Promise<number> => roomForFiles(dataDir);
   // A join is nobody's change, so it needs no access and must not get the marks of a moved bucket.
-  for (const registers of [SCHEMAS, TITLES, RULES, ALIASES, SWITCHES]) registers.keepJoined(scope, plain, self);
+  for (const registers of [SCHEMAS, TITLES, RULES, ALIASES, SWITCHES, TEAM_SETTINGS])
+    registers.keepJoined(scope, plain, self);
   reportComments(scope, engine);
   const unreplicated = await UnreplicatedFiles.open(scope, { store, parts: new FileParts(engine) });
   const files = new Files({ engine, roomBytes, local: local.copies, team: local.team, unreplicated, level });
@@ -302,6 +305,7 @@ async function openEngines(scope: Scope, init: SessionInit, team: OpenTeam) {
   const plain: Engine = { ...membership.engine, hasReportedKeys: (bucket) => bucketNames.has(bucket) };
   const folderMoves = await FolderMoves.open(scope, { engine: plain, store, team: credentials.team, level });
   const switches = await SearchSwitches.open(scope, { engine: plain, store });
+  const teamTitle = await TeamTitle.open(scope, { engine: plain, store, team: credentials.team });
   const phoneOrders = new PhoneOrders(scope, { ...init, engine: plain, reports: team.reports, self });
   const people = new People(scope, { engine: plain, reports: team.reports, phoneOrders, level, self });
   const linkWrites: WriteListeners = new Set();
@@ -339,5 +343,6 @@ async function openEngines(scope: Scope, init: SessionInit, team: OpenTeam) {
     linkWrites,
     bucketNames,
     switches,
+    teamTitle,
   };
 }

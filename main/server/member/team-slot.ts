@@ -20,7 +20,7 @@ import { messageOf } from '../../shared/message-of.ts';
 export interface SlotInit extends ListedTeam {
   readonly ports: CopyPorts;
   readonly start: (passphrase: AskPassphrase, recovery?: Recovery) => Promise<Member>;
-  /** Called when the state or the name has changed. */
+  /** Called when the state, the name or the title has changed. */
   readonly onChange: () => void;
 }
 
@@ -31,6 +31,7 @@ export class TeamSlot implements ListedTeam {
   readonly id: string;
   readonly dataDir: string;
   name: string | null;
+  title: string | undefined;
   state: LocalTeam['state'] = 'starting';
   readonly #init: SlotInit;
   readonly #conflicts = new ConflictCount(async () => {
@@ -48,6 +49,7 @@ export class TeamSlot implements ListedTeam {
     this.#init = init;
     this.id = init.id;
     this.name = init.name;
+    this.title = init.title;
     this.dataDir = init.ports.dataDir;
   }
 
@@ -98,7 +100,7 @@ export class TeamSlot implements ListedTeam {
   async running(): Promise<Member> {
     if (this.#member === undefined) await this.#settled;
     if (this.#member !== undefined) return this.#member;
-    throw new ApiError('TEAM_UNAVAILABLE', t.phrase('unavailable', { team: this.name ?? this.id }));
+    throw new ApiError('TEAM_UNAVAILABLE', t.phrase('unavailable', { team: this.title ?? this.name ?? this.id }));
   }
 
   /** @throws ApiError `TEAM_UNAVAILABLE`, `NO_TEAM`. */
@@ -154,6 +156,7 @@ export class TeamSlot implements ListedTeam {
     return {
       id: this.id,
       name: this.name,
+      ...(this.title !== undefined && { title: this.title }),
       current,
       state: this.state,
       hasEncryptedData: await this.hasEncryptedData(),
@@ -189,12 +192,17 @@ export class TeamSlot implements ListedTeam {
     this.state = 'running';
     this.#takesWords = false;
     const onTeam = (): void => {
-      this.name = member.backend.team()?.name ?? this.name;
+      const { name, title } = member.backend.team() ?? this;
+      this.name = name;
+      this.title = title;
       // Each session has its own jobs.
       void this.#resumeCopies(member);
       this.#init.onChange();
     };
     member.dispatch.onTeam(onTeam);
+    member.backend.onEvent(({ type }) => {
+      if (type === 'members' && (member.backend.team() ?? this).title !== this.title) onTeam();
+    });
     onTeam();
     member.online.catch((error: unknown) => {
       if (this.#member !== member) return;

@@ -61,7 +61,10 @@ async function main(): Promise<void> {
   const isAlone = group.teams.length === 1;
   const running = group.start(isAlone ? askGiven(given, (wasWrong) => person.ask(wasWrong)) : offer(given), given);
   const publishTeams = (): void =>
-    parent.postMessage({ type: 'teams', teams: group.teams.map(({ id, name, state }) => ({ id, name, state })) });
+    parent.postMessage({
+      type: 'teams',
+      teams: group.teams.map(({ id, name, title, state }) => ({ id, name: title ?? name, state })),
+    });
   group.onChange(publishTeams);
   publishTeams();
   parent.on('message', ({ data, ports }) => {

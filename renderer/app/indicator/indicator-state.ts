@@ -32,7 +32,7 @@ export function safetyOf(app: App): Safety {
     verdict: closing.verdict,
     text: visible(closingText(closing).words),
     closing,
-    ...(other && { inTeam: common('inOtherTeam', { team: visible(other.name ?? '') }) }),
+    ...(other && { inTeam: common('inOtherTeam', { team: visible(other.title ?? other.name ?? '') }) }),
   };
 }
 

@@ -2,7 +2,6 @@
   /** Copies or moves items to another team: the choice, a preview, the progress and the result. */
   import { onDestroy, untrack } from 'svelte';
   import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
-  import { visible } from '../../../main/shared/visible.ts';
   import type { Expiry, StartedTeamCopy, TeamCopy } from '../../../main/contract/index.ts';
   import { displayMessageOf } from '../../client/client.ts';
   import { folderTitle } from '../../client/folder-names.ts';
@@ -20,6 +19,7 @@
   import ErrorText from '../../ui/feedback/ErrorText.svelte';
   import SelectField from '../../ui/controls/SelectField.svelte';
   import { notifyWhenCopyEnds, isRunning } from './copies.ts';
+  import { targetTitle } from './copy-text.ts';
   import { t } from './messages.ts';
   import { teamDisplayName } from './teams.svelte.ts';
 
@@ -125,7 +125,7 @@
     {#if rule !== undefined}<RuleBanner {rule} />{/if}
     {#if isTargetPlain}
       <Banner tone="warn" testid="team-copy-plain">
-        {t('plainTarget', { team: visible(copy.teamName) })}
+        {t('plainTarget', { team: targetTitle(copy, app.otherTeams) })}
       </Banner>
     {/if}
   {/if}

@@ -8,7 +8,7 @@
   import Progress from '../../ui/feedback/Progress.svelte';
   import { formatSize } from '../../ui/format/size.ts';
   import { isRunning } from './copies.ts';
-  import { copyOutcomeText } from './copy-text.ts';
+  import { copyOutcomeText, targetTitle } from './copy-text.ts';
   import { t } from './messages.ts';
 
   const FAILURES_SHOWN = 5;
@@ -16,7 +16,7 @@
 
   let { copy }: { copy: TeamCopy } = $props();
   const app = getApp();
-  const team = $derived(visible(copy.teamName));
+  const team = $derived(targetTitle(copy, app.otherTeams));
 </script>
 
 <div class="report stack-s" data-testid="team-copy-report" data-state={copy.state}>
@@ -36,7 +36,9 @@
       </ul>
       {#if copy.unchanged > 0}<p>{t('alreadyThere', { count: copy.unchanged })}</p>{/if}
     {:else}
-      <p role="status" class={{ failed: copy.error !== undefined || copy.failed > 0 }}>{copyOutcomeText(copy)}</p>
+      <p role="status" class={{ failed: copy.error !== undefined || copy.failed > 0 }}>
+        {copyOutcomeText(copy, app.otherTeams)}
+      </p>
       {#if copy.shared > 0 && copy.state !== 'undone'}<p>{t('sharedFiles', { count: copy.shared })}</p>{/if}
     {/if}
     {#if copy.failed > 0}
@@ -50,7 +52,7 @@
     {/if}
     {#if copy.maybeStale === true}<p class="small-print">{t('maybeStale')}</p>{/if}
     {#if copy.move && (copy.state === 'preview' || copy.removed > 0)}
-      <p class="small-print">{t('historyStays', { team: app.status?.team?.name ?? '' })}</p>
+      <p class="small-print">{t('historyStays', { team: app.teamTitle })}</p>
     {/if}
   {/if}
 </div>

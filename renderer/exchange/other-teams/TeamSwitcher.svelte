@@ -27,10 +27,10 @@
   const app = getApp();
   const teams = teamsOf(app);
   const { current } = $derived(teams);
-  const name = $derived(app.status?.team?.name ?? (current === undefined ? '' : teamDisplayName(current)));
+  const name = $derived(app.teamTitle || (current === undefined ? '' : teamDisplayName(current)));
   const elsewhere = $derived(app.otherTeams.reduce((sum, { conflicts }) => sum + conflicts, 0));
   const isOneDown = $derived(app.otherTeams.some(({ state }) => state === 'locked' || state === 'failed'));
-  const hasOnlyMe = $derived(teams.all.some((team) => team.name === t('onlyMe') && !isRemovable(team)));
+  const hasOnlyMe = $derived(teams.all.some((team) => (team.title ?? team.name) === t('onlyMe') && !isRemovable(team)));
   let isRemoving = $state(false);
 
   const addOnlyMe = (): void => add({ name: t('onlyMe') });

@@ -12,7 +12,7 @@ import { t } from './messages.ts';
 export { isCopyRunning as isRunning } from '../../../main/shared/jobs.ts';
 
 /** Shows the end of a copy that no dialog follows, and offers its undo. */
-export function notifyWhenCopyEnds(app: JobEvents & Pick<App, 'moves'>, running: TeamCopy): void {
+export function notifyWhenCopyEnds(app: JobEvents & Pick<App, 'moves' | 'otherTeams'>, running: TeamCopy): void {
   const onError = (error: unknown): void => notify('error', displayMessageOf(error));
   followJob<'copy'>(app, running.id).then(({ details: copy }) => {
     const [failure] = copy.failures;
@@ -20,7 +20,7 @@ export function notifyWhenCopyEnds(app: JobEvents & Pick<App, 'moves'>, running:
     const undo = (): void => void app.moves.undoJob(copy.id);
     notify(
       copy.error === undefined && failure === undefined ? 'success' : 'error',
-      [copyOutcomeText(copy), ...(rest ?? [])].join(' '),
+      [copyOutcomeText(copy, app.otherTeams), ...(rest ?? [])].join(' '),
       copy.state === 'undone' ? undefined : { label: t('undo'), onClick: undo },
     );
   }, onError);

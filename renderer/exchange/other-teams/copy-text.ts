@@ -1,12 +1,16 @@
-import type { TeamCopy } from '../../../main/contract/index.ts';
+import type { LocalTeam, TeamCopy } from '../../../main/contract/index.ts';
 import { visible } from '../../../main/shared/visible.ts';
 import { errorText } from '../../client/error-text.ts';
 import { t } from './messages.ts';
 
+export function targetTitle({ team, teamName }: TeamCopy, teams: readonly LocalTeam[]): string {
+  return visible(teams.find(({ id }) => id === team)?.title ?? teamName);
+}
+
 /** Describes a copy that has ended. */
-export function copyOutcomeText(copy: TeamCopy): string {
+export function copyOutcomeText(copy: TeamCopy, teams: readonly LocalTeam[]): string {
   const { state, move, written, unchanged, removed, kept, failed, error } = copy;
-  const [team, copied] = [visible(copy.teamName), written + unchanged];
+  const [team, copied] = [targetTitle(copy, teams), written + unchanged];
   if (error !== undefined) return errorText(error);
   // Only an undo fails without an error.
   if (state === 'failed') return t('partlyUndone');

@@ -25,8 +25,8 @@ export function teamsOf(app: App): Teams {
   return teams;
 }
 
-export function teamDisplayName({ name }: LocalTeam): string {
-  return name === null ? t('noTeam') : visible(name);
+export function teamDisplayName({ name, title }: LocalTeam): string {
+  return name === null ? t('noTeam') : visible(title ?? name);
 }
 
 /** The line below a team's name. Empty if the team needs no attention. */

@@ -13,7 +13,7 @@
     if (status === null) return [];
     return [
       { label: t('machine'), value: self?.machine ?? '', hint: t('machineHint'), copies: false },
-      { label: t('team'), value: status.team?.name ?? '', hint: '', copies: false },
+      { label: t('team'), value: app.teamTitle, hint: '', copies: false },
       { label: t('dataFolder'), value: status.dataDir, hint: t('dataFolderHint'), copies: true },
       { label: t('key'), ...keyText(status.access), copies: true },
       { label: t('httpAccess'), ...httpText(status.access), copies: status.access.http !== null },

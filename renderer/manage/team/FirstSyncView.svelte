@@ -12,6 +12,7 @@
   import AwaitedDevices from './AwaitedDevices.svelte';
   import WelcomePage from './WelcomePage.svelte';
   import { getIsolation } from '../../status/copies/isolated.svelte.ts';
+  import { joinedText } from './joined-text.ts';
   import { t } from './messages.ts';
 
   const LOOK_EVERY_MS = 1_000;
@@ -33,7 +34,7 @@
   });
 </script>
 
-<WelcomePage {banners} title={t('joined', { team: app.status?.team?.name ?? '' })} testid="first-sync" width="34rem">
+<WelcomePage {banners} title={joinedText(app.status)} testid="first-sync" width="34rem">
   {#snippet intro()}
     {#if doctor === null}
       <p>{t('syncIntro')}</p>

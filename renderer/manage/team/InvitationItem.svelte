@@ -1,10 +1,8 @@
 <script lang="ts">
   import { MailOpen, UserCheck } from '@lucide/svelte';
-  import type { InviteInfo, MemberInfo } from '../../../main/contract/index.ts';
+  import type { InviteInfo } from '../../../main/contract/index.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import Button from '../../ui/controls/Button.svelte';
-  import MemberWords from '../../ui/words/MemberWords.svelte';
-
   import { writerOfAction, writerText } from '../../client/writer.ts';
   import Message from '../../ui/Message.svelte';
   import TimeMessage from './TimeMessage.svelte';
@@ -12,12 +10,10 @@
 
   interface Props {
     invite: InviteInfo;
-    /** The member that used the invitation, once its record has arrived. */
-    member: MemberInfo | null;
     busy: boolean;
     onWithdraw: () => void;
   }
-  let { invite, member, busy, onWithdraw }: Props = $props();
+  let { invite, busy, onWithdraw }: Props = $props();
 
   const app = getApp();
 </script>
@@ -49,7 +45,6 @@
           <TimeMessage parts={t.rich('usedByAt', { name })} at={invite.used.at} />
         {/if}
       </p>
-      {#if member !== null}<MemberWords words={member.words} />{/if}
     </div>
   {/if}
 </li>

@@ -49,7 +49,6 @@
         {#each invitations.value as invite (invite.inviteId)}
           <InvitationItem
             {invite}
-            member={app.members.find(({ memberId }) => memberId === invite.used?.by) ?? null}
             busy={withdrawal.running?.[0] === invite.inviteId}
             onWithdraw={() => void withdraw(invite.inviteId)}
           />

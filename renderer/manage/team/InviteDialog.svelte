@@ -1,6 +1,7 @@
 <script lang="ts">
   import { Check, Copy, UserCheck } from '@lucide/svelte';
   import { onDestroy } from 'svelte';
+  import { writerOfMember, writerShort } from '../../client/writer.ts';
   import Button from '../../ui/controls/Button.svelte';
   import Dialog from '../../ui/dialogs/Dialog.svelte';
   import ErrorText from '../../ui/feedback/ErrorText.svelte';
@@ -13,7 +14,7 @@
   import { getPairingHost } from './pairing-host.svelte.ts';
   import PairingPanel from './PairingPanel.svelte';
   import Later from '../../ui/Lazy.svelte';
-  import Message from '../../ui/Message.svelte';
+  import OriginalName from './OriginalName.svelte';
   import TimeMessage from './TimeMessage.svelte';
   import { t } from './messages.ts';
 
@@ -32,155 +33,202 @@
   onDestroy(() => pairingHost.change.clearError());
   onDestroy(app.onEvent(({ type }) => void (type === 'members' && invitation.refresh())));
 
-  const joiner = $derived(app.members.find(({ memberId }) => memberId === invitation.used?.by) ?? null);
+  /** The id of the nearby device that was last approved here. */
+  let guest = $state<string>();
+  const joinerId = $derived(isNearby ? guest : (invitation.used?.by ?? guest));
+  const joiner = $derived(app.members.find(({ memberId }) => memberId === joinerId));
+  const step = $derived.by(() => {
+    if (isNearby) return joiner === undefined || pairingHost.info.asking !== null ? 'nearby' : 'joined';
+    return joiner === undefined && invitation.used === null ? 'link' : 'joined';
+  });
   const qrCode = () => import('../../ui/qr/QrCode.svelte');
+
+  function inviteAnother(): void {
+    guest = undefined;
+    if (invitation.used !== null) void invitation.replace(access);
+  }
 </script>
 
 <Dialog
   open
-  title={t('inviteTitle', { team: app.status?.team?.name ?? t('theTeam') })}
-  step={isNearby ? 'nearby' : invitation.used === null ? 'link' : 'used'}
+  title={t('inviteTitle', { team: app.teamTitle || t('theTeam') })}
+  {step}
   testid="invite-dialog"
   onClose={() => app.overlays.close()}
 >
-  {#if isNearby}
-    <PairingPanel access={grant.access} />
-  {:else if invitation.used !== null}
-    <p class="came inline-s" id="invite-used" data-testid="invite-used">
-      <UserCheck size={16} aria-hidden="true" /><span>
-        <Message parts={t.rich('inviteUsedBy', { name: joiner?.name ?? t('yourTeammate') })} />
-      </span>
-    </p>
-    {#if joiner !== null}
-      <div>
-        <p class="fine-print">{t('deviceWords')}</p>
-        <MemberWords words={joiner.words} testid="comer-words" />
-      </div>
-    {/if}
-    <div class="again">
-      <Button
-        aria-describedby="invite-used"
-        data-testid="invite-another"
-        data-autofocus
-        onclick={() => void invitation.replace(access)}
-      >
-        {t('inviteAnother')}
+  {#if step === 'nearby'}
+    <PairingPanel access={grant.access} onAdmitted={(memberId) => (guest = memberId)} />
+  {:else if step === 'joined'}
+    <div class="joined">
+      <span class="mark"><UserCheck size={24} aria-hidden="true" /></span>
+      <p id="invite-used" data-testid="invite-used">
+        {t('guestJoined', { name: joiner === undefined ? t('yourTeammate') : writerShort(writerOfMember(joiner)) })}
+      </p>
+    </div>
+    <div class="button-row">
+      <Button data-testid="invite-another" onclick={inviteAnother}>{t('inviteAnother')}</Button>
+      <Button variant="primary" aria-describedby="invite-used" data-autofocus onclick={() => app.overlays.close()}>
+        {t('done')}
       </Button>
     </div>
   {:else}
-    <p class="intro">{t('inviteText')}</p>
-    <AccessChoice bind:value={grant.access} />
-    {#if invitation.made !== null}
+    {const made = $derived(invitation.made)}
+    <div class="stack-s">
+      <!-- The row keeps its place without a link, so that changing permissions does not move that control. -->
       <div class="link">
-        <input
-          readonly
-          value={invitation.made.invite}
-          aria-label={t('inviteLink')}
-          data-testid="invite-link"
-          onfocus={(event) => event.currentTarget.select()}
-        />
-        <Button variant="primary" data-testid="copy-invite" onclick={() => void invitation.copy()}>
-          {#if invitation.copied}<Check aria-hidden="true" />{t('copied')}{:else}<Copy aria-hidden="true" />{t(
-              'copy',
-            )}{/if}
-        </Button>
-      </div>
-      <div class="picture">
-        <div class="code">
-          <Later load={qrCode}>
-            {#snippet children(QrCode)}<QrCode
-                text={invitation.made?.invite ?? ''}
-                label={t('inviteQrCode')}
-              />{/snippet}
-          </Later>
-        </div>
-        <div class="stack-s">
-          <p class="small-print">
-            {t('inviteByPicture')}
-          </p>
-          <p class="small-print">{t('nearbyHint')}</p>
-          <Button data-testid="invite-nearby" busy={pairingHost.change.isBusy} onclick={() => void pairingHost.open()}>
-            {t('addNearby')}
+        {#if made !== null}
+          <input
+            readonly
+            value={made.invite}
+            aria-label={t('inviteLink')}
+            data-testid="invite-link"
+            onfocus={(event) => event.currentTarget.select()}
+          />
+          <Button variant="primary" data-testid="copy-invite" onclick={() => void invitation.copy()}>
+            {#if invitation.copied}
+              <Check aria-hidden="true" />{t('copied')}
+            {:else}
+              <Copy aria-hidden="true" />{t('copy')}
+            {/if}
           </Button>
-          <ErrorText error={pairingHost.change.error} small testid="let-in-error" />
-        </div>
-      </div>
-      {#if app.self !== null}
-        <section class="stack-s" aria-labelledby="own-words">
-          <h3 class="form-label" id="own-words">{t('ownWords')}</h3>
-          <MemberWords words={app.self.words} large testid="own-words" />
-        </section>
-      {/if}
-      <div role="status">
-        <p class="small-print" data-testid="invite-expiry">
-          <TimeMessage parts={t.rich('inviteExpiry')} at={invitation.made.expiresAt} />
-          {t('inviteReplaced')}
-        </p>
-        {#if app.status !== null && (app.status.level?.current ?? 0) > 0}
-          <p class="small-print" data-testid="invite-release">
-            {t('inviteNeedsRelease', { release: app.status.version })}
+        {:else}
+          <p class="small-print inline-s">
+            {#if invitation.error === null && grant.isPossible}<Spinner />{t('creatingInvite')}{:else}{t('noLink')}{/if}
           </p>
         {/if}
       </div>
-    {:else if invitation.error === null && grant.isPossible}
-      <p class="small-print"><Spinner /> {t('creatingInvite')}</p>
+      <ErrorText error={invitation.error} />
+      <p class="online">{t('stayOnline')}</p>
+      <p class="small-print">{t('inviteText')}</p>
+    </div>
+    <AccessChoice bind:value={grant.access} />
+    {#if made !== null}
+      <div class="ways">
+        {#if app.self !== null}
+          <section class="stack-s" aria-labelledby="own-words">
+            <h3 class="form-label" id="own-words">{t('ownWords')}</h3>
+            <MemberWords words={app.self.words} large testid="own-words" />
+            <OriginalName />
+          </section>
+        {/if}
+        <div class="picture stack-s">
+          <div class="code">
+            <Later load={qrCode}>
+              {#snippet children(QrCode)}<QrCode
+                  text={invitation.made?.invite ?? ''}
+                  label={t('inviteQrCode')}
+                />{/snippet}
+            </Later>
+          </div>
+          <p class="fine-print">{t('inviteByPicture')}</p>
+        </div>
+        <div class="nearby stack-s">
+          <p class="small-print">{t('nearbyHint')}</p>
+          <div>
+            <Button
+              data-testid="invite-nearby"
+              busy={pairingHost.change.isBusy}
+              onclick={() => void pairingHost.open()}
+            >
+              {t('addNearby')}
+            </Button>
+          </div>
+          <ErrorText error={pairingHost.change.error} small testid="let-in-error" />
+        </div>
+      </div>
+      <p class="fine-print" role="status" data-testid="invite-expiry">
+        <TimeMessage parts={t.rich('inviteExpiry')} at={made.expiresAt} />
+        {t('inviteReplaced')}
+        {#if app.status !== null && (app.status.level?.current ?? 0) > 0}
+          <span data-testid="invite-release">{t('inviteNeedsRelease', { release: app.status.version })}</span>
+        {/if}
+      </p>
     {/if}
-    <ErrorText error={invitation.error} />
   {/if}
 </Dialog>
 
 <style>
-  .intro {
-    margin-top: calc(-1 * var(--space-2));
-    color: var(--text-muted);
-  }
-  .picture :global(.button) {
-    height: auto;
-    min-height: var(--control-height);
-    white-space: normal;
+  :global(.dialog):has(.link) {
+    width: min(44rem, calc(100vw - 2rem));
   }
   .link {
     display: flex;
     gap: var(--space-2);
+    min-width: 0;
+    min-height: var(--control-height);
   }
-  input {
+  input,
+  .link p {
     flex: 1;
     min-width: 0;
     padding: 0 var(--space-3);
-    border: 1px solid var(--line-strong);
     border-radius: var(--radius-m);
     background: var(--bg-sunken);
+  }
+  input {
+    border: 1px solid var(--line-strong);
     font-family: var(--font-mono);
     font-size: var(--size-s);
+    text-overflow: ellipsis;
+  }
+  .online {
+    font-weight: var(--weight-medium);
+  }
+  .ways {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--space-4) var(--space-5);
+    align-items: start;
+    padding-top: var(--space-4);
+    border-top: 1px solid var(--line);
   }
   .picture {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr) 14rem;
-    gap: var(--space-4);
-    align-items: center;
+    justify-self: center;
+    width: min(14rem, 100%);
+    text-align: center;
   }
-  /* Keeps “Add a nearby device” on the left, because its confirmation appears on the right. */
   .code {
-    order: 1;
     aspect-ratio: 1;
     border: 1px solid var(--line);
     border-radius: var(--radius-m);
   }
-  .came {
+  .nearby :global(.button) {
+    height: auto;
+    min-height: var(--control-height);
+    white-space: normal;
+  }
+  .joined {
+    display: grid;
+    gap: var(--space-3);
+    justify-items: center;
+    padding-block: var(--space-4);
+    font-size: var(--size-l);
+    font-weight: var(--weight-medium);
+    overflow-wrap: anywhere;
+    text-align: center;
+  }
+  .mark {
+    display: grid;
+    padding: var(--space-3);
+    border-radius: 50%;
+    background: var(--ok-soft);
     color: var(--ok);
   }
-  .again {
-    display: flex;
+  .button-row {
     justify-content: flex-end;
   }
-  @media (max-width: 37.4375rem) {
-    .picture {
-      grid-template-columns: minmax(0, 1fr);
+  @media (min-width: 46rem) and (height > 40rem) {
+    :global(.dialog):has(.link) {
+      max-height: calc(84vh - 1rem);
     }
-    .code {
-      order: 0;
-      justify-self: center;
-      width: min(14rem, 100%);
+  }
+  @media (min-width: 46rem) {
+    .ways {
+      grid-template: auto 1fr / minmax(0, 1fr) 14rem;
+    }
+    /* Keeps “Add a nearby device” on the left, because its confirmation appears on the right. */
+    .picture {
+      grid-area: 1 / 2 / 3;
     }
   }
 </style>

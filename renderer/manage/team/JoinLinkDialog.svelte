@@ -5,7 +5,7 @@
   import Button from '../../ui/controls/Button.svelte';
   import Dialog from '../../ui/dialogs/Dialog.svelte';
   import { getApp } from '../../context/app.svelte.ts';
-  import { teamsOf } from '../../exchange/other-teams/teams.svelte.ts';
+  import { teamDisplayName, teamsOf } from '../../exchange/other-teams/teams.svelte.ts';
   import ErrorText from '../../ui/feedback/ErrorText.svelte';
   import { Welcome } from './welcome.svelte.ts';
   import InviteSaying from './InvitePreview.svelte';
@@ -39,8 +39,8 @@
   description={team === null
     ? t('linkText')
     : isOwn
-      ? t('linkToOwnTeam', { team: other?.name ?? team.name })
-      : t('linkToOtherTeam', { team: team.name })}
+      ? t('linkToOwnTeam', { team: other === undefined ? app.teamTitle : teamDisplayName(other) })
+      : t('linkToOtherTeam', { team: app.teamTitle })}
   testid="join-link-dialog"
   onClose={close}
 >

@@ -12,11 +12,12 @@
   import { Grant } from '../../status/access/grant.svelte.ts';
   import { getPairingHost } from './pairing-host.svelte.ts';
   import Message from '../../ui/Message.svelte';
+  import OriginalName from './OriginalName.svelte';
   import WordsMatchButton from './WordsMatchButton.svelte';
   import { t } from './messages.ts';
 
   /** `access` presets the choice for the new device. */
-  let { access }: { access?: Access } = $props();
+  let { access, onAdmitted }: { access?: Access; onAdmitted?: (memberId: string) => void } = $props();
 
   const app = getApp();
   const pairingHost = getPairingHost();
@@ -31,8 +32,11 @@
   );
 
   async function answer(isWelcome: boolean): Promise<void> {
+    const guest = asking;
     const name = await pairingHost.answer(isWelcome, grant.access);
-    if (name !== null) notify('success', t('guestAdmitted', { name }));
+    if (name === null || guest === null) return;
+    notify('success', t('guestAdmitted', { name }));
+    onAdmitted?.(guest.memberId);
   }
 </script>
 
@@ -49,6 +53,7 @@
         {t('pairingOpenText', { team: app.status?.team?.name ?? '', minutes })}
       </p>
     {/if}
+    <OriginalName />
     <ErrorText error={pairingHost.change.error} small testid="let-in-error" />
   </div>
   {#if asking !== null}

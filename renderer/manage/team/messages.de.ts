@@ -10,7 +10,7 @@ export default {
     stop: 'Abbrechen',
     close: 'Schließen',
     done: 'Fertig',
-    showRing: 'Ring',
+    ring: 'Ring',
     connectionHelp: 'Verbindungshilfe',
     yourTeammate: 'Ihr Teammitglied',
 
@@ -88,6 +88,7 @@ export default {
     guestAdmitted: 'Anfrage von { $name } angenommen',
 
     joined: '{ $team } beigetreten',
+    joinedRenamed: '{ $team } (früher { $name }) beigetreten',
     syncPercent: '{ $percent } % heruntergeladen',
     firstSync: 'Erste Synchronisierung',
     syncIntro: 'Die Daten Ihres Teams werden mit diesem Gerät synchronisiert.',
@@ -232,6 +233,12 @@ export default {
     formerRemovedBy: 'entfernt von { $name }, <time/>',
     rejoin: 'Erneut beitreten…',
 
+    renameAction: 'Team umbenennen…',
+    renameTitle: 'Team umbenennen',
+    rename: 'Umbenennen',
+    renameHint:
+      'Der Name ändert sich für das ganze Team. Einladungen, Sicherungen und ältere Ringleaf-Versionen behalten den ursprünglichen Namen „{ $name }“.',
+
     leaveButton: 'Team verlassen…',
     leaveAction: 'Team verlassen…',
     leaveTitle: '{ $team } verlassen?',
@@ -278,8 +285,11 @@ export default {
     inviteQrCode: 'QR-Code des Einladungslinks',
     inviteByPicture: 'Oder teilen Sie diesen QR-Code. Ein Foto oder Screenshot genügt.',
     ownWords: 'Eingeladene sollten diese Wörter sehen',
-    inviteExpiry: 'Der Link läuft <time/> ab. Lassen Sie dieses Gerät online, bis die Person beigetreten ist.',
-    inviteUsedBy: '<strong>{ $name }</strong> ist mit dieser Einladung beigetreten.',
+    inviteExpiry: 'Der Link läuft <time/> ab.',
+    stayOnline: 'Lassen Sie dieses Gerät online, bis die Person beigetreten ist.',
+    originalName: 'Bis zum Beitritt zeigt das andere Gerät den ursprünglichen Teamnamen „{ $name }“.',
+    noLink: 'Noch kein Link',
+    guestJoined: '{ $name } ist beigetreten',
     creatingInvite: 'Link wird erstellt…',
     inviteAnother: 'Weitere Person einladen',
     copy: 'Kopieren',

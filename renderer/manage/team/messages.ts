@@ -8,7 +8,7 @@ export const t = translator('team', {
   stop: 'Cancel',
   close: 'Close',
   done: 'Done',
-  showRing: 'Ring',
+  ring: 'Ring',
   connectionHelp: 'Connection help',
   yourTeammate: 'Your teammate',
 
@@ -84,6 +84,7 @@ export const t = translator('team', {
   guestAdmitted: 'Approved { $name }',
 
   joined: 'Joined { $team }',
+  joinedRenamed: 'Joined { $team } (formerly { $name })',
   syncPercent: '{ $percent }% downloaded',
   firstSync: 'First sync',
   syncIntro: 'Syncing your team’s data to this device.',
@@ -224,6 +225,12 @@ export const t = translator('team', {
   formerRemovedBy: 'removed by { $name } <time/>',
   rejoin: 'Rejoin team…',
 
+  renameAction: 'Rename team…',
+  renameTitle: 'Rename team',
+  rename: 'Rename',
+  renameHint:
+    'The name changes for the whole team. Invites, backups and older versions of Ringleaf keep the original name, “{ $name }”.',
+
   leaveButton: 'Leave team…',
   leaveAction: 'Leave team…',
   leaveTitle: 'Leave { $team }?',
@@ -268,8 +275,11 @@ export const t = translator('team', {
   inviteQrCode: 'QR code for the invite link',
   inviteByPicture: 'Or share this QR code. A photo or screenshot works too.',
   ownWords: 'People you invite should see these words',
-  inviteExpiry: 'This link expires <time/>. Keep this device online until your teammate has joined.',
-  inviteUsedBy: '<strong>{ $name }</strong> joined with this invite.',
+  inviteExpiry: 'This link expires <time/>.',
+  stayOnline: 'Keep this device online until your teammate has joined.',
+  originalName: 'Until it joins, the other device shows your team’s original name, “{ $name }”.',
+  noLink: 'No link yet',
+  guestJoined: '{ $name } joined',
   creatingInvite: 'Creating link…',
   inviteAnother: 'Invite someone else',
   copy: 'Copy',

@@ -40,7 +40,7 @@
   {#if words !== null}
     <WordsSheet {words} testid="recovery-words">
       {#snippet sheet(list)}
-        <h1>{t('sheetTitle', { team: app.status?.team?.name ?? '' })}</h1>
+        <h1>{t('sheetTitle', { team: app.teamTitle })}</h1>
         <p>{t('wordsKeep')}</p>
         {@render list()}
         <h2>{t('sheetLost')}</h2>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Runs a repair with every online member, and shows its result. Until then, shows the last background round. */
+  /** Runs a repair with every online member, and shows its result for a while. Otherwise shows the last round. */
   import { Wrench } from '@lucide/svelte';
   import type { MemberInfo } from '../../../main/contract/index.ts';
   import { action } from '../../client/action.svelte.ts';
@@ -8,7 +8,7 @@
   import Button from '../../ui/controls/Button.svelte';
   import ErrorText from '../../ui/feedback/ErrorText.svelte';
   import { t } from './messages.ts';
-  import { type RepairRow, reportRows, roundRows } from './repair-text.ts';
+  import { isOutdated, type RepairRow, reportRows, roundRows } from './repair-text.ts';
 
   interface Props {
     members: readonly MemberInfo[];
@@ -18,13 +18,17 @@
 
   const app = getApp();
   const rounds = $derived(app.status?.antiEntropy);
-  let requested = $state.raw<{ at: string; rows: readonly RepairRow[] } | null>(null);
+  let requested = $state.raw<{ at: string; before: readonly MemberInfo[]; rows: readonly RepairRow[] } | null>(null);
   const repair = action(async () => {
     requested = null;
     const before = members;
     const rows = reportRows(await app.client.repair({}), before);
-    requested = { at: new Date().toISOString(), rows };
+    requested = { at: new Date().toISOString(), before, rows };
     await Promise.all([app.refreshTeam(), onRepaired()]);
+  });
+  $effect(() => {
+    if (requested !== null && isOutdated(app.clock.nowMs - Date.parse(requested.at), requested.before, members))
+      requested = null;
   });
 </script>
 

@@ -171,7 +171,7 @@
     justify-items: center;
   }
   .dial {
-    width: min(100%, 38rem, max(27.5rem, 100vh - 15rem));
+    width: min(100%, 38rem, max(27.5rem, 100vh - 20rem));
     container-type: inline-size;
     border-radius: var(--radius-l);
     touch-action: pan-y;

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The Ring screen. It shows partition ownership as a diagram or as tables, and can locate one key. */
+  /** The Ring tab of Team. It shows partition ownership as a diagram or as tables, and can locate one key. */
   import { CircleDashed, Table2 } from '@lucide/svelte';
   import { onDestroy, untrack } from 'svelte';
   import Banner from '../../ui/feedback/Banner.svelte';
@@ -79,7 +79,6 @@
 <div class={['ring', { 'has-lookup': screen.lookup !== null }]} bind:this={root} data-testid="ring">
   <header class="inline">
     <div class="words">
-      <h1 class="screen-title">{t('ring')}</h1>
       {#if ring !== null}
         <p class={{ lacking: !isWhole }} data-testid="ring-coverage">
           {coverageText(coverage, app.status?.quorum.n ?? 'all')}
@@ -136,11 +135,12 @@
   .ring {
     display: flex;
     flex-direction: column;
-    height: 100%;
+    flex: 1 0 0;
+    min-height: 24rem;
   }
   header {
     flex-wrap: wrap;
-    padding: var(--space-5) var(--space-5) var(--space-4);
+    padding: var(--space-3) var(--space-5);
   }
   .words {
     flex: 1;
@@ -186,7 +186,7 @@
   /* The side pane moves down, so that the drawing fits beside the key's table. */
   @media (max-width: 100rem) {
     .has-lookup {
-      overflow: auto;
+      flex-basis: auto;
     }
     .has-lookup .body {
       flex: 1 0 auto;
@@ -202,7 +202,7 @@
   }
   @media (max-width: 64rem) {
     .ring {
-      overflow: auto;
+      flex-basis: auto;
     }
     .body {
       grid-template-columns: minmax(0, 1fr);
@@ -217,7 +217,6 @@
     .words {
       min-width: 10rem;
     }
-    header,
     .shown {
       padding-inline: var(--space-3);
     }

@@ -4,6 +4,17 @@ import { t } from './messages.ts';
 
 export type RepairRow = readonly [label: string, value: string];
 
+/** Long enough to read a report, although a background round follows within seconds. */
+const REPORT_SHOWN_MS = 60_000;
+
+/** Whether background rounds supersede a requested repair. They compare with a member as soon as it returns. */
+export function isOutdated(ageMs: number, before: readonly MemberInfo[], now: readonly MemberInfo[]): boolean {
+  const offline = new Set(before.filter(({ liveness }) => liveness !== 'alive').map(({ memberId }) => memberId));
+  return (
+    ageMs >= REPORT_SHOWN_MS || now.some(({ memberId, liveness }) => liveness === 'alive' && offline.has(memberId))
+  );
+}
+
 export function roundRows(round: RepairRound, name: string): readonly RepairRow[] {
   return [...resultRows(round), [t('comparedWith'), name]];
 }

@@ -101,7 +101,7 @@
       {#if app.copyTargets.length > 0}
         <optgroup label={t('otherTeams')}>
           {#each app.copyTargets as team (team.id)}<option value={TEAM + team.id}>
-              {visible(team.name ?? '')}
+              {visible(team.title ?? team.name ?? '')}
             </option>{/each}
         </optgroup>
       {/if}

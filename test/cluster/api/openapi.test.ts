@@ -110,6 +110,8 @@ test('responses fit the document: the team', TIMEOUT, async () => {
   await send(`DELETE /v1/invites/${inviteId}`, { status: 409 });
   await send(`DELETE /v1/invites/${(await json('POST /v1/invites')).inviteId}`);
   await send(`DELETE /v1/invites/${UNKNOWN_ID}`, { status: 404 });
+  await send('PUT /v1/team/title', { body: { title: 'Joinery' } });
+  await send('GET /v1/team/title');
   for (const name of ['invites', 'members', 'ring', 'door', 'merging']) await send(`GET /v1/${name}`);
   await send('GET /v1/neighbours', { status: 409 });
   await send('PUT /v1/door', { body: { forS: 60 }, status: 409 });

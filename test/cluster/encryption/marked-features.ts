@@ -325,6 +325,7 @@ export const UNMARKED_CALLS: Readonly<Record<string, string>> = {
     revokeToken forgetAddress`,
   'write where a call above writes': `changeSchema takeComments takeTeamReminders answerMirror answerEverywhere
     keepEverything limitLocalCopies changePhone setPhoneTls repair`,
+  'names the team, and the list of teams is plain': 'setTeamTitle',
   'concern devices and the network, not records': `createTeam join leave removeMembers setMembersAccess askNeighbour
     confirmWords stopAsking openDoor closeDoor answerDoor setRelay dial enableAccess setAccess createRecovery
     useRecovery openTeam rename setMachine`,

@@ -150,6 +150,7 @@ test('two new computers share a note after eight clicks', TIMEOUT, async (t) => 
   await there.getByTestId('editor-text').filter({ hasText: NOTE }).waitFor();
   t.diagnostic(`${clicks} clicks, ${((performance.now() - beganMs - lookedMs) / 1_000).toFixed(1)} s`);
   assert.equal(clicks, 8);
+  await here.getByTestId('invite-used').getByText('Workshop joined').waitFor();
   await here.keyboard.press('Escape');
   await goTo(here, '#/team');
   await here.getByTestId('member').filter({ hasText: 'Workshop' }).waitFor();

@@ -95,7 +95,7 @@ const READING = new Set(
 
 /** The controls that write, on the screens that also have this device's own settings. */
 const MANAGING =
-  'nav-new new-bucket invite open-invitations let-in remove-member set-up-access dont-wait backup-restore empty-trash'.split(
+  'nav-new new-bucket invite rename-team open-invitations let-in remove-member set-up-access dont-wait backup-restore empty-trash'.split(
     ' ',
   );
 

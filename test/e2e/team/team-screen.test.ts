@@ -63,12 +63,40 @@ test('Team aligns the states of its devices, and folds their words away', TIMEOU
   await close(opened);
 });
 
+test('an admin renames the team in every window, and can undo it', TIMEOUT, async () => {
+  const [admin, editor] = [await stage.open('#/team'), await stage.open('#/team', stage.member(1))];
+  const { page } = admin;
+  const { name } = (await stage.member().ask('GET', '/v1/team/title')).json();
+  const allShow = async (title: string): Promise<void> => {
+    for (const one of [page, editor.page]) {
+      await one.getByRole('heading', { name: title, level: 1 }).waitFor();
+      await one.getByTestId('team-switcher').getByText(title).waitFor();
+      assert.equal(await one.title(), `${title} · Ringleaf`);
+    }
+  };
+  await page.getByTestId('rename-team').press('Enter');
+  await page.getByTestId('rename-team-dialog').locator('input:focus').waitFor();
+  await page.keyboard.type('Pear Tree');
+  await look(page, 'team-rename');
+  await page.getByLabel('Team name').press('Enter');
+  await allShow('Pear Tree');
+  assert.equal(await editor.page.getByTestId('rename-team').count(), 0);
+  await page.getByTestId('rename-team-dialog').waitFor({ state: 'detached' });
+  await page.keyboard.press('Control+z');
+  await allShow(name);
+  await close(admin);
+  await close(editor);
+});
+
 test('Invite holds the nearby way, and the words stay in sight while a link is open', TIMEOUT, async () => {
+  const { name } = (await stage.member().ask('PUT', '/v1/team/title', { body: '{"title":"Joinery"}' })).json();
   const opened = await stage.open('#/team');
   const { page } = opened;
   const dialog = page.getByTestId('invite-dialog');
   await page.getByTestId('invite').click();
   await dialog.getByTestId('own-words').waitFor();
+  await dialog.getByTestId('original-name').getByText(name).waitFor();
+  assert.equal(await dialog.evaluate((one) => one.scrollHeight - one.clientHeight), 0, 'the invite fits');
   await look(page, 'invite-link');
   await dialog.getByTestId('invite-nearby').press('Enter');
   // These members run without mDNS, so pairing is refused.
@@ -78,15 +106,32 @@ test('Invite holds the nearby way, and the words stay in sight while a link is o
   await close(opened);
 });
 
-test('a newcomer is asked once while joining, and finds the question on Team', TIMEOUT, async () => {
+test('the ring is a tab, and stops saying “Not compared yet” when the device returns', TIMEOUT, async () => {
+  const opened = await stage.open('#/team');
+  const { page } = opened;
+  await page.locator('[data-testid=member][data-liveness=down]').waitFor();
+  await page.getByTestId('team-ring').press('Enter');
+  await page.locator('[data-testid=team-ring][aria-current=page]:focus').waitFor();
+  await page.getByTestId('ring-drawing').waitFor();
+  await look(page, 'team-ring');
+  await page.getByTestId('ring-repair').click();
+  await page.getByText('Not compared yet').waitFor();
   await stage.startAgain(2);
+  await page.getByTestId('ring-last-repair').filter({ hasNotText: 'Not compared yet' }).waitFor();
+  await close(opened);
+});
+
+test('a newcomer is asked once while joining, and finds the question on Team', TIMEOUT, async () => {
+  const inviter = await stage.open('#/team');
+  await inviter.page.getByTestId('invite').click();
   const opened = await openWindow(stage.browser, await stage.start('laptop', ['--name', 'Laptop']));
   const { page } = opened;
   await page.getByTestId('welcome-join').check({ force: true });
-  await page.getByTestId('invite-input').fill((await stage.member().ask('POST', '/v1/invites')).json().invite);
+  await page.getByTestId('invite-input').fill(await inviter.page.getByTestId('invite-link').inputValue());
   await page.getByTestId('welcome-submit').click();
   await page.getByTestId('newcomer').getByText('Are you already in this team on another device?').waitFor();
   assert.equal(await page.getByTestId('nav-keys').count(), 0);
+  await page.getByRole('heading', { name: /^Joined Joinery \(formerly / }).waitFor();
   await look(page, 'newcomer');
   await page.getByTestId('newcomer-done').press('Enter');
   await page.getByTestId('nav-keys').waitFor();
@@ -102,5 +147,10 @@ test('a newcomer is asked once while joining, and finds the question on Team', T
   await page.getByRole('button', { name: 'Save' }).click();
   await page.locator('[data-person="Ben Ito"]').getByTestId('member').nth(1).waitFor();
   await page.getByTestId('who-dialog').waitFor({ state: 'detached' });
+  const invite = inviter.page.getByTestId('invite-dialog');
+  await invite.getByText('Ben Ito joined').waitFor();
+  assert.equal(await invite.locator('[data-testid$=words]').count(), 0);
+  await look(inviter.page, 'invite-joined');
+  await close(inviter);
   await close(opened);
 });

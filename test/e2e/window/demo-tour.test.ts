@@ -109,6 +109,7 @@ test('the tour leads through a cut, two edits, a restart and hinted handoff to a
 
   const ring = await follow(page.getByRole('link', { name: 'Show on the ring' }));
   await ring.getByTestId('ring-keeper').nth(2).waitFor();
+  await ring.locator('[data-testid=team-ring][aria-current=page]').waitFor();
   await ring.close();
   await done(5);
 

@@ -231,6 +231,18 @@ export const OPERATIONS: Readonly<Record<string, Operation>> = {
       );
     },
   },
+  'rename-team': {
+    weight: 1,
+    async run(person) {
+      if ((await person.api.status({})).teamAccess.own !== 'admin') skip();
+      const title = `Team ${person.now.step}`;
+      await person.api.setTeamTitle({ title }).catch(async (error: unknown) => {
+        if (hasCode(error, 'QUORUM_UNREACHABLE')) await person.skipIfUnfetched();
+        throw error;
+      });
+      person.wrote('the title of the team', title, async (device) => (await apiOf(device).status({})).team?.title);
+    },
+  },
   /** The title may be that of a folder that was deleted, renamed or moved. */
   'new-folder': {
     weight: 1,

@@ -23,7 +23,7 @@
   const choices = $derived(
     protectionChoices(app.desktop.state?.keychain ?? null, true).filter(({ canChoose }) => canChoose),
   );
-  const team = $derived(app.status?.team?.name ?? '');
+  const team = $derived(app.teamTitle);
   let step = $state<'about' | 'protect' | 'passphrase' | 'words' | 'confirm'>('about');
   let words = $state.raw<readonly string[]>([]);
   let typed = $state('');

@@ -9,6 +9,7 @@
   import WelcomePage from '../WelcomePage.svelte';
   import { knownPeople } from './groups.ts';
   import WhoDialog from './WhoDialog.svelte';
+  import { joinedText } from '../joined-text.ts';
   import { t } from '../messages.ts';
 
   let { banners }: { banners: Snippet } = $props();
@@ -33,7 +34,7 @@
 </script>
 
 {#if isLoaded && hasQuestion}
-  <WelcomePage {banners} title={t('joined', { team: app.status?.team?.name ?? '' })} testid="newcomer" width="30rem">
+  <WelcomePage {banners} title={joinedText(app.status)} testid="newcomer" width="30rem">
     {#snippet intro()}<p>{t('whoHint')}</p>{/snippet}
     <h2>
       {namesake === undefined

@@ -3,6 +3,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, writeFile
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { furtherOptions, parseStartOptions } from '../../../../../main/base/device/options.ts';
+import { chosenTeamDir } from '../../../../../main/base/device/team-list.ts';
 import { soon } from '../../../../cluster/harness/member-harness.ts';
 import { Device } from './device.ts';
 
@@ -134,4 +135,22 @@ test('the mirrors of two teams do not overlap', async (t) => {
   await office('stopMirror', { bucket: 'notes' });
   await mine('startMirror', { bucket: 'notes', dir: join(dir, 'Private') });
   await assert.rejects(office('startMirror', { bucket: 'notes', dir }), /overlaps/);
+});
+
+test('a title names a team that is not running, and never outranks a first name', async (t) => {
+  const device = await Device.start(t);
+  const office = device.window();
+  const { id, dataDir } = await office('addTeam', { name: 'Clbu' });
+  await device.window(id)('setTeamTitle', { title: 'Club' });
+  await office('setTeamTitle', { title: 'Clbu' });
+  await device.stop();
+  for (const wanted of ['club', 'Clbu']) assert.equal(chosenTeamDir(device.dataDir, wanted), dataDir);
+  const path = join(device.root, 'data-teams', 'titles.json');
+  assert.equal(readFileSync(path, 'utf8'), `{"version":1,"titles":{"first":"Clbu","${id}":"Club"}}\n`);
+  renameSync(dataDir, `${dataDir}-away`);
+  await device.restart();
+  const { name, title, state } = (await office('teams', {})).teams[1]!;
+  assert.deepEqual([name, title, state], ['Clbu', 'Club', 'failed']);
+  writeFileSync(path, '{');
+  assert.equal(chosenTeamDir(device.dataDir, 'Clbu'), dataDir);
 });

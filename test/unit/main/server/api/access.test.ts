@@ -49,6 +49,7 @@ test('every call and route declares the access that it needs', () => {
     'setAccess',
     'setExpiry',
     'setMembersAccess',
+    'setTeamTitle',
   ]);
 });
 

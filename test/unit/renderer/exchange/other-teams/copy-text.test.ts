@@ -26,7 +26,7 @@ const COPY: TeamCopy = {
 test('the window says that a copy or its undo failed, wholly or in part', () => {
   const changes: readonly Partial<TeamCopy>[] = [{}, { written: 2 }, { state: 'failed', written: 2 }];
   assert.deepEqual(
-    changes.map((change) => copyOutcomeText({ ...COPY, ...change })),
+    changes.map((change) => copyOutcomeText({ ...COPY, ...change }, [])),
     [
       'Couldn’t copy any items to “Mine”.',
       'Finished with errors. Copied 2 items to “Mine”.',

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { MemberInfo, RepairReport } from '../../../../../main/contract/index.ts';
-import { reportRows } from '../../../../../renderer/status/diagnostics/repair-text.ts';
+import { isOutdated, reportRows } from '../../../../../renderer/status/diagnostics/repair-text.ts';
 
 const text = (report: Partial<RepairReport>, liveness = 'alive'): string =>
   reportRows({ partitions: 8, exchanged: 8, differing: 0, repaired: 0, ...report }, [
@@ -22,4 +22,11 @@ test('the result of a repair claims no more than was compared', () => {
   );
   assert.equal(text({ exchanged: 0 }, 'down'), 'Result: No other device is online to compare with.');
   assert.equal(text({ exchanged: 0 }), 'Result: No online device stores the same partitions.');
+});
+
+test('a report yields to background rounds when a device returns, and after a minute', () => {
+  const team = (liveness: string) => [{ memberId: 'b', liveness } as MemberInfo];
+  assert.equal(isOutdated(0, team('down'), team('alive')), true);
+  assert.equal(isOutdated(60_000, team('alive'), team('alive')), true);
+  for (const liveness of ['down', 'alive']) assert.equal(isOutdated(59_000, team(liveness), team(liveness)), false);
 });
