@@ -67,3 +67,11 @@ test('only a valid title of this team counts, and a later format is never overwr
   await store(teamId, '{"version":2}');
   await assert.rejects(rename(ada, 'New'), { code: 'NEEDS_UPDATE' });
 });
+
+test('a program’s conflict in the title’s bucket is not joined', TIMEOUT, async (t) => {
+  const { team, ada } = await formTeam(t, ['ada'], { partitions: 8 });
+  for (const value of ['1', '2']) await ada.call('put', { bucket, key: 'own', value, ...JSON_TEXT });
+  await team.pass(10_000);
+  const { siblings } = await ada.call('get', { bucket, key: 'own' });
+  assert.deepEqual(new Set(siblings.map(({ value }) => value)), new Set(['1', '2']));
+});

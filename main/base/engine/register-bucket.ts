@@ -86,11 +86,13 @@ export class RegisterBucket {
   /**
    * Joins siblings as soon as they meet, because older releases would ask their users to choose one. If one sibling has
    * all registers already, members take turns. Otherwise their joins could conflict with each other without end.
+   * @param onlyKey Leaves other keys alone, which a program may have written before the bucket was in use.
    */
   keepJoined(
     scope: Scope,
     engine: KeyEngine & Pick<Engine, 'onConflict' | 'standing' | 'ownersOf'>,
     self: MemberId,
+    onlyKey?: string,
   ): void {
     const bucket = this.#bucket;
     const failure = 'Registers could not be merged.';
@@ -106,7 +108,7 @@ export class RegisterBucket {
       isDetached: true,
     });
     const unsubscribe = engine.onConflict((name) => {
-      if (name.bucket !== bucket || isReader(engine)) return;
+      if (name.bucket !== bucket || (onlyKey !== undefined && name.key !== onlyKey) || isReader(engine)) return;
       const postpone = (): void => postponed.add(name.key, TURN_MS * (1 + workerRankOf({ engine, self }, name)));
       joinKey(name.key, postpone).catch((error: unknown) => scope.log('warn', failure, { bucket, err: error }));
     });

@@ -159,8 +159,7 @@ async function startRecords(scope: Scope, parts: WithEngines) {
   const { store, self, dataDir } = device;
   const roomBytes = (): Promise<number> => roomForFiles(dataDir);
   // A join is nobody's change, so it needs no access and must not get the marks of a moved bucket.
-  for (const registers of [SCHEMAS, TITLES, RULES, ALIASES, SWITCHES, TEAM_SETTINGS])
-    registers.keepJoined(scope, plain, self);
+  for (const registers of [SCHEMAS, TITLES, RULES, ALIASES, SWITCHES]) registers.keepJoined(scope, plain, self);
   reportComments(scope, engine);
   const unreplicated = await UnreplicatedFiles.open(scope, { store, parts: new FileParts(engine) });
   const files = new Files({ engine, roomBytes, local: local.copies, team: local.team, unreplicated, level });
@@ -305,6 +304,7 @@ async function openEngines(scope: Scope, init: SessionInit, team: OpenTeam) {
   const plain: Engine = { ...membership.engine, hasReportedKeys: (bucket) => bucketNames.has(bucket) };
   const folderMoves = await FolderMoves.open(scope, { engine: plain, store, team: credentials.team, level });
   const switches = await SearchSwitches.open(scope, { engine: plain, store });
+  TEAM_SETTINGS.keepJoined(scope, plain, self, credentials.team.id);
   const teamTitle = await TeamTitle.open(scope, { engine: plain, store, team: credentials.team });
   const phoneOrders = new PhoneOrders(scope, { ...init, engine: plain, reports: team.reports, self });
   const people = new People(scope, { engine: plain, reports: team.reports, phoneOrders, level, self });
