@@ -46,6 +46,10 @@ export const fromCell = Annotation.define<true>();
 /** The keys that operate an open completion list. */
 const COMPLETION_KEYS: ReadonlySet<string> = new Set(['ArrowUp', 'ArrowDown', 'Enter', 'Escape']);
 
+type Edge = 'left' | 'right';
+/** Where the cursor enters a cell. `all` selects its text. */
+type Cursor = Edge | 'end' | 'all';
+
 const ACTIONS = [
   ['addRow', (table: Table, { row }: Place) => addRow(table, row), { row: 1, column: 0 }],
   ['addColumn', (table: Table, { column }: Place) => addColumn(table, column), { row: 0, column: 1 }],
@@ -148,12 +152,13 @@ export class TableDom {
     if (document.activeElement === document.body) this.#goTo(this.#at);
   }
 
-  focus({ row, column }: Place, select: 'start' | 'end' | 'all' = 'end'): void {
+  focus({ row, column }: Place, select: Cursor = 'end'): void {
     const field = fieldIn(this.#grid.rows[Math.min(row, this.#grid.rows.length - 1)]?.cells[column]);
     if (field === null) return;
     field.focus();
     const { length } = field.value;
-    field.setSelectionRange(select === 'end' ? length : 0, select === 'start' ? 0 : length);
+    const at = select === 'left' || select === 'right' ? edgeOffset(field, select) : length;
+    field.setSelectionRange(select === 'all' ? 0 : at, at);
   }
 
   /** Focuses the cell that contains a selection of the document. Returns false if it covers several cells. */
@@ -323,7 +328,7 @@ export class TableDom {
     return this.#view.state.sliceDoc(start, start + this.#table.text.length) === this.#table.text;
   }
 
-  #goTo(place: Place, select: 'start' | 'end' | 'all' = 'end'): void {
+  #goTo(place: Place, select: Cursor = 'end'): void {
     const row = Math.min(place.row, this.lastRow);
     this.focus({ row, column: Math.min(place.column, this.#table.aligns.length - 1) }, select);
   }
@@ -367,8 +372,7 @@ export class TableDom {
   /** Arrow keys leave a cell only at the edge of its text. */
   #byArrow(key: string, field: HTMLTextAreaElement): boolean {
     const { value, selectionStart, selectionEnd } = field;
-    const [leftEdge, rightEdge] = field.matches(':dir(rtl)') ? [value.length, 0] : [0, value.length];
-    const isAt = (edge: number): boolean => selectionStart === edge && selectionEnd === edge;
+    const isAt = (edge: Edge): boolean => selectionStart === selectionEnd && selectionEnd === edgeOffset(field, edge);
     const { row, column } = this.#at;
     const [before, behind] = [value.slice(0, selectionStart), value.slice(selectionEnd)];
     switch (key) {
@@ -377,15 +381,15 @@ export class TableDom {
       case 'ArrowDown':
         return !behind.includes('\n') && (row === this.lastRow ? this.#leave(1) : this.#to({ row: row + 1, column }));
       case 'ArrowLeft':
-        return isAt(leftEdge) && this.#next(-1, 'end');
+        return isAt('left') && this.#next(-1, 'right');
       case 'ArrowRight':
-        return isAt(rightEdge) && this.#next(1, 'start');
+        return isAt('right') && this.#next(1, 'left');
       default:
         return false;
     }
   }
 
-  #to(place: Place, select: 'start' | 'end' | 'all' = 'end'): boolean {
+  #to(place: Place, select: Cursor = 'end'): boolean {
     this.#goTo(place, select);
     return true;
   }
@@ -393,7 +397,7 @@ export class TableDom {
   /**
    * Moves to the next or previous cell. Tab in the last cell adds a row; other moves past either end leave the table.
    */
-  #next(by: 1 | -1, select: 'start' | 'end' | 'all'): boolean {
+  #next(by: 1 | -1, select: Cursor): boolean {
     const columns = this.#table.aligns.length;
     const place = this.#at.row * columns + this.#at.column + by;
     if (place < 0) return this.#leave(-1);
@@ -501,4 +505,8 @@ export class TableDom {
     const offset = at !== null && at !== undefined && isPlain ? at.offset : field.value.length;
     field.setSelectionRange(offset, offset);
   }
+}
+
+function edgeOffset(field: HTMLTextAreaElement, edge: Edge): number {
+  return field.matches(':dir(rtl)') === (edge === 'left') ? field.value.length : 0;
 }

@@ -269,8 +269,11 @@ function eventText(entry: Exclude<ActivityEntry, Write>, names: Names): LineText
       return { words: repeated(t('wentOffline', { name }), entry.count), detail: t('wentOfflineDetail') };
     case 'back':
       return { words: repeated(t('cameBack', { name }), entry.count), detail: '' };
-    case 'status':
-      return { words: t('status', { name, status: entry.status }), detail: '' };
+    case 'status': {
+      // A person joins, but may stay when one of their devices leaves.
+      const who = ['joining', 'up'].includes(entry.status) ? names.personOf(entry.member) : name;
+      return { words: t('status', { name: who, status: entry.status }), detail: who === name ? '' : name };
+    }
     case 'trouble':
       return { words: repeated(t('diskError'), entry.count), detail: entry.message };
     case 'hints':

@@ -145,7 +145,7 @@
     }
     /* Only the avatar fits. Screen readers still get the text. */
     .place,
-    .by .truncate {
+    .by .truncate:not(:first-child) {
       position: absolute;
       width: 1px;
       clip-path: inset(50%);

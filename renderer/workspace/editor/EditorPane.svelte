@@ -174,7 +174,7 @@
     <div class="note-heading"><TitleField {entry} /></div>
   {:else if entry.read === null}
     <Unanswered
-      waiting={t('reading')}
+      waiting={t('reading', { title: visibleTitle(entryKey) })}
       title={entry.offline?.title ?? t('readFailed')}
       trouble={entry.loadError}
       isCalm={entry.offline !== null}

@@ -25,7 +25,7 @@ export default {
       'Der Versionsverlauf konnte nicht geladen werden. Schließen Sie das Fenster und öffnen Sie es erneut.',
     more: 'Weitere Aktionen',
     delete: 'Löschen',
-    reading: 'Wird geladen…',
+    reading: '{ $title } wird geladen…',
     readFailed: 'Element konnte nicht geladen werden',
     textOf: 'Inhalt von { $key }',
     placeholder: 'Schreiben Sie etwas…',

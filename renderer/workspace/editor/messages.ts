@@ -22,7 +22,7 @@ export const t = translator('editor', {
   historyNotLoaded: 'Couldn’t load version history. Close and reopen the window.',
   more: 'More actions',
   delete: 'Delete',
-  reading: 'Loading…',
+  reading: 'Loading { $title }…',
   readFailed: 'Couldn’t load this item',
   textOf: 'Contents of { $key }',
   placeholder: 'Write something…',

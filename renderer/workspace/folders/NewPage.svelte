@@ -16,6 +16,7 @@
   import { kindOfName } from '../../content/forms/templates.ts';
   import { NoteView } from '../../content/notes/note-view.svelte.ts';
   import { getApp } from '../../context/app.svelte.ts';
+  import type { KeyKind } from '../../context/overlays.svelte.ts';
   import { hrefOf } from '../../context/router.svelte.ts';
   import { pushCreation } from '../../context/undo/own-writes.ts';
   import Button from '../../ui/controls/Button.svelte';
@@ -24,6 +25,7 @@
   import { notify } from '../../ui/feedback/notices.ts';
   import Message from '../../ui/Message.svelte';
   import { preventDefault } from '../../ui/prevent-default.ts';
+  import { t as editorText } from '../editor/messages.ts';
   import { noteBar } from '../editor/text/text-chunks.ts';
   import { getTypedAhead } from '../editor/text/typed-ahead.ts';
   import { t } from './messages.ts';
@@ -47,11 +49,7 @@
   /** The target folder can change while this page is open. The typed title is kept. */
   const { newKeyBucket: bucket, newKeyPath: path, newKeyTemplate: template } = $derived(overlays);
   const title = $derived(typedTitle(overlays.newKeyTitle));
-  const kind = $derived.by(() => {
-    if (template !== null) return 'note';
-    const wanted = overlays.newKeyKind ?? (neighbours.areRecords ? 'record' : 'note');
-    return wanted === 'note' ? kindOfName(title) : wanted;
-  });
+  const kind = $derived(kindOf(title));
   const folder = $derived(bucket === '' ? { name: chosenFolder } : { bucket });
   const request = $derived<ItemRequest>({ folder, path, title, kind, template, emptyRow: neighbours.record });
   const fields = $derived(kind === 'record' ? [...neighbours.labels, ...fieldsIn(neighbours.record)] : []);
@@ -65,12 +63,20 @@
   let titleField = $state<HTMLTextAreaElement>();
   let phase: 'typing' | 'creating' | 'cancelled' = 'typing';
   let isClosed = false;
+  /** The text that was typed below the title before a failed attempt. */
+  let typedText = $state('');
 
   let neighboursLoaded = Promise.resolve();
   $effect(() => {
     const [of, prefix] = [bucket, path];
     neighboursLoaded = untrack(() => loadNeighbours(of, prefix));
   });
+
+  function kindOf(typed: string): KeyKind {
+    if (overlays.newKeyTemplate !== null) return 'note';
+    const wanted = overlays.newKeyKind ?? (neighbours.areRecords ? 'record' : 'note');
+    return wanted === 'note' ? kindOfName(typed) : wanted;
+  }
 
   async function loadNeighbours(of: string, prefix: string): Promise<void> {
     neighbours = NO_NEIGHBOURS;
@@ -93,7 +99,7 @@
 
   /** A copy of the request, because derived state must not be read after the page has closed. */
   let unsaved: ItemRequest | undefined;
-  $effect(() => void (unsaved = title !== '' && isValid ? request : undefined));
+  $effect(() => void (unsaved = title + typedText !== '' && isValid ? request : undefined));
 
   // A teardown sees the state from before the change that caused it.
   onDestroy(() => queueMicrotask(onClosed));
@@ -103,7 +109,7 @@
     isClosed = true;
     if (overlays.open === 'new-key' && app.router.route.screen !== 'keys') overlays.close();
     if (phase !== 'typing' || unsaved === undefined || app.isReader) return;
-    if (overlays.open !== 'new' && overlays.open !== 'new-key') create(unsaved).catch(report);
+    if (overlays.open !== 'new' && overlays.open !== 'new-key') void attempt(unsaved);
   }
 
   /** Moves the cursor from the title to the text. */
@@ -111,12 +117,23 @@
     if (titleError !== null || phase !== 'typing') return;
     phase = 'creating';
     const typed = request;
-    typedAhead.begin({ bucket, key: storedTitle(title || t('untitled')) });
-    if (kind === 'record') await neighboursLoaded;
-    if (await create({ ...typed, emptyRow: neighbours.record, allowsNamesake }).catch(report)) return;
+    typedAhead.begin({ bucket, key: storedTitle(title || t('untitled')) }, typedText);
+    typedText = '';
+    if (kind === 'record' || overlays.newKeyKind === null) await neighboursLoaded;
+    if (await attempt({ ...typed, kind: kindOf(typed.title), emptyRow: neighbours.record, allowsNamesake })) return;
     phase = 'typing';
     if (typedAhead.hasFocus) titleField?.focus();
-    typedAhead.end();
+    typedText += typedAhead.end();
+  }
+
+  async function attempt(item: ItemRequest): Promise<boolean> {
+    try {
+      return await create(item);
+    } catch (error) {
+      const retry = { label: editorText('retry'), onClick: () => void attempt(item), isLasting: true };
+      notify('error', displayMessageOf(error), isClosed ? retry : undefined);
+      return false;
+    }
   }
 
   /**
@@ -133,23 +150,21 @@
     }
     let text = await firstText(client, item, name);
     if (phase === 'cancelled') return false;
-    if (phase === 'creating') typedAhead.rename(name);
     if (isClosed) {
-      const typed = typedAhead.take(name) ?? '';
-      if (item.kind === 'note') text += typed;
+      if (phase === 'creating') typedText += typedAhead.end();
+      if (item.kind === 'note') text += typedText;
       await saveItem(client, name, item.kind, text);
+      // A dialog has only covered the page.
+      if (hrefOf(app.router.route) === address && overlays.open !== 'new-key')
+        app.router.go({ screen: 'keys', ...name });
     } else {
+      typedAhead.rename(name);
       overlays.close();
       overlays.beginKey(name, item.kind, text);
       app.router.go({ screen: 'keys', ...name });
     }
     pushCreation(app, name, text);
     return true;
-  }
-
-  function report(error: unknown): false {
-    notify('error', displayMessageOf(error));
-    return false;
   }
 
   /** Cancelling returns the focus to this element. */
@@ -242,7 +257,7 @@
       {/if}
     {/if}
     <button class="text pane-column" type="submit" data-testid="new-key-submit" onkeydown={ontextkey}>
-      {t('startWriting', { kind })}
+      {typedText || t('startWriting', { kind })}
       {#if template !== null}<span class="small-print" data-testid="new-key-template">
           {t('template', { name: visible(titleOf(template.key)) })}
         </span>{/if}

@@ -196,9 +196,15 @@ test('a new note starts in its title, and untitled notes share no key', TIMEOUT,
   await page.waitForURL(/Ideas$/);
 
   await start();
+  await page.keyboard.type('Covered');
+  await page.keyboard.press('Control+k');
+  await page.waitForURL(/Covered$/);
+  await page.keyboard.press('Escape');
+
+  await start();
   await page.keyboard.type('Left behind');
   await goTo(page, '#/home');
-  await assertKeys(/^Agenda,Ideas,Left behind$/);
+  await assertKeys(/^Agenda,Covered,Ideas,Left behind$/);
   assert.match(page.url(), /home$/);
   await close(opened);
 });

@@ -30,7 +30,7 @@ test('a typed title is kept when the first folder appears', TIMEOUT, async () =>
   const title = page.getByTestId('new-key-name');
   await title.fill('Plan for May');
   await write('stock/lamp', 'Lamp');
-  await page.getByTestId('key-list').waitFor();
+  await page.getByTestId('new-key-bucket').waitFor();
   assert.equal(await title.inputValue(), 'Plan for May');
   assert.equal(await title.evaluate((field) => field === document.activeElement), true);
   await close(opened);

@@ -99,7 +99,7 @@ test('a folder shows its rule, and a drop, a mirror and a command warn of it', T
   await goTo(page, '#/activity');
   await soon(async () => {
     await visits.expiry.run();
-    assert.match(await page.getByRole('main').innerText(), /A folder rule automatically deleted Visits.*Old/);
+    assert.match(await page.getByRole('main').innerText(), /A folder rule automatically deleted Old in Visits/);
   });
   await close(opened);
 });

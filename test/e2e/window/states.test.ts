@@ -68,7 +68,7 @@ const SCREENS: readonly Screen[] = [
     name: 'editor',
     hash: '#/keys/notes/plan.md',
     call: 'get',
-    waiting: 'Loading…',
+    waiting: 'Loading plan…',
     failed: 'Couldn’t load this item',
     ready: 'editor-text',
   },

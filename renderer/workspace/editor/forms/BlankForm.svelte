@@ -17,7 +17,7 @@
 
   const app = getApp();
   const typedAhead = getTypedAhead();
-  onMount(() => typedAhead.end());
+  onMount(() => void typedAhead.end());
   const begin = (kind: 'checklist' | 'record'): void => form.edit('all', () => FIRST_TEXTS[kind]);
 </script>
 

@@ -13,10 +13,11 @@ const PAUSE_MS = 1_000;
 export class TypedAhead {
   #capture: { name: KeyName; readonly field: HTMLTextAreaElement } | undefined;
 
-  /** Starts capturing keystrokes for this key's editor. */
-  begin(name: KeyName): void {
+  /** Starts capturing keystrokes for this key's editor. @param text Text that was captured earlier. */
+  begin(name: KeyName, text: string): void {
     this.end();
     const field = document.createElement('textarea');
+    field.value = text;
     field.className = 'visually-hidden';
     // In normal flow the field would be below the page, and every keystroke would scroll to it.
     field.style.position = 'fixed';
@@ -59,13 +60,15 @@ export class TypedAhead {
   take({ bucket, key }: KeyName): string | null {
     const taking = this.#capture;
     if (taking?.name.bucket !== bucket || taking.name.key !== key) return null;
-    this.end();
-    return taking.field.value;
+    return this.end();
   }
 
-  end(): void {
-    this.#capture?.field.remove();
+  /** Stops capturing and returns the text. */
+  end(): string {
+    const field = this.#capture?.field;
+    field?.remove();
     this.#capture = undefined;
+    return field?.value ?? '';
   }
 }
 

@@ -109,7 +109,7 @@ test('a slash separates the folder of a note, but belongs to the title of a row'
 
 test('a finished join is one line', () => {
   const entries = (['up', 'joining'] as const).map((status) => entry({ kind: 'status', member: 'ben', status }));
-  assert.deepEqual(said(entries), ['BEN joined the team']);
+  assert.deepEqual(said(entries), ['ben joined the team']);
 });
 
 test('a delayed write is shown as having arrived', () => {
