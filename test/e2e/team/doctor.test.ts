@@ -60,12 +60,6 @@ test('the status links to help when no device is reachable', TIMEOUT, async () =
   await page.getByTestId('nobody-reached').waitFor(AWAY);
   await screenshotThemes(page, 'doctor-status');
   await assertAccessible(page, 'status without reachable peers');
-  const skipping = await openWindow(stage.browser, member(1));
-  await skipping.page.getByTestId('first-sync-skip').click();
-  await skipping.page.getByTestId('nav-keys').waitFor();
-  await skipping.page.reload();
-  await skipping.page.getByTestId('nav-keys').waitFor();
-  await close(skipping);
   await page.getByTestId('find-out-why').click();
   await finding(page, 'nobody-reached').filter({ hasText: 'Workshop' }).waitFor(AWAY);
   await finding(page, 'dial-refused').waitFor(AWAY);
@@ -130,6 +124,12 @@ test('a stalled first sync explains why and accepts an address', TIMEOUT, async 
   await finding(page, 'first-sync').waitFor(AWAY);
   await screenshotThemes(page, 'first-sync-nobody');
   await assertAccessible(page, 'first sync without reachable peers');
+  const skipping = await openWindow(stage.browser, member(1));
+  await skipping.page.getByTestId('first-sync-skip').click();
+  await skipping.page.getByTestId('nav-keys').waitFor();
+  await skipping.page.reload();
+  await skipping.page.getByTestId('nav-keys').waitFor();
+  await close(skipping);
   await stage.startAgain(0, await otherPlace());
   await page.getByTestId('doctor-address').fill(hostPort(member(0)));
   await page.keyboard.press('Enter');
