@@ -98,6 +98,10 @@ test('a conflict keeps its movements when it is exported, kept twice or undelete
   assert.equal((await ada().ask('POST', `${path('both')}/keep-both`, { body: JSON.stringify({ dot }) })).status, 200);
   await ada().ask('DELETE', path('deleted'), { headers: { 'x-causal-context': (await conflict('deleted')).context } });
   await ada().ask('POST', `${path('deleted')}/undelete`);
+  const { siblings, context } = await conflict('deleted');
+  assert.deepEqual(siblings.map(({ value }) => value).toSorted(), ['{"count":7,"t":"b"}', '{"count":7,"t":"c"}']);
+  const headers = { 'content-type': 'application/json', 'x-causal-context': context };
+  await writeToAll(ada(), path('deleted'), { headers, body: '{"count":7,"t":"c"}' });
   for (const key of keys) assert.equal((await read(key)).json().count, 7, key);
 });
 
