@@ -80,6 +80,7 @@ export default {
     chooseRange: 'Auswahl erweitern',
     chooseAll: 'Alle auswählen',
     renameOrMove: 'Umbenennen oder verschieben',
+    titleToText: 'Vom Titel einer neuen Notiz zum Text wechseln',
     newNote: 'Neue Notiz',
     delete: 'Löschen',
     showCopies: 'Kopien anzeigen',

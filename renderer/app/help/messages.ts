@@ -78,6 +78,7 @@ export const t = translator('help', {
   chooseRange: 'Extend selection',
   chooseAll: 'Select all',
   renameOrMove: 'Rename or move',
+  titleToText: 'Go from a new note’s title to its text',
   newNote: 'New note',
   delete: 'Delete',
   showCopies: 'Show copies',

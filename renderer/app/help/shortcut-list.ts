@@ -130,6 +130,7 @@ export const shortcutGroups = (): readonly ShortcutGroup[] => [
       row('Backspace', t('parentFolder'), 'folder-above'),
       edit('F2', t('renameOrMove'), 'move'),
       edit('n', t('newNote'), 'new-key'),
+      edit('Tab', t('titleToText')),
       edit('Del', t('delete'), 'delete'),
       row('c', t('showCopies'), 'copies'),
       row('d', SCREENS.trash.label(), 'trash'),

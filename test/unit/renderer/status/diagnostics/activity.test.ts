@@ -143,7 +143,9 @@ test('every kind of entry has a text that names its member', () => {
     [{ kind: 'trouble', message: 'no space' }, /^Couldn’t write to disk$/],
   ];
   for (const [fact, words] of facts) assert.match(said([entry(fact)])[0] ?? '', words);
-  for (const status of ['joining', 'up', 'leaving', 'left', 'removed'] as const)
+  for (const status of ['joining', 'up'] as const)
+    assert.match(said([entry({ kind: 'status', member, status })])[0] ?? '', /^ben /);
+  for (const status of ['leaving', 'left', 'removed'] as const)
     assert.match(said([entry({ kind: 'status', member, status })])[0] ?? '', /^BEN /);
   assert.deepEqual(said([entry({ kind: 'away', member }, 0, { count: 3 })]), ['BEN disconnected (3 times)']);
 });
