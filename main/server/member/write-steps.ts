@@ -1,4 +1,4 @@
-/** What happens to a write between a feature and the engine. A step's own reads pass only the later steps. */
+/** Lists the steps of a write from a feature to the engine. A step's own reads pass only the later steps. */
 import type { Engine } from '../../base/engine/engine.ts';
 import { guardBuckets } from '../../base/engine/internal-buckets.ts';
 import type { EngineStep } from '../../base/engine/steps.ts';
