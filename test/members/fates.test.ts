@@ -182,6 +182,21 @@ test('a note’s own move beats the deletion of its rival copy, without a confli
   assert.deepEqual(await meet(), { 'C.md': 'a?' });
 });
 
+test('a question about the title returns with its note, and does not pass to a new one', async (t) => {
+  const { ada, ben, part, meet } = await setUp(t, { 'A.md': 'a' });
+  await part();
+  await move(ada, 'A.md', 'B.md');
+  await move(ada, 'B.md', 'C.md');
+  await move(ben, 'A.md', 'D.md');
+  assert.deepEqual(await meet(), { 'C.md': 'a?' });
+  await remove(ada, 'C.md');
+  await ada.call('undelete', { bucket, key: 'C.md' });
+  assert.deepEqual(await notesAt(ada), { 'C.md': 'a?' });
+  await remove(ada, 'C.md');
+  await save(ada, 'C.md', 'new');
+  assert.deepEqual(await meet(), { 'C.md': 'new' });
+});
+
 test('a late edit that joins one side of a conflict does not settle it', async (t) => {
   const { team, ada, ben, cleo, part, meet } = await setUp(t, { 'A.md': '1\n\n2' });
   await part();

@@ -1045,4 +1045,9 @@ export const REGRESSIONS: readonly (readonly [rule: string, seed: number, steps:
     1,
     '4 ada create shop/N4.md; 5 ben separate; 6 ada reword t4; 7 ben reword t4; 8 ada heal; 9 ada move t4 shop/A.md; 10 ben separate; 11 ada choose-first t4; 12 ben choose-first t4; 14 ada heal; 15 cleo edit t4',
   ],
+  [
+    'a new note does not inherit the title conflict of a deleted one',
+    1,
+    '4 ada create shop/N4.md; 5 ben separate; 6 ada move t4 shop/A.md; 7 ben move t4 shop/B.md; 8 ada heal; 9 ben replace t4',
+  ],
 ];

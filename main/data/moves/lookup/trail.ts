@@ -3,7 +3,6 @@ import { covers, unionOf } from '../../../../p2p/index.ts';
 import type { CausalContext, EarlierVersion, HistoryOutcome, KeyState, ReadSibling } from '../../../../p2p/index.ts';
 import { hasSameValue } from '../../../base/formats/values.ts';
 import type { KeyName } from '../../../contract/index.ts';
-import { isSameKey } from '../../../shared/same-key.ts';
 import { homeAfter, HOPS_MAX, loadLineage, moveContextParts, readKeyHistory } from '../record/lineage.ts';
 import type { KeyHistory, Lineage } from '../record/lineage.ts';
 import { covering, dotOf, isLive } from '../../../base/formats/versions.ts';
@@ -201,14 +200,16 @@ export async function findRivalMoveTarget(
   const context = covering(siblings);
   const questions = openQuestionsIn(context);
   if (questions.length === 0 || !siblings.some(isLive)) return undefined;
-  const gone = (await loadLineage(ports, name, state)).seenBy(context);
-  const earlier = gone.flatMap((move) => openQuestionsIn(move.context).map(({ id }) => id));
+  const lineage = await loadLineage(ports, name, state);
+  const isHere = (arrival: Arrival): boolean =>
+    siblings.some((one) => isLive(one) && lineage.hasArrival(one.past, arrival));
+  const earlier = lineage.seenBy(context).flatMap((move) => openQuestionsIn(move.context).map(({ id }) => id));
   for (const question of questions.filter(({ id }) => !earlier.includes(id))) {
     const join = await findMove(ports, question);
     if (join === undefined) return undefined;
-    // The question may have arrived while its record was leaving. The record that stays then inherits the mark.
-    const home = gone.length === 0 ? undefined : await homeAfter(ports, join);
-    if (home === undefined || isSameKey(home.name, name)) return join.from;
+    // Another record inherits the mark if the question's record was deleted here, or was leaving as the mark arrived.
+    const home = isHere(join.arrival) ? join : await homeAfter(ports, join);
+    if (home === undefined || isHere(home.arrival)) return join.from;
   }
   return undefined;
 }
