@@ -47,7 +47,7 @@ export function apiOf(device: Device): Api {
 /** Reads the device's own copies, so that looking repairs nothing. */
 export async function viewOf(api: Api): Promise<View> {
   const names = await namesOf(api);
-  const reads = await Promise.all(names.map((name) => readKey(api, name, { here: true })));
+  const reads = await Promise.all(names.map((name) => readShown(api, name)));
   return reads.flatMap((read, at) => itemsOf(names[at]!, read));
 }
 
@@ -96,6 +96,13 @@ export function textsOf(siblings: readonly Sibling[]): string[] {
 
 export function describe({ thing, place, content, isConflict }: Item): string {
   return [thing, place, ...content.tokens, content.count, isConflict && 'conflict'].filter(Boolean).join(' ');
+}
+
+/** A fallback receives no writes once another member has its place, so its copy is read again, as in the window. */
+async function readShown(api: Api, name: KeyName): Promise<ReadResult> {
+  const own = await readKey(api, name, { here: true });
+  const isHinted = own.replies.length === 1 && own.replies[0]!.role === 'fallback';
+  return isHinted ? readKey(api, name) : own;
 }
 
 async function namesOf(api: Api): Promise<KeyName[]> {
