@@ -27,7 +27,7 @@
   import { preventDefault } from '../../ui/prevent-default.ts';
   import { t as editorText } from '../editor/messages.ts';
   import { noteBar } from '../editor/text/text-chunks.ts';
-  import { getTypedAhead } from '../editor/text/typed-ahead.ts';
+  import { getTypedAhead, offerUnsaved } from '../editor/text/typed-ahead.ts';
   import { t } from './messages.ts';
   import { chooseKey, columnsOf, firstText, saveItem, type ItemRequest } from './new-item.ts';
 
@@ -154,11 +154,12 @@
       if (phase === 'creating') typedText += typedAhead.end();
       if (item.kind === 'note') text += typedText;
       await saveItem(client, name, item.kind, text);
+      if (item.kind !== 'note') offerUnsaved(name, typedText);
       // A dialog has only covered the page.
       if (hrefOf(app.router.route) === address && overlays.open !== 'new-key')
         app.router.go({ screen: 'keys', ...name });
     } else {
-      typedAhead.rename(name);
+      typedAhead.awaitEditor(name);
       overlays.close();
       overlays.beginKey(name, item.kind, text);
       app.router.go({ screen: 'keys', ...name });

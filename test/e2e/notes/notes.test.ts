@@ -183,6 +183,35 @@ test('typing works while the editor or a picture is still loading', TIMEOUT, asy
   await close(opened);
 });
 
+test('text that reached no editor is offered for copying', TIMEOUT, async () => {
+  const opened = await stage.open('#/keys/notes');
+  const { page } = opened;
+  const left = Promise.withResolvers<void>();
+  await page.route(/codemirror/, (route) => left.promise.then(() => route.continue()));
+  await page.reload({ waitUntil: 'commit' });
+  await newPage(page);
+  await page.keyboard.type('Gutter\nleaks');
+  await page.waitForURL(/Gutter$/, { waitUntil: 'commit' });
+  await page.evaluate(() => (location.hash = '#/keys/notes'));
+  await page.getByText('“leaks” wasn’t saved in Gutter.').waitFor();
+  left.resolve();
+
+  await page.getByTestId('nav-new').click();
+  await page.getByTestId('new-choice-checklist').click();
+  await page.getByTestId('new-key-name').fill('Errands');
+  // One task submits, types and leaves, so the member cannot answer in between.
+  await page.getByTestId('new-page').evaluate((form) => {
+    (form as HTMLFormElement).requestSubmit();
+    document.execCommand('insertText', false, 'stamps');
+    location.hash = '#/team';
+  });
+  const toast = page.locator('[data-sonner-toast]').filter({ hasText: '“stamps” wasn’t saved in Errands.' });
+  await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+  await toast.getByRole('button', { name: 'Copy' }).click();
+  await soon(async () => assert.equal(await page.evaluate(() => navigator.clipboard.readText()), 'stamps'));
+  await close(opened);
+});
+
 async function writeTools(bucket: string): Promise<void> {
   for (const key of ['Saw', 'File']) {
     const answer = await stage

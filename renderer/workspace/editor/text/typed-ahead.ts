@@ -4,14 +4,17 @@
  */
 import type { KeyName } from '../../../../main/contract/index.ts';
 import { visibleTitle } from '../../../../main/shared/meaning/rows.ts';
+import { visibleText } from '../../../../main/shared/visible.ts';
 import { createContext } from 'svelte';
+import { hrefOf, parseRoute } from '../../../context/router.svelte.ts';
+import { copyAndNotify, notify } from '../../../ui/feedback/notices.ts';
 import { t } from '../messages.ts';
 
 /** Longer than the gap between two keystrokes, but short enough not to delay a user who has stopped typing. */
 const PAUSE_MS = 1_000;
 
 export class TypedAhead {
-  #capture: { name: KeyName; readonly field: HTMLTextAreaElement } | undefined;
+  #capture: { name: KeyName; readonly field: HTMLTextAreaElement; readonly ended: AbortController } | undefined;
 
   /** Starts capturing keystrokes for this key's editor. @param text Text that was captured earlier. */
   begin(name: KeyName, text: string): void {
@@ -29,7 +32,7 @@ export class TypedAhead {
     });
     document.body.append(field);
     field.focus({ preventScroll: true });
-    this.#capture = { name, field };
+    this.#capture = { name, field, ended: new AbortController() };
   }
 
   get hasFocus(): boolean {
@@ -51,9 +54,15 @@ export class TypedAhead {
     });
   }
 
-  /** Call if the key was created under a different name than requested. */
-  rename(name: KeyName): void {
-    if (this.#capture !== undefined) this.#capture.name = name;
+  /** Call when the page of the final key is about to open. If the user leaves that page early, a toast offers the text. */
+  awaitEditor(name: KeyName): void {
+    if (this.#capture === undefined) return;
+    this.#capture.name = name;
+    const address = hrefOf({ screen: 'keys', ...name });
+    const onNavigate = (): void => {
+      if (hrefOf(parseRoute(window.location.hash)) !== address) offerUnsaved(name, this.end());
+    };
+    window.addEventListener('hashchange', onNavigate, { signal: this.#capture.ended.signal });
   }
 
   /** Stops capturing and returns the text, or `null` if nothing was being captured for this key. */
@@ -67,6 +76,7 @@ export class TypedAhead {
   end(): string {
     const field = this.#capture?.field;
     field?.remove();
+    this.#capture?.ended.abort();
     this.#capture = undefined;
     return field?.value ?? '';
   }
@@ -79,6 +89,16 @@ export class TypedAhead {
 function captureTab(event: KeyboardEvent, field: HTMLTextAreaElement): void {
   event.preventDefault();
   if (!event.shiftKey) field.setRangeText('\n', field.selectionStart, field.selectionEnd, 'end');
+}
+
+/** Shows captured text that no editor has received, until the user copies or dismisses it. */
+export function offerUnsaved({ key }: KeyName, text: string): void {
+  if (text.trim() === '') return;
+  notify('error', t('typedNotSaved', { text: visibleText(text), key: visibleTitle(key) }), {
+    label: t('copy'),
+    onClick: () => void copyAndNotify(text, t('copied'), t('copyFailed', { text: visibleText(text) })),
+    isLasting: true,
+  });
 }
 
 /** Appends captured text to an input. */
