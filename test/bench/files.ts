@@ -12,6 +12,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { networkInterfaces, tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
+import { build } from '../../main/scripts/build.ts';
 import { requireProgram } from '../provide/programs.ts';
 import type { Pair } from './files/pair.ts';
 import { Phases, PHASES, type Row } from './files/phases.ts';
@@ -39,7 +40,7 @@ if (Object.keys(networkInterfaces()).length > 0) await runInNamespace();
 else await compare();
 
 async function runInNamespace(): Promise<void> {
-  if (options.launcher === undefined) await (await import('../../main/scripts/build.ts')).build({ only: ['main'] });
+  if (options.launcher === undefined) await build({ only: ['main'] });
   const unshare = requireProgram('unshare', ['util-linux']);
   const asRoot = process.getuid?.() === 0 ? [] : ['--map-root-user'];
   process.exitCode = spawnSync(unshare, ['--net', ...asRoot, ...process.argv], { stdio: 'inherit' }).status ?? 1;

@@ -18,6 +18,7 @@ import { spawnSync } from 'node:child_process';
 import { join, resolve } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
+import { build } from '../../main/scripts/build.ts';
 import type { SeatedMember } from '../cluster/harness/member-harness.ts';
 import type { LinkShape } from '../cluster/harness/shaped-wire.ts';
 import { type Office, openOffice, upload, watchTransfer, writeNote } from '../cluster/harness/slow-office.ts';
@@ -77,7 +78,7 @@ else await restartInside();
 
 async function restartInside(): Promise<void> {
   checkNamespaces();
-  if (options.launcher === undefined) await (await import('../../main/scripts/build.ts')).build({ only: ['main'] });
+  if (options.launcher === undefined) await build({ only: ['main'] });
   const [command = '', ...args] = [...namespacePrefix(), ...process.argv, '--inside'];
   process.exitCode = spawnSync(command, args, { stdio: 'inherit' }).status ?? 1;
 }

@@ -44,7 +44,7 @@ export function apiOf(device: Device): Api {
   return new Proxy({} as Api, { get });
 }
 
-/** Reads the device's own copies, so that looking repairs nothing. */
+/** Reads the keys that the device owns from its own copies, so that looking does not repair them. */
 export async function viewOf(api: Api): Promise<View> {
   const names = await namesOf(api);
   const reads = await Promise.all(names.map((name) => readShown(api, name)));
