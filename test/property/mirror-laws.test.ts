@@ -9,7 +9,7 @@ import { covering, isLive } from '../../main/base/formats/versions.ts';
 import { moveKey } from '../../main/data/moves/moving/move-key.ts';
 import { BUCKET, FOLDER, textOf } from '../sim/moves/team.ts';
 import { SeededRandom } from '../sim/world/random.ts';
-import type { Inode } from '../unit/main/exchange/mirror/memory-disk.ts';
+import { lockOf, type Inode } from '../unit/main/exchange/mirror/memory-disk.ts';
 import { Crash, Mirrored } from '../unit/main/exchange/mirror/mirrored.ts';
 
 const [FIRST = 1, LAST = FIRST] = (process.env['MIRROR_SEEDS'] ?? '1-25').split('-').map(Number);
@@ -30,6 +30,8 @@ class Users {
   readonly #paths: readonly string[];
   #count = 0;
   #open: Inode | undefined;
+  /** The text that a program has in memory, by the path that it has locked. */
+  readonly #documents = new Map<string, string>();
   /** The texts before the mirror last moved a file aside. An editor that saves in that gap still has its text. */
   beforeGap: Readonly<Record<string, string>> = {};
 
@@ -52,6 +54,7 @@ class Users {
     const wanted = random.pick(this.#paths);
     const isRespelled = disk.spelled(wanted) === path && !path.includes('/');
     const free = isRespelled ? wanted : disk.spelled(wanted);
+    if (this.#isLocked(path) || (action === 'rename' && this.#isLocked(free))) return;
     if (action === 'write') disk.write(path, this.#edited(loaded, this.saved));
     else if (action === 'replace') disk.replace(path, this.#edited(loaded, this.saved));
     else if (action === 'open') this.#open = disk.nodes.get(path);
@@ -67,8 +70,36 @@ class Users {
     const { disk } = this.#mirrored;
     const inode = this.#open;
     this.#open = undefined;
-    if (inode && [...disk.nodes.values()].includes(inode))
+    if (inode && [...disk.nodes].some(([path, other]) => other === inode && !this.#isLocked(path)))
       disk.writeTo(inode, this.#edited(inode.bytes.toString(), this.saved));
+  }
+
+  /** One step of a program that loads and locks a file, saves what it has loaded plus a change, and closes or crashes. */
+  inProgram(aim = ''): void {
+    const { disk } = this.#mirrored;
+    const random = this.#random;
+    const { texts } = disk;
+    const open = [...this.#documents.keys()];
+    const path = aim in texts ? aim : random.pick([...this.#paths, ...Object.keys(texts), ...open, ...open]);
+    const loaded = this.#documents.get(path);
+    if (loaded === undefined) {
+      if (texts[path] === undefined || this.#isLocked(path)) return;
+      this.#documents.set(path, texts[path]);
+      return disk.replace(disk.spelled(lockOf(path)), 'Ada');
+    }
+    const action = random.pick(['write', 'write', 'replace', 'replace', 'close', 'close', 'crash'] as const);
+    if (action === 'close') disk.remove(disk.spelled(lockOf(path)));
+    if (action === 'close' || action === 'crash') return void this.#documents.delete(path);
+    const text = this.#edited(loaded, this.saved);
+    this.#documents.set(path, text);
+    disk[action](disk.spelled(path), text);
+  }
+
+  /** Ends all programs. Their lock files stay. */
+  async reboot(): Promise<void> {
+    this.#documents.clear();
+    this.#mirrored.disk.reboot();
+    await this.#mirrored.restart();
   }
 
   async inTeam(): Promise<void> {
@@ -91,6 +122,11 @@ class Users {
     for (const line of written) this.saved.add(line);
   }
 
+  /** The programs of one computer respect each other's locks. */
+  #isLocked(path: string): boolean {
+    return [...this.#documents.keys()].some((other) => other.toLowerCase() === path.toLowerCase());
+  }
+
   #edited(text: string | undefined, saved: Set<string>): string {
     const line = `p${(this.#count += 1)}`;
     const lines = linesOf(text ?? '');
@@ -104,7 +140,7 @@ function linesOf(text: string): readonly string[] {
 }
 
 /** @param isAwkward The disk ignores case, refuses renames for a while and changes file ids. */
-async function runSeed(seed: number, isAwkward: boolean): Promise<void> {
+async function runSeed(seed: number, isAwkward: boolean, hasPrograms: boolean): Promise<void> {
   const random = new SeededRandom(seed, 'mirror');
   const mirrored = await Mirrored.start({ settings: { ...FOLDER, merging: seed % 4 === 0 ? 'people' : 'auto' } });
   const { team, disk } = mirrored;
@@ -120,6 +156,7 @@ async function runSeed(seed: number, isAwkward: boolean): Promise<void> {
   mirrored.step = (operation, path) => {
     const odds = CRITICAL.has(operation) ? 14 : 250;
     if (one(odds)) users.onDisk(path);
+    if (hasPrograms && one(odds)) users.inProgram(path);
     if (operation !== 'remove' && one(odds)) users.toOpenFile();
     users.beforeGap = operation === 'rename' ? disk.texts : {};
     if (one(2 * odds)) throw new Crash();
@@ -134,13 +171,17 @@ async function runSeed(seed: number, isAwkward: boolean): Promise<void> {
   let heal: (() => void) | undefined;
   for (let left = 30; left > 0; left -= 1) {
     if (one(2)) users.onDisk();
+    if (hasPrograms) users.inProgram();
     if (one(2)) await team.finish(users.inTeam()).catch((error: unknown) => assert.ok(error instanceof ApiError));
     if (isAwkward && one(10)) disk.remount();
     if (one(8)) heal = heal === undefined ? team.sim.network.block([['ada', 'ben']]) : void heal();
     await mirrored.run(random.pick([1, 500, 1_500, 3_000]));
     await answer();
+    if (hasPrograms && one(8)) await mirrored.release().catch(() => undefined);
+    if (hasPrograms && one(30)) await users.reboot();
   }
   heal?.();
+  if (hasPrograms) await users.reboot();
   mirrored.step = () => undefined;
   for (let round = 0, writes = -1; writes !== mirrored.writes || team.sim.queue.nowMs - team.lastWriteMs < QUIET_MS;) {
     assert.ok((round += 1) < 12, 'the mirror must converge');
@@ -168,10 +209,19 @@ async function runSeed(seed: number, isAwkward: boolean): Promise<void> {
   );
 }
 
-for (const isAwkward of [false, true])
+async function runSeeds(isAwkward: boolean, hasPrograms: boolean): Promise<void> {
+  for (const seed of [...Array.from({ length: LAST - FIRST + 1 }, (_, index) => FIRST + index), ...REGRESSIONS])
+    await runSeed(seed, isAwkward, hasPrograms).catch((error: unknown) => {
+      throw new Error(`seed ${seed}`, { cause: error });
+    });
+}
+
+for (const isAwkward of [false, true]) {
   test(`on ${isAwkward ? 'an awkward' : 'a plain'} disk, seeds ${FIRST} to ${LAST} lose no saved content, and come to rest with both sides equal`, async () => {
-    for (const seed of [...Array.from({ length: LAST - FIRST + 1 }, (_, index) => FIRST + index), ...REGRESSIONS])
-      await runSeed(seed, isAwkward).catch((error: unknown) => {
-        throw new Error(`seed ${seed}`, { cause: error });
-      });
+    await runSeeds(isAwkward, false);
   });
+
+  test(`on ${isAwkward ? 'an awkward' : 'a plain'} disk, a save of an open file stays current unless its reader replaces it`, async () => {
+    await runSeeds(isAwkward, true);
+  });
+}

@@ -49,6 +49,11 @@ export function lockNamesOf(name: string): readonly string[] {
   return [`.~lock.${name}#`, `.${name}.swp`, ...drawing, ...[0, 1, 2].map((dropped) => `~$${name.slice(dropped)}`)];
 }
 
+/** Whether a file may be among the `lockNamesOf` another. */
+export function isLockFile(path: string): boolean {
+  return LOCK.test(path) || path.endsWith('.swp');
+}
+
 /** Whether an operation failed because another program has the file open. Windows may answer a change with EPERM. */
 export function isLocked(error: unknown): boolean {
   const call = error instanceof Error && 'syscall' in error ? error.syscall : undefined;

@@ -115,11 +115,11 @@ exits:
       defineCommand('mirror', {
         words: '[BUCKET [DIR]]',
         does: 'Sync a bucket with a folder on disk, or list mirrors',
-        options: ['stop', 'answer'],
+        options: ['stop', 'answer', 'release', 'keep-dates'],
         more: `Exits after the first sync. The member keeps syncing, even after a restart. If the folder or many of
 its files go missing, the mirror pauses until you use --answer.`,
         examples: ['ringleaf mirror notes ./notes', 'ringleaf mirror notes --stop'],
-        isBulk: (call) => call.words.length > 1 || call.has('stop') || call.has('answer'),
+        isBulk: (call) => call.words.length > 1 || call.has('stop') || call.has('answer') || call.has('release'),
         load: async () => (await import('../exchange/mirror-command.ts')).mirror,
       }),
     ],

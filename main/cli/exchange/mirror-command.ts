@@ -12,14 +12,20 @@ export async function mirror(call: Invocation): Promise<ExitCode> {
   const answer = call.option('answer');
   if ([dir !== undefined, isStop, answer !== undefined].filter(Boolean).length > 1)
     throw new CliError(1, 'specify only one of DIR, --stop and --answer');
+  const path = call.option('release');
+  if (path !== undefined && (dir !== undefined || isStop || answer !== undefined))
+    throw new CliError(1, '--release cannot be combined with DIR, --stop or --answer');
+  if (call.has('keep-dates') && dir === undefined) throw new CliError(1, '--keep-dates needs DIR');
   if (dir === '') throw new CliError(1, 'DIR is empty');
-  if (dir === undefined && !isStop && answer === undefined) return list(call, bucket);
+  if (dir === undefined && !isStop && answer === undefined && path === undefined) return list(call, bucket);
   const name = { bucket: call.word(0, 'BUCKET') };
   if (isStop) return call.print(await call.api.stopMirror(name), () => '');
   if (dir !== undefined) await warnOfExpiry(call, name.bucket, { isMirror: true });
-  const found = await (dir === undefined
-    ? call.api.answerMirror({ ...name, answer: answer ?? '' })
-    : call.api.startMirror({ ...name, dir: resolve(dir) }));
+  const found = await (dir !== undefined
+    ? call.api.startMirror({ ...name, dir: resolve(dir), ...(call.has('keep-dates') && { keepDates: true }) })
+    : path !== undefined
+      ? call.api.releaseMirrorFile({ ...name, path })
+      : call.api.answerMirror({ ...name, answer: answer ?? '' }));
   call.print(found, () => `${found.state}: ${found.files} files in ${found.dir}\n`);
   warn(call, found);
   if (found.error !== undefined) return exitCodeOf(found.error.code);

@@ -4,7 +4,10 @@ import type { ExpiryWarnings } from '../data/expiry.ts';
 import type { Phrase } from '../phrase.ts';
 
 export interface MirrorCalls {
-  /** Starts a mirror, and returns when its first pass has ended. For a running mirror, it waits for a new pass. */
+  /**
+   * Starts a mirror, and returns when its first pass has ended. For a running mirror, it waits for a new pass, and
+   * releases the lock files for which changes wait.
+   */
   startMirror: (params: {
     readonly bucket: string;
     /** An absolute path. The folder is created if its parent exists. */
@@ -13,12 +16,16 @@ export interface MirrorCalls {
     readonly waitMs?: number;
     /** Starts nothing. The answer is `paused` without a question, and `problems` has the warnings for a new mirror. */
     readonly dryRun?: boolean;
+    /** A file's first upload keeps its date, and a file that is new on this disk gets the date of its version. */
+    readonly keepDates?: boolean;
   }) => Mirror & ExpiryWarnings;
   /** Stops a mirror. The files and the keys stay. */
   stopMirror: (params: { readonly bucket: string }) => Record<string, never>;
   mirrors: (params: Record<string, never>) => { readonly mirrors: readonly Mirror[] };
   /** Answers the question of a paused mirror, and returns when the following pass has ended. */
   answerMirror: (params: { readonly bucket: string; readonly answer: MirrorAnswer }) => Mirror;
+  /** Updates a file that waits for its lock file, as after a crash of its program. Its next save is a sibling. */
+  releaseMirrorFile: (params: { readonly bucket: string; readonly path: string }) => Mirror;
 }
 
 /** `delete` deletes the missing files in the team too. `restore` writes them to the disk again. */
@@ -59,4 +66,6 @@ export interface MirrorError {
 export interface MirrorProblem extends MirrorError {
   /** A path relative to `dir`, or a key. */
   readonly name: string;
+  /** The file waits for a lock file, which can be released. */
+  readonly releasable?: true;
 }

@@ -9,7 +9,7 @@ import type { Mirrors } from './mirrors.ts';
 
 export interface MirrorHost {
   readonly session: {
-    readonly mirrors: Pick<Mirrors, 'start' | 'preview' | 'end' | 'answer' | 'list'>;
+    readonly mirrors: Pick<Mirrors, 'start' | 'preview' | 'end' | 'answer' | 'release' | 'list'>;
     readonly expiry: ExpiryPorts;
   };
 }
@@ -24,6 +24,7 @@ export const MIRROR_CALLS = defineCalls<MirrorHost>()({
       dir: v.pipe(v.string(), v.maxLength(PATH_LENGTH_MAX)),
       waitMs: optional(timeoutMs),
       dryRun: optionalFlag,
+      keepDates: optionalFlag,
     }),
     http: {
       method: 'PUT',
@@ -32,8 +33,8 @@ export const MIRROR_CALLS = defineCalls<MirrorHost>()({
       isBulk: true,
       body: withoutPhrases,
     },
-    handle: async ({ session: { mirrors, expiry } }, { bucket: name, dir, waitMs, dryRun }) => ({
-      ...(await (dryRun === true ? mirrors.preview(name, dir) : mirrors.start(name, dir, waitMs))),
+    handle: async ({ session: { mirrors, expiry } }, { bucket: name, dir, waitMs, dryRun, keepDates }) => ({
+      ...(await (dryRun === true ? mirrors.preview(name, dir) : mirrors.start(name, dir, waitMs, keepDates))),
       ...(await expiryWarnings(expiry, [name], { isMirror: true })),
     }),
   },
@@ -57,6 +58,19 @@ export const MIRROR_CALLS = defineCalls<MirrorHost>()({
     params: noParams,
     http: { method: 'GET', path: '/v1/mirrors', summary: 'List the mirrors', body: withoutPhrases },
     handle: async (host) => ({ mirrors: await host.session.mirrors.list() }),
+  },
+  releaseMirrorFile: {
+    needs: 'reader',
+    params: v.strictObject({ bucket, path: v.pipe(v.string(), v.maxLength(PATH_LENGTH_MAX)) }),
+    http: {
+      method: 'POST',
+      path: '/v1/buckets/:bucket/mirror/release',
+      summary: 'Update a mirrored file despite its lock file',
+      isBulk: true,
+      errors: ['NOT_FOUND', 'CHANGED_MEANWHILE'],
+      body: withoutPhrases,
+    },
+    handle: (host, params) => host.session.mirrors.release(params.bucket, params.path),
   },
   answerMirror: {
     params: v.strictObject({ bucket, answer: v.picklist(['delete', 'restore']) }),

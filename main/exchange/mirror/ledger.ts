@@ -39,6 +39,16 @@ const ENTRY = v.object({
   newNumbers: v.optional(v.array(v.tuple([v.string(), v.string()]))),
   /** Another record had this path, and the file has not been saved since. See `reused-paths.ts`. */
   hasReusedPath: v.optional(v.literal(true)),
+  /** The mirror has written the file, and no program has changed it since. */
+  isFetched: v.optional(v.literal(true)),
+  /** The lock files that do not hold this file. See `locks.ts`. */
+  releasedLocks: v.optional(v.array(v.string())),
+  /** A program may have loaded the file that this one replaced, so the next save replaces no version. */
+  isUnseen: v.optional(v.literal(true)),
+  /** The key has moved while the file was in use. The file still has the path of this earlier key. */
+  movedFrom: v.optional(v.string()),
+  /** The hash of this database once it includes a teammate's log. `wal` is that log's `base` while the log is current. */
+  checkpoint: v.optional(v.object({ hash: v.string(), wal: v.optional(v.string()) })),
   /** The record was moved to another team, so no save is stored. */
   hasDeparted: v.optional(v.literal(true)),
   /** When the mirror followed its bucket, the team had the record in another bucket or in the Trash. */
@@ -96,7 +106,6 @@ export class MirrorLedger {
   constructor(store: Pick<Store, 'meta' | 'commit'>, settings: MirrorSettings) {
     this.#store = store;
     this.#settings = settings;
-    // The numbers are the formats of the rows.
     this.#entryRows = savedRows(store, `mirror-file/1/${settings.id}/`, { schema: ENTRY });
     this.#swapRows = savedRows(store, `mirror-swap/1/${settings.id}/`, { schema: SWAP });
     this.#goneRows = savedRows(store, `mirror-gone/1/${settings.id}/`, { schema: GONE });

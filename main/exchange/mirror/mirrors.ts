@@ -74,9 +74,11 @@ export class Mirrors {
   }
 
   /** @throws ApiError `BAD_REQUEST`. */
-  async start(bucket: string, dir: string, waitMs: number | undefined): Promise<Mirror> {
+  async start(bucket: string, dir: string, waitMs: number | undefined, keepDates?: boolean): Promise<Mirror> {
     const runner = await this.#queue.run(() => this.#start(bucket, dir));
-    await (waitMs === undefined ? runner.syncNow() : within(this.#scope.clock, waitMs, runner.syncNow()));
+    if (keepDates !== undefined) await runner.setKeepDates(keepDates);
+    const synced = runner.syncAndRelease();
+    await (waitMs === undefined ? synced : within(this.#scope.clock, waitMs, synced));
     return runner.info;
   }
 
@@ -97,6 +99,14 @@ export class Mirrors {
     await this.#resumed;
     const runner = this.#find(bucket);
     await runner.answer(answer);
+    return runner.info;
+  }
+
+  /** @throws ApiError `NOT_FOUND`, or `CHANGED_MEANWHILE` if the file waits for no lock file. */
+  async release(bucket: string, path: string): Promise<Mirror> {
+    await this.#resumed;
+    const runner = this.#find(bucket);
+    if (!(await runner.release(path))) throw new ApiError('CHANGED_MEANWHILE', t.phrase('notWaiting', { path }));
     return runner.info;
   }
 

@@ -1,4 +1,5 @@
 /** The names of a mirror's files: which are ignored, which key a new file gets, and which path a new key gets. */
+import { isLockFile } from '../../base/disk/program-files.ts';
 import { isLitter } from '../../shared/litter.ts';
 import { keyOfPath, pathOfKey, shortenFileName, startOf, UniquePaths } from '../../base/disk/paths.ts';
 import { splitExtension } from '../../base/formats/name-type.ts';
@@ -13,9 +14,14 @@ const OWN = /(?:^|\/)\.ringleaf/i;
 const COPY = / \(conflict [^/]*[\da-f]{6}\)[^/]*$/;
 const WRITER_BYTES_MAX = 12;
 
-/** Whether a path belongs to Ringleaf, the system or an editor. Scans do not see it. */
+/** Whether a path belongs to Ringleaf, the system or an editor. It is never shared. */
 export function isIgnored(path: string): boolean {
   return OWN.test(path) || isLitter(path);
+}
+
+/** Whether a change of the path concerns the mirror. */
+export function isWatched(path: string): boolean {
+  return !isIgnored(isLockFile(path) ? parentPathOf(path) : path);
 }
 
 export function isCopyName(path: string): boolean {
@@ -49,7 +55,7 @@ export class Names {
 
   /** @param found The files and folders on disk that new paths must avoid. */
   constructor(entries: readonly Entry[], found: ReadonlyMap<string, Stat>) {
-    for (const { path, key, role, movesTo = key } of entries) {
+    for (const { path, key, role, movedFrom = key, movesTo = movedFrom } of entries) {
       if (role === 'aside') continue;
       this.#link(folderOf(movesTo), folderOf(path));
       if (!found.has(path)) this.#add(path);

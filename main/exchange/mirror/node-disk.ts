@@ -1,6 +1,7 @@
 /** The `Disk` port on the real file system. */
 import { constants, linkSync, lstatSync, unlinkSync } from 'node:fs';
 import { lstat, mkdir, open, readdir, rm, rmdir, writeFile } from 'node:fs/promises';
+import { uptime } from 'node:os';
 import { join } from 'node:path';
 import { syncFolder, unlessFolder } from '../../base/disk/durable.ts';
 import { isTruncatedZip, fileStampOf, unless } from '../../base/disk/local-file.ts';
@@ -8,7 +9,7 @@ import { isLocked } from '../../base/disk/program-files.ts';
 import { markAsDownloaded, needsMark } from '../../base/disk/quarantine.ts';
 import { renameWithRetry, renameWithRetrySync } from '../../base/disk/rename.ts';
 import { roomForFiles } from '../../data/files/disk-room.ts';
-import type { Clock } from '../../base/runtime/clock.ts';
+import { systemClock, type Clock } from '../../base/runtime/clock.ts';
 import type { Disk } from './ports.ts';
 
 const CHUNK_BYTES = 1024 * 1024;
@@ -31,6 +32,7 @@ export function nodeDisk(root: string, clock: Clock, signal?: AbortSignal): Disk
         size: Number(found.size),
         stamp: fileStampOf(found),
         modified: String(found.mtimeNs),
+        modifiedMs: Number(found.mtimeMs),
         // File systems give the inode of a deleted file to the next new one.
         id: [found.ino, found.birthtimeNs].join(),
       };
@@ -53,14 +55,18 @@ export function nodeDisk(root: string, clock: Clock, signal?: AbortSignal): Disk
       }
     },
     isTruncated: (path, size) => isTruncatedZip(at(path), size),
-    async create(path, content, target) {
-      const mode = target === undefined ? undefined : (await lstat(at(target)).catch(() => undefined))?.mode;
+    async create(path, content, target, modifiedMs = Infinity) {
+      const old = target === undefined ? undefined : await lstat(at(target)).catch(() => undefined);
       const file = await open(at(path), 'wx');
       try {
         await writeFile(file, content, { signal });
         if (target !== undefined && needsMark(target)) await markAsDownloaded(at(path));
-        if (mode !== undefined) await file.chmod(mode & PERMISSIONS).catch(unless('EPERM', 'ENOTSUP'));
-        await file.utimes(new Date(clock.wallMs()), new Date(clock.wallMs() - BACKDATE_MS));
+        if (old !== undefined) {
+          // A user can give a file only to their own groups, and some file systems have none.
+          await file.chown(-1, old.gid).catch(() => undefined);
+          await file.chmod(old.mode & PERMISSIONS).catch(unless('EPERM', 'ENOTSUP'));
+        }
+        await file.utimes(new Date(clock.wallMs()), new Date(Math.min(modifiedMs, clock.wallMs() - BACKDATE_MS)));
         await file.sync();
       } finally {
         await file.close();
@@ -88,6 +94,7 @@ export function nodeDisk(root: string, clock: Clock, signal?: AbortSignal): Disk
       ),
     syncFolder: (path) => syncFolder(at(path)).catch(unless('ENOENT', 'ENOTDIR', 'EACCES')),
     roomBytes: () => roomForFiles(root),
+    bootedAtMs: () => systemClock.wallMs() - uptime() * 1_000,
   };
 }
 

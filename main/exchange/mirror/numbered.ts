@@ -5,6 +5,7 @@
 import { foldFileName, pathOfKey } from '../../base/disk/paths.ts';
 import { groupBy } from '../../shared/group-by.ts';
 import type { Entry } from './ledger.ts';
+import { findUse } from './locks.ts';
 import { RETURN_MS } from './records.ts';
 import { perform } from './swaps.ts';
 import type { Staged, Workspace } from './workspace.ts';
@@ -40,6 +41,7 @@ export async function removeNumbers(space: Workspace, isDue: (key: string) => bo
       const path = to + rest;
       if (tree.isWithheld(path) || (rest !== '' && (taken.has(foldFileName(path)) || reserved.has(foldFileName(path)))))
         continue;
+      if ((await findUse(space, old.path).catch(() => null)) !== undefined) continue;
       const { modified = '' } = tree.found.get(old.path) ?? {};
       const vacated = rest.split('/').length - 1;
       plans.set(old.key, [{ name: space.newId(), old, next: { ...old, path }, modified, vacated }]);
@@ -51,7 +53,7 @@ export async function removeNumbers(space: Workspace, isDue: (key: string) => bo
 
 function numberedIn(entry: Entry): Numbered | undefined {
   const { path, key, role, contentType } = entry;
-  if (role !== 'main' || path === key || !path.includes(' (')) return undefined;
+  if (role !== 'main' || entry.movedFrom !== undefined || path === key || !path.includes(' (')) return undefined;
   const names = path.split('/');
   const plain = pathOfKey(key, contentType).split('/');
   const at = names.findIndex((name, index) => name !== plain[index] && name.replace(NUMBER, '') === plain[index]);

@@ -12,6 +12,8 @@ export interface Stat {
   readonly stamp: string;
   /** The modification time, which a rename keeps. */
   readonly modified: string;
+  /** The same as a wall time. */
+  readonly modifiedMs: number;
   /** Identifies the file across renames. */
   readonly id: string;
 }
@@ -27,9 +29,15 @@ export interface Disk {
   isTruncated(path: string, size: number): Promise<boolean>;
   /**
    * Writes and syncs a new file. Any later write changes its `modified`.
-   * @param target The path that a file of the team will take. The new file gets the permissions of a file there.
+   * @param target The path that a file of the team will take. The new file gets the mode and group of a file there.
+   * @param modifiedMs An earlier modification time for the new file.
    */
-  create(path: string, content: AsyncIterable<Uint8Array>, target: string | undefined): Promise<void>;
+  create(
+    path: string,
+    content: AsyncIterable<Uint8Array>,
+    target: string | undefined,
+    modifiedMs?: number,
+  ): Promise<void>;
   /** Renames onto an unused name, or to another spelling of the same name. */
   rename(from: string, to: string): Promise<void>;
   /** Renames atomically unless `to` exists. Returns false if it does. */
@@ -41,6 +49,8 @@ export interface Disk {
   removeFolder(path: string): Promise<boolean>;
   syncFolder(path: string): Promise<void>;
   roomBytes(): Promise<number>;
+  /** When the computer was started, on the clock of `modifiedMs`. */
+  bootedAtMs(): number;
 }
 
 export interface Team {

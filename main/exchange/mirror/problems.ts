@@ -12,8 +12,21 @@ const LOCKED_BACKOFF: Backoff = { ...BACKOFF, maxMs: 10_000 };
 
 export const PROBLEMS_MAX = 100;
 
+/** A change waits until a program closes its file. The mirror has not failed. */
+export class InUseError extends ApiError {
+  readonly path: string;
+  readonly isReleasable: boolean;
+
+  constructor(path: string, reason: 'inUse' | 'databaseInUse') {
+    super('CHANGED_MEANWHILE', t.phrase(reason));
+    this.path = path;
+    this.isReleasable = reason === 'inUse';
+  }
+}
+
 interface Failure {
   readonly error: MirrorError;
+  readonly use: InUseError | undefined;
   readonly count: number;
   readonly waitMs: number;
   readonly retryMs: number;
@@ -34,7 +47,8 @@ export class Failures {
   add(name: string, error: unknown): void {
     const count = (this.#byName.get(name)?.count ?? 0) + 1;
     const waitMs = backoff(isLocked(error) ? LOCKED_BACKOFF : BACKOFF, count);
-    this.#byName.set(name, { error: toMirrorError(error), count, waitMs, retryMs: this.#clock.nowMs() + waitMs });
+    const use = error instanceof InUseError ? error : undefined;
+    this.#byName.set(name, { error: toMirrorError(error), use, count, waitMs, retryMs: this.#clock.nowMs() + waitMs });
   }
 
   delete(name: string): void {

@@ -1,20 +1,25 @@
 /** Brings the team's changes to the disk. It runs only for keys whose files have no unstored change. */
 import { asLastChanged, covers, type IndexEntry, type ReadOutcome } from '../../../p2p/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
+import type { KeyName } from '../../contract/index.ts';
 import { pathOfKey } from '../../base/disk/paths.ts';
 import { hashOfBytes } from '../../base/formats/content-hash.ts';
 import { dotOf } from '../../base/formats/versions.ts';
 import { t } from '../../shared/messages/mirror.ts';
 import { stillArriving } from '../../data/moves/ports.ts';
 import { hasDeparted, findMoveSource } from '../../data/moves/identity.ts';
+import { planSideFile } from './databases/delivery.ts';
+import { isCheckpointed } from './databases/local-changes.ts';
+import { findDatabaseOf, SIDE_SUFFIXES } from './databases/side-files.ts';
 import type { Entry } from './ledger.ts';
+import { findUse, requireUnused } from './locks.ts';
 import { copyPathOf, type Names } from './names.ts';
 import { isElsewhere, movedEntry, locateEntryRecord } from './records.ts';
 import { computeNewNumbers } from './stale-counts.ts';
 import { perform, stageMirrorFile } from './swaps.ts';
 import { contentSizeAndType, isBehind, isVersion, mirrorFileOriginOf, contextReplacedBySave } from './versions.ts';
 import { withAllAdditions, type Version } from './versions.ts';
-import type { Staged, Workspace } from './workspace.ts';
+import type { Plan, Staged, Workspace } from './workspace.ts';
 
 export interface Pulling {
   readonly names: () => Names;
@@ -22,12 +27,6 @@ export interface Pulling {
   readonly rows: ReadonlyMap<string, IndexEntry>;
   /** Keys that must not get a file now. A rename adds its new key. */
   readonly busy: Set<string>;
-}
-
-interface Plan {
-  readonly swaps: Staged[];
-  /** Files that stay as they are, with a newer origin. */
-  readonly kept: Entry[];
 }
 
 /** Siblings with equal values. They share one file. */
@@ -44,6 +43,9 @@ export async function pull(space: Workspace, keys: readonly string[], pulling: P
     keys.map(async (key) => {
       space.changed.delete(key);
       space.withheld.delete(key);
+      space.sideKeys.delete(key);
+      for (const side of SIDE_SUFFIXES.map((suffix) => key + suffix))
+        if (space.sideKeys.has(side) || space.ledger.of(side).length > 0) space.changed.add(side);
       try {
         const plan = await planKeyPull(space, key, pulling);
         plans.set(key, plan.swaps);
@@ -82,10 +84,20 @@ async function planKeyPull(space: Workspace, key: string, pulling: Pulling): Pro
   if (entries.length === 0 && !space.unfetched.all.has(key) && (await comesFromFile(space, read)))
     throw stillArriving();
   const shown = shownIn(await withAllAdditions(team.moves, name, read));
-  if (shown.length > 0) return planFiles(space, key, { read, shown, listed: listedAs(row, read) }, pulling.names);
-  const swaps: Staged[] = [];
-  for (const old of entries) swaps.push(await planLeaving(space, old, pulling));
-  return { swaps, kept: [] };
+  const plan: Plan = { swaps: [], kept: [] };
+  if (shown.length === 0) {
+    for (const old of entries) await planLeaving(space, old, pulling, plan);
+    return plan;
+  }
+  const late = entries.find(({ movedFrom }) => movedFrom !== undefined);
+  if (late !== undefined) {
+    await requireUnused(space, late.path);
+    return { swaps: [planMove(space, late, late, pulling)], kept: [] };
+  }
+  return (
+    (await planSideFile(space, key, read)) ??
+    planFiles(space, key, { read, shown, listed: listedAs(row, read) }, pulling.names)
+  );
 }
 
 async function planFiles(
@@ -110,7 +122,8 @@ async function planFiles(
     mainPath ??= claim(space, names(), key, contentSizeAndType(first).contentType);
     if (mainPath === undefined) return plan;
     if (old !== undefined) unused.delete(old);
-    if (old?.base === base) {
+    // A teammate's next log needs the database without the last one.
+    if (old?.base === base && !(isCheckpointed(old) && old.checkpoint?.wal === undefined)) {
       const entry = { ...old, ...origin, contentType: contentSizeAndType(first).contentType };
       const isSame = old.context === entry.context && old.past === entry.past;
       if (!isSame || (listed !== undefined && listed !== old.listed)) plan.kept.push(entry);
@@ -119,6 +132,7 @@ async function planFiles(
     const path =
       at === 0 ? mainPath : names().claimPath(copyPathOf(mainPath, space.team.writerOf(first.writtenBy), base));
     if (space.tree.rules.ignores(path)) continue;
+    await requireUnused(space, path);
     const newNumbers = at === 0 ? await computeNewNumbers(space, entries, first) : undefined;
     plan.swaps.push(await stageMirrorFile(space, first, { ...origin, key, path, role, newNumbers }, old));
   }
@@ -137,23 +151,55 @@ async function planFiles(
   }
 }
 
-/** Removes a file, or renames it if its record has moved within the bucket. A later pull brings any new content. */
-async function planLeaving(space: Workspace, old: Entry, pulling: Pulling): Promise<Staged> {
-  const { bucket, ledger, team, tree } = space;
+/**
+ * Removes a file, or renames it if its record has moved within the bucket. A file in use keeps its path and takes the new
+ * key, so that its saves reach the record.
+ */
+async function planLeaving(space: Workspace, old: Entry, pulling: Pulling, plan: Plan): Promise<void> {
   const found = await locateEntryRecord(space, old);
   if (found.state === 'unknown' && found.isArriving) throw stillArriving();
-  const moved = old.role === 'main' && found.state === 'live' ? await movedEntry(space, old, found) : undefined;
-  const folder = found.state === 'live' ? team.movedFolderOf({ bucket, key: old.key }, found.name) : undefined;
-  const vacated = folder === undefined ? 0 : old.key.slice(folder.length).split('/').length;
-  const isFree = moved !== undefined && ledger.of(moved.key).length === 0 && !pulling.busy.has(moved.key);
-  const path = isFree ? claim(space, pulling.names(), moved.key, old.contentType) : undefined;
-  if (moved === undefined || path === undefined)
-    return { name: space.newId(), old: { ...old, ...(hasDeparted(found) && { hasDeparted: true }) }, vacated };
-  pulling.busy.add(moved.key);
-  space.changed.add(moved.key);
-  space.unfetched.delete(moved.key);
-  const next = { ...moved, path };
-  return { name: space.newId(), old, next, modified: tree.found.get(old.path)?.modified ?? '', vacated };
+  const isDelivered = old.isFetched && (await findDatabaseOf(space, old.path)) !== undefined;
+  const canFollow = old.role === 'main' && found.state === 'live' && !isDelivered;
+  const moved = canFollow ? await movedEntry(space, old, found) : undefined;
+  const isInUse = moved !== undefined && (await findUse(space, old.path)) !== undefined;
+  if (moved === undefined || space.ledger.of(moved.key).length > 0 || pulling.busy.has(moved.key)) {
+    const vacated = found.state === 'live' ? countVacated(space, old, found.name) : 0;
+    plan.swaps.push({
+      name: space.newId(),
+      old: { ...old, ...(hasDeparted(found) && { hasDeparted: true }) },
+      vacated,
+    });
+  } else if (isInUse || old.movedFrom === moved.key) {
+    const { movedFrom = old.key } = old;
+    plan.kept.push({ ...moved, movedFrom: movedFrom === moved.key ? undefined : movedFrom });
+    fetchLater(space, moved.key, pulling);
+  } else plan.swaps.push(planMove(space, old, moved, pulling));
+}
+
+/** Gives a file the path of its new key, or removes it if that path is withheld. */
+function planMove(space: Workspace, old: Entry, moved: Entry, pulling: Pulling): Staged {
+  const { bucket, tree } = space;
+  const swap = { name: space.newId(), old, vacated: countVacated(space, old, { bucket, key: moved.key }) };
+  const path = claim(space, pulling.names(), moved.key, old.contentType);
+  if (path === undefined) return swap;
+  fetchLater(space, moved.key, pulling);
+  return {
+    ...swap,
+    next: { ...moved, path, movedFrom: undefined },
+    modified: tree.found.get(old.path)?.modified ?? '',
+  };
+}
+
+function countVacated({ bucket, team }: Workspace, { key, movedFrom = key }: Entry, to: KeyName): number {
+  const folder = team.movedFolderOf({ bucket, key: movedFrom }, to);
+  return folder === undefined ? 0 : movedFrom.slice(folder.length).split('/').length;
+}
+
+/** The next pass brings any new content of a moved key. */
+function fetchLater({ changed, unfetched }: Workspace, key: string, { busy }: Pulling): void {
+  busy.add(key);
+  changed.add(key);
+  unfetched.delete(key);
 }
 
 /** Reserves a path for a key. Withholds the key instead if its path is ignored or evicted. */

@@ -10,10 +10,11 @@ import { isUtf8 } from 'node:buffer';
 import { createHash } from 'node:crypto';
 import { buffer } from 'node:stream/consumers';
 import { VALUE_BYTES_MAX } from '../../../p2p/bounds.ts';
-import { covers, EMPTY_CONTEXT, union, unionOf } from '../../../p2p/index.ts';
+import { covers, EMPTY_CONTEXT, union, unionOf, withLastChange } from '../../../p2p/index.ts';
 import type { CausalContext, ReadOutcome, ReadSibling } from '../../../p2p/index.ts';
 import { createWriteId } from '../../../p2p/write-id.ts';
 import { checkFileSize, type EncodedManifest } from '../../data/files/uploads.ts';
+import { fileDateOf } from '../../base/disk/dates.ts';
 import { exactStat } from '../../base/disk/spelling.ts';
 import { typeOfName } from '../../base/formats/name-type.ts';
 import { toKey } from '../../base/formats/names.ts';
@@ -23,6 +24,8 @@ import { HISTORY_KEYS } from '../../base/engine/groups.ts';
 import { hashed, hashOfBytes, hashOfChunks } from '../../base/formats/content-hash.ts';
 import { unlessUnreachable } from '../../base/engine/outcomes.ts';
 import { hasDeparted } from '../../data/moves/identity.ts';
+import { identityMarks } from '../../data/moves/write-marks.ts';
+import { isPairedType, typeOfSideFile } from './databases/side-files.ts';
 import type { Change, Entry } from './ledger.ts';
 import type { Stat } from './ports.ts';
 import { departedError } from './problems.ts';
@@ -110,13 +113,23 @@ export async function recoverWrites(space: Workspace): Promise<void> {
     const found = all.filter(({ writeId }) => writeId === pending?.writeId);
     const [version] = found;
     changed.add(entry.key);
-    if (version === undefined) changes.push(entry.base === '' ? { drop: [entry.path] } : { set: [entry] });
+    if (version === undefined)
+      changes.push(entry.base === '' && entry.role === 'main' ? { drop: [entry.path] } : { set: [entry] });
     else if (!isVersion(version)) changes.push(unlinked(space, entry));
     else {
       const past = encodePast(union(pastOf(entry), covering(found)));
       const origin = { past, base: hashOfBytes(version.value), hash: pending?.hash ?? '' };
       changes.push({
-        set: [{ ...entry, ...origin, ...contentSizeAndType(version), stamp: '', newNumbers: undefined }],
+        set: [
+          {
+            ...entry,
+            ...origin,
+            ...contentSizeAndType(version),
+            stamp: '',
+            newNumbers: undefined,
+            isFetched: undefined,
+          },
+        ],
       });
     }
   });
@@ -138,7 +151,7 @@ async function prepare(space: Workspace, entry: Entry, stat: Stat): Promise<Writ
   const hash = bytes === undefined ? await hashOfChunks(disk.read(path)) : hashOfBytes(bytes);
   if (await hasChanged()) return {};
   if (hash === entry.hash) return { set: [{ ...entry, stamp, id, size }] };
-  const contentType = typeOfFile(entry, bytes);
+  const contentType = (await typeOfSideFile(space, path, hash)) ?? typeOfFile(entry, bytes);
   const file = {
     ...entry,
     hash,
@@ -149,6 +162,8 @@ async function prepare(space: Workspace, entry: Entry, stat: Stat): Promise<Writ
     listed: undefined,
     newNumbers: undefined,
     hasReusedPath: undefined,
+    isFetched: undefined,
+    checkpoint: undefined,
   };
 
   const read = await readIfReachable(space, key);
@@ -157,6 +172,8 @@ async function prepare(space: Workspace, entry: Entry, stat: Stat): Promise<Writ
   // As a new file, the save becomes a sibling. An empty hash means that the user has resolved a conflict.
   if (entry.hasReusedPath && entry.hash !== '') return prepare(space, { ...newEntry(path, key), contentType }, stat);
   const same = await siblingsHeldBy(space, file, read);
+  const isUnchanged = entry.hash === '' && (hash === entry.base || same.length > 0);
+  if (entry.isUnseen && !isUnchanged) return prepareSibling(space, entry, stat);
   const dropped = droppedBy(bucket, entry, same, read);
   if (read !== undefined && same[0] !== undefined && dropped.length === 0 && !isBehind(bucket, entry, read))
     return (await hasChanged())
@@ -178,7 +195,26 @@ async function prepare(space: Workspace, entry: Entry, stat: Stat): Promise<Writ
   if (alternative !== undefined)
     return { entry, put: { ...put, writeId: createWriteId('apart', writeId) }, alternative, next };
   const past = unionOf([put.past, replaced, marks]);
-  return { entry, put: { ...put, past, writeId: withKind(space, key, same, dropped, writeId) }, next };
+  const isFirst = entry.base === '' && (read?.siblings.length ?? 0) === 0;
+  const fullId = isFirst ? withDate(space, stat, writeId) : withKind(space, key, same, dropped, writeId);
+  return { entry, put: { ...put, past, writeId: fullId }, next };
+}
+
+/** A save whose base is unknown continues the record, replaces no version, and is never merged automatically. */
+async function prepareSibling(space: Workspace, entry: Entry, stat: Stat): Promise<Write | Change> {
+  const past = encodePast(identityMarks(contextReplacedBySave(space.bucket, entry)));
+  const detached = { ...entry, context: '', past, base: '', hash: '', isUnseen: undefined, newNumbers: undefined };
+  const step = await prepare(space, detached, stat);
+  if (!('put' in step)) return step;
+  const writeId = createWriteId('apart', writeIdOf(space, detached, stat.stamp, step.put.value));
+  return { ...step, put: { ...step.put, writeId } };
+}
+
+function withDate({ ledger, team, clock }: Workspace, { modifiedMs }: Stat, writeId: string): string {
+  const writtenAt = ledger.settings.keepDates ? fileDateOf(modifiedMs, clock.wallMs()) : undefined;
+  const writtenBy = team.moves.self;
+  if (writtenAt === undefined || writtenBy === undefined) return writeId;
+  return withLastChange(writeId, { writeId, writtenBy, writtenAt });
 }
 
 /** The siblings that a save replaces, except those with the file's content. */
@@ -198,7 +234,9 @@ function withKind({ ledger }: Workspace, key: string, same: Version[], dropped: 
 
 async function siblingsHeldBy({ bucket, disk }: Workspace, file: Entry, read?: ReadOutcome): Promise<Version[]> {
   const same: Version[] = [];
-  for (const version of read?.siblings.filter(isVersion) ?? [])
+  const hasType = (version: Version): boolean =>
+    !isPairedType(file.contentType) || contentSizeAndType(version).contentType === file.contentType;
+  for (const version of read?.siblings.filter(isVersion).filter(hasType) ?? [])
     if (!hasUnseenAddition(bucket, file, version) && (await fileMatchesVersion(disk, file, version)))
       same.push(version);
   return same;

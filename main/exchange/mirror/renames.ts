@@ -47,7 +47,9 @@ export function renamed(space: Workspace, names: Names, entry: Entry, path: stri
   if (key !== entry.key && space.ledger.of(key).length > 0) return undefined;
   return {
     ...unlinked(space, entry, key),
-    set: [{ ...entry, path, hasReusedPath: undefined, movesTo: key === entry.key ? undefined : key }],
+    set: [
+      { ...entry, path, hasReusedPath: undefined, movedFrom: undefined, movesTo: key === entry.key ? undefined : key },
+    ],
   };
 }
 

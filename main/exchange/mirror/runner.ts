@@ -29,6 +29,7 @@ const UNWATCHED_SCAN_MS = 30_000;
 const LIST_MS = 60 * 60_000;
 /** `syncNow` gives files that keep changing this many chances to settle. */
 const SETTLE_ROUNDS = 3;
+const RELEASE_ROUNDS = 3;
 const FAILURE = 'A pass of a mirror failed.';
 
 /** Creates the folder and its marker. */
@@ -126,6 +127,25 @@ export class Runner {
       await this.#queue.run(() => this.#pass());
       if (!this.#sync.isSettling) return;
     }
+  }
+
+  /** Like `syncNow`, but also updates the files that wait for a lock file. */
+  async syncAndRelease(): Promise<void> {
+    await this.syncNow();
+    // Each file of a conflict may have a lock. If the store refuses a release, the file stays in `problems`.
+    for (let round = 0; round < RELEASE_ROUNDS; round += 1) if (!(await this.release().catch(() => false))) return;
+  }
+
+  /** Updates one file, or all files, that wait for a lock file. Returns false if none does. */
+  async release(path?: string): Promise<boolean> {
+    const isReleased = await this.#queue.run(() => this.#sync.release(path));
+    // A moved file is renamed in one pass, and updated in the next.
+    for (let left = isReleased ? 2 : 0; left > 0; left -= 1) await this.#queue.run(() => this.#pass());
+    return isReleased;
+  }
+
+  setKeepDates(keepDates: boolean): Promise<void> {
+    return this.#queue.run(() => this.#sync.setKeepDates(keepDates));
   }
 
   async answer(answer: MirrorAnswer): Promise<void> {

@@ -4,13 +4,20 @@ import type { Store } from '../../../p2p/index.ts';
 import { savedRows, type SavedRows } from '../../base/runtime/saved.ts';
 import { storedMarks } from '../../data/folder-moves/routes.ts';
 
+/** The format of all rows of a mirror. Format 2 adds only optional fields, so its rows keep the names of format 1. */
+export const MIRROR_FORMAT = 2;
+
 const schema = v.object({
+  /** Absent in format 1. */
+  format: v.optional(v.literal(MIRROR_FORMAT)),
   bucket: v.string(),
   /** The moves of the bucket that the mirror has followed, or that came before it. */
   marks: v.optional(storedMarks),
   /** Absolute, without links. */
   dir: v.string(),
   team: v.string(),
+  /** A new key gets its file's date, and a new file its version's. */
+  keepDates: v.optional(v.boolean()),
   /** Names the rows of the mirror's files. */
   id: v.string(),
   /** Names the folder on disk that proves that `dir` is the folder that the rows describe. */
@@ -23,7 +30,6 @@ const schema = v.object({
 
 export type MirrorSettings = Readonly<v.InferOutput<typeof schema>>;
 
-/** The number in the prefix is the format of the rows. */
 export function savedSettings(store: Pick<Store, 'meta' | 'commit'>): SavedRows<MirrorSettings> {
-  return savedRows(store, 'mirror/1/', { schema });
+  return savedRows(store, 'mirror/1/', { schema, version: ['format', MIRROR_FORMAT] });
 }

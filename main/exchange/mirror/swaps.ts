@@ -7,12 +7,15 @@
  * which keeps its entry. A creation has no old file, a removal has no new one, and a rename places the old file.
  */
 import { createHash } from 'node:crypto';
+import { asLastChanged } from '../../../p2p/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import { isLocked } from '../../base/disk/program-files.ts';
 import { hashed, hashOfChunks } from '../../base/formats/content-hash.ts';
 import { decodeManifest } from '../../base/formats/manifest.ts';
 import { t } from '../../shared/messages/mirror.ts';
+import { findFetchedSideFiles } from './databases/side-files.ts';
 import type { Change, Entry, Swap } from './ledger.ts';
+import { findLocks, requireUnused } from './locks.ts';
 import { parentPathOf } from './names.ts';
 import type { Stat } from './ports.ts';
 import { unlinked } from './records.ts';
@@ -34,12 +37,13 @@ const ASIDE = 'old-';
 export async function stageMirrorFile(
   space: Workspace,
   version: Version,
-  next: Omit<Entry, 'hash' | 'stamp' | 'id' | 'size' | 'contentType'>,
+  file: Omit<Entry, 'hash' | 'stamp' | 'id' | 'size' | 'contentType'>,
   old: Entry | undefined,
 ): Promise<Staged> {
-  const { disk, team } = space;
+  const { disk, team, ledger } = space;
+  const next = { ...file, isFetched: true, releasedLocks: old?.releasedLocks } as const;
   const kept = space.staged.get(next.key)?.find((swap) => swap.next?.base === next.base);
-  const stat = kept && (await disk.stat(pathIn(space, STAGED + kept.name)));
+  const stat = kept && (await disk.stat(stagedPathOf(space, kept)));
   if (kept?.next !== undefined && stat !== undefined && stat.modified === kept.modified)
     return {
       ...kept,
@@ -51,11 +55,12 @@ export async function stageMirrorFile(
   const manifest = decodeManifest(version.value, version.contentType);
   const hash = createHash('sha256');
   const chunks = hashed(manifest === undefined ? [version.value] : team.files.read(manifest), hash);
-  if (manifest === undefined) await disk.create(path, chunks, next.path);
+  const modifiedMs = old === undefined && ledger.settings.keepDates ? asLastChanged(version).writtenAt : undefined;
+  if (manifest === undefined) await disk.create(path, chunks, next.path, modifiedMs);
   else
     await space.downloads.take(async () => {
       if (manifest.size > (await disk.roomBytes())) throw new ApiError('STORE_READ_ONLY', t.phrase('noRoom'));
-      await disk.create(path, chunks, next.path);
+      await disk.create(path, chunks, next.path, modifiedMs);
     });
   const { id = '', modified = '' } = (await disk.stat(path)) ?? {};
   return {
@@ -66,8 +71,14 @@ export async function stageMirrorFile(
   };
 }
 
+export function stagedPathOf(space: Workspace, { name }: Swap): string {
+  return pathIn(space, STAGED + name);
+}
+
 /** Performs the swaps of each key in order, and skips the rest of a key's swaps after one that did not succeed. */
-export async function perform(space: Workspace, plans: ReadonlyMap<string, readonly Staged[]>): Promise<void> {
+export async function perform(space: Workspace, given: ReadonlyMap<string, readonly Staged[]>): Promise<void> {
+  const plans = new Map<string, readonly Staged[]>();
+  for (const [key, swaps] of given) plans.set(key, [...(await planSideFileRemovals(space, swaps)), ...swaps]);
   const all = [...plans.values()].flat();
   await space.ledger.commit({ begun: all });
   const changes: Change[] = [];
@@ -83,8 +94,8 @@ export async function perform(space: Workspace, plans: ReadonlyMap<string, reado
           if (!outcome.isAside) space.staged.set(key, swaps.slice(at));
         });
         isOn = swap.next === undefined ? outcome.isAside : outcome.isPlaced;
-        if (!isOn) fetchAgain(space, swap);
       }
+      if (!isOn) fetchAgain(space, swap);
       changes.push(await computeSwapChange(space, swap, outcome));
     }
   }
@@ -127,6 +138,14 @@ export async function removeUnlessLocked({ disk }: Workspace, path: string): Pro
   }
 }
 
+async function planSideFileRemovals(space: Workspace, swaps: readonly Swap[]): Promise<readonly Swap[]> {
+  const sides: Entry[] = [];
+  for (const path of new Set(swaps.flatMap(({ old, next }) => [old?.path ?? [], next?.path ?? []].flat())))
+    sides.push(...(await findFetchedSideFiles(space, path)));
+  for (const { key } of sides) space.changed.add(key);
+  return sides.map((old) => ({ name: space.newId(), old }));
+}
+
 /** A file that was placed and then replaced counts as not placed. Its successor is then a new file. */
 async function wasPlaced(space: Workspace, swap: Swap): Promise<boolean> {
   const { disk } = space;
@@ -142,8 +161,10 @@ async function wasPlaced(space: Workspace, swap: Swap): Promise<boolean> {
 
 async function run(space: Workspace, swap: Staged, outcome: Outcome): Promise<void> {
   const { disk } = space;
-  const { name, old, next } = swap;
+  const { name, old, next, beside } = swap;
   const aside = pathIn(space, ASIDE + name);
+  await requireUnused(space, old?.path, next?.path);
+  if (beside !== undefined && (await disk.stat(beside.path))?.stamp !== beside.stamp) return;
   if (next !== undefined) await makeParents(space, next.path);
   if (old !== undefined) {
     if ((await disk.stat(old.path))?.stamp !== old.stamp) return;
@@ -170,17 +191,25 @@ async function computeSwapChange(
       set.push({ ...old, path: pathIn(space, ASIDE + name), role: 'aside', stamp: '', hasReusedPath: undefined });
   }
   if (next !== undefined) {
+    const hasLock = isPlaced && (await findLocks(space, next.path)).length > 0;
     const stat = await look(space, next.path, swap);
     const isIntact = stat?.size === next.size && stat.modified === modified && stat.id === next.id;
     if (isPlaced)
       set.push({
         ...next,
         stamp: isIntact ? stat.stamp : '',
+        isUnseen: old?.isUnseen ?? (hasLock || (await wasSavedOver(space, next, stat, modified)) || undefined),
         hasReusedPath: (await hasReusedPath(space, old, next)) || undefined,
       });
   }
   const hasLeft = old !== undefined && old.path !== next?.path && isAside;
   return { ...(hasLeft && unlinked(space, old, next?.key)), drop, set, ended: [swap] };
+}
+
+/** A program that has saved a placed file before the mirror looked for its lock may have closed it already. */
+async function wasSavedOver({ disk }: Workspace, next: Entry, stat?: Stat, modified?: string): Promise<boolean> {
+  if (stat === undefined || stat.modified === modified) return false;
+  return (await hashOfChunks(disk.read(next.path)).catch(() => undefined)) !== next.hash;
 }
 
 /** Without the sync, a power failure could bring back an old file, which would look like a save. */

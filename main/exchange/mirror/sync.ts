@@ -14,9 +14,12 @@ import { Semaphore } from '../../data/files/semaphore.ts';
 import { hashOfChunks } from '../../base/formats/content-hash.ts';
 import { splitExtension } from '../../base/formats/name-type.ts';
 import { t } from '../../shared/messages/mirror.ts';
+import { databasesOf, noteCheckpoints, renewPairs } from './databases/local-changes.ts';
+import { databaseNameOf } from './databases/side-files.ts';
 import { areTooMany, deleteMissing, keysGone, undeleteRecent, unlinkAliases } from './deletions.ts';
 import { MirrorLedger, type Change, type Entry } from './ledger.ts';
 import { compareListing, type Listing } from './listing.ts';
+import { lockedKeys, releaseLocks, retryClosed } from './locks.ts';
 import { isCopyName, baseNameOf, Names, parentPathOf } from './names.ts';
 import { removeNumbers } from './numbered.ts';
 import type { Stat, SyncPorts } from './ports.ts';
@@ -29,11 +32,14 @@ import { findDisplaced } from './reused-paths.ts';
 import type { MirrorSettings } from './settings.ts';
 import { recoverSwaps, removeStaged, removeUnlessLocked } from './swaps.ts';
 import { MirrorTree, type Found } from './tree.ts';
+import { UnstoredSurvey, type UnstoredFiles } from './unstored.ts';
+import { upgradeLedger } from './upgrade.ts';
 import { evictedFiles, findHidden, ignoredEntries, possibleData, trackPlaceholders, unlink } from './withheld.ts';
 import {
   advanceMarker,
   summarizeMirrorFailures,
   hasMarker,
+  isStored,
   makeMarker,
   removeMarker,
   type Workspace,
@@ -45,10 +51,15 @@ const DELETION_SETTLE_MS = 2_000;
 export const ASIDE_MS = 30_000;
 /** The marker is looked for this often while it is missing. */
 const MARKER_POLL_MS = 3_000;
+/** A folder without its marker has no watchers, and is searched for saves this often. */
+const UNMARKED_SCAN_MS = 30_000;
 const EXAMPLES_MAX = 5;
 
 export class Sync {
   readonly #space: Workspace;
+  readonly #survey: UnstoredSurvey;
+  #unmarkedScanMs = 0;
+  #isHalted = false;
   /** Monotonic time at which each missing file was first missed. */
   #missedMs = new Map<string, number>();
   /** The missing files that the last pass has found elsewhere on the disk. They cause no further scans. */
@@ -81,8 +92,10 @@ export class Sync {
       downloads: new Semaphore(1),
       changed: new Set(),
       withheld: new Map(),
+      sideKeys: new Map(),
       staged: new Map(),
     };
+    this.#survey = new UnstoredSurvey(this.#space);
   }
 
   get settings(): MirrorSettings {
@@ -94,10 +107,22 @@ export class Sync {
     return this.#isSettling;
   }
 
+  get unstored(): UnstoredFiles {
+    return this.#survey.files;
+  }
+
+  /** The keys whose files a program on this computer has open. */
+  get openKeys(): readonly string[] {
+    return this.#question?.reason === 'folder-missing' ? [] : lockedKeys(this.#space);
+  }
+
   get report(): Pick<Mirror, 'files' | 'conflicts' | 'problems' | 'problemCount' | 'question' | 'error'> {
-    const { ledger, tree, unstored, unfetched } = this.#space;
+    const { ledger, tree, unstored, unfetched, sideKeys } = this.#space;
     const problems = tree.unfilteredRepositories.map(repositoryWarning);
-    for (const [name, { error }] of [...unstored.all, ...unfetched.all]) problems.push({ name, ...error });
+    for (const [name, { error, use }] of [...unstored.all, ...unfetched.all])
+      problems.push({ name: use?.path ?? name, ...error, ...(use?.isReleasable && { releasable: true }) });
+    for (const [name, { isMissed }] of sideKeys)
+      if (isMissed) problems.push({ name, ...toMirrorError(new ApiError('CHANGED_MEANWHILE', t.phrase('unpaired'))) });
     for (const [name, error] of [...tree.unreadable, ...this.#skipped])
       problems.push({ name, ...toMirrorError(error) });
     if (this.#listing?.isWhole === false)
@@ -150,12 +175,46 @@ export class Sync {
     this.#needsListing ||= this.#listing?.isWhole === false;
   }
 
+  /** Releases the locks for which one file, or any file, waits. Returns false if none does. The next pass updates them. */
+  release(path?: string): Promise<boolean> {
+    return releaseLocks(this.#space, path);
+  }
+
+  async setKeepDates(keepDates: boolean): Promise<void> {
+    await this.#space.ledger.commit({ settings: { ...this.settings, keepDates } });
+  }
+
   /** Returns the monotonic time at which the next pass is due if nothing changes. Passes must not overlap. */
   async pass(): Promise<number> {
+    await this.#load();
+    try {
+      const dueMs = await this.#runPass();
+      this.#isHalted = this.#question !== undefined;
+      if (this.#question?.reason === 'folder-missing') return dueMs;
+      return Math.min(dueMs, await this.#survey.update(this.#isHalted));
+    } catch (error) {
+      if (!this.#space.signal.aborted) await this.surveyHalted();
+      throw error;
+    }
+  }
+
+  /** Updates `unstored` without a pass. Returns the monotonic time at which another save will have settled. */
+  async surveyHalted(): Promise<number> {
+    this.#isHalted = true;
+    await this.#load();
+    try {
+      await this.#space.tree.scan();
+    } catch {
+      this.#survey.clear();
+      return Infinity;
+    }
+    return this.#survey.update(true);
+  }
+
+  async #runPass(): Promise<number> {
     const space = this.#space;
     const { bucket, ledger, tree, unstored, unfetched, clock } = space;
     const beganMs = clock.nowMs();
-    await this.#load();
     this.#dueMs = Infinity;
     this.#isSettling = false;
     this.#names = undefined;
@@ -165,6 +224,7 @@ export class Sync {
     await recoverSwaps(space);
     await this.#removeStaged();
     await recoverWrites(space);
+    await upgradeLedger(space);
     // A file that seems to be missing may be in a folder whose event has yet to arrive.
     if (!(await tree.scan()) && this.#missing().some((entry) => !this.#undeleted.has(entry))) {
       tree.touch();
@@ -177,7 +237,9 @@ export class Sync {
     this.#skipped = new Map();
     const reserved = await this.#handleMissing();
     if (this.#question !== undefined) return this.#dueMs;
+    await this.#survey.update(this.#isHalted);
     await this.#storeSaves(reserved);
+    if (await renewPairs(space)) this.#dueMs = 0;
     await this.#fetchChanges();
     const { isSettling } = this;
     await this.#watchAsides();
@@ -288,6 +350,11 @@ export class Sync {
         if (role !== 'aside' && (root === undefined || (await statOf(path))?.kind !== 'file')) paths.push(path);
       this.#question = { reason: 'folder-missing', paths };
       this.#rootStamp = root?.stamp;
+      this.#unmarkedScanMs = 0;
+    }
+    if (clock.nowMs() >= this.#unmarkedScanMs) {
+      tree.touch();
+      this.#unmarkedScanMs = Math.min(await this.surveyHalted(), clock.nowMs() + UNMARKED_SCAN_MS);
     }
     this.#missedMs.clear();
     tree.touch();
@@ -299,6 +366,7 @@ export class Sync {
     const space = this.#space;
     const { ledger, clock } = space;
     await unlinkAliases(space, this.#missing());
+    await noteCheckpoints(space, this.#missing());
     let missing = this.#missing();
     this.#missedMs = new Map(missing.map(({ path }) => [path, this.#missedMs.get(path) ?? clock.nowMs()]));
     this.#approved = new Set([...this.#approved].filter((path) => this.#missedMs.has(path)));
@@ -327,6 +395,11 @@ export class Sync {
     this.#undeleted = undeleted;
     missing = missing.filter((entry) => ledger.at(entry.path) === entry);
     for (const { key } of missing) this.#busy.add(key);
+    // SQLite deletes side files as a matter of course. The team keeps a log until it has the log's rows.
+    for (const [side, database] of await databasesOf(space, missing))
+      if (this.#hasLasted(missedMs(side), DELETION_SETTLE_MS) && isStored(space, database))
+        this.#approved.add(side.path);
+      else waiting.add(side);
     // The files of a conflict are handled together, because each may be the one that resolves it.
     const held = new Set([...waiting, ...ledger.entries.filter(({ pending }) => pending)].map(({ key }) => key));
     const gone = missing.filter(({ key }) => !held.has(key));
@@ -386,7 +459,7 @@ export class Sync {
     const renames = ledger.entries.filter((entry) => entry.movesTo !== undefined && !unstored.isWaiting(entry.path));
     await moveKeys(
       space,
-      renames.filter((entry) => this.#isStored(entry) || (entry.pending === undefined && tree.isEvicted(entry.path))),
+      renames.filter((entry) => isStored(space, entry) || (entry.pending === undefined && tree.isEvicted(entry.path))),
     );
     if (renames.some(({ path }) => ledger.at(path)?.movesTo === undefined)) this.#dueMs = 0;
     for (const key of keys) if (ledger.of(key).length === 0) this.#busy.add(key);
@@ -440,18 +513,24 @@ export class Sync {
       !this.#busy.has(key) && !unfetched.isWaiting(key) && ledger.of(key).every((entry) => this.#isInStep(entry));
     this.#names = undefined;
     const pulling = { rows, busy: this.#busy, names: () => this.#currentNames() };
+    await retryClosed(space);
     const keys = [...changed];
     // Keys with a file come first, so that a moved key renames its file before the new key gets one.
-    const rounds = [true, false].map((hasFile) => keys.filter((key) => ledger.of(key).length > 0 === hasFile));
-    for (const round of rounds) {
-      for (const group of groupsOf(round.filter(isDue), () => UNSIZED_BYTES)) {
-        signal.throwIfAborted();
-        this.#mayHaveStaged = true;
-        await pull(space, group, pulling);
-        for (const key of group) if (!changed.has(key)) rows.delete(key);
+    // Side files come after their databases, which add them to `changed`.
+    const split = (all: readonly string[], isSide: boolean): readonly (readonly string[])[] => {
+      const chosen = all.filter((key) => (databaseNameOf(key) !== undefined) === isSide);
+      return [true, false].map((hasFile) => chosen.filter((key) => ledger.of(key).length > 0 === hasFile));
+    };
+    for (const isSide of [false, true])
+      for (const round of split([...changed], isSide)) {
+        for (const group of groupsOf(round.filter(isDue), () => UNSIZED_BYTES)) {
+          signal.throwIfAborted();
+          this.#mayHaveStaged = true;
+          await pull(space, group, pulling);
+          for (const key of group) if (!changed.has(key)) rows.delete(key);
+        }
+        this.#names = undefined;
       }
-      this.#names = undefined;
-    }
     if (await removeNumbers(space, isDue)) this.#dueMs = 0;
     await this.#removeStaged();
     // A swap that met a save, and a rename, leave their keys for the next pass.
@@ -512,12 +591,8 @@ export class Sync {
     return added;
   }
 
-  #isStored({ path, stamp, pending }: Entry): boolean {
-    return pending === undefined && this.#space.tree.found.get(path)?.stamp === stamp;
-  }
-
   #isInStep(entry: Entry): boolean {
-    return this.#isStored(entry) && entry.movesTo === undefined;
+    return isStored(this.#space, entry) && entry.movesTo === undefined;
   }
 
   /** If the time has not passed yet, a pass becomes due when it has. */

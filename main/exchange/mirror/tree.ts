@@ -1,14 +1,14 @@
 /** The last known state of the folder on disk. Events only say where to look again. */
 import { buffer } from 'node:stream/consumers';
 import { IGNORE_FILE, parseIgnoreFile, type IgnoreRules } from '../../base/disk/ignore-file.ts';
-import { evictedPathOf, placeholderOf } from '../../base/disk/program-files.ts';
+import { evictedPathOf, isLockFile, placeholderOf } from '../../base/disk/program-files.ts';
 import { observe, type Observed } from '../../base/disk/saves.ts';
 import { MARKER_FILE as BACKUP_MARKER } from '../backup/daily/layout.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import { eachLimit } from '../../shared/each-limit.ts';
 import { t } from '../../shared/messages/mirror.ts';
 import type { Clock } from '../../base/runtime/clock.ts';
-import { isIgnored, baseNameOf, parentPathOf } from './names.ts';
+import { isIgnored, isWatched, baseNameOf, parentPathOf } from './names.ts';
 import type { Disk, Stat } from './ports.ts';
 
 export type Found = Observed<Stat>;
@@ -16,6 +16,7 @@ export type Found = Observed<Stat>;
 interface Scan {
   readonly found: Map<string, Found>;
   readonly ignored: Map<string, Stat>;
+  readonly locks: Map<string, Stat>;
   readonly unreadable: Map<string, unknown>;
   readonly repositories: string[];
 }
@@ -45,6 +46,11 @@ export class MirrorTree {
 
   get found(): ReadonlyMap<string, Found> {
     return this.#scan.found;
+  }
+
+  /** The lock files, whether or not they are ignored. */
+  get locks(): ReadonlyMap<string, Stat> {
+    return this.#scan.locks;
   }
 
   /** The error of each file or folder that could not be examined. */
@@ -164,8 +170,10 @@ export class MirrorTree {
     const paths = names.map((name) => (folder === '' ? name : `${folder}/${name}`));
     await eachLimit(paths, STATS_AT_ONCE, async (path) => {
       if (baseNameOf(path) === '.git') scan.repositories.push(path);
-      if (isIgnored(path)) return;
-      const stat = await this.#disk.stat(path).catch((error: unknown) => void unreadable.set(path, error));
+      if (!isWatched(path)) return;
+      const stat = await this.#disk
+        .stat(path)
+        .catch((error: unknown) => void (isIgnored(path) || unreadable.set(path, error)));
       if (stat !== undefined) this.#record(scan, path, stat);
       else if (path.includes(REPLACEMENT)) unreadable.set(path, new ApiError('BAD_REQUEST', t.phrase('notUnicode')));
     });
@@ -176,7 +184,12 @@ export class MirrorTree {
     }
   }
 
-  #record({ found, ignored }: Scan, path: string, stat: Stat | undefined): void {
+  #record({ found, ignored, locks }: Scan, path: string, stat: Stat | undefined): void {
+    if (isLockFile(path)) {
+      if (stat?.kind === 'file') locks.set(path, stat);
+      else locks.delete(path);
+      if (isIgnored(path)) return;
+    }
     ignored.delete(path);
     if (stat === undefined) found.delete(path);
     // A pattern such as `.*` must not hide the placeholder of a file that it does not match.
@@ -186,5 +199,5 @@ export class MirrorTree {
 }
 
 function emptyScan(): Scan {
-  return { found: new Map(), ignored: new Map(), unreadable: new Map(), repositories: [] };
+  return { found: new Map(), ignored: new Map(), locks: new Map(), unreadable: new Map(), repositories: [] };
 }

@@ -3,7 +3,7 @@ import { watch, type FSWatcher } from 'node:fs';
 import { basename, join, sep } from 'node:path';
 import { IGNORE_FILE } from '../../base/disk/ignore-file.ts';
 import { isMissing } from '../../base/disk/local-file.ts';
-import { isIgnored, OWN_FOLDER } from './names.ts';
+import { isWatched, OWN_FOLDER } from './names.ts';
 
 /** These systems watch a whole tree at once. On Windows, a watched subfolder could not be renamed with its parent. */
 const IS_RECURSIVE = process.platform === 'win32' || process.platform === 'darwin';
@@ -50,7 +50,7 @@ export class Watcher {
         // The system reports a change of the watched folder itself under that folder's name.
         if (name === null || name === basename(full) || ['', OWN_FOLDER, IGNORE_FILE].includes(path))
           this.#onChange(undefined);
-        else if (!isIgnored(path)) this.#onChange(path);
+        else if (isWatched(path)) this.#onChange(path);
       });
       watcher.on('error', () => {
         this.#folders.set(folder, { id });

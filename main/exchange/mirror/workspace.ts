@@ -1,21 +1,30 @@
 /** The state that the steps of a pass share. */
 import { Readable } from 'node:stream';
+import { unless } from '../../base/disk/local-file.ts';
 import { FILE_BYTES_MAX } from '../../base/formats/manifest.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { MirrorError } from '../../contract/index.ts';
 import type { Semaphore } from '../../data/files/semaphore.ts';
 import { t } from '../../shared/messages/mirror.ts';
-import type { MirrorLedger, Swap } from './ledger.ts';
+import type { Entry, MirrorLedger, Swap } from './ledger.ts';
 import { OWN_FOLDER } from './names.ts';
-import type { SyncPorts } from './ports.ts';
+import type { Stat, SyncPorts } from './ports.ts';
 import { toMirrorError, type Failures } from './problems.ts';
 import type { MirrorTree } from './tree.ts';
 
 export interface Staged extends Swap {
   /** The `modified` of the file that is placed. */
   readonly modified?: string;
+  /** The database that must be unchanged when this side file is placed. */
+  readonly beside?: Entry;
   /** How many of the folders above the old file have moved with it. They are removed once they are empty. */
   readonly vacated?: number;
+}
+
+export interface Plan {
+  readonly swaps: Staged[];
+  /** Files that stay as they are, with a newer origin. */
+  readonly kept: Entry[];
 }
 
 export interface Workspace extends SyncPorts {
@@ -32,6 +41,8 @@ export interface Workspace extends SyncPorts {
   readonly changed: Set<string>;
   /** The keys that get no file while their path is ignored or evicted, with that path. */
   readonly withheld: Map<string, string>;
+  /** The keys of side files, which follow each change of their database. A missed one fits no file on this disk. */
+  readonly sideKeys: Map<string, { readonly isMissed: boolean }>;
   /** The staged files that wait for another attempt, by key. */
   readonly staged: Map<string, readonly Staged[]>;
 }
@@ -42,16 +53,34 @@ const GENERATION = 'at-';
 
 /**
  * Summarizes the changes that could not be stored or written. Files above the size limit, which stay out of the team,
- * and keys that wait for other devices are no failures.
+ * and keys that wait for other devices or for a program are no failures.
  */
-export function summarizeMirrorFailures({ ledger, tree, unstored, unfetched }: Workspace): MirrorError | undefined {
-  const isLeftOut = (path: string): boolean =>
-    ledger.at(path) === undefined && (tree.found.get(path)?.size ?? 0) > FILE_BYTES_MAX;
+export function summarizeMirrorFailures(space: Workspace): MirrorError | undefined {
+  const { unstored, unfetched } = space;
   const codes = [
-    ...[...unstored.all].filter(([path]) => !isLeftOut(path)),
-    ...[...unfetched.all].filter(([, { error }]) => error.code !== 'QUORUM_UNREACHABLE'),
+    ...[...unstored.all].filter(([path]) => !isLeftOut(space, path)),
+    ...[...unfetched.all].filter(([, { error, use }]) => error.code !== 'QUORUM_UNREACHABLE' && use === undefined),
   ].map(([, { error }]) => error.code);
   return codes[0] && toMirrorError(new ApiError(codes[0], t.phrase('changesFailed', { count: codes.length })));
+}
+
+export function isLeftOut({ ledger, tree }: Workspace, path: string): boolean {
+  return ledger.at(path) === undefined && (tree.found.get(path)?.size ?? 0) > FILE_BYTES_MAX;
+}
+
+export function isStored({ tree }: Workspace, { path, stamp, pending }: Entry): boolean {
+  return pending === undefined && tree.found.get(path)?.stamp === stamp;
+}
+
+/** Whether a file is as the mirror has written it. */
+export function isFetched(entry: Entry | undefined, { stamp }: Stat): boolean {
+  return entry?.isFetched === true && entry.stamp === stamp;
+}
+
+/** Finds a file that a program has written. The name of a lock or a side file may be too long to exist. */
+export async function statOwnFile({ disk, ledger }: Workspace, path: string): Promise<Stat | undefined> {
+  const stat = await disk.stat(path).catch(unless('ENAMETOOLONG'));
+  return stat?.kind === 'file' && !isFetched(ledger.at(path), stat) ? stat : undefined;
 }
 
 export function markerPath(marker: string): string {

@@ -25,6 +25,12 @@ export default {
     notUnicode: 'Der Name enthält ungültige Zeichen. Benennen Sie das Element um.',
     hasBackups: 'Ringleaf-Sicherungen in diesem Ordner werden übersprungen.',
     locked: 'Diese Datei ist in einer anderen App geöffnet. Schließen Sie sie, um sie zu synchronisieren.',
+    inUse:
+      'Diese Datei ist in einer anderen App geöffnet. Die Änderungen des Teams werden nach dem Schließen synchronisiert.',
+    databaseInUse:
+      'Diese Datenbank wird verwendet. Die Änderungen des Teams werden synchronisiert, sobald die App sie schließt. Falls die App abgestürzt ist, öffnen und schließen Sie die Datenbank.',
+    unpaired: 'Übersprungen, weil diese Datei zu einer anderen Version ihrer Datenbank gehört.',
+    notWaiting: '„{ $path }“ hat keine Sperre, die aufgehoben werden kann. Prüfen Sie den aktuellen Status.',
     evicted:
       'iCloud hat diese Datei von diesem Computer entfernt. Laden Sie sie aus iCloud herunter, um sie wieder zu synchronisieren.',
     maybeEvicted:

@@ -21,6 +21,11 @@ export const t = translator('mirroring', {
   notUnicode: 'The name contains invalid characters. Rename the item.',
   hasBackups: 'Ringleaf backups in this folder are skipped.',
   locked: 'This file is open in another app. Close it to sync.',
+  inUse: 'This file is open in another app. The team’s changes will sync when you close it.',
+  databaseInUse:
+    'This database is in use. The team’s changes will sync when its app closes it. If the app crashed, open and close the database.',
+  unpaired: 'Skipped because this file belongs to a different version of its database.',
+  notWaiting: '“{ $path }” has no lock to release. Check the mirror’s current status.',
   evicted: 'iCloud removed this file from this computer. Download it from iCloud to resume syncing.',
   maybeEvicted:
     'This file may have been moved, so the team’s copy was kept. To resume syncing, download the item with this name from iCloud.',

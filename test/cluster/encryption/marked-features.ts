@@ -323,7 +323,7 @@ export const UNMARKED_CALLS: Readonly<Record<string, string>> = {
   'stop or remove what another call has started': `removeExpiry stopJob stopMirror stopExport stopBackups
     stopFolderExport stopFileImport stopTeamCopy withdrawInvite discardKept removeTeam removePhone removePhoneTls
     revokeToken forgetAddress`,
-  'write where a call above writes': `changeSchema takeComments takeTeamReminders answerMirror answerEverywhere
+  'write where a call above writes': `changeSchema takeComments takeTeamReminders answerMirror releaseMirrorFile answerEverywhere
     keepEverything limitLocalCopies changePhone setPhoneTls repair`,
   'names the team, and the list of teams is plain': 'setTeamTitle',
   'concern devices and the network, not records': `createTeam join leave removeMembers setMembersAccess askNeighbour

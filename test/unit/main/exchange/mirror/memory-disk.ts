@@ -12,6 +12,11 @@ export interface Inode {
   changed: number;
 }
 
+/** LibreOffice's lock file for a document. */
+export function lockOf(path: string): string {
+  return path.replace(/[^/]+$/, '.~lock.$&#');
+}
+
 export class MemoryDisk {
   readonly nodes = new Map<string, Inode>();
   /** Receives the path of each change outside the marker folder. */
@@ -21,6 +26,11 @@ export class MemoryDisk {
   /** A renamed file then gets another id, as on FAT. */
   changesIds = false;
   #clock = 0;
+  #bootedAt = 0;
+
+  reboot(): void {
+    this.#bootedAt = this.#clock += 1;
+  }
 
   /** The path as listings show it, as far as it exists. */
   spelled(path: string): string {
@@ -36,9 +46,9 @@ export class MemoryDisk {
     this.onChange('');
   }
 
-  /** The texts of the files outside the marker folder. */
+  /** The texts of the files outside the marker folder, except locks. */
   get texts(): Record<string, string> {
-    const files = [...this.nodes].filter(([path, { kind }]) => kind === 'file' && !path.startsWith('.ringleaf'));
+    const files = [...this.nodes].filter(([path, { kind }]) => kind === 'file' && !/^\.ringleaf|\.~lock\./.test(path));
     return Object.fromEntries(files.map(([path, { bytes }]) => [path, bytes.toString()]));
   }
 
@@ -127,6 +137,7 @@ export class MemoryDisk {
           return isEmpty;
         }),
       syncFolder: (path) => run('syncFolder', path, () => undefined),
+      bootedAtMs: () => this.#bootedAt,
       roomBytes: () => Promise.resolve(Infinity),
     };
   }
@@ -157,5 +168,12 @@ export class MemoryDisk {
 function statOf(inode: Inode | undefined): Stat | undefined {
   if (inode === undefined) return undefined;
   const { id, kind, bytes, modified, changed } = inode;
-  return { kind, size: bytes.length, stamp: [id, modified, changed].join(), modified: `${modified}`, id: `${id}` };
+  return {
+    kind,
+    size: bytes.length,
+    stamp: [id, modified, changed].join(),
+    modified: `${modified}`,
+    modifiedMs: modified,
+    id: `${id}`,
+  };
 }

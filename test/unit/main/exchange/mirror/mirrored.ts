@@ -69,6 +69,10 @@ export class Mirrored {
     return this.#process?.sync.report ?? {};
   }
 
+  get sync(): Sync {
+    return this.#process?.sync ?? assert.fail('the mirror has not run');
+  }
+
   /** Lets time pass. The mirror runs a pass only when an event, a notice or its own timer asks for one. */
   async run(ms = 6_000): Promise<void> {
     const { queue } = this.team.sim;
@@ -87,6 +91,11 @@ export class Mirrored {
 
   async answer(answer: MirrorAnswer): Promise<void> {
     await this.team.finish(this.#process?.sync.answer(answer) ?? Promise.resolve());
+    this.#dueMs = 0;
+  }
+
+  async release(path?: string): Promise<void> {
+    await this.team.finish(this.sync.release(path));
     this.#dueMs = 0;
   }
 
@@ -118,7 +127,7 @@ export class Mirrored {
   }
 
   /** Replaces all versions, as Ben. `undefined` deletes the key. */
-  async benWrites(key: string, text: string | undefined, contentType = 'text/markdown'): Promise<void> {
+  async benWrites(key: string, text: string | Buffer | undefined, contentType = 'text/markdown'): Promise<void> {
     const { keys } = this.ben;
     const { context } = await this.team.finish(keys.read({ bucket: BUCKET, key }));
     const content =

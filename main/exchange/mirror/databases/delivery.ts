@@ -1,0 +1,76 @@
+/** Brings a teammate's side file to the disk. SQLite would corrupt any database other than the one it was written for. */
+import { asLastChanged, type ReadOutcome } from '../../../../p2p/index.ts';
+import { hashOfBytes, hashOfChunks } from '../../../base/formats/content-hash.ts';
+import { decodeManifest } from '../../../base/formats/manifest.ts';
+import type { Entry } from '../ledger.ts';
+import { requireUnused } from '../locks.ts';
+import { stagedPathOf, stageMirrorFile } from '../swaps.ts';
+import { contentSizeAndType, isVersion, mirrorFileOriginOf, type Version } from '../versions.ts';
+import { isStored, type Plan, type Workspace } from '../workspace.ts';
+import { hashAfterCheckpoint } from './checkpoint.ts';
+import { isCheckpointed } from './local-changes.ts';
+import { databaseNameOf, hasDatabaseName, isDatabase, isPairedType, pairedType } from './side-files.ts';
+
+/** Plans the file of a key that has a value. `undefined` unless the key is a side file. */
+export async function planSideFile(space: Workspace, key: string, read: ReadOutcome): Promise<Plan | undefined> {
+  const { ledger, tree, sideKeys, changed } = space;
+  const databaseKey = databaseNameOf(key);
+  if (databaseKey === undefined) return undefined;
+  const database = ledger.of(databaseKey).find(({ role }) => role === 'main');
+  const versions = read.siblings.filter(isVersion);
+  const isSideFile =
+    hasDatabaseName(databaseKey) ||
+    versions.some((one) => isPairedType(contentSizeAndType(one).contentType)) ||
+    (database !== undefined && (await isDatabase(space, database.path)));
+  if (!isSideFile) return undefined;
+  sideKeys.set(key, { isMissed: false });
+  const fetched = ledger.of(key).filter(({ isFetched }) => isFetched);
+  if (fetched.length < ledger.of(key).length) return { swaps: [], kept: [] };
+  const remove = (except?: Entry): Plan['swaps'] =>
+    fetched.filter((old) => old !== except).map((old) => ({ name: space.newId(), old }));
+  // SQLite rebuilds the index, and an index on this disk shows that a program has opened the log.
+  const useful = key.endsWith('-shm') ? [] : versions.filter((one) => contentSizeAndType(one).size > 0);
+  if (database?.checkpoint !== undefined && isCheckpointed(database) && useful.length > 0) {
+    const { hash, wal } = database.checkpoint;
+    if (wal === undefined || useful.some(({ value }) => hashOfBytes(value) === wal)) return { swaps: [], kept: [] };
+    changed.add(databaseKey);
+    return { swaps: [], kept: [{ ...database, checkpoint: { hash } }] };
+  }
+  const version = database && (await findPaired(space, database, useful));
+  if (database === undefined || version === undefined) {
+    sideKeys.set(key, { isMissed: useful.length > 0 });
+    return { swaps: remove(), kept: [] };
+  }
+  const path = database.path + key.slice(databaseKey.length);
+  const old = fetched.find((entry) => entry.path === path);
+  const origin = mirrorFileOriginOf(read, [version]);
+  if (old?.base === origin.base) return { swaps: remove(old), kept: [{ ...old, ...origin }] };
+  if (tree.isWithheld(path) || !isStored(space, database)) return { swaps: [], kept: [] };
+  await requireUnused(space, path);
+  const swap = await stageMirrorFile(space, version, { ...origin, key, path, role: 'main' }, old);
+  const staged = { path: stagedPathOf(space, swap), size: contentSizeAndType(version).size };
+  const hash = key.endsWith('-wal') ? await hashAfterCheckpoint(space.disk, database, staged) : undefined;
+  const checkpoint = hash === undefined || hash === database.hash ? undefined : { hash, wal: origin.base };
+  return { swaps: [...remove(old), { ...swap, beside: database }], kept: [{ ...database, checkpoint }] };
+}
+
+/** A side file of 0.8 or of an import does not name its database, and belongs to its writer's version. */
+async function findPaired(
+  { bucket, team }: Workspace,
+  database: Entry,
+  versions: readonly Version[],
+): Promise<Version | undefined> {
+  for (const version of versions) {
+    const { contentType } = contentSizeAndType(version);
+    if (isPairedType(contentType)) {
+      const manifest = decodeManifest(version.value, version.contentType);
+      const hash = manifest === undefined ? hashOfBytes(version.value) : await hashOfChunks(team.files.read(manifest));
+      if (contentType === pairedType(database.hash, hash)) return version;
+      continue;
+    }
+    const { siblings } = await team.moves.keys.read({ bucket, key: database.key });
+    const shown = siblings.filter(isVersion).filter(({ value }) => hashOfBytes(value) === database.base);
+    if (shown.some((one) => asLastChanged(one).writtenBy === asLastChanged(version).writtenBy)) return version;
+  }
+  return undefined;
+}

@@ -1,0 +1,28 @@
+/** Upgrades a ledger of format 1, which did not record whether the mirror or a program had written a file. */
+import { asLastChanged } from '../../../p2p/index.ts';
+import { isLockFile } from '../../base/disk/program-files.ts';
+import { unlessUnreachable } from '../../base/engine/outcomes.ts';
+import { hashOfBytes } from '../../base/formats/content-hash.ts';
+import { databaseNameOf } from './databases/side-files.ts';
+import type { Entry } from './ledger.ts';
+import { MIRROR_FORMAT } from './settings.ts';
+import { isVersion } from './versions.ts';
+import type { Workspace } from './workspace.ts';
+
+/** Only locks and side files need the answer. In doubt a program has written them, so that they protect their file. */
+export async function upgradeLedger({ bucket, ledger, team, changed }: Workspace): Promise<void> {
+  if (ledger.settings.format === MIRROR_FORMAT) return;
+  const set: Entry[] = [];
+  for (const entry of ledger.entries) {
+    const { path, key, base, role } = entry;
+    if (!isLockFile(path) && databaseNameOf(key) === undefined) continue;
+    const history = await unlessUnreachable(team.moves.keys.history({ bucket, key }));
+    const writers = [...(history?.siblings ?? []), ...(history?.versions ?? [])]
+      .filter((one) => isVersion(one) && hashOfBytes(one.value) === base)
+      .map((one) => asLastChanged(one).writtenBy);
+    if (role === 'copy' || (writers.length > 0 && writers.every((writer) => writer !== team.moves.self)))
+      set.push({ ...entry, isFetched: true });
+    changed.add(key);
+  }
+  await ledger.commit({ set, settings: { ...ledger.settings, format: MIRROR_FORMAT } });
+}
