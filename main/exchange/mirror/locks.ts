@@ -1,5 +1,5 @@
 /** Decides whether a program on this computer has a file open. The mirror neither replaces, moves nor deletes such a file. */
-import { lockNamesOf } from '../../base/disk/program-files.ts';
+import { isLockFile, lockNamesOf } from '../../base/disk/program-files.ts';
 import { groupBy } from '../../shared/group-by.ts';
 import { folderOf } from '../../shared/links/resolve.ts';
 import { findDatabaseOf, isDatabaseInUse } from './databases/side-files.ts';
@@ -19,7 +19,7 @@ export async function findUse(space: Workspace, path: string): Promise<InUseErro
   if (await isDatabaseInUse(space, (await findDatabaseOf(space, path)) ?? path))
     return new InUseError(path, 'databaseInUse');
   const entry = space.ledger.at(path);
-  const isLocked = entry !== undefined && (await findLocks(space, path)).some((lock) => holds(space, lock, entry));
+  const isLocked = entry !== undefined && (await locksHolding(space, path)).some((lock) => holds(space, lock, entry));
   return isLocked ? new InUseError(path, 'inUse') : undefined;
 }
 
@@ -32,8 +32,17 @@ export async function requireUnused(space: Workspace, ...paths: readonly (string
 }
 
 /** The lock files that programs have put beside a path, including released ones. */
-export async function findLocks(space: Workspace, document: string): Promise<readonly Lock[]> {
-  const locks = lockPathsOf(document).map(async (path) => {
+export function findLocks(space: Workspace, document: string): Promise<readonly Lock[]> {
+  return statLocks(space, lockPathsOf(document));
+}
+
+/** A lock file that is shared with the team holds itself. Otherwise a teammate's change of it would release its file. */
+function locksHolding(space: Workspace, path: string): Promise<readonly Lock[]> {
+  return statLocks(space, isLockFile(path) ? [path] : lockPathsOf(path));
+}
+
+async function statLocks(space: Workspace, paths: readonly string[]): Promise<readonly Lock[]> {
+  const locks = paths.map(async (path) => {
     const stat = await statOwnFile(space, path);
     return stat === undefined ? [] : [{ path, stat }];
   });
@@ -46,7 +55,7 @@ export async function releaseLocks(space: Workspace, only?: string): Promise<boo
   for (const { use } of space.unfetched.all.values()) {
     const entry = use?.isReleasable ? space.ledger.at(use.path) : undefined;
     if (entry !== undefined && (only === undefined || only.normalize() === entry.path.normalize()))
-      set.push({ ...entry, releasedLocks: (await findLocks(space, entry.path)).map(idOf) });
+      set.push({ ...entry, releasedLocks: (await locksHolding(space, entry.path)).map(idOf) });
   }
   await space.ledger.commit({ set });
   return set.length > 0;

@@ -277,6 +277,10 @@ async function prepareDeletion(space: Workspace, entry: Entry): Promise<Write | 
   if (read !== undefined && !read.siblings.some(isLive) && !isBehind(space.bucket, entry, read))
     return unlinked(space, entry);
   const past = union(pastOf(entry), alsoReplaced(entry, read));
+  // A file that has followed a move has the move's mark, so its deletion would also end a moved version that it lacks.
+  const seen = union(contextReplacedBySave(space.bucket, entry), past);
+  if (read?.siblings.some((one) => isLive(one) && one.origin === 'moved' && !covers(seen, dotOf(one.dot))))
+    return unlinked(space, entry);
   const writeId = writeIdOf(space, entry, entry.stamp, undefined);
   return { entry, put: { value: undefined, contentType: '', context: entry.context, past, writeId }, next: undefined };
 }

@@ -1,6 +1,7 @@
 /** Mirrors on a real folder and a real member, with their timers on virtual time. */
 import assert from 'node:assert/strict';
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { chown, stat, utimes } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test, type TestContext } from 'node:test';
@@ -8,11 +9,23 @@ import { movePortsOf } from '../../../../../main/data/moves/ports.ts';
 import { Routes } from '../../../../../main/data/folder-moves/routes.ts';
 import { Mirrors } from '../../../../../main/exchange/mirror/mirrors.ts';
 import { soon } from '../../../../cluster/harness/member-harness.ts';
+import { SKIP } from '../../../../systems.ts';
 import { testScope, VirtualClock } from '../../../../virtual-time.ts';
 import { openedMember, putRecord } from '../../data/columns/lone-member.ts';
 import { openKeys } from '../../../../../main/base/engine/keys.ts';
 
 const { member, engine, store } = await openedMember();
+
+async function overwrite(name: { bucket: string; key: string }, value: string): Promise<void> {
+  const { context } = await member.call('get', name);
+  await member.call('put', { ...name, value, contentType: 'text/plain', context });
+}
+
+function folderFor(t: TestContext): string {
+  const dir = mkdtempSync(join(tmpdir(), 'ringleaf-mirrors-'));
+  t.after(() => rmSync(dir, { recursive: true }));
+  return dir;
+}
 
 /** Mirrors a new folder with one file. Each bucket counts as a team, so that a test resumes only its own mirror. */
 async function mirrored(t: TestContext, bucket: string) {
@@ -75,9 +88,56 @@ test('a mirror follows both sides, resumes after a restart, and ends for good', 
   assert.deepEqual([office.clock.pending, await store.meta('mirror'), office.scope.warnings], [0, [], []]);
 });
 
+test('starting a mirror again updates a locked file, whatever the length of its name', async (t) => {
+  const dir = folderFor(t);
+  const names = ['a.json', `${'b'.repeat(248)}.json`];
+  for (const name of [...names, '.a.json.swp']) writeFileSync(join(dir, name), '{}');
+  await member.call('startMirror', { bucket: 'locks', dir });
+  for (const key of names) await overwrite({ bucket: 'locks', key }, '{"n":1}');
+  await soon(async () => {
+    const [mirror] = (await member.call('mirrors', {})).mirrors;
+    assert.deepEqual([mirror?.state, mirror?.problems.map(({ name }) => name)], ['synced', ['a.json']]);
+  });
+  await assert.rejects(member.call('releaseMirrorFile', { bucket: 'locks', path: 'b' }), { code: 'CHANGED_MEANWHILE' });
+  assert.deepEqual((await member.call('startMirror', { bucket: 'locks', dir })).problems, []);
+  for (const name of names) assert.deepEqual(JSON.parse(readFileSync(join(dir, name), 'utf8')), { n: 1 });
+  await member.call('stopMirror', { bucket: 'locks' });
+});
+
+test('only with keepDates, a first upload and a new file keep their date', async (t) => {
+  const date = new Date('2019-05-06T07:08:10Z');
+  const mirror = async (bucket: string, dir: string, keepDates: boolean): Promise<number> => {
+    await member.call('startMirror', { bucket, dir, ...(keepDates && { keepDates }) });
+    await member.call('stopMirror', { bucket });
+    return (await stat(join(dir, 'a.md'))).mtimeMs;
+  };
+  const source = folderFor(t);
+  writeFileSync(join(source, 'a.md'), 'old');
+  await utimes(join(source, 'a.md'), date, date);
+  for (const [bucket, keepsUpload] of [
+    ['undated', false],
+    ['dated', true],
+  ] as const) {
+    await mirror(bucket, source, keepsUpload);
+    for (const keepsFile of [false, true])
+      assert.equal((await mirror(bucket, folderFor(t), keepsFile)) === date.getTime(), keepsUpload && keepsFile);
+  }
+});
+
+test('a replaced file keeps its group', { skip: SKIP.withoutFileModes }, async (t) => {
+  const office = await mirrored(t, 'groups');
+  const path = join(office.dir, 'a.md');
+  const { gid } = await stat(path);
+  const group = process.getuid?.() === 0 ? gid + 1 : (process.getgroups?.().find((one) => one !== gid) ?? gid);
+  await chown(path, -1, group);
+  await overwrite({ bucket: 'groups', key: 'a.md' }, 'second');
+  await office.soon(() => assert.equal(readFileSync(path, 'utf8'), 'second'));
+  assert.equal((await stat(path)).gid, group);
+  await office.mirrors.end('groups');
+});
+
 test('a dry run warns of a git checkout, and starts nothing', async (t) => {
-  const root = mkdtempSync(join(tmpdir(), 'ringleaf-mirrors-'));
-  t.after(() => rmSync(root, { recursive: true }));
+  const root = folderFor(t);
   const warnings = async (dir: string) =>
     (await member.call('startMirror', { bucket: 'code', dir, dryRun: true })).problems.map(({ name }) => name);
   for (const name of ['.env', '.git']) writeFileSync(join(root, name), 'text');

@@ -1,0 +1,156 @@
+/** SQLite databases in a mirror. Their bytes come from Node's SQLite. */
+import assert from 'node:assert/strict';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { DatabaseSync } from 'node:sqlite';
+import { test } from 'node:test';
+import { hashOfBytes } from '../../../../../main/base/formats/content-hash.ts';
+import { hashAfterCheckpoint } from '../../../../../main/exchange/mirror/databases/checkpoint.ts';
+import { pairedType } from '../../../../../main/exchange/mirror/databases/side-files.ts';
+import { BUCKET } from '../../../../sim/moves/team.ts';
+import { MemoryDisk } from './memory-disk.ts';
+import { Mirrored } from './mirrored.ts';
+
+const BINARY = 'application/octet-stream';
+const [DB, WAL, SHM, JOURNAL] = ['stock.gpkg', 'stock.gpkg-wal', 'stock.gpkg-shm', 'stock.gpkg-journal'];
+
+/** The files of a database while it is open, and after it is closed. */
+function filesAfter(sql: string): Record<'open' | 'wal' | 'closed', Buffer> {
+  const dir = mkdtempSync(join(tmpdir(), 'ringleaf-sqlite-'));
+  const database = new DatabaseSync(join(dir, DB));
+  database.exec(`pragma synchronous=off; pragma journal_mode=wal; create table t(x); ${sql}`);
+  const [open, wal] = [readFileSync(join(dir, DB)), readFileSync(join(dir, WAL))];
+  database.close();
+  const closed = readFileSync(join(dir, DB));
+  rmSync(dir, { recursive: true });
+  return { open, wal, closed };
+}
+
+const two = filesAfter('insert into t values (1), (2)');
+const four = filesAfter('insert into t values (1), (2); insert into t values (3), (4)');
+
+const typeOf = (database: Buffer, side: Buffer): string => pairedType(hashOfBytes(database), hashOfBytes(side));
+const filesOf = ({ disk }: Mirrored) =>
+  Object.fromEntries(Object.keys(disk.texts).map((path) => [path, disk.nodes.get(path)?.bytes]));
+
+async function benStores(mirrored: Mirrored, key: string, bytes: Buffer | undefined, type = BINARY): Promise<void> {
+  await mirrored.benWrites(key, bytes, type);
+  await mirrored.run(2_000);
+}
+
+async function withBensLog(): Promise<Mirrored> {
+  const mirrored = await Mirrored.start();
+  await benStores(mirrored, WAL, two.wal, typeOf(two.open, two.wal));
+  assert.deepEqual(filesOf(mirrored), {});
+  await benStores(mirrored, DB, two.open);
+  await benStores(mirrored, SHM, Buffer.from('index'));
+  assert.deepEqual([filesOf(mirrored), mirrored.report.problems], [{ [DB]: two.open, [WAL]: two.wal }, []]);
+  return mirrored;
+}
+
+test('the predicted checkpoint is SQLite’s, also for a restarted log and an open transaction', async () => {
+  const large = 'insert into t values (randomblob(1500000));';
+  for (const sql of [
+    `${large} pragma wal_checkpoint; insert into t values (1)`,
+    `${large} delete from t; vacuum`,
+    `pragma cache_size=10; begin; ${large}`,
+  ]) {
+    const { open, wal, closed } = filesAfter(sql);
+    const disk = new MemoryDisk();
+    disk.write(DB, open);
+    disk.write(WAL, wal);
+    const port = disk.port(() => undefined);
+    const hash = await hashAfterCheckpoint(port, { path: DB, size: open.length }, { path: WAL, size: wal.length });
+    assert.equal(hash, hashOfBytes(closed), sql);
+  }
+});
+
+test('nothing releases a database with a log or a hot journal of this disk', async () => {
+  for (const side of [WAL, JOURNAL]) {
+    const mirrored = await Mirrored.start();
+    mirrored.disk.write(DB, two.open);
+    mirrored.disk.write(side, two.wal);
+    await mirrored.run(2_000);
+    assert.deepEqual(Object.keys(await mirrored.keys()), [DB, side]);
+    await benStores(mirrored, side, four.wal);
+    await benStores(mirrored, side, undefined);
+    await benStores(mirrored, DB, four.closed);
+    await mirrored.release();
+    mirrored.disk.reboot();
+    await mirrored.restart();
+    await mirrored.run(2_000);
+    assert.deepEqual([filesOf(mirrored), mirrored.report.error], [{ [DB]: two.open, [side]: two.wal }, undefined]);
+    if (side === WAL) mirrored.disk.remove(side);
+    else mirrored.disk.write(side, Buffer.alloc(512));
+    await mirrored.run(4_000);
+    assert.deepEqual(filesOf(mirrored)[DB], four.closed);
+  }
+});
+
+test('reading a teammate’s open database changes nothing, and their later commits arrive', async () => {
+  const mirrored = await withBensLog();
+  const { writes, disk } = mirrored;
+  disk.write(DB, two.closed);
+  disk.remove(WAL);
+  await mirrored.restart();
+  await mirrored.run(4_000);
+  assert.deepEqual([mirrored.writes, mirrored.report.problems], [writes, []]);
+  await benStores(mirrored, WAL, four.wal, typeOf(two.open, four.wal));
+  assert.deepEqual(filesOf(mirrored), { [DB]: two.open, [WAL]: four.wal });
+  await benStores(mirrored, DB, four.closed);
+  assert.deepEqual(filesOf(mirrored), { [DB]: four.closed }, 'the log leaves with its database');
+});
+
+test('a teammate’s log stays while a program on this disk reads it', async () => {
+  const mirrored = await withBensLog();
+  const index = Buffer.from('index');
+  mirrored.disk.write(SHM, index);
+  await benStores(mirrored, DB, four.closed);
+  for (const key of [WAL, SHM]) await benStores(mirrored, key, undefined);
+  assert.deepEqual(filesOf(mirrored), { [DB]: two.open, [WAL]: two.wal, [SHM]: index });
+});
+
+test('a log that names no database arrives only beside its writer’s version', async () => {
+  const mirrored = await Mirrored.start();
+  mirrored.disk.write(DB, four.closed);
+  await mirrored.run(2_000);
+  await benStores(mirrored, WAL, two.wal);
+  assert.deepEqual([filesOf(mirrored), mirrored.report.problems?.[0]?.name], [{ [DB]: four.closed }, WAL]);
+  await benStores(mirrored, DB, two.open);
+  assert.deepEqual(filesOf(mirrored), { [DB]: two.open, [WAL]: two.wal });
+});
+
+test('a stored log names the database beside it, also after a checkpoint', async () => {
+  const mirrored = await Mirrored.start();
+  mirrored.disk.write(WAL, two.wal);
+  for (const database of [two.open, two.closed]) {
+    mirrored.disk.write(DB, database);
+    await mirrored.run(3_000);
+    const { siblings } = await mirrored.team.finish(mirrored.ben.keys.read({ bucket: BUCKET, key: WAL }));
+    assert.deepEqual(
+      siblings.map(({ contentType }) => contentType),
+      [typeOf(database, two.wal)],
+    );
+  }
+});
+
+test('closing many databases does not pause the mirror', async () => {
+  const mirrored = await Mirrored.start();
+  const databases = ['a.db', 'b.db', 'c.db'];
+  const sides = databases.flatMap((path) => [`${path}-wal`, `${path}-shm`]);
+  for (const path of [...databases, ...sides]) mirrored.disk.write(path, path);
+  await mirrored.run(2_000);
+  for (const path of sides) mirrored.disk.remove(path);
+  await mirrored.run(3_000);
+  assert.deepEqual(Object.keys(await mirrored.keys()), databases);
+});
+
+test('a file that is only named like a side file is an ordinary file', async () => {
+  const mirrored = await Mirrored.start();
+  const paths = ['work', 'work-journal'];
+  for (const path of paths) mirrored.disk.write(path, 'ada');
+  await mirrored.run(2_000);
+  for (const path of paths) await benStores(mirrored, path, Buffer.from('ben'), 'text/plain');
+  assert.deepEqual(mirrored.disk.texts, { work: 'ben', 'work-journal': 'ben' });
+});

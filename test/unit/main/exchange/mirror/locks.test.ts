@@ -1,0 +1,172 @@
+/** Files that a program has open, and saves that are only on the disk. */
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { moveKey } from '../../../../../main/data/moves/moving/move-key.ts';
+import { BUCKET, FOLDER } from '../../../../sim/moves/team.ts';
+import { lockOf } from './memory-disk.ts';
+import { Mirrored } from './mirrored.ts';
+
+const SHEET = 'd/Budget.ods';
+const TYPE = 'application/vnd.oasis.opendocument.spreadsheet';
+
+async function withOpenSheet(merging: 'auto' | 'people' = 'auto'): Promise<Mirrored> {
+  const mirrored = await Mirrored.start({ settings: { ...FOLDER, merging } });
+  for (const path of [SHEET, lockOf(SHEET)]) mirrored.disk.write(path, 'first');
+  await mirrored.run(2_000);
+  return mirrored;
+}
+
+async function benSaves(mirrored: Mirrored, text: string | undefined, key = SHEET): Promise<void> {
+  await mirrored.benWrites(key, text, TYPE);
+  await mirrored.run(1_000);
+}
+
+async function adaSaves(mirrored: Mirrored, text: string): ReturnType<Mirrored['keys']> {
+  mirrored.disk.replace(SHEET, text);
+  await mirrored.run(3_000);
+  return mirrored.keys();
+}
+
+async function close(mirrored: Mirrored): Promise<void> {
+  mirrored.disk.remove(lockOf(SHEET));
+  await mirrored.run(2_000);
+}
+
+const waitingIn = ({ report }: Mirrored) =>
+  report.problems?.flatMap(({ name, releasable }) => (releasable ? name : []));
+
+test('the save of an open file is a sibling of a teammate’s, also after a restart', async () => {
+  const mirrored = await withOpenSheet();
+  await benSaves(mirrored, 'ben');
+  await mirrored.restart();
+  await mirrored.run(1_000);
+  assert.deepEqual(await adaSaves(mirrored, 'ada'), { [SHEET]: ['ada', 'ben'] });
+  assert.deepEqual(Object.values(mirrored.disk.texts), ['ada', 'ben']);
+});
+
+test('an open file waits without holding back others, and catches up on closing', async () => {
+  for (const text of ['ben', undefined]) {
+    const mirrored = await withOpenSheet();
+    await benSaves(mirrored, text);
+    await benSaves(mirrored, 'other', 'b.ods');
+    assert.deepEqual(mirrored.disk.texts, { [SHEET]: 'first', 'b.ods': 'other' });
+    assert.deepEqual(
+      [waitingIn(mirrored), mirrored.sync.openKeys, mirrored.report.error],
+      [[SHEET], [SHEET], undefined],
+    );
+    await close(mirrored);
+    assert.deepEqual([mirrored.disk.texts[SHEET], waitingIn(mirrored), mirrored.sync.openKeys], [text, [], []]);
+    assert.deepEqual((await adaSaves(mirrored, 'ada'))[SHEET], ['ada']);
+  }
+});
+
+test('after a release or a reboot, only the first save adds a sibling', async () => {
+  for (const isReboot of [false, true]) {
+    const mirrored = await withOpenSheet();
+    await benSaves(mirrored, 'ben');
+    if (isReboot) mirrored.disk.reboot();
+    else await mirrored.release(SHEET);
+    await mirrored.restart();
+    await mirrored.run(1_000);
+    await benSaves(mirrored, 'ben 2');
+    assert.deepEqual([mirrored.disk.texts, mirrored.sync.openKeys], [{ [SHEET]: 'ben 2' }, []]);
+    await close(mirrored);
+    assert.deepEqual(await adaSaves(mirrored, 'ada'), { [SHEET]: ['ada', 'ben 2'] });
+    assert.deepEqual(await adaSaves(mirrored, 'ada 2'), { [SHEET]: ['ada 2', 'ben 2'] });
+  }
+});
+
+test('a lock that is written again after a release holds again', async () => {
+  const mirrored = await withOpenSheet();
+  await benSaves(mirrored, 'ben');
+  await mirrored.release();
+  await mirrored.run(1_000);
+  mirrored.disk.write(lockOf(SHEET), 'again');
+  await benSaves(mirrored, 'ben 2');
+  assert.deepEqual(mirrored.disk.texts, { [SHEET]: 'ben' });
+});
+
+test('the saves of an open file follow its moves, and the file follows on closing', async () => {
+  for (const merging of ['auto', 'people'] as const) {
+    const mirrored = await withOpenSheet(merging);
+    let from = SHEET;
+    for (const key of ['e/Budget.ods', SHEET, 'f/Budget.ods']) {
+      await mirrored.team.finish(moveKey(mirrored.ben, { bucket: BUCKET, key: from }, { bucket: BUCKET, key }));
+      from = key;
+      await mirrored.run(3_000);
+      await mirrored.restart();
+      assert.deepEqual([await adaSaves(mirrored, key), mirrored.disk.texts], [{ [key]: [key] }, { [SHEET]: key }]);
+    }
+    await benSaves(mirrored, 'other', 'f/b.ods');
+    await close(mirrored);
+    assert.deepEqual([mirrored.disk.texts, mirrored.report.problems], [{ [from]: from, 'f/b.ods': 'other' }, []]);
+  }
+});
+
+test('deleting an open file does not delete an unseen version that has moved', async () => {
+  const mirrored = await withOpenSheet();
+  await benSaves(mirrored, 'ben');
+  await mirrored.team.finish(moveKey(mirrored.ben, { bucket: BUCKET, key: SHEET }, { bucket: BUCKET, key: 'e.ods' }));
+  await mirrored.run(3_000);
+  mirrored.disk.remove('d');
+  await mirrored.run();
+  assert.deepEqual([await mirrored.keys(), mirrored.disk.texts], [{ 'e.ods': ['ben'] }, { 'e.ods': 'ben' }]);
+});
+
+test('a shortened lock name holds both files that it fits, and is released for each', async () => {
+  const mirrored = await Mirrored.start();
+  const paths = ['Export plan.docx', 'Report plan.docx'];
+  for (const path of [...paths, '~$port plan.docx']) mirrored.disk.write(path, 'first');
+  await mirrored.run(2_000);
+  for (const path of paths) await benSaves(mirrored, 'ben', path);
+  assert.deepEqual([waitingIn(mirrored), mirrored.sync.openKeys], [paths, []]);
+  await mirrored.release(paths[0]);
+  await mirrored.run(1_000);
+  assert.deepEqual(
+    paths.map((path) => mirrored.disk.texts[path]),
+    ['ben', 'first'],
+  );
+});
+
+test('a lock that the mirror has written holds nothing until a program rewrites it', async () => {
+  const mirrored = await Mirrored.start();
+  for (const key of ['site.dwg', 'site.dwl']) await benSaves(mirrored, 'first', key);
+  await benSaves(mirrored, 'second', 'site.dwg');
+  mirrored.disk.write('site.dwl', 'ada');
+  await mirrored.run(2_000);
+  await benSaves(mirrored, 'third', 'site.dwg');
+  await benSaves(mirrored, undefined, 'site.dwl');
+  await mirrored.run(3_000);
+  assert.deepEqual(mirrored.disk.texts, { 'site.dwg': 'second', 'site.dwl': 'ada' });
+});
+
+test('a finished save counts as held during a pause, unless its drive is unplugged', async () => {
+  const mirrored = await withOpenSheet();
+  const { disk } = mirrored;
+  for (const name of 'abcde') disk.write(`many/${name}.md`, name);
+  await mirrored.run(2_000);
+  disk.remove('many');
+  disk.write(SHEET, 'first');
+  await mirrored.run(3_000);
+  assert.deepEqual([mirrored.report.question?.files, mirrored.sync.unstored], [5, { held: [], writing: [] }]);
+  for (const path of ['new.md', 'new.tmp']) disk.write(path, 'new');
+  await mirrored.run(500);
+  assert.deepEqual(mirrored.sync.unstored, { held: [], writing: ['new.md'] });
+  await mirrored.run(1_000);
+  assert.deepEqual(mirrored.sync.unstored, { held: ['new.md'], writing: [] });
+  disk.remove('');
+  await mirrored.run(500);
+  assert.deepEqual(mirrored.sync.unstored, { held: [], writing: [] });
+});
+
+test('a save counts as held until a full disk has room again', async () => {
+  const mirrored = await withOpenSheet();
+  mirrored.step = (operation) => {
+    if (operation === 'commit') throw Object.assign(new Error('no space'), { code: 'ENOSPC' });
+  };
+  await adaSaves(mirrored, 'ada');
+  assert.deepEqual(mirrored.sync.unstored.held, [SHEET]);
+  mirrored.step = () => undefined;
+  await mirrored.run(500);
+  assert.deepEqual(mirrored.sync.unstored, { held: [], writing: [] });
+});
