@@ -11,6 +11,7 @@ export const NEEDS = [
   'dpkg',
   'nginx',
   'libreoffice',
+  'sqlite',
   'shells',
   'root',
 ] as const;

@@ -53,6 +53,7 @@ async function checkNeeds(needs: Iterable<Need>): Promise<Survey> {
     dpkg: () => checkPrograms('dpkg'),
     nginx: findNginx,
     libreoffice: findLibreOffice,
+    sqlite: () => checkPrograms('sqlite3'),
     shells: checkShells,
     root: checkRoot,
   };

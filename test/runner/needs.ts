@@ -13,6 +13,7 @@ const SUBJECTS: Readonly<Record<Need, string>> = {
   dpkg: 'Tests of the Debian package',
   nginx: 'Tests behind a proxy',
   libreoffice: 'Tests with LibreOffice',
+  sqlite: 'Tests that run sqlite3',
   shells: 'Tests of shell completions',
   root: 'Tests of containers',
 };

@@ -4,9 +4,11 @@ import sys
 import time
 
 import uno
+import unohelper
 from com.sun.star.beans import PropertyValue
 from com.sun.star.connection import NoConnectException
 from com.sun.star.table import TableSortField
+from com.sun.star.task import XInteractionHandler
 
 
 def connect(pipe):
@@ -23,6 +25,15 @@ def connect(pipe):
 
 def properties(**values):
     return tuple(PropertyValue(Name=name, Value=value) for name, value in values.items())
+
+
+class SaveAnyway(unohelper.Base, XInteractionHandler):
+    def handle(self, request):
+        if not type(request.getRequest()).__name__.endswith("ChangedByOthersRequest"):
+            return
+        for choice in request.getContinuations():
+            if choice.queryInterface(uno.getTypeByName("com.sun.star.task.XInteractionApprove")):
+                choice.select()
 
 
 class Document:
@@ -54,6 +65,9 @@ class Document:
 
     def save(self):
         self.file.store()
+
+    def save_anyway(self):
+        self.file.storeSelf(properties(InteractionHandler=SaveAnyway()))
 
     def save_as(self, path, options):
         self.file.storeToURL(uno.systemPathToFileUrl(path), properties(**options))

@@ -37,6 +37,8 @@ export interface CalcDocument {
   /** Sorts a range below its heading row. `column` counts from 0 within the range. */
   sort(range: string, column: number): Promise<void>;
   save(): Promise<void>;
+  /** Saves, and confirms Calc's warning if the file has changed on disk. */
+  saveAnyway(): Promise<void>;
   saveAs(format: Format): Promise<Buffer>;
   /** Saves a picture of the sheet as `PATH.png`, and returns the text in it. */
   render(path: string): Promise<string>;
@@ -102,6 +104,7 @@ function documentOf(send: Send, newPath: (extension: string) => string): CalcDoc
     type: (inputs) => send('type', inputs),
     sort: (range, column) => send('sort', range, column),
     save: () => send('save'),
+    saveAnyway: () => send('save_anyway'),
     close: () => send('close'),
     async saveAs(format) {
       const path = newPath(format);
