@@ -8,16 +8,8 @@ const FOLDERS = [
   ...['$RECYCLE.BIN', 'System Volume Information', 'lost+found', '@eaDir'],
   ...['.git', '.hg', '.svn', '.obsidian', '.trash', '.stfolder', '.stversions', '.dropbox.cache'],
 ];
-const FILES = [
-  '.DS_Store',
-  '.localized',
-  '.directory',
-  '.dropbox',
-  'Icon\r',
-  'Thumbs.db',
-  'ehthumbs.db',
-  'desktop.ini',
-];
+const METADATA = ['.DS_Store', '.localized', '.directory', 'Icon\r', 'Thumbs.db', 'ehthumbs.db', 'desktop.ini'];
+const FILES = [...METADATA, '.dropbox'];
 const NAMES = new Set([...FOLDERS, ...FILES].map((name) => name.toLowerCase()));
 /** Resource forks, the trash of a Linux drive, and the lock, swap and backup files of editors. */
 const PATTERNS = /^\._|^\.Trash-\d+$|^~\$|^\.~lock\.|^\.#|^#.*#$|^\..*\.(?:sw[a-p]|swx|kate-swp)$|~$/s;
@@ -27,6 +19,11 @@ const IN_LOGSEQ = new Set(['bak', '.recycle', 'version-files']);
 export function isLitterName(name: string, parent: string | undefined): boolean {
   if (name.startsWith(EMPTY)) return false;
   return NAMES.has(name.toLowerCase()) || PATTERNS.test(name) || (parent === 'logseq' && IN_LOGSEQ.has(name));
+}
+
+/** Whether a file only describes its folder or a file in it. Unlike a swap file or `.git`, it can go with the folder. */
+export function isFolderMetadata(name: string): boolean {
+  return name.startsWith('._') || METADATA.some((one) => one.toLowerCase() === name.toLowerCase());
 }
 
 /** Whether a relative path, or a folder on it, is litter. */

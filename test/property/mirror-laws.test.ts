@@ -65,6 +65,17 @@ class Users {
     }
   }
 
+  /** Renames or deletes a folder in which no program has a file open. */
+  onFolder(): void {
+    const { disk } = this.#mirrored;
+    const [from, to] = this.#random.chance(0.7) ? [disk.spelled('d'), 'f'] : ['f', disk.spelled('d')];
+    if (!disk.nodes.has(from) || [...this.#documents.keys()].some((path) => path.includes('/'))) return;
+    if (!disk.nodes.has(to)) return disk.rename(from, to);
+    for (const [path, text] of Object.entries(disk.texts))
+      if (path.startsWith(`${from}/`)) for (const line of linesOf(text)) this.deleted.add(line);
+    disk.remove(from);
+  }
+
   /** Writes to the file that was opened earlier, wherever the mirror has put it since. */
   toOpenFile(): void {
     const { disk } = this.#mirrored;
@@ -146,6 +157,8 @@ async function runSeed(seed: number, isAwkward: boolean, hasPrograms: boolean): 
   const { team, disk } = mirrored;
   disk.ignoresCase = isAwkward;
   disk.changesIds = isAwkward && seed % 2 === 1;
+  const hasFolders = seed % 5 === 0;
+  if (hasFolders) mirrored.removedByBen.add('d/');
   let lockedUntilMs = 0;
   const users = new Users(mirrored, random);
   const one = (outOf: number): boolean => random.chance(1 / outOf);
@@ -171,6 +184,7 @@ async function runSeed(seed: number, isAwkward: boolean, hasPrograms: boolean): 
   let heal: (() => void) | undefined;
   for (let left = 30; left > 0; left -= 1) {
     if (one(2)) users.onDisk();
+    if (hasFolders && one(4)) users.onFolder();
     if (hasPrograms) users.inProgram();
     if (one(2)) await team.finish(users.inTeam()).catch((error: unknown) => assert.ok(error instanceof ApiError));
     if (isAwkward && one(10)) disk.remount();

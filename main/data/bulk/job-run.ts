@@ -12,6 +12,7 @@ import { clearCarried } from '../columns/late-columns.ts';
 import { ApiError, errorBody, fromDiskError } from '../../contract/api-error.ts';
 import type { JobFailure, KeyName, MoveItem } from '../../contract/index.ts';
 import { HISTORY_KEYS, UNSIZED_KEYS } from '../../base/engine/groups.ts';
+import { unlessRefused } from '../../base/engine/outcomes.ts';
 import type { KeyEngine } from '../../base/engine/steps.ts';
 import { type Job, STOPPED } from '../../base/runtime/job.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
@@ -131,6 +132,9 @@ export class JobRun {
     const { steps, folders = [], stayed = [] } = this.#plan;
     if (request.kind === 'move') {
       await (stayed === 'all' ? folderMoves.end(id) : folderMoves.finish(id, stayed));
+      // A mirror follows the move of its whole bucket.
+      const sources = request.items.flatMap(({ from, folder }) => (folder === true && from.key !== '' ? from : []));
+      if (stayed !== 'all') await this.#recordRemovals(sources);
       if (folders.length > 0 || stayed === 'all' || stayed.length > 0) return;
       for (const item of request.items) if (item.folder === true) await onUnrecorded(item);
     } else if (request.kind === 'undeletion') {
@@ -138,8 +142,16 @@ export class JobRun {
       const names = await forwarder.follow(done.map(([, { from }]) => from));
       for (const [at, [step, revert]] of done.entries())
         this.#done.set(step, { ...revert, from: names[at] ?? revert.from });
-    } else if (this.#done.size + this.#failedWith('NOT_FOUND').length === steps.length)
-      await folderMoves.endInto(request.items.filter(({ folder }) => folder === true));
+    } else if (this.#done.size + this.#failedWith('NOT_FOUND').length === steps.length) {
+      const deleted = request.items.filter(({ folder }) => folder === true);
+      await folderMoves.endInto(deleted);
+      await this.#recordRemovals(deleted);
+    }
+  }
+
+  /** A refusal does not fail the job, because it only leaves empty folders in mirrors. */
+  async #recordRemovals(folders: readonly KeyName[]): Promise<void> {
+    for (const folder of folders) await unlessRefused(this.#init.folderMoves.removals.record(folder));
   }
 
   #save(change: Partial<BulkPlan>): Promise<void> {

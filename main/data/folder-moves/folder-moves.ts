@@ -16,10 +16,11 @@ import { numberedMark } from '../moves/record/marks.ts';
 import { isFollowedIn } from '../moves/ports.ts';
 import { Entries, type EntriesInit, type FolderMove } from './entries.ts';
 import { asContext, CARRIED, decodeFolderMoveMarks } from './marks.ts';
+import { FolderRemovals } from './removals.ts';
 import { folderContainsKey, Routes } from './routes.ts';
 
 export interface FolderMovesInit extends EntriesInit {
-  readonly level: Pick<TeamLevel, 'reach'>;
+  readonly level: Pick<TeamLevel, 'reach' | 'isWithinReach'>;
 }
 
 export type KnownMoves = Pick<FolderMoves, 'routes' | 'onChange'>;
@@ -30,6 +31,7 @@ type Steps = readonly { readonly from: KeyName }[];
 const STAYED_MAX = 400;
 
 export class FolderMoves {
+  readonly removals: FolderRemovals;
   readonly #init: FolderMovesInit;
   readonly #entries: Entries;
   readonly #handlers = new Set<() => void>();
@@ -39,6 +41,7 @@ export class FolderMoves {
 
   private constructor(init: FolderMovesInit) {
     this.#init = init;
+    this.removals = new FolderRemovals(init);
     this.#entries = new Entries(init, () => {
       this.#routes = undefined;
       for (const handler of this.#handlers) handler();

@@ -44,6 +44,14 @@ export function baseNameOf(path: string): string {
   return path.slice(folderOf(path).length);
 }
 
+/** The prefixes, such as `a/` and `a/b/`, of all folders that contain one of the paths or keys. */
+export function foldersAbove(names: readonly string[]): ReadonlySet<string> {
+  const prefixes = new Set<string>();
+  for (const name of names)
+    for (let at = folderOf(name); at !== '' && !prefixes.has(at); at = folderOf(at.slice(0, -1))) prefixes.add(at);
+  return prefixes;
+}
+
 /** The keys and paths of one pass. A folder keeps the spelling that it has on each side. */
 export class Names {
   /** Prefixes of paths by prefixes of keys, and the reverse. */

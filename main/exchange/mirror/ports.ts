@@ -2,6 +2,7 @@
 import type { IndexEntry, Store } from '../../../p2p/index.ts';
 import type { KeyName, MoveItem } from '../../contract/index.ts';
 import type { Files } from '../../data/files/files.ts';
+import type { Marks } from '../../data/folder-moves/marks.ts';
 import type { MovePorts } from '../../data/moves/ports.ts';
 import type { Clock } from '../../base/runtime/clock.ts';
 
@@ -53,6 +54,14 @@ export interface Disk {
   bootedAtMs(): number;
 }
 
+/** A key that has lost its value in the team. */
+export interface Departure {
+  readonly key: string;
+  readonly tombstones: string[];
+  /** The folder moves that the file's version names. */
+  readonly marks: Marks;
+}
+
 export interface Team {
   /** Reads and writes with the offline fallback. */
   readonly moves: MovePorts;
@@ -62,8 +71,12 @@ export interface Team {
   merge(name: KeyName): Promise<unknown>;
   /** Moves keys with their links. Returns the error of each key that stayed, by that key. */
   move(items: readonly MoveItem[]): Promise<ReadonlyMap<string, unknown>>;
-  /** The prefix of the folder whose move took a key to `to`. `undefined` if the key was moved on its own. */
-  movedFolderOf(from: KeyName, to: KeyName): string | undefined;
+  /** Moves a prefix as a folder, unless it has other keys than these. Returns the keys that are known to have moved. */
+  moveFolder(from: KeyName, to: KeyName, keys: ReadonlySet<string>): Promise<readonly string[]>;
+  /** Records that a folder itself has gone, after its keys. Returns false if the call must be repeated. */
+  recordFolderRemoval(folder: KeyName): Promise<boolean>;
+  /** Whether a key has left because this folder, or one above it, was moved or deleted. */
+  wentWithFolder(folder: KeyName, departure: Departure): Promise<boolean>;
   /** The fields whose columns are declared as counts. */
   readCountFields(bucket: string): Promise<readonly string[]>;
   /** The name of a member's user or device. */

@@ -1,7 +1,6 @@
 /** Brings the team's changes to the disk. It runs only for keys whose files have no unstored change. */
 import { asLastChanged, covers, type IndexEntry, type ReadOutcome } from '../../../p2p/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
-import type { KeyName } from '../../contract/index.ts';
 import { pathOfKey } from '../../base/disk/paths.ts';
 import { hashOfBytes } from '../../base/formats/content-hash.ts';
 import { dotOf } from '../../base/formats/versions.ts';
@@ -58,6 +57,7 @@ export async function pull(space: Workspace, keys: readonly string[], pulling: P
   );
   try {
     await space.ledger.commit({ set: kept });
+    await space.folders.save();
     await perform(space, plans);
   } catch (error) {
     for (const key of keys) space.changed.add(key);
@@ -87,6 +87,7 @@ async function planKeyPull(space: Workspace, key: string, pulling: Pulling): Pro
   const plan: Plan = { swaps: [], kept: [] };
   if (shown.length === 0) {
     for (const old of entries) await planLeaving(space, old, pulling, plan);
+    for (const old of entries) space.folders.noteDeparture(old, read);
     return plan;
   }
   const late = entries.find(({ movedFrom }) => movedFrom !== undefined);
@@ -163,12 +164,7 @@ async function planLeaving(space: Workspace, old: Entry, pulling: Pulling, plan:
   const moved = canFollow ? await movedEntry(space, old, found) : undefined;
   const isInUse = moved !== undefined && (await findUse(space, old.path)) !== undefined;
   if (moved === undefined || space.ledger.of(moved.key).length > 0 || pulling.busy.has(moved.key)) {
-    const vacated = found.state === 'live' ? countVacated(space, old, found.name) : 0;
-    plan.swaps.push({
-      name: space.newId(),
-      old: { ...old, ...(hasDeparted(found) && { hasDeparted: true }) },
-      vacated,
-    });
+    plan.swaps.push({ name: space.newId(), old: { ...old, ...(hasDeparted(found) && { hasDeparted: true }) } });
   } else if (isInUse || old.movedFrom === moved.key) {
     const { movedFrom = old.key } = old;
     plan.kept.push({ ...moved, movedFrom: movedFrom === moved.key ? undefined : movedFrom });
@@ -178,8 +174,8 @@ async function planLeaving(space: Workspace, old: Entry, pulling: Pulling, plan:
 
 /** Gives a file the path of its new key, or removes it if that path is withheld. */
 function planMove(space: Workspace, old: Entry, moved: Entry, pulling: Pulling): Staged {
-  const { bucket, tree } = space;
-  const swap = { name: space.newId(), old, vacated: countVacated(space, old, { bucket, key: moved.key }) };
+  const { tree } = space;
+  const swap = { name: space.newId(), old };
   const path = claim(space, pulling.names(), moved.key, old.contentType);
   if (path === undefined) return swap;
   fetchLater(space, moved.key, pulling);
@@ -188,11 +184,6 @@ function planMove(space: Workspace, old: Entry, moved: Entry, pulling: Pulling):
     next: { ...moved, path, movedFrom: undefined },
     modified: tree.found.get(old.path)?.modified ?? '',
   };
-}
-
-function countVacated({ bucket, team }: Workspace, { key, movedFrom = key }: Entry, to: KeyName): number {
-  const folder = team.movedFolderOf({ bucket, key: movedFrom }, to);
-  return folder === undefined ? 0 : movedFrom.slice(folder.length).split('/').length;
 }
 
 /** The next pass brings any new content of a moved key. */

@@ -1,8 +1,10 @@
 /** Recognizes files that were renamed on disk, and moves their keys. */
 import { HISTORY_KEYS } from '../../base/engine/groups.ts';
 import { hashOfChunks } from '../../base/formats/content-hash.ts';
+import type { KeyName } from '../../contract/index.ts';
 import { eachLimit } from '../../shared/each-limit.ts';
 import { hasCode } from '../../shared/reads.ts';
+import { findFolderRenames } from './folder-renames.ts';
 import type { Change, Entry } from './ledger.ts';
 import { isCopyName, type Names } from './names.ts';
 import type { Stat } from './ports.ts';
@@ -53,12 +55,36 @@ export function renamed(space: Workspace, names: Names, entry: Entry, path: stri
   };
 }
 
-/** Moves the keys of renamed files whose content is stored. */
-export async function moveKeys(space: Workspace, entries: readonly Entry[]): Promise<void> {
-  if (entries.length === 0) return;
-  const { bucket, team, ledger, unstored, changed } = space;
-  const items = entries.map(({ key, movesTo = key }) => ({ from: { bucket, key }, to: { bucket, key: movesTo } }));
-  const errors = await team.move(items);
+/**
+ * Moves the keys of renamed files whose content is stored. A renamed folder takes all its keys along.
+ * @param isSettling Missing files may be about to be recognized as renamed or deleted, so their folder waits.
+ */
+export async function moveKeys(space: Workspace, stored: readonly Entry[], isSettling: boolean): Promise<void> {
+  if (stored.length === 0) return;
+  const { bucket, team } = space;
+  const named = (key: string): KeyName => ({ bucket, key });
+  const rest = new Set(stored);
+  for (const { from, to, entries } of findFolderRenames(space, stored)) {
+    if (entries.some(({ movesTo }) => movesTo === undefined)) {
+      if (isSettling) for (const entry of entries) rest.delete(entry);
+      continue;
+    }
+    const keys = new Set(await team.moveFolder(named(from), named(to), new Set(entries.map(({ key }) => key))));
+    const moved = entries.filter(({ key }) => keys.has(key));
+    await linkMoved(space, moved, new Map());
+    for (const entry of moved) rest.delete(entry);
+  }
+  const items = [...rest].map(({ key, movesTo = key }) => ({ from: named(key), to: named(movesTo) }));
+  if (items.length > 0) await linkMoved(space, [...rest], await team.move(items));
+}
+
+/** Links files to their new keys. `errors` has the error of each key that was not moved. */
+async function linkMoved(
+  space: Workspace,
+  entries: readonly Entry[],
+  errors: ReadonlyMap<string, unknown>,
+): Promise<void> {
+  const { ledger, unstored, changed } = space;
   const changes: Change[] = [];
   await eachLimit(entries, HISTORY_KEYS, async (entry) => {
     const { path, key, movesTo = key } = entry;
@@ -66,13 +92,17 @@ export async function moveKeys(space: Workspace, entries: readonly Entry[]): Pro
     if (error !== undefined && !REFUSED.some((code) => hasCode(error, code))) return unstored.add(path, error);
     unstored.delete(path);
     changed.add(key).add(movesTo);
+    const found = await locateEntryRecord(space, entry).catch(() => undefined);
+    const moved = found && (await movedEntry(space, entry, found).catch(() => undefined));
+    if (error === undefined) {
+      const next = moved?.key === movesTo ? moved : unrelatedEntry(entry, movesTo);
+      return void changes.push({ set: [{ ...next, movesTo: undefined }] });
+    }
+    // A teammate, or a job before a crash, has moved the record. The rename continues from there.
+    if (found?.state === 'live' && moved !== undefined && ledger.of(moved.key).length === 0)
+      return void changes.push({ set: [{ ...moved, movesTo: moved.key === movesTo ? undefined : movesTo }] });
     // After a refusal the file counts as new, and joins whatever has its key.
-    if (error !== undefined) return void changes.push({ drop: [path] });
-    const moved = await locateEntryRecord(space, entry)
-      .then((found) => movedEntry(space, entry, found))
-      .catch(() => undefined);
-    const next = moved?.key === movesTo ? moved : unrelatedEntry(entry, movesTo);
-    changes.push({ set: [{ ...next, movesTo: undefined }] });
+    changes.push({ drop: [path] });
   });
   await ledger.commit(...changes);
 }

@@ -34,6 +34,7 @@ import { recoverSwaps, removeStaged, removeUnlessLocked } from './swaps.ts';
 import { MirrorTree, type Found } from './tree.ts';
 import { UnstoredSurvey, type UnstoredFiles } from './unstored.ts';
 import { upgradeLedger } from './upgrade.ts';
+import { VacatedFolders } from './vacated-folders.ts';
 import { evictedFiles, findHidden, ignoredEntries, possibleData, trackPlaceholders, unlink } from './withheld.ts';
 import {
   advanceMarker,
@@ -82,11 +83,14 @@ export class Sync {
   #isSettling = false;
 
   constructor(ports: SyncPorts, settings: MirrorSettings, onFolder: (path: string, id: string) => void) {
+    const ledger = new MirrorLedger(ports.store, settings);
+    const tree = new MirrorTree(ports.disk, ports.clock, onFolder);
     this.#space = {
       ...ports,
       bucket: settings.bucket,
-      ledger: new MirrorLedger(ports.store, settings),
-      tree: new MirrorTree(ports.disk, ports.clock, onFolder),
+      ledger,
+      tree,
+      folders: new VacatedFolders(ports, ledger, tree),
       unstored: new Failures(ports.clock),
       unfetched: new Failures(ports.clock),
       downloads: new Semaphore(1),
@@ -240,7 +244,8 @@ export class Sync {
     await this.#survey.update(this.#isHalted);
     await this.#storeSaves(reserved);
     if (await renewPairs(space)) this.#dueMs = 0;
-    await this.#fetchChanges();
+    await this.#fetchChanges(reserved.size > 0 && this.#isSettling);
+    this.#dueMs = Math.min(this.#dueMs, await space.folders.reconcile());
     const { isSettling } = this;
     await this.#watchAsides();
     this.#isSettling = isSettling;
@@ -294,6 +299,7 @@ export class Sync {
     await this.#load();
     const isHere = await hasMarker(space).catch(() => false);
     if (isHere) await recoverSwaps(space).catch(() => undefined);
+    await space.folders.erase();
     await ledger.erase();
     if (!isHere) return;
     try {
@@ -307,7 +313,7 @@ export class Sync {
   }
 
   async #load(): Promise<void> {
-    if (!this.#isLoaded) await this.#space.ledger.load();
+    if (!this.#isLoaded) await Promise.all([this.#space.ledger.load(), this.#space.folders.load()]);
     this.#isLoaded = true;
   }
 
@@ -368,6 +374,7 @@ export class Sync {
     await unlinkAliases(space, this.#missing());
     await noteCheckpoints(space, this.#missing());
     let missing = this.#missing();
+    await space.folders.noteMissing(missing);
     this.#missedMs = new Map(missing.map(({ path }) => [path, this.#missedMs.get(path) ?? clock.nowMs()]));
     this.#approved = new Set([...this.#approved].filter((path) => this.#missedMs.has(path)));
     const missedMs = ({ path }: Entry): number => this.#missedMs.get(path) ?? clock.nowMs();
@@ -460,8 +467,9 @@ export class Sync {
     await moveKeys(
       space,
       renames.filter((entry) => isStored(space, entry) || (entry.pending === undefined && tree.isEvicted(entry.path))),
+      this.#isSettling,
     );
-    if (renames.some(({ path }) => ledger.at(path)?.movesTo === undefined)) this.#dueMs = 0;
+    if (renames.some(({ path, key }) => ledger.at(path)?.key !== key)) this.#dueMs = 0;
     for (const key of keys) if (ledger.of(key).length === 0) this.#busy.add(key);
   }
 
@@ -505,7 +513,7 @@ export class Sync {
     return settling.isSettled || this.#waitUntil(settling.dueMs);
   }
 
-  async #fetchChanges(): Promise<void> {
+  async #fetchChanges(isRenaming: boolean): Promise<void> {
     const space = this.#space;
     const { ledger, changed, unfetched, signal } = space;
     const rows = this.#listing?.rows ?? new Map<string, never>();
@@ -515,11 +523,13 @@ export class Sync {
     const pulling = { rows, busy: this.#busy, names: () => this.#currentNames() };
     await retryClosed(space);
     const keys = [...changed];
+    // A key without a file may be the record of a file whose rename is about to be recognized.
+    const rounds = isRenaming && keys.some((key) => this.#busy.has(key)) ? [true] : [true, false];
     // Keys with a file come first, so that a moved key renames its file before the new key gets one.
     // Side files come after their databases, which add them to `changed`.
     const split = (all: readonly string[], isSide: boolean): readonly (readonly string[])[] => {
       const chosen = all.filter((key) => (databaseNameOf(key) !== undefined) === isSide);
-      return [true, false].map((hasFile) => chosen.filter((key) => ledger.of(key).length > 0 === hasFile));
+      return rounds.map((hasFile) => chosen.filter((key) => ledger.of(key).length > 0 === hasFile));
     };
     for (const isSide of [false, true])
       for (const round of split([...changed], isSide)) {

@@ -2,21 +2,23 @@
 import type { Store } from '../../../p2p/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { KeyName, MoveItem } from '../../contract/index.ts';
+import { isReader } from '../../base/engine/access.ts';
 import { inBatches } from '../../base/engine/batches.ts';
 import type { Engine } from '../../base/engine/engine.ts';
+import { unlessRefused } from '../../base/engine/outcomes.ts';
 import { readSchema } from '../../data/columns/schemas.ts';
 import { listFolderPages } from '../../data/files/local/pages.ts';
 import type { Bulk } from '../../data/bulk/bulk.ts';
 import type { MovePorts } from '../../data/moves/ports.ts';
 import type { KnownMoves } from '../../data/folder-moves/folder-moves.ts';
-import { moved } from '../../data/folder-moves/routes.ts';
-import { isSameKey } from '../../shared/same-key.ts';
+import type { FolderRemovals } from '../../data/folder-moves/removals.ts';
+import { folderContainsKey } from '../../data/folder-moves/routes.ts';
 import type { Team } from './ports.ts';
 
 export interface MirrorServices {
   readonly engine: Engine;
   readonly portsOf: (engine: Engine) => MovePorts;
-  readonly folderMoves: KnownMoves;
+  readonly folderMoves: KnownMoves & { readonly removals: Pick<FolderRemovals, 'record' | 'includes'> };
   readonly files: Team['files'];
   readonly jobs: Pick<Bulk, 'startMove' | 'ended'>;
   readonly merge: (name: KeyName) => Promise<unknown>;
@@ -34,8 +36,18 @@ export function createMirrorTeam(services: MirrorServices, signal: AbortSignal):
     merge,
     list: (bucket) => listFolderPages(engine, { bucket, prefix: '' }),
     writerOf: (member) => engine.personOf(member) ?? engine.nameOf(member),
-    movedFolderOf: (from, to) =>
-      folderMoves.routes.rulesAt(from).find((rule) => isSameKey(moved(from, rule), to))?.from.key,
+    async moveFolder(from, to, keys) {
+      const moved = await unlessRefused(moveFolder(services, { from, to, folder: true }, keys));
+      signal.throwIfAborted();
+      return moved ?? [];
+    },
+    recordFolderRemoval: async (folder) => isReader(engine) || folderMoves.removals.record(folder),
+    async wentWithFolder(folder, { key, marks, tombstones }) {
+      // A forwarded key leaves after the job has recorded the removal.
+      const [rule] = folderMoves.routes.ofKey({ ...folder, key }, marks).rules;
+      if (rule !== undefined && folderContainsKey(rule.from, folder)) return true;
+      return folderMoves.removals.includes(folder, tombstones);
+    },
     async readCountFields(bucket) {
       const { columns } = await readSchema(engine, bucket);
       return columns.filter(({ kind }) => kind === 'count').map(({ field }) => field);
@@ -50,6 +62,22 @@ export function createMirrorTeam(services: MirrorServices, signal: AbortSignal):
       return errors;
     },
   };
+}
+
+async function moveFolder(
+  { engine, jobs }: MirrorServices,
+  item: MoveItem,
+  keys: ReadonlySet<string>,
+): Promise<readonly string[]> {
+  const listed = new Set<string>();
+  for await (const { entries } of listFolderPages(engine, { bucket: item.from.bucket, prefix: item.from.key }))
+    for (const { key } of entries.filter(({ live }) => live > 0)) {
+      if (!keys.has(key)) return [];
+      listed.add(key);
+    }
+  const { state, failures } = await jobs.ended((await jobs.startMove([item])).id);
+  for (const { key } of failures) listed.delete(key);
+  return state === 'done' && failures.length < MOVES_MAX ? [...listed] : [];
 }
 
 async function move(

@@ -11,6 +11,7 @@ import { OWN_FOLDER } from './names.ts';
 import type { Stat, SyncPorts } from './ports.ts';
 import { toMirrorError, type Failures } from './problems.ts';
 import type { MirrorTree } from './tree.ts';
+import type { VacatedFolders } from './vacated-folders.ts';
 
 export interface Staged extends Swap {
   /** The `modified` of the file that is placed. */
@@ -31,6 +32,7 @@ export interface Workspace extends SyncPorts {
   readonly bucket: string;
   readonly ledger: MirrorLedger;
   readonly tree: MirrorTree;
+  readonly folders: VacatedFolders;
   /** Files that could not be stored, by path. */
   readonly unstored: Failures;
   /** Keys that could not be written to the disk. */

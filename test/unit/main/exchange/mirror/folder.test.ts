@@ -2,6 +2,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { MARKER_FILE } from '../../../../../main/exchange/backup/daily/layout.ts';
+import { moveKey } from '../../../../../main/data/moves/moving/move-key.ts';
+import { BUCKET } from '../../../../sim/moves/team.ts';
 import { Mirrored } from './mirrored.ts';
 
 async function withKeys(keys: readonly string[]): Promise<Mirrored> {
@@ -48,6 +50,17 @@ test('renaming a folder also moves the keys that are named like temporary files 
   mirrored.disk.rename('d', 'e');
   await mirrored.run(10_000);
   assert.deepEqual(await mirrored.keys(), Object.fromEntries(names.map((name) => [`e/${name}`, [`d/${name}`]])));
+});
+
+test('a rename continues from where a teammate has moved and edited the record', async () => {
+  const mirrored = await withKeys(['d/a.md']);
+  await mirrored.team.finish(
+    moveKey(mirrored.ben, { bucket: BUCKET, key: 'd/a.md' }, { bucket: BUCKET, key: 'x/a.md' }),
+  );
+  await mirrored.benWrites('x/a.md', 'edited');
+  mirrored.disk.rename('d', 'y');
+  await mirrored.run();
+  assert.deepEqual([await mirrored.keys(), mirrored.disk.texts], [{ 'y/a.md': ['edited'] }, { 'y/a.md': 'edited' }]);
 });
 
 test('a key that is named like the marker of backups does not stop the mirror', async () => {

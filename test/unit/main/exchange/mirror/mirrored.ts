@@ -25,6 +25,9 @@ export class Mirrored {
   step: (operation: string, path: string) => void = () => undefined;
   /** The mirror's writes to the team and to the disk. */
   writes = 0;
+  /** The prefixes of the folders that have gone themselves. */
+  readonly removedByAda = new Set<string>();
+  readonly removedByBen = new Set<string>();
   readonly #rows = new Map<string, Uint8Array>();
   #process: { readonly sync: Sync; readonly life: { isOver: boolean } } | undefined;
   #dueMs = 0;
@@ -199,7 +202,20 @@ export class Mirrored {
         ),
       // The members' schedulers merge a little later, so passes also meet the conflicts that do not last.
       merge: () => Promise.resolve(),
-      movedFolderOf: () => undefined,
+      // These members have no jobs and no records of folders. `test/members/mirror-folders.test.ts` has both.
+      moveFolder: async (from, to, all) => {
+        const moved: string[] = [];
+        step('move', '');
+        for (const key of all)
+          await moveKey(ada, { ...from, key }, { ...to, key: to.key + key.slice(from.key.length) }).then(
+            () => moved.push(key),
+            () => undefined,
+          );
+        step('after move', '');
+        return moved;
+      },
+      recordFolderRemoval: around('record', async ({ key }) => Boolean(this.removedByAda.add(key))),
+      wentWithFolder: async ({ key }) => [...this.removedByBen].some((prefix) => key.startsWith(prefix)),
       readCountFields: () => Promise.resolve([]),
       writerOf: () => 'Ben',
       // A job has its own journal, and finishes even if the mirror crashes.

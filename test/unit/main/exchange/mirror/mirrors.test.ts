@@ -40,7 +40,11 @@ async function mirrored(t: TestContext, bucket: string) {
       team: bucket,
       dataDir: mkdtempSync(join(root, 'data-')),
       files: member.session().files,
-      folderMoves: { routes: new Routes([]), onChange: () => () => undefined },
+      folderMoves: {
+        routes: new Routes([]),
+        onChange: () => () => undefined,
+        removals: { record: () => assert.fail(), includes: () => assert.fail() },
+      },
       portsOf: (engine) => movePortsOf(openKeys(engine)),
       ownership: { ownsAll: () => true, follow: () => undefined },
       jobs: { startMove: () => assert.fail(), ended: () => assert.fail() },
