@@ -1,0 +1,99 @@
+// @tier ci
+/**
+ * A data folder of release 0.8.0 and its mirrored folder. `Plan.md` is in conflict, the mirror has changed the count in
+ * `Bolts.json` from 10 to 7, `Deleted.md` was deleted on the disk, and `Old name.md` was renamed in the team.
+ */
+import assert from 'node:assert/strict';
+import { readdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { test, type TestContext } from 'node:test';
+import { openStore } from '../../storage/index.ts';
+import { TIMEOUT } from '../patience.ts';
+import { unpackTeam } from './released-devices.ts';
+
+const bucket = 'shop';
+const WAIT_MS = 30_000;
+const COPY = 'Plan (conflict ada 27042f).md';
+const FILES = {
+  'Bolts.json': '{"n":7}',
+  'New name.md': 'Old name 1',
+  'Outdated.md': 'Outdated 1',
+  'Plan.md': 'left',
+  [COPY]: 'right',
+  'Removed.md': 'Removed 1',
+  'Saved.md': 'Saved 1',
+};
+
+/** Replaces the absolute path in the mirror's settings, and keeps the row in the release's format. */
+async function relocate(dataDir: string, dir: string): Promise<void> {
+  const store = await openStore({ dir: join(dataDir, 'store') });
+  try {
+    const [{ name, bytes } = assert.fail()] = await store.meta('mirror/1/');
+    const settings = JSON.parse(Buffer.from(bytes).toString()) as object;
+    await store.commit([{ kind: 'meta', name, bytes: Buffer.from(JSON.stringify({ ...settings, dir })) }]);
+  } finally {
+    await store.close();
+  }
+}
+
+/** @param changes Files that are saved, or with `null` deleted, before the upgraded member starts. */
+async function upgrade(t: TestContext, changes: Readonly<Record<string, string | null>> = {}) {
+  const team = await unpackTeam(t, 'mirror-3da84f3d', ['ada']);
+  const dir = realpathSync.native(join(team.dir, 'Shop'));
+  await relocate(join(team.dir, 'ada'), dir);
+  for (const [name, text] of Object.entries(changes))
+    if (text === null) rmSync(join(dir, name));
+    else writeFileSync(join(dir, name), text);
+  const ada = await team.open('ada');
+  const until = async (check: () => unknown): Promise<void> => {
+    await team.until(check, WAIT_MS);
+    assert.deepEqual(ada.errors, []);
+  };
+  const stores = (key: string, values: readonly string[]) =>
+    until(async () => {
+      const { siblings } = await ada.call('get', { bucket, key });
+      assert.deepEqual(siblings.flatMap(({ value }) => value ?? []).toSorted(), values, key);
+    });
+  const files = () => {
+    const names = readdirSync(dir).filter((name) => !name.startsWith('.'));
+    return Object.fromEntries(names.map((name) => [name, readFileSync(join(dir, name), 'utf8')]));
+  };
+  return { ada, until, stores, files };
+}
+
+test('a mirror of 0.8 resumes without a change, and follows the team', TIMEOUT, async (t) => {
+  const { ada, until, files } = await upgrade(t);
+  await until(async () => {
+    const [mirror] = (await ada.call('mirrors', {})).mirrors;
+    assert.deepEqual([mirror?.bucket, mirror?.state, mirror?.conflicts, mirror?.problems], [bucket, 'synced', 1, []]);
+  });
+  assert.deepEqual(files(), FILES);
+  const name = { bucket, key: 'Outdated.md' };
+  const { context, versions } = await ada.call('history', name);
+  assert.deepEqual(versions, []);
+  await ada.call('put', { ...name, context, value: 'Outdated 2', encoding: 'utf8', contentType: 'text/markdown' });
+  await until(() => assert.deepEqual(files(), { ...FILES, 'Outdated.md': 'Outdated 2' }));
+});
+
+test('a save replaces only the version that the file showed in 0.8', TIMEOUT, async (t) => {
+  const { stores } = await upgrade(t, { 'Saved.md': 'Saved 2', [COPY]: 'right 2', 'Bolts.json': '{"n":10}' });
+  await stores('Saved.md', ['Saved 2']);
+  await stores('Plan.md', ['left', 'right 2']);
+  await stores('Bolts.json', ['{"n":10}', '{"n":7}']);
+});
+
+test('deleting a file of 0.8 deletes its key, or resolves its conflict', TIMEOUT, async (t) => {
+  const { stores } = await upgrade(t, { 'Removed.md': null, [COPY]: null });
+  await stores('Removed.md', []);
+  await stores('Plan.md', ['left']);
+});
+
+test('a file that was deleted in 0.8 returns as the same record', TIMEOUT, async (t) => {
+  const { ada, stores } = await upgrade(t, { 'Deleted.md': 'Deleted 1' });
+  await stores('Deleted.md', ['Deleted 1']);
+  const { comments } = await ada.call('comments', { bucket, key: 'Deleted.md' });
+  assert.deepEqual(
+    comments.map(({ text }) => text),
+    ['Keep this'],
+  );
+});
