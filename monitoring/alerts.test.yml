@@ -63,6 +63,18 @@ tests:
               summary: Writes take over 2 s. Reduce the load on the disk, or move the data folder to a faster one.
   - interval: 1m
     input_series:
+      - { series: 'ringleaf_unstored_files{job="ringleaf-good"}', values: 0+0x15 }
+      - { series: 'ringleaf_unstored_files{job="ringleaf-bad"}', values: 1+0x15 }
+    alert_rule_test:
+      - { alertname: RingleafUnstoredFiles, eval_time: 14m, exp_alerts: [] }
+      - alertname: RingleafUnstoredFiles
+        eval_time: 15m
+        exp_alerts:
+          - exp_labels: { job: ringleaf-bad, severity: warning }
+            exp_annotations:
+              summary: Saved files have not reached the team. Run ringleaf doctor.
+  - interval: 1m
+    input_series:
       - { series: 'ringleaf_quarantined{job="ringleaf-good"}', values: 0+0x5 }
       - { series: 'ringleaf_quarantined{job="ringleaf-bad"}', values: 1+0x5 }
     alert_rule_test:

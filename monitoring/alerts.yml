@@ -68,6 +68,12 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: No copies were compared for four days. Run ringleaf doctor.
+      - alert: RingleafUnstoredFiles
+        expr: ringleaf_unstored_files > 0
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: Saved files have not reached the team. Run ringleaf doctor.
       - alert: RingleafBackupProblem
         expr: ringleaf_backup_problem == 1
         for: 60m

@@ -158,7 +158,9 @@ export type ApiEvent =
     >)
   /** The result of `edits` changed. `failed` names the keys whose save has just failed. */
   | { readonly type: 'edits'; readonly failed: readonly KeyName[] }
-  /** The result of `mirrors` changed. */
+  /** A program has opened a mirrored file that the people in `names` have open on other devices. */
+  | { readonly type: 'openElsewhere'; readonly file: KeyName; readonly names: readonly string[] }
+  /** The result of `mirrors`, or a mirror's unstored saves, changed. */
   | { readonly type: 'mirrors' }
   /** The bucket's columns, views, rule of expiry or search setting changed. */
   | { readonly type: 'schema'; readonly bucket: string }

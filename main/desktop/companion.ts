@@ -9,6 +9,7 @@ import type { Launch } from './launch.ts';
 import { type NotificationText, notificationText, unstoredText } from './conflict-notifications.ts';
 import { diagnosticsText, LOG_TAIL_BYTES } from './diagnostics.ts';
 import { setStartsAtLogin, startsAtLogin } from './login-item.ts';
+import { openElsewhereText, pausedText } from './mirror-notifications.ts';
 import { TeamWatches, type TeamWatchesParts } from './team-watches.ts';
 import { type DesktopSettings, SettingsFile } from './settings.ts';
 import { errorFacts, type ShellLog } from './log-file.ts';
@@ -66,6 +67,10 @@ export class Companion {
         onConflicts: (keys, folders) =>
           this.#notify(team, notificationText(keys, this.#settings.now.keyNames, folders)),
         onUnstored: (name, folders) => this.#notify(team, unstoredText(name, this.#settings.now.keyNames, folders)),
+        onMirrorPaused: (bucket, folders) =>
+          this.#notify(team, pausedText(bucket, this.#settings.now.keyNames, folders)),
+        onOpenElsewhere: (file, names) =>
+          this.#notify(team, openElsewhereText(file, names, this.#settings.now.keyNames)),
         canNotify: () => this.#canNotify(),
         onComments: (comments) => this.#notify(team, commentsText(comments, this.#settings.now.keyNames)),
         onReminders: (reminders) => this.#notify(team, reminderText(reminders, this.#settings.now.keyNames)),

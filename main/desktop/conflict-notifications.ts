@@ -133,7 +133,7 @@ export function unstoredText(
   };
 }
 
-function shortened(name: string): string {
+export function shortened(name: string): string {
   const chars = [...name];
   return chars.length <= NAME_CHARS_MAX ? name : `${chars.slice(0, NAME_CHARS_MAX - 1).join('')}…`;
 }

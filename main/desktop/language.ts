@@ -3,12 +3,13 @@ import { ENGLISH, type Language, useLanguage } from '../shared/i18n/translator.t
 import closing from '../shared/messages/closing.de.ts';
 import common from '../shared/messages/common.de.ts';
 import due from '../shared/messages/due.de.ts';
+import mirror from '../shared/messages/mirror.de.ts';
 import desktop from './messages.de.ts';
 
 /** Each language holds the desktop app's catalogue and those of the member's phrases that the app shows. */
 const LANGUAGES: Readonly<Record<LanguageTag | 'pseudo', Language>> = {
   en: ENGLISH,
-  de: { tag: 'de', translations: { ...desktop, ...closing, ...common, ...due } },
+  de: { tag: 'de', translations: { ...desktop, ...closing, ...common, ...due, ...mirror } },
   pseudo: PSEUDO,
 };
 

@@ -85,6 +85,7 @@ function problemOf(status: ParsedStatus | null, safeModeReason: string | null): 
   if (safeModeReason !== null) return t('cannotStart');
   if (status?.membership?.status === 'removed') return t('removed');
   if (status !== null && (status.disk.readOnly ?? status.quarantine ?? null) !== null) return t('readOnly');
+  if (status?.safety.verdict === 'unstored') return closingText(status.safety).words;
   return null;
 }
 

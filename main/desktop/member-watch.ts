@@ -24,6 +24,7 @@ import {
   type ParsedStatus,
 } from './member-responses.ts';
 import type { MemberLink } from './member-link.ts';
+import { MirrorPauses } from './mirror-notifications.ts';
 import type { Waiting } from './quit-plan.ts';
 import type { ReadPart } from './team-files.ts';
 import type { DesktopFacts, MemberPhase } from './tray-model.ts';
@@ -46,6 +47,8 @@ export interface MemberWatchParts {
   readonly onConflicts: (keys: readonly TitledKey[], folders: FolderTitles) => void;
   /** Called when the member could not store a save of a working copy. */
   readonly onUnstored: (key: KeyName, folders: FolderTitles) => void;
+  readonly onMirrorPaused: (bucket: string, folders: FolderTitles) => void;
+  readonly onOpenElsewhere: (file: KeyName, names: readonly string[]) => void;
   /** Reminders and comments wait in the member while this is false. */
   readonly canNotify: () => boolean;
   readonly onComments: (comments: NewComments) => void;
@@ -55,6 +58,7 @@ export interface MemberWatchParts {
 export class MemberWatch {
   readonly #parts: MemberWatchParts;
   readonly #poll = setInterval(() => this.#refreshSoon(), POLL_MS).unref();
+  readonly #pauses = new MirrorPauses();
   #link: MemberLink | null = null;
   #phase: MemberPhase = 'starting';
   #status: ParsedStatus | null = null;
@@ -115,6 +119,8 @@ export class MemberWatch {
     if (['due', 'team', 'missed'].includes(event.type)) void this.#checkReminders();
     if (['inbox', 'team', 'missed'].includes(event.type)) void this.#checkComments();
     if (['title', 'team', 'missed'].includes(event.type)) void this.#refreshTitles();
+    if (['mirrors', 'team', 'missed'].includes(event.type)) void this.#checkMirrors();
+    if (event.type === 'openElsewhere') this.#parts.onOpenElsewhere(event.file, event.names);
     if (event.type === 'conflict') void this.#onConflict(event);
     if (event.type === 'edits') for (const name of event.failed) this.#parts.onUnstored(name, this.#folders);
     if (event.type === 'resolved') this.#step({ type: 'resolved', bucket: event.bucket, key: event.key });
@@ -124,6 +130,15 @@ export class MemberWatch {
   checkInbox(): void {
     void this.#checkReminders();
     void this.#checkComments();
+    void this.#checkMirrors();
+  }
+
+  async #checkMirrors(): Promise<void> {
+    if (!this.#parts.canNotify()) return;
+    const paused = this.#pauses.take(await this.#link?.call('mirrors', {}).catch(() => null));
+    // At startup, the titles may not have arrived.
+    if (paused.length > 0) await this.#refreshTitles();
+    for (const bucket of paused) this.#parts.onMirrorPaused(bucket, this.#folders);
   }
 
   async #checkComments(): Promise<void> {

@@ -96,6 +96,15 @@ export default {
     }`,
     unstoredTitle: 'Ihre letzten Änderungen konnten nicht gespeichert werden',
     unstoredBody: 'Details finden Sie in Ringleaf.',
+    mirrorPaused: 'Ein Spiegelordner ist pausiert',
+    mirrorPausedNamed: 'Die Synchronisierung von „{ $folder }“ ist pausiert',
+    mirrorPausedBody: 'Ihre Änderungen werden nicht synchronisiert. Entscheiden Sie in Ringleaf, wie es weitergeht.',
+    openElsewhere: 'Ein Teammitglied hat diese Datei geöffnet',
+    openElsewhereNamed: `{ $count ->
+      [one] { $names } hat { $file } geöffnet
+     *[other] { $names } haben { $file } geöffnet
+    }`,
+    openElsewhereBody: 'Wenn Sie ebenfalls Änderungen speichern, müssen Sie zwischen zwei Versionen wählen.',
     conflictBody: 'Öffnen Sie Ringleaf, um die Versionen zu prüfen.',
     conflictMore: 'und { $count } weitere',
     notificationFailed: 'Eine Benachrichtigung konnte nicht angezeigt werden.',

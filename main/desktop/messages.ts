@@ -97,6 +97,15 @@ export const t = translator('desktop', {
   }`,
   unstoredTitle: 'Couldn’t save your latest changes',
   unstoredBody: 'Open Ringleaf for details.',
+  mirrorPaused: 'A mirror is paused',
+  mirrorPausedNamed: 'Syncing of “{ $folder }” is paused',
+  mirrorPausedBody: 'Your changes aren’t syncing. Open Ringleaf to choose what to do.',
+  openElsewhere: 'A teammate has this file open',
+  openElsewhereNamed: `{ $count ->
+    [one] { $names } has { $file } open
+   *[other] { $names } have { $file } open
+  }`,
+  openElsewhereBody: 'If you also save changes, you’ll need to choose between two versions.',
   conflictBody: 'Open Ringleaf to review and resolve.',
   conflictMore: 'and { $count } more',
   notificationFailed: 'Couldn’t show a notification.',

@@ -377,6 +377,7 @@ export class App {
         return;
       case 'copies':
       case 'edits':
+      case 'mirrors':
         this.#scheduleStatusRefresh();
         return;
       default:

@@ -1,4 +1,5 @@
 /** Decides when another program has finished saving a file. No system reports that, so the file must stay unchanged. */
+import type { Text } from '../../shared/phrases.ts';
 
 /** A save or a rename has settled when nothing has changed for this long. */
 export const SETTLE_MS = 1_000;
@@ -6,6 +7,19 @@ export const SETTLE_MS = 1_000;
 export const SLOW_SETTLE_MS = { mirror: 10_000, workingCopy: 30_000 } as const;
 /** A program that has renamed a file to a temporary name gets this long to write the new version. */
 export const SAVE_GAP_MS = 60_000;
+
+/** A finished save that has failed, or that a pause holds. */
+export interface HeldSave {
+  readonly path: string;
+  readonly reason: Text;
+}
+
+/** Saves that are only on the disk, with absolute paths. */
+export interface UnstoredSaves {
+  readonly held: readonly HeldSave[];
+  /** The files that are still being written. */
+  readonly writing: readonly string[];
+}
 
 /** `sinceMs` is the monotonic time at which the stamp was first seen. */
 export type Observed<State> = State & { readonly sinceMs: number };

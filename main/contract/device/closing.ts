@@ -48,6 +48,7 @@ export interface Closing {
  * bucket's `w` and is on another machine. The verdicts are those of `closing`, except:
  * - `waiting`: some writes have not met their `w`, or other machines have not confirmed what is stored here. They have
  *   to after each start, and after a change of settings.
+ * - `unstored`: also if a finished save in a mirror has failed, or is held by a pause.
  * - `one-copy`: other members may write, but some keys are kept on this machine only, because all members share its
  *   machine id, the others have no weight, or their bucket's `n` is 1. Waiting changes nothing.
  */

@@ -11,16 +11,26 @@ import { within } from '../../base/runtime/clock.ts';
 import { savedValueOrUndefined } from '../../base/runtime/saved.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import { WorkQueue } from '../../base/runtime/work-queue.ts';
+import type { UnstoredSaves } from '../../base/disk/saves.ts';
+import type { Presence } from '../working-copies/presence.ts';
 import { toMirrorError, PROBLEMS_MAX, repositoryWarning } from './problems.ts';
 import { requireApart, resolveRoot } from './roots.ts';
 import type { Runner } from './runner.ts';
 import { savedSettings, type MirrorSettings } from './settings.ts';
+import type { StalledFolder } from './stalled-folder.ts';
 import type { MirrorServices } from './team.ts';
+import { describeUnstored } from './held-saves.ts';
 
 export interface MirrorsInit extends MirrorServices {
   readonly ownership: Pick<Ownership, 'ownsAll' | 'follow'>;
+  readonly presence: Pick<Presence, 'publish'>;
   readonly team: string;
   readonly dataDir: string;
+}
+
+interface Halted {
+  readonly settings: MirrorSettings;
+  readonly to: KeyName;
 }
 
 /** The mirrors of every team in this process. A mirror that overlaps another team's would upload that team's files. */
@@ -30,7 +40,9 @@ export class Mirrors {
   readonly #init: MirrorsInit;
   readonly #runners = new Map<string, Runner>();
   /** The mirrors whose bucket is moving, or has moved to where they cannot follow. A pass would remove their files. */
-  readonly #halted = new Map<string, { readonly settings: MirrorSettings; readonly to: KeyName }>();
+  readonly #halted = new Map<string, Halted>();
+  /** The folders of the halted mirrors, by bucket. */
+  readonly #stalled = new Map<string, StalledFolder>();
   readonly #moves: WorkQueue;
   readonly #scope: Scope;
   readonly #resumed: Promise<void>;
@@ -48,7 +60,9 @@ export class Mirrors {
     });
     scope.onStop(
       init.engine.onNotice(({ kind }) => {
-        if (kind === 'members') for (const runner of this.#runners.values()) runner.retryNow();
+        if (kind !== 'members') return;
+        for (const runner of this.#runners.values()) runner.retryNow();
+        this.#announce();
       }),
     );
     this.#moves = new WorkQueue(scope, {
@@ -62,14 +76,18 @@ export class Mirrors {
     void this.#queue.run(() => this.#resumed);
   }
 
+  get unstored(): UnstoredSaves {
+    const all = [...this.#runners.values()].map(({ unstored }) => unstored);
+    for (const [bucket, halted] of this.#halted) {
+      const paths = this.#stalled.get(bucket)?.unstored;
+      if (paths !== undefined) all.push(describeUnstored(describeHalted(halted), paths));
+    }
+    return { held: all.flatMap(({ held }) => held), writing: all.flatMap(({ writing }) => writing) };
+  }
+
   async list(): Promise<readonly Mirror[]> {
     await this.#resumed;
-    const halted = [...this.#halted.values()].map(({ settings: { bucket, dir }, to }): Mirror => {
-      const error = toMirrorError(
-        new ApiError('CHANGED_MEANWHILE', t.phrase('bucketMoved', { to: `${to.bucket}/${to.key}` })),
-      );
-      return { bucket, dir, state: 'failed', files: 0, conflicts: 0, problems: [], problemCount: 0, error };
-    });
+    const halted = [...this.#halted.values()].map(describeHalted);
     return [...[...this.#runners.values()].map(({ info }) => info), ...halted];
   }
 
@@ -137,6 +155,7 @@ export class Mirrors {
       const settings = savedValueOrUndefined(await savedSettings(store).read(halted.settings.id)) ?? halted.settings;
       const { to, marks, rules, next } = this.#routeOf(settings);
       this.#halted.set(bucket, { settings, to: next ?? to });
+      await this.#watchHalted(settings);
       const isTaken = this.#runners.has(to.bucket) || this.#halted.has(to.bucket);
       const isRefused = to.bucket !== bucket && (isTaken || engine.bucketSettings(to.bucket).resolution === 'lww');
       if (next !== undefined || to.key !== '' || isRefused) continue;
@@ -144,6 +163,12 @@ export class Mirrors {
       if (rules.length > 0) await (await import('./runner.ts')).moveLedger(this.#init, settings, moved);
       await this.#run(moved, bucket);
     }
+  }
+
+  async #watchHalted(settings: MirrorSettings): Promise<void> {
+    if (this.#stalled.has(settings.bucket)) return;
+    const { StalledFolder } = await import('./stalled-folder.ts');
+    this.#stalled.set(settings.bucket, new StalledFolder(this.#scope, this.#init, settings));
   }
 
   #haltIfMoved(settings: MirrorSettings): boolean {
@@ -160,6 +185,7 @@ export class Mirrors {
   async #stop(runner: Runner): Promise<void> {
     this.#runners.delete(runner.settings.bucket);
     this.#follow();
+    this.#announce();
     await runner.stop();
   }
 
@@ -200,7 +226,9 @@ export class Mirrors {
 
   async #run(settings: MirrorSettings, formerBucket = settings.bucket): Promise<Runner> {
     const { Runner } = await import('./runner.ts');
-    const runner = new Runner(this.#scope, this.#init, settings);
+    await this.#stalled.get(formerBucket)?.stop();
+    this.#stalled.delete(formerBucket);
+    const runner = new Runner(this.#scope, this.#init, settings, () => this.#announce());
     this.#halted.delete(formerBucket);
     this.#runners.set(settings.bucket, runner);
     this.#follow();
@@ -217,9 +245,25 @@ export class Mirrors {
     this.#scope.emit({ type: 'mirrors' });
   }
 
+  /** A reader's saves cause no conflict, so nobody needs to know what a reader has open. */
+  #announce(): void {
+    const { engine, presence } = this.#init;
+    const files = [...this.#runners].flatMap(([bucket, { openKeys }]) =>
+      openKeys.map((key) => ({ bucket, key, open: 'yes' as const })),
+    );
+    presence.publish('mirrors', isReader(engine) ? [] : files);
+  }
+
   #find(bucket: string): Runner {
     const runner = this.#runners.get(bucket);
     if (runner === undefined) throw new ApiError('NOT_FOUND', t.phrase('none', { bucket }));
     return runner;
   }
+}
+
+function describeHalted({ settings: { bucket, dir }, to }: Halted): Mirror {
+  const error = toMirrorError(
+    new ApiError('CHANGED_MEANWHILE', t.phrase('bucketMoved', { to: `${to.bucket}/${to.key}` })),
+  );
+  return { bucket, dir, state: 'failed', files: 0, conflicts: 0, problems: [], problemCount: 0, error };
 }

@@ -1,30 +1,30 @@
 /** Runs the passes of one mirror, when an event, a notice or a timer asks for one. */
-import { randomBytes } from 'node:crypto';
+import { isDeepStrictEqual } from 'node:util';
 import { ApiError } from '../../contract/api-error.ts';
 import type { Mirror, MirrorAnswer, MirrorError } from '../../contract/index.ts';
 import { SerialQueue } from '../../shared/serial-queue.ts';
 import { unlessMissing } from '../../base/disk/local-file.ts';
-import { SETTLE_MS } from '../../base/disk/saves.ts';
+import { SETTLE_MS, type UnstoredSaves } from '../../base/disk/saves.ts';
 import type { Clock } from '../../base/runtime/clock.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import { WorkQueue } from '../../base/runtime/work-queue.ts';
 import { MirrorLedger } from './ledger.ts';
 import { nodeDisk } from './node-disk.ts';
+import { createSync, DELAY_MS, newId, UNWATCHED_SCAN_MS } from './node-sync.ts';
 import { toMirrorError, toApiError } from './problems.ts';
 import { changeBucket } from './records.ts';
 import type { MirrorSettings } from './settings.ts';
-import { Sync } from './sync.ts';
-import { createMirrorTeam, type MirrorServices } from './team.ts';
+import { StalledFolder } from './stalled-folder.ts';
+import type { Sync } from './sync.ts';
+import type { MirrorServices } from './team.ts';
 import { MirrorTree } from './tree.ts';
+import { describeUnstored } from './held-saves.ts';
 import { Watcher } from './watcher.ts';
 import { makeMarker } from './workspace.ts';
 
-/** Collects the events of one save, and the notices of one move. */
-const DELAY_MS = 200;
 const RETRY_MS = 5_000;
 /** Network drives and unmounted disks cause no events. */
 const SCAN_MS = 5 * 60_000;
-const UNWATCHED_SCAN_MS = 30_000;
 /** Owners that run an earlier release report no changes. */
 const LIST_MS = 60 * 60_000;
 /** `syncNow` gives files that keep changing this many chances to settle. */
@@ -74,9 +74,14 @@ export class Runner {
   #scannedMs: number;
   #listedMs: number;
   #reported = '';
+  #stalled: StalledFolder | undefined;
+  #lastInfo: Mirror | undefined;
+  #openKeys: readonly string[] = [];
+  readonly #onOpenKeys: () => void;
 
-  constructor(parent: Scope, services: MirrorServices, settings: MirrorSettings) {
+  constructor(parent: Scope, services: MirrorServices, settings: MirrorSettings, onOpenKeys: () => void) {
     const scope = parent.child();
+    this.#onOpenKeys = onOpenKeys;
     this.settings = settings;
     this.#services = services;
     this.#scope = scope;
@@ -104,6 +109,15 @@ export class Runner {
     const error = this.#error ?? report.error;
     const state = report.question ? 'paused' : error ? 'failed' : this.#isBusy ? 'syncing' : 'synced';
     return { bucket, dir, state, ...report, ...(error && { error }) };
+  }
+
+  /** Uses the last report, so that a status request never walks the folder's files. */
+  get unstored(): UnstoredSaves {
+    return describeUnstored(this.#lastInfo ?? this.info, (this.#stalled ?? this.#sync).unstored);
+  }
+
+  get openKeys(): readonly string[] {
+    return this.#openKeys;
   }
 
   /** Without a key, the bucket is listed. */
@@ -164,11 +178,7 @@ export class Runner {
   }
 
   #newSync(settings: MirrorSettings, signal: AbortSignal): Sync {
-    const { store } = this.#services;
-    const { clock } = this.#scope;
-    const disk = nodeDisk(settings.dir, clock, signal);
-    const ports = { disk, team: createMirrorTeam(this.#services, signal), store, signal, newId, clock };
-    return new Sync(ports, settings, (folder, id) => this.#watcher.add(folder, id));
+    return createSync({ clock: this.#scope.clock, signal }, this.#services, settings, this.#watcher);
   }
 
   /** Never rejects. */
@@ -201,16 +211,31 @@ export class Runner {
     this.#watcher.keep((folder) => this.#sync.hasFolder(folder));
     this.#passes.add(undefined, Math.max(DELAY_MS, Math.min(dueMs, scanMs()) - clock.nowMs() + 1));
     this.#report(this.#sync.isSettling);
+    await this.#watchWhileStalled();
+  }
+
+  /** A folder without its marker is no unplugged drive if some of its files are there. */
+  async #watchWhileStalled(): Promise<void> {
+    const { question, files = 0 } = this.#lastInfo ?? {};
+    if (question?.reason === 'folder-missing' && question.files < files)
+      this.#stalled ??= new StalledFolder(this.#scope, this.#services, this.#sync.settings);
+    else {
+      const stalled = this.#stalled;
+      this.#stalled = undefined;
+      await stalled?.stop();
+    }
   }
 
   #report(isBusy: boolean): void {
     this.#isBusy = isBusy;
-    const now = JSON.stringify(this.info);
+    const { unstored, openKeys } = this.#sync;
+    this.#lastInfo = this.info;
+    if (!isDeepStrictEqual(openKeys, this.#openKeys)) {
+      this.#openKeys = openKeys;
+      this.#onOpenKeys();
+    }
+    const now = JSON.stringify([this.#lastInfo, unstored.held]);
     if (now !== this.#reported) this.#scope.emit({ type: 'mirrors' });
     this.#reported = now;
   }
-}
-
-function newId(): string {
-  return randomBytes(8).toString('hex');
 }

@@ -21,10 +21,9 @@ import { WorkingCopyFolder } from './copy-folder.ts';
 import type { Copy } from './copy.ts';
 import { readJournal, type Journal } from './journal.ts';
 import type { EditingPorts, EditingTeam } from './ports.ts';
-import { Presence } from './presence.ts';
 import { hashOfValue } from './target.ts';
 
-/** The period of scans without an event, and of announcements. */
+/** The period of scans without an event. */
 const TICK_MS = 10_000;
 const JOURNAL = /^([\da-f]+)\.json$/;
 
@@ -49,7 +48,6 @@ export class Editing {
   readonly #scope: Scope;
   readonly #folders = new Set<WorkingCopyFolder>();
   readonly #openings = new Map<string, Opening>();
-  readonly #presence = new Presence();
   #reported: readonly WorkingCopy[] = [];
   #ticks: Cancel | undefined;
   #notices: { readonly engine: EditingTeam['engine']; readonly stop: () => void } | undefined;
@@ -113,7 +111,7 @@ export class Editing {
     return this.#copiesOf(name).map(({ info }) => info);
   }
 
-  /** Scans every folder, and repeats the announcements. */
+  /** Scans every folder, and updates the announcements. */
   async scan(): Promise<void> {
     this.#publish();
     await Promise.all([...this.#folders].map((folder) => folder.scan()));
@@ -186,7 +184,7 @@ export class Editing {
     const team = this.#ports.team();
     if (team === undefined || this.#scope.signal.aborted) return;
     const copies = this.#copiesIn(this.#ownFolders()).map(({ info }) => info);
-    this.#presence.publish(team, copies);
+    team.presence.publish('copies', copies);
     if (this.#folders.size === 0 || this.#notices?.engine === team.engine) return;
     this.#notices?.stop();
     const stop = team.engine.onNotice((notice) => {

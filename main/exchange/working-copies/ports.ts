@@ -3,6 +3,7 @@ import type { Engine } from '../../base/engine/engine.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import type { Files } from '../../data/files/files.ts';
 import type { MovePorts } from '../../data/moves/ports.ts';
+import type { Presence } from './presence.ts';
 
 export interface EditingTeam {
   readonly id: string;
@@ -10,6 +11,7 @@ export interface EditingTeam {
   /** Reads and writes with the offline fallback, and protects the parts of the files that it writes. */
   readonly moves: MovePorts;
   readonly files: Pick<Files, 'read' | 'uploads'>;
+  readonly presence: Pick<Presence, 'publish'>;
 }
 
 export interface EditingPorts extends Pick<Scope, 'clock' | 'files' | 'log' | 'signal'> {

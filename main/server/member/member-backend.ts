@@ -48,6 +48,8 @@ import { peerWarnings } from '../../base/device/peer-address.ts';
 import type { ArchivedStores } from '../../exchange/backup/archive.ts';
 import { DailyBackups } from '../../exchange/backup/daily/daily-backups.ts';
 import { unreadableWarnings } from '../status/unreadable.ts';
+import { unstoredFilesOf } from '../status/unstored-files.ts';
+import type { UnstoredSaves } from '../../base/disk/saves.ts';
 import type { DiskState } from '../../team/health/disk-watch.ts';
 import { leaveWarnings, removedPhrase } from '../../team/membership.ts';
 import type { Teams } from '../../exchange/other-teams/calls.ts';
@@ -162,7 +164,8 @@ class LocalBackend implements MemberBackend {
       team: () => {
         const { session } = this.#lifecycle;
         if (session === undefined || this.membership()?.status === 'removed') return undefined;
-        return { id: session.credentials.team.id, engine: session.engine, moves: session.moves, files: session.files };
+        const { credentials, engine, moves, files, presence } = session;
+        return { id: credentials.team.id, engine, moves, files, presence };
       },
     });
 
@@ -315,6 +318,10 @@ class LocalBackend implements MemberBackend {
 
   counts(): StoreCounts {
     return withoutKept(this.#init.localState.store.counts(), this.memberId);
+  }
+
+  unstoredFiles(): UnstoredSaves {
+    return unstoredFilesOf(this.editing.list(), this.#lifecycle.session?.mirrors.unstored);
   }
 
   warnings(): readonly Text[] {

@@ -31,6 +31,7 @@ import { type Imports, startImports } from '../../exchange/imports/imports.ts';
 import { type Bulk, startBulk } from '../../data/bulk/bulk.ts';
 import { repairReturnedRows } from '../../exchange/import-bases/returned-rows.ts';
 import { type KeepBothJobs, keepBothKind } from '../../exchange/working-copies/keep-both-job.ts';
+import { Presence } from '../../exchange/working-copies/presence.ts';
 import { Mirrors } from '../../exchange/mirror/mirrors.ts';
 import { sharedFollowing } from '../../base/engine/shared-following.ts';
 import { delayPacking } from '../../team/level.ts';
@@ -105,6 +106,7 @@ export interface TeamSession extends OpenTeam {
   readonly backupRestores: BackupRestores;
   readonly folderExports: FolderExports;
   readonly mirrors: Mirrors;
+  readonly presence: Presence;
   readonly counts: Counts;
   readonly inbox: Inbox;
   readonly reminders: Reminders;
@@ -258,8 +260,10 @@ function startBackgroundWork(scope: Scope, parts: WithJobs) {
   const { device, marking: engine, level, folderMoves, people, received } = parts;
   const { files, search, portsOf, moves, merging, bulk, expiry } = parts;
   const { store, self } = device;
+  const presence = new Presence(scope, engine, self);
   const mirrors = new Mirrors(scope, {
     ...device,
+    presence,
     engine,
     folderMoves,
     ownership: parts.newFollower(),
@@ -285,7 +289,7 @@ function startBackgroundWork(scope: Scope, parts: WithJobs) {
   eraseEmptiedComments(scope, { engine, store, self });
   purgeEmptiedText(scope, { received, store, search });
   startExpiry(scope, expiry);
-  return { mirrors, collector, counts, reminders, inbox, emptyings };
+  return { mirrors, presence, collector, counts, reminders, inbox, emptyings };
 }
 
 /**

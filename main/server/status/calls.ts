@@ -93,7 +93,8 @@ function withoutSetup({ setAside: _, warningPhrases: __, backup: ___, ...status 
     listen: [],
     access: { http: null, key: { file: '', mode: null, isProtected: access.key.isProtected, protectedBy: null } },
     warnings: [],
-    ...(closing.verdict === 'unstored' && { closing: withoutDetail(closing), safety: withoutDetail(safety) }),
+    ...(closing.verdict === 'unstored' && { closing: withoutDetail(closing) }),
+    ...(safety.verdict === 'unstored' && { safety: withoutDetail(safety) }),
     ...(disk.readOnly !== null && {
       disk: { ...disk, readOnly: DISK_REFUSES_WRITES },
       closing: { ...closing, detail: DISK_REFUSES_WRITES },

@@ -3,6 +3,7 @@
  * line. `closingOf` answers for programs, and covers only the writes made here since startup and the queued hints.
  */
 import type { SafetySnapshot } from '../../../p2p/index.ts';
+import type { HeldSave } from '../../base/disk/saves.ts';
 import type { TeamAccess } from '../../contract/team/access.ts';
 import type { ClosingVerdict, Closing, Safety } from '../../contract/device/closing.ts';
 import type { Conversion } from '../../contract/device/data-encryption.ts';
@@ -10,6 +11,7 @@ import type { WorkingCopy } from '../../contract/exchange/editing.ts';
 import type { Phrase } from '../../contract/phrase.ts';
 import { t } from '../../shared/messages/closing.ts';
 import { nameList, plainCount, sentences } from '../../shared/phrases.ts';
+import { describeHeld, unstoredFilesOf } from './unstored-files.ts';
 
 export interface ClosingFacts {
   /** The disk's error message, or `null` if it is writable. */
@@ -75,6 +77,20 @@ export function safetyOf(facts: SafetyFacts): Safety {
   const absent = [...describeDevices('catchUp', facts.offline), ...describeDevices('indirect', facts.indirect)];
   if (unconfirmed > 0 || absent.length === 0) return base;
   return says(base.verdict, t.phrase('safe'), sentences(t.phrase('copiedDetail'), ...absent));
+}
+
+/** Unlike `closing`, `safety` also covers the saves in mirrors. Only a read-only disk is worse. */
+export function withHeldSaves(safety: Safety, held: readonly HeldSave[]): Safety {
+  if (held.length === 0 || safety.verdict === 'read-only') return safety;
+  const phrases = unstoredPhrases(held);
+  return {
+    ...safety,
+    verdict: 'unstored',
+    isSafe: false,
+    words: phrases.words.text,
+    detail: phrases.detail.text,
+    phrases,
+  };
 }
 
 /** Programs rely on `words` and `detail`, which count keys and hints. The window's only figure is `changes`. */
@@ -164,7 +180,7 @@ function phrasesOf(verdict: ClosingVerdict, facts: ClosingFacts): NonNullable<Cl
       return { words: t.phrase('localOnly', records), detail };
     }
     case 'unstored':
-      return { words: t.phrase('unstored'), detail: unstoredDetail(facts) };
+      return unstoredPhrases(unstoredFilesOf(facts.unstored).held);
     case 'saving':
       if (facts.unstored.length > 0) return { words: t.phrase('storing'), detail: t.phrase('storingDetail') };
       return {
@@ -193,11 +209,8 @@ function safeDetail({ access }: ClosingFacts): Phrase {
   return sentences(detail, t.phrase('keptDetail', plainCount(access.kept)));
 }
 
-function unstoredDetail({ unstored }: ClosingFacts): Phrase {
-  const failed = unstored.flatMap(({ path, error }) =>
-    error === undefined ? [] : [t.phrase('unstoredFile', { path, reason: error.phrase ?? error.message })],
-  );
-  return sentences(t.phrase('unstoredDetail', { count: failed.length }), ...failed.slice(0, NAMES_MAX));
+function unstoredPhrases(held: readonly HeldSave[]): Required<NonNullable<Closing['phrases']>> {
+  return { words: t.phrase('unstored'), detail: sentences(...describeHeld(held, NAMES_MAX)) };
 }
 
 function waitingDetail(facts: ClosingFacts): Phrase {

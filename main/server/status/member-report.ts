@@ -15,6 +15,7 @@ import { within } from '../../base/runtime/clock.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import type { TeamHealth } from '../../team/health/team-health.ts';
 import { interfacesNow } from './subnets.ts';
+import { unstoredFindings } from './unstored-files.ts';
 
 interface ServedCertificate {
   readonly isValid: boolean;
@@ -47,7 +48,11 @@ export async function memberReport(source: ReportSource): Promise<DoctorReport> 
       todo: [t.phrase('findingTodo')],
     }),
   );
-  const known = [...backups, ...certificateFindings(source.certificates())];
+  const known = [
+    ...unstoredFindings(source.unstoredFiles()),
+    ...backups,
+    ...certificateFindings(source.certificates()),
+  ];
   return reportOf(diagnose(facts, known), facts, toIso(source.scope.clock.wallMs()));
 }
 

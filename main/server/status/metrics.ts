@@ -8,6 +8,7 @@ import { collectDefaultMetrics, Counter, Gauge, Histogram, Registry } from 'prom
 import type { TraceEvent } from '../../../p2p/index.ts';
 import { isActive, totalHintBytes } from '../../../p2p/index.ts';
 import type { BackupSummary } from '../../contract/index.ts';
+import type { UnstoredSaves } from '../../base/disk/saves.ts';
 import { type Clock, within } from '../../base/runtime/clock.ts';
 import { conflictsShown } from '../../data/records/conflicts-shown.ts';
 import { databaseBytes } from '../../data/trash/device-space.ts';
@@ -20,6 +21,7 @@ export interface MetricsSource extends ReadinessSource {
   readonly dataDir: string;
   readonly version: string;
   readonly backups: { summary(): BackupSummary | undefined };
+  unstoredFiles(): UnstoredSaves;
   certificates(): readonly { readonly expiresMs: number | undefined }[];
 }
 
@@ -249,6 +251,11 @@ function gauges(registers: Registry[], source: MetricsSource): void {
     () => source.engine()?.hintQuota().refused ?? 0,
   );
   gauge('store_read_only', '1 while the disk takes no writes.', () => Number(source.counts().readOnly !== undefined));
+  gauge(
+    'unstored_files',
+    'Files in mirrors and working copies whose last save has failed, or is held by a pause.',
+    () => source.unstoredFiles().held.length,
+  );
   gauge('disk_hung', '1 while a write has been waiting for the disk for over 10 s.', () =>
     Number(source.diskState === 'hung'),
   );

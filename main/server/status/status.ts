@@ -3,6 +3,7 @@ import { DEFAULT_CONFIG, DEFAULT_SETTINGS, isActive, totalHintBytes } from '../.
 import type { StoreCounts } from '../../../p2p/index.ts';
 import { type AccessSource, teamAccessOf } from '../../team/access/team-access.ts';
 import { conflictsShown } from '../../data/records/conflicts-shown.ts';
+import type { UnstoredSaves } from '../../base/disk/saves.ts';
 import type { Engine, MemberSnapshot } from '../../base/engine/engine.ts';
 import { toIso } from '../../base/engine/outcomes.ts';
 import type { EngineHost } from '../../base/engine/call.ts';
@@ -10,7 +11,7 @@ import type { Files } from '../../data/files/files.ts';
 import type { TeamLevel } from '../../team/level.ts';
 import type { DeviceReports } from '../../team/reports/device-reports.ts';
 import { english, type Text } from '../../shared/phrases.ts';
-import { type ClosingFacts, closingOf, type SafetyFacts, safetyOf } from './closing.ts';
+import { type ClosingFacts, closingOf, type SafetyFacts, safetyOf, withHeldSaves } from './closing.ts';
 import { copiesOf } from './copies.ts';
 import { countUnsyncedChanges } from './unsynced-changes.ts';
 import type {
@@ -41,6 +42,7 @@ export interface StatusSource extends EngineHost, Pick<Status, 'memberId' | 'nam
   team(): TeamInfo | undefined;
   membership(): MembershipInfo | undefined;
   counts(): StoreCounts;
+  unstoredFiles(): UnstoredSaves;
   warnings(): readonly Text[];
 }
 
@@ -183,7 +185,10 @@ function closingFrom(source: StatusSource): Pick<Status, 'closing' | 'safety'> {
   // `closing` counts one copy as enough if the ring has no place for another, but must not call it safe in words.
   const { words, detail, phrases } = safety;
   const isMisleading = closing.isSafe && safety.verdict === 'one-copy';
-  return { closing: isMisleading ? { ...closing, words, detail, ...(phrases && { phrases }) } : closing, safety };
+  return {
+    closing: isMisleading ? { ...closing, words, detail, ...(phrases && { phrases }) } : closing,
+    safety: withHeldSaves(safety, source.unstoredFiles().held),
+  };
 }
 
 function placementFacts(

@@ -61,6 +61,12 @@ export default {
       [one] Dem Team fehlt der letzte Stand einer Datei.
      *[other] Dem Team fehlt der letzte Stand von { $count } Dateien.
     } Die Änderungen bleiben auf diesem Gerät.`,
+    unstoredTodo:
+      'Lassen Sie diese Dateien an ihrem Ort, und beheben Sie die jeweils genannte Ursache. Ringleaf versucht es automatisch erneut.',
+    beingWritten: `{ $count ->
+      [one] Eine andere App speichert noch 1 Datei
+     *[other] Andere Apps speichern noch { $count } Dateien
+    }`,
     unstoredFile: '{ $path }: { $reason }',
     copied: 'Auch auf anderem Gerät',
     waiting: 'Synchronisierung ausstehend',

@@ -55,6 +55,11 @@ export const t = translator('closing', {
     [one] The latest changes to 1 file weren’t saved to the team.
    *[other] The latest changes to { $count } files weren’t saved to the team.
   } They’re still on this device.`,
+  unstoredTodo: 'Keep these files where they are, and fix the cause shown for each. Ringleaf retries automatically.',
+  beingWritten: `{ $count ->
+    [one] Another app is still saving 1 file
+   *[other] Other apps are still saving { $count } files
+  }`,
   unstoredFile: '{ $path }: { $reason }',
   copied: 'Also on another device',
   waiting: 'Sync pending',

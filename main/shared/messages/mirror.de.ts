@@ -9,6 +9,8 @@ export default {
     overlaps: 'Dieser Ordner überschneidet sich mit dem Spiegelordner { $dir }. Wählen Sie einen anderen Ordner.',
     hasOther: '„{ $bucket }“ wird bereits nach { $dir } gespiegelt. Beenden Sie zuerst das Spiegeln.',
     none: '„{ $bucket }“ wird auf diesem Computer nicht gespiegelt.',
+    paused: 'Der Spiegelordner ist pausiert. Prüfen Sie ihn, um die Synchronisierung fortzusetzen.',
+    resuming: 'Synchronisierung ausstehend.',
     noQuestion: 'Für diesen Spiegelordner ist keine passende Frage offen. Prüfen Sie seinen aktuellen Status.',
     lastWriterWins:
       '„{ $bucket }“ kann nicht gespiegelt werden, weil dort nur die zuletzt gespeicherte Version bleibt und Änderungen verloren gehen könnten.',

@@ -7,6 +7,8 @@ export const t = translator('mirroring', {
   overlaps: 'This folder overlaps the mirror at { $dir }. Choose a different folder.',
   hasOther: '“{ $bucket }” is already mirrored to { $dir }. Stop that mirror first.',
   none: '“{ $bucket }” isn’t mirrored on this computer.',
+  paused: 'The mirror is paused. Review it to resume syncing.',
+  resuming: 'Waiting to sync.',
   noQuestion: 'This mirror has no matching question to answer. Check its current status.',
   lastWriterWins: 'Can’t mirror “{ $bucket }” because it keeps only the latest save, so changes could be lost.',
   notAFile: 'Links and special files are skipped.',

@@ -2,7 +2,8 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { GATHER_MS, notificationText } from '../../../../main/desktop/conflict-notifications.ts';
 import { MemberLink } from '../../../../main/desktop/member-link.ts';
-import { MemberWatch } from '../../../../main/desktop/member-watch.ts';
+import { MemberWatch, type MemberWatchParts } from '../../../../main/desktop/member-watch.ts';
+import { openElsewhereText, pausedText } from '../../../../main/desktop/mirror-notifications.ts';
 import {
   beginQuit,
   forConversion,
@@ -39,7 +40,11 @@ const ANSWERS: Readonly<Record<string, unknown>> = {
   'get merged': { siblings: [base] },
 };
 
-function watching(onNews: (keys: readonly string[]) => void, answers = ANSWERS): MemberWatch {
+function watching(
+  onNews: (keys: readonly string[]) => void,
+  answers = ANSWERS,
+  parts: Partial<MemberWatchParts> = {},
+): MemberWatch {
   const watch = new MemberWatch({
     onUnstored: () => undefined,
     onFacts: () => undefined,
@@ -47,6 +52,9 @@ function watching(onNews: (keys: readonly string[]) => void, answers = ANSWERS):
     onComments: () => undefined,
     onReminders: () => undefined,
     onConflicts: (keys) => onNews(notificationText(keys, true).body.split('\n')),
+    onMirrorPaused: () => undefined,
+    onOpenElsewhere: () => undefined,
+    ...parts,
   });
   let receive: (data: unknown) => void = () => undefined;
   const send = (frame: unknown): void => {
@@ -62,6 +70,40 @@ function watching(onNews: (keys: readonly string[]) => void, answers = ANSWERS):
   );
   return watch;
 }
+
+test('a pause that needs an answer notifies once, and an unplugged drive never', async () => {
+  const answers: Record<string, unknown> = {};
+  const titles: string[] = [];
+  const watch = watching(() => undefined, answers, {
+    canNotify: () => true,
+    onMirrorPaused: (bucket, folders) => titles.push(pausedText(bucket, true, folders).title),
+  });
+  for (const [state, question, isNew] of [
+    ['paused', { reason: 'folder-missing', files: 30 }, false],
+    ['paused', { reason: 'many-deleted', files: 21 }, true],
+    ['syncing', undefined, false],
+    ['paused', { reason: 'many-deleted', files: 22 }, false],
+    ['synced', undefined, false],
+    ['paused', { reason: 'folder-missing', files: 0 }, true],
+  ] as const) {
+    answers['mirrors '] = { mirrors: [{ bucket: 'Plans', state, files: 30, question }] };
+    watch.onEvent({ type: 'mirrors' });
+    await new Promise((resolve) => setImmediate(resolve));
+    assert.deepEqual(titles.splice(0), isNew ? ['Syncing of “Plans” is paused'] : []);
+  }
+  watch.close();
+});
+
+test('a notification says who has a file open, unless names are hidden', () => {
+  const titles: string[] = [];
+  const watch = watching(() => undefined, ANSWERS, {
+    onOpenElsewhere: (file, names) =>
+      titles.push(...[true, false].map((show) => openElsewhereText(file, names, show).title)),
+  });
+  watch.onEvent({ type: 'openElsewhere', file: { bucket: 'Plans', key: '2027/Budget.ods' }, names: ['Ada'] });
+  watch.close();
+  assert.deepEqual(titles, ['Ada has Budget.ods open', 'A teammate has this file open']);
+});
 
 test('conflicts that auto-merge will resolve are not reported, and the others have their titles', async (context) => {
   context.mock.timers.enable({ apis: ['setTimeout', 'setInterval'] });

@@ -178,3 +178,11 @@ test('a folder with one copy does not keep quitting from waiting for other recor
   const status = parseStatus({ ...STATUS, safety, closing: { isSafe: false } })!;
   assert.equal(waitingOf(status, []).isSafe, false);
 });
+
+test('an unstored file is a problem in the tray, also in a team of one', () => {
+  const safety = { verdict: 'unstored', isSafe: false, words: 'File not saved', detail: '', underWay: 0 };
+  const status = parseStatus({ ...STATUS, safety });
+  const facts = toDesktopFacts({ phase: 'running', status, conflicts: 0, safeModeReason: null });
+  const { state, tooltip } = trayModel({ ...facts, members: 1 }, false);
+  assert.deepEqual([state, tooltip.includes('File not saved')], ['problem', true]);
+});

@@ -38,6 +38,7 @@ async function mirrored(t: TestContext, bucket: string) {
       engine,
       store,
       team: bucket,
+      presence: { publish: () => undefined },
       dataDir: mkdtempSync(join(root, 'data-')),
       files: member.session().files,
       folderMoves: {

@@ -118,6 +118,12 @@ export class Office {
       roomBytes: () => Promise.resolve(Infinity),
       level: { reach: () => Promise.resolve(true) },
     });
-    return { id: 'team', engine, files, moves: movePortsOf(openKeys(engine, { files })) };
+    return {
+      id: 'team',
+      engine,
+      files,
+      presence: { publish: () => undefined },
+      moves: movePortsOf(openKeys(engine, { files })),
+    };
   }
 }

@@ -26,6 +26,7 @@ test('the first metrics count processor time and rows read from the start', asyn
     counts: () => EMPTY_STORE,
     engine: () => undefined,
     backups: { summary: () => undefined },
+    unstoredFiles: () => ({ held: [{ path: '/a', reason: 'paused' }], writing: ['/b'] }),
     certificates: () => [],
   });
   const text = await metrics.text();
@@ -38,6 +39,7 @@ test('the first metrics count processor time and rows read from the start', asyn
         .at(-1),
     );
   assert.ok(value('process_cpu_seconds_total') >= (used.user + used.system) / 1_000_000);
+  assert.equal(value('ringleaf_unstored_files'), 1);
   // In seconds. An empty histogram would report centuries.
   assert.ok(value('nodejs_eventloop_lag_min_seconds') < 3_600);
   for (const scrape of [text, await metrics.text()]) assert.match(scrape, /^ringleaf_store_rows_read_total 7$/m);

@@ -249,3 +249,15 @@ test('a read-only phone makes no call that writes, and learns when that changes'
   await phone.call('put', {});
   assert.equal((await phone.call('status', {})).teamAccess.own, 'admin');
 });
+
+test('a phone does not see the path of an unstored file in a mirror', async () => {
+  const safety = { verdict: 'unstored', detail: '/home/ada/Plans/Budget.ods' };
+  const status = { ...STATUS, disk: { readOnly: null }, closing: { verdict: 'safe' }, safety };
+  const phone = phoneDispatch(
+    fakeDispatch({ status }).dispatch,
+    'Phone',
+    () => true,
+    () => false,
+  );
+  assert.doesNotMatch(JSON.stringify(await phone.call('status', {})), /home\/ada/);
+});
