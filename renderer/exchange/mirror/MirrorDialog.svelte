@@ -17,6 +17,7 @@
   import { mirrorErrorText, examplesText, questionText } from './mirror-text.ts';
   import MirrorLine from './MirrorLine.svelte';
   import { liveMirrors } from './mirrors.ts';
+  import WaitingFiles from './WaitingFiles.svelte';
 
   /** The first pass goes on in the member, and the dialog shows its progress. */
   const START_WAIT_MS = 300;
@@ -48,7 +49,7 @@
 
   function share(checkedDir: string): Promise<unknown> {
     warning = null;
-    return app.client.startMirror({ bucket, dir: checkedDir, waitMs: START_WAIT_MS });
+    return app.client.startMirror({ bucket, dir: checkedDir, waitMs: START_WAIT_MS, keepDates: true });
   }
 
   function answer(given: MirrorAnswer): void {
@@ -80,7 +81,10 @@
         <ExpiryNotice {bucket} use="mirror" />
       </form>
     {:else}
-      {const { question, problems, problemCount, conflicts } = $derived(mirror)}
+      {const { question, conflicts } = $derived(mirror)}
+      {const waiting = $derived(mirror.problems.filter(({ releasable }) => releasable))}
+      {const problems = $derived(mirror.problems.filter(({ releasable }) => !releasable).slice(0, PROBLEMS_SHOWN))}
+      {const more = $derived(mirror.problemCount - waiting.length - problems.length)}
       <div class="rows">
         <MirrorLine {mirror} />
         <ExpiryNotice {bucket} use="mirror" />
@@ -99,12 +103,13 @@
         {/if}
         {#if mirror.error !== undefined}<p class="error">{mirrorErrorText(mirror.error)}</p>{/if}
         {#if conflicts > 0}<p>{t('conflicts', { count: conflicts })}</p>{/if}
-        {#if problemCount > 0}
+        {#if waiting.length > 0}<WaitingFiles {bucket} files={waiting} />{/if}
+        {#if problems.length + more > 0}
           <ul aria-label={t('problems')}>
-            {#each problems.slice(0, PROBLEMS_SHOWN) as problem, index (index)}
+            {#each problems as problem, index (index)}
               <li><strong>{visible(problem.name) || folder}</strong><br />{mirrorErrorText(problem)}</li>
             {/each}
-            {#if problemCount > PROBLEMS_SHOWN}<li>{t('more', { count: problemCount - PROBLEMS_SHOWN })}</li>{/if}
+            {#if more > 0}<li>{t('more', { count: more })}</li>{/if}
           </ul>
         {/if}
         <p class="quiet">{t('stopHint')}</p>

@@ -1,13 +1,15 @@
 <script lang="ts">
   /** A mirror's folder and state. */
-  import { CircleCheck, RefreshCw, TriangleAlert } from '@lucide/svelte';
+  import { CircleCheck, Clock, RefreshCw, TriangleAlert } from '@lucide/svelte';
   import type { Mirror } from '../../../main/contract/index.ts';
   import { t } from './messages.ts';
-  import { mirrorStateText } from './mirror-text.ts';
+  import { isOnlyWaiting, mirrorStateText } from './mirror-text.ts';
 
   let { mirror }: { mirror: Mirror } = $props();
   const isFine = $derived(mirror.state === 'synced' && mirror.problemCount === 0);
-  const Icon = $derived(isFine ? CircleCheck : mirror.state === 'syncing' ? RefreshCw : TriangleAlert);
+  const Icon = $derived(
+    isFine ? CircleCheck : mirror.state === 'syncing' ? RefreshCw : isOnlyWaiting(mirror) ? Clock : TriangleAlert,
+  );
 </script>
 
 <div class="line" data-testid="mirror-state">

@@ -28,6 +28,16 @@ export default {
       [one] Aktuell, bis auf 1 Element
      *[other] Aktuell, bis auf { $count } Elemente
     }`,
+    waiting: `{ $count ->
+      [one] Aktuell, bis auf 1 geöffnete Datei
+     *[other] Aktuell, bis auf { $count } geöffnete Dateien
+    }`,
+    waitingFiles: 'Geöffnete Dateien',
+    waitingFile: 'In einer anderen App geöffnet. Die Datei wird aktualisiert, sobald Sie sie schließen.',
+    release: 'Trotzdem aktualisieren',
+    releaseFile: 'Trotzdem aktualisieren: { $name }',
+    releaseHint:
+      'Ist die App abgestürzt, aktualisieren Sie die Datei trotzdem. Beim nächsten Speichern entsteht dann ein Konflikt, der beide Versionen behält.',
     paused: 'Pausiert',
     failed: 'Synchronisierung fehlgeschlagen',
     files: `{ $count ->

@@ -25,6 +25,16 @@ export const t = translator('mirrorWindow', {
     [one] Up to date, except for 1 item
    *[other] Up to date, except for { $count } items
   }`,
+  waiting: `{ $count ->
+    [one] Up to date, except for 1 open file
+   *[other] Up to date, except for { $count } open files
+  }`,
+  waitingFiles: 'Open files',
+  waitingFile: 'Open in another app. It will update when you close it.',
+  release: 'Update anyway',
+  releaseFile: 'Update anyway: { $name }',
+  releaseHint:
+    'If the app crashed, update the file anyway. Your next save then creates a conflict, which keeps both versions.',
   paused: 'Paused',
   failed: 'Couldn’t sync',
   files: `{ $count ->

@@ -4,7 +4,14 @@ import { visible } from '../../../main/shared/visible.ts';
 import { visibleFolder } from '../../client/folder-names.ts';
 import { t } from './messages.ts';
 
-export function mirrorStateText({ state, problemCount }: Mirror): string {
+/** Whether files that are open in other apps are all that keeps the mirror from being up to date. */
+export function isOnlyWaiting({ state, problems }: Mirror): boolean {
+  return state === 'synced' && problems.length > 0 && problems.every(({ releasable }) => releasable);
+}
+
+export function mirrorStateText(mirror: Mirror): string {
+  const { state, problemCount } = mirror;
+  if (isOnlyWaiting(mirror)) return t('waiting', { count: problemCount });
   return state === 'synced' && problemCount > 0 ? t('partly', { count: problemCount }) : t(state);
 }
 

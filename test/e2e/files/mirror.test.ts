@@ -2,7 +2,7 @@
 // @needs browser
 /** Starts, answers and stops a mirror in the window. */
 import assert from 'node:assert/strict';
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { soon } from '../../cluster/harness/member-harness.ts';
@@ -12,7 +12,7 @@ import { assertUsable, close } from '../harness/browser.ts';
 import { setStage } from '../harness/stage.ts';
 import { screenshotThemes } from '../harness/story.ts';
 
-const stage = setStage(1);
+const stage = setStage(2);
 
 test('the window starts a mirror, asks when its files are gone, and stops it', TIMEOUT, async () => {
   const headers = { 'content-type': 'text/markdown' };
@@ -69,5 +69,56 @@ test('the window starts a mirror, asks when its files are gone, and stops it', T
   await press('Start mirroring');
   await warning.getByRole('button', { name: 'Share all files' }).click();
   await dialog.getByText('Up to date, except for 1 item').waitFor();
+  await close(opened);
+});
+
+test('the window shows open files and held saves, and updates an open file on request', TIMEOUT, async () => {
+  const [own, teammate] = [join(stage.dir, 'own'), join(stage.dir, 'teammate')];
+  const name = 'Floor.dwg';
+  const path = `/v1/buckets/Office/keys/${name}`;
+  const dated = new Date('2019-05-01T12:00:00Z');
+  mkdirSync(join(own, 'Old'), { recursive: true });
+  writeFileSync(join(own, name), '\0first');
+  utimesSync(join(own, name), dated, dated);
+  for (let n = 0; n < 21; n += 1) writeFileSync(join(own, 'Old', `${n}.txt`), `file ${n}`);
+  await writeToAll(stage.member(), '/v1/buckets/Office/keys/Notes.txt', { body: 'notes' });
+  const opened = await stage.open('#/keys/Office');
+  const { page } = opened;
+  const dialog = page.getByTestId('mirror-dialog');
+  const press = (label: string) => dialog.getByRole('button', { name: label }).click();
+
+  await page.getByTestId('bucket-menu').click();
+  for (const testid of ['open-export', 'export-as-folder', 'open-mirror']) await page.getByTestId(testid).click();
+  await dialog.getByRole('textbox').fill(own);
+  await press('Start mirroring');
+  await dialog.getByText('Up to date', { exact: true }).waitFor();
+  assert.equal((await stage.member().ask('GET', path)).headers['x-written-at'], dated.toISOString());
+
+  await stage
+    .member(1)
+    .ask('PUT', '/v1/buckets/Office/mirror', {
+      body: JSON.stringify({ dir: teammate }),
+      headers: { 'content-type': 'application/json' },
+    });
+  for (const dir of [own, teammate]) writeFileSync(join(dir, 'Floor.dwl'), dir);
+  writeFileSync(join(teammate, name), '\0second');
+  await dialog.getByText('Up to date, except for 1 open file').waitFor();
+  assert.equal(await page.getByTestId('mirror-banner').count(), 0);
+  await screenshotThemes(page, 'mirror-waiting');
+  await assertUsable(page, 'a file that waits for its app');
+  assert.equal(readFileSync(join(own, name), 'utf8'), '\0first');
+  await press('Update anyway');
+  await dialog.getByText('Up to date', { exact: true }).waitFor();
+  assert.equal(readFileSync(join(own, name), 'utf8'), '\0second');
+  await press('Done');
+  await page.evaluate((key) => (location.hash = `#/keys/Office/${key}`), name);
+  await page.getByTestId('open-elsewhere').waitFor();
+
+  rmSync(join(own, 'Old'), { recursive: true });
+  await page.getByTestId('mirror-banner').waitFor();
+  writeFileSync(join(own, 'Notes.txt'), 'more notes');
+  await page.locator('[data-safety=unstored]').click();
+  await page.getByTestId('closing-detail').getByText('Notes.txt: The mirror is paused').waitFor();
+  await screenshotThemes(page, 'mirror-unstored');
   await close(opened);
 });
