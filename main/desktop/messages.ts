@@ -105,7 +105,7 @@ export const t = translator('desktop', {
     [one] { $names } has { $file } open
    *[other] { $names } have { $file } open
   }`,
-  openElsewhereBody: 'If you also save changes, you’ll need to choose between two versions.',
+  openElsewhereBody: 'If you also save changes, you’ll have to choose between two versions.',
   conflictBody: 'Open Ringleaf to review and resolve.',
   conflictMore: 'and { $count } more',
   notificationFailed: 'Couldn’t show a notification.',

@@ -17,7 +17,7 @@ export interface HeldSave {
 /** Saves that are only on the disk, with absolute paths. */
 export interface UnstoredSaves {
   readonly held: readonly HeldSave[];
-  /** The files that are still being written. */
+  /** The files that are still being written or uploaded. */
   readonly writing: readonly string[];
 }
 

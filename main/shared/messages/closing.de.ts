@@ -64,8 +64,8 @@ export default {
     unstoredTodo:
       'Lassen Sie diese Dateien an ihrem Ort, und beheben Sie die jeweils genannte Ursache. Ringleaf versucht es automatisch erneut.',
     beingWritten: `{ $count ->
-      [one] Eine andere App speichert noch 1 Datei
-     *[other] Andere Apps speichern noch { $count } Dateien
+      [one] 1 Datei wird noch gespeichert
+     *[other] { $count } Dateien werden noch gespeichert
     }`,
     unstoredFile: '{ $path }: { $reason }',
     copied: 'Auch auf anderem Gerät',

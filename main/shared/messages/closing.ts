@@ -57,8 +57,8 @@ export const t = translator('closing', {
   } They’re still on this device.`,
   unstoredTodo: 'Keep these files where they are, and fix the cause shown for each. Ringleaf retries automatically.',
   beingWritten: `{ $count ->
-    [one] Another app is still saving 1 file
-   *[other] Other apps are still saving { $count } files
+    [one] 1 file is still being saved
+   *[other] { $count } files are still being saved
   }`,
   unstoredFile: '{ $path }: { $reason }',
   copied: 'Also on another device',
