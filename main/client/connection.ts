@@ -9,7 +9,6 @@ import { CallSockets, type CallSocket } from './call-socket.ts';
 import type { Downtime, EmbedderHooks } from './embedder.ts';
 import { isSameEndpoint, type Endpoint, type Locate } from './endpoint.ts';
 import {
-  downtimeError,
   errorFromResponse,
   isRingleafErrorWithCode,
   isMemberFault,
@@ -51,8 +50,6 @@ export interface JoinedCalls {
 export interface Operation {
   readonly signal: AbortSignal;
   readonly retryForMs: number;
-  /** The caller gave `retryForMs`. */
-  readonly isRetryExplicit: boolean;
   /** Starts a new series of attempts. */
   backoff(): Backoff;
   end(): void;
@@ -149,10 +146,9 @@ export class Connection implements EmbedderHooks {
   begin({ signal, retryForMs: given }: RetryOptions, closing = this.#draining.signal): Operation {
     if (this.isClosed) throw closed();
     const retryForMs = given ?? this.#retryForMs;
-    const isRetryExplicit = given !== undefined;
     if (signal === undefined) {
-      const backoff = () => new Backoff(retryForMs, closing, isRetryExplicit);
-      return { signal: closing, retryForMs, isRetryExplicit, backoff, end: () => undefined };
+      const backoff = () => new Backoff(retryForMs, closing);
+      return { signal: closing, retryForMs, backoff, end: () => undefined };
     }
     signal.throwIfAborted();
     const own = new AbortController();
@@ -161,8 +157,7 @@ export class Connection implements EmbedderHooks {
     return {
       signal: own.signal,
       retryForMs,
-      isRetryExplicit,
-      backoff: () => new Backoff(retryForMs, own.signal, isRetryExplicit),
+      backoff: () => new Backoff(retryForMs, own.signal),
       end: () => {
         releaseSignal();
         unsubscribe();
@@ -471,7 +466,7 @@ export class Connection implements EmbedderHooks {
   #lost(cause: Error, name: string): RingleafError {
     this.#endpoint = undefined;
     const downtime = this.explainDowntime?.();
-    if (downtime !== undefined) return downtimeError(downtime, cause);
+    if (downtime !== undefined) return newError('NO_CONNECTION', downtime.message, { cause });
     const message = isNotListening(cause)
       ? `No member runs on ${name}: start one with "ringleaf start".`
       : `The connection to ${name} failed: ${cause.message}`;

@@ -6,8 +6,8 @@ export const EMBEDDER_HOOKS = Symbol.for('ringleaf.embedderHooks');
 /** Why the member is not running. */
 export interface Downtime {
   readonly message: string;
-  /** The member has crashed, and its host is not restarting it. */
-  readonly isAbandoned: boolean;
+  /** False if the host stopped the member. */
+  readonly isCrash: boolean;
 }
 
 export interface EmbedderHooks {

@@ -1,12 +1,9 @@
 /** Creates and classifies the client's errors. */
 import type { ApiErrorBody } from '../contract/error-code.ts';
-import type { Downtime } from './embedder.ts';
 import { RingleafError, type ErrorInit, type RingleafErrorCode } from './error.ts';
 
 const NOT_LISTENING: readonly unknown[] = ['ENOENT', 'ECONNREFUSED', 'ENOTDIR', 'ENOTSOCK'];
 const GATEWAY_STATUSES = [502, 503, 504];
-/** Holds causes, because the copies of an error share them. */
-const abandonedCauses = new WeakSet<object>();
 
 /** A minifier shortens the name of this function, but may keep the name of the class. */
 export function newError(code: RingleafErrorCode, message: string, init?: ErrorInit): RingleafError {
@@ -39,16 +36,6 @@ export function isRingleafErrorWithCode(
 /** A write that fails like this may have taken effect. Its retry is safe because it keeps the write id. */
 export function isTransient(error: unknown): error is RingleafError {
   return isRingleafErrorWithCode(error, 'NO_CONNECTION', 'OVERLOADED', 'QUORUM_UNREACHABLE');
-}
-
-export function downtimeError(downtime: Downtime, cause: Error): RingleafError {
-  if (downtime.isAbandoned) abandonedCauses.add(cause);
-  return newError('NO_CONNECTION', downtime.message, { cause });
-}
-
-/** Whether the client's embedded member has crashed, and its host is not restarting it. */
-export function isAbandoned({ cause }: RingleafError): boolean {
-  return abandonedCauses.has(cause as object);
 }
 
 /** Whether the member itself cannot write, so that another member might. */

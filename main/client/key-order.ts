@@ -16,7 +16,6 @@ interface Call {
   readonly timeoutMs: number | undefined;
   /** How long the call is retried in its place. */
   readonly retryForMs: number;
-  readonly isRetryExplicit?: boolean;
   readonly canRepeat?: () => boolean;
 }
 
@@ -61,7 +60,7 @@ export class ClientKeyOrder {
     try {
       if (!waiter.isStarted) await untilAborted(new Promise<void>((resolve) => (waiter.wake = resolve)), signal);
       const waitedMs = waiter.outageMs === undefined ? 0 : systemClock.nowMs() - waiter.outageMs;
-      return await new Backoff(retryForMs - waitedMs, signal, call.isRetryExplicit).retry(observed, call.canRepeat);
+      return await new Backoff(retryForMs - waitedMs, signal).retry(observed, call.canRepeat);
     } finally {
       waiter.cancel?.();
       if (waiter.isStarted) queue[isWrite ? 'writes' : 'reads'] -= 1;

@@ -176,15 +176,8 @@ export class Keys<T> {
       ...(ifMatch !== undefined && { 'if-match': ifMatch }),
       ...(ifAbsent && { 'if-none-match': '*' }),
     };
-    const { signal, retryForMs, isRetryExplicit } = operation;
-    const call = {
-      isWrite: true,
-      signal,
-      timeoutMs,
-      retryForMs,
-      isRetryExplicit,
-      canRepeat: () => isRepeatable(request),
-    };
+    const { signal, retryForMs } = operation;
+    const call = { isWrite: true, signal, timeoutMs, retryForMs, canRepeat: () => isRepeatable(request) };
     // A slow upload must not take one of the joiner's places.
     const sender = request.upload === undefined ? this.#joiner : this.connection;
     const failover = new Failover(this.connection);

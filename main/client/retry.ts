@@ -1,7 +1,7 @@
 /** Repeats attempts that fail transiently. */
 import { backoff, systemClock } from '../base/runtime/clock.ts';
 import { delay } from './abort.ts';
-import { isAbandoned, isTransient } from './error-kinds.ts';
+import { isTransient } from './error-kinds.ts';
 
 const PAUSES = { firstMs: 50, maxMs: 2_000 };
 
@@ -9,13 +9,10 @@ const PAUSES = { firstMs: 50, maxMs: 2_000 };
 export class Backoff {
   readonly #forMs: number;
   readonly #signal: AbortSignal;
-  readonly #isExplicit: boolean;
   #untilMs: number | undefined;
   #failures = 0;
 
-  /** @param isExplicit The caller chose `forMs`, so a crash of its embedded member does not shorten it. */
-  constructor(forMs: number, signal: AbortSignal, isExplicit = false) {
-    this.#isExplicit = isExplicit;
+  constructor(forMs: number, signal: AbortSignal) {
     this.#forMs = forMs;
     this.#signal = signal;
   }
@@ -32,7 +29,7 @@ export class Backoff {
 
   /** Like `pause`, but also returns false if the error allows no retry. */
   async pauseAfter(error: unknown): Promise<boolean> {
-    if (!isTransient(error) || (isAbandoned(error) && !this.#isExplicit)) return false;
+    if (!isTransient(error)) return false;
     return this.pause(error.retryAfterMs);
   }
 

@@ -3,7 +3,7 @@ import type { IncomingMessage } from 'node:http';
 import { PARTIAL_COMMENT, PARTIAL_HEADER } from '../shared/partial-watch.ts';
 import { delay } from './abort.ts';
 import type { Connection } from './connection.ts';
-import { isAbandoned, isRingleafErrorWithCode, isTransient, newError } from './error-kinds.ts';
+import { isRingleafErrorWithCode, newError } from './error-kinds.ts';
 import type { FeedEvent, FeedOptions, WatchEvent } from './types.ts';
 
 const EVENT = /^event: (put|delete|conflict|resolved|dropped|cursor)\ndata: ([^\n]*)/;
@@ -34,7 +34,11 @@ export async function* streamWatchEvents(
     let hasWarned = false;
     return operation.backoff().retry(() =>
       open().catch((error: unknown) => {
-        if (!hasWarned && isTransient(error) && isAbandoned(error)) {
+        if (
+          !hasWarned &&
+          isRingleafErrorWithCode(error, 'NO_CONNECTION') &&
+          connection.explainDowntime?.()?.isCrash === true
+        ) {
           hasWarned = true;
           onWarning?.({ code: error.code, message: error.message });
         }

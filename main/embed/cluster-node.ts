@@ -94,14 +94,10 @@ export class ClusterNode {
     return this.stop();
   }
 
-  /** Calls to a member that was stopped keep their retries, because a test may be about to restart it. */
   #explainDowntime(): Downtime | undefined {
     if (this.#member?.state !== 'stopped') return undefined;
     const reason = this.crash?.message ?? 'The member is stopped.';
-    return {
-      message: `${this.name}: ${reason}\nStart it with cluster.restart().`,
-      isAbandoned: this.process.isRestartOverdue,
-    };
+    return { message: `${this.name}: ${reason}\nStart it with cluster.restart().`, isCrash: this.crash !== undefined };
   }
 
   #onExit(crash: Error | undefined): void {

@@ -17,8 +17,6 @@ import { type Calls, type Failure, type Launch, type Reply, type Request, STOP_T
 const HOST_VARIABLES = /^(RINGLEAF_.*|NODE_OPTIONS|NODE_TEST_CONTEXT|WATCH_REPORT_DEPENDENCIES)$/i;
 /** The error for a crash quotes the end of the log. */
 const LOG_TAIL_CHARS = 4_000;
-/** After a crash, calls wait this long for the host to begin a restart. */
-const RESTART_GRACE_MS = 3_000;
 
 interface PendingCall {
   readonly resolve: (result: unknown) => void;
@@ -33,7 +31,6 @@ export class MemberProcess {
   #lastId = 0;
   #logTail = '';
   #isStopping = false;
-  #crashedAtMs = Infinity;
   /** Set once the process accepts no more calls. */
   #refusal: Error | undefined;
 
@@ -57,10 +54,6 @@ export class MemberProcess {
         this.#logTail = `${this.#logTail}\n${line}`.slice(-LOG_TAIL_CHARS);
         onLog?.(line);
       });
-  }
-
-  get isRestartOverdue(): boolean {
-    return systemClock.nowMs() >= this.#crashedAtMs + RESTART_GRACE_MS;
   }
 
   call<Name extends keyof Calls>(name: Name, ...args: Parameters<Calls[Name]>): ReturnType<Calls[Name]> {
@@ -103,9 +96,7 @@ export class MemberProcess {
     this.#refusal ??= crash;
     for (const { reject } of this.#pending.values()) reject(this.#refusal);
     this.#pending.clear();
-    if (this.#isStopping) return undefined;
-    this.#crashedAtMs = systemClock.nowMs();
-    return crash;
+    return this.#isStopping ? undefined : crash;
   }
 }
 

@@ -263,25 +263,26 @@ test('closing stores pending writes up to a bound, and refuses the rest at once'
 });
 
 // @tier ci
-test('after a crash, calls give up early, unless the program restarts the member', TIMEOUT, async (t) => {
+test('after a crash, calls are retried until a late restart', TIMEOUT, async (t) => {
   const { start } = await workspace(t);
   const member = await start('a', SMALL);
   const notes = member.client.bucket('notes');
   const files = member.client.bucket('files', { as: 'stream' });
   await files.put('a', Readable.from([Buffer.alloc(2 ** 20 + 1)]));
-  const file = await files.get('a');
+  const file = await files.get('a', { retryForMs: 0 });
   const warnings: string[] = [];
   const watch = notes.watch({ onWarning: ({ code }) => warnings.push(code) });
   await watch.next();
   const event = watch.next();
   process.kill(member.pid, 'SIGKILL');
-  // This call would expire first, if the next four each used their 30 s.
-  const patient = notes.put('b', 1, { retryForMs: 100_000 });
-  for (const call of [() => notes.put('a', 1), () => notes.get('a'), () => toArray(file!)])
+  const pending = Promise.all([notes.put('b', 1), notes.get('d'), notes.batch({ gets: ['d'] })]);
+  await member.exited;
+  // The put's retries delay the restart by 6 to 8 s.
+  for (const call of [() => notes.put('a', 1, { retryForMs: 8_000 }), () => toArray(file!)])
     await fails(call(), 'NO_CONNECTION', /exited unexpectedly.*startMember/s);
-  assert.equal((await notes.batch({ gets: ['a'] })).gets[0]!.ok, false);
   await soon(async () => assert.deepEqual(warnings, ['NO_CONNECTION']));
-  const [second] = await Promise.all([start('a'), notes.put('a', 1), patient]);
+  const [second, [, , batch]] = await Promise.all([start('a'), pending]);
+  assert.deepEqual([batch.gets[0]!.ok, await notes.get('b')], [true, 1]);
   assert.deepEqual((await event).value, { type: 'missed' });
   process.kill(second.pid, 'SIGKILL');
   await Promise.all([notes.put('c', 1), second.exited.then(() => start('a'))]);
@@ -331,7 +332,8 @@ test('a cluster with a folder of its own', TIMEOUT, async (t) => {
     await fails(notes.get('b', { retryForMs: 0 }), 'NO_CONNECTION', /cluster\.restart/);
     await Promise.all([notes.get('b'), cluster.restart(b)]);
     process.kill(b.pid, 'SIGKILL');
-    await fails(notes.get('b'), 'NO_CONNECTION', /exited unexpectedly.*cluster\.restart/s);
+    await soon(async () => assert.equal(b.state, 'stopped'));
+    await fails(notes.get('b', { retryForMs: 0 }), 'NO_CONNECTION', /exited unexpectedly.*cluster\.restart/s);
   });
 
   await t.test('closing keeps all members running for pending writes', async () => {
