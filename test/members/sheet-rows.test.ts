@@ -264,14 +264,14 @@ test('a rename warns of a link that it cannot rewrite', TIMEOUT, async (t) => {
   assert.deepEqual(codesOf(await take(ada, (await exported()).replace('Bolt,', 'Öse,'))), ['LINKS_INCOMPLETE']);
 });
 
-test('a job is saved in a format that 0.7 leaves alone, and format 1 is still read', TIMEOUT, async (t) => {
+test('a job is saved in a format that 0.8 leaves alone, and format 1 is still read', TIMEOUT, async (t) => {
   const { ada } = await alone(t);
   const id = await start(ada, FIRST);
   await reportOf(ada, id);
   await ada.crash();
   const path = join(ada.dataDir, 'jobs', 'sheet-import', id, 'job.json');
   const saved = JSON.parse(await readFile(path, 'utf8')) as Values;
-  assert.equal(saved['format'], 5);
+  assert.equal(saved['format'], 6);
   await writeFile(path, JSON.stringify({ ...saved, format: 1 }));
   await ada.start();
   await undo(ada, id);
@@ -339,17 +339,35 @@ test('the slash of a new title makes no folder, as when it is typed', TIMEOUT, a
   assert.deepEqual(Object.keys(await records(ada)), ['DMEM\u2215F-12', 'DMEM\u2215F-12 (2)', 'shelf/1']);
 });
 
+/** Restarts the device with a job that a release had journaled when it was killed. Returns the job's workbook. */
+async function resume(device: Device, release: string, id: string): Promise<Buffer> {
+  const team = device.member.dispatch.engine().teamId;
+  await device.stop();
+  await untar(join(import.meta.dirname, `../fixtures/sheet-job-${release}.tar.gz`), device.dataDir);
+  const folder = join(device.dataDir, 'jobs', 'sheet-import', id);
+  const path = join(folder, 'job.json');
+  await writeFile(path, JSON.stringify({ ...(JSON.parse(await readFile(path, 'utf8')) as Values), team }));
+  const workbook = await readFile(join(folder, 'scratch', 'sheet'));
+  await device.start();
+  return workbook;
+}
+
+// @tier ci
+test('a job of 0.8 resumes with the filtered block, and a new job reads both blocks', TIMEOUT, async (t) => {
+  const { ada } = await alone(t);
+  const id = 'f0fd1b8ecb33bb2f';
+  const workbook = await resume(ada, '3da84f3d', id);
+  assert.partialDeepStrictEqual(await reportOf(ada, id), { headerRow: 6, added: 2, failed: 0 });
+  assert.deepEqual(await lines(ada), ['Ink,5', 'Pen,4']);
+  assert.equal((await take(ada, workbook)).headerRow, 1);
+  assert.deepEqual(await lines(ada), ['Fan,3', 'Ink,5', 'Item,Count', 'Lamp,1', 'Pen,4', 'Saw,2']);
+});
+
 // @tier ci
 test('a job of 0.7 resumes with the heading row that it began with', TIMEOUT, async (t) => {
   const { ada } = await alone(t);
-  const team = ada.member.dispatch.engine().teamId;
-  await ada.stop();
-  // 0.7 was killed after it had journaled the rows of the sheet `Table`. Only the job's team is replaced here.
-  await untar(join(import.meta.dirname, '../fixtures/sheet-job-b900e349.tar.gz'), ada.dataDir);
   const id = '3dfa8fae74e5f449';
-  const path = join(ada.dataDir, 'jobs', 'sheet-import', id, 'job.json');
-  await writeFile(path, JSON.stringify({ ...(JSON.parse(await readFile(path, 'utf8')) as Values), team }));
-  await ada.start();
+  await resume(ada, 'b900e349', id);
   assert.partialDeepStrictEqual(await reportOf(ada, id), { headerRow: 1, rows: 3, added: 3, failed: 0 });
   assert.deepEqual(await records(ada), {
     Name: { 'Department:': 'Name', Sales: 'Role', 'Updated by:': 'Room', Ana: 'Mail' },

@@ -16,12 +16,12 @@ import { parseDateToIso } from '../../shared/fields/spellings.ts';
 /** The heading row must be among this many first rows. */
 const HEAD_ROWS_MAX = 20;
 /** The number of rows sampled for the usual row width. */
-const SAMPLE_ROWS = 200;
+export const SAMPLE_ROWS = 200;
 /** A heading row fills at least this share of all columns, or of a usual row. */
 const HEAD_SHARE = 0.6;
 /** A cell such as `Team:` labels its neighbour, not a column. */
 const LABEL = /:\s*$/;
-const YEAR = /^(?:19|20)\d\d$/;
+export const YEAR = /^(?:19|20)\d\d$/;
 /** The number of cells sampled to tell whether a column has dates or numbers. */
 const SHAPE_CELLS = 15;
 
@@ -163,7 +163,7 @@ function usualShape(rows: readonly TableRow[], index: number): Shape {
   return shapes.find((shape) => shapes.filter((other) => other === shape).length > shapes.length / 2) ?? 'text';
 }
 
-function shapeOf(cell: Cell | undefined): Shape {
+export function shapeOf(cell: Cell | undefined): Shape {
   if (timestampsIn(columnName(cell)).length > 0) return 'date';
   return isAmount(cell) ? 'number' : 'text';
 }

@@ -79,8 +79,10 @@ const state = v.object({
   ...PROGRESS,
   request,
   hasWritten: v.boolean(),
-  /** Absent if an earlier release began the job. Its progress counts the rows as that release read them. */
+  /** Absent if a release before 0.8 began the job. Its progress counts the rows as that release read them. */
   readsMarkup: optionalFlag,
+  /** Likewise absent before 0.9. */
+  checksRange: optionalFlag,
   details: reported<SheetDetails>({ name: v.string(), written: v.number() }),
 });
 
@@ -95,7 +97,8 @@ export function sheetImportKind(
     // An earlier release would resume a job without its newer options, and overwrite what the user chose to keep.
     // Version 2 added `asNew` and `titles`, and version 3 `onConflict`.
     // Version 4 added `linksIncomplete`, `editedNumbers` and `editedTexts`, and version 5 `readsMarkup`.
-    version: 5,
+    // Version 6 added `checksRange`.
+    version: 6,
     schema: state,
     // The route has never refused an import because others were running.
     limits: { running: Number.POSITIVE_INFINITY },
@@ -149,6 +152,7 @@ export function openImport(
     request: options,
     hasWritten: false,
     readsMarkup: true,
+    checksRange: true,
     details: { name, written: 0 },
   });
 }
@@ -212,6 +216,7 @@ async function runImport(
   const report = await importSheet(engine, bytes, {
     ...importOf(options),
     ignoresMarkup: job.state.readsMarkup !== true,
+    trustsRange: job.state.checksRange !== true,
     rows: cache,
     signal: job.signal,
     ...(!options.dryRun && { job, ...writing }),

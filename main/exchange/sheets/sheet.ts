@@ -41,6 +41,8 @@ export interface DeclaredRange {
   readonly first: { readonly row: number; readonly column: number };
   readonly last: DeclaredRange['first'];
   readonly hasHeadings: boolean;
+  /** False for a filter. */
+  readonly isTable: boolean;
 }
 
 /** A table to export, with the heading row first. It can be iterated more than once. */

@@ -10,6 +10,7 @@ import { readingKind } from './columns/declared-cells.ts';
 import { createYielder } from '../../base/engine/backoff.ts';
 import { declaredHeading, isInsideList } from './declared-ranges.ts';
 import { columnName, detectHeadingRow, rowsAbove } from './heading.ts';
+import { beginsWithData, repeatsHeadings } from './range-start.ts';
 import {
   parseDateToIso,
   dateTimeOf,
@@ -95,6 +96,8 @@ export interface TableOptions {
   readonly hasHeadings?: boolean | undefined;
   /** The name of a column that must exist. */
   readonly keyColumn?: string | undefined;
+  /** Follows a declared range even if it is only a part of a list, as release 0.8 did. */
+  readonly trustsRange?: boolean;
 }
 
 /** @throws ApiError `BAD_REQUEST` if the chosen heading row is empty. */
@@ -132,17 +135,23 @@ export async function readSheetTable(sheet: Sheet, options: TableOptions = {}): 
 
 async function findHeadingRow(
   sheet: Sheet,
-  { hasHeadings, keyColumn }: TableOptions,
+  { hasHeadings, keyColumn, trustsRange }: TableOptions,
 ): Promise<Pick<Table, 'head' | 'detected'>> {
   const { rows, columns } = sheet;
   const used = await usedColumns(rows);
   const detected = detectHeadingRow(rows, used, { hasHeadings: hasHeadings === true, wanted: keyColumn, columns });
   const declared = declaredHeading(sheet, used);
-  if (declared === undefined || detected === undefined) return { head: declared ?? detected, detected };
-  const hasKey = ({ cells }: TableRow): boolean => cells.some((cell) => columnName(cell) === (keyColumn ?? KEY_COLUMN));
-  // A filter on the whole sheet begins at its title. A row that names the key column determines the records' keys.
-  const keepsDetected = declared.number < detected.number || (hasKey(detected) && !hasKey(declared));
-  return { head: keepsDetected || isInsideList(declared, detected, rows, used) ? detected : declared, detected };
+  if (declared === undefined || declared === detected) return { head: detected, detected };
+  const hasKey = (row: TableRow | undefined): boolean =>
+    row?.cells.some((cell) => columnName(cell) === (keyColumn ?? KEY_COLUMN)) === true;
+  // A filter on the whole sheet begins at its title.
+  if (detected !== undefined && (declared.number < detected.number || isInsideList(declared, detected, rows, used)))
+    return { head: detected, detected };
+  // A row that names the key column determines the records' keys.
+  if (hasKey(detected) !== hasKey(declared)) return { head: hasKey(detected) ? detected : declared, detected };
+  const isPartial =
+    trustsRange !== true && (repeatsHeadings(sheet, declared, used) || beginsWithData(sheet, declared, detected, used));
+  return { head: isPartial ? detected : declared, detected };
 }
 
 function chosenHeadingRow(rows: readonly TableRow[], headerRow: number): TableRow | undefined {

@@ -13,5 +13,5 @@ export function databaseRange(attributes: Attributes): (DeclaredRange & { readon
   const [, quoted, plain = '', first, last] = ADDRESS.exec(attributes['table:target-range-address'] ?? '') ?? [];
   const range = rangeOf(`${first}:${last}`);
   const hasHeadings = attributes['table:contains-header'] !== 'false';
-  return range && { ...range, hasHeadings, sheet: quoted?.replaceAll("''", "'") ?? plain };
+  return range && { ...range, hasHeadings, isTable: !isAnonymous, sheet: quoted?.replaceAll("''", "'") ?? plain };
 }

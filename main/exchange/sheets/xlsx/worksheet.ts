@@ -27,7 +27,7 @@ export async function readWorksheet(archive: Package, part: string, context: Cel
       const range = rangeOf(ref);
       if (range !== undefined && name === 'mergeCell') merges.push(range);
       if (range !== undefined && name === 'autoFilter' && parent === 'worksheet')
-        ranges.push({ ...range, hasHeadings: true });
+        ranges.push({ ...range, hasHeadings: true, isTable: false });
       const address = name === 'hyperlink' ? relationships.get(relationshipId(attributes))?.target : undefined;
       if (address !== undefined && hidesAddress(address, grid.valueAt(positionOf(ref)))) omitted.add('links', ref);
     },
@@ -52,7 +52,7 @@ async function readTableRanges(archive: Package, part: string): Promise<readonly
     .parse(part, {
       open(_name, { ref = '', headerRowCount }, parent) {
         const range = parent === '' ? rangeOf(ref) : undefined;
-        if (range !== undefined) ranges.push({ ...range, hasHeadings: headerRowCount !== '0' });
+        if (range !== undefined) ranges.push({ ...range, hasHeadings: headerRowCount !== '0', isTable: true });
       },
     })
     .catch(unless('BAD_REQUEST'));
