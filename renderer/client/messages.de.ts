@@ -197,6 +197,7 @@ export default {
     figureSettingsToWrite: 'Ordnereinstellungen zu importieren',
     figureSettingsWritten: 'Ordnereinstellungen importiert',
     figureQuotasSkipped: 'Speicherlimits übersprungen (nur für Admins)',
+    figureReservedSkipped: 'übersprungen (reservierter Ordnername)',
     figureSettingsKept: 'Ordnereinstellungen unverändert',
     figureFailures: `{ $count ->
       [one] Zeile nicht importierbar

@@ -191,6 +191,7 @@ export const t = translator('client', {
   figureSettingsToWrite: 'folder settings to import',
   figureSettingsWritten: 'folder settings imported',
   figureQuotasSkipped: 'space limits skipped (admins only)',
+  figureReservedSkipped: 'skipped (reserved folder name)',
   figureSettingsKept: 'folder settings unchanged',
   figureFailures: `{ $count ->
     [one] line can’t be imported

@@ -19,6 +19,7 @@ export interface Figure {
     | 'settings'
     | 'settings-kept'
     | 'quotas-skipped'
+    | 'reserved-skipped'
     | 'failures';
   readonly count: number;
   readonly label: string;
@@ -87,6 +88,7 @@ export function figuresOf(report: ImportReport): readonly Figure[] {
     },
     { id: 'settings-kept', count: settings.kept, label: t('figureSettingsKept') },
     { id: 'quotas-skipped', count: report.quotasSkipped ?? 0, label: t('figureQuotasSkipped') },
+    { id: 'reserved-skipped', count: report.reservedSkipped?.lines ?? 0, label: t('figureReservedSkipped') },
     { id: 'failures', count: failures, label: t('figureFailures', { count: failures }) },
   ];
   return figures.filter(({ id, count }) => count > 0 || id === 'written' || id === 'present');

@@ -1,6 +1,8 @@
 /** Renaming a team, among whole members. */
 import assert from 'node:assert/strict';
+import { Readable } from 'node:stream';
 import { test } from 'node:test';
+import { importLines } from '../../main/exchange/backup/transfer-import.ts';
 import { TIMEOUT } from '../patience.ts';
 import { type Device, formTeam, type VirtualTeam } from './virtual-team.ts';
 
@@ -74,4 +76,19 @@ test('a program’s conflict in the title’s bucket is not joined', TIMEOUT, as
   await team.pass(10_000);
   const { siblings } = await ada.call('get', { bucket, key: 'own' });
   assert.deepEqual(new Set(siblings.map(({ value }) => value)), new Set(['1', '2']));
+});
+
+test('an import reports the keys that it skips in reserved buckets, also after a restart', TIMEOUT, async (t) => {
+  const { team, ada } = await formTeam(t, ['ada'], { partitions: 8 });
+  const lines = ['notes', bucket, bucket, '.ringleaf-folder-moves'].map((name, at) =>
+    Buffer.from(`${JSON.stringify({ bucket: name, key: `k${at}`, value: 1 })}\n`),
+  );
+  const take = (count: number, choice = {}) =>
+    team.run(
+      importLines(ada.member.dispatch.engine(), Readable.from(lines.slice(0, count)), { dryRun: false, ...choice }),
+    );
+  assert.equal((await take(1, { dryRun: true })).reservedSkipped, undefined);
+  const report = await take(4, { resumed: { line: 2, report: await take(2), startedAt: 0 } });
+  assert.partialDeepStrictEqual(report, { lines: 4, written: 1, failures: 0 });
+  assert.deepEqual(report.reservedSkipped, { lines: 3, buckets: [bucket, '.ringleaf-folder-moves'] });
 });

@@ -228,6 +228,13 @@ async function showImport(call: Invocation, request: Promise<ImportReport>): Pro
   warnOfStaleLinks(call, report);
   if (report.quotasSkipped !== undefined)
     call.warn(`${report.quotasSkipped} file quotas were skipped, because only an admin can restore them`);
+  if (report.reservedSkipped !== undefined) {
+    const { lines, buckets } = report.reservedSkipped;
+    const names = buckets.map((bucket) => showName(bucket)).join(', ');
+    call.warn(
+      `skipped ${lines} ${lines === 1 ? 'line' : 'lines'} with keys in buckets that Ringleaf reserves: ${names}`,
+    );
+  }
   call.print(report, ({ lines, written, present, superseded, broughtBack, settings, failures, changed, job }) => {
     const counts = summaryTable([
       ['lines', lines],

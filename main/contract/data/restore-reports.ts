@@ -82,6 +82,8 @@ export interface ImportReport extends ExpiryWarnings {
   readonly settings: { readonly written: number; readonly kept: number };
   /** File quotas that only an admin may restore. Absent for a dry run. */
   readonly quotasSkipped?: number;
+  /** The number of lines whose keys were skipped because their bucket is reserved, and the first 10 such buckets. */
+  readonly reservedSkipped?: { readonly lines: number; readonly buckets: readonly string[] };
   /** The first 100 lines that failed completely or in part. */
   readonly failed: readonly { readonly line: number; readonly error: ApiErrorBody }[];
   readonly failures: number;

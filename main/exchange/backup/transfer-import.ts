@@ -55,6 +55,7 @@ const CHANGED =
   'The edited value was skipped. This bucket keeps the latest write, and the line has the same timestamp as the stored value. To import it as a new write, keep only bucket, key and value.';
 const FAILURES_MAX = 100;
 const RECORDS_MAX = 100;
+const RESERVED_BUCKETS_MAX = 10;
 /** Lines finish out of order, so more failures are kept than reported. */
 const FAILURES_KEPT = 2 * FAILURES_MAX;
 /** How long lines wait for unresponsive devices, which may only be busy. */
@@ -160,6 +161,7 @@ class ImportRun {
   readonly #away = new OfflineDeviceCollector();
   #broughtBack: number;
   #quotasSkipped: number;
+  #reservedSkipped: ImportReport['reservedSkipped'];
   readonly #returning: ImportedFiles;
   /** The lines of the next batch, by bucket and key. */
   readonly #next = new Map<string, Waiting>();
@@ -181,6 +183,7 @@ class ImportRun {
     this.#settings = { ...settings };
     this.#broughtBack = broughtBack;
     this.#quotasSkipped = counts.quotasSkipped ?? 0;
+    this.#reservedSkipped = counts.reservedSkipped;
     this.#away.note({ away });
     this.#engine = engine;
     this.#fallback = fallback !== undefined;
@@ -242,9 +245,19 @@ class ImportRun {
     return number <= (this.#resumed?.line ?? 0);
   }
 
+  #skipReserved({ kind, bucket }: ImportCommand): void {
+    // Older releases export markers like any other settings, so only keys are reported.
+    if (kind === 'import-bucket') return;
+    const { lines = 0, buckets = [] } = this.#reservedSkipped ?? {};
+    this.#reservedSkipped = {
+      lines: lines + 1,
+      buckets: [...new Set([...buckets, bucket])].slice(0, RESERVED_BUCKETS_MAX),
+    };
+  }
+
   async #takeCommand(line: FileLine, command: ImportCommand): Promise<void> {
-    // Older releases export markers like any other settings.
-    if (!isBackedUp(command.bucket) || (await this.#isAboveLevel(line, command.bucket))) return;
+    if (!isBackedUp(command.bucket)) return this.#skipReserved(command);
+    if (await this.#isAboveLevel(line, command.bucket)) return;
     if (command.kind === 'import-bucket') {
       await this.#idle();
       await this.#importLine(line, command);
@@ -284,6 +297,7 @@ class ImportRun {
       failed,
       ...(this.#restoresSuperseded && { broughtBack: this.#broughtBack }),
       ...(this.#quotasSkipped > 0 && { quotasSkipped: this.#quotasSkipped }),
+      ...(this.#reservedSkipped && { reservedSkipped: this.#reservedSkipped }),
       ...(this.#recordCount > 0 && {
         records: { count: this.#recordCount, first: this.#records.toSorted((a, b) => (keyId(a) < keyId(b) ? -1 : 1)) },
       }),

@@ -72,7 +72,13 @@ test('every recoverable failure explains how to recover', () => {
 });
 
 test('a report lists its counts and omits zeros', () => {
-  const report = { ...NOTHING, written: 3, superseded: 2, settings: { written: 0, kept: 1 } };
+  const report = {
+    ...NOTHING,
+    written: 3,
+    superseded: 2,
+    settings: { written: 0, kept: 1 },
+    reservedSkipped: { lines: 4, buckets: ['.ringleaf-team'] },
+  };
   assert.deepEqual(
     figuresOf(report).map(({ id, count }) => [id, count]),
     [
@@ -80,6 +86,7 @@ test('a report lists its counts and omits zeros', () => {
       ['present', 0],
       ['superseded', 2],
       ['settings-kept', 1],
+      ['reserved-skipped', 4],
     ],
   );
 });
