@@ -11,6 +11,7 @@ import { Failover } from './failover.ts';
 import type { HedgedReads, Route } from './hedged-reads.ts';
 import type { Joiner, KeyRequest } from './joiner.ts';
 import type { ClientKeyOrder } from './key-order.ts';
+import { requireSiblingContexts } from './sibling-contexts.ts';
 import { downloadFile, StoredStream } from './streams.ts';
 import type {
   Conditions,
@@ -72,12 +73,16 @@ export class Keys<T> {
     const attempt = async (used: ReadOptions & SiblingContexts) => {
       const query = { ...readQuery(used), ...(used.contexts === true && { contexts: true }) };
       const request = { path: this.#path(key), query, headers: { accept: 'application/json' } };
-      const send = ({ joiner }: Pick<Route, 'joiner'>) => joiner.json<ReadResponse>(request, signal).catch(absent);
+      const send = async ({ connection, joiner }: Route): Promise<ReadResponse> => {
+        const result = await joiner.json<ReadResponse>(request, signal).catch(absent);
+        if (used.contexts === true) await requireSiblingContexts(connection, request, result.siblings, signal);
+        return result;
+      };
       // The read for a write stays with the member that gets the write.
       const read = () =>
         write === undefined
           ? this.reads.run({ bucket: this.bucket, keys: [key], options: used, signal, send, accepts: isFresh })
-          : send({ joiner: this.#joiner });
+          : send({ connection: this.connection, joiner: this.#joiner });
       // A read gives up its place after each attempt.
       const call = { isWrite: false, signal, timeoutMs: used.timeoutMs, retryForMs: 0 };
       return { used, result: await this.#order.run(normalizedKeyId(this.bucket, key), call, read) };

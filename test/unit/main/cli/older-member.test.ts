@@ -29,3 +29,21 @@ test('client and command send no condition to a release that would ignore it', a
     },
   );
 });
+
+test('siblings without contexts are an error only if the member ignores the option', async () => {
+  let isCurrent = false;
+  const siblings = ['1', '2'].map((value) => ({ value, encoding: 'utf8' }));
+  await withMember(
+    (request, response) => {
+      if (isCurrent && /contexts=(?!true)/.test(request.url!)) response.writeHead(400).end('{"code":"BAD_REQUEST"}');
+      else response.end(JSON.stringify({ context: 'all', siblings }));
+    },
+    async (dataDir) => {
+      await using client = await connect({ dataDir });
+      const read = () => client.bucket('b').read('k', { contexts: true });
+      await assert.rejects(read(), { code: 'NEEDS_UPDATE' });
+      isCurrent = true;
+      assert.equal((await read()).siblings.length, 2);
+    },
+  );
+});
