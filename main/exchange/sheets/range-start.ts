@@ -6,11 +6,12 @@ import type { Sheet, TableRow } from './sheet.ts';
 /** `A1`, `ana@example.com` or `+49 30 1234`. */
 const CODE = /^(?=.*[\d@])(?:\S+|\P{L}+)$/u;
 
-/** Whether the range's headings also stand in an earlier row. */
+/** Whether the range's headings also stand in an earlier row, which may have further columns. */
 export function repeatsHeadings({ rows }: Sheet, declared: TableRow, used: readonly number[]): boolean {
+  const filled = filledIn(declared, used);
   return rows
     .slice(0, rows.indexOf(declared))
-    .some((row) => hasSameTexts(row, declared, used) && lastHeadingRow(row, rows) !== declared);
+    .some((row) => hasSameTexts(row, declared, filled) && lastHeadingRow(row, rows) !== declared);
 }
 
 /** Whether the range's first row is a record. The forms of its cells decide, or else the headings above it. */

@@ -30,6 +30,7 @@ const ROLES = 'Name,Role||>Ana,Lead|Ben,Rep|Cy,Dev';
 test('a range below the same headings drops no rows', async () => {
   for (const isTable of [false, true]) assert.deepEqual(await read(BLOCKS, {}, isTable), [1, 6, [6]]);
   assert.deepEqual(await read('Stock|Item,Count|Lamp,1|Cellar|>ITEM ,count|Pen,4'), [2, 4, [5]]);
+  assert.deepEqual(await read('Item,Count,Note|Lamp,1,New||>Item,Count|Pen,4'), [1, 3, [4]]);
   assert.deepEqual(await read(BLOCKS, { keyColumn: 'Item' }), [1, 6, []]);
 });
 
