@@ -18,7 +18,7 @@ const { member, engine, store } = await openedMember();
 
 async function overwrite(name: { bucket: string; key: string }, value: string): Promise<void> {
   const { context } = await member.call('get', name);
-  await member.call('put', { ...name, value, contentType: 'text/plain', context });
+  await member.call('put', { ...name, value, encoding: 'utf8', contentType: 'text/plain', context });
 }
 
 function folderFor(t: TestContext): string {
