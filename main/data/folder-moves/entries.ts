@@ -1,5 +1,5 @@
 /**
- * The records of the bucket `.ringleaf-folder-moves`, which is on every device. None is ever changed or deleted, because
+ * The moves in the bucket `.ringleaf-folder-moves`, which is on every device. None is ever changed or deleted, because
  * an absent device may return at any time.
  *
  *     TEAM/JOB/N         the job moves a prefix

@@ -44,8 +44,8 @@ export function createMirrorTeam(services: MirrorServices, signal: AbortSignal):
     recordFolderRemoval: async (folder) => isReader(engine) || folderMoves.removals.record(folder),
     async wentWithFolder(folder, { key, marks, tombstones }) {
       // A forwarded key leaves after the job has recorded the removal.
-      const [rule] = folderMoves.routes.ofKey({ ...folder, key }, marks).rules;
-      if (rule !== undefined && folderContainsKey(rule.from, folder)) return true;
+      const { rules } = folderMoves.routes.ofKey({ ...folder, key }, marks);
+      if (rules.some(({ from }) => folderContainsKey(from, folder))) return true;
       return folderMoves.removals.includes(folder, tombstones);
     },
     async readCountFields(bucket) {
