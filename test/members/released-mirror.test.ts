@@ -7,6 +7,9 @@ import assert from 'node:assert/strict';
 import { readdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test, type TestContext } from 'node:test';
+import { savedValueOrUndefined } from '../../main/base/runtime/saved.ts';
+import { MirrorLedger } from '../../main/exchange/mirror/ledger.ts';
+import { savedSettings } from '../../main/exchange/mirror/settings.ts';
 import { openStore } from '../../storage/index.ts';
 import { TIMEOUT } from '../patience.ts';
 import { unpackTeam } from './released-devices.ts';
@@ -58,16 +61,23 @@ async function upgrade(t: TestContext, changes: Readonly<Record<string, string |
     const names = readdirSync(dir).filter((name) => !name.startsWith('.'));
     return Object.fromEntries(names.map((name) => [name, readFileSync(join(dir, name), 'utf8')]));
   };
-  return { ada, until, stores, files };
+  const gone = async () => {
+    const [row = assert.fail()] = (await savedSettings(ada.store).all()).values();
+    const ledger = new MirrorLedger(ada.store, savedValueOrUndefined(row) ?? assert.fail());
+    await ledger.load();
+    return ledger.gone.map(({ path, movedTo }) => (movedTo === undefined ? path : `${path} → ${movedTo}`));
+  };
+  return { ada, until, stores, files, gone };
 }
 
 test('a mirror of 0.8 resumes without a change, and follows the team', TIMEOUT, async (t) => {
-  const { ada, until, files } = await upgrade(t);
+  const { ada, until, files, gone } = await upgrade(t);
   await until(async () => {
     const [mirror] = (await ada.call('mirrors', {})).mirrors;
     assert.deepEqual([mirror?.bucket, mirror?.state, mirror?.conflicts, mirror?.problems], [bucket, 'synced', 1, []]);
   });
   assert.deepEqual(files(), FILES);
+  assert.deepEqual(await gone(), ['Deleted.md', 'Old name.md → New name.md']);
   const name = { bucket, key: 'Outdated.md' };
   const { context, versions } = await ada.call('history', name);
   assert.deepEqual(versions, []);
@@ -89,8 +99,9 @@ test('deleting a file of 0.8 deletes its key, or resolves its conflict', TIMEOUT
 });
 
 test('a file that was deleted in 0.8 returns as the same record', TIMEOUT, async (t) => {
-  const { ada, stores } = await upgrade(t, { 'Deleted.md': 'Deleted 1' });
+  const { ada, stores, gone } = await upgrade(t, { 'Deleted.md': 'Deleted 1' });
   await stores('Deleted.md', ['Deleted 1']);
+  assert.deepEqual(await gone(), ['Old name.md → New name.md']);
   const { comments } = await ada.call('comments', { bucket, key: 'Deleted.md' });
   assert.deepEqual(
     comments.map(({ text }) => text),
