@@ -4,7 +4,15 @@ import { join } from 'node:path';
 import type { Json } from './normalize.ts';
 
 /** The recorded releases, oldest first. */
-export const RELEASES: readonly string[] = ['8983cfe2', 'b48c349a', 'd6e6b334', 'b5f3b76e', 'fcc70895', 'b900e349'];
+export const RELEASES: readonly string[] = [
+  '8983cfe2',
+  'b48c349a',
+  'd6e6b334',
+  'b5f3b76e',
+  'fcc70895',
+  'b900e349',
+  '3da84f3d',
+];
 
 export interface Step {
   /** The line, with a number if the script repeats it. */

@@ -65,6 +65,8 @@ export interface Expected {
   };
   /** A cursor of the change feed, and all changes after it. */
   readonly feed?: { readonly bucket: string; readonly cursor: string; readonly changes: Json[] };
+  /** The name and the title of a further team. With either as `--team`, the command prints `out`. */
+  readonly teams?: { readonly team: readonly string[]; readonly command: readonly string[]; readonly out: string };
   /** The passphrase and the unlock words of an encrypted folder. */
   readonly encryption?: { readonly passphrase: string; readonly words: string };
 }

@@ -146,6 +146,7 @@ for (const [commit, level] of [
   ['b5f3b76e', 3],
   ['fcc70895', 3],
   ['b900e349', 3],
+  ['3da84f3d', 3],
 ] as const)
   test(`beside release ${commit}, each member continues the other’s work at level ${level}, and restores its backup`, () =>
     continuesWork(commit, level));

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { test, type TestContext } from 'node:test';
 import { differences } from '../../replay/compare.ts';
 import type { Json } from '../../replay/normalize.ts';
+import { run } from '../../unit/main/cli/fake-member.ts';
 import { partFilesOf } from '../../unit/storage/parts/part-samples.ts';
 import { protectKey, setEncryption } from '../harness/encryption-steps.ts';
 import { soon, type RunningMember } from '../harness/member-harness.ts';
@@ -22,7 +23,7 @@ const CORRECTIONS: Readonly<Record<string, Partial<Exchange>>> = {
 
 const sha256 = (bytes: Uint8Array): string => createHash('sha256').update(bytes).digest('hex');
 
-for (const release of ['4a5ccde', '8983cfe2', 'b48c349a', 'd6e6b334', 'b5f3b76e', 'fcc70895', 'b900e349']) {
+for (const release of ['4a5ccde', '8983cfe2', 'b48c349a', 'd6e6b334', 'b5f3b76e', 'fcc70895', 'b900e349', '3da84f3d']) {
   test(`ST-129 a data folder from release ${release} opens without loss`, (t) => opensWithoutLoss(t, release));
 
   // @tier full
@@ -36,7 +37,7 @@ test('the contexts, write ids and undo of 0.4 work in an encrypted folder', (t) 
 test('an encrypted folder of 0.5 opens without loss by its passphrase, and by its unlock words', (t) =>
   opensWithoutLoss(t, 'b5f3b76e-encrypted', ['open', 'recover']));
 
-for (const name of ['b5f3b76e', 'b5f3b76e-encrypted', 'fcc70895', 'b900e349'])
+for (const name of ['b5f3b76e', 'b5f3b76e-encrypted', 'fcc70895', 'b900e349', '3da84f3d'])
   test(`a cursor of the change feed stays valid when the folder ${name} is upgraded in place`, async (t) => {
     const folder = await ReleasedFolder.unpack(t, name);
     const { bucket, cursor, changes } = folder.expected.feed ?? assert.fail('the fixture has no cursor');
@@ -54,7 +55,7 @@ async function opensWithoutLoss(
   starts: readonly ('open' | 'encrypt' | 'decrypt' | 'recover')[] = ['open', 'open'],
 ): Promise<void> {
   const folder = await ReleasedFolder.unpack(t, name);
-  const { backup, dated, asks = [], job, feed, file, encryption, ...others } = folder.expected;
+  const { backup, dated, asks = [], job, feed, file, teams, encryption, ...others } = folder.expected;
   assert.deepEqual(Object.keys(others), ['export', 'history', 'base', 'context'], 'a section has no check');
   const exchanges = [...(dated?.asks ?? []), ...asks, ...(job?.asks ?? [])].map((ask) => ({
     ...ask,
@@ -72,6 +73,7 @@ async function opensWithoutLoss(
       if (step === 'encrypt' || step === 'decrypt') await setEncryption(member, step === 'encrypt');
       await assertRecords(member, folder);
       if (file !== undefined) await assertFile(member, file);
+      if (teams !== undefined) await assertFurtherTeam(member, teams);
       await assertAnswers(member, isLast ? exchanges : exchanges.slice(0, firstWrite));
       if (feed !== undefined && isLast) await assertFeedOfCopy(member, feed);
     });
@@ -120,6 +122,11 @@ async function assertFile(member: RunningMember, file: NonNullable<Expected['fil
   }
   // The second start reads the parts from their files.
   await soon(async () => assert.ok(partFilesOf(join(member.dataDir, 'store')).length >= 4));
+}
+
+async function assertFurtherTeam(member: RunningMember, { team, command, out }: NonNullable<Expected['teams']>) {
+  for (const name of team)
+    await soon(async () => assert.equal((await run(member.dataDir, ...command, '--team', name)).out, out, name));
 }
 
 /** An unpacked folder is a copy, which refuses the release's cursor and issues new ones. */

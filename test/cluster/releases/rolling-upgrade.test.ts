@@ -77,7 +77,7 @@ function itemsOf(answer: Answer): readonly string[] {
   return [...new Set(siblings.flatMap(({ value }) => value?.split(' ') ?? []))].toSorted();
 }
 
-for (const release of ['b48c349a', 'd6e6b334', 'b5f3b76e', 'fcc70895', 'b900e349'])
+for (const release of ['b48c349a', 'd6e6b334', 'b5f3b76e', 'fcc70895', 'b900e349', '3da84f3d'])
   test(`a rolling upgrade from ${release} under writes loses nothing`, TIMEOUT, (t) => upgradeFrom(t, release));
 
 async function upgradeFrom(t: TestContext, release: string): Promise<void> {
