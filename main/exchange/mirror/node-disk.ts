@@ -1,5 +1,5 @@
 /** The `Disk` port on the real file system. */
-import { constants, linkSync, lstatSync, unlinkSync } from 'node:fs';
+import { constants, linkSync, lstatSync, unlinkSync, type BigIntStats } from 'node:fs';
 import { lstat, mkdir, open, readdir, rm, rmdir, writeFile } from 'node:fs/promises';
 import { uptime } from 'node:os';
 import { join } from 'node:path';
@@ -10,13 +10,14 @@ import { markAsDownloaded, needsMark } from '../../base/disk/quarantine.ts';
 import { renameWithRetry, renameWithRetrySync } from '../../base/disk/rename.ts';
 import { roomForFiles } from '../../data/files/disk-room.ts';
 import { systemClock, type Clock } from '../../base/runtime/clock.ts';
-import type { Disk } from './ports.ts';
+import type { Disk, Stat } from './ports.ts';
 
 const CHUNK_BYTES = 1024 * 1024;
 /** Longer than a tick of the clock that file systems take their times from. */
 const BACKDATE_MS = 50;
 /** The errors of file systems without hard links, such as FAT. */
 const NO_LINKS = ['EPERM', 'ENOTSUP', 'ENOSYS', 'EISDIR', 'EINVAL'];
+const ABSENT = ['ENOENT', 'ENOTDIR'];
 const PERMISSIONS = 0o777;
 /** Outlasts a virus scanner. A document that stays open must not hold up the pass. */
 const RENAME_TIMEOUT_MS = 400;
@@ -24,19 +25,11 @@ const RENAME_TIMEOUT_MS = 400;
 export function nodeDisk(root: string, clock: Clock, signal?: AbortSignal): Disk {
   const at = (path: string): string => join(root, path);
   return {
-    async stat(path) {
-      const found = await lstat(at(path), { bigint: true }).catch(unless('ENOENT', 'ENOTDIR'));
-      if (found === undefined) return undefined;
-      return {
-        kind: found.isFile() ? 'file' : found.isDirectory() ? 'folder' : 'other',
-        size: Number(found.size),
-        stamp: fileStampOf(found),
-        modified: String(found.mtimeNs),
-        modifiedMs: Number(found.mtimeMs),
-        // File systems give the inode of a deleted file to the next new one.
-        id: [found.ino, found.birthtimeNs].join(),
-      };
-    },
+    stat: (path) => lstat(at(path), { bigint: true }).then(toStat, unless(...ABSENT)),
+    statNow: (path) =>
+      Promise.resolve()
+        .then(() => lstatSync(at(path), { bigint: true, throwIfNoEntry: false }))
+        .then(toStat, unless(...ABSENT, 'ENAMETOOLONG')),
     list: (folder) => readdir(at(folder)),
     async *read(path, { start, end } = { start: 0, end: Infinity }) {
       // The path may have become a link or a pipe since the scan.
@@ -95,6 +88,19 @@ export function nodeDisk(root: string, clock: Clock, signal?: AbortSignal): Disk
     syncFolder: (path) => syncFolder(at(path)).catch(unless('ENOENT', 'ENOTDIR', 'EACCES')),
     roomBytes: () => roomForFiles(root),
     bootedAtMs: () => systemClock.wallMs() - uptime() * 1_000,
+  };
+}
+
+function toStat(found: BigIntStats | undefined): Stat | undefined {
+  if (found === undefined) return undefined;
+  return {
+    kind: found.isFile() ? 'file' : found.isDirectory() ? 'folder' : 'other',
+    size: Number(found.size),
+    stamp: fileStampOf(found),
+    modified: String(found.mtimeNs),
+    modifiedMs: Number(found.mtimeMs),
+    // File systems give the inode of a deleted file to the next new one.
+    id: [found.ino, found.birthtimeNs].join(),
   };
 }
 

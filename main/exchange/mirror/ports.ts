@@ -23,6 +23,8 @@ export interface Stat {
 export interface Disk {
   /** Follows no link. Returns `undefined` if nothing has this path. The disk may accept another spelling of a name. */
   stat(path: string): Promise<Stat | undefined>;
+  /** Like `stat`, but blocks, so that no other work parts a check from its rename. An overlong name has no file. */
+  statNow(path: string): Promise<Stat | undefined>;
   list(folder: string): Promise<readonly string[]>;
   /** `end` is exclusive. */
   read(path: string, range?: { readonly start: number; readonly end: number }): AsyncIterable<Buffer>;

@@ -163,11 +163,11 @@ async function run(space: Workspace, swap: Staged, outcome: Outcome): Promise<vo
   const { disk } = space;
   const { name, old, next, beside } = swap;
   const aside = pathIn(space, ASIDE + name);
-  await requireUnused(space, old?.path, next?.path);
-  if (beside !== undefined && (await disk.stat(beside.path))?.stamp !== beside.stamp) return;
   if (next !== undefined) await makeParents(space, next.path);
+  await requireUnused(space, old?.path, next?.path);
+  if (beside !== undefined && (await disk.statNow(beside.path))?.stamp !== beside.stamp) return;
   if (old !== undefined) {
-    if ((await disk.stat(old.path))?.stamp !== old.stamp) return;
+    if ((await disk.statNow(old.path))?.stamp !== old.stamp) return;
     await disk.rename(old.path, aside);
     outcome.isAside = true;
   }
@@ -251,7 +251,7 @@ async function makeParents(space: Workspace, path: string): Promise<void> {
 
 /** Records what is at a path. A file other than the expected ones may have another spelling, so it causes a scan. */
 async function look({ disk, tree }: Workspace, path: string, { old, next }: Swap): Promise<Stat | undefined> {
-  const stat = await disk.stat(path).catch(() => undefined);
+  const stat = await disk.statNow(path).catch(() => undefined);
   tree.note(path, stat);
   if (stat !== undefined && stat.id !== old?.id && stat.id !== next?.id) tree.touch();
   return stat;

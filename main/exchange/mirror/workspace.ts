@@ -1,6 +1,5 @@
 /** The state that the steps of a pass share. */
 import { Readable } from 'node:stream';
-import { unless } from '../../base/disk/local-file.ts';
 import { FILE_BYTES_MAX } from '../../base/formats/manifest.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { MirrorError } from '../../contract/index.ts';
@@ -79,9 +78,9 @@ export function isFetched(entry: Entry | undefined, { stamp }: Stat): boolean {
   return entry?.isFetched === true && entry.stamp === stamp;
 }
 
-/** Finds a file that a program has written. The name of a lock or a side file may be too long to exist. */
+/** Finds a file that a program has written. */
 export async function statOwnFile({ disk, ledger }: Workspace, path: string): Promise<Stat | undefined> {
-  const stat = await disk.stat(path).catch(unless('ENAMETOOLONG'));
+  const stat = await disk.statNow(path);
   return stat?.kind === 'file' && !isFetched(ledger.at(path), stat) ? stat : undefined;
 }
 

@@ -104,8 +104,10 @@ export class MemoryDisk {
       this.rename(this.spelled(from), this.spelled(to));
       return true;
     };
+    const stat: Disk['stat'] = (path) => run('stat', path, () => statOf(this.nodes.get(this.spelled(path))));
     return {
-      stat: (path) => run('stat', path, () => statOf(this.nodes.get(this.spelled(path)))),
+      stat,
+      statNow: stat,
       list: (folder) =>
         run('list', folder, () => {
           need(folder, 'folder');
