@@ -27,6 +27,8 @@ export class InUseError extends ApiError {
 interface Failure {
   readonly error: MirrorError;
   readonly use: InUseError | undefined;
+  /** The system has refused access, as Windows does while a program writes the file. */
+  readonly isBusy: boolean;
   readonly count: number;
   readonly waitMs: number;
   readonly retryMs: number;
@@ -46,9 +48,17 @@ export class Failures {
 
   add(name: string, error: unknown): void {
     const count = (this.#byName.get(name)?.count ?? 0) + 1;
-    const waitMs = backoff(isLocked(error) ? LOCKED_BACKOFF : BACKOFF, count);
+    const isBusy = isLocked(error);
+    const waitMs = backoff(isBusy ? LOCKED_BACKOFF : BACKOFF, count);
     const use = error instanceof InUseError ? error : undefined;
-    this.#byName.set(name, { error: toMirrorError(error), use, count, waitMs, retryMs: this.#clock.nowMs() + waitMs });
+    this.#byName.set(name, {
+      error: toMirrorError(error),
+      use,
+      isBusy,
+      count,
+      waitMs,
+      retryMs: this.#clock.nowMs() + waitMs,
+    });
   }
 
   delete(name: string): void {

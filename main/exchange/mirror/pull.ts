@@ -8,8 +8,8 @@ import { t } from '../../shared/messages/mirror.ts';
 import { stillArriving } from '../../data/moves/ports.ts';
 import { hasDeparted, findMoveSource } from '../../data/moves/identity.ts';
 import { planSideFile } from './databases/delivery.ts';
-import { isCheckpointed } from './databases/local-changes.ts';
-import { findDatabaseOf, SIDE_SUFFIXES } from './databases/side-files.ts';
+import { hasOutdatedLog } from './databases/local-changes.ts';
+import { databaseNameOf, findDatabaseOf, SIDE_SUFFIXES } from './databases/side-files.ts';
 import type { Entry } from './ledger.ts';
 import { findUse, requireUnused } from './locks.ts';
 import { copyPathOf, type Names } from './names.ts';
@@ -33,6 +33,19 @@ interface Shown {
   readonly base: string;
   readonly first: Version;
   readonly versions: Version[];
+}
+
+/**
+ * Orders the changed keys. Keys with a file come first, so that a moved key renames its file before the new key gets one.
+ * Side files come after their databases, whose pull adds them to `changed`.
+ */
+export function* pullRounds({ changed, ledger }: Workspace, mayAddFiles: boolean): Generator<readonly string[]> {
+  for (const isSide of [false, true]) {
+    const keys = [...changed].filter((key) => (databaseNameOf(key) !== undefined) === isSide);
+    const withoutFile = keys.filter((key) => ledger.of(key).length === 0);
+    yield keys.filter((key) => ledger.of(key).length > 0);
+    if (mayAddFiles) yield withoutFile;
+  }
 }
 
 export async function pull(space: Workspace, keys: readonly string[], pulling: Pulling): Promise<void> {
@@ -123,8 +136,7 @@ async function planFiles(
     mainPath ??= claim(space, names(), key, contentSizeAndType(first).contentType);
     if (mainPath === undefined) return plan;
     if (old !== undefined) unused.delete(old);
-    // A teammate's next log needs the database without the last one.
-    if (old?.base === base && !(isCheckpointed(old) && old.checkpoint?.wal === undefined)) {
+    if (old?.base === base && !hasOutdatedLog(old)) {
       const entry = { ...old, ...origin, contentType: contentSizeAndType(first).contentType };
       const isSame = old.context === entry.context && old.past === entry.past;
       if (!isSame || (listed !== undefined && listed !== old.listed)) plan.kept.push(entry);

@@ -15,7 +15,6 @@ import { hashOfChunks } from '../../base/formats/content-hash.ts';
 import { splitExtension } from '../../base/formats/name-type.ts';
 import { t } from '../../shared/messages/mirror.ts';
 import { databasesOf, noteCheckpoints, renewPairs } from './databases/local-changes.ts';
-import { databaseNameOf } from './databases/side-files.ts';
 import { areTooMany, deleteMissing, keysGone, undeleteRecent, unlinkAliases } from './deletions.ts';
 import { MirrorLedger, type Change, type Entry } from './ledger.ts';
 import { compareListing, type Listing } from './listing.ts';
@@ -24,7 +23,7 @@ import { isCopyName, baseNameOf, Names, parentPathOf } from './names.ts';
 import { removeNumbers } from './numbered.ts';
 import type { Stat, SyncPorts } from './ports.ts';
 import { departedError, toMirrorError, Failures, PROBLEMS_MAX, repositoryWarning } from './problems.ts';
-import { pull } from './pull.ts';
+import { pull, pullRounds } from './pull.ts';
 import { newEntry, push, recoverWrites, type Save } from './push.ts';
 import { forgetOldPaths } from './records.ts';
 import { findRenames, moveKeys, renamed } from './renames.ts';
@@ -207,7 +206,7 @@ export class Sync {
     this.#isHalted = true;
     await this.#load();
     try {
-      await this.#space.tree.scan();
+      await this.#space.tree.scan({ isSharing: false });
     } catch {
       this.#survey.clear();
       return Infinity;
@@ -524,23 +523,16 @@ export class Sync {
     await retryClosed(space);
     const keys = [...changed];
     // A key without a file may be the record of a file whose rename is about to be recognized.
-    const rounds = isRenaming && keys.some((key) => this.#busy.has(key)) ? [true] : [true, false];
-    // Keys with a file come first, so that a moved key renames its file before the new key gets one.
-    // Side files come after their databases, which add them to `changed`.
-    const split = (all: readonly string[], isSide: boolean): readonly (readonly string[])[] => {
-      const chosen = all.filter((key) => (databaseNameOf(key) !== undefined) === isSide);
-      return rounds.map((hasFile) => chosen.filter((key) => ledger.of(key).length > 0 === hasFile));
-    };
-    for (const isSide of [false, true])
-      for (const round of split([...changed], isSide)) {
-        for (const group of groupsOf(round.filter(isDue), () => UNSIZED_BYTES)) {
-          signal.throwIfAborted();
-          this.#mayHaveStaged = true;
-          await pull(space, group, pulling);
-          for (const key of group) if (!changed.has(key)) rows.delete(key);
-        }
-        this.#names = undefined;
+    const mayAddFiles = !isRenaming || !keys.some((key) => this.#busy.has(key));
+    for (const round of pullRounds(space, mayAddFiles)) {
+      for (const group of groupsOf(round.filter(isDue), () => UNSIZED_BYTES)) {
+        signal.throwIfAborted();
+        this.#mayHaveStaged = true;
+        await pull(space, group, pulling);
+        for (const key of group) if (!changed.has(key)) rows.delete(key);
       }
+      this.#names = undefined;
+    }
     if (await removeNumbers(space, isDue)) this.#dueMs = 0;
     await this.#removeStaged();
     // A swap that met a save, and a rename, leave their keys for the next pass.

@@ -104,12 +104,15 @@ export class MirrorTree {
     this.#record(this.#scan, path, stat);
   }
 
-  /** @returns true if the scan covered everything. @throws if the root cannot be listed. */
-  async scan(): Promise<boolean> {
+  /**
+   * Returns true if the scan covered everything. Unless `isSharing`, the last rules stand in for unreadable ones.
+   * @throws if the root cannot be listed.
+   */
+  async scan({ isSharing } = { isSharing: true }): Promise<boolean> {
     const touched = this.#touched;
     this.#touched = new Set();
     try {
-      const hasNewRules = await this.#readRules();
+      const hasNewRules = await (isSharing ? this.#readRules() : this.#readRules().catch(() => false));
       if (!hasNewRules && touched !== 'all' && (await this.#scanFiles(touched))) return false;
       const scan = emptyScan();
       await this.#walk('', (await this.#disk.stat(''))?.id ?? '', scan);

@@ -39,7 +39,8 @@ export class UnstoredSurvey {
     let dueMs = Infinity;
     for (const [path, found] of tree.found) {
       if (found.kind !== 'file' || !this.#differs(path)) continue;
-      if (unstored.all.has(path)) held.push(path);
+      const failure = unstored.all.get(path);
+      if (failure !== undefined) (failure.isBusy ? writing : held).push(path);
       else if (!isHalted) writing.push(path);
       else if (await this.#hasNewContent(path, found)) {
         const isEmptied = found.size === 0 && (ledger.at(path)?.size ?? 0) > 0;

@@ -9,6 +9,11 @@ export function isCheckpointed({ checkpoint, hash }: Entry): boolean {
   return checkpoint?.hash === hash;
 }
 
+/** Such a database is fetched again, because the teammate's next log needs it without the last one. */
+export function hasOutdatedLog(entry: Entry): boolean {
+  return isCheckpointed(entry) && entry.checkpoint?.wal === undefined;
+}
+
 /** A reader moves a teammate's log into the database. That is neither a save nor a deletion. */
 export async function noteCheckpoints(space: Workspace, missing: readonly Entry[]): Promise<void> {
   const { disk, ledger, changed } = space;

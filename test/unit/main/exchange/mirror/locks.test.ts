@@ -170,3 +170,15 @@ test('a save counts as held until a full disk has room again', async () => {
   await mirrored.run(500);
   assert.deepEqual(mirrored.sync.unstored, { held: [], writing: [] });
 });
+
+test('a save counts as held while the ignore file is unreadable, but not while its program writes it', async () => {
+  const mirrored = await withOpenSheet();
+  mirrored.step = (operation) => {
+    if (operation === 'read') throw Object.assign(new Error('busy'), { code: 'EBUSY' });
+  };
+  await adaSaves(mirrored, 'ada');
+  assert.deepEqual(mirrored.sync.unstored, { held: [], writing: [SHEET] });
+  for (const path of ['.ringleafignore', 'new.md']) mirrored.disk.write(path, 'text');
+  await mirrored.run(2_000);
+  assert.deepEqual(mirrored.sync.unstored.held, ['new.md']);
+});
