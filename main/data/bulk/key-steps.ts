@@ -1,21 +1,18 @@
 /** The work of a job on one key. Each function can be repeated after a restart. */
-import type { ReadSibling } from '../../../p2p/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { JobRequest, KeyName } from '../../contract/index.ts';
 import { expiredVersion } from '../expiry/restored.ts';
 import { updateIdsAt } from '../ids/ids.ts';
-import { alignedDeleted } from '../moves/record/counted.ts';
-import { contextOf, isLive } from '../../base/formats/versions.ts';
+import { isLive } from '../../base/formats/versions.ts';
 import { hasArrivedFrom, moveKey, type MoveOptions } from '../moves/moving/move-key.ts';
 import { isFollowedIn, type MovePorts } from '../moves/ports.ts';
-import { cameFrom, resolveRecordOrigin, locateVersionRecord } from '../moves/identity.ts';
-import { mergeLastVersions } from '../history/deleted-content.ts';
-import { readLastVersions } from '../moves/deleted/deleted-records.ts';
+import { cameFrom, resolveRecordOrigin } from '../moves/identity.ts';
 import { revive } from '../moves/deleted/revive.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { hasCode } from '../../shared/reads.ts';
 import { DELETION, entryOf, hashOfVersion, type UndoJournal } from '../undo/journal.ts';
 import type { JobStep } from './plan.ts';
+import { undeleteVersions } from './undeletion.ts';
 import type { KeyEngine } from '../../base/engine/steps.ts';
 
 export interface StepContext {
@@ -135,50 +132,6 @@ async function remove(
   if (live.length > 0) await keys.write({ ...name, ...DELETION, context });
   else if (!isResumed) throw new ApiError('NOT_FOUND', t.phrase('noSuchRecord'));
   return { from: name, versions: live.map(({ dot }) => dot), ...(origin !== undefined && { origin }) };
-}
-
-/**
- * Restores the given versions, so that an open conflict returns whole. It prefers the history, which has the presses of
- * counts, to the journal. Without either, it restores the record's last version.
- * If another record has taken the key, both are kept.
- * @param known The record's origin, if the deletion has saved it. Such a record does not return from another team.
- * @returns The step that deletes the record again.
- */
-export async function undeleteVersions(
-  { ports, isResumed, journal }: Pick<StepContext, 'ports' | 'isResumed' | 'journal'>,
-  name: KeyName,
-  dots: readonly string[],
-  known?: string,
-): Promise<JobStep> {
-  const history = await ports.keys.history(name);
-  const versions = await alignedDeleted(ports, name, history);
-  const deleted = versions.filter(({ dot }) => dots.includes(dot));
-  const { origin, found } = await locateVersionRecord(ports, name, deleted[0] ?? { past: contextOf(history) }, known);
-  if (found.state === 'live' && isResumed)
-    return { from: found.name, restored: found.siblings.filter(isLive).map(hashOfVersion) };
-  if (found.state === 'live' || (found.state === 'departed' && known !== undefined)) throw changed();
-  const at = found.state === 'unknown' ? name : found.name;
-  // A concurrent deletion may have covered further edits.
-  const { contents: saved, base } =
-    deleted.length === dots.length && dots.length > 0
-      ? await mergeLastVersions(ports, at, await readLastVersions(ports, at, origin))
-      : { contents: await journal.replaced(name) };
-  const restored =
-    [saved, deleted].find(({ length }) => length > 0) ?? (await findNewestRecordVersion(ports, name, origin, versions));
-  if (restored.length === 0) throw new ApiError('NOT_FOUND', t.phrase('noEarlierVersion'));
-  const from = await revive(ports, at, origin, { contents: restored, base });
-  return { from, restored: restored.map(hashOfVersion) };
-}
-
-/** The newest version of a record, if any. A key's history also has the versions of other records. */
-async function findNewestRecordVersion(
-  ports: MovePorts,
-  name: KeyName,
-  origin: string,
-  versions: readonly ReadSibling[],
-): Promise<readonly ReadSibling[]> {
-  for (const version of versions) if ((await resolveRecordOrigin(ports, name, version)) === origin) return [version];
-  return [];
 }
 
 function changed(): ApiError {

@@ -21,7 +21,7 @@ import { isWrittenByImport } from '../imports/run.ts';
 import { matchesStoredContent } from '../imports/same-content.ts';
 import { streamed } from '../imports/sources/entry.ts';
 import type { KeyFailure } from '../../base/runtime/job-progress.ts';
-import { undeleteVersions } from '../../data/bulk/key-steps.ts';
+import { undeleteVersions } from '../../data/bulk/undeletion.ts';
 import { isWhole } from '../../data/links/links.ts';
 import { Ids } from '../../data/ids/ids.ts';
 import { locate, resolveRecordOrigin } from '../../data/moves/identity.ts';

@@ -2,12 +2,16 @@
 import { randomUUID } from 'node:crypto';
 import {
   type CausalContext,
+  contextOfToken,
+  difference,
   EMPTY_CONTEXT,
   intersection,
+  type ReadOutcome,
   type ReadSibling,
   union,
   unionOf,
 } from '../../../../p2p/index.ts';
+import { writeKind } from '../../../../p2p/write-id.ts';
 import type { KeyName } from '../../../contract/index.ts';
 import { addMove, type Move } from '../record/move-log.ts';
 import { isSameKey } from '../../../shared/same-key.ts';
@@ -20,9 +24,24 @@ import { contextOf, covering, hashOfParts, isLive } from '../../../base/formats/
 import { arrivalMark, arrivalsIn, departureMark, folderMarksIn } from '../record/marks.ts';
 import { hasDeletion, logOf, originMark, recoveredMark } from '../record/marks.ts';
 import { isFollowedIn, type MovePorts } from '../ports.ts';
-import { birthMarks, lineageSeenBy, marksToKeep, marksToRestore, originsOf, stayOf } from '../record/origin.ts';
+import {
+  birthMarks,
+  lineageSeenBy,
+  marksToKeep,
+  marksToRestore,
+  originsOf,
+  sharesStay,
+  stayOf,
+} from '../record/origin.ts';
 import { unusedKey } from '../moving/unused-key.ts';
 import { type Content, DEPARTED, writeStep } from '../moving/writes.ts';
+
+/** The versions that one deletion replaced at a key with several records. */
+interface Twins {
+  /** The versions of the record to undelete. */
+  readonly own: readonly ReadSibling[];
+  readonly others: readonly ReadSibling[];
+}
 
 /** Writes `contents` as siblings over their `base`, at the deletion's key or else a free one. Returns the key. */
 export async function revive(
@@ -30,19 +49,21 @@ export async function revive(
   { bucket, key }: KeyName,
   origin: string,
   { contents, base }: { contents: readonly (Content | ReadSibling)[]; base?: Content | undefined },
+  twins?: Twins,
 ): Promise<KeyName> {
   const name = { bucket, key };
   const first = await ports.keys.read(name);
-  const to = first.siblings.some(isLive) ? await freeKey(ports, name, origin) : name;
+  const beside = twins && (await contextBeside(ports, name, first, twins));
+  const to = beside === undefined && first.siblings.some(isLive) ? await freeKey(ports, name, origin) : name;
   if (to === undefined) return name;
   const read = to === name ? first : await ports.keys.read(to);
   const id = [origin, ...read.siblings.map(({ dot }) => dot)];
   const over = contextOf(read);
-  const past = union(over, await marksToRestore(ports, to, over, origin, id.join()));
+  const past = beside ?? union(over, await marksToRestore(ports, to, over, origin, id.join()));
   // Add the device, as a deletion may see only one of two equal undeletes. Without auto-merge, the two would conflict.
   if (isFollowedIn(ports, to.bucket)) id.push(ports.self ?? randomUUID());
-  const step = { id, context: read.context, past, kind: 'revive' } as const;
-  const context = base ? await writeStep(ports, to, base, { ...step, id: [...id, 'base'] }) : read.context;
+  const step = { id, context: beside ? '' : read.context, past, kind: 'revive' } as const;
+  const context = base ? await writeStep(ports, to, base, { ...step, id: [...id, 'base'] }) : step.context;
   for (const content of contents) {
     // At another key, only a mark tells later merges which version the record continues.
     const isMarked = to !== name && 'past' in content && isFollowedIn(ports, bucket);
@@ -53,6 +74,32 @@ export async function revive(
     });
   }
   return to;
+}
+
+/**
+ * The context that undeletes a record as a sibling of its twins. It omits their arrivals, so each keeps its own stay.
+ * @returns `undefined` if the key has a value other than an undeleted twin.
+ */
+async function contextBeside(
+  ports: MovePorts,
+  name: KeyName,
+  read: ReadOutcome,
+  { own, others }: Twins,
+): Promise<CausalContext | undefined> {
+  const lineage = await lineageSeenBy(ports, name, contextOf(read));
+  const live = read.siblings.filter(isLive);
+  const isTwin = (one: ReadSibling): boolean =>
+    (writeKind(one) === 'revive' || one.origin === 'apart') &&
+    others.some(({ past }) => sharesStay(lineage, past, one.past));
+  if (!live.every(isTwin)) return undefined;
+  const seen =
+    live.length > 0
+      ? live.map(({ past }) => past)
+      : [contextOf(read), contextOfToken(name.bucket, name.key, read.context)];
+  const over = unionOf([...seen, covering(own)]);
+  const arrivalsOf = (versions: readonly ReadSibling[]) => versions.flatMap(({ past }) => lineage.arrivalsOf(past));
+  const kept = union(over, marksToKeep(lineage, over, arrivalsOf([...own, ...others])));
+  return difference(kept, unionOf(arrivalsOf(others).map(arrivalMark)));
 }
 
 /** Finds a key for a deleted record whose own key is taken. `undefined` if the value there is the record itself. */
