@@ -1031,6 +1031,11 @@ export const REGRESSIONS: readonly (readonly [rule: string, seed: number, steps:
     '4 ada create shop/N.json; 5 ben replace t4; 6 ada undelete t4; 7 ben separate; 8 ada edit t5; 9 ben edit t5',
   ],
   [
+    'two records that move from one key both keep their histories',
+    1,
+    '5 ben separate; 6 ada create shop/N.json; 7 ben create shop/N.json; 8 ben edit t7; 9 ada heal; 10 ada move-folder shop/ yard/a/; 11 ben move-folder yard/a/ yard/b/',
+  ],
+  [
     'equal resolutions are joined across a rename of the conflict',
     1,
     '4 ada create shop/N4.md; 5 ben separate; 6 ada reword t4; 7 ben reword t4; 8 ada heal; 9 ben separate; 10 ada move t4 shop/A.md; 11 ada choose-first t4; 12 ben choose-first t4; 14 ada heal; 15 cleo edit t4',

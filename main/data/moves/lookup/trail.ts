@@ -3,6 +3,7 @@ import { covers, unionOf } from '../../../../p2p/index.ts';
 import type { CausalContext, EarlierVersion, HistoryOutcome, KeyState, ReadSibling } from '../../../../p2p/index.ts';
 import { hasSameValue } from '../../../base/formats/values.ts';
 import type { KeyName } from '../../../contract/index.ts';
+import { groupBy } from '../../../shared/group-by.ts';
 import { homeAfter, HOPS_MAX, loadLineage, moveContextParts, readKeyHistory } from '../record/lineage.ts';
 import type { KeyHistory, Lineage } from '../record/lineage.ts';
 import { covering, dotOf, isLive } from '../../../base/formats/versions.ts';
@@ -10,7 +11,7 @@ import { answerMark, arrivalsIn, deletionsOf, departuresIn, isBirth, logOf, open
 import type { Arrival, MoveRef } from '../record/marks.ts';
 import { type Move, readMoves } from '../record/move-log.ts';
 import { isFollowedIn, type MovePorts } from '../ports.ts';
-import { originsOf, sharesStay, staysOf } from '../record/origin.ts';
+import { originsOf, sharesStay, stayOf, staysOf } from '../record/origin.ts';
 import { isDeparture, writeStep } from '../moving/writes.ts';
 
 /**
@@ -41,9 +42,9 @@ export interface Trail extends HistoryOutcome {
   readonly hasMoved?: boolean;
 }
 
-/** A move of the note, and the versions at its old key that the move has seen. */
+/** The moves from one key, one for each record, and the versions there that they have seen. */
 interface Hop {
-  readonly move: Move;
+  readonly moves: readonly Move[];
   readonly own: readonly TrailVersion[];
 }
 
@@ -65,8 +66,8 @@ export async function loadHistoryTrail(
   const lineage = await loadLineage(ports, name, history, history.versions);
   const silent = new Set(history.silent);
   let { isWhole } = history;
-  let arrival = lineage.lastArrivalOf(context);
-  const hasMoved = arrival !== undefined;
+  let arrivals = lastArrivalsOf(name, lineage, context);
+  const hasMoved = arrivals.length > 0;
   const here = splitByOrigin(name, lineage, context, history.versions);
   const hops: Hop[] = [];
   // A note that moves back and forth passes the same keys again.
@@ -76,19 +77,37 @@ export async function loadHistoryTrail(
     keys.set(logOf(key), found);
     return found;
   };
-  for (let hop = 0; arrival !== undefined && hop < HOPS_MAX; hop += 1) {
-    const { log, id }: Arrival = arrival;
-    const move = keys.get(log)?.lineage.moves.find((one) => one.id === id) ?? (await findMove(ports, arrival));
-    isWhole &&= move !== undefined;
-    if (move === undefined) break;
-    const { history: old, lineage: before } = await read(move.from);
-    const moved = [...old.siblings, ...old.versions].filter(({ dot }) => covers(move.context, dotOf(dot)));
-    const { own } = splitByOrigin(move.from, before, move.context, moved);
-    hops.push({ move, own: own.map((version) => ({ ...version, at: move.from })) });
-    for (const member of old.silent) silent.add(member);
-    // Versions of later records at the old key can evict this record's versions from that key's history.
-    isWhole &&= old.isWhole && (own.length > 0 || old.versions.length === 0);
-    arrival = before.lastArrivalOf(move.context);
+  const followed = new Set<string>();
+  const listed = new Set<EarlierVersion>(here.own);
+  while (arrivals.length > 0 && hops.length < HOPS_MAX) {
+    const found: Move[] = [];
+    for (const arrival of arrivals) {
+      const { log, id } = arrival;
+      if (followed.has(log + id)) continue;
+      followed.add(log + id);
+      const move = keys.get(log)?.lineage.moves.find((one) => one.id === id) ?? (await findMove(ports, arrival));
+      if (move === undefined) isWhole = false;
+      else found.push(move);
+    }
+    arrivals = [];
+    for (const moves of groupBy(found, ({ from }) => logOf(from)).values()) {
+      const { from } = moves[0]!;
+      const { history: old, lineage: before } = await read(from);
+      const stored = [...old.siblings, ...old.versions];
+      const taken = new Set<EarlierVersion>();
+      for (const move of moves) {
+        const moved = stored.filter(({ dot }) => covers(move.context, dotOf(dot)));
+        const { own } = splitByOrigin(from, before, move.context, moved);
+        for (const version of own) taken.add(version);
+        // Versions of later records at the old key can evict this record's versions from that key's history.
+        isWhole &&= old.isWhole && (own.length > 0 || old.versions.length === 0);
+        arrivals.push(...lastArrivalsOf(from, before, move.context));
+      }
+      const unlisted = stored.filter((version) => taken.has(version) && !listed.has(version));
+      for (const version of unlisted) listed.add(version);
+      hops.push({ moves, own: unlisted.map((version) => ({ ...version, at: from })) });
+      for (const member of old.silent) silent.add(member);
+    }
   }
   const earlier =
     withLate && siblings.some(isLive)
@@ -99,6 +118,13 @@ export async function loadHistoryTrail(
   return { ...history, versions: [...versions, ...here.others], unbroken, silent: [...silent], isWhole, hasMoved };
 }
 
+/** The arrival of each record that a move has brought to the key. Of a record's rival moves, the highest rank counts. */
+function lastArrivalsOf(name: KeyName, lineage: Lineage, context: CausalContext): Arrival[] {
+  const moved = lineage.arrivalsOf(context).filter((arrival) => !isBirth(arrival));
+  const byOrigin = groupBy(moved, (arrival) => originsOf(name, context, [stayOf(arrival)])[0]);
+  return [...byOrigin.values()].flatMap((rivals) => rivals.slice(0, 1));
+}
+
 /** Lists each hop's late versions before its own. A late edit that was carried unchanged is listed only at its new key. */
 async function withLateVersions(
   ports: MovePorts,
@@ -107,14 +133,15 @@ async function withLateVersions(
   newer: readonly ReadSibling[],
 ): Promise<readonly TrailVersion[]> {
   const listed = [...newer, ...hops.flatMap(({ own }) => own)];
-  const visited = new Set(hops.map(({ move }) => move.arrival.id));
+  const visited = new Set(hops.flatMap(({ moves }) => moves.map(({ arrival }) => arrival.id)));
   const versions: TrailVersion[] = [];
-  for (const { move, own } of hops) {
-    for (const late of isFollowedIn(ports, move.from.bucket) ? await lateVersions(read, move, visited) : []) {
-      if (listed.some((one) => hasSameValue(one, late))) continue;
-      listed.push(late);
-      versions.push(late);
-    }
+  for (const { moves, own } of hops) {
+    for (const move of moves.filter(({ from }) => isFollowedIn(ports, from.bucket)))
+      for (const late of await lateVersions(read, move, visited)) {
+        if (listed.some((one) => hasSameValue(one, late))) continue;
+        listed.push(late);
+        versions.push(late);
+      }
     versions.push(...own);
   }
   return versions;
