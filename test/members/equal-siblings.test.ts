@@ -72,3 +72,34 @@ test('members join equal notes and files once, and nothing else', async (t) => {
     );
   }
 });
+
+test('equal binary values stay siblings, unless their type or key is that of a file', async (t) => {
+  const { team, ada, ben } = await formTeam(t, ['ada', 'ben'], { partitions: 8 });
+  await ada.call('beginBucket', { bucket });
+  await team.pass(2_000);
+  const cases = [
+    ['map', 'application/cbor', 'a1616e0a', 'a1616e09', 2],
+    // The bytes of these two are valid UTF-8.
+    ['integer', 'application/cbor', '0a', '09', 2],
+    ['int32', 'application/octet-stream', '0000000a', '00000009', 2],
+    ['session.1042', 'application/octet-stream', 'ff0a', 'ff09', 2],
+    ['message', 'application/vnd.google.protobuf', '088a01', '088901', 2],
+    ['plans.7z', 'application/octet-stream', 'ff0a', 'ff09', 1],
+    ['untyped text', 'application/octet-stream', '6e6f', '6f6b', 1],
+    ['letter', 'application/pdf', 'ff0a', 'ff09', 1],
+    ['sheet', 'application/vnd.ms-excel', 'ff0a', 'ff09', 1],
+    ['song', 'audio/ogg; codecs=opus', 'ff0a', 'ff09', 1],
+  ] as const;
+  for (const [key, contentType, before, after] of cases) {
+    const options = { contentType, encoding: 'base64', w: 'all' } as const;
+    const { context } = await put(ada, key, Buffer.from(before, 'hex').toString('base64'), options);
+    for (const device of [ada, ben])
+      await put(device, key, Buffer.from(after, 'hex').toString('base64'), { ...options, context });
+  }
+  await team.pass(20_000);
+  const found = cases.map(async ([key]) => [key, (await ben.call('get', { bucket, key, r: 'all' })).siblings.length]);
+  assert.deepEqual(
+    await Promise.all(found),
+    cases.map((one) => [one[0], one[4]]),
+  );
+});

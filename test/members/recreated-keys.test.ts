@@ -8,15 +8,18 @@ import { type Device, formTeam, type Release } from './virtual-team.ts';
 const bucket = 'shop';
 const NAME = { bucket, key: 'New' };
 const JSON_VALUE = { encoding: 'utf8', contentType: 'application/json', fallback: true } as const;
+const COMPACT = '{"max":20,"n":10}';
+const SPACED = '{"n": 10, "max": 20.0}';
 const FILE_BYTES = 2 ** 20 + 1;
 
 const read = (device: Device, key = NAME.key) => device.call('get', { bucket, key, r: 'one' });
 const keysAt = async (device: Device) => (await device.call('keys', { bucket })).keys.map(({ key }) => key);
 const rename = (device: Device, key: string) => device.call('move', { from: NAME, to: { bucket, key } });
 
-async function createAndTake(device: Device, row: object, amount: number): Promise<void> {
+async function createAndTake(device: Device, row: object | string, amount: number): Promise<void> {
   const { context } = await read(device);
-  await device.call('put', { ...NAME, ...JSON_VALUE, value: JSON.stringify(row), context });
+  const value = typeof row === 'string' ? row : JSON.stringify(row);
+  await device.call('put', { ...NAME, ...JSON_VALUE, value, context });
   await device.call('patch', { ...NAME, fields: [], add: [{ field: 'n', amount: `-${amount}` }], fallback: true });
 }
 
@@ -90,6 +93,23 @@ test('equal counters are one record with the additions of both', TIMEOUT, async 
   assert.deepEqual(await meet(), { New: ['{"n":6}'] });
 });
 
+async function checkSpellings(t: TestContext, ofAda: string, ofBen: string, release?: Release): Promise<void> {
+  const { ada, ben, meet } = await setUp(t, release);
+  await createAndTake(ada, ofAda, 1);
+  await createAndTake(ben, ofBen, 3);
+  // Records with one origin are joined even if they never meet at their first key.
+  if (release === undefined) await rename(ada, 'Stock');
+  const values = Object.values(await meet()).flat();
+  assert.deepEqual(
+    values.map((value): unknown => JSON.parse(value)),
+    [{ max: 20, n: 6 }],
+  );
+}
+
+test('counters that differ only in their JSON formatting are one record', TIMEOUT, (t) =>
+  checkSpellings(t, COMPACT, SPACED),
+);
+
 test('equal rows that are edited apart and both kept have their own counts', TIMEOUT, async (t) => {
   const { ada, ben, meet } = await setUp(t);
   for (const [device, amount] of [
@@ -142,4 +162,13 @@ test('a counter is one record with an equal one that 0.7 has created', TIMEOUT, 
   for (const device of [ada, ben])
     await device.call('patch', { ...NAME, fields: [], add: [{ field: 'n', amount: '-1' }] });
   assert.deepEqual(await meet(), { New: ['{"n":6}'] });
+});
+
+// @tier full: runs an earlier release
+// @needs history
+test('a counter is one record with an equal one that 0.8 has created, in any formatting', TIMEOUT, async (t) => {
+  const release = await loadRelease('3da84f3d0');
+  for (const ofAda of [COMPACT, SPACED])
+    for (const ofBen of [COMPACT, SPACED])
+      await t.test(`${ofAda} and ${ofBen}`, (sub) => checkSpellings(sub, ofAda, ofBen, release));
 });

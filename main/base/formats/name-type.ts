@@ -77,3 +77,8 @@ export function splitExtension(name: string): readonly [stem: string, extension:
   const extension = /(?<=[^/])\.[a-z]\w{0,7}$/i.exec(name)?.[0] ?? '';
   return [name.slice(0, name.length - extension.length), extension];
 }
+
+/** True for `plan.dwg` and `plans.7z`, but not for `session.1042`. */
+export function hasFileExtension(key: string): boolean {
+  return /[^/]\.\d?[a-z]\w{0,11}$/i.test(key);
+}

@@ -9,6 +9,7 @@ import { isJsonType } from './charset.ts';
 import { hashOfBytes } from './content-hash.ts';
 import { decodeManifest } from './manifest.ts';
 import { isWellFormed } from './names.ts';
+import { canonical, parseLossless } from '../../shared/merge/json-value.ts';
 import type { Version } from '../../shared/merge/versions.ts';
 import { t } from '../../shared/messages/errors.ts';
 
@@ -89,4 +90,11 @@ export function hashOfValue({
 }: Pick<ReadSibling, 'value' | 'contentType'>): string {
   const parts = decodeManifest(value, contentType)?.parts;
   return hashOfBytes(parts === undefined ? value : Buffer.concat(parts.map(({ hash }) => hash)));
+}
+
+/** Like `hashOfValue`, but equal JSON values have one hash, whatever their white space, key order and notation. */
+export function hashOfCanonical(content: Pick<ReadSibling, 'value' | 'contentType'>): string {
+  const text = jsonOf(content);
+  const json = text === undefined ? undefined : parseLossless(text);
+  return json === undefined ? hashOfValue(content) : hashOfBytes(Buffer.from(canonical(json)));
 }

@@ -15,6 +15,7 @@ import { workerRankOf } from '../../base/engine/turns.ts';
 import { type Keys, openKeys } from '../../base/engine/keys.ts';
 import { isJsonType } from '../../base/formats/charset.ts';
 import { fileFactsOf } from '../../base/formats/manifest.ts';
+import { hasFileExtension } from '../../base/formats/name-type.ts';
 import { DEFAULT_CONTENT_TYPE } from '../../base/formats/values.ts';
 import { type Read, savedRows, type SavedRows, savedValueOrUndefined } from '../../base/runtime/saved.ts';
 import { isFile } from '../../shared/content-type.ts';
@@ -56,13 +57,10 @@ interface Timed {
   readonly ms: number;
 }
 
-/** Matches `plan.dwg` and `plans.7z`, but not `session.1042`. */
-const FILE_EXTENSION = /[^/]\.\d?[a-z]\w{0,11}$/i;
-
 /** Whether neither the type nor the key suggests a file, as with the bytes that a program stores. */
 function isBinaryValue({ key, contentType }: IndexEntry): boolean {
   const type = fileFactsOf(contentType)?.contentType ?? contentType;
-  return essenceOf(type) === DEFAULT_CONTENT_TYPE && !FILE_EXTENSION.test(key);
+  return essenceOf(type) === DEFAULT_CONTENT_TYPE && !hasFileExtension(key);
 }
 
 /** A lost note only delays expiry. */

@@ -5,7 +5,7 @@
 import { type CausalContext, EMPTY_CONTEXT, type ReadSibling } from '../../../p2p/index.ts';
 import { writeKind } from '../../../p2p/write-id.ts';
 import type { KeyName } from '../../contract/index.ts';
-import { hashOfValue } from '../../base/formats/values.ts';
+import { hashOfCanonical, hashOfValue } from '../../base/formats/values.ts';
 import { isLive, writesSeenBy } from '../../base/formats/versions.ts';
 import { locate } from './lookup/locate.ts';
 import { arrivalsIn, byRank, departureMark, departuresIn, hasMark, logOf } from './record/marks.ts';
@@ -87,8 +87,10 @@ export function hasAnyArrived(now: CausalContext, since = EMPTY_CONTEXT): boolea
   return arrivalsIn(now).length > arrivalsIn(since).length;
 }
 
-/** Whether the version created a record: at a new key, or over a deletion. Up to 0.7, births ignore the value. */
+/** Whether the version created a record: at a new key, or over a deletion. */
 export function isCreation(name: KeyName, { past, ...content }: ReadSibling): boolean {
   const seen = writesSeenBy({ past });
-  return seen === '' || ['', hashOfValue(content)].some((seed) => hasMark(past, birthMarks(name, seed + seen)));
+  const hasBirth = (seed: string): boolean => hasMark(past, birthMarks(name, seed + seen));
+  // Births ignore the value up to 0.7, and hash its bytes in 0.8.
+  return seen === '' || hasBirth('') || hasBirth(hashOfValue(content)) || hasBirth(hashOfCanonical(content));
 }

@@ -11,7 +11,7 @@ import { unlessRefused, unlessUnreachable } from '../../../base/engine/outcomes.
 import { isSetUp, setUp } from '../../../base/engine/internal-buckets.ts';
 import { openKeys } from '../../../base/engine/keys.ts';
 import type { EngineStep, KeyEngine } from '../../../base/engine/steps.ts';
-import { hashOfValue, hasSameValue } from '../../../base/formats/values.ts';
+import { hashOfCanonical, hasSameValue } from '../../../base/formats/values.ts';
 import { ApiError } from '../../../contract/api-error.ts';
 import type { TeamLevel } from '../../../team/level.ts';
 import { alignedDeleted } from './counted.ts';
@@ -120,7 +120,7 @@ async function marksOverDeletion(ports: MovePorts, put: Put, seen: CausalContext
   const restoring = await restoringMarks(ports, put, { lineage, seen }, versions.filter(isSeen));
   if (restoring !== undefined || !hasRoom(seen)) return restoring ?? closingMarks(seen);
   // Equal creations over one deletion are one record. At a vacated key they are unrelated, as at a new key.
-  const seed = isVacated(seen) ? (put.writeId ?? randomUUID()) : hashOfValue(put);
+  const seed = isVacated(seen) ? (put.writeId ?? randomUUID()) : hashOfCanonical(put);
   return union(marksToKeep(lineage, seen, []), birthMarks(put, seed + writesSeenBy({ past: seen })));
 }
 

@@ -17,7 +17,7 @@ import {
   withMovements,
 } from '../../../base/formats/movements.ts';
 import { fieldsOfText } from '../../../shared/fields/resolved-record.ts';
-import { encodeValue, mergeVersionOf } from '../../../base/formats/values.ts';
+import { encodeValue, hashOfCanonical, mergeVersionOf } from '../../../base/formats/values.ts';
 import { areRivalStocktakings } from '../../../shared/merge/stocktakings.ts';
 import { groupEqual, mergeKindOf } from '../../../shared/merge/versions.ts';
 import { covering, dotOf, isLive, latestVersions, writesSeenBy } from '../../../base/formats/versions.ts';
@@ -26,7 +26,7 @@ import { homeAfter, type KeyHistory, loadLineage, moveContextParts } from './lin
 import { deletionsOf, expiryMarksIn, hasDeletion, originMark } from './marks.ts';
 import { isFollowedIn, type MovePorts } from '../ports.ts';
 import { lineageSeenBy, originsOf, staysOf } from './origin.ts';
-import { type Content, isSame, writeStep } from '../moving/writes.ts';
+import { type Content, writeStep } from '../moving/writes.ts';
 
 export interface Counted<V extends Content = ReadSibling> {
   readonly version: V;
@@ -241,7 +241,7 @@ export async function alignedApart(
   return aligned(await counted(ports, name, version, related), others).version;
 }
 
-/** Gives one origin to equal creations over one deletion. Theirs differ if a release up to 0.7 wrote only one of them. */
+/** Gives one origin to equal creations over one deletion. Theirs can differ if a release up to 0.8 wrote either. */
 export async function joinEqualCreations(ports: MovePorts, { name, lineage, history }: KeyHistory): Promise<boolean> {
   const values = history.siblings.filter(isLive);
   const creations = [...values, ...history.versions].filter((one) => isCreation(name, one));
@@ -249,7 +249,9 @@ export async function joinEqualCreations(ports: MovePorts, { name, lineage, hist
   const other = first && others.find((one) => !isSameRecord(one, first));
   if (first === undefined || other === undefined) return false;
   const [a, b] = [first, other].map((one) => creations.find(({ past }) => lineage.isSameNote(past, one.version.past)));
-  if (!a || !b || !isSame(a, b) || writesSeenBy(a) === '' || writesSeenBy(a) !== writesSeenBy(b)) return false;
+  if (!a || !b || !isLive(a) || !isLive(b) || a.contentType !== b.contentType) return false;
+  if (hashOfCanonical(a) !== hashOfCanonical(b) || writesSeenBy(a) === '' || writesSeenBy(a) !== writesSeenBy(b))
+    return false;
   const { version } = first;
   const marks = [...first.origins, ...other.origins].map((one) => originMark(one, staysOf(lineage, version.past)[0]));
   const past = unionOf([covering([version]), ...marks]);
