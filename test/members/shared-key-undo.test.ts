@@ -2,6 +2,9 @@
 /** Undoes the deletion of a key that holds two records, which were created apart. */
 import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
+import { openKeys } from '../../main/base/engine/keys.ts';
+import { undeleteVersions } from '../../main/data/bulk/undeletion.ts';
+import { movePortsOf } from '../../main/data/moves/ports.ts';
 import { TIMEOUT } from '../patience.ts';
 import { type Device, formTeam } from './virtual-team.ts';
 
@@ -133,4 +136,21 @@ test('a note returns although an edit has kept the other alive', TIMEOUT, async 
     (await valuesAt(ben)).flat().filter((value) => value !== 'null'),
     ['ada\n', text.value],
   );
+});
+
+test('an undo that was interrupted between the two notes continues', TIMEOUT, async (t) => {
+  const { team, ada, ben, remove } = await setUp(t);
+  const dots = (await read(ada)).siblings.map(({ dot }) => dot);
+  await remove();
+  const keys = openKeys(ada.member.dispatch.engine());
+  const write = t.mock.fn(keys.write.bind(keys));
+  write.mock.mockImplementationOnce(() => Promise.reject(new Error('interrupted')), 1);
+  const context = { ports: movePortsOf({ ...keys, write }), journal: { replaced: () => Promise.resolve([]) } };
+  const undelete = (isResumed: boolean) =>
+    team.run(undeleteVersions({ ...context, isResumed }, { bucket, key: KEY }, dots));
+  await assert.rejects(undelete(false), /interrupted/);
+  await team.pass(20_000);
+  assert.equal((await undelete(true)).restored?.length, 2);
+  await team.pass(20_000);
+  assert.deepEqual(await valuesAt(ben), [BOTH]);
 });

@@ -35,7 +35,7 @@ export async function undeleteVersions(
     ports,
     isResumed,
     journal,
-  }: { readonly ports: MovePorts; readonly isResumed: boolean; readonly journal: UndoJournal },
+  }: { readonly ports: MovePorts; readonly isResumed: boolean; readonly journal: Pick<UndoJournal, 'replaced'> },
   name: KeyName,
   dots: readonly string[],
   known?: string,
