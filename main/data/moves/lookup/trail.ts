@@ -78,20 +78,18 @@ export async function loadHistoryTrail(
     return found;
   };
   const followed = new Set<string>();
+  const follow = async ({ log, id }: Arrival): Promise<Move | undefined> => {
+    followed.add(log + id);
+    return keys.get(log)?.lineage.moves.find((one) => one.id === id) ?? (await findMove(ports, { log, id }));
+  };
   const listed = new Set<EarlierVersion>(here.own);
   while (arrivals.length > 0 && hops.length < HOPS_MAX) {
-    const found: Move[] = [];
-    for (const arrival of arrivals) {
-      const { log, id } = arrival;
-      if (followed.has(log + id)) continue;
-      followed.add(log + id);
-      const move = keys.get(log)?.lineage.moves.find((one) => one.id === id) ?? (await findMove(ports, arrival));
-      if (move === undefined) isWhole = false;
-      else found.push(move);
-    }
+    const found = await Promise.all(arrivals.filter(({ log, id }) => !followed.has(log + id)).map(follow));
+    isWhole &&= !found.includes(undefined);
+    const logged = found.filter((move) => move !== undefined);
     arrivals = [];
-    for (const moves of groupBy(found, ({ from }) => logOf(from)).values()) {
-      const { from } = moves[0]!;
+    for (const [log, from] of new Map(logged.map((move) => [logOf(move.from), move.from]))) {
+      const moves = logged.filter((move) => logOf(move.from) === log);
       const { history: old, lineage: before } = await read(from);
       const stored = [...old.siblings, ...old.versions];
       const taken = new Set<EarlierVersion>();
