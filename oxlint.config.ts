@@ -74,6 +74,8 @@ const REAL_TIME = [
   'main/base/engine/backoff.ts',
   // It waits for another program to release a file.
   'main/base/disk/rename.ts',
+  // It compares the system's uptime with the times that the system gives to files.
+  'main/exchange/mirror/node-disk.ts',
   // They watch a worker thread, or run in one.
   'main/base/runtime/thread.ts',
   'main/exchange/imports/read-worker.ts',

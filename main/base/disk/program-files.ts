@@ -46,7 +46,16 @@ export function isDocument(name: string): boolean {
 /** The lock files of LibreOffice, Vim, AutoCAD and Microsoft Office. Word drops up to two letters from a long name. */
 export function lockNamesOf(name: string): readonly string[] {
   const drawing = /\.(?:dwg|dxf)$/i.test(name) ? [`${name.slice(0, -3)}dwl`] : [];
-  return [`.~lock.${name}#`, `.${name}.swp`, ...drawing, ...[0, 1, 2].map((dropped) => `~$${name.slice(dropped)}`)];
+  const database = /\.accdb$/i.test(name) ? [`${name.slice(0, -5)}laccdb`] : [];
+  const dotfile = name.startsWith('.') ? [`${name}.swp`] : [];
+  return [
+    `.~lock.${name}#`,
+    `.${name}.swp`,
+    ...dotfile,
+    ...drawing,
+    ...database,
+    ...[0, 1, 2].map((dropped) => `~$${name.slice(dropped)}`),
+  ];
 }
 
 /** Whether a file may be among the `lockNamesOf` another. */

@@ -61,6 +61,8 @@ const GONE = v.object({
   at: v.number(),
   /** The file was renamed, and then had this key. */
   movedTo: v.optional(v.string()),
+  /** The mirror has renamed the file under a released lock, so a program may still save it at this path. */
+  wasLocked: v.optional(v.literal(true)),
 });
 
 /** A change on disk that may have begun. `swaps.ts` describes it. */

@@ -13,7 +13,7 @@ import { databaseNameOf, findDatabaseOf, SIDE_SUFFIXES } from './databases/side-
 import type { Entry } from './ledger.ts';
 import { findUse, requireUnused } from './locks.ts';
 import { copyPathOf, type Names } from './names.ts';
-import { isElsewhere, movedEntry, locateEntryRecord } from './records.ts';
+import { isElsewhere, movedEntry, locateEntryRecord, stayingEntry } from './records.ts';
 import { computeNewNumbers } from './stale-counts.ts';
 import { perform, stageMirrorFile } from './swaps.ts';
 import { contentSizeAndType, isBehind, isVersion, mirrorFileOriginOf, contextReplacedBySave } from './versions.ts';
@@ -106,7 +106,9 @@ async function planKeyPull(space: Workspace, key: string, pulling: Pulling): Pro
   const late = entries.find(({ movedFrom }) => movedFrom !== undefined);
   if (late !== undefined) {
     await requireUnused(space, late.path);
-    return { swaps: [planMove(space, late, late, pulling)], kept: [] };
+    space.changed.add(key);
+    plan.swaps.push(late.role === 'main' ? planMove(space, late, late, pulling) : { name: space.newId(), old: late });
+    return plan;
   }
   return (
     (await planSideFile(space, key, read)) ??
@@ -178,8 +180,7 @@ async function planLeaving(space: Workspace, old: Entry, pulling: Pulling, plan:
   if (moved === undefined || space.ledger.of(moved.key).length > 0 || pulling.busy.has(moved.key)) {
     plan.swaps.push({ name: space.newId(), old: { ...old, ...(hasDeparted(found) && { hasDeparted: true }) } });
   } else if (isInUse || old.movedFrom === moved.key) {
-    const { movedFrom = old.key } = old;
-    plan.kept.push({ ...moved, movedFrom: movedFrom === moved.key ? undefined : movedFrom });
+    plan.kept.push(stayingEntry(old, moved));
     fetchLater(space, moved.key, pulling);
   } else plan.swaps.push(planMove(space, old, moved, pulling));
 }

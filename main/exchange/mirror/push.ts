@@ -10,7 +10,7 @@ import { isUtf8 } from 'node:buffer';
 import { createHash } from 'node:crypto';
 import { buffer } from 'node:stream/consumers';
 import { VALUE_BYTES_MAX } from '../../../p2p/bounds.ts';
-import { covers, EMPTY_CONTEXT, union, unionOf, withLastChange } from '../../../p2p/index.ts';
+import { asLastChanged, covers, EMPTY_CONTEXT, union, unionOf, withLastChange } from '../../../p2p/index.ts';
 import type { CausalContext, ReadOutcome, ReadSibling } from '../../../p2p/index.ts';
 import { createWriteId } from '../../../p2p/write-id.ts';
 import { checkFileSize, type EncodedManifest } from '../../data/files/uploads.ts';
@@ -27,9 +27,10 @@ import { hasDeparted } from '../../data/moves/identity.ts';
 import { identityMarks } from '../../data/moves/write-marks.ts';
 import { isPairedType, typeOfSideFile } from './databases/side-files.ts';
 import type { Change, Entry } from './ledger.ts';
+import { findUse } from './locks.ts';
 import type { Stat } from './ports.ts';
 import { departedError } from './problems.ts';
-import { marksOfReturn, locateEntryRecord, unlinked } from './records.ts';
+import { marksOfReturn, locateEntryRecord, movedEntry, stayingEntry, unlinked } from './records.ts';
 import { withCurrentCounts } from './stale-counts.ts';
 import { encodePast, contentSizeAndType, fileMatchesVersion, isBehind, isVersion } from './versions.ts';
 import { hasUnseenAddition, mirrorFileOriginOf, pastOf, contextReplacedBySave, type Version } from './versions.ts';
@@ -39,6 +40,19 @@ import type { Workspace } from './workspace.ts';
 export interface Save {
   readonly entry: Entry;
   readonly stat: Stat | undefined;
+}
+
+/** A save that has been read, and compared with its key. */
+interface ReadSave {
+  readonly file: Entry;
+  readonly stat: Stat;
+  /** `undefined` for a large file, whose `stored` value is its manifest. */
+  readonly bytes: Buffer | undefined;
+  readonly stored: { readonly value: Uint8Array; readonly contentType: string };
+  readonly read: ReadOutcome | undefined;
+  /** The siblings with the file's content. */
+  readonly same: Version[];
+  readonly marks: CausalContext;
 }
 
 interface Write {
@@ -59,6 +73,15 @@ interface Write {
 /** The entry of a file that the team does not have yet. */
 export function newEntry(path: string, key: string): Entry {
   return { path, key, role: 'main', context: '', base: '', hash: '', contentType: '', stamp: '', id: '', size: 0 };
+}
+
+/** The entry of a save at the path that a released file has left. It becomes a sibling at that file's new key. */
+export function entryOfReleasedPath({ ledger }: Workspace, path: string): Entry | undefined {
+  const gone = ledger.lastGoneFrom(path);
+  const [moved] = gone?.wasLocked && gone.path === path ? ledger.of(gone.movedTo ?? '') : [];
+  if (moved === undefined) return undefined;
+  const { key, context, past, contentType } = moved;
+  return { ...newEntry(path, key), context, past, contentType, role: 'copy', isUnseen: true, movedFrom: gone?.key };
 }
 
 export async function push(space: Workspace, saves: readonly Save[]): Promise<void> {
@@ -169,35 +192,77 @@ async function prepare(space: Workspace, entry: Entry, stat: Stat): Promise<Writ
   const read = await readIfReachable(space, key);
   const marks = (await unlessUnreachable(marksOfSave(space, file, read))) ?? EMPTY_CONTEXT;
   if (marks === 'departed') return refuse(space, entry);
+  const followed = await unlessUnreachable(followMove(space, entry, read));
+  if (followed !== undefined) return { set: [followed] };
   // As a new file, the save becomes a sibling. An empty hash means that the user has resolved a conflict.
   if (entry.hasReusedPath && entry.hash !== '') return prepare(space, { ...newEntry(path, key), contentType }, stat);
   const same = await siblingsHeldBy(space, file, read);
-  const isUnchanged = entry.hash === '' && (hash === entry.base || same.length > 0);
-  if (entry.isUnseen && !isUnchanged) return prepareSibling(space, entry, stat);
+  if (hasUnknownBase(entry, hash, same)) return prepareSibling(space, entry, stat);
   const dropped = droppedBy(bucket, entry, same, read);
   if (read !== undefined && same[0] !== undefined && dropped.length === 0 && !isBehind(bucket, entry, read))
     return (await hasChanged())
       ? {}
-      : { set: [{ ...file, ...mirrorFileOriginOf(read, same), ...contentSizeAndType(same[0]) }] };
+      : {
+          set: [
+            {
+              ...file,
+              ...mirrorFileOriginOf(read, same),
+              ...contentSizeAndType(same[0]),
+              ...sourceOf(space, file, same),
+            },
+          ],
+        };
 
   const stored = bytes === undefined ? await upload(space, file) : { value: bytes, contentType };
   if (stored === undefined) {
     await hasChanged();
     return {};
   }
+  return planWrite(space, entry, { file, stat, bytes, stored, read, same, marks });
+}
+
+async function planWrite(space: Workspace, entry: Entry, save: ReadSave): Promise<Write> {
+  const { file, stat, bytes, stored, read, same, marks } = save;
   const alternative = await withCurrentCounts(space, entry, bytes);
   const replaced = alsoReplaced(entry, read);
   // An unchanged file that joins its deleted key again must not pass for a retry of its first write.
   const origin = entry.base === '' && replaced.upper.size > 0 ? { ...entry, past: encodePast(replaced) } : entry;
-  const writeId = writeIdOf(space, origin, stamp, stored.value);
+  const writeId = writeIdOf(space, origin, stat.stamp, stored.value);
   const put = { ...stored, context: entry.context, past: union(pastOf(entry), covering(same)) };
   const next = { ...file, past: undefined, base: hashOfBytes(stored.value) };
   if (alternative !== undefined)
     return { entry, put: { ...put, writeId: createWriteId('apart', writeId) }, alternative, next };
   const past = unionOf([put.past, replaced, marks]);
-  const isFirst = entry.base === '' && (read?.siblings.length ?? 0) === 0;
-  const fullId = isFirst ? withDate(space, stat, writeId) : withKind(space, key, same, dropped, writeId);
+  const fullId = isFirstUpload(entry, read)
+    ? withDate(space, stat, writeId)
+    : withKind(space, entry.key, same, droppedBy(space.bucket, entry, same, read), writeId);
   return { entry, put: { ...put, past, writeId: fullId }, next };
+}
+
+/** The entry of an open file whose record has moved since the last pass. */
+async function followMove(space: Workspace, entry: Entry, read?: ReadOutcome): Promise<Entry | undefined> {
+  const { role, base, movesTo, isUnseen, path } = entry;
+  if (role !== 'main' || base === '' || movesTo !== undefined || isCurrent(space, entry, read)) return undefined;
+  if (!isUnseen && (await findUse(space, path)) === undefined) return undefined;
+  const found = await locateEntryRecord(space, entry);
+  const moved = found.state === 'live' ? await movedEntry(space, entry, found) : undefined;
+  return moved !== undefined && space.ledger.of(moved.key).length === 0 ? stayingEntry(entry, moved) : undefined;
+}
+
+/** An unchanged file that is written again, as after the deletion of a conflict copy, is no save. */
+function hasUnknownBase(entry: Entry, hash: string, same: readonly Version[]): boolean {
+  const isUnchanged = entry.hash === '' && entry.base !== '' && (hash === entry.base || same.length > 0);
+  return entry.isUnseen === true && !isUnchanged;
+}
+
+/** A log has random salts, so one that equals a teammate's is a copy of theirs, as in a mirror that is started again. */
+function sourceOf({ team }: Workspace, { path, size }: Entry, same: readonly Version[]): Pick<Entry, 'isFetched'> {
+  const isCopy = path.endsWith('-wal') && size > 0;
+  return isCopy && same.every((one) => asLastChanged(one).writtenBy !== team.moves.self) ? { isFetched: true } : {};
+}
+
+function isFirstUpload({ base }: Entry, read?: ReadOutcome): boolean {
+  return base === '' && (read?.siblings.length ?? 0) === 0;
 }
 
 /** A save whose base is unknown continues the record, replaces no version, and is never merged automatically. */
@@ -246,9 +311,14 @@ async function siblingsHeldBy({ bucket, disk }: Workspace, file: Entry, read?: R
 async function marksOfSave(space: Workspace, file: Entry, read?: ReadOutcome): Promise<CausalContext | 'departed'> {
   if (file.hasDeparted) return 'departed';
   if (file.base === '') return marksOfReturn(space, file);
-  const seen = contextReplacedBySave(space.bucket, file);
-  const isCurrent = read?.siblings.some((one) => isLive(one) && covers(seen, dotOf(one.dot))) ?? true;
-  return !isCurrent && hasDeparted(await locateEntryRecord(space, file)) ? 'departed' : EMPTY_CONTEXT;
+  return !isCurrent(space, file, read) && hasDeparted(await locateEntryRecord(space, file))
+    ? 'departed'
+    : EMPTY_CONTEXT;
+}
+
+function isCurrent({ bucket }: Workspace, entry: Entry, read?: ReadOutcome): boolean {
+  const seen = contextReplacedBySave(bucket, entry);
+  return read?.siblings.some((one) => isLive(one) && covers(seen, dotOf(one.dot))) ?? true;
 }
 
 /** Leaves a save on the disk. A replaced file keeps its entry, without which no scan would find it. */

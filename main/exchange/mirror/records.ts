@@ -44,6 +44,11 @@ export async function movedEntry(
   return moved && { ...unrelatedEntry(entry, moved.name.key), past: encodePast(moved.past) };
 }
 
+/** The entry of a file that takes its record's new key, and keeps its path until it is closed. */
+export function stayingEntry({ key, movedFrom = key }: Entry, moved: Entry): Entry {
+  return { ...moved, movedFrom: movedFrom === moved.key ? undefined : movedFrom };
+}
+
 /** An entry whose next save replaces no version. */
 export function unrelatedEntry(entry: Entry, key: string): Entry {
   return { ...entry, key, context: '', past: undefined, listed: undefined, isElsewhere: undefined };
@@ -80,10 +85,13 @@ export function isElsewhere(entry: Entry): boolean {
 }
 
 /** Unlinks a path, and remembers the record that it has shown. `movedTo` is the key of a renamed file. */
-export function unlinked({ bucket, team }: Place, entry: Entry, movedTo?: string): Change {
+export function unlinked({ bucket, team }: Place, entry: Entry, movedTo?: string, wasLocked?: true): Change {
   const { path, key, hash, hasDeparted } = entry;
   const past = encodePast(contextReplacedBySave(bucket, entry));
-  return { drop: [path], gone: [{ path, key, hash, past, hasDeparted, movedTo, at: team.moves.clock.wallMs() }] };
+  return {
+    drop: [path],
+    gone: [{ path, key, hash, past, hasDeparted, movedTo, wasLocked, at: team.moves.clock.wallMs() }],
+  };
 }
 
 export function forgetOldPaths({ ledger, team }: Workspace): Promise<void> {

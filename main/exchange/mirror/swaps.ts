@@ -181,7 +181,7 @@ async function computeSwapChange(
   swap: Staged,
   { isAside, isPlaced, isOvertaken }: Outcome,
 ): Promise<Change> {
-  const { name, old, next, modified } = swap;
+  const { name, old, next } = swap;
   const drop: string[] = [];
   const set: Entry[] = [];
   if (old !== undefined) {
@@ -190,20 +190,28 @@ async function computeSwapChange(
     if (isAside && !(isPlaced && isRename(swap)))
       set.push({ ...old, path: pathIn(space, ASIDE + name), role: 'aside', stamp: '', hasReusedPath: undefined });
   }
-  if (next !== undefined) {
-    const hasLock = isPlaced && (await findLocks(space, next.path)).length > 0;
-    const stat = await look(space, next.path, swap);
-    const isIntact = stat?.size === next.size && stat.modified === modified && stat.id === next.id;
-    if (isPlaced)
-      set.push({
-        ...next,
-        stamp: isIntact ? stat.stamp : '',
-        isUnseen: old?.isUnseen ?? (hasLock || (await wasSavedOver(space, next, stat, modified)) || undefined),
-        hasReusedPath: (await hasReusedPath(space, old, next)) || undefined,
-      });
-  }
+  if (next !== undefined && isPlaced) set.push(await placedEntry(space, swap, next));
+  else if (next !== undefined) await look(space, next.path, swap);
   const hasLeft = old !== undefined && old.path !== next?.path && isAside;
-  return { ...(hasLeft && unlinked(space, old, next?.key)), drop, set, ended: [swap] };
+  return { ...(hasLeft && (await vacatedPath(space, old, next))), drop, set, ended: [swap] };
+}
+
+async function placedEntry(space: Workspace, swap: Staged, next: Entry): Promise<Entry> {
+  const { old, modified } = swap;
+  const hasLock = (await findLocks(space, next.path)).length > 0;
+  const stat = await look(space, next.path, swap);
+  const isIntact = stat?.size === next.size && stat.modified === modified && stat.id === next.id;
+  return {
+    ...next,
+    stamp: isIntact ? stat.stamp : '',
+    isUnseen: old?.isUnseen ?? (hasLock || (await wasSavedOver(space, next, stat, modified)) || undefined),
+    hasReusedPath: (await hasReusedPath(space, old, next)) || undefined,
+  };
+}
+
+async function vacatedPath(space: Workspace, old: Entry, next: Entry | undefined): Promise<Change> {
+  const wasLocked = next !== undefined && (await findLocks(space, old.path)).length > 0;
+  return unlinked(space, old, next?.key, wasLocked || undefined);
 }
 
 /** A program that has saved a placed file before the mirror looked for its lock may have closed it already. */

@@ -14,6 +14,7 @@ import { Semaphore } from '../../data/files/semaphore.ts';
 import { hashOfChunks } from '../../base/formats/content-hash.ts';
 import { splitExtension } from '../../base/formats/name-type.ts';
 import { t } from '../../shared/messages/mirror.ts';
+import { withdrawSideFiles } from './databases/delivery.ts';
 import { databasesOf, noteCheckpoints, renewPairs } from './databases/local-changes.ts';
 import { areTooMany, deleteMissing, keysGone, undeleteRecent, unlinkAliases } from './deletions.ts';
 import { MirrorLedger, type Change, type Entry } from './ledger.ts';
@@ -24,7 +25,7 @@ import { removeNumbers } from './numbered.ts';
 import type { Stat, SyncPorts } from './ports.ts';
 import { departedError, toMirrorError, Failures, PROBLEMS_MAX, repositoryWarning } from './problems.ts';
 import { pull, pullRounds } from './pull.ts';
-import { newEntry, push, recoverWrites, type Save } from './push.ts';
+import { entryOfReleasedPath, newEntry, push, recoverWrites, type Save } from './push.ts';
 import { forgetOldPaths } from './records.ts';
 import { findRenames, moveKeys, renamed } from './renames.ts';
 import { findDisplaced } from './reused-paths.ts';
@@ -235,6 +236,7 @@ export class Sync {
     }
     if (!(await hasMarker(space))) return this.#pauseWithoutMarker();
     await this.#handleWithheld();
+    await withdrawSideFiles(space);
     if (this.#needsListing) await this.#list();
     this.#busy = new Set();
     this.#skipped = new Map();
@@ -449,6 +451,7 @@ export class Sync {
       let entry = ledger.at(path);
       if (stat.kind === 'other') this.#skip(path, 'notAFile');
       if (stat.kind !== 'file' || entry?.stamp === stat.stamp) continue;
+      if (!reserved.has(path)) entry ??= entryOfReleasedPath(space, path);
       if (entry === undefined) {
         const key = this.#newKeyOf(path, keys, data);
         if (key === undefined) continue;
@@ -461,7 +464,9 @@ export class Sync {
       signal.throwIfAborted();
       await push(space, group);
     }
-    if (saves.some(({ entry }) => ledger.goneFrom(entry.path)?.hasDeparted)) this.#dueMs = 0;
+    const hasLeftKey = ({ entry: { path, key } }: Save): boolean =>
+      ledger.goneFrom(path)?.hasDeparted ?? (ledger.at(path)?.key ?? key) !== key;
+    if (saves.some(hasLeftKey)) this.#dueMs = 0;
     const renames = ledger.entries.filter((entry) => entry.movesTo !== undefined && !unstored.isWaiting(entry.path));
     await moveKeys(
       space,

@@ -70,11 +70,16 @@ async function moveFolder(
   keys: ReadonlySet<string>,
 ): Promise<readonly string[]> {
   const listed = new Set<string>();
-  for await (const { entries } of listFolderPages(engine, { bucket: item.from.bucket, prefix: item.from.key }))
+  for await (const { entries, isWhole } of listFolderPages(engine, {
+    bucket: item.from.bucket,
+    prefix: item.from.key,
+  })) {
+    if (!isWhole) return [];
     for (const { key } of entries.filter(({ live }) => live > 0)) {
       if (!keys.has(key)) return [];
       listed.add(key);
     }
+  }
   const { state, failures } = await jobs.ended((await jobs.startMove([item])).id);
   for (const { key } of failures) listed.delete(key);
   return state === 'done' && failures.length < MOVES_MAX ? [...listed] : [];

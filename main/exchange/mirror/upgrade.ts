@@ -13,16 +13,21 @@ import type { Workspace } from './workspace.ts';
 export async function upgradeLedger({ bucket, ledger, team, changed }: Workspace): Promise<void> {
   if (ledger.settings.format === MIRROR_FORMAT) return;
   const set: Entry[] = [];
+  let isComplete = true;
   for (const entry of ledger.entries) {
     const { path, key, base, role } = entry;
-    if (!isLockFile(path) && databaseNameOf(key) === undefined) continue;
+    if (entry.isFetched || (!isLockFile(path) && databaseNameOf(key) === undefined)) continue;
     const history = await unlessUnreachable(team.moves.keys.history({ bucket, key }));
-    const writers = [...(history?.siblings ?? []), ...(history?.versions ?? [])]
+    if (history === undefined || (history.siblings.length === 0 && history.away !== undefined)) {
+      isComplete = false;
+      continue;
+    }
+    const writers = [...history.siblings, ...history.versions]
       .filter((one) => isVersion(one) && hashOfBytes(one.value) === base)
       .map((one) => asLastChanged(one).writtenBy);
     if (role === 'copy' || (writers.length > 0 && writers.every((writer) => writer !== team.moves.self)))
       set.push({ ...entry, isFetched: true });
     changed.add(key);
   }
-  await ledger.commit({ set, settings: { ...ledger.settings, format: MIRROR_FORMAT } });
+  await ledger.commit({ set, ...(isComplete && { settings: { ...ledger.settings, format: MIRROR_FORMAT } }) });
 }

@@ -30,7 +30,7 @@ export default {
     inUse:
       'Diese Datei ist in einer anderen App geöffnet. Die Änderungen des Teams werden nach dem Schließen synchronisiert.',
     databaseInUse:
-      'Diese Datenbank wird verwendet. Die Änderungen des Teams werden synchronisiert, sobald die App sie schließt. Falls die App abgestürzt ist, öffnen und schließen Sie die Datenbank.',
+      'Diese Datenbank wird verwendet. Die Änderungen des Teams werden synchronisiert, sobald die App sie schließt. Falls keine App sie geöffnet hat, öffnen Sie sie zum Bearbeiten und schließen Sie sie wieder.',
     unpaired: 'Übersprungen, weil diese Datei zu einer anderen Version ihrer Datenbank gehört.',
     notWaiting: '„{ $path }“ hat keine Sperre, die aufgehoben werden kann. Prüfen Sie den aktuellen Status.',
     evicted:

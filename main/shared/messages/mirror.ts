@@ -25,7 +25,7 @@ export const t = translator('mirroring', {
   locked: 'This file is open in another app. Close it to sync.',
   inUse: 'This file is open in another app. The team’s changes will sync when you close it.',
   databaseInUse:
-    'This database is in use. The team’s changes will sync when its app closes it. If the app crashed, open and close the database.',
+    'This database is in use. The team’s changes will sync when its app closes it. If no app has it open, open it for editing and close it again.',
   unpaired: 'Skipped because this file belongs to a different version of its database.',
   notWaiting: '“{ $path }” has no lock to release. Check the mirror’s current status.',
   evicted: 'iCloud removed this file from this computer. Download it from iCloud to resume syncing.',

@@ -4,16 +4,23 @@ import { hashOfBytes, hashOfChunks } from '../../../base/formats/content-hash.ts
 import { decodeManifest } from '../../../base/formats/manifest.ts';
 import type { Entry } from '../ledger.ts';
 import { requireUnused } from '../locks.ts';
-import { stagedPathOf, stageMirrorFile } from '../swaps.ts';
+import { perform, stagedPathOf, stageMirrorFile } from '../swaps.ts';
 import { contentSizeAndType, isVersion, mirrorFileOriginOf, type Version } from '../versions.ts';
 import { isStored, type Plan, type Workspace } from '../workspace.ts';
 import { hashAfterCheckpoint } from './checkpoint.ts';
-import { isCheckpointed } from './local-changes.ts';
-import { databaseNameOf, hasDatabaseName, isDatabase, isPairedType, pairedType } from './side-files.ts';
+import { databasesOf, isCheckpointed } from './local-changes.ts';
+import {
+  databaseNameOf,
+  hasDatabaseName,
+  isDatabase,
+  isDatabaseInUse,
+  isPairedType,
+  pairedType,
+} from './side-files.ts';
 
 /** Plans the file of a key that has a value. `undefined` unless the key is a side file. */
 export async function planSideFile(space: Workspace, key: string, read: ReadOutcome): Promise<Plan | undefined> {
-  const { ledger, tree, sideKeys, changed } = space;
+  const { ledger, sideKeys, changed } = space;
   const databaseKey = databaseNameOf(key);
   if (databaseKey === undefined) return undefined;
   const database = ledger.of(databaseKey).find(({ role }) => role === 'main');
@@ -24,10 +31,7 @@ export async function planSideFile(space: Workspace, key: string, read: ReadOutc
     (database !== undefined && (await isDatabase(space, database.path)));
   if (!isSideFile) return undefined;
   sideKeys.set(key, { isMissed: false });
-  const fetched = ledger.of(key).filter(({ isFetched }) => isFetched);
-  if (fetched.length < ledger.of(key).length) return { swaps: [], kept: [] };
-  const remove = (except?: Entry): Plan['swaps'] =>
-    fetched.filter((old) => old !== except).map((old) => ({ name: space.newId(), old }));
+  if (await hasOwnSideFile(space, ledger.of(key), versions)) return { swaps: [], kept: [] };
   // SQLite rebuilds the index, and an index on this disk shows that a program has opened the log.
   const useful = key.endsWith('-shm') ? [] : versions.filter((one) => contentSizeAndType(one).size > 0);
   if (database?.checkpoint !== undefined && isCheckpointed(database) && useful.length > 0) {
@@ -39,19 +43,57 @@ export async function planSideFile(space: Workspace, key: string, read: ReadOutc
   const version = database && (await findPaired(space, database, useful));
   if (database === undefined || version === undefined) {
     sideKeys.set(key, { isMissed: useful.length > 0 });
-    return { swaps: remove(), kept: [] };
+    return { swaps: planRemovals(space, key), kept: [] };
   }
-  const path = database.path + key.slice(databaseKey.length);
-  const old = fetched.find((entry) => entry.path === path);
+  return planBeside(space, database, { key, read, version });
+}
+
+async function planBeside(
+  space: Workspace,
+  database: Entry,
+  { key, read, version }: { readonly key: string; readonly read: ReadOutcome; readonly version: Version },
+): Promise<Plan> {
+  const { ledger, tree } = space;
+  const path = database.path + key.slice(database.key.length);
+  const old = ledger.of(key).find((entry) => entry.path === path);
   const origin = mirrorFileOriginOf(read, [version]);
-  if (old?.base === origin.base) return { swaps: remove(old), kept: [{ ...old, ...origin }] };
+  if (old?.base === origin.base) return { swaps: planRemovals(space, key, old), kept: [{ ...old, ...origin }] };
   if (tree.isWithheld(path) || !isStored(space, database)) return { swaps: [], kept: [] };
   await requireUnused(space, path);
   const swap = await stageMirrorFile(space, version, { ...origin, key, path, role: 'main' }, old);
   const staged = { path: stagedPathOf(space, swap), size: contentSizeAndType(version).size };
   const hash = key.endsWith('-wal') ? await hashAfterCheckpoint(space.disk, database, staged) : undefined;
   const checkpoint = hash === undefined || hash === database.hash ? undefined : { hash, wal: origin.base };
-  return { swaps: [...remove(old), { ...swap, beside: database }], kept: [{ ...database, checkpoint }] };
+  return {
+    swaps: [...planRemovals(space, key, old), { ...swap, beside: database }],
+    kept: [{ ...database, checkpoint }],
+  };
+}
+
+function planRemovals({ ledger, newId }: Workspace, key: string, except?: Entry): Plan['swaps'] {
+  return ledger.of(key).flatMap((old) => (old === except ? [] : { name: newId(), old }));
+}
+
+/** Removes a teammate's side files from a database that has changed on this disk, even if that save is not stored. */
+export async function withdrawSideFiles(space: Workspace): Promise<void> {
+  for (const [old, database] of await databasesOf(space, space.ledger.entries)) {
+    if (!old.isFetched || !isStored(space, old) || isStored(space, database)) continue;
+    if (await isDatabaseInUse(space, database.path)) continue;
+    space.changed.add(old.key);
+    await perform(space, new Map([[old.key, [{ name: space.newId(), old }]]]));
+  }
+}
+
+/** A journal that has outlasted its transaction gives way to a teammate's later one. */
+async function hasOwnSideFile(
+  space: Workspace,
+  entries: readonly Entry[],
+  versions: readonly Version[],
+): Promise<boolean> {
+  const own = entries.find(({ isFetched }) => !isFetched);
+  if (own === undefined) return false;
+  const isCurrent = versions.some(({ value }) => hashOfBytes(value) === own.base);
+  return isCurrent || isDatabaseInUse(space, databaseNameOf(own.path) ?? own.path);
 }
 
 /** A side file of 0.8 or of an import does not name its database, and belongs to its writer's version. */

@@ -2,7 +2,7 @@
 import { hashOfChunks } from '../../../base/formats/content-hash.ts';
 import type { Entry } from '../ledger.ts';
 import { isStored, type Workspace } from '../workspace.ts';
-import { databaseNameOf, findDatabaseOf, isPairedType, pairedType } from './side-files.ts';
+import { databaseNameOf, findDatabaseOf, isDatabaseInUse, isPairedType, pairedType } from './side-files.ts';
 
 /** Whether the file has its version plus a teammate's log, and nothing else. */
 export function isCheckpointed({ checkpoint, hash }: Entry): boolean {
@@ -48,7 +48,8 @@ export async function renewPairs(space: Workspace): Promise<boolean> {
   );
   const outdated: Entry[] = [];
   for (const [side, database] of await databasesOf(space, own)) {
-    if (!isStored(space, side) || !isStored(space, database)) continue;
+    if (!isStored(space, side) || !isStored(space, database) || !(await isDatabaseInUse(space, database.path)))
+      continue;
     if (isCheckpointed(database)) outdated.push(database);
     else if (side.contentType !== pairedType(database.hash, side.hash)) outdated.push(side);
   }

@@ -154,3 +154,35 @@ test('a file that is only named like a side file is an ordinary file', async () 
   for (const path of paths) await benStores(mirrored, path, Buffer.from('ben'), 'text/plain');
   assert.deepEqual(mirrored.disk.texts, { work: 'ben', 'work-journal': 'ben' });
 });
+
+test('a teammate’s log leaves as soon as another file replaces its database', async () => {
+  const mirrored = await withBensLog();
+  mirrored.disk.write(DB, four.closed);
+  await mirrored.run(250);
+  assert.deepEqual(filesOf(mirrored), { [DB]: four.closed });
+});
+
+test('a teammate’s log that is already in a new mirror does not hold its database', async () => {
+  const mirrored = await Mirrored.start();
+  await mirrored.benWrites(DB, two.open, BINARY);
+  await mirrored.benWrites(WAL, two.wal, typeOf(two.open, two.wal));
+  mirrored.disk.write(DB, two.open);
+  mirrored.disk.write(WAL, two.wal);
+  await mirrored.run(3_000);
+  await benStores(mirrored, DB, four.closed);
+  assert.deepEqual(filesOf(mirrored), { [DB]: four.closed });
+});
+
+test('a journal that outlasts its transactions makes no conflict', async () => {
+  const mirrored = await Mirrored.start();
+  const cold = (text: string): Buffer => Buffer.concat([Buffer.alloc(28), Buffer.from(text)]);
+  for (const text of ['first', 'second']) {
+    mirrored.disk.write(DB, two.closed);
+    mirrored.disk.write(JOURNAL, cold(text));
+    await mirrored.run(3_000);
+    assert.deepEqual((await mirrored.keys())[JOURNAL], [cold(text).toString()]);
+    await mirrored.benWrites(DB, four.closed, BINARY);
+    await benStores(mirrored, JOURNAL, cold('ben'), typeOf(four.closed, cold('ben')));
+    assert.deepEqual(filesOf(mirrored), { [DB]: four.closed, [JOURNAL]: cold('ben') });
+  }
+});

@@ -21,6 +21,10 @@ async function benSaves(mirrored: Mirrored, text: string | undefined, key = SHEE
   await mirrored.run(1_000);
 }
 
+function benMoves({ team, ben }: Mirrored, from: string, to: string): Promise<void> {
+  return team.finish(moveKey(ben, { bucket: BUCKET, key: from }, { bucket: BUCKET, key: to }));
+}
+
 async function adaSaves(mirrored: Mirrored, text: string): ReturnType<Mirrored['keys']> {
   mirrored.disk.replace(SHEET, text);
   await mirrored.run(3_000);
@@ -91,7 +95,7 @@ test('the saves of an open file follow its moves, and the file follows on closin
     const mirrored = await withOpenSheet(merging);
     let from = SHEET;
     for (const key of ['e/Budget.ods', SHEET, 'f/Budget.ods']) {
-      await mirrored.team.finish(moveKey(mirrored.ben, { bucket: BUCKET, key: from }, { bucket: BUCKET, key }));
+      await benMoves(mirrored, from, key);
       from = key;
       await mirrored.run(3_000);
       await mirrored.restart();
@@ -106,7 +110,7 @@ test('the saves of an open file follow its moves, and the file follows on closin
 test('deleting an open file does not delete an unseen version that has moved', async () => {
   const mirrored = await withOpenSheet();
   await benSaves(mirrored, 'ben');
-  await mirrored.team.finish(moveKey(mirrored.ben, { bucket: BUCKET, key: SHEET }, { bucket: BUCKET, key: 'e.ods' }));
+  await benMoves(mirrored, SHEET, 'e.ods');
   await mirrored.run(3_000);
   mirrored.disk.remove('d');
   await mirrored.run();
@@ -181,4 +185,35 @@ test('a save counts as held while the ignore file is unreadable, but not while i
   for (const path of ['.ringleafignore', 'new.md']) mirrored.disk.write(path, 'text');
   await mirrored.run(2_000);
   assert.deepEqual(mirrored.sync.unstored.held, ['new.md']);
+});
+
+test('a save follows a move that the mirror has yet to see', async () => {
+  const mirrored = await withOpenSheet('people');
+  await benMoves(mirrored, SHEET, 'e.ods');
+  assert.deepEqual(await adaSaves(mirrored, 'ada'), { 'e.ods': ['ada'] });
+});
+
+test('the first save after a release is a sibling at the key that its file has moved to', async () => {
+  for (const isRenamedFirst of [false, true]) {
+    const mirrored = await withOpenSheet();
+    await benSaves(mirrored, 'ben');
+    await mirrored.release();
+    await mirrored.run(1_000);
+    await benMoves(mirrored, SHEET, 'e.ods');
+    if (isRenamedFirst) await mirrored.run(3_000);
+    assert.deepEqual(await adaSaves(mirrored, 'ada'), { 'e.ods': ['ada', 'ben'] });
+    await close(mirrored);
+    await mirrored.run(2_000);
+    const { texts } = mirrored.disk;
+    assert.deepEqual([Object.values(texts).sort(), texts[SHEET]], [['ada', 'ben'], undefined]);
+  }
+});
+
+test('the lock files of other programs hold their files', async () => {
+  const mirrored = await Mirrored.start();
+  const locks = { '.env': '.env.swp', 'a.txt': '.a.txt.swp', 'b.xlsx': '~$b.xlsx', 'c.accdb': 'c.laccdb' };
+  for (const path of Object.entries(locks).flat()) mirrored.disk.write(path, 'first');
+  await mirrored.run(2_000);
+  for (const key of Object.keys(locks)) await benSaves(mirrored, 'ben', key);
+  assert.deepEqual(waitingIn(mirrored), Object.keys(locks));
 });
