@@ -20,16 +20,19 @@ export async function mirror(call: Invocation): Promise<ExitCode> {
   if (dir === undefined && !isStop && answer === undefined && path === undefined) return list(call, bucket);
   const name = { bucket: call.word(0, 'BUCKET') };
   if (isStop) return call.print(await call.api.stopMirror(name), () => '');
-  if (dir !== undefined) await warnOfExpiry(call, name.bucket, { isMirror: true });
-  const found = await (dir !== undefined
-    ? call.api.startMirror({ ...name, dir: resolve(dir), ...(call.has('keep-dates') && { keepDates: true }) })
-    : path !== undefined
-      ? call.api.releaseMirrorFile({ ...name, path })
-      : call.api.answerMirror({ ...name, answer: answer ?? '' }));
+  const found = await update(call, name.bucket, dir);
   call.print(found, () => `${found.state}: ${found.files} files in ${found.dir}\n`);
   warn(call, found);
   if (found.error !== undefined) return exitCodeOf(found.error.code);
   return found.question === undefined ? 0 : 4;
+}
+
+async function update(call: Invocation, bucket: string, dir: string | undefined): Promise<Mirror> {
+  const path = call.option('release');
+  if (path !== undefined) return call.api.releaseMirrorFile({ bucket, path });
+  if (dir === undefined) return call.api.answerMirror({ bucket, answer: call.option('answer') ?? '' });
+  await warnOfExpiry(call, bucket, { isMirror: true });
+  return call.api.startMirror({ bucket, dir: resolve(dir), ...(call.has('keep-dates') && { keepDates: true }) });
 }
 
 async function list(call: Invocation, bucket: string | undefined): Promise<ExitCode> {

@@ -13,7 +13,7 @@ import { asContext, CARRIED, KNOWN, type Marks, decodeFolderMoveMarks } from './
 import type { Entry } from './entries.ts';
 import { folderContainsKey, moved, Ranking } from './ranking.ts';
 
-export { folderContainsKey, type Marks, moved };
+export { decodeFolderMoveMarks, folderContainsKey, type Marks, moved };
 
 export const storedMarks = v.record(v.string(), v.number());
 

@@ -2,7 +2,7 @@
 import type { IndexEntry, Store } from '../../../p2p/index.ts';
 import type { KeyName, MoveItem } from '../../contract/index.ts';
 import type { Files } from '../../data/files/files.ts';
-import type { Marks } from '../../data/folder-moves/marks.ts';
+import type { Marks } from '../../data/folder-moves/routes.ts';
 import type { MovePorts } from '../../data/moves/ports.ts';
 import type { Clock } from '../../base/runtime/clock.ts';
 

@@ -25,7 +25,7 @@ test('an unencrypted device has no window key, and a kept key outlives the proce
 
 test('HTTP, phones and scoped tokens get no window key', () => {
   const windowKeys = { current: 'secret', former: ['secret'] };
-  const status = { windowKeys, access: { key: {} }, closing: {}, disk: {} } as unknown as Status;
+  const status = { windowKeys, access: { key: {} }, closing: {}, safety: {}, disk: {} } as unknown as Status;
   const { http, phone, scoped } = STATUS_CALLS.status;
   assert.ok(typeof phone === 'function');
   const answers = [http!.body!(status), phone(status, { name: 'Phone', isReadOnly: false, person: null })];
