@@ -1,5 +1,5 @@
 /** Computes the marks that make a write continue or end a record. Callers add them to `past` without reading them. */
-import { covers, EMPTY_CONTEXT, markEntries, unionOf, withoutMarks } from '../../../p2p/index.ts';
+import { covers, difference, EMPTY_CONTEXT, markEntries, union, unionOf, withoutMarks } from '../../../p2p/index.ts';
 import type { CausalContext, ReadSibling } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { unlessUnreachable } from '../../base/engine/outcomes.ts';
@@ -17,6 +17,9 @@ export { folderMarksIn } from './record/marks.ts';
 export { marksToDepart, marksToRestore } from './record/origin.ts';
 export { marksToMerge, marksToRewrite } from './record/rewrites.ts';
 export { closingMarks };
+
+/** A carried mark without a source. Without any, a merge would assume that a version descends from a move's copy. */
+const UNKNOWN_BASE = carriedMark({ id: 'unknown' }, { writeId: '', dot: '', value: undefined });
 
 /** The version that a file on disk is based on. */
 export interface Continued extends KeyName {
@@ -50,16 +53,21 @@ export async function afterMove(
   return { name, past: unionOf([arrival, source, await marksFor(ports, name, arrival, record)]) };
 }
 
+/** The marks of a save that continues the record of `context`, but none of its versions. */
+export function marksWithoutBase(context: CausalContext): CausalContext {
+  return union(difference(identityMarks(context), carriedMarksIn(context)), UNKNOWN_BASE);
+}
+
 /** The marks that let a merge find the file's base version, which is stored at an earlier key. */
 async function marksOfBase(ports: MovePorts, { context, isBase, bucket, key }: Continued): Promise<CausalContext> {
   if (!isFollowedIn(ports, bucket)) return EMPTY_CONTEXT;
   if (withoutMarks(context).upper.size === 0) return carriedMarksIn(context);
   const history = await unlessUnreachable(ports.keys.history({ bucket, key }));
   const base = history?.versions.find((one) => covers(context, dotOf(one.dot)) && isBase(one));
-  if (history === undefined || base === undefined) return EMPTY_CONTEXT;
+  if (history === undefined || base === undefined) return UNKNOWN_BASE;
   const lineage = await loadLineage(ports, { bucket, key }, history, history.versions);
   const move = lineage.moves.find((one) => lineage.hasTaken(one, covering([base])));
-  return move === undefined ? EMPTY_CONTEXT : carriedMark(move, base);
+  return move === undefined ? UNKNOWN_BASE : carriedMark(move, base);
 }
 
 /** The marks that make a write continue a deleted record. A record that has left the key or the team gets none. */

@@ -24,7 +24,7 @@ import { HISTORY_KEYS } from '../../base/engine/groups.ts';
 import { hashed, hashOfBytes, hashOfChunks } from '../../base/formats/content-hash.ts';
 import { unlessUnreachable } from '../../base/engine/outcomes.ts';
 import { hasDeparted } from '../../data/moves/identity.ts';
-import { identityMarks } from '../../data/moves/write-marks.ts';
+import { marksWithoutBase } from '../../data/moves/write-marks.ts';
 import { isPairedType, typeOfSideFile } from './databases/side-files.ts';
 import type { Change, Entry } from './ledger.ts';
 import { findUse } from './locks.ts';
@@ -267,7 +267,7 @@ function isFirstUpload({ base }: Entry, read?: ReadOutcome): boolean {
 
 /** A save whose base is unknown continues the record, replaces no version, and is never merged automatically. */
 async function prepareSibling(space: Workspace, entry: Entry, stat: Stat): Promise<Write | Change> {
-  const past = encodePast(identityMarks(contextReplacedBySave(space.bucket, entry)));
+  const past = encodePast(marksWithoutBase(contextReplacedBySave(space.bucket, entry)));
   const detached = { ...entry, context: '', past, base: '', hash: '', isUnseen: undefined, newNumbers: undefined };
   const step = await prepare(space, detached, stat);
   if (!('put' in step)) return step;

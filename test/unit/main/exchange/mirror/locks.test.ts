@@ -217,3 +217,22 @@ test('the lock files of other programs hold their files', async () => {
   for (const key of Object.keys(locks)) await benSaves(mirrored, 'ben', key);
   assert.deepEqual(waitingIn(mirrored), Object.keys(locks));
 });
+
+test('later saves after a release are not merged over the moved version that they lack', async () => {
+  const mirrored = await Mirrored.start();
+  await mirrored.benWrites('a.md', 'one\n\ntwo\n');
+  await mirrored.run(1_000);
+  mirrored.disk.write(lockOf('a.md'), 'Ada');
+  await mirrored.benWrites('a.md', 'one\n\nben\n\ntwo\n');
+  await benMoves(mirrored, 'a.md', 'b.md');
+  await mirrored.run(3_000);
+  await mirrored.release();
+  await mirrored.run(3_000);
+  await mirrored.benWrites('b.md', 'one\n\nben\n\ntwo\n\nend\n');
+  for (const line of ['ada', 'ada 2']) {
+    mirrored.disk.write(lockOf('a.md'), 'Ada');
+    mirrored.disk.write('a.md', `${line}\n\none\n\ntwo\n`);
+    await mirrored.run();
+  }
+  assert.deepEqual(await mirrored.keys(), { 'b.md': ['ada 2\n\none\n\ntwo\n', 'one\n\nben\n\ntwo\n\nend\n'] });
+});
