@@ -15,7 +15,7 @@ Runs the quick tier, and lists the tests that this machine cannot run. A named f
 
   --ci                       run the ci tier instead (npm run test:ci)
   --full                     run all tiers (npm run test:full)
-  --changed                  run the tests affected by the changes since main
+  --changed                  run the tests most relevant to the changes since main
   --base REF                 with --changed, compare with REF
   --test-name-pattern REGEX  run only the matching tests of the selected files, in any tier; repeatable
   --coverage                 print Node's coverage of the sources; browsers and built members do not count

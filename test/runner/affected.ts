@@ -1,4 +1,4 @@
-/** Finds the tests that a change can affect, and picks the most relevant ones that fit a time budget. */
+/** Finds the tests that a change can affect. */
 import { posix } from 'node:path';
 
 /** Matches static, dynamic and side-effect imports. */
@@ -29,7 +29,7 @@ const WEAK_DISTANCE = 4;
 
 /**
  * Maps each affected test file to its distance from the change: 0 if the test itself changed, 1 if it imports a changed
- * file or is an end-to-end test named after the changed feature, and so on.
+ * file, and so on.
  *
  * @param sources The text of every module, by path.
  */
@@ -55,38 +55,11 @@ export function findAffected(
     const implicit = Object.entries(IMPLICIT).flatMap(([folder, paths]) => (file.startsWith(folder) ? paths : []));
     if (implicit.some((path) => changed.some((other) => other === path || isInside(other, path))))
       reach(file, WEAK_DISTANCE);
-    const feature = posix.basename(file, '.test.ts');
-    const isInFeature = (other: string): boolean => other.startsWith('renderer/') && other.split('/')[2] === feature;
-    if (file.startsWith('test/e2e/') && changed.some(isInFeature)) reach(file, 1);
   }
   for (const file of queue)
     for (const dependent of dependents.get(file) ?? []) reach(dependent, (distances.get(file) ?? 0) + 1);
 
   return new Map([...distances].filter(([file]) => isTest(file) && sources.has(file)));
-}
-
-/**
- * Picks near and cheap tests first until the budget is spent. A changed test is always picked. The best test of each
- * folder goes before all others, so that cheap unit tests do not crowd out the simulator and real members.
- */
-export function pickWithinBudget(
-  distances: ReadonlyMap<string, number>,
-  secondsOf: (file: string) => number,
-  budgetSeconds: number,
-): readonly string[] {
-  const ranked = [...distances].sort(
-    ([a, aDistance], [b, bDistance]) => aDistance * secondsOf(a) - bDistance * secondsOf(b),
-  );
-  const folderOf = ([file]: readonly [string, number]): string | undefined => file.split('/')[1];
-  const leaders = ranked.filter((test) => ranked.find((other) => folderOf(other) === folderOf(test)) === test);
-  const picked: string[] = [];
-  let spentSeconds = 0;
-  for (const [file, distance] of new Set([...leaders, ...ranked])) {
-    if (distance > 0 && spentSeconds + secondsOf(file) > budgetSeconds) continue;
-    picked.push(file);
-    spentSeconds += secondsOf(file);
-  }
-  return picked;
 }
 
 /** The files and folders that a module refers to. A glob counts as its folder. */
@@ -103,6 +76,6 @@ function isInside(file: string, folder: string): boolean {
   return folder === '.' || file.startsWith(`${folder}/`);
 }
 
-function isTest(file: string): boolean {
+export function isTest(file: string): boolean {
   return file.endsWith('.test.ts');
 }

@@ -1,11 +1,12 @@
 /** The folders of tests, and how their files are scheduled. */
 import { availableParallelism, totalmem } from 'node:os';
+import type { Tier } from './tiers.ts';
 
 export interface Folder {
   /** The folder below `test/`. */
   readonly name: string;
-  /** Assumed duration of a file that has never run here. */
-  readonly typicalSeconds: number;
+  /** Assumed duration of a file that has never run here, by the slowest tier of its selected tests. */
+  readonly typicalSeconds: Readonly<Record<Tier, number>>;
   /** Starts real members and browsers, and mostly waits for them. */
   readonly usesProcesses?: boolean;
   /** Runs on simulated time, so it can yield the CPU to tests that have real timeouts. */
@@ -13,15 +14,18 @@ export interface Folder {
 }
 
 export const FOLDERS: readonly Folder[] = [
-  { name: 'unit', typicalSeconds: 1 },
-  { name: 'property', typicalSeconds: 2, lowPriority: true },
-  { name: 'contract', typicalSeconds: 1 },
-  { name: 'scenarios', typicalSeconds: 3, lowPriority: true },
-  { name: 'sim', typicalSeconds: 5, lowPriority: true },
-  { name: 'members', typicalSeconds: 5, lowPriority: true },
-  { name: 'cluster', typicalSeconds: 20, usesProcesses: true },
-  { name: 'e2e', typicalSeconds: 40, usesProcesses: true },
+  { name: 'unit', typicalSeconds: { quick: 1, ci: 5, full: 15 } },
+  { name: 'property', typicalSeconds: { quick: 2, ci: 8, full: 40 }, lowPriority: true },
+  { name: 'contract', typicalSeconds: { quick: 1, ci: 5, full: 15 } },
+  { name: 'scenarios', typicalSeconds: { quick: 10, ci: 10, full: 10 }, lowPriority: true },
+  { name: 'sim', typicalSeconds: { quick: 2, ci: 15, full: 40 }, lowPriority: true },
+  { name: 'members', typicalSeconds: { quick: 2, ci: 10, full: 30 }, lowPriority: true },
+  { name: 'cluster', typicalSeconds: { quick: 5, ci: 20, full: 30 }, usesProcesses: true },
+  { name: 'e2e', typicalSeconds: { quick: 40, ci: 35, full: 40 }, usesProcesses: true },
 ];
+
+/** Processor time for `test:changed`. With the build, it takes about five minutes on two cores. */
+export const CHANGED_BUDGET_SECONDS = 580;
 
 /** Memory for the teams and browsers that keep one core busy. */
 const BYTES_PER_CORE = 2 * 1024 ** 3;

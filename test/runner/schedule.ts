@@ -1,4 +1,5 @@
 /** Distributes the selected files over processes, and runs these side by side. */
+import { lastTierOf } from './estimates.ts';
 import { GROUP_FILES_MAX, groupFiles, usesSharedTeam } from './groups.ts';
 import { needsOf } from './needs.ts';
 import { CONCURRENCY, type Folder, FOLDERS } from './plan.ts';
@@ -53,12 +54,15 @@ function isSerial(file: string): boolean {
 }
 
 /** Covers the files of the folder, except the `@serial` files. */
-function batchesOf(folder: Folder, selection: Selection, groupFilesMax = GROUP_FILES_MAX): readonly Batch[] {
+export function batchesOf(folder: Folder, selection: Selection, groupFilesMax = GROUP_FILES_MAX): readonly Batch[] {
   const partOf = (file: string) => selection.parts.get(file) ?? WHOLE;
   const files = filesOf(folder, selection).filter((file) => !isSerial(file));
+  // A `full` test gains little from a group, would delay its other files, and could exceed its deadline for one file.
   const canShare = (file: string): boolean =>
-    needsOf(file, partOf(file)).length === 0 && (!folder.usesProcesses || usesSharedTeam(file));
-  const shared = selection.isGrouped ? files.filter(canShare) : [];
+    lastTierOf(declarationsOf(file), partOf(file)) !== 'full' &&
+    needsOf(file, partOf(file)).length === 0 &&
+    (!folder.usesProcesses || usesSharedTeam(file));
+  const shared = files.filter(canShare);
   const alone = files.filter((file) => !shared.includes(file));
   const secondsOf = (group: readonly string[]): number =>
     group.reduce((sum, file) => sum + estimateTiming(file, partOf(file)).wallSeconds, 0);

@@ -1,17 +1,16 @@
 /** Decides which test files a run includes, and describes what it leaves out. */
-import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
-import { findAffected, pickWithinBudget } from './affected.ts';
-import { FOLDERS } from './plan.ts';
+import { estimateSeconds } from './estimates.ts';
+import { findMergeBase, followRenames, git, readChangedLines, readCommits } from './git.ts';
+import { CHANGED_BUDGET_SECONDS, FOLDERS } from './plan.ts';
 import { findFiles, readCache } from './project.ts';
+import { type Change, pickWithinBudget, rankTests } from './relevance.ts';
 import type { Timing } from './run-file.ts';
 import { type Declarations, parseDeclarations, type Part, partOf, type Tier, TIERS, WHOLE } from './tiers.ts';
 
 export interface Selection {
   /** The selected tests of each file. */
   readonly parts: ReadonlyMap<string, Part>;
-  /** Whether files may share a process. */
-  readonly isGrouped: boolean;
   readonly omissions: readonly Omission[];
 }
 
@@ -24,11 +23,6 @@ export interface Omission {
 }
 
 export const TIMINGS_FILE = 'test-times.json';
-
-/** About a minute on two cores, which leaves another minute for the checks. */
-const CHANGED_BUDGET_SECONDS = 130;
-/** A `@slow` file is assumed to take this many times as long as a typical file of its folder. */
-const SLOW_FACTOR = 2;
 
 const timings = readCache<Timing>(TIMINGS_FILE);
 const declarations = new Map<string, Declarations>();
@@ -56,7 +50,7 @@ export function declarationsOf(file: string): Declarations {
 }
 
 export function selectFull(tests: readonly string[]): Selection {
-  return { parts: new Map(tests.map((file) => [file, WHOLE])), isGrouped: false, omissions: [] };
+  return { parts: new Map(tests.map((file) => [file, WHOLE])), omissions: [] };
 }
 
 /** @param named Files given on the command line, which run whole. */
@@ -66,32 +60,43 @@ export function selectTier(tests: readonly string[], tier: Tier, named: readonly
     const part = named.includes(file) ? WHOLE : partOf(declarationsOf(file), [tier]);
     if (part !== undefined) parts.set(file, part);
   }
-  return { parts, isGrouped: true, omissions: describeLaterTiers(tests, parts, tier) };
+  return { parts, omissions: describeLaterTiers(tests, parts, tier) };
 }
 
-/** The tests affected by the commits since `base` and by uncommitted changes. */
+/** The tests most relevant to the commits since `base` and to uncommitted changes. */
 export function selectChanged(tests: readonly string[], base: string): Selection {
-  const changed = findChanged(base);
   const modules = findFiles(['{p2p,storage,main,renderer,test}/**/*.{ts,js,svelte}']);
   const sources = new Map(modules.map((file) => [file, readFileSync(file, 'utf8')]));
-  const affected = [...findAffected(sources, changed)].filter(([file]) => tests.includes(file));
-  const regularPart = (file: string) => partOf(declarationsOf(file), ['quick', 'ci']);
-  const costOf = (file: string): number => estimateCost(file, regularPart(file) ?? WHOLE);
-  const candidates = affected.filter(([file, distance]) => distance <= 1 || regularPart(file) !== undefined);
-  const files = pickWithinBudget(new Map(candidates), costOf, CHANGED_BUDGET_SECONDS);
-  console.log(`${changed.length} changed files can affect ${affected.length} test files; running ${files.length}.`);
+  const change = readChange(findMergeBase(base), sources);
+  const ranked = [...rankTests(sources, change, followRenames(readCommits('HEAD')))];
+  const affected = new Map(ranked.filter(([file]) => tests.includes(file)));
+  const costOf = (file: string): number => estimateCost(file, changedPartOf(declarationsOf(file)));
+  const files = pickWithinBudget(affected, costOf, CHANGED_BUDGET_SECONDS).toSorted();
+  console.log(`${change.files.length} changed files can affect ${affected.size} test files; running ${files.length}.`);
+  if (git('rev-parse', '--is-shallow-repository').trim() === 'true')
+    console.log('This clone is shallow, so the selection is less accurate. To improve it: git fetch --unshallow');
 
-  const names = affected.map(([file]) => file).filter((file) => !files.includes(file));
-  const omitted = names.length === 0 ? [] : [{ summary: 'Affected tests beyond the time budget.', names }];
-  const parts = new Map(files.map((file) => [file, regularPart(file) ?? WHOLE]));
-  return { parts, isGrouped: false, omissions: [...omitted, ...describeLaterTiers(files, parts, 'ci')] };
+  const parts = new Map(files.map((file) => [file, changedPartOf(declarationsOf(file))]));
+  const overBudget = {
+    summary: 'Affected tests beyond the time budget, most relevant first.',
+    names: [...affected.keys()].filter((file) => !parts.has(file)),
+    advice: 'To run one: npm test -- FILE',
+  };
+  return {
+    parts,
+    omissions: [...(overBudget.names.length > 0 ? [overBudget] : []), ...describeLaterTiers(files, parts, 'ci')],
+  };
+}
+
+/** `test:changed` runs a file's `full` tests only if the file has no others. */
+export function changedPartOf(declared: Declarations): Part {
+  return partOf(declared, ['quick', 'ci']) ?? WHOLE;
 }
 
 /** Widens a selection to all tests of its files. */
-export function withEveryTier({ parts, isGrouped, omissions }: Selection): Selection {
+export function withEveryTier({ parts, omissions }: Selection): Selection {
   return {
     parts: new Map([...parts.keys()].map((file) => [file, WHOLE])),
-    isGrouped,
     omissions: omissions
       .map((omission) => ({ ...omission, names: omission.names.filter((file) => !parts.has(file)) }))
       .filter(({ names }) => names.length > 0),
@@ -105,8 +110,7 @@ export function timingKey(file: string, { mode, titles }: Part): string {
 
 /** The timing of the file's last successful run, or a guess. */
 export function estimateTiming(file: string, part: Part): Timing {
-  const typicalSeconds = FOLDERS.find(({ name }) => file.startsWith(`test/${name}/`))?.typicalSeconds ?? 0;
-  const wallSeconds = declarationsOf(file).flags.includes('slow') ? typicalSeconds * SLOW_FACTOR : typicalSeconds;
+  const wallSeconds = estimateSeconds(file, declarationsOf(file), part);
   return timings[timingKey(file, part)] ?? { wallSeconds, cpuSeconds: undefined };
 }
 
@@ -116,12 +120,16 @@ function estimateCost(file: string, part: Part): number {
   return Math.max(cpuSeconds, wallSeconds / 2);
 }
 
-function findChanged(base: string): readonly string[] {
-  const git = (...args: string[]): string[] => execFileSync('git', args, { encoding: 'utf8' }).split('\0');
-  return [
-    ...git('diff', '-z', '--name-only', '--no-renames', '--merge-base', base, '--'),
-    ...git('ls-files', '-z', '--others', '--exclude-standard'),
-  ].filter((file) => file !== '');
+function readChange(since: string, sources: ReadonlyMap<string, string>): Change {
+  const list = (...args: string[]): readonly string[] =>
+    git(...args)
+      .split('\0')
+      .slice(0, -1);
+  const untracked = list('ls-files', '-z', '--others', '--exclude-standard');
+  return {
+    files: [...list('diff', '-z', '--name-only', '--no-renames', since, '--'), ...untracked],
+    lines: [readChangedLines(since, '--'), ...untracked.map((file) => sources.get(file) ?? '')].join('\n'),
+  };
 }
 
 /** Names the files whose tests of a tier after `last` do not run. */

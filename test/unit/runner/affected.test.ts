@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { findAffected, pickWithinBudget } from '../../runner/affected.ts';
+import { findAffected } from '../../runner/affected.ts';
 
 function affected(sources: Record<string, string>, ...changed: string[]): Record<string, number> {
   return Object.fromEntries(findAffected(new Map(Object.entries(sources)), changed));
@@ -46,38 +46,18 @@ test('only unit tests depend on everything below the project root', () => {
   assert.deepEqual(affected(sources, 'docs/a.md'), { 'test/unit/docs.test.ts': 4 });
 });
 
-test('the window affects all end-to-end tests, and its feature’s test most', () => {
+test('the window affects all end-to-end tests', () => {
   const sources = {
     'test/e2e/tables/table.test.ts': '',
     'test/e2e/notes/notes.test.ts': '',
     'test/sim/table.test.ts': '',
   };
   assert.deepEqual(affected(sources, 'renderer/workspace/table/Grid.svelte'), {
-    'test/e2e/tables/table.test.ts': 1,
+    'test/e2e/tables/table.test.ts': 4,
     'test/e2e/notes/notes.test.ts': 4,
   });
 });
 
 test('the lock file affects every test', () => {
   assert.deepEqual(affected({ 'test/sim/a.test.ts': '' }, 'package-lock.json'), { 'test/sim/a.test.ts': 4 });
-});
-
-test('near and cheap tests fill the budget, and changed tests may exceed it', () => {
-  const seconds: Record<string, number> = { far: 5, near: 5, slow: 50, cheap: 1, changed: 100 };
-  const pick = (distances: Record<string, number>): readonly string[] =>
-    pickWithinBudget(new Map(Object.entries(distances)), (file) => seconds[file]!, 10);
-  assert.deepEqual(pick({ far: 4, slow: 1, near: 1, cheap: 4 }), ['cheap', 'near']);
-  assert.deepEqual(pick({ near: 1, changed: 0 }), ['changed']);
-});
-
-test('each affected tier gets a test before any tier gets a second one', () => {
-  const distances = new Map([
-    ['test/unit/a', 1],
-    ['test/unit/b', 1],
-    ['test/cluster/c', 5],
-  ]);
-  assert.deepEqual(
-    pickWithinBudget(distances, () => 5, 10),
-    ['test/unit/a', 'test/cluster/c'],
-  );
 });

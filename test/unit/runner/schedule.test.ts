@@ -1,0 +1,30 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { estimateSeconds } from '../../runner/estimates.ts';
+import { FOLDERS } from '../../runner/plan.ts';
+import { batchesOf } from '../../runner/schedule.ts';
+import { declarationsOf, findTests, selectFull } from '../../runner/selection.ts';
+import { type Declarations, partOf, TIERS } from '../../runner/tiers.ts';
+
+const unit = FOLDERS.find(({ name }) => name === 'unit')!;
+
+test('a full run groups small files, and gives each file with long tests its own process', () => {
+  const tests = findTests(['unit']).filter((file) => !declarationsOf(file).flags.includes('serial'));
+  const batches = batchesOf(unit, selectFull(tests)).map(({ files }) => files);
+  const grouped = batches.filter((files) => files.length > 1).flat();
+  const isLong = (file: string): boolean => partOf(declarationsOf(file), ['full']) !== undefined;
+  assert.deepEqual(batches.flat().sort(), tests);
+  assert.ok(grouped.length > tests.length / 2);
+  assert.ok(tests.some(isLong));
+  assert.deepEqual(grouped.filter(isLong), []);
+});
+
+test('without a saved timing, the slowest selected tier decides the estimate', () => {
+  const tests = TIERS.map((tier) => ({ title: tier, tier, needs: [] }));
+  const declared: Declarations = { tier: 'ci', needs: [], flags: [], tests };
+  for (const tier of TIERS)
+    assert.equal(
+      estimateSeconds('test/unit/a.test.ts', declared, partOf(declared, ['quick', tier])!),
+      unit.typicalSeconds[tier],
+    );
+});
