@@ -34,10 +34,28 @@ test('TR-2 a joining member receives new writes immediately', () => {
   const lab = new Lab({ up: ['ada', 'ben', 'cleo'] });
   lab.fill(NOTES, KEYS);
   lab.join('dan');
+  const received = new Set<string>();
+  lab.onMessage = (_from, to, message) => {
+    if (to === 'dan' && message.kind === 'replicate') received.add(message.key);
+  };
+  let checked = 0;
   for (let round = 0; lab.status('dan') !== 'up'; round += 1) {
-    assert.equal(lab.put(NOTES, `new${round}`, 'x', round % 2 === 0 ? 'ben' : 'cleo')?.kind, 'written');
+    const { key, partition } = keyRef(NOTES, `new${round}`, PARTITIONS);
+    const coordinator = round % 2 === 0 ? 'ben' : 'cleo';
+    const { team } = lab.core(coordinator);
+    const isPendingOwner =
+      team.liveness('dan') === 'alive' &&
+      team.pendingPlacement.isPrimary('dan', partition, 3) &&
+      !team.placement.isPrimary('dan', partition, 3);
+    assert.equal(lab.put(NOTES, key, 'x', coordinator)?.kind, 'written');
+    if (isPendingOwner) {
+      lab.run(50);
+      assert.ok(received.has(key), `dan must receive ${key} from its coordinator, not by a later transfer`);
+      checked += 1;
+    }
     assert.ok(round < 2_000, 'dan must finish joining during writes');
   }
+  assert.ok(checked > 0, 'dan must be a pending owner during some writes');
   settled(lab);
 });
 
