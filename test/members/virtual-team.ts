@@ -11,7 +11,8 @@ import { cpSync, mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } fro
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import type { TestContext } from 'node:test';
-import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
+import { clearInterval, setInterval } from 'node:timers';
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { generateKeyPairFromSeed, privateKeyToProtobuf } from '@libp2p/crypto/keys';
 import { parseStartOptions } from '../../main/base/device/options.ts';
 import { isReader } from '../../main/base/engine/access.ts';
@@ -57,6 +58,8 @@ const POLL_MS = 250;
 const AWAKE_MS = 3_000;
 /** Node's names for a pending turn, a file operation and a call to a worker thread. */
 const WORK = /^(Immediate|FSReq|CloseReq|MessagePort)/;
+/** The real time after which a wait notices work that has ended without waking the event loop. */
+const RECHECK_MS = 5;
 const KEYCHAIN = { seal: async (secret: Uint8Array) => secret, open: async (sealed: Uint8Array) => sealed };
 
 export class VirtualTeam {
@@ -168,13 +171,12 @@ export class VirtualTeam {
 
   async #awaitIdle(): Promise<void> {
     const deadlineMs = Date.now() + PATIENCE_MS;
+    await nextTurn();
     for (;;) {
-      await nextTurn();
       const work = process.getActiveResourcesInfo().filter((name) => WORK.test(name));
       if (work.length + countUnlisted() === 0) return;
       if (Date.now() > deadlineMs) assert.fail(`still busy: ${work.join()}`);
-      // A thread that starts needs the processor more than this loop does.
-      if (work.every((name) => name === 'MessagePort')) await sleep(1);
+      await (work.includes('Immediate') ? nextTurn() : nextEvent());
     }
   }
 
@@ -245,6 +247,13 @@ export class VirtualTeam {
       close: () => trackUnlisted(real.close()),
     });
   }
+}
+
+/** Sleeps until the event loop has handled an event. An unreferenced immediate lets the loop block for I/O first. */
+async function nextEvent(): Promise<void> {
+  const recheck = setInterval(() => undefined, RECHECK_MS);
+  await nextTurn(undefined, { ref: false });
+  clearInterval(recheck);
 }
 
 /** A data folder, and the member that runs on it. */
