@@ -8,9 +8,11 @@ import { text } from 'node:stream/consumers';
 import { TIMEOUT } from '../patience.ts';
 import { namespacePrefix } from '../provide/namespaces.ts';
 import { DECLARED_NEEDS, type Need } from '../provide/need.ts';
+import type { Outcome } from './event-reporter.ts';
 import { END_OF_FILE, START_OF_FILE } from './groups.ts';
 import { CACHE, ROOT } from './project.ts';
 import { type Part, titlePattern, WHOLE } from './tiers.ts';
+import { Transcript } from './transcript.ts';
 
 export interface Timing {
   readonly wallSeconds: number;
@@ -20,7 +22,7 @@ export interface Timing {
 
 export interface FileResult extends Timing {
   readonly ok: boolean;
-  /** The reporter's output without its summary. */
+  /** The tests with their output, followed by the errors. */
   readonly output: string;
   readonly passed: number;
   readonly failed: number;
@@ -38,6 +40,8 @@ export interface RunOptions {
   readonly namePatterns?: readonly RegExp[] | undefined;
   /** The folder into which V8 writes its coverage. */
   readonly coverageDir?: string | undefined;
+  /** Receives a test's error as soon as the test fails. Default: `console.log`. */
+  readonly onFailure?: (text: string) => void;
 }
 
 interface ProcessOptions extends RunOptions {
@@ -58,8 +62,8 @@ interface Filter {
   readonly only: readonly (string | RegExp)[];
   /** Titles of the tests to leave out. */
   readonly except: readonly string[];
-  /** Titles that must appear in the output. */
-  readonly expected: readonly string[];
+  /** The titles that must run in a file. */
+  readonly expectedIn: (file: string) => readonly string[];
 }
 
 const ENV = {
@@ -76,43 +80,36 @@ const ENV = {
 };
 const SEED = new URL('../seed.ts', import.meta.url).href;
 const TEST_CONTEXT = new URL('test-context.ts', import.meta.url).href;
+const REPORTER = new URL('event-reporter.ts', import.meta.url).href;
 const IS_AMERICAN = new Intl.NumberFormat().resolvedOptions().locale === 'en-US';
 const DEFAULT_LOCALE = new URL('../default-locale.ts', import.meta.url).href;
 const GROUP_ENTRY = join(import.meta.dirname, 'group-entry.ts');
 /** Simulations allocate many short-lived objects; this saves a tenth of their time. */
 const LARGE_YOUNG_GENERATION = '--max-semi-space-size=64';
-const PASSED_SUITE = /^✔ (.+) \(([\d.]+)ms\)$/gm;
-const SKIPPED_TEST = /^ *﹣ (.+) \([\d.]+ms\) # (.+)$/gm;
-const SUMMARY_LINE = /^ℹ (?:tests|suites|pass|fail|skipped|cancelled|todo|duration_ms) [\d.]+$/;
 /** Node does not report a child's CPU time. The shell's `times` does, here on file descriptor 3. */
 const TIMED = ['sh', '-c', '"$@" 3>&-; code=$?; times >&3; exit $code', 'sh'];
 
-export function runFile(file: string, options: FileOptions = {}): Promise<FileResult> {
+export async function runFile(file: string, options: FileOptions = {}): Promise<FileResult> {
   const { part = WHOLE, namePatterns } = options;
   const expected = titlesOf(part, 'only');
-  return run(
+  const only = namePatterns ?? expected.map(exactPattern);
+  const { result } = await run(
+    [],
     [file],
-    { only: namePatterns ?? expected.map(exactPattern), except: titlesOf(part, 'except'), expected },
+    { only, except: titlesOf(part, 'except'), expectedIn: () => expected },
     options,
   );
+  return result;
 }
 
 /** Runs the files one after another in one process. */
 export async function runGroup(files: readonly string[], options: GroupOptions = {}): Promise<GroupResult> {
-  const result = await run([GROUP_ENTRY, ...files], groupFilter(files, options), options);
-  const lines = result.output.split('\n').filter((line) => !line.includes(START_OF_FILE));
-  const kept = lines.filter((line) => !line.startsWith(`✔ ${END_OF_FILE} (`));
-  const ended = lines.length - kept.length;
-  const output = kept.join('\n');
+  const { result, transcript } = await run([GROUP_ENTRY], files, groupFilter(files, options), options);
+  const passedFiles = transcript.outcomes.filter(({ type, title, file }) => type === 'passed' && title === file);
   return {
     ...result,
-    // A file that exits the process must not hide the files after it. Node 24.2 exits with 0 if a file cannot load.
-    ok: result.ok && ended === files.length && !/^✖ /m.test(output),
-    output,
-    passed: Math.max(result.passed - ended, 0),
-    secondsByFile: new Map(
-      [...output.matchAll(PASSED_SUITE)].map(([, file = '', ms]) => [file, Math.round(Number(ms) / 100) / 10]),
-    ),
+    ok: result.ok && transcript.endedFiles === files.length,
+    secondsByFile: new Map(passedFiles.map(({ file, ms }) => [file, Math.round(ms / 100) / 10])),
   };
 }
 
@@ -129,7 +126,7 @@ function groupFilter(files: readonly string[], { partOf = () => WHOLE, namePatte
   return {
     only: [START_OF_FILE, END_OF_FILE, ...(namePatterns?.map(ignoringFileName) ?? files.map(patternOf))],
     except: files.flatMap((file) => titlesOf(partOf(file), 'except').map((title) => `${file} ${title}`)),
-    expected: files.flatMap((file) => titlesOf(partOf(file), 'only')),
+    expectedIn: (file) => titlesOf(partOf(file), 'only'),
   };
 }
 
@@ -141,13 +138,18 @@ function exactPattern(title: string): string {
   return `^${titlePattern(title)}$`;
 }
 
-async function run(files: readonly string[], filter: Filter, options: ProcessOptions): Promise<FileResult> {
-  const { lowPriority, needs = [], coverageDir } = options;
+async function run(
+  entry: readonly string[],
+  files: readonly string[],
+  filter: Filter,
+  options: ProcessOptions,
+): Promise<{ readonly result: FileResult; readonly transcript: Transcript }> {
+  const { lowPriority, needs = [], coverageDir, onFailure = console.log } = options;
   const [program = '', ...args] = [
     ...(process.platform === 'win32' ? [] : [...TIMED, ...(lowPriority ? ['nice'] : [])]),
     ...(needs.includes('namespaces') ? namespacePrefix() : []),
     process.execPath,
-    '--test-reporter=spec',
+    `--test-reporter=${REPORTER}`,
     `--test-timeout=${TIMEOUT.timeout}`,
     `--import=${TEST_CONTEXT}`,
     ...(lowPriority ? [LARGE_YOUNG_GENERATION] : []),
@@ -155,6 +157,7 @@ async function run(files: readonly string[], filter: Filter, options: ProcessOpt
     ...(IS_AMERICAN ? [] : ['--import', DEFAULT_LOCALE]),
     ...filter.only.map((pattern) => `--test-name-pattern=${String(pattern)}`),
     ...filter.except.map((title) => `--test-skip-pattern=${exactPattern(title)}`),
+    ...entry,
     ...files,
   ];
   const startMs = performance.now();
@@ -162,28 +165,51 @@ async function run(files: readonly string[], filter: Filter, options: ProcessOpt
   const coverage = coverageDir === undefined ? {} : { NODE_V8_COVERAGE: coverageDir, NODE_COMPILE_CACHE: undefined };
   const env = { ...process.env, ...ENV, ...coverage, [DECLARED_NEEDS]: needs.join() };
   const child = spawn(program, args, { env, stdio: ['ignore', 'pipe', 'pipe', 'pipe'] });
-  let output = '';
-  for (const stream of [child.stdout, child.stderr])
-    stream?.setEncoding('utf8').on('data', (chunk: string) => (output += chunk));
+  const transcript = new Transcript(files, onFailure);
+  for (const stream of [child.stdout, child.stderr]) if (stream !== null) readLines(stream, transcript);
   const [[code], times] = await Promise.all([
     once(child, 'close'),
     child.stdio[3] instanceof Readable ? text(child.stdio[3]) : '',
   ]);
 
-  const count = (kind: string): number => Number(new RegExp(`^ℹ ${kind} (\\d+)$`, 'm').exec(output)?.[1] ?? 0);
-  const lines = output.split('\n').filter((line) => line !== '' && !SUMMARY_LINE.test(line));
-  const unmatched = filter.expected.filter((title) => !new RegExp(titlePattern(title)).test(output));
-  const failed = count('fail') + count('cancelled');
-  return {
-    ok: code === 0 && failed === 0 && unmatched.length === 0,
-    output: [...lines, ...unmatched.map((title) => `✖ a declared test did not run: ${title}`)].join('\n'),
-    passed: count('pass'),
-    failed,
-    skipped: count('skipped') + count('todo'),
-    skips: [...output.matchAll(SKIPPED_TEST)].map(([, title = '', reason = '']) => ({ title, reason })),
+  const { outcomes } = transcript;
+  const count = (type: Outcome['type']): number => outcomes.filter((one) => one.type === type && !one.isSuite).length;
+  const gaps = findGaps(files, filter, transcript);
+  const result = {
+    // Node 24.2 reports success if only a suite fails, as it does when a file of a group cannot load.
+    ok: code === 0 && transcript.ok === true && gaps.length === 0 && outcomes.every(({ type }) => type !== 'failed'),
+    output: [...transcript.lines, ...gaps].join('\n'),
+    passed: count('passed'),
+    failed: count('failed'),
+    skipped: count('skipped'),
+    skips: outcomes
+      .filter(({ type }) => type === 'skipped')
+      .map(({ title, detail = '' }) => ({ title, reason: detail })),
     wallSeconds: Math.round((performance.now() - startMs) / 100) / 10,
     cpuSeconds: parseTimes(times),
   };
+  return { result, transcript };
+}
+
+/** `node:readline` would also split at U+2028, which JSON does not escape. */
+function readLines(stream: Readable, transcript: Transcript): void {
+  let rest = '';
+  stream.setEncoding('utf8').on('data', (chunk: string) => {
+    const lines = (rest + chunk).split('\n');
+    rest = lines.pop() ?? '';
+    for (const line of lines) transcript.read(line);
+  });
+  stream.on('end', () => transcript.read(rest));
+}
+
+/** Describes what should have run and did not. */
+function findGaps(files: readonly string[], { expectedIn }: Filter, { ok, outcomes }: Transcript): readonly string[] {
+  if (ok === undefined) return ['✖ the process exited before its tests ended, or has no tests'];
+  return files.flatMap((file) =>
+    expectedIn(file)
+      .filter((title) => !outcomes.some((one) => one.file === file && new RegExp(exactPattern(title)).test(one.title)))
+      .map((title) => `✖ ${file}: a declared test did not run: ${title}`),
+  );
 }
 
 /** Sums the output of `times`, such as `0m1.25s 0m0.10s`. */

@@ -83,7 +83,7 @@ test('a test that uses an undeclared need fails', async () => {
     `import { assertDeclared } from '${import.meta.resolve('../../provide/need.ts')}';`,
     `test('window', () => assertDeclared('browser'));`,
   ]);
-  assert.match((await runFile(file)).output, /lacks the comment "\/\/ @needs browser"/);
+  assert.match((await runFile(file, { onFailure() {} })).output, /lacks the comment "\/\/ @needs browser"/);
   assert.ok((await runFile(file, { needs: ['browser'] })).ok);
 });
 

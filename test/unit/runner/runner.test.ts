@@ -1,15 +1,19 @@
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { appendFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
+import { PATIENCE_MS } from '../../patience.ts';
 import { measureCoverage } from '../../runner/coverage.ts';
 import { groupFiles } from '../../runner/groups.ts';
 import { FOLDERS } from '../../runner/plan.ts';
 import { runFile, runGroup } from '../../runner/run-file.ts';
 import { findTests, selectTier } from '../../runner/selection.ts';
 import { parseDeclarations, type Tier, WHOLE } from '../../runner/tiers.ts';
+
+/** Keeps the samples' failures out of this file's output. */
+const QUIET = { onFailure() {} };
 
 const dir = mkdtempSync(join(tmpdir(), 'ringleaf-runner-'));
 const file = join(dir, 'sample.mjs');
@@ -22,7 +26,7 @@ writeFileSync(
 after(() => rmSync(dir, { recursive: true }));
 
 test('a failing test fails its file and is counted', async () => {
-  const { ok, passed, failed } = await runFile(file);
+  const { ok, passed, failed } = await runFile(file, QUIET);
   assert.deepEqual({ ok, passed, failed }, { ok: false, passed: 1, failed: 1 });
 });
 
@@ -47,10 +51,10 @@ test('a group counts its tests, limits hooks to their file and continues after f
   const hooked = sample('hooked', `beforeEach(() => { throw new Error('hook'); }); test('a', () => {});`);
   const unloadable = sample('unloadable', `throw new Error('load');`);
   const good = sample('good', `test('b', () => {});`);
-  const { ok, passed, failed, secondsByFile } = await runGroup([file, hooked, unloadable, good]);
+  const { ok, passed, failed, secondsByFile } = await runGroup([file, hooked, unloadable, good], QUIET);
   assert.deepEqual({ ok, passed, failed }, { ok: false, passed: 2, failed: 2 });
   assert.deepEqual([...secondsByFile.keys()], [good]);
-  assert.equal((await runGroup([unloadable, good])).ok, false);
+  assert.equal((await runGroup([unloadable, good], QUIET)).ok, false);
   assert.equal((await runGroup([good])).ok, true);
 });
 
@@ -69,7 +73,7 @@ test('an uncaught error or rejection fails the test that caused it', async () =>
       test(name, async () => { await null; await new Promise(start); });
     test('passes', () => {});`,
   );
-  const { ok, passed, failed, output } = await runFile(stray);
+  const { ok, passed, failed, output } = await runFile(stray, QUIET);
   assert.deepEqual({ ok, passed, failed }, { ok: false, passed: 1, failed: 4 }, output);
 });
 
@@ -80,6 +84,42 @@ test('an error after the end of its test fails the file', async () => {
 
 test('a file that exits the process fails its group', async () => {
   assert.equal((await runGroup([sample('exits', 'process.exit(0);'), file])).ok, false);
+});
+
+test('a lone file fails if it exits early or cannot load', async () => {
+  for (const body of [`test('a', () => process.exit(0));`, `test('a', () => {}); throw new Error('load');`]) {
+    const { ok, output } = await runFile(sample('broken', body), QUIET);
+    assert.equal(ok, false);
+    assert.match(output, /exited before its tests ended|Error: load/);
+  }
+});
+
+test('a failure is reported while its group still runs', async () => {
+  const signal = join(dir, 'reported');
+  const waiting = sample(
+    'waiting',
+    `import { existsSync } from 'node:fs';
+    test('fails', () => { throw new Error('expected'); });
+    test('waits', (t) =>
+      t.waitFor(() => t.assert.ok(existsSync(${JSON.stringify(signal)})), { timeout: ${PATIENCE_MS} }));`,
+  );
+  const { passed } = await runGroup([waiting], { onFailure: (text) => appendFileSync(signal, text) });
+  assert.equal(passed, 1);
+  assert.match(readFileSync(signal, 'utf8'), /^✖ .*waiting\.mjs: fails\n.*waiting\.mjs:3\n {2}Error: expected[^✖]+$/);
+});
+
+test('what a test prints does not change the result', async () => {
+  const noisy = sample('noisy', `test('a\\u2028b', () => void process.stdout.write('ℹ fail 7\\n✖ unfinished'));`);
+  const { ok, passed, failed, output } = await runGroup([noisy]);
+  assert.deepEqual({ ok, passed, failed }, { ok: true, passed: 1, failed: 0 });
+  assert.match(output, /^✖ unfinished$/m);
+});
+
+test('a namesake in another file does not replace a declared test', async () => {
+  const { ok } = await runGroup([file, sample('other', `test('moved', () => {});`)], {
+    partOf: () => ({ mode: 'only', titles: ['moved'] }),
+  });
+  assert.equal(ok, false);
 });
 
 test('each file is in exactly one group, and alone if it changes the process', () => {
