@@ -6,3 +6,9 @@ export const PATIENCE_MS = Number(process.env['TEST_PATIENCE_MS'] ?? 300_000);
 
 /** The timeout for a whole test, which may wait many times. */
 export const TIMEOUT = { timeout: 6 * PATIENCE_MS } as const;
+
+/** The timeout for a step in a browser or in Electron. Outside CI it is short, so that a wrong locator fails quickly. */
+export const STEP_MS = process.env['CI'] || process.env['TEST_PATIENCE_MS'] ? PATIENCE_MS : 30_000;
+
+/** Options for a browser step that waits for a member's timer or for a long job. */
+export const SLOW = { timeout: PATIENCE_MS } as const;

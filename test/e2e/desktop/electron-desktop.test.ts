@@ -11,12 +11,12 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type * as Electron from 'electron';
 import type { ElectronApplication, Page } from 'playwright-core';
 import { GATHER_MS } from '../../../main/desktop/conflict-notifications.ts';
-import { PATIENCE_MS } from '../../patience.ts';
+import { PATIENCE_MS, STEP_MS } from '../../patience.ts';
 import { catchNotifications, type DesktopUnderTest, launchDesktop, untilShown } from './electron-harness.ts';
 import { type FixtureApp, makeFixtureApp } from '../fixture/app.ts';
-import { soon } from '../../cluster/harness/member-harness.ts';
+import { captureFailedTests } from '../harness/failures.ts';
+import { soon } from '../harness/polling.ts';
 
-const WAIT_MS = PATIENCE_MS;
 const STATUS = {
   memberId: 'me',
   team: { name: 'Orchard' },
@@ -35,6 +35,8 @@ const WAITING = {
 const BEN = [{ memberId: 'ben', liveness: 'alive', self: false }];
 
 type FixtureCall = (call: string, params?: object) => Promise<unknown>;
+
+captureFailedTests();
 
 describe('desktop integration', { concurrency: false }, () => {
   let fixture: FixtureApp;
@@ -72,7 +74,7 @@ describe('desktop integration', { concurrency: false }, () => {
     const desktop = await launchDesktop({ appDir: fixture.appDir, env });
     launched.push(desktop);
     await desktop.page.waitForFunction(() => Number(document.querySelector('#ports')?.textContent) >= 1, undefined, {
-      timeout: WAIT_MS,
+      timeout: PATIENCE_MS,
     });
     return desktop;
   };
@@ -352,7 +354,7 @@ async function untilState(page: Page, wanted: Readonly<Record<string, unknown>>)
       });
       if (!seen) throw new Error('the shell did not report the expected state');
     },
-    [wanted, WAIT_MS] as const,
+    [wanted, STEP_MS] as const,
   );
 }
 

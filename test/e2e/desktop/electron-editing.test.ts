@@ -7,11 +7,12 @@ import { existsSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:
 import { basename, dirname, join } from 'node:path';
 import { test } from 'node:test';
 import { build } from '../../../main/scripts/build.ts';
-import { removeDir, soon, startTeam, temporaryDir } from '../../cluster/harness/member-harness.ts';
+import { removeDir, startTeam, temporaryDir } from '../../cluster/harness/member-harness.ts';
 import { answered, writeToAll } from '../../cluster/harness/team-steps.ts';
-import { TIMEOUT } from '../../patience.ts';
+import { SLOW, TIMEOUT } from '../../patience.ts';
 import { assertUsable, goTo } from '../harness/browser.ts';
 import { withDesktop } from './electron-harness.ts';
+import { soon } from '../harness/polling.ts';
 import { screenshotThemes } from '../harness/story.ts';
 
 const KEYS = '/v1/buckets/files/keys';
@@ -108,6 +109,6 @@ test('Open hands a working copy to its program, and each save becomes a version'
     await holds(path);
     await page.getByTestId('edit-done').click();
     await page.getByTestId('edit-status').waitFor({ state: 'detached' });
-    await soon(() => Promise.resolve(assert.equal(existsSync(path), false)));
+    await soon(() => Promise.resolve(assert.equal(existsSync(path), false)), SLOW);
   });
 });

@@ -7,11 +7,12 @@ import { join } from 'node:path';
 import { before, test } from 'node:test';
 import type { Page } from 'playwright-core';
 import { build } from '../../../main/scripts/build.ts';
-import { ask, removeDir, socketOf, soon, temporaryDir, until } from '../../cluster/harness/member-harness.ts';
-import { TIMEOUT } from '../../patience.ts';
+import { ask, removeDir, socketOf, temporaryDir, until } from '../../cluster/harness/member-harness.ts';
+import { SLOW, TIMEOUT } from '../../patience.ts';
 import { findPlainText } from '../../plain-text.ts';
 import { goTo } from '../harness/browser.ts';
 import { withDesktop } from './electron-harness.ts';
+import { soon } from '../harness/polling.ts';
 
 const ENV = { RINGLEAF_NAME: 'Front desk', RINGLEAF_MACHINE: 'desktop', RINGLEAF_NO_DHT: '1' };
 const PASSPHRASE = 'correct horse battery';
@@ -58,7 +59,7 @@ test('drafts survive both switches, and leave no plain text in an encrypted fold
     const { words } = await put('/v1/data-encryption', { enabled: true });
     await put('/v1/data-encryption', { enabled: true, words });
     await until('the items are written back', async () => (await storedIn(page)).includes(':erased'));
-    await soon(async () => assert.deepEqual(findPlainText(dataDir, MARKERS), []));
+    await soon(async () => assert.deepEqual(findPlainText(dataDir, MARKERS), []), SLOW);
     assert.doesNotMatch((await ask(socketOf(dataDir), 'GET', '/v1/status')).text, /windowKeys/);
     await page.reload();
     await soon(async () => assert.equal(await page.getByTestId('comment-input').inputValue(), BEFORE));

@@ -18,6 +18,7 @@ import { ask, freePort, removeDir, socketOf, soon, temporaryDir } from '../../cl
 import { TIMEOUT } from '../../patience.ts';
 import { provideElectron } from '../../provide/index.ts';
 import { type DesktopUnderTest, launchDesktop } from './electron-harness.ts';
+import { captureFailedTests } from '../harness/failures.ts';
 
 type Files = Readonly<Record<string, Buffer>>;
 
@@ -28,6 +29,8 @@ let port: number;
 let desktop: DesktopUnderTest;
 let archive: Buffer;
 let files: Files;
+
+captureFailedTests();
 
 before(async () => {
   await build({ only: ['main', 'renderer'] });

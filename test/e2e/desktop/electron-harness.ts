@@ -7,8 +7,9 @@ import type * as Electron from 'electron';
 import { _electron, type ElectronApplication, errors, type Page } from 'playwright-core';
 import { DESKTOP_APP } from '../../../main/scripts/build.ts';
 import { provideElectron, provideXvfb } from '../../provide/index.ts';
-import { PATIENCE_MS } from '../../patience.ts';
+import { PATIENCE_MS, STEP_MS } from '../../patience.ts';
 import { orphansAfter, type ProcessInfo, processesMarked } from './orphans.ts';
+import { captureFailure, watchContext } from '../harness/failures.ts';
 
 /**
  * Playwright's handshake sometimes hangs on a program's first launch. Each retry gets longer, in case the machine is
@@ -59,8 +60,10 @@ export async function launchDesktop(options: DesktopOptions = {}): Promise<Deskt
       args: [...switches(), ...appArgument(options), ...(options.args ?? [])],
       env: environment({ dataDir, display: xvfb.display, extra: options.env ?? {} }),
     });
-    app.context().setDefaultTimeout(PATIENCE_MS);
+    app.context().setDefaultTimeout(STEP_MS);
     const page = await app.firstWindow({ timeout: PATIENCE_MS });
+    await watchContext(app.context());
+    await page.emulateMedia({ reducedMotion: 'reduce' });
     return {
       app,
       page,
@@ -89,6 +92,9 @@ export async function withDesktop(
   try {
     await check(desktop);
     failed = false;
+  } catch (error) {
+    await captureFailure('desktop');
+    throw error;
   } finally {
     await desktop.stop().catch((error: unknown) => {
       if (!failed) throw error;
@@ -98,7 +104,7 @@ export async function withDesktop(
 
 /** Polls a condition on files or windows, which emit no change events. */
 export async function untilShown(holds: () => boolean): Promise<void> {
-  for (let waitedMs = 0; waitedMs < PATIENCE_MS; waitedMs += POLL_MS) {
+  for (let waitedMs = 0; waitedMs < STEP_MS; waitedMs += POLL_MS) {
     if (holds()) return;
     await sleep(POLL_MS);
   }

@@ -7,14 +7,14 @@ import { join } from 'node:path';
 import { before, test } from 'node:test';
 import type { Page } from 'playwright-core';
 import { build } from '../../../main/scripts/build.ts';
-import { removeDir, soon, temporaryDir } from '../../cluster/harness/member-harness.ts';
-import { PATIENCE_MS, TIMEOUT } from '../../patience.ts';
+import { removeDir, temporaryDir } from '../../cluster/harness/member-harness.ts';
+import { TIMEOUT } from '../../patience.ts';
 import { assertAccessible, goTo } from '../harness/browser.ts';
 import { untilShown, withDesktop } from './electron-harness.ts';
+import { soon } from '../harness/polling.ts';
 import { screenshotThemes } from '../harness/story.ts';
 import { installFakeKeychain } from './fake-keychain.ts';
 
-const WAIT = { timeout: PATIENCE_MS };
 const ENV = { RINGLEAF_NAME: 'Front desk', RINGLEAF_MACHINE: 'desktop', RINGLEAF_NO_DHT: '1' };
 /** Selects Electron's fallback for systems without a keychain, which offers no protection. */
 const FALLBACK = ['--password-store=basic'];
@@ -25,7 +25,7 @@ before(() => build());
 async function makeTeam(page: Page): Promise<void> {
   await page.getByTestId('team-name').fill('Lab');
   await page.getByTestId('welcome-submit').click();
-  await page.getByTestId('team-switcher').waitFor(WAIT);
+  await page.getByTestId('team-switcher').waitFor();
 }
 
 const keyFileIn = (dataDir: string): Buffer => readFileSync(join(dataDir, 'identity.key'));
@@ -40,7 +40,7 @@ test('without a keychain Settings says so and offers a passphrase', TIMEOUT, asy
     const section = page.getByTestId('settings-key');
     await section
       .filter({ hasText: 'No keychain was found in this desktop session. Use a passphrase instead.' })
-      .waitFor(WAIT);
+      .waitFor();
     await soon(async () =>
       assert.deepEqual(
         [
@@ -54,7 +54,7 @@ test('without a keychain Settings says so and offers a passphrase', TIMEOUT, asy
     await assertAccessible(page, 'settings without a keychain');
     const address =
       /http:\/\/127\.0\.0\.1:\d+/.exec(
-        await page.getByTestId('settings-device').filter({ hasText: 'http://127' }).innerText(WAIT),
+        await page.getByTestId('settings-device').filter({ hasText: 'http://127' }).innerText(),
       )?.[0] ?? assert.fail('HTTP is not served');
     const token = readFileSync(join(dataDir, 'http-token'), 'utf8').trim();
     const refused = await fetch(`${address}/v1/key-protection`, {
@@ -77,14 +77,14 @@ test('SC-17 the keychain unlocks the key without a prompt; losing it is explaine
       await app.evaluate(installFakeKeychain, 'ada-1');
       await page.reload();
       await goTo(page, '#/advanced');
-      await page.getByTestId('key-by-keychain').check(WAIT);
+      await page.getByTestId('key-by-keychain').check();
       await screenshotThemes(page, 'settings-keychain');
       await assertAccessible(page, 'settings with a keychain');
       await page.getByTestId('key-protect').click();
       await page
         .getByTestId('key-state')
         .filter({ hasText: 'The system keychain unlocks it when Ringleaf starts' })
-        .waitFor(WAIT);
+        .waitFor();
       sealed = await app.evaluate(() => globalThis.secretsSealed ?? []);
       assert.equal(keyFileIn(dataDir)[8], BY_KEYCHAIN);
 
@@ -92,15 +92,15 @@ test('SC-17 the keychain unlocks the key without a prompt; losing it is explaine
       const killed = members()[0]?.pid ?? assert.fail('no member');
       process.kill(killed, 'SIGKILL');
       await untilShown(() => members().some(({ pid }) => pid !== killed));
-      await page.getByTestId('engine-lost').waitFor({ state: 'detached', ...WAIT });
-      await page.getByTestId('key-state').filter({ hasText: 'keychain' }).waitFor(WAIT);
+      await page.getByTestId('engine-lost').waitFor({ state: 'detached' });
+      await page.getByTestId('key-state').filter({ hasText: 'keychain' }).waitFor();
     });
     assert.equal(sealed.length, 1);
     const file = keyFileIn(dataDir);
 
     await withDesktop({ env: ENV, dataDir, args: FALLBACK }, async ({ app, page }) => {
       const reason = page.getByRole('alert');
-      await reason.filter({ hasText: 'No keychain was found' }).waitFor(WAIT);
+      await reason.filter({ hasText: 'No keychain was found' }).waitFor();
       await soon(async () =>
         assert.match(
           await reason.innerText(),
@@ -111,20 +111,20 @@ test('SC-17 the keychain unlocks the key without a prompt; losing it is explaine
       await assertAccessible(page, 'the page of a lost keychain');
       await app.evaluate(installFakeKeychain, 'ada-2');
       await page.getByRole('link', { name: 'Try again' }).click();
-      await reason.filter({ hasText: 'may have been reset' }).waitFor(WAIT);
+      await reason.filter({ hasText: 'may have been reset' }).waitFor();
       assert.deepEqual(keyFileIn(dataDir), file);
       await app.evaluate(installFakeKeychain, 'ada-1');
       await page.getByRole('link', { name: 'Try again' }).click();
-      await page.getByTestId('team-switcher').waitFor(WAIT);
+      await page.getByTestId('team-switcher').waitFor();
       await goTo(page, '#/advanced');
-      await page.getByTestId('key-by-nothing').check(WAIT);
+      await page.getByTestId('key-by-nothing').check();
       await page.getByTestId('key-protect').click();
-      await page.getByTestId('key-state').filter({ hasText: 'isn’t encrypted' }).waitFor(WAIT);
+      await page.getByTestId('key-state').filter({ hasText: 'isn’t encrypted' }).waitFor();
     });
     const log = readFileSync(join(dataDir, 'logs', 'ringleaf.log'), 'utf8');
     for (const secret of sealed) assert.equal(log.includes(secret), false);
     await withDesktop({ env: ENV, dataDir, args: FALLBACK }, async ({ page }) => {
-      await page.getByTestId('team-switcher').waitFor(WAIT);
+      await page.getByTestId('team-switcher').waitFor();
     });
   } finally {
     await removeDir(dataDir);

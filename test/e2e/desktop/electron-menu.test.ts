@@ -5,10 +5,12 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
 import { build } from '../../../main/scripts/build.ts';
-import { ask, socketOf, soon } from '../../cluster/harness/member-harness.ts';
+import { ask, socketOf } from '../../cluster/harness/member-harness.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { goTo } from '../harness/browser.ts';
 import { chooseMenuItem, type DesktopUnderTest, launchDesktop } from './electron-harness.ts';
+import { captureFailedTests } from '../harness/failures.ts';
+import { soon } from '../harness/polling.ts';
 
 const COLUMNS = [
   { field: 'note', label: 'Note', kind: 'text' },
@@ -18,6 +20,8 @@ const COLUMNS = [
 let desktop: DesktopUnderTest;
 const choose = (label: string) => chooseMenuItem(desktop.app, label);
 const get = (path: string) => ask(socketOf(desktop.dataDir), 'GET', `/v1/buckets/${path}`);
+
+captureFailedTests();
 
 before(async () => {
   await build();

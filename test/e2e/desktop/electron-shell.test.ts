@@ -10,11 +10,13 @@ import { join } from 'node:path';
 import { after, before, describe, test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ElectronApplication, Page } from 'playwright-core';
-import { PATIENCE_MS } from '../../patience.ts';
+import { PATIENCE_MS, SLOW } from '../../patience.ts';
 import { type DesktopUnderTest, launchDesktop, untilShown, withDesktop } from './electron-harness.ts';
 import { type FixtureApp, makeFixtureApp } from '../fixture/app.ts';
-import { removeDir, soon, temporaryDir } from '../../cluster/harness/member-harness.ts';
+import { removeDir, temporaryDir } from '../../cluster/harness/member-harness.ts';
 import { provideElectron, provideNamespaces, provideXvfb } from '../../provide/index.ts';
+import { captureFailedTests } from '../harness/failures.ts';
+import { soon } from '../harness/polling.ts';
 
 declare global {
   interface Window {
@@ -23,6 +25,8 @@ declare global {
 }
 
 const WAIT_MS = PATIENCE_MS;
+
+captureFailedTests();
 
 describe('the desktop shell in a real Electron', { concurrency: false }, () => {
   let fixture: FixtureApp;
@@ -205,7 +209,7 @@ describe('the desktop shell in a real Electron', { concurrency: false }, () => {
   test('a crash loop ends in safe mode with the reason', async () => {
     await withFixture({ FIXTURE_MODE: 'crash' }, [], async ({ page, dataDir }) => {
       await page.getByRole('heading', { name: 'can’t start' }).waitFor();
-      await soon(async () => assert.match(await page.getByRole('alert').innerText(), /stopped 5 times.*code 70/));
+      await soon(async () => assert.match(await page.getByRole('alert').innerText(), /stopped 5 times.*code 70/), SLOW);
       assert.equal(startsIn(dataDir), 5);
     });
   });

@@ -7,10 +7,11 @@ import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import type { ElectronApplication, Page } from 'playwright-core';
 import { build } from '../../../main/scripts/build.ts';
-import { removeDir, soon, temporaryDir } from '../../cluster/harness/member-harness.ts';
-import { PATIENCE_MS, TIMEOUT } from '../../patience.ts';
+import { removeDir, temporaryDir } from '../../cluster/harness/member-harness.ts';
+import { TIMEOUT } from '../../patience.ts';
 import { assertAccessible, dropPaths, goTo } from '../harness/browser.ts';
 import { type DesktopUnderTest, untilShown, withDesktop } from './electron-harness.ts';
+import { soon } from '../harness/polling.ts';
 import { screenshotThemes } from '../harness/story.ts';
 
 declare global {
@@ -18,7 +19,6 @@ declare global {
   var dialogsShown: string[] | undefined;
 }
 
-const WAIT = { timeout: PATIENCE_MS };
 const DESKTOP = {
   env: { RINGLEAF_NAME: 'Front desk', RINGLEAF_MACHINE: 'desktop', RINGLEAF_NO_DHT: '1' },
   args: ['--http', '127.0.0.1:0'],
@@ -56,7 +56,7 @@ async function answerSaving(app: ElectronApplication, path: string | null): Prom
 async function makeTeam(page: Page, name: string): Promise<void> {
   await page.getByTestId('team-name').fill(name);
   await page.getByTestId('welcome-submit').click();
-  await page.getByTestId('team-switcher').waitFor(WAIT);
+  await page.getByTestId('team-switcher').waitFor();
 }
 
 /** Writes the records over HTTP, since these tests are about export rather than editing. */
@@ -64,7 +64,7 @@ async function writeRecords({ page, dataDir }: DesktopUnderTest): Promise<void> 
   await goTo(page, '#/advanced');
   const url =
     /http:\/\/127\.0\.0\.1:\d+/.exec(
-      await page.getByTestId('settings-device').filter({ hasText: 'http://127' }).innerText(WAIT),
+      await page.getByTestId('settings-device').filter({ hasText: 'http://127' }).innerText(),
     )?.[0] ?? assert.fail('HTTP is not served');
   const headers = {
     authorization: `Bearer ${readFileSync(join(dataDir, 'http-token'), 'utf8').trim()}`,
@@ -92,7 +92,7 @@ const figures = async (page: Page): Promise<Readonly<Record<string, number>>> =>
   );
 
 async function choose(page: Page, button: string, path: string): Promise<void> {
-  const dialog = page.waitForEvent('filechooser', WAIT);
+  const dialog = page.waitForEvent('filechooser');
   await page.getByTestId(button).click();
   await (await dialog).setFiles(path);
 }
@@ -100,7 +100,7 @@ async function choose(page: Page, button: string, path: string): Promise<void> {
 test('an export is saved to the chosen path or reports an error', TIMEOUT, async () => {
   await withDesktop(DESKTOP, async (desktop) => {
     const { app, page } = desktop;
-    await page.getByTestId('team-name').waitFor(WAIT);
+    await page.getByTestId('team-name').waitFor();
     await menu(app, 'Export…');
     await makeTeam(page, 'Lab');
     await soon(async () =>
@@ -112,15 +112,15 @@ test('an export is saved to the chosen path or reports an error', TIMEOUT, async
     );
     await writeRecords(desktop);
     await goTo(page, '#/keys/notes');
-    await page.getByTestId('key-row').filter({ hasText: 'plan' }).waitFor(WAIT);
+    await page.getByTestId('key-row').filter({ hasText: 'plan' }).waitFor();
 
     const file = join(dir, 'notes.jsonl');
     await answerSaving(app, file);
     await menu(app, 'Export…');
-    await page.getByTestId('export-dialog').waitFor(WAIT);
+    await page.getByTestId('export-dialog').waitFor();
     await soon(async () => assert.equal(await page.getByTestId('export-bucket').isChecked(), true));
     await page.getByTestId('export-now').click();
-    await page.getByTestId('export-done').filter({ hasText: '4 items' }).waitFor(WAIT);
+    await page.getByTestId('export-done').filter({ hasText: '4 items' }).waitFor();
     await soon(async () => assert.equal(await page.getByTestId('export-place').innerText(), file));
     await assertAccessible(page, 'exported in the desktop');
     const lines = readFileSync(file, 'utf8')
@@ -141,7 +141,7 @@ test('an export is saved to the chosen path or reports an error', TIMEOUT, async
     await page.getByTestId('open-export').click();
     await page.getByTestId('export-team').check();
     await page.getByTestId('export-now').click();
-    await page.getByTestId('export-unsaved').filter({ hasText: '4 items' }).waitFor(WAIT);
+    await page.getByTestId('export-unsaved').filter({ hasText: '4 items' }).waitFor();
     await screenshotThemes(page, 'export-unsaved');
     await assertAccessible(page, 'a cancelled export');
     // A path below a regular file is unwritable, even for root.
@@ -151,20 +151,20 @@ test('an export is saved to the chosen path or reports an error', TIMEOUT, async
       .getByTestId('export-trouble')
       .filter({ hasText: 'Couldn’t save the file' })
       .filter({ hasText: join(file, 'team.jsonl') })
-      .waitFor(WAIT);
+      .waitFor();
     await screenshotThemes(page, 'export-unwritable');
     await assertAccessible(page, 'an export that could not be written');
     assert.deepEqual(readdirSync(dir), before, 'the failed exports must leave no file');
     await answerSaving(app, join(dir, 'team.jsonl'));
     await page.getByTestId('export-save-again').click();
-    await page.getByTestId('export-done').waitFor(WAIT);
+    await page.getByTestId('export-done').waitFor();
     assert.deepEqual(readdirSync(dir), [...before, 'team.jsonl']);
     await page.getByTestId('export-close').click();
 
     await goTo(page, '#/home');
     await answerSaving(app, join(file, 'activity.jsonl'));
     await page.getByTestId('activity-export').click();
-    await page.getByText('Couldn’t save the file').waitFor(WAIT);
+    await page.getByText('Couldn’t save the file').waitFor();
     await answerSaving(app, join(dir, 'activity.jsonl'));
     await page.getByTestId('activity-export').click();
     await untilShown(() => existsSync(join(dir, 'activity.jsonl')));
@@ -177,15 +177,15 @@ test('menu and window import an exported file after a preview', TIMEOUT, async (
   await withDesktop(DESKTOP, async ({ app, page }) => {
     await makeTeam(page, 'Other');
     await menu(app, 'Import…');
-    await page.getByTestId('import-dialog').waitFor(WAIT);
-    const closed = page.waitForEvent('filechooser', WAIT);
+    await page.getByTestId('import-dialog').waitFor();
+    const closed = page.waitForEvent('filechooser');
     await page.getByTestId('import-choose').click();
     await (await closed).element().dispatchEvent('cancel');
     await soon(async () => assert.equal(await page.getByTestId('import-choose').isVisible(), true));
     const gone = join(dir, 'gone.jsonl');
     cpSync(file, gone);
     await choose(page, 'import-choose', gone);
-    await page.getByTestId('import-now').waitFor(WAIT);
+    await page.getByTestId('import-now').waitFor();
     // The member has its own copy of the file since the preview.
     rmSync(gone);
     await soon(async () => assert.deepEqual(await figures(page), { written: 5, present: 0 }));
@@ -193,18 +193,18 @@ test('menu and window import an exported file after a preview', TIMEOUT, async (
       assert.equal(await page.getByTestId('bucket').count(), 0, 'nothing may be written before confirmation'),
     );
     await page.getByTestId('import-now').click();
-    await page.locator('[data-testid=import-report][data-dry=false]').waitFor(WAIT);
+    await page.locator('[data-testid=import-report][data-dry=false]').waitFor();
     await soon(async () => assert.deepEqual(await figures(page), { written: 5, present: 0 }));
     await page.getByTestId('import-close').click();
     await goTo(page, '#/keys/notes');
     for (const key of [...NOTES, 'conflict.md'])
-      await page.locator(`[data-testid=key-row][data-key="${key}"]`).waitFor(WAIT);
-    await page.getByTestId('nav-conflicts-count').filter({ hasText: '1' }).waitFor(WAIT);
+      await page.locator(`[data-testid=key-row][data-key="${key}"]`).waitFor();
+    await page.getByTestId('nav-conflicts-count').filter({ hasText: '1' }).waitFor();
 
     await page.getByTestId('bucket-menu').click();
     await page.getByTestId('open-import').click();
     await choose(page, 'import-choose', file);
-    await page.getByTestId('import-nothing').waitFor(WAIT);
+    await page.getByTestId('import-nothing').waitFor();
     await soon(async () => assert.deepEqual(await figures(page), { written: 0, present: 5 }));
   });
 });
@@ -219,11 +219,11 @@ test('the member reads a dropped or picked folder from the disk', TIMEOUT, async
     await makeTeam(page, 'Garden');
     await goTo(page, '#/keys');
     await dropPaths(page, page.getByTestId('import-first'), [vault]);
-    await page.locator('[data-reason=link]').waitFor(WAIT);
+    await page.locator('[data-reason=link]').waitFor();
     await page.getByTestId('import-other').click();
     await choose(page, 'import-choose-folder', vault);
-    await page.locator('[data-reason=link]').waitFor(WAIT);
+    await page.locator('[data-reason=link]').waitFor();
     await page.getByTestId('import-now').click();
-    await page.getByTestId('import-run').filter({ hasText: 'Imported 1 item into “Vault”' }).waitFor(WAIT);
+    await page.getByTestId('import-run').filter({ hasText: 'Imported 1 item into “Vault”' }).waitFor();
   });
 });

@@ -7,24 +7,16 @@ import { join } from 'node:path';
 import { after, afterEach, before, test } from 'node:test';
 import { build } from '../../../main/scripts/build.ts';
 import type { RunningMember } from '../../cluster/harness/member-harness.ts';
-import {
-  ask,
-  removeDir,
-  socketOf,
-  soon,
-  startMember,
-  temporaryDir,
-  until,
-} from '../../cluster/harness/member-harness.ts';
+import { ask, removeDir, socketOf, startMember, temporaryDir, until } from '../../cluster/harness/member-harness.ts';
 import { allKept, allSeeAll, type Asked, writeUntilDead } from '../../cluster/harness/team-steps.ts';
-import { PATIENCE_MS, TIMEOUT } from '../../patience.ts';
+import { TIMEOUT } from '../../patience.ts';
 import { goTo } from '../harness/browser.ts';
 import { chooseMenuItem, type DesktopUnderTest, withDesktop } from './electron-harness.ts';
 import { hostilePdf } from '../harness/hostile-pdf.ts';
+import { soon } from '../harness/polling.ts';
 import { assertMerged, makeConflicts, mergeNote, mergeRecord, screenshot, writeNote } from '../harness/story.ts';
 import { describeToken, startAssistant } from '../harness/tokens.ts';
 
-const WAIT = { timeout: PATIENCE_MS };
 const ENV = { RINGLEAF_NAME: 'Front desk', RINGLEAF_MACHINE: 'desktop', RINGLEAF_NO_DHT: '1' };
 const WELCOME = '/v1/buckets/notes/keys/welcome.md';
 const TEXT = { 'content-type': 'text/markdown' };
@@ -129,7 +121,7 @@ test('opening an invite link joins only after confirmation', TIMEOUT, async (t) 
     const { page } = desktop;
     const here = overSocket(desktop);
     const dialog = page.getByTestId('join-link-dialog');
-    await dialog.getByTestId('invite-team').filter({ hasText: 'Orchard' }).waitFor(WAIT);
+    await dialog.getByTestId('invite-team').filter({ hasText: 'Orchard' }).waitFor();
     const { words } = ((await mate.ask('GET', '/v1/members')).json() as { words: string[] }[])[0] ?? assert.fail();
     await soon(async () =>
       assert.deepEqual(await dialog.getByTestId('invite-words').locator('li').allInnerTexts(), words),
@@ -141,11 +133,11 @@ test('opening an invite link joins only after confirmation', TIMEOUT, async (t) 
     );
     await screenshot(page, 'electron-join-link');
     await page.getByTestId('join-link-submit').click();
-    await page.getByTestId('bucket').filter({ hasText: 'notes' }).click(WAIT);
+    await page.getByTestId('bucket').filter({ hasText: 'notes' }).click();
     await page.getByTestId('key-row').filter({ hasText: 'welcome' }).click();
     await page.getByTestId('editor-text').filter({ hasText: 'Written before you came.' }).waitFor();
     await page.getByTestId('key-row').filter({ hasText: 'Plan.pdf' }).click();
-    await page.getByTestId('pdf-pages').locator('canvas[data-state=drawn]').waitFor(WAIT);
+    await page.getByTestId('pdf-pages').locator('canvas[data-state=drawn]').waitFor();
     await allSeeAll([here, mate]);
     const [used] = (await mate.ask('GET', '/v1/invites')).json() as { used: { byName: string } | null }[];
     assert.equal(used?.used?.byName, 'Front desk');
@@ -168,11 +160,11 @@ test('a killed member restarts and the window loses nothing', TIMEOUT, async () 
     const writing = writeUntilDead(here, '/v1/buckets/rush/keys/k', acknowledged);
     await until('enough writes are acknowledged', () => Promise.resolve(acknowledged.size >= WRITES_BEFORE_KILL));
     const killed = await memberPid(desktop);
-    const lost = page.getByTestId('engine-lost').waitFor(WAIT);
+    const lost = page.getByTestId('engine-lost').waitFor();
     process.kill(killed, 'SIGKILL');
     await Promise.all([lost, writing]);
     await soon(async () => assert.ok(await drafted.isVisible(), 'the draft must stay visible'));
-    await page.getByTestId('engine-lost').waitFor({ state: 'detached', ...WAIT });
+    await page.getByTestId('engine-lost').waitFor({ state: 'detached' });
     await soon(async () => assert.notEqual(await memberPid(desktop), killed));
     // A quorum of two needs both members.
     await allSeeAll([here, mate]);

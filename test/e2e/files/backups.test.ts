@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { glob, mkdir, readFile, rename, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { TIMEOUT } from '../../patience.ts';
+import { SLOW, TIMEOUT } from '../../patience.ts';
 import { assertUsable, close, goTo } from '../harness/browser.ts';
 import { ALONE, setStage } from '../harness/stage.ts';
 import { screenshotThemes } from '../harness/story.ts';
@@ -35,7 +35,7 @@ test('backups are set up in Settings, report a missing drive, and restore a new 
   await page.getByTestId('backup-save').click();
   await page.getByTestId('backup-save').waitFor({ state: 'detached' });
   await page.getByTestId('status-footer').click();
-  await page.getByTestId('backup-line').filter({ hasText: 'Last backup: just now' }).waitFor();
+  await page.getByTestId('backup-line').filter({ hasText: 'Last backup: just now' }).waitFor(SLOW);
   await page.keyboard.press('Escape');
   await page.getByText('1 backup in this folder').click();
   await screenshotThemes(page, 'backups');
@@ -46,7 +46,7 @@ test('backups are set up in Settings, report a missing drive, and restore a new 
   await page.getByTestId('backup-error').filter({ hasText: 'Connect the drive' }).waitFor();
   await goTo(page, '#/keys');
   await page.locator('[data-testid=status-footer][data-tone=warn]').click();
-  await page.getByTestId('backup-warning').waitFor();
+  await page.getByTestId('backup-warning').waitFor(SLOW);
   assert.equal(await page.getByTestId('warning').count(), 0, 'no banner repeats the warning');
   await screenshotThemes(page, 'backup-failed');
   await assertUsable(page, 'the status after a failed backup');

@@ -7,12 +7,11 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { unzipSync } from 'fflate';
 import { writeToAll } from '../../cluster/harness/team-steps.ts';
-import { PATIENCE_MS, TIMEOUT } from '../../patience.ts';
+import { TIMEOUT } from '../../patience.ts';
 import { assertAccessible, close, runCommand } from '../harness/browser.ts';
 import { setStage } from '../harness/stage.ts';
 import { screenshot, screenshotThemes } from '../harness/story.ts';
 
-const STEP = { timeout: PATIENCE_MS };
 const FILES = ['.ringleaf-export.json', 'Plan (conflict).md', 'Plan.md'];
 
 const stage = setStage(1, async () => {
@@ -26,7 +25,7 @@ const stage = setStage(1, async () => {
 test('the open folder goes out as a zip, into a new folder, and as CSV with warnings', TIMEOUT, async () => {
   const window = await stage.open('#/keys/notes', stage.member(0));
   const { page } = window;
-  await page.getByTestId('key-row').first().waitFor(STEP);
+  await page.getByTestId('key-row').first().waitFor();
   await runCommand(page, 'export');
   await page.getByTestId('export-as-zip').check();
   const download = page.waitForEvent('download');
@@ -41,14 +40,14 @@ test('the open folder goes out as a zip, into a new folder, and as CSV with warn
   await page.getByTestId('export-as-folder').check();
   await page.getByTestId('disk-folder').fill(join(stage.dir, 'unplugged'));
   await page.getByTestId('disk-folder').press('Enter');
-  await page.getByText(/The folder .+ doesn’t exist/).waitFor(STEP);
+  await page.getByText(/The folder .+ doesn’t exist/).waitFor();
   await assertAccessible(page, 'export into a folder');
   await screenshotThemes(page, 'export-folder');
   await page.setViewportSize({ width: 390, height: 800 });
   await screenshot(page, 'export-folder-narrow');
   await page.getByTestId('disk-folder').fill(stage.dir);
   await page.getByTestId('export-now').click();
-  await page.getByTestId('export-done').filter({ hasText: '3 files' }).waitFor(STEP);
+  await page.getByTestId('export-done').filter({ hasText: '3 files' }).waitFor();
   await assertAccessible(page, 'exported into a folder');
   await screenshot(page, 'export-folder-done');
   assert.deepEqual(readdirSync(await page.getByTestId('export-place').innerText()).sort(), FILES);
@@ -63,7 +62,7 @@ test('the open folder goes out as a zip, into a new folder, and as CSV with warn
   await page.getByTestId('export-as-csv').check();
   await page.getByTestId('export-now').click();
   for (const hasText of ['1 row is too large', '1 cell could run as a formula'])
-    await page.getByTestId('export-warning').filter({ hasText }).waitFor(STEP);
+    await page.getByTestId('export-warning').filter({ hasText }).waitFor();
   await screenshotThemes(page, 'export-warnings');
   await close(window);
 });

@@ -4,10 +4,11 @@
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { test } from 'node:test';
-import { samePlace, soon } from '../../cluster/harness/member-harness.ts';
+import { samePlace } from '../../cluster/harness/member-harness.ts';
 import { writeToAll } from '../../cluster/harness/team-steps.ts';
-import { TIMEOUT } from '../../patience.ts';
+import { SLOW, TIMEOUT } from '../../patience.ts';
 import { assertUsable, close, goTo } from '../harness/browser.ts';
+import { soon } from '../harness/polling.ts';
 import { setStage } from '../harness/stage.ts';
 import { screenshotThemes } from '../harness/story.ts';
 
@@ -55,7 +56,10 @@ test('the window shows which files are here, keeps them, and opens them alone', 
   await page.reload();
   await marked(roof, 'Kept offline');
   await page.getByTestId('keep-file').filter({ hasText: 'Stop keeping' }).click();
-  await page.getByTestId('local-line').filter({ hasText: 'Downloaded to this device and available offline' }).waitFor();
+  await page
+    .getByTestId('local-line')
+    .filter({ hasText: 'Downloaded to this device and available offline' })
+    .waitFor(SLOW);
   const [download] = await Promise.all([page.waitForEvent('download'), page.getByTestId('save-file').click()]);
   assert.equal(await download.failure(), null);
 
@@ -76,7 +80,7 @@ test('the window shows which files are here, keeps them, and opens them alone', 
   await goTo(page, '#/team');
   // A keeper is complete only once it has listed the keys of all owners.
   await stage.startAgain(1, samePlace(stage.member(1)));
-  await page.getByTestId('file-availability').filter({ hasText: 'stores all files. While it’s online' }).waitFor();
+  await page.getByTestId('file-availability').filter({ hasText: 'stores all files. While it’s online' }).waitFor(SLOW);
   await screenshotThemes(page, 'file-availability');
   await close(opened);
 });

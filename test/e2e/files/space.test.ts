@@ -5,13 +5,14 @@ import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { samePlace, soon, startMember, until } from '../../cluster/harness/member-harness.ts';
+import { samePlace, startMember, until } from '../../cluster/harness/member-harness.ts';
 import { LINUX, smallDisk } from '../../cluster/harness/small-disk.ts';
 import { allSeeAll } from '../../cluster/harness/team-steps.ts';
-import { TIMEOUT } from '../../patience.ts';
+import { SLOW, TIMEOUT } from '../../patience.ts';
 import { run } from '../../unit/main/cli/fake-member.ts';
 import { writeInTurn } from '../harness/apart.ts';
 import { assertUsable, close, goTo } from '../harness/browser.ts';
+import { soon } from '../harness/polling.ts';
 import { ALONE, setStage } from '../harness/stage.ts';
 import { screenshotThemes } from '../harness/story.ts';
 
@@ -55,12 +56,12 @@ test('Settings shows what takes the space, and the Trash is emptied', TIMEOUT, a
   await page.getByTestId('space-trash').filter({ hasText: 'is empty' }).waitFor();
   await screenshotThemes(page, 'space-waiting');
   await stage.startAgain(1, samePlace(stage.member(1)));
-  await page.getByTestId('emptying').waitFor({ state: 'detached' });
+  await page.getByTestId('emptying').waitFor({ state: 'detached', ...SLOW });
   // A file's last part may be small enough to be stored among the records.
   await page
     .getByTestId('space-fileParts')
     .filter({ hasText: /^(4\.[7-9]|5\.0) MB/ })
-    .waitFor();
+    .waitFor(SLOW);
   await close(opened);
 });
 

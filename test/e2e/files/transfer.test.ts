@@ -7,15 +7,15 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import type { Page } from 'playwright-core';
 import type { RunningMember } from '../../cluster/harness/member-harness.ts';
-import { soon, until } from '../../cluster/harness/member-harness.ts';
+import { until } from '../../cluster/harness/member-harness.ts';
 import { answered, writeToAll } from '../../cluster/harness/team-steps.ts';
-import { PATIENCE_MS, TIMEOUT } from '../../patience.ts';
+import { SLOW, TIMEOUT } from '../../patience.ts';
 import { writeInTurn } from '../harness/apart.ts';
 import { assertAccessible, close, goTo, type OpenWindow, runCommand } from '../harness/browser.ts';
+import { soon } from '../harness/polling.ts';
 import { setStage } from '../harness/stage.ts';
 import { screenshotThemes } from '../harness/story.ts';
 
-const STEP = { timeout: PATIENCE_MS };
 const TEXT = { 'content-type': 'text/markdown' };
 const NOTES = ['opening.md', 'plan.md', 'freezer.md'];
 
@@ -40,7 +40,7 @@ async function write(key: string, body: string): Promise<void> {
 
 async function command(page: Page, words: string, testid: string): Promise<void> {
   await runCommand(page, words);
-  await page.getByTestId(testid).waitFor(STEP);
+  await page.getByTestId(testid).waitFor(SLOW);
 }
 
 const figures = async (page: Page): Promise<Readonly<Record<string, number>>> =>
@@ -76,7 +76,7 @@ test('a bucket reaches another team by file, after a preview', TIMEOUT, async ()
     assert.notEqual(await out.page.getByTestId('open-export').getAttribute('data-highlighted'), null);
   });
   await out.page.keyboard.press('Enter');
-  await out.page.getByTestId('export-dialog').waitFor(STEP);
+  await out.page.getByTestId('export-dialog').waitFor(SLOW);
   await screenshotThemes(out.page, 'export');
   await assertAccessible(out.page, 'export');
   await soon(async () => assert.equal(await out.page.getByTestId('export-bucket').isChecked(), true));
@@ -86,7 +86,7 @@ test('a bucket reaches another team by file, after a preview', TIMEOUT, async ()
   const file = join(stage.dir, saved.suggestedFilename());
   assert.match(saved.suggestedFilename(), /^ringleaf-notes-\d{4}-\d\d-\d\d\.jsonl$/);
   await saved.saveAs(file);
-  await out.page.getByTestId('export-done').filter({ hasText: '4 items' }).waitFor(STEP);
+  await out.page.getByTestId('export-done').filter({ hasText: '4 items' }).waitFor(SLOW);
   await soon(async () => assert.equal(await focused(out.page), 'export-close'));
   await assertAccessible(out.page, 'exported');
   await out.page.keyboard.press('Escape');
@@ -115,7 +115,7 @@ test('a bucket reaches another team by file, after a preview', TIMEOUT, async ()
   await soon(async () => assert.equal(await focused(page), 'import-choose'));
   await assertAccessible(page, 'import');
   await choose(page, 'import-choose', faulty);
-  await page.getByTestId('import-now').waitFor(STEP);
+  await page.getByTestId('import-now').waitFor(SLOW);
   await soon(async () => assert.deepEqual(await figures(page), { written: 5, present: 0, failures: 2 }));
   await soon(async () =>
     assert.match(
@@ -145,19 +145,19 @@ test('a bucket reaches another team by file, after a preview', TIMEOUT, async ()
     ),
   );
   await page.keyboard.press('Enter');
-  await page.locator('[data-testid=import-report][data-dry=false]').waitFor(STEP);
+  await page.locator('[data-testid=import-report][data-dry=false]').waitFor(SLOW);
   await soon(async () => assert.deepEqual(await figures(page), { written: 5, present: 0, failures: 2 }));
   // Wait for all imported rows to appear: axe reports a row that is replaced during its check as unnamed.
   await page.getByTestId('copies-mark').nth(NOTES.length).waitFor({ state: 'attached' });
   await assertAccessible(page, 'imported');
   await page.keyboard.press('Enter');
   await page.getByTestId('import-dialog').waitFor({ state: 'detached' });
-  await page.getByTestId('key-row').filter({ hasText: 'plan' }).waitFor(STEP);
-  await page.getByTestId('nav-conflicts-count').filter({ hasText: '1' }).waitFor(STEP);
+  await page.getByTestId('key-row').filter({ hasText: 'plan' }).waitFor(SLOW);
+  await page.getByTestId('nav-conflicts-count').filter({ hasText: '1' }).waitFor(SLOW);
 
   await command(page, 'other apps', 'import-dialog');
   await choose(page, 'import-choose', file);
-  await page.getByTestId('import-nothing').waitFor(STEP);
+  await page.getByTestId('import-nothing').waitFor(SLOW);
   await soon(async () =>
     assert.deepEqual(await figures(page), { written: 0, present: 5 }, 'a second import finds nothing to do'),
   );
@@ -176,11 +176,11 @@ test('an invalid, empty or incomparable file is refused with an explanation', TI
   const { page } = opened;
   await command(page, 'other apps', 'import-dialog');
   await choose(page, 'import-choose', picture);
-  await page.getByTestId('import-trouble').filter({ hasText: 'isn’t a Ringleaf export' }).waitFor(STEP);
+  await page.getByTestId('import-trouble').filter({ hasText: 'isn’t a Ringleaf export' }).waitFor(SLOW);
   await screenshotThemes(page, 'import-refused');
   await assertAccessible(page, 'import of another kind of file');
   await choose(page, 'import-other', empty);
-  await page.getByTestId('import-trouble').filter({ hasText: 'is empty' }).waitFor(STEP);
+  await page.getByTestId('import-trouble').filter({ hasText: 'is empty' }).waitFor(SLOW);
   await close(opened);
 });
 
@@ -201,18 +201,18 @@ test('a stopped import can resume, and reports a stopped member', TIMEOUT, async
   await page
     .getByTestId('import-progress')
     .filter({ hasText: /[1-9][\d,]* lines/ })
-    .waitFor(STEP);
+    .waitFor(SLOW);
   await soon(async () => assert.equal(await focused(page), 'import-stop'));
   await assertAccessible(page, 'import under way');
   await page.keyboard.press('Escape');
-  await page.getByTestId('import-report').filter({ hasText: 'Stopped after' }).waitFor(STEP);
+  await page.getByTestId('import-report').filter({ hasText: 'Stopped after' }).waitFor(SLOW);
   await page.getByTestId('import-again').press('Enter');
   await page
     .getByTestId('import-progress')
     .filter({ hasText: /[1-9][\d,]* lines/ })
-    .waitFor(STEP);
+    .waitFor(SLOW);
   await member(1).kill();
-  await page.getByTestId('import-trouble').filter({ hasText: 'Ringleaf stopped on this computer' }).waitFor(STEP);
+  await page.getByTestId('import-trouble').filter({ hasText: 'Ringleaf stopped on this computer' }).waitFor(SLOW);
   await assertAccessible(page, 'import without the engine');
   await page.keyboard.press('Escape');
   await page.getByTestId('import-dialog').waitFor({ state: 'detached' });
@@ -234,20 +234,20 @@ test('an isolated device can import, export and restore', TIMEOUT, async () => {
   const { page } = opened;
   await command(page, 'other apps', 'import-dialog');
   await choose(page, 'import-choose', file);
-  await page.getByTestId('import-now').waitFor(STEP);
+  await page.getByTestId('import-now').waitFor(SLOW);
   await soon(async () => assert.deepEqual(await figures(page), { written: 1, present: 5 }));
   assert.match(await page.getByTestId('import-record').innerText(), /stick\s+will be added/);
-  await page.getByTestId('import-beside').filter({ hasText: 'Unsynced changes will be kept' }).waitFor(STEP);
+  await page.getByTestId('import-beside').filter({ hasText: 'Unsynced changes will be kept' }).waitFor(SLOW);
   await screenshotThemes(page, 'import-alone');
   await page.getByTestId('import-now').press('Enter');
-  await page.locator('[data-testid=import-report][data-dry=false]').waitFor(STEP);
+  await page.locator('[data-testid=import-report][data-dry=false]').waitFor(SLOW);
   await soon(async () => assert.deepEqual(await figures(page), { written: 1, present: 5 }));
   await page.keyboard.press('Escape');
   await page.getByTestId('import-dialog').waitFor({ state: 'detached' });
-  await page.getByTestId('key-row').filter({ hasText: 'stick' }).waitFor(STEP);
+  await page.getByTestId('key-row').filter({ hasText: 'stick' }).waitFor(SLOW);
   await command(page, 'export', 'export-dialog');
   await page.getByTestId('export-now').press('Enter');
-  await page.getByTestId('export-missed').filter({ hasText: 'recent changes may be missing' }).waitFor(STEP);
+  await page.getByTestId('export-missed').filter({ hasText: 'recent changes may be missing' }).waitFor(SLOW);
   await screenshotThemes(page, 'export-alone');
   await assertAccessible(page, 'export of one device');
   await page.keyboard.press('Escape');
@@ -255,13 +255,13 @@ test('an isolated device can import, export and restore', TIMEOUT, async () => {
 
   await goTo(page, '#/trash/drafts');
   await page.getByTestId('trash-row').filter({ hasText: 'letter' }).getByTestId('trash-history').click();
-  await page.getByTestId('history-silent').filter({ hasText: 'Couldn’t reach' }).waitFor(STEP);
+  await page.getByTestId('history-silent').filter({ hasText: 'Couldn’t reach' }).waitFor(SLOW);
   await soon(async () => assert.equal(await page.getByTestId('history-version').count(), 2));
   await screenshotThemes(page, 'history-alone');
   await page.keyboard.press('Escape');
   await page.getByTestId('history').waitFor({ state: 'detached' });
   await page.getByTestId('trash-undelete').click();
-  await page.getByText('Restored letter').waitFor(STEP);
+  await page.getByText('Restored letter').waitFor(SLOW);
   await soon(async () =>
     assert.equal((await member(0).ask('GET', '/v1/buckets/drafts/keys/letter.md?r=one')).text, 'Dear Ben'),
   );

@@ -1,10 +1,12 @@
 /** Opens a member's window in a real Chromium, and provides the checks that every screen must pass. */
 import assert from 'node:assert/strict';
 import axe from 'axe-core';
-import type { Browser, BrowserContext, Locator, Page } from 'playwright-core';
+import type { Browser, BrowserContext, BrowserContextOptions, ConsoleMessage, Locator, Page } from 'playwright-core';
 import type { RunningMember } from '../../cluster/harness/member-harness.ts';
-import { PATIENCE_MS } from '../../patience.ts';
+import { STEP_MS } from '../../patience.ts';
+import { watchContext } from './failures.ts';
 import { outOfReach, SMALL_SIZES } from './fits.ts';
+import { ReusablePage } from './reusable-page.ts';
 
 const SIZE = { width: 1280, height: 800 };
 /** The window follows the browser's language, and the browser follows the system's. */
@@ -15,11 +17,21 @@ export interface OpenWindow {
   readonly context: BrowserContext;
   /** The page's errors and console warnings so far. */
   readonly complaints: string[];
+  /** Unloads the app, and keeps the page for the next window if possible. */
+  readonly release: () => Promise<void>;
 }
 
-export async function newContext(browser: Browser): Promise<BrowserContext> {
-  const context = await browser.newContext({ viewport: SIZE, locale: LOCALE });
-  context.setDefaultTimeout(PATIENCE_MS);
+/** The page that each browser keeps for its next window. */
+const idle = new WeakMap<Browser, ReusablePage>();
+
+/**
+ * Motion is reduced, because without a GPU every frame costs CPU time. A test of an animation opts out with
+ * `reducedMotion: 'no-preference'`, here or in `page.emulateMedia`.
+ */
+export async function newContext(browser: Browser, options: BrowserContextOptions = {}): Promise<BrowserContext> {
+  const context = await browser.newContext({ viewport: SIZE, locale: LOCALE, reducedMotion: 'reduce', ...options });
+  context.setDefaultTimeout(STEP_MS);
+  await watchContext(context);
   // Playwright intercepts file choosers only while it has a listener. A busy page handles keystrokes before that
   // request, so a listener that is added just before them can miss the chooser.
   context.on('page', (page) => page.on('filechooser', () => undefined));
@@ -35,34 +47,42 @@ function withoutHttps(): void {
 
 /** Emulates a phone: a small touch screen without secure-context APIs. */
 export async function phoneContext(browser: Browser): Promise<BrowserContext> {
-  const context = await browser.newContext({
-    viewport: { width: 390, height: 844 },
-    hasTouch: true,
-    isMobile: true,
-    locale: LOCALE,
-  });
-  context.setDefaultTimeout(PATIENCE_MS);
+  const context = await newContext(browser, { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
   await context.addInitScript(withoutHttps);
   return context;
 }
 
 /** Opens the member's window, authenticated with its token. */
 export async function openWindow(browser: Browser, member: RunningMember): Promise<OpenWindow> {
-  const context = await newContext(browser);
-  const page = await context.newPage();
+  const reusable = await takePage(browser);
+  const { page } = reusable;
+  const context = page.context();
   const complaints: string[] = [];
-  page.on('pageerror', (error) => complaints.push(error.message));
-  page.on('console', (message) => {
+  const onError = (error: Error): void => void complaints.push(error.message);
+  const onConsole = (message: ConsoleMessage): void => {
     if (message.type() === 'error' || message.type() === 'warning') complaints.push(message.text());
-  });
+  };
+  page.on('pageerror', onError).on('console', onConsole);
   await page.goto(`${member.url}/?token=${member.token}`);
-  return { page, context, complaints };
+  let released: Promise<void> | undefined;
+  const release = async (): Promise<void> => {
+    page.off('pageerror', onError).off('console', onConsole);
+    if (!idle.has(browser) && (await reusable.reset()) && !idle.has(browser)) idle.set(browser, reusable);
+    else await context.close();
+  };
+  return { page, context, complaints, release: () => (released ??= release()) };
 }
 
-/** Asserts that the page logged no errors or warnings, then closes it. */
-export async function close({ context, complaints }: OpenWindow): Promise<void> {
+async function takePage(browser: Browser): Promise<ReusablePage> {
+  const kept = idle.get(browser);
+  idle.delete(browser);
+  return kept?.isUnaltered ? kept : new ReusablePage(await (await newContext(browser)).newPage(), SIZE);
+}
+
+/** Asserts that the page logged no errors or warnings, then releases it. The test must not use it afterwards. */
+export async function close({ complaints, release }: OpenWindow): Promise<void> {
   assert.deepEqual(complaints, []);
-  await context.close();
+  await release();
 }
 
 /** Navigates to a route such as `#/keys/notes` without reloading. */
@@ -125,7 +145,7 @@ export async function assertAccessible(page: Page, screen: string): Promise<void
     ['light', {}],
     ['dark', { runOnly: ['color-contrast', 'link-in-text-block'] }],
   ] as const) {
-    await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
+    await page.emulateMedia({ colorScheme });
     await settled(page);
     assert.deepEqual(await violationsOn(page, rules), [], `${screen}, ${colorScheme}`);
   }

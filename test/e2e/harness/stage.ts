@@ -16,6 +16,7 @@ import {
 import { PATIENCE_MS, TIMEOUT } from '../../patience.ts';
 import { provideHeadlessChromium } from '../../provide/index.ts';
 import { goTo, openWindow, type OpenWindow } from './browser.ts';
+import { captureFailedTests, captureFailure } from './failures.ts';
 
 /** Realistic names for the team and its members. */
 export const TEAM_NAME = 'Orchard';
@@ -118,8 +119,14 @@ export function setStage(teamOf: number, prepare?: () => Promise<void>): Stage {
   const stage = new Stage();
   before(async () => {
     await stage.set(teamOf);
-    await prepare?.();
+    try {
+      await prepare?.();
+    } catch (error) {
+      await captureFailure('setup');
+      throw error;
+    }
   }, TIMEOUT);
+  captureFailedTests();
   after(() => stage.clear());
   return stage;
 }

@@ -7,8 +7,9 @@ import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { answered, writeToAll, type Asked } from '../../cluster/harness/team-steps.ts';
-import { soon, until } from '../../cluster/harness/member-harness.ts';
+import { until } from '../../cluster/harness/member-harness.ts';
 import { goTo, settled } from './browser.ts';
+import { soon } from './polling.ts';
 
 /** Set `RINGLEAF_SCREENS=.cache/screens` to save screenshots. */
 const SCREENS = process.env['RINGLEAF_SCREENS'];

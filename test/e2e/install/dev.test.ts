@@ -12,10 +12,14 @@ import { after, before, describe, test } from 'node:test';
 import { type Browser, chromium, type Page } from 'playwright-core';
 import { PROJECT_ROOT } from '../../../main/scripts/build.ts';
 import { soon } from '../../cluster/harness/member-harness.ts';
-import { PATIENCE_MS, TIMEOUT } from '../../patience.ts';
+import { SLOW, TIMEOUT } from '../../patience.ts';
 import { provideChromium } from '../../provide/index.ts';
+import { newContext } from '../harness/browser.ts';
+import { captureFailedTests } from '../harness/failures.ts';
 
 const SOURCES = ['p2p', 'storage', 'main', 'renderer', 'docs/guide', 'package.json', 'tsconfig.json', 'vite.config.ts'];
+
+captureFailedTests();
 
 describe('npm run dev', TIMEOUT, () => {
   const root = mkdtempSync(join(tmpdir(), 'ringleaf-dev-'));
@@ -56,10 +60,9 @@ describe('npm run dev', TIMEOUT, () => {
     await start();
     const { executablePath, args } = await provideChromium();
     browser = await chromium.launch({ executablePath, args: [...args] });
-    page = await browser.newPage();
-    page.setDefaultTimeout(PATIENCE_MS);
-    await page.goto(url.href);
-    await page.getByTestId('sidebar').getByText('Suppliers').waitFor();
+    page = await (await newContext(browser)).newPage();
+    await page.goto(url.href, SLOW);
+    await page.getByTestId('sidebar').getByText('Suppliers').waitFor(SLOW);
     page.on('load', () => (pageLoads += 1));
   });
   after(async () => {

@@ -24,13 +24,14 @@ import { promisify } from 'node:util';
 import { listPackage } from '@electron/asar';
 import { FuseV1Options, getCurrentFuseWire } from '@electron/fuses';
 import { PROJECT_ROOT } from '../../../main/scripts/build.ts';
-import { ask, soon, startMember } from '../../cluster/harness/member-harness.ts';
+import { ask, startMember } from '../../cluster/harness/member-harness.ts';
 import { provideElectron } from '../../provide/index.ts';
 import { PATIENCE_MS } from '../../patience.ts';
 import { teamMenu } from '../harness/browser.ts';
 import { type DesktopUnderTest, withDesktop } from '../desktop/electron-harness.ts';
 import { zipWith } from '../../unit/main/exchange/file-text/documents.ts';
 import { hostilePdf } from '../harness/hostile-pdf.ts';
+import { soon } from '../harness/polling.ts';
 import { screenshot, writeNote } from '../harness/story.ts';
 
 const run = promisify(execFile);

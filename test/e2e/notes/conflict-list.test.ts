@@ -5,12 +5,13 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Page } from 'playwright-core';
 import { eachLimit } from '../../../main/shared/each-limit.ts';
-import { soon, until, type RunningMember } from '../../cluster/harness/member-harness.ts';
+import type { RunningMember } from '../../cluster/harness/member-harness.ts';
 import { answered } from '../../cluster/harness/team-steps.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { siblingsOf, writeApart } from '../harness/apart.ts';
 import { assertUsable, close } from '../harness/browser.ts';
 import { outOfReach } from '../harness/fits.ts';
+import { soon } from '../harness/polling.ts';
 import { setStage } from '../harness/stage.ts';
 import { screenshot, screenshotThemes } from '../harness/story.ts';
 
@@ -223,9 +224,9 @@ test('a long inbox loads pages and renders only visible rows', TIMEOUT, async ()
   await page.getByTestId('conflict-row').first().waitFor();
   await soon(async () => assert.ok((await page.getByTestId('conflict-row').count()) < 60));
   const last = page.locator('[data-testid=conflict-row]:focus').filter({ hasText: 'k229' });
-  await until('the last page is loaded', async () => {
+  await soon(async () => {
     await page.keyboard.press('End');
-    return (await last.count()) > 0;
+    assert.ok((await last.count()) > 0, 'the last page is loaded');
   });
   await soon(async () => assert.ok((await page.getByTestId('conflict-row').count()) < 60));
   await assertUsable(page, 'long inbox');

@@ -4,10 +4,11 @@
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { test } from 'node:test';
-import { LAUNCHER, soon } from '../../cluster/harness/member-harness.ts';
+import { LAUNCHER } from '../../cluster/harness/member-harness.ts';
 import { writeToAll } from '../../cluster/harness/team-steps.ts';
-import { TIMEOUT } from '../../patience.ts';
+import { SLOW, TIMEOUT } from '../../patience.ts';
 import { assertAccessible, close } from '../harness/browser.ts';
+import { soon } from '../harness/polling.ts';
 import { PEOPLE, setStage } from '../harness/stage.ts';
 import { screenshotThemes } from '../harness/story.ts';
 
@@ -121,6 +122,6 @@ test('an unavailable record names its device and opens when that returns', TIMEO
   );
   await screenshotThemes(page, 'elsewhere');
   await stage.startAgain(1);
-  await page.getByTestId('editor-text').getByText(`This is ${key}`).waitFor();
+  await page.getByTestId('editor-text').getByText(`This is ${key}`).waitFor(SLOW);
   await close(opened);
 });

@@ -4,11 +4,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { KeyPage } from '../../../main/contract/index.ts';
-import { samePlace, soon } from '../../cluster/harness/member-harness.ts';
+import { samePlace } from '../../cluster/harness/member-harness.ts';
 import { answered } from '../../cluster/harness/team-steps.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { siblingsOf, writeInTurn } from '../harness/apart.ts';
 import { assertAccessible, close, goTo } from '../harness/browser.ts';
+import { soon } from '../harness/polling.ts';
 import { setStage } from '../harness/stage.ts';
 import { screenshotThemes } from '../harness/story.ts';
 

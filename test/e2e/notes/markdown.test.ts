@@ -3,9 +3,9 @@
 /** Tests how the note page shows and types Markdown, in Chromium with a real member. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { soon } from '../../cluster/harness/member-harness.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { assertAccessible, close } from '../harness/browser.ts';
+import { soon } from '../harness/polling.ts';
 import { setStage } from '../harness/stage.ts';
 import { screenshotThemes } from '../harness/story.ts';
 

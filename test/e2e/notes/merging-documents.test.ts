@@ -6,12 +6,12 @@ import { buffer } from 'node:stream/consumers';
 import { test } from 'node:test';
 import type { Page } from 'playwright-core';
 import { writeWorkbook } from '../../../main/exchange/sheets/xlsx/write-workbook.ts';
-import { soon } from '../../cluster/harness/member-harness.ts';
 import { answered } from '../../cluster/harness/team-steps.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { pdfWith, wordWith } from '../../unit/main/exchange/file-text/documents.ts';
 import { pathOf, siblingsOf } from '../harness/apart.ts';
 import { assertAccessible, assertUsable, close, goTo } from '../harness/browser.ts';
+import { soon } from '../harness/polling.ts';
 import { setStage } from '../harness/stage.ts';
 import { screenshot, screenshotThemes } from '../harness/story.ts';
 

@@ -5,11 +5,11 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Page } from 'playwright-core';
 import { BODY_FIELD } from '../../../main/shared/merge/body-field.ts';
-import { soon } from '../../cluster/harness/member-harness.ts';
 import { answered } from '../../cluster/harness/team-steps.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { pathOf, siblingsOf } from '../harness/apart.ts';
 import { assertUsable, close, goTo } from '../harness/browser.ts';
+import { soon } from '../harness/polling.ts';
 import { setStage } from '../harness/stage.ts';
 import { screenshotThemes } from '../harness/story.ts';
 

@@ -5,11 +5,12 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Locator, Page } from 'playwright-core';
 import type { RunningMember } from '../../cluster/harness/member-harness.ts';
-import { soon, until } from '../../cluster/harness/member-harness.ts';
+import { until } from '../../cluster/harness/member-harness.ts';
 import { answered, writeToAll } from '../../cluster/harness/team-steps.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { pathOf, siblingsOf, writeApart, type Apart } from '../harness/apart.ts';
 import { assertUsable, close, goTo, type OpenWindow } from '../harness/browser.ts';
+import { soon } from '../harness/polling.ts';
 import { setStage } from '../harness/stage.ts';
 import { screenshotThemes } from '../harness/story.ts';
 

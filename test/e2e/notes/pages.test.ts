@@ -4,9 +4,9 @@
 /** Tests new pages, empty folders and a note's attachments in Chromium. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { soon } from '../../cluster/harness/member-harness.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { assertAccessible, close } from '../harness/browser.ts';
+import { soon } from '../harness/polling.ts';
 import { setStage } from '../harness/stage.ts';
 
 /** Twice the height of the window. */

@@ -5,11 +5,11 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Locator, Page } from 'playwright-core';
 import type { ColumnSpec } from '../../../main/contract/index.ts';
-import { soon } from '../../cluster/harness/member-harness.ts';
 import { answered, writeToAll } from '../../cluster/harness/team-steps.ts';
-import { TIMEOUT } from '../../patience.ts';
+import { SLOW, TIMEOUT } from '../../patience.ts';
 import { pathOf } from '../harness/apart.ts';
-import { assertAccessible, close, goTo } from '../harness/browser.ts';
+import { assertAccessible, close, goTo, newContext } from '../harness/browser.ts';
+import { soon } from '../harness/polling.ts';
 import { setStage } from '../harness/stage.ts';
 import { screenshotThemes } from '../harness/story.ts';
 
@@ -50,7 +50,7 @@ function assertStored(part: number, field: string, value: unknown): Promise<void
 }
 
 test('a British date is read as 3 April, and a word among numbers is kept and marked', TIMEOUT, async () => {
-  const context = await stage.browser.newContext({ locale: 'en-GB', viewport: { width: 1440, height: 800 } });
+  const context = await newContext(stage.browser, { locale: 'en-GB', viewport: { width: 1440, height: 800 } });
   const page = await context.newPage();
   await page.goto(`${stage.member().url}/?token=${stage.member().token}#/keys/parts`);
   await cell(page, 2, 'each').getByText('£1.25').waitFor();
@@ -129,7 +129,7 @@ test('the keyboard copies a formula’s result into an amount', TIMEOUT, async (
 });
 
 test('a touch screen always shows the buttons of a count', TIMEOUT, async () => {
-  const context = await stage.browser.newContext({
+  const context = await newContext(stage.browser, {
     hasTouch: true,
     isMobile: true,
     viewport: { width: 390, height: 844 },
@@ -202,7 +202,7 @@ test('two people who each take one of ten while apart leave eight', TIMEOUT, asy
   );
 
   await stage.startAgain(0);
-  await stock.getByText('8').waitFor();
+  await stock.getByText('8').waitFor(SLOW);
   await soon(async () => {
     const { text } = await stage.member().ask('GET', `${pathOf('parts', 'Part 0')}/movements`);
     const { movements } = JSON.parse(text) as { movements: { byPerson: string; amount: number }[] };

@@ -5,10 +5,10 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { localDay } from '../../../main/base/formats/timestamp.ts';
 import { clamped, step } from '../../../main/data/reminders/days.ts';
-import { soon } from '../../cluster/harness/member-harness.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { pathOf } from '../harness/apart.ts';
 import { assertUsable, close, goTo } from '../harness/browser.ts';
+import { soon } from '../harness/polling.ts';
 import { PEOPLE, setStage } from '../harness/stage.ts';
 import { screenshot, screenshotThemes } from '../harness/story.ts';
 

@@ -5,10 +5,10 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { localDay } from '../../../main/base/formats/timestamp.ts';
 import { addDays } from '../../../main/shared/days.ts';
-import { soon } from '../../cluster/harness/member-harness.ts';
-import { TIMEOUT } from '../../patience.ts';
+import { SLOW, TIMEOUT } from '../../patience.ts';
 import { pathOf, writeInTurn } from '../harness/apart.ts';
 import { assertUsable, close, goTo, runCommand } from '../harness/browser.ts';
+import { soon } from '../harness/polling.ts';
 import { PEOPLE, setStage } from '../harness/stage.ts';
 import { screenshot, screenshotThemes } from '../harness/story.ts';
 
@@ -63,7 +63,7 @@ test('the Inbox counts due dates, and marks them as done', TIMEOUT, async () => 
       repeat: { every: 26, unit: 'week' },
     }),
   );
-  await page.getByText('Lathe: Service, 12 days overdue; Band saw: Service, due today').waitFor();
+  await page.getByText('Lathe: Service, 12 days overdue; Band saw: Service, due today').waitFor(SLOW);
   await screenshot(page, 'due-toast');
   await page.getByRole('button', { name: 'Open', exact: true }).click();
 

@@ -7,9 +7,9 @@ import type { Locator, Page } from 'playwright-core';
 import { answered, writeToAll } from '../../cluster/harness/team-steps.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { assertAccessible, close, goTo, type OpenWindow, runCommand } from '../harness/browser.ts';
+import { soon } from '../harness/polling.ts';
 import { setStage } from '../harness/stage.ts';
 import { screenshotThemes } from '../harness/story.ts';
-import { soon } from '../../cluster/harness/member-harness.ts';
 
 const JSON_TYPE = { 'content-type': 'application/json' };
 

@@ -3,10 +3,10 @@
 /** A folder of bank statements, from its first listing to the second month's import. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { soon } from '../../cluster/harness/member-harness.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { close } from '../harness/browser.ts';
 import { LinkGate } from '../harness/link-gate.ts';
+import { soon } from '../harness/polling.ts';
 import { setStage } from '../harness/stage.ts';
 import { screenshot } from '../harness/story.ts';
 

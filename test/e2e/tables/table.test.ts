@@ -7,9 +7,9 @@ import { test } from 'node:test';
 import type { Page } from 'playwright-core';
 import { TIMEOUT } from '../../patience.ts';
 import { assertAccessible, close, goTo } from '../harness/browser.ts';
+import { soon } from '../harness/polling.ts';
 import { setStage } from '../harness/stage.ts';
 import { screenshotThemes } from '../harness/story.ts';
-import { soon } from '../../cluster/harness/member-harness.ts';
 import { answered } from '../../cluster/harness/team-steps.ts';
 
 const JSON_TYPE = { 'content-type': 'application/json' };

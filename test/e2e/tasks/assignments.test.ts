@@ -3,9 +3,9 @@
 /** Person cells, the filter "Me", formulas and spreadsheets follow a corrected name. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { soon } from '../../cluster/harness/member-harness.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { assertUsable, close } from '../harness/browser.ts';
+import { soon } from '../harness/polling.ts';
 import { setStage } from '../harness/stage.ts';
 
 const TASKS = '/v1/buckets/Tasks';

@@ -4,11 +4,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Page } from 'playwright-core';
-import { soon } from '../../cluster/harness/member-harness.ts';
 import { writeToAll } from '../../cluster/harness/team-steps.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { pathOf } from '../harness/apart.ts';
-import { assertUsable, close, goTo, runCommand } from '../harness/browser.ts';
+import { assertUsable, close, goTo, newContext, runCommand } from '../harness/browser.ts';
+import { soon } from '../harness/polling.ts';
 import { setStage } from '../harness/stage.ts';
 import { screenshot, screenshotThemes } from '../harness/story.ts';
 
@@ -133,7 +133,7 @@ test('a phone comments on a file, and a reader reads it', TIMEOUT, async () => {
   const desk = await stage.open('#/team');
   await desk.page.getByTestId('use-phone').click();
   await desk.page.getByTestId('show-phone-code').click();
-  const context = await stage.browser.newContext({
+  const context = await newContext(stage.browser, {
     viewport: { width: 390, height: 844 },
     hasTouch: true,
     isMobile: true,

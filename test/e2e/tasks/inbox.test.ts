@@ -3,10 +3,10 @@
 /** The Inbox of a person whose device was off. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { soon } from '../../cluster/harness/member-harness.ts';
-import { TIMEOUT } from '../../patience.ts';
+import { SLOW, TIMEOUT } from '../../patience.ts';
 import { pathOf, siblingsOf, writeApart, writeInTurn } from '../harness/apart.ts';
 import { assertUsable, chooseCompletion, close, goTo } from '../harness/browser.ts';
+import { soon } from '../harness/polling.ts';
 import { setStage } from '../harness/stage.ts';
 import { screenshot, screenshotThemes } from '../harness/story.ts';
 
@@ -58,10 +58,10 @@ test('a task, a mention and an overruled version reach a colleague who was off',
   const second = await stage.open('#/home', await stage.startAgain(1));
   const ben = second.page;
   const toast = ben.locator('[data-sonner-toast]').filter({ hasText: 'Order tips' }).first();
-  await toast.waitFor();
+  await toast.waitFor(SLOW);
   const badge = ben.getByTestId('nav-inbox-count');
   await badge.filter({ hasText: '4' }).click();
-  await toast.waitFor({ state: 'detached' });
+  await toast.waitFor({ state: 'detached', ...SLOW });
   const link = (name: string) => ben.getByTestId('mention-row').getByRole('link', { name });
   for (const name of ['Assigned to you', 'about the freezer', 'View your version']) await link(name).waitFor();
   await screenshotThemes(ben, 'inbox-list');

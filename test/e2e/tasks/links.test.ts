@@ -3,8 +3,8 @@
 /** The job "see what a supplier delivers, and its sum". */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { PATIENCE_MS, TIMEOUT } from '../../patience.ts';
-import { assertAccessible, assertUsable, close } from '../harness/browser.ts';
+import { TIMEOUT } from '../../patience.ts';
+import { assertAccessible, assertUsable, close, newContext } from '../harness/browser.ts';
 import { setStage } from '../harness/stage.ts';
 import { screenshotThemes } from '../harness/story.ts';
 
@@ -122,8 +122,8 @@ test('a link without a match keeps its text, and Enter then creates the row', TI
 
 test('a German amount shows its no-break space as a space', TIMEOUT, async () => {
   const { url, token } = stage.member();
-  const page = await stage.browser.newPage({ locale: 'de-DE' });
+  const page = await (await newContext(stage.browser, { locale: 'de-DE' })).newPage();
   await page.goto(`${url}/?token=${token}#/keys/Suppliers/Trade`);
-  await page.getByTestId('linked-from').getByRole('link', { name: 'Pads 37,50 €' }).waitFor({ timeout: PATIENCE_MS });
-  await page.close();
+  await page.getByTestId('linked-from').getByRole('link', { name: 'Pads 37,50 €' }).waitFor();
+  await page.context().close();
 });

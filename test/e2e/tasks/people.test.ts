@@ -6,10 +6,10 @@ import { test } from 'node:test';
 import type { Page } from 'playwright-core';
 import { localDay } from '../../../main/base/formats/timestamp.ts';
 import type { MemberInfo } from '../../../main/contract/index.ts';
-import { soon } from '../../cluster/harness/member-harness.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { writeInTurn } from '../harness/apart.ts';
 import { assertAccessible, assertUsable, close, goTo, newContext, openWindow } from '../harness/browser.ts';
+import { soon } from '../harness/polling.ts';
 import { setStage } from '../harness/stage.ts';
 import { screenshot, screenshotThemes } from '../harness/story.ts';
 

@@ -6,9 +6,10 @@ import { test } from 'node:test';
 import type { Page } from 'playwright-core';
 import type { ClientFrame, ServerFrame } from '../../../main/contract/index.ts';
 import { protectKey, setEncryption } from '../../cluster/harness/encryption-steps.ts';
-import { ask, socketOf, soon, type AskOptions } from '../../cluster/harness/member-harness.ts';
+import { ask, socketOf, type AskOptions } from '../../cluster/harness/member-harness.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { assertAccessible, assertUsable, close, goTo, teamMenu } from '../harness/browser.ts';
+import { soon } from '../harness/polling.ts';
 import { setStage } from '../harness/stage.ts';
 import { screenshot, screenshotThemes, writeNote } from '../harness/story.ts';
 

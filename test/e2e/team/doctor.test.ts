@@ -7,14 +7,13 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import type { Page } from 'playwright-core';
 import type { RunningMember } from '../../cluster/harness/member-harness.ts';
-import { otherPlace, soon, until } from '../../cluster/harness/member-harness.ts';
+import { otherPlace, until } from '../../cluster/harness/member-harness.ts';
 import { writeToAll } from '../../cluster/harness/team-steps.ts';
-import { PATIENCE_MS, TIMEOUT } from '../../patience.ts';
+import { SLOW, TIMEOUT } from '../../patience.ts';
 import { assertAccessible, close, goTo, openWindow, runCommand } from '../harness/browser.ts';
+import { soon } from '../harness/polling.ts';
 import { setStage } from '../harness/stage.ts';
 import { screenshotThemes } from '../harness/story.ts';
-
-const AWAY = { timeout: PATIENCE_MS };
 
 const stage = setStage(2);
 const member = (index: number): RunningMember => stage.member(index);
@@ -28,8 +27,8 @@ test('the doctor finds nothing wrong, and settings show device details', TIMEOUT
   const opened = await stage.openByKey('v');
   const { page } = opened;
   const other = page.locator(`[data-testid=device][data-member="${member(1).memberId}"]`);
-  await other.getByTestId('round-trip').filter({ hasText: / m?s$/ }).waitFor(AWAY);
-  await other.getByTestId('clock').filter({ hasText: 'in sync' }).waitFor(AWAY);
+  await other.getByTestId('round-trip').filter({ hasText: / m?s$/ }).waitFor(SLOW);
+  await other.getByTestId('clock').filter({ hasText: 'in sync' }).waitFor(SLOW);
   await soon(async () => assert.match(await other.getByTestId('release').innerText(), /^\d+\.\d+\.\d+/));
   await assertAccessible(page, 'devices with round trips');
   await goTo(page, '#/team');
@@ -57,12 +56,12 @@ test('the status links to help when no device is reachable', TIMEOUT, async () =
   const opened = await openWindow(stage.browser, member(0));
   const { page } = opened;
   await page.getByTestId('status-footer').click();
-  await page.getByTestId('nobody-reached').waitFor(AWAY);
+  await page.getByTestId('nobody-reached').waitFor(SLOW);
   await screenshotThemes(page, 'doctor-status');
   await assertAccessible(page, 'status without reachable peers');
   await page.getByTestId('find-out-why').click();
-  await finding(page, 'nobody-reached').filter({ hasText: 'Workshop' }).waitFor(AWAY);
-  await finding(page, 'dial-refused').waitFor(AWAY);
+  await finding(page, 'nobody-reached').filter({ hasText: 'Workshop' }).waitFor(SLOW);
+  await finding(page, 'dial-refused').waitFor(SLOW);
   await soon(async () => assert.equal(await page.getByTestId('findings').getAttribute('data-verdict'), 'problem'));
   await screenshotThemes(page, 'doctor-nobody');
   await assertAccessible(page, 'doctor without reachable peers');
@@ -87,12 +86,12 @@ test('the status links to help when no device is reachable', TIMEOUT, async () =
   await page.getByTestId('doctor-address').fill(hostPort(member(1)));
   await page.keyboard.press('Enter');
   await result(page, 'reached').filter({ hasText: 'Connected to Workshop.' }).waitFor();
-  await finding(page, 'all-well').waitFor(AWAY);
+  await finding(page, 'all-well').waitFor(SLOW);
   await page.keyboard.press('Escape');
   await page.getByTestId('doctor').waitFor({ state: 'detached' });
   await page.getByTestId('status-footer').click();
   await page.getByTestId('status-devices').waitFor();
-  await page.getByTestId('nobody-reached').waitFor({ state: 'detached', ...AWAY });
+  await page.getByTestId('nobody-reached').waitFor({ state: 'detached', ...SLOW });
   await close(opened);
 });
 
@@ -117,11 +116,11 @@ test('a stalled first sync explains why and accepts an address', TIMEOUT, async 
   await page
     .getByTestId('first-sync-words')
     .filter({ hasText: /^Nothing synced yet. Looking for other devices/ })
-    .waitFor();
+    .waitFor(SLOW);
   await screenshotThemes(page, 'first-sync');
   await assertAccessible(page, 'first sync');
-  await finding(page, 'nobody-reached').waitFor(AWAY);
-  await finding(page, 'first-sync').waitFor(AWAY);
+  await finding(page, 'nobody-reached').waitFor(SLOW);
+  await finding(page, 'first-sync').waitFor(SLOW);
   await screenshotThemes(page, 'first-sync-nobody');
   await assertAccessible(page, 'first sync without reachable peers');
   const skipping = await openWindow(stage.browser, member(1));
@@ -133,7 +132,7 @@ test('a stalled first sync explains why and accepts an address', TIMEOUT, async 
   await stage.startAgain(0, await otherPlace());
   await page.getByTestId('doctor-address').fill(hostPort(member(0)));
   await page.keyboard.press('Enter');
-  await page.getByTestId('nav-keys').waitFor(AWAY);
+  await page.getByTestId('nav-keys').waitFor(SLOW);
   await until(
     'the member has fetched its keys',
     async () => (await member(1).ask('GET', '/v1/buckets/notes/keys/kept?r=1')).text === 'a',

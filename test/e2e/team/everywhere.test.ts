@@ -3,10 +3,10 @@
 /** Tests fully replicated folders: their content can be read and edited while all other devices are offline. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { soon } from '../../cluster/harness/member-harness.ts';
 import { writeToAll } from '../../cluster/harness/team-steps.ts';
-import { TIMEOUT } from '../../patience.ts';
+import { SLOW, TIMEOUT } from '../../patience.ts';
 import { assertAccessible, close } from '../harness/browser.ts';
+import { soon } from '../harness/polling.ts';
 import { setStage } from '../harness/stage.ts';
 import { screenshotThemes } from '../harness/story.ts';
 
@@ -63,8 +63,10 @@ test('a note edited offline reaches the other devices later', TIMEOUT, async () 
   await screenshotThemes(page, 'away');
   await assertAccessible(page, 'a folder with offline peers');
   await stage.startAgain(1);
-  await soon(async () =>
-    assert.equal((await stage.member(1).ask('GET', '/v1/buckets/trips/keys/Berlin.md')).text, 'Tickets, hotel'),
+  await soon(
+    async () =>
+      assert.equal((await stage.member(1).ask('GET', '/v1/buckets/trips/keys/Berlin.md')).text, 'Tickets, hotel'),
+    SLOW,
   );
   await close(alone);
 });

@@ -4,10 +4,10 @@
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
-import { soon } from '../../cluster/harness/member-harness.ts';
-import { TIMEOUT } from '../../patience.ts';
+import { SLOW, TIMEOUT } from '../../patience.ts';
 import { pathOf, writeInTurn } from '../harness/apart.ts';
 import { assertAccessible, assertUsable, close, newContext } from '../harness/browser.ts';
+import { soon } from '../harness/polling.ts';
 import { setStage } from '../harness/stage.ts';
 import { screenshot, screenshotThemes } from '../harness/story.ts';
 
@@ -83,7 +83,7 @@ test('a device that wrote before it heard of its demotion offers those changes a
   await soon(async () => {
     const answer = await stage.member(1).ask('PUT', `${pathOf('Notes', 'Apart')}?w=1`, { body: 'Written apart' });
     assert.ok(answer.status < 300, String(answer.status));
-  });
+  }, SLOW);
   await stage.member(1).kill();
   await stage.startAgain(0);
   const anna = await stage.open('#/team');
@@ -100,7 +100,7 @@ test('a device that wrote before it heard of its demotion offers those changes a
   const ben = await stage.open('#/team', stage.member(1));
   const { page } = ben;
   await page.getByTestId('leave-team').click();
-  await page.getByTestId('leave-kept').waitFor();
+  await page.getByTestId('leave-kept').waitFor(SLOW);
   await screenshot(page, 'leave-kept');
   await page.keyboard.press('Escape');
   await page.getByTestId('show-kept').click();

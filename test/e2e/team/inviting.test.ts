@@ -5,9 +5,10 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Page } from 'playwright-core';
 import type { RunningMember } from '../../cluster/harness/member-harness.ts';
-import { soon, until } from '../../cluster/harness/member-harness.ts';
+import { until } from '../../cluster/harness/member-harness.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { assertAccessible, close, goTo, openWindow, type OpenWindow } from '../harness/browser.ts';
+import { soon } from '../harness/polling.ts';
 import { setStage, TEAM_NAME } from '../harness/stage.ts';
 import { screenshotThemes } from '../harness/story.ts';
 

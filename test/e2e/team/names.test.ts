@@ -5,11 +5,12 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Page } from 'playwright-core';
 import type { RunningMember } from '../../cluster/harness/member-harness.ts';
-import { soon, until } from '../../cluster/harness/member-harness.ts';
+import { until } from '../../cluster/harness/member-harness.ts';
 import { allSeeAll } from '../../cluster/harness/team-steps.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { writeApart, writeInTurn } from '../harness/apart.ts';
 import { assertAccessible, close, goTo, openWindow, teamMenu, type OpenWindow } from '../harness/browser.ts';
+import { soon } from '../harness/polling.ts';
 import { setStage } from '../harness/stage.ts';
 import { screenshotThemes } from '../harness/story.ts';
 

@@ -10,17 +10,13 @@ import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { chromium, type Browser, type Locator, type Page } from 'playwright-core';
 import { build } from '../../../main/scripts/build.ts';
-import {
-  removeDir,
-  soon,
-  startMemberIn,
-  temporaryDir,
-  type RunningMember,
-} from '../../cluster/harness/member-harness.ts';
+import { removeDir, startMemberIn, temporaryDir, type RunningMember } from '../../cluster/harness/member-harness.ts';
 import { NamespaceLab } from '../../cluster/harness/namespace-lab.ts';
 import { PATIENCE_MS, TIMEOUT } from '../../patience.ts';
 import { provideChromium, provideNamespaces } from '../../provide/index.ts';
 import { assertAccessible, assertUsable, close, goTo, openWindow, type OpenWindow } from '../harness/browser.ts';
+import { captureFailedTests } from '../harness/failures.ts';
+import { soon } from '../harness/polling.ts';
 import { screenshotThemes } from '../harness/story.ts';
 
 const PORT = 4_800;
@@ -31,6 +27,8 @@ let lab: NamespaceLab;
 const members: RunningMember[] = [];
 const browsers: Browser[] = [];
 let [anna, ben]: OpenWindow[] = [];
+
+captureFailedTests();
 
 before(async () => {
   await Promise.all([provideNamespaces(), build()]);

@@ -3,10 +3,10 @@
 /** The window marks what it cannot know while the only owner of some notes is offline. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { soon } from '../../cluster/harness/member-harness.ts';
-import { TIMEOUT } from '../../patience.ts';
+import { SLOW, TIMEOUT } from '../../patience.ts';
 import { pathOf } from '../harness/apart.ts';
 import { close, goTo } from '../harness/browser.ts';
+import { soon } from '../harness/polling.ts';
 import { setStage } from '../harness/stage.ts';
 import { screenshotThemes } from '../harness/story.ts';
 
@@ -43,7 +43,7 @@ test('short answers are marked, and become whole when the device returns', TIMEO
   await screenshotThemes(page, 'partial-tags');
 
   await stage.startAgain(1);
-  await page.getByTestId('tags-partial').waitFor({ state: 'detached' });
-  await soon(async () => assert.equal(await page.getByTestId('tagged').getByRole('link').count(), NOTES));
+  await page.getByTestId('tags-partial').waitFor({ state: 'detached', ...SLOW });
+  await soon(async () => assert.equal(await page.getByTestId('tagged').getByRole('link').count(), NOTES), SLOW);
   await close(opened);
 });

@@ -6,11 +6,11 @@ import { hash, X509Certificate } from 'node:crypto';
 import { test } from 'node:test';
 import { chromium } from 'playwright-core';
 import { issueCertificate, saveCertificate, testAuthority } from '../../certificates.ts';
-import { soon } from '../../cluster/harness/member-harness.ts';
 import { writeToAll } from '../../cluster/harness/team-steps.ts';
 import { PATIENCE_MS, TIMEOUT } from '../../patience.ts';
 import { provideHeadlessChromium } from '../../provide/index.ts';
-import { assertAccessible, close } from '../harness/browser.ts';
+import { assertAccessible, close, newContext } from '../harness/browser.ts';
+import { soon } from '../harness/polling.ts';
 import { setStage } from '../harness/stage.ts';
 import { screenshotThemes } from '../harness/story.ts';
 
@@ -58,8 +58,9 @@ test('a phone pairs and edits over wss:', TIMEOUT, async (t) => {
     timeout: PATIENCE_MS,
   });
   t.after(() => browser.close());
-  const phone = await browser.newPage({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
-  phone.setDefaultTimeout(PATIENCE_MS);
+  const phone = await (
+    await newContext(browser, { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
+  ).newPage();
   const protocols = new Set<string>();
   phone.on('websocket', (socket) => protocols.add(new URL(socket.url()).protocol));
   await phone.goto(await page.getByTestId('phone-address').inputValue());

@@ -9,10 +9,10 @@ import { CALLS } from '../../../main/server/api/calls.ts';
 import type { Access, CallName } from '../../../main/contract/index.ts';
 import { localDay } from '../../../main/base/formats/timestamp.ts';
 import { ALL_SCREENS, type Screen } from '../../../renderer/context/screens.ts';
-import { soon } from '../../cluster/harness/member-harness.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { pathOf, writeApart, writeInTurn } from '../harness/apart.ts';
 import { assertUsable, close, goTo, settled } from '../harness/browser.ts';
+import { soon } from '../harness/polling.ts';
 import { setStage } from '../harness/stage.ts';
 import { screenshot, screenshotThemes } from '../harness/story.ts';
 

@@ -5,11 +5,12 @@ import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import type { Page } from 'playwright-core';
-import { type RunningMember, soon, startMember } from '../../cluster/harness/member-harness.ts';
+import { type RunningMember, startMember } from '../../cluster/harness/member-harness.ts';
 import { allSeeAll } from '../../cluster/harness/team-steps.ts';
-import { TIMEOUT } from '../../patience.ts';
+import { SLOW, TIMEOUT } from '../../patience.ts';
 import { run } from '../../unit/main/cli/fake-member.ts';
 import { assertUsable, close, openWindow } from '../harness/browser.ts';
+import { soon } from '../harness/polling.ts';
 import { setStage } from '../harness/stage.ts';
 import { screenshot, screenshotThemes } from '../harness/story.ts';
 
@@ -41,8 +42,8 @@ test('Remove lists the admitted devices, and asks before it removes a last owner
 
   const joiner = await admit('Workshop', desk);
   const joining = await openWindow(stage.browser, joiner);
-  await joining.page.getByTestId('nav-keys').waitFor();
-  await joining.page.getByTestId('awaited-devices').filter({ hasText: 'Laptop', hasNotText: 'remove' }).waitFor();
+  await joining.page.getByTestId('nav-keys').waitFor(SLOW);
+  await joining.page.getByTestId('awaited-devices').filter({ hasText: 'Laptop', hasNotText: 'remove' }).waitFor(SLOW);
   await inspect(joining.page, 'risk-join');
   await close(joining);
 

@@ -4,10 +4,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Page } from 'playwright-core';
-import { samePlace, soon } from '../../cluster/harness/member-harness.ts';
+import { samePlace } from '../../cluster/harness/member-harness.ts';
 import { answered } from '../../cluster/harness/team-steps.ts';
-import { TIMEOUT } from '../../patience.ts';
+import { SLOW, TIMEOUT } from '../../patience.ts';
 import { assertAccessible, close } from '../harness/browser.ts';
+import { soon } from '../harness/polling.ts';
 import { ALONE, setStage } from '../harness/stage.ts';
 import { screenshotThemes } from '../harness/story.ts';
 
@@ -26,7 +27,7 @@ test('with one of three devices off, a restarted device is safe to close, and no
 
   const opened = await stage.open('#/team');
   const { page } = opened;
-  await indicator(page, 'covered').getByText('Office will sync').waitFor();
+  await indicator(page, 'covered').getByText('Office will sync').waitFor(SLOW);
   await page.locator('[data-testid=member][data-liveness=down]').getByTestId('hints-for').waitFor();
   assert.equal(await page.locator('.warn').count(), 0);
   await indicator(page, 'covered').click();

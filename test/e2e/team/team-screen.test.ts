@@ -4,9 +4,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Page } from 'playwright-core';
-import { soon } from '../../cluster/harness/member-harness.ts';
-import { TIMEOUT } from '../../patience.ts';
+import { SLOW, TIMEOUT } from '../../patience.ts';
 import { assertUsable, close, goTo, openWindow } from '../harness/browser.ts';
+import { soon } from '../harness/polling.ts';
 import { setStage } from '../harness/stage.ts';
 import { screenshot, screenshotThemes } from '../harness/story.ts';
 
@@ -117,7 +117,7 @@ test('the ring is a tab, and stops saying “Not compared yet” when the device
   await page.getByTestId('ring-repair').click();
   await page.getByText('Not compared yet').waitFor();
   await stage.startAgain(2);
-  await page.getByTestId('ring-last-repair').filter({ hasNotText: 'Not compared yet' }).waitFor();
+  await page.getByTestId('ring-last-repair').filter({ hasNotText: 'Not compared yet' }).waitFor(SLOW);
   await close(opened);
 });
 

@@ -8,11 +8,12 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import type { Page } from 'playwright-core';
 import type { TeamList } from '../../../main/contract/index.ts';
-import { ask, soon } from '../../cluster/harness/member-harness.ts';
+import { ask } from '../../cluster/harness/member-harness.ts';
 import type { Asked } from '../../cluster/harness/team-steps.ts';
-import { TIMEOUT } from '../../patience.ts';
+import { SLOW, TIMEOUT } from '../../patience.ts';
 import { assertAccessible, assertUsable, close, goTo } from '../harness/browser.ts';
 import { catchNotifications, withDesktop } from '../desktop/electron-harness.ts';
+import { soon } from '../harness/polling.ts';
 import { setStage } from '../harness/stage.ts';
 import { screenshot, screenshotThemes } from '../harness/story.ts';
 
@@ -138,7 +139,7 @@ test(
       await choose(page, 'Office');
       await ben.kill();
       await owners.ask('PUT', `${PLAN}?w=any`, { headers: TEXT, body: 'Only here' });
-      await page.getByTestId('status-footer').filter({ hasText: 'In “Owners”' }).waitFor();
+      await page.getByTestId('status-footer').filter({ hasText: 'In “Owners”' }).waitFor(SLOW);
       await page.getByTestId('team-switcher').click();
       await screenshotThemes(page, 'teams-electron');
       await office.ask('PUT', '/v1/key-protection', { body: JSON.stringify({ passphrase: PASSPHRASE }) });

@@ -4,11 +4,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Page } from 'playwright-core';
-import { soon } from '../../cluster/harness/member-harness.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { writeInTurn } from '../harness/apart.ts';
 import { assertAccessible, close, goTo, openWindow } from '../harness/browser.ts';
 import { outOfReach } from '../harness/fits.ts';
+import { soon } from '../harness/polling.ts';
 import { setStage } from '../harness/stage.ts';
 import { screenshotThemes } from '../harness/story.ts';
 import { describeToken, startAssistant } from '../harness/tokens.ts';

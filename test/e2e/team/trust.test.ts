@@ -5,15 +5,14 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Page } from 'playwright-core';
 import type { RunningMember } from '../../cluster/harness/member-harness.ts';
-import { samePlace, soon, until } from '../../cluster/harness/member-harness.ts';
+import { samePlace, until } from '../../cluster/harness/member-harness.ts';
 import { answered, writeToAll } from '../../cluster/harness/team-steps.ts';
-import { PATIENCE_MS, TIMEOUT } from '../../patience.ts';
+import { SLOW, TIMEOUT } from '../../patience.ts';
 import { pathOf, type Version, writeInTurn as writeVersions } from '../harness/apart.ts';
 import { assertAccessible, close, goTo, keepNotice, type OpenWindow } from '../harness/browser.ts';
+import { soon } from '../harness/polling.ts';
 import { ALONE, setStage, writer } from '../harness/stage.ts';
 import { screenshotThemes } from '../harness/story.ts';
-
-const AWAY = { timeout: PATIENCE_MS };
 
 const stage = setStage(3);
 const member = (index: number): RunningMember => stage.member(index);
@@ -336,7 +335,7 @@ test('the window shows pending changes and unreachable devices', TIMEOUT, async 
   const opened = await open('#/keys/notes/away');
   const { page } = opened;
   const safety = (verdict: string) => page.locator(`[data-testid=status-footer][data-safety=${verdict}]`);
-  await safety('safe').waitFor(AWAY);
+  await safety('safe').waitFor(SLOW);
   const gone = member(2);
   await gone.kill();
   await until('the member is seen as offline', async () => {
@@ -347,7 +346,7 @@ test('the window shows pending changes and unreachable devices', TIMEOUT, async 
   await page.keyboard.type('more ');
   await page.keyboard.press('Control+s');
   await page.getByTitle('On 2 of 3 devices').getByTestId('saved-state').filter({ hasText: 'Saved' }).waitFor();
-  await safety('covered').waitFor(AWAY);
+  await safety('covered').waitFor(SLOW);
   await page
     .getByTestId('key-row')
     .filter({ hasText: 'away' })
@@ -381,7 +380,7 @@ test('the window shows pending changes and unreachable devices', TIMEOUT, async 
   await page.keyboard.press('Escape');
 
   await stage.startAgain(2, samePlace(gone));
-  await safety('safe').waitFor(AWAY);
+  await safety('safe').waitFor(SLOW);
   await close(opened);
 });
 

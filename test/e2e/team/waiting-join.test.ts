@@ -4,10 +4,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Page } from 'playwright-core';
-import { type RunningMember, soon } from '../../cluster/harness/member-harness.ts';
-import { TIMEOUT } from '../../patience.ts';
+import type { RunningMember } from '../../cluster/harness/member-harness.ts';
+import { SLOW, TIMEOUT } from '../../patience.ts';
 import { pathOf } from '../harness/apart.ts';
 import { assertAccessible, close, goTo } from '../harness/browser.ts';
+import { soon } from '../harness/polling.ts';
 import { setStage } from '../harness/stage.ts';
 import { screenshot, screenshotThemes } from '../harness/story.ts';
 
@@ -52,7 +53,7 @@ test('a waiting join lets people work, and a removal ends it', TIMEOUT, async ()
   let joiner = await stage.start('Laptop', ['--join', (await desk.ask('POST', '/v1/invites')).json().invite]);
   const monday = await stage.open('#/keys/Notes', joiner);
   await work(monday.page, joiner, 'Monday');
-  await noteOf(monday.page, /keep working.*when Workshop is back.*lost or broken, remove it/).waitFor();
+  await noteOf(monday.page, /keep working.*when Workshop is back.*lost or broken, remove it/).waitFor(SLOW);
   await screenshotThemes(monday.page, 'waiting-join');
   await assertAccessible(monday.page, 'a waiting join');
   await monday.page.setViewportSize({ width: 390, height: 844 });
@@ -64,7 +65,7 @@ test('a waiting join lets people work, and a removal ends it', TIMEOUT, async ()
   const tuesday = await stage.open('#/keys/Notes', joiner);
   const { page } = tuesday;
   await work(page, joiner, 'Tuesday');
-  await noteOf(page, /Workshop/).waitFor();
+  await noteOf(page, /Workshop/).waitFor(SLOW);
   await screenshotThemes(page, 'waiting-join-alone');
   await assertAccessible(page, 'a waiting join, alone');
   await goTo(page, '#/keys/Stock');
@@ -74,10 +75,10 @@ test('a waiting join lets people work, and a removal ends it', TIMEOUT, async ()
 
   await stage.startAgain(0, ['--peer', joiner.listen[0]!]);
   await goTo(page, '#/team');
-  await noteOf(page, /when Workshop is back.*remove it/).waitFor();
+  await noteOf(page, /when Workshop is back.*remove it/).waitFor(SLOW);
   await page.locator(`[data-member="${dead.memberId}"]`).getByTestId('remove-member').click();
   await page.getByTestId('confirm-departure').click();
-  await page.getByTestId('awaited-devices').waitFor({ state: 'detached' });
-  await soon(async () => assert.equal((await joiner.ask('GET', '/v1/status')).json().membership.status, 'up'));
+  await page.getByTestId('awaited-devices').waitFor({ state: 'detached', ...SLOW });
+  await soon(async () => assert.equal((await joiner.ask('GET', '/v1/status')).json().membership.status, 'up'), SLOW);
   await close(tuesday);
 });

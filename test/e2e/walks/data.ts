@@ -3,7 +3,6 @@ import assert from 'node:assert/strict';
 import { appendFile, mkdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { strToU8, unzipSync, zipSync } from 'fflate';
-import { soon } from '../../cluster/harness/member-harness.ts';
 import { pathOf } from '../harness/apart.ts';
 import { goTo, runCommand, teamMenu } from '../harness/browser.ts';
 import {
@@ -18,6 +17,7 @@ import {
   startComputer,
   walk,
 } from './walk.ts';
+import { soon } from '../harness/polling.ts';
 
 async function makeDir(name: string): Promise<string> {
   const dir = join(stage.dir, name);

@@ -2,10 +2,10 @@
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import type { Locator, Page } from 'playwright-core';
-import { soon } from '../../cluster/harness/member-harness.ts';
 import { pathOf } from '../harness/apart.ts';
 import { goTo, teamMenu } from '../harness/browser.ts';
 import { anna, assertContains, assertKeys, assertStored, click, enter, openAtBen, seedNote, walk } from './walk.ts';
+import { soon } from '../harness/polling.ts';
 
 const PIXEL = Buffer.from(
   'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg==',

@@ -1,10 +1,11 @@
 /** Walks through devices, people and access. Each walk leaves Anna and Ben running and able to write. */
 import assert from 'node:assert/strict';
 import type { Route } from 'playwright-core';
-import { samePlace, soon } from '../../cluster/harness/member-harness.ts';
+import { samePlace } from '../../cluster/harness/member-harness.ts';
 import { allSeeAll } from '../../cluster/harness/team-steps.ts';
 import { pathOf, writeInTurn } from '../harness/apart.ts';
 import { goTo, phoneContext, teamMenu } from '../harness/browser.ts';
+import { soon } from '../harness/polling.ts';
 import { TEAM_NAME } from '../harness/stage.ts';
 import {
   anna,

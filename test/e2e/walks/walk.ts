@@ -5,13 +5,13 @@
 import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
 import type { Locator, Page } from 'playwright-core';
-import { soon, type RunningMember } from '../../cluster/harness/member-harness.ts';
+import type { RunningMember } from '../../cluster/harness/member-harness.ts';
 import { answered } from '../../cluster/harness/team-steps.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { pathOf, writeInTurn } from '../harness/apart.ts';
 import { goTo, openWindow, type OpenWindow } from '../harness/browser.ts';
+import { soon } from '../harness/polling.ts';
 import { setStage } from '../harness/stage.ts';
-import { screenshot } from '../harness/story.ts';
 
 export const stage = setStage(2);
 export const anna = (): RunningMember => stage.member(0);
@@ -23,7 +23,7 @@ let idle: OpenWindow | undefined;
 /** Declares a test that starts at Home in Anna's window, and fails if the window logs an error or a warning. */
 export function walk(title: string, steps: (page: Page, t: TestContext) => Promise<void>): void {
   test(title, TIMEOUT, async (t) => {
-    const opened = idle ?? (await open('#/home', anna()));
+    const opened = idle ?? (await stage.open('#/home', anna()));
     idle = undefined;
     try {
       await steps(opened.page, t);
@@ -31,18 +31,11 @@ export function walk(title: string, steps: (page: Page, t: TestContext) => Promi
       assert.deepEqual(opened.complaints, []);
       idle = opened;
     } catch (error) {
-      await screenshot(opened.page, `failed-${title.replaceAll(/\W+/g, '-')}`);
-      await opened.context.close();
+      // The page stays open for the failure's screenshot.
+      t.after(() => opened.context.close());
       throw error;
     }
   });
-}
-
-async function open(hash: string, member: RunningMember): Promise<OpenWindow> {
-  const opened = await stage.open(hash, member);
-  // Without a GPU, every frame of an animation costs CPU time.
-  await opened.page.emulateMedia({ reducedMotion: 'reduce' });
-  return opened;
 }
 
 async function returnHome(page: Page): Promise<void> {
@@ -57,17 +50,16 @@ async function returnHome(page: Page): Promise<void> {
 
 /** Opens Ben's window until the walk ends. */
 export async function openAtBen(t: TestContext, hash: string): Promise<Page> {
-  const { page, context } = await open(hash, ben());
-  t.after(() => context.close());
+  const { page, release } = await stage.open(hash, ben());
+  t.after(release);
   return page;
 }
 
 /** Starts a member without a team, and opens its window. Both end with the walk. */
 export async function startComputer(t: TestContext, name: string): Promise<{ member: RunningMember; page: Page }> {
   const member = await stage.start(name);
-  const { page, context } = await openWindow(stage.browser, member);
-  t.after(() => Promise.all([context.close(), member.kill()]));
-  await page.emulateMedia({ reducedMotion: 'reduce' });
+  const { page, release } = await openWindow(stage.browser, member);
+  t.after(() => Promise.all([release(), member.kill()]));
   return { member, page };
 }
 

@@ -5,9 +5,9 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { TIMEOUT } from '../../patience.ts';
 import { assertAccessible, close, openWindow, teamMenu } from '../harness/browser.ts';
+import { soon } from '../harness/polling.ts';
 import { setStage } from '../harness/stage.ts';
 import { assertMerged, makeConflicts, mergeNote, mergeRecord, screenshotThemes, writeNote } from '../harness/story.ts';
-import { soon } from '../../cluster/harness/member-harness.ts';
 import { answered, writeToAll } from '../../cluster/harness/team-steps.ts';
 
 const stage = setStage(2);

@@ -5,16 +5,16 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Page } from 'playwright-core';
 import type { RunningMember } from '../../cluster/harness/member-harness.ts';
-import { soon, until } from '../../cluster/harness/member-harness.ts';
+import { until } from '../../cluster/harness/member-harness.ts';
 import { allSeeAll } from '../../cluster/harness/team-steps.ts';
-import { PATIENCE_MS, TIMEOUT } from '../../patience.ts';
+import { SLOW, TIMEOUT } from '../../patience.ts';
 import { pathOf, writeApart, writeInTurn, type Version } from '../harness/apart.ts';
 import { goTo, newContext, teamMenu } from '../harness/browser.ts';
 import { HOSTILE_VALUES, IMPOSTOR, LONG_KEY, PAYLOADS, TURNED, watch, type Watch } from '../harness/hostile.ts';
+import { soon } from '../harness/polling.ts';
 import { setStage } from '../harness/stage.ts';
 import { screenshotThemes } from '../harness/story.ts';
 
-const AWAY = { timeout: PATIENCE_MS };
 const TEAM = '<img src=x onerror="window.__ran=1">\u202e';
 const MACHINES = ['<u>m1</u>', '<u>m2\u200b</u>', '<u>m3\u200b</u>'] as const;
 const NAMES = ['<svg/onload=window.__ran=1>', IMPOSTOR, `${TURNED} <b>`] as const;
@@ -478,7 +478,7 @@ test('the network doctor shows hostile names and addresses as text', TIMEOUT, as
   const { page, calm, close } = await open();
   await teamMenu(page, 'nav-team');
   await page.getByTestId('open-doctor').click();
-  await finding(page, 'all-well').waitFor(AWAY);
+  await finding(page, 'all-well').waitFor(SLOW);
   await calm('the doctor without findings');
   for (const address of [PAYLOADS[2] ?? '', `${TURNED}:80`, '/dns/<svg onload=window.__ran=1>/tcp/1']) {
     await page.getByTestId('doctor-address').fill(address);
@@ -501,10 +501,10 @@ test('the network doctor shows hostile names and addresses as text', TIMEOUT, as
   members[0] = await stage.start('m1', [], MACHINES[0]);
   const again = await open();
   await again.page.getByTestId('status-footer').click();
-  await again.page.getByTestId('nobody-reached').waitFor(AWAY);
+  await again.page.getByTestId('nobody-reached').waitFor(SLOW);
   await again.calm('the offline devices');
   await again.page.getByTestId('find-out-why').click();
-  await finding(again.page, 'dial-refused').filter({ hasText: 'A⟨U+200B⟩da' }).waitFor(AWAY);
+  await finding(again.page, 'dial-refused').filter({ hasText: 'A⟨U+200B⟩da' }).waitFor(SLOW);
   await soon(async () =>
     assert.equal(
       await finding(again.page, 'nobody-reached').getByText('A⟨U+200B⟩da: ').count(),

@@ -11,8 +11,8 @@ import { commandsOf, type CommandApp } from '../../../renderer/app/commands.ts';
 import { ALL_SCREENS, SCREENS, routeTo } from '../../../renderer/context/screens.ts';
 import type { RunningMember } from '../../cluster/harness/member-harness.ts';
 import { allSeeAll, answered, writeToAll } from '../../cluster/harness/team-steps.ts';
-import { PATIENCE_MS, TIMEOUT } from '../../patience.ts';
-import { goTo, settled, teamMenu } from '../harness/browser.ts';
+import { TIMEOUT } from '../../patience.ts';
+import { goTo, newContext, settled, teamMenu } from '../harness/browser.ts';
 import { outOfReach } from '../harness/fits.ts';
 import { setStage } from '../harness/stage.ts';
 import { screenshotThemes } from '../harness/story.ts';
@@ -40,8 +40,7 @@ const stage = setStage(0, async () => {
 });
 
 async function open(member: RunningMember, locale: string, choice?: 'pseudo'): Promise<Page> {
-  const context = await stage.browser.newContext({ locale, viewport: SIZES.wide, reducedMotion: 'reduce' });
-  context.setDefaultTimeout(PATIENCE_MS);
+  const context = await newContext(stage.browser, { locale, viewport: SIZES.wide });
   if (choice !== undefined) await context.addInitScript((to) => localStorage.setItem('ringleaf.language', to), choice);
   const page = await context.newPage();
   await page.goto(`${member.url}/?token=${member.token}`);

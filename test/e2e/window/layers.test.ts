@@ -7,8 +7,8 @@ import type { Page } from 'playwright-core';
 import { TIMEOUT } from '../../patience.ts';
 import { writeApart, writeInTurn } from '../harness/apart.ts';
 import { goTo } from '../harness/browser.ts';
+import { soon } from '../harness/polling.ts';
 import { setStage } from '../harness/stage.ts';
-import { soon } from '../../cluster/harness/member-harness.ts';
 
 const stage = setStage(2, async () => {
   const [first] = stage.members;

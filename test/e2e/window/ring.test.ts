@@ -6,9 +6,10 @@ import { execFile } from 'node:child_process';
 import { test } from 'node:test';
 import { promisify } from 'node:util';
 import type { Page } from 'playwright-core';
-import { LAUNCHER, soon } from '../../cluster/harness/member-harness.ts';
-import { TIMEOUT } from '../../patience.ts';
+import { LAUNCHER } from '../../cluster/harness/member-harness.ts';
+import { SLOW, TIMEOUT } from '../../patience.ts';
 import { assertUsable, close, goTo, openWindow } from '../harness/browser.ts';
+import { soon } from '../harness/polling.ts';
 import { setStage } from '../harness/stage.ts';
 import { screenshot, screenshotThemes } from '../harness/story.ts';
 
@@ -99,7 +100,7 @@ test('a join shows its progress in both windows and on a terminal, and changes n
   await page
     .getByTestId('ring-join')
     .filter({ hasText: /Van laptop: [1-9]\d* of \d+ partitions/ })
-    .waitFor();
+    .waitFor(SLOW);
   assert.doesNotMatch(await page.getByTestId('ring-traffic').innerText(), /No pending/);
   assert.deepEqual((await colours()).slice(0, 3), before);
   await screenshotThemes(page, 'ring-join');

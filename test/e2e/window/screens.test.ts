@@ -6,9 +6,10 @@ import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import type { Page } from 'playwright-core';
 import type { RunningMember } from '../../cluster/harness/member-harness.ts';
-import { samePlace, soon, until } from '../../cluster/harness/member-harness.ts';
-import { TIMEOUT } from '../../patience.ts';
+import { samePlace, until } from '../../cluster/harness/member-harness.ts';
+import { SLOW, TIMEOUT } from '../../patience.ts';
 import { assertAccessible, close, goTo } from '../harness/browser.ts';
+import { soon } from '../harness/polling.ts';
 import { ALONE, setStage } from '../harness/stage.ts';
 import { screenshotThemes } from '../harness/story.ts';
 
@@ -74,7 +75,7 @@ test('the ring shows which device holds what, also by keyboard and as a table', 
   await page.locator('[data-testid=ring-answer][data-state=found]').waitFor();
   await soon(async () => assert.equal(await page.locator('[data-testid=ring-keeper][data-state=kept]').count(), 3));
   const before = counted('status');
-  await until('the window has polled again', async () => counted('status') > before);
+  await soon(async () => assert.ok(counted('status') > before, 'the window has polled again'));
   const reasons = 2 + counted('members') + counted('team');
   assert.ok(
     counted('placement') <= reasons,
@@ -135,8 +136,8 @@ test('the ring tracks member changes and stays visible when its member stops', T
   await screenshotThemes(page, 'ring-away');
   await assertAccessible(page, 'ring with an offline member');
   await stage.startAgain(2, samePlace(gone));
-  await page.getByTestId('ring-coverage').filter({ hasText: 'All 3 copies of every partition' }).waitFor();
-  await page.getByTestId('ring-traffic').filter({ hasText: 'No pending hints or transfers' }).waitFor();
+  await page.getByTestId('ring-coverage').filter({ hasText: 'All 3 copies of every partition' }).waitFor(SLOW);
+  await page.getByTestId('ring-traffic').filter({ hasText: 'No pending hints or transfers' }).waitFor(SLOW);
   assert.deepEqual(complaints, []);
   await opened.context.close();
 
@@ -302,8 +303,8 @@ test('activity updates live and can be filtered and exported', TIMEOUT, async ()
   await line('Office disconnected').waitFor();
   for (let count = 0; count < 5; count += 1) await write(member(0), `diary/away-${count}`, 'x');
   await stage.startAgain(2);
-  await line('Office reconnected').waitFor();
-  await line('synced to Office').waitFor();
+  await line('Office reconnected').waitFor(SLOW);
+  await line('synced to Office').waitFor(SLOW);
   await page.getByTestId('activity-search').press('Escape');
   await line('Office disconnected').waitFor({ state: 'detached' });
   await screenshotThemes(page, 'activity');

@@ -10,9 +10,9 @@ import { TIMEOUT } from '../../patience.ts';
 import { writeApart, writeInTurn } from '../harness/apart.ts';
 import { assertAccessible, goTo, newContext } from '../harness/browser.ts';
 import { LinkGate } from '../harness/link-gate.ts';
+import { soon } from '../harness/polling.ts';
 import { ALONE, setStage } from '../harness/stage.ts';
 import { screenshotThemes } from '../harness/story.ts';
-import { soon } from '../../cluster/harness/member-harness.ts';
 
 const TEXT = { 'content-type': 'text/markdown' };
 const REFUSAL = { code: 'INTERNAL', message: 'The disk of this device did not answer.' } as const;

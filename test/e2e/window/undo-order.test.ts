@@ -3,9 +3,9 @@
 /** Ctrl+Z takes back the changes of grids, pages and notes in one order, wherever the focus is. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { soon } from '../../cluster/harness/member-harness.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { close, goTo } from '../harness/browser.ts';
+import { soon } from '../harness/polling.ts';
 import { setStage } from '../harness/stage.ts';
 
 const stage = setStage(1);
