@@ -1,4 +1,5 @@
-// @tier full: installing, packaging or developer commands
+// @tier ci
+// @slow
 // @needs curl
 /**
  * Checks that every command in the README and under docs/ works as written. Each `sh` block runs in a copy of the
@@ -12,21 +13,22 @@ import { after, before, describe, it } from 'node:test';
 import { text } from 'node:stream/consumers';
 import { blocksOf, pages, ROOT, type Block } from '../../unit/house/documents.ts';
 import { PATIENCE_MS } from '../../patience.ts';
-import { removeDir, startMember, temporaryDir, type RunningMember } from '../harness/member-harness.ts';
+import { LAUNCHER, removeDir, startMember, temporaryDir, type RunningMember } from '../harness/member-harness.ts';
 
 const BLOCK_MAX_MS = PATIENCE_MS;
 /**
- * Replaces `npx` with a direct call, which saves a second per command. The README's commands still use the real `npx`.
+ * Replaces `npx ringleaf` with a direct call of `LAUNCHER`, which saves over a second per command. The README's commands
+ * still use the real `npx`.
  */
-const QUICK_NPX = 'npx() { "$@"; }\n';
+const QUICK_NPX = 'npx() { "$@"; }\nringleaf() { node "$LAUNCHER" "$@"; }\n';
 
 /** Commands that this test skips, by prefix, with the reason for each. */
 const NOT_HERE: Readonly<Record<string, string>> = {
   'npm ci': 'installs the project in which this test runs',
   'npm start': 'opens a window until it is closed: test/e2e/install/quickstart.test.ts follows the README',
   'npm run demo': 'runs until it is stopped: test/cluster/api/demo.test.ts',
-  'npm test': 'runs this test',
-  'npm run test:ci': 'runs other tests',
+  'npm test': 'runs other tests',
+  'npm run test:ci': 'runs this test',
   'npm run test:full': 'runs this test',
   'npm run test:changed': 'may run this test',
   'npm run dev': 'runs until it is stopped: test/e2e/install/dev.test.ts',
@@ -94,7 +96,16 @@ describe('commands in the documentation', () => {
   async function run(script: string): Promise<void> {
     const cwd = join(dir, 'project');
     const path = [dirname(process.execPath), join(cwd, 'node_modules/.bin'), process.env['PATH']].join(delimiter);
-    const env = { ...process.env, PATH: path, RINGLEAF_DATA_DIR: member.dataDir, npm_config_update_notifier: 'false' };
+    const env = {
+      ...process.env,
+      PATH: path,
+      LAUNCHER,
+      RINGLEAF_DATA_DIR: member.dataDir,
+      npm_config_update_notifier: 'false',
+      npm_config_cache: join(dir, 'npm'),
+      // Otherwise `npx` runs `prepare`, which changes the checkout that other tests use.
+      npm_config_ignore_scripts: 'true',
+    };
     const child = spawn('bash', ['-euo', 'pipefail', '-c', script], {
       cwd,
       env,

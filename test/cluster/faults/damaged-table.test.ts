@@ -1,4 +1,4 @@
-// @tier full: unusual networks, load or rare administration
+// @tier ci
 /** Corrupts one byte of a stopped member's LevelDB table. The member must start, serve and recover the lost records. */
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';

@@ -1,4 +1,4 @@
-// @tier full: waits in real time; `test/members/dead-devices.test.ts` covers the logic
+// @tier ci
 /** Real members restore the copies of a member that has died. */
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';

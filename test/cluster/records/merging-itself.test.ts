@@ -76,6 +76,23 @@ test('concurrent merges by several members produce one value', TIMEOUT, async ()
   }
 });
 
+test('different values for one field stay a conflict in a bucket that auto-merges', TIMEOUT, async () => {
+  const path = '/v1/buckets/cars/keys/disputed';
+  const edits = [{ where: 'garage' }, { where: 'road' }, { where: 'workshop' }];
+  await changeApart(path, edits);
+  await Promise.all(members.map((member) => mergeAt(member, 'cars', 'disputed')));
+  for (const member of members) {
+    assert.equal((await member.ask('GET', '/v1/buckets/cars')).json().merging, 'auto');
+    const read = await answered(() => member.ask('GET', path));
+    assert.equal(read.status, 300, read.text);
+    const { siblings }: { siblings: { value: string }[] } = read.json();
+    assert.deepEqual(
+      siblings.map(({ value }) => value).toSorted(),
+      edits.map((edit) => JSON.stringify({ ...BASE, ...edit })),
+    );
+  }
+});
+
 test('a bucket created over HTTP does not auto-merge by default', TIMEOUT, async () => {
   assert.equal((await first().ask('GET', '/v1/buckets/plain')).json().merging, 'people');
   await changeApart('/v1/buckets/plain/keys/van');

@@ -1,4 +1,5 @@
-// @tier full: waits in real time; the simulator covers the logic
+// @tier full: CI upgrades only from the latest release
+// @slow
 // @needs history
 /**
  * Updates a team of an earlier release one member at a time, while every member is given writes. From 0.4 on, the first
@@ -8,9 +9,11 @@ import assert from 'node:assert/strict';
 import { randomBytes, randomUUID } from 'node:crypto';
 import { join } from 'node:path';
 import { test, type TestContext } from 'node:test';
+import { setTimeout as delay } from 'node:timers/promises';
 import type { ReadResult } from '../../../main/contract/index.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { provideRelease } from '../../provide/release.ts';
+import { RELEASES } from '../../replay/script.ts';
 import { protectKey, setEncryption, UNLOCKING_NODE } from '../harness/encryption-steps.ts';
 import {
   type Answer,
@@ -34,11 +37,15 @@ const AS_JSON = { accept: 'application/json' };
 /** Each member completes this many rounds of writes in each state of the team. */
 const ROUNDS_PER_STATE = 6;
 const ROUNDS_MAX = 2_000;
+/** The pause between further rounds, which leaves the processor to the member that is restarting. */
+const PAUSE_MS = 1_000;
 
 /** Writes through one member, and repeats each request until it is acknowledged, also across a restart. */
 class Writer {
   readonly values = new Map<string, Buffer>();
   readonly items: string[] = [];
+  /** The number of rounds that the test waits for. */
+  goal = 0;
   isRunning = true;
   member: RunningMember;
 
@@ -58,6 +65,7 @@ class Writer {
       await this.#send('PUT', CART, { headers, body: [...itemsOf(cart), item].join(' ') });
       await this.#send('PATCH', BELLS, { body: '{"add":{"count":1}}' });
       this.items.push(item);
+      if (this.items.length > this.goal) await delay(PAUSE_MS);
     }
   }
 
@@ -77,7 +85,12 @@ function itemsOf(answer: Answer): readonly string[] {
   return [...new Set(siblings.flatMap(({ value }) => value?.split(' ') ?? []))].toSorted();
 }
 
-for (const release of ['b48c349a', 'd6e6b334', 'b5f3b76e', 'fcc70895', 'b900e349', '3da84f3d'])
+// @tier ci
+test('a rolling upgrade from the latest release under writes loses nothing', TIMEOUT, (t) =>
+  upgradeFrom(t, RELEASES.at(-1)!),
+);
+
+for (const release of RELEASES.slice(1, -1))
   test(`a rolling upgrade from ${release} under writes loses nothing`, TIMEOUT, (t) => upgradeFrom(t, release));
 
 async function upgradeFrom(t: TestContext, release: string): Promise<void> {
@@ -97,10 +110,9 @@ async function upgradeFrom(t: TestContext, release: string): Promise<void> {
 
   const writing = Promise.all(writers.map((writer, index) => writer.run(`m${index + 1}`)));
   const allHaveWritten = async (): Promise<void> => {
-    for (const { items } of writers) {
-      const goal = items.length + ROUNDS_PER_STATE;
+    for (const writer of writers) writer.goal = writer.items.length + ROUNDS_PER_STATE;
+    for (const { items, goal } of writers)
       await Promise.race([writing, until('the member has taken more writes', async () => items.length >= goal)]);
-    }
   };
   const restart = async (writer: Writer): Promise<void> => {
     const { member } = writer;

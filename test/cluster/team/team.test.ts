@@ -5,7 +5,16 @@ import { chmod } from 'node:fs/promises';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { TIMEOUT } from '../../patience.ts';
-import { removeDir, startMember, startTeam, temporaryDir, until } from '../harness/member-harness.ts';
+import {
+  removeDir,
+  type RunningMember,
+  soon,
+  startMember,
+  startTeam,
+  temporaryDir,
+  until,
+} from '../harness/member-harness.ts';
+import { answered, writeToAll } from '../harness/team-steps.ts';
 
 // @tier quick
 test('two of three members keep working when the third is down', TIMEOUT, async () => {
@@ -46,6 +55,27 @@ test('SC-3 an invite admits one device, once', TIMEOUT, async () => {
   } finally {
     await Promise.all(members.map((member) => member.kill()));
     await removeDir(dir);
+  }
+});
+
+test('a device of another team is turned away, and no record crosses', TIMEOUT, async (t) => {
+  const dir = await temporaryDir();
+  const members: RunningMember[] = [];
+  t.after(() => Promise.all(members.map((member) => member.kill())).then(() => removeDir(dir)));
+  const path = '/v1/buckets/b/keys/k';
+  for (const name of ['ours', 'theirs']) members.push(...(await startTeam(join(dir, name), 1)));
+  for (const member of members) await writeToAll(member, path, { body: member.memberId });
+  const [founder = assert.fail(), stranger = assert.fail()] = members;
+
+  const body = JSON.stringify({ address: founder.listen[0]?.replace(/\/p2p\/.*/, '') });
+  await soon(async () =>
+    assert.equal((await stranger.ask('POST', '/v1/dial', { body })).json().outcome, 'turned-away'),
+  );
+  const headers = { authorization: `Bearer ${stranger.token}` };
+  for (const method of ['GET', 'PUT']) assert.equal((await founder.ask(method, path, { headers })).status, 401);
+  for (const member of members) {
+    assert.equal((await member.ask('GET', '/v1/members')).json().length, 1);
+    assert.equal((await answered(() => member.ask('GET', path))).text, member.memberId);
   }
 });
 

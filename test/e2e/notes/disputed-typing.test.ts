@@ -1,4 +1,4 @@
-// @tier full
+// @tier ci
 // @slow
 // @needs browser
 /** Two people type in one disputed note while a third resolves it. */
@@ -12,8 +12,8 @@ import { assertAccessible, close, goTo } from '../harness/browser.ts';
 import { setStage, writer } from '../harness/stage.ts';
 import { screenshotThemes } from '../harness/story.ts';
 
-/** Sixty words of five keys take a minute. */
-const WORDS = 60;
+/** A word takes a second, and autosave runs every five: several saves precede and follow the resolution. */
+const WORDS = 36;
 const KEY_MS = 200;
 
 const stage = setStage(3);
@@ -35,10 +35,10 @@ async function typeAfter(page: Page, line: string, words: readonly string[]): Pr
 async function resolve(page: Page): Promise<void> {
   const haveSaved = (words: RegExp): Promise<void> =>
     soon(async () => assert.equal((await versions()).filter((text) => words.test(text)).length, 2));
-  await haveSaved(/(be|cl)30/);
+  await haveSaved(/(be|cl)18/);
   await goTo(page, '#/conflicts/desk/Plan');
   await page.getByTestId('merge-take').filter({ hasText: 'Tuesday' }).click();
-  await haveSaved(/(be|cl)38/);
+  await haveSaved(/(be|cl)26/);
   await page.getByTestId('merge-save').click();
   await page.getByTestId('merge-saved').waitFor();
 }
