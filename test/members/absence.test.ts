@@ -118,6 +118,7 @@ test('a backup names devices that stopped apart, or crashed after an earlier sig
   assert.deepEqual((await backUp()).away, ['dan', 'eve']);
 });
 
+// @tier ci, portable
 test('a backup names the devices that it includes only up to their sign-off', TIMEOUT, async (t) => {
   const { team, dan, eve, backUp } = await office(t);
   await dan.stop();
@@ -153,6 +154,7 @@ test('a sleep signs off until the device wakes or writes', TIMEOUT, async (t) =>
   assert.deepEqual([away, signedOff], [['ben', 'cleo', 'dan'], ['eve']]);
 });
 
+// @tier ci, portable
 test('a device with a hint for an online peer does not sign off', TIMEOUT, async (t) => {
   const targets: string[] = [];
   const { ada, dan, eve, backUp } = await office(
@@ -165,6 +167,7 @@ test('a device with a hint for an online peer does not sign off', TIMEOUT, async
   assert.deepEqual((await backUp()).away, ['eve']);
 });
 
+// @tier ci, portable
 test('sign-offs do not make up for a partition that nobody has listed', TIMEOUT, async (t) => {
   let isFailing = false;
   const { dan, eve, ada, backUp } = await office(
@@ -282,6 +285,7 @@ test('the status names a device that nobody has seen for 30 days, until its remo
   assert.deepEqual(await names(ada), []);
 });
 
+// @tier ci, portable
 test('a device that starts alone after 30 days does not call its teammates absent', TIMEOUT, async (t) => {
   const { team, ada, ben, drawer } = await formTeam(t, ['ada', 'ben', 'drawer'], { config: { dayMs: HOUR_MS / 30 } });
   await team.run(engineOf(drawer).execute({ kind: 'roll-call' }));
@@ -293,6 +297,7 @@ test('a device that starts alone after 30 days does not call its teammates absen
   assert.equal((await drawer.call('status', {})).reaping.absent, undefined);
 });
 
+// @tier ci, portable
 test('a folder made just before two devices shut down is backed up completely', TIMEOUT, async (t) => {
   const { team, dan, eve, backUp } = await office(t);
   for (let key = 0; key < 20; key += 1) await save(eve, `k${key}`, 'new');

@@ -98,6 +98,7 @@ test('attachments under one key are separated, also after a rename and a teammat
   await untilSeparate('Chlorine');
 });
 
+// @tier ci, portable
 test('pictures that took the key of a deleted one are separated', async (t) => {
   const { team, ada, sides } = await apart(t, 'auto', async (device) => {
     const { context } = await device.call('put', {

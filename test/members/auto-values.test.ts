@@ -88,6 +88,7 @@ test('Done sets other fields, and undo restores those that nobody has changed', 
   assert.equal((await ada.call('undoDone', SERVICE)).changed, false);
 });
 
+// @tier ci, portable
 test('Done apart counts once on one day, and keeps both of two days', TIMEOUT, async (t) => {
   const { team, ada, ben, today } = await lab(t);
   await team.separate([ada], [ben]);

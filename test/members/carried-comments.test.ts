@@ -77,6 +77,7 @@ async function send(from: Device, to: Device, key: string, move = true) {
   return { id, failures: (await from.call('awaitJob', { id })).failures.map(({ code }) => code) };
 }
 
+// @tier ci, portable
 test('emptying erases late comments too, but not those of restored records', TIMEOUT, async (t) => {
   const { team, ada, ben } = await formTeam(t, ['ada', 'ben']);
   await ada.call('beginBucket', { bucket });

@@ -50,6 +50,7 @@ test('a consumer’s copy equals the bucket after a kill, repair, moves and expi
   await become({});
 });
 
+// @tier ci, portable
 test('a member that stores a share refuses each page, and reports what it hands over', TIMEOUT, async (t) => {
   const { team, ada } = await formTeam(t, ['ada']);
   await ada.call('setBucket', { bucket, n: 1 });
@@ -70,6 +71,7 @@ test('a member that stores a share refuses each page, and reports what it hands 
 });
 
 for (const isRenamed of [false, true])
+  // @tier ci, portable
   test(
     `emptying the Trash erases a title that was handed over${isRenamed ? ' and renamed' : ''}`,
     TIMEOUT,
@@ -121,6 +123,7 @@ test('the read after an event shows the copy that caused it, even if no owner in
 });
 
 for (const call of ['get', 'keys'] as const)
+  // @tier ci, portable
   test(`${call} waits for the own copy on a slow disk, or fails`, TIMEOUT, async (t) => {
     let disk = (): Promise<void> => Promise.resolve();
     const { team, ada, ben } = await formTeam(t, ['ada', 'ben'], {

@@ -88,6 +88,7 @@ test('below the level, a comment is refused with the device to update', async (t
 });
 
 for (const name of [PLAN, GOAL])
+  // @tier ci, portable
   test(`two first comments apart form one thread at once${name === GOAL ? ', also after a rename' : ''}`, async (t) => {
     const { team, ada, ben, meet } = await teamWithPlan(t);
     await team.separate([ada]);

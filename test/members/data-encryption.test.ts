@@ -89,6 +89,7 @@ test('phones and scoped tokens cannot reach the switch', TIMEOUT, async (t) => {
   }
 });
 
+// @tier ci, portable
 test('mirrors, working copies and daily backups go on after a conversion', TIMEOUT, async (t) => {
   const { team, ada } = await formTeam(t, ['ada']);
   await put(ada);

@@ -301,7 +301,7 @@ test('the last of three devices reports that one copy is left', TIMEOUT, async (
   await inHours(team, async () => assert.partialDeepStrictEqual(await copiesAt(ada), { fewest: 1, isUrgent: true }));
 });
 
-// @tier quick
+// @tier ci, portable
 test('a join names the devices that it waits for', TIMEOUT, async (t) => {
   const { team, ada, ben, cleo } = await formTeam(t, ['ada', 'ben', 'cleo'], { partitions: PARTITIONS });
   for (const device of [ben, cleo]) await device.crash();

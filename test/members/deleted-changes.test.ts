@@ -1,3 +1,4 @@
+// @tier ci, portable
 /** Changes that were deleted or have expired with their row, while the row lived on at another device. */
 import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';

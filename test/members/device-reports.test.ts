@@ -71,6 +71,7 @@ test('an unreadable field of a report counts as absent, and the others stay', TI
   assert.deepEqual(ada.member.backend.activeSession.reports.of(ben.member.backend.memberId).phones, phones);
 });
 
+// @tier ci, portable
 test('a conversion is reported without a probe, and the report outlives the device', TIMEOUT, async (t) => {
   const { team, ada, ben } = await formTeam(t, ['ada', 'ben'], {
     adapt: (parts) => ({

@@ -1,3 +1,4 @@
+// @tier ci, portable
 /** The identity of records in mirrors and working copies, and after a move to another team. */
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';

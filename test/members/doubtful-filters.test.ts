@@ -39,6 +39,7 @@ async function stock(t: TestContext, columns = COLUMNS) {
 const meantIn = (message = ''): string | undefined => message.split('Suggested formula: ')[1];
 
 for (const columns of [COLUMNS, []])
+  // @tier ci, portable
   test(`a doubtful filter keeps its result and warns, with ${columns.length} declared columns`, TIMEOUT, async (t) => {
     const { query } = await stock(t, columns);
     for (const [where, found, meant] of [

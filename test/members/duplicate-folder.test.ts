@@ -63,6 +63,7 @@ test('a duplicate has the rows, columns, views and settings, with a device off, 
   assert.equal((await ada.call('folderTitle', { bucket: 'Stock 2~2' })).title, 'Stock 2');
 });
 
+// @tier ci, portable
 test('each duplicate of an empty table gets a title of its own, and a taken one is refused', TIMEOUT, async (t) => {
   const { ada } = await withTable(t);
   const jobs = await Promise.all([duplicate(ada), duplicate(ada)]);
@@ -72,6 +73,7 @@ test('each duplicate of an empty table gets a title of its own, and a taken one 
   await assert.rejects(ada.call('duplicateFolder', { bucket: 'absent' }), { code: 'NOT_FOUND' });
 });
 
+// @tier ci, portable
 test('a row in conflict is reported, and the others are copied', TIMEOUT, async (t) => {
   const { ada } = await withTable(t);
   await put(ada, 'Glue', { count: 3, shelf: 'A' });

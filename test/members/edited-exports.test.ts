@@ -125,6 +125,7 @@ test('another device knows the edits a year later, in a sorted and respelled fil
   assert.deepEqual(await stock(ben), ['Bolt 70 7', 'Nut 49 2.5']);
 });
 
+// @tier ci, portable
 test('a cell that changed on both sides is a question until it is answered', TIMEOUT, async (t) => {
   const { ada, csv, asProgram } = await setUp(t);
   await setField(ada, 'Nut', 'price', 3);
@@ -138,6 +139,7 @@ test('a cell that changed on both sides is a question until it is answered', TIM
   assert.deepEqual(cellsOf(await importCsv(ada, file)), []);
 });
 
+// @tier ci, portable
 test('an edited end is a conflict if the start has since moved past it', TIMEOUT, async (t) => {
   const { ada, asProgram } = await setUp(t);
   const calendar = { name: 'Calendar', layout: 'calendar', by: 'start', until: 'end' } as const;
@@ -170,6 +172,7 @@ test('an edited end is a conflict if the start has since moved past it', TIMEOUT
   assert.deepEqual(await periods(), ['20-15', '20-22', '20-10']);
 });
 
+// @tier ci, portable
 test('a file can be edited again after its import, but another export conflicts with it', TIMEOUT, async (t) => {
   const { ada, csv } = await setUp(t);
   const other = await exportCsv(ada);
@@ -185,6 +188,7 @@ test('a file can be edited again after its import, but another export conflicts 
 });
 
 for (const isTitled of [false, true])
+  // @tier ci, portable
   test(`an unedited row ${isTitled ? 'with' : 'without'} a title does not revive its record`, TIMEOUT, async (t) => {
     const { ada, csv, asProgram } = await setUp(t, { isTitled });
     await ada.call('deleteRecord', { bucket, key: 'Bolt' });
@@ -225,6 +229,7 @@ test('without a base, the window has to ask, and a program gets a warning', TIME
   assert.deepEqual(await stock(ada), ['Bolt 85 1', 'Nut 50 2']);
 });
 
+// @tier ci, portable
 test('a copy of a row under another title is added, although no other cell was edited', TIMEOUT, async (t) => {
   const { ada, csv } = await setUp(t);
   await importCsv(ada, csv.replace(/^Nut(,.*)/m, '$&\r\nWasher$1'));

@@ -81,6 +81,7 @@ test('a record goes to the Trash at the time in its field, and stays once it is 
   await assert.rejects(run(ada), { code: 'NOT_FOUND' });
 });
 
+// @tier ci, portable
 test('a period counts from the first sighting, and survives a restart', TIMEOUT, async (t) => {
   const { team, ada } = await form(t, ['ada']);
   for (const key of ['old', 'renewed']) await write(ada, key);
@@ -199,6 +200,7 @@ test('a scanner whose clock is 30 days ahead deletes nothing, and the others go 
   assert.deepEqual(await keysOn(ben, 'aged'), ['week']);
 });
 
+// @tier ci, portable
 test('a write whose clock was 30 days behind gets its full period', TIMEOUT, async (t) => {
   const { team, skews, ada, ben } = await form(t, ['ada', 'ben']);
   await ada.call('setExpiry', { bucket, afterS: 100 });
@@ -214,6 +216,7 @@ test('a write whose clock was 30 days behind gets its full period', TIMEOUT, asy
   await team.until(async () => assert.deepEqual(await keysOn(ada), []));
 });
 
+// @tier ci, portable
 test('a team of one pauses after its clock has jumped either way', TIMEOUT, async (t) => {
   const { team, skews, ada } = await form(t, ['ada']);
   await ada.call('setExpiry', { bucket, afterS: 3_600 });
@@ -231,6 +234,7 @@ test('a team of one pauses after its clock has jumped either way', TIMEOUT, asyn
   assert.equal((await keysOn(ada)).length, 3);
 });
 
+// @tier ci, portable
 test('last-writer-wins and expiry exclude each other, also when they are set apart', TIMEOUT, async (t) => {
   const { team, ada, ben, cleo } = await form(t, ['ada', 'ben', 'cleo']);
   await ada.call('setBucket', { bucket: 'lww', resolution: 'lww' });
@@ -304,6 +308,7 @@ async function undo(team: VirtualTeam, device: Device, job: string): Promise<voi
 }
 
 for (const merging of ['people', 'auto'] as const) {
+  // @tier ci, portable
   test(`what was brought back stays through renames and edits, with merging ${merging}`, TIMEOUT, async (t) => {
     const { team, ada } = await form(t, ['ada']);
     await ada.call('setBucket', { bucket, merging });

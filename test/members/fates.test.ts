@@ -67,6 +67,7 @@ test('two notes that are moved to one key stay two, each with its id', async (t)
   }
 });
 
+// @tier ci, portable
 test('a moved note yields its key to one created there, and two creations stay siblings', async (t) => {
   const { ada, ben, part, meet } = await setUp(t, { 'A.md': 'a' });
   await part();
@@ -77,6 +78,7 @@ test('a moved note yields its key to one created there, and two creations stay s
   assert.deepEqual(await meet(), { 'X 2.md': 'a', 'X.md': 'x', 'Y.md': 'one|two' });
 });
 
+// @tier ci, portable
 test('a note’s own move beats those of its folder, without a question', async (t) => {
   const titles = ['1.md', '2.md', '3.md'];
   const within = (folder: string) => Object.fromEntries(titles.map((title) => [folder + title, title]));
@@ -90,6 +92,7 @@ test('a note’s own move beats those of its folder, without a question', async 
 });
 
 for (const historyVersions of [undefined, 0])
+  // @tier ci, portable
   test(`a rewritten link revives no note and hides no edit, ${historyVersions === 0 ? 'without' : 'with'} a history`, async (t) => {
     const notes = { 'A.md': 'a', 'Gone.md': '[[A]]', 'Edited.md': '[[A]]' };
     const { ada, ben, part, meet } = await setUp(t, notes, historyVersions);
@@ -101,6 +104,7 @@ for (const historyVersions of [undefined, 0])
     assert.deepEqual(await meet(), { 'B.md': 'a', 'Edited.md': '-|[[B]] and more' });
   });
 
+// @tier ci, portable
 test('an undeleted note survives the deletion of its rival copy', async (t) => {
   const { ada, ben, part, meet } = await setUp(t, { 'a/N.md': 'kept', 'a/Gone.md': 'gone' });
   await part();
@@ -113,6 +117,7 @@ test('an undeleted note survives the deletion of its rival copy', async (t) => {
   assert.match(Object.values(await meet()).join(), /^(-\|)?kept$/);
 });
 
+// @tier ci, portable
 test('undeleting a note does not revive the one that had taken its title', async (t) => {
   const { ada, ben, part, meet } = await setUp(t, { 'N.md': 'first' });
   const { id } = await ada.call('startDeletion', { items: [{ bucket, key: 'N.md' }] });
@@ -124,6 +129,7 @@ test('undeleting a note does not revive the one that had taken its title', async
   assert.deepEqual(await meet(), { 'N 2.md': 'first' });
 });
 
+// @tier ci, portable
 test('a note that is undeleted apart from the reuse of its title gets a number', async (t) => {
   const { ada, ben, part, meet } = await setUp(t, { 'N.md': 'first' });
   await remove(ada, 'N.md');
@@ -133,6 +139,7 @@ test('a note that is undeleted apart from the reuse of its title gets a number',
   assert.deepEqual(await meet(), { 'N 2.md': 'first', 'N.md': 'second' });
 });
 
+// @tier ci, portable
 test('a folder that moves away and back renews no expired note', async (t) => {
   const { team, ada, ben, part, meet } = await setUp(t, { 'a/N.md': 'old' });
   await part();
@@ -147,6 +154,7 @@ test('a folder that moves away and back renews no expired note', async (t) => {
   assert.deepEqual(await meet(), {});
 });
 
+// @tier ci, portable
 test('a rewritten link does not clash with an edit of that link’s line', async (t) => {
   const { ada, ben, part, meet } = await setUp(t, { 'A.md': 'a', 'Cut.md': 'See [[A]]', 'Kept.md': 'See [[A]]' });
   await part();
@@ -156,6 +164,7 @@ test('a rewritten link does not clash with an edit of that link’s line', async
   assert.deepEqual(await meet(), { 'B.md': 'a', 'Cut.md': 'See nothing', 'Kept.md': 'See ![[B|this]]!' });
 });
 
+// @tier ci, portable
 test('rival copies that have moved on merge, with a reverted change, unless their edits clash', async (t) => {
   const { ada, ben, part, meet } = await setUp(t, { 'A.md': '1\n\n2', 'B.md': 'b' });
   await save(ada, 'A.md', 'one\n\n2');
@@ -172,6 +181,7 @@ test('rival copies that have moved on merge, with a reverted change, unless thei
   assert.deepEqual(Object.values(await meet()).toSorted(), ['1\n\ntwo?', 'ada|ben?']);
 });
 
+// @tier ci, portable
 test('a note’s own move beats the deletion of its rival copy, without a conflict', async (t) => {
   const { ada, ben, part, meet } = await setUp(t, { 'A.md': 'a' });
   await part();
@@ -182,6 +192,7 @@ test('a note’s own move beats the deletion of its rival copy, without a confli
   assert.deepEqual(await meet(), { 'C.md': 'a?' });
 });
 
+// @tier ci, portable
 test('a question about the title returns with its note, and does not pass to a new one', async (t) => {
   const { ada, ben, part, meet } = await setUp(t, { 'A.md': 'a' });
   await part();
@@ -197,6 +208,7 @@ test('a question about the title returns with its note, and does not pass to a n
   assert.deepEqual(await meet(), { 'C.md': 'new' });
 });
 
+// @tier ci, portable
 test('a late edit that joins one side of a conflict does not settle it', async (t) => {
   const { team, ada, ben, cleo, part, meet } = await setUp(t, { 'A.md': '1\n\n2' });
   await part();
@@ -214,6 +226,7 @@ test('a late edit that joins one side of a conflict does not settle it', async (
 });
 
 for (const isDeleted of [false, true])
+  // @tier ci, portable
   test(`a late edit of a replaced note ${isDeleted ? 'yields to a deletion that saw it' : 'keeps it'}`, async (t) => {
     const { team, ada, ben, cleo, part, meet } = await setUp(t, { 'A.md': 'a' });
     await part();
@@ -227,6 +240,7 @@ for (const isDeleted of [false, true])
     assert.deepEqual(await meet(), { 'A.md': 'new', ...(!isDeleted && { 'A 2.md': 'a3' }) });
   });
 
+// @tier ci, portable
 test('a move survives the deletion that followed an equal move', async (t) => {
   const { ada, ben, part, meet } = await setUp(t, { 'A.md': 'a' });
   await part();

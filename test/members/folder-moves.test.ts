@@ -107,6 +107,7 @@ const KINDS: readonly { kind: string; old: string; now: string; rival: string; o
 ];
 
 for (const { kind, old, now, rival, others } of KINDS) {
+  // @tier ci, portable
   test(`additions and deletions made apart follow ${kind}`, TIMEOUT, async (t) => {
     const { ada, ben, expect, separate } = await setUp(t, {
       ...others,

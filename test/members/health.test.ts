@@ -83,6 +83,7 @@ test('a hung disk is reported here and by teammates until it recovers', TIMEOUT,
     await team.until(async () => assert.deepEqual(await doctorAt(device), ['ok', 'all-well']), 35_000);
 });
 
+// @tier ci, portable
 test('the report of a hung disk is hidden while its device is offline, and ends with a restart', TIMEOUT, async (t) => {
   const { team, ada, ben, hang } = await office(t);
   const resume = hang();
@@ -97,6 +98,7 @@ test('the report of a hung disk is hidden while its device is offline, and ends 
   await team.until(async () => assert.deepEqual(await doctorAt(ben), ['ok', 'all-well']), 5_000);
 });
 
+// @tier ci, portable
 test('a slow disk is a note, however long its queue is', TIMEOUT, async (t) => {
   const { team, ada, ben, faults, write } = await office(t);
   faults.sync = () => team.clock.sleep(3_000);
@@ -124,6 +126,7 @@ test('neither a suspend nor a clock jump during a write is a hung disk', TIMEOUT
   resume();
 });
 
+// @tier ci, portable
 test('a busy event loop is not a hung disk', TIMEOUT, async (t) => {
   const { team, ada, hang } = await office(t);
   const resume = hang();
@@ -139,6 +142,7 @@ test('a busy event loop is not a hung disk', TIMEOUT, async (t) => {
   resume();
 });
 
+// @tier ci, portable
 test('long round trips are a note, and the member stays ready', TIMEOUT, async (t) => {
   const { team, ada, ben, faults } = await office(t);
   faults.delayMs = 700;
@@ -150,6 +154,7 @@ test('long round trips are a note, and the member stays ready', TIMEOUT, async (
   await team.until(async () => assert.deepEqual(await doctorAt(ben), ['ok', 'all-well']), 5_000);
 });
 
+// @tier ci, portable
 test('a backlog that drains slowly is a note, although round trips are short', TIMEOUT, async (t) => {
   const { team, ada, ben } = await office(t);
   const connection = { member: ben.member.backend.memberId, admitted: true, received: [] };
@@ -160,6 +165,7 @@ test('a backlog that drains slowly is a note, although round trips are short', T
   assert.equal(statusOf(ada), 'ready');
 });
 
+// @tier ci, portable
 test('one pause of a teammate is not a slow link', TIMEOUT, async (t) => {
   const { team, ben, faults } = await office(t);
   for (let leftMs = 4_500; leftMs > -5_000; leftMs -= 100) {

@@ -44,6 +44,7 @@ async function withEditor(t: TestContext) {
   return { team, ada, ben };
 }
 
+// @tier ci, portable
 test('comments, titles and tables stay when their buckets get other settings', async (t) => {
   const { team, ada } = await formTeam(t, ['ada', 'ben', 'cleo', 'dan'], { partitions: 8 });
   await ada.call('put', { ...SAW, ...RECORD });
@@ -113,6 +114,7 @@ test('an editor’s restore sets no rule of expiry, and passes over the present 
   assert.equal((await ada.call('expiry', { bucket: 'stock' })).afterS, 60);
 });
 
+// @tier ci, portable
 test('backups hold and restore the buckets that the table lists', async (t) => {
   const { team, ada } = await formTeam(t, ['ada'], { partitions: 8 });
   const old = { bucket: 'stock', key: 'old/Saw' };

@@ -94,6 +94,7 @@ test('a row that is kept beside another takes along its id, comments, history an
   assert.ok(!versions.some(({ value }) => value?.includes('"A"')));
 });
 
+// @tier ci, portable
 test('rows that are renamed as one key still conflict, and keep their ids', TIMEOUT, async (t) => {
   const { team, ada, expect } = await setUp(t, 'Scrap');
   const other = { bucket, key: 'Reader' };
@@ -112,6 +113,7 @@ test('rows that are renamed as one key still conflict, and keep their ids', TIME
 
 const DELETED = { 'below level 2': undefined, 'at level 3': 'Scrap', 'over a deletion': NAME.key };
 for (const [when, deleted] of Object.entries(DELETED))
+  // @tier ci, portable
   test(`keeping both rows apart makes no third row ${when}`, TIMEOUT, async (t) => {
     const { team, ada, ben, expect } = await setUp(t, deleted);
     await team.separate([ada], [ben]);
@@ -123,6 +125,7 @@ for (const [when, deleted] of Object.entries(DELETED))
   });
 
 for (const [when, deleted] of Object.entries(DELETED))
+  // @tier ci, portable
   test(`an undo restores the conflict, and both rows can be kept again, ${when}`, TIMEOUT, async (t) => {
     const { team, ada, ben, expect } = await setUp(t, deleted);
     const before = await versionsAt(ada);
@@ -143,6 +146,7 @@ for (const [when, deleted] of Object.entries(DELETED))
     await expect(['A 9', 'B 48']);
   });
 
+// @tier ci, portable
 test('an undo gives rows that were written without a context no common ancestor', TIMEOUT, async (t) => {
   const { team, ada, ben } = await formTeam(t, ['ada', 'ben']);
   await ada.call('beginBucket', { bucket });
@@ -158,6 +162,7 @@ test('an undo gives rows that were written without a context no common ancestor'
   }
 });
 
+// @tier ci, portable
 test('an undo takes a separate row back with its id, comments and later edits', TIMEOUT, async (t) => {
   const { team, ada, ben, ids, expect } = await setUp(t, 'Scrap');
   const [key = ''] = await keep(ada, 'A');
@@ -176,6 +181,7 @@ test('an undo takes a separate row back with its id, comments and later edits', 
   await expect(['A 9', 'B 40']);
 });
 
+// @tier ci, portable
 test('a merge after an undo leaves one row with both ids', TIMEOUT, async (t) => {
   const { team, ada, ben, ids } = await setUp(t, 'Scrap');
   await keep(ada, 'A');
@@ -186,6 +192,7 @@ test('a merge after an undo leaves one row with both ids', TIMEOUT, async (t) =>
   for (const id of ids) assert.equal((await ben.call('findRecord', { id })).state, 'found');
 });
 
+// @tier ci, portable
 test('an edit of the separate row that had not seen the undo follows that row', TIMEOUT, async (t) => {
   const { team, ada, ben, expect } = await setUp(t, 'Scrap');
   const [key = ''] = await keep(ada, 'A');
@@ -223,6 +230,7 @@ test('a refused request leaves no job', TIMEOUT, async (t) => {
   assert.deepEqual((await ada.call('jobs', { all: true })).jobs, []);
 });
 
+// @tier ci, portable
 test('two people who each give their own row the name, apart, get two rows', TIMEOUT, async (t) => {
   const { team, ada, ben, expect } = await setUp(t, 'Scrap');
   await team.separate([ada], [ben]);
@@ -232,6 +240,7 @@ test('two people who each give their own row the name, apart, get two rows', TIM
   await expect(['A 9', 'B 45']);
 });
 
+// @tier ci, portable
 test('three rows that were added apart each keep their id and count', TIMEOUT, async (t) => {
   const { team, ada, ben, cleo } = await formTeam(t, ['ada', 'ben', 'cleo']);
   await ada.call('beginBucket', { bucket });
@@ -257,6 +266,7 @@ test('three rows that were added apart each keep their id and count', TIMEOUT, a
   }
 });
 
+// @tier ci, portable
 test('a row that equals the kept row joins it with its id and comments', TIMEOUT, async (t) => {
   const { team, ada, ben, cleo } = await formTeam(t, ['ada', 'ben', 'cleo']);
   await ada.call('beginBucket', { bucket });

@@ -95,6 +95,7 @@ function withSlowWrites(parts: Parts): Parts {
   return { ...parts, openMembership };
 }
 
+// @tier ci, portable
 test('changes of different fields never conflict at one member', async (t) => {
   const { ada } = await formTeam(t, ['ada'], { partitions: 8, adapt: withSlowWrites });
   const operations = Object.entries(OPERATIONS);

@@ -216,6 +216,7 @@ const steps = fc.array(fc.tuple(fc.nat(2), fc.constantFrom(...Object.keys(ACTION
 });
 
 for (const [kind, format] of Object.entries({ row: ROW, note: NOTE }))
+  // @tier ci, portable
   test(
     `in a ${kind}, a change disappears only if it was shown and decided, and the counts are true`,
     TIMEOUT,

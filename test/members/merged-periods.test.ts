@@ -55,7 +55,7 @@ async function setUp(t: TestContext) {
   return { team, ada, ben, apart, setApart, expect };
 }
 
-// @tier quick
+// @tier ci, portable
 test('members merge a new start with a new end unless the end would come first', TIMEOUT, async (t) => {
   const { ada, setApart, expect } = await setUp(t);
   await setApart({ start: at(10) }, { end: at(16) });

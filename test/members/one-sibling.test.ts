@@ -47,6 +47,7 @@ test('saves of one sibling keep the others and the base, also through one device
   assert.ok((await get('')).siblings.every(({ context }) => context === undefined));
 });
 
+// @tier ci, portable
 test('a save that crosses a resolution does not restore the rejected text', async (t) => {
   const { team, ada, ben } = await dispute(t);
   const before = await read(ada);

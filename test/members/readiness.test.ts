@@ -57,6 +57,7 @@ test('a member is ready only in a team and with a quorum', async (t) => {
   await team.until(() => assert.equal(statusOf(ben), 'removed'));
 });
 
+// @tier ci, portable
 test('fallbacks count towards readiness while each partition has a live owner', async (t) => {
   const { team, ada } = await formTeam(t, ['ada', 'ben', 'cleo', 'dan', 'eve']);
   const [ids = []] = (await ada.call('ring', {})).owners;

@@ -106,10 +106,12 @@ async function checkSpellings(t: TestContext, ofAda: string, ofBen: string, rele
   );
 }
 
+// @tier ci, portable
 test('counters that differ only in their JSON formatting are one record', TIMEOUT, (t) =>
   checkSpellings(t, COMPACT, SPACED),
 );
 
+// @tier ci, portable
 test('equal rows that are edited apart and both kept have their own counts', TIMEOUT, async (t) => {
   const { ada, ben, meet } = await setUp(t);
   for (const [device, amount] of [
@@ -133,6 +135,7 @@ for (const [filling, records] of [
   ['a', 1],
   ['b', 2],
 ] as const)
+  // @tier ci, portable
   test(
     `large files are ${records === 1 ? 'one record if their bytes are equal' : 'two records if they differ'}`,
     TIMEOUT,

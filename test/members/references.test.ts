@@ -155,6 +155,7 @@ test('an import finds a record that was undeleted after its undo', TIMEOUT, asyn
   assert.deepEqual(await keysOf(ada), ['B.md']);
 });
 
+// @tier ci, portable
 test('records that return from another team keep their labels, comments and links', TIMEOUT, async (t) => {
   const { team, ada } = await formTeam(t, ['ada']);
   const home = await otherTeam(team);
@@ -177,6 +178,7 @@ test('records that return from another team keep their labels, comments and link
   assert.equal(await textOf(ada, 'Index.md'), '[[My Drill]] [[My Saw]]');
 });
 
+// @tier ci, portable
 test('a move to another team keeps links that the index does not have yet', TIMEOUT, async (t) => {
   const { team, ada } = await formTeam(t, ['ada']);
   const home = await otherTeam(team);
@@ -196,6 +198,7 @@ test('a move to another team keeps links that the index does not have yet', TIME
   assert.equal(await textOf(ada, 'Index.md'), '[[My Saw]]');
 });
 
+// @tier ci, portable
 test('undoing both moves between teams keeps the label', TIMEOUT, async (t) => {
   const { team, ada } = await formTeam(t, ['ada']);
   const home = await otherTeam(team);
@@ -209,6 +212,7 @@ test('undoing both moves between teams keeps the label', TIMEOUT, async (t) => {
   assert.deepEqual(await ada.call('recordIds', { bucket, keys: ['Drill'] }), label);
 });
 
+// @tier ci, portable
 test('a move takes along the first comment of the team', TIMEOUT, async (t) => {
   const { team, ada, ben } = await withNotes(t);
   const home = await otherTeam(team);
@@ -217,6 +221,7 @@ test('a move takes along the first comment of the team', TIMEOUT, async (t) => {
   assert.equal((await home.call('comments', { bucket, key: 'Draft.md' })).comments.length, 1);
 });
 
+// @tier ci, portable
 test('an export revives a record where it was deleted, but not from another team', TIMEOUT, async (t) => {
   const { team, ada } = await formTeam(t, ['ada']);
   await ada.call('beginBucket', { bucket });
@@ -236,6 +241,7 @@ test('an export revives a record where it was deleted, but not from another team
   assert.deepEqual(await keysOf(ada), ['Y.md']);
 });
 
+// @tier ci, portable
 test('a link returns to its undeleted note after it has followed the successor', TIMEOUT, async (t) => {
   const { team, ada, ben, becomes } = await withNotes(t);
   await save(ben, 'Index.md', 'a [[Draft#Costs]]\n');
@@ -253,6 +259,7 @@ test('a link returns to its undeleted note after it has followed the successor',
   assert.deepEqual((await ada.call('get', { bucket, key: 'Index.md' })).siblings, settled.siblings);
 });
 
+// @tier ci, portable
 test('the links of an undeleted note follow the moves that it has missed', TIMEOUT, async (t) => {
   const { team, ada, becomes } = await withNotes(t);
   await save(ada, 'Index.md', '[[Draft]]');

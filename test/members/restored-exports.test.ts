@@ -1,3 +1,4 @@
+// @tier ci, portable
 /** Exports and lists on a device whose data folder was replaced by a copy. */
 import assert from 'node:assert/strict';
 import { rmSync } from 'node:fs';

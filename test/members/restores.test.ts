@@ -167,6 +167,7 @@ test('an undo leaves alone the keys that the restore did not write', TIMEOUT, as
   assert.deepEqual(await values(ada, ['a', 'b']), { then: 1, none: 1 });
 });
 
+// @tier ci, portable
 test('undoing the restore of a move leaves the note under its earlier key', TIMEOUT, async (t) => {
   const { team, ada, ben } = await formTeam(t, ['ada', 'ben']);
   await write(ada, 'note', ['a']);
@@ -229,6 +230,7 @@ test('a clock that runs ahead for a while does not end the time for an undo', TI
   assert.deepEqual(await values(ada, [LAST]), { none: 1 });
 });
 
+// @tier ci, portable
 test('a whole folder that goes back gets the columns that were deleted since', TIMEOUT, async (t) => {
   const { team, ada } = await formTeam(t, ['ada'], { partitions: 4 });
   const bucket = BUCKET;

@@ -1,3 +1,4 @@
+// @tier ci, portable
 /** Exports on a device that is connected again, but has not caught up. */
 import assert from 'node:assert/strict';
 import { Readable } from 'node:stream';

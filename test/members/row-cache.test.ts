@@ -90,6 +90,7 @@ async function freshScan(device: Device) {
 }
 
 for (const n of [3, 'all'] as const)
+  // @tier ci, portable
   test(`scans share their rows, and list again only if an owner differs, with n: ${n}`, TIMEOUT, async (t) => {
     const { team, ada, ben, dropping, open } = await setUp(t, n);
     const { counts, scan } = open();
@@ -109,6 +110,7 @@ for (const n of [3, 'all'] as const)
     assert.deepEqual(counts, { pages: 1, rows: 17 }, 'each missed row is sought here, and then at its owners');
   });
 
+// @tier ci, portable
 test('a full cache keeps the first rows of the latest bucket, and an idle one nothing', TIMEOUT, async (t) => {
   const { team, ada, open } = await setUp(t, 3);
   const { cache, counts, scan } = open({ bytesMax: 5_000 });

@@ -49,6 +49,7 @@ test('HH-32 with one of three devices off, a write on both other disks is safe, 
   assert.deepEqual([verdict, inherited > 0], ['waiting', true]);
 });
 
+// @tier ci, portable
 test('HH-32 a write is not safe before it has met the w of its bucket', async (t) => {
   const { team, ada, cleo } = await formTeam(t, ['ada', 'ben', 'cleo']);
   await ada.call('setBucket', { bucket: note.bucket, w: 'all' });
@@ -59,6 +60,7 @@ test('HH-32 a write is not safe before it has met the w of its bucket', async (t
   await becomes(team, ada, 'safe');
 });
 
+// @tier ci, portable
 test('HH-33 after a restart, hints are not safe until another machine confirms them', async (t) => {
   const { team, ada, ben, cleo } = await formTeam(t, ['ada', 'ben', 'cleo']);
   await stopAndNotice(team, cleo, ada);
@@ -71,6 +73,7 @@ test('HH-33 after a restart, hints are not safe until another machine confirms t
   await becomes(team, ada, 'covered');
 });
 
+// @tier ci, portable
 test('HH-33 after a restart, a fallback has the hints of a teammate confirmed while their owner is off', async (t) => {
   const { team, ada, ben, cleo, dan } = await formTeam(t, ['ada', 'ben', 'cleo', 'dan']);
   await stopAndNotice(team, dan, ada);
@@ -86,6 +89,7 @@ test('HH-33 after a restart, a fallback has the hints of a teammate confirmed wh
   await becomes(team, ben, 'covered');
 });
 
+// @tier ci, portable
 test('HH-33 after a restart, the file parts of a teammate are not safe until they are confirmed', async (t) => {
   const { team, ada, ben } = await formTeam(t, ['ada', 'ben']);
   const { uploads } = ben.member.backend.activeSession.files;
@@ -99,6 +103,7 @@ test('HH-33 after a restart, the file parts of a teammate are not safe until the
   await becomes(team, ada, 'safe');
 });
 
+// @tier ci, portable
 test('HH-33 a write that a crash left without a hint is not safe', async (t) => {
   const { team, ada, ben } = await formTeam(t, ['ada', 'ben']);
   await team.pass(MINUTE_MS);
@@ -123,6 +128,7 @@ test('HH-34 a device that was safe when it stopped, without hints or files, is s
   await becomes(team, ada, 'safe');
 });
 
+// @tier ci, portable
 test('HH-35 a folder with one copy is not safe, and is named', async (t) => {
   const { team, ada, ben } = await formTeam(t, ['ada', 'ben']);
   await ada.call('setBucket', { bucket: note.bucket, n: 1, r: 1, w: 1 });
@@ -137,6 +143,7 @@ test('HH-35 a folder with one copy is not safe, and is named', async (t) => {
   await becomes(team, ada, 'safe');
 });
 
+// @tier ci, portable
 test('HH-35 a folder with one copy counts only on the devices that hold its keys', async (t) => {
   const { team, ada, ben } = await formTeam(t, ['ada', 'ben']);
   await ada.call('setBucket', { bucket: note.bucket, n: 1, r: 1, w: 1 });
@@ -154,6 +161,7 @@ test('HH-35 a folder with one copy counts only on the devices that hold its keys
   assert.equal((await safetyOf(holder)).verdict, 'one-copy');
 });
 
+// @tier ci, portable
 test('"last seen" outlasts a restart of the witness', async (t) => {
   const { team, ada, ben, cleo } = await formTeam(t, ['ada', 'ben', 'cleo']);
   await team.pass(10 * MINUTE_MS);
@@ -184,6 +192,7 @@ test('"last seen" is not moved by the sleep of the witness', async (t) => {
   assert.ok(((await seenBy(ada, ben)).lastHeardMs ?? 0) > 8 * HOUR_MS);
 });
 
+// @tier ci, portable
 test('"last seen" includes what teammates saw while the witness was off', async (t) => {
   const { team, ada, cleo } = await formTeam(t, ['ada', 'ben', 'cleo']);
   await ada.stop();

@@ -63,6 +63,7 @@ test('a note is indexed at its first save and after its last, while windows ask 
   assert.equal(indexed('Plan.md'), 4);
 });
 
+// @tier ci, portable
 test('every query sees the last save of a note that is being edited', TIMEOUT, async (t) => {
   const { team, ada, ben, edit } = await withNotes(t);
   const saved = (text: string) => save(ada, 'Plan.md', text).then(() => team.pass(1_000));
@@ -83,6 +84,7 @@ test('every query sees the last save of a note that is being edited', TIMEOUT, a
   assert.deepEqual(await backlinksOf(ada, 'Roof.md'), []);
 });
 
+// @tier ci, portable
 test('the last save is found after a stop or a crash during the editing', TIMEOUT, async (t) => {
   const { team, ben, edit } = await withNotes(t);
   for (const end of ['stop', 'crash'] as const) {
@@ -96,6 +98,7 @@ test('the last save is found after a stop or a crash during the editing', TIMEOU
   }
 });
 
+// @tier ci, portable
 test('a row with a reminder is indexed while it is edited only if its date changes', TIMEOUT, async (t) => {
   const { team, ada, ben, indexed, edit } = await withNotes(t);
   const column = { field: 'service', label: 'Service', kind: 'date', reminder: { daysBefore: 1 } } as const;
@@ -116,6 +119,7 @@ test('a row with a reminder is indexed while it is edited only if its date chang
   }
 });
 
+// @tier ci, portable
 test('a save reads no history, and the link that it adds still follows a move', TIMEOUT, async (t) => {
   const { team, ada, ben, edit } = await withNotes(t);
   await save(ada, 'Wall.md', 'Bricks');

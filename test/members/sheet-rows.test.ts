@@ -187,6 +187,7 @@ const prices = async (device: Device) =>
     .sort();
 
 for (const heading of ['key', 'Name'])
+  // @tier ci, portable
   test(`a changed cell in ${heading} renames the record despite a crash, and undo reverts it`, TIMEOUT, async (t) => {
     const { ada, interrupted, exported } = await alone(t);
     await take(ada, `${heading},Price\nBolt,1\nNut,2`);
@@ -210,6 +211,7 @@ for (const heading of ['key', 'Name'])
     assert.deepEqual(await state('Bolt'), before);
   });
 
+// @tier ci, portable
 test('an exported row finds its renamed record, and keeps the later title', TIMEOUT, async (t) => {
   const { ada, exported } = await alone(t);
   await take(ada, 'key,Price\n007,2\nBolt,1');
@@ -244,6 +246,7 @@ test('the window heads the keys as the grid does, and an import stores no such f
 });
 
 for (const [table, make] of Object.entries({ plain: alone, titled }))
+  // @tier ci, portable
   test(`a row that has left a ${table} table since the export is reported`, TIMEOUT, async (t) => {
     const { ada, exported } = await make(t);
     await take(ada, 'key,Name,Price\nPin,M5,3');
@@ -305,6 +308,7 @@ test('a link cell is a title, and an ambiguous one makes no link', TIMEOUT, asyn
   assert.deepEqual([Nut?.['Shop'], Axle?.['Shop']], [await idOf(ada, 'a', 'shops'), 'Acme']);
 });
 
+// @tier ci, portable
 test('rows link to added and retitled rows of the same file, also in a cycle', TIMEOUT, async (t) => {
   const { ada, interrupted } = await titled(t);
   const csv = `key,Name,Fits\n,Axle,Screw\n${BOLT},Screw,Nut\n,Nut,Cap\n,Cap,Nut`;

@@ -31,6 +31,7 @@ for (const [kind, hasMovements] of [
   [undefined, false],
   ['count', true],
 ] as const)
+  // @tier ci, portable
   test(
     `equal stocktakings stay siblings, ${hasMovements ? 'with' : 'without'} earlier movements`,
     TIMEOUT,

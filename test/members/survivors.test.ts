@@ -75,6 +75,7 @@ test('a deleted edit that clashes becomes a sibling of the renamed note', async 
   assert.match((await read(ada, 'M')).base?.value ?? '', /^oak/);
 });
 
+// @tier ci, portable
 test('a deleted edit that clashes stays until a person resolves the conflict', async (t) => {
   const { ada, ben, cleo, meet } = await setUp(t);
   await save(ada, 'ash red');
@@ -86,6 +87,7 @@ test('a deleted edit that clashes stays until a person resolves the conflict', a
   assert.deepEqual(await meet(ada, ben, cleo), { N: ['-', 'elm red'] });
 });
 
+// @tier ci, portable
 test('a recovered edit keeps no note alive, and returns with its undelete', async (t) => {
   const { ada, ben, cleo, meet } = await setUp(t);
   await save(ada, 'ash red');
@@ -100,6 +102,7 @@ test('a recovered edit keeps no note alive, and returns with its undelete', asyn
   assert.deepEqual(await notesAt(ben), { M: ['ash blue'] });
 });
 
+// @tier ci, portable
 test('an undelete restores the clashing edits of two deletions as siblings', async (t) => {
   const { ada, ben, meet } = await setUp(t);
   await save(ada, 'ash red');
@@ -198,6 +201,7 @@ test('a deleted edit under a new note does not wait for a device that never had 
   assert.deepEqual(await meet(ada, ben, cleo), { M: ['ash red'], N: ['new'] });
 });
 
+// @tier ci, portable
 test('a read has the deleted edit at once, and further saves keep it', async (t) => {
   const { team, ada, ben, meet } = await setUp(t);
   await team.heal();
@@ -214,6 +218,7 @@ test('a read has the deleted edit at once, and further saves keep it', async (t)
   assert.deepEqual(await meet(ada, ben), { N: ['-', 'ash blue'] });
 });
 
+// @tier ci, portable
 test('text that was emptied from the Trash does not return', async (t) => {
   const { ada, ben, cleo, meet } = await setUp(t);
   await save(ada, 'secret red');

@@ -33,6 +33,7 @@ test('a rename survives a restart, and invites keep the first name', TIMEOUT, as
   assert.deepEqual(await teamOf(ada), first);
 });
 
+// @tier ci, portable
 test('offline renames converge among more members than copies, and reach a new reader', TIMEOUT, async (t) => {
   const { team, ada, ben } = await formTeam(t, ['ada', 'ben', 'cleo', 'dan'], { partitions: 8 });
   await team.separate(...team.devices.map((device) => [device]));

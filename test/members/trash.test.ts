@@ -81,6 +81,7 @@ for (const hasOrigins of [true, false]) {
     await assertStored(['Plan', 'Plan 2'], []);
   });
 
+  // @tier ci, portable
   test(`${record} that two people renamed apart is erased at every key`, TIMEOUT, async (t) => {
     const { team, ada, ben, settle, assertStored } = await setUp(t, { hasOrigins });
     await save(ada, 'Plan', 'a1', 'a2');
@@ -96,6 +97,7 @@ for (const hasOrigins of [true, false]) {
     await assertStored(['Plan', 'A', 'B', 'C'], ['b1', 'b2']);
   });
 
+  // @tier ci, portable
   test(`${record} that has returned to its key keeps all its versions`, TIMEOUT, async (t) => {
     const { ada, assertStored } = await setUp(t, { hasOrigins });
     for (const text of ['a', 'b', 'c']) {
@@ -112,6 +114,7 @@ for (const hasOrigins of [true, false]) {
     await assertStored(['Plan'], ['a1', 'a2']);
   });
 
+  // @tier ci, portable
   test(`${record} is erased without the versions of a successor that has moved on`, TIMEOUT, async (t) => {
     const { ada, settle, assertStored } = await setUp(t, { hasOrigins });
     await save(ada, 'Plan', 'a1');
@@ -130,6 +133,7 @@ for (const hasOrigins of [true, false]) {
   });
 }
 
+// @tier ci, portable
 test('a record that left the team is erased although its titles were reused', TIMEOUT, async (t) => {
   const { team, ada, assertStored } = await setUp(t);
   await (await team.add('mine')).call('createTeam', { name: 'mine', partitions: 16 });
@@ -143,6 +147,7 @@ test('a record that left the team is erased although its titles were reused', TI
   await assertStored(['Draft', 'Plan'], ['b1', 'b2', 'c1']);
 });
 
+// @tier ci, portable
 test('a record that an offline device has brought back survives the emptying', TIMEOUT, async (t) => {
   const { team, ada, ben, settle, assertStored } = await setUp(t);
   await save(ada, 'Plan', 'a1');
@@ -181,6 +186,7 @@ test('in a plain bucket, a write over a deletion continues the record', TIMEOUT,
 });
 
 for (const isRenamed of [false, true])
+  // @tier ci, portable
   test(
     `the copy that a folder's move made apart is erased with its ${isRenamed ? 'renamed ' : ''}record`,
     TIMEOUT,
@@ -202,6 +208,7 @@ for (const isRenamed of [false, true])
   );
 
 for (const first of [0, 1])
+  // @tier ci, portable
   test(
     `two records that were deleted apart at one key have a row each, and row ${first} is erased alone`,
     TIMEOUT,
@@ -234,6 +241,7 @@ for (const first of [0, 1])
   );
 
 for (const isUndeleted of [false, true])
+  // @tier ci, portable
   test(
     `a record that was put at a vacated key before level 2 is ${isUndeleted ? 'undeleted' : 'listed'} and erased`,
     TIMEOUT,

@@ -58,6 +58,7 @@ test('the text of a value is read as that value', () => {
       );
 });
 
+// @tier ci, portable
 test('typing, pasting, importing and patching give a text the same value', async () => {
   const stored = async (bucket: string, key: string) =>
     JSON.parse((await member.call('get', { bucket, key })).siblings[0]?.value ?? '{}');

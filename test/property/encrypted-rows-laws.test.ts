@@ -66,6 +66,7 @@ async function answersOf(database: Database, key: Buffer, range: keyspace.KeyRan
   return [database.find(key), database.sizeOf(key), group, await rowsOf(database, range, limit)];
 }
 
+// @tier ci, portable
 test('ST-180 an encrypted database answers as a plain one does', () =>
   fc.assert(
     fc.asyncProperty(fc.array(step, { minLength: 8, maxLength: 16 }), async (steps) => {

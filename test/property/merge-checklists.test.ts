@@ -1,3 +1,4 @@
+// @tier ci, portable
 /** Whichever controls answer a checklist's questions, the result is a checklist with every undisputed change. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

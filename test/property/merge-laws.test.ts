@@ -50,6 +50,7 @@ function same(a: string, b: string): void {
   assert.equal(canonical(parseLossless(a) ?? null), canonical(parseLossless(b) ?? null));
 }
 
+// @tier ci, portable
 test('choosing one sibling everywhere gives that sibling', () => {
   fc.assert(
     fc.property(fc.option(record, { nil: undefined }), records, (base, values) => {
@@ -63,6 +64,7 @@ test('choosing one sibling everywhere gives that sibling', () => {
   );
 });
 
+// @tier ci, portable
 test('choosing one text everywhere gives that text, byte for byte', () => {
   fc.assert(
     fc.property(fc.option(text, { nil: undefined }), texts, (base, values) => {
@@ -137,6 +139,7 @@ test('merging equal siblings is the identity, and asks only about stocktakings',
   );
 });
 
+// @tier ci, portable
 test('the order in which siblings arrive changes nothing', () => {
   const both = fc.oneof(
     fc.tuple(fc.option(record, { nil: undefined }), records).map(([b, v]) => jsonReading(b, v)),
@@ -175,6 +178,7 @@ test('edits of different fields merge automatically', () => {
   );
 });
 
+// @tier ci, portable
 test('safe merges commute: who wrote which version does not matter', () => {
   fc.assert(
     fc.property(record, records, fc.nat(), (base, values, turn) => {
@@ -192,6 +196,7 @@ test('safe merges commute: who wrote which version does not matter', () => {
   );
 });
 
+// @tier ci, portable
 test('safe text merges commute, also in pairs', () => {
   fc.assert(
     fc.property(text, texts, (base, values) => {

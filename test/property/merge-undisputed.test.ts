@@ -76,6 +76,7 @@ for (const [style, { head, gap, line }] of Object.entries(STYLES)) {
 }
 
 for (const [style, { head, gap, line }] of Object.entries(STYLES)) {
+  // @tier ci, portable
   test(`below a renamed heading, a card keeps all edits that it does not dispute: ${style}`, () => {
     // Each line is kept, or reworded by one of the two people who did not rename the heading.
     const editors = fc.array(fc.nat(2), { minLength: 3, maxLength: NAMES.length });

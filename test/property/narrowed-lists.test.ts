@@ -41,6 +41,7 @@ function teamWith(members: number, keys: number, live: number): CoverageTeam {
 }
 
 for (const members of [1, 3, 6])
+  // @tier ci, portable
   test(`CQ-172 the rows that a team of ${members} reads do not grow with the keys that a list omits`, () => {
     for (const [live, query] of [
       [0, {}],
@@ -66,6 +67,7 @@ test('the engine and the member agree on the content types of files', () => {
   );
 });
 
+// @tier ci, portable
 test('CQ-172 a stale owner or fallback changes nothing that a list of all rows shows', () => {
   const type = fc.constantFrom('text/plain', 'image/png');
   /** Each member has the key's old state, its new one, or its usual share of the new one. */

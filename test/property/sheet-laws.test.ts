@@ -154,6 +154,7 @@ async function assertReturnsAsEdited(rows: readonly Row[], format: 'csv' | 'xlsx
 
 for (const format of ['csv', 'xlsx'] as const)
   for (const isTitled of [true, false])
+    // @tier ci, portable
     test(`an edited ${format} export returns as edited, ${isTitled ? 'with' : 'without'} a title column`, async () => {
       const size = { minLength: format === 'csv' ? 1 : 8, maxLength: 10 };
       const table = isTitled

@@ -27,6 +27,9 @@ export interface Part {
 
 export const WHOLE: Part = { mode: 'except', titles: [] };
 
+/** A `ci` test that passes on every system, as quick tests do. */
+const PORTABLE_CI = 'tier ci, portable';
+
 /** Declarations on consecutive lines. */
 const BLOCK = /(?:^ *\/\/ @(?!ts-).*\r?\n?)+/gm;
 const DECLARATION = /^ *\/\/ @([^:\r\n]*)/gm;
@@ -67,7 +70,7 @@ function parseBlock(file: string, text: string): Block {
       return found;
     };
     const [keyword, ...names] = declaration.split(/,? /);
-    if (keyword === 'tier') block.tier = known(TIERS, names.join());
+    if (keyword === 'tier') block.tier = known(TIERS, declaration === PORTABLE_CI ? 'ci' : names.join());
     else if (keyword === 'needs') block.needs.push(...names.map((name) => known(NEEDS, name)));
     else block.flags.push(known(FLAGS, declaration));
   }
@@ -82,6 +85,11 @@ export function partOf(file: Declarations, tiers: readonly Tier[]): Part | undef
     mode: runs(file.tier) ? 'except' : 'only',
     titles: file.tests.filter(({ tier }) => runs(tier) !== runs(file.tier)).map(({ title }) => title),
   };
+}
+
+/** The part of a file that must pass on every system. */
+export function portablePartOf(file: string, source: string): Part | undefined {
+  return partOf(parseDeclarations(file, source.replaceAll(`// @${PORTABLE_CI}`, '// @tier quick')), ['quick']);
 }
 
 /** The source of a regular expression for a title. A placeholder of a template literal matches any text. */

@@ -25,7 +25,10 @@ async function checkSeeds(first: number, last: number): Promise<void> {
   );
 }
 
-test('seeds 1 to 10 keep every invariant', () => checkSeeds(1, 10));
+test('seed 1 keeps every invariant', () => assert.equal(runSeed(1).violation?.message, undefined));
+
+// @tier ci, portable
+test('seeds 2 to 10 keep every invariant', () => checkSeeds(2, 10));
 
 // @tier ci
 test('seeds 11 to 60 keep every invariant', () => checkSeeds(11, 60));

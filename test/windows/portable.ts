@@ -1,5 +1,5 @@
 /**
- * Runs the tests that need only Node and the build: the quick tier without `e2e`, in groups like `npm test`, and every
+ * Runs the tests that need only Node and the build: the quick and portable tests without `e2e`, in groups, and every
  * tier of the folders that depend most on the operating system. It works on Linux, macOS and Windows, and under Wine.
  * Arguments limit the run to folders or files; a named file runs whole. `--journal FILE` saves each result, so that an
  * interrupted run can continue.
@@ -12,7 +12,8 @@ import { surveyNeeds } from '../provide/survey.ts';
 import { leaveOutUnmet, needsOf } from '../runner/needs.ts';
 import { type Entry, Report } from '../runner/report.ts';
 import { runSelection } from '../runner/schedule.ts';
-import { findTests, selectTier } from '../runner/selection.ts';
+import { findTests } from '../runner/selection.ts';
+import { type Part, portablePartOf, WHOLE } from '../runner/tiers.ts';
 
 const EVERY_TIER = [
   'contract',
@@ -46,7 +47,12 @@ class JournalledReport extends Report {
 }
 
 const tests = findTests(positionals).filter((file) => !file.startsWith('test/e2e/'));
-const selection = selectTier(tests, 'quick', [...positionals, ...findTests(EVERY_TIER)]);
+const whole = [...positionals, ...findTests(EVERY_TIER)];
+const selection = { parts: new Map<string, Part>(), omissions: [] };
+for (const file of tests) {
+  const part = whole.includes(file) ? WHOLE : portablePartOf(file, readFileSync(file, 'utf8'));
+  if (part !== undefined) selection.parts.set(file, part);
+}
 const { unmet } = await surveyNeeds(
   new Set([...selection.parts].flatMap(([file, part]) => needsOf(file, part))),
   false,

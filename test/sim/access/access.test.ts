@@ -145,6 +145,7 @@ for (const [how, steps] of Object.entries({
   });
 }
 
+// @tier ci, portable
 test('AX-104 a reply from a reader is ignored, even if the request was sent before the demotion', () => {
   const team = new Team('3');
   team.play('put ada cart milk', 'enable ada', 'forge cleo', 'clog cleo ada');

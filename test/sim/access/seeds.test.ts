@@ -14,6 +14,7 @@ function checkSeeds(first: number, last: number): void {
   assert.deepEqual(failures, []);
 }
 
+// @tier ci, portable
 test('AX-112 seed 1 keeps every invariant with access on', () => checkSeeds(1, 1));
 
 // @tier ci

@@ -51,6 +51,7 @@ test('QP-13 a fallback keeps its copy for the full request timeout after a resta
   );
 });
 
+// @tier ci, portable
 test('TR-8 a member stops dropping keys when it becomes their owner again', () => {
   const lab = new Lab({
     up: ['ada', 'ben', 'cleo', 'dan'],

@@ -1,3 +1,4 @@
+// @tier ci, portable
 /** HH-7: pages of hints grow on a fast link, and only there. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -39,6 +39,7 @@ function joinAfter(lose: (lab: Displacement) => void, lab: Displacement): void {
 }
 
 for (const [name, lose] of Object.entries(LOSSES))
+  // @tier ci, portable
   test(`TR-42 a source delivers again after ${name}`, () => joinAfter(lose, new Displacement()));
 
 test('caught: deliveries outlive a loss of rows', () =>

@@ -103,6 +103,7 @@ for (const [w, needed] of [
   ['all', 5],
   [9, 5],
 ] as const) {
+  // @tier ci, portable
   test(`TR-34 with w = ${w}, a leave needs ${needed} of the other five members`, () => {
     const lab = office({ size: 6, online: needed, w });
     write(lab, 'ada', 'k', ['text']);
@@ -123,6 +124,7 @@ const UNFIT: Readonly<Record<string, NonNullable<Tamper['message']>>> = {
 };
 
 for (const [flaw, message] of Object.entries(UNFIT)) {
+  // @tier ci, portable
   test(`TR-35 a member that ${flaw} neither counts nor blocks the leave`, () => {
     const lab = office({ size: 5, online: 3, tampers: { cleo: { message } } });
     write(lab, 'ada', 'k', ['first', 'second']);

@@ -7,6 +7,7 @@ import { Lab } from '../world/lab.ts';
 const KEYS = 20;
 
 for (const others of [[], ['ben'], ['ben', 'cleo', 'dan'], ['ben', 'cleo', 'dan', 'eve', 'fay']]) {
+  // @tier ci, portable
   test(`TR-111 a bucket answers while all ${others.length + 1} members fetch it`, () => {
     for (const restMs of [0, 3_000]) {
       const lab = new Lab({ up: ['ada'], isFounding: true });

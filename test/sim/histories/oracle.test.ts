@@ -44,6 +44,7 @@ test('a rewritten link keeps no record alive', () => {
   assert.deepEqual([...faultsOf(played, [showing([ROW], [OTHER])], [])], ['revived-record']);
 });
 
+// @tier ci, portable
 test('the enumeration has each history once', () => {
   const names = enumerate(4);
   assert.equal(new Set(names).size, 420 + 5_344);

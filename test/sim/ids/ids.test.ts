@@ -16,6 +16,7 @@ const PATHS = [
 
 for (const [title, path, ofA, ofB] of PATHS)
   for (const settings of [FOLDER, LWW])
+    // @tier ci, portable
     test(`an id that is issued apart follows ${title}, and outlives the move log (${settings.resolution})`, async () => {
       const { ada, ben, apart, find } = await startTeam({ settings });
       const [a, b] = await apart(async () => {
@@ -28,6 +29,7 @@ for (const [title, path, ofA, ofB] of PATHS)
     });
 
 for (const isBlind of [false, true])
+  // @tier ci, portable
   test(`a new record at the old title, written ${isBlind ? 'without' : 'with'} a context, has its own id`, async () => {
     const { ada, ben, apart, find } = await startTeam();
     const [old, fresh] = await apart(async () => {
@@ -53,6 +55,7 @@ test('the move of another record with the same title does not take the id along'
   assert.equal(await find(id), 'e');
 });
 
+// @tier ci, portable
 test('the id of a deleted record does not pass to the record that is moved to its title', async () => {
   const { ada, ben, apart, find } = await startTeam();
   const id = await apart(async () => {
@@ -112,6 +115,7 @@ test('an id follows a move that did not update it, also after writes without a c
   assert.equal(await find(id), 'c');
 });
 
+// @tier ci, portable
 test('the daily scan updates an entry whose move was missed', async () => {
   const { team, ada, ben, find } = await startTeam({ exchangeIntervalMs: 600_000 });
   const id = await ben.id('a');

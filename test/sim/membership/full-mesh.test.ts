@@ -1,3 +1,4 @@
+// @tier ci, portable
 /** Failure and clone detection in a full mesh, where few heartbeats are relayed and none is broadcast. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -105,6 +105,7 @@ test('MB-9 an unanswered request is the first sign of a hang', () => {
   assert.ok((seen?.atMs ?? 0) < 3_500, `the peer was suspected after ${seen?.atMs} ms`);
 });
 
+// @tier ci, portable
 test('MB-9 a one-way connection does not flap, and writes succeed', () => {
   const team = new Team({ members: 5 });
   // Frames from ada to ben are lost; the other direction works.

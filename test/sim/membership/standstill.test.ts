@@ -14,6 +14,7 @@ function mute(lab: Lab, name: string, to: string): void {
 }
 
 for (const silent of ['ada', 'ben', 'cleo']) {
+  // @tier ci, portable
   test(`TR-13 a member joins although ${silent} is alive but sends no data`, () => {
     const lab = new Lab({ up: ['ada', 'ben', 'cleo'] });
     lab.fill('notes', 60);

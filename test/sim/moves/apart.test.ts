@@ -87,6 +87,7 @@ for (const [title, path, expected] of FOLLOWED) {
   });
 }
 
+// @tier ci, portable
 test('an edit that clashes becomes a sibling at the new key, with the common ancestor', async () => {
   const { titles, ben } = await apart(async (ada, other) => {
     await ada.move('ac');

@@ -35,6 +35,7 @@ function setFree(lab: Lab, name: string, mebibytes: number): void {
 const keysAt = (lab: Lab, name: string): string[] =>
   [...lab.member(name).disk.objects.values()].map(({ ref }) => ref.key).sort();
 
+// @tier ci, portable
 test('ST-140 a low disk refuses large values, stores notes, and catches up', () => {
   const lab = new Lab({ up: ['ada', 'ben', 'cleo'] });
   setFree(lab, 'cleo', 200);
@@ -55,6 +56,7 @@ test('ST-140 a low disk refuses large values, stores notes, and catches up', () 
   assert.deepEqual(lab.member('ada').node!.local.diskReserve.warnings(), []);
 });
 
+// @tier ci, portable
 test('ST-140 a critical disk stores deletions and its own writes only', () => {
   const lab = new Lab({ up: ['ada', 'ben', 'cleo', 'dan'] });
   for (const name of ['ben', 'cleo', 'dan']) setFree(lab, name, 50);
@@ -95,6 +97,7 @@ test('ST-141 a device does not leave while its successor refuses the last copy',
   assert.deepEqual(keysAt(lab, 'ada'), ['large']);
 });
 
+// @tier ci, portable
 test('ST-140 a write with w=any stays on its device when every owner refuses it', () => {
   const lab = new Lab({ up: ['ada', 'ben', 'cleo', 'dan'] });
   lab.fill('notes', 20);

@@ -70,6 +70,7 @@ test('QP-16 a refused read repair is retried with backoff', () => {
   lab.until('ben has the key', () => lacks(lab, keys) === 0, 3_000);
 });
 
+// @tier ci, portable
 test('QP-16 waiting read repairs are bounded, and offered again', () => {
   const { lab, keys, makeRoom, offered } = behind(100);
   const readAll = (): void => {

@@ -65,6 +65,7 @@ function joinUnderWrites(lab: Lab): { readonly rate: number; readonly times: num
   return { rate: (1_000 * held(lab, 'eve')) / tookMs, times: sent / held(lab, 'eve') };
 }
 
+// @tier ci, portable
 test('AE-41 repair without hints ends at 300 ms a leaf', (t) => {
   const lab = new Lab({ up: ['ada', 'ben'], partitions: 8, rowMs: 300, config: NO_SCRUB });
   // Each side has another key under each leaf, so neither can describe its leaves quickly.
@@ -101,6 +102,7 @@ test('AE-41 a slow disk answers a fetch in parts, each within the timeout', () =
   );
 });
 
+// @tier ci, portable
 test('AE-42 a join, a refill and a leave scan at most two rows a key, at 3,800 keys a leaf', (t) => {
   const lab = new Lab({ up: ['ada', 'ben'], partitions: 1, rowMs: 0.016, config: NO_SCRUB });
   const refs = keysOf(lab, 3_800, ({ leaf }) => leaf === 7);
@@ -136,6 +138,7 @@ test('AE-42 a join, a refill and a leave scan at most two rows a key, at 3,800 k
   );
 });
 
+// @tier ci, portable
 test('AE-43 a join beside ten writes a second moves 300 keys a second, each about once', (t) => {
   const lab = new Lab({ up: ['ada', 'ben', 'cleo'], rowMs: 0.016 });
   preload(lab, keysOf(lab, 4_000));

@@ -6,6 +6,7 @@ import { exchangeCost } from './merkle-report.ts';
 
 const PARTITIONS = 64;
 
+// @tier ci, portable
 test('AE-6 without differences a comparison costs a few bytes', () => {
   for (const n of [100, 20_000]) {
     const cost = exchangeCost(new ManyKeys(n, PARTITIONS), 0);

@@ -265,6 +265,7 @@ test('SC-175 silent peers hold a bounded number of keys', () => {
   lab.until('every key has failed', () => lab.member('ada').node?.load().clientRequests === 0, 120_000);
 });
 
+// @tier ci, portable
 test('SC-176 a large batch delays neither single requests nor a small batch', () => {
   const lab = team({ config: { batchKeysAtOnce: 16 } });
   let written = 0;

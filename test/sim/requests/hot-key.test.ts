@@ -1,3 +1,4 @@
+// @tier ci, portable
 /** Tests that the progress checker (I7) tolerates timeouts caused by a long queue of writes to one key, without rounds. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

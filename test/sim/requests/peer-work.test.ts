@@ -51,6 +51,7 @@ test('QP-15 an overloaded replica is replaced at once, with a hint', () => {
   assert.ok(TEAM.some((name) => lab.member(name).disk.hints.get(full)?.has(ref.id) === true));
 });
 
+// @tier ci, portable
 test('QP-15 an overloaded replica does not count as empty', () => {
   const { lab, ref, full } = withFullPeer();
   const read = { kind: 'get', bucket: NOTES, key: ref.key, r: 'all' } as const;
@@ -61,6 +62,7 @@ test('QP-15 an overloaded replica does not count as empty', () => {
   assert.ok(sloppy.replies.every(({ member }) => member !== full));
 });
 
+// @tier ci, portable
 test('QP-16 a member with a low request limit is still repaired', () => {
   const lab = new Lab({ up: ['ada', 'ben', 'cleo'], config: { peerRequestsMax: 1 } });
   let refused = 0;

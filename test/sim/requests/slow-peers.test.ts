@@ -19,6 +19,7 @@ function keyOfAda(lab: Lab): { readonly ref: KeyRef; readonly silent: string; re
 }
 
 for (const kind of ['get', 'put'] as const) {
+  // @tier ci, portable
   test(`QP-12 a ${kind} moves on past a silent fallback`, () => {
     const lab = new Lab({ up: TEAM });
     const { ref, silent, standIns } = keyOfAda(lab);

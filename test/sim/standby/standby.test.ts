@@ -78,6 +78,7 @@ test('SB-3 SB-7 SB-8 keys and their history outlive all five devices', () => {
 });
 
 for (const batches of [FIVE.map((name) => [name]), [FIVE]])
+  // @tier ci, portable
   test(`SB-6 no key is missing while the dead are removed ${batches.length > 1 ? 'singly' : 'together'}`, () => {
     const office = replaceAll();
     for (const batch of batches) {
@@ -151,6 +152,7 @@ test('SB-5 halves that are apart only add copies, and agree afterwards', () => {
   assert.equal(office.read('ben', [...office.keys.values()].at(-1)!), 'ada,eve');
 });
 
+// @tier ci, portable
 test('SB-1 an office that was closed for a month copies nothing on its first morning', () => {
   const office = new Office({ config: { dateFollowsBy: 24 } });
   // The calendar is saved every five minutes.
@@ -182,6 +184,7 @@ for (const days of [365, -365])
   });
 
 for (const fault of ['low', 'full'])
+  // @tier ci, portable
   test(`SB-4 SB-8 a standby with a ${fault} disk counts only once it has pulled`, () => {
     const office = new Office();
     const ben = office.member('ben');
@@ -254,6 +257,7 @@ test('SB-8 the count survives a restart while all peers are offline', () => {
   assert.deepEqual([office.absent('ada'), office.snapshot('ada').classes], [['eve'], WHOLE]);
 });
 
+// @tier ci, portable
 test('SB-3 idle standbys scan nothing, even beside peers that have less', () => {
   const office = new Office({ up: [...FIVE, 'fay', 'gus', 'hal'] });
   for (const name of FIVE.slice(1)) {

@@ -97,6 +97,7 @@ test('runs combine to their median and range', () => {
   assert.deepEqual(combineRuns(runs.map((row) => [row])), [['put', '1,000 (900–12,000)', '0.70 (0.62–1.01)', '0', '']]);
 });
 
+// @tier ci, portable
 test('a missing peer is named with its installation, and the report refuses to run without it', () => {
   const env = { ...process.env, PATH: '', [TABLES_FILE]: 'unused' };
   const { status, stderr } = spawnSync(process.execPath, [RUNNER, 'faults'], { encoding: 'utf8', env });

@@ -30,6 +30,7 @@ function makeCheckout(t: TestContext) {
   return { cache: join(root, '.cache'), setOutput, run };
 }
 
+// @tier ci, portable
 test('every command but start fills the cache, which hides no edit', (t) => {
   const { cache, setOutput, run } = makeCheckout(t);
   run('start');

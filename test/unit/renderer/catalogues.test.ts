@@ -90,6 +90,7 @@ test('German has the same variables and tags as English', () => {
   );
 });
 
+// @tier ci, portable
 test('every message is used in the source', () => {
   const unused = catalogues.flatMap(({ file, name, english }) => {
     const code = codeThatCanName(file);

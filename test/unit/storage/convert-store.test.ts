@@ -113,6 +113,7 @@ test('ST-185 the required space covers rows that compress well', async (t) => {
 for (const { name, ...keys } of DIRECTIONS) {
   const { fromKey, toKey } = keys;
 
+  // @tier ci, portable
   test(`ST-185 ${name} keeps rows, parts, hints, the identity and the epoch of the change log`, async (t) => {
     const dir = await sample(t, fromKey);
     writeFileSync(join(dir, NOTE_FILE), 'note');
@@ -181,6 +182,7 @@ for (const { name, ...keys } of DIRECTIONS) {
     });
   });
 
+  // @tier ci, portable
   test(`ST-187 ${name} that fails leaves the store as it was`, async (t) => {
     const dir = await sample(t, fromKey);
     const refusing = (refused: string, code: string) => ({

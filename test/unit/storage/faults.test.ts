@@ -244,6 +244,7 @@ describe('one owner', () => {
   });
 });
 
+// @tier ci, portable
 describe('actors', () => {
   it('ST-4 no two openings share an actor, copies and backups included', async () => {
     const dir = await freshDir();

@@ -55,6 +55,7 @@ async function storeOf(count: number): Promise<Counted> {
   return { store, rows };
 }
 
+// @tier ci, portable
 test('CQ-2 CQ-6 the store reads only a page’s rows, whatever its size', async () => {
   const list = { bucket: 'notes', prefix: '', after: undefined, limit: 21, conflictsOnly: false } as const;
   for (const count of [1_000, 50_000]) {

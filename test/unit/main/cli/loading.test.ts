@@ -1,3 +1,4 @@
+// @tier ci, portable
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';

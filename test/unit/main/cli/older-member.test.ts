@@ -3,6 +3,7 @@ import { test } from 'node:test';
 import { connect } from '../../../../main/client/index.ts';
 import { run, withMember } from './fake-member.ts';
 
+// @tier ci, portable
 test('client and command send no condition to a release that would ignore it', async () => {
   let version = '0.3.0';
   let writes = 0;

@@ -1,3 +1,4 @@
+// @tier ci, portable
 /** Which calls leave a paused member, against servers that answer every read with their own name. */
 import assert from 'node:assert/strict';
 import { once } from 'node:events';

@@ -86,6 +86,7 @@ test('a recent Node downloads nothing and prints nothing', WITH_SH, (t) => {
   assert.deepEqual([status, stdout + stderr, downloads(), existsSync(fallback)], [0, '', 0, false]);
 });
 
+// @tier ci, portable
 test('an old Node gets the fallback once per lock file, until a recent Node is installed', WITH_SH, (t) => {
   const { root, prepare, fallback, downloads } = makeCheckout(t);
   assert.match(prepare(OLD).stderr, /^The scripts need Node 24\.2 .*\n$/);
@@ -99,6 +100,7 @@ test('an old Node gets the fallback once per lock file, until a recent Node is i
   assert.deepEqual([downloads(), existsSync(fallback)], [2, false]);
 });
 
+// @tier ci, portable
 test('micromamba installs the fallback once, from conda-forge alone', WITH_SH, (t) => {
   const { script, prepare, fallback, downloads } = makeCheckout(t);
   script('micromamba', `echo "$@" >&2; mkdir -p "$3/bin" && ln -s '${process.execPath}' "$3/bin/node"`);
@@ -117,6 +119,7 @@ test('npm provides the fallback if micromamba fails or installs an unusable Node
   }
 });
 
+// @tier ci, portable
 test('a failed download says what to install, and is retried by the next install', WITH_SH, (t) => {
   const { prepare, fallback } = makeCheckout(t);
   const { status, stderr } = prepare(OLD, { isOffline: true });
@@ -126,6 +129,7 @@ test('a failed download says what to install, and is retried by the next install
   assert.ok(existsSync(fallback));
 });
 
+// @tier ci, portable
 test('the launcher refuses a Node without type stripping, also if it is the fallback', WITH_SH, (t) => {
   const { run, fallback } = makeCheckout(t);
   const refuses = (): void => {

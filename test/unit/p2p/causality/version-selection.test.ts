@@ -52,12 +52,14 @@ function compareProofs(select: typeof latestIn): { readonly oldBases: number; re
   return { oldBases, complaints };
 }
 
+// @tier ci, portable
 test('a base that is proven locally is the base of the full search', () => {
   const { oldBases, complaints } = compareProofs(latestIn);
   assert.deepEqual(complaints, []);
   assert.ok(oldBases > SEEDS / 20, `only ${oldBases} bases were old`);
 });
 
+// @tier ci, portable
 test('the comparison notices a selection that ignores concurrent ancestors by one actor', () => {
   const { complaints } = compareProofs((history, contexts) =>
     latestIn(history, contexts).filter(

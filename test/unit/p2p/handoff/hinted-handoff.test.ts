@@ -34,6 +34,7 @@ function returning(
 }
 
 for (const n of ['all', 3] as const) {
+  // @tier ci, portable
   test(`HH-31 each hinted change crosses once, with n=${n}`, () => {
     for (const writers of [['ada'], ['ada', 'ben']]) {
       const { lab, hints, moved } = returning(n, writers);

@@ -10,6 +10,7 @@ test('QP-17 cancelled timers do not pile up until their time', () => {
   assert.equal(timers.nextMs, undefined);
 });
 
+// @tier ci, portable
 test('QP-17 rebuilding the heap changes neither which timers run nor their order', () => {
   const plans = fc.array(fc.record({ atMs: fc.nat(50), isCancelled: fc.boolean() }), {
     minLength: 3_000,

@@ -34,6 +34,7 @@ const inviteArb = fc.record(
   { noNullPrototype: true },
 );
 
+// @tier ci, portable
 test('frames are reassembled intact, however the stream is split', () => {
   const frames = fc.array(fc.uint8Array({ maxLength: 40_000, size: 'max' }), { maxLength: 8 });
   fc.assert(
@@ -116,6 +117,7 @@ test('a length over the limit is refused before its bytes', () => {
   assert.throws(() => reader.push(frameHeader(11), () => assert.fail()), { code: 'FRAME_TOO_LARGE' });
 });
 
+// @tier ci, portable
 test('SC-4 a slow frame takes no more memory than its bytes', () => {
   const BYTES = 2 * 1024 * 1024;
   const reader = new FrameReader();

@@ -57,6 +57,7 @@ async function peerIds(count: number): Promise<readonly string[]> {
   return Promise.all(Array.from({ length: count }, async () => identityOf(await generateKeyPair('Ed25519')).peerId));
 }
 
+// @tier ci, portable
 test('SC-12 an mDNS flood does not evict user-entered addresses', async () => {
   const [named = '', ...found] = await peerIds(PEER_BOOK_MAX + 40);
   const { dialler } = silentNetwork();

@@ -122,6 +122,7 @@ for (const [name, cipher] of [
   ['native', noiseCipher()],
   ['stock', defaultCrypto],
 ] as const) {
+  // @tier ci, portable
   test(`WR-21 reused buffers never change waiting or received bytes (${name} cipher)`, () => {
     const size = fc.oneof(fc.integer({ min: 1, max: 300_000 }), fc.constantFrom(1, 65_519, 65_520, 262_076, 262_077));
     const cut = fc.oneof(fc.integer({ min: 1, max: 20 }), fc.integer({ min: 65_500, max: 65_540 }), size);

@@ -165,6 +165,7 @@ test("a peer's parts are throttled too", () => {
   assert.deepEqual([begun(1), begun(2)], [1, 0]);
 });
 
+// @tier ci, portable
 test('members that upload at once do not wait for each other', () => {
   const lab = new Lab({ up: ['ada', 'ben'], buckets: { notes: 2, [PARTS_BUCKET]: 2 } });
   const uploaded = { ada: 0, ben: 0 };

@@ -50,6 +50,7 @@ test('AC-24 single requests of one turn make one commit', async (context) => {
   );
 });
 
+// @tier ci, portable
 test('AC-24 marked commands are admitted as batches of at most 1,000, and each gets its own outcome', async (context) => {
   const { engine } = await alone(context, { requestsMax: 3 });
   const batched = inBatches(engine);

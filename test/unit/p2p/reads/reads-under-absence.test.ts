@@ -66,6 +66,7 @@ function askedBy(sim: Simulator, keys: readonly string[]): readonly number[] {
   });
 }
 
+// @tier ci, portable
 test('QP-6 a read asks as many owners as it needs', () => {
   const sim = teamOf(3);
   writeAll(sim, 'ada');

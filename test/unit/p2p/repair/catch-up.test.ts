@@ -1,3 +1,4 @@
+// @tier ci, portable
 /** A returning member fetches what it missed in batches, before its peers push single keys. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -27,6 +27,7 @@ function returning(names: readonly string[]): { readonly lab: Lab; readonly trav
   return { lab, travelled: () => count };
 }
 
+// @tier ci, portable
 test('AE-40 a returning member receives each key once, however many peers have it', () => {
   const { lab, travelled } = returning(TEAM.slice(1, 5));
   lab.until('the online members have all keys', () =>

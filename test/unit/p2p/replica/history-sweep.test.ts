@@ -127,6 +127,7 @@ test('ST-8 pages grow so that a pass takes a day', () => {
   assert.equal(sweep(MANY, { keys }).asked[2], idAfter(64 + 2_000));
 });
 
+// @tier ci, portable
 test('ST-8 a pass continues after a restart, from a cursor without key names', () => {
   const bytes = sweep(MANY, { forMs: REST_MS + 121 * DEFAULT_CONFIG.historySweepIntervalMs }).cursors.at(-1)!;
   assert.ok(!Buffer.from(bytes).includes('secret'));

@@ -32,6 +32,7 @@ for (const [name, traits, size, partitions, hash] of [
   ['shared machines', machines, 14, 256, 'bd7e15bdbbdcd405'],
   ['weights, zones, shared machines and seeds', mixed, 24, 128, '5fa6f38c8d8f4da0'],
 ] as const)
+  // @tier ci, portable
   test(`RG-30 placement equals that of 0.6 with ${name}`, () => {
     const members = Array.from({ length: size }, (_, index): RingMember => ({
       member: `member ${index}`,

@@ -63,6 +63,7 @@ test('the command line names writers as the window does', () => {
   assert.equal(formatAuthor({ id: 'm', name: '', person: null }), 'm');
 });
 
+// @tier ci, portable
 test('two writers never get the same name', () => {
   const name = fc.constantFrom('', 'Ada', 'Ada on Desk', 'Desk', 'Desk on Ada');
   const writers = fc.uniqueArray(

@@ -89,6 +89,7 @@ for (const isFlushed of [true, false])
       await first.store.close();
     }));
 
+// @tier ci, portable
 test('ST-14 partly overwritten tables end with one state a row', () =>
   withSample(async (sample) => {
     const dir = join(sample.root, 'large');

@@ -90,6 +90,7 @@ const DAMAGES: Readonly<Record<string, (dir: string) => void>> = {
 };
 
 for (const [index, [what, damage]] of Object.entries(DAMAGES).entries()) {
+  // @tier ci, portable
   test(`ST-133 a store ${what} keeps its records`, async () => {
     const dir = await filled(`damage-${index}`);
     const before = await openStore({ dir });

@@ -149,6 +149,7 @@ test('ST-130 objects read as they were committed, in parts or whole', async () =
   );
 });
 
+// @tier ci, portable
 test('ST-131 a damaged part is reported, never served, and repaired', async () => {
   const dir = await freshDir();
   let store = await openStore({ dir });
@@ -184,6 +185,7 @@ test('ST-131 a damaged part is reported, never served, and repaired', async () =
   await store.close();
 });
 
+// @tier ci, portable
 test('ST-131 orphaned parts are deleted when the leaf is recounted', async () => {
   const dir = await freshDir();
   let store = await openStore({ dir });
@@ -203,6 +205,7 @@ test('ST-131 orphaned parts are deleted when the leaf is recounted', async () =>
   );
 });
 
+// @tier ci, portable
 test('ST-130 a hint with many siblings counts as one', async () => {
   const dir = await freshDir();
   let store = await openStore({ dir });

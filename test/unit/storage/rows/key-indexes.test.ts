@@ -38,6 +38,7 @@ function countRows(t: TestContext): () => number {
 }
 
 for (const { name, key, codec } of FORMATS) {
+  // @tier ci, portable
   test(`CQ-161 listing live keys reads no tombstone, also after a restart (${name})`, async (t) => {
     const { list, write, reopen, assertNarrows } = await mostlyDeleted(t, key);
     assert.deepEqual(await list({ liveOnly: true }), LIVE);
@@ -103,6 +104,7 @@ for (const { name, key, codec } of FORMATS) {
     assert.ok(!families.includes('b'));
   });
 
+  // @tier ci, portable
   test(`CQ-161 a damaged index hides no key (${name})`, async (t) => {
     const { dir, list, reopen, assertNarrows } = await mostlyDeleted(t, key);
     await assertNarrows('live', LIVE);

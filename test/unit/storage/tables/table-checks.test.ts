@@ -238,6 +238,7 @@ describe('ST-13 damage that occurs while the store is open', () => {
   });
 });
 
+// @tier ci, portable
 describe('ST-13 data loss', () => {
   /** Opens the store, which detects the loss, and kills the process before the loss is reported. */
   const die = (dir: string) => {

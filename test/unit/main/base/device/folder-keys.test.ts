@@ -122,6 +122,7 @@ test('the folder is locked without its store, and a key that changes during the 
   await assert.rejects(FolderKeys.open(dir, { ...answering(), passphrase }), /changed while/);
 });
 
+// @tier ci, portable
 test('stored files of version 2 open with their passphrase and with their words', async (t) => {
   const { dir, reopen } = await encrypted(t);
   const key = await keyOfWords('alarm already parade license swarm language uncle daring drop better pledge oven');

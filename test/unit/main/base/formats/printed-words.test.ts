@@ -11,6 +11,7 @@ test('printed unlock words keep their key', async () => {
   await assert.rejects(keyOfWords(SHEET.replace('wave', 'waive')), /Word 5 isn’t a valid unlock word/);
 });
 
+// @tier ci, portable
 test('unlock words and recovery words are never accepted for each other', async () => {
   for (let round = 0; round < 100; round += 1) {
     const key = await newDataKey();

@@ -1,3 +1,4 @@
+// @tier ci, portable
 import assert from 'node:assert/strict';
 import { writeFile } from 'node:fs/promises';
 import type { IncomingMessage, RequestListener } from 'node:http';

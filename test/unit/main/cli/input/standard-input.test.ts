@@ -1,3 +1,4 @@
+// @tier ci, portable
 /** Runs the command line with the empty, unchangeable `process.stdin` that Electron has on Windows. */
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';

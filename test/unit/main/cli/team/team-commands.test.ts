@@ -3,6 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { QUOTE, run, withMember } from '../fake-member.ts';
 
+// @tier ci, portable
 test('each list says how many partitions it lacks', async () => {
   await withMember(
     (_, response) => response.end(JSON.stringify({ buckets: ['notes'], keys: [], conflicts: [], partial: [1, 2, 3] })),
@@ -13,6 +14,7 @@ test('each list says how many partitions it lacks', async () => {
   );
 });
 
+// @tier ci, portable
 test('a list prints the option that fetches the next page', async () => {
   const row = { key: 'milk 2', siblings: 1, contentType: 'text/plain', size: 1, writtenAt: '' };
   await withMember(
@@ -26,6 +28,7 @@ test('a list prints the option that fetches the next page', async () => {
   );
 });
 
+// @tier ci, portable
 test('the list of jobs says which ones failed, wholly or in part', async () => {
   const job = { id: 'id', kind: 'move', state: 'done', total: 2 };
   const jobs = [0, 1, 2].map((done) => ({ ...job, done, failed: 2 - done }));
@@ -36,6 +39,7 @@ test('the list of jobs says which ones failed, wholly or in part', async () => {
   );
 });
 
+// @tier ci, portable
 test('status works against a running member of a release without access levels', async () => {
   const answers = await readFile(new URL('../../../../fixtures/answers-8983cfe2/team.json', import.meta.url), 'utf8');
   await withMember(
@@ -68,6 +72,7 @@ test('the ring’s summary gives each owner’s virtual nodes and share', async 
   );
 });
 
+// @tier ci, portable
 test('in a pipe, status and teams report `closing`, as earlier releases do', async () => {
   const answers = await readFile(new URL('../../../../fixtures/answers-b5f3b76e/team.json', import.meta.url), 'utf8');
   const verdicts = {

@@ -1,3 +1,4 @@
+// @tier ci, portable
 /** The expiry of the ledger, on a real member whose calendar the test sets. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -231,6 +231,7 @@ test('two files under one key are siblings', async () => {
   assert.equal((await http('GET', `${KEYS}/two.pdf?version=nobody:1`)).status, 404);
 });
 
+// @tier ci, portable
 test('the command line sends and fetches files of any size', async () => {
   const file = join(dir, 'scan.tiff');
   await writeFile(file, BYTES);

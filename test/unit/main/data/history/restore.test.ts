@@ -165,6 +165,7 @@ test('an undo skips records that were changed since', async () => {
   assert.deepEqual(written, { changed: 'now', other: 'newer' });
 });
 
+// @tier ci, portable
 test('a restore interrupted by a full disk can be undone', async () => {
   const keys = Array.from({ length: 40 }, (_, at) => `k${at}`);
   const team: Team = { room: 20 };

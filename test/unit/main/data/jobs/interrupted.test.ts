@@ -1,3 +1,4 @@
+// @tier ci, portable
 /** What single kinds of job do after a crash, beyond the rules in `contract.test.ts`. */
 import assert from 'node:assert/strict';
 import { cpSync, mkdirSync, readdirSync, renameSync } from 'node:fs';

@@ -1,3 +1,4 @@
+// @tier ci, portable
 /** The saved state of jobs that were killed in release 0.3.0. The fixture has placeholders for the ids of its teams. */
 import assert from 'node:assert/strict';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';

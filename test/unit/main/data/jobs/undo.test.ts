@@ -20,6 +20,7 @@ import { openKeys } from '../../../../../main/base/engine/keys.ts';
 
 const bucket = 'b';
 
+// @tier ci, portable
 test('an undo restores a conflict, and keeps the files and columns that later records use', async (t) => {
   const device = await Device.start(t);
   const call = device.window();

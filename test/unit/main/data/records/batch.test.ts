@@ -184,6 +184,7 @@ test('QP-126 a refusal after the writes fails only the gets', async () => {
   assert.deepEqual(statuses([...puts, ...gets]), [200, 400, 200, 429, 429]);
 });
 
+// @tier ci, portable
 test('QP-125 gets beyond the size of an answer are refused without being read', async () => {
   await batch({ puts: [{ key: 'large', value: 'x'.repeat(MIB) }] });
   const { outcome } = await dispatch.read({ bucket: 'b', key: 'large' });
@@ -200,6 +201,7 @@ test('QP-125 gets beyond the size of an answer are refused without being read', 
   assert.equal(commands.length, 5 * 64);
 });
 
+// @tier ci, portable
 test('QP-125 concurrent answers share a limit', async () => {
   await batch({ puts: [{ key: 'medium', value: 'x'.repeat(400 * 1024) }] });
   const { outcome } = await dispatch.read({ bucket: 'b', key: 'medium' });

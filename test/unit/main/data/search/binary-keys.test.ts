@@ -66,6 +66,7 @@ test('a key gains and loses its text, and the last version in a batch counts', a
   assert.deepEqual([find('pump'), find('valve')], [[], ['valve']]);
 });
 
+// @tier ci, portable
 test('the leaves stay right when their rows are merged, and a comparison stays within its range', async (t) => {
   const { index, add, find } = await emptyIndex(t);
   add(documentOf('pump', BINARY), { ...documentOf('valve', BINARY), partition: 3, leaf: 0 });

@@ -112,6 +112,7 @@ test('after a torn write in a commit or a checkpoint, the next opening finds a c
   assert.fail('the writes never ended');
 });
 
+// @tier ci, portable
 test('an open index works again once the disk has room', () => {
   for (let writes = 0; writes < 4; writes += 1) {
     const index = open(newFile(), KEY);

@@ -1,3 +1,4 @@
+// @tier ci, portable
 /** The encrypted index in its real thread. */
 import assert from 'node:assert/strict';
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';

@@ -58,6 +58,7 @@ for (const [format, open] of [
   ['plain', openIndex],
   ['encrypted', (file: string) => openEncryptedIndex(file, TEST_KEY)],
 ] as const)
+  // @tier ci, portable
   test(`an index works after a failed and a finished rewrite (${format})`, (t) => {
     const { dir, put, find, purge, reopen } = indexWithDeletedKey(t, open);
     writeFileSync(join(dir, 'rewritten'), '');

@@ -209,6 +209,7 @@ test('a folder is searched by itself, however common a word is', async () => {
   });
 });
 
+// @tier ci, portable
 test('whole-word matches rank before prefix matches', async () => {
   await withStore(async ({ put, keys }) => {
     for (const [key, text] of [

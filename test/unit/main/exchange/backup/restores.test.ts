@@ -36,6 +36,7 @@ async function emptyTeam(onWrite?: () => void) {
   return { ...(await restoresOn(team.device().engine)), keys };
 }
 
+// @tier ci, portable
 test('a backup that arrives in chunks is restored like a whole one, and then deleted', async () => {
   const file = Buffer.concat([fileOf(200), Buffer.from('no json\n')]);
   for (const size of [1_000, 101, file.length]) {

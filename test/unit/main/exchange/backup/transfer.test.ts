@@ -266,6 +266,7 @@ test('the merging setting is exported backward-compatibly', () => {
   assert.deepEqual(command.settings, { ...SETTINGS, merging: 'auto' });
 });
 
+// @tier ci, portable
 test('lines of another shape fail, each on its own', async () => {
   const good = JSON.parse(keyLineOf('k')).siblings[0];
   const bad = [
@@ -420,6 +421,7 @@ test('refused lines are reported, at most 100', async () => {
   );
 });
 
+// @tier ci, portable
 test('concurrent imports leave capacity for interactive requests', async () => {
   const batches = new Set<unknown>();
   const engine = unlisted((command) => {

@@ -45,6 +45,7 @@ test('a preview writes nothing, and the same import again writes nothing', async
   assert.equal(await again(), 'done: 1 written, 1 changed, 3 unchanged, 0 failed');
 });
 
+// @tier ci, portable
 test('an undo restores, deletes, and keeps what was edited since, also after a restart', async (t) => {
   const { office, imports, open, start, texts } = await setUp(t);
   await start(folderWith(t, { 'large.bin': LARGE })).ended();

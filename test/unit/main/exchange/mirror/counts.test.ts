@@ -23,6 +23,7 @@ async function benTakesOne({ team }: Mirrored): Promise<void> {
   await team.finish(ben.keys.write({ ...put, context: '' }));
 }
 
+// @tier ci, portable
 test('a saved number that equals the result of a concurrent addition still gets that addition', async () => {
   const mirrored = await withRecord();
   mirrored.disk.write(NAME.key, record('base', 9));

@@ -129,6 +129,7 @@ for (const [cause, free] of Object.entries({
   move: (mirrored: Mirrored) => benMoves(mirrored, 'plan.md', 'done.md'),
   'rename on disk': ({ disk }: Mirrored) => disk.rename('plan.md', 'done.md'),
 }))
+  // @tier ci, portable
   test(`after a ${cause}, a late save does not replace the record that took the name`, async () => {
     const mirrored = await withReusedName(free);
     await mirrored.benWrites('Plan.md', 'other 2');

@@ -90,6 +90,7 @@ test('a lock that is written again after a release holds again', async () => {
   assert.deepEqual(mirrored.disk.texts, { [SHEET]: 'ben' });
 });
 
+// @tier ci, portable
 test('the saves of an open file follow its moves, and the file follows on closing', async () => {
   for (const merging of ['auto', 'people'] as const) {
     const mirrored = await withOpenSheet(merging);

@@ -93,6 +93,7 @@ test('a mirror follows both sides, resumes after a restart, and ends for good', 
   assert.deepEqual([office.clock.pending, await store.meta('mirror'), office.scope.warnings], [0, [], []]);
 });
 
+// @tier ci, portable
 test('starting a mirror again updates a locked file, whatever the length of its name', async (t) => {
   const dir = folderFor(t);
   const names = ['a.json', `${'b'.repeat(248)}.json`];
@@ -109,6 +110,7 @@ test('starting a mirror again updates a locked file, whatever the length of its 
   await member.call('stopMirror', { bucket: 'locks' });
 });
 
+// @tier ci, portable
 test('only with keepDates, a first upload and a new file keep their date', async (t) => {
   const date = new Date('2019-05-06T07:08:10Z');
   const mirror = async (bucket: string, dir: string, keepDates: boolean): Promise<number> => {

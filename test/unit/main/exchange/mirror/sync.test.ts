@@ -142,6 +142,7 @@ for (const [operation, save] of [
   ['place', 'replace'],
   ['syncFolder', 'open file'],
 ] as const) {
+  // @tier ci, portable
   test(`a save (${save}) before the step "${operation}" merges with the incoming version`, async () => {
     const mirrored = await withFiles({ 'a.md': TEXT });
     const { disk } = mirrored;
@@ -236,6 +237,7 @@ test('a mass deletion waits for the answer, also across a restart', async () => 
 });
 
 for (const count of [3, 45]) {
+  // @tier ci, portable
   test(`a slow deletion of ${count} files pauses, and all of them come back`, async () => {
     const texts = numbered(count);
     const mirrored = await withFiles(texts);

@@ -225,6 +225,7 @@ test('a field name with surrounding spaces is matched on import', async () => {
   }
 });
 
+// @tier ci, portable
 test('an exported table has the same fields in another bucket', async () => {
   const record = { ' x': 1, 'y  z': 't', 'a\nb': 2, x: 3, key: 'k' };
   const { rows } = await exportTable((await openBucket([['a', JSON.stringify(record)]])).engine, 'b');

@@ -123,6 +123,7 @@ test('by default, reformatted names are only reported', async () => {
   );
 });
 
+// @tier ci, portable
 test('reporting reformatted names neither delays nor fails an import', async () => {
   const large = await stock('007', ...Array.from({ length: 5_000 }, (_, at) => `B${at}`));
   const small = await stock('007');
@@ -149,6 +150,7 @@ test('a row with its own record, or two candidates, is not rematched', async () 
   assert.deepEqual([books.written, books.failed], [0, 2], 'two rows that match one record must both fail');
 });
 
+// @tier ci, portable
 test('thousands of similar long numbers keep candidate lists short', async () => {
   const numbers = Array.from({ length: 3_000 }, (_, at) => String(4_006_381_000_000 + at));
   const { failed, failures, respelled } = await take(

@@ -1,3 +1,4 @@
+// @tier ci, portable
 /** Exported tables as LibreOffice 7.4 saved them. The replay of releases imports the same files. */
 import assert from 'node:assert/strict';
 import { readFileSync, readdirSync } from 'node:fs';

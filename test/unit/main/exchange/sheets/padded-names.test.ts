@@ -1,3 +1,4 @@
+// @tier ci, portable
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import writeWorkbookFile from 'write-excel-file/node';

@@ -34,6 +34,7 @@ const valuesOf = (bucket: Bucket, field: string) =>
 const warningsOf = ({ warnings }: Pick<SheetReport, 'warnings'>) =>
   warnings.map(({ row, column, code }) => `${column ?? row} ${code}`);
 
+// @tier ci, portable
 test('with amounts, another currency is text in a column of euros', async () => {
   for (const file of [XLSX, ODS]) {
     const bucket = await declare(EUROS);
@@ -43,6 +44,7 @@ test('with amounts, another currency is text in a column of euros', async () => 
   }
 });
 
+// @tier ci, portable
 test('with amounts, new columns keep mixed units and leading zeros, and yuan are CNY', async () => {
   for (const file of [XLSX, ODS]) {
     const bucket = await openBucket();
@@ -94,6 +96,7 @@ test('a displayed text changes no key, and replaces another number as text', asy
   assert.deepEqual(prices.json('Fan'), { Item: 'Fan', Price: '¥9,000' });
 });
 
+// @tier ci, portable
 test('without amounts, numbers stay with a warning, and a later import with amounts keeps the keys', async () => {
   const bucket = await openBucket();
   assert.deepEqual(warningsOf(await take(bucket, XLSX, { sheet: 'Keys' })), [

@@ -52,6 +52,7 @@ test('each settled save replaces the one before, at any size', async (t) => {
   assert.deepEqual([office.states, office.editing.list()[0]?.saves], [['stored'], 4], 'unchanged bytes write nothing');
 });
 
+// @tier ci, portable
 test('a save of a large file writes only the parts that changed, also after a move', async (t) => {
   const { office, save } = await opened(t);
   const text = randomBytes(4_000_000).toString('hex');
@@ -138,6 +139,7 @@ test('a save is stored while all other devices are offline', async (t) => {
 });
 
 for (const merging of [undefined, 'people'] as const) {
+  // @tier ci, portable
   test(`saves follow moves where merging is ${merging ?? 'automatic'}`, async (t) => {
     const { office, save } = await opened(t, merging);
     await save('1');

@@ -1,3 +1,4 @@
+// @tier ci, portable
 /** Where `ringleaf start` keeps V8's compile cache. */
 import assert from 'node:assert/strict';
 import { execFileSync, spawnSync } from 'node:child_process';

@@ -1,3 +1,4 @@
+// @tier ci, portable
 /** A real member that stores an internal bucket of a later release. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,3 +1,4 @@
+// @tier ci, portable
 /** Members of a simulated team merge the same key concurrently. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

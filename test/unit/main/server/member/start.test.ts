@@ -17,6 +17,7 @@ const WAITS = `
   process.exitCode = await start(['--data-dir', process.argv[1]], process.env, { ...realParts, openKey });
 `;
 
+// @tier ci, portable
 test('a start that waits on a timeout still reports its result', () => {
   const dir = mkdtempSync(join(tmpdir(), 'ringleaf-start-'));
   try {

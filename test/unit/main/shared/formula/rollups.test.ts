@@ -83,6 +83,7 @@ test('missing rows never give a number', () => {
   assert.deepEqual(results, ['loading', 'incomplete', 'limit']);
 });
 
+// @tier ci, portable
 test('one pass serves all rows, within a bound for the table', () => {
   const rows = many(20_000, (at) => `Suppliers/${at % 5_000}`);
   const { of, passes } = open('SUM(Stock[s].value) + COUNT(Stock[s])', rows);

@@ -17,6 +17,7 @@ test('cells of a spreadsheet are a table', () => {
   assert.equal(htmlToMarkdown(html), '| Item | a\\|b |\n| --- | --- |\n| Lamp<br>old |  |');
 });
 
+// @tier ci, portable
 test('row spans do not shift the cells below them', () => {
   const html =
     '<table><caption>Without <b>tax</b></caption><tr><th>Region</th><th>Item</th><th>Price</th></tr><tr><td rowspan="2">North</td><td>Apple</td><td rowspan=0>3</td></tr><tr><td>Pear</td></tr><tr><td>South</td><td>Plum</td></tr></table>';
@@ -126,6 +127,7 @@ test('links and emphasis around paragraphs apply to each paragraph', () => {
   for (const [html, markdown] of cases) assert.equal(htmlToMarkdown(html), markdown);
 });
 
+// @tier ci, portable
 test('special characters are escaped, and unsafe content is dropped', () => {
   assert.equal(
     htmlToMarkdown('<p># 1 * 2 [a] snake_case _b_ `c` &lt;b&gt; 3.</p><p>1. x</p><b>d</b>'),

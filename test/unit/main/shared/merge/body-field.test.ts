@@ -26,6 +26,7 @@ const lines = fc
   .subarray(['# Oil', '- [ ] "a"', '- [x] "a"', '', '9 left', '10 left', 'C:\\b', '# Belt', 'end'])
   .map((some) => some.join('\n'));
 
+// @tier ci, portable
 test('a body merges exactly as a note does', () => {
   fc.assert(
     fc.property(fc.uniqueArray(lines, { minLength: 3, maxLength: 4 }), (texts) => {

@@ -115,6 +115,7 @@ test('a failed upload shows its error and can be retried', async () => {
   );
 });
 
+// @tier ci, portable
 test('uploads resume when the member is reachable again', async () => {
   let isReached = false;
   const keys: string[] = [];

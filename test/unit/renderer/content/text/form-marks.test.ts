@@ -209,6 +209,7 @@ test('two edits of one short value are a conflict', () => {
   for (const [before, mine, theirs] of pairs) assert.equal(wovenField(before, mine, theirs), undefined, before);
 });
 
+// @tier ci, portable
 test('an interleaved field contains no invented word', () => {
   const word = fc.constantFrom('Ann', 'five', '5', '55', 'kg', 'for', 'Monday', 'KD-5');
   const edit = fc.record({ at: fc.nat(60), cut: fc.nat(4), insert: fc.constantFrom('1', 'a', ' two', ' ', '') });

@@ -104,6 +104,7 @@ test('a row or column that is removed while somebody types in it stays', () => {
     assert.equal(together(mine, [theirs]), inNote(edited(STOCK, ...mine)));
 });
 
+// @tier ci, portable
 test('after any two edits the table is whole, and typed text is there once, in its row and column', () => {
   const index = fc.nat(2);
   const edit = fc.oneof(

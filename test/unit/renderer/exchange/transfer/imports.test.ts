@@ -103,6 +103,7 @@ test('the new folder is named after the export', () => {
   assert.equal(long.name, 'ü'.repeat(64));
 });
 
+// @tier ci, portable
 test('uploads group small files and split large ones', async () => {
   const files: (readonly [string, string])[] = [
     ...Array.from({ length: 1_100 }, (_, index) => [`notes/${index}.md`, `Note ${index}`] as const),

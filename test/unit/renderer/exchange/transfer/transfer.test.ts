@@ -137,6 +137,7 @@ function importer(onProgress: () => ImportReport = () => ({ ...NOTHING, lines: 7
 
 const fileOf = (bytes: Uint8Array<ArrayBuffer>): File => new File([bytes], 'f.jsonl');
 
+// @tier ci, portable
 test('a file is sent whole and once, in bounded pieces', async () => {
   for (const size of [0, 1, 256 * 1024, 700_001]) {
     const bytes = Uint8Array.from({ length: size }, (_, index) => index % 251);

@@ -173,6 +173,7 @@ test('format 2 uses no key that an earlier release collects', async () => {
   assert.deepEqual([office.keysAt('a', 'part/'), office.keysAt('a', 'file/')], [[], []]);
 });
 
+// @tier ci, portable
 test('a part goes with the last version that has it, under any key', async () => {
   const office = await new Office().start('a', 'b');
   const first = await office.save(FILM);
@@ -192,6 +193,7 @@ test('a part goes with the last version that has it, under any key', async () =>
   assert.deepEqual(office.keysAt('b', 'chunk'), [], 'no note remains either');
 });
 
+// @tier ci, portable
 test("parts from level 2 need a quorum in the file's home, and earlier ones in all partitions", async () => {
   const office = await new Office().start('a', 'b');
   office.level = 1;
@@ -261,6 +263,7 @@ test('parts wait for a device that may share them in a new version', async () =>
   await office.mustRead(apart, CHANGED);
 });
 
+// @tier ci, portable
 test('content that returns on a device apart gets new keys', async () => {
   const office = await new Office().start('a', 'b', 'c');
   const first = await office.save(FILM, { uploadId: 'always' });
@@ -279,6 +282,7 @@ test('content that returns on a device apart gets new keys', async () => {
   await office.mustRead(reverted, FILM);
 });
 
+// @tier ci, portable
 test('a version restored during a deletion is whole or refused', async () => {
   const outcomes = [];
   for (const prefix of ['chunked/', 'chunk/']) {
@@ -307,6 +311,7 @@ test('a version restored during a deletion is whole or refused', async () => {
   ]);
 });
 
+// @tier ci, portable
 test('emptied files are freed at once, but only with all devices online', async () => {
   const office = await new Office().start('a', 'b', 'c');
   const { id } = await office.save(FILM);
@@ -327,6 +332,7 @@ test('emptied files are freed at once, but only with all devices online', async 
   assert.deepEqual(await free(), [true, false, false]);
 });
 
+// @tier ci, portable
 test('an upload resumes at any multiple, with the parts of an uninterrupted one', async () => {
   const office = await new Office().start('a');
   const more = { uploadId: 'u', size: FILM.length };
@@ -415,6 +421,7 @@ test('a window’s upload is cut by content, and a retry has the same manifest',
   assert.ok((await office.files.readRange(first, MIB - 5, 2 * MIB)).equals(FILM.subarray(MIB - 5, 2 * MIB)));
 });
 
+// @tier ci, portable
 test('attempts that are shorter than a part still finish', async () => {
   const office = await new Office().start('a');
   const more = { uploadId: 'u', size: FILM.length };
@@ -452,6 +459,7 @@ test('an interrupted upload does not hold back the other parts', async () => {
   assert.deepEqual(await office.files.uploads.received(NAME, 'u'), []);
 });
 
+// @tier ci, portable
 test('a deletion writes only notes that a full device accepts', async () => {
   const office = await new Office().start('a');
   const { id } = await office.save(FILM);

@@ -121,6 +121,7 @@ function assertEachOnce(text: string, bucket: string): void {
 
 for (const [kind, exported] of Object.entries(EXPORTS))
   for (const [story, { at, moves }] of Object.entries(STORIES))
+    // @tier ci, portable
     test(`${kind} has each note once if ${story}`, async () => {
       const bucket = await filledBucket();
       const engine = interrupted(at(bucket), async () => {
@@ -158,6 +159,7 @@ for (const to of ['a', 'z'])
     }
   });
 
+// @tier ci, portable
 test('a daily backup restores each note of a folder that was renamed while it ran', async (context) => {
   const set = mkdtempSync(join(tmpdir(), 'ringleaf-set-'));
   context.after(() => rmSync(set, { recursive: true, force: true }));

@@ -115,6 +115,7 @@ test('a picture outside the document is reported, and not read', async () => {
   );
 });
 
+// @tier ci, portable
 test('an unreadable document is refused with its cause, or left out among others', async () => {
   const whole = docx(line('a'));
   const cases = [

@@ -39,6 +39,7 @@ async function withServer(
   }
 }
 
+// @tier ci, portable
 test('AE-11 a repair may take longer than the idle timeout', () =>
   withServer(async (port) => {
     const answer = await fetch(`http://127.0.0.1:${port}/v1/repair`, { method: 'POST' });

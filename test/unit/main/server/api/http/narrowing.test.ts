@@ -68,6 +68,7 @@ test('a selection of keys that a route would ignore is refused', () =>
     ['DELETE /kept?bucket=other', '', /^bucket: /],
   ]));
 
+// @tier ci, portable
 test('harmless unknown parameters are ignored', async () => {
   for (const [request, body] of [
     ['PUT /buckets/b/keys/stray?bucket=other&prefix=p&dryRun=false&colour=red', 'x'],

@@ -51,6 +51,7 @@ test('a route takes every required parameter of its call, and names no unknown o
   }
 });
 
+// @tier ci, portable
 test('the generated files match the declarations', () => {
   for (const [path, text] of Object.entries(generatedFiles()))
     assert.ok(read(path) === text, `${path} is outdated: run "npm run openapi"`);

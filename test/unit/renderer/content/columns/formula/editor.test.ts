@@ -100,6 +100,7 @@ test('the preview suggests what was meant, with labels and in the window’s lan
   ]);
 });
 
+// @tier ci, portable
 test('any text can be previewed, and a suggestion needs no further one', () => {
   const piece = fc.constantFrom(
     ...'( ) , ; < = == ! & - " “ ” [ . 1 and not AND( Cost Total 2027-03-04'.split(' '),

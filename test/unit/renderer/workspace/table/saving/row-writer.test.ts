@@ -24,6 +24,7 @@ async function reuseKey(bucket: string): Promise<void> {
 }
 
 for (const place of ['grid', 'form'])
+  // @tier ci, portable
   test(`undoing a count in the ${place} follows a moved row whose key was reused`, async (context) => {
     const stored = await createParts(place);
     const { undo, openGrid, openForm } = openWindow(context, place);
