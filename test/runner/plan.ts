@@ -5,7 +5,7 @@ import type { Tier } from './tiers.ts';
 export interface Folder {
   /** The folder below `test/`. */
   readonly name: string;
-  /** Assumed duration of a file that has never run here, by the slowest tier of its selected tests. */
+  /** Assumed duration of a file that has never run here, by the slowest tier of its selected tests. Portable counts as quick. */
   readonly typicalSeconds: Readonly<Record<Tier, number>>;
   /** Starts real members and browsers, and mostly waits for them. */
   readonly usesProcesses?: boolean;
@@ -43,8 +43,6 @@ export const CONCURRENCY = {
 
 /** Files and folders that never share a process, in addition to those that `groups.ts` recognizes by their source. */
 export const OWN_PROCESS: readonly string[] = [
-  // Their harness has an `after` hook, which only the first file of a group would get.
-  'test/unit/p2p/libp2p/',
   // It must be the first to read the limit of open files, which the module caches.
   'test/unit/main/desktop/platforms.test.ts',
 ];

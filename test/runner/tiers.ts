@@ -9,13 +9,18 @@ export type Tier = (typeof TIERS)[number];
 
 const FLAGS = ['ordered', 'serial', 'slow'] as const;
 
-export interface Declarations {
-  /** The tier of the tests that declare none. */
+interface Tiered {
   readonly tier: Tier;
+  /** A `ci` variant of a quick test, which also passes on every system. */
+  readonly isPortable?: boolean | undefined;
+}
+
+/** The file's tier is that of the tests that declare none. */
+export interface Declarations extends Tiered {
   /** The needs of all tests in the file. */
   readonly needs: readonly Need[];
   /** The tests that have declarations of their own. */
-  readonly tests: readonly { readonly title: string; readonly tier: Tier; readonly needs: readonly Need[] }[];
+  readonly tests: readonly (Tiered & { readonly title: string; readonly needs: readonly Need[] })[];
   readonly flags: readonly (typeof FLAGS)[number][];
 }
 
@@ -27,8 +32,7 @@ export interface Part {
 
 export const WHOLE: Part = { mode: 'except', titles: [] };
 
-/** A `ci` test that passes on every system, as quick tests do. */
-const PORTABLE_CI = 'tier ci, portable';
+const QUICK: Tiered = { tier: 'quick' };
 
 /** Declarations on consecutive lines. */
 const BLOCK = /(?:^ *\/\/ @(?!ts-).*\r?\n?)+/gm;
@@ -44,25 +48,25 @@ export function parseDeclarations(file: string, source: string): Declarations {
     const block = parseBlock(file, text);
     flags.push(...block.flags);
     if (index === 0) header = block;
-    else if (block.tier !== undefined || block.needs.length > 0) {
+    else if (block.tiered !== undefined || block.needs.length > 0) {
       const title = TEST_CALL.exec(source.slice(index + text.length))?.[2];
       if (title === undefined)
         throw new Error(`${file}: "${text.trim()}" must start the file, or stand above a test with a literal title`);
-      const tier = block.tier ?? header?.tier ?? 'quick';
-      tests.push({ title: title.replaceAll(/\\(.)/g, '$1'), tier, needs: block.needs });
+      const tiered = block.tiered ?? header?.tiered ?? QUICK;
+      tests.push({ title: title.replaceAll(/\\(.)/g, '$1'), ...tiered, needs: block.needs });
     }
   }
-  return { tier: header?.tier ?? 'quick', needs: header?.needs ?? [], tests, flags };
+  return { ...(header?.tiered ?? QUICK), needs: header?.needs ?? [], tests, flags };
 }
 
 interface Block {
-  tier: Tier | undefined;
+  tiered: Tiered | undefined;
   readonly needs: Need[];
   readonly flags: (typeof FLAGS)[number][];
 }
 
 function parseBlock(file: string, text: string): Block {
-  const block: Block = { tier: undefined, needs: [], flags: [] };
+  const block: Block = { tiered: undefined, needs: [], flags: [] };
   for (const [, declaration = ''] of text.matchAll(DECLARATION)) {
     const known = <T extends string>(names: readonly T[], name: string): T => {
       const found = names.find((one) => one === name);
@@ -70,7 +74,8 @@ function parseBlock(file: string, text: string): Block {
       return found;
     };
     const [keyword, ...names] = declaration.split(/,? /);
-    if (keyword === 'tier') block.tier = known(TIERS, declaration === PORTABLE_CI ? 'ci' : names.join());
+    if (declaration === 'tier ci, portable') block.tiered = { tier: 'ci', isPortable: true };
+    else if (keyword === 'tier') block.tiered = { tier: known(TIERS, names.join()) };
     else if (keyword === 'needs') block.needs.push(...names.map((name) => known(NEEDS, name)));
     else block.flags.push(known(FLAGS, declaration));
   }
@@ -87,9 +92,9 @@ export function partOf(file: Declarations, tiers: readonly Tier[]): Part | undef
   };
 }
 
-/** The part of a file that must pass on every system. */
-export function portablePartOf(file: string, source: string): Part | undefined {
-  return partOf(parseDeclarations(file, source.replaceAll(`// @${PORTABLE_CI}`, '// @tier quick')), ['quick']);
+export function withPortableAsQuick(file: Declarations): Declarations {
+  const promote = <T extends Tiered>(one: T): T => (one.isPortable ? { ...one, ...QUICK } : one);
+  return { ...promote(file), tests: file.tests.map(promote) };
 }
 
 /** The source of a regular expression for a title. A placeholder of a template literal matches any text. */

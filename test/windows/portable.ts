@@ -12,8 +12,8 @@ import { surveyNeeds } from '../provide/survey.ts';
 import { leaveOutUnmet, needsOf } from '../runner/needs.ts';
 import { type Entry, Report } from '../runner/report.ts';
 import { runSelection } from '../runner/schedule.ts';
-import { findTests } from '../runner/selection.ts';
-import { type Part, portablePartOf, WHOLE } from '../runner/tiers.ts';
+import { declarationsOf, findTests } from '../runner/selection.ts';
+import { type Part, partOf, WHOLE, withPortableAsQuick } from '../runner/tiers.ts';
 
 const EVERY_TIER = [
   'contract',
@@ -50,7 +50,7 @@ const tests = findTests(positionals).filter((file) => !file.startsWith('test/e2e
 const whole = [...positionals, ...findTests(EVERY_TIER)];
 const selection = { parts: new Map<string, Part>(), omissions: [] };
 for (const file of tests) {
-  const part = whole.includes(file) ? WHOLE : portablePartOf(file, readFileSync(file, 'utf8'));
+  const part = whole.includes(file) ? WHOLE : partOf(withPortableAsQuick(declarationsOf(file)), ['quick']);
   if (part !== undefined) selection.parts.set(file, part);
 }
 const { unmet } = await surveyNeeds(

@@ -24,6 +24,7 @@ async function setUp(t: TestContext, token = members[0]!.token) {
 
 const ONE = Uint8Array.of(0xff);
 
+// @tier ci, portable
 test('a joined call has the result or error of a single call, with any token or transport', TIMEOUT, async (t) => {
   const owner = await setUp(t);
   const values = { empty: '', text: 'ü\n\u2028', large: '€'.repeat(50_000), file: 'x'.repeat(2 ** 20 + 1) };

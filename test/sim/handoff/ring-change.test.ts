@@ -30,6 +30,7 @@ test('TR-1 a joiner fetches first, then others drop their copies', () => {
   assert.ok([...lab.keys.values()].some((ref) => lab.holders(ref).includes('eve')));
 });
 
+// @tier ci
 test('TR-2 a joining member receives new writes immediately', () => {
   const lab = new Lab({ up: ['ada', 'ben', 'cleo'] });
   lab.fill(NOTES, KEYS);

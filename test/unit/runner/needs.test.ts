@@ -78,6 +78,7 @@ test('a skipped test is listed with its reason, and fails a strict run', async (
   assert.equal(summaryOf(t, result, { isStrict: true }).ok, false);
 });
 
+// @tier ci, portable
 test('a test that uses an undeclared need fails', async () => {
   const file = sample('undeclared', [
     `import { assertDeclared } from '${import.meta.resolve('../../provide/need.ts')}';`,
@@ -87,6 +88,7 @@ test('a test that uses an undeclared need fails', async () => {
   assert.ok((await runFile(file, { needs: ['browser'] })).ok);
 });
 
+// @tier ci, portable
 test('a machine without git passes, unless --provide is given', () => {
   const file = 'test/members/view-settings.test.ts';
   const env = { SystemRoot: process.env['SystemRoot'], PATH: dir };

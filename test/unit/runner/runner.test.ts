@@ -10,7 +10,7 @@ import { groupFiles } from '../../runner/groups.ts';
 import { FOLDERS } from '../../runner/plan.ts';
 import { runFile, runGroup } from '../../runner/run-file.ts';
 import { findTests, selectTier } from '../../runner/selection.ts';
-import { parseDeclarations, type Tier, WHOLE } from '../../runner/tiers.ts';
+import { parseDeclarations, partOf, type Tier, WHOLE, withPortableAsQuick } from '../../runner/tiers.ts';
 
 /** Keeps the samples' failures out of this file's output. */
 const QUIET = { onFailure() {} };
@@ -58,6 +58,7 @@ test('a group counts its tests, limits hooks to their file and continues after f
   assert.equal((await runGroup([good])).ok, true);
 });
 
+// @tier ci, portable
 test('an uncaught error or rejection fails the test that caused it', async () => {
   const stray = sample(
     'stray',
@@ -86,6 +87,7 @@ test('a file that exits the process fails its group', async () => {
   assert.equal((await runGroup([sample('exits', 'process.exit(0);'), file])).ok, false);
 });
 
+// @tier ci, portable
 test('a lone file fails if it exits early or cannot load', async () => {
   for (const body of [`test('a', () => process.exit(0));`, `test('a', () => {}); throw new Error('load');`]) {
     const { ok, output } = await runFile(sample('broken', body), QUIET);
@@ -94,6 +96,7 @@ test('a lone file fails if it exits early or cannot load', async () => {
   }
 });
 
+// @tier ci, portable
 test('a failure is reported while its group still runs', async () => {
   const signal = join(dir, 'reported');
   const waiting = sample(
@@ -115,6 +118,7 @@ test('what a test prints does not change the result', async () => {
   assert.match(output, /^✖ unfinished$/m);
 });
 
+// @tier ci, portable
 test('a namesake in another file does not replace a declared test', async () => {
   const { ok } = await runGroup([file, sample('other', `test('moved', () => {});`)], {
     partOf: () => ({ mode: 'only', titles: ['moved'] }),
@@ -173,6 +177,14 @@ test('each test runs in exactly one tier', async () => {
   assert.deepEqual(await titlesRun(path, 'full'), ['seed 1', 'seed 2']);
 });
 
+test('a portable test belongs to the ci tier, and to the run on other systems', () => {
+  const declared = parseDeclarations('a.ts', `${TIERED}\n// @tier ci, portable\ntest('variant', () => {});`);
+  assert.deepEqual(partOf(declared, ['ci']), { mode: 'only', titles: ["it's (slow)", 'variant'] });
+  assert.deepEqual(partOf(withPortableAsQuick(declared), ['ci']), { mode: 'only', titles: ["it's (slow)"] });
+  assert.equal(withPortableAsQuick(parseDeclarations('a.ts', '// @tier ci, portable')).tier, 'quick');
+});
+
+// @tier ci, portable
 test('the first line sets the tier of the tests that declare none', async () => {
   const path = join(dir, 'headed.mjs');
   writeFileSync(path, `// @tier ci\nimport { test } from 'node:test';\n${TIERED}`);
@@ -185,6 +197,7 @@ test('an ordered file repeats its quick tests', async () => {
   assert.deepEqual(await titlesRun(path, 'ci'), ['plain', "it's (slow)", "it's (slow) too"]);
 });
 
+// @tier ci, portable
 test('a group leaves out a title only in the file that declares it', async () => {
   const namesake = sample('namesake', `test('fails', () => {});`);
   const { ok, passed } = await runGroup([file, namesake], {
@@ -193,6 +206,7 @@ test('a group leaves out a title only in the file that declares it', async () =>
   assert.deepEqual({ ok, passed }, { ok: true, passed: 2 });
 });
 
+// @tier ci, portable
 test('a group selects tests with their hooks and subtests, and fails if one is missing', async () => {
   const nested = sample(
     'nested',
@@ -211,6 +225,7 @@ test('a group selects tests with their hooks and subtests, and fails if one is m
   assert.equal((await select('renamed')).ok, false);
 });
 
+// @tier ci, portable
 test('a name pattern matches titles, and not the names of files', async () => {
   const options = { namePatterns: [/^PASSES/i, /sample/] };
   for (const { ok, passed } of [await runFile(file, options), await runGroup([file], options)])

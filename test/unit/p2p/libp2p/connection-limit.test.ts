@@ -1,9 +1,11 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { after, test } from 'node:test';
 import { filesForPeers } from '../../../../main/base/runtime/open-files.ts';
 import { ConnectionLimiter } from '../../../../p2p/libp2p/connections/connection-limit.ts';
 import { DEFAULT_HOST_LIMITS } from '../../../../p2p/libp2p/limits.ts';
-import { startPeer } from './harness.ts';
+import { startPeer, stopPeers } from './harness.ts';
+
+after(stopPeers);
 
 test('WR-25 the connection limit follows the roster, within the limit on open files', async (t) => {
   const { host } = await startPeer(new Set(), { limits: { socketsMax: 1_000 } });

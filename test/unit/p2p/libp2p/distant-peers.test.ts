@@ -2,11 +2,13 @@
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
-import { describe, test, type TestContext } from 'node:test';
+import { after, describe, test, type TestContext } from 'node:test';
 import type { HostInit } from '../../../../p2p/libp2p/host.ts';
 import { DIAL_TIMEOUT_MS } from '../../../../p2p/libp2p/limits.ts';
 import { TIMEOUT } from '../../../patience.ts';
-import { startPeer } from './harness.ts';
+import { startPeer, stopPeers } from './harness.ts';
+
+after(stopPeers);
 
 const DISTANT = { roundTripMs: 900, stallMs: 0 };
 

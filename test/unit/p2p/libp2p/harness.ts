@@ -1,7 +1,6 @@
 /** Hosts on 127.0.0.1, with a Gate that the test controls. */
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
-import { after } from 'node:test';
 import { setTimeout as delay } from 'node:timers/promises';
 import { generateKeyPair } from '@libp2p/crypto/keys';
 import { startHost } from '../../../../p2p/libp2p/host.ts';
@@ -29,9 +28,13 @@ export function fakeGate(members: Set<string>): Gate {
   };
 }
 
-/** Stops hosts left behind by a failed test, whose sockets would keep the process alive. */
 const started = new Set<Host>();
-after(() => Promise.all([...started].map((host) => host.stop())));
+
+/** Each file's `after` hook. Stops hosts left behind by a failed test, whose sockets would keep the process alive. */
+export async function stopPeers(): Promise<void> {
+  await Promise.all([...started].map((host) => host.stop()));
+  started.clear();
+}
 
 export interface Peer {
   readonly id: string;

@@ -1,13 +1,15 @@
 // @tier full: starts many processes, waits for real timeouts or searches many inputs
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { after, test } from 'node:test';
 import type { Reached } from '../../../../p2p/libp2p/host.ts';
 import { LARGE_FRAME_BYTES } from '../../../../p2p/libp2p/limits.ts';
 import { FRAME_BYTES } from '../../../../p2p/wire/limits.ts';
 import type { Identity } from '../../../../p2p/libp2p/keys/identity.ts';
 import { TIMEOUT } from '../../../patience.ts';
-import { fakeGate, introduce, isConnected, newIdentity, startPeer, until } from './harness.ts';
+import { fakeGate, introduce, isConnected, newIdentity, startPeer, until, stopPeers } from './harness.ts';
 import type { Peer } from './harness.ts';
+
+after(stopPeers);
 
 async function pair(): Promise<[Peer, Peer, Set<string>]> {
   const members = new Set<string>();

@@ -2,14 +2,16 @@ import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { connect, createServer, type AddressInfo } from 'node:net';
 import { pipeline } from 'node:stream/promises';
-import { test } from 'node:test';
+import { after, test } from 'node:test';
 import { encodeInvite } from '../../../../p2p/libp2p/joining/invite.ts';
 import type { Invite } from '../../../../p2p/libp2p/joining/invite.ts';
 import { joinTeam } from '../../../../p2p/libp2p/joining/join.ts';
 import type { InviteRedeemer } from '../../../../p2p/libp2p/joining/join.ts';
 import { PATIENCE_MS, TIMEOUT } from '../../../patience.ts';
-import { introduce, newIdentity, quiet, startPeer } from './harness.ts';
+import { introduce, newIdentity, quiet, startPeer, stopPeers } from './harness.ts';
 import type { Peer } from './harness.ts';
+
+after(stopPeers);
 
 /** An address on which nothing listens. */
 const NOBODY = '/ip4/127.0.0.1/tcp/9';

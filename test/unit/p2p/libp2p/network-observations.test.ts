@@ -6,7 +6,9 @@ import { classifyDialFailure } from '../../../../p2p/libp2p/dialling/dial-failur
 import type { DialOutcome } from '../../../../p2p/libp2p/dialling/facts.ts';
 import { NetworkObservations } from '../../../../p2p/libp2p/dialling/network-observations.ts';
 import { TIMEOUT } from '../../../patience.ts';
-import { introduce, isConnected, newIdentity, startPeer, teamOf, until } from './harness.ts';
+import { introduce, isConnected, newIdentity, startPeer, teamOf, until, stopPeers } from './harness.ts';
+
+after(stopPeers);
 
 const servers: Server[] = [];
 after(() => servers.forEach((server) => server.close()));

@@ -1,12 +1,14 @@
 /** Pairing over real connections on 127.0.0.1, with a user who decides immediately, later or never. */
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { after, test } from 'node:test';
 import { requestPairing } from '../../../../p2p/libp2p/joining/pairing.ts';
 import type { PairingPrompt, PairingApprover, PairingEnd } from '../../../../p2p/libp2p/joining/pairing.ts';
 import type { Refusal } from '../../../../p2p/pairing/messages.ts';
 import { TIMEOUT } from '../../../patience.ts';
-import { newIdentity, quiet, startPeer, until } from './harness.ts';
+import { newIdentity, quiet, startPeer, until, stopPeers } from './harness.ts';
 import type { Peer } from './harness.ts';
+
+after(stopPeers);
 
 const OFFER = { team: 'Orchard', person: 'Anna Berg' };
 const BEN = { name: 'Workshop', person: 'Ben Ito' };

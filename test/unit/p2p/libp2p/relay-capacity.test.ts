@@ -1,8 +1,10 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { after, test } from 'node:test';
 import * as limits from '../../../../p2p/libp2p/limits.ts';
 import { relayMark } from '../../../../p2p/membership/listen-addresses.ts';
-import { startPeer, until, type Peer } from './harness.ts';
+import { startPeer, until, type Peer, stopPeers } from './harness.ts';
+
+after(stopPeers);
 
 const MEMBERS = 50;
 /** All hosts share one thread, so more handshakes at once would time out. */

@@ -2,7 +2,7 @@
 /** Hosts on loopback that know only the relay's address, so that they can meet only through it. */
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
-import { test, type TestContext } from 'node:test';
+import { after, test, type TestContext } from 'node:test';
 import { multiaddr } from '@multiformats/multiaddr';
 import type { HostInit } from '../../../../p2p/libp2p/host.ts';
 import { createGuestNode } from '../../../../p2p/libp2p/joining/guest-node.ts';
@@ -13,7 +13,9 @@ import { requestPass } from '../../../../p2p/libp2p/relay/guest-pass.ts';
 import { requestRelayReservation } from '../../../../p2p/libp2p/relay/reservations.ts';
 import { relayMark } from '../../../../p2p/membership/listen-addresses.ts';
 import { PATIENCE_MS } from '../../../patience.ts';
-import { introduce, newIdentity, quiet, startPeer, until, type Peer } from './harness.ts';
+import { introduce, newIdentity, quiet, startPeer, until, type Peer, stopPeers } from './harness.ts';
+
+after(stopPeers);
 
 const SECRET = randomBytes(16);
 const isInviteOpen: HostInit['isInviteOpen'] = async (_id, proofCheck) => proofCheck(SECRET);

@@ -16,9 +16,11 @@ import { teamTags } from '../../../../p2p/libp2p/team-tag.ts';
 import { encodeHello } from '../../../../p2p/libp2p/connections/hello.ts';
 import { PROOF_MAX_BYTES, teamSecret } from '../../../../p2p/libp2p/connections/team-proof.ts';
 import { PATIENCE_MS, TIMEOUT } from '../../../patience.ts';
-import { fakeGate, introduce, isConnected, newIdentity, startPeer, teamOf, until } from './harness.ts';
+import { fakeGate, introduce, isConnected, newIdentity, startPeer, teamOf, until, stopPeers } from './harness.ts';
 import { openRawLane, rawLane } from './raw-lane.ts';
 import { SKIP } from '../../../systems.ts';
+
+after(stopPeers);
 
 const ADMISSION_TIMEOUT_MS = 1_500;
 const limits = { admissionTimeoutMs: ADMISSION_TIMEOUT_MS, strangersMax: 3 };

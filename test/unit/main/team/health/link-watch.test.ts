@@ -1,11 +1,13 @@
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer } from 'node:net';
-import { test } from 'node:test';
+import { after, test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { LinkWatch } from '../../../../../main/team/health/link-watch.ts';
 import { PATIENCE_MS, TIMEOUT } from '../../../../patience.ts';
-import { startPeer } from '../../../p2p/libp2p/harness.ts';
+import { startPeer, stopPeers } from '../../../p2p/libp2p/harness.ts';
+
+after(stopPeers);
 
 const MIB = 1024 * 1024;
 
