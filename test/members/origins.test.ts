@@ -241,7 +241,7 @@ test('a retried creation answers with the context of its first attempt', TIMEOUT
   }
 });
 
-// @tier full
+// @tier ci
 test('a record in conflict shows the same version after its deletion is undone', TIMEOUT, async (t) => {
   const { team, ada, ben } = await formTeam(t, ['ada', 'ben']);
   for (const [key, devices] of Object.entries({ Drill: [ada, ben], Saw: [ben, ada] }))

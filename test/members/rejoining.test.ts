@@ -90,7 +90,6 @@ async function removeLaptop(
   return { team, ada, laptop, restore };
 }
 
-// @tier ci, portable
 test('RP-13 a rejoined device restores erased notes only on request', TIMEOUT, async (t) => {
   const { team, ada, laptop, restore } = await removeLaptop(t);
   await laptop.call('join', { invite: (await ada.call('invite', {})).invite });

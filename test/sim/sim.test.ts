@@ -25,7 +25,7 @@ async function checkSeeds(first: number, last: number): Promise<void> {
   );
 }
 
-test('seed 1 keeps every invariant', () => assert.equal(runSeed(1).violation?.message, undefined));
+test('the first seed keeps every invariant', () => assert.equal(runSeed(1).violation?.message, undefined));
 
 // @tier ci, portable
 test('seeds 2 to 10 keep every invariant', () => checkSeeds(2, 10));

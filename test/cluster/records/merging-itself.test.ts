@@ -36,12 +36,13 @@ async function changeApart(path: string, edits = EDITS): Promise<void> {
 
 async function mergeAt({ url, token }: RunningMember, bucket: string, key: string): Promise<void> {
   const socket = new WebSocket(`${url.replace('http', 'ws')}/v1/socket?token=${token}`);
-  await new Promise((resolve, reject) => {
+  const reply = await new Promise((resolve, reject) => {
     socket.onerror = reject;
     socket.onopen = () => socket.send(JSON.stringify({ id: 1, call: 'mergeItself', params: { bucket, key } }));
     socket.onmessage = ({ data }) => void ('id' in JSON.parse(String(data)) && resolve(data));
   });
   socket.close();
+  assert.equal(JSON.parse(String(reply)).error, undefined);
 }
 
 async function isOneEverywhere(path: string): Promise<void> {

@@ -116,7 +116,12 @@ async function upgradeFrom(t: TestContext, release: string): Promise<void> {
   };
   const restart = async (writer: Writer): Promise<void> => {
     const { member } = writer;
+    // No writer pauses while the member shuts down.
+    for (const one of writers) one.goal = Infinity;
+    const rounds = writer.items.length;
+    await Promise.race([writing, until('the writer has resumed', async () => writer.items.length > rounds)]);
     await member.stop();
+    for (const one of writers) one.goal = 0;
     const name = `m${writers.indexOf(writer) + 1}`;
     writer.member = await startMember(member.dataDir, name, samePlace(member), LAUNCHER, UNLOCKING_NODE);
     await allSeeAll(members());

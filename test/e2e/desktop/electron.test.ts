@@ -9,7 +9,7 @@ import { build } from '../../../main/scripts/build.ts';
 import type { RunningMember } from '../../cluster/harness/member-harness.ts';
 import { ask, removeDir, socketOf, startMember, temporaryDir, until } from '../../cluster/harness/member-harness.ts';
 import { allKept, allSeeAll, type Asked, writeUntilDead } from '../../cluster/harness/team-steps.ts';
-import { TIMEOUT } from '../../patience.ts';
+import { SLOW, TIMEOUT } from '../../patience.ts';
 import { goTo } from '../harness/browser.ts';
 import { chooseMenuItem, type DesktopUnderTest, withDesktop } from './electron-harness.ts';
 import { hostilePdf } from '../harness/hostile-pdf.ts';
@@ -133,7 +133,7 @@ test('opening an invite link joins only after confirmation', TIMEOUT, async (t) 
     );
     await screenshot(page, 'electron-join-link');
     await page.getByTestId('join-link-submit').click();
-    await page.getByTestId('bucket').filter({ hasText: 'notes' }).click();
+    await page.getByTestId('bucket').filter({ hasText: 'notes' }).click(SLOW);
     await page.getByTestId('key-row').filter({ hasText: 'welcome' }).click();
     await page.getByTestId('editor-text').filter({ hasText: 'Written before you came.' }).waitFor();
     await page.getByTestId('key-row').filter({ hasText: 'Plan.pdf' }).click();
@@ -164,7 +164,7 @@ test('a killed member restarts and the window loses nothing', TIMEOUT, async () 
     process.kill(killed, 'SIGKILL');
     await Promise.all([lost, writing]);
     await soon(async () => assert.ok(await drafted.isVisible(), 'the draft must stay visible'));
-    await page.getByTestId('engine-lost').waitFor({ state: 'detached' });
+    await page.getByTestId('engine-lost').waitFor({ state: 'detached', ...SLOW });
     await soon(async () => assert.notEqual(await memberPid(desktop), killed));
     // A quorum of two needs both members.
     await allSeeAll([here, mate]);

@@ -5,7 +5,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Page } from 'playwright-core';
-import { soon } from '../../cluster/harness/member-harness.ts';
+import { soon } from '../harness/polling.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { siblingsOf, writeApart } from '../harness/apart.ts';
 import { assertAccessible, close, goTo } from '../harness/browser.ts';

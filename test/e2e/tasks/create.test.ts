@@ -49,6 +49,8 @@ test('three clicks start a stock list with its suppliers', TIMEOUT, async () => 
 test("a table's menu imports and exports its rows", TIMEOUT, async () => {
   const opened = await stage.open('#/keys/Suppliers');
   const { page } = opened;
+  // Menus and dialogs must also work with the animations that most users have.
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
   await page.getByTestId('new-record-name').fill('Velo Trade');
   await page.getByRole('heading', { name: 'Suppliers' }).click();
   await stored('Suppliers', 'Velo Trade');

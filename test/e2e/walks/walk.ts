@@ -59,7 +59,7 @@ export async function openAtBen(t: TestContext, hash: string): Promise<Page> {
 export async function startComputer(t: TestContext, name: string): Promise<{ member: RunningMember; page: Page }> {
   const member = await stage.start(name);
   const { page, release } = await openWindow(stage.browser, member);
-  t.after(() => Promise.all([release(), member.kill()]));
+  t.after(() => release().finally(() => member.kill()));
   return { member, page };
 }
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { appendFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { appendFileSync, mkdtempSync, readFileSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
@@ -10,7 +10,7 @@ import { groupFiles } from '../../runner/groups.ts';
 import { FOLDERS } from '../../runner/plan.ts';
 import { runFile, runGroup } from '../../runner/run-file.ts';
 import { findTests, selectTier } from '../../runner/selection.ts';
-import { parseDeclarations, partOf, type Tier, WHOLE, withPortableAsQuick } from '../../runner/tiers.ts';
+import { parseDeclarations, partOf, type Tier, titlePattern, WHOLE, withPortableAsQuick } from '../../runner/tiers.ts';
 
 /** Keeps the samples' failures out of this file's output. */
 const QUIET = { onFailure() {} };
@@ -150,6 +150,20 @@ test('the quick run covers every folder and reports every file that it leaves ou
   const reported = omissions.flatMap(({ names }) => names);
   const unreported = tests.filter((path) => parts.get(path)?.titles.length !== 0 && !reported.includes(path));
   assert.deepEqual(unreported, []);
+});
+
+test('no declared title also matches a test of another tier', () => {
+  const captured = findTests([]).flatMap((path) => {
+    const source = readFileSync(path, 'utf8');
+    const { tier, tests } = parseDeclarations(path, source);
+    const titles = [...source.matchAll(/^ *test\(\s*'([^'\\]+)',/gm)].map(([, title = '']) => title);
+    const isCaptured = (title: string): boolean => {
+      const own = tests.find((one) => one.title === title)?.tier ?? tier;
+      return tests.some((one) => one.tier !== own && new RegExp(`^${titlePattern(one.title)}$`).test(title));
+    };
+    return titles.filter(isCaptured).map((title) => `${path}: ${title}`);
+  });
+  assert.deepEqual(captured, []);
 });
 
 const TIERED = [

@@ -1,4 +1,3 @@
-// @tier ci, portable
 /** Which calls leave a paused member, against servers that answer every read with their own name. */
 import assert from 'node:assert/strict';
 import { once } from 'node:events';

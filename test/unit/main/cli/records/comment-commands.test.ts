@@ -1,4 +1,3 @@
-// @tier ci, portable
 import assert from 'node:assert/strict';
 import type { RequestListener } from 'node:http';
 import { text } from 'node:stream/consumers';

@@ -1,4 +1,3 @@
-// @tier ci, portable
 /** The encrypted index in its real thread. */
 import assert from 'node:assert/strict';
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
