@@ -307,6 +307,7 @@ test('a folder made just before two devices shut down is backed up completely', 
   assert.deepEqual([away, text.match(/"key":"k\d+"/g)?.length], [[], 20]);
 });
 
+// @tier ci, portable
 test('a page of one key skips a run of tombstones in large steps', TIMEOUT, async (t) => {
   const { listed, options } = counting('stock');
   const { team, ada } = await formTeam(t, ['ada'], options);

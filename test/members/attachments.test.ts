@@ -89,6 +89,7 @@ test('a link hides the suffix of an attachment, and nothing of a web address', (
   assert.equal(shownTarget({ kind: 'address', target: url }), url);
 });
 
+// @tier ci, portable
 test('attachments under one key are separated, also after a rename and a teammate’s edit', async (t) => {
   const { team, ada, ben, attachByName, untilSeparate } = await apart(t, 'auto');
   await attachByName();

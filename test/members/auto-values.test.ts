@@ -112,6 +112,7 @@ test('Done apart counts once on one day, and keeps both of two days', TIMEOUT, a
   await team.until(async () => assert.deepEqual(new Set((await stored(ada)).map(({ last }) => last)), new Set(days)));
 });
 
+// @tier ci, portable
 test('Home shows each person’s changes, also after a rename, and none of a deleted row', TIMEOUT, async (t) => {
   const { team, ada, ben } = await lab(t);
   for (const [device, field, value] of [

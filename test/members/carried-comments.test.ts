@@ -184,6 +184,7 @@ test('a team below the level takes no comments, and says so', TIMEOUT, async (t)
 });
 
 for (const move of [true, false])
+  // @tier ci, portable
   test(`the undo of a ${move ? 'move' : 'copy'} keeps a record with new comments in the target`, TIMEOUT, async (t) => {
     const team = new VirtualTeam(t);
     const [shop, mine] = [await office(team, 'shop'), await office(team, 'mine')];

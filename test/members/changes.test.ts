@@ -177,6 +177,7 @@ for (const call of ['get', 'keys'] as const)
     await team.pass(6_000);
   });
 
+// @tier ci, portable
 test('a consumer follows additions to a count, and the correction of a doubled one', TIMEOUT, async (t) => {
   const { team, ada, ben } = await formTeam(t, ['ada', 'ben']);
   await ada.call('setBucket', { bucket, merging: 'auto' });

@@ -102,6 +102,7 @@ for (const name of [PLAN, GOAL])
     for (const device of [ada, ben]) assert.deepEqual(await textsAt(device, name), ['first', 'second']);
   });
 
+// @tier ci, portable
 test('a retry makes one comment, also on a separated device and after a rename', async (t) => {
   const { team, ada, ben, meet } = await teamWithPlan(t);
   const draft = { ...PLAN, text: 'once', writeId: 'draft' };
@@ -118,6 +119,7 @@ test('a retry makes one comment, also on a separated device and after a rename',
   assert.deepEqual(await textsAt(ada, GOAL), ['reworded']);
 });
 
+// @tier ci, portable
 test('an edit or a deletion removes only the texts that it has seen', async (t) => {
   const { team, ada, ben, meet } = await teamWithPlan(t);
   const { record, id } = await ada.call('addComment', { ...PLAN, text: 'Monday' });
@@ -148,6 +150,7 @@ test('a comment with an origin reaches only that record', async (t) => {
   assert.deepEqual([await textsAt(ada, PLAN), await textsAt(ada, GOAL)], [[], ['Done']]);
 });
 
+// @tier ci, portable
 test('an undeleted record has its comments again, and a reused title has none', async (t) => {
   const { ada } = await teamWithPlan(t);
   const texts = ['one', 'two', 'three', 'four'];

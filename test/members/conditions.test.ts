@@ -97,6 +97,7 @@ for (const settings of [{}, { resolution: 'lww' }, { merging: 'auto' }] as const
     assert.deepEqual((await valuesAt(ada)).slice(1), ['{"n":9}'], 'the answer of a retry covers no later write');
   });
 
+// @tier ci, portable
 test('a minority cannot write conditionally, and two members can both win', TIMEOUT, async (t) => {
   const { team, ada, ben, cleo } = await formTeam(t, ['ada', 'ben', 'cleo']);
   await put(ada, 0, { w: 'all' });

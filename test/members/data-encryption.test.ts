@@ -106,6 +106,7 @@ test('mirrors, working copies and daily backups go on after a conversion', TIMEO
   assert.deepEqual(ada.errors, []);
 });
 
+// @tier ci, portable
 test('a move from another team prevents a conversion until it has ended', TIMEOUT, async (t) => {
   const { team, ada } = await formTeam(t, ['ada']);
   const mine = await team.add('mine');
@@ -221,6 +222,7 @@ test('a conversion needs free space and no running job', TIMEOUT, async (t) => {
   await assert.rejects(confirm(ada, words), { code: 'OVERLOADED' });
 });
 
+// @tier ci, portable
 test('a reader encrypts, and its stores stay encrypted after leaving and removal', TIMEOUT, async (t) => {
   const { team, ada } = await formTeam(t, ['ada']);
   await ada.call('enableAccess', { enabled: true });

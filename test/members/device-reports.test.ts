@@ -44,6 +44,7 @@ test("a lost reader's report survives removal and restart, and reaches a newcome
   await sees(await team.join('cleo', ada), 'rita', 'off');
 });
 
+// @tier ci, portable
 test('a change made apart arrives, and an idle team sends no reports', TIMEOUT, async (t) => {
   const { team, ada, ben, disks, sent, sees } = await office(t);
   await team.separate([ben]);

@@ -198,6 +198,7 @@ for (const isTitled of [false, true])
     assert.deepEqual(await stock(ada), ['Bolt 85 1', 'Nut 50 1']);
   });
 
+// @tier ci, portable
 test('a base follows a renamed record, and does not apply to a copy', TIMEOUT, async (t) => {
   const { ada, csv } = await setUp(t);
   await ada.call('move', { from: { bucket, key: 'Nut' }, to: { bucket, key: 'Hex nut' } });
@@ -207,6 +208,7 @@ test('a base follows a renamed record, and does not apply to a copy', TIMEOUT, a
   assert.deepEqual([copied.written, copied.columns.map(({ name }) => name)], [2, ['Stock', 'Price', 'Shop']]);
 });
 
+// @tier ci, portable
 test('an unedited link keeps its record, although another has taken the title', TIMEOUT, async (t) => {
   const { ada } = await setUp(t);
   await ada.call('beginBucket', { bucket: 'shops' });
@@ -219,6 +221,7 @@ test('an unedited link keeps its record, although another has taken the title', 
   assert.partialDeepStrictEqual(await importCsv(ada, csv), { written: 0, warned: 0 });
 });
 
+// @tier ci, portable
 test('without a base, the window has to ask, and a program gets a warning', TIMEOUT, async (t) => {
   const { ada, csv, asProgram } = await setUp(t);
   const file = withoutBase(edited(csv, 'Nut', 'Price', '2'));
@@ -236,6 +239,7 @@ test('a copy of a row under another title is added, although no other cell was e
   assert.deepEqual(await stock(ada), ['Bolt 70 1', 'Nut 49 1', 'Washer 50 1']);
 });
 
+// @tier ci, portable
 test('a record that has replaced the exported one gets only the edited cells', TIMEOUT, async (t) => {
   const { ada, csv, asProgram } = await setUp(t, { isTitled: true });
   await ada.call('deleteRecord', { bucket, key: 'Nut' });
@@ -251,6 +255,7 @@ test('a text whose line breaks a spreadsheet has changed is neither an edit nor 
   assert.deepEqual([report.written, report.later], [0, undefined]);
 });
 
+// @tier ci, portable
 test('a heading means the exported column, although that has another label now', TIMEOUT, async (t) => {
   const { ada, csv } = await setUp(t);
   const [count, ...others] = COLUMNS;

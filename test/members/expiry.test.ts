@@ -253,6 +253,7 @@ test('last-writer-wins and expiry exclude each other, also when they are set apa
   assert.deepEqual(await valuesOn(ada, 'renewed'), [{ until: FUTURE }]);
 });
 
+// @tier ci, portable
 test('conflicts are skipped, bad rules are refused, and only administrators decide', TIMEOUT, async (t) => {
   const { team, ada, ben } = await form(t, ['ada', 'ben']);
   const value = { bucket, key: 'twice', encoding: 'utf8', contentType: 'application/json' } as const;
@@ -372,6 +373,7 @@ for (const merging of ['people', 'auto'] as const) {
   });
 }
 
+// @tier ci, portable
 test('a move into a bucket, a restore and a mirror warn of its rule', TIMEOUT, async (t) => {
   const { team, ada } = await form(t, ['ada']);
   await write(ada, 'a', {}, 'archive');
@@ -443,6 +445,7 @@ test('a rule that finds no times is accepted with a warning', TIMEOUT, async (t)
   assert.equal((await ada.call('localExpiry', { bucket })).warnings, undefined);
 });
 
+// @tier ci, portable
 test('a rule stops while its column is deleted or holds no dates', TIMEOUT, async (t) => {
   const { team, ada } = await form(t, ['ada']);
   const date = { field, label: 'Until', kind: 'date' } as const;

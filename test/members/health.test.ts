@@ -113,6 +113,7 @@ test('a slow disk is a note, however long its queue is', TIMEOUT, async (t) => {
   await team.until(async () => assert.equal(await adaAt(ben), undefined), 40_000);
 });
 
+// @tier ci, portable
 test('neither a suspend nor a clock jump during a write is a hung disk', TIMEOUT, async (t) => {
   const { team, ada, hang } = await office(t);
   const resume = hang();

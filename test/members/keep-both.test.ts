@@ -207,6 +207,7 @@ test('an edit of the separate row that had not seen the undo follows that row', 
   await expect(['A 9', 'B 40']);
 });
 
+// @tier ci, portable
 test('an undo leaves a row that was renamed since', TIMEOUT, async (t) => {
   const { ada, expect } = await setUp(t, 'Scrap');
   const [key = ''] = await keep(ada, 'A');
@@ -216,6 +217,7 @@ test('an undo leaves a row that was renamed since', TIMEOUT, async (t) => {
   await expect(['A 9', 'B 48']);
 });
 
+// @tier ci, portable
 test('an undo leaves the copy if the kept row was edited since', TIMEOUT, async (t) => {
   const { ada, expect } = await setUp(t);
   await keep(ada, 'A');
@@ -224,6 +226,7 @@ test('an undo leaves the copy if the kept row was edited since', TIMEOUT, async 
   await expect(['A 8', 'B 48']);
 });
 
+// @tier ci, portable
 test('a refused request leaves no job', TIMEOUT, async (t) => {
   const { ada } = await setUp(t);
   await assert.rejects(ada.call('keepBoth', { ...NAME, dot: 'AAAAAAAAAAA:9' }), { code: 'CHANGED_MEANWHILE' });

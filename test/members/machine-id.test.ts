@@ -58,6 +58,7 @@ test('HH-35 members with one machine id are not safe to close, and are named', a
   }
 });
 
+// @tier ci, portable
 test('HH-35 an own machine id gives each member every record, and is safe only then', async (t) => {
   const { team, ada, ben } = await formClones(t);
   await ben.stop();

@@ -57,6 +57,7 @@ test('a save that crosses a resolution does not restore the rejected text', asyn
   assert.deepEqual(valuesOf(await read(ada)), [note('ben', 'typed')]);
 });
 
+// @tier ci, portable
 test('a save and its retry keep a version apart', async (t) => {
   const { team, ada } = await dispute(t, { writeId: `apart-${'0'.repeat(24)}` });
   const options = { context: contextIn(await read(ada), 'ada'), keepApart: true, writeId: 'save' };

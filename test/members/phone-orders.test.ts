@@ -1,3 +1,4 @@
+// @tier ci, portable
 /** An administrator changes phones that connect through other computers. */
 import assert from 'node:assert/strict';
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';

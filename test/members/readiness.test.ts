@@ -23,6 +23,7 @@ test('a team of one is ready, also at once after a crash', async (t) => {
   await assertStatus(ada, 'ready');
 });
 
+// @tier ci, portable
 test('a promoted reader is not ready until it accepts writes', async (t) => {
   const { team, ada } = await formTeam(t, ['ada', 'ben']);
   await ada.call('enableAccess', { enabled: true });
@@ -70,6 +71,7 @@ test('fallbacks count towards readiness while each partition has a live owner', 
   await team.until(() => assert.equal(statusOf(other), 'no-quorum'));
 });
 
+// @tier ci, portable
 test('the metrics have the time of the last repair round', async (t) => {
   const { team, ada } = await formTeam(t, ['ada', 'ben']);
   const { metrics, activeSession: session } = ada.member.backend;

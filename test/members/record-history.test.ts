@@ -1,3 +1,4 @@
+// @tier ci, portable
 /** A record keeps its history and its last change when it moves. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

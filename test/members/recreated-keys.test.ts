@@ -86,6 +86,7 @@ async function checkDifferentRows(t: TestContext, release?: Release): Promise<vo
 
 test('different rows keep their own titles and counts', TIMEOUT, (t) => checkDifferentRows(t));
 
+// @tier ci, portable
 test('equal counters are one record with the additions of both', TIMEOUT, async (t) => {
   const { ada, ben, meet } = await setUp(t);
   await createAndTake(ada, { n: 10 }, 1);

@@ -70,6 +70,7 @@ test('a late link is rewritten, also after a restart and a move of its own note'
   await becomes('List.md', '[[Roof#Costs|costs]] [x](Roof.md)');
 });
 
+// @tier ci, portable
 test('a late link follows a note that was moved and then deleted', TIMEOUT, async (t) => {
   const { team, ada, ben, becomes } = await withNotes(t);
   await team.separate([ada], [ben]);
@@ -80,6 +81,7 @@ test('a late link follows a note that was moved and then deleted', TIMEOUT, asyn
   await becomes('Index.md', '[[Roof]]');
 });
 
+// @tier ci, portable
 test('each link to a reused title means the note that its writer saw', TIMEOUT, async (t) => {
   const { team, ada, ben, becomes } = await withNotes(t);
   await team.separate([ada], [ben]);
@@ -91,6 +93,7 @@ test('each link to a reused title means the note that its writer saw', TIMEOUT, 
   await becomes('Index.md', 'a [[Draft]]\n\nb [[Roof]]\n');
 });
 
+// @tier ci, portable
 test('a link that somebody points back at its old title stays', TIMEOUT, async (t) => {
   const { team, ada, ben, becomes } = await withNotes(t);
   await save(ben, 'Index.md', '[[Draft]]');

@@ -121,6 +121,7 @@ test('new and changed rows are counted apart, and replaced values are listed', T
   assert.deepEqual([codesOf(program), codesOf(preview)], [['ROWS_REPLACED'], []]);
 });
 
+// @tier ci, portable
 test('asNew adds each row once despite a crash, and undo removes only those', TIMEOUT, async (t) => {
   const { ada, interrupted } = await alone(t);
   await take(ada, FIRST);

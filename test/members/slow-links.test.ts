@@ -73,7 +73,7 @@ async function leastCopies(team: VirtualTeam, { member }: Device, key: string): 
   return Math.min(...found.map(({ holders }) => holders.length));
 }
 
-// @tier quick
+// @tier ci, portable
 test('a new note does not wait for a slow owner, and gets its birth', TIMEOUT, async (t) => {
   const { team, ben } = await formOffice(t);
   team.network.shape('laptop', { ...WIFI, delayMs: 300 });

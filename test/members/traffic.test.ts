@@ -1,3 +1,4 @@
+// @tier ci, portable
 /** Tests the traffic of everyday operations. */
 import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';

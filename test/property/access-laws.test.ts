@@ -43,6 +43,7 @@ test('AX-1 all members end with the same access, and with an administrator', () 
   );
 });
 
+// @tier ci, portable
 test('AX-1 the order of arrival does not matter', () => {
   fc.assert(
     fc.property(steps, (some) => {

@@ -141,6 +141,7 @@ test('no input crashes the doctor, and each finding appears once', () => {
   );
 });
 
+// @tier ci, portable
 test('"nothing is wrong" is reported only for a healthy device', () => {
   fc.assert(
     fc.property(facts, (some) => {

@@ -96,6 +96,7 @@ test('ST-180 an encrypted database answers as a plain one does', () =>
     { seed: 1, numRuns: 10 },
   ));
 
+// @tier ci, portable
 test('ST-180 writes during the first walk of a large group are listed, also without LevelDB', async () => {
   const [dir, codec] = [mkdtempSync(join(root, 'store-')), rowCodec(TEST_KEY)];
   const [plain, encrypted] = [await open(PLAIN_ROWS), await open(codec, dir)];

@@ -95,6 +95,7 @@ test('MB-2 removal beats incarnation, which beats status', () => {
   );
 });
 
+// @tier ci, portable
 test('MB-3 the roster is the same in any order and batches', () => {
   const run = fc
     .array(authentic, { maxLength: 14 })

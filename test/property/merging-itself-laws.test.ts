@@ -45,6 +45,7 @@ test('the result does not depend on the versions’ order', () => {
   );
 });
 
+// @tier ci, portable
 test('members auto-merge whatever the window would merge without asking', () => {
   fc.assert(
     fc.property(apart, ({ base, versions }) => {
@@ -224,6 +225,7 @@ test('no written text is lost in a merge', () => {
   );
 });
 
+// @tier ci, portable
 test('a merge has only whole lines, each the right number of times', () => {
   const names = ['milk', 'eggs', 'bread', '', ''];
   const step = fc.record({ do: fc.constantFrom('add', 'change', 'remove', 'space'), at: fc.nat(6) });

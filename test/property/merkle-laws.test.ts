@@ -150,6 +150,7 @@ function walkDown(
   };
 }
 
+// @tier ci, portable
 test('AE-6 under a large leaf only differing parts are listed', () => {
   const range: LeafRange = { partition: 0, leaf: 0, path: new Uint8Array() };
   const hashOf = (index: number, version: number): Uint8Array => hashPosition(`${index} ${version}`).slice(0, 8);

@@ -113,6 +113,7 @@ test('CV-11 any number of retries shows one sibling at most', () => {
   );
 });
 
+// @tier ci, portable
 test('CV-11 a write is hidden only if another write replaced it', () => {
   fc.assert(
     fc.property(fc.array(action, { maxLength: 20, size: 'max' }), (actions) => {

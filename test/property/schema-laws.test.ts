@@ -163,6 +163,7 @@ test('each device changes its own property, adds a choice and a column, and one 
   );
 });
 
+// @tier ci, portable
 test('a later declaration of all columns keeps what another device has changed', () => {
   const declare = FIELDS.map((column) => ({ column, set: { label: column, kind: 'number' } }) as const);
   const edit = change.filter((one) => !('remove' in one));

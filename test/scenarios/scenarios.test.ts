@@ -5,13 +5,20 @@ import { basename, join } from 'node:path';
 import { test } from 'node:test';
 import { playScenario, traceScenario } from './scenario.ts';
 
+function check(file: string): void {
+  const text = readFileSync(file, 'utf8');
+  const played = playScenario(text);
+  if (process.env['UPDATE'] === '1') writeFileSync(file, played);
+  else assert.equal(played, text);
+}
+
 for (const file of globSync(join(import.meta.dirname, '*.scenario')).sort()) {
-  test(basename(file, '.scenario').replaceAll('-', ' '), () => {
-    const text = readFileSync(file, 'utf8');
-    const played = playScenario(text);
-    if (process.env['UPDATE'] === '1') writeFileSync(file, played);
-    else assert.equal(played, text);
-  });
+  const name = basename(file, '.scenario').replaceAll('-', ' ');
+  if (name.startsWith('dynamo')) test(name, () => check(file));
+  else {
+    // @tier ci, portable
+    test(`scenario: ${name}`, () => check(file));
+  }
 }
 
 test('a trace shows each event once, between its command and the output', () => {

@@ -232,6 +232,7 @@ function demoteOnlyOwner(grant: string): { readonly team: Team; readonly keys: r
   return { team, keys };
 }
 
+// @tier ci, portable
 test('AX-106 a demoted device hands over the writes of others that only it has', () => {
   const { team, keys } = demoteOnlyOwner('grant cleo reader');
   assert.deepEqual(
@@ -260,6 +261,7 @@ for (const [how, grants] of Object.entries({
   'demote each other': ['grant ben reader by=ada', 'grant ada reader by=ben'],
   'each step down': ['grant ada editor by=ada', 'grant ben editor by=ben'],
 })) {
+  // @tier ci, portable
   test(`AX-107 if two administrators ${how} while apart, one remains`, () => {
     const team = new Team('4');
     team.play('enable ada', 'grant ben admin', 'partition ada cleo / ben dan', ...grants);
@@ -269,6 +271,7 @@ for (const [how, grants] of Object.entries({
   });
 }
 
+// @tier ci, portable
 test('AX-108 of two concurrent grants for one member, the lower wins everywhere', () => {
   for (const [first, second] of [
     ['admin', 'reader'],
@@ -295,6 +298,7 @@ for (const [access, stays] of [
   ['editor', true],
   ['reader', false],
 ] as const) {
+  // @tier ci, portable
   test(`AX-109 a removal by a new ${access} that had not heard is void, and its admission ${stays ? 'stays' : 'too'}`, () => {
     const team = new Team('3');
     const { sim } = team.run;
@@ -314,6 +318,7 @@ for (const [access, stays] of [
   });
 }
 
+// @tier ci, portable
 test('AX-110 a reader that is off holds up no collection, and its promotion brings nothing back', () => {
   const team = new Team('3 reap-day=10');
   team.play('enable ada', 'invite dan reader', 'put ada cart milk as=x');

@@ -49,12 +49,14 @@ function readThroughPreviousOwners(lab: Displacement): void {
 test('TR-40 a read through a provisional owner is marked, also after a restart', () =>
   readThroughNewOwner(new Displacement()));
 
+// @tier ci, portable
 test('TR-40 a source that does not know the new ring does not count', () =>
   writeThroughUninformedSource(new Displacement()));
 
 test('TR-41 previous owners mark a read that the next owners may have overtaken', () =>
   readThroughPreviousOwners(new Displacement()));
 
+// @tier ci, portable
 test('TR-40 an owner stops being provisional once a second previous owner has delivered, on another day', () => {
   const lab = new Displacement();
   writePastJoiner(lab);
@@ -65,6 +67,7 @@ test('TR-40 an owner stops being provisional once a second previous owner has de
   for (const name of ['eve', lab.stays]) assert.equal(lab.read(name), 'new');
 });
 
+// @tier ci, portable
 test('TR-41 a read asks a further owner, also in a group', () => {
   const lab = new Displacement();
   writePastJoiner(lab);

@@ -102,6 +102,7 @@ test('TR-8 a key stays if its Merkle leaf is lost after its hash was noted', () 
   assert.deepEqual(lab.holders(SECOND), [other]);
 });
 
+// @tier ci, portable
 test('TR-16 a partition that its owner cannot store is compared less and less often', (t) => {
   const { lab, owner, other, copyTo } = pair();
   const node = lab.member(other).node!;

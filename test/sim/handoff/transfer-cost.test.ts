@@ -38,6 +38,7 @@ test('TR-11 a join transfers each key about once', () => {
   assert.ok(came <= TIMES_MAX * held(lab, 'eve'), `${came} objects were transferred for ${held(lab, 'eve')} keys`);
 });
 
+// @tier ci, portable
 test('TR-11 a departure transfers each key about once', () => {
   const lab = new Lab({ up: ['ada', 'ben', 'cleo', 'dan', 'eve'] });
   lab.fill(NOTES, KEYS);

@@ -42,6 +42,7 @@ for (const isBlind of [false, true])
     assert.deepEqual([await find(old), await find(fresh)], ['c', 'd']);
   });
 
+// @tier ci, portable
 test('the move of another record with the same title does not take the id along', async () => {
   const { ada, ben, apart, find } = await startTeam();
   const id = await apart(async () => {
@@ -66,6 +67,7 @@ test('the id of a deleted record does not pass to the record that is moved to it
   assert.equal(await find(id), 'deleted');
 });
 
+// @tier ci, portable
 test('two records that meet at a title and are joined keep both ids', async () => {
   const { team, ada, ben, apart, find } = await startTeam();
   const a = await ada.id('a');

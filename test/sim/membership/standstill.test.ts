@@ -24,6 +24,7 @@ for (const silent of ['ada', 'ben', 'cleo']) {
   });
 }
 
+// @tier ci, portable
 test('TR-13 an unfinished transfer does not block other transfers', () => {
   const lab = new Lab({ up: ['ada', 'ben', 'cleo'] });
   lab.fill('notes', 40);

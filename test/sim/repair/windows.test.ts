@@ -148,6 +148,7 @@ test('AE-43 a join beside ten writes a second moves 300 keys a second, each abou
   assert.ok(times <= 1.1, `each key was sent ${times} times`);
 });
 
+// @tier ci, portable
 test('TR-13 a transfer that moves keys is not stalled, however long its partition takes', () => {
   const lab = new Lab({ up: ['ada', 'ben'], partitions: 1, rowMs: 50, config: NO_SCRUB });
   preload(lab, keysOf(lab, 800));
@@ -157,6 +158,7 @@ test('TR-13 a transfer that moves keys is not stalled, however long its partitio
   assert.equal(lab.member('eve').node?.handoff.partitionFetcher.isFetching, true);
 });
 
+// @tier ci, portable
 test('AE-44 every interval compares with a peer that shares a partition', () => {
   const lab = new Lab({ up: ['ada', 'ben', 'cleo', 'dan', 'eve', 'fay', 'gus', 'hal'], partitions: 1 });
   let comparisons = 0;

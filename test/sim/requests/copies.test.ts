@@ -249,6 +249,7 @@ test('MB-28 both clones of a folder are quarantined and keep their writes', () =
   assert.equal(lab.put('ada#1', 'alone')?.kind, 'written');
 });
 
+// @tier ci, portable
 test('MB-28 both clones detect the cloning, in any connection order', () => {
   for (const seed of [2, 3, 13]) {
     const { lab } = clonedTeam({}, seed);

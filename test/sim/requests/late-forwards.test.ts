@@ -7,6 +7,7 @@ import { keyRef } from '../../../p2p/ring/position.ts';
 import { Lab, PARTITIONS } from '../world/lab.ts';
 
 for (const resolution of ['lww', 'siblings'] as const) {
+  // @tier ci, portable
   test(`LW-3 a waking device does not revive a deleted write: ${resolution}`, () => {
     const lab = new Lab({ up: ['ada', 'ben', 'cleo', 'dan'], buckets: { notes: 2 } });
     lab.ask('ada', { kind: 'set-bucket', bucket: 'notes', settings: { resolution } });

@@ -23,6 +23,7 @@ test('SB-9 an empty class is skipped, except before a removal', () => {
   assert.ok(office.member('ada').node!.handoff.standby.lastOwned(owners) > 0);
 });
 
+// @tier ci, portable
 test('SB-9 a class counts once a peer with a key connects', () => {
   const { office, key, owners } = withFolder();
   office.put('plain', key, 'one', owners[0], { w: 'all' });
@@ -34,6 +35,7 @@ test('SB-9 a class counts once a peer with a key connects', () => {
   office.until('the class counts', () => office.snapshot('ada').reported?.[0]?.n === 3);
 });
 
+// @tier ci, portable
 test('SB-9 a class counts if a teammate’s sign-off names it', () => {
   const { office, key, owners } = withFolder();
   office.put('plain', key, 'one', owners[0], { w: 'all' });
@@ -45,6 +47,7 @@ test('SB-9 a class counts if a teammate’s sign-off names it', () => {
   for (const name of office.living) assert.partialDeepStrictEqual(office.snapshot(name).reported, STRANDED, name);
 });
 
+// @tier ci, portable
 test('SB-9 file parts count although no online member has one', () => {
   const { office, owners } = withFolder();
   office.ask('ada', { kind: 'set-bucket', bucket: PARTS_BUCKET, settings: { resolution: 'lww' } });

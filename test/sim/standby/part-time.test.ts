@@ -1,3 +1,4 @@
+// @tier ci, portable
 /** A device that is seldom on has a date that lags by months, and is a standby nevertheless. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

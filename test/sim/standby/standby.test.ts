@@ -51,6 +51,7 @@ function overwrite(office: Office, { bucket, key }: KeyRef, by: string, text: st
   assert.equal(office.ask(by, put)?.kind, 'written');
 }
 
+// @tier ci, portable
 test('SB-3 SB-7 SB-8 keys and their history outlive all five devices', () => {
   const office = replaceAll((team) => {
     for (const ref of team.keys.values()) {
@@ -92,6 +93,7 @@ for (const batches of [FIVE.map((name) => [name]), [FIVE]])
     assert.deepEqual(office.absent('ada2'), []);
   });
 
+// @tier ci, portable
 test('SB-6 a transfer whose sources were removed searches the online peers', () => {
   const office = new Office({ partitions: 64, buckets: { notes: 1 }, config: { exchangeIntervalMs: DAY_MS } });
   office.fill('notes', 200);
@@ -136,6 +138,7 @@ test('SB-1 SB-5 copies are added after seven days, and dropped once when the own
   assert.deepEqual(office.counts(), [3]);
 });
 
+// @tier ci, portable
 test('SB-5 halves that are apart only add copies, and agree afterwards', () => {
   const office = new Office();
   const halves = [FIVE.slice(0, 2), FIVE.slice(2)] as const;
@@ -167,6 +170,7 @@ test('SB-1 an office that was closed for a month copies nothing on its first mor
 });
 
 for (const days of [365, -365])
+  // @tier ci, portable
   test(`SB-1 a clock that is off by ${days} days hides no absence and invents none`, () => {
     const office = new Office();
     office.member('ben').jump(days * DAY_MS);
@@ -202,6 +206,7 @@ for (const fault of ['low', 'full'])
     assert.deepEqual(office.counts(), [3]);
   });
 
+// @tier ci, portable
 test('SB-8 a standby that never reached a whole copy does not count', () => {
   const office = new Office({ buckets: { notes: 1 } });
   office.kill('eve');
@@ -211,6 +216,7 @@ test('SB-8 a standby that never reached a whole copy does not count', () => {
     assert.partialDeepStrictEqual(office.snapshot(name).classes[0], { n: 1, fewest: 0 });
 });
 
+// @tier ci, portable
 test('SB-8 the last owner of a partition stays so while its successors are empty', () => {
   const office = new Office({ buckets: { notes: 2 } });
   const { standby } = office.member('ada').node!.handoff;
@@ -236,6 +242,7 @@ test('SB-8 the last source of a transfer is a last owner before it is long absen
   assert.ok(shared > 0 && standby.lastOwned(dead.slice(2)) >= shared);
 });
 
+// @tier ci, portable
 test('SB-8 a paused standby stops counting once it misses a write', () => {
   const office = withoutEve();
   const { ref, owners, standby } = keyOfEve(office);
@@ -278,6 +285,7 @@ test('SB-7 a lagging standby does not answer r=one ahead of a live owner', () =>
   assert.equal(office.read(standby, ref, { r: 'one' }), 'third');
 });
 
+// @tier ci, portable
 test('SB-3 a standby copies deletions, and repairs a damaged owner', () => {
   const office = withoutEve();
   const {
@@ -295,6 +303,7 @@ test('SB-3 a standby copies deletions, and repairs a damaged owner', () => {
   office.until('the record is repaired', () => office.member(first).disk.damaged.size === 0);
 });
 
+// @tier ci, portable
 test('SB-3 a standby fetches the history of the keys that it stored as a fallback', () => {
   const office = new Office();
   office.kill('eve');

@@ -112,6 +112,7 @@ const LOSSES: Readonly<Record<string, (dir: string) => unknown>> = {
 };
 
 for (const [what, lose] of Object.entries(LOSSES))
+  // @tier ci, portable
   test(`ST-182 a wrong or missing key changes no byte of a store that lost ${what}`, async () => {
     const dir = await filled(key);
     await lose(dir);

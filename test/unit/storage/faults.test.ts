@@ -134,6 +134,7 @@ async function compact(dir: string): Promise<void> {
   await level.close();
 }
 
+// @tier ci, portable
 describe('damage', () => {
   for (const kind of ['.ldb', '.log'] as const) {
     it(`a flipped byte in ${kind} files yields no wrong value`, async () => {

@@ -20,6 +20,7 @@ import { codec, openStore, stored } from '../../contract/tested-store.ts';
 
 const MIB = 1024 * 1024;
 
+// @tier ci, portable
 test('ST-120 an overwrite survives compactions during open lists', async () => {
   const dir = mkdtempSync(join(tmpdir(), 'ringleaf-overwritten-'));
   const level = createLevel(dir);

@@ -74,6 +74,7 @@ test('CV-15 a member whose history query fails is reported as silent', () => {
   assert.deepEqual([textsOf(versions), silent], [['one'], ['ben']]);
 });
 
+// @tier ci, portable
 test('saving every second does not evict older versions', () => {
   for (const merging of ['auto', 'people'] as const) {
     const { sim, ask, put } = team({ ...DEFAULT_SETTINGS, historyVersions: 3, merging });

@@ -283,6 +283,7 @@ test('ST-132 a store has its version from its first open', async () => {
   assert.equal(await version(), SCHEMA_VERSION, 'a lost version row must be restored');
 });
 
+// @tier ci, portable
 test('ST-132 whole objects of earlier releases are read, then split', async () => {
   const dir = await freshDir();
   let store = await openStore({ dir });

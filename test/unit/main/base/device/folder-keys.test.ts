@@ -45,6 +45,7 @@ test('the data key survives a new protection and a new identity, and is never un
   assert.deepEqual(readdirSync(dir).toSorted(), ['identity.key', 'identity.key.removed-1']);
 });
 
+// @tier ci, portable
 test('archives open after encryption is switched off and on again', async (t) => {
   const { dir, key, reopen } = await encrypted(t);
   await (await openStore({ dir: join(dir, 'store.left-1') })).close();

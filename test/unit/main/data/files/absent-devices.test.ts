@@ -432,6 +432,7 @@ test('an offline leaving device still blocks freeing file parts', async () => {
   }
 });
 
+// @tier ci, portable
 test('a file added again on an offline device is kept', async () => {
   const team = await new FileTeam().start('a', 'b', 'c');
   const files = filesOf(team);
@@ -471,6 +472,7 @@ test('a device without the settings of the parts bucket reads the latest version
   }
 });
 
+// @tier ci, portable
 test('a file imported offline survives when other devices free its parts', async () => {
   const team = await new FileTeam().start('a', 'b', 'c', 'd');
   const files = filesOf(team);

@@ -117,6 +117,7 @@ test('a formula without a result is not an empty cell', async () => {
   assert.equal(await valueOf('<c t="str"><f>""</f><v></v></c>'), '');
 });
 
+// @tier ci, portable
 test('a cell in the last corner costs one row and one column', async () => {
   const file = workbook({
     One: `${textRow('item', 'room')}${textRow('saw', 'shed')}<row r="1048576"><c r="XFD1048576"><v>1</v></c></row>`,

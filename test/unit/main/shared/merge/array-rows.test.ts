@@ -1,3 +1,4 @@
+// @tier ci, portable
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { mergeOrder } from '../../../../../main/shared/merge/array-rows.ts';

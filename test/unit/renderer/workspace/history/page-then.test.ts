@@ -80,6 +80,7 @@ test('deletions, records and other texts have no marks', () => {
   assert.equal(shown(version('x', 'text/plain'), version('y', 'text/plain')), null);
 });
 
+// @tier ci, portable
 test('dropping either kind of mark yields the other version', () => {
   const line = fc.constantFrom(
     '',
