@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
-import { mkdtemp } from 'node:fs/promises';
+import { mkdtemp, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import WebSocket from 'ws';
@@ -378,6 +378,13 @@ test('responses fit the document: mirrors', TIMEOUT, async () => {
   await removeDir(folder);
   await until('the mirror pauses', async () => (await json('GET /v1/mirrors')).mirrors[0].state === 'paused');
   await send(`POST ${path}/answer`, { body: { answer: 'restore' } });
+  for (const name of ['.a.txt.swp', 'a.txt']) await writeFile(join(folder, name), 'first');
+  const key = '/v1/buckets/mirrored/keys/a.txt';
+  await until('the file is stored', async () => (await anna.ask('GET', key)).text === 'first');
+  await send(`PUT ${key}`, { body: 'second', headers: { 'content-type': 'text/plain', ...(await contextOf(key)) } });
+  await soon(async () => assert.ok((await json('GET /v1/mirrors')).mirrors[0].problems[0]?.releasable));
+  await send(`POST ${path}/release`, { body: { path: 'a.txt' } });
+  assert.equal(await readFile(join(folder, 'a.txt'), 'utf8'), 'second');
   await send(`DELETE ${path}`);
 });
 
