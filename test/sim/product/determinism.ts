@@ -18,6 +18,7 @@ const LAZY_MODULES = [
   'exports/index.ts',
   'imports/plan-writer.ts',
   'mirror/runner.ts',
+  'mirror/stalled-folder.ts',
   'sheets/index.ts',
 ];
 const STATELESS_WORKERS = ['imports/read-worker.ts', 'sheets/workbook-worker.ts'];
@@ -68,6 +69,7 @@ async function open(path: string, flags: string | number = 'r', mode?: number) {
     writeFile: call('writeFile'),
     stat: call('fstat'),
     chmod: call('fchmod'),
+    chown: call('fchown'),
     utimes: call('futimes'),
     truncate: call('ftruncate'),
     sync: () => nextTurn(),
