@@ -1,4 +1,4 @@
-/** What a member reports about a mirror's unstored saves and open files. */
+/** Checks a member's reports of a mirror's unstored saves and open files. */
 import assert from 'node:assert/strict';
 import { mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

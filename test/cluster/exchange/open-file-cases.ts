@@ -1,4 +1,4 @@
-/** What two mirrors guarantee for any program that holds a file open. */
+/** Checks the guarantees of two mirrors for any program that holds a file open. */
 import assert from 'node:assert/strict';
 import { existsSync } from 'node:fs';
 import { mkdir, readFile, rename } from 'node:fs/promises';
