@@ -18,6 +18,7 @@ import { mayHoldFile } from '../product/file-keys.ts';
 import type { ConflictsQuery, Narrowing } from '../ports.ts';
 import { absentOwners, demotedOwners } from '../quorum/absent-owners.ts';
 import { quorumSize } from '../quorum/quorum-size.ts';
+import { unheardField } from '../quorum/ring-overlap.ts';
 import { showsValue, summarize, visibleSiblings } from '../replica/object-summary.ts';
 import { classOf, toCopiesSetting } from '../ring/scope.ts';
 import type { BucketName, BucketSettings, MemberId, PartitionId } from '../types.ts';
@@ -112,7 +113,7 @@ export class Coverage {
       isOpen: ({ entry }) => entry.siblings > 1 && this.#team.isLatestOnly(bucket),
       // If a peer has to help out, a key that only the peer lists may be deleted here.
       mustBeOnAllOwners: liveOnly,
-      respond: ({ rows, next, partial, isMaybeStale, offlineOwners: silent, sources, lacksOwnRows }) => {
+      respond: ({ rows, next, partial, isMaybeStale, offlineOwners: silent, unheard, sources, lacksOwnRows }) => {
         if (ownCopy && lacksOwnRows) return respond(OWN_COPY_UNREAD);
         const isShort = isMaybeStale || this.#hasDeparted || (isOwn && this.#isAlone(bucket));
         const offlineOwners = [...new Set([...silent, ...demoted, ...(isOwn ? this.#absentOwners(bucket) : [])])];
@@ -127,6 +128,7 @@ export class Coverage {
           ...(isFromOldCopy && { isFromOldCopy }),
           ...(isShort && { isMaybeStale: true }),
           ...(offlineOwners.length > 0 && { away: offlineOwners }),
+          ...unheardField(unheard),
         };
         if (withDigest !== true || partial.length > 0) return respond(page);
         this.#digest.agreed(bucket, sources, (digest) => respond(digest === undefined ? page : { ...page, digest }));

@@ -70,6 +70,7 @@ function withGapsOf(earlier: ScanPage, page: ScanPage): ScanPage {
     partial: [...new Set([...earlier.partial, ...page.partial])].sort((a, b) => a - b),
     isMaybeStale: earlier.isMaybeStale || page.isMaybeStale,
     offlineOwners: [...new Set([...earlier.offlineOwners, ...page.offlineOwners])],
+    unheard: [...new Set([...earlier.unheard, ...page.unheard])],
     sources: [...new Set([...earlier.sources, ...page.sources])],
     lacksOwnRows: earlier.lacksOwnRows || page.lacksOwnRows,
   };

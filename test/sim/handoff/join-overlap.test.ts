@@ -2,6 +2,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { DELIVERIES_ROW } from '../../../p2p/handoff/partition-fetcher.ts';
+import { CoveragePlan } from '../../../p2p/listing/coverage-plan.ts';
+import { RangeStream } from '../../../p2p/listing/range-stream.ts';
 import { assertCaught, Displacement } from './displacement.ts';
 
 /** Ada and the displaced owner acknowledge a write while Eve is off. Eve then fetches from the third owner. */
@@ -44,6 +46,40 @@ function readThroughPreviousOwners(lab: Displacement): void {
   lab.write('ada');
   lab.only(lab.goes, lab.stays);
   assert.equal(lab.read(lab.stays), 'old, marked');
+}
+
+/** Asserts whom a get, a list, a history and an export have not heard. Callers refuse on the other marks. */
+function assertUnheard(lab: Displacement, by: string, expected: readonly string[] | undefined): void {
+  const { bucket, key } = lab.ref;
+  for (const command of [
+    { kind: 'get', bucket, key },
+    { kind: 'list', bucket, prefix: '', limit: 100, partition: lab.ref.partition },
+    { kind: 'history', bucket, key },
+    { kind: 'export', bucket, key },
+  ] as const) {
+    const outcome = lab.ask(by, command);
+    assert.ok(outcome !== undefined && ['read', 'listed', 'history', 'exported'].includes(outcome.kind));
+    assert.ok(!('away' in outcome) && (outcome.kind === 'read' || !('isMaybeStale' in outcome)));
+    const unheard = 'unheard' in outcome ? outcome.unheard.toSorted() : undefined;
+    assert.equal(unheard?.join(), expected?.join(), command.kind);
+  }
+}
+
+function listThroughNewOwner(lab: Displacement): void {
+  writePastJoiner(lab);
+  for (const name of ['eve', lab.stays]) assertUnheard(lab, name, ['ada', lab.goes]);
+}
+
+function listThroughPreviousOwners(lab: Displacement): void {
+  readThroughPreviousOwners(lab);
+  assertUnheard(lab, lab.stays, ['ada', 'eve']);
+}
+
+function listWithFurtherOwner(lab: Displacement): void {
+  writePastJoiner(lab);
+  lab.member('eve').node!.handoff.partitionFetcher.provisional.work = () => undefined;
+  lab.only('ada', lab.stays, 'eve');
+  assertUnheard(lab, 'eve', undefined);
 }
 
 test('TR-40 a read through a provisional owner is marked, also after a restart', () =>
@@ -113,7 +149,37 @@ test('caught: a read does not report its doubt about the next ring', () =>
     gets.coordinate = (request) =>
       coordinate({
         ...request,
-        respond: (result) =>
-          request.respond(result.kind === 'reading' ? { ...result, mayMissOtherRing: false } : result),
+        respond: (result) => request.respond(result.kind === 'reading' ? { ...result, unheard: [] } : result),
       });
   }));
+
+test('CQ-174 lists, histories and exports doubt a provisional owner, until the ring has settled', () => {
+  const lab = new Displacement();
+  listThroughNewOwner(lab);
+  lab.only('ada', 'ben', 'cleo', 'eve');
+  lab.only(lab.stays, 'eve');
+  for (const name of ['eve', lab.stays]) assertUnheard(lab, name, undefined);
+});
+
+test('CQ-174 lists, histories and exports name the silent owners of the next ring', () =>
+  listThroughPreviousOwners(new Displacement()));
+
+test('CQ-174 a list asks a further owner', () => listWithFurtherOwner(new Displacement()));
+
+// @tier ci, portable
+test('caught: a list trusts a provisional owner', (t) => {
+  t.mock.method(RangeStream.prototype, 'isProvisional', () => false);
+  assert.throws(() => listThroughNewOwner(new Displacement()), { message: /^list/ });
+});
+
+// @tier ci, portable
+test('caught: a list does not report its doubt about the next ring', (t) => {
+  t.mock.method(CoveragePlan.prototype, 'unheard', () => []);
+  assert.throws(() => listThroughPreviousOwners(new Displacement()), { message: /^list/ });
+});
+
+// @tier ci, portable
+test('caught: a list asks no further owner', (t) => {
+  t.mock.method(CoveragePlan.prototype, 'witnesses', () => []);
+  assert.throws(() => listWithFurtherOwner(new Displacement()), { message: /^list/ });
+});

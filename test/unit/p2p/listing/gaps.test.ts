@@ -17,10 +17,16 @@ test('CQ-5 rows that were read during a transfer do not cover its partitions', (
     isFetching = false;
     done({ kind: 'list', entries: [] });
   };
-  const parts = { isPartitionPending: () => isFetching, hasFetchedAll: () => !isFetching, contact: () => undefined };
+  const parts = {
+    isPartitionPending: () => isFetching,
+    hasFetchedAll: () => !isFetching,
+    isProvisional: () => false,
+    hasProvisional: () => false,
+    contact: () => undefined,
+  };
   const pages: RangePage[] = [];
   new ListingServer({ query } as Kernel, team, parts).page(QUERY, team.placementHash(), (page) => pages.push(page));
-  assert.deepEqual(pages[0]?.answersFor, [{ n: 3, partitions: Uint8Array.of(0) }]);
+  assert.deepEqual(pages[0]?.answersFor, [{ n: 3, partitions: Uint8Array.of(0, 0xff) }]);
 });
 
 test('CQ-5 a reply that arrives after the keys were settled does not count', () => {
