@@ -25,7 +25,7 @@ export interface DepartureEvents {
   /** Signs and publishes a new status for this member. */
   readonly declare: (status: OwnStatus) => void;
   /** Declares `left` once it is durable. If the commit fails, reports false and publishes nothing. */
-  readonly declareLeft: (done: (isDurable: boolean) => void) => void;
+  readonly declareLeft: (hasHandedOver: boolean, done: (isDurable: boolean) => void) => void;
   /** Called when records changed, to update the ring. */
   readonly changed: (records: readonly MemberRecord[]) => void;
   /** See `durable-changes.ts`. */
@@ -66,7 +66,7 @@ export class Departures {
         'No remaining device can take over this device’s data. If you leave anyway, the data stays only in this device’s data folder.';
       return badRequest(message);
     }
-    if (force) this.#depart();
+    if (force) this.#depart(false);
     else if (this.#on.status() !== 'leaving') {
       this.#awaited = undefined;
       this.#on.declare('leaving');
@@ -146,7 +146,7 @@ export class Departures {
     if (!this.isLeaving) return;
     // The other administrators have gone since this member began to leave.
     if (this.#on.grants.isLastAdmin) this.#stay();
-    else if (this.hasSuccessors) this.#depart();
+    else if (this.hasSuccessors) this.#depart(!this.#team.isCopyOnly);
     else this.#stayIfFirst();
   }
 
@@ -193,18 +193,18 @@ export class Departures {
     if (records.length > 0) sendRecords(this.#kernel, this.#team, member, records);
   }
 
-  #depart(): void {
+  #depart(hasHandedOver: boolean): void {
     if (this.#isDeparting) return;
     this.#isDeparting = true;
     this.close();
     this.#on.grants.resign();
-    this.#go();
+    this.#go(hasHandedOver);
   }
 
-  #go(): void {
-    this.#on.declareLeft((isDurable) => {
+  #go(hasHandedOver: boolean): void {
+    this.#on.declareLeft(hasHandedOver, (isDurable) => {
       if (isDurable) this.#announceLeft(LEFT_ANNOUNCEMENTS);
-      else if (this.#team.departed === undefined) this.#kernel.after(DISK_RETRY_MS, () => this.#go());
+      else if (this.#team.departed === undefined) this.#kernel.after(DISK_RETRY_MS, () => this.#go(hasHandedOver));
     });
   }
 

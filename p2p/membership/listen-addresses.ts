@@ -16,6 +16,12 @@ export function isRelayMark(address: string): boolean {
 }
 
 /**
+ * The last entry among the addresses of a member that has left after a complete handoff. Earlier releases reject a new
+ * field in a record, but relay this entry. It has no host, so no release dials it.
+ */
+export const HANDOVER_MARK = '/p2p-circuit';
+
+/**
  * Alternates between IPv4, IPv6 and link-local addresses (RFC 8305, section 4), so that a shortened list still has each
  * kind. Loopback and the relay mark come last. The result fits into a member record.
  */

@@ -23,6 +23,7 @@ import { FactTree } from './fact-tree.ts';
 import { FailureDetector } from './failure-detector.ts';
 import { Heartbeats } from './heartbeats.ts';
 import { Keepers } from './keepers.ts';
+import { HANDOVER_MARK } from './listen-addresses.ts';
 import { LostStores } from './lost-stores.ts';
 import { MemberSlots } from './member-slots.ts';
 import { Disconnections } from './disconnections.ts';
@@ -140,6 +141,12 @@ export class TeamState implements Team {
   /** Whether the member is active and no reader, so that data may be taken from it. */
   isSource(member: MemberId): boolean {
     return this.roster.isMember(member) && !this.access.isReader(member);
+  }
+
+  /** Whether the member has left after a complete handoff. False after a forced leave, or one by 0.8 or earlier. */
+  hasHandedOver(member: MemberId): boolean {
+    const record = this.roster.get(member);
+    return record?.said === 'left' && record.addresses.includes(HANDOVER_MARK);
   }
 
   /** The other members that take part in replication: all but the readers. */

@@ -135,6 +135,25 @@ test('TR-32 a failed commit of the leave is retried before announcing it', () =>
   assert.equal(node.membership.members.status, 'left');
 });
 
+test('MB-18 only a completed handoff is recorded as one, until the member returns', () => {
+  for (const force of [false, true]) {
+    const node = testNode({ profile: { introduced: [recordOf('ada', 1, 'up'), recordOf('ben', 1, 'up')] } });
+    const { team, kernel } = node.core;
+    node.start(NOW);
+    ask(node, { kind: 'leave', force: false });
+    assert.equal(team.hasHandedOver('ada'), false);
+    const forced = force ? begin(node, { kind: 'leave', force }) : [];
+    node.membership.members.departures.handedOver();
+    commitAll(node, [...forced, ...kernel.takeEffects()]);
+    assert.deepEqual([team.departed, team.hasHandedOver('ada')], ['left', !force]);
+
+    const returned = testNode({ profile: { firstStatus: 'joining', introduced: team.roster.all() } });
+    returned.start(NOW);
+    ask(returned, { kind: 'leave', force: true });
+    assert.deepEqual([returned.core.team.departed, returned.core.team.hasHandedOver('ada')], ['left', false]);
+  }
+});
+
 test('TR-33 a former member announces its departure to every peer that connects', () => {
   const node = testNode({
     profile: { introduced: [recordOf('ben', 1, 'up')] },
