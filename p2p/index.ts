@@ -47,7 +47,7 @@ export { KEPT_SETTINGS_ROW, MEMBER_ROW } from './membership/local-member.ts';
 export { type Feature, FEATURE_LEVELS, LEVEL, levelOfOlderRelease } from './membership/level.ts';
 export { addressesToAdvertise, isRelayMark, relayMark } from './membership/listen-addresses.ts';
 export type { MemberSnapshot, OwnProfile, MembershipState } from './membership/local-member.ts';
-export { decodeRecord } from './membership/member-record.ts';
+export { decodeRecord, isEarlyLeave } from './membership/member-record.ts';
 export { isPersonName } from './membership/person-name.ts';
 export { decodeTeamRecords, encodeRecords, isActive } from './membership/roster.ts';
 export { decodeTeam, encodeTeam, foundTeam, TEAM_NONCE_BYTES } from './membership/team.ts';

@@ -5,6 +5,8 @@
  *                      └──all are leaving──► up            for one of them
  *     any ──a member's signature──► removed                 permanent for this member id
  *
+ * A member that is still joining takes the same steps outside the ring, and resumes its join if it has to stay.
+ *
  * Before its final handoff check, a leaving member closes: it stops coordinating and accepting writes, so it never
  * acknowledges data that only it has. The `left` status is durable before it is announced. Otherwise a member that
  * crashed in between would consider itself an owner while peers ignored it.
@@ -22,6 +24,8 @@ export interface DepartureEvents {
   readonly grants: Grants;
   /** The status that this member declares for itself. */
   readonly status: () => OwnStatus;
+  /** False for a reader, and for a member that began to leave before its join had ended. */
+  readonly hasJoined: () => boolean;
   /** Signs and publishes a new status for this member. */
   readonly declare: (status: OwnStatus) => void;
   /** Declares `left` once it is durable. If the commit fails, reports false and publishes nothing. */
@@ -146,7 +150,7 @@ export class Departures {
     if (!this.isLeaving) return;
     // The other administrators have gone since this member began to leave.
     if (this.#on.grants.isLastAdmin) this.#stay();
-    else if (this.hasSuccessors) this.#depart(!this.#team.isCopyOnly);
+    else if (this.hasSuccessors) this.#depart(this.#on.hasJoined());
     else this.#stayIfFirst();
   }
 
@@ -162,7 +166,7 @@ export class Departures {
 
   #stay(): void {
     this.open();
-    this.#on.declare(this.#team.isCopyOnly ? 'joining' : 'up');
+    this.#on.declare(this.#on.hasJoined() ? 'up' : 'joining');
   }
 
   #first(): MemberId {

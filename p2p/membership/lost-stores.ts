@@ -18,6 +18,7 @@ import type { Kernel } from '../kernel/kernel.ts';
 import type { Placement } from '../ring/placement.ts';
 import type { MemberId } from '../types.ts';
 import { decodeEach } from './decode-each.ts';
+import { isEarlyLeave } from './member-record.ts';
 import type { Roster } from './roster.ts';
 
 export const LOST_STORES_ROW = 'self/lost-stores';
@@ -112,12 +113,14 @@ export class LostStores {
         (record.said === 'up' || record.said === 'leaving')
       );
     };
+    const hasStartedOver = (member: MemberId): boolean => {
+      const record = roster.get(member);
+      return record !== undefined && (record.said === 'joining' || isEarlyLeave(record));
+    };
     const staying = new Set(after.members.map(({ member }) => member));
     const reset = before.members.filter(
       ({ member }) =>
-        !staying.has(member) &&
-        !removed.has(member) &&
-        (roster.get(member)?.said === 'joining' || roster.access.isReader(member)),
+        !staying.has(member) && !removed.has(member) && (hasStartedOver(member) || roster.access.isReader(member)),
     );
     const lost = [...[...removed].filter(isTaken), ...reset.map(({ member }) => member)];
     if (lost.length === 0) {

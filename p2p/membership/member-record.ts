@@ -46,6 +46,14 @@ export type UnsignedRecord = Omit<MemberRecord, 'signature' | 'said' | 'removal'
   readonly status: OwnStatus;
 };
 
+/**
+ * Whether the member is leaving from outside the ring. Every release puts a leaving member into the ring unless its
+ * weight is 0, so a member that leaves before its join has ended declares that weight.
+ */
+export function isEarlyLeave({ said, weight }: MemberRecord): boolean {
+  return said === 'leaving' && weight === 0;
+}
+
 /** The least upper bound of two records. */
 export function mergeRecords(a: MemberRecord, b: MemberRecord): MemberRecord {
   const own = compareDeclarations(a, b) >= 0 ? a : b;

@@ -143,7 +143,7 @@ export class TeamState implements Team {
     return this.roster.isMember(member) && !this.access.isReader(member);
   }
 
-  /** Whether the member has left after a complete handoff. False after a forced leave, or one by 0.8 or earlier. */
+  /** Whether the member has left the ring after a complete handoff. False after a forced leave, or one by 0.8 or earlier. */
   hasHandedOver(member: MemberId): boolean {
     const record = this.roster.get(member);
     return record?.said === 'left' && record.addresses.includes(HANDOVER_MARK);

@@ -40,3 +40,39 @@ for (const [version, commit] of [
     await expectMarks();
   });
 }
+
+test(
+  'MB-19 an early leaver owns nothing in the ring of 0.8, and keeps its weight for a later join',
+  TIMEOUT,
+  async (t) => {
+    const released = await loadRelease('3da84f3d');
+    const { team, ada, ben, cleo } = await formTeam(t, ['ada', 'ben', 'cleo']);
+    for (const device of [ada, ben, cleo]) await device.stop();
+    ada.release = released;
+    await ada.start();
+    const dan = await team.add('dan');
+    const join = async () => dan.call('join', { invite: (await ada.call('invite', {})).invite });
+    const expectDan = (status: string, isOwner: boolean): Promise<void> =>
+      team.until(async () => {
+        for (const device of [ada, dan]) {
+          const seen = (await device.call('members', {})).find(({ name }) => name === 'dan')!;
+          assert.deepEqual([seen.status, seen.partitionsOwned > 0], [status, isOwner]);
+        }
+      });
+    await join();
+    await expectDan('joining', false);
+    const note = { bucket: 'notes', key: 'Plan' };
+    await dan.call('put', { ...note, value: 'text', encoding: 'utf8', contentType: 'text/plain', w: 1 });
+    await dan.call('leave', { timeoutMs: 5_000 });
+    await expectDan('leaving', false);
+    await dan.stop();
+    await dan.start();
+    await expectDan('leaving', false);
+
+    for (const device of [ben, cleo]) await device.start();
+    assert.equal((await dan.call('leave', { timeoutMs: 60_000 })).status, 'left');
+    assert.equal((await ben.call('get', note)).siblings[0]?.value, 'text');
+    await join();
+    await expectDan('up', true);
+  },
+);

@@ -4,7 +4,14 @@
  */
 import * as v from 'valibot';
 import { WEIGHT_MAX, ZONE_BYTES_MAX } from '../../../p2p/bounds.ts';
-import { decodeRecord, MEMBER_ROW, type MemberId, type MemberRecord, type Store } from '../../../p2p/index.ts';
+import {
+  decodeRecord,
+  isEarlyLeave,
+  MEMBER_ROW,
+  type MemberId,
+  type MemberRecord,
+  type Store,
+} from '../../../p2p/index.ts';
 import type { Log } from '../runtime/scope.ts';
 import type { StartOptions } from './options.ts';
 import { openSettings } from './settings-file.ts';
@@ -44,8 +51,11 @@ export async function openPlace(
 
 async function recordedPlace(store: Store, self: MemberId): Promise<Place> {
   const [row] = await store.meta(MEMBER_ROW + self);
+  if (row === undefined) return DEFAULT_PLACE;
   try {
-    return row === undefined ? DEFAULT_PLACE : decodeRecord(row.bytes);
+    const record = decodeRecord(row.bytes);
+    // The weight of an early leave is not the user's choice.
+    return isEarlyLeave(record) ? { ...DEFAULT_PLACE, zone: record.zone } : record;
   } catch {
     // The engine reports a malformed record when it starts.
     return DEFAULT_PLACE;
