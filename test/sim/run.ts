@@ -8,6 +8,7 @@
  *     npm run sim -- mutants                     checks that each mutant is caught
  *     npm run sim -- product --count 500         runs seeds of whole members against a model
  *     npm run sim -- histories --acts 3          plays all short histories of one record
+ *     npm run sim -- rings --events 2            plays all short histories of the ring
  *     npm run sim -- moves --first 1 --count 500 runs seeds in which users move notes
  *     npm run sim -- counts --first 1 --count 50 runs seeds in which users change counts
  *     npm run sim -- office --count 100          runs seeds in which the whole team never meets
@@ -32,6 +33,7 @@ const COMMANDS: Readonly<Record<string, () => Promise<Command>>> = {
   mutants: () => import('./commands/mutants.ts'),
   product: () => import('./commands/product.ts'),
   histories: () => import('./commands/histories.ts'),
+  rings: () => import('./commands/rings.ts'),
   moves: () => import('./commands/moves.ts'),
   counts: () => import('./commands/counts.ts'),
   office: () => import('./commands/office.ts'),
