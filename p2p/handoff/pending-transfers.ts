@@ -126,15 +126,19 @@ export function isTransferComplete(
   partition: PartitionId,
   sources: readonly MemberId[],
   finished: FinishedSources,
+  exempt = 0,
 ): boolean {
   const complete = sources.filter((source) => finished.complete.has(source)).length;
-  if (complete >= sourcesNeeded(transfer, partition, sources)) return true;
+  if (complete >= sourcesNeeded(transfer, partition, sources, exempt)) return true;
   return sources.every((source) => finished.complete.has(source) || finished.partial.has(source));
 }
 
-/** The number of sources required: a majority of the former owners, or all that remain. */
-export function sourcesNeeded(transfer: PendingTransfer, partition: PartitionId, sources: readonly MemberId[]): number {
-  return Math.min(Math.floor(primariesOf(transfer, partition).length / 2) + 1, sources.length);
+/**
+ * The number of sources required: a majority of the former owners, or all that remain.
+ * @param exempt How many former owners count towards the majority without a delivery.
+ */
+export function sourcesNeeded(transfer: PendingTransfer, partition: PartitionId, sources: readonly MemberId[], exempt = 0): number {
+  return Math.min(Math.floor(primariesOf(transfer, partition).length / 2) + 1 - exempt, sources.length);
 }
 
 /** Whether the partition is pending because the bucket's `n` grew, on a member that was not an owner before. */

@@ -14,18 +14,26 @@ import { runTask, type Task } from '../kernel/task.ts';
 import type { TeamState } from '../membership/team-state.ts';
 import type { Exchange } from '../repair/exchange.ts';
 import { sharesPlacement } from '../repair/shared-placement.ts';
-import type { Placement } from '../ring/placement.ts';
 import { toCopiesSetting } from '../ring/scope.ts';
 import type { MemberId, PartitionId } from '../types.ts';
 import { PARTITIONS_IN_TREE } from '../wire/limits.ts';
 import { Deliveries } from './deliveries.ts';
-import { isTransferComplete, joined, type PendingTransfer, sourcesOf } from './pending-transfers.ts';
+import { isTransferComplete, joined, type PendingTransfer, type PlacementSnapshot, primariesOf, sourcesOf } from './pending-transfers.ts';
 import { allPartitions } from './store-check.ts';
 
 /** Has no keys. A reply to `tree-roots` for this bucket lists the provisional partitions as pending, from 0.8 on. */
 export const PROVISIONAL_BUCKET = `${INTERNAL_PREFIX}provisional`;
 /** The pause after a visit to a source. It doubles until the ring or the connection changes. */
 const PAUSE_MS = { first: 500, longest: 30_000 };
+
+interface ProvisionalOptions {
+  readonly onChange: () => void;
+  /**
+   * Only the writes that the sources have acknowledged themselves matter, so a source counts although it is pending or
+   * provisional. Otherwise two members could wait for each other.
+   */
+  readonly countsAnySource?: true;
+}
 
 export class ProvisionalPartitions {
   readonly deliveries = new Deliveries();
@@ -34,34 +42,25 @@ export class ProvisionalPartitions {
   readonly #team: TeamState;
   readonly #exchange: Exchange;
   readonly #onChange: () => void;
+  readonly #countsAnySource: boolean;
   readonly #pauses = new Map<MemberId, { readonly untilMs: number; readonly nextMs: number }>();
   #visit: { readonly peer: MemberId; isWanted: boolean } | undefined;
 
-  constructor(kernel: Kernel, team: TeamState, exchange: Exchange, onChange: () => void) {
+  constructor(kernel: Kernel, team: TeamState, exchange: Exchange, { onChange, countsAnySource }: ProvisionalOptions) {
     this.#kernel = kernel;
     this.#team = team;
     this.#exchange = exchange;
     this.#onChange = onChange;
+    this.#countsAnySource = countsAnySource === true;
   }
 
   has(n: number, partition: PartitionId): boolean {
     return this.transfers.some(({ scope, partitions }) => scope.n === n && partitions.has(partition));
   }
 
-  /** Adds the partitions in which this member has displaced an owner that remains in the team. */
-  ringChanged(before: Placement): void {
-    const { self, placement } = this.#team;
-    const all = before.version === placement.version ? [] : allPartitions(this.#team);
-    const gained = this.#team.classes().map((scope): PendingTransfer => {
-      const n = toCopiesSetting(scope);
-      const hasDisplaced = (partition: PartitionId): boolean =>
-        !before.isPrimary(self, partition, n) &&
-        before
-          .preferenceList(partition, n)
-          .primaries.some((owner) => this.#team.isSource(owner) && !placement.isPrimary(owner, partition, n));
-      return { scope, source: before, sourceClass: scope.n, partitions: new Set(all.filter(hasDisplaced)) };
-    });
-    this.transfers = [...this.transfers, ...gained];
+  /** Call after each ring change, with the partitions that it makes provisional. */
+  add(transfers: readonly PendingTransfer[]): void {
+    this.transfers = [...this.transfers, ...transfers];
     this.#pauses.clear();
     if (this.#visit !== undefined) this.#visit.isWanted = false;
     this.#prune();
@@ -128,7 +127,7 @@ export class ProvisionalPartitions {
       skipsPendingTransfers: true,
       isWanted: () => visit.isWanted,
       onPartition: ({ partition, isPulled, isPendingOnPeer }) => {
-        const kind = isPendingOnPeer || unproven.has(partition) ? 'partial' : 'complete';
+        const kind = !this.#countsAnySource && (isPendingOnPeer || unproven.has(partition)) ? 'partial' : 'complete';
         if (isPulled && visit.isWanted && this.deliveries.add(transfer, partition, peer, kind)) this.#onChange();
       },
     });
@@ -151,6 +150,7 @@ export class ProvisionalPartitions {
           partition,
           this.#sources(transfer, partition),
           this.deliveries.of(transfer, partition),
+          primariesOf(transfer, partition).filter((one) => one === self || this.#team.hasHandedOver(one)).length,
         );
       const partitions = new Set([...transfer.partitions].filter(isOpen));
       if (partitions.size < transfer.partitions.size) this.#onChange();
@@ -159,4 +159,23 @@ export class ProvisionalPartitions {
     this.transfers = joined(open);
     this.deliveries.retain(this.transfers);
   }
+}
+
+/** The partitions in which this member has displaced an owner that may have acknowledged a write after the fetch. */
+export function displacedSince(team: TeamState, before: PlacementSnapshot): readonly PendingTransfer[] {
+  const { self, placement } = team;
+  const all = before.current.version === placement.version ? [] : allPartitions(team);
+  return team.classes().map((scope) => {
+    const n = toCopiesSetting(scope);
+    const hasDisplaced = (partition: PartitionId): boolean => {
+      const previous = before.current.preferenceList(partition, n).primaries;
+      const mayHaveWritten = (owner: MemberId): boolean =>
+        team.isSource(owner) || (!team.hasHandedOver(owner) && before.pending.isPrimary(self, partition, n));
+      return (
+        !previous.includes(self) &&
+        previous.some((owner) => !placement.isPrimary(owner, partition, n) && mayHaveWritten(owner))
+      );
+    };
+    return { scope, source: before.current, sourceClass: scope.n, partitions: new Set(all.filter(hasDisplaced)) };
+  });
 }

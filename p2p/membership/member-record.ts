@@ -47,11 +47,11 @@ export type UnsignedRecord = Omit<MemberRecord, 'signature' | 'said' | 'removal'
 };
 
 /**
- * Whether the member is leaving from outside the ring. Every release puts a leaving member into the ring unless its
- * weight is 0, so a member that leaves before its join has ended declares that weight.
+ * Whether the member leaves or has left from outside the ring. Every release puts a leaving member into the ring unless
+ * its weight is 0, so a member that leaves before its join has ended declares that weight.
  */
 export function isEarlyLeave({ said, weight }: MemberRecord): boolean {
-  return said === 'leaving' && weight === 0;
+  return (said === 'leaving' || said === 'left') && weight === 0;
 }
 
 /** The least upper bound of two records. */

@@ -69,6 +69,8 @@ export class TeamState implements Team {
   placement: Placement;
   /** The placement once all joins and leaves complete. Its owners already receive writes and repairs. */
   pendingPlacement: Placement;
+  /** The members that have left or were removed, if they may have been owners. Changes together with the placement. */
+  departures: readonly MemberId[] = [];
   /** When either placement last changed. */
   ringChangedMs = Number.NEGATIVE_INFINITY;
   /** Set once this member has left or been removed. It then serves only its local data. */

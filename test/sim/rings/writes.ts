@@ -60,11 +60,9 @@ export class Writes {
   checkFound(): void {
     const member = this.#nextMember();
     if (member === undefined) return;
-    const [list] = this.#ask(member, [this.#list()]);
-    if (this.#isUnmarked(list) && list?.kind === 'listed') {
-      const missed = this.#writes.find(({ ref }) => !list.entries.some(({ key }) => key === ref.key));
-      demand(missed === undefined, 'found', () => `${member.name}'s unmarked list lacks ${describe(missed!)}`);
-    }
+    const listed = this.#unmarkedKeys(member);
+    const missed = listed && this.#writes.find(({ ref }) => !listed.includes(ref.key));
+    demand(missed === undefined, 'found', () => `${member.name}'s unmarked list lacks ${describe(missed!)}`);
     const reads = this.#writes
       .filter((write) => this.#mayBeMissed(member, write))
       .flatMap((write) => readsOf(write.ref).map((command) => ({ write, command })));
@@ -106,8 +104,16 @@ export class Writes {
     return this.#team.remaining.filter(({ disk }) => disk.objects.has(ref.id)).map(({ name }) => name);
   }
 
-  #list(): Command {
-    return { kind: 'list', bucket: this.#bucket, prefix: '', limit: LIST_LIMIT };
+  /** The keys of all pages, or `undefined` if a page is marked or refused. */
+  #unmarkedKeys(member: SimMember, after?: string): readonly string[] | undefined {
+    const [page] = this.#ask(member, [this.#list(after)]);
+    if (!this.#isUnmarked(page) || page?.kind !== 'listed') return undefined;
+    const rest = page.next === undefined ? [] : this.#unmarkedKeys(member, page.next);
+    return rest && [...page.entries.map(({ key }) => key), ...rest];
+  }
+
+  #list(after?: string): Command {
+    return { kind: 'list', bucket: this.#bucket, prefix: '', limit: LIST_LIMIT, ...(after !== undefined && { after }) };
   }
 
   #newKey(partition: number): KeyRef {

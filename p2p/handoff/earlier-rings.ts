@@ -1,0 +1,171 @@
+/**
+ * Members learn of joins and departures in different orders, so writes may be acknowledged in a ring that this member
+ * never had. While H sleeps, J joins and writes together with C, and then C is removed:
+ *
+ *     the others   A C H ──► A C J ──► A H J
+ *     H            A C H ────────────► A H J        A and H are a read quorum without that write
+ *
+ * A change is *recent* until every peer has reported the same member records. Each combination of the recent and the
+ * unfinished changes may have been somebody's ring. This member is provisional in the partitions that it did not own
+ * there, until a majority of that ring's owners has delivered them.
+ */
+import { MEMBER_BYTES_MAX } from '../bounds.ts';
+import { ByteReader } from '../bytes/byte-reader.ts';
+import { ByteWriter } from '../bytes/byte-writer.ts';
+import type { TeamState } from '../membership/team-state.ts';
+import { quorumSize } from '../quorum/quorum-size.ts';
+import { Placement } from '../ring/placement.ts';
+import { toCopiesSetting } from '../ring/scope.ts';
+import type { MemberId } from '../types.ts';
+import { bytes, struct, wireList, wireText } from '../wire/schema.ts';
+import { SAVED_DELIVERIES } from './deliveries.ts';
+import { decodeTransferState, encodeTransferState } from './pending-transfers-codec.ts';
+import type { PendingTransfer, PlacementSnapshot } from './pending-transfers.ts';
+import type { ProvisionalPartitions } from './provisional-partitions.ts';
+import { allPartitions } from './store-check.ts';
+
+export const EARLIER_RINGS_ROW = 'ownership/earlier-rings/1';
+/** Each further member doubles the number of rings to compute. The latest changes count. */
+const CHANGES_MAX = 4;
+
+const names = wireList(wireText(MEMBER_BYTES_MAX), Number.MAX_SAFE_INTEGER);
+const SAVED = struct({
+  departed: names,
+  recent: names,
+  informed: names,
+  covered: names,
+  /** In the format of the ledger. Empty if there are none. */
+  transfers: bytes(Number.MAX_SAFE_INTEGER),
+  deliveries: SAVED_DELIVERIES,
+});
+
+export class EarlierRings {
+  readonly provisional: ProvisionalPartitions;
+  readonly #team: TeamState;
+  /** The departures that this member knew at the last change. A device may come and go while this one is off. */
+  #departed: ReadonlySet<MemberId> = new Set();
+  /** The members with a recent change, the latest last. */
+  #recent: readonly MemberId[] = [];
+  /** The peers that have reported the same records since the last change. */
+  #informed = new Set<MemberId>();
+  /** The versions of the rings for which the owned partitions were already made provisional. */
+  #covered: ReadonlySet<string> = new Set();
+
+  constructor(team: TeamState, provisional: ProvisionalPartitions) {
+    this.#team = team;
+    this.provisional = provisional;
+  }
+
+  /** Without a saved state, no known departure is recent. */
+  start(): void {
+    this.#departed = new Set(this.#team.departures);
+  }
+
+  ringChanged(before: PlacementSnapshot): void {
+    const { placement, pendingPlacement, departures } = this.#team;
+    const unseen = departures.filter((member) => !this.#departed.has(member));
+    const changed = new Set([...unseen, ...differingMembers(before.current, placement)]);
+    this.#departed = new Set(departures);
+    this.#recent = [...this.#recent.filter((member) => !changed.has(member)), ...changed].slice(-CHANGES_MAX);
+    if (changed.size > 0) this.#informed.clear();
+    const isSame = changed.size === 0 && before.pending.version === pendingPlacement.version;
+    this.provisional.add(isSame || this.#recent.length === 0 ? [] : this.#transfersSince(before));
+  }
+
+  /** Records that the peer has the same member records. Returns whether there is a new state to save. */
+  confirm(peer: MemberId): boolean {
+    if (this.#recent.length === 0 || this.#informed.has(peer)) return false;
+    this.#informed.add(peer);
+    if (this.#team.peers().every((one) => this.#informed.has(one))) {
+      this.#recent = [];
+      this.#informed.clear();
+      this.#covered = new Set();
+    }
+    return true;
+  }
+
+  encode(snapshot: PlacementSnapshot): Uint8Array {
+    const { transfers, deliveries } = this.provisional;
+    const writer = new ByteWriter();
+    SAVED.write(writer, {
+      departed: [...this.#departed],
+      recent: this.#recent,
+      informed: [...this.#informed],
+      covered: [...this.#covered],
+      transfers: transfers.length === 0 ? new Uint8Array() : encodeTransferState({ snapshot, transfers, isNew: false }),
+      deliveries: deliveries.save(transfers),
+    });
+    return writer.finish();
+  }
+
+  /** @throws MalformedError */
+  restore(row: Uint8Array): void {
+    const saved = SAVED.read(new ByteReader(row));
+    const { provisional } = this;
+    if (saved.transfers.length > 0)
+      provisional.transfers = decodeTransferState(saved.transfers, this.#team.partitions).transfers;
+    provisional.deliveries.restore(provisional.transfers, saved.deliveries);
+    this.#departed = new Set(saved.departed);
+    this.#recent = saved.recent;
+    this.#informed = new Set(saved.informed);
+    this.#covered = new Set(saved.covered);
+  }
+
+  #transfersSince(before: PlacementSnapshot): readonly PendingTransfer[] {
+    const { self, placement, roster } = this.#team;
+    const covered = this.#covered;
+    const rings = this.#rings([before.current, before.pending]);
+    this.#covered = new Set(rings.map(({ version }) => version));
+    // Joins alone take partitions from the other members, which therefore skip the computation for those they keep.
+    const mayHaveLost = this.#recent.some((member) => member === self || roster.get(member)?.status !== 'up');
+    return this.#team.classes().flatMap((scope) => {
+      const n = toCopiesSetting(scope);
+      const owned = allPartitions(this.#team).filter((partition) => placement.isPrimary(self, partition, n));
+      const gained = owned.filter((partition) => !before.current.isPrimary(self, partition, n));
+      const kept = mayHaveLost ? owned.filter((partition) => before.current.isPrimary(self, partition, n)) : [];
+      return rings.map((ring): PendingTransfer => {
+        // The transfers from the member's own previous ring cover what it has gained since.
+        const due = [
+          ...(ring === before.current && n !== 'all' ? [] : gained),
+          ...(covered.has(ring.version) ? [] : kept),
+        ];
+        const unproven = due.filter((partition) =>
+          mayMiss(self, ring.preferenceList(partition, n).primaries, placement.preferenceList(partition, n).primaries),
+        );
+        return { scope, source: ring, sourceClass: scope.n, partitions: new Set(unproven) };
+      });
+    });
+  }
+
+  /** The rings that lack some recent change. `quorum/ring-overlap.ts` covers those that are still to come. */
+  #rings(known: readonly Placement[]): readonly Placement[] {
+    const { placement, pendingPlacement, roster, partitions } = this.#team;
+    const unfinished = differingMembers(placement, pendingPlacement).filter((one) => !this.#recent.includes(one));
+    const changing = [...unfinished, ...this.#recent].slice(-CHANGES_MAX);
+    const subsets = changing.reduce<readonly (readonly MemberId[])[]>(
+      (all, member) => [...all, ...all.map((subset) => [...subset, member])],
+      [[]],
+    );
+    return subsets
+      .filter((subset) => subset.some((member) => this.#recent.includes(member)))
+      .map((subset) => {
+        const kept = placement.members.filter(({ member }) => !subset.includes(member));
+        const added = subset.flatMap((member) => (placement.get(member) ? [] : (roster.get(member) ?? [])));
+        return new Placement([...kept, ...added], partitions).reuse(known);
+      });
+  }
+}
+
+/** Whether a majority of the current owners that includes this member may be disjoint from one of the earlier owners. */
+function mayMiss(self: MemberId, earlier: readonly MemberId[], current: readonly MemberId[]): boolean {
+  const [written, read] = [quorumSize('quorum', earlier.length), quorumSize('quorum', current.length)];
+  // If a newer owner is among the readers, that one is provisional.
+  if (earlier.includes(self)) return written + read <= earlier.length;
+  if (earlier.some((owner) => !current.includes(owner))) return true;
+  // If a write needed all earlier owners, a join has also needed them all.
+  return written < earlier.length && written + read <= current.length;
+}
+
+function differingMembers(a: Placement, b: Placement): readonly MemberId[] {
+  return [...a.members, ...b.members].map(({ member }) => member).filter((member) => !a.get(member) || !b.get(member));
+}
