@@ -16,7 +16,7 @@ import type { TeamState } from '../membership/team-state.ts';
 import { quorumSize } from '../quorum/quorum-size.ts';
 import { Placement } from '../ring/placement.ts';
 import { toCopiesSetting } from '../ring/scope.ts';
-import type { MemberId } from '../types.ts';
+import type { MemberId, PartitionId } from '../types.ts';
 import { bytes, struct, wireList, wireText } from '../wire/schema.ts';
 import { SAVED_DELIVERIES } from './deliveries.ts';
 import { decodeTransferState, encodeTransferState } from './pending-transfers-codec.ts';
@@ -25,8 +25,10 @@ import type { ProvisionalPartitions } from './provisional-partitions.ts';
 import { allPartitions } from './store-check.ts';
 
 export const EARLIER_RINGS_ROW = 'ownership/earlier-rings/1';
-/** Each further member doubles the number of rings to compute. The latest changes count. */
-const CHANGES_MAX = 4;
+/** Each further change doubles the number of rings, so only the latest ones count. */
+const CHANGES_MAX = 6;
+/** Bounds the members of all rings together, since computing them blocks the engine. 50 members get four changes. */
+const RING_MEMBERS_MAX = 1_024;
 
 const names = wireList(wireText(MEMBER_BYTES_MAX), Number.MAX_SAFE_INTEGER);
 const SAVED = struct({
@@ -123,16 +125,21 @@ export class EarlierRings {
       const owned = allPartitions(this.#team).filter((partition) => placement.isPrimary(self, partition, n));
       const gained = owned.filter((partition) => !before.current.isPrimary(self, partition, n));
       const kept = mayHaveLost ? owned.filter((partition) => before.current.isPrimary(self, partition, n)) : [];
+      // Most rings have the same owners for a partition, and one transfer from them suffices.
+      const seen = new Set<string>();
+      const isUnproven = (ring: Placement, partition: PartitionId): boolean => {
+        const owners = ring.preferenceList(partition, n).primaries;
+        const name = [partition, ...owners].join();
+        if (seen.has(name)) return false;
+        seen.add(name);
+        return mayMiss(self, owners, placement.preferenceList(partition, n).primaries);
+      };
       return rings.map((ring): PendingTransfer => {
-        // The transfers from the member's own previous ring cover what it has gained since.
-        const due = [
-          ...(ring === before.current && n !== 'all' ? [] : gained),
-          ...(covered.has(ring.version) ? [] : kept),
-        ];
-        const unproven = due.filter((partition) =>
-          mayMiss(self, ring.preferenceList(partition, n).primaries, placement.preferenceList(partition, n).primaries),
-        );
-        return { scope, source: ring, sourceClass: scope.n, partitions: new Set(unproven) };
+        // `displacedSince` covers the gains since this member's own previous ring.
+        const isPrevious = ring === before.current && n !== 'all';
+        const due = [...(isPrevious ? [] : gained), ...(covered.has(ring.version) ? [] : kept)];
+        const partitions = new Set(due.filter((partition) => isUnproven(ring, partition)));
+        return { scope, source: ring, sourceClass: scope.n, partitions };
       });
     });
   }
@@ -141,7 +148,8 @@ export class EarlierRings {
   #rings(known: readonly Placement[]): readonly Placement[] {
     const { placement, pendingPlacement, roster, partitions } = this.#team;
     const unfinished = differingMembers(placement, pendingPlacement).filter((one) => !this.#recent.includes(one));
-    const changing = [...unfinished, ...this.#recent].slice(-CHANGES_MAX);
+    const affordable = Math.floor(Math.log2(RING_MEMBERS_MAX / placement.members.length));
+    const changing = [...unfinished, ...this.#recent].slice(-Math.max(1, Math.min(CHANGES_MAX, affordable)));
     const subsets = changing.reduce<readonly (readonly MemberId[])[]>(
       (all, member) => [...all, ...all.map((subset) => [...subset, member])],
       [[]],

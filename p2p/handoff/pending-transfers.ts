@@ -137,7 +137,12 @@ export function isTransferComplete(
  * The number of sources required: a majority of the former owners, or all that remain.
  * @param exempt How many former owners count towards the majority without a delivery.
  */
-export function sourcesNeeded(transfer: PendingTransfer, partition: PartitionId, sources: readonly MemberId[], exempt = 0): number {
+export function sourcesNeeded(
+  transfer: PendingTransfer,
+  partition: PartitionId,
+  sources: readonly MemberId[],
+  exempt = 0,
+): number {
   return Math.min(Math.floor(primariesOf(transfer, partition).length / 2) + 1 - exempt, sources.length);
 }
 

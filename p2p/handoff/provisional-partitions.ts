@@ -18,7 +18,14 @@ import { toCopiesSetting } from '../ring/scope.ts';
 import type { MemberId, PartitionId } from '../types.ts';
 import { PARTITIONS_IN_TREE } from '../wire/limits.ts';
 import { Deliveries } from './deliveries.ts';
-import { isTransferComplete, joined, type PendingTransfer, type PlacementSnapshot, primariesOf, sourcesOf } from './pending-transfers.ts';
+import {
+  isTransferComplete,
+  joined,
+  type PendingTransfer,
+  type PlacementSnapshot,
+  primariesOf,
+  sourcesOf,
+} from './pending-transfers.ts';
 import { allPartitions } from './store-check.ts';
 
 /** Has no keys. A reply to `tree-roots` for this bucket lists the provisional partitions as pending, from 0.8 on. */

@@ -31,6 +31,10 @@ export function main(args: readonly string[]): number {
     sum.failed += 1;
     console.log(`'${history}' ${violation.message}`);
   }
-  console.log(Object.entries(sum).map(([name, number]) => `${name} ${number}`).join(', '));
+  console.log(
+    Object.entries(sum)
+      .map(([name, number]) => `${name} ${number}`)
+      .join(', '),
+  );
   return sum.failed > 0 || histories.length === 0 ? 1 : 0;
 }

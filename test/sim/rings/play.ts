@@ -9,6 +9,8 @@ import { Writes } from './writes.ts';
 
 const NAMES = ['ada', 'ben', 'cleo', 'dan', 'eve', 'fay', 'gus', 'hol'];
 const PARTITIONS = [0, 1, 2, 3, 4, 5, 6, 7];
+/** Fewer virtual nodes make a ring cheaper to compute. */
+const WEIGHT = 0.25;
 const BUCKET = 'notes';
 /** Time for the transfers that a meeting or an event starts. */
 const WORK_MS = 1_500;
@@ -55,6 +57,7 @@ class Run {
       partitions: PARTITIONS.length,
       buckets: { [BUCKET]: history.bucket === 'keys' ? 3 : 'all' },
       config: { exchangeIntervalMs: 15_000 },
+      weights: Object.fromEntries(NAMES.map((name) => [name, WEIGHT])),
       tampers: Object.fromEntries(NAMES.map((name) => [name, tamper])),
     });
     this.#history = history;
@@ -189,9 +192,17 @@ class Run {
   #describe(member: SimMember): string {
     const { placement, pendingPlacement } = member.team!;
     const owners = [...new Set([placement, pendingPlacement])].map((ring) =>
-      PARTITIONS.map((one) => ring.preferenceList(one, 3).primaries.map((name) => name[0]).sort().join('')).join(' '),
+      PARTITIONS.map((one) =>
+        ring
+          .preferenceList(one, 3)
+          .primaries.map((name) => name[0])
+          .sort()
+          .join(''),
+      ).join(' '),
     );
-    const pending = PARTITIONS.filter((one) => member.node!.handoff.partitionFetcher.isPending({ n: 3, bucket: undefined }, one));
+    const pending = PARTITIONS.filter((one) =>
+      member.node!.handoff.partitionFetcher.isPending({ n: 3, bucket: undefined }, one),
+    );
     const partitions = `pending [${pending.join('')}], provisional [${this.#provisional(member).join('')}]`;
     return `${member.name} ${statusOf(member)}: ${owners.join(' → ')}, ${partitions}`;
   }
