@@ -18,7 +18,7 @@ import { mayHoldFile } from '../product/file-keys.ts';
 import type { ConflictsQuery, Narrowing } from '../ports.ts';
 import { absentOwners, demotedOwners } from '../quorum/absent-owners.ts';
 import { quorumSize } from '../quorum/quorum-size.ts';
-import { unheardField } from '../quorum/ring-overlap.ts';
+import { unheardField, unheardInOtherRings } from '../quorum/ring-overlap.ts';
 import { showsValue, summarize, visibleSiblings } from '../replica/object-summary.ts';
 import { classOf, toCopiesSetting } from '../ring/scope.ts';
 import type { BucketName, BucketSettings, MemberId, PartitionId } from '../types.ts';
@@ -128,7 +128,7 @@ export class Coverage {
           ...(isFromOldCopy && { isFromOldCopy }),
           ...(isShort && { isMaybeStale: true }),
           ...(offlineOwners.length > 0 && { away: offlineOwners }),
-          ...unheardField(unheard),
+          ...unheardField(isOwn ? this.#absentNextOwners(bucket) : unheard),
         };
         if (withDigest !== true || partial.length > 0) return respond(page);
         this.#digest.agreed(bucket, sources, (digest) => respond(digest === undefined ? page : { ...page, digest }));
@@ -268,6 +268,21 @@ export class Coverage {
   #absentOwners(bucket: BucketName): readonly MemberId[] {
     const settings = this.#team.buckets.settings(bucket);
     return absentOwners(this.#team, settings, this.#team.placement.preferenceList(0, settings.n).primaries);
+  }
+
+  /** Like `#absentOwners`, for the next ring. A local listing asks no peer, so online members count as heard. */
+  #absentNextOwners(bucket: BucketName): readonly MemberId[] {
+    const team = this.#team;
+    if (team.placement === team.pendingPlacement) return [];
+    const settings = team.buckets.settings(bucket);
+    const hasReplied = (member: MemberId): boolean => team.liveness(member) === 'alive';
+    const { primaries } = team.placement.preferenceList(0, settings.n);
+    if (quorumSize(settings.r, primaries.length) === 1 || team.peers().every(hasReplied)) return [];
+    const silent = primaries.filter((owner) => !hasReplied(owner));
+    const unheard = Array.from({ length: settings.n === 'all' ? 1 : team.partitions }, (_, partition) =>
+      unheardInOtherRings(team, settings, partition, { provisional: [], silent, hasRingChanged: false, hasReplied }),
+    );
+    return [...new Set(unheard.flat())];
   }
 
   /** Whether too few owners are reachable for a read quorum. */

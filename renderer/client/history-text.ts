@@ -4,7 +4,7 @@ import { t } from './messages.ts';
 import { formatNames } from './format-names.ts';
 
 type Retention = Pick<BucketInfo, 'historyVersions' | 'historyDays'>;
-type Answer = Pick<HistoryResult, 'versions' | 'partial' | 'away'>;
+type Answer = Pick<HistoryResult, 'versions' | 'partial' | 'maybeStale'>;
 
 export interface HistoryNote {
   readonly kind: 'silent' | 'cut' | 'bounded';
@@ -23,7 +23,7 @@ export function historyNotes(
   const silent = answer.partial?.silent ?? [];
   if (silent.length > 0) {
     const values = { devices: formatNames(silent.map(nameOf)), count: silent.length };
-    if ((answer.away ?? []).length === 0) notes.push({ kind: 'silent', text: t('historyPartial', values) });
+    if (answer.maybeStale !== true) notes.push({ kind: 'silent', text: t('historyPartial', values) });
     else notes.push({ kind: 'silent', text: t('historyStale', values), mayLackNewest: true });
   }
   if (answer.partial?.cut === true) notes.push({ kind: 'cut', text: t('historyCut') });

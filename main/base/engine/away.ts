@@ -9,8 +9,14 @@ const LISTED_MAX = 100;
 
 interface MissesSome {
   readonly away?: readonly string[] | undefined;
+  readonly unheard?: readonly string[] | undefined;
   readonly partial?: readonly number[];
   readonly isMaybeStale?: boolean;
+}
+
+/** Whether an answer needs the mark `maybeStale`. This includes `unheard`, so it must not decide a refusal. */
+export function mayLackWrites({ isMaybeStale, away, unheard }: MissesSome): boolean {
+  return isMaybeStale === true || away !== undefined || unheard !== undefined;
 }
 
 /** Collects the offline devices reported by several reads. */
@@ -19,9 +25,9 @@ export class OfflineDeviceCollector {
   isIncomplete = false;
   readonly #members = new Set<string>();
 
-  note({ away = [], partial = [], isMaybeStale = false }: MissesSome): void {
+  note({ away = [], unheard = [], partial = [], isMaybeStale = false }: MissesSome): void {
     this.isIncomplete ||= partial.length > 0 || isMaybeStale;
-    for (const member of away) this.#members.add(member);
+    for (const member of [...away, ...unheard]) this.#members.add(member);
   }
 
   /** An object to spread into a result. Empty if no device was reported. */

@@ -20,6 +20,7 @@ import { unless } from '../disk/local-file.ts';
 import { type CountedRead, tagOfRead } from '../formats/entity-tags.ts';
 import { decodeManifest, fileFactsOf } from '../formats/manifest.ts';
 import type { Engine, MemberSnapshot } from './engine.ts';
+import { mayLackWrites } from './away.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import { readText } from '../formats/charset.ts';
 import { toCursor } from '../formats/cursor.ts';
@@ -164,7 +165,8 @@ export function toHistoryResult(
     replies: replies.map(({ member, role }) => ({ member, role })),
     ...(silent.length === 0 && isWhole ? {} : { partial: { silent, cut: !isWhole } }),
     ...(unbroken === 0 && versions.length > 0 && silent.length > 0 && { gap: true }),
-    ...(away && { maybeStale: true, away }),
+    ...(mayLackWrites(outcome) && { maybeStale: true }),
+    ...(away && { away }),
     ...(merge && {
       merge: {
         versions: merge.versions.map((version) => toSibling(version, whoIs)),
@@ -230,12 +232,13 @@ export function toWriteResult(outcome: WriteOutcome): WriteResult {
   return { context, acks, needed, copies, siblings, hereOnly };
 }
 
-export function toKeyPage({ entries, next, partial, isMaybeStale, away }: ListOutcome): KeyPage {
+export function toKeyPage(page: ListOutcome): KeyPage {
+  const { entries, next, partial, away } = page;
   return {
     keys: entries.map(toKeyRow),
     ...(next === undefined ? {} : { next }),
     ...(partial.length === 0 ? {} : { partial }),
-    ...((isMaybeStale === true || away !== undefined) && { maybeStale: true }),
+    ...(mayLackWrites(page) && { maybeStale: true }),
     ...(away && { away }),
   };
 }

@@ -49,8 +49,9 @@ export async function scanTeam(
   const untilMs = clock.nowMs() + REQUEST_MS;
   const isLate = (): boolean => clock.nowMs() > untilMs;
   const scan = await Scan.open(ports, bucket, rule, options);
-  for await (const { entries, partial, isMaybeStale, next } of listPages(ports.engine, { bucket, prefix: '' })) {
-    if (partial.length > 0 || isMaybeStale === true) scan.counts.complete = false;
+  for await (const page of listPages(ports.engine, { bucket, prefix: '' })) {
+    const { entries, partial, isMaybeStale, unheard, next } = page;
+    if (partial.length > 0 || isMaybeStale === true || unheard !== undefined) scan.counts.complete = false;
     if (!(await scan.check(entries)) || (next !== undefined && isLate())) {
       scan.counts.complete = false;
       break;

@@ -15,6 +15,7 @@ import type {
   WrittenTarget,
 } from '../../contract/index.ts';
 import { expectWithRetry } from '../../base/engine/backoff.ts';
+import { hasUnheardDevices } from '../../base/engine/unheard.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import type { Grant } from '../../base/engine/grant.ts';
 import { unlessRefused, unlessUnreachable } from '../../base/engine/outcomes.ts';
@@ -327,6 +328,10 @@ export class Links {
     const find = (keys: readonly KnownKey[]) =>
       graph.query('linkedFiles', { ...known, keys }, (all) => [files.map(nameOf), without.map(nameOf), all]);
     const isInDoubt = (): boolean => (reachableOnly ? off !== this.#switches.off : graph.isPartial);
+    // Devices may come or go while the owners answer, so this is checked before and after.
+    const mayMissOtherRing = async (): Promise<boolean> => !reachableOnly && hasUnheardDevices(this.#engine);
+    const hadUnheard = await mayMissOtherRing();
+    const isUnproven = async (): Promise<boolean> => hadUnheard || (await mayMissOtherRing()) || isInDoubt();
     let linked = await find([]);
     if (linked.length < files.length && !isInDoubt()) {
       const partitioned =
@@ -351,7 +356,9 @@ export class Links {
       }
       linked = await find(scanned.flat());
     }
-    return linked.length < files.length && isInDoubt() ? {} : { linked: new Set(linked.map(({ key }) => key)) };
+    return linked.length < files.length && (await isUnproven())
+      ? {}
+      : { linked: new Set(linked.map(({ key }) => key)) };
   }
 
   async #openGraph(mode: Mode, options: GraphOptions = {}): Promise<RingGraph> {

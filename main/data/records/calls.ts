@@ -463,6 +463,7 @@ interface Page<Cursor> {
   readonly partial: readonly number[];
   readonly isMaybeStale?: boolean;
   readonly away?: readonly string[];
+  readonly unheard?: readonly string[];
 }
 
 /** The engine scans a fixed number of keys per page, and all of them may be deleted. Reads on until a page has rows. */
@@ -476,11 +477,13 @@ async function skipEmptyPages<Cursor, P extends Page<Cursor>>(
   while (page.entries.length === 0 && page.next !== undefined && clock.nowMs() < untilMs) {
     const next = await readPage({ after: page.next });
     const away = page.away ?? next.away;
+    const unheard = page.unheard ?? next.unheard;
     page = {
       ...next,
       partial: [...new Set([...page.partial, ...next.partial])],
       ...(page.isMaybeStale === true && { isMaybeStale: true }),
       ...(away && { away }),
+      ...(unheard && { unheard }),
     };
   }
   return page;

@@ -11,6 +11,7 @@ import type { KeyName, RecordPage, RecordRow } from '../../contract/index.ts';
 import { isLateEdit, withoutLateEdits } from '../moves/late/late-edits.ts';
 import { movePortsOf } from '../moves/ports.ts';
 import { withCounts } from '../moves/reads.ts';
+import { mayLackWrites } from '../../base/engine/away.ts';
 import { inBatches } from '../../base/engine/batches.ts';
 import { groupsOf, UNSIZED_BYTES } from '../../base/engine/groups.ts';
 import { openKeys } from '../../base/engine/keys.ts';
@@ -34,7 +35,9 @@ export async function recordPage(
   engine: Engine,
   cache: Pick<RowCache, 'listing' | 'read'>,
   { bucket, prefix = '', after, limit }: RowRange,
-  list: (isHere: boolean) => Promise<Pick<ListOutcome, 'entries' | 'next' | 'partial' | 'isMaybeStale' | 'away'>>,
+  list: (
+    isHere: boolean,
+  ) => Promise<Pick<ListOutcome, 'entries' | 'next' | 'partial' | 'isMaybeStale' | 'away' | 'unheard'>>,
 ): Promise<RecordPage> {
   const batched = inBatches(engine);
   const isHere = isReadLocally(engine, bucket);
@@ -43,7 +46,7 @@ export async function recordPage(
   const kept = listed.some(({ siblings }) => siblings > 1)
     ? await withoutLateEdits(movePortsOf(openKeys(batched)), listed, (entry) => [bucket, entry])
     : listed;
-  const { entries, next, partial, isMaybeStale, away } =
+  const { entries, next, partial, ...marks } =
     cached !== undefined && kept.length > 0
       ? { ...cached, entries: kept }
       : await list(isHere).then((page) => ({ ...page, entries: page.entries.map(toListedKey) }));
@@ -67,7 +70,7 @@ export async function recordPage(
     ...(files.length > 0 && { files }),
     ...(end !== undefined && { next: end }),
     ...(partial.length > 0 && { partial }),
-    ...((isMaybeStale === true || away !== undefined) && { maybeStale: true }),
+    ...(mayLackWrites(marks) && { maybeStale: true }),
   };
 }
 

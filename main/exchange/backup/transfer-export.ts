@@ -19,6 +19,7 @@ import {
   type ExportOutcome,
   type ListOutcome,
   type Outcome,
+  type RingDoubt,
 } from '../../../p2p/index.ts';
 import { manifestsIn } from '../../base/formats/manifest.ts';
 import { COMMENTS_BUCKET, internalBucket, PEOPLE_BUCKET } from '../../base/formats/internal-buckets.ts';
@@ -26,6 +27,7 @@ import type { Engine } from '../../base/engine/engine.ts';
 import { expect, unlessUnreachable } from '../../base/engine/outcomes.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import { OfflineDeviceCollector } from '../../base/engine/away.ts';
+import { doubtAboutBuckets } from '../../base/engine/unheard.ts';
 import { keptLines, type KeptSource } from './kept-lines.ts';
 import {
   type ExportedKey,
@@ -65,9 +67,11 @@ export interface ExportChoice {
   readonly kept?: KeptSource;
   /**
    * Called before the first line if newer writes may be missing, with the devices that may have them. Called later if
-   * the properties of a bucket that appears during the export are unreachable.
+   * the properties of a bucket that appears during the export are unreachable, or if a ring change raises a doubt.
    */
   readonly onStale?: (missed: { readonly away?: readonly string[] }) => void;
+  /** Called with the devices that may have acknowledged writes in another ring, whenever a read reports any. */
+  readonly onUnheard?: (members: readonly string[]) => void;
   /** Called with each page of keys. Further devices may go offline during the export. */
   readonly onPage?: (page: ListOutcome) => void;
   /**
@@ -97,9 +101,10 @@ export async function* exportLines(
   const rank = (bucket: string): number =>
     ['first', 'any', 'last'].indexOf(internalBucket(bucket)?.teamBackup ?? 'any');
   names.sort((a, b) => rank(a) - rank(b));
+  const doubt = only === undefined ? await doubtAboutBuckets(engine) : {};
   const reading = await prepareExportReading(
     engine,
-    { names, settings, unasked: only === undefined ? partial : [], isMaybeStale },
+    { names, settings, unasked: only === undefined ? partial : [], isMaybeStale, doubt },
     choice,
   );
   // `LineIdentity` lists these buckets locally, for each record.
@@ -126,8 +131,17 @@ async function* bucketLines(
   const { acceptsStale, isTold } = reading;
   const ask = isTold ? executeWithRetry : executeRequiringAllOwners;
   const batched = inBatches(engine);
-  const read = async (name: KeyName): Promise<ExportOutcome> =>
-    expect(await ask(batched, { kind: 'export', ...name, acceptsStale }), 'exported');
+  const reportDoubt = ({ unheard }: RingDoubt): void => {
+    if (unheard === undefined) return;
+    reading.onUnheard?.(unheard);
+    if (!isTold) reading.onStale?.({ away: unheard });
+  };
+  const read = async (name: KeyName): Promise<ExportOutcome> => {
+    const found = expect(await ask(batched, { kind: 'export', ...name, acceptsStale }), 'exported');
+    // A file's parts never change.
+    if (name.bucket !== PARTS_BUCKET) reportDoubt(found);
+    return found;
+  };
   const includes = ({ bucket }: KeyName): boolean => isTeam || names.includes(bucket);
   const notes = new NoteWalk(engine, { read, includes, acceptsStale, replacesEarlier: true });
   const identity = new LineIdentity(batched, settings);
@@ -158,6 +172,7 @@ async function* bucketLines(
       ...(bucket === COUNTS_BUCKET ? await ledgerListing(engine) : { withDeleted: true }),
       onAway(page) {
         if (!reading.acceptsGaps) requireEveryPartition(page);
+        reportDoubt(page);
         reading.onPage?.(page);
       },
       acceptsStale,
@@ -244,7 +259,7 @@ async function* withSchema(
     yield { text: appendLineField(settingsLine(bucket, DEFAULT_SETTINGS), field), kind: 'settings' };
 }
 
-interface Reading extends Pick<ExportChoice, 'partLine' | 'keyLine' | 'onPage' | 'onStale'> {
+interface Reading extends Pick<ExportChoice, 'partLine' | 'keyLine' | 'onPage' | 'onStale' | 'onUnheard'> {
   readonly acceptsStale: boolean;
   /** True if the export continues without partitions and files of which no copy is reachable. */
   readonly acceptsGaps: boolean;
@@ -258,12 +273,14 @@ interface Exported {
   /** Partitions that could not be queried for their buckets. */
   readonly unasked: readonly number[];
   readonly isMaybeStale: boolean;
+  /** The doubt about `names`. */
+  readonly doubt: RingDoubt;
 }
 
 /** @throws ApiError if a complete export is required and data may be missing. */
 async function prepareExportReading(
   engine: Engine,
-  { names, settings, unasked, isMaybeStale }: Exported,
+  { names, settings, unasked, isMaybeStale, doubt }: Exported,
   { isReachable = false, ...callbacks }: ExportChoice,
 ): Promise<Reading> {
   // File parts may be unreachable even if all records are reachable.
@@ -283,6 +300,8 @@ async function prepareExportReading(
     requireCompleteListing(unasked, away.isIncomplete && !acceptsStale, away.field.away);
     for (const page of pages) requireEveryPartition(page);
   }
+  away.note(doubt);
+  if (doubt.unheard !== undefined) callbacks.onUnheard?.(doubt.unheard);
   const isTold = acceptsStale || away.field.away !== undefined;
   if (isTold) callbacks.onStale?.(away.field);
   return { acceptsStale, acceptsGaps, isTold, ...callbacks };

@@ -9,6 +9,7 @@ import { unlessUnreachable } from '../../base/engine/outcomes.ts';
 import { listSchemas, readSchema } from '../../data/columns/schemas.ts';
 import type { ExportReport, KeyName, TableSchema } from '../../contract/index.ts';
 import { OfflineDeviceCollector } from '../../base/engine/away.ts';
+import { doubtAboutBuckets } from '../../base/engine/unheard.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { listIndexPages, requireCompleteListing } from '../../base/engine/every-key.ts';
 import { fetchMissed } from '../../base/engine/fetch-missed.ts';
@@ -145,6 +146,7 @@ export class TeamSource implements ExportSource {
     const found = await expectWithRetry(this.#team.engine, { kind: 'buckets' }, 'buckets');
     if (!this.#isReachable) requireCompleteListing(found.partial, found.isMaybeStale);
     this.#away.note(found);
+    this.#away.note(await doubtAboutBuckets(this.#team.engine));
     this.#isTeam = true;
     await this.#update(COLUMNS_BUCKET);
     // A table may have columns and no records yet.

@@ -135,10 +135,15 @@ class BackupLines {
     const { engine, signal, onKey } = this.#order;
     const signedOff = await signedOffMembers(engine);
     const offline = new OfflineDeviceCollector();
+    const unheard = new Set<string>();
     let text = '';
     for await (const line of exportLines(engine, undefined, {
       isReachable: true,
       onStale: (missed) => offline.note({ ...missed, isMaybeStale: true }),
+      onUnheard: (members) => {
+        offline.note({ unheard: members });
+        for (const member of members) unheard.add(member);
+      },
       onPage: (page) => {
         offline.note(page);
         this.hasHoles ||= page.partial.length > 0;
@@ -154,8 +159,9 @@ class BackupLines {
       yield Buffer.from(text);
       text = '';
     }
-    if (offline.gaps.maybeStale)
-      this.#away = await missedAmong(engine, offline.field.away ?? [], this.hasHoles ? [] : signedOff);
+    // A sign-off does not cover the writes of another ring.
+    const excused = this.hasHoles ? [] : signedOff.filter((member) => !unheard.has(member));
+    if (offline.gaps.maybeStale) this.#away = await missedAmong(engine, offline.field.away ?? [], excused);
     this.#signedOff = signedOff.filter((member) => this.#away?.includes(member) !== true);
     yield Buffer.from(text);
   }

@@ -276,7 +276,7 @@ test('a history reports which versions may be missing', () => {
     'silent: Couldn’t reach A, which may have more versions.',
     'cut: There are too many older versions to show them all.',
   ]);
-  assert.deepEqual(words({ versions: [], partial: { silent: ['a', 'b'], cut: false }, away: ['a', 'b'] }), [
+  assert.deepEqual(words({ versions: [], partial: { silent: ['a', 'b'], cut: false }, maybeStale: true }), [
     'silent: Couldn’t reach A and B. They may have newer changes and more versions.',
   ]);
   assert.match(

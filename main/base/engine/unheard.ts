@@ -1,0 +1,29 @@
+/** Finds the devices that may have acknowledged writes in the previous or the next ring (`p2p/quorum/ring-overlap.ts`). */
+import { INTERNAL_PREFIX, isInternalBucket, type RingDoubt } from '../../../p2p/index.ts';
+import { expectWithRetry } from './backoff.ts';
+import type { Engine } from './engine.ts';
+
+/** Has no keys and the default settings, so it stands for the buckets that only those devices know. */
+const UNLISTED_BUCKET = `${INTERNAL_PREFIX}unlisted`;
+const PROBE = { kind: 'list', prefix: '', limit: 1, withDeleted: true } as const;
+
+/**
+ * The devices that may have the only keys of a bucket, so that the list of buckets lacks it. That list needs only one
+ * owner of each partition, so owners that a settled ring would miss as well do not count.
+ */
+export async function doubtAboutBuckets(engine: Engine): Promise<RingDoubt> {
+  const { unheard = [], away = [] } = await expectWithRetry(engine, { ...PROBE, bucket: UNLISTED_BUCKET }, 'listed');
+  const further = unheard.filter((member) => !away.includes(member));
+  return further.length === 0 ? {} : { unheard: further };
+}
+
+/** Whether any of the users' buckets is in doubt. Buckets with equal quorums share one listing. */
+export async function hasUnheardDevices(engine: Engine): Promise<boolean> {
+  const configured = engine.bucketsWithSettings().filter(({ bucket }) => !isInternalBucket(bucket));
+  const samples = new Map(configured.map(({ bucket, settings: { n, w } }) => [`${n} ${w}`, bucket]));
+  for (const bucket of [UNLISTED_BUCKET, ...samples.values()]) {
+    const { unheard } = await expectWithRetry(engine, { ...PROBE, bucket, isThorough: true }, 'listed');
+    if (unheard !== undefined) return true;
+  }
+  return false;
+}

@@ -1,0 +1,152 @@
+// @tier ci
+/** A new PC has saved notes together with Ada. Only Ben and Cleo are on, and they still know the PC as joining. */
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { Readable } from 'node:stream';
+import { test, type TestContext } from 'node:test';
+import { OfflineDeviceCollector } from '../../main/base/engine/away.ts';
+import { expectWithRetry } from '../../main/base/engine/backoff.ts';
+import { exportLines } from '../../main/exchange/backup/transfer-export.ts';
+import { CoveragePlan } from '../../p2p/listing/coverage-plan.ts';
+import { decodeMessage } from '../../p2p/wire/codec.ts';
+import { TIMEOUT } from '../patience.ts';
+import { unpackTeam } from './released-devices.ts';
+import { loadRelease } from './releases.ts';
+import { type Device, formTeam } from './virtual-team.ts';
+
+const NOTES = Array.from({ length: 10 }, (_, index) => `note-${index}`);
+const WAIT_MS = 120_000;
+const bucket = 'notes';
+
+const engineOf = (device: Device) => device.member.backend.activeSession.engine;
+const write = (by: Device, into: string, key: string, contentType = 'text/markdown', value = 'content') =>
+  by.call('put', { bucket: into, key, value, encoding: 'utf8', contentType });
+
+async function savePastBen(t: TestContext, prepare?: (ada: Device) => Promise<void>) {
+  const { team, ada, ben, cleo } = await formTeam(t, ['ada', 'ben', 'cleo']);
+  await prepare?.(ada);
+  await team.pass(5_000);
+  for (const device of [ada, cleo]) await device.stop();
+  const pc = await team.add('pc');
+  await pc.call('join', { invite: (await ben.call('invite', {})).invite });
+  await team.pass(10_000);
+  for (const device of [pc, ben]) await device.stop();
+  for (const device of [ada, pc]) await device.start();
+  await team.until(async () => assert.equal((await pc.call('status', {})).membership?.status, 'up'), WAIT_MS);
+  for (const key of NOTES) await team.until(() => write(pc, bucket, key, 'text/markdown', '![](/Desk/linked.png)'));
+  for (const device of [ada, pc]) await device.stop();
+  for (const device of [ben, cleo]) await device.start();
+  await team.pass(20_000);
+  await ben.call('setBackups', { dir: join(team.dir, 'backups') });
+  const backUp = async () => {
+    const last = (await ben.call('runBackup', {})).last ?? assert.fail('no backup');
+    return { ...last, away: last.away?.map((member) => engineOf(ben).nameOf(member)).toSorted() };
+  };
+  return { team, ada, ben, pc, backUp };
+}
+
+for (const kind of ['bucket', 'folder'])
+  test(`CQ-175 a ${kind} whose latest notes are in the next ring`, TIMEOUT, async (t) => {
+    const { team, ada, ben, pc, backUp } = await savePastBen(t, async (by) => {
+      if (kind === 'folder') await by.call('beginBucket', { bucket });
+      await by.call('beginBucket', { bucket: 'Desk' });
+      await write(by, bucket, 'first');
+      for (const key of ['linked.png', 'loose.png']) await write(by, 'Desk', key, 'image/png');
+      await write(by, 'cache', 'session', 'application/octet-stream');
+    });
+    const keysIn = async (name: string) => (await ben.call('keys', { bucket: name })).keys.map(({ key }) => key);
+    const expire = (name: string, dryRun = false) =>
+      ben.call('runExpiry', { bucket: name, trustWriteTimes: true, dryRun });
+    const listMarks = async () => [
+      (await ben.call('keys', { bucket })).maybeStale,
+      (await ben.call('keys', { bucket, here: true })).maybeStale,
+      (await ben.call('rows', { bucket })).maybeStale,
+      (await ben.call('trashContents', { bucket })).maybeStale,
+    ];
+
+    await t.test('lists are marked', async () => {
+      assert.deepEqual(await keysIn(bucket), ['first']);
+      assert.deepEqual(await listMarks(), [true, true, true, true]);
+    });
+
+    await t.test('a history is marked whenever the get is', async () => {
+      const marks = new Set<true | undefined>();
+      for (const key of NOTES) {
+        const { maybeStale } = await ben.call('get', { bucket, key });
+        assert.equal((await ben.call('history', { bucket, key })).maybeStale, maybeStale);
+        marks.add(maybeStale);
+      }
+      assert.ok(marks.has(true));
+    });
+
+    await t.test('a strict export is marked before its first line, and is not refused', async () => {
+      const onStale = t.mock.fn();
+      const lines = exportLines(engineOf(ben), bucket, { onStale });
+      await team.run(lines.next());
+      assert.equal(onStale.mock.callCount(), 1);
+      await team.run(Readable.from(lines).toArray());
+    });
+
+    await t.test('the backup is made, and is incomplete despite earlier sign-offs', async () => {
+      const { signedOff } = await team.run(expectWithRetry(engineOf(ben), { kind: 'roll-call' }, 'roll-call'));
+      assert.notDeepEqual(signedOff, []);
+      const { verified, complete, away, file } = await backUp();
+      assert.deepEqual([verified, complete, away], [true, false, ['ada', 'pc']]);
+      assert.match(readFileSync(file, 'utf8'), /"key":"first"/);
+    });
+
+    await t.test('CQ-176 files stay, but a value without an extension expires', async () => {
+      for (const name of ['Desk', 'cache']) await ben.call('setExpiry', { bucket: name, afterS: 10 });
+      assert.partialDeepStrictEqual(await expire('Desk'), { complete: false, filesKept: true });
+      await expire('cache');
+      assert.deepEqual([await keysIn('Desk'), await keysIn('cache')], [['linked.png', 'loose.png'], []]);
+    });
+
+    await t.test('caught: expiry ignores the unheard members', async ({ mock }) => {
+      mock.method(CoveragePlan.prototype, 'unheard', () => []);
+      assert.equal((await expire('Desk', true)).deleted, 2);
+    });
+
+    await t.test('caught: a walk drops the marks of its pages', async ({ mock }) => {
+      mock.method(OfflineDeviceCollector.prototype, 'note', () => undefined);
+      assert.ok((await listMarks()).includes(undefined));
+    });
+
+    await t.test('the settled ring marks nothing, with one device off', async () => {
+      for (const device of [ada, pc]) await device.start();
+      await team.pass(15_000);
+      await ada.crash();
+      await team.pass(10_000);
+      assert.deepEqual(await keysIn(bucket), ['first', ...NOTES]);
+      assert.ok(!(await listMarks()).includes(true));
+      assert.equal((await backUp()).complete, true);
+      await expire('Desk');
+      assert.deepEqual(await keysIn('Desk'), ['linked.png']);
+    });
+  });
+
+test('CQ-175 a backup is incomplete if only the next ring knows a bucket', TIMEOUT, async (t) => {
+  const { backUp } = await savePastBen(t);
+  assert.partialDeepStrictEqual(await backUp(), { complete: false, away: ['ada', 'pc'] });
+});
+
+// @tier full
+// @needs history
+test('CQ-174 members of 0.7 and 0.8 list through a provisional owner as before', TIMEOUT, async (t) => {
+  const team = await unpackTeam(t, 'provisional-3da84f3d', ['ada', 'eve']);
+  team.network.loses = (frame) => decodeMessage(frame).kind.startsWith('tree');
+  const [eve, ada] = [await team.open('eve'), await team.open('ada')];
+  const listOf = async (device: Device) => {
+    const { keys, partial } = await device.call('keys', { bucket: 'shop' });
+    return [keys.length, partial];
+  };
+  for (const commit of ['3da84f3d', 'b900e349']) {
+    await ada.stop();
+    ada.release = await loadRelease(commit);
+    await ada.start();
+    await team.pass(5_000);
+    for (const device of [ada, eve]) assert.deepEqual(await listOf(device), [20, undefined]);
+  }
+  assert.deepEqual([...ada.errors, ...eve.errors], []);
+});
