@@ -40,6 +40,8 @@ export const CLONE_SILENCE_MS = 60_000;
 const OVERTAKE_EVERY_MS = 20_000;
 /** Most other boots to track. In practice there are only a handful. */
 const OTHERS_MAX = 16;
+/** Last night's backup repeats a boot number. It skips these incarnations, so that peers see a new record. */
+const SKIPPED_AFTER_RESTORE = 100;
 export const BOOT_ROW = 'self/life';
 
 export class CloneDetector {
@@ -92,7 +94,7 @@ export class CloneDetector {
 
   /** The lowest incarnation that a record of this boot may have. */
   get firstIncarnation(): number {
-    return this.#knownNumber * INCARNATIONS_PER_BOOT;
+    return this.#knownNumber * INCARNATIONS_PER_BOOT + (this.#epoch.wasRestored ? SKIPPED_AFTER_RESTORE : 0);
   }
 
   /**

@@ -4,6 +4,7 @@
  *     any n       every future owner has the partition                        TR-3
  *     n = all     or a write quorum of them has it, and at least two          TR-34
  *     numeric n   likewise, but also a majority, and all that are online      TR-34
+ *                 offline owners count by their saved confirmations          TR-38
  *
  * A read hears all owners but w − 1, or else is marked (QP-104). A write that w remaining owners have is therefore as
  * safe as when it was acknowledged, and anti-entropy brings it to the others.
@@ -13,18 +14,15 @@ import type { Kernel } from '../kernel/kernel.ts';
 import type { Task } from '../kernel/task.ts';
 import type { TeamState } from '../membership/team-state.ts';
 import { quorumSize } from '../quorum/quorum-size.ts';
-import type { Roots } from '../repair/merkle-trees.ts';
 import { sharesPlacement } from '../repair/shared-placement.ts';
 import { classOf, type Scope, toCopiesSetting } from '../ring/scope.ts';
 import type { MemberId, PartitionId } from '../types.ts';
 import type { Receipts } from './receipts.ts';
+import type { Holdings, SavedConfirmations } from './saved-confirmations.ts';
 import type { OfferResult } from './version-offers.ts';
 
 /** The loss of one device after the departure must lose no data. */
 const QUORUM_MIN = 2;
-
-/** The partitions in which a leaving member has keys. */
-export type Holdings = ReadonlyMap<Scope, Roots>;
 
 export interface Confirmation {
   /** The owner has everything that the partition held. */
@@ -39,11 +37,13 @@ export class Successors {
   readonly #kernel: Kernel;
   readonly #team: TeamState;
   readonly #confirmations: Confirmations;
+  readonly #saved: SavedConfirmations;
 
-  constructor(kernel: Kernel, team: TeamState, confirmations: Confirmations) {
+  constructor(kernel: Kernel, team: TeamState, confirmations: Confirmations, saved: SavedConfirmations) {
     this.#kernel = kernel;
     this.#team = team;
     this.#confirmations = confirmations;
+    this.#saved = saved;
   }
 
   /** The partition's future owners, each on a machine of its own. */
@@ -82,6 +82,17 @@ export class Successors {
     return toCopiesSetting(scope) !== 'all' && this.#team.liveness(owner) === 'alive';
   }
 
+  /** Whether the owner is up, has fetched the partition, and has confirmed it over its current connection. */
+  isComplete(owner: MemberId, scope: Scope, partition: PartitionId): boolean {
+    const confirmation = this.#confirmations.get(owner, scope, partition);
+    return confirmation?.isPushed === true && !confirmation.isFetching && this.#team.roster.get(owner)?.status === 'up';
+  }
+
+  /** Whether saved confirmations count beside these online owners. All offline owners may have died. */
+  mayUseSaved(online: readonly MemberId[]): boolean {
+    return online.some((owner) => this.#saved.hasRecordsOf(owner));
+  }
+
   /**
    * Returns the unconfirmed owners of each partition that has too few confirmations, and the required ones.
    * @param mayCount Restricts the owners that count towards a quorum.
@@ -100,14 +111,20 @@ export class Successors {
           hasConfirmed(owner) &&
           mayCount(owner) &&
           !offers.unsupported.has(owner) &&
-          this.#confirmations.get(owner, scope, partition)?.isFetching === false &&
-          team.roster.get(owner)?.status === 'up' &&
+          this.isComplete(owner, scope, partition) &&
           (toCopiesSetting(scope) !== 'all' || team.placement.isPrimary(owner, partition, 'all'));
         const owners = this.of(scope, partition);
-        const hasQuorum =
-          owners.filter(counts).length >= quorum && this.#coversInterimRing(scope, partition, hasConfirmed);
-        for (const owner of owners)
-          if (!hasConfirmed(owner) && (!hasQuorum || this.isRequired(scope, owner))) awaited.add(owner);
+        const online = owners.filter(counts);
+        const saved = owners.filter((one) => team.liveness(one) !== 'alive' && this.#saved.has(one, scope, partition));
+        const isEnough = (offline: readonly MemberId[]): boolean =>
+          online.length + offline.length >= quorum &&
+          this.#coversInterimRing(scope, partition, (owner) => hasConfirmed(owner) || offline.includes(owner));
+        const unconfirmed = owners.filter((owner) => !hasConfirmed(owner));
+        const unmet = unconfirmed.filter((owner) => !saved.includes(owner));
+        // An owner that has confirmed earlier is named only if its return can end the wait, or nobody else is left.
+        const missing = isEnough(saved) || unmet.length === 0 ? unconfirmed : unmet;
+        const hasQuorum = isEnough(this.mayUseSaved(online) ? saved : []);
+        for (const owner of missing) if (!hasQuorum || this.isRequired(scope, owner)) awaited.add(owner);
       }
     }
     return [...awaited];

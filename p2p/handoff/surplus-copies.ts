@@ -39,6 +39,8 @@ export interface HandoffParts {
   readonly replica: Replica;
   readonly departures: Departures;
   readonly versions: VersionOffers;
+  /** Starts gossip with the peer. */
+  readonly contact: (peer: MemberId) => void;
 }
 
 export class SurplusCopies {

@@ -74,3 +74,26 @@ test('TR-34 a future owner of 0.7 that missed the leave fetches before it answer
   await ben.stop();
   assert.equal((await read()).siblings[0]?.value, 'text');
 });
+
+// @tier full: runs an earlier release
+// @needs history
+test('TR-38 a device hands a large file to two members of 0.8 that are never online together', TIMEOUT, async (t) => {
+  const released = await loadRelease('3da84f3d');
+  const { team, ada, ben, cleo } = await formTeam(t, ['ada', 'ben', 'cleo']);
+  for (const device of [ada, ben]) {
+    await device.stop();
+    device.release = released;
+  }
+  await ada.start();
+  await team.pass(6_000);
+  const bytes = randomBytes(2_000_000);
+  const manifest = await storeLargeFile(team, cleo, { bucket, key: 'site.zip' }, bytes);
+  assert.equal((await cleo.call('leave', { timeoutMs: 20_000 })).status, 'leaving');
+
+  for (const device of [ada, cleo]) await device.stop();
+  await cleo.start();
+  await team.until(async () => assert.match((await cleo.call('status', {})).warnings.join(), /Waiting for: ben\./));
+  await ben.start();
+  assert.equal((await cleo.call('leave', { timeoutMs: 60_000 })).status, 'left');
+  assert.ok(bytes.equals(await readLargeFile(team, ben, manifest)));
+});

@@ -43,7 +43,7 @@ test('a part-time office loses nothing in a quarter, and shows no false warning'
   assert.deepEqual(office.falseWarnings, []);
   assert.deepEqual([...office.unopened.keys()], [], 'every note and file must open');
   const absences = [DEATH.name, ...HOLIDAY.names].map((name) => `${name} absent`);
-  for (const what of [`${JOIN.name} up`, 'leave waits', 'urgent', ...absences])
+  for (const what of [`${JOIN.name} up`, 'leave waits', `${LEAVE.name} left`, 'urgent', ...absences])
     assert.ok(office.firstSeen.has(what), `no status showed: ${what}`);
   for (const { errors } of team.devices) assert.deepEqual(errors, []);
 });

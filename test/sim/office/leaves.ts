@@ -12,7 +12,7 @@ const WAIT_MS = 20_000;
 
 type Three = readonly [string, string, string, ...string[]];
 
-class Departure extends PartTimeTeam {
+export class Departure extends PartTimeTeam {
   readonly key: KeyRef;
   readonly owners: Three;
   /** The members that replace the first two owners. */
@@ -118,6 +118,8 @@ export const LEAVES = {
     for (const name of [one, other]) lab.leave(name);
     lab.waits(one);
     lab.open(one, other, heir);
+    // This restart voids the heir's saved confirmation.
+    lab.open(heir, stays);
     lab.open(one, stays);
     lab.save(one);
     lab.open(one, stays, nextHeir);
@@ -180,16 +182,6 @@ export const LEAVES = {
     const view = team.placementHash();
     team.placementHash = () => view;
     lab.waits(leaver);
-  },
-
-  'TR-35 confirmations from different days do not add up': (tamper) => {
-    const lab = new Departure(tamper);
-    const [[leaver, first, second], [heir]] = [lab.owners, lab.heirs];
-    lab.open(leaver, first);
-    lab.waits(leaver, [second, heir]);
-    lab.member(first).stop();
-    lab.member(second).start();
-    lab.waits(leaver, [first, heir]);
   },
 } satisfies Record<string, (tamper: Tamper) => void>;
 

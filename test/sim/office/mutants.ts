@@ -105,6 +105,6 @@ export const OFFICE_MUTANTS: readonly OfficeMutant[] = [
   },
 ];
 
-function withSuccessors(methods: Partial<Pick<Successors, 'quorum' | 'isRequired' | 'otherLeavers'>>): Tamper {
+export function withSuccessors(methods: Partial<Successors>): Tamper {
   return { node: ({ handoff }) => Object.assign(handoff.partitionHandoff.successors, methods) };
 }

@@ -2,12 +2,12 @@
  * Background work ends once the devices that its rule needs have met, however often they restarted.
  *
  *     O1  a join: the joiner has met a majority of each partition's owners, on any days            TR-6, TR-42
- *     O2  a leave: enough future owners of each of its keys are on together                        TR-3, TR-34, TR-37
+ *     O2  a leave: enough future owners of each of its keys have confirmed, and one is on          TR-3, TR-34, TR-38
  *     O3  a hint: its holder and its target are on                                                 HH-3
  *     O4  a standby's pull: an owner has been off for over a week, and another one is on
  */
 import type { Placement } from '../../../p2p/ring/placement.ts';
-import { toCopiesSetting } from '../../../p2p/ring/scope.ts';
+import { classOf, toCopiesSetting } from '../../../p2p/ring/scope.ts';
 import { successorsNeeded } from '../checkers/departures.ts';
 import { Violation } from '../checkers/violation.ts';
 import type { SimMember } from '../world/member.ts';
@@ -74,20 +74,28 @@ export class Progress {
     if (this.#statusOf(name) !== 'leaving') return undefined;
     const office = this.#office;
     const { team } = office.core(name);
+    const { saved } = node!.handoff.partitionHandoff;
+    const unsaved = new Set<string>();
     const missing = [...disk.objects.values()].flatMap(({ ref }) => {
       const { owners, needed } = successorsNeeded(team, ref);
       const current = team.preferenceList(ref).primaries.filter((owner) => owner !== name);
+      const { n } = team.buckets.settings(ref.bucket);
+      const isSaved = (owner: string): boolean => saved.has(owner, { n: classOf(n) }, ref.partition);
+      const isMet = (owner: string): boolean => office.isOnline(owner) || isSaved(owner);
       const coversInterimRing =
         current.every((owner) => team.roster.get(owner)?.status !== 'leaving') ||
-        current.filter((owner) => office.isOnline(owner)).length >= needed ||
-        owners.every((owner) => current.includes(owner) || office.isOnline(owner));
+        current.filter(isMet).length >= needed ||
+        owners.every((owner) => current.includes(owner) || isMet(owner));
       const counts = (owner: string): boolean =>
         office.isOnline(owner) &&
         this.#statusOf(owner) === 'up' &&
         !office.member(owner).node!.handoff.partitionFetcher.isKeyPending(ref);
-      const hasQuorum = coversInterimRing && owners.filter(counts).length >= needed;
-      return hasQuorum ? [] : owners.filter((owner) => !office.isOnline(owner));
+      for (const owner of owners) if (n !== 'all' && counts(owner) && !isSaved(owner)) unsaved.add(owner);
+      const isEnough = coversInterimRing && owners.filter((owner) => counts(owner) || isSaved(owner)).length >= needed;
+      if (isEnough && owners.some(counts)) return [];
+      return owners.filter((owner) => (isEnough || owners.every(isMet) ? !office.isOnline(owner) : !isMet(owner)));
     });
+    if (unsaved.size > 0) return new Violation('O2', `${name} has saved no confirmation of [${[...unsaved].join()}]`);
     const named = node!.membership.members.departures.waitingFor();
     if (missing.length > 0 && missing.every((owner) => named.includes(owner))) return undefined;
     return new Violation('O2', `${name} waits for [${named.join()}], and needs [${[...new Set(missing)].join()}]`);
