@@ -74,9 +74,10 @@ export const LEAVES = {
     lab.leaves(leaver);
     // The leaver has not seen this write.
     lab.save(first);
+    lab.open(first, lab.heirs[1]);
+    lab.open(...lab.heirs);
+    assert.ok(lab.member(heir).node!.handoff.partitionFetcher.isKeyPending(lab.key));
     lab.open(heir, second);
-    assert.equal(lab.read(heir, lab.key), 'refused');
-    lab.open(heir, first);
     lab.readsCurrent(heir);
   },
 
@@ -144,7 +145,7 @@ export const LEAVES = {
     lab.open(other, stays, nextHeir);
     lab.leaves(other);
     lab.open(heir, nextHeir);
-    assert.equal(lab.read(heir, lab.key), 'refused');
+    lab.readsCurrent(heir);
     lab.open(heir, stays);
     lab.readsCurrent(heir);
   },
