@@ -52,6 +52,8 @@ export class EarlierRings {
   #informed = new Set<MemberId>();
   /** The versions of the rings for which the owned partitions were already made provisional. */
   #covered: ReadonlySet<string> = new Set();
+  /** Keeps the computed preference lists for the next change. */
+  #rings: readonly Placement[] = [];
 
   constructor(team: TeamState, provisional: ProvisionalPartitions) {
     this.#team = team;
@@ -82,6 +84,7 @@ export class EarlierRings {
       this.#recent = [];
       this.#informed.clear();
       this.#covered = new Set();
+      this.#rings = [];
     }
     return true;
   }
@@ -114,54 +117,76 @@ export class EarlierRings {
   }
 
   #transfersSince(before: PlacementSnapshot): readonly PendingTransfer[] {
-    const { self, placement, roster } = this.#team;
+    const { self, placement } = this.#team;
+    const known = [before.current, before.pending, ...this.#rings];
+    const rings = this.combinations().map((changes) => this.#toggled(changes).reuse(known));
+    const joins = this.newcomers(before).map((member) => ({ member, previous: this.#toggled([member]).reuse(rings) }));
     const covered = this.#covered;
-    const rings = this.#rings([before.current, before.pending]);
+    this.#rings = rings;
     this.#covered = new Set(rings.map(({ version }) => version));
-    // Joins alone take partitions from the other members, which therefore skip the computation for those they keep.
-    const mayHaveLost = this.#recent.some((member) => member === self || roster.get(member)?.status !== 'up');
     return this.#team.classes().flatMap((scope) => {
       const n = toCopiesSetting(scope);
-      const owned = allPartitions(this.#team).filter((partition) => placement.isPrimary(self, partition, n));
-      const gained = owned.filter((partition) => !before.current.isPrimary(self, partition, n));
-      const kept = mayHaveLost ? owned.filter((partition) => before.current.isPrimary(self, partition, n)) : [];
-      // Most rings have the same owners for a partition, and one transfer from them suffices.
-      const seen = new Set<string>();
-      const isUnproven = (ring: Placement, partition: PartitionId): boolean => {
-        const owners = ring.preferenceList(partition, n).primaries;
-        const name = [partition, ...owners].join();
-        if (seen.has(name)) return false;
-        seen.add(name);
-        return mayMiss(self, owners, placement.preferenceList(partition, n).primaries);
-      };
-      return rings.map((ring): PendingTransfer => {
-        // `displacedSince` covers the gains since this member's own previous ring.
-        const isPrevious = ring === before.current && n !== 'all';
-        const due = [...(isPrevious ? [] : gained), ...(covered.has(ring.version) ? [] : kept)];
-        const partitions = new Set(due.filter((partition) => isUnproven(ring, partition)));
-        return { scope, source: ring, sourceClass: scope.n, partitions };
-      });
+      const transfers = rings.map((source) => ({
+        scope,
+        source,
+        sourceClass: scope.n,
+        partitions: new Set<PartitionId>(),
+      }));
+      for (const partition of allPartitions(this.#team).filter((one) => placement.isPrimary(self, one, n))) {
+        const ownersIn = (ring: Placement): readonly MemberId[] => ring.preferenceList(partition, n).primaries;
+        const current = ownersIn(placement);
+        const isGained = !ownersIn(before.current).includes(self);
+        // Most rings have the same owners. `displacedSince` covers a gain from the previous ones.
+        const seen = new Set(isGained && n !== 'all' ? [ownersIn(before.current).join()] : []);
+        for (const { source, partitions } of transfers) {
+          const earlier = ownersIn(source);
+          const isUnknownToNewcomer = joins.some(
+            ({ member, previous }) =>
+              current.includes(member) && !earlier.includes(member) && !isSubset(earlier, ownersIn(previous)),
+          );
+          const isUnproven =
+            (earlier.includes(self) && n !== 'all' && isUnknownToNewcomer) ||
+            ((isGained || !covered.has(source.version)) && mayMiss(self, earlier, current));
+          if (!isUnproven || seen.has(earlier.join())) continue;
+          seen.add(earlier.join());
+          partitions.add(partition);
+        }
+      }
+      return transfers;
     });
   }
 
-  /** The rings that lack some recent change. `quorum/ring-overlap.ts` covers those that are still to come. */
-  #rings(known: readonly Placement[]): readonly Placement[] {
-    const { placement, pendingPlacement, roster, partitions } = this.#team;
-    const unfinished = differingMembers(placement, pendingPlacement).filter((one) => !this.#recent.includes(one));
-    const affordable = Math.floor(Math.log2(RING_MEMBERS_MAX / placement.members.length));
-    const changing = [...unfinished, ...this.#recent].slice(-Math.max(1, Math.min(CHANGES_MAX, affordable)));
-    const subsets = changing.reduce<readonly (readonly MemberId[])[]>(
-      (all, member) => [...all, ...all.map((subset) => [...subset, member])],
-      [[]],
-    );
-    return subsets
-      .filter((subset) => subset.some((member) => this.#recent.includes(member)))
-      .map((subset) => {
-        const kept = placement.members.filter(({ member }) => !subset.includes(member));
-        const added = subset.flatMap((member) => (placement.get(member) ? [] : (roster.get(member) ?? [])));
-        return new Placement([...kept, ...added], partitions).reuse(known);
-      });
+  /** A newcomer knows only the ring before its join. The owners that remain from earlier rings fetch in its place. */
+  newcomers(before: PlacementSnapshot): readonly MemberId[] {
+    return this.#recent.filter((member) => this.#team.placement.get(member) && !before.current.get(member));
   }
+
+  /** The sets of changes by which an earlier ring may differ. `quorum/ring-overlap.ts` covers the rings still to come. */
+  combinations(): readonly (readonly MemberId[])[] {
+    const { placement, pendingPlacement, self } = this.#team;
+    const recent = this.#recent;
+    const unfinished = differingMembers(placement, pendingPlacement).filter((one) => !recent.includes(one));
+    const affordable = Math.floor(Math.log2(RING_MEMBERS_MAX / placement.members.length));
+    const changes = [...unfinished, ...recent].slice(-Math.max(1, Math.min(CHANGES_MAX, affordable)));
+    // While others only join, they cover the different orders. This member needs only the rings that it has computed.
+    if (changes.every((member) => member !== self && pendingPlacement.get(member)))
+      return changes.flatMap((member, index) => (recent.includes(member) ? [changes.slice(index)] : []));
+    return changes
+      .reduce<readonly (readonly MemberId[])[]>((all, one) => [...all, ...all.map((some) => [...some, one])], [[]])
+      .filter((some) => some.some((member) => recent.includes(member)));
+  }
+
+  /** The current ring, with each of these members taken out if it is in, and put in if it is out. */
+  #toggled(changes: readonly MemberId[]): Placement {
+    const { placement, roster, partitions } = this.#team;
+    const kept = placement.members.filter(({ member }) => !changes.includes(member));
+    const added = changes.flatMap((member) => (placement.get(member) ? [] : (roster.get(member) ?? [])));
+    return new Placement([...kept, ...added], partitions);
+  }
+}
+
+function isSubset(members: readonly MemberId[], of: readonly MemberId[]): boolean {
+  return members.every((member) => of.includes(member));
 }
 
 /** Whether a majority of the current owners that includes this member may be disjoint from one of the earlier owners. */
@@ -169,7 +194,7 @@ function mayMiss(self: MemberId, earlier: readonly MemberId[], current: readonly
   const [written, read] = [quorumSize('quorum', earlier.length), quorumSize('quorum', current.length)];
   // If a newer owner is among the readers, that one is provisional.
   if (earlier.includes(self)) return written + read <= earlier.length;
-  if (earlier.some((owner) => !current.includes(owner))) return true;
+  if (!isSubset(earlier, current)) return true;
   // If a write needed all earlier owners, a join has also needed them all.
   return written < earlier.length && written + read <= current.length;
 }

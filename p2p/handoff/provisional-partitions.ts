@@ -134,7 +134,8 @@ export class ProvisionalPartitions {
       skipsPendingTransfers: true,
       isWanted: () => visit.isWanted,
       onPartition: ({ partition, isPulled, isPendingOnPeer }) => {
-        const kind = !this.#countsAnySource && (isPendingOnPeer || unproven.has(partition)) ? 'partial' : 'complete';
+        const counts = this.#countsAnySource || isRegaining(this.#team, peer, transfer, partition);
+        const kind = !counts && (isPendingOnPeer || unproven.has(partition)) ? 'partial' : 'complete';
         if (isPulled && visit.isWanted && this.deliveries.add(transfer, partition, peer, kind)) this.#onChange();
       },
     });
@@ -185,4 +186,19 @@ export function displacedSince(team: TeamState, before: PlacementSnapshot): read
     };
     return { scope, source: before.current, sourceClass: scope.n, partitions: new Set(all.filter(hasDisplaced)) };
   });
+}
+
+/**
+ * Whether a source that reports the partition as pending has been displaced, and fetches only to own it again. It counts
+ * like any displaced owner. Otherwise it and its successor would wait for each other.
+ */
+export function isRegaining(
+  team: TeamState,
+  source: MemberId,
+  { scope }: PendingTransfer,
+  partition: PartitionId,
+): boolean {
+  return (
+    team.roster.get(source)?.status === 'up' && !team.placement.isPrimary(source, partition, toCopiesSetting(scope))
+  );
 }

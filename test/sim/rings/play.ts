@@ -81,7 +81,7 @@ class Run {
     }
     this.#playWorstDays();
     this.#open([...this.team.members.keys()]);
-    const staying = this.team.remaining.filter(({ name }) => !this.#leavers.has(name));
+    const staying = this.team.remaining.filter((member) => statusOf(member) === 'up');
     if (!this.#hasForcedLeave && this.team.dead.size <= 1 && staying.length >= 2) this.#settle();
   }
 
