@@ -70,6 +70,7 @@
   let scroller = $state<HTMLDivElement>();
   let filterField = $state<HTMLInputElement>();
   const records = untrack(() => new SelectionCommands(app, session, deletion, () => scroller?.focus()));
+  onDestroy(() => records.pasteOffer.close());
   const views = untrack(() => new TableViews(table, folder, notify, app.undo));
   onDestroy(() => views.close());
   untrack(() =>

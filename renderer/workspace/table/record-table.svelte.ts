@@ -105,6 +105,7 @@ export class RecordTable {
   );
   readonly isFiltered = $derived(this.#filter.trim() !== '' || this.#columnFilters.size > 0);
 
+  #isClosed = false;
   #load = 0;
   #refreshes = 0;
   /** The latest refresh that has answered for each record. Answers may arrive out of order. */
@@ -143,6 +144,7 @@ export class RecordTable {
   }
 
   close(): void {
+    this.#isClosed = true;
     this.closeRows();
     this.schema.close();
   }
@@ -377,8 +379,9 @@ export class RecordTable {
     return wanted;
   }
 
-  /** Fetches these records again. */
+  /** Fetches these records again, unless the table has closed, which destroys its derived state. */
   async refresh(keys: readonly string[]): Promise<void> {
+    if (this.#isClosed) return;
     if (keys.length > CHANGED_MAX) return this.reload();
     const load = this.#load;
     for (let from = 0; from < keys.length; from += KEYS_PER_REQUEST_MAX) {

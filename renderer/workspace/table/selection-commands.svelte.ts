@@ -55,6 +55,11 @@ function textForTables(row: TableRow, { name, spec, type, valueOf }: Column): st
   return editorText(row.fields.get(name), spec, PLAIN_NOTATION);
 }
 
+interface AddResult {
+  readonly first: TableRow | undefined;
+  readonly fault: string | null;
+}
+
 export class SelectionCommands {
   readonly #app: App;
   readonly #session: TableSession;
@@ -297,7 +302,9 @@ export class SelectionCommands {
     if (selection.area.left === 0 && block.length > 1 && first.length > 1) return false;
     const { targets, beyond } = editing.pasted(block, warningConverter(data, block));
     if (targets.some((target) => titleIn(target) !== undefined) || planChanges(targets).fault !== null)
-      void this.pasteOffer.prepare(targets, false).then((cells) => cells && this.#pasteInto(cells, beyond, block));
+      void this.#session.keepOpen(
+        this.pasteOffer.prepare(targets, false).then((cells) => cells && this.#pasteInto(cells, beyond, block)),
+      );
     else this.#pasteInto(targets, beyond, block);
     return true;
   }
@@ -323,10 +330,11 @@ export class SelectionCommands {
   }
 
   /** Creates one record per row of `block`. Returns the first new row that is displayed, or the first error. */
-  async add(
-    block: readonly (readonly string[])[],
-    preset: Preset = [],
-  ): Promise<{ readonly first: TableRow | undefined; readonly fault: string | null }> {
+  add(block: Block, preset: Preset = []): Promise<AddResult> {
+    return this.#session.keepOpen(this.#add(block, preset));
+  }
+
+  async #add(block: Block, preset: Preset): Promise<AddResult> {
     const { table, editing, saving } = this.#session;
     const { client } = this.#app;
     const ports: NewRecordPorts = {

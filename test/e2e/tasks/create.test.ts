@@ -7,6 +7,7 @@ import type { Page } from 'playwright-core';
 import { storedTitle } from '../../../main/shared/meaning/rows.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { assertUsable, close, goTo, runCommand } from '../harness/browser.ts';
+import { LinkGate } from '../harness/link-gate.ts';
 import { soon } from '../harness/polling.ts';
 import { setStage } from '../harness/stage.ts';
 import { screenshot, screenshotThemes } from '../harness/story.ts';
@@ -79,6 +80,29 @@ test("a table's menu imports and exports its rows", TIMEOUT, async () => {
   await click(page, 'bucket-menu', 'delete-folder');
   await page.getByTestId('delete-dialog').getByText('Pads').waitFor();
   await screenshot(page, 'delete-linked');
+  await close(opened);
+});
+
+test('a row that is saved after its table has closed can be undone and redone', TIMEOUT, async () => {
+  const opened = await stage.open('#/keys/Suppliers');
+  const { page } = opened;
+  const gate = await LinkGate.before(page);
+  await page.reload();
+  await page.getByTestId('new-record-name').fill('Late Parts');
+  gate.hold('put');
+  await page.getByRole('heading', { name: 'Suppliers' }).click();
+  await goTo(page, '#/keys/Stock');
+  await page.getByRole('columnheader', { name: 'Minimum' }).waitFor();
+  gate.release();
+  await stored('Suppliers', 'Late Parts');
+
+  await goTo(page, '#/keys/Suppliers');
+  const row = page.getByTestId('record').filter({ hasText: 'Late Parts' });
+  await row.waitFor();
+  await page.keyboard.press('Control+z');
+  await row.waitFor({ state: 'detached' });
+  await page.keyboard.press('Control+Shift+z');
+  await row.waitFor();
   await close(opened);
 });
 

@@ -18,6 +18,7 @@ export class PasteOffer {
   readonly #app: App;
   readonly #schema: FolderSchema;
   readonly #questions = new SerialQueue();
+  #isClosed = false;
   open = $state.raw<Offer | null>(null);
 
   constructor(app: App, schema: FolderSchema) {
@@ -35,12 +36,21 @@ export class PasteOffer {
       for (const one of await findMissing(client, await this.#resolve(cells)))
         await createMissing(this.#app, this.#schema, one);
     };
-    const pastes = await this.#questions.run(() =>
-      new Promise<boolean>((close) => void (this.open = { missing, canSkip, create, close })).finally(
-        () => (this.open = null),
-      ),
-    );
+    const pastes = await this.#questions.run(() => this.#ask({ missing, canSkip, create }));
     return pastes ? this.#resolve(cells) : null;
+  }
+
+  /** Cancels the open and later questions, which have no screen to appear on. */
+  close(): void {
+    this.#isClosed = true;
+    this.open?.close(false);
+  }
+
+  async #ask(offer: Omit<Offer, 'close'>): Promise<boolean> {
+    if (this.#isClosed) return false;
+    const pastes = await new Promise<boolean>((close) => void (this.open = { ...offer, close }));
+    this.open = null;
+    return pastes;
   }
 
   async #resolve<Cell extends PastedCell>(cells: readonly Cell[]): Promise<readonly Cell[]> {

@@ -1,6 +1,6 @@
 /**
  * An open table with its selection, edits and drafts. A session outlives its screen while it has unsaved cells, so the
- * user finds them again on returning.
+ * user finds them again on returning, and while a command is running.
  */
 import { untrack } from 'svelte';
 import { followJob } from '../../../client/follow-job.ts';
@@ -46,6 +46,7 @@ export class TableSession {
   readonly #report: (notice: StepNotice | null) => void;
   #isInBackground = $state(false);
   #isClosed = $state(false);
+  #commandsRunning = $state(0);
 
   /** Resumes the folder's background session, or starts a new one. */
   static open(app: App, bucket: string, options: SessionOptions): TableSession {
@@ -117,7 +118,7 @@ export class TableSession {
     $effect(() => {
       if (!isLoaded || isRestored) return;
       isRestored = true;
-      untrack(() => void this.#restoreDrafts(writer));
+      untrack(() => void this.keepOpen(this.#restoreDrafts(writer)));
     });
 
     const hasFailed = $derived.by(
@@ -133,12 +134,14 @@ export class TableSession {
       });
     });
 
-    const isFinished = $derived.by(() => this.#isInBackground && editing.isSettled && editing.runningJob === null);
+    const isFinished = $derived.by(
+      () => this.#isInBackground && editing.isSettled && editing.runningJob === null && this.#commandsRunning === 0,
+    );
     $effect(() => {
       if (!isFinished) return;
       // An effect cannot destroy the root that it runs in.
       queueMicrotask(() => {
-        if (backgroundSessions(app).get(bucket) !== this || !editing.isSettled) return;
+        if (backgroundSessions(app).get(bucket) !== this || !isFinished) return;
         backgroundSessions(app).delete(bucket);
         unsubscribe();
         page.removeEventListener('pagehide', onPageHide);
@@ -166,6 +169,16 @@ export class TableSession {
     this.editing.commit();
     backgroundSessions(app).set(this.table.bucket, this);
     this.#isInBackground = true;
+  }
+
+  /** Keeps the table open for a command that awaits the member before it has an undo step, which would do so too. */
+  async keepOpen<T>(command: Promise<T>): Promise<T> {
+    this.#commandsRunning += 1;
+    try {
+      return await command;
+    } finally {
+      this.#commandsRunning -= 1;
+    }
   }
 
   /** Applies the changes that closed windows left unsaved. */
