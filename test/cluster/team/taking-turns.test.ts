@@ -1,39 +1,15 @@
 // @tier ci
 /** Teams whose members are online in turns. */
 import assert from 'node:assert/strict';
-import { join } from 'node:path';
-import { test, type TestContext } from 'node:test';
+import { test } from 'node:test';
 import type { ReadResult } from '../../../main/contract/index.ts';
 import { TIMEOUT } from '../../patience.ts';
-import {
-  otherPlace,
-  removeDir,
-  type RunningMember,
-  soon,
-  startMember,
-  temporaryDir,
-} from '../harness/member-harness.ts';
+import { type RunningMember, soon } from '../harness/member-harness.ts';
+import { createStarter, invitedBy, statusOf } from '../harness/named-members.ts';
 import { allKept, allSeeAll, answered, writeToAll } from '../harness/team-steps.ts';
 
 const KEYS = '/v1/buckets/b/keys';
 const FOUNDING = ['--create-team', 'Test', '--partitions', '16'];
-
-/** @returns a function that starts the named member, always in the same folder and at the same address. */
-async function createStarter(t: TestContext): Promise<(name: string, args?: string[]) => Promise<RunningMember>> {
-  const dir = await temporaryDir();
-  const started: RunningMember[] = [];
-  const places: Record<string, readonly string[]> = {};
-  t.after(() => Promise.all(started.map((member) => member.kill())).then(() => removeDir(dir)));
-  return async (name, args = []) => {
-    places[name] ??= await otherPlace();
-    const member = await startMember(join(dir, name), name, [...places[name], ...args]);
-    started.push(member);
-    return member;
-  };
-}
-
-const invitedBy = async (member: RunningMember) => ['--join', (await member.ask('POST', '/v1/invites')).json().invite];
-const statusOf = async (member: RunningMember) => (await member.ask('GET', '/v1/status')).json();
 
 async function readAlone(member: RunningMember, key: string): Promise<ReadResult> {
   const headers = { accept: 'application/json' };
