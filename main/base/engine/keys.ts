@@ -27,7 +27,8 @@ export interface KeysOptions {
   readonly files?: FileKeeper | undefined;
   /**
    * `first-reply` waits for no quorum. `prompt` also treats slow owners as offline, except in internal buckets. `local`
-   * prefers this device's copy in buckets that every device stores.
+   * prefers this device's copy in buckets that every device stores. `own` also accepts a local miss there, and waits for
+   * a slow disk. Use it for reads that every member makes after a change, and read again when the key arrives.
    */
   readonly reads?: keyof typeof READS;
   readonly timeoutMs?: number | undefined;
@@ -41,7 +42,11 @@ export interface Keys<E extends KeyEngine = KeyEngine> {
   /** Runs other commands with the same options, but without the fallback. */
   readonly engine: E;
   readonly read: (
-    name: KeyName & { readonly isHere?: boolean; readonly acceptsUnfetched?: boolean },
+    name: KeyName & {
+      readonly isHere?: boolean;
+      readonly acceptsOwnMiss?: boolean;
+      readonly acceptsUnfetched?: boolean;
+    },
   ) => Promise<ReadOutcome>;
   /** Reads the complete state of a key for a backup. */
   readonly export: (name: KeyName) => Promise<ExportOutcome>;
@@ -73,6 +78,12 @@ const READS = {
     next.execute(
       command.kind === 'get' && next.bucketSettings(command.bucket).n === 'all'
         ? { ...command, isHere: true }
+        : command,
+    ),
+  own: (command, next) =>
+    next.execute(
+      command.kind === 'get' && next.bucketSettings(command.bucket).n === 'all'
+        ? { ...command, ownCopy: true, acceptsOwnMiss: true }
         : command,
     ),
 } satisfies Record<string, EngineStep>;

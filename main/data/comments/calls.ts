@@ -60,7 +60,8 @@ export const COMMENT_CALLS = defineCalls<CommentsHost>()({
     params: v.strictObject(keyName),
     http: { method: 'GET', path: THREAD, summary: 'List the comments on a record' },
     phone: true,
-    handle: (host, name) => readThread(engineOf(host), name),
+    // Every window calls this after each event `comments`. A list of ids that arrives late causes another event.
+    handle: (host, name) => readThread(engineOf(host), name, { acceptsOwnMiss: true }),
   },
   addComment: {
     needs: 'editor',

@@ -8,10 +8,11 @@ import { readLocal } from '../../base/engine/keys.ts';
 import type { KeyEngine } from '../../base/engine/steps.ts';
 import { COMMENTS_BUCKET } from '../../base/formats/internal-buckets.ts';
 import { Ids } from '../ids/ids.ts';
+import type { ListRead } from '../ids/registry.ts';
 import { commentKey, decodeComment, hasComments, parseCommentKey } from './format.ts';
 
-export async function readThread(engine: KeyEngine, name: KeyName): Promise<CommentThread> {
-  const { origins = [], ids = [] } = (await new Ids(engine).identify(name)) ?? {};
+export async function readThread(engine: KeyEngine, name: KeyName, options?: ListRead): Promise<CommentThread> {
+  const { origins = [], ids = [] } = (await new Ids(engine).identify(name, options)) ?? {};
   return { found: origins.length > 0, origins, comments: await commentsUnder(engine, ids) };
 }
 

@@ -9,7 +9,7 @@ import { mapLimit } from '../../shared/each-limit.ts';
 import { hasCode } from '../../shared/reads.ts';
 import { parseRecordId, RANDOM_LETTERS, spellRecordId } from '../../shared/record-id.ts';
 import { isSameKey } from '../../shared/same-key.ts';
-import { Registry } from './registry.ts';
+import { type ListRead, Registry } from './registry.ts';
 import { groupsOf, UNSIZED_BYTES, UNSIZED_KEYS } from '../../base/engine/groups.ts';
 import { openKeys } from '../../base/engine/keys.ts';
 import type { KeyEngine } from '../../base/engine/steps.ts';
@@ -89,11 +89,14 @@ export class Ids {
   }
 
   /** Finds the pinned and the listed ids of the key's record. Returns `undefined` if the key has no value. */
-  async identify(name: KeyName): Promise<RecordIdentity | undefined> {
+  async identify(name: KeyName, options?: ListRead): Promise<RecordIdentity | undefined> {
     const registry = this.#registry;
     const origins = await originsAt(registry.ports, name);
     if (origins.length === 0) return undefined;
-    const lists = await Promise.all([registry.idsAt(name), ...origins.map((origin) => registry.pinnedTo(origin))]);
+    const lists = await Promise.all([
+      registry.idsAt(name, options),
+      ...origins.map((origin) => registry.pinnedTo(origin)),
+    ]);
     const ids: string[] = [];
     for (const id of new Set(lists.flat())) if (await isAt(registry, id, name)) ids.push(id);
     return { origins, ids: ids.sort() };

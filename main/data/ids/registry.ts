@@ -17,6 +17,11 @@ import type { Sighting } from '../moves/identity.ts';
 import { isSameKey } from '../../shared/same-key.ts';
 import { ENTRY, FORMAT, listKeyOf, parseEntry, parseIdList, PIN } from './registry-format.ts';
 
+export interface ListRead {
+  /** Treats a list that has not reached this device as empty. Most keys have no list, and a miss asks every member. */
+  readonly acceptsOwnMiss?: boolean;
+}
+
 export class Registry {
   /** Reads prefer this device's copy, and their `withHidden` is always the key's whole context. */
   readonly ports: MovePorts;
@@ -63,8 +68,13 @@ export class Registry {
   }
 
   /** The ids whose entries may name this key, in order. */
-  async idsAt(name: KeyName): Promise<readonly string[]> {
-    return this.exists ? parseIdList(await this.#text(listKeyOf(name))) : [];
+  idsAt(name: KeyName, options?: ListRead): Promise<readonly string[]> {
+    return this.idsIn(listKeyOf(name), options);
+  }
+
+  /** Like `idsAt`, given the registry's key of the list. */
+  async idsIn(listKey: string, options?: ListRead): Promise<readonly string[]> {
+    return this.exists ? parseIdList(await this.#text(listKey, options)) : [];
   }
 
   /** Adds an id to a key's list if it is missing, and then drops the ids of records that have left the key. */
@@ -97,9 +107,9 @@ export class Registry {
       yield* entries.map(({ key }) => key.slice(prefix.length));
   }
 
-  async #text(key: string): Promise<string> {
+  async #text(key: string, options?: ListRead): Promise<string> {
     const get = { bucket: IDS_BUCKET, key, isHere: true, ...(this.#acceptsUnfetched && { acceptsUnfetched: true }) };
-    return Buffer.from((await this.#access.read(get)).siblings[0]?.value ?? []).toString();
+    return Buffer.from((await this.#access.read({ ...get, ...options })).siblings[0]?.value ?? []).toString();
   }
 
   async #put(key: string, text: string, contentType: string): Promise<void> {

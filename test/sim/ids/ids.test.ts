@@ -1,9 +1,11 @@
 /** Permanent ids while two members cannot reach each other. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { listKeyOf } from '../../../main/data/ids/registry-format.ts';
 import { hasCode } from '../../../main/shared/reads.ts';
+import { IDS_BUCKET } from '../../../p2p/index.ts';
 import { FOLDER } from '../moves/team.ts';
-import { TITLES } from '../moves/users.ts';
+import { nameOf, TITLES } from '../moves/users.ts';
 import { startTeam } from './team.ts';
 
 const LWW = { ...FOLDER, resolution: 'lww' } as const;
@@ -179,3 +181,27 @@ for (let seed = 1; seed <= Number(process.env['ID_SEEDS'] ?? 8); seed += 1)
       }
     }
   });
+
+/** Where an id leads without the move log, if the members looked up the move while its key's list was missing. */
+async function findAfterLateList({ isArrivalIgnored = false } = {}): Promise<string> {
+  const { team, ada, ben, find } = await startTeam();
+  const id = await ada.id('a');
+  const writeList = async (value: Buffer | undefined): Promise<void> => {
+    await team.run(15_000);
+    if (value !== undefined && isArrivalIgnored) for (const { handlers } of [ada, ben]) handlers.clear();
+    const list = { bucket: IDS_BUCKET, key: listKeyOf(nameOf('a')), contentType: 'text/plain' };
+    await team.finish(team.portsOf('ada').keys.write({ ...list, value }));
+  };
+  await writeList(undefined);
+  await ada.move('ac', 'bare');
+  await writeList(Buffer.from(id));
+  await team.run(15_000);
+  await ada.forgetMoves();
+  return find(id);
+}
+
+test('an id follows a move when its key’s list arrives late', async () => assert.equal(await findAfterLateList(), 'c'));
+
+// @tier full
+test('caught: the arrival of a list is ignored', async () =>
+  assert.notEqual(await findAfterLateList({ isArrivalIgnored: true }), 'c'));

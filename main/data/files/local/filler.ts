@@ -18,7 +18,7 @@ import { encodeKeyCopy } from './key-copy.ts';
 import { UPDATE_FAILED } from './key-queue.ts';
 import type { LocalCopies } from './local-copies.ts';
 import { listFolderPages } from './pages.ts';
-import type { TeamCopies } from './team-copies.ts';
+import type { Among, TeamCopies } from './team-copies.ts';
 import { HOUR_MS } from '../../../shared/time-of-day.ts';
 
 export interface FillerInit {
@@ -89,12 +89,12 @@ export class Filler {
   }
 
   async #fill(name: KeyName, signal: AbortSignal): Promise<Progress> {
-    const { engine, own, copies, choices, team, isDirect, onCopied } = this.#init;
+    const { engine, own, copies, choices, onCopied } = this.#init;
     if (!this.#isNeeded || choices.keptAs(name) !== null) return 'done';
     const files = await this.#missing((await own.readCurrentValues(name)) ?? []);
     let bytesLeft = files.flatMap(({ parts }) => parts).reduce((sum, { size }) => sum + size, 0);
     if (bytesLeft === 0 || !(await copies.hasSpare(bytesLeft))) return 'done';
-    for (const { parts } of files) if ((await team.locate(parts, isDirect)).unreported.length > 0) return 'retry';
+    for (const { parts } of files) if (!(await this.#areAvailable(parts))) return 'retry';
 
     const isOpened = copies.wasOpened(name);
     // Parts are pruned unless the copy of a key refers to them.
@@ -109,7 +109,7 @@ export class Filler {
     try {
       for (const { id, parts } of files)
         for (const part of parts) {
-          const bytes = await team.readPart(part.key, isDirect);
+          const bytes = await this.#readPart(part.key);
           if (signal.aborted || copies.ledger.recordOf(name) === undefined) return 'done';
           if (bytes === undefined || !(await copies.hasSpare(bytesLeft))) return 'retry';
           await copies.keepPart(id, part, bytes, 'read');
@@ -119,6 +119,29 @@ export class Filler {
     } finally {
       if (!isOpened) await copies.markUnopened(name);
     }
+  }
+
+  async #areAvailable(parts: readonly Part[]): Promise<boolean> {
+    let unreported = parts;
+    for (const part of parts)
+      for (const among of this.#sourcesOf(part.key))
+        if (unreported[0] === part) ({ unreported } = await this.#init.team.locate(unreported, among));
+    return unreported.length === 0;
+  }
+
+  async #readPart(key: string): Promise<Buffer | undefined> {
+    for (const among of this.#sourcesOf(key)) {
+      const bytes = await this.#init.team.readPart(key, among);
+      if (bytes !== undefined) return bytes;
+    }
+    return undefined;
+  }
+
+  /** One owner at a time, then all peers. Every device copies every file, so asking all n first would cost n² queries. */
+  #sourcesOf(partKey: string): readonly Among[] {
+    const { engine, isDirect } = this.#init;
+    const owners = engine.ownersOf(PARTS_BUCKET, partKey).filter(isDirect);
+    return [...owners.map((owner) => (member: string) => member === owner), isDirect];
   }
 
   /** The parts of each version that this device neither owns nor has a copy of. */

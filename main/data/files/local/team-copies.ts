@@ -22,7 +22,7 @@ export interface TeamCopiesInit {
 }
 
 /** Selects the peers to query. */
-type Among = (member: string) => boolean;
+export type Among = (member: string) => boolean;
 
 /** The parts of one download share an inventory, and a list of keys shares the search for keepers. */
 const CACHED_MS = 5_000;

@@ -1,17 +1,21 @@
 /** Looks up the move that caused a deletion, for the list of changes. */
 import type { KeyMove, KeyName } from '../../../contract/index.ts';
+import { openKeys } from '../../../base/engine/keys.ts';
 import { toIso } from '../../../base/engine/outcomes.ts';
+import type { KeyEngine } from '../../../base/engine/steps.ts';
 import { Lineage } from '../record/lineage.ts';
 import { logOf } from '../record/marks.ts';
 import { readLog } from '../record/move-log.ts';
-import type { MovePorts } from '../ports.ts';
+import { movePortsOf } from '../ports.ts';
 import { isDeparture } from '../moving/writes.ts';
 
-/** @returns `undefined` if the deletion is no longer kept, or the move's log entry has not arrived yet. */
+/** @returns `undefined` if the deletion is no longer kept, or the move's log entry has not reached this device. */
 export async function moveBehind(
-  ports: MovePorts,
+  engine: KeyEngine,
   deletion: KeyName & { readonly by: string; readonly writtenAt: string },
 ): Promise<KeyMove | undefined> {
+  // Every device looks up every move, so asking all n devices would cost n² reads.
+  const ports = movePortsOf(openKeys(engine, { reads: 'own' }));
   const name = { bucket: deletion.bucket, key: deletion.key };
   const find = async (isHere: boolean) => {
     const { siblings, versions } = await ports.keys.history({ ...name, isHere });
@@ -19,7 +23,6 @@ export async function moveBehind(
       .filter(isDeparture)
       .find(({ writtenBy, writtenAt }) => writtenBy === deletion.by && toIso(writtenAt) === deletion.writtenAt);
   };
-  // Try the local history first. Every device looks up every move, so asking all n devices would cost n² reads.
   const written = (await find(true)) ?? (await find(false));
   if (written === undefined) return undefined;
   const { lastMove: move, isComplete } = new Lineage(written.past, await readLog(ports, logOf(name)));

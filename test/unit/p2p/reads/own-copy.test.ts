@@ -2,15 +2,16 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Outcome } from '../../../../p2p/kernel/commands.ts';
+import type { Tamper } from '../../../sim/mutants/tamper.ts';
 import { Lab } from '../../../sim/world/lab.ts';
 
 const TEAM = ['ada', 'ben', 'cleo', 'dan', 'eve'];
 
-function lab(): {
+function lab(ada: Tamper = {}): {
   readonly team: Lab;
   readonly messages: (ask: () => Outcome | undefined) => readonly [Outcome, number];
 } {
-  const team = new Lab({ up: TEAM, buckets: { notes: 'all', stock: 3 } });
+  const team = new Lab({ up: TEAM, buckets: { notes: 'all', stock: 3 }, tampers: { ada } });
   const messages = (ask: () => Outcome | undefined): readonly [Outcome, number] => {
     let count = 0;
     team.onMessage = (from, _to, { kind }) =>
@@ -44,6 +45,33 @@ test('QP-110 a local read queries the owners if there is no local value', () => 
     team.ask('ada', { kind: 'get', bucket: 'notes', key: 'nothing', isHere: true }),
   );
   assert.deepEqual([textsOf(missing), asked > 0], [[], true], '"not found" must be confirmed by the owners');
+});
+
+const OWN_MISS = { kind: 'get', isHere: true, acceptsOwnMiss: true } as const;
+
+test('QP-110 with acceptsOwnMiss, an owner reports a miss without its peers once it has fetched the partition', () => {
+  let isPending = false;
+  const { team, messages } = lab({ node: ({ handoff }) => (handoff.partitionFetcher.isKeyPending = () => isPending) });
+  const read = () => messages(() => team.ask('ada', { ...OWN_MISS, bucket: 'notes', key: 'nothing' }));
+  const [missing, asked] = read();
+  assert.deepEqual([textsOf(missing), missing.kind === 'read' && missing.isMaybeStale, asked], [[], true, 0]);
+  isPending = true;
+  assert.ok(read()[1] > 0);
+});
+
+function countFinders(team: Lab): number {
+  team.put('stock', 'k', 'one', 'ada', { w: 'all' });
+  return TEAM.filter((name) => textsOf(team.ask(name, { ...OWN_MISS, bucket: 'stock', key: 'k' })!)[0] === 'one')
+    .length;
+}
+
+test('QP-110 with acceptsOwnMiss, a device that is no owner still asks the owners', () =>
+  assert.equal(countFinders(lab().team), TEAM.length));
+
+test('caught: a device without the partition reports a miss', () => {
+  const { team } = lab();
+  for (const name of TEAM) team.core(name).team.hasCopy = true;
+  assert.equal(countFinders(team), 3);
 });
 
 test('QP-111 a fully local bucket can be listed offline', () => {

@@ -12,7 +12,7 @@ function setUp(targetOf: (key: string) => string | undefined) {
   const clock = new VirtualClock(Date.parse(AT));
   const log = new ActivityLog(clock, () => lookUp());
   const lookups: string[] = [];
-  const lookUp = lookUpMoves(testScope(clock), log, ({ key }) => {
+  const { activityChanged: lookUp } = lookUpMoves(testScope(clock), log, ({ key }) => {
     lookups.push(key);
     const target = targetOf(key);
     return Promise.resolve(target === undefined ? undefined : { to: { bucket: 'b', key: target }, at: AT, by: 'ada' });
@@ -66,7 +66,7 @@ test('a lookup that waits does not delay the shutdown', async () => {
   const scope = testScope(clock);
   const log = new ActivityLog(clock, () => lookUp());
   let lookups = 0;
-  const lookUp = lookUpMoves(scope, log, () => new Promise(() => (lookups += 1)));
+  const { activityChanged: lookUp } = lookUpMoves(scope, log, () => new Promise(() => (lookups += 1)));
   log.notice({ kind: 'delete', bucket: 'b', key: 'old', context: () => '', by: 'ada', writtenAt: 0, isMove: true });
   await clock.advance(1_000);
   await scope.stop();
