@@ -1,8 +1,10 @@
 /**
- * `npm run bench -- office [--real 3,12,30] [--simulated 50] [--boots 60000] [--idle-s 30]`: the traffic of teams with
- * aged data, by day and with two thirds of the devices off. A size of 0 skips that part.
+ * `npm run bench -- office [--real 3,12,30] [--simulated 50] [--whole 12,50] [--boots 60000] [--idle-s 30]`: the traffic
+ * of teams with aged data, by day and with two thirds of the devices off, and the cost of everyday acts among whole
+ * members on virtual time. A size of 0 skips that part.
  */
 import { parseArgs } from 'node:util';
+import { printActs } from './office/acts-table.ts';
 import { withRealOffice } from './office/real.ts';
 import { simulatedOffice } from './office/simulated.ts';
 import { type Office, type Traffic, workday } from './office/workday.ts';
@@ -12,6 +14,7 @@ const { values } = parseArgs({
   options: {
     real: { type: 'string', default: '3,12,30' },
     simulated: { type: 'string', default: '50' },
+    whole: { type: 'string', default: '12,50' },
     boots: { type: 'string', default: '60000' },
     'idle-s': { type: 'string', default: '30' },
   },
@@ -55,10 +58,12 @@ for (const size of sizesIn(values.simulated)) {
   console.log(`\n# ${size} simulated members`);
   await addColumns(simulatedOffice(size), `${size} simulated`);
 }
-printTable('office', [
-  ['kB of messages sent, by members running', ...columns.keys()],
-  ...ROWS.map(([title, step, field]) => [
-    title,
-    ...[...columns.values()].map((traffic) => kilobytes(traffic.get(step)?.[field])),
-  ]),
-]);
+if (columns.size > 0)
+  printTable('office', [
+    ['kB of messages sent, by members running', ...columns.keys()],
+    ...ROWS.map(([title, step, field]) => [
+      title,
+      ...[...columns.values()].map((traffic) => kilobytes(traffic.get(step)?.[field])),
+    ]),
+  ]);
+if (sizesIn(values.whole).length > 0) await printActs(sizesIn(values.whole));

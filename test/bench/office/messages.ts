@@ -5,17 +5,24 @@ import { decodeMessage, encodeMessage } from '../../../p2p/wire/codec.ts';
 
 export type BytesByKind = Record<string, number>;
 
+/** The kinds that an idle team sends too. */
+export const BACKGROUND = /^(gossip-beat|about|tree-top)/;
+
 export function add(sums: BytesByKind, kind: string, bytes: number): void {
   sums[kind] = (sums[kind] ?? 0) + bytes;
 }
 
-/** Reports the encoded size of each sent message. A batch counts as its messages, and a broadcast once. */
+/** The kinds and encoded sizes of a frame's messages. A batch counts as its messages. */
+export function messagesIn(frame: Uint8Array): { readonly kind: string; readonly bytes: number }[] {
+  const message = decodeMessage(frame);
+  if (message.kind !== 'batch') return [{ kind: message.kind, bytes: frame.length }];
+  return message.messages.map((one) => ({ kind: one.kind, bytes: encodeMessage(one).length }));
+}
+
+/** Reports each sent message. A broadcast counts once. */
 export function observingMessages(parts: Parts, onSent: (kind: string, bytes: number) => void): Parts {
   const observed = <Frame extends OutgoingFrame>(frame: Frame): Frame => {
-    const bytes = Buffer.concat([frame].flat());
-    const message = decodeMessage(bytes);
-    if (message.kind !== 'batch') onSent(message.kind, bytes.length);
-    else for (const one of message.messages) onSent(one.kind, encodeMessage(one).length);
+    for (const { kind, bytes } of messagesIn(Buffer.concat([frame].flat()))) onSent(kind, bytes);
     return frame;
   };
   return {

@@ -1,5 +1,5 @@
 /** The steps that real and simulated offices share, and their report. */
-import type { BytesByKind } from './messages.ts';
+import { BACKGROUND, type BytesByKind } from './messages.ts';
 
 export interface Sent {
   readonly kinds: BytesByKind;
@@ -37,7 +37,6 @@ const VERSIONS = 10;
 const SETTLE_MS = 35_000;
 /** The time for the work that a step causes on other members. */
 const AFTERMATH_MS = 3_000;
-const BACKGROUND = /^(gossip-beat|about|tree-top)/;
 
 /** The bytes of each step's messages and packets, by the step's name. Idle traffic is per member and second. */
 export type Traffic = ReadonlyMap<string, { readonly messages: number; readonly packets: number | undefined }>;
