@@ -145,6 +145,13 @@ export class ProvisionalPartitions {
     return sourcesOf(transfer, partition, this.#team.self, (member) => this.#team.isSource(member));
   }
 
+  /** How many of these previous owners count towards their majority without a delivery. */
+  exempt(owners: readonly MemberId[]): number {
+    // Both owners of a ring of two have acknowledged each write, so either one has it.
+    const spare = this.#countsAnySource && owners.length === 2 ? 1 : 0;
+    return spare + owners.filter((owner) => owner === this.#team.self || this.#team.hasHandedOver(owner)).length;
+  }
+
   /** Drops the partitions that enough sources have delivered, and those that this member does not own. */
   #prune(): void {
     const { self, placement } = this.#team;
@@ -158,7 +165,7 @@ export class ProvisionalPartitions {
           partition,
           this.#sources(transfer, partition),
           this.deliveries.of(transfer, partition),
-          primariesOf(transfer, partition).filter((one) => one === self || this.#team.hasHandedOver(one)).length,
+          this.exempt(primariesOf(transfer, partition)),
         );
       const partitions = new Set([...transfer.partitions].filter(isOpen));
       if (partitions.size < transfer.partitions.size) this.#onChange();
