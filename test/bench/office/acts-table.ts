@@ -14,7 +14,7 @@ export async function printActs(sizes: readonly number[]): Promise<void> {
     }
   }
   printTable('office-acts', [
-    ['act', ...['messages', 'kB'].flatMap((unit) => [...sizes.map((size) => `${unit} among ${size}`), 'growth'])],
+    ['act', ...['messages', 'kB'].flatMap((unit) => [...sizes.map((size) => `${unit} among ${size}`), 'ratio'])],
     ...[...rows].map(([title, costs]) => [
       title,
       ...withGrowth(costs.map(({ messages }) => messages)),
@@ -24,5 +24,5 @@ export async function printActs(sizes: readonly number[]): Promise<void> {
 }
 
 function withGrowth(values: readonly number[]): string[] {
-  return [...values.map((value) => figure(value, value < 10 ? 1 : 0)), `${figure(values.at(-1)! / values[0]!, 1)}×`];
+  return [...values.map((value) => figure(value, value < 10 ? 1 : 0)), figure(values.at(-1)! / values[0]!, 1)];
 }
