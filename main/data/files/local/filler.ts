@@ -123,9 +123,13 @@ export class Filler {
 
   async #areAvailable(parts: readonly Part[]): Promise<boolean> {
     let unreported = parts;
-    for (const part of parts)
-      for (const among of this.#sourcesOf(part.key))
-        if (unreported[0] === part) ({ unreported } = await this.#init.team.locate(unreported, among));
+    for (const part of parts) {
+      if (unreported[0] !== part) continue;
+      for (const among of this.#sourcesOf(part.key)) {
+        ({ unreported } = await this.#init.team.locate(unreported, among));
+        if (unreported[0] !== part) break;
+      }
+    }
     return unreported.length === 0;
   }
 
@@ -140,7 +144,11 @@ export class Filler {
   /** One owner at a time, then all peers. Every device copies every file, so asking all n first would cost n² queries. */
   #sourcesOf(partKey: string): readonly Among[] {
     const { engine, isDirect } = this.#init;
+    const trips = new Map(engine.members().map(({ record, roundTripMs }) => [record.member, roundTripMs]));
+    const tripMs = (member: string): number => trips.get(member) ?? Number.MAX_VALUE;
     const owners = engine.ownersOf(PARTS_BUCKET, partKey).filter(isDirect);
+    // The nearest owner comes first, which spares a laptop's slow link.
+    owners.sort((a, b) => tripMs(a) - tripMs(b));
     return [...owners.map((owner) => (member: string) => member === owner), isDirect];
   }
 
