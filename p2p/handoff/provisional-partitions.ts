@@ -134,7 +134,7 @@ export class ProvisionalPartitions {
       skipsPendingTransfers: true,
       isWanted: () => visit.isWanted,
       onPartition: ({ partition, isPulled, isPendingOnPeer }) => {
-        const counts = this.#countsAnySource || isRegaining(this.#team, peer, transfer, partition);
+        const counts = this.#countsAnySource || this.isRegaining(peer, transfer, partition);
         const kind = !counts && (isPendingOnPeer || unproven.has(partition)) ? 'partial' : 'complete';
         if (isPulled && visit.isWanted && this.deliveries.add(transfer, partition, peer, kind)) this.#onChange();
       },
@@ -143,6 +143,15 @@ export class ProvisionalPartitions {
 
   #sources(transfer: PendingTransfer, partition: PartitionId): readonly MemberId[] {
     return sourcesOf(transfer, partition, this.#team.self, (member) => this.#team.isSource(member));
+  }
+
+  /**
+   * Whether a source that reports the partition as pending has been displaced, and fetches only to own it again. It
+   * counts like any displaced owner. Otherwise it and its successor would wait for each other.
+   */
+  isRegaining(source: MemberId, { scope }: PendingTransfer, partition: PartitionId): boolean {
+    const { roster, placement } = this.#team;
+    return roster.get(source)?.status === 'up' && !placement.isPrimary(source, partition, toCopiesSetting(scope));
   }
 
   /** How many of these previous owners count towards their majority without a delivery. */
@@ -193,19 +202,4 @@ export function displacedSince(team: TeamState, before: PlacementSnapshot): read
     };
     return { scope, source: before.current, sourceClass: scope.n, partitions: new Set(all.filter(hasDisplaced)) };
   });
-}
-
-/**
- * Whether a source that reports the partition as pending has been displaced, and fetches only to own it again. It counts
- * like any displaced owner. Otherwise it and its successor would wait for each other.
- */
-export function isRegaining(
-  team: TeamState,
-  source: MemberId,
-  { scope }: PendingTransfer,
-  partition: PartitionId,
-): boolean {
-  return (
-    team.roster.get(source)?.status === 'up' && !team.placement.isPrimary(source, partition, toCopiesSetting(scope))
-  );
 }

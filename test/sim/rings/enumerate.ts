@@ -28,7 +28,7 @@ export function enumerate(events: number, seed = 1): string[] {
     let orders: (readonly RingEvent[])[] = [[]];
     for (let length = 0; length < events; length += 1)
       orders = orders.flatMap((order) => nextEvents(founders, order).map((event) => [...order, event]));
-    return orders.flatMap((order) => VARIANTS.map((variant) => schedule(founders, order, variant, random)));
+    return orders.flatMap((order) => [...VARIANTS.map((variant) => schedule(founders, order, variant, random)), ...scheduleInPairs(founders, order)]);
   });
 }
 
@@ -95,4 +95,21 @@ function schedule(founders: number, order: readonly RingEvent[], variant: Varian
     ];
   });
   return formatHistory({ founders, bucket: variant.bucket, days });
+}
+
+/**
+ * The newest device is the only witness of each event, so the others learn of all at once. In a second history, the first
+ * event has had time to end among all but one founder.
+ */
+function scheduleInPairs(founders: number, order: readonly RingEvent[]): string[] {
+  const days = order.map((event, index) => {
+    const events = order.slice(0, index + 1);
+    const witness = devicesAfter(founders, events).findLast(
+      (one) => one !== event.device && events.every(({ kind, device }) => device !== one || kind === 'J'),
+    );
+    return { on: [event.device, witness!].sort(), event };
+  });
+  const on = devicesAfter(founders, order.slice(0, 1)).filter((one) => one !== DEVICES[founders - 1]);
+  const schedules: readonly (readonly Day[])[] = [days, [{ ...days[0], on }, { on }, ...days.slice(1)]];
+  return schedules.map((one) => formatHistory({ founders, bucket: 'keys', days: one }));
 }

@@ -150,7 +150,7 @@ function verdictOf(outcome: Outcome | undefined): 'unmarked' | 'marked' | 'refus
   if (outcome?.kind === 'read') return outcome.isMaybeStale ? 'marked' : 'unmarked';
   if (outcome?.kind === 'listed' && (outcome.isMaybeStale === true || outcome.partial.length > 0)) return 'marked';
   if (outcome?.kind !== 'listed' && outcome?.kind !== 'history' && outcome?.kind !== 'exported') return 'refused';
-  return outcome.away === undefined && outcome.unheard === undefined ? 'unmarked' : 'marked';
+  return outcome.away === undefined && !outcome.unheard?.length ? 'unmarked' : 'marked';
 }
 
 function hasValue(outcome: Outcome | undefined): boolean {
