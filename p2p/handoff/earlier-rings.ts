@@ -17,7 +17,7 @@ import { quorumSize } from '../quorum/quorum-size.ts';
 import { Placement } from '../ring/placement.ts';
 import { toCopiesSetting } from '../ring/scope.ts';
 import type { MemberId, PartitionId } from '../types.ts';
-import { bytes, struct, wireList, wireText } from '../wire/schema.ts';
+import { bytes, flag, struct, wireList, wireText } from '../wire/schema.ts';
 import { SAVED_DELIVERIES } from './deliveries.ts';
 import { decodeTransferState, encodeTransferState } from './pending-transfers-codec.ts';
 import type { PendingTransfer, PlacementSnapshot } from './pending-transfers.ts';
@@ -27,11 +27,13 @@ import { allPartitions } from './store-check.ts';
 export const EARLIER_RINGS_ROW = 'ownership/earlier-rings/1';
 /** Each further change doubles the number of rings, so only the latest ones count. */
 const CHANGES_MAX = 6;
-/** Bounds the members of all rings together, since computing them blocks the engine. 50 members get four changes. */
+/** Bounds on all rings together, since computing them blocks the engine. The default partitions allow four changes. */
 const RING_MEMBERS_MAX = 1_024;
+const RING_PARTITIONS_MAX = 16_384;
 
 const names = wireList(wireText(MEMBER_BYTES_MAX), Number.MAX_SAFE_INTEGER);
 const SAVED = struct({
+  isLearning: flag,
   departed: names,
   recent: names,
   informed: names,
@@ -44,6 +46,8 @@ const SAVED = struct({
 export class EarlierRings {
   readonly provisional: ProvisionalPartitions;
   readonly #team: TeamState;
+  /** A new or restored store learns of old changes until it first has the same records as a peer. */
+  #isLearning = false;
   /** The departures that this member knew at the last change. A device may come and go while this one is off. */
   #departed: ReadonlySet<MemberId> = new Set();
   /** The members with a recent change, the latest last. */
@@ -65,10 +69,16 @@ export class EarlierRings {
     this.#departed = new Set(this.#team.departures);
   }
 
+  /** Call when the store is new or has lost data. */
+  forget(): void {
+    this.#isLearning = true;
+  }
+
   ringChanged(before: PlacementSnapshot): void {
-    const { placement, pendingPlacement, departures } = this.#team;
+    const { placement, pendingPlacement, departures, self } = this.#team;
     const unseen = departures.filter((member) => !this.#departed.has(member));
-    const changed = new Set([...unseen, ...differingMembers(before.current, placement)]);
+    const learned = [...unseen, ...differingMembers(before.current, placement)];
+    const changed = new Set(learned.filter((member) => !this.#isLearning || member === self));
     this.#departed = new Set(departures);
     this.#recent = [...this.#recent.filter((member) => !changed.has(member)), ...changed].slice(-CHANGES_MAX);
     if (changed.size > 0) this.#informed.clear();
@@ -78,14 +88,18 @@ export class EarlierRings {
 
   /** Records that the peer has the same member records. Returns whether there is a new state to save. */
   confirm(peer: MemberId): boolean {
-    if (this.#recent.length === 0 || this.#informed.has(peer)) return false;
+    const wasLearning = this.#isLearning;
+    this.#isLearning = false;
+    if (this.#recent.length === 0) return wasLearning;
+    const isNews = !this.#informed.has(peer);
     this.#informed.add(peer);
-    if (this.#team.peers().every((one) => this.#informed.has(one))) {
-      this.#recent = [];
-      this.#informed.clear();
-      this.#covered = new Set();
-      this.#rings = [];
-    }
+    // Nobody removes a dead device, and changes that are years apart would then combine.
+    const [uninformed, ...others] = this.#team.peers().filter((one) => !this.#informed.has(one));
+    if (others.length > 0 || (uninformed !== undefined && !this.#team.keepers.absent.has(uninformed))) return isNews;
+    this.#recent = [];
+    this.#informed.clear();
+    this.#covered = new Set();
+    this.#rings = [];
     return true;
   }
 
@@ -93,6 +107,7 @@ export class EarlierRings {
     const { transfers, deliveries } = this.provisional;
     const writer = new ByteWriter();
     SAVED.write(writer, {
+      isLearning: this.#isLearning,
       departed: [...this.#departed],
       recent: this.#recent,
       informed: [...this.#informed],
@@ -111,6 +126,7 @@ export class EarlierRings {
       provisional.transfers = decodeTransferState(saved.transfers, this.#team.partitions).transfers;
     provisional.deliveries.restore(provisional.transfers, saved.deliveries);
     this.#departed = new Set(saved.departed);
+    this.#isLearning = saved.isLearning;
     this.#recent = saved.recent;
     this.#informed = new Set(saved.informed);
     this.#covered = new Set(saved.covered);
@@ -124,9 +140,13 @@ export class EarlierRings {
     const covered = this.#covered;
     this.#rings = rings;
     this.#covered = new Set(rings.map(({ version }) => version));
+    const membersOf = (ring: Placement): readonly MemberId[] => ring.members.map(({ member }) => member);
     return this.#team.classes().flatMap((scope) => {
       const n = toCopiesSetting(scope);
-      const transfers = rings.map((source) => ({
+      // With `n = all`, the members of a ring decide most cases, which spares its long preference lists.
+      const sources =
+        n === 'all' ? rings.filter((ring) => mayMiss(self, membersOf(ring), membersOf(placement))) : rings;
+      const transfers = sources.map((source) => ({
         scope,
         source,
         sourceClass: scope.n,
@@ -136,18 +156,16 @@ export class EarlierRings {
         const ownersIn = (ring: Placement): readonly MemberId[] => ring.preferenceList(partition, n).primaries;
         const current = ownersIn(placement);
         const isGained = !ownersIn(before.current).includes(self);
+        const joined = n === 'all' ? [] : joins.filter(({ member }) => current.includes(member));
+        const standsInFor = (earlier: readonly MemberId[]): boolean =>
+          earlier.includes(self) &&
+          joined.some(({ member, previous }) => !earlier.includes(member) && !isSubset(earlier, ownersIn(previous)));
         // Most rings have the same owners. `displacedSince` covers a gain from the previous ones.
         const seen = new Set(isGained && n !== 'all' ? [ownersIn(before.current).join()] : []);
         for (const { source, partitions } of transfers) {
           const earlier = ownersIn(source);
-          const isUnknownToNewcomer = joins.some(
-            ({ member, previous }) =>
-              current.includes(member) && !earlier.includes(member) && !isSubset(earlier, ownersIn(previous)),
-          );
-          const isUnproven =
-            (earlier.includes(self) && n !== 'all' && isUnknownToNewcomer) ||
-            ((isGained || !covered.has(source.version)) && mayMiss(self, earlier, current));
-          if (!isUnproven || seen.has(earlier.join())) continue;
+          const isUnproven = (isGained || !covered.has(source.version)) && mayMiss(self, earlier, current);
+          if (!(isUnproven || standsInFor(earlier)) || seen.has(earlier.join())) continue;
           seen.add(earlier.join());
           partitions.add(partition);
         }
@@ -166,7 +184,9 @@ export class EarlierRings {
     const { placement, pendingPlacement, self } = this.#team;
     const recent = this.#recent;
     const unfinished = differingMembers(placement, pendingPlacement).filter((one) => !recent.includes(one));
-    const affordable = Math.floor(Math.log2(RING_MEMBERS_MAX / placement.members.length));
+    const affordable = Math.floor(
+      Math.log2(Math.min(RING_MEMBERS_MAX / placement.members.length, RING_PARTITIONS_MAX / placement.partitions)),
+    );
     const changes = [...unfinished, ...recent].slice(-Math.max(1, Math.min(CHANGES_MAX, affordable)));
     // While others only join, they cover the different orders. This member needs only the rings that it has computed.
     if (changes.every((member) => member !== self && pendingPlacement.get(member)))

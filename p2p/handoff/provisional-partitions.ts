@@ -11,10 +11,11 @@ import { batchesOf } from '../kernel/batches.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { ask } from '../kernel/request-with-retry.ts';
 import { runTask, type Task } from '../kernel/task.ts';
+import { append } from '../maps.ts';
 import type { TeamState } from '../membership/team-state.ts';
 import type { Exchange } from '../repair/exchange.ts';
 import { sharesPlacement } from '../repair/shared-placement.ts';
-import { toCopiesSetting } from '../ring/scope.ts';
+import { type Scope, toCopiesSetting } from '../ring/scope.ts';
 import type { MemberId, PartitionId } from '../types.ts';
 import { PARTITIONS_IN_TREE } from '../wire/limits.ts';
 import { Deliveries } from './deliveries.ts';
@@ -36,10 +37,10 @@ const PAUSE_MS = { first: 500, longest: 30_000 };
 interface ProvisionalOptions {
   readonly onChange: () => void;
   /**
-   * Only the writes that the sources have acknowledged themselves matter, so a source counts although it is pending or
+   * Only the writes that the sources have acknowledged themselves matter, so a source counts although it is
    * provisional. Otherwise two members could wait for each other.
    */
-  readonly countsAnySource?: true;
+  readonly isForEarlierRings?: true;
 }
 
 export class ProvisionalPartitions {
@@ -49,20 +50,43 @@ export class ProvisionalPartitions {
   readonly #team: TeamState;
   readonly #exchange: Exchange;
   readonly #onChange: () => void;
-  readonly #countsAnySource: boolean;
+  readonly #isForEarlierRings: boolean;
   readonly #pauses = new Map<MemberId, { readonly untilMs: number; readonly nextMs: number }>();
   #visit: { readonly peer: MemberId; isWanted: boolean } | undefined;
 
-  constructor(kernel: Kernel, team: TeamState, exchange: Exchange, { onChange, countsAnySource }: ProvisionalOptions) {
+  constructor(
+    kernel: Kernel,
+    team: TeamState,
+    exchange: Exchange,
+    { onChange, isForEarlierRings }: ProvisionalOptions,
+  ) {
     this.#kernel = kernel;
     this.#team = team;
     this.#exchange = exchange;
     this.#onChange = onChange;
-    this.#countsAnySource = countsAnySource === true;
+    this.#isForEarlierRings = isForEarlierRings === true;
   }
 
   has(n: number, partition: PartitionId): boolean {
     return this.transfers.some(({ scope, partitions }) => scope.n === n && partitions.has(partition));
+  }
+
+  /**
+   * Whether a majority of the previous owners may not know of the departure that made this member an owner. They still
+   * form a read quorum, and have no reason to mark their reads.
+   */
+  hasUninformedQuorum(n: number, partition: PartitionId): boolean {
+    return this.transfers.some((transfer) => {
+      if (transfer.scope.n !== n || !transfer.partitions.has(partition)) return false;
+      const { complete, partial } = this.deliveries.of(transfer, partition);
+      const uninformed = this.#sources(transfer, partition).filter(
+        (source) => this.#team.liveness(source) !== 'alive' && !complete.has(source) && !partial.has(source),
+      );
+      return (
+        2 * uninformed.length > primariesOf(transfer, partition).length &&
+        this.#team.departures.some((member) => transfer.source.get(member))
+      );
+    });
   }
 
   /** Call after each ring change, with the partitions that it makes provisional. */
@@ -96,20 +120,34 @@ export class ProvisionalPartitions {
 
   *#fetchFrom(peer: MemberId): Task {
     const visit = (this.#visit = { peer, isWanted: true });
-    for (const transfer of this.transfers) {
-      const isDue = (partition: PartitionId): boolean =>
-        this.#sources(transfer, partition).includes(peer) &&
-        !this.deliveries.of(transfer, partition).complete.has(peer);
-      const due = [...transfer.partitions].filter(isDue).sort((a, b) => a - b);
-      if (due.length > 0 && (yield* this.knowsRing(peer, transfer.scope.n)))
-        for (const batch of batchesOf(due, PARTITIONS_IN_TREE)) yield* this.#fetch(visit, transfer, batch);
+    for (const scope of this.#team.classes()) {
+      const due = this.#dueFrom(peer, scope);
+      if (due.size === 0 || !(yield* this.knowsRing(peer, scope.n))) continue;
+      for (const batch of batchesOf(
+        [...due].sort(([a], [b]) => a - b),
+        PARTITIONS_IN_TREE,
+      ))
+        yield* this.#fetch(visit, scope, new Map(batch));
+      this.#prune();
     }
     const pauseMs = this.#pauses.get(peer)?.nextMs ?? PAUSE_MS.first;
     const nextMs = Math.min(2 * pauseMs, PAUSE_MS.longest);
     this.#pauses.set(peer, { untilMs: this.#kernel.now.nowMs + pauseMs, nextMs });
     this.#visit = undefined;
-    this.#prune();
     this.work();
+  }
+
+  /** The partitions that the peer has yet to deliver, each with its transfers. One exchange serves them all. */
+  #dueFrom(peer: MemberId, { n }: Scope): ReadonlyMap<PartitionId, readonly PendingTransfer[]> {
+    const due = new Map<PartitionId, PendingTransfer[]>();
+    for (const transfer of this.transfers.filter(({ scope }) => scope.n === n))
+      for (const partition of transfer.partitions)
+        if (
+          primariesOf(transfer, partition).includes(peer) &&
+          !this.deliveries.of(transfer, partition).complete.has(peer)
+        )
+          append(due, partition, transfer);
+    return due;
   }
 
   /** A source that does not know the new ring may still acknowledge writes together with the displaced owner. */
@@ -119,10 +157,10 @@ export class ProvisionalPartitions {
 
   *#fetch(
     visit: { readonly peer: MemberId; readonly isWanted: boolean },
-    transfer: PendingTransfer,
-    partitions: readonly PartitionId[],
+    scope: Scope,
+    due: ReadonlyMap<PartitionId, readonly PendingTransfer[]>,
   ): Task {
-    const [{ peer }, { scope }] = [visit, transfer];
+    const [{ peer }, partitions] = [visit, [...due.keys()]];
     const query = { kind: 'tree-roots', scope: { n: scope.n, bucket: PROVISIONAL_BUCKET }, partitions } as const;
     const reply = yield* ask(this.#kernel, peer, query);
     if (reply?.kind !== 'tree-roots-reply') return;
@@ -134,9 +172,11 @@ export class ProvisionalPartitions {
       skipsPendingTransfers: true,
       isWanted: () => visit.isWanted,
       onPartition: ({ partition, isPulled, isPendingOnPeer }) => {
-        const counts = this.#countsAnySource || this.isRegaining(peer, transfer, partition);
-        const kind = !counts && (isPendingOnPeer || unproven.has(partition)) ? 'partial' : 'complete';
-        if (isPulled && visit.isWanted && this.deliveries.add(transfer, partition, peer, kind)) this.#onChange();
+        if (!isPulled || !visit.isWanted) return;
+        const isUnproven = isPendingOnPeer || (!this.#isForEarlierRings && unproven.has(partition));
+        const kind = isUnproven && !this.isRegaining(peer, scope, partition) ? 'partial' : 'complete';
+        for (const transfer of due.get(partition) ?? [])
+          if (this.deliveries.add(transfer, partition, peer, kind)) this.#onChange();
       },
     });
   }
@@ -149,7 +189,7 @@ export class ProvisionalPartitions {
    * Whether a source that reports the partition as pending has been displaced, and fetches only to own it again. It
    * counts like any displaced owner. Otherwise it and its successor would wait for each other.
    */
-  isRegaining(source: MemberId, { scope }: PendingTransfer, partition: PartitionId): boolean {
+  isRegaining(source: MemberId, scope: Scope, partition: PartitionId): boolean {
     const { roster, placement } = this.#team;
     return roster.get(source)?.status === 'up' && !placement.isPrimary(source, partition, toCopiesSetting(scope));
   }
@@ -157,7 +197,7 @@ export class ProvisionalPartitions {
   /** How many of these previous owners count towards their majority without a delivery. */
   exempt(owners: readonly MemberId[]): number {
     // Both owners of a ring of two have acknowledged each write, so either one has it.
-    const spare = this.#countsAnySource && owners.length === 2 ? 1 : 0;
+    const spare = this.#isForEarlierRings && owners.length === 2 ? 1 : 0;
     return spare + owners.filter((owner) => owner === this.#team.self || this.#team.hasHandedOver(owner)).length;
   }
 

@@ -28,7 +28,10 @@ export function enumerate(events: number, seed = 1): string[] {
     let orders: (readonly RingEvent[])[] = [[]];
     for (let length = 0; length < events; length += 1)
       orders = orders.flatMap((order) => nextEvents(founders, order).map((event) => [...order, event]));
-    return orders.flatMap((order) => [...VARIANTS.map((variant) => schedule(founders, order, variant, random)), ...scheduleInPairs(founders, order)]);
+    return orders.flatMap((order) => [
+      ...VARIANTS.map((variant) => schedule(founders, order, variant, random)),
+      ...scheduleInPairs(founders, order),
+    ]);
   });
 }
 

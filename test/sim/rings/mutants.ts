@@ -31,13 +31,13 @@ export const RING_MUTANTS: readonly RingMutant[] = [
   {
     name: 'a member considers only its own previous ring',
     caughtBy: 'found',
-    at: '?keys.*J.*Ra$',
+    at: '5 keys bcef:Jf bcef acef:Ra bce',
     tamper: withFetcher(({ earlierRings }) => (earlierRings.combinations = () => [])),
   },
   {
     name: 'a restart forgets the earlier rings',
     caughtBy: 'found',
-    at: '?keys.*J.*Ra$',
+    at: '5 keys bcef:Jf bcef acef:Ra bce bde b bde',
     tamper: withFetcher(({ earlierRings }) => (earlierRings.restore = () => undefined)),
   },
   {
@@ -56,7 +56,9 @@ export const RING_MUTANTS: readonly RingMutant[] = [
     name: 'an earlier ring of two needs both owners',
     caughtBy: 'settled',
     at: '3 keys ad:Jd bd ad:La ad bc:Db cd',
-    tamper: withFetcher(({ earlierRings, provisional }) => (earlierRings.provisional.exempt = (owners) => provisional.exempt(owners))),
+    tamper: withFetcher(
+      ({ earlierRings, provisional }) => (earlierRings.provisional.exempt = (owners) => provisional.exempt(owners)),
+    ),
   },
   {
     name: 'the heir of a removed leaver is not provisional',
@@ -73,7 +75,7 @@ export const RING_MUTANTS: readonly RingMutant[] = [
   {
     name: 'a source that regains a partition does not count',
     caughtBy: 'ends',
-    at: '4 keys ade:Je cde ace:Da de de:Le de',
+    at: '4 keys abc:Da bc bce:Je bce cde:Le bce',
     tamper: withFetcher(({ provisional }) => (provisional.isRegaining = () => false)),
   },
   {
@@ -83,9 +85,16 @@ export const RING_MUTANTS: readonly RingMutant[] = [
     tamper: {
       node: ({ core: { team }, handoff: { partitionFetcher } }) => {
         const isProvisional = partitionFetcher.isProvisional.bind(partitionFetcher);
-        partitionFetcher.isProvisional = (n, partition) => team.placement.machineCount > 2 && isProvisional(n, partition);
+        partitionFetcher.isProvisional = (n, partition) =>
+          team.placement.machineCount > 2 && isProvisional(n, partition);
       },
     },
+  },
+  {
+    name: 'two heirs acknowledge a write past the previous owners',
+    caughtBy: 'found',
+    at: '5 keys ae:Ra ce bd',
+    tamper: withFetcher((fetcher) => (fetcher.hasUninformedQuorum = () => false)),
   },
   {
     name: 'a device that leaves during its join becomes an owner',

@@ -89,12 +89,12 @@ class Run {
     this.#print?.([title, ...this.team.online.map((member) => this.#describe(member))].join('\n  '));
   }
 
-  /** Switches off exactly the devices that have the rarest write. */
+  /** Switches off exactly the devices that have the rarest write, or the latest of those. */
   #playWorstDays(): void {
     const tried = new Set<string>();
     for (let day = 0; day < WORST_DAYS; day += 1) {
       const untried = this.#writes.holders().filter((names) => !tried.has(names.join()));
-      const [off] = untried.sort((a, b) => a.length - b.length);
+      const [off] = untried.reverse().sort((a, b) => a.length - b.length);
       const on = this.team.remaining.map(({ name }) => name).filter((name) => off?.includes(name) === false);
       if (off === undefined || on.length < 2) return;
       tried.add(off.join());

@@ -132,8 +132,8 @@ export class Lab {
   }
 
   /** Adds a new device, as if by invitation. */
-  join(name: string, inviter = 'ada'): void {
-    this.#add(name, 'joining', this.core(inviter).team.roster.all()).start();
+  join(name: string, inviter = 'ada', isIntroduced: (record: MemberRecord) => boolean = () => true): void {
+    this.#add(name, 'joining', this.core(inviter).team.roster.all().filter(isIntroduced)).start();
   }
 
   /** Crashes the member and wipes its store. */

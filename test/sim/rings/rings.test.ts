@@ -1,0 +1,27 @@
+// @tier ci
+/** `npm run sim -- rings --trace 'HISTORY'` replays a history. */
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { enumerate } from './enumerate.ts';
+import { RING_MUTANTS } from './mutants.ts';
+import { play } from './play.ts';
+
+function playAll(histories: readonly string[]): void {
+  const runs = histories.map((history) => ({ history, ...play(history) }));
+  const failures = runs.flatMap(({ history, violation }) => (violation ? [`'${history}' ${violation.message}`] : []));
+  assert.deepEqual(failures, []);
+  assert.ok(runs.some(({ counts }) => counts.writes > 0 && counts.reads > counts.marked + counts.refused));
+}
+
+test('the histories of two events keep the laws of the ring', () => playAll(enumerate(2)));
+
+// @tier full: a long simulation
+test('the histories of three events keep the laws of the ring', () => playAll(enumerate(3)));
+
+test('TR-43 TR-44 TR-45 TR-46 TR-47 each mutant fails a history that passes without it', async (t) => {
+  for (const { name, caughtBy, at, tamper } of RING_MUTANTS)
+    await t.test(name, () => {
+      assert.equal(play(at).violation?.message, undefined);
+      assert.equal(play(at, { tamper }).violation?.invariant, caughtBy);
+    });
+});
