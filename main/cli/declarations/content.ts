@@ -94,6 +94,8 @@ OLD and NEW. "ringleaf jobs undo JOB" reverts the change.`,
       defineCommand('edit', {
         words: 'BUCKET KEY',
         does: 'Create a working copy of a file and print its path',
+        options: ['version'],
+        optionHelp: { version: 'Open this sibling of a conflict, as listed by "ringleaf get"' },
         more: `Open the working copy in any program. Each save becomes a new version, even after this command
 exits:
 

@@ -5,7 +5,8 @@ import { keyNamed, type Invocation } from '../invocation.ts';
 import { showName, formatTerminalTable } from '../output/table.ts';
 
 export async function edit(call: Invocation): Promise<ExitCode> {
-  const copy = await call.api.edit(keyNamed(call));
+  const dot = call.option('version');
+  const copy = await call.api.edit({ ...keyNamed(call), ...(dot !== undefined && { dot }) });
   if (copy.state === 'fetching') throw new CliError(4, 'the file is still downloading; try again later');
   call.print(copy, () => `${copy.path}\n`);
   warnOfFailures(call, [copy]);

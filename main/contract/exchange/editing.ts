@@ -7,12 +7,19 @@ export interface EditingCalls {
   /** Returns the key's working copy, after fetching the current version if necessary. */
   edit: (
     params: KeyName & {
+      /** Opens this sibling of a conflict. Each save replaces only that sibling, or the copy's previous save. */
+      readonly dot?: string;
       /** Returns `fetching` after this time. Repeat the call to keep waiting. */
       readonly waitMs?: number;
     },
   ) => WorkingCopy | Fetching;
   /** Lists this device's working copies, most recently used first. */
   edits: (params: Record<string, never>) => { readonly copies: readonly WorkingCopy[] };
+  /**
+   * Stores the last save of the copy at `path`, and leaves the copy open. `copy` is absent if it was deleted. `dot` is
+   * the sibling that has the copy's stored content, if any. For the window. Not in HTTP.
+   */
+  flushEdit: (params: { readonly path: string }) => { readonly copy?: WorkingCopy; readonly dot?: string };
   /**
    * Stores the last save, stops announcing that the key is open, and deletes its unchanged copies. It also cancels a
    * fetch. Returns the copies that remain.

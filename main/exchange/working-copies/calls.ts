@@ -1,4 +1,4 @@
-/** Calls for editing files in place. Phones have none of the first three, which concern this computer's disk. */
+/** Calls for editing files in place. Phones have only `keepBoth`, because the others concern this computer's disk. */
 import * as v from 'valibot';
 import { defineCalls, type EngineHost } from '../../base/engine/call.ts';
 import { dataBucket, dot, key, list, noParams, optional, timeoutMs } from '../../base/formats/schemas.ts';
@@ -7,7 +7,7 @@ import type { Editing } from './editing.ts';
 import { type KeepBothJobs, runKeepBoth } from './keep-both-job.ts';
 
 export interface EditingHost extends EngineHost {
-  readonly editing: Pick<Editing, 'open' | 'end' | 'list'>;
+  readonly editing: Pick<Editing, 'open' | 'flush' | 'end' | 'list'>;
   readonly session: { readonly keepBothJobs: KeepBothJobs };
 }
 
@@ -18,13 +18,13 @@ const name = { bucket: dataBucket, key };
 export const EDITING_CALLS = defineCalls<EditingHost>()({
   edit: {
     needs: 'editor',
-    params: v.strictObject({ ...name, waitMs: optional(timeoutMs) }),
+    params: v.strictObject({ ...name, dot: optional(dot), waitMs: optional(timeoutMs) }),
     http: {
       method: 'POST',
       path: '/v1/buckets/:bucket/keys/:key/edit',
       summary: 'Open a working copy of a key',
-      errors: ['NOT_FOUND', 'HAS_SIBLINGS', 'VALUE_TOO_LARGE'],
-      query: { waitMs: 'number' },
+      errors: ['NOT_FOUND', 'HAS_SIBLINGS', 'CHANGED_MEANWHILE', 'VALUE_TOO_LARGE'],
+      query: { dot: 'text', waitMs: 'number' },
       accepted: { when: ({ state }) => state === 'fetching', description: 'The file is still being fetched.' },
       body: withoutPhrases,
     },
@@ -35,6 +35,11 @@ export const EDITING_CALLS = defineCalls<EditingHost>()({
     params: noParams,
     http: { method: 'GET', path: '/v1/edits', summary: 'List the working copies', body: withoutPhrases },
     handle: (host) => ({ copies: host.editing.list() }),
+  },
+  flushEdit: {
+    needs: 'reader',
+    params: v.strictObject({ path: v.string() }),
+    handle: (host, { path }) => host.editing.flush(path),
   },
   endEdit: {
     needs: 'reader',

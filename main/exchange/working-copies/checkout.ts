@@ -29,7 +29,8 @@ export interface Checkout {
   readonly root: string;
   readonly team: EditingTeam;
   readonly name: KeyName;
-  readonly read: ReadOutcome;
+  /** The versions that the first save replaces. */
+  readonly read: Pick<ReadOutcome, 'context' | 'siblings'>;
   readonly version: { readonly value: Uint8Array; readonly contentType: string };
   readonly roomBytes: number;
   readonly wallMs: number;

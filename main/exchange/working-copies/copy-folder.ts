@@ -97,6 +97,15 @@ export class WorkingCopyFolder {
     return this.#queued;
   }
 
+  /** Stores the last saves of these copies. It waits once for a save to settle, or for a missing file to return. */
+  async flush(copies: readonly Copy[]): Promise<void> {
+    for (const copy of copies) copy.resetBackoff();
+    await this.scan();
+    if (copies.every(({ exists, info }) => exists && info.state !== 'saving')) return;
+    await this.#ports.clock.sleep(SETTLE_MS);
+    await this.scan();
+  }
+
   /** Follows the moves of all copies, because a program without a lock file may keep its copy open for days. */
   follow(): Promise<void> {
     return this.#inTurn(async () => {

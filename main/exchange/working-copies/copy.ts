@@ -89,6 +89,12 @@ export class Copy {
     return this.#ports.clock.wallMs() - usedAt < MAYBE_OPEN_MS ? 'maybe' : 'no';
   }
 
+  /** Whether the copy was opened from this value or has saved it last. A pending write may have been stored. */
+  continues(value: Uint8Array): boolean {
+    const { base, pending } = this.#record;
+    return hashOfValue(value) === base || (pending !== undefined && Buffer.from(pending.value, 'base64').equals(value));
+  }
+
   /** Records that the user opens the copy again. */
   reopen(): Promise<void> {
     const lock = this.#record.lock === 'held' ? 'held' : 'none';

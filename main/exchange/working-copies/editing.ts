@@ -6,14 +6,13 @@ import { readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { ReadOutcome } from '../../../p2p/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
-import type { Fetching, KeyName, WorkingCopy } from '../../contract/index.ts';
-import { SETTLE_MS } from '../../base/disk/saves.ts';
+import type { Fetching, KeyName, Params, Result, WorkingCopy } from '../../contract/index.ts';
 import { noTeam } from '../../base/engine/call.ts';
 import { execute, unlessUnreachable } from '../../base/engine/outcomes.ts';
 import { EDITING_DIR } from '../../shared/editing.ts';
 import { t } from '../../shared/messages/editing.ts';
 import { t as errors } from '../../shared/messages/errors.ts';
-import { isSameKey, keyId } from '../../shared/same-key.ts';
+import { isSameKey } from '../../shared/same-key.ts';
 import { type Cancel, within } from '../../base/runtime/clock.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import { checkOut, INCOMPLETE, type Checkout } from './checkout.ts';
@@ -21,7 +20,6 @@ import { WorkingCopyFolder } from './copy-folder.ts';
 import type { Copy } from './copy.ts';
 import { readJournal, type Journal } from './journal.ts';
 import type { EditingPorts, EditingTeam } from './ports.ts';
-import { hashOfValue } from './target.ts';
 
 /** The period of scans without an event. */
 const TICK_MS = 10_000;
@@ -33,7 +31,11 @@ export interface EditingInit extends Pick<EditingPorts, 'team'> {
   readonly roomBytes: () => Promise<number>;
 }
 
+/** A key, or one of its siblings. */
+type Source = Omit<Params<'edit'>, 'waitMs'>;
+
 interface Opening {
+  readonly source: Source;
   readonly cancel: AbortController;
   readonly copy: Promise<Copy>;
   readonly progress: { bytes: number };
@@ -47,7 +49,7 @@ export class Editing {
   readonly #ports: EditingPorts;
   readonly #scope: Scope;
   readonly #folders = new Set<WorkingCopyFolder>();
-  readonly #openings = new Map<string, Opening>();
+  readonly #openings = new Set<Opening>();
   #reported: readonly WorkingCopy[] = [];
   #ticks: Cancel | undefined;
   #notices: { readonly engine: EditingTeam['engine']; readonly stop: () => void } | undefined;
@@ -89,22 +91,36 @@ export class Editing {
     return this.#copiesIn([...this.#folders]).map(({ info }) => info);
   }
 
-  /** @throws ApiError `NO_TEAM`, `NOT_FOUND`, `HAS_SIBLINGS`, `QUORUM_UNREACHABLE`, `VALUE_TOO_LARGE`. */
-  async open(name: KeyName, waitMs?: number): Promise<WorkingCopy | Fetching> {
-    const { copy, progress } = this.#openings.get(keyId(name)) ?? this.#beginOpening(name);
+  /** @throws ApiError `NO_TEAM`, `NOT_FOUND`, `HAS_SIBLINGS`, `CHANGED_MEANWHILE`, `QUORUM_UNREACHABLE`, `VALUE_TOO_LARGE`. */
+  async open(source: Source, waitMs?: number): Promise<WorkingCopy | Fetching> {
+    const running = this.#openingsOf(source).find((opening) => opening.source.dot === source.dot);
+    const { copy, progress } = running ?? this.#beginOpening(source);
     const ready = await (waitMs === undefined ? copy : within(this.#scope.clock, waitMs, copy));
     return ready?.info ?? { state: 'fetching', bytes: progress.bytes };
   }
 
+  /** Stores the last save of the copy at `path`, and finds its sibling. */
+  async flush(path: string): Promise<Result<'flushEdit'>> {
+    const team = this.#ports.team();
+    if (team === undefined) throw noTeam();
+    for (const folder of this.#ownFolders()) {
+      const copy = folder.copies.find((one) => one.path === path);
+      if (copy === undefined) continue;
+      await folder.flush([copy]);
+      await folder.follow();
+      const { siblings } = await readToOpen(team, copy.record.name);
+      const own = siblings.find(({ value }) => value !== undefined && copy.continues(value));
+      return { copy: copy.info, ...(own && { dot: own.dot }) };
+    }
+    return {};
+  }
+
   /** Returns the key's copies that were not deleted. */
   async end(name: KeyName): Promise<readonly WorkingCopy[]> {
-    this.#openings.get(keyId(name))?.cancel.abort();
+    for (const { cancel } of this.#openingsOf(name)) cancel.abort();
     for (const folder of this.#foldersOf(name)) {
       const copies = folder.copies.filter(({ record }) => isSameKey(record.name, name));
-      for (const copy of copies) copy.resetBackoff();
-      await folder.scan();
-      if (copies.some(({ info }) => info.state === 'saving'))
-        await this.#scope.clock.sleep(SETTLE_MS).then(() => folder.scan());
+      await folder.flush(copies);
       for (const copy of copies) await copy.markDone();
       await folder.deleteIfDone();
     }
@@ -117,24 +133,31 @@ export class Editing {
     await Promise.all([...this.#folders].map((folder) => folder.scan()));
   }
 
-  #beginOpening(name: KeyName): Opening {
+  #openingsOf(name: KeyName): readonly Opening[] {
+    return [...this.#openings].filter(({ source }) => isSameKey(source, name));
+  }
+
+  #beginOpening(source: Source): Opening {
     const cancel = new AbortController();
     const progress = { bytes: 0 };
     const signal = AbortSignal.any([cancel.signal, this.#scope.signal]);
-    const copy = this.#copyToOpen(name, { signal, onBytes: (count) => (progress.bytes += count) }).finally(() => {
-      this.#openings.delete(keyId(name));
+    const copy = this.#copyToOpen(source, { signal, onBytes: (count) => (progress.bytes += count) }).finally(() => {
+      this.#openings.delete(opening);
       this.#onChange();
-      for (const folder of this.#foldersOf(name)) void folder.scan();
+      for (const folder of this.#foldersOf(source)) void folder.scan();
     });
     // A caller with `waitMs` may have stopped waiting.
     copy.catch(() => undefined);
-    const opening = { cancel, copy, progress };
-    this.#openings.set(keyId(name), opening);
+    const opening: Opening = { source, cancel, copy, progress };
+    this.#openings.add(opening);
     return opening;
   }
 
-  /** Prefers a copy with unstored changes, then one of the current version. Otherwise it fetches that version. */
-  async #copyToOpen(name: KeyName, fetching: Pick<Checkout, 'signal' | 'onBytes'>): Promise<Copy> {
+  /**
+   * Prefers a copy with unstored changes, then one of the current version. Otherwise it fetches that version. With
+   * `dot`, only the copies of that sibling count.
+   */
+  async #copyToOpen({ dot, ...name }: Source, fetching: Pick<Checkout, 'signal' | 'onBytes'>): Promise<Copy> {
     const team = this.#ports.team();
     if (team === undefined) throw noTeam();
     for (const folder of this.#foldersOf(name)) await folder.refresh();
@@ -143,12 +166,16 @@ export class Editing {
       if (copy.record.hasDeparted === true && !(await copy.hasReturned())) departed.add(copy);
     const existing = (): readonly Copy[] => this.#copiesOf(name).filter((copy) => copy.exists && !departed.has(copy));
     const changed = existing().find(({ isStored }) => !isStored);
-    if (changed !== undefined) return reopened(changed);
-    const read = await readToOpen(team, name);
-    const [last] = existing();
-    if (read.siblings.length === 0 && read.away !== undefined && last !== undefined) return reopened(last);
+    if (dot === undefined && changed !== undefined) return reopened(changed);
+    const whole = await readToOpen(team, name);
+    if (whole.siblings.length === 0 && whole.away !== undefined) {
+      const [last] = existing();
+      if (dot === undefined && last !== undefined) return reopened(last);
+      throw new ApiError('QUORUM_UNREACHABLE', errors.phrase('moveSourceOffline'));
+    }
+    const read = dot === undefined ? whole : narrowToSibling(whole, dot);
     const version = onlyVersionOf(read);
-    const current = existing().find(({ record }) => record.base === hashOfValue(version.value));
+    const current = existing().find((copy) => copy.continues(version.value));
     if (current !== undefined) return reopened(current);
     const roomBytes = await this.#roomBytes();
     const wallMs = this.#scope.clock.wallMs();
@@ -219,10 +246,15 @@ async function reopened(copy: Copy): Promise<Copy> {
   return copy;
 }
 
+/** Drops the read's token, which covers every sibling. @throws ApiError `CHANGED_MEANWHILE` if `dot` is no sibling. */
+function narrowToSibling({ siblings }: ReadOutcome, dot: string): Checkout['read'] {
+  const sibling = siblings.find((one) => one.dot === dot);
+  if (sibling === undefined) throw new ApiError('CHANGED_MEANWHILE', errors.phrase('changedMeanwhile'));
+  return { context: '', siblings: [sibling] };
+}
+
 /** @throws ApiError unless all siblings have one value. */
-function onlyVersionOf({ siblings, away }: ReadOutcome): Checkout['version'] {
-  if (siblings.length === 0 && away !== undefined)
-    throw new ApiError('QUORUM_UNREACHABLE', errors.phrase('moveSourceOffline'));
+function onlyVersionOf({ siblings }: Checkout['read']): Checkout['version'] {
   const { value, contentType = '' } = siblings.find((one) => one.value !== undefined) ?? {};
   if (value === undefined) throw new ApiError('NOT_FOUND', errors.phrase('noSuchRecord'));
   if (siblings.some((one) => one.value === undefined || Buffer.compare(one.value, value) !== 0))

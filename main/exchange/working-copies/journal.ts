@@ -13,9 +13,9 @@ const copyRecord = v.object({
   file: v.string(),
   name: v.object({ bucket: v.string(), key: v.string() }),
   contentType: v.string(),
-  /** The token of the read, and later that of the copy's last write. Empty after a move and for a new file. */
+  /** The token of the read, then of the copy's last write. Empty after a move, for one sibling, and for a new file. */
   context: v.string(),
-  /** Identifies the file among those that have had this key. */
+  /** Identifies the file among those that have had this key. A save also replaces these versions. */
   seen: storedContext,
   /** The hash of the value that the copy continues. Empty for a new file. */
   base: v.string(),

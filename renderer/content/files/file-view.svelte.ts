@@ -20,7 +20,7 @@ export interface FilePorts {
   readonly resolveStreamUrl: (name: KeyName, version: Sibling) => Promise<string | null>;
   readonly save: SaveHandler;
   /** Opens the file's working copy. `null` in a browser, which cannot launch other programs. */
-  readonly open: ((name: KeyName, options: Required<SaveOptions>) => Promise<void>) | null;
+  readonly open: ((name: KeyName, options: Required<SaveOptions>) => Promise<unknown>) | null;
   /** The browser has a built-in PDF viewer. */
   readonly showsPdf: boolean;
   /** Reports a save or open that finishes after the view was closed. */
@@ -188,7 +188,7 @@ export class FileView {
     this.#stop.abort();
   }
 
-  async #runTransfer(as: Transfer['as'], run: (options: Required<SaveOptions>) => Promise<void>): Promise<void> {
+  async #runTransfer(as: Transfer['as'], run: (options: Required<SaveOptions>) => Promise<unknown>): Promise<void> {
     // Only one save or open runs at a time, so that the file is not read twice.
     if (this.transfer !== null) return;
     this.transfer = { as, bytes: 0 };

@@ -285,6 +285,7 @@ export const FEATURES: Readonly<Record<string, (use: Use) => Promise<void>>> = {
     assert.ok(copy.state !== 'fetching');
     await writeFile(copy.path, `Saved ${use.word}`);
     use.inspect(copy.path);
+    await use.call('flushEdit', { path: copy.path });
     await soon(async () => assert.deepEqual((await use.call('endEdit', name)).copies, []));
   },
 

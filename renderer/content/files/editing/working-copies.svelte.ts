@@ -11,18 +11,22 @@ import { TypingChannel, type TypingPorts } from '../../text/typing-channel.svelt
 /** The interval of progress reports while the member fetches a file. */
 const PROGRESS_MS = 300;
 
-/** Hands the key's working copy to its program. */
+/** Opens a working copy of the key, or of its sibling `dot`, in its program. Returns its path unless cancelled. */
 export async function openWorkingCopy(
   client: Pick<Client, 'edit' | 'endEdit'>,
-  name: KeyName,
+  source: KeyName & { readonly dot?: string },
   { signal, onProgress }: SaveOptions = {},
-): Promise<void> {
+): Promise<string | undefined> {
   while (signal?.aborted !== true) {
-    const copy = await client.edit({ ...name, waitMs: PROGRESS_MS });
-    if (copy.state !== 'fetching') return launchCopy(copy.path, 'open');
+    const copy = await client.edit({ ...source, waitMs: PROGRESS_MS });
+    if (copy.state !== 'fetching') {
+      await launchCopy(copy.path, 'open');
+      return copy.path;
+    }
     onProgress?.(copy.bytes);
   }
-  await client.endEdit(name);
+  await client.endEdit({ bucket: source.bucket, key: source.key });
+  return undefined;
 }
 
 type Ports = TypingPorts & Pick<App, 'isPhone'> & { readonly client: Pick<Client, 'edits'> };
