@@ -141,14 +141,16 @@ const calendarsSchema = v.object({
 });
 
 /** Whether a conflict needs manual merging, given the results of `get` and `schema`. An unreadable conflict does. */
-export function needsManualMerge(answer: unknown, schema: unknown): boolean {
+export function needsManualMerge(answer: unknown, schema: unknown, key?: string): boolean {
   const parsed = v.safeParse(versionsSchema, answer);
   if (!parsed.success) return true;
   const { siblings, base, baseIsOld, movedTo } = parsed.output;
   // The member carries a late edit over to the moved note.
   if (movedTo !== undefined) return false;
   const periods = periodsOf(parseOrNull(calendarsSchema, schema) ?? undefined);
-  return siblings.length > 1 && autoMerge(siblings, baseIsOld === true ? undefined : base, [], periods) === undefined;
+  return (
+    siblings.length > 1 && autoMerge(siblings, baseIsOld === true ? undefined : base, [], periods, key) === undefined
+  );
 }
 
 const columnsSchema = v.object({ columns: v.array(v.unknown()) });

@@ -223,6 +223,7 @@ export class MemberWatch {
           !needsManualMerge(
             await this.#link?.call('get', { ...one, r: 'one' }),
             await this.#link?.call('schema', { bucket: one.bucket }),
+            one.key,
           );
         if (!isLeft) questions.push(one);
       } catch {

@@ -160,7 +160,7 @@ const ACTIONS: Record<string, (user: Resolver, first: number, second: number) =>
   loadLatest: (user) =>
     keepingTypedText(user, async () => {
       const [api, { name }] = [apiOf(user.device), user.story];
-      user.merge.newer = await withColumns(api, name.bucket, api.get(name));
+      user.merge.newer = await withColumns(api, name, api.get(name));
       user.merge.loadNewer();
     }),
   reopen: (user) =>

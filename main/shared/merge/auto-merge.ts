@@ -1,10 +1,10 @@
 /**
  * Merges versions automatically if they have a common base and their edits do not overlap. It never merges an edit with
  * a deletion, two edits of the same line or field, or binary values, and rejects results that break the rules of
- * merge-law.ts.
+ * merge-law.ts or format-law.ts.
  *
- * The result depends only on the versions, not on their arrival order or on the merging member. Members that merge
- * concurrently therefore write the same bytes.
+ * The result depends only on the key and its versions, not on their arrival order or on the merging member. Members
+ * that merge concurrently therefore write the same bytes.
  */
 import type { ColumnSpec } from '../../contract/data/tables.ts';
 import { withCurrentNames } from '../columns/renamed-record.ts';
@@ -31,9 +31,10 @@ export function autoMerge(
   base: Version | undefined,
   specs: readonly ColumnSpec[] = [],
   periods: readonly Period[] = [],
+  key?: string,
 ): Merged | undefined {
   if (versions.length < 2 || base === undefined || [base, ...versions].some(({ deleted }) => deleted)) return undefined;
-  const model = automaticModelOf(versions, base, specs, periods);
+  const model = automaticModelOf(versions, base, specs, periods, key);
   const contentType = typeIn(model);
   const isNote = model.kind === 'text' && [base, ...versions].every((version) => isProse(version.contentType));
   const text = textIn(model, isNote);
@@ -61,6 +62,7 @@ export function automaticModelOf(
   base: Version,
   specs: readonly ColumnSpec[],
   periods: readonly Period[],
+  key?: string,
 ): MergeModel {
   const kind = mergeKindOf([base, ...versions]);
   const current = (version: Version): Version => (kind === 'json' ? withCurrentNames(version, specs) : version);
@@ -68,7 +70,10 @@ export function automaticModelOf(
   const columns = groupAgreeing(versions.map(current), kind, before, specs).map((group) =>
     columnOf(representativeOf(group, before), kind),
   );
-  return modelOf({ kind, columns, base: columnOf(before, kind) }, { ...UNDECLARED, body: bodyFieldOf(specs), periods });
+  return modelOf(
+    { kind, key, columns, base: columnOf(before, kind) },
+    { ...UNDECLARED, body: bodyFieldOf(specs), periods },
+  );
 }
 
 /** The result of each decision; `undefined` if a user has to decide. */

@@ -6,12 +6,14 @@
  */
 import { groupBy } from '../group-by.ts';
 import { cellKey, sameCell, type CauseSide, type Cell, type Decision } from './decision.ts';
+import type { FormatLaw } from './format-law.ts';
 import { unlawfulLines } from './merge-law.ts';
 import { normalizeLineContent } from './outline.ts';
 
 type Columns = readonly number[];
 
 export interface PartialMerges {
+  readonly format: FormatLaw;
   /** A passage with the changes of only these versions, or the original if they overlap. */
   readonly cellOf: (decision: Decision, columns: Columns) => Cell;
   /** The lines of the whole text, given each passage. */
@@ -63,7 +65,9 @@ function partiesOf(variants: readonly Columns[], agrees: (columns: Columns) => b
 }
 
 /** Checks the group's changes alone, and again among all changes, because the cause may be a separate question. */
-function agree(group: readonly Decision[], columns: Columns, { cellOf, linesOf }: PartialMerges): boolean {
+function agree(group: readonly Decision[], columns: Columns, { cellOf, linesOf, format }: PartialMerges): boolean {
+  const isAboutFormat = group.some(({ cause }) => cause?.kind === 'name' || cause?.kind === 'json');
+  if (isAboutFormat && !format.accepts(linesOf((one) => cellOf(one, group.includes(one) ? columns : [])))) return false;
   const violations = (isApplied: (decision: Decision) => boolean): ReadonlyMap<string, unknown> => {
     const textOf = (some: Columns): readonly string[] => linesOf((one) => cellOf(one, isApplied(one) ? some : []));
     return unlawfulLines(

@@ -23,7 +23,7 @@ interface Line {
   readonly text: number;
 }
 
-interface Link extends Omit<Cause, 'id'> {
+export interface Link extends Omit<Cause, 'id'> {
   readonly decisions: readonly Decision[];
 }
 
@@ -37,6 +37,7 @@ export function withCauses(
   rejected: ReadonlySet<Decision>,
   texts: readonly (readonly Excerpt[])[],
   violations: Violations,
+  formatLinks: readonly Link[],
 ): ReadonlyMap<Decision, Decision> {
   const occurrences = groupBy(texts.flatMap(linesOf), ({ content }) => content);
   const links = [...violations].flatMap(([line, kind]): Link[] => {
@@ -47,8 +48,10 @@ export function withCauses(
     return others.length === 0 ? above : [...above, { kind, line, decisions: others }];
   });
   // If the rejected lines are unedited, the changes of their ancestors are rejected together.
-  const [unedited = ''] = violations.keys();
-  const groups = united(links.length > 0 ? links : [{ kind: 'line', line: unedited, decisions: [...rejected] }]);
+  const [unedited] = violations.keys();
+  if (links.length === 0 && unedited !== undefined)
+    links.push({ kind: 'line', line: unedited, decisions: [...rejected] });
+  const groups = united([...links, ...formatLinks]);
   const causes = new Map<Link, Cause>();
   const replacements = new Map<Decision, Decision>();
   for (const decision of decisions) {
@@ -89,12 +92,13 @@ function parentLinks(decision: Decision, occurrences: readonly Line[]): readonly
     );
 }
 
-/** Unites the links that share a decision. A changed parent explains a group best. */
+/** Unites the links that share a decision. Invalid JSON explains a group best, then a changed parent. */
 function united(links: readonly Link[]): ReadonlyMap<Decision, Link> {
   const groups = new Map<Decision, Link>();
   for (const link of links) {
     const parts = [...new Set(link.decisions.flatMap((decision) => groups.get(decision) ?? [])), link];
-    const named = parts.find(({ kind }) => kind === 'parent') ?? parts[0] ?? link;
+    const named =
+      parts.find(({ kind }) => kind === 'json') ?? parts.find(({ kind }) => kind === 'parent') ?? parts[0] ?? link;
     const group = { ...named, decisions: [...new Set(parts.flatMap(({ decisions }) => decisions))] };
     for (const decision of group.decisions) groups.set(decision, group);
   }

@@ -52,8 +52,11 @@ export interface DeclaredField {
 export interface Cause {
   /** The id of the first of these decisions. */
   readonly id: string;
-  /** The line changed above another version's edit, is affected by several changes, or has a number changed alike. */
-  readonly kind: 'parent' | 'line' | 'number';
+  /**
+   * The line changed above another version's edit, is affected by several changes, or has a number changed alike. For
+   * `name`, it is a name that would be defined twice. For `json`, it is empty: the changes together would not parse.
+   */
+  readonly kind: 'parent' | 'line' | 'number' | 'name' | 'json';
   readonly line: string;
 }
 

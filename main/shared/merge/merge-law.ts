@@ -172,6 +172,6 @@ function mapped<T, U>({ base, versions, result }: Merge<T>, map: (value: T) => U
   return { base: map(base), versions: versions.map(map), result: map(result) };
 }
 
-function withoutMark(lines: Lines): Lines {
+export function withoutMark(lines: Lines): Lines {
   return lines[0]?.startsWith(BYTE_ORDER_MARK) === true ? lines.with(0, lines[0].slice(BYTE_ORDER_MARK.length)) : lines;
 }

@@ -39,6 +39,24 @@ export function outlineOf(lines: readonly string[], isFragment = false): readonl
   });
 }
 
+interface Block {
+  readonly is: 'properties' | 'code' | 'table';
+  readonly start: number;
+  /** The index after its last line, which is the closing marker of properties and code. */
+  readonly end: number;
+}
+
+export function blocksOf(lines: readonly string[]): readonly Block[] {
+  const blocks: Block[] = [];
+  for (const [start, line] of lines.entries()) {
+    const end = start < (blocks.at(-1)?.end ?? 0) ? undefined : blockEnd(lines, start, false);
+    if (end === undefined) continue;
+    const isProperties = start === 0 && line.trim() === FRONT_MATTER;
+    blocks.push({ is: isProperties ? 'properties' : FENCE.test(line) ? 'code' : 'table', start, end });
+  }
+  return blocks;
+}
+
 /** Assigns ids to lines. Two lines get the same id only if they and all their ancestors have equal contents. */
 export class Places {
   readonly #numbers = new Map<string, number>();

@@ -11,7 +11,7 @@
  * are aligned to the first sibling and nothing merges automatically.
  *
  * If the edits of a conflict touch without overlapping, it also carries their line-by-line merge (line-merge.ts). The
- * whole result is then checked against merge-law.ts, and regions that fail the check are left to the user.
+ * whole result is then checked against merge-law.ts and format-law.ts, and regions that fail are left to the user.
  *
  * In a note, a conflict is split between its edits (cuts.ts), so that a question covers only the disputed lines.
  *
@@ -21,9 +21,11 @@
  * Source: Khanna, Kunal, Pierce, "A Formal Investigation of Diff3", 2007.
  */
 import { causeSides } from './cause-sides.ts';
-import { withCauses, type Excerpt } from './causes.ts';
+import { withCauses, type Excerpt, type Link } from './causes.ts';
 import { Cutter, type Cut, type Span } from './cuts.ts';
 import { cellOf, decide, DELETED_CELL, interdependent, joinedOf, type Cell, type Decision } from './decision.ts';
+import { syntaxOf } from './definitions.ts';
+import { FormatLaw } from './format-law.ts';
 import { BYTE_ORDER_MARK } from './json-source.ts';
 import { linesLike, withLineEnds } from './line-ends.ts';
 import { haveRivalInsertions, mergeLines } from './line-merge.ts';
@@ -76,10 +78,12 @@ export function mergeText(input: MergeInput): readonly Passage[] {
     pieceOf({ from: cutAt(sides, start, false), to: cutAt(sides, end, true) }),
   );
   if (!known || changed.length < 2) return passagesOf(lines, regions);
-  const check = (pieces: readonly Piece[]): readonly Passage[] => checked(passagesOf(lines, pieces), lines, changed);
+  const format = new FormatLaw(lines, changed, syntaxOf(input.key ?? '', input.base.contentType));
+  const check = (pieces: readonly Piece[]): readonly Passage[] =>
+    checked(passagesOf(lines, pieces), lines, changed, format);
   const isNote = [input.base, ...input.columns].every((one) => one.deleted || isProse(one.contentType));
   const whole = check(regions);
-  if (!isNote || isEmptied) return explained(whole, lines, changed);
+  if (!isNote || isEmptied) return explained(whole, lines, changed, format);
   const cutter = new Cutter(
     lines,
     sides.map((side) => side?.lines),
@@ -89,7 +93,7 @@ export function mergeText(input: MergeInput): readonly Passage[] {
   const asked = disputedIn(check(split.flat()));
   const narrowed = check(split.flatMap((pieces) => rejoinDependent(pieces, asked, pieceOf)));
   // Narrowing must never answer the last question, or a member would merge by its estimates.
-  return explained(disputedIn(narrowed).size > 0 ? narrowed : whole, lines, changed).map(takeUndisputed);
+  return explained(disputedIn(narrowed).size > 0 ? narrowed : whole, lines, changed, format).map(takeUndisputed);
 }
 
 export function buildText(passages: readonly Passage[], cellFor: (decision: Decision) => Cell): string {
@@ -288,15 +292,17 @@ function withJoined(decision: Decision, above: string | undefined): Decision {
     : { ...decision, verdict: { ...verdict, joined: cellOf(withLineEnds(merged, before, sides)) } };
 }
 
-/** Marks a passage as a conflict if `unlawfulLines` rejects one of its merged lines. */
+/** Marks a passage as a conflict if `unlawfulLines` rejects one of its merged lines, or if it breaks the format. */
 function checked(
   passages: readonly Passage[],
   base: readonly string[],
   sides: readonly (readonly string[])[],
+  format: FormatLaw,
 ): readonly Passage[] {
   const result = buildText(passages, proposalOf);
   const unlawful = unlawfulLines(base, sides, splitLinesWithEndings(result));
-  if (unlawful.size === 0) return passages;
+  const malformed = formatViolations(passages, format).flatMap(({ decisions }) => decisions);
+  if (unlawful.size === 0 && malformed.length === 0) return passages;
   const hasUnlawful = (cell: Cell): boolean =>
     splitLinesWithEndings(textIn(cell).replace(BYTE_ORDER_MARK, '')).some((line) =>
       unlawful.has(normalizeLineContent(line)),
@@ -305,11 +311,32 @@ function checked(
   const suspects = decisions.filter(({ cells }) => cells.some(hasUnlawful));
   // `unlawfulLines` rejects an unedited line only if several versions changed its ancestors. Any passage could be the
   // cause, so all become conflicts.
-  const asked = new Set(suspects.length > 0 ? suspects : decisions);
+  const asked = new Set(unlawful.size > 0 && suspects.length === 0 ? decisions : [...suspects, ...malformed]);
   return passages.map((passage) => {
     if (passage.is === 'settled' || !asked.has(passage.decision)) return passage;
     return { is: 'decision', decision: { ...passage.decision, verdict: interdependent(passage.decision.verdict) } };
   });
+}
+
+function formatViolations(passages: readonly Passage[], format: FormatLaw): readonly Link[] {
+  const cells = decisionsAmong(passages)[0]?.cells ?? [];
+  const living = [...cells.keys()].filter((column) => cells[column]?.is !== 'deleted');
+  return format.violations(excerptsOf(passages, proposalOf), (asked) =>
+    [[], ...living.map((column) => [column])].map((columns) =>
+      splitLinesWithEndings(
+        buildText(passages, (one) => (asked.has(one) ? proposalAmong(one, columns) : proposalOf(one))),
+      ),
+    ),
+  );
+}
+
+function excerptsOf(
+  passages: readonly Passage[],
+  cellFor: (decision: Decision) => Cell | undefined,
+): readonly Excerpt[] {
+  return passages.map((one) =>
+    one.is === 'settled' ? one : { ...one, text: textIn(cellFor(one.decision) ?? DELETED_CELL) },
+  );
 }
 
 /** Adds the cause to each passage that `checked` has rejected. */
@@ -317,30 +344,29 @@ function explained(
   passages: readonly Passage[],
   base: readonly string[],
   sides: readonly (readonly string[])[],
+  format: FormatLaw,
 ): readonly Passage[] {
   const decisions = decisionsAmong(passages);
   const rejected = decisions.filter(({ verdict }) => verdict.state === 'choose' && verdict.why === 'interdependent');
   if (rejected[0] === undefined) return passages;
-  const excerptsOf = (cellFor: (decision: Decision) => Cell | undefined): readonly Excerpt[] =>
-    passages.map((one) =>
-      one.is === 'settled' ? one : { ...one, text: textIn(cellFor(one.decision) ?? DELETED_CELL) },
-    );
   const texts = [
-    excerptsOf((decision) => decision.base),
-    ...rejected[0].cells.map((_, column) => excerptsOf(({ cells }) => cells[column])),
-    excerptsOf(proposalOf),
+    excerptsOf(passages, (decision) => decision.base),
+    ...rejected[0].cells.map((_, column) => excerptsOf(passages, ({ cells }) => cells[column])),
+    excerptsOf(passages, proposalOf),
   ];
   const violations = unlawfulLines(base, sides, splitLinesWithEndings(buildText(passages, proposalOf)));
-  const caused = withCauses(decisions, new Set(rejected), texts, violations);
+  const caused = withCauses(decisions, new Set(rejected), texts, violations, formatViolations(passages, format));
   return withSides(
     passages.map((one) =>
       one.is === 'settled' ? one : { ...one, decision: caused.get(one.decision) ?? one.decision },
     ),
+    format,
   );
 }
 
-function withSides(passages: readonly Passage[]): readonly Passage[] {
+function withSides(passages: readonly Passage[], format: FormatLaw): readonly Passage[] {
   const found = causeSides(decisionsAmong(passages), {
+    format,
     cellOf: proposalAmong,
     linesOf: (cellFor) => splitLinesWithEndings(buildText(passages, cellFor)),
   });

@@ -35,6 +35,8 @@ export interface MergeInput<C extends Column = Column> {
   readonly columns: readonly C[];
   /** Absent if the common base is unknown. */
   readonly base?: C;
+  /** Its extension tells a file of code or settings from prose. */
+  readonly key?: string | undefined;
 }
 
 /** Versions with equal content, in dot order. */

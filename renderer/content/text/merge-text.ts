@@ -15,6 +15,7 @@ export interface Sides extends Texts {
   /** The declared columns of a record's folder. */
   readonly declared?: ReadonlyMap<string, DeclaredField> | undefined;
   readonly periods?: readonly Period[] | undefined;
+  readonly key?: string | undefined;
 }
 
 /**
@@ -50,7 +51,15 @@ export function withBodyMerged(
   return { ...sides, common: merged(sides.common), mine: merged(sides.mine), theirs: merged(sides.theirs) };
 }
 
-export function mergeAsMember({ common, mine, theirs, contentType, declared, periods }: Sides): string | undefined {
+export function mergeAsMember({
+  common,
+  mine,
+  theirs,
+  contentType,
+  declared,
+  periods,
+  key,
+}: Sides): string | undefined {
   if (mine === common || mine === theirs) return theirs;
   if (theirs === common) return mine;
   const [base, ...sides] = [common, theirs, mine].map((value, at): Version => ({
@@ -60,7 +69,7 @@ export function mergeAsMember({ common, mine, theirs, contentType, declared, per
     deleted: false,
     dot: `side:${at}`,
   }));
-  return autoMerge(sides, base, specsOf(declared), periods)?.value;
+  return autoMerge(sides, base, specsOf(declared), periods, key)?.value;
 }
 
 /** Three-way merge of a single value. Returns `undefined` if both sides changed it differently. */

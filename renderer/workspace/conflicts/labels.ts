@@ -28,7 +28,8 @@ export function questionLabel({ decisions: [first, second] }: Question): string 
 export function reasonText({ decisions: [first, end] }: Question): string | undefined {
   const { verdict, cause } = first;
   if (cause !== undefined) {
-    const line = summaryOf(cause.line, [''], { is: 'page' }) || visibleText(cause.line);
+    const line =
+      summaryOf(cause.line, [''], cause.kind === 'name' ? undefined : { is: 'page' }) || visibleText(cause.line);
     // The isolates give the quotation its own direction.
     return passageText('cause', { kind: cause.kind, line: `\u2068${line}\u2069` });
   }

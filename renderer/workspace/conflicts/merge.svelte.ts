@@ -371,7 +371,7 @@ export class Merge {
       ...read,
       history: await readMergeHistory(api, this.name, read),
     }));
-    return withColumns(api, this.name.bucket, reading);
+    return withColumns(api, this.name, reading);
   }
 
   async #fetchVersions(): Promise<ReadResult> {

@@ -19,7 +19,7 @@ export async function readSummary(
   api: Pick<Api, 'get' | 'schema'>,
   row: ConflictRow,
 ): Promise<ConflictSummary | 'unavailable'> {
-  const read = await withColumns(api, row.bucket, api.get({ bucket: row.bucket, key: row.key })).catch(() => null);
+  const read = await withColumns(api, row, api.get({ bucket: row.bucket, key: row.key })).catch(() => null);
   if (read === null) return 'unavailable';
   const model = mergeModel(read, read.specs, read.periods);
   return {

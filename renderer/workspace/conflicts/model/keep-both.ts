@@ -19,7 +19,7 @@ import { phrasingOf, withAllChanges } from '../passages/phrases.ts';
 export function bothOf(decision: ChecklistDecision): Cell | undefined {
   const { kind, base, cells, verdict, declared } = decision;
   if ((kind !== 'field' && kind !== 'text') || decision.checklist === 'structure') return undefined;
-  if (decision.cause !== undefined) return joinedOf(verdict);
+  if (decision.cause !== undefined) return decision.cause.kind === 'json' ? undefined : joinedOf(verdict);
   const baseKey = base === undefined ? undefined : cellKey(base);
   const distinct = new Map(cells.map((cell) => [cellKey(cell), cell]));
   const changed = [...distinct].flatMap(([key, cell]) => (cell.is === 'value' && key !== baseKey ? [cell.value] : []));

@@ -1,5 +1,5 @@
 /** The shared merge model, with author details and with field names that are safe to display. */
-import type { Api, ColumnSpec, ReadResult, Sibling, TableSchema } from '../../../../main/contract/index.ts';
+import type { Api, ColumnSpec, KeyName, ReadResult, Sibling, TableSchema } from '../../../../main/contract/index.ts';
 import { declaredFields } from '../../../../main/shared/fields/column-types.ts';
 import { withCurrentNames } from '../../../../main/shared/columns/renamed-record.ts';
 import { bodyFieldOf } from '../../../../main/shared/merge/body-field.ts';
@@ -25,7 +25,7 @@ export interface NamedDecision extends ChecklistDecision {
 }
 
 export function mergeModel(
-  read: Pick<ReadResult, 'siblings' | 'base' | 'baseIsOld'>,
+  read: Pick<MergeRead, 'siblings' | 'base' | 'baseIsOld' | 'key'>,
   specs: readonly ColumnSpec[] = [],
   periods: readonly Period[] = [],
 ): MergeModel {
@@ -100,6 +100,7 @@ export function passagesOf({ body, decisions }: MergeModel): readonly Passage[] 
 
 /** The versions of a key, and the declared columns of its folder. */
 export interface MergeRead extends ReadResult {
+  readonly key?: string;
   readonly specs: readonly ColumnSpec[];
   readonly periods: readonly Period[];
   /** The current and earlier versions, with their parents. */
@@ -108,12 +109,12 @@ export interface MergeRead extends ReadResult {
 
 export async function withColumns(
   api: Pick<Api, 'schema'>,
-  bucket: string,
+  { bucket, key }: KeyName,
   reading: Promise<ReadResult>,
 ): Promise<MergeRead> {
   const read = await reading;
   // The versions may take seconds to arrive, so the columns are read last.
-  return withSchema(read, await api.schema({ bucket }));
+  return { ...withSchema(read, await api.schema({ bucket })), key };
 }
 
 export function withSchema(read: ReadResult, schema: TableSchema): MergeRead {

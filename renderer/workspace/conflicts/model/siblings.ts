@@ -26,7 +26,9 @@ export interface Column extends Value {
   readonly file?: FileInfo;
 }
 
-export function mergeInput(read: Pick<ReadResult, 'siblings' | 'base' | 'baseIsOld'>): MergeInput<Column> {
+export function mergeInput(
+  read: Pick<ReadResult, 'siblings' | 'base' | 'baseIsOld'> & Pick<MergeInput, 'key'>,
+): MergeInput<Column> {
   const common = commonAncestorOf(read);
   const all = common === undefined ? read.siblings : [common, ...read.siblings];
   const kind = mergeKindOf(all.map(asText));
@@ -35,7 +37,7 @@ export function mergeInput(read: Pick<ReadResult, 'siblings' | 'base' | 'baseIsO
   const columns = groupAgreeing(read.siblings.map(shown), kind, common && shown(common)).map((group) =>
     shownColumn(group, kind, common),
   );
-  return { kind, columns, ...(common !== undefined && { base: shownColumn([shown(common)], kind) }) };
+  return { kind, key: read.key, columns, ...(common !== undefined && { base: shownColumn([shown(common)], kind) }) };
 }
 
 export function columnByDot(columns: readonly Column[], dot: string): number {

@@ -31,7 +31,7 @@
 {/snippet}
 
 <Question {id} label={decisions[0].label} hint={reasonText(question)} isLabelHidden layout="stack" testid="merge-card">
-  {#if changes.length > 1}
+  {#if changes.length > 1 && merge.bothOf(decisions[0]) !== undefined}
     <OptionCard
       name={id}
       shortcut="b"

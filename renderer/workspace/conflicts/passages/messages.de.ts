@@ -14,6 +14,8 @@ export default {
     cause: `{ $kind ->
       [parent] Eine Version ändert „{ $line }“, eine andere den Text darunter.
       [number] Mehrere Versionen ändern „{ $line }“ auf dieselbe Weise. Bitte die Zahlen prüfen.
+      [name] Mehrere Versionen definieren „{ $line }“. Bitte eine auswählen oder die anderen umbenennen.
+      [json] Diese Änderungen lassen sich nicht kombinieren: Das Ergebnis wäre ungültiges JSON.
      *[line] Mehrere Änderungen betreffen „{ $line }“. Die Zeile könnte doppelt oder an falscher Stelle stehen.
     }`,
     partOfQuestion: 'Teil des Konflikts weiter oben',

@@ -12,6 +12,8 @@ export const t = translator('passages', {
   cause: `{ $kind ->
     [parent] One version changes “{ $line }”, and another edits the text below it.
     [number] Several versions change “{ $line }” in the same way. Check its numbers.
+    [name] Several versions define “{ $line }”. If you keep more than one, rename the others.
+    [json] These changes can’t be combined: the result would be invalid JSON.
    *[line] Several changes affect “{ $line }”. Together they may repeat or misplace it.
   }`,
   partOfQuestion: 'Part of the conflict above',
