@@ -6,6 +6,7 @@
  * Sources: Hunt and McIlroy 1976, as implemented by node-diff3; patience diff (Cohen 2008) for the split.
  */
 import { diffIndices } from 'node-diff3';
+import { splitUnspaced } from './unspaced-words.ts';
 
 /** `before[at, at+removed)` became `after[to, to+added)`. */
 export interface Hunk {
@@ -149,10 +150,10 @@ export function splitLinesWithEndings(text: string): string[] {
 
 /** Splits `after` into parts, marking those that are not in `before`. */
 export function wordDiff(before: string, after: string): Part[] {
-  const words = wordsOf(after);
+  const words = splitWords(after);
   const parts: Part[] = [];
   let done = 0;
-  for (const hunk of hunks(wordsOf(before), words, WORDS_CELLS_MAX)) {
+  for (const hunk of hunks(splitWords(before), words, WORDS_CELLS_MAX)) {
     push(parts, words.slice(done, hunk.to).join(''), false);
     push(parts, words.slice(hunk.to, hunk.to + hunk.added).join(''), true);
     done = hunk.to + hunk.added;
@@ -165,8 +166,9 @@ function push(parts: Part[], text: string, changed: boolean): void {
   if (text !== '') parts.push({ text, changed });
 }
 
-function wordsOf(text: string): string[] {
-  return text.match(/[\p{L}\p{N}_]+|\s+|[^\p{L}\p{N}_\s]/gu) ?? [];
+/** Splits a text into words, runs of spaces and single other characters. */
+export function splitWords(text: string): string[] {
+  return text.match(/[\p{L}\p{N}_]+|\s+|[^\p{L}\p{N}_\s]/gu)?.flatMap(splitUnspaced) ?? [];
 }
 
 function commonHead(a: readonly string[], b: readonly string[]): number {

@@ -2,7 +2,8 @@
  * Builds a rendered page that marks removed and added content. Similar paragraphs, items and rows are compared word by
  * word; others are marked as a whole.
  */
-import { hunks, joinedHunks } from '../../../main/shared/merge/text-diff.ts';
+import { hunks, joinedHunks, splitWords } from '../../../main/shared/merge/text-diff.ts';
+import { splitUnspaced } from '../../../main/shared/merge/unspaced-words.ts';
 import type { Piece, Tag } from './pieces.ts';
 
 type Part = Piece | string;
@@ -27,7 +28,6 @@ const BLOCKS: ReadonlySet<Tag> = new Set([
 ]);
 /** Two blocks match if they share this fraction of the shorter one's words. */
 const ALIKE_SHARE = 0.5;
-const TOKEN = /[\p{L}\p{N}_]+|\s+|[^\p{L}\p{N}_\s]/gu;
 
 export function pageDiff(then: readonly Part[], now: readonly Part[]): readonly Part[] {
   const [old, next] = [tokensOf(then), tokensOf(now)];
@@ -106,7 +106,7 @@ function isGap(part: Part): boolean {
 }
 
 function tokensOf(parts: readonly Part[]): readonly Part[] {
-  return parts.flatMap((part): readonly Part[] => (typeof part === 'string' ? (part.match(TOKEN) ?? []) : [part]));
+  return parts.flatMap((part): readonly Part[] => (typeof part === 'string' ? splitWords(part) : [part]));
 }
 
 function wordsJoined(parts: readonly Part[]): readonly Part[] {
@@ -131,6 +131,7 @@ function wordsIn(piece: Piece): ReadonlySet<string> {
   return new Set(
     textOf(piece)
       .toLowerCase()
-      .match(/[\p{L}\p{N}]+/gu) ?? [],
+      .match(/[\p{L}\p{N}]+/gu)
+      ?.flatMap(splitUnspaced) ?? [],
   );
 }

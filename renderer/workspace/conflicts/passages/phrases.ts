@@ -9,6 +9,7 @@ import { cellOf, type Cell, type Decision } from '../../../../main/shared/merge/
 import { isBlankLine } from '../../../../main/shared/merge/outline.ts';
 import { joinedHunks, lineHunks } from '../../../../main/shared/merge/text-diff.ts';
 import { regionsOf, sliceOf, textIn } from '../../../../main/shared/merge/text-merge.ts';
+import { splitUnspaced } from '../../../../main/shared/merge/unspaced-words.ts';
 
 export interface Phrase {
   /** The base's wording, then the others sorted, so that an index does not depend on the order of the versions. */
@@ -115,8 +116,12 @@ function split({ base, cells }: Decision): Phrasing {
 /** A link or a formatted span is one token, so that no choice separates its opening marker from its closing marker. */
 function tokensOf(text: string): readonly string[] {
   const spans = markdown.parseInline(text, 0);
-  const starts = [...text.matchAll(TOKEN)]
-    .map(({ index }) => index)
-    .filter((start) => !spans.some(({ from, to }) => from < start && start < to));
+  const starts: number[] = [];
+  let offset = 0;
+  for (const { length } of text.match(TOKEN)?.flatMap(splitUnspaced) ?? []) {
+    const start = offset;
+    if (!spans.some(({ from, to }) => from < start && start < to)) starts.push(start);
+    offset += length;
+  }
   return starts.map((start, index) => text.slice(start, starts[index + 1]));
 }

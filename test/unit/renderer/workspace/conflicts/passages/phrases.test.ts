@@ -8,6 +8,11 @@ import {
 import { mergeModel } from '../../../../../../renderer/workspace/conflicts/model/merge-model.ts';
 import { computeMergeOutcome } from '../../../../../../renderer/workspace/conflicts/model/outcome.ts';
 import { reduce, UNTOUCHED } from '../../../../../../renderer/workspace/conflicts/model/resolution.ts';
+import {
+  buildPassageExcerpt,
+  plainTextOf,
+  type Part,
+} from '../../../../../../renderer/workspace/conflicts/passages/excerpt.ts';
 import { phrasingOf } from '../../../../../../renderer/workspace/conflicts/passages/phrases.ts';
 import { textReading } from '../support.ts';
 
@@ -44,6 +49,32 @@ test('numbers, codes, links and formatted spans are never split', () => {
       [wordings],
     );
   }
+});
+
+test('Chinese and Japanese are compared by words, and a number stays whole', () => {
+  assert.equal(both('我们明天在北京开会。', '我们今天在北京开会。', '我们明天在南京开会。'), '我们今天在南京开会。');
+  assert.equal(
+    both('明日は東京で会議です。', '今日は東京で会議です。', '明日は大阪で会議です。'),
+    '今日は大阪で会議です。',
+  );
+  for (const numbers of [
+    ['三百五十二', '四百五十二', '三百五十八'],
+    ['3万5千2', '4万5千2', '3万5千8'],
+    ['三点五', '四点五', '三点八'],
+    ['1.5', '1.7', '2.5'],
+    ['KD-551', 'KD-553', 'KE-551'],
+  ]) {
+    const [base, ...versions] = numbers.map((number) => `价格是${number}左右。`);
+    assert.equal(both(base!, ...versions), undefined, base);
+  }
+  const marked = (part: Part): string[] =>
+    typeof part === 'string' ? [] : part.change === 'new' ? [plainTextOf(part.in)] : part.in.flatMap(marked);
+  const excerpt = buildPassageExcerpt(
+    '我们在南京购买三百五十八公斤。',
+    { is: 'page' },
+    '我们在北京购买三百五十二公斤。',
+  );
+  assert.deepEqual(excerpt.flatMap(marked), ['南京', '三百五十八']);
 });
 
 test('a draft keeps picked phrases until their versions change', () => {
