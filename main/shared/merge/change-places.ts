@@ -2,6 +2,7 @@
 import { rowsById } from './array-rows.ts';
 import { canonical, isArray, isObject, type Json } from './json-value.ts';
 import { hunks, lineHunks, splitLinesWithEndings, type Hunk } from './text-diff.ts';
+import { splitUnspacedCharacters } from './unspaced-words.ts';
 
 /** Field names, and `#id` for the rows of an array. Empty for the whole value. */
 export type ValuePath = readonly string[];
@@ -22,7 +23,7 @@ const TOKEN_CELLS_MAX = 250_000;
 
 /** Words and single signs. Spaces are omitted, so positions do not depend on line endings. */
 export function tokensOf(text: string): readonly string[] {
-  return text.match(/[\p{L}\p{M}\p{N}]+|\S/gu) ?? [];
+  return text.match(/[\p{L}\p{M}\p{N}]+|\S/gu)?.flatMap(splitUnspacedCharacters) ?? [];
 }
 
 /** Diffs the tokens of two texts. Lines are aligned first, because words and list markers repeat. */

@@ -3,11 +3,17 @@
  * merge may use this.
  */
 
-const UNSPACED = /[\p{scx=Han}\p{scx=Hiragana}\p{scx=Katakana}]/u;
+const UNSPACED = /(?!\p{M})[\p{scx=Han}\p{scx=Hiragana}\p{scx=Katakana}]/u;
 const DIGITS = String.raw`[\p{N}零一二两兩三四五六七八九十廿百千万萬亿億兆半壹贰貳叁參肆伍陆陸柒捌玖拾佰仟壱弐]+`;
 const NUMBER = new RegExp(`[负負]?${DIGITS}(?:(?:[点點・]|分[之の])${DIGITS})*`, 'gu');
+const CHARACTER = new RegExp(`(?:${DIGITS}|(?!${UNSPACED.source}).)+|.`, 'gsu');
 
 let segmenter: Intl.Segmenter | undefined;
+
+/** Splits into characters and numbers instead, so that a phrase splits as it does within its sentence. */
+export function splitUnspacedCharacters(text: string): readonly string[] {
+  return UNSPACED.test(text) ? (text.match(CHARACTER) ?? []) : [text];
+}
 
 /** Numbers such as `三百五十` or `3万5千`, and runs of other scripts, stay whole. */
 export function splitUnspaced(text: string): readonly string[] {

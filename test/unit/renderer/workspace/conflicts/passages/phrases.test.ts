@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { tokensOf } from '../../../../../../main/shared/merge/change-places.ts';
 import {
   readDraft,
   restoreMergeDraft,
@@ -75,6 +76,11 @@ test('Chinese and Japanese are compared by words, and a number stays whole', () 
     '我们在北京购买三百五十二公斤。',
   );
   assert.deepEqual(excerpt.flatMap(marked), ['南京', '三百五十八']);
+});
+
+test('a phrase inside a clause keeps the token positions by which its author is found', () => {
+  const parts = ['我们在', '南京', '购买', '三百五十', '个', '3D', 'プリンター'];
+  assert.deepEqual(parts.flatMap(tokensOf), tokensOf(parts.join('')));
 });
 
 test('a draft keeps picked phrases until their versions change', () => {
