@@ -18,7 +18,7 @@ import { mayHoldFile } from '../product/file-keys.ts';
 import type { ConflictsQuery, Narrowing } from '../ports.ts';
 import { absentOwners, demotedOwners } from '../quorum/absent-owners.ts';
 import { quorumSize } from '../quorum/quorum-size.ts';
-import { unheardField, unheardInOtherRings } from '../quorum/ring-overlap.ts';
+import { isRingSettled, unheardField, unheardInOtherRings } from '../quorum/ring-overlap.ts';
 import { showsValue, summarize, visibleSiblings } from '../replica/object-summary.ts';
 import { classOf, toCopiesSetting } from '../ring/scope.ts';
 import type { BucketName, BucketSettings, MemberId, PartitionId } from '../types.ts';
@@ -59,6 +59,8 @@ export interface CoverageParts {
   readonly listingServer: ListingServer;
   readonly acceptsListSome: ScanParts['acceptsListSome'];
   readonly isPartitionPending: ListingServerParts['isPartitionPending'];
+  readonly isProvisional: ListingServerParts['isProvisional'];
+  readonly hasProvisional: ListingServerParts['hasProvisional'];
   readonly isGainingCopy: (bucket: BucketName, partition: PartitionId) => boolean;
 }
 
@@ -71,6 +73,8 @@ export class Coverage {
   readonly #listingServer: ListingServer;
   readonly #acceptsListSome: ScanParts['acceptsListSome'];
   readonly #isPartitionPending: ListingServerParts['isPartitionPending'];
+  readonly #isProvisional: CoverageParts['isProvisional'];
+  readonly #hasProvisional: CoverageParts['hasProvisional'];
   readonly #isGainingCopy: CoverageParts['isGainingCopy'];
 
   constructor(kernel: Kernel, team: TeamState, fencing: Fencing, parts: CoverageParts) {
@@ -82,6 +86,8 @@ export class Coverage {
     this.#listingServer = parts.listingServer;
     this.#acceptsListSome = parts.acceptsListSome;
     this.#isPartitionPending = parts.isPartitionPending;
+    this.#isProvisional = parts.isProvisional;
+    this.#hasProvisional = parts.hasProvisional;
     this.#isGainingCopy = parts.isGainingCopy;
   }
 
@@ -113,7 +119,7 @@ export class Coverage {
       isOpen: ({ entry }) => entry.siblings > 1 && this.#team.isLatestOnly(bucket),
       // If a peer has to help out, a key that only the peer lists may be deleted here.
       mustBeOnAllOwners: liveOnly,
-      respond: ({ rows, next, partial, isMaybeStale, offlineOwners: silent, unheard, sources, lacksOwnRows }) => {
+      respond: ({ rows, next, partial, isMaybeStale, offlineOwners: silent, sources, lacksOwnRows, ...ring }) => {
         if (ownCopy && lacksOwnRows) return respond(OWN_COPY_UNREAD);
         const isShort = isMaybeStale || this.#hasDeparted || (isOwn && this.#isAlone(bucket));
         const offlineOwners = [...new Set([...silent, ...demoted, ...(isOwn ? this.#absentOwners(bucket) : [])])];
@@ -128,7 +134,8 @@ export class Coverage {
           ...(isFromOldCopy && { isFromOldCopy }),
           ...(isShort && { isMaybeStale: true }),
           ...(offlineOwners.length > 0 && { away: offlineOwners }),
-          ...unheardField(isOwn ? this.#absentNextOwners(bucket) : unheard),
+          ...unheardField(isOwn ? this.#absentInOtherRings(bucket) : ring.unheard),
+          ...(ring.ownersChanging && { ownersChanging: true }),
         };
         if (withDigest !== true || partial.length > 0) return respond(page);
         this.#digest.agreed(bucket, sources, (digest) => respond(digest === undefined ? page : { ...page, digest }));
@@ -189,6 +196,7 @@ export class Coverage {
         configured,
         ...(only !== undefined && { answered: [...answers.keys()] }),
         partial: this.#unasked(answers),
+        ...(!this.#seemsSettled && { ownersChanging: true }),
         ...((this.#hasDeparted || this.#lacksOnlineOwners()) && { isMaybeStale: true }),
         ...(offlineOwners.length > 0 && { away: offlineOwners }),
       });
@@ -256,6 +264,11 @@ export class Coverage {
     return this.#team.departed !== undefined;
   }
 
+  /** Only a peer's reply tells whether that peer is provisional. */
+  get #seemsSettled(): boolean {
+    return isRingSettled(this.#team, this.#team.placement, this.#hasProvisional());
+  }
+
   /** Whether this device owns the whole bucket. Peers are still queried for partitions that it has not fetched. */
   #keepsAll(bucket: BucketName): boolean {
     return this.#team.keepsAll(this.#team.buckets.settings(bucket).n);
@@ -270,18 +283,19 @@ export class Coverage {
     return absentOwners(this.#team, settings, this.#team.placement.preferenceList(0, settings.n).primaries);
   }
 
-  /** Like `#absentOwners`, for the next ring. A local listing asks no peer, so online members count as heard. */
-  #absentNextOwners(bucket: BucketName): readonly MemberId[] {
+  /** Like `#absentOwners`, for other rings. A local listing asks no peer, so online members count as heard. */
+  #absentInOtherRings(bucket: BucketName): readonly MemberId[] {
     const team = this.#team;
-    if (team.placement === team.pendingPlacement) return [];
+    if (this.#seemsSettled) return [];
     const settings = team.buckets.settings(bucket);
     const hasReplied = (member: MemberId): boolean => team.liveness(member) === 'alive';
     const { primaries } = team.placement.preferenceList(0, settings.n);
     if (quorumSize(settings.r, primaries.length) === 1 || team.peers().every(hasReplied)) return [];
     const silent = primaries.filter((owner) => !hasReplied(owner));
-    const unheard = Array.from({ length: settings.n === 'all' ? 1 : team.partitions }, (_, partition) =>
-      unheardInOtherRings(team, settings, partition, { provisional: [], silent, hasRingChanged: false, hasReplied }),
-    );
+    const unheard = Array.from({ length: team.partitions }, (_, partition) => {
+      const provisional = this.#isProvisional(classOf(settings.n), partition) ? [team.self] : [];
+      return unheardInOtherRings(team, settings, partition, { provisional, silent, hasRingChanged: false, hasReplied });
+    });
     return [...new Set(unheard.flat())];
   }
 

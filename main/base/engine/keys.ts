@@ -44,6 +44,7 @@ export interface Keys<E extends KeyEngine = KeyEngine> {
   readonly read: (
     name: KeyName & {
       readonly isHere?: boolean;
+      readonly isThorough?: boolean;
       readonly acceptsOwnMiss?: boolean;
       readonly acceptsUnfetched?: boolean;
     },

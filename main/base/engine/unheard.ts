@@ -17,13 +17,24 @@ export async function doubtAboutBuckets(engine: Engine): Promise<RingDoubt> {
   return further.length === 0 ? {} : { unheard: further };
 }
 
-/** Whether any of the users' buckets is in doubt. Buckets with equal quorums share one listing. */
-export async function hasUnheardDevices(engine: Engine): Promise<boolean> {
+/** `changing`: the online devices have every acknowledged write, but a quorum of the owners may lack one. */
+export type RingState = 'settled' | 'changing' | 'unheard';
+
+/** The worst state among the users' buckets. Buckets with equal quorums share one listing. */
+export async function probeRing(engine: Engine): Promise<RingState> {
   const configured = engine.bucketsWithSettings().filter(({ bucket }) => !isInternalBucket(bucket));
   const samples = new Map(configured.map(({ bucket, settings: { n, w } }) => [`${n} ${w}`, bucket]));
+  let state: RingState = 'settled';
   for (const bucket of [UNLISTED_BUCKET, ...samples.values()]) {
-    const { unheard } = await expectWithRetry(engine, { ...PROBE, bucket, isThorough: true }, 'listed');
-    if (unheard !== undefined) return true;
+    const page = await expectWithRetry(engine, { ...PROBE, bucket, isThorough: true }, 'listed');
+    if (page.unheard !== undefined) return 'unheard';
+    if (page.ownersChanging === true) state = 'changing';
   }
-  return false;
+  return state;
+}
+
+/** Whether every online device stores the same versions of the bucket's keys as this one. */
+export async function isInSync(engine: Engine, bucket: string): Promise<boolean> {
+  const { digest } = await expectWithRetry(engine, { ...PROBE, bucket, isThorough: true, withDigest: true }, 'listed');
+  return digest !== undefined;
 }

@@ -23,6 +23,8 @@ export interface ScanRequest {
   readonly sourcesOnly?: boolean;
   /** Requires so many owners that the listing has every acknowledged write. */
   readonly needsQuorum: boolean;
+  /** Lists and reads from all online owners, and fails if a write of another ring may be missing. */
+  readonly isThorough?: boolean;
   /** Leaves out the partitions whose owners are all offline, instead of failing. */
   readonly reachableOnly?: boolean;
 }
@@ -56,35 +58,43 @@ export class BucketScans {
   }
 
   async #scan(request: ScanRequest): Promise<ScanResult> {
-    const { bucket, keysMax, sourcesOnly = false, needsQuorum, reachableOnly = false } = request;
+    const { bucket, keysMax, sourcesOnly = false, needsQuorum, isThorough = false, reachableOnly = false } = request;
     const rows: IndexEntry[] = [];
     for await (const page of listPages(this.#engine, {
       bucket,
       prefix: '',
-      isThorough: needsQuorum || reachableOnly,
+      isThorough: isThorough || needsQuorum || reachableOnly,
     })) {
       if (!reachableOnly && page.partial.length > 0 && page.isGainingCopy !== true) return 'unreachable';
       if (needsQuorum && (page.isMaybeStale === true || page.away !== undefined)) return 'unreachable';
+      if (isThorough && page.unheard !== undefined) return 'unreachable';
       if (rows.push(...(sourcesOnly ? page.entries.filter(mayBeSource) : page.entries)) > keysMax) return 'too-large';
     }
     return this.#read(request, rows);
   }
 
-  async #read({ bucket, body, needsQuorum }: ScanRequest, rows: readonly IndexEntry[]): Promise<readonly KnownKey[]> {
+  async #read(request: ScanRequest, rows: readonly IndexEntry[]): Promise<ScanResult> {
+    const { bucket, body, needsQuorum, isThorough = false } = request;
     const access = openKeys(this.#engine, { batched: true, fallback: !needsQuorum });
     const last = this.#last.get(bucket);
     const before = last?.body === body ? last?.found : undefined;
     const found = new Map<string, KeyLinks>();
+    const doubted = new Set<string>();
+    const readLinks = async (key: string): Promise<KeyLinks> => {
+      const read = await access.read({ bucket, key, ...(isThorough && { isThorough }) });
+      if (read.unheard !== undefined) doubted.add(key);
+      return this.#linksIn(valuesIn(read), body);
+    };
     const keys = await mapLimit(rows, UNSIZED_KEYS, async (row) => {
       const { key, hash, contentType } = row;
       if (!mayBeSource(row)) return { bucket, key, ...NO_LINKS, isFile: isFile(contentType) };
       const id = Buffer.from(hash).toString('base64') + key;
-      const own = before?.get(id) ?? (await this.#linksIn(valuesIn(await access.read({ bucket, key })), body));
-      found.set(id, own);
+      const own = before?.get(id) ?? (await readLinks(key));
+      if (!doubted.has(key)) found.set(id, own);
       return { bucket, key, ...own, isFile: isFile(contentType) && own === NO_LINKS };
     });
     this.#last.set(bucket, { body, found });
-    return keys;
+    return isThorough && doubted.size > 0 ? 'unreachable' : keys;
   }
 
   async #linksIn(values: readonly Value[], body: string | undefined): Promise<KeyLinks> {

@@ -2,6 +2,7 @@
  * Answers questions about links from the team's search indexes. In a partitioned bucket, keys that a link names by their
  * full path are also read, which works with owners whose index cannot answer.
  */
+import { isInternalBucket } from '../../../p2p/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type {
   DeletionItem,
@@ -15,7 +16,7 @@ import type {
   WrittenTarget,
 } from '../../contract/index.ts';
 import { expectWithRetry } from '../../base/engine/backoff.ts';
-import { hasUnheardDevices } from '../../base/engine/unheard.ts';
+import { isInSync, probeRing, type RingState } from '../../base/engine/unheard.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import type { Grant } from '../../base/engine/grant.ts';
 import { unlessRefused, unlessUnreachable } from '../../base/engine/outcomes.ts';
@@ -321,6 +322,9 @@ export class Links {
     { reachableOnly = false } = {},
   ): Promise<Unindexed & { readonly linked?: ReadonlySet<string> }> {
     const { off } = this.#switches;
+    // Devices may come or go while the owners answer, so the ring is probed before and after.
+    const probe = async (): Promise<RingState> => (reachableOnly ? 'settled' : probeRing(this.#engine));
+    const ring = await probe();
     if (!(await this.#search.linkIndex().catchUp(WAIT_MS))) return {};
     const graph = await this.#openGraph('proof', { off, scans: false });
     const known = { folders: await listTitles(this.#engine), bodies: bodiesOf(await this.#tables()) };
@@ -328,37 +332,49 @@ export class Links {
     const find = (keys: readonly KnownKey[]) =>
       graph.query('linkedFiles', { ...known, keys }, (all) => [files.map(nameOf), without.map(nameOf), all]);
     const isInDoubt = (): boolean => (reachableOnly ? off !== this.#switches.off : graph.isPartial);
-    // Devices may come or go while the owners answer, so this is checked before and after.
-    const mayMissOtherRing = async (): Promise<boolean> => !reachableOnly && hasUnheardDevices(this.#engine);
-    const hadUnheard = await mayMissOtherRing();
-    const isUnproven = async (): Promise<boolean> => hadUnheard || (await mayMissOtherRing()) || isInDoubt();
-    let linked = await find([]);
-    if (linked.length < files.length && !isInDoubt()) {
-      const partitioned =
-        off.size === 0 || reachableOnly ? [] : await this.#owners.partitionedBuckets('proof', [...off]);
-      const scanned: (readonly KnownKey[])[] = [];
-      // In a bucket that every device stores, the index lacks the edits that this device has missed while it was off.
-      // An uncovered bucket may have online owners whose index cannot answer, such as members of 0.6.
-      for (const one of new Set([...off, bucket, ...graph.uncovered])) {
-        const extent = one === bucket ? { keysMax: Infinity } : { keysMax: SCANNED_SOURCES_MAX, sourcesOnly: true };
-        const needsQuorum = partitioned.includes(one);
-        const keys = await this.#scans.scan({
-          bucket: one,
-          body: known.bodies.get(one),
-          needsQuorum,
-          reachableOnly,
-          ...extent,
-        });
-        // A large bucket with search must not stop expiry, so the answers of its indexes suffice.
-        if (keys === 'too-large' && !off.has(one)) continue;
-        if (typeof keys === 'string') return keys === 'too-large' ? { unindexed: [one] } : {};
-        scanned.push(keys);
-      }
-      linked = await find(scanned.flat());
+    const answer = (linked: readonly KeyName[]) => ({ linked: new Set(linked.map(({ key }) => key)) });
+    const indexed = await find([]);
+    if (indexed.length === files.length) return answer(indexed);
+    if (ring === 'unheard' || isInDoubt()) return {};
+    const lagging = reachableOnly ? [] : await this.#laggingBuckets(ring);
+    const partitioned = reachableOnly ? [] : await this.#owners.partitionedBuckets('proof', [...off, ...lagging]);
+    const scanned: (readonly KnownKey[])[] = [];
+    // An uncovered bucket may have online owners whose index cannot answer, such as members of 0.6.
+    for (const one of new Set([...off, bucket, ...graph.uncovered, ...lagging])) {
+      const extent = one === bucket ? { keysMax: Infinity } : { keysMax: SCANNED_SOURCES_MAX, sourcesOnly: true };
+      const keys = await this.#scans.scan({
+        bucket: one,
+        body: known.bodies.get(one),
+        needsQuorum: partitioned.includes(one),
+        isThorough: lagging.includes(one),
+        reachableOnly,
+        ...extent,
+      });
+      if (keys === 'too-large' && off.has(one)) return { unindexed: [one] };
+      // In a settled ring, a large bucket with search must not stop expiry, so the answers of its indexes suffice.
+      if (keys === 'too-large' && ring === 'settled') continue;
+      if (typeof keys === 'string') return {};
+      scanned.push(keys);
     }
-    return linked.length < files.length && (await isUnproven())
-      ? {}
-      : { linked: new Set(linked.map(({ key }) => key)) };
+    // A bucket may be in sync because of a repair that the index has yet to see.
+    if (!reachableOnly && !(await this.#search.linkIndex().catchUp(WAIT_MS))) return {};
+    const linked = await find(scanned.flat());
+    const isProven = async (): Promise<boolean> => ['settled', ring].includes(await probe()) && !isInDoubt();
+    return linked.length === files.length || (await isProven()) ? answer(linked) : {};
+  }
+
+  /**
+   * The buckets in which the indexes that a proof asks may lack a write that an online device has. For a bucket that
+   * every device stores, a proof asks only the local index.
+   */
+  async #laggingBuckets(ring: RingState): Promise<readonly string[]> {
+    const listed = await expectWithRetry(this.#engine, { kind: 'buckets' }, 'buckets');
+    const buckets = listed.buckets.filter((bucket) => !isInternalBucket(bucket));
+    const partitioned = await this.#owners.partitionedBuckets('proof', buckets);
+    const lags = await mapLimit(buckets, 1, async (bucket) =>
+      partitioned.includes(bucket) ? ring !== 'settled' : !(await isInSync(this.#engine, bucket)),
+    );
+    return buckets.filter((_, at) => lags[at]);
   }
 
   async #openGraph(mode: Mode, options: GraphOptions = {}): Promise<RingGraph> {

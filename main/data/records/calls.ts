@@ -2,11 +2,13 @@
 import * as v from 'valibot';
 import { ALL_KEYS, isInternalBucket, type BucketSettings, type IndexEntry } from '../../../p2p/index.ts';
 import type { BucketInfo, Api, Params, ReadResult } from '../../contract/index.ts';
-import { execute, toConflictPage, toKeyPage } from '../../base/engine/outcomes.ts';
+import { execute, toConflictPage, toKeyPage, unlessRefused } from '../../base/engine/outcomes.ts';
 import { requireAccess } from '../../base/engine/access.ts';
+import { mayLackWrites } from '../../base/engine/away.ts';
 import { defineCalls, engineOf } from '../../base/engine/call.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { withTimeLimit } from '../../base/engine/time-limit.ts';
+import { doubtAboutBuckets } from '../../base/engine/unheard.ts';
 import { readDisputedFields } from './disputes/disputed.ts';
 import { siblingContext } from './disputes/one-sibling.ts';
 import type { WriteHost } from '../files/calls.ts';
@@ -307,7 +309,8 @@ export const RECORD_CALLS = defineCalls<RecordsHost>()({
     scoped: true,
     async handle(host, _, __, grant) {
       const mayRead = grant?.mayRead ?? (() => true);
-      const { buckets, partial, isMaybeStale, away } = await execute(engineOf(host), { kind: 'buckets' }, 'buckets');
+      const { buckets, partial, ...marks } = await execute(engineOf(host), { kind: 'buckets' }, 'buckets');
+      const doubt = marks.ownersChanging === true ? await unlessRefused(doubtAboutBuckets(engineOf(host))) : {};
       const titles = (await listTitles(engineOf(host)))
         .filter(({ bucket }) => mayRead(bucket))
         .map(({ bucket, title }) => [bucket, title] as const);
@@ -315,7 +318,7 @@ export const RECORD_CALLS = defineCalls<RecordsHost>()({
         buckets: buckets.filter((name) => !isInternalBucket(name) && mayRead(name)),
         ...(titles.length > 0 && { titles: Object.fromEntries(titles) }),
         ...(partial.length > 0 && { partial }),
-        ...((isMaybeStale === true || away !== undefined) && { maybeStale: true }),
+        ...((doubt === undefined || mayLackWrites({ ...marks, ...doubt })) && { maybeStale: true }),
       };
     },
   },

@@ -75,6 +75,17 @@ function listThroughPreviousOwners(lab: Displacement): void {
   assertUnheard(lab, lab.stays, ['ada', 'eve']);
 }
 
+/** After the removal, Eve owns every partition, and lists without asking. */
+function listOwnProvisionalCopy(lab: Displacement): void {
+  writePastJoiner(lab);
+  assert.ok(lab.ask(lab.stays, { kind: 'remove-member', member: lab.goes })?.kind === 'removed');
+  lab.run(10_000);
+  assert.ok(lab.core('eve').team.keepsAll(3));
+  const page = lab.ask('eve', { kind: 'list', bucket: lab.ref.bucket, prefix: '', limit: 100, isHere: true });
+  assert.equal(page?.kind === 'listed' && page.unheard?.join(), 'ada');
+  assert.ok(lab.read('eve') === 'old, marked');
+}
+
 function listWithFurtherOwner(lab: Displacement): void {
   writePastJoiner(lab);
   lab.member('eve').node!.handoff.partitionFetcher.provisional.work = () => undefined;
@@ -163,6 +174,14 @@ test('CQ-174 lists, histories and exports doubt a provisional owner, until the r
 
 test('CQ-174 lists, histories and exports name the silent owners of the next ring', () =>
   listThroughPreviousOwners(new Displacement()));
+
+test('CQ-174 a provisional owner doubts its local list', () => listOwnProvisionalCopy(new Displacement()));
+
+// @tier ci, portable
+test('caught: a local list trusts a provisional copy', () =>
+  assertCaught(listOwnProvisionalCopy, ({ handoff }) =>
+    Object.defineProperty(handoff.partitionFetcher, 'hasProvisional', { value: false }),
+  ));
 
 test('CQ-174 a list asks a further owner', () => listWithFurtherOwner(new Displacement()));
 
