@@ -49,6 +49,10 @@ test('links in a team with more members than copies', TIMEOUT, async (t) => {
   await t.test('only a known offline bucket makes the Trash or a folder lookup partial', async () => {
     const { ownership } = ada.member.backend.activeSession.membership;
     const key = [...'abcdefghijklmnop'].find((one) => !ownership.owns('remote', one))!;
+    // The buckets that the move has begun are still gaining copies.
+    await team.until(async () => {
+      for (const device of team.devices) assert.equal((await device.call('status', {})).transfers?.owed, 0);
+    });
     await separate([ada, ben]);
     assert.equal((await ada.call('trashContents', {})).partial, undefined);
     assert.equal((await ada.call('findFolder', { title: 'remote' })).partial, undefined);
