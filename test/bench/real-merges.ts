@@ -1,18 +1,30 @@
 /**
- * `npm run bench -- real-merges [REPOSITORY…]`: replays the Markdown merges of git repositories, beside `git merge-file`.
- * The default is every clone in `.cache/real-merges`. Each automatic result that differs from its commit is named.
+ * `npm run bench -- real-merges [REPOSITORY…]`: replays the merges of git repositories, beside `git merge-file`.
+ * The default is every clone in `.cache/real-merges`. Each proposed result that differs from its commit is named.
  */
 import { existsSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join, resolve } from 'node:path';
-import { autoMerge, automaticModelOf } from '../../main/shared/merge/auto-merge.ts';
-import type { Version } from '../../main/shared/merge/versions.ts';
-import { casesIn, gitConflictsIn, type MergeCase } from './real-merges/cases.ts';
+import { autoMerge } from '../../main/shared/merge/auto-merge.ts';
+import { canonical, parseLossless } from '../../main/shared/merge/json-value.ts';
+import { mergeModel } from '../../renderer/workspace/conflicts/model/merge-model.ts';
+import { computeMergeOutcome } from '../../renderer/workspace/conflicts/model/outcome.ts';
+import { countsOf } from '../../renderer/workspace/conflicts/model/questions.ts';
+import { textReading } from '../unit/renderer/workspace/conflicts/support.ts';
+import { casesIn, commonestExtension, gitConflictsIn, type MergeCase } from './real-merges/cases.ts';
 import { figure, printTable } from './results.ts';
 
 const CLONES = join(import.meta.dirname, '../../.cache/real-merges');
+const KINDS = [
+  { name: 'Markdown', extension: '.md', contentType: 'text/markdown' },
+  { name: 'CSV', extension: '.csv', contentType: 'text/csv' },
+  { name: 'JSON', extension: '.json', contentType: 'application/json' },
+];
 
 interface Score {
+  readonly tookOneSide: boolean;
+  /** Members leave the conflict to the window, which has no question. */
+  readonly isOneClick: boolean;
   readonly gitQuestions: number;
   readonly questions: number;
   readonly isAsCommitted: boolean;
@@ -20,40 +32,36 @@ interface Score {
 
 const COLUMNS: Readonly<Record<string, (score: Score) => number | boolean>> = {
   merges: () => 1,
+  'took one side': ({ tookOneSide }) => tookOneSide,
   'git asks in': ({ gitQuestions }) => gitQuestions > 0,
   'Ringleaf asks in': ({ questions }) => questions > 0,
   "git's questions": ({ gitQuestions }) => gitQuestions,
   "Ringleaf's questions": ({ questions }) => questions,
+  'one click': ({ isOneClick }) => isOneClick,
   'merged as committed': ({ isAsCommitted }) => isAsCommitted,
   'merged otherwise': ({ questions, isAsCommitted }) => questions === 0 && !isAsCommitted,
 };
 
-function versionOf(value: string, index: number): Version {
-  return { dot: `a:${index}`, value, deleted: false, encoding: 'utf8', contentType: 'text/markdown' };
-}
-
 function withoutSpacing(text: string): string {
+  const json = parseLossless(text);
+  if (json !== undefined) return canonical(json);
   return text
     .split('\n')
     .flatMap((line) => line.trimEnd() || [])
     .join('\n');
 }
 
-function scoreOf(merge: MergeCase, scratch: string): Score {
-  const gitQuestions = gitConflictsIn(merge, scratch);
-  const [versions, base] = [merge.versions.map(versionOf), versionOf(merge.base, 2)];
-  const merged = autoMerge(versions, base);
-  if (merged === undefined) {
-    const asked = automaticModelOf(versions, base, [], []).decisions.filter(({ verdict }) => verdict.state !== 'auto');
-    return {
-      gitQuestions,
-      questions: new Set(asked.map(({ id, cause }) => cause?.id ?? id)).size,
-      isAsCommitted: false,
-    };
-  }
-  const isAsCommitted = withoutSpacing(merged.value) === withoutSpacing(merge.committed);
-  if (!isAsCommitted) console.log(`Merged otherwise: ${merge.id}`);
-  return { gitQuestions, questions: 0, isAsCommitted };
+function scoreOf(merge: MergeCase, contentType: string, scratch: string): Score {
+  const read = { ...textReading(merge.base, merge.versions, contentType), key: merge.path };
+  const automatic = autoMerge(read.siblings, read.base, [], [], read.key)?.value;
+  const model = automatic === undefined ? mergeModel(read) : undefined;
+  const questions = model === undefined ? 0 : countsOf(model, {}).questions;
+  const result = model === undefined ? automatic : computeMergeOutcome(model, {}).preview;
+  const isAsCommitted = questions === 0 && withoutSpacing(result ?? '') === withoutSpacing(merge.committed);
+  const isOneClick = questions === 0 && automatic === undefined;
+  if (questions === 0 && !isAsCommitted) console.log(`${isOneClick ? 'Offered' : 'Merged'} otherwise: ${merge.id}`);
+  const tookOneSide = merge.versions.includes(merge.committed);
+  return { tookOneSide, isOneClick, gitQuestions: gitConflictsIn(merge, scratch), questions, isAsCommitted };
 }
 
 function rowOf(name: string, scores: readonly Score[]): readonly string[] {
@@ -72,18 +80,23 @@ function main(named: readonly string[]): number {
   }
   const scratch = mkdtempSync(join(tmpdir(), 'ringleaf-real-merges-'));
   try {
-    const results = repositories.map((path) => ({
-      name: basename(resolve(path)),
-      scores: Array.from(casesIn(path), (merge) => scoreOf(merge, scratch)),
-    }));
-    printTable('real-merges', [
-      ['repository', ...Object.keys(COLUMNS)],
-      ...results.map(({ name, scores }) => rowOf(name, scores)),
-      rowOf(
-        'all',
-        results.flatMap(({ scores }) => scores),
+    const extensions = repositories.map((path) =>
+      commonestExtension(
+        path,
+        KINDS.map(({ extension }) => extension),
       ),
-    ]);
+    );
+    const rows = KINDS.flatMap(({ name: kind, extension, contentType }) => {
+      const results = repositories
+        .filter((_, at) => extensions[at] === extension)
+        .map((path) => ({
+          name: `${basename(resolve(path))} (${kind})`,
+          scores: Array.from(casesIn(path, extension), (merge) => scoreOf(merge, contentType, scratch)),
+        }));
+      const total = { name: `all ${kind}`, scores: results.flatMap(({ scores }) => scores) };
+      return (results.length > 1 ? [...results, total] : results).map(({ name, scores }) => rowOf(name, scores));
+    });
+    printTable('real-merges', [['repository', ...Object.keys(COLUMNS)], ...rows]);
     return 0;
   } finally {
     rmSync(scratch, { recursive: true });

@@ -33,7 +33,7 @@ const BENCHMARKS = new Map<string, readonly [script: string, subject: string]>([
   ['mirror', ['mirror.ts', 'a mirrored folder of notes']],
   ['moves', ['moves.ts', 'moving a folder of linked notes']],
   ['merges', ['merges.ts', 'the share of automatic merges, beside git']],
-  ['real-merges', ['real-merges.ts', 'the Markdown merges of git repositories, beside git']],
+  ['real-merges', ['real-merges.ts', 'the Markdown, CSV and JSON merges of git repositories, beside git']],
   ['search', ['search.ts', 'the search index']],
   ['search-ring', ['search-ring.ts', 'a search among six members, beside one member']],
   ['links', ['links.ts', 'the link index']],

@@ -1,10 +1,12 @@
-/** A note's questions cover only its disputed lines, so no answer reverts another change. */
+/** Questions cover only the disputed lines of a note, or rows of a file, so no answer reverts another change. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
+import { csvRows } from '../../main/shared/csv/csv-rows.ts';
+import { bothOf } from '../../renderer/workspace/conflicts/model/keep-both.ts';
 import { mergeModel } from '../../renderer/workspace/conflicts/model/merge-model.ts';
 import { computeMergeOutcome } from '../../renderer/workspace/conflicts/model/outcome.ts';
-import { optionsOf, questionsOf, wholeVersion } from '../../renderer/workspace/conflicts/model/questions.ts';
+import { answer, optionsOf, questionsOf, wholeVersion } from '../../renderer/workspace/conflicts/model/questions.ts';
 import { textReading } from '../unit/renderer/workspace/conflicts/support.ts';
 
 const RUNS = { seed: 20_270_101, numRuns: 300 };
@@ -108,6 +110,83 @@ for (const [style, { head, gap, line }] of Object.entries(STYLES)) {
           assert.equal(computeMergeOutcome(model, wholeVersion(model, column)).preview, value);
       }),
       { ...RUNS, numRuns: 60 },
+    );
+  });
+}
+
+type Rows = readonly (readonly string[])[];
+
+function csvFile(separator: string, lineEnd: string, start: string, end: string) {
+  const quoted = (cell: string): string => (/\W/.test(cell) ? `"${cell.replaceAll('"', '""')}"` : cell);
+  return {
+    type: 'text/csv',
+    write: (rows: Rows) =>
+      start + [['Item', 'From', 'Note'], ...rows].map((row) => row.map(quoted).join(separator)).join(lineEnd) + end,
+    parse: (text: string): Rows => Array.from(csvRows(text, separator), ({ cells }) => cells).slice(1),
+  };
+}
+
+const FILES = {
+  CSV: csvFile(',', '\n', '', '\n'),
+  'CSV of Excel': csvFile(';', '\r\n', '\uFEFF', '\r\n'),
+  'CSV with tabs, CR and no final line end': csvFile('\t', '\r', '', ''),
+  'JSON list': {
+    type: 'application/json',
+    write: (rows: Rows) => JSON.stringify({ shop: rows.map(([item, from, note]) => ({ item, from, note })) }),
+    parse: (text: string): Rows => (JSON.parse(text) as { shop: object[] }).shop.map(Object.values),
+  },
+};
+
+/** In the last three, the next person also changes the row's second cell. */
+const ROW_EDITS = ['keep', 'edit', 'add', 'remove', 'move', 'dispute', 'dispute note', 'dispute move'] as const;
+
+for (const [style, { type, write, parse }] of Object.entries(FILES)) {
+  test(`whatever is chosen, a file parses, and has each undisputed change and no row twice: ${style}`, () => {
+    const step = fc.record({ does: fc.constantFrom(...ROW_EDITS), who: fc.nat(2), pick: fc.nat(11) });
+    const plans = fc.array(step, { minLength: 2, maxLength: NAMES.length });
+    const row = (name: string, from = 'town', note = 'a "fine",\nfresh;'): string[] => [name, from, `${note} ${name}`];
+    fc.assert(
+      fc.property(plans, fc.constantFrom(2, 3), (plan, people) => {
+        const rows = plan.map(({ does, who }, at) => {
+          const [name, author] = [NAMES[at]!, PEOPLE[who % people]!];
+          const rival = does.startsWith('dispute') ? PEOPLE[(who + 1) % people] : undefined;
+          const rowsOf = (person: string): Rows => {
+            if (person !== author) return [person === rival ? row(name, person) : row(name)];
+            if (does === 'edit' || does === 'dispute') return [row(name, person)];
+            if (does === 'add') return [row(name), row(`more${name}`, person)];
+            if (does === 'dispute note') return [row(name, 'town', person)];
+            return does === 'remove' ? [] : [row(name)];
+          };
+          return { name, author, rival, rowsOf, mover: ['move', 'dispute move'].includes(does) ? author : undefined };
+        });
+        // Rows move past these, so that no other row can count as the moved one.
+        const footer = Array.from({ length: NAMES.length + 1 }, (_, at) => row(`last${at}`));
+        const fileOf = (person: string): string =>
+          write([
+            ...rows.flatMap(({ mover, rowsOf }) => (mover === person ? [] : rowsOf(person))),
+            ...footer,
+            ...rows.flatMap(({ mover, rowsOf }) => (mover === person ? rowsOf(person) : [])),
+          ]);
+        const model = mergeModel(textReading(fileOf('nobody'), PEOPLE.slice(0, people).map(fileOf), type));
+        const questions = questionsOf(model).filter(({ isAutomatic }) => !isAutomatic);
+        const disputed = rows.flatMap(({ name, rival }) => (rival === undefined ? [] : name));
+        assert.equal(questions.length, disputed.length);
+        const choices = questions.flatMap((question, at) => {
+          const answers = optionsOf(model, question).map((option) => option.choices);
+          if (question.decisions.every(bothOf)) answers.push(answer(question, { take: 'both' }));
+          return Object.entries(answers[plan[at]!.pick % answers.length]!);
+        });
+        const { preview } = computeMergeOutcome(model, Object.fromEntries(choices));
+        const result = parse(preview);
+        assert.equal(preview, write(result));
+        assert.deepEqual(
+          result.map((cells) => (disputed.includes(cells[0]!) ? cells.slice(0, 1) : cells)).sort(),
+          [...rows.flatMap(({ name, author, rival, rowsOf }) => (rival ? [[name]] : rowsOf(author))), ...footer].sort(),
+        );
+        for (const [column, { value }] of model.columns.entries())
+          assert.equal(computeMergeOutcome(model, wholeVersion(model, column)).preview, value);
+      }),
+      { ...RUNS, numRuns: 150 },
     );
   });
 }

@@ -6,7 +6,7 @@
  *     | Lamp  |     3 |        +-------+-------+         Lamp  |     3
  *                              | Lamp  |     3 |
  */
-import { LINE_END } from './csv-rows.ts';
+import { LINE_END } from '../../shared/csv/csv-rows.ts';
 
 /** The heading must be within this many lines of the start. */
 const HEAD_ROWS_MAX = 20;

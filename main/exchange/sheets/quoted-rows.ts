@@ -3,8 +3,8 @@
  * file with the wrong separator.
  */
 import { createYielder } from '../../base/engine/backoff.ts';
-import { csvRows } from './csv-rows.ts';
-import { detectSeparator, SEPARATOR_SAMPLE_ROWS } from './separator.ts';
+import { csvRows } from '../../shared/csv/csv-rows.ts';
+import { detectSeparator, SEPARATOR_SAMPLE_ROWS } from '../../shared/csv/separator.ts';
 
 type Cells = readonly string[];
 

@@ -3,18 +3,22 @@ import { ApiError } from '../../contract/api-error.ts';
 import { readText } from '../../base/formats/charset.ts';
 import { essenceOf } from '../../shared/content-type.ts';
 import { createYielder } from '../../base/engine/backoff.ts';
-import { csvRows, LINE_END } from './csv-rows.ts';
+import { csvRows, LINE_END } from '../../shared/csv/csv-rows.ts';
 import { unescapeFormula } from './formula-escape.ts';
 import { asciiTableRows } from './ascii-table.ts';
 import { findQuotedRows } from './quoted-rows.ts';
-import { detectSeparator, SAMPLE_CHARS, sampleRows, TAB } from './separator.ts';
+import {
+  detectSeparator,
+  SAMPLE_CHARS,
+  sampleRows,
+  SEPARATOR_LINE,
+  TAB,
+  TAB_TYPE,
+} from '../../shared/csv/separator.ts';
 import type { Sheet } from './sheet.ts';
 import { t } from '../../shared/messages/sheets.ts';
 import { parseJson } from '../../base/formats/parse.ts';
 
-const TAB_TYPE = 'text/tab-separated-values';
-/** Excel's optional first line, which declares the separator. */
-const SEPARATOR_LINE = /^sep=(.)\r?\n/i;
 /** Signatures of other formats that programs save under a spreadsheet's extension, with their error messages. */
 const OTHER_FORMATS = [
   // A heading such as `<name>` followed by a separator is CSV, even if later cells contain HTML.

@@ -27,7 +27,10 @@ export interface MergeModel<C extends Column = Column> extends MergeInput<C> {
 export const UNDECLARED: Fields = { shown: (name) => name, declared: new Map() };
 
 export function modelOf<C extends Column>(input: MergeInput<C>, fields = UNDECLARED): MergeModel<C> {
-  const body = bodyOf(input, fields);
+  return modelWithBody(input, bodyOf(input, fields));
+}
+
+export function modelWithBody<C extends Column>(input: MergeInput<C>, body: Body): MergeModel<C> {
   const existence = existenceOf(input);
   // A binary value keeps its own content type: one version's bytes with another's type would be invalid.
   const contentType = body.kind === 'binary' && body.decision !== undefined ? undefined : contentTypeOf(input);

@@ -14,6 +14,7 @@ import { summaryOf } from './passages/excerpt.ts';
 import { t as passageText } from './passages/messages.ts';
 import type { NamedDecision } from './model/merge-model.ts';
 import type { Question } from './model/questions.ts';
+import { t as tabularText } from './tabular/messages.ts';
 import { t } from './messages.ts';
 
 const SUMMARY_CHARS_MAX = 80;
@@ -26,7 +27,7 @@ export function questionLabel({ decisions: [first, second] }: Question): string 
 
 /** Explains a question whose options do not visibly contradict each other. */
 export function reasonText({ decisions: [first, end] }: Question): string | undefined {
-  const { verdict, cause } = first;
+  const { verdict, cause, tabular }: NamedDecision = first;
   if (cause !== undefined) {
     const line =
       summaryOf(cause.line, [''], cause.kind === 'name' ? undefined : { is: 'page' }) || visibleText(cause.line);
@@ -34,6 +35,8 @@ export function reasonText({ decisions: [first, end] }: Question): string | unde
     return passageText('cause', { kind: cause.kind, line: `\u2068${line}\u2069` });
   }
   if (verdict.state === 'auto' || end !== undefined) return undefined;
+  if (tabular === 'header') return tabularText('whyHeader');
+  if (tabular === 'columns') return tabularText('whyColumns');
   if (verdict.why === 'same-number') return t('whySameNumber');
   return checklistQuestion(first) ?? (verdict.why === 'interdependent' ? t('whyInterdependent') : undefined);
 }

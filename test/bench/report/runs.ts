@@ -55,7 +55,7 @@ export const RUNS: readonly Run[] = [
   { name: 'table', kind: 'long', minutes: 1, command: 'bench table' },
   { name: 'teams', kind: 'long', minutes: 1.5, command: 'bench teams' },
   { name: 'merges', kind: 'counts', minutes: 0.5, command: 'bench merges' },
-  { name: 'real-merges', kind: 'counts', minutes: 1, command: 'bench real-merges' },
+  { name: 'real-merges', kind: 'counts', minutes: 5, command: 'bench real-merges' },
   { name: 'office', kind: 'counts', minutes: 25, command: 'bench office --idle-s 15 --whole 0' },
   { name: 'office-acts', kind: 'counts', minutes: 4, command: 'bench office --real 0 --simulated 0' },
   {

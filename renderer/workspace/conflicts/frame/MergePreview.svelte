@@ -9,6 +9,7 @@
   import NoteText from '../passages/NoteText.svelte';
   import { setNoteName } from '../passages/note-context.ts';
   import { t } from '../messages.ts';
+  import { csvStructure } from '../tabular/csv-merge.ts';
 
   const merge = getMerge();
   setNoteName(merge.name);
@@ -33,6 +34,8 @@
   <div class="scroll-region outlined" tabindex="0" role="group" aria-label={t('result')} data-autofocus>
     {#if merge.model?.kind === 'json'}
       <RecordFields json={preview} />
+    {:else if merge.model?.table !== undefined}
+      <NoteText text={preview} enclosure={csvStructure(merge.model.table).enclosureOf(0)} />
     {:else}
       <NoteText text={preview} {isMarkdown} />
     {/if}

@@ -7,7 +7,7 @@
   import { reasonText } from '../labels.ts';
   import type { MergeModel, NamedDecision } from '../model/merge-model.ts';
   import { optionsOf, type Option, type Question } from '../model/questions.ts';
-  import { phraseOf, plainTextOf } from '../passages/excerpt.ts';
+  import { unformatted } from '../passages/excerpt.ts';
   import ValueText from '../values/ValueText.svelte';
 
   let { model, question }: { model: MergeModel; question: Question } = $props();
@@ -41,7 +41,7 @@
 
   function wordsOf(passage: string): readonly string[] {
     const source = passage.slice(0, SOURCE_CHARS_MAX);
-    return (decision.enclosure === undefined ? source : plainTextOf(phraseOf(source, true))).trim().split(/\s+/);
+    return unformatted(source, decision.enclosure).trim().split(/\s+/);
   }
 
   function quoted(passage: string): string {
@@ -58,7 +58,7 @@
     {t('askFile')}
   {:else if decision.itemNames !== undefined}
     {decision.label}
-  {:else if decision.cause !== undefined}
+  {:else if decision.cause !== undefined || decision.tabular === 'columns'}
     {reasonText(question)}
   {:else}
     {question.decisions.map(({ label }) => label).join(' – ')}:

@@ -5,16 +5,15 @@ import { Authorship } from '../../../../main/shared/merge/authorship.ts';
 import { bodyFieldOf } from '../../../../main/shared/merge/body-field.ts';
 import { placesInText, placesInValue, tokensOf } from '../../../../main/shared/merge/change-places.ts';
 import type { ChangePlace, ValuePath } from '../../../../main/shared/merge/change-places.ts';
-import { ABSENT, type Cell, type Decision } from '../../../../main/shared/merge/decision.ts';
-import { isObject, member, parseLossless, type Json } from '../../../../main/shared/merge/json-value.ts';
+import { ABSENT, sameCell, type Cell, type Decision } from '../../../../main/shared/merge/decision.ts';
+import { canonical, isObject, member, parseLossless, type Json } from '../../../../main/shared/merge/json-value.ts';
 import { textIn } from '../../../../main/shared/merge/text-merge.ts';
 import { mergeKindOf } from '../../../../main/shared/merge/versions.ts';
 import { asText } from '../../../client/sibling.ts';
 import { writerNames } from '../../../client/writer-lists.ts';
-import type { ChecklistDecision } from '../checklists/items.ts';
 import { t } from '../messages.ts';
 import { authorNames, columnNames } from './column-names.ts';
-import { passagesOf, type MergeModel, type MergeRead } from './merge-model.ts';
+import { passagesOf, type MergeModel, type MergeRead, type NamedDecision } from './merge-model.ts';
 import type { Option, Question } from './questions.ts';
 import { authorOf, type Author } from './siblings.ts';
 
@@ -161,11 +160,17 @@ export class Credits {
 }
 
 function placesInField(
-  { base, disputedMembers }: ChecklistDecision,
+  { base, disputedMembers, tabular }: NamedDecision,
   path: ValuePath,
   cell: Cell,
 ): readonly ChangePlace[] {
   if (base === undefined) return [{ path, is: 'value' }];
+  if (tabular === 'entry') {
+    const entry = valueIn(cell) ?? valueIn(base);
+    return entry === undefined || sameCell(base, cell)
+      ? []
+      : [{ path: path.slice(0, -1), is: 'entry', entry: canonical(entry) }];
+  }
   const places = placesInValue(path, valueIn(base), valueIn(cell));
   return places.filter((place) => disputedMembers?.includes(place.path[path.length] ?? '') ?? true);
 }

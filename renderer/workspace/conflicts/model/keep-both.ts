@@ -14,12 +14,14 @@ import { isBlankLine, isItem } from '../../../../main/shared/merge/outline.ts';
 import { splitLinesWithEndings } from '../../../../main/shared/merge/text-diff.ts';
 import { isItemDecision, type ChecklistDecision } from '../checklists/items.ts';
 import { phrasingOf, withAllChanges } from '../passages/phrases.ts';
+import type { RowDecision } from '../tabular/row-decision.ts';
 
 /** Combines texts, or unites lists. Returns `undefined` if the field's kind allows neither, or a sentence would double. */
-export function bothOf(decision: ChecklistDecision): Cell | undefined {
-  const { kind, base, cells, verdict, declared } = decision;
+export function bothOf(decision: ChecklistDecision & RowDecision): Cell | undefined {
+  const { kind, base, cells, verdict } = decision;
   if ((kind !== 'field' && kind !== 'text') || decision.checklist === 'structure') return undefined;
   if (decision.cause !== undefined) return decision.cause.kind === 'json' ? undefined : joinedOf(verdict);
+  if (decision.tabular !== undefined) return verdict.state === 'choose' ? verdict.joined : undefined;
   const baseKey = base === undefined ? undefined : cellKey(base);
   const distinct = new Map(cells.map((cell) => [cellKey(cell), cell]));
   const changed = [...distinct].flatMap(([key, cell]) => (cell.is === 'value' && key !== baseKey ? [cell.value] : []));
@@ -27,6 +29,12 @@ export function bothOf(decision: ChecklistDecision): Cell | undefined {
   const joined = joinedOf(verdict);
   if (isItemDecision(decision)) return joined;
   if (kind === 'text') return joined ?? (changed.every(isString) ? bothTexts(decision, changed) : undefined);
+  return bothValues(decision, changed);
+}
+
+function bothValues(decision: Decision, changed: readonly Json[]): Cell | undefined {
+  const { verdict, declared } = decision;
+  const joined = joinedOf(verdict);
   const values = changed.filter((value) => !isEmptyValue(value));
   const allows = (combination: Combination): boolean =>
     values.every((value) => (declared?.combination ?? fieldKindOfValue(value).combination?.(value)) === combination);

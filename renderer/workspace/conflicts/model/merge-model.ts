@@ -3,24 +3,36 @@ import type { Api, ColumnSpec, KeyName, ReadResult, Sibling, TableSchema } from 
 import { declaredFields } from '../../../../main/shared/fields/column-types.ts';
 import { withCurrentNames } from '../../../../main/shared/columns/renamed-record.ts';
 import { bodyFieldOf } from '../../../../main/shared/merge/body-field.ts';
+import type { Fields } from '../../../../main/shared/merge/json-merge.ts';
+import type { MergeInput } from '../../../../main/shared/merge/versions.ts';
 import { isObject } from '../../../../main/shared/merge/json-value.ts';
 import { periodsOf, type Period } from '../../../../main/shared/merge/periods.ts';
 import type { Passage } from '../../../../main/shared/merge/text-merge.ts';
 import { titleOfRow } from '../../../../main/shared/meaning/rows.ts';
-import { modelOf, type MergeModel as Model } from '../../../../main/shared/merge/merge-model.ts';
+import { modelOf, modelWithBody, type MergeModel as Model } from '../../../../main/shared/merge/merge-model.ts';
 import { visible } from '../../../../main/shared/visible.ts';
 import { t } from '../../../content/columns/messages.ts';
 import { languageOf, recordKindOf, type RecordKind } from '../../../../main/shared/content-type.ts';
 import { shapeOf } from '../../../content/forms/shape.ts';
 import { checklistModel, isChecklistMerge } from '../checklists/item-decisions.ts';
 import type { ChecklistDecision } from '../checklists/items.ts';
-import { NoteStructure, type Enclosure } from '../passages/note-structure.ts';
+import { NoteStructure, type Enclosure, type TextStructure } from '../passages/note-structure.ts';
+import { csvEncodingOf, type CsvEncoding } from '../tabular/csv-encoding.ts';
+import { isCsv } from '../tabular/csv-file.ts';
+import { csvStructure, mergeCsv, type CsvTable } from '../tabular/csv-merge.ts';
+import { withListsSplit } from '../tabular/json-lists.ts';
+import type { RowDecision } from '../tabular/row-decision.ts';
 import { mergeInput, type Column } from './siblings.ts';
 
-export type MergeModel = Model<Column>;
+export interface MergeModel extends Model<Column> {
+  /** Present if the passages are the rows of a CSV file. */
+  readonly table?: CsvTable;
+  /** Present for a CSV file that is not UTF-8. */
+  readonly csvEncoding?: CsvEncoding;
+}
 
-export interface NamedDecision extends ChecklistDecision {
-  /** Present for a passage of Markdown. */
+export interface NamedDecision extends ChecklistDecision, RowDecision {
+  /** Present for a passage of Markdown or CSV. */
   readonly enclosure?: Enclosure;
 }
 
@@ -41,18 +53,32 @@ export function mergeModel(
     declared: declaredFields(specs),
     periods,
   };
-  const model = isChecklistMerge(input) ? checklistModel(input, (one) => modelOf(one, fields)) : modelOf(input, fields);
+  const model = modelByContent(input, fields);
+  const csvEncoding = input.kind === 'text' && csvEncodingOf([read.base ?? [], read.siblings].flat());
   const located = locatedPassages(model);
-  return { ...model, decisions: model.decisions.map((one) => located.get(one.id) ?? one) };
+  return {
+    ...model,
+    decisions: model.decisions.map((one) => located.get(one.id) ?? one),
+    ...(csvEncoding && { csvEncoding }),
+  };
 }
 
-/** The structure of a note or of a record's body; `undefined` for plain text. */
-export function structureOf(model: MergeModel): NoteStructure | undefined {
+function modelByContent(input: MergeInput<Column>, fields: Fields): MergeModel {
+  if (isChecklistMerge(input)) return checklistModel(input, (one) => modelOf(one, fields));
+  const csv = mergeCsv(input);
+  if (csv === undefined) return withListsSplit(modelOf(input, fields));
+  return { ...modelWithBody(input, { kind: 'text', passages: csv.passages }), table: csv.table };
+}
+
+/** The structure of a note, a record's body or a CSV file; `undefined` for plain text. */
+export function structureOf(model: MergeModel): TextStructure | undefined {
+  const { table } = model;
+  if (table !== undefined) return csvStructure(table);
   const isNote = model.columns.some(({ deleted, contentType }) => !deleted && languageOf(contentType) === 'markdown');
   return isNote || model.kind === 'json' ? new NoteStructure(passagesOf(model)) : undefined;
 }
 
-/** The decisions about Markdown passages by id, each labelled with its heading. */
+/** The decisions about Markdown or CSV passages by id, each labelled with its heading. */
 function locatedPassages(model: MergeModel): ReadonlyMap<string, NamedDecision> {
   const structure = structureOf(model);
   const located = new Map<string, NamedDecision>();
@@ -70,6 +96,7 @@ function locatedPassages(model: MergeModel): ReadonlyMap<string, NamedDecision> 
 /** The kind of the merged item; `undefined` if only deletions are known. */
 export function itemKindOf({ kind, columns, base }: MergeModel): RecordKind | undefined {
   const version = [...columns, base].find((column) => column?.deleted === false);
+  if (version !== undefined && isCsv(version.contentType)) return 'File'; // eslint-disable-line ringleaf/no-bare-text -- a kind
   return (
     version &&
     recordKindOf(version.contentType, kind === 'json' && shapeOf(version.value, 'checklist').form === 'checklist')

@@ -4,6 +4,8 @@ import { cellOf, type Cell, type Decision } from '../../../../main/shared/merge/
 import type { Json } from '../../../../main/shared/merge/json-value.ts';
 import { buildMergedText } from '../../../../main/shared/merge/merge-model.ts';
 import { isItemDecision, typedItem } from '../checklists/items.ts';
+import { encodeCsv } from '../tabular/csv-encoding.ts';
+import { fileText } from '../tabular/csv-file.ts';
 import type { MergeModel } from './merge-model.ts';
 import { chosenCell, needsReview, type Choices } from './resolution.ts';
 import type { Column } from './siblings.ts';
@@ -41,7 +43,8 @@ export function computeMergeOutcome(model: MergeModel, choices: Choices): Outcom
   const value = valueOf(model, (decision) => chosen(decision) ?? cellOf(markFor(decision)));
   if (open.length > 0) return { ready: false, open, preview: value?.value ?? '' };
   if (value === undefined) return { ready: true, plan: { do: 'delete' }, preview: '' };
-  return { ready: true, plan: { do: 'put', ...value }, preview: value.value };
+  const stored = model.csvEncoding === undefined ? value : encodeCsv(value, model.csvEncoding);
+  return { ready: true, plan: { do: 'put', ...stored }, preview: value.value };
 }
 
 function splitOf(model: MergeModel, choices: Choices): Outcome | undefined {
@@ -70,7 +73,8 @@ function valueOf(model: MergeModel, cellFor: (decision: Decision) => Cell): Valu
     return { ...bytes, contentType: body.decision === undefined ? contentType : (chosen?.contentType ?? contentType) };
   }
   const text = buildMergedText({ ...model, body }, cellFor);
-  return text === undefined ? undefined : { value: text, encoding: 'utf8', contentType };
+  if (text === undefined) return undefined;
+  return { value: model.table === undefined ? text : fileText(text, model.table), encoding: 'utf8', contentType };
 }
 
 function bytesOf(

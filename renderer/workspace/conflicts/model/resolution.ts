@@ -10,8 +10,9 @@ import { cellOf, type Cell, type Decision } from '../../../../main/shared/merge/
 import { parseLossless, type Json } from '../../../../main/shared/merge/json-value.ts';
 import { isItemDecision, itemIn, typedItem, type ChecklistDecision } from '../checklists/items.ts';
 import { pickedCell } from '../passages/phrases.ts';
+import { sourceRows } from '../tabular/csv-file.ts';
 import { bothOf } from './keep-both.ts';
-import type { MergeModel } from './merge-model.ts';
+import type { MergeModel, NamedDecision } from './merge-model.ts';
 import { columnByDot } from './siblings.ts';
 
 export const choiceSchema = v.variant('take', [
@@ -111,7 +112,9 @@ export function needsReview(choice: Choice | undefined): boolean {
 }
 
 /** Whether the user can give a result that no version has. */
-export function isEditable({ kind, checklist }: ChecklistDecision): boolean {
+export function isEditable({ kind, checklist, cause }: ChecklistDecision): boolean {
+  // One typed value cannot answer for several entries of a list.
+  if (kind === 'field' && cause !== undefined) return false;
   return kind !== 'existence' && kind !== 'whole' && kind !== 'order' && checklist !== 'structure';
 }
 
@@ -148,7 +151,7 @@ export function editText(decision: Decision, cell: Cell | undefined): string {
 
 /** Returns `undefined` if the text does not fit the column, if it must be JSON and is not, or if the decision is not editable. */
 export function parseEdit(decision: Decision, text: string): Cell | undefined {
-  if (!isEditable(decision) || isAddition(decision, text)) return undefined;
+  if (!isEditable(decision) || isAddition(decision, text) || hasUnclosedQuote(decision, text)) return undefined;
   if (decision.kind === 'text') return cellOf(asLines(decision, text));
   const spec = inputSpecOf(decision);
   if (spec === undefined && isEditedAsText(decision)) return cellOf(text);
@@ -169,6 +172,11 @@ function asLines(decision: Decision, text: string): string {
 /** `+5` adds in a cell. A merge refuses it, because each version has another number. */
 export function isAddition(decision: Decision, text: string): boolean {
   return inputTypeOf(decision)?.filter === 'numbers' && text.trimStart().startsWith('+');
+}
+
+/** In a CSV file, such a quote would swallow the following rows. */
+export function hasUnclosedQuote({ enclosure }: NamedDecision, text: string): boolean {
+  return enclosure?.is === 'csv' && sourceRows(text, enclosure.separator).some((row) => row.hasStrayQuote);
 }
 
 function isPicked({ text, json }: Extract<Choice, { take: 'edit' }>): boolean {

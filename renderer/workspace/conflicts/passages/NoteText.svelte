@@ -8,6 +8,7 @@
   import { getApp } from '../../../context/app.svelte.ts';
   import { t } from '../messages.ts';
   import { UNDECIDED } from '../model/outcome.ts';
+  import { watchOverflow } from '../tabular/overflow.ts';
   import { buildPassageExcerpt, plainTextOf, type Part } from './excerpt.ts';
   import { getNoteName } from './note-context.ts';
   import type { Enclosure } from './note-structure.ts';
@@ -91,11 +92,11 @@
     // The note's headings are not part of the screen's outline.
     for (const heading of root.querySelectorAll('h1, h2, h3, h4, h5, h6')) heading.role = 'none';
     if (root.closest('label') !== null) readRemovalsLast(root);
-    return () => pictures?.close();
+    return enclosure.is === 'csv' ? watchOverflow(root) : () => pictures?.close();
   }
 </script>
 
-<div class="static-page" data-testid="note-text" {@attach show}></div>
+<div class={['static-page', { csv: enclosure.is === 'csv' }]} data-testid="note-text" {@attach show}></div>
 
 <style>
   div {
@@ -121,6 +122,30 @@
   }
   :global(label) div.static-page > :global(:is(h1, h2, h3, h4, h5, h6)) {
     margin-top: 0;
+  }
+  .csv {
+    position: relative;
+    overflow-x: auto;
+  }
+  .csv :global(table) {
+    width: 100%;
+    table-layout: fixed;
+  }
+  .csv :global(:is(td, th)) {
+    padding-inline: var(--space-1);
+    white-space: pre-wrap;
+  }
+  .csv :global(ins) {
+    display: inline-block;
+  }
+  /* A table of five or more columns scrolls rather than shrinks, and its first column stays in view. */
+  .csv :global(table:has(tr > :nth-child(5))) {
+    min-width: calc(var(--columns) * 5.5rem);
+  }
+  .csv:global([tabindex] tr > :first-child) {
+    position: sticky;
+    left: -1px;
+    background: var(--bg-sunken);
   }
   /* A removed item takes no number. */
   div :global(li[data-change='gone']) {

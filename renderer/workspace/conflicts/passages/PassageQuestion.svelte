@@ -1,6 +1,7 @@
 <script lang="ts">
   /** A passage to decide: a card for each changed version, and for "Keep both". The original shows its text once chosen. */
   import { textIn } from '../../../../main/shared/merge/text-merge.ts';
+  import { reasonText } from '../labels.ts';
   import { getMerge } from '../merge.svelte.ts';
   import type { NamedDecision } from '../model/merge-model.ts';
   import type { Question as MergeQuestion } from '../model/questions.ts';
@@ -17,6 +18,7 @@
 
   const decision: NamedDecision = $derived(question.decisions[0]);
   const { id, label, base, enclosure } = $derived(decision);
+  const isCsv = $derived(enclosure?.is === 'csv');
   const options = $derived(merge.optionsOf(question));
   const changes = $derived(options.filter(({ isOriginal }) => !isOriginal));
   /** Against a single change, the original is the alternative, and gets a card. */
@@ -34,7 +36,14 @@
 </script>
 
 <div class="passage">
-  <Question {id} {label} isLabelHidden layout="stack" testid="merge-card">
+  <Question
+    {id}
+    {label}
+    isLabelHidden={!isCsv}
+    hint={isCsv ? reasonText(question) : undefined}
+    layout="stack"
+    testid="merge-card"
+  >
     {#snippet aside()}
       {#if original !== undefined && base !== undefined}
         {const text = $derived(
@@ -57,7 +66,7 @@
         </OptionCard>
       {/if}
     {/snippet}
-    <div class="cards">
+    <div class={['cards', { stacked: isCsv }]}>
       {#each cards as option, index (index)}
         <OptionCard
           name={id}
@@ -101,6 +110,9 @@
     display: grid;
     grid-template-columns: repeat(auto-fit, minmax(min(16rem, 100%), 1fr));
     gap: inherit;
+  }
+  .stacked {
+    grid-template-columns: minmax(0, 1fr);
   }
   .summary {
     display: flex;

@@ -57,8 +57,8 @@
   .passages > :global(:has(> [data-continues-table='true'])) {
     margin-top: calc(-1px - var(--space-2));
   }
-  /* An excerpt that continues a table repeats its header for screen readers only. */
-  .passages :global([data-continues-table='true'] table:first-child > tr:first-child) {
+  /* An excerpt that continues a table repeats its header for screen readers only, unless it scrolls. */
+  .passages :global([data-continues-table='true'] :not([tabindex]) > table:first-child > tr:first-child) {
     position: absolute;
     width: 1px;
     height: 1px;

@@ -5,7 +5,7 @@
   import { splitLinesWithEndings } from '../../../../main/shared/merge/text-diff.ts';
   import { visible } from '../../../../main/shared/visible.ts';
   import { continuesTable } from './excerpt.ts';
-  import { normalized, type NoteStructure } from './note-structure.ts';
+  import { normalized, type TextStructure } from './note-structure.ts';
   import NoteText from './NoteText.svelte';
   import { t } from './messages.ts';
 
@@ -15,7 +15,7 @@
     passage: number;
     isLast: boolean;
     /** `undefined` for plain text. */
-    structure: NoteStructure | undefined;
+    structure: TextStructure | undefined;
   }
   let { text, passage, isLast, structure }: Props = $props();
 
@@ -25,7 +25,7 @@
   const FOLDED_LINES_MIN = 4;
 
   const isFirst = $derived(passage === 0);
-  const lines = $derived(splitLinesWithEndings(normalized(text)));
+  const lines = $derived((structure?.linesOf ?? splitLinesWithEndings)(normalized(text)));
   const filled = $derived(lines.flatMap((line, index) => (isBlankLine(line) ? [] : [index])));
   const folded = $derived(filled.slice(isFirst ? 0 : LINES_AFTER_CHANGE, isLast ? undefined : -LINES_BEFORE_CHANGE));
   let isUnfolded = $state(false);

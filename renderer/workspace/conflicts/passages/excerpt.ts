@@ -3,6 +3,7 @@ import { isBlankLine } from '../../../../main/shared/merge/outline.ts';
 import { visibleText } from '../../../../main/shared/visible.ts';
 import { pageDiff } from '../../../content/notes/page-diff.ts';
 import { inlinePiecesOf, piecesOf, type Piece } from '../../../content/notes/pieces.ts';
+import { csvExcerpt, csvSummary } from '../tabular/csv-excerpt.ts';
 import { normalized, type Enclosure } from './note-structure.ts';
 import { LINE_MARKERS } from './phrases.ts';
 
@@ -25,6 +26,7 @@ export function buildPassageExcerpt(
   against?: string,
   showsReplaced = false,
 ): readonly Part[] {
+  if (enclosure?.is === 'csv') return [csvExcerpt(text, enclosure, against, showsReplaced)];
   const now = parsed(text, enclosure);
   if (against === undefined || against === text) return now;
   const compared = pageDiff(parsed(against, enclosure), now);
@@ -37,11 +39,7 @@ export function buildPassageExcerpt(
 
 /** A few words of `original`, from shortly before the first word that one of the `versions` changes. */
 export function summaryOf(original: string, versions: readonly string[], enclosure: Enclosure | undefined): string {
-  const wordsOf = (text: string): readonly string[] =>
-    (enclosure === undefined || enclosure.is === 'code'
-      ? visibleText(normalized(text))
-      : plainTextOf(phraseOf(text, true))
-    ).match(/\S+/g) ?? [];
+  const wordsOf = (text: string): readonly string[] => unformatted(text, enclosure).match(/\S+/g) ?? [];
   const words = wordsOf(original);
   const others = versions.map(wordsOf);
   const changed = words.findIndex((word, at) => others.some((other) => other[at] !== word));
@@ -49,6 +47,14 @@ export function summaryOf(original: string, versions: readonly string[], enclosu
   const from = start > LEADING_WORDS ? start : 0;
   const to = from + SUMMARY_WORDS;
   return `${from > 0 ? '…' : ''}${words.slice(from, to).join(' ')}${to < words.length ? '…' : ''}`;
+}
+
+/** A passage without its markup. */
+export function unformatted(text: string, enclosure: Enclosure | undefined): string {
+  if (enclosure?.is === 'csv') return csvSummary(text, enclosure);
+  return enclosure === undefined || enclosure.is === 'code'
+    ? visibleText(normalized(text))
+    : plainTextOf(phraseOf(text, true));
 }
 
 /** Formats a part of a line, or several lines, as inline content. */
@@ -66,6 +72,7 @@ export function phraseOf(text: string, startsLine: boolean): readonly Part[] {
 
 /** Whether the text begins with a row of a table that starts above it. */
 export function continuesTable(text: string, enclosure: Enclosure | undefined): boolean {
+  if (enclosure?.is === 'csv') return enclosure.headings.length > 0;
   return enclosure?.is === 'table' && /^.*\|/.test(text);
 }
 
@@ -80,7 +87,7 @@ function symbolsFor(markers: string): string {
     .replaceAll(/[-*+]/g, '•');
 }
 
-function parsed(source: string, enclosure: Enclosure | undefined): readonly Piece[] {
+function parsed(source: string, enclosure: Exclude<Enclosure, { is: 'csv' }> | undefined): readonly Piece[] {
   const lines = visibleText(normalized(source));
   if (isBlankLine(lines)) return [];
   const text = lines + (enclosure?.tail ?? '');

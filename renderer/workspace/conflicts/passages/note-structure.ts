@@ -7,14 +7,20 @@ import { DELETED_CELL } from '../../../../main/shared/merge/decision.ts';
 import { splitLinesWithEndings } from '../../../../main/shared/merge/text-diff.ts';
 import { textIn, type Passage } from '../../../../main/shared/merge/text-merge.ts';
 import { headingsIn, type Heading } from '../../../content/outline/headings.ts';
+import type { CsvEnclosure } from '../tabular/csv-file.ts';
 
-export type Enclosure = Block & {
+export type Enclosure = (Block | CsvEnclosure) & {
   /** The delimiter row of a table whose header is the excerpt's last line. */
   readonly tail?: string;
 };
 
 /** The block that an excerpt begins in. `head` has the block's lines that the excerpt needs in order to parse. */
 type Block = { readonly is: 'page' | 'list' } | { readonly is: 'code' | 'table' | 'properties'; readonly head: string };
+
+export interface TextStructure extends Pick<NoteStructure, 'enclosureOf' | 'headingOf' | 'lastHeadingIn'> {
+  /** Splits a text where it may be folded. Default: at each line break. */
+  readonly linesOf?: (text: string) => readonly string[];
+}
 
 const markdown = parser.configure(MARKDOWN_EXTENSIONS);
 

@@ -10,6 +10,7 @@ import { isBlankLine } from '../../../../main/shared/merge/outline.ts';
 import { joinedHunks, lineHunks } from '../../../../main/shared/merge/text-diff.ts';
 import { regionsOf, sliceOf, textIn } from '../../../../main/shared/merge/text-merge.ts';
 import { splitUnspaced } from '../../../../main/shared/merge/unspaced-words.ts';
+import type { RowDecision } from '../tabular/row-decision.ts';
 
 export interface Phrase {
   /** The base's wording, then the others sorted, so that an index does not depend on the order of the versions. */
@@ -80,7 +81,8 @@ function withWordings({ shared }: Phrasing, wordings: readonly (string | undefin
   return cellOf(shared.map((text, index) => text + (wordings[index] ?? '')).join(''));
 }
 
-function isFreeText({ kind, base, cells, verdict, declared }: Decision): boolean {
+function isFreeText({ kind, base, cells, verdict, declared, tabular }: RowDecision): boolean {
+  if (tabular !== undefined) return false;
   if (verdict.state === 'auto' || base === undefined || (kind !== 'text' && kind !== 'field')) return false;
   return [base, ...cells].every((cell) => {
     if (cell.is !== 'value') return cell.is === 'deleted';

@@ -12,13 +12,21 @@
   import ErrorText from '../../../ui/feedback/ErrorText.svelte';
   import { isDone, isItemDecision, itemIn } from '../checklists/items.ts';
   import { t as itemText } from '../checklists/messages.ts';
-  import { editText, inputTypeOf, isAddition, isEditedAsText, type Choice } from '../model/resolution.ts';
+  import {
+    editText,
+    inputTypeOf,
+    hasUnclosedQuote,
+    isAddition,
+    isEditedAsText,
+    type Choice,
+  } from '../model/resolution.ts';
   import { getMerge } from '../merge.svelte.ts';
   import { EditedText } from '../../../content/text/edited-text.svelte.ts';
   import { undoCommandOf } from '../../../ui/keyboard/undo-command.ts';
   import ComparedValue from '../values/ComparedValue.svelte';
   import ValueText from '../values/ValueText.svelte';
   import { t } from '../messages.ts';
+  import { t as tabularText } from '../tabular/messages.ts';
 
   interface Props {
     decision: Decision;
@@ -57,7 +65,10 @@
   const choice = $derived(merge.choiceOf(decision));
   const text = $derived(choice?.take === 'edit' ? choice.text : editText(decision, initial));
   const invalid = $derived(choice?.take === 'edit' && cell === undefined);
-  const error = $derived(isAddition(decision, text) ? t('cannotAdd') : (column?.misfit() ?? t('invalidJson')));
+  const error = $derived.by(() => {
+    if (hasUnclosedQuote(decision, text)) return tabularText('unclosedQuote');
+    return isAddition(decision, text) ? t('cannotAdd') : (column?.misfit() ?? t('invalidJson'));
+  });
   const rows = $derived(Math.min(12, Math.max(large ? 3 : 1, text.split('\n').length)));
 
   async function start(): Promise<void> {

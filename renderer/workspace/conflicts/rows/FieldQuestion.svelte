@@ -41,6 +41,14 @@
   );
   const hint = $derived(merge.read?.hasResolutions === true ? changes.map(whoChose).join(', ') : reasonText(question));
 
+  /** A moved entry of a list is absent from one of its places, but has not been removed. */
+  function shownParts(cells: readonly Cell[]) {
+    const parts = decisions.map((one, at) => ({ decision: one, cell: cells[at] }));
+    if (decision.cause === undefined) return parts;
+    const present = parts.filter(({ cell }) => cell?.is === 'value');
+    return present.length > 0 ? present : parts.slice(0, 1);
+  }
+
   function whoChose({ columns, cells }: Option): string {
     const credits = merge.creditsOf(columns, decisions);
     const [names, value] = [formatNames(credits.map(({ name }) => name)), cellsText(question, cells, links)];
@@ -49,8 +57,7 @@
 </script>
 
 {#snippet values(cells: readonly Cell[])}
-  {#each decisions as decision, at (decision.id)}
-    {const cell = $derived(cells[at])}
+  {#each shownParts(cells) as { decision, cell }, at (decision.id)}
     {at > 0 ? ' – ' : ''}{#if cell !== undefined}
       <span class={{ date: decisions.length > 1 }}>
         <ValueText

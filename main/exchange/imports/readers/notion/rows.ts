@@ -1,5 +1,5 @@
 /** Pairs the rows of a database with their pages. A CSV file has no ids, so only titles and values can tell. */
-import { csvRows } from '../../../sheets/csv-rows.ts';
+import { csvRows } from '../../../../shared/csv/csv-rows.ts';
 import { comparable } from './cells.ts';
 import type { Grid, Property } from './page.ts';
 

@@ -37,7 +37,11 @@ export function jsonReading(base: unknown, values: readonly unknown[]): ReadResu
   return reading(siblings, base === undefined ? undefined : json('root:1', base));
 }
 
-export function textReading(base: string | undefined, values: readonly (string | null)[]): ReadResult {
-  const siblings = values.map((value, index) => sibling(`${ACTORS[index] ?? `z${index}`}:1`, value));
-  return reading(siblings, base === undefined ? undefined : sibling('root:1', base));
+export function textReading(
+  base: string | undefined,
+  values: readonly (string | null)[],
+  contentType = 'text/plain',
+): ReadResult {
+  const siblings = values.map((value, index) => sibling(`${ACTORS[index] ?? `z${index}`}:1`, value, { contentType }));
+  return reading(siblings, base === undefined ? undefined : sibling('root:1', base, { contentType }));
 }

@@ -9,6 +9,8 @@
 
 export interface CsvRow {
   readonly cells: readonly string[];
+  /** The offset of the separator or line break after each cell. */
+  readonly ends: readonly number[];
   /** The row has an unclosed quote. */
   readonly hasStrayQuote: boolean;
 }
@@ -26,16 +28,19 @@ export const LINE_END = /\r?\n|\r/;
 export function* csvRows(text: string, separator: string, isSpaced = false): Generator<CsvRow, void> {
   const cellAt = cellReader(text, `\\u${separator.charCodeAt(0).toString(16).padStart(4, '0')}`);
   let cells: string[] = [];
+  let ends: number[] = [];
   let hasStrayQuote = false;
   for (let at = 0; at < text.length || cells.length > 0;) {
     if (isSpaced) while (text[at] === ' ') at += 1;
     const cell = cellAt(at);
     cells.push(cell.text);
+    ends.push(cell.end);
     hasStrayQuote ||= cell.isStray;
     at = cell.end + (text.startsWith('\r\n', cell.end) ? 2 : 1);
     if (text[cell.end] === separator) continue;
-    yield { cells, hasStrayQuote };
+    yield { cells, ends, hasStrayQuote };
     cells = [];
+    ends = [];
     hasStrayQuote = false;
   }
 }

@@ -1,8 +1,11 @@
 /** Detects the character between the cells of a text file. */
-import { readAmount } from '../../shared/merge/amounts.ts';
+import { readAmount } from '../merge/amounts.ts';
 import { csvRows } from './csv-rows.ts';
 
 export const TAB = '\t';
+export const TAB_TYPE = 'text/tab-separated-values';
+/** Excel's optional first line, which declares the separator. */
+export const SEPARATOR_LINE = /^sep=(.)\r?\n/i;
 /** The comma is last, because it also occurs in numbers and addresses. */
 const SEPARATORS = [TAB, ';', '|', ','] as const;
 export const SEPARATOR_SAMPLE_ROWS = 50;

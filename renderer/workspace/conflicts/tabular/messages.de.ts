@@ -1,0 +1,18 @@
+import type { Translation } from '../../../../main/shared/i18n/translator.ts';
+import type { t } from './messages.ts';
+
+export default {
+  tabular: {
+    row: 'Zeile { $number }',
+    rows: 'Zeilen { $first }–{ $last }',
+    newRows: `{ $count ->
+      [one] Neue Zeile
+     *[other] Neue Zeilen
+    }`,
+    columns: 'Spalten',
+    whyHeader: 'Die Kopfzeile wurde geändert. Bitte prüfen, ob sie zu allen Zeilen passt.',
+    whyColumns:
+      'Die Spalten wurden geändert, daher lassen sich die Zeilen nicht zusammenführen. Bitte eine Version der gesamten Datei wählen.',
+    unclosedQuote: 'In einer Zelle fehlt das schließende Anführungszeichen (").',
+  },
+} satisfies Translation<typeof t>;

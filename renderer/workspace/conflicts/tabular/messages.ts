@@ -1,0 +1,14 @@
+import { translator } from '../../../../main/shared/i18n/translator.ts';
+
+export const t = translator('tabular', {
+  row: 'Row { $number }',
+  rows: 'Rows { $first }–{ $last }',
+  newRows: `{ $count ->
+    [one] New row
+   *[other] New rows
+  }`,
+  columns: 'Columns',
+  whyHeader: 'The header row changed. Check that it fits everyone’s rows.',
+  whyColumns: 'The columns changed, so the rows can’t be merged. Choose one version of the entire file.',
+  unclosedQuote: 'A cell is missing its closing quote (").',
+});
