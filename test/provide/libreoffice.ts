@@ -1,4 +1,4 @@
-/** Finds Debian's LibreOffice Calc, the Python that drives it, and the program that draws its printouts. */
+/** Finds Debian's LibreOffice Calc and Writer, the Python that drives them, and the program that draws printouts. */
 import { spawnSync } from 'node:child_process';
 import { existsSync, realpathSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -9,7 +9,7 @@ type Programs = Readonly<Record<'soffice' | 'python' | 'pdftoppm' | 'pdftotext',
 
 /** Debian installs the UNO module for this Python only. */
 const PYTHON = '/usr/bin/python3';
-const PACKAGES = ['libreoffice-calc', 'python3-uno', 'poppler-utils'];
+const PACKAGES = ['libreoffice-calc', 'libreoffice-writer', 'python3-uno', 'poppler-utils'];
 
 /** @throws {Unavailable} */
 export function findLibreOffice(): Programs {
@@ -20,6 +20,7 @@ export function findLibreOffice(): Programs {
   const find = (name: string): string => findProgram(name) ?? missing(name);
   const soffice = find('soffice');
   if (!existsSync(join(dirname(realpathSync(soffice)), 'scalc'))) missing('LibreOffice Calc');
+  if (!existsSync(join(dirname(realpathSync(soffice)), 'swriter'))) missing('LibreOffice Writer');
   if (spawnSync(PYTHON, ['-c', 'import uno']).status !== 0) missing('the Python module uno');
   return { soffice, python: PYTHON, pdftoppm: find('pdftoppm'), pdftotext: find('pdftotext') };
 }

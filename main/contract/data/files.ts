@@ -1,5 +1,6 @@
 /** Large files, which are stored and transferred in parts. */
 import type { KeyName, TextReading, WriteOptions, WriteResult } from './records.ts';
+import type { WorkbookComparison } from './workbook-comparison.ts';
 
 export interface FileCalls {
   /** Returns the total size of a bucket's files, and its quota. */
@@ -60,6 +61,18 @@ export interface FileCalls {
     readonly text: string | null;
     readonly cutAtBytes?: number;
   };
+  /** Compares the versions `dots` of an XLSX or ODS file with `original`. The result is `null` if one is unreadable. */
+  compareWorkbooks: (
+    params: KeyName & {
+      readonly original: string;
+      readonly dots: readonly string[];
+      /**
+       * One of `dots`. Lists only the changes that this version lacks. Addresses and formulas then refer to this
+       * version, with the others' new rows and columns inserted.
+       */
+      readonly into?: string;
+    },
+  ) => { readonly comparison: WorkbookComparison | null };
 }
 
 export interface FileBegun {

@@ -1,18 +1,20 @@
 import * as v from 'valibot';
 import { ApiError } from '../../contract/api-error.ts';
+import type { KeyName } from '../../contract/index.ts';
 import { defineCalls, type EngineHost, engineOf } from '../../base/engine/call.ts';
-import { dot, keyName } from '../../base/formats/schemas.ts';
+import { dot, keyName, list, optional } from '../../base/formats/schemas.ts';
 import { readVersion } from '../../data/files/calls.ts';
 import { t } from '../../shared/messages/errors.ts';
 import type { FileTexts } from './file-texts.ts';
 import { TEXT_BYTES_MAX } from './kinds.ts';
 
 export interface FileTextHost extends EngineHost {
-  readonly session: { readonly documents: Pick<FileTexts, 'read'> };
+  readonly session: { readonly documents: Pick<FileTexts, 'read' | 'compare'> };
 }
 
 /** A text is cut between characters, so it can end this far before the limit. */
 const CUT_SLACK_BYTES = 3;
+const VERSIONS_MAX = 100;
 
 export const FILE_TEXT_CALLS = defineCalls<FileTextHost>()({
   fileText: {
@@ -20,13 +22,29 @@ export const FILE_TEXT_CALLS = defineCalls<FileTextHost>()({
     params: v.strictObject({ ...keyName, dot }),
     phone: true,
     async handle(host, { dot, ...name }) {
-      const version = await readVersion(engineOf(host), name, dot);
-      if (version === undefined || version.value === null)
-        throw new ApiError('NOT_FOUND', t.phrase('noSuchFileVersion'));
-      const value = Buffer.from(version.value, version.encoding);
-      const text = (await host.session.documents.read(name, { value, contentType: version.contentType })) ?? null;
+      const text = (await host.session.documents.read(name, await readValue(host, name, dot))) ?? null;
       const isCut = Buffer.byteLength(text ?? '') >= TEXT_BYTES_MAX - CUT_SLACK_BYTES;
       return { text, ...(isCut && { cutAtBytes: TEXT_BYTES_MAX }) };
     },
   },
+  compareWorkbooks: {
+    needs: 'reader',
+    params: v.strictObject({ ...keyName, original: dot, dots: list(dot, VERSIONS_MAX), into: optional(dot) }),
+    phone: true,
+    async handle(host, { original, dots, into = '', ...name }) {
+      const versions = await Promise.all([original, ...dots].map((one) => readValue(host, name, one)));
+      const index = dots.includes(into) ? dots.indexOf(into) : undefined;
+      return { comparison: await host.session.documents.compare(name, versions, index) };
+    },
+  },
 });
+
+async function readValue(
+  host: EngineHost,
+  name: KeyName,
+  wanted: string,
+): Promise<{ value: Buffer; contentType: string }> {
+  const version = await readVersion(engineOf(host), name, wanted);
+  if (version === undefined || version.value === null) throw new ApiError('NOT_FOUND', t.phrase('noSuchFileVersion'));
+  return { value: Buffer.from(version.value, version.encoding), contentType: version.contentType };
+}

@@ -1,5 +1,6 @@
 /** Parses documents in a worker thread with bounds on time and memory, so that no file can stall or crash the member. */
 import { type Bounds, openThread, type Thread, threadScript } from '../../base/runtime/thread.ts';
+import type { WorkbookComparison } from '../../contract/index.ts';
 import type { DocumentKind } from './kinds.ts';
 
 export interface Job {
@@ -9,6 +10,8 @@ export interface Job {
 
 export interface TextCalls {
   readonly extractText: (job: Job) => Promise<string>;
+  /** The first file is the original. */
+  readonly compareFiles: (files: readonly Uint8Array[], into: number | undefined) => Promise<WorkbookComparison>;
 }
 
 const SCRIPT = threadScript(import.meta.url, './worker.ts', 'text-worker');

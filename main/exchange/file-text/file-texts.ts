@@ -3,7 +3,7 @@
  * parses it. The text of a large file is extracted once and stored beside its parts, because most devices lack those.
  */
 import type { StoredValue } from '../../../p2p/index.ts';
-import type { KeyName } from '../../contract/index.ts';
+import type { KeyName, WorkbookComparison } from '../../contract/index.ts';
 import { isReader } from '../../base/engine/access.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { workerRankOf } from '../../base/engine/turns.ts';
@@ -101,6 +101,34 @@ export class FileTexts implements TextSource {
         ? await this.#readDocumentBytes(manifest, kind, this.#stopped)
         : Uint8Array.from(version.value);
       return (await this.#extract(name, { kind, bytes }, this.#stopped)) ?? '';
+    });
+  }
+
+  /**
+   * Compares workbooks with the first of them.
+   * @returns `null` if one is damaged, protected or too large. @throws ApiError if a file's parts are unavailable.
+   */
+  async compare(
+    { bucket }: KeyName,
+    versions: readonly Pick<StoredValue, 'value' | 'contentType'>[],
+    into: number | undefined,
+  ): Promise<WorkbookComparison | null> {
+    const signal = this.#stopped;
+    const size = versions.reduce((sum, one) => sum + (fileFactsOf(one.contentType)?.size ?? one.value.length), 0);
+    if (size > FILE_BYTES_MAX) return null;
+    return this.#requests.take(async () => {
+      const files: Uint8Array<ArrayBuffer>[] = [];
+      for (const { value, contentType } of versions) {
+        const manifest = decodeManifest(value, contentType);
+        files.push(manifest ? await this.#readDocumentBytes(manifest, 'workbook', signal) : Uint8Array.from(value));
+      }
+      const options = { signal, transfer: files.map(({ buffer }) => buffer) };
+      try {
+        return await this.#parsing.take(() => this.#extractor.call('compareFiles', [files, into], options));
+      } catch (error) {
+        if (!signal.aborted) this.#log('warn', 'Workbooks could not be compared.', { bucket, err: error });
+        return null;
+      }
     });
   }
 

@@ -1,8 +1,11 @@
-/** The thread that parses documents. It answers each job with the document's text. */
+/** The thread that parses documents. It extracts their text, and compares workbooks. */
 import { ApiError } from '../../contract/api-error.ts';
 import { startOf } from '../../base/disk/paths.ts';
 import { readBeginning } from '../../base/formats/charset.ts';
 import { serveThread } from '../../base/runtime/thread.ts';
+import type { WorkbookComparison } from '../../contract/index.ts';
+import { compareWorkbooks } from '../sheets/comparison/compare.ts';
+import { readCells } from '../sheets/comparison/read-cells.ts';
 import type { Job, TextCalls } from './extractor.ts';
 import { TEXT_BYTES_MAX, type DocumentKind } from './kinds.ts';
 import { officeText, openDocumentText, workbookText } from './office-text.ts';
@@ -32,4 +35,9 @@ async function extractText({ kind, bytes }: Job): Promise<string> {
   return startOf(text.replaceAll(/[^\P{Cc}\n]/gu, ' ').toWellFormed(), TEXT_BYTES_MAX);
 }
 
-serveThread<TextCalls>({ extractText });
+async function compareFiles(files: readonly Uint8Array[], into: number | undefined): Promise<WorkbookComparison> {
+  const [original = [], ...versions] = await Promise.all(files.map(readCells));
+  return compareWorkbooks(original, versions, into);
+}
+
+serveThread<TextCalls>({ extractText, compareFiles });

@@ -8,6 +8,8 @@
   import { isFocusFree } from '../../ui/keyboard/focus.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { provideFieldLabels } from '../../content/columns/field-labels.ts';
+  import { provideCombine } from './documents/combine.svelte.ts';
+  import CombineList from './documents/CombineList.svelte';
   import { Merge, setMerge } from './merge.svelte.ts';
   import { focusPlace, mergeKeys, nextOpen, type MergeNavigation } from './merge-keys.ts';
   import MergeBanners from './frame/MergeBanners.svelte';
@@ -49,6 +51,7 @@
       ),
   );
   setMerge(merge);
+  const combine = provideCombine(app, merge);
   provideFieldLabels(
     app,
     untrack(() => bucket),
@@ -158,7 +161,11 @@
         </div>
         <!-- svelte-ignore a11y_no_noninteractive_tabindex (scrolls by keyboard) -->
         <div class="work scroll-region" tabindex="0" role="region" aria-label={t('differences')}>
-          <MergeBody model={merge.model} />
+          {#if combine.checklist === null}
+            <MergeBody model={merge.model} />
+          {:else}
+            <CombineList checklist={combine.checklist} />
+          {/if}
           <RowResult model={merge.model} />
         </div>
       </div>

@@ -8,7 +8,7 @@
  * Invariant: a save always passes the context of `read`, which holds the versions on screen.
  */
 import { createContext } from 'svelte';
-import type { Api, ApiEvent, KeyName, ReadResult } from '../../../main/contract/index.ts';
+import type { Api, ApiEvent, KeyName, ReadResult, Sibling } from '../../../main/contract/index.ts';
 import type { Cell, Decision } from '../../../main/shared/merge/decision.ts';
 import { MergeDraft, restoreMergeDraft, type DraftStorage } from './model/draft.ts';
 import { columnNames, isOwn } from './model/column-names.ts';
@@ -24,7 +24,7 @@ import {
 } from './model/merge-model.ts';
 import { Credits, readMergeHistory, type Credit, type TextPart } from './model/credits.ts';
 import { bothOf } from './model/keep-both.ts';
-import { computeMergeOutcome } from './model/outcome.ts';
+import { computeMergeOutcome, type Plan } from './model/outcome.ts';
 import { inDisplayOrder } from './model/display-order.ts';
 import { chosenCell, reduce, UNTOUCHED, type Action, type Choice, type Choices } from './model/resolution.ts';
 import { carryOver, snapshotOf } from './model/carry-over.ts';
@@ -90,6 +90,8 @@ export class Merge {
   newer = $state.raw<MergeRead | null>(null);
   /** The user dismissed the banner about `newer`. */
   isNewerDismissed = $state(false);
+  /** The user is editing one version of a file, so its saves are no news and the choices do not apply. */
+  isCombining = $state(false);
   focused = $state<string | null>(null);
   error = $state<string | null>(null);
   saved = $state.raw<Saved | null>(null);
@@ -135,7 +137,7 @@ export class Merge {
     this.#dotOrdered === null ? null : computeMergeOutcome(this.#dotOrdered, this.resolution.choices),
   );
   readonly openCount = $derived(this.counts.questions - this.counts.resolved);
-  readonly canSave = $derived(this.phase === 'merging' && this.outcome?.ready === true);
+  readonly canSave = $derived(this.phase === 'merging' && !this.isCombining && this.outcome?.ready === true);
   readonly touched = $derived(Object.keys(this.resolution.choices).length > 0);
 
   constructor(name: KeyName, ports: MergePorts) {
@@ -278,10 +280,20 @@ export class Merge {
     if (this.#lookups.size > 0) await Promise.all(this.#lookups.values());
     const { outcome, read } = this;
     if (!this.canSave || read === null || outcome?.ready !== true) return;
+    await this.#write(read, outcome.plan);
+  }
+
+  /** Resolves the conflict of a later read with one of its siblings. The user must have seen the others. */
+  async saveSibling(read: ReadResult, { value, encoding, contentType }: Sibling): Promise<void> {
+    if (this.phase === 'merging' && value !== null)
+      await this.#write(read, { do: 'put', value, encoding, contentType });
+  }
+
+  async #write(read: ReadResult, plan: Plan): Promise<void> {
     this.phase = 'saving';
     this.error = null;
     try {
-      const saved = await savePlan(this.#ports.api, this.name, read.context, outcome.plan);
+      const saved = await savePlan(this.#ports.api, this.name, read.context, plan);
       this.#undo = undoOf(this.name, read, saved);
       this.saved = saved;
       this.#pushStep(saved);
@@ -397,7 +409,7 @@ export class Merge {
 
   #onEvent(event: ApiEvent): void {
     if (event.type === 'schema' && event.bucket === this.name.bucket) void this.#refreshColumns();
-    if (!isChange(event)) return;
+    if (!isChange(event) || this.isCombining) return;
     if (event.bucket !== this.name.bucket || event.key !== this.name.key) return;
     if (this.phase === 'merging' && event.context !== this.read?.context) void this.#checkForNewer();
     if (this.phase === 'calm') void this.load();

@@ -40,7 +40,27 @@ class Document:
     def open(self, path, options):
         url = uno.systemPathToFileUrl(path)
         self.file = desktop.loadComponentFromURL(url, "_blank", 0, properties(Hidden=True, **options))
-        self.sheet = self.file.Sheets.getByIndex(0)
+        self.sheet = self.file.Sheets.getByIndex(0) if hasattr(self.file, "Sheets") else None
+
+    def select(self, name):
+        self.sheet = self.file.Sheets.getByName(name)
+
+    def insert_row(self, number):
+        self.sheet.Rows.insertByIndex(number - 1, 1)
+
+    def replace(self, pattern, text):
+        search = self.file.createReplaceDescriptor()
+        search.SearchString, search.ReplaceString, search.SearchRegularExpression = pattern, text, True
+        assert self.file.replaceAll(search) == 1
+
+    def contents(self):
+        if self.sheet is None:
+            return self.file.Text.String.splitlines()
+        areas = [sheet.createCursor() for sheet in self.file.Sheets]
+        for area in areas:
+            area.gotoStartOfUsedArea(False)
+            area.gotoEndOfUsedArea(True)
+        return ["|".join(row) for area in areas for row in area.FormulaArray]
 
     def read(self):
         used = self.sheet.createCursor()

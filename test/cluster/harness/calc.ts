@@ -17,7 +17,7 @@ interface CsvOptions {
   readonly detectsSpecialNumbers?: boolean;
 }
 
-type Format = 'csv' | 'xlsx' | 'ods';
+type Format = 'csv' | 'xlsx' | 'ods' | 'docx' | 'txt';
 type Send = <T = void>(method: string, ...args: readonly unknown[]) => Promise<T>;
 
 export interface Calc {
@@ -26,8 +26,15 @@ export interface Calc {
   stop(): Promise<void>;
 }
 
-/** The first sheet of an open file. */
+/** One sheet of an open file, at first the first. A text document opens in Writer, and has no sheet. */
 export interface CalcDocument {
+  select(sheet: string): Promise<void>;
+  /** The new row gets this one-based number. */
+  insertRow(number: number): Promise<void>;
+  /** Replaces the only match of a regular expression in a text document. */
+  replace(pattern: string, text: string): Promise<void>;
+  /** The paragraphs, or the rows of all sheets with `|` between their values and formulas. */
+  contents(): Promise<string[]>;
   /** The formatted text of each cell. */
   read(): Promise<string[][]>;
   /** `filter` is a range such as `A1:C5`, or empty. */
@@ -45,7 +52,13 @@ export interface CalcDocument {
   close(): Promise<void>;
 }
 
-const FILTERS = { csv: 'Text - txt - csv (StarCalc)', xlsx: 'Calc MS Excel 2007 XML', ods: 'calc8' };
+const FILTERS = {
+  csv: 'Text - txt - csv (StarCalc)',
+  xlsx: 'Calc MS Excel 2007 XML',
+  ods: 'calc8',
+  docx: 'MS Word 2007 XML',
+  txt: 'Text',
+};
 const run = promisify(execFile);
 
 export async function startCalc(locale: 'en-US' | 'de-DE'): Promise<Calc> {
@@ -99,6 +112,10 @@ export async function startCalc(locale: 'en-US' | 'de-DE'): Promise<Calc> {
 
 function documentOf(send: Send, newPath: (extension: string) => string): CalcDocument {
   return {
+    select: (sheet) => send('select', sheet),
+    insertRow: (number) => send('insert_row', number),
+    replace: (pattern, text) => send('replace', pattern, text),
+    contents: () => send('contents'),
     read: () => send('read'),
     describe: () => send('describe'),
     type: (inputs) => send('type', inputs),

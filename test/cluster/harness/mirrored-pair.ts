@@ -28,14 +28,14 @@ const PROBE_NAME = /^Probe of \w+\.txt$/;
 /** One member's mirror. Names are relative to its folder, with `/` between segments. */
 export class MirroredDisk {
   readonly #device: Device;
-  readonly #bucket: string;
+  readonly bucket: string;
   readonly #root: string;
   /** Each disk has its own, because a save at the moment of a file's arrival can be a conflict. */
   readonly #probe: string;
 
   constructor(device: Device, bucket: string) {
     this.#device = device;
-    this.#bucket = bucket;
+    this.bucket = bucket;
     this.#root = `${device.member.dataDir}-${bucket}`;
     this.#probe = `Probe of ${device.name}.txt`;
   }
@@ -68,16 +68,16 @@ export class MirroredDisk {
 
   /** On a running mirror, this releases lock files and makes a full pass. */
   async startMirror(): Promise<void> {
-    await this.#call('PUT', `buckets/${this.#bucket}/mirror`, { dir: this.#root });
+    await this.#call('PUT', `buckets/${this.bucket}/mirror`, { dir: this.#root });
   }
 
   async stopMirror(): Promise<void> {
-    await this.#call('DELETE', `buckets/${this.#bucket}/mirror`);
+    await this.#call('DELETE', `buckets/${this.bucket}/mirror`);
   }
 
   /** Moves a folder as the window does. */
   async moveFolder(from: string, to: string): Promise<void> {
-    const folder = (name: string) => ({ bucket: this.#bucket, key: `${name}/` });
+    const folder = (name: string) => ({ bucket: this.bucket, key: `${name}/` });
     await this.#call('POST', 'move', { from: folder(from), to: folder(to), folder: true });
   }
 
@@ -103,7 +103,7 @@ export class MirroredDisk {
   /** Waits until the file's content is a current version on this member. */
   untilStored(name: string): Promise<void> {
     return soon(async () => {
-      const route = `buckets/${this.#bucket}/keys/${encodeURIComponent(name)}?r=one`;
+      const route = `buckets/${this.bucket}/keys/${encodeURIComponent(name)}?r=one`;
       const answer = await this.member.ask('GET', `/v1/${route}`, { headers: { accept: 'application/json' } });
       const { siblings = [] }: Partial<ReadResult> = answer.json();
       const content = await readFile(this.path(name));
@@ -132,7 +132,7 @@ export class MirroredDisk {
 
   async #status(): Promise<Mirror> {
     const { mirrors }: { mirrors: Mirror[] } = (await this.#call('GET', 'mirrors')).json();
-    return mirrors.find(({ bucket }) => bucket === this.#bucket) ?? assert.fail('the mirror has ended');
+    return mirrors.find(({ bucket }) => bucket === this.bucket) ?? assert.fail('the mirror has ended');
   }
 
   async #call(method: string, route: string, body?: object) {

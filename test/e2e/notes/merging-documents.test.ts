@@ -5,8 +5,9 @@ import assert from 'node:assert/strict';
 import { buffer } from 'node:stream/consumers';
 import { test } from 'node:test';
 import type { Page } from 'playwright-core';
+import type { ReadResult } from '../../../main/contract/index.ts';
 import { writeWorkbook } from '../../../main/exchange/sheets/xlsx/write-workbook.ts';
-import { answered } from '../../cluster/harness/team-steps.ts';
+import { answered, writeToAll } from '../../cluster/harness/team-steps.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { pdfWith, wordWith } from '../../unit/main/exchange/file-text/documents.ts';
 import { pathOf, siblingsOf } from '../harness/apart.ts';
@@ -100,6 +101,63 @@ test('two images are large cards, each with Keep and Download', TIMEOUT, async (
   await close(opened);
 });
 
+// @tier ci
+test('Combine resolves a workbook with the uploaded file, but never over an unseen version', TIMEOUT, async () => {
+  const mimeType = `${OFFICE}.spreadsheetml.sheet`;
+  const book = (price: number) =>
+    buffer(
+      writeWorkbook([
+        ['Item', 'Price'],
+        ['Vial', price],
+      ]),
+    );
+  const opened = await stage.open(await conflict('Quote.xlsx', mimeType, book));
+  const { page } = opened;
+  const click = (name: string) => page.getByRole('button', { name, exact: true }).click();
+  const shows = (...prices: string[]) =>
+    soon(async () =>
+      assert.deepEqual((await page.getByTestId('change').locator('ins').allInnerTexts()).sort(), prices),
+    );
+  const stored = () => stage.member().ask('GET', pathOf('Lab', 'Quote.xlsx'));
+  await shows('95', '99');
+  await Promise.all([page.waitForEvent('download'), click('Combine')]);
+  await page.getByRole('checkbox', { name: /Vial › Price B2 Conflict/ }).check();
+  await click('Done');
+  await page.getByText('Upload the combined file first.').waitFor();
+  const combined = await book(97);
+  const picker = page.getByTestId('combine').locator('[type=file]');
+  await picker.setInputFiles({ name: 'Quote.pdf', mimeType, buffer: combined });
+  await page.getByText('Choose a file that ends in .xlsx.').waitFor();
+  await picker.setInputFiles({ name: 'Quote.xlsx', mimeType, buffer: combined });
+  await page
+    .getByTestId('combine-status')
+    .getByText(/^\s*Saved/)
+    .waitFor();
+  await page.reload();
+  await page.getByText('1 of 1 done').waitFor();
+
+  const headers = { accept: 'application/json' };
+  const read = await answered(() =>
+    stage.member(1).ask('GET', `${pathOf('Lab', 'Quote.xlsx')}?contexts=true`, { headers }),
+  );
+  const { siblings }: ReadResult = read.json();
+  const bens = siblings.find(({ writtenByPerson }) => writtenByPerson === 'Ben Ito');
+  await writeToAll(stage.member(1), pathOf('Lab', 'Quote.xlsx'), {
+    headers: { 'content-type': mimeType, 'x-causal-context': bens?.context },
+    body: await book(98),
+  });
+  await click('Done');
+  await page.getByText('Someone saved a new version.').waitFor();
+  await page.getByText('0 of 1 done').waitFor();
+  await shows('97', '98');
+  await click('Done');
+  await soon(async () => assert.ok(combined.equals((await stored()).bytes)));
+  await page.getByTestId('merge-undo-save').click();
+  await page.getByRole('radio', { name: 'Keep both' }).waitFor();
+  await shows('97', '98');
+  await close(opened);
+});
+
 test('documents are previewed and compared by their text', TIMEOUT, async () => {
   await stage.member(2).kill();
   const lines = (price: number) => ['Quote for antibodies', `One vial costs ${price} euros.`];
@@ -113,11 +171,6 @@ test('documents are previewed and compared by their text', TIMEOUT, async () => 
   const { page } = opened;
   for (const [key, type, bodyOf] of [
     ['Quote.docx', `${OFFICE}.wordprocessingml.document`, word],
-    [
-      'Quote.xlsx',
-      `${OFFICE}.spreadsheetml.sheet`,
-      (price: number) => buffer(writeWorkbook([['Item'], ['Vial', price]])),
-    ],
     ['Large.pdf', 'application/pdf', (price: number) => pdfWith(lines(price), 1_200_000)],
     ['Small.pdf', 'application/pdf', (price: number) => pdfWith(lines(price))],
   ] as const) {

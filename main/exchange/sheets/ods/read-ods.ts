@@ -39,7 +39,7 @@ export async function readOds(archive: Package, wanted: string | undefined): Pro
   };
 }
 
-async function readTables(archive: Package): Promise<readonly OdsSheet[]> {
+export async function readTables(archive: Package, { keepsFormulas = false } = {}): Promise<readonly OdsSheet[]> {
   if (archive.has(MANIFEST))
     await archive.parse(MANIFEST, {
       open(name) {
@@ -49,7 +49,7 @@ async function readTables(archive: Package): Promise<readonly OdsSheet[]> {
   const styles = new Styles();
   if (archive.has('styles.xml')) await archive.parse('styles.xml', withUsualPrefixes(styles));
   const tables: OdsSheet[] = [];
-  const reader = new TableReader(styles, (table) => {
+  const reader = new TableReader({ styles, keepsFormulas }, (table) => {
     if (!(table.isHidden && CACHED_SHEET.test(table.name)))
       tables.push({ ...table, content: contentOf(table.rows), ranges: [] });
   });

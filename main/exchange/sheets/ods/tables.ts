@@ -10,6 +10,8 @@ import type { Styles } from './styles.ts';
 interface CellRun extends CellValue {
   readonly column: number;
   readonly count: number;
+  /** Only with `keepsFormulas`, which also keeps the cells whose result is empty. */
+  readonly formula: string | undefined;
 }
 
 /** `count` equal rows from the one-based `row` on. */
@@ -41,6 +43,7 @@ const REPEATS_MAX = 2 ** 31;
 
 export class TableReader implements XmlVisitor {
   readonly #styles: Styles;
+  readonly #keepsFormulas: boolean;
   readonly #onTable: (table: OdsTable) => void;
   #table: OdsTable | undefined;
   /** The default cell style of the columns before `end`, in ascending order. */
@@ -55,8 +58,12 @@ export class TableReader implements XmlVisitor {
   #skipped = 0;
   #spaces = 0;
 
-  constructor(styles: Styles, onTable: (table: OdsTable) => void) {
+  constructor(
+    { styles, keepsFormulas }: { styles: Styles; keepsFormulas: boolean },
+    onTable: (table: OdsTable) => void,
+  ) {
     this.#styles = styles;
+    this.#keepsFormulas = keepsFormulas;
     this.#onTable = onTable;
   }
 
@@ -77,7 +84,8 @@ export class TableReader implements XmlVisitor {
     else if (this.#depth > 0) this.#depth -= 1;
     else if (table === undefined) return;
     else if (this.#cell !== undefined) this.#closeCell(table, this.#cell);
-    else if (name === 'table-row' && !this.#row.cells.every(({ value }) => isEmpty(value))) table.rows.push(this.#row);
+    else if (name === 'table-row' && !this.#row.cells.every(({ value, formula }) => isEmpty(formula ?? value)))
+      table.rows.push(this.#row);
     else if (name === 'table' && parent === 'spreadsheet') {
       this.#table = undefined;
       this.#onTable(table);
@@ -132,8 +140,9 @@ export class TableReader implements XmlVisitor {
     const count = countOf(attributes['table:number-columns-repeated']);
     const style = attributes['table:style-name'] ?? this.#rowStyle ?? this.#columnStyle() ?? 'Default';
     const cell = cellValue(attributes, shown, this.#styles.formatOf(style, attributes['office:currency']));
-    if (cell.value !== null) {
-      cells.push({ ...cell, column, count });
+    const formula = this.#keepsFormulas ? attributes['table:formula'] : undefined;
+    if (cell.value !== null || formula !== undefined) {
+      cells.push({ ...cell, column, count, formula });
       const height = countOf(attributes['table:number-rows-spanned']);
       if (height > 1) merges.push({ first: { row, column }, last: { row: row + height - 1, column } });
       const isHidden = (address: string): boolean => !address.startsWith('#') && hidesAddress(address, cell.value);

@@ -14,10 +14,14 @@ export interface CellContext {
   readonly strings: readonly string[];
   readonly formats: readonly NumberFormat[];
   readonly is1904: boolean;
+  /** Also reports the formulas whose result is empty. */
+  readonly keepsFormulas?: boolean;
 }
 
 interface WorksheetCell extends GridCell {
   readonly formula: string | undefined;
+  /** Identifies a formula that several cells share. Only the first of them has its text. */
+  readonly sharedId: string | undefined;
 }
 
 const REFERENCE = /^\$?([A-Za-z]{1,3})\$?(\d{1,10})$/;
@@ -32,6 +36,7 @@ export class CellReader implements XmlVisitor {
   #attributes: Attributes = {};
   #stored: string | undefined;
   #formula: string | undefined;
+  #sharedId: string | undefined;
 
   constructor(context: CellContext, onCell: (cell: WorksheetCell) => void) {
     this.#context = context;
@@ -50,7 +55,9 @@ export class CellReader implements XmlVisitor {
       this.#attributes = attributes;
       this.#stored = undefined;
       this.#formula = undefined;
-    } else this.#inline.open(name);
+      this.#sharedId = undefined;
+    } else if (name === 'f' && parent === 'c') this.#sharedId = attributes.si;
+    else this.#inline.open(name);
   }
 
   close(name: string, text: string, parent: string): void {
@@ -66,7 +73,8 @@ export class CellReader implements XmlVisitor {
     const stored = this.#stored?.trim() ?? '';
     const isCode = type === 'n' && format?.kind === 'code' && /^\d+$/.test(stored);
     const value = isCode ? formatCode(stored, format) : this.#value(type, stored, format);
-    if (value === null || value === '') return;
+    const isKept = this.#context.keepsFormulas === true && this.#formula !== undefined;
+    if ((value === null || value === '') && !isKept) return;
     this.#onCell({
       row: this.#row,
       column: this.#column,
@@ -74,6 +82,7 @@ export class CellReader implements XmlVisitor {
       unpadded: isCode ? stored : undefined,
       ...describeNumber(value, format),
       formula: this.#formula,
+      sharedId: this.#sharedId,
     });
   }
 

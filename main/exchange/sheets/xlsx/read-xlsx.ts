@@ -36,7 +36,7 @@ export async function readXlsx(archive: Package, wanted: string | undefined): Pr
   };
 }
 
-async function readWorkbookPart(
+export async function readWorkbookPart(
   archive: Package,
 ): Promise<{ readonly entries: readonly SheetEntry[]; readonly context: CellContext }> {
   const partOf = (

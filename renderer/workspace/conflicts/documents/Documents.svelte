@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Compares the versions of a document by their text, and previews each. Create it anew when the versions change. */
+  /** Compares the versions of a document by their cells or their text. Create it anew when the versions change. */
   import { untrack, type Snippet } from 'svelte';
   import type { KeyName } from '../../../../main/contract/index.ts';
   import { visibleText } from '../../../../main/shared/visible.ts';
@@ -9,8 +9,9 @@
   import Button from '../../../ui/controls/Button.svelte';
   import ErrorText from '../../../ui/feedback/ErrorText.svelte';
   import type { MergeModel } from '../model/merge-model.ts';
+  import CellDifferences from './CellDifferences.svelte';
   import TextDifferences from './TextDifferences.svelte';
-  import { isPdf, versionByteSource, withText, type VersionText } from './versions.ts';
+  import { documentVersions, isPdf, officeKindOf, versionByteSource, withText, type VersionText } from './versions.ts';
   import { t } from './messages.ts';
 
   interface Props {
@@ -24,14 +25,12 @@
   let { name, model, labels, children }: Props = $props();
 
   const app = getApp();
-  const versions = untrack(() =>
-    [model.base, ...model.columns].flatMap((column, number) =>
-      column === undefined || column.deleted ? [] : [{ number, column, label: labels[number - 1] ?? t('original') }],
-    ),
-  );
+  const versions = untrack(() => documentVersions(model, labels));
+  const kind = untrack(() => officeKindOf(name.key, versions));
+  const comparesCells = kind === 'workbook' && versions.length > 1;
   const query: LiveQuery<VersionText[]> = liveQuery(
     app,
-    () => Promise.all(versions.map((version) => withText(app.client, name, version))),
+    () => Promise.all(comparesCells ? [] : versions.map((version) => withText(app.client, name, version))),
     { when: ({ type }) => type === 'members' && failed.length > 0, throttleMs: 5_000 },
   );
   const read = $derived(query.value ?? []);
@@ -66,7 +65,8 @@
 {/snippet}
 
 <div class="documents one-column" data-testid="documents">
-  {@render children(preview)}
+  {#if kind === undefined}{@render children(preview)}{/if}
+  {#if comparesCells}<CellDifferences {name} {versions} />{/if}
   {#if query.value === null}<p class="small-print" role="status">{t('reading')}</p>{/if}
   {#each current as { number, label, text, error } (number)}
     {#if error !== undefined}
@@ -79,11 +79,14 @@
     <div><Button busy={query.isLoading} onclick={() => void query.refresh()}>{t('tryAgain')}</Button></div>
   {/if}
   {#if readable.length > 1}<TextDifferences versions={readable} />{/if}
+  {#if kind !== undefined}{@render children(preview)}{/if}
 </div>
 
 <style>
   .documents {
     gap: var(--space-2);
+    /* The differences load above the focused question, and must stay in view. */
+    overflow-anchor: none;
   }
   .paper {
     width: 100%;
@@ -95,6 +98,7 @@
     background: var(--bg-sunken);
   }
   .text {
+    height: 12rem;
     padding: var(--space-4);
     overflow-wrap: anywhere;
     white-space: pre-wrap;

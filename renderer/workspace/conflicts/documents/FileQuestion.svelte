@@ -6,6 +6,7 @@
   import Authors from '../questions/Authors.svelte';
   import OptionCard from '../questions/OptionCard.svelte';
   import Question from '../questions/Question.svelte';
+  import CombineOffer from './CombineOffer.svelte';
   import Documents from './Documents.svelte';
   import FilePreview from './FilePreview.svelte';
   import { t } from './messages.ts';
@@ -28,6 +29,7 @@
   {#key read?.context}
     <Documents {name} {model} labels={merge.names.slice(1)}>
       {#snippet children(preview)}
+        <CombineOffer />
         <Question {id} label={t('question')} layout="large">
           {#snippet aside()}
             {#if original !== undefined}

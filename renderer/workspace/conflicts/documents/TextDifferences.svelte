@@ -55,8 +55,10 @@
 
 <style>
   h2 {
-    margin-top: var(--space-3);
     font-size: var(--size-m);
+  }
+  h2:not(:first-child) {
+    margin-top: var(--space-3);
   }
   li {
     overflow: hidden;

@@ -1,20 +1,24 @@
 /** Aligns the texts of several versions of a document, to show their differences side by side. */
-import { hunks, wordDiff, type Part } from '../../../../main/shared/merge/text-diff.ts';
+import { pairLines } from '../../../../main/shared/merge/line-pairs.ts';
+import { hunks, wordDiff, type Hunk, type Part } from '../../../../main/shared/merge/text-diff.ts';
 
 export interface Difference {
-  /** The preceding line, which all versions share. Empty at the start. */
+  /** The preceding line. Empty at the start. */
   readonly context: string;
   /** Each version's text at this place. */
   readonly texts: readonly string[];
 }
 
-/** Compares each text with the first. Changes that overlap or touch form one difference. Blank lines do not count. */
-export function differencesOf(texts: readonly string[]): readonly Difference[] {
+/**
+ * Compares each text with the first. Changes that overlap form one difference. Blank lines do not count.
+ * @param quoted The index of the text from which `context` is taken.
+ */
+export function differencesOf(texts: readonly string[], quoted = 0): readonly Difference[] {
   const versions = texts.map((text) => text.split('\n').flatMap((line) => line.trim() || []));
   const [first = []] = versions;
   const changes = versions
-    .flatMap((lines, version) => hunks(first, lines).map((hunk) => ({ ...hunk, version })))
-    .sort((a, b) => a.at - b.at);
+    .flatMap((lines, version) => paragraphHunks(first, lines).map((hunk) => ({ ...hunk, version })))
+    .sort((a, b) => a.at - b.at || a.removed - b.removed);
   const differences: Difference[] = [];
   // The number of lines by which each version is ahead of the first.
   const shifts = versions.map(() => 0);
@@ -24,14 +28,36 @@ export function differencesOf(texts: readonly string[]): readonly Difference[] {
     starts ??= shifts.map((shift) => at + shift);
     shifts[version] = (shifts[version] ?? 0) + added - removed;
     end = Math.max(end, at + removed);
-    if ((changes[index + 1]?.at ?? Infinity) <= end) continue;
+    const next = changes[index + 1];
+    const insertsAtSamePlace = next?.at === at && next.removed === 0;
+    if ((next?.at ?? Infinity) < end || insertsAtSamePlace) continue;
     differences.push({
-      context: first[(starts[0] ?? 0) - 1] ?? '',
+      context: versions[quoted]?.[(starts[quoted] ?? 0) - 1] ?? '',
       texts: starts.map((start, one) => versions[one]?.slice(start, end + (shifts[one] ?? 0)).join('\n') ?? ''),
     });
     starts = undefined;
   }
   return differences;
+}
+
+/** Gives each reworded line its own hunk, so that copying it does not revert a neighbouring line. */
+function paragraphHunks(before: readonly string[], after: readonly string[]): readonly Omit<Hunk, 'to'>[] {
+  return hunks(before, after).flatMap(({ at, removed, to, added }) => {
+    const pairs = pairLines(before.slice(at, at + removed), after.slice(to, to + added));
+    const ends = [
+      ...pairs.flatMap(([old, now]) => [
+        { old, now },
+        { old: old + 1, now: now + 1 },
+      ]),
+      { old: removed, now: added },
+    ];
+    return ends
+      .map((end, index) => {
+        const { old, now } = ends[index - 1] ?? { old: 0, now: 0 };
+        return { at: at + old, removed: end.old - old, added: end.now - now };
+      })
+      .filter((hunk) => hunk.removed + hunk.added > 0);
+  });
 }
 
 /** Marks the words that differ from the first text. In the first text, it marks the words that any other lacks. */

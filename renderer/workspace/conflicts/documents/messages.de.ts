@@ -30,5 +30,69 @@ export default {
     image: 'Bild: { $label }',
     imageFailed: 'Die Vorschau konnte nicht geladen werden.',
     textOf: 'Dateitext: { $label }',
+    changes: `{ $count ->
+      [0] Keine Änderungen an Werten oder Formeln
+      [one] Eine Änderung
+     *[other] { $count } Änderungen
+    }`,
+    results: `{ $count ->
+      [one] Ein neu berechnetes Ergebnis
+     *[other] { $count } neu berechnete Ergebnisse
+    }`,
+    unlisted: `{ $count ->
+      [one] Eine weitere Änderung wird nicht angezeigt.
+     *[other] { $count } weitere Änderungen werden nicht angezeigt.
+    }`,
+    kind: `{ $kind ->
+      [row-added] Zeile hinzugefügt
+      [row-removed] Zeile gelöscht
+      [row-moved] Zeilen umsortiert
+      [column-added] Spalte hinzugefügt
+      [column-removed] Spalte gelöscht
+      [column-moved] Spalten umsortiert
+      [sheet-added] Blatt hinzugefügt
+      [sheet-removed] Blatt gelöscht
+     *[sheet-renamed] Blatt umbenannt
+    }`,
+    address: `{ $part ->
+      [row] Zeile { $address }
+      [column] Spalte { $address }
+     *[cell] { $address }
+    }`,
+    onlyCells: 'Formatierungen, Diagramme, Bilder, Kommentare, benannte Bereiche und Makros werden nicht verglichen.',
+    noBase:
+      'Das Original ist nicht verfügbar. Angezeigt werden Unterschiede zur Version von { $label }, die von beiden Seiten stammen können.',
+    notCompared:
+      'Die Versionen konnten nicht verglichen werden. Eine Datei ist möglicherweise geschützt, beschädigt oder zu groß.',
+    atStart: 'Am Anfang',
+    empty: 'leer',
+    moreCells: 'und { $count } weitere',
+    disputed: 'Konflikt',
+    offer: 'Alle Änderungen in einer Datei behalten',
+    offerOpen: 'Öffnen Sie die Version von { $label } und übernehmen Sie die anderen Änderungen.',
+    offerDownload: 'Laden Sie die Version von { $label } herunter und übernehmen Sie die anderen Änderungen.',
+    combine: 'Kombinieren',
+    startFrom: 'Mit Version von { $label } beginnen',
+    combineTitle: 'Versionen kombinieren',
+    stepsOpen: 'Übernehmen Sie diese Änderungen in die geöffnete Datei, speichern Sie sie und wählen Sie „Fertig“.',
+    stepsDownload:
+      'Übernehmen Sie diese Änderungen in die heruntergeladene Datei, laden Sie sie hoch und wählen Sie „Fertig“.',
+    insertFirst: 'Legen Sie zuerst alle neuen Zeilen und Spalten an, damit die Zelladressen stimmen.',
+    nothingToCopy: 'Es sind keine Änderungen mehr zu übernehmen.',
+    checkOthers: 'Öffnen Sie die andere Version, um diese zu übernehmen.',
+    versionBy: 'Version von { $label }',
+    notSaved: 'Noch keine Änderungen gespeichert',
+    savedAt: 'Gespeichert · { $time }',
+    openAgain: 'Erneut öffnen',
+    downloadAgain: 'Erneut herunterladen',
+    upload: 'Hochladen…',
+    ticked: '{ $count } von { $total } erledigt',
+    back: 'Zurück',
+    done: 'Fertig',
+    saveFirst: 'Die Datei ist noch unverändert. Speichern Sie sie zuerst in ihrer App.',
+    uploadFirst: 'Laden Sie zuerst die kombinierte Datei hoch.',
+    stillSaving: 'Die Datei wird noch gespeichert. Versuchen Sie es gleich erneut.',
+    wrongType: 'Wählen Sie eine Datei mit der Endung { $extension }.',
+    changedMeanwhile: 'Jemand hat eine neue Version gespeichert. Prüfen Sie die aktualisierten Änderungen.',
   },
 } satisfies Translation<typeof t>;

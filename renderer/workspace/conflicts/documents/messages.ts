@@ -27,4 +27,66 @@ export const t = translator('documents', {
   image: 'Image: { $label }',
   imageFailed: 'Couldn’t load the preview.',
   textOf: 'File text: { $label }',
+  changes: `{ $count ->
+    [0] No changes to values or formulas
+    [one] { $count } change
+   *[other] { $count } changes
+  }`,
+  results: `{ $count ->
+    [one] { $count } recalculated result
+   *[other] { $count } recalculated results
+  }`,
+  unlisted: `{ $count ->
+    [one] { $count } more change isn’t listed.
+   *[other] { $count } more changes aren’t listed.
+  }`,
+  kind: `{ $kind ->
+    [row-added] Row added
+    [row-removed] Row deleted
+    [row-moved] Rows reordered
+    [column-added] Column added
+    [column-removed] Column deleted
+    [column-moved] Columns reordered
+    [sheet-added] Sheet added
+    [sheet-removed] Sheet deleted
+   *[sheet-renamed] Sheet renamed
+  }`,
+  address: `{ $part ->
+    [row] Row { $address }
+    [column] Column { $address }
+   *[cell] { $address }
+  }`,
+  onlyCells: 'Formatting, charts, images, comments, named ranges and macros aren’t compared.',
+  noBase:
+    'The original isn’t available, so these are differences from the version by { $label }. Either person may have made them.',
+  notCompared: 'Couldn’t compare the versions. A file may be protected, damaged or too large.',
+  atStart: 'At the beginning',
+  empty: 'empty',
+  moreCells: 'and { $count } more',
+  disputed: 'Conflict',
+  offer: 'Keep everyone’s changes in one file',
+  offerOpen: 'Open the version by { $label } and copy the other changes into it.',
+  offerDownload: 'Download the version by { $label } and copy the other changes into it.',
+  combine: 'Combine',
+  startFrom: 'Start from { $label }’s version',
+  combineTitle: 'Combine versions',
+  stepsOpen: 'Copy these changes into the open file, save it, then choose Done.',
+  stepsDownload: 'Copy these changes into the downloaded file, upload it, then choose Done.',
+  insertFirst: 'Insert all new rows and columns before you paste, so the cell addresses match.',
+  nothingToCopy: 'No changes left to copy.',
+  checkOthers: 'To copy those, open the other version.',
+  versionBy: 'Version by { $label }',
+  notSaved: 'No changes saved yet',
+  savedAt: 'Saved · { $time }',
+  openAgain: 'Open again',
+  downloadAgain: 'Download again',
+  upload: 'Upload…',
+  ticked: '{ $count } of { $total } done',
+  back: 'Back',
+  done: 'Done',
+  saveFirst: 'The file hasn’t changed yet. Save it in its app first.',
+  uploadFirst: 'Upload the combined file first.',
+  stillSaving: 'The file is still being saved. Try again in a moment.',
+  wrongType: 'Choose a file that ends in { $extension }.',
+  changedMeanwhile: 'Someone saved a new version. Review the updated changes.',
 });

@@ -4,7 +4,9 @@ import { essenceOf } from '../../../../main/shared/content-type.ts';
 import { fromBase64 } from '../../../client/base64.ts';
 import { displayMessageOf } from '../../../client/client.ts';
 import { readRange, type ByteSource } from '../../../content/files/file-ranges.ts';
+import type { MergeModel } from '../model/merge-model.ts';
 import type { Column } from '../model/siblings.ts';
+import { t } from './messages.ts';
 
 export interface DocumentVersion {
   /** 0 is the base. */
@@ -20,6 +22,38 @@ export interface VersionText extends DocumentVersion {
   readonly error?: string;
 }
 
+const OFFICE_KINDS = [
+  { kind: 'workbook', extensions: ['.xlsx', '.ods'], type: /\.(?:spreadsheetml\.sheet|opendocument\.spreadsheet)$/ },
+  { kind: 'text', extensions: ['.docx', '.odt'], type: /\.(?:wordprocessingml\.document|opendocument\.text)$/ },
+] as const;
+
+/** The base and the current versions, without deletions. @param labels The display name of each column. */
+export function documentVersions(
+  model: Pick<MergeModel, 'base' | 'columns'>,
+  labels: readonly string[],
+): readonly DocumentVersion[] {
+  return [model.base, ...model.columns].flatMap((column, number) =>
+    column === undefined || column.deleted ? [] : [{ number, column, label: labels[number - 1] ?? t('original') }],
+  );
+}
+
+export function dotOf({ column }: DocumentVersion): string {
+  return column.authors[0].dot;
+}
+
+/** `undefined` for a file whose versions cannot be combined. */
+export function officeKindOf(key: string, versions: readonly DocumentVersion[]): 'workbook' | 'text' | undefined {
+  const types = versions.map(({ column }) => essenceOf((column.file ?? column).contentType));
+  return OFFICE_KINDS.find(
+    ({ extensions, type }) => extensions.some((one) => one === extensionOf(key)) || types.some((one) => type.test(one)),
+  )?.kind;
+}
+
+/** In lower case, with its dot. Empty if there is none. */
+export function extensionOf(key: string): string {
+  return /\.[a-z]+$/.exec(key.toLowerCase())?.[0] ?? '';
+}
+
 /** Never rejects, so that one unavailable version does not hide the others. */
 export async function withText(
   api: Pick<Api, 'fileText'>,
@@ -27,7 +61,7 @@ export async function withText(
   version: DocumentVersion,
 ): Promise<VersionText> {
   try {
-    return { ...version, ...(await api.fileText({ ...name, dot: version.column.authors[0].dot })) };
+    return { ...version, ...(await api.fileText({ ...name, dot: dotOf(version) })) };
   } catch (error) {
     return { ...version, text: null, error: displayMessageOf(error) };
   }

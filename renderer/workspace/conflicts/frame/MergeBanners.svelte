@@ -6,6 +6,7 @@
   import { writersText } from '../../../client/writer-lists.ts';
   import { copyAndNotify } from '../../../ui/feedback/notices.ts';
   import { getApp } from '../../../context/app.svelte.ts';
+  import { getCombine } from '../documents/combine.svelte.ts';
   import { getMerge } from '../merge.svelte.ts';
   import { getMergePresence } from '../merge-presence.svelte.ts';
   import KeepRows from '../rows/KeepRows.svelte';
@@ -15,6 +16,7 @@
   const app = getApp();
   const mergingNow = getMergePresence();
   const merge = getMerge();
+  const combine = getCombine();
   const others = $derived(mergingNow.membersMerging(merge.name));
   const resolved = $derived(merge.newer !== null && merge.newer.siblings.length < 2);
 </script>
@@ -22,6 +24,9 @@
 <div class="banners">
   {#if merge.error !== null && merge.phase !== 'failed'}
     <Banner tone="danger" testid="merge-error">{merge.error} {t('nothingLost')}</Banner>
+  {/if}
+  {#if combine.warning !== null && merge.phase === 'merging'}
+    <Banner tone="warn" testid="combine-warning">{combine.warning}</Banner>
   {/if}
   {#if others.length > 0 && merge.phase === 'merging'}
     <Banner tone="info" testid="merge-others">

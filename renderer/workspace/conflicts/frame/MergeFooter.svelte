@@ -5,6 +5,8 @@
   import Button from '../../../ui/controls/Button.svelte';
   import IconButton from '../../../ui/controls/IconButton.svelte';
   import { modifierKey } from '../../../ui/keyboard/modifier-key.ts';
+  import { getCombine } from '../documents/combine.svelte.ts';
+  import CombineActions from '../documents/CombineActions.svelte';
   import { getMerge } from '../merge.svelte.ts';
   import { t } from '../messages.ts';
   import { columnByDot, type Column } from '../model/siblings.ts';
@@ -17,13 +19,14 @@
   }
   let { onLeave, onQuestion }: Props = $props();
   const merge = getMerge();
+  const combine = getCombine();
 
   const { questions, resolved, automatic } = $derived(merge.counts);
   /** Automatic fields have a line of their own, but automatic passages are spread over the text. */
   const showsAutomatic = $derived(
     automatic > 0 && merge.automatic.some(({ decisions }) => decisions[0].kind === 'text'),
   );
-  const plan = $derived(merge.outcome?.ready === true ? merge.outcome.plan : null);
+  const plan = $derived(merge.outcome?.ready === true && !merge.isCombining ? merge.outcome.plan : null);
   const hasPreview = $derived(
     merge.model?.kind !== 'binary' && merge.onlyEdit === undefined && (plan === null || plan.do === 'put'),
   );
@@ -59,7 +62,7 @@
   <div class="progress">
     <span role="status" data-testid="merge-progress">
       {plan === null
-        ? t('resolvedOfTotal', { count: resolved, total: questions })
+        ? (combine.progress ?? t('resolvedOfTotal', { count: resolved, total: questions }))
         : t('allDecided')}{#if showsAutomatic}<span class="small-print">
           , {t('autoMergedCount', { count: automatic })}
         </span>{/if}
@@ -71,26 +74,30 @@
     {/if}
   </div>
   <div>
-    <IconButton
-      label={t('undoTitle')}
-      data-testid="merge-undo"
-      disabled={merge.resolution.past.length === 0}
-      onclick={() => merge.undoChoice()}
-    >
-      <Undo2 aria-hidden="true" />
-    </IconButton>
-    {#if hasPreview}<MergePreview />{/if}
-    <Button variant="ghost" data-testid="merge-leave" title={t('laterTitle')} onclick={onLeave}>{t('later')}</Button>
-    <Button
-      variant="primary"
-      data-testid="merge-save"
-      title={t('saveTitle', { mod: modifierKey() })}
-      disabled={!merge.canSave}
-      busy={merge.phase === 'saving'}
-      onclick={() => merge.save()}
-    >
-      {t('save')}
-    </Button>
+    {#if merge.isCombining}
+      <CombineActions />
+    {:else}
+      <IconButton
+        label={t('undoTitle')}
+        data-testid="merge-undo"
+        disabled={merge.resolution.past.length === 0}
+        onclick={() => merge.undoChoice()}
+      >
+        <Undo2 aria-hidden="true" />
+      </IconButton>
+      {#if hasPreview}<MergePreview />{/if}
+      <Button variant="ghost" data-testid="merge-leave" title={t('laterTitle')} onclick={onLeave}>{t('later')}</Button>
+      <Button
+        variant="primary"
+        data-testid="merge-save"
+        title={t('saveTitle', { mod: modifierKey() })}
+        disabled={!merge.canSave}
+        busy={merge.phase === 'saving'}
+        onclick={() => merge.save()}
+      >
+        {t('save')}
+      </Button>
+    {/if}
   </div>
 </footer>
 

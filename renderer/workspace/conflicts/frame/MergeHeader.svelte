@@ -66,7 +66,7 @@
       >
         <MessageSquare aria-hidden="true" /><span class="asked truncate">{ask}</span>
       </Button>
-      <MergeMenu />
+      {#if !merge.isCombining}<MergeMenu />{/if}
     </div>
   {/if}
 </header>

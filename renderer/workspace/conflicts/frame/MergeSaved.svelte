@@ -38,7 +38,7 @@
     <Undo2 aria-hidden="true" />{t('undo')}
     <Kbd keys={['u']} />
   </Button>
-  {#if merge.outcome?.ready === true && merge.outcome.plan.do !== 'delete'}
+  {#if saved !== null && saved.value !== null}
     <a href={hrefOf({ screen: 'keys', ...merge.name })} data-testid="merge-open">
       <ArrowUpRight size={16} aria-hidden="true" />{t('openMerged')}
     </a>

@@ -32,6 +32,7 @@ const ON_COMPUTERS = [
   'edits',
   'endEdit',
   'everywhere',
+  'flushEdit',
   'keepEverything',
   'keepFolder',
   'keepLocal',

@@ -6,7 +6,16 @@ test('versions stay aligned after added and removed lines', () => {
   assert.deepEqual(differencesOf(['a\nb\nc\nd\ne', 'new\na\nb\nc\nD\ne', 'a\nc\nd\nE\nend']), [
     { context: '', texts: ['', 'new', ''] },
     { context: 'a', texts: ['b', 'b', ''] },
-    { context: 'c', texts: ['d\ne', 'D\ne', 'd\nE\nend'] },
+    { context: 'c', texts: ['d', 'D', 'd'] },
+    { context: 'd', texts: ['e', 'e', 'E'] },
+    { context: 'e', texts: ['', '', 'end'] },
+  ]);
+});
+
+test('insertions at one place are one difference, apart from an edit below', () => {
+  assert.deepEqual(differencesOf(['a\nb', 'a\nB', 'a\nx\nb', 'a\ny\nb']), [
+    { context: 'a', texts: ['', '', 'x', 'y'] },
+    { context: 'a', texts: ['b', 'B', 'b', 'b'] },
   ]);
 });
 

@@ -65,6 +65,7 @@ test('a phone can make only the calls declared for phones', async () => {
     'changeSchema',
     'claimFolder',
     'comments',
+    'compareWorkbooks',
     'conflicts',
     'copies',
     'declaredTables',

@@ -1,0 +1,65 @@
+/** Reads the values and formulas of all sheets of an XLSX or ODS file. */
+import type { CellContent } from '../../../contract/index.ts';
+import { cellToText, type Cell } from '../../../shared/fields/cell.ts';
+import { isOpenDocument, readTables } from '../ods/read-ods.ts';
+import { checkCells } from '../workbook/grid.ts';
+import { Package } from '../workbook/package.ts';
+import { CellReader } from '../xlsx/cells.ts';
+import { readWorkbookPart } from '../xlsx/read-xlsx.ts';
+import { fromOpenFormula, moveReferences } from './references.ts';
+import { SheetCells, type SheetCell } from './sheet-cells.ts';
+
+/** Spreadsheets calculate with this precision, but store further digits that differ between programs. */
+const DIGITS = 15;
+
+/** @throws ApiError `BAD_REQUEST`, `VALUE_TOO_LARGE`. */
+export async function readCells(bytes: Uint8Array): Promise<readonly SheetCells[]> {
+  const archive = await Package.open(bytes);
+  return isOpenDocument(archive) ? readOdsCells(archive) : readXlsxCells(archive);
+}
+
+async function readOdsCells(archive: Package): Promise<readonly SheetCells[]> {
+  return (await readTables(archive, { keepsFormulas: true })).map(({ name, rows }) => {
+    const cells: SheetCell[] = [];
+    for (const run of rows)
+      for (const { column: first, count, value, formula } of run.cells) {
+        checkCells(run.count, count);
+        const content = { value: contentOf(value), formula: formula && fromOpenFormula(formula) };
+        for (let row = run.row - 1; row < run.row - 1 + run.count; row += 1)
+          for (let column = first; column < first + count; column += 1) cells.push({ row, column, ...content });
+      }
+    return new SheetCells(name, cells);
+  });
+}
+
+async function readXlsxCells(archive: Package): Promise<readonly SheetCells[]> {
+  const { entries, context } = await readWorkbookPart(archive);
+  const sheets: SheetCells[] = [];
+  for (const { name, part } of entries) {
+    const cells: SheetCell[] = [];
+    const shared = new Map<string | undefined, SheetCell>();
+    const reader = new CellReader({ ...context, keepsFormulas: true }, ({ row, column, value, formula, sharedId }) => {
+      const typed = formula ? `=${formula.replaceAll(/\b_xl(?:fn|ws|pm)\./g, '')}` : undefined;
+      const cell = { row: row - 1, column, value: contentOf(value), formula: typed };
+      if (typed !== undefined && sharedId !== undefined) shared.set(sharedId, cell);
+      cells.push(filledFrom(shared.get(sharedId), cell));
+    });
+    await archive.parse(part, reader);
+    sheets.push(new SheetCells(name, cells));
+  }
+  return sheets;
+}
+
+/** Excel stores a formula that was filled into a range only in the range's first cell. */
+function filledFrom(first: SheetCell | undefined, cell: SheetCell): SheetCell {
+  if (first?.formula === undefined) return cell;
+  const formula = moveReferences(first.formula, ({ axis, at, isAbsolute }) =>
+    isAbsolute ? at : at + cell[axis] - first[axis],
+  );
+  return { ...cell, formula };
+}
+
+function contentOf(value: Cell): CellContent {
+  if (typeof value === 'number') return Number.isInteger(value) ? value : Number(value.toPrecision(DIGITS));
+  return typeof value === 'boolean' ? String(value).toUpperCase() : cellToText(value).replace(/^=/, "'=");
+}

@@ -1,0 +1,131 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import type { WorkbookChange } from '../../../../../main/contract/index.ts';
+import { compareWorkbooks } from '../../../../../main/exchange/sheets/comparison/compare.ts';
+import { readCells } from '../../../../../main/exchange/sheets/comparison/read-cells.ts';
+import { moveReferences } from '../../../../../main/exchange/sheets/comparison/references.ts';
+import { zipWith } from '../file-text/documents.ts';
+import { workbookWith, type Sheets } from './formula-workbook.ts';
+
+const HEAD = 'Item|Ordered|Delivered|Open';
+const ROWS = ['Tube|26|6', 'Saddle|9|', 'Bell|4|1'] as const;
+const [TUBE, SADDLE, BELL] = ROWS;
+
+/** Has the formulas that a spreadsheet would leave after rows were inserted, deleted or sorted. */
+function orders(...rows: readonly string[]): Sheets {
+  return {
+    Orders: [HEAD, ...rows.map((row, at) => `${row}|=B${at + 2}-C${at + 2}`)],
+    Sums: [`Total|=SUM(Orders!$D$2:$D$${rows.length + 1})`],
+  };
+}
+
+async function compare(books: readonly (Sheets | Uint8Array)[], into?: number) {
+  const files = books.map((book) => (book instanceof Uint8Array ? book : workbookWith(book)));
+  const [original = [], ...versions] = await Promise.all(files.map(readCells));
+  const { changes, results, totals } = compareWorkbooks(original, versions, into);
+  return { changes: changes.map(describe), results: results.map(describe), totals };
+}
+
+function describe({ kind, path, address, before, edits, isDisputed }: WorkbookChange): string {
+  const made = edits.map(
+    ({ after, cells, versions }) => `${after}${cells.map(({ content }) => content).join('|')} by ${versions.join()}`,
+  );
+  return `${isDisputed ? '!' : ''}${kind} ${path.join('/')} ${address}: ${before}→${made.join(', ')}`;
+}
+
+const CASES: Record<string, readonly [books: readonly Sheets[], changes: readonly string[], into?: number]> = {
+  'a value that moved to another column is two named cells': [
+    [orders(...ROWS), orders(TUBE, 'Saddle||9', BELL)],
+    ['cell Orders/Saddle/Ordered B3: 9→ by 0', 'cell Orders/Saddle/Delivered C3: →9 by 0'],
+  ],
+  'an inserted row is one change, also beside an edited row': [
+    [orders(...ROWS), orders(TUBE, 'Chain|5|2', 'Saddle|8|', BELL)],
+    ['row-added Orders/Chain 3: →Chain|5|2|=B3-C3 by 0', 'cell Orders/Saddle/Ordered B4: 9→8 by 0'],
+  ],
+  'a deleted row conflicts with an edit in it': [
+    [orders(...ROWS), orders(TUBE, SADDLE), orders(TUBE, SADDLE, 'Bell|5|1')],
+    ['!row-removed Orders/Bell 4: →Bell|4|1|=B4-C4 by 0', '!cell Orders/Bell/Ordered B4: 4→5 by 1'],
+  ],
+  'different edits of a cell come first, and equal edits are one': [
+    [orders(...ROWS), orders('Tube|27|6', SADDLE, 'Bell|5|1'), orders('Tube|27|6', SADDLE, 'Bell|6|1')],
+    ['!cell Orders/Bell/Ordered B4: 4→5 by 0, 6 by 1', 'cell Orders/Tube/Ordered B2: 26→27 by 0,1'],
+  ],
+  'sorting is one change': [[orders(...ROWS), orders(BELL, SADDLE, TUBE)], ['row-moved Orders : → by 0']],
+  'an inserted column is one change': [
+    [{ S: ['Item|Count|Twice', 'Tube|2|=B2*2'] }, { S: ['Item|Size|Count|Twice', 'Tube|26|2|=C2*2'] }],
+    ['column-added S/Size B: →Size|26 by 0'],
+  ],
+  'a renamed sheet changes no formula': [
+    [
+      { A: ['x|1'], B: ['=A!B1'], C: ['old'] },
+      { 'A 2': ['x|1'], B: ["='A 2'!B1"], D: ['new'] },
+    ],
+    ['sheet-renamed A : A→A 2 by 0', 'sheet-removed C : → by 0', 'sheet-added D : → by 0'],
+  ],
+  'a reference to another cell is a change, even with the same result': [
+    [{ S: ['1|1|=A1→1'] }, { S: ['1|1|=B1→1'] }],
+    ['cell S C1: =A1→=B1 by 0'],
+  ],
+  'a range that was extended over an appended row is a change': [
+    [
+      { S: ['1', '2'], T: ['=SUM(S!A1:A2)'] },
+      { S: ['1', '2', '3'], T: ['=SUM(S!A1:A3)'] },
+    ],
+    ['row-added S 3: →3 by 0', 'cell T A1: =SUM(S!A1:A2)→=SUM(S!A1:A3) by 0'],
+  ],
+  'shared formulas equal those that are spelled out': [
+    [{ S: ['1|<f t="shared" si="0">A1*$A$1</f>', '2|<f t="shared" si="0"/>'] }, { S: ['1|=A1*$A$1', '2|=A2*$A$1'] }],
+    [],
+  ],
+  'changes to copy have the addresses of the combined sheet': [
+    [orders(...ROWS), orders('Pump|3|3', ...ROWS), orders(TUBE, 'Chain|5|2', 'Lamp|7|0', SADDLE, 'Bell|=B2|1')],
+    [
+      'row-added Orders/Chain 4: →Chain|5|2|=B4-C4 by 1',
+      'row-added Orders/Lamp 5: →Lamp|7|0|=B5-C5 by 1',
+      'cell Orders/Bell/Ordered B7: 4→=B3 by 1',
+    ],
+    0,
+  ],
+  'a row that was copied is no longer listed': [
+    [orders(...ROWS), orders(TUBE, 'Pump|3|3', 'Chain|5|2', SADDLE, BELL), orders(TUBE, 'Chain|5|2', SADDLE, BELL)],
+    [],
+    0,
+  ],
+  'of two equal new rows, the one that was not copied is listed': [
+    [{ S: [HEAD, TUBE] }, { S: [HEAD, TUBE, SADDLE, BELL] }, { S: [HEAD, TUBE, BELL, BELL] }],
+    ['row-added S/Bell 5: →Bell|4|1 by 1'],
+    0,
+  ],
+};
+
+for (const [rule, [books, changes, into]] of Object.entries(CASES))
+  test(rule, async () => assert.deepEqual((await compare(books, into)).changes, changes));
+
+test('recalculated results are listed apart, also if they were empty', async () => {
+  const { changes, results } = await compare([{ S: ['1|7|=T(A1)→'] }, { S: ['2|7|=T(A1)→5'] }]);
+  assert.deepEqual([changes, results], [['cell S A1: 1→2 by 0'], ['cell S C1: →5 by 0']]);
+});
+
+test('the formulas of an ODS file are spelled as in Calc', async () => {
+  const ods = (formula: string) =>
+    zipWith({
+      'content.xml': `<d><office:body><office:spreadsheet><table:table table:name="S"><table:table-row>
+        <table:table-cell table:formula="of:=${formula}"><text:p/></table:table-cell>
+        </table:table-row></table:table></office:spreadsheet></office:body></d>`,
+    });
+  const { changes } = await compare([ods('SUM([.B1:.B2])'), ods("[$'Q 1'.B1]")]);
+  assert.deepEqual(changes, ["cell S A1: =SUM(B1:B2)→=$'Q 1'.B1 by 0"]);
+});
+
+test('strings, functions and names are no references', () => {
+  assert.equal(
+    moveReferences('=LOG10(A1)&"B2"&Q1!C:D&Sales[Q2]&TAX_1&1E5&$Q1.A1', ({ at }) => at + 1),
+    '=LOG10(B2)&"B2"&Q1!D:E&Sales[Q2]&TAX_1&1E5&$Q1.B2',
+  );
+});
+
+test('a long list is cut, and still counted', async () => {
+  const priced = (rise: number) => ({ S: Array.from({ length: 5_100 }, (_, at) => `Part ${at}|${at + rise}`) });
+  const { changes, totals } = await compare([priced(0), priced(0.5)]);
+  assert.deepEqual([changes.length, totals.changes], [5_000, 5_100]);
+});
