@@ -42,7 +42,7 @@ function clipboardOf({ kind }: WorkbookChange, { after, cells }: WorkbookEdit): 
 }
 
 /** A spreadsheet reads a pasted number by the system's locale. */
-const NUMBER = new Intl.NumberFormat(navigator.language, { useGrouping: false, maximumSignificantDigits: 21 });
+const NUMBER = new Intl.NumberFormat(undefined, { useGrouping: false, maximumSignificantDigits: 21 });
 
 function textOf(content: CellContent): string {
   return typeof content === 'number' ? NUMBER.format(content) : content;
