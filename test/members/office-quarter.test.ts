@@ -26,6 +26,7 @@ const AUDIT_DATE = 77;
 const DAYS = 91;
 const ON_MAX = 6;
 const PARTITIONS = 16;
+const FILES_MAX = 100;
 const HOUR_MS = 3_600_000;
 const DAY_MS = 24 * HOUR_MS;
 const bucket = 'shared';
@@ -128,7 +129,7 @@ class Office {
       await this.#on.find(({ name }) => name === LEAVE.name)?.call('leave', { timeoutMs: 1_000 });
   }
 
-  /** Saves a note every day, and a large file every week. */
+  /** Saves a note every day, and a large file every week. Before the first absence, files reach every partition. */
   async #save(): Promise<void> {
     const note = { bucket, key: `Day ${this.#date}.md` };
     const value = `Minutes of day ${this.#date}`;
@@ -138,8 +139,19 @@ class Office {
       async (device) => (await device.call('get', { ...note, r: 'one' })).siblings[0]?.value === value,
     );
     if (this.#date % 7 !== 1) return;
-    const [file, bytes] = [{ bucket, key: `Scans ${this.#date}.zip` }, randomBytes(2_000_000)];
-    const manifest = await storeLargeFile(this.#team, this.#anyone(), file, bytes);
+    const writer = this.#anyone();
+    // A status counts the copies of every partition, and only its parts show who really has one.
+    for (let count = 1; count <= FILES_MAX; count += 1) {
+      await this.#saveFile(writer, `Scans ${this.#date}-${count}.zip`);
+      const reached = new Set(this.#parts.map(({ partition }) => partition));
+      if (this.#date < DEATH.date - 7 || reached.size === PARTITIONS) return;
+    }
+    assert.fail('a partition has no parts');
+  }
+
+  async #saveFile(writer: Device, name: string): Promise<void> {
+    const [file, bytes] = [{ bucket, key: name }, randomBytes(2_000_000)];
+    const manifest = await storeLargeFile(this.#team, writer, file, bytes);
     this.#parts.push(...manifest.parts.map(({ key }) => keyRef(PARTS_BUCKET, key, PARTITIONS)));
     this.unopened.set(file.key, async (device) => {
       // On some days, all devices that have one of its parts are off.
@@ -182,7 +194,7 @@ class Office {
       assert.deepEqual([quarantine, disk.readOnly, disk.corruptRecords], [null, null, 0], name);
   }
 
-  /** The fewest complete copies of any partition with parts, on the devices that were on within a week. */
+  /** The fewest complete copies of any partition, on the devices that were on within a week. */
   #fewestCopies(): number {
     const present = [...this.#held].filter(([name]) => this.#daysOff(name) < 7);
     const counts = this.#parts.map(({ partition }) => {
