@@ -117,6 +117,7 @@ test('LibreOffice saves an open document across restarts, and apart from a teamm
   await untilHas(ADA, path, other);
 
   const dot = (await siblings(ADA)).find(({ writtenByPerson }) => writtenByPerson === 'Ada')?.dot ?? '';
+  assert.equal(cli(ADA, 'edit', 'files', 'Budget.xlsx', `--version=${dot}`), path);
   assert.equal(cli(ADA, 'keep-both', 'files', 'Budget.xlsx', dot), 'Budget (Ben).xlsx');
   assert.equal(await firstCell(await calc.open(cli(ADA, 'edit', 'files', 'Budget (Ben).xlsx'))), 'Ben alone');
   await save(adas, 'last');
