@@ -15,7 +15,7 @@ import { ByteWriter } from '../bytes/byte-writer.ts';
 import type { TeamState } from '../membership/team-state.ts';
 import { quorumSize } from '../quorum/quorum-size.ts';
 import { Placement } from '../ring/placement.ts';
-import { toCopiesSetting } from '../ring/scope.ts';
+import { type Scope, toCopiesSetting } from '../ring/scope.ts';
 import type { MemberId, PartitionId } from '../types.ts';
 import { bytes, flag, struct, wireList, wireText } from '../wire/schema.ts';
 import { SAVED_DELIVERIES } from './deliveries.ts';
@@ -77,7 +77,7 @@ export class EarlierRings {
   ringChanged(before: PlacementSnapshot): void {
     const { placement, pendingPlacement, departures, self } = this.#team;
     const unseen = departures.filter((member) => !this.#departed.has(member));
-    const learned = [...unseen, ...differingMembers(before.current, placement)];
+    const learned = [...unseen, ...before.current.differingMembers(placement)];
     const changed = new Set(learned.filter((member) => !this.#isLearning || member === self));
     this.#departed = new Set(departures);
     this.#recent = [...this.#recent.filter((member) => !changed.has(member)), ...changed].slice(-CHANGES_MAX);
@@ -136,7 +136,10 @@ export class EarlierRings {
     const { self, placement } = this.#team;
     const known = [before.current, before.pending, ...this.#rings];
     const rings = this.combinations().map((changes) => this.#toggled(changes).reuse(known));
-    const joins = this.newcomers(before).map((member) => ({ member, previous: this.#toggled([member]).reuse(rings) }));
+    const joins = this.newcomers().map((member) => ({
+      member,
+      previous: before.current.get(member) ? before.current : this.#toggled([member]).reuse(rings),
+    }));
     const covered = this.#covered;
     this.#rings = rings;
     this.#covered = new Set(rings.map(({ version }) => version));
@@ -155,8 +158,9 @@ export class EarlierRings {
       for (const partition of allPartitions(this.#team).filter((one) => placement.isPrimary(self, one, n))) {
         const ownersIn = (ring: Placement): readonly MemberId[] => ring.preferenceList(partition, n).primaries;
         const current = ownersIn(placement);
-        const isGained = !ownersIn(before.current).includes(self);
-        const joined = n === 'all' ? [] : joins.filter(({ member }) => current.includes(member));
+        const gaining = current.filter((owner) => !ownersIn(before.current).includes(owner));
+        const isGained = gaining.includes(self);
+        const joined = n === 'all' ? [] : joins.filter(({ member }) => gaining.includes(member));
         const standsInFor = (earlier: readonly MemberId[]): boolean =>
           earlier.includes(self) &&
           joined.some(({ member, previous }) => !earlier.includes(member) && !isSubset(earlier, ownersIn(previous)));
@@ -170,20 +174,48 @@ export class EarlierRings {
           partitions.add(partition);
         }
       }
-      return transfers;
+      return [
+        ...transfers,
+        ...this.searches(
+          scope,
+          rings.filter(({ version }) => !covered.has(version)),
+        ),
+      ];
     });
   }
 
+  /**
+   * If a ring has lost a whole write quorum, a write survives only where it had been fetched meanwhile. Every other
+   * current owner must then deliver, each as a ring of its own.
+   */
+  searches(scope: Scope, rings: readonly Placement[]): readonly PendingTransfer[] {
+    const team = this.#team;
+    const n = toCopiesSetting(scope);
+    if (n === 'all' || this.#recent.filter((member) => team.isLost(member)).length < 2) return [];
+    const orphaned = allPartitions(team).filter((partition) =>
+      rings.some((ring) => {
+        const { primaries } = ring.preferenceList(partition, n);
+        return 2 * primaries.filter((owner) => team.isLost(owner)).length > primaries.length;
+      }),
+    );
+    return team.placement.members.map((owner) => ({
+      scope,
+      source: new Placement([owner], team.partitions),
+      sourceClass: scope.n,
+      partitions: new Set(orphaned.filter((partition) => team.placement.isPrimary(owner.member, partition, n))),
+    }));
+  }
+
   /** A newcomer knows only the ring before its join. The owners that remain from earlier rings fetch in its place. */
-  newcomers(before: PlacementSnapshot): readonly MemberId[] {
-    return this.#recent.filter((member) => this.#team.placement.get(member) && !before.current.get(member));
+  newcomers(): readonly MemberId[] {
+    return this.#recent.filter((member) => this.#team.placement.get(member));
   }
 
   /** The sets of changes by which an earlier ring may differ. `quorum/ring-overlap.ts` covers the rings still to come. */
   combinations(): readonly (readonly MemberId[])[] {
     const { placement, pendingPlacement, self } = this.#team;
     const recent = this.#recent;
-    const unfinished = differingMembers(placement, pendingPlacement).filter((one) => !recent.includes(one));
+    const unfinished = placement.differingMembers(pendingPlacement).filter((one) => !recent.includes(one));
     const affordable = Math.floor(
       Math.log2(Math.min(RING_MEMBERS_MAX / placement.members.length, RING_PARTITIONS_MAX / placement.partitions)),
     );
@@ -217,8 +249,4 @@ function mayMiss(self: MemberId, earlier: readonly MemberId[], current: readonly
   if (!isSubset(earlier, current)) return true;
   // If a write needed all earlier owners, a join has also needed them all.
   return written < earlier.length && written + read <= current.length;
-}
-
-function differingMembers(a: Placement, b: Placement): readonly MemberId[] {
-  return [...a.members, ...b.members].map(({ member }) => member).filter((member) => !a.get(member) || !b.get(member));
 }

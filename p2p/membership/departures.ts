@@ -51,6 +51,8 @@ export class Departures {
   #awaited: readonly MemberId[] | undefined;
   /** Called when this member starts to leave. */
   onLeaving: () => void = () => undefined;
+  /** Whether this member has yet to fetch a lost owner's writes. Its handoff then replaces no other source. */
+  lacksLostWrites: () => boolean = () => false;
 
   constructor(kernel: Kernel, team: TeamState, on: DepartureEvents) {
     this.#kernel = kernel;
@@ -150,7 +152,7 @@ export class Departures {
     if (!this.isLeaving) return;
     // The other administrators have gone since this member began to leave.
     if (this.#on.grants.isLastAdmin) this.#stay();
-    else if (this.hasSuccessors) this.#depart(this.#on.hasJoined());
+    else if (this.hasSuccessors) this.#depart(this.#on.hasJoined() && !this.lacksLostWrites());
     else this.#stayIfFirst();
   }
 

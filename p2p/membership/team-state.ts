@@ -151,6 +151,11 @@ export class TeamState implements Team {
     return record?.said === 'left' && record.addresses.includes(HANDOVER_MARK);
   }
 
+  /** Whether the member has departed without a handoff. */
+  isLost(member: MemberId): boolean {
+    return this.departures.includes(member) && !this.hasHandedOver(member);
+  }
+
   /** The other members that take part in replication: all but the readers. */
   peers(): readonly MemberId[] {
     return this.others().filter((member) => !this.access.isReader(member));

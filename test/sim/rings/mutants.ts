@@ -97,6 +97,18 @@ export const RING_MUTANTS: readonly RingMutant[] = [
     tamper: withFetcher((fetcher) => (fetcher.hasUninformedQuorum = () => false)),
   },
   {
+    name: 'a leaver vouches for a partition that it has not fetched',
+    caughtBy: 'found',
+    at: '6 keys ab:La ad bd:Lb be cd:Fc bd',
+    tamper: withFetcher((fetcher) => (fetcher.lacksLostWrites = () => false)),
+  },
+  {
+    name: 'nobody searches for the writes of a lost quorum',
+    caughtBy: 'found',
+    at: '5 keys bf:Jf df ab:Ra cf be:Rb ce',
+    tamper: withFetcher(({ earlierRings }) => (earlierRings.searches = () => [])),
+  },
+  {
     name: 'a device that leaves during its join becomes an owner',
     caughtBy: 'found',
     at: '3 keys cd:Jd cd:Ld',

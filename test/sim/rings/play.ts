@@ -82,6 +82,8 @@ class Run {
     this.#playWorstDays();
     this.#open([...this.team.members.keys()]);
     const staying = this.team.remaining.filter((member) => statusOf(member) === 'up');
+    // The law is about default settings. A majority of all devices is out of reach for two leavers and a dead device.
+    if (this.#history.bucket === 'majority' && this.#leavers.size > 1 && this.team.dead.size > 0) return;
     if (!this.#hasForcedLeave && this.team.dead.size <= 1 && staying.length >= 2) this.#settle();
   }
 

@@ -2,6 +2,7 @@
 /** `npm run sim -- rings --trace 'HISTORY'` replays a history. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { Placement } from '../../../p2p/ring/placement.ts';
 import { enumerate } from './enumerate.ts';
 import { RING_MUTANTS } from './mutants.ts';
 import { play } from './play.ts';
@@ -24,4 +25,11 @@ test('TR-43 TR-44 TR-45 TR-46 TR-47 each mutant fails a history that passes with
       assert.equal(play(at).violation?.message, undefined);
       assert.equal(play(at, { tamper }).violation?.invariant, caughtBy);
     });
+});
+
+test('TR-41 a read doubts the ring between an unfinished join and an unfinished leave', (t) => {
+  const history = '3 keys ab:La ab bd:Jd cd ad:Da bc';
+  assert.equal(play(history).violation?.message, undefined);
+  t.mock.method(Placement.prototype, 'differingMembers', () => []);
+  assert.equal(play(history).violation?.invariant, 'found');
 });
