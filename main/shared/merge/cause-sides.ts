@@ -5,10 +5,11 @@
  *   Ann renames a heading │ Ben edits below it │ Cy edits below it      →   Ann · Ben and Cy
  */
 import { groupBy } from '../group-by.ts';
-import { cellKey, sameCell, type CauseSide, type Cell, type Decision } from './decision.ts';
+import { cellKey, joinedOf, sameCell, type CauseSide, type Cell, type Decision } from './decision.ts';
 import type { FormatLaw } from './format-law.ts';
 import { unlawfulLines } from './merge-law.ts';
-import { normalizeLineContent } from './outline.ts';
+import { isBlankLine, normalizeLineContent } from './outline.ts';
+import { splitLinesWithEndings } from './text-diff.ts';
 
 type Columns = readonly number[];
 
@@ -20,12 +21,14 @@ export interface PartialMerges {
   readonly linesOf: (cellFor: (decision: Decision) => Cell) => readonly string[];
 }
 
-/** Returns the sides of each decision whose cause has versions that agree. */
+/** Returns the sides of each decision whose cause has versions that agree, or lines that every answer keeps. */
 export function causeSides(
   decisions: readonly Decision[],
   merges: PartialMerges,
 ): ReadonlyMap<Decision, readonly CauseSide[]> {
-  const caused = decisions.filter(({ cause, cells }) => cause !== undefined && cells.length > 2);
+  const caused = decisions.filter(
+    ({ cause, cells }) => cause !== undefined && (cells.length > 2 || cause.kind === 'name'),
+  );
   return new Map([...groupBy(caused, ({ cause }) => cause?.id).values()].flatMap((group) => sidesOf(group, merges)));
 }
 
@@ -37,19 +40,48 @@ function sidesOf(group: readonly Decision[], merges: PartialMerges): readonly [D
     .sort((a, b) => (keyOf([a]) < keyOf([b]) ? -1 : 1));
   const variants = [...groupBy(changers, (column) => keyOf([column])).values()];
   const parties = partiesOf(variants, (columns) => agree(group, columns, merges));
-  if (parties.length === variants.length) return [];
+  const widened = withOtherNames(group, parties, merges);
+  if (parties.length === variants.length && widened === undefined) return [];
+  const cellOf = widened ?? merges.cellOf;
   const bystanders = changers.filter((column) => parties.length > 1 && parties.every((one) => one.includes(column)));
   return group.map((decision) => [
     decision,
     [
       ...parties.map((party) => ({
         columns: party.filter((column) => !bystanders.includes(column)).sort((a, b) => a - b),
-        cell: merges.cellOf(decision, party),
+        cell: cellOf(decision, party),
         isOriginal: false,
       })),
-      { columns: [], cell: merges.cellOf(decision, bystanders), isOriginal: true },
+      { columns: [], cell: cellOf(decision, bystanders), isOriginal: true },
     ],
   ]);
+}
+
+/** Extends `cellOf` by the definitions that were inserted beside a doubled name; `undefined` if there are none. */
+function withOtherNames(
+  group: readonly Decision[],
+  parties: readonly Columns[],
+  { cellOf, linesOf, format }: PartialMerges,
+): PartialMerges['cellOf'] | undefined {
+  if (group[0]?.cause?.kind !== 'name') return undefined;
+  const result = linesOf((one) => joinedOf(one.verdict) ?? cellOf(one, []));
+  const insertions = group.filter(({ base }) => linesIn(base).length === 0);
+  const kept = new Map(insertions.map((one) => [one, format.independentLines(result, linesIn(joinedOf(one.verdict)))]));
+  if ([...kept.values()].flat().length === 0) return undefined;
+  const widened = (decision: Decision, columns: Columns): Cell => {
+    const [own, others = []] = [cellOf(decision, columns), kept.get(decision)];
+    if (others.length === 0) return own;
+    const wanted = new Set([...linesIn(own), ...others].map((line) => line.trimEnd()));
+    const lines = linesIn(joinedOf(decision.verdict)).filter((line) => isBlankLine(line) || wanted.has(line.trimEnd()));
+    return { is: 'value', value: lines.join('') };
+  };
+  const isValid = (columns: Columns): boolean =>
+    format.accepts(linesOf((one) => widened(one, group.includes(one) ? columns : [])));
+  return [[], ...parties].every(isValid) ? widened : undefined;
+}
+
+function linesIn(cell: Cell | undefined): readonly string[] {
+  return cell?.is === 'value' && typeof cell.value === 'string' ? splitLinesWithEndings(cell.value) : [];
 }
 
 /** Each variant is in at least one party, and no party could take a further variant. */

@@ -9,7 +9,7 @@ import type { Excerpt, Link } from './causes.ts';
 import { joinedOf, type Decision } from './decision.ts';
 import { definitionsIn, type Definition, type Syntax } from './definitions.ts';
 import { withoutMark } from './merge-law.ts';
-import { blocksOf } from './outline.ts';
+import { blocksOf, isBlankLine } from './outline.ts';
 import { splitLinesWithEndings } from './text-diff.ts';
 
 type Lines = readonly string[];
@@ -19,6 +19,8 @@ type Answers = (asked: ReadonlySet<Decision>) => readonly Lines[];
 
 /** Each attempt to narrow a question parses the whole text. */
 const ATTEMPTS_MAX = 64;
+/** A `[section]`, an entry of a list, or a value that continues on the next line. */
+const OPENS_BLOCK = /^\[[^\]]*\](?!:)|^- |[[{(:\\]$|"""|'{3}/;
 
 export class FormatLaw {
   readonly #base: Lines;
@@ -51,6 +53,23 @@ export class FormatLaw {
     return this.#keepsJson(lines)
       ? names
       : [{ kind: 'json', line: '', decisions: this.#breakingJson(all, answers) }, ...names];
+  }
+
+  /**
+   * The lines of a passage that define none of the result's doubled names. Empty unless each line of the passage is a
+   * whole definition, because a body, a comment or a use of the name cannot be kept without that name.
+   */
+  independentLines(result: Lines, passage: Lines): Lines {
+    const textAt = ({ at }: Definition): string | undefined => result[at]?.trimEnd();
+    const defining = new Set(definitionsIn(withoutMark(result), this.#syntax).map(textAt));
+    const doubled = this.#doubledIn(result).flat();
+    const rivals = new Set(doubled.map(textAt));
+    const lines = passage.filter((line) => !isBlankLine(line));
+    const isWhole = (line: string): boolean =>
+      defining.has(line.trimEnd()) && !OPENS_BLOCK.test(line.trim()) && line.search(/\S/) === lines[0]?.search(/\S/);
+    const others = lines.filter((line) => !rivals.has(line.trimEnd()));
+    const usesName = (line: string): boolean => doubled.some(({ name }) => line.includes(name, line.search(/[=:(<]/)));
+    return lines.every(isWhole) && !others.some(usesName) ? others : [];
   }
 
   #doubledIn(result: Lines): readonly (readonly Definition[])[] {

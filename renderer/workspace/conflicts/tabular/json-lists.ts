@@ -16,7 +16,7 @@ import { visible } from '../../../../main/shared/visible.ts';
 import { t } from './messages.ts';
 import type { RowDecision } from './row-decision.ts';
 import type { Row } from './row-origins.ts';
-import { alignRows, cellSources, rowsIn, type Dispute, type Slot } from './row-slots.ts';
+import { alignRows, cellSources, changersOf, rowsIn, type Dispute, type Slot } from './row-slots.ts';
 
 interface Entry extends Row {
   readonly value: Json;
@@ -26,22 +26,30 @@ const TITLE_CHARS_MAX = 60;
 
 export function withListsSplit<C extends Column>(model: MergeModel<C>): MergeModel<C> {
   if (model.body.kind !== 'json') return model;
-  return modelWithBody(model, { kind: 'json', tree: splitLists(model.body.tree) });
+  const isFile = /\.json$/i.test(model.key ?? '');
+  return modelWithBody(model, { kind: 'json', tree: splitLists(model.body.tree, isFile) });
 }
 
-function splitLists(tree: Tree): Tree {
-  if (tree.is === 'object') return { ...tree, members: tree.members.map(([name, child]) => [name, splitLists(child)]) };
-  if (tree.is === 'rows') return { ...tree, rows: new Map([...tree.rows].map(([id, row]) => [id, splitLists(row)])) };
-  return (tree.is === 'decision' ? byEntry(tree.decision) : undefined) ?? tree;
+/** @param splitsTexts Also splits lists of texts. In a table's row, such a list is one cell. */
+function splitLists(tree: Tree, splitsTexts: boolean): Tree {
+  if (tree.is === 'object')
+    return { ...tree, members: tree.members.map(([name, child]) => [name, splitLists(child, splitsTexts)]) };
+  if (tree.is === 'rows')
+    return { ...tree, rows: new Map([...tree.rows].map(([id, row]) => [id, splitLists(row, splitsTexts)])) };
+  return (tree.is === 'decision' ? byEntry(tree.decision, splitsTexts) : undefined) ?? tree;
 }
 
-function byEntry(list: Decision): Tree | undefined {
+function byEntry(list: Decision, splitsTexts: boolean): Tree | undefined {
   if (list.verdict.state === 'auto' || list.verdict.why !== 'changed-differently' || list.declared) return undefined;
   const base = entriesIn(list.base);
   const versions = list.cells.map((cell) => (cell.is === 'deleted' ? base : entriesIn(cell)));
   if (base === undefined || !versions.every((entries) => entries !== undefined)) return undefined;
   const path = JSON.parse(list.id.slice(list.kind.length)) as string[];
   const { slots, disputes } = alignRows(base, versions);
+  const hasTexts = slots.flatMap(rowsIn).some(({ value }) => typeof value === 'string');
+  const narrows = disputes.size > 0 && slots.some((slot) => !disputes.has(slot) && changersOf(slot).length > 0);
+  // Texts may be positional, such as a first and a last name, so their question is narrowed but never removed.
+  if (hasTexts && !(splitsTexts && narrows)) return undefined;
   const causes = new Map<Dispute<Entry>, Cause>();
   let inserted = 0;
   const rows = slots.map((slot): [string, Tree] => {
@@ -72,13 +80,15 @@ function byEntry(list: Decision): Tree | undefined {
   return { is: 'rows', rows: new Map(rows), seed: rows.map(([id]) => id), lists: [], held: true };
 }
 
-/** A row is an object, or an array with a text. Other entries may have a meaning only together, as coordinates do. */
+/** A row is an object, a text, or an array with a text. Numbers may have a meaning only together, as coordinates do. */
 function entriesIn(cell: Cell | undefined): readonly Entry[] | undefined {
-  const isRow = (entry: Json): boolean => isObject(entry) || (isArray(entry) && entry.some(isText));
+  const isRow = (entry: Json): boolean =>
+    typeof entry === 'string' || isObject(entry) || (isArray(entry) && entry.some(isText));
   if (cell?.is !== 'value' || !isArray(cell.value) || !cell.value.every(isRow)) return undefined;
   return cell.value.map((value) => {
     const content = canonical(value);
-    const cells = new Map(membersOf(value).map(([name, inner]) => [name, canonical(inner)]));
+    const parts = membersOf(typeof value === 'string' ? value.match(/[\p{L}\p{N}]+/gu) : value);
+    const cells = new Map(parts.map(([name, inner]) => [name, canonical(inner)]));
     return { value, content, name: content, cells };
   });
 }

@@ -78,6 +78,29 @@ test('each answer about a name keeps the other changes', () => {
   ]);
 });
 
+test('each answer about a name keeps the other names that were added with it', () => {
+  assert.deepEqual(inserting('a.ini', 'a=1\n@', 'power=4\nfan=1', 'power=8\nlamp=2').answers, [
+    'a=1\npower=4\nfan=1\nlamp=2\n',
+    'a=1\nfan=1\npower=8\nlamp=2\n',
+    'a=1\nfan=1\nlamp=2\n',
+  ]);
+  assert.deepEqual(inserting('a.md', 'Text\n\n@', '[^1]: Ada\n[^2]: More', '[^1]: Ben').answers, [
+    'Text\n\n[^1]: Ada\n[^2]: More\n',
+    'Text\n\n[^2]: More\n[^1]: Ben\n',
+    'Text\n\n[^2]: More\n',
+  ]);
+});
+
+test('lines that may belong to a doubled name are chosen with it', () => {
+  for (const [key, one, other] of [
+    ['a.py', 'power = 4\nheat = power * 2', 'power = 8'],
+    ['a.py', 'def cut():\n  x = 1', 'def cut(b):\n  y = 2'],
+    ['a.toml', 'power = [\n4]', 'power = 8'],
+    ['a.toml', '[fan]\nx = 1', '[fan] # new\ny = 2'],
+  ] as const)
+    assert.deepEqual(inserting(key, 'a=1\n@', one, other).answers, [`a=1\n${one}\n`, `a=1\n${other}\n`, 'a=1\n']);
+});
+
 test('changes that together break JSON are one question, whose answers parse and keep the other changes', () => {
   for (const [key, around] of [
     ['a.ipynb', '@\n'],

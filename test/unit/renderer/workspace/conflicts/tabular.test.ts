@@ -78,6 +78,19 @@ test('one row is asked about after all 2,000 prices have changed', () => {
   );
 });
 
+test('a list of texts in a JSON file is split only around a disputed entry', () => {
+  const results = (base: string[], ...versions: string[][]) =>
+    resultsOf(mergeModel({ ...jsonReading(base, versions), key: 'list.json' }));
+  assert.deepEqual(results(['a 1', 'b 2', 'c 3'], ['a 7', 'b 5', 'c 3'], ['a 1', 'b 6', 'c 8']), [
+    '["a 7","b 5","c 8"]',
+    '["a 7","b 6","c 8"]',
+  ]);
+  assert.deepEqual(results(['Ada', 'King'], ['Eva', 'King'], ['Ada', 'Byron']).slice(0, 2), [
+    '["Eva","King"]',
+    '["Ada","Byron"]',
+  ]);
+});
+
 test('the headings may stand below a title and column groups', () => {
   const top = 'Prices Part,,,Cost a,b,c,d';
   assert.deepEqual(mergeModel(csv(top, `${top} 1,1,1,1`, `${top} 2,2,2,2`)).table?.headings, ['a', 'b', 'c', 'd']);
