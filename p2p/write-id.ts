@@ -255,7 +255,7 @@ export const WRITE_KINDS = {
   workingCopy: { prefix: 'edit-', forms: [HASH], traits: EDIT },
   /** A conflict that a change of a table has resolved. */
   tableMerge: { prefix: 'bulk-', forms: [JOB], traits: EDIT },
-  /** The resolution of a conflict whose other versions were copied to keys of their own. */
+  /** The resolution of a conflict whose other versions were copied to keys of their own, or into the result. */
   keepBoth: { prefix: 'kept-', forms: [WINDOW_ID, `mirror-${HASH}`], traits: { ...EDIT, notifies: false } },
   /** A write of a user or a program. */
   edit: { prefix: '', forms: ['.*'], traits: EDIT },

@@ -132,6 +132,9 @@ test('a version that is taken, combined or kept as a copy causes no notice', asy
     await save(ada, { ...NOTE, key }, key);
     await shows(desk);
   }
+  const combined = { ...NOTE, key: 'Combined.md' };
+  const plan = { do: 'put', ...noteOf('Meet on Friday'), hasAllChanges: true } as const;
+  await savePlan(apiOf(ada), combined, (await disagree(combined)).context, plan);
   await keepBoth(ada, await disagree(NOTE));
   await shows(desk);
   const other = { ...NOTE, key: 'Other.md' };

@@ -2,6 +2,7 @@
 import { isUtf8 } from 'node:buffer';
 import { isDeepStrictEqual } from 'node:util';
 import type { ColumnSpec } from '../../contract/index.ts';
+import { readText } from '../../base/formats/charset.ts';
 import { parseJson } from '../../base/formats/parse.ts';
 import { withCurrentNames } from '../../shared/columns/renamed-record.ts';
 import { languageOf } from '../../shared/content-type.ts';
@@ -28,7 +29,8 @@ const SUM_TOLERANCE = 1e-6;
 export function lostChanges(merge: Merge<Content>, columns: readonly ColumnSpec[]): readonly ChangePlace[] {
   const { base, mine, result } = merge;
   if (hasSameBytes(mine, result) || (base !== undefined && hasSameBytes(mine, base))) return [];
-  if (mine.value === undefined || !isUtf8(mine.value)) return [{ path: [], is: 'value' }];
+  if (mine.value === undefined || decode(mine.value, mine.contentType) === undefined)
+    return [{ path: [], is: 'value' }];
   const values = mapMerge(merge, (one) => parseContent({ ...one, contentType: mine.contentType }, columns));
   const body = bodyFieldOf(columns);
   if (result.value === undefined) return [{ path: [], is: 'somewhere' }, ...allChanges(values, body)];
@@ -49,14 +51,18 @@ export function lostChanges(merge: Merge<Content>, columns: readonly ColumnSpec[
 /** The JSON or text that the places of `lostChanges` refer to. Other bytes are read as Latin-1. */
 export function parseContent({ value: bytes, contentType }: Content, columns: readonly ColumnSpec[]): Value {
   if (bytes === undefined) return undefined;
-  if (!isUtf8(bytes)) return Buffer.from(bytes).toString('latin1');
-  const value = new TextDecoder().decode(bytes);
+  const value = decode(bytes, contentType);
+  if (value === undefined) return Buffer.from(bytes).toString('latin1');
   if (languageOf(contentType) !== 'json') return value;
   return (parseJson(withCurrentNames({ value }, columns).value) as Value) ?? value;
 }
 
 export function hasSameBytes({ value: a }: Content, { value: b }: Content): boolean {
   return a === undefined || b === undefined ? a === b : Buffer.compare(a, b) === 0;
+}
+
+function decode(bytes: Uint8Array, contentType: string): string | undefined {
+  return isUtf8(bytes) ? new TextDecoder().decode(bytes) : readText(bytes, contentType)?.value;
 }
 
 function allChanges({ base, mine }: Merge<Value>, body: string): readonly ChangePlace[] {

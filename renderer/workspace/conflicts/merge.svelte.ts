@@ -284,9 +284,13 @@ export class Merge {
   }
 
   /** Resolves the conflict of a later read with one of its siblings. The user must have seen the others. */
-  async saveSibling(read: ReadResult, { value, encoding, contentType }: Sibling): Promise<void> {
+  async saveSibling(
+    read: ReadResult,
+    { value, encoding, contentType }: Sibling,
+    hasAllChanges: boolean,
+  ): Promise<void> {
     if (this.phase === 'merging' && value !== null)
-      await this.#write(read, { do: 'put', value, encoding, contentType });
+      await this.#write(read, { do: 'put', value, encoding, contentType, hasAllChanges });
   }
 
   async #write(read: ReadResult, plan: Plan): Promise<void> {

@@ -20,7 +20,7 @@ import type { Merge } from '../merge.svelte.ts';
 import { t as mergeText } from '../messages.ts';
 import { changeId } from './changes.ts';
 import { CombineDrafts, type CombineDraft } from './combine-draft.ts';
-import { compareVersions, type Comparison } from './comparison.ts';
+import { compareVersions, hasAllChanges, type Comparison } from './comparison.ts';
 import { documentVersions, dotOf, extensionOf, type DocumentVersion } from './versions.ts';
 import { t } from './messages.ts';
 
@@ -162,7 +162,9 @@ class Combine {
     this.#own = own;
     if (this.savedAt === undefined && checklist.changes.length > 0)
       throw new Error(t(this.#app.desktop.isAvailable ? 'saveFirst' : 'uploadFirst'));
-    await this.#merge.saveSibling(read, own);
+    // An unsaved version lacks at least the changes that are not compared, such as formatting.
+    const isComplete = this.savedAt !== undefined && (await hasAllChanges(this.#app.client, name, read, own));
+    await this.#merge.saveSibling(read, own, isComplete);
     if (this.#merge.phase === 'saved') this.#drafts.drop(name);
   });
 

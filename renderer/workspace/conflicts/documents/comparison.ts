@@ -1,8 +1,9 @@
 /** Compares the versions of a workbook or a text document. */
-import type { Api, KeyName } from '../../../../main/contract/index.ts';
+import type { Api, KeyName, ReadResult, Sibling } from '../../../../main/contract/index.ts';
 import { formatSize } from '../../../ui/format/size.ts';
+import { mergeInput } from '../model/siblings.ts';
 import { cellChange, isMadeIn, textChanges, type Change } from './changes.ts';
-import { dotOf, officeKindOf, withText, type DocumentVersion } from './versions.ts';
+import { documentVersions, dotOf, officeKindOf, withText, type DocumentVersion } from './versions.ts';
 import { t } from './messages.ts';
 
 export interface Comparison {
@@ -41,6 +42,15 @@ export async function compareVersions(
   if (original === undefined) throw new Error(t('notCompared'));
   const comparison = await compare(api, name, { original, versions, into });
   return { ...comparison, caveats: [t('noBase', { label: original.label }), ...comparison.caveats] };
+}
+
+/** Whether `own` has the compared changes of all siblings. False after a deletion, or if the comparison fails. */
+export async function hasAllChanges(api: CompareApi, name: KeyName, read: ReadResult, own: Sibling): Promise<boolean> {
+  const all = documentVersions(mergeInput(read), []);
+  const into = all.find(({ column }) => column.authors.some(({ dot }) => dot === own.dot));
+  if (into === undefined || read.siblings.some(({ deleted }) => deleted)) return false;
+  const comparison = await compareVersions(api, name, all, into).catch(() => undefined);
+  return comparison?.totals.changes === 0;
 }
 
 async function compareCells(

@@ -17,7 +17,8 @@ export interface Value {
 }
 
 export type Plan =
-  | ({ readonly do: 'put' } & Value)
+  /** With `hasAllChanges`, no author is notified of a dropped change. A member cannot tell that from a file's bytes. */
+  | ({ readonly do: 'put'; readonly hasAllChanges?: boolean } & Value)
   | { readonly do: 'delete' }
   /** The first column keeps the key; the others are written to new keys. */
   | { readonly do: 'split'; readonly columns: readonly Column[] };

@@ -24,7 +24,8 @@ export async function savePlan(api: WriteApi, name: KeyName, context: string, pl
     const { context: written } = await writeMergedContent(api, { bucket: name.bucket, key }, '', column);
     newKeys.push({ key, context: written });
   }
-  const writeId = rest.length > 0 ? KEEP_BOTH + newWriteId() : undefined;
+  const dropsNothing = plan.do === 'put' ? plan.hasAllChanges === true : rest.length > 0;
+  const writeId = dropsNothing ? KEEP_BOTH + newWriteId() : undefined;
   return savedOf(await writeMergedContent(api, name, context, value, writeId), newKeys, value);
 }
 

@@ -22,6 +22,21 @@ test('a text loses a change only if its words are dropped or return', () => {
   assert.ok(!loses('Do not heat', 'Do heat', 'Do not stir', 'Do stir'));
 });
 
+test('a text in another encoding than UTF-8 is compared by its words', () => {
+  for (const [encoding, mark] of [
+    ['latin1', ''],
+    ['utf16le', '\uFEFF'],
+  ] as const) {
+    const csv = (a: number, b: number) => ({
+      value: Buffer.from(`${mark}Säge;${a}\nTür;${b}\n`, encoding),
+      contentType: 'text/csv',
+    });
+    const merge = { base: csv(1, 2), mine: csv(3, 2), others: [csv(1, 4)] };
+    assert.deepEqual(lostChanges({ ...merge, result: csv(3, 4) }, []), []);
+    assert.equal(lostChanges({ ...merge, result: csv(1, 4) }, []).length, 1);
+  }
+});
+
 test('a row loses a change only in a field that its author changed', () => {
   assert.ok(!loses({ a: 1, b: 1 }, { a: 2, b: 1 }, { a: 1, b: 3 }, { b: 3, a: 2 }));
   assert.ok(loses({ a: 'Open' }, { a: 'Done' }, { a: 'Not Done' }, { a: 'Not Done' }));
