@@ -26,7 +26,7 @@ export async function mergeLastVersions(
   const periods = await readPeriods(ports.keys.engine, name.bucket);
   for (const { of, base } of (values.length > 1 && (await tracedRounds(ports, values))) || []) {
     const [a, b] = of.map((dot) => left.get(dot));
-    const merged = a && b && mergedOf(a, b, base, true, periods, name.key);
+    const merged = a && b && mergedOf(a, b, base, true, { periods, key: name.key });
     if (a === undefined || b === undefined || merged === undefined) break;
     left.set(a.dot, { ...a, value: merged.value, contentType: merged.contentType }).delete(b.dot);
   }

@@ -258,7 +258,7 @@ export class FileView {
     };
   }
 
-  async #attempt(work: () => Promise<void>): Promise<void> {
+  async #attempt(work: () => Promise<unknown>): Promise<void> {
     this.transferError = '';
     this.status = '';
     try {

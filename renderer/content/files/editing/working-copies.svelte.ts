@@ -20,7 +20,7 @@ export async function openWorkingCopy(
   while (signal?.aborted !== true) {
     const copy = await client.edit({ ...source, waitMs: PROGRESS_MS });
     if (copy.state !== 'fetching') {
-      await launchCopy(copy.path, 'open');
+      launchCopy(copy.path, 'open');
       return copy.path;
     }
     onProgress?.(copy.bytes);
