@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** What one edit did: the old and the new value, or the cells of a row or column. */
+  /** The old and the new value of one edit, or the cells of a row or column. */
   import { wordDiff } from '../../../../main/shared/merge/text-diff.ts';
   import { visibleText } from '../../../../main/shared/visible.ts';
   import type { Change, Edit } from './changes.ts';

@@ -37,7 +37,7 @@ test('an export’s chunks concatenate to the whole file', async () => {
 
 test('an export that fails says why and ends', async () => {
   const team = await new EngineTeam().start('ada');
-  team.before = () => ({ kind: 'buckets', buckets: [], configured: [], partial: [7] });
+  team.before = ({ kind }) => (kind === 'buckets' ? { kind, buckets: [], configured: [], partial: [7] } : undefined);
   const calls = transferCalls(() => team.device().engine);
   const { transferId } = await calls.startExport({});
   await assert.rejects(async () => calls.nextExport({ transferId }), { code: 'QUORUM_UNREACHABLE' });
