@@ -223,7 +223,7 @@ test('CQ-176 beside a dead joiner, expiry reads the notes and takes the unlinked
 
 // @tier full
 // @needs history
-test('CQ-174 members of 0.7 and 0.8 list through a provisional owner as before', TIMEOUT, async (t) => {
+test('CQ-174 members of 0.7 and 0.8 can list through a provisional owner', TIMEOUT, async (t) => {
   const team = await unpackTeam(t, 'provisional-3da84f3d', ['ada', 'eve']);
   team.network.loses = isRepair;
   const [eve, ada] = [await team.open('eve'), await team.open('ada')];
