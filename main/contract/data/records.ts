@@ -159,6 +159,8 @@ export interface Sibling {
   readonly context?: string;
   /** @internal With `ownContext`: this sibling is that version, or has replaced it. */
   readonly continues?: true;
+  /** @internal With `ownSaves`: this sibling is this device's last save, or descends from it. */
+  readonly hasLastSave?: true;
   /** Member id. */
   readonly writtenBy: string;
   readonly writtenByName: string;

@@ -125,3 +125,22 @@ test('a checklist stays editable beside a version without items', async (context
   await after(1_000);
   assert.deepEqual(api.values().slice(1), [edited]);
 });
+
+for (const there of [VERSIONS.slice(0, 1), VERSIONS])
+  test(`a deletion of ${there.length} versions during a pause leaves the text on screen`, async (context) => {
+    const { entry, api, type, after, tell } = await openNote(context, { there });
+    await api.delete({ ...NAME, context: api.read.context });
+    await tell();
+    assert.deepEqual([entry.text, entry.needsDecision], [MINE, true]);
+    type('a');
+    await after(1_000);
+    assert.deepEqual(api.values(), [null]);
+    entry.keepMine();
+    await after(1_000);
+    assert.deepEqual(api.values(), [null, `${MINE}a`]);
+  });
+
+test('a note opens in the version that descends from the last own save', async (context) => {
+  const there = VERSIONS.with(0, sibling('cleo:1', MINE, { hasLastSave: true }));
+  assert.equal((await openNote(context, { there })).entry.text, MINE);
+});
