@@ -1,5 +1,5 @@
 /** Reads that fall back to one device when no quorum answers. The window and the member's record operations use them. */
-import type { Api, ErrorCode, HistoryResult, KeyName, ReadResult, WriteOptions } from '../contract/index.ts';
+import type { Api, ErrorCode, HistoryResult, KeyName, ReadResult, SavedBy, WriteOptions } from '../contract/index.ts';
 
 export const NOTHING_READ: ReadResult = { context: '', siblings: [], replies: [], needed: 0, acks: 0 };
 
@@ -15,6 +15,8 @@ export interface ReadChoice {
   readonly contexts?: true;
   /** Mark the siblings that continue the version with this context. */
   readonly ownContext?: string;
+  /** Mark the siblings that descend from this device's last save. */
+  readonly savedBy?: SavedBy;
 }
 
 /** Returns `NOTHING_READ` for a key that does not exist. */

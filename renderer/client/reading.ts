@@ -1,5 +1,5 @@
 /** The window's reads for special cases. The basic ones are in `main/shared/reads.ts`. */
-import type { KeyName, ReadResult, Status } from '../../main/contract/index.ts';
+import type { KeyName, ReadResult, SavedBy, Status } from '../../main/contract/index.ts';
 import { languageOf } from '../../main/shared/content-type.ts';
 import { hasCode, NOTHING_READ, readKey } from '../../main/shared/reads.ts';
 import type { Client } from './client.ts';
@@ -8,12 +8,14 @@ import type { Client } from './client.ts';
  * Asks the member to merge the siblings now, and reads again. A reader cannot merge. A conflict that stays comes with
  * the context of each sibling, and with a record's disputed fields.
  * @param ownContext The context of the version on screen.
+ * @param savedBy The device whose version to find, if none is on screen yet.
  */
 export async function merged(
   { client, isReader }: { readonly client: Pick<Client, 'get' | 'mergeItself'>; readonly isReader: boolean },
   { bucket, key }: KeyName,
   read: ReadResult,
   ownContext = '',
+  savedBy?: SavedBy,
 ): Promise<ReadResult> {
   if (read.siblings.length < 2) return read;
   const name = { bucket, key };
@@ -23,6 +25,7 @@ export async function merged(
   return readKey(client, name, {
     contexts: true,
     ...(ownContext !== '' && { ownContext }),
+    ...(savedBy && { savedBy }),
     ...(inConflict && { inConflict }),
   });
 }

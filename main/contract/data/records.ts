@@ -13,6 +13,8 @@ export interface RecordCalls {
         readonly contexts?: boolean;
         /** With `contexts`: the context of an earlier read or write, for `continues`. For the window. Not in HTTP. */
         readonly ownContext?: string;
+        /** With `contexts`: the device for `hasLastSave`. For the window. Not in HTTP. */
+        readonly savedBy?: SavedBy;
       },
   ) => ReadResult;
   /** Without `context` or a condition, adds a sibling instead of overwriting. */
@@ -159,7 +161,7 @@ export interface Sibling {
   readonly context?: string;
   /** @internal With `ownContext`: this sibling is that version, or has replaced it. */
   readonly continues?: true;
-  /** @internal With `ownSaves`: this sibling is this device's last save, or descends from it. */
+  /** @internal With `savedBy`: this sibling is that device's last save, or descends from it. */
   readonly hasLastSave?: true;
   /** Member id. */
   readonly writtenBy: string;
@@ -190,6 +192,12 @@ export interface Sibling {
    * file.
    */
   readonly file?: FileInfo;
+}
+
+export interface SavedBy {
+  readonly member: string;
+  /** One of the device's saves of this key, which the history may no longer have. */
+  readonly known?: { readonly dot: string; readonly atMs: number };
 }
 
 export interface TextReading {

@@ -26,6 +26,7 @@
 
   const app = getApp();
   const other = $derived(entry.remoteVersion?.siblings.at(-1));
+  const isDeleted = $derived(entry.remoteVersion?.siblings.every(({ deleted }) => deleted) === true);
   const conflictText = $derived.by(() => {
     const { disputed, declared } = entry;
     const count = entry.read?.siblings.length ?? 0;
@@ -85,10 +86,15 @@
     {/snippet}
   </Banner>
 {/if}
-{#if entry.inConflict}
+{#if entry.inConflict && !isDeleted}
   <Banner tone="conflict" testid="conflict-banner">
     {#snippet icon()}<GitMerge />{/snippet}
     <Message parts={conflictText} />
+    {#if entry.editsSibling && entry.read !== null && entry.current !== null}
+      {#await import('./conflict/OtherVersions.svelte') then { default: OtherVersions }}
+        <OtherVersions read={entry.read} current={entry.current} />
+      {/await}
+    {/if}
     {#snippet actions()}
       <a href={hrefOf({ screen: 'merge', bucket: entry.bucket, key: entry.key })} data-testid="open-conflict">
         {t(app.isReader ? 'showVersions' : 'merge')}

@@ -27,7 +27,7 @@ export function isPdf({ contentType, value }: Sibling): boolean {
   return essenceOf(contentType) === 'application/pdf' && value?.startsWith('%PDF-') === true;
 }
 
-function isNoteOrChecklist(sibling: Sibling): boolean {
+export function isNoteOrChecklist(sibling: Sibling): boolean {
   const { encoding, text, file, contentType } = sibling;
   if (encoding !== 'utf8' || text !== undefined || file !== undefined || isPdf(sibling)) return false;
   if (languageOf(contentType) !== 'json') return true;

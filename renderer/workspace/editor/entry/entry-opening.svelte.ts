@@ -8,6 +8,8 @@ import { oneAtATime } from '../../../ui/one-at-a-time.ts';
 import { unreadableText, type Unreadable } from '../../../status/copies/unreadable.ts';
 import { FIRST_TEXTS, newKeyContentType } from '../../../content/forms/templates.ts';
 import type { ClosedEntry } from '../saving/closed-entries.ts';
+import { holdsNotes, isNoteOrChecklist } from './editable-siblings.ts';
+import { rememberSave, savedBy } from './last-saves.ts';
 import type { EntryContext } from './entry-context.ts';
 import type { EntryCopies } from './entry-copies.svelte.ts';
 import type { EntryDraft } from '../drafts/entry-draft.svelte.ts';
@@ -42,6 +44,10 @@ export class EntryOpening {
 
   constructor(context: OpeningContext) {
     this.#context = context;
+    const { app, name, text } = context;
+    text.onSaved((version) => {
+      if (app.status !== null && isNoteOrChecklist(version)) rememberSave(app.status, name(), version);
+    });
   }
 
   async #load(): Promise<void> {
@@ -91,7 +97,15 @@ export class EntryOpening {
     if (previous !== undefined) saves.push(Promise.resolve(previous.saving.lastSave));
     if (saves.length > 0) await Promise.all(saves);
     const reader = saves.length === 0 ? app.readAhead.reader(app.client, name(), performance.now()) : app.client;
-    return merged(app, name(), await readOrBegin(reader, name(), app.overlays.isNewKey(name())));
+    const read = await readOrBegin(reader, name(), app.overlays.isNewKey(name()));
+    if (read.siblings.length < 2) return read;
+    return merged(
+      app,
+      name(),
+      read,
+      '',
+      app.status !== null && holdsNotes(read) ? savedBy(app.status, name()) : undefined,
+    );
   }
 
   /** Starts a new key as the kind that the user chose. An existing value or draft takes precedence. */
