@@ -1,6 +1,9 @@
 /** The figure and the list that the window shows for work done offline. */
 import assert from 'node:assert/strict';
+import { randomBytes } from 'node:crypto';
+import { Readable } from 'node:stream';
 import { test, type TestContext } from 'node:test';
+import { writeKey } from '../../main/data/files/calls.ts';
 import { parseStatus, toDesktopFacts, waitingOf } from '../../main/desktop/member-responses.ts';
 import { trayStateText } from '../../main/desktop/tray-model.ts';
 import { closingText } from '../../main/shared/phrases.ts';
@@ -10,8 +13,8 @@ const MINUTE_MS = 60_000;
 const note = (key: string) => ({ bucket: 'notes', key });
 const COLUMNS = [{ field: 'left', label: 'Left', kind: 'count' }] as const;
 
-async function goOffline(t: TestContext) {
-  const { team, ada, ben } = await formTeam(t, ['ada', 'ben']);
+async function goOnline(t: TestContext, others: readonly ('cleo' | 'dan' | 'eve')[] = []) {
+  const { team, ada, ben } = await formTeam(t, ['ada', 'ben', ...others]);
   const safety = async () => (await ada.call('status', {})).safety;
   const says = (words: string) =>
     team.until(async () => assert.equal(closingText(await safety()).words, words), MINUTE_MS);
@@ -27,8 +30,13 @@ async function goOffline(t: TestContext) {
   await save('Draft', 'Roof');
   await save('Index', '[[Draft]]');
   await says('Safe to close');
-  await ben.stop();
-  return { ada, ben, safety, says, save, listed };
+  return { team, ada, ben, safety, says, save, listed };
+}
+
+async function goOffline(t: TestContext) {
+  const office = await goOnline(t);
+  await office.ben.stop();
+  return office;
 }
 
 test('twelve edited items are twelve changes in window, tray and quit dialog', async (t) => {
@@ -74,12 +82,77 @@ test('bookkeeping is unsafe but no change, unlike comments, columns and deletion
   assert.deepEqual(await listed(), ['deletion Index', 'folder ', 'comments Draft']);
 });
 
-test('after a restart, the figure is a lower bound', async (t) => {
-  const { ada, says, save } = await goOffline(t);
+test('changes stay listed across a restart and a kill, until they are copied', async (t) => {
+  const { ada, ben, says, save, listed } = await goOffline(t);
   await save('Monday', 'Plan');
   await ada.stop();
   await ada.start();
-  await says('Sync pending');
-  await save('Tuesday', 'Plan');
+  assert.deepEqual(await listed(), ['edit Monday']);
   await says('At least 1 change is only on this computer');
+  const { safety, closing } = await ada.call('status', {});
+  assert.equal(safety.phrases?.verdict, 'here-only');
+  for (const { verdict, unconfirmed, hereOnly } of [safety, closing])
+    assert.deepEqual([verdict, unconfirmed, hereOnly], ['waiting', 0, 0], 'programs count since the start');
+
+  await save('Tuesday', 'Plan');
+  await ada.crash();
+  await ada.start();
+  assert.deepEqual(await listed(), ['edit Tuesday', 'edit Monday']);
+
+  await ben.start();
+  await says('Safe to close');
+  assert.deepEqual(await listed(), []);
+  await ben.stop();
+  await ada.crash();
+  await ada.start();
+  assert.deepEqual(await listed(), []);
+});
+
+// @tier ci
+test('a save is listed after a kill that comes before a lost connection is noticed', async (t) => {
+  const { team, ada, ben, listed } = await goOnline(t);
+  await team.separate([ada], [ben]);
+  await ada.call('put', { ...note('Monday'), value: 'Plan', contentType: 'text/markdown', encoding: 'utf8', w: 'any' });
+  await ada.crash();
+  await ada.start();
+  assert.deepEqual(await listed(), ['edit Monday']);
+});
+
+// @tier ci
+test('renames, deletions, comments and files stay listed on an encrypted disk', async (t) => {
+  const { team, ada, ben, says, save, listed } = await goOffline(t);
+  await save('Monday', '[[Draft]]');
+  await save('Draft', 'Wall', (await ada.call('get', note('Draft'))).context);
+  await ada.setEncryption(true);
+  await ada.call('move', { from: note('Draft'), to: note('Final') });
+  const bell = { bucket: 'stock', key: 'Bell' };
+  await ada.call('delete', { ...bell, context: (await ada.call('get', bell)).context });
+  await ada.call('addComment', { ...note('Index'), text: 'Why?' });
+  const file = { ...note('Scan.pdf'), contentType: 'application/pdf', w: 'any' } as const;
+  const { uploads } = ada.member.backend.activeSession.files;
+  const { value, contentType } = await team.run(uploads.store(file, Readable.from([randomBytes(1_100_000)])));
+  await team.run(writeKey(ada.member.backend, { ...file, contentType }, value));
+  await ada.crash();
+  await ada.start();
+  assert.deepEqual(await listed(), ['edit Scan.pdf', 'comments Index', 'deletion Bell', 'edit Monday', 'edit Final']);
+  await ben.start();
+  await says('Safe to close');
+  assert.deepEqual(await listed(), []);
+});
+
+// @tier ci
+test('with more members than copies, a restart lists exactly the changes without a second copy', async (t) => {
+  const { team, ada, ben, says, save, listed } = await goOnline(t, ['cleo', 'dan', 'eve']);
+  const days = Array.from({ length: 12 }, (_, index) => `Day ${index}`);
+  const others = team.devices.slice(2);
+  for (const device of others) await device.stop();
+  for (const day of days) await save(`Copied ${day}`, 'Plan');
+  await ben.stop();
+  for (const day of days) await save(day, 'Plan');
+  await ada.crash();
+  await ada.start();
+  assert.deepEqual(await listed(), days.map((day) => `edit ${day}`).toReversed());
+  for (const device of others) await device.start();
+  await says('Safe to close');
+  assert.deepEqual(await listed(), []);
 });

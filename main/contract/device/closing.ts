@@ -55,7 +55,10 @@ export interface Closing {
 export interface Safety extends Pick<Closing, 'isSafe' | 'words' | 'detail' | 'underWay' | 'hereOnly'> {
   readonly verdict: ClosingVerdict | 'one-copy';
   /** @internal The texts of the window and the tray, which count items instead of keys and hints. */
-  readonly phrases?: NonNullable<Closing['phrases']>;
+  readonly phrases?: NonNullable<Closing['phrases']> & {
+    /** The verdict that the texts describe, if it differs. */
+    readonly verdict?: ClosingVerdict;
+  };
   /** Keys written here since startup whose latest write is not safe. */
   readonly unconfirmed: number;
 }

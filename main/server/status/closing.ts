@@ -55,7 +55,15 @@ export interface SafetyFacts extends ClosingFacts {
 
 const NAMES_MAX = 3;
 
+/** Programs get `waiting` for changes from before the start, but the window names them like later ones. */
 export function safetyOf(facts: SafetyFacts): Safety {
+  const safety = safetySinceStart(facts);
+  const isPending = safety.verdict === 'waiting' || (safety.verdict === 'saving' && facts.unstored.length === 0);
+  if (!isPending || facts.changes === 0 || facts.access?.own === 'reader') return safety;
+  return { ...safety, phrases: { ...windowPhrases('here-only', facts), verdict: 'here-only' } };
+}
+
+function safetySinceStart(facts: SafetyFacts): Safety {
   const { unconfirmed, isChecked, hasOnlyCopy, hasUnsyncedSettings } = facts.safety;
   const known = { ...facts, writes: { ...facts.safety, isWhole: true, inherited: 0 } };
   const { inherited: _, ...closing } = closingOf(known);
@@ -98,7 +106,7 @@ function windowPhrases(verdict: ClosingVerdict, facts: SafetyFacts): NonNullable
   const { changes, safety, unstored, access } = facts;
   if (verdict === 'here-only') {
     if (changes === 0) return { words: t.phrase('waiting'), detail: t.phrase('otherDataDetail') };
-    // An unconfirmed store may hold changes that are not tracked, such as those from before the start.
+    // An unconfirmed store may hold changes that are not tracked, such as those of an earlier release.
     const words = t.phrase(safety.isChecked ? 'changesHere' : 'changesHereAtLeast', { count: changes });
     return { words, detail: t.phrase('changesHereDetail') };
   }

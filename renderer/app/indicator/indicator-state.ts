@@ -25,7 +25,7 @@ export function safetyOf(app: App): Safety {
   if (app.isPhone) return app.unsavedTyping.isAny ? unsaved : { verdict: 'connected', text: t('connected') };
   // Closing the app stops every team, so another team's no replaces this team's yes.
   const other = own.isSafe ? app.otherTeams.find((team) => team.safety?.isSafe === false) : undefined;
-  const closing = other?.safety ?? own;
+  const closing = withWindowVerdict(other?.safety ?? own);
   // Unsaved typing replaces a yes. The other verdicts already say no, and name a more lasting cause.
   if (closing.isSafe && app.unsavedTyping.isAny) return unsaved;
   return {
@@ -34,6 +34,10 @@ export function safetyOf(app: App): Safety {
     closing,
     ...(other && { inTeam: common('inOtherTeam', { team: visible(other.title ?? other.name ?? '') }) }),
   };
+}
+
+function withWindowVerdict(safety: MemberSafety): MemberSafety {
+  return { ...safety, verdict: safety.phrases?.verdict ?? safety.verdict };
 }
 
 export function toneOf({ verdict }: Safety, needsBackup: boolean): 'danger' | 'warn' | 'ok' | 'neutral' {

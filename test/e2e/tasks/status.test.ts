@@ -4,6 +4,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Page } from 'playwright-core';
+import { samePlace } from '../../cluster/harness/member-harness.ts';
 import { answered, writeToAll } from '../../cluster/harness/team-steps.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { pathOf } from '../harness/apart.ts';
@@ -159,4 +160,15 @@ test("a colleague's closed laptop is said once, in grey", TIMEOUT, async () => {
   await link.press('Enter');
   await page.getByTestId('closing-popover').waitFor({ state: 'detached' });
   await close(opened);
+
+  await stage.member().kill();
+  await stage.startAgain(0, samePlace(stage.member()));
+  const restarted = await stage.open('#/keys/rota');
+  await restarted.page.getByTestId('status-footer').click();
+  await restarted.page.getByRole('heading', { name: 'At least 1 change is only on this computer' }).waitFor();
+  const changes = restarted.page.getByTestId('unsynced-changes');
+  await changes.getByRole('link', { name: 'Monday' }).waitFor();
+  await stage.startAgain(1, samePlace(stage.member(1)));
+  await changes.waitFor({ state: 'detached' });
+  await close(restarted);
 });
