@@ -154,7 +154,9 @@ export const pageTheme = EditorView.theme({
   '.note-frame': { padding: '0.25rem 0 0.5rem' },
   '.note-scroll': { overflowX: 'auto' },
   '.note-frame table': { borderCollapse: 'collapse', minWidth: '50%', fontSize: '0.9375rem', lineHeight: '1.5' },
-  '.note-frame td, .note-frame th': {
+  '.note-added-row': { display: 'table-row' },
+  '.note-frame td, .note-frame th, .note-added-cell': {
+    display: 'table-cell',
     position: 'relative',
     minWidth: '4.5rem',
     padding: '0',
@@ -200,6 +202,9 @@ export const pageTheme = EditorView.theme({
     background: 'var(--bg)',
   },
   '.note-cell:focus-within .note-words': { visibility: 'hidden' },
+  // A teammate's version of the focused cell appears below the textarea. Equal rows give both the height of that text.
+  '.note-changed .note-cell:focus-within': { gridAutoRows: '1fr' },
+  '.note-changed .note-cell:focus-within .note-words': { gridRow: '2', visibility: 'visible' },
   '.note-beside': {
     width: '100%',
     height: '1.5em',

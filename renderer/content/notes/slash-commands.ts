@@ -1,6 +1,6 @@
 /** The commands that `/` offers on an empty line of a note. */
 import { startCompletion, type CompletionContext, type CompletionResult } from '@codemirror/autocomplete';
-import { StateEffect, StateField, type EditorState } from '@codemirror/state';
+import { StateEffect, StateField, Transaction, type EditorState } from '@codemirror/state';
 import type { Command, EditorView } from '@codemirror/view';
 import { today } from '../forms/today.ts';
 import { chosenFiles } from './attaching.ts';
@@ -69,7 +69,8 @@ export const justTyped = StateField.define<number>({
     if (transaction.effects.some((effect) => effect.is(wordsKept))) return -1;
     if (docChanged && (transaction.isUserEvent('input.type') || (before >= 0 && transaction.isUserEvent('delete'))))
       return head;
-    return before >= 0 && changes.mapPos(before, 1) === head ? head : -1;
+    const side = transaction.annotation(Transaction.remote) === true ? -1 : 1;
+    return before >= 0 && changes.mapPos(before, side) === head ? head : -1;
   },
 });
 

@@ -24,8 +24,11 @@ import {
 } from './table-cell.ts';
 import { placeAfter, type Place } from '../text/table-match.ts';
 import { inlinePiecesOf } from './pieces.ts';
-import { remoteTextWithin, type DrawnMark } from './remote-marks.ts';
-import { cellAt, parseMarkdownTable, toRead, type Table } from '../text/table-text.ts';
+import { remeasure } from './remeasure.ts';
+import type { DrawnMark } from './remote-marks.ts';
+import { showAdditions } from './table-additions.ts';
+import { previewAt, previewTable, type TablePreview } from './table-preview.ts';
+import { cellAt, parseMarkdownTable, type Table } from '../text/table-text.ts';
 import {
   addColumn,
   addRow,
@@ -64,7 +67,7 @@ export class TableDom {
   readonly #grid = createElementWithClass('table', '');
   #table: Table;
   #isReadOnly = false;
-  #theirs: readonly DrawnMark[] = [];
+  #preview: TablePreview | undefined;
   /** The user typed while `#table` was out of date, so the input still has to be applied. */
   #hasPendingInput = false;
   /** True while an edit of this widget is being applied. */
@@ -194,6 +197,12 @@ export class TableDom {
     return this.#grid.rows[row]?.cells[column]?.getBoundingClientRect() ?? null;
   }
 
+  /** An offset into the table's text, in the row at a height of the window. */
+  rowOffsetAt(y: number): number | undefined {
+    const row = [...this.#grid.rows].findLastIndex((line) => line.getBoundingClientRect().top <= y);
+    return this.#table.rows[row]?.parts[0]?.to;
+  }
+
   /** CodeMirror forbids dispatching during an update, which can move the focus. */
   #syncSoon(): void {
     queueMicrotask(() => this.#sync());
@@ -232,9 +241,13 @@ export class TableDom {
 
   /** @param marks Teammates' unsaved edits, with offsets into the table's text. */
   showRemoteMarks(marks: readonly DrawnMark[]): void {
-    if (marks.length === 0 && this.#theirs.length === 0) return;
-    this.#theirs = marks;
+    const preview = previewTable(this.#table, marks);
+    if (preview === undefined && this.#preview === undefined) return;
+    const height = this.root.offsetHeight;
+    this.#preview = preview;
     this.#showCells();
+    showAdditions(this.#grid, preview, (text) => this.#draw(text));
+    if (this.root.offsetHeight !== height) remeasure(this.#view);
   }
 
   get lastRow(): number {
@@ -271,16 +284,21 @@ export class TableDom {
     field.readOnly = this.#isReadOnly;
     cell.style.textAlign = this.#table.aligns[column] ?? '';
     if (!(this.#hasPendingInput && document.activeElement === field)) showText(field, text);
-    const part = this.#theirs.length === 0 ? undefined : this.#table.rows[row]?.parts[column];
-    const theirs = part && remoteTextWithin(this.#theirs, this.#table.text, part.from, part.to);
-    if (theirs !== undefined || cell.classList.contains('note-theirs')) markCell(cell, theirs?.name);
-    const seen = theirs === undefined ? text : toRead(theirs.text.trim());
+    const theirs = this.#preview && previewAt(this.#preview, row, column);
+    if (theirs?.name !== undefined || cell.classList.contains('note-theirs')) markCell(cell, theirs?.name);
+    const seen = theirs?.text ?? text;
+    cell.classList.toggle('note-gone', this.#preview !== undefined && theirs === undefined);
+    cell.classList.toggle('note-changed', seen !== text);
     // The definitions of reference links and footnotes may have changed.
     const definitions = definitionsOf(syntaxTree(this.#view.state));
     if (words.dataset['of'] === seen && (drawnWith.get(words) === definitions || !seen.includes('['))) return;
     drawnWith.set(words, definitions);
     words.dataset['of'] = seen;
-    words.replaceChildren(...draw(inlinePiecesOf(seen, definitions), this.#parts), '\u200b');
+    words.replaceChildren(...this.#draw(seen));
+  }
+
+  #draw(text: string): readonly (Node | string)[] {
+    return [...draw(inlinePiecesOf(text, definitionsOf(syntaxTree(this.#view.state))), this.#parts), '\u200b'];
   }
 
   #bar(): HTMLElement {

@@ -24,22 +24,32 @@ import { definitionsOf, type Definitions } from '../../../main/shared/links/mark
 import type { DrawParts } from './draw.ts';
 import { cellFocus, shown, tablesOf } from './table-focus.ts';
 import { TableDom } from './table-dom.ts';
-import { setRemoteMarks } from './remote-marks.ts';
+import { drawnMarks } from './remote-marks.ts';
 import { parseMarkdownTable, type Table } from '../text/table-text.ts';
 
 /** Larger tables stay as Markdown, because each cell needs a textarea. */
 const CELLS_MAX = 3_000;
 const PARSING_MS_MAX = 500;
 
+/**
+ * Shared by the successive widgets of one table. CodeMirror does not always offer a widget its predecessor's DOM, and new
+ * DOM would lose the focused cell's composition and trailing space.
+ */
+interface Slot {
+  dom?: TableDom;
+}
+
 class TableWidget extends WidgetType {
+  readonly slot: Slot;
   readonly table: Table;
   readonly #isReadOnly: boolean;
   readonly #parts: DrawParts;
   /** A cell's reference links and footnotes depend on the rest of the note. */
   readonly #definitions: Definitions;
 
-  constructor(table: Table, isReadOnly: boolean, parts: DrawParts, definitions: Definitions) {
+  constructor(table: Table, isReadOnly: boolean, parts: DrawParts, definitions: Definitions, slot: Slot) {
     super();
+    this.slot = slot;
     this.#definitions = definitions;
     this.table = table;
     this.#isReadOnly = isReadOnly;
@@ -48,6 +58,7 @@ class TableWidget extends WidgetType {
 
   override eq(other: TableWidget): boolean {
     return (
+      this.slot === other.slot &&
       this.table.text === other.table.text &&
       this.#isReadOnly === other.#isReadOnly &&
       this.#definitions === other.#definitions
@@ -55,14 +66,18 @@ class TableWidget extends WidgetType {
   }
 
   override toDOM(view: EditorView): HTMLElement {
+    const kept = this.slot.dom?.root;
+    if (kept?.isConnected === true && this.updateDOM(kept)) return kept;
     const table = new TableDom(view, this.table, this.#parts);
+    this.slot.dom = table;
     shown.set(table.root, table);
     return table.root;
   }
 
   override updateDOM(dom: HTMLElement): boolean {
-    shown.get(dom)?.show(this.table, this.#isReadOnly);
-    return shown.has(dom);
+    if (this.slot.dom?.root !== dom) return false;
+    this.slot.dom.show(this.table, this.#isReadOnly);
+    return true;
   }
 
   /** The editor handles pastes and dropped files, at the selection that the cell has set. */
@@ -84,7 +99,7 @@ class TableWidget extends WidgetType {
 
 export function tables(parts: DrawParts): Extension {
   const field = StateField.define<DecorationSet>({
-    create: (state) => tablesIn(state, syntaxTree(state), parts),
+    create: (state) => tablesIn(state, syntaxTree(state), parts, Decoration.none),
     update(found, transaction) {
       const { startState, state } = transaction;
       const isSame =
@@ -97,7 +112,7 @@ export function tables(parts: DrawParts): Extension {
       const tree = ensureSyntaxTree(state, changedUpTo(transaction, moved), PARSING_MS_MAX) ?? syntaxTree(state);
       // Keep the widgets beyond the parsed range, except those whose text was deleted, for example by an undo.
       const below = moved.update({ filter: (from, to) => from >= tree.length && to > from });
-      return tablesIn(state, tree, parts).update({ add: rangesOf(below) });
+      return tablesIn(state, tree, parts, moved).update({ add: rangesOf(below) });
     },
     provide: (from) => EditorView.decorations.from(from),
   });
@@ -105,9 +120,10 @@ export function tables(parts: DrawParts): Extension {
   const at = (state: EditorState, place: number): Range<Decoration> | undefined =>
     rangesOf(state.field(field), place, place)[0];
 
-  const theirs = EditorView.updateListener.of(({ view, transactions }) => {
-    const marks = transactions.flatMap(({ effects }) => effects).findLast((effect) => effect.is(setRemoteMarks))?.value;
-    if (marks === undefined) return;
+  const theirs = EditorView.updateListener.of(({ view, state, startState, viewportChanged }) => {
+    const marks = state.field(drawnMarks, false) ?? [];
+    const isRedrawn = viewportChanged || state.field(field) !== startState.field(field, false);
+    if (marks === startState.field(drawnMarks, false) && !(isRedrawn && marks.length > 0)) return;
     for (const table of tablesOf(view)) {
       const start = table.from;
       table.showRemoteMarks(marks.map((mark) => ({ ...mark, from: mark.from - start, to: mark.to - start })));
@@ -139,7 +155,15 @@ function changedUpTo({ changes }: Transaction, tables: DecorationSet): number {
   return end;
 }
 
-function tablesIn(state: EditorState, tree: Tree, parts: DrawParts): DecorationSet {
+/** @param before The previous widgets, mapped to this state. */
+function tablesIn(state: EditorState, tree: Tree, parts: DrawParts, before: DecorationSet): DecorationSet {
+  const taken = new Set<Slot>();
+  const takeSlot = (from: number, to: number): Slot => {
+    const slots = rangesOf(before, from, to).map(({ value }) => (value.spec as { widget: TableWidget }).widget.slot);
+    const slot = slots.find((one) => !taken.has(one)) ?? {};
+    taken.add(slot);
+    return slot;
+  };
   const found: Range<Decoration>[] = [];
   tree.iterate({
     enter({ name, from, to }) {
@@ -149,7 +173,7 @@ function tablesIn(state: EditorState, tree: Tree, parts: DrawParts): DecorationS
       if (table !== null && table.rows.length * table.aligns.length <= CELLS_MAX && state.doc.lineAt(to).to === to) {
         found.push(
           Decoration.replace({
-            widget: new TableWidget(table, state.readOnly, parts, definitionsOf(tree)),
+            widget: new TableWidget(table, state.readOnly, parts, definitionsOf(tree), takeSlot(from, to)),
             block: true,
           }).range(from, to),
         );

@@ -2,12 +2,14 @@
  * Draws other people's unsaved typing as decorations: insertions, struck-out deletions and cursors. Decorations are not
  * part of the document, so they cannot be edited, undone, copied or saved.
  */
-import { StateField, type Extension, type Range } from '@codemirror/state';
+import { StateField, type EditorState, type Extension, type Range, type Text } from '@codemirror/state';
 import { Decoration, EditorView, ViewPlugin, WidgetType, type DecorationSet } from '@codemirror/view';
 import { hueOf } from '../../../ui/people/hue.ts';
-import { setRemoteMarks, type DrawnMark } from '../../../content/notes/remote-marks.ts';
+import { drawnMarks, setRemoteMarks, type DrawnMark } from '../../../content/notes/remote-marks.ts';
 import { isTableFocused } from '../../../content/notes/table-focus.ts';
 import { toEditorLineEndings } from '../../../content/text/line-endings.ts';
+import { deferredChanges, splicesOf } from '../text/deferred-changes.ts';
+import { holdScrollAnchor, sideAt } from '../text/scroll-anchor.ts';
 
 export interface RemoteTyping {
   readonly extension: Extension;
@@ -21,16 +23,61 @@ export function othersTyping(onCursor: (at: number | null) => void): RemoteTypin
     view = created;
     return { destroy: () => (view = undefined) };
   });
-  const cursor = EditorView.updateListener.of(({ view, state, docChanged, selectionSet, focusChanged }) => {
-    if (docChanged || selectionSet || focusChanged)
-      onCursor(view.hasFocus || (document.hasFocus() && isTableFocused(view)) ? state.selection.main.head : null);
-  });
-  return {
-    extension: [held, remoteMarks, cursor, theme],
-    show(marks) {
-      if (view !== undefined && (marks.length > 0 || view.state.field(remoteMarks).size > 0))
-        view.dispatch({ effects: setRemoteMarks.of(marks) });
+  let latest: readonly DrawnMark[] = [];
+  const show = (marks: readonly DrawnMark[]): void => {
+    latest = marks;
+    if (view === undefined) return;
+    const placed = placeMarks(view.state, marks);
+    if (placed.length === 0 && view.state.field(drawnMarks).length === 0) return;
+    holdScrollAnchor(view);
+    view.dispatch({ effects: setRemoteMarks.of(placed) });
+  };
+  const listener = EditorView.updateListener.of(
+    ({ view, state, startState, docChanged, selectionSet, focusChanged }) => {
+      const [before, deferred] = [startState.field(deferredChanges), state.field(deferredChanges)];
+      const hasDeferred = deferred !== before && !(deferred.empty && before.empty);
+      if (docChanged || selectionSet || focusChanged || hasDeferred) {
+        const hasCursor = view.hasFocus || (document.hasFocus() && isTableFocused(view));
+        onCursor(hasCursor ? deferred.mapPos(state.selection.main.head) : null);
+      }
+      if (deferred.empty !== before.empty) show(latest);
     },
+  );
+  return { extension: [held, drawnMarks, remoteMarks, listener, theme], show };
+}
+
+/** Maps marks from the owner's text to the document, and adds the deferred changes. */
+function placeMarks(state: EditorState, marks: readonly DrawnMark[]): readonly DrawnMark[] {
+  const deferred = state.field(deferredChanges);
+  const { invertedDesc: back } = deferred;
+  const at = (offset: number): number => back.mapPos(Math.min(offset, back.length));
+  return [
+    ...splicesOf(deferred).flatMap(({ from, to, insert }) => [
+      { from, to, insert: '', cursor: null, name: '' },
+      { from: to, to, insert, cursor: null, name: '' },
+    ]),
+    ...marks.map((mark) => ({
+      ...mark,
+      from: at(mark.from),
+      to: at(mark.to),
+      insert: toEditorLineEndings(mark.insert),
+    })),
+  ]
+    .map((mark) => intoTable(state.doc, mark))
+    .sort((a, b) => a.from - b.from);
+}
+
+/** A diff puts a table's new last row at the start of the next line. Moves it to the table's end, which gives the same text. */
+function intoTable(doc: Text, mark: DrawnMark): DrawnMark {
+  const { from, to, insert, cursor } = mark;
+  const isRow = from === to && insert.startsWith('|') && insert.endsWith('\n');
+  if (!isRow || doc.sliceString(from - 2, from) !== '|\n') return mark;
+  return {
+    ...mark,
+    from: from - 1,
+    to: to - 1,
+    insert: `\n${insert.slice(0, -1)}`,
+    cursor: cursor === null ? null : cursor + 1,
   };
 }
 
@@ -39,8 +86,7 @@ const remoteMarks = StateField.define<DecorationSet>({
   update(marks, { effects, changes, state: { doc } }) {
     const effect = effects.findLast((one) => one.is(setRemoteMarks));
     if (effect === undefined) return marks.map(changes);
-    const ranges = effect.value.flatMap(({ from, to, ...mark }): readonly Range<Decoration>[] => {
-      const [start, end] = [Math.min(from, doc.length), Math.min(to, doc.length)];
+    const ranges = effect.value.flatMap(({ from: start, to: end, ...mark }): readonly Range<Decoration>[] => {
       const hue = hueOf(mark.name);
       if (start < end)
         return [
@@ -50,15 +96,10 @@ const remoteMarks = StateField.define<DecorationSet>({
           ),
         ];
       // At the start of a line, the insertion is drawn before the local cursor; elsewhere, after it.
-      const side = start < doc.length && doc.lineAt(start).from === start ? -1 : 1;
+      const side = -sideAt(doc, start);
       return mark.insert === '' && mark.cursor === null
         ? []
-        : [
-            Decoration.widget({
-              widget: new InsertionWidget({ ...mark, insert: toEditorLineEndings(mark.insert) }),
-              side,
-            }).range(start),
-          ];
+        : [Decoration.widget({ widget: new InsertionWidget(mark), side }).range(start)];
     });
     return Decoration.set(ranges, true);
   },

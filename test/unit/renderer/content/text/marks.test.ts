@@ -3,7 +3,9 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
 import type { TypedSplice, TypingWindow } from '../../../../../main/contract/index.ts';
-import { remoteTextWithin, type DrawnMark } from '../../../../../renderer/content/notes/remote-marks.ts';
+import { previewTable } from '../../../../../renderer/content/notes/table-preview.ts';
+import { parseMarkdownTable } from '../../../../../renderer/content/text/table-text.ts';
+import type { DrawnMark } from '../../../../../renderer/content/notes/remote-marks.ts';
 import { computeTypingMarks, type Mark } from '../../../../../renderer/content/text/marks.ts';
 import {
   NOTHING_TYPED,
@@ -137,7 +139,7 @@ test('edits that are too large appear only once saved', () => {
 });
 
 test('a table cell in a note shows remote typing', () => {
-  const table = '| van | Ben |\n| bus | Cleo |';
+  const table = parseMarkdownTable('| van | Ben |\n|-|-|\n| bus | Cleo |') ?? assert.fail('no table');
   const mark = (from: number, to: number, insert: string, cursor: number | null = null): DrawnMark => ({
     from,
     to,
@@ -145,9 +147,15 @@ test('a table cell in a note shows remote typing', () => {
     cursor,
     name: 'Ben',
   });
-  const cell = (marks: readonly DrawnMark[]): string | undefined => remoteTextWithin(marks, table, 1, 6)?.text;
-  assert.equal(cell([mark(2, 5, ''), mark(5, 5, 'truck')]), ' truck ');
-  assert.equal(cell([mark(5, 5, '', 0)]), ' van ', 'a cursor must not change the text');
-  assert.equal(cell([mark(7, 7, 'x')]), undefined, 'typing in the next cell must be ignored');
-  assert.equal(cell([mark(5, 5, ' |\n| new')]), undefined, 'a new row must not show until it is saved');
+  const cells = (...marks: readonly DrawnMark[]): string | undefined =>
+    previewTable(table, marks)
+      ?.cells.flat()
+      .map(({ text }) => text)
+      .join();
+  const end = table.text.length;
+  assert.equal(cells(mark(2, 5, ''), mark(5, 5, 'truck')), 'truck,Ben,bus,Cleo');
+  assert.equal(cells(mark(5, 5, '', 0)), 'van,Ben,bus,Cleo', 'a cursor must not change the text');
+  assert.equal(cells(mark(end, end, '\n| car | Eva |\n\nText')), 'van,Ben,bus,Cleo,car,Eva');
+  assert.equal(cells(mark(end + 1, end + 1, 'x')), undefined, 'typing below the table must be ignored');
+  assert.deepEqual(previewTable(table, [mark(19, end, '')])?.rows, [0, undefined]);
 });
