@@ -5,63 +5,31 @@
  * network namespace with its own member and browser.
  */
 import assert from 'node:assert/strict';
-import { readFile, writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
 import { after, before, test } from 'node:test';
-import { chromium, type Browser, type Locator, type Page } from 'playwright-core';
-import { build } from '../../../main/scripts/build.ts';
-import { removeDir, startMemberIn, temporaryDir, type RunningMember } from '../../cluster/harness/member-harness.ts';
-import { NamespaceLab } from '../../cluster/harness/namespace-lab.ts';
-import { PATIENCE_MS, TIMEOUT } from '../../patience.ts';
-import { provideChromium, provideNamespaces } from '../../provide/index.ts';
-import { assertAccessible, assertUsable, close, goTo, openWindow, type OpenWindow } from '../harness/browser.ts';
+import type { Locator, Page } from 'playwright-core';
+import { TIMEOUT } from '../../patience.ts';
+import { assertAccessible, assertUsable, close, goTo, type OpenWindow } from '../harness/browser.ts';
+import { Computers } from '../harness/computers.ts';
 import { captureFailedTests } from '../harness/failures.ts';
 import { soon } from '../harness/polling.ts';
 import { screenshotThemes } from '../harness/story.ts';
 
-const PORT = 4_800;
 const NOTE = 'Bins go out on Monday.';
 
-let dir: string;
-let lab: NamespaceLab;
-const members: RunningMember[] = [];
-const browsers: Browser[] = [];
+let computers: Computers;
 let [anna, ben]: OpenWindow[] = [];
 
 captureFailedTests();
 
 before(async () => {
-  await Promise.all([provideNamespaces(), build()]);
-  dir = await temporaryDir();
-  lab = new NamespaceLab(['anna', 'ben'].map((name) => ({ name, subnet: 0 })));
+  computers = await Computers.create(['anna', 'ben']);
   [anna, ben] = await Promise.all([sitAt('anna', 'Front desk'), sitAt('ben', 'Workshop')]);
 }, TIMEOUT);
-after(async () => {
-  await Promise.all(browsers.map((browser) => browser.close()));
-  await Promise.all(members.map((member) => member.kill()));
-  lab?.destroy();
-  await removeDir(dir);
-});
+after(() => computers?.destroy());
 
 /** Starts a member without a team in the given namespace and opens its window. */
 async function sitAt(seat: string, name: string): Promise<OpenWindow> {
-  const prefix = lab.prefix(seat);
-  const member = await startMemberIn(prefix, join(dir, seat), seat, [
-    '--no-dht',
-    '--name',
-    name,
-    '--http',
-    `127.0.0.1:${PORT}`,
-  ]);
-  const token = (await readFile(join(dir, seat, 'http-token'), 'utf8')).trim();
-  const running = { ...member, url: `http://127.0.0.1:${PORT}`, port: PORT, token };
-  members.push(running);
-  const { executablePath, args } = await provideChromium();
-  const launcher = join(dir, `${seat}-browser`);
-  await writeFile(launcher, `#!/bin/sh\nexec ${prefix.join(' ')} ${executablePath} "$@"\n`, { mode: 0o755 });
-  const browser = await chromium.launch({ executablePath: launcher, args: [...args], timeout: PATIENCE_MS });
-  browsers.push(browser);
-  const opened = await openWindow(browser, running);
+  const opened = await computers.start(seat, ['--name', name]);
   await opened.page.getByTestId('welcome').waitFor();
   return opened;
 }
