@@ -298,7 +298,7 @@ test('an edit that two people type at once is made once', () => {
     theirs: 'Stock 9\n\nLog\nBen\n',
     contentType: 'text/markdown',
   };
-  assert.equal(interleave(sides), 'Stock 9\n\nLog\nAnn\nBen\n');
+  assert.equal(interleave(sides)?.text, 'Stock 9\n\nLog\nAnn\nBen\n');
 });
 
 test('a line that several people add is there once', () => {

@@ -42,6 +42,22 @@ export function changesFromSplices(text: string, splices: readonly Splice[]): Ch
   return parts.all;
 }
 
+/** The inverse of `changesFromSplices`. Adjacent changes form one splice. */
+export function splicesOf(changes: Changes): readonly Splice[] {
+  const splices: Splice[] = [];
+  let at = 0;
+  for (const part of changes) {
+    if (part.do === 'keep') {
+      at += part.length;
+      continue;
+    }
+    const { from, insert } = (splices.at(-1)?.to === at ? splices.pop() : undefined) ?? { from: at, insert: '' };
+    if (part.do === 'cut') at += part.text.length;
+    splices.push({ from, to: at, insert: part.do === 'put' ? insert + part.text : insert });
+  }
+  return splices;
+}
+
 /** Describes the difference between two texts as one replacement, from the first to the last differing character. */
 export function replacement(before: string, after: string): Changes {
   return changesFromSplices(before, [trimmed(before, { from: 0, to: before.length, insert: after })]);

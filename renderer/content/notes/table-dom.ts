@@ -135,7 +135,7 @@ export class TableDom {
 
   /** Keeps the focused field in its row and column. If the focus were lost, typed letters would trigger shortcuts. */
   #follow(before: Table, isSameSize: boolean): void {
-    const place = placeAfter(before, this.#table, this.#at);
+    const place = this.#placeOfCursor(before) ?? placeAfter(before, this.#table, this.#at);
     const line = this.#grid.rows[this.#at.row];
     const cell = line?.cells[this.#at.column];
     this.#syncSoon();
@@ -148,6 +148,20 @@ export class TableDom {
     rebuildAround(cell, [...(rows[place.row]?.children ?? [])], place.column);
     rebuildAround(line, rows, place.row);
     this.#at = place;
+  }
+
+  /** The focused cell's new place, if its row is unchanged. Only the editor's cursor tells two new, empty rows apart. */
+  #placeOfCursor(before: Table): Place | undefined {
+    const { state } = this.#view;
+    const { text, rows } = this.#table;
+    const { head } = state.selection.main;
+    const from = Math.max(0, head - text.length);
+    const start = state.sliceDoc(from, head + text.length).indexOf(text);
+    if (start < 0) return undefined;
+    const { row } = cellOffset(this.#table, head - from - start);
+    const [old, next] = [before.rows[this.#at.row], rows[row]];
+    const isSame = old && next && before.text.slice(old.from, old.to) === text.slice(next.from, next.to);
+    return isSame === true ? { row, column: this.#at.column } : undefined;
   }
 
   /** Restores the focus, unless an edit has already moved it to another cell. */

@@ -3,11 +3,12 @@
  * each other's typing, so a window joins them as if they had been saved in turn.
  */
 import type { ReadResult, Sibling, TypedSplice } from '../../../main/contract/index.ts';
-import { fingerprint } from '../../client/fingerprint.ts';
-import { interleave, remoteSplices } from './interleave.ts';
+import { interleave } from './interleave.ts';
 import { mergeEditorText, type Sides } from './merge-text.ts';
+import { chained } from './merge-typing.ts';
 import type { PublishedSave } from './published.ts';
 import { applySplices, goesFirst, typedSplices } from './unsaved.ts';
+import { wordSplices } from './word-splices.ts';
 
 export interface JoinedSaves {
   readonly text: string;
@@ -31,13 +32,12 @@ export function joinSaves(
 ): JoinedSaves | undefined {
   if (base?.encoding !== 'utf8' || base.value === null || baseIsOld === true) return undefined;
   const { value: common, contentType, writtenBy: author } = base;
-  const print = fingerprint(common);
   const saves = siblings.flatMap((version) => {
     const isPlain = version.encoding === 'utf8' && version.contentType === contentType;
     const { value: text } = version;
     const save = isPlain && text !== null ? findSave(version, text) : undefined;
     if (save === undefined || text === null) return [];
-    return [{ ...save, version, text, edits: save.splices.get(print) ?? typedSplices(common, text) }];
+    return [{ ...save, version, text, edits: save.splicesFrom(common) ?? typedSplices(common, text) }];
   });
   if (saves.length < siblings.length) return undefined;
   const first = saves.find(({ text }) => text === savedText) ?? saves[0];
@@ -47,9 +47,12 @@ export function joinSaves(
   for (const save of saves.filter((one) => one !== first)) {
     const sides = { common, mine: text, theirs: save.text, contentType, declared, periods };
     const typed = { own, others: save.edits, isFirst: goesFirst(save, first, author) };
-    const next = mergeEditorText(sides) ?? interleave(sides, typed);
+    const interleaved = interleave(sides, typed);
+    // Lines come first, because two windows may each have joined the same saves.
+    const next = mergeEditorText(sides) ?? interleaved?.text;
     if (next === undefined) return undefined;
-    [text, own, splices] = [next, typedSplices(common, next), remoteSplices(typed)];
+    const added = (interleaved?.text === next ? interleaved.rebased?.remote : undefined) ?? wordSplices(text, next);
+    [text, own, splices] = [next, chained(common, own, added), chained(first.text, splices, added)];
   }
   return {
     text,

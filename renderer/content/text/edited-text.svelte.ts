@@ -2,22 +2,27 @@
  * A text with undo history, shared by the editor and the form of one value. `edit` applies the user's changes, which
  * can be undone. `open` and `receive` apply external changes, which cannot.
  */
-import { replacement, type Changes } from '../../../main/shared/merge/changes.ts';
+import { changesFromSplices, replacement, type Changes, type Splice } from '../../../main/shared/merge/changes.ts';
 import type { Direction } from '../../ui/keyboard/undo-command.ts';
+import type { Rebased } from './merge-typing.ts';
+import { RecentChanges } from './recent-changes.ts';
 import {
   edited,
   withSavePoint,
   opened,
   received,
+  receivedTyping,
   redone,
   undoEditStep,
   type RemoteChange,
   type UndoResult,
 } from './undo-history.ts';
+import { typedSplices } from './unsaved.ts';
 
 export class EditedText {
   #edits = $state.raw(opened(''));
   #isStepEnded = false;
+  #recent = new RecentChanges();
 
   get text(): string {
     return this.#edits.text;
@@ -41,11 +46,27 @@ export class EditedText {
   /** Replaces the text and clears the undo history. */
   open(text: string): void {
     this.#edits = opened(text);
+    this.#recent = new RecentChanges();
+    this.#recent.addBase(text);
   }
 
   /** Applies a remote change; `joined` is the merged text. Local edits stay undoable, remote ones are not. */
-  receive(news: RemoteChange, joined: string): void {
-    if (this.text !== joined || news.common !== news.theirs) this.#edits = received(this.#edits, news, joined);
+  receive(news: RemoteChange, joined: string, rebased?: Rebased): void {
+    const { common, theirs, contentType, declared } = news;
+    if (this.text === joined && common === theirs) return;
+    this.#recent.record(
+      rebased === undefined ? replacement(this.text, joined) : changesFromSplices(this.text, rebased.remote),
+    );
+    this.#recent.addBase(theirs, rebased?.unsaved ?? typedSplices(theirs, joined));
+    this.#edits =
+      rebased === undefined || rebased.changesFields === true
+        ? received(this.#edits, news, joined)
+        : receivedTyping(this.#edits, { contentType, declared }, rebased.remote);
+  }
+
+  /** The edits that have led from a saved text to this one. */
+  splicesSince(saved: string): readonly Splice[] {
+    return saved === this.text ? [] : (this.#recent.since(saved) ?? typedSplices(saved, this.text));
   }
 
   /**
@@ -56,6 +77,7 @@ export class EditedText {
     const before = this.#edits;
     const changes = typeof change === 'string' ? replacement(this.text, change) : change;
     this.#edits = edited(this.#edits, changes, what, typing && !this.#isStepEnded);
+    this.#recent.record(changes);
     this.#isStepEnded = false;
     return this.#edits === before ? undefined : this.nextId('undo');
   }
@@ -63,6 +85,7 @@ export class EditedText {
   /** Call when a save starts. Others may base their edits on this text while the current undo step keeps growing. */
   markSaving(): void {
     this.#edits = withSavePoint(this.#edits);
+    this.#recent.addBase(this.text);
   }
 
   /** Makes the next edit start a new undo step. */
@@ -82,6 +105,7 @@ export class EditedText {
   #apply(turned: UndoResult | undefined): number | undefined {
     if (turned === undefined) return undefined;
     this.#edits = turned.edits;
+    this.#recent.record(turned.changes);
     this.#isStepEnded = true;
     return turned.at;
   }

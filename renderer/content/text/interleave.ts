@@ -9,67 +9,98 @@
 import type { TypedSplice } from '../../../main/contract/index.ts';
 import { languageOf } from '../../../main/shared/content-type.ts';
 import { isProse } from '../../../main/shared/merge/auto-merge.ts';
+import { bodyFieldOf } from '../../../main/shared/merge/body-field.ts';
 import { ABSENT, cellOf, joinedOf, type Cell, type Decision } from '../../../main/shared/merge/decision.ts';
+import { specsOf } from '../../../main/shared/merge/json-merge.ts';
 import { modelOf, buildMergedText } from '../../../main/shared/merge/merge-model.ts';
 import { columnOf } from '../../../main/shared/merge/versions.ts';
-import { mergeAsMember, mergeEditorText, withBodyMerged, type Sides } from './merge-text.ts';
-import { rebase } from './rebase.ts';
-import { bodySplices } from './record-body.ts';
-import { withTablesMerged, type Texts } from './table-merge.ts';
+import { mergeAsMember, mergeEditorText, type Sides } from './merge-text.ts';
+import { mergeTyping, type Merged, type Typed } from './merge-typing.ts';
+import { bodyIn, bodySplices, sourceSplices, withBody } from './record-body.ts';
+import { isTableReshaped, withTablesMerged, type Texts } from './table-merge.ts';
 import { applySplices, typedSplices } from './unsaved.ts';
+import { wordSplices } from './word-splices.ts';
 
 /** A shorter text may be a name, an address or an amount. */
 const SENTENCE_WORDS_MIN = 5;
 
-/** Each side's edits of the common text. A window knows them more exactly than a diff does. */
-export interface Typed {
-  readonly own: readonly TypedSplice[];
-  readonly others: readonly TypedSplice[];
-  /** Whether the remote insertion comes first when both sides insert at the same offset. */
-  readonly isFirst: boolean;
+type MergeNote = (sides: Sides, typed: Typed) => Merged | undefined;
+
+/** Returns `undefined` for a conflict. @param mergeNote Merges a note, or a record's body. */
+export function interleave(
+  sides: Sides,
+  typed: Typed = diffed(sides),
+  mergeNote: MergeNote = interleaveNote,
+): Merged | undefined {
+  if (isNote(sides)) return mergeNote(sides, typed);
+  const isJson = languageOf(sides.contentType) === 'json';
+  if (isJson && editsBody(sides, [...typed.own, ...typed.others])) return interleaveRecord(sides, typed, mergeNote);
+  return asMerged(isJson ? interleaveFields(sides) : mergeEditorText(sides));
 }
 
-/** Returns `undefined` for a conflict. */
-export function interleave(sides: Sides, typed: Typed = diffed(sides)): string | undefined {
-  const { common, mine, contentType } = sides;
-  const language = languageOf(contentType);
-  if (language === 'json') return interleaveJson(withBodyInterleaved(sides, typed) ?? sides);
-  const { isFirst } = typed;
-  const join = (texts: Texts): string => applySplices(texts.mine, remoteSplices({ ...diffed(texts), isFirst }));
-  const texts = language === 'markdown' ? withTablesMerged(sides, join) : undefined;
-  if (texts !== undefined) return mergeAsMember({ ...texts, contentType }) ?? join(texts);
-  // A short plain text may be a program's value, such as a number.
-  const isNote =
-    language === 'markdown' || (isProse(contentType) && (isSentence(common) || common.trim().includes('\n')));
-  return isNote ? applySplices(mine, remoteSplices(typed)) : undefined;
+export function asMerged(text: string | undefined): Merged | undefined {
+  return text === undefined ? undefined : { text };
 }
 
-/** The remote edits as splices of the local text. */
-export function remoteSplices({ own, others, isFirst }: Typed): readonly TypedSplice[] {
-  // Apply identical edits once: if both change 10 to 9, the result is not 99.
-  const distinct = others.filter(
-    (one) => !own.some(({ from, to, insert }) => from === one.from && to === one.to && insert === one.insert),
+/** Whether the splices edit a note or a record's body. */
+export function editsNote(sides: Omit<Sides, 'mine' | 'theirs'>, splices: readonly TypedSplice[]): boolean {
+  return (
+    splices.length > 0 && (isNote(sides) || (languageOf(sides.contentType) === 'json' && editsBody(sides, splices)))
   );
-  return rebase(
-    distinct.map((splice) => ({ ...splice, cursor: null })),
-    own,
-    isFirst,
-  );
+}
+
+/** A short plain text may be a program's value, such as a number. */
+function isNote({ common, contentType }: Pick<Sides, 'common' | 'contentType'>): boolean {
+  if (languageOf(contentType) === 'markdown') return true;
+  return isProse(contentType) && (common.trim().includes('\n') || isSentence(common));
+}
+
+function editsBody({ common, declared }: Pick<Sides, 'common' | 'declared'>, splices: readonly TypedSplice[]): boolean {
+  const field = bodyFieldOf(specsOf(declared));
+  const body = bodyIn(common, field);
+  if (body === undefined) return false;
+  if (body.from >= 0) return splices.some(({ from, to }) => from <= body.to && to >= body.from);
+  return splices.some((splice) => (bodyIn(applySplices(common, [splice]), field)?.text ?? '') !== '');
+}
+
+export function interleaveNote(sides: Sides, typed: Typed): Merged {
+  const { common, contentType } = sides;
+  const join = (texts: Texts): string => mergeTyping(texts, { ...diffed(texts), isFirst: typed.isFirst }).text;
+  const isReshaped = languageOf(contentType) === 'markdown' && isTableReshaped(common, typed.own, typed.others);
+  const texts = isReshaped ? withTablesMerged(sides, join) : undefined;
+  return texts === undefined
+    ? mergeTyping(sides, typed)
+    : { text: mergeAsMember({ ...texts, contentType }) ?? join(texts) };
+}
+
+/** Merges the body as a note, and the other fields as a form. */
+function interleaveRecord(sides: Sides, { own, others, isFirst }: Typed, mergeNote: MergeNote): Merged | undefined {
+  const field = bodyFieldOf(specsOf(sides.declared));
+  const [common, mine, theirs] = [sides.common, sides.mine, sides.theirs].map((source) => bodyIn(source, field)?.text);
+  if (common === undefined || mine === undefined || theirs === undefined) return asMerged(interleaveFields(sides));
+  const inBody = (splices: Typed['own'], after: string): Typed['own'] =>
+    bodySplices(sides.common, field, splices) ?? wordSplices(common, after);
+  const bodies = { common, mine, theirs, contentType: 'text/markdown' };
+  const note = mergeNote(bodies, { own: inBody(own, mine), others: inBody(others, theirs), isFirst });
+  if (note === undefined) return undefined;
+  const { text: body, rebased } = note;
+  const merged = (source: string): string => withBody(source, field, body);
+  const rest = { ...sides, common: merged(sides.common), mine: merged(sides.mine), theirs: merged(sides.theirs) };
+  // Equal edits of a count both count, as each may have taken one from a stock.
+  const mergeRest = rest.mine === rest.theirs && rest.mine !== rest.common ? interleaveJson : interleaveFields;
+  const text = mine === common || theirs === common ? interleaveFields(sides) : mergeRest(rest);
+  if (text === undefined || rebased === undefined) return asMerged(text);
+  const remote = sourceSplices(sides.mine, text, field, rebased.remote);
+  const unsaved = sourceSplices(sides.theirs, text, field, rebased.unsaved);
+  return { text, rebased: { remote, unsaved, changesFields: rest.theirs !== rest.common } };
 }
 
 function diffed({ common, mine, theirs }: Texts): Typed {
   return { own: typedSplices(common, mine), others: typedSplices(common, theirs), isFirst: false };
 }
 
-function withBodyInterleaved(sides: Sides, { own, others, isFirst }: Typed): Sides | undefined {
-  return withBodyMerged(sides, (bodies, field) => {
-    const inBody = (splices: Typed['own'], after: string): Typed['own'] =>
-      bodySplices(sides.common, field, splices) ?? typedSplices(bodies.common, after);
-    return (
-      mergeEditorText(bodies) ??
-      interleave(bodies, { own: inBody(own, bodies.mine), others: inBody(others, bodies.theirs), isFirst })
-    );
-  });
+function interleaveFields(sides: Sides): string | undefined {
+  return mergeEditorText(sides) ?? interleaveJson(sides);
 }
 
 function interleaveJson({ common, mine, theirs, declared = new Map(), periods }: Sides): string | undefined {
@@ -92,9 +123,10 @@ function interleaveCell({ base, cells: [mine, theirs], declared }: Decision): Ce
     cell?.is === 'value' && typeof cell.value === 'string' ? cell.value : undefined,
   );
   if (before === undefined || own === undefined || other === undefined || !isSentence(before)) return undefined;
-  const typed = diffed({ common: before, mine: own, theirs: other });
+  const texts = { common: before, mine: own, theirs: other };
+  const typed = diffed(texts);
   const isApart = typed.own.every((one) => typed.others.every((two) => hasWordBetween(before, one, two)));
-  return isApart ? cellOf(applySplices(own, remoteSplices(typed))) : undefined;
+  return isApart ? cellOf(mergeTyping(texts, typed).text) : undefined;
 }
 
 function isSentence(text: string): boolean {

@@ -1,37 +1,46 @@
 /** Positions other windows' unsaved typing in the local text. */
-import type { TypingWindow } from '../../../main/contract/index.ts';
-import { rebase, type Piece } from './rebase.ts';
-import { goesFirst, rebaseTyping, typedSplices, type SavedText, type Typist } from './unsaved.ts';
+import type { TypedSplice, TypingWindow } from '../../../main/contract/index.ts';
+import { insertionAt, rebasePiece, separated, standsFirst, type Piece } from './rebase.ts';
+import { isSameSplice, isShareable } from './shared-edits.ts';
+import { goesFirst, rebaseTyping, type SavedText, type Typist } from './unsaved.ts';
 
 /** An insertion at `from`, a deletion from `from` to `to`, or just a cursor. */
 export interface Mark extends Piece {
   readonly member: string;
 }
 
-/** @param cursor The local cursor's offset in `text`. */
+/** @param mine The local edits of the newest saved text. */
 export function computeTypingMarks(
-  text: string,
+  mine: readonly TypedSplice[],
   saved: readonly SavedText[],
-  others: readonly TypingWindow[],
+  windows: readonly TypingWindow[],
   self: Typist,
-  cursor: number | null = null,
 ): readonly Mark[] {
   const [newest] = saved;
   if (newest === undefined) return [];
-  const mine = typedSplices(newest.text, text, cursor);
-  const placed = others.flatMap((other) =>
-    rebaseTyping(saved, other.unsaved, other.member).flatMap((piece) =>
-      // A local deletion can move two marks to the same offset; `savedAt` preserves their order.
-      rebase([piece], mine, goesFirst(other, self, newest.by)).map((one) => ({
-        mark: { ...one, member: other.member },
-        other,
-        savedAt: piece.from,
-      })),
-    ),
-  );
-  return placed
+  const { text, by } = newest;
+  const typing = windows
+    .flatMap((other) => rebaseTyping(saved, other.unsaved, other.member).map((piece) => ({ piece, other })))
     .sort(
-      (a, b) => a.mark.from - b.mark.from || a.savedAt - b.savedAt || (goesFirst(a.other, b.other, newest.by) ? -1 : 1),
-    )
-    .map(({ mark }) => mark);
+      (a, b) =>
+        a.piece.from - b.piece.from ||
+        (standsFirst(a.piece.insert, b.piece.insert, goesFirst(a.other, b.other, by)) ? -1 : 1),
+    );
+  const pieces = typing.map(({ piece }) => piece);
+  /** A local edit that others have made too stands where the first of them puts it. */
+  const ownerAt = (from: number): Typist => {
+    const own = mine.find((one) => one.from === from && isShareable(text, one));
+    const twin = own && typing.find(({ piece }) => isSameSplice(own, piece))?.other;
+    return twin !== undefined && goesFirst(twin, self, by) ? twin : self;
+  };
+  const marks = typing.flatMap(({ piece, other }, at) => {
+    const isFirst = standsFirst(piece.insert, insertionAt(mine, piece.from), goesFirst(other, ownerAt(piece.from), by));
+    const earlier = pieces.slice(0, at);
+    const isRepeated = isShareable(text, piece) && [...mine, ...earlier].some((one) => isSameSplice(one, piece));
+    const drawn = isRepeated
+      ? { from: piece.to, to: piece.to, insert: '', cursor: piece.cursor === null ? null : 0 }
+      : (separated(text, piece, mine, isFirst) ?? separated(text, piece, earlier, false) ?? piece);
+    return rebasePiece(drawn, mine, isFirst).map((one) => ({ ...one, member: other.member }));
+  });
+  return marks.sort((a, b) => a.from - b.from);
 }

@@ -26,7 +26,7 @@ export function mergeEditorText(sides: Sides): string | undefined {
   const merged = mergeAsMember(sides);
   const language = languageOf(sides.contentType);
   if (merged !== undefined || language === 'text') return merged;
-  const texts = language === 'json' ? withBodyMerged(sides, mergeEditorText) : withTablesMerged(sides);
+  const texts = language === 'json' ? withBodyMerged(sides) : withTablesMerged(sides);
   // If both changed a field alike, the rest of the records is equal, but each of them may have taken one from a stock.
   if (texts === undefined || (language === 'json' && texts.mine === texts.theirs && texts.mine !== texts.common))
     return undefined;
@@ -35,17 +35,14 @@ export function mergeEditorText(sides: Sides): string | undefined {
 
 /**
  * Merges the bodies of a record as notes, and puts the result into all three sides, so that only other fields differ.
- * @returns `undefined` unless both sides changed the body and `merge` succeeds.
+ * @returns `undefined` unless both sides changed the body and the merge succeeds.
  */
-export function withBodyMerged(
-  sides: Sides,
-  merge: (bodies: Sides, field: string) => string | undefined,
-): Sides | undefined {
+function withBodyMerged(sides: Sides): Sides | undefined {
   const field = bodyFieldOf(specsOf(sides.declared));
   const [common, mine, theirs] = [sides.common, sides.mine, sides.theirs].map((source) => bodyIn(source, field)?.text);
   if (common === undefined || mine === undefined || theirs === undefined) return undefined;
   if (mine === common || theirs === common || mine === theirs) return undefined;
-  const body = merge({ common, mine, theirs, contentType: 'text/markdown' }, field);
+  const body = mergeEditorText({ common, mine, theirs, contentType: 'text/markdown' });
   if (body === undefined) return undefined;
   const merged = (source: string): string => withBody(source, field, body);
   return { ...sides, common: merged(sides.common), mine: merged(sides.mine), theirs: merged(sides.theirs) };

@@ -4,7 +4,7 @@ import type { Splice } from '../../../main/shared/merge/changes.ts';
 import { memberNamed, parseSource } from '../../../main/shared/merge/json-source.ts';
 import type { Span } from '../../../main/shared/span.ts';
 import type { Piece } from './rebase.ts';
-import { applySplices } from './unsaved.ts';
+import { applySplices, typedSplices } from './unsaved.ts';
 
 /** The span lies between the quotes. It is before the start of the JSON if the record has no string yet. */
 export interface RecordBody extends Span {
@@ -68,6 +68,32 @@ export function bodySplices(
   });
   if (applySplices(before.text, pieces) !== after.text) return undefined;
   return pieces.filter(({ from, to, insert, cursor }) => from < to || insert !== '' || cursor !== null);
+}
+
+/**
+ * The inverse of `bodySplices`: the edits from one record's JSON to another's, given those of the body. Other fields are
+ * compared, and so is a body that is new or has other escapes.
+ */
+export function sourceSplices(
+  before: string,
+  after: string,
+  field: string,
+  splices: readonly Splice[],
+): readonly Splice[] {
+  const [old, next] = [bodyIn(before, field), bodyIn(after, field)];
+  if (old === undefined || next === undefined || old.from < 0 || next.from < 0) return typedSplices(before, after);
+  const at = (offset: number): number => sourceOffset(old, offset) ?? 0;
+  const behind = typedSplices(before.slice(old.to), after.slice(next.to));
+  const all = [
+    ...typedSplices(before.slice(0, old.from), after.slice(0, next.from)),
+    ...splices.map(({ from, to, insert }) => ({
+      from: at(from),
+      to: at(to),
+      insert: JSON.stringify(insert).slice(1, -1),
+    })),
+    ...behind.map(({ from, to, insert }) => ({ from: old.to + from, to: old.to + to, insert })),
+  ];
+  return applySplices(before, all) === after ? all : typedSplices(before, after);
 }
 
 function afterCharacter(source: string, at: number): number {

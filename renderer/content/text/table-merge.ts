@@ -2,6 +2,8 @@
  * Merges two edits of a note's table cell by cell. A new column changes every line, so a merge by lines would report a
  * conflict, and one by characters could put letters under the wrong heading.
  */
+import type { Splice } from '../../../main/shared/merge/changes.ts';
+import type { Span } from '../../../main/shared/span.ts';
 import { toEditorLineEndings } from './line-endings.ts';
 import { matchTables, type Indexes } from './table-match.ts';
 import { isRuler, parseMarkdownTable, type Table } from './table-text.ts';
@@ -55,6 +57,26 @@ export function withTablesMerged(texts: Texts, joinCell?: JoinCell): Texts | und
     result = { common: put(now.common, base), mine: put(now.mine, own), theirs: put(now.theirs, other) };
   }
   return result;
+}
+
+/**
+ * Whether merging these edits by characters could put letters into the wrong cell: both sides edit one table, and one
+ * of them changes its columns, or removes or replaces a row that the other edits.
+ */
+export function isTableReshaped(common: string, own: readonly Splice[], others: readonly Splice[]): boolean {
+  const overlaps = (one: Span, other: Span): boolean => one.from < other.to && other.from < one.to;
+  return tablesIn(common).some(({ from, to }) => {
+    const within = (splices: readonly Splice[]): readonly Splice[] =>
+      splices.filter((one) => one.from <= to && one.to >= from);
+    const headerEnd = common.indexOf('\n', from);
+    const reshapes = (edits: readonly Splice[], rivals: readonly Splice[]): boolean =>
+      edits.some((edit) => {
+        const removesPipe = common.slice(edit.from, edit.to).includes('|');
+        if (edit.from <= headerEnd && (removesPipe || edit.insert.includes('|'))) return rivals.length > 0;
+        return removesPipe && rivals.some((rival) => overlaps(edit, rival));
+      });
+    return reshapes(within(own), within(others)) || reshapes(within(others), within(own));
+  });
 }
 
 /** A table starts above its delimiter row, and ends before the first line without a pipe. */

@@ -11,6 +11,8 @@
  *
  * Undo therefore never produces a value that nobody wrote. A step that conflicts with remote edits is refused. It
  * stays until an earlier step is applied, because the conflicting edit may itself be undone.
+ *
+ * If all of those edits were seen being typed in a note, the step is rebased over their splices instead.
  */
 import {
   apply,
@@ -20,9 +22,14 @@ import {
   isNoChange,
   compose,
   replacement,
+  splicesOf,
   type Changes,
+  type Splice,
 } from '../../../main/shared/merge/changes.ts';
+import { asMerged } from './interleave.ts';
 import { mergeEditorText, type Sides } from './merge-text.ts';
+import { mapOffset } from './rebase.ts';
+import { undoTyping } from './undo-typing.ts';
 
 /** An undo step in `past`, or a redo step in `future`. */
 interface Step {
@@ -32,6 +39,8 @@ interface Step {
   readonly what: string;
   /** The changes from the current text, or from the end of the step applied before this one, to this step's start. */
   readonly apart: Changes;
+  /** Whether `apart` consists of exact splices, and of no diff. */
+  readonly isTyped?: boolean;
   readonly changes: Changes;
   /** The changes from this step's start to the text that was last saved while the step was still growing. */
   readonly saved?: Changes;
@@ -51,6 +60,7 @@ export interface UndoHistory {
 
 export interface UndoResult {
   readonly edits: UndoHistory;
+  readonly changes: Changes;
   /** The offset of the change. */
   readonly at: number;
 }
@@ -100,12 +110,24 @@ export function withSavePoint(edits: UndoHistory): UndoHistory {
 /** Undoes a step and drops the later ones. Returns `undefined` if the step is gone, conflicts or changes nothing. */
 export function undoEditStep(edits: UndoHistory, id = edits.past.at(-1)?.id): UndoResult | undefined {
   const turned = popStep(edits, upTo(edits.past, id), edits.future);
-  return turned && { edits: { ...edits, text: turned.text, past: turned.ahead, future: turned.behind }, at: turned.at };
+  return (
+    turned && {
+      edits: { ...edits, text: turned.text, past: turned.ahead, future: turned.behind },
+      changes: turned.changes,
+      at: turned.at,
+    }
+  );
 }
 
 export function redone(edits: UndoHistory, id = edits.future.at(-1)?.id): UndoResult | undefined {
   const turned = popStep(edits, upTo(edits.future, id), edits.past);
-  return turned && { edits: { ...edits, text: turned.text, past: turned.behind, future: turned.ahead }, at: turned.at };
+  return (
+    turned && {
+      edits: { ...edits, text: turned.text, past: turned.behind, future: turned.ahead },
+      changes: turned.changes,
+      at: turned.at,
+    }
+  );
 }
 
 /**
@@ -120,41 +142,77 @@ export function received({ text, past, future }: UndoHistory, news: RemoteChange
   return { text: joined, format, past: back ?? [], future: forth ?? [] };
 }
 
+/** Like `received`, for a change of a note whose splices are known. */
+export function receivedTyping(
+  { text, past, future }: UndoHistory,
+  format: Format,
+  remote: readonly Splice[],
+): UndoHistory {
+  const changes = changesFromSplices(text, remote);
+  const back = invert(changes);
+  return { text: apply(text, changes), format, past: withGap(past, back, true), future: withGap(future, back, true) };
+}
+
 function popStep({ text, format }: UndoHistory, ahead: readonly Step[], behind: readonly Step[]) {
   const step = ahead.at(-1);
-  const after = step && applyStep(text, step, format);
-  if (step === undefined || after === undefined) return undefined;
-  const isExact = isNoChange(step.apart);
-  if (!isExact && after === text) return undefined;
-  const changes = isExact ? step.changes : replacement(text, after);
-  const rest = isExact
-    ? ahead.slice(0, -1)
-    : withGap(ahead.slice(0, -1), compose(invert(changes), compose(step.apart, step.changes)));
+  const applied = step && applyStep(text, step, format);
+  if (step === undefined || applied === undefined) return undefined;
+  const { changes, gap, isTyped, at = endOfLastChange(changes) } = applied;
+  const after = apply(text, changes);
   return {
     text: after,
-    ahead: rest,
+    changes,
+    ahead: withGap(ahead.slice(0, -1), gap, isTyped),
     behind: [...behind, stepFrom(after, step, invert(changes))],
-    at: endOfLastChange(changes),
+    at,
   };
 }
 
-/** The text after applying a step, or `undefined` if the step conflicts with remote edits. */
-function applyStep(text: string, { apart, changes }: Step, format: Format): string | undefined {
-  const common = apply(text, apart);
-  return mergeEditorText({ common, mine: apply(common, changes), theirs: text, ...format });
+interface AppliedStep {
+  /** The step's changes of the current text. */
+  readonly changes: Changes;
+  /** The changes from their result to the end of the step. */
+  readonly gap: Changes;
+  readonly isTyped: boolean;
+  readonly at?: number;
+}
+
+/** Returns `undefined` if the step conflicts with remote edits, or these have reverted it. */
+function applyStep(text: string, step: Step, format: Format): AppliedStep | undefined {
+  if (isNoChange(step.apart)) return { changes: step.changes, gap: [], isTyped: true };
+  const common = apply(text, step.apart);
+  const sides = { common, mine: apply(common, step.changes), theirs: text, ...format };
+  const merged =
+    step.isTyped === true
+      ? undoTyping(sides, splicesOf(step.changes), splicesOf(invert(step.apart)))
+      : asMerged(mergeEditorText(sides));
+  if (merged === undefined || merged.text === text) return undefined;
+  const { rebased } = merged;
+  if (rebased === undefined) {
+    const changes = replacement(text, merged.text);
+    return { changes, gap: compose(invert(changes), compose(step.apart, step.changes)), isTyped: false };
+  }
+  return {
+    changes: changesFromSplices(text, rebased.unsaved),
+    gap: invert(changesFromSplices(sides.mine, rebased.remote)),
+    isTyped: true,
+    at: mapOffset(rebased.remote, endOfLastChange(step.changes), true),
+  };
 }
 
 /** Drops the steps above the one with this id, whose changes then count as remote edits. */
 function upTo(steps: readonly Step[], id: number | undefined): readonly Step[] {
   const top = steps.at(-1);
   if (top === undefined || !steps.some((step) => step.id === id)) return [];
-  return top.id === id ? steps : upTo(withGap(steps.slice(0, -1), compose(top.apart, top.changes)), id);
+  return top.id === id ? steps : upTo(withGap(steps.slice(0, -1), compose(top.apart, top.changes), top.isTyped), id);
 }
 
 /** @param way The changes from the current text to the text that the steps applied to. */
-function withGap(steps: readonly Step[], way: Changes): readonly Step[] {
+function withGap(steps: readonly Step[], way: Changes, isTyped = false): readonly Step[] {
   const next = steps.at(-1);
-  return next === undefined ? steps : [...steps.slice(0, -1), { ...next, apart: compose(way, next.apart) }];
+  if (next === undefined || isNoChange(way)) return steps;
+  const wasTyped = next.isTyped === true || isNoChange(next.apart);
+  return [...steps.slice(0, -1), { ...next, apart: compose(way, next.apart), isTyped: isTyped && wasTyped }];
 }
 
 function rebaseSteps(news: RemoteChange, text: string, steps: readonly Step[], joined: string): readonly Step[] {

@@ -15,6 +15,17 @@ export function wordSplices(before: string, after: string): readonly Splice[] {
   return splicesBetween(before, after).flatMap((splice) => split(before, splice));
 }
 
+/** Omits the text that splices put back unchanged, as a paste over the whole note does. */
+export function narrowed(text: string, splices: readonly Splice[]): readonly Splice[] {
+  return splices.flatMap((splice) => {
+    const { from, to, insert } = trimmed(text, splice);
+    if (insert === '') return from === to ? [] : [{ from, to, insert }];
+    const removed = text.slice(from, to);
+    if (!removed.includes('\n')) return [{ from, to, insert }];
+    return wordSplices(removed, insert).map((one) => ({ ...one, from: from + one.from, to: from + one.to }));
+  });
+}
+
 function split(text: string, splice: Splice): readonly Splice[] {
   const { from, to, insert } = splice;
   if (from === to || insert === '' || to - from + insert.length > CHARS_MAX) return [splice];

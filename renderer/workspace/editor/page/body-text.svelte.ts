@@ -2,11 +2,18 @@
  * Presents a record's body to the note editor as a text of its own. Every edit is an edit of the record's JSON, so saving,
  * drafts, undo and live typing need no second state.
  */
-import { apply, type Changes } from '../../../../main/shared/merge/changes.ts';
+import { apply, changesFromSplices, splicesOf, type Changes } from '../../../../main/shared/merge/changes.ts';
 import { displayMessageOf } from '../../../client/client.ts';
 import type { KnownEdit } from '../../../content/text/line-endings.ts';
 import type { Mark } from '../../../content/text/marks.ts';
-import { bodyIn, bodyOffset, bodySplices, sourceOffset, withBody } from '../../../content/text/record-body.ts';
+import {
+  bodyIn,
+  bodyOffset,
+  bodySplices,
+  sourceOffset,
+  sourceSplices,
+  withBody,
+} from '../../../content/text/record-body.ts';
 import { notify } from '../../../ui/feedback/notices.ts';
 import type { DeclaredRecord } from '../forms/columns/declared-record.svelte.ts';
 import { t } from '../forms/messages.ts';
@@ -61,7 +68,9 @@ export class BodyText {
     const { entry, body } = this.#record;
     if (body === undefined || this.readOnly) return;
     this.#declare();
-    entry.edit(withBody(entry.text, this.#field, apply(body.text, changes)), place, typing);
+    const after = withBody(entry.text, this.#field, apply(body.text, changes));
+    const splices = sourceSplices(entry.text, after, this.#field, splicesOf(changes));
+    entry.edit(changesFromSplices(entry.text, splices), place, typing);
   }
 
   undo(): number | undefined {

@@ -29,13 +29,14 @@ export class RemoteChanges {
   }
 
   async refresh(): Promise<void> {
-    const { app, name, text, copies, saving, draft, follower, isClosed, onNewVersion } = this.#context;
+    const { app, name, text, copies, saving, draft, follower, isClosed, collaborators, onNewVersion } = this.#context;
     if (saving.deferRefresh()) return;
     const before = text.read;
     const read = await readKey(app.client, name())
       .then((found) => merged(app, name(), found, before?.context))
       .catch(() => null);
     if (read === null) return;
+    await collaborators()?.awaitTyping(read);
     const move = await follower.find(read);
     const sent = saving.unconfirmed;
     const base = { context: before?.context ?? '', saved: text.savedText };

@@ -81,7 +81,7 @@ export class EntrySaving {
 
   /** Call after a remote version was merged into unsaved edits. */
   onMerged(): void {
-    if (this.#autosave.takeTurn()) this.#autosave.now();
+    if (this.#autosave.passTurn()) this.#autosave.now();
     else this.scheduleSoon();
   }
 
@@ -152,9 +152,8 @@ export class EntrySaving {
     // A demoted device keeps the edits as a draft, and saves them if it becomes an editor again.
     if (this.#context.app.isReader) return this.#autosave.retry();
     if (!this.canAutosave) return;
-    const mayWait = !isUrgent && !this.mustExist;
-    if (this.#text.dirty && this.#autosave.shouldYield(mayWait && collaborators()?.otherSavesFirst === true))
-      return this.#autosave.soon();
+    const mayWait = this.#text.dirty && !isUrgent && !this.mustExist;
+    if (this.#autosave.yields(mayWait ? (collaborators()?.patienceMs ?? 0) : 0)) return;
     if (this.#isUnsaved) await this.#start();
     else this.needsSave = false;
   }

@@ -5,18 +5,11 @@
  * During either, changes in the cursor's line are deferred: the owner's text has them, and the editor only draws them.
  */
 import { completionStatus, startCompletion } from '@codemirror/autocomplete';
-import {
-  ChangeSet,
-  EditorSelection,
-  StateEffect,
-  StateField,
-  Transaction,
-  type EditorState,
-  type Extension,
-} from '@codemirror/state';
+import { ChangeSet, StateEffect, StateField, Transaction, type Extension } from '@codemirror/state';
 import { ViewPlugin, type EditorView } from '@codemirror/view';
 import type { Splice } from '../../../../main/shared/merge/changes.ts';
-import { holdScrollAnchor, sideAt } from './scroll-anchor.ts';
+import { mapSelection, sharedLines } from '../../../content/notes/shared-lines.ts';
+import { holdScrollAnchor } from './scroll-anchor.ts';
 
 const setDeferred = StateEffect.define<ChangeSet>();
 
@@ -48,7 +41,7 @@ const inputWatcher = ViewPlugin.define((view) => {
   return { isComposing, update, destroy: () => clearTimeout(timer) };
 });
 
-export const deferring: Extension = [deferredChanges, inputWatcher];
+export const deferring: Extension = [deferredChanges, inputWatcher, sharedLines];
 
 /** @param splices Changes of the owner's previous text. */
 export function applyRemote(view: EditorView, splices: readonly Splice[]): void {
@@ -92,12 +85,4 @@ function dispatchRemote(view: EditorView, changes: ChangeSet, deferred = ChangeS
   });
   // A change at the cursor cancels a list that is still loading.
   if (isCompleting && completionStatus(view.state) !== 'active') startCompletion(view);
-}
-
-function mapSelection({ doc, selection }: EditorState, changes: ChangeSet): EditorSelection {
-  const at = (place: number): number => changes.mapPos(place, sideAt(doc, place));
-  return EditorSelection.create(
-    selection.ranges.map(({ anchor, head }) => EditorSelection.range(at(anchor), at(head))),
-    selection.mainIndex,
-  );
 }

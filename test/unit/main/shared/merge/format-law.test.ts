@@ -127,5 +127,6 @@ test('people who see each other type keep all their characters', () => {
     theirs: `${common}p = 8\n`,
   };
   assert.equal(mergeEditorText(sides), undefined);
-  assert.equal(interleave(sides), `${common}p = 4\np = 8\n`);
+  // Each keeps the blank line on which they go on typing.
+  assert.equal(interleave(sides)?.text, `${common}p = 4\n\np = 8\n`);
 });

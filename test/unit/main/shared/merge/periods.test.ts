@@ -6,7 +6,7 @@ import { modelOf, UNDECLARED } from '../../../../../main/shared/merge/merge-mode
 import { type Period, periodsOf } from '../../../../../main/shared/merge/periods.ts';
 import { columnOf } from '../../../../../main/shared/merge/versions.ts';
 import { interleave } from '../../../../../renderer/content/text/interleave.ts';
-import { mergeEditorText } from '../../../../../renderer/content/text/merge-text.ts';
+import { mergeEditorText, type Sides } from '../../../../../renderer/content/text/merge-text.ts';
 
 /** The values of the fields `a`, `b` and `c`. A number is an hour. */
 type Row = readonly (number | string | null)[];
@@ -78,7 +78,7 @@ test('a field of two periods is in one pair, and the third field is asked too', 
 
 test('the editor and desktop notifications see the same conflict as a member', () => {
   const sides = { common: textOf(9, 17), mine: textOf(14, 17), theirs: textOf(9, 12), contentType, periods: PERIODS };
-  for (const merge of [mergeEditorText, interleave]) {
+  for (const merge of [mergeEditorText, (edited: Sides) => interleave(edited)?.text]) {
     assert.equal(merge(sides), undefined);
     assert.equal(merge({ ...sides, theirs: textOf(9, 15) }), textOf(14, 15));
   }

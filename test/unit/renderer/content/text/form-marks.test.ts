@@ -174,7 +174,7 @@ const wovenField = (before: string, mine: string, theirs: string): string | unde
     mine: sides[0] ?? '',
     theirs: sides[1] ?? '',
     contentType: 'application/json',
-  });
+  })?.text;
   return text === undefined ? undefined : fieldsOf(text)[0]?.text;
 };
 
@@ -241,7 +241,7 @@ test('an interleaved field contains no invented word', () => {
 
 test('a short plain-text value is not interleaved like a note', () => {
   const join = (contentType: string, common: string): string | undefined =>
-    interleave({ common, mine: `${common}1`, theirs: `${common}3`, contentType });
+    interleave({ common, mine: `${common}1`, theirs: `${common}3`, contentType })?.text;
   assert.equal(join('text/plain', '4711'), undefined);
   assert.equal(join('text/csv', 'name,shelf\nlamp,2'), undefined);
   assert.equal(join('text/markdown', '# Rounds\n\nMon: '), '# Rounds\n\nMon: 13');

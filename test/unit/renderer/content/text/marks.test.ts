@@ -1,6 +1,7 @@
 /** Checks what each window shows against an oracle that interleaves all unsaved typing. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { isDeepStrictEqual } from 'node:util';
 import fc from 'fast-check';
 import type { TypedSplice, TypingWindow } from '../../../../../main/contract/index.ts';
 import { previewTable } from '../../../../../renderer/content/notes/table-preview.ts';
@@ -18,11 +19,23 @@ import {
 
 const SEED = { seed: 20_261_221 };
 
-/** The oracle: at each offset, every window's insertion, then the original character unless a window deleted it. */
+/**
+ * The oracle: at each offset, the distinct insertions into the line, then new lines, then new paragraphs, and then the
+ * original character unless a window deleted it.
+ */
 function woven(saved: string, sides: readonly (readonly TypedSplice[])[]): string {
   let text = '';
   for (let at = 0; at <= saved.length; at += 1) {
-    for (const side of sides) for (const { from, insert } of side) if (from === at) text += insert;
+    const here = sides.flat().filter(({ from, insert }) => from === at && insert !== '');
+    const isBlank = (saved[at - 1] ?? '\n') === '\n' && (saved[at] ?? '\n') === '\n';
+    const inserts = here
+      .filter(
+        (one) => isBlank || one.insert.includes('\n') || one === here.find((other) => isDeepStrictEqual(one, other)),
+      )
+      .map(({ insert }) => insert);
+    const lines = inserts.filter((insert) => insert.startsWith('\n'));
+    text += inserts.filter((insert) => !insert.startsWith('\n')).join(isBlank ? '\n' : '');
+    text += lines.sort((a, b) => Number(a.includes('\n\n')) - Number(b.includes('\n\n'))).join('');
     if (!sides.some((side) => side.some(({ from, to }) => from <= at && at < to))) text += saved.slice(at, at + 1);
   }
   return text;
@@ -38,6 +51,12 @@ function seen(text: string, marks: readonly Mark[]): string {
   return shown;
 }
 
+const marksIn = (
+  text: string,
+  saved: readonly SavedText[],
+  windows: readonly TypingWindow[],
+  self: Typist,
+): readonly Mark[] => computeTypingMarks(typedSplices(saved[0]?.text ?? '', text), saved, windows, self);
 const typist = (name: string): Typist => ({ member: name, window: name });
 const savedAs = (text: string): readonly SavedText[] => withSaved([], text, null);
 const window = (
@@ -68,7 +87,7 @@ test('all windows see the same text, whatever each has typed', () => {
         texts.map((one) => typedSplices(text, one)),
       );
       for (const [index, name] of names.entries()) {
-        const marks = computeTypingMarks(
+        const marks = marksIn(
           texts[index] ?? '',
           saved,
           windows.filter((one) => one.window !== name),
@@ -88,24 +107,24 @@ test('during a save nothing is seen twice or missed', () => {
   const ben = 'one\n\ntwo BEN\n';
   const both = 'one ANNA is\n\ntwo BEN\n';
   assert.equal(
-    seen(ben, computeTypingMarks(ben, begun, [window('anna', third, anna)], typist('ben'))),
+    seen(ben, marksIn(ben, begun, [window('anna', third, anna)], typist('ben'))),
     both,
     'both edits must show before Ben reads the save',
   );
   const read = withSaved(begun, second, 'anna');
   const joined = 'one ANNA\n\ntwo BEN\n';
   assert.equal(
-    seen(joined, computeTypingMarks(joined, read, [window('anna', third, anna)], typist('ben'))),
+    seen(joined, marksIn(joined, read, [window('anna', third, anna)], typist('ben'))),
     both,
     'both edits must show after Ben reads the save',
   );
   assert.equal(
-    seen(joined, computeTypingMarks(joined, read, [window('anna', third, begun)], typist('ben'))),
+    seen(joined, marksIn(joined, read, [window('anna', third, begun)], typist('ben'))),
     joined,
     "Anna's outdated typing must not show again",
   );
   assert.equal(
-    seen(third, computeTypingMarks(third, anna, [window('ben', ben, begun)], typist('anna'))),
+    seen(third, marksIn(third, anna, [window('ben', ben, begun)], typist('anna'))),
     both,
     "Anna must see Ben's typing on the earlier version",
   );
@@ -114,7 +133,7 @@ test('during a save nothing is seen twice or missed', () => {
 test('a remote cursor is drawn where its owner sees it', () => {
   const saved = savedAs('one two');
   const at = (theirs: string, cursor: number, mine = 'one two'): readonly unknown[] =>
-    computeTypingMarks(mine, saved, [window('ben', theirs, saved, cursor)], typist('anna'))
+    marksIn(mine, saved, [window('ben', theirs, saved, cursor)], typist('anna'))
       .filter((mark) => mark.cursor !== null)
       .map(({ from, insert, cursor: inside }) => [from, insert, inside]);
   assert.deepEqual(at('one two', 3), [[3, '', 0]]);
@@ -124,7 +143,7 @@ test('a remote cursor is drawn where its owner sees it', () => {
   assert.deepEqual(at('two', 0), [[0, '', 0]], 'the cursor must be at the deletion');
   assert.deepEqual(at('one two', 99), [[7, '', 0]], 'the cursor must be clamped to the end');
   const since = withSaved(saved, 'so one two', 'cleo');
-  const marks = computeTypingMarks('so one two', since, [window('ben', 'one 12 two', saved, 6)], typist('anna'));
+  const marks = marksIn('so one two', since, [window('ben', 'one 12 two', saved, 6)], typist('anna'));
   assert.deepEqual(
     marks.map(({ from, insert, cursor }) => [from, insert, cursor]),
     [[6, ' 12', 3]],

@@ -43,7 +43,7 @@ test('edits of the JSON become edits of the body', () => {
 test('live typing in one line of a body is interleaved', () => {
   const sides = { ...format, common: record('oil'), mine: record('"new" oil'), theirs: record('oil\\gas', 9) };
   assert.equal(mergeEditorText(sides), undefined);
-  assert.equal(interleave(sides), record('"new" oil\\gas', 9));
+  assert.equal(interleave(sides)?.text, record('"new" oil\\gas', 9));
 });
 
 test('a merged body does not hide a number that both changed', () => {

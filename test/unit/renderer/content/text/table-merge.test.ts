@@ -37,7 +37,7 @@ const sidesOf = (mine: readonly Edit[], theirs: readonly Edit[]) => ({
 });
 /** Merges as a window does for edits that both people saw. */
 const together = (mine: readonly Edit[], theirs: readonly Edit[]): string | undefined =>
-  mergeEditorText(sidesOf(mine, theirs)) ?? interleave(sidesOf(mine, theirs));
+  mergeEditorText(sidesOf(mine, theirs)) ?? interleave(sidesOf(mine, theirs))?.text;
 
 test('a cell is found again after rows and columns change', () => {
   const after = (...edits: readonly Edit[]): unknown =>

@@ -3,6 +3,7 @@ import '../../svelte-modules.ts';
 import type { TestContext } from 'node:test';
 import type { ApiEvent, Params, ReadResult, Sibling, TypingWindow } from '../../../../../main/contract/index.ts';
 import { autoMerge } from '../../../../../main/shared/merge/auto-merge.ts';
+import { changesFromSplices } from '../../../../../main/shared/merge/changes.ts';
 import { ReadAhead } from '../../../../../renderer/client/read-ahead.ts';
 import type { App } from '../../../../../renderer/context/app.svelte.ts';
 import { ClosedEntries } from '../../../../../renderer/workspace/editor/saving/closed-entries.ts';
@@ -123,7 +124,7 @@ export function sharedNote(context: TestContext, text: string, delayMs: number) 
       wasInterrupted: () => wasInterrupted,
       moveTo: (at) => void (cursor = at),
       type(letters) {
-        entry.edit(shown.slice(0, cursor) + letters + shown.slice(cursor), 'source', true);
+        entry.edit(changesFromSplices(shown, [{ from: cursor, to: cursor, insert: letters }]), 'source', true);
         [shown, cursor] = [entry.text, cursor + letters.length];
         render();
       },

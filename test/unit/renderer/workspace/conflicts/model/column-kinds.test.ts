@@ -138,7 +138,7 @@ test('two open forms interleave a sentence, but not a choice that reads like one
       theirs,
       contentType: 'application/json',
       declared: declaredFields([{ field: 'f', label: 'F', kind }]),
-    });
+    })?.text;
   assert.equal(joined('text'), recordOf('Order', 'dealer'));
   assert.equal(joined('choice'), undefined);
 });

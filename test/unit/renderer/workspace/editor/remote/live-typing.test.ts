@@ -2,8 +2,9 @@
 import '../../../svelte-modules.ts';
 import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
-import type { ApiEvent, TypingWindow } from '../../../../../../main/contract/index.ts';
+import type { ApiEvent, TypedSplice, TypingWindow } from '../../../../../../main/contract/index.ts';
 import { fingerprint } from '../../../../../../renderer/client/fingerprint.ts';
+import { typedSplices } from '../../../../../../renderer/content/text/unsaved.ts';
 import type { App } from '../../../../../../renderer/context/app.svelte.ts';
 import type { Entry } from '../../../../../../renderer/workspace/editor/entry/entry.svelte.ts';
 
@@ -39,6 +40,7 @@ function openNote(context: TestContext, windows: readonly TypingWindow[]) {
     contentType: 'text/markdown',
     draftRestored: false,
     remoteVersion: null,
+    splicesSince: (saved: string): readonly TypedSplice[] => typedSplices(saved, entry.text),
   };
   const live = new LiveTyping(app as unknown as App, entry as unknown as Entry);
   context.after(() => live.close());
@@ -49,7 +51,7 @@ function openNote(context: TestContext, windows: readonly TypingWindow[]) {
     live.merge(
       { writtenBy: 'ben' },
       { common: entry.savedText, mine: entry.text, theirs, contentType: 'text/markdown' },
-    );
+    )?.text;
   /** Ben types and saves a word in the line that Anna writes in. */
   const joined = (): string | undefined => {
     const { savedText } = entry;

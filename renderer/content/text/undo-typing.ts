@@ -1,0 +1,22 @@
+/** Rebases an undo step over the teammates' typing since then, in a note or a record's body. */
+import type { Splice } from '../../../main/shared/merge/changes.ts';
+import { interleave, interleaveNote } from './interleave.ts';
+import { isListNumber } from './list-numbers.ts';
+import type { Sides } from './merge-text.ts';
+import type { Merged, Typed } from './merge-typing.ts';
+
+/** Returns `undefined` if a teammate has edited the text or continued the line that the step removes. */
+export function undoTyping(sides: Sides, step: readonly Splice[], typing: readonly Splice[]): Merged | undefined {
+  return interleave(sides, { own: step, others: typing, isFirst: false }, undoInNote);
+}
+
+function undoInNote(sides: Sides, typed: Typed): Merged | undefined {
+  const { common } = sides;
+  const blocking = typed.others.filter((one) => typed.own.some((own) => blocks(common, one, own)));
+  return blocking.every((one) => isListNumber(common, one)) ? interleaveNote(sides, typed) : undefined;
+}
+
+function blocks(text: string, typed: Splice, { from, to }: Splice): boolean {
+  if (typed.from < to && from < typed.to) return true;
+  return typed.from === to && /^[^\r\n]/.test(typed.insert) && /^[\r\n]|\n.+$/.test(text.slice(from, to));
+}

@@ -1,0 +1,101 @@
+/** Scripted moments of a meeting. */
+import assert from 'node:assert/strict';
+import { test, type TestContext } from 'node:test';
+import { openRoom, QUIET_MS } from './room.ts';
+import type { SimulatedWindow } from './window.ts';
+
+async function meet(t: TestContext, text: string) {
+  const room = await openRoom(t, { people: 3, text });
+  const [anna, ben, cleo] = room.windows as [SimulatedWindow, SimulatedWindow, SimulatedWindow];
+  for (const window of room.windows) window.select(text.length);
+  const storedLines = async () => (await room.stored()).map((version) => version.split('\n').sort());
+  return { ...room, anna, ben, cleo, storedLines };
+}
+
+test('two people who press Enter at the end of a list, and think, get an item each', async (t) => {
+  const { team, anna, ben, storedLines } = await meet(t, '- Agenda');
+  anna.press('Enter');
+  ben.press('Enter');
+  await team.pass(3_000);
+  anna.type('Call Tom');
+  ben.type('Order tubes');
+  assert.deepEqual(await storedLines(), [['- Agenda', '- Call Tom', '- Order tubes']]);
+});
+
+test('people who start on the same blank line get a line each', async (t) => {
+  const { anna, ben, cleo, storedLines } = await meet(t, '- Agenda\n- ');
+  anna.type('Call Tom');
+  ben.type('Order tubes');
+  cleo.type('Pay rent');
+  assert.deepEqual(await storedLines(), [['- Agenda', '- Call Tom', '- Order tubes', '- Pay rent']]);
+});
+
+test('a tick that both make is drawn once, and neither undoes the other', async (t) => {
+  const { team, anna, ben, stored } = await meet(t, '- [ ] Call Tom');
+  anna.press('Mod-Enter');
+  ben.press('Mod-Enter');
+  await team.pass(200);
+  assert.equal(ben.drawn, '- [x] Call Tom');
+  await team.run(anna.entry.save());
+  await team.pass(200);
+  assert.equal(ben.undo(), false);
+  assert.deepEqual(await stored(), ['- [x] Call Tom']);
+});
+
+test('undo keeps an item that a teammate has continued', async (t) => {
+  const { team, anna, ben, stored } = await meet(t, '- Agenda');
+  anna.press('Enter');
+  await team.pass(2_000);
+  ben.select(ben.text.length);
+  ben.type('Order tubes');
+  await team.pass(2_000);
+  assert.equal(anna.undo(), false);
+  assert.deepEqual(await stored(), ['- Agenda\n- Order tubes']);
+});
+
+test('a cut in mid-sentence loses no letter', async (t) => {
+  const { team, anna, ben, stored } = await meet(t, '- Agenda');
+  const sentences = ['Call Tom about the van', 'Order tubes for Monday'] as const;
+  anna.press('Enter');
+  ben.press('Enter');
+  for (let at = 0; at < sentences[0].length; at += 1) {
+    if (at === 6) await team.separate(team.devices.slice(0, 1));
+    anna.type(sentences[0].charAt(at));
+    ben.type(sentences[1].charAt(at));
+    await team.pass(400);
+  }
+  await team.pass(QUIET_MS);
+  assert.deepEqual([anna.entry.dirty, ben.entry.dirty], [false, false]);
+  await team.heal();
+  await team.pass(QUIET_MS);
+  const lines = (await stored()).flatMap((version) => version.split('\n'));
+  for (const sentence of sentences) assert.ok(lines.includes(`- ${sentence}`), lines.join('\n'));
+});
+
+test('two windows in one version of a disputed note see each other, and the versions stay two', async (t) => {
+  const { team, anna, ben, cleo, storedLines } = await meet(t, '- Meet at');
+  await team.separate(team.devices.slice(2));
+  await team.pass(2 * QUIET_MS);
+  anna.type(' nine');
+  cleo.type(' ten');
+  await team.pass(QUIET_MS);
+  await team.heal();
+  await team.until(() => assert.ok([anna, ben, cleo].every(({ entry }) => entry.editsSibling)));
+  await team.pass(QUIET_MS);
+  for (const round of [1, 2]) {
+    for (const [name, window] of Object.entries({ anna, ben, cleo })) {
+      window.press('Enter');
+      window.type(`${name} ${round}`);
+    }
+    await team.pass(200);
+    assert.equal(anna.drawn, ben.drawn);
+    assert.match(anna.drawn, new RegExp(`ben ${round}`));
+    assert.doesNotMatch(anna.drawn, /cleo/);
+    assert.equal(cleo.drawn, cleo.text);
+    await team.pass(2_000);
+  }
+  assert.deepEqual((await storedLines()).sort(), [
+    ['- Meet at nine', '- anna 1', '- anna 2', '- ben 1', '- ben 2'],
+    ['- Meet at ten', '- cleo 1', '- cleo 2'],
+  ]);
+});
