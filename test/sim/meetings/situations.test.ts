@@ -1,6 +1,7 @@
 /** Scripted moments of a meeting. */
 import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
+import type { CallName } from '../../../main/contract/index.ts';
 import { openRoom, QUIET_MS } from './room.ts';
 import type { SimulatedWindow } from './window.ts';
 
@@ -98,4 +99,38 @@ test('two windows in one version of a disputed note see each other, and the vers
     ['- Meet at nine', '- anna 1', '- anna 2', '- ben 1', '- ben 2'],
     ['- Meet at ten', '- cleo 1', '- cleo 2'],
   ]);
+});
+
+test('a note that returns to the text of joined saves gets none of their edits again', async (t) => {
+  const { team, anna, ben, cleo, windows, stored } = await meet(t, '- Agenda');
+  anna.type(' one');
+  ben.type(' two');
+  await team.pass(200);
+  await team.run(Promise.all([anna.entry.save(), ben.entry.save()]));
+  const joined = await stored();
+  cleo.select(cleo.text.length);
+  cleo.type('!');
+  await team.pass(3_000);
+  cleo.backspace();
+  assert.deepEqual(await stored(), joined);
+  for (const { text } of windows) assert.deepEqual([text], joined);
+});
+
+test('a save whose reply is lost counts once after a teammate has saved on top of it', async (t) => {
+  const { team, anna, ben, stored } = await meet(t, 'Plan\n\n- Agenda');
+  const { dispatch } = team.devices[0]?.member ?? assert.fail();
+  const call = dispatch.call.bind(dispatch);
+  const failing = t.mock.method(dispatch, 'call', async (name: CallName, params: never) => {
+    const result = await call(name, params);
+    if (name !== 'put' && name !== 'history') return result;
+    await new Promise((resolve) => setTimeout(resolve, 3_000));
+    throw new Error('The connection was lost.');
+  });
+  anna.type('\n- Call Tom');
+  await team.pass(1_500);
+  ben.select('Plan'.length);
+  ben.type(' B');
+  await team.pass(12_000);
+  failing.mock.restore();
+  assert.deepEqual(await stored(), ['Plan B\n\n- Agenda\n- Call Tom']);
 });
