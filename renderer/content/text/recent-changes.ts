@@ -14,7 +14,7 @@ import { narrowed } from './word-splices.ts';
 
 export class RecentChanges {
   /** Newest first. */
-  #bases: readonly { readonly text: string; readonly changes: Changes }[] = [];
+  #bases: readonly { readonly text: string; changes: Changes }[] = [];
 
   /** Starts to track a text. @param splices Lead from it to the text on screen. */
   addBase(text: string, splices: readonly Splice[] = []): void {
@@ -28,7 +28,11 @@ export class RecentChanges {
 
   /** Returns `undefined` if the text is not tracked. */
   since(text: string): readonly Splice[] | undefined {
-    const changes = this.#bases.find((base) => base.text === text)?.changes;
-    return changes && narrowed(text, splicesOf(changes));
+    const base = this.#bases.find((one) => one.text === text);
+    if (base === undefined) return undefined;
+    const splices = narrowed(text, splicesOf(base.changes));
+    // Otherwise each keystroke after a large paste would compare it again.
+    base.changes = changesFromSplices(text, splices);
+    return splices;
   }
 }

@@ -4,8 +4,12 @@ import { interleave, interleaveNote } from './interleave.ts';
 import { isListNumber } from './list-numbers.ts';
 import type { Sides } from './merge-text.ts';
 import type { Merged, Typed } from './merge-typing.ts';
+import { CONTINUES_LINE } from './rebase.ts';
 
-/** Returns `undefined` if a teammate has edited the text or continued the line that the step removes. */
+/**
+ * Returns `undefined` if a teammate has edited the text or continued the line that the step removes, or has typed where
+ * it restores text.
+ */
 export function undoTyping(sides: Sides, step: readonly Splice[], typing: readonly Splice[]): Merged | undefined {
   return interleave(sides, { own: step, others: typing, isFirst: false }, undoInNote);
 }
@@ -16,7 +20,9 @@ function undoInNote(sides: Sides, typed: Typed): Merged | undefined {
   return blocking.every((one) => isListNumber(common, one)) ? interleaveNote(sides, typed) : undefined;
 }
 
-function blocks(text: string, typed: Splice, { from, to }: Splice): boolean {
+function blocks(text: string, typed: Splice, { from, to, insert }: Splice): boolean {
   if (typed.from < to && from < typed.to) return true;
-  return typed.from === to && /^[^\r\n]/.test(typed.insert) && /^[\r\n]|\n.+$/.test(text.slice(from, to));
+  if (!CONTINUES_LINE.test(typed.insert)) return false;
+  if (CONTINUES_LINE.test(insert)) return typed.from <= to && from <= typed.to;
+  return typed.from === to && /^[\r\n]|\n.+$/.test(text.slice(from, to));
 }

@@ -54,6 +54,18 @@ test('undo keeps an item that a teammate has continued', async (t) => {
   assert.deepEqual(await stored(), ['- Agenda\n- Order tubes']);
 });
 
+test('undo does not put a deleted digit beside the one that a teammate has typed in its place', async (t) => {
+  const { team, anna, ben, stored } = await meet(t, 'Order 100');
+  anna.select('Order 1'.length);
+  anna.backspace();
+  await team.pass(2_000);
+  ben.select('Order '.length);
+  ben.type('3');
+  await team.pass(2_000);
+  assert.equal(anna.undo(), false);
+  assert.deepEqual(await stored(), ['Order 300']);
+});
+
 test('a cut in mid-sentence loses no letter', async (t) => {
   const { team, anna, ben, stored } = await meet(t, '- Agenda');
   const sentences = ['Call Tom about the van', 'Order tubes for Monday'] as const;
