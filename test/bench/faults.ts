@@ -11,7 +11,15 @@ import { parseArgs } from 'node:util';
 import { build, PROJECT_ROOT } from '../../main/scripts/build.ts';
 import { removeDir, temporaryDir } from '../cluster/harness/member-harness.ts';
 import { COUCHDB, ETCD, installed } from './contenders.ts';
-import { type FaultResult, frozenSpan, KEYS, measureFaults, PER_SECOND, type Stretch } from './faults/scenario.ts';
+import {
+  type FaultResult,
+  frozenSpan,
+  KEYS,
+  measureFaults,
+  PER_SECOND,
+  REST_S,
+  type Stretch,
+} from './faults/scenario.ts';
 import { chosen, positive } from './peer-cli.ts';
 import { type Cluster, MEMBERS } from './peer-system.ts';
 import { middleOf, quantile } from './ratios.ts';
@@ -78,7 +86,8 @@ const rows = [
   ]),
   row(`restarting and catching up on ${figure(KEYS.missed)} keys (s)`, ({ catchUpS }) => catchUpS, 1),
   row('of which restarting (s)', ({ restartS }) => restartS, 1),
-  row(`memory at ${figure(KEYS.all)} keys (MiB)`, ({ residentBytes }) => residentBytes / 2 ** 20),
+  row(`memory at ${figure(KEYS.all)} keys (MiB)`, ({ peakBytes }) => peakBytes / 2 ** 20),
+  row(`memory ${REST_S} s later (MiB)`, ({ restingBytes }) => restingBytes / 2 ** 20),
 ];
 const lines = subjects.map((subject) => ({
   title: subject.title,

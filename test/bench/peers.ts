@@ -41,7 +41,7 @@ async function measure(contenders: readonly Contender[]): Promise<Cells[]> {
   await runPreload(contenders, preloadOf(workload.preload, lines));
   for (const line of lines) {
     console.error(`${line.title}, after ${process.uptime().toFixed(0)} s…`);
-    const run = (): Promise<Round[]> => runLine(contenders, line, seconds, { spread, roundsMin });
+    const run = (): Promise<Round[]> => runLine(contenders, line, seconds, { spread, roundsMin, warmsEachTurn: true });
     const rounds = await (profile !== undefined && team ? profiled(profile, line.name, team, run) : run());
     rows.push(...peerRows(entries, line, rounds));
   }

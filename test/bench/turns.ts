@@ -1,7 +1,4 @@
-/**
- * Measures running systems in alternating short turns. The machine's drift then affects all alike, and no member is idle
- * for long enough to collect garbage, which would discard its optimized code.
- */
+/** Measures running systems in alternating short turns, so that the machine's drift affects all alike. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { until } from '../cluster/harness/member-harness.ts';
 import { cpuMicros as ownCpuMicros } from './load.ts';
@@ -36,11 +33,19 @@ interface Route {
   readonly spread?: number | undefined;
 }
 
+interface LineOptions extends Pick<Route, 'spread'> {
+  readonly roundsMin?: number;
+  /** Set it beside a slow system. A member that idles during its turns collects garbage, and discards optimized code. */
+  readonly warmsEachTurn?: boolean;
+}
+
 const ROUNDS_MIN = 2;
 /** Enough to open the connections of a system that is compiled ahead of time. */
 const WARM_UP_MS = 500;
 /** V8 optimizes code after a number of calls, which lone requests take longer to reach. */
 const LONE_WARM_UP_FACTOR = 4;
+/** The share of the first warm-up that is repeated before each turn. */
+const TURN_WARM_UP_FACTOR = 0.5;
 /** The window covers etcd's commit interval. Three members may use two ticks of `/proc`, for heartbeats and rounding. */
 const IDLE = { windowMs: 100, microsPerMember: 25_000 / MEMBERS };
 
@@ -62,21 +67,30 @@ export async function runLine(
   contenders: readonly Contender[],
   line: Line,
   seconds: number,
-  { spread, roundsMin = ROUNDS_MIN }: Pick<Route, 'spread'> & { readonly roundsMin?: number } = {},
+  { spread, roundsMin = ROUNDS_MIN, warmsEachTurn = false }: LineOptions = {},
 ): Promise<Round[]> {
   const taking = contenders.filter(({ client }) => supports(client, line));
   if (taking.length === 0) return [];
-  for (const contender of taking) {
+  const warmUp = async (contender: Contender, factor: number): Promise<void> => {
     const clients = taking.filter(({ system }) => system === contender.system).length;
-    const route = { position: contenders.indexOf(contender), firstMember: 0 };
-    const ms = (contender.system.warmUpMs ?? WARM_UP_MS) * (line.inFlight === 1 ? LONE_WARM_UP_FACTOR : 1);
-    await runTurn(contender, line, requestsFor(line, ms / clients), route);
-  }
+    const ms = ((contender.system.warmUpMs ?? WARM_UP_MS) * factor) / clients;
+    await runTurn(contender, line, requestsFor(line, ms), { position: contenders.indexOf(contender), firstMember: 0 });
+  };
+  for (const contender of taking) await warmUp(contender, line.inFlight === 1 ? LONE_WARM_UP_FACTOR : 1);
   const startMs = performance.now();
   const rounds: Round[] = [];
   const nextRoundFits = (): boolean => (performance.now() - startMs) * (1 + 1 / rounds.length) < seconds * 1_000;
-  while (rounds.length < roundsMin || nextRoundFits())
-    rounds.push(await runRound(contenders, line, rounds.length, spread));
+  while (rounds.length < roundsMin || nextRoundFits()) {
+    const requests = line.nextTurn();
+    const round = new Map<string, Turn>();
+    // The order reverses in each round. The first member rotates, because only one member of etcd is the leader.
+    for (const contender of rounds.length % 2 === 0 ? taking : taking.toReversed()) {
+      if (warmsEachTurn) await warmUp(contender, TURN_WARM_UP_FACTOR);
+      const route = { position: contenders.indexOf(contender), firstMember: rounds.length, spread };
+      round.set(contender.name, await runTurn(contender, line, requests.values(), route));
+    }
+    rounds.push(round);
+  }
   return rounds;
 }
 
@@ -87,18 +101,6 @@ function* requestsFor(line: Line, ms: number): Generator<Request> {
 
 function supports(client: PeerClient, { needs }: Line): boolean {
   return needs === undefined || client[needs] !== undefined;
-}
-
-/** The order reverses in each round. The first member rotates, because only one member of etcd is the leader. */
-async function runRound(contenders: readonly Contender[], line: Line, number: number, spread?: number): Promise<Round> {
-  const requests = line.nextTurn();
-  const round = new Map<string, Turn>();
-  for (const contender of number % 2 === 0 ? contenders : contenders.toReversed()) {
-    if (!supports(contender.client, line)) continue;
-    const route = { position: contenders.indexOf(contender), firstMember: number, spread };
-    round.set(contender.name, await runTurn(contender, line, requests.values(), route));
-  }
-  return round;
 }
 
 /** Sends the requests, and waits until the members are idle. */

@@ -12,6 +12,8 @@ import { BATCH_KEYS, checkSize, keyAt, VALUE_BYTES } from '../workloads.ts';
 /** A rate that the slowest system carries. */
 export const PER_SECOND = 150;
 export const KEYS = { all: 30_000, missed: 20_000 };
+/** An idle member has collected its garbage by then. */
+export const REST_S = 25;
 const WARM_UP_REQUESTS = 1_500;
 const FAILED_AFTER_MS = 10_000;
 
@@ -26,8 +28,9 @@ export interface FaultResult {
   readonly killed: Stretch;
   readonly restartS: number;
   readonly catchUpS: number;
-  /** The mean of the members. */
-  readonly residentBytes: number;
+  /** The members' mean resident size directly after indexing, and `REST_S` later. */
+  readonly peakBytes: number;
+  readonly restingBytes: number;
 }
 
 /** The seconds at which the fault begins, and at which a frozen member continues. */
@@ -70,8 +73,10 @@ export async function measureFaults(
   await untilLevel(cluster, load.victim);
   const catchUpS = (performance.now() - startMs) / 1_000;
   await settle(cluster, { writes: true });
-  const residentBytes = cluster.pids.reduce((sum, pid) => sum + memoryOf(pid).residentBytes, 0) / MEMBERS;
-  return { frozen, killed, restartS, catchUpS, residentBytes };
+  const residentBytes = (): number => cluster.pids.reduce((sum, pid) => sum + memoryOf(pid).residentBytes, 0) / MEMBERS;
+  const peakBytes = residentBytes();
+  await sleep(REST_S * 1_000);
+  return { frozen, killed, restartS, catchUpS, peakBytes, restingBytes: residentBytes() };
 }
 
 async function untilLevel(cluster: Cluster, member: number): Promise<void> {
