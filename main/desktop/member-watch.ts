@@ -31,7 +31,10 @@ import type { DesktopFacts, MemberPhase } from './tray-model.ts';
 import { t } from './messages.ts';
 import type { FolderTitles } from '../shared/folder-titles.ts';
 
-const POLL_MS = 10_000;
+/** The delay of a refresh after frequent events such as writes, after a failure, and while the status is unsettled. */
+const RECHECK_MS = 10_000;
+/** A conflict in a key that only other devices store causes no event here. */
+const REMOTE_CONFLICTS_MS = 5 * 60_000;
 /** Events within this time trigger a single refresh. */
 const DEBOUNCE_MS = 500;
 /** The same limit as in the window's list of conflicts. */
@@ -57,7 +60,6 @@ export interface MemberWatchParts {
 
 export class MemberWatch {
   readonly #parts: MemberWatchParts;
-  readonly #poll = setInterval(() => this.#refreshSoon(), POLL_MS).unref();
   readonly #pauses = new MirrorPauses();
   #link: MemberLink | null = null;
   #phase: MemberPhase = 'starting';
@@ -67,7 +69,7 @@ export class MemberWatch {
   #safeModeReason: string | null = null;
   #notifications: NotificationState = INITIAL_NOTIFICATION_STATE;
   #notificationTimer: NodeJS.Timeout | undefined;
-  #soon: NodeJS.Timeout | undefined;
+  #nextRefresh: { readonly delayMs: number; readonly timer: NodeJS.Timeout } | undefined;
   #asking = 0;
 
   constructor(parts: MemberWatchParts) {
@@ -92,7 +94,7 @@ export class MemberWatch {
     this.#link = link;
     this.#phase = 'running';
     this.#safeModeReason = null;
-    this.#refreshSoon();
+    this.#refreshIn(DEBOUNCE_MS);
     this.#publishFacts();
     this.checkInbox();
     void this.#refreshTitles();
@@ -109,13 +111,14 @@ export class MemberWatch {
 
   /** Call when the team was taken off the list. */
   close(): void {
-    clearInterval(this.#poll);
+    clearTimeout(this.#nextRefresh?.timer);
     clearTimeout(this.#notificationTimer);
     this.detach('stopped');
   }
 
   onEvent(event: ApiEvent): void {
-    if (['copies', 'activity', 'merging', 'typing', 'put', 'delete'].includes(event.type)) return;
+    if (['merging', 'typing'].includes(event.type)) return;
+    if (['copies', 'activity', 'put', 'delete'].includes(event.type)) return this.#refreshIn(RECHECK_MS);
     if (['due', 'team', 'missed'].includes(event.type)) void this.#checkReminders();
     if (['inbox', 'team', 'missed'].includes(event.type)) void this.#checkComments();
     if (['title', 'team', 'missed'].includes(event.type)) void this.#refreshTitles();
@@ -124,7 +127,7 @@ export class MemberWatch {
     if (event.type === 'conflict') void this.#onConflict(event);
     if (event.type === 'edits') for (const name of event.failed) this.#parts.onUnstored(name, this.#folders);
     if (event.type === 'resolved') this.#step({ type: 'resolved', bucket: event.bucket, key: event.key });
-    this.#refreshSoon();
+    this.#refreshIn(DEBOUNCE_MS);
   }
 
   checkInbox(): void {
@@ -248,11 +251,15 @@ export class MemberWatch {
     this.#folders = parseFolderTitles(await this.#link?.call('folderTitles', {}).catch(() => null)) ?? this.#folders;
   }
 
-  #refreshSoon(): void {
-    this.#soon ??= setTimeout(() => {
-      this.#soon = undefined;
+  /** Replaces a scheduled refresh only if that has a longer delay. */
+  #refreshIn(delayMs: number): void {
+    if (this.#nextRefresh !== undefined && this.#nextRefresh.delayMs <= delayMs) return;
+    clearTimeout(this.#nextRefresh?.timer);
+    const timer = setTimeout(() => {
+      this.#nextRefresh = undefined;
       void this.#refresh();
-    }, DEBOUNCE_MS).unref();
+    }, delayMs).unref();
+    this.#nextRefresh = { delayMs, timer };
   }
 
   async #refresh(): Promise<void> {
@@ -268,14 +275,22 @@ export class MemberWatch {
       this.#status = status;
       this.#conflicts = status?.team ? (inbox ?? this.#conflicts) : 0;
       this.#publishFacts();
+      if (!isSettled(this.facts)) this.#refreshIn(RECHECK_MS);
+      else if (this.facts.alive > 1) this.#refreshIn(REMOTE_CONFLICTS_MS);
     } catch {
-      // The member has exited or is busy. The next refresh retries.
+      // The member has exited or is busy.
+      this.#refreshIn(RECHECK_MS);
     }
   }
 
   #publishFacts(): void {
     this.#parts.onFacts(this.facts);
   }
+}
+
+/** Syncing and problems can end without an event. */
+function isSettled({ notSafe, problem, isFetching }: DesktopFacts): boolean {
+  return notSafe === null && problem === null && !isFetching;
 }
 
 /** Whether the member answers calls about its team. It refuses them during a conversion. */

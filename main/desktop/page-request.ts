@@ -31,6 +31,7 @@ const requestSchema = v.variant('type', [
   v.strictObject({ type: v.literal('storage-change'), name: v.string(), value: v.nullable(v.string()) }),
   v.strictObject({ type: v.literal('adding'), isAdding: v.boolean() }),
   v.strictObject({ type: v.literal('typing'), isUnsaved: v.boolean() }),
+  v.strictObject({ type: v.literal('drafts'), hasDrafts: v.boolean() }),
   v.strictObject({ type: v.literal('language'), choice: v.custom<string>(isLanguageChoice) }),
   v.strictObject({
     type: v.literal('go-menu'),

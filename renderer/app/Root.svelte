@@ -12,6 +12,8 @@
   import type { Features } from './features.ts';
   import { setLanguage, type WindowLanguage } from '../ui/language.svelte.ts';
   import { goMenuEntries } from '../context/router.svelte.ts';
+  import { windowStorage } from '../client/window-storage.ts';
+  import { draftsIn } from '../workspace/editor/drafts/drafts.ts';
 
   interface Props {
     app: App;
@@ -28,6 +30,15 @@
   provideViews(async () => (await import('./note-views.ts')).noteViews(app, contexts));
   $effect(() => app.desktop.setLanguage(language.choice));
   $effect(() => app.desktop.setMenu(goMenuEntries(), app.isReader));
+  /** `null` in a browser, and until the first status has unlocked the storage. Each status checks again. */
+  const hasDrafts = $derived(
+    app.desktop.isAvailable && app.status !== null
+      ? app.unsavedTyping.isAny || draftsIn(windowStorage, app.status.team?.teamId ?? '').length > 0
+      : null,
+  );
+  $effect(() => {
+    if (hasDrafts !== null) app.desktop.send({ type: 'drafts', hasDrafts });
+  });
   /** These are needed only when joining a team, so they load lazily. */
   const welcome = () => import('../manage/team/WelcomeView.svelte');
   const firstSync = () => import('../manage/team/FirstSyncView.svelte');

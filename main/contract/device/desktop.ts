@@ -34,6 +34,8 @@ export type DesktopRequest =
   | { readonly type: 'adding'; readonly isAdding: boolean }
   /** Reports whether the page has typing that is not saved. */
   | { readonly type: 'typing'; readonly isUnsaved: boolean }
+  /** Reports whether the page's team has drafts, including those of earlier runs. */
+  | { readonly type: 'drafts'; readonly hasDrafts: boolean }
   /** Opens a working copy with its default program, or shows it in its folder. */
   | { readonly type: 'working-copy'; readonly path: string; readonly action: 'open' | 'show' }
   /** Opens the next download of this URL read-only with its default program. The app replies with its state. */

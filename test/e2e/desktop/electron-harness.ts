@@ -27,6 +27,8 @@ export interface DesktopOptions {
   readonly dataDir?: string;
   readonly args?: readonly string[];
   readonly env?: Readonly<Record<string, string>>;
+  /** Runs before the harness waits for a window. After a start in the tray, it must open one. */
+  readonly beforeWindow?: (app: ElectronApplication) => Promise<void>;
 }
 
 export interface DesktopUnderTest {
@@ -61,6 +63,7 @@ export async function launchDesktop(options: DesktopOptions = {}): Promise<Deskt
       env: environment({ dataDir, display: xvfb.display, extra: options.env ?? {} }),
     });
     app.context().setDefaultTimeout(STEP_MS);
+    await options.beforeWindow?.(app);
     const page = await app.firstWindow({ timeout: PATIENCE_MS });
     await watchContext(app.context());
     await page.emulateMedia({ reducedMotion: 'reduce' });

@@ -158,3 +158,40 @@ test('the tray and quitting report a conversion, during which other calls are re
   assert.deepEqual(forConversion(run, QUIT_DEADLINE_MS, waiting), run);
   assert.deepEqual(quitAction(beginQuit(0, false), waiting, 0), { kind: 'quit' });
 });
+
+test('the tray refreshes after events and while syncing, and rarely at rest', async (context) => {
+  context.mock.timers.enable({ apis: ['setTimeout', 'setInterval'] });
+  const statusWith = (isSafe: boolean): object => ({
+    memberId: 'a',
+    team: { name: 'Orchard' },
+    counts: { members: 2, alive: 2 },
+    hints: {},
+    disk: { readOnly: null },
+    safety: { verdict: isSafe ? 'safe' : 'waiting', isSafe, words: 'Syncing', detail: '', underWay: 0 },
+  });
+  const answers: Record<string, unknown> = { 'conflicts ': { conflicts: [] } };
+  const onFacts = context.mock.fn();
+  const watch = watching(() => undefined, answers, { onFacts });
+  const refreshesInAMinute = async (): Promise<number> => {
+    onFacts.mock.resetCalls();
+    for (let second = 0; second < 60; second += 1) {
+      context.mock.timers.tick(1_000);
+      await new Promise((resolve) => setImmediate(resolve));
+    }
+    return onFacts.mock.callCount();
+  };
+  await refreshesInAMinute();
+  answers['status '] = statusWith(true);
+  assert.equal(await refreshesInAMinute(), 1, 'a failed call is retried');
+  assert.equal(await refreshesInAMinute(), 0);
+  answers['status '] = statusWith(false);
+  watch.onEvent({ type: 'put', bucket: 'stock', key: 'lamp', context: '' });
+  await refreshesInAMinute();
+  assert.equal(watch.facts.notSafe, 'Syncing');
+  answers['status '] = statusWith(true);
+  assert.equal(await refreshesInAMinute(), 1);
+  assert.equal(watch.facts.notSafe, null);
+  answers['conflicts '] = { conflicts: [{}] };
+  for (let minute = 0; minute < 5; minute += 1) await refreshesInAMinute();
+  assert.equal(watch.facts.conflicts, 1, 'a conflict on other devices causes no event');
+});
