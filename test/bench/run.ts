@@ -43,6 +43,7 @@ const BENCHMARKS = new Map<string, readonly [script: string, subject: string]>([
   ['screens', ['screens.ts', "each screen's first requests, at 20,000 and 200,000 rows"]],
   ['window', ['window.ts', 'the window with 100,000 keys']],
   ['table', ['table.ts', 'a table of 20,000 rows in the window']],
+  ['long-use', ['long-use.ts', 'the live heap of the window and the member over an hour of use']],
   ['typing', ['typing-together.ts', "a keystroke's latency to a teammate"]],
   ['teams', ['teams.ts', 'the memory of each further team']],
 ]);
