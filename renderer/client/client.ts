@@ -17,6 +17,7 @@ import { withVisibleNames } from './visible-answers.ts';
 import { errorText } from './error-text.ts';
 import { connectionLostText } from './connection-text.ts';
 import { openConnection, type ConnectionState } from './connection.ts';
+import { deferWhilePaused } from './deferred-events.ts';
 import { t } from './messages.ts';
 
 export type FailureCode = ErrorCode | 'ENGINE_UNREACHABLE' | 'ENGINE_SILENT';
@@ -95,15 +96,19 @@ export function connectWindowClient(): Client {
     for (const id of held.splice(0).sort((a, b) => a - b)) pending.get(id)?.resend?.();
   }
 
+  const emit = deferWhilePaused((event) => {
+    for (const handler of eventHandlers) handler(event);
+  });
+
   const connection = openConnection({
     onFrame(frame) {
-      if ('event' in frame) for (const handler of eventHandlers) handler(frame.event);
+      if ('event' in frame) emit(frame.event);
       else if ('error' in frame && frame.error.code === 'CONVERTING' && pending.get(frame.id)?.resend) hold(frame.id);
       else settle(pending, frame);
       if (!hasTimedOut) return;
       hasTimedOut = false;
       // The member is responding again, so make every screen reload.
-      for (const handler of eventHandlers) handler({ type: 'missed' });
+      emit({ type: 'missed' });
     },
     onState(state) {
       currentState = state;

@@ -4,6 +4,7 @@ import type { ApiEvent } from '../../main/contract/index.ts';
 import { oneAtATime } from '../ui/one-at-a-time.ts';
 import { isChange, displayMessageOf, type Unsubscribe } from './client.ts';
 import { PartialRetry } from './partial-retry.ts';
+import { pausableInterval, pausableTimeout } from '../ui/pause.ts';
 
 export interface QueryEvents {
   readonly onEvent: (handler: (event: ApiEvent) => void) => Unsubscribe;
@@ -22,7 +23,7 @@ interface Options<Value> {
   readonly isIncomplete?: (value: Value) => boolean;
   /** A partial answer is shown, and fetched again with backoff and when a device returns. */
   readonly isPartial?: (value: Value) => boolean;
-  /** The member may ask other devices. Continuous events then cause fewer queries, and a hidden window does not poll. */
+  /** The member may ask other devices. Continuous events then cause fewer queries. */
   readonly asksPeers?: boolean;
   /** Called after a new value has replaced `before`. */
   readonly onValue?: (value: Value, before: Value | null) => void;
@@ -40,8 +41,8 @@ export class LiveQuery<Value> {
   readonly #ask: () => Promise<Value>;
   readonly #options: Options<Value>;
   readonly #closers: readonly Unsubscribe[];
-  readonly #poll: ReturnType<typeof setInterval> | undefined;
-  #timer: ReturnType<typeof setTimeout> | undefined;
+  readonly #stopPolling: (() => void) | undefined;
+  #cancelRefresh: (() => void) | undefined;
   readonly #retry = new PartialRetry(() => this.refresh());
   #burst = { queries: 0, lastMs: 0 };
   #isClosed = false;
@@ -66,10 +67,7 @@ export class LiveQuery<Value> {
       }),
       events.onReconnect(() => this.outdate()),
     ];
-    if (options.everyMs !== undefined)
-      this.#poll = setInterval(() => {
-        if (options.asksPeers !== true || !document.hidden) void this.refresh();
-      }, options.everyMs);
+    if (options.everyMs !== undefined) this.#stopPolling = pausableInterval(() => void this.refresh(), options.everyMs);
     void this.refresh();
   }
 
@@ -92,8 +90,8 @@ export class LiveQuery<Value> {
   close(): void {
     this.#isClosed = true;
     this.#version += 1;
-    clearTimeout(this.#timer);
-    clearInterval(this.#poll);
+    this.#cancelRefresh?.();
+    this.#stopPolling?.();
     this.#retry.cancel();
     for (const close of this.#closers) close();
   }
@@ -119,8 +117,8 @@ export class LiveQuery<Value> {
     const { asksPeers = false, throttleMs } = this.#options;
     const queries = Date.now() - this.#burst.lastMs < BUSY_THROTTLE_MS ? this.#burst.queries : 0;
     const delayMs = asksPeers && queries >= BURST_QUERIES ? BUSY_THROTTLE_MS : throttleMs;
-    this.#timer ??= setTimeout(() => {
-      this.#timer = undefined;
+    this.#cancelRefresh ??= pausableTimeout(() => {
+      this.#cancelRefresh = undefined;
       this.#burst = { queries: queries + 1, lastMs: Date.now() };
       void this.refresh();
     }, delayMs);

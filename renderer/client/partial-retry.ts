@@ -3,13 +3,14 @@
  * syncing does not, so the query is also repeated with backoff.
  */
 import type { ApiEvent } from '../../main/contract/index.ts';
+import { pausableTimeout } from '../ui/pause.ts';
 
 const FIRST_MS = 1_000;
 const MAX_MS = 60_000;
 
 export class PartialRetry {
   readonly #ask: () => unknown;
-  #timer: ReturnType<typeof setTimeout> | undefined;
+  #cancelTimer: (() => void) | undefined;
   /** The delay of the running timer, or else of the next one. */
   #delayMs = FIRST_MS;
 
@@ -19,8 +20,8 @@ export class PartialRetry {
 
   onAnswer(isPartial: boolean): void {
     if (!isPartial) return this.cancel();
-    this.#timer ??= setTimeout(() => {
-      this.#timer = undefined;
+    this.#cancelTimer ??= pausableTimeout(() => {
+      this.#cancelTimer = undefined;
       this.#delayMs = Math.min(2 * this.#delayMs, MAX_MS);
       this.#ask();
     }, this.#delayMs);
@@ -28,14 +29,14 @@ export class PartialRetry {
 
   onEvent({ type }: ApiEvent): void {
     if (type !== 'members' || this.#delayMs === FIRST_MS) return;
-    const isWaiting = this.#timer !== undefined;
+    const isWaiting = this.#cancelTimer !== undefined;
     this.cancel();
     this.onAnswer(isWaiting);
   }
 
   cancel(): void {
-    clearTimeout(this.#timer);
-    this.#timer = undefined;
+    this.#cancelTimer?.();
+    this.#cancelTimer = undefined;
     this.#delayMs = FIRST_MS;
   }
 }

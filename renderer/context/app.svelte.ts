@@ -36,6 +36,7 @@ import { WindowPresence } from '../client/window-presence.ts';
 import { windowStorage } from '../client/window-storage.ts';
 import type { FolderTitles } from '../../main/shared/folder-titles.ts';
 import { folderName, folderNamesOf, provideFolderNames, type FolderNames } from '../client/folder-names.ts';
+import { pausableInterval, pausableTimeout, setPaused } from '../ui/pause.ts';
 
 export const [getApp, setApp] = createContext<App>();
 
@@ -53,10 +54,7 @@ const CLOCK_TICK_MS = 15_000;
 
 /** A reactive clock for relative times. It ticks only while the page reads it. */
 class Clock {
-  readonly #subscribe = createSubscriber((update) => {
-    const timer = setInterval(update, CLOCK_TICK_MS);
-    return () => clearInterval(timer);
-  });
+  readonly #subscribe = createSubscriber((update) => pausableInterval(update, CLOCK_TICK_MS));
 
   get nowMs(): number {
     this.#subscribe();
@@ -69,7 +67,7 @@ export class App {
   readonly #refreshHandlers: { readonly part: RefreshedPart; readonly handler: () => void }[] = [];
   #isFetchingConflicts = false;
   #refetchConflicts = false;
-  #statusTimer: ReturnType<typeof setTimeout> | undefined;
+  #isStatusScheduled = false;
   readonly router = new Router();
   readonly theme = new Theme();
   readonly clock = new Clock();
@@ -175,9 +173,22 @@ export class App {
       void this.refresh();
     });
     client.onEvent((event) => this.#onEvent(event));
-    setInterval(() => {
-      if (this.connection === 'open' && !document.hidden) void this.refreshTeam();
+    pausableInterval(() => {
+      if (this.connection === 'open') void this.refreshTeam();
     }, POLL_MS);
+    this.#pauseWhileHidden();
+  }
+
+  /** Unsaved edits prevent the pause, because they are merged with teammates' saves. */
+  #pauseWhileHidden(): void {
+    const update = (): void => {
+      const isIdle = !this.unsavedTyping.isEditing;
+      untrack(() => setPaused(isIdle && document.hidden));
+    };
+    document.addEventListener('visibilitychange', update);
+    $effect.root(() => {
+      $effect(update);
+    });
   }
 
   allows(command: Restricted): boolean {
@@ -400,9 +411,10 @@ export class App {
   }
 
   #scheduleStatusRefresh(): void {
-    if (document.hidden) return;
-    this.#statusTimer ??= setTimeout(() => {
-      this.#statusTimer = undefined;
+    if (this.#isStatusScheduled) return;
+    this.#isStatusScheduled = true;
+    pausableTimeout(() => {
+      this.#isStatusScheduled = false;
       void this.refreshTeam();
     }, AFTER_WRITE_MS);
   }

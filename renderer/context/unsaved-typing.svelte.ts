@@ -12,6 +12,8 @@ export class UnsavedTyping {
   readonly #sources = new SvelteSet<TypingSource>();
 
   readonly isAny = $derived([...this.#sources].some(({ isUnsaved }) => isUnsaved()));
+  /** Like `isAny`, without the drafts of closed editors, which may wait for days. */
+  readonly isEditing = $derived([...this.#sources].some(({ isUnsaved, save }) => save !== undefined && isUnsaved()));
 
   /** @returns a function that removes the source. */
   add(source: TypingSource): () => void {

@@ -27,7 +27,6 @@ Object.defineProperty(globalThis, 'localStorage', {
   value: { getItem: () => null, setItem: () => undefined, removeItem: () => undefined },
   configurable: true,
 });
-Object.defineProperty(globalThis, 'document', { value: { hidden: true }, configurable: true });
 
 interface Written extends Sibling {
   readonly seen: ReadonlySet<string>;

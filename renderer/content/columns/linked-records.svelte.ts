@@ -12,6 +12,7 @@ import { LinkingTable } from './linking-table.ts';
 import { t } from './messages.ts';
 import { chunks, fetchRecordRows, valuesIn } from './row-values.ts';
 import { personResolver } from '../../client/people.ts';
+import { pausableTimeout } from '../../ui/pause.ts';
 
 export type LinkPorts = Pick<App, 'onEvent' | 'onReconnect'> & {
   readonly client: Pick<Api, 'recordIds' | 'resolveIds' | 'rows' | 'schema'>;
@@ -54,7 +55,7 @@ export class LinkedRecords {
   readonly #staleBuckets = new Set<string>();
   /** The keys that changed during the running request, whose answer may be older. */
   #changedKeys: Set<string> | undefined;
-  #retryTimer: ReturnType<typeof setTimeout> | undefined;
+  #cancelRetry: (() => void) | undefined;
   #retries = 0;
   #loading: Promise<void> | undefined;
   #isClosed = false;
@@ -125,7 +126,7 @@ export class LinkedRecords {
 
   close(): void {
     this.#isClosed = true;
-    clearTimeout(this.#retryTimer);
+    this.#cancelRetry?.();
     for (const unsubscribe of this.#unsubscribes) unsubscribe();
     for (const table of this.#tables.values()) table?.close();
   }
@@ -168,19 +169,19 @@ export class LinkedRecords {
   }
 
   #retryFromStart(): void {
-    clearTimeout(this.#retryTimer);
-    this.#retryTimer = undefined;
+    this.#cancelRetry?.();
+    this.#cancelRetry = undefined;
     this.#retries = 0;
     this.#retryLater();
   }
 
   #retryLater(): void {
     const delayMs = RETRY_MS[this.#retries] ?? (this.#pending.size > 0 ? RETRY_MS.at(-1) : undefined);
-    if (this.#retryTimer !== undefined || delayMs === undefined || this.#isClosed) return;
+    if (this.#cancelRetry !== undefined || delayMs === undefined || this.#isClosed) return;
     const unread = (): readonly string[] => [...this.#columns].flatMap(([bucket, specs]) => (specs ? [] : bucket));
     if (this.#missing.size + unread().length === 0) return;
-    this.#retryTimer = setTimeout(() => {
-      this.#retryTimer = undefined;
+    this.#cancelRetry = pausableTimeout(() => {
+      this.#cancelRetry = undefined;
       this.#retries += 1;
       for (const id of this.#missing) this.#staleIds.add(id);
       for (const bucket of unread()) this.#staleBuckets.add(bucket);

@@ -19,6 +19,7 @@
   import LocalLine from '../../status/local/LocalLine.svelte';
   import PdfPreview from './PdfPreview.svelte';
   import { t } from './messages.ts';
+  import { pausableInterval } from '../../ui/pause.ts';
 
   interface Props {
     name: KeyName;
@@ -66,8 +67,7 @@
 
   $effect(() => {
     if (!file.isMissing) return;
-    const timer = setInterval(() => void file.retry(), RETRY_MS);
-    return () => clearInterval(timer);
+    return pausableInterval(() => void file.retry(), RETRY_MS);
   });
 
   $effect(() =>

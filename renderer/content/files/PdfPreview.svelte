@@ -10,6 +10,7 @@
   import type { ByteSource } from './file-ranges.ts';
   import { t } from './messages.ts';
   import Message from '../../ui/Message.svelte';
+  import { pausableInterval } from '../../ui/pause.ts';
 
   interface Props {
     source: ByteSource;
@@ -69,8 +70,7 @@
   /** Retry failed reads: the data, or a device that has it, may have become available. */
   $effect(() => {
     if (missing === '') return;
-    const timer = setInterval(() => parts?.retry(), RETRY_MS);
-    return () => clearInterval(timer);
+    return pausableInterval(() => parts?.retry(), RETRY_MS);
   });
 
   function page(number: number): Attachment<HTMLCanvasElement> {

@@ -8,6 +8,7 @@ import { newWriteId } from '../../../main/shared/write-id.ts';
 import type { Unsubscribe } from '../../client/client.ts';
 import { accessOf } from '../../context/access.ts';
 import type { App } from '../../context/app.svelte.ts';
+import { pausableInterval } from '../../ui/pause.ts';
 
 /** The key under which a table subscribes to its whole folder. */
 export const TYPING_ALL_KEYS = '';
@@ -37,7 +38,7 @@ export class TypingChannel {
   readonly #ports: TypingPorts;
   readonly #view: TypingView;
   readonly #unsubscribes: readonly Unsubscribe[];
-  readonly #keepAlive: ReturnType<typeof setInterval>;
+  readonly #stopKeepAlive: () => void;
   #others = $state.raw<readonly TypingWindow[]>([]);
   #throttle: ReturnType<typeof setTimeout> | undefined;
   #publishedAtMs = Number.NEGATIVE_INFINITY;
@@ -46,7 +47,11 @@ export class TypingChannel {
   constructor(ports: TypingPorts, view: TypingView) {
     this.#ports = ports;
     this.#view = view;
-    this.#keepAlive = setInterval(view.keepAlive, KEEPALIVE_MS);
+    this.#stopKeepAlive = pausableInterval((wasPaused) => {
+      // The member may have expired this window, and then has not reported who left.
+      if (wasPaused) this.#others = [];
+      view.keepAlive();
+    }, KEEPALIVE_MS);
     this.#unsubscribes = [
       ports.onEvent((event) => {
         if (event.type === 'typing' && event.bucket === view.bucket()) this.#receive(event, event.unsaved);
@@ -62,7 +67,7 @@ export class TypingChannel {
 
   close(): void {
     this.#isClosed = true;
-    clearInterval(this.#keepAlive);
+    this.#stopKeepAlive();
     clearTimeout(this.#throttle);
     for (const unsubscribe of this.#unsubscribes) unsubscribe();
   }

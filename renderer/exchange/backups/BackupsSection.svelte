@@ -12,14 +12,14 @@
   import { BackupSettings } from './backup-settings.svelte.ts';
   import { backupLabel } from './backup-text.ts';
   import { t } from './messages.ts';
+  import { pausableInterval } from '../../ui/pause.ts';
 
   const REFRESH_MS = 1_500;
 
   const app = getApp();
   const settings = new BackupSettings(app.client, () => void app.refreshTeam());
   void settings.refresh();
-  const timer = setInterval(() => void (document.hidden || settings.refresh()), REFRESH_MS);
-  onDestroy(() => clearInterval(timer));
+  onDestroy(pausableInterval(() => void settings.refresh(), REFRESH_MS));
 
   let isEditing = $state(false);
   const current = $derived(settings.state);

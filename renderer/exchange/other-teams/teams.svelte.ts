@@ -9,6 +9,7 @@ import type { App } from '../../context/app.svelte.ts';
 import { notify } from '../../ui/feedback/notices.ts';
 import { notifyWhenCopyEnds, isRunning } from './copies.ts';
 import { t } from './messages.ts';
+import { pausableInterval } from '../../ui/pause.ts';
 
 const FIRST = 'first';
 const POLL_MS = 4_000;
@@ -66,7 +67,7 @@ class Teams {
         if (before === null) void this.#announceCopies();
       },
     });
-    setInterval(() => void (this.all.length > 1 && !document.hidden && this.list.refresh()), POLL_MS);
+    pausableInterval(() => void (this.all.length > 1 && this.list.refresh()), POLL_MS);
   }
 
   async switchTo(id: string, route = ''): Promise<void> {

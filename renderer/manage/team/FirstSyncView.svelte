@@ -14,6 +14,7 @@
   import { getIsolation } from '../../status/copies/isolated.svelte.ts';
   import { joinedText } from './joined-text.ts';
   import { t } from './messages.ts';
+  import { pausableInterval } from '../../ui/pause.ts';
 
   const LOOK_EVERY_MS = 1_000;
 
@@ -21,9 +22,8 @@
   const app = getApp();
   const isolation = getIsolation();
   const firstSync = getFirstSync();
-  const timer = setInterval(() => void app.refreshTeam(), LOOK_EVERY_MS);
+  onDestroy(pausableInterval(() => void app.refreshTeam(), LOOK_EVERY_MS));
   let doctor = $state.raw<Doctor | null>(null);
-  onDestroy(() => clearInterval(timer));
 
   // Run the doctor only while this device is isolated.
   const isIsolated = $derived(isolation.isIsolated);

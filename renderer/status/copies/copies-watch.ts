@@ -2,12 +2,14 @@
  * Polls the replica count of a record, with exponential backoff, until it is high enough. Polling is needed because
  * some replication, such as hinted handoff, raises no event in the window.
  */
+import { pausableTimeout } from '../../ui/pause.ts';
+
 const FIRST_MS = 1_200;
 const AGAIN_MS_MAX = 30_000;
 
 export class CopiesWatch {
   readonly #look: () => Promise<boolean>;
-  #timer: ReturnType<typeof setTimeout> | undefined;
+  #cancelTimer: (() => void) | undefined;
   #turn = 0;
   #isClosed = false;
 
@@ -32,7 +34,7 @@ export class CopiesWatch {
   }
 
   #begin(): number {
-    clearTimeout(this.#timer);
+    this.#cancelTimer?.();
     return (this.#turn += 1);
   }
 
@@ -47,6 +49,6 @@ export class CopiesWatch {
     this.#begin();
     if (this.#isClosed) return;
     const nextMs = Math.min(2 * pauseMs, AGAIN_MS_MAX);
-    this.#timer = setTimeout(() => (document.hidden ? this.#askAfter(nextMs) : this.#ask(nextMs)), pauseMs);
+    this.#cancelTimer = pausableTimeout(() => this.#ask(nextMs), pauseMs);
   }
 }

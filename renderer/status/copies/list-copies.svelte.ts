@@ -6,11 +6,11 @@ import { SvelteMap } from 'svelte/reactivity';
 import type { Api, ApiEvent, KeyRow } from '../../../main/contract/index.ts';
 import type { CopySummary } from './copy-summary.ts';
 import { isChange } from '../../client/client.ts';
+import { pausableInterval } from '../../ui/pause.ts';
 
 export interface ListCopiesPorts {
   readonly api: Pick<Api, 'copies'>;
   readonly onEvent: (handler: (event: ApiEvent) => void) => () => void;
-  readonly isHidden: () => boolean;
 }
 
 /** A row must be visible for this long, so that scrolling sends no requests. */
@@ -27,7 +27,7 @@ export class ListCopies {
   readonly #bucket: string;
   readonly #ports: ListCopiesPorts;
   readonly #unsubscribe: () => void;
-  readonly #timer: ReturnType<typeof setInterval>;
+  readonly #stopPolling: () => void;
   readonly #summaries = new SvelteMap<string, CopySummary>();
   /** The number of visible rows per key. */
   readonly #visible = new Map<string, number>();
@@ -39,12 +39,15 @@ export class ListCopies {
     this.#ports = ports;
     this.#bucket = bucket;
     this.#unsubscribe = ports.onEvent((event) => this.#onEvent(event));
-    this.#timer = setInterval(() => this.#refresh((sum) => sum === undefined || sum.held < sum.wanted), AGAIN_MS);
+    this.#stopPolling = pausableInterval(
+      () => this.#refresh((sum) => sum === undefined || sum.held < sum.wanted),
+      AGAIN_MS,
+    );
   }
 
   close(): void {
     this.#unsubscribe();
-    clearInterval(this.#timer);
+    this.#stopPolling();
     clearTimeout(this.#gathering);
     this.#visible.clear();
     this.#queue.clear();
@@ -78,7 +81,6 @@ export class ListCopies {
   }
 
   #refresh(isWanted: (sum: CopySummary | undefined) => boolean): void {
-    if (this.#ports.isHidden()) return;
     for (const key of this.#visible.keys()) if (isWanted(this.#summaries.get(key))) this.#enqueue(key);
   }
 

@@ -14,6 +14,7 @@
   import { t } from './messages.ts';
   import { visibleKey } from '../../../main/shared/visible.ts';
   import { folderName } from '../../client/folder-names.ts';
+  import { pausableInterval } from '../../ui/pause.ts';
 
   interface Props {
     screen: RingScreen;
@@ -44,8 +45,7 @@
   // No event reports that another device has caught up.
   $effect(() => {
     if (!isCatchingUp) return;
-    const timer = setInterval(() => void screen.refreshLookup(), POLL_MS);
-    return () => clearInterval(timer);
+    return pausableInterval(() => void screen.refreshLookup(), POLL_MS);
   });
 </script>
 

@@ -2,6 +2,7 @@
   /** A spinner that shows the elapsed time after one second. */
   import { onDestroy } from 'svelte';
   import { t } from '../messages.ts';
+  import { pausableInterval } from '../pause.ts';
 
   interface Props {
     /** The accessible name. Without it the spinner is hidden from screen readers. */
@@ -11,8 +12,7 @@
 
   const SECOND_MS = 1_000;
   let seconds = $state(0);
-  const timer = setInterval(() => (seconds += 1), SECOND_MS);
-  onDestroy(() => clearInterval(timer));
+  onDestroy(pausableInterval(() => (seconds += 1), SECOND_MS));
 </script>
 
 <span

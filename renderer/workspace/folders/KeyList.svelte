@@ -60,13 +60,7 @@
       if (isChange(event) && event.bucket === bucket) lines.invalidate(event.key);
     }),
   );
-  const copies = untrack(
-    () =>
-      new ListCopies(
-        { api: app.client, onEvent: (handler) => app.onEvent(handler), isHidden: () => document.hidden },
-        bucket,
-      ),
-  );
+  const copies = untrack(() => new ListCopies({ api: app.client, onEvent: (handler) => app.onEvent(handler) }, bucket));
   onDestroy(() => copies.close());
   let section = $state<HTMLElement>();
   let searchField = $state<HTMLInputElement>();

@@ -21,6 +21,7 @@ import { NO_RECENT_ROWS, sortByChange, withRecentPage, type ListOrder, type Rece
 import { NOTHING_LISTED, withPage, type LoadedPages } from './loaded-pages.ts';
 import { NotePictures } from './note-pictures.ts';
 import { nextLimit, searchRows } from '../../client/search-rows.ts';
+import { pausableTimeout } from '../../ui/pause.ts';
 
 /** Later pages are larger, because a user who scrolls this far tends to scroll much further. */
 const LATER_PAGE_ROWS = 1_000;
@@ -84,7 +85,7 @@ export class BucketBrowser {
   #load = 0;
   #more: Promise<void> | undefined;
   #changesTimer: ReturnType<typeof setTimeout> | undefined;
-  #wordsTimer: ReturnType<typeof setTimeout> | undefined;
+  #cancelSearchRetry: (() => void) | undefined;
   #isClosed = false;
   readonly #changed = new Set<string>();
 
@@ -100,7 +101,7 @@ export class BucketBrowser {
   close(): void {
     for (const unsubscribe of this.#unsubscribes) unsubscribe();
     clearTimeout(this.#changesTimer);
-    clearTimeout(this.#wordsTimer);
+    this.#cancelSearchRetry?.();
     this.#retry.cancel();
     this.#isClosed = true;
     this.#pictures.close();
@@ -201,8 +202,9 @@ export class BucketBrowser {
     this.#isSearchOff = unindexed !== undefined;
     this.#retry.onAnswer(partial && !this.#isClosed);
     this.#show();
-    clearTimeout(this.#wordsTimer);
-    if (!complete && !this.#isClosed) this.#wordsTimer = setTimeout(() => void this.#findWords(), SEARCH_RETRY_MS);
+    this.#cancelSearchRetry?.();
+    if (!complete && !this.#isClosed)
+      this.#cancelSearchRetry = pausableTimeout(() => void this.#findWords(), SEARCH_RETRY_MS);
   });
 
   /** `undefined` until the user asks for more results of the current search. */

@@ -8,6 +8,7 @@ import { formatNames } from '../../client/format-names.ts';
 import { emptyHistoryText, historyNotes } from '../../client/history-text.ts';
 import { CallError, isChange, displayMessageOf } from '../../client/client.ts';
 import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
+import { oneAtATime } from '../../ui/one-at-a-time.ts';
 import { t } from './messages.ts';
 import { hasCode, readHistory } from '../../../main/shared/reads.ts';
 
@@ -39,6 +40,14 @@ export class Trash {
   readonly bucket: string;
   readonly #ports: TrashPorts;
   readonly #closers: readonly (() => void)[];
+  readonly #changed = new Set<string>();
+  /** Reads one key at a time, because a burst of events would exceed the member's limit of concurrent calls. */
+  readonly #readChanged = oneAtATime(async () => {
+    for (const key of this.#changed) {
+      this.#changed.delete(key);
+      await this.#refreshKey(key);
+    }
+  });
   #load = 0;
   rows = $state.raw<readonly TrashRow[]>([]);
   /** The number of keys scanned, deleted or not. */
@@ -60,6 +69,7 @@ export class Trash {
 
   close(): void {
     for (const close of this.#closers) close();
+    this.#changed.clear();
     this.#load += 1;
   }
 
@@ -137,11 +147,14 @@ export class Trash {
     }
   }
 
-  /** Updates the rows of a changed key. */
   async #onEvent(event: ApiEvent): Promise<void> {
     if (event.type === 'trash' || (event.type === 'members' && this.partial.length > 0)) return this.reload();
     if (!isChange(event) || event.bucket !== this.bucket) return;
-    const { key } = event;
+    this.#changed.add(event.key);
+    await this.#readChanged();
+  }
+
+  async #refreshKey(key: string): Promise<void> {
     const load = this.#load;
     const page = await this.#ports.api.trashItems({ bucket: this.bucket, key }).catch(() => null);
     if (page === null || page.scanned === 0 || load !== this.#load) return;

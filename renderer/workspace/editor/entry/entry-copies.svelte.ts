@@ -2,6 +2,7 @@
 import type { ApiEvent, CopyInfo, Placement } from '../../../../main/contract/index.ts';
 import { CopiesWatch } from '../../../status/copies/copies-watch.ts';
 import type { EntryContext } from './entry-context.ts';
+import { pausableTimeout } from '../../../ui/pause.ts';
 
 const POLL_MS = 2_000;
 
@@ -10,7 +11,7 @@ type Copies = readonly Pick<CopyInfo, 'member' | 'durable'>[];
 export class EntryCopies {
   readonly #context: EntryContext;
   readonly #watch = new CopiesWatch(() => this.#load());
-  #pollTimer: ReturnType<typeof setTimeout> | undefined;
+  #cancelPoll: (() => void) | undefined;
   #isClosed = false;
   placement = $state.raw<Placement | null>(null);
   /** The copies of the displayed version; `null` until they are known. */
@@ -23,7 +24,7 @@ export class EntryCopies {
   close(): void {
     this.#isClosed = true;
     this.#watch.close();
-    clearTimeout(this.#pollTimer);
+    this.#cancelPoll?.();
   }
 
   set(copies: Copies | null): void {
@@ -68,11 +69,10 @@ export class EntryCopies {
   }
 
   #pollIfNotPrimary({ primaries }: Pick<Placement, 'primaries'>): void {
-    clearTimeout(this.#pollTimer);
+    this.#cancelPoll?.();
     if (this.#isClosed || primaries.includes(this.#context.app.status?.memberId ?? '')) return;
-    this.#pollTimer = setTimeout(() => {
-      const refreshed = document.hidden ? Promise.resolve() : this.#context.refresh();
-      void refreshed.finally(() => this.#pollIfNotPrimary({ primaries }));
+    this.#cancelPoll = pausableTimeout(() => {
+      void this.#context.refresh().finally(() => this.#pollIfNotPrimary({ primaries }));
     }, POLL_MS);
   }
 }

@@ -26,7 +26,7 @@ async function openApp(context: TestContext, calls: Readonly<Partial<Record<stri
   };
   Object.assign(globalThis, {
     window: { ...page, navigator: {} },
-    document: { hidden: true, documentElement: { style: {}, dataset: {} }, addEventListener: () => undefined },
+    document: { hidden: false, documentElement: { style: {}, dataset: {} }, addEventListener: () => undefined },
     ...page,
   });
   const { App } = await import('../../../../renderer/context/app.svelte.ts');

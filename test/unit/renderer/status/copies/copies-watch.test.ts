@@ -2,12 +2,11 @@ import assert from 'node:assert/strict';
 import type { TestContext } from 'node:test';
 import { test } from 'node:test';
 import { CopiesWatch } from '../../../../../renderer/status/copies/copies-watch.ts';
+import { setPaused } from '../../../../../renderer/ui/pause.ts';
 
 /** Only the last poll finds enough copies. */
 function setUp(context: TestContext, tries: number) {
   context.mock.timers.enable({ apis: ['setTimeout'] });
-  const page = { hidden: false };
-  Object.defineProperty(globalThis, 'document', { value: page, configurable: true });
   let asked = 0;
   const watch = new CopiesWatch(() => Promise.resolve((asked += 1) >= tries));
   const after = async (ms: number): Promise<number> => {
@@ -16,7 +15,7 @@ function setUp(context: TestContext, tries: number) {
     await Promise.resolve();
     return asked;
   };
-  return { watch, page, after };
+  return { watch, after };
 }
 
 test('copies are polled until there are enough', async (context) => {
@@ -27,11 +26,11 @@ test('copies are polled until there are enough', async (context) => {
 });
 
 test('a closed or hidden window does not poll', async (context) => {
-  const { watch, page, after } = setUp(context, 9);
+  const { watch, after } = setUp(context, 9);
   watch.soon();
-  page.hidden = true;
+  setPaused(true);
   assert.equal(await after(1_200), 0);
-  page.hidden = false;
+  setPaused(false);
   assert.equal(await after(2_400), 1);
   watch.close();
   watch.soon();

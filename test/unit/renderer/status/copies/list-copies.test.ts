@@ -1,6 +1,7 @@
 import '../../svelte-modules.ts';
 import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
+import { setPaused } from '../../../../../renderer/ui/pause.ts';
 import type { ApiEvent, KeyCopies } from '../../../../../main/contract/index.ts';
 
 const { ListCopies } = await import('../../../../../renderer/status/copies/list-copies.svelte.ts');
@@ -13,7 +14,7 @@ function list(t: TestContext, held: () => number = () => 3) {
   const asked: (readonly string[])[] = [];
   const handlers = new Set<(event: ApiEvent) => void>();
   const waiting: (() => void)[] = [];
-  const world = { isHidden: false, holds: false, fails: false };
+  const world = { holds: false, fails: false };
   const copies = new ListCopies(
     {
       api: {
@@ -25,7 +26,6 @@ function list(t: TestContext, held: () => number = () => 3) {
         },
       },
       onEvent: (handler) => (handlers.add(handler), () => handlers.delete(handler)),
-      isHidden: () => world.isHidden,
     },
     'b',
   );
@@ -61,16 +61,16 @@ test('only rows that stay visible are queried', async (t) => {
 
 test('under-replicated keys are polled', async (t) => {
   let held = 2;
-  const { copies, asked, tick, world } = list(t, () => held);
+  const { copies, asked, tick } = list(t, () => held);
   copies.watch(row('k'));
   await tick(300);
   assert.deepEqual([copies.of('k')?.held, asked.length], [2, 1]);
   held = 3;
-  world.isHidden = true;
+  setPaused(true);
   await tick(30_000);
   assert.equal(asked.length, 1, 'a hidden list must not poll');
-  world.isHidden = false;
-  await tick(30_000);
+  setPaused(false);
+  await tick(300);
   assert.deepEqual([copies.of('k')?.held, asked.length], [3, 2]);
   await tick(60_000);
   assert.equal(asked.length, 2, 'polling must stop once there are enough copies');

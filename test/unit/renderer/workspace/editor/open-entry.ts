@@ -73,7 +73,6 @@ export async function open(
   } = {},
 ) {
   context.mock.timers.enable({ apis: ['setTimeout'] });
-  Object.defineProperty(globalThis, 'document', { value: { hidden: false }, configurable: true });
   const drafts = new Drafts();
   Object.defineProperty(globalThis, 'localStorage', { value: drafts, configurable: true });
   if (draft !== undefined) drafts.setItem(LEFT_DRAFT, JSON.stringify(draft));

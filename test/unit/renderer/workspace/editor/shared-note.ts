@@ -39,7 +39,6 @@ export function sharedNote(context: TestContext, text: string, delayMs: number) 
   context.mock.method(crypto, 'getRandomValues', (bytes: Uint8Array) => bytes.fill(++ids));
   const storage = { getItem: () => null, setItem: () => undefined, removeItem: () => undefined, length: 0 };
   Object.defineProperty(globalThis, 'localStorage', { value: storage, configurable: true });
-  Object.defineProperty(globalThis, 'document', { value: { hidden: false }, configurable: true });
   const api = new FakeApi([sibling('ada:1', text, { contentType })]);
   const authors = new Map<string, Partial<Sibling>>();
   const handlers = new Set<(event: ApiEvent) => void>();

@@ -48,7 +48,6 @@ export async function createParts(bucket: string, keys: readonly string[] = ['Bo
 
 /** All earlier windows count as closed. */
 export function openWindow(context: TestContext, bucket: string) {
-  Object.defineProperty(globalThis, 'document', { value: { hidden: false }, configurable: true });
   Object.defineProperty(globalThis, 'localStorage', { value: storage, configurable: true });
   const calls: CallName[] = [];
   /** `patch` and `put` pass through `write`, and `followRecord` through `follow`. A test may replace both. */

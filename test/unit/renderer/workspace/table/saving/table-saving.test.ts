@@ -20,7 +20,6 @@ const PUT = {
 
 test('a table shows the copies of its last change', async (context) => {
   context.mock.timers.enable({ apis: ['setTimeout'] });
-  Object.defineProperty(globalThis, 'document', { value: { hidden: false }, configurable: true });
   let tell: (event: ApiEvent) => void = () => undefined;
   let answer: (result: WriteResult) => void = () => undefined;
   const placement = {
