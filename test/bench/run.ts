@@ -39,7 +39,7 @@ const BENCHMARKS = new Map<string, readonly [script: string, subject: string]>([
   ['links', ['links.ts', 'the link index']],
   ['query', ['query.ts', 'table queries, beside SQLite']],
   ['commonmark', ['commonmark.ts', 'the CommonMark examples that a note shows correctly']],
-  ['start', ['desktop-start.ts', "the desktop app's start"]],
+  ['laptop', ['laptop.ts', "the desktop app's memory, CPU, wake-ups and start, beside Electron and Syncthing"]],
   ['screens', ['screens.ts', "each screen's first requests, at 20,000 and 200,000 rows"]],
   ['window', ['window.ts', 'the window with 100,000 keys']],
   ['table', ['table.ts', 'a table of 20,000 rows in the window']],

@@ -56,3 +56,25 @@ export function untilConnected(device: Device, peers: readonly Device[]): Promis
 export function guiConfig(own: Device): string {
   return `<gui enabled="true" tls="false"><address>${join(own.dir, 'api.sock')}</address><apikey>${API_KEY}</apikey></gui>`;
 }
+
+/** One shared folder, without discovery. Without default timers, a device scans only on request, and redials sooner. */
+export function loopbackConfig(
+  own: Device,
+  all: readonly Device[],
+  { hasDefaultTimers }: { readonly hasDefaultTimers: boolean },
+): string {
+  return `<configuration version="36">
+  <folder id="bench" path="${join(own.dir, 'shared')}" type="sendreceive" rescanIntervalS="${hasDefaultTimers ? 3_600 : 0}" fsWatcherEnabled="${hasDefaultTimers}" fsWatcherDelayS="10">
+    ${all.map(({ id }) => `<device id="${id}"/>`).join('')}
+  </folder>
+  ${all.map(({ id, port }) => `<device id="${id}"><address>tcp://127.0.0.1:${port}</address></device>`).join('')}
+  ${guiConfig(own)}
+  <options>
+    <listenAddress>tcp://127.0.0.1:${own.port}</listenAddress>
+    <localAnnounceEnabled>false</localAnnounceEnabled>
+    ${OFFLINE_OPTIONS}
+    <reconnectionIntervalS>${hasDefaultTimers ? 60 : 5}</reconnectionIntervalS>
+  </options>
+</configuration>
+`;
+}

@@ -8,7 +8,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { killProcess } from '../processes.ts';
-import { guiConfig, makeDevice, OFFLINE_OPTIONS, rest, serve, untilConnected, type Device } from '../syncthing.ts';
+import { loopbackConfig, makeDevice, rest, serve, untilConnected, type Device } from '../syncthing.ts';
 import type { Pair } from './pair.ts';
 
 const FINISHED = '/rest/events?events=ItemFinished';
@@ -17,7 +17,10 @@ const TRANSFER_S_MAX = 300;
 export async function startSyncthingPair(dir: string, program: string): Promise<Pair> {
   const [first, second] = [await makeDevice(join(dir, 's1'), program), await makeDevice(join(dir, 's2'), program)];
   for (const device of [first, second])
-    await writeFile(join(device.dir, 'config.xml'), config(device, [first, second]));
+    await writeFile(
+      join(device.dir, 'config.xml'),
+      loopbackConfig(device, [first, second], { hasDefaultTimers: false }),
+    );
   const children: [ChildProcess, ChildProcess] = [serve(first, [program]), serve(second, [program])];
   const stop = async (): Promise<void> =>
     void (await Promise.all(children.map((child) => killProcess(child, 'SIGTERM'))));
@@ -50,21 +53,4 @@ export async function startSyncthingPair(dir: string, program: string): Promise<
     },
     stop,
   };
-}
-
-function config(own: Device, all: readonly Device[]): string {
-  return `<configuration version="36">
-  <folder id="bench" path="${join(own.dir, 'shared')}" type="sendreceive" rescanIntervalS="0" fsWatcherEnabled="false">
-    ${all.map(({ id }) => `<device id="${id}"/>`).join('')}
-  </folder>
-  ${all.map(({ id, port }) => `<device id="${id}"><address>tcp://127.0.0.1:${port}</address></device>`).join('')}
-  ${guiConfig(own)}
-  <options>
-    <listenAddress>tcp://127.0.0.1:${own.port}</listenAddress>
-    <localAnnounceEnabled>false</localAnnounceEnabled>
-    ${OFFLINE_OPTIONS}
-    <reconnectionIntervalS>5</reconnectionIntervalS>
-  </options>
-</configuration>
-`;
 }

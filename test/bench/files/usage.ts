@@ -62,7 +62,7 @@ function sumOf(pids: readonly number[], file: string, field: string): number {
   return values.reduce((sum, found) => sum + Number(found?.[1]), 0);
 }
 
-function withChildren(pid: number): readonly number[] {
+export function withChildren(pid: number): readonly number[] {
   const children = readdirSync('/proc').filter((name) => /^\d+$/.test(name) && parentOf(name) === pid);
   return [pid, ...children.flatMap((child) => withChildren(Number(child)))];
 }

@@ -2,7 +2,8 @@
 import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ColumnSpec } from '../../../main/contract/index.ts';
-import type { Answer, RunningMember } from '../../cluster/harness/member-harness.ts';
+import type { Answer } from '../../cluster/harness/member-harness.ts';
+import type { Asked } from '../../cluster/harness/team-steps.ts';
 
 export const TRASH_ITEMS = 20;
 const SMALL_ROWS = 30;
@@ -12,7 +13,7 @@ const INDEX_SECONDS_MAX = 1_800;
 const ROOMS = ['A1', 'B12', 'C3', 'D207'];
 const THINGS = ['Microscope', 'Centrifuge', 'Scale', 'Oven', 'Pump', 'Shaker', 'Freezer', 'Laptop'];
 
-const INVENTORY: readonly ColumnSpec[] = [
+export const INVENTORY: readonly ColumnSpec[] = [
   { field: 'Item', label: 'Item', kind: 'text' },
   { field: 'Room', label: 'Room', kind: 'choice', choices: ROOMS },
   { field: 'Service', label: 'Service', kind: 'date', reminder: { daysBefore: 7 } },
@@ -27,14 +28,14 @@ const TASKS: readonly ColumnSpec[] = [
 ];
 
 /** Sends a request with a JSON body, and throws unless it succeeds or finds siblings. */
-async function send(member: RunningMember, method: string, path: string, body?: object): Promise<Answer> {
+export async function send(member: Asked, method: string, path: string, body?: object): Promise<Answer> {
   const content = body && { headers: { 'content-type': 'application/json' }, body: JSON.stringify(body) };
   const answer = await member.ask(method, `/v1/${path}`, content);
   assert.ok(answer.status <= 300, `${method} ${path}: ${answer.status} ${answer.text}`);
   return answer;
 }
 
-export async function fill(member: RunningMember, rows: number): Promise<void> {
+export async function fill(member: Asked, rows: number): Promise<void> {
   await send(member, 'PUT', 'buckets/Inventory/columns', { columns: INVENTORY });
   await send(member, 'PUT', 'buckets/Tasks/columns', { columns: TASKS });
   for (let from = 0; from < rows; from += BATCH_KEYS) {
@@ -47,7 +48,7 @@ export async function fill(member: RunningMember, rows: number): Promise<void> {
   await untilIndexed(member);
 }
 
-export async function untilIndexed(member: RunningMember): Promise<void> {
+export async function untilIndexed(member: Asked): Promise<void> {
   for (let seconds = 0; seconds < INDEX_SECONDS_MAX; seconds += 1) {
     if ((await send(member, 'GET', 'search?q=matchesnothing')).json().complete === true) return;
     await sleep(1_000);
@@ -55,23 +56,23 @@ export async function untilIndexed(member: RunningMember): Promise<void> {
   throw new Error('The search index did not catch up.');
 }
 
-interface Entry {
+export interface Entry {
   readonly key: string;
   readonly value: string;
   readonly contentType: string;
 }
 
-const times = <T>(length: number, make: (at: number) => T): T[] => Array.from({ length }, (_, at) => make(at));
+export const times = <T>(length: number, make: (at: number) => T): T[] => Array.from({ length }, (_, at) => make(at));
 const row = (key: string, value: object): Entry => ({
   key,
   value: JSON.stringify(value),
   contentType: 'application/json',
 });
-const note = (key: string, value: string): Entry => ({ key, value, contentType: 'text/markdown' });
-const keyAt = (at: number): string => `INV-${String(at + 1).padStart(6, '0')}`;
+export const note = (key: string, value: string): Entry => ({ key, value, contentType: 'text/markdown' });
+export const keyAt = (at: number): string => `INV-${String(at + 1).padStart(6, '0')}`;
 
 /** Only the first five items are due, so the Inbox shows the same at every size. */
-function item(at: number): Entry {
+export function item(at: number): Entry {
   const service = new Date(Date.UTC(at < 5 ? 2020 : 2090, 0, 1 + (at % 1_500)));
   return row(keyAt(at), {
     Item: `${THINGS[at % THINGS.length]} ${at + 1}`,
@@ -81,13 +82,13 @@ function item(at: number): Entry {
   });
 }
 
-async function put(member: RunningMember, bucket: string, puts: readonly Entry[]): Promise<void> {
+export async function put(member: Asked, bucket: string, puts: readonly Entry[]): Promise<void> {
   const { text } = await send(member, 'POST', `buckets/${bucket}/batch`, { puts });
   assert.equal(text.split('"status":200').length - 1, puts.length, text.slice(0, 500));
 }
 
 /** The deleted keys are spread evenly among the live ones. */
-async function fillTrash(member: RunningMember, rows: number): Promise<void> {
+async function fillTrash(member: Asked, rows: number): Promise<void> {
   const old = times(TRASH_ITEMS, (at) => row(`${keyAt(Math.floor((at * rows) / TRASH_ITEMS))}-old`, { Item: 'Old' }));
   await put(member, 'Inventory', old);
   for (const { key } of old) {
@@ -99,11 +100,11 @@ async function fillTrash(member: RunningMember, rows: number): Promise<void> {
 }
 
 /** The ids of the items that the tasks link to. */
-export async function linkedIds(member: RunningMember): Promise<readonly string[]> {
+export async function linkedIds(member: Asked): Promise<readonly string[]> {
   return (await send(member, 'POST', 'buckets/Inventory/ids', { keys: times(SMALL_ROWS, keyAt) })).json().ids;
 }
 
-async function addTasks(member: RunningMember): Promise<void> {
+async function addTasks(member: Asked): Promise<void> {
   const ids = await linkedIds(member);
   const tasks = times(SMALL_ROWS, (at) =>
     row(`Task ${at + 1}`, {
@@ -117,7 +118,7 @@ async function addTasks(member: RunningMember): Promise<void> {
   await put(member, 'Tasks', tasks);
 }
 
-async function addNotes(member: RunningMember): Promise<void> {
+async function addNotes(member: Asked): Promise<void> {
   const meetings = times(NOTES, (at) =>
     note(`Meeting ${at + 1}.md`, `See the [[Handbook]] and [[Inventory/${keyAt(0)}]]. #lab\n\n- [ ] Order gloves\n`),
   );
