@@ -69,3 +69,4 @@ export { contextOfToken, dotInToken, foreignActor, foreignContext } from './writ
 export { REPLACED_MAX, writesWithId } from './causality/replaced-writes.ts';
 export { quorumSize } from './quorum/quorum-size.ts';
 export type { RedundancySnapshot } from './standby/redundancy.ts';
+export { Ticker, type TickerInit } from './ticker.ts';

@@ -93,7 +93,7 @@ export async function openTeam(scope: Scope, init: TeamInit): Promise<OpenTeam> 
     joins: new JoinReports(scope, { self, engine: membership.engine, reports }),
     invites,
     pairingHost: startPairing(scope, admission),
-    kept: new KeptWrites(scope, { store, team, self }),
+    kept: new KeptWrites(scope, { engine, store, team, self }),
     invite: (expiresInMs, access) => issueInvite(admission, expiresInMs, access),
   };
 }

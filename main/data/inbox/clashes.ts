@@ -3,7 +3,7 @@
  * overlap. A write on this device costs at most one read of its row, which tells whether open inboxes must ask again.
  */
 import { isDeepStrictEqual } from 'node:util';
-import { asLastChanged, COLUMNS_BUCKET } from '../../../p2p/index.ts';
+import { asLastChanged, COLUMNS_BUCKET, type Ticker } from '../../../p2p/index.ts';
 import type { InboxClash, KeyName } from '../../contract/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { unlessUnreachable } from '../../base/engine/outcomes.ts';
@@ -65,13 +65,13 @@ export class Clashes {
   #isOutdated = false;
   #queries = 0;
 
-  constructor(scope: Scope, init: ClashesInit) {
+  constructor(scope: Scope, init: ClashesInit, ticker: Ticker) {
     this.#scope = scope;
     this.#init = init;
     this.#ask = registerDates(init.indexQueries, BOOKINGS, (query, share) =>
       init.search.linkIndex().datedSince(query, share),
     );
-    this.#remote = new RemoteChanges(scope, init);
+    this.#remote = new RemoteChanges(scope, init, ticker);
     this.#checks = new WorkQueue(scope, {
       run: () => this.#check(),
       delayMs: CHECK_MS,
@@ -92,7 +92,7 @@ export class Clashes {
     );
   }
 
-  /** Call it regularly, because bookings change on other devices, and end at midnight. */
+  /** Call it at each tick, because bookings change on other devices, and end at midnight. */
   tick(): void {
     if (this.#remote.takeChange()) this.#outdate();
     if (this.#watched.length === 0 || this.#today === undefined) return;

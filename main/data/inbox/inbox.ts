@@ -25,7 +25,7 @@ import { commentOf, readCommentCopies } from '../comments/threads.ts';
 import { findRecord } from '../ids/ids.ts';
 import { Registry } from '../ids/registry.ts';
 import type { People } from '../people/people.ts';
-import { NotificationTimer, NOTIFICATION_TICK_MS } from '../reminders/notification-timer.ts';
+import { NotificationTimer } from '../reminders/notification-timer.ts';
 import { RemoteChanges } from '../reminders/remote-changes.ts';
 import type { InboxRow, NoticeRow } from '../search/protocol.ts';
 import { parseJsonRow } from './addressees.ts';
@@ -82,14 +82,19 @@ export class Inbox {
     this.#localMarks = savedRows(store, 'inbox/marks/', FLAG);
     this.#notified = savedRows(store, 'inbox/notified/', FLAG);
     this.#events = reportComments(scope, engine, 'inbox');
-    this.#timer = new NotificationTimer(scope, engine, QUIET_MS);
-    this.#clashes = new Clashes(scope, init);
-    this.#remote = new RemoteChanges(scope, init, (name) => name === undefined || this.#watched.delete(keyId(name)));
-    scope.every(NOTIFICATION_TICK_MS, () => {
+    this.#timer = new NotificationTimer(scope, engine, QUIET_MS, () => {
       this.#clashes.tick();
       if (this.#remote.takeChange()) this.#events.add();
       if (this.#timer.takePrompt() && hasComments(engine)) this.#events.add(undefined, 0);
     });
+    const { ticker } = this.#timer;
+    this.#clashes = new Clashes(scope, init, ticker);
+    this.#remote = new RemoteChanges(
+      scope,
+      init,
+      ticker,
+      (name) => name === undefined || this.#watched.delete(keyId(name)),
+    );
     const cleanup = new WorkQueue(scope, {
       run: () => this.#deleteObsoleteMarks(),
       delayMs: CLEANUP_MS,

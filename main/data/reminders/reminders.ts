@@ -19,7 +19,7 @@ import type { Scope } from '../../base/runtime/scope.ts';
 import { type AskDates, DUE_DATES, registerDates } from './date-questions.ts';
 import { dateQueryOf, dueItems, remindersIn, type Derived, type ReminderColumn } from './due-items.ts';
 import { EditedDates } from './edited-dates.ts';
-import { NotificationTimer, NOTIFICATION_TICK_MS } from './notification-timer.ts';
+import { NotificationTimer } from './notification-timer.ts';
 import { RemoteChanges, type RemoteChangesInit } from './remote-changes.ts';
 import { Shown, type ShownPorts } from './shown.ts';
 import { unindexedField } from '../search/switches.ts';
@@ -71,15 +71,14 @@ export class Reminders {
     this.#scope = scope;
     this.#init = init;
     this.#shown = new Shown(init);
-    this.#timer = new NotificationTimer(scope, init.engine, QUIET_MS);
+    this.#timer = new NotificationTimer(scope, init.engine, QUIET_MS, () => this.#tick());
     this.#ask = registerDates(init.indexQueries, DUE_DATES, (query, share) => init.index().dated(query, share));
-    this.#remote = new RemoteChanges(scope, init, (name) => {
+    this.#remote = new RemoteChanges(scope, init, this.#timer.ticker, (name) => {
       if (name === undefined) this.#timer.noteConnection();
       else this.#timer.noteChange();
       return true;
     });
     this.#today = localDay(scope.clock.wallMs());
-    scope.every(NOTIFICATION_TICK_MS, () => this.#tick());
     scope.onStop(init.people.onChange(() => this.#notePeople()));
     scope.onStop(
       init.onSchemaChange(() => {
@@ -136,7 +135,7 @@ export class Reminders {
       (bucket) => bucket !== UNKNOWN_BUCKETS && mayRead(bucket),
     );
     const complete = isIndexed && !unknown.includes(UNKNOWN_BUCKETS);
-    this.#isChanged ||= !complete;
+    if (!complete) this.#markChanged();
     this.#remote.noteAnswer(partial.length > 0);
     return { today, found, hasReminders: columns.length > 0, complete, partial, unindexed };
   }
@@ -182,17 +181,23 @@ export class Reminders {
 
   #forgetColumns(): void {
     this.#columns = undefined;
+    this.#markChanged();
+  }
+
+  #markChanged(): void {
     this.#isChanged = true;
+    this.#timer.ticker.request();
   }
 
   /** A new name arrives shortly before its alias. Notifications wait for both, or they would go to everybody. */
   #notePeople(): void {
-    this.#isChanged = true;
+    this.#markChanged();
     this.#timer.noteChange();
   }
 
   #noteWrite(): void {
     this.#isWritten = true;
+    this.#timer.ticker.request();
     this.#timer.noteChange();
   }
 
@@ -221,6 +226,7 @@ export class Reminders {
       this.#isChanged = true;
     } finally {
       this.#isChecking = false;
+      if (this.#isWritten) this.#timer.ticker.request();
     }
   }
 

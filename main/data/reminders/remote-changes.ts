@@ -3,9 +3,10 @@
  * timer only retries a partial answer, and makes up for a lost announcement.
  */
 import { isDeepStrictEqual } from 'node:util';
+import type { Ticker } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
 import type { Engine, Ownership } from '../../base/engine/engine.ts';
-import { type Backoff, backoff } from '../../base/runtime/clock.ts';
+import { type Backoff, backoff, type Cancel } from '../../base/runtime/clock.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 
 export interface RemoteChangesInit {
@@ -22,12 +23,14 @@ const RETRIES: Backoff = { firstMs: PAUSE_MS, maxMs: REFRESH_MS };
 const FOLLOW_MS = 10_000;
 
 export class RemoteChanges {
-  readonly #clock: Scope['clock'];
+  readonly #scope: Scope;
+  readonly #ticker: Ticker;
   readonly #engine: RemoteChangesInit['engine'];
   readonly #follower: Pick<Ownership, 'follow'>;
   readonly #isRelevant: (name: KeyName | undefined) => boolean;
   #buckets: readonly string[] = [];
   #followed: readonly string[] = [];
+  #stopFollowing: Cancel | undefined;
   #dueMs = Infinity;
   #reportedMs = -Infinity;
   /** Any answer since the last report was partial. Narrower requests may get whole answers meanwhile. */
@@ -35,17 +38,24 @@ export class RemoteChanges {
   #retries = 0;
 
   /** @param isRelevant Receives each key that has changed elsewhere, and `undefined` when a device connects. */
-  constructor(scope: Scope, init: RemoteChangesInit, isRelevant = (_name: KeyName | undefined): boolean => true) {
-    this.#clock = scope.clock;
+  constructor(
+    scope: Scope,
+    init: RemoteChangesInit,
+    ticker: Ticker,
+    isRelevant = (_name: KeyName | undefined): boolean => true,
+  ) {
+    this.#scope = scope;
+    this.#ticker = ticker;
     this.#engine = init.engine;
     this.#follower = init.newFollower();
     this.#isRelevant = isRelevant;
-    scope.every(FOLLOW_MS, () => this.#follow());
   }
 
   /** Replaces the buckets that answers depend on. Those that this device holds whole cause no messages. */
   watch(buckets: Iterable<string>): void {
     this.#buckets = [...new Set(buckets)].sort();
+    this.#stopFollowing?.();
+    if (this.#buckets.length > 0) this.#stopFollowing = this.#scope.every(FOLLOW_MS, () => this.#follow());
     this.#follow();
   }
 
@@ -55,10 +65,14 @@ export class RemoteChanges {
     else if (this.#followed.length > 0) this.#reportWithin(REFRESH_MS);
   }
 
-  /** Call it regularly. Returns true once when clients should ask again. */
+  /** Call it at each tick. Returns true once when clients should ask again. */
   takeChange(): boolean {
-    const now = this.#clock.nowMs();
-    if (now < this.#dueMs || now < this.#reportedMs + PAUSE_MS) return false;
+    const now = this.#scope.clock.nowMs();
+    const waitMs = Math.max(this.#dueMs, this.#reportedMs + PAUSE_MS) - now;
+    if (waitMs > 0) {
+      this.#ticker.request(waitMs);
+      return false;
+    }
     this.#dueMs = Infinity;
     this.#reportedMs = now;
     this.#retries = this.#wasPartial ? this.#retries + 1 : 0;
@@ -79,6 +93,7 @@ export class RemoteChanges {
   }
 
   #reportWithin(ms: number): void {
-    this.#dueMs = Math.min(this.#dueMs, this.#clock.nowMs() + ms);
+    this.#dueMs = Math.min(this.#dueMs, this.#scope.clock.nowMs() + ms);
+    this.#ticker.request(ms);
   }
 }

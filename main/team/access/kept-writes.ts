@@ -17,12 +17,16 @@ import type {
   StoreCounts,
   StoredHint,
   Team,
+  Ticker,
 } from '../../../p2p/index.ts';
 import type { KeptChange, KeptChanges, KeyName } from '../../contract/index.ts';
+import type { Engine } from '../../base/engine/engine.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
+import { startTicker } from '../../base/runtime/ticker.ts';
 import { toIso } from '../../base/engine/outcomes.ts';
 
 export interface KeptInit {
+  readonly engine: Pick<Engine, 'onNotice'>;
   readonly store: Pick<Store, 'hints' | 'meta' | 'commit' | 'counts'>;
   readonly team: Pick<Team, 'nonce'>;
   readonly self: MemberId;
@@ -31,24 +35,27 @@ export interface KeptInit {
 const LISTED_MAX = 1_000;
 const PAGE = 64;
 const PAGE_BYTES = 8 * 1024 * 1024;
-/** How often the store's counter of hints is compared with its last value. */
-const POLL_MS = 1_000;
+/** The least time between two counts. */
+const RECOUNT_MS = 1_000;
 
 export class KeptWrites {
   readonly #scope: Scope;
   readonly #init: KeptInit;
   readonly #backupOf: ReturnType<typeof storedBackups>;
+  readonly #ticker: Ticker;
   #count = 0;
   /** The number and size of the rows when they were last counted. */
   #counted = '0 0';
-  #isPolling = false;
+  #isCounting = false;
 
   constructor(scope: Scope, init: KeptInit) {
     this.#scope = scope;
     this.#init = init;
     this.#backupOf = storedBackups(init.team);
-    void this.#poll();
-    scope.every(POLL_MS, () => void this.#poll());
+    this.#ticker = startTicker(scope, { intervalMs: RECOUNT_MS, tick: () => void this.#recount() });
+    // The engine reports each row that it adds or removes as a change of the members.
+    scope.onStop(init.engine.onNotice(({ kind }) => void (kind === 'members' && this.#ticker.request())));
+    void this.#recount();
   }
 
   /** The number of users' keys with kept changes. It may be a second old. */
@@ -98,6 +105,7 @@ export class KeptWrites {
     const rows = await store.meta(KEPT_SETTINGS_ROW);
     if (rows.length > 0) await store.commit(rows.map(({ name }) => ({ kind: 'meta', name, bytes: undefined })));
     await this.list();
+    this.#ticker.request();
     return discarded;
   }
 
@@ -107,17 +115,18 @@ export class KeptWrites {
     for (let page = await read(); page.length > 0; page = await read(page.at(-1)?.ref.id)) yield page;
   }
 
-  async #poll(): Promise<void> {
+  async #recount(): Promise<void> {
+    if (this.#isCounting) return this.#ticker.request();
     const { store, self } = this.#init;
     const { hints, hintBytes } = store.counts();
     const rows = `${hints.get(self) ?? 0} ${hintBytes.get(self) ?? 0}`;
-    if (rows === this.#counted || this.#isPolling) return;
+    if (rows === this.#counted) return;
     this.#counted = rows;
-    this.#isPolling = true;
+    this.#isCounting = true;
     await this.list().catch((error: unknown) =>
       this.#scope.log('warn', 'The kept changes could not be counted.', { err: error }),
     );
-    this.#isPolling = false;
+    this.#isCounting = false;
   }
 
   #publish(count: number): void {

@@ -1,9 +1,10 @@
 /** Publishes the progress of this device's join, and finds that of its teammates. */
 import { isDeepStrictEqual } from 'node:util';
-import type { MemberId } from '../../../p2p/index.ts';
+import type { MemberId, Ticker } from '../../../p2p/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { within } from '../../base/runtime/clock.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
+import { startTicker } from '../../base/runtime/ticker.ts';
 import type { JoinProgress, MemberInfo } from '../../contract/index.ts';
 import type { DeviceReports } from './device-reports.ts';
 
@@ -22,6 +23,7 @@ interface JoinReportsInit {
 export class JoinReports {
   readonly #scope: Scope;
   readonly #init: JoinReportsInit;
+  readonly #ticker: Ticker;
   /** The last answers of joiners that publish no progress. */
   readonly #answers = new Map<MemberId, JoinProgress>();
   /** Joiners with a running or recent query. */
@@ -31,7 +33,8 @@ export class JoinReports {
   constructor(scope: Scope, init: JoinReportsInit) {
     this.#scope = scope;
     this.#init = init;
-    scope.every(SAMPLE_MS, () => this.#publish());
+    this.#ticker = startTicker(scope, { intervalMs: SAMPLE_MS, tick: () => this.#publish() });
+    scope.onStop(init.engine.onNotice(({ kind }) => void (kind === 'members' && this.#ticker.request())));
   }
 
   /** Adds `joinProgress` if the member is joining and its progress is known. */
@@ -62,8 +65,10 @@ export class JoinReports {
   #publish(): void {
     const { self, engine, reports } = this.#init;
     const nowMs = this.#scope.clock.nowMs();
+    const isJoining = engine.standing().status === 'joining';
+    if (isJoining || reports.of(self).join !== undefined) this.#ticker.request();
     if (nowMs < this.#nextReportMs) return;
-    const join = engine.standing().status === 'joining' ? engine.joinProgress() : undefined;
+    const join = isJoining ? engine.joinProgress() : undefined;
     if (isDeepStrictEqual(join, reports.of(self).join)) return;
     reports.publish({ join });
     this.#nextReportMs = nowMs + engine.overview().members * REPORT_MS_PER_MEMBER;

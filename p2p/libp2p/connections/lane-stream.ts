@@ -56,6 +56,13 @@ export interface Flow {
   readonly backlogBytes: number;
 }
 
+interface LaneOptions {
+  readonly budget?: SendBudget;
+  readonly window?: SendWindow | undefined;
+  /** Asks for a call of `tick`. A lane whose frames leave and arrive whole needs none. */
+  readonly requestTick?: () => void;
+}
+
 export type Verdict = 'yes' | 'no' | RefusalReason;
 
 const READY = new Uint8Array(0);
@@ -69,6 +76,7 @@ export class LaneStream {
   readonly #events: LaneEvents;
   readonly #reader: FrameReader;
   readonly #window: SendWindow | undefined;
+  readonly #requestTick: LaneOptions['requestTick'];
   #step: 'proof' | 'hello' | 'ready-frame' | 'open' | 'refusing' | 'closed' = 'proof';
   #peerHello: Hello | undefined;
   #isAtVerdict = false;
@@ -90,10 +98,7 @@ export class LaneStream {
     proof: TeamProof,
     ownHello: () => Uint8Array,
     events: LaneEvents,
-    {
-      budget = new SendBudget(),
-      window,
-    }: { readonly budget?: SendBudget; readonly window?: SendWindow | undefined } = {},
+    { budget = new SendBudget(), window, requestTick }: LaneOptions = {},
   ) {
     this.#stream = stream;
     this.#reader = new FrameReader(PROOF_MAX_BYTES, budget.inbound);
@@ -102,7 +107,8 @@ export class LaneStream {
     this.#ownHello = ownHello;
     this.#events = events;
     this.#window = window;
-    this.writer = new FrameWriter(stream, budget, window);
+    this.#requestTick = requestTick;
+    this.writer = new FrameWriter(stream, budget, window, requestTick);
     stream.maxReadBufferLength = LANE_UNREAD_MAX_BYTES;
     stream.addEventListener('close', (event) => {
       this.#end(event.error?.message ?? 'the stream closed');
@@ -139,15 +145,16 @@ export class LaneStream {
   }
 
   /**
-   * Call periodically. Flushes the writer, and closes the lane if a frame takes too long to arrive.
+   * Flushes the writer, and closes the lane if a frame takes too long to arrive.
    * @returns Whether a transfer that was pending at the last tick has progressed, in each direction.
    */
   tick(nowMs: number): { readonly inbound: boolean; readonly outbound: boolean } {
     this.writer.flush();
     const hasReceived = this.#checkInbound(nowMs);
-    const { sentBytes, queuedBytes } = this.writer;
+    const { sentBytes, hasBacklog } = this.writer;
     const hasSent = this.#leaving !== undefined && sentBytes > this.#leaving;
-    this.#leaving = queuedBytes > 0 || this.#stream.writeBufferLength > 0 ? sentBytes : undefined;
+    this.#leaving = hasBacklog ? sentBytes : undefined;
+    if (hasBacklog || this.#reader.currentFrame !== undefined) this.#requestTick?.();
     // Bytes in a socket's buffer or at a relay have left the writer, so only their acknowledgement shows progress.
     const hasArrived = (this.#window?.takeLongestDelayMs() ?? 0) > NETWORK_TICK_MS;
     return { inbound: hasReceived, outbound: hasSent || hasArrived };
@@ -184,6 +191,7 @@ export class LaneStream {
     } catch (error) {
       this.close(reasonOf(error));
     }
+    if (this.#reader.currentFrame !== undefined) this.#requestTick?.();
     if (this.#unread.length > 0) this.#waitForTurn();
     else if (this.#stream.readStatus === 'paused') this.#stream.resume();
   }

@@ -47,6 +47,8 @@ export interface LinksInit {
   readonly limits: HostLimits;
   readonly log: NetLog;
   readonly nowMs: () => number;
+  /** Asks for a call of `sweep`. */
+  readonly requestTick: () => void;
   readonly onFrame: (from: MemberId, frame: Uint8Array) => void;
   readonly onPeer: (event: PeerEvent) => void;
   /** A connection that we dialled ended before it was admitted. */
@@ -138,6 +140,7 @@ export class PeerLinks {
 
   closed(connection: Connection): void {
     const link = this.#byConnection.get(connection.id);
+    this.#init.requestTick();
     if (link === undefined) return;
     this.#byConnection.delete(connection.id);
     link.closed = true;
@@ -167,17 +170,20 @@ export class PeerLinks {
   sweep(): void {
     const nowMs = this.#init.nowMs();
     for (const link of this.all()) {
+      const direct = this.#replacementOf(link);
+      if (!link.ready || direct !== undefined) this.#init.requestTick();
       if (!link.ready && nowMs > link.deadlineMs) this.#close(link, 'not admitted in time', 'silent');
       else if (link.ready && !this.#init.gate.isMember(link.member)) this.#close(link, 'the peer is not a member');
-      else if (this.#isReplaced(link, nowMs)) this.#close(link, 'connected directly');
+      else if (direct !== undefined && nowMs - Math.max(direct.readyMs, link.readyMs) > RELAYED_LINGER_MS)
+        this.#close(link, 'connected directly');
       else this.#tick(link, nowMs);
     }
   }
 
-  #isReplaced(link: Link, nowMs: number): boolean {
+  /** The direct link that has taken over from a relayed one. */
+  #replacementOf(link: Link): Link | undefined {
     const first = link.ready && link.relay !== undefined ? this.#byMember.get(link.member)?.[0] : undefined;
-    if (first === undefined || first.relay !== undefined) return false;
-    return nowMs - Math.max(first.readyMs, link.readyMs) > RELAYED_LINGER_MS;
+    return first?.relay === undefined ? first : undefined;
   }
 
   #tick(link: Link, nowMs: number): void {
@@ -212,6 +218,7 @@ export class PeerLinks {
       waiting: [],
     };
     this.#byConnection.set(connection.id, link);
+    this.#init.requestTick();
     const siblings = this.all().filter((other) => other.member === member).length;
     const isStranger = connection.direction === 'inbound' && !this.#init.gate.isMember(member);
     if (siblings > CONNECTIONS_PER_PEER_MAX) this.#close(link, 'too many connections from one peer');
@@ -231,7 +238,7 @@ export class PeerLinks {
   }
 
   #attach(link: Link, lane: Lane, stream: Stream, dialled: boolean): void {
-    const { self, teamSecret, nowMs } = this.#init;
+    const { self, teamSecret, nowMs, requestTick } = this.#init;
     const ends = dialled ? { dialler: self, listener: link.member } : { dialler: link.member, listener: self };
     const proof = new TeamProof(teamSecret, ends, dialled ? 'dialler' : 'listener');
     if (link.relay !== undefined) limitWindow(stream, RELAYED_WINDOW_BYTES);
@@ -261,7 +268,7 @@ export class PeerLinks {
           this.#close(link, reason);
         },
       },
-      { budget: this.#budget, window },
+      { budget: this.#budget, window, requestTick },
     );
   }
 

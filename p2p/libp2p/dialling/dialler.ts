@@ -24,6 +24,8 @@ import type { DialTarget } from './network-observations.ts';
 export interface DiallerInit {
   readonly self: MemberId;
   readonly nowMs: () => number;
+  /** Asks for a call of `tick`. */
+  readonly requestTick: (delayMs?: number) => void;
   readonly isMember: (member: MemberId) => boolean;
   readonly isConnected: (member: MemberId) => boolean;
   /** Whether the member is connected, but only through a relay. */
@@ -138,9 +140,10 @@ export class Dialler {
   tick(): void {
     const nowMs = this.#init.nowMs();
     const dialling = { all: this.#dialling, found: this.#found().filter((entry) => entry.dialling).length };
-    const due = [...this.#addressBook.values()].filter(
-      (entry) => !entry.dialling && nowMs >= entry.nextAtMs && this.#wanted(entry),
-    );
+    const waiting = [...this.#addressBook.values()].filter((entry) => !entry.dialling && this.#wanted(entry));
+    // An entry that is due but has to wait for another dial gets its tick when that dial ends.
+    for (const { nextAtMs } of waiting) if (nextAtMs > nowMs) this.#init.requestTick(nextAtMs - nowMs);
+    const due = waiting.filter(({ nextAtMs }) => nowMs >= nextAtMs);
     const busy = new Set(
       [...this.#addressBook.values()].flatMap(({ dialling: isBusy, member }) =>
         isBusy && member !== undefined ? [member] : [],
@@ -207,6 +210,7 @@ export class Dialler {
       hasNewAddresses: false,
       lastGoodAddress: undefined,
     });
+    this.#init.requestTick();
   }
 
   /**
@@ -268,12 +272,14 @@ export class Dialler {
     entry.hasNewAddresses = entry.dialling;
     entry.failures = 0;
     entry.nextAtMs = this.#init.nowMs();
+    this.#init.requestTick();
   }
 
   #schedule(entry: Entry): void {
     const doublings = Math.max(0, Math.min(entry.failures - 1, 10));
     const waitMs = Math.min(DIAL_BACKOFF_MIN_MS * 2 ** doublings, DIAL_BACKOFF_MAX_MS);
     entry.nextAtMs = this.#init.nowMs() + waitMs * (0.5 + Math.random() / 2);
+    this.#init.requestTick();
   }
 }
 

@@ -33,12 +33,17 @@ export class FrameWriter {
   readonly #stream: Stream;
   readonly #budget: SendBudget;
   readonly #window: SendWindow | undefined;
+  readonly #onTransfer: (() => void) | undefined;
 
-  /** @param budget Shared by all writers of a host. */
-  constructor(stream: Stream, budget = new SendBudget(), window?: SendWindow) {
+  /**
+   * @param budget Shared by all writers of a host.
+   * @param onTransfer Called when a send leaves a backlog, and when the peer acknowledges a piece.
+   */
+  constructor(stream: Stream, budget = new SendBudget(), window?: SendWindow, onTransfer?: () => void) {
     this.#stream = stream;
     this.#budget = budget;
     this.#window = window;
+    this.#onTransfer = onTransfer;
     stream.addEventListener('drain', () => {
       this.#schedule();
     });
@@ -51,6 +56,10 @@ export class FrameWriter {
   /** Total bytes that have left both this queue and the stream's buffer. Used to detect progress. */
   get sentBytes(): number {
     return this.#handedBytes - this.#stream.writeBufferLength;
+  }
+
+  get hasBacklog(): boolean {
+    return this.#queuedBytes > 0 || this.#stream.writeBufferLength > 0;
   }
 
   get droppedFrames(): number {
@@ -101,6 +110,7 @@ export class FrameWriter {
   }
 
   readonly #resume = (): void => {
+    this.#onTransfer?.();
     if (this.#head < this.#queue.length) this.#schedule();
   };
 
@@ -170,6 +180,7 @@ export class FrameWriter {
     setImmediate(() => {
       try {
         this.flush();
+        if (this.hasBacklog) this.#onTransfer?.();
       } catch (error) {
         this.#stream.abort(error instanceof Error ? error : new Error(String(error)));
       }

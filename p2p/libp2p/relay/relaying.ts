@@ -25,6 +25,8 @@ export interface RelayingInit {
   readonly voucher: Voucher;
   readonly lifetimeMs: number;
   readonly nowMs: () => number;
+  /** Asks for a call of `tick`. */
+  readonly requestTick: (delayMs?: number) => void;
   readonly log: NetLog;
   /** Called when a relay becomes usable. */
   readonly onReserved: () => void;

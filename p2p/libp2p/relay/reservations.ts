@@ -26,6 +26,8 @@ const RENEWALS_PER_LIFETIME = 4;
 export interface ReservationsInit {
   readonly lifetimeMs: number;
   readonly nowMs: () => number;
+  /** Asks for a call of `tick`. */
+  readonly requestTick: (delayMs?: number) => void;
   readonly log: NetLog;
   /** Called when a reservation is gained, but not when it is renewed. */
   readonly onReserved: () => void;
@@ -62,7 +64,9 @@ export class RelayReservations {
       const relay = connection.remotePeer.toString();
       const reservation = this.#byRelay.get(relay) ?? { connection, state: 'asking', dueMs: 0 };
       this.#byRelay.set(relay, reservation);
-      if (this.#init.nowMs() >= reservation.dueMs) void this.#renew(relay, reservation);
+      const waitMs = reservation.dueMs - this.#init.nowMs();
+      if (waitMs > 0) this.#init.requestTick(waitMs);
+      else void this.#renew(relay, reservation);
     }
   }
 
@@ -81,6 +85,7 @@ export class RelayReservations {
       reservation.dueMs = nowMs() + RESERVE_AGAIN_MS;
       if (before !== 'refused') log.info({ relay, reason: reasonOf(error) }, 'A relay granted no reservation.');
     }
+    this.#init.requestTick(reservation.dueMs - nowMs());
   }
 }
 

@@ -208,6 +208,11 @@ export class LocalCopies {
     for (const file of this.ledger.files) if (!this.#pruneAt.has(file)) this.#pruneIn(file, HANDOFF_MS);
   }
 
+  /** The time until `prune` has work, or `Infinity`. */
+  get pruneInMs(): number {
+    return this.#nextPruneMs - this.#init.clock.wallMs();
+  }
+
   /** Prunes the folders of parts that are due. */
   async prune(): Promise<void> {
     const { clock } = this.#init;

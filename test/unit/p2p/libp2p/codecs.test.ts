@@ -410,3 +410,26 @@ test('WR-11 large outbound frames share one budget too', () => {
   two?.end();
   assert.equal(one?.send(frame), true, 'a closed lane must release its budget');
 });
+
+test('a lane asks for ticks only during a transfer', async (t) => {
+  const stream = Object.assign(new EventTarget(), { writeStatus: 'writable', writeBufferLength: 0, send: () => true });
+  const proof = new TeamProof(new Uint8Array(32), { dialler: 'a', listener: 'b' }, 'listener');
+  const requestTick = t.mock.fn();
+  const lane = new LaneStream(stream as unknown as Stream, proof, () => new Uint8Array(), {} as LaneEvents, {
+    requestTick,
+  });
+  const asks = async (act: () => unknown): Promise<boolean> => {
+    requestTick.mock.resetCalls();
+    act();
+    await new Promise((resolve) => setImmediate(resolve));
+    return requestTick.mock.callCount() > 0;
+  };
+  const send = () => lane.writer.send(new Uint8Array(100));
+  const tick = () => lane.tick(0);
+  const receiveHeader = () => stream.dispatchEvent(Object.assign(new Event('message'), { data: frameHeader(60) }));
+  assert.deepEqual([await asks(send), await asks(tick)], [false, false]);
+  stream.writeStatus = 'paused';
+  assert.deepEqual([await asks(send), await asks(tick)], [true, true]);
+  stream.writeStatus = 'writable';
+  assert.deepEqual([await asks(tick), await asks(receiveHeader), await asks(tick)], [false, true, true]);
+});

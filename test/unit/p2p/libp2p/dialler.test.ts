@@ -13,6 +13,7 @@ test('new addresses are tried at once, not after the back-off', async () => {
   const dialler = new Dialler({
     self: 'self',
     nowMs: () => 1_000,
+    requestTick: () => undefined,
     isMember: () => true,
     isConnected: () => false,
     isRelayed: () => false,
@@ -39,6 +40,7 @@ function silentNetwork(init: Partial<DiallerInit> = {}): { readonly dialler: Dia
   const dialler = new Dialler({
     self: 'self',
     nowMs: () => 1_000,
+    requestTick: () => undefined,
     isMember: () => false,
     isConnected: () => false,
     isRelayed: () => false,
@@ -80,4 +82,26 @@ test('SC-12 addresses from mDNS take half of the dials, members first', async ()
   assert.match(dialled[0] ?? '', /tcp\/1\//);
   assert.match(dialled[1] ?? '', /tcp\/3$/);
   assert.equal(dialled.length, 2 + DIALS_AT_ONCE_MAX / 2);
+});
+
+test('the dialler asks for a tick at the end of a backoff, and for none while connected', async () => {
+  const { peerId: member } = identityOf(await generateKeyPair('Ed25519'));
+  const delays: number[] = [];
+  let isConnected = true;
+  const { dialler } = silentNetwork({
+    isMember: () => true,
+    isConnected: () => isConnected,
+    requestTick: (delayMs = 0) => delays.push(delayMs),
+  });
+  dialler.introduce(member, ['/ip4/127.0.0.1/tcp/1']);
+  dialler.tick();
+  assert.deepEqual(delays.splice(0), [0]);
+  isConnected = false;
+  dialler.disconnected(member);
+  assert.deepEqual(delays.splice(0), [0]);
+  dialler.tick();
+  assert.deepEqual(
+    delays.map((ms) => ms >= 250 && ms <= 500),
+    [true],
+  );
 });

@@ -214,6 +214,7 @@ test('a removed member loses its connection and cannot come back', TIMEOUT, asyn
   const [a, b, members] = await pair();
   await connect(a, b);
   members.delete(b.id);
+  a.host.transport.introduce([]);
   await until(() => a.events.at(-1)?.kind === 'disconnected', 'the peer is disconnected');
   await until(() => !isConnected(b, a.id), 'the removed member is disconnected');
   assert.equal((await reach(b, a)).outcome, 'turned-away');

@@ -116,6 +116,7 @@ test('RL-5 a pass allows one circuit, to the inviter, and no reservation', async
 test('RL-6 the relay ends the circuits of a removed member that the other end still trusts', async (t) => {
   const { knownToRelay, relay, ada, ben } = await relayedTeam(t);
   knownToRelay.delete(ben.id);
+  relay.host.transport.introduce([]);
   await until(() => relay.host.relayLoad().reservations === 1, 'the reservation ends');
   assert.equal(relay.host.relayLoad().circuits, 0);
   await until(() => !ben.host.routes().has(ada.id), 'the circuit closes');

@@ -45,6 +45,7 @@ function door(members = new Set<string>()) {
     log: quiet,
     limits: { reservationMs: 60_000, admissionTimeoutMs: 5_000, strangersMax: ROOM, socketsMax: Infinity },
     nowMs: () => 0,
+    requestTick: () => undefined,
     onFrame: () => undefined,
     onPeer: () => undefined,
     onClosedBeforeAdmission: () => undefined,

@@ -12,7 +12,8 @@ test('discarding removes all kept rows, and no hint for another member', async (
   const dir = await mkdtemp(join(tmpdir(), 'ringleaf-test-'));
   const store = await openStore({ dir });
   const scope = testScope();
-  const kept = new KeptWrites(scope, { store, team: { nonce: new Uint8Array(TEAM_NONCE_BYTES) }, self: 'me' });
+  const engine = { onNotice: () => () => undefined };
+  const kept = new KeptWrites(scope, { engine, store, team: { nonce: new Uint8Array(TEAM_NONCE_BYTES) }, self: 'me' });
   t.after(async () => {
     await scope.stop();
     await store.close();
