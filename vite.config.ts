@@ -134,6 +134,10 @@ const dialFirst: Plugin = {
   },
 };
 
+/** The lazy parts that every window loads with its first screen. As separate chunks, they take about 40 requests. */
+const SHELL_PARTS =
+  /\/(?:UploadList|LinkMenu|PaletteDialog|TeamMenu|FolderTree|StatusPanel|ImportNotices|DiskBanners|DeleteDialog|SelectionBar)\.svelte$|\/in-lists\.ts$/;
+
 /** Builds the window as static files, which the member serves and Electron loads from `app://`. */
 export default defineConfig({
   root: 'renderer',
@@ -165,13 +169,14 @@ export default defineConfig({
       output: {
         // The first script lists every chunk and style sheet, so only the chunks that code imports by name keep theirs.
         chunkFileNames: ({ isDynamicEntry, name }) =>
-          `assets/${isDynamicEntry || name === 'dial' ? '[name]' : 'part'}-[hash].js`,
+          `assets/${isDynamicEntry || ['dial', 'shell'].includes(name) ? '[name]' : 'part'}-[hash].js`,
         assetFileNames: ({ names }) =>
           `assets/${names.some((name) => name.endsWith('.css')) ? 'part' : '[name]'}-[hash][extname]`,
         codeSplitting: {
           groups: [
             { name: 'dial', test: /renderer\/(?:dial|client\/preconnect)\.ts$/, priority: 1 },
             { name: 'first', tags: ['$initial'] },
+            { name: 'shell', test: SHELL_PARTS },
             { name: 'icons', test: /@lucide[\\/]svelte[\\/]dist[\\/]icons/ },
           ],
         },

@@ -34,5 +34,7 @@ void language.ready.then(() =>
   setTimeout(() => {
     target.replaceChildren();
     mount(Root, { target, props: { app, features, language } });
+    // The desktop app's member is still starting, so there is time to load the chunk of the shell's lazy parts.
+    if (app.desktop.isAvailable) import('./app/tree/FolderTree.svelte').catch(() => undefined);
   }),
 );

@@ -37,7 +37,7 @@ walk('a phone ticks a checklist until its access is taken back', async (page, t)
   t.after(() => context.close());
   const phone = await context.newPage();
   // On a slow link, the tap comes before the tree's script.
-  const treeRequested = new Promise<Route>((resolve) => void phone.route('**/FolderTree-*.js', resolve));
+  const treeRequested = new Promise<Route>((resolve) => void phone.route('**/shell-*.js', resolve));
   await phone.goto(await page.getByTestId('phone-address').inputValue(), { waitUntil: 'commit' });
   await phone.getByTestId('nav-keys').tap();
   await (await treeRequested).continue();
