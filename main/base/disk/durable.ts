@@ -31,7 +31,7 @@ export async function writeDurably(
 }
 
 /** Like `writeDurably` with `sync: false`, for a caller that cannot wait, such as a window that closes. Creates the folder. */
-export function replaceFileSync(path: string, content: string, mode = 0o600): void {
+export function replaceFileSync(path: string, content: string | Uint8Array, mode = 0o600): void {
   if (!existsSync(dirname(path))) mkdirSync(dirname(path), { recursive: true });
   const temporary = temporaryIn(dirname(path));
   try {

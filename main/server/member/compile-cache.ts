@@ -8,27 +8,39 @@ import { memberDataDir, RECOVERY_FILE } from '../../base/device/data-dir-name.ts
 /** Available from Node 22.8. Without the cache, startup is only slower. */
 const { enableCompileCache } = nodeModule as Partial<Pick<typeof nodeModule, 'enableCompileCache'>>;
 const WRITABLE_BY_OTHERS = 0o022;
+export const CACHE_DIR = 'compiled';
 
 /** Node writes the cache even after a failed start, so an encrypted folder gets it only once it is unlocked. */
 let lockedDir: string | undefined;
 
 /** Call this with the options of `start`, before importing the member. It never creates the data folder. */
 export function useCompileCache(argv: readonly string[], env: NodeJS.ProcessEnv): void {
-  const { values } = parseArgs({ args: [...argv], options: { 'data-dir': { type: 'string' } }, strict: false });
-  const given = values['data-dir'];
-  if (typeof given === 'boolean') return;
+  const dataDir = privateDataDir(argv, env);
+  if (dataDir === undefined) return;
+  lockedDir = dataDir;
   try {
-    const dataDir = memberDataDir(given, env);
-    if (!isPrivate(dataDir)) return;
-    lockedDir = dataDir;
     if (!isEncrypted(dataDir)) onUnlocked(dataDir);
   } catch {
+    // The member reports an unreadable store.
+  }
+}
+
+/** The data folder that the options of `start` name, if it exists and may hold a cache. */
+export function privateDataDir(argv: readonly string[], env: NodeJS.ProcessEnv): string | undefined {
+  const { values } = parseArgs({ args: [...argv], options: { 'data-dir': { type: 'string' } }, strict: false });
+  const given = values['data-dir'];
+  if (typeof given === 'boolean') return undefined;
+  try {
+    const dataDir = memberDataDir(given, env);
+    return isPrivate(dataDir) ? dataDir : undefined;
+  } catch {
     // The member creates a missing folder, and reports an unusable one.
+    return undefined;
   }
 }
 
 export function onUnlocked(dataDir: string): void {
-  if (dataDir === lockedDir) enableCompileCache?.(join(dataDir, 'compiled'));
+  if (dataDir === lockedDir) enableCompileCache?.(join(dataDir, CACHE_DIR));
 }
 
 /** Checks only file names, because importing the storage modules here would keep them out of the cache. */

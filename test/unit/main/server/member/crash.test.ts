@@ -32,7 +32,12 @@ test('a service logs an uncaught error, and exits with the code of a crash', TIM
 test('an unhandled rejection stops the desktop’s member and is logged', TIMEOUT, () =>
   assertCrashes(
     // Electron 37 and later run utility processes in this mode.
-    ['--unhandled-rejections=warn', join(MAIN, 'server/member/utility.ts')],
+    [
+      '--unhandled-rejections=warn',
+      '-e',
+      'require(process.argv[1]).runUtility()',
+      join(MAIN, 'server/member/utility.ts'),
+    ],
     `process.parentPort = { on() {}, postMessage() { Promise.reject(new Error('broken invariant')); } };`,
   ),
 );
