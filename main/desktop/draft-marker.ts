@@ -14,6 +14,7 @@ export class DraftMarker {
   constructor(profileDir: string, team: string, onError: (error: unknown) => void) {
     this.#file = join(profileDir, 'no-drafts');
     this.#onError = onError;
+    // eslint-disable-next-line ringleaf/no-bare-text -- a folder of Chromium
     if (!existsSync(join(profileDir, 'Local Storage'))) this.set(team, false);
   }
 

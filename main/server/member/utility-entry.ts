@@ -1,6 +1,6 @@
 /** The entry point of the desktop app's member. */
 import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
+import { systemClock } from '../../base/runtime/clock.ts';
 import { CachedBundle } from './cached-bundle.ts';
 import { CACHE_DIR, privateDataDir } from './compile-cache.ts';
 import type { runUtility } from './utility.ts';
@@ -17,7 +17,7 @@ async function updateCache(): Promise<void> {
   if (!bundle.isStale) return;
   const save = (): void => bundle.save();
   process.once('exit', save);
-  await sleep(WARM_UP_MS);
+  await systemClock.sleep(WARM_UP_MS);
   process.off('exit', save);
   save();
 }
