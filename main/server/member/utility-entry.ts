@@ -1,6 +1,6 @@
 /** The entry point of the desktop app's member. */
 import { join } from 'node:path';
-import { systemClock } from '../../base/runtime/clock.ts';
+import type { Clock } from '../../base/runtime/clock.ts';
 import { CachedBundle } from './cached-bundle.ts';
 import { CACHE_DIR, privateDataDir } from './compile-cache.ts';
 import type { runUtility } from './utility.ts';
@@ -13,11 +13,11 @@ const cacheFile = dataDir === undefined ? undefined : join(dataDir, CACHE_DIR, '
 const bundle = new CachedBundle(import.meta.dirname, cacheFile);
 await (bundle.load('utility.cjs') as { readonly runUtility: typeof runUtility }).runUtility(updateCache);
 
-async function updateCache(): Promise<void> {
+async function updateCache(clock: Clock): Promise<void> {
   if (!bundle.isStale) return;
   const save = (): void => bundle.save();
   process.once('exit', save);
-  await systemClock.sleep(WARM_UP_MS);
+  await clock.sleep(WARM_UP_MS);
   process.off('exit', save);
   save();
 }
