@@ -15,6 +15,8 @@ export interface DetectorConfig {
 export interface NodeConfig extends DetectorConfig {
   /** Interval between gossip rounds. Lower values spread changes sooner, but increase idle traffic. */
   readonly gossipIntervalMs: number;
+  /** Time without activity after which an unattended member gossips at the quiet pace. */
+  readonly quietAfterMs: number;
   /**
    * Interval between Merkle exchanges with a random peer. Lower values repair sooner, but cause more background reads.
    */
@@ -107,6 +109,7 @@ export const DEFAULT_CONFIG: NodeConfig = {
   downAfterMs: 30_000,
   connectedMembersMax: 256,
   gossipIntervalMs: 1_000,
+  quietAfterMs: 10_000,
   exchangeIntervalMs: 15_000,
   hintIntervalMs: 5_000,
   historySweepIntervalMs: 5_000,

@@ -20,6 +20,7 @@ export interface MemberEvents {
 export interface MemberProcess<Port> {
   readonly askToStop: () => void;
   readonly setAsleep: (isAsleep: boolean) => void;
+  readonly setHidden: (isHidden: boolean) => void;
   readonly kill: () => void;
   readonly addClient: (port: Port, team?: string) => void;
   readonly unlock: (passphrase: string | null) => void;
@@ -66,6 +67,7 @@ const messageSchema = v.variant('type', [
 export class MemberHost<Port> {
   readonly #parts: MemberHostParts<Port>;
   readonly #waiting: (() => void)[] = [];
+  #isHidden = true;
   #state: RestartState = RESTART_INITIAL;
   #process: MemberProcess<Port> | null = null;
 
@@ -104,6 +106,12 @@ export class MemberHost<Port> {
     this.#process?.setAsleep(isAsleep);
   }
 
+  /** Tells the member, also after a restart, whether the app is without a visible window. */
+  setHidden(isHidden: boolean): void {
+    this.#isHidden = isHidden;
+    if (this.serving) this.#process?.setHidden(isHidden);
+  }
+
   /** With `null`, the member serves with its team locked, so that the window can ask for the unlock words. */
   unlock(passphrase: string | null): void {
     this.#process?.unlock(passphrase);
@@ -115,7 +123,9 @@ export class MemberHost<Port> {
     this.#state = step.state;
     for (const effect of step.effects) this.#run(effect);
     if (wasServing && !this.serving) this.#parts.onDown();
-    if (!wasServing && this.serving) this.#parts.onReady();
+    if (wasServing || !this.serving) return;
+    this.#process?.setHidden(this.#isHidden);
+    this.#parts.onReady();
   }
 
   #run(effect: RestartEffect): void {

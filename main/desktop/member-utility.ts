@@ -37,6 +37,7 @@ export function spawnMember(entry: MemberEntry, events: MemberEvents): MemberPro
       if (running) forceKill(child.pid);
     },
     addClient: (port, team) => child.postMessage({ type: 'client', team }, [port]),
+    setHidden: (isHidden) => post({ type: isHidden ? 'hidden' : 'shown' }),
     setAsleep: (isAsleep) => post({ type: isAsleep ? 'suspend' : 'resume' }),
     unlock: (passphrase) => post({ type: 'unlock', passphrase }),
     answer: post,

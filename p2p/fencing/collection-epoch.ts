@@ -150,6 +150,7 @@ export class CollectionEpoch {
     const { access, self } = this.#team;
     if (!isSure && access.isReader(self)) return;
     const { nowMs } = this.#kernel.now;
+    if (minEpoch > this.teamMinEpoch) this.#kernel.activity.record();
     this.teamMinEpoch = Math.max(this.teamMinEpoch, minEpoch);
     if (isSure) this.#unsureReportMs.delete(from);
     else this.#unsureReportMs.set(from, nowMs);

@@ -65,6 +65,7 @@ export class LivenessWatch {
     const to = detector.livenessAt(slot, member, now.nowMs);
     if (from === to || member === self || !roster.isMember(member)) return false;
     this.#reported.set(slot, LIVENESSES.indexOf(to));
+    this.#kernel.activity.record();
     if (to === 'alive') {
       this.#returnedMs.set(slot, now.nowMs);
       this.#lastReturnMs = now.nowMs;

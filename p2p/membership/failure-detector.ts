@@ -66,6 +66,8 @@ export class FailureDetector {
   /** When this machine last woke from sleep, and the peers that have not replied to a request sent since. */
   #wokeMs = Number.NEGATIVE_INFINITY;
   readonly #withoutContact = new Set<MemberId>();
+  /** When the quiet pace ended, or `Infinity` while it lasts. */
+  #quietUntilMs = Number.NEGATIVE_INFINITY;
   #silence: Silence = { members: 0, connectedMs: 0, distantMs: 0, answerMs: 0 };
 
   constructor(config: DetectorConfig, slots = new MemberSlots()) {
@@ -75,6 +77,22 @@ export class FailureDetector {
 
   setSilence(silence: Silence): void {
     this.#silence = silence;
+  }
+
+  /** Whether this member gossips at the quiet pace. */
+  get isQuiet(): boolean {
+    return this.#quietUntilMs === Infinity;
+  }
+
+  /** The silence of a connected member does not count during the quiet pace. An outstanding reply still does. */
+  setQuiet(isQuiet: boolean, nowMs: number): void {
+    this.#quietUntilMs = isQuiet ? Infinity : Math.min(this.#quietUntilMs, nowMs);
+  }
+
+  /** Whether the member fell silent by `sinceMs` and before the quiet pace ended, and has not been asked since. */
+  isUncheckedSince(member: MemberId, sinceMs: number): boolean {
+    const contactMs = this.lastContactMs(member) ?? Infinity;
+    return contactMs <= Math.min(sinceMs, this.#quietUntilMs) && !this.#outstanding.has(member);
   }
 
   /** Records a frame from the member. It is running, but may not be receiving our messages. */
@@ -141,7 +159,11 @@ export class FailureDetector {
   }
 
   disconnected(member: MemberId): void {
-    this.#connected.delete(member);
+    // The silence of the quiet pace must not count once the connection is gone either.
+    if (this.#connected.delete(member) && !this.isQuiet) {
+      const slot = this.#slots.of(member);
+      this.#contactMs.set(slot, Math.max(this.#contactMs.get(slot), this.#quietUntilMs));
+    }
     this.#movingMs.delete(member);
     this.#outstanding.delete(member);
     this.#mark(member, LOST);
@@ -188,6 +210,7 @@ export class FailureDetector {
    */
   adjustForSleep(gapMs: number, nowMs: number): void {
     this.#wokeMs = nowMs;
+    if (!this.isQuiet) this.#quietUntilMs = Math.min(nowMs, this.#quietUntilMs + gapMs);
     this.#indirectSinceMs.clear();
     for (const member of this.#connected) this.#withoutContact.add(member);
     // Members that were already down keep their last contact time.
@@ -247,7 +270,7 @@ export class FailureDetector {
     if (Number.isNaN(silenceMs)) return 'suspect';
     const marks = this.#marks.get(slot);
     return this.isConnected(member)
-      ? this.#connectedLiveness(member, marks, silenceMs, nowMs)
+      ? this.#connectedLiveness(member, marks, Math.min(silenceMs, nowMs - this.#quietUntilMs), nowMs)
       : this.#unconnectedLiveness(member, marks, silenceMs, nowMs);
   }
 

@@ -98,6 +98,11 @@ export class KeptWriteHints {
     });
   }
 
+  /** Whether `load` or `prune` has work left. */
+  get needsPruning(): boolean {
+    return this.#contexts === undefined || (this.#mayBeCovered && this.#contexts.size > 0);
+  }
+
   #delete(ref: KeyRef, object: Uint8Array, done: () => void): void {
     this.#kernel.commit([{ kind: 'hint-done', target: this.#self, ref, object }], ({ ok }) => {
       if (ok) this.#contexts?.delete(ref.id);

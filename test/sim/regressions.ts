@@ -251,8 +251,15 @@ const BEFORE_GROUPS: readonly Regression[] = [
 export const REGRESSIONS: readonly Regression[] = [
   // Groups and rounds change the schedule in which these seeds found their defects, so each also runs without them.
   ...BEFORE_GROUPS.flatMap(({ more, ...one }) =>
-    [false, true].map((release04) => ({ ...one, more: { ...more, release04, slowLinks: false, deaths: false } })),
+    [false, true].map((release04) => ({
+      ...one,
+      more: { ...more, release04, slowLinks: false, deaths: false, quietPace: false },
+    })),
   ),
-  { seed: 748, more: {}, found: 'AE-40: comparisons of equal trees kept a turn for ever' },
-  { seed: 750, more: {}, found: 'a fallback reported a key as missing before it had read its own copy' },
+  { seed: 748, more: { quietPace: false }, found: 'AE-40: comparisons of equal trees kept a turn for ever' },
+  {
+    seed: 750,
+    more: { quietPace: false },
+    found: 'a fallback reported a key as missing before it had read its own copy',
+  },
 ];

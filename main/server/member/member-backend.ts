@@ -36,6 +36,7 @@ import type { ActivityLog } from '../status/activity.ts';
 import { fileMode, httpTokenFile } from '../../base/device/data-dir.ts';
 import type { TeamCredentials, Engine } from '../../base/engine/engine.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
+import { Attendance } from './attendance.ts';
 import { Entering } from './entering.ts';
 import { type Keychain, createKeyProtection } from '../../base/device/key-secrets.ts';
 import { createMetrics, type Metrics } from '../status/metrics.ts';
@@ -78,6 +79,7 @@ export interface BackendInit extends Omit<LifecycleInit, 'backups' | 'trace' | '
 
 export interface MemberBackend extends Backend {
   readonly scope: Scope;
+  readonly attendance: Attendance;
   readonly isConverting: boolean;
   readonly diskState: DiskState | undefined;
   /** @throws ApiError `NO_TEAM`, also after this device was removed. */
@@ -98,6 +100,7 @@ export async function openBackend(scope: Scope, init: BackendInit): Promise<Memb
 
 class LocalBackend implements MemberBackend {
   readonly scope: Scope;
+  readonly attendance = new Attendance(() => this.engine());
   readonly metrics: Metrics;
   readonly encryption: EncryptionSwitch;
   readonly gate: CallGate;
@@ -146,7 +149,10 @@ class LocalBackend implements MemberBackend {
       ...init,
       backups: { archives: init.localState.setAside, daily: { open: (backup) => this.backups.open(backup) } },
       trace: (event) => this.metrics.observeTrace(event),
-      onStarted: () => this.#pairingGuest.stopDiscovery(),
+      onStarted: () => {
+        this.#pairingGuest.stopDiscovery();
+        this.attendance.engineStarted();
+      },
     });
     this.activity = this.#lifecycle.activity;
     this.links = new FileLinks(scope.clock);

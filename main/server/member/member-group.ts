@@ -61,6 +61,7 @@ export class MemberGroup implements TeamDispatches {
   readonly #saving = new SerialQueue();
   readonly #changing = new SerialQueue();
   #isStopped = false;
+  #isHidden = false;
 
   constructor(init: GroupInit) {
     this.#init = init;
@@ -139,6 +140,12 @@ export class MemberGroup implements TeamDispatches {
     await Promise.allSettled(
       engines.map((engine) => engine.execute(isAsleep ? { kind: 'sign-off', isSleep: true } : { kind: 'resume' })),
     );
+  }
+
+  /** Reports whether the desktop app is without a visible window. Also applies to teams that start later. */
+  setHidden(isHidden: boolean): void {
+    this.#isHidden = isHidden;
+    for (const { member } of this.#slots) member?.backend.attendance.setHidden(isHidden);
   }
 
   reloadCertificates(): void {
@@ -297,6 +304,7 @@ export class MemberGroup implements TeamDispatches {
 
   #onChange(): void {
     if (this.#isStopped) return;
+    this.setHidden(this.#isHidden);
     // A second process on the same folders holds no lock, and must not write.
     if (this.#slots.some(({ state }) => state === 'running'))
       this.#save().catch((error: unknown) =>

@@ -96,7 +96,16 @@ export async function startMember(
     certificate?.keepLoaded(scope);
     const token = await httpToken(dataDir);
     const serveFile = serveFiles(INTERFACE_DIR);
-    const http = await openEndpoints(scope, { options, dispatch, backend, serveFile, token, teams, certificate });
+    const http = await openEndpoints(scope, {
+      options,
+      dispatch,
+      backend,
+      serveFile,
+      token,
+      teams,
+      certificate,
+      onConnection: (socket) => backend.attendance.track(socket),
+    });
     await phones.begin({ dispatch, serveFile, teamId: () => backend.team()?.teamId });
     const url = http?.address ?? null;
     if (url !== null) backend.servesAt(url, certificate);
@@ -213,7 +222,7 @@ async function enterTeam(
   }
 }
 
-interface EndpointsInit extends Pick<HttpInit, 'dispatch' | 'backend' | 'serveFile' | 'teams'> {
+interface EndpointsInit extends Pick<HttpInit, 'dispatch' | 'backend' | 'serveFile' | 'teams' | 'onConnection'> {
   readonly options: StartOptions;
   readonly token: string;
   readonly certificate: Certificate | undefined;

@@ -150,7 +150,7 @@ for (const [name, directions] of [
 }
 
 test('MB-9 a member with a slow disk is not suspected', () => {
-  const team = new Team({ readMs: 30, syncMs: 900 });
+  const team = new Team({ seed: 2, readMs: 30, syncMs: 900 });
   team.writing('ada', 30_000);
   assert.deepEqual(team.changes(), []);
   assert.ok(team.outcomes.every((outcome) => outcome?.kind === 'written'));

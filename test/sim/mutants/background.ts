@@ -99,7 +99,7 @@ export const BACKGROUND_MUTANTS: readonly Mutant[] = [
     name: 'a leaving member hands its folders to one successor',
     breaks: 'fewer owners have a write than reads rely on',
     caughtBy: ['I5'],
-    atSeed: 2,
+    atSeed: 5,
     tamper: { node: ({ handoff: { partitionHandoff } }) => (partitionHandoff.successors.quorum = () => 1) },
     more: focused({ ringChanges: 3, faults: { stop: 2_000 } }, 'all'),
   },

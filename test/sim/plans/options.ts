@@ -52,6 +52,8 @@ export interface SimOptions {
   readonly downgraded: readonly string[];
   /** True if all members emulate release 0.4: no groups of gets or puts, and no rounds. */
   readonly emulatesRelease04: boolean;
+  /** Most members start unattended, and take the quiet pace after this time. With 0, all are attended. */
+  readonly quietAfterMs: number;
   /** Member weights other than the default of 1. */
   readonly weights: Readonly<Record<string, number>>;
   /** The zone of each member that has one. */
@@ -156,6 +158,7 @@ export const QUIET: SimOptions = {
   older: [],
   downgraded: [],
   emulatesRelease04: false,
+  quietAfterMs: 0,
   weights: {},
   zones: {},
 };

@@ -54,6 +54,7 @@ const SETTINGS: BucketSettings = {
 const NUMBERS = {
   seed: 'seed',
   joiners: 'joiners',
+  'quiet-after': 'quietAfterMs',
   partitions: 'partitions',
   lease: 'dotLease',
   exchange: 'exchangeIntervalMs',

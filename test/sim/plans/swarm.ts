@@ -73,6 +73,8 @@ export interface DrawMore {
   readonly olderReleases?: boolean;
   /** `false` draws no `slow-link` faults, for replaying seeds that predate them. */
   readonly slowLinks?: boolean;
+  /** `false` keeps all members at the usual pace of gossip, for replaying seeds that predate the quiet one. */
+  readonly quietPace?: boolean;
   /** Checks background work under steady writes. `true`: all runs; `false`: none; default: some. */
   readonly steadyWrites?: boolean;
   /** Adds long absences and deaths to teams of four or more. `true`: all runs; `false`: none; default: some. */
@@ -131,6 +133,7 @@ export function drawSwarm(seed: number, more: DrawMore = {}): Swarm {
     faults: papers === undefined ? faults : withoutLostHistory(faults),
     papers,
     ...drawBatches(seed, members, more.batches),
+    quietAfterMs: more.quietPace === false ? 0 : new SeededRandom(seed, 'quiet pace').pick([0, 0, 1, 2_000]),
     emulatesRelease04: more.release04 === true,
     foldBytes: more.packing === true ? new SeededRandom(seed, 'packing').pick([8, 48]) : QUIET.foldBytes,
     released: papers?.released ?? [],

@@ -359,6 +359,7 @@ export class Simulator {
     const known = inviter?.team?.roster.get(name);
     const { machine, admission } = this.#record(name, known?.admission.by ?? inviter?.name);
     const isReleased = options.released.includes(name);
+    const paces = new SeededRandom(options.seed, `pace of ${diskName}`);
     this.network.add(process);
     return new SimMember({
       name: process,
@@ -373,6 +374,7 @@ export class Simulator {
         signer: fakeSigner(name),
         config: {
           ...DEFAULT_CONFIG,
+          quietAfterMs: options.quietAfterMs,
           dotLease: options.dotLease,
           exchangeIntervalMs: options.exchangeIntervalMs,
           hintBytesMax: options.hintBytesMax,
@@ -408,7 +410,10 @@ export class Simulator {
         else this.#watch.aside(process, offeredOf(this.team, disk, writes));
       },
       notice: (notice) => this.#watch.notice(process, notice),
-      started: () => this.#watch.started(process),
+      started: () => {
+        this.#watch.started(process);
+        if (options.quietAfterMs > 0) this.process(process)?.feed({ kind: 'attended', isAttended: paces.chance(0.25) });
+      },
       stepped: (effects) => this.#watch.stepped(process, effects),
     });
   }

@@ -26,6 +26,7 @@ export interface ListenerInit {
   /** Called once with the bound port. */
   readonly serve: (port: number) => Serving;
   readonly onUnexpected: (error: unknown) => void;
+  readonly onConnection?: (socket: Socket) => void;
   readonly connectionsMax: number;
   /** The limit per remote address. Unlimited by default. */
   readonly connectionsOfOneMax?: number;
@@ -58,6 +59,7 @@ export async function openListener(init: ListenerInit): Promise<Listener> {
   server.setTimeout(init.idleTimeoutMs ?? IDLE_TIMEOUT_MS);
   const served = new WeakMap<Socket, Served>();
   const connections = trackConnections(server, init.connectionsOfOneMax ?? Infinity);
+  if (init.onConnection !== undefined) server.on('connection', init.onConnection);
   server.on('timeout', (socket: Socket) => {
     if (!isOurTurn(served.get(socket))) socket.destroy();
   });
