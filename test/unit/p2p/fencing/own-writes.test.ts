@@ -49,7 +49,9 @@ class Opening {
     const commits = this.#step({ kind: 'read', token: read.token, object: undefined }).filter(
       (effect) => effect.kind === 'commit',
     );
-    return commits.map(({ batch: [first] }) => (first?.kind === 'meta' ? first.name : (first?.kind ?? '')));
+    return commits
+      .map(({ batch }) => batch.find(({ kind }) => kind === 'object') ?? batch[0])
+      .map((row) => (row?.kind === 'meta' ? row.name : (row?.kind ?? '')));
   }
 
   /** Fails the row's commit. */
