@@ -1,6 +1,7 @@
 /** Keeps the local cursor and Enter from splitting a line that a teammate is typing. */
 import { insertNewlineAndIndent } from '@codemirror/commands';
 import { insertNewlineContinueMarkupCommand } from '@codemirror/lang-markdown';
+import { ensureSyntaxTree } from '@codemirror/language';
 import {
   EditorSelection,
   Prec,
@@ -14,6 +15,7 @@ import {
 import { keymap } from '@codemirror/view';
 import { drawnMarks, type DrawnMark } from './remote-marks.ts';
 
+const PARSING_MS_MAX = 500;
 const continueMarkup = insertNewlineContinueMarkupCommand({ nonTightLists: false });
 
 /** Whether the user's own edit has put the cursor where it is. */
@@ -42,7 +44,9 @@ const enterAfterTeammate: StateCommand = ({ state, dispatch }) => {
     const selection = { anchor: entered.newSelection.main.head - 1 };
     dispatch(state.update({ changes, selection, userEvent: 'input', scrollIntoView: true, filter: false }));
   };
-  const target = { state: typed.state, dispatch: withoutLetter };
+  // On a busy computer the parser lags behind, and a list item would be treated as plain text.
+  ensureSyntaxTree(typed.state, head + 1, PARSING_MS_MAX);
+  const target = { state: typed.state.update().state, dispatch: withoutLetter };
   return continueMarkup(target) || insertNewlineAndIndent(target);
 };
 

@@ -180,6 +180,9 @@ interface AppliedStep {
 /** Returns `undefined` if the step conflicts with remote edits, or these have reverted it. */
 function applyStep(text: string, step: Step, format: Format): AppliedStep | undefined {
   if (isNoChange(step.apart)) return { changes: step.changes, gap: [], isTyped: true };
+  // A letter that was typed and erased leaves a step that cannot conflict.
+  if (isNoChange(step.changes))
+    return { changes: changesFromSplices(text, []), gap: step.apart, isTyped: step.isTyped === true };
   const common = apply(text, step.apart);
   const sides = { common, mine: apply(common, step.changes), theirs: text, ...format };
   const merged =

@@ -16,8 +16,11 @@ export function undoTyping(sides: Sides, step: readonly Splice[], typing: readon
 
 function undoInNote(sides: Sides, typed: Typed): Merged | undefined {
   const { common } = sides;
-  const blocking = typed.others.filter((one) => typed.own.some((own) => blocks(common, one, own)));
-  return blocking.every((one) => isListNumber(common, one)) ? interleaveNote(sides, typed) : undefined;
+  // Either side may renumber an item that the other removes.
+  const isBlocked = typed.others.some((one) =>
+    typed.own.some((own) => blocks(common, one, own) && !isListNumber(common, one) && !isListNumber(common, own)),
+  );
+  return isBlocked ? undefined : interleaveNote(sides, typed);
 }
 
 function blocks(text: string, typed: Splice, { from, to, insert }: Splice): boolean {

@@ -66,6 +66,31 @@ test('undo does not put a deleted digit beside the one that a teammate has typed
   assert.deepEqual(await stored(), ['Order 300']);
 });
 
+test('Enter continues the list after a teammate’s item, even if the parser lags behind', async (t) => {
+  const { team, anna, ben, stored } = await meet(t, '# Monday\n\nTasks:\n\n- Agenda');
+  anna.type(' for');
+  await team.pass(200);
+  let nowMs = Date.now();
+  const slowed = t.mock.method(Date, 'now', () => (nowMs += 21));
+  ben.press('Enter');
+  slowed.mock.restore();
+  assert.deepEqual(await stored(), ['# Monday\n\nTasks:\n\n- Agenda for\n- ']);
+});
+
+test('undo passes an erased typo, and an item that a teammate has removed', async (t) => {
+  const { team, anna, ben, stored } = await meet(t, '1. Agenda\n2. Rent');
+  anna.select('1. Agenda'.length);
+  anna.press('Enter');
+  await team.pass(2_000);
+  anna.type('q');
+  anna.backspace();
+  ben.select(ben.text.indexOf('\n3.'), ben.text.length);
+  ben.type('');
+  await team.pass(2_000);
+  assert.deepEqual([anna.undo(), anna.undo()], [true, true]);
+  assert.deepEqual(await stored(), ['1. Agenda']);
+});
+
 test('a cut in mid-sentence loses no letter', async (t) => {
   const { team, anna, ben, stored } = await meet(t, '- Agenda');
   const sentences = ['Call Tom about the van', 'Order tubes for Monday'] as const;
