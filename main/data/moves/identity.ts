@@ -3,13 +3,13 @@
  * and contexts are opaque to callers, who may store both and compare origins.
  */
 import { type CausalContext, EMPTY_CONTEXT, type ReadSibling } from '../../../p2p/index.ts';
-import { writeKind } from '../../../p2p/write-id.ts';
+import { hasLastChange, writeKind } from '../../../p2p/write-id.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { hashOfCanonical, hashOfValue } from '../../base/formats/values.ts';
 import { isLive, writesSeenBy } from '../../base/formats/versions.ts';
 import { locate } from './lookup/locate.ts';
 import { arrivalsIn, byRank, departureMark, departuresIn, hasMark, logOf } from './record/marks.ts';
-import { type Move, readMoves } from './record/move-log.ts';
+import { lastChangeOf, type Move, readMoves } from './record/move-log.ts';
 import { birthMarks, knownLineage, resolveRecordOrigin, originsOf, staysOf } from './record/origin.ts';
 import { type MovePorts, stillArriving } from './ports.ts';
 import { ARRIVING, type Located } from './lookup/sightings.ts';
@@ -27,6 +27,11 @@ export { locate, type Located, resolveRecordOrigin };
 export function hasDeparted(found: Located): boolean {
   if (found.state !== 'deleted') return found.state === 'departed';
   return found.siblings.some((one) => writeKind(one) === 'depart');
+}
+
+/** Whether `copy` carries the author and time of the last change of `source`, as a move's copy does. */
+export function isCopiedFrom(copy: ReadSibling, source: ReadSibling): boolean {
+  return hasLastChange(copy) && lastChangeOf(copy) === lastChangeOf(source);
 }
 
 /** The origins of the key's live records, sorted. */

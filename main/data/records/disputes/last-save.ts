@@ -1,6 +1,5 @@
 /** Finds the siblings that descend from a device's last save. Actors do not name devices, so this needs the history. */
 import { asLastChanged, covers, type ReadSibling } from '../../../../p2p/index.ts';
-import { hasLastChange } from '../../../../p2p/write-id.ts';
 import type { Engine } from '../../../base/engine/engine.ts';
 import { openKeys } from '../../../base/engine/keys.ts';
 import { execute, unlessRefused } from '../../../base/engine/outcomes.ts';
@@ -8,9 +7,8 @@ import { withTimeLimit } from '../../../base/engine/time-limit.ts';
 import { dotOf } from '../../../base/formats/versions.ts';
 import type { KeyName, SavedBy } from '../../../contract/index.ts';
 import { isSameKey } from '../../../shared/same-key.ts';
-import { loadHistoryTrail } from '../../moves/lookup/trail.ts';
+import { isCopiedFrom, loadHistoryTrail } from '../../moves/identity.ts';
 import { movePortsOf } from '../../moves/ports.ts';
-import { lastChangeOf } from '../../moves/record/move-log.ts';
 
 /** Somebody is waiting for the note to open. */
 const HISTORY_TIMEOUT_MS = 1_000;
@@ -49,15 +47,14 @@ async function readVersions(engine: Engine, name: KeyName): Promise<readonly Ver
   return versions.filter(({ otherRecord }) => otherRecord !== true);
 }
 
-/** Includes the sibling. A context covers only one key's versions; a move's copy names its source by author and time. */
+/** Includes the sibling. A context covers only one key's versions, so a move's copy is matched to its source. */
 function ancestorsOf(sibling: Version, versions: readonly Version[], name: KeyName): ReadonlySet<Version> {
   const found = new Set([sibling]);
   for (const later of found) {
-    const source = hasLastChange(later) ? lastChangeOf(later) : undefined;
     for (const one of versions.filter((version) => !found.has(version))) {
       const isAncestor = isSameKey(one.at ?? name, later.at ?? name)
         ? covers(later.past, dotOf(one.dot))
-        : source !== undefined && source === lastChangeOf(one);
+        : isCopiedFrom(later, one);
       if (isAncestor) found.add(one);
     }
   }
