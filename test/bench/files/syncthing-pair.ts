@@ -8,7 +8,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { killProcess } from '../processes.ts';
-import { loopbackConfig, makeDevice, rest, serve, untilConnected, type Device } from '../syncthing.ts';
+import { loopbackConfig, makeDevice, rest, serve, untilConnected } from '../syncthing.ts';
 import type { Pair } from './pair.ts';
 
 const FINISHED = '/rest/events?events=ItemFinished';
