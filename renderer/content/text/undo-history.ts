@@ -44,6 +44,8 @@ interface Step {
   readonly changes: Changes;
   /** The changes from this step's start to the text that was last saved while the step was still growing. */
   readonly saved?: Changes;
+  /** The cursor at this step's start. Only a step whose edits cancel out needs it. */
+  readonly cursor?: number;
 }
 
 type Format = Pick<Sides, 'contentType' | 'declared'>;
@@ -93,6 +95,7 @@ export function edited(edits: UndoHistory, changes: Changes, what: string, goesO
         ...last,
         apart: changesFromSplices(text, []),
         changes: compose(back, last.changes),
+        cursor: endOfLastChange(changes),
         ...(last.saved && { saved: compose(back, last.saved) }),
       }
     : stepFrom(text, { id: (lastId += 1), what }, back);
@@ -163,7 +166,7 @@ function popStep({ text, format }: UndoHistory, ahead: readonly Step[], behind: 
     text: after,
     changes,
     ahead: withGap(ahead.slice(0, -1), gap, isTyped),
-    behind: [...behind, stepFrom(after, step, invert(changes))],
+    behind: [...behind, { ...stepFrom(after, step, invert(changes)), cursor: at }],
     at,
   };
 }
@@ -179,10 +182,12 @@ interface AppliedStep {
 
 /** Returns `undefined` if the step conflicts with remote edits, or these have reverted it. */
 function applyStep(text: string, step: Step, format: Format): AppliedStep | undefined {
+  // A letter that was typed and erased leaves a step that cannot conflict, and only returns the cursor.
+  if (isNoChange(step.changes)) {
+    const at = mapOffset(splicesOf(invert(step.apart)), step.cursor ?? 0, true);
+    return { changes: changesFromSplices(text, []), gap: step.apart, isTyped: step.isTyped === true, at };
+  }
   if (isNoChange(step.apart)) return { changes: step.changes, gap: [], isTyped: true };
-  // A letter that was typed and erased leaves a step that cannot conflict.
-  if (isNoChange(step.changes))
-    return { changes: changesFromSplices(text, []), gap: step.apart, isTyped: step.isTyped === true };
   const common = apply(text, step.apart);
   const sides = { common, mine: apply(common, step.changes), theirs: text, ...format };
   const merged =

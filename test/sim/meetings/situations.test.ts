@@ -87,7 +87,7 @@ test('undo passes an erased typo, and an item that a teammate has removed', asyn
   ben.select(ben.text.indexOf('\n3.'), ben.text.length);
   ben.type('');
   await team.pass(2_000);
-  assert.deepEqual([anna.undo(), anna.undo()], [true, true]);
+  assert.deepEqual([anna.undo(), anna.cursor, anna.undo()], [true, '1. Agenda\n2. '.length, true]);
   assert.deepEqual(await stored(), ['1. Agenda']);
 });
 
