@@ -1,4 +1,4 @@
-/** What the user and a teammate do in the `laptop` benchmark. */
+/** The actions of the user and of a teammate in the `laptop` benchmark. */
 import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Asked } from '../../cluster/harness/team-steps.ts';

@@ -1,4 +1,4 @@
-/** What an idle engine costs, counted in steps. */
+/** Counts the steps of an idle engine. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { DEFAULT_CONFIG } from '../../../p2p/config.ts';
