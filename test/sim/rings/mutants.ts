@@ -49,7 +49,7 @@ export const RING_MUTANTS: readonly RingMutant[] = [
   {
     name: 'nobody covers the earlier rings for a newcomer',
     caughtBy: 'found',
-    at: '4 keys ac:La ac bc:Rb ad ce:Je de',
+    at: '4 keys ac:La ac bc:Rb ad ce:Je de ae',
     tamper: withFetcher(({ earlierRings }) => (earlierRings.newcomers = () => [])),
   },
   {
