@@ -153,8 +153,10 @@ test('a note that returns to the text of joined saves gets none of their edits a
   for (const { text } of windows) assert.deepEqual([text], joined);
 });
 
-test('a save whose reply is lost counts once after a teammate has saved on top of it', async (t) => {
-  const { team, anna, ben, stored } = await meet(t, 'Plan\n\n- Agenda');
+/** Anna adds an item, but gets neither the reply nor the history. Ben then types at `offset`. */
+async function typeAfterLostReply(t: TestContext, offset: number) {
+  const meeting = await meet(t, 'Plan\n\n- Agenda');
+  const { team, anna, ben } = meeting;
   const { dispatch } = team.devices[0]?.member ?? assert.fail();
   const call = dispatch.call.bind(dispatch);
   const failing = t.mock.method(dispatch, 'call', async (name: CallName, params: never) => {
@@ -165,9 +167,19 @@ test('a save whose reply is lost counts once after a teammate has saved on top o
   });
   anna.type('\n- Call Tom');
   await team.pass(1_500);
-  ben.select('Plan'.length);
+  ben.select(offset);
   ben.type(' B');
   await team.pass(12_000);
   failing.mock.restore();
+  return meeting;
+}
+
+test('a save whose reply is lost counts once after a teammate has saved on top of it', async (t) => {
+  const { stored } = await typeAfterLostReply(t, 'Plan'.length);
   assert.deepEqual(await stored(), ['Plan B\n\n- Agenda\n- Call Tom']);
+});
+
+test('a save whose reply is lost counts once after a teammate has edited its line', async (t) => {
+  const { stored } = await typeAfterLostReply(t, 'Plan\n\n- Agenda\n- Call'.length);
+  assert.deepEqual(await stored(), ['Plan\n\n- Agenda\n- Call B Tom']);
 });

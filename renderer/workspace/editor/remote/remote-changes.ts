@@ -42,10 +42,11 @@ export class RemoteChanges {
     const base = { context: before?.context ?? '', saved: text.savedText };
     const isSentSaved =
       sent !== null &&
-      (await isSavedOrCurrent(app.client, name(), { ...base, text: sent.text }, read).catch(() => false)) &&
+      (await isSavedOrCurrent(app.client, name(), { ...base, text: sent.text }, read).catch(() => null)) &&
       // The edits may have been discarded meanwhile.
       saving.unconfirmed === sent;
-    if (isClosed() && !isSentSaved) return;
+    // Without the history, a merge could repeat the edits of the unconfirmed save. Its retry refreshes again.
+    if (isSentSaved === null || (isClosed() && !isSentSaved)) return;
     if (saving.isRunning || text.read !== before) return this.refresh();
     if (isSentSaved) saving.onArrived();
     if (move !== null) return isClosed() ? undefined : follower.follow(move);
