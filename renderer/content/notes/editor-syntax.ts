@@ -1,11 +1,17 @@
-/** Looks up links and pictures in the editor's syntax tree. */
-import { commonmarkLanguage, markdown } from '@codemirror/lang-markdown';
+/** The editor's Markdown language, and lookups in its syntax tree. */
+import { commonmarkLanguage, insertNewlineContinueMarkupCommand, markdown } from '@codemirror/lang-markdown';
 import { Language, syntaxTree, type LanguageSupport } from '@codemirror/language';
 import type { EditorState } from '@codemirror/state';
 import type { SyntaxNode } from '@lezer/common';
 import type { MarkdownParser } from '@lezer/markdown';
 import { linkOfSyntaxNode, pictureOf, type FoundLink, type FoundPicture } from '../../../main/shared/links/link-at.ts';
 import { MARKDOWN_EXTENSIONS } from '../../../main/shared/links/markdown.ts';
+
+/** How long a command waits for the parser, which lags behind on a busy computer. */
+export const PARSING_MS_MAX = 500;
+
+/** Enter, continuing a list or a quote. */
+export const continueMarkup = insertNewlineContinueMarkupCommand({ nonTightLists: false });
 
 /** Markdown support without its keymap, because the formatted view and the source view bind different keys. */
 export function markdownSupport(): LanguageSupport {

@@ -12,8 +12,8 @@ import {
   type Transaction,
 } from '@codemirror/state';
 import type { SyntaxNode, Tree } from '@lezer/common';
+import { PARSING_MS_MAX } from './editor-syntax.ts';
 
-const PARSING_MS_MAX = 500;
 /** A list is renumbered at least this far beyond the cursor. */
 const LIST_CHARS_MAX = 50_000;
 

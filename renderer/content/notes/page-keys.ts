@@ -1,5 +1,4 @@
 /** Key bindings of the formatted view. They treat the markers at the start of a line as a unit. */
-import { insertNewlineContinueMarkupCommand } from '@codemirror/lang-markdown';
 import { forceParsing } from '@codemirror/language';
 import {
   EditorSelection,
@@ -14,11 +13,9 @@ import { EditorView, keymap, type KeyBinding } from '@codemirror/view';
 import { separatorsForText } from './blank-lines.ts';
 import { insertLink, setLines, toggleSpan, toggleTick } from './commands.ts';
 import { lineSyntaxOf, type LeadPart } from './line-syntax.ts';
-import { pictureBeside } from './editor-syntax.ts';
+import { continueMarkup, PARSING_MS_MAX, pictureBeside } from './editor-syntax.ts';
 import { numbering } from './numbering.ts';
 import { typedText } from './typed-text.ts';
-
-const ENTER = insertNewlineContinueMarkupCommand({ nonTightLists: false });
 
 /** Backspace at the start of a line's text outdents a nested list item, or else removes the line's marker. */
 export const dropMark: StateCommand = ({ state, dispatch }) => {
@@ -226,7 +223,6 @@ const intoWords = EditorState.transactionFilter.of((transaction) => {
     : [transaction, { selection: EditorSelection.cursor(textFrom), sequential: true }];
 });
 
-const PARSING_MS_MAX = 500;
 const KEYS_OF_LINES: ReadonlySet<string> = new Set(['Enter', 'Backspace', 'Delete', 'Tab', 'ArrowLeft', 'Home']);
 
 /**
@@ -252,7 +248,7 @@ export const spanKeys: readonly { readonly key: string; readonly run: StateComma
 
 const bindings: readonly KeyBinding[] = [
   { key: 'Enter', run: endBlock },
-  { key: 'Enter', run: ENTER },
+  { key: 'Enter', run: continueMarkup },
   { key: 'Backspace', run: dropMark },
   { key: 'Backspace', run: dropPicture(-1) },
   { key: 'Delete', run: joinNext },

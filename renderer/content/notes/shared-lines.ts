@@ -1,6 +1,5 @@
 /** Keeps the local cursor and Enter from splitting a line that a teammate is typing. */
 import { insertNewlineAndIndent } from '@codemirror/commands';
-import { insertNewlineContinueMarkupCommand } from '@codemirror/lang-markdown';
 import { ensureSyntaxTree } from '@codemirror/language';
 import {
   EditorSelection,
@@ -14,9 +13,8 @@ import {
 } from '@codemirror/state';
 import { keymap } from '@codemirror/view';
 import { drawnMarks, type DrawnMark } from './remote-marks.ts';
-
-const PARSING_MS_MAX = 500;
-const continueMarkup = insertNewlineContinueMarkupCommand({ nonTightLists: false });
+import { continueMarkup, PARSING_MS_MAX } from './editor-syntax.ts';
+import { CONTINUES_LINE } from '../text/rebase.ts';
 
 /** Whether the user's own edit has put the cursor where it is. */
 const followsOwnEdit = StateField.define<boolean>({
@@ -34,7 +32,7 @@ const followsOwnEdit = StateField.define<boolean>({
 const enterAfterTeammate: StateCommand = ({ state, dispatch }) => {
   const { head, empty } = state.selection.main;
   const isTyping = ({ from, insert, cursor }: DrawnMark): boolean =>
-    from === head && (insert === '' ? cursor !== null && !state.field(followsOwnEdit) : !/^[\r\n]/.test(insert));
+    from === head && (insert === '' ? cursor !== null && !state.field(followsOwnEdit) : CONTINUES_LINE.test(insert));
   if (state.readOnly || !empty || head < state.doc.lineAt(head).to || !state.field(drawnMarks).some(isTyping))
     return false;
   const typed = state.update({ changes: { from: head, insert: 'x' }, selection: { anchor: head + 1 }, filter: false });

@@ -26,10 +26,10 @@ import { cellFocus, shown, tablesOf } from './table-focus.ts';
 import { TableDom } from './table-dom.ts';
 import { drawnMarks } from './remote-marks.ts';
 import { parseMarkdownTable, type Table } from '../text/table-text.ts';
+import { PARSING_MS_MAX } from './editor-syntax.ts';
 
 /** Larger tables stay as Markdown, because each cell needs a textarea. */
 const CELLS_MAX = 3_000;
-const PARSING_MS_MAX = 500;
 
 /**
  * Shared by the successive widgets of one table. CodeMirror does not always offer a widget its predecessor's DOM, and new

@@ -14,8 +14,8 @@ import {
 } from '@codemirror/state';
 import { Decoration, EditorView } from '@codemirror/view';
 import type { SyntaxNode, SyntaxNodeRef, Tree } from '@lezer/common';
+import { PARSING_MS_MAX } from './editor-syntax.ts';
 
-const PARSING_MS_MAX = 500;
 /** Each escape changes how the rest of the line parses, so escapes are added one at a time. */
 const ROUNDS_MAX = 8;
 const SPANS: ReadonlySet<string> = new Set(['Emphasis', 'StrongEmphasis', 'Strikethrough', 'Highlight']);
