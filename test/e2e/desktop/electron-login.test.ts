@@ -73,6 +73,18 @@ test('a device joins without a window, and a link opens one', TIMEOUT, async () 
   await withDesktop({ ...atLogin(dataDir), beforeWindow }, ({ page }) => page.getByRole('dialog').waitFor());
 });
 
+test('a command of the menu opens a window, and runs in it', TIMEOUT, async () => {
+  const dataDir = join(dir, 'menu');
+  const beforeWindow = async (app: ElectronApplication): Promise<void> => {
+    assert.deepEqual(await windowsOf(app, dataDir), []);
+    await app.evaluate(({ Menu }) => {
+      const items = Menu.getApplicationMenu()?.items.flatMap(({ submenu }) => submenu?.items ?? []);
+      items?.find(({ label }) => label === 'Keyboard Shortcuts')?.click();
+    });
+  };
+  await withDesktop({ ...atLogin(dataDir), beforeWindow }, ({ page }) => page.getByRole('dialog').waitFor());
+});
+
 test('the passphrase prompt opens a window', TIMEOUT, async () => {
   const options = atLogin(join(dir, 'locked'));
   await withDesktop({ ...options, beforeWindow: launchAgain }, async ({ page }) => {
