@@ -60,7 +60,7 @@ export class Features {
     app.onRefreshed('members', () => {
       followFirstSync();
       this.offlineDevices.update(app.members, performance.now());
-      if (app.status?.team) this.leftDrafts.check(app.status.team.teamId, performance.now());
+      if (app.status?.team) this.leftDrafts.check(app.status.team.teamId);
       if (!app.isPhone && app.isAdmin) void this.everywhere.check(app.members);
     });
     app.onRefreshed('all', () => void this.favourites.load(app.status?.team?.teamId ?? ''));

@@ -27,6 +27,8 @@ export function deferWhilePaused(deliver: (event: ApiEvent) => void): (event: Ap
     }
   };
   return (event) => {
+    // Typing may always arrive before the save that it follows.
+    if (event.type === 'typing') return deliver(event);
     if (!isPaused() || !DEFERRED.has(event.type) || held.size >= HELD_MAX) {
       release();
       return deliver(event);

@@ -16,8 +16,7 @@ const GRACE_MS = 10_000;
 
 export class UnsavedDrafts {
   readonly #api: Pick<Api, 'get' | 'history'>;
-  #first: { readonly atMs: number; readonly drafts: readonly StoredDraft[] } | undefined;
-  #isChecked = false;
+  #hasStarted = false;
   /** An empty key stands for the cells of a table, which are saved when the table is opened. */
   all = $state.raw<readonly KeyName[]>([]);
 
@@ -26,23 +25,21 @@ export class UnsavedDrafts {
   }
 
   /** Call on every status update from the member. */
-  check(team: string, nowMs: number): void {
-    if (this.#isChecked && this.all.length === 0) return;
+  check(team: string): void {
+    if (this.#hasStarted && this.all.length === 0) return;
     const drafts = draftsIn(windowStorage, team);
-    this.#first ??= { atMs: nowMs, drafts };
-    if (this.#isChecked) this.all = this.all.filter((name) => drafts.some((draft) => isSameKey(draft.name, name)));
-    else if (nowMs - this.#first.atMs >= GRACE_MS) {
-      this.#isChecked = true;
-      void this.#find(
-        this.#first.drafts.filter(({ item, stored }) =>
-          drafts.some((now) => now.item === item && now.stored === stored),
-        ),
-      );
-    }
+    this.all = this.all.filter((name) => drafts.some((draft) => isSameKey(draft.name, name)));
+    // A hidden window gets no status updates, but "Safe to close" needs the result.
+    if (!this.#hasStarted && drafts.length > 0) setTimeout(() => void this.#find(team, drafts), GRACE_MS);
+    this.#hasStarted = true;
   }
 
-  async #find(left: readonly StoredDraft[]): Promise<void> {
-    for (const { item, name, stored } of left) {
+  async #find(team: string, first: readonly StoredDraft[]): Promise<void> {
+    const drafts = draftsIn(windowStorage, team);
+    const unchanged = first.filter(({ item, stored }) =>
+      drafts.some((now) => now.item === item && now.stored === stored),
+    );
+    for (const { item, name, stored } of unchanged) {
       const isTable = name.key === '';
       const draft = isTable ? null : parseDraft(TEXT_FORMAT, stored);
       if (draft === null && !isTable) continue;

@@ -33,6 +33,11 @@ test('a conflict arrives during a pause, after the saves before it', (t) => {
   assert.deepEqual(emitPaused(t, events), events);
 });
 
+test('a teammate’s typing releases no save', (t) => {
+  const typing: ApiEvent = { type: 'typing', bucket: 'b', key: 'a', member: 'ben', window: 'w', unsaved: null };
+  assert.deepEqual(emitPaused(t, [change('put', 'a'), typing]), [typing]);
+});
+
 test('a pause holds a bounded number of events, and loses none', (t) => {
   const events = Array.from({ length: 2_500 }, (_, at) => change('put', `${at}`));
   const delivered = emitPaused(t, events);

@@ -24,7 +24,7 @@ function keepIn(items: Map<string, string>): void {
   Object.defineProperty(globalThis, 'localStorage', { value: storage, configurable: true });
 }
 
-test('unsaved drafts are listed until they are saved', async () => {
+test('unsaved drafts are listed until they are saved', async (t) => {
   const items = new Map(['lost', 'there', 'replaced', 'typed'].map((key) => [nameOf(key), draftOf(key)]));
   items.set(nameOf('lost', 'other team'), draftOf('x')).set('ringleaf.recent', '[]');
   keepIn(items);
@@ -39,17 +39,18 @@ test('unsaved drafts are listed until they are saved', async () => {
       }),
   };
   const left = new UnsavedDrafts(api);
-  left.check('t', 0);
+  t.mock.timers.enable({ apis: ['setTimeout'] });
+  left.check('t');
   items.set(nameOf('typed'), draftOf('somebody types it in another window'));
-  left.check('t', 20_000);
+  t.mock.timers.tick(10_000);
   await new Promise((resolve) => setImmediate(resolve));
   assert.deepEqual(left.all, [{ bucket: 'b', key: 'lost' }]);
   items.delete(nameOf('lost'));
-  left.check('t', 24_000);
+  left.check('t');
   assert.deepEqual(left.all, []);
 });
 
-test('drafts that were saved are removed and hide no others', async () => {
+test('drafts that were saved are removed and hide no others', async (t) => {
   const items = new Map(Array.from({ length: 30 }, (_, at) => [nameOf(`saved ${at}`), draftOf('now')] as const));
   items.set(`${nameOf('lost')}a1`, draftOf('now')).set(`${nameOf('lost')}b2`, draftOf('typed in the cellar'));
   keepIn(items);
@@ -57,13 +58,14 @@ test('drafts that were saved are removed and hide no others', async () => {
     get: () => Promise.resolve(reading([sibling('ada:2', 'now')])),
     history: () => Promise.resolve({ versions: [], replies: [], silent: [], context: '' }),
   });
-  left.check('t', 0);
-  left.check('t', 20_000);
+  t.mock.timers.enable({ apis: ['setTimeout'] });
+  left.check('t');
+  t.mock.timers.tick(10_000);
   await new Promise((resolve) => setImmediate(resolve));
   assert.deepEqual([left.all, [...items.keys()]], [[{ bucket: 'b', key: 'lost' }], [`${nameOf('lost')}b2`]]);
 });
 
-test('a table with unsaved cells is listed', async () => {
+test('a table with unsaved cells is listed', async (t) => {
   const nameOfCells = (team: string, window: string): string =>
     `ringleaf.cells:${JSON.stringify([team, 'lamps [old]'])}${window}`;
   const items = new Map(
@@ -74,11 +76,12 @@ test('a table with unsaved cells is listed', async () => {
     get: () => assert.fail('a table must not be read as a record'),
     history: () => assert.fail('a table must not be read as a record'),
   });
-  left.check('t', 0);
-  left.check('t', 20_000);
+  t.mock.timers.enable({ apis: ['setTimeout'] });
+  left.check('t');
+  t.mock.timers.tick(10_000);
   await new Promise((resolve) => setImmediate(resolve));
   assert.deepEqual(left.all, [{ bucket: 'lamps [old]', key: '' }]);
   items.clear();
-  left.check('t', 24_000);
+  left.check('t');
   assert.deepEqual(left.all, []);
 });
