@@ -57,7 +57,12 @@ export function* inspectTable(file: Buffer, size: number): Generator<Finding | u
   file.copy(table);
   const footer = yield* findFooter(table);
   if (footer === undefined) return;
-  const index = yield* inspectBlock(table, footer.index, { part: 'table', isValid: isIndex, hollow: hollowTail(size) });
+  const stored = yield* inspectBlock(table, footer.index, {
+    part: 'table',
+    isValid: isIndex,
+    hollow: hollowTail(size),
+  });
+  const index = stored && format.decompressBlock(stored);
   if (index === undefined) return;
   yield* inspectFilter(table, footer.metaindex);
   let bytesSincePause = 0;
@@ -71,7 +76,8 @@ export function* inspectTable(file: Buffer, size: number): Generator<Finding | u
 }
 
 function* inspectFilter(table: Buffer, metaindex: Handle): Generator<Finding> {
-  const names = yield* inspectBlock(table, metaindex, { part: 'filter', isValid: isMetaindex, hollow: undefined });
+  const stored = yield* inspectBlock(table, metaindex, { part: 'filter', isValid: isMetaindex, hollow: undefined });
+  const names = stored && format.decompressBlock(stored);
   for (const { value } of (names && format.readEntries(names)) ?? []) {
     const handle = format.readHandle(value, 0)?.handle;
     if (handle === undefined || format.blockEndOffset(handle) !== metaindex.offset) continue;
@@ -86,21 +92,21 @@ interface Expected {
   readonly rows?: RowSpan;
 }
 
-/** Returns the block's content if it is intact or could be corrected. */
+/** Returns the block, still compressed, if it is intact or could be corrected. */
 function* inspectBlock(
   table: Buffer,
   handle: Handle,
   { part, isValid, hollow, rows }: Expected,
 ): Generator<Finding, Buffer | undefined> {
   const block = format.sliceTableBlock(table, handle);
-  if (format.isIntact(block)) return format.decompressBlock(block);
+  if (format.isIntact(block)) return block;
   const corrected = correctBlock(block, handle, isValid);
   const isFenced = block[handle.size] === UNKNOWN_TYPE;
   const replacement = part === 'data' ? hollowBlock(handle) : hollow;
   yield { part, correction: corrected, fence: typeFence(handle), isFenced, hollow: replacement, ...(rows && { rows }) };
   if (corrected === undefined) return undefined;
   table.set(corrected.bytes, corrected.offset);
-  return format.decompressBlock(block);
+  return block;
 }
 
 const isIndex = (content: Buffer): boolean => format.readIndex(content) !== undefined;
