@@ -27,7 +27,7 @@ export function deferWhilePaused(deliver: (event: ApiEvent) => void): (event: Ap
     }
   };
   return (event) => {
-    // Typing may always arrive before the save that it follows.
+    // Typing needs no order among the saves, so it releases none.
     if (event.type === 'typing') return deliver(event);
     if (!isPaused() || !DEFERRED.has(event.type) || held.size >= HELD_MAX) {
       release();

@@ -6,7 +6,7 @@ import type { EntryContext } from '../entry/entry-context.ts';
 import type { EntryCopies } from '../entry/entry-copies.svelte.ts';
 import type { EntryDraft } from '../drafts/entry-draft.svelte.ts';
 import type { EntrySaving } from '../saving/entry-saving.svelte.ts';
-import type { Collaborators } from '../entry/key-text.svelte.ts';
+import type { Collaborators, TypedText } from '../entry/key-text.svelte.ts';
 import type { MoveFollower } from './move-follower.ts';
 import { isSavedOrCurrent } from '../drafts/was-saved.ts';
 
@@ -39,12 +39,7 @@ export class RemoteChanges {
     await collaborators()?.awaitTyping(read);
     const move = await follower.find(read);
     const sent = saving.unconfirmed;
-    const base = { context: before?.context ?? '', saved: text.savedText };
-    const isSentSaved =
-      sent !== null &&
-      (await isSavedOrCurrent(app.client, name(), { ...base, text: sent.text }, read).catch(() => null)) &&
-      // The edits may have been discarded meanwhile.
-      saving.unconfirmed === sent;
+    const isSentSaved = sent !== null && (await this.#hasArrived(sent, before?.context, read));
     // Without the history, a merge could repeat the edits of the unconfirmed save. Its retry refreshes again.
     if (isSentSaved === null || (isClosed() && !isSentSaved)) return;
     if (saving.isRunning || text.read !== before) return this.refresh();
@@ -57,6 +52,15 @@ export class RemoteChanges {
     onNewVersion();
     draft.restorePostponed(read);
     copies.refreshSoon();
+  }
+
+  /** Whether an unconfirmed save has arrived, or `null` if the history cannot be read. */
+  async #hasArrived(sent: TypedText, context: string | undefined, read: ReadResult): Promise<boolean | null> {
+    const { app, name, text, saving } = this.#context;
+    const draft = { context: context ?? '', saved: text.savedText, text: sent.text };
+    const isSaved = await isSavedOrCurrent(app.client, name(), draft, read).catch(() => null);
+    // The edits may have been discarded meanwhile.
+    return saving.unconfirmed === sent && isSaved;
   }
 
   /** Merges or shows a newer version if possible, and otherwise leaves it to the next save or to the user. */
