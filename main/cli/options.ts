@@ -84,6 +84,7 @@ export const OPTIONS = {
   'expires-in-s': { value: 'N', help: 'Expire the invite after N seconds' },
   field: { value: 'FIELD', help: 'Expire each key at the time in this field' },
   'after-s': { value: 'N', help: 'Expire keys after N seconds without a change' },
+  siblings: { help: 'Also expire a key with siblings, once all of them are due' },
   remove: { help: 'Remove the rule' },
   run: { help: 'Delete expired keys now' },
   'trust-write-times': { help: "With --run, measure age by the writers' clocks" },

@@ -298,6 +298,8 @@ export type FeedEvent = { readonly cursor: string } & (
 export interface ExpiryRule {
   readonly field?: string;
   readonly afterS?: number;
+  /** A key with siblings expires too, once all of them are due. */
+  readonly siblings?: boolean;
   /** Why this member deletes nothing now. */
   readonly paused?: 'alone' | 'clocks' | 'lww' | 'imported' | 'column';
   /** Why the rule finds no time in some records. */
@@ -326,7 +328,7 @@ export interface BucketExpiry {
   get(options?: RetryOptions): Promise<ExpiryRule>;
   /** A dry run returns `preview`. */
   set(
-    rule: { readonly field: string } | { readonly afterS: number },
+    rule: ({ readonly field: string } | { readonly afterS: number }) & { readonly siblings?: boolean | undefined },
     options?: ExpiryOptions,
   ): Promise<ExpiryRule & { readonly preview?: ExpiryCounts }>;
   remove(options?: RetryOptions): Promise<ExpiryRule>;

@@ -85,15 +85,15 @@ for (const merging of ['people', 'auto'] as const) {
 // @tier ci
 test('an undelete leaves out a value that had expired earlier', TIMEOUT, async (t) => {
   const { team, ada } = await formTeam(t, ['ada'], SMALL);
-  await ada.call('setExpiry', { bucket, field });
-  for (const until of [EARLIER, PAST]) {
-    await put(ada, 'a', until);
+  await ada.call('setExpiry', { bucket, field, siblings: true });
+  for (const times of [['2025-04-01'], [EARLIER, PAST]]) {
+    for (const until of times) await put(ada, 'a', until);
     await team.pass(1_000);
     await run(ada);
     assert.deepEqual(await keysOn(ada), []);
   }
   await ada.call('undelete', { bucket, key: 'a' });
-  assert.deepEqual(await timesOn(ada, 'a'), [PAST]);
+  assert.deepEqual(await timesOn(ada, 'a'), [EARLIER, PAST]);
 });
 
 // @tier ci
@@ -119,12 +119,12 @@ test('a sibling that was replaced after the key was listed keeps the key', TIMEO
   await put(ada, 'a', 1);
   await ada.call('setExpiry', { bucket, afterS: 60, siblings: true });
   await team.pass(30_000);
-  const rule = (await team.until(() => readRule(ports.engine, bucket)))!;
-  const scan = await team.until(() => Scan.open(ports, bucket, rule, {}));
-  const rows = await team.until(() => storedRows(ports.store, bucket, ''));
+  const rule = (await team.run(readRule(ports.engine, bucket)))!;
+  const scan = await team.run(Scan.open(ports, bucket, rule, {}));
+  const rows = await team.run(storedRows(ports.store, bucket, ''));
   await put(ada, 'a', 2, { context });
   await team.pass(45_000);
-  await team.until(() => scan.check(rows));
+  await team.run(scan.check(rows));
   assert.deepEqual(await timesOn(ada, 'a'), ['1', '2']);
 });
 

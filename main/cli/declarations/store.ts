@@ -219,7 +219,7 @@ double bookings then leave the bucket out. Turning it on again rebuilds its inde
       defineCommand('expiry', {
         words: 'BUCKET',
         does: "Manage when a bucket's keys expire",
-        options: ['field', 'after-s', 'remove', 'run', 'trust-write-times', 'dry-run'],
+        options: ['field', 'after-s', 'siblings', 'remove', 'run', 'trust-write-times', 'dry-run'],
         more: 'Expired keys move to the Trash. Preview a rule with --dry-run first.',
         examples: ['ringleaf expiry notes --after-s 86400 --dry-run'],
         isBulk: true,

@@ -24,6 +24,9 @@ export async function expiry(call: Invocation): Promise<ExitCode> {
   if (other !== undefined) throw new CliError(1, `--${action} and --${other} can't be used together`);
   const trustWriteTimes = call.has('trust-write-times');
   if (trustWriteTimes && action !== 'run') throw new CliError(1, '--trust-write-times needs --run');
+  const siblings = call.has('siblings');
+  if (siblings && action !== 'field' && action !== 'after-s')
+    throw new CliError(1, '--siblings needs --field or --after-s');
   if (action === undefined) return print(call, await api.expiry({ bucket }), ruleText);
   if (action === 'remove') return call.print(await api.removeExpiry({ bucket, dryRun }), changeText);
   if (action === 'run') {
@@ -33,7 +36,7 @@ export async function expiry(call: Invocation): Promise<ExitCode> {
   }
   const seconds = call.option('after-s');
   const rule = { field: call.option('field'), afterS: /^\d+$/.test(seconds ?? '') ? Number(seconds) : seconds };
-  const change = await api.setExpiry({ bucket, ...rule, dryRun }, SCAN);
+  const change = await api.setExpiry({ bucket, ...rule, ...(siblings && { siblings }), dryRun }, SCAN);
   warnOfKeptFiles(call, change.preview);
   return print(call, change, changeText);
 }
@@ -57,8 +60,9 @@ function print<R extends Pick<Expiry, 'warnings'>>(call: Invocation, result: R, 
 }
 
 function ruleText(rule: Expiry): string {
-  if (rule.field !== undefined) return `keys expire at the time in "${showName(rule.field)}"\n${pauseText(rule)}`;
-  if (rule.afterS !== undefined) return `keys expire after ${rule.afterS} s without a change\n${pauseText(rule)}`;
+  const details = (rule.siblings === true ? 'keys with siblings expire once all are due\n' : '') + pauseText(rule);
+  if (rule.field !== undefined) return `keys expire at the time in "${showName(rule.field)}"\n${details}`;
+  if (rule.afterS !== undefined) return `keys expire after ${rule.afterS} s without a change\n${details}`;
   return 'keys do not expire\n';
 }
 

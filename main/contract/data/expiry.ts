@@ -27,6 +27,8 @@ export interface ExpiryRule {
   readonly field?: string;
   /** The seconds for which a key must stay unchanged. */
   readonly afterS?: number;
+  /** Also deletes a key with siblings, once all of them are due. */
+  readonly siblings?: boolean;
 }
 
 /**

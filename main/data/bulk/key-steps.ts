@@ -1,7 +1,7 @@
 /** The work of a job on one key. Each function can be repeated after a restart. */
 import { ApiError } from '../../contract/api-error.ts';
 import type { JobRequest, KeyName } from '../../contract/index.ts';
-import { expiredVersion } from '../expiry/restored.ts';
+import { expiredVersions } from '../expiry/restored.ts';
 import { updateIdsAt } from '../ids/ids.ts';
 import { isLive } from '../../base/formats/versions.ts';
 import { hasArrivedFrom, moveKey, type MoveOptions } from '../moves/moving/move-key.ts';
@@ -107,11 +107,12 @@ function acceptingUnfetched(ports: MovePorts, from: KeyName, to: KeyName): MoveP
 /** Undeletes the record that came from another bucket's key `source`, if the rule at `name` has expired it. */
 async function reviveExpired(ports: MovePorts, source: KeyName, name: KeyName): Promise<boolean> {
   if (source.bucket === name.bucket) return false;
-  const version = await expiredVersion(ports, name, (await ports.keys.read(name)).siblings);
+  const contents = await expiredVersions(ports, name, (await ports.keys.read(name)).siblings);
+  const [version] = contents;
   if (version === undefined) return false;
   const origin = await resolveRecordOrigin(ports, name, version);
   if (origin === undefined || !(await cameFrom(ports, name, version, source))) return false;
-  await revive(ports, name, origin, { contents: [version] });
+  await revive(ports, name, origin, { contents });
   return hasArrivedFrom(ports, source, name);
 }
 

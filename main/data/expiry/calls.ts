@@ -34,7 +34,13 @@ export const EXPIRY_CALLS = defineCalls<ExpiryHost>()({
   },
   setExpiry: {
     needs: 'admin',
-    params: v.strictObject({ bucket, field: optional(field), afterS: optional(afterS), dryRun: optionalFlag }),
+    params: v.strictObject({
+      bucket,
+      field: optional(field),
+      afterS: optional(afterS),
+      siblings: optionalFlag,
+      dryRun: optionalFlag,
+    }),
     http: {
       method: 'PUT',
       path: PATH,
@@ -88,11 +94,12 @@ export const EXPIRY_CALLS = defineCalls<ExpiryHost>()({
 });
 
 async function toRule({ engine, team }: ExpiryPorts, name: string, given: ExpiryRule): Promise<Rule> {
+  const common = { team, ...(given.siblings === true && { siblings: given.siblings }) };
   if (given.field !== undefined && given.afterS === undefined) {
     const { columns } = await readSchema(engine, name, QUORUM);
     const isDate = columns.some((column) => column.field === given.field && column.kind === 'date');
-    return { field: given.field, team, ...(isDate && { isDate }) };
+    return { field: given.field, ...common, ...(isDate && { isDate }) };
   }
-  if (given.afterS !== undefined && given.field === undefined) return { afterS: given.afterS, team };
+  if (given.afterS !== undefined && given.field === undefined) return { afterS: given.afterS, ...common };
   throw new ApiError('BAD_REQUEST', 'An expiry rule needs either "field" or "afterS".');
 }

@@ -49,6 +49,12 @@ function valueIn(content: Content, field: string): unknown {
     : Reflect.get(record, field);
 }
 
+/** The latest time of a key's values, or `undefined` if one of them never expires. */
+export function latestExpiryMs(values: readonly ReadSibling[], field: string): number | undefined {
+  const ms = Math.max(...values.map((one) => versionExpiryMs(one, field) ?? Infinity));
+  return Number.isFinite(ms) ? ms : undefined;
+}
+
 /** Returns `undefined` if the version has no time, or if somebody has brought it back after that time. */
 export function versionExpiryMs(version: ReadSibling, field: string): number | undefined {
   const ms = timeIn(version, field);

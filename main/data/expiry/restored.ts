@@ -8,7 +8,7 @@ import type { MovePorts } from '../moves/ports.ts';
 import { isLive } from '../../base/formats/versions.ts';
 import { type Content } from '../moves/moving/writes.ts';
 import { timeIn } from './field-time.ts';
-import { keptMarks } from '../moves/deleted/expired.ts';
+import { allExpiredBy, keptMarks } from '../moves/deleted/expired.ts';
 import { mayHaveRules, readRule } from './rules.ts';
 
 /** Marks each undelete and restore of a record whose time has passed. Other writes pass unchanged. */
@@ -29,11 +29,15 @@ export async function timeUnderRule(engine: Engine, bucket: string, content: Con
   return rule && 'field' in rule ? timeIn(content, rule.field) : undefined;
 }
 
-/** The key's last value, if `siblings` show that only a rule has deleted it. */
-export async function expiredVersion(
+/** The key's last values, newest first, if `siblings` show that only a rule has deleted it. */
+export async function expiredVersions(
   { keys }: MovePorts,
   name: KeyName,
   siblings: readonly ReadSibling[],
-): Promise<ReadSibling | undefined> {
-  return siblings.length > 0 && siblings.every(isExpiry) ? (await keys.history(name)).versions.find(isLive) : undefined;
+): Promise<readonly ReadSibling[]> {
+  if (siblings.length === 0 || !siblings.every(isExpiry)) return [];
+  const { versions } = await keys.history(name);
+  const last = versions.find(isLive);
+  if (last === undefined) return [];
+  return siblings.map((expiry) => allExpiredBy(expiry, versions)).find((all) => all.includes(last)) ?? [last];
 }

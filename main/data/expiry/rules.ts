@@ -1,8 +1,10 @@
 /**
  * The rules of expiry, in the bucket `.ringleaf-expiry`, whose keys are bucket names. The register `rule` is `null`
  * once the rule has been removed. The register `dateField` names its field if that was a date column when the rule
- * was set. It stands apart because release 0.4 ignores a rule with a further property.
+ * was set. The register `siblings` repeats the rule if that also deletes keys with siblings. Both stand apart because
+ * earlier releases ignore a rule with a further property.
  */
+import { isDeepStrictEqual } from 'node:util';
 import * as v from 'valibot';
 import { ApiError } from '../../contract/api-error.ts';
 import type { Engine } from '../../base/engine/engine.ts';
@@ -12,7 +14,7 @@ import { t } from '../../shared/messages/errors.ts';
 import { type Access, type Change, RegisterBucket } from '../../base/engine/register-bucket.ts';
 import { isSetUp } from '../../base/engine/internal-buckets.ts';
 import type { KeyEngine } from '../../base/engine/steps.ts';
-import { pathKey } from '../../base/formats/registers.ts';
+import { type Path, pathKey } from '../../base/formats/registers.ts';
 import { EXPIRY_BUCKET } from '../../base/formats/internal-buckets.ts';
 
 export const RULES = new RegisterBucket(EXPIRY_BUCKET);
@@ -23,6 +25,7 @@ const AFTER_S_MIN = 1;
 const AFTER_S_MAX = 100 * 365 * 86_400;
 const PATH = ['rule'];
 const DATE_PATH = ['dateField'];
+const SIBLINGS_PATH = ['siblings'];
 
 export const field = v.pipe(text(FIELD_CHARS_MAX), v.nonEmpty('the name of a field'));
 export const afterS = v.pipe(
@@ -32,7 +35,7 @@ export const afterS = v.pipe(
 /** Strict, so that a rule that a later release has narrowed deletes nothing here. `team` is the team that set it. */
 const stored = v.union([v.strictObject({ field, team: v.string() }), v.strictObject({ afterS, team: v.string() })]);
 
-export type Rule = v.InferOutput<typeof stored> & { readonly isDate?: true };
+export type Rule = v.InferOutput<typeof stored> & { readonly isDate?: true; readonly siblings?: true };
 
 /** A team that has never had a rule has not set up the bucket. */
 export function mayHaveRules(engine: Pick<Engine, 'bucketSettings'>): boolean {
@@ -41,22 +44,30 @@ export function mayHaveRules(engine: Pick<Engine, 'bucketSettings'>): boolean {
 
 export async function readRule(engine: KeyEngine, bucket: string, access: Access = {}): Promise<Rule | null> {
   const { registers, hasLaterFormat } = await RULES.read(engine, bucket, access);
-  const [own, date] = [PATH, DATE_PATH].map((path) => registers.get(pathKey(path)));
+  const own = registers.get(pathKey(PATH));
   const rule = hasLaterFormat ? null : parseOrNull(stored, own?.value);
-  // Release 0.4 keeps the `dateField` of an earlier rule when it sets a new one.
-  const isDate = rule !== null && 'field' in rule && date?.value === rule.field && date.stamp === own?.stamp;
-  return isDate ? { ...rule, isDate } : rule;
+  if (rule === null) return null;
+  // The registers of an earlier rule can outlast it. Rules that were set apart can have the same stamp.
+  const hasOption = (path: Path, value: unknown): boolean => {
+    const option = registers.get(pathKey(path));
+    return option?.stamp === own?.stamp && isDeepStrictEqual(option?.value, value);
+  };
+  const isDate = 'field' in rule && hasOption(DATE_PATH, rule.field);
+  const siblings = hasOption(SIBLINGS_PATH, rule);
+  return { ...rule, ...(isDate && { isDate }), ...(siblings && { siblings }) };
 }
 
 /** The team must have reached the level of expiry. @throws ApiError `NEEDS_UPDATE` for a later release's format. */
 export async function writeRule(engine: KeyEngine, bucket: string, rule: Rule | null): Promise<void> {
   const dateField = rule?.isDate === true && 'field' in rule ? rule.field : null;
-  const value = rule !== null && 'field' in rule ? { field: rule.field, team: rule.team } : rule;
+  const value = rule && { ...('field' in rule ? { field: rule.field } : { afterS: rule.afterS }), team: rule.team };
   const change: Change = (registers, stampAfter) => {
     const stamp = stampAfter(registers.get(pathKey(PATH))?.stamp);
-    return new Map(registers)
+    const changed = new Map(registers)
       .set(pathKey(PATH), { path: PATH, stamp, value })
       .set(pathKey(DATE_PATH), { path: DATE_PATH, stamp, value: dateField });
+    if (rule?.siblings === true) changed.set(pathKey(SIBLINGS_PATH), { path: SIBLINGS_PATH, stamp, value });
+    return changed;
   };
   await RULES.update(engine, bucket, change, { withQuorum: true });
 }

@@ -1,12 +1,11 @@
 /**
  * Applies a rule to the listed keys of a bucket. A device keeps a note for each key, so that it reads only the keys
  * that have changed or are due. Under `afterS`, the note says when this device first saw the key's present version. The
- * age counts from then, because the writer's clock may have been wrong.
+ * age counts from then, because the writer's clock may have been wrong. A new sibling restarts the period.
  */
 import { isDeepStrictEqual } from 'node:util';
 import * as v from 'valibot';
 import { asLastChanged, EXPIRED_TYPE, type IndexEntry, type Store } from '../../../p2p/index.ts';
-import { createWriteId } from '../../../p2p/write-id.ts';
 import type { ExpiryCounts, ExpiryPause } from '../../contract/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { groupsOf } from '../../base/engine/groups.ts';
@@ -23,11 +22,13 @@ import { essenceOf } from '../../shared/type-essence.ts';
 import { readSchema } from '../columns/schemas.ts';
 import type { Links } from '../links/links.ts';
 import { expiredMarks, mergeExpired } from '../moves/deleted/expired.ts';
-import { hashOfParts, isLive } from '../../base/formats/versions.ts';
+import { createExpiryId, hashOfDots } from '../moves/deleted/expiry-id.ts';
+import { covering, hashOfParts, isLive } from '../../base/formats/versions.ts';
 import { hasTrait } from '../../shared/fields/column-types.ts';
+import { isDeparture } from '../moves/moving/writes.ts';
 import { movePortsOf } from '../moves/ports.ts';
 import { confirmedTime, type Interval } from './confirmed-time.ts';
-import { versionExpiryMs, type Flaw, flawIn, FLAWS } from './field-time.ts';
+import { type Flaw, flawIn, FLAWS, latestExpiryMs } from './field-time.ts';
 import { readRule, type Rule } from './rules.ts';
 
 export interface ExpiryPorts {
@@ -46,7 +47,13 @@ export interface ScanOptions {
 }
 
 /** `of` identifies the version and the rule's field. `ms` is the first sighting or the field's time, if there is one. */
-const schema = v.object({ of: v.string(), ms: v.nullable(v.number()), flaw: v.optional(v.picklist(FLAWS)) });
+const schema = v.object({
+  of: v.string(),
+  ms: v.nullable(v.number()),
+  flaw: v.optional(v.picklist(FLAWS)),
+  /** The hash of the siblings' dots, and their content types. An index row describes only the newest sibling. */
+  siblings: v.optional(v.object({ dots: v.string(), types: v.array(v.string()) })),
+});
 type Note = v.InferOutput<typeof schema>;
 
 /** The kinds of value that the checked keys have in the rule's field. */
@@ -55,12 +62,21 @@ export type Findings = ReadonlySet<Flaw | 'valid'>;
 interface Timed {
   readonly row: IndexEntry;
   readonly ms: number;
+  readonly siblings: Note['siblings'];
+}
+
+function fileTypesOf({ row, siblings }: Timed): readonly string[] {
+  return (siblings?.types ?? [row.contentType]).filter(isFile);
 }
 
 /** Whether neither the type nor the key suggests a file, as with the bytes that a program stores. */
-function isBinaryValue({ key, contentType }: IndexEntry): boolean {
-  const type = fileFactsOf(contentType)?.contentType ?? contentType;
-  return essenceOf(type) === DEFAULT_CONTENT_TYPE && !hasFileExtension(key);
+function isBinaryValue(file: Timed): boolean {
+  const types = fileTypesOf(file).map((type) => fileFactsOf(type)?.contentType ?? type);
+  return types.every((type) => essenceOf(type) === DEFAULT_CONTENT_TYPE) && !hasFileExtension(file.row.key);
+}
+
+function estimateBytes({ size, live }: IndexEntry): number {
+  return size * live;
 }
 
 /** A lost note only delays expiry. */
@@ -125,14 +141,14 @@ export class Scan {
 
   /** Returns false if the scan must end, because expiry is paused or the rule has changed. */
   async check(rows: readonly IndexEntry[]): Promise<boolean> {
-    for (const group of groupsOf(rows, ({ size }) => size)) {
+    for (const group of groupsOf(rows, estimateBytes)) {
       const now = await this.#now(false);
       if (now === undefined) return false;
-      const plain = group.filter(({ siblings }) => siblings === 1);
-      this.counts.conflicts += group.length - plain.length;
-      const due = (await this.#note(plain, now)).filter(({ row, ms }) => this.#isDue(row, ms, now));
-      this.#files.push(...due.filter(({ row }) => isFile(row.contentType)));
-      if (!(await this.#deleteAll(due.filter(({ row }) => !isFile(row.contentType))))) return false;
+      const eligible = group.filter(({ siblings }) => siblings === 1 || this.#rule.siblings === true);
+      this.counts.conflicts += group.length - eligible.length;
+      const due = (await this.#note(eligible, now)).filter(({ row, ms }) => this.#isDue(row, ms, now));
+      this.#files.push(...due.filter((one) => fileTypesOf(one).length > 0));
+      if (!(await this.#deleteAll(due.filter((one) => fileTypesOf(one).length === 0)))) return false;
     }
     return true;
   }
@@ -140,7 +156,7 @@ export class Scan {
   /** Deletes the due files that nothing links to. Call this after the last `check`. Returns false if it ended early. */
   async finish(mustStop: () => boolean): Promise<boolean> {
     const isFolder = this.#ports.engine.bucketSettings(this.#bucket).merging === 'auto';
-    const isValue = ({ row }: Timed): boolean => !isFolder && isBinaryValue(row);
+    const isValue = (file: Timed): boolean => !isFolder && isBinaryValue(file);
     const [values, attachments] = [this.#files.filter(isValue), this.#files.filter((file) => !isValue(file))];
     return (
       (await this.#deleteUnlinked(values, { reachableOnly: true }, mustStop)) &&
@@ -163,7 +179,7 @@ export class Scan {
       return false;
     }
     const loose = due.filter(({ row }) => !linked.has(row.key));
-    for (const group of groupsOf(loose, ({ row }) => row.size))
+    for (const group of groupsOf(loose, ({ row }) => estimateBytes(row)))
       if (!(await this.#deleteAll(group)) || mustStop()) return false;
     return true;
   }
@@ -185,7 +201,7 @@ export class Scan {
     const rule = await readRule(this.#ports.engine, this.#bucket, { withQuorum: true });
     const now = await this.#now(true);
     if (now === undefined || !isDeepStrictEqual(rule, this.#rule)) return false;
-    await Promise.all(due.map(({ row, ms }) => this.#delete(row, ms, now)));
+    await Promise.all(due.map((one) => this.#delete(one, now)));
     return true;
   }
 
@@ -203,7 +219,7 @@ export class Scan {
         const saved = savedValueOrUndefined(this.unlisted.get(id) ?? { problem: 'missing' });
         this.unlisted.delete(id);
         if (saved?.of === of) return [{ row, id, note: saved, isNew: false }];
-        const read = field === undefined ? { ms: now.latestMs } : await this.#readField(row, field);
+        const read = await this.#inspect(row, field, now);
         return read === undefined ? [] : [{ row, id, note: { of, ...read }, isNew: true }];
       }),
     );
@@ -212,14 +228,27 @@ export class Scan {
     const notes = notesOf(this.#ports, this.#bucket);
     const added = noted.filter(({ isNew }) => isNew).map(({ id, note }) => notes.mutation(id, note));
     if (added.length > 0 && this.#options.turnMs !== undefined) await this.#ports.store.commit(added);
-    return noted.flatMap(({ row, note: { ms } }) => (ms === null ? [] : [{ row, ms }]));
+    return noted.flatMap(({ row, note: { ms, siblings } }) => (ms === null ? [] : [{ row, ms, siblings }]));
   }
 
-  /** Returns `undefined` if the listed version cannot be read. */
-  async #readField(row: IndexEntry, field: string): Promise<Omit<Note, 'of'> | undefined> {
-    if (!isJsonType(row.contentType)) return { ms: null, flaw: 'missing' };
+  /** Returns `undefined` if the listed versions cannot be read, or are in conflict with a move. */
+  async #inspect(row: IndexEntry, field: string | undefined, now: Interval): Promise<Omit<Note, 'of'> | undefined> {
+    if (field === undefined && row.siblings === 1) return { ms: now.latestMs };
+    if (field !== undefined && !isJsonType(row.contentType)) return { ms: null, flaw: 'missing' };
     const found = await this.#reread(row, this.#options.turnMs !== undefined);
-    return found && { ms: versionExpiryMs(found.version, field) ?? null, flaw: flawIn(found.version, field) };
+    if (found === undefined) return undefined;
+    const { versions, values } = found;
+    // Such a value is an edit of a record that lives at another key.
+    if (versions.some(isDeparture)) {
+      this.counts.conflicts += 1;
+      return undefined;
+    }
+    const types = [...new Set(values.map(({ contentType }) => contentType))];
+    const several = versions.length > 1 && { siblings: { dots: hashOfDots(versions), types } };
+    if (field === undefined) return { ms: now.latestMs, ...several };
+    const flaws = values.map((one) => flawIn(one, field)).filter((one) => one !== 'missing');
+    const flaw = flaws.length === 0 ? 'missing' : flaws.find((one) => one !== undefined);
+    return { ms: latestExpiryMs(values, field) ?? null, flaw, ...several };
   }
 
   #isDue(row: IndexEntry, ms: number, { earliestMs }: Interval): boolean {
@@ -236,17 +265,18 @@ export class Scan {
     return 'afterS' in this.#rule ? this.#rule.afterS * 1_000 : 0;
   }
 
-  /** Replaces exactly the listed version. Members that do this simultaneously make one write. */
-  async #delete(row: IndexEntry, ms: number, { earliestMs }: Interval): Promise<void> {
+  /** Replaces exactly the listed versions. Members that do this simultaneously make one write. */
+  async #delete({ row, ms, siblings }: Timed, { earliestMs }: Interval): Promise<void> {
     const found = await this.#reread(row, false);
     if (found === undefined) return;
-    const { version, context } = found;
+    const { versions, values, context } = found;
+    if (versions.length > 1 && hashOfDots(versions) !== siblings?.dots) return;
     const rule = this.#rule;
     // The row of a moved key or of an imported file shows an earlier time than that of its write.
     const isDue =
       'field' in rule
-        ? versionExpiryMs(version, rule.field) === ms
-        : Math.min(ms, version.writtenAt) <= earliestMs - this.#periodMs;
+        ? latestExpiryMs(values, rule.field) === ms
+        : versions.every(({ writtenAt }) => Math.min(ms, writtenAt) <= earliestMs - this.#periodMs);
     if (!isDue) return;
     await this.#access.write({
       bucket: this.#bucket,
@@ -254,14 +284,14 @@ export class Scan {
       value: undefined,
       contentType: EXPIRED_TYPE,
       context,
-      writeId: createWriteId('expire', hashOfParts(version.dot)),
-      ...('field' in rule && { past: expiredMarks(version.past, ms) }),
+      writeId: createExpiryId(versions),
+      ...('field' in rule && { past: expiredMarks(covering(versions), ms) }),
     });
     this.#count(row);
   }
 
   /** Returns `undefined` if the key has changed since it was listed, or its owners are offline. */
-  async #reread({ key, writtenAt, writtenBy }: IndexEntry, isHere: boolean) {
+  async #reread({ key, siblings, writtenAt, writtenBy }: IndexEntry, isHere: boolean) {
     const name = { bucket: this.#bucket, key, ...(isHere && { isHere, r: 'one' }) };
     const read = await unlessUnreachable(this.#access.read(name));
     if (read === undefined) this.counts.complete = false;
@@ -270,11 +300,11 @@ export class Scan {
       await unlessUnreachable(mergeExpired(movePortsOf(openKeys(this.#ports.engine)), { bucket: this.#bucket, key }));
       return undefined;
     }
-    const [version, other] = read?.siblings ?? [];
-    if (read === undefined || version === undefined || other !== undefined || !isLive(version)) return undefined;
-    const change = asLastChanged(version);
-    return change.writtenAt === writtenAt && change.writtenBy === writtenBy
-      ? { version, context: read.context }
-      : undefined;
+    if (read?.siblings.length !== siblings) return undefined;
+    const values = read.siblings.filter(isLive);
+    const isListed = values
+      .map(asLastChanged)
+      .some((one) => one.writtenAt === writtenAt && one.writtenBy === writtenBy);
+    return isListed ? { versions: read.siblings, values, context: read.context } : undefined;
   }
 }

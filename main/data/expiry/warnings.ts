@@ -17,13 +17,13 @@ export async function describeExpiryRule(
 ): Promise<Expiry> {
   if (rule === null) return { bucket };
   const time = await timeFor(ports, bucket, rule);
-  const pause = typeof time === 'string' && { paused: time };
-  if ('afterS' in rule) return { bucket, afterS: rule.afterS, ...pause };
+  const common = { ...(rule.siblings && { siblings: true }), ...(typeof time === 'string' && { paused: time }) };
+  if ('afterS' in rule) return { bucket, afterS: rule.afterS, ...common };
   const { field } = rule;
   const { columns } = await readSchema(ports.engine, bucket);
   const column = columns.find((one) => one.field === field);
   const warnings = [...ruleWarnings(field, columns, findings)];
-  return { bucket, field, ...(column && { label: column.label }), ...pause, ...(warnings.length > 0 && { warnings }) };
+  return { bucket, field, ...(column && { label: column.label }), ...common, ...(warnings.length > 0 && { warnings }) };
 }
 
 export async function describeSampled(ports: ExpiryPorts, bucket: string, rule: Rule | null): Promise<Expiry> {

@@ -10,6 +10,7 @@ import { alignedDeleted } from '../moves/record/counted.ts';
 import { readLastVersions, type Remains, replacedAt } from '../moves/deleted/deleted-records.ts';
 import { hashOfParts } from '../../base/formats/versions.ts';
 import { isFollowedIn, type MovePorts, movePortsOf } from '../moves/ports.ts';
+import { expiredVersions } from '../expiry/restored.ts';
 import { revive } from '../moves/deleted/revive.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { toHistoryResult, whoIn } from '../../base/engine/outcomes.ts';
@@ -106,13 +107,27 @@ async function undeleteConcurrent(
   name: KeyName,
   dot: string,
 ): Promise<readonly UndeletedKey[] | undefined> {
-  if (!isFollowedIn(ports, name.bucket)) return undefined;
+  if (!isFollowedIn(ports, name.bucket)) return undeleteExpiredSiblings(api, ports, name, dot);
   const version = (await ports.keys.history(name)).versions.find((one) => one.dot === dot);
   const origin = version && (await resolveRecordOrigin(ports, name, version));
   if (origin === undefined) return undefined;
   const last = await readLastVersions(ports, name, origin);
   if (last.length < 2 || !last.some((one) => one.dot === dot)) return undefined;
   return writeRevived(api, ports, { name, origin }, await mergeLastVersions(ports, name, last));
+}
+
+/** Nobody has chosen among the siblings that a rule deleted, so all return. `undefined` if `dot` is not among several. */
+async function undeleteExpiredSiblings(
+  api: RecordsAndLinks,
+  ports: MovePorts,
+  name: KeyName,
+  dot: string,
+): Promise<readonly UndeletedKey[] | undefined> {
+  const contents = await expiredVersions(ports, name, (await ports.keys.read(name)).siblings);
+  const version = contents.find((one) => one.dot === dot);
+  if (version === undefined || contents.length < 2) return undefined;
+  const origin = await resolveRecordOrigin(ports, name, version);
+  return origin === undefined ? undefined : writeRevived(api, ports, { name, origin }, { contents });
 }
 
 async function writeRevived(

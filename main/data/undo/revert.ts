@@ -21,7 +21,7 @@ import { isSameKey, keyId } from '../../shared/same-key.ts';
 import { withField } from '../../shared/fields/record.ts';
 import { fieldsMaybeStored } from '../columns/contents.ts';
 import { changeSchema, readSchema, updateSchema } from '../columns/schemas.ts';
-import { expiredVersion, timeUnderRule } from '../expiry/restored.ts';
+import { expiredVersions, timeUnderRule } from '../expiry/restored.ts';
 import type { Files } from '../files/files.ts';
 import { isWhole, type Links } from '../links/links.ts';
 import { beforeRelinking } from '../moves/identity.ts';
@@ -241,9 +241,9 @@ async function hasExpiredByJob(
   written: readonly string[],
   { name, siblings }: Target,
 ): Promise<boolean> {
-  const expired = await expiredVersion(moves, name, siblings);
+  const expired = (await expiredVersions(moves, name, siblings)).find((one) => written.includes(hashOfVersion(one)));
   const [before] = versionsBefore(entry);
-  if (expired === undefined || before === undefined || !written.includes(hashOfVersion(expired))) return false;
+  if (expired === undefined || before === undefined) return false;
   return (await timeUnderRule(engine, name.bucket, before)) !== (await timeUnderRule(engine, name.bucket, expired));
 }
 

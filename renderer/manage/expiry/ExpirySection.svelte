@@ -27,6 +27,7 @@
   const columns = $derived(schema.value?.columns ?? []);
   const field = $derived(query.value?.field);
   const afterS = $derived(query.value?.afterS);
+  const siblings = $derived(query.value?.siblings);
   const paused = $derived(query.value?.paused);
   const dates = $derived([
     ...new Set([
@@ -38,15 +39,21 @@
   /** `never`, `age`, or a field after a colon. */
   let choice = $derived(field !== undefined ? `:${field}` : afterS !== undefined ? 'age' : 'never');
   let days = $derived<number | null>((afterS ?? 90 * DAY_S) / DAY_S);
+  let includesConflicts = $derived(siblings === true);
   const draft = $derived<ExpiryRule>(
     choice === 'never'
       ? {}
-      : choice === 'age'
-        ? { afterS: Math.round((days ?? 0) * DAY_S) }
-        : { field: choice.slice(1) },
+      : {
+          ...(choice === 'age' ? { afterS: Math.round((days ?? 0) * DAY_S) } : { field: choice.slice(1) }),
+          ...(includesConflicts && { siblings: true }),
+        },
   );
   const canSave = $derived(
-    draft.field !== field || draft.afterS !== afterS || paused === 'imported' || paused === 'column',
+    draft.field !== field ||
+      draft.afterS !== afterS ||
+      draft.siblings !== siblings ||
+      paused === 'imported' ||
+      paused === 'column',
   );
   let asked = $state.raw<Question | null>(null);
 
@@ -90,6 +97,12 @@
             {t('days')}
           </label>
         {/if}
+        {#if choice !== 'never'}
+          <label class="inline-s">
+            <input type="checkbox" bind:checked={includesConflicts} data-testid="expiry-siblings" />
+            {t('includeConflicts')}
+          </label>
+        {/if}
         <Button type="submit" busy={save.isBusy} disabled={!canSave} data-testid="expiry-save">{t('apply')}</Button>
       </form>
     {/if}
@@ -128,7 +141,7 @@
   form {
     flex-wrap: wrap;
   }
-  input {
+  .text-box {
     width: 6rem;
   }
 </style>

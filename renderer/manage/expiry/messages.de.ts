@@ -8,6 +8,7 @@ export default {
     whenUnchanged: 'Wenn unverändert seit',
     afterDate: 'Nach dem Datum in „{ $column }“',
     days: 'Tagen',
+    includeConflicts: 'Elemente mit Konflikten einbeziehen',
     apply: 'Regel anwenden',
     confirmTitle: 'Automatisches Löschen für das ganze Team aktivieren?',
     confirm: 'Aktivieren',

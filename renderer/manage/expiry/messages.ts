@@ -6,6 +6,7 @@ export const t = translator('expiry', {
   whenUnchanged: 'When unchanged for',
   afterDate: 'After the date in “{ $column }”',
   days: 'days',
+  includeConflicts: 'Include items with conflicts',
   apply: 'Apply rule',
   confirmTitle: 'Turn on automatic deletion for the whole team?',
   confirm: 'Turn on',

@@ -14,6 +14,7 @@ export default {
     [one] Elemente in diesem Ordner kommen nach einer Sekunde ohne Änderung in den Papierkorb.
    *[other] Elemente in diesem Ordner kommen nach { $count } Sekunden ohne Änderung in den Papierkorb.
   }`,
+    withConflicts: 'Elemente mit Konflikten werden gelöscht, sobald alle ihre Versionen abgelaufen sind.',
     paused: `{ $reason ->
     [alone] Auf diesem Gerät angehalten, bis ein anderes Gerät online ist und die Uhrzeit bestätigt.
     [column] Angehalten, weil diese Spalte gelöscht wurde oder keine Datumsspalte mehr ist. Ein Administrator kann die Regel in den Einstellungen des Ordners ändern.

@@ -11,6 +11,7 @@ export const t = translator('expiryRule', {
     [one] Items in this folder move to the Trash after one second without changes.
    *[other] Items in this folder move to the Trash after { $count } seconds without changes.
   }`,
+  withConflicts: 'Items with conflicts are included once all their versions have expired.',
   paused: `{ $reason ->
     [alone] Paused on this device until another device is online to confirm the time.
     [column] Stopped because the column was deleted or is no longer a date column. An admin can change the rule in the folder’s settings.

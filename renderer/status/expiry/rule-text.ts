@@ -5,7 +5,11 @@ import { t } from './messages.ts';
 export const DAY_S = 86_400;
 const WARNINGS = { LABEL: 'isLabel', NO_FIELD: 'noField', MILLISECONDS: 'milliseconds', NO_TIME: 'noTime' } as const;
 
-export function ruleText({ field, label = field, afterS }: Expiry): string {
+export function ruleText(rule: Expiry): string {
+  return rule.siblings === true ? `${timeText(rule)} ${t('withConflicts')}` : timeText(rule);
+}
+
+function timeText({ field, label = field, afterS }: Expiry): string {
   if (label !== undefined) return t('byDate', { column: visible(label) });
   if (afterS === undefined) return t('noRule');
   return afterS % DAY_S === 0 ? t('byDays', { count: afterS / DAY_S }) : t('bySeconds', { count: afterS });

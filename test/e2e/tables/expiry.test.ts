@@ -24,6 +24,8 @@ test('an administrator sets a rule after a preview, and the Trash names the caus
   assert.equal((await passes.expiry.set({ field: 'until' }, { dryRun: true })).preview?.deleted, 1);
   assert.match(await command('--after-s', '60', '--dry-run'), /^dry run: .* 60 s .*would delete 0/s);
   assert.equal(await command(), 'keys do not expire\n');
+  assert.match(await command('--after-s', '60', '--siblings', '--dry-run'), /^keys with siblings expire/m);
+  assert.equal((await passes.expiry.set({ afterS: 60, siblings: true }, { dryRun: true })).siblings, true);
   await passes.expiry.set({ field: 'until2' });
 
   const opened = await stage.open('#/settings/Passes');
@@ -41,6 +43,11 @@ test('an administrator sets a rule after a preview, and the Trash names the caus
   await page.getByTestId('expiry-confirm').click();
   await rule.filter({ hasText: 'after 90 days' }).waitFor();
   assert.equal((await passes.expiry.get()).afterS, 90 * 86_400);
+  await page.getByTestId('expiry-siblings').check();
+  await page.getByTestId('expiry-save').click();
+  await page.getByTestId('expiry-confirm').click();
+  await rule.filter({ hasText: 'Items with conflicts are included' }).waitFor();
+  assert.partialDeepStrictEqual(await passes.expiry.get(), { afterS: 90 * 86_400, siblings: true });
   await rule.scrollIntoViewIfNeeded();
   await screenshotThemes(page, 'expiry');
   await page.getByTestId('expiry-choice').selectOption('never');

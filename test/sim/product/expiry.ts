@@ -12,21 +12,22 @@ const RULE_MS = 3_000;
 export const EXPIRY_OPERATIONS: Readonly<Record<string, Operation>> = {
   expire: {
     weight: 3,
-    draw: (choose) => [choose.bucket()],
-    async run(person, bucket) {
+    draw: (choose) => [choose.bucket(), ...(choose.person.now.step % 2 === 0 ? ['siblings'] : [])],
+    async run(person, bucket, option) {
       const { api, world, device, now, model } = person;
       if (
         person.at(`${bucket}/`).length === 0 ||
         device.member.backend.activeSession.engine.standing().access !== 'admin'
       )
         skip();
-      const { paused } = await api.setExpiry({ bucket, afterS: 1 });
+      const siblings = option === 'siblings';
+      const { paused } = await api.setExpiry({ bucket, afterS: 1, ...(siblings && { siblings }) });
       await world.team.pass(RULE_MS);
       const { complete } = await api.runExpiry({ bucket });
       await api.removeExpiry({ bucket });
       world.expiries.add(now.step);
       const isDue = (item: Item): boolean =>
-        paused === undefined && !item.isConflict && nameOf(item.place).bucket === bucket;
+        paused === undefined && (siblings || !item.isConflict) && nameOf(item.place).bucket === bucket;
       const staying = person.view.filter((item) => !isDue(item));
       const isSettled = ({ thing }: Item): boolean => model.isSequential(thing, now);
       await person.review((thing, item) => {
