@@ -2,6 +2,7 @@
 import { isUtf8 } from 'node:buffer';
 import { BATCH_KEYS_MAX, VALUE_BYTES_MAX } from '../../p2p/bounds.ts';
 import type { BatchDelete, BatchPut, BatchResult } from '../contract/index.ts';
+import { JOINED_CALLS_MAX } from '../shared/joined-calls.ts';
 import type { Write } from './calls.ts';
 import { JSON_HEADERS, type Operation } from './connection.ts';
 import {
@@ -31,6 +32,8 @@ export interface Item {
   answer?: object | RingleafError;
 }
 
+type WriteItem = Item & { readonly write: Write };
+
 interface Encoded {
   readonly item: Item;
   readonly json: string;
@@ -43,21 +46,35 @@ export async function sendAll<T>(
   options: ReadOptions & WriteOptions,
   operation: Operation,
 ): Promise<void> {
-  let outage: RingleafError | undefined;
+  let outage: Item['answer'];
+  const sendSingle = async (item: WriteItem) =>
+    (item.answer = outage ?? (await keys.write(item.write, options, operation).catch(keyFailure)));
+  const sendSingly = async (writes: readonly WriteItem[], atOnce: number): Promise<void> => {
+    for (let start = 0; start < writes.length; start += atOnce) {
+      const answers = await Promise.all(writes.slice(start, start + atOnce).map(sendSingle));
+      operation.signal.throwIfAborted();
+      if (answers.every(isTransient)) [outage] = answers;
+    }
+  };
+  await sendSingly(items.filter(isSmallOverwrite), JOINED_CALLS_MAX);
+  // An overwrite can fail in its read, which the other writes do not need.
+  outage = undefined;
   for (const chunk of chunksOf(items.filter((item) => item.answer === undefined && !isFile(item)))) {
     if (outage === undefined) {
       const error = await sendChunk(keys, chunk, options, operation);
       if (isTransient(error)) outage = error;
     } else for (const { item } of chunk) item.answer = outage;
   }
-  for (const item of items.filter(isFile)) {
-    item.answer = outage ?? (await keys.write(item.write, options, operation).catch(keyFailure));
-    if (isTransient(item.answer)) outage = item.answer;
-  }
+  await sendSingly(items.filter(isFile), 1);
+}
+
+/** An overwrite reads its context, which the batch route cannot do. */
+function isSmallOverwrite(item: Item): item is WriteItem {
+  return item.write?.overwrites === true && !isFile(item);
 }
 
 /** A file may exceed the size of a batch, so it gets a request of its own. */
-export function isFile(item: Item): item is Item & { readonly write: Write } {
+function isFile(item: Item): item is WriteItem {
   return (item.write?.value?.length ?? 0) > VALUE_BYTES_MAX;
 }
 

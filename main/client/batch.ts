@@ -1,10 +1,9 @@
 /** Runs the writes of a batch and then its reads, with the contexts and results of single calls. */
-import { JOINED_CALLS_MAX } from '../shared/joined-calls.ts';
-import { isFile, sendAll, type Item } from './batch-requests.ts';
-import { beginWrite, normalizedKeyId, type Write } from './calls.ts';
+import { sendAll, type Item } from './batch-requests.ts';
+import { beginWrite, normalizedKeyId } from './calls.ts';
 import type { Operation } from './connection.ts';
 import type { Contexts, Use } from './contexts.ts';
-import { copyOf, isTransient, keyFailure } from './error-kinds.ts';
+import { copyOf, keyFailure } from './error-kinds.ts';
 import { absent, resolveEntryValue, writtenOf, type ReadResponse, type Keys } from './keys.ts';
 import type { Batch, BatchResults, BucketOptions, Conditions, Settled, WriteIdentity, Written } from './types.ts';
 
@@ -55,7 +54,6 @@ async function writeAll<T>(run: BatchRun<T>, wanted: readonly Wanted[]): Promise
         items.push({ list, key, answer: keyFailure(error) });
       }
     }
-    await sendOverwrites(run, items);
     await sendAll(keys, items, options, operation);
   } finally {
     for (const { use, answer } of items) use?.end((answer as Partial<Written> | undefined)?.context);
@@ -65,24 +63,6 @@ async function writeAll<T>(run: BatchRun<T>, wanted: readonly Wanted[]): Promise
       ? { key, ok: false, error: keyFailure(write ? copyOf(answer, write.writeId) : answer) }
       : { key, ok: true, ...writtenOf(answer as Written) },
   );
-}
-
-/**
- * Sends overwrites as joined single calls, which read their contexts. `sendAll` sends the files, one at a time. Once a
- * whole group has used up its retries, later groups get its error without being sent.
- */
-async function sendOverwrites<T>({ keys, options, operation }: BatchRun<T>, items: readonly Item[]): Promise<void> {
-  const overwrites = items.filter(
-    (item): item is Item & { readonly write: Write } => item.write?.overwrites === true && !isFile(item),
-  );
-  let outage: Item['answer'];
-  const send = async (item: (typeof overwrites)[number]) =>
-    (item.answer = outage ?? (await keys.write(item.write, options, operation).catch(keyFailure)));
-  for (let start = 0; start < overwrites.length; start += JOINED_CALLS_MAX) {
-    const answers = await Promise.all(overwrites.slice(start, start + JOINED_CALLS_MAX).map(send));
-    operation.signal.throwIfAborted();
-    if (answers.every(isTransient)) [outage] = answers;
-  }
 }
 
 async function getAll<T>(

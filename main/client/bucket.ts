@@ -2,7 +2,7 @@
 import { Readable } from 'node:stream';
 import { hasWrites, runClientBatch } from './batch.ts';
 import { beginWrite, normalizedKeyId } from './calls.ts';
-import type { Operation } from './connection.ts';
+import type { CallKind, Operation } from './connection.ts';
 import type { Contexts } from './contexts.ts';
 import { forValue, resolveEntryValue, type Keys } from './keys.ts';
 import { streamConflicts, streamListedKeys, streamListedValues } from './list.ts';
@@ -27,17 +27,13 @@ export function bucketOf<T>(
     return options as O;
   }
 
-  function call<O extends object, R>(given: O | undefined, work: (options: O, operation: Operation) => Promise<R>) {
-    const options = withDefaults(given);
-    return connection.run(options, (operation) => work(options, operation));
-  }
-
-  function callWrite<O extends object, R>(
+  function call<O extends object, R>(
+    kind: CallKind,
     given: O | undefined,
     work: (options: O, operation: Operation) => Promise<R>,
   ) {
     const options = withDefaults(given);
-    return connection.runWrite(options, (operation) => work(options, operation));
+    return connection.run(kind, options, (operation) => work(options, operation));
   }
 
   /**
@@ -49,8 +45,8 @@ export function bucketOf<T>(
     given: O | undefined,
     work: (options: O, operation: Operation) => Promise<R>,
   ) {
-    if (defaults.overwrite !== true) return callWrite(given, work);
-    return callWrite(given, (options, operation) =>
+    if (defaults.overwrite !== true) return call('write', given, work);
+    return call('write', given, (options, operation) =>
       turns.runAfterPending(normalizedKeyId(bucket, key), operation.signal, () => work(options, operation)),
     );
   }
@@ -86,7 +82,7 @@ export function bucketOf<T>(
     settings: createBucketSettings(connection, bucket, defaults),
     expiry: createBucketExpiry(connection, bucket, defaults),
     get: (key, given) =>
-      call(given, async (options, operation) => {
+      call('read', given, async (options, operation) => {
         const use = contexts.read(normalizedKeyId(bucket, key));
         let seen: string | undefined;
         try {
@@ -98,15 +94,15 @@ export function bucketOf<T>(
           use.end(seen);
         }
       }),
-    read: (key, given) => call(given, (options, operation) => keys.read(key, options, operation)),
-    history: (key, given) => call(given, (options, operation) => keys.history(key, options, operation)),
+    read: (key, given) => call('read', given, (options, operation) => keys.read(key, options, operation)),
+    history: (key, given) => call('read', given, (options, operation) => keys.history(key, options, operation)),
     put: (key, value, given) =>
       withBody(value, (body) => callKeyWrite(key, given, (options, operation) => write(key, body, options, operation))),
     delete: (key, given) => callKeyWrite(key, given, (options, operation) => write(key, undefined, options, operation)),
     patch: (key, patch, given) =>
       callKeyWrite(key, given, (options, operation) => keys.patch(key, patch, options, operation)),
     update: (key, change, given) =>
-      callWrite(given, (options, operation) =>
+      call('write', given, (options, operation) =>
         turns.run(normalizedKeyId(bucket, key), operation.signal, async () => {
           const entry = await keys.read(key, forValue(options), operation, options);
           const value = await change(await resolveEntryValue(key, entry, options.resolve));
@@ -120,7 +116,7 @@ export function bucketOf<T>(
         }),
       ),
     batch: async (batch, given) =>
-      (hasWrites(batch) ? callWrite : call)(given, (options, operation) =>
+      call(hasWrites(batch) ? 'write' : 'read', given, (options, operation) =>
         runClientBatch({ keys, contexts, options: forValue(options), operation }, batch),
       ),
     list: (options) => streamListedKeys(connection, bucket, { retryForMs: defaults.retryForMs, ...options }),

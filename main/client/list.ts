@@ -25,13 +25,13 @@ export async function* streamListedValues<T>(
   for await (const page of keyPages(connection, bucket, { ...options, storedAt: false })) {
     for (let start = 0; start < page.keys.length; start += READ_AHEAD_KEYS) {
       const names = page.keys.slice(start, start + READ_AHEAD_KEYS).map(({ key }) => key);
-      const reads = await connection.run(options, (operation) =>
+      const reads = await connection.run('read', options, (operation) =>
         Promise.allSettled(names.map(async (key) => ({ key, ...(await keys.fetch(key, options, operation)) }))),
       );
       for (const read of reads) {
         if (read.status === 'rejected') throw read.reason;
         const { key, result } = read.value;
-        const entry = await connection.run(options, (operation) => keys.decodeEntry(key, result, options, operation));
+        const entry = await connection.run('read', options, (operation) => keys.decodeEntry(key, result, options, operation));
         const value = await resolveEntryValue(key, entry, options.resolve);
         const { context, etag, maybeStale } = entry;
         if (value !== undefined) yield { key, value, context, ...(etag !== undefined && { etag }), maybeStale };

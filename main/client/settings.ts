@@ -34,7 +34,7 @@ export function createBucketExpiry(connection: Connection, bucket: string, defau
 
 function senderOf(connection: Connection, defaults: RetryOptions) {
   return <R>(request: Request, { signal, retryForMs = defaults.retryForMs }: RetryOptions): Promise<R> =>
-    connection[request.method === undefined ? 'run' : 'runWrite']({ signal, retryForMs }, (operation) =>
+    connection.run(request.method === undefined ? 'read' : 'write', { signal, retryForMs }, (operation) =>
       operation.backoff().retry(() => connection.json<R>(request, operation.signal)),
     );
 }

@@ -5,7 +5,7 @@ import type { ListedToken, Tokens } from './types.ts';
 export function tokensOf(connection: Connection): Tokens {
   return {
     create: (scope, options = {}) =>
-      connection.runWrite(options, ({ signal }) =>
+      connection.run('write', options, ({ signal }) =>
         connection.json({ method: 'POST', path: ['tokens'], body: JSON.stringify(scope) }, signal),
       ),
     list: (options = {}) =>
@@ -15,7 +15,7 @@ export function tokensOf(connection: Connection): Tokens {
           (await connection.json<{ readonly tokens: readonly ListedToken[] }>({ path: ['tokens'] }, signal)).tokens,
       ),
     revoke: (id, options = {}) =>
-      connection.runWrite(options, async ({ signal }) => {
+      connection.run('write', options, async ({ signal }) => {
         await connection.json({ method: 'DELETE', path: ['tokens', id] }, signal);
       }),
   };
