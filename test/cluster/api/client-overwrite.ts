@@ -49,6 +49,22 @@ export async function checkOverwrite(client: StoreClient): Promise<void> {
   assert.deepEqual(await stored('d'), [5]);
 }
 
+/** @param clients Clients of one member. */
+export async function checkParallelOverwrites(clients: readonly StoreClient[]): Promise<void> {
+  const handles = clients.map((client) => client.bucket('raced', { as: 'text', overwrite: true }));
+  const keys = Array.from({ length: 30 }, (_, index) => `key-${index}`);
+  const race = async (write: (handle: (typeof handles)[number], index: number) => Promise<unknown>) => {
+    await Promise.all(handles.map(write));
+    const { gets } = await handles[0]!.batch({ gets: keys });
+    assert.deepEqual(gets.flatMap((get) => (get.ok ? [] : get.error.code)), []);
+  };
+  await race((handle, index) => Promise.all(keys.map((key) => handle.put(key, `${index}`))));
+  await race((handle, index) => handle.batch({ puts: keys.map((key) => ({ key, value: `${index}` })) }));
+  await race((handle, index) => handle.batch(index === 0 ? { deletes: keys } : { puts: keys.map((key) => ({ key, value: '' })) }));
+  // A large value and a file get requests of their own.
+  for (const size of [20_000, 1_100_000]) await race((handle, index) => handle.put('key-0', `${index}`.repeat(size)));
+}
+
 export async function checkAdvice(client: StoreClient): Promise<void> {
   const plain = client.bucket('advice');
   await assert.rejects(plain.delete('k'), { code: 'CONTEXT_REQUIRED', message: /overwrite: true/ });

@@ -9,7 +9,7 @@ import { TIMEOUT } from '../../patience.ts';
 import { startProxy, type FaultyProxy } from '../harness/faulty-proxy.ts';
 import { removeDir, samePlace, startMember, startTeam, temporaryDir, until } from '../harness/member-harness.ts';
 import type { RunningMember } from '../harness/member-harness.ts';
-import { checkAdvice, checkOverwrite } from './client-overwrite.ts';
+import { checkAdvice, checkOverwrite, checkParallelOverwrites } from './client-overwrite.ts';
 import { checkEntriesAndConflicts, checkHistory, checkSettings, checkStreams, toArray } from './client-store.ts';
 import { checkDeclinedBase, CONFLICT } from './declined-base.ts';
 
@@ -114,6 +114,24 @@ describe('the client', TIMEOUT, () => {
   });
 
   it('`overwrite` replaces unseen versions, unless a context or condition is given', () => checkOverwrite(client));
+
+  it('parallel overwrites at one member leave no siblings', () => checkParallelOverwrites([client, proxied]));
+
+  it('the retry of an overwrite keeps a write that followed its first attempt', async () => {
+    proxy.inject((read) => read, { status: 502, retryAfter: '1' });
+    const later = client.bucket('late', { overwrite: true });
+    await later.put('k', 1);
+    const retried = proxied.bucket('late', { overwrite: true }).put('k', 2);
+    await until('the first attempt has failed', async () => proxy.requests.length >= 2, 5);
+    await later.put('k', 3);
+    await retried;
+    assert.ok((await stored('late', 'k')).includes(3));
+  });
+
+  it('a write takes `r` only with `widen`', async () => {
+    const put = (query: string) => first.ask('PUT', `/v1/buckets/late/keys/r?${query}`, { body: '1' });
+    assert.deepEqual([(await put('r=some')).status, (await put('r=some&widen=true')).status], [200, 400]);
+  });
 
   it('errors about contexts advise what works', () => checkAdvice(client));
 

@@ -7,6 +7,7 @@ import { pathToFileURL } from 'node:url';
 import { connect } from '../../../main/client/index.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { provideRelease } from '../../provide/release.ts';
+import { checkOverwrite } from '../api/client-overwrite.ts';
 import { checkEntriesAndConflicts, checkHistory, checkSettings, checkStreams } from '../api/client-store.ts';
 import { checkDeclinedBase } from '../api/declined-base.ts';
 import { isOnSocket, untilOnSocket } from '../harness/client-socket.ts';
@@ -43,16 +44,34 @@ test('settings, histories, entries, conflicts and streams work with a member of 
   await assert.rejects(client.bucket('tuned').settings.set({ search: false }), { code: 'BAD_REQUEST' });
 });
 
-test('the WebSocket connects the client of 0.7 to this member, and the reverse', TIMEOUT, async (t) => {
-  const folder = await provideRelease('b900e349');
+/** Pairs a release's client with this member, and this client with the release's member. */
+async function pairWith(commit: string) {
+  const folder = await provideRelease(commit);
   const released = (await import(pathToFileURL(join(folder, 'main/client/index.ts')).href)) as {
     connect: typeof connect;
   };
-  const pairs = [
+  return [
     { open: released.connect, launcher: undefined },
     { open: connect, launcher: join(folder, 'main/ringleaf.js') },
   ];
-  for (const { open, launcher } of pairs) {
+}
+
+test('the client of 0.8 overwrites at this member, and the reverse', TIMEOUT, async (t) => {
+  for (const { open, launcher } of await pairWith('3da84f3d')) {
+    const dir = await temporaryDir();
+    const member = await startMember(join(dir, 'ada'), 'ada', ['--create-team', 'Test', '--partitions', '8'], launcher);
+    t.after(() => member.kill().then(() => removeDir(dir)));
+    const client = await open({ dataDir: member.dataDir });
+    t.after(() => client.close());
+    const strict = client.bucket('strict', { overwrite: true, r: 'all' });
+    for (const value of [1, 2]) assert.equal((await strict.put('k', value)).siblings, 1);
+    await strict.delete('k');
+    await checkOverwrite(client);
+  }
+});
+
+test('the WebSocket connects the client of 0.7 to this member, and the reverse', TIMEOUT, async (t) => {
+  for (const { open, launcher } of await pairWith('b900e349')) {
     const dir = await temporaryDir();
     // A `ws+unix:` URL could not name this folder.
     const member = await startMember(

@@ -5,10 +5,11 @@ import type { AddressInfo } from 'node:net';
 import { test } from 'node:test';
 import { connect } from '../../../../main/client/index.ts';
 
-test('an overwrite reads once, and its retries reuse that context', async (t) => {
+test('an overwrite reads once, and only its first attempt lets the member widen that context', async (t) => {
   const requests: string[] = [];
   const server = createServer(({ method, url, headers }, response) => {
-    if (url!.includes('/keys/')) requests.push([method, headers['x-causal-context']].join(' ').trim());
+    const query = method === 'GET' ? '' : url!.split('?')[1];
+    if (url!.includes('/keys/')) requests.push([method, headers['x-causal-context'], query].join(' ').trim());
     if (requests.length % 3 === 2) response.destroy();
     else response.end(JSON.stringify({ context: `after-${requests.length}`, siblings: [{}] }));
   }).listen(0, '127.0.0.1');
@@ -18,6 +19,6 @@ test('an overwrite reads once, and its retries reuse that context', async (t) =>
   t.after(() => client.close());
   const bucket = client.bucket('b', { overwrite: true });
   await bucket.put('k', 1);
-  await bucket.delete('k');
-  assert.deepEqual(requests, ['GET', 'PUT after-1', 'PUT after-1', 'GET', 'DELETE after-4', 'DELETE after-4']);
+  await bucket.delete('k', { r: 'all' });
+  assert.deepEqual(requests, ['GET', 'PUT after-1 widen=true', 'PUT after-1', 'GET', 'DELETE after-4 widen=true&r=all', 'DELETE after-4']);
 });
