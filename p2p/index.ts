@@ -7,6 +7,7 @@ export * from './ports.ts';
 export type { RepairStatus } from './repair/anti-entropy.ts';
 export type * from './types.ts';
 export {
+  contextsEqual,
   covers,
   difference,
   EMPTY_CONTEXT,
@@ -66,7 +67,7 @@ export type { CollectionSnapshot } from './tombstones/tombstone-collector.ts';
 export type { SafetySnapshot } from './handoff/safety.ts';
 export type { HereOnlyWrite, WritesSnapshot } from './writes/confirmations.ts';
 export { contextOfToken, dotInToken, foreignActor, foreignContext } from './writes/client-context.ts';
-export { REPLACED_MAX, writesWithId } from './causality/replaced-writes.ts';
+export { hasFailedOver, REPLACED_MAX, writesWithId } from './causality/replaced-writes.ts';
 export { quorumSize } from './quorum/quorum-size.ts';
 export type { RedundancySnapshot } from './standby/redundancy.ts';
 export { Ticker, type TickerInit } from './ticker.ts';

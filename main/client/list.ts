@@ -31,7 +31,9 @@ export async function* streamListedValues<T>(
       for (const read of reads) {
         if (read.status === 'rejected') throw read.reason;
         const { key, result } = read.value;
-        const entry = await connection.run('read', options, (operation) => keys.decodeEntry(key, result, options, operation));
+        const entry = await connection.run('read', options, (operation) =>
+          keys.decodeEntry(key, result, options, operation),
+        );
         const value = await resolveEntryValue(key, entry, options.resolve);
         const { context, etag, maybeStale } = entry;
         if (value !== undefined) yield { key, value, context, ...(etag !== undefined && { etag }), maybeStale };

@@ -21,7 +21,8 @@ export interface RecordCalls {
   put: (
     params: KeyName &
       WriteOptions &
-      Conditions & {
+      Conditions &
+      Widening & {
         readonly value: string;
         readonly encoding: Encoding;
         readonly contentType: string;
@@ -31,7 +32,7 @@ export interface RecordCalls {
       },
   ) => WriteResult;
   /** Needs `context` or a condition. */
-  delete: (params: KeyName & WriteOptions & Conditions & { readonly context?: string }) => WriteResult;
+  delete: (params: KeyName & WriteOptions & Conditions & Widening & { readonly context?: string }) => WriteResult;
   /** Writes, deletes and then reads up to 1,000 keys. Not atomic: each key has the result of a single request. */
   batch: (params: BatchParams) => BatchResult;
   /** Lists keys in the order of their bytes. A page may be short or empty and still have `next`. */
@@ -311,6 +312,13 @@ export interface Conditions {
   readonly ifNoneMatch?: string;
   /** The key must have no value. The same as `ifNoneMatch: '*'`. */
   readonly ifAbsent?: boolean;
+}
+
+export interface Widening {
+  /** Also replaces the versions that the member reads just before the write. Send it only with a first attempt. */
+  readonly widen?: boolean;
+  /** With `widen`: the quorum of that read. */
+  readonly r?: number | QuorumWord;
 }
 
 export interface WriteResult {

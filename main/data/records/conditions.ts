@@ -4,7 +4,6 @@
  *     wait for the key's turn ─► read from a majority of owners ─► compare ─► write to a majority of owners
  */
 import { randomUUID } from 'node:crypto';
-import * as v from 'valibot';
 import { dotInToken, writesWithId, type ReadOutcome } from '../../../p2p/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { Conditions, KeyName, ReadResult, WriteOptions, WriteResult } from '../../contract/index.ts';
@@ -13,14 +12,11 @@ import type { Engine } from '../../base/engine/engine.ts';
 import { execute, expect } from '../../base/engine/outcomes.ts';
 import { withTimeLimit } from '../../base/engine/time-limit.ts';
 import { listsTag, mismatchOf, tagList, tagOfDot } from '../../base/formats/entity-tags.ts';
-import { optionalFlag, optional, writeParams } from '../../base/formats/schemas.ts';
-import { readForWrite, readOptionsOf } from '../../shared/reads.ts';
-import { writeKey, type WriteHost } from '../files/calls.ts';
+import { optionalFlag, optional } from '../../base/formats/schemas.ts';
+import { readOptionsOf } from '../../shared/reads.ts';
 import { withCounts, withMoves } from '../moves/reads.ts';
-import { apartWriteId, replacesApart } from './disputes/one-sibling.ts';
 
 export const conditions = { ifMatch: optional(tagList), ifNoneMatch: optional(tagList), ifAbsent: optionalFlag };
-export const conditionalParams = v.strictObject({ ...writeParams.entries, ...conditions, keepApart: optionalFlag });
 
 type Write = KeyName & WriteOptions & Conditions;
 
@@ -39,28 +35,6 @@ export interface Comparison {
 
 export function isConditional({ ifMatch, ifNoneMatch, ifAbsent }: Conditions): boolean {
   return ifMatch !== undefined || ifNoneMatch !== undefined || ifAbsent === true;
-}
-
-/** Like `writeKey`, with conditions and `keepApart`. */
-export function putKey(
-  host: WriteHost,
-  params: v.InferOutput<typeof conditionalParams>,
-  value: Uint8Array,
-): Promise<WriteResult> {
-  if (params.keepApart === true) return putApart(host, params, value);
-  if (!isConditional(params)) return writeKey(host, params, value);
-  return writeIf(host, params, async (options) => withTag(options, await writeKey(host, options, value)));
-}
-
-async function putApart(
-  host: WriteHost,
-  { keepApart: _, ...params }: v.InferOutput<typeof conditionalParams>,
-  value: Uint8Array,
-): Promise<WriteResult> {
-  const get = { kind: 'get', bucket: params.bucket, key: params.key, base: false, ...readOptionsOf(params) } as const;
-  const stored = await readForWrite(params, (choice) => execute(engineOf(host), { ...get, ...choice }, 'read'));
-  const apart = { ...params, writeId: apartWriteId(params.writeId) };
-  return putKey(host, replacesApart(params, stored) || hasWrite(apart, stored) ? apart : params, value);
 }
 
 /**

@@ -15,13 +15,13 @@ import { missingKey } from '../../data/records/missing-key.ts';
 import { rethrowWithAdvice } from '../../data/records/read-advice.ts';
 import { JOINED_CALLS_MAX, SEND_SINGLY } from '../../shared/joined-calls.ts';
 import type { Dispatch } from './dispatch.ts';
-import { parseQueryParameters, READ_QUERY, WRITE_QUERY } from './http/query.ts';
+import { parseQueryParameters, parseWidening, READ_QUERY, WIDEN_QUERY, WRITE_QUERY } from './http/query.ts';
 import { valueType } from './http/value-type.ts';
 
 /** Collected answers are written at once when they reach this size. */
 const CHUNK_CHARS = 256 * 1024;
 const { here: _, ...GET_QUERY } = READ_QUERY;
-export const JOINED_QUERY = { ...WRITE_QUERY, ...GET_QUERY };
+export const JOINED_QUERY = { ...WRITE_QUERY, ...GET_QUERY, ...WIDEN_QUERY };
 
 const text = optional(v.string());
 const joinedCall = v.strictObject({
@@ -69,7 +69,7 @@ export async function runJoined(dispatch: Dispatch, joined: Joined, lines: Answe
     const { method, key, contentType, context, writeId, ifMatch, ifNoneMatch } = call;
     const params: Record<string, unknown> = { bucket, key };
     dispatch.require(accessFor('editor', params));
-    Object.assign(params, (writeOptions ??= parseQueryParameters(query, WRITE_QUERY)));
+    Object.assign(params, (writeOptions ??= { ...parseQueryParameters(query, WRITE_QUERY), ...parseWidening(query) }));
     if (context !== undefined) params['context'] = checkContext(context);
     if (writeId !== undefined) params['writeId'] = checkWriteId(writeId);
     if (ifMatch !== undefined) params['ifMatch'] = checkParams(tagList, ifMatch, 'If-Match');

@@ -56,11 +56,16 @@ export async function checkParallelOverwrites(clients: readonly StoreClient[]): 
   const race = async (write: (handle: (typeof handles)[number], index: number) => Promise<unknown>) => {
     await Promise.all(handles.map(write));
     const { gets } = await handles[0]!.batch({ gets: keys });
-    assert.deepEqual(gets.flatMap((get) => (get.ok ? [] : get.error.code)), []);
+    assert.deepEqual(
+      gets.flatMap((get) => (get.ok ? [] : get.error.code)),
+      [],
+    );
   };
   await race((handle, index) => Promise.all(keys.map((key) => handle.put(key, `${index}`))));
   await race((handle, index) => handle.batch({ puts: keys.map((key) => ({ key, value: `${index}` })) }));
-  await race((handle, index) => handle.batch(index === 0 ? { deletes: keys } : { puts: keys.map((key) => ({ key, value: '' })) }));
+  await race((handle, index) =>
+    handle.batch(index === 0 ? { deletes: keys } : { puts: keys.map((key) => ({ key, value: '' })) }),
+  );
   // A large value and a file get requests of their own.
   for (const size of [20_000, 1_100_000]) await race((handle, index) => handle.put('key-0', `${index}`.repeat(size)));
 }

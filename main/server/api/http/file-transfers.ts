@@ -12,7 +12,8 @@ import { discard, type Exchange } from './exchange.ts';
 import { toBucket, toKey } from '../../../base/formats/names.ts';
 import { type VersionReader, findVersion, type VersionedKey } from '../../../data/files/one-version.ts';
 import { checkParams, checkWriteId } from '../../../base/formats/schemas.ts';
-import { conditionalParams, isConditional, requireConditions } from '../../../data/records/conditions.ts';
+import { isConditional, requireConditions } from '../../../data/records/conditions.ts';
+import { conditionalParams } from '../../../data/records/put-key.ts';
 
 /** Uploads and downloads combined. Each uses about 3 MiB. */
 const FILES_AT_ONCE = 32;

@@ -34,6 +34,12 @@ export const WRITE_QUERY = {
   fallback: 'boolean',
   failover: 'number',
 } as const;
+export const WIDEN_QUERY = { widen: 'boolean', r: READ_QUERY.r } as const;
+
+/** Without `widen`, a write ignores `r`, even if it is invalid. */
+export function parseWidening(query: URLSearchParams): Record<string, unknown> | undefined {
+  return query.has('widen') ? parseQueryParameters(query, WIDEN_QUERY) : undefined;
+}
 
 function convert(name: string, kind: QueryType, text: string): unknown {
   switch (kind) {

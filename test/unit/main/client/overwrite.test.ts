@@ -20,5 +20,12 @@ test('an overwrite reads once, and only its first attempt lets the member widen 
   const bucket = client.bucket('b', { overwrite: true });
   await bucket.put('k', 1);
   await bucket.delete('k', { r: 'all' });
-  assert.deepEqual(requests, ['GET', 'PUT after-1 widen=true', 'PUT after-1', 'GET', 'DELETE after-4 widen=true&r=all', 'DELETE after-4']);
+  assert.deepEqual(requests, [
+    'GET',
+    'PUT after-1 widen=true',
+    'PUT after-1',
+    'GET',
+    'DELETE after-4 widen=true&r=all',
+    'DELETE after-4',
+  ]);
 });
