@@ -37,6 +37,7 @@ test('widened writes replace each other in turn, but a repeated one replaces no 
   await assert.rejects(put(ada, 'c', '5', { ifAbsent: true }), { code: 'PRECONDITION_FAILED' });
 });
 
+// @tier ci, portable
 test('widening uses the quorums of its call, and never narrows a context', async (t) => {
   const { team, ada, ben, cleo } = await formTeam(t, ['ada', 'ben', 'cleo'], { partitions: 8 });
   for (const key of 'ab') await put(ada, key, 'first', { w: 'all' });

@@ -117,6 +117,7 @@ describe('the client', TIMEOUT, () => {
 
   it('parallel overwrites at one member leave no siblings', () => checkParallelOverwrites([client, proxied]));
 
+  // @tier ci, portable
   it('the retry of an overwrite keeps a write that followed its first attempt', async () => {
     proxy.inject((read) => read, { status: 502, retryAfter: '1' });
     const later = client.bucket('late', { overwrite: true });
