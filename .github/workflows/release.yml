@@ -103,7 +103,7 @@ jobs:
           "$contents/Resources/bin/ringleaf" --version
           npm run smoke -- "$contents/MacOS/Ringleaf"
 
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v6
         with:
           name: installers-${{ matrix.os }}
           path: |
@@ -122,7 +122,7 @@ jobs:
     permissions:
       contents: write
     steps:
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@v7
         with:
           pattern: installers-*
           merge-multiple: true
