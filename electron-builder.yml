@@ -90,8 +90,8 @@ mac:
   category: public.app-category.productivity
   icon: build/icon.png
   hardenedRuntime: true
+  # mDNS uses its own UDP sockets instead of the Bonjour API, so the app declares no NSBonjourServices.
   extendInfo:
     NSLocalNetworkUsageDescription: Ringleaf finds and speaks with your team's devices on this network.
-    NSBonjourServices: [_p2p._udp]
 dmg:
   title: Ringleaf
