@@ -1,5 +1,5 @@
 /**
- * Decides what an mDNS query contains and which queries get a response, without sockets or timers.
+ * Decides what an mDNS query contains, which queries get a response and when, without sockets or timers.
  *
  * A query lists the responses that its sender has cached, and their owners stay silent (known-answer suppression, RFC
  * 6762, section 7.1). Only connected members are listed, so a lost, outdated or forged response cannot hide a member
@@ -28,6 +28,11 @@ export interface ExchangeInit {
 
 /** An evicted member responds to the next query. */
 const CACHED_MAX = 256;
+/** Minimum interval between multicast responses (RFC 6762, section 6). */
+const RESPOND_EVERY_MS = 1_000;
+/** A random delay keeps the devices that answer one query from sending at once (RFC 6762, section 6). */
+const JITTER_MS_MIN = 20;
+const JITTER_MS_MAX = 120;
 
 export class MdnsExchange {
   readonly #init: ExchangeInit;
@@ -36,6 +41,7 @@ export class MdnsExchange {
   /** The instance name and time of each member's latest response. */
   readonly #cache = new Map<MemberId, { readonly name: string; readonly atMs: number }>();
   #advertised: readonly string[] = [];
+  #respondedMs = Number.NEGATIVE_INFINITY;
 
   constructor(init: ExchangeInit, name: string, nowMs: () => number) {
     this.#init = init;
@@ -65,8 +71,15 @@ export class MdnsExchange {
     return isKnown ? 'done' : 'respond';
   }
 
+  /** How long to wait before calling `respond`. @param random Uniform between 0 and 1. */
+  responseDelayMs(random: number): number {
+    const throttledMs = Math.max(0, this.#respondedMs + RESPOND_EVERY_MS - this.#nowMs());
+    return throttledMs + JITTER_MS_MIN + random * (JITTER_MS_MAX - JITTER_MS_MIN);
+  }
+
   /** @returns the response to send, or `undefined` if there is no address to advertise. */
   respond(): Uint8Array | undefined {
+    this.#respondedMs = this.#nowMs();
     this.#advertised = this.#addresses();
     if (this.#advertised.length === 0) return undefined;
     return encodeMdnsAnswer(this.#init.service, this.#name, this.#advertised, this.#init.texts);

@@ -120,6 +120,18 @@ test('MB-192 a query shows that multicast from its sender arrives', () => {
   assert.equal(ada.exchange.receive(ada.exchange.query()), 'own');
 });
 
+test('MB-197 a response waits for a second after the last one, and for a random 20 to 120 ms', () => {
+  const lan = new Lan(0);
+  const { exchange } = lan.add();
+  const delays = (): readonly number[] => [0, 0.5, 1].map((random) => exchange.responseDelayMs(random));
+  assert.deepEqual(delays(), [20, 70, 120]);
+  exchange.respond();
+  lan.nowMs += 400;
+  assert.deepEqual(delays(), [620, 670, 720]);
+  lan.nowMs += 5_000;
+  assert.deepEqual(delays(), [20, 70, 120]);
+});
+
 test('MB-160 a search for nearby devices always gets responses', () => {
   const lan = new Lan(2);
   const guest = lan.add(false);
