@@ -2,11 +2,15 @@
 import { extname, join, relative, sep } from 'node:path';
 import { EDITING_DIR } from '../shared/editing.ts';
 
-/** Documents, images, audio and video. Other files could be executable, so they are only revealed in their folder. */
+/** Any other file could be executable, so it is only revealed in its folder. */
 const OPENED = new Set(
-  '.avif .bmp .csv .doc .docx .flac .gif .heic .jpeg .jpg .json .log .m4a .markdown .md .mkv .mov .mp3 .mp4 .odp .ods .odt .ogg .opus .pdf .png .ppt .pptx .rtf .svg .tif .tiff .tsv .txt .wav .webm .webp .xls .xlsx .xml .yaml .yml'.split(
-    ' ',
-  ),
+  Object.values({
+    documents: '.doc .docx .odp .ods .odt .pdf .ppt .pptx .rtf .xls .xlsx',
+    text: '.csv .json .log .markdown .md .tsv .txt .xml .yaml .yml',
+    images: '.avif .bmp .gif .heic .jpeg .jpg .png .psb .psd .svg .tif .tiff .webp .xcf',
+    drawings: '.ai .dwg .dxf .ifc .iges .igs .indd .odg .skp .step .stp .vsdx',
+    media: '.flac .m4a .mkv .mov .mp3 .mp4 .ogg .opus .wav .webm',
+  }).flatMap((extensions) => extensions.split(' ')),
 );
 
 export interface Programs {
