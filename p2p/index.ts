@@ -27,7 +27,7 @@ export { EXPIRED_TYPE, isExpiry } from './causality/sibling.ts';
 export { SKEW_MAX_MS } from './causality/hybrid-clock.ts';
 export { asLastChanged, withLastChange } from './product/last-change.ts';
 export { hasKnownParents } from './causality/gapless-history.ts';
-export { markEntries, withoutMarks } from './causality/marks.ts';
+export { markEntries, marksIn, withoutMarks } from './causality/marks.ts';
 export { sharedVector } from './causality/vector-codec.ts';
 export { STAMP_MAX } from './causality/stamp.ts';
 export { OWN_WRITES_ROW, unsyncedWrites } from './fencing/own-writes.ts';

@@ -43,3 +43,6 @@ export const MARKS = {
 
 /** Replaces the stay in the deletion mark of a move. A key that a record has moved away from is *vacated*. */
 export const VACATED = '>';
+
+/** Replaces the move log's hash, at the same length, in the arrival mark of a record that was created at its key. */
+export const BIRTH_LOG = '.'.repeat(14);

@@ -32,3 +32,10 @@ export function markEntries({ upper }: CausalContext): readonly (readonly [Actor
   for (const entry of upper instanceof SharedVector ? upper.changes : upper) if (isMark(entry[0])) marks.push(entry);
   return marks;
 }
+
+/** The marks of one kind, without their prefix. */
+export function marksIn(context: CausalContext, prefix: string): readonly (readonly [string, number])[] {
+  return markEntries(context).flatMap(([actor, counter]) =>
+    actor.startsWith(prefix) ? [[actor.slice(prefix.length), counter] as const] : [],
+  );
+}

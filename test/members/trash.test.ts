@@ -115,6 +115,53 @@ for (const hasOrigins of [true, false]) {
   });
 
   // @tier ci, portable
+  test(`${record} is erased although one of two successors has missed an edit`, TIMEOUT, async (t) => {
+    const { team, ada, ben, settle, assertStored } = await setUp(t, { hasOrigins });
+    const keys = ['Plan', 'Reused'];
+    for (const key of keys) await save(ada, key, 'a1');
+    await move(ada, 'Reused', 'Other');
+    // The first deletion takes the team to level 2.
+    await remove(ada, 'Other');
+    await save(ada, 'Reused', 'z1');
+    await settle();
+    await team.separate([ada], [ben]);
+    for (const key of keys) {
+      for (const text of ['a2', 'b1']) {
+        await save(ada, key, text);
+        await remove(ada, key);
+      }
+      await save(ada, key, 'c1');
+      await remove(ben, key);
+      await save(ben, key, 'd1', 'd2');
+    }
+    await settle();
+    await ada.call('emptyTrash', {});
+    for (const key of keys) await assertStored([key], ['c1', 'd1', 'd2']);
+    assert.deepEqual(await rowsOf(ada), []);
+  });
+
+  // @tier ci, portable
+  test(`${record} that was edited or undeleted apart keeps its earlier versions`, TIMEOUT, async (t) => {
+    const { team, ada, ben, settle, assertStored } = await setUp(t, { hasOrigins });
+    const keys = ['Plan', 'Draft', 'Reused'];
+    await save(ada, 'Reused', 'moved');
+    await move(ada, 'Reused', 'Other');
+    for (const key of keys) await save(ada, key, 'a1', 'a2');
+    await remove(ada, 'Other');
+    await settle();
+    await team.separate([ada], [ben]);
+    for (const key of keys) await remove(ada, key);
+    await ada.call('emptyTrash', {});
+    await remove(ben, 'Plan');
+    await ben.call('undelete', PLAN);
+    for (const key of keys) await save(ben, key, 'a3');
+    await settle();
+    for (const key of ['Plan', 'Draft']) await assertStored([key], ['a1', 'a2', 'a3']);
+    const { versions } = await ben.call('history', { bucket, key: 'Reused' });
+    assert.ok(versions.some(({ value }) => value === 'a2'));
+  });
+
+  // @tier ci, portable
   test(`${record} is erased without the versions of a successor that has moved on`, TIMEOUT, async (t) => {
     const { ada, settle, assertStored } = await setUp(t, { hasOrigins });
     await save(ada, 'Plan', 'a1');

@@ -1055,4 +1055,19 @@ export const REGRESSIONS: readonly (readonly [rule: string, seed: number, steps:
     1,
     '4 ada create shop/N4.md; 5 ben separate; 6 ada move t4 shop/A.md; 7 ben move t4 shop/B.md; 8 ada heal; 9 ben replace t4',
   ],
+  [
+    'the Trash is emptied of a note that two people replaced apart',
+    1,
+    '4 ada create shop/N.md; 5 ben separate; 6 ada edit t4; 7 ada replace t4; 8 ben replace t4; 9 ada heal; 10 ada empty-trash',
+  ],
+  [
+    'an emptied row leaves the history of a numbered key that twins take',
+    710007,
+    '1 cleo create office/a/N1.json; 5 eve separate; 7 ben edit t1 12; 8 ben separate cleo; 9 eve separate dan; 11 eve edit t1 3; 12 ada replace t1; 13 cleo delete t1; 15 cleo undelete t1; 16 ben take t1; 17 cleo delete t1; 18 ada empty-trash; 19 ben separate; 21 ada heal; 23 eve delete t1; 25 cleo separate; 29 ben undelete t1; 32 eve delete t1; 33 ben empty-trash; 34 ada reuse-title office/a/N1+2.json; 35 cleo create-at-same office/a/N1+2.json',
+  ],
+  [
+    'an emptied note leaves the history of its old key, whose twins have missed an edit',
+    710007,
+    '4 ada create shop/N.md; 5 ben separate; 6 ben edit t4; 7 ada move t4 shop/M.md; 8 cleo separate; 9 ada reuse-title shop/N.md; 10 cleo create-at-same shop/N.md; 11 ada heal; 12 ada delete t4; 13 ada empty-trash',
+  ],
 ];

@@ -17,7 +17,16 @@
  *
  * `p2p/mark-kinds.ts` also lists the marks of other features.
  */
-import { EMPTY_CONTEXT, markEntries, union, unionOf, MARKS, VACATED } from '../../../../p2p/index.ts';
+import {
+  BIRTH_LOG,
+  EMPTY_CONTEXT,
+  markEntries,
+  marksIn,
+  union,
+  unionOf,
+  MARKS,
+  VACATED,
+} from '../../../../p2p/index.ts';
 import type { CausalContext, Dot, ReadSibling } from '../../../../p2p/index.ts';
 import { HASH_CHARS, hashOfParts, hashOfKey } from '../../../base/formats/versions.ts';
 
@@ -48,7 +57,6 @@ export const IMPORTED = MARKS.imported.prefix;
 export const FOLDER_MOVE_MARK_PREFIX = MARKS.folderMove.prefix;
 /** The prefix of the marks of expiry. */
 export const EXPIRED = MARKS.expired.prefix;
-const BIRTH_LOG = '.'.repeat(HASH_CHARS);
 
 export const logOf = hashOfKey;
 
@@ -247,12 +255,6 @@ function closingMark(context: CausalContext, actor: string): CausalContext {
 
 function withPrefix(context: CausalContext, prefix: string): CausalContext {
   return { upper: new Map(markEntries(context).filter(([actor]) => actor.startsWith(prefix))), except: [] };
-}
-
-function marksIn(context: CausalContext, prefix: string): readonly (readonly [string, number])[] {
-  return markEntries(context).flatMap(([actor, counter]) =>
-    actor.startsWith(prefix) ? [[actor.slice(prefix.length), counter] as const] : [],
-  );
 }
 
 function refOf(name: string): MoveRef {
