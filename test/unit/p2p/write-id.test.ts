@@ -48,7 +48,7 @@ const RELEASED: Record<Exclude<WriteKind, 'edit' | 'amend'>, readonly string[]> 
   count: [`counted-${HASH}`],
   ledger: [`ledger-${HASH}`],
   moveLog: [`log-${HASH}`],
-  expire: [`expired-${HASH}`],
+  expire: [`expired-${HASH}`, `expired-${HASH}.Ab-1Cd_2`],
   mirror: [`mirror-${HASH}`],
   workingCopy: [`edit-${HASH}`],
   tableMerge: [`bulk-${JOB}`],
