@@ -92,3 +92,44 @@ test('a large unused body is refused only where it could select keys', async () 
   assert.deepEqual(await state(), before);
   assert.equal((await send('POST /jobs/none/stop', body)).status, (await send('POST /jobs/none/stop')).status);
 });
+
+const warningOf = async (request: string, body = '') => (await send(request, body)).headers['x-warning'];
+
+test('an ignored parameter is named in a header, and the body stays', async () => {
+  for (const [request, body, names] of [
+    ['PUT /buckets/w/keys/a?ttl=5&w=1&ttl=6&constructor', 'x', 'ttl, constructor'],
+    ['GET /buckets/w/keys/absent?R=1', '', 'R'],
+    ['GET /buckets/w/keys?start=a', '', 'start'],
+    ['PUT /buckets/w?n=1', '{}', 'n'],
+    ['POST /buckets/w/expiry/run?now', '{"trustWriteTimes": true}', 'now, trustWriteTimes'],
+  ] as const)
+    assert.equal(await warningOf(request, body), `Ignored parameters: ${names}`);
+  assert.deepEqual((await send('GET /buckets/w/keys?ttl=5')).json(), (await send('GET /buckets/w/keys')).json());
+});
+
+test('a parameter that takes effect causes no warning', async () => {
+  assert.equal(await warningOf('PUT /buckets/w/keys/b?w=1&fallback=true', 'x'), undefined);
+  assert.equal(await warningOf('GET /buckets/w/keys?after=&bucket=w'), undefined);
+  assert.equal(await warningOf('PUT /buckets/w?r=1', '{"r": 1}'), undefined);
+  assert.equal(await warningOf('POST /buckets/w/expiry/run?dryRun=true', '{"dryRun": true}'), undefined);
+});
+
+test('a warning is short and ASCII, whatever the names are', async () => {
+  assert.equal(await warningOf('GET /buckets?a%0D%0Ab&%E2%82%AC'), 'Ignored parameters: a%0D%0Ab, %E2%82%AC');
+  const names = Array.from({ length: 12 }, (_, at) => encodeURIComponent(at + '😀'.repeat(20)));
+  assert.match(String(await warningOf(`GET /buckets?${names.join('&')}`)), /^[ -~]{1,1500} and 7 more$/);
+});
+
+test('the error for an unencoded slash in a key says how to encode it', async () => {
+  for (const [request, status] of [
+    ['PUT /buckets/b/keys/users/42', 404],
+    ['GET /buckets/b/keys/a/b/c/d/e/history', 404],
+    ['PUT /buckets/b/keys/users/history', 405],
+  ] as const) {
+    const answer = await send(request);
+    assert.equal(answer.status, status);
+    assert.match(answer.json().message, /encode it as %2F/);
+  }
+  for (const request of ['GET /buckets/b/key/a/b', 'POST /buckets/b/keys/a'])
+    assert.doesNotMatch((await send(request)).json().message, /%2F/);
+});
