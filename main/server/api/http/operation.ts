@@ -60,6 +60,7 @@ export type ResponseHeader =
   | 'X-Stored-Names'
   | 'X-Without-Base'
   | 'X-Formula-Risks'
+  | 'X-Warning'
   | 'X-Accel-Buffering'
   | 'ETag'
   | 'Content-Range'

@@ -45,10 +45,17 @@ export async function route(routes: RouteTable, exchange: Exchange): Promise<voi
     if (one.method === method && fits(one.pattern, segments))
       return one.handle(exchange, argsIn(one.pattern, segments));
   const fitting = candidates.filter(({ pattern }) => fits(pattern, segments));
-  if (fitting.length === 0) throw new ApiError('NOT_FOUND', 'There is nothing at this address.');
+  const advice = continuesAfterKey(routes, segments) ? ' If the key contains a slash, encode it as %2F.' : '';
+  if (fitting.length === 0) throw new ApiError('NOT_FOUND', `There is nothing at this address.${advice}`);
   const allowed = [...new Set(fitting.map((candidate) => candidate.method))].join(', ');
   exchange.response.setHeader('Allow', allowed);
-  throw new ApiError('METHOD_NOT_ALLOWED', `This address takes ${allowed}.`);
+  throw new ApiError('METHOD_NOT_ALLOWED', `This address takes ${allowed}.${advice}`);
+}
+
+function continuesAfterKey(routes: RouteTable, segments: readonly string[]): boolean {
+  return [...routes.values()]
+    .flat()
+    .some(({ pattern }) => pattern.at(-1) === ':key' && pattern.length < segments.length && fits(pattern, segments));
 }
 
 function fits(pattern: readonly string[], segments: readonly string[]): boolean {

@@ -164,10 +164,10 @@ function responsesOf({ responses, errors = [], body, call, isPublic }: Operation
   };
 }
 
-function responseOf({ description, content, headers }: Answer, call?: string): object {
+function responseOf({ description, content, headers = [] }: Answer, call?: string): object {
   return {
     description,
-    headers: headers && Object.fromEntries(headers.map((name) => [name, { $ref: `#/components/headers/${name}` }])),
+    headers: Object.fromEntries([...headers, 'X-Warning'].map((name) => [name, { $ref: `#/components/headers/${name}` }])),
     content: content && mapValues(content, (body) => ({ schema: bodySchemaOf(body, call) })),
   };
 }

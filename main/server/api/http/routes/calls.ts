@@ -7,7 +7,7 @@ import type { CallName } from '../../../../contract/index.ts';
 import { CALL_NAMES, CALLS } from '../../calls.ts';
 import type { Dispatch } from '../../dispatch.ts';
 import { readJsonObject, sendJson } from '../exchange.ts';
-import { refuseIgnored, undeclared, unusedFields } from '../narrowing.ts';
+import { checkIgnored, refuseIgnored, undeclared, unusedFields } from '../narrowing.ts';
 import { json } from '../operation.ts';
 import { parseQueryParameters } from '../query.ts';
 import type { Route } from '../router.ts';
@@ -61,9 +61,8 @@ function routeOf<Name extends CallName>(dispatch: Dispatch, name: Name): Route |
         ...pathParams,
       };
       if (hasBoth) refuseIgnored(route, Object.entries(fields), params);
-      refuseIgnored(route, undeclared(route, query), params);
-      if (!hasBody && method !== 'GET')
-        refuseIgnored(route, await unusedFields(route, request, JSON_BYTES_MAX), params);
+      const unused = hasBody || method === 'GET' ? [] : await unusedFields(route, request, JSON_BYTES_MAX);
+      checkIgnored(route, [...undeclared(route, query), ...unused], params, response);
       const closed = new AbortController();
       response.once('close', () => response.writableEnded || closed.abort(abandoned()));
       const result = await dispatch.call(name, params, undefined, undefined, closed.signal);

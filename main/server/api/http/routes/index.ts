@@ -12,7 +12,7 @@ import type { WindowTeams } from '../../team-dispatch.ts';
 import { checkBucket, scopedDispatch } from '../../tokens/scoped-dispatch.ts';
 import { linkRoute } from '../download-links.ts';
 import { fileLimit } from '../file-transfers.ts';
-import { refuseIgnored, undeclared } from '../narrowing.ts';
+import { checkIgnored, undeclared } from '../narrowing.ts';
 import { type Route, type RouteTable, buildRouteTable } from '../router.ts';
 import type { Watchers } from '../watch.ts';
 import { batchRoute } from './batch.ts';
@@ -74,9 +74,9 @@ export function allRoutes(
     ...[...keyRoutes(dispatch, files), batchRoute(dispatch), joinedRoute(dispatch)].map(withQueryCheck),
     ...callRoutes(dispatch),
     ...[...transferRoutes(dispatch, watchers, inTurn), ...sheetRoutes(dispatch, inTurn)].map(withQueryCheck),
-    linkRoute(dispatch, teams),
+    withQueryCheck(linkRoute(dispatch, teams)),
   ].map((route) => withConversionWait(withAccessCheck(route, dispatch), backend));
-  const routes: readonly Route[] = [...gated, ...memberRoutes(backend, () => routes)];
+  const routes: readonly Route[] = [...gated, ...memberRoutes(backend, () => routes).map(withQueryCheck)];
   return routes;
 }
 
@@ -109,7 +109,7 @@ function withQueryCheck(route: Route): Route {
   return {
     ...route,
     handle(exchange, args) {
-      if (exchange.query.size > 0) refuseIgnored(route, undeclared(route, exchange.query), args);
+      if (exchange.query.size > 0) checkIgnored(route, undeclared(route, exchange.query), args, exchange.response);
       return route.handle(exchange, args);
     },
   };
