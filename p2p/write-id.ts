@@ -248,7 +248,7 @@ export const WRITE_KINDS = {
   /** An entry in the log of moves. */
   moveLog: { prefix: 'log-', forms: [HASH], traits: EDIT },
   /** The deletion of an expired version, or of expired siblings. */
-  expire: { prefix: 'expired-', forms: [HASH, `${HASH}\\.[\\w-]+`], traits: EDIT },
+  expire: { prefix: 'expired-', forms: [HASH, `${HASH}\\.(?:[\\w-]{4})+`], traits: EDIT },
   /** A change of a file in a mirrored folder. */
   mirror: { prefix: 'mirror-', forms: [HASH], traits: EDIT },
   /** A save of a file that is open in another app. */
