@@ -6,6 +6,7 @@ import type { Contexts, Use } from './contexts.ts';
 import { copyOf, keyFailure } from './error-kinds.ts';
 import { absent, resolveEntryValue, writtenOf, type ReadResponse, type Keys } from './keys.ts';
 import type { Batch, BatchResults, BucketOptions, Conditions, Settled, WriteIdentity, Written } from './types.ts';
+import { warnOfBatchFields } from './warnings.ts';
 
 export interface BatchRun<T> {
   readonly keys: Keys<T>;
@@ -16,10 +17,9 @@ export interface BatchRun<T> {
 
 type Wanted = WriteIdentity & Conditions & { readonly key: string; readonly value: Buffer | undefined };
 
-export async function runClientBatch<T>(
-  run: BatchRun<T>,
-  { puts = [], deletes = [], gets = [] }: Batch<T>,
-): Promise<BatchResults<T>> {
+export async function runClientBatch<T>(run: BatchRun<T>, batch: Batch<T>): Promise<BatchResults<T>> {
+  warnOfBatchFields(batch, run.options);
+  const { puts = [], deletes = [], gets = [] } = batch;
   // An invalid argument must fail the call before anything is written.
   const ids = gets.map((key) => normalizedKeyId(run.keys.bucket, key));
   const { codec } = run.keys;

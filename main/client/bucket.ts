@@ -10,6 +10,7 @@ import { streamQueriedRecords } from './query.ts';
 import { createBucketExpiry, createBucketSettings } from './settings.ts';
 import type { Turns } from './turns.ts';
 import type { Bucket, BucketOptions, Conditions, StoreBucket, WriteIdentity, WriteOptions, Written } from './types.ts';
+import { withWarnings } from './warnings.ts';
 import { streamWatchEvents } from './watch.ts';
 
 export function bucketOf<T>(
@@ -23,7 +24,8 @@ export function bucketOf<T>(
   /** The options of a call override the bucket's, unless they are `undefined`. */
   function withDefaults<O extends object>(given: O | undefined): O {
     const options: Record<string, unknown> = { ...defaults };
-    for (const [name, value] of Object.entries(given ?? {})) if (value !== undefined) options[name] = value;
+    for (const [name, value] of Object.entries(withWarnings(given, defaults) ?? {}))
+      if (value !== undefined) options[name] = value;
     return options as O;
   }
 
@@ -119,10 +121,13 @@ export function bucketOf<T>(
       call(hasWrites(batch) ? 'write' : 'read', given, (options, operation) =>
         runClientBatch({ keys, contexts, options: forValue(options), operation }, batch),
       ),
-    list: (options) => streamListedKeys(connection, bucket, { retryForMs: defaults.retryForMs, ...options }),
+    list: (options) =>
+      streamListedKeys(connection, bucket, { retryForMs: defaults.retryForMs, ...withWarnings(options, defaults) }),
     entries: (given) => streamListedValues(keys, forValue(withDefaults(given))),
     conflicts: (given) => streamConflicts(connection, bucket, withDefaults(given)),
-    query: (options) => streamQueriedRecords(connection, bucket, { retryForMs: defaults.retryForMs, ...options }),
-    watch: ((options = {}) => streamWatchEvents(connection, bucket, options)) as Bucket<T>['watch'],
+    query: (options) =>
+      streamQueriedRecords(connection, bucket, { retryForMs: defaults.retryForMs, ...withWarnings(options, defaults) }),
+    watch: ((options = {}) =>
+      streamWatchEvents(connection, bucket, withWarnings(options, defaults))) as Bucket<T>['watch'],
   };
 }

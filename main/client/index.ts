@@ -12,7 +12,8 @@ import { Keys, type Transport } from './keys.ts';
 import { streamConflicts } from './list.ts';
 import { tokensOf } from './tokens.ts';
 import { Turns } from './turns.ts';
-import type { BucketOptions, Client, ConnectOptions, StoreClient } from './types.ts';
+import type { BucketOptions, Client, ConnectOptions, StoreClient, WarningOptions } from './types.ts';
+import { withWarnings } from './warnings.ts';
 
 export { RingleafError, type RingleafErrorCode } from './error.ts';
 export type * from './types.ts';
@@ -25,7 +26,7 @@ export function connect<Connected extends StoreClient = StoreClient>(options?: C
  */
 export function connect<_Connected extends StoreClient = StoreClient>(options?: ConnectOptions): Promise<Client>;
 export async function connect(options: ConnectOptions = {}): Promise<StoreClient> {
-  const connection = new Connection(locatorsOf(options), options);
+  const connection = new Connection(locatorsOf(options), withWarnings(options, {}));
   try {
     await connection.retry({ signal: options.signal, retryForMs: options.retryForMs ?? 0 }, (signal) =>
       connection.probe(signal),
@@ -36,23 +37,31 @@ export async function connect(options: ConnectOptions = {}): Promise<StoreClient
   }
   const route = { connection, joiner: new Joiner(connection) };
   const transport = { ...route, reads: new HedgedReads(route), order: new ClientKeyOrder() };
-  const client = { ...sessionOf(transport, new Turns()), [Symbol.asyncDispose]: async () => connection.close() };
+  const client = {
+    ...sessionOf(transport, new Turns(), options),
+    [Symbol.asyncDispose]: async () => connection.close(),
+  };
   return Object.defineProperty(client, EMBEDDER_HOOKS, { value: connection });
 }
 
-function sessionOf(transport: Transport, turns: Turns): StoreClient {
+function sessionOf(transport: Transport, turns: Turns, inherited: WarningOptions): StoreClient {
   const { connection } = transport;
   const contexts = new Contexts();
   const bucket = (name: string, { as = 'json', ...defaults }: BucketOptions<unknown> & { as?: string } = {}) => {
     const codec = CODECS.get(as);
     if (codec === undefined) throw new TypeError('"as" must be "json", "text", "bytes" or "stream".');
-    return bucketOf(new Keys(transport, checkText(name, 'bucket'), codec), contexts, turns, defaults);
+    return bucketOf(
+      new Keys(transport, checkText(name, 'bucket'), codec),
+      contexts,
+      turns,
+      withWarnings(defaults, inherited),
+    );
   };
   return {
     bucket: bucket as StoreClient['bucket'],
-    conflicts: (options = {}) => streamConflicts(connection, undefined, options),
-    tokens: tokensOf(connection),
-    session: () => sessionOf(transport, turns),
+    conflicts: (options = {}) => streamConflicts(connection, undefined, withWarnings(options, inherited)),
+    tokens: tokensOf(connection, inherited),
+    session: () => sessionOf(transport, turns, inherited),
     close: () => connection.close(),
     // A session owns no connection, and other sessions may be in use.
     [Symbol.asyncDispose]: async () => undefined,

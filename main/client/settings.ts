@@ -2,6 +2,7 @@
 import type { BucketInfo } from '../contract/index.ts';
 import { JSON_HEADERS, type Connection, type Request } from './connection.ts';
 import type { BucketExpiry, BucketSettings, RetryOptions, StoreBucket } from './types.ts';
+import { withWarnings } from './warnings.ts';
 
 export function createBucketSettings(
   connection: Connection,
@@ -33,8 +34,10 @@ export function createBucketExpiry(connection: Connection, bucket: string, defau
 }
 
 function senderOf(connection: Connection, defaults: RetryOptions) {
-  return <R>(request: Request, { signal, retryForMs = defaults.retryForMs }: RetryOptions): Promise<R> =>
-    connection.run(request.method === undefined ? 'read' : 'write', { signal, retryForMs }, (operation) =>
+  return <R>(request: Request, options: RetryOptions): Promise<R> => {
+    const { signal, retryForMs = defaults.retryForMs } = withWarnings(options, defaults);
+    return connection.run(request.method === undefined ? 'read' : 'write', { signal, retryForMs }, (operation) =>
       operation.backoff().retry(() => connection.json<R>(request, operation.signal)),
     );
+  };
 }

@@ -1,21 +1,22 @@
 /** Creates, lists and revokes scoped tokens. */
 import type { Connection } from './connection.ts';
-import type { ListedToken, Tokens } from './types.ts';
+import type { ListedToken, Tokens, WarningOptions } from './types.ts';
+import { withWarnings } from './warnings.ts';
 
-export function tokensOf(connection: Connection): Tokens {
+export function tokensOf(connection: Connection, defaults: WarningOptions): Tokens {
   return {
     create: (scope, options = {}) =>
-      connection.run('write', options, ({ signal }) =>
+      connection.run('write', withWarnings(options, defaults), ({ signal }) =>
         connection.json({ method: 'POST', path: ['tokens'], body: JSON.stringify(scope) }, signal),
       ),
     list: (options = {}) =>
       connection.retry(
-        options,
+        withWarnings(options, defaults),
         async (signal) =>
           (await connection.json<{ readonly tokens: readonly ListedToken[] }>({ path: ['tokens'] }, signal)).tokens,
       ),
     revoke: (id, options = {}) =>
-      connection.run('write', options, async ({ signal }) => {
+      connection.run('write', withWarnings(options, defaults), async ({ signal }) => {
         await connection.json({ method: 'DELETE', path: ['tokens', id] }, signal);
       }),
   };

@@ -7,7 +7,12 @@ export interface Address {
   readonly token: string;
 }
 
-export interface RetryOptions {
+export interface WarningOptions {
+  /** Receives `UNKNOWN_OPTION`, and the warnings of lists, queries and watches. Default: the bucket's, then the client's. */
+  readonly onWarning?: ((warning: Warning) => void) | undefined;
+}
+
+export interface RetryOptions extends WarningOptions {
   /** Counts from the first failure. Default: 30,000; 0 disables retries. */
   readonly retryForMs?: number | undefined;
   /** An aborted write may still take effect. */
@@ -66,11 +71,11 @@ export interface Tokens {
     scope:
       | { readonly name: string; readonly buckets: readonly string[]; readonly write?: boolean | undefined }
       | { readonly name: string; readonly metrics: true },
-    options?: Pick<RetryOptions, 'signal'>,
+    options?: Pick<RetryOptions, 'signal' | 'onWarning'>,
   ): Promise<{ readonly id: string; readonly token: string }>;
   list(options?: RetryOptions): Promise<readonly ListedToken[]>;
   /** Never retried. */
-  revoke(id: string, options?: Pick<RetryOptions, 'signal'>): Promise<void>;
+  revoke(id: string, options?: Pick<RetryOptions, 'signal' | 'onWarning'>): Promise<void>;
 }
 
 export interface ListedToken {
@@ -244,7 +249,6 @@ export interface QueryOptions extends RetryOptions {
   readonly limit?: number | undefined;
   /** Skips records whose owners are all unreachable, instead of failing. */
   readonly allowPartial?: boolean | undefined;
-  readonly onWarning?: ((warning: Warning) => void) | undefined;
 }
 
 export interface QueriedRecord<Values> {

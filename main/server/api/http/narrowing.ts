@@ -26,7 +26,9 @@ export function checkIgnored(
   refuseIgnored(route, given, obeyed);
   const names = [...new Set(given.filter((one) => !isObeyed(one, obeyed)).map(([name]) => name))];
   if (names.length === 0) return;
-  const shown = names.slice(0, NAMES_MAX).map((name) => encodeURIComponent(name.slice(0, NAME_CHARS_MAX).toWellFormed()));
+  const shown = names
+    .slice(0, NAMES_MAX)
+    .map((name) => encodeURIComponent(name.slice(0, NAME_CHARS_MAX).toWellFormed()));
   const more = names.length > NAMES_MAX ? ` and ${names.length - NAMES_MAX} more` : '';
   response.setHeader('X-Warning', `Ignored parameters: ${shown.join(', ')}${more}`);
 }

@@ -167,7 +167,9 @@ function responsesOf({ responses, errors = [], body, call, isPublic }: Operation
 function responseOf({ description, content, headers = [] }: Answer, call?: string): object {
   return {
     description,
-    headers: Object.fromEntries([...headers, 'X-Warning'].map((name) => [name, { $ref: `#/components/headers/${name}` }])),
+    headers: Object.fromEntries(
+      [...headers, 'X-Warning'].map((name) => [name, { $ref: `#/components/headers/${name}` }]),
+    ),
     content: content && mapValues(content, (body) => ({ schema: bodySchemaOf(body, call) })),
   };
 }
