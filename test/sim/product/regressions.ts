@@ -350,6 +350,11 @@ export const REGRESSIONS: readonly (readonly [rule: string, seed: number, steps:
     '1 ada create shop/N1.json; 2 ada move t1 office/N1.json; 3 ada expire office; 4 ada undo 2',
   ],
   [
+    'a conflict expires under a rule with siblings, and returns from the Trash',
+    1,
+    '1 ada create shop/N.md; 5 ben separate; 6 ada edit t1; 7 ben delete t1; 8 ada heal; 9 ada expire shop siblings; 10 ben undelete t1',
+  ],
+  [
     'a linked picture does not expire',
     1,
     '1 ada create shop/N1.md; 2 ada attach t1; 3 ada create office/N3.md; 4 ada link t3 t2; 5 ada expire shop',
