@@ -73,7 +73,7 @@ async function edits(device: Device) {
 async function history(device: Device, name = ROW) {
   const { current = [], versions } = await device.call('history', { ...name, withOlder: true, parents: true });
   return [...recordSaves([...current, ...versions]).values()].map(
-    ({ fields, isOfMany }) => `${isOfMany ? 'several: ' : ''}${fields.map(textOf).join(', ')}`,
+    ({ fields, spansSeveralSaves }) => `${spansSeveralSaves ? 'several: ' : ''}${fields.map(textOf).join(', ')}`,
   );
 }
 

@@ -42,5 +42,5 @@
 </script>
 
 {#if fields.length > 0}
-  <div data-testid="row-changes"><ChangedFields save={{ fields, cut: 0, isOfMany: false }} /></div>
+  <div data-testid="row-changes"><ChangedFields save={{ fields, cut: 0, spansSeveralSaves: false }} /></div>
 {/if}

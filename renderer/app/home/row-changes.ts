@@ -32,7 +32,7 @@ function mergeResult(versions: readonly Sibling[], { by, until }: Saves): readon
   const merge = versions.find(({ writtenBy, writtenAt }) => writtenBy === by && writtenAt === until);
   const save = recordSaves(versions).get(merge?.dot ?? '');
   // Without all merged versions, only the result is certain.
-  return save?.isOfMany === true ? save.fields.map((field) => ({ ...field, isMerged: true })) : (save?.fields ?? []);
+  return save?.spansSeveralSaves === true ? save.fields.map((field) => ({ ...field, isMerged: true })) : (save?.fields ?? []);
 }
 
 /** Gives each field its value before the first of the saves, and after the last. */
@@ -45,7 +45,7 @@ function netChanges(versions: readonly Sibling[], { by, until, count }: Saves): 
   const interrupted = new Set<string>();
   for (const { dot } of last < 0 ? [] : own.slice(last, last + count)) {
     const save = byDot.get(dot);
-    if (save === undefined || save.isOfMany) break;
+    if (save === undefined || save.spansSeveralSaves) break;
     for (const change of save.fields.filter(({ isMerged }) => isMerged !== true)) {
       const later = changes.get(change.path);
       if (later !== undefined && textOf(later.before) !== textOf(change.after)) interrupted.add(change.path);

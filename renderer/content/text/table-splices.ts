@@ -54,7 +54,7 @@ export function setCell(table: Table, row: number, column: number, read: string)
   const old = table.text.slice(part.from, part.to);
   const before = old.trim() === '' ? ' ' : (/^\s*/.exec(old)?.[0] ?? '');
   // If the table's pipes are aligned, keep them aligned as long as the text fits.
-  const width = isEven(table) ? old.length : old.trim() === '' ? 0 : old.length - old.trim().length + written.length;
+  const width = hasAlignedPipes(table) ? old.length : old.trim() === '' ? 0 : old.length - old.trim().length + written.length;
   const isLast = !line.isClosed && column === line.parts.length - 1;
   // Add missing outer pipes: text at the start of a line could be read as a list marker, and an empty last cell would
   // vanish.
@@ -65,7 +65,7 @@ export function setCell(table: Table, row: number, column: number, read: string)
   return next === old ? [] : [{ from: part.from, to: part.to, insert: next }];
 }
 
-function isEven({ rows, ruler }: Table): boolean {
+function hasAlignedPipes({ rows, ruler }: Table): boolean {
   const bars = (row: Row): string => row.parts.map(({ to }) => to - row.from).join();
   return rows.every((row) => bars(row) === bars(ruler));
 }

@@ -26,7 +26,7 @@
 {/snippet}
 
 <ul data-testid="history-save">
-  {#if save.isRepeat === true || save.isOfMany}
+  {#if save.isRepeat === true || save.spansSeveralSaves}
     <li class="more">{t(save.isRepeat === true ? 'sameEdit' : 'upToThen')}</li>
   {/if}
   {#each fields.slice(0, SHOWN_MAX) as { path, before, after, isMerged }, index (index)}

@@ -12,7 +12,7 @@ export interface SavedField extends FieldChange {
 export interface RecordSave extends FieldDiff {
   readonly fields: readonly SavedField[];
   /** True if the version that the author saw is no longer kept, so the diff spans several saves. */
-  readonly isOfMany: boolean;
+  readonly spansSeveralSaves: boolean;
   /** The author made one edit to several versions of a conflict, and another entry lists it. */
   readonly isRepeat?: true;
 }
@@ -44,7 +44,7 @@ export function recordSaves(versions: readonly Sibling[]): ReadonlyMap<string, R
     const twins = edits.get(edit) ?? [];
     const isRepeat = twins.length > 0 && twins.every((twin) => areSiblings(version, twin, live));
     edits.set(edit, isRepeat ? [...twins, version] : [version]);
-    saves.set(version.dot, { fields, cut, isOfMany: version.skipsVersions === true, ...(isRepeat && { isRepeat }) });
+    saves.set(version.dot, { fields, cut, spansSeveralSaves: version.skipsVersions === true, ...(isRepeat && { isRepeat }) });
   }
   return new Map(
     [...live.keys()].flatMap((dot) => {

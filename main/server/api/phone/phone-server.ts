@@ -65,7 +65,7 @@ export async function startPhoneServer(init: PhoneServerInit): Promise<PhoneServ
   const hostName = certificate?.source.name ?? host;
   const tries = new WrongTries(() => clock.nowMs());
   /** @throws ApiError `OVERLOADED`. */
-  const inTries = <T>(
+  const withAttemptLimit = <T>(
     { socket: { remoteAddress = '' } }: IncomingMessage,
     attempt: () => T | undefined,
   ): T | undefined => {
@@ -90,14 +90,14 @@ export async function startPhoneServer(init: PhoneServerInit): Promise<PhoneServ
         admit(request): Admission {
           checkSource(request);
           const key = cookie.in(request);
-          return (key === undefined ? undefined : inTries(request, () => enter(key))) ?? { dismissal: NO_KEY };
+          return (key === undefined ? undefined : withAttemptLimit(request, () => enter(key))) ?? { dismissal: NO_KEY };
         },
         onUnexpected,
       });
       const takeCode = async (request: IncomingMessage, response: ServerResponse): Promise<void> => {
         const body = v.safeParse(codeBody, await readJsonBody(request, CODE_BODY_BYTES_MAX));
         if (!body.success) throw new ApiError('BAD_REQUEST', 'The body is {"code": "…"}.');
-        const key = inTries(request, () => redeem(body.output.code));
+        const key = withAttemptLimit(request, () => redeem(body.output.code));
         if (key === undefined) throw new ApiError('UNAUTHORIZED', 'This code has expired or was already used.');
         response.setHeader('Set-Cookie', cookie.set(key));
         sendJson(response, 200, {});

@@ -118,9 +118,9 @@ test('the history of a record says what each save changed', () => {
     sibling('a:1', null),
   ];
   const saves = recordSaves(versions);
-  const words = [...saves].map(([dot, { fields, isOfMany }]) => [
+  const words = [...saves].map(([dot, { fields, spansSeveralSaves }]) => [
     dot,
-    isOfMany,
+    spansSeveralSaves,
     ...fields.map(({ path, before, after }) => `${path}: ${formatChangedValue(before)} → ${formatChangedValue(after)}`),
   ]);
   assert.deepEqual(words, [
