@@ -24,7 +24,7 @@ const CHECKS: Readonly<Record<string, readonly string[]>> = {
   law: ALL_CODE,
   dead: ALL_CODE,
   types: ALL_CODE,
-  bundle: [...WINDOW_CODE, 'docs/guide/**', 'main/client/**', 'main/scripts/**', 'test/e2e/install/bundle.test.ts'],
+  bundle: [...WINDOW_CODE, 'main/client/**', 'main/scripts/**', 'test/e2e/install/bundle.test.ts'],
   format: [...ALL_CODE, '.github/**', 'build/*.ts'],
   platforms: ['test/e2e/install/platforms.test.ts'],
 };

@@ -7,10 +7,12 @@ import { createServer as createHttpServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join, relative, sep } from 'node:path';
 import { parseArgs } from 'node:util';
-import { createServer as createViteServer, type ViteDevServer } from 'vite';
+import { createServer as createViteServer, type Plugin, type ViteDevServer } from 'vite';
 import { PROJECT_ROOT } from './build.ts';
 import { LOOPBACK, startProxy } from './dev-proxy.ts';
+import { helpFiles } from './help-files.ts';
 import { runUntilStopped, type SampleTeam } from './sample-team.ts';
+import { HELP_DIR } from '../shared/help-pages.ts';
 import { messageOf } from '../shared/message-of.ts';
 
 const DATA_DIR = '.cache/dev';
@@ -21,7 +23,7 @@ const MEMBER_SOURCE = /^(?:p2p|storage|main(?!\/(?:desktop|scripts)\/))\/.*\.ts$
  * The only paths that Vite may serve, since it requires no token. Its default, the whole project, would expose the
  * members' keys.
  */
-const WINDOW_SOURCES = ['renderer', 'main/shared', 'p2p/write-id.ts', 'docs/guide', 'node_modules', VITE_CACHE];
+const WINDOW_SOURCES = ['renderer', 'main/shared', 'p2p/write-id.ts', 'node_modules', VITE_CACHE];
 /** Saving several files at once causes only one restart. */
 const DEBOUNCE_MS = 200;
 
@@ -57,10 +59,24 @@ async function startVite(): Promise<{ vite: ViteDevServer; port: number }> {
     root: inProject('renderer'),
     cacheDir: inProject(VITE_CACHE),
     clearScreen: false,
+    plugins: [serveHelp()],
     server: { middlewareMode: true, hmr: { server }, fs: { allow: WINDOW_SOURCES.map(inProject) } },
   });
   server.on('request', vite.middlewares);
   return { vite, port: (server.address() as AddressInfo).port };
+}
+
+/** Serves Help from the pages as they are on disk. */
+function serveHelp(): Plugin {
+  return {
+    name: 'ringleaf-help',
+    configureServer({ middlewares }) {
+      middlewares.use(`/${HELP_DIR}`, ({ url = '' }, response) => {
+        const content = helpFiles(PROJECT_ROOT).get(url.slice(1));
+        response.writeHead(content === undefined ? 404 : 200, { 'Content-Type': 'application/json' }).end(content);
+      });
+    },
+  };
 }
 
 function restartOnChange(team: SampleTeam, { watcher }: ViteDevServer): void {

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { ArrowRight, ChevronsDown, Search, Zap } from '@lucide/svelte';
+  import { ArrowRight, ChevronsDown, CircleHelp, Search, Zap } from '@lucide/svelte';
   import { Dialog } from 'bits-ui';
   import { onDestroy } from 'svelte';
   import { getApp } from '../context/app.svelte.ts';
@@ -13,7 +13,7 @@
   import { getPairingHost } from '../manage/team/pairing-host.svelte.ts';
   import { t } from './messages.ts';
 
-  const ICONS = { screen: ArrowRight, action: Zap, key: Zap, more: ChevronsDown };
+  const ICONS = { screen: ArrowRight, action: Zap, key: Zap, help: CircleHelp, more: ChevronsDown };
   const app = getApp();
   const pairingHost = getPairingHost();
   const offlineDevices = getOfflineDevices();
@@ -101,7 +101,7 @@
         {/each}
       </div>
       {#if palette.statusText !== ''}<p class="none" role="status">{palette.statusText}</p>{/if}
-      {#if palette.items.length === 0 && palette.offline.length > 0}<AwayLine away={palette.offline} />{/if}
+      {#if palette.isEmptyButForHelp && palette.offline.length > 0}<AwayLine away={palette.offline} />{/if}
     </Dialog.Content>
   </Dialog.Portal>
 </Dialog.Root>

@@ -19,7 +19,7 @@ export interface Command extends Restricted {
   readonly id: string;
   readonly label: string;
   readonly detail: string;
-  readonly kind: 'screen' | 'action' | 'key' | 'more';
+  readonly kind: 'screen' | 'action' | 'key' | 'help' | 'more';
   /** Further words that find the command. They are not shown. */
   readonly keywords?: string;
   /** Selects the icon of a search result. */

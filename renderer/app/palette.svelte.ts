@@ -1,4 +1,4 @@
-/** The state of the `Ctrl+K` palette. It lists recent notes or exact hits, then commands, then loose hits. */
+/** The state of the `Ctrl+K` palette. It lists recent notes or exact hits, then commands, loose hits and Help. */
 import type { KeyPage, SearchHit, TagCount } from '../../main/contract/index.ts';
 import { BODY_FIELD } from '../../main/shared/merge/body-field.ts';
 import { visibleTitle, withoutKeyMarks } from '../../main/shared/meaning/rows.ts';
@@ -17,6 +17,7 @@ import { hrefOfComment } from '../context/router.svelte.ts';
 import { bucketIn } from '../context/screens.ts';
 import { findTemplates } from '../content/templates/find-templates.ts';
 import type { Features } from './features.ts';
+import type { HeadingSearch } from './help/heading-search.ts';
 import { fetchRowTitles } from './row-titles.svelte.ts';
 import { t } from './messages.ts';
 import { folderName, visibleFolder, unindexedText } from '../client/folder-names.ts';
@@ -66,6 +67,8 @@ export class Palette {
   /** Recently opened notes, without the open one. */
   #recent = $state.raw<readonly Command[]>([]);
   #templates = $state.raw<readonly Command[]>([]);
+  #searchHelp = $state.raw<HeadingSearch>();
+  #helpLoading: Promise<void> | undefined;
   /** The query that `#found` belongs to. */
   #foundFor = $state('');
   /** False while the index is being built. */
@@ -98,12 +101,10 @@ export class Palette {
       ...this.#templates,
     ].filter((command) => (words.length === 0 ? command.isFolded !== true : has(command)));
     const more = this.#hasMore && !this.isSearching ? [this.#moreCommand()] : [];
-    return [
-      ...found.filter(({ isLoose }) => !isLoose),
-      ...commands,
-      ...found.filter(({ isLoose }) => isLoose),
-      ...more,
-    ];
+    const own = [...found.filter(({ isLoose }) => !isLoose), ...commands, ...found.filter(({ isLoose }) => isLoose)];
+    // Help never leads the list while a search is pending, so that an early Enter cannot open it instead of a note.
+    const help = this.isSearching && own.length === 0 ? [] : (this.#searchHelp?.(this.query.trim()) ?? []);
+    return [...own, ...help, ...more];
   });
 
   /** The status line below the list. It reports "nothing found" only after the search has finished. */
@@ -130,6 +131,10 @@ export class Palette {
     return this.#foundFor !== this.query.trim();
   }
 
+  get isEmptyButForHelp(): boolean {
+    return this.items.every(({ kind }) => kind === 'help');
+  }
+
   /** Whether the user has asked for all results. */
   get isExpanded(): boolean {
     return this.#foundLimit > FIRST_HITS;
@@ -142,6 +147,8 @@ export class Palette {
     this.#retry.cancel();
     clearTimeout(this.#timer);
     this.#timer = setTimeout(() => void this.#find(query.trim()), DEBOUNCE_MS);
+    // If Help fails to load, the other results stand, and the next keystroke retries.
+    if (!this.#app.isPhone) this.#helpLoading ??= this.#loadHelp().catch(() => (this.#helpLoading = undefined));
   }
 
   close(): void {
@@ -206,6 +213,12 @@ export class Palette {
       kind: 'action',
       run: () => overlays.showNewFromTemplate(bucket, template),
     }));
+  }
+
+  async #loadHelp(): Promise<void> {
+    const { loadHeadingSearch } = await import('./help/heading-search.ts');
+    const search = await loadHeadingSearch(this.#app.overlays);
+    this.#keepingSelection(() => (this.#searchHelp = search));
   }
 
   async #find(query: string): Promise<void> {

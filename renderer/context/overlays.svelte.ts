@@ -1,4 +1,5 @@
 /** The dialogs that can be opened from anywhere. At most one is open at a time. */
+import type { HelpPlace } from '../../main/shared/help-pages.ts';
 import type { KeyName, SetAsideStore } from '../../main/contract/index.ts';
 import type { Restricted } from './access.ts';
 
@@ -102,8 +103,8 @@ export class Overlays {
   backup = $state.raw<BackupSource | null>(null);
   /** `null` if the import dialog starts by asking for files. */
   importing = $state.raw<ImportRequest | null>(null);
-  /** The page that the guide opens with. `null` for its contents. */
-  guidePage: string | null = null;
+  /** Where Help opens. `null` for its contents. */
+  guidePlace: HelpPlace | null = null;
   /** The records whose labels are printed. */
   labels = $state.raw<{ readonly bucket: string; readonly keys: readonly string[] }>({ bucket: '', keys: [] });
   /** The bucket that the mirror dialog is about. */
@@ -128,7 +129,7 @@ export class Overlays {
     if (this.#holds > 0 || !this.#allows({ needs: NEEDS[overlay] })) return;
     [this.sheet, this.exportFormat, this.exportKeys, this.restore, this.backup] = [null, null, null, null, null];
     this.importing = null;
-    this.guidePage = null;
+    this.guidePlace = null;
     if (this.open !== 'new' && this.open !== 'new-key') this.newKeyTitle = '';
     this.open = overlay;
   }
@@ -145,9 +146,9 @@ export class Overlays {
     this.importing = request;
   }
 
-  showGuide(page: string): void {
+  showGuide(place: HelpPlace): void {
     this.show('guide');
-    this.guidePage = page;
+    this.guidePlace = place;
   }
 
   /** Keeps other overlays from replacing the open one. Returns a function that releases the hold. */

@@ -8,6 +8,8 @@ export default {
     guideIsEnglish: 'Auch offline verfügbar, nur auf Englisch.',
     shortcuts: 'Tastenkürzel',
     allQuestions: 'Alle Themen',
+    reference: 'Hilfe · Referenz',
+    pageFailed: 'Die Seite konnte nicht geladen werden. Prüfe, ob Ringleaf läuft, und versuche es erneut.',
 
     or: 'oder',
 

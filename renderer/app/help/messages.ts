@@ -6,6 +6,8 @@ export const t = translator('help', {
   guideIsEnglish: 'Available offline, in English only.',
   shortcuts: 'Keyboard shortcuts',
   allQuestions: 'All topics',
+  reference: 'Help · Reference',
+  pageFailed: 'Couldn’t load this page. Check that Ringleaf is running, and try again.',
 
   or: 'or',
 

@@ -1,6 +1,6 @@
 /** Walks through the sidebar, Home, the language setting and Help. */
 import assert from 'node:assert/strict';
-import { teamMenu } from '../harness/browser.ts';
+import { runCommand, teamMenu } from '../harness/browser.ts';
 import { click, seedNote, walk } from './walk.ts';
 
 walk('Home leads to the change of a teammate, and the tree to its folder', async (page) => {
@@ -17,19 +17,21 @@ walk('Home leads to the change of a teammate, and the tree to its folder', async
   await page.getByTestId('key-row').filter({ hasText: 'Holidays' }).waitFor();
 });
 
-walk('the window stays German after a reload, and opens the guide', async (page) => {
+walk('the window stays German after a reload, and its palette finds a heading of Help', async (page) => {
   await teamMenu(page, 'nav-settings');
   await click(page, 'language-de');
   await page.locator('html[lang=de]').waitFor();
   await page.reload();
-  await teamMenu(page, 'open-guide');
+  await page.getByTestId('language-en').waitFor();
+  await runCommand(page, 'exit codes');
+  await page.getByRole('heading', { name: 'Exit codes' }).waitFor();
   await page.getByText('Auch offline verfügbar, nur auf Englisch.').waitFor();
   await page.keyboard.press('Escape');
   await click(page, 'language-en');
   await page.locator('html[lang=en]').waitFor();
 });
 
-walk('a link in Help leads to its heading', async (page) => {
+walk('a link in Help leads to its heading, also in the reference, and Back returns', async (page) => {
   await teamMenu(page, 'open-guide');
   const guide = page.getByTestId('guide-page');
   await guide.getByRole('link', { name: 'automatic deletion' }).click();
@@ -37,5 +39,14 @@ walk('a link in Help leads to its heading', async (page) => {
   const top = await heading.evaluate((element) => element.getBoundingClientRect().top / window.innerHeight);
   assert.ok(top > 0 && top < 1, 'the heading is in view');
   assert.ok(await guide.evaluate(({ scrollTop }) => scrollTop > 0));
+
+  const link = guide.getByRole('link', { name: 'lists what stays' });
+  await link.scrollIntoViewIfNeeded();
+  const left = await guide.evaluate(({ scrollTop }) => scrollTop);
+  await link.click();
+  await guide.locator('pre').first().waitFor();
+  await click(page, 'guide-back');
+  await heading.waitFor();
+  assert.equal(await guide.evaluate(({ scrollTop }) => scrollTop), left);
   await page.keyboard.press('Escape');
 });

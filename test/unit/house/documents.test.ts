@@ -5,7 +5,7 @@ import { join, posix } from 'node:path';
 import { test } from 'node:test';
 import { pathToFileURL } from 'node:url';
 import { helpOf } from '../../../main/cli/output/help.ts';
-import { anchorOf, resolveGuideLink } from '../../../renderer/app/help/guide-pages.ts';
+import { anchorsOf } from '../../../main/shared/help-pages.ts';
 import { findFiles } from '../../runner/project.ts';
 import { blocksOf, pageAt, pages, proseOf, ROOT, type Page } from './documents.ts';
 
@@ -14,8 +14,6 @@ interface Link {
   /** Relative to the project root. */
   readonly to: string;
   readonly heading: string | undefined;
-  /** As written in a Markdown link. */
-  readonly target?: string;
 }
 
 const read = (path: string): string => readFileSync(join(ROOT, path), 'utf8');
@@ -32,16 +30,16 @@ function linksOf(page: Page): readonly Link[] {
     .map((target) => {
       const [path = '', heading] = target.split('#');
       const to = path === '' ? page.path : posix.join(posix.dirname(page.path), path);
-      return { from: page.path, to, heading, target };
+      return { from: page.path, to, heading };
     });
 }
 
-function anchorsOf(page: Page): readonly string[] {
-  return [...proseOf(page).matchAll(/^#+ (.+)$/gm)].map(([, title = '']) => anchorOf(title));
+function headingsOf(page: Page): readonly string[] {
+  return [...proseOf(page).matchAll(/^#+ (.+)$/gm)].map(([, title = '']) => title);
 }
 
 function isDead({ to, heading }: Link): boolean {
-  return !existsSync(join(ROOT, to)) || (heading !== undefined && !anchorsOf(pageAt(to)).includes(heading));
+  return !existsSync(join(ROOT, to)) || (heading !== undefined && !anchorsOf(headingsOf(pageAt(to))).includes(heading));
 }
 
 const links = pages.flatMap(linksOf);
@@ -59,27 +57,6 @@ test('every page and heading that the source names exists', () => {
   );
   assert.ok(named.length > 20);
   assert.deepEqual(named.filter(isDead), []);
-});
-
-test('every page of the guide that the window opens exists', () => {
-  const opened = sources.flatMap((from) =>
-    [...read(from).matchAll(/\.showGuide\('?([^')]*)/g)].map(([, page = '']) => ({
-      from,
-      to: `docs/guide/${page}.md`,
-      heading: undefined,
-    })),
-  );
-  assert.ok(opened.length > 0);
-  assert.deepEqual(opened.filter(isDead), []);
-});
-
-test('the window follows every link within the guide to its heading', () => {
-  const inGuide = links.filter(({ from, to }) => [from, to].every((path) => path.startsWith('docs/guide/')));
-  assert.ok(inGuide.length > 100);
-  assert.deepEqual(
-    inGuide.map(({ from, target = '' }) => resolveGuideLink(target, posix.basename(from, '.md'))),
-    inGuide.map(({ to, heading }) => ({ page: posix.basename(to, '.md'), anchor: heading })),
-  );
 });
 
 test('every page of the reference begins with an example', () => {

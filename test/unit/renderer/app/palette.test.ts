@@ -3,6 +3,7 @@ import '../svelte-modules.ts';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Api, SearchHit } from '../../../../main/contract/index.ts';
+import type { HelpOutline } from '../../../../main/shared/help-pages.ts';
 import type { App } from '../../../../renderer/context/app.svelte.ts';
 import { CallError } from '../../../../renderer/client/client.ts';
 import { soon } from '../../../cluster/harness/member-harness.ts';
@@ -138,4 +139,20 @@ test('"Show all results" lists the remaining hits, and selects the first of them
   await lists(330, 'Oak 329');
   palette.setQuery('oa');
   await soon(async () => assert.equal(palette.items.filter(({ kind }) => kind === 'key').length, 12));
+});
+
+test('headings of Help follow all other results, and never lead while a search is pending', async (t) => {
+  const outlines: HelpOutline[] = [{ page: 'docs/guide/formulas.md', headings: ['Formulas', 'Functions', 'Errors'] }];
+  t.mock.method(globalThis, 'fetch', async () => Response.json(outlines));
+  const hit: SearchHit = { bucket: 'b', key: 'Junctions', contentType: 'text/plain', where: 'text', snippet: '', writtenAt: '', matched: ['junctions'] };
+  const palette = await ask('functions', async ({ q }) => ({ hits: q === 'functions' ? [hit] : [], complete: true }));
+  t.after(() => palette.close());
+  const lists = (...labels: string[]) => soon(async () => assert.deepEqual(palette.items.map(({ label }) => label), labels));
+  await lists('Junctions', 'Formulas › Functions');
+  assert.equal(palette.active, 0);
+  palette.setQuery('help formula err');
+  assert.equal(palette.items.length, 0);
+  await lists('Formulas › Errors');
+  palette.setQuery('formulas');
+  await lists('Formulas');
 });
