@@ -1,7 +1,7 @@
-/** Fills the tables of the manual from the declarations of routes and commands. */
+/** Fills the tables of the manual from the declarations of routes, commands and options. */
 import type { Command, CommandHelp } from '../cli/command.ts';
-import { GROUPS } from '../cli/commands.ts';
-import { GLOBAL_OPTIONS } from '../cli/options.ts';
+import { ALL_COMMANDS, GROUPS } from '../cli/commands.ts';
+import { GLOBAL_OPTIONS, OPTIONS, type Option } from '../cli/options.ts';
 import type { Route } from '../server/api/http/router.ts';
 import type { ContractSchemas } from '../server/api/openapi/contract.ts';
 import { parametersOf } from '../server/api/openapi/schemas.ts';
@@ -26,7 +26,23 @@ export function withRoutes(page: string, routes: readonly Route[], calls: Contra
 
 export function withCommands(page: string): string {
   const commands = GROUPS.flatMap((group) => [[`**${group.title}**`, ''], ...group.commands.map(commandRow)]);
-  return filled(page, () => [['command', 'action'], ...commands]);
+  const options = Object.entries<Option>(OPTIONS)
+    .toSorted(([a], [b]) => (a < b ? -1 : 1))
+    .flatMap(optionRows);
+  return filled(page, ([name]) =>
+    name === 'commands' ? [['command', 'action'], ...commands] : [['option', 'meaning', 'commands'], ...options],
+  );
+}
+
+/** An option has a row for each meaning that commands give it. */
+function optionRows([name, { value = '', help }]: readonly [string, Option]): readonly (readonly string[])[] {
+  const commands = ALL_COMMANDS.filter((command) => 'options' in command);
+  const meaningIn = ({ describedOptions }: CommandHelp): string | undefined => describedOptions[name]?.help;
+  const isGlobal = GLOBAL_OPTIONS.some((option) => option === name);
+  return [...new Set(commands.flatMap((command) => meaningIn(command) ?? []))].map((meaning) => {
+    const names = commands.filter((command) => meaningIn(command) === meaning).map((command) => code(command.name));
+    return [code(`--${name}`, value), meaning, isGlobal && meaning === help ? 'all' : names.join(', ')];
+  });
 }
 
 function commandRow(command: Command | CommandHelp): readonly string[] {

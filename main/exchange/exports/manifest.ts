@@ -1,5 +1,5 @@
 /**
- * The manifest of an export holds what file names cannot. docs/reference/exports.md has an example.
+ * The manifest of an export holds what file names cannot. docs/reference/exports.md lists its fields.
  */
 import * as v from 'valibot';
 import * as valid from '../../data/columns/validation.ts';
@@ -73,7 +73,7 @@ const folderSchema = v.object({
   views: optional(valid.views),
 });
 
-const manifestSchema = v.object({
+export const manifestSchema = v.object({
   version: v.literal(VERSION),
   scope: v.picklist(['bucket', 'team']),
   /** The hash of the id of the team whose records the files name. */

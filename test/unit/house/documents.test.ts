@@ -4,7 +4,9 @@ import { existsSync, globSync, readdirSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { test } from 'node:test';
 import { pathToFileURL } from 'node:url';
+import { OPTIONS } from '../../../main/cli/options.ts';
 import { helpOf } from '../../../main/cli/output/help.ts';
+import { manifestSchema, parseManifest } from '../../../main/exchange/exports/manifest.ts';
 import { anchorsOf } from '../../../main/shared/help-pages.ts';
 import { findFiles } from '../../runner/project.ts';
 import { blocksOf, pageAt, pages, proseOf, ROOT, type Page } from './documents.ts';
@@ -162,6 +164,29 @@ test('the reference has every start option and finding', () => {
     ([, id = '']) => `\`${id}\``,
   );
   assert.deepEqual(missingIn(pageAt('docs/reference/connection-help.md'), findings), []);
+});
+
+test('the reference explains every option', () => {
+  const [, table = ''] = pageAt('docs/reference/command-line.md').text.split(/^## (?:Options|Exit codes)$/m);
+  assert.deepEqual(unique(table.match(/(?<=^\| `--)[\w-]+/gm) ?? []), unique(Object.keys(OPTIONS)));
+});
+
+test('the reference has the fields of an export’s manifest, and a valid example', () => {
+  const page = pageAt('docs/reference/exports.md');
+  const { entries } = manifestSchema;
+  const levels = { '': entries, 'buckets[].': entries.buckets.item.entries, 'files[].': entries.files.item.entries };
+  const declared = Object.entries(levels).flatMap(([prefix, fields]) =>
+    Object.entries<{ readonly type: string }>(fields).map(([name, { type }]) => [
+      `\`${prefix}${name}\``,
+      type !== 'exact_optional',
+    ]),
+  );
+  const [, table = ''] = page.text.split('## The manifest');
+  const listed = [...table.matchAll(/^\| (`.*?`) \| (required)?/gm)].flatMap(([, names = '', required]) =>
+    names.split(', ').map((name) => [name, required !== undefined]),
+  );
+  assert.deepEqual(Object.fromEntries(listed), Object.fromEntries(declared));
+  parseManifest(blocksOf(page).findLast(({ language }) => language === 'json')?.text ?? '');
 });
 
 /** The English messages of all catalogues, without tags and hidden text, split into their variants and sentences. */
