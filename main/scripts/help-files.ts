@@ -1,7 +1,14 @@
 /** Collects the window's Help: the guide, and every page that its links reach. */
 import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { CONTENTS, fileOfPage, OUTLINES_FILE, resolveHelpLink, type HelpOutline, type HelpPage } from '../shared/help-pages.ts';
+import {
+  CONTENTS,
+  fileOfPage,
+  OUTLINES_FILE,
+  resolveHelpLink,
+  type HelpOutline,
+  type HelpPage,
+} from '../shared/help-pages.ts';
 
 const FENCED = /^```[^]*?^```$/gm;
 /** Also matches code, so that a link inside code is skipped. */
@@ -18,7 +25,10 @@ export function helpPages(root: string): ReadonlyMap<string, HelpPage> {
   for (const path of reached) {
     if (statSync(join(root, path), { throwIfNoEntry: false })?.isFile() !== true) continue;
     const text = readFileSync(join(root, path), 'utf8').replaceAll('\r\n', '\n');
-    pages.set(path, path.endsWith('.md') ? markdownPage(path, text, reached) : { title: path, body: `~~~~\n${text}~~~~` });
+    pages.set(
+      path,
+      path.endsWith('.md') ? markdownPage(path, text, reached) : { title: path, body: `~~~~\n${text}~~~~` },
+    );
   }
   return pages;
 }

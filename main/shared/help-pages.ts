@@ -1,7 +1,8 @@
 /** The files of Help, which the build writes and the window fetches. A page is named by its path in the project. */
 
+export const GUIDE = 'docs/guide/';
 /** The table of contents. */
-export const CONTENTS = 'docs/guide/README.md';
+export const CONTENTS = `${GUIDE}README.md`;
 /** The folder of the files, beside `index.html`. */
 export const HELP_DIR = 'help';
 /** Holds a `HelpOutline` for each page that the palette searches. */

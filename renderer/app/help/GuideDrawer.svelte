@@ -6,7 +6,14 @@
   import { draw, type DrawParts } from '../../content/notes/draw.ts';
   import { piecesOf } from '../../content/notes/pieces.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import { anchorsOf, CONTENTS, resolveHelpLink, type HelpPage, type HelpPlace } from '../../../main/shared/help-pages.ts';
+  import {
+    anchorsOf,
+    CONTENTS,
+    GUIDE,
+    resolveHelpLink,
+    type HelpPage,
+    type HelpPlace,
+  } from '../../../main/shared/help-pages.ts';
   import { languageTag } from '../../../main/shared/i18n/translator.ts';
   import { fetchHelpPage } from './fetch-help.ts';
   import { t } from './messages.ts';
@@ -80,7 +87,7 @@
   <Drawer
     title={visit === undefined || visit.page === CONTENTS ? t('guide') : visit.title}
     description={t(languageTag() === 'en' ? 'guideDescription' : 'guideIsEnglish')}
-    width={visit === undefined || visit.page.startsWith('docs/guide/') ? 'narrow' : 'wide'}
+    width={visit === undefined || visit.page.startsWith(GUIDE) ? 'narrow' : 'wide'}
     testid="guide"
     onkeydown={(event) => event.altKey && event.key === 'ArrowLeft' && back(event)}
     onClose={() => app.overlays.close()}
@@ -174,8 +181,8 @@
     border-radius: var(--radius-s);
     background: var(--bg-sunken);
   }
-  /* Short code stays on one line, and long code leaves room for the other columns. */
-  article :global(td > code) {
+  /* A long route or command wraps, to leave room for its explanation. */
+  article :global(td:first-child > code) {
     display: inline-block;
     max-width: 26rem;
   }

@@ -1,4 +1,10 @@
-import { fileOfPage, HELP_DIR, OUTLINES_FILE, type HelpOutline, type HelpPage } from '../../../main/shared/help-pages.ts';
+import {
+  fileOfPage,
+  HELP_DIR,
+  OUTLINES_FILE,
+  type HelpOutline,
+  type HelpPage,
+} from '../../../main/shared/help-pages.ts';
 
 export async function fetchHelpPage(page: string): Promise<HelpPage> {
   return (await fetchFile(fileOfPage(page))) as HelpPage;

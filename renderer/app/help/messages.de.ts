@@ -9,7 +9,7 @@ export default {
     shortcuts: 'Tastenkürzel',
     allQuestions: 'Alle Themen',
     reference: 'Hilfe · Referenz',
-    pageFailed: 'Die Seite konnte nicht geladen werden. Prüfe, ob Ringleaf läuft, und versuche es erneut.',
+    pageFailed: 'Die Seite konnte nicht geladen werden. Prüfen Sie, ob Ringleaf läuft, und versuchen Sie es erneut.',
 
     or: 'oder',
 

@@ -32,7 +32,9 @@ function mergeResult(versions: readonly Sibling[], { by, until }: Saves): readon
   const merge = versions.find(({ writtenBy, writtenAt }) => writtenBy === by && writtenAt === until);
   const save = recordSaves(versions).get(merge?.dot ?? '');
   // Without all merged versions, only the result is certain.
-  return save?.spansSeveralSaves === true ? save.fields.map((field) => ({ ...field, isMerged: true })) : (save?.fields ?? []);
+  return save?.spansSeveralSaves === true
+    ? save.fields.map((field) => ({ ...field, isMerged: true }))
+    : (save?.fields ?? []);
 }
 
 /** Gives each field its value before the first of the saves, and after the last. */

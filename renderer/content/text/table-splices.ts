@@ -54,7 +54,11 @@ export function setCell(table: Table, row: number, column: number, read: string)
   const old = table.text.slice(part.from, part.to);
   const before = old.trim() === '' ? ' ' : (/^\s*/.exec(old)?.[0] ?? '');
   // If the table's pipes are aligned, keep them aligned as long as the text fits.
-  const width = hasAlignedPipes(table) ? old.length : old.trim() === '' ? 0 : old.length - old.trim().length + written.length;
+  const width = hasAlignedPipes(table)
+    ? old.length
+    : old.trim() === ''
+      ? 0
+      : old.length - old.trim().length + written.length;
   const isLast = !line.isClosed && column === line.parts.length - 1;
   // Add missing outer pipes: text at the start of a line could be read as a list marker, and an empty last cell would
   // vanish.

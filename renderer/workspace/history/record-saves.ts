@@ -44,7 +44,12 @@ export function recordSaves(versions: readonly Sibling[]): ReadonlyMap<string, R
     const twins = edits.get(edit) ?? [];
     const isRepeat = twins.length > 0 && twins.every((twin) => areSiblings(version, twin, live));
     edits.set(edit, isRepeat ? [...twins, version] : [version]);
-    saves.set(version.dot, { fields, cut, spansSeveralSaves: version.skipsVersions === true, ...(isRepeat && { isRepeat }) });
+    saves.set(version.dot, {
+      fields,
+      cut,
+      spansSeveralSaves: version.skipsVersions === true,
+      ...(isRepeat && { isRepeat }),
+    });
   }
   return new Map(
     [...live.keys()].flatMap((dot) => {

@@ -89,6 +89,10 @@ describe('npm run dev', TIMEOUT, () => {
     assert.equal(pageLoads, 0);
   });
 
+  test('Help is served without a build', async () => {
+    assert.match(await (await request('/help/outlines.json')).text(), /The sidebar/);
+  });
+
   test('the API still needs the token and the window’s origin', async () => {
     const statusWith = async (headers: Record<string, string>) => (await request('/v1/members', { headers })).status;
     assert.equal(await statusWith({ origin: url.origin }), 200);

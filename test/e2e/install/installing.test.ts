@@ -73,7 +73,7 @@ describe('installing', { concurrency: false, timeout: 4 * INSTALL_TIMEOUT_MS }, 
     });
     packed = (JSON.parse(stdout) as [Packed])[0];
     const known =
-      /^(package\.json|LICENSE|README\.md|main\/ringleaf\.js|dist\/main\/([\w-]+\.js|THIRD-PARTY\.txt)|dist\/client\/([\w-]+\.c?js|THIRD-PARTY\.txt|types\/\w+\/[\w-]+\.d\.ts)|dist\/renderer\/(index\.html|THIRD-PARTY\.txt|assets\/[\w.-]+\.\w+|pdf\/((cmaps|fonts)\/)?[\w-]+(\.(js|bcmap|pfb))?))$/;
+      /^(package\.json|LICENSE|README\.md|main\/ringleaf\.js|dist\/main\/([\w-]+\.js|THIRD-PARTY\.txt)|dist\/client\/([\w-]+\.c?js|THIRD-PARTY\.txt|types\/\w+\/[\w-]+\.d\.ts)|dist\/renderer\/(index\.html|THIRD-PARTY\.txt|assets\/[\w.-]+\.\w+|help\/[\w-]+\.json|pdf\/((cmaps|fonts)\/)?[\w-]+(\.(js|bcmap|pfb))?))$/;
     assert.deepEqual(
       packed.files.filter(({ path }) => !known.test(path)),
       [],

@@ -74,7 +74,7 @@ describe('the packed app', { concurrency: false }, () => {
     const files = listPackage(join(appDir, 'resources/app.asar'), { isPack: false });
     const outside = files.filter((file) => !file.startsWith('/node_modules'));
     const known =
-      /^\/dist(\/(main|renderer))?$|^\/dist\/main\/tray(\/\w+(@2x)?\.png)?$|^\/dist\/renderer\/(assets|index\.html)$|^\/dist\/renderer\/assets\/[\w.-]+\.\w+$|^\/dist\/renderer\/pdf(\/(cmaps|fonts))?(\/[\w-]+(\.(js|bcmap|pfb))?)?$|^\/dist\/main\/[\w-]+\.c?js$|^\/package\.json$/;
+      /^\/dist(\/(main|renderer))?$|^\/dist\/main\/tray(\/\w+(@2x)?\.png)?$|^\/dist\/renderer\/(assets|index\.html)$|^\/dist\/renderer\/assets\/[\w.-]+\.\w+$|^\/dist\/renderer\/help(\/[\w-]+\.json)?$|^\/dist\/renderer\/pdf(\/(cmaps|fonts))?(\/[\w-]+(\.(js|bcmap|pfb))?)?$|^\/dist\/main\/[\w-]+\.c?js$|^\/package\.json$/;
     assert.deepEqual(
       outside.filter((file) => !known.test(file)),
       [],
@@ -304,8 +304,11 @@ async function findNote({ page, dataDir }: DesktopUnderTest): Promise<void> {
   await page.keyboard.press('Control+k');
   await page.getByTestId('palette-input').fill('written');
   await page.getByTestId('palette-line').filter({ hasText: 'Written in the window' }).waitFor();
+  await page.getByTestId('palette-input').fill('exit codes');
+  await page.getByRole('option', { name: 'Command line › Exit codes' }).click();
+  await page.getByRole('heading', { name: 'Exit codes' }).waitFor();
   await page.keyboard.press('Escape');
-  await page.getByTestId('palette').waitFor({ state: 'hidden' });
+  await page.getByTestId('guide').waitFor({ state: 'hidden' });
 }
 
 /** Sends a file in each direction. A team of two acknowledges it only when both members have it. */

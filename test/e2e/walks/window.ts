@@ -1,6 +1,6 @@
 /** Walks through the sidebar, Home, the language setting and Help. */
 import assert from 'node:assert/strict';
-import { runCommand, teamMenu } from '../harness/browser.ts';
+import { teamMenu } from '../harness/browser.ts';
 import { click, seedNote, walk } from './walk.ts';
 
 walk('Home leads to the change of a teammate, and the tree to its folder', async (page) => {
@@ -23,7 +23,9 @@ walk('the window stays German after a reload, and its palette finds a heading of
   await page.locator('html[lang=de]').waitFor();
   await page.reload();
   await page.getByTestId('language-en').waitFor();
-  await runCommand(page, 'exit codes');
+  await page.keyboard.press('ControlOrMeta+k');
+  await page.getByTestId('palette-input').fill('hilfe exit codes');
+  await page.getByRole('option', { name: 'Command line › Exit codes' }).click();
   await page.getByRole('heading', { name: 'Exit codes' }).waitFor();
   await page.getByText('Auch offline verfügbar, nur auf Englisch.').waitFor();
   await page.keyboard.press('Escape');

@@ -36,7 +36,11 @@
   </dl>
   {#if isEmpty}<p role="alert">{t('empty')}</p>{/if}
   {#snippet footer()}
-    <Button variant="ghost" data-testid="import-guide" onclick={() => overlays.showGuide({ page: 'docs/guide/moving-in.md' })}>
+    <Button
+      variant="ghost"
+      data-testid="import-guide"
+      onclick={() => overlays.showGuide({ page: 'docs/guide/moving-in.md' })}
+    >
       {t('howToExport')}
     </Button>
     <Button data-testid="import-choose-folder" onclick={() => folder?.click()}>{t('chooseFolder')}</Button>

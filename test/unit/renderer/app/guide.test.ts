@@ -4,11 +4,18 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { helpFiles, helpPages } from '../../../../main/scripts/help-files.ts';
-import { anchorsOf, CONTENTS, OUTLINES_FILE, resolveHelpLink, type HelpOutline } from '../../../../main/shared/help-pages.ts';
+import {
+  anchorsOf,
+  CONTENTS,
+  OUTLINES_FILE,
+  resolveHelpLink,
+  type HelpOutline,
+} from '../../../../main/shared/help-pages.ts';
 import { piecesOf, type Piece } from '../../../../renderer/content/notes/pieces.ts';
 import { ROOT } from '../../house/documents.ts';
 
-const flatten = (part: Piece | string): Piece[] => (typeof part === 'string' ? [] : [part, ...part.in.flatMap(flatten)]);
+const flatten = (part: Piece | string): Piece[] =>
+  typeof part === 'string' ? [] : [part, ...part.in.flatMap(flatten)];
 const textOf = (part: Piece | string): string => (typeof part === 'string' ? part : part.in.map(textOf).join(''));
 
 const pages = new Map(
@@ -40,12 +47,19 @@ test('every link in Help leads to a bundled page and its heading, or to the web'
 test('a page has a title, and neither pictures nor comments', () => {
   for (const [path, { headings, pieces }] of pages) {
     assert.match(headings[0]!, /^\w[^#`]+$/, path);
-    assert.deepEqual(pieces.filter((piece) => piece.tag === 'img' || (piece.tag === 'pre' && textOf(piece).startsWith('<!--'))), [], path);
+    assert.deepEqual(
+      pieces.filter((piece) => piece.tag === 'img' || (piece.tag === 'pre' && textOf(piece).startsWith('<!--'))),
+      [],
+      path,
+    );
   }
 });
 
 test('a file that users are sent to is shown as code, and a cited source file is not bundled', () => {
-  assert.deepEqual(pages.get('monitoring/alerts.yml')?.pieces.map(({ tag }) => tag), ['pre']);
+  assert.deepEqual(
+    pages.get('monitoring/alerts.yml')?.pieces.map(({ tag }) => tag),
+    ['pre'],
+  );
   assert.ok(pages.has('docs/limits.md') && !pages.has('p2p/bounds.ts'));
 });
 

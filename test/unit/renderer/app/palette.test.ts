@@ -144,10 +144,24 @@ test('"Show all results" lists the remaining hits, and selects the first of them
 test('headings of Help follow all other results, and never lead while a search is pending', async (t) => {
   const outlines: HelpOutline[] = [{ page: 'docs/guide/formulas.md', headings: ['Formulas', 'Functions', 'Errors'] }];
   t.mock.method(globalThis, 'fetch', async () => Response.json(outlines));
-  const hit: SearchHit = { bucket: 'b', key: 'Junctions', contentType: 'text/plain', where: 'text', snippet: '', writtenAt: '', matched: ['junctions'] };
+  const hit: SearchHit = {
+    bucket: 'b',
+    key: 'Junctions',
+    contentType: 'text/plain',
+    where: 'text',
+    snippet: '',
+    writtenAt: '',
+    matched: ['junctions'],
+  };
   const palette = await ask('functions', async ({ q }) => ({ hits: q === 'functions' ? [hit] : [], complete: true }));
   t.after(() => palette.close());
-  const lists = (...labels: string[]) => soon(async () => assert.deepEqual(palette.items.map(({ label }) => label), labels));
+  const lists = (...labels: string[]) =>
+    soon(async () =>
+      assert.deepEqual(
+        palette.items.map(({ label }) => label),
+        labels,
+      ),
+    );
   await lists('Junctions', 'Formulas › Functions');
   assert.equal(palette.active, 0);
   palette.setQuery('help formula err');
