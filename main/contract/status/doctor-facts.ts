@@ -15,6 +15,13 @@ export interface InterfaceFact {
   readonly internal: boolean;
 }
 
+/** The system's route to an IP address. */
+export interface RouteFact {
+  readonly address: string;
+  /** The name of the outgoing interface, or `null` if there is no route. */
+  readonly interface: string | null;
+}
+
 export interface RelayFacts {
   readonly own: RelayInfo;
   /** The other members that relay. `unreached` means that there is no direct connection to the relay. */
@@ -42,6 +49,8 @@ export interface MemberFact {
   readonly liveness: 'alive' | 'suspect' | 'down';
   readonly lastHeardMs: number | null;
   readonly addresses: readonly string[];
+  /** Only for a member that is not reached, and as far as the system tells them. */
+  readonly routes?: readonly RouteFact[];
   readonly roundTripMs: number | null;
   readonly clockOffsetMs: number | null;
   readonly release: string | null;

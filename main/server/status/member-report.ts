@@ -14,6 +14,8 @@ import { toIso } from '../../base/engine/outcomes.ts';
 import { within } from '../../base/runtime/clock.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import type { TeamHealth } from '../../team/health/team-health.ts';
+import { isLoopback } from '../../base/formats/multiaddr.ts';
+import { withRoutes } from './routes.ts';
 import { interfacesNow } from './subnets.ts';
 import { unstoredFindings } from './unstored-files.ts';
 
@@ -40,7 +42,11 @@ const FREE_BYTES_WITHIN_MS = 2_000;
 const CONTAINER_MARKS = ['/.dockerenv', '/run/.containerenv'];
 
 export async function memberReport(source: ReportSource): Promise<DoctorReport> {
-  const facts = await memberFacts(source);
+  const local = await memberFacts(source);
+  // A member that listens only on loopback opens no other socket.
+  const facts = local.listen.every(isLoopback)
+    ? local
+    : { ...local, members: await withRoutes(local.members, local.interfaces) };
   const backups = backupWarning(source).map((seen) =>
     finding('backups', 'warning', 'disk', {
       title: t.phrase('finding'),

@@ -18,7 +18,7 @@ import { duration, nameList, permissionAdvice } from '../../shared/phrases.ts';
 import { finding, isInTeam, otherMembers, SHOWN_MAX, subjectOf, findingPhrasesOf } from './finding.ts';
 import { hasRelay, needsRelay, relayFindings, type RelaySituation } from './relay-findings.ts';
 import { t as relayText } from '../../shared/messages/relay.ts';
-import { isOutsideSubnets, routableIps, tunnels } from './subnets.ts';
+import { capturingAdapter, foreignIps, hasNetwork, hasNoRoute, isOutsideSubnets, tunnelsTo } from './subnets.ts';
 
 /** Time allowed for discovery after startup. */
 export const SETTLING_MS = 10_000;
@@ -35,6 +35,8 @@ const ADMISSION_MS = 20_000;
 interface Situation extends RelaySituation {
   /** The severity of a possible cause. */
   readonly severity: Severity;
+  /** The missing members on a local subnet whose traffic a VPN diverts, with the VPN's adapter. */
+  readonly captured: ReadonlyMap<MemberFact, string>;
 }
 
 type Check = (situation: Situation) => Finding | readonly Finding[];
@@ -48,6 +50,7 @@ const CHECKS: readonly Check[] = [
   relays,
   failedDials,
   discovery,
+  vpn,
   otherNetworks,
   absentMembers,
   manualAddresses,
@@ -65,12 +68,22 @@ export function networkFindings(facts: DoctorFacts): readonly Finding[] {
     return [finding('looking', 'note', 'network', findingPhrasesOf('looking', { span: duration(network.sinceMs) }))];
   const missing = absent.filter(({ memberId }) => !refusing.has(memberId));
   const severity = isIsolated ? 'warning' : 'note';
-  return CHECKS.flatMap((check) => check({ facts, network, others, missing, isIsolated, severity }));
+  const captured = new Map<MemberFact, string>();
+  for (const member of missing) {
+    const adapter = capturingAdapter(member, facts.interfaces);
+    if (adapter !== undefined) captured.set(member, adapter);
+  }
+  return CHECKS.flatMap((check) => check({ facts, network, others, missing, isIsolated, severity, captured }));
 }
 
-function noNetwork({ facts, isIsolated }: Situation): Finding | [] {
-  if (hasNetwork(facts) || !isIsolated) return [];
-  return finding('no-network', 'problem', 'network', findingPhrasesOf('noNetwork'));
+function noNetwork(situation: Situation): Finding | [] {
+  if (!isDisconnected(situation)) return [];
+  const phrases = findingPhrasesOf('noNetwork');
+  const hasAdapter = hasNetwork(situation.others, situation.facts.interfaces);
+  return finding('no-network', 'problem', 'network', {
+    ...phrases,
+    ...(hasAdapter && { title: t.phrase('noRoute'), seen: [t.phrase('noRouteSeen')] }),
+  });
 }
 
 function portTaken({ facts, network, severity }: Situation): Finding | [] {
@@ -80,13 +93,13 @@ function portTaken({ facts, network, severity }: Situation): Finding | [] {
   return finding('port-taken', severity, 'address', findingPhrasesOf('portTaken', { ports, addresses }));
 }
 
-function listening({ facts, missing }: Situation): Finding | [] {
+function listening({ facts, others, missing }: Situation): Finding | [] {
   const { listen } = facts;
   const isUrgent = missing.length > 0;
   if (listen.length === 0) {
     return finding('not-listening', isUrgent ? 'problem' : 'note', 'address', findingPhrasesOf('notListening'));
   }
-  if (!hasNetwork(facts) || !listen.every(isLoopback)) return [];
+  if (!hasNetwork(others, facts.interfaces) || !listen.every(isLoopback)) return [];
   const addresses = nameList(listen.map(withoutPeer));
   return finding(
     'loopback-only',
@@ -143,9 +156,11 @@ const CAUSES = {
 
 /** Returns one finding per dial outcome. Unless this device is isolated, only silence is evidence of a fault. */
 function failedDials(situation: Situation): readonly Finding[] {
-  const { facts, network, isIsolated } = situation;
+  const { facts, network, isIsolated, captured } = situation;
+  const isLostInVpn = (member: MemberFact): boolean =>
+    captured.has(member) && ['timed-out', 'unreachable'].includes(lastDial(network, member)?.outcome ?? '');
   const missing = situation.missing.filter((member) =>
-    isIsolated ? !needsRelay(situation, member) : isHung(network, member),
+    isIsolated ? !needsRelay(situation, member) && !isLostInVpn(member) : isHung(network, member),
   );
   const outcomes = new Set(missing.flatMap((member) => lastDial(network, member)?.outcome ?? []));
   return [...outcomes].flatMap((outcome) => {
@@ -160,7 +175,7 @@ function failedDials(situation: Situation): readonly Finding[] {
   });
 }
 
-function discovery({ network: { mdns, sinceMs }, isIsolated, others, severity }: Situation): Finding | [] {
+function discovery({ network: { mdns, sinceMs }, isIsolated, others, severity, captured }: Situation): Finding | [] {
   if (others.length === 0) return [];
   if (!mdns.on) return finding('mdns-off', severity, 'mdns', findingPhrasesOf('mdnsOff'));
   if (isIsolated && mdns.deafOn.length > 0)
@@ -177,7 +192,7 @@ function discovery({ network: { mdns, sinceMs }, isIsolated, others, severity }:
   }
   // Answers from before the last contact may come from a network that this device has left.
   const isOutdated = others.some(({ lastHeardMs }) => lastHeardMs !== null && lastHeardMs < (mdns.lastAgoMs ?? 0));
-  if (isSilent || isOutdated || !isIsolated) return [];
+  if (isSilent || isOutdated || !isIsolated || captured.size > 0) return [];
   return finding(
     'heard-not-connected',
     'warning',
@@ -186,38 +201,52 @@ function discovery({ network: { mdns, sinceMs }, isIsolated, others, severity }:
   );
 }
 
-function otherNetworks({ facts, network, missing, isIsolated, severity }: Situation): Finding | [] {
-  // A working relay joins the networks.
-  if (hasRelay(network) && !isIsolated) return [];
-  const remote = missing.filter(({ addresses }) => isOutsideSubnets(addresses, facts.interfaces));
-  if (remote.length === 0) return [];
-  const seen = remote.slice(0, SHOWN_MAX).map(({ name, addresses }) => {
-    const ips = routableIps(addresses).slice(0, 3);
-    return t.phrase('otherNetworkSeen', { name, addresses: nameList(ips) });
+function vpn(situation: Situation): Finding | [] {
+  const { facts, network, captured, severity } = situation;
+  const remote = remoteMembers(situation).filter((member) => tunnelsTo(member, facts.interfaces).length > 0);
+  const tunnels = new Set([...captured.values(), ...remote.flatMap((member) => tunnelsTo(member, facts.interfaces))]);
+  if (tunnels.size === 0) return [];
+  const seen = [
+    ...[...captured].map(([{ name }, adapter]) => t.phrase('vpnCapturedSeen', { name, adapter })),
+    ...remote.map((member) => describeRemote(member, facts)),
+  ];
+  const isBlocking = [...captured.keys()].some((member) => isBlocked(network, member));
+  return finding('vpn', isBlocking ? 'warning' : severity, 'vpn', {
+    title: t.phrase('vpn'),
+    seen: [...seen.slice(0, SHOWN_MAX), t.phrase('vpnSeen', { tunnels: nameList([...tunnels]) })],
+    todo: [t.phrase('vpnTodo')],
   });
-  const vpn = tunnels(facts.interfaces);
-  if (vpn.length > 0) {
-    return finding('vpn', severity, 'vpn', {
-      title: t.phrase('vpn'),
-      seen: [...seen, t.phrase('vpnSeen', { tunnels: nameList(vpn) })],
-      todo: [t.phrase('vpnTodo')],
-    });
-  }
+}
+
+function otherNetworks(situation: Situation): Finding | [] {
+  const { facts, severity } = situation;
+  const remote = remoteMembers(situation).filter((member) => tunnelsTo(member, facts.interfaces).length === 0);
+  if (remote.length === 0) return [];
   return finding('other-network', severity, 'network', {
     title: t.phrase('otherNetwork', subjectOf(remote)),
-    seen,
+    seen: remote.slice(0, SHOWN_MAX).map((member) => describeRemote(member, facts)),
     todo: [t.phrase('otherNetworkTodo')],
   });
 }
 
+function remoteMembers(situation: Situation): readonly MemberFact[] {
+  const { facts, network, missing, isIsolated } = situation;
+  // A working relay joins the networks.
+  if ((hasRelay(network) && !isIsolated) || isDisconnected(situation)) return [];
+  return missing.filter((member) => isOutsideSubnets(member, facts.interfaces));
+}
+
+function describeRemote(member: MemberFact, { interfaces }: DoctorFacts): Phrase {
+  const addresses = nameList(foreignIps(member, interfaces).slice(0, 3));
+  return t.phrase('otherNetworkSeen', { name: member.name, addresses });
+}
+
 /** Separates members that are offline from members that other devices can reach but this one cannot. */
-function absentMembers({ facts, network, missing: all, isIsolated }: Situation): readonly Finding[] {
+function absentMembers({ facts, network, missing: all, isIsolated, captured }: Situation): readonly Finding[] {
   if (isIsolated || network.sinceMs < SETTLING_MS) return [];
   const missing = all.filter((member) => !isHung(network, member));
-  const isRunning = ({ lastHeardMs }: MemberFact): boolean =>
-    lastHeardMs !== null && lastHeardMs < RECENT_HEARTBEAT_MS && lastHeardMs < network.sinceMs - SETTLING_MS;
-  const blocked = missing.filter((member) => isRunning(member) && (lastDial(network, member)?.failures ?? 0) > 1);
-  const offline = missing.filter((member) => !blocked.includes(member));
+  const blocked = missing.filter((member) => isBlocked(network, member) && !captured.has(member));
+  const offline = missing.filter((member) => !isBlocked(network, member));
   const found: Finding[] = [];
   if (blocked.length > 0) {
     const title = t.phrase('blocked', subjectOf(blocked));
@@ -302,6 +331,14 @@ function lastDial(network: NetworkFacts, { memberId }: MemberFact): DialFact | u
   return lastDialTo(network, memberId);
 }
 
+/** Whether dials keep failing although the member is running. */
+function isBlocked(network: NetworkFacts, member: MemberFact): boolean {
+  const { lastHeardMs } = member;
+  const isRunning =
+    lastHeardMs !== null && lastHeardMs < RECENT_HEARTBEAT_MS && lastHeardMs < network.sinceMs - SETTLING_MS;
+  return isRunning && (lastDial(network, member)?.failures ?? 0) > 1;
+}
+
 function isHung(network: NetworkFacts, member: MemberFact): boolean {
   return lastDial(network, member)?.outcome === 'silent';
 }
@@ -311,6 +348,9 @@ function settled(outcome: DialOutcome): Exclude<DialOutcome, 'knocking'> {
   return outcome === 'knocking' ? 'silent' : outcome;
 }
 
-function hasNetwork({ interfaces }: DoctorFacts): boolean {
-  return interfaces.some(({ internal }) => !internal);
+function isDisconnected({ facts, others, isIsolated }: Situation): boolean {
+  return (
+    isIsolated &&
+    (!hasNetwork(others, facts.interfaces) || others.every((member) => hasNoRoute(member, facts.interfaces)))
+  );
 }

@@ -41,7 +41,7 @@ export function hasRelay({ relaying }: NetworkFacts): boolean {
 
 /** Whether `member` is in another network of a team that has a relay. The relay's findings then explain its absence. */
 export function needsRelay({ facts, network }: RelaySituation, member: MemberFact): boolean {
-  return (network.relaying?.relays.length ?? 0) > 0 && isOutsideSubnets(member.addresses, facts.interfaces);
+  return (network.relaying?.relays.length ?? 0) > 0 && isOutsideSubnets(member, facts.interfaces);
 }
 
 function ownRelay({ facts, network }: RelaySituation, { own }: RelayFacts): readonly Finding[] {
@@ -71,8 +71,8 @@ function ownRelay({ facts, network }: RelaySituation, { own }: RelayFacts): read
 function noRelay({ facts, missing, isIsolated }: RelaySituation, { own, relays }: RelayFacts): readonly Finding[] {
   if (own.enabled || relays.length > 0) return [];
   // Two homes often use the same subnet, so an isolated device cannot rule out other networks.
-  const mayBeElsewhere = ({ addresses }: MemberFact): boolean =>
-    isIsolated ? !addresses.every(isLoopback) : isOutsideSubnets(addresses, facts.interfaces);
+  const mayBeElsewhere = (member: MemberFact): boolean =>
+    isIsolated ? !member.addresses.every(isLoopback) : isOutsideSubnets(member, facts.interfaces);
   if (!missing.some(mayBeElsewhere)) return [];
   return [
     finding('no-relay', 'note', 'relay', {

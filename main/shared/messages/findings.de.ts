@@ -140,6 +140,8 @@ export default {
     noNetwork: 'Dieses Gerät ist mit keinem Netzwerk verbunden',
     noNetworkSeen: 'Es wurde keine WLAN- oder Kabelverbindung gefunden.',
     noNetworkTodo: 'Verbinden Sie das Gerät mit demselben Netzwerk wie die anderen Geräte des Teams.',
+    noRoute: 'Dieses Gerät ist nicht mit dem Netzwerk des Teams verbunden',
+    noRouteSeen: 'Das System kennt keine Route zu den anderen Geräten.',
     portTaken: 'Ein anderes Programm belegt den Port von Ringleaf',
     portTakenSeen: 'Ringleaf hat bisher Port { $ports } verwendet und ist jetzt unter { $addresses } erreichbar.',
     portTakenTodo:
@@ -266,6 +268,8 @@ export default {
     discoveredOnlyTodo: 'Etwas blockiert die Verbindung. Erlauben Sie Ringleaf in der Firewall beider Geräte.',
     vpn: 'Ein VPN blockiert möglicherweise andere Geräte',
     vpnSeen: 'Aktive VPN-Verbindung auf diesem Gerät: { $tunnels }.',
+    vpnCapturedSeen:
+      '{ $name } war zuletzt in diesem Netzwerk, aber Verbindungen dorthin werden über { $adapter } geleitet.',
     vpnTodo: 'Deaktivieren Sie auf beiden Geräten das VPN oder erlauben Sie darin den Zugriff auf das lokale Netzwerk.',
     otherNetwork: `{ $count ->
       [one] { $names } war zuletzt in einem anderen Netzwerk

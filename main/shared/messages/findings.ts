@@ -136,6 +136,8 @@ export const t = translator('findings', {
   noNetwork: 'This device isn’t connected to a network',
   noNetworkSeen: 'No Wi-Fi or wired connection was found.',
   noNetworkTodo: 'Connect to the same network as your team’s other devices.',
+  noRoute: 'This device isn’t connected to your team’s network',
+  noRouteSeen: 'The system has no route to any of the other devices.',
   portTaken: 'Another app is using Ringleaf’s port',
   portTakenSeen: 'Ringleaf previously used port { $ports } and is now listening on { $addresses }.',
   portTakenTodo:
@@ -273,6 +275,7 @@ export const t = translator('findings', {
   discoveredOnlyTodo: 'Something is blocking the connection. Allow Ringleaf through the firewall on both devices.',
   vpn: 'A VPN may be blocking other devices',
   vpnSeen: 'Active VPN connection on this device: { $tunnels }.',
+  vpnCapturedSeen: '{ $name } was last seen on this network, but connections to it are routed through { $adapter }.',
   vpnTodo: 'On both devices, turn off the VPN or allow local network access in its settings.',
   otherNetwork: `{ $count ->
     [one] { $names } was last seen on another network

@@ -98,12 +98,25 @@ export class NamespaceLab {
     this.#addAddress(space, 'eth1', this.#plan.address(subnet, 200 + index));
     ip('-n', space, 'link', 'set', 'eth1', 'up');
     ip('-n', space, 'route', 'prepend', network, 'dev', 'eth1');
-    return () => void ip('-n', space, 'link', 'del', 'eth1');
+    return () => this.removeAdapter(name, 'eth1');
   }
 
   /** Gives every member the same additional address, as Docker's bridge does. */
   addContainerBridges(): void {
     for (const { name } of this.#seats) ip('-n', this.#space(name), 'addr', 'add', '172.17.0.1/32', 'dev', 'lo');
+  }
+
+  /** Adds an adapter that leads nowhere. Packets for `captured` leave through it, as through a VPN. */
+  addDeadEnd(name: string, adapter: string, address: string, captured?: string): void {
+    const space = this.#space(name);
+    ip('-n', space, 'link', 'add', adapter, 'type', 'veth', 'peer', 'name', `${adapter}-end`);
+    this.#addAddress(space, adapter, address);
+    for (const end of [adapter, `${adapter}-end`]) ip('-n', space, 'link', 'set', end, 'up');
+    if (captured !== undefined) ip('-n', space, 'route', 'add', captured, 'dev', adapter);
+  }
+
+  removeAdapter(name: string, adapter: string): void {
+    ip('-n', this.#space(name), 'link', 'del', adapter);
   }
 
   /** Turns on a firewall that drops incoming TCP connections and lets mDNS pass. */
