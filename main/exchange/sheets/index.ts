@@ -17,6 +17,7 @@ import type { FileBases } from './changes/export-base.ts';
 import { inChunks } from './chunks.ts';
 import { type Folder, planColumns } from './columns/column-plan.ts';
 import { withDisplayedCells } from './columns/displayed-cells.ts';
+import { DroppedUnits } from './columns/dropped-units.ts';
 import { ColumnDeclarations, readFolder } from './columns/import-columns.ts';
 import { type ImportOptions, importTable, EXISTING_SAMPLE_ROWS } from './import-table.ts';
 import { withPlainKeys } from './padded-names.ts';
@@ -153,6 +154,7 @@ export async function importSheet(engine: Engine, bytes: Uint8Array, request: Sh
     ...request,
     onColumns,
     declarations,
+    droppedUnits: new DroppedUnits(keyed.rows, folder, displayed.warnings, steps?.resumed),
     bucket,
     keyFields: folder.keyFields,
     rowIds: table.ids,
@@ -404,7 +406,9 @@ function warningsOf(
   const ofLayout = doubts.filter(({ row, code }) => code !== 'TOTAL_ROW' || !failed.has(row));
   const quotes = strayQuotes.map((row) => warning(row, 'STRAY_QUOTE', t.phrase('strayQuote')));
   const long = isTyped ? [] : longRows(table);
-  const warnings = firstRows([...ofLayout, ...quotes, ...ofRows.warnings, ...long, ...ofColumns]);
+  const ofCells = ofRows.warnings.filter(({ column }) => column === undefined);
+  const ofUnits = ofRows.warnings.filter(({ column }) => column !== undefined);
+  const warnings = firstRows([...ofLayout, ...quotes, ...ofCells, ...long, ...ofColumns, ...ofUnits]);
   return { warnings, warned: ofLayout.length + quotes.length + ofRows.warned + long.length + ofColumns.length };
 }
 

@@ -33,8 +33,15 @@ export interface UnitFormat {
   readonly currency?: string | undefined;
 }
 
+/** A number with a sign or unit that no `UnitFormat` describes, as in `10%`, `90°` or a conditional format. */
+export interface SignedText {
+  readonly text: string;
+  /** The signs and words around the digits. */
+  readonly words: readonly string[];
+}
+
 /** A number's displayed unit, or its whole displayed text if that has a leading zero. */
-export type NumberDisplay = UnitFormat | string;
+export type NumberDisplay = UnitFormat | SignedText | string;
 
 /** A table or filter that a workbook declares. Rows are one-based, and columns zero-based. */
 export interface DeclaredRange {

@@ -129,6 +129,8 @@ export default {
       '„{ $column }“ enthält sowohl { $other } als auch { $unit }. Neue Werte wie „{ $cell }“ werden deshalb als Text importiert.',
     unitDropped:
       '„{ $column }“ enthält sowohl { $other } als auch { $unit }, aber „{ $cell }“ wird ohne Umrechnung als { $number } importiert.',
+    unitUnknown:
+      '„{ $cell }“ wird als { $number } importiert, aber „{ $column }“ zeigt die Einheit { $unit } nicht an. Prüfen Sie, ob die anderen Werte dieselbe Einheit haben.',
     zeroDropped: '„{ $cell }“ in „{ $column }“ wird ohne führende Null als { $number } importiert.',
     readAsChoice:
       '„{ $cell }“ in „{ $column }“ wird der Option „{ $choice }“ zugeordnet. Ist etwas anderes gemeint, fügen Sie zuerst die Option „{ $cell }“ hinzu.',

@@ -109,6 +109,8 @@ export const t = translator('sheets', {
   unitKept: '"{ $column }" has both { $other } and { $unit }, so new values such as "{ $cell }" are imported as text.',
   unitDropped:
     '"{ $column }" has both { $other } and { $unit }, but "{ $cell }" is imported as { $number } without conversion.',
+  unitUnknown:
+    '"{ $cell }" is imported as { $number }, but "{ $column }" doesn’t show the unit { $unit }. Check that its other values use the same unit.',
   zeroDropped: '"{ $cell }" in "{ $column }" is imported as { $number }, without its leading zero.',
   readAsChoice:
     '"{ $cell }" in "{ $column }" is matched to the choice "{ $choice }". To keep them separate, add "{ $cell }" as a choice first.',

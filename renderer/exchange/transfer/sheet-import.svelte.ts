@@ -101,10 +101,15 @@ export class SheetImport {
   trouble = $state.raw<TransferError | null>(null);
 
   readonly isChecking = $derived(this.stage === 'preview' && this.report === null && this.trouble === null);
-  /** The warnings about single rows. The preview shows the others at their columns or as questions. */
+  /**
+   * The warnings about single rows. The preview shows the others at their columns or as questions. The result repeats
+   * those about dropped units and zeros, which the table does not reveal.
+   */
   readonly rowWarnings = $derived.by(() => {
     const { warnings = [], warned = 0 } = (this.stage === 'preview' ? this.preview : this.report) ?? {};
-    const first = warnings.filter(({ column, code }) => column === undefined && !QUESTION_CODES.has(code));
+    const first = warnings.filter(({ column, code }) =>
+      column === undefined ? !QUESTION_CODES.has(code) : code === 'READ_AS_NUMBER' && this.stage !== 'preview',
+    );
     return { first, count: warned - warnings.length + first.length };
   });
   /** Some rows fail unless they are added as new rows. */

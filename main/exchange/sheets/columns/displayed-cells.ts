@@ -17,7 +17,7 @@ import { type NumberDisplay, withDecimals } from '../sheet.ts';
 import type { Column } from '../table.ts';
 import type { PlanOptions } from './column-plan.ts';
 import { columnWarning } from './column-warnings.ts';
-import { compareUnits, type Unit, type UnitMatch, unitOf, unitOfColumn } from './units.ts';
+import { compareUnits, nameOfUnit, type Unit, type UnitMatch, unitOf, unitOfColumn } from './units.ts';
 
 interface Displayed {
   /** The index into the table's rows. */
@@ -60,7 +60,7 @@ export async function withDisplayedCells(
     const storedNumbers = new Map<string, string>();
     for (const cell of readsAmounts ? finding.texts : []) {
       const { at, row, number } = cell;
-      const text = textOf(cell);
+      const text = displayedText(cell);
       storedNumbers.set(text, String(number));
       rows[at] = { storedCells: row.cells, ...row, cells: row.cells.with(column.index, text) };
     }
@@ -77,6 +77,7 @@ function displayedIn(rows: readonly KeyedRow[], { index }: Column): readonly Dis
     const [number, display] = [row.cells[index], row.displays?.[index]];
     if (typeof number !== 'number' || display === undefined) return [];
     if (typeof display === 'string') return { at, row, number, display, unit: undefined };
+    if ('words' in display) return [];
     const id = `${display.before}\0${display.after}\0${display.currency}`;
     if (!units.has(id)) units.set(id, unitOf(display));
     return { at, row, number, display, unit: units.get(id) };
@@ -119,8 +120,9 @@ function findMixed(cells: readonly Displayed[]): Finding | undefined {
 }
 
 /** Unlike the spreadsheet, it never rounds, and shows a minus where only a colour marks a negative number. */
-function textOf({ number, display }: Displayed): string {
+export function displayedText({ number, display }: Pick<Displayed, 'number' | 'display'>): string {
   if (typeof display === 'string') return display;
+  if ('words' in display) return display.text;
   const negative = number < 0 ? display.negative : undefined;
   const { before, after, decimals, isGrouped, thousands = 0 } = negative ?? display;
   const scaled = number / 1000 ** thousands;
@@ -137,8 +139,8 @@ function warningsOf(
   readsAmounts: boolean,
 ): readonly SheetWarning[] {
   const { row, number, unit } = example;
-  const values = { column: column.name, cell: textOf(example), number: String(number) };
-  const units = unit && other && { ...values, unit: unit.currency ?? unit.name, other: other.currency ?? other.name };
+  const values = { column: column.name, cell: displayedText(example), number: String(number) };
+  const units = unit && other && { ...values, unit: nameOfUnit(unit), other: nameOfUnit(other) };
   const canBeText = texts.includes(example);
   if (canBeText && readsAmounts)
     return units ? [columnWarning(column, row.number, 'LEFT_AS_TEXT', t.phrase('unitKept', units))] : [];

@@ -8,7 +8,7 @@
 import type { ColumnSpec } from '../../../contract/index.ts';
 import { declaredKind } from '../../../shared/fields/column-types.ts';
 import { possibleCurrencies } from '../../../shared/fields/currencies.ts';
-import type { UnitFormat } from '../sheet.ts';
+import type { SignedText, UnitFormat } from '../sheet.ts';
 
 export interface Unit {
   readonly name: string;
@@ -27,6 +27,8 @@ const MEASURE =
 const SYNONYMS = [/^lbs?$/i, /^(?:h|hrs?)$/i, /^days?$/i, /^(?:pcs|Stk|Stück)$/i, /^(?:m|min)$/i, /^mi?$/i];
 /** The symbols for thousands, millions and billions. */
 const MAGNITUDES = [/^(?:[kKMT]|Tsd\.?)$/, /^m(?:m|n|io\.?)?$/i, /^(?:bn?|G|Mrd\.?)$/i];
+/** Spaces, separators, brackets, mathematical signs, arrows and triangles belong to a number's notation. */
+const WORD_OR_SIGN = /[\p{L}\p{Sc}\d]+|[^\p{Z}\p{C}\p{M}\p{Pd}\p{Ps}\p{Pe}\p{Sm}.,:/*#_←-⇿■-◿]/gu;
 
 /** Whether the word only names the scale of its format: in `$5K` and `2M`, it means neither kyats nor metres. */
 export function isMagnitude(word: string, thousands: number): boolean {
@@ -35,7 +37,32 @@ export function isMagnitude(word: string, thousands: number): boolean {
 
 export function unitOf({ before, after, currency, thousands = 0 }: UnitFormat): Unit {
   const all = `${before} ${after}`.normalize('NFKC').match(/[\p{L}\p{Sc}\d]+/gu) ?? [];
-  const words = all.filter((word) => !isMagnitude(word, thousands));
+  return unitOfWords(
+    all.filter((word) => !isMagnitude(word, thousands)),
+    currency,
+  );
+}
+
+/** The words and single signs in a text. */
+export function wordsIn(text: string): readonly string[] {
+  return text.normalize('NFKC').match(WORD_OR_SIGN) ?? [];
+}
+
+/** Returns `undefined` unless the displayed text of a number has a sign or unit. */
+export function signedText(text: string, number: number): SignedText | undefined {
+  const around = text.replace(/\p{Nd}(?:.*\p{Nd})?/su, ' ');
+  // `0.5K` has a scale, but `500 g` is too small for giga.
+  const isScale = (word: string): boolean =>
+    [1, 2, 3].some((thousands) => isMagnitude(word, thousands) && Math.abs(number) * 100 >= 1000 ** thousands);
+  const words = around === text ? [] : wordsIn(around).filter((word) => !isScale(word));
+  return words.length === 0 ? undefined : { text: text.trim(), words };
+}
+
+export function nameOfUnit({ currency, name }: Unit): string {
+  return currency ?? name;
+}
+
+export function unitOfWords(words: readonly string[], currency?: string): Unit {
   // In `$5 CAD`, the code is more exact than the symbol.
   const [candidates = []] = words
     .map(possibleCurrencies)

@@ -1,7 +1,7 @@
 /** A workbook stores dates, times and codes as numbers. Only the number format of a cell tells them apart (ECMA-376, part 1, 18.8.30). */
 import * as numfmt from 'numfmt';
 import type { AmountFormat, UnitFormat } from '../sheet.ts';
-import { isMagnitude } from '../columns/units.ts';
+import { isMagnitude, signedText, wordsIn } from '../columns/units.ts';
 import type { TimeFormat } from '../workbook/dates.ts';
 import type { Cell } from '../../../shared/fields/cell.ts';
 import { currencyInLocale, currencyOf, signIn } from '../../../shared/fields/currencies.ts';
@@ -22,6 +22,10 @@ interface NumericFormat {
   readonly unit?: UnitFormat | undefined;
   /** A format code with optional digits that can add a leading zero, such as `0#" "##`. */
   readonly mask?: string;
+  /** The format code, if it can display a sign or word. It applies if there is no `unit`. */
+  readonly signed?: string | undefined;
+  /** The displayed digits are not the stored ones, as in `10%` or `2M`. */
+  readonly isScaled?: true;
 }
 
 type Tokens = ReturnType<typeof numfmt.tokenize>;
@@ -85,11 +89,14 @@ export function describeNumber(
   shown?: string,
 ): Pick<GridCell, 'amountFormat' | 'display'> {
   if (format?.kind !== 'amount' || typeof value !== 'number') return { amountFormat: undefined, display: undefined };
-  const { amount, unit, mask } = format;
-  if (amount !== undefined || unit?.after || value <= 0) return { amountFormat: amount, display: unit };
-  const text = shown ?? (mask === undefined ? '' : numfmt.format(mask, value, { throws: false }));
+  const { amount, unit, mask, signed, isScaled } = format;
+  const textBy = (code: string | undefined): string =>
+    shown ?? (code === undefined ? '' : numfmt.format(code, value, { throws: false }));
+  const display = unit ?? signedText(textBy(signed), value);
+  if (amount !== undefined || unit?.after || isScaled || value <= 0) return { amountFormat: amount, display };
+  const text = textBy(mask);
   const isPadded = /^0+(\d+)$/.exec(text.replace(/\D/g, ''))?.[1] === String(value);
-  return { amountFormat: undefined, display: isPadded ? text.trim() : unit };
+  return { amountFormat: undefined, display: isPadded ? text.trim() : display };
 }
 
 function formatOf(id: number, customCode: string | undefined): NumberFormat {
@@ -134,16 +141,21 @@ function codeFormat(tokens: Tokens): CodeFormat | undefined {
  */
 function numericFormat(code: string, all: Tokens, isCustom: boolean): NumberFormat {
   const tokens = firstSection(all);
-  if (tokens.some(({ type }) => NOT_AMOUNTS.includes(type))) return undefined;
+  const hasSign = all.some(
+    (token) => token.type === numfmt.TOKEN_PERCENT || (isCustom && wordsIn(literalOf(token) ?? '').length > 0),
+  );
+  const signed = hasSign ? code : undefined;
+  const scaled = { kind: 'amount', signed, isScaled: true } as const;
+  if (tokens.some(({ type }) => NOT_AMOUNTS.includes(type))) return scaled;
   const unit = isCustom ? signedUnitFormat(all) : undefined;
   // The decimals of a scaled number are not those of the stored one.
-  if (thousandsIn(tokens) > 0) return unit && { kind: 'amount', unit };
+  if (thousandsIn(tokens) > 0) return unit === undefined ? scaled : { kind: 'amount', unit };
   const decimals = fixedDecimals(tokens);
   const sign = isCustom ? signIn(tokens.map((token) => literalOf(token) ?? ' ').join('')) : undefined;
   const currency = sign && (unit?.currency ?? currencyOf(sign));
   const amount = { ...(decimals > 0 && decimals <= DECIMALS_MAX && { decimals }), ...(currency && { currency }) };
-  if (Object.keys(amount).length > 0) return { kind: 'amount', amount, unit };
-  return { kind: 'amount', unit, ...(isMask(tokens) && { mask: code }) };
+  if (Object.keys(amount).length > 0) return { kind: 'amount', amount, unit, signed };
+  return { kind: 'amount', unit, signed, ...(isMask(tokens) && { mask: code }) };
 }
 
 function firstSection(tokens: Tokens): Tokens {

@@ -320,6 +320,7 @@ test('a kind that an import inferred does not bind a later file', async () => {
     [
       ['ROWS_REPLACED', undefined],
       ['LEFT_AS_TEXT', 'share'],
+      ['READ_AS_NUMBER', 'share'],
     ],
   );
   assert.deepEqual(await recordOf('inferred', 'a'), { name: 'a', qty: '3', share: 0.4, zip: 12345, state: 'new' });

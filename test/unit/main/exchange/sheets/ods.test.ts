@@ -145,3 +145,25 @@ test('an unreadable OpenDocument file is refused with its cause', async () => {
   ] as const;
   for (const [parts, cause] of cases) await assert.rejects(readWorkbook(zip(parts)), cause);
 });
+
+// @tier ci
+test('a displayed sign that the column lacks gets a warning', async () => {
+  const shown = (type: string, value: number, words: string): string =>
+    cell(`office:value-type="${type}" office:value="${value}"`, `<text:p>${words}</text:p>`);
+  const rows = [
+    text('Name') + text('Price') + text('Weight'),
+    text('Saw') + typed('currency', '3', 'office:currency="EUR"') + shown('float', 1500, '1,5E+03'),
+    text('Lamp') + shown('percentage', 0.1, '10 %') + shown('float', 500, '500 g'),
+  ];
+  const bucket = await openBucket([['Axe', '{"Name":"Axe","Weight":2}']]);
+  const file = ods(table('Tools', rows.map((cells) => row(cells)).join('')));
+  const { warnings } = await importSheet(bucket.engine, file, { bucket: 'b', contentType: '', dryRun: false });
+  assert.deepEqual(bucket.json('Lamp'), { Name: 'Lamp', Price: 0.1, Weight: 500 });
+  assert.deepEqual(
+    warnings.map(({ message }) => message),
+    [
+      '"Price" has both EUR and %, but "10 %" is imported as 0.1 without conversion.',
+      '"500 g" is imported as 500, but "Weight" doesn’t show the unit g. Check that its other values use the same unit.',
+    ],
+  );
+});

@@ -57,9 +57,12 @@ test('with amounts, new columns keep mixed units and leading zeros, and yuan are
 });
 
 // @tier full
-test('without amounts, another currency stays a number, with a warning', async () => {
+test('without amounts, each other currency stays a number, with a warning', async () => {
   const bucket = await declare(EUROS);
-  assert.deepEqual(warningsOf(await take(bucket, XLSX, { sheet: 'Prices' })), ['Price READ_AS_NUMBER']);
+  assert.deepEqual(warningsOf(await take(bucket, XLSX, { sheet: 'Prices' })), [
+    'Price READ_AS_NUMBER',
+    'Price READ_AS_NUMBER',
+  ]);
   assert.deepEqual(valuesOf(bucket, 'Price'), [9000, 12.5, 2, 30, -70.5]);
   const again = await take(bucket, XLSX, { sheet: 'Prices', ...WINDOW });
   assert.partialDeepStrictEqual(again, { added: 0, changed: 2 });

@@ -235,3 +235,15 @@ test('the window chooses the sheet and the heading row', async () => {
   await sheet.chooseHeaderRow(2);
   assert.deepEqual([sheet.columns.map(({ name }) => name), sheet.rows], [['Name', 'Room'], 1]);
 });
+
+test('a dropped unit is shown at its column in the preview, and listed in the result', async () => {
+  const first = importInto('Crowns');
+  await first.check(new File(['Item,Price\nSaw,70'], 'Crowns.csv'));
+  await first.importNow();
+  const sheet = importInto('Crowns');
+  await sheet.check(new File(['Item,Price\nSaw,€3'], 'Euros.csv'));
+  const dropped = sheet.preview?.warnings.find(({ code }) => code === 'READ_AS_NUMBER');
+  assert.deepEqual([dropped?.column, sheet.rowWarnings.count], ['Price', 0]);
+  await sheet.importNow();
+  assert.match(sheet.rowWarnings.first[0]?.message ?? '', /"€3" is imported as 3/);
+});
