@@ -332,7 +332,7 @@ export interface BucketExpiry {
   get(options?: RetryOptions): Promise<ExpiryRule>;
   /** A dry run returns `preview`. */
   set(
-    rule: ({ readonly field: string } | { readonly afterS: number }) & { readonly siblings?: boolean | undefined },
+    rule: ({ readonly field: string } | { readonly afterS: number }) & Pick<ExpiryRule, 'siblings'>,
     options?: ExpiryOptions,
   ): Promise<ExpiryRule & { readonly preview?: ExpiryCounts }>;
   remove(options?: RetryOptions): Promise<ExpiryRule>;
