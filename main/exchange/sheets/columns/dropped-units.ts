@@ -1,6 +1,7 @@
 /**
  * Warns of the cells that display a unit, while their record gets a bare number in a column that does not show it. A
- * column shows its currency and the words of its label. A new column has the unit of its first cell that has one.
+ * column shows its currency, and the unit in its label's brackets or at its end. A new column has the unit of its first
+ * cell that has one.
  */
 import type { SheetWarning } from '../../../contract/exchange/sheet-report.ts';
 import { unitIn } from '../../../shared/fields/amounts.ts';
@@ -18,13 +19,14 @@ import { compareUnits, nameOfUnit, type Unit, unitOf, unitOfColumn, unitOfWords,
 
 /** Bounds the warnings of one column, so that they leave room in the report. */
 const UNITS_PER_COLUMN_MAX = 8;
+const IN_BRACKETS = /[([]([^()[\]]+)[)\]]/;
 
 interface ColumnUnits {
   readonly currency: Unit | undefined;
   /** Set only for a new column. */
   readonly first: Unit | undefined;
-  /** Each word of the label. */
-  readonly labelled: readonly Unit[];
+  readonly labelled: Unit;
+  readonly isBracketed: boolean;
 }
 
 export class DroppedUnits {
@@ -55,11 +57,13 @@ export class DroppedUnits {
       const unit = this.#unitAt(row, column);
       if (unit === undefined || unit.name === '' || this.#isReported(column.name, nameOfUnit(unit))) continue;
       const own = this.#unitsOf(column);
-      if (isShownBy(own, unit)) continue;
+      const defiesLabel =
+        own.currency === undefined && own.isBracketed && compareUnits(unit, own.labelled) === 'different';
+      if (!defiesLabel && isShownBy(own, unit)) continue;
       const number = cellToText(storedCell(record, column));
       if (!Number.isFinite(Number(number)) || !isJsonShown(number, row.cells[column.index], column)) continue;
       const values = { column: column.name, cell: textAt(row, column), number, unit: nameOfUnit(unit) };
-      const other = own.currency ?? own.first;
+      const other = defiesLabel ? own.labelled : (own.currency ?? own.first);
       const phrase =
         other === undefined
           ? t.phrase('unitUnknown', values)
@@ -108,10 +112,13 @@ export class DroppedUnits {
     const spec = column.spec ?? declared.find(({ field }) => field === column.field);
     const isNew = column.isMatched !== true && !fieldNamesOf(column).some((name) => fields?.has(name) === true);
     const first = isNew ? this.#rows.find((row) => this.#unitAt(row, column) !== undefined) : undefined;
+    const label = (spec?.label ?? column.name).trim();
+    const bracketed = IN_BRACKETS.exec(label)?.[1];
     const units = {
       currency: spec && unitOfColumn(spec),
       first: first && this.#unitAt(first, column),
-      labelled: wordsIn(spec?.label ?? column.name).map((word) => unitOfWords([word])),
+      labelled: unitOfWords(wordsIn(bracketed ?? label.split(/\s/).at(-1) ?? '')),
+      isBracketed: bracketed !== undefined,
     };
     this.#columns.set(column.index, units);
     return units;
@@ -124,9 +131,14 @@ function isShownBy({ currency, first, labelled }: ColumnUnits, unit: Unit): bool
   if (currency !== undefined && !isSame(unit, currency)) return false;
   if (unit.name === first?.name) return isSame(unit, first);
   // A column of euros does not show the `kg` of `3 €/kg`.
+  const restOf = (whole: Unit): readonly Unit[] => partsOf(whole).filter((part) => !isSame(part, currency ?? first));
+  const [rest, shown] = [restOf(unit), restOf(labelled)];
+  return rest.length === 0 || (rest.length === shown.length && rest.every((part, at) => isSame(part, shown[at])));
+}
+
+function partsOf(unit: Unit): readonly Unit[] {
   const words = unit.name.split(' ');
-  const parts = words.length === 1 ? [unit] : words.map((word) => unitOfWords([word]));
-  return parts.every((part) => [currency ?? first, ...labelled].some((shown) => isSame(part, shown)));
+  return words.length === 1 ? [unit] : words.map((word) => unitOfWords([word]));
 }
 
 function textAt({ cells, displays }: TableRow, { index }: Column): string {

@@ -94,6 +94,20 @@ test('a column shows its unit as a currency or in its label, and a new one takes
   assert.deepEqual(await dropped(bucket, file), ['3|€3|€|CZK', '3|50%|%|l']);
 });
 
+// @tier ci
+test('a label shows only its whole unit, and one in brackets outranks the first cell', async () => {
+  const number = { kind: 'number' } as const;
+  const bucket = await declare({ 'Length in cm': number, 'Speed (km/h)': number, 'Wind km/h': number });
+  const file = await workbook({
+    'Length in cm': [5, '0" in"'],
+    'Speed (km/h)': [5, '0" km"'],
+    'Wind km/h': [5, '0" km/h"'],
+    'Weight (kg)': [5, '0" g"'],
+    'Cost per day': [5, '"€"0'],
+  });
+  assert.deepEqual(await dropped(bucket, file), ['2|5 in|in|none', '2|5 km|km|none', '2|5 g|g|kg']);
+});
+
 test('a text file warns of the units that it drops, and not of those that it keeps as text', async () => {
   for (const [set, stored, cell, value, warnings] of [
     [{ kind: 'money' }, 70, '€3', 3, ['2|€3|€|none']],
