@@ -191,3 +191,18 @@ test('a member of 0.8 keeps the rule, and a rule that it sets lacks the option',
   await team.pass(20_000);
   assert.deepEqual(await keysOn(ada), ['b']);
 });
+
+// @tier ci
+test('a late edit brings back no sibling that was deleted before the key expired', TIMEOUT, async (t) => {
+  const { team, ada } = await formTeam(t, ['ada'], SMALL);
+  const context = await put(ada, 'a', 0);
+  const older = await put(ada, 'a', PAST, { context });
+  await team.pass(1_000);
+  await ada.call('delete', { bucket, key: 'a', context: await put(ada, 'a', 'deleted', { context }) });
+  await ada.call('setExpiry', { bucket, field, siblings: true });
+  await run(ada);
+  assert.deepEqual(await keysOn(ada), []);
+  await put(ada, 'a', FUTURE, { context: older });
+  await team.pass(130_000);
+  assert.deepEqual(await timesOn(ada, 'a'), [FUTURE]);
+});

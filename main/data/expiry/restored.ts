@@ -5,7 +5,7 @@ import type { KeyName } from '../../contract/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { unlessRefused } from '../../base/engine/outcomes.ts';
 import type { MovePorts } from '../moves/ports.ts';
-import { isLive } from '../../base/formats/versions.ts';
+import { isIn, isLive } from '../../base/formats/versions.ts';
 import { type Content } from '../moves/moving/writes.ts';
 import { timeIn } from './field-time.ts';
 import { allExpiredBy, keptMarks } from '../moves/deleted/expired.ts';
@@ -39,5 +39,6 @@ export async function expiredVersions(
   const { versions } = await keys.history(name);
   const last = versions.find(isLive);
   if (last === undefined) return [];
-  return siblings.map((expiry) => allExpiredBy(expiry, versions)).find((all) => all.includes(last)) ?? [last];
+  const expiry = siblings.find(({ past }) => isIn(past, last));
+  return [...new Set([last, ...(expiry === undefined ? [] : allExpiredBy(expiry, versions))])];
 }
