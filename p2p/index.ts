@@ -66,7 +66,7 @@ export { TOKENS_PER_WEIGHT } from './ring/virtual-nodes.ts';
 export type { CollectionSnapshot } from './tombstones/tombstone-collector.ts';
 export type { SafetySnapshot } from './handoff/safety.ts';
 export type { HereOnlyWrite, WritesSnapshot } from './writes/confirmations.ts';
-export { contextOfToken, dotInToken, foreignActor, foreignContext } from './writes/client-context.ts';
+export { contextOfToken, dotInToken, foreignActor, foreignContext, writesInToken } from './writes/client-context.ts';
 export { hasFailedOver, REPLACED_MAX, writesWithId } from './causality/replaced-writes.ts';
 export { quorumSize } from './quorum/quorum-size.ts';
 export type { RedundancySnapshot } from './standby/redundancy.ts';

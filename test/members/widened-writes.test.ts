@@ -32,9 +32,36 @@ test('widened writes replace each other in turn, but a repeated one replaces no 
   await put(ada, 'a', 'retried', { writeId: 'retried' });
   assert.deepEqual(await stored(ben, 'a'), ['later']);
 
+  // A proxy delays a first attempt until its retry at the same member is forgotten.
+  const delayed = { context: (await put(ada, 'd', 'read')).context, writeId: 'delayed' };
+  let latest = await put(ada, 'd', 'delayed', { ...delayed, widen: false });
+  for (let count = 0; count <= REPLACED_MAX; count += 1)
+    latest = await put(ada, 'd', 'later', { context: latest.context, writeId: `later${count}` });
+  await put(ada, 'd', 'delayed', delayed);
+  assert.deepEqual(await stored(ben, 'd'), ['delayed', 'later']);
+
   const { context } = await put(ada, 'b', '5');
   await assert.rejects(put(ada, 'c', '5', { context }), { code: 'CONTEXT_MISMATCH' });
   await assert.rejects(put(ada, 'c', '5', { ifAbsent: true }), { code: 'PRECONDITION_FAILED' });
+});
+
+// @tier ci, portable
+test('a write that waits beyond its time limit replaces no later write', async (t) => {
+  const { team, ada, ben } = await formTeam(t, ['ada', 'ben', 'cleo'], { partitions: 8 });
+  const { context } = await put(ada, 'a', 'first', { w: 'all' });
+  const delay = (delayMs: number) => team.network.shape('ada', { bytesPerSecond: 1e9, delayMs, queueMs: 100 });
+  delay(30_000);
+  const options = { bucket, key: 'a', ...TEXT, context, widen: true, timeoutMs: 1_000 };
+  const stalled = Promise.allSettled(
+    ['1', '2', '3', '4'].map((value) => ada.member.dispatch.call('put', { ...options, value })),
+  );
+  await team.pass(3_500);
+  await put(ben, 'a', 'later', { context });
+  await team.pass(1_000);
+  delay(1);
+  await team.pass(15_000);
+  await stalled;
+  assert.ok((await stored(ben, 'a')).includes('later'));
 });
 
 // @tier ci, portable

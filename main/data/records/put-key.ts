@@ -10,7 +10,7 @@ import { conditions, hasWrite, isConditional, withTag, writeIf } from './conditi
 import { apartWriteId, replacesApart } from './disputes/one-sibling.ts';
 import { widening, writeWidened } from './widening.ts';
 
-export const conditionalParams = v.strictObject({
+export const putKeyParams = v.strictObject({
   ...writeParams.entries,
   ...conditions,
   ...widening,
@@ -20,7 +20,7 @@ export const conditionalParams = v.strictObject({
 /** Like `writeKey`, with conditions, `widen` and `keepApart`. */
 export function putKey(
   host: WriteHost,
-  params: v.InferOutput<typeof conditionalParams>,
+  params: v.InferOutput<typeof putKeyParams>,
   value: Uint8Array,
 ): Promise<WriteResult> {
   if (params.widen === true)
@@ -32,7 +32,7 @@ export function putKey(
 
 async function putApart(
   host: WriteHost,
-  { keepApart: _, ...params }: v.InferOutput<typeof conditionalParams>,
+  { keepApart: _, ...params }: v.InferOutput<typeof putKeyParams>,
   value: Uint8Array,
 ): Promise<WriteResult> {
   const get = { kind: 'get', bucket: params.bucket, key: params.key, base: false, ...readOptionsOf(params) } as const;

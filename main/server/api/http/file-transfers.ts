@@ -13,7 +13,7 @@ import { toBucket, toKey } from '../../../base/formats/names.ts';
 import { type VersionReader, findVersion, type VersionedKey } from '../../../data/files/one-version.ts';
 import { checkParams, checkWriteId } from '../../../base/formats/schemas.ts';
 import { isConditional, requireConditions } from '../../../data/records/conditions.ts';
-import { conditionalParams } from '../../../data/records/put-key.ts';
+import { putKeyParams } from '../../../data/records/put-key.ts';
 
 /** Uploads and downloads combined. Each uses about 3 MiB. */
 const FILES_AT_ONCE = 32;
@@ -49,7 +49,7 @@ export class FileTransfers {
   ): Promise<EncodedManifest> {
     try {
       // Validate the final write first, so that an invalid request does not upload in vain.
-      const write = checkParams(conditionalParams, options);
+      const write = checkParams(putKeyParams, options);
       const { bucket, key, contentType, writeId, w, fallback } = write;
       const uploadId = typeof upload === 'string' ? checkWriteId(upload, 'upload') : writeId;
       const place = placeOf(request);

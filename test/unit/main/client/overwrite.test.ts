@@ -19,7 +19,7 @@ test('an overwrite reads once, and only its first attempt lets the member widen 
   t.after(() => client.close());
   const bucket = client.bucket('b', { overwrite: true });
   await bucket.put('k', 1);
-  await bucket.delete('k', { r: 'all' });
+  await client.bucket('b', { overwrite: true, r: 'all' }).delete('k');
   assert.deepEqual(requests, [
     'GET',
     'PUT after-1 widen=true',
