@@ -38,6 +38,7 @@ export default {
     sendComment: 'Kommentar senden',
     sidePanel: 'Gliederung und Backlinks anzeigen',
     wide: 'Seitenleiste und Liste ein- oder ausblenden',
+    backInHelp: 'In der Hilfe zurückgehen',
     backToList: 'Zurück zur Liste',
     note: 'Notiz',
     bold: 'Fett',

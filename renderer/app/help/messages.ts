@@ -36,6 +36,7 @@ export const t = translator('help', {
   sendComment: 'Send comment',
   sidePanel: 'Show outline and backlinks',
   wide: 'Show or hide sidebar and list',
+  backInHelp: 'Go back in Help',
   backToList: 'Back to list',
   note: 'Note',
   bold: 'Bold',

@@ -41,6 +41,7 @@ export const shortcutGroups = (): readonly ShortcutGroup[] => [
       ),
       row('Shift F10', t('linkMenu')),
       row('?', t('thisHelp'), 'help'),
+      row('Alt ←', t('backInHelp')),
     ],
   },
   {

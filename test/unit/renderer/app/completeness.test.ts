@@ -27,6 +27,7 @@ const GROUPS_BY_PATH: Readonly<Record<string, readonly string[]>> = {
   'ui/': ['Editor'],
   'app/PaletteDialog.svelte': [],
   'app/LinkMenu.svelte': ['General'],
+  'app/help/': ['General'],
   'app/tree/': ['Sidebar'],
   'workspace/editor/': ['Editor'],
   'workspace/editor/text/typed-ahead.ts': [],
