@@ -320,6 +320,11 @@ export function isMoveLogOverwrite({ writeId = '' }: Write): boolean {
   return LEGACY_OVERWRITE.test(writeId);
 }
 
+/** The tags that follow the hash in the id of an expiry of siblings. */
+export function expiryTagsOf(write: Write): string | undefined {
+  return writeKind(write) === 'expire' ? write.writeId?.split('.')[1] : undefined;
+}
+
 export function isByMember(write: Write): boolean {
   return writeTraits(write).isByMember;
 }

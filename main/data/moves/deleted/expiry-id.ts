@@ -5,7 +5,7 @@
  *     expired-HASH[.TAGS]
  */
 import type { ReadSibling } from '../../../../p2p/index.ts';
-import { createWriteId, writeKind } from '../../../../p2p/write-id.ts';
+import { createWriteId, expiryTagsOf } from '../../../../p2p/write-id.ts';
 import { hashOfParts, isLive } from '../../../base/formats/versions.ts';
 
 const TAG_CHARS = 4;
@@ -26,7 +26,7 @@ export function createExpiryId(versions: readonly ReadSibling[]): string {
 
 /** The versions whose tags the expiry's id has. */
 export function taggedBy(expiry: ReadSibling, versions: readonly ReadSibling[]): readonly ReadSibling[] {
-  const tags = writeKind(expiry) === 'expire' ? expiry.writeId.split('.')[1]?.match(TAG) : undefined;
+  const tags = expiryTagsOf(expiry)?.match(TAG);
   return versions.filter((one) => tags?.includes(tagOf(one)) === true);
 }
 
