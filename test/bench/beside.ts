@@ -45,7 +45,7 @@ async function measure(checkouts: readonly (readonly [string, string])[]): Promi
         contenders.push({ name: `${side} ${name}`, system: await team, client: await open(await team) });
     await runPreload(contenders, preloadOf(preload, selected));
     for (const line of selected) {
-      const rounds = await runLine(contenders, line, seconds);
+      const rounds = await runLine(contenders, line, seconds, { warmsEachTurn: true });
       for (const { name, title } of clients) {
         const [ours, theirs] = [turnsOf(rounds, `our ${name}`), turnsOf(rounds, `their ${name}`)];
         if (ours.length === 0) continue;

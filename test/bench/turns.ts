@@ -35,7 +35,7 @@ interface Route {
 
 interface LineOptions extends Pick<Route, 'spread'> {
   readonly roundsMin?: number;
-  /** Set it beside a slow system. A member that idles during its turns collects garbage, and discards optimized code. */
+  /** A member that idles during the turns of others collects garbage, and discards optimized code. */
   readonly warmsEachTurn?: boolean;
 }
 

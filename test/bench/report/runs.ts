@@ -14,8 +14,8 @@ export interface Run {
 }
 
 export const RUNS: readonly Run[] = [
-  { name: 'peers', kind: 'long', minutes: 15, command: 'bench peers --scale 0.5' },
-  { name: 'faults', kind: 'long', minutes: 17, command: 'bench faults' },
+  { name: 'peers', kind: 'long', minutes: 18, command: 'bench peers --scale 0.5' },
+  { name: 'faults', kind: 'long', minutes: 18, command: 'bench faults' },
   { name: 'client-waits', kind: 'short', minutes: 1, command: 'bench client-waits' },
   { name: 'idle', kind: 'long', minutes: 5, command: 'bench idle' },
   { name: 'sustained', kind: 'long', minutes: 17, command: 'bench sustained', tables: ['sustained', 'uncached'] },
