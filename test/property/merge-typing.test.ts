@@ -35,10 +35,11 @@ test('both windows reach one text, in which no typed letter is lost or repeated'
     fc.property(text, editsWith('a'), editsWith('X'), editsWith('Y'), (common, both, one, other) => {
       const [own, others] = [typed(common, [...both, ...one]), typed(common, [...both, ...other])];
       const [mine, theirs] = [applySplices(common, own), applySplices(common, others)];
-      const { text: merged, rebased } = mergeTyping({ common, mine, theirs }, { own, others, isFirst: true });
+      const { text: merged, rebased } = mergeTyping({ common, mine, theirs }, { own, others, isFirst: true }, true);
       const mirrored = mergeTyping(
         { common, mine: theirs, theirs: mine },
         { own: others, others: own, isFirst: false },
+        true,
       );
       assert.deepEqual(
         [applySplices(mine, rebased.remote), applySplices(theirs, rebased.unsaved), mirrored.text],

@@ -65,11 +65,13 @@ function editsBody({ common, declared }: Pick<Sides, 'common' | 'declared'>, spl
 
 export function interleaveNote(sides: Sides, typed: Typed): Merged {
   const { common, contentType } = sides;
-  const join = (texts: Texts): string => mergeTyping(texts, { ...diffed(texts), isFirst: typed.isFirst }).text;
-  const isReshaped = languageOf(contentType) === 'markdown' && isTableReshaped(common, typed.own, typed.others);
+  const isMarkdown = languageOf(contentType) === 'markdown';
+  const join = (texts: Texts): string =>
+    mergeTyping(texts, { ...diffed(texts), isFirst: typed.isFirst }, isMarkdown).text;
+  const isReshaped = isMarkdown && isTableReshaped(common, typed.own, typed.others);
   const texts = isReshaped ? withTablesMerged(sides, join) : undefined;
   return texts === undefined
-    ? mergeTyping(sides, typed)
+    ? mergeTyping(sides, typed, isMarkdown)
     : { text: mergeAsMember({ ...texts, contentType }) ?? join(texts) };
 }
 
@@ -126,7 +128,7 @@ function interleaveCell({ base, cells: [mine, theirs], declared }: Decision): Ce
   const texts = { common: before, mine: own, theirs: other };
   const typed = diffed(texts);
   const isApart = typed.own.every((one) => typed.others.every((two) => hasWordBetween(before, one, two)));
-  return isApart ? cellOf(mergeTyping(texts, typed).text) : undefined;
+  return isApart ? cellOf(mergeTyping(texts, typed, false).text) : undefined;
 }
 
 function isSentence(text: string): boolean {

@@ -1,5 +1,6 @@
 /** Two people who add to an ordered list at once choose the same number. Their merge counts the items again. */
 import type { Splice } from '../../../main/shared/merge/changes.ts';
+import { blocksOf } from '../../../main/shared/merge/outline.ts';
 import type { Span } from '../../../main/shared/span.ts';
 import type { KnownEdit } from './line-endings.ts';
 import { mapOffset } from './rebase.ts';
@@ -43,11 +44,19 @@ function itemsIn(text: string): readonly Item[] {
   /** The last item at each indentation. */
   let open: (Item | undefined)[] = [];
   const items: Item[] = [];
-  for (const { index, 1: indent = '', 2: digits } of text.matchAll(LINE)) {
+  for (const { index, 1: indent = '', 2: digits } of withoutBlocks(text).matchAll(LINE)) {
     const [from, previous] = [index + indent.length, open[indent.length]];
     open = open.slice(0, indent.length);
     if (digits !== undefined)
       items.push((open[indent.length] = { from, to: from + digits.length, number: Number(digits), previous }));
   }
   return items;
+}
+
+/** Blanks the lines inside code, properties and tables, and keeps all offsets. */
+function withoutBlocks(text: string): string {
+  const lines = text.split('\n');
+  for (const { start, end } of blocksOf(lines))
+    for (let at = start + 1; at < Math.min(end, lines.length); at += 1) lines[at] = ' '.repeat(lines[at]?.length ?? 0);
+  return lines.join('\n');
 }

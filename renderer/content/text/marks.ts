@@ -1,7 +1,6 @@
 /** Positions other windows' unsaved typing in the local text. */
 import type { TypedSplice, TypingWindow } from '../../../main/contract/index.ts';
-import { insertionAt, rebasePiece, separated, standsFirst, type Piece } from './rebase.ts';
-import { isSameSplice, isShareable } from './shared-edits.ts';
+import { insertionAt, isBlankAt, LINE_BREAK, rebasePiece, separated, standsFirst, type Piece } from './rebase.ts';
 import { goesFirst, rebaseTyping, type SavedText, type Typist } from './unsaved.ts';
 
 /** An insertion at `from`, a deletion from `from` to `to`, or just a cursor. */
@@ -43,4 +42,14 @@ export function computeTypingMarks(
     return rebasePiece(drawn, mine, isFirst).map((one) => ({ ...one, member: other.member }));
   });
   return marks.sort((a, b) => a.from - b.from);
+}
+
+/** New lines and text on a blank line are never shared: two items may begin alike. */
+function isShareable(text: string, { from, to, insert }: TypedSplice): boolean {
+  if (insert === '') return from < to;
+  return !LINE_BREAK.test(insert) && !isBlankAt(text, from);
+}
+
+function isSameSplice(one: TypedSplice, other: TypedSplice): boolean {
+  return one.from === other.from && one.to === other.to && one.insert === other.insert;
 }

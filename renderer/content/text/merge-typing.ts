@@ -36,21 +36,23 @@ export interface Merged {
   readonly rebased?: Rebased;
 }
 
-export function mergeTyping({ common, mine, theirs }: Texts, typed: Typed): Required<Merged> {
-  const { base, shared, own, others } = distinctEdits(common, typed.own, typed.others);
+/** @param isMarkdown In other text, a number at the start of a line may be a date or an amount. */
+export function mergeTyping({ common, mine, theirs }: Texts, typed: Typed, isMarkdown: boolean): Required<Merged> {
+  const { base, shared, own, others } = distinctEdits(common, typed.own, typed.others, typed.isFirst);
   const remote = rebased(base, others, own, typed.isFirst);
   const unsaved = rebased(base, own, others, !typed.isFirst);
+  let end = 0;
   const claimed = shared.map((span) => {
-    const from = mapOffset(own, span.from, true);
-    const to = from + span.to - span.from;
-    return { from, to, insert: mine.slice(from, to) };
+    const from = Math.max(end, mapOffset(own, span.from, true));
+    end = Math.max(from, mapOffset(own, span.to, true));
+    return { from, to: end, insert: mine.slice(from, end) };
   });
   const interleaved = applySplices(mine, remote);
   const sources = [
     { before: mine, splices: remote },
     { before: theirs, splices: unsaved },
   ];
-  const numbers = own.length === 0 || others.length === 0 ? [] : renumbered(interleaved, sources);
+  const numbers = isMarkdown && own.length > 0 && others.length > 0 ? renumbered(interleaved, sources) : [];
   return {
     text: applySplices(interleaved, numbers),
     rebased: {

@@ -1,67 +1,50 @@
-/** Finds the edits that two people have both made, such as a correction or a tick, so that they count once. */
+/**
+ * Finds the edits that two people have both made, such as a correction or a tick, so that they count once. Edits are
+ * compared by their result, because people reach it by different keys: each may erase another copy of a repeated word.
+ */
 import type { Splice } from '../../../main/shared/merge/changes.ts';
 import type { Span } from '../../../main/shared/span.ts';
-import { isBlankAt, LINE_BREAK, mapOffset } from './rebase.ts';
+import { isBlankAt } from './rebase.ts';
 import { applySplices } from './unsaved.ts';
 
 const LETTER = /[\p{L}\p{N}\p{M}]/u;
+const INSERTION = /^([\p{L}\p{N}\p{M}]*)([^\r\n]*)([^]*)$/u;
+/** A line without text after its markers, or an empty row of a table. */
+const EMPTY_LINE = /^[\s>|]*(?:(?:[-*+]|\d+[.)])\s*(?:\[.\]\s*)?)?$/;
+/** The most parts, of both sides together, that one shared edit can have. */
+const PARTS_MAX = 12;
 
 export interface DistinctEdits {
   /** The common text with the shared edits. All offsets refer to it. */
   readonly base: string;
-  /** The results of the shared edits. */
+  /** The words that the shared edits have changed. */
   readonly shared: readonly Span[];
   readonly own: readonly Splice[];
   readonly others: readonly Splice[];
 }
 
-/** The words that adjacent splices touch, and the text that they become. */
-interface WordEdit extends Splice {
-  readonly splices: readonly Splice[];
+/** The first word of a splice, the rest of its line, or its new lines. */
+interface Part extends Splice {
+  /** The index of that kind, which orders parts at one offset. */
+  readonly rank: number;
 }
 
-/** New lines and text on a blank line are never shared: two items may begin alike. */
-export function isShareable(text: string, { from, to, insert }: Splice): boolean {
-  if (insert === '') return from < to;
-  return !LINE_BREAK.test(insert) && !isBlankAt(text, from);
-}
-
-/** Two edits are shared if they are equal, or turn one word into the same text by different keys. */
-export function distinctEdits(common: string, own: readonly Splice[], others: readonly Splice[]): DistinctEdits {
-  const [mine, theirs] = [own.flatMap(splitAtLineBreak), others.flatMap(splitAtLineBreak)];
-  const isWithinLine = (splice: Splice): boolean => isShareable(common, splice);
-  const theirWords = wordEdits(common, theirs.filter(isWithinLine));
-  const shared: Splice[] = [];
-  const absorbed = new Set<Splice>();
-  for (const word of wordEdits(common, mine.filter(isWithinLine))) {
-    const twin = theirWords.find((other) => isSameSplice(other, word));
-    const isUnsplit = [...mine, ...theirs].every(
-      (one) => isWithinLine(one) || one.from < word.from || one.from >= word.to,
-    );
-    if (twin !== undefined && isUnsplit) {
-      shared.push(word);
-      for (const splice of [...word.splices, ...twin.splices]) absorbed.add(splice);
-      continue;
-    }
-    for (const splice of word.splices) {
-      const equal = theirs.find((other) => isSameSplice(other, splice));
-      if (equal === undefined) continue;
-      shared.push(splice);
-      absorbed.add(splice).add(equal);
-    }
-  }
-  if (shared.length === 0) return { base: common, shared, own, others };
-  const rest = (splices: readonly Splice[]): readonly Splice[] =>
-    rejoined(splices.filter((one) => !absorbed.has(one))).map(({ from, to, insert }) => {
-      const start = mapOffset(shared, from, false);
-      return { from: start, to: start + to - from, insert };
-    });
-  return {
-    base: applySplices(common, shared),
-    shared: shared.map(({ from, to }) => ({ from: mapOffset(shared, from, true), to: mapOffset(shared, to, false) })),
-    own: rest(mine),
-    others: rest(theirs),
-  };
+/** @param isFirst Orders the sides' edits at one offset, so that both windows find the same shared ones. */
+export function distinctEdits(
+  common: string,
+  own: readonly Splice[],
+  others: readonly Splice[],
+  isFirst: boolean,
+): DistinctEdits {
+  const [mine, theirs] = [rejoined(own).flatMap(partsOf), rejoined(others).flatMap(partsOf)];
+  const shared = isFirst ? sharedParts(common, theirs, mine) : sharedParts(common, mine, theirs);
+  if (shared.size === 0) return { base: common, shared: [], own, others };
+  const base = applySplices(
+    common,
+    mine.filter((part) => shared.has(part)),
+  );
+  const [left, right] = [afterShared(mine, shared), afterShared(theirs, shared)];
+  return { base, shared: left.results.map((span) => wordsAround(base, span)), own: left.rest, others: right.rest };
 }
 
 /** Extends a range to whole words. */
@@ -72,32 +55,78 @@ export function wordsAround(text: string, span: Span): Span {
   return { from, to };
 }
 
-function wordEdits(text: string, splices: readonly Splice[]): readonly WordEdit[] {
-  const groups: { from: number; to: number; readonly splices: Splice[] }[] = [];
-  for (const splice of splices) {
-    const { from, to } = wordsAround(text, splice);
-    const last = groups.at(-1);
-    if (last === undefined || last.to < from) groups.push({ from, to, splices: [splice] });
-    else {
-      last.to = to;
-      last.splices.push(splice);
-    }
-  }
-  return groups.map((group) => ({
-    ...group,
-    insert: applySplices(text.slice(0, group.to), group.splices).slice(group.from),
-  }));
+/** Separates a correction from the words and lines that were typed after it. */
+function partsOf({ from, to, insert }: Splice): readonly Part[] {
+  return (INSERTION.exec(insert)?.slice(1) ?? [])
+    .map((text, rank) => ({ from: rank === 0 ? from : to, to, insert: text, rank }))
+    .filter((part) => part.from < part.to || part.insert !== '');
 }
 
-/** Separates the edit of a line from the new lines that follow it. */
-function splitAtLineBreak(splice: Splice): readonly Splice[] {
-  const { from, to, insert } = splice;
-  const at = insert.search(LINE_BREAK);
-  if (at < 0 || (at === 0 && from === to)) return [splice];
-  return [
-    { from, to, insert: insert.slice(0, at) },
-    { from: to, to, insert: insert.slice(at) },
-  ];
+/** Takes the longest runs of neighbouring parts that give both sides the same text. */
+function sharedParts(common: string, mine: readonly Part[], theirs: readonly Part[]): ReadonlySet<Part> {
+  const isMine = new Set(mine);
+  const all = [...mine, ...theirs].sort((a, b) => a.from - b.from || a.rank - b.rank);
+  const shared = new Set<Part>();
+  let end = 0;
+  for (const [at, first] of all.entries()) {
+    if (shared.has(first) || first.from < end) continue;
+    const longest = all.slice(at, at + PARTS_MAX);
+    const runs = longest.map((_, shorter) => longest.slice(0, longest.length - shorter));
+    const run = runs.find((parts) =>
+      isOneEdit(
+        common,
+        parts.filter((part) => isMine.has(part)),
+        parts.filter((part) => !isMine.has(part)),
+      ),
+    );
+    for (const part of run ?? []) {
+      shared.add(part);
+      end = Math.max(end, part.to);
+    }
+  }
+  return shared;
+}
+
+/** Each person adds their own lines, and removes their own empty ones, even if those look alike. */
+function isOneEdit(common: string, mine: readonly Splice[], theirs: readonly Splice[]): boolean {
+  if (mine.length === 0 || theirs.length === 0 || growthOf(mine) !== growthOf(theirs)) return false;
+  const both = [...mine, ...theirs];
+  const start = Math.min(...both.map(({ from }) => from));
+  const lineStart = start === 0 ? 0 : common.lastIndexOf('\n', start - 1) + 1;
+  const lineEnd = common.indexOf('\n', Math.max(...both.map(({ to }) => to)));
+  const before = common.slice(lineStart, lineEnd < 0 ? undefined : lineEnd);
+  const [after = '', other] = [mine, theirs].map((splices) =>
+    applySplices(
+      before,
+      splices.map(({ from, to, insert }) => ({ from: from - lineStart, to: to - lineStart, insert })),
+    ),
+  );
+  if (after !== other) return false;
+  const [old, next] = [before.split('\n'), after.split('\n')];
+  if (next.length < old.length) return countFilled(next) < countFilled(old);
+  return next.length === old.length && !both.some(({ from, insert }) => insert !== '' && isBlankAt(common, from));
+}
+
+function growthOf(splices: readonly Splice[]): number {
+  return splices.reduce((sum, { from, to, insert }) => sum + insert.length - (to - from), 0);
+}
+
+function countFilled(lines: readonly string[]): number {
+  return lines.filter((line) => !EMPTY_LINE.test(line)).length;
+}
+
+/** Maps one side's parts into the text that has its shared ones. */
+function afterShared(parts: readonly Part[], shared: ReadonlySet<Part>): { results: Span[]; rest: readonly Splice[] } {
+  const [results, rest]: [Span[], Splice[]] = [[], []];
+  let shift = 0;
+  for (const part of parts) {
+    const from = part.from + shift;
+    if (shared.has(part)) {
+      results.push({ from, to: from + part.insert.length });
+      shift += growthOf([part]);
+    } else rest.push({ from, to: part.to + shift, insert: part.insert });
+  }
+  return { results, rest: rejoined(rest) };
 }
 
 function rejoined(splices: readonly Splice[]): readonly Splice[] {
@@ -109,8 +138,4 @@ function rejoined(splices: readonly Splice[]): readonly Splice[] {
     else joined.push(splice);
   }
   return joined;
-}
-
-export function isSameSplice(one: Splice, other: Splice): boolean {
-  return one.from === other.from && one.to === other.to && one.insert === other.insert;
 }
