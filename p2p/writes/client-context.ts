@@ -91,14 +91,9 @@ export function contextOfToken(bucket: BucketName, key: string, token: string): 
 
 /** The dot of the write with this id, if the token of one of this member's own reads or writes lists it. */
 export function dotInToken(bucket: BucketName, key: string, token: string, writeId: string): string | undefined {
-  const write = writesWithId(writesInToken(bucket, key, token), writeId).at(-1);
-  return write && dotName(write.dot);
-}
-
-/** The recent writes that such a token lists. */
-export function writesInToken(bucket: BucketName, key: string, token: string): readonly ReplacedWrite[] {
   const reading = readToken(keyRef(bucket, key, 1), token, () => new Uint8Array());
-  return reading.kind === 'context' ? reading.writes : [];
+  const write = reading.kind === 'context' ? writesWithId(reading.writes, writeId).at(-1) : undefined;
+  return write && dotName(write.dot);
 }
 
 export function isRefused(seen: Seen | Refusal): seen is Refusal {

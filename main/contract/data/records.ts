@@ -315,7 +315,7 @@ export interface Conditions {
 }
 
 export interface Widening {
-  /** Also replaces the versions that the member reads just before the write. Send it only with a first attempt. */
+  /** If the member reads newer versions, it refuses the write, and returns their `context`. Not for a retry. */
   readonly widen?: boolean;
   /** With `widen`: the quorum of that read. */
   readonly r?: number | QuorumWord;

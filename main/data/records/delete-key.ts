@@ -11,7 +11,7 @@ import { writeWidened } from './widening.ts';
 /** The caller ensures that there is a context or a condition. */
 export function deleteKey(host: EngineHost, params: Params<'delete'>): Promise<WriteResult> {
   const engine = engineOf(host);
-  if (params.widen === true) return writeWidened(engine, params, undefined, (options) => deleteKey(host, options));
+  if (params.widen === true) return writeWidened(engine, params, (options) => deleteKey(host, options));
   if (!isConditional(params)) return writeDeletion(engine, params);
   return writeIf(host, params, (options, isMissing) => {
     if (isMissing && params.context === undefined) throw new ApiError('NOT_FOUND', 'There is no such key.');

@@ -23,8 +23,7 @@ export function putKey(
   params: v.InferOutput<typeof putKeyParams>,
   value: Uint8Array,
 ): Promise<WriteResult> {
-  if (params.widen === true)
-    return writeWidened(engineOf(host), params, value, (options) => putKey(host, options, value));
+  if (params.widen === true) return writeWidened(engineOf(host), params, (options) => putKey(host, options, value));
   if (params.keepApart === true) return putApart(host, params, value);
   if (!isConditional(params)) return writeKey(host, params, value);
   return writeIf(host, params, async (options) => withTag(options, await writeKey(host, options, value)));

@@ -66,6 +66,9 @@ export async function checkParallelOverwrites(clients: readonly StoreClient[]): 
   await race((handle, index) =>
     handle.batch(index === 0 ? { deletes: keys } : { puts: keys.map((key) => ({ key, value: '' })) }),
   );
+  await race(async (handle, index) => {
+    for (let count = 0; count < 40; count += 1) assert.equal((await handle.put('key-0', `${index}`)).siblings, 1);
+  });
   // A large value and a file get requests of their own.
   for (const size of [20_000, 1_100_000]) await race((handle, index) => handle.put('key-0', `${index}`.repeat(size)));
 }

@@ -62,12 +62,13 @@ export function refuseIgnored(
   }
 }
 
-/** The parameters of a query string that the route does not declare. */
+/** The parameters of a query string that the route does not declare. A write takes `r` only with `widen`. */
 export function undeclared(
   { operation }: Pick<Route, 'operation'>,
   query: URLSearchParams,
 ): (readonly [string, string])[] {
-  return [...query].filter(([name]) => typeof operation.query?.[name] !== 'string');
+  const ignoresR = (operation.call === 'put' || operation.call === 'delete') && !query.has('widen');
+  return [...query].filter(([name]) => typeof operation.query?.[name] !== 'string' || (ignoresR && name === 'r'));
 }
 
 /**

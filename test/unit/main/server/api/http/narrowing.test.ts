@@ -98,6 +98,7 @@ const warningOf = async (request: string, body = '') => (await send(request, bod
 test('an ignored parameter is named in a header, and the body stays', async () => {
   for (const [request, body, names] of [
     ['PUT /buckets/w/keys/a?ttl=5&w=1&ttl=6&constructor', 'x', 'ttl, constructor'],
+    ['PUT /buckets/w/keys/a?r=2', 'x', 'r'],
     ['GET /buckets/w/keys/absent?R=1', '', 'R'],
     ['GET /buckets/w/keys?start=a', '', 'start'],
     ['PUT /buckets/w?n=1', '{}', 'n'],
@@ -108,7 +109,7 @@ test('an ignored parameter is named in a header, and the body stays', async () =
 });
 
 test('a parameter that takes effect causes no warning', async () => {
-  assert.equal(await warningOf('PUT /buckets/w/keys/b?w=1&fallback=true', 'x'), undefined);
+  assert.equal(await warningOf('PUT /buckets/w/keys/b?w=1&fallback=true&widen=true&r=1', 'x'), undefined);
   assert.equal(await warningOf('GET /buckets/w/keys?after=&bucket=w'), undefined);
   assert.equal(await warningOf('PUT /buckets/w?r=1', '{"r": 1}'), undefined);
   assert.equal(await warningOf('POST /buckets/w/expiry/run?dryRun=true', '{"dryRun": true}'), undefined);
