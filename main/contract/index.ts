@@ -163,7 +163,7 @@ export type ApiEvent =
   | { readonly type: 'openElsewhere'; readonly file: KeyName; readonly names: readonly string[] }
   /** The result of `mirrors`, or a mirror's unstored saves, changed. */
   | { readonly type: 'mirrors' }
-  /** The bucket's columns, views, rule of expiry or search setting changed. */
+  /** The bucket's columns, views, rule of expiry or search setting changed, or this device set its settings. */
   | { readonly type: 'schema'; readonly bucket: string }
   /** The folder's title changed. */
   | { readonly type: 'title'; readonly bucket: string }

@@ -156,3 +156,12 @@ test('with more members than copies, a restart lists exactly the changes without
   await says('Safe to close');
   assert.deepEqual(await listed(), []);
 });
+
+// @tier ci, portable
+test('settings that are changed offline cause an event, on which the tray refreshes', async (t) => {
+  const { ada, safety } = await goOffline(t);
+  ada.events.length = 0;
+  await ada.call('setBucket', { bucket: 'notes', historyDays: 7 });
+  assert.equal((await safety()).isSafe, false);
+  assert.ok(ada.events.some((event) => event.type === 'schema' && event.bucket === 'notes'));
+});
