@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import type { ReadResult } from '../../../main/contract/index.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { siblingsOf, writeApart } from '../harness/apart.ts';
-import { assertAccessible, close, goTo } from '../harness/browser.ts';
+import { assertUsable, close, goTo } from '../harness/browser.ts';
 import { soon } from '../harness/polling.ts';
 import { setStage, writer } from '../harness/stage.ts';
 import { screenshotThemes } from '../harness/story.ts';
@@ -33,13 +33,13 @@ test('the banner shows what else the other version has changed, and saves nothin
   await anna.page.keyboard.press('Enter');
   await page.getByTestId('conflict-banner').getByText('1 item completed, 1 item added').waitFor();
   await screenshotThemes(page, 'other-version-banner');
-  await assertAccessible(page, 'the banner');
+  await assertUsable(page, 'the banner');
 
   const before = await versions();
   await page.getByRole('button', { name: 'Show changes' }).press('Enter');
   await page.getByRole('dialog').getByText('Rice').waitFor();
   await screenshotThemes(page, 'other-version-changes');
-  await assertAccessible(page, 'the changes');
+  await assertUsable(page, 'the changes');
   await page.keyboard.press('Escape');
   await page.locator('button:focus', { hasText: 'Show changes' }).waitFor();
   await close(ben);
