@@ -29,7 +29,11 @@
   const contexts = getAllContexts();
   provideViews(async () => (await import('./note-views.ts')).noteViews(app, contexts));
   $effect(() => app.desktop.setLanguage(language.choice));
-  $effect(() => app.desktop.setMenu(goMenuEntries(), app.isReader));
+  const hasStatus = $derived(app.status !== null);
+  // The desktop app answers with the menu command that opened the window. The shell would discard an earlier one.
+  $effect(() => {
+    if (hasStatus) app.desktop.setMenu(goMenuEntries(), app.isReader);
+  });
   /** `null` in a browser, and until the first status has unlocked the storage. Each status checks again. */
   const hasDrafts = $derived(
     app.desktop.isAvailable && app.status !== null
