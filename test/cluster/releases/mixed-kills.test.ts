@@ -84,8 +84,9 @@ async function assertNoneLost({ url, token }: RunningMember, { acknowledged }: L
   const keys = [...new Set(acknowledged.map(({ key }) => key))];
   const found = new Map<string, readonly number[] | undefined>();
   try {
+    // Without `r`, a member that has just started may answer from the only owner that it is connected to.
     for (let at = 0; at < keys.length; at += BATCH_KEYS)
-      for (const read of (await bucket.batch({ gets: keys.slice(at, at + BATCH_KEYS) })).gets)
+      for (const read of (await bucket.batch({ gets: keys.slice(at, at + BATCH_KEYS) }, { r: 'quorum' })).gets)
         found.set(read.key, read.ok ? read.value : assert.fail(read.error));
   } finally {
     client.close();
