@@ -182,12 +182,14 @@ test('merges and the inbox name people with their devices', TIMEOUT, async () =>
     .getByTestId('merge-others')
     .filter({ hasText: `${BEN} is also resolving this conflict` })
     .waitFor();
+  // A window that is closed during a merge is forgotten only after 35 s.
+  await goTo(other.page, '#/conflicts');
+  await page.getByTestId('merge-others').waitFor({ state: 'detached' });
   await close(other);
   const deleter = page.getByTestId('merge-delete').getByTestId('merge-author').filter({ hasText: 'Anna Berg (you)' });
   await soon(async () => assert.match((await deleter.getAttribute('title')) ?? '', new RegExp(`^${ANNA}, `)));
   for (const name of ['Ben Ōtani', 'NAS']) await page.getByTestId('merge-keep').getByText(name).waitFor();
   await page.getByTestId('merge-people').filter({ hasText: 'Anna Berg deleted' }).waitFor();
-  await page.getByTestId('merge-others').waitFor({ state: 'detached' });
   await screenshotThemes(page, 'names-merge');
   await assertAccessible(page, 'merge with persons');
   await page.getByTestId('merge-menu').click();
