@@ -38,6 +38,27 @@ test('widened writes replace each other in turn, but a repeated one replaces no 
   await assert.rejects(put(ada, 'c', '5', { ifAbsent: true }), REFUSED);
 });
 
+test('a refused write keeps its turn for a while, so a faster client cannot starve it', async (t) => {
+  const { team, ada, ben } = await formTeam(t, ['ada', 'ben', 'cleo'], { partitions: 8 });
+  const offeredTo = async (writeId: string): Promise<string> => {
+    const error: unknown = await put(ada, 'a', writeId, { writeId }).catch((cause: unknown) => cause);
+    assert.ok(error instanceof ApiError && error.facts.context !== undefined, String(error));
+    return error.facts.context;
+  };
+  await put(ada, 'a', 'first');
+
+  const context = await offeredTo('slow');
+  const fast = { bucket, key: 'a', value: 'fast', ...TEXT, context, widen: true };
+  const overtaking = assert.rejects(ada.member.dispatch.call('put', fast), REFUSED);
+  await team.pass(100);
+  await put(ada, 'a', 'slow', { context, writeId: 'slow' });
+  await team.run(overtaking);
+  assert.deepEqual(await stored(ben, 'a'), ['slow']);
+
+  await put(ada, 'a', 'next', { context: await offeredTo('abandoned') });
+  assert.deepEqual(await stored(ben, 'a'), ['next']);
+});
+
 test('a delayed attempt whose client has given up, or has retried, replaces no later write', async (t) => {
   const { ada, ben } = await formTeam(t, ['ada', 'ben', 'cleo'], { partitions: 8 });
   const { context } = await put(ada, 'a', 'read');

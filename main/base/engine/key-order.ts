@@ -1,5 +1,19 @@
 import type { KeyName } from '../../contract/index.ts';
 import { keyId } from '../../shared/same-key.ts';
+import type { Cancel, Clock } from '../runtime/clock.ts';
+
+/** Who may reserve a key's turn, and for how long. */
+interface Holder {
+  readonly id: string;
+  readonly clock: Clock;
+  readonly reserveMs: number;
+}
+
+interface Reservation {
+  readonly holderId: string;
+  readonly cancelExpiry: Cancel;
+  readonly release: () => void;
+}
 
 /**
  * Runs the updates of each key at one member in sequence. Concurrent updates would read the same version and become
@@ -10,6 +24,7 @@ import { keyId } from '../../shared/same-key.ts';
  */
 export class KeyOrder {
   readonly #lastByKey = new Map<string, Promise<void>>();
+  readonly #reservations = new Map<string, Reservation>();
 
   /** An update of several keys joins all their queues in one step, so two such updates cannot deadlock. */
   run<T>(names: KeyName | readonly KeyName[], update: () => Promise<T>): Promise<T> {
@@ -21,5 +36,37 @@ export class KeyOrder {
     const settled = result.then(release, release);
     for (const id of ids) this.#lastByKey.set(id, settled);
     return result;
+  }
+
+  /**
+   * Like `run`, but `update` may reserve the turn for the holder's next update of the key, which then skips the queue.
+   * That one cannot reserve the turn again.
+   */
+  runAs<T>(holder: Holder, name: KeyName, update: (reserve?: () => void) => Promise<T>): Promise<T> {
+    const id = keyId(name);
+    const reservation = this.#reservations.get(id);
+    if (reservation?.holderId === holder.id) {
+      this.#reservations.delete(id);
+      reservation.cancelExpiry();
+      return update().finally(reservation.release);
+    }
+    return new Promise((resolve, reject) => {
+      this.run(name, async () => {
+        let released: Promise<void> | undefined;
+        await update(() => void (released = this.#reserve(id, holder))).then(resolve, reject);
+        await released;
+      }).catch(reject);
+    });
+  }
+
+  /** Resolves when the reservation has been used or has expired. */
+  #reserve(id: string, { id: holderId, clock, reserveMs }: Holder): Promise<void> {
+    return new Promise((release) => {
+      const cancelExpiry = clock.after(reserveMs, () => {
+        this.#reservations.delete(id);
+        release();
+      });
+      this.#reservations.set(id, { holderId, cancelExpiry, release });
+    });
   }
 }
