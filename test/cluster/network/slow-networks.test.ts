@@ -1,5 +1,6 @@
 // @tier full: unusual networks, load or rare administration
 // @needs namespaces
+// @serial: the links are emulated by processes, so load on the machine looks like a silent link
 /** Slow links in less usual offices. Each test has its own namespaces. */
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
