@@ -13,12 +13,15 @@ type Options = Partial<Params<'put'>>;
 
 const put = (device: Device, key: string, value: string, options: Options = {}) =>
   device.call('put', { bucket, key, value, ...TEXT, widen: true, ...options });
+function offeredContext(error: unknown): string {
+  assert.ok(error instanceof ApiError && error.facts.context !== undefined, String(error));
+  return error.facts.context;
+}
 /** Sends a refused write once more, with the offered context. */
 const overwrite = (device: Device, key: string, value: string, options: Options = {}) =>
-  put(device, key, value, options).catch((error: unknown) => {
-    assert.ok(error instanceof ApiError && error.facts.context !== undefined, String(error));
-    return put(device, key, value, { ...options, context: error.facts.context });
-  });
+  put(device, key, value, options).catch((error: unknown) =>
+    put(device, key, value, { ...options, context: offeredContext(error) }),
+  );
 const stored = async (device: Device, key: string, r: 'one' | 'quorum' = 'quorum') =>
   (await device.call('get', { bucket, key, r })).siblings.map(({ value }) => value).toSorted();
 
@@ -38,13 +41,10 @@ test('widened writes replace each other in turn, but a repeated one replaces no 
   await assert.rejects(put(ada, 'c', '5', { ifAbsent: true }), REFUSED);
 });
 
-test('a refused write keeps its turn for a while, so a faster client cannot starve it', async (t) => {
+test('a refused write reserves its key for a while, so a faster client cannot starve it', async (t) => {
   const { team, ada, ben } = await formTeam(t, ['ada', 'ben', 'cleo'], { partitions: 8 });
-  const offeredTo = async (writeId: string): Promise<string> => {
-    const error: unknown = await put(ada, 'a', writeId, { writeId }).catch((cause: unknown) => cause);
-    assert.ok(error instanceof ApiError && error.facts.context !== undefined, String(error));
-    return error.facts.context;
-  };
+  const offeredTo = (writeId: string) =>
+    put(ada, 'a', writeId, { writeId }).then(() => assert.fail('the write must be refused'), offeredContext);
   await put(ada, 'a', 'first');
 
   const context = await offeredTo('slow');

@@ -2,15 +2,14 @@ import type { KeyName } from '../../contract/index.ts';
 import { keyId } from '../../shared/same-key.ts';
 import type { Cancel, Clock } from '../runtime/clock.ts';
 
-/** Who may reserve a key's turn, and for how long. */
-interface Holder {
-  readonly id: string;
+interface ReserveOptions {
+  readonly writeId: string;
   readonly clock: Clock;
   readonly reserveMs: number;
 }
 
 interface Reservation {
-  readonly holderId: string;
+  readonly writeId: string;
   readonly cancelExpiry: Cancel;
   readonly release: () => void;
 }
@@ -39,13 +38,13 @@ export class KeyOrder {
   }
 
   /**
-   * Like `run`, but `update` may reserve the turn for the holder's next update of the key, which then skips the queue.
-   * That one cannot reserve the turn again.
+   * Like `run`, but `update` may reserve the key for up to `reserveMs`. The next update with the same write id then
+   * skips the queue, and cannot reserve the key again.
    */
-  runAs<T>(holder: Holder, name: KeyName, update: (reserve?: () => void) => Promise<T>): Promise<T> {
+  runReserving<T>(name: KeyName, options: ReserveOptions, update: (reserve?: () => void) => Promise<T>): Promise<T> {
     const id = keyId(name);
     const reservation = this.#reservations.get(id);
-    if (reservation?.holderId === holder.id) {
+    if (reservation?.writeId === options.writeId) {
       this.#reservations.delete(id);
       reservation.cancelExpiry();
       return update().finally(reservation.release);
@@ -53,20 +52,20 @@ export class KeyOrder {
     return new Promise((resolve, reject) => {
       this.run(name, async () => {
         let released: Promise<void> | undefined;
-        await update(() => void (released = this.#reserve(id, holder))).then(resolve, reject);
+        await update(() => void (released = this.#reserve(id, options))).then(resolve, reject);
         await released;
       }).catch(reject);
     });
   }
 
   /** Resolves when the reservation has been used or has expired. */
-  #reserve(id: string, { id: holderId, clock, reserveMs }: Holder): Promise<void> {
+  #reserve(id: string, { writeId, clock, reserveMs }: ReserveOptions): Promise<void> {
     return new Promise((release) => {
       const cancelExpiry = clock.after(reserveMs, () => {
         this.#reservations.delete(id);
         release();
       });
-      this.#reservations.set(id, { holderId, cancelExpiry, release });
+      this.#reservations.set(id, { writeId, cancelExpiry, release });
     });
   }
 }
