@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import type { TestContext } from 'node:test';
 import { SeededRandom } from '../world/random.ts';
-import { openRoom } from './room.ts';
+import { openSeededRoom } from './room.ts';
 import { SECTIONS, Typist, type Section } from './typist.ts';
 
 const MEETING_MS = 40_000;
@@ -51,15 +51,7 @@ const LINES: Readonly<Record<Section, (text: string) => string>> = {
 /** @returns the number of typed items. */
 export async function holdMeeting(t: TestContext, seed: number): Promise<number> {
   const random = new SeededRandom(seed, 'meeting');
-  const [lag, lagMsMax, linkMsMax] = [random.fork('lag'), random.pick([5, 20, 60]), random.pick([2, 30, 150])];
-  const { team, windows, stored } = await openRoom(t, {
-    people: 2 + (seed % 4),
-    text: AGENDA,
-    isBody: seed % 3 === 0,
-    lagMs: () => lag.between(0, lagMsMax),
-  });
-  for (const { name } of team.devices)
-    team.network.shape(name, { bytesPerSecond: 1e7, delayMs: random.between(0, linkMsMax), queueMs: 0 });
+  const { team, windows, stored } = await openSeededRoom(t, seed, random, AGENDA);
   const typists = windows.map((window, at) => new Typist('ABCDE'.charAt(at), window, random.fork(`typist ${at}`)));
   const topic = SECTIONS[seed % SECTIONS.length] ?? 'Bullets';
   const [wrong, right] = random.pick(TYPOS);

@@ -3,6 +3,7 @@ import type { TestContext } from 'node:test';
 import { BODY_FIELD } from '../../../main/shared/merge/body-field.ts';
 import { formTeam, type Device } from '../../members/virtual-team.ts';
 import type { VirtualClock } from '../../virtual-time.ts';
+import type { SeededRandom } from '../world/random.ts';
 import { SimulatedWindow } from './window.ts';
 
 const NAMES = ['anna', 'ben', 'cleo', 'dan', 'eve'] as const;
@@ -10,6 +11,9 @@ const NAMES = ['anna', 'ben', 'cleo', 'dan', 'eve'] as const;
 export const QUIET_MS = 20_000;
 
 type Test = Pick<TestContext, 'after' | 'name'>;
+
+export const CUT_KINDS = ['stall', 'disconnect'] as const;
+type CutKind = (typeof CUT_KINDS)[number];
 
 export interface RoomOptions {
   readonly people: number;
@@ -42,7 +46,28 @@ export async function openRoom(t: Test, { people, text, isBody = false, lagMs = 
     await team.pass(QUIET_MS);
     return (await anna.call('get', name)).siblings.map(({ value }) => value ?? '');
   };
-  return { team, windows, stored };
+  /** Cuts a device off for a time. A stall keeps its connections, so its messages arrive late. */
+  const cut = async (device: Device, ms: number, kind: CutKind): Promise<void> => {
+    if (kind === 'disconnect') team.network.separate([[device.name]]);
+    const end = kind === 'stall' ? team.network.stall(device.name) : () => team.network.separate([]);
+    await team.clock.sleep(ms);
+    end();
+  };
+  return { team, windows, stored, cut };
+}
+
+/** Opens a room whose size, delays and kind of text follow from the seed. */
+export async function openSeededRoom(t: Test, seed: number, random: SeededRandom, text: string) {
+  const [lag, lagMsMax, linkMsMax] = [random.fork('lag'), random.pick([5, 20, 60]), random.pick([2, 30, 150])];
+  const room = await openRoom(t, {
+    people: 2 + (seed % 4),
+    text,
+    isBody: seed % 3 === 0,
+    lagMs: () => lag.between(0, lagMsMax),
+  });
+  for (const { name } of room.team.devices)
+    room.team.network.shape(name, { bytesPerSecond: 1e7, delayMs: random.between(0, linkMsMax), queueMs: 0 });
+  return room;
 }
 
 function useBrowserGlobals(t: Test, clock: VirtualClock): void {

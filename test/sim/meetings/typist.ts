@@ -14,6 +14,19 @@ export type Section = (typeof SECTIONS)[number];
 const WORDS = ['Call', 'Call', 'Order', 'the', '"tubes"', 'für', 'Tom'];
 const UNDO_STEPS_MAX = 20;
 
+/** A word or number, identified by the text around it. */
+export interface Place {
+  readonly before: string;
+  readonly after: string;
+  readonly isCell?: boolean;
+}
+
+export function wordingAt(text: string, { before, after }: Place): string {
+  const start = text.indexOf(before) + before.length;
+  assert.ok(start >= before.length && text.includes(after, start), `"${before}…${after}" is broken in\n${text}`);
+  return text.slice(start, text.indexOf(after, start));
+}
+
 export class Typist {
   readonly window: SimulatedWindow;
   /** The finished items, as they must stand in the note. */
@@ -58,6 +71,41 @@ export class Typist {
     window.select(isWhole ? from : to, to);
     for (let left = isWhole ? 0 : to - from; left > 0; left -= 1) await this.#key(() => window.backspace());
     for (const letter of insert) await this.#key(() => window.type(letter));
+  }
+
+  /**
+   * Changes a word to `wording` by one of four habits, and watches it meanwhile.
+   * @returns the word after each key. The keys stop early if the word is locked, or changed by a teammate.
+   */
+  async reword(place: Place, wording: string): Promise<readonly string[]> {
+    const { window } = this;
+    let shown = wordingAt(window.text, place);
+    const habit = this.#random.pick(['overtype', 'erase', 'erase and think', 'letters']);
+    const whole = { from: 0, to: shown.length, insert: wording };
+    const { from, to, insert } = habit === 'letters' ? trimmed(shown, whole) : whole;
+    const tail = shown.slice(to);
+    const erased = Array.from({ length: to - from }, (_, count) => shown.slice(0, to - count - 1));
+    const typed = Array.from(insert, (_, count) => wording.slice(0, from + count + 1));
+    const states: string[] = [];
+    let end = to;
+    for (const head of [...(habit === 'overtype' ? [] : erased), ...typed]) {
+      if (window.isLocked || wordingAt(window.text, place) !== shown) break;
+      const start = window.text.indexOf(place.before) + place.before.length;
+      const kept = habit === 'overtype' && head.length === 1 ? 0 : Math.min(end, head.length);
+      window.select(start + kept, start + end);
+      if (place.isCell === true)
+        this.#editTable('input.type', (table, row, column) => ({
+          splices: setCell(table, row, column, head + tail),
+          row,
+          column,
+          offset: head.length,
+        }));
+      else window.type(head.slice(kept));
+      [shown, end] = [head + tail, head.length];
+      states.push(shown);
+      await (habit === 'erase and think' && head === '' ? this.pause(500, 4_000) : this.#key(() => undefined));
+    }
+    return states;
   }
 
   tick(task: string): void {

@@ -77,6 +77,10 @@ export class SimulatedWindow {
     return this.state.selection.main.head;
   }
 
+  get isLocked(): boolean {
+    return (this.#body ?? this.entry).readOnly;
+  }
+
   /** The text with teammates' unsaved typing. */
   get drawn(): string {
     return applySplices(this.#shown, (this.#body ?? this.#live).marks);
