@@ -5,9 +5,9 @@
 import type { ReadResult, Sibling, TypedSplice } from '../../../main/contract/index.ts';
 import { interleave } from './interleave.ts';
 import { mergeEditorText, type Sides } from './merge-text.ts';
-import { chained } from './merge-typing.ts';
+import { chained, type Typed } from './merge-typing.ts';
 import type { PublishedSave } from './published.ts';
-import { applySplices, goesFirst, typedSplices } from './unsaved.ts';
+import { applySplices, goesFirst, savesLeadingTo, typedSplices, type SavedText } from './unsaved.ts';
 import { wordSplices } from './word-splices.ts';
 
 export interface JoinedSaves {
@@ -21,14 +21,14 @@ export interface JoinedSaves {
 }
 
 /**
- * @param savedText The text on which the local edits are based.
+ * @param saved The texts that were saved while the key was open, newest first.
  * @returns `undefined` unless all siblings were published and their latest common version is known.
  */
 export function joinSaves(
   { siblings, base, baseIsOld }: ReadResult,
-  savedText: string,
+  { savedText, declared, periods }: Pick<Sides, 'declared' | 'periods'> & { readonly savedText: string },
+  saved: readonly SavedText[],
   findSave: (version: Sibling, text: string) => PublishedSave | undefined,
-  { declared, periods }: Pick<Sides, 'declared' | 'periods'> = {},
 ): JoinedSaves | undefined {
   if (base?.encoding !== 'utf8' || base.value === null || baseIsOld === true) return undefined;
   const { value: common, contentType, writtenBy: author } = base;
@@ -46,7 +46,12 @@ export function joinSaves(
   let splices: readonly TypedSplice[] = [];
   for (const save of saves.filter((one) => one !== first)) {
     const sides = { common, mine: text, theirs: save.text, contentType, declared, periods };
-    const typed = { own, others: save.edits, isFirst: goesFirst(save, first, author) };
+    const typed: Typed = {
+      own,
+      others: save.edits,
+      isFirst: goesFirst(save, first, author),
+      recentSaves: () => savesLeadingTo(common, saved, { own: first.member, others: save.member }),
+    };
     const interleaved = interleave(sides, typed);
     // Lines come first, because two windows may each have joined the same saves.
     const next = mergeEditorText(sides) ?? interleaved?.text;

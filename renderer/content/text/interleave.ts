@@ -1,7 +1,7 @@
 /**
  * Interleaves the edits of two people who type in the same line or form field and see each other's typing. In a note,
- * both see all characters in the line, so all are kept. In a form, the other value is shown beside the field, and
- * mixing characters could invent a value:
+ * all characters are kept, unless both change one word or number (`rival-edits.ts`). In a form, the other value is
+ * shown beside the field, and a value is joined only if it is a sentence:
  *
  *     KD-55         KD-551, KD-553          conflict: nobody wrote KD-5513
  *     a sentence    changed at both ends    both changes are kept
@@ -15,8 +15,9 @@ import { specsOf } from '../../../main/shared/merge/json-merge.ts';
 import { modelOf, buildMergedText } from '../../../main/shared/merge/merge-model.ts';
 import { columnOf } from '../../../main/shared/merge/versions.ts';
 import { mergeAsMember, mergeEditorText, type Sides } from './merge-text.ts';
-import { mergeTyping, type Merged, type Typed } from './merge-typing.ts';
+import { mergeTyping, type Merged, type RecentSave, type Typed } from './merge-typing.ts';
 import { bodyIn, bodySplices, sourceSplices, withBody } from './record-body.ts';
+import { hasRivalEdits } from './rival-edits.ts';
 import { isTableReshaped, withTablesMerged, type Texts } from './table-merge.ts';
 import { applySplices, typedSplices } from './unsaved.ts';
 import { wordSplices } from './word-splices.ts';
@@ -63,27 +64,43 @@ function editsBody({ common, declared }: Pick<Sides, 'common' | 'declared'>, spl
   return splices.some((splice) => (bodyIn(applySplices(common, [splice]), field)?.text ?? '') !== '');
 }
 
-export function interleaveNote(sides: Sides, typed: Typed): Merged {
+/** @param isConflict Decides whether an interleaved text is refused. */
+export function interleaveNote(sides: Sides, typed: Typed, isConflict = hasRivalEdits): Merged | undefined {
   const { common, contentType } = sides;
   const isMarkdown = languageOf(contentType) === 'markdown';
-  const join = (texts: Texts): string =>
-    mergeTyping(texts, { ...diffed(texts), isFirst: typed.isFirst }, isMarkdown).text;
+  const merge = (texts: Texts, edits: Typed): Merged | undefined => {
+    const merged = mergeTyping(texts, edits, isMarkdown);
+    return isConflict({ texts, typed: edits, merged, isMarkdown }) ? undefined : merged;
+  };
+  const join = (texts: Texts): string | undefined => merge(texts, { ...diffed(texts), isFirst: typed.isFirst })?.text;
+  let hasRivalCells = false;
+  const joinCell = (cell: Texts): string => {
+    const text = join(cell);
+    hasRivalCells ||= text === undefined;
+    return text ?? cell.mine;
+  };
   const isReshaped = isMarkdown && isTableReshaped(common, typed.own, typed.others);
-  const texts = isReshaped ? withTablesMerged(sides, join) : undefined;
-  return texts === undefined
-    ? mergeTyping(sides, typed, isMarkdown)
-    : { text: mergeAsMember({ ...texts, contentType }) ?? join(texts) };
+  const texts = isReshaped ? withTablesMerged(sides, joinCell) : undefined;
+  if (texts === undefined) return merge(sides, typed);
+  return hasRivalCells ? undefined : asMerged(mergeAsMember({ ...texts, contentType }) ?? join(texts));
 }
 
 /** Merges the body as a note, and the other fields as a form. */
-function interleaveRecord(sides: Sides, { own, others, isFirst }: Typed, mergeNote: MergeNote): Merged | undefined {
+function interleaveRecord(sides: Sides, typed: Typed, mergeNote: MergeNote): Merged | undefined {
+  const { own, others, isFirst } = typed;
   const field = bodyFieldOf(specsOf(sides.declared));
   const [common, mine, theirs] = [sides.common, sides.mine, sides.theirs].map((source) => bodyIn(source, field)?.text);
   if (common === undefined || mine === undefined || theirs === undefined) return asMerged(interleaveFields(sides));
   const inBody = (splices: Typed['own'], after: string): Typed['own'] =>
     bodySplices(sides.common, field, splices) ?? wordSplices(common, after);
   const bodies = { common, mine, theirs, contentType: 'text/markdown' };
-  const note = mergeNote(bodies, { own: inBody(own, mine), others: inBody(others, theirs), isFirst });
+  const recentSaves = (): readonly RecentSave[] =>
+    (typed.recentSaves?.() ?? []).map(({ before, splices, sides: authors }) => ({
+      before: bodyIn(before, field)?.text ?? '',
+      splices: bodySplices(before, field, splices) ?? [],
+      sides: authors,
+    }));
+  const note = mergeNote(bodies, { own: inBody(own, mine), others: inBody(others, theirs), isFirst, recentSaves });
   if (note === undefined) return undefined;
   const { text: body, rebased } = note;
   const merged = (source: string): string => withBody(source, field, body);

@@ -8,6 +8,7 @@
  *        theirs ──unsaved──▶ text
  */
 import { changesFromSplices, compose, splicesOf, type Splice } from '../../../main/shared/merge/changes.ts';
+import type { KnownEdit } from './line-endings.ts';
 import { isListNumber, renumbered } from './list-numbers.ts';
 import { mapOffset, rebase, separated } from './rebase.ts';
 import { distinctEdits } from './shared-edits.ts';
@@ -20,6 +21,13 @@ export interface Typed {
   readonly others: readonly Splice[];
   /** Whether the remote insertion comes first when both sides insert alike at the same offset. */
   readonly isFirst: boolean;
+  /** The saves that led to the common text, oldest first. */
+  readonly recentSaves?: () => readonly RecentSave[];
+}
+
+export interface RecentSave extends KnownEdit {
+  /** The sides whose member made the save. */
+  readonly sides: readonly ('own' | 'others')[];
 }
 
 export interface Rebased {

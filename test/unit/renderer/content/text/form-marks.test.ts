@@ -241,10 +241,10 @@ test('an interleaved field contains no invented word', () => {
 
 test('a short plain-text value is not interleaved like a note', () => {
   const join = (contentType: string, common: string): string | undefined =>
-    interleave({ common, mine: `${common}1`, theirs: `${common}3`, contentType })?.text;
+    interleave({ common, mine: `${common} 1`, theirs: `${common} 3`, contentType })?.text;
   assert.equal(join('text/plain', '4711'), undefined);
   assert.equal(join('text/csv', 'name,shelf\nlamp,2'), undefined);
-  assert.equal(join('text/markdown', '# Rounds\n\nMon: '), '# Rounds\n\nMon: 13');
+  assert.equal(join('text/markdown', '# Rounds\n\nMon:'), '# Rounds\n\nMon: 1 3');
 });
 
 test('a cursor maps between a form and its source', () => {

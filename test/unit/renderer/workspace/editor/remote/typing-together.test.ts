@@ -136,9 +136,9 @@ test('three people who type lines at one place lose and repeat nothing', async (
   });
   await fc.assert(
     fc.asyncProperty(fc.array(step, { minLength: 6, maxLength: 26, size: 'max' }), async (steps) => {
-      const { note, anna, ben } = await openBoth(context, '1\n\n2\n', 1);
+      const { note, anna, ben } = await openBoth(context, '1 \n\n2\n', 2);
       const cleo = await note.open('cleo');
-      cleo.moveTo(1);
+      cleo.moveTo(2);
       const windows = [anna, ben, cleo];
       const typed = ['', '', ''];
       for (const [at, { who, after, pauseMs }] of steps.entries()) {
