@@ -76,7 +76,8 @@ export function interleaveNote(sides: Sides, typed: Typed, isConflict = hasRival
   let hasRivalCells = false;
   const joinCell = (cell: Texts): string => {
     const text = join(cell);
-    hasRivalCells ||= text === undefined;
+    // Two texts in an empty cell would get a line each, which breaks the table.
+    hasRivalCells ||= text === undefined || text.includes('\n');
     return text ?? cell.mine;
   };
   const isReshaped = isMarkdown && isTableReshaped(common, typed.own, typed.others);
@@ -95,10 +96,10 @@ function interleaveRecord(sides: Sides, typed: Typed, mergeNote: MergeNote): Mer
     bodySplices(sides.common, field, splices) ?? wordSplices(common, after);
   const bodies = { common, mine, theirs, contentType: 'text/markdown' };
   const recentSaves = (): readonly RecentSave[] =>
-    (typed.recentSaves?.() ?? []).map(({ before, splices, sides: authors }) => ({
-      before: bodyIn(before, field)?.text ?? '',
-      splices: bodySplices(before, field, splices) ?? [],
-      sides: authors,
+    (typed.recentSaves?.() ?? []).map((save) => ({
+      ...save,
+      before: bodyIn(save.before, field)?.text ?? '',
+      splices: bodySplices(save.before, field, save.splices) ?? [],
     }));
   const note = mergeNote(bodies, { own: inBody(own, mine), others: inBody(others, theirs), isFirst, recentSaves });
   if (note === undefined) return undefined;

@@ -40,6 +40,13 @@ export function isListNumber(text: string, { from, to, insert }: Splice): boolea
   return /^\d*$/.test(insert) && itemsIn(text).some((item) => item.from <= from && to <= item.to);
 }
 
+/** The position of each item in its list, by the offset after its digits. */
+export function listPositions(text: string): ReadonlyMap<number, number> {
+  const positions = new Map<number, number>();
+  for (const { to, previous } of itemsIn(text)) positions.set(to, (positions.get(previous?.to ?? -1) ?? 0) + 1);
+  return positions;
+}
+
 function itemsIn(text: string): readonly Item[] {
   /** The last item at each indentation. */
   let open: (Item | undefined)[] = [];

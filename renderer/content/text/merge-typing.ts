@@ -26,6 +26,8 @@ export interface Typed {
 }
 
 export interface RecentSave extends KnownEdit {
+  /** The member that made the save; `null` if it is unknown. */
+  readonly by: string | null;
   /** The sides whose member made the save. */
   readonly sides: readonly ('own' | 'others')[];
 }

@@ -10,28 +10,16 @@
  * the two cases apart: they show where each person stopped typing, and whether that was new text or a correction.
  */
 import { changesFromSplices, invert, splicesOf, type Splice } from '../../../main/shared/merge/changes.ts';
-import { splitUnspacedCharacters } from '../../../main/shared/merge/unspaced-words.ts';
-import type { Span } from '../../../main/shared/span.ts';
-import { isListNumber } from './list-numbers.ts';
-import type { Merged, RecentSave, Typed } from './merge-typing.ts';
-import { mapOffset } from './rebase.ts';
+import { overlaps, touches, type Span } from '../../../main/shared/span.ts';
+import { listPositions } from './list-numbers.ts';
+import { chained, type Merged, type RecentSave, type Typed } from './merge-typing.ts';
+import { isBlankAt, mapOffset } from './rebase.ts';
 import type { Texts } from './table-merge.ts';
+import { mapSpan, NUMBER, tokensAt, WORD, wordingIn, type Token, type Wording } from './tokens.ts';
 import { applySplices } from './unsaved.ts';
 
-/** A number includes its sign and separators, so `-2.5`, `1 000`, `10:30` and `2027-01-04` are one each. */
-const NUMBER =
-  /[-+−±]?(?:(?<![\p{L}\p{N}.,])[.,])?\p{Nd}+(?:(?:[-–.,:/'’]|[^\S\r\n\t](?=\p{Nd}{3}(?!\p{Nd})))\p{Nd}+)*/gu;
-const WORD = /[\p{L}\p{N}\p{M}]+(?:[-'’][\p{L}\p{N}\p{M}]+)*/gu;
-
-interface Token extends Span {
-  readonly text: string;
-}
-
-type Wording = readonly string[];
-
-/** What a recent save has inserted. The span is empty if it only erased text. */
-interface SavedEdit extends Span {
-  readonly sides: RecentSave['sides'];
+/** What a member's latest save has inserted. The span is empty if it only erased text. */
+interface SavedEdit extends Span, Pick<RecentSave, 'by' | 'sides'> {
   /** Whether the edit ended in a word that it changed or erased. */
   readonly isCorrection: boolean;
 }
@@ -45,138 +33,144 @@ export interface Interleaved {
 
 export function hasRivalEdits(interleaved: Interleaved): boolean {
   const { texts, typed } = interleaved;
-  if (hasRivalNumbers(interleaved)) return true;
-  const words = disputedSpans(interleaved, WORD);
+  let known: readonly SavedEdit[] | undefined;
+  const saved = (): readonly SavedEdit[] => (known ??= (typed.recentSaves?.() ?? []).reduce(withEditsOf, []));
   const meeting = typed.own.filter((splice) => typed.others.some((other) => touches(splice, other)));
-  if (words.length === 0 && meeting.length === 0) return false;
-  const saved = (typed.recentSaves?.() ?? []).reduce(withEditsOf, []);
   // A word may have been erased and saved before its replacements were typed.
-  const gaps = saved
-    .filter((edit) => edit.isCorrection && meeting.some((splice) => touches(splice, edit)))
-    .map(({ to }) => ({ from: to, to, text: '' }))
-    .filter((gap) => tokensAt(texts.common, gap, WORD).length === 0);
-  const isRefilled = (gap: Token): boolean =>
-    [NUMBER, WORD].some((pattern) => {
-      const [one, other] = wordingsOf(gap, interleaved, pattern);
-      return one.length > 0 && other.length > 0 && differ(gap, one, other);
-    });
-  return gaps.some(isRefilled) || words.some((span) => !isWritingOn(texts.common, typed, saved, span));
-}
-
-/** An added digit changes a number, so this also holds for people who write on. */
-export function hasRivalNumbers(interleaved: Interleaved): boolean {
-  return disputedSpans(interleaved, NUMBER).length > 0;
-}
-
-/** The spans of the common text that the sides reword differently, or whose merge is a token that neither side has. */
-function disputedSpans(interleaved: Interleaved, pattern: RegExp): readonly Span[] {
-  const { texts, typed, merged, isMarkdown } = interleaved;
-  const { common, mine, theirs } = texts;
-  const { own, others } = typed;
-  if (own.length === 0 || others.length === 0) return [];
-  const changesLines = [...own, ...others].some(({ from, to, insert }) =>
-    (common.slice(from, to) + insert).includes('\n'),
+  const isGap = ({ from, to, isCorrection }: SavedEdit): boolean =>
+    isCorrection &&
+    from === to &&
+    meeting.some((splice) => touches(splice, { from, to })) &&
+    !isBlankAt(texts.common, to);
+  return (
+    isDisputed(interleaved, NUMBER, () => true) ||
+    isDisputed(interleaved, WORD, (span) => !isWritingOn(texts.common, typed, saved(), span)) ||
+    (meeting.length > 0 && saved().some((edit) => isGap(edit) && isRefilled(interleaved, edit)))
   );
-  const isRenumbered = (text: string, token: Token): boolean =>
-    isMarkdown && changesLines && isListNumber(text, { ...token, insert: '' });
+}
 
-  const reworded = own
-    .flatMap((splice) => tokensAt(common, splice, pattern))
-    .filter((token) => others.some((splice) => touches(splice, token)))
-    .filter((token) => differ(token, ...wordingsOf(token, interleaved, pattern)))
-    .filter((token) => !isRenumbered(common, token));
+/** Whether an undo would change a number that a teammate has changed since, or a word in which they erased letters. */
+export function hasRivalUndo(interleaved: Interleaved): boolean {
+  const isRetyped = (span: Span): boolean =>
+    interleaved.typed.others.some((splice) => splice.from < splice.to && overlaps(splice, span));
+  return isDisputed(interleaved, NUMBER, () => true) || isDisputed(interleaved, WORD, isRetyped);
+}
 
-  const [toMine, toTheirs] = [inverted(mine, merged.rebased.remote), inverted(theirs, merged.rebased.unsaved)];
-  const standsIn = (side: string, back: readonly Splice[], token: Token): boolean =>
-    tokensAt(side, mapSpan(back, token), pattern).some(({ text }) => text === token.text);
-  const invented = toMine
-    .flatMap((splice) => tokensAt(merged.text, splice, pattern))
-    .filter((token) => !standsIn(mine, toMine, token) && !standsIn(theirs, toTheirs, token))
-    .filter((token) => !isRenumbered(merged.text, token))
-    .map((token) => mapSpan(inverted(common, own), mapSpan(toMine, token)));
-  return [...reworded, ...invented];
+/** @param counts Receives the span of each dispute in the common text. */
+function isDisputed(interleaved: Interleaved, pattern: RegExp, counts: (span: Span) => boolean): boolean {
+  const { texts, typed } = interleaved;
+  if (typed.own.length === 0 || typed.others.length === 0) return false;
+  const isRival = (token: Token): boolean =>
+    !isErasedAlike(typed, token) &&
+    isReworded(interleaved, token, pattern) &&
+    !isRenumbered(interleaved, token) &&
+    counts(token);
+  return (
+    tokensOfBoth(texts.common, typed.own, typed.others, pattern).some(isRival) ||
+    inventedSpans(interleaved, pattern).some(counts)
+  );
+}
+
+function tokensOfBoth(text: string, one: readonly Span[], other: readonly Span[], pattern: RegExp): readonly Token[] {
+  return one
+    .flatMap((span) => tokensAt(text, span, pattern))
+    .filter((token) => other.some((span) => touches(span, token)));
+}
+
+/** Whether both sides erase the whole token, and put the same text in its place. */
+function isErasedAlike({ own, others }: Typed, token: Span): boolean {
+  const [one, other] = [own, others].map((side) => side.find(({ from, to }) => from <= token.from && token.to <= to));
+  return one !== undefined && one.insert === other?.insert;
+}
+
+/** Whether both sides change the token, and either do so differently, or the merge repeats their change. */
+function isReworded({ texts, typed, merged }: Interleaved, token: Token, pattern: RegExp): boolean {
+  const one = wordingIn(texts.mine, typed.own, token, pattern);
+  const other = wordingIn(texts.theirs, typed.others, token, pattern);
+  if (one.includes(token.text) || other.includes(token.text)) return false;
+  if (differ(one, other)) return true;
+  const both = wordingIn(merged.text, chained(texts.common, typed.own, merged.rebased.remote), token, pattern);
+  const countIn = (wording: Wording, text: string): number => wording.filter((word) => word === text).length;
+  return one.some((text) => countIn(both, text) > Math.max(countIn(one, text), countIn(other, text)));
 }
 
 /** One side may add words to a correction that both make. */
-function differ({ text }: Token, one: Wording, other: Wording): boolean {
-  if (one.includes(text) || other.includes(text)) return false;
-  const [left, right] = [` ${one.join(' ')} `, ` ${other.join(' ')} `];
+function differ(one: Wording, other: Wording): boolean {
+  const [left, right] = [`\n${one.join('\n')}\n`, `\n${other.join('\n')}\n`];
   return !left.includes(right) && !right.includes(left);
 }
 
-function wordingsOf(token: Span, { texts, typed }: Interleaved, pattern: RegExp): [Wording, Wording] {
-  return [wordingIn(texts.mine, typed.own, token, pattern), wordingIn(texts.theirs, typed.others, token, pattern)];
+/** Whether the token numbers a list item that has another position on either side. */
+function isRenumbered({ texts, typed, isMarkdown }: Interleaved, token: Token): boolean {
+  const position = isMarkdown ? listPositions(texts.common).get(token.to) : undefined;
+  const hasMoved = (side: string, splices: readonly Splice[]): boolean =>
+    (listPositions(side).get(mapOffset(splices, token.to, false)) ?? position) !== position;
+  return position !== undefined && (hasMoved(texts.mine, typed.own) || hasMoved(texts.theirs, typed.others));
 }
 
-/** The tokens that a side has in place of one of the common text, up to the end of that line. */
-function wordingIn(side: string, splices: readonly Splice[], token: Span, pattern: RegExp): Wording {
-  const { from, to } = mapSpan(splices, token);
-  const replacing = splices.find((splice) => splice.from <= token.from && token.from < splice.to);
-  const lineEnd = side.indexOf('\n', mapOffset(splices, replacing?.from ?? token.from, replacing !== undefined));
-  const span = { from, to: lineEnd < 0 ? to : Math.min(to, lineEnd) };
-  return tokensAt(side, span, pattern).map(({ text }) => text);
+/** The spans of the common text whose merge is a token that neither side has there. */
+function inventedSpans({ texts, typed, merged, isMarkdown }: Interleaved, pattern: RegExp): readonly Span[] {
+  const { common, mine, theirs } = texts;
+  const [toMine, toTheirs] = [inverted(mine, merged.rebased.remote), inverted(theirs, merged.rebased.unsaved)];
+  const standsIn = (side: string, back: readonly Splice[], token: Token): boolean =>
+    tokensAt(side, mapSpan(back, token), pattern).some(({ text }) => text === token.text);
+  const invented = tokensOfBoth(merged.text, toMine, toTheirs, pattern).filter(
+    (token) => !standsIn(mine, toMine, token) && !standsIn(theirs, toTheirs, token),
+  );
+  if (invented.length === 0) return [];
+  const items = isMarkdown ? listPositions(merged.text) : undefined;
+  const toCommon = inverted(common, typed.own);
+  return invented.filter(({ to }) => items?.has(to) !== true).map((token) => mapSpan(toCommon, mapSpan(toMine, token)));
 }
 
-/** Whether the sides add text beside new text or between words. They may erase letters that they have just added. */
+/** Whether the sides type different words into a gap. */
+function isRefilled({ texts, typed }: Interleaved, gap: Span): boolean {
+  return [NUMBER, WORD].some((pattern) => {
+    const one = wordingIn(texts.mine, typed.own, gap, pattern);
+    const other = wordingIn(texts.theirs, typed.others, gap, pattern);
+    return one.length > 0 && other.length > 0 && differ(one, other);
+  });
+}
+
+/** Whether the sides add text beside new text or between words. They may fix the letters that they have just added. */
 function isWritingOn(common: string, { own, others }: Typed, saved: readonly SavedEdit[], span: Span): boolean {
   const edits = [
     ...own.map((splice) => ({ ...splice, side: 'own' as const })),
     ...others.map((splice) => ({ ...splice, side: 'others' as const })),
   ].filter((edit) => touches(edit, span));
-  const written = saved.filter(({ isCorrection }) => !isCorrection);
-  const onlyAdds = ({ from, to, side }: (typeof edits)[number]): boolean =>
-    from === to || written.some((text) => text.to === to && text.sides.includes(side));
+  const words = tokensAt(common, span, WORD);
+  const written = saved.filter((edit) => !edit.isCorrection && words.some((word) => overlaps(word, edit)));
+  const onlyAdds = (edit: (typeof edits)[number]): boolean => {
+    const isOwnEnd = written.some(({ to, sides }) => to === edit.to && sides.includes(edit.side));
+    const meetsOther = edits.some((other) => other.side !== edit.side && touches(other, edit));
+    return edit.from === edit.to || (isOwnEnd && (edit.insert === '' || !meetsOther));
+  };
   if (!edits.every(onlyAdds)) return false;
-  if (edits.some(({ to }) => written.some((text) => to === text.from || to === text.to))) return true;
+  if (edits.some((edit) => written.some(({ from, to }) => edit.to === from || edit.to === to))) return true;
   // Words that are being typed in front of an existing one still touch it.
-  return tokensAt(common, span, WORD)
-    .filter(({ from, to }) => from < span.to && span.from < to)
+  return words
+    .filter((word) => overlaps(word, span))
     .every((word) => edits.some(({ to, insert }) => to === word.from && /\s/.test(insert)));
 }
 
-/** Maps earlier edits through a save, and adds its own. An edit that continues a correction is part of it. */
-function withEditsOf(earlier: readonly SavedEdit[], { before, splices, sides }: RecentSave): readonly SavedEdit[] {
+/** A save's edits replace the earlier ones of its member. An edit that continues a correction is part of it. */
+function withEditsOf(earlier: readonly SavedEdit[], { before, splices, by, sides }: RecentSave): readonly SavedEdit[] {
   const after = applySplices(before, splices);
   const changesWord = (splice: Splice): boolean =>
+    !before.slice(splice.from, splice.to).includes('\n') &&
     tokensAt(before, splice, WORD).some((word) => !wordingIn(after, splices, word, WORD).includes(word.text));
   const added = splices.map((splice) => {
     const continued = earlier.findLast(({ from, to }) => splice.to === to || splice.to === from);
     const isCorrection = !/\s/.test(splice.insert) && (continued?.isCorrection ?? changesWord(splice));
     const from = mapOffset(splices, splice.from, true);
-    return { from, to: from + splice.insert.length, sides, isCorrection };
+    return { from, to: from + splice.insert.length, by, sides, isCorrection };
   });
-  const mapped = earlier.map((edit) => ({
-    ...edit,
-    from: mapOffset(splices, edit.from, true),
-    to: mapOffset(splices, edit.to, true),
-  }));
-  return [...mapped, ...added];
-}
-
-/** The tokens that overlap or touch a span. */
-function tokensAt(text: string, span: Span, pattern: RegExp): readonly Token[] {
-  const start = span.from === 0 ? 0 : text.lastIndexOf('\n', span.from - 1) + 1;
-  const end = text.indexOf('\n', span.to);
-  return [...text.slice(start, end < 0 ? undefined : end).matchAll(pattern)]
-    .flatMap(({ index, 0: match }) => {
-      let to = start + index;
-      return splitUnspacedCharacters(match).map((part) => ({ from: to, to: (to += part.length), text: part }));
-    })
-    .filter((token) => touches(token, span));
-}
-
-/** Maps a span through splices, and extends it by every splice that touches it. */
-function mapSpan(splices: readonly Splice[], span: Span): Span {
-  const touching = splices.filter((splice) => touches(splice, span));
-  const from = Math.min(span.from, touching[0]?.from ?? span.from);
-  const to = Math.max(span.to, touching.at(-1)?.to ?? span.to);
-  return { from: mapOffset(splices, from, true), to: mapOffset(splices, to, false) };
+  const kept = earlier
+    .filter((edit) => edit.by !== by)
+    .map((edit) => ({ ...edit, from: mapOffset(splices, edit.from, true), to: mapOffset(splices, edit.to, true) }));
+  return [...kept, ...added];
 }
 
 function inverted(text: string, splices: readonly Splice[]): readonly Splice[] {
   return splicesOf(invert(changesFromSplices(text, splices)));
-}
-
-function touches(one: Span, other: Span): boolean {
-  return one.from <= other.to && other.from <= one.to;
 }

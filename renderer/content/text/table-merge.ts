@@ -3,7 +3,7 @@
  * conflict, and one by characters could put letters under the wrong heading.
  */
 import type { Splice } from '../../../main/shared/merge/changes.ts';
-import type { Span } from '../../../main/shared/span.ts';
+import { overlaps } from '../../../main/shared/span.ts';
 import { toEditorLineEndings } from './line-endings.ts';
 import { matchTables, type Indexes } from './table-match.ts';
 import { isRuler, parseMarkdownTable, type Table } from './table-text.ts';
@@ -64,7 +64,6 @@ export function withTablesMerged(texts: Texts, joinCell?: JoinCell): Texts | und
  * of them changes its columns, or removes or replaces a row that the other edits.
  */
 export function isTableReshaped(common: string, own: readonly Splice[], others: readonly Splice[]): boolean {
-  const overlaps = (one: Span, other: Span): boolean => one.from < other.to && other.from < one.to;
   return tablesIn(common).some(({ from, to }) => {
     const within = (splices: readonly Splice[]): readonly Splice[] =>
       splices.filter((one) => one.from <= to && one.to >= from);

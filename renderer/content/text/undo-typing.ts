@@ -5,11 +5,11 @@ import { isListNumber } from './list-numbers.ts';
 import type { Sides } from './merge-text.ts';
 import type { Merged, Typed } from './merge-typing.ts';
 import { CONTINUES_LINE } from './rebase.ts';
-import { hasRivalNumbers } from './rival-edits.ts';
+import { hasRivalUndo } from './rival-edits.ts';
 
 /**
  * Returns `undefined` if a teammate has edited the text or continued the line that the step removes, has typed where
- * it restores text, or has changed a number that it changes.
+ * it restores text, or has changed the same word or number.
  */
 export function undoTyping(sides: Sides, step: readonly Splice[], typing: readonly Splice[]): Merged | undefined {
   return interleave(sides, { own: step, others: typing, isFirst: false }, undoInNote);
@@ -21,7 +21,7 @@ function undoInNote(sides: Sides, typed: Typed): Merged | undefined {
   const isBlocked = typed.others.some((one) =>
     typed.own.some((own) => blocks(common, one, own) && !isListNumber(common, one) && !isListNumber(common, own)),
   );
-  return isBlocked ? undefined : interleaveNote(sides, typed, hasRivalNumbers);
+  return isBlocked ? undefined : interleaveNote(sides, typed, hasRivalUndo);
 }
 
 function blocks(text: string, typed: Splice, { from, to, insert }: Splice): boolean {

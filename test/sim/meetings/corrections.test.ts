@@ -108,3 +108,13 @@ test('undo leaves a number that a teammate has changed since', async (t) => {
   assert.equal(anna.undo(), false);
   assert.deepEqual(await stored(), ['Order 355']);
 });
+
+test('undo leaves a word that a teammate has retyped since', async (t) => {
+  const { team, anna, ben, stored } = await meet(t, 'An example');
+  overtype(anna, 'ex', 's');
+  await team.pass(QUIET_MS);
+  overtype(ben, 'le', 'ling');
+  await team.pass(QUIET_MS);
+  assert.equal(anna.undo(), false);
+  assert.deepEqual(await stored(), ['An sampling']);
+});

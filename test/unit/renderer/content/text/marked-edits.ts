@@ -16,18 +16,25 @@ function parse(marked: string): { readonly common: string; readonly splices: rea
   return { common: original(marked), splices };
 }
 
-/** Checks the merge in both windows. `undefined` expects a conflict. */
+/**
+ * Checks the merge in both windows. `undefined` expects a conflict.
+ * @param saves Earlier saves by the author of `one`, oldest first.
+ */
 export function assertMerged(
   one: string,
   other: string,
   expected: string | undefined,
   contentType = 'text/markdown',
+  saves: readonly string[] = [],
 ): void {
   const [first, second] = [parse(one), parse(other)];
   assert.equal(first.common, second.common);
   for (const isFirst of [false, true]) {
     const [{ common, splices: own }, { splices: others }] = isFirst ? [second, first] : [first, second];
     const [mine, theirs] = [applySplices(common, own), applySplices(common, others)];
-    assert.equal(interleave({ common, mine, theirs, contentType }, { own, others, isFirst })?.text, expected);
+    const sides = [isFirst ? 'others' : 'own'] as const;
+    const recentSaves = () => saves.map(parse).map((save) => ({ ...save, before: save.common, by: 'one', sides }));
+    const typed = { own, others, isFirst, recentSaves };
+    assert.equal(interleave({ common, mine, theirs, contentType }, typed)?.text, expected, `${one} and ${other}`);
   }
 }

@@ -59,3 +59,43 @@ test('changes of different words, and text beside a correction, are merged', () 
   assertMerged('- May {10|9\n- Van}', '- May {10|9\n- Van}', '- May 9\n- Van\n- Van');
   assertMerged('今天{买|卖}书', '今天买{书|笔}', '今天卖笔');
 });
+
+const assertAfter = (saves: readonly string[], one: string, other: string, expected: string | undefined): void =>
+  assertMerged(one, other, expected, 'text/markdown', saves);
+
+test('only a list item that has moved is numbered again', () => {
+  assertConflict('{3|4}. Mai frei\n\nText{|\n}', '{3|5}. Mai frei\n\nText');
+  assertConflict('1. a\n{2|3}. b{|\n}', '1. a\n{2|4}. b');
+  assertMerged('1. a{|\n2. x}\n{2|3}. b', '1. a{|\n2. y\n3. z}\n{2|4}. b', '1. a\n2. x\n3. y\n4. z\n5. b');
+});
+
+test('further signs and separators belong to a number', () => {
+  assertConflict('Add {250|100} µl', 'Add {250|100 000} µl');
+  assertConflict('At {–|}20', 'At –2{0|5}');
+  assertConflict('Pay {-|}$20', 'Pay -$2{0|5}');
+  assertConflict('Seed {1|2}e+5', 'Seed 1e+{5|6}');
+  assertConflict('Seed {10|2}^5', 'Seed 10^{5|6}');
+});
+
+test('a correction that both make is never written twice', () => {
+  assertConflict('Heat {55|58}', 'Heat {55|>58}');
+});
+
+test('text that both erase goes, even if one erases more', () => {
+  assertMerged('a\n{b c\nd e\n|}f', 'a\n{b c\n|}d e\nf', 'a\nf');
+  assertMerged('Heat{ to 55 now|} ok', 'Heat to{ 55|} now ok', 'Heat ok');
+});
+
+test('people write on after new text, but not after an older word', () => {
+  assertAfter(['- {|Call To}'], '- Call To{|m}', '- Call To{|Order tubes}', '- Call TomOrder tubes');
+  assertAfter(['Use {|hexane}'], 'Use {hexane|ethanol}', 'Use {|cyclo}hexane', undefined);
+  assertAfter(['Call {|Tom}'], 'Call {Tom|Tim}', 'Call Tom{|my}', undefined);
+  assertAfter(['{|Please }do it'], 'Please {|un}do it', 'Please {|re}do it', undefined);
+  assertAfter(['Use {|buffer}', '{|Now: }Use buffer'], 'Now: Use buffer{|s}', 'Now: Use buffer{|ed}', undefined);
+});
+
+test('different replacements of an erased word are a conflict, but new lines are not', () => {
+  assertAfter(['Add{ 250|} µl'], 'Add{| 100} µl', 'Add{| 50} µl', undefined);
+  assertAfter(['At {-20|} °C'], 'At {|-200} °C', 'At {|+20} °C', undefined);
+  assertAfter(['- {todo|}'], '- {|Call Tom}', '- {|Order tubes}', '- Call Tom\n- Order tubes');
+});
