@@ -14,6 +14,12 @@ test('newer releases are counted, except on devices that left', () => {
   assert.equal(newerRelease([at('0.2.0-beta.1'), at('nonsense')], '0.2.0'), null);
 });
 
+test('0.10.0 is newer than 0.9.0', () => {
+  const members = [at('0.9.0'), at('0.10.0'), at('0.9.1')];
+  for (const own of ['0.8.0', '0.9.0']) assert.equal(newerRelease(members, own)?.release, '0.10.0');
+  assert.equal(newerRelease(members, '0.10.0'), null);
+});
+
 test('"last seen" names a time, yesterday, a day or date', () => {
   const now = new Date(2026, 10, 20, 15).getTime();
   const seen = (day: number): string => formatLastSeen(new Date(2026, 10, day, 14, 2).getTime(), now);
