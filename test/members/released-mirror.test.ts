@@ -10,8 +10,8 @@ import { test, type TestContext } from 'node:test';
 import { savedValueOrUndefined } from '../../main/base/runtime/saved.ts';
 import { MirrorLedger } from '../../main/exchange/mirror/ledger.ts';
 import { savedSettings } from '../../main/exchange/mirror/settings.ts';
-import { openStore } from '../../storage/index.ts';
 import { TIMEOUT } from '../patience.ts';
+import { relocateMirror } from '../relocate-mirror.ts';
 import { unpackTeam } from './released-devices.ts';
 
 const bucket = 'shop';
@@ -27,23 +27,11 @@ const FILES = {
   'Saved.md': 'Saved 1',
 };
 
-/** Replaces the absolute path in the mirror's settings, and keeps the row in the release's format. */
-async function relocate(dataDir: string, dir: string): Promise<void> {
-  const store = await openStore({ dir: join(dataDir, 'store') });
-  try {
-    const [{ name, bytes } = assert.fail()] = await store.meta('mirror/1/');
-    const settings = JSON.parse(Buffer.from(bytes).toString()) as object;
-    await store.commit([{ kind: 'meta', name, bytes: Buffer.from(JSON.stringify({ ...settings, dir })) }]);
-  } finally {
-    await store.close();
-  }
-}
-
 /** @param changes Files that are saved, or with `null` deleted, before the upgraded member starts. */
 async function upgrade(t: TestContext, changes: Readonly<Record<string, string | null>> = {}) {
   const team = await unpackTeam(t, 'mirror-3da84f3d', ['ada']);
   const dir = realpathSync.native(join(team.dir, 'Shop'));
-  await relocate(join(team.dir, 'ada'), dir);
+  await relocateMirror(join(team.dir, 'ada'), dir);
   for (const [name, text] of Object.entries(changes))
     if (text === null) rmSync(join(dir, name));
     else writeFileSync(join(dir, name), text);

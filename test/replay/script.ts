@@ -12,6 +12,7 @@ export const RELEASES: readonly string[] = [
   'fcc70895',
   'b900e349',
   '3da84f3d',
+  'ef85be6e',
 ];
 
 export interface Step {

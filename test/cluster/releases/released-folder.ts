@@ -28,6 +28,20 @@ export interface Exchange {
   readonly sha256?: string;
 }
 
+/** Changes to a mirrored folder, and the state that follows. */
+export interface MirrorStep {
+  /** The files to save. `null` deletes a file. */
+  readonly write?: Readonly<Record<string, string | null>>;
+  /** The modification time of the saved files. */
+  readonly date?: string;
+  /** Mirrors the bucket into a new folder. */
+  readonly again?: true;
+  readonly asks: readonly Exchange[];
+  /** The content of each path, `true` if it only has to exist, or `null` if it must not. */
+  readonly files?: Readonly<Record<string, string | true | null>>;
+  readonly sha256?: Readonly<Record<string, string>>;
+}
+
 /** The content of a fixture's `.json` file. */
 export interface Expected {
   readonly export: readonly { readonly bucket: string }[];
@@ -67,6 +81,11 @@ export interface Expected {
   readonly feed?: { readonly bucket: string; readonly cursor: string; readonly changes: Json[] };
   /** The name and the title of a further team. With either as `--team`, the command prints `out`. */
   readonly teams?: { readonly team: readonly string[]; readonly command: readonly string[]; readonly out: string };
+  /**
+   * A mirrored folder in the archive. The mirror pauses until it is given the unpacked path. The first step writes
+   * before the member starts.
+   */
+  readonly mirror?: { readonly dir: string; readonly bucket: string; readonly steps: readonly MirrorStep[] };
   /** The passphrase and the unlock words of an encrypted folder. */
   readonly encryption?: { readonly passphrase: string; readonly words: string };
 }
@@ -98,7 +117,7 @@ export class ReleasedFolder {
     const expected = JSON.parse(readFileSync(join(FIXTURES, `store-${name}.json`), 'utf8')) as Expected;
     const folder = new ReleasedFolder(expected, root, await untar(join(FIXTURES, `store-${name}.tar.gz`), root));
     const { backup, dated, job } = expected;
-    const nowMs = Date.now() + folder.#clockOffsetMs;
+    const nowMs = folder.wallMs();
     for (const until of [dated?.until, job?.until]) assert.ok(until === undefined || nowMs < Date.parse(until), until);
     // A member forgets a job seven days after its end.
     for (const file of [job?.file ?? [], job?.files ?? []].flat())
@@ -108,6 +127,11 @@ export class ReleasedFolder {
         text.replaceAll(backup.root, JSON.stringify(root).slice(1, -1)),
       );
     return folder;
+  }
+
+  /** The time on the clock of the folder's member. */
+  wallMs(): number {
+    return Date.now() + this.#clockOffsetMs;
   }
 
   /** Runs the folder's member until `use` has ended. */

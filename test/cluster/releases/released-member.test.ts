@@ -147,6 +147,7 @@ for (const [commit, level] of [
   ['fcc70895', 3],
   ['b900e349', 3],
   ['3da84f3d', 3],
+  ['ef85be6e', 3],
 ] as const)
   test(`beside release ${commit}, each member continues the other’s work at level ${level}, and restores its backup`, () =>
     continuesWork(commit, level));

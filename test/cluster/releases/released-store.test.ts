@@ -2,15 +2,17 @@
 /** Opens a data folder written by an earlier release and compares it with what that release read from it. */
 import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
+import { existsSync, readFileSync, realpathSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test, type TestContext } from 'node:test';
+import { relocateMirror } from '../../relocate-mirror.ts';
 import { differences } from '../../replay/compare.ts';
 import type { Json } from '../../replay/normalize.ts';
 import { run } from '../../unit/main/cli/fake-member.ts';
 import { partFilesOf } from '../../unit/storage/parts/part-samples.ts';
 import { protectKey, setEncryption } from '../harness/encryption-steps.ts';
 import { soon, type RunningMember } from '../harness/member-harness.ts';
-import { ReleasedFolder, type Exchange, type Expected } from './released-folder.ts';
+import { ReleasedFolder, type Exchange, type Expected, type MirrorStep } from './released-folder.ts';
 
 /** The recorded exports leave out these buckets and the internal ones. Other answers cover their content. */
 const FILE_BUCKETS: ReadonlySet<string> = new Set(['manuals', 'plans']);
@@ -21,9 +23,22 @@ const CORRECTIONS: Readonly<Record<string, Partial<Exchange>>> = {
   'd6e6b334 /v1/trash?bucket=site': { answer: { items: 2 } },
 };
 
+/** The folders whose archive has a mirror. */
+const MIRRORED: readonly string[] = ['ef85be6e'];
+
 const sha256 = (bytes: Uint8Array): string => createHash('sha256').update(bytes).digest('hex');
 
-for (const release of ['4a5ccde', '8983cfe2', 'b48c349a', 'd6e6b334', 'b5f3b76e', 'fcc70895', 'b900e349', '3da84f3d']) {
+for (const release of [
+  '4a5ccde',
+  '8983cfe2',
+  'b48c349a',
+  'd6e6b334',
+  'b5f3b76e',
+  'fcc70895',
+  'b900e349',
+  '3da84f3d',
+  'ef85be6e',
+]) {
   test(`ST-129 a data folder from release ${release} opens without loss`, (t) => opensWithoutLoss(t, release));
 
   // @tier full
@@ -37,12 +52,37 @@ test('the contexts, write ids and undo of 0.4 work in an encrypted folder', (t) 
 test('an encrypted folder of 0.5 opens without loss by its passphrase, and by its unlock words', (t) =>
   opensWithoutLoss(t, 'b5f3b76e-encrypted', ['open', 'recover']));
 
-for (const name of ['b5f3b76e', 'b5f3b76e-encrypted', 'fcc70895', 'b900e349', '3da84f3d'])
+for (const name of ['b5f3b76e', 'b5f3b76e-encrypted', 'fcc70895', 'b900e349', '3da84f3d', 'ef85be6e'])
   test(`a cursor of the change feed stays valid when the folder ${name} is upgraded in place`, async (t) => {
     const folder = await ReleasedFolder.unpack(t, name);
     const { bucket, cursor, changes } = folder.expected.feed ?? assert.fail('the fixture has no cursor');
     await folder.markAsOriginal();
     await folder.run((member) => assertAnswers(member, [changesAfter(bucket, cursor, 200, { changes, more: false })]));
+  });
+
+for (const name of MIRRORED)
+  test(`the mirror of the folder ${name} keeps its locks, dates and databases after an upgrade`, async (t) => {
+    const folder = await ReleasedFolder.unpack(t, name);
+    const { bucket, steps, ...mirror } = folder.expected.mirror ?? assert.fail('the fixture has no mirror');
+    let dir = realpathSync.native(join(folder.root, mirror.dir));
+    await folder.markAsOriginal();
+    await relocateMirror(folder.dataDir, dir);
+    writeFiles(dir, steps[0] ?? assert.fail('the mirror has no steps'), folder.wallMs());
+    await folder.run(async (member) => {
+      for (const [index, step] of steps.entries()) {
+        if (index > 0) writeFiles(dir, step, folder.wallMs());
+        if (step.again) {
+          dir += '-again';
+          const path = `/v1/buckets/${bucket}/mirror`;
+          await assertAnswers(member, [
+            { method: 'DELETE', path, status: 200 },
+            { method: 'PUT', path, json: { dir }, status: 200 },
+          ]);
+        }
+        await assertAnswers(member, step.asks);
+        await soon(async () => assertFiles(dir, step));
+      }
+    });
   });
 
 /**
@@ -55,8 +95,9 @@ async function opensWithoutLoss(
   starts: readonly ('open' | 'encrypt' | 'decrypt' | 'recover')[] = ['open', 'open'],
 ): Promise<void> {
   const folder = await ReleasedFolder.unpack(t, name);
-  const { backup, dated, asks = [], job, feed, file, teams, encryption, ...others } = folder.expected;
+  const { backup, dated, asks = [], job, feed, file, teams, mirror, encryption, ...others } = folder.expected;
   assert.deepEqual(Object.keys(others), ['export', 'history', 'base', 'context'], 'a section has no check');
+  assert.equal(mirror !== undefined, MIRRORED.includes(name), 'the mirror has no check');
   const exchanges = [...(dated?.asks ?? []), ...asks, ...(job?.asks ?? [])].map((ask) => ({
     ...ask,
     ...CORRECTIONS[`${name} ${ask.path}`],
@@ -127,6 +168,26 @@ async function assertFile(member: RunningMember, file: NonNullable<Expected['fil
 async function assertFurtherTeam(member: RunningMember, { team, command, out }: NonNullable<Expected['teams']>) {
   for (const name of team)
     await soon(async () => assert.equal((await run(member.dataDir, ...command, '--team', name)).out, out, name));
+}
+
+/** Files are dated by the member's clock, because a mirror releases a lock file that is older than the boot. */
+function writeFiles(dir: string, { write = {}, date }: MirrorStep, wallMs: number): void {
+  const time = new Date(date ?? wallMs);
+  for (const [name, text] of Object.entries(write)) {
+    const path = join(dir, name);
+    if (text === null) rmSync(path);
+    else {
+      writeFileSync(path, text);
+      utimesSync(path, time, time);
+    }
+  }
+}
+
+function assertFiles(dir: string, { files = {}, sha256: hashes = {} }: MirrorStep): void {
+  for (const [name, content] of Object.entries(files))
+    if (typeof content === 'string') assert.equal(readFileSync(join(dir, name), 'utf8'), content, name);
+    else assert.equal(existsSync(join(dir, name)), content === true, name);
+  for (const [name, hash] of Object.entries(hashes)) assert.equal(sha256(readFileSync(join(dir, name))), hash, name);
 }
 
 /** An unpacked folder is a copy, which refuses the release's cursor and issues new ones. */
