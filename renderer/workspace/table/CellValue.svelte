@@ -9,15 +9,16 @@
   import Value from '../../content/columns/values/Value.svelte';
   import LinkedText from '../../ui/LinkedText.svelte';
   import { mayHaveAddress } from '../../ui/web-addresses.ts';
-  import { t } from './cells/messages.ts';
+  import CountCell from './cells/CountCell.svelte';
   import { openLinkedFile } from './cells/open-file.ts';
 
   interface Props {
     view: ValueView;
     record: KeyName;
     isActive: boolean;
+    lastPress: () => MouseEvent | undefined;
   }
-  let { view, record, isActive }: Props = $props();
+  let { view, record, isActive, lastPress }: Props = $props();
 
   const app = getApp();
 </script>
@@ -25,11 +26,7 @@
 {#if view.shape === 'tick'}
   <span class="tick" role="img" data-tick aria-label={view.text}><TickValue isTicked={view.isTicked} /></span>
 {:else if view.shape === 'count' && !app.isReader}
-  <span class={['count', { shown: isActive }]}>
-    <button type="button" tabindex="-1" aria-label={t('takeOne')} data-add="-1" data-testid="count-take"></button>
-    <button type="button" tabindex="-1" aria-label={t('addOne')} data-add="1" data-testid="count-add"></button>
-    <span class="words truncate"><Value {view} /></span>
-  </span>
+  <CountCell {view} {isActive} {lastPress} />
 {:else if view.shape === 'marked'}
   <span class="marked truncate"><Value {view} /></span>
   <span class={isActive ? 'reason cell-note' : 'visually-hidden'} data-testid="cell-reason">{view.reason}</span>
@@ -58,52 +55,10 @@
 
 <style>
   .tick {
+    display: block;
+    width: fit-content;
+    margin-inline: auto;
     cursor: pointer;
-  }
-  .words {
-    flex: 1;
-    min-width: 0;
-  }
-  .count {
-    display: flex;
-    align-items: center;
-    gap: 2px;
-    height: calc(var(--row-height) - 1px);
-    margin-left: calc(4px - var(--space-3));
-  }
-  .count button {
-    flex: none;
-    width: calc(var(--row-height) - 9px);
-    height: calc(var(--row-height) - 9px);
-    padding: 0;
-    border: 1px solid var(--line-strong);
-    border-radius: var(--radius-m);
-    background: var(--surface-raised);
-    color: var(--text);
-    line-height: 1;
-    cursor: pointer;
-    opacity: 0;
-    /* Two quick taps must add two, not zoom. */
-    touch-action: manipulation;
-  }
-  [data-add='-1']::before {
-    content: '\2212';
-  }
-  [data-add='1']::before {
-    content: '+';
-  }
-  .count:hover button,
-  .shown button {
-    opacity: 1;
-  }
-  .count button:hover {
-    border-color: var(--accent);
-    color: var(--accent);
-  }
-  @media (pointer: coarse), (hover: none) {
-    .count button {
-      opacity: 1;
-    }
   }
   .marked {
     display: block;

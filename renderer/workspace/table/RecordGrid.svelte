@@ -301,11 +301,19 @@
     return [Number(dataset['row']), Number(dataset['column'])];
   }
 
-  function cellAt({ target }: MouseEvent): HTMLElement | null {
-    return target instanceof Element && target.closest('input, a:not([target]), button') === null
+  /** The cell under the pointer, unless one of its controls takes the event. */
+  function cellAt(event: MouseEvent): HTMLElement | null {
+    const { target } = event;
+    if (!(target instanceof Element) || countButtonAt(event) !== null) return null;
+    return target.closest('input, a:not([target]), button:not([data-add])') === null
       ? target.closest<HTMLElement>('[data-row]')
       : null;
   }
+
+  /** The last press outside the buttons of a count. */
+  let lastPress: MouseEvent | undefined;
+  /** The current series of clicks began on a count's button. */
+  let isCounting = false;
 
   /** The tapped cell was already active, so the tap edits it. */
   let isTappedAgain = false;
@@ -319,8 +327,9 @@
     else if (isTouchScreen && isTappedAgain && cellAt(event) !== null) records.edit();
   }
 
-  function countButtonAt({ target }: MouseEvent): HTMLElement | null {
-    return target instanceof Element ? target.closest<HTMLElement>('[data-add]') : null;
+  /** A double click that began beside a button belongs to the cell, even if its second click hits the button. */
+  function countButtonAt({ target, detail }: MouseEvent): HTMLElement | null {
+    return target instanceof Element && (detail < 2 || isCounting) ? target.closest<HTMLElement>('[data-add]') : null;
   }
 
   function addToCount(button: HTMLElement): void {
@@ -336,6 +345,8 @@
   }
 
   function onmousedown(event: MouseEvent): void {
+    isCounting = countButtonAt(event) !== null;
+    if (!isCounting) lastPress = event;
     // A right click keeps the selection for the context menu.
     if (event.button === 2) return;
     const cell = cellAt(event);
@@ -463,6 +474,7 @@
                 isOpen={row.key === openKey}
                 marks={typing.marksIn(row)}
                 {idOf}
+                lastPress={() => lastPress}
                 {editing}
                 onLeave={leaveCell}
                 onFill={() => records.fill()}

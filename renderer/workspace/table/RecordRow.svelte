@@ -36,6 +36,8 @@
     /** Teammates' carets and unsaved input in this row. */
     marks: FormMarks;
     idOf: (index: number, column: number) => string;
+    /** The last press that selected a cell. */
+    lastPress: () => MouseEvent | undefined;
     editing: CellEditing;
     /** Called when the cell editor closes. */
     onLeave: (event?: KeyboardEvent) => void;
@@ -56,6 +58,7 @@
     isOpen,
     marks,
     idOf,
+    lastPress,
     editing,
     onLeave,
     onFill,
@@ -171,9 +174,9 @@
           <span class="words truncate"><Value {view} /></span>
         {:else if people.length > 0}
           <span class="words truncate">
-            <CellValue {view} {record} isActive={active === at} />
+            <CellValue {view} {record} isActive={active === at} {lastPress} />
           </span><PeopleHere names={people} />
-        {:else}<CellValue {view} {record} isActive={active === at} />{/if}
+        {:else}<CellValue {view} {record} isActive={active === at} {lastPress} />{/if}
         {#if isEdited && editing.control === 'picker' && column.spec !== undefined}
           <CellPicker {table} {editing} spec={column.spec} {row} onClose={onPicked} />
         {/if}
@@ -221,6 +224,7 @@
     padding: 0;
   }
   .others {
+    --count-bleed: 0px;
     display: flex;
     align-items: center;
     gap: var(--space-1);

@@ -75,7 +75,7 @@ test('a British date is read as 3 April, and a word among numbers is kept and ma
   await page.keyboard.press('Enter');
   await assertStored(3, 'due', '2027-05-07');
 
-  await cell(page, 2, 'stock').click({ position: { x: 100, y: 10 } });
+  await cell(page, 2, 'stock').click();
   await page.keyboard.type('twelve\n');
   await assertStored(2, 'stock', 'twelve');
   assert.equal(await cell(page, 2, 'stock').getByTestId('cell-mark').getAttribute('title'), 'Not a number');
@@ -107,7 +107,7 @@ test('a picker edits choices and links, links open, and a formula names its erro
   await cell(page, 1, 'each').getByText('#DIV/0!').click();
   const reason = await cell(page, 1, 'each').getByTestId('cell-reason').boundingBox();
   assert.ok((reason?.width ?? 0) > 50, 'the active cell shows the message');
-  await cell(page, 5, 'stock').hover();
+  await cell(page, 5, 'stock').click();
   await assertAccessible(page, 'declared cells');
   await screenshotThemes(page, 'cells');
   await cell(page, 4, 'manual').getByTestId('cell-file').click();
@@ -128,7 +128,7 @@ test('the keyboard copies a formula’s result into an amount', TIMEOUT, async (
   await close(opened);
 });
 
-test('a touch screen always shows the buttons of a count', TIMEOUT, async () => {
+test('a tap selects a count, and further taps on its buttons change it', TIMEOUT, async () => {
   const context = await newContext(stage.browser, {
     hasTouch: true,
     isMobile: true,
@@ -137,7 +137,7 @@ test('a touch screen always shows the buttons of a count', TIMEOUT, async () => 
   const page = await context.newPage();
   await page.goto(`${stage.member().url}/?token=${stage.member().token}#/keys/parts`);
   const take = cell(page, 10, 'stock').getByTestId('count-take');
-  assert.equal(await take.evaluate((button) => getComputedStyle(button).opacity), '1');
+  await cell(page, 10, 'stock').tap({ position: { x: 100, y: 20 } });
   await take.tap();
   await take.tap();
   await assertStored(10, 'stock', 8);
@@ -179,6 +179,7 @@ test('text from an input method arrives in the active cell', TIMEOUT, async () =
 test('two people who each take one of ten while apart leave eight', TIMEOUT, async () => {
   const first = await stage.open('#/keys/parts');
   const other = cell(first.page, 9, 'stock');
+  await other.click();
   for (let presses = 0; presses < 5; presses += 1) await other.getByTestId('count-add').click();
   await first.page.keyboard.press('Alt+ArrowDown');
   await first.page.keyboard.press('Control+z');
@@ -186,6 +187,7 @@ test('two people who each take one of ten while apart leave eight', TIMEOUT, asy
   await assertStored(9, 'stock', 14);
 
   await stage.member(1).stop();
+  await cell(first.page, 0, 'stock').click();
   await cell(first.page, 0, 'stock').getByTestId('count-take').click();
   await soon(async () =>
     assert.match((await stage.member().ask('GET', `${pathOf('parts', 'Part 0')}?r=one`)).text, /"stock":9/),
@@ -195,7 +197,7 @@ test('two people who each take one of ten while apart leave eight', TIMEOUT, asy
 
   const second = await stage.open('#/keys/parts', await stage.startAgain(1));
   const stock = cell(second.page, 0, 'stock');
-  await stock.getByText('10').waitFor();
+  await stock.getByText('10').click();
   await stock.getByTestId('count-take').click();
   await soon(async () =>
     assert.match((await stage.member(1).ask('GET', `${pathOf('parts', 'Part 0')}?r=one`)).text, /"stock":9/),

@@ -90,7 +90,7 @@ test('the grid and the board edit the undisputed cells of a row', TIMEOUT, async
   const opened = await stage.open('#/keys/Orders');
   const { page } = opened;
   await typeInCell(page, 'Shelf', 'remarks', 'Pine');
-  await cell(page, 'Shelf', 'stock').hover();
+  await cell(page, 'Shelf', 'stock').click();
   await cell(page, 'Shelf', 'stock').locator('[data-add="-1"]').click();
   await assertVersions('Shelf', [435, 460], { remarks: 'Pine', stock: 4 });
   await screenshotThemes(page, 'disputed-grid');

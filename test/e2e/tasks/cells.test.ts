@@ -3,12 +3,14 @@
 /** Tests that values look the same everywhere, and the shorthands of cells, in Chromium with one real member. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { ColumnSpec } from '../../../main/contract/index.ts';
+import type { Locator } from 'playwright-core';
+import type { ColumnSpec, DeclaredKind } from '../../../main/contract/index.ts';
+import { KIND_NAMES } from '../../../main/shared/fields/column-types.ts';
 import { today } from '../../../renderer/content/forms/today.ts';
 import { answered } from '../../cluster/harness/team-steps.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { pathOf, writeApart } from '../harness/apart.ts';
-import { assertUsable, close, goTo } from '../harness/browser.ts';
+import { assertUsable, close, goTo, newContext } from '../harness/browser.ts';
 import { soon } from '../harness/polling.ts';
 import { setStage } from '../harness/stage.ts';
 import { screenshotThemes } from '../harness/story.ts';
@@ -31,7 +33,9 @@ const send = (method: 'PUT' | 'POST', path: string, body: object) =>
   answered(() =>
     stage.member().ask(method, path, { headers: { 'content-type': 'application/json' }, body: JSON.stringify(body) }),
   );
-const stored = async () => JSON.parse((await stage.member().ask('GET', pathOf('stock', 'Bell'))).text) as object;
+const stored = async (bucket = 'stock', key = 'Bell') =>
+  JSON.parse((await stage.member().ask('GET', pathOf(bucket, key))).text) as object;
+const boxOf = async (target: Locator) => (await target.boundingBox()) ?? assert.fail('the element is not shown');
 
 test('a row is merged, typed into, printed and listed with the values of its table', TIMEOUT, async () => {
   await send('PUT', '/v1/buckets/suppliers/columns', {
@@ -99,7 +103,7 @@ test('a row is merged, typed into, printed and listed with the values of its tab
   assert.deepEqual(await stored(), merged);
 
   await goTo(page, '#/keys/stock');
-  await page.getByTestId('cell').first().locator('.words').click();
+  await page.getByTestId('cell').first().click();
   await page.keyboard.type('-3');
   await shows('[data-testid=cell-hint]', /^Subtract 3 \(new total: 7\)$/);
   await screenshotThemes(page, 'cells-typing');
@@ -138,7 +142,7 @@ test('a sum continues a count, and a link creates its row', TIMEOUT, async () =>
     );
   const opened = await stage.open('#/keys/parts');
   const { page } = opened;
-  await page.getByTestId('cell').first().locator('.words').dblclick();
+  await page.getByTestId('cell').first().dblclick();
   await page.keyboard.press('End');
   await page.keyboard.type('+5');
   await page
@@ -174,7 +178,7 @@ test('a bulk edit adds to each count and price', TIMEOUT, async () => {
     );
   const opened = await stage.open('#/keys/bolts');
   const { page } = opened;
-  await page.getByTestId('cell').first().locator('.words').click();
+  await page.getByTestId('cell').first().click();
   await page.keyboard.press('Shift+ArrowDown');
   await page.getByTestId('many-open').click();
   await page.getByTestId('many-preview').getByText('No cells will change').waitFor();
@@ -209,3 +213,105 @@ test("a formula follows the rename of a linked table's choice", TIMEOUT, async (
   await opened.page.getByTestId('cell').getByText('A tool').waitFor();
   await close(opened);
 });
+
+test('a click in the middle of a cell selects it, and changes only a checkbox', TIMEOUT, async () => {
+  await send('PUT', pathOf('shops', 'Ott'), {});
+  const [shop] = (await send('POST', '/v1/buckets/shops/ids', { keys: ['Ott'] })).json().ids as string[];
+  const samples: Record<DeclaredKind, Partial<ColumnSpec> & { readonly value?: unknown }> = {
+    text: { value: 'Brass' },
+    number: { value: 3 },
+    money: { value: 2.5, currency: 'EUR' },
+    count: { value: 12 },
+    date: { value: '2027-03-31' },
+    boolean: { value: true },
+    choice: { value: 'Parts', choices: ['Parts'] },
+    choices: { value: ['Parts', 'Tools'], choices: ['Parts', 'Tools'] },
+    person: { value: 'Anna Berg' },
+    link: { value: shop, folder: 'shops' },
+    file: { value: '[a](a)' },
+    formula: { formula: '[count] > 1' },
+  };
+  assert.deepEqual(Object.keys(samples).toSorted(), KIND_NAMES.toSorted(), 'every kind of column needs a sample');
+  const entries = Object.entries(samples);
+  const filled = Object.fromEntries(
+    entries.flatMap(([kind, { value }]) => (value === undefined ? [] : [[kind, value]])),
+  );
+  await send('PUT', '/v1/buckets/kinds/columns', {
+    columns: entries.map(([kind, { value: _value, ...options }]) => ({ field: kind, kind, ...options })),
+  });
+  await send('PUT', pathOf('kinds', 'Filled'), filled);
+  await send('PUT', pathOf('kinds', 'Empty'), {});
+  const opened = await stage.open('#/keys/kinds');
+  const { page } = opened;
+  // The table just fits, so its columns are as narrow as they get.
+  await page.setViewportSize({ width: 2_000, height: 600 });
+  for (const key of ['Filled', 'Empty']) {
+    for (const [at, [kind]] of entries.entries()) {
+      const cell = page.locator(`[data-key=${key}] [data-column="${at + 1}"]`);
+      await cell.click();
+      assert.match((await cell.getAttribute('class')) ?? '', /\bactive\b/, `${key} ${kind}`);
+      assert.equal(await page.locator('[data-testid=table-grid]:focus').count(), 1, `${key} ${kind}`);
+    }
+    // A row's edits are saved in order, so this one follows any that a click has made.
+    await page.keyboard.press('Home');
+    await page.keyboard.press('Tab');
+    await page.keyboard.type('Last\n');
+  }
+  await soon(async () => {
+    assert.deepEqual(await stored('kinds', 'Filled'), { ...filled, boolean: false, text: 'Last' });
+    assert.deepEqual(await stored('kinds', 'Empty'), { boolean: true, text: 'Last' });
+  });
+  await screenshotThemes(page, 'cells-kinds');
+  await close(opened);
+});
+
+for (const device of ['mouse', 'finger']) {
+  test(`the buttons of a count never appear under the ${device} that selects it`, TIMEOUT, async () => {
+    const hasTouch = device === 'finger';
+    // A short heading makes the column so narrow that the buttons must go to both sides.
+    const count = { ...COLUMNS[0], ...(!hasTouch && { label: 'N' }) };
+    await send('PUT', `/v1/buckets/${device}/columns`, { columns: [COLUMNS[2], count, COLUMNS[1]] });
+    await send('PUT', pathOf(device, 'Tips'), { f1: 12 });
+    const viewport = { width: hasTouch ? 390 : 1_280, height: 800 };
+    const context = await newContext(stage.browser, { hasTouch, isMobile: hasTouch, viewport });
+    const page = await context.newPage();
+    await page.goto(`${stage.member().url}/?token=${stage.member().token}#/keys/${device}`);
+    const [grid, cell] = [page.getByTestId('table-grid'), page.locator('[data-key=Tips] [data-column="2"]')];
+    const press = (x: number, y: number) => (hasTouch ? page.touchscreen.tap(x, y) : page.mouse.click(x, y));
+    /** On a phone the cell is then cut off, and selecting it scrolls it beneath the finger. */
+    const deselect = async () => {
+      await grid.press('Home');
+      await grid.evaluate((scroller) => scroller.scrollTo(0, 0));
+      await cell.getByRole('button').first().waitFor({ state: 'detached' });
+      const box = await boxOf(cell);
+      return { ...box, width: Math.min(box.width, viewport.width - box.x), y: box.y + box.height / 2 };
+    };
+
+    await cell.hover();
+    assert.equal(await cell.getByRole('button').count(), 0);
+    // Consecutive taps are far apart, or they would be a double tap.
+    for (const share of [0.05, 0.5, 0.95, 0.35, 0.8, 0.2, 0.65]) {
+      const { x, y, width } = await deselect();
+      const at = x + width * share;
+      await press(at, y);
+      for (const testid of ['count-take', 'count-add']) {
+        const button = await boxOf(cell.getByTestId(testid));
+        assert.ok(at < button.x || at > button.x + button.width, `${testid} is under a press at ${share}`);
+      }
+      await screenshotThemes(page, `cells-count-${device}-${share}`);
+    }
+
+    // The second click of a double click may stray onto a button.
+    const { x, y, width } = await deselect();
+    await page.mouse.click(x + width / 2, y);
+    await page.mouse.move((await boxOf(cell.getByTestId('count-take'))).x + 5, y);
+    await page.mouse.down({ clickCount: 2 });
+    await page.mouse.up({ clickCount: 2 });
+    assert.equal(await page.getByTestId('cell-editor').inputValue(), '12');
+    await page.keyboard.press('Escape');
+
+    await cell.getByTestId('count-add').dblclick();
+    await soon(async () => assert.deepEqual(await stored(device, 'Tips'), { f1: 14 }));
+    await context.close();
+  });
+}
