@@ -13,9 +13,13 @@ export interface Written {
   readonly context?: string;
 }
 
-/** Adds the step of a new page that starts with `value`. */
-export function pushCreation(app: Pick<App, 'client' | 'moves' | 'undo'>, name: KeyName, value: string): void {
-  app.undo.push({
+/** Adds the step of a new page that starts with `value`. Returns a function that undoes this step. */
+export function pushCreation(
+  app: Pick<App, 'client' | 'moves' | 'undo'>,
+  name: KeyName,
+  value: string,
+): () => Promise<void> {
+  return app.undo.push({
     label: t('created', { title: visibleTitle(name.key) }),
     undo: () => discardUnchanged(app, [{ name, value }]),
   });

@@ -31,6 +31,9 @@ export interface UndoStep {
   readonly isQueued?: boolean;
 }
 
+/** Reverts a change. Resolves to false if the change stays. */
+export type Revert = () => Promise<boolean>;
+
 /** Receives the result of an undo instead of a toast. */
 type Report = (notice: Notice | null) => void;
 
@@ -79,6 +82,22 @@ export class UndoStack {
     const cut = steps.findLastIndex(({ editor }) => editor !== undefined && editors.add(editor).size > EDITORS_MAX);
     this.#steps = steps.slice(cut + 1);
     return () => this.undo(step);
+  }
+
+  /** Runs a synchronous edit. The result undoes the step that the edit has pushed, with a toast only if that fails. */
+  capture(edit: () => void): Revert {
+    const before = this.#steps.at(-1);
+    edit();
+    const step = this.#steps.at(-1);
+    return async () => {
+      if (step === undefined || step === before || this.#undone.includes(step)) return true;
+      let isUndone = false;
+      await this.undo(step, (notice) => {
+        if (notice === null || notice.tone === 'success') isUndone = true;
+        else this.#notify(notice.tone, notice.text);
+      });
+      return isUndone;
+    };
   }
 
   /** Adds a change that has no undo. Ctrl+Z reports that once, and only then reaches the step before. */

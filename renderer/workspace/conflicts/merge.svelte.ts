@@ -184,14 +184,24 @@ export class Merge {
     this.#act({ type: 'choose', id, choice });
   }
 
-  /** Chooses a value that is still being looked up, unless the user chooses again meanwhile. A save waits for it. */
-  async pickLater(id: string, finding: Promise<string | undefined>): Promise<void> {
+  /**
+   * Chooses a value that is still being looked up, unless the user chooses again meanwhile. A save waits for it.
+   * @returns a function that restores the previous choice, and returns false if it is too late for that.
+   */
+  async pickLater(id: string, finding: Promise<string | undefined>): Promise<(() => boolean) | undefined> {
     const before = this.resolution.choices[id];
     this.#lookups.set(id, finding);
     const json = await finding;
-    if (this.#lookups.get(id) !== finding) return;
+    if (this.#lookups.get(id) !== finding) return undefined;
     this.#lookups.delete(id);
-    if (json !== undefined && this.resolution.choices[id] === before) this.choose(id, { take: 'edit', text: '', json });
+    if (json === undefined || this.resolution.choices[id] !== before) return undefined;
+    this.choose(id, { take: 'edit', text: '', json });
+    const chosen = this.resolution.choices[id];
+    return () => {
+      if (this.resolution.choices[id] === chosen)
+        this.#act(before === undefined ? { type: 'reset', ids: [id] } : { type: 'choose', id, choice: before });
+      return this.phase === 'merging';
+    };
   }
 
   /** Answers the unanswered questions from one version. Other choices and automatic changes stay. */

@@ -115,8 +115,6 @@ test('Tab, Shift+Tab and Enter save a cell of each kind and move on', TIMEOUT, a
   await type(page, 'third⇤yes⇤⇤⇤2027-05-06⇤Velo⇤4⇤me⇤7⇤brass⇤Lab⇤Glue⇤8⇤');
   await activate(page, 'B', 'from');
   await type(page, 'Spoke⏎⏎⏎Nobody⏎');
-  await page.getByText('Press Enter to create one.').waitFor();
-  await type(page, '⏎');
   await page.getByText('Created “Nobody” in suppliers').waitFor();
   await page.locator('[data-key=D]').getByTestId('cell-link').getByText('Nobody').waitFor();
   const body = JSON.stringify({ keys: ['Nobody'] });

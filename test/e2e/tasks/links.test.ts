@@ -3,8 +3,10 @@
 /** The job "see what a supplier delivers, and its sum". */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { shownTitle } from '../../../main/shared/meaning/rows.ts';
 import { TIMEOUT } from '../../patience.ts';
-import { assertAccessible, assertUsable, close, newContext } from '../harness/browser.ts';
+import { assertAccessible, assertUsable, close, goTo, newContext } from '../harness/browser.ts';
+import { soon } from '../harness/polling.ts';
 import { setStage } from '../harness/stage.ts';
 import { screenshotThemes } from '../harness/story.ts';
 
@@ -72,51 +74,94 @@ test('a supplier shows what it delivers, and its sum', TIMEOUT, async () => {
   await close(opened);
 });
 
-test('a link without a match keeps its text, and Enter then creates the row', TIMEOUT, async () => {
-  const opened = await stage.open('#/keys/Stock');
+test('Tab creates the supplier that is typed, and moves on', TIMEOUT, async () => {
+  await send('PUT', 'buckets/Makers/columns', { columns: [{ field: 'Name', role: 'title' }] });
+  await send('PUT', 'buckets/Lab/columns', {
+    columns: [{ field: 'Room' }, { field: 'Maker', kind: 'link', folder: 'Makers' }, { field: 'Lot' }],
+  });
+  for (const key of ['a', 'b']) await send('PUT', `buckets/Makers/keys/${key}`, { Name: 'Miller' });
+  const opened = await stage.open('#/keys/Lab');
   const { page } = opened;
-  const cell = page.getByTestId('record').filter({ hasText: 'Bell' }).getByTestId('cell').nth(2);
-  const type = async (text: string): Promise<void> => {
-    await cell.click({ position: { x: 3, y: 3 } });
-    await page.keyboard.type(text);
-    await page.getByRole('option', { name: `Create “${text}”` }).waitFor();
-  };
-  const selected = async (text: string): Promise<void> => {
-    await page.locator('.highlighted', { hasText: `Create “${text}”` }).waitFor();
-    assert.equal(await page.locator('[data-testid=picker-input]:focus').inputValue(), text);
-  };
-  for (const key of ['Enter', 'Tab']) {
-    await type(`Typo${key}`);
-    await page.keyboard.press(key);
-    await selected(`Typo${key}`);
-    await page.keyboard.press('Escape');
-    await cell.getByText('North').waitFor();
-  }
-
-  // The keys come in one task, before the search can answer.
-  const typeAhead = async (text: string, keys: readonly string[]): Promise<void> => {
-    await type(text.slice(0, -1));
-    await page.evaluate(
-      ({ last, pressed }) => {
-        document.execCommand('insertText', false, last);
-        for (const key of pressed)
-          document.activeElement?.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true }));
-      },
-      { last: text.slice(-1), pressed: keys },
+  const cells = (key: string) => page.locator(`[data-key=${key}]`).getByTestId('cell');
+  const assertRow = (key: string, ...texts: string[]) =>
+    soon(async () =>
+      assert.deepEqual(
+        (await cells(key).allInnerTexts()).map((text) => text.trim()),
+        texts,
+      ),
     );
+  const assertMakers = (...names: string[]) =>
+    soon(async () => {
+      const { keys } = (await stage.member().ask('GET', '/v1/buckets/Makers/keys')).json();
+      assert.deepEqual(
+        (keys as { key: string }[]).map(({ key }) => shownTitle(key)),
+        [...names, 'a', 'b'],
+      );
+    });
+  const toast = (text: string) => page.locator('[data-sonner-toast]', { hasText: text });
+  const type = async (text: string): Promise<void> => {
+    for (const key of text) await page.keyboard.press(key === '\t' ? 'Tab' : key);
   };
-  await typeAhead('Typo', ['Enter']);
-  await selected('Typo');
+  const typeNew = async (text: string): Promise<void> => {
+    await page.keyboard.type(text);
+    await page.locator('.highlighted', { hasText: `Create “${text}”` }).waitFor();
+  };
+
+  // These keys do not wait for a search, or for the row before.
+  await page.getByTestId('new-record-name').click();
+  await type('Agar\tR1\tThermo Fisher\tL1\tBeads\tR2\tthermofisher\tL2\tCaps\tR3\t THERMO  fisher\tL3\t');
+  for (const [at, key] of ['Agar', 'Beads', 'Caps'].entries())
+    await assertRow(key, `R${at + 1}`, 'Thermo Fisher', `L${at + 1}`);
+  await assertMakers('Thermo Fisher');
+
+  await cells('Agar')
+    .nth(1)
+    .click({ position: { x: 3, y: 3 } });
+  await typeNew('Roth');
   await screenshotThemes(page, 'new-supplier');
   await assertAccessible(page, 'a new supplier');
+  await page.keyboard.press('Shift+Tab');
+  await type('R4\t');
+  await assertRow('Agar', 'R4', 'Roth', 'L1');
+  await screenshotThemes(page, 'new-supplier-created');
+  await toast('Created “Roth” in Makers').getByRole('button', { name: 'Undo' }).click();
+  await assertRow('Agar', 'R4', 'Thermo Fisher', 'L1');
+  await assertMakers('Thermo Fisher');
+
+  await cells('Agar')
+    .nth(1)
+    .click({ position: { x: 3, y: 3 } });
+  await typeNew('Typo');
   await page.keyboard.press('Escape');
-  await typeAhead('Acme', ['Enter', 'ArrowLeft']);
-  await page.getByText('Couldn’t find “Acme” in Suppliers.').waitFor();
-  await page.getByRole('button', { name: 'Edit link' }).click();
-  await selected('Acme');
+  await typeNew('Merck');
+  await page.keyboard.type('\nBinder\n');
+  await assertRow('Agar', 'R4', 'Merck', 'L1');
+  await assertRow('Beads', 'R2', 'Binder', 'L2');
+  await assertMakers('Binder', 'Merck', 'Thermo Fisher');
+
+  // Enter stays at an ambiguous name. Tab moves on, and a message leads back to the text.
   await page.keyboard.press('Enter');
-  await cell.getByText('Acme').waitFor();
-  assert.doesNotMatch((await stage.member().ask('GET', '/v1/buckets/Suppliers/keys')).text, /Typo/);
+  await page.getByRole('option', { name: 'Merck' }).waitFor();
+  await page.getByTestId('picker-input').fill('Miller');
+  await page.getByRole('option', { name: 'Merck' }).waitFor({ state: 'detached' });
+  await page.keyboard.press('Enter');
+  await page.getByTestId('value-picker').getByText('several rows match').waitFor();
+  await type('\tL5\t');
+  await assertRow('Caps', 'R3', 'Thermo Fisher', 'L5');
+  await toast('several rows match').getByRole('button', { name: 'Edit link' }).click();
+  assert.equal(await page.locator('[data-testid=picker-input]:focus').inputValue(), 'Miller');
+  await page.getByRole('option', { name: 'Miller' }).last().click();
+  await assertRow('Caps', 'R3', 'Miller', 'L5');
+
+  await goTo(page, '#/keys/Lab/Caps');
+  await page.locator('[data-testid=column-field][data-field=Maker]').getByTestId('field-value').focus();
+  await typeNew('Leica');
+  await page.keyboard.press('Tab');
+  await assertRow('Caps', 'R3', 'Leica', 'L5');
+  await page.locator('[data-testid=column-field][data-field=Lot]').getByTestId('field-value').fill('L6');
+  await toast('Created “Leica” in Makers').getByRole('button', { name: 'Undo' }).click();
+  await assertRow('Caps', 'R3', 'Miller', 'L6');
+  await assertMakers('Binder', 'Merck', 'Thermo Fisher');
   await close(opened);
 });
 

@@ -30,8 +30,15 @@ async function editColumn(page: Page, name: string): Promise<void> {
 walk('a table starts from a template, and takes a row', async (page) => {
   await click(page, 'nav-new', 'new-choice-stock', 'new-folder-make');
   await page.getByRole('columnheader', { name: 'Supplier' }).waitFor();
-  await enter(page, 'new-record-name', 'Bell');
+  await click(page, 'new-record-name');
+  for (const text of ['Bell', '12', '5', '2', '', 'Thermo', '2027-03-31']) {
+    await page.keyboard.type(text);
+    await page.keyboard.press('Tab');
+  }
+  await page.getByTestId('cell-link').getByText('Thermo', { exact: true }).waitFor();
   await assertKeys('Stock', ['Bell']);
+  await assertKeys('Suppliers', ['Thermo']);
+  await assertContains('/v1/buckets/Stock/keys/Bell', { 'In stock': 12, Expires: '2027-03-31' });
   await assertContains('/v1/buckets/Stock/columns', { columns: [{ kind: 'link', folder: 'Suppliers' }] });
 });
 
@@ -46,11 +53,10 @@ walk('a cell is typed into, and Ctrl+Z takes that back', async (page) => {
 
 walk('a count changes by its button and by a typed amount', async (page) => {
   await openTable(page, 'Spares', [STOCK], { Tube: { Stock: 10 } });
-  await page.getByTestId('cell').locator('.words').click();
+  await click(page, 'cell');
   await page.keyboard.type('+5\n');
   await assertStored('Spares', 'Tube', { Stock: 15 });
-  await page.getByTestId('cell').hover();
-  await click(page, 'count-take');
+  await click(page, 'cell', 'count-take');
   await assertStored('Spares', 'Tube', { Stock: 14 });
 });
 

@@ -9,8 +9,6 @@
     text: string;
     options: readonly Option[];
     isMultiple?: boolean;
-    /** Typing never highlights the new option; the user must move to it or click it. */
-    skipsNew?: boolean;
     /** Shown below the options. */
     hint: string | undefined;
     isChosen: (value: string) => boolean;
@@ -24,7 +22,6 @@
     text = $bindable(),
     options,
     isMultiple = false,
-    skipsNew = false,
     hint,
     isChosen,
     option,
@@ -39,7 +36,7 @@
   let moved = $state<string>();
   const active = $derived.by(() => {
     if (moved !== undefined) return options.findIndex(({ value }) => value === moved);
-    if (text.trim() !== '') return options.findIndex(({ isNew }) => !(skipsNew && isNew));
+    if (text.trim() !== '') return options.length > 0 ? 0 : -1;
     return isMultiple ? -1 : options.findIndex(({ value }) => isChosen(value));
   });
 

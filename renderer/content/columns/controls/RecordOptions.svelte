@@ -8,12 +8,12 @@
   import { t } from './messages.ts';
   import OptionList from './OptionList.svelte';
   import { RECORDS_MAX, titledRecordsAmong, withNewRow, type Commit, type Option } from './options.ts';
-  import { matchLink } from './typed-link.ts';
+  import { linkRefusal } from './typed-link.ts';
 
   interface Props {
     folder: string;
     text: string;
-    /** The text that Enter or Tab could not link. The next Enter takes the highlighted option. */
+    /** The text that could not be linked. The next Enter takes the highlighted option. */
     refusedText: string | undefined;
     /** The key of the record that is linked now. */
     linked: string | undefined;
@@ -25,13 +25,12 @@
   const app = getApp();
   const search = async (typed: string) => ({ typed, ...(await titledRecordsAmong(app.client, folder, typed)) });
   const query = liveQuery(app, () => search(text), { isPartial: ({ isPartial }) => isPartial });
-  /** `undefined` while the listed rows are those of an earlier text. */
-  const match = $derived(query.value?.typed === text ? matchLink(query.value, folder, text) : undefined);
-  const refusal = $derived(refusedText === text && match !== undefined && 'error' in match ? match : undefined);
+  /** `undefined` also while the listed rows are those of an earlier text. */
+  const refusal = $derived(query.value?.typed === text ? linkRefusal(query.value, text) : undefined);
   const options = $derived(query.error === null && query.value !== null ? withNewRow(query.value.options, text) : []);
   const hint = $derived.by(() => {
     if (query.error !== null || query.value === null) return query.error ?? t('searching');
-    if (refusal !== undefined) return refusal.isMissing ? t('confirmCreate') : refusal.error;
+    if (refusal !== undefined && refusedText === text) return refusal;
     if (query.value.isPartial) return t('rowsPartial');
     if (query.value.isUnindexed) return unindexedText([folder]);
     if (options[0]?.isNew) return t('noMatch');
@@ -44,13 +43,11 @@
     void query.refresh();
   });
 
-  /** Keeps the picker open if the typed text is known to name no single row. */
+  /** Enter keeps the picker open if the typed text is known to be ambiguous or uncertain. Tab always leaves. */
   function commit({ event, option, isTyped }: Commit): void {
-    const mayMatch = match === undefined ? refusedText !== text : 'key' in match;
-    if (!isTyped || mayMatch) return onCommit({ event, option, isTyped });
-    if (refusal !== undefined && option !== undefined && event.key === 'Enter' && !event.repeat)
+    if (!isTyped || refusal === undefined || event.key === 'Tab') return onCommit({ event, option, isTyped });
+    if (refusedText === text && option !== undefined && !event.repeat)
       return onCommit({ event, option, isTyped: false });
-    event.preventDefault();
     refusedText = text;
     void query.refresh();
   }
@@ -61,7 +58,6 @@
   bind:text
   {options}
   {hint}
-  skipsNew={refusal?.isMissing !== true}
   isChosen={(key) => key === linked}
   {onChoose}
   onCommit={commit}

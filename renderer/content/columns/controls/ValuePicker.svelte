@@ -18,6 +18,7 @@
   import { visible } from '../../../../main/shared/visible.ts';
   import { displayMessageOf } from '../../../client/client.ts';
   import { getApp } from '../../../context/app.svelte.ts';
+  import { t as undoText } from '../../../context/undo/messages.ts';
   import Button from '../../../ui/controls/Button.svelte';
   import { compareNames } from '../../../ui/format/name-order.ts';
   import { notify } from '../../../ui/feedback/notices.ts';
@@ -27,20 +28,12 @@
   import Value from '../values/Value.svelte';
   import { addChoice } from './new-choice.ts';
   import FileChooser from './FileChooser.svelte';
-  import { createLinkedRow } from './linked-row.ts';
+  import type { LinkedRow } from './linked-row.ts';
   import { t } from './messages.ts';
   import OptionList from './OptionList.svelte';
-  import {
-    entriesOf,
-    optionsAmong,
-    peopleAmong,
-    titledRecordsAmong,
-    applyChoiceTicks,
-    type Commit,
-    type Option,
-  } from './options.ts';
+  import { entriesOf, optionsAmong, peopleAmong, applyChoiceTicks, type Commit, type Option } from './options.ts';
   import RecordOptions from './RecordOptions.svelte';
-  import { hasInputDuring, matchLink } from './typed-link.ts';
+  import { rowForNew, rowForTyped } from './typed-link.ts';
   import { currentPerson, ownPerson } from '../../../client/people.ts';
 
   interface Props {
@@ -55,11 +48,14 @@
     links: LinkedRecords;
     /** Receives the JSON to store, or `undefined` to clear the value. */
     onPick: (written: string | undefined) => void;
-    /** Receives a value that waits for the member, such as a link. It resolves to `undefined` if nothing changes. */
-    onPickLater: (written: Promise<string | undefined>) => void;
+    /**
+     * Receives a value that waits for the member, such as a link. It resolves to `undefined` if nothing changes.
+     * Returns a function that undoes the change, if there was one, and returns whether it could.
+     */
+    onPickLater: (written: Promise<string | undefined>) => Promise<(() => Promise<boolean> | boolean) | undefined>;
     /** Receives the Tab or Enter that closed the picker. The default action of Tab is not prevented. */
     onClose: (event?: KeyboardEvent) => void;
-    /** Opens the closed picker again, because its text has no match. Returns false if the field is gone or busy. */
+    /** Opens the closed picker again, because its text could not be linked. Returns false if the field is gone or busy. */
     onReopen: () => boolean;
     /** In a table, Tab always leaves the picker, and so does Enter after a typed choice. */
     isCell?: boolean;
@@ -150,42 +146,43 @@
     else link(folder, ensureRow(folder, option), event);
   }
 
-  /** Without a match, the picker returns with its text. If the user has gone on meanwhile, a toast offers that. */
-  async function findRow(folder: string, title: string): Promise<string | undefined> {
+  /** After a failure, a toast leads back to the text. The picker stays closed, because the user may be typing on. */
+  function findRow(folder: string, title: string): Promise<LinkedRow | undefined> {
     const openPicker = onReopen;
-    const reopen = (): boolean => {
-      if (!openPicker()) return false;
+    const onClick = (): void => {
+      if (!openPicker()) return notify('info', t('fieldClosed'));
       returnedText = title;
       void tick().then(() => (returnedText = undefined));
-      return true;
     };
-    const searching = titledRecordsAmong(app.client, folder, title);
-    const hasGoneOn = await hasInputDuring(searching);
-    const match = await searching.then(
-      (found) => matchLink(found, folder, title),
-      (error: unknown) => ({ error: displayMessageOf(error) }),
+    return rowForTyped(app, folder, title).catch(
+      (error: unknown) =>
+        void notify('error', displayMessageOf(error), { label: t('editLink'), onClick, isLasting: true }),
     );
-    if ('key' in match) return match.key;
-    const onClick = (): void => void (reopen() || notify('info', t('fieldClosed')));
-    if (hasGoneOn || !reopen()) notify('error', match.error, { label: t('editLink'), onClick, isLasting: true });
-    return undefined;
   }
 
-  function ensureRow(folder: string, option: Option): Promise<string> {
-    return option.isNew ? createLinkedRow(app, folder, option.value) : Promise.resolve(option.value);
+  function ensureRow(folder: string, { value: chosenValue, isNew }: Option): Promise<LinkedRow | undefined> {
+    if (!isNew) return Promise.resolve({ key: chosenValue });
+    return rowForNew(app, folder, chosenValue).catch((error: unknown) => void report(error));
   }
 
-  function link(folder: string, finding: Promise<string | undefined>, event?: KeyboardEvent): void {
+  function link(folder: string, finding: Promise<LinkedRow | undefined>, event?: KeyboardEvent): void {
     // Props must not be read after the picker has closed.
     const [records, before] = [links, value];
-    onPickLater(
+    const linking = onPickLater(
       finding
-        .then((record) => (record === undefined ? undefined : records.ensureRecordId(folder, record)))
+        .then((row) => row && records.ensureRecordId(folder, row.key))
         .then(
           (id) => (id === undefined || id === before ? undefined : JSON.stringify(id)),
           (error: unknown) => void report(error),
         ),
     );
+    void Promise.all([finding, linking]).then(([row, unlink]) => {
+      if (row?.creation === undefined) return;
+      const { text: message, undo } = row.creation;
+      // A row stays as long as its link does.
+      const undoBoth = async (): Promise<void> => ((await unlink?.()) === false ? undefined : undo());
+      notify('success', message, { label: undoText('undo'), onClick: () => void undoBoth() });
+    });
     end(undefined, event);
   }
 

@@ -2,7 +2,8 @@
 import type { ColumnSpec } from '../../../../main/contract/index.ts';
 import { titleColumn } from '../../../../main/shared/columns/roles.ts';
 import { withField } from '../../../../main/shared/fields/record.ts';
-import { storedTitle } from '../../../../main/shared/meaning/rows.ts';
+import { withoutControls } from '../../../../main/shared/fields/text-field.ts';
+import { plainTitle, storedTitle } from '../../../../main/shared/meaning/rows.ts';
 import { visible } from '../../../../main/shared/visible.ts';
 import { visibleFolder } from '../../../client/folder-names.ts';
 import { validateName } from '../../../client/key-name.ts';
@@ -11,9 +12,14 @@ import { titledKey } from '../../../client/typed-keys.ts';
 import { putWithFallback } from '../../../client/writing.ts';
 import type { App } from '../../../context/app.svelte.ts';
 import { pushCreation } from '../../../context/undo/own-writes.ts';
-import { notify } from '../../../ui/feedback/notices.ts';
 import { withDefaults } from '../defaults/new-row.ts';
 import { t } from './messages.ts';
+
+export interface LinkedRow {
+  readonly key: string;
+  /** Present if the row is new. */
+  readonly creation?: { readonly text: string; readonly undo: () => Promise<void> };
+}
 
 /** The key and the value of a new row with a title and the columns' defaults. */
 export function linkedRow(columns: readonly ColumnSpec[], title: string): { key: string; value: string } {
@@ -23,15 +29,16 @@ export function linkedRow(columns: readonly ColumnSpec[], title: string): { key:
   return { key: titledKey(title), value: withField(value, column.field, JSON.stringify(title)) };
 }
 
-/** Returns the row's key. A value that already has this key is kept. */
-export async function createLinkedRow(app: App, bucket: string, title: string): Promise<string> {
+/** A value that already has this key is kept. */
+export async function createLinkedRow(app: App, bucket: string, typed: string): Promise<LinkedRow> {
   const { client } = app;
+  const title = plainTitle(withoutControls(typed, ' '));
   const { key, value } = linkedRow((await client.schema({ bucket })).columns, title);
   const name = { bucket, key };
   const error = validateName('key', name.key);
   if (error !== null) throw new Error(error);
   const { siblings, context } = await readNewRow(app, name);
-  if (siblings.some(({ deleted }) => !deleted)) return name.key;
+  if (siblings.some(({ deleted }) => !deleted)) return { key };
   await putWithFallback(client, {
     ...name,
     value,
@@ -39,7 +46,6 @@ export async function createLinkedRow(app: App, bucket: string, title: string): 
     contentType: 'application/json',
     ...(context !== '' && { context }),
   });
-  pushCreation(app, name, value);
-  notify('success', t('rowCreated', { text: visible(title), folder: visibleFolder(bucket) }));
-  return name.key;
+  const text = t('rowCreated', { text: visible(title), folder: visibleFolder(bucket) });
+  return { key, creation: { text, undo: pushCreation(app, name, value) } };
 }

@@ -2,7 +2,7 @@
 import type { Api } from '../../../../main/contract/index.ts';
 import { titleColumn } from '../../../../main/shared/columns/roles.ts';
 import { toTableRow } from '../../../../main/shared/table/rows.ts';
-import { RowTitles, shownTitle, titleCell } from '../../../../main/shared/meaning/rows.ts';
+import { foldedTitle, RowTitles, shownTitle, titleCell } from '../../../../main/shared/meaning/rows.ts';
 import { languageOf } from '../../../../main/shared/content-type.ts';
 import { withoutControls } from '../../../../main/shared/fields/text-field.ts';
 import { toSearchQuery } from '../../../../main/shared/search-query.ts';
@@ -40,17 +40,19 @@ export const RECORDS_MAX = 30;
 
 /**
  * The values that contain the typed text, ignoring case and accents: exact matches first, then prefixes. The typed text
- * itself comes last, unless a value differs from it only in case.
+ * itself comes last, unless a value differs from it only in case or spacing.
  */
 export function optionsAmong(values: readonly string[], typed: string): readonly Option[] {
   const text = withoutControls(typed, ' ').trim().normalize('NFC');
   const all = [...new Set(values)];
   if (text === '') return all.map((value) => ({ value }));
   const wanted = folded(text);
-  const isSame = (value: string): boolean => value.toLowerCase() === text.toLowerCase();
+  const isSame = (value: string): boolean => bareName(value) === bareName(text);
   const rank = (value: string): number =>
     value === text ? 0 : isSame(value) ? 1 : folded(value).startsWith(wanted) ? 2 : 3;
-  const found = all.filter((value) => folded(value).includes(wanted)).toSorted((a, b) => rank(a) - rank(b));
+  const found = all
+    .filter((value) => isSame(value) || folded(value).includes(wanted))
+    .toSorted((a, b) => rank(a) - rank(b));
   return [...found.map((value) => ({ value })), ...(found.some(isSame) ? [] : [{ value: text, isNew: true } as const])];
 }
 
@@ -113,12 +115,24 @@ export async function titledRecordsAmong(
   return { ...found, options: options.toSorted((a, b) => rank(a) - rank(b)) };
 }
 
+export function titlesOf(records: readonly Option[]): RowTitles {
+  return new RowTitles(records.map(({ value, title = shownTitle(value) }) => [value, title]));
+}
+
+/** The rows that the typed text names, or else those whose title differs from it only in case or spacing. */
+export function keysNamed(titles: RowTitles, typed: string): readonly string[] {
+  const named = titles.find(typed);
+  const wanted = bareName(typed);
+  return named.length > 0
+    ? named
+    : titles.entries().flatMap(([key, title]) => (bareName(title) === wanted ? [key] : []));
+}
+
 /** The records that the typed text names, or else the highlighted first record and its namesakes. */
 export function keysMeant(records: readonly Option[], typed: string): readonly string[] {
-  const rows = records.map(({ value, title = shownTitle(value) }) => [value, title] as const);
-  const titles = new RowTitles(rows);
-  const named = titles.find(typed);
-  return named.length > 0 ? named : titles.titled(rows[0]?.[1] ?? '');
+  const titles = titlesOf(records);
+  const named = keysNamed(titles, typed);
+  return named.length > 0 ? named : titles.titled(titles.entries()[0]?.[1] ?? '');
 }
 
 /** Adds the typed text as a new row, unless a record has it as its title. */
@@ -137,6 +151,10 @@ export function entriesOf(value: unknown): readonly unknown[] {
 export function applyChoiceTicks(value: unknown, ticks: ReadonlyMap<string, boolean>): readonly unknown[] {
   const kept = entriesOf(value).filter((entry) => typeof entry !== 'string' || ticks.get(entry) !== false);
   return [...kept, ...[...ticks].flatMap(([choice, isOn]) => (isOn && !kept.includes(choice) ? [choice] : []))];
+}
+
+function bareName(text: string): string {
+  return foldedTitle(text).replaceAll(' ', '');
 }
 
 function folded(text: string): string {

@@ -198,7 +198,7 @@
       {schema}
       {links}
       onPick={pick}
-      onPickLater={(finding) => void merge.pickLater(decision.id, finding)}
+      onPickLater={(finding) => merge.pickLater(decision.id, finding)}
       onClose={(event) => void close(event)}
       onReopen={() => (editing = button?.isConnected === true && merge.phase === 'merging')}
     />

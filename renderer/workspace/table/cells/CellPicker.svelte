@@ -50,7 +50,7 @@
     schema={table.schema}
     links={table.links}
     onPick={(written) => editing.pick(written)}
-    onPickLater={(written) => void app.undo.expect(editing.pickLater(written))}
+    onPickLater={(written) => app.undo.expect(editing.pickLater(written))}
     onClose={close}
     onReopen={() => editing.reopen(row.key, spec.field)}
     isCell

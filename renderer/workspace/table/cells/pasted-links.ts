@@ -1,9 +1,8 @@
 /** Turns the titles that are pasted into a link column into the ids that the column stores. */
 import type { Api } from '../../../../main/contract/index.ts';
 import { isRecordId } from '../../../../main/shared/record-id.ts';
-import { toTableRow } from '../../../../main/shared/table/rows.ts';
-import { RowTitles, titleOfRow } from '../../../../main/shared/meaning/rows.ts';
 import { validateName } from '../../../client/key-name.ts';
+import { loadTitles } from '../../../content/columns/load-titles.ts';
 import { chunks } from '../../../content/columns/row-values.ts';
 import type { CellKind } from '../cell-edit.ts';
 import { t } from '../messages.ts';
@@ -15,7 +14,6 @@ export interface PastedCell {
   readonly typed: string;
 }
 
-const PAGE_ROWS = 1_000;
 const KEYS_PER_REQUEST = 100;
 
 /** The record that a cell names by its title, or `undefined` if the cell is no such link. */
@@ -56,24 +54,6 @@ async function idsByTitle(client: Client, bucket: string, titles: readonly strin
     }
   }
   return ids;
-}
-
-/** `isComplete` is false if some rows are only on offline devices. */
-export async function loadTitles(
-  client: Pick<Api, 'rows' | 'schema'>,
-  bucket: string,
-): Promise<{ readonly titles: RowTitles; readonly isComplete: boolean }> {
-  const { columns } = await client.schema({ bucket });
-  const rows = new Map<string, string>();
-  let after: string | undefined;
-  let isComplete = true;
-  do {
-    const page = await client.rows({ bucket, limit: PAGE_ROWS, ...(after !== undefined && { after }) });
-    for (const row of page.rows) rows.set(row.key, titleOfRow(row.key, columns, toTableRow(row)?.values ?? {}));
-    isComplete &&= page.partial === undefined;
-    after = page.next;
-  } while (after !== undefined);
-  return { titles: new RowTitles(rows), isComplete };
 }
 
 /** Returns a function that gives the key of the only row that a text can mean. @throws If rows may be missing. */

@@ -3,7 +3,8 @@ import type { Api, ColumnSpec } from '../../../../main/contract/index.ts';
 import { hasChoices } from '../../../../main/shared/columns/choices.ts';
 import { choicesNamed, splitChoices } from '../../../../main/shared/fields/kinds/choice.ts';
 import { foldedTitle } from '../../../../main/shared/meaning/rows.ts';
-import { loadTitles, type PastedCell, titleIn } from '../cells/pasted-links.ts';
+import { loadTitles } from '../../../content/columns/load-titles.ts';
+import { type PastedCell, titleIn } from '../cells/pasted-links.ts';
 
 export type Missing = ({ readonly column: ColumnSpec } | { readonly bucket: string }) & {
   readonly names: readonly string[];

@@ -37,7 +37,7 @@ import type { EditedCell } from './table-typing.svelte.ts';
 import type { StepResult } from '../../history/deletion/deleted-records.ts';
 import { newWriteId } from '../../../../main/shared/write-id.ts';
 import { displayMessageOf } from '../../../client/client.ts';
-import type { UndoStack, UndoStep } from '../../../context/undo/undo-stack.svelte.ts';
+import type { Revert, UndoStack, UndoStep } from '../../../context/undo/undo-stack.svelte.ts';
 import { t } from './messages.ts';
 
 export type StepNotice = StepResult<Step>;
@@ -240,10 +240,11 @@ export class CellEditing {
   /**
    * Closes the picker at once, and saves its value when that is known, unless the cell has been edited again.
    * `undefined` leaves the cell unchanged.
+   * @returns a function that undoes the change, if there was one.
    */
-  async pickLater(finding: Promise<string | undefined>): Promise<void> {
+  async pickLater(finding: Promise<string | undefined>): Promise<Revert | undefined> {
     const cell = this.#cell;
-    if (cell === undefined) return;
+    if (cell === undefined) return undefined;
     this.cancel();
     this.#latePicks = [...this.#latePicks.filter((other) => !isSameCell(other, cell)), cell];
     try {
@@ -251,8 +252,8 @@ export class CellEditing {
       // If the cell is open again, an edit that it saves must replace this value and not conflict with it.
       while (this.#latePicks.includes(cell) && isSameCell(cell, this.#cell))
         await new Promise<void>((resolve) => (this.#onEditorClosed = resolve));
-      if (written !== undefined && this.#latePicks.includes(cell))
-        this.#change({ seen: cell.seen, column: cell.column, written });
+      if (written === undefined || !this.#latePicks.includes(cell)) return undefined;
+      return this.#ports.undo.capture(() => this.#change({ seen: cell.seen, column: cell.column, written }));
     } finally {
       this.#dropLatePicks((other) => other === cell);
     }

@@ -10,6 +10,7 @@
   import { visible } from '../../../../../main/shared/visible.ts';
   import { getApp } from '../../../../context/app.svelte.ts';
   import { hrefOf } from '../../../../context/router.svelte.ts';
+  import type { Revert } from '../../../../context/undo/undo-stack.svelte.ts';
   import IconButton from '../../../../ui/controls/IconButton.svelte';
   import { notify } from '../../../../ui/feedback/notices.ts';
   import { attachOne } from '../../../../content/columns/controls/attach-one.ts';
@@ -59,17 +60,25 @@
     form.editAndSave(place, (source) => withField(source, field, written ?? columnTypeOf(spec).blank));
   }
 
-  async function writeLater(finding: Promise<string | undefined>): Promise<void> {
+  async function writeLater(finding: Promise<string | undefined>): Promise<Revert | undefined> {
     // Props must not be read after the form has closed.
     const target = button;
     const before = value;
     const column = visible(spec.label);
     lookup = finding;
     const written = await finding;
-    if (lookup !== finding || written === undefined) return;
+    if (lookup !== finding || written === undefined) return undefined;
+    const isEditable = (): boolean => target?.isConnected === true && !entry.isLocked(spec.field);
     // An undo or a teammate can change the value too.
-    if (target?.isConnected === true && !entry.isLocked(spec.field) && value === before) write(written);
-    else notify('info', t('linkNotSet', { column }));
+    if (!isEditable() || value !== before) return void notify('info', t('linkNotSet', { column }));
+    const undoStep = app.undo.capture(() => write(written));
+    const { last } = app.undo;
+    return async () => {
+      if (app.undo.last === last || !isEditable()) return undoStep();
+      // A page undoes its steps only in order, so after later edits the old value is written back.
+      if (JSON.stringify(value) === written) write(before === undefined ? undefined : JSON.stringify(before));
+      return true;
+    };
   }
 
   function onkeydown(event: KeyboardEvent): void {
@@ -181,7 +190,7 @@
     {schema}
     {links}
     onPick={write}
-    onPickLater={(finding) => void app.undo.expect(writeLater(finding))}
+    onPickLater={(finding) => app.undo.expect(writeLater(finding))}
     onClose={close}
     onReopen={reopen}
   />

@@ -16,6 +16,11 @@ test('typing filters the choices, and offers a new one last', () => {
   assert.equal(optionsAmong([...choices, 'used'], ' ').length, 4);
 });
 
+test('a text that differs from a value only in case or spacing finds that value, and is not new', () => {
+  for (const typed of ['usedup', 'USED  up', 'u sed up'])
+    assert.deepEqual(optionsAmong(['Unused', 'Used up'], typed), [{ value: 'Used up' }]);
+});
+
 test('ticks keep what a teammate chose meanwhile, and entries that are no text', () => {
   const ticks = new Map([
     ['a', false],
