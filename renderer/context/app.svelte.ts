@@ -147,6 +147,8 @@ export class App {
 
   /** The last bucket listing was partial. */
   #areFoldersPartial = false;
+  /** The reported buckets that a listing has already looked for. A report can outlast its bucket. */
+  readonly #sought = new Set<string>();
   /** When a partial bucket listing first came back empty. */
   #emptySinceMs: number | undefined;
   /** Coalesced, because an import can write thousands of records before their folder is listed. */
@@ -270,12 +272,23 @@ export class App {
       // Other calls wait for the end of a conversion, so each poll would add to them.
       if (this.status.converting) return;
       this.members = this.status.team === null ? [] : await (members ?? this.client.members({}));
-      if (this.status.team !== null) void this.createdFolders.refresh();
+      if (this.status.team !== null)
+        void this.createdFolders.refresh().then((reported) => this.#findReported(reported));
       if (this.#areFoldersPartial) void this.#findNewFolder();
       if ((this.conflicts?.partial ?? []).length > 0) void this.refreshConflicts();
       if (this.isPhone) this.#phoneKey.renewIfDue(Date.now());
       this.#refreshed('members');
     });
+  }
+
+  /** A write causes no event on a member that does not store it. A listing asks every member, so it is not polled. */
+  async #findReported(reported: readonly string[]): Promise<void> {
+    const listed = new Set(this.allBuckets);
+    const unknown = reported.filter((bucket) => !listed.has(bucket) && !this.#sought.has(bucket));
+    if (unknown.length === 0 || this.#withNotes === null) return;
+    for (const bucket of unknown) this.#sought.add(bucket);
+    await this.#findNewFolder();
+    if (this.errors.buckets !== undefined) for (const bucket of unknown) this.#sought.delete(bucket);
   }
 
   /** Runs one request at a time. Calls made during a request cause one more. */

@@ -11,12 +11,16 @@ export class CreatedFolders {
     this.#client = client;
   }
 
-  /** Fetches the list, which teammates change too. Keeps the old list on failure. */
-  async refresh(): Promise<void> {
+  /**
+   * Fetches the list, which teammates change too. Keeps the old list on failure.
+   * @returns The buckets in which members have reported keys.
+   */
+  async refresh(): Promise<readonly string[]> {
     const found = await this.#client.madeFolders({}).catch(() => null);
-    if (found === null) return;
+    if (found === null) return [];
     if (String(found.folders) !== String(this.#made)) this.#made = found.folders;
     if (this.#declared.some((one) => found.removed?.includes(one))) await this.refreshDeclared();
+    return found.reported ?? [];
   }
 
   /** Reads schemas, so call it only if columns may have changed. Keeps the old list on failure. */

@@ -109,6 +109,8 @@ export interface RecordCalls {
   madeFolders: (params: Record<string, never>) => {
     readonly folders: readonly string[];
     readonly removed?: readonly string[];
+    /** Buckets in which members have reported keys. A new name means that `buckets` has changed. */
+    readonly reported?: readonly string[];
   };
   /** Adds a bucket to `madeFolders`, or removes it with `isKept: false`. */
   keepFolder: (params: { readonly bucket: string; readonly isKept: boolean }) => Record<string, never>;

@@ -1,6 +1,6 @@
 /**
- * Knows the names of the team's buckets without waiting for a peer. Gossip spreads those with settings. A default bucket
- * is known only to the owners of its keys, so they announce a new one, and each peer is asked when it connects.
+ * Knows the names of the team's buckets without waiting for a peer. Gossip spreads those with settings. Only the owners
+ * of a bucket's keys know that it has any, so they announce the first, and each peer is asked when it connects.
  */
 import * as v from 'valibot';
 import { DEFAULT_SETTINGS, isInternalBucket, type MemberId, type Store } from '../../../p2p/index.ts';
@@ -81,11 +81,18 @@ export class BucketNames {
 
   /** Waits for the online peers only for a proof, or while this member is uninformed. */
   async list(mode: Mode): Promise<readonly string[]> {
-    if (!this.#storesAllDefaults()) await this.#load();
-    if (mode === 'proof' || this.isUninformed) await this.#refresh(this.#peersDue(0), { waitsForEngine: true });
-    else this.#scheduleRefresh(FRESH_MS);
+    if (!this.#storesAllDefaults()) {
+      await this.#load();
+      if (mode === 'proof' || this.isUninformed) await this.#refresh(this.#peersDue(0), { waitsForEngine: true });
+      else this.#scheduleRefresh(FRESH_MS);
+    }
     const configured = this.#init.engine.bucketsWithSettings().map(({ bucket }) => bucket);
     return [...this.#used.keys(), ...configured.filter((bucket) => !bucket.startsWith(MARKER_PREFIX))];
+  }
+
+  /** The buckets in which any member has reported keys. It asks neither a peer nor the store. */
+  get reported(): readonly string[] {
+    return [...this.#used.keys()];
   }
 
   /** Whether any member, even one that is offline now, has reported keys in the bucket. */
@@ -103,7 +110,8 @@ export class BucketNames {
 
   #announce(bucket: string): void {
     if (this.#used.has(bucket)) return;
-    if (this.#isNewDefault(bucket)) this.#init.ring.announceIndexQuery(encode({ newBucket: bucket }));
+    if (this.#isNewDefault(bucket) || this.#isSpread(bucket))
+      this.#init.ring.announceIndexQuery(encode({ newBucket: bucket }));
     this.add(bucket);
   }
 
@@ -113,6 +121,12 @@ export class BucketNames {
 
   #isDefault(bucket: string): boolean {
     return this.#init.engine.bucketSettings(bucket) === DEFAULT_SETTINGS;
+  }
+
+  /** Whether the bucket has fewer copies than the team has members, so that one may store none of its keys. */
+  #isSpread(bucket: string): boolean {
+    const { n } = this.#init.engine.bucketSettings(bucket);
+    return n !== 'all' && n <= this.#init.ring.peerCount() && !isInternalBucket(bucket);
   }
 
   /** Whether the team is so small that this member needs no names. Members count before the ring includes them. */
@@ -140,7 +154,9 @@ export class BucketNames {
     const online = new Set(ring.onlinePeers().map(({ member }) => member));
     for (const [member, atMs] of this.#listedMs)
       if (!online.has(member) || engine.clock.nowMs() - atMs >= ageMs) this.#listedMs.delete(member);
-    return this.#storesAllDefaults() ? [] : [...online].filter((member) => !this.#listedMs.has(member));
+    const storesAll =
+      this.#storesAllDefaults() && !engine.bucketsWithSettings().some(({ bucket }) => this.#isSpread(bucket));
+    return storesAll ? [] : [...online].filter((member) => !this.#listedMs.has(member));
   }
 
   async #refresh(peers: readonly MemberId[], { waitsForEngine = false } = {}): Promise<void> {

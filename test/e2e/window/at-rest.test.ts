@@ -4,7 +4,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { CDPSession, Page } from 'playwright-core';
-import { TIMEOUT } from '../../patience.ts';
+import { writeToAll } from '../../cluster/harness/team-steps.ts';
+import { SLOW, TIMEOUT } from '../../patience.ts';
 import { pathOf } from '../harness/apart.ts';
 import { close, newContext, settled } from '../harness/browser.ts';
 import { soon } from '../harness/polling.ts';
@@ -142,5 +143,45 @@ test('a hidden window with an unsaved cell follows the saves of others, and keep
     const { Place, Status } = (await stage.member().ask('GET', pathOf('Parts', 'Part 0'))).json();
     assert.deepEqual([Place, Status], ['Cellar', 'Done']);
   });
+  await context.close();
+});
+
+// This test is the last, because the team stays larger.
+test('a bucket that only another member stores appears, after one listing', TIMEOUT, async () => {
+  const member = stage.member();
+  await member.ask('PUT', '/v1/buckets/Sensors', { body: '{"n":1}' });
+  const other = await stage.start('m2', ['--join', (await member.ask('POST', '/v1/invites')).json().invite]);
+  let path = '';
+  let attempts = 0;
+  await soon(async () => {
+    path = pathOf('Sensors', `Reading ${(attempts += 1)}`);
+    for (const one of [member, other])
+      assert.deepEqual((await one.ask('GET', `${path}/placement`)).json().primaries, [other.memberId]);
+    assert.equal((await member.ask('GET', '/v1/buckets')).json().partial, undefined);
+  }, SLOW);
+  const context = await newContext(stage.browser);
+  const page = await context.newPage();
+  const calls: string[] = [];
+  page.on('websocket', (socket) =>
+    socket.on('framesent', ({ payload }) => calls.push((JSON.parse(String(payload)) as { call: string }).call)),
+  );
+  const count = (call: string): number => calls.filter((one) => one === call).length;
+  const pollAgain = async (): Promise<void> => {
+    const before = count('madeFolders');
+    await soon(async () => {
+      await page.clock.fastForward(5_000);
+      assert.ok(count('madeFolders') >= before + 3);
+    });
+  };
+  await page.clock.install();
+  await page.goto(`${member.url}/?token=${member.token}#/home`);
+  const folders = page.getByTestId('buckets');
+  await folders.getByText('Parts').waitFor();
+  await pollAgain();
+  const listings = count('buckets');
+  await writeToAll(other, path, { body: '21' });
+  await folders.getByText('Sensors').waitFor();
+  await pollAgain();
+  assert.equal(count('buckets'), listings + 1);
   await context.close();
 });
