@@ -1,8 +1,9 @@
-import { app, Menu, type MenuItemConstructorOptions, type WebContents } from 'electron';
-import type { DesktopCommand, GoMenuEntry } from '../contract/device/desktop.ts';
+import { app, Menu, webContents, type MenuItemConstructorOptions, type WebContents } from 'electron';
+import { PLAIN_PASTE_EVENT, type DesktopCommand, type GoMenuEntry } from '../contract/device/desktop.ts';
 import { contextLines, type MenuLine } from './context-menu.ts';
 import { menuName, ZOOM_KEYS } from './menu-keys.ts';
 import { t } from './messages.ts';
+import { runInPage } from './window.ts';
 
 type Item = MenuItemConstructorOptions;
 type Role = NonNullable<Item['role']> & keyof typeof t.english;
@@ -82,10 +83,24 @@ function editMenu({ onCommand }: MenuActions): Item[] {
   );
   return [
     ...common,
-    ...roles('pasteAndMatchStyle', 'delete', 'selectAll', '-'),
+    {
+      label: t('pasteAndMatchStyle'),
+      accelerator: 'Cmd+Shift+V',
+      click: () => pastePlain(webContents.getFocusedWebContents()),
+    },
+    ...roles('delete', 'selectAll', '-'),
     { label: t('substitutions'), submenu: substitutions },
     { label: t('speech'), submenu: roles('startSpeaking', 'stopSpeaking') },
   ];
+}
+
+/** The role `pasteAndMatchStyle` would not tell the page that it differs from Paste. */
+function pastePlain(contents: WebContents | null): void {
+  if (contents === null) return;
+  // eslint-disable-next-line ringleaf/no-bare-text -- a script
+  runInPage(contents, `dispatchEvent(new Event('${PLAIN_PASTE_EVENT}'))`)
+    .then(() => contents.pasteAndMatchStyle())
+    .catch((error: unknown) => console.error(`cannot paste as plain text: ${String(error)}`));
 }
 
 function viewMenu(): Item[] {
@@ -159,6 +174,8 @@ function itemOf(line: MenuLine, contents: WebContents): MenuItemConstructorOptio
     case 'none':
       return { label: line.label, enabled: false };
     case 'role':
+      if (line.role === 'pasteAndMatchStyle')
+        return { label: line.label, enabled: line.enabled, click: () => pastePlain(contents) };
       return { role: line.role, label: line.label, enabled: line.enabled };
   }
 }

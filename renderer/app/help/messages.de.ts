@@ -45,6 +45,7 @@ export default {
     italic: 'Kursiv',
     strikethrough: 'Durchgestrichen',
     link: 'Link',
+    pastePlain: 'Als reinen Text einfügen',
     heading: 'Überschrift 1 (oder 2, 3)',
     plainText: 'Normaler Text',
     numberedList: 'Nummerierte Liste',

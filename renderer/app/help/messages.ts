@@ -43,6 +43,7 @@ export const t = translator('help', {
   italic: 'Italic',
   strikethrough: 'Strikethrough',
   link: 'Link',
+  pastePlain: 'Paste as plain text',
   heading: 'Heading 1 (or 2, 3)',
   plainText: 'Plain text',
   numberedList: 'Numbered list',

@@ -82,6 +82,7 @@ export const shortcutGroups = (): readonly ShortcutGroup[] => [
       row('Mod I', t('italic')),
       row('Mod Shift X', t('strikethrough')),
       row('Mod Shift K', t('link')),
+      row('Mod Shift V', t('pastePlain')),
       row('Mod Alt 1', t('heading')),
       row('Mod Alt 0', t('plainText')),
       row('Mod Shift 7', t('numberedList')),

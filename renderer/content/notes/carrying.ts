@@ -7,12 +7,13 @@ import { EditorView, ViewPlugin } from '@codemirror/view';
 import type { KeyName } from '../../../main/contract/index.ts';
 import { toWritten } from '../../../main/shared/markdown-table.ts';
 import type { Client } from '../../client/client.ts';
+import { OWN } from '../../ui/platform/clipboard-source.ts';
 import { putWhenReady, waiting, type Attach } from './attaching.ts';
 import { carryLinks, linksToCarry } from './carry-links.ts';
 import { isInCell } from './commands.ts';
 import { lineSyntaxOf } from './line-syntax.ts';
+import { isLiteralPaste } from './clipboard/literal-paste.ts';
 import { t } from './clipboard/messages.ts';
-import { OWN } from './pasting.ts';
 
 const ORIGIN = 'application/x-ringleaf-origin';
 /** Text without this has no link, and needs no origin. */
@@ -38,12 +39,14 @@ export function carrying({ client, home, teamId, attach }: CarryingParts): {
   const writeOrigin = (event: ClipboardEvent | DragEvent): void => {
     const data = event instanceof DragEvent ? event.dataTransfer : event.clipboardData;
     if (event instanceof ClipboardEvent && !event.defaultPrevented) copyFromCell(event);
+    // The source view, a cell and a copy without a selection write only plain text, which is their Markdown.
+    if (textOf(data) !== '') data?.setData(OWN, textOf(data));
     if (LINK.test(textOf(data))) data?.setData(ORIGIN, JSON.stringify({ teamId: teamId(), ...home() }));
   };
   const take = (view: EditorView, data: DataTransfer | null, { from, to }: { from: number; to: number }): boolean => {
     const { state } = view;
     const [origin, text, note] = [originOf(data), textOf(data), home()];
-    if (origin === undefined || origin.teamId !== teamId() || state.readOnly) return false;
+    if (origin === undefined || origin.teamId !== teamId() || state.readOnly || isLiteralPaste(data)) return false;
     const isCode = lineSyntaxOf(state, state.doc.lineAt(from)).block === 'code';
     if (isCode || linksToCarry(text, origin, note).length === 0) return false;
     view.dispatch({ changes: { from, to }, selection: { anchor: from }, userEvent: 'input.paste' });
@@ -77,12 +80,12 @@ export function carrying({ client, home, teamId, attach }: CarryingParts): {
   };
 }
 
-/** A table's cell is a textarea, and the browser's own copy would drop the origin. */
+/** A table's cell is a textarea, and the browser's own copy would drop the other types. */
 function copyFromCell(event: ClipboardEvent): void {
   const field = event.target;
   if (!(field instanceof HTMLTextAreaElement)) return;
   const text = field.value.slice(field.selectionStart, field.selectionEnd);
-  if (!LINK.test(text)) return;
+  if (text === '') return;
   event.preventDefault();
   event.clipboardData?.setData('text/plain', text);
   if (event.type !== 'cut' || field.readOnly) return;

@@ -1,6 +1,6 @@
 /**
- * Clipboard handling for the formatted view. Pasted HTML becomes Markdown, and copied Markdown also gets an HTML
- * version.
+ * Clipboard handling for the formatted view. Pasted HTML becomes Markdown, plain text reads as if it were typed, and
+ * copied Markdown also gets an HTML version.
  */
 import type { EditorState, Extension } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
@@ -8,11 +8,14 @@ import { putFile, type Attach } from './attaching.ts';
 import { toWritten } from '../../../main/shared/markdown-table.ts';
 import { picturesIn } from '../../../main/shared/links/pictures-in.ts';
 import type { Pictures } from '../files/picture-store.ts';
+import { readBlock } from '../../ui/platform/clipboard-cells.ts';
+import { OWN } from '../../ui/platform/clipboard-source.ts';
 import { isInCell } from './commands.ts';
 import { convertPastedHtml, type Pasted } from './from-html.ts';
 import { renderForPrint } from './print.ts';
 import { copiedText } from './typed-text.ts';
-import { lineSyntaxOf } from './line-syntax.ts';
+import { cellText, insertPlainText, isInCode } from './plain-text.ts';
+import { isLiteralPaste, literalPastes } from './clipboard/literal-paste.ts';
 import { inlinePicture } from './clipboard/inline-picture.ts';
 import { t } from './clipboard/messages.ts';
 
@@ -20,10 +23,8 @@ import { t } from './clipboard/messages.ts';
 const HTML_CHARS_MAX = 4_000_000;
 /** Further pictures are copied as their names, because encoding them blocks the window. */
 const COPIED_PICTURES_MAX = 100;
+const ADDRESS = /^(?:https?:\/\/|mailto:|xmpp:|www\.)\S*\s*$/;
 const PICTURES = /data:image\/[\w.+-]+;base64,[\w+/=]+/g;
-
-/** This clipboard type holds the Markdown from a note, so the HTML can be ignored. */
-export const OWN = 'text/markdown';
 
 /** The pictures that the HTML of copied text contains. */
 export type CopiedPictures = Pick<Pictures, 'imagesOf' | 'ready'>;
@@ -80,57 +81,92 @@ export const pasting = (
   attach: Attach,
   tell: (words: string) => void,
   isForeign: (data: DataTransfer | null) => boolean,
-): Extension =>
+): Extension => [
+  literalPastes,
   EditorView.domEventHandlers({
-    paste(event, view) {
+    paste({ clipboardData: data }, view) {
       const { state } = view;
-      const data = event.clipboardData;
-      const html = textIn(data, 'text/html');
-      const line = state.doc.lineAt(state.selection.main.from);
-      const isCode = lineSyntaxOf(state, line).block === 'code';
+      const { main } = state.selection;
+      if (state.readOnly) return false;
+      const isCell = isInCell(state, main);
+      const plain = textIn(data, 'text/plain');
+      const isLiteral = isLiteralPaste(data);
+      const isText = isLiteral || isInCode(state, main);
       // The plain text of a copy may lack the escapes of its Markdown.
-      const own = ownMarkdown(data, isForeign(data));
-      if (own !== '' && !own.includes('\n') && !state.readOnly && !isCode) {
-        view.dispatch(state.replaceSelection(own), { userEvent: 'input.paste', scrollIntoView: true });
+      const own = isText ? '' : ownMarkdown(data, isForeign(data));
+      if (own !== '') return insertSource(view, own, plain);
+      const html = textIn(data, 'text/html');
+      const pasted = !isText && isConvertible(data, html) ? convertPastedHtml(html, data?.getData('text/rtf')) : null;
+      // A spreadsheet copies even one cell as a table, which a cell cannot hold.
+      if (pasted !== null && !(isCell && pasted.markdown.startsWith('|'))) {
+        insertConverted(view, pasted, attach);
+        const words = skippedPicturesText(pasted);
+        if (words !== '') tell(words);
         return true;
       }
-      const isHtml = !isCode && own === '' && isConvertible(data, html);
-      const isCell = isInCell(state, state.selection.main);
-      if (state.readOnly || !(isHtml || isCell)) return false;
-      const converted = isHtml ? convertPastedHtml(html, data?.getData('text/rtf')) : null;
-      // A spreadsheet copies even one cell as a table, which a cell cannot hold.
-      const pasted = isCell && converted?.markdown.startsWith('|') !== false ? plain(data) : converted;
-      if (pasted === null) return false;
-      event.preventDefault();
-      const { from, to } = state.selection.main;
-      const last = state.doc.lineAt(to);
-      const next = last.number < state.doc.lines ? state.doc.line(last.number + 1).text : '';
-      const written = (markdown: string): string => (isCell ? toWritten(markdown) : markdown);
-      const markdown = written(pasted.markdown);
-      const [text, behind] = isCell
-        ? [markdown, '']
-        : separateBlocks(markdown, {
-            before: state.sliceDoc(line.from, from),
-            behind: state.sliceDoc(to, last.to),
-            next,
-          });
-      view.dispatch({
-        changes: { from, to, insert: text + behind },
-        selection: { anchor: from + text.length },
-        userEvent: 'input.paste',
-        scrollIntoView: true,
-      });
-      const start = from + text.length - markdown.length;
-      // The generic name `image` gets a generated title on upload.
-      for (const { at, type, bytes } of pasted.pictures) {
-        const file = new File([bytes], `image.${type.slice('image/'.length)}`, { type });
-        void putFile(view, file, start + written(pasted.markdown.slice(0, at)).length, attach);
-      }
-      const words = skippedPicturesText(pasted);
-      if (words !== '') tell(words);
+      // The editor's own paste makes the selection a link to a pasted address.
+      const isLinking = !isText && !isCell && !main.empty && ADDRESS.test(plain);
+      if (plain === '' || isLinking) return false;
+      view.dispatch(insertPlainText(state, main, isCell ? withoutLastBreak(plain) : plain, isLiteral));
       return true;
     },
+    drop({ dataTransfer: data, clientX: x, clientY: y }, view) {
+      const plain = textIn(data, 'text/plain');
+      if (view.state.readOnly || plain === '' || textIn(data, OWN) !== '') return false;
+      const at = view.posAtCoords({ x, y }, false);
+      view.focus();
+      view.dispatch(insertPlainText(view.state, { from: at, to: at }, plain, false));
+      return true;
+    },
+  }),
+];
+
+/** @returns false to leave the paste to the editor, which puts a line that was copied whole above the cursor's line. */
+function insertSource(view: EditorView, own: string, plain: string): boolean {
+  const { state } = view;
+  const isCell = isInCell(state, state.selection.main);
+  if (own === plain && !isCell) return false;
+  const markdown = isCell ? toWritten(withoutLastBreak(own)) : own;
+  view.dispatch(state.replaceSelection(markdown), { userEvent: 'input.paste', scrollIntoView: true });
+  return true;
+}
+
+function insertConverted(view: EditorView, pasted: Pasted, attach: Attach): void {
+  const { state } = view;
+  const { from, to } = state.selection.main;
+  const isCell = isInCell(state, { from, to });
+  const last = state.doc.lineAt(to);
+  const next = last.number < state.doc.lines ? state.doc.line(last.number + 1).text : '';
+  const written = (markdown: string): string => (isCell ? toWritten(markdown) : markdown);
+  const markdown = written(pasted.markdown);
+  const [text, behind] = isCell
+    ? [markdown, '']
+    : separateBlocks(markdown, {
+        before: state.sliceDoc(state.doc.lineAt(from).from, from),
+        behind: state.sliceDoc(to, last.to),
+        next,
+      });
+  view.dispatch({
+    changes: { from, to, insert: text + behind },
+    selection: { anchor: from + text.length },
+    userEvent: 'input.paste',
+    scrollIntoView: true,
   });
+  const start = from + text.length - markdown.length;
+  // The generic name `image` gets a generated title on upload.
+  for (const { at, type, bytes } of pasted.pictures) {
+    const file = new File([bytes], `image.${type.slice('image/'.length)}`, { type });
+    void putFile(view, file, start + written(pasted.markdown.slice(0, at)).length, attach);
+  }
+}
+
+/** The Markdown for each cell of a block that is pasted into a table. */
+export function pastedCells(data: DataTransfer | null): readonly (readonly string[])[] {
+  const isLiteral = isLiteralPaste(data);
+  const own = isLiteral ? '' : textIn(data, OWN);
+  if (own !== '') return readBlock(own);
+  return readBlock(textIn(data, 'text/plain')).map((row) => row.map((cell) => cellText(cell, isLiteral)));
+}
 
 /** Empty for another team's text with pictures, because only its HTML has their bytes. */
 function ownMarkdown(data: DataTransfer | null, isForeign: boolean): string {
@@ -147,9 +183,9 @@ function isConvertible(data: DataTransfer | null, html: string): boolean {
   return !isText && html !== '' && html.replaceAll(PICTURES, '').length <= HTML_CHARS_MAX;
 }
 
-/** The clipboard's plain text, without the line break that ends a copied line or cell. */
-function plain(data: DataTransfer | null): Pasted {
-  return { markdown: data?.getData('text/plain').replace(/\r?\n$/, '') ?? '', pictures: [], linked: 0, missing: 0 };
+/** Removes the line break that ends a copied line or cell. */
+function withoutLastBreak(text: string): string {
+  return text.replace(/\r?\n$/, '');
 }
 
 /** The notice about pictures that were not pasted with their text; empty if there are none. */

@@ -7,7 +7,6 @@ import { Annotation, EditorSelection, type SelectionRange } from '@codemirror/st
 import { syntaxTree } from '@codemirror/language';
 import type { EditorView } from '@codemirror/view';
 import { apply, changesFromSplices, trimmed, type Splice } from '../../../main/shared/merge/changes.ts';
-import { readBlock } from '../../ui/platform/clipboard-cells.ts';
 import { definitionsOf, type Definitions } from '../../../main/shared/links/markdown-definitions.ts';
 import { draw, type DrawParts } from './draw.ts';
 import { LineBeside } from './line-beside.ts';
@@ -23,6 +22,7 @@ import {
   showText,
 } from './table-cell.ts';
 import { placeAfter, type Place } from '../text/table-match.ts';
+import { pastedCells } from './pasting.ts';
 import { inlinePiecesOf } from './pieces.ts';
 import { remeasure } from './remeasure.ts';
 import type { DrawnMark } from './remote-marks.ts';
@@ -500,7 +500,7 @@ export class TableDom {
     const { row, column } = this.#at;
     const { text } = this.#table;
     this.#edit(
-      [{ from: 0, to: text.length, insert: withCells(this.#table, row, column, readBlock(pasted)) }],
+      [{ from: 0, to: text.length, insert: withCells(this.#table, row, column, pastedCells(event.clipboardData)) }],
       'input.paste',
     );
     this.#goTo({ row, column });

@@ -1,23 +1,28 @@
 /* eslint-disable ringleaf/no-bare-text -- syntax node names */
 /**
- * Keeps typed text visible as it was typed. If a keystroke turns text into markup by accident, the same transaction
- * adds a backslash escape. The parser stays CommonMark, and pasted or stored text is never escaped.
+ * Keeps typed text visible as it was typed. If a keystroke or pasted plain text makes markup by accident, the same
+ * transaction adds a backslash escape. The parser stays CommonMark, and stored text is never escaped.
  */
 import { ensureSyntaxTree, syntaxTree } from '@codemirror/language';
 import {
   EditorState,
   RangeSet,
-  type ChangeDesc,
   type ChangeSet,
+  type ChangeSpec,
   type Extension,
+  type Line,
   type Transaction,
 } from '@codemirror/state';
 import { Decoration, EditorView } from '@codemirror/view';
 import type { SyntaxNode, SyntaxNodeRef, Tree } from '@lezer/common';
 import { PARSING_MS_MAX } from './editor-syntax.ts';
 
-/** Each escape changes how the rest of the line parses, so escapes are added one at a time. */
-const ROUNDS_MAX = 8;
+/** An escape changes how the rest of its paragraph parses, so escapes are added in rounds. Each halves the operators. */
+const ROUNDS_MAX = 48;
+/** In these rounds, an escape that may free other markup delays those after it, which keeps the order of typing. */
+const ORDERED_ROUNDS = 16;
+/** Inserted text without these signs makes no accidents by itself. */
+export const MARKUP_SIGNS = /[\\*~=]/;
 const SPANS: ReadonlySet<string> = new Set(['Emphasis', 'StrongEmphasis', 'Strikethrough', 'Highlight']);
 /** A marker after such a character is an operator. Scripts without case often have no spaces between words. */
 const OPERAND = /[\p{LC}\p{N})]/u;
@@ -27,27 +32,51 @@ const ESCAPED_UNDERLINE = /^[\s>]*\\(?=([-=])\1?[ \t]*$)/;
 const SHORT_UNDERLINE_MAX = 2;
 
 const escaping = EditorState.transactionFilter.of((transaction) => {
-  if (!isKeystroke(transaction) || !mayMakeMarkup(transaction)) return transaction;
+  if (!isKeystroke(transaction)) return transaction;
+  const typed = typedRange(transaction);
+  if (!mayMakeMarkup(transaction, typed)) return transaction;
+  const changes = escapeAccidents(transaction, typed, PARSING_MS_MAX);
+  return changes.empty ? transaction : [transaction, { changes, sequential: true }];
+});
+
+/**
+ * The changes that undo the markup that a transaction made by accident.
+ * @param typed The inserted text, or the place of the deleted text, after the transaction.
+ * @param parsingMs How long each parse may take.
+ */
+export function escapeAccidents(transaction: Transaction, typed: Span, parsingMs: number): ChangeSet {
   const { startState, newDoc } = transaction;
-  const before = ensureSyntaxTree(startState, startState.doc.lineAt(startState.selection.main.to).to, PARSING_MS_MAX);
-  if (before === null) return transaction;
   let { state } = transaction;
-  let added = state.changes();
-  const apply = (changes: ChangeSet): void => {
+  const none = state.changes();
+  const end = transaction.changes.invertedDesc.mapPos(typed.to, 1);
+  const before = ensureSyntaxTree(startState, startState.doc.lineAt(end).to, parsingMs);
+  if (before === null) return none;
+  let added = none;
+  const apply = (changes: ChangeSet, splice: ChangeSpec = changes): void => {
     added = added.compose(changes);
-    ({ state } = state.update({ changes, filter: false }));
+    ({ state } = state.update({ changes: splice, filter: false }));
   };
   // The line may have become a list item or plain text. If it is still an underline, it is escaped again below.
   const underline = escapedUnderline(transaction, before);
   if (underline !== null) apply(state.changes({ from: underline, to: underline + 1 }));
   for (let round = 0; round < ROUNDS_MAX; round += 1) {
-    const places = accidentAt(transaction, before, state, added);
-    if (places.length === 0) break;
-    apply(state.changes(places.map((from) => ({ from, insert: '\\' }))));
+    const range = { from: added.mapPos(typed.from, -1), to: added.mapPos(typed.to, 1) };
+    const tree = ensureSyntaxTree(state, state.doc.lineAt(range.to).to, parsingMs);
+    const isOrdered = round < ORDERED_ROUNDS;
+    const places =
+      tree === null ? [] : accidentsIn({ transaction, before, added, state, tree, typed: range, isOrdered });
+    const [first] = places;
+    if (first === undefined) break;
+    // CodeMirror copies a line for each change in it, so the escapes are applied as one change.
+    const insert = places.map((from, index) => `\\${state.sliceDoc(from, places[index + 1] ?? from)}`).join('');
+    apply(state.changes(places.map((from) => ({ from, insert: '\\' }))), {
+      from: first,
+      to: places.at(-1) ?? first,
+      insert,
+    });
   }
-  if (added.empty || (underline !== null && state.doc.eq(newDoc))) return transaction;
-  return [transaction, { changes: added, sequential: true }];
-});
+  return underline !== null && state.doc.eq(newDoc) ? none : added;
+}
 
 /** Changing the text during a composition would end the composition. */
 function isKeystroke(transaction: Transaction): boolean {
@@ -57,12 +86,12 @@ function isKeystroke(transaction: Transaction): boolean {
 }
 
 /** Spares most keystrokes the comparison of syntax trees. */
-function mayMakeMarkup({ newDoc, newSelection }: Transaction): boolean {
+function mayMakeMarkup({ newDoc, newSelection }: Transaction, typed: Span): boolean {
   const { head } = newSelection.main;
   const line = newDoc.lineAt(head);
   const hasBackslash = newDoc.sliceString(Math.max(0, line.from - 2), line.to).includes('\\');
-  const isAtMarker = /[*~=]/.test(newDoc.sliceString(Math.max(0, head - 1), head));
-  return hasBackslash || isAtMarker || /^[\s>]*[-=]+\s*$/.test(line.text);
+  const signs = newDoc.sliceString(Math.max(0, head - 1), head) + newDoc.sliceString(typed.from, typed.to);
+  return hasBackslash || MARKUP_SIGNS.test(signs) || /^[\s>]*[-=]+\s*$/.test(line.text);
 }
 
 /** The new offset of the backslash, if the edited line was an escaped underline and has kept its dash. */
@@ -75,63 +104,101 @@ function escapedUnderline({ startState, changes, newDoc, newSelection }: Transac
   const now = changes.mapPos(at, 1);
   const isKept = newDoc.sliceString(now, now + 2) === startState.sliceDoc(at, at + 2);
   const { head } = newSelection.main;
-  return isKept && head >= now + 2 && head <= newDoc.lineAt(now).to ? now : null;
+  const edited = newDoc.lineAt(now);
+  return isKept && head >= now + 2 && (head <= edited.to || edited.text !== line.text) ? now : null;
 }
 
-interface Span {
+export interface Span {
   readonly from: number;
   readonly to: number;
 }
 
-/** The inserted text, or the place of the deleted text, after the escapes in `added`. */
-function typedRange({ changes }: Transaction, added: ChangeDesc): Span {
+function typedRange({ changes }: Transaction): Span {
   let [from, to] = [Infinity, 0];
   changes.iterChangedRanges((_fromA, _toA, fromB, toB) => ([from, to] = [Math.min(from, fromB), toB]));
-  return { from: added.mapPos(from, -1), to: added.mapPos(to, 1) };
+  return { from, to };
 }
 
-/**
- * The offsets that need a backslash to undo the first markup that the keystroke made by accident.
- * @param state The state after the keystroke and the escapes in `added`.
- */
-function accidentAt(transaction: Transaction, before: Tree, state: EditorState, added: ChangeSet): readonly number[] {
+interface Round {
+  readonly transaction: Transaction;
+  /** The syntax before the transaction. */
+  readonly before: Tree;
+  /** The escapes of the earlier rounds. `state`, `tree` and `typed` include them. */
+  readonly added: ChangeSet;
+  readonly state: EditorState;
+  readonly tree: Tree;
+  readonly typed: Span;
+  readonly isOrdered: boolean;
+}
+
+/** The ascending offsets that need a backslash. Accidental escapes come first, because they hide the markers of spans. */
+function accidentsIn({ transaction, before, added, state, tree, typed, isOrdered }: Round): readonly number[] {
   const { doc } = state;
-  const typed = typedRange(transaction, added);
-  const changes = transaction.changes.compose(added);
-  const tree = ensureSyntaxTree(state, doc.lineAt(typed.to).to, PARSING_MS_MAX);
-  if (tree === null) return [];
-  const isNew = ({ name, from }: SyntaxNodeRef): boolean => {
-    const old = before.resolveInner(changes.invertedDesc.mapPos(from, 1), 1);
-    return old.name !== name || changes.mapPos(old.from, 1) !== from;
-  };
+  const changes = transaction.changes.composeDesc(added);
+  const inverted = changes.invertedDesc;
   const deliberate = new Set<number>();
   added.iterChangedRanges((_fromA, _toA, from, to) => void (from < to && deliberate.add(from)), true);
+  const isNew = ({ name, from }: SyntaxNodeRef): boolean => {
+    if (from >= typed.from && from < typed.to) return true;
+    const old = before.resolveInner(inverted.mapPos(from, 1), 1);
+    return old.name !== name || changes.mapPos(old.from, 1) !== from;
+  };
   const isTyped = (mark: SyntaxNode | null): boolean => mark !== null && mark.from < typed.to && mark.to > typed.from;
-  let places: readonly number[] = [];
+  const openLiterals = new Map<number, number>();
+  const isInOpenLiteral = (at: number): boolean => {
+    const line = doc.lineAt(at);
+    const start = openLiterals.get(line.from) ?? openLiteralIn(line, tree);
+    openLiterals.set(line.from, start);
+    return start < at;
+  };
+  const backslashes: number[] = [];
+  const markers = new Set<number>();
+  /** The escapes and the spans before these offsets wait for the next round. */
+  let [nextEscape, nextSpan] = [0, 0];
+  const checkBackslash = (ref: SyntaxNodeRef): void => {
+    const { from, node } = ref;
+    if (from < nextEscape || from > typed.to || deliberate.has(from)) return;
+    const line = doc.lineAt(from);
+    const end = line.from + backslashesEnd(line.text, from - line.from);
+    const behind = doc.sliceString(end, end + 2);
+    if (end === from || (behind.startsWith('|') && isInTable(node)) || !isNew(ref) || isInOpenLiteral(from)) return;
+    // Each backslash of a run escapes the next. The last one may escape nothing.
+    for (let at = from; at === from || at < Math.min(end, typed.to) - 1; at += 1) backslashes.push(at);
+    // The sign that was escaped may now open code or a link.
+    nextEscape = isOrdered && /^(?:`|\[\[)/.test(behind) ? line.to : end;
+  };
+  const checkSpan = ({ from, to, firstChild, lastChild, parent }: SyntaxNode): void => {
+    if (from < nextSpan || !(isTyped(firstChild) || isTyped(lastChild)) || isInOpenLiteral(from)) return;
+    const signs = operatorAt(state, from);
+    for (const at of signs) markers.add(at);
+    // The closing marker may now open a deliberate span.
+    if (isOrdered && signs.length > 0 && operatorAt(state, to - 1).length === 0) nextSpan = parent?.to ?? to;
+  };
+  const lineFrom = doc.lineAt(typed.from).from;
   tree.iterate({
     // Text at the start of a line turns a backslash at the end of the line above into a line break.
-    from: Math.max(0, typed.from - 1),
+    from: Math.max(0, (doc.sliceString(lineFrom, typed.from).trim() === '' ? lineFrom : typed.from) - 1),
     to: doc.lineAt(typed.to).to,
     enter(ref) {
-      if (places.length > 0 || escapesBar(state, ref)) return false;
       const { name, from, to, node } = ref;
-      if ((name === 'Escape' || name === 'HardBreak') && doc.sliceString(from, from + 1) === '\\') {
-        if (from <= typed.to && !deliberate.has(from) && isNew(ref) && !isInOpenLiteral(state, tree, from))
-          places = [from];
-      } else if (SPANS.has(name) && (isTyped(node.firstChild) || isTyped(node.lastChild))) {
-        if (!isInOpenLiteral(state, tree, from)) places = operatorAt(state, from);
-      } else if (name === 'HeaderMark' && node.parent?.name.startsWith('Setext') === true) {
-        if (to - from <= SHORT_UNDERLINE_MAX && from <= typed.to && isNew(ref)) places = [from];
+      if (name === 'Escape' || name === 'HardBreak') checkBackslash(ref);
+      else if (SPANS.has(name)) checkSpan(node);
+      else if (name === 'HeaderMark' && node.parent?.name.startsWith('Setext') === true) {
+        if (to - from <= SHORT_UNDERLINE_MAX && from <= typed.to && isNew(ref)) markers.add(from);
       }
-      return true;
     },
   });
-  return places;
+  return backslashes.length > 0 ? backslashes : [...markers].toSorted((a, b) => a - b);
+}
+
+function backslashesEnd(text: string, from: number): number {
+  let end = from;
+  while (text[end] === '\\') end += 1;
+  return end;
 }
 
 /** A table cell writes its own escapes for a bar and for the backslashes before it. */
-function escapesBar({ doc }: EditorState, { name, from, node }: SyntaxNodeRef): boolean {
-  if (name !== 'Escape' || !/^\\+\|/.test(doc.sliceString(from, doc.lineAt(from).to))) return false;
+function isInTable(node: SyntaxNode): boolean {
   for (let outer = node.parent; outer !== null; outer = outer.parent) if (outer.name === 'Table') return true;
   return false;
 }
@@ -147,13 +214,13 @@ function operatorAt({ doc }: EditorState, at: number): readonly number[] {
     : [];
 }
 
-/** True after a backtick or `[[` that is not closed yet. Code and the names of notes have no escapes. */
-function isInOpenLiteral({ doc }: EditorState, tree: Tree, at: number): boolean {
-  const line = doc.lineAt(at);
-  return [...line.text.slice(0, at - line.from).matchAll(/`|\[\[/g)].some(({ index }) => {
+/** The offset of the first backtick or `[[` that is not closed yet. Code and the names of notes have no escapes. */
+function openLiteralIn(line: Line, tree: Tree): number {
+  const open = [...line.text.matchAll(/`|\[\[/g)].find(({ index }) => {
     const { name } = tree.resolveInner(line.from + index, 1);
     return !['CodeMark', 'InlineCode', 'Escape', 'NoteLinkMark'].includes(name);
   });
+  return line.from + (open?.index ?? Infinity);
 }
 
 /** The offsets of the escapes that the page shows as one character. */

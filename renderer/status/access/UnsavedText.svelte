@@ -4,7 +4,7 @@
   import Banner from '../../ui/feedback/Banner.svelte';
   import Button from '../../ui/controls/Button.svelte';
   import Message from '../../ui/Message.svelte';
-  import { notify, copyAndNotify } from '../../ui/feedback/notices.ts';
+  import { notify, copySourceAndNotify } from '../../ui/feedback/notices.ts';
   import { saveFile } from '../../ui/platform/save-file.ts';
   import { t } from './messages.ts';
 
@@ -17,7 +17,7 @@
   let { name, text, onDiscard }: Props = $props();
 
   function copy(): void {
-    void copyAndNotify(text(), t('copied'), t('notCopied'));
+    void copySourceAndNotify(text(), t('copied'), t('notCopied'));
   }
 
   async function save(): Promise<void> {

@@ -1,5 +1,6 @@
 /** Toasts. They disappear by themselves, so show anything important on its screen instead. */
 import { toast } from 'svelte-sonner';
+import { writeSource } from '../platform/clipboard-source.ts';
 
 export interface Notice {
   readonly tone: 'success' | 'error' | 'info';
@@ -25,9 +26,18 @@ export function notify(kind: Notice['tone'], message: string, action?: NoticeAct
 }
 
 /** Writes text to the clipboard, and shows one of two messages. */
-export async function copyAndNotify(text: string, copied: string, failed: string): Promise<void> {
+export function copyAndNotify(text: string, copied: string, failed: string): Promise<void> {
+  return notifyOfCopy(() => navigator.clipboard.writeText(text), copied, failed);
+}
+
+/** Like `copyAndNotify`, for a link or a note's text, whose escapes are already in place. */
+export function copySourceAndNotify(text: string, copied: string, failed: string): Promise<void> {
+  return notifyOfCopy(() => writeSource(text), copied, failed);
+}
+
+async function notifyOfCopy(copy: () => Promise<void>, copied: string, failed: string): Promise<void> {
   try {
-    await navigator.clipboard.writeText(text);
+    await copy();
     notify('success', copied);
   } catch {
     notify('error', failed);

@@ -21,7 +21,7 @@ import { viewLink } from '../../content/notes/view-links.ts';
 import type { App } from '../../context/app.svelte.ts';
 import type { Movable } from '../../context/movable.ts';
 import { localParts } from '../../status/local/lazy.svelte.ts';
-import { copyAndNotify, notify } from '../../ui/feedback/notices.ts';
+import { copySourceAndNotify, notify } from '../../ui/feedback/notices.ts';
 import type { Favourites } from './favourites.svelte.ts';
 import { present, type MenuItem } from './menu-item.ts';
 import { t } from './messages.ts';
@@ -121,7 +121,7 @@ export function keepAction(app: App, items: readonly Movable[]): MenuItem | unde
 /** Without its leading `!`, an embedded view is a link. */
 function copyTableLink(bucket: string): void {
   const link = viewLink({ bucket, view: '', label: folderName(bucket) }).slice(1);
-  void copyAndNotify(link, t('linkCopied'), t('linkNotCopied'));
+  void copySourceAndNotify(link, t('linkCopied'), t('linkNotCopied'));
 }
 
 /** Opens the table first, and closes its open row, which would be printed instead. */

@@ -8,7 +8,7 @@ import { asLinked } from '../../client/folder-names.ts';
 import { getUploads } from '../../content/files/uploads.svelte.ts';
 import { getApp } from '../../context/app.svelte.ts';
 import type { Movable } from '../../context/movable.ts';
-import { copyAndNotify, notify } from '../../ui/feedback/notices.ts';
+import { copySourceAndNotify, notify } from '../../ui/feedback/notices.ts';
 import { duplicateNotes } from './duplicate.ts';
 import { getFavourites } from './favourites.svelte.ts';
 import { favouriteAction, folderActions, importAction, keepAction } from './folder-actions.ts';
@@ -125,5 +125,5 @@ export function itemMenu(): (items: readonly Movable[], place?: MenuPlace) => re
 
 /** Copies an absolute link, which works in any note. */
 function copyLink(name: KeyName): void {
-  void copyAndNotify(linkTo(asLinked(name, ''), { bucket: '', key: '' }), t('linkCopied'), t('linkNotCopied'));
+  void copySourceAndNotify(linkTo(asLinked(name, ''), { bucket: '', key: '' }), t('linkCopied'), t('linkNotCopied'));
 }

@@ -6,7 +6,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Page } from 'playwright-core';
 import { TIMEOUT } from '../../patience.ts';
-import { assertAccessible, close, chooseCompletion } from '../harness/browser.ts';
+import { assertAccessible, close, chooseCompletion, goTo } from '../harness/browser.ts';
 import { soon } from '../harness/polling.ts';
 import { setStage } from '../harness/stage.ts';
 import { screenshotThemes } from '../harness/story.ts';
@@ -124,6 +124,72 @@ test('pasted rich text becomes Markdown; plain text and copied lines stay unchan
   });
   await soon(async () =>
     assert.match(await valueOf('pasted.md'), /^Wiring: !\[Picture [\d .-]+ [a-z]{4}\]\(Picture[\w.%~-]+\.png\)$/),
+  );
+  await close(opened);
+});
+
+test('pasted text keeps its signs in text, code, cells and a row’s body', TIMEOUT, async () => {
+  const signs = String.raw`8*2.5, 8*0.5 \\nas\_raw **b**`;
+  const typed = String.raw`8\*2.5, 8*0.5 \\\nas\\_raw **b**`;
+  const literal = String.raw`8\*2.5, 8\*0.5 \\\nas\\\_raw \*\*b\*\*`;
+  const note = (text: string, code: string, ...cells: string[]): string =>
+    `Text:${text}\n\n\`Code:${code}\`\n\n| A | B |\n| - | - |\n| ${cells.join(' | ')} |\n\nEnd:`;
+  await write('signs.md', note('', '', 'a:', 'b:'));
+  const opened = await stage.open('#/keys/notes/signs.md');
+  const { page } = opened;
+  const text = page.getByTestId('editor-text');
+  const press = async (...keys: string[]): Promise<void> => {
+    for (const key of keys) await page.keyboard.press(key);
+  };
+  const [PASTE, PLAIN] = ['ControlOrMeta+v', 'ControlOrMeta+Shift+v'];
+  await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+  const copy = (words: string): Promise<void> => page.evaluate((one) => navigator.clipboard.writeText(one), words);
+  await copy(` ${signs}`);
+  await text.getByText('Text:').click();
+  await press('End', PLAIN, PASTE);
+  await text.getByText('Code:').click();
+  await press('End', 'ArrowLeft', PLAIN, PASTE);
+  await text.getByText('a:').click();
+  await press('End', PASTE, 'Tab', 'End', PLAIN);
+  const pasted = note(` ${literal} ${typed}`, ` ${signs} ${signs}`, `a: ${typed}`, `b: ${literal}`);
+  await becomes('signs.md', pasted);
+
+  // Copies from a cell and from the source view keep their source, and the source view adds nothing.
+  await press('ControlOrMeta+a', 'ControlOrMeta+c', 'Escape', 'ControlOrMeta+End', PASTE, 'ControlOrMeta+e');
+  await text.getByText('| - | - |').waitFor();
+  await press('Shift+Home', 'ControlOrMeta+c', 'End', PLAIN, 'ControlOrMeta+e');
+  await text.locator('.note-frame').waitFor();
+  await press(PASTE);
+  const end = `End:b: ${literal}`.repeat(3);
+  await becomes('signs.md', pasted.replace('End:', end));
+
+  await copy(`${signs}\t${signs}`);
+  await text.locator('td textarea').first().focus();
+  await press(PLAIN, 'Enter', PASTE);
+  const rows = note(` ${literal} ${typed}`, ` ${signs} ${signs}`, literal, `${literal} |\n| ${typed}`, typed);
+  await becomes('signs.md', rows.replace('End:', end));
+
+  await write('Mix [2].md', 'See:');
+  await page.locator('[role=option][data-key="Mix [2].md"]').click({ button: 'right' });
+  await page.getByTestId('menu-copy-link').click();
+  await goTo(page, '#/keys/notes/Mix%20%5B2%5D.md');
+  await text.getByText('See:').click();
+  await press('End', PASTE);
+  await soon(async () => assert.match(await valueOf('Mix [2].md'), /^See:\[Mix \\\[2\\\][^\\]*$/));
+
+  const columns = [{ field: 'body', kind: 'text', role: 'body' }];
+  await stage.member().ask('PUT', '/v1/buckets/Mixes/columns', { body: JSON.stringify({ columns }) });
+  const row = { headers: { 'content-type': 'application/json' }, body: '{"body":"Body:"}' };
+  await stage.member().ask('PUT', '/v1/buckets/Mixes/keys/PCR', row);
+  await goTo(page, '#/keys/Mixes/PCR');
+  await copy(` ${signs}`);
+  await page.getByTestId('page-text').getByText('Body:').click();
+  await press('End', PLAIN, PASTE);
+  await soon(async () =>
+    assert.equal(
+      (await stage.member().ask('GET', '/v1/buckets/Mixes/keys/PCR')).json().body,
+      `Body: ${literal} ${typed}`,
+    ),
   );
   await close(opened);
 });

@@ -4,7 +4,7 @@
   import Button from '../../../ui/controls/Button.svelte';
   import { UsersRound } from '@lucide/svelte';
   import { writersText } from '../../../client/writer-lists.ts';
-  import { copyAndNotify } from '../../../ui/feedback/notices.ts';
+  import { copySourceAndNotify } from '../../../ui/feedback/notices.ts';
   import { getApp } from '../../../context/app.svelte.ts';
   import { getCombine } from '../documents/combine.svelte.ts';
   import { getMerge } from '../merge.svelte.ts';
@@ -53,7 +53,7 @@
           <strong>{label}:</strong> <span>{text}</span>
         </p>{/each}
       {#snippet actions()}
-        <Button onclick={() => void copyAndNotify(typed, t('copied'), t('copyFailed'))}>{t('copy')}</Button>
+        <Button onclick={() => void copySourceAndNotify(typed, t('copied'), t('copyFailed'))}>{t('copy')}</Button>
         <Button variant="ghost" onclick={() => merge.dismissUnplaced()}>{t('dismiss')}</Button>
       {/snippet}
     </Banner>

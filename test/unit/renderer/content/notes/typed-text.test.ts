@@ -4,6 +4,11 @@ import type { EditorState } from '@codemirror/state';
 import fc from 'fast-check';
 import { typedRule } from '../../../../../renderer/content/notes/page-keys.ts';
 import { copiedText, typedText } from '../../../../../renderer/content/notes/typed-text.ts';
+import { inlinePiecesOf } from '../../../../../renderer/content/notes/pieces.ts';
+import { cellText, insertPlainText } from '../../../../../renderer/content/notes/plain-text.ts';
+import { numbering } from '../../../../../renderer/content/notes/numbering.ts';
+import { cellAt, parseMarkdownTable } from '../../../../../renderer/content/text/table-text.ts';
+import { newTable } from '../../../../../main/shared/markdown-table.ts';
 import { noteState, parsed } from './notes.ts';
 import { glyphsOf } from './page-glyphs.ts';
 
@@ -42,6 +47,7 @@ test('operators, backslashes and a lone dash are shown as typed', () => {
     'a==b and c==d',
     String.raw`\\server\team\_old`,
     'C:\\\nD:\\\\\nend',
+    'C:\\\n  end',
     'Present\n-',
     'Present\n- \n\nLater',
     'Present\n--',
@@ -82,7 +88,7 @@ test('deliberate Markdown, code and links get no escapes', () => {
   assert.equal(typed('**2*4**'), String.raw`**2\*4**`);
 });
 
-test('stored and pasted text keeps its meaning', () => {
+test('stored text and pasted Markdown keep their meaning', () => {
   assert.equal(typed('x', 'un*believ|*able \\*\nTitle\n-'), 'un*believx*able \\*\nTitle\n-');
   assert.equal(typed('x', 'a \\*|\\_'), 'a \\*x\\_');
   assert.equal(typed(' ', 'Title\n-|'), 'Title\n- ');
@@ -97,4 +103,109 @@ test('text copied from one line has no escapes', () => {
   };
   assert.equal(copied('At |\\\\\\server\\\\_old `\\_`|.'), '\\\\server\\_old `\\_`');
   assert.equal(copied('|a\n\\-|'), 'a\n\\-');
+});
+
+function pasted(text: string, marked = '|', isLiteral = false): string {
+  const state = noteState(marked, [typedText, numbering]);
+  return insertPlainText(state, state.selection.main, text, isLiteral).newDoc.toString();
+}
+
+const literal = (text: string, marked = '|'): string => pasted(text, marked, true);
+const textOf = (...parts: readonly string[]) =>
+  fc.array(fc.constantFrom(...parts), { minLength: 1, maxLength: 14 }).map((all) => all.join(''));
+const SEEDED = { seed: 4, numRuns: 300 };
+const MIX = '8*2.5 = 20 µl, dNTP 8*0.5';
+const PATH = String.raw`\\nas\lab\_raw`;
+
+test('pasted text is stored as typed text is', () => {
+  for (const text of [
+    MIX,
+    PATH,
+    'C:\\\nD:\\\\\nend',
+    '2*4\n3*5',
+    'Sum\n=',
+    String.raw`2*4\*\2*4 *a* 2*4`,
+    'a\\`b\\_c` d\\_e',
+    `# Mix\n\n- *a* **b** ~~c~~\n- ${MIX}\n\n\`${PATH}\`\n\n\`\`\`\n${MIX}\n\`\`\``,
+  ])
+    assert.equal(pasted(text), typed(text));
+  assert.equal(plain(pasted(`${MIX}\r\n${PATH}`)), `${MIX}\n${PATH}`);
+  assert.equal(plain(pasted('*3', '2| and 4*5')), '2*3 and 4*5');
+  assert.equal(plain(pasted('_raw', 'C:\\|')), 'C:\\_raw');
+  assert.equal(pasted('milk\n- eggs', 'Buy\n\\- |'), 'Buy\n- milk\n- eggs');
+});
+
+test('any pasted text reads as typed', () => {
+  const words = textOf('2*4', 'x**2', 'a==b', '(1)*3', '\\', '\\\\', '\\_', '\\* ', '.', ' ', 'µl', '\n', '\n\n');
+  const markdown = fc.constantFrom(' *a* ', ' **b** ', ' ==c== ', ' `2*4*8 \\_` ', '\n\n# ', '\n\n- ', '\n\n> ', '');
+  fc.assert(
+    fc.property(words, markdown, words, (...parts) => {
+      const text = parts.join('');
+      assert.deepEqual(glyphsOf(pasted(text)), glyphsOf(typed(text)));
+    }),
+    { ...SEEDED, numRuns: 100 },
+  );
+});
+
+test('a long paste keeps every operator and backslash', () => {
+  const text = `${'1*'.repeat(300)}1 ${'\\'.repeat(301)}_ \n${`${PATH}\n`.repeat(50)}end`;
+  assert.equal(plain(pasted(text)), text);
+});
+
+test('a paste changes nothing that is stored, except the numbers of its list', () => {
+  assert.equal(pasted('2*4*8\n2. ', '1. |a\n2. un*believ*able \\*'), '1. 2\\*4*8\n2. a\n3. un*believ*able \\*');
+});
+
+const ANY_SIGNS = textOf(
+  ...'!"#$%&\'()*+,-./:;<=>?@[\\]^_`{|}~a1µ \n',
+  ...['\n', '\n\n', '    ', '\t', '**', '==', '~~', '```', '---', '1. ', '- [ ] ', '[[a]]', '[a](b)', '[^1]: '],
+  ...['&amp;', '<br>', '<div>', 'https://a.org/', 'www.a.org/', 'a@b.org', '| a |\n| - |'],
+);
+const squeezed = (text: string): string =>
+  text
+    .replaceAll(/[ \t]+/g, ' ')
+    .replaceAll(/ ?\n ?/g, '\n')
+    .trim();
+
+test('a literal paste keeps every sign', () => {
+  for (const text of [MIX, PATH, '# a\n- b\n\n    *c*']) assert.equal(plain(literal(text)), text);
+  fc.assert(
+    fc.property(ANY_SIGNS, fc.constantFrom('|', 'a|b', 'Above\n|\nbelow', 'C:\\|', '*2 |'), (text, marked) => {
+      const expected = marked.replace('|', () => text);
+      assert.equal(squeezed(plain(literal(text, marked))), squeezed(expected));
+    }),
+    SEEDED,
+  );
+});
+
+test('a literal paste escapes nothing in ordinary text and addresses', () => {
+  const text = 'Mix 2.5 µl (-20 °C), a_b = 3 < 4 & more!\n-5 at https://a.org/b_c?d=1&e=2#f';
+  assert.equal(literal(text), text);
+  assert.equal(literal('a*b*c 2*4', 'https://a.org/|'), 'https://a.org/a*b*c 2\\*4');
+});
+
+test('a pasted cell keeps its signs', () => {
+  const shown = (text: string, isLiteral: boolean): string => {
+    const table = parseMarkdownTable(newTable([['A'], [cellText(text, isLiteral)]])) ?? assert.fail(text);
+    const words = (part: ReturnType<typeof inlinePiecesOf>[number]): string =>
+      typeof part === 'string' ? part : part.tag === 'a' ? part.in.map(words).join('') : `<${part.tag}>`;
+    return inlinePiecesOf(cellAt(table, 1, 0), new Map())
+      .map(words)
+      .join('');
+  };
+  assert.equal(shown(`${MIX} | ${PATH} *a*`, false), `${MIX} | ${PATH} <em>`);
+  fc.assert(
+    fc.property(ANY_SIGNS, (text) => {
+      assert.equal(shown(text, true).replaceAll(/\s/g, ''), text.replaceAll(/\s/g, ''));
+    }),
+    SEEDED,
+  );
+});
+
+test('code and front matter take a paste as it is', () => {
+  const text = `${MIX} ${PATH}`;
+  for (const marked of ['`a|b`', 'a `|` b', 'a `|', '```\n|\n```', '    a|', '---\npath: |\n---\n'])
+    for (const isLiteral of [false, true]) assert.equal(pasted(text, marked, isLiteral), marked.replace('|', text));
+  assert.equal(literal('`x`', 'a `b|` c'), 'a `` b`x` `` c');
+  assert.equal(literal('1*2\n\n# 3*4', 'a `b|c` d'), 'a `b1*2`\n\n`# 3*4c` d');
 });
