@@ -79,6 +79,7 @@ export interface TeamSession extends OpenTeam {
   readonly credentials: TeamCredentials;
   readonly engine: Engine;
   readonly teamTitle: TeamTitle;
+  readonly bucketNames: BucketNames;
   readonly rows: RowCache;
   readonly feed: Feed;
   readonly search: Search;
