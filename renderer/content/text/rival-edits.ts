@@ -153,7 +153,7 @@ function isWritingOn(common: string, { own, others }: Typed, saved: readonly Sav
     .every((word) => edits.some(({ to, insert }) => to === word.from && /\s/.test(insert)));
 }
 
-/** A save's edits replace the earlier ones of its member. An edit that continues a correction is part of it. */
+/** A save's edits extend or replace the earlier ones of its member. An edit that continues a correction is part of it. */
 function withEditsOf(earlier: readonly SavedEdit[], { before, splices, by, sides }: RecentSave): readonly SavedEdit[] {
   const after = applySplices(before, splices);
   const changesWord = (splice: Splice): boolean =>
@@ -162,12 +162,17 @@ function withEditsOf(earlier: readonly SavedEdit[], { before, splices, by, sides
   const added = splices.map((splice) => {
     const continued = earlier.findLast(({ from, to }) => splice.to === to || splice.to === from);
     const isCorrection = !/\s/.test(splice.insert) && (continued?.isCorrection ?? changesWord(splice));
-    const from = mapOffset(splices, splice.from, true);
-    return { from, to: from + splice.insert.length, by, sides, isCorrection };
+    const start = Math.min(splice.from, continued?.by === by ? continued.from : splice.from);
+    const to = mapOffset(splices, splice.from, true) + splice.insert.length;
+    return { from: mapOffset(splices, start, true), to, by, sides, isCorrection };
   });
   const kept = earlier
     .filter((edit) => edit.by !== by)
-    .map((edit) => ({ ...edit, from: mapOffset(splices, edit.from, true), to: mapOffset(splices, edit.to, true) }));
+    .map((edit) => ({
+      ...edit,
+      from: mapOffset(splices, edit.from, edit.from === edit.to),
+      to: mapOffset(splices, edit.to, true),
+    }));
   return [...kept, ...added];
 }
 
