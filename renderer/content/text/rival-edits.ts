@@ -35,13 +35,10 @@ export function hasRivalEdits(interleaved: Interleaved): boolean {
   const { texts, typed } = interleaved;
   let known: readonly SavedEdit[] | undefined;
   const saved = (): readonly SavedEdit[] => (known ??= (typed.recentSaves?.() ?? []).reduce(withEditsOf, []));
-  const meeting = typed.own.filter((splice) => typed.others.some((other) => touches(splice, other)));
+  const meeting = typed.own.filter(({ from, to }) => from === to && typed.others.some((other) => other.from === from));
   // A word may have been erased and saved before its replacements were typed.
   const isGap = ({ from, to, isCorrection }: SavedEdit): boolean =>
-    isCorrection &&
-    from === to &&
-    meeting.some((splice) => touches(splice, { from, to })) &&
-    !isBlankAt(texts.common, to);
+    isCorrection && from === to && meeting.some((splice) => splice.from === from) && !isBlankAt(texts.common, to);
   return (
     isDisputed(interleaved, NUMBER, () => true) ||
     isDisputed(interleaved, WORD, (span) => !isWritingOn(texts.common, typed, saved(), span)) ||

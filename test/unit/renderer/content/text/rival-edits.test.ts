@@ -99,3 +99,13 @@ test('different replacements of an erased word are a conflict, but new lines are
   assertAfter(['At {-20|} °C'], 'At {|-200} °C', 'At {|+20} °C', undefined);
   assertAfter(['- {todo|}'], '- {|Call Tom}', '- {|Order tubes}', '- Call Tom\n- Order tubes');
 });
+
+test('both sides may count up an item that an earlier save has counted up', () => {
+  const saves = ['1. a{|\n2. b}\n{2|3}. c'];
+  assertAfter(
+    saves,
+    '1. a{|\n2. x}\n{2|3}. b\n{3|4}. c',
+    '1. a\n2. b{|\n3. y\n4. z}\n{3|5}. c',
+    '1. a\n2. x\n3. b\n4. y\n5. z\n6. c',
+  );
+});
