@@ -1,5 +1,6 @@
 import { app, Menu, webContents, type MenuItemConstructorOptions, type WebContents } from 'electron';
-import { PLAIN_PASTE_EVENT, type DesktopCommand, type GoMenuEntry } from '../contract/device/desktop.ts';
+import type { DesktopCommand, GoMenuEntry } from '../contract/device/desktop.ts';
+import { PLAIN_PASTE_EVENT } from '../shared/plain-paste.ts';
 import { contextLines, type MenuLine } from './context-menu.ts';
 import { menuName, ZOOM_KEYS } from './menu-keys.ts';
 import { t } from './messages.ts';

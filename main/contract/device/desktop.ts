@@ -57,9 +57,6 @@ export interface GoMenuEntry {
   readonly route: string;
 }
 
-/** The page's window gets this event before a menu pastes as plain text. */
-export const PLAIN_PASTE_EVENT = 'ringleaf-plain-paste';
-
 /** A menu command that the page executes. */
 export type DesktopCommand =
   | 'palette'

@@ -15,11 +15,11 @@ import { specsOf } from '../../../main/shared/merge/json-merge.ts';
 import { modelOf, buildMergedText } from '../../../main/shared/merge/merge-model.ts';
 import { columnOf } from '../../../main/shared/merge/versions.ts';
 import { mergeAsMember, mergeEditorText, type Sides } from './merge-text.ts';
-import { mergeTyping, type Merged, type RecentSave, type Typed } from './merge-typing.ts';
+import { mergeTyping, type Merged, type Typed } from './merge-typing.ts';
 import { bodyIn, bodySplices, sourceSplices, withBody } from './record-body.ts';
 import { hasRivalEdits } from './rival-edits.ts';
 import { isTableReshaped, withTablesMerged, type Texts } from './table-merge.ts';
-import { applySplices, typedSplices } from './unsaved.ts';
+import { applySplices, typedSplices, type RecentSave } from './unsaved.ts';
 import { wordSplices } from './word-splices.ts';
 
 /** A shorter text may be a name, an address or an amount. */

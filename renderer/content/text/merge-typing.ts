@@ -8,12 +8,11 @@
  *        theirs ──unsaved──▶ text
  */
 import { changesFromSplices, compose, splicesOf, type Splice } from '../../../main/shared/merge/changes.ts';
-import type { KnownEdit } from './line-endings.ts';
 import { isListNumber, renumbered } from './list-numbers.ts';
 import { mapOffset, rebase, separated } from './rebase.ts';
 import { distinctEdits } from './shared-edits.ts';
 import type { Texts } from './table-merge.ts';
-import { applySplices } from './unsaved.ts';
+import { applySplices, type RecentSave } from './unsaved.ts';
 
 /** Each side's edits of the common text. */
 export interface Typed {
@@ -23,13 +22,6 @@ export interface Typed {
   readonly isFirst: boolean;
   /** The saves that led to the common text, oldest first. */
   readonly recentSaves?: () => readonly RecentSave[];
-}
-
-export interface RecentSave extends KnownEdit {
-  /** The member that made the save; `null` if it is unknown. */
-  readonly by: string | null;
-  /** The sides whose member made the save. */
-  readonly sides: readonly ('own' | 'others')[];
 }
 
 export interface Rebased {

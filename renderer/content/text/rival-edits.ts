@@ -12,11 +12,11 @@
 import { changesFromSplices, invert, splicesOf, type Splice } from '../../../main/shared/merge/changes.ts';
 import { overlaps, touches, type Span } from '../../../main/shared/span.ts';
 import { listPositions } from './list-numbers.ts';
-import { chained, type Merged, type RecentSave, type Typed } from './merge-typing.ts';
+import { chained, type Merged, type Typed } from './merge-typing.ts';
 import { isBlankAt, mapOffset } from './rebase.ts';
 import type { Texts } from './table-merge.ts';
 import { mapSpan, NUMBER, tokensAt, WORD, wordingIn, type Token, type Wording } from './tokens.ts';
-import { applySplices } from './unsaved.ts';
+import { applySplices, type RecentSave } from './unsaved.ts';
 
 /** What a member's latest save has inserted. The span is empty if it only erased text. */
 interface SavedEdit extends Span, Pick<RecentSave, 'by' | 'sides'> {

@@ -1,6 +1,6 @@
 /** Recognizes "Paste as plain text". Its event is that of any paste, so the shortcut or the menu has to announce it. */
 import { ViewPlugin, type PluginValue } from '@codemirror/view';
-import { PLAIN_PASTE_EVENT } from '../../../../main/contract/device/desktop.ts';
+import { PLAIN_PASTE_EVENT } from '../../../../main/shared/plain-paste.ts';
 import { shortcutKey } from '../../../ui/keyboard/shortcut-key.ts';
 
 const literal = new WeakSet<DataTransfer>();
