@@ -38,6 +38,7 @@ export { ALL_KEYS } from './gossip/live-typing.ts';
 export type { MergingKey } from './gossip/merge-presence.ts';
 export type * from './kernel/commands.ts';
 export { isKeyCommand } from './kernel/commands.ts';
+export { type AvailablePolicyName, getPolicy, type GetPolicyName } from './kernel/get-policies.ts';
 export type { TraceEvent } from './kernel/trace.ts';
 export type * from './libp2p/dialling/facts.ts';
 export type { BucketLayout } from './listing/bucket-layouts.ts';

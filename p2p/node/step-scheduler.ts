@@ -4,6 +4,7 @@
  */
 import { PARTS_BUCKET } from '../buckets.ts';
 import { type Command, isKeyCommand, type KeyCommand } from '../kernel/commands.ts';
+import { getPolicy } from '../kernel/get-policies.ts';
 import type { Clock } from '../ports.ts';
 
 /** A step with fewer gets indicates a light load, and delays no later get. */
@@ -76,6 +77,7 @@ export class StepScheduler {
 
 function mayWait(command: KeyCommand): boolean {
   if (command.kind !== 'get') return false;
-  const { batch, timeoutMs, isHere, bucket } = command;
-  return batch === undefined && timeoutMs === undefined && isHere !== true && bucket !== PARTS_BUCKET;
+  const { batch, timeoutMs, policy, bucket } = command;
+  const isLocal = getPolicy(policy).prefersLocal === true;
+  return batch === undefined && timeoutMs === undefined && !isLocal && bucket !== PARTS_BUCKET;
 }

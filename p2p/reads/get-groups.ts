@@ -27,7 +27,7 @@ export class GetGroups {
   /** The get begins at the next `start`, within the current step. */
   add(request: GetRequest): void {
     const { kernel, gets } = this.#parts;
-    if (request.isThorough || request.ref.bucket === PARTS_BUCKET) return gets.coordinate(request);
+    if (request.policy.isThorough === true || request.ref.bucket === PARTS_BUCKET) return gets.coordinate(request);
     this.#waiting.push({ request, within: kernel.reservations.bound(run) });
   }
 

@@ -35,7 +35,7 @@ export class GetPlanner {
     const targets = this.#targetsOf(request);
     this.#planCount += 1;
     const isHealthy = targets.length === primaries.length && this.isStable(primaries);
-    const queriesAll = request.isThorough || !isHealthy || this.#planCount % QUERY_ALL_EVERY === 0;
+    const queriesAll = request.policy.isThorough === true || !isHealthy || this.#planCount % QUERY_ALL_EVERY === 0;
     const tally = this.createTally(queriesAll ? targets : [], quorumSize(request.r, primaries.length));
     const spare = queriesAll ? [] : addNeededTargets(tally, this.#inQueryOrder(targets), overlap);
     return {

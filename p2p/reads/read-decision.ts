@@ -6,7 +6,7 @@
  * fallback fills a place in a sloppy quorum but proves nothing. A get answers "not found" when
  *
  *  1. R replies come from owners or from fallbacks with a copy, and they overlap every write quorum (`provesAbsence`;
- *     R = 1 or `acceptsMiss` waives the overlap),
+ *     R = 1 or the policy may waive the overlap),
  *  2. every live owner has replied, or the wait for it has ended, and
  *  3. the merged copies hold no value. They include this device's copy and, if an owner is silent or has only just
  *     returned, the stray copies that a search finds on other members.
@@ -16,9 +16,10 @@
  *
  * During a ring change, `decideAcrossRings` may ask further members. That never makes a get fail.
  */
+import { isOneEnough } from '../quorum/quorum-size.ts';
 import type { Verdict } from '../quorum/tally.ts';
 import type { MemberId } from '../types.ts';
-import type { ReadPolicy } from './get-request.ts';
+import type { ReadTerms } from './get-request.ts';
 
 export type ReadDecision =
   /** Wait for the next reply or timer. */
@@ -41,9 +42,9 @@ export type ReadDecision =
   | 'retry'
   | 'no-quorum';
 
-export function decideRead(replies: ReadReplies, progress: ReadProgress, policy: ReadPolicy): ReadDecision {
+export function decideRead(replies: ReadReplies, progress: ReadProgress, terms: ReadTerms): ReadDecision {
   if (progress.isCheckingRings) return decideAcrossRings(replies, progress);
-  const decision = decideInRing(replies, progress, policy);
+  const decision = decideInRing(replies, progress, terms);
   // Searched members count as having replied, so their copies belong in the result.
   if (decision === 'found' && replies.searched.length > 0) return 'check-rings';
   const isAnswer = decision === 'found' || decision === 'found-with-strays' || decision === 'not-found';
@@ -60,42 +61,42 @@ function decideAcrossRings(replies: ReadReplies, progress: ReadProgress): ReadDe
   return replies.contentWithStrays === 'value' ? 'found-with-strays' : 'not-found';
 }
 
-function decideInRing(replies: ReadReplies, progress: ReadProgress, policy: ReadPolicy): ReadDecision {
-  if (progress.isTimedOut) return decideWithoutQuorum(replies, progress, policy);
+function decideInRing(replies: ReadReplies, progress: ReadProgress, terms: ReadTerms): ReadDecision {
+  if (progress.isTimedOut) return decideWithoutQuorum(replies, progress, terms);
   const { quorum } = replies;
   if (quorum === 'pending') return 'wait';
   if (progress.ownerWait !== 'done' && progress.awaitsFresherCopy) return 'wait-for-owners';
   if (quorum === 'impossible') {
     // A further reply may allow a stale result, and counts in a refusal.
     if (!progress.isHedged && (progress.awaitsLocalDisk || progress.awaitsLiveOwner)) return 'wait';
-    return decideWithoutQuorum(replies, progress, policy);
+    return decideWithoutQuorum(replies, progress, terms);
   }
   if (!progress.isHedged && progress.awaitsLiveOwner && !isConclusive(replies)) return 'wait';
-  if (replies.hasValue && !policy.isThorough) return 'found';
-  return decideFromAllCopies(replies, progress, policy);
+  if (replies.hasValue && terms.policy.isThorough !== true) return 'found';
+  return decideFromAllCopies(replies, progress, terms);
 }
 
 /** R replicas have replied, but they hold no value or the read is thorough. Checks wherever else a write may be. */
-function decideFromAllCopies(replies: ReadReplies, progress: ReadProgress, policy: ReadPolicy): ReadDecision {
-  const isProven = provesAbsence(replies, policy);
+function decideFromAllCopies(replies: ReadReplies, progress: ReadProgress, terms: ReadTerms): ReadDecision {
+  const isProven = provesAbsence(replies, terms);
   const awaitsOwner = isProven ? progress.awaitsRequiredOwner : progress.awaitsLiveOwner;
-  if (awaitsOwner && (progress.ownerWait !== 'done' || policy.isThorough)) return 'wait-for-owners';
+  if (awaitsOwner && (progress.ownerWait !== 'done' || terms.policy.isThorough === true)) return 'wait-for-owners';
   if (replies.hasUnfetchedObject || (progress.awaitsLocalDisk && !progress.isHedged)) return 'wait';
   if (progress.localCheck !== 'done') return 'check-local';
   const rulesOutStrays = isProven && progress.allOwnersReplied && progress.allOwnersCaughtUp;
   if (!rulesOutStrays && progress.search !== 'done') return 'search-others';
   if (replies.contentWithStrays === 'value') return 'found-with-strays';
-  return isProven ? 'not-found' : decideWithoutQuorum(replies, progress, policy);
+  return isProven ? 'not-found' : decideWithoutQuorum(replies, progress, terms);
 }
 
 /** The get has timed out, cannot reach R replicas, or cannot prove that the key is absent. */
-function decideWithoutQuorum(replies: ReadReplies, progress: ReadProgress, policy: ReadPolicy): ReadDecision {
+function decideWithoutQuorum(replies: ReadReplies, progress: ReadProgress, terms: ReadTerms): ReadDecision {
   if (progress.mayRetry) return 'retry';
-  const stale = policy.acceptsStale ? decideStale(replies, progress, policy) : undefined;
+  const stale = terms.acceptsStale ? decideStale(replies, progress, terms) : undefined;
   if (stale !== undefined) return stale;
   const mayWait = !progress.isTimedOut && progress.ownerWait !== 'done';
   if (mayWait && replies.quorum === 'impossible' && progress.awaitsRemoteOwner) return 'wait-for-owners';
-  if (!policy.acceptsStale || !replies.isLocalEnough) return 'no-quorum';
+  if (!terms.acceptsStale || !replies.isLocalEnough) return 'no-quorum';
   return replies.contentWithStrays === 'value' ? 'found-with-strays' : 'not-found';
 }
 
@@ -103,7 +104,7 @@ function decideWithoutQuorum(replies: ReadReplies, progress: ReadProgress, polic
  * Looks for a copy to return as maybe stale: a peer's reply, or the copy of a standby or of an owner that is still
  * fetching. Returns `undefined` if there is none.
  */
-function decideStale(replies: ReadReplies, progress: ReadProgress, policy: ReadPolicy): ReadDecision | undefined {
+function decideStale(replies: ReadReplies, progress: ReadProgress, terms: ReadTerms): ReadDecision | undefined {
   const { hasStandbys } = progress;
   const mayHaveStrays = hasStandbys || replies.hasRefusal;
   if (!mayHaveStrays && !replies.hasPeerReply) return undefined;
@@ -113,12 +114,17 @@ function decideStale(replies: ReadReplies, progress: ReadProgress, policy: ReadP
   }
   const content = replies.contentWithStrays;
   if (content === 'value') return 'found-with-strays';
-  return content === 'tombstone' && policy.isThorough ? 'not-found' : undefined;
+  return content === 'tombstone' && terms.policy.isThorough === true ? 'not-found' : undefined;
 }
 
 /** Whether the replies suffice for "not found". */
-export function provesAbsence(replies: ReadReplies, { acceptsMiss }: ReadPolicy): boolean {
-  return acceptsMiss ? replies.evidence >= replies.needed : isConclusive(replies);
+export function provesAbsence(replies: ReadReplies, terms: ReadTerms): boolean {
+  return waivesOverlap(terms) ? replies.evidence >= replies.needed : isConclusive(replies);
+}
+
+/** Unless the policy says otherwise, a bucket with W = 1 waives the overlap, which would need every owner. */
+export function waivesOverlap({ policy, w }: ReadTerms): boolean {
+  return policy.acceptsMiss ?? isOneEnough(w);
 }
 
 /** Whether the replies overlap every write quorum (R + W > N). A caller that chooses R = 1 waives the overlap. */
@@ -179,13 +185,13 @@ export interface ReadProgress {
   readonly awaitsLocalDisk: boolean;
   /** A live owner has yet to reply, or is a spare that will replace a suspected one. */
   readonly awaitsLiveOwner: boolean;
-  /** Like `awaitsLiveOwner`, but ignores spares, and slow owners if the request has `skipsSlow`. */
+  /** Like `awaitsLiveOwner`, but ignores spares, and slow owners if the policy skips them. */
   readonly awaitsRequiredOwner: boolean;
   /** An owner other than this device has yet to reply. Suspected owners count. */
   readonly awaitsRemoteOwner: boolean;
   /** The replies may come from a standby that lags behind a live member that has yet to reply. */
   readonly awaitsFresherCopy: boolean;
-  /** Ignores slow owners if the request has `skipsSlow`. */
+  /** Ignores slow owners if the policy skips them. */
   readonly allOwnersReplied: boolean;
   /** Every owner has been online long enough to have received its hints. */
   readonly allOwnersCaughtUp: boolean;

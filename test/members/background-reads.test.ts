@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { test, type TestContext } from 'node:test';
 import type { Engine, Parts } from '../../main/base/engine/engine.ts';
-import { MOVES_BUCKET, PARTS_BUCKET } from '../../p2p/index.ts';
+import { type Command, type CommandOf, getPolicy, MOVES_BUCKET, PARTS_BUCKET } from '../../p2p/index.ts';
 import { observingMessages } from '../bench/office/messages.ts';
 import { storeLargeFile } from './large-files.ts';
 import { type Device, formTeam } from './virtual-team.ts';
@@ -80,11 +80,14 @@ test('the activity names the new key of a move whose log arrives late', (t) => c
 
 test('a device that copies a new file asks one owner of each part', (t) => checkUpload(t));
 
+const trustsLocalMiss = (command: Command): command is CommandOf<'get'> =>
+  command.kind === 'get' && getPolicy(command.policy).acceptsOwnMiss === true;
+
 const DEFECTS: Readonly<Record<string, readonly [check: typeof checkRename, failure: RegExp, defect: Defect]>> = {
   'a local miss asks the owners': [
     checkRename,
     /teammates read from each other/,
-    (engine) => ({ execute: (one) => engine.execute(one.kind === 'get' ? { ...one, acceptsOwnMiss: false } : one) }),
+    (engine) => ({ execute: (one) => engine.execute(trustsLocalMiss(one) ? { ...one, policy: 'local' } : one) }),
   ],
   'the arrival of a move’s log is ignored': [
     checkLateLog,

@@ -1,7 +1,15 @@
 /** The way in which features read and write keys. Requests are retried while the engine is overloaded. */
 import { randomUUID } from 'node:crypto';
 import { isInternalBucket } from '../../../p2p/index.ts';
-import type { Command, ExportOutcome, HistoryOutcome, Outcome, ReadOutcome, WriteOutcome } from '../../../p2p/index.ts';
+import type {
+  AvailablePolicyName,
+  Command,
+  ExportOutcome,
+  HistoryOutcome,
+  Outcome,
+  ReadOutcome,
+  WriteOutcome,
+} from '../../../p2p/index.ts';
 import type { KeyName, WriteResult } from '../../contract/index.ts';
 import { decodeManifest, type Manifest } from '../formats/manifest.ts';
 import { expectWithRetry } from './backoff.ts';
@@ -26,11 +34,11 @@ export interface KeysOptions {
   /** Required by code that copies versions between keys, because a version may be a large file. */
   readonly files?: FileKeeper | undefined;
   /**
-   * `first-reply` waits for no quorum. `prompt` also treats slow owners as offline, except in internal buckets. `local`
-   * prefers this device's copy in buckets that every device stores. `own` also accepts a local miss there, and waits for
-   * a slow disk. Use it for reads that every member makes after a change, and read again when the key arrives.
+   * `first-reply` waits for no quorum. The other values name the policy of every get (`p2p/kernel/get-policies.ts`).
+   * `prompt` also waits for no quorum, and leaves the policy alone in internal buckets. `local` and `own` apply only in
+   * buckets that every device stores. With `own`, read again when the key arrives.
    */
-  readonly reads?: keyof typeof READS;
+  readonly reads?: 'first-reply' | Extract<AvailablePolicyName, 'prompt' | 'local' | 'own'>;
   readonly timeoutMs?: number | undefined;
   /** Admits the commands of one event loop turn together. A command's `batch` joins that command's batch. */
   readonly batched?: true | symbol | undefined;
@@ -41,14 +49,8 @@ type KeyPut = Omit<Extract<Command, { readonly kind: 'put' }>, 'kind' | 'w'>;
 export interface Keys<E extends KeyEngine = KeyEngine> {
   /** Runs other commands with the same options, but without the fallback. */
   readonly engine: E;
-  readonly read: (
-    name: KeyName & {
-      readonly isHere?: boolean;
-      readonly isThorough?: boolean;
-      readonly acceptsOwnMiss?: boolean;
-      readonly acceptsUnfetched?: boolean;
-    },
-  ) => Promise<ReadOutcome>;
+  /** The default policy is `available`. */
+  readonly read: (name: KeyName & { readonly policy?: AvailablePolicyName }) => Promise<ReadOutcome>;
   /** Reads the complete state of a key for a backup. */
   readonly export: (name: KeyName) => Promise<ExportOutcome>;
   /** Includes versions beyond the bucket's `historyVersions`. With `isHere`, a local copy suffices. */
@@ -66,36 +68,13 @@ export interface Keys<E extends KeyEngine = KeyEngine> {
  */
 const SKIP_QUORUM_MS = 5_000;
 
-const READS = {
-  'first-reply': (command, next) =>
-    next.execute(command.kind === 'get' || command.kind === 'history' ? { ...command, r: 'one' } : command),
-  prompt: (command, next) =>
-    next.execute(
-      command.kind === 'get' || command.kind === 'history'
-        ? { ...command, r: 'one', skipsSlow: !isInternalBucket(command.bucket) }
-        : command,
-    ),
-  local: (command, next) =>
-    next.execute(
-      command.kind === 'get' && next.bucketSettings(command.bucket).n === 'all'
-        ? { ...command, isHere: true }
-        : command,
-    ),
-  own: (command, next) =>
-    next.execute(
-      command.kind === 'get' && next.bucketSettings(command.bucket).n === 'all'
-        ? { ...command, ownCopy: true, acceptsOwnMiss: true }
-        : command,
-    ),
-} satisfies Record<string, EngineStep>;
-
 /** Open keys once for each operation: the result has one batch, and remembers a failed quorum. */
 export function openKeys<E extends KeyEngine>(base: E, options: KeysOptions = {}): Keys<E> {
   const { fallback = true, journal, files, reads, timeoutMs, batched } = options;
   const steps = [
     journal,
     files && keepingFiles(files),
-    reads && READS[reads],
+    reads && reading(reads),
     timeoutMs === undefined ? undefined : timeLimit(timeoutMs),
     batched && batching(batched === true ? undefined : batched),
   ];
@@ -126,7 +105,7 @@ export function openKeys<E extends KeyEngine>(base: E, options: KeysOptions = {}
   return {
     engine,
     read(name) {
-      const command: Command = { kind: 'get', ...name, acceptsMiss: true };
+      const command: Command = { kind: 'get', policy: 'available', ...name };
       return execute(command, { ...command, r: 'one' }, 'read');
     },
     export: (name) => execute({ kind: 'export', ...name }, { kind: 'export', ...name, acceptsStale: true }, 'exported'),
@@ -140,17 +119,34 @@ export function openKeys<E extends KeyEngine>(base: E, options: KeysOptions = {}
   };
 }
 
+export type LocalPolicyName = Extract<AvailablePolicyName, `local${string}`>;
+
 /** Reads this device's copy of a key. If it has no value, the first reply of an owner counts. */
 export function readLocal(
   engine: Pick<Engine, 'execute' | 'clock'>,
-  name: KeyName & { readonly acceptsUnfetched?: boolean },
+  name: KeyName & { readonly policy?: LocalPolicyName },
 ): Promise<ReadOutcome> {
-  return expectWithRetry(engine, { kind: 'get', ...name, r: 'one', isHere: true, acceptsMiss: true }, 'read');
+  return expectWithRetry(engine, { kind: 'get', policy: 'local', ...name, r: 'one' }, 'read');
 }
 
 /** Succeeds as soon as any device has stored the write. */
 export function writeWithoutQuorum(engine: Pick<Engine, 'execute' | 'clock'>, put: KeyPut): Promise<WriteOutcome> {
   return expectWithRetry(engine, { kind: 'put', ...put, w: 'any' }, 'written');
+}
+
+function reading(reads: NonNullable<KeysOptions['reads']>): EngineStep {
+  if (reads === 'local' || reads === 'own')
+    return (command, next) =>
+      next.execute(
+        command.kind === 'get' && next.bucketSettings(command.bucket).n === 'all'
+          ? { ...command, policy: reads }
+          : command,
+      );
+  return (command, next) => {
+    if (command.kind !== 'get' && command.kind !== 'history') return next.execute(command);
+    const isPrompt = reads === 'prompt' && !isInternalBucket(command.bucket);
+    return next.execute(isPrompt ? { ...command, r: 'one', policy: reads } : { ...command, r: 'one' });
+  };
 }
 
 function keepingFiles(files: FileKeeper): EngineStep {

@@ -4,6 +4,7 @@ import { isByMember, writeKind } from '../../../p2p/write-id.ts';
 import type {
   Command,
   ConflictsOutcome,
+  GetPolicyName,
   HistoryOutcome,
   IndexEntry,
   ListOutcome,
@@ -89,12 +90,15 @@ export function unlessRefused<T>(request: Promise<T>): Promise<T | undefined> {
 }
 
 export function readKeyOutcome(engine: Engine, params: Params<'get'>): Promise<ReadOutcome> {
+  return execute(engine, { kind: 'get', ...params, policy: clientPolicy(engine, params) }, 'read');
+}
+
+/** Maps the public options of a get to its policy. */
+function clientPolicy(engine: Engine, { bucket, here, ownCopy, skipsSlow }: Params<'get'>): GetPolicyName {
+  const local = here === true ? 'client-local' : 'client';
+  const name = ownCopy === true ? (`${local}-own` as const) : local;
   // If the last writer wins, creating a key that only a slow owner has would replace its value without a conflict.
-  if (params.skipsSlow === true && engine.bucketSettings(params.bucket).resolution === 'lww')
-    return readKeyOutcome(engine, { ...params, skipsSlow: false });
-  if (params.here === undefined) return execute(engine, { kind: 'get', isHere: false, ...params }, 'read');
-  const { here: isHere, ...others } = params;
-  return execute(engine, { kind: 'get', isHere, ...others }, 'read');
+  return skipsSlow === true && engine.bucketSettings(bucket).resolution !== 'lww' ? `${name}-prompt` : name;
 }
 
 function isRefusal(outcome: Outcome): outcome is Refusal {

@@ -99,7 +99,7 @@ function acceptingUnfetched(ports: MovePorts, from: KeyName, to: KeyName): MoveP
   const read: typeof keys.read = (name) =>
     keys.read(name).catch(async (error: unknown) => {
       if (!hasCode(error, 'QUORUM_UNREACHABLE') || (await level?.reach('acts')) !== true) throw error;
-      return keys.read({ ...name, acceptsUnfetched: true });
+      return keys.read({ ...name, policy: 'unfetched' });
     });
   return { ...ports, keys: { ...keys, read } };
 }

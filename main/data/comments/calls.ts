@@ -61,7 +61,7 @@ export const COMMENT_CALLS = defineCalls<CommentsHost>()({
     http: { method: 'GET', path: THREAD, summary: 'List the comments on a record' },
     phone: true,
     // Every window calls this after each event `comments`. A list of ids that arrives late causes another event.
-    handle: (host, name) => readThread(engineOf(host), name, { acceptsOwnMiss: true }),
+    handle: (host, name) => readThread(engineOf(host), name, { policy: 'local-miss' }),
   },
   addComment: {
     needs: 'editor',

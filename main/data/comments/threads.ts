@@ -4,7 +4,7 @@ import type { CommentName, CommentThread, RecordComment } from '../../contract/c
 import type { KeyName } from '../../contract/index.ts';
 import { inBatches } from '../../base/engine/batches.ts';
 import { listPages, readKeysInGroups } from '../../base/engine/every-key.ts';
-import { readLocal } from '../../base/engine/keys.ts';
+import { type LocalPolicyName, readLocal } from '../../base/engine/keys.ts';
 import type { KeyEngine } from '../../base/engine/steps.ts';
 import { COMMENTS_BUCKET } from '../../base/formats/internal-buckets.ts';
 import { Ids } from '../ids/ids.ts';
@@ -39,19 +39,16 @@ export interface StoredComment {
   readonly read: ReadOutcome;
 }
 
-/**
- * The keys that hold or have held one comment, among those under these record ids.
- * @param acceptsUnfetched Whether the store of a device that is still joining suffices if no owner replies.
- */
+/** The keys that hold or have held one comment, among those under these record ids. */
 export async function readCommentCopies(
   engine: KeyEngine,
   records: readonly string[],
   id: string,
-  { acceptsUnfetched = false } = {},
+  policy?: LocalPolicyName,
 ): Promise<StoredComment[]> {
   const names = hasComments(engine) ? records.toSorted().map((record) => ({ record, id })) : [];
   const all = await Promise.all(
-    names.map(async (name) => ({ name, read: await readKey(engine, commentKey(name), acceptsUnfetched) })),
+    names.map(async (name) => ({ name, read: await readKey(engine, commentKey(name), policy) })),
   );
   return all.filter(({ read }) => read.siblings.length > 0);
 }
@@ -62,6 +59,6 @@ export function commentOf(copies: readonly StoredComment[]): RecordComment | und
   return first && content && { ...first.name, ...content };
 }
 
-function readKey(engine: KeyEngine, key: string, acceptsUnfetched = false): Promise<ReadOutcome> {
-  return readLocal(engine, { bucket: COMMENTS_BUCKET, key, ...(acceptsUnfetched && { acceptsUnfetched }) });
+function readKey(engine: KeyEngine, key: string, policy: LocalPolicyName = 'local'): Promise<ReadOutcome> {
+  return readLocal(engine, { bucket: COMMENTS_BUCKET, key, policy });
 }

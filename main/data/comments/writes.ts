@@ -24,7 +24,7 @@ export function addComment(engine: KeyEngine, params: NewComment, by: string): P
       createHash('sha256').update(`${origin} ${writeId} ${written.text}`).digest('hex').slice(0, 32),
     );
     for (const id of commentIds) {
-      const copies = await readCommentCopies(engine, records, id, { acceptsUnfetched: true });
+      const copies = await readCommentCopies(engine, records, id, 'local-unfetched');
       if (copies.length > 0) return commentOf(copies) ?? notFound('noSuchComment');
     }
     const [id = ''] = commentIds;

@@ -98,7 +98,11 @@ export class Counts {
     const found: MovementInfo[] = [];
     for (const { key } of rows.toSorted((a, b) => b.writtenAt - a.writtenAt)) {
       if (found.length >= limit) break;
-      const entry = await execute(engine, { kind: 'get', bucket: COUNTS_BUCKET, key, r: 'one', isHere: true }, 'read');
+      const entry = await execute(
+        engine,
+        { kind: 'get', bucket: COUNTS_BUCKET, key, r: 'one', policy: 'local' },
+        'read',
+      );
       const attempt = attemptsIn(entry).attempts.find(
         ({ changes }) => difference(movementsOf(changes), included).upper.size === 0,
       );

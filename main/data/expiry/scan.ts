@@ -291,7 +291,7 @@ export class Scan {
 
   /** Returns `undefined` if the key has changed since it was listed, or its owners are offline. */
   async #reread({ key, siblings, writtenAt, writtenBy }: IndexEntry, isHere: boolean) {
-    const name = { bucket: this.#bucket, key, ...(isHere && { isHere, r: 'one' }) };
+    const name = { bucket: this.#bucket, key, ...(isHere && { policy: 'local' as const, r: 'one' }) };
     const read = await unlessUnreachable(this.#access.read(name));
     if (read === undefined) this.counts.complete = false;
     // A value that has overruled an expiry first gets the changes of the expired version.

@@ -127,7 +127,7 @@ export class Collector {
     onAway(listed);
     for (const bucket of listed.buckets.filter((name) => name !== PARTS_BUCKET)) {
       const read = async (key: string): Promise<readonly string[]> => {
-        const get = { kind: 'get', bucket, key, acceptsMiss: false } as const;
+        const get = { kind: 'get', bucket, key, policy: 'strict' } as const;
         const outcome = await unlessUnreachable(expectWithRetry(engine, get, 'read'));
         isWhole &&= outcome !== undefined;
         return manifestsIn(outcome?.siblings ?? []).map(({ id }) => id);

@@ -43,11 +43,12 @@ export async function versionsUnder(
   engine: Pick<Engine, 'execute' | 'clock'>,
   { bucket, key }: KeyName,
   r: 'one' | 'quorum',
-  { skipsSlow = false, ...how }: Reach & { readonly sloppy?: false } = {},
+  { isPrompt = false, ...how }: Reach & { readonly sloppy?: false } = {},
 ): Promise<KeyVersions> {
-  const get = { kind: 'get', bucket, key, r, acceptsMiss: true, skipsSlow, ...how } as const;
+  const policy = isPrompt ? 'prompt' : 'available';
+  const get = { kind: 'get', bucket, key, r, policy, ...how } as const;
   const { siblings } = await expectWithRetry(engine, get, 'read');
-  const history = { kind: 'history', bucket, key, withOlder: true, skipsSlow, ...(r === 'one' && { r }) } as const;
+  const history = { kind: 'history', bucket, key, withOlder: true, policy, ...(r === 'one' && { r }) } as const;
   const past = await executeWithRetry(engine, history);
   // The reachable owners have no trace of the key, not even a tombstone.
   if (past.kind === 'unreachable' && past.silent !== undefined && past.silent.length > 0)

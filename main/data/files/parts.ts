@@ -42,10 +42,10 @@ export interface Writing {
 
 export interface Reach {
   /** Treats slow devices as offline where a quorum does not need them. For uploads, never for garbage collection. */
-  readonly skipsSlow?: boolean;
+  readonly isPrompt?: boolean;
 }
 
-export const PROMPT: Reach = { skipsSlow: true };
+export const PROMPT: Reach = { isPrompt: true };
 
 export interface Note {
   /** The parsed JSON, not yet validated. */
@@ -204,8 +204,13 @@ export class Parts {
   }
 
   /** Reads a note from the reachable devices. */
-  async reachableNote(key: string, reach: Reach = {}): Promise<Note | undefined> {
-    const command = { kind: 'get', bucket: PARTS_BUCKET, key, ...reach } as const;
+  async reachableNote(key: string, { isPrompt = false }: Reach = {}): Promise<Note | undefined> {
+    const command = {
+      kind: 'get',
+      bucket: PARTS_BUCKET,
+      key,
+      policy: isPrompt ? 'default-prompt' : 'default',
+    } as const;
     const first = await executeWithRetry(this.#engine, command);
     const outcome =
       first.kind === 'unreachable' ? await executeWithRetry(this.#engine, { ...command, r: 'one' }) : first;
@@ -274,16 +279,16 @@ export class Parts {
 
   async #fromOwners({ key, hash }: StoredPart): Promise<Buffer | Outcome> {
     const command = { kind: 'get', bucket: PARTS_BUCKET, key, r: 'one', timeoutMs: PART_TIMEOUT_MS } as const;
-    const ask = async (how: { readonly isHere?: boolean; readonly r?: 'quorum' }): Promise<Buffer | Outcome> => {
+    const ask = async (how: { readonly policy?: 'local'; readonly r?: 'quorum' }): Promise<Buffer | Outcome> => {
       const read = await executeWithRetry(this.#engine, { ...command, ...how });
       if (read.kind !== 'read') return read;
       const good = read.siblings.find(({ value }) => value && hash.equals(sha256(value)))?.value;
       return good === undefined ? read : Buffer.from(good.buffer, good.byteOffset, good.byteLength);
     };
     // Parts are immutable, so a local copy with the right hash needs no quorum.
-    const first = await ask({ isHere: true });
+    const first = await ask({ policy: 'local' });
     if (Buffer.isBuffer(first) || first.kind !== 'read') return first;
-    const second = await ask({ isHere: false });
+    const second = await ask({});
     if (Buffer.isBuffer(second) || second.kind !== 'read') return second;
     // On a slow link, the other owners' replies wait behind parts, and a read with R = 1 settles for this device's miss.
     return second.siblings.length === 0 && second.away !== undefined ? ask({ r: 'quorum' }) : second;

@@ -151,7 +151,7 @@ export class ImportedFiles {
   }
 
   async #filesUnder({ bucket, key }: KeyName): Promise<readonly Manifest[]> {
-    const read = await executeWithRetry(this.#engine, { kind: 'get', bucket, key, r: 'one', acceptsMiss: true });
+    const read = await executeWithRetry(this.#engine, { kind: 'get', bucket, key, r: 'one', policy: 'available' });
     return manifestsIn(read.kind === 'read' ? read.siblings : []);
   }
 

@@ -52,7 +52,14 @@ export async function putCreatesRecord(
   const isArrival = withoutMarks(past).upper.size === 0 && arrivalsIn(past).length > 0;
   if (isArrival) return !Object.values(decodeFolderMoveMarks(past)).includes(CARRIED);
   if (withoutMarks(seen).upper.size === 0) return true;
-  const read = await engine.execute({ kind: 'get', bucket, key, r: 'one', acceptsMiss: true, ...(batch && { batch }) });
+  const read = await engine.execute({
+    kind: 'get',
+    bucket,
+    key,
+    r: 'one',
+    policy: 'available',
+    ...(batch && { batch }),
+  });
   if (read.kind !== 'read') return true;
   const replaced = read.siblings.filter(({ dot }) => covers(seen, dotOf(dot)));
   return !replaced.some(isLive) && (replaced.length > 0 || hasOpenDeletion(seen));

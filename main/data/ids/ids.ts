@@ -38,7 +38,7 @@ export class Ids {
   /** @param engine The member's own engine, which identifies the member. */
   constructor(engine: KeyEngine) {
     this.#registry = new Registry(engine, { batched: true });
-    this.#issuer = new Registry(engine, { batched: true, acceptsUnfetched: true });
+    this.#issuer = new Registry(engine, { batched: true, policy: 'local-unfetched' });
     this.#ports = movePortsOf(openKeys(engine, { batched: true }));
     this.#running = issuing.get(engine) ?? new Map<string, Promise<string | null>>();
     issuing.set(engine, this.#running);

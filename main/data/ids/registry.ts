@@ -9,7 +9,7 @@ import { IDS_BUCKET } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { listPages } from '../../base/engine/every-key.ts';
 import { isSetUp, setUp } from '../../base/engine/internal-buckets.ts';
-import { type Keys, openKeys } from '../../base/engine/keys.ts';
+import { type Keys, type LocalPolicyName, openKeys } from '../../base/engine/keys.ts';
 import type { KeyEngine } from '../../base/engine/steps.ts';
 import { contextJsonReplacer } from '../../base/formats/versions.ts';
 import { type MovePorts, movePortsOf, withHiddenContexts } from '../moves/ports.ts';
@@ -19,7 +19,13 @@ import { ENTRY, FORMAT, listKeyOf, parseEntry, parseIdList, PIN } from './regist
 
 export interface ListRead {
   /** Treats a list that has not reached this device as empty. Most keys have no list, and a miss asks every member. */
-  readonly acceptsOwnMiss?: boolean;
+  readonly policy?: 'local-miss';
+}
+
+interface RegistryOptions {
+  /** The policy for reading entries and lists. Default: `local`. */
+  readonly policy?: LocalPolicyName;
+  readonly batched?: boolean;
 }
 
 export class Registry {
@@ -27,17 +33,20 @@ export class Registry {
   readonly ports: MovePorts;
   readonly #engine: KeyEngine;
   readonly #access: Keys;
-  readonly #acceptsUnfetched: boolean;
+  readonly #policy: LocalPolicyName;
 
-  /** @param acceptsUnfetched Whether the entries of a device that is still joining suffice if no owner replies. */
-  constructor(engine: KeyEngine, { acceptsUnfetched = false, batched = false } = {}) {
-    this.#acceptsUnfetched = acceptsUnfetched;
+  constructor(engine: KeyEngine, { policy = 'local', batched = false }: RegistryOptions = {}) {
+    this.#policy = policy;
     this.#engine = engine;
     this.#access = openKeys(engine, { batched: batched || undefined });
     this.ports = movePortsOf(
       withHiddenContexts({
         ...this.#access,
-        read: (name) => this.#access.read({ ...name, isHere: engine.bucketSettings(name.bucket).n === 'all' }),
+        read: (name) =>
+          this.#access.read({
+            ...name,
+            policy: engine.bucketSettings(name.bucket).n === 'all' ? 'local' : 'available',
+          }),
         history: ({ bucket, key }) => this.#access.history({ bucket, key }),
       }),
     );
@@ -108,8 +117,8 @@ export class Registry {
   }
 
   async #text(key: string, options?: ListRead): Promise<string> {
-    const get = { bucket: IDS_BUCKET, key, isHere: true, ...(this.#acceptsUnfetched && { acceptsUnfetched: true }) };
-    return Buffer.from((await this.#access.read({ ...get, ...options })).siblings[0]?.value ?? []).toString();
+    const get = { bucket: IDS_BUCKET, key, policy: options?.policy ?? this.#policy };
+    return Buffer.from((await this.#access.read(get)).siblings[0]?.value ?? []).toString();
   }
 
   async #put(key: string, text: string, contentType: string): Promise<void> {

@@ -178,8 +178,8 @@ export class NoticeSender {
       ...(batch && { batch }),
       ...(timeoutMs !== undefined && { timeoutMs }),
     } as const;
-    const isHere = engine.bucketSettings(bucket).n === 'all';
-    const outcome = await engine.execute({ ...get, r: 'one', isHere, acceptsMiss: true });
+    const policy = engine.bucketSettings(bucket).n === 'all' ? 'local' : 'available';
+    const outcome = await engine.execute({ ...get, r: 'one', policy });
     const read = outcome.kind === 'read' ? outcome : undefined;
     const siblings = read?.siblings ?? [];
     // Without the replaced version, an edit cannot be told from an assignment.

@@ -81,7 +81,7 @@ export class BucketScans {
     const found = new Map<string, KeyLinks>();
     const doubted = new Set<string>();
     const readLinks = async (key: string): Promise<KeyLinks> => {
-      const read = await access.read({ bucket, key, ...(isThorough && { isThorough }) });
+      const read = await access.read({ bucket, key, policy: isThorough ? 'thorough' : 'available' });
       if (read.unheard !== undefined) doubted.add(key);
       return this.#linksIn(valuesIn(read), body);
     };

@@ -383,7 +383,7 @@ export class Links {
     const partitioned =
       usedBucket === undefined || this.#engine.holdsAll(usedBucket) ? listed : [...listed, usedBucket];
     const exists = async (name: KeyName): Promise<boolean | undefined> => {
-      const command = { kind: 'get', ...name, r: 'one', isThorough: true } as const;
+      const command = { kind: 'get', ...name, r: 'one', policy: 'thorough' } as const;
       const read = await unlessRefused(expectWithRetry(this.#engine, command, 'read'));
       return read && valuesIn(read).length > 0;
     };
@@ -510,7 +510,8 @@ export class Links {
   }
 
   async #readValues({ bucket, key }: KeyName, engine = this.#engine): Promise<readonly Value[]> {
-    const command = { kind: 'get', bucket, key, r: 'one', isHere: this.#engine.holdsAll(bucket) } as const;
+    const policy = this.#engine.holdsAll(bucket) ? 'local' : 'available';
+    const command = { kind: 'get', bucket, key, r: 'one', policy } as const;
     return valuesIn(await expectWithRetry(engine, command, 'read'));
   }
 }

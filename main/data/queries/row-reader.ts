@@ -93,7 +93,8 @@ export class RowReader implements RecordReader {
   async #read({ bucket, key }: KeyName, onGap?: () => void): Promise<RecordRow | undefined> {
     this.#signal?.throwIfAborted();
     const name = { bucket, key };
-    const stored = await readReachable(this.#engine, { ...name, isThorough: this.#readsOne(bucket) });
+    const policy = this.#readsOne(bucket) ? 'default-thorough' : 'default';
+    const stored = await readReachable(this.#engine, { ...name, policy });
     if (stored === undefined) {
       this.unreadable ??= name;
       onGap?.();

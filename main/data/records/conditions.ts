@@ -104,7 +104,7 @@ async function readToCompare(
   const outcome = await engine.execute({ kind: 'get', ...get, r: 'quorum', sloppy: false });
   if (outcome.kind !== 'unreachable' || !fallback) return { stored: expect(outcome, 'read') };
   const r = outcome.acks > 1 ? outcome.acks : 'one';
-  return { stored: await execute(engine, { kind: 'get', ...get, r, acceptsMiss: true }, 'read'), maybeStale: true };
+  return { stored: await execute(engine, { kind: 'get', ...get, r, policy: 'available' }, 'read'), maybeStale: true };
 }
 
 function reasonAgainst({ ifMatch, ifNoneMatch, ifAbsent }: Conditions, read: ReadResult): string | undefined {

@@ -4,7 +4,7 @@
  */
 import { expectWithRetry } from '../../base/engine/backoff.ts';
 import type { Engine } from '../../base/engine/engine.ts';
-import { asLastChanged, type ListOutcome, type ReadOutcome } from '../../../p2p/index.ts';
+import { asLastChanged, type GetPolicyName, type ListOutcome, type ReadOutcome } from '../../../p2p/index.ts';
 import { unlessUnreachable } from '../../base/engine/outcomes.ts';
 import { isJsonType } from '../../base/formats/charset.ts';
 import type { KeyName, RecordPage, RecordRow } from '../../contract/index.ts';
@@ -100,7 +100,8 @@ function isReadLocally(engine: Engine, bucket: string): boolean {
 }
 
 async function readRow(engine: Engine, name: KeyName): Promise<RecordRow | undefined> {
-  const stored = await readReachable(engine, { ...name, isHere: isReadLocally(engine, name.bucket) });
+  const policy = isReadLocally(engine, name.bucket) ? 'client-local' : 'client';
+  const stored = await readReachable(engine, { ...name, policy });
   if (stored === undefined) return { key: name.key, context: '', siblings: 1 };
   const row = await toRow(engine, name, stored);
   if (row === undefined || row.siblings < 2) return row;
@@ -110,7 +111,7 @@ async function readRow(engine: Engine, name: KeyName): Promise<RecordRow | undef
 /** Reads with the bucket's quorum, or else from one owner. Returns `undefined` if no owner replies. */
 export async function readReachable(
   engine: Engine,
-  request: KeyName & { readonly isHere?: boolean; readonly isThorough?: boolean },
+  request: KeyName & { readonly policy?: GetPolicyName },
 ): Promise<ReadOutcome | undefined> {
   const get = { kind: 'get', ...request } as const;
   const read = await unlessUnreachable(expectWithRetry(engine, get, 'read'));

@@ -37,8 +37,9 @@ export async function withStoredAt(
   const batched = inBatches(engine);
   // After one failed quorum, the remaining groups do not wait for another timeout.
   let hasQuorum = true;
+  const policy = source.isHere ? 'client-local' : 'client';
   const fromOwners = async (key: string): Promise<number | undefined> => {
-    const get = { kind: 'get', ...source, key, base: false } as const;
+    const get = { kind: 'get', bucket: source.bucket, key, policy, base: false } as const;
     let read = hasQuorum ? await executeWithRetry(batched, get) : undefined;
     if (read?.kind !== 'read') {
       hasQuorum = false;

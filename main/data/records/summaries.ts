@@ -36,7 +36,7 @@ export async function readSummaries(
 }
 
 async function readSummary(engine: Engine, bucket: string, key: string): Promise<Summary | undefined> {
-  const get = { kind: 'get', bucket, key, r: 'one', skipsSlow: true, base: false } as const;
+  const get = { kind: 'get', bucket, key, r: 'one', policy: 'default-prompt', base: false } as const;
   const { siblings } = await expectWithRetry(engine, get, 'read');
   const [newest] = siblings.filter(({ value }) => value !== undefined).toSorted((a, b) => b.writtenAt - a.writtenAt);
   return newest?.value === undefined ? undefined : { key, ...summarizeValue(key, newest.value, newest.contentType) };

@@ -69,7 +69,7 @@ export class EmptiedRows {
 
   async #hidesAny({ items }: Emptied): Promise<boolean> {
     for (const { bucket, key, deletedAt } of items) {
-      const read = await expectWithRetry(this.#engine, { kind: 'get', bucket, key, acceptsMiss: false }, 'read');
+      const read = await expectWithRetry(this.#engine, { kind: 'get', bucket, key, policy: 'strict' }, 'read');
       if (read.siblings.some(({ writtenAt }) => writtenAt === deletedAt)) return true;
     }
     return false;

@@ -112,7 +112,7 @@ export class ReceivedMarkers {
     this.#unswept.set(id, [...behind, ...failed]);
     // Read repair delivers the deletion sooner than anti-entropy would.
     for (const name of behind.slice(0, BATCH))
-      await executeWithRetry(this.#engine, { kind: 'get', ...name, r: 'quorum', acceptsMiss: true });
+      await executeWithRetry(this.#engine, { kind: 'get', ...name, r: 'quorum', policy: 'available' });
     return failed.length > 0 ? 'failed' : behind.length > 0 ? 'behind' : 'done';
   }
 

@@ -266,7 +266,7 @@ export class TeamSource implements ExportSource {
 
   #read(name: KeyName): Promise<ReadOutcome> {
     if (this.#isReachable) return this.#access.read(name);
-    return expectWithRetry(this.#access.engine, { kind: 'get', ...name, acceptsMiss: false }, 'read');
+    return expectWithRetry(this.#access.engine, { kind: 'get', ...name, policy: 'strict' }, 'read');
   }
 
   /** A zip cannot take back a file that breaks off. While a device is offline, the file is therefore read twice. */

@@ -102,7 +102,7 @@ export async function exportTable(
   const reach = openKeys(engine, { batched: true, fallback });
 
   const read = (name: KeyName): Promise<ReadOutcome> =>
-    fallback ? reach.read(name) : expectWithRetry(reach.engine, { kind: 'get', ...name, acceptsMiss: false }, 'read');
+    fallback ? reach.read(name) : expectWithRetry(reach.engine, { kind: 'get', ...name, policy: 'strict' }, 'read');
   const resolveLiveVersions = async (name: KeyName, found: ReadOutcome): Promise<ReadOutcome['siblings']> => {
     const counted = found.siblings.length > 1 ? await withCounts(reach.engine, name, found) : found;
     return counted.siblings.filter(({ value }) => value !== undefined);

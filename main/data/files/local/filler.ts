@@ -99,7 +99,7 @@ export class Filler {
     const isOpened = copies.wasOpened(name);
     // Parts are pruned unless the copy of a key refers to them.
     if (copies.ledger.recordOf(name) === undefined) {
-      const read = await executeWithRetry(engine, { kind: 'get', ...name, isHere: true, acceptsMiss: true });
+      const read = await executeWithRetry(engine, { kind: 'get', ...name, policy: 'local' });
       if (read.kind !== 'read') return 'retry';
       const copy = { ...name, context: read.context, siblings: read.siblings };
       if (!(await copies.hasSpare(bytesLeft + encodeKeyCopy(copy).length))) return 'done';

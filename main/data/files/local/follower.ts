@@ -174,11 +174,11 @@ export class LocalCopyFollower {
   /** Returns `undefined` if the reachable devices may know less than the copy with these dots. */
   async #read(name: KeyName, dots: readonly string[] | undefined): Promise<ReadOutcome | undefined> {
     const { engine, ownership } = this.#init;
-    const isHere = dots === undefined && ownership.owns(name.bucket, name.key);
-    const get = { kind: 'get', ...name, isHere, acceptsMiss: true } as const;
+    const isLocal = dots === undefined && ownership.owns(name.bucket, name.key);
+    const get = { kind: 'get', ...name, policy: isLocal ? 'local' : 'available' } as const;
     if (dots !== undefined && engine.bucketSettings(name.bucket).n === 'all') {
       // A later write will reach this device's store, so a copy that equals the stored key needs no quorum.
-      const own = await executeWithRetry(engine, { ...get, isHere: true });
+      const own = await executeWithRetry(engine, { ...get, policy: 'local' });
       if (own.kind === 'read' && own.siblings.map(({ dot }) => dot).join() === dots.join()) return own;
     }
     const first = await executeWithRetry(engine, get);

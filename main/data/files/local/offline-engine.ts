@@ -3,7 +3,7 @@
  * are offline, its copy appears in lists, and answers the reads that accept a stale value. Copies of parts complete
  * exports.
  */
-import { compareText, isInternalBucket, PARTS_BUCKET } from '../../../../p2p/index.ts';
+import { compareText, getPolicy, isInternalBucket, PARTS_BUCKET } from '../../../../p2p/index.ts';
 import type { Command, ListOutcome, Outcome } from '../../../../p2p/index.ts';
 import type { KeyName } from '../../../contract/index.ts';
 import type { Engine } from '../../../base/engine/engine.ts';
@@ -59,11 +59,11 @@ export function localCopiesStep(init: OfflineInit): EngineStep {
 }
 
 /**
- * Bulk operations state whether they accept a miss, as `true` or `false`. They open no file, and must not build on a
+ * The policies of bulk operations state whether they accept a miss. Such gets open no file, and must not build on a
  * copy.
  */
 function mayUseCopy(get: CommandOf<'get'>): boolean {
-  return get.acceptsMiss === undefined;
+  return getPolicy(get.policy).acceptsMiss === undefined;
 }
 
 async function orCopiedPart({ team }: OfflineInit, key: string, found: Outcome): Promise<Outcome> {
@@ -96,16 +96,17 @@ function afterPut(init: OfflineInit, put: CommandOf<'put'>, outcome: Outcome): O
 }
 
 function afterGet(init: OfflineInit, get: CommandOf<'get'>, outcome: Outcome): Outcome | Promise<Outcome> {
+  const policy = getPolicy(get.policy);
   if (outcome.kind === 'read' && outcome.siblings.length > 0) {
-    // A client's read always sets `isHere`. The previews of a list do not, and do not count as opening a file.
-    if (get.isHere === undefined || !wantsCopy(init, get, outcome.siblings)) return outcome;
+    // The previews of a list do not count as opening a file.
+    if (policy.opensFile !== true || !wantsCopy(init, get, outcome.siblings)) return outcome;
     const record = init.copies.ledger.recordOf(get);
     if (record !== undefined) void init.copies.use(record.item);
     if (record?.dots.join() !== outcome.siblings.map(({ dot }) => dot).join()) init.follower.track(get);
     return outcome;
   }
   const isUnanswered = outcome.kind === 'unreachable' || (outcome.kind === 'read' && outcome.isMaybeStale);
-  const acceptsStale = get.isHere === true || get.r === 'one' || get.r === 1;
+  const acceptsStale = policy.prefersLocal === true || get.r === 'one' || get.r === 1;
   return isUnanswered && acceptsStale ? fromCopy(init, get, outcome) : outcome;
 }
 

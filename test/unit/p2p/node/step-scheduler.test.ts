@@ -55,7 +55,7 @@ test('AC-24 a write, a timeout, a batch, a local read or a full group ends the w
     PUT,
     { ...GET, timeoutMs: 1 },
     { ...GET, batch: Symbol('b') },
-    { ...GET, isHere: true },
+    { ...GET, policy: 'client-local' as const },
     GET,
   ]) {
     const { steps, turn } = await behind(3);

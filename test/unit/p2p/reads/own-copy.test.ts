@@ -28,7 +28,9 @@ const textsOf = (outcome: Outcome): readonly string[] =>
 test('QP-110 a local read contacts no peer and is marked maybe stale', () => {
   const { team, messages } = lab();
   team.put('notes', 'k', 'one');
-  const [here, asked] = messages(() => team.ask('ada', { kind: 'get', bucket: 'notes', key: 'k', isHere: true }));
+  const [here, asked] = messages(() =>
+    team.ask('ada', { kind: 'get', bucket: 'notes', key: 'k', policy: 'client-local' }),
+  );
   assert.deepEqual([textsOf(here), here.kind === 'read' && here.isMaybeStale, asked], [['one'], true, 0]);
   const [read] = messages(() => team.ask('ada', { kind: 'get', bucket: 'notes', key: 'k' }));
   assert.deepEqual([textsOf(read), read.kind === 'read' && read.isMaybeStale], [['one'], false]);
@@ -38,18 +40,18 @@ test('QP-110 a local read queries the owners if there is no local value', () => 
   const { team, messages } = lab();
   for (const key of ['a', 'b', 'c', 'd', 'e', 'f']) {
     team.put('stock', key, key, 'ben');
-    const [read] = messages(() => team.ask('ada', { kind: 'get', bucket: 'stock', key, isHere: true }));
+    const [read] = messages(() => team.ask('ada', { kind: 'get', bucket: 'stock', key, policy: 'client-local' }));
     assert.deepEqual(textsOf(read), [key]);
   }
   const [missing, asked] = messages(() =>
-    team.ask('ada', { kind: 'get', bucket: 'notes', key: 'nothing', isHere: true }),
+    team.ask('ada', { kind: 'get', bucket: 'notes', key: 'nothing', policy: 'client-local' }),
   );
   assert.deepEqual([textsOf(missing), asked > 0], [[], true], '"not found" must be confirmed by the owners');
 });
 
-const OWN_MISS = { kind: 'get', isHere: true, acceptsOwnMiss: true } as const;
+const OWN_MISS = { kind: 'get', policy: 'local-miss' } as const;
 
-test('QP-110 with acceptsOwnMiss, an owner reports a miss without its peers once it has fetched the partition', () => {
+test('QP-110 with local-miss, an owner that has fetched the partition reports a miss without its peers', () => {
   let isPending = false;
   const { team, messages } = lab({ node: ({ handoff }) => (handoff.partitionFetcher.isKeyPending = () => isPending) });
   const read = () => messages(() => team.ask('ada', { ...OWN_MISS, bucket: 'notes', key: 'nothing' }));
@@ -65,7 +67,7 @@ function countFinders(team: Lab): number {
     .length;
 }
 
-test('QP-110 with acceptsOwnMiss, a device that is no owner still asks the owners', () =>
+test('QP-110 with local-miss, a device that is no owner still asks the owners', () =>
   assert.equal(countFinders(lab().team), TEAM.length));
 
 test('caught: a device without the partition reports a miss', () => {

@@ -1,10 +1,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { ReadPolicy } from '../../../../p2p/reads/get-request.ts';
+import { getPolicy } from '../../../../p2p/kernel/get-policies.ts';
+import type { ReadTerms } from '../../../../p2p/reads/get-request.ts';
 import type { ReadDecision, ReadProgress, ReadReplies } from '../../../../p2p/reads/read-decision.ts';
 import { conclusiveOwnerCount, decideRead } from '../../../../p2p/reads/read-decision.ts';
 
-type State = ReadReplies & ReadProgress & ReadPolicy;
+type State = ReadReplies & ReadProgress & ReadTerms;
 type Change = Partial<State>;
 
 /** N = 3 and R = W = 2. All owners have replied that they lack the key. Each row lists its differences. */
@@ -39,8 +40,8 @@ const BASE: State = {
   hasStandbys: false,
   mayRetry: false,
   acceptsStale: false,
-  isThorough: false,
-  acceptsMiss: false,
+  policy: getPolicy('default'),
+  w: 'quorum',
 };
 
 /** This many owners have replied. Empty fallbacks complete the quorum. */
@@ -59,7 +60,8 @@ const searched: Change = { search: 'done' };
 const timedOut: Change = { isTimedOut: true };
 const standbys: Change = { hasStandbys: true };
 const stale: Change = { acceptsStale: true };
-const thorough: Change = { isThorough: true };
+const thorough: Change = { policy: getPolicy('default-thorough') };
+const available: Change = { policy: getPolicy('available') };
 
 function decide(changes: readonly Change[]): ReadDecision {
   const state = changes.reduce<State>((all, change) => ({ ...all, ...change }), BASE);
@@ -118,8 +120,8 @@ test('QP-104 "not found" needs replies that overlap every write quorum', () => {
     ['a store was lost', [searched, owners(2), { mayMissLostWrite: true }], 'no-quorum'],
     ['R = 1, an owner', [searched, owners(1), { needed: 1 }], 'not-found'],
     ['R = 1, an empty fallback', [searched, owners(0), { needed: 1 }], 'no-quorum'],
-    ['acceptsMiss, R owners', [searched, owners(2), { overlap: 3, acceptsMiss: true }], 'not-found'],
-    ['acceptsMiss, fewer owners', [searched, owners(1), { acceptsMiss: true }], 'no-quorum'],
+    ['available, R owners', [searched, owners(2), { overlap: 3 }, available], 'not-found'],
+    ['available, fewer owners', [searched, owners(1), available], 'no-quorum'],
   ]);
 });
 

@@ -46,7 +46,7 @@ function ownersOf(sim: Simulator, key: string): readonly string[] {
 
 const reads = (
   keys: readonly string[],
-  more: { readonly r?: 'one'; readonly isHere?: true } = {},
+  more: { readonly r?: 'one'; readonly policy?: 'client-local' } = {},
 ): readonly Command[] => keys.map((key) => ({ kind: 'get', bucket: 'b', key, ...more }));
 const isFound = (outcome: Outcome | undefined): boolean =>
   outcome?.kind === 'read' && outcome.siblings.some(({ value }) => value !== undefined);
@@ -141,7 +141,7 @@ test('QP-102 a device restored from a copy serves its records as possibly stale'
     const outcomes = ask(sim, 'cleo', [
       ...reads(KEYS),
       ...reads(KEYS, { r: 'one' }),
-      ...reads(KEYS, { r: 'one', isHere: true }),
+      ...reads(KEYS, { r: 'one', policy: 'client-local' }),
     ]);
     assert.deepEqual(
       outcomes.filter((outcome) => !(isFound(outcome) && outcome?.kind === 'read' && outcome.isMaybeStale)),
@@ -364,7 +364,7 @@ test('QP-105 with w = 1, a missing key is reported as missing, not refused', () 
       get,
       { ...get, key: 'gone' },
       { kind: 'history', bucket, key: 'none' },
-      { ...get, acceptsMiss: false },
+      { ...get, policy: 'strict' },
     ]);
     assert.deepEqual(
       missing?.kind === 'read' && [missing.siblings.length, missing.context, missing.isMaybeStale, missing.away],

@@ -25,7 +25,7 @@ test('a Logseq graph that came in as plain files keeps its keys and its edits', 
   const { start, texts, team } = await setUp(t);
   const folder = folderWith(t, { 'a.md': '- TODO a', 'b.md': '- TODO b', 'c.org': '* c', 'logseq/custom.css': '' });
   await start(folder).ended();
-  const read = await team.engine.execute({ kind: 'get', ...at('b.md'), acceptsMiss: true });
+  const read = await team.engine.execute({ kind: 'get', ...at('b.md'), policy: 'available' });
   assert.ok(read.kind === 'read');
   await team.engine.execute({
     kind: 'put',

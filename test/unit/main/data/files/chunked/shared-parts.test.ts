@@ -81,7 +81,7 @@ class Office extends FileTeam {
   keep(manifest: Manifest, name: KeyName & { readonly w?: 'any' } = NAME): Promise<WriteResult> {
     const put = { kind: 'put', ...name, value: encodeManifest(manifest), contentType: storedTypeOf(manifest) } as const;
     return this.files.keep(name, manifest, async () => {
-      const get = { kind: 'get', bucket: name.bucket, key: name.key, r: 'one', acceptsMiss: true } as const;
+      const get = { kind: 'get', bucket: name.bucket, key: name.key, r: 'one', policy: 'available' } as const;
       const { context } = expect(await this.engine.execute(get), 'read');
       return toWriteResult(
         expect(await this.engine.execute({ ...put, ...(context !== '' && { context }) }), 'written'),
