@@ -2,6 +2,10 @@
  * Forwards a write to a primary, which coordinates it. If no primary replies, a sloppy write is coordinated here as a
  * fallback. It keeps its write id, so a write that did arrive is not duplicated.
  *
+ * A member tries the primaries in the order of their ids, starting after its own. The writes of a step then reach few
+ * coordinators, which group them, and each member prefers other coordinators. Large values gain nothing from groups,
+ * and follow the preference list.
+ *
  * Slow primaries are tried last. A narrow link looks prompt while it is idle, so a file part also moves on to the next
  * primary once other parts have overtaken it.
  */
@@ -20,7 +24,7 @@ import { extensionMs, LARGE_VALUE_BYTES } from './large-writes.ts';
 import type { PutCoordinator } from './put-coordinator.ts';
 import type { PutGroups } from './put-groups.ts';
 import type { PutRequest } from './put-request.ts';
-import { isStrict } from './put-request.ts';
+import { isSmall, isStrict } from './put-request.ts';
 
 /** The fraction of the remaining time that each primary gets to reply. */
 const SHARE_OF_TIME = 0.4;
@@ -72,8 +76,21 @@ export class PutRouter {
         attempt,
         isRefused: false,
       },
-      primaries,
+      this.inForwardingOrder(request, primaries),
     );
+  }
+
+  /** Coordinates a write that a peer has forwarded. */
+  coordinate(request: PutRequest): void {
+    const mayGroup = this.#primariesOf(request).includes(this.#team.self) && !this.#puts.mayBeOverlooked(request);
+    if (mayGroup) this.#groups.add(request);
+    else this.#puts.coordinate(request);
+  }
+
+  inForwardingOrder(request: Pick<PutRequest, 'ref' | 'value'>, primaries: readonly MemberId[]): readonly MemberId[] {
+    const { self } = this.#team;
+    if (!isSmall(request)) return primaries;
+    return primaries.toSorted((a, b) => Number(a < self) - Number(b < self) || (a < b ? -1 : 1));
   }
 
   #timed(request: PutRequest): PutRequest {
@@ -163,10 +180,12 @@ export class PutRouter {
     };
     const { hedgeAfterMs } = kernel.config;
     const hedge = (): void => {
-      if (this.#quickPartMs >= sentMs) giveUp();
-      else timer = kernel.after(shareMs - hedgeAfterMs, timedOut);
+      // Later writes avoid a silent coordinator, which would otherwise hold more and more of a batch's slots.
+      if (isSmall(request)) this.#team.slowPeers.add(primary);
+      else if (this.#quickPartMs >= sentMs) return giveUp();
+      timer = kernel.after(shareMs - hedgeAfterMs, timedOut);
     };
-    const mayHedge = alternatives.length > 0 && isLargePart(request) && hedgeAfterMs < shareMs;
+    const mayHedge = alternatives.length > 0 && (isLargePart(request) || isSmall(request)) && hedgeAfterMs < shareMs;
     let timer = mayHedge ? kernel.after(hedgeAfterMs, hedge) : kernel.after(shareMs, timedOut);
     return () => kernel.timers.cancel(timer);
   }

@@ -1,12 +1,10 @@
 /**
- * Collects the ordinary puts of one step, and sorts them into groups (`put-group.ts`) by bucket, owners, quorum and
+ * Collects the ordinary puts of one step, and sorts them into groups (`put-group.ts`) by bucket, quorum and
  * timeout. A put takes its key's lock and its counter at once, so later commands cannot overtake it. Puts that cannot
  * join a group go to `PutCoordinator`.
  */
-import { PARTS_BUCKET } from '../buckets.ts';
-import { GROUPED_BYTES_MAX } from '../replica/replica.ts';
-import { type GroupedPut, type GroupParts, PutGroup } from './put-group.ts';
-import type { PutRequest } from './put-request.ts';
+import { type GroupParts, type LockedPut, PutGroup } from './put-group.ts';
+import { isSmall, type PutRequest } from './put-request.ts';
 
 /** A longer context could make the group's message large. */
 const CONTEXT_ENTRIES_MAX = 32;
@@ -27,7 +25,7 @@ export class PutGroups {
     const mayGroup = this.#isOrdinary(request) && dotAllocator.isReady && isStable(primaries);
     if (!mayGroup || !replica.tryLock(ref)) return puts.coordinate(request);
     const reservation = kernel.reservations.hold();
-    dotAllocator.ready((counter) => this.#join({ ref, request, primaries, counter, reservation, single: undefined }));
+    dotAllocator.ready((counter) => this.#join({ ref, request, primaries, counter, reservation }));
   }
 
   start(): void {
@@ -37,17 +35,17 @@ export class PutGroups {
     for (const group of waiting) group.start();
   }
 
-  #join(put: GroupedPut): void {
-    const group = this.#waiting.findLast((one) => one.accepts(put));
-    if (group === undefined) this.#waiting.push(new PutGroup(this.#parts, put));
-    else group.keys.push(put);
+  #join(put: LockedPut): void {
+    let group = this.#waiting.findLast((open) => open.accepts(put));
+    if (group === undefined) this.#waiting.push((group = new PutGroup(this.#parts, put.request)));
+    group.add(put);
   }
 
-  #isOrdinary({ ref, value, seen, imported, timeoutMs }: PutRequest): boolean {
+  #isOrdinary(request: PutRequest): boolean {
+    const { seen, imported, timeoutMs } = request;
     return (
       imported === undefined &&
-      ref.bucket !== PARTS_BUCKET &&
-      (value?.length ?? 0) <= GROUPED_BYTES_MAX &&
+      isSmall(request) &&
       seen.upper.size + seen.except.length <= CONTEXT_ENTRIES_MAX &&
       timeoutMs <= this.#parts.kernel.config.requestTimeoutMaxMs
     );

@@ -1,6 +1,8 @@
+import { PARTS_BUCKET } from '../buckets.ts';
 import type { CausalContext } from '../causality/causal-context.ts';
 import type { ReplacedWrite } from '../causality/sibling.ts';
 import type { Refusal, WriteOutcome } from '../kernel/commands.ts';
+import { GROUPED_BYTES_MAX } from '../replica/replica.ts';
 import type { Dot, KeyRef, MemberId, WriteQuorumSpec } from '../types.ts';
 
 /** The original metadata of a write imported from a backup. */
@@ -43,4 +45,9 @@ export interface PutRequest {
 /** Whether only primaries count towards the quorum. */
 export function isStrict({ sloppy, w }: Pick<PutRequest, 'sloppy' | 'w'>): boolean {
   return !sloppy && w !== 'any';
+}
+
+/** Whether the value can join a group of puts. */
+export function isSmall({ ref, value }: Pick<PutRequest, 'ref' | 'value'>): boolean {
+  return ref.bucket !== PARTS_BUCKET && (value?.length ?? 0) <= GROUPED_BYTES_MAX;
 }
