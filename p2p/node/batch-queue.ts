@@ -1,13 +1,16 @@
 /**
- * Runs the keys of admitted batches, a bounded number at a time. Batches take turns, so a small one does not wait for
- * a large one, and the keys of each batch start in order. Keys that start in one step share their messages and commits.
+ * Runs the keys of admitted batches in waves. The keys of a wave start in one step, so they share their messages and
+ * commits. Batches take turns, so a small one does not wait for a large one, and the keys of each batch start in order.
+ *
+ * A running key takes some of the `batchKeysAtOnce` slots. A wave starts when half of them are free, or when the rest of
+ * a batch fits. Starting a key for each answer would let a large batch decay into single keys.
  */
 import type { KeyCommand, Outcome } from '../kernel/commands.ts';
+import type { Kernel } from '../kernel/kernel.ts';
+import type { WaveSizes } from './wave-sizes.ts';
 
 export interface Batch {
   readonly commands: readonly KeyCommand[];
-  /** How many keys the command counts as while it runs. */
-  readonly slotsOf: (command: KeyCommand) => number;
   /** Must call `respond` once, now or in a later step. */
   readonly start: (command: KeyCommand, respond: (outcome: Outcome) => void) => void;
   readonly done: (outcomes: readonly Outcome[]) => void;
@@ -20,54 +23,72 @@ interface Progress {
   answered: number;
 }
 
+type Wave = ReturnType<WaveSizes['begin']>;
+
 export class BatchQueue {
-  readonly #of: { readonly config: { readonly batchKeysAtOnce: number } };
+  readonly sizes: WaveSizes;
+  readonly #kernel: Kernel;
   /** The batches with keys that have not started. The first has the next turn. */
   readonly #waiting: Progress[] = [];
-  #running = 0;
+  #usedSlots = 0;
   #isStarting = false;
+  /** Starts a smaller wave if silent peers keep most slots taken. */
+  #timer: ReturnType<Kernel['after']> | undefined;
 
-  constructor(of: { readonly config: { readonly batchKeysAtOnce: number } }) {
-    this.#of = of;
+  constructor(kernel: Kernel, sizes: WaveSizes) {
+    this.sizes = sizes;
+    this.#kernel = kernel;
   }
 
   add(batch: Batch): void {
     if (batch.commands.length === 0) return batch.done([]);
     this.#waiting.push({ batch, outcomes: [], started: 0, answered: 0 });
-    this.#startWaiting();
+    this.#startIfDue();
+  }
+
+  #startIfDue(): void {
+    const { config, timers, now } = this.#kernel;
+    const free = config.batchKeysAtOnce - this.#usedSlots;
+    if (this.#isStarting || free <= 0 || this.#waiting.length === 0) return;
+    const fits = ({ batch, started }: Progress): boolean => batch.commands.length - started <= free;
+    if (2 * free >= config.batchKeysAtOnce || this.#waiting.some(fits)) this.#startWave();
+    else this.#timer ??= timers.set(now.nowMs + config.hedgeAfterMs, () => this.#startWave());
   }
 
   /** Starts keys in a loop, so that synchronous outcomes do not recurse. */
-  #startWaiting(): void {
-    if (this.#isStarting) return;
+  #startWave(): void {
+    this.#kernel.timers.cancel(this.#timer);
+    this.#timer = undefined;
     this.#isStarting = true;
+    const wave = this.sizes.begin();
     try {
-      while (this.#running < this.#of.config.batchKeysAtOnce) {
+      while (this.#usedSlots < this.#kernel.config.batchKeysAtOnce) {
         const progress = this.#waiting.shift();
         if (progress === undefined) return;
-        this.#startNext(progress);
+        this.#startNext(progress, wave);
       }
     } finally {
       this.#isStarting = false;
     }
   }
 
-  #startNext(progress: Progress): void {
-    const { commands, slotsOf, start, done } = progress.batch;
+  #startNext(progress: Progress, wave: Wave): void {
+    const { commands, start, done } = progress.batch;
     const index = progress.started;
     const command = commands[index];
     if (command === undefined) return;
     progress.started += 1;
     if (progress.started < commands.length) this.#waiting.push(progress);
-    const slots = slotsOf(command);
+    const slots = wave.add(command);
     start(command, (outcome) => {
       progress.outcomes[index] = outcome;
       progress.answered += 1;
-      this.#running -= slots;
+      this.#usedSlots -= slots;
+      wave.answered(command, outcome);
       if (progress.answered === commands.length) done(progress.outcomes);
-      this.#startWaiting();
+      this.#startIfDue();
     });
     // Counted last, so that a command that throws takes no slot.
-    this.#running += slots;
+    this.#usedSlots += slots;
   }
 }

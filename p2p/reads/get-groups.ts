@@ -1,22 +1,28 @@
 /**
- * Collects the gets of one step, and sorts them into groups (`get-group.ts`) by bucket, owners and quorum. A group may
- * have a single key. Gets that cannot join one go to `GetCoordinator`.
+ * Collects the gets of one step into a group (`get-group.ts`) for each bucket, and sorts them by owners and quorum. A
+ * group may have a single key. Gets that cannot join one go to `GetCoordinator`.
  */
 import { PARTS_BUCKET } from '../buckets.ts';
-import type { KeyRef, MemberId } from '../types.ts';
+import { ownerSetName } from '../quorum/owner-sets.ts';
+import type { BucketName, KeyRef, MemberId } from '../types.ts';
 import { KEYS_IN_GROUP } from '../wire/limits.ts';
-import { GetGroup, type GroupedGet, type GroupParts } from './get-group.ts';
-import type { GetRequest } from './get-request.ts';
+import { GetGroup } from './get-group.ts';
+import { type GetRequest, NEEDS_SINGLE_GET } from './get-request.ts';
+import type { GroupedGet, GroupParts, SimilarGets } from './shared-gets.ts';
 
-type SimilarGets = [GroupedGet, ...GroupedGet[]];
+/** The gets of a future group. Those with `bytesMax` have their own, so that the bound holds. */
+interface Sorted {
+  readonly bucket: BucketName;
+  readonly isBounded: boolean;
+  readonly sets: SimilarGets[];
+  readonly byOwners: Map<string, SimilarGets[]>;
+}
 
 const run = (work: () => void): void => work();
 
 export class GetGroups {
   readonly #parts: GroupParts;
   readonly #acceptsGroups: (peer: MemberId) => boolean;
-  /** The sorted members of each list of primaries, as one string. */
-  readonly #ownerNames = new WeakMap<readonly MemberId[], string>();
   #waiting: GroupedGet[] = [];
 
   constructor(parts: GroupParts, acceptsGroups: (peer: MemberId) => boolean) {
@@ -26,8 +32,9 @@ export class GetGroups {
 
   /** The get begins at the next `start`, within the current step. */
   add(request: GetRequest): void {
-    const { kernel, gets } = this.#parts;
-    if (request.policy.isThorough === true || request.ref.bucket === PARTS_BUCKET) return gets.coordinate(request);
+    const { kernel } = this.#parts;
+    if (request.policy.isThorough === true || request.ref.bucket === PARTS_BUCKET)
+      return this.#coordinateAlone(request);
     this.#waiting.push({ request, within: kernel.reservations.bound(run) });
   }
 
@@ -42,9 +49,13 @@ export class GetGroups {
       const waiting = this.#waiting;
       this.#waiting = [];
       const groups: GetGroup[] = [];
-      for (const similar of this.#split(waiting)) {
-        if (this.#mayGroup(similar[0].request.ref)) groups.push(new GetGroup(this.#parts, similar));
-        else for (const { within, request } of similar) within(() => this.#parts.gets.coordinate(request));
+      for (const { bucket, sets } of this.#sort(waiting)) {
+        const grouped: SimilarGets[] = [];
+        for (const similar of sets) {
+          if (this.#mayGroup(similar[0].request.ref)) grouped.push(similar);
+          else for (const { within, request } of similar) within(() => this.#coordinateAlone(request));
+        }
+        if (grouped.length > 0) groups.push(new GetGroup(this.#parts, bucket, grouped));
       }
       // That key may be a put, so every group reads before any answers.
       for (const group of groups) group.readLocal();
@@ -52,30 +63,30 @@ export class GetGroups {
     }
   }
 
-  #split(gets: readonly GroupedGet[]): readonly SimilarGets[] {
-    const groups: SimilarGets[] = [];
-    const byOwners = new Map<string, SimilarGets[]>();
-    for (const get of gets) {
-      const { ref, r } = get.request;
-      const owners = this.#ownersName(ref);
-      const candidates = byOwners.get(owners) ?? [];
-      const group = candidates.findLast(([{ request }]) => request.r === r && request.ref.bucket === ref.bucket);
-      if (group !== undefined && group.length < KEYS_IN_GROUP) group.push(get);
-      else {
-        const newGroup: SimilarGets = [get];
-        groups.push(newGroup);
-        candidates.push(newGroup);
-        byOwners.set(owners, candidates);
-      }
-    }
-    return groups;
+  #coordinateAlone(request: GetRequest): void {
+    if (request.bytesMax === undefined) this.#parts.gets.coordinate(request);
+    else request.respond(NEEDS_SINGLE_GET);
   }
 
-  #ownersName(ref: KeyRef): string {
-    const { primaries } = this.#parts.team.preferenceList(ref);
-    let name = this.#ownerNames.get(primaries);
-    if (name === undefined) this.#ownerNames.set(primaries, (name = primaries.toSorted().join()));
-    return name;
+  #sort(gets: readonly GroupedGet[]): readonly Sorted[] {
+    const all: Sorted[] = [];
+    for (const get of gets) {
+      const { ref, r, bytesMax } = get.request;
+      const isBounded = bytesMax !== undefined;
+      let sorted = all.findLast((known) => known.bucket === ref.bucket && known.isBounded === isBounded);
+      if (sorted === undefined) all.push((sorted = { bucket: ref.bucket, isBounded, sets: [], byOwners: new Map() }));
+      const owners = ownerSetName(this.#parts.team.preferenceList(ref).primaries);
+      const candidates = sorted.byOwners.get(owners) ?? [];
+      const set = candidates.findLast(([{ request }]) => request.r === r);
+      if (set !== undefined && set.length < KEYS_IN_GROUP) set.push(get);
+      else {
+        const newSet: SimilarGets = [get];
+        sorted.sets.push(newSet);
+        candidates.push(newSet);
+        sorted.byOwners.set(owners, candidates);
+      }
+    }
+    return all;
   }
 
   #mayGroup(ref: KeyRef): boolean {

@@ -16,6 +16,13 @@ import { conclusiveOwnerCount } from './read-decision.ts';
 /** One in this many gets queries all owners. */
 const QUERY_ALL_EVERY = 8;
 
+/** The gets of a group share a turn, so that they query few peers. */
+export interface Turn {
+  readonly count: number;
+  /** The peers that earlier plans of this turn have chosen. */
+  readonly queried: MemberId[];
+}
+
 export class GetPlanner {
   readonly #kernel: Kernel;
   readonly #team: TeamState;
@@ -28,16 +35,21 @@ export class GetPlanner {
     this.#fencing = fencing;
   }
 
-  plan(request: GetRequest): GetPlan {
+  nextTurn(): Turn {
+    this.#planCount += 1;
+    return { count: this.#planCount, queried: [] };
+  }
+
+  plan(request: GetRequest, turn = this.nextTurn()): GetPlan {
     const team = this.#team;
     const { primaries } = team.preferenceList(request.ref);
     const overlap = overlapSize(team.buckets.settings(request.ref.bucket).w, primaries.length);
     const targets = this.#targetsOf(request);
-    this.#planCount += 1;
     const isHealthy = targets.length === primaries.length && this.isStable(primaries);
-    const queriesAll = request.policy.isThorough === true || !isHealthy || this.#planCount % QUERY_ALL_EVERY === 0;
+    const queriesAll = request.policy.isThorough === true || !isHealthy || turn.count % QUERY_ALL_EVERY === 0;
     const tally = this.createTally(queriesAll ? targets : [], quorumSize(request.r, primaries.length));
-    const spare = queriesAll ? [] : addNeededTargets(tally, this.#inQueryOrder(targets), overlap);
+    const spare = queriesAll ? [] : addNeededTargets(tally, this.#inQueryOrder(targets, turn), overlap);
+    for (const { member } of tally.outstanding()) if (!turn.queried.includes(member)) turn.queried.push(member);
     return {
       tally,
       overlap,
@@ -91,13 +103,14 @@ export class GetPlanner {
     return [...targets, ...added];
   }
 
-  /** This device first, then the others round-robin, and slow peers last. */
-  #inQueryOrder(targets: readonly Target[]): readonly Target[] {
+  /** This device first, then the peers that the turn queries anyway, the others round-robin, and slow peers last. */
+  #inQueryOrder(targets: readonly Target[], { count, queried }: Turn): readonly Target[] {
     const others = targets.filter(({ member }) => member !== this.#team.self);
-    const first = this.#planCount % Math.max(1, others.length);
+    const first = count % Math.max(1, others.length);
+    const rank = ({ member }: Target): number => (queried.includes(member) ? queried.indexOf(member) : queried.length);
     return [
       ...targets.filter(({ member }) => member === this.#team.self),
-      ...this.#slowLast([...others.slice(first), ...others.slice(0, first)]),
+      ...this.#slowLast([...others.slice(first), ...others.slice(0, first)].sort((a, b) => rank(a) - rank(b))),
     ];
   }
 

@@ -7,7 +7,7 @@
  */
 import type { BatchCommand, Command, KeyCommand, Notice, Outcome } from '../../../p2p/kernel/commands.ts';
 import type { Effect, Event, Now, StoreFailure } from '../../../p2p/kernel/events.ts';
-import { FULL_READS_PER_PEER } from '../../../p2p/node/client-requests.ts';
+import { FULL_READS_PER_PEER } from '../../../p2p/node/wave-sizes.ts';
 import type { NodeInit } from '../../../p2p/node/node.ts';
 import { Node, REMEMBERED_ROWS } from '../../../p2p/node/node.ts';
 import { OWNERSHIP_ROW } from '../../../p2p/handoff/partition-fetcher.ts';

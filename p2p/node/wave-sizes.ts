@@ -1,0 +1,102 @@
+/**
+ * Decides how many of the slots in `batch-queue.ts` a key takes, and so how large a wave is. A wave is spread over the
+ * team, so it grows with the team, as far as its bytes are known to be few:
+ *
+ *     a get with `bytesMax`                          a quarter to one slot, by the team's size
+ *     a small put, after a wave that was quick       the same
+ *     a read that may fetch a whole object           about six slots
+ *     any other key                                  one slot
+ */
+import type { KeyCommand, Outcome } from '../kernel/commands.ts';
+import type { Kernel } from '../kernel/kernel.ts';
+import type { TeamState } from '../membership/team-state.ts';
+import type { CopyCache } from '../reads/copy-cache.ts';
+import { GROUPED_BYTES_MAX } from '../replica/replica.ts';
+import { KEYS_IN_GROUP } from '../wire/limits.ts';
+
+/** So many of the largest values fit in a peer's send queue, which drops what exceeds 24 MiB. */
+export const FULL_READS_PER_PEER = 16;
+/** By default, a wave then holds the largest batch. */
+const GROWTH_MAX = 4;
+/** Fractions of a slot are multiples of this, so that their sums are exact. */
+const SLOT_STEP = 1 / 16;
+/** A put's key, context and metadata. */
+const PUT_OVERHEAD_BYTES = 256;
+/** A larger wave is sized to take at most this share of its puts' timeout. */
+const SHARE_OF_TIMEOUT = 1 / 8;
+/** An older rate may be that of another network. */
+const RATE_LIFETIME_MS = 10_000;
+
+type Put = Extract<KeyCommand, { readonly kind: 'put' }>;
+
+interface Wave {
+  /** Returns the slots that the key takes until it is answered. */
+  add(command: KeyCommand): number;
+  answered(command: KeyCommand, outcome: Outcome): void;
+}
+
+export class WaveSizes {
+  readonly #kernel: Kernel;
+  readonly #team: TeamState;
+  readonly #keys: Pick<CopyCache, 'keyRef'>;
+  /** How fast the latest wave of puts was written. */
+  #rate = { bytesPerMs: 0, measuredMs: 0 };
+
+  constructor(kernel: Kernel, team: TeamState, keys: Pick<CopyCache, 'keyRef'>) {
+    this.#kernel = kernel;
+    this.#team = team;
+    this.#keys = keys;
+  }
+
+  begin(): Wave {
+    const startedMs = this.#kernel.now.nowMs;
+    const members = this.#team.peers().length + 1;
+    let [puts, unanswered, writtenBytes] = [0, 0, 0];
+    return {
+      add: (command) => {
+        if (command.kind === 'put') [puts, unanswered] = [puts + 1, unanswered + 1];
+        return this.slotsOf(command, members);
+      },
+      answered: (command, outcome) => {
+        if (command.kind !== 'put') return;
+        unanswered -= 1;
+        if (outcome.kind === 'written') writtenBytes += bytesOf(command);
+        // The time of a few puts is a round trip, and says nothing about the rate.
+        if (unanswered > 0 || puts < KEYS_IN_GROUP) return;
+        const { nowMs } = this.#kernel.now;
+        this.#rate = { bytesPerMs: writtenBytes / Math.max(1, nowMs - startedMs), measuredMs: nowMs };
+      },
+    };
+  }
+
+  slotsOf(command: KeyCommand, members: number): number {
+    if (command.kind === 'import') return 1;
+    if (command.kind === 'put') return Math.max(this.#leastSlots(command, members), this.#slotsAtRate(command));
+    if (command.kind === 'get' && command.bytesMax !== undefined) return this.#leastSlots(command, members);
+    // A key that is stored here is read from peers by its hash. Any other may come whole, from one of its owners.
+    const { primaries } = this.#team.preferenceList(this.#keys.keyRef(command.bucket, command.key));
+    if (primaries.includes(this.#team.self)) return 1;
+    const alive = primaries.filter((member) => this.#team.liveness(member) === 'alive').length;
+    return Math.ceil(this.#kernel.config.batchKeysAtOnce / (FULL_READS_PER_PEER * Math.max(1, alive)));
+  }
+
+  #leastSlots({ bucket }: KeyCommand, members: number): number {
+    const { n } = this.#team.buckets.settings(bucket);
+    if (n === 'all' || members <= n) return 1;
+    return members <= 2 * n ? 1 / 2 : 1 / GROWTH_MAX;
+  }
+
+  /** The slots at which a wave of such puts would end before its hedge delay, and long before its timeout. */
+  #slotsAtRate(put: Put): number {
+    const { config, now } = this.#kernel;
+    const { bytesPerMs, measuredMs } = this.#rate;
+    if ((put.value?.length ?? 0) > GROUPED_BYTES_MAX || now.nowMs - measuredMs > RATE_LIFETIME_MS) return 1;
+    const allowedMs = Math.min(config.hedgeAfterMs, (put.timeoutMs ?? config.requestTimeoutMs) * SHARE_OF_TIMEOUT);
+    const slots = (config.batchKeysAtOnce * bytesOf(put)) / (bytesPerMs * allowedMs);
+    return Math.min(1, Math.ceil(slots / SLOT_STEP) * SLOT_STEP);
+  }
+}
+
+function bytesOf({ value }: Put): number {
+  return (value?.length ?? 0) + PUT_OVERHEAD_BYTES;
+}
