@@ -1,5 +1,5 @@
 /** The clients and systems that `--only` selects. Each system starts with its first client. */
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { build, PROJECT_ROOT } from '../../main/scripts/build.ts';
 import { removeDir, temporaryDir } from '../cluster/harness/member-harness.ts';
 import { findProgram } from '../provide/programs.ts';
@@ -11,7 +11,24 @@ import { TABLES_FILE } from './results.ts';
 import { RINGLEAF_CLIENTS, startRingleaf, type Ringleaf } from './ringleaf.ts';
 import type { Contender } from './turns.ts';
 
-export const RINGLEAF_ENTRIES = RINGLEAF_CLIENTS.map((client) => ({ ...client, size: MEMBERS }));
+export const RINGLEAF_ENTRIES = RINGLEAF_CLIENTS.map((client) => ({
+  ...client,
+  size: MEMBERS,
+  checkout: PROJECT_ROOT,
+}));
+
+/** Each client in this checkout, followed by the same client in the `other` checkout, if there is one. */
+export function inCheckouts<T extends { readonly name: string; readonly title: string }>(
+  clients: readonly T[],
+  other: string | undefined,
+): (T & { readonly checkout: string })[] {
+  return clients.flatMap((client) => {
+    const ours = { ...client, checkout: PROJECT_ROOT };
+    if (other === undefined) return [ours];
+    const [name, title] = [`${client.name}-other`, `${client.title}, other checkout`];
+    return [ours, { ...client, name, title, checkout: resolve(other) }];
+  });
+}
 
 export const COUCHDB = {
   name: 'couchdb',
@@ -58,7 +75,7 @@ export async function withContenders<T>(
 ): Promise<T> {
   await build({ only: ['main', 'client'] });
   const dir = await temporaryDir();
-  const teams = new Map<number, Promise<Ringleaf>>();
+  const teams = new Map<string, Promise<Ringleaf>>();
   const systems: PeerSystem[] = [];
   const track = <System extends PeerSystem>(system: System): System => {
     systems.push(system);
@@ -70,10 +87,11 @@ export async function withContenders<T>(
       const system = track(await entry.start(dir));
       return { name, system, client: system.client };
     }
-    const { size } = entry;
+    const { size, checkout } = entry;
+    const id = `${size} ${checkout}`;
     const team =
-      teams.get(size) ?? startRingleaf(join(dir, `team${size}`), PROJECT_ROOT, contentType, size).then(track);
-    teams.set(size, team);
+      teams.get(id) ?? startRingleaf(join(dir, `team${teams.size}`), checkout, contentType, size).then(track);
+    teams.set(id, team);
     return { name, system: await team, client: await entry.open(await team) };
   });
   try {

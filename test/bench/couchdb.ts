@@ -1,39 +1,34 @@
 /**
- * Three CouchDB 3 nodes on loopback, with three copies, quorums of two and fsync. The setup favours CouchDB: it has no
+ * CouchDB 3 nodes on loopback, with three copies, quorums of two and fsync. The setup favours CouchDB: it has no
  * TLS, authentication or compaction, and a refused update counts as done.
  */
 import assert from 'node:assert/strict';
 import { type ChildProcess, spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
-import { mkdir, readdir, readFile, realpath, writeFile } from 'node:fs/promises';
+import { mkdir, readFile, realpath, writeFile } from 'node:fs/promises';
 import { availableParallelism } from 'node:os';
 import { join, resolve } from 'node:path';
 import { ask, freePort, until } from '../cluster/harness/member-harness.ts';
 import { findProgram } from '../provide/programs.ts';
 import { countIn, type HttpAnswer, KeptConnections } from './kept-connections.ts';
 import { type Cluster, MEMBERS, type PeerClient } from './peer-system.ts';
+import { startPortMapper } from './port-mapper.ts';
 import { killProcess } from './processes.ts';
 
 /** 202 is not among them, because it means that the write missed its quorum. */
 const SUCCESS = [200, 201];
 const CONFLICT = 409;
 /** The nodes share the cores, so their schedulers must not spin. */
-const SCHEDULERS = [
-  `+S ${Math.ceil(availableParallelism() / MEMBERS)}`,
-  '+sbwt none',
-  '+sbwtdcpu none',
-  '+sbwtdio none',
-];
+const NO_SPINNING = ['+sbwt none', '+sbwtdcpu none', '+sbwtdio none'];
 
-export async function startCouchdb(parent: string): Promise<Cluster> {
+export async function startCouchdb(parent: string, size = MEMBERS): Promise<Cluster> {
   const program = await realpath(findProgram('couchdb') ?? 'couchdb');
-  const [root, dir] = [resolve(program, '../..'), join(parent, 'couchdb')];
+  const [root, dir] = [resolve(program, '../..'), join(parent, `couchdb${size}`)];
   const secret = `s${randomBytes(12).toString('hex')}`;
-  const ports = await Promise.all(Array.from({ length: MEMBERS }, freePort));
-  const env = { ...process.env, HOME: dir, ERL_EPMD_ADDRESS: '127.0.0.1', ERL_EPMD_PORT: `${await freePort()}` };
-  const runtime = (await readdir(root)).find((name) => name.startsWith('erts-')) ?? assert.fail('Erlang is missing');
-  // Erlang would start its port mapper as a daemon, which outlives the benchmark.
-  const portMapper = spawn(join(root, runtime, 'bin/epmd'), { env, stdio: 'ignore' });
+  const ports = await Promise.all(Array.from({ length: size }, freePort));
+  const mapperPort = await freePort();
+  const env = { ...process.env, HOME: dir, ERL_EPMD_PORT: `${mapperPort}` };
+  const portMapper = await startPortMapper(mapperPort);
   const nodes: ChildProcess[] = [];
   const pools = ports.map((port) => new KeptConnections(port));
   const admin = async <T>(member: number, method: string, path: string, body?: object): Promise<T> => {
@@ -43,35 +38,52 @@ export async function startCouchdb(parent: string): Promise<Cluster> {
     return answer.json() as T;
   };
   const start = async (member: number): Promise<void> => {
-    const files = await configure({ root, dir: join(dir, `${member}`), member, port: ports[member] ?? 0, secret });
+    const files = await configure({
+      root,
+      dir: join(dir, `${member}`),
+      member,
+      port: ports[member] ?? 0,
+      secret,
+      size,
+    });
     nodes[member] = spawn(program, { env: { ...env, ...files }, stdio: 'ignore' });
     await until('CouchDB has started', () => admin(member, 'GET', '/_up').then(Boolean, () => false));
   };
   const stop = async (): Promise<void> => {
     for (const pool of pools) pool.close();
-    await Promise.all([...nodes, portMapper].map((child) => killProcess(child)));
+    await Promise.all(nodes.map((child) => killProcess(child)));
+    portMapper.close();
   };
   try {
     await Promise.all([...ports.keys()].map(start));
     // A database gets its copies on the nodes that are known when it is created.
-    for (let member = 1; member < MEMBERS; member += 1)
+    for (let member = 1; member < size; member += 1)
       await admin(0, 'PUT', `/_node/_local/_nodes/n${member}@127.0.0.1`, {});
     for (const member of ports.keys())
       await until('the nodes of CouchDB know each other', async () => {
         const lists = await admin<Record<string, string[]>>(member, 'GET', '/_membership');
-        return Object.values(lists).every(({ length }) => length === MEMBERS);
+        return Object.values(lists).every(({ length }) => length === size);
       });
-    for (const name of ['_users', '_replicator', 'bench']) await admin(0, 'PUT', `/${name}?n=${MEMBERS}&q=1`);
+    for (const name of ['_users', '_replicator']) await admin(0, 'PUT', `/${name}?n=${MEMBERS}&q=1`);
+    // A larger cluster needs a shard for each node, so that all nodes store equally many keys.
+    await admin(0, 'PUT', `/bench?n=${MEMBERS}&q=${size === MEMBERS ? 1 : size}`);
     await admin(0, 'PUT', '/bench/_security', { admins: {}, members: {} });
-    const shards = await admin<string[]>(0, 'GET', '/_node/_local/_all_dbs');
-    const shard = `/_node/_local/${encodeURIComponent(shards.find((name) => name.includes('/bench.')) ?? '')}`;
+    const shards = await Promise.all(
+      ports.map((_, member) => admin<string[]>(member, 'GET', '/_node/_local/_all_dbs')),
+    );
     return {
       get pids() {
         return nodes.flatMap(({ pid }) => pid ?? []);
       },
       client: clientOf(pools),
       restart: start,
-      countKeys: async (member) => (await admin<{ doc_count: number }>(member, 'GET', shard)).doc_count,
+      async countKeys(member) {
+        let keys = 0;
+        for (const shard of shards[member]?.filter((name) => name.includes('/bench.')) ?? [])
+          keys += (await admin<{ doc_count: number }>(member, 'GET', `/_node/_local/${encodeURIComponent(shard)}`))
+            .doc_count;
+        return keys;
+      },
       stop,
     };
   } catch (error) {
@@ -87,10 +99,12 @@ interface NodeSettings {
   readonly member: number;
   readonly port: number;
   readonly secret: string;
+  /** The number of nodes. */
+  readonly size: number;
 }
 
 /** @returns the environment variables that name the node's configuration files. */
-async function configure({ root, dir, member, port, secret }: NodeSettings): Promise<NodeJS.ProcessEnv> {
+async function configure({ root, dir, member, port, secret, size }: NodeSettings): Promise<NodeJS.ProcessEnv> {
   const [argsFile, iniFile] = [join(dir, 'vm.args'), join(dir, 'local.ini')];
   const defaults = await readFile(join(root, 'etc/vm.args'), 'utf8');
   const args = [
@@ -99,7 +113,8 @@ async function configure({ root, dir, member, port, secret }: NodeSettings): Pro
     '-kernel inet_dist_use_interface {127,0,0,1}',
     `-setcookie ${secret}`,
     '-start_epmd false',
-    ...SCHEDULERS,
+    `+S ${Math.ceil(availableParallelism() / size)}`,
+    ...NO_SPINNING,
   ];
   const sections = [
     ['[couchdb]', 'uuid = bench', `database_dir = ${dir}`, `view_index_dir = ${dir}`],

@@ -10,7 +10,16 @@ export interface PeerSystem {
   readonly warmUpMs?: number;
   /** Indexes pending writes for search. @returns whether every member's index is complete. */
   readonly isIndexed?: () => Promise<boolean>;
+  /** The sums of all members since their start. */
+  readonly counts?: () => Promise<Counts>;
   stop(): Promise<void>;
+}
+
+export interface Counts {
+  /** Frames between members. A frame may carry many keys. */
+  readonly messages: number;
+  /** Commits to the members' stores. Concurrent commits share an fsync. */
+  readonly commits: number;
 }
 
 /** A system whose members can be killed and restarted. */

@@ -1,4 +1,4 @@
-/** Stops the processes of a benchmark, and reads their CPU usage from Linux's `/proc`. */
+/** Prepares and stops the processes of a benchmark, and reads their CPU usage from Linux's `/proc`. */
 import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
@@ -25,6 +25,11 @@ export async function untilQuiet(pids: () => readonly number[]): Promise<void> {
     await sleep(QUIET.everyMs);
     if (cpuMicros(pids()) - before > QUIET.share * 1_000 * QUIET.everyMs) looks = -1;
   }
+}
+
+/** Makes each Node process that starts afterwards import the module first. */
+export function preloadInNode(module: URL): void {
+  process.env['NODE_OPTIONS'] = `${process.env['NODE_OPTIONS'] ?? ''} --import=${module.href}`;
 }
 
 export async function killProcess(child: ChildProcess, signal: NodeJS.Signals = 'SIGKILL'): Promise<void> {

@@ -4,12 +4,13 @@ import { mkdir, rename } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { until } from '../cluster/harness/member-harness.ts';
 import type { PeerSystem } from './peer-system.ts';
+import { preloadInNode } from './processes.ts';
 
 /** Affects the members that start afterwards. */
 export async function enableProfiles(dir: string): Promise<void> {
   await mkdir(dir, { recursive: true });
   process.env['BENCH_PROFILE_DIR'] = resolve(dir);
-  process.env['NODE_OPTIONS'] = `--import=${new URL('profiled.ts', import.meta.url).href}`;
+  preloadInNode(new URL('profiled.ts', import.meta.url));
 }
 
 /** Saves the profiles as `put64-m1.cpuprofile` and so on. */

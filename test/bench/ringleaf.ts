@@ -4,6 +4,7 @@ import { isUtf8 } from 'node:buffer';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Client, connect, ReadOptions } from '../../main/client/index.ts';
+import type { Liveness } from '../../p2p/types.ts';
 import {
   samePlace,
   startMember,
@@ -13,7 +14,7 @@ import {
   type RunningMember,
 } from '../cluster/harness/member-harness.ts';
 import { countIn, KeptConnections, type HttpAnswer } from './kept-connections.ts';
-import { type Cluster, MEMBERS, type PeerClient } from './peer-system.ts';
+import { type Cluster, MEMBERS, type PeerClient, type PeerSystem } from './peer-system.ts';
 
 export interface Ringleaf extends Cluster {
   readonly members: readonly RunningMember[];
@@ -94,6 +95,19 @@ export async function startRingleaf(
       await Promise.all(members.map((member) => member.stop()));
     },
   };
+}
+
+export function isRingleaf(system: PeerSystem): system is Ringleaf {
+  return 'members' in system;
+}
+
+/** Waits until all other members report that liveness for the member with the index. */
+export async function untilSeenAs({ members }: Ringleaf, index: number, liveness: Liveness): Promise<void> {
+  for (const other of members.toSpliced(index, 1))
+    await until(`a member is ${liveness}`, async () => {
+      const known: { memberId: string; liveness: Liveness }[] = (await other.ask('GET', '/v1/members')).json();
+      return known.find(({ memberId }) => memberId === members[index]?.memberId)?.liveness === liveness;
+    });
 }
 
 async function createWithoutSearch(members: readonly RunningMember[]): Promise<Buckets> {

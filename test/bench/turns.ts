@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { until } from '../cluster/harness/member-harness.ts';
 import { cpuMicros as ownCpuMicros } from './load.ts';
-import { MEMBERS, type PeerClient, type PeerSystem } from './peer-system.ts';
+import { type Counts, MEMBERS, type PeerClient, type PeerSystem } from './peer-system.ts';
 import { cpuMicros } from './processes.ts';
 import type { Line, Request, Traffic } from './workloads.ts';
 
@@ -18,7 +18,11 @@ export interface Turn {
   readonly latenciesMs: readonly number[];
   /** CPU time of all members until they have indexed the writes and are idle. */
   readonly settledMicros: number;
+  /** The same for each member. */
+  readonly memberMicros: readonly number[];
   readonly clientMicros: number;
+  /** `undefined` if the system does not count. */
+  readonly counts: Counts | undefined;
 }
 
 /** One turn of each contender with the same requests, by the contender's name. */
@@ -71,12 +75,17 @@ export async function runLine(
 ): Promise<Round[]> {
   const taking = contenders.filter(({ client }) => supports(client, line));
   if (taking.length === 0) return [];
-  const warmUp = async (contender: Contender, factor: number): Promise<void> => {
+  const warmUp = async (contender: Contender, factor: number, requestsMin = 0): Promise<void> => {
     const clients = taking.filter(({ system }) => system === contender.system).length;
     const ms = ((contender.system.warmUpMs ?? WARM_UP_MS) * factor) / clients;
-    await runTurn(contender, line, requestsFor(line, ms), { position: contenders.indexOf(contender), firstMember: 0 });
+    const route = { position: contenders.indexOf(contender), firstMember: 0 };
+    await runTurn(contender, line, requestsFor(line, ms, requestsMin), route);
   };
-  for (const contender of taking) await warmUp(contender, line.inFlight === 1 ? LONE_WARM_UP_FACTOR : 1);
+  for (const contender of taking) {
+    const { warmUpMs, pids } = contender.system;
+    // However long a request takes, each member that optimizes its code coordinates one.
+    await warmUp(contender, line.inFlight === 1 ? LONE_WARM_UP_FACTOR : 1, warmUpMs === undefined ? 0 : pids.length);
+  }
   const startMs = performance.now();
   const rounds: Round[] = [];
   const nextRoundFits = (): boolean => (performance.now() - startMs) * (1 + 1 / rounds.length) < seconds * 1_000;
@@ -87,16 +96,30 @@ export async function runLine(
     for (const contender of rounds.length % 2 === 0 ? taking : taking.toReversed()) {
       if (warmsEachTurn) await warmUp(contender, TURN_WARM_UP_FACTOR);
       const route = { position: contenders.indexOf(contender), firstMember: rounds.length, spread };
-      round.set(contender.name, await runTurn(contender, line, requests.values(), route));
+      const own = line.nextTurnAmong?.(contender.system.pids.length) ?? requests;
+      round.set(contender.name, await runTurn(contender, line, own.values(), route));
     }
     rounds.push(round);
   }
   return rounds;
 }
 
-function* requestsFor(line: Line, ms: number): Generator<Request> {
+/** Yields the line's requests until `ms` have passed, and at least `requestsMin`. */
+export function* requestsFor(line: Line, ms: number, requestsMin = 0): Generator<Request> {
   const endMs = performance.now() + ms;
-  while (performance.now() < endMs) for (const request of line.nextTurn()) if (performance.now() < endMs) yield request;
+  let sent = 0;
+  const isDue = (): boolean => sent < requestsMin || performance.now() < endMs;
+  while (isDue())
+    for (const request of line.nextTurn()) {
+      if (!isDue()) return;
+      sent += 1;
+      yield request;
+    }
+}
+
+/** The prefix of the keys of the contender at that position. */
+export function prefixOf(position: number): string {
+  return `${position}-`;
 }
 
 function supports(client: PeerClient, { needs }: Line): boolean {
@@ -111,7 +134,7 @@ export async function runTurn(
   { position, firstMember, spread = system.pids.length }: Route,
 ): Promise<Turn> {
   const latenciesMs: number[] = [];
-  const prefix = `${position}-`;
+  const prefix = prefixOf(position);
   let sent = 0;
   const lane = async (): Promise<void> => {
     for (const request of requests) {
@@ -120,14 +143,22 @@ export async function runTurn(
       latenciesMs.push(performance.now() - sentMs);
     }
   };
-  const [before, ownBefore, startMs] = [cpuMicros(system.pids), ownCpuMicros(), performance.now()];
+  const microsOfEach = (): number[] => system.pids.map((pid) => cpuMicros([pid]));
+  const countsBefore = await system.counts?.();
+  const [before, ownBefore, startMs] = [microsOfEach(), ownCpuMicros(), performance.now()];
   await Promise.all(Array.from({ length: line.inFlight }, lane));
   const seconds = (performance.now() - startMs) / 1_000;
   const clientMicros = ownCpuMicros() - ownBefore;
   await settle(system, line);
-  const settledMicros = cpuMicros(system.pids) - before;
+  const memberMicros = microsOfEach().map((micros, member) => micros - (before[member] ?? 0));
+  const settledMicros = memberMicros.reduce((sum, micros) => sum + micros, 0);
+  const counts = countsBetween(countsBefore, await system.counts?.());
   const keys = sent * line.keysPerRequest;
-  return { keys, seconds, latenciesMs, settledMicros, clientMicros };
+  return { keys, seconds, latenciesMs, settledMicros, memberMicros, clientMicros, counts };
+}
+
+function countsBetween(before: Counts | undefined, after: Counts | undefined): Counts | undefined {
+  return before && after && { messages: after.messages - before.messages, commits: after.commits - before.commits };
 }
 
 /** Waits for indexing and compaction, which would otherwise slow the next contender's turn. */
@@ -144,6 +175,9 @@ export function turnsOf(rounds: readonly Round[], name: string): Turn[] {
   return rounds.flatMap((round) => round.get(name) ?? []);
 }
 
-export function total(turns: readonly Turn[], field: Exclude<keyof Turn, 'latenciesMs'>): number {
+export function total(
+  turns: readonly Turn[],
+  field: Exclude<keyof Turn, 'latenciesMs' | 'memberMicros' | 'counts'>,
+): number {
   return turns.reduce((sum, turn) => sum + turn[field], 0);
 }

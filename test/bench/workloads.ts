@@ -25,6 +25,8 @@ export interface Line extends Traffic {
   /** Writes the keys that only this line uses. */
   readonly preload?: readonly Line[];
   readonly nextTurn: () => readonly Request[];
+  /** Replaces `nextTurn` in measured turns, and has equally many requests for each member. */
+  readonly nextTurnAmong?: (members: number) => readonly Request[];
 }
 
 export interface Workloads {
@@ -51,6 +53,13 @@ const CONCURRENT = { inFlight: 64, keysPerRequest: 1 };
 /** A line with its own keys repeats this many draws, so that only the drawn keys need to exist. */
 const ALIKE_DRAWS = 3_000;
 export const BATCH_KEYS = 64;
+/** The keys of two clients fit into a member's cache. */
+const RING_KEYS = 3_000;
+/** The keys in a batch, and the least numbers of batches in a turn. */
+const RING_BATCHES = [
+  { keys: 250, puts: 6, gets: 24 },
+  { keys: 1_000, puts: 3, gets: 6 },
+];
 const VOCABULARY_WORDS = 10_000;
 /** YCSB's default. */
 const ZIPF_EXPONENT = 0.99;
@@ -77,24 +86,8 @@ export function workloads(scale: number, isText = false): Workloads {
       const key = keyAt(draw());
       return random.chance(updateShare) ? write('update', key) : get(key);
     };
-  const putBatch = (): Request => {
-    const entries = Array.from({ length: BATCH_KEYS }, () => ({ key: newKey(), value: nextValue() }));
-    return ({ batches }, member, prefix) => {
-      assert.ok(batches);
-      return batches.put(
-        member,
-        entries.map(({ key, value }) => ({ key: prefix + key, value })),
-      );
-    };
-  };
-  const getBatch = (): Request => {
-    const keys = Array.from({ length: BATCH_KEYS }, existingKey);
-    return async ({ batches }, member, prefix) => {
-      assert.ok(batches);
-      const prefixed = keys.map((key) => prefix + key);
-      checkSize(await batches.get(member, prefixed), BATCH_KEYS);
-    };
-  };
+  const putBatch = (): Request => putBatchOf(Array.from({ length: BATCH_KEYS }, newKey), nextValue);
+  const getBatch = (): Request => getBatchOf(Array.from({ length: BATCH_KEYS }, existingKey));
 
   const turns = (requests: number, next: () => Request) => () =>
     Array.from({ length: Math.ceil(requests * scale) }, () => next());
@@ -153,6 +146,68 @@ export function largeWorkload(scale: number): LargeWorkload {
     puts: { ...CONCURRENT, writes: true },
     putAt: (index) => writeOf('put', keyAt(index), randomBytes(VALUE_BYTES)),
     gets: { name: 'uncached', title: `get among ${figure(keys)} keys`, ...CONCURRENT, writes: false, nextTurn },
+  };
+}
+
+/** Single requests and large batches, for teams of any size. */
+export function ringWorkload(scale: number): Workloads {
+  // The keys of a batch must be distinct.
+  const existing = Math.max(Math.ceil(RING_KEYS * scale), ...RING_BATCHES.map(({ keys }) => keys));
+  let [written, read] = [0, 0];
+  const newKey = (): string => keyAt(written++);
+  const existingKey = (): string => keyAt(read++ % existing);
+  const nextValue = (): Buffer => randomBytes(VALUE_BYTES);
+  const put = (): Request => writeOf('put', newKey(), nextValue());
+  const get = (): Request => getOf(existingKey());
+  const turns = (requests: number, next: () => Request): Pick<Line, 'nextTurn' | 'nextTurnAmong'> => ({
+    nextTurn: () => [next()],
+    nextTurnAmong: (members) => Array.from({ length: Math.ceil((requests * scale) / members) * members }, next),
+  });
+  const batchLines = RING_BATCHES.flatMap(({ keys, puts, gets }): Line[] => {
+    const lineOf = (verb: 'put' | 'get', batches: number, next: () => Request): Line => ({
+      name: `${verb}batch${keys}`,
+      title: `${verb}, batches of ${figure(keys)}`,
+      inFlight: 2,
+      keysPerRequest: keys,
+      needs: 'batches',
+      writes: verb === 'put',
+      ...turns(batches, next),
+    });
+    return [
+      lineOf('put', puts, () => putBatchOf(Array.from({ length: keys }, newKey), nextValue)),
+      lineOf('get', gets, () => getBatchOf(Array.from({ length: keys }, existingKey))),
+    ];
+  });
+  const forEachKey = (next: () => Request) => () => Array.from({ length: existing }, next);
+  return {
+    preload: [
+      { name: 'load', title: 'load', ...CONCURRENT, writes: true, nextTurn: forEachKey(put) },
+      { name: 'verify', title: 'verify', ...CONCURRENT, writes: false, nextTurn: forEachKey(get) },
+    ],
+    lines: [
+      { name: 'put64', title: 'put, 64 in flight', ...CONCURRENT, writes: true, ...turns(1_000, put) },
+      { name: 'get64', title: 'get, 64 in flight', ...CONCURRENT, writes: false, ...turns(GETS_PER_TURN, get) },
+      ...batchLines,
+    ],
+  };
+}
+
+function putBatchOf(keys: readonly string[], nextValue: () => Buffer): Request {
+  const entries = keys.map((key) => ({ key, value: nextValue() }));
+  return ({ batches }, member, prefix) => {
+    assert.ok(batches);
+    return batches.put(
+      member,
+      entries.map(({ key, value }) => ({ key: prefix + key, value })),
+    );
+  };
+}
+
+function getBatchOf(keys: readonly string[]): Request {
+  return async ({ batches }, member, prefix) => {
+    assert.ok(batches);
+    const prefixed = keys.map((key) => prefix + key);
+    checkSize(await batches.get(member, prefixed), keys.length);
   };
 }
 
