@@ -13,6 +13,7 @@ import type { TeamState } from '../membership/team-state.ts';
 import type { CopyCache } from '../reads/copy-cache.ts';
 import { GROUPED_BYTES_MAX } from '../replica/replica.ts';
 import { KEYS_IN_GROUP } from '../wire/limits.ts';
+import { transferBytes, WriteRate } from '../writes/write-rate.ts';
 
 /** So many of the largest values fit in a peer's send queue, which drops what exceeds 24 MiB. */
 export const FULL_READS_PER_PEER = 16;
@@ -20,12 +21,6 @@ export const FULL_READS_PER_PEER = 16;
 const GROWTH_MAX = 4;
 /** Fractions of a slot are multiples of this, so that their sums are exact. */
 const SLOT_STEP = 1 / 16;
-/** A put's key, context and metadata. */
-const PUT_OVERHEAD_BYTES = 256;
-/** A larger wave is sized to take at most this share of its puts' timeout. */
-const SHARE_OF_TIMEOUT = 1 / 8;
-/** An older rate may be that of another network. */
-const RATE_LIFETIME_MS = 10_000;
 
 type Put = Extract<KeyCommand, { readonly kind: 'put' }>;
 
@@ -39,13 +34,14 @@ export class WaveSizes {
   readonly #kernel: Kernel;
   readonly #team: TeamState;
   readonly #keys: Pick<CopyCache, 'keyRef'>;
-  /** How fast the latest wave of puts was written. */
-  #rate = { bytesPerMs: 0, measuredMs: 0 };
+  /** Of the latest wave of puts. */
+  readonly #rate: WriteRate;
 
   constructor(kernel: Kernel, team: TeamState, keys: Pick<CopyCache, 'keyRef'>) {
     this.#kernel = kernel;
     this.#team = team;
     this.#keys = keys;
+    this.#rate = new WriteRate(kernel);
   }
 
   begin(): Wave {
@@ -60,11 +56,10 @@ export class WaveSizes {
       answered: (command, outcome) => {
         if (command.kind !== 'put') return;
         unanswered -= 1;
-        if (outcome.kind === 'written') writtenBytes += bytesOf(command);
+        // A write that only this device has acknowledged says nothing about the network.
+        if (outcome.kind === 'written' && outcome.acks > 1) writtenBytes += transferBytes(command);
         // The time of a few puts is a round trip, and says nothing about the rate.
-        if (unanswered > 0 || puts < KEYS_IN_GROUP) return;
-        const { nowMs } = this.#kernel.now;
-        this.#rate = { bytesPerMs: writtenBytes / Math.max(1, nowMs - startedMs), measuredMs: nowMs };
+        if (unanswered === 0 && puts >= KEYS_IN_GROUP) this.#rate.record(writtenBytes, startedMs);
       },
     };
   }
@@ -86,17 +81,14 @@ export class WaveSizes {
     return members <= 2 * n ? 1 / 2 : 1 / GROWTH_MAX;
   }
 
-  /** The slots at which a wave of such puts would end before its hedge delay, and long before its timeout. */
+  /** A grown wave has no more bytes than an ordinary wave of the largest grouped values, and ends well within its timeout. */
   #slotsAtRate(put: Put): number {
-    const { config, now } = this.#kernel;
-    const { bytesPerMs, measuredMs } = this.#rate;
-    if ((put.value?.length ?? 0) > GROUPED_BYTES_MAX || now.nowMs - measuredMs > RATE_LIFETIME_MS) return 1;
-    const allowedMs = Math.min(config.hedgeAfterMs, (put.timeoutMs ?? config.requestTimeoutMs) * SHARE_OF_TIMEOUT);
-    const slots = (config.batchKeysAtOnce * bytesOf(put)) / (bytesPerMs * allowedMs);
+    const { batchKeysAtOnce, requestTimeoutMs } = this.#kernel.config;
+    const bytesMax = this.#rate.bytesWellWithin(put.timeoutMs ?? requestTimeoutMs);
+    const slots = Math.max(
+      (batchKeysAtOnce * transferBytes(put)) / bytesMax,
+      (put.value?.length ?? 0) / GROUPED_BYTES_MAX,
+    );
     return Math.min(1, Math.ceil(slots / SLOT_STEP) * SLOT_STEP);
   }
-}
-
-function bytesOf({ value }: Put): number {
-  return (value?.length ?? 0) + PUT_OVERHEAD_BYTES;
 }

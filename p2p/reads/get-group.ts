@@ -86,8 +86,8 @@ export class GetGroup {
   #queryPeers(): void {
     const { kernel } = this.#parts;
     this.#phase = 'queried';
-    // A peer needs longer for more keys than one request holds, and so does this member.
-    const lateMs = this.#reads.length > KEYS_IN_GROUP ? Infinity : SLOW_AFTER_MS;
+    // A wave of bounded gets takes longer under load. It loses no time for a spare, because its keys start anew.
+    const lateMs = this.#reads[0]?.request.bytesMax === undefined ? SLOW_AFTER_MS : Infinity;
     this.#setTimer(Math.min(lateMs, kernel.config.hedgeAfterMs), () => this.#sets.forEach((set) => set.handOverLate()));
     for (const query of this.#queries()) {
       const reads = query.sets.flatMap((set) => set.reads);

@@ -2,12 +2,8 @@
  * Forwards a write to a primary, which coordinates it. If no primary replies, a sloppy write is coordinated here as a
  * fallback. It keeps its write id, so a write that did arrive is not duplicated.
  *
- * A member tries the primaries in the order of their ids, starting after its own. The writes of a step then reach few
- * coordinators, which group them, and each member prefers other coordinators. Large values gain nothing from groups,
- * and follow the preference list.
- *
- * Slow primaries are tried last. A narrow link looks prompt while it is idle, so a file part also moves on to the next
- * primary once other parts have overtaken it.
+ * `coordinator-choice.ts` orders the primaries. Slow ones are tried last. A narrow link looks prompt while it is idle,
+ * so a file part also moves on to the next primary once other parts have overtaken it.
  */
 import { PARTS_BUCKET } from '../buckets.ts';
 import { contextToken } from '../causality/context-token.ts';
@@ -20,6 +16,7 @@ import { quorumSize } from '../quorum/quorum-size.ts';
 import { type Attempt, mayRetry, type Retryable, scheduleRetry } from '../quorum/retry-on-ring-change.ts';
 import type { MemberId } from '../types.ts';
 import type { MessageOf } from '../wire/message.ts';
+import { CoordinatorChoice } from './coordinator-choice.ts';
 import { extensionMs, LARGE_VALUE_BYTES } from './large-writes.ts';
 import type { PutCoordinator } from './put-coordinator.ts';
 import type { PutGroups } from './put-groups.ts';
@@ -45,11 +42,13 @@ export class PutRouter {
   readonly #team: TeamState;
   readonly #puts: PutCoordinator;
   readonly #groups: PutGroups;
+  readonly #choice: CoordinatorChoice;
   /** When a large part last reached another machine within the hedge delay, which proves this device's link fast. */
   #quickPartMs = Number.NEGATIVE_INFINITY;
 
   constructor(kernel: Kernel, team: TeamState, puts: PutCoordinator, groups: PutGroups) {
     this.#groups = groups;
+    this.#choice = new CoordinatorChoice(kernel, team.self);
     this.#kernel = kernel;
     this.#team = team;
     this.#puts = puts;
@@ -76,7 +75,7 @@ export class PutRouter {
         attempt,
         isRefused: false,
       },
-      this.inForwardingOrder(request, primaries),
+      this.#choice.order(request, primaries),
     );
   }
 
@@ -85,12 +84,6 @@ export class PutRouter {
     const mayGroup = this.#primariesOf(request).includes(this.#team.self) && !this.#puts.mayBeOverlooked(request);
     if (mayGroup) this.#groups.add(request);
     else this.#puts.coordinate(request);
-  }
-
-  inForwardingOrder(request: Pick<PutRequest, 'ref' | 'value'>, primaries: readonly MemberId[]): readonly MemberId[] {
-    const { self } = this.#team;
-    if (!isSmall(request)) return primaries;
-    return primaries.toSorted((a, b) => Number(a < self) - Number(b < self) || (a < b ? -1 : 1));
   }
 
   #timed(request: PutRequest): PutRequest {
@@ -120,8 +113,10 @@ export class PutRouter {
     const { ref, value, contentType, w, sloppy, writeId, writtenBy } = request;
     const shareMs = Math.ceil(leftMs * SHARE_OF_TIME);
     const alternatives = others.filter((member) => alive.includes(member));
+    const ended = this.#choice.sent(next, request);
     const stopWaiting = this.#awaitPrimary(forwarding, next, { shareMs, alternatives }, () => {
       this.#kernel.forget(id);
+      ended(false);
       this.#team.prober.probe(next);
       this.#team.slowPeers.add(next);
       this.#forward(forwarding, others);
@@ -148,6 +143,7 @@ export class PutRouter {
     const id = this.#kernel.request(next, laneOfBucket(ref.bucket), message, (reply) => {
       stopWaiting();
       const answer = reply?.kind === 'forward-put-reply' ? reply : undefined;
+      ended(answer?.outcome === 'written');
       forwarding.isRefused ||= answer !== undefined && isRefusal(answer);
       // One primary's refusal or full disk does not rule out the others. With `w=any`, this member is the last resort.
       const hasAlternative = others.length > 0 || w === 'any';

@@ -9,12 +9,14 @@ import type { Clock } from '../../base/runtime/clock.ts';
 import type { BatchFailure, BatchRead } from '../../contract/index.ts';
 
 const WAVE_BYTES_MAX = 8 * 1024 * 1024;
+/** The bound of all running waves together. Further batches read as if the sizes were unknown. */
+const RUNNING_BYTES_MAX = 4 * WAVE_BYTES_MAX;
 /** A larger wave is sized to take at most this long. The engine gives up on one after its hedge delay. */
 const WAVE_MS = 400;
 /** A stored object's clock and metadata. */
 const OBJECT_OVERHEAD_BYTES = 1024;
 /** An older measurement may be that of another network. */
-const LIFETIME_MS = 10_000;
+const LIFETIME_MS = 2_000;
 const BUCKETS_MAX = 256;
 
 type Item = BatchRead | BatchFailure;
@@ -30,6 +32,7 @@ interface WaveSize {
 export class BatchReads {
   readonly #clock: Pick<Clock, 'nowMs'>;
   readonly #sizes = new Map<string, WaveSize>();
+  #runningBytes = 0;
 
   constructor(clock: Pick<Clock, 'nowMs'>) {
     this.#clock = clock;
@@ -41,7 +44,10 @@ export class BatchReads {
       const size = keys.length - done > UNSIZED_KEYS ? this.#sizeOf(bucket) : undefined;
       const wave = keys.slice(done, (done += size?.keys ?? UNSIZED_KEYS));
       const startedMs = this.#clock.nowMs();
-      const items = await Promise.all(wave.map((key) => readKey(key, size?.bytesMax)));
+      const bytes = wave.length * (size?.bytesMax ?? 0);
+      this.#runningBytes += bytes;
+      const reads = Promise.all(wave.map((key) => readKey(key, size?.bytesMax)));
+      const items = await reads.finally(() => (this.#runningBytes -= bytes));
       if (wave.length >= UNSIZED_KEYS) this.#measure(bucket, items, this.#clock.nowMs() - startedMs);
       if (size === undefined) yield items;
       else yield* withRefusedRead(items, readKey);
@@ -50,6 +56,7 @@ export class BatchReads {
 
   #sizeOf(bucket: string): WaveSize | undefined {
     const size = this.#sizes.get(bucket);
+    if (this.#runningBytes >= RUNNING_BYTES_MAX) return undefined;
     return size !== undefined && this.#clock.nowMs() - size.measuredMs <= LIFETIME_MS ? size : undefined;
   }
 

@@ -1,0 +1,34 @@
+/** How fast the latest writes reached other members. It tells how many may be under way without risking a timeout. */
+import type { Kernel } from '../kernel/kernel.ts';
+
+/** A put's key, context and metadata. */
+const OVERHEAD_BYTES = 256;
+const SHARE_OF_TIMEOUT = 1 / 8;
+/** An older rate may be that of another network. */
+const LIFETIME_MS = 2_000;
+
+export class WriteRate {
+  readonly #kernel: Kernel;
+  #bytesPerMs = 0;
+  #measuredMs = 0;
+
+  constructor(kernel: Kernel) {
+    this.#kernel = kernel;
+  }
+
+  record(bytes: number, startedMs: number): void {
+    this.#measuredMs = this.#kernel.now.nowMs;
+    this.#bytesPerMs = bytes / Math.max(1, this.#measuredMs - startedMs);
+  }
+
+  /** The bytes that would be written before the hedge delay, and long before the timeout. 0 if the rate is unknown. */
+  bytesWellWithin(timeoutMs: number): number {
+    const { config, now } = this.#kernel;
+    if (now.nowMs - this.#measuredMs > LIFETIME_MS) return 0;
+    return this.#bytesPerMs * Math.min(config.hedgeAfterMs, timeoutMs * SHARE_OF_TIMEOUT);
+  }
+}
+
+export function transferBytes({ value }: { readonly value?: Uint8Array | undefined }): number {
+  return (value?.length ?? 0) + OVERHEAD_BYTES;
+}
