@@ -9,6 +9,7 @@
  *     deaths     in some runs, members die and are never removed; their copies must return
  */
 import { keyRef } from '../../p2p/ring/position.ts';
+import type { KeyRef } from '../../p2p/types.ts';
 import { Forgers } from './access/forgers.ts';
 import { Grants } from './access/grants.ts';
 import { judgeAccess } from './access/judge.ts';
@@ -60,6 +61,8 @@ const LOOK_EVERY_MS = 500;
 /** Time for requests that are in flight when the faults end to finish, since they may still write. */
 const ENDING_MS = 8_000;
 const READING_MS = 6_000;
+/** Fewer than the requests that a member admits. Only large runs have more keys. */
+const READS_AT_ONCE = 200;
 
 export interface RunResult {
   readonly violation: Violation | undefined;
@@ -288,10 +291,22 @@ export class Run {
   /** Reads every key on every member. With all faults healed, every read must succeed. */
   #readAll(): readonly Shown[] {
     const { sim, history } = this;
+    const refs = [...history.keys.values()];
+    const all = new Map([...sim.members.keys()].map((name) => [name, new Map<string, readonly WriteRecord[]>()]));
+    let first = 0;
+    do this.#read(refs.slice(first, (first += READS_AT_ONCE)), all);
+    while (first < refs.length);
+    const shown = [...all.values()];
+    checkLooks(sim, history, shown[0] ?? new Map());
+    return shown;
+  }
+
+  /** Adds to `all` what each member shows of these keys. */
+  #read(refs: readonly KeyRef[], all: ReadonlyMap<string, Map<string, readonly WriteRecord[]>>): void {
+    const { sim, history } = this;
     let left = 0;
-    const all = [...sim.members.keys()].map((name) => {
-      const shown = new Map<string, readonly WriteRecord[]>();
-      for (const ref of history.keys.values()) {
+    for (const [name, shown] of all) {
+      for (const ref of refs) {
         left += 1;
         sim
           .member(name)
@@ -305,12 +320,9 @@ export class Run {
             shown.set(ref.id, checkReading(history, ref, outcome));
           });
       }
-      return shown;
-    });
+    }
     sim.run(READING_MS);
     demand(left === 0, 'replies', () => `${left} reads were left unanswered`);
-    checkLooks(sim, history, all[0] ?? new Map());
-    return all;
   }
 }
 

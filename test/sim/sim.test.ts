@@ -36,6 +36,11 @@ test('seeds 11 to 60 keep every invariant', () => checkSeeds(11, 60));
 // @tier full
 test('seeds 61 to 700 keep every invariant', () => checkSeeds(61, 700));
 
+for (const seed of [1, 2])
+  // @tier full
+  test(`large seed ${seed} keeps every invariant`, () =>
+    assert.equal(runSeed(seed, { large: true }).violation?.message, undefined));
+
 for (const { seed, more, found } of REGRESSIONS) {
   const release = more?.release04 === true ? ' as release 0.4' : '';
   // @tier full
@@ -57,8 +62,8 @@ test('a run is determined by its seed', () => {
 });
 
 test('a plan survives a round trip through text', () => {
-  for (const seed of [1, 5, 7, 30, 64]) {
-    const plan = drawPlan(drawSwarm(seed));
+  for (const swarm of [...[1, 5, 7, 30, 64].map((seed) => drawSwarm(seed)), drawSwarm(1, { large: true })]) {
+    const plan = drawPlan(swarm);
     const [team = '', ...lines] = planText(plan).split('\n');
     assert.deepEqual({ ...parseTeam(wordsOf(team)), buckets: plan.options.buckets }, plan.options);
     const steps = lines

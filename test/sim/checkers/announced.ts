@@ -4,7 +4,7 @@
  */
 import { OWNERSHIP_ROW } from '../../../p2p/handoff/partition-fetcher.ts';
 import { decodeTransferState } from '../../../p2p/handoff/pending-transfers-codec.ts';
-import { NAMES } from '../plans/options.ts';
+import { ALL_NAMES } from '../plans/options.ts';
 import type { Simulator } from '../world/simulator.ts';
 import { demand } from './violation.ts';
 
@@ -39,5 +39,5 @@ export function checkAnnounced(sim: Simulator, process: string): void {
 
 /** Founders hold all their partitions from the start of the run. */
 function isFounder({ options }: Simulator, process: string): boolean {
-  return NAMES.slice(0, options.members).some((name) => name === process);
+  return ALL_NAMES.slice(0, options.members).some((name) => name === process);
 }

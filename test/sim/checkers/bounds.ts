@@ -22,6 +22,19 @@ export const BOUNDS: Readonly<Record<keyof NodeLoad | 'effects' | 'inFlight', nu
 
 type Bound = keyof typeof BOUNDS;
 
+/** What each key of large batches adds to a bound. A few batches overlap, and a key may have several requests. */
+const PER_LARGE_KEY: Readonly<Record<Bound, number>> = {
+  requests: 6,
+  peerRequests: 4,
+  storeOperations: 4,
+  timers: 6,
+  lockedKeys: 1,
+  queuedMutations: 4,
+  clientRequests: 0,
+  effects: 6,
+  inFlight: 6,
+};
+
 const LOOK_EVERY_MS = 250;
 /** Enough samples to outlast a series of requests to an unresponsive device, such as one running the first release. */
 const LOOKS_AT_REST = 400;
@@ -75,7 +88,8 @@ export class Bounds {
 
   #peak(process: string, bound: Bound, count: number): void {
     if (count > this.peaks[bound]) this.peaks[bound] = count;
-    demand(count <= BOUNDS[bound], 'I8', () => `${process} has ${count} ${bound}, over the bound of ${BOUNDS[bound]}`);
+    const most = BOUNDS[bound] + PER_LARGE_KEY[bound] * this.#sim.options.largeKeys;
+    demand(count <= most, 'I8', () => `${process} has ${count} ${bound}, over the bound of ${most}`);
   }
 }
 

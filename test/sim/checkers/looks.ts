@@ -16,11 +16,13 @@ const ENOUGH = 200;
 /** Long enough to fetch all pages one after another. */
 const ANSWERING_MS = 60_000;
 const LOOK_EVERY_MS = 250;
+/** The keys of large batches add about this many pages. */
+const LARGE_PAGES = 8;
 
 export function checkLooks(sim: Simulator, history: History, shown: Shown): void {
   const running = sim.running();
   const [first, last] = [running[0], running.at(-1)];
-  const small = 1 + (sim.options.seed % 3);
+  const small = 1 + (sim.options.seed % 3) + Math.floor(sim.options.largeKeys / LARGE_PAGES);
   let left = 0;
   const ask = (member: SimMember | undefined, command: PagedCommand, wanted: readonly string[]): void => {
     left += 1;

@@ -39,7 +39,7 @@ export class Progress {
   }
 
   /** Starts watching a request, and returns a callback that checks the outcome. */
-  begin({ timeoutMs, group }: Operation): (outcome: Outcome | undefined) => void {
+  begin({ timeoutMs, group, bytesMax }: Operation): (outcome: Outcome | undefined) => void {
     if (!this.#isCalm() || (timeoutMs ?? ENOUGH_MS) < ENOUGH_MS) return () => undefined;
     const { changes } = this.#faults;
     const { lateFrames } = this.#sim.network;
@@ -48,6 +48,7 @@ export class Progress {
       // A low limit on the keys of batches may refuse a batch that overlaps with another.
       const isLimited = group?.kind === 'batch' && this.#sim.options.batchKeysMax < QUIET.batchKeysMax;
       if (isLimited && outcome?.kind === 'overloaded') return;
+      if (bytesMax !== undefined && outcome?.kind === 'too-large') return;
       this.demanded += 1;
       demand(hasWorked(outcome), 'I7', () => `a request failed in a healthy team: ${describe(outcome)}`);
       const isPartial = outcome !== undefined && 'partial' in outcome && outcome.partial.length > 0;

@@ -105,11 +105,12 @@ export class Clients {
       bucket: ref.bucket,
       key: ref.key,
       ...(operation.r !== undefined && { r: operation.r }),
+      ...(operation.bytesMax !== undefined && { bytesMax: operation.bytesMax }),
       ...limitsOf(operation),
     };
     this.#ask(operation, command, (outcome) => {
       demand(
-        isRefused(outcome) || outcome?.kind === 'read',
+        isRefused(outcome) || outcome?.kind === 'read' || (outcome?.kind === 'too-large' && 'bytesMax' in command),
         'replies',
         () => `a read was answered with ${outcome?.kind}`,
       );

@@ -5,7 +5,7 @@
  */
 import type { KeyRef } from '../../../p2p/types.ts';
 import type { FaultKind } from '../plans/fault-kinds.ts';
-import { NAMES, type Papers, type SimBucket, type Swarm } from '../plans/options.ts';
+import { ALL_NAMES, type Papers, type SimBucket, type Swarm } from '../plans/options.ts';
 import { SeededRandom } from '../world/random.ts';
 import type { Operation } from '../plans/step.ts';
 
@@ -35,7 +35,7 @@ export function drawPapers(seed: number, members: number, isOn: boolean | undefi
   const random = new SeededRandom(seed, 'papers');
   const isDrawn = random.chance(0.08);
   if (isOn === false || !(isDrawn || isOn === true)) return undefined;
-  const released = NAMES.slice(0, members).filter(() => random.chance(0.3));
+  const released = ALL_NAMES.slice(0, members).filter(() => random.chance(0.3));
   return {
     keys: random.between(1, 2),
     edits: random.between(2, EDITS_MAX),
@@ -74,7 +74,7 @@ export function drawEdits({ seed, safetyMs, papers }: Swarm, names: readonly str
       key,
       value: `${key}-${edit}`,
       atMs: edit === 0 ? 100 : random.pick(moments) + random.between(0, TOGETHER_MS),
-      member: edit === 0 ? NAMES[0] : random.pick(names),
+      member: edit === 0 ? ALL_NAMES[0] : random.pick(names),
       as: `${key}-${edit}`,
       seen: undefined,
       w: undefined,

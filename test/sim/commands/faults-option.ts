@@ -14,6 +14,7 @@ export const MORE_OPTIONS = {
   deaths: { type: 'boolean', default: false },
   folders: { type: 'boolean', default: false },
   access: { type: 'boolean', default: false },
+  large: { type: 'boolean', default: false },
 } as const;
 
 export interface MoreValues {
@@ -28,6 +29,7 @@ export interface MoreValues {
   readonly deaths: boolean;
   readonly folders: boolean;
   readonly access: boolean;
+  readonly large: boolean;
 }
 
 /** @throws Error for an unknown fault kind. */
@@ -51,5 +53,6 @@ export function moreOf(values: MoreValues): DrawMore {
     ...(values.deaths && { deaths: true }),
     ...(values.folders && { folders: true }),
     ...(values.access && { access: true }),
+    ...(values.large && { large: true }),
   };
 }

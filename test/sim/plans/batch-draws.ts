@@ -4,7 +4,7 @@
  * generators, so the rest of the plan is unaffected.
  */
 import type { Swarm } from './options.ts';
-import { NAMES, QUIET } from './options.ts';
+import { ALL_NAMES, QUIET } from './options.ts';
 import { SeededRandom } from '../world/random.ts';
 import type { FaultStep, Operation, Verb } from './step.ts';
 import { GROUP_KINDS } from './step.ts';
@@ -27,7 +27,7 @@ export function drawBatches(seed: number, members: number, isOn: boolean | undef
   if (isOn === false || !(isDrawn || isOn === true))
     return { batches: undefined, batchKeysAtOnce, batchKeysMax, older, downgraded };
   const some = (): readonly string[] =>
-    random.chance(0.25) ? NAMES.slice(0, members).filter(() => random.chance(0.4)) : [];
+    random.chance(0.25) ? ALL_NAMES.slice(0, members).filter(() => random.chance(0.4)) : [];
   return {
     batches: { count: random.between(2, 12), moreKeys: random.pick([0, 3, 10]), turnShare: random.pick([0, 0.3, 0.6]) },
     batchKeysAtOnce: random.chance(0.4) ? random.pick([1, 2, 5]) : batchKeysAtOnce,

@@ -1,6 +1,6 @@
 /** Random generators for each kind of fault: its targets, duration and severity. */
 import type { Swarm } from './options.ts';
-import { NAMES } from './options.ts';
+import { ALL_NAMES } from './options.ts';
 import { SeededRandom } from '../world/random.ts';
 import type { FaultStep } from './step.ts';
 import { FAULT_KINDS, type FaultKind } from './fault-kinds.ts';
@@ -73,7 +73,7 @@ const MEMBERS_MIN: Partial<Readonly<Record<FaultKind, number>>> = {
 
 /** Each kind has its own random generator, so disabling one kind does not change the others. */
 export function drawFaults(swarm: Swarm): readonly FaultStep[] {
-  const names = NAMES.slice(0, swarm.members);
+  const names = ALL_NAMES.slice(0, swarm.members);
   return FAULT_KINDS.flatMap((kind) => {
     const everyMs = swarm.faults[kind];
     if (everyMs === undefined || names.length < (MEMBERS_MIN[kind] ?? 1)) return [];

@@ -37,6 +37,8 @@ export interface SimOptions {
   readonly hintBytesMax: number;
   readonly batchKeysAtOnce: number;
   readonly batchKeysMax: number;
+  /** The number of keys that large batches use; see `large-draws.ts`. 0 in other runs. */
+  readonly largeKeys: number;
   readonly foldBytes: number;
   /** Time between the writes under which background work must end (`checkers/background.ts`). 0 omits that phase. */
   readonly steadyWriteMs: number;
@@ -125,6 +127,8 @@ export interface Mix {
 }
 
 export const NAMES = ['ada', 'ben', 'cleo', 'dan', 'eve', 'fay', 'gus', 'hal'] as const;
+/** Also names the further members of a large run. Draws over `NAMES` depend on its length, so it cannot grow. */
+export const ALL_NAMES = [...NAMES, 'ida', 'jo', 'kim', 'lea', 'max', 'ned'] as const;
 
 /** The base options of scenarios: no faults and no randomness. */
 export const QUIET: SimOptions = {
@@ -151,6 +155,7 @@ export const QUIET: SimOptions = {
   batchKeysAtOnce: DEFAULT_CONFIG.batchKeysAtOnce,
   foldBytes: DEFAULT_CONFIG.foldBytes,
   batchKeysMax: DEFAULT_CONFIG.batchKeysMax,
+  largeKeys: 0,
   steadyWriteMs: 0,
   standbyAfterMs: 0,
   lastingCut: undefined,

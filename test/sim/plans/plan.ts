@@ -14,8 +14,9 @@ import {
 } from './batch-draws.ts';
 import { drawFaults } from './fault-draws.ts';
 import { drawLostWriter } from './folders.ts';
+import { drawLargeBatches } from './large-draws.ts';
 import type { Mix, Swarm } from './options.ts';
-import { NAMES } from './options.ts';
+import { ALL_NAMES } from './options.ts';
 import { bucketOf, drawEdits } from '../clients/papers.ts';
 import { SeededRandom } from '../world/random.ts';
 import { drawRingChanges } from './ring-changes.ts';
@@ -28,7 +29,7 @@ const JOINING_MS = 3_000;
 const RETRIED_WITHIN_MS = 10_000;
 
 export function drawPlan(swarm: Swarm): Plan {
-  const names = NAMES.slice(0, swarm.members + swarm.joiners);
+  const names = ALL_NAMES.slice(0, swarm.members + swarm.joiners);
   const ids = { next: 0 };
   const joins = drawJoins(swarm);
   const faults = drawFaults(swarm);
@@ -49,6 +50,7 @@ export function drawPlan(swarm: Swarm): Plan {
     ...drawPutGroups(swarm, names, faults, drawGrouped),
     ...drawRounds(swarm, names, faults, drawGrouped),
     ...drawReadGroups(swarm, names, faults, drawGrouped),
+    ...drawLargeBatches(swarm, names, faults),
   ];
   for (let client = 1; client <= swarm.clients; client += 1) {
     const random = new SeededRandom(swarm.seed, `client ${client}`);
@@ -145,7 +147,7 @@ function drawChange(random: SeededRandom): Partial<BucketSettings> {
 
 function drawJoins(swarm: Swarm): readonly ChurnStep[] {
   const random = new SeededRandom(swarm.seed, 'joins');
-  return NAMES.slice(swarm.members, swarm.members + swarm.joiners).map((member) => ({
+  return ALL_NAMES.slice(swarm.members, swarm.members + swarm.joiners).map((member) => ({
     type: 'churn',
     atMs: random.between(500, swarm.safetyMs),
     kind: 'join',

@@ -5,7 +5,7 @@
  */
 import { performance } from 'node:perf_hooks';
 import type { SimOptions } from './options.ts';
-import { NAMES, QUIET } from './options.ts';
+import { ALL_NAMES, QUIET } from './options.ts';
 import type { RunResult } from '../run-plan.ts';
 import { runPlan } from '../run-plan.ts';
 import type { Plan, Step } from './step.ts';
@@ -107,7 +107,7 @@ function calm(current: () => Plan, attempt: (candidate: Plan) => boolean): void 
   while (current().options.members > 1) {
     const { members, released } = current().options;
     // Keep at least one current member: first-release members never auto-merge, which would be a different failure.
-    if (NAMES.slice(0, members - 1).every((name) => released.includes(name))) return;
+    if (ALL_NAMES.slice(0, members - 1).every((name) => released.includes(name))) return;
     change({ members: members - 1 });
     if (current().options.members === members) return;
   }

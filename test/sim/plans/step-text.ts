@@ -75,6 +75,7 @@ const NUMBERS = {
   'keys-at-once': 'batchKeysAtOnce',
   'fold-bytes': 'foldBytes',
   'keys-max': 'batchKeysMax',
+  'large-keys': 'largeKeys',
 } as const;
 
 export function wordsOf(line: string): Words {
@@ -246,6 +247,7 @@ function operationText(operation: Operation): string {
     option('w', w),
     option('r', r),
     option('timeout', timeoutMs),
+    option('bytes-max', operation.bytesMax),
     option('retries', retries === 0 ? undefined : retries),
     operation.group === undefined ? '' : option(operation.group.kind, operation.group.name),
     hasId ? '' : 'no-id',
@@ -263,6 +265,7 @@ function parseOperation(atMs: number, words: Words): Operation {
   const w = isSetting ? undefined : quorumOf(named.get('w'));
   const r = isSetting ? undefined : quorumOf(named.get('r'));
   const kind = GROUP_KINDS.find((one) => named.has(one));
+  const bytesMax = numberOf(named, 'bytes-max');
   return {
     type: 'operation',
     atMs,
@@ -281,6 +284,7 @@ function parseOperation(atMs: number, words: Words): Operation {
     sloppy: isSetting || !(plain.includes('strict') || plain.includes('sloppy')) ? undefined : plain.includes('sloppy'),
     settings: isSetting ? parseSettings(words) : undefined,
     ...(kind !== undefined && { group: { kind, name: named.get(kind) ?? '' } }),
+    ...(bytesMax !== undefined && { bytesMax }),
   };
 }
 

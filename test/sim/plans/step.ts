@@ -67,6 +67,8 @@ export interface Operation {
   readonly hasId: boolean;
   readonly settings: Partial<BucketSettings> | undefined;
   readonly group?: Group;
+  /** A get's bound. The engine may then refuse the get as `too-large`. */
+  readonly bytesMax?: number;
 }
 
 /**

@@ -6,8 +6,9 @@ import type { BucketSettings } from '../../../p2p/types.ts';
 import { withAccess } from '../access/draws.ts';
 import { drawBatches } from './batch-draws.ts';
 import { asFolder, drawFolder, drawLoss } from './folders.ts';
+import { LARGE_TEAM, withLarge } from './large-draws.ts';
 import type { Mix, Swarm } from './options.ts';
-import { NAMES, QUIET } from './options.ts';
+import { ALL_NAMES, QUIET } from './options.ts';
 import { drawPapers, withoutLostHistory } from '../clients/papers.ts';
 import { SeededRandom } from '../world/random.ts';
 import { drawDevices } from './ring-changes.ts';
@@ -81,13 +82,16 @@ export interface DrawMore {
   readonly deaths?: boolean;
   /** Switches access on, and adds grants and a forging reader. Off by default. */
   readonly access?: boolean;
+  /** Runs twelve members, and adds batches of hundreds of keys. Off by default. */
+  readonly large?: boolean;
   /** Replaces drawn options. */
   readonly fixed?: Partial<Swarm>;
 }
 
 export function drawSwarm(seed: number, more: DrawMore = {}): Swarm {
   const random = new SeededRandom(seed, 'options');
-  const members = random.pick([1, 2, 3, 3, 3, 4, 4, 5, 5, 6]);
+  const drawnMembers = random.pick([1, 2, 3, 3, 3, 4, 4, 5, 5, 6]);
+  const members = more.large === true ? LARGE_TEAM : drawnMembers;
   const network = new SeededRandom(seed, 'network options');
   const reaping = drawCollection(new SeededRandom(seed, 'reaping'), more.reaping === true);
   const isCollecting = reaping.collectionDayMs < QUIET.collectionDayMs;
@@ -99,7 +103,7 @@ export function drawSwarm(seed: number, more: DrawMore = {}): Swarm {
   const hasSteadyWrites =
     more.steadyWrites ?? (more.access !== true && new SeededRandom(seed, 'steady writes').chance(0.3));
   const maybe = (chance: number, most: number): number => (network.chance(chance) ? network.unit() * most : 0);
-  const swarm: Swarm = {
+  const drawn: Swarm = {
     seed,
     members,
     joiners: drawJoiners(new SeededRandom(seed, 'joiners'), members, more.joins !== false),
@@ -133,6 +137,7 @@ export function drawSwarm(seed: number, more: DrawMore = {}): Swarm {
     faults: papers === undefined ? faults : withoutLostHistory(faults),
     papers,
     ...drawBatches(seed, members, more.batches),
+    largeKeys: 0,
     quietAfterMs: more.quietPace === false ? 0 : new SeededRandom(seed, 'quiet pace').pick([0, 0, 1, 2_000]),
     emulatesRelease04: more.release04 === true,
     foldBytes: more.packing === true ? new SeededRandom(seed, 'packing').pick([8, 48]) : QUIET.foldBytes,
@@ -151,8 +156,8 @@ export function drawSwarm(seed: number, more: DrawMore = {}): Swarm {
     }),
     ...drawCrowd(new SeededRandom(seed, 'crowd'), more.crowds),
     ...(hasFolder && lastingCut === undefined && papers === undefined && drawLoss(seed, members)),
-    ...more.fixed,
   };
+  const swarm = { ...(more.large === true ? withLarge(drawn) : drawn), ...more.fixed };
   return more.access === true ? withAccess(swarm) : withDeaths(swarm, more.deaths);
 }
 
@@ -228,7 +233,7 @@ function drawCrowd(random: SeededRandom, isOn: boolean | undefined): Partial<Swa
 }
 
 function drawJoiners(random: SeededRandom, members: number, isOn: boolean): number {
-  return isOn && random.chance(0.2) ? Math.min(random.between(1, 2), NAMES.length - members) : 0;
+  return isOn && random.chance(0.2) ? Math.min(random.between(1, 2), ALL_NAMES.length - members) : 0;
 }
 
 /**
@@ -246,7 +251,7 @@ function drawCut(random: SeededRandom, members: number): string | undefined {
   if (members < 3 || !random.chance(0.15)) return undefined;
   const from = random.between(0, members - 1);
   const to = (from + random.between(1, members - 1)) % members;
-  return `${NAMES[from]} ${NAMES[to]}`;
+  return `${ALL_NAMES[from]} ${ALL_NAMES[to]}`;
 }
 
 /**

@@ -28,7 +28,7 @@ import { SimMember } from './member.ts';
 import { cloneOf, identityOf, Network } from './network.ts';
 import { asRelease04, olderTamper } from './older-release.ts';
 import type { SimOptions } from '../plans/options.ts';
-import { NAMES } from '../plans/options.ts';
+import { ALL_NAMES } from '../plans/options.ts';
 import { EventQueue } from './queue.ts';
 import { SeededRandom } from './random.ts';
 import type { Tamper } from '../mutants/tamper.ts';
@@ -126,7 +126,7 @@ export class Simulator {
     this.team = foundTeam({
       name: 'sim',
       partitions: options.partitions,
-      founder: NAMES[0],
+      founder: ALL_NAMES[0],
       nonce: new Uint8Array(16).fill(options.team ?? 0),
     });
     this.network = new Network(this.queue, this.random.fork('network'), options, {
@@ -135,9 +135,9 @@ export class Simulator {
       peer: (process, event) => this.#peer(process, event),
       frame: (to, from, frame) => this.process(to)?.receive(from, frame),
     });
-    const names = NAMES.slice(0, options.members);
-    for (const [index, name] of NAMES.entries())
-      this.machines.set(name, options.sharedMachine && index === 1 ? `pc-${NAMES[0]}` : `pc-${name}`);
+    const names = ALL_NAMES.slice(0, options.members);
+    for (const [index, name] of ALL_NAMES.entries())
+      this.machines.set(name, options.sharedMachine && index === 1 ? `pc-${ALL_NAMES[0]}` : `pc-${name}`);
     this.#founders = names.map((name) => this.#record(name));
     for (const name of names) this.members.set(name, this.#make(name, 'up'));
   }
