@@ -9,6 +9,7 @@
 import { ACCESS_MUTANTS } from '../access/mutants.ts';
 import { BACKGROUND_MUTANTS } from './background.ts';
 import { focused, mixOf } from './focused.ts';
+import { GROUP_MUTANTS } from './groups.ts';
 import type { Mutant } from './mutant.ts';
 import {
   arrivalTimes,
@@ -702,6 +703,7 @@ export const MUTANTS: readonly Mutant[] = [
     atSeed: 4,
     tamper: { node: loadsOneAncestorPerActor },
   },
+  ...GROUP_MUTANTS,
   ...BACKGROUND_MUTANTS,
   ...ACCESS_MUTANTS,
 ];
