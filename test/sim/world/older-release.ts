@@ -34,6 +34,7 @@ export function olderTamper(tamper: Tamper, { name, isOlderAt, mayBeMistaken }: 
       if (!isOlderAt(starts)) return;
       node.core.batchPeers.accepts = () => false;
       node.core.groupPeers.accepts = () => false;
+      node.core.putGroupPeers.accepts = () => false;
       node.core.listPeers.accepts = () => false;
       node.core.kernel.sendPacked = () => false;
       disableRounds(node);
