@@ -2,8 +2,8 @@
  * Runs the keys of admitted batches in waves. The keys of a wave start in one step, so they share their messages and
  * commits. Batches take turns, so a small one does not wait for a large one, and the keys of each batch start in order.
  *
- * A running key takes some of the `batchKeysAtOnce` slots. A wave starts when half of them are free, or when the rest of
- * a batch fits. Starting a key for each answer would let a large batch decay into single keys.
+ * A running key takes some of the `batchKeysAtOnce` slots. A wave starts when half of them are free, or when a new batch
+ * fits. Starting a key for each answer would let a large batch decay into single keys.
  */
 import type { KeyCommand, Outcome } from '../kernel/commands.ts';
 import type { Kernel } from '../kernel/kernel.ts';
@@ -32,7 +32,8 @@ export class BatchQueue {
   readonly #waiting: Progress[] = [];
   #usedSlots = 0;
   #isStarting = false;
-  /** Starts a smaller wave if silent peers keep most slots taken. */
+  /** The slots that silent peers have kept taken for the hedge delay. Waves do not wait for them. */
+  #stalledSlots = 0;
   #timer: ReturnType<Kernel['after']> | undefined;
 
   constructor(kernel: Kernel, sizes: WaveSizes) {
@@ -50,9 +51,14 @@ export class BatchQueue {
     const { config, timers, now } = this.#kernel;
     const free = config.batchKeysAtOnce - this.#usedSlots;
     if (this.#isStarting || free <= 0 || this.#waiting.length === 0) return;
-    const fits = ({ batch, started }: Progress): boolean => batch.commands.length - started <= free;
-    if (2 * free >= config.batchKeysAtOnce || this.#waiting.some(fits)) this.#startWave();
-    else this.#timer ??= timers.set(now.nowMs + config.hedgeAfterMs, () => this.#startWave());
+    const fits = ({ batch, started }: Progress): boolean => started === 0 && batch.commands.length <= free;
+    if (2 * free >= config.batchKeysAtOnce - this.#stalledSlots || this.#waiting.some(fits)) this.#startWave();
+    else this.#timer ??= timers.set(now.nowMs + config.hedgeAfterMs, () => this.#onStalled());
+  }
+
+  #onStalled(): void {
+    this.#stalledSlots = this.#usedSlots;
+    this.#startWave();
   }
 
   /** Starts keys in a loop, so that synchronous outcomes do not recurse. */
@@ -84,6 +90,7 @@ export class BatchQueue {
       progress.outcomes[index] = outcome;
       progress.answered += 1;
       this.#usedSlots -= slots;
+      this.#stalledSlots = Math.max(0, Math.min(this.#stalledSlots, this.#usedSlots));
       wave.answered(command, outcome);
       if (progress.answered === commands.length) done(progress.outcomes);
       this.#startIfDue();

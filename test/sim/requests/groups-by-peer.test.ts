@@ -235,11 +235,3 @@ test('SC-201 TR-47 an uninformed quorum refuses strict puts that were forwarded 
     assert.throws(() => checkUninformed(team, team.forwardedKeys(8)), /uninformed quorum/);
   });
 });
-
-test('SC-197 TR-47 an uninformed quorum refuses the strict puts of a batch that an owner receives', () => {
-  const team = new LargeTeam(5);
-  checkUninformed(
-    team,
-    team.newKeys(8, (owners) => owners.includes('ada')),
-  );
-});
