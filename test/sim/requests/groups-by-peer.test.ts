@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { decodeObject } from '../../../p2p/causality/object-codec.ts';
 import type { Outcome } from '../../../p2p/kernel/commands.ts';
 import { KEYS_IN_GROUP, MESSAGES_IN_BATCH } from '../../../p2p/wire/limits.ts';
-import { PutRouter } from '../../../p2p/writes/put-forward.ts';
+import { CoordinatorChoice } from '../../../p2p/writes/coordinator-choice.ts';
 import { olderTamper } from '../world/older-release.ts';
 import { gets, keysIn, keysOf, LargeTeam, puts, type Sent, shown } from './large-team.ts';
 
@@ -83,7 +83,7 @@ test('QP-8 no coordinator is a hot spot when every member sends', async (t) => {
   const team = twelve();
   checkSpread(team);
   await t.test('caught: every member forwards to the lowest id', ({ mock }) => {
-    mock.method(PutRouter.prototype, 'inForwardingOrder', (_: unknown, owners: readonly string[]) => owners.toSorted());
+    mock.method(CoordinatorChoice.prototype, 'order', (_: unknown, owners: readonly string[]) => owners.toSorted());
     assert.throws(() => checkSpread(team), /busiest coordinator/);
   });
 });
