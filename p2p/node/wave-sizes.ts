@@ -36,6 +36,7 @@ export class WaveSizes {
   readonly #keys: Pick<CopyCache, 'keyRef'>;
   /** Of the latest wave of puts. */
   readonly #rate: WriteRate;
+  #runningBytes = 0;
 
   constructor(kernel: Kernel, team: TeamState, keys: Pick<CopyCache, 'keyRef'>) {
     this.#kernel = kernel;
@@ -47,19 +48,24 @@ export class WaveSizes {
   begin(): Wave {
     const startedMs = this.#kernel.now.nowMs;
     const members = this.#team.peers().length + 1;
-    let [puts, unanswered, writtenBytes] = [0, 0, 0];
+    // The wave also waits for the puts that are still running.
+    let [puts, unanswered, replicated, bytes] = [0, 0, 0, this.#runningBytes];
     return {
       add: (command) => {
-        if (command.kind === 'put') [puts, unanswered] = [puts + 1, unanswered + 1];
+        if (command.kind === 'put') {
+          [puts, unanswered, bytes] = [puts + 1, unanswered + 1, bytes + transferBytes(command)];
+          this.#runningBytes += transferBytes(command);
+        }
         return this.slotsOf(command, members);
       },
       answered: (command, outcome) => {
         if (command.kind !== 'put') return;
         unanswered -= 1;
+        this.#runningBytes -= transferBytes(command);
         // A write that only this device has acknowledged says nothing about the network.
-        if (outcome.kind === 'written' && outcome.acks > 1) writtenBytes += transferBytes(command);
+        if (outcome.kind === 'written' && outcome.acks > 1) replicated += 1;
         // The time of a few puts is a round trip, and says nothing about the rate.
-        if (unanswered === 0 && puts >= KEYS_IN_GROUP) this.#rate.record(writtenBytes, startedMs);
+        if (unanswered === 0 && puts >= KEYS_IN_GROUP) this.#rate.record((bytes * replicated) / puts, startedMs);
       },
     };
   }

@@ -5,7 +5,7 @@ import type { Kernel } from '../kernel/kernel.ts';
 const OVERHEAD_BYTES = 256;
 const SHARE_OF_TIMEOUT = 1 / 8;
 /** An older rate may be that of another network. */
-const LIFETIME_MS = 2_000;
+const LIFETIME_MS = 10_000;
 
 export class WriteRate {
   readonly #kernel: Kernel;

@@ -16,7 +16,7 @@ const WAVE_MS = 400;
 /** A stored object's clock and metadata. */
 const OBJECT_OVERHEAD_BYTES = 1024;
 /** An older measurement may be that of another network. */
-const LIFETIME_MS = 2_000;
+const LIFETIME_MS = 10_000;
 const BUCKETS_MAX = 256;
 
 type Item = BatchRead | BatchFailure;
