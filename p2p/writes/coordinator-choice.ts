@@ -1,9 +1,10 @@
 /**
- * Orders the primaries to which a write is forwarded. A member prefers them in the order of their ids, starting after
- * its own. The writes of a step then reach few coordinators, which group them, and each member prefers other ones.
+ * Orders the primaries to which a write is forwarded. For the small values of a batch, a member prefers them in the order
+ * of their ids, starting after its own. A wave then reaches few coordinators, which group its writes, and each member
+ * prefers other ones. A coordinator is preferred only for as many unanswered bytes as its connection has lately carried
+ * in a fraction of the write's timeout.
  *
- * A coordinator is preferred only for as many unanswered bytes as its connection has lately carried in a fraction of the
- * write's timeout. Further writes, and large values, follow the preference list, which spreads them evenly.
+ * All other writes follow the preference list. That spreads them evenly, and sends those of one key to one coordinator.
  */
 import type { Kernel } from '../kernel/kernel.ts';
 import type { MemberId } from '../types.ts';
@@ -29,7 +30,7 @@ export class CoordinatorChoice {
   }
 
   order(request: PutRequest, primaries: readonly MemberId[]): readonly MemberId[] {
-    if (!isSmall(request)) return primaries;
+    if (request.isBatched !== true || !isSmall(request)) return primaries;
     const self = this.#self;
     const preferred = primaries
       .filter((member) => this.#hasRoom(member, request))

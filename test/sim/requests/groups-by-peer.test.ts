@@ -153,7 +153,10 @@ test('CV-11 two coordinators that race on one write id make one version', () => 
   assert.deepEqual([...new Set(outcomes.map(shown))], ['written']);
   const byBen = sent.filter(({ from }) => from === 'ben');
   const byOthers = sent.filter(({ from }) => from !== 'ben');
-  assert.deepEqual([keysIn(byBen, 'replicate-group'), keysIn(byOthers, 'replicate-group', 'replicate')], [keys, keys]);
+  assert.deepEqual(
+    [keysIn(byBen, 'replicate-group', 'replicate'), keysIn(byOthers, 'replicate-group', 'replicate')],
+    [keys, keys],
+  );
   assert.ok(keysIn(byOthers, 'replicate-group').length > 0);
   const readAll = (): readonly string[] => team.batch('dan', gets(keys, { r: 'all' })).map(shown);
   assert.deepEqual(readAll(), keys);

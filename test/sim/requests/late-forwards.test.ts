@@ -6,11 +6,6 @@ import { test } from 'node:test';
 import { keyRef } from '../../../p2p/ring/position.ts';
 import { Lab, PARTITIONS } from '../world/lab.ts';
 
-/** No id follows dan's, so he forwards to the lowest (QP-8). */
-function firstCoordinator(lab: Lab, key: string): string {
-  return lab.primaries(keyRef('notes', key, PARTITIONS)).toSorted()[0]!;
-}
-
 for (const resolution of ['lww', 'siblings'] as const) {
   // @tier ci, portable
   test(`LW-3 a waking device does not revive a deleted write: ${resolution}`, () => {
@@ -20,7 +15,7 @@ for (const resolution of ['lww', 'siblings'] as const) {
       Array.from({ length: 200 }, (_, index) => keyRef('notes', `k${index}`, PARTITIONS)).find(
         (one) => !lab.primaries(one).includes('dan'),
       ) ?? assert.fail('found no key that dan does not own');
-    const first = firstCoordinator(lab, key);
+    const [first = ''] = lab.primaries(keyRef('notes', key, PARTITIONS));
     lab.member(first).freeze();
     const written = lab.put('notes', key, 'milk', 'dan');
     assert.equal(written?.kind, 'written');
@@ -47,7 +42,7 @@ test('CV-11 a waking device does not apply an abandoned write', () => {
     Array.from({ length: 200 }, (_, index) => keyRef('notes', `k${index}`, PARTITIONS)).find(
       (one) => !lab.primaries(one).includes('dan'),
     ) ?? assert.fail('found no key that dan does not own');
-  const first = firstCoordinator(lab, key);
+  const [first = ''] = lab.primaries(keyRef('notes', key, PARTITIONS));
   lab.member(first).freeze();
   let last = lab.put('notes', key, '0', 'dan');
   lab.until('the sleeping member is seen as offline', () => lab.core('dan').team.liveness(first) !== 'alive');

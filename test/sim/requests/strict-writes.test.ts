@@ -96,15 +96,12 @@ test('QP-8 a non-primary refuses a strict write and keeps nothing', () => {
   assert.ok(gossip.length > 0, 'the refusal must trigger gossip');
 });
 
-test('QP-8 a strict write moves on to the next primary, in the order of ids after the sender', () => {
+test('QP-8 a strict write moves on to the next primary', () => {
   const {
     lab,
-    primaries,
+    primaries: [first = '', ...rest],
     others: [one, other],
   } = team();
-  const after = TEAM.indexOf(other) + 1;
-  const inOrder = [...TEAM.slice(after), ...TEAM.slice(0, after)];
-  const [first = '', ...rest] = inOrder.filter((name) => primaries.includes(name));
   believe(lab, first, [...rest, one]);
   const asked: string[] = [];
   lab.onMessage = (_, to, { kind }) => {

@@ -38,13 +38,15 @@ test('an offline import writes what it can and reports the rest', async () => {
     [2, [[2, AWAY]], AWAY],
   );
   assert.deepEqual(
-    [...disk.objects.values()].map(({ ref, bytes: object }) => [
-      ref.key,
-      ...decodeObject(object).siblings.map(({ value }) => Buffer.from(value ?? []).toString()),
-    ]),
+    [...disk.objects.values()]
+      .map(({ ref, bytes: object }) => [
+        ref.key,
+        ...decodeObject(object).siblings.map(({ value }) => Buffer.from(value ?? []).toString()),
+      ])
+      .sort(),
     [
-      ['lamp', '{"Room":"B12"}'],
       ['desk', '{}'],
+      ['lamp', '{"Room":"B12"}'],
       ['note', 'by hand'],
     ],
   );
