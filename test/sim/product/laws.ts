@@ -320,10 +320,12 @@ export const LAWS: Readonly<Record<string, (state: State) => Iterable<string> | 
     for (const [device, started] of world.mirrors) {
       const [mirror] = (await apiOf(device).mirrors({})).mirrors;
       // A mirror cannot follow its folder into a subfolder. It keeps its files, and reports that.
-      const stranding = model.folderMoves.find(
-        ({ from, to }) => from === `${mirror?.bucket}/` && nameOf(to).key !== '',
-      );
+      const intoSubfolder = (bucket: string | undefined) =>
+        model.folderMoves.find(({ from, to }) => from === `${bucket}/` && nameOf(to).key !== '');
+      const stranding = intoSubfolder(mirror?.bucket);
       if (stranding !== undefined && mirror?.state === 'failed') continue;
+      // It halts in the same way if it has followed a losing rival of that move before the winner arrived.
+      if (intoSubfolder(started.bucket) !== undefined && mirror?.error?.code === 'CHANGED_MEANWHILE') continue;
       if (mirror?.state !== 'synced')
         yield `the mirror of ${device.name} is ${mirror?.state}: ${mirror?.error?.message}`;
       const items = view.filter(({ place }) => nameOf(place).bucket === mirror?.bucket);
