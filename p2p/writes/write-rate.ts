@@ -21,10 +21,11 @@ export class WriteRate {
     this.#bytesPerMs = bytes / Math.max(1, this.#measuredMs - startedMs);
   }
 
-  /** The bytes that would be written long before the timeout. 0 if the rate is unknown. */
+  /** The bytes that would be written before the hedge delay, and long before the timeout. 0 if the rate is unknown. */
   bytesWellWithin(timeoutMs: number): number {
-    const isKnown = this.#kernel.now.nowMs - this.#measuredMs <= LIFETIME_MS;
-    return isKnown ? this.#bytesPerMs * timeoutMs * SHARE_OF_TIMEOUT : 0;
+    const { config, now } = this.#kernel;
+    if (now.nowMs - this.#measuredMs > LIFETIME_MS) return 0;
+    return this.#bytesPerMs * Math.min(config.hedgeAfterMs, timeoutMs * SHARE_OF_TIMEOUT);
   }
 }
 
