@@ -48,19 +48,21 @@ export class GetGroups {
     while (this.#waiting.length > 0) {
       const waiting = this.#waiting;
       this.#waiting = [];
-      const groups: GetGroup[] = [];
-      for (const { bucket, sets } of this.#sort(waiting)) {
-        const grouped: SimilarGets[] = [];
-        for (const similar of sets) {
-          if (this.#mayGroup(similar[0].request.ref)) grouped.push(similar);
-          else for (const { within, request } of similar) within(() => this.#coordinateAlone(request));
-        }
-        if (grouped.length > 0) groups.push(new GetGroup(this.#parts, bucket, grouped));
-      }
+      const groups = this.#sort(waiting).flatMap((sorted) => this.#groupOf(sorted) ?? []);
       // That key may be a put, so every group reads before any answers.
       for (const group of groups) group.readLocal();
       for (const group of groups) group.start(queries);
     }
+  }
+
+  /** Starts the gets that cannot join a group. Returns `undefined` if none is left. */
+  #groupOf({ bucket, sets }: Sorted): GetGroup | undefined {
+    const grouped: SimilarGets[] = [];
+    for (const similar of sets) {
+      if (this.#mayGroup(similar[0].request.ref)) grouped.push(similar);
+      else for (const { within, request } of similar) within(() => this.#coordinateAlone(request));
+    }
+    return grouped.length === 0 ? undefined : new GetGroup(this.#parts, bucket, grouped);
   }
 
   #coordinateAlone(request: GetRequest): void {
