@@ -153,7 +153,7 @@ export function largeWorkload(scale: number): LargeWorkload {
 export function ringWorkload(scale: number): Workloads {
   // The keys of a batch must be distinct.
   const existing = Math.max(Math.ceil(RING_KEYS * scale), ...RING_BATCHES.map(({ keys }) => keys));
-  let [written, read] = [0, 0];
+  let [written, read] = [existing, 0];
   const newKey = (): string => keyAt(written++);
   const existingKey = (): string => keyAt(read++ % existing);
   const nextValue = (): Buffer => randomBytes(VALUE_BYTES);
@@ -178,11 +178,13 @@ export function ringWorkload(scale: number): Workloads {
       lineOf('get', gets, () => getBatchOf(Array.from({ length: keys }, existingKey))),
     ];
   });
-  const forEachKey = (next: () => Request) => () => Array.from({ length: existing }, next);
+  const forEachKey = (requestOf: (key: string) => Request) => () =>
+    Array.from({ length: existing }, (_, index) => requestOf(keyAt(index)));
+  const load = forEachKey((key) => writeOf('put', key, nextValue()));
   return {
     preload: [
-      { name: 'load', title: 'load', ...CONCURRENT, writes: true, nextTurn: forEachKey(put) },
-      { name: 'verify', title: 'verify', ...CONCURRENT, writes: false, nextTurn: forEachKey(get) },
+      { name: 'load', title: 'load', ...CONCURRENT, writes: true, nextTurn: load },
+      { name: 'verify', title: 'verify', ...CONCURRENT, writes: false, nextTurn: forEachKey(getOf) },
     ],
     lines: [
       { name: 'put64', title: 'put, 64 in flight', ...CONCURRENT, writes: true, ...turns(1_000, put) },
