@@ -1,12 +1,15 @@
 /** Defects of waves, and of groups whose keys have several sets of owners. */
 import type { Node } from '../../../p2p/node/node.ts';
 import { ownerSetName } from '../../../p2p/quorum/owner-sets.ts';
+import { KEYS_IN_GROUP } from '../../../p2p/wire/limits.ts';
 import type { Message } from '../../../p2p/wire/message.ts';
+import { PutGroup } from '../../../p2p/writes/put-group.ts';
 import { focused } from './focused.ts';
 import type { Mutant } from './mutant.ts';
 
 /** Batches of dozens of keys take two waves among six members. */
-const SPREAD = focused({ members: 6, largeKeys: 48, batchKeysAtOnce: 24, batchKeysMax: 1_000, idShare: 1 });
+const WAVES = { members: 6, largeKeys: 48, batchKeysAtOnce: 24, batchKeysMax: 1_000, idShare: 1 };
+const SPREAD = focused(WAVES);
 
 /** Defect: a peer gets the copies of one set of owners, and its acknowledgement counts for all of its sets. */
 function sendsFirstSet({ core: { kernel, team } }: Node): void {
@@ -56,6 +59,41 @@ function startsOneWave({ core: { kernel }, requests: { clients } }: Node): void 
   };
 }
 
+/** Defect: a peer's refusal of a group counts as its acknowledgement. */
+function ignoresRefusals({ core: { kernel } }: Node): void {
+  const request = kernel.request.bind(kernel);
+  kernel.request = (to, lane, message, done) =>
+    request(to, lane, message, (reply) => {
+      const isOfGroup = message.kind === 'replicate-group' && reply?.kind === 'replicate-reply';
+      done(isOfGroup ? { ...reply, durable: true, notOwner: false } : reply);
+    });
+}
+
+/** Defect: a group has no timer, so its puts wait for silent peers. */
+function waitsForSilentPeers({ core: { kernel }, local: { replica } }: Node): void {
+  const [after, writeGroup] = [kernel.after.bind(kernel), replica.writeGroup.bind(replica)];
+  let latest: ReturnType<typeof after> | undefined;
+  kernel.after = (...args) => (latest = after(...args));
+  replica.writeGroup = (group) => {
+    if (group instanceof PutGroup) kernel.timers.cancel(latest);
+    writeGroup(group);
+  };
+}
+
+/** Defect: a full group loses its last copy, as if the limit of a message were lower. */
+function truncatesGroups({ core: { kernel } }: Node): void {
+  const request = kernel.request.bind(kernel);
+  kernel.request = (to, lane, message, done) => {
+    const isGroup = message.kind === 'replicate-group';
+    return request(
+      to,
+      lane,
+      isGroup ? { ...message, copies: message.copies.slice(0, KEYS_IN_GROUP - 1) } : message,
+      done,
+    );
+  };
+}
+
 export const GROUP_MUTANTS: readonly Mutant[] = [
   {
     name: 'a peer gets only one of its sets of puts',
@@ -96,5 +134,29 @@ export const GROUP_MUTANTS: readonly Mutant[] = [
     atSeed: 1,
     tamper: { node: startsOneWave },
     more: SPREAD,
+  },
+  {
+    name: 'a refused group counts as stored',
+    breaks: 'its puts count a copy on a full disk',
+    caughtBy: ['I5'],
+    atSeed: 1,
+    tamper: { node: ignoresRefusals },
+    more: focused({ ...WAVES, faults: { 'disk-full': 2_000 } }),
+  },
+  {
+    name: 'a group waits for silent peers',
+    breaks: 'its puts are never answered, and hold back later waves',
+    caughtBy: ['replies'],
+    atSeed: 1,
+    tamper: { node: waitsForSilentPeers },
+    more: focused({ ...WAVES, loss: 0.1 }),
+  },
+  {
+    name: 'a group exceeds the limit of its message',
+    breaks: 'the put beyond the limit counts copies that were never sent',
+    caughtBy: ['I5'],
+    atSeed: 3,
+    tamper: { node: truncatesGroups },
+    more: focused({ ...WAVES, members: 3, largeKeys: 200, batchKeysAtOnce: 256 }),
   },
 ];
