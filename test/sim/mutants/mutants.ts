@@ -203,7 +203,7 @@ export const MUTANTS: readonly Mutant[] = [
     name: 'a transient read error is treated as corruption',
     breaks: 'a merge overwrites an intact record',
     caughtBy: ['I1', 'I2', 'I3', 'I4', 'I5'],
-    atSeed: 1,
+    atSeed: 2,
     tamper: { event: takeForDamage },
     more: { faults: { 'read-errors': 2_000 } },
     suits: many,
