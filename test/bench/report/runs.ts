@@ -19,7 +19,7 @@ export const RUNS: readonly Run[] = [
   { name: 'client-waits', kind: 'short', minutes: 1, command: 'bench client-waits' },
   { name: 'idle', kind: 'long', minutes: 5, command: 'bench idle' },
   { name: 'sustained', kind: 'long', minutes: 17, command: 'bench sustained', tables: ['sustained', 'uncached'] },
-  { name: 'scale-out', kind: 'long', minutes: 15, command: 'bench scale-out' },
+  { name: 'scale-out', kind: 'long', minutes: 11, command: 'bench scale-out' },
   {
     name: 'laptop',
     kind: 'long',
