@@ -63,9 +63,9 @@ function startsOneWave({ core: { kernel }, requests: { clients } }: Node): void 
 function ignoresRefusals({ core: { kernel } }: Node): void {
   const request = kernel.request.bind(kernel);
   kernel.request = (to, lane, message, done) =>
-    request(to, lane, message, (reply) => {
+    request(to, lane, message, (reply, ...rest) => {
       const isOfGroup = message.kind === 'replicate-group' && reply?.kind === 'replicate-reply';
-      done(isOfGroup ? { ...reply, durable: true, notOwner: false } : reply);
+      done(isOfGroup ? { ...reply, durable: true, notOwner: false } : reply, ...rest);
     });
 }
 
