@@ -8,10 +8,12 @@
  * next round. The pause between phases is long enough for two purges.
  */
 import type { Kernel } from '../kernel/kernel.ts';
+import type { KeyRef } from '../types.ts';
 
 /** Tracks a tombstone that this member voted to collect. Valid until the key changes. */
 export interface Watch {
-  /** Whether the store has been purged since the vote. */
+  readonly ref: KeyRef;
+  /** Whether the key has been purged since the vote. */
   isPurged: boolean;
 }
 
@@ -46,7 +48,7 @@ export class StorePurges {
         return;
       }
       const { nowMs } = this.#kernel.now;
-      this.#kernel.query({ kind: 'purge' }, (answer) => {
+      this.#kernel.query({ kind: 'purge', refs: served.map(({ ref }) => ref) }, (answer) => {
         this.#isPurging = false;
         this.#tookMs = this.#kernel.now.nowMs - nowMs;
         if (answer?.kind !== 'purged') return;

@@ -13,8 +13,8 @@ const LOAD_BUFFER_BYTES = 56 * MIB;
 const CACHE_BYTES = 32 * MIB;
 /** Larger than the default of 2 MiB, so that fewer files are open. */
 const TABLE_BYTES = 8 * MIB;
-/** Laptops allow 1024 file descriptors, so LevelDB's default of 1000 would leave none for sockets. */
-const OPEN_FILES_MAX = 256;
+/** About 8 GB of tables. On Linux and macOS, LevelDB maps this many into memory, and keeps no descriptor for them. */
+const OPEN_FILES_MAX = 1_000;
 
 export const createLevel: LevelFactory = (dir) =>
   new ClassicLevel<Buffer, Buffer>(dir, {

@@ -2,11 +2,13 @@
  * Removes the old entries of overwritten and deleted rows. LevelDB keeps them in older tables until a compaction
  * reaches them, and damage to a newer table would expose them again.
  *
- * A purge compacts all tables. LevelDB rewrites a table of the deepest level only when something is compacted into it,
- * so the purge first deletes a nonexistent key within the range of each table.
+ * A purge compacts spans of stored keys. LevelDB rewrites a table of the deepest level only when something is compacted
+ * into it, so the purge first deletes a nonexistent key within the range of each table.
  */
-import { type Operation, deleteStored } from './database.ts';
-import type { LiveTable } from '../tables/manifest.ts';
+import { StoreUnavailableError } from '../base/errors.ts';
+import { type Database, type Operation, deleteStored } from './database.ts';
+import { type LiveTable, liveTables, overlaps } from '../tables/manifest.ts';
+import type { RowSpan } from '../tables/table-format.ts';
 
 /** The database can be closed between two slices. */
 const SLICE_BYTES = 16 * 1024 * 1024;
@@ -17,25 +19,91 @@ const FILLER = Buffer.alloc(8, 0xff);
 /** Deletes a key that never exists. Writing it tests whether LevelDB accepts writes, and gives a table a second key. */
 export const NO_ROW = deleteStored(Buffer.of(0));
 
-/**
- * Returns one harmless deletion within the range of each table.
- * @param tables All live tables. The memtable must be empty.
- */
-export function touch(tables: readonly LiveTable[]): readonly Operation[] {
-  return tables.map(({ lastKey }) => deleteStored(justBefore(lastKey)));
+interface Purged {
+  readonly dir: string;
+  readonly database: Database;
+  readonly commit: (rows: readonly Operation[]) => Promise<void>;
 }
 
-/** Returns sorted keys that divide the store into slices of about `SLICE_BYTES`. */
-export function slicesOf(tables: readonly LiveTable[]): readonly Buffer[] {
-  const ends: Buffer[] = [];
-  let bytes = 0;
-  for (const { size, lastKey } of [...tables].sort((a, b) => Buffer.compare(a.lastKey, b.lastKey))) {
+/** The span of one stored key, and of the keys that continue it with `\0`. */
+export function spanOfKey(key: Buffer): RowSpan {
+  return { from: justBefore(key), to: Buffer.concat([key, Buffer.of(0), FILLER]) };
+}
+
+/** The span of the stored keys that begin with `prefix`. */
+export function spanOfPrefix(prefix: Buffer): RowSpan {
+  return { from: justBefore(prefix), to: Buffer.concat([prefix, FILLER]) };
+}
+
+/**
+ * Leaves one entry for each row within the spans, whose ends must not be keys of rows.
+ * @throws StoreUnavailableError if that is not certain.
+ */
+export async function purgeSpans({ dir, database, commit }: Purged, spans: readonly RowSpan[]): Promise<void> {
+  // An empty commit removes the damaged blocks that a check has fenced.
+  await commit([NO_ROW]);
+  const { openings } = database;
+  await database.flush();
+  const tables = tablesIn(dir);
+  let current = tables;
+  for (const slice of joined(spans, tables).flatMap((span) => slicesOf(span, tables))) {
+    // A slice is compacted down to its deepest level at the start. Meanwhile LevelDB may move old entries below that.
+    for (let depth = 0; depthOf(slice, current) > depth; current = tablesIn(dir)) {
+      await commit(touch(slice, depth === 0 ? tables : current));
+      depth = depthOf(slice, current);
+      await database.compactStored(slice.from, slice.to);
+    }
+  }
+  // LevelDB reports a failed compaction only by refusing the next write. A reopen in between would hide that.
+  await commit([NO_ROW]);
+  if (database.openings !== openings) throw new StoreUnavailableError('the store was reopened');
+}
+
+function tablesIn(dir: string): readonly LiveTable[] {
+  const tables = liveTables(dir);
+  if (tables === undefined) throw new StoreUnavailableError('the list of tables cannot be read');
+  return tables;
+}
+
+/** The level to which a compaction of the span moves its entries, or 0 if it has none. */
+function depthOf(span: RowSpan, tables: readonly LiveTable[]): number {
+  return tables.reduce((depth, table) => (overlaps(table, span) ? Math.max(depth, table.level, 1) : depth), 0);
+}
+
+/** Sorts the spans, and joins neighbours unless a whole table lies between them, so that no table is rewritten twice. */
+function joined(spans: readonly RowSpan[], tables: readonly LiveTable[]): readonly RowSpan[] {
+  const result: RowSpan[] = [];
+  for (const span of spans.toSorted((a, b) => a.from.compare(b.from))) {
+    const last = result.at(-1);
+    if (last === undefined || tables.some((table) => liesBetween(table, last.to, span.from))) result.push(span);
+    else if (span.to.compare(last.to) > 0) result[result.length - 1] = { from: last.from, to: span.to };
+  }
+  return result;
+}
+
+function liesBetween({ firstKey, lastKey }: LiveTable, from: Buffer, to: Buffer): boolean {
+  return firstKey.compare(from) > 0 && lastKey.compare(to) < 0;
+}
+
+/** Divides a span at the ends of tables, into slices of about `SLICE_BYTES`. */
+export function slicesOf(span: RowSpan, tables: readonly LiveTable[]): readonly RowSpan[] {
+  const ending = tables.filter((table) => overlaps(table, span) && table.lastKey.compare(span.to) < 0);
+  const slices: RowSpan[] = [];
+  let [from, bytes] = [span.from, 0];
+  for (const { size, lastKey } of ending.sort((a, b) => a.lastKey.compare(b.lastKey))) {
     bytes += size;
     if (bytes < SLICE_BYTES) continue;
-    ends.push(lastKey);
-    bytes = 0;
+    slices.push({ from, to: lastKey });
+    [from, bytes] = [lastKey, 0];
   }
-  return ends;
+  return [...slices, { from, to: span.to }];
+}
+
+/** Returns one harmless deletion within the range of each table of the slice. */
+function touch(slice: RowSpan, tables: readonly LiveTable[]): readonly Operation[] {
+  return tables
+    .filter((table) => overlaps(table, slice) && !table.lastKey.equals(slice.from))
+    .map(({ lastKey }) => deleteStored(justBefore(lastKey.compare(slice.to) < 0 ? lastKey : slice.to)));
 }
 
 /**

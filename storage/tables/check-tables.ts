@@ -128,17 +128,6 @@ async function inspect(dir: string, { number, size }: LiveTable, { pause }: Acce
   return { path, file: file?.bytes ?? Buffer.alloc(0), hasGaps: file?.hasGaps ?? false, findings };
 }
 
-/** Returns the tables that have unreadable sectors. Their checksums are not verified. */
-export async function findUnreadableTables(
-  dir: string,
-  tables: readonly LiveTable[],
-  read = readIntoBuffer,
-): Promise<readonly LiveTable[]> {
-  const found: LiveTable[] = [];
-  for (const table of tables) if ((await readTableFile(pathOf(dir, table.number), read))?.hasGaps) found.push(table);
-  return found;
-}
-
 const pathOf = (dir: string, number: number): string => join(dir, `${String(number).padStart(6, '0')}.ldb`);
 
 const isLost = ({ part, correction }: Finding): boolean => correction === undefined && part !== 'filter';

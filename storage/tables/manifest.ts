@@ -8,7 +8,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { crc32c, unmasked } from './crc32c.ts';
-import { KEY_TRAILER_BYTES } from './table-format.ts';
+import { KEY_TRAILER_BYTES, type RowSpan } from './table-format.ts';
 import { readVarint } from './varint.ts';
 
 const LOG_BLOCK_BYTES = 32 * 1024;
@@ -39,6 +39,10 @@ export interface LiveTable {
   readonly level: number;
   readonly firstKey: Buffer;
   readonly lastKey: Buffer;
+}
+
+export function overlaps({ firstKey, lastKey }: LiveTable, { from, to }: RowSpan): boolean {
+  return firstKey.compare(to) <= 0 && lastKey.compare(from) >= 0;
 }
 
 /** Returns the live tables sorted by number, or `undefined` if the manifest is unreadable. */

@@ -1,12 +1,13 @@
 /**
  * Schedules the table checks and keeps their state in a file next to the store.
  *
- *   on each open        a bounded share of the tables, continuing from the previous open, so that startup
- *                       stays fast; all tables after two unclean exits in a row, since one may be the cause
- *   after an unclean    the remaining tables are also read, without verification, because an unreadable
- *   exit                sector may have killed the process
- *   before a scrub      all tables, while LevelDB is open; it is reopened if blocks were lost
- *   before a purge      the same
+ *   on each open        a bounded share of the tables, continuing from the previous check, so that startup
+ *                       stays fast
+ *   after a crash       that share of the newest tables, which the crash may have damaged
+ *   after two in a row  all tables, since a damaged block or an unreadable sector may be the cause
+ *   during a scrub      all tables, a share before each page, while LevelDB is open; it is reopened if blocks
+ *                       were lost
+ *   before a purge      the tables that have the purged rows, in the same way
  *   on a reopen         all tables, if corruption made the database refuse writes
  *
  * Nothing is written until it is certain that no other process has the store open.
@@ -14,27 +15,22 @@
 import { closeSync, fsyncSync, openSync, readFileSync, writeSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { mayHaveObjects } from '../base/keyspace.ts';
-import {
-  type Access,
-  WHILE_CLOSED,
-  fenceTables,
-  hollowTables,
-  findUnreadableTables,
-  whileOpen,
-} from './check-tables.ts';
-import { type LiveTable, liveTables } from './manifest.ts';
+import { type Access, WHILE_CLOSED, fenceTables, hollowTables, whileOpen } from './check-tables.ts';
+import { type LiveTable, liveTables, overlaps } from './manifest.ts';
 import type { ReadAt } from './read-table.ts';
-import type { RowSpan } from './table-format.ts';
+import { ALL_ROWS, type RowSpan } from './table-format.ts';
 import { renameStoreFileSync } from '../base/rename.ts';
 
 /** About 0.3 s of CPU time at a measured 450 MB/s. */
 const AT_OPENING_BYTES = 128 * 1024 * 1024;
+/** Far more than the records of a page usually take, so that the checks run ahead of the scrub. */
+const WITH_PAGE_BYTES = 1024 * 1024;
 const UNCLEAN_ENDS_MAX = 2;
 /** Further warnings are dropped. */
 const WARNINGS_MAX = 20;
 
 interface CheckState {
-  /** The number of the first table to check on the next open. */
+  /** The number of the table with which the next open or scrub page continues. */
   readonly next: number;
   /** The number of consecutive opens without a clean close, including the current one. */
   readonly uncleanEnds: number;
@@ -61,8 +57,6 @@ const NOTHING: CheckState = {
   hasOneState: false,
   warnings: [],
 };
-/** Covers every key, since each begins with a family letter. */
-const ALL_ROWS: RowSpan = { from: Buffer.of(0), to: Buffer.of(0xff) };
 
 export class TableChecks {
   /** Called before damaged blocks are removed. */
@@ -76,7 +70,10 @@ export class TableChecks {
   readonly #openingBytes: number;
   readonly #readAt: ReadAt | undefined;
   #state = NOTHING;
+  /** True if the scrub has no table left to check. */
   #isAllChecked = false;
+  /** The bytes that the scrub's next page may check. Negative after a table that exceeded its share. */
+  #creditBytes = 0;
   /** The running check of the open database. Checks run one at a time. */
   #running: Promise<void> = Promise.resolve();
   #isStopped = false;
@@ -114,18 +111,16 @@ export class TableChecks {
     const { next, uncleanEnds, hasOneState, warnings } = this.#state;
     this.warnings.push(...warnings);
     const tables = liveTables(this.#dir) ?? [];
-    const isSuspect = uncleanEnds >= UNCLEAN_ENDS_MAX;
-    const inTurn = isSuspect ? tables : nextTables(tables, next, this.#openingBytes);
-    const others = uncleanEnds === 0 ? [] : tables.filter((table) => !inTurn.includes(table));
-    this.#isAllChecked = inTurn.length === tables.length;
+    const bytesMax = uncleanEnds >= UNCLEAN_ENDS_MAX ? Infinity : this.#openingBytes;
+    const isRotating = uncleanEnds === 0;
+    const share = firstTables(isRotating ? rotated(tables, next) : tables.toReversed(), bytesMax);
+    this.#isAllChecked = share.length === tables.length;
     this.#save({
-      next: (inTurn.at(-1)?.number ?? -1) + 1,
+      next: isRotating ? (share.at(-1)?.number ?? -1) + 1 : next,
       uncleanEnds: uncleanEnds + 1,
       hasOneState: hasOneState || tables.length === 0,
     });
-    await this.#hollowOut(
-      await this.#fence([...inTurn, ...(await findUnreadableTables(this.#dir, others, this.#readAt))], WHILE_CLOSED),
-    );
+    await this.#hollowOut(await this.#fence(share, WHILE_CLOSED));
   }
 
   /** Checks all tables while LevelDB is closed after a corruption error. */
@@ -134,23 +129,26 @@ export class TableChecks {
     await this.#hollowOut(await this.#fence(liveTables(this.#dir) ?? [], WHILE_CLOSED));
   }
 
-  /**
-   * Checks all tables before a full scan, so that none of them can abort the process.
-   * @param isAnew Check again even if all tables were already checked in this run.
-   */
-  async beforeReadingAll(isAnew: boolean): Promise<void> {
-    if (!isAnew && this.#isAllChecked) return;
-    this.#isAllChecked = true;
-    const before = this.#running;
-    const check = async (): Promise<void> => {
-      await before.catch(() => undefined);
-      this.#fenced = await this.#fence(
-        liveTables(this.#dir) ?? [],
-        whileOpen(() => this.#isStopped),
-      );
-    };
-    this.#running = check();
-    await this.#running;
+  /** Checks the tables of these rows before all of them are read, so that no table can abort the process. */
+  beforeReading(spans: readonly RowSpan[]): Promise<void> {
+    return this.#inTurn(async () => {
+      const tables = liveTables(this.#dir) ?? [];
+      await this.#fenceWhileOpen(tables.filter((table) => spans.some((span) => overlaps(table, span))));
+    });
+  }
+
+  /** The first page begins with the oldest table, and has the share of an open, which covers a small store. */
+  beforeScrubPage(isFirst: boolean): Promise<void> {
+    return this.#inTurn(async () => {
+      if (isFirst) [this.#isAllChecked, this.#creditBytes] = [false, 0];
+      this.#creditBytes += Math.min(this.#openingBytes, isFirst ? Infinity : WITH_PAGE_BYTES);
+      if (this.#creditBytes > 0) await this.#checkNext(isFirst ? 0 : this.#state.next, this.#creditBytes);
+    });
+  }
+
+  /** Checks the tables for which the scrub had too few pages. */
+  afterScrub(): Promise<void> {
+    return this.#inTurn(() => this.#checkNext(this.#state.next, Infinity));
   }
 
   /** Stops the running check. Call this before closing, since another process may then open the store. */
@@ -167,7 +165,7 @@ export class TableChecks {
     return this.#fenced.length > 0;
   }
 
-  /** LevelDB must be closed. If the disk refuses the change, the blocks stay fenced until the next full check. */
+  /** LevelDB must be closed. If the disk refuses the change, the blocks stay fenced until their table's next check. */
   async hollowFenced(): Promise<void> {
     const fenced = this.#fenced;
     this.#fenced = [];
@@ -214,6 +212,29 @@ export class TableChecks {
   /** Records a clean close. The warnings were shown during this run, so they are cleared. */
   closed(): void {
     this.#save({ uncleanEnds: 0, warnings: [] });
+  }
+
+  #inTurn(check: () => Promise<void>): Promise<void> {
+    this.#running = this.#running.then(check, check);
+    return this.#running;
+  }
+
+  async #checkNext(next: number, bytesMax: number): Promise<void> {
+    if (this.#isAllChecked) return;
+    const left = (liveTables(this.#dir) ?? []).filter(({ number }) => number >= next);
+    const share = firstTables(left, bytesMax);
+    await this.#fenceWhileOpen(share);
+    this.#isAllChecked = share.length === left.length;
+    for (const { size } of share) this.#creditBytes -= size;
+    this.#save({ next: (share.at(-1)?.number ?? next - 1) + 1 });
+  }
+
+  async #fenceWhileOpen(tables: readonly LiveTable[]): Promise<void> {
+    const access = whileOpen(() => this.#isStopped);
+    // After the close, another process may own the store and its state file.
+    await access.claim(this.#dir);
+    const lost = await this.#fence(tables, access);
+    this.#fenced = [...this.#fenced, ...lost];
   }
 
   async #fence(tables: readonly LiveTable[], access: Access): Promise<readonly LiveTable[]> {
@@ -276,19 +297,19 @@ function syncFolder(path: string): void {
   }
 }
 
-/** Selects tables from number `next` onward, wrapping around, up to `bytesMax` in total but at least one. */
-function nextTables(tables: readonly LiveTable[], next: number, bytesMax: number): readonly LiveTable[] {
-  const first = Math.max(
-    tables.findIndex(({ number }) => number >= next),
-    0,
-  );
+/** Orders the tables from number `next` onward, wrapping around. */
+function rotated(tables: readonly LiveTable[], next: number): readonly LiveTable[] {
+  return [...tables.filter(({ number }) => number >= next), ...tables.filter(({ number }) => number < next)];
+}
+
+/** Selects up to `bytesMax` in total, but at least one table. */
+function firstTables(tables: readonly LiveTable[], bytesMax: number): readonly LiveTable[] {
   let bytes = 0;
-  const inTurn = [...tables.slice(first), ...tables.slice(0, first)];
-  const end = inTurn.findIndex(({ size }, index) => {
+  const end = tables.findIndex(({ size }, index) => {
     bytes += size;
     return index > 0 && bytes > bytesMax;
   });
-  return end < 0 ? inTurn : inTurn.slice(0, end);
+  return end < 0 ? tables : tables.slice(0, end);
 }
 
 /** The state as it is saved, with keys in hex. */

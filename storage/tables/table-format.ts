@@ -107,6 +107,9 @@ export interface RowSpan {
   readonly to: Buffer;
 }
 
+/** Covers every key, since each begins with a family letter. */
+export const ALL_ROWS: RowSpan = { from: Buffer.of(0), to: Buffer.of(0xff) };
+
 export type DataBlock = Handle & RowSpan;
 
 /** Each key in a table is followed by a sequence number and a type. */

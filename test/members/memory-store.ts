@@ -74,6 +74,7 @@ function storeOn(disk: Disk, queue: EventQueue, logRows: Map<string, Buffer>, wa
   return {
     identity,
     changes: changes.log,
+    findAbsent: () => Promise.resolve(new Set()),
     async read(ref) {
       const object = await request<Uint8Array | string | undefined>((answer) => disk.read(ref, answer));
       if (typeof object === 'string') throw new CorruptRecordError(object);
@@ -108,7 +109,7 @@ function storeOn(disk: Disk, queue: EventQueue, logRows: Map<string, Buffer>, wa
       const answer = await request<unknown>((respond) => disk.query({ kind: 'hints-of', ref }, respond));
       return (answer as Extract<StoreAnswer, { readonly kind: 'hints' }>).hints;
     },
-    purge: async () => void (await query({ kind: 'purge' })),
+    purge: async (refs = disk.copies().map(({ ref }) => ref)) => void (await query({ kind: 'purge', refs })),
     meta: (prefix) => request((answer) => answer(disk.meta(prefix).toSorted((a, b) => compareText(a.name, b.name)))),
     counts: () => countsOf(disk),
     freeBytes: () => Infinity,

@@ -38,9 +38,11 @@ export class EarlierStates {
     return [...new Set([...this.#states.keys(), ...this.#hints.keys()])];
   }
 
-  /** Simulates a full compaction. */
-  purge(): void {
-    this.#states.clear();
-    this.#hints.clear();
+  /** Simulates a compaction of these keys, or of all. */
+  purge(keyIds: readonly string[] = this.keyIds()): void {
+    for (const id of keyIds) {
+      this.#states.delete(id);
+      this.#hints.delete(id);
+    }
   }
 }

@@ -495,7 +495,8 @@ export class Disk {
   }
 
   #answerOf(query: StoreQuery): StoreAnswer {
-    if (query.kind === 'purge' && this.#flaws.purgesNothing !== true) this.#earlier.purge();
+    if (query.kind === 'purge' && this.#flaws.purgesNothing !== true)
+      this.#earlier.purge(query.refs.map(({ id }) => id));
     if (query.kind === 'scan' && query.from === undefined) this.#hasLost = false;
     if (query.kind === 'leaves') return { kind: 'leaves', leaves: this.#answeredLeaves(query.partition) };
     return answerFrom(

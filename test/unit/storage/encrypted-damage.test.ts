@@ -8,10 +8,12 @@ import { test } from 'node:test';
 
 const TEST_CONTEXT = new URL('../../runner/test-context.ts', import.meta.url).href;
 const SUBJECTS = [
+  'absent-keys',
   'damaged-counts',
   'failing-drives',
   'faults',
   'level/purge',
+  'level/purge-keys',
   'lost-rows',
   'overwritten-rows',
   'parts/crashes',

@@ -1,6 +1,6 @@
 /** Unreadable sectors, a missing manifest, and drives that cache writes. */
 import assert from 'node:assert/strict';
-import { existsSync, readdirSync, rmSync, statSync } from 'node:fs';
+import { existsSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { flushDrive } from '../../../storage/level/flush-drive.ts';
@@ -49,7 +49,7 @@ test('ST-125 a partly unreadable table is replaced by its readable parts', () =>
     await store.close();
   }));
 
-test('ST-126 after a crash, all tables are checked before LevelDB opens', () =>
+test('ST-126 after a crash the newest table is read before LevelDB opens, and after two crashes all are', () =>
   withSample(async ({ dir, name }) => {
     const store = await openStore({ dir });
     await store.commit(REFS.map((ref, index) => put(ref, index, 0)));
@@ -60,19 +60,15 @@ test('ST-126 after a crash, all tables are checked before LevelDB opens', () =>
       .filter((file) => file.endsWith('.ldb'))
       .sort();
     assert.ok(last.length > 1 && last[0] === name);
-    rmSync(`${dir}.checked`);
-    const read = badSector(join(dir, last.at(-1) ?? ''));
-    const checks = () => new TableChecks(dir, 1, read);
-    const first = checks();
-    await first.beforeOpening();
-    assert.deepEqual(first.warnings, []);
-    first.closed();
-    // Check the bad table with a working reader, so that nothing is found, and skip the clean close.
-    const skipped = new TableChecks(dir, 1);
-    await skipped.beforeOpening();
-    const afterwards = checks();
-    await afterwards.beforeOpening();
-    assert.equal(afterwards.warnings.length, 1);
+    const warningsAfter = async (uncleanEnds: number, table: string): Promise<number> => {
+      writeFileSync(`${dir}.checked`, JSON.stringify({ uncleanEnds, next: table === name ? parseInt(name) + 1 : 0 }));
+      const checks = new TableChecks(dir, 1, badSector(join(dir, table)));
+      await checks.beforeOpening();
+      return checks.warnings.length;
+    };
+    const newest = last.at(-1) ?? '';
+    assert.deepEqual([await warningsAfter(0, newest), await warningsAfter(1, newest)], [0, 1]);
+    assert.deepEqual([await warningsAfter(1, name), await warningsAfter(2, name)], [0, 1]);
   }));
 
 test('ST-127 a store without its manifest is archived, whatever the system language', () =>

@@ -1,6 +1,5 @@
 /** ST-14: after a purge, the tables hold only the current state of a key, so damage cannot revive an older one. */
 import assert from 'node:assert/strict';
-import { randomBytes } from 'node:crypto';
 import { readFileSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
@@ -12,10 +11,10 @@ import { hintKey, metaKey, objectKey } from '../../../../storage/base/keyspace.t
 import type { Level } from '../../../../storage/level/level.ts';
 import { createLevel } from '../../../../storage/level/level.ts';
 import { slicesOf } from '../../../../storage/level/purge.ts';
-import { sliceTableBlock, decompressBlock, readEntries } from '../../../../storage/tables/table-format.ts';
+import { ALL_ROWS, sliceTableBlock, decompressBlock, readEntries } from '../../../../storage/tables/table-format.ts';
 import { objectMutation } from '../../../contract/store-samples.ts';
 import type { Sample } from '../tables/table-samples.ts';
-import { hashOf, layoutOf, makeSample, put, REFS, spoil, tablesOf } from '../tables/table-samples.ts';
+import { allStates, hashOf, layoutOf, makeSample, noise, put, REFS, spoil, tablesOf } from '../tables/table-samples.ts';
 
 const NUMBER = 5;
 const REF = REFS[NUMBER] ?? assert.fail();
@@ -34,27 +33,8 @@ async function open({ dir }: Sample): Promise<Opened> {
   return { store, level: level ?? assert.fail() };
 }
 
-/** For each row in the tables, the size of each stored state; 0 for a tombstone. */
-function allStates({ dir }: Sample): ReadonlyMap<string, readonly number[]> {
-  const states = new Map<string, number[]>();
-  for (const name of tablesOf(dir)) {
-    const bytes = readFileSync(join(dir, name));
-    for (const handle of layoutOf(bytes).data) {
-      for (const { key, value } of readEntries(decompressBlock(sliceTableBlock(bytes, handle)) ?? assert.fail()) ??
-        assert.fail()) {
-        const row = key.subarray(0, -8).toString('latin1');
-        states.set(row, [...(states.get(row) ?? []), value.length]);
-      }
-    }
-  }
-  return states;
-}
-
 const statesOf = (sample: Sample, key: Buffer): readonly number[] =>
   allStates(sample).get(stored(key).toString('latin1')) ?? [];
-
-/** Text that does not compress. */
-const noise = (length: number): string => randomBytes(length / 2).toString('hex');
 
 async function withSample(use: (sample: Sample) => Promise<void>): Promise<void> {
   const sample = await makeSample();
@@ -225,9 +205,11 @@ test('ST-14 a purge splits the key range at table boundaries', () => {
     firstKey: Buffer.of(1),
     lastKey: Buffer.from(lastKey),
   });
-  assert.deepEqual(slicesOf([table(1, 'c'), table(2, 'a'), table(3, 'b'), table(4, 'd')]), [
-    Buffer.from('b'),
-    Buffer.from('d'),
+  const [b, d] = [Buffer.from('b'), Buffer.from('d')];
+  assert.deepEqual(slicesOf(ALL_ROWS, [table(1, 'c'), table(2, 'a'), table(3, 'b'), table(4, 'd')]), [
+    { from: ALL_ROWS.from, to: b },
+    { from: b, to: d },
+    { from: d, to: ALL_ROWS.to },
   ]);
-  assert.deepEqual(slicesOf([table(1, 'a', MIB)]), []);
+  assert.deepEqual(slicesOf(ALL_ROWS, [table(1, 'a', MIB)]), [ALL_ROWS]);
 });

@@ -1,4 +1,6 @@
 /** A sample store with one table of several blocks, and helpers to damage it. */
+import assert from 'node:assert/strict';
+import { randomBytes } from 'node:crypto';
 import { mkdtempSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -10,6 +12,7 @@ import {
   type Footer,
   sliceTableBlock,
   decompressBlock,
+  readEntries,
   readFooter,
   readIndex,
 } from '../../../../storage/tables/table-format.ts';
@@ -21,6 +24,9 @@ export const REFS = Array.from({ length: KEYS }, (_, index) =>
 );
 export const hashOf = (index: number) => new Uint8Array(8).map((_, at) => (index * 31 + at * 17 + 1) & 0xff);
 export const valueOf = (index: number) => `${index} `.repeat(60);
+
+/** Text that does not compress. */
+export const noise = (length: number): string => randomBytes(length / 2).toString('hex');
 
 export const put = (ref: KeyRef, index: number, keysDelta = 1) =>
   objectMutation(
@@ -75,6 +81,22 @@ export function layoutOf(table: Buffer): Layout {
   const data = index && readIndex(index);
   if (footer === undefined || data === undefined) throw new Error('the file is not a table');
   return { ...footer, data };
+}
+
+/** For each row in the tables, the size of each stored state; 0 for a tombstone. */
+export function allStates({ dir }: Pick<Sample, 'dir'>): ReadonlyMap<string, readonly number[]> {
+  const states = new Map<string, number[]>();
+  for (const name of tablesOf(dir)) {
+    const bytes = readFileSync(join(dir, name));
+    for (const handle of layoutOf(bytes).data) {
+      const block = decompressBlock(sliceTableBlock(bytes, handle)) ?? assert.fail();
+      for (const { key, value } of readEntries(block) ?? assert.fail()) {
+        const row = key.subarray(0, -8).toString('latin1');
+        states.set(row, [...(states.get(row) ?? []), value.length]);
+      }
+    }
+  }
+  return states;
 }
 
 /** The data blocks that hold nothing but records. */
