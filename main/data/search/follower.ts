@@ -2,33 +2,19 @@
  * Keeps the search index in sync with the store. At startup, comparing Merkle leaves finds the changed keys without
  * reading the others. After that, change notices name each key.
  */
-import {
-  CorruptRecordError,
-  keyRef,
-  LEAVES_PER_PARTITION,
-  isInternalBucket,
-  storedKey,
-  type KeyRef,
-  type Store,
-} from '../../../p2p/index.ts';
+import { keyRef, isInternalBucket, type KeyRef, type Store } from '../../../p2p/index.ts';
 import { within } from '../../base/runtime/clock.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import type { KeyName } from '../../contract/index.ts';
-import { isIndexedInternalKey } from './comment-tables.ts';
+import { type ChangedKey, DocumentLoader, type DocumentLoaderInit } from './document-loader.ts';
 import type { Index } from './index-thread.ts';
+import { LeafComparison } from './leaf-comparison.ts';
+import { PendingKeys, type PendingKeysInit } from './pending-keys.ts';
 import type { Document, Leaves } from './protocol.ts';
-import { TextQueue, type StoredKey, type TextSource } from './text-queue.ts';
-import { LEAF_BYTES } from '../../../p2p/ports.ts';
 
-export interface FollowerInit {
+export interface FollowerInit extends DocumentLoaderInit, PendingKeysInit {
   readonly store: Pick<Store, 'leaves' | 'leafEntries' | 'read'>;
-  readonly index: Pick<Index, 'sums' | 'compare' | 'add' | 'save'>;
-  readonly partitions: number;
-  readonly showsLatest: (bucket: string) => boolean;
-  /** Whether the index leaves a bucket out. Call `compareAgain` after a change. */
-  readonly omits?: (bucket: string) => boolean;
-  /** Without it, documents are found by name only. */
-  readonly documents?: TextSource | undefined;
+  readonly index: Pick<Index, 'sums' | 'compare' | 'add' | 'save'> & PendingKeysInit['index'];
   /** Whether the member has been busy since the previous call. */
   readonly isBusy: () => boolean;
 }
@@ -50,8 +36,6 @@ const EDITED_MS = 7_000;
 const RECENT_MAX = 64;
 /** How long a query waits for pending changes to be indexed. */
 const SOUGHT_MS_MAX = 250;
-/** The most pending keys to track. Beyond that, the Merkle leaves are compared instead. */
-const CHANGED_MAX = 20_000;
 /** A periodic comparison catches keys that moved off this device and changes that could not be read. */
 const COMPARE_AGAIN_MS = 10 * 60_000;
 const TRY_AGAIN_MS = 60_000;
@@ -71,21 +55,16 @@ interface RecentChange extends KeyName {
   readonly isRepeated: boolean;
 }
 
-interface Changed {
-  readonly ref: KeyRef;
-  /** The key's hash in the Merkle leaves. */
-  readonly hash?: Uint8Array;
-}
-
 export class SearchIndexFollower {
   readonly #init: FollowerInit;
-  readonly #changed = new Map<KeyRef['id'], KeyRef>();
+  readonly #pending: PendingKeys;
   readonly #recent = new Map<KeyRef['id'], RecentChange>();
   readonly #scope: Scope;
   /** True once the initial comparison has finished. */
   #isWhole = false;
-  /** True if there were more than `CHANGED_MAX` pending keys, or the index has lost keys. */
+  /** True if the index differs from the store in keys that are not known to be pending. */
   #isBehind = false;
+  #comparison: LeafComparison | undefined;
   /** Changes during the current pause. */
   #changes = 0;
   /** When pending changes were last indexed. */
@@ -99,41 +78,37 @@ export class SearchIndexFollower {
   #endPause: () => void = () => undefined;
   /** Time worked since the last pause. */
   #workedMs = 0;
-  readonly #texts: TextQueue | undefined;
+  readonly #documents: DocumentLoader;
 
   constructor(scope: Scope, init: FollowerInit) {
     this.#scope = scope;
     this.#init = init;
+    this.#pending = new PendingKeys(init, () => this.compareAgain());
     const onReady = (ref: KeyRef): void => {
       // The arrival of a document's text is not an edit.
       this.#recent.delete(ref.id);
       this.changed(ref.bucket, ref.key);
     };
-    this.#texts =
-      init.documents && new TextQueue(scope, { source: init.documents, read: (ref) => this.#read(ref), onReady });
+    this.#documents = new DocumentLoader(scope, init, onReady);
     const running = this.#goOn();
     // The store is closed afterwards.
-    scope.onStop(() => {
+    scope.onStop(async () => {
       this.#endPause();
-      return running;
+      await running;
+      await this.#pending.spill();
     });
   }
 
   get isReadingDocuments(): boolean {
-    return this.#texts?.isBusy === true;
+    return this.#documents.isReadingTexts;
   }
 
   changed(bucket: string, key: string): void {
     this.#changes += 1;
-    if (this.#changed.size >= CHANGED_MAX) {
-      this.#isBehind = true;
-      // A query must not reuse its scan of a key whose change is dropped here.
-      this.#recent.clear();
-      return;
-    }
     // `keyRef` is cheap here, because the write has just computed it for the same key.
     const ref = keyRef(bucket, key, this.#init.partitions);
-    this.#changed.set(ref.id, ref);
+    if (!this.#pending.inMemory.has(ref.id)) this.#comparison?.noteChange(ref);
+    this.#pending.add(ref);
     const earlier = this.#recent.get(ref.id);
     // A sleep ends by itself when a recent key is due.
     if (this.#isAsleep && earlier === undefined) this.#endPause();
@@ -144,7 +119,8 @@ export class SearchIndexFollower {
 
   /** The keys whose indexing waits for their editing to end. Each change of a key yields a new object. */
   edited(): readonly KeyName[] {
-    return [...this.#recent].flatMap(([id, change]) => (change.isRepeated && this.#changed.has(id) ? change : []));
+    const { inMemory } = this.#pending;
+    return [...this.#recent].flatMap(([id, change]) => (change.isRepeated && inMemory.has(id) ? change : []));
   }
 
   /** Marks the index as incomplete until it has been compared with the store. */
@@ -159,7 +135,7 @@ export class SearchIndexFollower {
    * @returns whether the index is up to date, apart from the keys that may lag.
    */
   async catchUp(mayLag: MayLag = () => false): Promise<boolean> {
-    const isIdle = !this.#isTaking && this.#changed.size === this.edited().filter(mayLag).length;
+    const isIdle = !this.#isTaking && this.#hasOnly(this.edited().filter(mayLag));
     if (isIdle && this.#isCurrent()) return true;
     this.#isSought = true;
     if (isIdle || !this.#isWhole) return false;
@@ -172,7 +148,12 @@ export class SearchIndexFollower {
   }
 
   #isCurrent(): boolean {
-    return this.#isWhole && !this.#isBehind;
+    return this.#isWhole && !this.#isBehind && !this.#pending.hasSpilled;
+  }
+
+  /** Whether no key is pending apart from these, which `edited` has returned. */
+  #hasOnly(edited: readonly KeyName[]): boolean {
+    return !this.#pending.hasSpilled && this.#pending.inMemory.size === edited.length;
   }
 
   /** Retries after errors, since a full disk or a damaged row may be temporary. */
@@ -194,6 +175,7 @@ export class SearchIndexFollower {
       this.#isWhole = true;
       const untilMs = this.#scope.clock.nowMs() + COMPARE_AGAIN_MS;
       do {
+        if (this.#pending.hasSpilled) await this.#takeSpilled();
         await this.#takeChanged();
         await this.#settle(untilMs);
       } while (!signal.aborted && !this.#isBehind && this.#scope.clock.nowMs() < untilMs);
@@ -206,7 +188,7 @@ export class SearchIndexFollower {
     this.#changes = 0;
     if (this.#maySleep()) {
       await this.#sleep(compareAtMs);
-      if (this.#changed.size === 0) return;
+      if (this.#pending.isEmpty) return;
       // Restart the measurement, because the sleep would hide load that has just begun.
       this.#init.isBusy();
     }
@@ -222,14 +204,14 @@ export class SearchIndexFollower {
       // Call `isBusy` on every iteration, because it measures the time since its previous call.
       isBusy = this.#init.isBusy() || this.#changes > BUSY_CHANGES;
       this.#changes = 0;
-      if (this.#changed.size === 0) return;
+      if (this.#pending.isEmpty) return;
     }
   }
 
   /** Whether no query waits, and all pending keys are being edited. */
   #maySleep(): boolean {
     if (this.#scope.signal.aborted || this.#isBehind || this.#waitingQueries.length > 0) return false;
-    return this.#changed.size === this.edited().length;
+    return this.#hasOnly(this.edited());
   }
 
   /** Sleeps until `untilMs`, a query, a change of a key that is not recent, or the end of a key's editing. */
@@ -250,32 +232,61 @@ export class SearchIndexFollower {
 
   async #compareAll(): Promise<void> {
     this.#isBehind = false;
-    const sums = await this.#init.index.sums();
-    for (let partition = 0; partition < this.#init.partitions && !this.#scope.signal.aborted; partition += 1) {
-      const stored = await this.#init.store.leaves(partition);
-      const differing = differingLeaves(
-        sums.get(partition),
-        stored.filter((one) => this.#includes(one)).map(({ leaves }) => leaves),
+    // This call replaces a damaged index, which refuses all others.
+    await this.#init.index.sums();
+    const comparison = (this.#comparison = new LeafComparison(this.#init.partitions, !this.#isWhole));
+    while (!comparison.isDone && !this.#isBehind && !this.#scope.signal.aborted) await this.#compareRound(comparison);
+    this.#comparison = undefined;
+    await this.#init.index.save();
+  }
+
+  async #compareRound(comparison: LeafComparison): Promise<void> {
+    const { store, index } = this.#init;
+    const { signal } = this.#scope;
+    const partitions = comparison.beginRound();
+    await this.#takeChanged({ withEdited: true });
+    await this.#takeSpilled();
+    for (const partition of partitions) {
+      if (signal.aborted) return;
+      const stored = (await store.leaves(partition)).filter((one) => this.#documents.includes(one));
+      comparison.noteStored(
+        partition,
+        stored.map(({ leaves }) => leaves),
       );
-      if (differing !== undefined) await this.#take({ partition, ...differing });
-      if (this.#scope.clock.nowMs() - this.#tookMs >= SETTLE_MS) await this.#takeChanged();
+      await this.#takeChangedIfDue();
+    }
+    // The index is asked last, so that the notices of the writes in the store's leaves arrive meanwhile.
+    for (const leaves of comparison.endRound(await index.sums())) {
+      if (signal.aborted) return;
+      await this.#take(leaves);
+      await this.#takeChangedIfDue();
+    }
+  }
+
+  async #takeSpilled(): Promise<void> {
+    for await (const refs of this.#pending.takePages()) {
+      await this.#addPending(refs);
+      if (this.#scope.signal.aborted) return;
+      await this.#takeChangedIfDue();
     }
     await this.#init.index.save();
   }
 
-  async #takeChanged(): Promise<void> {
+  /** Keeps long work from delaying recent changes. */
+  async #takeChangedIfDue(): Promise<void> {
+    if (this.#scope.clock.nowMs() - this.#tookMs >= SETTLE_MS) await this.#takeChanged();
+  }
+
+  async #takeChanged({ withEdited = false } = {}): Promise<void> {
     const sought = this.#waitingQueries;
     const nowMs = this.#scope.clock.nowMs();
     for (const [id, { atMs }] of this.#recent) if (nowMs - atMs >= EDITED_MS) this.#recent.delete(id);
     const mayWait = (ref: KeyRef): boolean =>
-      this.#recent.get(ref.id)?.isRepeated === true && sought.every(({ mayLag }) => mayLag(ref));
-    const refs = [...this.#changed.values()].filter((ref) => !mayWait(ref));
-    // Sorting in index order makes each batch touch few pages.
-    refs.sort((a, b) => a.partition - b.partition || a.leaf - b.leaf);
-    for (const { id } of refs) this.#changed.delete(id);
+      !withEdited && this.#recent.get(ref.id)?.isRepeated === true && sought.every(({ mayLag }) => mayLag(ref));
+    const refs = this.#pending.take(mayWait);
     this.#waitingQueries = [];
     this.#isTaking = true;
-    await this.#add(refs.map((ref) => ({ ref })));
+    await this.#addPending(refs);
     this.#isTaking = false;
     this.#tookMs = this.#scope.clock.nowMs();
     for (const { resolve } of sought) resolve();
@@ -286,20 +297,29 @@ export class SearchIndexFollower {
   async #take({ partition, first, last }: Leaves): Promise<void> {
     const { store, index } = this.#init;
     const beganMs = this.#scope.clock.nowMs();
-    const found = (await store.leafEntries(partition, { first, last })).filter(({ ref }) => this.#includes(ref));
+    const found = (await store.leafEntries(partition, { first, last })).filter(({ ref }) =>
+      this.#documents.includes(ref),
+    );
     const entries = found.map(({ ref, hash }) => ({ bucket: ref.bucket, key: ref.key, leaf: ref.leaf, hash }));
     const differing = await index.compare({ partition, first, last }, entries);
     this.#workedMs += this.#scope.clock.nowMs() - beganMs;
     await this.#add(differing.flatMap((at) => found[at] ?? []));
   }
 
-  async #add(changed: readonly Changed[]): Promise<void> {
+  /** The keys that a stop leaves unindexed become pending again. */
+  async #addPending(refs: readonly KeyRef[]): Promise<void> {
+    const added = await this.#add(refs.map((ref) => ({ ref })));
+    for (const ref of refs.slice(added)) this.#pending.add(ref);
+  }
+
+  /** @returns the number of keys that were handled, which is all of them unless the scope has stopped. */
+  async #add(changed: readonly ChangedKey[]): Promise<number> {
     let from = 0;
     while (from < changed.length && !this.#scope.signal.aborted) {
       const beganMs = this.#scope.clock.nowMs();
       const batch: Document[] = [];
       for (let bytes = 0; from < changed.length && batch.length < BATCH_KEYS && bytes < BATCH_BYTES; from += 1) {
-        const document = await this.#loadDocument(changed[from]);
+        const document = await this.#documents.load(changed[from]);
         if (document !== undefined) batch.push(document);
         bytes += document?.values.reduce((sum, value) => sum + (value.text ?? value.bytes).length, 0) ?? 0;
       }
@@ -307,6 +327,7 @@ export class SearchIndexFollower {
       this.#workedMs += this.#scope.clock.nowMs() - beganMs;
       if (this.#workedMs >= WORK_MS) await this.#rest();
     }
+    return from;
   }
 
   /** Pauses between batches. The member's load is measured during the pause, so indexing does not count as load. */
@@ -320,58 +341,4 @@ export class SearchIndexFollower {
     while (!this.#isSought && !signal.aborted && clock.nowMs() < untilMs && this.#init.isBusy())
       await this.#pause(YIELD_STEP_MS);
   }
-
-  /** Returns `undefined` for a corrupt record. Its repair triggers a new change notice. */
-  async #loadDocument(changed: Changed | undefined): Promise<Document | undefined> {
-    if (changed === undefined) return undefined;
-    const { ref, hash } = changed;
-    const { bucket, key, partition, leaf } = ref;
-    // Other internal keys are not searchable, and file parts may total gigabytes, so they are not read.
-    if (isInternalBucket(bucket) && !isIndexedInternalKey(ref))
-      return hash && { bucket, key, partition, leaf, hash, values: [] };
-    try {
-      const stored = await this.#read(ref);
-      const taken = this.#texts?.take(ref, stored);
-      const values = (stored?.values ?? []).map(({ value, contentType }, at) => ({
-        bytes: value,
-        contentType,
-        text: taken?.texts[at],
-      }));
-      const writtenAt = Math.max(0, ...(stored?.values ?? []).map((value) => value.writtenAt));
-      return { bucket, key, partition, leaf, hash: (taken ?? stored)?.hash, values, writtenAt };
-    } catch (error) {
-      if (!(error instanceof CorruptRecordError)) throw error;
-      this.#texts?.take(ref, undefined);
-      return undefined;
-    }
-  }
-
-  #includes({ bucket }: Pick<KeyName, 'bucket'>): boolean {
-    return this.#init.omits?.(bucket) !== true;
-  }
-
-  /** A key of an omitted bucket counts as missing. @throws CorruptRecordError */
-  async #read(ref: KeyRef): Promise<StoredKey | undefined> {
-    const object = this.#includes(ref) ? await this.#init.store.read(ref) : undefined;
-    if (object === undefined) return undefined;
-    const stored = storedKey(ref, object, this.#init.showsLatest(ref.bucket));
-    if (stored === undefined) throw new CorruptRecordError('The record cannot be decoded.');
-    return stored;
-  }
-}
-
-/** Returns the range of leaves in which the index differs from the XOR of the buckets' leaves. */
-function differingLeaves(
-  sums: Uint8Array | undefined,
-  buckets: readonly Uint8Array[],
-): Pick<Leaves, 'first' | 'last'> | undefined {
-  const together = new Uint8Array(LEAVES_PER_PARTITION * LEAF_BYTES);
-  if (sums !== undefined) together.set(sums);
-  for (const leaves of buckets) for (const [at, byte] of leaves.entries()) together[at] = (together[at] ?? 0) ^ byte;
-  const first = together.findIndex((byte) => byte !== 0);
-  if (first === -1) return undefined;
-  return {
-    first: Math.floor(first / LEAF_BYTES),
-    last: Math.floor(together.findLastIndex((byte) => byte !== 0) / LEAF_BYTES),
-  };
 }

@@ -9,7 +9,7 @@
  *     binary_names   the name of a key without text, which would be the same row in `words` and `names`
  *
  * `link-tables.ts` adds tables for links and tags, `id-table.ts` for link columns, `date-tables.ts` for dates,
- * `comment-tables.ts` for inboxes, and `vocabulary.ts` for loose search.
+ * `comment-tables.ts` for inboxes, `vocabulary.ts` for loose search, and `pending-table.ts` for keys to index.
  *
  * FTS5 writes one segment per transaction and merges segments repeatedly, so a transaction spans many calls.
  * Uncommitted rows are already searchable, and after a crash the leaves reveal what is missing.
@@ -29,6 +29,7 @@ import { LEAF_TABLE, leafPositionOf, LeafSums } from './leaf-sums.ts';
 import { type Bound, hashOf, LINK_TABLES, LinkTables, type Sql } from './link-tables.ts';
 import { ListingQueries } from './listing-queries.ts';
 import { unpackDocuments } from './packed-documents.ts';
+import { PendingTable } from './pending-table.ts';
 import type { Document, IndexCalls, Sought } from './protocol.ts';
 import { ShareFilter } from './share-filter.ts';
 import { type Decoded, decodeValueText, findIn, findLooselyIn, searchableTextOf } from './texts.ts';
@@ -108,6 +109,7 @@ export function openIndex(file: string, connect = (): Database => new sqlite.Dat
   const comments = new CommentTables(sql);
   const dates = new DateTables(sql);
   const texts = new TextTable(sql);
+  const pending = new PendingTable(sql);
   const vocabulary = new Vocabulary(sql);
   const queries = new WordQueries(sql, vocabulary, filter);
   /** Keys added in the current transaction. */
@@ -297,6 +299,15 @@ export function openIndex(file: string, connect = (): Database => new sqlite.Dat
     },
     add: addAll,
     addPacked: (packed) => addAll(unpackDocuments(packed)),
+    addPending(keys) {
+      inTransaction(() => pending.add(keys));
+      save();
+    },
+    takePending(from, limit) {
+      const keys = pending.list(from, limit);
+      if (keys.length > 0) inTransaction(() => pending.remove(keys));
+      return keys;
+    },
     save,
     removeUnusedTerms(after) {
       save();

@@ -30,6 +30,8 @@ export function startIndex(workerData: IndexInit, onDamage: () => void): Index {
       const packed = packDocuments(documents);
       return thread.call('addPacked', [packed], { transfer: [packed.bytes.buffer] }).catch(fail);
     },
+    addPending: ask('addPending'),
+    takePending: ask('takePending'),
     save: ask('save'),
     removeUnusedTerms: ask('removeUnusedTerms'),
     rewrite: ask('rewrite'),

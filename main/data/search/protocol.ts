@@ -24,6 +24,9 @@ export interface Leaves {
   readonly last: number;
 }
 
+/** A key that waits to be indexed: its `leafPositionOf`, and its `KeyRef.id`. */
+export type PendingKey = readonly [position: number, id: string];
+
 export interface Document extends KeyName {
   readonly partition: number;
   readonly leaf: number;
@@ -236,6 +239,10 @@ export interface IndexCalls extends LinkIndexCalls {
   /** Documents are searchable immediately, and durable after the next `save`. */
   readonly add: (documents: readonly Document[]) => void;
   readonly addPacked: (documents: PackedDocuments) => void;
+  /** Remembers keys that wait to be indexed, and saves. */
+  readonly addPending: (keys: readonly PendingKey[]) => void;
+  /** Removes and returns pending keys in leaf order, starting at the leaf position `from`. */
+  readonly takePending: (from: number, limit: number) => readonly PendingKey[];
   /** Lists the records whose field holds a day, in no order. */
   readonly dated: (query: DateQuery, share?: Share) => readonly DatedRow[];
   /** Lists the records with a day that is not past, in no order. */

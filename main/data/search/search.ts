@@ -10,11 +10,13 @@ import { COMMENTS_BUCKET } from '../../base/formats/internal-buckets.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import { looseQueryOf } from '../../shared/search/loose.ts';
+import { keyId } from '../../shared/same-key.ts';
 import { splitQueryWords } from '../../shared/search/words.ts';
 import { type CommentHits, commentHits, type CommentPage, NO_COMMENT_HITS } from './comment-hits.ts';
 import { isIndexedInternalKey } from './comment-tables.ts';
 import { SearchIndexFollower, type FollowerInit, type MayLag } from './follower.ts';
 import { startIndex, type Index } from './index-thread.ts';
+import { PENDING_MAX } from './pending-keys.ts';
 import type { LinkIndexCalls, Query, RankedKeys, ShareQuery, Sought } from './protocol.ts';
 import type { Ranked } from './rank.ts';
 import type { Found } from './texts.ts';
@@ -92,7 +94,7 @@ export interface SearchInit {
 
 /** The index is outside the store's folder, so that archiving or copying the store leaves the index out. */
 export const SEARCH_INDEX_DIR = 'search';
-/** The index opens after this delay or at the first query, to keep startup fast. */
+/** To keep startup fast, the index opens after this delay, at the first query, or once `PENDING_MAX` keys wait. */
 const OPENS_AFTER_MS = 10_000;
 /** Indexing is deferred while event loop utilization exceeds this. */
 const BUSY_SHARE = 0.2;
@@ -104,7 +106,19 @@ export function openSearch(parent: Scope, init: SearchInit): Search {
   // The index opens late, but must stop after the features that use it.
   const scope = parent.child();
   let opened: Opened | undefined;
-  const open = (): Opened => (opened ??= openIndexOf(scope, init));
+  /** The keys that have changed before the index opened. */
+  const early = new Map<string, KeyName>();
+  const open = (): Opened => {
+    opened ??= openIndexOf(scope, init);
+    for (const { bucket, key } of early.values()) opened.changed(bucket, key);
+    early.clear();
+    return opened;
+  };
+  watchChanges(scope, init, (bucket, key) => {
+    if (opened !== undefined) return opened.changed(bucket, key);
+    early.set(keyId({ bucket, key }), { bucket, key });
+    if (early.size >= PENDING_MAX) open();
+  });
   scope.after(OPENS_AFTER_MS, open);
   return {
     find: async ({ from, limit, buckets, ...terms }) => open().find({ ...parseQuery(terms, buckets), from, limit }),
@@ -130,8 +144,28 @@ export function completenessOf(isCurrent: boolean, isCut: boolean): Pick<SearchP
 
 interface Opened extends Pick<Search, 'findInShare' | 'findComments'> {
   readonly linkIndex: LinkIndex;
+  changed(bucket: string, key: string): void;
   find(query: Query): Promise<SearchPage>;
   purge(): Promise<void>;
+}
+
+/** Reports the changes of the keys that are searched. */
+function watchChanges(
+  scope: Scope,
+  { engine, comments, switches }: SearchInit,
+  onChange: (bucket: string, key: string) => void,
+): void {
+  scope.onStop(
+    engine.onNotice((notice) => {
+      if (CHANGES.has(notice.kind) && 'key' in notice && switches?.off.has(notice.bucket) !== true)
+        onChange(notice.bucket, notice.key);
+    }),
+  );
+  if (comments !== undefined)
+    for (const bucket of [COMMENTS_BUCKET, IDS_BUCKET])
+      scope.onStop(
+        comments.onKeyChange(bucket, (key) => isIndexedInternalKey({ bucket, key }) && onChange(bucket, key)),
+      );
 }
 
 function openIndexOf(
@@ -152,18 +186,7 @@ function openIndexOf(
     documents,
     isBusy: loopWatch(),
   });
-  scope.onStop(
-    engine.onNotice((notice) => {
-      if (CHANGES.has(notice.kind) && 'key' in notice && !omits(notice.bucket))
-        follower.changed(notice.bucket, notice.key);
-    }),
-  );
   if (switches !== undefined) scope.onStop(switches.onChange(() => follower.compareAgain()));
-  if (comments !== undefined)
-    for (const bucket of [COMMENTS_BUCKET, IDS_BUCKET])
-      scope.onStop(
-        comments.onKeyChange(bucket, (key) => isIndexedInternalKey({ bucket, key }) && follower.changed(bucket, key)),
-      );
 
   const read = async ({ bucket, key }: KeyName): Promise<Stored> => {
     const object = await store.read(keyRef(bucket, key, partitions)).catch((error: unknown) => {
@@ -204,6 +227,7 @@ function openIndexOf(
 
   return {
     linkIndex: { ...index, catchUp, read, edited: () => follower.edited() },
+    changed: (bucket, key) => follower.changed(bucket, key),
     async purge() {
       if (!(await catchUp(PURGE_WAIT_MS))) throw new Error('The search index is not up to date.');
       // Queries run between the slices.

@@ -15,6 +15,8 @@ const EMPTY_STORE: FollowerInit['store'] = {
 const EMPTY_INDEX: Omit<FollowerInit['index'], 'add'> = {
   sums: () => Promise.resolve(new Map()),
   compare: () => Promise.resolve([]),
+  addPending: () => Promise.resolve(),
+  takePending: () => Promise.resolve([]),
   save: () => Promise.resolve(),
 };
 
@@ -141,7 +143,7 @@ test('an idle member indexes a key at its first change, and when its editing has
   assert.deepEqual(taken, ['plan', 'other', 'plan']);
 });
 
-test('a key whose change is dropped among too many others does not keep its scan', async (t) => {
+test('a key that changes again after a spill does not keep its scan', async (t) => {
   const clock = new VirtualClock();
   const scope = testScope(clock);
   t.after(() => scope.stop());
