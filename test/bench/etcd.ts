@@ -7,7 +7,7 @@ import { once } from 'node:events';
 import { type ClientHttp2Session, connect } from 'node:http2';
 import { join } from 'node:path';
 import { ask, freePort, until } from '../cluster/harness/member-harness.ts';
-import { type Cluster, MEMBERS } from './peer-system.ts';
+import { type Cluster, MEMBERS, type PeerClient } from './peer-system.ts';
 import { killProcess } from './processes.ts';
 
 /** Protobuf tags of the `PutRequest` and `RangeRequest` fields: field number and wire type 2 (length-delimited). */
@@ -75,11 +75,6 @@ export async function startEtcd(dir: string): Promise<Cluster> {
       return false;
     }
   });
-  const transact = (index: number, kind: number, requests: readonly Buffer[]): Promise<number> =>
-    call(session(index), 'Txn', Buffer.concat(requests.map((request) => message(SUCCESS, message(kind, request)))));
-  const put = async (index: number, key: string, value: Buffer): Promise<void> =>
-    void (await call(session(index), 'Put', putRequest(key, value)));
-  const get = (index: number, key: string): Promise<number> => call(session(index), 'Range', message(KEY, key));
   return {
     get pids() {
       return children.flatMap(({ pid }) => pid ?? []);
@@ -100,23 +95,7 @@ export async function startEtcd(dir: string): Promise<Cluster> {
       if (index < 0) throw new Error('etcd has no leader');
       return index;
     },
-    client: {
-      put,
-      update: put,
-      get,
-      readFirst: { get, update: (index, key, value) => get(index, key).then(() => put(index, key, value)) },
-      blind: { get, update: put },
-      batches: {
-        async put(index, entries) {
-          const requests = entries.map(({ key, value }) => putRequest(key, value));
-          await transact(index, PUT, requests);
-        },
-        get(index, keys) {
-          const requests = keys.map((key) => message(KEY, key));
-          return transact(index, RANGE, requests);
-        },
-      },
-    },
+    client: grpcClient(session),
     async stop() {
       for (const one of sessions) one.destroy();
       // After SIGTERM, the leader would wait to hand over to members that are stopping too.
@@ -125,8 +104,33 @@ export async function startEtcd(dir: string): Promise<Cluster> {
   };
 }
 
+export function grpcClient(session: (index: number) => ClientHttp2Session): Required<PeerClient> {
+  const transact = (index: number, kind: number, requests: readonly Buffer[]): Promise<number> =>
+    call(session(index), 'Txn', Buffer.concat(requests.map((request) => message(SUCCESS, message(kind, request)))));
+  const put = async (index: number, key: string, value: Buffer): Promise<void> =>
+    void (await call(session(index), 'Put', putRequest(key, value)));
+  const get = (index: number, key: string): Promise<number> => call(session(index), 'Range', message(KEY, key));
+  return {
+    put,
+    update: put,
+    get,
+    readFirst: { get, update: (index, key, value) => get(index, key).then(() => put(index, key, value)) },
+    blind: { get, update: put },
+    batches: {
+      async put(index, entries) {
+        const requests = entries.map(({ key, value }) => putRequest(key, value));
+        await transact(index, PUT, requests);
+      },
+      get(index, keys) {
+        const requests = keys.map((key) => message(KEY, key));
+        return transact(index, RANGE, requests);
+      },
+    },
+  };
+}
+
 /** Retries until connected: etcd accepts clients only once the cluster has formed. */
-async function connected(port: number): Promise<ClientHttp2Session> {
+export async function connected(port: number): Promise<ClientHttp2Session> {
   const url = `http://127.0.0.1:${port}`;
   let found: ClientHttp2Session | undefined;
   await until(`etcd listens at ${url}`, async () => {

@@ -116,7 +116,7 @@ async function createWithoutSearch(members: readonly RunningMember[]): Promise<B
   return WITHOUT_SEARCH;
 }
 
-async function configure(members: readonly RunningMember[], bucket: string, settings: object): Promise<void> {
+export async function configure(members: readonly RunningMember[], bucket: string, settings: object): Promise<void> {
   const path = `/v1/buckets/${bucket}`;
   const isShownIn = (answer: Answer): boolean =>
     Object.entries(settings).every(([name, value]) => answer.json()[name] === value);

@@ -23,6 +23,7 @@ const BENCHMARKS = new Map<string, readonly [script: string, subject: string]>([
   ['transport', ['transport-bench.ts', 'requests between two processes']],
   ['store', ['store-bench.ts', 'operations of the local store']],
   ['rewrites', ['rewrites.ts', "LevelDB's write amplification"]],
+  ['growth', ['growth.ts', 'the cost of a key as one member grows to ten million, beside etcd']],
   ['figures', ['figures.ts', 'start, prefix search and many siblings']],
   ['scale', ['scale.ts', 'disk, memory and puts for each key, and filling a new member']],
   ['ringchange', ['ring-change-bench.ts', 'latency while members join and leave']],
