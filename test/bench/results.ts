@@ -15,6 +15,7 @@ export interface Table {
   /** The rows replace only the saved rows with the same first cell. */
   readonly isPartial?: true;
   readonly chart?: Chart;
+  readonly curves?: Curves;
 }
 
 /** Latencies at equal intervals, while a member freezes and continues. */
@@ -24,12 +25,27 @@ export interface Chart {
   readonly lines: readonly { readonly title: string; readonly pointsMs: readonly number[] }[];
 }
 
+export type Curves = readonly Plot[];
+
+/** One figure by the number of keys, with a line for each database. */
+export interface Plot {
+  readonly title: string;
+  readonly lines: readonly {
+    readonly title: string;
+    readonly points: readonly { readonly keys: number; readonly value: number }[];
+  }[];
+}
+
 export function printTable(name: string, rows: readonly Cells[]): void {
   print({ name, rows });
 }
 
 export function printChartedTable(name: string, rows: readonly Cells[], chart: Chart): void {
   print({ name, rows, chart });
+}
+
+export function printPlottedTable(name: string, rows: readonly Cells[], curves: Curves): void {
+  print({ name, rows, curves });
 }
 
 /** Prints a heading and the rows of some workloads. The report keeps the saved rows of the others. */

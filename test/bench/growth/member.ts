@@ -1,7 +1,7 @@
 /** One Ringleaf member of a built checkout, with a bucket without search. */
 import assert from 'node:assert/strict';
 import { existsSync, readFileSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { join } from 'node:path';
 import type { BatchResult } from '../../../main/contract/data/records.ts';
 import { type RunningMember, startMember } from '../../cluster/harness/member-harness.ts';
 import { countIn, KeptConnections } from '../kept-connections.ts';
@@ -24,6 +24,13 @@ export interface Build {
   readonly env: readonly string[];
 }
 
+interface Launch {
+  readonly machine?: string;
+  readonly args?: readonly string[];
+  /** The launcher's path within the checkout. */
+  readonly script?: string;
+}
+
 export interface MemberServer extends Server {
   readonly member: RunningMember;
 }
@@ -44,10 +51,9 @@ export function ringleafOf(build: Build): Database {
 export async function launchMember(
   { checkout, env }: Build,
   folder: string,
-  { args = [], script = 'dist/main/cli.js' }: { readonly args?: readonly string[]; readonly script?: string } = {},
+  { machine = 'm1', args = [], script = 'dist/main/cli.js' }: Launch = {},
 ): Promise<MemberServer> {
   const node = [...END_WITH_PARENT, 'env', ...env, process.execPath];
-  const machine = args.includes('--join') ? basename(folder) : 'm1';
   return serverOf(await startMember(folder, machine, args, join(checkout, script), node));
 }
 

@@ -24,8 +24,8 @@ export interface Memory {
 }
 
 export const NO_COST: Cost = { keys: 0, cpuMicros: 0, writtenBytes: 0, compactedBytes: 0, readBytes: 0 };
-/** The limits for each second. A member flushes its write buffer up to six seconds after a load. */
-const IDLE = { seconds: 8, cpuMicros: 120_000, writtenBytes: 64 * 1024, readBytes: 8 * 1024 ** 2 };
+/** The limits for each second. A member opens its search index 10 s after its start, and flushes 6 s after a load. */
+const IDLE = { seconds: 12, cpuMicros: 120_000, writtenBytes: 64 * 1024, readBytes: 8 * 1024 ** 2 };
 const IDLE_WITHIN_S = 3_600;
 const KIB = 1024;
 
@@ -67,6 +67,13 @@ export async function settle(server: Server): Promise<Usage> {
     before = after;
   }
   throw new Error(`the server is still busy after ${IDLE_WITHIN_S} s`);
+}
+
+/** Measures `work` from an idle server to an idle server, so that it pays for its own compactions and no others. */
+export async function costOf(server: Server, keys: number, work: () => Promise<void>): Promise<Cost> {
+  const before = await settle(server);
+  await work();
+  return addUsage(NO_COST, keys, before, await settle(server));
 }
 
 export function memoryOf({ pid }: Server): Memory {

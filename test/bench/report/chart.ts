@@ -7,7 +7,7 @@ const PLOT = { left: 88, right: 696, top: 44, bottom: 284 };
 const DECADES = 4;
 const TICK_S = 3;
 /** The dashes tell the lines apart without colour. */
-const STROKES = [
+export const STROKES = [
   'stroke="#1a7f37" stroke-width="3"',
   'stroke="#bc4c00" stroke-width="1.5"',
   'stroke="#0969da" stroke-width="1.5" stroke-dasharray="2 3"',
@@ -21,9 +21,7 @@ export function drawChart({ seconds, frozen: [fromS, untilS], lines }: Chart): s
   const levelsMs = Array.from({ length: DECADES + 1 }, (_, power) => 10 ** power);
   const ticksS = Array.from({ length: Math.floor(seconds / TICK_S) + 1 }, (_, at) => at * TICK_S);
   return [
-    `<svg xmlns="http://www.w3.org/2000/svg" width="${SIZE.width}" height="${SIZE.height}" viewBox="0 0 ${SIZE.width} ${SIZE.height}" font-family="system-ui, sans-serif" font-size="13" fill="#1f2328">`,
-    '<title>Latency while one of three members is frozen</title>',
-    '<rect width="100%" height="100%" rx="6" fill="#fff"/>',
+    ...openSvg(SIZE, 'Latency while one of three members is frozen'),
     `<path d="M${x(fromS)} ${top}H${x(untilS)}V${bottom}H${x(fromS)}z" fill="#eff2f5"/>`,
     label(x(untilS) - 8, top + 18, 'end', 'one member is frozen'),
     ...levelsMs.flatMap((ms) => [
@@ -43,6 +41,14 @@ export function drawChart({ seconds, frozen: [fromS, untilS], lines }: Chart): s
   ].join('\n');
 }
 
-function label(x: number, y: number, anchor: string, text: string): string {
+export function openSvg({ width, height }: typeof SIZE, title: string): string[] {
+  return [
+    `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}" font-family="system-ui, sans-serif" font-size="13" fill="#1f2328">`,
+    `<title>${title}</title>`,
+    '<rect width="100%" height="100%" rx="6" fill="#fff"/>',
+  ];
+}
+
+export function label(x: number, y: number, anchor: string, text: string): string {
   return `<text x="${x}" y="${y}" text-anchor="${anchor}">${text}</text>`;
 }

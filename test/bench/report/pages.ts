@@ -5,11 +5,13 @@ import { isDeepStrictEqual } from 'node:util';
 import { filled } from '../../../main/scripts/reference.ts';
 import type { Cells, Table } from '../results.ts';
 import { drawChart } from './chart.ts';
+import { drawCurves } from './curves.ts';
 import { summaryOf } from './summary.ts';
 
 const ROOT = join(import.meta.dirname, '../../..');
 const RESULTS_FILE = join(import.meta.dirname, 'results.jsonl');
 export const CHART_FILE = join(ROOT, 'docs/screens/failure.svg');
+const CURVES_FILE = join(ROOT, 'docs/screens/growth.svg');
 export const PAGES = ['docs/benchmarks.md', 'README.md'] as const;
 
 export interface Result extends Table {
@@ -35,6 +37,7 @@ export function saveResults(added: readonly Result[]): void {
   for (const result of added) results.set(result.name, mergeResult(results.get(result.name), result));
   writeFileSync(RESULTS_FILE, [...results.values()].map((result) => `${JSON.stringify(result)}\n`).join(''));
   for (const { chart } of added) if (chart !== undefined) writeFileSync(CHART_FILE, drawChart(chart));
+  for (const { curves } of added) if (curves !== undefined) writeFileSync(CURVES_FILE, drawCurves(curves));
   for (const page of PAGES) {
     const path = join(ROOT, page);
     writeFileSync(path, withResults(readFileSync(path, 'utf8'), results));
