@@ -16,6 +16,8 @@ const ROUNDS_MAX = 8;
  * burst, so a scan would not complete any answer sooner.
  */
 const CALM_KEYS_MAX = 500;
+/** Further busy rounds count, so that the comparison ends under steady writes. */
+const UNCOUNTED_ROUNDS_MAX = 32;
 
 export class LeafComparison {
   readonly #mustDecide: boolean;
@@ -26,6 +28,7 @@ export class LeafComparison {
   readonly #written: Uint8Array;
   #changedKeys = 0;
   #rounds = 0;
+  #uncountedRounds = 0;
 
   /** @param mustDecide Whether leaves that are written without pause are scanned in the end, or left out. */
   constructor(partitions: number, mustDecide: boolean) {
@@ -59,7 +62,9 @@ export class LeafComparison {
 
   /** Returns the ranges to scan, given the index's leaves. */
   endRound(indexed: ReadonlyMap<PartitionId, Uint8Array>): readonly Leaves[] {
-    if (!this.#mustDecide || this.#changedKeys <= CALM_KEYS_MAX) this.#rounds += 1;
+    const isBusy = this.#mustDecide && this.#changedKeys > CALM_KEYS_MAX;
+    if (isBusy && this.#uncountedRounds < UNCOUNTED_ROUNDS_MAX) this.#uncountedRounds += 1;
+    else this.#rounds += 1;
     const scansWritten = this.#mustDecide && this.isDone;
     const ranges: Leaves[] = [];
     for (const [partition, leaves] of this.#undecided) {
