@@ -13,7 +13,7 @@ const LOAD_BUFFER_BYTES = 56 * MIB;
 const CACHE_BYTES = 32 * MIB;
 /** Larger than the default of 2 MiB, so that fewer files are open. */
 const TABLE_BYTES = 8 * MIB;
-/** About 8 GB of tables. On Linux and macOS, LevelDB maps this many into memory, and keeps no descriptor for them. */
+/** About 8 GB of tables. On Linux and macOS, LevelDB maps this many for a process, and keeps no descriptor for them. */
 const OPEN_FILES_MAX = 1_000;
 
 export const createLevel: LevelFactory = (dir) =>

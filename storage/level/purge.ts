@@ -19,7 +19,7 @@ const FILLER = Buffer.alloc(8, 0xff);
 /** Deletes a key that never exists. Writing it tests whether LevelDB accepts writes, and gives a table a second key. */
 export const NO_ROW = deleteStored(Buffer.of(0));
 
-interface Purged {
+interface PurgedStore {
   readonly dir: string;
   readonly database: Database;
   readonly commit: (rows: readonly Operation[]) => Promise<void>;
@@ -39,14 +39,14 @@ export function spanOfPrefix(prefix: Buffer): RowSpan {
  * Leaves one entry for each row within the spans, whose ends must not be keys of rows.
  * @throws StoreUnavailableError if that is not certain.
  */
-export async function purgeSpans({ dir, database, commit }: Purged, spans: readonly RowSpan[]): Promise<void> {
+export async function purgeSpans({ dir, database, commit }: PurgedStore, spans: readonly RowSpan[]): Promise<void> {
   // An empty commit removes the damaged blocks that a check has fenced.
   await commit([NO_ROW]);
   const { openings } = database;
   await database.flush();
   const tables = tablesIn(dir);
   let current = tables;
-  for (const slice of joined(spans, tables).flatMap((span) => slicesOf(span, tables))) {
+  for (const slice of slicesOfAll(spans, tables)) {
     // A slice is compacted down to its deepest level at the start. Meanwhile LevelDB may move old entries below that.
     for (let depth = 0; depthOf(slice, current) > depth; current = tablesIn(dir)) {
       await commit(touch(slice, depth === 0 ? tables : current));
@@ -70,19 +70,21 @@ function depthOf(span: RowSpan, tables: readonly LiveTable[]): number {
   return tables.reduce((depth, table) => (overlaps(table, span) ? Math.max(depth, table.level, 1) : depth), 0);
 }
 
-/** Sorts the spans, and joins neighbours unless a whole table lies between them, so that no table is rewritten twice. */
+function* slicesOfAll(spans: readonly RowSpan[], tables: readonly LiveTable[]): Generator<RowSpan> {
+  for (const span of joined(spans, tables)) yield* slicesOf(span, tables);
+}
+
+/** Sorts the spans, and joins neighbours unless a whole table lies between them, so that they share a compaction. */
 function joined(spans: readonly RowSpan[], tables: readonly LiveTable[]): readonly RowSpan[] {
+  const unpassed = tables.toSorted((a, b) => b.lastKey.compare(a.lastKey));
   const result: RowSpan[] = [];
   for (const span of spans.toSorted((a, b) => a.from.compare(b.from))) {
+    const passed = unpassed.splice(unpassed.findLastIndex(({ lastKey }) => lastKey.compare(span.from) >= 0) + 1);
     const last = result.at(-1);
-    if (last === undefined || tables.some((table) => liesBetween(table, last.to, span.from))) result.push(span);
+    if (last === undefined || passed.some(({ firstKey }) => firstKey.compare(last.to) > 0)) result.push(span);
     else if (span.to.compare(last.to) > 0) result[result.length - 1] = { from: last.from, to: span.to };
   }
   return result;
-}
-
-function liesBetween({ firstKey, lastKey }: LiveTable, from: Buffer, to: Buffer): boolean {
-  return firstKey.compare(from) > 0 && lastKey.compare(to) < 0;
 }
 
 /** Divides a span at the ends of tables, into slices of about `SLICE_BYTES`. */
@@ -100,7 +102,7 @@ export function slicesOf(span: RowSpan, tables: readonly LiveTable[]): readonly 
 }
 
 /** Returns one harmless deletion within the range of each table of the slice. */
-function touch(slice: RowSpan, tables: readonly LiveTable[]): readonly Operation[] {
+export function touch(slice: RowSpan, tables: readonly LiveTable[]): readonly Operation[] {
   return tables
     .filter((table) => overlaps(table, slice) && !table.lastKey.equals(slice.from))
     .map(({ lastKey }) => deleteStored(justBefore(lastKey.compare(slice.to) < 0 ? lastKey : slice.to)));

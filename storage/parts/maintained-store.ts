@@ -22,7 +22,7 @@ export interface MaintainedStore {
   readonly commitRow: (row: Operation) => Promise<void>;
   readonly hintTargets: () => Promise<readonly MemberId[]>;
   readonly freeBytes: () => number;
-  /** Verifies all tables. */
+  /** Verifies the tables that were not verified since the open. */
   readonly checkTables: () => Promise<void>;
   /** Tells the engine that records are lost, so that it scrubs at once. */
   readonly reportLoss: () => void;

@@ -31,13 +31,23 @@ type Sums = Map<BucketName, Uint8Array>;
 
 type LeavesOf = (partition: PartitionId) => Promise<readonly BucketLeaves[]>;
 
+interface ScannedStore {
+  readonly rows: RowAssembler;
+  readonly leavesOf: LeavesOf;
+  /** Verifies the tables. Returns true if rows may have changed. */
+  readonly checkTables: () => Promise<boolean>;
+}
+
 export async function scanLeafPage(
-  rows: RowAssembler,
-  leavesOf: LeavesOf,
+  { rows, leavesOf, checkTables }: ScannedStore,
   from: LeafPlace,
   recordsMax: number,
 ): Promise<ScanPage> {
-  const { outdated, ...page } = await scanPage(rows, leavesOf, from, recordsMax);
+  let found = await scanPage(rows, leavesOf, from, recordsMax);
+  const hasFindings = found.damaged.length + found.unlisted.length + found.miscounted.length > 0;
+  // The cause may be a wrong byte that a table check can still correct. A repair of the rows would make it permanent.
+  if (hasFindings && (await checkTables())) found = await scanPage(rows, leavesOf, from, recordsMax);
+  const { outdated, ...page } = found;
   if (outdated.length === 0) return page;
   // If a deeper table still has the newer entry, compacting the row makes it visible again.
   for (const key of outdated.flatMap((ref) => [keyspace.objectKey(ref), keyspace.indexKey(ref.id)]))

@@ -1,4 +1,7 @@
-/** Locates every row that a key may have had, for a purge. The families are listed in `base/keyspace.ts`. */
+/**
+ * Locates the rows that a key may have had, for a purge (`base/keyspace.ts`). An old row of the families `f`, `l` or `q`
+ * cannot bring a value back: it names a removed file, sums hashes or logs a change.
+ */
 import type { KeyRef } from '../../p2p/types.ts';
 import * as keyspace from '../base/keyspace.ts';
 import { spanOfKey, spanOfPrefix } from '../level/purge.ts';
@@ -9,8 +12,8 @@ import type { RowSpan } from '../tables/table-format.ts';
 const BY_ID = ['a', 'b', 'c', 'd', 'i', 'r', 't', 'v', 'w'];
 /** Hints and their chunks are ordered by their target, which may be any former member. */
 const HINTS = ['h', 'ph'];
-/** An encrypted store scatters the numbered rows of a key over their family. */
-const SCATTERED = ['h', 'p', 'r', 'v'];
+/** In an encrypted store, a key's numbered rows do not continue one stored key, so their whole families are taken. */
+const NUMBERED = ['h', 'p', 'r', 'v'];
 
 export function spansOfKeys(refs: readonly KeyRef[], codec: RowCodec): readonly RowSpan[] {
   const rows = refs.flatMap((ref) => [
@@ -20,6 +23,6 @@ export function spansOfKeys(refs: readonly KeyRef[], codec: RowCodec): readonly 
   ]);
   return [
     ...rows.map((key) => spanOfKey(codec.storedKey(key))),
-    ...(codec === PLAIN_ROWS ? HINTS : SCATTERED).map((prefix) => spanOfPrefix(Buffer.from(prefix))),
+    ...(codec === PLAIN_ROWS ? HINTS : NUMBERED).map((prefix) => spanOfPrefix(Buffer.from(prefix))),
   ];
 }

@@ -5,9 +5,10 @@
  *                       stays fast
  *   after a crash       that share of the newest tables, which the crash may have damaged
  *   after two in a row  all tables, since a damaged block or an unreadable sector may be the cause
- *   during a scrub      all tables, a share before each page, while LevelDB is open; it is reopened if blocks
- *                       were lost
- *   before a purge      the tables that have the purged rows, in the same way
+ *   before a scrub      all tables, a share in each of its first pages, while LevelDB is open; it is reopened after
+ *                       damage
+ *   before a repair by  the tables that this run has not checked yet, in the same way, because a compaction
+ *   the scrub, a purge  or a repair would make correctable damage permanent
  *   on a reopen         all tables, if corruption made the database refuse writes
  *
  * Nothing is written until it is certain that no other process has the store open.
@@ -23,7 +24,7 @@ import { renameStoreFileSync } from '../base/rename.ts';
 
 /** About 0.3 s of CPU time at a measured 450 MB/s. */
 const AT_OPENING_BYTES = 128 * 1024 * 1024;
-/** Far more than the records of a page usually take, so that the checks run ahead of the scrub. */
+/** The share of a scrub's page, which takes a second or more. */
 const WITH_PAGE_BYTES = 1024 * 1024;
 const UNCLEAN_ENDS_MAX = 2;
 /** Further warnings are dropped. */
@@ -70,15 +71,19 @@ export class TableChecks {
   readonly #openingBytes: number;
   readonly #readAt: ReadAt | undefined;
   #state = NOTHING;
-  /** True if the scrub has no table left to check. */
-  #isAllChecked = false;
+  /** The numbers of the tables checked since the open, or since the scrub began. */
+  #checked = new Set<number>();
+  /** The newest table at the open, or when the scrub began. Later ones do not delay the scrub. */
+  #lastNumber = 0;
   /** The bytes that the scrub's next page may check. Negative after a table that exceeded its share. */
   #creditBytes = 0;
   /** The running check of the open database. Checks run one at a time. */
-  #running: Promise<void> = Promise.resolve();
+  #running: Promise<unknown> = Promise.resolve();
   #isStopped = false;
   /** Tables fenced while the database was open, and not hollowed out yet. */
   #fenced: readonly LiveTable[] = [];
+  /** True if a table was changed while the database was open. LevelDB may have cached its damaged block. */
+  #isPatched = false;
   /** True if the state file is up to date. */
   #isSaved = false;
 
@@ -108,47 +113,60 @@ export class TableChecks {
   /** No process may have the store open. */
   async beforeOpening(): Promise<void> {
     this.#state = loadState(this.#file);
-    const { next, uncleanEnds, hasOneState, warnings } = this.#state;
+    const { next, uncleanEnds, hasOneState, lostRows, warnings } = this.#state;
     this.warnings.push(...warnings);
     const tables = liveTables(this.#dir) ?? [];
     const bytesMax = uncleanEnds >= UNCLEAN_ENDS_MAX ? Infinity : this.#openingBytes;
     const isRotating = uncleanEnds === 0;
     const share = firstTables(isRotating ? rotated(tables, next) : tables.toReversed(), bytesMax);
-    this.#isAllChecked = share.length === tables.length;
+    this.#lastNumber = tables.at(-1)?.number ?? 0;
     this.#save({
       next: isRotating ? (share.at(-1)?.number ?? -1) + 1 : next,
       uncleanEnds: uncleanEnds + 1,
       hasOneState: hasOneState || tables.length === 0,
     });
-    await this.#hollowOut(await this.#fence(share, WHILE_CLOSED));
+    // The previous run may have ended between fencing a block and hollowing it out.
+    const fenced = tables.filter((table) => lostRows.some((rows) => overlaps(table, rows)));
+    await this.#hollowOut(await this.#fence([...new Set([...share, ...fenced])], WHILE_CLOSED));
   }
 
   /** Checks all tables while LevelDB is closed after a corruption error. */
   async beforeReopening(): Promise<void> {
-    this.#fenced = [];
+    [this.#fenced, this.#isPatched] = [[], false];
     await this.#hollowOut(await this.#fence(liveTables(this.#dir) ?? [], WHILE_CLOSED));
   }
 
-  /** Checks the tables of these rows before all of them are read, so that no table can abort the process. */
-  beforeReading(spans: readonly RowSpan[]): Promise<void> {
+  /** @param isAnew Also check the tables that this run has checked before. */
+  checkAll(isAnew: boolean): Promise<void> {
     return this.#inTurn(async () => {
       const tables = liveTables(this.#dir) ?? [];
-      await this.#fenceWhileOpen(tables.filter((table) => spans.some((span) => overlaps(table, span))));
+      const numbers = tables.map(({ number }) => number);
+      this.#checked = new Set(isAnew ? [] : numbers.filter((number) => this.#checked.has(number)));
+      await this.#fenceWhileOpen(tables.filter(({ number }) => !this.#checked.has(number)));
     });
   }
 
-  /** The first page begins with the oldest table, and has the share of an open, which covers a small store. */
-  beforeScrubPage(isFirst: boolean): Promise<void> {
+  /**
+   * Checks the next share of the tables before a scrub reads its records.
+   * @param isFirst Begins with the oldest table, and takes the share of an open, which covers a small store.
+   * @returns true if no table is left.
+   */
+  beforeScrub(isFirst: boolean): Promise<boolean> {
     return this.#inTurn(async () => {
-      if (isFirst) [this.#isAllChecked, this.#creditBytes] = [false, 0];
+      const tables = liveTables(this.#dir) ?? [];
+      if (isFirst) [this.#checked, this.#lastNumber, this.#creditBytes] = [new Set(), tables.at(-1)?.number ?? 0, 0];
+      const next = isFirst ? 0 : this.#state.next;
+      const left = tables.filter(
+        ({ number }) => number >= next && number <= this.#lastNumber && !this.#checked.has(number),
+      );
       this.#creditBytes += Math.min(this.#openingBytes, isFirst ? Infinity : WITH_PAGE_BYTES);
-      if (this.#creditBytes > 0) await this.#checkNext(isFirst ? 0 : this.#state.next, this.#creditBytes);
+      const share = this.#creditBytes > 0 ? firstTables(left, this.#creditBytes) : [];
+      await this.#fenceWhileOpen(share);
+      for (const { size } of share) this.#creditBytes -= size;
+      const last = share.at(-1);
+      if (last !== undefined) this.#save({ next: last.number + 1 });
+      return share.length === left.length;
     });
-  }
-
-  /** Checks the tables for which the scrub had too few pages. */
-  afterScrub(): Promise<void> {
-    return this.#inTurn(() => this.#checkNext(this.#state.next, Infinity));
   }
 
   /** Stops the running check. Call this before closing, since another process may then open the store. */
@@ -159,16 +177,16 @@ export class TableChecks {
 
   /**
    * If true, close the database soon and call `hollowFenced`: a compaction that reaches a fenced block makes LevelDB
-   * refuse writes.
+   * refuse writes, and its cache may hide a correction.
    */
-  get hasFenced(): boolean {
-    return this.#fenced.length > 0;
+  get needsReopen(): boolean {
+    return this.#isPatched || this.#fenced.length > 0;
   }
 
   /** LevelDB must be closed. If the disk refuses the change, the blocks stay fenced until their table's next check. */
   async hollowFenced(): Promise<void> {
     const fenced = this.#fenced;
-    this.#fenced = [];
+    [this.#fenced, this.#isPatched] = [[], false];
     await this.#hollowOut(fenced).catch(() => undefined);
   }
 
@@ -214,33 +232,29 @@ export class TableChecks {
     this.#save({ uncleanEnds: 0, warnings: [] });
   }
 
-  #inTurn(check: () => Promise<void>): Promise<void> {
-    this.#running = this.#running.then(check, check);
-    return this.#running;
-  }
-
-  async #checkNext(next: number, bytesMax: number): Promise<void> {
-    if (this.#isAllChecked) return;
-    const left = (liveTables(this.#dir) ?? []).filter(({ number }) => number >= next);
-    const share = firstTables(left, bytesMax);
-    await this.#fenceWhileOpen(share);
-    this.#isAllChecked = share.length === left.length;
-    for (const { size } of share) this.#creditBytes -= size;
-    this.#save({ next: (share.at(-1)?.number ?? next - 1) + 1 });
+  #inTurn<T>(check: () => Promise<T>): Promise<T> {
+    const running = this.#running.then(check, check);
+    this.#running = running;
+    return running;
   }
 
   async #fenceWhileOpen(tables: readonly LiveTable[]): Promise<void> {
     const access = whileOpen(() => this.#isStopped);
     // After the close, another process may own the store and its state file.
     await access.claim(this.#dir);
-    const lost = await this.#fence(tables, access);
-    this.#fenced = [...this.#fenced, ...lost];
+    // One table at a time, so that a close keeps the findings so far.
+    for (const table of tables) {
+      const lost = await this.#fence([table], access);
+      this.#fenced = [...this.#fenced, ...lost];
+    }
   }
 
   async #fence(tables: readonly LiveTable[], access: Access): Promise<readonly LiveTable[]> {
     const { lost, lostRows, warnings } = await fenceTables(this.#dir, tables, access, this.#readAt);
     this.warnings.push(...warnings.slice(0, Math.max(WARNINGS_MAX - this.warnings.length, 0)));
+    for (const { number } of tables) this.#checked.add(number);
     if (lost.length === 0 && warnings.length === 0) return lost;
+    if (access !== WHILE_CLOSED) this.#isPatched = true;
     this.onDamage();
     this.#save({
       hasLost: this.hasLost || lost.length > 0,

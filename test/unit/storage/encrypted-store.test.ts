@@ -13,6 +13,7 @@ import { openStore } from '../../../storage/index.ts';
 import { keyCheckOf } from '../../../storage/key-check.ts';
 import { createLevel, type Level } from '../../../storage/level/level.ts';
 import { touch } from '../../../storage/level/purge.ts';
+import { ALL_ROWS } from '../../../storage/tables/table-format.ts';
 import { rowCodec } from '../../../storage/level/row-codec.ts';
 import { TEST_KEY as key } from '../../contract/store-formats.ts';
 import { bytesOf, hint, keyRef, objectMutation, version } from '../../contract/store-samples.ts';
@@ -177,6 +178,7 @@ test('ST-183 only the first listing decrypts the keys of a bucket', async (conte
 });
 
 test('ST-14 a purge deletes no row if a table ends with the deletion of an earlier purge', () => {
-  const touched = (lastKey: Buffer) => touch([{ number: 1, size: 1, level: 1, firstKey: lastKey, lastKey }])[0]!.key;
+  const touched = (lastKey: Buffer) =>
+    touch(ALL_ROWS, [{ number: 1, size: 1, level: 1, firstKey: lastKey, lastKey }])[0]!.key;
   assert.notDeepEqual(touched(touched(keyspace.changeKey(256))), keyspace.changeKey(255));
 });

@@ -12,7 +12,7 @@ const TABLES = 40;
 const CHECKED_BYTES = 4 * MIB;
 const PAGES = 3;
 
-test('ST-13 a start and the first pages of its scrub check a share, and the whole scrub checks all', async (t) => {
+test('ST-13 a start and the first pages of its scrub check a share, and all are checked before a record', async (t) => {
   const dir = await makeLarge(t, TABLES);
   let bytes = 0;
   const inodes = new Set<number>();
@@ -36,8 +36,9 @@ test('ST-13 a start and the first pages of its scrub check a share, and the whol
   const store = await openLarge({ dir, checkedBytes: CHECKED_BYTES, readAt });
   const tables = liveTables(dir)?.length ?? 0;
   inodes.clear();
-  let place = (await store.scan(undefined, 64)).next;
-  for (let page = 0; place !== undefined && page < 1_000; page += 1) place = (await store.scan(place, 64)).next;
+  let page = await store.scan(undefined, 64);
+  for (let pages = 0; page.records === 0 && pages < 2 * TABLES; pages += 1) page = await store.scan(page.next, 64);
+  assert.ok(page.records > 0);
   assert.ok(tables >= TABLES - 5 && inodes.size >= tables, `${inodes.size} of ${tables} tables were read`);
   await store.close();
 });

@@ -1,4 +1,4 @@
-/** Tables are checked in rotation at each opening, all at once after two unclean shutdowns, and during a scrub. */
+/** Tables are checked in rotation at each opening, all at once after two unclean shutdowns, and before a scrub. */
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { closeSync, openSync, readFileSync, readdirSync, rmSync, writeSync } from 'node:fs';
@@ -87,7 +87,7 @@ describe('ST-13 tables are checked', () => {
     assert.equal((await begin(dir, 1, 'unclean')).length, TABLES);
   });
 
-  it('during a scrub, a share with each page and the rest after the last, also across a restart', async () => {
+  it('before a scrub, a share with each page, also across a restart', async () => {
     const dir = await storeOfTables();
     const open = async (): Promise<TableChecks> => {
       const checks = new TableChecks(dir, 1);
@@ -96,13 +96,12 @@ describe('ST-13 tables are checked', () => {
     };
     const first = await open();
     spoilAll(dir);
-    await first.beforeScrubPage(true);
-    await first.beforeScrubPage(false);
+    assert.deepEqual([await first.beforeScrub(true), await first.beforeScrub(false)], [false, false]);
     assert.equal(first.warnings.length, 1, 'a table larger than its share delays the next');
     first.closed();
     const second = await open();
     assert.equal(second.warnings.length, 1);
-    await second.afterScrub();
+    assert.equal(await second.beforeScrub(false), true);
     assert.equal(second.warnings.length, TABLES - 1);
   });
 
