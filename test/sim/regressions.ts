@@ -262,4 +262,6 @@ export const REGRESSIONS: readonly Regression[] = [
     more: { quietPace: false },
     found: 'a fallback reported a key as missing before it had read its own copy',
   },
+  { seed: 1804, found: 'test bug: I5 missed a write that reached its first disk in one commit with its replacement' },
+  { seed: 2075, more: { large: true }, found: 'test bug: I8 allowed a large batch requests for only three copies' },
 ];

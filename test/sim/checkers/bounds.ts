@@ -3,6 +3,7 @@
  * time.
  */
 import type { NodeLoad } from '../../../p2p/node/node.ts';
+import { largeBucketOf } from '../plans/large-draws.ts';
 import type { SimMember } from '../world/member.ts';
 import type { Simulator } from '../world/simulator.ts';
 import { demand } from './violation.ts';
@@ -22,7 +23,7 @@ export const BOUNDS: Readonly<Record<keyof NodeLoad | 'effects' | 'inFlight', nu
 
 type Bound = keyof typeof BOUNDS;
 
-/** What each key of large batches adds to a bound. A few batches overlap, and a key may have several requests. */
+/** What each key of large batches adds to a bound, with three copies. A few batches overlap. */
 const PER_LARGE_KEY: Readonly<Record<Bound, number>> = {
   requests: 6,
   peerRequests: 4,
@@ -65,6 +66,8 @@ export class Bounds {
     inFlight: 0,
   };
   readonly #sim: Simulator;
+  /** The most copies that a key of large batches has had. A put sends a request to each. */
+  #largeCopies = 3;
 
   constructor(sim: Simulator) {
     this.#sim = sim;
@@ -79,7 +82,10 @@ export class Bounds {
   }
 
   #look(): void {
+    const { largeKeys, buckets } = this.#sim.options;
     for (const [name, member] of this.#sim.members) {
+      const n = largeKeys > 0 ? member.team?.buckets.settings(largeBucketOf(buckets)).n : undefined;
+      this.#largeCopies = Math.max(this.#largeCopies, n === 'all' ? this.#sim.members.size : (n ?? 0));
       this.#peak(name, 'inFlight', this.#sim.network.inFlight(name));
       for (const [bound, count] of loadOf(member)) this.#peak(name, bound, count);
     }
@@ -88,7 +94,8 @@ export class Bounds {
 
   #peak(process: string, bound: Bound, count: number): void {
     if (count > this.peaks[bound]) this.peaks[bound] = count;
-    const most = BOUNDS[bound] + PER_LARGE_KEY[bound] * this.#sim.options.largeKeys;
+    const perKey = PER_LARGE_KEY[bound] + (bound === 'requests' ? this.#largeCopies - 3 : 0);
+    const most = BOUNDS[bound] + perKey * this.#sim.options.largeKeys;
     demand(count <= most, 'I8', () => `${process} has ${count} ${bound}, over the bound of ${most}`);
   }
 }

@@ -5,7 +5,8 @@ import { readToken } from '../../../p2p/causality/context-token.ts';
 import { parseDot } from '../../../p2p/causality/dot.ts';
 import type { Notice, PlacementOutcome, WriteOutcome } from '../../../p2p/kernel/commands.ts';
 import type { TeamState } from '../../../p2p/membership/team-state.ts';
-import type { KeyRef, WriteQuorumSpec } from '../../../p2p/types.ts';
+import type { Dot, KeyRef, WriteQuorumSpec } from '../../../p2p/types.ts';
+import { dotInToken } from '../../../p2p/writes/client-context.ts';
 import type { History, WriteRecord } from './history.ts';
 import { cloneOf } from '../world/network.ts';
 import type { Simulator } from '../world/simulator.ts';
@@ -44,8 +45,9 @@ export function checkCopies(
   );
   demand(acks >= needed, 'I5', () => `${write.id} was acknowledged with ${acks} of ${needed} copies`);
   if (!wasMoving) checkRoles(sim, history, write.ref, outcome);
+  const dots = dotsOf(history, write, outcome);
   for (const { member } of copies) {
-    demand(hasHeld(history, write, member), 'I5', () => `${member} does not have ${write.id} on disk`);
+    demand(hasHeld(history, write.ref, dots, member), 'I5', () => `${member} does not have ${write.id} on disk`);
   }
 }
 
@@ -91,9 +93,20 @@ export function checkHolders(history: History, ref: KeyRef, { holders }: Placeme
 }
 
 /** True if the member's disk ever had the write or its replacement, or if a collected tombstone replaced the write. */
-function hasHeld(history: History, { ref, dots }: WriteRecord, member: string): boolean {
+function hasHeld(history: History, ref: KeyRef, dots: readonly Dot[], member: string): boolean {
   const seen = seenBy(history, member, ref);
-  return [...dots.values()].some(({ dot }) => covers(seen, dot) || history.isReplacedByCollected(ref, dot));
+  return dots.some((dot) => covers(seen, dot) || history.isReplacedByCollected(ref, dot));
+}
+
+/**
+ * The history learns dots from the disks. If the last writer wins, a write and its replacement can reach their first
+ * disk in one commit. Only the reply then names the write's dot, which must belong to no other write.
+ */
+function dotsOf(history: History, { id, ref, dots }: WriteRecord, { context }: WriteOutcome): readonly Dot[] {
+  if (dots.size > 0) return [...dots.values()].map(({ dot }) => dot);
+  const name = dotInToken(ref.bucket, ref.key, context, id) ?? '';
+  const dot = parseDot(name);
+  return dot === undefined || history.writesOf(ref).some((other) => other.dots.has(name)) ? [] : [dot];
 }
 
 /** The dots seen by the member or by its running clone. */

@@ -44,9 +44,6 @@ export function drawLargeBatches(
   const { seed, largeKeys, safetyMs, buckets } = swarm;
   if (largeKeys === 0) return [];
   const random = new SeededRandom(seed, 'large batches');
-  // Only a bucket that is spread over the team has several sets of owners.
-  const bucket =
-    buckets.find(({ settings }) => settings.n === 3) ?? buckets.find(({ settings }) => settings.n !== 'all');
   // One member sends most batches, so that it has measured a wave before its later ones.
   const sender = random.pick(names.slice(0, swarm.members));
   // Groups need a stable team, so a batch begins just before a fault.
@@ -69,7 +66,7 @@ export function drawLargeBatches(
       atMs: times[batch]!,
       verb,
       member: batch < EARLY_MS.length || random.chance(0.7) ? sender : random.pick(names),
-      bucket: (bucket ?? buckets[0]!).name,
+      bucket: largeBucketOf(buckets),
       as: 'large',
       seen: isPut && random.chance(0.7) ? 'large' : undefined,
       w: isPut && random.chance(0.3) ? random.pick(['one', 'quorum', 'all'] as const) : undefined,
@@ -89,4 +86,11 @@ export function drawLargeBatches(
       value: isPut ? `wl${batch}.${index}` : '',
     }));
   });
+}
+
+/** Only a bucket that is spread over the team has several sets of owners. */
+export function largeBucketOf(buckets: Swarm['buckets']): string {
+  const bucket =
+    buckets.find(({ settings }) => settings.n === 3) ?? buckets.find(({ settings }) => settings.n !== 'all');
+  return (bucket ?? buckets[0]!).name;
 }
