@@ -58,7 +58,7 @@ export const RUNS: readonly Run[] = [
     command: 'bench largering',
     tables: ['largering', 'largering-growth'],
   },
-  { name: 'growth', kind: 'long', minutes: 150, command: 'bench growth', tables: ['growth', 'growth-member'] },
+  { name: 'growth', kind: 'long', minutes: 100, command: 'bench growth', tables: ['growth', 'growth-member'] },
   { name: 'table', kind: 'long', minutes: 1, command: 'bench table' },
   { name: 'teams', kind: 'long', minutes: 1.5, command: 'bench teams' },
   { name: 'merges', kind: 'counts', minutes: 0.5, command: 'bench merges' },
