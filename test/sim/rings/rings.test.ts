@@ -2,6 +2,7 @@
 /** `npm run sim -- rings --trace 'HISTORY'` replays a history. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { PartitionFetcher } from '../../../p2p/handoff/partition-fetcher.ts';
 import { Placement } from '../../../p2p/ring/placement.ts';
 import { enumerate } from './enumerate.ts';
 import { RING_MUTANTS } from './mutants.ts';
@@ -25,6 +26,14 @@ test('TR-43 TR-44 TR-45 TR-46 TR-47 each mutant fails a history that passes with
       assert.equal(play(at).violation?.message, undefined);
       assert.equal(play(at, { tamper }).violation?.invariant, caughtBy);
     });
+});
+
+test('TR-47 a new owner that has fetched its keys accepts strict writes without its previous owners', (t) => {
+  const history = '4 keys abe:Je bce abe:Ra be';
+  const { violation, counts } = play(history);
+  assert.equal(violation?.message, undefined);
+  t.mock.method(PartitionFetcher.prototype, 'hasUninformedQuorum', () => false);
+  assert.equal(counts.writes, play(history).counts.writes);
 });
 
 test('TR-41 a read doubts the ring between an unfinished join and an unfinished leave', (t) => {
