@@ -68,7 +68,7 @@ export type { CollectionSnapshot } from './tombstones/tombstone-collector.ts';
 export type { SafetySnapshot } from './handoff/safety.ts';
 export type { HereOnlyWrite, WritesSnapshot } from './writes/confirmations.ts';
 export { contextOfToken, dotInToken, foreignActor, foreignContext } from './writes/client-context.ts';
-export { REPLACED_MAX, writesWithId } from './causality/replaced-writes.ts';
+export { hasOtherValue, REPLACED_MAX, writesWithId } from './causality/replaced-writes.ts';
 export { quorumSize } from './quorum/quorum-size.ts';
 export type { RedundancySnapshot } from './standby/redundancy.ts';
 export { Ticker, type TickerInit } from './ticker.ts';

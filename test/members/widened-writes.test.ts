@@ -59,6 +59,23 @@ test('a refused write reserves its key for a while, so a faster client cannot st
   assert.deepEqual(await stored(ben, 'a'), ['next']);
 });
 
+test('refused writes that are never repeated delay an update once, and not at all if their callers have gone', async (t) => {
+  const { team, ada } = await formTeam(t, ['ada', 'ben', 'cleo'], { partitions: 8 });
+  await put(ada, 'a', 'first');
+  const waitBehindEight = async (signalOf: () => AbortSignal | undefined): Promise<number> => {
+    const startMs = team.clock.nowMs();
+    const refusals = [...'12345678'].map((value) => {
+      const params = { bucket, key: 'a', value, ...TEXT, widen: true, writeId: value };
+      return assert.rejects(ada.member.dispatch.call('put', params, undefined, undefined, signalOf()), REFUSED);
+    });
+    await put(ada, 'a', 'conditional', { ifMatch: '*' });
+    await Promise.all(refusals);
+    return team.clock.nowMs() - startMs;
+  };
+  assert.ok((await waitBehindEight(() => undefined)) < 1_000);
+  assert.ok((await waitBehindEight(() => AbortSignal.abort())) < 500);
+});
+
 test('a delayed attempt whose client has given up, or has retried, replaces no later write', async (t) => {
   const { ada, ben } = await formTeam(t, ['ada', 'ben', 'cleo'], { partitions: 8 });
   const { context } = await put(ada, 'a', 'read');

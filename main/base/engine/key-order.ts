@@ -1,17 +1,27 @@
+import { setMaxListeners } from 'node:events';
 import type { KeyName } from '../../contract/index.ts';
 import { keyId } from '../../shared/same-key.ts';
-import type { Cancel, Clock } from '../runtime/clock.ts';
+import type { Clock } from '../runtime/clock.ts';
 
 interface ReserveOptions {
   readonly writeId: string;
   readonly clock: Clock;
   readonly reserveMs: number;
+  /** Aborts when the caller has gone. */
+  readonly signal?: AbortSignal | undefined;
 }
 
 interface Reservation {
   readonly writeId: string;
-  readonly cancelExpiry: Cancel;
-  readonly release: () => void;
+  /** Stops the reservation from lapsing. Returns a function that passes the key on. */
+  readonly take: () => () => void;
+}
+
+interface Queue {
+  last: Promise<void>;
+  reservation?: Reservation | undefined;
+  /** The number of reservations that have ended unused. */
+  lapses: number;
 }
 
 /**
@@ -22,50 +32,70 @@ interface Reservation {
  * key's read and write.
  */
 export class KeyOrder {
-  readonly #lastByKey = new Map<string, Promise<void>>();
-  readonly #reservations = new Map<string, Reservation>();
+  readonly #queues = new Map<string, Queue>();
 
   /** An update of several keys joins all their queues in one step, so two such updates cannot deadlock. */
   run<T>(names: KeyName | readonly KeyName[], update: () => Promise<T>): Promise<T> {
-    const ids = [names].flat().map(keyId);
-    const result = Promise.all(ids.flatMap((id) => this.#lastByKey.get(id) ?? [])).then(() => update());
+    const queues = [names].flat().map((name) => [keyId(name), this.#queueOf(name)] as const);
+    const result = Promise.all(queues.map(([, { last }]) => last)).then(() => update());
     const release = (): void => {
-      for (const id of ids) if (this.#lastByKey.get(id) === settled) this.#lastByKey.delete(id);
+      for (const [id, queue] of queues) if (queue.last === settled) this.#queues.delete(id);
     };
     const settled = result.then(release, release);
-    for (const id of ids) this.#lastByKey.set(id, settled);
+    for (const [, queue] of queues) queue.last = settled;
     return result;
   }
 
   /**
    * Like `run`, but `update` may reserve the key for up to `reserveMs`. The next update with the same write id then
    * skips the queue, and cannot reserve the key again.
+   *
+   * `reserve` does nothing if the caller has gone, or if another reservation has lapsed while this update waited. No
+   * update therefore waits for more than one unused reservation.
    */
   runReserving<T>(name: KeyName, options: ReserveOptions, update: (reserve?: () => void) => Promise<T>): Promise<T> {
-    const id = keyId(name);
-    const reservation = this.#reservations.get(id);
-    if (reservation?.writeId === options.writeId) {
-      this.#reservations.delete(id);
-      reservation.cancelExpiry();
-      return update().finally(reservation.release);
+    const queue = this.#queueOf(name);
+    if (queue.reservation?.writeId === options.writeId) {
+      const release = queue.reservation.take();
+      return update().finally(release);
     }
+    const { lapses } = queue;
     return new Promise((resolve, reject) => {
       this.run(name, async () => {
         let released: Promise<void> | undefined;
-        await update(() => void (released = this.#reserve(id, options))).then(resolve, reject);
+        await update(() => {
+          if (queue.lapses === lapses && options.signal?.aborted !== true) released = reserve(queue, options);
+        }).then(resolve, reject);
         await released;
       }).catch(reject);
     });
   }
 
-  /** Resolves when the reservation has been used or has expired. */
-  #reserve(id: string, { writeId, clock, reserveMs }: ReserveOptions): Promise<void> {
-    return new Promise((release) => {
-      const cancelExpiry = clock.after(reserveMs, () => {
-        this.#reservations.delete(id);
-        release();
-      });
-      this.#reservations.set(id, { writeId, cancelExpiry, release });
-    });
+  #queueOf(name: KeyName): Queue {
+    const queue = this.#queues.get(keyId(name)) ?? { last: Promise.resolve(), lapses: 0 };
+    this.#queues.set(keyId(name), queue);
+    return queue;
   }
+}
+
+/** Resolves when the reservation has been used or has lapsed. */
+function reserve(queue: Queue, { writeId, clock, reserveMs, signal }: ReserveOptions): Promise<void> {
+  return new Promise((release) => {
+    const take = (): (() => void) => {
+      queue.reservation = undefined;
+      cancelExpiry();
+      signal?.removeEventListener('abort', lapse);
+      return release;
+    };
+    const lapse = (): void => {
+      queue.lapses += 1;
+      take();
+      release();
+    };
+    const cancelExpiry = clock.after(reserveMs, lapse);
+    // One connection can reserve many keys.
+    if (signal !== undefined) setMaxListeners(0, signal);
+    signal?.addEventListener('abort', lapse);
+    queue.reservation = { writeId, take };
+  });
 }

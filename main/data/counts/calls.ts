@@ -5,7 +5,7 @@ import { integer, keyName, optional } from '../../base/formats/schemas.ts';
 import type { Counts } from './counts.ts';
 
 export interface CountsHost {
-  readonly session: { readonly counts: Pick<Counts, 'add' | 'movements' | 'self'> };
+  readonly session: { readonly counts: Pick<Counts, 'decideAddition' | 'movements' | 'self'> };
 }
 
 export const COUNT_CALLS = defineCalls<CountsHost>()({

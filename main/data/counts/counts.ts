@@ -9,11 +9,10 @@ import {
   unionOf,
 } from '../../../p2p/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
-import type { FieldAddition, KeyName, MovementInfo, PatchResult, WriteOptions } from '../../contract/index.ts';
+import type { FieldAddition, KeyName, MovementInfo, WriteOptions } from '../../contract/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
-import { withFallback } from '../../base/engine/offline-fallback.ts';
-import { execute, toIso, toWriteResult } from '../../base/engine/outcomes.ts';
+import { execute, toIso } from '../../base/engine/outcomes.ts';
 import { withTimeLimit } from '../../base/engine/time-limit.ts';
 import { setUp } from '../../base/engine/internal-buckets.ts';
 import { workerRankOf } from '../../base/engine/turns.ts';
@@ -24,7 +23,7 @@ import { counted } from '../moves/record/counted.ts';
 import { isFollowedIn, movePortsOf } from '../moves/ports.ts';
 import { isLive } from '../../base/formats/versions.ts';
 import { t } from '../../shared/messages/errors.ts';
-import { readForWrite, readOptionsOf } from '../../shared/reads.ts';
+import type { PatchDecision } from '../records/patch.ts';
 import { repeat } from '../../base/runtime/work-queue.ts';
 import { type Addition, type CountPorts, prepareAddition } from './add.ts';
 import { attemptsIn } from './ledger.ts';
@@ -63,24 +62,17 @@ export class Counts {
     return this.#init.self;
   }
 
-  /** Calls for one key must not overlap. @param base The read to build on. Default: a new one. @throws ApiError. */
-  async add(
+  /** Enters an addition in the ledger, and decides the write that completes it. @throws ApiError. */
+  async decideAddition(
     { bucket, key, writeId = randomUUID(), ...options }: KeyName & WriteOptions,
     add: readonly FieldAddition[],
-    base?: ReadOutcome,
-  ): Promise<PatchResult> {
-    const { engine } = this.#init;
-    const name = { bucket, key };
-    const ports = this.#ports(withTimeLimit(engine, options));
-    const additions = add.map(toAddition);
-    const get = { kind: 'get', ...name, ...readOptionsOf(options) } as const;
-    const read = base ?? (await readForWrite(options, (choice) => execute(engine, { ...get, ...choice }, 'read')));
+    read: ReadOutcome,
+  ): Promise<PatchDecision> {
     if (read.siblings.some(isLive)) await this.#prepare(bucket);
-    const put = await prepareAddition(ports, name, read, { additions, writeId });
-    const write = await withFallback({ ...options, ...put }, async (command) =>
-      toWriteResult(await execute(engine, { kind: 'put', ...command }, 'written')),
-    );
-    return { applied: add.map(({ field }) => field), text: put.value.toString(), context: write.context, write };
+    const ports = this.#ports(withTimeLimit(this.#init.engine, options));
+    const put = await prepareAddition(ports, { bucket, key }, read, { additions: add.map(toAddition), writeId });
+    const result = { applied: add.map(({ field }) => field), text: put.value.toString(), context: read.context };
+    return { writes: [put], result };
   }
 
   /** Lists the entries that the record's numbers include. */

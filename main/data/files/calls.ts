@@ -25,6 +25,7 @@ import {
   writeOptions,
   type writeParams,
 } from '../../base/formats/schemas.ts';
+import type { CausalContext } from '../../../p2p/index.ts';
 import { setNewest } from '../../../p2p/maps.ts';
 import { readHistoryAcrossMoves } from '../moves/reads.ts';
 import type { FileLinks } from './file-links.ts';
@@ -154,14 +155,14 @@ export const FILE_CALLS = defineCalls<FilesHost>()({
 });
 
 /**
- * Writes a value. A file manifest goes through `Files.keep`, which protects the file's parts from garbage collection.
+ * Writes a value or, without one, a deletion. A file manifest goes through `Files.keep`, which protects the file's parts from garbage collection.
  */
 export function writeKey(
   host: WriteHost,
-  params: v.InferOutput<typeof writeParams>,
-  value: Uint8Array,
+  params: v.InferOutput<typeof writeParams> & { readonly past?: CausalContext },
+  value: Uint8Array | undefined,
 ): Promise<WriteResult> {
-  const manifest = decodeManifest(value, params.contentType);
+  const manifest = value && decodeManifest(value, params.contentType);
   return withFallback(params, (options) => {
     const put = async (): Promise<WriteResult> =>
       toWriteResult(expect(await engineOf(host).execute({ kind: 'put', ...options, value }), 'written'));

@@ -83,6 +83,15 @@ export async function withMoves(engine: Engine, params: Params<'get'>, read: Cou
   return { ...toReadResult(read, whoIn(engine)), ...(to && { movedTo: to }), ...(otherTitle && { otherTitle }) };
 }
 
+/** Converts a stored read to what a client's get returns. */
+export async function showRead(
+  engine: Engine,
+  params: KeyName & Pick<Params<'get'>, 'timeoutMs'>,
+  read: ReadOutcome,
+): Promise<ReadResult> {
+  return withMoves(engine, params, await withCounts(withTimeLimit(engine, params), params, read));
+}
+
 export async function readHistoryAcrossMoves(
   engine: Engine,
   { parents, ...params }: Params<'history'>,

@@ -5,16 +5,15 @@
 import { createHash } from 'node:crypto';
 import * as v from 'valibot';
 import type { ReadSibling } from '../../../p2p/index.ts';
-import { WRITE_ID_REUSED } from '../../../p2p/write-id.ts';
 import { ApiError } from '../../contract/api-error.ts';
-import type { Api, FieldPatch, Params, PatchResult, ReadResult } from '../../contract/index.ts';
+import type { FieldPatch, Params, PatchResult, ReadResult } from '../../contract/index.ts';
 import { optional } from '../../base/formats/schemas.ts';
-import { encodeValue } from '../../base/formats/values.ts';
+import { decodeValue, encodeValue } from '../../base/formats/values.ts';
 import { readRecord, withField } from '../../shared/fields/record.ts';
 import { parseSource } from '../../shared/merge/json-source.ts';
 import { type Period, reversedByMerge } from '../../shared/merge/periods.ts';
 import { t } from '../../shared/messages/errors.ts';
-import { readForWrite, readOptionsOf } from '../../shared/reads.ts';
+import { type Committed, type Decision, replacedAttempt } from './updates/decision.ts';
 
 interface RecordVersion {
   readonly text: string;
@@ -35,19 +34,19 @@ export const fieldPatches = v.pipe(
   v.check((all) => new Set(all.map(({ field }) => field)).size === all.length, 'each field only once'),
 );
 
+/** The part of a patch that changes fields. */
+export type RecordPatch = Pick<Params<'patch'>, 'bucket' | 'key' | 'fields' | 'seen' | 'writeId'>;
+/** `context` applies unless there is a write. */
+export type PatchDecision = Decision<Omit<PatchResult, 'write'>>;
+
 /**
  * A field whose condition fails is skipped. With `seen`, it is written anyway, but only `seen.context` is replaced:
  * the other person's edit of that field survives as a sibling. So does an edit that would reverse one of `periods`.
  *
  * @throws ApiError if a change is unconditional and the key does not hold exactly one record.
  */
-export async function applyRecordPatch(
-  api: Pick<Api, 'get' | 'put'>,
-  params: Params<'patch'>,
-  periods: readonly Period[] = [],
-): Promise<PatchResult> {
-  const { bucket, key, fields, seen, ...options } = params;
-  const read = await readForWrite(options, (choice) => api.get({ bucket, key, ...readOptionsOf(options), ...choice }));
+export function decidePatch(params: RecordPatch, read: ReadResult, periods: readonly Period[] = []): PatchDecision {
+  const { fields, seen, writeId } = params;
   const current = recordIn(read);
   if (current === undefined && !isConditional(fields)) throw notOneRecord(read);
 
@@ -59,42 +58,32 @@ export async function applyRecordPatch(
     (seen === undefined || fields.every(holds)) &&
     reversedUnseen(current.text, params, periods).length === 0;
   const base = isCurrent ? current : seen && parseRecord(seen.text, seen.context);
-  if (base === undefined) return { applied: [], text: null, context: read.context };
+  if (base === undefined) return { writes: [], result: { applied: [], text: null, context: read.context } };
 
+  const { context } = base;
   const changes = applied.filter(({ field, to }) => (base.fields.get(field) ?? null) !== to);
-  const result = { applied: applied.map(({ field }) => field), text: base.text, context: base.context };
-  if (changes.length === 0 && isConditional(fields)) return result;
+  const unchanged = { writes: [], result: { applied: applied.map(({ field }) => field), text: base.text, context } };
+  if (changes.length === 0 && isConditional(fields)) return unchanged;
 
   const text = withChanges(base.text, changes);
-  const { context } = base;
-  const contentType = read.siblings[0]?.contentType || 'application/json';
-  /** @param identity Together with the caller's write id, identifies the write across retries. */
-  const save = async (value: string, identity: unknown): Promise<PatchResult> => {
-    const write = await api.put({
-      ...options,
-      ...(options.writeId !== undefined && { writeId: patchWriteId(options.writeId, identity) }),
-      bucket,
-      key,
-      value,
-      encoding: 'utf8',
-      contentType,
-      ...(context !== '' && { context }),
-    });
-    return { ...result, text: value, context: write.context, write };
-  };
-
   // A retry may be based on a newer version, and so produce another text. Conditions make it safe to write that text.
-  if (isConditional(fields)) return save(text, [text, context]);
-  try {
-    return await save(text, fields);
-  } catch (error) {
-    if (!(error instanceof Error && error.message === WRITE_ID_REUSED)) throw error;
+  const identity = isConditional(fields) ? [text, context] : fields;
+  const write = {
+    value: decodeValue(text, 'utf8'),
+    contentType: read.siblings[0]?.contentType || 'application/json',
+    ...(context !== '' && { context }),
+    ...(writeId !== undefined && { writeId: patchWriteId(writeId, identity) }),
+  };
+  return {
+    writes: [write],
+    result: { ...unchanged.result, text },
     // The first attempt arrived and was built upon. Applying the patch again could undo the later write.
-    return {
-      ...result,
-      write: { context: base.context, acks: 0, needed: 0, copies: [], siblings: 1, hereOnly: false },
-    };
-  }
+    ...(!isConditional(fields) && { ifReused: { ...unchanged, earlier: replacedAttempt(context, 1) } }),
+  };
+}
+
+export function toPatchResult({ result, write }: Committed<PatchDecision['result']>): PatchResult {
+  return write === undefined ? result : { ...result, context: write.context, write };
 }
 
 /** @param values The JSON text of each field of the record. */

@@ -4,7 +4,6 @@ import { markedIfRemoved } from '../../base/engine/access.ts';
 import { defineCalls, engineOf } from '../../base/engine/call.ts';
 import type { WriteHost } from '../files/calls.ts';
 import { integer, keyName, noParams, optional, pageLimit } from '../../base/formats/schemas.ts';
-import { recordApi } from '../records/calls.ts';
 import { jsonText } from '../records/patch.ts';
 import { type ActorHost, autoContext } from '../columns/auto-context.ts';
 import { isDay } from './days.ts';
@@ -52,10 +51,7 @@ export const REMINDER_CALLS = defineCalls<RemindersHost>()({
       errors: ['NOT_FOUND', 'HAS_SIBLINGS'],
     },
     phone: true,
-    handle: (host, params, phone) =>
-      engineOf(host).keyOrder.run(params, async () =>
-        markDone(engineOf(host), recordApi(host), params, await autoContext(host, engineOf(host), phone)),
-      ),
+    handle: async (host, params, phone) => markDone(host, params, await autoContext(host, engineOf(host), phone)),
   },
   undoDone: {
     needs: 'editor',
@@ -67,8 +63,7 @@ export const REMINDER_CALLS = defineCalls<RemindersHost>()({
       errors: ['NOT_FOUND', 'HAS_SIBLINGS'],
     },
     phone: true,
-    handle: (host, params) =>
-      engineOf(host).keyOrder.run(params, () => undoDone(engineOf(host), recordApi(host), params)),
+    handle: undoDone,
   },
   // A phone must not use up the notifications of its computer.
   takeReminders: { needs: 'reader', params: noParams, handle: (host) => host.session.reminders.take() },

@@ -1,14 +1,19 @@
 /** Marks an occurrence as done, and reverts that. */
 import { ApiError } from '../../contract/api-error.ts';
 import type { Api, ColumnSpec, DoneResult, KeyName, Occurrence, Params, ReadResult } from '../../contract/index.ts';
+import { engineOf } from '../../base/engine/call.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { fieldMeant } from '../columns/field-meant.ts';
 import { changeSchema, readSchema } from '../columns/schemas.ts';
-import { parseRecord, applyRecordPatch } from '../records/patch.ts';
+import type { WriteHost } from '../files/calls.ts';
+import { showRead } from '../moves/reads.ts';
+import { recordApi } from '../records/calls.ts';
+import { decidePatch, parseRecord } from '../records/patch.ts';
+import type { Decision } from '../records/updates/decision.ts';
+import { type Stored, updateKey } from '../records/updates/update-key.ts';
 import { type AutoContext, doneFields, doneValue } from '../../shared/columns/auto-values.ts';
 import { meetsCondition, repeatOfRow } from '../../shared/columns/reminder-rules.ts';
 import { t } from '../../shared/messages/errors.ts';
-import { readKey } from '../../shared/reads.ts';
 import { clamped, isDay, step, type Repeat } from './days.ts';
 import { doneChangesBetween, changesInHistory, type Fields, reverted, parseWrittenValue } from './done-fields.ts';
 import { type ReminderColumn, remindersIn } from './due-items.ts';
@@ -40,8 +45,6 @@ export const UNDO_DONE: Transition = ({ date, state }, occurrence, repeat) => {
   return { date: occurrence, state: nominalState(previous) };
 };
 
-type DoneApi = Pick<Api, 'get' | 'put' | 'history'>;
-
 /** A record as it was read, with the reminder of one of its dates. */
 interface Target {
   readonly name: KeyName;
@@ -56,14 +59,24 @@ interface Target {
   readonly others: readonly string[];
 }
 
+/** The fields that a record should have, or the answer if nothing is to change. */
+type Change = Fields | DoneResult;
+
 /** @throws ApiError `BAD_REQUEST` if the column has no reminder, `NOT_FOUND`, or `HAS_SIBLINGS`. */
-export async function markDone(
-  engine: Engine,
-  api: DoneApi,
-  occurrence: Occurrence,
-  context: AutoContext,
-): Promise<DoneResult> {
-  const target = await readTarget(engine, api, occurrence);
+export async function markDone(host: WriteHost, occurrence: Occurrence, context: AutoContext): Promise<DoneResult> {
+  const { target, changes, ...result } = await update(host, occurrence, (read) =>
+    fieldsWhenDone(read, occurrence, context),
+  );
+  return { ...result, ...(overwrites(target) && result.changed && changes && { changes }) };
+}
+
+/** Fields that somebody has changed since keep their values. Throws like `markDone`. */
+export async function undoDone(host: WriteHost, params: Params<'undoDone'>): Promise<DoneResult> {
+  const { changed, date } = await update(host, params, (target) => fieldsBeforeDone(recordApi(host), target, params));
+  return { changed, date };
+}
+
+function fieldsWhenDone(target: Target, occurrence: Occurrence, context: AutoContext): Change {
   const { record, columns, column, repeat } = target;
   const now = datedIn(record, column.field);
   if (now === undefined || !isOpen(target, record, occurrence.date)) return { changed: false, date: now?.date ?? null };
@@ -71,13 +84,14 @@ export async function markDone(
   const start = isFromDone(target) ? { date: context.today, state: undefined } : now;
   // If a status ends the reminder, it needs no state, and starts again when somebody changes the status back.
   const next = endsByCondition(target, new Map([...record, ...others])) ? now : MARK_DONE(start, start.date, repeat);
-  const { changes, ...result } = await write(engine, api, target, new Map([...fieldsOf(target, next), ...others]));
-  return { ...result, ...(overwrites(target) && result.changed && { changes }) };
+  return new Map([...fieldsOf(target, next), ...others]);
 }
 
-/** Fields that somebody has changed since keep their values. Throws like `markDone`. */
-export async function undoDone(engine: Engine, api: DoneApi, params: Params<'undoDone'>): Promise<DoneResult> {
-  const target = await readTarget(engine, api, params);
+async function fieldsBeforeDone(
+  api: Pick<Api, 'history'>,
+  target: Target,
+  params: Params<'undoDone'>,
+): Promise<Change> {
   const { name, record, columns, repeat, others } = target;
   const { field } = target.column;
   const now = datedIn(record, field);
@@ -90,11 +104,26 @@ export async function undoDone(engine: Engine, api: DoneApi, params: Params<'und
     params.changes ?? (overwrites(target) ? await changesInHistory(api, name, record, sought) : undefined);
   const fields = changes ? reverted(record, changes, columns) : fieldsOf(target, UNDO_DONE(now, params.date, repeat));
   if (datedIn(new Map([...record, ...fields]), field)?.date !== params.date) return { changed: false, date: now.date };
-  const { changed, date } = await write(engine, api, target, fields);
-  return { changed, date };
+  return fields;
 }
 
-async function readTarget(engine: Engine, api: DoneApi, { bucket, key, field: given }: Occurrence): Promise<Target> {
+function update(
+  host: WriteHost,
+  occurrence: Occurrence,
+  change: (target: Target) => Change | Promise<Change>,
+): Promise<DoneResult & { readonly target: Target }> {
+  const engine = engineOf(host);
+  const decide = async ({ read }: Stored): Promise<Decision<DoneResult & { readonly target: Target }>> => {
+    const target = await targetIn(engine, occurrence, await showRead(engine, occurrence, read));
+    const wanted = await change(target);
+    const { writes, result } =
+      'changed' in wanted ? { writes: [], result: wanted } : await prepare(engine, target, wanted);
+    return { writes, result: { ...result, target } };
+  };
+  return updateKey(host, { ...occurrence, fallback: true }, async (run) => (await run({ decide })).result);
+}
+
+async function targetIn(engine: Engine, { bucket, key, field: given }: Occurrence, read: ReadResult): Promise<Target> {
   const schema = await readSchema(engine, bucket);
   const { columns } = schema;
   const field = fieldMeant(given, schema);
@@ -103,7 +132,6 @@ async function readTarget(engine: Engine, api: DoneApi, { bucket, key, field: gi
   if (reminder === undefined || column === undefined)
     throw new ApiError('BAD_REQUEST', t.phrase('noReminder', { field }));
 
-  const read = await readKey(api, { bucket, key });
   const [only, rival] = read.siblings;
   if (only === undefined || read.siblings.every(({ deleted }) => deleted))
     throw new ApiError('NOT_FOUND', t.phrase('noSuchRecord'), read.movedTo && { movedTo: read.movedTo });
@@ -121,7 +149,7 @@ async function readTarget(engine: Engine, api: DoneApi, { bucket, key, field: gi
  * The write id depends only on the new text and the version that it replaces. Two devices that enter the same values
  * apart therefore make the same write.
  */
-async function write(engine: Engine, api: DoneApi, target: Target, wanted: Fields): Promise<Required<DoneResult>> {
+async function prepare(engine: Engine, target: Target, wanted: Fields): Promise<Decision<DoneResult>> {
   const { name, read, record, columns, column } = target;
   const state = stateField(column.field);
   // Tables, forms and spreadsheets omit a deleted column.
@@ -130,11 +158,9 @@ async function write(engine: Engine, api: DoneApi, target: Target, wanted: Field
 
   const changes = doneChangesBetween(record, wanted, wanted.keys());
   const fields = changes.map(({ field, from, to }) => ({ field, to, ifOneOf: [from] }));
-  // Patching the version that was read keeps the fields consistent.
-  const asRead = { get: () => Promise.resolve(read), put: api.put };
-  await applyRecordPatch(asRead, { ...name, fields, fallback: true, writeId: 'reminder' });
+  const { writes } = decidePatch({ ...name, fields, writeId: 'reminder' }, read);
   const date = datedIn(new Map([...record, ...wanted]), column.field)?.date ?? null;
-  return { changed: changes.length > 0, date, changes };
+  return { writes, result: { changed: changes.length > 0, date, changes } };
 }
 
 /** Whether Done replaces values that an undo cannot compute. */

@@ -43,13 +43,15 @@ export interface Joined {
   /** The `index` of the first call's answer. */
   readonly first: number;
   readonly grant?: Grant | undefined;
+  /** Aborts when the client has gone. */
+  readonly signal: AbortSignal;
 }
 
 type Answer = Omit<JoinedAnswer, 'index'> & Required<Pick<JoinedAnswer, 'body'>>;
 
 /** Answers each call as soon as it ends. @returns the unexpected errors, for the log. */
 export async function runJoined(dispatch: Dispatch, joined: Joined, lines: AnswerLines): Promise<readonly unknown[]> {
-  const { bucket, query, calls, first, grant } = joined;
+  const { bucket, query, calls, first, grant, signal } = joined;
   const unexpected: unknown[] = [];
   // An invalid option fails only the calls that use it.
   let readOptions: Record<string, unknown> | undefined;
@@ -77,7 +79,9 @@ export async function runJoined(dispatch: Dispatch, joined: Joined, lines: Answe
     const value = method === 'PUT' ? decodeValue(call.value ?? '', 'base64') : undefined;
     if (contentType !== undefined) toContentType(contentType);
     if (value) params['contentType'] = valueType(contentType, key, value);
-    const { hereOnly, ...body } = await (value ? dispatch.write(params, value) : dispatch.call('delete', params));
+    const { hereOnly, ...body } = await (value
+      ? dispatch.write(params, value, signal)
+      : dispatch.call('delete', params, undefined, undefined, signal));
     return { status: hereOnly ? 202 : 200, body };
   }
 

@@ -1,7 +1,8 @@
 /** Checks of the bucket option `overwrite`, which share the members of the client's tests. */
 import assert from 'node:assert/strict';
 import { Readable } from 'node:stream';
-import type { StoreClient } from '../../../main/client/index.ts';
+import { connect, type StoreClient } from '../../../main/client/index.ts';
+import { type RunningMember, until } from '../harness/member-harness.ts';
 
 export async function checkOverwrite(client: StoreClient): Promise<void> {
   const plain = client.session().bucket<number>('overwritten');
@@ -71,6 +72,37 @@ export async function checkParallelOverwrites(clients: readonly StoreClient[]): 
   });
   // A large value and a file get requests of their own.
   for (const size of [20_000, 1_100_000]) await race((handle, index) => handle.put('key-0', `${index}`.repeat(size)));
+}
+
+/** Eight programs overwrite one key ten times a second. Their member stalls until each has given up a request. */
+export async function checkStall(member: RunningMember): Promise<void> {
+  const clients = await Promise.all(Array.from({ length: 8 }, () => connect({ url: member.url, token: member.token })));
+  const programs = clients.map((client) => ({ client, successes: 0, failures: 0 }));
+  const pending: Promise<unknown>[] = [];
+  const load = setInterval(() => {
+    for (const program of programs) {
+      const signal = AbortSignal.timeout(2_000);
+      const put = program.client.bucket('stalled', { overwrite: true }).put('k', 1, { signal });
+      const counted = put.then(
+        () => void Object.assign(program, { successes: program.successes + 1, failures: 0 }),
+        () => void Object.assign(program, { successes: 0, failures: program.failures + 1 }),
+      );
+      pending.push(counted);
+    }
+  }, 100);
+  const allSucceed = () => until('all succeed', async () => programs.every(({ successes }) => successes >= 10));
+  try {
+    await allSucceed();
+    member.child.kill('SIGSTOP');
+    await until('all have given up', async () => programs.every(({ failures }) => failures >= 10));
+    member.child.kill('SIGCONT');
+    await allSucceed();
+  } finally {
+    member.child.kill('SIGCONT');
+    clearInterval(load);
+    await Promise.all(pending);
+    for (const client of clients) client.close();
+  }
 }
 
 export async function checkAdvice(client: StoreClient): Promise<void> {

@@ -9,7 +9,7 @@ import { TIMEOUT } from '../../patience.ts';
 import { startProxy, type FaultyProxy } from '../harness/faulty-proxy.ts';
 import { removeDir, samePlace, startMember, startTeam, temporaryDir, until } from '../harness/member-harness.ts';
 import type { RunningMember } from '../harness/member-harness.ts';
-import { checkAdvice, checkOverwrite, checkParallelOverwrites } from './client-overwrite.ts';
+import { checkAdvice, checkOverwrite, checkParallelOverwrites, checkStall } from './client-overwrite.ts';
 import { checkEntriesAndConflicts, checkHistory, checkSettings, checkStreams, toArray } from './client-store.ts';
 import { checkDeclinedBase, CONFLICT } from './declined-base.ts';
 
@@ -116,6 +116,9 @@ describe('the client', TIMEOUT, () => {
   it('`overwrite` replaces unseen versions, unless a context or condition is given', () => checkOverwrite(client));
 
   it('parallel overwrites at one member leave no siblings', () => checkParallelOverwrites([client, proxied]));
+
+  // @tier ci
+  it('a key that several programs overwrite recovers from a stall', () => checkStall(first));
 
   // @tier ci, portable
   it('the retry of an overwrite keeps a write that followed its first attempt', async () => {

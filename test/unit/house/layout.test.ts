@@ -51,11 +51,8 @@ test('no feature tests the text of a write id', () => {
 test('only clients’ requests, file parts and the merge scheduler send puts without keys.ts', () => {
   assert.deepEqual(memberFilesWith(/kind: 'put',/), [
     'main/base/engine/keys.ts',
-    'main/data/counts/counts.ts',
     'main/data/files/calls.ts',
     'main/data/files/parts.ts',
-    'main/data/records/delete-key.ts',
-    'main/data/records/disputes/amend.ts',
     'main/data/records/merge-scheduler.ts',
   ]);
 });

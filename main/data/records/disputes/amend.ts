@@ -6,32 +6,21 @@ import { randomUUID } from 'node:crypto';
 import { contextOfToken, covers, intersection, type ReadOutcome, type ReadSibling } from '../../../../p2p/index.ts';
 import { type CausalContext, EMPTY_CONTEXT, union, unionOf, withLastChange } from '../../../../p2p/index.ts';
 import { createWriteId, isAmendmentOf } from '../../../../p2p/write-id.ts';
-import type { Engine } from '../../../base/engine/engine.ts';
-import { openKeys } from '../../../base/engine/keys.ts';
-import { withFallback } from '../../../base/engine/offline-fallback.ts';
-import { execute, toWriteResult, unlessRefused } from '../../../base/engine/outcomes.ts';
-import { withTimeLimit } from '../../../base/engine/time-limit.ts';
+import { unlessRefused } from '../../../base/engine/outcomes.ts';
 import { hasMovementsOf } from '../../../base/formats/movements.ts';
 import { contextOf, covering, dotOf, HASH_CHARS, hashOfParts } from '../../../base/formats/versions.ts';
 import { ApiError } from '../../../contract/api-error.ts';
-import type {
-  DisputedFields,
-  FieldPatch,
-  KeyName,
-  Params,
-  PatchResult,
-  ReadResult,
-  WriteResult,
-} from '../../../contract/index.ts';
+import type { DisputedFields, FieldPatch, ReadResult } from '../../../contract/index.ts';
 import { groupBy } from '../../../shared/group-by.ts';
 import { isSameJson } from '../../../shared/merge/disputed-fields.ts';
 import { type Period, reversedByMerge } from '../../../shared/merge/periods.ts';
 import { t } from '../../../shared/messages/errors.ts';
-import { readForWrite, readOptionsOf } from '../../../shared/reads.ts';
 import { readPeriods } from '../../columns/schemas.ts';
-import { type MovePorts, movePortsOf } from '../../moves/ports.ts';
-import { hasWrite } from '../conditions.ts';
-import { isConditional, meetsCondition, parseRecord, patchWriteId, reversedUnseen, withChanges } from '../patch.ts';
+import type { MovePorts } from '../../moves/ports.ts';
+import { isConditional, meetsCondition, parseRecord, type PatchDecision, patchWriteId } from '../patch.ts';
+import { type RecordPatch, reversedUnseen, withChanges } from '../patch.ts';
+import { type KeyWrite, replacedAttempt } from '../updates/decision.ts';
+import type { Stored } from '../updates/update-key.ts';
 import {
   amendmentMarks,
   beyond,
@@ -44,17 +33,15 @@ import {
 import { disputedFieldsIn } from './disputed.ts';
 import { hasPatchMark, patchMark } from '../../moves/disputes/patch-marks.ts';
 
-type Patch = Omit<Params<'patch'>, 'add' | 'inConflict'>;
-type Put = Pick<ReadSibling, 'contentType' | 'past' | 'writeId'> & { readonly text: string };
-
-interface Attempt {
-  readonly patch: Patch;
-  /** Identifies the patch across retries. `undefined` if a retry need not be recognized. */
-  readonly retryId: string | undefined;
+export interface Amendment {
+  readonly patch: RecordPatch;
+  /** The fields that the caller adds to afterwards. */
+  readonly counts: readonly string[];
   /** Begins the hash in the id of each write. */
   readonly patchId: string;
+  /** The id of the sibling that keeps a rival value. */
+  readonly rivalId: string;
   readonly shown: ReadResult;
-  readonly put: (put: Put) => Promise<WriteResult>;
   readonly self: string;
   readonly nowMs: number;
 }
@@ -66,92 +53,96 @@ function fieldsDisputed(disputed: readonly string[]): ApiError {
   return new ApiError('HAS_SIBLINGS', t.phrase('fieldsDisputed', { fields: disputed.join(', ') }), { disputed });
 }
 
+/** Identifies the patch across retries. `undefined` if its conditions make it safe to apply it again. */
+function retryIdOf({ fields, writeId }: RecordPatch): string | undefined {
+  return writeId === undefined || isConditional(fields) ? undefined : patchWriteId(writeId, fields);
+}
+
+/** Whether an attempt of the patch has amended the record. */
+export async function hasAmendment(ports: MovePorts, patch: RecordPatch, read: ReadOutcome): Promise<boolean> {
+  const retryId = retryIdOf(patch);
+  if (retryId === undefined) return false;
+  if (hasPatchMark(contextOf(read), retryId)) return true;
+  if (!hasFieldMarks(contextOf(read))) return false;
+  // An attempt of release 0.6, or one before the conflict, has left no mark.
+  const isAttempt = (version: ReadSibling): boolean =>
+    version.writeId === retryId || isAmendmentOf(version, patchIdOf(retryId));
+  if (read.siblings.some(isAttempt)) return true;
+  const history = await unlessRefused(ports.keys.history({ bucket: patch.bucket, key: patch.key, isHere: true }));
+  return history?.versions.some(isAttempt) === true;
+}
+
 /**
- * Calls for one key must not overlap.
- * @param shown A read of the key.
- * @param counts The fields that the caller adds to afterwards.
- * @returns `undefined` if the patch is left to `applyRecordPatch`, because there is no conflict or the row is locked.
+ * Gives each side of a conflict a sibling of its own, and decides the patch.
+ * @returns The current read instead, if there is no conflict, the row is locked, or the edit joins the conflict.
  * @throws ApiError `HAS_SIBLINGS` if a field is disputed.
  */
-export async function amendRecord(
-  { engine, self }: { readonly engine: Engine; readonly self: string },
-  patch: Patch,
-  shown: ReadResult,
-  counts: readonly string[],
-): Promise<PatchResult | undefined> {
-  const { bucket, key, fields, seen: _, writeId, ...options } = patch;
-  const name = { bucket, key };
-  const isAmended = hasFieldMarks(contextOfToken(bucket, key, shown.context));
-  // Conditions make it safe to apply a patch again.
-  const retryId = writeId === undefined || isConditional(fields) ? undefined : patchWriteId(writeId, fields);
-  if (shown.siblings.length < 2 && (!isAmended || retryId === undefined)) return undefined;
-
-  const ports = movePortsOf(openKeys(withTimeLimit(engine, options)));
-  const get = { kind: 'get', ...name, ...readOptionsOf(options) } as const;
-  const first = await readForWrite(options, (choice) => execute(engine, { ...get, ...choice }, 'read'));
-  const patchId = hashOfParts(retryId ?? randomUUID()).slice(0, PATCH_CHARS);
-  const isRetry =
-    retryId !== undefined &&
-    (hasWrite({ ...name, writeId: retryId }, first) ||
-      hasPatchMark(contextOf(first), retryId) ||
-      (isAmended && (await hasUnmarkedAttempt(ports, name, first, { retryId, patchId }))));
-  if (shown.siblings.length < 2 && !isRetry) return undefined;
+export async function prepareAmendment(
+  ports: MovePorts,
+  given: Pick<Amendment, 'patch' | 'counts' | 'shown' | 'self'>,
+  stored: Stored,
+): Promise<PatchDecision | ReadOutcome> {
+  const { patch, shown } = given;
+  const name = { bucket: patch.bucket, key: patch.key };
+  const retryId = retryIdOf(patch);
+  const isConflict = shown.siblings.length > 1;
+  if (!isConflict && !hasFieldMarks(contextOfToken(name.bucket, name.key, shown.context))) return stored.read;
+  const isRetry = retryId !== undefined && (await stored.isRetry());
+  if (!isConflict && !isRetry) return stored.read;
 
   // A number that is set replaces all movements so far, so each sibling must have them.
-  const setsCount = fields.some(({ field }) => hasMovementsOf(covering(first.siblings), field));
-  const { read, dispute } = await storeSides(ports, name, first, setsCount);
+  const setsCount = patch.fields.some(({ field }) => hasMovementsOf(covering(stored.read.siblings), field));
+  const { read, dispute } = await storeSides(ports, name, stored.read, setsCount);
   const state = dispute && (await disputedFieldsIn(ports, name, dispute));
-  const put = ({ text, ...write }: Put): Promise<WriteResult> =>
-    withFallback({ ...options, ...name, ...write, value: Buffer.from(text) }, async (command) =>
-      toWriteResult(await execute(engine, { kind: 'put', ...command }, 'written')),
-    );
-  const attempt = { patch, retryId, patchId, shown, put, self, nowMs: engine.clock.wallMs() };
-  if (isRetry) return repeat(attempt, read, state);
+  const ids = { patchId: patchIdOf(retryId ?? randomUUID()), rivalId: randomUUID() };
+  const amendment = { ...given, ...ids, nowMs: ports.clock.wallMs() };
+  if (isRetry) return decideRepeat(amendment, read, state);
   if (dispute !== undefined && state !== undefined)
-    return amend(attempt, dispute, state, counts, await readPeriods(engine, bucket));
+    return decideAmendment(amendment, dispute, state, await readPeriods(ports.keys.engine, name.bucket)) ?? read;
   // A write with such a context would decide the conflict.
   if (read.siblings.filter(({ dot }) => covers(seenBy(patch), dotOf(dot))).length > 1)
     throw new ApiError('HAS_SIBLINGS', t.phrase('mergeFirst'));
-  return undefined;
+  return read;
+}
+
+function patchIdOf(id: string): string {
+  return hashOfParts(id).slice(0, PATCH_CHARS);
 }
 
 /** Repeats a stored write, to wait for its quorum. Applying the patch again could undo a later write. */
-async function repeat(
-  { patch, patchId, shown, put }: Attempt,
+export function decideRepeat(
+  { patch, patchId, shown }: Amendment,
   { siblings }: ReadOutcome,
   state: DisputedFields | undefined,
-): Promise<PatchResult> {
+): PatchDecision {
   const [sole] = shown.siblings.length === 1 ? shown.siblings : [];
-  const own = siblings.find((one) => isAmendmentOf(one, patchId));
-  const write = own
-    ? await put({ text: textOf(own), contentType: own.contentType, past: own.past, writeId: own.writeId })
-    : {
-        context: sole ? shown.context : '',
-        acks: 0,
-        needed: 0,
-        copies: [],
-        siblings: siblings.length,
-        hereOnly: false,
-      };
-  return {
+  const context = sole ? shown.context : '';
+  const result = {
     applied: patch.fields.map(({ field }) => field),
     text: state?.merged ?? sole?.value ?? null,
-    context: write.context,
-    write,
+    context,
     ...(state && { disputed: state.disputed }),
   };
+  const own = siblings.find((sibling) => isAmendmentOf(sibling, patchId));
+  if (own === undefined) return { writes: [], result, earlier: replacedAttempt(context, siblings.length) };
+  const { contentType, past, writeId } = own;
+  return { writes: [{ value: Buffer.from(textOf(own)), contentType, past, writeId }], result };
 }
 
-async function amend(
-  attempt: Attempt,
+/**
+ * @returns `undefined` if the user has not seen the conflict, so that the edit joins it.
+ * @throws ApiError `HAS_SIBLINGS` if a field is disputed.
+ */
+export function decideAmendment(
+  amendment: Amendment,
   dispute: Dispute,
   { disputed, merged }: DisputedFields,
-  counts: readonly string[],
   periods: readonly Period[],
-): Promise<PatchResult | undefined> {
-  const { fields, seen } = attempt.patch;
+): PatchDecision | undefined {
+  const { counts } = amendment;
+  const { fields, seen } = amendment.patch;
   const [now, before] = [merged, textOf(dispute.base)].map((text) => parseRecord(text)?.fields);
-  const reversed = reversedUnseen(merged, attempt.patch, periods);
+  const reversed = reversedUnseen(merged, amendment.patch, periods);
   const holds = (patch: FieldPatch): boolean => !reversed.includes(patch.field) && meetsCondition(patch, now);
   const isChange = ({ field, to }: FieldPatch): boolean => (now?.get(field) ?? null) !== to;
   const rivals = seen === undefined ? [] : fields.filter((one) => !holds(one) && isChange(one));
@@ -166,41 +157,39 @@ async function amend(
     ...rivals.filter(({ field, to }) => isSameJson(before?.get(field), to ?? undefined)).map(({ field }) => field),
   ];
   if (refused.length > 0) {
-    // The user has not seen the conflict, so the edit joins it.
-    if (seen !== undefined && counts.length === 0 && sidesSeen(dispute, seenBy(attempt.patch)) < 2) return undefined;
+    if (seen !== undefined && counts.length === 0 && sidesSeen(dispute, seenBy(amendment.patch)) < 2) return undefined;
     throw fieldsDisputed([...new Set(refused)]);
   }
 
   const changes = fields.filter((one) => holds(one) && (isChange(one) || !isConditional(fields)));
-  const writes = amendmentsOf(dispute, changes, attempt);
+  const writes = amendmentsOf(dispute, changes, amendment);
   if (rivals.length > 0)
     writes.push({
-      text: withChanges(textOf(dispute.base), rivals),
+      value: Buffer.from(withChanges(textOf(dispute.base), rivals)),
       contentType: dispute.base.contentType,
       past: union(covering([dispute.base]), dispute.countMarks),
-      writeId: randomUUID(),
+      writeId: amendment.rivalId,
     });
-  let write: WriteResult | undefined;
-  for (const one of writes) write = await attempt.put(one);
-  return {
+  const result = {
     applied: (seen === undefined ? fields.filter(holds) : fields).map(({ field }) => field),
     text: withChanges(merged, [...changes, ...rivals]),
-    context: write?.context ?? attempt.shown.context,
+    context: amendment.shown.context,
     disputed: [...disputed, ...rivals.map(({ field }) => field)],
-    ...(write && { write }),
   };
+  return { writes, result };
 }
 
-function seenBy({ bucket, key, seen }: Patch): CausalContext {
+function seenBy({ bucket, key, seen }: RecordPatch): CausalContext {
   return contextOfToken(bucket, key, seen?.context ?? '');
 }
 
 function amendmentsOf(
   { sides, stored, base }: Dispute,
   changes: readonly FieldPatch[],
-  { retryId, patchId, self, nowMs }: Attempt,
-): Put[] {
+  { patch, patchId, self, nowMs }: Amendment,
+): KeyWrite[] {
   if (changes.length === 0) return [];
+  const retryId = retryIdOf(patch);
   const fields = changes.map(({ field }) => field);
   const marks = union(
     amendmentMarks(fields, covering(stored.siblings), { self, nowMs }),
@@ -217,7 +206,7 @@ function amendmentsOf(
     .map(({ one, side }) => {
       const hash = (patchId + hashOfParts(one.dot)).slice(0, HASH_CHARS);
       return {
-        text: withChanges(textOf(one), changes),
+        value: Buffer.from(withChanges(textOf(one), changes)),
         contentType: one.contentType,
         past: unionOf([covering([one]), side.marks, marks]),
         writeId: withLastChange(createWriteId(one.origin === 'apart' ? 'apart' : 'amend', hash), one),
@@ -234,17 +223,4 @@ function reversesSomeSides({ sides }: Dispute, changes: readonly FieldPatch[], p
 /** The number of sides of which the context has any write. */
 function sidesSeen({ sides, base }: Dispute, context: CausalContext): number {
   return sides.filter(({ siblings }) => beyond(intersection(covering(siblings), context), base).upper.size > 0).length;
-}
-
-/** Searches the versions for a first attempt that left no mark: one made by release 0.6, or before the conflict. */
-async function hasUnmarkedAttempt(
-  ports: MovePorts,
-  name: KeyName,
-  read: ReadOutcome,
-  { retryId, patchId }: Pick<Attempt, 'retryId' | 'patchId'>,
-): Promise<boolean> {
-  const isAttempt = (version: ReadSibling): boolean => version.writeId === retryId || isAmendmentOf(version, patchId);
-  if (read.siblings.some(isAttempt)) return true;
-  const history = await unlessRefused(ports.keys.history({ ...name, isHere: true }));
-  return history?.versions.some(isAttempt) === true;
 }

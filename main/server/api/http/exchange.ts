@@ -1,5 +1,6 @@
 /** Helpers for one HTTP request and its response: parsing the target, reading bodies with limits, and sending. */
 import type { IncomingMessage, ServerResponse } from 'node:http';
+import { abandoned } from '../../../base/engine/call.ts';
 import { ApiError, httpErrorBody, statusOf } from '../../../contract/api-error.ts';
 import type { Grant } from '../../../base/engine/grant.ts';
 import { tooLarge } from '../../../base/formats/values.ts';
@@ -267,4 +268,12 @@ function endWhenSilent(request: IncomingMessage, looksLeft: number): void {
   };
   // `setImmediate` lets data that arrived while the event loop was blocked be read first.
   setTimeout(() => setImmediate(look), SILENCE_MS).unref();
+}
+
+/** Returns a signal that aborts if the client disconnects before its response has ended. */
+export function disconnectSignal(response: ServerResponse): AbortSignal {
+  if (response.destroyed) return AbortSignal.abort(abandoned());
+  const closed = new AbortController();
+  response.once('close', () => response.writableEnded || closed.abort(abandoned()));
+  return closed.signal;
 }

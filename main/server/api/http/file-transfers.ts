@@ -12,8 +12,9 @@ import { discard, type Exchange } from './exchange.ts';
 import { toBucket, toKey } from '../../../base/formats/names.ts';
 import { type VersionReader, findVersion, type VersionedKey } from '../../../data/files/one-version.ts';
 import { checkParams, checkWriteId } from '../../../base/formats/schemas.ts';
-import { isConditional, requireConditions } from '../../../data/records/conditions.ts';
-import { putKeyParams } from '../../../data/records/put-key.ts';
+import { isConditional } from '../../../data/records/updates/conditions.ts';
+import { requireConditions } from '../../../data/records/updates/update-key.ts';
+import { putKeyParams } from '../../../data/records/write-key.ts';
 
 /** Uploads and downloads combined. Each uses about 3 MiB. */
 const FILES_AT_ONCE = 32;

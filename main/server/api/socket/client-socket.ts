@@ -71,6 +71,7 @@ class ClientSession {
   readonly #upgrade: IncomingMessage;
   readonly #init: ClientSocketsInit;
   readonly #lines: AnswerLines;
+  readonly #closed = new AbortController();
   #runningCalls = 0;
   #isStopping = false;
 
@@ -90,6 +91,7 @@ class ClientSession {
     });
     // `ws` answers each ping.
     client.on('ping', limitUnsent).on('error', () => client.terminate());
+    client.on('close', () => this.#closed.abort());
     client.on('message', (data) => {
       this.#serve(String(data)).catch((error: unknown) => {
         init.onUnexpected(error);
@@ -114,7 +116,7 @@ class ClientSession {
     if (!parsed.success) return this.#client.close(1003, 'Joined calls only');
     const { first, bucket, query, calls } = parsed.output;
     if (this.#accepts(calls.length)) {
-      const request = { first, bucket, query: new URLSearchParams(query), calls };
+      const request = { first, bucket, query: new URLSearchParams(query), calls, signal: this.#closed.signal };
       this.#runningCalls += calls.length;
       for (const error of await runJoined(this.#init.dispatch, request, this.#lines)) this.#init.onUnexpected(error);
       this.#runningCalls -= calls.length;

@@ -63,11 +63,11 @@ export function scopedDispatch(dispatch: Dispatch, grant: Grant): Dispatch {
       const read = await dispatch.read(params);
       return { ...read, result: async () => readWithin(await read.result(), grant, dispatch.engine(), checked) };
     },
-    async write(params, value) {
+    async write(params, value, signal) {
       const named = checkParams(namedWrite, params);
       checkBucket(grant, named.bucket);
       await checkWrites(named);
-      return dispatch.write(params, value);
+      return dispatch.write(params, value, signal);
     },
   };
 }

@@ -6,12 +6,12 @@ import { writeId } from '../../../../base/formats/schemas.ts';
 import type { CallName } from '../../../../contract/index.ts';
 import { CALL_NAMES, CALLS } from '../../calls.ts';
 import type { Dispatch } from '../../dispatch.ts';
-import { readJsonObject, sendJson } from '../exchange.ts';
+import { disconnectSignal, readJsonObject, sendJson } from '../exchange.ts';
 import { checkIgnored, refuseIgnored, undeclared, unusedFields } from '../narrowing.ts';
 import { json } from '../operation.ts';
 import { parseQueryParameters } from '../query.ts';
 import type { Route } from '../router.ts';
-import { abandoned, type JsonRoute } from '../../../../base/engine/call.ts';
+import type { JsonRoute } from '../../../../base/engine/call.ts';
 
 const JSON_BYTES_MAX = 64 * 1024;
 
@@ -63,9 +63,7 @@ function routeOf<Name extends CallName>(dispatch: Dispatch, name: Name): Route |
       if (hasBoth) refuseIgnored(route, Object.entries(fields), params);
       const unused = hasBody || method === 'GET' ? [] : await unusedFields(route, request, JSON_BYTES_MAX);
       checkIgnored(route, [...undeclared(route, query), ...unused], params, response);
-      const closed = new AbortController();
-      response.once('close', () => response.writableEnded || closed.abort(abandoned()));
-      const result = await dispatch.call(name, params, undefined, undefined, closed.signal);
+      const result = await dispatch.call(name, params, undefined, undefined, disconnectSignal(response));
       sendJson(response, accepted?.when(result) === true ? 202 : 200, body?.(result) ?? result);
     },
   };
