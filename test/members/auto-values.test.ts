@@ -140,3 +140,11 @@ test('Home shows each person’s changes, also after a rename, and none of a del
   await ada.call('deleteRecord', to);
   assert.deepEqual(await shown(), []);
 });
+
+test('Done keeps its place among the updates of its record', async (t) => {
+  const { team, ada } = await lab(t);
+  const { dispatch } = ada.member;
+  const reopen = { ...name, fields: [{ field: 'state', to: '"Open"' }] };
+  await team.run(Promise.all([dispatch.call('markDone', TASK), dispatch.call('patch', reopen)]));
+  assert.deepEqual(await stored(ada), [{ ...ROW, state: 'Open' }]);
+});

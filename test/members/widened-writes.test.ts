@@ -76,6 +76,34 @@ test('refused writes that are never repeated delay an update once, and not at al
   assert.ok((await waitBehindEight(() => AbortSignal.abort())) < 500);
 });
 
+test('a client that is too slow for its reservations does not cost the others theirs', async (t) => {
+  const { team, ada } = await formTeam(t, ['ada', 'ben', 'cleo'], { partitions: 8 });
+  await put(ada, 'a', 'first');
+  const ended = new AbortController();
+  /** Returns the number of requests that the overwrite took. */
+  const overwriteFrom = async (writeId: string, roundTripMs: number): Promise<number> => {
+    let context: string | undefined;
+    for (let round = 1; round < 32; round += 1) {
+      await team.clock.sleep(roundTripMs, ended.signal);
+      const params = { bucket, key: 'a', value: writeId, ...TEXT, widen: true, writeId, ...(context && { context }) };
+      context = await ada.member.dispatch.call('put', params).then(() => undefined, offeredContext);
+      if (context === undefined) return round;
+    }
+    return 32;
+  };
+  const others = [0, 600].map(async (roundTripMs) => {
+    for (let count = 0; count < 1_000 && !ended.signal.aborted; count += 1) {
+      await overwriteFrom(`other-${roundTripMs}-${count}`, roundTripMs);
+      await team.clock.sleep(50, ended.signal);
+    }
+  });
+  await team.pass(500);
+  const rounds = await team.run(overwriteFrom('near', 200));
+  ended.abort();
+  await team.run(Promise.all(others));
+  assert.ok(rounds <= 3, `${rounds} rounds`);
+});
+
 test('a delayed attempt whose client has given up, or has retried, replaces no later write', async (t) => {
   const { ada, ben } = await formTeam(t, ['ada', 'ben', 'cleo'], { partitions: 8 });
   const { context } = await put(ada, 'a', 'read');

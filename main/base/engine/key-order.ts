@@ -1,7 +1,7 @@
 import { setMaxListeners } from 'node:events';
 import type { KeyName } from '../../contract/index.ts';
 import { keyId } from '../../shared/same-key.ts';
-import type { Clock } from '../runtime/clock.ts';
+import type { Cancel, Clock } from '../runtime/clock.ts';
 
 interface ReserveOptions {
   readonly writeId: string;
@@ -33,6 +33,8 @@ interface Queue {
  */
 export class KeyOrder {
   readonly #queues = new Map<string, Queue>();
+  /** The writes that have just been denied a reservation, by key and write id. Each entry has a timer that removes it. */
+  readonly #denied = new Map<string, Cancel>();
 
   /** An update of several keys joins all their queues in one step, so two such updates cannot deadlock. */
   run<T>(names: KeyName | readonly KeyName[], update: () => Promise<T>): Promise<T> {
@@ -50,8 +52,9 @@ export class KeyOrder {
    * Like `run`, but `update` may reserve the key for up to `reserveMs`. The next update with the same write id then
    * skips the queue, and cannot reserve the key again.
    *
-   * `reserve` does nothing if the caller has gone, or if another reservation has lapsed while this update waited. No
-   * update therefore waits for more than one unused reservation.
+   * `reserve` does nothing if the caller has gone, or if another reservation has lapsed while this update waited. A
+   * caller that then repeats its update within `reserveMs` is alive and fast enough, and may reserve after one lapse.
+   * No update therefore waits for more than two unused reservations.
    */
   runReserving<T>(name: KeyName, options: ReserveOptions, update: (reserve?: () => void) => Promise<T>): Promise<T> {
     const queue = this.#queueOf(name);
@@ -59,16 +62,25 @@ export class KeyOrder {
       const release = queue.reservation.take();
       return update().finally(release);
     }
-    const { lapses } = queue;
+    const id = `${options.writeId} ${keyId(name)}`;
+    const lapsesMax = queue.lapses + (this.#denied.has(id) ? 1 : 0);
     return new Promise((resolve, reject) => {
       this.run(name, async () => {
         let released: Promise<void> | undefined;
         await update(() => {
-          if (queue.lapses === lapses && options.signal?.aborted !== true) released = reserve(queue, options);
+          if (options.signal?.aborted === true) return;
+          if (queue.lapses <= lapsesMax) released = reserve(queue, options);
+          else this.#deny(id, options);
         }).then(resolve, reject);
         await released;
       }).catch(reject);
     });
+  }
+
+  #deny(id: string, { clock, reserveMs }: ReserveOptions): void {
+    this.#denied.get(id)?.();
+    const cancel = clock.after(reserveMs, () => this.#denied.delete(id));
+    this.#denied.set(id, cancel);
   }
 
   #queueOf(name: KeyName): Queue {

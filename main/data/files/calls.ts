@@ -155,7 +155,8 @@ export const FILE_CALLS = defineCalls<FilesHost>()({
 });
 
 /**
- * Writes a value or, without one, a deletion. A file manifest goes through `Files.keep`, which protects the file's parts from garbage collection.
+ * Writes a value or, without one, a deletion. A file manifest goes through `Files.keep`, which protects the file's
+ * parts from garbage collection.
  */
 export function writeKey(
   host: WriteHost,

@@ -25,9 +25,8 @@ export async function patchKey(
   // The id also finds the tag of a conditional write.
   const patch = isConditional(given) ? { writeId: randomUUID(), ...given } : given;
   const { fields, add = [], inConflict = false, writeId } = patch;
-  const counts = add.map(toAddition).map(({ field }) => field);
-  if (new Set([...fields.map(({ field }) => field), ...counts]).size < fields.length + counts.length)
-    throw new ApiError('BAD_REQUEST', 'add: each field only once');
+  // A false condition takes precedence over invalid input.
+  if (!isConditional(patch)) countedFields(patch);
   const engine = engineOf(host);
   const ports = movePortsOf(openKeys(engine, { timeoutMs: patch.timeoutMs }));
   const onlyAdds = fields.length === 0 && add.length > 0;
@@ -39,6 +38,7 @@ export async function patchKey(
   }
 
   async function decideFirst(stored: Stored): Promise<PatchDecision> {
+    const counts = countedFields(patch);
     if (onlyAdds && !inConflict) return decideAddition(stored.read);
     const shown = await showRead(engine, patch, stored.read);
     const { self } = host.session.counts;
@@ -60,6 +60,13 @@ export async function patchKey(
   const first = toPatchResult(await run({ writeIds, findAttempt, decide: decideFirst }));
   if (hasAdded) return first;
   return withAddition(first, toPatchResult(await run({ decide: ({ read }) => decideAddition(read) })));
+}
+
+/** @throws ApiError `BAD_REQUEST` if an amount is invalid, or if a field occurs twice. */
+function countedFields({ fields, add = [] }: Params<'patch'>): readonly string[] {
+  const names = [...fields, ...add.map(toAddition)].map(({ field }) => field);
+  if (new Set(names).size < names.length) throw new ApiError('BAD_REQUEST', 'add: each field only once');
+  return names.slice(fields.length);
 }
 
 function withAddition({ applied, disputed, text }: PatchResult, added: PatchResult): PatchResult {

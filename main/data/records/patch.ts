@@ -36,7 +36,7 @@ export const fieldPatches = v.pipe(
 
 /** The part of a patch that changes fields. */
 export type RecordPatch = Pick<Params<'patch'>, 'bucket' | 'key' | 'fields' | 'seen' | 'writeId'>;
-/** `context` applies unless there is a write. */
+/** A write's context replaces `result.context`. */
 export type PatchDecision = Decision<Omit<PatchResult, 'write'>>;
 
 /**
@@ -78,7 +78,8 @@ export function decidePatch(params: RecordPatch, read: ReadResult, periods: read
     writes: [write],
     result: { ...unchanged.result, text },
     // The first attempt arrived and was built upon. Applying the patch again could undo the later write.
-    ...(!isConditional(fields) && { ifReused: { ...unchanged, earlier: replacedAttempt(context, 1) } }),
+    ...(writeId !== undefined &&
+      !isConditional(fields) && { ifReused: { ...unchanged, earlier: replacedAttempt(context, 1) } }),
   };
 }
 

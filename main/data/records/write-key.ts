@@ -46,12 +46,14 @@ async function putInTurn(
   // The id also finds the tag of a conditional write.
   const { r, ...options } = isConditional(params) ? { writeId: randomUUID(), ...params } : params;
   const apartId = params.keepApart === true ? apartWriteId(options.writeId) : undefined;
-  const request = { ...options, reserves, signal, ...(reserves && r !== undefined && { r }) };
+  // Only an overwrite's read is optional. Any other read must not fail for an `r` that the write does not need.
+  const isReadOptional = reserves && apartId === undefined;
+  const request = { ...options, reserves, signal, ...(isReadOptional && r !== undefined && { r }) };
   const { write } = await updateKey(host, request, (run) =>
     run({
       writeIds: [options.writeId, apartId],
       ignoresValues: true,
-      isReadOptional: apartId === undefined,
+      isReadOptional,
       decide: async ({ read, isRetry }) => decideWrite({ ...options, value, apartId }, read, await isRetry()),
     }),
   );

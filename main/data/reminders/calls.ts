@@ -51,7 +51,7 @@ export const REMINDER_CALLS = defineCalls<RemindersHost>()({
       errors: ['NOT_FOUND', 'HAS_SIBLINGS'],
     },
     phone: true,
-    handle: async (host, params, phone) => markDone(host, params, await autoContext(host, engineOf(host), phone)),
+    handle: (host, params, phone) => markDone(host, params, () => autoContext(host, engineOf(host), phone)),
   },
   undoDone: {
     needs: 'editor',

@@ -63,9 +63,13 @@ interface Target {
 type Change = Fields | DoneResult;
 
 /** @throws ApiError `BAD_REQUEST` if the column has no reminder, `NOT_FOUND`, or `HAS_SIBLINGS`. */
-export async function markDone(host: WriteHost, occurrence: Occurrence, context: AutoContext): Promise<DoneResult> {
-  const { target, changes, ...result } = await update(host, occurrence, (read) =>
-    fieldsWhenDone(read, occurrence, context),
+export async function markDone(
+  host: WriteHost,
+  occurrence: Occurrence,
+  readContext: () => Promise<AutoContext>,
+): Promise<DoneResult> {
+  const { target, changes, ...result } = await update(host, occurrence, async (read) =>
+    fieldsWhenDone(read, occurrence, await readContext()),
   );
   return { ...result, ...(overwrites(target) && result.changed && changes && { changes }) };
 }

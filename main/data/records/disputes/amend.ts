@@ -110,7 +110,7 @@ function patchIdOf(id: string): string {
 }
 
 /** Repeats a stored write, to wait for its quorum. Applying the patch again could undo a later write. */
-export function decideRepeat(
+function decideRepeat(
   { patch, patchId, shown }: Amendment,
   { siblings }: ReadOutcome,
   state: DisputedFields | undefined,

@@ -32,7 +32,7 @@ export interface Offer {
   readonly widerContext: string;
 }
 
-/** The answer to a retry whose first attempt has been replaced, and can wait for no quorum. */
+/** The answer to a retry whose first attempt has been replaced, so that there is no write to wait for. */
 export function replacedAttempt(context: string, siblings: number): WriteResult {
   return { context, acks: 0, needed: 0, copies: [], siblings, hereOnly: false };
 }

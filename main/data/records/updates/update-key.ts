@@ -8,7 +8,7 @@ import { ApiError } from '../../../contract/api-error.ts';
 import type { Conditions, KeyName, ReadOptions, WriteOptions, WriteResult } from '../../../contract/index.ts';
 import { engineOf } from '../../../base/engine/call.ts';
 import type { Engine } from '../../../base/engine/engine.ts';
-import { unlessRefused, unlessUnreachable } from '../../../base/engine/outcomes.ts';
+import { unlessUnreachable } from '../../../base/engine/outcomes.ts';
 import { tagOfDot } from '../../../base/formats/entity-tags.ts';
 import { hasCode, readOptionsOf } from '../../../shared/reads.ts';
 import { type WriteHost, writeKey } from '../../files/calls.ts';
@@ -80,7 +80,7 @@ export function updateKey<T>(
 }
 
 /**
- * Compares a request's conditions with the stored key. Outside `updateKey`, that can only save a useless upload.
+ * Compares a request's conditions with the stored key. Uploads also call it early, to fail before storing parts.
  * @throws ApiError `PRECONDITION_FAILED`. A retry passes, because its first attempt has made the conditions false.
  */
 export async function requireConditions(
@@ -134,8 +134,8 @@ async function commit<Result>(
   { writes, result, earlier, ifReused }: Decision<Result>,
   read: ReadOutcome,
 ): Promise<Committed<Result>> {
-  const isReusedIn = (found?: ReadOutcome): boolean => writes.some((write) => found && reusesId(found, write));
-  if (ifReused !== undefined && isReusedIn(read)) return commit(host, request, ifReused, read);
+  if (ifReused !== undefined && writes.some((write) => reusesId(read, write)))
+    return commit(host, request, ifReused, read);
   try {
     let answer = earlier;
     for (const write of writes) answer = await send(host, request, write);
@@ -143,7 +143,8 @@ async function commit<Result>(
   } catch (error) {
     if (ifReused === undefined || !hasCode(error, 'BAD_REQUEST')) throw error;
     // The read may have missed an attempt that the write's coordinator has.
-    if (!isReusedIn(await unlessRefused(readAllCopies(engineOf(host), request)))) throw error;
+    const all = await readAllCopies(engineOf(host), request);
+    if (!writes.some(({ writeId }) => hasWrite(request, all, writeId))) throw error;
     return commit(host, request, ifReused, read);
   }
 }

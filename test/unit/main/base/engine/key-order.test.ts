@@ -45,13 +45,23 @@ test('the repeat of a write takes its reservation, and each waiting write gets o
   assert.deepEqual([clock.pending, getEventListeners(signal, 'abort')], [0, []]);
 });
 
-test('an update waits for at most one unused reservation', async () => {
+test('the updates that waited for an unused reservation get none', async () => {
   const { clock, turns, send } = openQueue();
   for (const id of 'abc') send(id);
   await clock.advance(600);
   for (const id of 'de') send(id);
   await clock.advance(5_000);
   assert.deepEqual(turns, ['a@0', 'b@500', 'c@500', 'd@600', 'e@1100']);
+});
+
+test('a prompt repeat may reserve the key after one lapse, but not after two', async () => {
+  const { clock, turns, send } = openQueue();
+  for (const id of 'abcd') send(id);
+  await clock.advance(600);
+  for (const id of 'abcd') send(id);
+  await clock.advance(5_000);
+  assert.deepEqual(turns.slice(4), ['a@600', 'b@1100', 'c@1600', 'd@1600']);
+  assert.equal(clock.pending, 0);
 });
 
 test('a caller that has gone holds no reservation', async () => {
