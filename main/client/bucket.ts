@@ -10,7 +10,7 @@ import { streamQueriedRecords } from './query.ts';
 import { createBucketExpiry, createBucketSettings } from './settings.ts';
 import type { Turns } from './turns.ts';
 import type { Bucket, BucketOptions, Conditions, StoreBucket, WriteIdentity, WriteOptions, Written } from './types.ts';
-import { withWarnings } from './warnings.ts';
+import { withListWarnings, withWarnings } from './warnings.ts';
 import { streamWatchEvents } from './watch.ts';
 
 export function bucketOf<T>(
@@ -22,9 +22,9 @@ export function bucketOf<T>(
   const { connection, bucket, codec } = keys;
 
   /** The options of a call override the bucket's, unless they are `undefined`. */
-  function withDefaults<O extends object>(given: O | undefined): O {
+  function withDefaults<O extends object>(given: O | undefined, withHandler = withWarnings): O {
     const options: Record<string, unknown> = { ...defaults };
-    for (const [name, value] of Object.entries(withWarnings(given, defaults) ?? {}))
+    for (const [name, value] of Object.entries(withHandler(given, defaults) ?? {}))
       if (value !== undefined) options[name] = value;
     return options as O;
   }
@@ -122,12 +122,15 @@ export function bucketOf<T>(
         runClientBatch({ keys, contexts, options: forValue(options), operation }, batch),
       ),
     list: (options) =>
-      streamListedKeys(connection, bucket, { retryForMs: defaults.retryForMs, ...withWarnings(options, defaults) }),
-    entries: (given) => streamListedValues(keys, forValue(withDefaults(given))),
-    conflicts: (given) => streamConflicts(connection, bucket, withDefaults(given)),
+      streamListedKeys(connection, bucket, { retryForMs: defaults.retryForMs, ...withListWarnings(options, defaults) }),
+    entries: (given) => streamListedValues(keys, forValue(withDefaults(given, withListWarnings))),
+    conflicts: (given) => streamConflicts(connection, bucket, withDefaults(given, withListWarnings)),
     query: (options) =>
-      streamQueriedRecords(connection, bucket, { retryForMs: defaults.retryForMs, ...withWarnings(options, defaults) }),
+      streamQueriedRecords(connection, bucket, {
+        retryForMs: defaults.retryForMs,
+        ...withListWarnings(options, defaults),
+      }),
     watch: ((options = {}) =>
-      streamWatchEvents(connection, bucket, withWarnings(options, defaults))) as Bucket<T>['watch'],
+      streamWatchEvents(connection, bucket, withListWarnings(options, defaults))) as Bucket<T>['watch'],
   };
 }

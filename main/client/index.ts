@@ -13,7 +13,7 @@ import { streamConflicts } from './list.ts';
 import { tokensOf } from './tokens.ts';
 import { Turns } from './turns.ts';
 import type { BucketOptions, Client, ConnectOptions, StoreClient, WarningOptions } from './types.ts';
-import { withWarnings } from './warnings.ts';
+import { withListWarnings, withWarnings } from './warnings.ts';
 
 export { RingleafError, type RingleafErrorCode } from './error.ts';
 export type * from './types.ts';
@@ -59,7 +59,7 @@ function sessionOf(transport: Transport, turns: Turns, inherited: WarningOptions
   };
   return {
     bucket: bucket as StoreClient['bucket'],
-    conflicts: (options = {}) => streamConflicts(connection, undefined, withWarnings(options, inherited)),
+    conflicts: (options = {}) => streamConflicts(connection, undefined, withListWarnings(options, inherited)),
     tokens: tokensOf(connection, inherited),
     session: () => sessionOf(transport, turns, inherited),
     close: () => connection.close(),

@@ -8,7 +8,10 @@ export interface Address {
 }
 
 export interface WarningOptions {
-  /** Receives `UNKNOWN_OPTION`, and the warnings of lists, queries and watches. Default: the bucket's, then the client's. */
+  /**
+   * Receives the warnings of lists, queries and watches, and `UNKNOWN_OPTION` unless it is passed to one of those calls.
+   * Default: the bucket's, then the client's.
+   */
   readonly onWarning?: ((warning: Warning) => void) | undefined;
 }
 

@@ -58,6 +58,14 @@ export function withWarnings<O extends object | undefined>(given: O, defaults: W
   return own === undefined ? { ...given, onWarning } : given;
 }
 
+/**
+ * `withWarnings` for lists, queries and watches. Their own handler does not get `UNKNOWN_OPTION`: programs written for
+ * release 0.8 take its warnings for missing results, and throw.
+ */
+export function withListWarnings<O extends object | undefined>(given: O, defaults: WarningOptions): O {
+  return typeof (given as WarningOptions | undefined)?.onWarning === 'function' ? given : withWarnings(given, defaults);
+}
+
 export function warnOfBatchFields(batch: Batch<unknown>, { onWarning }: WarningOptions): void {
   if (typeof onWarning !== 'function') return;
   warnOfUnknown(batch, BATCH_LISTS, onWarning);

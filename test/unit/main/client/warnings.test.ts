@@ -37,6 +37,7 @@ test('every call reports an unknown option once, and goes on', async () => {
     () => bucket.batch(MISTYPED),
     () => bucket.list(MISTYPED),
     () => bucket.entries(MISTYPED),
+    () => bucket.conflicts(MISTYPED),
     () => bucket.query(MISTYPED),
     () => bucket.watch(MISTYPED),
     () => bucket.settings.get(MISTYPED),
@@ -55,6 +56,22 @@ test('the nearest handler gets the warning, and without one nothing is printed',
   await bucket.get('a', MISTYPED);
   await bucket.get('a', { ...MISTYPED, onWarning: () => heard.push('call') });
   assert.deepEqual([heard, mock.callCount()], [['bucket', 'call'], 0]);
+});
+
+test('a list, query or watch with its own handler reports an unknown option to no handler', async () => {
+  await using client = await connect({ ...address, onWarning: () => assert.fail('the client’s handler') });
+  const bucket = client.bucket('strict', { onWarning: () => assert.fail('the bucket’s handler') });
+  const options = { ...MISTYPED, onWarning: () => assert.fail('the call’s handler') };
+  for (const call of [
+    () => client.conflicts(options),
+    () => bucket.conflicts(options),
+    () => bucket.list(options),
+    () => bucket.entries(options),
+    () => bucket.query(options),
+    () => bucket.watch(options),
+    () => bucket.watch({ ...options, since: 'now' }),
+  ])
+    assert.doesNotThrow(call, String(call));
 });
 
 test('no option in the client’s types causes a warning', async () => {
