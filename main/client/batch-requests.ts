@@ -12,6 +12,7 @@ import {
   isTransient,
   keyFailure,
   newError,
+  staleReadError,
 } from './error-kinds.ts';
 import { RingleafError } from './error.ts';
 import { Failover } from './failover.ts';
@@ -106,7 +107,7 @@ function fieldsOf({ value, contentType, context, ...rest }: Write): BatchPut | B
 async function sendChunk<T>(
   { connection, reads, bucket }: Keys<T>,
   chunk: readonly Encoded[],
-  { w, r, base, sloppy, timeoutMs, fallback }: ReadOptions & WriteOptions,
+  { w, r, base, sloppy, timeoutMs, fallback, allowStale }: ReadOptions & WriteOptions,
   operation: Operation,
 ): Promise<RingleafError | undefined> {
   // A chunk has only writes or only gets.
@@ -138,7 +139,7 @@ async function sendChunk<T>(
     for (const { list, sent } of lists)
       for (const [index, { item }] of sent.entries()) {
         const { key: _, status = 500, ...fields } = answers[list][index] ?? {};
-        item.answer = status < 400 ? fields : errorFromResponse(status, fields);
+        item.answer = answerOf(item, status, fields, allowStale);
         if (failover) reads.recordWrite(bucket, item.key, { w }, fields as Partial<Written>);
       }
     // The refused keys share one check of the member.
@@ -159,6 +160,11 @@ async function sendChunk<T>(
     const last = pending[0]?.item.answer;
     return pending.length === chunk.length && last instanceof RingleafError ? last : undefined;
   }
+}
+
+function answerOf({ list }: Item, status: number, fields: object, allowStale: boolean | undefined): object {
+  if (list === 'gets' && allowStale === false && !isFresh(fields)) return staleReadError();
+  return status < 400 ? fields : errorFromResponse(status, fields);
 }
 
 /** 413 marks a get that is cut off, and is asked for again. */

@@ -84,9 +84,9 @@ async function getAll<T>(
           options,
           operation,
         );
-        const { etag } = entry;
+        const { etag, maybeStale } = entry;
         const value = await resolveEntryValue(key, entry, options.resolve);
-        results.push({ key, ok: true, value, ...(etag !== undefined && { etag }) });
+        results.push({ key, ok: true, value, ...(etag !== undefined && { etag }), ...(maybeStale && { maybeStale }) });
         seen.set(ids[index], entry.context);
       } catch (error) {
         operation.signal.throwIfAborted();

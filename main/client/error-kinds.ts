@@ -19,6 +19,12 @@ export function errorFromResponse(status: number, body: unknown, retryAfterMs = 
     : newError('BAD_RESPONSE', `The response has status ${status} and no error code.`, { status });
 }
 
+/** The error for a read that is marked `maybeStale`, under `allowStale: false`. */
+export function staleReadError(): RingleafError {
+  const message = 'The result may be stale: too few owners answered, or this member has left the team.';
+  return newError('QUORUM_UNREACHABLE', message, { details: { maybeStale: true } });
+}
+
 /** Copies the error, because one failure can end many calls. */
 export function copyOf<E>(error: E, writeId?: string): E | RingleafError {
   if (!(error instanceof RingleafError)) return error;

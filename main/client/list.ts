@@ -1,7 +1,7 @@
 /** Pages through the keys of a bucket, their values, and the conflicts. */
 import type { ConflictPage, KeyPage } from '../contract/index.ts';
 import type { Connection, Request } from './connection.ts';
-import { newError } from './error-kinds.ts';
+import { newError, staleReadError } from './error-kinds.ts';
 import { resolveEntryValue, type Keys } from './keys.ts';
 import type { Conflict, ConflictOptions, EntriesOptions, ListedKey, ListedValue, ListOptions } from './types.ts';
 
@@ -22,7 +22,8 @@ export async function* streamListedValues<T>(
   options: EntriesOptions<T>,
 ): AsyncGenerator<ListedValue<T>, void, undefined> {
   const { connection, bucket } = keys;
-  for await (const page of keyPages(connection, bucket, { ...options, storedAt: false })) {
+  const refusesStale = options.allowStale === false;
+  for await (const page of keyPages(connection, bucket, { ...options, storedAt: false }, refusesStale)) {
     for (let start = 0; start < page.keys.length; start += READ_AHEAD_KEYS) {
       const names = page.keys.slice(start, start + READ_AHEAD_KEYS).map(({ key }) => key);
       const reads = await connection.run('read', options, (operation) =>
@@ -53,19 +54,32 @@ export async function* streamConflicts(
     yield* rowsUntilAborted(page.conflicts, options.signal);
 }
 
-function keyPages(connection: Connection, bucket: string, options: ListOptions): AsyncGenerator<KeyPage> {
+function keyPages(
+  connection: Connection,
+  bucket: string,
+  options: ListOptions,
+  refusesStale = false,
+): AsyncGenerator<KeyPage> {
   const { prefix, storedAt, ownCopy } = options;
-  return pages(connection, { path: ['buckets', bucket, 'keys'], query: { prefix, storedAt, ownCopy } }, options);
+  return pages(
+    connection,
+    { path: ['buckets', bucket, 'keys'], query: { prefix, storedAt, ownCopy } },
+    options,
+    refusesStale,
+  );
 }
 
 async function* pages<Page extends KeyPage | ConflictPage>(
   connection: Connection,
   { path, query }: Request,
   options: ListOptions,
+  refusesStale = false,
 ): AsyncGenerator<Page> {
   const readPage = async (after: string | undefined, signal: AbortSignal): Promise<Page> => {
     const page = await connection.json<Page>({ path, query: { ...query, after, limit: PAGE_KEYS } }, signal);
-    if (options.allowPartial || (page.partial ?? []).length === 0) return page;
+    if (options.allowPartial) return page;
+    if (refusesStale && page.maybeStale === true) throw staleReadError();
+    if ((page.partial ?? []).length === 0) return page;
     throw newError('QUORUM_UNREACHABLE', 'Some keys have no reachable owner. "allowPartial" skips them.');
   };
   let { after } = options;

@@ -103,6 +103,8 @@ export interface ReadOptions extends RequestOptions {
   readonly r?: Quorum | undefined;
   /** `false` omits the siblings' common ancestor, which makes a read of siblings cheaper. */
   readonly base?: boolean | undefined;
+  /** `false` retries a read that may be stale, and then fails with `QUORUM_UNREACHABLE` and `details.maybeStale`. */
+  readonly allowStale?: boolean | undefined;
 }
 
 export interface OwnCopy {
@@ -277,7 +279,12 @@ export type Settled<R> =
 export interface BatchResults<T> {
   readonly puts: readonly Settled<Written>[];
   readonly deletes: readonly Settled<Written>[];
-  readonly gets: readonly Settled<{ readonly value: T | undefined; readonly etag?: string }>[];
+  readonly gets: readonly Settled<{
+    readonly value: T | undefined;
+    readonly etag?: string;
+    /** Too few owners answered to rule out a later write. */
+    readonly maybeStale?: true;
+  }>[];
 }
 
 export interface WatchOptions extends RetryOptions {
@@ -397,7 +404,7 @@ export interface ByteStream extends AsyncIterable<Uint8Array> {
   readonly size?: number;
 }
 
-export interface HistoryOptions extends Omit<ReadOptions, 'sloppy' | 'base'> {
+export interface HistoryOptions extends Omit<ReadOptions, 'sloppy' | 'base' | 'allowStale'> {
   /** Adds the versions that are kept beyond `historyVersions`. */
   readonly withOlder?: boolean | undefined;
 }

@@ -5,6 +5,7 @@ import type { Batch, WarningOptions } from './types.ts';
 const OPTIONS = [
   'after',
   'allowPartial',
+  'allowStale',
   'as',
   'base',
   'ca',

@@ -264,6 +264,24 @@ describe('the client', TIMEOUT, () => {
     await assert.rejects(bucket.entries().next(), { code: 'QUORUM_UNREACHABLE' });
   });
 
+  it('`allowStale: false` retries a marked read, and `update` does not fall back to one copy', async () => {
+    const bucket = proxied.bucket<number>('fresh', { allowStale: false });
+    await bucket.batch({ puts: ['a', 'b'].map((key) => ({ key, value: 1 })) });
+    const marked = (answer: object) => ({ ...answer, maybeStale: true });
+    proxy.inject(marked);
+    assert.deepEqual([await bucket.get('a'), proxy.requests.length], [1, 2]);
+    proxy.inject((answer) => ({ ...answer, gets: answer.gets.with(0, marked(answer.gets[0])) }));
+    assert.deepEqual(outcomes((await bucket.batch({ gets: ['a', 'b'] })).gets), [1, 1]);
+    assert.deepEqual(JSON.parse(String(proxy.requests[1]!.body)).gets, ['a']);
+    for (const fault of [marked, { status: 503, code: 'QUORUM_UNREACHABLE' }]) {
+      proxy.inject(fault);
+      await assert.rejects(
+        bucket.update('a', () => 2, { fallback: true, retryForMs: 0 }),
+        { code: 'QUORUM_UNREACHABLE' },
+      );
+    }
+  });
+
   // @tier ci
   it('a download from a member resumes where it broke', async () => {
     const bytes = randomBytes(MIB + 1);

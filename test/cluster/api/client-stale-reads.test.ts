@@ -1,0 +1,90 @@
+// @tier ci
+/** The client at a removed member, which marks every read as maybe stale. */
+import assert from 'node:assert/strict';
+import { after, before, describe, it } from 'node:test';
+import { connect, type StoreClient } from '../../../main/client/index.ts';
+import { TIMEOUT } from '../../patience.ts';
+import { removeDir, soon, startTeam, temporaryDir, type RunningMember } from '../harness/member-harness.ts';
+import { toArray } from './client-store.ts';
+
+const REFUSED = { code: 'QUORUM_UNREACHABLE', details: { maybeStale: true } };
+const STRICT = { allowStale: false, retryForMs: 0 };
+
+describe('a client of a removed member', TIMEOUT, () => {
+  let dir: string;
+  let kept: RunningMember;
+  let removed: RunningMember;
+  let current: StoreClient;
+  let client: StoreClient;
+
+  before(async () => {
+    dir = await temporaryDir();
+    [kept, removed] = (await startTeam(dir, 2)) as [RunningMember, RunningMember];
+    current = await connect({ dataDir: kept.dataDir });
+    client = await connect({ dataDir: removed.dataDir, onWarning: ({ message }) => assert.fail(message) });
+    const bucket = current.bucket('b', { overwrite: true });
+    for (const key of ['changed', 'deleted']) await bucket.put(key, 'old', { w: 'all' });
+    await bucket.delete('deleted', { w: 'all' });
+    assert.equal((await kept.ask('POST', `/v1/members/${removed.memberId}/remove`)).status, 200);
+    await soon(async () => assert.equal((await removed.ask('GET', '/readyz')).json().status, 'removed'));
+    for (const key of ['changed', 'deleted', 'created']) await bucket.put(key, 'new');
+  });
+  after(async () => {
+    for (const one of [current, client]) one?.close();
+    await Promise.all([kept?.kill(), removed?.kill()]);
+    await removeDir(dir);
+  });
+
+  it('gets old values by default, and a batch marks them', async () => {
+    const bucket = client.bucket('b', { r: 'quorum' });
+    assert.deepEqual([await bucket.get('changed'), await bucket.get('created')], ['old', undefined]);
+    const { gets } = await bucket.batch({ gets: ['changed', 'deleted', 'created'] });
+    assert.deepEqual(
+      gets.map((get) => get.ok && [get.value, get.maybeStale]),
+      ['old', undefined, undefined].map((value) => [value, true]),
+    );
+  });
+
+  it('`allowStale: false` refuses a value and an absence, for a call or a bucket', async () => {
+    for (const [bucket, options] of [
+      [client.bucket('b'), STRICT],
+      [client.bucket('b', { ...STRICT, r: 'quorum' }), {}],
+    ] as const)
+      for (const key of ['changed', 'deleted', 'created']) {
+        await assert.rejects(bucket.get(key, options), REFUSED);
+        await assert.rejects(bucket.read(key, options), REFUSED);
+        await assert.rejects(
+          bucket.update(key, () => assert.fail('changed a stale value'), options),
+          REFUSED,
+        );
+        await assert.rejects(bucket.entries({ ...options, prefix: key }).next(), REFUSED);
+        const [get] = (await bucket.batch({ gets: [key] }, options)).gets;
+        assert.deepEqual(get?.ok === false && { code: get.error.code, details: get.error.details }, REFUSED);
+      }
+  });
+
+  it('`allowPartial` lets `entries` miss keys, but not return stale values', async () => {
+    const options = { ...STRICT, allowPartial: true, onWarning: () => undefined };
+    assert.deepEqual(await toArray(client.bucket('b').entries({ ...options, prefix: 'created' })), []);
+    await assert.rejects(client.bucket('b').entries(options).next(), REFUSED);
+  });
+
+  it('a call overrides the bucket’s `allowStale`, which affects neither lists nor histories', async () => {
+    const codes: string[] = [];
+    const bucket = client.bucket('b', { ...STRICT, onWarning: ({ code }) => codes.push(code) });
+    assert.equal(await bucket.get('changed', { allowStale: true }), 'old');
+    assert.equal((await bucket.history('deleted')).versions[0]?.value, 'old');
+    assert.deepEqual([(await toArray(bucket.list())).length, await toArray(bucket.conflicts())], [1, []]);
+    assert.deepEqual(new Set(codes), new Set(['MAYBE_STALE']));
+  });
+
+  it('the remaining member’s reads are neither marked nor refused', async () => {
+    const bucket = current.bucket('b', STRICT);
+    await soon(async () => {
+      assert.deepEqual([await bucket.get('changed'), await bucket.get('absent')], ['new', undefined]);
+      assert.equal((await toArray(bucket.entries())).length, 3);
+      const { gets } = await bucket.batch({ gets: ['absent'] });
+      assert.deepEqual(gets, [{ key: 'absent', ok: true, value: undefined }]);
+    });
+  });
+});
