@@ -45,6 +45,9 @@ const TESTED_ELSEWHERE: Readonly<Record<string, string>> = {
   'docs/start/programmer.md': 'test/cluster/api/newcomer-paths.test.ts',
 };
 
+/** Pages whose blocks a newcomer copies, and tries more than once. */
+const RUN_TWICE = ['README.md', 'docs/reference/command-line.md'];
+
 const blocks = pages.flatMap(blocksOf).filter(({ language, page }) => language === 'sh' && !(page in TESTED_ELSEWHERE));
 
 const reasonOf = (line: string): string | undefined =>
@@ -80,9 +83,10 @@ describe('commands in the documentation', () => {
     const script = scriptOf(block);
     const [first = ''] = script.split('\n').filter((line) => line !== '' && !line.startsWith('#'));
     if (hasCommands(script))
-      it(`${block.page}: ${first}`, { timeout: BLOCK_MAX_MS }, () =>
-        run(block.page === 'README.md' ? script : QUICK_NPX + script),
-      );
+      it(`${block.page}: ${first}`, { timeout: BLOCK_MAX_MS }, async () => {
+        await run(block.page === 'README.md' ? script : QUICK_NPX + script);
+        if (RUN_TWICE.includes(block.page)) await run(QUICK_NPX + script);
+      });
   }
 
   it('every skipped command still appears in the documentation', () => {

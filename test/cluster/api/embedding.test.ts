@@ -158,14 +158,20 @@ test('a failed start says why and releases its folder, and a folder keeps its te
   assert.match(log.join(), /stays in its team/);
 });
 
-test('the first example writes right after its join, on busy cores', TIMEOUT, async (t) => {
-  const { dir } = await workspace(t);
+test('the first example writes right after its join, on busy cores, and runs again', TIMEOUT, async (t) => {
+  const { dir, start } = await workspace(t);
+  const runExample = (name: string) =>
+    run(process.execPath, ['example.mjs'], { cwd: join(dir, name), timeout: PATIENCE_MS });
   const runs = ['a', 'b', 'c'].map(async (name) => {
     await writeExample(join(dir, name), 'ts');
-    await run(process.execPath, ['example.mjs'], { cwd: join(dir, name), timeout: PATIENCE_MS });
+    await runExample(name);
   });
   await Promise.allSettled(runs);
   await Promise.all(runs);
+  await runExample('a');
+  const shop = await start('a/shop');
+  const office = await start('a/office', { peer: shop.listen });
+  assert.deepEqual(await office.client.bucket('carts').get('alice', { r: 'all' }), ['milk']);
 });
 
 test('a start waits for the first sync up to a bound, and never for a quorum', TIMEOUT, async (t) => {
