@@ -46,7 +46,7 @@ const TESTED_ELSEWHERE: Readonly<Record<string, string>> = {
 };
 
 /** Pages whose blocks a newcomer copies, and tries more than once. */
-const RUN_TWICE = ['README.md', 'docs/reference/command-line.md'];
+const RUN_TWICE = ['README.md', ...['command-line', 'conditions', 'http'].map((name) => `docs/reference/${name}.md`)];
 
 const blocks = pages.flatMap(blocksOf).filter(({ language, page }) => language === 'sh' && !(page in TESTED_ELSEWHERE));
 
