@@ -9,7 +9,7 @@ import {
   unionOf,
 } from '../../../p2p/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
-import type { FieldAddition, KeyName, MovementInfo, WriteOptions } from '../../contract/index.ts';
+import type { FieldAddition, KeyName, MovementInfo, PatchResult, WriteOptions } from '../../contract/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import { execute, toIso } from '../../base/engine/outcomes.ts';
@@ -23,9 +23,8 @@ import { counted } from '../moves/record/counted.ts';
 import { isFollowedIn, movePortsOf } from '../moves/ports.ts';
 import { isLive } from '../../base/formats/versions.ts';
 import { t } from '../../shared/messages/errors.ts';
-import type { PatchDecision } from '../records/patch.ts';
 import { repeat } from '../../base/runtime/work-queue.ts';
-import { type Addition, type CountPorts, prepareAddition } from './add.ts';
+import { type Addition, type CountPorts, prepareAddition, type RecordPut } from './add.ts';
 import { attemptsIn } from './ledger.ts';
 import { DAY_MS } from '../../shared/time-of-day.ts';
 
@@ -67,7 +66,7 @@ export class Counts {
     { bucket, key, writeId = randomUUID(), ...options }: KeyName & WriteOptions,
     add: readonly FieldAddition[],
     read: ReadOutcome,
-  ): Promise<PatchDecision> {
+  ): Promise<{ readonly writes: readonly RecordPut[]; readonly result: PatchResult }> {
     if (read.siblings.some(isLive)) await this.#prepare(bucket);
     const ports = this.#ports(withTimeLimit(this.#init.engine, options));
     const put = await prepareAddition(ports, { bucket, key }, read, { additions: add.map(toAddition), writeId });

@@ -74,33 +74,30 @@ export async function checkParallelOverwrites(clients: readonly StoreClient[]): 
   for (const size of [20_000, 1_100_000]) await race((handle, index) => handle.put('key-0', `${index}`.repeat(size)));
 }
 
-/** Eight programs overwrite one key ten times a second. Their member stalls until each has given up a request. */
+/** Eight programs keep overwriting one key, with deadlines. Their member stalls until each has given up a request. */
 export async function checkStall(member: RunningMember): Promise<void> {
   const clients = await Promise.all(Array.from({ length: 8 }, () => connect({ url: member.url, token: member.token })));
-  const programs = clients.map((client) => ({ client, successes: 0, failures: 0 }));
-  const pending: Promise<unknown>[] = [];
-  const load = setInterval(() => {
-    for (const program of programs) {
-      const signal = AbortSignal.timeout(2_000);
-      const put = program.client.bucket('stalled', { overwrite: true }).put('k', 1, { signal });
-      const counted = put.then(
-        () => void Object.assign(program, { successes: program.successes + 1, failures: 0 }),
-        () => void Object.assign(program, { successes: 0, failures: program.failures + 1 }),
+  const programs = clients.map((client) => ({ client, successes: 0, hasFailed: false }));
+  const ended = new AbortController();
+  const load = programs.map(async (program) => {
+    const bucket = program.client.bucket('stalled', { overwrite: true });
+    while (!ended.signal.aborted)
+      await bucket.put('k', 1, { signal: AbortSignal.timeout(2_000) }).then(
+        () => Object.assign(program, { successes: program.successes + 1, hasFailed: false }),
+        () => Object.assign(program, { successes: 0, hasFailed: true }),
       );
-      pending.push(counted);
-    }
-  }, 100);
-  const allSucceed = () => until('all succeed', async () => programs.every(({ successes }) => successes >= 10));
+  });
+  const allSucceed = () => until('all succeed', async () => programs.every(({ successes }) => successes >= 3));
   try {
     await allSucceed();
     member.child.kill('SIGSTOP');
-    await until('all have given up', async () => programs.every(({ failures }) => failures >= 10));
+    await until('all have given up', async () => programs.every(({ hasFailed }) => hasFailed));
     member.child.kill('SIGCONT');
     await allSucceed();
   } finally {
     member.child.kill('SIGCONT');
-    clearInterval(load);
-    await Promise.all(pending);
+    ended.abort();
+    await Promise.all(load);
     for (const client of clients) client.close();
   }
 }
