@@ -109,7 +109,7 @@ export const OPTIONS = {
   wide: { help: "Include the terminal's extra columns when piped" },
   stop: { help: 'Stop mirroring, and keep the files and keys' },
   answer: { value: 'restore|delete', help: 'Restore missing files, or delete them for the whole team' },
-  release: { value: 'PATH', help: 'Update this mirrored file despite its lock file' },
+  release: { value: 'PATH', help: 'Update this mirrored file although it is in use' },
   'keep-dates': { help: 'Keep the dates of new files' },
   access: { value: 'ACCESS', help: 'Add the device as admin, editor (default) or reader', choices: ACCESS_LEVELS },
   write: { help: 'Allow writing' },

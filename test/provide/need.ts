@@ -12,6 +12,7 @@ export const NEEDS = [
   'nginx',
   'libreoffice',
   'sqlite',
+  'lsof',
   'shells',
   'root',
 ] as const;

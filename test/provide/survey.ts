@@ -54,6 +54,7 @@ async function checkNeeds(needs: Iterable<Need>): Promise<Survey> {
     nginx: findNginx,
     libreoffice: findLibreOffice,
     sqlite: () => checkPrograms('sqlite3'),
+    lsof: () => checkPrograms('lsof'),
     shells: checkShells,
     root: checkRoot,
   };

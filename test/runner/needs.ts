@@ -14,6 +14,7 @@ const SUBJECTS: Readonly<Record<Need, string>> = {
   nginx: 'Tests behind a proxy',
   libreoffice: 'Tests with LibreOffice',
   sqlite: 'Tests that run sqlite3',
+  lsof: 'Tests that run lsof',
   shells: 'Tests of shell completions',
   root: 'Tests of containers',
 };

@@ -4,7 +4,7 @@
  */
 import { codeOf } from './local-file.ts';
 
-/** The lock files of Microsoft Office, LibreOffice, AutoCAD, Access and InDesign. */
+/** The lock files that no other file is named like. `lock-names.ts` has all locks, with their documents. */
 const LOCK = /(?:^|\/)(?:~\$|\.~lock\.)[^/]*$|\.(?:dwl2?|laccdb|idlk)$/i;
 const TEMPORARY = [
   LOCK,
@@ -41,26 +41,6 @@ export function isDisposable(name: string): boolean {
 /** Whether a name is certainly one that a user chose, as opposed to a program for its own purposes. */
 export function isDocument(name: string): boolean {
   return !isDisposable(name) && !isTemporary(name) && !AMBIGUOUS.test(name);
-}
-
-/** The lock files of LibreOffice, Vim, AutoCAD and Microsoft Office. Word drops up to two letters from a long name. */
-export function lockNamesOf(name: string): readonly string[] {
-  const drawing = /\.(?:dwg|dxf)$/i.test(name) ? [`${name.slice(0, -3)}dwl`] : [];
-  const database = /\.accdb$/i.test(name) ? [`${name.slice(0, -5)}laccdb`] : [];
-  const dotfile = name.startsWith('.') ? [`${name}.swp`] : [];
-  return [
-    `.~lock.${name}#`,
-    `.${name}.swp`,
-    ...dotfile,
-    ...drawing,
-    ...database,
-    ...[0, 1, 2].map((dropped) => `~$${name.slice(dropped)}`),
-  ];
-}
-
-/** Whether a file may be among the `lockNamesOf` another. */
-export function isLockFile(path: string): boolean {
-  return LOCK.test(path) || path.endsWith('.swp');
 }
 
 /** Whether an operation failed because another program has the file open. Windows may answer a change with EPERM. */

@@ -6,7 +6,7 @@ import type { Phrase } from '../phrase.ts';
 export interface MirrorCalls {
   /**
    * Starts a mirror, and returns when its first pass has ended. For a running mirror, it waits for a new pass, and
-   * releases the lock files for which changes wait.
+   * releases the files for which changes wait.
    */
   startMirror: (params: {
     readonly bucket: string;
@@ -24,7 +24,7 @@ export interface MirrorCalls {
   mirrors: (params: Record<string, never>) => { readonly mirrors: readonly Mirror[] };
   /** Answers the question of a paused mirror, and returns when the following pass has ended. */
   answerMirror: (params: { readonly bucket: string; readonly answer: MirrorAnswer }) => Mirror;
-  /** Updates a file that waits for its lock file, as after a crash of its program. Its next save is a sibling. */
+  /** Updates a `releasable` file, as after a crash of its program. Its next save is a sibling. */
   releaseMirrorFile: (params: { readonly bucket: string; readonly path: string }) => Mirror;
 }
 
@@ -66,6 +66,6 @@ export interface MirrorError {
 export interface MirrorProblem extends MirrorError {
   /** A path relative to `dir`, or a key. */
   readonly name: string;
-  /** The file waits for a lock file, which can be released. */
+  /** The file is in use, and can be released. */
   readonly releasable?: true;
 }

@@ -65,7 +65,7 @@ export const MIRROR_CALLS = defineCalls<MirrorHost>()({
     http: {
       method: 'POST',
       path: '/v1/buckets/:bucket/mirror/release',
-      summary: 'Update a mirrored file despite its lock file',
+      summary: 'Update a mirrored file although it is in use',
       isBulk: true,
       errors: ['NOT_FOUND', 'CHANGED_MEANWHILE'],
       body: withoutPhrases,

@@ -41,7 +41,7 @@ const ENTRY = v.object({
   hasReusedPath: v.optional(v.literal(true)),
   /** The mirror has written the file, and no program has changed it since. */
   isFetched: v.optional(v.literal(true)),
-  /** The lock files that do not hold this file. See `locks.ts`. */
+  /** The lock files and writers that do not hold this file. See `locks.ts`. */
   releasedLocks: v.optional(v.array(v.string())),
   /** A program may have loaded the file that this one replaced, so the next save replaces no version. */
   isUnseen: v.optional(v.literal(true)),

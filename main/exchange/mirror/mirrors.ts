@@ -120,7 +120,7 @@ export class Mirrors {
     return runner.info;
   }
 
-  /** @throws ApiError `NOT_FOUND`, or `CHANGED_MEANWHILE` if the file waits for no lock file. */
+  /** @throws ApiError `NOT_FOUND`, or `CHANGED_MEANWHILE` if the file cannot be released. */
   async release(bucket: string, path: string): Promise<Mirror> {
     await this.#resumed;
     const runner = this.#find(bucket);

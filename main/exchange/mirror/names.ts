@@ -1,5 +1,5 @@
 /** The names of a mirror's files: which are ignored, which key a new file gets, and which path a new key gets. */
-import { isLockFile } from '../../base/disk/program-files.ts';
+import { isLockFile } from '../../base/disk/lock-names.ts';
 import { isLitter } from '../../shared/litter.ts';
 import { keyOfPath, pathOfKey, shortenFileName, startOf, UniquePaths } from '../../base/disk/paths.ts';
 import { splitExtension } from '../../base/formats/name-type.ts';

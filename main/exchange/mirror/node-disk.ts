@@ -10,6 +10,7 @@ import { markAsDownloaded, needsMark } from '../../base/disk/quarantine.ts';
 import { renameWithRetry, renameWithRetrySync } from '../../base/disk/rename.ts';
 import { roomForFiles } from '../../data/files/disk-room.ts';
 import { systemClock, type Clock } from '../../base/runtime/clock.ts';
+import { listOpenFiles } from './open-files/system.ts';
 import type { Disk, Stat } from './ports.ts';
 
 const CHUNK_BYTES = 1024 * 1024;
@@ -87,6 +88,7 @@ export function nodeDisk(root: string, clock: Clock, signal?: AbortSignal): Disk
       ),
     syncFolder: (path) => syncFolder(at(path)).catch(unless('ENOENT', 'ENOTDIR', 'EACCES')),
     roomBytes: () => roomForFiles(root),
+    listOpenFiles: (names) => listOpenFiles(root, names, clock),
     bootedAtMs: () => systemClock.wallMs() - uptime() * 1_000,
   };
 }

@@ -19,6 +19,16 @@ export interface Stat {
   readonly id: string;
 }
 
+/** Whether a process holds an `fcntl` lock on a file. `unknown` if the system cannot list every holder. */
+export type RecordLocks = 'held' | 'free' | 'unknown';
+
+/** The files that were open when the system was asked. */
+export interface OpenFiles {
+  /** `undefined` unless a visible process has the file open. Other users' processes are usually invisible. */
+  accessTo(path: string): Promise<'read' | 'write' | undefined>;
+  recordLocksOn(path: string): Promise<RecordLocks>;
+}
+
 /** Paths are relative to the mirror's root, which is `''`, and have `/` between segments. */
 export interface Disk {
   /** Follows no link. Returns `undefined` if nothing has this path. The disk may accept another spelling of a name. */
@@ -52,6 +62,11 @@ export interface Disk {
   removeFolder(path: string): Promise<boolean>;
   syncFolder(path: string): Promise<void>;
   roomBytes(): Promise<number>;
+  /**
+   * Examines every process, so it is expensive. Returns `undefined` if the system fails to answer in time.
+   * @param names The answer may omit files with other names.
+   */
+  listOpenFiles(names: ReadonlySet<string>): Promise<OpenFiles | undefined>;
   /** When the computer was started, on the clock of `modifiedMs`. */
   bootedAtMs(): number;
 }

@@ -12,15 +12,35 @@ const LOCKED_BACKOFF: Backoff = { ...BACKOFF, maxMs: 10_000 };
 
 export const PROBLEMS_MAX = 100;
 
+/** The reasons for which a file is in use. `isPolled` if no event reports the end of the use. */
+const USES = {
+  lock: { isDatabase: false, isReleasable: true, isPolled: false },
+  /** A process has the file open for writing. */
+  writer: { isDatabase: false, isReleasable: true, isPolled: true },
+  /** A log or a hot journal may have rows. */
+  log: { isDatabase: true, isReleasable: false, isPolled: false },
+  /** The side files have no rows, but a connection may be using them. */
+  connection: { isDatabase: true, isReleasable: false, isPolled: true },
+  /** The side files have no rows, and no connection is visible. */
+  leftovers: { isDatabase: true, isReleasable: true, isPolled: false },
+  /** The same, and SQLite's locks are free, so the next attempt removes the side files. */
+  unlockedLeftovers: { isDatabase: true, isReleasable: true, isPolled: true },
+} as const;
+
 /** A change waits until a program closes its file. The mirror has not failed. */
 export class InUseError extends ApiError {
   readonly path: string;
+  readonly reason: keyof typeof USES;
+  readonly isDatabase: boolean;
   readonly isReleasable: boolean;
 
-  constructor(path: string, reason: 'inUse' | 'databaseInUse') {
-    super('CHANGED_MEANWHILE', t.phrase(reason));
+  constructor(path: string, reason: keyof typeof USES) {
+    const { isDatabase, isReleasable } = USES[reason];
+    super('CHANGED_MEANWHILE', t.phrase(isDatabase ? 'databaseInUse' : 'inUse'));
     this.path = path;
-    this.isReleasable = reason === 'inUse';
+    this.reason = reason;
+    this.isDatabase = isDatabase;
+    this.isReleasable = isReleasable;
   }
 }
 
@@ -49,8 +69,8 @@ export class Failures {
   add(name: string, error: unknown): void {
     const count = (this.#byName.get(name)?.count ?? 0) + 1;
     const isBusy = isLocked(error);
-    const waitMs = backoff(isBusy ? LOCKED_BACKOFF : BACKOFF, count);
     const use = error instanceof InUseError ? error : undefined;
+    const waitMs = backoff(isBusy || (use && USES[use.reason].isPolled) ? LOCKED_BACKOFF : BACKOFF, count);
     this.#byName.set(name, {
       error: toMirrorError(error),
       use,

@@ -27,7 +27,7 @@ import { hasDeparted } from '../../data/moves/identity.ts';
 import { marksWithoutBase } from '../../data/moves/write-marks.ts';
 import { isPairedType, typeOfSideFile } from './databases/side-files.ts';
 import type { Change, Entry } from './ledger.ts';
-import { findUse } from './locks.ts';
+import { findUse, withStaleLocks } from './locks.ts';
 import type { Stat } from './ports.ts';
 import { departedError } from './problems.ts';
 import { marksOfReturn, locateEntryRecord, movedEntry, stayingEntry, unlinked } from './records.ts';
@@ -159,21 +159,22 @@ export async function recoverWrites(space: Workspace): Promise<void> {
   await ledger.commit(...changes);
 }
 
-async function prepare(space: Workspace, entry: Entry, stat: Stat): Promise<Write | Change> {
+async function prepare(space: Workspace, given: Entry, stat: Stat): Promise<Write | Change> {
   const { stamp, id, size } = stat;
   const { bucket, disk, tree } = space;
-  const { path, key } = entry;
+  const { path, key } = given;
   toKey(key);
   checkFileSize(size);
   const hasChanged = async (): Promise<boolean> => {
     const now = await disk.stat(path);
-    if (now?.stamp !== stamp) tree.touch(entry.role === 'aside' ? undefined : path);
+    if (now?.stamp !== stamp) tree.touch(given.role === 'aside' ? undefined : path);
     return now?.stamp !== stamp;
   };
   const bytes = size <= VALUE_BYTES_MAX ? await buffer(disk.read(path, { start: 0, end: size })) : undefined;
   const hash = bytes === undefined ? await hashOfChunks(disk.read(path)) : hashOfBytes(bytes);
   if (await hasChanged()) return {};
-  if (hash === entry.hash) return { set: [{ ...entry, stamp, id, size }] };
+  if (hash === given.hash) return { set: [{ ...given, stamp, id, size }] };
+  const entry = given.hash === '' ? given : await withStaleLocks(space, given);
   const contentType = (await typeOfSideFile(space, path, hash)) ?? typeOfFile(entry, bytes);
   const file = {
     ...entry,

@@ -143,14 +143,14 @@ export class Runner {
     }
   }
 
-  /** Like `syncNow`, but also updates the files that wait for a lock file. */
+  /** Like `syncNow`, but also releases the files that wait. */
   async syncAndRelease(): Promise<void> {
     await this.syncNow();
     // Each file of a conflict may have a lock. If the store refuses a release, the file stays in `problems`.
     for (let round = 0; round < RELEASE_ROUNDS; round += 1) if (!(await this.release().catch(() => false))) return;
   }
 
-  /** Updates one file, or all files, that wait for a lock file. Returns false if none does. */
+  /** Updates one waiting file, or all. Returns false if none can be released. */
   async release(path?: string): Promise<boolean> {
     const isReleased = await this.#queue.run(() => this.#sync.release(path));
     // A moved file is renamed in one pass, and updated in the next.

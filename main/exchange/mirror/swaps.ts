@@ -15,7 +15,7 @@ import { decodeManifest } from '../../base/formats/manifest.ts';
 import { t } from '../../shared/messages/mirror.ts';
 import { findFetchedSideFiles } from './databases/side-files.ts';
 import type { Change, Entry, Swap } from './ledger.ts';
-import { findLocks, requireUnused } from './locks.ts';
+import { isWriterReleased, mayBeLoaded, requireUnused } from './locks.ts';
 import { parentPathOf } from './names.ts';
 import type { Stat } from './ports.ts';
 import { unlinked } from './records.ts';
@@ -41,7 +41,9 @@ export async function stageMirrorFile(
   old: Entry | undefined,
 ): Promise<Staged> {
   const { disk, team, ledger } = space;
-  const next = { ...file, isFetched: true, releasedLocks: old?.releasedLocks } as const;
+  // A conflict copy may become the main file.
+  const { releasedLocks } = old ?? ledger.of(file.key)[0] ?? {};
+  const next = { ...file, isFetched: true, releasedLocks } as const;
   const kept = space.staged.get(next.key)?.find((swap) => swap.next?.base === next.base);
   const stat = kept && (await disk.stat(stagedPathOf(space, kept)));
   if (kept?.next !== undefined && stat !== undefined && stat.modified === kept.modified)
@@ -127,6 +129,12 @@ export async function removeStaged(space: Workspace): Promise<boolean> {
   return isDone;
 }
 
+/** Removes a file from its path at once. `removeStaged` deletes it. */
+export async function discard(space: Workspace, path: string): Promise<void> {
+  await space.disk.rename(path, pathIn(space, STAGED + space.newId()));
+  space.tree.note(path, undefined);
+}
+
 /** Returns false if another program has the file open. */
 export async function removeUnlessLocked({ disk }: Workspace, path: string): Promise<boolean> {
   try {
@@ -198,7 +206,7 @@ async function computeSwapChange(
 
 async function placedEntry(space: Workspace, swap: Staged, next: Entry): Promise<Entry> {
   const { old, modified } = swap;
-  const hasLock = (await findLocks(space, next.path)).length > 0;
+  const hasLock = (await mayBeLoaded(space, next.path, next)) || (old !== undefined && isWriterReleased(old));
   const stat = await look(space, next.path, swap);
   const isIntact = stat?.size === next.size && stat.modified === modified && stat.id === next.id;
   return {
@@ -210,7 +218,7 @@ async function placedEntry(space: Workspace, swap: Staged, next: Entry): Promise
 }
 
 async function vacatedPath(space: Workspace, old: Entry, next: Entry | undefined): Promise<Change> {
-  const wasLocked = next !== undefined && (await findLocks(space, old.path)).length > 0;
+  const wasLocked = next !== undefined && (isWriterReleased(old) || (await mayBeLoaded(space, old.path, old)));
   return unlinked(space, old, next?.key, wasLocked || undefined);
 }
 

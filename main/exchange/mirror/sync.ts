@@ -14,6 +14,7 @@ import { Semaphore } from '../../data/files/semaphore.ts';
 import { hashOfChunks } from '../../base/formats/content-hash.ts';
 import { splitExtension } from '../../base/formats/name-type.ts';
 import { t } from '../../shared/messages/mirror.ts';
+import { cleanUpUnlocked, releaseDatabases } from './databases/cleanup.ts';
 import { withdrawSideFiles } from './databases/delivery.ts';
 import { databasesOf, noteCheckpoints, renewPairs } from './databases/local-changes.ts';
 import { areTooMany, deleteMissing, keysGone, undeleteRecent, unlinkAliases } from './deletions.ts';
@@ -22,6 +23,7 @@ import { compareListing, type Listing } from './listing.ts';
 import { lockedKeys, releaseLocks, retryClosed } from './locks.ts';
 import { isCopyName, baseNameOf, Names, parentPathOf } from './names.ts';
 import { removeNumbers } from './numbered.ts';
+import { OpenFilesCache } from './open-files/cache.ts';
 import type { Stat, SyncPorts } from './ports.ts';
 import { departedError, toMirrorError, Failures, PROBLEMS_MAX, repositoryWarning } from './problems.ts';
 import { pull, pullRounds } from './pull.ts';
@@ -90,6 +92,7 @@ export class Sync {
       bucket: settings.bucket,
       ledger,
       tree,
+      openFiles: new OpenFilesCache(ports.disk, tree),
       folders: new VacatedFolders(ports, ledger, tree),
       unstored: new Failures(ports.clock),
       unfetched: new Failures(ports.clock),
@@ -179,9 +182,12 @@ export class Sync {
     this.#needsListing ||= this.#listing?.isWhole === false;
   }
 
-  /** Releases the locks for which one file, or any file, waits. Returns false if none does. The next pass updates them. */
-  release(path?: string): Promise<boolean> {
-    return releaseLocks(this.#space, path);
+  /** Releases one waiting file, or all. Returns false if none can be released. The next pass updates them. */
+  async release(path?: string): Promise<boolean> {
+    const space = this.#space;
+    space.openFiles.clear();
+    const hasDatabases = await releaseDatabases(space, path);
+    return (await releaseLocks(space, path)) || hasDatabases;
   }
 
   async setKeepDates(keepDates: boolean): Promise<void> {
@@ -222,6 +228,7 @@ export class Sync {
     this.#dueMs = Infinity;
     this.#isSettling = false;
     this.#names = undefined;
+    space.openFiles.clear();
     if (space.team.moves.bucketSettings(bucket).resolution === 'lww')
       throw new ApiError('BAD_REQUEST', t.phrase('lastWriterWins', { bucket }));
     if (!(await hasMarker(space))) return this.#pauseWithoutMarker();
@@ -236,6 +243,7 @@ export class Sync {
     }
     if (!(await hasMarker(space))) return this.#pauseWithoutMarker();
     await this.#handleWithheld();
+    if (this.#question === undefined) await cleanUpUnlocked(space);
     await withdrawSideFiles(space);
     if (this.#needsListing) await this.#list();
     this.#busy = new Set();

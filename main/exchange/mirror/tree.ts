@@ -1,7 +1,8 @@
 /** The last known state of the folder on disk. Events only say where to look again. */
 import { buffer } from 'node:stream/consumers';
 import { IGNORE_FILE, parseIgnoreFile, type IgnoreRules } from '../../base/disk/ignore-file.ts';
-import { evictedPathOf, isLockFile, placeholderOf } from '../../base/disk/program-files.ts';
+import { isLockFile } from '../../base/disk/lock-names.ts';
+import { evictedPathOf, placeholderOf } from '../../base/disk/program-files.ts';
 import { observe, type Observed } from '../../base/disk/saves.ts';
 import { MARKER_FILE as BACKUP_MARKER } from '../backup/daily/layout.ts';
 import { ApiError } from '../../contract/api-error.ts';

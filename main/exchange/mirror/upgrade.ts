@@ -1,6 +1,6 @@
 /** Upgrades a ledger of format 1, which did not record whether the mirror or a program had written a file. */
 import { asLastChanged } from '../../../p2p/index.ts';
-import { isLockFile } from '../../base/disk/program-files.ts';
+import { isLockFile } from '../../base/disk/lock-names.ts';
 import { unlessUnreachable } from '../../base/engine/outcomes.ts';
 import { hashOfBytes } from '../../base/formats/content-hash.ts';
 import { databaseNameOf } from './databases/side-files.ts';

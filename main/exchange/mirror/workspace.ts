@@ -7,6 +7,7 @@ import type { Semaphore } from '../../data/files/semaphore.ts';
 import { t } from '../../shared/messages/mirror.ts';
 import type { Entry, MirrorLedger, Swap } from './ledger.ts';
 import { OWN_FOLDER } from './names.ts';
+import type { OpenFilesCache } from './open-files/cache.ts';
 import type { Stat, SyncPorts } from './ports.ts';
 import { toMirrorError, type Failures } from './problems.ts';
 import type { MirrorTree } from './tree.ts';
@@ -31,6 +32,7 @@ export interface Workspace extends SyncPorts {
   readonly bucket: string;
   readonly ledger: MirrorLedger;
   readonly tree: MirrorTree;
+  readonly openFiles: OpenFilesCache;
   readonly folders: VacatedFolders;
   /** Files that could not be stored, by path. */
   readonly unstored: Failures;

@@ -19,7 +19,8 @@ import { hasCode } from '../../shared/reads.ts';
 import { isSameKey } from '../../shared/same-key.ts';
 import { type Backoff, backoff } from '../../base/runtime/clock.ts';
 import { messageOf } from '../../shared/message-of.ts';
-import { isLocked, lockNamesOf } from '../../base/disk/program-files.ts';
+import { lockNamesOf } from '../../base/disk/lock-names.ts';
+import { isLocked } from '../../base/disk/program-files.ts';
 import { observe, checkSaveSettled, type Observed } from '../../base/disk/saves.ts';
 import type { CopyRecord } from './journal.ts';
 import {
@@ -123,7 +124,7 @@ export class Copy {
 
   /** @param names The entries of the copy's folder. */
   async refreshLock(names: readonly string[]): Promise<void> {
-    const isHeld = lockNamesOf(this.#record.file).some((lock) => names.includes(lock));
+    const isHeld = lockNamesOf(this.#record.file, names).some((lock) => names.includes(lock));
     if (isHeld === (this.#record.lock === 'held')) return;
     await this.#note({
       usedAt: this.#ports.clock.wallMs(),

@@ -3,13 +3,13 @@
 /** A real LibreOffice Calc holds a spreadsheet open in the mirrors of two real members. */
 import assert from 'node:assert/strict';
 import { existsSync } from 'node:fs';
-import { readFile, writeFile } from 'node:fs/promises';
+import { readFile, rm, utimes, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { TIMEOUT } from '../../patience.ts';
 import { type Calc, startCalc } from '../harness/calc.ts';
 import { soon } from '../harness/member-harness.ts';
-import { useMirroredPair } from '../harness/mirrored-pair.ts';
+import { type MirroredDisk, useMirroredPair } from '../harness/mirrored-pair.ts';
 import { OPEN_FILE_CASES, type Program, shareFile } from './open-file-cases.ts';
 
 const startMirrors = useMirroredPair();
@@ -59,4 +59,42 @@ test('starting the mirror again updates an open file, whose next save is a confl
   await bens.add('Ben');
   await bens.close();
   await untilKept(name, ['Ada'], ['Ben']);
+});
+
+test('an old lock of Excel makes only the first turn a conflict', TIMEOUT, async (t) => {
+  const { ada, ben, name, edit } = await shareFile(t, CALC, await startMirrors(t));
+  const lock = `${dirname(name)}/~$${CALC.fileName}`;
+  await ben.write(lock, 'Carl');
+  await utimes(ben.path(lock), new Date('2019-03-01'), new Date('2019-03-01'));
+  const documentsOf = async (disk: MirroredDisk) => (await disk.files()).filter((file) => file !== lock);
+  const entries: string[] = [];
+  const takeTurn = async (disk: MirroredDisk, other: MirroredDisk): Promise<void> => {
+    const entry = `turn ${entries.length + 1}`;
+    entries.push(entry);
+    await edit(disk, entry);
+    await disk.syncTo(other);
+  };
+  const untilNoConflict = (): Promise<void> =>
+    soon(async () => {
+      for (const disk of [ada, ben]) {
+        assert.deepEqual(await documentsOf(disk), [name]);
+        assert.deepEqual(await CALC.inspect(disk.path(name)), entries);
+      }
+    });
+  await takeTurn(ada, ben);
+  await untilNoConflict();
+  await takeTurn(ben, ada);
+  await soon(async () => assert.equal((await documentsOf(ben)).length, 2));
+  for (const file of await documentsOf(ben)) if (file !== name) await rm(ben.path(file));
+  await untilNoConflict();
+  for (const [disk, other] of [
+    [ada, ben],
+    [ben, ada],
+    [ada, ben],
+    [ben, ada],
+  ] as const) {
+    await takeTurn(disk, other);
+    await untilNoConflict();
+  }
+  assert.ok(existsSync(ben.path(lock)));
 });

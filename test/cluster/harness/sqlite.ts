@@ -1,4 +1,4 @@
-/** Runs the `sqlite3` program on databases in WAL mode, which have one table of entries. */
+/** Runs the `sqlite3` program on databases that have one table of entries. */
 import assert from 'node:assert/strict';
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -24,8 +24,19 @@ interface Connection {
 const OPTIONS = ['-batch', '-bail', '-init', devNull];
 const SELECT = 'select entry from entries order by rowid';
 
-export async function createDatabase(path: string): Promise<void> {
-  assert.deepEqual(await execute(path, 'pragma journal_mode = wal; create table entries (entry text)'), ['wal']);
+/** @param mode `delete` is SQLite's default. */
+export async function createDatabase(path: string, mode: 'wal' | 'delete' = 'wal'): Promise<void> {
+  assert.deepEqual(await execute(path, `pragma journal_mode = ${mode}; create table entries (entry text)`), [mode]);
+}
+
+/** Reads a database in place, and leaves an empty `-wal` and a `-shm` behind. */
+export function selectReadOnly(path: string): Promise<string[]> {
+  return execute(path, SELECT, '-readonly');
+}
+
+/** Commits one row with a persistent WAL, which stays on the disk with its checkpointed frames. */
+export async function addWithPersistentLog(path: string, entry: string): Promise<void> {
+  await execute(path, `insert into entries values ('${entry}')`, '-cmd', '.filectrl persist_wal 1');
 }
 
 /** Reads a database in place. If no other connection is open, SQLite then checkpoints and deletes the WAL. */
@@ -74,8 +85,8 @@ export async function openDatabase(t: TestContext, path: string): Promise<Connec
   };
 }
 
-async function execute(path: string, sql: string): Promise<string[]> {
+async function execute(path: string, sql: string, ...options: readonly string[]): Promise<string[]> {
   assertDeclared('sqlite');
-  const { stdout } = await promisify(execFile)('sqlite3', [...OPTIONS, path, sql]);
+  const { stdout } = await promisify(execFile)('sqlite3', [...OPTIONS, ...options, path, sql]);
   return stdout.split(/\r?\n/).filter(Boolean);
 }

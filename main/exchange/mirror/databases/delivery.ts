@@ -8,6 +8,7 @@ import { perform, stagedPathOf, stageMirrorFile } from '../swaps.ts';
 import { contentSizeAndType, isVersion, mirrorFileOriginOf, type Version } from '../versions.ts';
 import { isStored, type Plan, type Workspace } from '../workspace.ts';
 import { hashAfterCheckpoint } from './checkpoint.ts';
+import { findLeftovers } from './leftovers.ts';
 import { databasesOf, isCheckpointed } from './local-changes.ts';
 import {
   databaseNameOf,
@@ -31,9 +32,13 @@ export async function planSideFile(space: Workspace, key: string, read: ReadOutc
     (database !== undefined && (await isDatabase(space, database.path)));
   if (!isSideFile) return undefined;
   sideKeys.set(key, { isMissed: false });
-  if (await hasOwnSideFile(space, ledger.of(key), versions)) return { swaps: [], kept: [] };
   // SQLite rebuilds the index, and an index on this disk shows that a program has opened the log.
   const useful = key.endsWith('-shm') ? [] : versions.filter((one) => contentSizeAndType(one).size > 0);
+  if (await hasOwnSideFile(space, ledger.of(key), versions)) {
+    if (database !== undefined && (await waitsForLeftovers(space, database, key, useful)))
+      await requireUnused(space, database.path);
+    return { swaps: [], kept: [] };
+  }
   if (database?.checkpoint !== undefined && isCheckpointed(database) && useful.length > 0) {
     const { hash, wal } = database.checkpoint;
     if (wal === undefined || useful.some(({ value }) => hashOfBytes(value) === wal)) return { swaps: [], kept: [] };
@@ -94,6 +99,19 @@ async function hasOwnSideFile(
   if (own === undefined) return false;
   const isCurrent = versions.some(({ value }) => hashOfBytes(value) === own.base);
   return isCurrent || isDatabaseInUse(space, databaseNameOf(own.path) ?? own.path);
+}
+
+/** Whether only side files without rows keep a teammate's new log from the database. */
+async function waitsForLeftovers(
+  space: Workspace,
+  database: Entry,
+  key: string,
+  versions: readonly Version[],
+): Promise<boolean> {
+  const known = new Set([database.checkpoint?.wal, ...space.ledger.of(key).map(({ base }) => base)]);
+  const logs = key.endsWith('-wal') ? versions.filter(({ value }) => !known.has(hashOfBytes(value))) : [];
+  if (logs.length === 0 || (await findLeftovers(space, database.path)) === undefined) return false;
+  return isCheckpointed(database) || (await findPaired(space, database, logs)) !== undefined;
 }
 
 /** A side file of 0.8 or of an import does not name its database, and belongs to its writer's version. */

@@ -43,12 +43,20 @@ export async function isDatabase(space: Workspace, path: string): Promise<boolea
 
 /** Whether a program of this computer has left a log or a hot journal, or has opened a teammate's log. */
 export async function isDatabaseInUse(space: Workspace, path: string): Promise<boolean> {
-  const [wal, shm, journal] = await Promise.all(SIDE_SUFFIXES.map((suffix) => statOwnFile(space, path + suffix)));
+  const [wal, shm] = await Promise.all(['-wal', '-shm'].map((suffix) => statOwnFile(space, path + suffix)));
   const isInUse =
     wal !== undefined ||
     (shm !== undefined && (await space.disk.stat(`${path}-wal`)) !== undefined) ||
-    (journal !== undefined && (await readStart(space, `${path}-journal`, JOURNAL_HEADER_BYTES)).some(Boolean));
+    (await hasHotJournal(space, path));
   return isInUse && isDatabase(space, path);
+}
+
+/** Whether a program of this computer is in a transaction, or has crashed in one. */
+export async function hasHotJournal(space: Workspace, database: string): Promise<boolean> {
+  const path = `${database}-journal`;
+  return (
+    (await statOwnFile(space, path)) !== undefined && (await readStart(space, path, JOURNAL_HEADER_BYTES)).some(Boolean)
+  );
 }
 
 /** The teammates' side files beside a path. They must leave before another file takes the path. */

@@ -106,6 +106,7 @@ test('a teammate’s log stays while a program on this disk reads it', async () 
   const mirrored = await withBensLog();
   const index = Buffer.from('index');
   mirrored.disk.write(SHM, index);
+  mirrored.disk.open(SHM, 'write');
   await benStores(mirrored, DB, four.closed);
   for (const key of [WAL, SHM]) await benStores(mirrored, key, undefined);
   assert.deepEqual(filesOf(mirrored), { [DB]: two.open, [WAL]: two.wal, [SHM]: index });
@@ -185,4 +186,114 @@ test('a journal that outlasts its transactions makes no conflict', async () => {
     await benStores(mirrored, JOURNAL, cold('ben'), typeOf(four.closed, cold('ben')));
     assert.deepEqual(filesOf(mirrored), { [DB]: four.closed, [JOURNAL]: cold('ben') });
   }
+});
+
+/** A closed database with the side files that a connection has left. */
+async function withLeftovers(wal: Buffer | string = ''): Promise<Mirrored> {
+  const mirrored = await Mirrored.start();
+  await benStores(mirrored, DB, two.closed);
+  mirrored.disk.write(WAL, wal);
+  mirrored.disk.write(SHM, 'index');
+  await mirrored.run(2_000);
+  return mirrored;
+}
+
+async function benPublishes(mirrored: Mirrored): Promise<void> {
+  await benStores(mirrored, DB, four.closed);
+  await mirrored.run(2_000);
+}
+
+const isUntouched = (mirrored: Mirrored): boolean =>
+  two.closed.equals(filesOf(mirrored)[DB] ?? Buffer.of()) && WAL in filesOf(mirrored);
+
+test('a closed database catches up if its log is empty or checkpointed', async () => {
+  for (const wal of ['', two.wal]) {
+    const mirrored = await withLeftovers(wal);
+    await benPublishes(mirrored);
+    assert.deepEqual([filesOf(mirrored), mirrored.report.problems], [{ [DB]: four.closed }, []]);
+    mirrored.disk.write(DB, 'ada');
+    await mirrored.run(2_000);
+    assert.deepEqual(await mirrored.keys(), { [DB]: ['ada'] });
+  }
+});
+
+test('a closed database gets a teammate’s log, also after it was read beside an earlier one', async () => {
+  for (const hasEarlierLog of [false, true]) {
+    const mirrored = await withBensLog();
+    if (!hasEarlierLog) {
+      await benStores(mirrored, WAL, undefined);
+      mirrored.disk.write(WAL, '');
+    }
+    mirrored.disk.write(SHM, 'ada');
+    await mirrored.run(2_000);
+    const log = { bucket: BUCKET, key: WAL, value: four.wal, contentType: typeOf(two.open, four.wal) };
+    if (hasEarlierLog) await mirrored.benWrites(WAL, four.wal, log.contentType);
+    else await mirrored.team.finish(mirrored.ben.keys.write(log));
+    await mirrored.run();
+    assert.deepEqual([filesOf(mirrored), mirrored.report.problems], [{ [DB]: two.open, [WAL]: four.wal }, []]);
+  }
+});
+
+test('a closed database follows its deletion, without a pause', async () => {
+  const mirrored = await withLeftovers();
+  await benStores(mirrored, DB, undefined);
+  await mirrored.run();
+  assert.deepEqual([filesOf(mirrored), await mirrored.keys(), mirrored.report.question], [{}, {}, undefined]);
+});
+
+test('ignored side files do not hold a closed database', async () => {
+  const mirrored = await withLeftovers();
+  mirrored.disk.write('.ringleafignore', '*-wal\n*-shm\n');
+  await benPublishes(mirrored);
+  assert.deepEqual(filesOf(mirrored), { [DB]: four.closed });
+});
+
+test('nothing frees an empty log while it is open or locked, or the system is silent', async () => {
+  const obstacles: ((disk: MemoryDisk) => void)[] = [
+    (disk) => disk.open(DB, 'read'),
+    (disk) => disk.open(SHM, 'write'),
+    (disk) => (disk.recordLocks = 'held'),
+    (disk) => (disk.isAnswering = false),
+  ];
+  for (const obstruct of obstacles) {
+    const mirrored = await withLeftovers();
+    obstruct(mirrored.disk);
+    await benPublishes(mirrored);
+    await mirrored.release();
+    await mirrored.run(1_000);
+    assert.ok(isUntouched(mirrored), String(obstruct));
+    mirrored.disk.opened.clear();
+    Object.assign(mirrored.disk, { recordLocks: 'free', isAnswering: true });
+    await mirrored.run(11_000);
+    assert.deepEqual(filesOf(mirrored), { [DB]: four.closed });
+  }
+});
+
+test('only a release frees an empty log whose locks are unknown', async () => {
+  const mirrored = await withLeftovers();
+  mirrored.disk.recordLocks = 'unknown';
+  await benPublishes(mirrored);
+  assert.deepEqual([isUntouched(mirrored), mirrored.report.problems?.[0]?.releasable], [true, true]);
+  await mirrored.release(DB);
+  await mirrored.run(1_000);
+  assert.deepEqual(filesOf(mirrored), { [DB]: four.closed });
+  mirrored.disk.write(DB, 'ada');
+  await mirrored.run(2_000);
+  assert.equal((await mirrored.keys())[DB]?.length, 2);
+});
+
+test('a connection that starts after the system has answered keeps its side files', async () => {
+  const mirrored = await withLeftovers();
+  const { disk } = mirrored;
+  let asked = 0;
+  mirrored.step = (operation) => {
+    if (operation === 'listOpenFiles') asked += 1;
+    // The first question only finds that the database could be freed.
+    else if (asked === 2 && disk.opened.size === 0) {
+      disk.open(DB, 'write');
+      disk.write(SHM, 'index');
+    }
+  };
+  await benPublishes(mirrored);
+  assert.deepEqual([disk.opened.size, isUntouched(mirrored)], [1, true]);
 });

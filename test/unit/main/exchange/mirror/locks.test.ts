@@ -1,6 +1,7 @@
 /** Files that a program has open, and saves that are only on the disk. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { isDisposable } from '../../../../../main/base/disk/program-files.ts';
 import { moveKey } from '../../../../../main/data/moves/moving/move-key.ts';
 import { BUCKET, FOLDER } from '../../../../sim/moves/team.ts';
 import { lockOf } from './memory-disk.ts';
@@ -236,4 +237,87 @@ test('later saves after a release are not merged over the moved version that the
     await mirrored.run();
   }
   assert.deepEqual(await mirrored.keys(), { 'b.md': ['ada 2\n\none\n\ntwo\n', 'one\n\nben\n\ntwo\n\nend\n'] });
+});
+
+const PROGRAMS = [
+  { program: 'InDesign', document: 'd/Flyer.indd', lock: 'd/~flyer~7qe2m(.idlk', isShared: false },
+  { program: 'InDesign, in capitals', document: 'flyer.INDD', lock: '~FLYER~7QE2M(.IDLK', isShared: false },
+  { program: 'ArchiCAD', document: 'House.pln', lock: 'House.pln.lck', isShared: false },
+  { program: 'Access', document: 'Stock.mdb', lock: 'Stock.ldb', isShared: true },
+  { program: 'Affinity', document: 'Logo.afdesign', lock: 'Logo.afdesign~lock~', isShared: false },
+  { program: 'Premiere', document: 'Film.prproj', lock: 'Film.prlock', isShared: true },
+];
+
+for (const { program, document, lock, isShared } of PROGRAMS)
+  test(`${program}: the save of an open document is a sibling of a teammate’s`, async () => {
+    const mirrored = await Mirrored.start();
+    const { disk } = mirrored;
+    for (const path of [document, lock]) disk.write(path, 'first');
+    await mirrored.run(2_000);
+    assert.deepEqual([lock in (await mirrored.keys()), mirrored.sync.openKeys], [isShared, [document]]);
+    assert.equal(isDisposable(lock), program.startsWith('InDesign'));
+    if (isShared) await benSaves(mirrored, undefined, lock);
+    await benSaves(mirrored, 'ben', document);
+    disk.write(document, 'ada');
+    await mirrored.run(2_000);
+    assert.deepEqual((await mirrored.keys())[document], ['ada', 'ben']);
+    await benSaves(mirrored, 'ben 2', document);
+    disk.remove(lock);
+    await mirrored.run(1_000);
+    assert.equal(disk.texts[document], 'ben 2');
+  });
+
+test('a teammate’s lock, another document’s lock and a file that is only named like a lock hold nothing', async () => {
+  const mirrored = await Mirrored.start();
+  const keys = ['Stock.mdb', 'Film.prproj', 'Flyer.indd', '000005.ldb'];
+  for (const path of [...keys, '~flyer 2~7qe2m(.idlk']) mirrored.disk.write(path, 'first');
+  await mirrored.run(2_000);
+  for (const key of ['Stock.ldb', 'Film.prlock', ...keys]) await benSaves(mirrored, 'ben', key);
+  assert.deepEqual(
+    keys.filter((key) => mirrored.disk.texts[key] !== 'ben'),
+    [],
+  );
+});
+
+const OLD_LOCK = 'd/~$Budget.ods';
+
+/** The number of versions after each of three turns of Ben and Ada. Ada resolves a conflict by deleting a file. */
+async function takeTurns(mirrored: Mirrored, isDeleted = (path: string) => path !== SHEET): Promise<number[]> {
+  const counts: number[] = [];
+  for (const turn of [1, 2, 3]) {
+    await benSaves(mirrored, `ben ${turn}`);
+    counts.push((await adaSaves(mirrored, `ada ${turn}`))[SHEET]?.length ?? 0);
+    const files = Object.keys(mirrored.disk.texts).filter((path) => path !== OLD_LOCK);
+    if (files.length > 1) for (const path of files.filter(isDeleted)) mirrored.disk.remove(path);
+    await mirrored.run();
+  }
+  return counts;
+}
+
+async function withOldLock(): Promise<Mirrored> {
+  const mirrored = await Mirrored.start();
+  for (const path of [SHEET, OLD_LOCK]) mirrored.disk.write(path, 'first');
+  await mirrored.run(2_000);
+  return mirrored;
+}
+
+test('a lock from before the boot that a save leaves unchanged causes no further conflict', async () => {
+  for (const keepsOwn of [true, false]) {
+    const mirrored = await withOldLock();
+    mirrored.disk.reboot();
+    assert.deepEqual(await takeTurns(mirrored, (path) => (path === SHEET) !== keepsOwn), [2, 1, 1]);
+    mirrored.disk.write(OLD_LOCK, 'again');
+    await benSaves(mirrored, 'ben');
+    assert.deepEqual(waitingIn(mirrored), [SHEET]);
+    mirrored.disk.reboot();
+    await mirrored.run(3_000);
+    assert.deepEqual(await adaSaves(mirrored, 'ada'), { [SHEET]: ['ada', 'ben'] });
+  }
+});
+
+test('a released lock of this boot causes a conflict at every turn', async () => {
+  const mirrored = await withOldLock();
+  await benSaves(mirrored, 'ben');
+  await mirrored.release();
+  assert.deepEqual(await takeTurns(mirrored), [2, 2, 2]);
 });

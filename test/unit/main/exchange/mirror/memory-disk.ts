@@ -25,11 +25,24 @@ export class MemoryDisk {
   ignoresCase = false;
   /** A renamed file then gets another id, as on FAT. */
   changesIds = false;
+  /** The files that visible processes have open. */
+  readonly opened = new Map<Inode, 'read' | 'write'>();
+  /** What the system says about record locks. */
+  recordLocks: 'held' | 'free' | 'unknown' = 'free';
+  /** Whether the system says in time which files are open. */
+  isAnswering = true;
   #clock = 0;
   #bootedAt = 0;
 
   reboot(): void {
     this.#bootedAt = this.#clock += 1;
+  }
+
+  /** Returns a function that closes the file, which causes no event. */
+  open(path: string, access: 'read' | 'write'): () => void {
+    const inode = this.nodes.get(path) ?? this.#add(path, 'file');
+    this.opened.set(inode, access);
+    return () => void this.opened.delete(inode);
   }
 
   /** The path as listings show it, as far as it exists. */
@@ -139,6 +152,15 @@ export class MemoryDisk {
           return isEmpty;
         }),
       syncFolder: (path) => run('syncFolder', path, () => undefined),
+      listOpenFiles: () =>
+        run('listOpenFiles', '', () => {
+          const [opened, recordLocks] = [new Map(this.opened), this.recordLocks];
+          const accessTo = async (path: string) => {
+            const inode = this.nodes.get(this.spelled(path));
+            return inode && opened.get(inode);
+          };
+          return this.isAnswering ? { accessTo, recordLocksOn: async () => recordLocks } : undefined;
+        }),
       bootedAtMs: () => this.#bootedAt,
       roomBytes: () => Promise.resolve(Infinity),
     };

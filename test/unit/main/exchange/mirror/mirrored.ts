@@ -25,6 +25,8 @@ export class Mirrored {
   step: (operation: string, path: string) => void = () => undefined;
   /** The mirror's writes to the team and to the disk. */
   writes = 0;
+  /** How often the mirror has asked the system for its open files. */
+  questions = 0;
   /** The prefixes of the folders that have gone themselves. */
   readonly removedByAda = new Set<string>();
   readonly removedByBen = new Set<string>();
@@ -115,6 +117,7 @@ export class Mirrored {
         throw error;
       }
       if (['write', 'rename', 'place'].includes(operation)) this.writes += 1;
+      if (operation === 'listOpenFiles') this.questions += 1;
     };
     const ports: SyncPorts = {
       disk: this.disk.port(step),

@@ -1,0 +1,51 @@
+/** Asks the operating system which files are open. */
+import { lstat } from 'node:fs/promises';
+import { join } from 'node:path';
+import { unless } from '../../../base/disk/local-file.ts';
+import { within, type Clock } from '../../../base/runtime/clock.ts';
+import { groupBy } from '../../../shared/group-by.ts';
+import type { OpenFiles } from '../ports.ts';
+import { readLsofDescriptors, readProcDescriptors, type Descriptor } from './descriptors.ts';
+import { readRecordLocks } from './record-locks.ts';
+
+/** A process with a file on an unreachable server can block the answer. */
+const TIMEOUT_MS = 5_000;
+
+/** Returns `undefined` if the system fails to answer in time. */
+export async function listOpenFiles(
+  root: string,
+  names: ReadonlySet<string>,
+  clock: Clock,
+): Promise<OpenFiles | undefined> {
+  const ended = new AbortController();
+  try {
+    return await within(clock, TIMEOUT_MS, query(root, names, ended.signal));
+  } catch {
+    return undefined;
+  } finally {
+    ended.abort();
+  }
+}
+
+async function query(root: string, names: ReadonlySet<string>, signal: AbortSignal): Promise<OpenFiles> {
+  const byInode = groupBy(await readDescriptors(names, signal), ({ dev, ino }) => `${dev} ${ino}`);
+  const findRecordLocks = process.platform === 'linux' ? await readRecordLocks() : undefined;
+  const statOf = (path: string) => lstat(join(root, path), { bigint: true }).catch(unless('ENOENT', 'ENOTDIR'));
+  return {
+    async accessTo(path) {
+      const file = await statOf(path);
+      const descriptors = file && byInode.get(`${file.dev} ${file.ino}`);
+      return descriptors && (descriptors.some(({ isWritable }) => isWritable) ? 'write' : 'read');
+    },
+    async recordLocksOn(path) {
+      const file = await statOf(path);
+      return file === undefined || findRecordLocks === undefined ? 'unknown' : findRecordLocks(join(root, path), file);
+    },
+  };
+}
+
+/** Windows needs no list, because it refuses to rename an open file. */
+async function readDescriptors(names: ReadonlySet<string>, signal: AbortSignal): Promise<readonly Descriptor[]> {
+  if (process.platform === 'linux') return readProcDescriptors(names, signal);
+  return process.platform === 'darwin' ? readLsofDescriptors('/usr/sbin/lsof', signal) : [];
+}
