@@ -49,11 +49,10 @@ export function isWriterReleased(entry: Entry): boolean {
 }
 
 /** The entry of a file that was saved. A lock that predates the boot and has outlasted the save belongs to no program. */
-export async function withStaleLocks(space: Workspace, entry: Entry): Promise<Entry> {
-  const stale = (await findLocks(space, entry.path)).filter((lock) => predatesBoot(space, lock)).map(staleIdOf);
-  return stale.length === 0
-    ? entry
-    : { ...entry, releasedLocks: [...new Set([...(entry.releasedLocks ?? []), ...stale])] };
+export function withStaleLocks(space: Workspace, entry: Entry): Entry {
+  const stale = scannedLocks(space, entry.path).filter((lock) => predatesBoot(space, lock));
+  if (stale.length === 0) return entry;
+  return { ...entry, releasedLocks: [...new Set([...(entry.releasedLocks ?? []), ...stale.map(staleIdOf)])] };
 }
 
 /** Releases the locks and writers for which one file, or any file, waits. Returns false if there are none. */
@@ -85,16 +84,10 @@ export async function retryClosed(space: Workspace): Promise<void> {
 export function lockedKeys(space: Workspace): readonly string[] {
   const { ledger, tree } = space;
   if (tree.locks.size === 0) return [];
-  const folders = groupBy([...tree.locks.keys()], folderOf);
+  const folders = new Set([...tree.locks.keys()].map(folderOf));
   const matches = ledger.entries
     .filter(({ path }) => folders.has(folderOf(path)))
-    .flatMap((entry) => {
-      const listed = hasRandomLockName(entry.path) ? folders.get(folderOf(entry.path))?.map(baseNameOf) : [];
-      return lockPathsOf(entry.path, listed ?? []).flatMap((path) => {
-        const stat = tree.locks.get(path);
-        return stat === undefined || isFetched(ledger.at(path), stat) ? [] : { entry, path, stat };
-      });
-    });
+    .flatMap((entry) => scannedLocks(space, entry.path).map((lock) => ({ ...lock, entry })));
   const certain = [...groupBy(matches, ({ path }) => path).values()].filter((same) => same.length === 1).flat();
   return [...new Set(certain.filter((lock) => holds(space, lock, lock.entry)).map(({ entry }) => entry.key))];
 }
@@ -140,6 +133,15 @@ async function findLocks(space: Workspace, document: string): Promise<readonly L
     ? await space.disk.list(parentPathOf(document)).catch(unless('ENOENT', 'ENOTDIR'))
     : [];
   return statLocks(space, lockPathsOf(document, listed ?? []));
+}
+
+/** Like `findLocks`, as of the last scan. */
+function scannedLocks({ ledger, tree }: Workspace, document: string): readonly Lock[] {
+  const listed = hasRandomLockName(document) ? [...tree.locks.keys()].map(baseNameOf) : [];
+  return lockPathsOf(document, [...new Set(listed)]).flatMap((path) => {
+    const stat = tree.locks.get(path);
+    return stat === undefined || isFetched(ledger.at(path), stat) ? [] : { path, stat };
+  });
 }
 
 async function statLocks(space: Workspace, paths: readonly string[]): Promise<readonly Lock[]> {

@@ -174,7 +174,7 @@ async function prepare(space: Workspace, given: Entry, stat: Stat): Promise<Writ
   const hash = bytes === undefined ? await hashOfChunks(disk.read(path)) : hashOfBytes(bytes);
   if (await hasChanged()) return {};
   if (hash === given.hash) return { set: [{ ...given, stamp, id, size }] };
-  const entry = given.hash === '' ? given : await withStaleLocks(space, given);
+  const entry = given.hash === '' ? given : withStaleLocks(space, given);
   const contentType = (await typeOfSideFile(space, path, hash)) ?? typeOfFile(entry, bytes);
   const file = {
     ...entry,

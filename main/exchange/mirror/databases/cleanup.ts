@@ -46,9 +46,10 @@ async function findWaiting(
   const waiting = new Map<Leftovers, readonly string[]>();
   for (const [database, keys] of byDatabase) {
     const entry = space.ledger.at(database);
-    if (entry === undefined || !isStored(space, entry)) continue;
+    if (entry !== undefined && !isStored(space, entry)) continue;
     const leftovers = await findLeftovers(space, database).catch(() => undefined);
-    if (leftovers?.stats.get(database)?.stamp === entry.stamp && leftovers.own.length > 0) waiting.set(leftovers, keys);
+    if (leftovers === undefined || leftovers.own.length === 0) continue;
+    if (leftovers.stats.get(database)?.stamp === entry?.stamp) waiting.set(leftovers, keys);
   }
   return waiting;
 }

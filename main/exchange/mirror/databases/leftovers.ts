@@ -18,12 +18,12 @@ export async function findLeftovers(space: Workspace, database: string): Promise
   const [shm, wal] = [`${database}-shm`, `${database}-wal`];
   const stats = new Map<string, Stat | undefined>();
   for (const path of [database, shm, wal]) stats.set(path, await disk.statNow(path));
-  const main = stats.get(database);
-  if (main?.kind !== 'file' || (await hasHotJournal(space, database))) return undefined;
+  if (await hasHotJournal(space, database)) return undefined;
   const own: string[] = [];
   for (const path of [shm, wal]) if ((await statOwnFile(space, path)) !== undefined) own.push(path);
   const size = own.includes(wal) ? (stats.get(wal)?.size ?? 0) : 0;
-  const hasRows = size > 0 && !(await isCopiedToDatabase(disk, { ...main, path: database }, { path: wal, size }));
+  const main = { path: database, size: stats.get(database)?.size ?? 0 };
+  const hasRows = size > 0 && !(await isCopiedToDatabase(disk, main, { path: wal, size }));
   return hasRows ? undefined : { database, stats, own };
 }
 

@@ -297,3 +297,17 @@ test('a connection that starts after the system has answered keeps its side file
   await benPublishes(mirrored);
   assert.deepEqual([disk.opened.size, isUntouched(mirrored)], [1, true]);
 });
+
+test('the side files of a deleted database keep a new one away only if they have rows', async () => {
+  for (const [wal, arrived] of [
+    ['', four.closed],
+    [two.wal, undefined],
+  ] as const) {
+    const mirrored = await Mirrored.start();
+    mirrored.disk.write('a.db-wal', wal);
+    mirrored.disk.write('a.db-shm', 'index');
+    await benStores(mirrored, 'a.db', four.closed);
+    await mirrored.run(2_000);
+    assert.deepEqual(filesOf(mirrored)['a.db'], arrived);
+  }
+});
