@@ -1,6 +1,6 @@
 /** Lists the file descriptors of the processes that this user can see. */
 import { execFile } from 'node:child_process';
-import { readlinkSync } from 'node:fs';
+import { readdirSync, readlinkSync } from 'node:fs';
 import { readdir, readFile, stat } from 'node:fs/promises';
 import { basename } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
@@ -21,12 +21,13 @@ const LSOF_BYTES_MAX = 64 * 1024 * 1024;
  */
 export async function readProcDescriptors(names: ReadonlySet<string>, signal: AbortSignal): Promise<Descriptor[]> {
   const descriptors: Descriptor[] = [];
+  let count = 0;
   for (const pid of (await readdir('/proc')).filter((name) => /^\d+$/.test(name))) {
-    // The process may have ended, or belong to another user.
-    for (const [at, fd] of (await readdir(`/proc/${pid}/fd`).catch(() => [])).entries()) {
-      if ((at + 1) % LINKS_AT_ONCE === 0) await setImmediate();
+    for (const fd of readProc(() => readdirSync(`/proc/${pid}/fd`)) ?? []) {
+      count += 1;
+      if (count % LINKS_AT_ONCE === 0) await setImmediate();
       signal.throwIfAborted();
-      if (!names.has(nameOf(pid, fd))) continue;
+      if (!names.has(basename(readProc(() => readlinkSync(`/proc/${pid}/fd/${fd}`)) ?? ''))) continue;
       const descriptor = await readDescriptor(pid, fd).catch(() => undefined);
       if (descriptor !== undefined) descriptors.push(descriptor);
     }
@@ -34,12 +35,15 @@ export async function readProcDescriptors(names: ReadonlySet<string>, signal: Ab
   return descriptors;
 }
 
-/** Synchronous, because the kernel answers from memory, and a desktop has tens of thousands of descriptors. */
-function nameOf(pid: string, fd: string): string {
+/**
+ * Returns `undefined` if the process has ended, or belongs to another user. The reads are synchronous, because the
+ * kernel answers from memory, and thousands of trips through the thread pool take seconds on a busy computer.
+ */
+function readProc<T>(read: () => T): T | undefined {
   try {
-    return basename(readlinkSync(`/proc/${pid}/fd/${fd}`));
+    return read();
   } catch {
-    return '';
+    return undefined;
   }
 }
 

@@ -9,7 +9,7 @@ import { readLsofDescriptors, readProcDescriptors, type Descriptor } from './des
 import { readRecordLocks } from './record-locks.ts';
 
 /** A process with a file on an unreachable server can block the answer. */
-const TIMEOUT_MS = 5_000;
+const TIMEOUT_MS = 15_000;
 
 /** Returns `undefined` if the system fails to answer in time. */
 export async function listOpenFiles(
