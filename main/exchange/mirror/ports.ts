@@ -26,6 +26,7 @@ export type RecordLocks = 'held' | 'free' | 'unknown';
 export interface OpenFiles {
   /** `undefined` unless a visible process has the file open. Other users' processes are usually invisible. */
   accessTo(path: string): Promise<'read' | 'write' | undefined>;
+  /** Unlike `accessTo`, it tells the current state. */
   recordLocksOn(path: string): Promise<RecordLocks>;
 }
 

@@ -11,25 +11,31 @@ interface FileId {
 const INITIAL_NAMESPACE = 'pid:[4026531836]';
 /** ext2 to ext4, XFS, Btrfs, F2FS, ZFS and tmpfs. On other file systems, another kernel or layer may hold the lock. */
 const LOCAL_FILE_SYSTEMS = new Set([0xef53, 0x58465342, 0x9123683e, 0xf2f52010, 0x2fc12fc1, 0x01021994]);
+/** Btrfs and overlayfs may give `stat` another device number than the list has, so only the inode identifies a file. */
+const RENUMBERING_FILE_SYSTEMS = new Set([0x9123683e, 0x794c7630]);
 const LOCKED_FILE = / ([\da-f]+):([\da-f]+):(\d+) /g;
 
-/** Returns a function that looks a file up in the list. */
-export async function readRecordLocks(): Promise<(path: string, file: FileId) => Promise<RecordLocks>> {
+export async function readRecordLocks(path: string, file: FileId): Promise<RecordLocks> {
+  const { type } = await statfs(path);
+  const isInitial = (await readlink('/proc/self/ns/pid').catch(() => '')) === INITIAL_NAMESPACE;
   const read = (): Promise<string> => readFile('/proc/locks', 'utf8');
   // The kernel returns a page at a time, and skips a line if an earlier lock ends in between.
-  const text = await Promise.all([read(), read()]).catch(() => undefined);
-  const isComplete = text !== undefined && (await readlink('/proc/self/ns/pid').catch(() => '')) === INITIAL_NAMESPACE;
-  const locked = [...(text ?? []).join('').matchAll(LOCKED_FILE)].map(([, major, minor, ino = '']) => ({
-    dev: deviceOf(BigInt(`0x${major}`), BigInt(`0x${minor}`)),
-    ino: BigInt(ino),
-  }));
-  return async (path, file) => {
-    const same = locked.filter(({ ino }) => ino === file.ino);
-    if (same.some(({ dev }) => dev === file.dev)) return 'held';
-    // Btrfs gives `stat` another device number than the list has.
-    if (same.length > 0 || !isComplete) return 'unknown';
-    return LOCAL_FILE_SYSTEMS.has((await statfs(path)).type) ? 'free' : 'unknown';
-  };
+  const lists = await Promise.all([read(), read()]).catch(() => undefined);
+  if (lists === undefined) return 'unknown';
+  const locks = findRecordLocks(lists.join(''), file, type);
+  return locks === 'free' && !isInitial ? 'unknown' : locks;
+}
+
+/**
+ * Looks a file up in the text of `/proc/locks`.
+ * @param fileSystem The type that `statfs` reports for the file.
+ */
+export function findRecordLocks(list: string, file: FileId, fileSystem: number): RecordLocks {
+  const devices = [...list.matchAll(LOCKED_FILE)].flatMap(([, major, minor, ino = '']) =>
+    BigInt(ino) === file.ino ? deviceOf(BigInt(`0x${major}`), BigInt(`0x${minor}`)) : [],
+  );
+  if (devices.length === 0) return LOCAL_FILE_SYSTEMS.has(fileSystem) ? 'free' : 'unknown';
+  return devices.includes(file.dev) || RENUMBERING_FILE_SYSTEMS.has(fileSystem) ? 'held' : 'unknown';
 }
 
 /** Linux's `makedev`. */

@@ -29,7 +29,6 @@ export async function listOpenFiles(
 
 async function query(root: string, names: ReadonlySet<string>, signal: AbortSignal): Promise<OpenFiles> {
   const byInode = groupBy(await readDescriptors(names, signal), ({ dev, ino }) => `${dev} ${ino}`);
-  const findRecordLocks = process.platform === 'linux' ? await readRecordLocks() : undefined;
   const statOf = (path: string) => lstat(join(root, path), { bigint: true }).catch(unless('ENOENT', 'ENOTDIR'));
   return {
     async accessTo(path) {
@@ -39,7 +38,7 @@ async function query(root: string, names: ReadonlySet<string>, signal: AbortSign
     },
     async recordLocksOn(path) {
       const file = await statOf(path);
-      return file === undefined || findRecordLocks === undefined ? 'unknown' : findRecordLocks(join(root, path), file);
+      return file === undefined || process.platform !== 'linux' ? 'unknown' : readRecordLocks(join(root, path), file);
     },
   };
 }

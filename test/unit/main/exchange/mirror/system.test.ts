@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
 import { test, type TestContext } from 'node:test';
 import { readLsofDescriptors } from '../../../../../main/exchange/mirror/open-files/descriptors.ts';
+import { findRecordLocks } from '../../../../../main/exchange/mirror/open-files/record-locks.ts';
 import { listOpenFiles } from '../../../../../main/exchange/mirror/open-files/system.ts';
 import { systemClock, type Clock } from '../../../../../main/base/runtime/clock.ts';
 import { assertDeclared } from '../../../../provide/need.ts';
@@ -14,7 +15,7 @@ const FLAGS = { 'Müller 1.txt': 'r+', 'appended.txt': 'a', 'read.txt': 'r', 'cl
 const NAMES = Object.keys(FLAGS);
 const ACCESS = ['write', 'write', 'read', undefined];
 const PATIENT: Clock = { ...systemClock, sleep: () => new Promise(() => undefined) };
-const [EXT4, TMPFS] = [0xef53, 0x01021994];
+const [EXT4, TMPFS, BTRFS, OVERLAY, NFS] = [0xef53, 0x01021994, 0x9123683e, 0x794c7630, 0x6969];
 
 function openFiles(t: TestContext): string {
   const dir = mkdtempSync(join(tmpdir(), 'ringleaf-open-'));
@@ -58,7 +59,8 @@ test('a late answer counts as none, and a missing lsof fails', async (t) => {
 
 test('a connection’s lock is never reported as free, and is seen to end on a local Linux disk', async (t) => {
   const dir = openFiles(t);
-  const locks = async () => (await listOpenFiles(dir, new Set(), PATIENT))?.recordLocksOn('a.db');
+  const open = (await listOpenFiles(dir, new Set(), PATIENT)) ?? assert.fail('no answer');
+  const locks = () => open.recordLocksOn('a.db');
   const isProvable =
     process.platform === 'linux' &&
     readlinkSync('/proc/self/ns/pid') === 'pid:[4026531836]' &&
@@ -68,4 +70,13 @@ test('a connection’s lock is never reported as free, and is seen to end on a l
   const whileOpen = await locks();
   database.close();
   assert.match(`${whileOpen} ${await locks()}`, isProvable ? /^held free$/ : /^(?:held|unknown) (?:free|unknown)$/);
+});
+
+test('a lock is found on file systems that renumber devices, and is known to be free only on local ones', () => {
+  const list = '1: POSIX  ADVISORY  READ 4711 00:1f:257 1073741826 1073742335\n';
+  const find = (dev: bigint, ino: bigint): string[] =>
+    [EXT4, BTRFS, OVERLAY, NFS].map((type) => findRecordLocks(list, { dev, ino }, type));
+  assert.deepEqual(find(0x1fn, 257n), ['held', 'held', 'held', 'held']);
+  assert.deepEqual(find(0x20n, 257n), ['unknown', 'held', 'held', 'unknown']);
+  assert.deepEqual(find(0x1fn, 258n), ['free', 'free', 'unknown', 'unknown']);
 });
