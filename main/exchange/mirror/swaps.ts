@@ -129,10 +129,12 @@ export async function removeStaged(space: Workspace): Promise<boolean> {
   return isDone;
 }
 
-/** Removes a file from its path at once. `removeStaged` deletes it. */
-export async function discard(space: Workspace, path: string): Promise<void> {
-  await space.disk.rename(path, pathIn(space, STAGED + space.newId()));
+/** Moves a file into the marker folder, where `removeStaged` deletes it. Returns its new path. */
+export async function discard(space: Workspace, path: string): Promise<string> {
+  const discarded = pathIn(space, STAGED + space.newId());
+  await space.disk.rename(path, discarded);
   space.tree.note(path, undefined);
+  return discarded;
 }
 
 /** Returns false if another program has the file open. */

@@ -1,9 +1,10 @@
 /**
  * Deletes the leftovers of closed databases for which a change waits, as SQLite's last connection would have:
  *
- *     examine the log ─► ask the system ─► stamps still the same ─► remove the index and the log ─► delete their keys
+ *     examine the log ─► ask the system ─► same stamps ─► move the files away ─► still unlocked ─► delete their keys
  *
- * A connection that starts after the answer resets the index, which changes its stamp.
+ * A connection that starts after the answer resets the index, which changes its stamp. One in exclusive locking mode
+ * has no index. It locks the database before it opens the log, so the last check finds it, and the files return.
  */
 import { push } from '../push.ts';
 import { discard } from '../swaps.ts';
@@ -54,24 +55,43 @@ async function findWaiting(
   return waiting;
 }
 
-/** Returns false if a file has changed, or if the system refuses, as Windows does while a connection is open. */
-async function remove(space: Workspace, { stats, own }: Leftovers, keys: readonly string[]): Promise<boolean> {
-  const { disk, ledger, unfetched } = space;
-  const expected = new Map(stats);
-  try {
-    for (const side of own) {
-      for (const [path, stat] of expected) if ((await disk.statNow(path))?.stamp !== stat?.stamp) return false;
-      await discard(space, side);
-      expected.set(side, undefined);
+/** Returns false if the side files stay. */
+async function remove(space: Workspace, leftovers: Leftovers, keys: readonly string[]): Promise<boolean> {
+  const { disk, ledger, tree, unfetched } = space;
+  const moved = new Map<string, string>();
+  // Windows refuses the move while a connection is open.
+  if (!(await moveIfUnused(space, leftovers, moved).catch(() => false))) {
+    for (const [side, discarded] of moved) {
+      await disk.place(discarded, side);
+      tree.note(side, await disk.statNow(side));
     }
-  } catch {
     return false;
   }
-  const stored = own.flatMap((path) => ledger.at(path) ?? []).filter(({ pending }) => pending === undefined);
+  const stored = leftovers.own.flatMap((path) => ledger.at(path) ?? []).filter(({ pending }) => pending === undefined);
   await push(
     space,
     stored.map((entry) => ({ entry, stat: undefined })),
   );
   for (const key of keys) unfetched.retryNow(key);
+  return true;
+}
+
+/**
+ * Discards the side files. Returns false if a connection may have opened one of them.
+ * @param moved Receives the new path of each discarded file.
+ */
+async function moveIfUnused(space: Workspace, leftovers: Leftovers, moved: Map<string, string>): Promise<boolean> {
+  const { disk, openFiles } = space;
+  const { database, stats, own } = leftovers;
+  for (const side of own) {
+    for (const [path, stat] of stats)
+      if ((await disk.statNow(path))?.stamp !== (moved.has(path) ? undefined : stat?.stamp)) return false;
+    moved.set(side, await discard(space, side));
+  }
+  if ((await (await openFiles.get())?.recordLocksOn(database)) === 'held') return false;
+  for (const [side, discarded] of moved) {
+    const [before, now] = [stats.get(side), await disk.statNow(discarded)];
+    if (now?.size !== before?.size || now?.modified !== before?.modified) return false;
+  }
   return true;
 }

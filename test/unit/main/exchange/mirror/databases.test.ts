@@ -298,6 +298,24 @@ test('a connection that starts after the system has answered keeps its side file
   assert.deepEqual([disk.opened.size, isUntouched(mirrored)], [1, true]);
 });
 
+test('a log returns if a connection locks or writes just before it is moved', async () => {
+  const starts: ((disk: MemoryDisk) => void)[] = [
+    (disk) => (disk.recordLocks = 'held'),
+    (disk) => disk.write(WAL, four.wal),
+  ];
+  for (const start of starts) {
+    const mirrored = await withLeftovers();
+    const { disk } = mirrored;
+    const log = disk.nodes.get(WAL);
+    let moves = 0;
+    mirrored.step = (operation, path) => {
+      if (operation === 'rename' && path === WAL && (moves += 1) === 1) start(disk);
+    };
+    await benPublishes(mirrored);
+    assert.deepEqual([moves, isUntouched(mirrored), disk.nodes.get(WAL) === log], [1, true, true], String(start));
+  }
+});
+
 test('the side files of a deleted database keep a new one away only if they have rows', async () => {
   for (const [wal, arrived] of [
     ['', four.closed],

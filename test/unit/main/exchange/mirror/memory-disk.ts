@@ -154,12 +154,12 @@ export class MemoryDisk {
       syncFolder: (path) => run('syncFolder', path, () => undefined),
       listOpenFiles: () =>
         run('listOpenFiles', '', () => {
-          const [opened, recordLocks] = [new Map(this.opened), this.recordLocks];
+          const opened = new Map(this.opened);
           const accessTo = async (path: string) => {
             const inode = this.nodes.get(this.spelled(path));
             return inode && opened.get(inode);
           };
-          return this.isAnswering ? { accessTo, recordLocksOn: async () => recordLocks } : undefined;
+          return this.isAnswering ? { accessTo, recordLocksOn: async () => this.recordLocks } : undefined;
         }),
       bootedAtMs: () => this.#bootedAt,
       roomBytes: () => Promise.resolve(Infinity),
