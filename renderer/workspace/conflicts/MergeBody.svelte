@@ -14,6 +14,7 @@
   import AutomaticChanges from './rows/AutomaticChanges.svelte';
   import FieldQuestion from './rows/FieldQuestion.svelte';
   import Passages from './passages/Passages.svelte';
+  import WholeNotice from './tabular/WholeNotice.svelte';
 
   let { model }: { model: MergeModel } = $props();
   const merge = getMerge();
@@ -62,6 +63,7 @@
   <p data-testid="merge-people" title={writersText(authors, NAMES_MAX)}>{story()}</p>
   {#if existence !== undefined}<KeepOrDelete {model} question={existence} />{/if}
   {#if !isDeleted}
+    <WholeNotice {model} />
     {#if file !== undefined}<FileQuestion decision={file} />{/if}
     {#each merge.questions.filter(isField) as question (question.id)}<FieldQuestion {question} />{/each}
     {#if automatic.length > 0}<AutomaticChanges questions={automatic} />{/if}

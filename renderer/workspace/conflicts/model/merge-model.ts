@@ -20,6 +20,7 @@ import { NoteStructure, type Enclosure, type TextStructure } from '../passages/n
 import { csvEncodingOf, type CsvEncoding } from '../tabular/csv-encoding.ts';
 import { isCsv } from '../tabular/csv-file.ts';
 import { csvStructure, mergeCsv, type CsvTable } from '../tabular/csv-merge.ts';
+import { hasGarbledCsv } from '../tabular/garbled-text.ts';
 import { withListsSplit } from '../tabular/json-lists.ts';
 import type { RowDecision } from '../tabular/row-decision.ts';
 import { mergeInput, type Column } from './siblings.ts';
@@ -41,11 +42,12 @@ export function mergeModel(
   specs: readonly ColumnSpec[] = [],
   periods: readonly Period[] = [],
 ): MergeModel {
-  const input = mergeInput({
+  const renamed = {
     ...read,
     siblings: read.siblings.map((sibling) => withCurrentNames(sibling, specs)),
     ...(read.base && { base: withCurrentNames(read.base, specs) }),
-  });
+  };
+  const input = mergeInput(renamed, hasGarbledCsv(read.siblings, read.base));
   const body = bodyFieldOf(specs);
   const isBodyDeclared = specs.some(({ field }) => field === body);
   const fields = {

@@ -26,12 +26,14 @@ export interface Column extends Value {
   readonly file?: FileInfo;
 }
 
+/** @param isWhole Compares the versions as bytes, even if they are text. */
 export function mergeInput(
   read: Pick<ReadResult, 'siblings' | 'base' | 'baseIsOld'> & Pick<MergeInput, 'key'>,
+  isWhole = false,
 ): MergeInput<Column> {
   const common = commonAncestorOf(read);
   const all = common === undefined ? read.siblings : [common, ...read.siblings];
-  const kind = mergeKindOf(all.map(asText));
+  const kind = isWhole ? 'binary' : mergeKindOf(all.map(asText));
   // If any version is binary, text versions are compared as bytes too.
   const shown = kind === 'binary' ? (sibling: Sibling) => sibling : asText;
   const columns = groupAgreeing(read.siblings.map(shown), kind, common && shown(common)).map((group) =>

@@ -13,6 +13,10 @@ export default {
     whyHeader: 'Die Kopfzeile wurde geändert. Bitte prüfen, ob sie zu allen Zeilen passt.',
     whyColumns:
       'Die Spalten wurden geändert, daher lassen sich die Zeilen nicht zusammenführen. Bitte eine Version der gesamten Datei wählen.',
+    whyEncodings:
+      'Die Versionen verwenden unterschiedliche Zeichenkodierungen. Beim Zusammenführen könnten Buchstaben wie é und ü beschädigt werden. Bitte eine Version wählen oder alle behalten.',
+    whySize:
+      'CSV- und JSON-Dateien über 1 MiB lassen sich nicht zusammenführen. Bitte eine Version wählen oder alle behalten.',
     unclosedQuote: 'In einer Zelle fehlt das schließende Anführungszeichen (").',
   },
 } satisfies Translation<typeof t>;

@@ -10,5 +10,8 @@ export const t = translator('tabular', {
   columns: 'Columns',
   whyHeader: 'The header row changed. Check that it fits everyone’s rows.',
   whyColumns: 'The columns changed, so the rows can’t be merged. Choose one version of the entire file.',
+  whyEncodings:
+    'The versions use different text encodings, so merging them could garble letters such as é and ü. Choose one version, or keep them all.',
+  whySize: 'CSV and JSON files over 1 MiB can’t be merged. Choose one version, or keep them all.',
   unclosedQuote: 'A cell is missing its closing quote (").',
 });
