@@ -157,7 +157,16 @@ for (const [style, { type, write, parse }] of Object.entries(FILES)) {
             if (does === 'dispute note') return [row(name, 'town', person)];
             return does === 'remove' ? [] : [row(name)];
           };
-          return { name, author, rival, rowsOf, mover: ['move', 'dispute move'].includes(does) ? author : undefined };
+          // A CSV file merges different cells of a row without a question.
+          const isJoined = does === 'dispute note' && type === 'text/csv';
+          const merged = isJoined ? [row(name, rival, author)] : rowsOf(author);
+          return {
+            name,
+            isDisputed: rival !== undefined && !isJoined,
+            merged,
+            rowsOf,
+            mover: ['move', 'dispute move'].includes(does) ? author : undefined,
+          };
         });
         // Rows move past these, so that no other row can count as the moved one.
         const footer = Array.from({ length: NAMES.length + 1 }, (_, at) => row(`last${at}`));
@@ -169,7 +178,7 @@ for (const [style, { type, write, parse }] of Object.entries(FILES)) {
           ]);
         const model = mergeModel(textReading(fileOf('nobody'), PEOPLE.slice(0, people).map(fileOf), type));
         const questions = questionsOf(model).filter(({ isAutomatic }) => !isAutomatic);
-        const disputed = rows.flatMap(({ name, rival }) => (rival === undefined ? [] : name));
+        const disputed = rows.flatMap(({ name, isDisputed }) => (isDisputed ? name : []));
         assert.equal(questions.length, disputed.length);
         const choices = questions.flatMap((question, at) => {
           const answers = optionsOf(model, question).map((option) => option.choices);
@@ -181,7 +190,7 @@ for (const [style, { type, write, parse }] of Object.entries(FILES)) {
         assert.equal(preview, write(result));
         assert.deepEqual(
           result.map((cells) => (disputed.includes(cells[0]!) ? cells.slice(0, 1) : cells)).sort(),
-          [...rows.flatMap(({ name, author, rival, rowsOf }) => (rival ? [[name]] : rowsOf(author))), ...footer].sort(),
+          [...rows.flatMap(({ name, isDisputed, merged }) => (isDisputed ? [[name]] : merged)), ...footer].sort(),
         );
         for (const [column, { value }] of model.columns.entries())
           assert.equal(computeMergeOutcome(model, wholeVersion(model, column)).preview, value);

@@ -36,6 +36,7 @@ export function reasonText({ decisions: [first, end] }: Question): string | unde
   }
   if (verdict.state === 'auto' || end !== undefined) return undefined;
   if (tabular === 'header') return tabularText('whyHeader');
+  if (tabular === 'spelling') return tabularText('whySpelling');
   if (tabular === 'columns') return tabularText('whyColumns');
   if (verdict.why === 'same-number') return t('whySameNumber');
   return checklistQuestion(first) ?? (verdict.why === 'interdependent' ? t('whyInterdependent') : undefined);

@@ -9,7 +9,6 @@
   import NoteText from '../passages/NoteText.svelte';
   import { setNoteName } from '../passages/note-context.ts';
   import { t } from '../messages.ts';
-  import { csvStructure } from '../tabular/csv-merge.ts';
 
   const merge = getMerge();
   setNoteName(merge.name);
@@ -35,7 +34,8 @@
     {#if merge.model?.kind === 'json'}
       <RecordFields json={preview} />
     {:else if merge.model?.table !== undefined}
-      <NoteText text={preview} enclosure={csvStructure(merge.model.table).enclosureOf(0)} />
+      {const separator = $derived(merge.model.table.separatorFor((decision) => merge.cellOf(decision)))}
+      <NoteText text={preview} enclosure={{ is: 'csv', separator, headings: [] }} />
     {:else}
       <NoteText text={preview} {isMarkdown} />
     {/if}

@@ -21,7 +21,8 @@ export function bothOf(decision: ChecklistDecision & RowDecision): Cell | undefi
   const { kind, base, cells, verdict } = decision;
   if ((kind !== 'field' && kind !== 'text') || decision.checklist === 'structure') return undefined;
   if (decision.cause !== undefined) return decision.cause.kind === 'json' ? undefined : joinedOf(verdict);
-  if (decision.tabular !== undefined) return verdict.state === 'choose' ? verdict.joined : undefined;
+  if (decision.tabular !== undefined)
+    return verdict.state === 'choose' || verdict.rule === 'parts-changed' ? joinedOf(verdict) : undefined;
   const baseKey = base === undefined ? undefined : cellKey(base);
   const distinct = new Map(cells.map((cell) => [cellKey(cell), cell]));
   const changed = [...distinct].flatMap(([key, cell]) => (cell.is === 'value' && key !== baseKey ? [cell.value] : []));

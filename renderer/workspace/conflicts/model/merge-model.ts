@@ -69,7 +69,14 @@ function modelByContent(input: MergeInput<Column>, fields: Fields): MergeModel {
   if (isChecklistMerge(input)) return checklistModel(input, (one) => modelOf(one, fields));
   const csv = mergeCsv(input);
   if (csv === undefined) return withListsSplit(modelOf(input, fields));
-  return { ...modelWithBody(input, { kind: 'text', passages: csv.passages }), table: csv.table };
+  const { passages, table } = csv;
+  const model = modelWithBody(input, { kind: 'text', passages });
+  const decisions = model.decisions.toSpliced(
+    Number(model.existence !== undefined),
+    0,
+    ...(table.spelling ? [table.spelling] : []),
+  );
+  return { ...model, decisions, table };
 }
 
 /** The structure of a note, a record's body or a CSV file; `undefined` for plain text. */

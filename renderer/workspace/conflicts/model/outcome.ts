@@ -5,7 +5,6 @@ import type { Json } from '../../../../main/shared/merge/json-value.ts';
 import { buildMergedText } from '../../../../main/shared/merge/merge-model.ts';
 import { isItemDecision, typedItem } from '../checklists/items.ts';
 import { encodeCsv } from '../tabular/csv-encoding.ts';
-import { fileText } from '../tabular/csv-file.ts';
 import type { MergeModel } from './merge-model.ts';
 import { chosenCell, needsReview, type Choices } from './resolution.ts';
 import type { Column } from './siblings.ts';
@@ -73,9 +72,9 @@ function valueOf(model: MergeModel, cellFor: (decision: Decision) => Cell): Valu
     );
     return { ...bytes, contentType: body.decision === undefined ? contentType : (chosen?.contentType ?? contentType) };
   }
-  const text = buildMergedText({ ...model, body }, cellFor);
+  const text = model.table?.write(cellFor) ?? buildMergedText({ ...model, body }, cellFor);
   if (text === undefined) return undefined;
-  return { value: model.table === undefined ? text : fileText(text, model.table), encoding: 'utf8', contentType };
+  return { value: text, encoding: 'utf8', contentType };
 }
 
 function bytesOf(

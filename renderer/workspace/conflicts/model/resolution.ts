@@ -8,7 +8,7 @@ import { valueJson, valueText } from '../../../../main/shared/meaning/values.ts'
 import { itemText } from '../../../../main/shared/merge/array-rows.ts';
 import { cellOf, type Cell, type Decision } from '../../../../main/shared/merge/decision.ts';
 import { parseLossless, type Json } from '../../../../main/shared/merge/json-value.ts';
-import { isItemDecision, itemIn, typedItem, type ChecklistDecision } from '../checklists/items.ts';
+import { isItemDecision, itemIn, typedItem } from '../checklists/items.ts';
 import { pickedCell } from '../passages/phrases.ts';
 import { sourceRows } from '../tabular/csv-file.ts';
 import { bothOf } from './keep-both.ts';
@@ -112,7 +112,8 @@ export function needsReview(choice: Choice | undefined): boolean {
 }
 
 /** Whether the user can give a result that no version has. */
-export function isEditable({ kind, checklist, cause }: ChecklistDecision): boolean {
+export function isEditable({ kind, checklist, cause, tabular }: NamedDecision): boolean {
+  if (tabular === 'spelling') return false;
   // One typed value cannot answer for several entries of a list.
   if (kind === 'field' && cause !== undefined) return false;
   return kind !== 'existence' && kind !== 'whole' && kind !== 'order' && checklist !== 'structure';

@@ -57,17 +57,14 @@ export function sourceRows(file: string, separator: string): readonly SourceRow[
     const lineEnd = lineEndAt(text, end);
     start = end + lineEnd.length;
     const values = written.map((value) => value.replaceAll('\r\n', '\n'));
-    const cells = new Map(values.flatMap((value, column) => (value === '' ? [] : [[String(column), value] as const])));
-    return {
-      content: JSON.stringify(values),
-      cells,
-      name: values[0]?.trim() ?? '',
-      values,
-      sources,
-      lineEnd,
-      hasStrayQuote,
-    };
+    return { ...cellsOf(values), values, sources, lineEnd, hasStrayQuote };
   });
+}
+
+export function cellsOf(values: readonly string[]): Row {
+  const cells = new Map<string, string>();
+  for (const [column, value] of values.entries()) if (value !== '') cells.set(String(column), value);
+  return { content: JSON.stringify(values), cells, name: values[0]?.trim() ?? '' };
 }
 
 /** The source text of each row, with its line ending. */
@@ -76,7 +73,7 @@ export function splitRows(text: string, separator: string): readonly string[] {
 }
 
 /** The first row that is mostly filled. A title or the names of column groups may stand above it. */
-export function headerOf(rows: readonly SourceRow[]): SourceRow | undefined {
+export function headerOf<R extends SourceRow>(rows: readonly R[]): R | undefined {
   return (
     rows.slice(0, TITLE_ROWS_MAX).find(({ cells, values }) => cells.size > Math.max(1, values.length / 2)) ?? rows[0]
   );

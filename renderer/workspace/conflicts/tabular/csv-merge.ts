@@ -1,33 +1,41 @@
-/** Merges the versions of a CSV file row by row. Only the window does so: members merge its lines as any text's. */
-import { cellOf, decide, DELETED_CELL } from '../../../../main/shared/merge/decision.ts';
-import type { Cause, Cell, Verdict } from '../../../../main/shared/merge/decision.ts';
-import type { Passage } from '../../../../main/shared/merge/text-merge.ts';
+/**
+ * Merges the versions of a CSV file by the meaning of their cells. Only the window does so: members merge its lines as
+ * any text's. The passages are in the base's spelling, and are written again in the chosen one when the file is saved.
+ */
+import { cellOf, decide, DELETED_CELL, sameCell } from '../../../../main/shared/merge/decision.ts';
+import type { Cause, Cell, Decision, Verdict } from '../../../../main/shared/merge/decision.ts';
+import { buildText, textIn, type Passage } from '../../../../main/shared/merge/text-merge.ts';
 import type { MergeInput } from '../../../../main/shared/merge/versions.ts';
 import type { TextStructure } from '../passages/note-structure.ts';
-import { formatOf, headerOf, isCsv, passageLine, sourceRows, splitRows } from './csv-file.ts';
-import type { CsvFormat, SourceRow } from './csv-file.ts';
+import { fileText, formatOf, headerOf, isCsv, passageLine, sourceRows, splitRows } from './csv-file.ts';
+import type { CsvFormat } from './csv-file.ts';
+import { isMergedByCell, joinedRows, runsOf, textOf, versionRows, type Run, type RunFormat } from './csv-runs.ts';
+import { spellingChoiceOf, spellingsOf, type Spelling } from './csv-spelling.ts';
+import { readVersions, typedRow, type MeantRow } from './csv-versions.ts';
 import { t } from './messages.ts';
 import type { RowDecision } from './row-decision.ts';
 import { contentsOf } from './row-origins.ts';
-import { alignRows, cellSources, changersOf, rowsIn, type Dispute, type Slot } from './row-slots.ts';
+import { changersOf, rowsIn, type Dispute } from './row-slots.ts';
 
-type Rows = readonly SourceRow[];
+type Rows = readonly MeantRow[];
 
-export interface CsvTable extends CsvFormat {
+export interface CsvTable {
+  /** The separator of the passages. */
+  readonly separator: string;
   readonly headings: readonly string[];
   /** The index of the last passage that has a version of the header. */
   readonly headerPassage: number;
+  /** Present if the versions spell the same values differently. */
+  readonly spelling?: RowDecision;
+  /** The separator of the saved file. */
+  separatorFor(cellFor: (decision: Decision) => Cell | undefined): string;
+  /** The text of the saved file. */
+  write(cellFor: (decision: Decision) => Cell): string;
 }
 
 interface CsvMerge {
   readonly passages: readonly Passage[];
   readonly table: CsvTable;
-}
-
-/** Neighbouring slots that make one passage. */
-interface Run {
-  readonly slots: [Slot<SourceRow>, ...Slot<SourceRow>[]];
-  readonly dispute: Dispute<SourceRow> | undefined;
 }
 
 /** Returns `undefined` unless several versions are CSV files. Without a base, rows are aligned to the first version. */
@@ -38,45 +46,51 @@ export function mergeCsv(input: MergeInput): CsvMerge | undefined {
     return undefined;
   const pivot = input.base ?? first;
   const format = formatOf(pivot.value === '' ? first : pivot);
-  const base = sourceRows(pivot.value, format.separator);
-  const versions = input.columns.map(({ deleted, value }) => (deleted ? base : sourceRows(value, format.separator)));
-  const header = headerOf(base);
-  const table = { ...format, headings: header?.values ?? [], headerPassage: 0 };
-  const reheaded = versions.filter((rows) => headerOf(rows)?.content !== header?.content);
-  if (reheaded.some((rows) => hasOtherColumns(base, rows)))
-    return { table, passages: [wholeFile(input, format, base, versions)] };
-  const headers = [base, ...reheaded].flatMap((rows) => headerOf(rows) ?? []);
-  const runs = runsOf(base, versions, reheaded.length > 0 ? headers : []);
+  const { base, versions } = readVersions(pivot.value, format.separator, input.columns);
+  const header = headerOf(base.rows);
+  const headings = header?.values ?? [];
+  const edited = versions.map(({ rows }) => rows);
+  const reheaded = edited.filter((rows) => headerOf(rows)?.content !== header?.content);
+  if (reheaded.some((rows) => hasOtherColumns(base.rows, rows))) return wholeFile(input, pivot.value, format, headings);
+  const headers = [base.rows, ...reheaded].flatMap((rows) => headerOf(rows) ?? []);
+  const runs = runsOf(base.rows, edited, reheaded.length > 0 ? headers : []);
   const hasHeader = ({ slots }: Run): boolean => slots.flatMap(rowsIn).some((row) => headers.includes(row));
-  const causes = new Map<Dispute<SourceRow>, Cause>();
-  const passages = runs.map((run, index): Passage => {
-    const { slots, dispute } = run;
-    const text = textOf(run, format, (slot) => slot.base);
-    const compared = compare(
-      input,
-      text,
-      [...versions.keys()].map((version) => textOf(run, format, ({ rows }) => rows[version])),
-    );
-    if (compared === undefined) return { is: 'settled', text };
-    const { at } = slots[0];
-    // Counting only the passages at this position keeps the id when a late version changes other rows.
-    let rank = 0;
-    while (runs[index - rank - 1]?.slots[0].at === at) rank += 1;
-    const id = `rows[${at},${rank}]`;
-    if (dispute !== undefined && dispute.slots.length > slots.length && !causes.has(dispute))
-      causes.set(dispute, { id, kind: 'line', line: rowsIn(slots[0])[0]?.values.find(Boolean) ?? '' });
-    const cause = dispute && causes.get(dispute);
-    const decision: RowDecision = {
-      ...compared,
-      id,
-      label: labelOf(run),
-      tabular: hasHeader(run) ? 'header' : 'rows',
-      ...(dispute && input.base && { verdict: verdictOf(run, dispute, format) }),
-      ...(cause && { cause }),
-    };
-    return { is: 'decision', decision };
-  });
-  return { passages, table: { ...table, headerPassage: runs.findLastIndex(hasHeader) } };
+  const slots = runs.flatMap((run) => run.slots);
+  const spellings = spellingsOf(slots, base, versions);
+  const deletions = input.columns.map(({ deleted }) => deleted);
+  const choice = spellingChoiceOf(slots, spellings, deletions, input.base !== undefined);
+  const shown = { ...format, spelling: choice && spellings[0] };
+  const passages = passagesOf(input, runs, shown, hasHeader);
+  const chosenBy = (cellFor: (decision: Decision) => Cell | undefined): Spelling => {
+    const cell = choice && cellFor(choice.decision);
+    return spellings[choice?.cells.findIndex((one) => cell && sameCell(one, cell)) ?? 0] ?? spellings[0];
+  };
+  const table: CsvTable = {
+    separator: format.separator,
+    headings,
+    headerPassage: runs.findLastIndex(hasHeader),
+    ...(choice && { spelling: choice.decision }),
+    separatorFor: (cellFor) => chosenBy(cellFor).dialect.separator,
+    write(cellFor) {
+      const spelling = chosenBy(cellFor);
+      if (spelling === spellings[0]) return fileText(buildText(passages, cellFor), format);
+      const saved = { ...format, separator: spelling.dialect.separator, spelling };
+      const texts = runs.map((run, at) => {
+        const passage = passages[at];
+        if (passage?.is !== 'decision') return textOf(run, versionRows(run), saved);
+        const text = textIn(cellFor(passage.decision));
+        const offers = [versionRows(run), ...versions.map((_, version) => versionRows(run, version)), joinedRows(run)];
+        const rows = offers.find((offer) => offer && textOf(run, offer, shown) === text);
+        return textOf(
+          run,
+          rows ?? sourceRows(text, format.separator).map((row) => ({ row: typedRow(row, base.dialect) })),
+          saved,
+        );
+      });
+      return fileText(texts.join(''), saved);
+    },
+  };
+  return { passages, table };
 }
 
 export function csvStructure({ separator, headings, headerPassage }: CsvTable): TextStructure {
@@ -99,17 +113,64 @@ function hasOtherColumns(base: Rows, rows: Rows): boolean {
   return headerOf(base)?.values.length !== headerOf(rows)?.values.length || kept.length < base.length / 2;
 }
 
-function wholeFile(
+/** Each version is offered as it is written, whatever its separator. */
+function wholeFile(input: MergeInput, base: string, format: CsvFormat, headings: readonly string[]): CsvMerge {
+  const { separator, lineEnd } = format;
+  const written = (text: string): string =>
+    sourceRows(text, separator)
+      .map(({ sources }) => passageLine(sources, separator, lineEnd))
+      .join('');
+  const compared = compare(
+    input,
+    written(base),
+    input.columns.map(({ value }) => written(value)),
+  );
+  const decision: RowDecision | undefined = compared && {
+    ...compared,
+    id: 'rows[]',
+    label: t('columns'),
+    tabular: 'columns',
+  };
+  const passages: Passage[] = [decision ? { is: 'decision', decision } : { is: 'settled', text: written(base) }];
+  const write: CsvTable['write'] = (cellFor) => fileText(buildText(passages, cellFor), format);
+  return { passages, table: { separator, headings, headerPassage: 0, separatorFor: () => separator, write } };
+}
+
+function passagesOf(
   input: MergeInput,
-  { separator, lineEnd }: CsvFormat,
-  base: Rows,
-  versions: readonly Rows[],
-): Passage {
-  const written = (rows: Rows): string => rows.map(({ sources }) => passageLine(sources, separator, lineEnd)).join('');
-  const compared = compare(input, written(base), versions.map(written));
-  if (compared === undefined) return { is: 'settled', text: written(base) };
-  const decision: RowDecision = { ...compared, id: 'rows[]', label: t('columns'), tabular: 'columns' };
-  return { is: 'decision', decision };
+  runs: readonly Run[],
+  format: RunFormat,
+  hasHeader: (run: Run) => boolean,
+): readonly Passage[] {
+  const causes = new Map<Dispute<MeantRow>, Cause>();
+  return runs.map((run, index): Passage => {
+    const { slots, dispute } = run;
+    const text = textOf(run, versionRows(run), format);
+    if (changersOf(slots[0]).length === 0) return { is: 'settled', text };
+    const compared = compare(
+      input,
+      text,
+      input.columns.map((_, version) => textOf(run, versionRows(run, version), format)),
+    );
+    if (compared === undefined) return { is: 'settled', text };
+    const { at } = slots[0];
+    // Counting only the passages at this position keeps the id when a late version changes other rows.
+    let rank = 0;
+    while (runs[index - rank - 1]?.slots[0].at === at) rank += 1;
+    const id = `rows[${at},${rank}]`;
+    if (dispute !== undefined && dispute.slots.length > slots.length && !causes.has(dispute))
+      causes.set(dispute, { id, kind: 'line', line: rowsIn(slots[0])[0]?.values.find(Boolean) ?? '' });
+    const cause = dispute && causes.get(dispute);
+    const decision: RowDecision = {
+      ...compared,
+      id,
+      label: labelOf(run),
+      tabular: hasHeader(run) ? 'header' : 'rows',
+      ...(dispute && input.base && { verdict: verdictOf(run, dispute, format, hasHeader(run)) }),
+      ...(cause && { cause }),
+    };
+    return { is: 'decision', decision };
+  });
 }
 
 /** Returns `undefined` if no version differs. */
@@ -131,45 +192,11 @@ function labelOf({ slots }: Run): string {
   return last === undefined ? t('row', { number: first }) : t('rows', { first, last });
 }
 
-function runsOf(base: Rows, versions: readonly Rows[], guarded: Rows): readonly Run[] {
-  const { slots, disputes } = alignRows(base, versions, guarded);
-  const kindOf = (slot: Slot<SourceRow>): unknown => disputes.get(slot) ?? changersOf(slot).join();
-  const runs: Run[] = [];
-  for (const slot of slots) {
-    const last = runs.at(-1);
-    if (last !== undefined && kindOf(last.slots[0]) === kindOf(slot)) last.slots.push(slot);
-    else runs.push({ slots: [slot], dispute: disputes.get(slot) });
-  }
-  return runs;
-}
-
-/** Rows with equal values get one spelling, preferably the base's, so a program's way of quoting is no change. */
-function textOf({ slots }: Run, format: CsvFormat, pick: (slot: Slot<SourceRow>) => SourceRow | undefined): string {
-  return slots
-    .map((slot) => {
-      const row = rowsIn(slot).find(({ content }) => content === pick(slot)?.content);
-      return row === undefined ? '' : lineIn(slot, row.sources, format);
-    })
-    .join('');
-}
-
-function lineIn({ base }: Slot<SourceRow>, sources: readonly string[], { separator, lineEnd }: CsvFormat): string {
-  return passageLine(sources, separator, base === undefined || base.lineEnd === '' ? lineEnd : base.lineEnd);
-}
-
-function verdictOf(run: Run, dispute: Dispute<SourceRow>, format: CsvFormat): Verdict {
-  const joined = joinedRows(run, dispute, format);
-  return { state: 'choose', why: dispute.why, ...(joined && { joined }) };
-}
-
-/** The result of "Keep both": all new rows, or one row with everybody's cells. */
-function joinedRows(run: Run, dispute: Dispute<SourceRow>, format: CsvFormat): Cell | undefined {
-  if (dispute.slots.length > 1 && dispute.slots.every(({ base }) => base === undefined))
-    return cellOf(textOf(run, format, (slot) => rowsIn(slot)[0]));
-  const [slot] = run.slots;
-  const [edited, before = []] = [cellSources(dispute), slot.base?.sources];
-  if (edited === undefined || rowsIn(slot).some((row) => row.hasStrayQuote || row.sources.length !== before.length))
-    return undefined;
-  const sources = before.map((source, column) => edited.get(String(column))?.sources[column] ?? source);
-  return cellOf(lineIn(slot, sources, format));
+function verdictOf(run: Run, { why }: Dispute<MeantRow>, format: RunFormat, isHeader: boolean): Verdict {
+  const rows = joinedRows(run);
+  if (rows === undefined) return { state: 'choose', why };
+  const joined = cellOf(textOf(run, rows, format));
+  return !isHeader && isMergedByCell(run)
+    ? { state: 'auto', rule: 'parts-changed', by: changersOf(run.slots[0]), take: joined }
+    : { state: 'choose', why, joined };
 }

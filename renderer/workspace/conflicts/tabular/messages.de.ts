@@ -10,6 +10,15 @@ export default {
      *[other] Neue Zeilen
     }`,
     columns: 'Spalten',
+    spelling: 'Format',
+    separator: `{ $name ->
+      [comma] Kommas
+      [semicolon] Semikolons
+      [tab] Tabulatoren
+     *[other] Getrennt durch { $separator }
+    }`,
+    whySpelling:
+      'Die Versionen schreiben dieselben Werte unterschiedlich. Bitte ein Format für die zusammengeführte Datei wählen. Alle Änderungen bleiben erhalten.',
     whyHeader: 'Die Kopfzeile wurde geändert. Bitte prüfen, ob sie zu allen Zeilen passt.',
     whyColumns:
       'Die Spalten wurden geändert, daher lassen sich die Zeilen nicht zusammenführen. Bitte eine Version der gesamten Datei wählen.',

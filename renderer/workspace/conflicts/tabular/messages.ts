@@ -8,6 +8,15 @@ export const t = translator('tabular', {
    *[other] New rows
   }`,
   columns: 'Columns',
+  spelling: 'Format',
+  separator: `{ $name ->
+    [comma] Commas
+    [semicolon] Semicolons
+    [tab] Tabs
+   *[other] Separated by { $separator }
+  }`,
+  whySpelling:
+    'The versions write the same values differently. Choose a format for the merged file. Everyone’s edits are kept.',
   whyHeader: 'The header row changed. Check that it fits everyone’s rows.',
   whyColumns: 'The columns changed, so the rows can’t be merged. Choose one version of the entire file.',
   whyEncodings:

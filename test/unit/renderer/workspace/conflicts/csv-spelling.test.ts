@@ -1,0 +1,141 @@
+/** Tests the merge of CSV files whose versions spell the same values differently. */
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { autoMerge } from '../../../../../main/shared/merge/auto-merge.ts';
+import { textIn } from '../../../../../main/shared/merge/text-merge.ts';
+import { mergeModel, type MergeModel } from '../../../../../renderer/workspace/conflicts/model/merge-model.ts';
+import { computeMergeOutcome } from '../../../../../renderer/workspace/conflicts/model/outcome.ts';
+import { optionsOf, questionsOf } from '../../../../../renderer/workspace/conflicts/model/questions.ts';
+import { textReading } from './support.ts';
+
+/** Spaces stand for line breaks. */
+const file = (rows: string): string => `${rows.replaceAll(' ', '\n')}\n`;
+const csv = (base: string, ...versions: string[]) => textReading(file(base), versions.map(file), 'text/csv');
+const askedIn = (model: MergeModel) => questionsOf(model).filter(({ isAutomatic }) => !isAutomatic);
+
+/** The result of each answer to the only question, which is about spelling. The original's is last. */
+function spelledResults(model: MergeModel): string[] {
+  const [question, ...others] = askedIn(model);
+  assert.deepEqual([question?.id, others], ['spelling', []]);
+  return optionsOf(model, question!).map(({ choices }) => computeMergeOutcome(model, choices).preview);
+}
+
+function oneClickResult(model: MergeModel): string {
+  assert.deepEqual(askedIn(model), []);
+  return computeMergeOutcome(model, {}).preview;
+}
+
+const twoDigits = (number: number): string => String(number).padStart(2, '0');
+const SPELLINGS = {
+  original: (price: number, day: number) => ['', `${price}.50`, `2026-03-${twoDigits(day)}`].join(','),
+  american: (price: number, day: number) => ['', `${price}.5`, `3/${day}/26`].join(','),
+  german: (price: number, day: number) => ['', `${price},5`, `${twoDigits(day)}.03.2026`].join(';'),
+};
+
+function sixtyRows(spelling: keyof typeof SPELLINGS, ...corrected: number[]): string {
+  const rows = Array.from(
+    { length: 60 },
+    (_, at) => `${corrected.includes(at) ? 'Meier' : 'Meyer'}${at}${SPELLINGS[spelling](12 + (at % 7), 1 + (at % 28))}`,
+  );
+  return [['name', 'price', 'due'].join(spelling === 'german' ? ';' : ','), ...rows].join(' ');
+}
+
+for (const spelling of ['american', 'german'] as const)
+  test(`two corrected names among 60 rows merge with one click if both save in ${spelling} spelling`, () => {
+    const read = csv(sixtyRows('original'), sixtyRows(spelling, 5), sixtyRows(spelling, 40));
+    assert.equal(autoMerge(read.siblings, read.base), undefined);
+    assert.equal(oneClickResult(mergeModel(read)), file(sixtyRows(spelling, 5, 40)));
+  });
+
+for (const [one, other, offered] of [
+  ['american', 'original', ['american', 'original']],
+  ['original', 'german', ['german', 'original']],
+  ['american', 'german', ['american', 'german', 'original']],
+] as const)
+  test(`60 rows in ${one} and ${other} spelling have one question`, () => {
+    const model = mergeModel(csv(sixtyRows('original'), sixtyRows(one, 5), sixtyRows(other, 40)));
+    assert.deepEqual(
+      spelledResults(model),
+      offered.map((spelling) => file(sixtyRows(spelling, 5, 40))),
+    );
+  });
+
+test('each answer about spelling shows its separator and examples', () => {
+  const model = mergeModel(csv(sixtyRows('original'), sixtyRows('american', 5), sixtyRows('german', 40)));
+  assert.deepEqual(
+    optionsOf(model, askedIn(model)[0]!).map(({ cells }) => textIn(cells[0]!)),
+    ['Commas · 12.5 · 3/1/26', 'Semicolons · 12,5 · 01.03.2026', 'Commas · 12.50 · 2026-03-01'],
+  );
+});
+
+for (const [name, read, results] of [
+  [
+    'new values get the chosen decimal mark, date order and quotes',
+    csv(
+      'k,n,d a,1.50,03/25/2026',
+      'k;n;d a;1,5;25/03/2026 x,y;2,25;01/02/2026',
+      'k,n,d a,1.50,03/25/2026 v;w,3.10,05/06/2026',
+    ),
+    [
+      'k;n;d a;1,5;25/03/2026 x,y;2,25;01/02/2026 "v;w";3,10;06/05/2026',
+      'k,n,d a,1.50,03/25/2026 "x,y",2.25,02/01/2026 v;w,3.10,05/06/2026',
+    ],
+  ],
+  [
+    'the other versions tell what ambiguous values mean',
+    csv('k;n;d a;1.200;03/04/2026', 'k,n,d a,1200,2026-04-03', 'k;n;d a;1.200;03/04/2026 b;7;05/06/2026'),
+    ['k,n,d a,1200,2026-04-03 b,7,2026-06-05', 'k;n;d a;1.200;03/04/2026 b;7;05/06/2026'],
+  ],
+  [
+    'a short year keeps its century',
+    csv('k,d,n a,2031-03-25,1', 'k,d,n a,3/25/31,1', 'k,d,n a,2031-03-25,2 b,1925-01-02,3'),
+    ['k,d,n a,3/25/31,2 b,1/2/1925,3', 'k,d,n a,2031-03-25,2 b,1925-01-02,3'],
+  ],
+  [
+    'times, booleans and padded rows are respellings',
+    csv('List k,t,b a,9:30,true', 'List,, k,t,b a,09:30:00,TRUE', 'List k,t,b x,9:30,true'),
+    ['List,, k,t,b x,09:30:00,TRUE', 'List k,t,b x,9:30,true'],
+  ],
+] as const)
+  test(name, () => {
+    assert.deepEqual(spelledResults(mergeModel(read)), results.map(file));
+  });
+
+for (const [before, after] of [
+  ['007', '7'],
+  ['+4930123', '4930123'],
+  ['1E5', '100000'],
+  ['12345678901234567891', '12345678901234567000'],
+  ['$5', '5'],
+  ['50%', '50'],
+  ['03/04/2026', '04/03/2026'],
+])
+  test(`${before} and ${after} differ`, () => {
+    const rows = (value: string) => `k,v a,${value} b,03/25/2026`;
+    const model = mergeModel(csv(rows(before!), rows(after!), rows('other')));
+    assert.deepEqual(
+      askedIn(model).map(({ decisions }) => decisions[0].label),
+      ['Row 2'],
+    );
+  });
+
+test('a respelling of rows that nobody else changed stays in those rows, without a question', () => {
+  const model = mergeModel(csv('k,n a,1.50 b,1.50', 'k,n a,1.5 b,1.50', 'k,n a,1.50 x,1.50 c,1.50'));
+  assert.equal(oneClickResult(model), file('k,n a,1.5 x,1.50 c,1.50'));
+});
+
+test('changes to different cells of a row are offered together', () => {
+  const read = csv('k,m,n a,red,1.50', 'k;m;n a;blue;1,5', 'k;m;n a;red;2,5');
+  assert.equal(oneClickResult(mergeModel(read)), file('k;m;n a;blue;2,5'));
+});
+
+test('a number that both change alike is still a question, however they spell it', () => {
+  const model = mergeModel(csv('k,m,n a,red,10', 'k,m,n a,blue,9', 'k,m,n b,red,9.0'));
+  assert.ok(askedIn(model).some(({ decisions }) => decisions[0].label === 'Row 2'));
+});
+
+test('a typed row is saved in the chosen spelling', () => {
+  const model = mergeModel(csv('k,n a,1.50 b,2.50', 'k;n a;3,5 b;2,5', 'k;n a;4,5 b;2,5'));
+  const typed = { [askedIn(model)[0]!.id]: { take: 'edit', text: '"a,z",7.25' } } as const;
+  assert.equal(computeMergeOutcome(model, typed).preview, file('k;n a,z;7,25 b;2,5'));
+});
