@@ -46,7 +46,7 @@ export interface CalcDocument {
   save(): Promise<void>;
   /** Saves, and confirms Calc's warning if the file has changed on disk. */
   saveAnyway(): Promise<void>;
-  saveAs(format: Format): Promise<Buffer>;
+  saveAs(format: Format, options?: CsvOptions): Promise<Buffer>;
   /** Saves a picture of the sheet as `PATH.png`, and returns the text in it. */
   render(path: string): Promise<string>;
   close(): Promise<void>;
@@ -123,9 +123,9 @@ function documentOf(send: Send, newPath: (extension: string) => string): CalcDoc
     save: () => send('save'),
     saveAnyway: () => send('save_anyway'),
     close: () => send('close'),
-    async saveAs(format) {
+    async saveAs(format, options) {
       const path = newPath(format);
-      await send('save_as', path, filterOf(format));
+      await send('save_as', path, filterOf(format, options));
       return readFile(path);
     },
     async render(path) {
