@@ -4,7 +4,7 @@
  */
 import { cellOf, decide, DELETED_CELL, type Cell } from '../../../../main/shared/merge/decision.ts';
 import { inNotation } from './cell-notation.ts';
-import type { CsvVersion, Dialect, MeantRow } from './csv-versions.ts';
+import { meantRow, type CsvVersion, type Dialect, type MeantRow } from './csv-versions.ts';
 import { t } from './messages.ts';
 import type { RowDecision } from './row-decision.ts';
 import type { Slot } from './row-slots.ts';
@@ -37,8 +37,29 @@ export interface SpellingChoice {
 }
 
 const BASE = -1;
+/** Begins a meaning that is the cell's exact text. */
+const LITERAL = '=';
 const EXAMPLES_MAX = 3;
 const SEPARATOR_NAMES: Readonly<Record<string, string>> = { ',': 'comma', ';': 'semicolon', '\t': 'tab' };
+
+/**
+ * A version's only respelling may be an edit, such as release `1.1` to `1.10`. If another version changes that cell, it is
+ * compared by its text, so that the two changes are a dispute.
+ * @returns the replacement of each row with such a cell.
+ */
+export function disputedRespellings(slots: Slots): ReadonlyMap<MeantRow, MeantRow> {
+  return new Map(
+    (slots[0]?.rows ?? []).flatMap((_, version) => {
+      const [only, second] = allRespellings(slots, version, BASE);
+      if (only?.column === undefined || second !== undefined) return [];
+      const { slot, row, column } = only;
+      if (row.dialect.separator !== slot.base?.dialect.separator) return [];
+      if (slot.rows.every((other) => !other || meaningAt(other, column) === meaningAt(row, column))) return [];
+      const meanings = row.values.map((value, at) => (at === column ? LITERAL + value : meaningAt(row, at)));
+      return [[row, meantRow(row, meanings, row.dialect)] as const];
+    }),
+  );
+}
 
 /** The base's spelling is first. */
 export function spellingsOf(
@@ -129,7 +150,8 @@ export function spelledCells(
 function convertedCell(row: MeantRow, column: number, { separator, columns }: Dialect) {
   const [text, source] = [row.values[column] ?? '', row.sources[column] ?? ''];
   const [from, to] = [row.dialect.columns[column], columns[column]];
-  const value = from && to ? inNotation(text, meaningAt(row, column), from, to) : text;
+  const meaning = meaningAt(row, column);
+  const value = from && to && !meaning.startsWith(LITERAL) ? inNotation(text, meaning, from, to) : text;
   if (value === text && row.dialect.separator === separator) return { value, source };
   const needsQuotes = value.includes(separator) || /["\r\n]/.test(value);
   return { value, source: needsQuotes ? `"${value.replaceAll('"', '""')}"` : value };
@@ -138,17 +160,20 @@ function convertedCell(row: MeantRow, column: number, { separator, columns }: Di
 /** The first respelling in each of a few columns. */
 function respellings(slots: Slots, one: number, other: number): readonly Respelling[] {
   const found = new Map<number | undefined, Respelling>();
+  for (const respelling of allRespellings(slots, one, other))
+    if (!found.has(respelling.column)) found.set(respelling.column, respelling);
+  return [...found.values()].slice(0, EXAMPLES_MAX);
+}
+
+function* allRespellings(slots: Slots, one: number, other: number): Generator<Respelling, void> {
   for (const slot of slots) {
     const [row, rival] = [rowOf(slot, one), rowOf(slot, other)];
     if (row === undefined || rival === undefined) continue;
-    for (const [column, value] of row.values.entries()) {
-      const isRespelled = value !== (rival.values[column] ?? '') && meaningAt(row, column) === meaningAt(rival, column);
-      if (isRespelled && !found.has(column)) found.set(column, { slot, row, column });
-    }
-    if (row.content === rival.content && row.values.length !== rival.values.length && !found.has(undefined))
-      found.set(undefined, { slot, row });
+    for (const [column, value] of row.values.entries())
+      if (value !== (rival.values[column] ?? '') && meaningAt(row, column) === meaningAt(rival, column))
+        yield { slot, row, column };
+    if (row.content === rival.content && row.values.length !== rival.values.length) yield { slot, row };
   }
-  return [...found.values()].slice(0, EXAMPLES_MAX);
 }
 
 /** Describes each spelling by the same examples, among which every two spellings differ. */

@@ -165,6 +165,6 @@ function notationOf({ cells, convention }: ReadColumn, fileDecimals: Convention 
 }
 
 /** Spreadsheets pad short rows, so empty cells at the end mean nothing. */
-function meantRow(row: SourceRow, meanings: readonly string[], dialect: Dialect): MeantRow {
+export function meantRow(row: SourceRow, meanings: readonly string[], dialect: Dialect): MeantRow {
   return { ...row, ...cellsOf(meanings.slice(0, meanings.findLastIndex(Boolean) + 1)), dialect };
 }

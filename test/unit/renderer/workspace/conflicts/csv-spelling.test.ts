@@ -139,3 +139,18 @@ test('a typed row is saved in the chosen spelling', () => {
   const typed = { [askedIn(model)[0]!.id]: { take: 'edit', text: '"a,z",7.25' } } as const;
   assert.equal(computeMergeOutcome(model, typed).preview, file('k;n a,z;7,25 b;2,5'));
 });
+
+for (const [before, one, other] of [
+  ['1.1', '1.10', '1.2'],
+  ['1.200', '1200', '1.300'],
+])
+  test(`a version’s only respelling, ${before} to ${one}, is an edit if another changes that cell`, () => {
+    const rows = (value: string) => `k,v,c a,${value},x b,2,y`;
+    const model = mergeModel(csv(rows(before!), rows(one!), rows(other!)));
+    const [question, ...others] = askedIn(model);
+    assert.deepEqual([question?.decisions[0].label, others], ['Row 2', []]);
+    assert.deepEqual(
+      optionsOf(model, question!).map(({ choices }) => computeMergeOutcome(model, choices).preview),
+      [one!, other!, before!].map((value) => file(rows(value))),
+    );
+  });
