@@ -9,7 +9,16 @@ import type { MergeInput } from '../../../../main/shared/merge/versions.ts';
 import type { TextStructure } from '../passages/note-structure.ts';
 import { fileText, formatOf, headerOf, isCsv, passageLine, sourceRows, splitRows } from './csv-file.ts';
 import type { CsvFormat } from './csv-file.ts';
-import { isMergedByCell, joinedRows, runsOf, textOf, versionRows, type Run, type RunFormat } from './csv-runs.ts';
+import {
+  isMergedByCell,
+  joinedRows,
+  renumberedRows,
+  runsOf,
+  textOf,
+  versionRows,
+  type Run,
+  type RunFormat,
+} from './csv-runs.ts';
 import { spellingChoiceOf, spellingsOf, type Spelling } from './csv-spelling.ts';
 import { readVersions, typedRow, type MeantRow } from './csv-versions.ts';
 import { t } from './messages.ts';
@@ -143,6 +152,8 @@ function passagesOf(
   hasHeader: (run: Run) => boolean,
 ): readonly Passage[] {
   const causes = new Map<Dispute<MeantRow>, Cause>();
+  const renumbered = renumberedRows(runs.flatMap(({ slots }) => slots));
+  const isJoinable = (run: Run): boolean => !hasHeader(run) && isMergedByCell(run, renumbered);
   return runs.map((run, index): Passage => {
     const { slots, dispute } = run;
     const text = textOf(run, versionRows(run), format);
@@ -166,7 +177,7 @@ function passagesOf(
       id,
       label: labelOf(run),
       tabular: hasHeader(run) ? 'header' : 'rows',
-      ...(dispute && input.base && { verdict: verdictOf(run, dispute, format, hasHeader(run)) }),
+      ...(dispute && input.base && { verdict: verdictOf(run, dispute, format, isJoinable(run)) }),
       ...(cause && { cause }),
     };
     return { is: 'decision', decision };
@@ -192,11 +203,11 @@ function labelOf({ slots }: Run): string {
   return last === undefined ? t('row', { number: first }) : t('rows', { first, last });
 }
 
-function verdictOf(run: Run, { why }: Dispute<MeantRow>, format: RunFormat, isHeader: boolean): Verdict {
+function verdictOf(run: Run, { why }: Dispute<MeantRow>, format: RunFormat, isJoinable: boolean): Verdict {
   const rows = joinedRows(run);
   if (rows === undefined) return { state: 'choose', why };
   const joined = cellOf(textOf(run, rows, format));
-  return !isHeader && isMergedByCell(run)
+  return isJoinable
     ? { state: 'auto', rule: 'parts-changed', by: changersOf(run.slots[0]), take: joined }
     : { state: 'choose', why, joined };
 }

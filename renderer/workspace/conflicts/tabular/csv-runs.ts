@@ -59,11 +59,23 @@ export function joinedRows({ slots, dispute }: Run): RunRows | undefined {
   return isMisshapen ? undefined : [{ row, edits }];
 }
 
-/** Whether every version keeps most cells of the base's row. Otherwise it may have put another item in that place. */
-export function isMergedByCell({ slots: [slot] }: Run): boolean {
+/** Whether every version has the base's item in this row, so that their cells can be joined without a question. */
+export function isMergedByCell({ slots: [slot] }: Run, renumbered: ReadonlySet<MeantRow>): boolean {
   const before = [...(slot.base?.cells ?? [])];
-  return rowsIn(slot).every(
-    ({ cells }) => before.filter(([column, meaning]) => cells.get(column) === meaning).length > before.length / 2,
+  const keepsMost = ({ cells }: MeantRow): boolean =>
+    before.filter(([column, meaning]) => cells.get(column) === meaning).length > before.length / 2;
+  return rowsIn(slot).every((row) => row.name === slot.base?.name && !renumbered.has(row) && keepsMost(row));
+}
+
+/** The changed rows that differ only in their first cell from a row that their version has changed or removed. */
+export function renumberedRows(slots: readonly Slot<MeantRow>[]): ReadonlySet<MeantRow> {
+  const restOf = ({ cells }: MeantRow): string => JSON.stringify([...cells].filter(([column]) => column !== '0'));
+  return new Set(
+    (slots[0]?.rows ?? []).flatMap((_, version) => {
+      const changed = slots.filter(({ base, rows }) => rows[version]?.content !== base?.content);
+      const gone = new Set(changed.flatMap(({ base }) => (base === undefined ? [] : restOf(base))));
+      return changed.flatMap(({ rows }) => rows[version] ?? []).filter((row) => gone.has(restOf(row)));
+    }),
   );
 }
 

@@ -154,3 +154,16 @@ for (const [before, one, other] of [
       [one!, other!, before!].map((value) => file(rows(value))),
     );
   });
+
+for (const [name, rows] of [
+  ['replaces', '7,Cy,Sales,Bonn,on 2,Bob,Sales,Bonn,on'],
+  ['removes and renumbers', '1,Bob,Sales,Bonn,on'],
+])
+  test(`an edit does not pass to another item if a version ${name} the row`, () => {
+    const base = 'id,name,team,city,state 1,Ann,Sales,Bonn,on 2,Bob,Sales,Bonn,on';
+    const model = mergeModel(csv(base, `id,name,team,city,state ${rows}`, base.replace('Bonn,on', 'Bonn,off')));
+    assert.deepEqual(
+      askedIn(model).map(({ decisions }) => decisions[0].label),
+      ['Row 2'],
+    );
+  });
