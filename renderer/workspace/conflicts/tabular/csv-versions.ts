@@ -31,12 +31,21 @@ interface ReadCell extends Readings {
   readonly name: string;
 }
 
+interface ReadFile {
+  readonly rows: readonly SourceRow[];
+  readonly separator: string;
+  /** The convention of the decimal mark in all its columns together. */
+  readonly decimals: Convention | undefined;
+}
+
 interface ReadColumn {
   readonly cells: readonly ReadCell[];
   readonly convention: Convention | undefined;
 }
 
 const CONVENTIONS = [0, 1] as const;
+/** The most that one cell adds to `agreements`. */
+const ONE_CELL = 2;
 
 /** @param separator The base's. A deletion is read as the base. */
 export function readVersions(
@@ -47,7 +56,9 @@ export function readVersions(
   const known = new Map<string, Readings>();
   const read = (text: string, own: string) => {
     const rows = sourceRows(text, own);
-    return { rows, separator: own, columns: columnsOf(rows, known) };
+    const columns = columnsOf(rows, known);
+    const decimals = evidentConvention(columns.flat().filter(({ kind }) => kind === 'number'));
+    return { rows, separator: own, columns, decimals };
   };
   const before = read(base, separator);
   const files = versions.map((one) => (one.deleted ? undefined : read(one.value, separatorOf(one, base, separator))));
@@ -55,13 +66,16 @@ export function readVersions(
     const others = files.flatMap((file) => (file === undefined ? [] : [file.columns[at] ?? []]));
     return { cells, convention: baseConvention(cells, others) };
   });
-  const original = versionOf(before.rows, separator, columns, []);
+  const original = versionOf(before, columns, []);
   return {
     base: original,
     versions: files.map((file) => {
       if (file === undefined) return original;
-      const own = file.columns.map((cells, at) => ({ cells, convention: conventionBeside(columns[at], cells) }));
-      return versionOf(file.rows, file.separator, own, columns);
+      const own = file.columns.map((cells, at) => ({
+        cells,
+        convention: conventionBeside(columns[at], cells, file.decimals),
+      }));
+      return versionOf(file, own, columns);
     }),
   };
 }
@@ -106,13 +120,22 @@ function baseConvention(cells: readonly ReadCell[], others: readonly (readonly R
   return first === second ? evidentConvention(others.flat()) : first > second ? 0 : 1;
 }
 
-function conventionBeside(base: ReadColumn | undefined, cells: readonly ReadCell[]): Convention | undefined {
+function conventionBeside(
+  base: ReadColumn | undefined,
+  cells: readonly ReadCell[],
+  decimals: Convention | undefined,
+): Convention | undefined {
   const evident = evidentConvention(cells);
   if (base === undefined || (evident !== undefined && evident === base.convention)) return evident;
   // Under any convention, a version would differ from the base in the ambiguous cells that it has kept.
   if (base.convention === undefined && base.cells.some(isAmbiguous)) return undefined;
   const [first = 0, second = 0] = agreements(base, cells);
-  return first === second ? (evident ?? base.convention) : first > second ? 0 : 1;
+  const hasAmbiguousNumber = cells.some((cell) => cell.kind === 'number' && isAmbiguous(cell));
+  const expected = evident ?? (hasAmbiguousNumber ? decimals : undefined) ?? base.convention;
+  if (first === second) return expected;
+  const agreeing = first > second ? 0 : 1;
+  // One cell proves no change of convention: `03/04` to `04/03` may be a correction.
+  return agreeing === base.convention || Math.abs(first - second) > ONE_CELL ? agreeing : (expected ?? agreeing);
 }
 
 /** For each convention, how many of these cells the base has. A cell counts twice in a row with the same name. */
@@ -131,12 +154,10 @@ function isAmbiguous(cell: ReadCell): boolean {
 }
 
 function versionOf(
-  rows: readonly SourceRow[],
-  separator: string,
+  { rows, separator, decimals }: ReadFile,
   columns: readonly ReadColumn[],
   base: readonly ReadColumn[],
 ): CsvVersion {
-  const decimals = evidentConvention(columns.flatMap(({ cells }) => cells.filter(({ kind }) => kind === 'number')));
   const dialect = { separator, columns: columns.map((column) => notationOf(column, decimals)) };
   const meanings = rows.map(({ values }) => [...values]);
   for (const [at, { cells, convention }] of columns.entries()) {

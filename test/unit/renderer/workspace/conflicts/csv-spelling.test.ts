@@ -167,3 +167,18 @@ for (const [name, rows] of [
       ['Row 2'],
     );
   });
+
+for (const before of ['5', '5.5'])
+  test(`an ambiguous number that replaces ${before} has the decimal mark of its file`, () => {
+    const read = csv(`k,v,p a,${before},1.5 b,6,2.5`, 'k;v;p a;1,250;1,5 b;6;2,5', `k,v,p a,${before},1.5 b,1.375,2.5`);
+    assert.deepEqual(
+      spelledResults(mergeModel(read)),
+      ['k;v;p a;1,250;1,5 b;1,375;2,5', 'k,v,p a,1.250,1.5 b,1.375,2.5'].map(file),
+    );
+  });
+
+test('one swap of day and month is an edit, and changes the meaning of no other date', () => {
+  const base = 'k,d a,03/04/2026 b,03/25/2026';
+  const model = mergeModel(csv(base, 'k,d a,04/03/2026 b,03/05/2026', `${base} c,01/02/2026`));
+  assert.equal(oneClickResult(model), file('k,d a,04/03/2026 b,03/05/2026 c,01/02/2026'));
+});
