@@ -43,21 +43,36 @@ const EXAMPLES_MAX = 3;
 const SEPARATOR_NAMES: Readonly<Record<string, string>> = { ',': 'comma', ';': 'semicolon', '\t': 'tab' };
 
 /**
- * A version's only respelling may be an edit, such as release `1.1` to `1.10`. If another version changes that cell, it is
- * compared by its text, so that the two changes are a dispute.
+ * A respelling that no program made may be an edit, such as release `1.1` to `1.10`. If another version changes that cell
+ * or removes its row, the cell is compared by its text, so that the two changes are a dispute.
  * @returns the replacement of each row with such a cell.
  */
 export function disputedRespellings(slots: Slots): ReadonlyMap<MeantRow, MeantRow> {
-  return new Map(
-    (slots[0]?.rows ?? []).flatMap((_, version) => {
-      const [only, second] = allRespellings(slots, version, BASE);
-      if (only?.column === undefined || second !== undefined) return [];
-      const { slot, row, column } = only;
-      if (row.dialect.separator !== slot.base?.dialect.separator) return [];
-      if (slot.rows.every((other) => !other || meaningAt(other, column) === meaningAt(row, column))) return [];
-      const meanings = row.values.map((value, at) => (at === column ? LITERAL + value : meaningAt(row, at)));
-      return [[row, meantRow(row, meanings, row.dialect)] as const];
-    }),
+  const replaced = new Map<MeantRow, MeantRow>();
+  for (const version of slots[0]?.rows.keys() ?? []) {
+    for (const { slot, row, column } of manualRespellings(slots, version)) {
+      if (column === undefined || row.dialect.separator !== slot.base?.dialect.separator) continue;
+      if (slot.rows.every((other) => other && meaningAt(other, column) === meaningAt(row, column))) continue;
+      const latest = replaced.get(row) ?? row;
+      const meanings = row.values.map((value, at) => (at === column ? LITERAL + value : meaningAt(latest, at)));
+      replaced.set(row, meantRow(row, meanings, row.dialect));
+    }
+  }
+  return replaced;
+}
+
+/** A version's only respelling, or those that spare similar cells of their column. A program respells them all. */
+function manualRespellings(slots: Slots, version: number): readonly Respelling[] {
+  const all = [...allRespellings(slots, version, BASE)];
+  if (all.length < 2) return all;
+  const shapeOf = (text: string, column: number): string => `${column}:${text.replaceAll(/[1-9]/g, '9')}`;
+  const spared = new Set(
+    slots.flatMap(({ base, rows }) =>
+      (base?.values ?? []).flatMap((text, at) => (text === rows[version]?.values[at] ? shapeOf(text, at) : [])),
+    ),
+  );
+  return all.filter(
+    ({ slot, column }) => column !== undefined && spared.has(shapeOf(slot.base?.values[column] ?? '', column)),
   );
 }
 

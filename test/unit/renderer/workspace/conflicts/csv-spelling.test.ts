@@ -182,3 +182,16 @@ test('one swap of day and month is an edit, and changes the meaning of no other 
   const model = mergeModel(csv(base, 'k,d a,04/03/2026 b,03/05/2026', `${base} c,01/02/2026`));
   assert.equal(oneClickResult(model), file('k,d a,04/03/2026 b,03/05/2026 c,01/02/2026'));
 });
+
+for (const [name, edited, other] of [
+  ['removes its row', 'a,1.10 b,2.1 c,3.4 d,5', 'b,2.1 c,3.4 d,5'],
+  ['moves its row', 'a,1.10 b,2.1 c,3.4 d,5', 'b,2.1 c,3.4 d,5 a,1.1'],
+  ['changes one of two such cells', 'a,1.10 b,2.10 c,3.4 d,5', 'a,1.2 b,2.1 c,3.4 d,5'],
+])
+  test(`1.1 to 1.10 is an edit if another version ${name}`, () => {
+    const model = mergeModel(csv('k,v a,1.1 b,2.1 c,3.4 d,5', `k,v ${edited}`, `k,v ${other}`));
+    assert.deepEqual(
+      askedIn(model).map(({ decisions }) => decisions[0].label),
+      ['Row 2'],
+    );
+  });
