@@ -38,6 +38,11 @@ export function meaningOf({ meanings }: Readings, convention: Convention | undef
   return convention === undefined ? undefined : meanings[convention];
 }
 
+/** Like `meaningOf`, but an ambiguous text equals those with the same two readings: `03/04/2026` equals `3/4/26`. */
+export function comparedMeaningOf(readings: Readings, convention: Convention | undefined): string {
+  return meaningOf(readings, convention) ?? readings.meanings.join('|');
+}
+
 /** The convention under which more of these cells are valid. */
 export function evidentConvention(cells: readonly Readings[]): Convention | undefined {
   const lead = cells.reduce((sum, { meanings: [a, b] }) => sum + Number(a !== undefined) - Number(b !== undefined), 0);

@@ -5,7 +5,14 @@
 import { SAMPLE_CHARS, sampleRows } from '../../../../main/shared/csv/separator.ts';
 import { withFullYear } from '../../../../main/shared/fields/spellings.ts';
 import type { Column } from '../../../../main/shared/merge/versions.ts';
-import { evidentConvention, meaningOf, readCell, type Convention, type Readings } from './cell-meaning.ts';
+import {
+  comparedMeaningOf,
+  evidentConvention,
+  meaningOf,
+  readCell,
+  type Convention,
+  type Readings,
+} from './cell-meaning.ts';
 import { dateNotationOf, type ColumnNotation } from './cell-notation.ts';
 import { cellsOf, formatOf, sourceRows, type SourceRow } from './csv-file.ts';
 
@@ -82,7 +89,7 @@ export function readVersions(
 
 /** A row that the user has typed in the notation of `dialect`. */
 export function typedRow(row: SourceRow, dialect: Dialect): MeantRow {
-  const meanings = row.values.map((text, at) => meaningOf(readCell(text), dialect.columns[at]?.convention) ?? text);
+  const meanings = row.values.map((text, at) => comparedMeaningOf(readCell(text), dialect.columns[at]?.convention));
   return meantRow(row, meanings, dialect);
 }
 
@@ -162,8 +169,7 @@ function versionOf(
   const meanings = rows.map(({ values }) => [...values]);
   for (const [at, { cells, convention }] of columns.entries()) {
     const inCentury = centuryFinder(base[at]);
-    for (const cell of cells)
-      meanings[cell.row]?.splice(at, 1, inCentury(cell, meaningOf(cell, convention) ?? cell.text));
+    for (const cell of cells) meanings[cell.row]?.splice(at, 1, inCentury(cell, comparedMeaningOf(cell, convention)));
   }
   return { dialect, rows: rows.map((row, at) => meantRow(row, meanings[at] ?? [], dialect)) };
 }

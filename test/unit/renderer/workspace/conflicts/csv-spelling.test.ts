@@ -195,3 +195,8 @@ for (const [name, edited, other] of [
       ['Row 2'],
     );
   });
+
+test('dates that never reveal the order of day and month can be respelled', () => {
+  const read = csv('k,d,n a,03/01/2026,1 b,04/01/2026,2', 'k,d,n a,3/1/26,1 b,4/1/26,8', 'k,d,n a,3/1/26,7 b,4/1/26,2');
+  assert.equal(oneClickResult(mergeModel(read)), file('k,d,n a,3/1/26,7 b,4/1/26,8'));
+});
