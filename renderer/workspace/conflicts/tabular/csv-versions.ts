@@ -71,7 +71,7 @@ export function readVersions(
   const files = versions.map((one) => (one.deleted ? undefined : read(one.value, separatorOf(one, base, separator))));
   const columns = before.columns.map((cells, at) => {
     const others = files.flatMap((file) => (file === undefined ? [] : [file.columns[at] ?? []]));
-    return { cells, convention: baseConvention(cells, others) };
+    return { cells, convention: baseConvention(cells, others, before.decimals) };
   });
   const original = versionOf(before, columns, []);
   return {
@@ -118,13 +118,18 @@ function columnsOf(rows: readonly SourceRow[], known: Map<string, Readings>): re
   return columns;
 }
 
-function baseConvention(cells: readonly ReadCell[], others: readonly (readonly ReadCell[])[]): Convention | undefined {
+function baseConvention(
+  cells: readonly ReadCell[],
+  others: readonly (readonly ReadCell[])[],
+  decimals: Convention | undefined,
+): Convention | undefined {
   const evident = evidentConvention(cells);
   if (evident !== undefined) return evident;
   const [first = 0, second = 0] = CONVENTIONS.map((convention) =>
     others.reduce((sum, other) => sum + Math.max(...agreements({ cells, convention }, other)), 0),
   );
-  return first === second ? evidentConvention(others.flat()) : first > second ? 0 : 1;
+  if (first !== second) return first > second ? 0 : 1;
+  return (cells.some(isAmbiguousNumber) ? decimals : undefined) ?? evidentConvention(others.flat());
 }
 
 function conventionBeside(
@@ -137,8 +142,7 @@ function conventionBeside(
   // Under any convention, a version would differ from the base in the ambiguous cells that it has kept.
   if (base.convention === undefined && base.cells.some(isAmbiguous)) return undefined;
   const [first = 0, second = 0] = agreements(base, cells);
-  const hasAmbiguousNumber = cells.some((cell) => cell.kind === 'number' && isAmbiguous(cell));
-  const expected = evident ?? (hasAmbiguousNumber ? decimals : undefined) ?? base.convention;
+  const expected = evident ?? (cells.some(isAmbiguousNumber) ? decimals : undefined) ?? base.convention;
   if (first === second) return expected;
   const agreeing = first > second ? 0 : 1;
   // One cell proves no change of convention: `03/04` to `04/03` may be a correction.
@@ -158,6 +162,10 @@ function agreements(base: ReadColumn, cells: readonly ReadCell[]): readonly numb
 
 function isAmbiguous(cell: ReadCell): boolean {
   return meaningOf(cell, undefined) === undefined;
+}
+
+function isAmbiguousNumber(cell: ReadCell): boolean {
+  return cell.kind === 'number' && isAmbiguous(cell);
 }
 
 function versionOf(

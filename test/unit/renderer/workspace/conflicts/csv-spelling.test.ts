@@ -200,3 +200,12 @@ test('dates that never reveal the order of day and month can be respelled', () =
   const read = csv('k,d,n a,03/01/2026,1 b,04/01/2026,2', 'k,d,n a,3/1/26,1 b,4/1/26,8', 'k,d,n a,3/1/26,7 b,4/1/26,2');
   assert.equal(oneClickResult(mergeModel(read)), file('k,d,n a,3/1/26,7 b,4/1/26,8'));
 });
+
+test('a column with three decimals throughout has the decimal mark of its file', () => {
+  const base = 'k,v,p a,1.375,1.5 b,2.125,2.5';
+  const model = mergeModel(csv(base, 'k;v;p a;1,375;1,5 b;2,125;2,5', `${base} c,3.625,3.5`));
+  assert.deepEqual(
+    spelledResults(model),
+    ['k;v;p a;1,375;1,5 b;2,125;2,5 c;3,625;3,5', `${base} c,3.625,3.5`].map(file),
+  );
+});
