@@ -64,12 +64,13 @@ export function isMergedByCell({ slots: [slot] }: Run, renumbered: ReadonlySet<M
   const before = [...(slot.base?.cells ?? [])];
   const keepsMost = ({ cells }: MeantRow): boolean =>
     before.filter(([column, meaning]) => cells.get(column) === meaning).length > before.length / 2;
-  return rowsIn(slot).every((row) => row.name === slot.base?.name && !renumbered.has(row) && keepsMost(row));
+  const isSameItem = (row: MeantRow): boolean =>
+    row.name === slot.base?.name ? !renumbered.has(row) : restOf(row) === (slot.base && restOf(slot.base));
+  return rowsIn(slot).every((row) => isSameItem(row) && keepsMost(row));
 }
 
 /** The changed rows that differ only in their first cell from a row that their version has changed or removed. */
 export function renumberedRows(slots: readonly Slot<MeantRow>[]): ReadonlySet<MeantRow> {
-  const restOf = ({ cells }: MeantRow): string => JSON.stringify([...cells].filter(([column]) => column !== '0'));
   return new Set(
     (slots[0]?.rows ?? []).flatMap((_, version) => {
       const changed = slots.filter(({ base, rows }) => rows[version]?.content !== base?.content);
@@ -77,6 +78,11 @@ export function renumberedRows(slots: readonly Slot<MeantRow>[]): ReadonlySet<Me
       return changed.flatMap(({ rows }) => rows[version] ?? []).filter((row) => gone.has(restOf(row)));
     }),
   );
+}
+
+/** The meanings of all cells but the first. */
+function restOf({ cells }: MeantRow): string {
+  return JSON.stringify([...cells].filter(([column]) => column !== '0'));
 }
 
 export function textOf({ slots }: Run, rows: RunRows, { separator, lineEnd, spelling }: RunFormat): string {

@@ -209,3 +209,8 @@ test('a column with three decimals throughout has the decimal mark of its file',
     ['k;v;p a;1,375;1,5 b;2,125;2,5 c;3,625;3,5', `${base} c,3.625,3.5`].map(file),
   );
 });
+
+test('a corrected first cell merges with another cell of its row', () => {
+  const read = csv('k,m,n Meyer,red,1', 'k,m,n Meier,red,1', 'k,m,n Meyer,red,2');
+  assert.equal(oneClickResult(mergeModel(read)), file('k,m,n Meier,red,2'));
+});
