@@ -12,6 +12,8 @@ export interface WorkbookComparison {
 export type CellContent = string | number;
 
 export interface WorkbookChange {
+  /** Identifies the place. It stays the same when a later save of a version is compared. */
+  readonly id: string;
   readonly kind:
     | 'cell'
     | 'row-added'
@@ -31,6 +33,13 @@ export interface WorkbookChange {
   readonly edits: readonly WorkbookEdit[];
   /** The edits differ, or one version has removed what another has changed. */
   readonly isDisputed: boolean;
+  /**
+   * Only with `into`. The cell may be wrong in the combined file, although no edits differ:
+   * - `same-number`: several versions changed its number alike, so the change may count once or for each.
+   * - `duplicate`: several new rows have its value, in a column where no other value repeats.
+   * - `short-range`: its new range ends where another version added lines. The edit includes them.
+   */
+  readonly question?: 'same-number' | 'duplicate' | 'short-range';
 }
 
 export interface WorkbookEdit {
@@ -39,4 +48,10 @@ export interface WorkbookEdit {
   readonly after: CellContent;
   /** The cells of an added or removed row or column. `offset` counts from its first cell. */
   readonly cells: readonly { readonly offset: number; readonly label: string; readonly content: CellContent }[];
+}
+
+/** The most filled rows and cells that all sheets of one version may have together. */
+export interface WorkbookLimit {
+  readonly rows: number;
+  readonly cells: number;
 }

@@ -23,15 +23,24 @@ class Mapping {
   readonly unpaired: ReadonlySet<number>;
   readonly isReordered: boolean;
 
-  constructor(pairs: Iterable<Pair>, lines: readonly Line[]) {
+  constructor(pairs: Iterable<Pair>, lines: readonly number[]) {
     this.#pairs = [...pairs].sort(([a], [b]) => a - b);
     this.#targets = new Map(this.#pairs);
-    this.unpaired = new Set(lines.map(({ at }) => at).filter((at) => !this.#targets.has(at)));
+    this.unpaired = new Set(lines.filter((at) => !this.#targets.has(at)));
     this.isReordered = this.#pairs.some(([, to], index) => to < (this.#pairs[index - 1]?.[1] ?? -1));
   }
 
   get(at: number): number | undefined {
     return this.#targets.get(at);
+  }
+
+  without(lines: readonly number[]): Mapping {
+    const dropped = new Set(lines);
+    const unpaired = [...this.unpaired, ...lines].sort((a, b) => a - b);
+    return new Mapping(
+      this.#pairs.filter(([from]) => !dropped.has(from)),
+      unpaired,
+    );
   }
 
   /** Where a position would be if it had moved with the previous paired line, and with the next. */
@@ -66,7 +75,16 @@ export function align(before: readonly Line[], after: readonly Line[]): Alignmen
   const pairs = pairEqual(before, after);
   pairSimilar(before, after, pairs);
   pairInPlace(before, after, pairs);
-  return { forward: new Mapping(pairs, before), back: new Mapping(inverseOf(pairs), after) };
+  return { forward: new Mapping(pairs, positionsOf(before)), back: new Mapping(inverseOf(pairs), positionsOf(after)) };
+}
+
+/** Makes these lines of the first version removed, and their partners new. */
+export function withoutPairs({ forward, back }: Alignment, lines: readonly number[]): Alignment {
+  return { forward: forward.without(lines), back: back.without(lines.flatMap((at) => forward.get(at) ?? [])) };
+}
+
+function positionsOf(lines: readonly Line[]): number[] {
+  return lines.map(({ at }) => at);
 }
 
 function pairEqual(before: readonly Line[], after: readonly Line[]): Map<number, number> {
@@ -108,14 +126,14 @@ function pairInPlace(before: readonly Line[], after: readonly Line[], pairs: Map
     taken.add(to);
   };
   const lines = new Map(after.map((line) => [line.at, line]));
-  const forward = new Mapping(pairs, before);
+  const forward = new Mapping(pairs, positionsOf(before));
   for (const line of before.filter(({ at }) => !pairs.has(at))) {
     const [to, byNext] = forward.estimates(line.at);
     const scoreAt = (at: number): number => (taken.has(at) ? 0 : similarity(line, lines.get(at)));
     const best = byNext !== undefined && scoreAt(byNext) > scoreAt(to) ? byNext : to;
     if (byNext === undefined ? lines.has(to) : byNext === to || scoreAt(best) >= SIMILARITY_MIN) pair(line.at, best);
   }
-  const back = new Mapping(inverseOf(pairs), after);
+  const back = new Mapping(inverseOf(pairs), positionsOf(after));
   for (const to of back.unpaired) {
     const [from, byNext] = back.estimates(to);
     if (from === byNext) pair(from, to);

@@ -6,11 +6,9 @@ import { checkCells } from '../workbook/grid.ts';
 import { Package } from '../workbook/package.ts';
 import { CellReader } from '../xlsx/cells.ts';
 import { readWorkbookPart } from '../xlsx/read-xlsx.ts';
+import { constantOf, DIGITS, type SheetCell } from './meaning.ts';
 import { fromOpenFormula, moveReferences } from './references.ts';
-import { SheetCells, type SheetCell } from './sheet-cells.ts';
-
-/** Spreadsheets calculate with this precision, but store further digits that differ between programs. */
-const DIGITS = 15;
+import { SheetCells } from './sheet-cells.ts';
 
 /** @throws ApiError `BAD_REQUEST`, `VALUE_TOO_LARGE`. */
 export async function readCells(bytes: Uint8Array): Promise<readonly SheetCells[]> {
@@ -28,24 +26,25 @@ async function readOdsCells(archive: Package): Promise<readonly SheetCells[]> {
         for (let row = run.row - 1; row < run.row - 1 + run.count; row += 1)
           for (let column = first; column < first + count; column += 1) cells.push({ row, column, ...content });
       }
-    return new SheetCells(name, cells);
+    return new SheetCells(name, cells.map(withoutConstantFormula));
   });
 }
 
 async function readXlsxCells(archive: Package): Promise<readonly SheetCells[]> {
   const { entries, context } = await readWorkbookPart(archive);
+  const cellContext = { ...context, keepsFormulas: true, roundsIntegers: true };
   const sheets: SheetCells[] = [];
   for (const { name, part } of entries) {
     const cells: SheetCell[] = [];
     const shared = new Map<string | undefined, SheetCell>();
-    const reader = new CellReader({ ...context, keepsFormulas: true }, ({ row, column, value, formula, sharedId }) => {
-      const typed = formula ? `=${formula.replaceAll(/\b_xl(?:fn|ws|pm)\./g, '')}` : undefined;
+    const reader = new CellReader(cellContext, ({ row, column, value, formula, sharedId }) => {
+      const typed = formula ? `=${formula.replaceAll(/\b_xl(?:fn|ws|pm)\./gi, '')}` : undefined;
       const cell = { row: row - 1, column, value: contentOf(value), formula: typed };
       if (typed !== undefined && sharedId !== undefined) shared.set(sharedId, cell);
       cells.push(filledFrom(shared.get(sharedId), cell));
     });
     await archive.parse(part, reader);
-    sheets.push(new SheetCells(name, cells));
+    sheets.push(new SheetCells(name, cells.map(withoutConstantFormula)));
   }
   return sheets;
 }
@@ -53,13 +52,18 @@ async function readXlsxCells(archive: Package): Promise<readonly SheetCells[]> {
 /** Excel stores a formula that was filled into a range only in the range's first cell. */
 function filledFrom(first: SheetCell | undefined, cell: SheetCell): SheetCell {
   if (first?.formula === undefined) return cell;
-  const formula = moveReferences(first.formula, ({ axis, at, isAbsolute }) =>
+  const formula = moveReferences(first.formula, ({ at, isAbsolute }, axis) =>
     isAbsolute ? at : at + cell[axis] - first[axis],
   );
   return { ...cell, formula };
 }
 
+function withoutConstantFormula(cell: SheetCell): SheetCell {
+  const value = constantOf(cell.formula);
+  return value === undefined ? cell : { ...cell, value, formula: undefined };
+}
+
 function contentOf(value: Cell): CellContent {
-  if (typeof value === 'number') return Number.isInteger(value) ? value : Number(value.toPrecision(DIGITS));
+  if (typeof value === 'number') return Number.isSafeInteger(value) ? value : Number(value.toPrecision(DIGITS));
   return typeof value === 'boolean' ? String(value).toUpperCase() : cellToText(value).replace(/^=/, "'=");
 }

@@ -3,17 +3,23 @@ import { columnAt, columnLetters } from '../sheet.ts';
 
 export type Axis = 'row' | 'column';
 
-/** The row or the column of a reference. */
+/** The row or the column of a reference's corner. */
 export interface Coordinate {
-  /** `undefined` for the formula's own sheet. */
-  readonly sheet: string | undefined;
-  readonly axis: Axis;
   /** Zero-based. */
   readonly at: number;
   readonly isAbsolute: boolean;
 }
 
-const STRING = '"(?:[^"]|"")*"';
+/** Both ends are equal for a single cell. */
+export type Span = readonly [first: Coordinate, last: Coordinate];
+
+/** A reference. Whole columns have no span of rows, and whole rows none of columns. */
+export interface Area extends Readonly<Record<Axis, Span | undefined>> {
+  /** `undefined` for the formula's own sheet. */
+  readonly sheet: string | undefined;
+}
+
+export const STRING = '"(?:[^"]|"")*"';
 const QUOTED = "'(?:[^']|'')*'";
 const COLUMN = String.raw`\$?[A-Z]{1,3}`;
 const ROW = String.raw`\$?\d{1,7}`;
@@ -21,7 +27,7 @@ const AREA = `${COLUMN}${ROW}(?::${COLUMN}${ROW})?|${COLUMN}:${COLUMN}|${ROW}:${
 const SHEET = String.raw`\$?(${QUOTED}|[\p{L}\p{N}_.]+)[!.]`;
 const REFERENCE = new RegExp(
   String.raw`${STRING}|\[[^\]]*\]|(?<![\p{L}\p{N}_.$])(?:${SHEET})?(${AREA})(?![\p{L}\p{N}_(\[!])`,
-  'gu',
+  'giu',
 );
 const OPEN_REFERENCE = new RegExp(String.raw`${STRING}|\[((?:${QUOTED}|[^\]'])*)\]`, 'g');
 
@@ -29,33 +35,84 @@ export function addressOf(axis: Axis, at: number): string {
   return axis === 'row' ? String(at + 1) : columnLetters(at);
 }
 
-/** Moves each coordinate. A reference becomes `#REF!` if `move` returns `undefined`. */
-export function moveReferences(formula: string, move: (coordinate: Coordinate) => number | undefined): string {
-  return formula.replaceAll(REFERENCE, (whole, name: string | undefined, area: string | undefined) => {
-    if (area === undefined) return whole;
-    const sheet = name?.replace(/^'(.*)'$/s, '$1').replaceAll("''", "'");
-    const moved = area.replaceAll(/(\$?)([A-Z]+|\d+)/g, (_, dollar: string, text: string) => {
-      const axis = /\d/.test(text) ? 'row' : 'column';
-      const at = axis === 'row' ? Number(text) - 1 : columnAt(text);
-      const to = move({ sheet, axis, at, isAbsolute: dollar !== '' }) ?? -1;
-      return to < 0 ? '#' : dollar + addressOf(axis, to);
-    });
-    return moved.includes('#') ? '#REF!' : whole.slice(0, -area.length) + moved;
+/** Replaces each reference. A reference becomes `#REF!` if `replace` returns `undefined`. */
+export function replaceAreas(formula: string, replace: (area: Area, index: number) => Area | undefined): string {
+  let count = 0;
+  return formula.replaceAll(REFERENCE, (whole, name: string | undefined, text: string | undefined) => {
+    if (text === undefined) return whole;
+    const old = parseArea(name, text);
+    const area = replace(old, count);
+    count += 1;
+    if (area === undefined) return '#REF!';
+    const prefix = whole.slice(0, -text.length);
+    const [first = '', last] = ([0, 1] as const).map((end) => cornerOf(area, end));
+    const sheet = area.sheet === old.sheet ? prefix : sheetPrefix(area.sheet, prefix);
+    return sheet + (first === last && !text.includes(':') ? first : `${first}:${last}`);
   });
 }
 
-export function coordinatesOf(formula: string): readonly Coordinate[] {
-  const found: Coordinate[] = [];
-  moveReferences(formula, (coordinate) => found.push(coordinate));
-  return found;
+/** Moves each coordinate. A reference that leaves the sheet becomes `#REF!`. */
+export function moveReferences(
+  formula: string,
+  move: (coordinate: Coordinate, axis: Axis, sheet: string | undefined) => number,
+): string {
+  return replaceAreas(formula, (area) => {
+    const [column, row] = (['column', 'row'] as const).map((axis) => {
+      const span = area[axis];
+      return span && movedSpan(span, move(span[0], axis, area.sheet), move(span[1], axis, area.sheet));
+    });
+    return [...(column ?? []), ...(row ?? [])].some(({ at }) => at < 0) ? undefined : { ...area, column, row };
+  });
 }
 
-/** The formula without the targets of its references, which change when rows move or sheets are renamed. */
-export function skeletonOf(formula: string): string {
-  return formula.replaceAll(
-    REFERENCE,
-    (whole, _sheet, area: string | undefined) => area?.replaceAll(/[A-Z]+/g, 'A').replaceAll(/\d+/g, '1') ?? whole,
+export function movedSpan(span: Span, first: number, last: number): Span {
+  return [
+    { ...span[0], at: first },
+    { ...span[1], at: last },
+  ];
+}
+
+export function areasOf(formula: string): readonly Area[] {
+  return [...formula.matchAll(REFERENCE)].flatMap(([, name, text]) =>
+    text === undefined ? [] : parseArea(name, text),
   );
+}
+
+/** Replaces each reference by its form alone: its axes, and which of its coordinates are absolute. */
+export function withoutTargets(formula: string): string {
+  return formula.replaceAll(REFERENCE, (whole, _sheet, text: string | undefined) => {
+    const form = text?.replaceAll(/[A-Z]+/gi, 'A').replaceAll(/\d+/g, '1');
+    return form?.replace(/^(.+):\1$/, '$1') ?? whole;
+  });
+}
+
+function parseArea(name: string | undefined, text: string): Area {
+  const spanOf = (pattern: RegExp, positionOf: (part: string) => number): Span | undefined => {
+    const [first, last] = (text.match(pattern) ?? []).map((part) => ({
+      at: positionOf(part.replace('$', '')),
+      isAbsolute: part.startsWith('$'),
+    }));
+    return first && [first, last ?? first];
+  };
+  return {
+    sheet: name?.replace(/^'(.*)'$/s, '$1').replaceAll("''", "'"),
+    column: spanOf(/\$?[A-Z]+/gi, (letters) => columnAt(letters.toUpperCase())),
+    row: spanOf(/\$?\d+/g, (digits) => Number(digits) - 1),
+  };
+}
+
+function cornerOf(area: Area, end: 0 | 1): string {
+  const spell = (axis: Axis): string => {
+    const coordinate = area[axis]?.[end];
+    return coordinate === undefined ? '' : (coordinate.isAbsolute ? '$' : '') + addressOf(axis, coordinate.at);
+  };
+  return spell('column') + spell('row');
+}
+
+/** @param old The prefix that is replaced. It tells Calc's notation from Excel's. */
+function sheetPrefix(sheet: string | undefined, old: string): string {
+  if (sheet === undefined) return '';
+  return `${old.startsWith('$') ? '$' : ''}'${sheet.replaceAll("'", "''")}'${old.at(-1) ?? '!'}`;
 }
 
 /** Spells a stored OpenFormula as Calc shows it: `of:=SUM([.A1:.B2])` is `=SUM(A1:B2)`. */

@@ -1,12 +1,6 @@
 /** The cells of one sheet by row and by column, and the names by which people know these lines. */
-import type { CellContent } from '../../../contract/index.ts';
+import { tokenOf, type SheetCell } from './meaning.ts';
 import type { Axis } from './references.ts';
-
-/** Rows and columns are zero-based. */
-export interface SheetCell extends Readonly<Record<Axis, number>> {
-  readonly value: CellContent;
-  readonly formula: string | undefined;
-}
 
 export const AXES = ['column', 'row'] as const;
 export const ACROSS = { row: 'column', column: 'row' } as const;
@@ -21,6 +15,7 @@ export class SheetCells {
   readonly #lines: Record<Axis, Map<number, Map<number, SheetCell>>> = { row: new Map(), column: new Map() };
   /** The first row that has text in most columns, or -1. */
   readonly headingRow: number;
+  readonly #positions: Partial<Record<Axis, readonly number[]>> = {};
 
   constructor(name: string, cells: readonly SheetCell[]) {
     this.name = name;
@@ -39,7 +34,7 @@ export class SheetCells {
 
   /** The rows or columns that have a cell, in ascending order. */
   positions(axis: Axis): readonly number[] {
-    return [...this.#lines[axis].keys()].sort((a, b) => a - b);
+    return (this.#positions[axis] ??= [...this.#lines[axis].keys()].sort((a, b) => a - b));
   }
 
   line(axis: Axis, at: number): readonly SheetCell[] {
@@ -48,6 +43,14 @@ export class SheetCells {
 
   cell({ row, column }: Record<Axis, number>): SheetCell | undefined {
     return this.#lines.row.get(row)?.get(column);
+  }
+
+  /** Whether the cell above or below has the same formula, apart from its references. */
+  isFilled(cell: SheetCell): boolean {
+    return [-1, 1].some((step) => {
+      const neighbour = this.cell({ row: cell.row + step, column: cell.column });
+      return neighbour?.formula !== undefined && tokenOf(neighbour) === tokenOf(cell);
+    });
   }
 
   /** A column's heading, or a row's first text. Empty if there is none. */

@@ -1,14 +1,16 @@
 /** Aligns the sheets of a version with those of the original. */
 import { align, pairSimilar, type Alignment, type Line } from './alignment.ts';
-import { coordinatesOf, skeletonOf, type Axis } from './references.ts';
-import { ACROSS, type SheetCell, type SheetCells } from './sheet-cells.ts';
+import { tokenOf, type SheetCell } from './meaning.ts';
+import { areasOf, type Area, type Axis } from './references.ts';
+import { AXES, type SheetCells } from './sheet-cells.ts';
 
 export interface SheetPair extends Readonly<Record<Axis, Alignment>> {
   readonly before: SheetCells;
   readonly after: SheetCells;
-  /** The new lines by position. Versions that added the same contents after the same line give it the same id. */
-  readonly additions: Readonly<Record<Axis, ReadonlyMap<number, string>>>;
 }
+
+export type Side = 'before' | 'after';
+export type Position = Record<Axis, number>;
 
 export function pairSheets(original: readonly SheetCells[], version: readonly SheetCells[]): readonly SheetPair[] {
   const sheetLines = (sheets: readonly SheetCells[]): Line[] =>
@@ -23,29 +25,8 @@ export function pairSheets(original: readonly SheetCells[], version: readonly Sh
       rowLines(before, (at) => column.forward.get(at)),
       rowLines(after, (at) => (column.back.unpaired.has(at) ? undefined : at)),
     );
-    const additions = {
-      row: additionsOf(after, 'row', row, column),
-      column: additionsOf(after, 'column', column, row),
-    };
-    return [{ before, after, row, column, additions }];
+    return [{ before, after, row, column }];
   });
-}
-
-function additionsOf(sheet: SheetCells, axis: Axis, { back }: Alignment, across: Alignment): Map<number, string> {
-  const counts = new Map<string, number>();
-  const ids = new Map<number, string>();
-  for (const at of back.unpaired) {
-    const cells = sheet.line(axis, at).map((cell) => [across.back.get(cell[ACROSS[axis]]), tokenOf(cell)]);
-    const content = JSON.stringify([back.previous(at), cells]);
-    counts.set(content, (counts.get(content) ?? 0) + 1);
-    ids.set(at, `${content} ${counts.get(content)}`);
-  }
-  return ids;
-}
-
-/** A cell's content, regardless of its position. */
-function tokenOf({ value, formula }: SheetCell): string {
-  return formula === undefined ? JSON.stringify(value) : skeletonOf(formula);
 }
 
 function columnLines(sheet: SheetCells): Line[] {
@@ -64,21 +45,60 @@ function rowLines(sheet: SheetCells, columnId: (at: number) => number | undefine
   });
 }
 
-/** Whether two formulas differ only as the program adjusts them when lines move or sheets are renamed. */
-export function isSameFormula(pairs: readonly SheetPair[], own: SheetPair, old: SheetCell, now: SheetCell): boolean {
-  if (old.formula === undefined || now.formula === undefined) return false;
-  if (old.formula === now.formula) return true;
-  if (skeletonOf(old.formula) !== skeletonOf(now.formula)) return false;
-  const targets = coordinatesOf(now.formula);
-  return coordinatesOf(old.formula).every(({ sheet = own.before.name, axis, at }, index) => {
-    const { sheet: name = own.after.name, at: to = -1 } = targets[index] ?? {};
-    const pair = pairs.find(({ before }) => before.name === sheet);
-    if (pair === undefined) return name === sheet && to === at;
-    if (pair.after.name !== name) return false;
-    const { forward, back } = pair[axis];
-    // Sorting keeps the distance of a relative reference, and leaves the others as they are.
-    if (forward.isReordered && (to === at || to - now[axis] === at - old[axis])) return true;
-    const [byPrevious, byNext = at + back.unpaired.size - forward.unpaired.size] = forward.estimates(at);
-    return to >= Math.min(byPrevious, byNext) && to <= Math.max(byPrevious, byNext);
-  });
+/** The sheet that a reference in `own` leads to. Sheet names ignore case. */
+export function pairOf<P extends SheetPair>(
+  pairs: readonly P[],
+  own: P,
+  side: Side,
+  { sheet }: Pick<Area, 'sheet'>,
+): P | undefined {
+  return sheet === undefined ? own : pairs.find((pair) => pair[side].name.toUpperCase() === sheet.toUpperCase());
+}
+
+/** An end of a reference that a person has changed. */
+export interface EditedEnd {
+  /** The index of the reference in its formula. */
+  readonly index: number;
+  readonly area: Area;
+  readonly axis: Axis;
+  readonly end: 0 | 1;
+}
+
+/**
+ * Finds the differences between two formulas that the program did not make when lines moved or sheets were renamed.
+ * @returns `undefined` if the cells differ in more than the ends of references.
+ */
+export function editedEnds(
+  pairs: readonly SheetPair[],
+  own: SheetPair,
+  old: SheetCell | undefined,
+  now: SheetCell | undefined,
+): readonly EditedEnd[] | undefined {
+  if (old?.formula === undefined || now?.formula === undefined) return undefined;
+  if (old.formula === now.formula) return [];
+  if (tokenOf(old) !== tokenOf(now)) return undefined;
+  const areas = areasOf(now.formula);
+  const edited: EditedEnd[] = [];
+  for (const [index, was] of areasOf(old.formula).entries()) {
+    const area = areas[index];
+    const pair = pairOf(pairs, own, 'before', was);
+    if (area === undefined || pair !== pairOf(pairs, own, 'after', area)) return undefined;
+    if (pair === undefined && was.sheet?.toUpperCase() !== area.sheet?.toUpperCase()) return undefined;
+    for (const axis of AXES)
+      for (const end of [0, 1] as const) {
+        const [at, to] = [was[axis]?.[end].at, area[axis]?.[end].at];
+        if (at === undefined || to === undefined) continue;
+        if (pair === undefined ? to !== at : !isAdjusted(pair[axis], at, to, now[axis] - old[axis]))
+          edited.push({ index, area, axis, end });
+      }
+  }
+  return edited;
+}
+
+/** @param shift The distance by which the formula's own cell has moved. */
+function isAdjusted({ forward, back }: Alignment, at: number, to: number, shift: number): boolean {
+  // Sorting keeps the distance of a relative reference, and leaves the others as they are.
+  if (forward.isReordered && (to === at || to === at + shift)) return true;
+  const [byPrevious, byNext = at + back.unpaired.size - forward.unpaired.size] = forward.estimates(at);
+  return to >= Math.min(byPrevious, byNext) && to <= Math.max(byPrevious, byNext);
 }

@@ -1,13 +1,12 @@
 /** Finds the changes that one version of a workbook has made to the original. */
 import type { CellContent, WorkbookChange, WorkbookEdit } from '../../../contract/index.ts';
-import type { Layout } from './combined-layout.ts';
-import { addressOf, moveReferences, type Axis } from './references.ts';
-import { ACROSS, AXES, type SheetCell, type SheetCells } from './sheet-cells.ts';
-import { isSameFormula, type SheetPair } from './sheet-pairs.ts';
+import { isSameValue, tokenOf, type SheetCell } from './meaning.ts';
+import type { ChangedSheet } from './new-lines.ts';
+import { addressOf, type Axis } from './references.ts';
+import { ACROSS, AXES, type SheetCells } from './sheet-cells.ts';
+import { editedEnds, pairOf, type EditedEnd, type Position, type Side } from './sheet-pairs.ts';
 
 export interface Finding extends Omit<WorkbookChange, 'edits' | 'isDisputed'>, Omit<WorkbookEdit, 'versions'> {
-  /** Identifies the changed place across versions. */
-  readonly id: string;
   /** The ids of the removals that would discard this change. */
   readonly within: readonly string[];
   /** Is equal for versions that made the same change at this place. */
@@ -16,70 +15,128 @@ export interface Finding extends Omit<WorkbookChange, 'edits' | 'isDisputed'>, O
   readonly order: readonly [sheet: number, row: number, column: number];
 }
 
+/** Decides the addresses and the formulas that a list shows. */
+export interface View {
+  /** The position at which a line of the original or of a version is shown; `undefined` if it has none. */
+  position(pair: ChangedSheet, side: Side, axis: Axis, at: number): number | undefined;
+  content(pair: ChangedSheet, side: Side, cell: SheetCell | undefined): CellContent;
+  /** Is equal for cells of different versions that mean the same. */
+  outcome(pair: ChangedSheet, cell: SheetCell | undefined): CellContent;
+}
+
 export interface Version {
   readonly original: readonly SheetCells[];
   readonly sheets: readonly SheetCells[];
-  readonly pairs: readonly SheetPair[];
-  readonly layout: Layout;
+  readonly pairs: readonly ChangedSheet[];
+  readonly view: View;
 }
 
-type Side = 'before' | 'after';
-type Position = Record<Axis, number>;
-
 const BLANK = { address: '', before: '', after: '', outcome: '', cells: [], within: [], isResult: false } as const;
-const ORIGINAL_LAYOUT: Layout = (pair, _side, axis, at) => pair[axis].back.estimates(at)[0];
 
 export function* changesOf(version: Version): Generator<Finding, void> {
   const { original, sheets, pairs } = version;
   for (const [index, sheet] of original.entries()) {
     const pair = pairs.find(({ before }) => before === sheet);
-    if (pair !== undefined) yield* new SheetChanges(version, pair, index).all();
+    if (pair !== undefined) yield* new SheetChanges(version, pair).all();
     else yield { ...BLANK, kind: 'sheet-removed', id: `${index}`, path: [sheet.name], order: [index, -1, -1] };
   }
   for (const { name, cells } of sheets.filter((sheet) => !pairs.some(({ after }) => after === sheet))) {
     const order = [original.length, -1, -1] as const;
-    yield { ...BLANK, kind: 'sheet-added', id: `new ${name}`, path: [name], outcome: JSON.stringify(cells), order };
+    const outcome = JSON.stringify(cells.map((cell) => [cell.row, cell.column, tokenOf(cell)]));
+    yield { ...BLANK, kind: 'sheet-added', id: `new ${name}`, path: [name], outcome, order };
   }
+}
+
+/** Names a cell of a version by its place, without a change. */
+export function cellFinding(view: View, pair: ChangedSheet, cell: Position): Finding {
+  const from = originOf(pair, cell);
+  const [sheet, place] = from === undefined ? [pair.after, cell] : [pair.before, from];
+  const [column, row] = AXES.map((axis) => view.position(pair, 'after', axis, cell[axis]));
+  const lines = AXES.map((axis) => pair.additions[axis].get(cell[axis]) ?? pair[axis].back.get(cell[axis]));
+  const finding = sheetFinding(pair, 'cell', `cell ${lines.join(' ')}`, { row: row ?? cell.row, column: cell.column });
+  const labels =
+    place.row > sheet.headingRow
+      ? [sheet.label('row', place.row) || pair.after.label('row', cell.row), sheet.label('column', place.column)]
+      : [];
+  return {
+    ...finding,
+    path: [...finding.path, ...labels].filter(Boolean),
+    address: row === undefined || column === undefined ? '' : addressOf('column', column) + addressOf('row', row),
+    within: [
+      ...finding.within,
+      ...(from === undefined ? [] : AXES.map((axis) => `${pair.index} ${axis} ${from[axis]}`)),
+    ],
+  };
+}
+
+/** The position that a version's cell has in the original; `undefined` in a new line. */
+export function originOf(pair: ChangedSheet, cell: Position): Position | undefined {
+  const [column, row] = AXES.map((axis) =>
+    pair.additions[axis].has(cell[axis]) ? undefined : pair[axis].back.get(cell[axis]),
+  );
+  return row === undefined || column === undefined ? undefined : { row, column };
+}
+
+/** The position that a cell of the original has in a version; `undefined` if its line is gone or holds a new entry. */
+export function counterpartOf(pair: ChangedSheet, cell: Position): Position | undefined {
+  const [column, row] = AXES.map((axis) => pair[axis].forward.get(cell[axis]));
+  return row === undefined || column === undefined || pair.additions.row.has(row) ? undefined : { row, column };
+}
+
+function sheetFinding(
+  { index, before }: ChangedSheet,
+  kind: Finding['kind'],
+  id: string,
+  { row = -1, column = -1 }: Partial<Position> = {},
+): Finding {
+  return {
+    ...BLANK,
+    kind,
+    id: `${index} ${id}`,
+    path: [before.name],
+    within: [`${index}`],
+    order: [index, row, column],
+  };
 }
 
 class SheetChanges {
   readonly #version: Version;
-  readonly #pair: SheetPair;
-  readonly #index: number;
+  readonly #pair: ChangedSheet;
 
-  constructor(version: Version, pair: SheetPair, index: number) {
+  constructor(version: Version, pair: ChangedSheet) {
     this.#version = version;
     this.#pair = pair;
-    this.#index = index;
   }
 
   *all(): Generator<Finding, void> {
     const { before, after } = this.#pair;
     if (before.name !== after.name)
-      yield { ...this.#finding('sheet-renamed', 'name'), before: before.name, after: after.name, outcome: after.name };
+      yield {
+        ...sheetFinding(this.#pair, 'sheet-renamed', 'name'),
+        before: before.name,
+        after: after.name,
+        outcome: after.name,
+      };
     for (const axis of AXES) {
       const { forward, back } = this.#pair[axis];
       if (forward.isReordered) {
         const outcome = after.positions(axis).flatMap((at) => back.get(at) ?? []);
-        yield { ...this.#finding(`${axis}-moved`, `${axis} order`), outcome: outcome.join() };
+        yield {
+          ...sheetFinding(this.#pair, `${axis}-moved`, `${axis} order`),
+          outcome: outcome.filter((at) => !this.#pair.removed[axis].has(at)).join(),
+        };
       }
-      for (const at of forward.unpaired) yield this.#line('before', axis, at);
-      for (const at of back.unpaired) yield this.#line('after', axis, at);
+      for (const at of forward.unpaired) if (this.#pair.removed[axis].has(at)) yield this.#line('before', axis, at);
+      for (const at of this.#pair.additions[axis].keys()) yield this.#line('after', axis, at);
     }
     for (const cell of before.cells) {
-      const to = this.#counterpart('forward', cell);
+      const to = counterpartOf(this.#pair, cell);
       if (to !== undefined) yield* this.#cell(cell, to);
     }
     for (const cell of after.cells) {
-      const from = this.#counterpart('back', cell);
+      const from = originOf(this.#pair, cell);
       if (from !== undefined && before.cell(from) === undefined) yield* this.#cell(from, cell);
     }
-  }
-
-  #finding(kind: Finding['kind'], id: string, { row = -1, column = -1 }: Partial<Position> = {}): Finding {
-    const index = this.#index;
-    const path = [this.#pair.before.name];
-    return { ...BLANK, kind, id: `${index} ${id}`, path, within: [`${index}`], order: [index, row, column] };
   }
 
   /** A line that only this side has. */
@@ -87,63 +144,53 @@ class SheetChanges {
     const pair = this.#pair;
     const sheet = pair[side];
     const across = ACROSS[axis];
-    const shownAt = this.#version.layout(pair, side, axis, at);
+    const shownAt = this.#version.view.position(pair, side, axis, at);
     const position = { [axis]: shownAt ?? at };
     const finding =
       side === 'before'
-        ? this.#finding(`${axis}-removed`, `${axis} ${at}`, position)
-        : this.#finding(`${axis}-added`, `${axis} ${pair.additions[axis].get(at)}`, position);
+        ? sheetFinding(this.#pair, `${axis}-removed`, `${axis} ${at}`, position)
+        : sheetFinding(this.#pair, `${axis}-added`, `${axis} ${pair.additions[axis].get(at)}`, position);
     return {
       ...finding,
       path: [...finding.path, sheet.label(axis, at)].filter(Boolean),
       address: shownAt === undefined ? '' : addressOf(axis, shownAt),
       cells: sheet.line(axis, at).flatMap((cell) => {
-        const offset = this.#version.layout(pair, side, across, cell[across]);
+        const offset = this.#version.view.position(pair, side, across, cell[across]);
         if (offset === undefined) return [];
-        return [{ offset, label: sheet.label(across, cell[across]), content: this.#content(side, cell) }];
+        return [
+          { offset, label: sheet.label(across, cell[across]), content: this.#version.view.content(pair, side, cell) },
+        ];
       }),
     };
   }
 
-  #counterpart(direction: 'forward' | 'back', position: Position): Position | undefined {
-    const [column, row] = AXES.map((axis) => this.#pair[axis][direction].get(position[axis]));
-    return row === undefined || column === undefined ? undefined : { row, column };
-  }
-
   *#cell(from: Position, to: Position): Generator<Finding, void> {
-    const old = this.#pair.before.cell(from);
-    const now = this.#pair.after.cell(to);
-    if (old && now && isSameFormula(this.#version.pairs, this.#pair, old, now)) {
-      if (old.value !== now.value)
-        yield { ...this.#place(from, to), isResult: true, before: old.value, after: now.value, outcome: now.value };
-    } else if ((old?.formula ?? old?.value) !== (now?.formula ?? now?.value))
-      yield {
-        ...this.#place(from, to),
-        before: this.#content('before', old),
-        after: this.#content('after', now),
-        outcome: this.#content('after', now, ORIGINAL_LAYOUT),
-      };
-  }
-
-  #place(from: Position, to: Position): Finding {
-    const { before } = this.#pair;
-    const [column, row] = AXES.map((axis) => this.#version.layout(this.#pair, 'after', axis, to[axis]));
-    const finding = this.#finding('cell', `${from.row} ${from.column}`, { row: row ?? to.row, column: to.column });
-    const labels =
-      from.row > before.headingRow ? [before.label('row', from.row), before.label('column', from.column)] : [];
-    return {
+    const { pairs, view } = this.#version;
+    const pair = this.#pair;
+    const old = pair.before.cell(from);
+    const now = pair.after.cell(to);
+    const ends = editedEnds(pairs, pair, old, now);
+    if (ends?.length === 0 || (old?.formula === undefined && now?.formula === undefined)) {
+      const [before, after] = [old?.value ?? '', now?.value ?? ''];
+      if (!isSameValue(before, after))
+        yield { ...cellFinding(view, pair, to), isResult: ends !== undefined, before, after, outcome: after };
+      return;
+    }
+    const finding = cellFinding(view, pair, to);
+    // A reference that only follows new lines is no reason to keep a line that another version removed.
+    const isUpkeep = ends?.every((end) => this.#leadsToNewLine(end)) === true;
+    if (isUpkeep && finding.address === '') return;
+    yield {
       ...finding,
-      path: [...finding.path, ...labels].filter(Boolean),
-      address: row === undefined || column === undefined ? '' : addressOf('column', column) + addressOf('row', row),
-      within: [...finding.within, ...AXES.map((axis) => `${this.#index} ${axis} ${from[axis]}`)],
+      ...(isUpkeep && { within: [] }),
+      before: view.content(pair, 'before', old),
+      after: view.content(pair, 'after', now),
+      outcome: view.outcome(pair, now),
     };
   }
 
-  #content(side: Side, cell: SheetCell | undefined, layout = this.#version.layout): CellContent {
-    if (cell?.formula === undefined) return cell?.value ?? '';
-    return moveReferences(cell.formula, ({ sheet, axis, at }) => {
-      const pair = sheet === undefined ? this.#pair : this.#version.pairs.find((one) => one[side].name === sheet);
-      return pair === undefined ? at : layout(pair, side, axis, at);
-    });
+  #leadsToNewLine({ area, axis, end }: EditedEnd): boolean {
+    const pair = pairOf(this.#version.pairs, this.#pair, 'after', area);
+    return pair?.additions[axis].has(area[axis]?.[end].at ?? -1) === true;
   }
 }

@@ -16,6 +16,8 @@ export interface CellContext {
   readonly is1904: boolean;
   /** Also reports the formulas whose result is empty. */
   readonly keepsFormulas?: boolean;
+  /** Reports a number beyond the safe integers as a number, not as its stored digits. */
+  readonly roundsIntegers?: boolean;
 }
 
 interface WorksheetCell extends GridCell {
@@ -104,8 +106,9 @@ export class CellReader implements XmlVisitor {
         return stored;
       default: {
         const number = Number(stored);
+        if (!Number.isFinite(number)) return stored;
         // A double would lose digits of a long integer.
-        if (!Number.isFinite(number) || Math.abs(number) > Number.MAX_SAFE_INTEGER) return stored;
+        if (Math.abs(number) > Number.MAX_SAFE_INTEGER) return this.#context.roundsIntegers === true ? number : stored;
         return timeFormat === undefined ? number : fromSerial(number, timeFormat, this.#context.is1904);
       }
     }

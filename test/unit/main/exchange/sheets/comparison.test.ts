@@ -4,6 +4,7 @@ import type { WorkbookChange } from '../../../../../main/contract/index.ts';
 import { compareWorkbooks } from '../../../../../main/exchange/sheets/comparison/compare.ts';
 import { readCells } from '../../../../../main/exchange/sheets/comparison/read-cells.ts';
 import { moveReferences } from '../../../../../main/exchange/sheets/comparison/references.ts';
+import { COMPARISON_LIMIT, isTooLarge } from '../../../../../main/exchange/sheets/comparison/size.ts';
 import { zipWith } from '../file-text/documents.ts';
 import { workbookWith, type Sheets } from './formula-workbook.ts';
 
@@ -26,12 +27,25 @@ async function compare(books: readonly (Sheets | Uint8Array)[], into?: number) {
   return { changes: changes.map(describe), results: results.map(describe), totals };
 }
 
-function describe({ kind, path, address, before, edits, isDisputed }: WorkbookChange): string {
+function describe({ kind, path, address, before, edits, isDisputed, question }: WorkbookChange): string {
   const made = edits.map(
     ({ after, cells, versions }) => `${after}${cells.map(({ content }) => content).join('|')} by ${versions.join()}`,
   );
-  return `${isDisputed ? '!' : ''}${kind} ${path.join('/')} ${address}: ${before}→${made.join(', ')}`;
+  return `${isDisputed ? '!' : ''}${question === undefined ? '' : `${question}? `}${kind} ${path.join('/')} ${address}: ${before}→${made.join(', ')}`;
 }
+
+/** Has a total directly below the rows, which ends at the row `end`. */
+function invoices(rows: readonly string[], end = rows.length + 2): Sheets {
+  return { S: ['Number|Client|Amount', '1012|Velo|50', ...rows, `Total||=SUM(C2:C${end})`] };
+}
+
+/** Has three prepared lines after Monday, or more if the entries need them. */
+function timesheet(...entries: readonly string[]): Sheets {
+  const lines = ['Mon|8|50', ...entries, '||', '||', '||'].slice(0, Math.max(4, entries.length + 1));
+  return { S: ['Day|Hours|Rate|Pay', ...lines.map((line, at) => `${line}|=B${at + 2}*C${at + 2}→0`)] };
+}
+
+const [ADAS, BENS] = ['1013|Ruota|70', '1014|Nord|90'] as const;
 
 const CASES: Record<string, readonly [books: readonly Sheets[], changes: readonly string[], into?: number]> = {
   'a value that moved to another column is two named cells': [
@@ -96,6 +110,117 @@ const CASES: Record<string, readonly [books: readonly Sheets[], changes: readonl
     ['row-added S/Bell 5: →Bell|4|1 by 1'],
     0,
   ],
+  'a total that both extended is listed with both rows in its range': [
+    [invoices([]), invoices([ADAS]), invoices([BENS])],
+    ['row-added S/Nord 4: →1014|Nord|90 by 1', 'cell S/Total/Amount C5: =SUM(C2:C3)→=SUM(C2:C4) by 1'],
+    0,
+  ],
+  'a total that misses a copied row is still listed': [
+    [invoices([]), invoices([ADAS, BENS], 3), invoices([BENS])],
+    ['cell S/Total/Amount C5: =SUM(C2:C3)→=SUM(C2:C4) by 1'],
+    0,
+  ],
+  'a range that one shortened and another extended is disputed': [
+    [
+      { S: ['1', '2', '3'], T: ['=SUM(S!A1:A3)'] },
+      { S: ['1', '2', '3'], T: ['=SUM(S!A1:A2)'] },
+      { S: ['1', '2', '3', '4'], T: ['=SUM(S!A1:A4)'] },
+    ],
+    ['row-added S 4: →4 by 1', '!cell T A1: =SUM(S!A1:A3)→=SUM(S!A1:A2) by 0, =SUM(S!A1:A4) by 1'],
+    0,
+  ],
+  'a total covers a row that was added before sorting': [
+    [orders(...ROWS), orders(...ROWS, 'Pump|3|3'), orders(BELL, SADDLE, TUBE, 'Wheel|2|0')],
+    ['row-added Orders/Wheel 3: →Wheel|2|0|=B3-C3 by 1', 'row-moved Orders : → by 1'],
+    0,
+  ],
+  'a new total asks about the rows that another version appended': [
+    [
+      { S: ['Number|Client|Amount', '1011|Rad|5', '1012|Velo|50'] },
+      { S: ['Number|Client|Amount', '1011|Rad|5', '1012|Velo|50', 'Total||=SUM(C2:C3)'] },
+      { S: ['Number|Client|Amount', '1011|Rad|5', '1012|Velo|50', BENS] },
+    ],
+    ['row-added S/Nord 4: →1014|Nord|90 by 1', 'short-range? cell S/Total/Amount C5: =SUM(C2:C3)→=SUM(C2:C4) by 1'],
+    0,
+  ],
+  'a copied formula names a sheet as the opened version does': [
+    [
+      { A: ['x|1'], B: ['y'] },
+      { 'A 2': ['x|1'], B: ['y'] },
+      { A: ['x|1'], B: ['y|=A!B1→1'] },
+    ],
+    ["column-added B B: →='A 2'!B1 by 1"],
+    0,
+  ],
+  'a number that both changed alike is a question': [
+    [orders(...ROWS), orders('Tube|25|6', SADDLE, 'Horn|4|1'), orders('Tube|25|6', SADDLE, 'Horn|4|1')],
+    ['same-number? cell Orders/Tube/Ordered B2: 26→25 by 0,1'],
+    0,
+  ],
+  'two new rows with one number are a question': [
+    [invoices([]), invoices([ADAS]), invoices(['1013|Nord|90'])],
+    [
+      'row-added S/Nord 4: →1013|Nord|90 by 1',
+      'cell S/Total/Amount C5: =SUM(C2:C3)→=SUM(C2:C4) by 1',
+      'duplicate? cell S/Nord/Number A4: →1013 by 0,1',
+    ],
+    0,
+  ],
+  'a copied row that got the next number is no longer listed': [
+    [invoices([]), invoices([ADAS, BENS]), invoices(['1013|Nord|90'])],
+    [],
+    0,
+  ],
+  'a code that was pasted as a number is listed by its cell': [
+    [
+      { S: ['Town|Code', "Rye|'10580"] },
+      { S: ['Town|Code', "Rye|'10580", 'Holt|501'] },
+      { S: ['Town|Code', "Rye|'10580", "Holt|'00501"] },
+    ],
+    ['cell S/Holt/Code B3: 501→00501 by 1'],
+    0,
+  ],
+  'a prepared line that both filled is two entries': [
+    [timesheet(), timesheet('Tue|6|50'), timesheet('Wed|7|65')],
+    ['row-added S/Wed 4: →Wed|7|65|=B4*C4 by 1'],
+    0,
+  ],
+  'a new row in place of a deleted one is no longer listed once it is copied': [
+    [invoices([ADAS]), invoices([BENS]), invoices([ADAS, BENS])],
+    [],
+    0,
+  ],
+  'a prepared line that one filled is copied by cell': [
+    [timesheet(), timesheet(), timesheet('Wed|7|')],
+    ['cell S/Wed/Day A3: →Wed by 1', 'cell S/Wed/Hours B3: →7 by 1'],
+    0,
+  ],
+  'an entry that was typed into the next prepared line is no longer listed': [
+    [timesheet(), timesheet('Tue|6|50', 'Wed|7|65'), timesheet('Wed|7|65')],
+    [],
+    0,
+  ],
+  'another spelling of a formula or a number is no change': [
+    [
+      {
+        S: ['=IF(A2, FALSE, 1.50)|=_xlfn.XLOOKUP(A2,T!A:A,T!B:B)|=SUM(T!A1)|TRUE|#N/A|962.160000000003|2E+19'],
+        T: ['1'],
+      },
+      {
+        S: ["=IF(A2,FALSE(),1.5)|=_xlfn.xlookup(A2,'T'!A:A,T!B:B)|=SUM(T!A1:A1)|=TRUE()|=#N/A|962.160000000004|2E+019"],
+        T: ['1'],
+      },
+    ],
+    [],
+  ],
+  'the case of a string, a dollar sign and the last digit of an integer are changes': [
+    [{ S: ['a|b|c', '="x"|=A1|123456789012345'] }, { S: ['a|b|c', '="X"|=$A$1|123456789012346'] }],
+    [
+      'cell S/#CALC!/a A2: ="x"→="X" by 0',
+      'cell S/#CALC!/b B2: =A1→=$A$1 by 0',
+      'cell S/#CALC!/c C2: 123456789012345→123456789012346 by 0',
+    ],
+  ],
 };
 
 for (const [rule, [books, changes, into]] of Object.entries(CASES))
@@ -128,4 +253,14 @@ test('a long list is cut, and still counted', async () => {
   const priced = (rise: number) => ({ S: Array.from({ length: 5_100 }, (_, at) => `Part ${at}|${at + rise}`) });
   const { changes, totals } = await compare([priced(0), priced(0.5)]);
   assert.deepEqual([changes.length, totals.changes], [5_000, 5_100]);
+});
+
+// @tier ci
+test('the filled rows and cells of all sheets count towards the limit', async () => {
+  const { rows, cells } = COMPARISON_LIMIT;
+  const column = Array.from({ length: rows / 2 }, (_, at) => String(at));
+  assert.equal(await isTooLarge(workbookWith({ A: column, B: [...column, ''] })), false);
+  assert.equal(await isTooLarge(workbookWith({ A: column, B: [...column, '1'] })), true);
+  const wide = column.slice(0, cells / 1_000 + 1).map(() => column.slice(0, 1_000).join('|'));
+  assert.equal(await isTooLarge(workbookWith({ A: wide })), true);
 });
