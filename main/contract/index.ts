@@ -58,6 +58,7 @@ export type * from './data/expiry.ts';
 export type * from './exchange/exports.ts';
 export type * from './data/files.ts';
 export type * from './data/workbook-comparison.ts';
+export type * from './data/document-blocks.ts';
 export type * from './data/folders.ts';
 export type * from './data/history.ts';
 export type * from './http.ts';

@@ -1,6 +1,7 @@
 /** Large files, which are stored and transferred in parts. */
 import type { KeyName, TextReading, WriteOptions, WriteResult } from './records.ts';
-import type { WorkbookComparison } from './workbook-comparison.ts';
+import type { DocumentBlock } from './document-blocks.ts';
+import type { WorkbookComparison, WorkbookLimit } from './workbook-comparison.ts';
 
 export interface FileCalls {
   /** Returns the total size of a bucket's files, and its quota. */
@@ -57,11 +58,17 @@ export interface FileCalls {
    * Returns the text that search reads from one version of a document: empty if it has none, and `null` for other
    * files. `cutAtBytes` is present if the text reaches that limit.
    */
-  fileText: (params: KeyName & { readonly dot: string }) => {
-    readonly text: string | null;
-    readonly cutAtBytes?: number;
-  };
-  /** Compares the versions `dots` of an XLSX or ODS file with `original`. The result is `null` if one is unreadable. */
+  fileText: (
+    params: KeyName & {
+      readonly dot: string;
+      /** Also returns the `blocks` of a readable DOCX or ODT file. `text` is then their text. */
+      readonly withBlocks?: boolean;
+    },
+  ) => { readonly text: string | null; readonly blocks?: readonly DocumentBlock[]; readonly cutAtBytes?: number };
+  /**
+   * Compares the versions `dots` of an XLSX or ODS file with `original`. The result is `null` if one is unreadable,
+   * or exceeds the limit in `exceeded`.
+   */
   compareWorkbooks: (
     params: KeyName & {
       readonly original: string;
@@ -72,7 +79,7 @@ export interface FileCalls {
        */
       readonly into?: string;
     },
-  ) => { readonly comparison: WorkbookComparison | null };
+  ) => { readonly comparison: WorkbookComparison | null; readonly exceeded?: WorkbookLimit };
 }
 
 export interface FileBegun {

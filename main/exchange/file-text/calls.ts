@@ -9,7 +9,7 @@ import type { FileTexts } from './file-texts.ts';
 import { TEXT_BYTES_MAX } from './kinds.ts';
 
 export interface FileTextHost extends EngineHost {
-  readonly session: { readonly documents: Pick<FileTexts, 'read' | 'compare'> };
+  readonly session: { readonly documents: Pick<FileTexts, 'read' | 'readBlocks' | 'compare'> };
 }
 
 /** A text is cut between characters, so it can end this far before the limit. */
@@ -19,10 +19,18 @@ const VERSIONS_MAX = 100;
 export const FILE_TEXT_CALLS = defineCalls<FileTextHost>()({
   fileText: {
     needs: 'reader',
-    params: v.strictObject({ ...keyName, dot }),
+    params: v.strictObject({ ...keyName, dot, withBlocks: optional(v.boolean()) }),
     phone: true,
-    async handle(host, { dot, ...name }) {
-      const text = (await host.session.documents.read(name, await readValue(host, name, dot))) ?? null;
+    async handle(host, { dot, withBlocks, ...name }) {
+      const { documents } = host.session;
+      const version = await readValue(host, name, dot);
+      const read = withBlocks === true ? await documents.readBlocks(name, version) : undefined;
+      if (read !== undefined) {
+        const { blocks, isCut } = read;
+        const text = blocks.map(({ texts }) => texts.join('\t')).join('\n');
+        return { text, blocks, ...(isCut && { cutAtBytes: TEXT_BYTES_MAX }) };
+      }
+      const text = (await documents.read(name, version)) ?? null;
       const isCut = Buffer.byteLength(text ?? '') >= TEXT_BYTES_MAX - CUT_SLACK_BYTES;
       return { text, ...(isCut && { cutAtBytes: TEXT_BYTES_MAX }) };
     },
@@ -34,7 +42,7 @@ export const FILE_TEXT_CALLS = defineCalls<FileTextHost>()({
     async handle(host, { original, dots, into = '', ...name }) {
       const versions = await Promise.all([original, ...dots].map((one) => readValue(host, name, one)));
       const index = dots.includes(into) ? dots.indexOf(into) : undefined;
-      return { comparison: await host.session.documents.compare(name, versions, index) };
+      return host.session.documents.compare(name, versions, index);
     },
   },
 });

@@ -3,7 +3,7 @@
  * parses it. The text of a large file is extracted once and stored beside its parts, because most devices lack those.
  */
 import type { StoredValue } from '../../../p2p/index.ts';
-import type { KeyName, WorkbookComparison } from '../../contract/index.ts';
+import type { KeyName, WorkbookComparison, WorkbookLimit } from '../../contract/index.ts';
 import { isReader } from '../../base/engine/access.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { workerRankOf } from '../../base/engine/turns.ts';
@@ -13,6 +13,8 @@ import { Semaphore } from '../../data/files/semaphore.ts';
 import { readStoredText, storeText } from '../../data/files/stored-texts.ts';
 import { decodeManifest, fileFactsOf, type Manifest } from '../../base/formats/manifest.ts';
 import type { TextSource } from '../../data/search/text-queue.ts';
+import { COMPARISON_LIMIT } from '../sheets/comparison/size.ts';
+import type { DocumentBlocks } from './document-blocks.ts';
 import { type Job, openExtractor } from './extractor.ts';
 import { documentKindOf, TEXT_BYTES_MAX, type DocumentKind } from './kinds.ts';
 import { withWholeWords } from './whole-words.ts';
@@ -23,6 +25,8 @@ export interface FileTextsInit {
   readonly self: string;
 }
 
+type Version = Pick<StoredValue, 'value' | 'contentType'>;
+
 /** A document is parsed in memory. */
 const FILE_BYTES_MAX = 256 * 1024 * 1024;
 /** The time that each device leaves to the one before it. */
@@ -32,6 +36,8 @@ export class FileTexts implements TextSource {
   readonly #init: FileTextsInit;
   readonly #extractor = openExtractor();
   readonly #parsing = new Semaphore(1);
+  /** Measures workbooks, which must not wait while the index parses the same large files. */
+  readonly #measurer = openExtractor();
   /** Keeps only one requested file in memory at a time. */
   readonly #requests = new Semaphore(1);
   readonly #log: Log;
@@ -42,6 +48,7 @@ export class FileTexts implements TextSource {
     this.#log = scope.log;
     this.#stopped = scope.signal;
     scope.onStop(() => this.#extractor.close());
+    scope.onStop(() => this.#measurer.close());
   }
 
   isDocument(key: string, value: StoredValue): boolean {
@@ -89,7 +96,7 @@ export class FileTexts implements TextSource {
    * Reads a version's text without waiting for another device's turn, and stores nothing.
    * @returns `undefined` if the value is no document. @throws ApiError if the file's parts are unavailable.
    */
-  async read(name: KeyName, version: Pick<StoredValue, 'value' | 'contentType'>): Promise<string | undefined> {
+  async read(name: KeyName, version: Version): Promise<string | undefined> {
     const manifest = decodeManifest(version.value, version.contentType);
     const kind =
       manifest === undefined ? documentKindOf(name.key, version.contentType) : documentKind(name.key, version);
@@ -97,39 +104,63 @@ export class FileTexts implements TextSource {
     const stored = manifest && (await readStoredText(this.#init.files.parts, manifest));
     if (stored !== undefined) return stored;
     return this.#requests.take(async () => {
-      const bytes = manifest
-        ? await this.#readDocumentBytes(manifest, kind, this.#stopped)
-        : Uint8Array.from(version.value);
+      const bytes = await this.#bytesOf(version, kind);
       return (await this.#extract(name, { kind, bytes }, this.#stopped)) ?? '';
     });
   }
 
+  /** @returns `undefined` unless the version is a readable text document. @throws ApiError as `read` does. */
+  async readBlocks(name: KeyName, version: Version): Promise<DocumentBlocks | undefined> {
+    const signal = this.#stopped;
+    const kind = documentKind(name.key, version);
+    if (kind !== 'office' && kind !== 'open-document') return undefined;
+    return this.#requests.take(async () => {
+      const bytes = await this.#bytesOf(version, kind);
+      try {
+        return await this.#parsing.take(() =>
+          this.#extractor.call('readBlocks', [bytes], { signal, transfer: [bytes.buffer] }),
+        );
+      } catch (error) {
+        if (!signal.aborted)
+          this.#log('warn', 'The parts of a document could not be read.', { bucket: name.bucket, err: error });
+        return undefined;
+      }
+    });
+  }
+
   /**
-   * Compares workbooks with the first of them.
-   * @returns `null` if one is damaged, protected or too large. @throws ApiError if a file's parts are unavailable.
+   * Compares workbooks with the first of them. The comparison is `null` if one is damaged, protected or too large.
+   * @throws ApiError if a file's parts are unavailable.
    */
   async compare(
     { bucket }: KeyName,
-    versions: readonly Pick<StoredValue, 'value' | 'contentType'>[],
+    versions: readonly Version[],
     into: number | undefined,
-  ): Promise<WorkbookComparison | null> {
+  ): Promise<{ readonly comparison: WorkbookComparison | null; readonly exceeded?: WorkbookLimit }> {
     const signal = this.#stopped;
     const size = versions.reduce((sum, one) => sum + (fileFactsOf(one.contentType)?.size ?? one.value.length), 0);
-    if (size > FILE_BYTES_MAX) return null;
+    if (size > FILE_BYTES_MAX) return { comparison: null };
     return this.#requests.take(async () => {
       const files: Uint8Array<ArrayBuffer>[] = [];
-      for (const { value, contentType } of versions) {
-        const manifest = decodeManifest(value, contentType);
-        files.push(manifest ? await this.#readDocumentBytes(manifest, 'workbook', signal) : Uint8Array.from(value));
-      }
+      for (const version of versions) files.push(await this.#bytesOf(version, 'workbook'));
       const options = { signal, transfer: files.map(({ buffer }) => buffer) };
       try {
-        return await this.#parsing.take(() => this.#extractor.call('compareFiles', [files, into], options));
+        for (const file of files)
+          if (await this.#measurer.call('isTooLarge', [file], { signal }))
+            return { comparison: null, exceeded: COMPARISON_LIMIT };
+        return {
+          comparison: await this.#parsing.take(() => this.#extractor.call('compareFiles', [files, into], options)),
+        };
       } catch (error) {
         if (!signal.aborted) this.#log('warn', 'Workbooks could not be compared.', { bucket, err: error });
-        return null;
+        return { comparison: null };
       }
     });
+  }
+
+  async #bytesOf({ value, contentType }: Version, kind: DocumentKind): Promise<Uint8Array<ArrayBuffer>> {
+    const manifest = decodeManifest(value, contentType);
+    return manifest ? this.#readDocumentBytes(manifest, kind, this.#stopped) : Uint8Array.from(value);
   }
 
   async #readDocumentBytes(

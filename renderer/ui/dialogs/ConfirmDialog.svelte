@@ -16,6 +16,7 @@
     /** Marks the confirming button as unavailable, but lets it take the dialog's initial focus. */
     waiting?: boolean;
     canCancel?: boolean;
+    cancelLabel?: string;
     /** Puts Cancel last, where it takes the initial focus. */
     prefersCancel?: boolean;
     error?: string | null;
@@ -34,6 +35,7 @@
     disabled,
     waiting,
     canCancel = true,
+    cancelLabel = t('cancel'),
     prefersCancel = false,
     error,
     form,
@@ -44,7 +46,7 @@
   }: Props = $props();
 </script>
 
-{#snippet cancel()}<Button disabled={!canCancel} onclick={() => dialog.onClose()}>{t('cancel')}</Button>{/snippet}
+{#snippet cancel()}<Button disabled={!canCancel} onclick={() => dialog.onClose()}>{cancelLabel}</Button>{/snippet}
 
 <Dialog open {...dialog}>
   {@render children?.()}

@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { after, before, test, type TestContext } from 'node:test';
-import type { Page } from 'playwright-core';
+import type { Locator, Page } from 'playwright-core';
 import { columnLetters } from '../../../main/exchange/sheets/sheet.ts';
 import { startCalc, type Calc, type CalcDocument } from '../../cluster/harness/calc.ts';
 import { untilConverged, useMirroredPair } from '../../cluster/harness/mirrored-pair.ts';
@@ -23,6 +23,8 @@ interface Story {
   /** The entries of the comparison, and of the checklist. */
   readonly compared: readonly string[];
   readonly toCopy: readonly string[];
+  /** After Undo, Combine cannot tell a copied number from one that both entered. */
+  readonly askedAgain: readonly string[];
   /** Enters what the Copy buttons gave, at the places that the checklist names. */
   paste(file: CalcDocument, copied: readonly string[]): Promise<void>;
   check(contents: readonly string[]): void;
@@ -81,6 +83,7 @@ const WORKBOOK: Story = {
     'Orders › Saddle › Delivered C8 empty → 9 Ben',
     'Summary › Tax › Amount B3 =B2*0.19 → =B2*0.21 Ben',
   ],
+  askedAgain: ['Orders › Tube › Price D2 Check'],
   async paste(file, [row = '', D2 = '', C8 = '', B3 = '']) {
     await insert(file, 1201, row.split('\t'));
     await file.type({ D2, C8 });
@@ -126,6 +129,7 @@ const LETTER: Story = {
     'After “Terms of delivery” Conflict A service costs 89 euros. A service costs 95 euros. Ada (you) A service costs 99 euros. Ben',
     'After “We deliver on Friday.” Returns are free. Ben',
   ],
+  askedAgain: [],
   async paste(file, [price = '', returns = '']) {
     await file.replace('A service.*', price);
     await file.replace('Kind', String.raw`${returns}\nKind`);
@@ -145,7 +149,77 @@ test('an XLSX workbook is combined in a working copy', TIMEOUT, (t) => combine(t
 test('an ODS workbook is combined by download and upload', TIMEOUT, (t) => combine(t, WORKBOOK, 'ods', 'download'));
 test('a Word file is combined in a working copy', TIMEOUT, (t) => combine(t, LETTER, 'docx', 'open'));
 
-async function combine(t: TestContext, story: Story, format: 'xlsx' | 'ods' | 'docx', way: 'open' | 'download') {
+test('two invoices are combined by the checklist alone, and the total is right', TIMEOUT, async (t) => {
+  const invoices = Array.from(
+    { length: 12 },
+    (_, at) => `${1001 + at}|Client ${at % 5}|'1058${at % 5}|${at % 3}|100|=D${at + 2}*E${at + 2}`,
+  );
+  const Invoices = ['Number|Client|Postcode|Hours|Rate|Amount', ...invoices, 'Total|||||=SUM(F2:F13)'];
+  const add = (cells: readonly string[]) => async (file: CalcDocument) => {
+    await insert(file, 14, [...cells, '=D14*E14']);
+    await file.type({ F15: '=SUM(F2:F14)' });
+  };
+  const { opened, readResult } = await openConflict(t, 'xlsx', 'download', {
+    create: () => office.openBytes(workbookWith({ Invoices }), 'xlsx'),
+    ada: add(['1013', 'Ruota', "'20121", '2', '80']),
+    ben: add(['1013', 'Holt', "'00501", '3', '90']),
+  });
+  const { page } = opened;
+  const path = await startCombining(page, 'download');
+  await assertListed(
+    page,
+    [
+      'Invoices › Holt Row 15 Row added Number 1013 Client Holt Postcode 00501 Hours 3 Rate 90 Amount =D15*E15 Ben',
+      'Invoices › Total › Amount F16 =SUM(F2:F14) → =SUM(F2:F15) Ben',
+      'Invoices › Holt › Number A15 Check 1013 Ada (you) Ben Another new row has the same value. If it must be unique, change one of them.',
+    ],
+    'combine-invoices',
+  );
+  const file = await office.open(path);
+  for (const change of await page.getByTestId('change').all()) {
+    const address = (await change.locator('.address').innerText()).replace('Row ', '');
+    const copy = change.getByRole('button', { name: 'Copy' });
+    if ((await copy.count()) === 0) await file.type({ [address]: '1014' });
+    else {
+      await copy.press('Enter');
+      const text = await page.evaluate(() => navigator.clipboard.readText());
+      await (/^\d/.test(address) ? insert(file, Number(address), text.split('\t')) : file.type({ [address]: text }));
+    }
+    await change.getByRole('checkbox').check();
+  }
+  const finish = async (): Promise<void> => {
+    await file.save();
+    await page.getByTestId('combine').locator('[type=file]').setInputFiles(path);
+    await page.getByRole('button', { name: 'Done' }).click();
+  };
+  await finish();
+  await page.getByRole('dialog', { name: '1 change is missing' }).waitFor();
+  await assertListed(
+    page,
+    ['Invoices › Holt › Postcode C15 501 → 00501 Ben'],
+    'combine-lacking',
+    page.getByRole('dialog'),
+  );
+  await page.getByRole('button', { name: 'Go back' }).click();
+  await file.type({ C15: "'00501" });
+  await finish();
+  await page.getByTestId('merge-saved').waitFor();
+  await file.close();
+
+  const result = await readResult();
+  assert.deepEqual(
+    (await result.read()).slice(-3).map((row) => row.join('|')),
+    ['1013|Ruota|20121|2|80|160', '1014|Holt|00501|3|90|270', 'Total|||||1630'],
+  );
+  await result.close();
+  await close(opened);
+});
+
+type Format = 'xlsx' | 'ods' | 'docx';
+type Way = 'open' | 'download';
+
+/** Both people edit the file, and Ada opens the conflict. */
+async function openConflict(t: TestContext, format: Format, way: Way, story: Pick<Story, 'create' | 'ada' | 'ben'>) {
   const [ada, ben] = await startMirrors(t);
   const name = `Orders.${format}`;
   const body = JSON.stringify({ title: FOLDERS[format] });
@@ -169,6 +243,16 @@ async function combine(t: TestContext, story: Story, format: 'xlsx' | 'ods' | 'd
   await opened.context.grantPermissions(['clipboard-read', 'clipboard-write']);
   if (way === 'open') await actAsDesktop(page);
   await goTo(page, `#/conflicts/${ada.bucket}/${name}`);
+  const readResult = async (): Promise<CalcDocument> => {
+    await untilOneFile();
+    return office.openBytes(await readFile(ben.path(name)), format);
+  };
+  return { opened, readResult };
+}
+
+async function combine(t: TestContext, story: Story, format: Format, way: Way): Promise<void> {
+  const { opened, readResult } = await openConflict(t, format, way, story);
+  const { page } = opened;
   await assertListed(page, story.compared, `compare-${format}`);
   const path = await startCombining(page, way);
   await page.getByRole('checkbox').first().check();
@@ -187,13 +271,13 @@ async function combine(t: TestContext, story: Story, format: 'xlsx' | 'ods' | 'd
   await page.getByTestId('merge-saved').waitFor();
   await file.close();
 
-  await untilOneFile();
-  const result = await office.openBytes(await readFile(ben.path(name)), format);
+  const result = await readResult();
   story.check(await result.contents());
   await result.close();
   await page.getByTestId('merge-undo-save').click();
   await page.getByRole('button', { name: 'Combine' }).click();
   await page.getByText('No changes left to copy.').waitFor();
+  assert.deepEqual(await textsOf(page.getByTestId('change').locator('.place')), story.askedAgain);
   await close(opened);
 }
 
@@ -216,7 +300,7 @@ async function actAsDesktop(page: Page): Promise<void> {
 }
 
 /** Returns the path of the file to edit. */
-async function startCombining(page: Page, way: 'open' | 'download'): Promise<string> {
+async function startCombining(page: Page, way: Way): Promise<string> {
   const button = page.getByRole('button', { name: 'Combine' });
   if (way === 'open') {
     const paths = await page.evaluateHandle(() => {
@@ -237,21 +321,29 @@ async function startCombining(page: Page, way: 'open' | 'download'): Promise<str
   return path;
 }
 
-async function assertListed(page: Page, expected: readonly string[], screen: string): Promise<void> {
-  const entries = page.getByTestId(/^(?:change|document-difference)$/).filter({ visible: true });
+async function assertListed(
+  page: Page,
+  expected: readonly string[],
+  screen: string,
+  within: Page | Locator = page,
+): Promise<void> {
+  const entries = within.getByTestId(/^(?:change|document-difference)$/).filter({ visible: true });
   await entries.first().waitFor();
   await screenshotThemes(page, screen);
   const size = page.viewportSize() ?? assert.fail();
   await page.setViewportSize({ width: 390, height: 1100 });
   await screenshot(page, `${screen}-390`);
   await page.setViewportSize(size);
+  assert.deepEqual(await textsOf(entries), expected);
+  await assertUsable(page, screen);
+}
+
+async function textsOf(entries: Locator): Promise<string[]> {
   // A line with one letter is an avatar.
-  const texts = (await entries.allInnerTexts()).map((text) =>
+  return (await entries.allInnerTexts()).map((text) =>
     text
       .replaceAll(/^[AB]$/gm, '')
       .replaceAll(/\s+/g, ' ')
       .trim(),
   );
-  assert.deepEqual(texts, expected);
-  await assertUsable(page, screen);
 }

@@ -120,6 +120,7 @@ test('Combine resolves a workbook with the uploaded file, but never over an unse
     );
   const stored = () => stage.member().ask('GET', pathOf('Lab', 'Quote.xlsx'));
   await shows('95', '99');
+  assert.equal(await page.locator('footer').getByRole('button').last().innerText(), 'Combine');
   await Promise.all([page.waitForEvent('download'), click('Combine')]);
   await page.getByRole('checkbox', { name: /Vial › Price B2 Conflict/ }).check();
   await click('Done');
@@ -151,6 +152,10 @@ test('Combine resolves a workbook with the uploaded file, but never over an unse
   await page.getByText('0 of 1 done').waitFor();
   await shows('97', '98');
   await click('Done');
+  await page.getByRole('dialog', { name: '1 change is missing' }).getByText('98').waitFor();
+  await click('Go back');
+  await click('Done');
+  await click('Finish anyway');
   await soon(async () => assert.ok(combined.equals((await stored()).bytes)));
   await page.getByTestId('merge-undo-save').click();
   await page.getByRole('radio', { name: 'Keep both' }).waitFor();

@@ -42,6 +42,7 @@
             <span class="address fine-print">{t('address', { part: kind.replace(/-.*/, ''), address })}</span>
           {/if}
           {#if change.isDisputed}<Badge tone="conflict">{t('disputed')}</Badge>{/if}
+          {#if change.question !== undefined}<Badge tone="conflict">{t('check')}</Badge>{/if}
         </p>
         <div class="stack-s one-column">
           {#each change.edits as edit, at (at)}
@@ -55,6 +56,7 @@
               </div>
             </div>
           {/each}
+          {#if change.question !== undefined}<p class="small-print">{t('why', { question: change.question })}</p>{/if}
         </div>
       </div>
     </li>

@@ -2,6 +2,7 @@
   /** The footer's buttons while the user combines versions. */
   import Button from '../../../ui/controls/Button.svelte';
   import { getCombine } from './combine.svelte.ts';
+  import LackingDialog from './LackingDialog.svelte';
   import { t } from './messages.ts';
 
   const combine = getCombine();
@@ -12,3 +13,4 @@
 <Button variant="primary" disabled={upload.isBusy} busy={finish.isBusy} onclick={() => void finish.run()}>
   {t('done')}
 </Button>
+{#if combine.lacking !== null}<LackingDialog lacking={combine.lacking} />{/if}

@@ -50,7 +50,9 @@
   <div>
     <h2 tabindex="-1" bind:this={heading}>{t('combineTitle')}</h2>
     <p class="small-print">
-      {changes.length === 0 ? t('nothingToCopy') : t(isDesktop ? 'stepsOpen' : 'stepsDownload')}
+      {changes.every(({ question }) => question !== undefined)
+        ? t('nothingToCopy')
+        : t(isDesktop ? 'stepsOpen' : 'stepsDownload')}
       {#if changes.some(({ kind }) => kind === 'row-added' || kind === 'column-added')}{t('insertFirst')}{/if}
     </p>
   </div>

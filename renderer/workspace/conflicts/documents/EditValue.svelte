@@ -36,7 +36,9 @@
     {#if after !== ''}{@render paragraph('ins', after, before)}{/if}
   {:else}
     {#if kind !== 'cell'}<span class={{ caption: cells.length > 0 }}>{t('kind', { kind })}</span>{/if}
-    {#if before !== '' || after !== ''}
+    {#if change.question === 'duplicate'}
+      {@render value('ins', after)}
+    {:else if before !== '' || after !== ''}
       {@render value('del', before)} <span class="muted">→</span> {@render value('ins', after)}
     {/if}
     {#each cells.slice(0, CELLS_MAX) as { label, text }, at (at)}

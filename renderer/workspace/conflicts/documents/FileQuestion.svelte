@@ -26,10 +26,10 @@
 
 {#if model !== null && question !== undefined}
   {const keepsOriginal = $derived(original !== undefined && merge.isSelected(question, original))}
+  <CombineOffer />
   {#key read?.context}
     <Documents {name} {model} labels={merge.names.slice(1)}>
       {#snippet children(preview)}
-        <CombineOffer />
         <Question {id} label={t('question')} layout="large">
           {#snippet aside()}
             {#if original !== undefined}

@@ -3,7 +3,8 @@
   import { visibleText } from '../../../../main/shared/visible.ts';
   import Button from '../../../ui/controls/Button.svelte';
   import { formatSize } from '../../../ui/format/size.ts';
-  import { differencesOf, markedParts } from './aligned-texts.ts';
+  import { markedParts } from './aligned-texts.ts';
+  import { placedDifferences } from './placed-differences.ts';
   import type { VersionText } from './versions.ts';
   import { t } from './messages.ts';
 
@@ -11,7 +12,7 @@
 
   const PAGE = 20;
   let limit = $state(PAGE);
-  const differences = $derived(differencesOf(versions.map(({ text }) => text ?? '')));
+  const differences = $derived(placedDifferences(versions));
   const cutAtBytes = $derived(versions.find((version) => version.cutAtBytes !== undefined)?.cutAtBytes);
   let list = $state<HTMLElement>();
 
@@ -28,10 +29,10 @@
   {#if cutAtBytes !== undefined}{t('cut', { size: formatSize(cutAtBytes) })}{/if}
 </p>
 <ol class="stack one-column" bind:this={list}>
-  {#each differences.slice(0, limit) as { context, texts }, place (place)}
+  {#each differences.slice(0, limit) as { path, texts }, place (place)}
     {const parts = $derived(markedParts(texts))}
     <li class="outlined" tabindex="-1" data-testid="document-difference">
-      {#if context !== ''}<p class="context fine-print truncate">{t('after', { text: visibleText(context) })}</p>{/if}
+      {#if path.length > 0}<p class="context fine-print truncate">{visibleText(path.join(' › '))}</p>{/if}
       <div class="sides">
         {#each versions as version, index (version.number)}
           <div class={['side', { original: version.number === 0 }]}>

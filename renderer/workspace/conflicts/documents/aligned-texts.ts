@@ -2,24 +2,15 @@
 import { pairLines } from '../../../../main/shared/merge/line-pairs.ts';
 import { hunks, wordDiff, type Hunk, type Part } from '../../../../main/shared/merge/text-diff.ts';
 
-export interface Difference {
-  /** The preceding line. Empty at the start. */
-  readonly context: string;
-  /** Each version's text at this place. */
-  readonly texts: readonly string[];
-}
+type Range = readonly [start: number, end: number];
 
-/**
- * Compares each text with the first. Changes that overlap form one difference. Blank lines do not count.
- * @param quoted The index of the text from which `context` is taken.
- */
-export function differencesOf(texts: readonly string[], quoted = 0): readonly Difference[] {
-  const versions = texts.map((text) => text.split('\n').flatMap((line) => line.trim() || []));
+/** Compares each version with the first, and returns each version's lines at every place that differs. Changes that overlap form one place. */
+export function alignedLines(versions: readonly (readonly string[])[]): readonly (readonly Range[])[] {
   const [first = []] = versions;
   const changes = versions
     .flatMap((lines, version) => paragraphHunks(first, lines).map((hunk) => ({ ...hunk, version })))
     .sort((a, b) => a.at - b.at || a.removed - b.removed);
-  const differences: Difference[] = [];
+  const differences: Range[][] = [];
   // The number of lines by which each version is ahead of the first.
   const shifts = versions.map(() => 0);
   let starts: readonly number[] | undefined;
@@ -31,10 +22,7 @@ export function differencesOf(texts: readonly string[], quoted = 0): readonly Di
     const next = changes[index + 1];
     const insertsAtSamePlace = next?.at === at && next.removed === 0;
     if ((next?.at ?? Infinity) < end || insertsAtSamePlace) continue;
-    differences.push({
-      context: versions[quoted]?.[(starts[quoted] ?? 0) - 1] ?? '',
-      texts: starts.map((start, one) => versions[one]?.slice(start, end + (shifts[one] ?? 0)).join('\n') ?? ''),
-    });
+    differences.push(starts.map((start, one) => [start, end + (shifts[one] ?? 0)]));
     starts = undefined;
   }
   return differences;

@@ -1,17 +1,20 @@
 /** The changes of a workbook or a text document, worded for a list. */
 import type { CellContent, WorkbookChange, WorkbookEdit } from '../../../../main/contract/index.ts';
 import { writeBlock } from '../../../ui/platform/clipboard-blocks.ts';
-import { differencesOf } from './aligned-texts.ts';
+import { placedDifferences } from './placed-differences.ts';
 import type { DocumentVersion, VersionText } from './versions.ts';
 import { t } from './messages.ts';
 
 export interface Change {
+  /** Identifies the place, also after a save. */
+  readonly id: string;
   readonly kind: WorkbookChange['kind'] | 'text';
   readonly path: readonly string[];
   readonly address: string;
   readonly before: string;
   readonly edits: readonly Edit[];
   readonly isDisputed: boolean;
+  readonly question?: WorkbookChange['question'];
 }
 
 export interface Edit {
@@ -55,11 +58,7 @@ export function textChanges(
   into?: DocumentVersion,
 ): readonly Change[] {
   const quoted = versions.findIndex(({ number }) => number === into?.number) + 1;
-  const differences = differencesOf(
-    [original, ...versions].map(({ text }) => text ?? ''),
-    quoted,
-  );
-  return differences.map(({ context, texts: [before = '', ...texts] }) => {
+  return placedDifferences([original, ...versions], quoted).map(({ id, path, texts: [before = '', ...texts] }) => {
     const edits = [...new Set(texts)]
       .filter((text) => text !== before)
       .map((after) => ({
@@ -68,8 +67,15 @@ export function textChanges(
         cells: [],
         clipboard: after,
       }));
-    const path = [context === '' ? t('atStart') : t('after', { text: context })];
-    return { kind: 'text', path, address: '', before, edits, isDisputed: edits.length > 1 };
+    return {
+      id,
+      kind: 'text',
+      path: path.length > 0 ? path : [t('atStart')],
+      address: '',
+      before,
+      edits,
+      isDisputed: edits.length > 1,
+    };
   });
 }
 
@@ -78,7 +84,7 @@ export function isMadeIn({ versions }: Edit, version: DocumentVersion | undefine
 }
 
 /** Stays the same when the versions are compared again, unless the change itself differs. */
-export function changeId({ kind, path, address, edits }: Change, opened: DocumentVersion): string {
+export function changeId({ kind, path, address, edits, question }: Change, opened: DocumentVersion): string {
   const wanted = edits.filter((edit) => !isMadeIn(edit, opened)).map(({ clipboard }) => clipboard);
-  return JSON.stringify([kind, path, address, wanted]);
+  return JSON.stringify([question ?? kind, path, address, wanted]);
 }

@@ -3,15 +3,27 @@ import * as v from 'valibot';
 import type { KeyName } from '../../../../main/contract/index.ts';
 import type { DraftStorage } from '../model/draft.ts';
 
-const draftSchema = v.strictObject({
-  version: v.literal(1),
+const progress = {
   /** The working copy's path in the desktop app. Elsewhere, the context with which an upload replaces the version. */
   opened: v.union([v.strictObject({ path: v.string() }), v.strictObject({ context: v.string() })]),
   /** The times of the base and the versions at the start. They tell this conflict from a later one. */
   writtenAt: v.array(v.string()),
   /** The ids of the changes that are ticked off. */
   ticks: v.array(v.string()),
-});
+};
+
+const draftSchema = v.variant('version', [
+  v.strictObject({ version: v.literal(1), ...progress }),
+  v.strictObject({
+    version: v.literal(2),
+    ...progress,
+    /**
+     * The places that were conflicts or questions before anything was copied. A comparison with a saved file cannot
+     * tell them from a change that was copied wrongly, or from a number that is the same because it was copied.
+     */
+    asked: v.array(v.string()),
+  }),
+]);
 
 export type CombineDraft = v.InferOutput<typeof draftSchema>;
 

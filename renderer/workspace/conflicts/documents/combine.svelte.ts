@@ -11,6 +11,7 @@ import { isSameKey } from '../../../../main/shared/same-key.ts';
 import { action } from '../../../client/action.svelte.ts';
 import { displayMessageOf } from '../../../client/client.ts';
 import { windowStorage } from '../../../client/window-storage.ts';
+import { writerShort } from '../../../client/writer.ts';
 import { downloadVersion } from '../../../content/files/editing/open-version.ts';
 import { openWorkingCopy } from '../../../content/files/editing/working-copies.svelte.ts';
 import { siblingContentType } from '../../../content/files/pictures.ts';
@@ -18,10 +19,11 @@ import { sendFile } from '../../../content/files/send-file.ts';
 import type { App } from '../../../context/app.svelte.ts';
 import type { Merge } from '../merge.svelte.ts';
 import { t as mergeText } from '../messages.ts';
-import { changeId } from './changes.ts';
+import type { Column } from '../model/siblings.ts';
+import { changeId, type Change } from './changes.ts';
 import { CombineDrafts, type CombineDraft } from './combine-draft.ts';
-import { compareVersions, hasAllChanges, type Comparison } from './comparison.ts';
-import { documentVersions, dotOf, extensionOf, type DocumentVersion } from './versions.ts';
+import { compareVersions, lackingIn, type Comparison, type Lacking } from './comparison.ts';
+import { documentVersions, dotOf, extensionOf, officeKindOf, type DocumentVersion } from './versions.ts';
 import { t } from './messages.ts';
 
 const [getCombine, setCombine] = createContext<Combine>();
@@ -62,6 +64,8 @@ class Combine {
 
   /** `null` unless the user is combining. */
   checklist = $state.raw<Checklist | null>(null);
+  /** What Done has found missing, until the user goes back or finishes anyway. */
+  lacking = $state.raw<Lacking | null>(null);
   /** Why the last action did not complete. */
   warning = $state<string | null>(null);
   readonly ticks: ReadonlySet<string> = $derived(new Set(this.#draft?.ticks));
@@ -82,6 +86,12 @@ class Combine {
     return model === null ? [] : documentVersions(model, names.slice(1));
   }
 
+  /** The versions from which the user can start. Empty unless the file can be combined. */
+  get starts(): readonly DocumentVersion[] {
+    const current = this.versions.filter(({ number }) => number > 0);
+    return current.length > 1 && officeKindOf(this.#merge.name.key, current) !== undefined ? current : [];
+  }
+
   /** Such as "2 of 5 done"; `undefined` unless the user is combining. */
   get progress(): string | undefined {
     if (this.checklist === null) return undefined;
@@ -97,7 +107,7 @@ class Combine {
     if (own?.context === undefined) return this.#reload();
     const path = await this.#open(name, own);
     const opened = path === undefined ? { context: own.context } : { path };
-    this.#keep({ version: 1, opened, writtenAt: this.#writeTimes(), ticks: [] });
+    this.#keep({ version: 2, opened, writtenAt: this.#writeTimes(), ticks: [], asked: askedIn(checklist.changes) });
     this.#show(checklist, own);
   });
 
@@ -114,7 +124,10 @@ class Combine {
       const { own } = await this.#locate();
       const version = this.versions.find(({ column }) => column.authors.some(({ dot }) => dot === own?.dot));
       const checklist = version && (await this.#compare(version));
-      if (checklist?.shown === this.#merge.read?.siblings) this.#show(checklist ?? null, own);
+      if (checklist === undefined || checklist.shown !== this.#merge.read?.siblings) return;
+      const isUnsaved = draft.writtenAt.includes(own?.writtenAt ?? '');
+      if (isUnsaved) this.#keep({ ...draft, version: 2, asked: askedIn(checklist.changes) });
+      this.#show(withoutCopiedNumbers(checklist, this.#asked()), own);
     });
   }
 
@@ -149,8 +162,10 @@ class Combine {
     await this.refresh();
   });
 
-  readonly finish = this.#action(async () => {
+  /** Its argument is what the user has agreed to lose. A later save is checked again. */
+  readonly finish = this.#action(async (accepted?: Lacking) => {
     const { checklist } = this;
+    this.lacking = null;
     const { name, read, own, unstored } = await this.#locate();
     if (checklist === null) return;
     if (unstored !== undefined) throw new Error(unstored);
@@ -160,11 +175,16 @@ class Combine {
       checklist.shown.some(({ value }) => value === one.value);
     if (own === undefined || read.siblings.length < 2 || !read.siblings.every(isKnown)) return this.#reload();
     this.#own = own;
-    if (this.savedAt === undefined && checklist.changes.length > 0)
+    if (this.savedAt === undefined && checklist.changes.some(({ question }) => question === undefined))
       throw new Error(t(this.#app.desktop.isAvailable ? 'saveFirst' : 'uploadFirst'));
     // An unsaved version lacks at least the changes that are not compared, such as formatting.
-    const isComplete = this.savedAt !== undefined && (await hasAllChanges(this.#app.client, name, read, own));
-    await this.#merge.saveSibling(read, own, isComplete);
+    const lacking =
+      this.savedAt === undefined || accepted?.dot === own.dot ? undefined : await this.#check(checklist, read, own);
+    if (lacking !== undefined && (lacking.count > 0 || lacking.error !== undefined)) {
+      this.lacking = lacking;
+      return;
+    }
+    await this.#merge.saveSibling(read, own, lacking?.isComplete === true);
     if (this.#merge.phase === 'saved') this.#drafts.drop(name);
   });
 
@@ -173,6 +193,19 @@ class Combine {
     this.warning = null;
     this.#drafts.drop(this.#merge.name);
     await this.#merge.load();
+  }
+
+  /** A conflict or a question counts as decided once it is ticked off. */
+  #check({ changes, opened }: Checklist, read: ReadResult, own: Sibling): Promise<Lacking> {
+    const asked = this.#asked();
+    const decided = changes.filter((change) => asked.has(change.id) && this.ticks.has(changeId(change, opened)));
+    const labelOf = ({ authors: [author] }: Column): string =>
+      author.dot === own.dot ? t('savedFile') : writerShort(author);
+    return lackingIn(this.#app.client, this.#merge.name, { read, own, labelOf }, new Set(decided.map(({ id }) => id)));
+  }
+
+  #asked(): ReadonlySet<string> {
+    return new Set(this.#draft?.version === 2 ? this.#draft.asked : []);
   }
 
   #writeTimes(): string[] {
@@ -258,4 +291,15 @@ class Combine {
       this.warning = displayMessageOf(error);
     }
   }
+}
+
+function askedIn(changes: readonly Change[]): string[] {
+  return changes.filter(({ isDisputed, question }) => isDisputed || question !== undefined).map(({ id }) => id);
+}
+
+/** A number that the user has copied is the same in both versions, but is no question. */
+function withoutCopiedNumbers(checklist: Checklist, asked: ReadonlySet<string>): Checklist {
+  const changes = checklist.changes.filter(({ id, question }) => question !== 'same-number' || asked.has(id));
+  const total = checklist.totals.changes - checklist.changes.length + changes.length;
+  return { ...checklist, changes, totals: { ...checklist.totals, changes: total } };
 }

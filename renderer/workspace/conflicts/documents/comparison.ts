@@ -1,7 +1,8 @@
 /** Compares the versions of a workbook or a text document. */
 import type { Api, KeyName, ReadResult, Sibling } from '../../../../main/contract/index.ts';
+import { displayMessageOf } from '../../../client/client.ts';
 import { formatSize } from '../../../ui/format/size.ts';
-import { mergeInput } from '../model/siblings.ts';
+import { mergeInput, type Column } from '../model/siblings.ts';
 import { cellChange, isMadeIn, textChanges, type Change } from './changes.ts';
 import { documentVersions, dotOf, officeKindOf, withText, type DocumentVersion } from './versions.ts';
 import { t } from './messages.ts';
@@ -44,13 +45,46 @@ export async function compareVersions(
   return { ...comparison, caveats: [t('noBase', { label: original.label }), ...comparison.caveats] };
 }
 
-/** Whether `own` has the compared changes of all siblings. False after a deletion, or if the comparison fails. */
-export async function hasAllChanges(api: CompareApi, name: KeyName, read: ReadResult, own: Sibling): Promise<boolean> {
-  const all = documentVersions(mergeInput(read), []);
+/** What a saved file lacks of the other versions. */
+export interface Lacking {
+  /** The saved file. */
+  readonly dot: string;
+  /** Without the conflicts that the user has decided. */
+  readonly changes: readonly Change[];
+  /** Includes the changes that are too many to list. */
+  readonly count: number;
+  /** The file has every compared change, and no sibling is a deletion. */
+  readonly isComplete: boolean;
+  /** Why the file could not be compared. */
+  readonly error?: string;
+}
+
+/** Compares `own` with its siblings. Never rejects. @param decided The ids of the places that the user has decided. */
+export async function lackingIn(
+  api: CompareApi,
+  name: KeyName,
+  {
+    read,
+    own,
+    labelOf,
+  }: { readonly read: ReadResult; readonly own: Sibling; readonly labelOf: (column: Column) => string },
+  decided: ReadonlySet<string>,
+): Promise<Lacking> {
+  const input = mergeInput(read);
+  const all = documentVersions(input, input.columns.map(labelOf));
   const into = all.find(({ column }) => column.authors.some(({ dot }) => dot === own.dot));
-  if (into === undefined || read.siblings.some(({ deleted }) => deleted)) return false;
-  const comparison = await compareVersions(api, name, all, into).catch(() => undefined);
-  return comparison?.totals.changes === 0;
+  try {
+    if (into === undefined) throw new Error(t('notCompared'));
+    const { changes, totals } = await compareVersions(api, name, all, into);
+    const unlisted = totals.changes - changes.length;
+    const absent = changes.filter(({ question }) => question === undefined);
+    // A cell that is still empty was not copied, whatever the user has answered about it.
+    const undecided = absent.filter(({ id, isDisputed, before }) => !decided.has(id) || (!isDisputed && before === ''));
+    const isComplete = absent.length + unlisted === 0 && !read.siblings.some(({ deleted }) => deleted);
+    return { dot: own.dot, changes: undecided, count: undecided.length + unlisted, isComplete };
+  } catch (error) {
+    return { dot: own.dot, changes: [], count: 0, isComplete: false, error: displayMessageOf(error) };
+  }
 }
 
 async function compareCells(
@@ -59,7 +93,8 @@ async function compareCells(
   { original, versions, into }: Compared,
 ): Promise<Comparison> {
   const dots = { original: dotOf(original), dots: versions.map(dotOf), ...(into && { into: dotOf(into) }) };
-  const { comparison } = await api.compareWorkbooks({ ...name, ...dots });
+  const { comparison, exceeded } = await api.compareWorkbooks({ ...name, ...dots });
+  if (exceeded !== undefined) throw new Error(t('tooLarge', { ...exceeded }));
   if (comparison === null) throw new Error(t('notCompared'));
   const { changes, results, totals } = comparison;
   const unlisted = totals.changes - changes.length;

@@ -64,13 +64,33 @@ export default {
       'Das Original ist nicht verfügbar. Angezeigt werden Unterschiede zur Version von { $label }, die von beiden Seiten stammen können.',
     notCompared:
       'Die Versionen konnten nicht verglichen werden. Eine Datei ist möglicherweise geschützt, beschädigt oder zu groß.',
+    tooLarge:
+      'Diese Arbeitsmappe ist zu groß für einen Vergleich. Das Limit liegt bei { $rows } Zeilen und { $cells } gefüllten Zellen.',
+    part: `{ $part ->
+      [header] Kopfzeile
+      [footer] Fußzeile
+      [footnote] Fußnote
+      [endnote] Endnote
+     *[comment] Kommentar
+    }`,
+    attachedTo: 'Zu „{ $text }“',
+    table: 'Tabelle { $number }',
+    tableRow: 'Zeile { $number }',
+    tableColumn: 'Spalte { $number }',
+    check: 'Prüfen',
+    why: `{ $question ->
+      [same-number] Dieselbe Zahl wurde mehrfach eingetragen. Wenn die Änderung für jede Person zählt, korrigieren Sie die Zelle.
+      [duplicate] Eine andere neue Zeile hat denselben Wert. Wenn er eindeutig sein muss, ändern Sie einen davon.
+     *[short-range] Auf diesen Bereich folgen neue Zellen. Wenn er sie einschließen soll, verwenden Sie diese Formel.
+    }`,
     atStart: 'Am Anfang',
     empty: 'leer',
     moreCells: 'und { $count } weitere',
     disputed: 'Konflikt',
     offer: 'Alle Änderungen in einer Datei behalten',
-    offerOpen: 'Öffnen Sie die Version von { $label } und übernehmen Sie die anderen Änderungen.',
-    offerDownload: 'Laden Sie die Version von { $label } herunter und übernehmen Sie die anderen Änderungen.',
+    offerOpen: '„Kombinieren“ öffnet die Version von { $label }, damit Sie die anderen Änderungen übernehmen können.',
+    offerDownload:
+      '„Kombinieren“ lädt die Version von { $label } herunter, damit Sie die anderen Änderungen übernehmen können.',
     combine: 'Kombinieren',
     startFrom: 'Mit Version von { $label } beginnen',
     combineTitle: 'Versionen kombinieren',
@@ -89,6 +109,16 @@ export default {
     ticked: '{ $count } von { $total } erledigt',
     back: 'Zurück',
     done: 'Fertig',
+    lacking: `{ $count ->
+      [one] Eine Änderung fehlt
+     *[other] { $count } Änderungen fehlen
+    }`,
+    lackingText:
+      'Die gespeicherte Datei enthält diese Änderungen nicht. Wenn Sie jetzt abschließen, werden sie verworfen.',
+    notChecked: 'Die gespeicherte Datei konnte nicht geprüft werden',
+    savedFile: 'Gespeicherte Datei',
+    goBack: 'Zurück',
+    finishAnyway: 'Trotzdem abschließen',
     saveFirst: 'Die Datei ist noch unverändert. Speichern Sie sie zuerst in ihrer App.',
     uploadFirst: 'Laden Sie zuerst die kombinierte Datei hoch.',
     stillSaving: 'Die Datei wird noch gespeichert. Versuchen Sie es gleich erneut.',

@@ -60,13 +60,31 @@ export const t = translator('documents', {
   noBase:
     'The original isn’t available, so these are differences from the version by { $label }. Either person may have made them.',
   notCompared: 'Couldn’t compare the versions. A file may be protected, damaged or too large.',
+  tooLarge: 'This workbook is too large to compare. The limit is { $rows } rows and { $cells } filled cells.',
+  part: `{ $part ->
+    [header] Header
+    [footer] Footer
+    [footnote] Footnote
+    [endnote] Endnote
+   *[comment] Comment
+  }`,
+  attachedTo: 'On “{ $text }”',
+  table: 'Table { $number }',
+  tableRow: 'Row { $number }',
+  tableColumn: 'Column { $number }',
+  check: 'Check',
+  why: `{ $question ->
+    [same-number] The same number was entered more than once. If the change counts for each person, correct the cell.
+    [duplicate] Another new row has the same value. If it must be unique, change one of them.
+   *[short-range] New cells follow this range. If it should include them, use this formula.
+  }`,
   atStart: 'At the beginning',
   empty: 'empty',
   moreCells: 'and { $count } more',
   disputed: 'Conflict',
   offer: 'Keep everyone’s changes in one file',
-  offerOpen: 'Open the version by { $label } and copy the other changes into it.',
-  offerDownload: 'Download the version by { $label } and copy the other changes into it.',
+  offerOpen: 'Combine opens the version by { $label }, so you can copy the other changes into it.',
+  offerDownload: 'Combine downloads the version by { $label }, so you can copy the other changes into it.',
   combine: 'Combine',
   startFrom: 'Start from { $label }’s version',
   combineTitle: 'Combine versions',
@@ -84,6 +102,15 @@ export const t = translator('documents', {
   ticked: '{ $count } of { $total } done',
   back: 'Back',
   done: 'Done',
+  lacking: `{ $count ->
+    [one] { $count } change is missing
+   *[other] { $count } changes are missing
+  }`,
+  lackingText: 'The saved file doesn’t have these changes. If you finish now, they are discarded.',
+  notChecked: 'Couldn’t check the saved file',
+  savedFile: 'Saved file',
+  goBack: 'Go back',
+  finishAnyway: 'Finish anyway',
   saveFirst: 'The file hasn’t changed yet. Save it in its app first.',
   uploadFirst: 'Upload the combined file first.',
   stillSaving: 'The file is still being saved. Try again in a moment.',

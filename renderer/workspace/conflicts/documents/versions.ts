@@ -1,5 +1,5 @@
 /** The versions of a file that are compared, and their bytes and texts. */
-import type { Api, KeyName } from '../../../../main/contract/index.ts';
+import type { Api, DocumentBlock, KeyName } from '../../../../main/contract/index.ts';
 import { essenceOf } from '../../../../main/shared/content-type.ts';
 import { fromBase64 } from '../../../client/base64.ts';
 import { displayMessageOf } from '../../../client/client.ts';
@@ -18,6 +18,8 @@ export interface DocumentVersion {
 export interface VersionText extends DocumentVersion {
   /** `null` if the file is no document, or after an error. */
   readonly text: string | null;
+  /** Only of a Word or OpenDocument file. */
+  readonly blocks?: readonly DocumentBlock[];
   readonly cutAtBytes?: number;
   readonly error?: string;
 }
@@ -61,7 +63,14 @@ export async function withText(
   version: DocumentVersion,
 ): Promise<VersionText> {
   try {
-    return { ...version, ...(await api.fileText({ ...name, dot: dotOf(version) })) };
+    return {
+      ...version,
+      ...(await api.fileText({
+        ...name,
+        dot: dotOf(version),
+        withBlocks: officeKindOf(name.key, [version]) === 'text',
+      })),
+    };
   } catch (error) {
     return { ...version, text: null, error: displayMessageOf(error) };
   }

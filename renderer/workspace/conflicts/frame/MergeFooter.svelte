@@ -7,6 +7,7 @@
   import { modifierKey } from '../../../ui/keyboard/modifier-key.ts';
   import { getCombine } from '../documents/combine.svelte.ts';
   import CombineActions from '../documents/CombineActions.svelte';
+  import CombineButton from '../documents/CombineButton.svelte';
   import { getMerge } from '../merge.svelte.ts';
   import { t } from '../messages.ts';
   import { columnByDot, type Column } from '../model/siblings.ts';
@@ -87,16 +88,19 @@
       </IconButton>
       {#if hasPreview}<MergePreview />{/if}
       <Button variant="ghost" data-testid="merge-leave" title={t('laterTitle')} onclick={onLeave}>{t('later')}</Button>
-      <Button
-        variant="primary"
-        data-testid="merge-save"
-        title={t('saveTitle', { mod: modifierKey() })}
-        disabled={!merge.canSave}
-        busy={merge.phase === 'saving'}
-        onclick={() => merge.save()}
-      >
-        {t('save')}
-      </Button>
+      {#if combine.starts[0] !== undefined}<CombineButton version={combine.starts[0]} />{/if}
+      {#if combine.starts.length === 0 || merge.touched}
+        <Button
+          variant="primary"
+          data-testid="merge-save"
+          title={t('saveTitle', { mod: modifierKey() })}
+          disabled={!merge.canSave}
+          busy={merge.phase === 'saving'}
+          onclick={() => merge.save()}
+        >
+          {t('save')}
+        </Button>
+      {/if}
     {/if}
   </div>
 </footer>
