@@ -1,5 +1,5 @@
 /** Finds cells that may be wrong in the combined workbook, where only a person can tell. */
-import type { CombinedView, Source } from './combined-view.ts';
+import type { CombinedSheet, CombinedView, Source } from './combined-view.ts';
 import type { Correction } from './corrections.ts';
 import { isTyped, tokenOf, type SheetCell } from './meaning.ts';
 import { uniqueColumns, type ChangedSheet } from './new-lines.ts';
@@ -9,25 +9,32 @@ import { cellFinding, originOf } from './version-changes.ts';
 
 /** The values that several versions gave to different new rows, in a column where no value repeats. */
 export function* duplicates(view: CombinedView): Generator<Correction, void> {
-  for (const { target, others, row: layout } of view.sheets.values()) {
-    const unique = others.map(({ after, column }) => uniqueColumns(after).map((at) => column.back.get(at)));
-    for (const original of uniqueColumns(target.before).filter((at) => unique.every((all) => all.includes(at)))) {
-      const firsts = new Map<string, { readonly version: number; readonly position: number | undefined }>();
-      for (const pair of [target, ...others]) {
-        const isNew = (cell: SheetCell): boolean => isTyped(cell) && oldCellOf(pair, cell) === undefined;
-        for (const cell of pair.after.line('column', pair.column.forward.get(original) ?? -1).filter(isNew)) {
-          const position = layout.position(pair, 'after', cell.row);
-          const first = firsts.get(tokenOf(cell)) ?? { version: pair.version, position };
-          firsts.set(tokenOf(cell), first);
-          const [line] = layout.newLines.get(position ?? -1) ?? [];
-          const column = target.column.forward.get(original) ?? -1;
-          const isRenumbered =
-            line?.pair === target && target.after.cell({ row: line.at, column })?.value !== cell.value;
-          if (first.version === pair.version || first.position === position || isRenumbered) continue;
-          const versions = [first.version, pair.version];
-          yield { ...cellFinding(view, pair, cell), question: 'duplicate', after: cell.value, versions };
-        }
-      }
+  for (const sheet of view.sheets.values()) {
+    const unique = sheet.others.map(({ after, column }) => uniqueColumns(after).map((at) => column.back.get(at)));
+    for (const original of uniqueColumns(sheet.target.before))
+      if (unique.every((columns) => columns.includes(original))) yield* duplicatesIn(view, sheet, original);
+  }
+}
+
+/** @param original The column's position in the original. */
+function* duplicatesIn(
+  view: CombinedView,
+  { target, others, row: layout }: CombinedSheet,
+  original: number,
+): Generator<Correction, void> {
+  const column = target.column.forward.get(original) ?? -1;
+  const firsts = new Map<string, { readonly version: number; readonly position: number | undefined }>();
+  for (const pair of [target, ...others]) {
+    const isNew = (cell: SheetCell): boolean => isTyped(cell) && oldCellOf(pair, cell) === undefined;
+    for (const cell of pair.after.line('column', pair.column.forward.get(original) ?? -1).filter(isNew)) {
+      const position = layout.position(pair, 'after', cell.row);
+      const first = firsts.get(tokenOf(cell)) ?? { version: pair.version, position };
+      firsts.set(tokenOf(cell), first);
+      const [line] = layout.newLines.get(position ?? -1) ?? [];
+      const isRenumbered = line?.pair === target && target.after.cell({ row: line.at, column })?.value !== cell.value;
+      if (first.version === pair.version || first.position === position || isRenumbered) continue;
+      const versions = [first.version, pair.version];
+      yield { ...cellFinding(view, pair, cell), question: 'duplicate', after: cell.value, versions };
     }
   }
 }

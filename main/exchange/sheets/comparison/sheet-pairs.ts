@@ -84,13 +84,14 @@ export function editedEnds(
     const pair = pairOf(pairs, own, 'before', was);
     if (area === undefined || pair !== pairOf(pairs, own, 'after', area)) return undefined;
     if (pair === undefined && was.sheet?.toUpperCase() !== area.sheet?.toUpperCase()) return undefined;
-    for (const axis of AXES)
-      for (const end of [0, 1] as const) {
+    for (const axis of AXES) {
+      const isEdited = (end: 0 | 1): boolean => {
         const [at, to] = [was[axis]?.[end].at, area[axis]?.[end].at];
-        if (at === undefined || to === undefined) continue;
-        if (pair === undefined ? to !== at : !isAdjusted(pair[axis], at, to, now[axis] - old[axis]))
-          edited.push({ index, area, axis, end });
-      }
+        if (at === undefined || to === undefined) return false;
+        return pair === undefined ? to !== at : !isAdjusted(pair[axis], at, to, now[axis] - old[axis]);
+      };
+      for (const end of ([0, 1] as const).filter(isEdited)) edited.push({ index, area, axis, end });
+    }
   }
   return edited;
 }
