@@ -20,16 +20,10 @@ const SPACES: ReadonlyMap<string, string> = new Map([
   ['s', ' '],
   ['noBreakHyphen', '-'],
 ]);
-/** Deleted or moved text, a second copy for older programs, and what a program writes about a comment or a note. */
-const SKIPPED = new Set([
-  'moveFrom',
-  'Fallback',
-  'tracked-changes',
-  'creator',
-  'creator-initials',
-  'date',
-  'note-citation',
-]);
+/** Deleted or moved text, a second copy for older programs, and the number of a note. */
+const SKIPPED = new Set(['moveFrom', 'Fallback', 'tracked-changes', 'note-citation']);
+/** Who wrote a comment, and when. Elsewhere, these elements are fields of the text. */
+const COMMENT_DETAILS = new Set(['creator', 'creator-initials', 'date']);
 const ANCHOR_CHARS_MAX = 80;
 /** Stands for the JSON around a block or a cell, so that many empty ones reach the limit too. */
 const OVERHEAD_CHARS = 8;
@@ -121,7 +115,8 @@ class BlockReader implements XmlVisitor {
 
   open(name: string, attributes: Attributes): void {
     this.#depth += 1;
-    if (SKIPPED.has(name)) this.#skippedDepth = Math.min(this.#skippedDepth, this.#depth);
+    const isDetail = COMMENT_DETAILS.has(name) && this.#stories.at(-1)?.part === 'comment';
+    if (isDetail || SKIPPED.has(name)) this.#skippedDepth = Math.min(this.#skippedDepth, this.#depth);
     const story = this.#story();
     if (story === undefined) return;
     const part = partOf(name, attributes);

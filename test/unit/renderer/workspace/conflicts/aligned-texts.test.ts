@@ -63,6 +63,16 @@ for (const write of [docx, odt])
     );
   });
 
+test('a date field of an odt file is text, and the date of a comment is not', async () => {
+  const note = '<office:annotation><dc:date>2026-12-01</dc:date><text:p>Late?</text:p></office:annotation>';
+  const content = `<d><text:p>Due <text:date text:fixed="true">1 May</text:date>${note}</text:p></d>`;
+  const { blocks } = await readBlocks(zipWith({ 'content.xml': content }));
+  assert.deepEqual(
+    blocks.flatMap(({ texts }) => texts),
+    ['Late?', 'Due 1 May'],
+  );
+});
+
 test('versions stay aligned after added and removed lines', () => {
   assert.deepEqual(differencesOf(['a\nb\nc\nd\ne', 'new\na\nb\nc\nD\ne', 'a\nc\nd\nE\nend']), [
     { context: '', texts: ['', 'new', ''] },
