@@ -43,16 +43,14 @@ export function tokenOf(cell: SheetCell): string {
     skeletons.set(cell, skeleton);
     return skeleton;
   }
-  return typeof value === 'number' && !Number.isSafeInteger(value)
-    ? value.toPrecision(DIGITS - 1)
-    : JSON.stringify(value);
+  return typeof value === 'number' && !Number.isInteger(value) ? value.toPrecision(DIGITS - 1) : JSON.stringify(value);
 }
 
 /** Programs round the last digit of a fraction differently. */
 export function isSameValue(one: CellContent, other: CellContent): boolean {
   if (one === other) return true;
   if (typeof one !== 'number' || typeof other !== 'number') return false;
-  if (Number.isSafeInteger(one) && Number.isSafeInteger(other)) return false;
+  if (Number.isInteger(one) && Number.isInteger(other)) return false;
   const lastDigit = 10 ** (Math.floor(Math.log10(Math.abs(one))) + 1 - DIGITS);
   return Math.abs(one - other) < 1.5 * lastDigit;
 }

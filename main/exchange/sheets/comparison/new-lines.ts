@@ -1,7 +1,7 @@
 /** Finds the rows and columns that each version has added to a sheet, and which of them are the same line. */
 import { createHash } from 'node:crypto';
 import { countWhile } from './alignment.ts';
-import { isTyped, tokenOf, type SheetCell } from './meaning.ts';
+import { DIGITS, isTyped, tokenOf, type SheetCell } from './meaning.ts';
 import type { Axis } from './references.ts';
 import { ACROSS, type SheetCells } from './sheet-cells.ts';
 import type { SheetPair } from './sheet-pairs.ts';
@@ -165,5 +165,6 @@ class NewLines {
 /** A spreadsheet turns pasted text such as `00501` into a number. The line is still a copy, with one wrong cell. */
 function pastedToken(cell: SheetCell): string {
   const number = typeof cell.value === 'string' && /\d/.test(cell.value) ? Number(cell.value) : Number.NaN;
-  return tokenOf(Number.isFinite(number) ? { ...cell, value: number } : cell);
+  // Different ids with more digits would become one number.
+  return tokenOf(Math.abs(number) < 10 ** DIGITS ? { ...cell, value: number } : cell);
 }

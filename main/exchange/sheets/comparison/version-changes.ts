@@ -2,7 +2,7 @@
 import type { CellContent, WorkbookChange, WorkbookEdit } from '../../../contract/index.ts';
 import { isSameValue, tokenOf, type SheetCell } from './meaning.ts';
 import type { ChangedSheet } from './new-lines.ts';
-import { addressOf, type Axis } from './references.ts';
+import { addressOf, areasOf, type Axis } from './references.ts';
 import { ACROSS, AXES, type SheetCells } from './sheet-cells.ts';
 import { editedEnds, pairOf, type EditedEnd, type Position, type Side } from './sheet-pairs.ts';
 
@@ -42,9 +42,19 @@ export function* changesOf(version: Version): Generator<Finding, void> {
   }
   for (const { name, cells } of sheets.filter((sheet) => !pairs.some(({ after }) => after === sheet))) {
     const order = [original.length, -1, -1] as const;
-    const outcome = JSON.stringify(cells.map((cell) => [cell.row, cell.column, tokenOf(cell)]));
+    const outcome = JSON.stringify(cells.map((cell) => [cell.row, cell.column, tokenOf(cell), targetsOf(pairs, cell)]));
     yield { ...BLANK, kind: 'sheet-added', id: `new ${name}`, path: [name], outcome, order };
   }
+}
+
+/** The targets of a formula in a new sheet, by the original's sheets and lines. All new lines count as the same. */
+function targetsOf(pairs: readonly ChangedSheet[], { formula = '' }: SheetCell): readonly unknown[] {
+  return areasOf(formula).map((area) => {
+    const name = area.sheet?.toUpperCase();
+    const pair = pairs.find(({ after }) => after.name.toUpperCase() === name);
+    const ends = AXES.map((axis) => area[axis]?.map(({ at }) => (pair === undefined ? at : pair[axis].back.get(at))));
+    return [pair?.index ?? name, ends];
+  });
 }
 
 /** Names a cell of a version by its place, without a change. */

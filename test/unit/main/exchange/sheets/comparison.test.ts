@@ -221,6 +221,35 @@ const CASES: Record<string, readonly [books: readonly Sheets[], changes: readonl
       'cell S/#CALC!/c C2: 123456789012345→123456789012346 by 0',
     ],
   ],
+  'the 15th digit of a long id is a change': [
+    [{ S: ['Name|Card', 'Ada|9123456789012340'] }, { S: ['Name|Card', 'Ada|9123456789012350'] }],
+    ['cell S/Ada/Card B2: 9123456789012340→9123456789012350 by 0'],
+  ],
+  'new rows whose long ids differ only at the end are two rows': [
+    [
+      { S: ['Parcel|Count', 'P1|1'] },
+      { S: ['Parcel|Count', 'P1|1', "'00340434161094042557|1", '9123456789012340|2'] },
+      { S: ['Parcel|Count', 'P1|1', "'00340434161094042558|1", '9123456789012310|2'] },
+    ],
+    ['row-added S/00340434161094042558 5: →00340434161094042558|1 by 1', 'row-added S 6: →9123456789012310|2 by 1'],
+    0,
+  ],
+  ...Object.fromEntries(
+    ['=SUM(A1:A3)', '=SUM(S!A1:A2)', '=SUM(T!A1:A3)', '=SUM(S!B1:B3)'].map((formula) => {
+      const base = { S: ['1|4', '2|5', '3|6'], T: ['x'] };
+      const books = [base, { ...base, New: [`||${formula}`] }, { ...base, New: ['||=SUM(S!A1:A3)'] }];
+      return [`a new sheet with ${formula} lacks another range`, [books, ['!sheet-added New : → by 0,  by 1'], 0]];
+    }),
+  ),
+  'a new sheet is no longer listed once it is copied, although its references have moved': [
+    [
+      { S: ['a|1', 'b|2'] },
+      { 'S 2': ['c|7', 'a|1', 'b|2', 'd|8', 'e|9'], New: ["='S 2'!B2|=SUM('S 2'!B3:B5)|=A1"] },
+      { S: ['a|1', 'b|2', 'e|9'], New: ['=S!B1|=SUM(S!B2:B3)|=A1'] },
+    ],
+    [],
+    0,
+  ],
 };
 
 for (const [rule, [books, changes, into]] of Object.entries(CASES))
