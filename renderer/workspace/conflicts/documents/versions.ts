@@ -18,7 +18,7 @@ export interface DocumentVersion {
 export interface VersionText extends DocumentVersion {
   /** `null` if the file is no document, or after an error. */
   readonly text: string | null;
-  /** Only of a Word or OpenDocument file. */
+  /** Present for a DOCX or ODT file. */
   readonly blocks?: readonly DocumentBlock[];
   readonly cutAtBytes?: number;
   readonly error?: string;
