@@ -22,7 +22,7 @@ const SPACES: ReadonlyMap<string, string> = new Map([
 ]);
 /** Deleted or moved text, a second copy for older programs, and the number of a note. */
 const SKIPPED = new Set(['moveFrom', 'Fallback', 'tracked-changes', 'note-citation']);
-/** Who wrote a comment, and when. Elsewhere, these elements are fields of the text. */
+/** The elements for a comment's author and date. Outside a comment, they are text fields. */
 const COMMENT_DETAILS = new Set(['creator', 'creator-initials', 'date']);
 const ANCHOR_CHARS_MAX = 80;
 /** Stands for the JSON around a block or a cell, so that many empty ones reach the limit too. */
@@ -52,13 +52,13 @@ const OPEN_PARTS = [
 ] as const;
 
 async function wordParts(archive: Package): Promise<readonly (readonly [name: string, part: Part])[]> {
-  const main = [...(await archive.relationships('')).values()].find(({ type }) => type === 'officeDocument');
+  const main = await archive.mainPart();
   if (main === undefined) return [];
-  const others = [...(await archive.relationships(main.target)).values()].flatMap(({ type, target }) => {
+  const others = [...(await archive.relationships(main)).values()].flatMap(({ type, target }) => {
     const part = WORD_PARTS.get(type);
     return part === undefined ? [] : [[target, part] as const];
   });
-  return [[main.target, 'body'], ...others.sort(([a], [b]) => a.localeCompare(b))];
+  return [[main, 'body'], ...others.sort(([a], [b]) => a.localeCompare(b))];
 }
 
 /** The body, a header, a comment or a note. In ODT, the last two are nested in a paragraph of the body. */

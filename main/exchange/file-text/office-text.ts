@@ -11,10 +11,10 @@ const OPEN_SPACES: Readonly<Record<string, string>> = { p: '\n', h: '\n', 'line-
 
 export async function* officeText(bytes: Uint8Array): AsyncGenerator<string, void> {
   const archive = await Package.open(bytes);
-  const main = [...(await archive.relationships('')).values()].find(({ type }) => type === 'officeDocument');
+  const main = await archive.mainPart();
   if (main === undefined) return;
-  const others = [...(await archive.relationships(main.target)).values()].filter(({ type }) => TEXT_PARTS.has(type));
-  for (const { target } of [main, ...others].filter((part) => archive.has(part.target))) {
+  const others = [...(await archive.relationships(main)).values()].filter(({ type }) => TEXT_PARTS.has(type));
+  for (const target of [main, ...others.map((other) => other.target)].filter((part) => archive.has(part))) {
     let text = '';
     await archive.parse(target, {
       close: (name, content) => void (text += name === 't' ? content : spaceFor(OFFICE_SPACES, name)),

@@ -37,8 +37,8 @@ export async function isTooLarge(bytes: Uint8Array): Promise<boolean> {
 
 async function sheetParts(archive: Package): Promise<readonly string[]> {
   if (isOpenDocument(archive)) return ['content.xml'];
-  const targets = async (part: string, wanted: string): Promise<string[]> =>
-    [...(await archive.relationships(part)).values()].flatMap(({ type, target }) => (type === wanted ? target : []));
-  const [workbook = 'xl/workbook.xml'] = await targets('', 'officeDocument');
-  return (await targets(workbook, 'worksheet')).filter((part) => archive.has(part));
+  const relationships = await archive.relationships((await archive.mainPart()) ?? 'xl/workbook.xml');
+  return [...relationships.values()].flatMap(({ type, target }) =>
+    type === 'worksheet' && archive.has(target) ? target : [],
+  );
 }

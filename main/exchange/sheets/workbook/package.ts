@@ -71,6 +71,11 @@ export class Package {
     return (this.#entries.get(normalized(part))?.uncompressedSize ?? 0) > 0;
   }
 
+  /** The name of the part that the package declares as its document or workbook. */
+  async mainPart(): Promise<string | undefined> {
+    return [...(await this.relationships('')).values()].find(({ type }) => type === 'officeDocument')?.target;
+  }
+
   /** The relationships of a part by their ids. The part `''` is the package itself. */
   async relationships(part: string): Promise<ReadonlyMap<string, Relationship>> {
     const { dir, base } = posix.parse(part);

@@ -105,9 +105,9 @@ export function explodes(name: string): Phrase {
 }
 
 async function unconvertedParts(archive: Package): Promise<readonly string[]> {
-  const main = [...(await archive.relationships('')).values()].find(({ type }) => type === 'officeDocument');
+  const main = await archive.mainPart();
   const found = new Set<string>();
-  for (const { type, target } of (await archive.relationships(main?.target ?? MAIN_PART)).values()) {
+  for (const { type, target } of (await archive.relationships(main ?? MAIN_PART)).values()) {
     if (OBJECTS.has(type)) found.add(target);
     else if (MARGINS.has(type) && archive.has(target))
       await archive.parse(target, {
