@@ -40,7 +40,7 @@ export async function patchKey(
   async function decideFirst(stored: Stored): Promise<PatchDecision> {
     const counts = countedFields(patch);
     if (onlyAdds && !inConflict) return decideAddition(stored.read);
-    const shown = await showRead(engine, patch, stored.read);
+    const shown = await stored.show();
     const { self } = host.session.counts;
     const read = inConflict ? await prepareAmendment(ports, { patch, counts, shown, self }, stored) : stored.read;
     if ('writes' in read) return read;

@@ -6,7 +6,6 @@ import type { Engine } from '../../base/engine/engine.ts';
 import { fieldMeant } from '../columns/field-meant.ts';
 import { changeSchema, readSchema } from '../columns/schemas.ts';
 import type { WriteHost } from '../files/calls.ts';
-import { showRead } from '../moves/reads.ts';
 import { recordApi } from '../records/calls.ts';
 import { decidePatch, parseRecord } from '../records/patch.ts';
 import type { Decision } from '../records/updates/decision.ts';
@@ -117,8 +116,8 @@ function update(
   change: (target: Target) => Change | Promise<Change>,
 ): Promise<DoneResult & { readonly target: Target }> {
   const engine = engineOf(host);
-  const decide = async ({ read }: Stored): Promise<Decision<DoneResult & { readonly target: Target }>> => {
-    const target = await targetIn(engine, occurrence, await showRead(engine, occurrence, read));
+  const decide = async ({ show }: Stored): Promise<Decision<DoneResult & { readonly target: Target }>> => {
+    const target = await targetIn(engine, occurrence, await show());
     const wanted = await change(target);
     const { writes, result } =
       'changed' in wanted ? { writes: [], result: wanted } : await prepare(engine, target, wanted);

@@ -1,11 +1,18 @@
 /**
- * Runs every request that reads a key in order to write it. README.md has the design.
+ * Runs the requests that read one key in order to write it. README.md has the design.
  *
  *     wait for the key's turn ─► read ─► check conditions, unless it is a retry ─► decide ─► commit
  */
 import { dotInToken, type ReadOutcome } from '../../../../p2p/index.ts';
 import { ApiError } from '../../../contract/api-error.ts';
-import type { Conditions, KeyName, ReadOptions, WriteOptions, WriteResult } from '../../../contract/index.ts';
+import type {
+  Conditions,
+  KeyName,
+  ReadOptions,
+  ReadResult,
+  WriteOptions,
+  WriteResult,
+} from '../../../contract/index.ts';
 import { engineOf } from '../../../base/engine/call.ts';
 import type { Engine } from '../../../base/engine/engine.ts';
 import { unlessUnreachable } from '../../../base/engine/outcomes.ts';
@@ -38,7 +45,7 @@ export interface UpdateRequest extends KeyName, WriteOptions, Conditions, Pick<R
   readonly signal?: AbortSignal | undefined;
 }
 
-/** How to recognize a retry. */
+/** Identifies the earlier attempts of a request. */
 interface Identity {
   /** The ids under which an earlier attempt may be stored. */
   readonly writeIds?: readonly (string | undefined)[];
@@ -48,6 +55,8 @@ interface Identity {
 
 export interface Stored {
   readonly read: ReadOutcome;
+  /** Converts `read` to the result of a client's get. */
+  readonly show: () => Promise<ReadResult>;
   readonly isRetry: () => Promise<boolean>;
 }
 
@@ -87,11 +96,11 @@ export async function requireConditions(
   engine: Engine,
   request: UpdateRequest,
   identity: Identity = { writeIds: [request.writeId] },
-): Promise<Comparison> {
+): Promise<Comparison & { readonly shown: ReadResult }> {
   const comparison = await readToCompare(engine, request);
   const shown = await showRead(engine, request, comparison.read);
   const reason = reasonAgainst(request, shown);
-  if (reason === undefined || (await isRetry(request, comparison.read, identity))) return comparison;
+  if (reason === undefined || (await isRetry(request, comparison.read, identity))) return { ...comparison, shown };
   const { movedTo } = shown;
   throw new ApiError('PRECONDITION_FAILED', reason, { ...comparison.staleness, ...(movedTo && { movedTo }) });
 }
@@ -100,18 +109,20 @@ function stepRunner(host: WriteHost, request: UpdateRequest, reserve?: () => voi
   const engine = engineOf(host);
   let comparison: Comparison | undefined;
 
-  async function readFor(step: Step<unknown>): Promise<ReadOutcome> {
+  async function readFor(step: Step<unknown>): Promise<{ readonly read: ReadOutcome; readonly shown?: ReadResult }> {
     if (comparison === undefined && isConditional(request)) {
-      comparison = await requireConditions(engine, request, step);
-      return comparison.read;
+      const compared = await requireConditions(engine, request, step);
+      comparison = compared;
+      return compared;
     }
     const reading = readToChange(engine, { ...request, ...comparison?.quorum }, step.ignoresValues);
-    return step.isReadOptional === true ? ((await unlessUnreachable(reading)) ?? NO_VERSIONS) : reading;
+    return { read: step.isReadOptional === true ? ((await unlessUnreachable(reading)) ?? NO_VERSIONS) : await reading };
   }
 
   return async (step) => {
-    const read = await readFor(step);
-    const decision = await step.decide({ read, isRetry: () => isRetry(request, read, step) });
+    const { read, shown } = await readFor(step);
+    const show = async (): Promise<ReadResult> => shown ?? showRead(engine, request, read);
+    const decision = await step.decide({ read, show, isRetry: () => isRetry(request, read, step) });
     if ('widerContext' in decision) {
       reserve?.();
       const message = 'The key has newer versions. To replace them too, repeat the write with this context.';
