@@ -43,7 +43,7 @@ function fileOf(items: readonly Item[], format: Format): string {
   return rows.map((row) => `${row.map(quoted).join(format.separator)}\n`).join('');
 }
 
-/** What a cell means in a format, without the product's parser. */
+/** Parses a cell in a format, independently of the product's parser. */
 function meaningsOf([id, name, price = '', date = '', shelf]: readonly string[], format: Format): unknown[] {
   const number = Number(format.separator === ';' ? price.replace('.', '?').replace(',', '.') : price);
   const day = Array.from({ length: 29 }, (_, one) => format.date(one)).indexOf(date);

@@ -22,7 +22,7 @@ const MEASURES = {
 
 export type Phase = keyof typeof MEASURES;
 
-/** What has been measured at one size. */
+/** The measurements for one store size. */
 export type Results = { readonly load?: Loaded | undefined } & {
   readonly [Name in Phase]?: Awaited<ReturnType<(typeof MEASURES)[Name]>>;
 };

@@ -1,4 +1,4 @@
-/** What the `growth` benchmark needs from a database. Keys are given by their index (`keys.ts`). */
+/** The interface between the `growth` benchmark and a database. Keys are given by their index (`keys.ts`). */
 import { batchesOf } from './keys.ts';
 
 export interface Database {

@@ -1,4 +1,4 @@
-/** What the phases of `growth` share. Each phase runs on its own copies of one snapshot. */
+/** The settings and helpers that the phases of `growth` share. Each phase runs on its own copies of one snapshot. */
 import assert from 'node:assert/strict';
 import { keyAt } from '../workloads.ts';
 import { valueAt } from './keys.ts';

@@ -1,4 +1,4 @@
-/** What an update does with the state that it has read. */
+/** The writes and the result that an update derives from its read. */
 import type { CausalContext } from '../../../../p2p/index.ts';
 import type { WriteResult } from '../../../contract/index.ts';
 

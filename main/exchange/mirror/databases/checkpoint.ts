@@ -21,7 +21,7 @@ interface Commits {
   readonly pageBytes: number;
   /** The size of the database after the last commit. */
   readonly pageCount: number;
-  /** Where the log has the latest content of each page, by the page's index. */
+  /** The log offset of each page's latest content, by page index. */
   readonly offsets: ReadonlyMap<number, number>;
 }
 

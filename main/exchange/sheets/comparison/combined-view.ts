@@ -59,7 +59,7 @@ export class CombinedView implements View {
     return cell?.formula === undefined ? content : meaningOf(String(content));
   }
 
-  /** What a cell of the target holds once the lines are inserted, and its program has adjusted the references. */
+  /** The content of a target cell after the new lines are inserted, with its references adjusted. */
   afterInserting(target: ChangedSheet, cell: SheetCell | undefined): CellContent {
     if (cell?.formula === undefined) return cell?.value ?? '';
     const moved = moveReferences(cell.formula, ({ at }, axis, sheet) => {

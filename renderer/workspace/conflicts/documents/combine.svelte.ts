@@ -64,7 +64,7 @@ class Combine {
 
   /** `null` unless the user is combining. */
   checklist = $state.raw<Checklist | null>(null);
-  /** What Done has found missing, until the user goes back or finishes anyway. */
+  /** The result of Done's check. It is set while the confirmation dialog is open. */
   lacking = $state.raw<Lacking | null>(null);
   /** Why the last action did not complete. */
   warning = $state<string | null>(null);

@@ -45,7 +45,7 @@ export async function compareVersions(
   return { ...comparison, caveats: [t('noBase', { label: original.label }), ...comparison.caveats] };
 }
 
-/** What a saved file lacks of the other versions. */
+/** The other versions' changes that are missing from a saved file. */
 export interface Lacking {
   /** The saved file. */
   readonly dot: string;

@@ -3,7 +3,7 @@ import { splitTime, withFullYear } from '../../../../main/shared/fields/spelling
 import { dayPart } from '../../../../main/shared/time-of-day.ts';
 import { meaningOf, readCell, type Convention } from './cell-meaning.ts';
 
-/** How one version writes one column. */
+/** The number and date format of one column in one version. */
 export interface ColumnNotation {
   /** Decides the meaning of ambiguous cells. */
   readonly convention: Convention | undefined;

@@ -1,4 +1,4 @@
-/** What puts, deletions and amendments decide, given the stored versions. */
+/** The decisions of puts, deletions and amendments for given stored versions. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { dotOf } from '../../../../../main/base/formats/versions.ts';

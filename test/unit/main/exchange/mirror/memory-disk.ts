@@ -27,7 +27,7 @@ export class MemoryDisk {
   changesIds = false;
   /** The files that visible processes have open. */
   readonly opened = new Map<Inode, 'read' | 'write'>();
-  /** What the system says about record locks. */
+  /** The simulated state of record locks. */
   recordLocks: 'held' | 'free' | 'unknown' = 'free';
   /** Whether the system says in time which files are open. */
   isAnswering = true;
