@@ -67,8 +67,14 @@ export class ProvisionalPartitions {
     this.#isForEarlierRings = isForEarlierRings === true;
   }
 
-  has(n: number, partition: PartitionId): boolean {
-    return this.transfers.some(({ scope, partitions }) => scope.n === n && partitions.has(partition));
+  /** @param asker Counts as a source that has delivered. Otherwise two provisional owners could wait for each other. */
+  has(n: number, partition: PartitionId, asker?: MemberId): boolean {
+    return this.transfers.some(
+      (transfer) =>
+        transfer.scope.n === n &&
+        transfer.partitions.has(partition) &&
+        (asker === undefined || !this.#isDelivered(transfer, partition, [asker])),
+    );
   }
 
   /**
@@ -201,6 +207,17 @@ export class ProvisionalPartitions {
     return spare + owners.filter((owner) => owner === this.#team.self || this.#team.hasHandedOver(owner)).length;
   }
 
+  #isDelivered(transfer: PendingTransfer, partition: PartitionId, assumed: readonly MemberId[] = []): boolean {
+    const { complete, partial } = this.deliveries.of(transfer, partition);
+    return isTransferComplete(
+      transfer,
+      partition,
+      this.#sources(transfer, partition),
+      { complete: new Set([...complete, ...assumed]), partial },
+      this.exempt(primariesOf(transfer, partition)),
+    );
+  }
+
   /** Drops the partitions that enough sources have delivered, and those that this member does not own. */
   #prune(): void {
     const { self, placement } = this.#team;
@@ -209,13 +226,7 @@ export class ProvisionalPartitions {
       const isOpen = (partition: PartitionId): boolean =>
         classes.has(transfer.scope.n) &&
         placement.isPrimary(self, partition, toCopiesSetting(transfer.scope)) &&
-        !isTransferComplete(
-          transfer,
-          partition,
-          this.#sources(transfer, partition),
-          this.deliveries.of(transfer, partition),
-          this.exempt(primariesOf(transfer, partition)),
-        );
+        !this.#isDelivered(transfer, partition);
       const partitions = new Set([...transfer.partitions].filter(isOpen));
       if (partitions.size < transfer.partitions.size) this.#onChange();
       return { ...transfer, partitions };

@@ -79,6 +79,15 @@ export const RING_MUTANTS: readonly RingMutant[] = [
     tamper: withFetcher(({ provisional }) => (provisional.isRegaining = () => false)),
   },
   {
+    name: 'two provisional owners wait for each other',
+    caughtBy: 'settled',
+    at: '4 keys ac:La ad be:Je ce be:Db ac df:Jf ef eg:Jg',
+    tamper: withFetcher((fetcher) => {
+      const isProvisional = fetcher.isProvisional.bind(fetcher);
+      fetcher.isProvisional = (n, partition) => isProvisional(n, partition);
+    }),
+  },
+  {
     name: 'a ring of two has no doubt',
     caughtBy: 'found',
     at: '4 keys de:Je be ab:Fa ce be:Fb ce',
