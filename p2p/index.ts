@@ -47,7 +47,7 @@ export { admitMember, isSignedIn } from './membership/admission.ts';
 export { decodeBucketRecord, HISTORY_DAYS_MAX, HISTORY_VERSIONS_MAX } from './membership/bucket-registry.ts';
 export { KEPT_SETTINGS_ROW, MEMBER_ROW } from './membership/local-member.ts';
 export { type Feature, FEATURE_LEVELS, LEVEL, levelOfOlderRelease } from './membership/level.ts';
-export { addressesToAdvertise, isRelayMark, relayMark } from './membership/listen-addresses.ts';
+export { addressesToAdvertise, announcedAddresses, isRelayMark, relayMark } from './membership/listen-addresses.ts';
 export type { MemberSnapshot, OwnProfile, MembershipState } from './membership/local-member.ts';
 export { decodeRecord, isEarlyLeave } from './membership/member-record.ts';
 export { isPersonName } from './membership/person-name.ts';

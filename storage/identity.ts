@@ -89,8 +89,9 @@ export async function newOpening(
     restoredAt,
   };
   const { actor } = saved;
+  const wasClosed = before?.clean === true;
   return {
-    identity: { actor, nextCounter: 1, boots, bootNonce, restoredAt, hasLost, hasGaps, warnings },
+    identity: { actor, nextCounter: 1, boots, bootNonce, restoredAt, wasClosed, hasLost, hasGaps, warnings },
     saved,
     mayHaveOrphans: before?.isSwept !== true || isRestored || hasLost,
     indexes: isRestored || hasLost ? undefined : before === undefined ? NEW_INDEXES : before.indexes,

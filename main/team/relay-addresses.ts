@@ -1,6 +1,6 @@
 /** Reads from member records which members relay, and where the internet may reach them. */
 import { BlockList, isIP } from 'node:net';
-import { isActive, isRelayMark } from '../../p2p/index.ts';
+import { announcedAddresses, isActive, isRelayMark } from '../../p2p/index.ts';
 import type { MemberId } from '../../p2p/index.ts';
 import type { Engine } from '../base/engine/engine.ts';
 import { familyOf, withoutPeer } from '../base/formats/multiaddr.ts';
@@ -51,12 +51,12 @@ export function relaysForInvite(engine: Pick<Engine, 'members'>, self: MemberId)
     .filter(({ record }) => record.member !== self && isActive(record.status) && record.addresses.some(isRelayMark))
     .toSorted((one, other) => Number(other.liveness === 'alive') - Number(one.liveness === 'alive'))
     .slice(0, INVITE_RELAYS_MAX)
-    .flatMap(({ record: { member, addresses } }) => {
-      const dialable = addresses.filter((address) => !isRelayMark(address));
+    .flatMap(({ record }) => {
+      const dialable = announcedAddresses(record).filter((address) => !isRelayMark(address));
       const remote = dialable.filter(isMeantForRemote).slice(0, INVITE_REMOTE_ADDRESSES_MAX);
       // Many routers do not forward from the inside, so a guest in the relay's own network needs a local address.
       return [...remote, ...dialable.filter((address) => !isMeantForRemote(address)).slice(0, 1)].map(
-        (address) => `${withoutPeer(address)}/p2p/${member}/p2p-circuit`,
+        (address) => `${withoutPeer(address)}/p2p/${record.member}/p2p-circuit`,
       );
     });
 }

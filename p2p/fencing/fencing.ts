@@ -7,6 +7,7 @@ import type { TeamState } from '../membership/team-state.ts';
 import type { MemberId } from '../types.ts';
 import { CloneDetector, CLONE_SILENCE_MS } from './clone-detector.ts';
 import { CollectionEpoch } from './collection-epoch.ts';
+import { IntactBoots } from './intact-boots.ts';
 
 const COPIED =
   'Another device is running with a copy of this device’s data folder, so editing and syncing are paused on both. ' +
@@ -31,6 +32,7 @@ const BEHIND =
 export class Fencing {
   readonly epoch: CollectionEpoch;
   readonly clones: CloneDetector;
+  readonly boots: IntactBoots;
   /** Members seen running twice, with the monotonic time (ms) of the latest evidence. */
   readonly clonedMembers = new Map<MemberId, number>();
   readonly #kernel: Kernel;
@@ -41,6 +43,7 @@ export class Fencing {
     this.#team = team;
     this.epoch = new CollectionEpoch(kernel, team);
     this.clones = new CloneDetector(kernel, team, this.epoch);
+    this.boots = new IntactBoots(kernel, team);
   }
 
   get isQuarantined(): boolean {

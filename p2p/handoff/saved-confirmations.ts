@@ -2,13 +2,14 @@
  * Persists the confirmations that a leaving member has collected, so that it can meet its successors on different days
  * (TR-38).
  *
- * A confirmation names its owner's incarnation. Nothing tells a restart from the loss or restore of a store, so any
- * newer record voids it, as it voids a sign-off (`absences.ts`).
+ * A confirmation names its owner's incarnation and boot. A newer record voids it, unless that record lists the boot as
+ * intact (`fencing/intact-boots.ts`).
  */
 import { COPIES_MAX, INCARNATION_MAX, MEMBER_BYTES_MAX, PARTITIONS_MAX } from '../bounds.ts';
 import { ByteReader } from '../bytes/byte-reader.ts';
 import { ByteWriter } from '../bytes/byte-writer.ts';
 import { bytesEqual } from '../bytes/bytes.ts';
+import { BOOT_TAG, listsBoot, tagOf } from '../fencing/intact-boots.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { decodeEach } from '../membership/decode-each.ts';
 import { RecordPersister } from '../membership/record-persister.ts';
@@ -17,14 +18,16 @@ import { EMPTY_ROOT } from '../repair/merkle-hash.ts';
 import type { Roots } from '../repair/merkle-trees.ts';
 import type { Scope } from '../ring/scope.ts';
 import type { MemberId, PartitionId } from '../types.ts';
-import { bytes, type Decoded, float, struct, uint, wireList, wireText } from '../wire/schema.ts';
+import { bytes, type Decoded, float, type Schema, struct, uint, wireList, wireText } from '../wire/schema.ts';
 
-const ROW = 'self/leave-confirmations/1';
+const ROW = 'self/leave-confirmations/2';
+/** Version 1 has no boots. It is converted at the start. */
+const ROW_1 = 'self/leave-confirmations/1';
 const DAY_MS = 24 * 3_600_000;
 /** An offline owner may have died. */
 const LAPSES_AFTER_MS = 7 * DAY_MS;
 
-const CONFIRMATION = struct({
+const FIELDS_1 = {
   owner: wireText(MEMBER_BYTES_MAX),
   n: uint(COPIES_MAX),
   partition: uint(PARTITIONS_MAX),
@@ -33,7 +36,10 @@ const CONFIRMATION = struct({
   incarnation: uint(INCARNATION_MAX),
   rings: wireText(256),
   wallMs: float,
-});
+};
+/** `boot` is empty if the owner's boot was unknown. */
+const CONFIRMATION = struct({ ...FIELDS_1, boot: BOOT_TAG });
+const CONFIRMATIONS_1 = wireList(struct(FIELDS_1), Number.MAX_SAFE_INTEGER);
 const CONFIRMATIONS = wireList(CONFIRMATION, Number.MAX_SAFE_INTEGER);
 
 type Saved = Decoded<typeof CONFIRMATION>;
@@ -56,9 +62,16 @@ export class SavedConfirmations {
   }
 
   start(remembered: readonly { readonly name: string; readonly bytes: Uint8Array }[]): void {
-    const rows = remembered.filter(({ name }) => name === ROW).map((row) => row.bytes);
-    const stored = decodeEach(this.#kernel, this.#team.self, rows, (row) => CONFIRMATIONS.read(new ByteReader(row)));
-    for (const saved of stored.flat()) this.#saved.set(nameOf(saved.owner, saved, saved.partition), saved);
+    const read = <T>(row: string, schema: Schema<readonly T[]>): readonly T[] => {
+      const rows = remembered.filter(({ name }) => name === row).map((found) => found.bytes);
+      return decodeEach(this.#kernel, this.#team.self, rows, (found) => schema.read(new ByteReader(found))).flat();
+    };
+    const converted = read(ROW_1, CONFIRMATIONS_1).map((saved) => ({ ...saved, boot: '' }));
+    for (const saved of [...read(ROW, CONFIRMATIONS), ...converted])
+      this.#saved.set(nameOf(saved.owner, saved, saved.partition), saved);
+    if (converted.length === 0) return;
+    this.#persist();
+    this.#persister.keep(ROW_1, undefined);
   }
 
   /** Whether the owner has confirmed the partition as it was at the last `retain`. */
@@ -70,13 +83,14 @@ export class SavedConfirmations {
   /** An owner that stays online confirms daily, so that its confirmation outlasts its next absence. */
   isDue(owner: MemberId, scope: Scope, partition: PartitionId): boolean {
     const saved = this.#saved.get(nameOf(owner, scope, partition));
-    return saved === undefined || this.#kernel.now.wallMs - saved.wallMs >= DAY_MS;
+    return saved?.boot !== this.#bootOf(owner) || this.#kernel.now.wallMs - saved.wallMs >= DAY_MS;
   }
 
   add(owner: MemberId, scope: Scope, roots: Roots): void {
     const incarnation = this.#team.roster.get(owner)?.incarnation;
     if (incarnation === undefined) return;
-    const common = { owner, n: scope.n, incarnation, rings: this.rings(), wallMs: this.#kernel.now.wallMs };
+    const { wallMs } = this.#kernel.now;
+    const common = { owner, n: scope.n, incarnation, boot: this.#bootOf(owner), rings: this.rings(), wallMs };
     for (const [partition, root] of roots)
       this.#saved.set(nameOf(owner, scope, partition), { ...common, partition, root });
     this.#persist();
@@ -117,9 +131,9 @@ export class SavedConfirmations {
     return `${this.#team.placement.version} ${this.#team.pendingPlacement.version}`;
   }
 
-  isOwnerUnchanged({ owner, incarnation }: Saved): boolean {
+  hasSameStore({ owner, incarnation, boot }: Saved): boolean {
     const record = this.#team.roster.get(owner);
-    return record?.status === 'up' && record.incarnation === incarnation;
+    return record?.status === 'up' && (record.incarnation === incarnation || listsBoot(record, boot));
   }
 
   /** After the clock was set back, the age is unknown. */
@@ -127,9 +141,14 @@ export class SavedConfirmations {
     return ageMs < 0 || ageMs >= LAPSES_AFTER_MS;
   }
 
+  /** Before the first gossip over a connection, the latest known heartbeat may be that of an earlier boot. */
+  #bootOf(owner: MemberId): string {
+    return this.#inSync.has(owner) ? tagOf(this.#team.heartbeats.bootOf(owner)) : '';
+  }
+
   #isValid(saved: Saved): boolean {
     const ageMs = this.#kernel.now.wallMs - saved.wallMs;
-    return saved.rings === this.rings() && this.isOwnerUnchanged(saved) && !this.hasLapsed(ageMs);
+    return saved.rings === this.rings() && this.hasSameStore(saved) && !this.hasLapsed(ageMs);
   }
 
   #delete(isVoid: (saved: Saved) => boolean): void {

@@ -4,7 +4,7 @@
  */
 import { ADDRESS_BYTES_MAX, ADVERTISED_ADDRESSES_MAX } from '../bounds.ts';
 import { utf8Encode } from '../bytes/utf8.ts';
-import type { MemberId } from '../types.ts';
+import type { MemberId, MemberRecord } from '../types.ts';
 
 /** The entry among a member's addresses which says that it relays. It has no host, so no release dials it. */
 export function relayMark(member: MemberId): string {
@@ -20,6 +20,17 @@ export function isRelayMark(address: string): boolean {
  * field in a record, but relay this entry. It has no host, so no release dials it.
  */
 export const HANDOVER_MARK = '/p2p-circuit';
+
+/**
+ * The prefix of the entry that lists a member's intact boots (`fencing/intact-boots.ts`). Every release takes it for a
+ * relayed address without a host, and so neither dials nor shows it.
+ */
+export const BOOTS_MARK = '/p2p-circuit/p2p/';
+
+/** The addresses that the member has announced, without the list of its boots. */
+export function announcedAddresses({ addresses }: MemberRecord): readonly string[] {
+  return addresses.filter((address) => !address.startsWith(BOOTS_MARK));
+}
 
 /**
  * Alternates between IPv4, IPv6 and link-local addresses (RFC 8305, section 4), so that a shortened list still has each

@@ -2,11 +2,14 @@
 /** A whole member leaves a team with a folder or a large file while other devices are offline. */
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
-import { test } from 'node:test';
+import { cpSync, rmSync } from 'node:fs';
+import { test, type TestContext } from 'node:test';
+import { BOOTS_MARK } from '../../p2p/membership/listen-addresses.ts';
 import { TIMEOUT } from '../patience.ts';
+import { withDiskStores } from './disk-stores.ts';
 import { readLargeFile, storeLargeFile } from './large-files.ts';
 import { loadRelease } from './releases.ts';
-import { formTeam } from './virtual-team.ts';
+import { type Device, formTeam, type Release } from './virtual-team.ts';
 
 const bucket = 'notes';
 const DRAFT = { bucket, key: 'Draft.md' };
@@ -96,4 +99,60 @@ test('TR-38 a device hands a large file to two members of 0.8 that are never onl
   await ben.start();
   assert.equal((await cleo.call('leave', { timeoutMs: 60_000 })).status, 'left');
   assert.ok(bytes.equals(await readLargeFile(team, ben, manifest)));
+});
+
+/** Ada confirms Cleo's file. After Cleo has gone home, `evening` happens, and Ben learns of it. Returns Cleo's status. */
+async function leaveAfter(
+  t: TestContext,
+  evening: (ada: Device) => Promise<void>,
+  releases: Readonly<Record<string, Release>> = {},
+): Promise<string> {
+  const { team, ada, ben, cleo } = await formTeam(t, ['ada', 'ben', 'cleo'], { partitions: 8, adapt: withDiskStores });
+  for (const device of [ada, ben]) {
+    await device.stop();
+    device.release = releases[device.name];
+  }
+  await ada.start();
+  await team.pass(6_000);
+  await storeLargeFile(team, cleo, { bucket, key: 'site.zip' }, randomBytes(1_100_000));
+  assert.equal((await cleo.call('leave', { timeoutMs: 20_000 })).status, 'leaving');
+  for (const device of [cleo, ada]) await device.stop();
+  await evening(ada);
+  for (const device of [ada, ben]) await device.start();
+  await team.pass(6_000);
+  await ada.stop();
+  await cleo.start();
+  const { status } = await cleo.call('leave', { timeoutMs: 30_000 });
+  assert.ok(!JSON.stringify([await ben.call('members', {}), await ben.call('doctor', {})]).includes(BOOTS_MARK));
+  assert.deepEqual([...ada.errors, ...ben.errors, ...cleo.errors], []);
+  return status;
+}
+
+async function restart(device: Device): Promise<void> {
+  await device.start();
+  await device.stop();
+}
+
+test('TR-39 a confirmation survives the restarts of a real store', TIMEOUT, async (t) => {
+  assert.equal(await leaveAfter(t, restart), 'left');
+});
+
+test('TR-39 a restored data folder voids its confirmation, also after a further restart', TIMEOUT, async (t) => {
+  const restore = async (device: Device): Promise<void> => {
+    cpSync(device.dataDir, `${device.dataDir}.backup`, { recursive: true });
+    rmSync(device.dataDir, { recursive: true });
+    cpSync(`${device.dataDir}.backup`, device.dataDir, { recursive: true });
+    await restart(device);
+  };
+  assert.equal(await leaveAfter(t, restore), 'leaving');
+});
+
+// @tier full: runs an earlier release
+// @needs history
+test('TR-39 a member of 0.9 relays the proof of a store, and gives none', TIMEOUT, async (t) => {
+  const released = await loadRelease('ef85be6e4');
+  await t.test('it relays', async (inner) => assert.equal(await leaveAfter(inner, restart, { ben: released }), 'left'));
+  await t.test('it restarts', async (inner) =>
+    assert.equal(await leaveAfter(inner, restart, { ada: released }), 'leaving'),
+  );
 });

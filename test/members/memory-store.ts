@@ -116,7 +116,10 @@ function storeOn(disk: Disk, queue: EventQueue, logRows: Map<string, Buffer>, wa
     // No time passes during a write.
     writeProgress: () => ({ submitted: 0, settled: 0 }),
     onLoss: () => undefined,
-    close: async () => void (isClosed = true),
+    close: async () => {
+      if (!isClosed) disk.close();
+      isClosed = true;
+    },
   };
 }
 

@@ -39,6 +39,7 @@ export interface DiskImage {
   readonly leasedThrough: number;
   readonly boots: number;
   readonly restoredAt: number;
+  readonly isClosed: boolean;
 }
 
 /** Replaces the map's entries with `values`. */

@@ -99,6 +99,7 @@ export class Disk {
   #leasedThrough = 0;
   #boots = 0;
   #restoredAt = 0;
+  #isClosed = false;
   /** True if rows were lost and no scan has started since. */
   #hasLost = false;
 
@@ -126,6 +127,8 @@ export class Disk {
     if (this.#flaws.sharesActor === true) this.#actor = 'one';
     if (this.isRestored) this.#restoredAt = this.#boots;
     this.isRestored = false;
+    const wasClosed = this.#isClosed;
+    this.#isClosed = false;
     this.#leasedThrough = 0;
     this.#isSticky = false;
     this.#firstLeaves.clear();
@@ -136,6 +139,7 @@ export class Disk {
       boots: this.#boots,
       bootNonce: `${this.#name}-${this.#epoch}`,
       restoredAt: this.#restoredAt,
+      wasClosed,
       hasLost: this.#hasLost,
       warnings: [],
     };
@@ -143,8 +147,8 @@ export class Disk {
 
   /** Flushes all waiting writes. */
   close(): void {
-    for (const { apply, refusal } of this.#waiting) if (refusal === undefined) apply();
-    this.#end();
+    this.crash();
+    this.#isClosed = true;
   }
 
   /** Simulates a killed process: the operating system still flushes the waiting writes. */
@@ -173,6 +177,7 @@ export class Disk {
       leasedThrough: this.#leasedThrough,
       boots: this.#boots,
       restoredAt: this.#restoredAt,
+      isClosed: this.#isClosed,
     };
   }
 
@@ -190,6 +195,7 @@ export class Disk {
     this.#lose(undefined);
     this.#boots = image?.boots ?? 0;
     this.#restoredAt = image?.restoredAt ?? 0;
+    this.#isClosed = image?.isClosed ?? false;
     this.isRestored = image !== undefined && this.#flaws.trustsBackups !== true;
     if (image !== undefined) [this.#actor, this.#leasedThrough] = [image.actor, image.leasedThrough];
     else this.#actor = '';

@@ -64,6 +64,7 @@ export class GossipMember {
     this.desk = new LocalMember(this.core.kernel, this.core.team, profile, {
       peerStats: this.core.peerStats,
       firstIncarnation: () => this.core.fencing.clones.firstIncarnation,
+      marks: () => [],
       recordSeen: (incarnation) => this.core.fencing.clones.recordSeen(incarnation),
       lost: () => undefined,
       accessChanged: () => undefined,

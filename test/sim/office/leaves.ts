@@ -119,7 +119,8 @@ export const LEAVES = {
     for (const name of [one, other]) lab.leave(name);
     lab.waits(one);
     lab.open(one, other, heir);
-    // This restart voids the heir's saved confirmation.
+    // This crash voids the heir's saved confirmation.
+    lab.member(heir).crash();
     lab.open(heir, stays);
     lab.open(one, stays);
     lab.save(one);

@@ -3,7 +3,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { INCARNATIONS_PER_BOOT } from '../../../p2p/bounds.ts';
+import type { IntactBoots } from '../../../p2p/fencing/intact-boots.ts';
 import type { SavedConfirmations } from '../../../p2p/handoff/saved-confirmations.ts';
+import type { StoreIdentity } from '../../../p2p/ports.ts';
 import type { Tamper } from '../mutants/tamper.ts';
 import { Departure } from './leaves.ts';
 import { withSuccessors } from './mutants.ts';
@@ -41,6 +43,19 @@ class Week extends Departure {
   waitsWithSecond(): void {
     this.open(this.leaver, this.second);
     this.waits(this.leaver);
+  }
+
+  /** Starts and stops `first` this often while the leaver is off. It meets `second` each time. */
+  restartFirst(times = 1): void {
+    for (let left = times; left > 0; left -= 1) this.open(this.first, this.second);
+  }
+
+  /** Puts an image of its disk back under `first`, which no marker file reveals. */
+  rollBack(image: Week['backup']): void {
+    this.member(this.first).restore(image);
+    this.member(this.first).disk.isRestored = false;
+    // Its boots pass those that peers have seen, so they cannot tell either.
+    for (let boot = 0; boot < 3; boot += 1) this.open(this.first);
   }
 
   /** Replaces the disk of `first`, which then meets `second` while the leaver is off. */
@@ -180,13 +195,74 @@ const RULES: Readonly<Record<string, Rule>> = {
     },
     mutants: { 'a negative age is valid': withSaved({ hasLapsed: (ageMs) => ageMs >= 7 * DAY_MS }) },
   },
+  'TR-39 a confirmation survives the restarts of its owner': {
+    play: (lab) => {
+      lab.restartFirst(5);
+      lab.endsWithSecond();
+    },
+    mutants: { 'records list no boots': withBoots({ marks: () => [] }) },
+  },
+  'TR-39 a confirmation survives the sleep of its owner': {
+    play: (lab) => {
+      lab.member(lab.leaver).stop();
+      lab.member(lab.second).start();
+      const { members } = lab.member(lab.first).node!.membership;
+      members.suspend();
+      members.resume();
+      lab.run(6_000);
+      lab.endsWithSecond();
+    },
+  },
+  'TR-39 a restore voids a confirmation, also after further restarts': {
+    play: (lab) => {
+      lab.open();
+      // This backup has the confirmed write, but the restored store cannot know that.
+      lab.member(lab.first).restore(lab.member(lab.first).disk.image());
+      lab.restartFirst(3);
+      lab.waitsWithSecond();
+    },
+    mutants: { 'a restore keeps the boots': withIdentity({ restoredAt: 0 }) },
+  },
+  'TR-39 the image of a closed store voids a confirmation': {
+    play: (lab) => {
+      lab.open();
+      const image = lab.member(lab.first).disk.image();
+      lab.open(lab.leaver, lab.first);
+      lab.save(lab.leaver);
+      lab.waits(lab.leaver);
+      lab.rollBack(image);
+      lab.restartFirst();
+      lab.waitsWithSecond();
+    },
+    mutants: { 'any owner counts': withSaved({ hasSameStore: () => true }) },
+  },
+  'TR-39 the image of an open store voids a confirmation': {
+    play: (lab) => {
+      const image = lab.member(lab.first).disk.image();
+      lab.save(lab.leaver);
+      lab.waits(lab.leaver);
+      lab.rollBack(image);
+      lab.restartFirst();
+      lab.waitsWithSecond();
+    },
+    mutants: { 'a crash keeps the boots': withIdentity({ wasClosed: true }) },
+  },
+  'TR-39 lost rows void a confirmation at the next start': {
+    play: (lab) => {
+      lab.member(lab.leaver).stop();
+      lab.member(lab.first).feed({ kind: 'rows-lost' });
+      lab.restartFirst(2);
+      lab.waitsWithSecond();
+    },
+    mutants: { 'a loss keeps the boots': withBoots({ forget: () => undefined }) },
+  },
   'TR-39 the restore of last night’s backup voids a confirmation': {
     play: (lab) => {
       lab.replaceDisk(lab.backup);
       lab.waitsWithSecond();
     },
     mutants: {
-      'a restored owner counts': withSaved({ isOwnerUnchanged: () => true }),
+      'a restored owner counts': withSaved({ hasSameStore: () => true }),
       'a restored store repeats an incarnation': {
         node: ({ core: { fencing, kernel } }) =>
           Object.defineProperty(fencing.clones, 'firstIncarnation', {
@@ -201,7 +277,7 @@ const RULES: Readonly<Record<string, Rule>> = {
       lab.replaceDisk(undefined);
       lab.waitsWithSecond();
     },
-    mutants: { 'an owner with a new store counts': withSaved({ isOwnerUnchanged: () => true, rings: () => '' }) },
+    mutants: { 'an owner with a new store counts': withSaved({ hasSameStore: () => true, rings: () => '' }) },
   },
   'TR-39 an owner whose loss the leaver could not see fetches again': {
     play: (lab) => {
@@ -303,6 +379,14 @@ test('TR-38 a device with keys in all its partitions leaves in days while anothe
   assert.equal(lab.core('ada').team.departed, 'left');
   lab.checkNothingLost();
 });
+
+function withBoots(methods: Partial<IntactBoots>): Tamper {
+  return { node: ({ core }) => Object.assign(core.fencing.boots, methods) };
+}
+
+function withIdentity(fields: Partial<StoreIdentity>): Tamper {
+  return { node: ({ core }) => Object.assign(core.kernel.identity, fields) };
+}
 
 function withSaved(methods: Partial<SavedConfirmations>): Tamper {
   return { node: ({ handoff }) => Object.assign(handoff.partitionHandoff.saved, methods) };
