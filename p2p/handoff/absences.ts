@@ -46,6 +46,8 @@ export class Absences {
   readonly #lastMessageAt = new Map<MemberId, number>();
   /** Members that a peer with a wrong clock has seen at an unknown time, according to the last roll call. */
   readonly #undated = new Set<MemberId>();
+  /** This device's own incarnation when each member signed off to it. A start or a sleep changes that number. */
+  readonly #witnessedIn = new Map<MemberId, number | undefined>();
   #isSaveDue = false;
   /** Set by a roll call. Before it, a device that was off itself would report all of its peers. */
   #checkedAt = Number.NEGATIVE_INFINITY;
@@ -177,7 +179,27 @@ export class Absences {
 
   signedOff(member: MemberId, { signOff }: MessageOf<'sign-off'>): void {
     this.#contacts.set(member, { member, at: this.#kernel.calendar.latestMs, isSeen: true, signOff });
+    this.#witnessedIn.set(member, this.#team.roster.get(this.#team.self)?.incarnation);
     this.save();
+  }
+
+  /**
+   * Returns the members that have signed off to this device with only buckets that every device stores. Such a sign-off
+   * covers every ring, unless a join has ended unseen. Each joining member must therefore be online, or have signed off
+   * while this device has been running.
+   */
+  inAllRings(signedOff: readonly MemberId[]): readonly MemberId[] {
+    const { placement, pendingPlacement, roster, self } = this.#team;
+    const isAccountedFor = ({ member }: { readonly member: MemberId }): boolean =>
+      placement.get(member) !== undefined ||
+      this.#team.liveness(member) === 'alive' ||
+      (signedOff.includes(member) && this.#witnessedIn.get(member) === roster.get(self)?.incarnation);
+    if (!this.#team.keepsAll('all') || !pendingPlacement.members.every(isAccountedFor)) return [];
+    return signedOff.filter((member) => {
+      const { signOff } = this.#contactOf(member);
+      const isCurrent = signOff !== undefined && signOff.incarnation >= (roster.get(member)?.incarnation ?? Infinity);
+      return isCurrent && signOff.classes.every((n) => toCopiesSetting({ n }) === 'all');
+    });
   }
 
   answer(from: MemberId, { id, members }: MessageOf<'roll-call'>): void {

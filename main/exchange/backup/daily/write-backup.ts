@@ -83,10 +83,6 @@ async function restoreKeyFile({ set, keyFile }: BackupOrder): Promise<void> {
   if (found?.equals(keyFile) !== true) await writeDurably(path, keyFile);
 }
 
-async function signedOffMembers(engine: Engine): Promise<readonly string[]> {
-  return (await expectWithRetry(engine, { kind: 'roll-call' }, 'roll-call')).signedOff;
-}
-
 /**
  * Returns the devices that may hold something that the backup lacks, or `undefined` if all of `away` have signed off.
  * @param before The sign-offs at the start. Their witnesses must still be online at the end.
@@ -96,7 +92,7 @@ async function missedAmong(
   away: readonly string[],
   before: readonly string[],
 ): Promise<readonly string[] | undefined> {
-  const after = await signedOffMembers(engine);
+  const { signedOff: after } = await expectWithRetry(engine, { kind: 'roll-call' }, 'roll-call');
   const missed = away.filter((member) => !before.includes(member) || !after.includes(member));
   return away.length > 0 && missed.length === 0 ? undefined : missed;
 }
@@ -133,7 +129,7 @@ class BackupLines {
 
   async *chunks(): AsyncGenerator<Buffer, void> {
     const { engine, signal, onKey } = this.#order;
-    const signedOff = await signedOffMembers(engine);
+    const { signedOff, inAllRings } = await expectWithRetry(engine, { kind: 'roll-call' }, 'roll-call');
     const offline = new OfflineDeviceCollector();
     const unheard = new Set<string>();
     let text = '';
@@ -159,8 +155,8 @@ class BackupLines {
       yield Buffer.from(text);
       text = '';
     }
-    // A sign-off does not cover the writes of another ring.
-    const excused = this.hasHoles ? [] : signedOff.filter((member) => !unheard.has(member));
+    const isExcused = (member: string): boolean => !unheard.has(member) || inAllRings.includes(member);
+    const excused = this.hasHoles ? [] : signedOff.filter(isExcused);
     if (offline.gaps.maybeStale) this.#away = await missedAmong(engine, offline.field.away ?? [], excused);
     this.#signedOff = signedOff.filter((member) => this.#away?.includes(member) !== true);
     yield Buffer.from(text);
