@@ -1,5 +1,6 @@
 /** Admits devices to the team: writes invites, answers the devices that present one, and accepts pairing. */
 import { addressesToAdvertise, type MemberId, type Team } from '../../p2p/index.ts';
+import { adapterCache } from '../../p2p/libp2p/adapters.ts';
 import type { Engine, JoinHandler, Membership, Parts } from '../base/engine/engine.ts';
 import { toIso } from '../base/engine/outcomes.ts';
 import { withoutPeer } from '../base/formats/multiaddr.ts';
@@ -42,6 +43,8 @@ export async function issueInvite(
 ): Promise<NewInvite> {
   await network.online;
   const issued = await invites.issue(expiresInMs, madeFor, access);
+  // An invite keeps its addresses, so they must be current.
+  adapterCache.refresh();
   const listening = network.addresses();
   const addresses = [
     ...[...relay.announced(listening), ...addressesToAdvertise(listening)].slice(0, INVITE_ADDRESSES_MAX),

@@ -5,6 +5,7 @@
 import { randomBytes } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
+import { adapterCache } from '../../../p2p/libp2p/adapters.ts';
 import type { Dispatch } from '../api/dispatch.ts';
 import type { TeamDispatches } from '../api/team-dispatch.ts';
 import { ApiError, errorWithPhrase } from '../../contract/api-error.ts';
@@ -136,6 +137,7 @@ export class MemberGroup implements TeamDispatches {
 
   /** Signs off in every team before the computer sleeps, and revokes that when it wakes. Never rejects. */
   async setAsleep(isAsleep: boolean): Promise<void> {
+    if (!isAsleep) adapterCache.noteWake();
     const engines = this.#slots.flatMap(({ member }) => member?.backend.engine() ?? []);
     await Promise.allSettled(
       engines.map((engine) => engine.execute(isAsleep ? { kind: 'sign-off', isSleep: true } : { kind: 'resume' })),

@@ -16,7 +16,7 @@ import type { Scope } from '../../base/runtime/scope.ts';
 import type { TeamHealth } from '../../team/health/team-health.ts';
 import { isLoopback } from '../../base/formats/multiaddr.ts';
 import { withRoutes } from './routes.ts';
-import { interfacesNow } from './subnets.ts';
+import { interfacesNow } from '../../base/device/interfaces.ts';
 import { unstoredFindings } from './unstored-files.ts';
 
 interface ServedCertificate {

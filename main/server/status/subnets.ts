@@ -1,18 +1,10 @@
 /** Relates other members' addresses and routes to this device's adapters. */
 import { BlockList, isIP } from 'node:net';
-import { networkInterfaces } from 'node:os';
 import { familyOf, ipOf, isLoopback } from '../../base/formats/multiaddr.ts';
 import type { InterfaceFact, MemberFact } from '../../contract/status/doctor-facts.ts';
 
 /** Names of VPN interfaces on Linux, macOS and Windows. */
 const TUNNEL = /^(tun|tap|wg|utun|ppp|ipsec|tailscale|zt|nordlynx|proton|gpd|cscotun|vpn)/i;
-
-/** `prefix` is `NaN` for an address without a valid netmask. */
-export function interfacesNow(): readonly InterfaceFact[] {
-  return Object.entries(networkInterfaces()).flatMap(([name, addresses = []]) =>
-    addresses.map(({ address, cidr, internal }) => ({ name, address, prefix: Number(cidr?.split('/')[1]), internal })),
-  );
-}
 
 export function tunnels(interfaces: readonly InterfaceFact[]): readonly string[] {
   return [...new Set(interfaces.filter(isRoutable).map(({ name }) => name))].filter((name) => TUNNEL.test(name));

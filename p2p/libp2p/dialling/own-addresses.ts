@@ -1,7 +1,7 @@
 /** The addresses of this machine, as its network adapters report them. */
-import { networkInterfaces } from 'node:os';
 import { multiaddr } from '@multiformats/multiaddr';
 import type { Multiaddr } from '@multiformats/multiaddr';
+import { adapterCache } from '../adapters.ts';
 import { hostOf } from './addresses.ts';
 
 /**
@@ -36,5 +36,5 @@ export function isOwnAddress(address: Multiaddr): boolean {
 }
 
 function ownIps(): readonly string[] {
-  return Object.values(networkInterfaces()).flatMap((addresses = []) => addresses.map(({ address }) => address));
+  return Object.values(adapterCache.read()).flatMap((addresses = []) => addresses.map(({ address }) => address));
 }

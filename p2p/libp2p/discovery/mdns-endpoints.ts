@@ -1,6 +1,6 @@
 /** The network adapters on which mDNS runs, once for each IP version. */
-import { networkInterfaces } from 'node:os';
 import type { NetworkInterfaceInfo } from 'node:os';
+import type { Adapters } from '../adapters.ts';
 
 export interface Endpoint {
   readonly adapter: string;
@@ -15,8 +15,8 @@ export interface Endpoint {
 const ADAPTERS_MAX = 16;
 
 /** Loopback is used only if no other adapter has an IPv4 address. */
-export function currentEndpoints(): readonly Endpoint[] {
-  const adapters = Object.entries(networkInterfaces()).map(([name, addresses = []]) => ({ name, addresses }));
+export function endpointsOf(all: Adapters): readonly Endpoint[] {
+  const adapters = Object.entries(all).map(([name, addresses = []]) => ({ name, addresses }));
   const external = adapters.filter(({ addresses }) => addresses.some(({ internal }) => !internal));
   const ipv4 = external.flatMap(ipv4Endpoint);
   return [ipv4.length > 0 ? ipv4 : adapters.flatMap(ipv4Endpoint), external.flatMap(ipv6Endpoint)].flatMap(

@@ -4,7 +4,8 @@
  */
 import { timingSafeEqual } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';
-import { networkInterfaces } from 'node:os';
+import { isIP } from 'node:net';
+import { interfacesNow } from '../../../base/device/interfaces.ts';
 import { ApiError } from '../../../contract/api-error.ts';
 import type { Certificate } from '../tls/certificate.ts';
 
@@ -56,6 +57,7 @@ export function sourceCheck(
     const [, ipv6, name = ipv6, at = scheme === 'http' ? '80' : '443'] = AUTHORITY.exec(authority) ?? [];
     if (name === undefined || at !== String(port)) return false;
     if (own.has(name) || certificate?.covers(name) === true) return true;
+    if (isIP(name) === 0) return false;
     // The computer may have got this address after the start.
     own = ownNames(host);
     return own.has(name);
@@ -101,7 +103,7 @@ function ownNames(host: string): ReadonlySet<string> {
   }
   if (host === '0.0.0.0' || host === '::') {
     names.add('localhost');
-    for (const { address } of Object.values(networkInterfaces()).flatMap((all) => all ?? [])) names.add(address);
+    for (const { address } of interfacesNow()) names.add(address);
   }
   return names;
 }

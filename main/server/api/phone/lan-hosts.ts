@@ -1,7 +1,7 @@
 /** Finds the local addresses that a phone on the same network can reach. */
 import { isIPv4 } from 'node:net';
 import type { InterfaceFact } from '../../../contract/status/doctor-facts.ts';
-import { interfacesNow } from '../../status/subnets.ts';
+import { interfacesNow } from '../../../base/device/interfaces.ts';
 
 /** RFC 1918. The phone server never listens on a public address. */
 const PRIVATE = /^(10\.|192\.168\.|172\.(1[6-9]|2\d|3[01])\.)/;
