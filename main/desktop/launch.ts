@@ -34,8 +34,8 @@ export interface LaunchEnvironment {
  * link are ignored, because the link's author may have injected them.
  */
 export function launchOf(argv: readonly string[], surroundings: LaunchEnvironment): Launch {
-  const linkAt = argv.findIndex(looksLikeDeepLink);
-  const options = knownOptions(linkAt < 0 ? argv : argv.slice(0, linkAt));
+  const { trusted, fromLink } = splitAtLink(argv);
+  const options = knownOptions(trusted);
   const asked = options.dataDir ?? surroundings.env['RINGLEAF_DATA_DIR'];
   const given = asked === undefined || asked === '' ? null : asked;
   const team = options.team ?? surroundings.env['RINGLEAF_TEAM'];
@@ -45,16 +45,16 @@ export function launchOf(argv: readonly string[], surroundings: LaunchEnvironmen
   return {
     dataDir,
     memberArgs: ['--data-dir', dataDir, ...options.rest],
-    link: deepLinkIn(argv),
+    link: deepLinkIn(fromLink),
     ...(team !== undefined && team !== '' && { team }),
-    hidden: argv.slice(0, linkAt < 0 ? argv.length : linkAt).includes(HIDDEN_SWITCH),
+    hidden: trusted.includes(HIDDEN_SWITCH),
     dataDirArgs: dataDir === resolve(usual) ? [] : ['--data-dir', dataDir],
   };
 }
 
 /** Arguments for a relaunch, with a visible window and the new deep link, if any. */
 export function relaunchArgs(argv: readonly string[], link: DeepLink | null): string[] {
-  const kept = argv.filter((argument) => argument !== HIDDEN_SWITCH && !looksLikeDeepLink(argument));
+  const kept = splitAtLink(argv).trusted.filter((argument) => argument !== HIDDEN_SWITCH);
   return link === null ? kept : [...kept, formatDeepLink(link)];
 }
 
@@ -70,6 +70,22 @@ export function teamSentIn(data: unknown): string | undefined {
 /** The names of the given options that only a starting member reads. */
 export function startOptionsOf({ memberArgs }: Launch): readonly string[] {
   return [...WITH_VALUE, ...FLAGS].filter((name) => name !== '--data-dir' && memberArgs.includes(name));
+}
+
+/**
+ * Splits the arguments at the first deep link. The value of `--join` is an invite, not a link. It is rewritten to
+ * `--join=INVITE`, because Electron on Windows refuses to start if an argument follows a URL.
+ */
+function splitAtLink(argv: readonly string[]): { trusted: readonly string[]; fromLink: readonly string[] } {
+  const trusted: string[] = [];
+  let option: string | undefined;
+  for (const [at, argument] of argv.entries()) {
+    if (option === '--join') trusted.splice(-1, 1, `${option}=${argument}`);
+    else if (looksLikeDeepLink(argument)) return { trusted, fromLink: argv.slice(at) };
+    else trusted.push(argument);
+    option = option === undefined && WITH_VALUE.includes(argument) ? argument : undefined;
+  }
+  return { trusted, fromLink: [] };
 }
 
 function knownOptions(argv: readonly string[]): {

@@ -59,3 +59,28 @@ test('a relaunch is visible and gets only the new link', () => {
   assert.deepEqual(relaunchArgs(first, null), ['app', '--data-dir', '/d']);
   assert.deepEqual(relaunchArgs(first, { invite: 'new' }), ['app', '--data-dir', '/d', 'ringleaf://join/new']);
 });
+
+test('the value of --join is no link, so later options count', () => {
+  const invite = 'ringleaf://join/abc';
+  for (const option of [['--join', invite], [`--join=${invite}`]]) {
+    const argv = ['app', ...option, '--hidden', '--data-dir', '/d'];
+    const { link, hidden, memberArgs } = launchOf(argv, { env: {}, appData: '/app' });
+    assert.deepEqual([link, hidden, memberArgs], [null, true, ['--data-dir', resolve('/d'), '--join', invite]]);
+    assert.deepEqual(relaunchArgs(argv, { invite: 'new' }), [
+      'app',
+      `--join=${invite}`,
+      '--data-dir',
+      '/d',
+      'ringleaf://join/new',
+    ]);
+  }
+});
+
+test('options after any other link are ignored, also by a relaunch', () => {
+  for (const before of [[], ['--join', 'ringleaf://join/own'], ['--join=own'], ['--name'], ['--name', '--join']]) {
+    const argv = ['app', ...before, 'ringleaf://join/abc', '--join', 'ringleaf://join/evil', '--hidden', '--relay'];
+    const { link, hidden, memberArgs } = launchOf(argv, { env: {}, appData: '/app' });
+    assert.deepEqual([link, hidden], [{ invite: 'abc' }, false]);
+    assert.doesNotMatch([...memberArgs, ...relaunchArgs(argv, null)].join(' '), /abc|evil|relay/);
+  }
+});
