@@ -1,7 +1,20 @@
+import { existsSync, rmSync } from 'node:fs';
 import { type MessagePortMain, utilityProcess } from 'electron';
 import { APP_VARIABLE } from '../base/device/own-command.ts';
 import type { LinkPort } from './member-link.ts';
 import type { MemberEvents, MemberProcess } from './member-host.ts';
+
+/** Windows offers to kill a program that has not answered the end of the session within 5 s. */
+const STOP_SYNC_MAX_MS = 4_000;
+const STOP_SYNC_POLL_MS = 10;
+
+export interface UtilityMember extends MemberProcess<MessagePortMain> {
+  /**
+   * Stops the member, and blocks until it has stopped, for at most 4 s. The app must exit afterwards.
+   * @param doneFile The member creates this file when it exits, because a blocked thread receives no messages.
+   */
+  readonly stopSync: (doneFile: string) => void;
+}
 
 export interface MemberEntry {
   /** The built `main/server/member/utility-entry.ts`. */
@@ -12,7 +25,7 @@ export interface MemberEntry {
 }
 
 /** Starts the member in a utility process, isolated from the window and the main process. */
-export function spawnMember(entry: MemberEntry, events: MemberEvents): MemberProcess<MessagePortMain> {
+export function spawnMember(entry: MemberEntry, events: MemberEvents): UtilityMember {
   const env = { ...process.env, [APP_VARIABLE]: process.execPath };
   const child = utilityProcess.fork(entry.file, [...entry.args], {
     // eslint-disable-next-line ringleaf/no-bare-text -- a process name
@@ -33,6 +46,15 @@ export function spawnMember(entry: MemberEntry, events: MemberEvents): MemberPro
   };
   return {
     askToStop: () => post({ type: 'stop' }),
+    stopSync: (doneFile) => {
+      const { pid } = child;
+      if (!running || pid === undefined) return;
+      // An earlier file would end the wait at once, so a wait whose file cannot be removed relies on the process id.
+      const isFileUsable = removeFile(doneFile);
+      post({ type: 'stop', doneFile });
+      blockUntil(() => (isFileUsable && existsSync(doneFile)) || !isAlive(pid));
+      removeFile(doneFile);
+    },
     kill: () => {
       if (running) forceKill(child.pid);
     },
@@ -42,6 +64,30 @@ export function spawnMember(entry: MemberEntry, events: MemberEvents): MemberPro
     unlock: (passphrase) => post({ type: 'unlock', passphrase }),
     answer: post,
   };
+}
+
+function blockUntil(isDone: () => boolean): void {
+  const deadline = performance.now() + STOP_SYNC_MAX_MS;
+  const cell = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
+  while (!isDone() && performance.now() < deadline) Atomics.wait(cell, 0, 0, STOP_SYNC_POLL_MS);
+}
+
+/** Returns `false` if the file remains. */
+function removeFile(file: string): boolean {
+  try {
+    rmSync(file, { force: true });
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+function isAlive(pid: number): boolean {
+  try {
+    return process.kill(pid, 0);
+  } catch {
+    return false;
+  }
 }
 
 /** `UtilityProcess.kill` sends SIGTERM, which a hung process cannot handle. */

@@ -71,7 +71,19 @@ export function forgetUnlock(window: BrowserWindow): void {
   webContents.on('did-finish-load', forget);
 }
 
+/** On macOS, hiding a full-screen window would leave its space black, so the window leaves full screen first. */
+export function hideWindow(window: BrowserWindow): void {
+  if (process.platform !== 'darwin' || !window.isFullScreen()) return window.hide();
+  window.off('leave-full-screen', hideAfterFullScreen).once('leave-full-screen', hideAfterFullScreen);
+  window.setFullScreen(false);
+}
+
+function hideAfterFullScreen(this: BrowserWindow): void {
+  this.hide();
+}
+
 export function bringToFront(window: BrowserWindow): void {
+  window.off('leave-full-screen', hideAfterFullScreen);
   if (window.isMinimized()) window.restore();
   window.show();
   window.focus();

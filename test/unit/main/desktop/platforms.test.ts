@@ -6,7 +6,7 @@ import { dirname, join } from 'node:path';
 import { test } from 'node:test';
 import { memberDataDir } from '../../../../main/base/device/data-dir-name.ts';
 import { launchOf } from '../../../../main/desktop/launch.ts';
-import { quitAtSessionEnd, quitAtShutdown } from '../../../../main/desktop/session-end.ts';
+import { watchPower, watchSessionEnd } from '../../../../main/desktop/session-end.ts';
 import { filesToSpare } from '../../../../main/base/runtime/open-files.ts';
 
 function onWindows<T>(run: () => T): T {
@@ -48,24 +48,28 @@ test('Windows needs no diagnostic report, and further teams reuse the limit', (c
   assert.deepEqual([onWindows(filesToSpare), filesToSpare(), report.mock.callCount()], [Infinity, Infinity, 0]);
 });
 
-test('a shutdown waits for the app to quit', () => {
+test('a shutdown waits for the app to quit, and is not the first event that the app listens to', () => {
   const monitor = new EventEmitter();
   const calls: string[] = [];
-  quitAtShutdown(monitor, () => calls.push('quit'));
-  monitor.emit('shutdown', { preventDefault: () => calls.push('delay') });
-  assert.deepEqual(calls, ['delay', 'quit']);
+  watchPower(monitor, { setAsleep: (isAsleep) => calls.push(`asleep ${isAsleep}`), quit: () => calls.push('quit') });
+  assert.notEqual(monitor.eventNames()[0], 'shutdown');
+  for (const name of ['suspend', 'resume', 'shutdown'])
+    monitor.emit(name, { preventDefault: () => calls.push('delay') });
+  assert.deepEqual(calls, ['asleep true', 'asleep false', 'delay', 'quit']);
 });
 
-test('the end of the session quits, and only unsaved typing delays it', () => {
+test('an announced end of the session quits only for unsaved typing, and the end itself stops the member', () => {
   for (const isUnsaved of [false, true]) {
     const window = new EventEmitter();
     const calls: string[] = [];
-    quitAtSessionEnd(
-      window,
-      () => isUnsaved,
-      () => calls.push('quit'),
-    );
+    watchSessionEnd(window, {
+      hasUnsavedTyping: () => isUnsaved,
+      quit: () => calls.push('quit'),
+      stopMemberSync: () => calls.push('stop'),
+    });
     window.emit('query-session-end', { preventDefault: () => calls.push('delay') });
-    assert.deepEqual(calls, isUnsaved ? ['delay', 'quit'] : ['quit']);
+    assert.deepEqual(calls.splice(0), isUnsaved ? ['delay', 'quit'] : []);
+    window.emit('session-end');
+    assert.deepEqual(calls, ['stop']);
   }
 });
