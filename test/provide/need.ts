@@ -13,6 +13,7 @@ export const NEEDS = [
   'libreoffice',
   'sqlite',
   'lsof',
+  'logind',
   'shells',
   'root',
 ] as const;

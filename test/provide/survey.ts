@@ -3,6 +3,7 @@ import { installPackages } from './apt.ts';
 import { fasterPackages, provideHeadlessChromium } from './chromium.ts';
 import { provideElectron } from './electron.ts';
 import { findLibreOffice } from './libreoffice.ts';
+import { checkFakeLogind } from './logind.ts';
 import { checkNamespaces } from './namespaces.ts';
 import { checkPrograms, type Need, Unavailable } from './need.ts';
 import { findNginx } from './nginx.ts';
@@ -55,6 +56,7 @@ async function checkNeeds(needs: Iterable<Need>): Promise<Survey> {
     libreoffice: findLibreOffice,
     sqlite: () => checkPrograms('sqlite3'),
     lsof: () => checkPrograms('lsof'),
+    logind: checkFakeLogind,
     shells: checkShells,
     root: checkRoot,
   };

@@ -15,6 +15,7 @@ const SUBJECTS: Readonly<Record<Need, string>> = {
   libreoffice: 'Tests with LibreOffice',
   sqlite: 'Tests that run sqlite3',
   lsof: 'Tests that run lsof',
+  logind: 'Tests of a shutdown on Linux',
   shells: 'Tests of shell completions',
   root: 'Tests of containers',
 };

@@ -41,6 +41,8 @@ export interface DesktopUnderTest {
   readonly stop: () => Promise<void>;
   /** For tests that quit the app themselves: waits for it to exit and asserts that no process is left. */
   readonly ended: () => Promise<void>;
+  /** Kills the app's remaining processes, as the system does at a shutdown. */
+  readonly kill: () => Promise<void>;
 }
 
 /** Launches Electron on its own display. The environment always selects loopback and disables mDNS. */
@@ -55,6 +57,10 @@ export async function launchDesktop(options: DesktopOptions = {}): Promise<Deskt
     await xvfb.stop();
     if (options.dataDir === undefined) rmSync(dataDir, { recursive: true, force: true });
     assert.deepEqual(left, [], 'processes were left behind');
+  };
+  const kill = (): Promise<void> => {
+    for (const { pid } of processesMarked(mark)) killQuietly(pid);
+    return cleanUp();
   };
   try {
     const app = await launched(mark, {
@@ -77,10 +83,10 @@ export async function launchDesktop(options: DesktopOptions = {}): Promise<Deskt
         await cleanUp();
       },
       ended: cleanUp,
+      kill,
     };
   } catch (error) {
-    for (const { pid } of processesMarked(mark)) killQuietly(pid);
-    await cleanUp();
+    await kill();
     throw error;
   }
 }
@@ -188,6 +194,8 @@ function environment({ dataDir, display, extra }: Surroundings): Record<string, 
   }
   return {
     ...inherited,
+    // The app must not delay the shutdown of the machine that runs the tests.
+    DBUS_SYSTEM_BUS_ADDRESS: `unix:path=${join(dataDir, 'no-bus')}`,
     ...extra,
     DISPLAY: display,
     RINGLEAF_DATA_DIR: dataDir,

@@ -103,6 +103,16 @@ test('the passphrase prompt opens a window', TIMEOUT, async () => {
   });
 });
 
+test('a member that cannot run opens a window', TIMEOUT, async () => {
+  const options = { ...atLogin(join(dir, 'failed')), args: ['--hidden', '--weight', 'heavy'] };
+  await withDesktop(options, async ({ app, page }) => {
+    await page.getByRole('heading', { name: 'can’t start' }).waitFor();
+    await soon(async () =>
+      assert.equal(await app.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]?.isVisible()), true),
+    );
+  });
+});
+
 test('a hidden window loads only while a draft is left', TIMEOUT, async () => {
   const dataDir = join(dir, 'draft');
   const marker = join(dataDir, 'window/no-drafts');

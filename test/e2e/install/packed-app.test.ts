@@ -29,6 +29,7 @@ import { provideElectron } from '../../provide/index.ts';
 import { PATIENCE_MS } from '../../patience.ts';
 import { teamMenu } from '../harness/browser.ts';
 import { type DesktopUnderTest, withDesktop } from '../desktop/electron-harness.ts';
+import { checkJoinAndShutdown } from '../desktop/shutdown-steps.ts';
 import { zipWith } from '../../unit/main/exchange/file-text/documents.ts';
 import { hostilePdf } from '../harness/hostile-pdf.ts';
 import { soon } from '../harness/polling.ts';
@@ -176,6 +177,10 @@ describe('the packed app', { concurrency: false }, () => {
       assert.ok(mapped.some((files) => files.includes(CIPHER)));
     });
   });
+
+  // @needs logind
+  test('joins by --join in the tray, and delays a shutdown until it has signed off', (t) =>
+    checkJoinAndShutdown(t, { executablePath: join(appDir, 'ringleaf') }));
 
   test('the icon of About is a file that the system can read', async () => {
     await withDesktop({ executablePath: join(appDir, 'ringleaf') }, async (desktop) => {

@@ -1,0 +1,14 @@
+/** Finds the programs that imitate logind on a private bus. */
+import { spawnSync } from 'node:child_process';
+import { checkPrograms, lacksPackages, Unavailable } from './need.ts';
+
+/** Debian's packages install their modules only for this Python. */
+export const SYSTEM_PYTHON = '/usr/bin/python3';
+
+/** @throws {Unavailable} */
+export function checkFakeLogind(): void {
+  if (process.platform !== 'linux') throw new Unavailable('logind exists only on Linux');
+  checkPrograms('dbus-daemon');
+  if (spawnSync(SYSTEM_PYTHON, ['-c', 'import jeepney']).status !== 0)
+    throw lacksPackages("Python's jeepney cannot be found", ['python3-jeepney']);
+}
