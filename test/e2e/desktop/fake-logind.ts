@@ -6,6 +6,7 @@ import { createInterface } from 'node:readline';
 import type { TestContext } from 'node:test';
 import { checkFakeLogind, SYSTEM_PYTHON } from '../../provide/logind.ts';
 import { assertDeclared } from '../../provide/need.ts';
+import { requireProgram } from '../../provide/programs.ts';
 import { untilShown } from './electron-harness.ts';
 
 export interface FakeLogind {
@@ -27,7 +28,7 @@ export async function startFakeLogind(t: TestContext, dir: string): Promise<Fake
     config,
     `<busconfig><listen>${address}</listen><policy context="default">${policy}</policy></busconfig>`,
   );
-  const bus = spawn('dbus-daemon', [`--config-file=${config}`, '--nofork', '--print-address'], {
+  const bus = spawn(requireProgram('dbus-daemon'), [`--config-file=${config}`, '--nofork', '--print-address'], {
     stdio: ['ignore', 'pipe', 'inherit'],
   });
   try {
