@@ -58,6 +58,7 @@ export class Companion {
     this.#settings = new SettingsFile(join(parts.launch.dataDir, 'desktop.json'));
     this.watches = new TeamWatches({
       connect: parts.connect,
+      onStoreLocked: (team) => this.#askToRetry(team),
       partsOf: (team) => ({
         onFacts: () => {
           const { isAnyEncrypted } = this.watches;
@@ -274,6 +275,18 @@ export class Companion {
     if (action === 'conflicts') this.#parts.onOpen('#/conflicts', team);
     if (action === 'notifications') this.#change({ notifications: !this.#settings.now.notifications });
     if (action === 'quit') this.#parts.onQuit();
+  }
+
+  async #askToRetry(team: string): Promise<boolean> {
+    const { response } = await dialog.showMessageBox({
+      type: 'error',
+      message: this.watches.titled(team, t('teamFailed')),
+      detail: t('storeLocked'),
+      buttons: [t('tryAgain'), t('later')],
+      cancelId: 1,
+      noLink: true,
+    });
+    return response === 0;
   }
 
   #canNotify(): boolean {

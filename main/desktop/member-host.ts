@@ -2,6 +2,8 @@ import * as v from 'valibot';
 import { type KeychainResponse, type KeychainRequest, keychainRequest } from '../base/device/keychain-messages.ts';
 import { parseOrNull } from '../base/formats/parse.ts';
 import type { Clock } from '../base/runtime/clock.ts';
+import { isStoreLocked } from './locked-store.ts';
+import { t } from './messages.ts';
 import {
   RESTART_INITIAL,
   restartStep,
@@ -143,7 +145,7 @@ export class MemberHost<Port> {
         this.#parts.clock.after(effect.at - this.#parts.clock.nowMs(), () => this.#apply({ type: 'timer' }));
         return;
       case 'safe-mode':
-        this.#parts.onSafeMode(effect.reason);
+        this.#parts.onSafeMode(isStoreLocked(effect.reason) ? t('storeLocked') : effect.reason);
         return;
       case 'stopped':
         for (const resolve of this.#waiting.splice(0)) resolve();

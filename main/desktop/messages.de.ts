@@ -172,6 +172,8 @@ export default {
     noReason: 'Das Problem scheint behoben zu sein. Versuchen Sie es erneut.',
     dataFolder: 'Datenordner: <code>{ $path }</code>',
     dataFolderUnusable: 'Der Datenordner lässt sich nicht verwenden: { $reason }',
+    storeLocked:
+      'Ein anderes Programm hat die Daten von Ringleaf gesperrt, etwa ein Virenscanner, ein Backup-Programm oder Ringleaf in der Befehlszeile. Beenden Sie das Programm oder warten Sie, bis es fertig ist, und versuchen Sie es dann erneut.',
     tryAgain: 'Erneut versuchen',
     showDataFolder: 'Datenordner anzeigen',
 

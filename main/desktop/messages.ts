@@ -170,6 +170,8 @@ export const t = translator('desktop', {
   noReason: 'The problem seems to be fixed. Try again.',
   dataFolder: 'Data folder: <code>{ $path }</code>',
   dataFolderUnusable: 'Couldn’t use the data folder: { $reason }',
+  storeLocked:
+    'Another program has locked Ringleaf’s data. This may be a virus scanner, a backup tool or Ringleaf running from the command line. Close that program or wait for it to finish, then try again.',
   tryAgain: 'Try again',
   showDataFolder: 'Show data folder',
 

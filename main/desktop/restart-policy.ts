@@ -1,4 +1,5 @@
 import { backoff } from '../base/runtime/clock.ts';
+import { isStoreLocked, LOCK_RETRIES, lockRetryMs } from './locked-store.ts';
 /* eslint-disable ringleaf/no-bare-text -- the reasons are log entries */
 /**
  * Decides when to start, stop, kill and restart the member process, and when to give up and enter safe mode. Pure: the
@@ -22,8 +23,8 @@ export const BACKOFF_MAX_MS = 10_000;
 export const CRASHES_MAX = 5;
 export const CRASH_WINDOW_MS = 120_000;
 /**
- * Invalid options (1) and an unusable data folder (5) would fail again. These codes count only if the member reports
- * them itself, because Node also exits with 1 after an uncaught error.
+ * Invalid options (1) and an unusable data folder (5) would fail again, unless the store is only locked. These codes
+ * count only if the member reports them itself, because Node also exits with 1 after an uncaught error.
  */
 const FATAL_EXIT_CODES: readonly number[] = [1, 5];
 
@@ -37,6 +38,8 @@ interface Past {
   readonly crashes: readonly number[];
   /** The failure that the member reported before its last exit. */
   readonly failure: Failure | null;
+  /** Starts that found the store locked since the member was last ready. They are not crashes. */
+  readonly lockedStarts: number;
 }
 
 export type RestartState = Past &
@@ -60,14 +63,14 @@ export interface RestartStep {
   readonly effects: readonly RestartEffect[];
 }
 
-export const RESTART_INITIAL: RestartState = { phase: 'off', crashes: [], failure: null };
+export const RESTART_INITIAL: RestartState = { phase: 'off', crashes: [], failure: null, lockedStarts: 0 };
 
 export function restartStep(state: RestartState, event: RestartEvent, now: number): RestartStep {
   switch (event.type) {
     case 'start':
       return onStart(state);
     case 'ready':
-      return state.phase === 'starting' ? to({ ...past(state), phase: 'running' }) : to(state);
+      return state.phase === 'starting' ? to({ ...past(state), phase: 'running', lockedStarts: 0 }) : to(state);
     case 'failed':
       return onFailed(state, event.failure, now);
     case 'exited':
@@ -79,33 +82,40 @@ export function restartStep(state: RestartState, event: RestartEvent, now: numbe
   }
 }
 
-/** A manual start from safe mode resets the crash count. */
+/** A manual start from safe mode resets the counts. */
 function onStart(state: RestartState): RestartStep {
   if (state.phase !== 'off' && state.phase !== 'safe') return to(state);
-  return to({ phase: 'starting', crashes: [], failure: null }, { type: 'spawn' });
+  return to({ ...RESTART_INITIAL, phase: 'starting' }, { type: 'spawn' });
 }
 
 function onFailed(state: RestartState, failure: Failure, now: number): RestartStep {
   if (state.phase === 'stopping') return to({ ...state, failure });
   if (state.phase !== 'starting' && state.phase !== 'running') return to(state);
   const until = now + STOP_DEADLINE_MS;
-  return to({ phase: 'ending', crashes: state.crashes, failure, until }, { type: 'wake-at', at: until });
+  return to({ ...past(state), phase: 'ending', failure, until }, { type: 'wake-at', at: until });
 }
 
 function onExited(state: RestartState, code: number | null, now: number): RestartStep {
   if (state.phase === 'stopping') return to({ ...past(state), phase: 'stopped' }, { type: 'stopped' });
   if (state.phase !== 'starting' && state.phase !== 'running' && state.phase !== 'ending') return to(state);
+  if (isStoreLocked(state.failure?.message) && state.lockedStarts < LOCK_RETRIES) {
+    const lockedStarts = state.lockedStarts + 1;
+    return restartAt({ ...past(state), lockedStarts }, now + lockRetryMs(lockedStarts));
+  }
   const crashes = [...state.crashes.filter((at) => now - at < CRASH_WINDOW_MS), now];
   const failure = state.failure ?? { exitCode: code ?? -1, message: endedWith(code) };
   if (state.failure !== null && FATAL_EXIT_CODES.includes(failure.exitCode)) {
-    return to({ phase: 'safe', crashes, failure }, { type: 'safe-mode', reason: failure.message });
+    return to({ ...past(state), phase: 'safe', crashes, failure }, { type: 'safe-mode', reason: failure.message });
   }
   if (crashes.length >= CRASHES_MAX) {
     const reason = `It stopped ${crashes.length} times in ${CRASH_WINDOW_MS / 60_000} minutes. Last: ${failure.message}`;
-    return to({ phase: 'safe', crashes, failure }, { type: 'safe-mode', reason });
+    return to({ ...past(state), phase: 'safe', crashes, failure }, { type: 'safe-mode', reason });
   }
-  const until = now + backoffMs(crashes.length);
-  return to({ phase: 'waiting', crashes, failure: null, until }, { type: 'wake-at', at: until });
+  return restartAt({ ...past(state), crashes }, now + backoffMs(crashes.length));
+}
+
+function restartAt(counts: Past, until: number): RestartStep {
+  return to({ ...counts, phase: 'waiting', failure: null, until }, { type: 'wake-at', at: until });
 }
 
 function onTimer(state: RestartState, now: number): RestartStep {
@@ -142,7 +152,7 @@ function endedWith(code: number | null): string {
 }
 
 function past(state: RestartState): Past {
-  return { crashes: state.crashes, failure: state.failure };
+  return { crashes: state.crashes, failure: state.failure, lockedStarts: state.lockedStarts };
 }
 
 function to(state: RestartState, ...effects: readonly RestartEffect[]): RestartStep {

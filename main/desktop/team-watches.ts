@@ -1,6 +1,8 @@
 /** Keeps one `MemberWatch` for each team, and combines them for the tray and for quitting. */
 import * as v from 'valibot';
 import { FIRST_TEAM, isTeamId } from '../base/device/team-list.ts';
+import { systemClock } from '../base/runtime/clock.ts';
+import { retryLockedTeam } from './locked-store.ts';
 import { MemberLink, type LinkPort } from './member-link.ts';
 import { MemberWatch, type MemberWatchParts } from './member-watch.ts';
 import { t } from './messages.ts';
@@ -20,12 +22,16 @@ export interface TeamWatchesParts {
   readonly partsOf: (team: string) => MemberWatchParts;
   /** Opens a port to a team. Returns `null` while the member process is not serving. */
   readonly connect: (team: string) => LinkPort | null;
+  /** Called when the store of one of several teams stays locked. Resolves to whether the user wants to try again. */
+  readonly onStoreLocked: (team: string) => Promise<boolean>;
 }
 
 export class TeamWatches {
   readonly #parts: TeamWatchesParts;
   readonly #watches = new Map<string, MemberWatch>();
-  readonly #attached = new Set<string>();
+  readonly #links = new Map<string, MemberLink>();
+  /** The links of the teams whose failure has been handled. */
+  readonly #retried = new WeakSet<MemberLink>();
   #teams: readonly RunningTeam[] = [{ id: FIRST_TEAM, name: null, state: 'running' }];
 
   constructor(parts: TeamWatchesParts) {
@@ -63,7 +69,7 @@ export class TeamWatches {
     for (const [id, watch] of this.#watches) {
       if (teams.some((team) => team.id === id)) continue;
       this.#watches.delete(id);
-      this.#attached.delete(id);
+      this.#links.delete(id);
       watch.close();
     }
     for (const { id } of teams)
@@ -71,19 +77,31 @@ export class TeamWatches {
     this.attach();
   }
 
-  /** Connects the watches that have no port yet. */
+  /** Connects the watches that have no port yet, and retries the teams whose store was locked. */
   attach(): void {
     for (const [id, watch] of this.#watches) {
-      const port = this.#attached.has(id) ? null : this.#parts.connect(id);
+      const port = this.#links.has(id) ? null : this.#parts.connect(id);
       if (port === null) continue;
-      this.#attached.add(id);
-      watch.attach(new MemberLink(port, (event) => watch.onEvent(event)));
+      const link = new MemberLink(port, (event) => watch.onEvent(event));
+      this.#links.set(id, link);
+      watch.attach(link);
     }
+    for (const { id, state } of this.#teams) if (state === 'failed') void this.#retryIfLocked(id);
+  }
+
+  /** Runs once for a team in each run of the member process. */
+  async #retryIfLocked(team: string): Promise<void> {
+    const link = this.#links.get(team);
+    if (link === undefined || this.#retried.has(link)) return;
+    this.#retried.add(link);
+    // A call fails if the process has exited. The next process starts the team again.
+    const retry = (): Promise<boolean> => retryLockedTeam(team, link.call.bind(link), systemClock).catch(() => false);
+    while (await retry()) if (!(await this.#parts.onStoreLocked(team))) return;
   }
 
   /** Call when the member process has exited. */
   detach(phase: MemberPhase, safeModeReason: string | null = null): void {
-    this.#attached.clear();
+    this.#links.clear();
     for (const watch of this.#watches.values()) watch.detach(phase, safeModeReason);
   }
 
