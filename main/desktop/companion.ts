@@ -6,15 +6,17 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { app, type BrowserWindow, dialog, Notification, shell } from 'electron';
 import type { DesktopRequest, DesktopState, KeychainStatus } from '../contract/device/desktop.ts';
 import type { Launch } from './launch.ts';
-import { type NotificationText, notificationText, unstoredText } from './conflict-notifications.ts';
+import { notificationText, unstoredText } from './conflict-notifications.ts';
 import { diagnosticsText, LOG_TAIL_BYTES } from './diagnostics.ts';
 import { setStartsAtLogin, startsAtLogin } from './login-item.ts';
 import { openElsewhereText, pausedText } from './mirror-notifications.ts';
+import { MissedNotifications, type RenderText, type Subject } from './missed-notifications.ts';
+import { reminderId } from './notification-subjects.ts';
 import { TeamWatches, type TeamWatchesParts } from './team-watches.ts';
 import { type DesktopSettings, SettingsFile } from './settings.ts';
 import { errorFacts, type ShellLog } from './log-file.ts';
 import { TrayIcon, hasTrayHost } from './tray.ts';
-import { type TrayAction, trayModelOfTeams } from './tray-model.ts';
+import { type TrayChoice, trayModelOfTeams, withMissed } from './tray-model.ts';
 import type { Phrase } from '../contract/phrase.ts';
 import { isLanguageChoice, type LanguageChoice } from '../shared/i18n/languages.ts';
 import { translate } from '../shared/i18n/translator.ts';
@@ -23,6 +25,7 @@ import { reminderText } from '../shared/due-text.ts';
 import { applyLanguage } from './language.ts';
 import { t } from './messages.ts';
 import { messageOf } from '../shared/message-of.ts';
+import { keyId } from '../shared/same-key.ts';
 
 const NOTIFICATIONS_KEPT = 8;
 /** At login, the app can start before the panel that provides the tray. */
@@ -47,6 +50,7 @@ export class Companion {
   readonly watches: TeamWatches;
   readonly #parts: CompanionParts;
   readonly #settings: SettingsFile;
+  readonly #missed: MissedNotifications;
   readonly #shownNotifications: Notification[] = [];
   #tray: TrayIcon | null = null;
   #lastMessage = '';
@@ -56,6 +60,11 @@ export class Companion {
   constructor(parts: CompanionParts) {
     this.#parts = parts;
     this.#settings = new SettingsFile(join(parts.launch.dataDir, 'desktop.json'));
+    this.#missed = new MissedNotifications({
+      file: join(parts.launch.dataDir, 'window', 'missed-notifications.json'),
+      onChange: () => this.#drawTray(),
+      onError: (error) => parts.log.write('warn', 'The missed notifications were not saved.', errorFacts(error)),
+    });
     this.watches = new TeamWatches({
       connect: parts.connect,
       onStoreLocked: (team) => this.#askToRetry(team),
@@ -66,15 +75,29 @@ export class Companion {
           this.#drawTray();
         },
         onConflicts: (keys, folders) =>
-          this.#notify(team, notificationText(keys, this.#settings.now.keyNames, folders)),
-        onUnstored: (name, folders) => this.#notify(team, unstoredText(name, this.#settings.now.keyNames, folders)),
+          this.#notify(team, { kind: 'conflicts', count: keys.length, ids: keys.map(keyId) }, (showsNames) =>
+            notificationText(keys, showsNames, folders),
+          ),
+        onUnstored: (name, folders) =>
+          this.#notify(team, { kind: 'unstored', id: keyId(name) }, (showsNames) =>
+            unstoredText(name, showsNames, folders),
+          ),
         onMirrorPaused: (bucket, folders) =>
-          this.#notify(team, pausedText(bucket, this.#settings.now.keyNames, folders)),
+          this.#notify(team, { kind: 'mirrors', id: bucket }, (showsNames) => pausedText(bucket, showsNames, folders)),
         onOpenElsewhere: (file, names) =>
-          this.#notify(team, openElsewhereText(file, names, this.#settings.now.keyNames)),
-        canNotify: () => this.#canNotify(),
-        onComments: (comments) => this.#notify(team, commentsText(comments, this.#settings.now.keyNames)),
-        onReminders: (reminders) => this.#notify(team, reminderText(reminders, this.#settings.now.keyNames)),
+          this.#notify(team, { kind: 'openElsewhere', id: keyId(file) }, (showsNames) =>
+            openElsewhereText(file, names, showsNames),
+          ),
+        canNotify: () => this.#settings.now.notifications && (Notification.isSupported() || this.hasTray),
+        onComments: ({ count, items }) =>
+          this.#notify(team, { kind: 'comments', count, ids: items.map(({ id }) => id) }, (showsNames) =>
+            commentsText({ count, items }, showsNames),
+          ),
+        onReminders: ({ count, items }) =>
+          this.#notify(team, { kind: 'reminders', count, ids: items.map(reminderId) }, (showsNames) =>
+            reminderText({ count, items }, showsNames),
+          ),
+        onSubjects: (kind, readIds) => void this.#missed.prune(team, kind, readIds),
       }),
     });
   }
@@ -102,6 +125,7 @@ export class Companion {
 
   setTeams(teams: Parameters<TeamWatches['setTeams']>[0]): void {
     this.watches.setTeams(teams);
+    this.#missed.retainTeams(teams.map(({ id }) => id));
     this.#drawTray();
   }
 
@@ -128,9 +152,11 @@ export class Companion {
   }
 
   #createTray(): void {
-    this.#tray = new TrayIcon(this.#parts.icons, (action, team) => this.#onTray(action, team));
+    this.#tray = new TrayIcon(this.#parts.icons, (choice) => this.#onTray(choice));
     this.#drawTray();
     this.#publishState();
+    // Reminders and comments have waited in the member, because nothing could show them.
+    if (!Notification.isSupported()) this.watches.checkInbox();
   }
 
   /** Asks whether closing the window should keep the app running, and stores the answer. Returns `null` on cancel. */
@@ -263,16 +289,22 @@ export class Companion {
         id,
         facts: { ...facts, hasUnsavedTyping: this.#hasUnsavedTyping && id === this.team },
       }));
-      this.#tray?.show(trayModelOfTeams(teams, !this.#settings.now.notifications));
+      const { notifications, keyNames } = this.#settings.now;
+      const missed = this.#missed
+        .lines(keyNames)
+        .map((line) => ({ ...line, label: this.watches.titled(line.team, line.label) }));
+      this.#tray?.show(withMissed(trayModelOfTeams(teams, !notifications), missed));
     } catch (error) {
       this.#tray = null;
       this.#parts.log.write('warn', 'The tray took no icon.', errorFacts(error));
     }
   }
 
-  #onTray(action: TrayAction, team?: string): void {
+  #onTray(choice: TrayChoice): void {
+    const { action, team } = choice;
     if (action === 'open') this.#parts.onOpen(null, team);
     if (action === 'conflicts') this.#parts.onOpen('#/conflicts', team);
+    if (action === 'missed') this.#parts.onOpen(this.#missed.take(choice.id), team);
     if (action === 'notifications') this.#change({ notifications: !this.#settings.now.notifications });
     if (action === 'quit') this.#parts.onQuit();
   }
@@ -289,18 +321,26 @@ export class Companion {
     return response === 0;
   }
 
-  #canNotify(): boolean {
-    return this.#settings.now.notifications && Notification.isSupported();
-  }
-
-  #notify(team: string, { title, body, route }: NotificationText): void {
-    if (!this.#canNotify()) return;
+  #notify(team: string, subject: Subject, render: RenderText): void {
+    const { notifications, keyNames } = this.#settings.now;
+    const keep = (): void => this.#missed.add(team, subject, render);
+    if (!notifications) {
+      // The user paused notifications while the member was answering, and the member does not report these again.
+      if (subject.kind === 'reminders' || subject.kind === 'comments') keep();
+      return;
+    }
+    // Without support, `show` does nothing and emits no event.
+    if (!Notification.isSupported()) return keep();
+    const { title, body, route } = render(keyNames);
     // Linux desktops read the body as markup.
     const text = process.platform === 'linux' ? body.replaceAll('&', '&amp;').replaceAll('<', '&lt;') : body;
     const notification = new Notification({ title: this.watches.titled(team, title), body: text });
     notification.on('click', () => this.#parts.onOpen(route, team));
-    // On macOS, every notification of an unsigned app fails.
-    notification.on('failed', (_event, reason) => this.#failed(t.phrase('notificationFailed'), reason));
+    // On macOS, every notification of an unsigned app fails. On Windows, `failed` can follow `show`.
+    notification.once('failed', (_event, reason) => {
+      keep();
+      this.#failed(t.phrase('notificationFailed'), reason);
+    });
     // An unreferenced notification is garbage-collected and loses its click handler.
     this.#shownNotifications.push(notification);
     this.#shownNotifications.splice(0, this.#shownNotifications.length - NOTIFICATIONS_KEPT);

@@ -25,6 +25,8 @@ import {
 } from './member-responses.ts';
 import type { MemberLink } from './member-link.ts';
 import { MirrorPauses } from './mirror-notifications.ts';
+import type { NotificationKind } from './missed-notifications.ts';
+import { conflictIdsIn, readDueIds, readUnreadIds, readUnstoredIds } from './notification-subjects.ts';
 import type { Waiting } from './quit-plan.ts';
 import type { ReadPart } from './team-files.ts';
 import type { DesktopFacts, MemberPhase } from './tray-model.ts';
@@ -56,6 +58,8 @@ export interface MemberWatchParts {
   readonly canNotify: () => boolean;
   readonly onComments: (comments: NewComments) => void;
   readonly onReminders: (reminders: NewReminders) => void;
+  /** Called when earlier notifications may no longer apply. `readIds` returns the subjects that do, if it can. */
+  readonly onSubjects: (kind: NotificationKind, readIds: () => Promise<readonly string[] | null>) => void;
 }
 
 export class MemberWatch {
@@ -123,6 +127,8 @@ export class MemberWatch {
     if (['inbox', 'team', 'missed'].includes(event.type)) void this.#checkComments();
     if (['title', 'team', 'missed'].includes(event.type)) void this.#refreshTitles();
     if (['mirrors', 'team', 'missed'].includes(event.type)) void this.#checkMirrors();
+    if (['edits', 'team', 'missed'].includes(event.type))
+      this.#parts.onSubjects('unstored', () => readUnstoredIds(this.#link));
     if (event.type === 'openElsewhere') this.#parts.onOpenElsewhere(event.file, event.names);
     if (event.type === 'conflict') void this.#onConflict(event);
     if (event.type === 'edits') for (const name of event.failed) this.#parts.onUnstored(name, this.#folders);
@@ -137,14 +143,17 @@ export class MemberWatch {
   }
 
   async #checkMirrors(): Promise<void> {
+    const read = async (): Promise<unknown> => this.#link?.call('mirrors', {}).catch(() => null);
+    this.#parts.onSubjects('mirrors', async () => this.#pauses.pausedIn(await read()));
     if (!this.#parts.canNotify()) return;
-    const paused = this.#pauses.take(await this.#link?.call('mirrors', {}).catch(() => null));
+    const paused = this.#pauses.take(await read());
     // At startup, the titles may not have arrived.
     if (paused.length > 0) await this.#refreshTitles();
     for (const bucket of paused) this.#parts.onMirrorPaused(bucket, this.#folders);
   }
 
   async #checkComments(): Promise<void> {
+    this.#parts.onSubjects('comments', () => readUnreadIds(this.#link));
     if (!this.#parts.canNotify()) return;
     const comments = parseComments(
       await this.#link?.call('takeComments', { notices: true }, TAKE_TIMEOUT_MS).catch(() => null),
@@ -153,6 +162,7 @@ export class MemberWatch {
   }
 
   async #checkReminders(): Promise<void> {
+    this.#parts.onSubjects('reminders', () => readDueIds(this.#link));
     if (!this.#parts.canNotify()) return;
     // The member counts the reminders as shown once it answers, so a timeout would lose them.
     const answer = await this.#link?.call('takeReminders', {}, TAKE_TIMEOUT_MS).catch(() => null);
@@ -267,13 +277,12 @@ export class MemberWatch {
     if (link === null) return;
     try {
       const status = parseStatus(await link.call('status', {}));
-      const inbox =
-        status !== null && isServing(status)
-          ? parseConflictCount(await link.call('conflicts', { limit: CONFLICTS_COUNTED }))
-          : null;
+      const conflicts =
+        status !== null && isServing(status) ? await link.call('conflicts', { limit: CONFLICTS_COUNTED }) : null;
       if (this.#link !== link) return;
       this.#status = status;
-      this.#conflicts = status?.team ? (inbox ?? this.#conflicts) : 0;
+      this.#conflicts = status?.team ? (parseConflictCount(conflicts) ?? this.#conflicts) : 0;
+      this.#parts.onSubjects('conflicts', () => Promise.resolve(conflictIdsIn(conflicts)));
       this.#publishFacts();
       if (!isSettled(this.facts)) this.#refreshIn(RECHECK_MS);
       else if (this.facts.alive > 1) this.#refreshIn(REMOTE_CONFLICTS_MS);

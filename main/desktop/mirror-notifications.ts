@@ -25,19 +25,24 @@ export class MirrorPauses {
 
   /** @param answer The result of the `mirrors` call. @returns The buckets whose pause is new. */
   take(answer: unknown): readonly string[] {
+    const known = this.#reported;
+    this.#reported = this.pausedIn(answer) ?? known;
+    return this.#reported.filter((bucket) => !known.includes(bucket));
+  }
+
+  /** Returns the buckets whose pause needs an answer, or `null` if `answer` is invalid. */
+  pausedIn(answer: unknown): readonly string[] | null {
     const mirrors = parseOrNull(mirrorsSchema, answer)?.mirrors;
-    if (mirrors === undefined) return [];
-    const known = new Set(this.#reported);
-    this.#reported = mirrors
+    if (mirrors === undefined) return null;
+    return mirrors
       .filter(({ bucket, state, files, question }) =>
         // A restarted member is `syncing` until it finds the same question again.
         question === undefined
-          ? state === 'syncing' && known.has(bucket)
+          ? state === 'syncing' && this.#reported.includes(bucket)
           : // A missing folder without any of its files may be an unplugged drive, which resumes automatically.
             question.reason !== 'folder-missing' || question.files < files,
       )
       .map(({ bucket }) => bucket);
-    return this.#reported.filter((bucket) => !known.has(bucket));
   }
 }
 

@@ -1,5 +1,6 @@
 /** The content of the tray icon and its menu. `tray.ts` renders it. */
 import { t } from './messages.ts';
+import type { MissedLine } from './missed-notifications.ts';
 
 export type MemberPhase = 'starting' | 'running' | 'stopped';
 
@@ -47,18 +48,15 @@ export const FACTS_UNKNOWN: DesktopFacts = {
 export const TRAY_STATES = ['fine', 'conflicts', 'alone', 'problem'] as const;
 export type TrayState = (typeof TRAY_STATES)[number];
 
-export type TrayAction = 'open' | 'conflicts' | 'notifications' | 'quit';
+export type TrayChoice = { readonly team?: string } & (
+  | { readonly action: 'open' | 'conflicts' | 'notifications' | 'quit' }
+  | { readonly action: 'missed'; readonly id: string }
+);
 
 export type TrayItem =
   | { readonly kind: 'separator' }
   | { readonly kind: 'words'; readonly label: string }
-  | {
-      readonly kind: 'action';
-      readonly action: TrayAction;
-      readonly label: string;
-      readonly checked?: boolean;
-      readonly team?: string;
-    };
+  | (TrayChoice & { readonly kind: 'action'; readonly label: string; readonly checked?: boolean });
 
 export interface TrayModel {
   readonly state: TrayState;
@@ -110,6 +108,17 @@ export function trayModelOfTeams(teams: readonly TeamFacts[], pausedNotification
       ...items,
       ...lastItems(pausedNotifications),
     ],
+  };
+}
+
+/** Lists missed notifications first. The icon asks for attention as it does for conflicts, unless it shows a problem. */
+export function withMissed(model: TrayModel, missed: readonly MissedLine[]): TrayModel {
+  if (missed.length === 0) return model;
+  const lines = missed.map((line): TrayItem => ({ kind: 'action', action: 'missed', ...line }));
+  return {
+    state: model.state === 'problem' ? 'problem' : 'conflicts',
+    tooltip: [model.tooltip, ...missed.map(({ label }) => label)].join('\n').slice(0, TOOLTIP_CHARS_MAX),
+    items: [...lines, { kind: 'separator' }, ...model.items],
   };
 }
 

@@ -2,17 +2,17 @@ import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { Menu, type MenuItemConstructorOptions, Tray } from 'electron';
-import type { TrayAction, TrayItem, TrayModel } from './tray-model.ts';
+import type { TrayChoice, TrayItem, TrayModel } from './tray-model.ts';
 
 /** The tray icon. It is created on the first `show` and updated only when the model changes. */
 export class TrayIcon {
   readonly #folder: string;
-  readonly #onAction: (action: TrayAction, team?: string) => void;
+  readonly #onAction: (choice: TrayChoice) => void;
   #tray: Tray | null = null;
   #shown = '';
 
   /** @param folder Contains `fine.png`, `conflicts.png` and so on, and their `@2x` variants. */
-  constructor(folder: string, onAction: (action: TrayAction, team?: string) => void) {
+  constructor(folder: string, onAction: (choice: TrayChoice) => void) {
     this.#folder = folder;
     this.#onAction = onAction;
   }
@@ -25,7 +25,8 @@ export class TrayIcon {
     const image = join(this.#folder, `${model.state}.png`);
     if (this.#tray === null) {
       this.#tray = new Tray(image);
-      this.#tray.on('click', () => this.#onAction('open'));
+      // On macOS, the same click opens the menu.
+      if (process.platform !== 'darwin') this.#tray.on('click', () => this.#onAction({ action: 'open' }));
     } else this.#tray.setImage(image);
     this.#tray.setToolTip(model.tooltip);
     this.#tray.setContextMenu(Menu.buildFromTemplate(model.items.map((item) => this.#itemOf(item))));
@@ -36,7 +37,7 @@ export class TrayIcon {
     // A single `&` would mark an access key.
     const label = item.label.replaceAll('&', '&&');
     if (item.kind === 'words') return { label, enabled: false };
-    const click = (): void => this.#onAction(item.action, item.team);
+    const click = (): void => this.#onAction(item);
     return item.checked === undefined ? { label, click } : { label, click, type: 'checkbox', checked: item.checked };
   }
 }

@@ -54,6 +54,7 @@ function watching(
     onConflicts: (keys) => onNews(notificationText(keys, true).body.split('\n')),
     onMirrorPaused: () => undefined,
     onOpenElsewhere: () => undefined,
+    onSubjects: () => undefined,
     ...parts,
   });
   let receive: (data: unknown) => void = () => undefined;
