@@ -100,8 +100,8 @@ const PLAIN_WRITERS = [
   // Their files hold nothing of the team's content, and most are read without the key.
   'main/base/device/{data-dir,folder-keys,machine-id,own-machine}.ts',
   'main/exchange/backup/archive.ts',
-  'main/server/{encryption/settle,member/cached-bundle,member/member-group}.ts',
-  'main/desktop/{autostart,draft-marker,log-file,settings,storage-eraser,window}.ts',
+  'main/server/{encryption/settle,member/cached-bundle,member/member-group,member/utility}.ts',
+  'main/desktop/{autostart,draft-marker,log-file,missed-notifications,settings,storage-eraser,window}.ts',
   'main/index.ts',
   // They write for other programs, or to a place that the user has chosen.
   'main/base/disk/quarantine.ts',
