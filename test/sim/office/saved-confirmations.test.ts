@@ -256,6 +256,27 @@ const RULES: Readonly<Record<string, Rule>> = {
     },
     mutants: { 'a loss keeps the boots': withBoots({ forget: () => undefined }) },
   },
+  'TR-39 rows that are lost after a restart void a confirmation at once': {
+    play: (lab) => {
+      lab.restartFirst();
+      lab.member(lab.first).feed({ kind: 'rows-lost' });
+      lab.run(6_000);
+      lab.waitsWithSecond();
+    },
+    mutants: {
+      'the record keeps listing the boots': {
+        node: ({ membership: { members } }) => (members.withdrawBoots = () => undefined),
+      },
+    },
+  },
+  'TR-39 a damaged row that is found after a restart voids a confirmation at once': {
+    play: (lab) => {
+      lab.restartFirst();
+      lab.member(lab.first).node!.repair.corruptionRepair.found(lab.key);
+      lab.run(6_000);
+      lab.waitsWithSecond();
+    },
+  },
   'TR-39 the restore of last night’s backup voids a confirmation': {
     play: (lab) => {
       lab.replaceDisk(lab.backup);
