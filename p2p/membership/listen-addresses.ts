@@ -22,8 +22,8 @@ export function isRelayMark(address: string): boolean {
 export const HANDOVER_MARK = '/p2p-circuit';
 
 /**
- * The prefix of the entry that lists a member's intact boots (`fencing/intact-boots.ts`). Every release takes it for a
- * relayed address without a host, and so neither dials nor shows it.
+ * The prefix of the entry that lists a member's intact boots (`fencing/intact-boots.ts`). No release can parse it as a
+ * multiaddr, and releases from 0.3 on hide it like a relayed address.
  */
 export const BOOTS_MARK = '/p2p-circuit/p2p/';
 
