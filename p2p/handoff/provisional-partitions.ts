@@ -176,11 +176,13 @@ export class ProvisionalPartitions {
       scope,
       partitions,
       skipsPendingTransfers: true,
+      pullsAll: true,
       isWanted: () => visit.isWanted,
       onPartition: ({ partition, isPulled, isPendingOnPeer }) => {
         if (!isPulled || !visit.isWanted) return;
         const isUnproven = isPendingOnPeer || (!this.#isForEarlierRings && unproven.has(partition));
-        const kind = isUnproven && !this.isRegaining(peer, scope, partition) ? 'partial' : 'complete';
+        const isNextOwner = this.#team.pendingPlacement.isPrimary(peer, partition, toCopiesSetting(scope));
+        const kind = isUnproven && !(isNextOwner && this.isRegaining(peer, scope, partition)) ? 'partial' : 'complete';
         for (const transfer of due.get(partition) ?? [])
           if (this.deliveries.add(transfer, partition, peer, kind)) this.#onChange();
       },
@@ -218,15 +220,15 @@ export class ProvisionalPartitions {
     );
   }
 
-  /** Drops the partitions that enough sources have delivered, and those that this member does not own. */
+  /**
+   * Drops the partitions that enough sources have delivered. A displaced owner stays provisional, because its successor
+   * relies on its answer.
+   */
   #prune(): void {
-    const { self, placement } = this.#team;
     const classes = new Set(this.#team.classes().map(({ n }) => n));
     const open = this.transfers.map((transfer) => {
       const isOpen = (partition: PartitionId): boolean =>
-        classes.has(transfer.scope.n) &&
-        placement.isPrimary(self, partition, toCopiesSetting(transfer.scope)) &&
-        !this.#isDelivered(transfer, partition);
+        classes.has(transfer.scope.n) && !this.#isDelivered(transfer, partition);
       const partitions = new Set([...transfer.partitions].filter(isOpen));
       if (partitions.size < transfer.partitions.size) this.#onChange();
       return { ...transfer, partitions };

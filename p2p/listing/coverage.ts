@@ -17,7 +17,7 @@ import type { TeamState } from '../membership/team-state.ts';
 import { mayHoldFile } from '../product/file-keys.ts';
 import type { ConflictsQuery, Narrowing } from '../ports.ts';
 import { absentOwners, demotedOwners } from '../quorum/absent-owners.ts';
-import { quorumSize } from '../quorum/quorum-size.ts';
+import { asksOneReply, quorumSize } from '../quorum/quorum-size.ts';
 import { isRingSettled, unheardField, unheardInOtherRings } from '../quorum/ring-overlap.ts';
 import { showsValue, summarize, visibleSiblings } from '../replica/object-summary.ts';
 import { classOf, toCopiesSetting } from '../ring/scope.ts';
@@ -290,7 +290,7 @@ export class Coverage {
     const settings = team.buckets.settings(bucket);
     const hasReplied = (member: MemberId): boolean => team.liveness(member) === 'alive';
     const { primaries } = team.placement.preferenceList(0, settings.n);
-    if (quorumSize(settings.r, primaries.length) === 1 || team.peers().every(hasReplied)) return [];
+    if (asksOneReply(settings.r, settings.n) || team.peers().every(hasReplied)) return [];
     const silent = primaries.filter((owner) => !hasReplied(owner));
     const unheard = Array.from({ length: team.partitions }, (_, partition) => {
       const provisional = this.#isProvisional(classOf(settings.n), partition) ? [team.self] : [];

@@ -30,6 +30,11 @@ export function isOneEnough(w: WriteQuorumSpec): boolean {
   return w === 'any' || w === 'one' || w === 1;
 }
 
+/** Whether a read asks for one reply by choice, and not because the ring has only one owner. */
+export function asksOneReply(r: QuorumSpec, n: number | 'all'): boolean {
+  return quorumSize(r, n === 'all' ? 2 : n) === 1;
+}
+
 /** Whether a bucket with `n` copies can ever meet this quorum. */
 export function isPossible(spec: QuorumSpec | WriteQuorumSpec, n: number | 'all'): boolean {
   if (typeof spec === 'string') return true;

@@ -51,6 +51,7 @@ export class GetPlanner {
     const spare = queriesAll ? [] : addNeededTargets(tally, this.#inQueryOrder(targets, turn), overlap);
     for (const { member } of tally.outstanding()) if (!turn.queried.includes(member)) turn.queried.push(member);
     return {
+      r: request.r,
       tally,
       overlap,
       spare,

@@ -35,13 +35,13 @@ export function enumerate(events: number, seed = 1): string[] {
   });
 }
 
-/** Draws histories of four to six events. */
+/** Draws histories of five or six events. */
 export function sample(count: number, seed = 1): string[] {
   const random = new SeededRandom(seed, 'ring sample');
   return Array.from({ length: count }, (_, index) => {
     const founders = random.pick(FOUNDERS);
     const order: RingEvent[] = [];
-    for (let left = 4 + (index % 3); left > 0; left -= 1) {
+    for (let left = 5 + (index % 2); left > 0; left -= 1) {
       const events = nextEvents(founders, order);
       // Four kinds of events shrink a team, so joins get more weight.
       const joins = random.chance(0.3) ? events.filter(({ kind }) => kind === 'J') : [];

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { PartitionFetcher } from '../../../p2p/handoff/partition-fetcher.ts';
 import { Placement } from '../../../p2p/ring/placement.ts';
-import { enumerate } from './enumerate.ts';
+import { enumerate, sample } from './enumerate.ts';
 import { RING_MUTANTS } from './mutants.ts';
 import { play } from './play.ts';
 
@@ -19,6 +19,16 @@ test('the histories of two events keep the laws of the ring', () => playAll(enum
 
 // @tier full: a long simulation
 test('the histories of three events keep the laws of the ring', () => playAll(enumerate(3)));
+
+// @tier full: a long simulation
+test('2,000 histories of five or six events keep the laws of the ring', () => playAll(sample(2_000)));
+
+test('TR-40 TR-41 a displaced owner keeps its doubt, and so does the only owner', () =>
+  playAll([
+    '4 keys cde:Je cde bde:Le bde bde:Fe bc bcf:Jf bcf',
+    '3 keys cd:Jd ad bd:Rd ac ac:La ac be:Je ce bf:Jf bf',
+    '5 keys ab:Fa ce bc:Db de df:Jf df df:Rb ef cf:Rc df de:Fd ef',
+  ]));
 
 test('TR-43 TR-44 TR-45 TR-46 TR-47 each mutant fails a history that passes without it', async (t) => {
   for (const { name, caughtBy, at, tamper } of RING_MUTANTS)
