@@ -20,6 +20,7 @@ import type { MemberId, PartitionId } from '../types.ts';
 import { PARTITIONS_IN_TREE } from '../wire/limits.ts';
 import { Deliveries } from './deliveries.ts';
 import {
+  type FinishedSources,
   isTransferComplete,
   joined,
   type PendingTransfer,
@@ -67,14 +68,17 @@ export class ProvisionalPartitions {
     this.#isForEarlierRings = isForEarlierRings === true;
   }
 
-  /** @param asker Counts as a source that has delivered. Otherwise two provisional owners could wait for each other. */
-  has(n: number, partition: PartitionId, asker?: MemberId): boolean {
-    return this.transfers.some(
-      (transfer) =>
-        transfer.scope.n === n &&
-        transfer.partitions.has(partition) &&
-        (asker === undefined || !this.#isDelivered(transfer, partition, [asker])),
-    );
+  has(n: number, partition: PartitionId): boolean {
+    return this.transfers.some(({ scope, partitions }) => scope.n === n && partitions.has(partition));
+  }
+
+  /** Whether the partition would stay provisional even if all deliveries so far counted as complete. */
+  awaitsDeliveries(n: number, partition: PartitionId): boolean {
+    return this.transfers.some((transfer) => {
+      if (transfer.scope.n !== n || !transfer.partitions.has(partition)) return false;
+      const { complete, partial } = this.deliveries.of(transfer, partition);
+      return !this.#suffices(transfer, partition, { complete: new Set([...complete, ...partial]), partial });
+    });
   }
 
   /**
@@ -209,15 +213,9 @@ export class ProvisionalPartitions {
     return spare + owners.filter((owner) => owner === this.#team.self || this.#team.hasHandedOver(owner)).length;
   }
 
-  #isDelivered(transfer: PendingTransfer, partition: PartitionId, assumed: readonly MemberId[] = []): boolean {
-    const { complete, partial } = this.deliveries.of(transfer, partition);
-    return isTransferComplete(
-      transfer,
-      partition,
-      this.#sources(transfer, partition),
-      { complete: new Set([...complete, ...assumed]), partial },
-      this.exempt(primariesOf(transfer, partition)),
-    );
+  #suffices(transfer: PendingTransfer, partition: PartitionId, delivered: FinishedSources): boolean {
+    const exempt = this.exempt(primariesOf(transfer, partition));
+    return isTransferComplete(transfer, partition, this.#sources(transfer, partition), delivered, exempt);
   }
 
   /**
@@ -228,7 +226,7 @@ export class ProvisionalPartitions {
     const classes = new Set(this.#team.classes().map(({ n }) => n));
     const open = this.transfers.map((transfer) => {
       const isOpen = (partition: PartitionId): boolean =>
-        classes.has(transfer.scope.n) && !this.#isDelivered(transfer, partition);
+        classes.has(transfer.scope.n) && !this.#suffices(transfer, partition, this.deliveries.of(transfer, partition));
       const partitions = new Set([...transfer.partitions].filter(isOpen));
       if (partitions.size < transfer.partitions.size) this.#onChange();
       return { ...transfer, partitions };

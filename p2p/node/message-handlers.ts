@@ -121,9 +121,9 @@ function confirmReadHashes({ core }: Parts, from: MemberId, { kind, isReply }: M
 }
 
 /** The survey of standbys reuses this message with a reserved bucket: see `standby/survey.ts`. */
-function serveTreeRoots(node: Parts, from: MemberId, request: MessageOf<'tree-roots'>, answer: Answer): void {
+function serveTreeRoots(node: Parts, _: MemberId, request: MessageOf<'tree-roots'>, answer: Answer): void {
   if (request.scope.bucket === PULLS_BUCKET) answer(node.handoff.standby.reportPulls(request));
-  else node.repair.merkleServer.roots(from, request, answer);
+  else node.repair.merkleServer.roots(request, answer);
 }
 
 function voteOnCollection({ core, repair }: Parts, from: MemberId, request: MessageOf<'reap'>, answer: Answer): void {

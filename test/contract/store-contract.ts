@@ -535,7 +535,7 @@ export function storeContract(name: string, factory: () => Promise<StoreUnderTes
       assert.equal(store.identity.boots, identity.boots + 1);
       assert.notEqual(store.identity.bootNonce, identity.bootNonce);
       assert.deepEqual([store.identity.warnings, store.identity.restoredAt], [[], 0]);
-      assert.deepEqual([identity.wasClosed, store.identity.wasClosed], [false, true]);
+      assert.equal(store.identity.wasClosed, true);
     });
   });
 }

@@ -82,10 +82,7 @@ export const RING_MUTANTS: readonly RingMutant[] = [
     name: 'two provisional owners wait for each other',
     caughtBy: 'settled',
     at: '4 keys ac:La ad be:Je ce be:Db ac df:Jf ef eg:Jg',
-    tamper: withFetcher((fetcher) => {
-      const isProvisional = fetcher.isProvisional.bind(fetcher);
-      fetcher.isProvisional = (n, partition) => isProvisional(n, partition);
-    }),
+    tamper: withFetcher((fetcher) => (fetcher.awaitsDeliveries = (n, at) => fetcher.isProvisional(n, at))),
   },
   {
     name: 'a ring of two has no doubt',

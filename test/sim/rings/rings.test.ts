@@ -30,6 +30,9 @@ test('TR-40 TR-41 a displaced owner keeps its doubt, and so does the only owner'
     '5 keys ab:Fa ce bc:Db de df:Jf df df:Rb ef cf:Rc df de:Fd ef',
   ]));
 
+test('TR-40 a circle of provisional owners settles', () =>
+  playAll(['3 keys bd:Jd ad ade:Je abe abe:De ab adf:Jf adf adfg:Jg abfg']));
+
 test('TR-43 TR-44 TR-45 TR-46 TR-47 each mutant fails a history that passes without it', async (t) => {
   for (const { name, caughtBy, at, tamper } of RING_MUTANTS)
     await t.test(name, () => {

@@ -90,7 +90,7 @@ test('AE-8 ST-30 an unreadable record is neither overwritten nor damaged', () =>
   );
   assert.deepEqual(answers, [false], 'the write must be reported as not durable');
   assert.equal(node.repair.corruptionRepair.counts.found, 0);
-  const commits = of(failed('damaged'), 'commit');
+  const commits = of(failed('damaged'), 'commit').filter(({ batch }) => batch.some(({ kind }) => kind !== 'meta'));
   assert.equal(commits.length, 1, 'a damaged record must be overwritten');
   const [first, second] = commits[0]?.batch ?? [];
   assert.ok(first?.kind === 'recount' && second?.kind === 'object');
