@@ -346,7 +346,7 @@ describe('actors', () => {
     // Simulate a crash after the database recorded the new marker file but before that file was moved into place.
     await rename(join(dir, 'former'), join(dir, 'ringleaf-store'));
     const store = await openStore({ dir });
-    assert.deepEqual([store.identity.restoredAt, store.identity.boots], [0, 3]);
+    assert.deepEqual([store.identity.restoredAt, store.identity.boots, store.identity.wasClosed], [0, 3, false]);
     await store.close();
   });
 
