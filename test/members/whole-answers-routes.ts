@@ -36,7 +36,7 @@ export const ACTIONS = names(`
   addComment addPhone addTeam answerDoor answerMirror releaseMirrorFile askNeighbour confirmWords createRecovery createTeam createToken
   dial duplicate duplicateFolder edit forgetAddress importBackup importSheet invite join keepBoth keepTitle leave
   markDone markRead mergePeople move openTeam removeMember removeMembers renameChoices repair restoreBackup
-  restoreComment runBackup runFileImport runTeamCopy separatePerson startDeletion startFileImport startFolderExport
+  reopenComment resolveComment restoreComment runBackup runFileImport runTeamCopy separatePerson startDeletion startFileImport startFolderExport
   startMove startTableChange startTeamCopy stopFileImport stopFolderExport stopJob stopTeamCopy undelete undoDone
   undoFileImport undoJob undoTeamCopy useRecovery`);
 

@@ -1,5 +1,5 @@
-/** Commands that list, add, edit, delete and restore comments, and that read the inbox. */
-import type { CommentName, RecordComment } from '../../contract/index.ts';
+/** Commands that list and change comments, and that read the inbox. */
+import type { CommentName, RecordComment, ThreadComment, ThreadStatus } from '../../contract/index.ts';
 import { keyTexts } from '../connection/titled-rows.ts';
 import { CliError, type ExitCode } from '../exit-codes.ts';
 import { type Invocation, keyNamed } from '../invocation.ts';
@@ -10,7 +10,7 @@ import { show, showName, textOfLines } from '../output/table.ts';
 export async function comments(call: Invocation): Promise<ExitCode> {
   const thread = await call.api.comments(keyNamed(call));
   if (!thread.found) throw new CliError(2, 'There is no record with this key.');
-  return call.print(thread, () => thread.comments.map(showComment).join('\n'));
+  return call.print(thread, () => thread.comments.map(process.stdout.isTTY ? showInThread : showComment).join('\n'));
 }
 
 export async function comment(call: Invocation): Promise<ExitCode> {
@@ -19,6 +19,7 @@ export async function comment(call: Invocation): Promise<ExitCode> {
     text: call.word(2, 'TEXT'),
     mentions: call.all('mention'),
     quote: call.option('quote'),
+    replyTo: call.option('reply-to')?.replace(/^\w+\//, ''),
     writeId: call.option('write-id'),
   });
   return call.print(added, ({ record, id }) => `${record}/${id}\n`);
@@ -37,6 +38,14 @@ export async function deleteCommentCommand(call: Invocation): Promise<ExitCode> 
 export async function restoreCommentCommand(call: Invocation): Promise<ExitCode> {
   const deleted = (await readJsonInput(call.option('file') ?? '-')) as RecordComment;
   return call.print(await call.api.restoreComment({ ...deleted }), showComment);
+}
+
+export async function resolveCommentCommand(call: Invocation): Promise<ExitCode> {
+  return call.print(await call.api.resolveComment(commentNamed(call)), showStatus);
+}
+
+export async function reopenCommentCommand(call: Invocation): Promise<ExitCode> {
+  return call.print(await call.api.reopenComment(commentNamed(call)), showStatus);
 }
 
 export async function inbox(call: Invocation): Promise<ExitCode> {
@@ -79,6 +88,21 @@ function commentNamed(call: Invocation): CommentName {
   if (record === undefined || id === undefined)
     throw new CliError(1, 'COMMENT has the form RECORD/ID, as "ringleaf comments" prints it');
   return { record, id };
+}
+
+function showStatus({ record, id, resolved }: ThreadStatus): string {
+  return `${resolved === undefined ? 'reopened' : 'resolved'} ${record}/${id}\n`;
+}
+
+/** Only a terminal shows threads, because scripts read the piped text. */
+function showInThread(comment: ThreadComment): string {
+  const { record, replyTo, resolved } = comment;
+  const [heading = '', ...rest] = showComment(comment).split(/(?<=\n)/);
+  const facts = [
+    ...(replyTo === undefined ? [] : [`  reply to ${record}/${replyTo}\n`]),
+    ...(resolved === undefined ? [] : [`  resolved ${resolved.at} by ${showName(resolved.by)}\n`]),
+  ];
+  return [heading, ...facts, ...rest].join('');
 }
 
 /** A user's lines are indented, so that none can pass for the heading of another comment. */

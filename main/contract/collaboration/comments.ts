@@ -1,15 +1,19 @@
-/** Comments on notes, rows and files. A record has one flat thread, which follows it through moves. */
+/** Comments on notes, rows and files. They follow their record through moves. */
 import type { KeyName } from '../data/records.ts';
 
 export interface CommentCalls {
-  /** Lists the thread of the record at a key. The event `comments` reports changes. */
+  /** Lists the comments on the record at a key. The event `comments` reports changes. */
   comments: (params: KeyName) => CommentThread;
-  addComment: (params: NewComment) => RecordComment;
+  addComment: (params: NewComment) => ThreadComment;
   editComment: (params: CommentEdit) => RecordComment;
   /** Returns the deleted comment, which `restoreComment` accepts. */
   deleteComment: (params: CommentName) => RecordComment;
   /** Reverts `deleteComment`. Repeating the call changes nothing. */
-  restoreComment: (params: RecordComment) => RecordComment;
+  restoreComment: (params: ThreadComment) => RecordComment;
+  /** Resolves the thread that the comment begins or replies to. A reply that the user has not seen reopens it. */
+  resolveComment: (params: CommentResolution) => ThreadStatus;
+  /** Reopens the thread that the comment begins or replies to. */
+  reopenComment: (params: CommentName) => ThreadStatus;
 }
 
 export interface CommentThread {
@@ -17,8 +21,8 @@ export interface CommentThread {
   readonly found: boolean;
   /** Opaque names of the record that survive moves. A record that was created twice apart has several. */
   readonly origins: readonly string[];
-  /** Oldest first. */
-  readonly comments: readonly RecordComment[];
+  /** Oldest first, including the replies. */
+  readonly comments: readonly ThreadComment[];
 }
 
 export interface CommentName {
@@ -47,10 +51,36 @@ export interface CommentContent {
 
 export interface RecordComment extends CommentName, CommentContent {}
 
+export interface ThreadComment extends RecordComment {
+  /** The id of the comment that begins the thread, if this is a reply. That comment may have been deleted. */
+  readonly replyTo?: string;
+  /** Present in each comment of a resolved thread. */
+  readonly resolved?: Resolver;
+}
+
+export interface Resolver {
+  readonly by: string;
+  /** ISO 8601. */
+  readonly at: string;
+}
+
+export interface CommentResolution extends CommentName {
+  /** The ids of the replies that the user has seen. Default: all that this device has. */
+  readonly seen?: readonly string[];
+}
+
+/** Names the comment that begins the thread. */
+export interface ThreadStatus extends CommentName {
+  /** Absent if the thread is open. */
+  readonly resolved?: Resolver;
+}
+
 export interface NewComment extends KeyName {
   readonly text: string;
   readonly mentions?: readonly string[];
   readonly quote?: string;
+  /** The id of a comment on the same record. A reply to a reply joins its thread. */
+  readonly replyTo?: string;
   /** Requests for one record with the same `writeId` make one comment. */
   readonly writeId?: string;
   /** One of the thread's `origins`. The request fails with `NOT_FOUND` if the key now holds another record. */

@@ -17,7 +17,7 @@ import { parseRecordId } from '../../shared/record-id.ts';
 import type { People } from '../people/people.ts';
 import { commentTime as at } from './format.ts';
 import { readThread } from './threads.ts';
-import { addComment, deleteComment, editComment, restoreComment } from './writes.ts';
+import { addComment, deleteComment, editComment, restoreComment, setThreadState } from './writes.ts';
 
 export interface CommentsHost extends EngineHost {
   readonly memberId: string;
@@ -29,6 +29,7 @@ export interface CommentsHost extends EngineHost {
 
 /** The concurrent edits that a request may name. Each adds a text and its mentions. */
 const VERSIONS_MAX = 100;
+const REPLIES_SEEN_MAX = 10_000;
 const THREAD = '/v1/buckets/:bucket/keys/:key/comments';
 const COMMENT = '/v1/comments/:record/:id';
 
@@ -70,6 +71,7 @@ export const COMMENT_CALLS = defineCalls<CommentsHost>()({
       text,
       mentions,
       quote,
+      replyTo: optional(hexId(32)),
       writeId: optional(writeId),
       origin: optional(v.string()),
     }),
@@ -111,6 +113,8 @@ export const COMMENT_CALLS = defineCalls<CommentsHost>()({
       quote,
       edited: optional(v.strictObject({ by, at })),
       otherTexts: texts,
+      replyTo: optional(hexId(32)),
+      resolved: optional(v.strictObject({ by, at })),
     }),
     http: {
       method: 'POST',
@@ -123,6 +127,20 @@ export const COMMENT_CALLS = defineCalls<CommentsHost>()({
       await host.session.level.require('comments');
       return restoreComment(engineOf(host), comment);
     },
+  },
+  resolveComment: {
+    needs: 'editor',
+    params: v.strictObject({ ...commentName, seen: optional(list(hexId(32), REPLIES_SEEN_MAX)) }),
+    http: { method: 'POST', path: `${COMMENT}/resolve`, summary: 'Resolve a thread', errors: ['NOT_FOUND'] },
+    phone: true,
+    handle: (host, resolution, phone) => setThreadState(engineOf(host), resolution, authorOf(host, phone)),
+  },
+  reopenComment: {
+    needs: 'editor',
+    params: v.strictObject(commentName),
+    http: { method: 'POST', path: `${COMMENT}/reopen`, summary: 'Reopen a thread', errors: ['NOT_FOUND'] },
+    phone: true,
+    handle: (host, name) => setThreadState(engineOf(host), name, undefined),
   },
 });
 

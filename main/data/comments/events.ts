@@ -4,7 +4,8 @@ import type { Scope } from '../../base/runtime/scope.ts';
 import { WorkQueue } from '../../base/runtime/work-queue.ts';
 import { COMMENTS_BUCKET } from '../../base/formats/internal-buckets.ts';
 import { Registry } from '../ids/registry.ts';
-import { hasComments, parseCommentKey } from './format.ts';
+import { hasComments } from './format.ts';
+import { parseThreadKey } from './thread-format.ts';
 
 const DELAY_MS = 250;
 const SETTINGS_MS = 1_000;
@@ -21,7 +22,7 @@ export function reportComments(scope: Scope, engine: Engine, type: 'comments' | 
     delayMs: DELAY_MS,
     failure: 'A change of comments could not be reported.',
   });
-  scope.onStop(engine.onKeyChange(COMMENTS_BUCKET, (key) => parseCommentKey(key) && events.add()));
+  scope.onStop(engine.onKeyChange(COMMENTS_BUCKET, (key) => parseThreadKey(key) && events.add()));
   // A comment may arrive before the id or the move that leads to its record.
   for (const bucket of [IDS_BUCKET, MOVES_BUCKET])
     scope.onStop(engine.onKeyChange(bucket, () => hasComments(engine) && events.add()));

@@ -1,7 +1,15 @@
-/** Adds, edits, deletes and restores comments. Every write falls back to this device if no quorum answers. */
+/** Changes comments and their threads. Every write falls back to this device if no quorum answers. */
 import { createHash, randomUUID } from 'node:crypto';
 import { ApiError } from '../../contract/api-error.ts';
-import type { CommentContent, CommentEdit, CommentName, NewComment, RecordComment } from '../../contract/index.ts';
+import type {
+  CommentEdit,
+  CommentName,
+  CommentResolution,
+  NewComment,
+  RecordComment,
+  ThreadComment,
+  ThreadStatus,
+} from '../../contract/index.ts';
 import { toIso } from '../../base/engine/outcomes.ts';
 import { setUp } from '../../base/engine/internal-buckets.ts';
 import { openKeys } from '../../base/engine/keys.ts';
@@ -10,10 +18,11 @@ import { COMMENTS_BUCKET } from '../../base/formats/internal-buckets.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { Ids } from '../ids/ids.ts';
 import { commentKey, encodeComment, commentTextsOf, withOtherTexts } from './format.ts';
-import { commentOf, commentsUnder, readCommentCopies, type StoredComment } from './threads.ts';
+import { encodeLink, encodeState, linkId, stateId } from './thread-format.ts';
+import { commentOf, readCommentCopies, readThreads, type StoredComment } from './threads.ts';
 
-export function addComment(engine: KeyEngine, params: NewComment, by: string): Promise<RecordComment> {
-  const { bucket, key, writeId = randomUUID(), mentions = [], origin: expected, ...written } = params;
+export function addComment(engine: KeyEngine, params: NewComment, by: string): Promise<ThreadComment> {
+  const { bucket, key, writeId = randomUUID(), mentions = [], origin: expected, replyTo, ...written } = params;
   const name = { bucket, key };
   return engine.keyOrder.run({ bucket: COMMENTS_BUCKET, key: writeId }, async () => {
     const ids = new Ids(engine);
@@ -23,17 +32,26 @@ export function addComment(engine: KeyEngine, params: NewComment, by: string): P
     const commentIds = origins.map((origin) =>
       createHash('sha256').update(`${origin} ${writeId} ${written.text}`).digest('hex').slice(0, 32),
     );
+    const threads = await readThreads(engine, records);
     for (const id of commentIds) {
       const copies = await readCommentCopies(engine, records, id, 'local-unfetched');
-      if (copies.length > 0) return commentOf(copies) ?? notFound('noSuchComment');
+      const listed = threads.comments.find((comment) => comment.id === id);
+      if (copies.length > 0) return listed ?? commentOf(copies) ?? notFound('noSuchComment');
     }
+    // The comment may have been deleted while the reply was typed.
+    if (replyTo !== undefined && threads.threadOf(replyTo).length === 0)
+      if ((await readCommentCopies(engine, records, replyTo, 'local-unfetched')).length === 0)
+        notFound('noSuchComment');
     const [id = ''] = commentIds;
     const record = records[0] ?? (await ids.findOrIssueId(name)) ?? notFound('noRecordToComment');
-    const at = timeAfter(engine, (await commentsUnder(engine, records)).at(-1)?.at);
+    const at = timeAfter(engine, threads.comments.at(-1)?.at);
     const comment = { record, id, ...written, by, at, mentions };
     await ids.pin(record, name);
-    await store(engine, [{ name: comment }], comment);
-    return comment;
+    const link = replyTo === undefined ? undefined : threads.firstOf(replyTo);
+    // A link without its comment shows nothing, so it is written first.
+    if (link !== undefined) await storeUnder(engine, [record], linkId(id), encodeLink(link));
+    await store(engine, [{ name: comment }], encodeComment(comment));
+    return { ...comment, ...(link !== undefined && { replyTo: link }) };
   });
 }
 
@@ -45,7 +63,7 @@ export function editComment(engine: KeyEngine, edit: CommentEdit, by: string): P
     const edited = { by, at: timeAfter(engine, (current.edited ?? current).at) };
     const mentioned = [...new Set([...mentions, ...(unseen.length > 0 ? current.mentions : [])])];
     const content = withOtherTexts({ ...current, text, mentions: mentioned, edited }, unseen);
-    await store(engine, copies, content);
+    await store(engine, copies, encodeComment(content));
     return { ...content, record, id };
   });
 }
@@ -58,16 +76,39 @@ export function deleteComment(engine: KeyEngine, name: CommentName): Promise<Rec
   });
 }
 
-export function restoreComment(engine: KeyEngine, comment: RecordComment): Promise<RecordComment> {
+/** The link and the state outlast a deletion, so the comment returns into its thread. */
+export function restoreComment(engine: KeyEngine, given: ThreadComment): Promise<RecordComment> {
+  const { replyTo: _link, resolved: _state, ...comment } = given;
   return withCopies(engine, comment, async (copies) => {
     const current = commentOf(copies);
     if (current !== undefined) return current;
     const ids = new Ids(engine);
     // The Trash may have been emptied, and nothing would erase the comment again.
     await ids.pin(comment.record, (await ids.resolve(comment.record)) ?? notFound('noRecordToComment'));
-    await store(engine, copies.length > 0 ? copies : [{ name: comment }], comment);
+    await store(engine, copies.length > 0 ? copies : [{ name: comment }], encodeComment(comment));
     return comment;
   });
+}
+
+/** @param by `undefined` reopens the thread. */
+export async function setThreadState(
+  engine: KeyEngine,
+  { record, id, seen }: CommentResolution,
+  by: string | undefined,
+): Promise<ThreadStatus> {
+  const records = await idsOfRecord(engine, record);
+  const threads = await readThreads(engine, records);
+  const [first, thread] = [threads.firstOf(id), threads.threadOf(id)];
+  const [oldest = notFound('noSuchComment')] = thread;
+  const replies = thread.flatMap((comment) => (comment.id === first ? [] : comment.id));
+  const known = replies.filter((reply) => seen?.includes(reply) ?? true);
+  const resolver = by === undefined ? undefined : (oldest.resolved ?? { by, at: timeAfter(engine, thread.at(-1)?.at) });
+  const status = { record: oldest.record, id: first };
+  // A repeated request keeps the first resolver. A reopening is always written, to win over a concurrent resolution.
+  if (resolver !== undefined && oldest.resolved !== undefined) return { ...status, resolved: resolver };
+  const state = encodeState(resolver === undefined ? {} : { resolved: { ...resolver, seen: known } });
+  await storeUnder(engine, [oldest.record, ...records], stateId(first), state);
+  return { ...status, ...(resolver && known.length === replies.length && { resolved: resolver }) };
 }
 
 function withCopies(
@@ -75,23 +116,40 @@ function withCopies(
   { record, id }: CommentName,
   change: (copies: readonly StoredComment[]) => Promise<RecordComment>,
 ): Promise<RecordComment> {
+  return engine.keyOrder.run({ bucket: COMMENTS_BUCKET, key: id }, async () =>
+    change(await readCommentCopies(engine, await idsOfRecord(engine, record), id)),
+  );
+}
+
+async function idsOfRecord(engine: KeyEngine, record: string): Promise<readonly string[]> {
+  const ids = new Ids(engine);
+  const name = await ids.resolve(record);
+  const identity = name === null ? undefined : await ids.identify(name);
+  return [...new Set([record, ...(identity?.ids ?? [])])];
+}
+
+/** Replaces a link or a state under all ids that have it, or creates it under the first. */
+function storeUnder(
+  engine: KeyEngine,
+  records: readonly [string, ...string[]],
+  id: string,
+  value: Uint8Array,
+): Promise<void> {
   return engine.keyOrder.run({ bucket: COMMENTS_BUCKET, key: id }, async () => {
-    const ids = new Ids(engine);
-    const name = await ids.resolve(record);
-    const identity = name === null ? undefined : await ids.identify(name);
-    return change(await readCommentCopies(engine, [...new Set([record, ...(identity?.ids ?? [])])], id));
+    const copies = await readCommentCopies(engine, [...new Set(records)], id, 'local-unfetched');
+    await store(engine, copies.length > 0 ? copies : [{ name: { record: records[0], id } }], value);
   });
 }
 
-/** @param content `undefined` deletes the comment. */
+/** @param value `undefined` deletes the key. */
 async function store(
   engine: KeyEngine,
   copies: readonly (Pick<StoredComment, 'name'> & Partial<StoredComment>)[],
-  content: CommentContent | undefined,
+  value: Uint8Array | undefined,
 ): Promise<void> {
   await setUp(engine, COMMENTS_BUCKET);
   const access = openKeys(engine);
-  const put = { bucket: COMMENTS_BUCKET, value: content && encodeComment(content), contentType: 'application/json' };
+  const put = { bucket: COMMENTS_BUCKET, value, contentType: 'application/json' };
   for (const { name, read } of copies)
     await access.write({ ...put, key: commentKey(name), ...(read && { context: read.context }) });
 }

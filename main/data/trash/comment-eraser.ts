@@ -12,7 +12,8 @@ import { type Progress, WorkQueue } from '../../base/runtime/work-queue.ts';
 import { COMMENTS_BUCKET } from '../../base/formats/internal-buckets.ts';
 import { mapLimit } from '../../shared/each-limit.ts';
 import { keyId } from '../../shared/same-key.ts';
-import { hasComments, parseCommentKey } from '../comments/format.ts';
+import { hasComments } from '../comments/format.ts';
+import { parseThreadKey } from '../comments/thread-format.ts';
 import { idOfEntry } from '../ids/registry-format.ts';
 import { Registry } from '../ids/registry.ts';
 import { historyWithStays, mayHaveReplaced } from '../moves/deleted/deleted-records.ts';
@@ -62,7 +63,7 @@ export function eraseEmptiedComments(scope: Scope, init: EraserInit): void {
     ...QUEUE,
     async run() {
       const rows = (await hasWork()) ? await storedRows(store, COMMENTS_BUCKET, '', { liveOnly: true }) : [];
-      for (const id of new Set(rows.map(({ key }) => parseCommentKey(key)?.record))) {
+      for (const id of new Set(rows.map(({ key }) => parseThreadKey(key)?.record))) {
         if (id !== undefined) records.add(id);
         await records.idle();
       }
@@ -70,7 +71,7 @@ export function eraseEmptiedComments(scope: Scope, init: EraserInit): void {
     },
   });
   scans.add(undefined, FIRST_SCAN_MS);
-  scope.onStop(engine.onKeyChange(COMMENTS_BUCKET, (key) => check(parseCommentKey(key)?.record)));
+  scope.onStop(engine.onKeyChange(COMMENTS_BUCKET, (key) => check(parseThreadKey(key)?.record)));
   scope.onStop(engine.onKeyChange(IDS_BUCKET, (key) => check(idOfEntry(key))));
   scope.onStop(
     engine.onKeyChange(TRASH_BUCKET, (key) => {

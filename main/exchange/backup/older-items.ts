@@ -14,7 +14,7 @@ import type { KeyName, OlderItem, OlderItems } from '../../contract/index.ts';
 import { type DerivedFrom, locateVersionRecord } from '../../data/moves/identity.ts';
 import { movePortsOf } from '../../data/moves/ports.ts';
 import { keyId } from '../../shared/same-key.ts';
-import { isComment } from './restored-comments.ts';
+import { threadKindOf } from './restored-comments.ts';
 import { type ImportChoice, importLines } from './transfer-import.ts';
 
 const LISTED_MAX = 1_000;
@@ -45,7 +45,7 @@ export async function findOlderItems(
     dryRun: true,
     onLacking(line, becomes) {
       const group = GROUPS.get(line.bucket);
-      const isListed = line.bucket === COMMENTS_BUCKET ? isComment(line) : line.siblings.some(isLive);
+      const isListed = line.bucket === COMMENTS_BUCKET ? threadKindOf(line) === 'comment' : line.siblings.some(isLive);
       if (group === undefined && internalBucket(line.bucket) !== undefined) return;
       if (becomes === undefined && !isListed) return;
       const name = itemNameOf(line);

@@ -24,7 +24,7 @@ import { importCommand, isBackedUp, LINE_BYTES_MAX } from './backup-line.ts';
 import { BackupRecords } from '../../data/moves/backups/backed-up.ts';
 import { restoreSuperseded, type RestoreSupersededInit } from './restore-superseded.ts';
 import { type Defer, importKey } from './key-import.ts';
-import { restoreComment, isComment, isOfDeparted } from './restored-comments.ts';
+import { isOfDeparted, restoreComment, threadKindOf } from './restored-comments.ts';
 import { propertyIn } from '../../data/folder-properties/properties.ts';
 import { noteMove } from './restored-links.ts';
 import type { Files } from '../../data/files/files.ts';
@@ -355,7 +355,8 @@ class ImportRun {
       await this.#restorePartOrQuota(asked);
       return;
     }
-    if (asked.kind === 'import' && isComment(asked) && !(await this.#admitComment(line, asked))) return;
+    if (asked.kind === 'import' && threadKindOf(asked) !== undefined && !(await this.#admitComment(line, asked)))
+      return;
     if (asked.kind === 'record') await this.#begin(asked.bucket);
     const command = await this.#renamed(asked);
     if (command.kind !== 'import-bucket' && !this.#dryRun) await this.#claimFiles(command);

@@ -16,13 +16,14 @@ import { setUp } from '../../base/engine/internal-buckets.ts';
 import { type Keys, openKeys } from '../../base/engine/keys.ts';
 import { savedFile, type SavedFile } from '../../base/runtime/saved.ts';
 import { COMMENTS_BUCKET } from '../../base/formats/internal-buckets.ts';
-import { commentKey, encodeComment, hasComments } from '../../data/comments/format.ts';
+import { commentKey, hasComments } from '../../data/comments/format.ts';
+import { joinValues } from '../../data/comments/thread-format.ts';
 import {
-  commentOf,
-  commentsUnder,
   readCommentCopies,
   readThread,
+  readThreads,
   type StoredComment,
+  valuesOf,
 } from '../../data/comments/threads.ts';
 import { findRecord, Ids } from '../../data/ids/ids.ts';
 import { isLive } from '../../base/formats/versions.ts';
@@ -72,7 +73,7 @@ export class MovedComments {
     const target = this.#target;
     if (!hasComments(engine)) return;
     const sourceIds = [...((await new Ids(engine).identify(from))?.ids ?? [])];
-    const comments = (await commentsUnder(engine, sourceIds)).map(({ record, id }) => ({ record, id }));
+    const comments = (await readThreads(engine, sourceIds)).comments.map(({ record, id }) => ({ record, id }));
     if (comments.length === 0) return;
     if (!(await target.level.reach('comments')))
       throw new ApiError('NEEDS_UPDATE', t.phrase('commentsNotMoved', { team: target.name }));
@@ -81,7 +82,7 @@ export class MovedComments {
     if (targetId === null) throw new ApiError('CHANGED_MEANWHILE', t.phrase('changed'));
     await ids.pin(targetId, to);
     await setUp(target.engine, COMMENTS_BUCKET);
-    for (const { id } of comments)
+    for (const id of await withParts(engine, sourceIds, comments))
       await merge(target, { record: targetId, id }, await readCommentCopies(engine, sourceIds, id));
     this.#threads.set(keyId(from), { ...from, sourceIds, targetId, comments });
     this.#needsSave = true;
@@ -95,7 +96,7 @@ export class MovedComments {
   async erase(name: KeyName): Promise<void> {
     const thread = this.#threads.get(keyId(name));
     if (thread === undefined) return;
-    for (const { id } of thread.comments) {
+    for (const id of await withParts(this.#source.engine, thread.sourceIds, thread.comments)) {
       const copies = await readCommentCopies(this.#source.engine, thread.sourceIds, id);
       // The comment may have been edited since it was copied.
       await merge(this.#target, { record: thread.targetId, id }, copies);
@@ -105,11 +106,13 @@ export class MovedComments {
 
   /** Returns the comments that `erase` has deleted. Those that were added in the target stay private. */
   async restore(): Promise<void> {
-    for (const { targetId, comments } of this.#threads.values())
-      for (const name of comments) {
-        const [here] = await readCommentCopies(this.#source.engine, [name.record], name.id);
-        if (here?.read.siblings.every((one) => writeKind(one) === 'depart') ?? true)
-          await merge(this.#source, name, await readCommentCopies(this.#target.engine, [targetId], name.id));
+    const [source, target] = [this.#source.engine, this.#target.engine];
+    for (const { sourceIds, targetId, comments } of this.#threads.values())
+      for (const id of await withParts(target, [targetId], comments)) {
+        const here = await readCommentCopies(source, sourceIds, id);
+        const name = comments.find((comment) => comment.id === id) ?? here[0]?.name ?? comments[0];
+        if (name && here.every(({ read }) => read.siblings.every((sibling) => writeKind(sibling) === 'depart')))
+          await merge(this.#source, { record: name.record, id }, await readCommentCopies(target, [targetId], id));
       }
   }
 
@@ -135,14 +138,25 @@ export class MovedComments {
     const { engine } = this.#target;
     for (const { targetId, comments } of this.#threads.values())
       if ((await findRecord(engine, targetId)).state === 'deleted')
-        for (const { id } of comments) await remove(this.#target, await readCommentCopies(engine, [targetId], id));
+        for (const id of await withParts(engine, [targetId], comments))
+          await remove(this.#target, await readCommentCopies(engine, [targetId], id));
   }
 }
 
-/** Joins the other team's copies of a comment with the one that this team may have. */
+/** The ids of the comments, preceded by those of their states and links. */
+async function withParts(
+  engine: Side['engine'],
+  records: readonly string[],
+  comments: readonly CommentName[],
+): Promise<readonly string[]> {
+  const ids = comments.map(({ id }) => id);
+  return [...(await readThreads(engine, records)).partsOf(ids), ...ids];
+}
+
+/** Joins the other team's copies of a comment, link or state with the one that this team may have. */
 async function merge({ engine, access }: Side, name: CommentName, copies: readonly StoredComment[]): Promise<void> {
   const own = await readCommentCopies(engine, [name.record], name.id);
-  const [before, value] = [commentOf(own), commentOf([...own, ...copies])].map((one) => one && encodeComment(one));
+  const [before, value] = [own, [...own, ...copies]].map((some) => joinValues(commentKey(name), valuesOf(some)));
   if (value === undefined || (before !== undefined && Buffer.compare(before, value) === 0)) return;
   const put = { bucket: COMMENTS_BUCKET, key: commentKey(name), value, contentType: 'application/json' };
   await access.write({ ...put, ...(own[0] && { context: own[0].read.context }) });

@@ -4,7 +4,7 @@ import type { Engine } from '../../base/engine/engine.ts';
 import { unlessRefused } from '../../base/engine/outcomes.ts';
 import { COMMENTS_BUCKET, EXPIRY_BUCKET, SEARCH_BUCKET, TITLES_BUCKET } from '../../base/formats/internal-buckets.ts';
 import type { UnsyncedChange, UnsyncedChanges } from '../../contract/device/closing.ts';
-import { parseCommentKey } from '../../data/comments/format.ts';
+import { parseThreadKey } from '../../data/comments/thread-format.ts';
 import { findRecord } from '../../data/ids/ids.ts';
 import { keyId, keyNameOf } from '../../shared/same-key.ts';
 
@@ -44,6 +44,6 @@ function changesOf(writes: readonly HereOnlyWrite[]): readonly Change[] {
 function changeOf({ ref: { bucket, key }, effect }: HereOnlyWrite): Change | undefined {
   if (effect !== 'edit' && effect !== 'deletion') return undefined;
   if (KEYED_BY_FOLDER.has(bucket)) return { kind: 'folder', bucket: key, key: '' };
-  if (bucket === COMMENTS_BUCKET) return parseCommentKey(key);
+  if (bucket === COMMENTS_BUCKET) return parseThreadKey(key);
   return isInternalBucket(bucket) ? undefined : { kind: effect, bucket, key };
 }

@@ -177,6 +177,8 @@ async function comments(): Promise<void> {
   await examples('names', /Front desk\nperson +Ada/);
   await examples('comment', /^(?<COMMENT>\w+\/\w+)\n/);
   await examples('comments', /mentions Ada\n +Needs a new battery/);
+  await examples('resolve-comment', /^resolved \w+\/\w+\n$/);
+  await examples('reopen-comment', /^reopened \w+\/\w+\n$/);
   await examples('edit-comment', /Needs two batteries/);
   await writeFile(join(cwd, 'comment.json'), await run(nextExample('delete-comment'), /^\{/));
   await examples('restore-comment', /Needs two batteries/);

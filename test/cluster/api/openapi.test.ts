@@ -284,6 +284,9 @@ test('responses fit the document: records, columns and spreadsheets', TIMEOUT, a
   });
   await send(`PUT /v1/comments/${comment.record}/${comment.id}`, { body: { text: 'Blunt?' } });
   await send('POST /v1/comments/restore', { body: await json(`DELETE /v1/comments/${comment.record}/${comment.id}`) });
+  await send(`POST ${STOCK}/keys/Saw/comments`, { body: { text: 'No', replyTo: comment.id } });
+  await send(`POST /v1/comments/${comment.record}/${comment.id}/reopen`);
+  await send(`POST /v1/comments/${comment.record}/${comment.id}/resolve`);
   await send(`GET ${STOCK}/keys/Saw/comments`);
   await send('GET /v1/inbox');
   await send('POST /v1/inbox/read', { body: { ids: [comment.id] } });

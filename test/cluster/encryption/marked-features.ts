@@ -116,6 +116,8 @@ export const FEATURES: Readonly<Record<string, (use: Use) => Promise<void>>> = {
     const added = await call('addComment', { ...(await note(use)), text: word, mentions: [word], quote: word });
     const comment = { record: added.record, id: added.id };
     await call('editComment', { ...comment, text: `${word}?` });
+    await call('resolveComment', comment);
+    await call('reopenComment', comment);
     await call('restoreComment', await call('deleteComment', comment));
     await call('markRead', { ids: [comment.id] });
   },

@@ -108,6 +108,8 @@ test('a phone can make only the calls declared for phones', async () => {
     'readFile',
     'recordIds',
     'renameChoices',
+    'reopenComment',
+    'resolveComment',
     'resolveIds',
     'resolveLinks',
     'restoreComment',
