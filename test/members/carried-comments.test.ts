@@ -38,7 +38,7 @@ async function thread(device: Device, key: string): Promise<readonly string[]> {
   return (await device.call('comments', { bucket, key })).comments.map(({ text }) => text);
 }
 
-/** The texts on the device, including earlier versions. A read mark counts as `read`. */
+/** The texts on the device, including earlier versions. Other keys count as `read`, `link` and `state`. */
 async function stored(team: VirtualTeam, device: Device): Promise<readonly string[]> {
   const { engine } = device.member.backend.activeSession;
   const here = { bucket: COMMENTS_BUCKET, isHere: true };
@@ -47,7 +47,7 @@ async function stored(team: VirtualTeam, device: Device): Promise<readonly strin
   for (const { key } of (await team.run(execute(engine, list, 'listed'))).entries) {
     const history = await team.run(execute(engine, { kind: 'history', ...here, key, withOlder: true }, 'history'));
     for (const { value } of [...history.siblings, ...history.versions])
-      if (value) texts.add(key.startsWith('read/') ? 'read' : JSON.parse(Buffer.from(value).toString()).text);
+      if (value) texts.add(/^read|link$|state$/.exec(key)?.[0] ?? JSON.parse(Buffer.from(value).toString()).text);
   }
   return [...texts].sort();
 }
@@ -142,6 +142,43 @@ for (const kind of ['full', 'daily', 'one-bucket', 'plain-bucket'])
     await team.pass(30_000);
     assert.deepEqual(await thread(shop, 'Plan'), ['Why?']);
   });
+
+// @tier ci
+test('a resolved thread survives a backup, an emptied Trash and a move to another team', TIMEOUT, async (t) => {
+  const team = new VirtualTeam(t);
+  const [shop, mine, other] = [await office(team, 'shop'), await office(team, 'mine'), await office(team, 'other')];
+  await shop.call('beginBucket', { bucket });
+  await save(shop, 'Plan');
+  const { record, id } = await comment(shop, 'Plan', 'When?');
+  await shop.call('addComment', { bucket, key: 'Plan', text: 'May', replyTo: id });
+  await shop.call('resolveComment', { record, id });
+  await shop.call('deleteComment', { record, id });
+  const expectThread = async (device: Device): Promise<void> => {
+    const { comments } = await device.call('comments', { bucket, key: 'Plan' });
+    assert.deepEqual(
+      comments.map(({ text, replyTo, resolved }) => [text, replyTo, resolved?.by]),
+      [['May', id, 'shop']],
+    );
+  };
+  const backup = await backUp(team, shop, 'one-bucket');
+  await restore(team, other, backup);
+  await expectThread(other);
+
+  const move = await send(shop, mine, 'Plan');
+  await expectThread(mine);
+  assert.deepEqual(await stored(team, shop), []);
+  await shop.call('undoTeamCopy', { id: move.id });
+  await shop.call('awaitJob', { id: move.id });
+  await expectThread(shop);
+  assert.deepEqual(await stored(team, mine), []);
+
+  await shop.call('deleteRecord', { bucket, key: 'Plan' });
+  await shop.call('emptyTrash', {});
+  await stores(team, shop, []);
+  await restore(team, shop, backup, true);
+  await team.pass(30_000);
+  await expectThread(shop);
+});
 
 // @tier ci
 test('a move takes comments along, and its undo returns them', TIMEOUT, async (t) => {

@@ -164,3 +164,60 @@ test('an undeleted record has its comments again, and a reused title has none', 
   const { found, comments } = await ada.call('comments', PLAN);
   assert.deepEqual([found, comments], [true, []]);
 });
+
+async function threadsAt(device: Device, name: KeyName): Promise<string[]> {
+  const { comments } = await device.call('comments', name);
+  const textOf = (id: string): string => comments.find((comment) => comment.id === id)?.text ?? 'deleted';
+  return comments.map(
+    ({ text, replyTo, resolved }) =>
+      `${replyTo ? `${textOf(replyTo)} > ` : ''}${text}${resolved ? ` ✓ ${resolved.by}` : ''}`,
+  );
+}
+
+test('replies are one level deep, and outlast their comment', async (t) => {
+  const { ada, ben } = await teamWithPlan(t);
+  const { record, id } = await ada.call('addComment', { ...PLAN, text: 'When?' });
+  await ada.call('addComment', { ...PLAN, text: 'Who?' });
+  const draft = { ...PLAN, text: 'May', replyTo: id, writeId: 'may' };
+  const reply = await ben.call('addComment', draft);
+  assert.deepEqual(await ada.call('addComment', draft), reply);
+  assert.equal((await ada.call('addComment', { ...PLAN, text: 'Thanks', replyTo: reply.id })).replyTo, id);
+  assert.deepEqual(await threadsAt(ben, PLAN), ['When?', 'Who?', 'When? > May', 'When? > Thanks']);
+
+  const deleted = await ada.call('deleteComment', { record, id });
+  assert.equal((await ben.call('resolveComment', { record, id: reply.id })).id, id);
+  assert.deepEqual(await threadsAt(ada, PLAN), ['Who?', 'deleted > May ✓ ben', 'deleted > Thanks ✓ ben']);
+  await ada.call('restoreComment', deleted);
+  const listed = (await ada.call('comments', PLAN)).comments[2]!;
+  await ada.call('deleteComment', { record, id: listed.id });
+  await ada.call('restoreComment', listed);
+  assert.deepEqual(await threadsAt(ben, PLAN), ['When? ✓ ben', 'Who?', 'When? > May ✓ ben', 'When? > Thanks ✓ ben']);
+
+  const unknown = '0'.repeat(32);
+  await assert.rejects(ada.call('addComment', { ...PLAN, text: 'Lost', replyTo: unknown }), { code: 'NOT_FOUND' });
+  await assert.rejects(ada.call('resolveComment', { record, id: unknown }), { code: 'NOT_FOUND' });
+});
+
+test('a resolution covers only the replies that were seen, and loses to a concurrent reopening', async (t) => {
+  const { team, ada, ben, meet } = await teamWithPlan(t);
+  const { record, id } = await ada.call('addComment', { ...PLAN, text: 'When?' });
+  await team.until(() => ben.call('addComment', { ...PLAN, text: 'May', replyTo: id }));
+  assert.deepEqual(await ada.call('resolveComment', { record, id, seen: [] }), { record, id });
+  assert.deepEqual(await threadsAt(ben, PLAN), ['When?', 'When? > May']);
+
+  await team.separate([ada], [ben]);
+  for (const device of [ada, ben]) {
+    await device.call('addComment', { ...PLAN, text: device.name, replyTo: id });
+    await device.call('resolveComment', { record, id });
+    await team.pass(1_000);
+  }
+  await meet();
+  for (const device of [ada, ben])
+    assert.ok((await device.call('comments', PLAN)).comments.every(({ resolved }) => resolved?.by === 'ben'));
+
+  await team.separate([ada], [ben]);
+  for (const device of [ada, ben]) await device.call('reopenComment', { record, id });
+  await ben.call('resolveComment', { record, id });
+  await meet();
+  assert.deepEqual(await threadsAt(ben, PLAN), ['When?', 'When? > May', 'When? > ada', 'When? > ben']);
+});

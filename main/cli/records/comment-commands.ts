@@ -14,12 +14,13 @@ export async function comments(call: Invocation): Promise<ExitCode> {
 }
 
 export async function comment(call: Invocation): Promise<ExitCode> {
+  const question = call.option('reply-to');
   const added = await call.api.addComment({
     ...keyNamed(call),
     text: call.word(2, 'TEXT'),
     mentions: call.all('mention'),
     quote: call.option('quote'),
-    replyTo: call.option('reply-to')?.replace(/^\w+\//, ''),
+    replyTo: question === undefined ? undefined : parseCommentName(question).id,
     writeId: call.option('write-id'),
   });
   return call.print(added, ({ record, id }) => `${record}/${id}\n`);
@@ -84,7 +85,11 @@ export async function markRead(call: Invocation): Promise<ExitCode> {
 }
 
 function commentNamed(call: Invocation): CommentName {
-  const [, record, id] = /^(\w+)\/(\w+)$/.exec(call.word(0, 'COMMENT')) ?? [];
+  return parseCommentName(call.word(0, 'COMMENT'));
+}
+
+function parseCommentName(text: string): CommentName {
+  const [, record, id] = /^(\w+)\/(\w+)$/.exec(text) ?? [];
   if (record === undefined || id === undefined)
     throw new CliError(1, 'COMMENT has the form RECORD/ID, as "ringleaf comments" prints it');
   return { record, id };

@@ -1,5 +1,5 @@
 /** Operations and laws of comments. Step 17 writes the text `c17`. */
-import type { CommentName } from '../../../main/contract/index.ts';
+import type { CommentName, ThreadComment } from '../../../main/contract/index.ts';
 import { COMMENTS_BUCKET } from '../../../main/base/formats/internal-buckets.ts';
 import { hasCode, readKey } from '../../../main/shared/reads.ts';
 import { demand } from '../checkers/violation.ts';
@@ -14,8 +14,42 @@ import type { Comment, World } from './world.ts';
 const anyComment = (choose: Choices): string[] => [choose.among(choose.person.world.comments.keys())];
 
 export const COMMENT_OPERATIONS: Readonly<Record<string, Operation>> = {
-  comment: { weight: 3, draw: (choose) => [choose.thing()], run: add },
-  mention: { weight: 4, isBasic: true, draw: (choose) => [choose.thing(), anyUser(choose)], run: add },
+  comment: { weight: 3, draw: (choose) => [choose.thing()], run: (person, thing) => add(person, thing) },
+  mention: {
+    weight: 4,
+    isBasic: true,
+    draw: (choose) => [choose.thing(), anyUser(choose)],
+    run: (person, thing, user) => add(person, thing, user),
+  },
+  reply: {
+    weight: 3,
+    draw: anyComment,
+    async run(person, step) {
+      const comment = await open(person, step);
+      await add(person, comment.thing, undefined, comment);
+    },
+  },
+  'resolve-thread': {
+    weight: 3,
+    draw: anyComment,
+    async run(person, step) {
+      const { name, thread, listed } = await open(person, step);
+      const shown = listed.filter(({ id, replyTo = id }) => replyTo === thread.id);
+      const { resolved } = await person.api.resolveComment(name);
+      demand(resolved !== undefined, 'effect', () => `the thread of c${step} stays open`);
+      if (shown.some((comment) => comment.resolved === undefined))
+        thread.states.push({ ...person.now, shown: shown.map(({ id }) => id) });
+    },
+  },
+  'reopen-thread': {
+    weight: 1,
+    draw: anyComment,
+    async run(person, step) {
+      const { name, thread } = await open(person, step);
+      await person.api.reopenComment(name);
+      thread.states.push(person.now);
+    },
+  },
   read: {
     weight: 4,
     isBasic: true,
@@ -48,12 +82,12 @@ export const COMMENT_OPERATIONS: Readonly<Record<string, Operation>> = {
   },
 };
 
-/** Every device shows each thing with the latest texts of its own comments. */
+/** Every device shows each thing with the latest texts of its own comments, each in its thread. */
 export async function* wrongThreads({ world, view }: { world: World; view: View }): AsyncIterable<string> {
   const { model } = world;
   for (const device of world.comments.size > 0 ? world.devices : []) {
     const shown = await threadsOf(apiOf(device), view);
-    for (const [step, { id, thing, writes }] of world.comments) {
+    for (const [step, { id, thing, writes, thread }] of world.comments) {
       const twins = model.withJoined(thing);
       world.exemptions.note('comments, erased: comments that may pass to a joined twin', id, model.isJoined(thing));
       const places = twins.map((twin) => view.find((item) => item.thing === twin)?.place);
@@ -63,13 +97,29 @@ export async function* wrongThreads({ world, view }: { world: World; view: View 
       );
       const copies = shown.filter((one) => one.id === id);
       // A thing that returns after its comments were erased has those of a backup or of the other team, or none.
-      const isRight = twins.some((twin) => model.events(twin, 'purge', 'depart').length > 0)
+      const mayHaveReturned = twins.some((twin) => model.events(twin, 'purge', 'depart').length > 0);
+      const isRight = mayHaveReturned
         ? copies.every((one) => places.includes(one.place))
         : expected.includes(copies.map((one) => `${one.place} ${one.texts}`).join());
       if (!isRight)
         yield `${device.name} shows c${step} of ${thing} as ${JSON.stringify(copies)}, not [${expected.join(' or ')}]`;
+      if (copies.some(({ first }) => first !== thread.id)) yield `${device.name} shows c${step} in another thread`;
+      const inThread = shown.filter(({ first }) => first === thread.id).map((comment) => comment.id);
+      const isResolved = isResolvedWith(thread, inThread);
+      if (!mayHaveReturned && copies.some((copy) => copy.isResolved !== isResolved))
+        yield `${device.name} shows c${step} as ${isResolved ? 'open' : 'resolved'}`;
     }
   }
+}
+
+/** A reopening beats a concurrent resolution, and so does a reply that no resolver was shown. */
+function isResolvedWith({ id: first, states }: Comment['thread'], comments: readonly string[]): boolean {
+  const last = latest(states);
+  return (
+    last.length > 0 &&
+    last.every(({ shown }) => shown !== undefined) &&
+    comments.every((id) => id === first || last.some(({ shown }) => shown?.includes(id)))
+  );
 }
 
 /** An Inbox has the mentions of its user and the replies to them, and knows what they have read on any device. */
@@ -112,7 +162,7 @@ export async function* unerasedComments({ world }: { world: World }): AsyncItera
     const page = await member.backend.activeSession.engine.execute(list);
     demand(page.kind === 'listed', 'erased', () => `${name} cannot list comments`);
     for (const [step, { id, thing }] of erased)
-      for (const { key } of page.entries) if (key.endsWith(id)) yield `${name} keeps c${step} of ${thing} at ${key}`;
+      for (const { key } of page.entries) if (key.includes(id)) yield `${name} keeps c${step} of ${thing} at ${key}`;
   }
 }
 
@@ -135,12 +185,12 @@ export async function commentsOn({ api, world, model, now }: Person, item: Item)
 }
 
 /** Sends the request twice, as a client does that has lost the response. */
-async function add(person: Person, thing: string, mentioned?: string): Promise<void> {
+async function add(person: Person, thing: string, mentioned?: string, question?: Comment): Promise<void> {
   const { api, world, now } = person;
   const { place } = person.open(thing);
   const text = `c${now.step}`;
   const mentions = mentioned === undefined ? [] : [await pickName(person, mentioned)];
-  const draft = { ...nameOf(place), text, mentions, writeId: text };
+  const draft = { ...nameOf(place), text, mentions, writeId: text, ...(question && { replyTo: question.id }) };
   const { id } = await api.addComment(draft).catch(async (error: unknown) => {
     // A comment needs its record's id, which a device that is still joining has to look up at another one.
     if (hasCode(error, 'QUORUM_UNREACHABLE')) await person.skipIfUnfetched();
@@ -150,12 +200,16 @@ async function add(person: Person, thing: string, mentioned?: string): Promise<v
   const { length } = (await api.comments(nameOf(place))).comments.filter((one) => one.text === text);
   demand(length === 1, 'effect', () => `${thing} has ${text} ${length} times`);
   const author = world.names.size > 0 ? userOf(person.device) : undefined;
-  world.comments.set(now.step, { id, thing, author, mentioned, readBy: new Set(), writes: [{ ...now, text }] });
+  const thread = question?.thread ?? { id, states: [] };
+  world.comments.set(now.step, { id, thing, author, mentioned, readBy: new Set(), writes: [{ ...now, text }], thread });
 }
 
-async function open(person: Person, step: string): Promise<Comment & { name: CommentName }> {
+async function open(
+  person: Person,
+  step: string,
+): Promise<Comment & { name: CommentName; listed: readonly ThreadComment[] }> {
   const comment = person.world.comments.get(Number(step)) ?? skip();
   const { comments } = await person.api.comments(nameOf(person.open(comment.thing).place));
   const { record, id } = comments.find((one) => one.id === comment.id) ?? skip();
-  return { ...comment, name: { record, id } };
+  return { ...comment, name: { record, id }, listed: comments };
 }

@@ -143,6 +143,16 @@ export const DEFECTS: Readonly<Record<string, Defect>> = {
     `${NOTE}; 5 ada comment t4; 6 ada edit-comment 5`,
     { editComment: nothing },
   ],
+  'a reply begins a thread of its own': [
+    'comments',
+    `${NOTE}; 5 ada comment t4; 6 ada reply 5`,
+    { addComment: (api, { replyTo: _dropped, ...comment }) => api.addComment(comment) },
+  ],
+  'the reopening of a thread is dropped': [
+    'comments',
+    `${NOTE}; 5 ada comment t4; 6 ada resolve-thread 5; 7 ada reopen-thread 5`,
+    { reopenComment: nothing },
+  ],
   'the comments of an emptied note stay stored': [
     'erased',
     `${NOTE}; 5 ada comment t4; 6 ada delete t4; 7 ada empty-trash`,

@@ -10,6 +10,8 @@ export const EXAMPLES: Readonly<Record<string, string>> = {
     '4 ada create shop/N4.md; 5 ada create shop/N5.md; 6 ben separate; 7 ada move t4 shop/A.md; 8 ada delete t5; 9 ada month-apart; 10 ben edit t4',
   'edits that are taken back stay so after a move':
     '4 ada create shop/N4.md; 5 ada edit t4; 6 ada create shop/N6.json; 7 ada edit t6; 12 ada edit t4; 13 ben separate; 14 ben take-back t4; 15 ben take-back t6; 16 ada move-bucket shop/ yard/',
+  'a reply made apart reopens a thread that was resolved after a move':
+    '4 ada create shop/N4.md; 5 ada comment t4; 6 ben separate; 7 ben reply 5; 8 ada move t4 shop/A.md; 9 ada resolve-thread 5; 10 ada heal; 11 cleo delete-comment 5; 12 cleo resolve-thread 7',
   'a taking applies to a stocktaking of the moved row':
     '4 ada create shop/N4.json; 5 ben separate; 6 ada move t4 shop/A.json; 7 ada stocktake t4; 8 ben take t4',
   'the undo of a filled column finds a moved row, and keeps its edit':

@@ -379,7 +379,10 @@ export async function checkBackup(world: World): Promise<void> {
     await world.team.pass(5_000);
   }
   demandSame('backup', 'the new team', (await viewOf(api)).map(describe), view.map(describe));
-  const threads = async (of: Api) => (await threadsOf(of, view)).map(({ place, texts }) => `${place} ${texts}`);
+  const threads = async (of: Api) =>
+    (await threadsOf(of, view)).map(
+      ({ place, texts, first, isResolved }) => `${place} ${texts} ${first} ${isResolved}`,
+    );
   demandSame('backup', 'the new team', await threads(api), await threads(apiOf(devices[0]!)));
   for await (const message of wrongLabels({ world, api, view })) demand(false, 'backup', () => message);
 }

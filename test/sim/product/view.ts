@@ -68,12 +68,23 @@ export async function trashOf(api: Api): Promise<readonly (Item & { readonly ver
 }
 
 /** The comments on the things of a view. */
-export async function threadsOf(api: Api, view: View): Promise<{ place: string; id: string; texts: string }[]> {
+interface ShownComment {
+  readonly place: string;
+  readonly id: string;
+  readonly texts: string;
+  /** The id of the thread's first comment. */
+  readonly first: string;
+  readonly isResolved: boolean;
+}
+
+export async function threadsOf(api: Api, view: View): Promise<ShownComment[]> {
   const threads = [...new Set(view.map(({ place }) => place))].map(async (place) =>
-    (await api.comments(nameOf(place))).comments.map(({ id, text, otherTexts = [] }) => ({
+    (await api.comments(nameOf(place))).comments.map(({ id, text, otherTexts = [], replyTo, resolved }) => ({
       place,
       id,
       texts: [text, ...otherTexts].sort().join(),
+      first: replyTo ?? id,
+      isResolved: resolved !== undefined,
     })),
   );
   return (await Promise.all(threads)).flat();

@@ -43,6 +43,13 @@ export interface Comment {
   readonly readBy: Set<string>;
   /** A deletion has no text. */
   readonly writes: (Moment & { readonly text?: string })[];
+  /** Shared by a comment and its replies. */
+  readonly thread: {
+    /** The id of the first comment. */
+    readonly id: string;
+    /** A resolution has the ids of the comments that were shown, and a reopening has none. */
+    readonly states: (Moment & { readonly shown?: readonly string[] })[];
+  };
 }
 
 interface Paper {
