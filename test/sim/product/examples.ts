@@ -11,7 +11,7 @@ export const EXAMPLES: Readonly<Record<string, string>> = {
   'edits that are taken back stay so after a move':
     '4 ada create shop/N4.md; 5 ada edit t4; 6 ada create shop/N6.json; 7 ada edit t6; 12 ada edit t4; 13 ben separate; 14 ben take-back t4; 15 ben take-back t6; 16 ada move-bucket shop/ yard/',
   'a reply made apart reopens a thread that was resolved after a move':
-    '4 ada create shop/N4.md; 5 ada comment t4; 6 ben separate; 7 ben reply 5; 8 ada move t4 shop/A.md; 9 ada resolve-thread 5; 10 ada heal; 11 cleo delete-comment 5; 12 cleo resolve-thread 7',
+    '4 ada create shop/N4.md; 5 ada comment t4; 6 ben separate; 7 ada heal; 8 ben separate; 9 ben reply 5; 10 ada move t4 shop/A.md; 11 ada resolve-thread 5; 12 ada heal; 13 cleo delete-comment 5; 14 cleo resolve-thread 9',
   'a taking applies to a stocktaking of the moved row':
     '4 ada create shop/N4.json; 5 ben separate; 6 ada move t4 shop/A.json; 7 ada stocktake t4; 8 ben take t4',
   'the undo of a filled column finds a moved row, and keeps its edit':
