@@ -8,6 +8,7 @@ import { syntaxTree } from '@codemirror/language';
 import type { EditorView } from '@codemirror/view';
 import { apply, changesFromSplices, trimmed, type Splice } from '../../../main/shared/merge/changes.ts';
 import { definitionsOf, type Definitions } from '../../../main/shared/links/markdown-definitions.ts';
+import type { QuotedPassage } from '../comments/quoted-passages.ts';
 import { draw, type DrawParts } from './draw.ts';
 import { LineBeside } from './line-beside.ts';
 import {
@@ -251,6 +252,24 @@ export class TableDom {
     const cell = this.#grid.rows[row]?.cells[column];
     cell?.classList.add('note-found');
     cell?.scrollIntoView({ block: 'nearest' });
+  }
+
+  /** Marks the cells that passages of the document reach into. */
+  showQuoted(passages: readonly QuotedPassage[], activeId: string | undefined): void {
+    const [start, { length }] = [this.from, this.#table.text];
+    const within = passages.filter(({ from, to }) => from < start + length && to > start);
+    for (const cell of this.#grid.querySelectorAll('.cm-quoted'))
+      cell.classList.remove('cm-quoted', 'cm-quoted-active');
+    for (const [row, { parts }] of within.length === 0 ? [] : this.#table.rows.entries())
+      for (const [column, part] of parts.entries()) {
+        const quoting = within.filter(({ from, to }) => from < start + part.to && to > start + part.from);
+        const passage = quoting.find(({ id }) => id === activeId) ?? quoting[0];
+        const cell = this.#grid.rows[row]?.cells[column];
+        if (passage === undefined || cell === undefined) continue;
+        cell.classList.add('cm-quoted');
+        cell.classList.toggle('cm-quoted-active', passage.id === activeId);
+        cell.dataset['thread'] = passage.id;
+      }
   }
 
   /** @param marks Teammates' unsaved edits, with offsets into the table's text. */

@@ -17,6 +17,7 @@ const stage = setStage(2, async () => {
     writeToAll(stage.member(), pathOf(bucket, key), { headers: { 'content-type': type }, body });
   await write('Stock', 'Bell', 'application/json', '{"stock":3,"shelf":"A3"}');
   await write('Notes', 'Monday', 'text/markdown', 'Order by Friday\n\n[[/Stock/Bell]]\n');
+  await write('Notes', 'Recipe', 'text/markdown', 'Heat to **55 °C** as [planned](http://a.example)\n\nStir.\n');
   await write('Notes', 'Plan.bin', 'application/octet-stream', Uint8Array.of(0, 255, 1));
 });
 
@@ -127,6 +128,53 @@ test('a quoted draft survives a refusal, a rename and a reload', TIMEOUT, async 
   await screenshot(page, 'comments-note');
   await assertUsable(page, 'the comments of a note');
   await close(opened);
+});
+
+test('a passage is marked until its thread is resolved, and an unsent reply reopens it', TIMEOUT, async () => {
+  const windows = [
+    await stage.open('#/keys/Notes/Recipe'),
+    await stage.open('#/keys/Notes/Recipe', stage.member(1)),
+  ] as const;
+  const [{ page: anna }, { page: ben }] = windows;
+  const marks = (page: Page, text: string) =>
+    soon(async () => assert.equal((await page.locator('.cm-quoted').allTextContents()).join(''), text));
+  await anna.getByTestId('add-comment').waitFor();
+  await anna.getByTestId('editor-text').press('Control+Home');
+  await anna.keyboard.press('Shift+End');
+  await anna.keyboard.press('Control+Shift+M');
+  await focused(anna, 'comment-input').fill('Too hot?');
+  await anna.keyboard.press('Control+Enter');
+  await marks(ben, 'Heat to 55 °C as planned');
+
+  await ben.getByText('55 °C', { exact: true }).click();
+  await ben.getByTestId('reply').click();
+  await focused(ben, 'comment-input').fill('No.');
+  await anna.getByTestId('editor-text').press('Control+Home');
+  await anna.keyboard.insertText('Then: ');
+  await ben.getByTestId('editor-text').getByText('Then:').waitFor();
+  await marks(ben, 'Heat to 55 °C as planned');
+  await anna.keyboard.press('Alt+Enter');
+  await focused(anna, 'editor-text').waitFor({ state: 'detached' });
+  await anna.keyboard.press('Enter');
+  await focused(anna, 'editor-text').waitFor();
+
+  await anna.getByRole('button', { name: 'Resolve', exact: true }).click();
+  await shows(anna);
+  await ben.getByText('Resolved by Anna Berg').waitFor();
+  await marks(ben, '');
+  await focused(ben, 'comment-input').press('Control+Enter');
+  await shows(anna, 'Too hot?', 'No.');
+  await marks(anna, 'Heat to 55 °C as planned');
+  await screenshotThemes(anna, 'comments-thread');
+  await assertUsable(anna, 'a thread and its passage');
+
+  await anna.getByRole('button', { name: 'Resolve', exact: true }).click();
+  await ben.getByRole('button', { name: 'Show resolved' }).click();
+  await shows(ben, 'Too hot?', 'No.');
+  assert.equal((await ben.getByTestId('toggle-comments').textContent())?.trim(), 'Comments');
+  await focused(anna, 'add-comment').press('Control+z');
+  await ben.getByText('Comments · 2').waitFor();
+  for (const opened of windows) await close(opened);
 });
 
 test('a phone comments on a file, and a reader reads it', TIMEOUT, async () => {

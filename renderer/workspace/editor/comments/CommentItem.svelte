@@ -18,9 +18,11 @@
     thread: Thread;
     /** The Inbox or a search led to this comment. */
     isTarget: boolean;
+    /** Shows the quoted passage. `undefined` if the text has no mark for it. */
+    onQuote: ((takesFocus: boolean) => void) | undefined;
     onDelete: () => void;
   }
-  let { comment, thread, isTarget, onDelete }: Props = $props();
+  let { comment, thread, isTarget, onQuote, onDelete }: Props = $props();
 
   const app = getApp();
   const { id, mentions } = $derived(comment);
@@ -79,7 +81,16 @@
     {/if}
   </div>
   <div class="words one-column">
-    {#if comment.quote}<blockquote dir="auto">{visibleText(comment.quote)}</blockquote>{/if}
+    {#if comment.quote && onQuote !== undefined}
+      <blockquote class="linked" dir="auto">
+        <!-- Only a key press moves the focus, because a tap would raise the phone's keyboard. -->
+        <button title={t('showPassage')} onclick={({ detail }) => onQuote(detail === 0)}>
+          {visibleText(comment.quote)}
+        </button>
+      </blockquote>
+    {:else if comment.quote}
+      <blockquote dir="auto">{visibleText(comment.quote)}</blockquote>
+    {/if}
     {#if edit?.base.id === id}
       {const { base, text } = $derived(edit)}
       <Composer
@@ -137,6 +148,26 @@
   .words {
     gap: var(--space-1);
     padding-left: 1.75rem;
+  }
+  li .words .linked {
+    border-left-color: color-mix(in oklab, var(--highlight) 70%, var(--warn));
+  }
+  .linked button {
+    display: block;
+    min-width: 1.5rem;
+    min-height: 1.5rem;
+    padding: 0;
+    border: 0;
+    background: none;
+    color: inherit;
+    font: inherit;
+    text-align: start;
+    white-space: inherit;
+    cursor: pointer;
+  }
+  .linked button:hover {
+    color: var(--text);
+    text-decoration: underline;
   }
   .text {
     overflow: hidden;

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The field for a new or an edited comment, with its list of people to mention. */
+  /** The field for a new comment, a reply or an edit, with its list of people to mention. */
   import { AtSign } from '@lucide/svelte';
   import { tick } from 'svelte';
   import type { RecordComment } from '../../../../main/contract/index.ts';
@@ -19,11 +19,12 @@
     text: string;
     /** The comment that is being edited. */
     base?: RecordComment;
+    isReply?: boolean;
     onInput: (text: string) => void;
     onSend: (mentions: readonly string[]) => Promise<void>;
     onCancel: () => void;
   }
-  let { text, base, onInput, onSend, onCancel }: Props = $props();
+  let { text, base, isReply = false, onInput, onSend, onCancel }: Props = $props();
 
   const OPTIONS_MAX = 6;
   const app = getApp();
@@ -108,8 +109,8 @@
     dir="auto"
     value={text}
     readonly={isLocked}
-    placeholder={t('placeholder')}
-    aria-label={t('yourComment')}
+    placeholder={t(isReply ? 'replyPlaceholder' : 'placeholder')}
+    aria-label={t(isReply ? 'yourReply' : 'yourComment')}
     aria-invalid={isTooLong}
     aria-autocomplete="list"
     aria-controls={offer === null ? undefined : id}

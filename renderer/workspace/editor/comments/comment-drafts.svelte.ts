@@ -1,17 +1,24 @@
 /**
- * The unsent comment and the unsaved edit of one thread. They outlast the page and the window, and are stored under
- * the record's origin, because its key can change and be reused.
+ * The unsent comment, unsent replies and unsaved edit of one record. They outlast the page and the window, and are
+ * stored under the record's origin, because its key can change and be reused.
  */
-import type { RecordComment } from '../../../../main/contract/index.ts';
+import type { ThreadComment } from '../../../../main/contract/index.ts';
 import { DraftSlot } from '../drafts/draft-slot.svelte.ts';
 import { hasStrings, readStoredItems, type DraftFormat, type DraftStorage } from '../drafts/drafts.ts';
 import type { WindowPresence } from '../../../client/window-presence.ts';
+
+interface ReplyDraft {
+  readonly text: string;
+  readonly writeId: string;
+}
 
 interface Drafts {
   /** `writeId` changes with the content, so only a retry of the same comment is deduplicated. */
   readonly fresh?: { readonly text: string; readonly quote: string; readonly writeId: string } | undefined;
   /** `base` is the comment as it was when editing began. */
-  readonly edit?: { readonly text: string; readonly base: RecordComment } | undefined;
+  readonly edit?: { readonly text: string; readonly base: ThreadComment } | undefined;
+  /** By the id of the thread. */
+  readonly replies?: Readonly<Record<string, ReplyDraft>>;
 }
 
 interface Options {
@@ -20,15 +27,23 @@ interface Options {
   readonly team: string;
 }
 
+/** Version 1 has no `version` and no `replies`. */
 const FORMAT: DraftFormat<Drafts> = {
-  encode: (drafts) => [JSON.stringify(drafts)],
+  encode: (drafts) => [JSON.stringify({ version: 2, ...drafts })],
   decode(json) {
-    const { fresh, edit } = (json ?? {}) as Drafts;
+    const { fresh, edit, replies } = (json ?? {}) as Drafts;
     const hasEdit =
       hasStrings(edit, ['text']) &&
       hasStrings(edit.base, ['record', 'id', 'text', 'by', 'at']) &&
       Array.isArray(edit.base.mentions);
-    return { ...(hasStrings(fresh, ['text', 'quote', 'writeId']) && { fresh }), ...(hasEdit && { edit }) };
+    const typed = Object.entries(replies ?? {}).filter(
+      ([, reply]) => hasStrings(reply, ['text', 'writeId']) && reply.text !== '',
+    );
+    return {
+      ...(hasStrings(fresh, ['text', 'quote', 'writeId']) && { fresh }),
+      ...(hasEdit && { edit }),
+      ...(typed.length > 0 && { replies: Object.fromEntries(typed) }),
+    };
   },
 };
 
@@ -45,7 +60,8 @@ export class CommentDrafts {
   }
 
   get isEmpty(): boolean {
-    return (this.value.fresh?.text ?? '') === '' && this.value.edit === undefined;
+    const { fresh, edit, replies = {} } = this.value;
+    return edit === undefined && [fresh, ...Object.values(replies)].every((draft) => !draft?.text);
   }
 
   /** Loads a record's drafts: this window's, or else a closed window's. The previous record's drafts stay stored. */
@@ -68,13 +84,23 @@ export class CommentDrafts {
     this.isOutOfSpace = this.#slot?.isOutOfSpace === true;
   }
 
+  /** `undefined` discards the reply. */
+  changeReply(id: string, reply: ReplyDraft | undefined): void {
+    const { [id]: _previous, ...others } = this.value.replies ?? {};
+    this.change({ replies: reply === undefined ? others : { ...others, [id]: reply } });
+  }
+
   /** Text that was typed while the stored draft was loading is appended to it. */
   #restore(stored: Drafts): void {
     const typed = this.value.fresh;
+    const replies = { ...stored.replies };
+    for (const [id, reply] of Object.entries(this.value.replies ?? {}))
+      replies[id] = { ...reply, text: [replies[id]?.text, reply.text].filter(Boolean).join('\n') };
+    const joined = Object.keys(replies).length === 0 ? stored : { ...stored, replies };
     const { fresh } = stored;
-    if (fresh === undefined || !typed?.text) return this.change(stored);
+    if (fresh === undefined || !typed?.text) return this.change(joined);
     this.change({
-      ...stored,
+      ...joined,
       fresh: { ...typed, text: `${fresh.text}\n${typed.text}`, quote: typed.quote || fresh.quote },
     });
   }

@@ -1,5 +1,5 @@
 /** The comments of the open key, and the changes to them. Each change joins the window's undo stack. */
-import type { CommentThread, KeyName, RecordComment } from '../../../../main/contract/index.ts';
+import type { CommentThread, KeyName, NewComment, RecordComment } from '../../../../main/contract/index.ts';
 import { keyId } from '../../../../main/shared/same-key.ts';
 import { newWriteId } from '../../../../main/shared/write-id.ts';
 import { action } from '../../../client/action.svelte.ts';
@@ -7,22 +7,26 @@ import { liveQuery, type LiveQuery } from '../../../client/live-query.svelte.ts'
 import { t } from '../../../content/comments/messages.ts';
 import { unreadIds } from '../../../content/comments/unread.ts';
 import type { App } from '../../../context/app.svelte.ts';
+import { notify } from '../../../ui/feedback/notices.ts';
+import { discussionsOf, type Discussion } from './discussions.ts';
 import { CommentDrafts } from './comment-drafts.svelte.ts';
 import { windowStorage } from '../../../client/window-storage.ts';
 
 export class Thread {
   readonly #app: App;
   #name: KeyName;
+  readonly #listed = new Set<string>();
   readonly query: LiveQuery<CommentThread>;
   /** The ids of the user's unread comments. */
   readonly unread: LiveQuery<ReadonlySet<string>>;
   readonly drafts: CommentDrafts;
 
-  /** A comment that is deleted during an edit stays, so that the typed text does not vanish. */
-  readonly comments = $derived.by((): readonly RecordComment[] => {
-    const stored = this.query.value?.comments ?? [];
-    const base = this.drafts.value.edit?.base;
-    return base === undefined || stored.some(({ id }) => id === base.id) ? stored : [...stored, base];
+  readonly comments = $derived.by(() => this.query.value?.comments ?? []);
+  readonly discussions = $derived.by((): readonly Discussion[] => {
+    const { edit, replies = {} } = this.drafts.value;
+    const discussions = discussionsOf(this.comments, edit?.base, Object.keys(replies), this.#listed);
+    for (const { id } of discussions) this.#listed.add(id);
+    return discussions;
   });
 
   /** Call it while a component initializes. `open` is reactive, and changes when the key moves. */
@@ -63,15 +67,33 @@ export class Thread {
   }
 
   async send(mentions: readonly string[]): Promise<void> {
-    const { client, undo } = this.#app;
     if (this.drafts.value.fresh === undefined) return;
     const { text, quote, writeId } = this.drafts.value.fresh;
-    const { origin } = this.drafts;
-    const comment = { ...this.#name, text: text.trim(), mentions, writeId, ...(quote !== '' && { quote }) };
-    const { record, id } = await undo.expect(client.addComment({ ...comment, ...(origin && { origin }) }));
-    undo.push({ label: t('addedStep'), undo: async () => void (await client.deleteComment({ record, id })) });
-    await this.query.refresh();
+    await this.#add({ text, mentions, writeId, ...(quote !== '' && { quote }) });
     this.drafts.change({ fresh: undefined });
+  }
+
+  writeReply(id: string, text: string): void {
+    this.drafts.changeReply(id, { text, writeId: newWriteId() });
+  }
+
+  /** A reply to a thread that has been deleted entirely begins a new thread. */
+  async sendReply({ id, stored }: Discussion, mentions: readonly string[]): Promise<void> {
+    const reply = this.drafts.value.replies?.[id];
+    if (reply === undefined) return;
+    const { text, writeId } = reply;
+    await this.#add({ text, writeId, mentions, ...(stored !== undefined && { replyTo: id }) });
+    this.drafts.changeReply(id, undefined);
+  }
+
+  async #add(content: Omit<NewComment, keyof KeyName>): Promise<void> {
+    const { client, undo } = this.#app;
+    const { origin } = this.drafts;
+    const comment = { ...this.#name, ...content, text: content.text.trim(), ...(origin && { origin }) };
+    const { record, id } = await undo.expect(client.addComment(comment));
+    const label = t(content.replyTo === undefined ? 'addedStep' : 'repliedStep');
+    undo.push({ label, undo: async () => void (await client.deleteComment({ record, id })) });
+    await this.query.refresh();
   }
 
   async saveEdit(mentions: readonly string[]): Promise<void> {
@@ -88,6 +110,24 @@ export class Thread {
     }
     this.drafts.change({ edit: undefined });
   }
+
+  /** @param discussion The thread as it is on screen. Any other reply keeps it open. */
+  readonly toggleResolved = action(async ({ stored, replies, resolved }: Discussion) => {
+    if (stored === undefined) return;
+    const { client, undo } = this.#app;
+    const name = { record: stored.record, id: stored.id };
+    const reopen = async (): Promise<void> => void (await client.reopenComment(name));
+    const resolve = async (): Promise<boolean> => {
+      const status = await client.resolveComment({ ...name, seen: replies.map(({ id }) => id) });
+      if (status.resolved === undefined) notify('info', t('newReply'));
+      return status.resolved !== undefined;
+    };
+    if (resolved !== undefined) {
+      await undo.expect(reopen());
+      undo.announce({ label: t('reopenedStep'), undo: async () => void (await resolve()) });
+    } else if (await undo.expect(resolve())) undo.announce({ label: t('resolvedStep'), undo: reopen });
+    await this.query.refresh();
+  });
 
   readonly remove = action(async ({ record, id }: RecordComment) => {
     const { client, undo } = this.#app;

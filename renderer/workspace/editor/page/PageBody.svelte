@@ -1,6 +1,7 @@
 <script lang="ts">
   /** A record's body in the note editor. It grows with its text, and the whole page scrolls. */
   import { untrack } from 'svelte';
+  import { passageLinkOf } from '../../../content/comments/passage-link.svelte.ts';
   import { getApp } from '../../../context/app.svelte.ts';
   import type { Pictures } from '../../../content/files/picture-store.ts';
   import { NoteView } from '../../../content/notes/note-view.svelte.ts';
@@ -26,6 +27,7 @@
   const note = new NoteView();
   const body = untrack(() => new BodyText(record, live, app.client));
   const { entry } = untrack(() => record);
+  const link = passageLinkOf(entry);
   let editor = $state.raw<TextEditor>();
   $effect(() => body.publishCursor());
 
@@ -41,7 +43,7 @@
   <DisputedLink {entry} field={record.bodyField} label={t('bodyLabel')} />
   <TextArea {entry} {live} {body} {note} {pictures} {takesTyping} focus={false} onReady={(ready) => (editor = ready)} />
   {#if !app.isReader}
-    <div class="format">
+    <div class="format" style:bottom="{link.coveredPx}px">
       {#await noteBar() then { default: NoteBar }}
         <NoteBar {note} readOnly={body.readOnly} onDo={(command) => editor?.run(command)} />
       {/await}
@@ -57,7 +59,6 @@
   /* The toolbar keeps its space, so that nothing moves when the text gets the focus. */
   .format {
     position: sticky;
-    bottom: 0;
     min-height: 2.75rem;
     margin-top: -2.75rem;
     background: var(--bg);

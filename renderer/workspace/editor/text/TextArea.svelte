@@ -6,6 +6,8 @@
   import { writerShort } from '../../../client/writer.ts';
   import { languageOf } from '../../../../main/shared/content-type.ts';
   import type { Attach } from '../../../content/notes/attaching.ts';
+  import { passageLinkOf } from '../../../content/comments/passage-link.svelte.ts';
+  import type { PassageMarks } from '../../../content/comments/passage-marks.ts';
   import { getApp } from '../../../context/app.svelte.ts';
   import { displayMessageOf } from '../../../client/client.ts';
   import { attachOrQueue } from '../../../content/files/attach.ts';
@@ -128,12 +130,15 @@
     let page = $state.raw<TextEditorState['page']>(null);
     let gone = false;
     let others = $state.raw<RemoteTyping | null>(null);
+    const link = untrack(() => passageLinkOf(entry));
+    let passages = $state.raw<PassageMarks | null>(null);
     const begin = ({
       TextEditor: Editor,
       notePage,
       othersTyping,
       noteTags,
       carrying,
+      PassageMarks: Marks,
     }: Awaited<ReturnType<typeof textEditor>>): void => {
       if (gone) return;
       const carried = carrying({ client: app.client, home, teamId: () => app.status?.team?.teamId, attach });
@@ -153,6 +158,7 @@
       const allTags = async () => ({ ...(await app.client.tags({})), buckets: app.buckets });
       page = [page, noteTags({ allTags, onTag })];
       others = othersTyping((at) => (shared.cursor = at === null ? null : storedOffset(edited.text, at)));
+      passages = new Marks(link);
       editor = new Editor({
         parent,
         id: () => JSON.stringify([entry.bucket, entry.key, edited !== entry]),
@@ -166,6 +172,7 @@
         onRedo: () => turned(edited.redo()),
         onSave: () => void entry.save(),
         remoteTyping: others.extension,
+        passages: passages.extension,
         markdown: carried.extension,
         onLeave: () => leavePage(app, entry),
       });
@@ -185,6 +192,8 @@
         shared.remoteEdit,
       );
     });
+    $effect(() => passages?.show(link.quotes));
+    $effect(() => passages?.activate(link.activeId));
     $effect(() => editor?.markError(faultAt));
     $effect(() =>
       others?.show(

@@ -3,11 +3,12 @@ import { chunk } from '../../../ui/lazy-import.ts';
 
 export const noteBar = chunk(() => import('./NoteBar.svelte'));
 export const textEditor = chunk(async () => {
-  const [{ TextEditor }, { notePage, carrying }, { othersTyping }, { noteTags }] = await Promise.all([
+  const [{ TextEditor }, { notePage, carrying }, { othersTyping }, { noteTags }, { PassageMarks }] = await Promise.all([
     import('./codemirror.ts'),
     import('../../../content/notes/page.ts'),
     import('../remote/remote-typing.ts'),
     import('../../../content/tags/note-tags.ts'),
+    import('../../../content/comments/passage-marks.ts'),
   ]);
-  return { TextEditor, notePage, othersTyping, noteTags, carrying };
+  return { TextEditor, notePage, othersTyping, noteTags, carrying, PassageMarks };
 });

@@ -33,6 +33,7 @@ const GROUPS_BY_PATH: Readonly<Record<string, readonly string[]>> = {
   'workspace/editor/text/typed-ahead.ts': [],
   'workspace/editor/forms/Checklist': ['Checklist'],
   'content/notes/': ['Note'],
+  'content/comments/': ['Note'],
   'content/tags/': ['Note'],
   'content/outline/': [],
   'content/columns/': [],

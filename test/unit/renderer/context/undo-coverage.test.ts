@@ -10,9 +10,9 @@ const RENDERER = join(import.meta.dirname, '../../../../renderer');
 
 /** The caller or `jobStartedBy` adds a step. */
 const WITH_STEP = `addComment changeSchema delete deleteComment deleteRecord duplicate duplicateFolder editComment
-  keepBoth keepFolder markDone mergePeople openSheetImport patch put putFile renameChoices restoreVersion
-  runBackupRestore runFileImport runRestore setBucket setFolderTitle setTeamTitle startDeletion startMove
-  startTableChange undelete`;
+  keepBoth keepFolder markDone mergePeople openSheetImport patch put putFile renameChoices reopenComment
+  resolveComment restoreVersion runBackupRestore runFileImport runRestore setBucket setFolderTitle setTeamTitle
+  startDeletion startMove startTableChange undelete`;
 /** These prepare, announce, preview, stop or undo a change. */
 const NO_CHANGE = `beginBucket beginFile claimFolder edit invite mergeItself openBackupRestore openDoor openFileImport
   previewBackupRestore previewFileImport previewRestore putPart restoreChanges restoreComment restoreConflict

@@ -7,8 +7,7 @@ const { CommentDrafts } = await import('../../../../../../renderer/workspace/edi
 
 const typed = (text: string) => ({ fresh: { text, quote: '', writeId: text } });
 
-test('a draft stays with its record, and joins text that was typed before it loaded', async () => {
-  const items = new Map<string, string>();
+function optionsWith(items: Map<string, string>): ConstructorParameters<typeof CommentDrafts>[0] {
   const storage: DraftStorage = {
     get length() {
       return items.size;
@@ -18,7 +17,12 @@ test('a draft stays with its record, and joins text that was typed before it loa
     setItem: (item, value) => void items.set(item, value),
     removeItem: (item) => void items.delete(item),
   };
-  const options = { storage, team: 't', life: { id: 'w', openWindowIds: () => Promise.resolve(new Set(['w'])) } };
+  return { storage, team: 't', life: { id: 'w', openWindowIds: () => Promise.resolve(new Set(['w'])) } };
+}
+
+test('a draft stays with its record, and joins text that was typed before it loaded', async () => {
+  const items = new Map<string, string>();
+  const options = optionsWith(items);
   const first = new CommentDrafts(options);
   await first.open(['b']);
   first.change(typed('Brass?'));
@@ -32,5 +36,23 @@ test('a draft stays with its record, and joins text that was typed before it loa
   await second.open(['a', 'b']);
   assert.equal(second.value.fresh?.text, 'Brass?\nSteel?');
   second.change({ fresh: undefined });
+  assert.equal(items.size, 0);
+});
+
+test('a draft of version 1 opens, and unsent replies are stored beside it', async () => {
+  const stored = '{"fresh":{"text":"Brass?","quote":"","writeId":"Brass?"}}';
+  const items = new Map([['ringleaf.comment:["t","b"]closed', stored]]);
+  const first = new CommentDrafts(optionsWith(items));
+  await first.open(['b']);
+  assert.deepEqual(first.value, typed('Brass?'));
+  first.changeReply('x', { text: 'Yes', writeId: '1' });
+  first.changeReply('y', { text: '', writeId: '2' });
+  first.change({ fresh: undefined });
+
+  const second = new CommentDrafts(optionsWith(items));
+  second.changeReply('x', { text: 'No', writeId: '3' });
+  await second.open(['b']);
+  assert.deepEqual(second.value, { replies: { x: { text: 'Yes\nNo', writeId: '3' } } });
+  second.changeReply('x', undefined);
   assert.equal(items.size, 0);
 });

@@ -1,0 +1,154 @@
+/* eslint-disable ringleaf/no-bare-text -- syntax node names */
+/**
+ * Turns a selection into a quote, and finds the quoted passage again. A quote consists of whole words and has no
+ * Markdown, so it is the same in the formatted view and in the source, and survives a change of formatting.
+ */
+import type { Text } from '@codemirror/state';
+import type { SyntaxNodeRef, Tree } from '@lezer/common';
+import { QUOTE_CHARS_MAX } from '../../../main/shared/comment-limits.ts';
+import { decodeEntitiesAndEscapes } from '../../../main/shared/links/entities.ts';
+import { linkOfSyntaxNode } from '../../../main/shared/links/link-at.ts';
+import { KEY_MARKS, TITLE_SLASH } from '../../../main/shared/meaning/rows.ts';
+import { isLineBreak } from '../notes/pieces.ts';
+
+export interface Passage {
+  readonly from: number;
+  readonly to: number;
+}
+
+/** A range of the source, and the text that a reader sees in its place. */
+interface Markup extends Passage {
+  readonly shown: string;
+}
+
+const HIDDEN: ReadonlySet<string> = new Set([
+  'EmphasisMark',
+  'StrikethroughMark',
+  'HighlightMark',
+  'CodeMark',
+  'CodeInfo',
+  'HeaderMark',
+  'QuoteMark',
+  'ListMark',
+  'TaskMarker',
+  'BlockId',
+  'HorizontalRule',
+]);
+const SPACES: ReadonlySet<string> = new Set(['TableDelimiter', 'Image', 'NotePicture']);
+const LINKS: ReadonlySet<string> = new Set(['Link', 'NoteLink', 'Autolink']);
+const LETTER = /[\p{L}\p{M}\p{N}]/u;
+/** These scripts have no spaces between words, so a quote may end at any letter. */
+const UNSPACED = /[\p{scx=Han}\p{scx=Hiragana}\p{scx=Katakana}\p{sc=Thai}\p{sc=Lao}\p{sc=Khmer}\p{sc=Myanmar}]/u;
+
+/** A text without its markup, with a map back to the source. */
+export class ReadableText {
+  readonly #source: string;
+  readonly #text: string;
+  /** The runs of the source that are shown, each with its offset in `#text`. */
+  readonly #runs: (Passage & { readonly at: number; readonly length: number })[] = [];
+
+  /** @param tree The Markdown tree. Without one, the text has no markup. */
+  constructor(doc: Text, tree?: Tree) {
+    this.#source = doc.toString();
+    let [text, end] = ['', 0];
+    const append = (from: number, to: number, shown = this.#source.slice(from, to)): void => {
+      if (shown !== '') this.#runs.push({ from, to, at: text.length, length: shown.length });
+      text += shown;
+    };
+    for (const { from, to, shown } of tree === undefined ? [] : markupOf(doc, tree)) {
+      if (from < end) continue;
+      append(end, from);
+      append(from, to, shown);
+      end = to;
+    }
+    append(end, doc.length);
+    this.#text = text;
+  }
+
+  /** The words that a selection touches. A selection of markup alone, such as an address, is quoted as it is. */
+  quote({ from, to }: Passage): string {
+    const text = this.#text;
+    let [start, end] = [this.#shownOffset(from), this.#shownOffset(to)];
+    if (text.slice(start, end).trim() === '') return this.#source.slice(from, to).trim();
+    while (isInWord(text, start)) start -= 1;
+    while (isInWord(text, end)) end += 1;
+    return text
+      .slice(start, end)
+      .replaceAll(/\s+/g, (blanks) => (blanks.includes('\n') ? '\n' : ' '))
+      .trim();
+  }
+
+  /** Returns the first two occurrences. A quote that is not in the readable text may contain markup. */
+  find(quote: string): readonly Passage[] {
+    const found = occurrences(this.#text, quote);
+    if (found.length === 0) return this.#text.length === this.#source.length ? [] : occurrences(this.#source, quote);
+    return found.map(({ from, to }) => ({ from: this.#sourceOf(from).from, to: this.#sourceOf(to - 1).to }));
+  }
+
+  #shownOffset(offset: number): number {
+    const run = this.#runs.find(({ to }) => to > offset);
+    return run === undefined ? this.#text.length : run.at + Math.min(run.length, Math.max(0, offset - run.from));
+  }
+
+  /** The source of the character at an offset of the readable text. */
+  #sourceOf(offset: number): Passage {
+    let [low, high] = [0, this.#runs.length - 1];
+    while (low < high) {
+      const middle = Math.ceil((low + high) / 2);
+      if ((this.#runs[middle]?.at ?? 0) <= offset) low = middle;
+      else high = middle - 1;
+    }
+    const { from = 0, to = 0, at = 0, length = 0 } = this.#runs[low] ?? {};
+    return to - from === length ? { from: from + offset - at, to: from + offset - at + 1 } : { from, to };
+  }
+}
+
+/** Sorted by offset. A range may lie within an earlier one. */
+function markupOf(doc: Text, tree: Tree): readonly Markup[] {
+  const found: Markup[] = [];
+  tree.iterate({
+    enter(node) {
+      const { name, from, to } = node;
+      if (HIDDEN.has(name)) found.push({ from, to, shown: '' });
+      else if (SPACES.has(name)) found.push({ from, to, shown: ' ' });
+      else if (LINKS.has(name)) found.push(...linkMarkup(doc, node));
+      else if (name === 'Escape') found.push({ from, to: from + 1, shown: '' });
+      else if (name === 'Entity') found.push({ from, to, shown: decodeEntitiesAndEscapes(doc.sliceString(from, to)) });
+      else if (name === 'HardBreak' || (name === 'HTMLTag' && isLineBreak(doc.sliceString(from, to))))
+        found.push({ from, to, shown: '\n' });
+    },
+  });
+  return found.sort((a, b) => a.from - b.from);
+}
+
+function linkMarkup(doc: Text, { node }: SyntaxNodeRef): readonly Markup[] {
+  const link = linkOfSyntaxNode({ doc }, node);
+  if (link === null) return [];
+  const { from, to, textFrom, textTo } = link;
+  const keyMarks = [...doc.sliceString(textFrom, textTo).matchAll(KEY_MARKS)].map(({ 0: mark, index }) => ({
+    from: textFrom + index,
+    to: textFrom + index + mark.length,
+    shown: mark === TITLE_SLASH ? '/' : '',
+  }));
+  return [{ from, to: textFrom, shown: '' }, ...keyMarks, { from: textTo, to, shown: '' }];
+}
+
+/** Any whitespace matches any other. A match within a word does not count: `55` is not in `155`. */
+function occurrences(text: string, quote: string): readonly Passage[] {
+  const escaped = quote.trim().replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&');
+  if (escaped === '') return [];
+  const pattern = new RegExp(escaped.replaceAll(/\s+/g, '\\s+'), 'g');
+  // A long selection is cut anywhere, or one unit earlier to keep a surrogate pair whole.
+  const isCut = quote.length >= QUOTE_CHARS_MAX - 1;
+  const found: Passage[] = [];
+  for (let match = pattern.exec(text); match !== null && found.length < 2; match = pattern.exec(text)) {
+    const [from, to] = [match.index, pattern.lastIndex];
+    if (!isInWord(text, from) && (isCut || !isInWord(text, to))) found.push({ from, to });
+    pattern.lastIndex = from + 1;
+  }
+  return found;
+}
+
+function isInWord(text: string, offset: number): boolean {
+  return [text.charAt(offset - 1), text.charAt(offset)].every((sign) => LETTER.test(sign) && !UNSPACED.test(sign));
+}

@@ -1,0 +1,82 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { syntaxTree } from '@codemirror/language';
+import { Text, type ChangeSpec, type EditorState } from '@codemirror/state';
+import { QUOTE_CHARS_MAX } from '../../../../../main/shared/comment-limits.ts';
+import { ReadableText } from '../../../../../renderer/content/comments/passages.ts';
+import {
+  locateQuotes,
+  passageAt,
+  quotedPassages,
+  setPassages,
+} from '../../../../../renderer/content/comments/quoted-passages.ts';
+import { noteState, parsed } from '../notes/notes.ts';
+
+const readable = (state: EditorState): ReadableText => new ReadableText(state.doc, syntaxTree(state));
+const edit = (state: EditorState, changes: ChangeSpec): EditorState => parsed(state.update({ changes }).state);
+const note = (text: string): EditorState => edit(noteState('', quotedPassages), { from: 0, insert: text });
+const marks = (state: EditorState): readonly string[] =>
+  state.field(quotedPassages).map(({ from, to }) => state.sliceDoc(from, to));
+
+function located(state: EditorState, ...texts: readonly string[]): EditorState {
+  const quotes = texts.map((text) => ({ id: text, text }));
+  return state.update({ effects: setPassages.of(locateQuotes(state, readable(state), quotes).passages) }).state;
+}
+
+test('a selection is quoted without its markup, and is found again', () => {
+  for (const [marked, quote, passage] of [
+    ['Heat |to **55 °C** for| long', 'to 55 °C for', 'to **55 °C** for'],
+    ['|**Heat** it| up', 'Heat it', 'Heat** it'],
+    [
+      'See |the [*new* plan](http://a.example/plan) now|',
+      'the new plan now',
+      'the [*new* plan](http://a.example/plan) now',
+    ],
+    ['|Buy [[/Shop/Glue]] today|', 'Buy Glue today', 'Buy [[/Shop/Glue]] today'],
+    ['# |One\n\n- [ ] two\n> 1. three|', 'One\ntwo\nthree', 'One\n\n- [ ] two\n> 1. three'],
+    ['|2\\*4 &amp; `(a+b)`|', '2*4 & (a+b)', '2\\*4 &amp; `(a+b)'],
+    ['a |b ![cat](c.png) d| e', 'b d', 'b ![cat](c.png) d'],
+    ['Order by Fr|id|ay', 'Friday', 'Friday'],
+    ['金曜|日に|注文', '日に', '日に'],
+    ['[plan](|http://a.example|)', 'http://a.example', 'http://a.example'],
+  ] as const) {
+    const state = noteState(marked, quotedPassages);
+    assert.equal(readable(state).quote(state.selection.main), quote);
+    assert.deepEqual(marks(located(state, quote)), [passage]);
+  }
+});
+
+test('a quote is found in a table, with its markup, after a cut, and in plain text', () => {
+  assert.deepEqual(marks(located(note('| a | b |\n| - | - |\n| *Lamp* oil | 12 |'), 'Lamp oil')), ['Lamp* oil']);
+  assert.deepEqual(marks(located(note('Heat to **55**'), 'to **55**')), ['to **55**']);
+  const long = `a ${'b'.repeat(QUOTE_CHARS_MAX)}`;
+  assert.equal(marks(located(note(long), long.slice(0, QUOTE_CHARS_MAX))).length, 1);
+  assert.deepEqual(new ReadableText(Text.of(['a *b* c'])).find('*b*'), [{ from: 2, to: 5 }]);
+});
+
+test('a passage that has gone, or is ambiguous, marks nothing', () => {
+  const state = note('Heat **oil** to 155. Cool oil. Boil a a a [plan](plan.pdf)');
+  assert.deepEqual(marks(located(state, 'water', '55', 'oil', 'a a', ' ', 'plan')), ['plan']);
+  assert.deepEqual(locateQuotes(state, readable(state), [{ id: 'x', text: 'oil' }]).ambiguous, ['x']);
+});
+
+test('a mark follows edits, leaves with its passage, and returns with it', () => {
+  const quote = 'by Friday';
+  const start = located(note('Order by Friday.'), quote);
+  const around = edit(start, [
+    { from: 6, insert: 'it ' },
+    { from: 15, insert: ' noon' },
+  ]);
+  assert.deepEqual(marks(around), [quote]);
+  assert.deepEqual(marks(located(edit(start, { from: 9, insert: 'next ' }), quote)), ['by next Friday']);
+  const replaced = located(edit(start, { from: 6, to: 15, insert: 'today' }), quote);
+  assert.deepEqual(marks(replaced), []);
+  assert.deepEqual(marks(located(edit(replaced, { from: 0, insert: 'Pay by Friday. ' }), quote)), [quote]);
+  assert.deepEqual(marks(located(edit(start, { from: 0, insert: 'Pay by Friday. ' }), quote)), []);
+});
+
+test('the cursor is in the shortest passage around it', () => {
+  const state = located(note('Order by Friday. Thanks'), 'Order by Friday', 'by');
+  const ids = [1, 7, 20].map((at) => passageAt(state, { from: at, to: at })?.id);
+  assert.deepEqual(ids, ['Order by Friday', 'by', undefined]);
+});
