@@ -96,16 +96,17 @@ function globalActions(
   });
   const writing = (...args: Parameters<typeof action>): Command => ({ ...action(...args), needs: 'editor' });
   const admitting = (...args: Parameters<typeof action>): Command => ({ ...action(...args), needs: 'admin' });
+  const path = (router.place?.bucket === bucket ? router.place.path : undefined) ?? '';
   // A table would not show a note, so the new page offers other folders.
   const create = (id: string, kind: 'note' | 'checklist' | 'record'): Command =>
     writing(id, folderText('newKind', { kind }), t('writeGroup'), () =>
-      overlays.showNewKey(isTable && kind !== 'record' ? '' : bucket, kind),
+      overlays.showNewKey(isTable && kind !== 'record' ? '' : bucket, kind, isTable ? '' : path),
     );
   return [
     create('new-key', 'note'),
     create('new-checklist', 'checklist'),
     ...(isTable ? [create('new-record', 'record')] : []),
-    ...newCommands(overlays, bucket).map((command): Command => ({ ...command, kind: 'action' })),
+    ...newCommands(overlays, bucket, path).map((command): Command => ({ ...command, kind: 'action' })),
     action('export', t('exportFile'), t('exportFileDetail'), () => overlays.show('export')),
     ...(bucket === ''
       ? []

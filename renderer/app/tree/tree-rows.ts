@@ -1,6 +1,8 @@
 /** Flattens favourites, folders, subfolders and saved views into the visible rows of the tree. */
 import type { KeyName, SavedView } from '../../../main/contract/index.ts';
-import type { Subfolders } from './subfolders.ts';
+import type { Place } from '../../context/router.svelte.ts';
+import { compareNames } from '../../ui/format/name-order.ts';
+import { subfolderOf, type Subfolders } from './subfolders.ts';
 
 /** `key` is a favourite's key, or a folder's prefix. */
 interface TreeNode extends KeyName {
@@ -27,6 +29,8 @@ export interface TreeSource {
   /** Both by `folderId`. */
   readonly subfolders: ReadonlyMap<string, Subfolders>;
   readonly expanded: ReadonlySet<string>;
+  /** The open subfolder has a row even if no listing has it, because a new one has no keys yet. */
+  readonly place?: Place | null;
 }
 
 export function treeRows(source: TreeSource): readonly TreeRow[] {
@@ -64,12 +68,15 @@ function rowsOf(source: TreeSource, nodes: readonly TreeNode[], parent: TreeRow 
 }
 
 /** A table shows the rows of its subfolders itself, so only its views are children. */
-function childrenOf({ tables, subfolders }: TreeSource, folder: TreeNode): readonly TreeNode[] {
+function childrenOf({ tables, subfolders, place }: TreeSource, folder: TreeNode): readonly TreeNode[] {
   const { bucket, key } = folder;
   const found = folder.kind === 'folder' ? subfolders.get(folderId(folder)) : undefined;
+  const listed = found?.paths ?? [];
+  const open = folder.kind === 'folder' && place?.bucket === bucket ? subfolderOf(key, place.path ?? '') : undefined;
+  const paths = open === undefined || listed.includes(open) ? listed : [...listed, open].sort(compareNames);
   return [
     ...(key === '' ? tables.viewsOf(bucket) : []).map((view): TreeNode => ({ bucket, key, kind: 'view', view })),
-    ...(found?.paths ?? []).map((path): TreeNode => ({ bucket, key: path, kind: 'folder' })),
+    ...paths.map((path): TreeNode => ({ bucket, key: path, kind: 'folder' })),
     ...(found?.hasMore === true ? [{ bucket, key, kind: 'more' } as const] : []),
   ];
 }

@@ -66,6 +66,7 @@ export class FolderTreeState {
         tables,
         subfolders: this.#subfolders,
         expanded: this.#expanded,
+        place: app.router.place,
       }),
     );
     $effect(() => {

@@ -124,7 +124,10 @@
 {:else if app.isReader}
   <EmptyState title={t('emptyTitle')}>{#snippet icon()}<FolderOpen />{/snippet}</EmptyState>
 {:else}
-  <EmptyState title={t('emptyTitle')} text={t(app.isAlone ? 'emptyTextAlone' : 'emptyText')}>
+  <EmptyState
+    title={t(browser.folder === '' ? 'emptyTitle' : 'emptySubfolder')}
+    text={t(browser.folder !== '' ? 'emptySubfolderText' : app.isAlone ? 'emptyTextAlone' : 'emptyText')}
+  >
     {#snippet icon()}<FilePlus />{/snippet}
     {#snippet action()}
       <Button variant="primary" onclick={() => app.overlays.showNewKey(browser.bucket, null, browser.folder)}>

@@ -160,5 +160,7 @@ export default {
     subfolder: 'Unterordner',
     noSubfolder: 'Keiner',
     next: 'Weiter',
+    emptySubfolder: 'Dieser Ordner ist leer',
+    emptySubfolderText: 'Fügen Sie eine Notiz oder Dateien hinzu, um den Ordner zu speichern.',
   },
 } satisfies Translation<typeof t>;

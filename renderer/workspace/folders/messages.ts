@@ -156,4 +156,6 @@ export const t = translator('folders', {
   subfolder: 'Subfolder',
   noSubfolder: 'None',
   next: 'Next',
+  emptySubfolder: 'This folder is empty',
+  emptySubfolderText: 'Add a note or drop files here to save the folder.',
 });

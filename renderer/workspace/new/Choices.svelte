@@ -23,17 +23,16 @@
   import { isAmongRecords } from '../../content/forms/record-template.ts';
   import { findTemplates } from '../../content/templates/find-templates.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import { readViewSettings } from '../../context/view-settings.ts';
   import { t } from './messages.ts';
   import { READY_TABLES, type TableChoice } from './new-commands.ts';
-  import { windowStorage } from '../../client/window-storage.ts';
 
   interface Props {
     bucket: string;
     path: string;
+    isTable: boolean;
     onName: (choice: TableChoice | 'folder') => void;
   }
-  let { bucket, path, onName }: Props = $props();
+  let { bucket, path, isTable, onName }: Props = $props();
   const app = getApp();
   const uploads = getUploads();
   const { overlays } = app;
@@ -55,16 +54,6 @@
   const STEPS: Readonly<Record<string, number>> = { ArrowDown: 1, ArrowRight: 1, ArrowUp: -1, ArrowLeft: -1 };
 
   let list = $state<HTMLElement>();
-  const view = $derived(readViewSettings(windowStorage, app.status?.team?.teamId ?? '', bucket).view);
-  /** A table that this device has never opened has columns, but no stored view. */
-  const schema = liveQuery(app, async () => (bucket === '' ? undefined : app.client.schema({ bucket })), {
-    when: (event) => event.type === 'schema' && event.bucket === bucket,
-  });
-  const isTable = $derived(
-    view === undefined
-      ? schema.value?.columns.some(({ deleted, role }) => deleted !== true && role !== 'body') === true
-      : view === 'table',
-  );
   /** A list of rows has no columns, but takes further rows. */
   const neighbours = liveQuery(app, async () =>
     bucket === '' ? undefined : app.client.rows({ bucket, limit: NEIGHBOURS, ...(path !== '' && { prefix: path }) }),

@@ -1,6 +1,5 @@
 <script lang="ts">
-  /** Names a new folder. A subfolder exists only through its keys, so it starts with a page. */
-  import { untrack } from 'svelte';
+  /** Names a new folder. A subfolder exists only through its keys, so creating it only opens its place. */
   import { storedTitle } from '../../../main/shared/meaning/rows.ts';
   import { bucketOfTyped } from '../../client/folder-names.ts';
   import { validateName } from '../../client/key-name.ts';
@@ -11,17 +10,27 @@
   import { createFolders } from './create-folders.ts';
   import { t } from './messages.ts';
 
-  let { bucket, path }: { bucket: string; path: string } = $props();
+  interface Props {
+    bucket: string;
+    path: string;
+    /** A table shows no subfolders. */
+    isTable: boolean;
+  }
+  let { bucket, path, isTable }: Props = $props();
   const app = getApp();
   let name = $state('');
-  let where = $state(untrack(() => (path === '' ? 'top' : 'inside')));
+  const canNest = $derived(bucket !== '' && !isTable);
+  let where = $derived(canNest ? 'inside' : 'top');
   let tried = $state(false);
   const nameError = $derived(validateName('bucket', name.trim()));
 
   export async function create(): Promise<void> {
     tried = true;
     if (nameError !== null) return;
-    if (where === 'inside') return app.overlays.showNewKey(bucket, null, `${path}${storedTitle(name.trim())}/`);
+    if (where === 'inside') {
+      app.overlays.close();
+      return app.router.enter({ bucket, path: `${path}${storedTitle(name.trim())}/`.normalize() });
+    }
     const created = await bucketOfTyped(name.trim(), app.client.claimFolder);
     if (app.buckets?.includes(created) !== true) return createFolders(app, { bucket: created });
     app.overlays.close();
@@ -36,7 +45,7 @@
   hint={t(where === 'inside' ? 'subfolderHint' : app.isAlone ? 'folderHintAlone' : 'folderHint')}
   data-testid="new-folder-name"
 />
-{#if bucket !== ''}
+{#if canNest}
   <SelectField label={t('where')} bind:value={where} data-testid="new-folder-place">
     <option value="top">{t('topLevel')}</option>
     <option value="inside">{t('inside', { name: keyLocationText({ bucket, key: path }) })}</option>

@@ -2,7 +2,10 @@
   /** The one place to start anything. Tables and folders get their name in a second step. */
   import { untrack } from 'svelte';
   import { action } from '../../client/action.svelte.ts';
+  import { liveQuery } from '../../client/live-query.svelte.ts';
+  import { windowStorage } from '../../client/window-storage.ts';
   import { getApp } from '../../context/app.svelte.ts';
+  import { readViewSettings } from '../../context/view-settings.ts';
   import Button from '../../ui/controls/Button.svelte';
   import Dialog from '../../ui/dialogs/Dialog.svelte';
   import ErrorText from '../../ui/feedback/ErrorText.svelte';
@@ -14,8 +17,19 @@
   import { NAMED_CHOICES } from './new-commands.ts';
   import TableFields from './TableFields.svelte';
 
-  const { overlays } = getApp();
+  const app = getApp();
+  const { overlays } = app;
   const { bucket, path, choice: requested } = untrack(() => overlays.newRequest);
+  const view = $derived(readViewSettings(windowStorage, app.status?.team?.teamId ?? '', bucket).view);
+  /** A table that this device has never opened has columns, but no stored view. */
+  const schema = liveQuery(app, async () => (bucket === '' ? undefined : app.client.schema({ bucket })), {
+    when: (event) => event.type === 'schema' && event.bucket === bucket,
+  });
+  const isTable = $derived(
+    view === undefined
+      ? schema.value?.columns.some(({ deleted, role }) => deleted !== true && role !== 'body') === true
+      : view === 'table',
+  );
   let choice = $state(NAMED_CHOICES.find((one) => one === requested));
   let fields = $state<{ create(): Promise<void> }>();
   const create = action(async () => fields?.create());
@@ -43,7 +57,7 @@
   {...choice !== undefined && { footer }}
 >
   {#if choice === undefined}
-    <Choices {bucket} {path} onName={(chosen) => (choice = chosen)} />
+    <Choices {bucket} {path} {isTable} onName={(chosen) => (choice = chosen)} />
   {:else}
     <form
       class="stack"
@@ -52,7 +66,7 @@
       oninput={() => create.clearError()}
     >
       {#if choice === 'folder'}
-        <FolderFields bind:this={fields} {bucket} {path} />
+        <FolderFields bind:this={fields} {bucket} {path} {isTable} />
       {:else}
         <TableFields bind:this={fields} {choice} />
       {/if}

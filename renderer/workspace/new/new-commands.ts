@@ -11,6 +11,7 @@ export type TableChoice = Exclude<(typeof NAMED_CHOICES)[number], 'folder'>;
 export function newCommands(
   overlays: Pick<Overlays, 'showNew'>,
   bucket: string,
+  path: string,
 ): readonly (Action & { readonly isFolded: boolean })[] {
   return ['', ...NAMED_CHOICES].map((choice) => ({
     id: choice === '' ? 'new' : `new-${choice}`,
@@ -18,6 +19,6 @@ export function newCommands(
     label: t('commandNew', { choice }),
     detail: t('newPage'),
     isFolded: READY_TABLES.some((one) => one === choice),
-    run: () => overlays.showNew(bucket, '', choice),
+    run: () => overlays.showNew(bucket, path, choice),
   }));
 }

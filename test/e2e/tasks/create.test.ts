@@ -163,12 +163,16 @@ test('a typed slash stays in the title of a page or subfolder', TIMEOUT, async (
   await row.waitFor();
 
   await click(page, 'new-key', 'new-choice-folder');
-  await page.getByTestId('new-folder-place').selectOption('inside');
   await page.getByTestId('new-folder-name').fill('Q1/Q2');
   await page.keyboard.press('Enter');
+  await page.getByText('This folder is empty').waitFor();
+  await page.getByRole('treeitem', { name: 'Q1/Q2' }).waitFor();
+  await page.getByTestId('key-list').getByRole('button', { name: 'New note' }).click();
   await focused(page, 'new-key-name');
   await page.keyboard.type('Plan\n');
   await stored('Notes', `${storedTitle('Q1/Q2')}/Plan`);
+  await click(page, 'folder-up');
+  await page.getByTestId('key-search').fill('Salaries 2026/27');
   await row.click({ button: 'right' });
   await click(page, 'menu-rename');
   await page.getByTestId('move-path').selectOption({ label: 'Q1/Q2' });
