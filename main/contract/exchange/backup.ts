@@ -1,4 +1,5 @@
 /** Exports and imports that a window transfers in chunks. */
+import type { KeyName } from '../data/records.ts';
 import type { Job } from '../jobs.ts';
 
 export interface BackupCalls {
@@ -6,6 +7,7 @@ export interface BackupCalls {
    * Starts an export of one bucket or of all. It expires after a minute without calls.
    * - `format`: `zip` exports plain files. The others export the bucket's records as a spreadsheet, which `keys`
    *   selects and orders.
+   * - `items`: a zip holds only these keys, without tables or a manifest.
    * - `reachable` exports whatever can be read now, however few devices are online.
    * - `kept` exports only the kept changes of a demoted device, and takes no other parameter.
    */
@@ -13,6 +15,7 @@ export interface BackupCalls {
     readonly bucket?: string;
     readonly format?: 'csv' | 'xlsx' | 'zip';
     readonly keys?: readonly string[];
+    readonly items?: readonly KeyName[];
     readonly reachable?: boolean;
     readonly kept?: boolean;
   }) => { readonly transferId: string };

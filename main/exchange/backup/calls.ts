@@ -6,6 +6,7 @@
 import { isAbsolute, resolve } from 'node:path';
 import * as v from 'valibot';
 import { PASSPHRASE_CHARS_MAX } from '../../../p2p/bounds.ts';
+import type { KeyName } from '../../contract/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import { exportsReachable } from '../../base/engine/access.ts';
 import { defineCalls, engineOf, type EngineHost } from '../../base/engine/call.ts';
@@ -40,7 +41,13 @@ export interface BackupHost extends EngineHost {
   /** Spreadsheet exports share the export calls, but this folder may not import `sheets/`. */
   exportSheet(engine: Engine, options: SheetSelection): Export;
   /** Likewise for `exports/`. */
-  exportZip(engine: Engine, options: { readonly bucket: string | undefined; readonly reachable: boolean }): Export;
+  exportZip(engine: Engine, options: ZipSelection): Export;
+}
+
+interface ZipSelection {
+  readonly bucket: string | undefined;
+  readonly items: readonly KeyName[] | undefined;
+  readonly reachable: boolean;
 }
 
 interface SheetSelection {
@@ -70,11 +77,12 @@ export const BACKUP_CALLS = defineCalls<BackupHost>()({
       bucket: optional(bucket),
       format: optional(v.picklist(['csv', 'xlsx', 'zip'])),
       keys: optional(v.array(key)),
+      items: optional(v.array(v.strictObject({ bucket, key }))),
       reachable: optionalFlag,
       kept: optionalFlag,
     }),
     handle(host, { kept: isKeptOnly, ...selection }) {
-      const { bucket, format, keys } = selection;
+      const { bucket, format, keys, items } = selection;
       const reachable = exportsReachable(engineOf(host), selection.reachable);
       const { clock } = engineOf(host);
       const exports = host.transfers;
@@ -83,13 +91,15 @@ export const BACKUP_CALLS = defineCalls<BackupHost>()({
         if (Object.keys(selection).length > 0) throw new ApiError('BAD_REQUEST', 'kept: takes no other parameter');
         return exports.add(new ExportTransfer(clock, () => keptLines(kept)));
       }
+      if (items !== undefined && (format !== 'zip' || bucket !== undefined))
+        throw new ApiError('BAD_REQUEST', 'items: only for a zip, and instead of a bucket');
       if (format === undefined)
         return exports.add(
           new ExportTransfer(clock, (onStale) =>
             exportLines(engineOf(host), bucket, { isReachable: reachable, kept, onStale }),
           ),
         );
-      if (format === 'zip') return exports.add(host.exportZip(engineOf(host), { bucket, reachable }));
+      if (format === 'zip') return exports.add(host.exportZip(engineOf(host), { bucket, items, reachable }));
       if (bucket === undefined) throw new ApiError('BAD_REQUEST', 'bucket: required for a spreadsheet');
       return exports.add(host.exportSheet(engineOf(host), { bucket, format, keys }));
     },

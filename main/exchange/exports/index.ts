@@ -2,6 +2,7 @@
 import { constants } from 'node:zlib';
 import { isInternalBucket } from '../../../p2p/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
+import type { KeyName } from '../../contract/index.ts';
 import { writeZip, type ZipFile } from '../../base/formats/zip-writer.ts';
 import { impliedType } from './manifest.ts';
 import { PlainExport } from './plain-export.ts';
@@ -14,6 +15,8 @@ const COMPRESSIBLE = /^text\/|^message\/|json$|xml$|yaml$|bmp$/;
 export interface Selection {
   /** `undefined` for the whole team. */
   readonly bucket?: string | undefined;
+  /** Exports only these keys, without tables or a manifest. */
+  readonly items?: readonly KeyName[] | undefined;
   /** Exports what can be read now, and lists the rest. */
   readonly reachable?: boolean | undefined;
   /** Names files and linked rows by their titles, and writes the bodies of rows as Markdown files. */
@@ -23,12 +26,12 @@ export interface Selection {
 /** @throws ApiError `BAD_REQUEST` for one of the product's own buckets. */
 export function plainExport(
   team: Team,
-  { bucket, reachable = false, titles }: Selection,
+  { bucket, items, reachable = false, titles }: Selection,
   signal: AbortSignal,
 ): PlainExport {
-  if (bucket !== undefined && isInternalBucket(bucket))
+  if ((bucket !== undefined && isInternalBucket(bucket)) || items?.some((item) => isInternalBucket(item.bucket)))
     throw new ApiError('BAD_REQUEST', 'bucket: this bucket is reserved for Ringleaf itself');
-  return new PlainExport(new TeamSource(team, reachable, signal), bucket, signal, titles);
+  return new PlainExport(new TeamSource(team, reachable, signal), items ?? bucket, signal, titles);
 }
 
 /** @param start The archive's position in its file. */

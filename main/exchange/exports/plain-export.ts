@@ -47,6 +47,8 @@ export class PlainExport {
   readonly #source: ExportSource;
   /** `undefined` for the whole team. */
   readonly #bucket: string | undefined;
+  /** If present, only these keys are exported. */
+  readonly #items: readonly KeyName[] | undefined;
   readonly #signal: AbortSignal;
   readonly #counts = { keys: 0, total: 0, files: 0, bytes: 0, inConflict: 0, relinked: 0 };
   readonly #listed: ManifestFile[] = [];
@@ -64,12 +66,19 @@ export class PlainExport {
   #hasStoredNames = false;
   #needsManifest: boolean;
 
-  constructor(source: ExportSource, bucket: string | undefined, signal: AbortSignal, usesTitles = false) {
+  /** @param scope A bucket, single keys, or `undefined` for the whole team. */
+  constructor(
+    source: ExportSource,
+    scope: string | readonly KeyName[] | undefined,
+    signal: AbortSignal,
+    usesTitles = false,
+  ) {
     this.#usesTitles = usesTitles;
     this.#source = source;
-    this.#bucket = bucket;
+    this.#bucket = typeof scope === 'string' ? scope : undefined;
+    this.#items = typeof scope === 'object' ? scope : undefined;
     this.#signal = signal;
-    this.#needsManifest = bucket === undefined;
+    this.#needsManifest = scope === undefined;
   }
 
   get report(): ExportReport {
@@ -85,10 +94,10 @@ export class PlainExport {
 
   /** @throws ApiError if something cannot be read, or the signal's reason. */
   async *files(target: 'directory' | 'zip'): Files {
-    const layout = await this.#layout();
+    const layout = await (this.#items === undefined ? this.#layout() : this.#layoutOf(this.#items));
     const paths = layout.buckets.flatMap(({ keys }) => keys.map(({ path }) => path));
     this.#needsManifest ||= mayBeMistaken(paths, target === 'zip');
-    for await (const { content, ...file } of this.#all(layout)) {
+    for await (const { content, ...file } of this.#items === undefined ? this.#all(layout) : this.#selected(layout)) {
       await this.#giveWay();
       this.#signal.throwIfAborted();
       this.#counts.files += 1;
@@ -132,6 +141,32 @@ export class PlainExport {
     return Layout.fromListing(listed, this.#bucket === undefined, await this.#source.titles(), this.#usesTitles);
   }
 
+  /** Buckets get directories only if there are several. */
+  async #layoutOf(items: readonly KeyName[]): Promise<Layout> {
+    const listed = new Map<string, ListedKey[]>();
+    for (const { bucket, key } of new Map(items.map((item) => [keyId(item), item])).values()) {
+      this.#signal.throwIfAborted();
+      this.#counts.total += 1;
+      // A key is the first of those that it is a prefix of.
+      for await (const first of this.#source.list(bucket, key)) {
+        if (first.key === key) listed.set(bucket, [...(listed.get(bucket) ?? []), first]);
+        break;
+      }
+    }
+    return Layout.fromListing(listed, listed.size > 1, await this.#source.titles(), this.#usesTitles);
+  }
+
+  /** Tables and the manifest would tell the recipient about the rest of the bucket. */
+  async *#selected(layout: Layout): Files {
+    for (const areNotes of [false, true])
+      for (const placed of layout.buckets) yield* this.#keys(layout, placed, areNotes);
+  }
+
+  async *#keys(layout: Layout, placed: PlacedBucket, areNotes: boolean): Files {
+    const keys = placed.keys.filter((key) => isNote(key) === areNotes);
+    for await (const { key, versions } of this.#read(placed, keys)) yield* this.#key(layout, placed, key, versions);
+  }
+
   #columnsOf(bucket: string): TableSchema['columns'] {
     return this.#schemas.get(bucket)?.columns ?? [];
   }
@@ -155,8 +190,7 @@ export class PlainExport {
   async *#all(layout: Layout): Files {
     for (const areNotes of [false, true])
       for (const placed of layout.buckets) {
-        const keys = placed.keys.filter((key) => isNote(key) === areNotes);
-        for await (const { key, versions } of this.#read(placed, keys)) yield* this.#key(layout, placed, key, versions);
+        yield* this.#keys(layout, placed, areNotes);
         // A link in a note must not open the table by mistake.
         this.#claimTable(layout, placed, this.#columnsOf(placed.bucket));
       }

@@ -71,7 +71,7 @@ export interface ExportSource {
   readonly formulaRisks?: number;
   buckets(): Promise<readonly string[]>;
   titles(): Promise<FolderTitles>;
-  list(bucket: string): AsyncIterable<ListedKey>;
+  list(bucket: string, prefix?: string): AsyncIterable<ListedKey>;
   /**
    * The live siblings, newest first. `undefined` if they are on offline devices. Empty if the note was already read
    * under another key.

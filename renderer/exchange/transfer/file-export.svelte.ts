@@ -2,7 +2,7 @@
  * Exports a bucket or the whole team to a file. Each part becomes a blob at once, which the browser can move to disk,
  * so the page holds only the latest part in memory.
  */
-import type { Api, ExportPart, Params } from '../../../main/contract/index.ts';
+import type { Api, ExportPart, KeyName, Params } from '../../../main/contract/index.ts';
 import type { SaveOutcome } from '../../ui/platform/save-file.ts';
 import { transferErrorOf, exportName, fileWriteError, type TransferError } from '../../client/transfer-text.ts';
 import { CallError, displayMessageOf } from '../../client/client.ts';
@@ -57,6 +57,11 @@ export class FileExport {
       ...((format === 'jsonl' || format === 'zip') && { reachable: true }),
       ...(keys !== null && { keys }),
     });
+  }
+
+  /** Exports single notes and files as a zip. */
+  runItems(name: string, items: readonly KeyName[]): Promise<void> {
+    return this.#run(name, 'zip', { format: 'zip', items, reachable: true });
   }
 
   /** Exports the changes that this device kept after its demotion. */

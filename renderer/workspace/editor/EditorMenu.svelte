@@ -29,7 +29,7 @@
     delete: 'delete-key',
   };
   /** The page and the list offer the other actions to the palette under longer names. */
-  const IN_PALETTE = ['duplicate', 'favourite', 'copy-link', 'replace-file', 'keep-local'];
+  const IN_PALETTE = ['duplicate', 'favourite', 'copy-link', 'download', 'replace-file', 'keep-local'];
   const menuOf = itemMenu();
   const { contentType } = $derived(entry);
   const isStored = $derived(entry.current !== null);

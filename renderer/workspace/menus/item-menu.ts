@@ -1,5 +1,16 @@
 /** The menu of notes, rows, files and folders. Every place that shows one of them builds its menu here. */
-import { ArrowRight, Copy, FileUp, FolderOutput, Link, PencilLine, Plus, QrCode, Trash2 } from '@lucide/svelte';
+import {
+  ArrowRight,
+  Copy,
+  Download,
+  FileUp,
+  FolderOutput,
+  Link,
+  PencilLine,
+  Plus,
+  QrCode,
+  Trash2,
+} from '@lucide/svelte';
 import type { KeyName } from '../../../main/contract/index.ts';
 import { isFile, languageOf } from '../../../main/shared/content-type.ts';
 import { linkTo } from '../../../main/shared/links/targets.ts';
@@ -40,6 +51,12 @@ export function itemMenu(): (items: readonly Movable[], place?: MenuPlace) => re
       .catch((error: unknown) => notify('error', displayMessageOf(error)));
   }
 
+  function download(name: KeyName): void {
+    import('./download-note.ts')
+      .then(({ downloadNote }) => downloadNote(app, name))
+      .catch((error: unknown) => notify('error', displayMessageOf(error)));
+  }
+
   function ofRecords(items: readonly Movable[], place: MenuPlace): OptionalItems {
     const names = items.map(({ bucket, key }) => ({ bucket, key }));
     return [
@@ -57,6 +74,14 @@ export function itemMenu(): (items: readonly Movable[], place?: MenuPlace) => re
   function ofRecord({ bucket, key }: KeyName, contentType = 'text/plain'): OptionalItems {
     return [
       { id: 'copy-link', icon: Link, label: t('menuCopyLink'), run: () => copyLink({ bucket, key }) },
+      !app.isPhone &&
+        !isFile(contentType) &&
+        languageOf(contentType) !== 'json' && {
+          id: 'download',
+          icon: Download,
+          label: t('download'),
+          run: () => download({ bucket, key }),
+        },
       isFile(contentType) && {
         id: 'replace-file',
         needs: 'editor',

@@ -48,5 +48,9 @@ export default {
     replaceConflict: '„{ $title }“ hat einen Konflikt. Lösen Sie ihn zuerst.',
     replaceGone: '„{ $title }“ wurde verschoben oder gelöscht.',
     replaceOtherKind: 'Wählen Sie eine { $ending }-Datei, um „{ $title }“ zu ersetzen.',
+    download: 'Herunterladen',
+    downloading: '{ $title } wird als ZIP-Datei heruntergeladen …',
+    downloadIncomplete:
+      'Der Download von { $title } ist unvollständig. Einige Dateien wurden gelöscht oder liegen auf Geräten, die offline sind.',
   },
 } satisfies Translation<typeof t>;

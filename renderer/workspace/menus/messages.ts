@@ -46,4 +46,7 @@ export const t = translator('menus', {
   replaceConflict: '“{ $title }” has a conflict. Resolve it first.',
   replaceGone: '“{ $title }” was moved or deleted.',
   replaceOtherKind: 'Choose a { $ending } file to replace “{ $title }”.',
+  download: 'Download',
+  downloading: 'Downloading { $title } as a zip file…',
+  downloadIncomplete: 'The download of { $title } is incomplete. Some files were deleted or are on offline devices.',
 });

@@ -8,7 +8,7 @@ import { test } from 'node:test';
 import { unzipSync } from 'fflate';
 import { writeToAll } from '../../cluster/harness/team-steps.ts';
 import { TIMEOUT } from '../../patience.ts';
-import { assertAccessible, close, runCommand } from '../harness/browser.ts';
+import { assertAccessible, close, goTo, runCommand } from '../harness/browser.ts';
 import { setStage } from '../harness/stage.ts';
 import { screenshot, screenshotThemes } from '../harness/story.ts';
 
@@ -64,5 +64,33 @@ test('the open folder goes out as a zip, into a new folder, and as CSV with warn
   for (const hasText of ['1 row is too large', '1 cell could run as a formula'])
     await page.getByTestId('export-warning').filter({ hasText }).waitFor();
   await screenshotThemes(page, 'export-warnings');
+  await close(window);
+});
+
+test('a note is downloaded as Markdown, or as a zip with only its own files', TIMEOUT, async () => {
+  const write = (path: string, body: string, type = 'text/markdown') =>
+    writeToAll(stage.member(0), `/v1/buckets/${path}`, { headers: { 'content-type': type }, body });
+  await write('art/keys/logo.svg', '<svg/>', 'image/svg+xml');
+  await write('letters/keys/Prices.csv', 'a,b', 'text/csv');
+  await write('letters/keys/Offer%20draft', 'Private. See [[Offer]].');
+  await write('letters/keys/Offer', '![](/art/logo.svg) [[Prices.csv]] [[Offer draft]]');
+  const window = await stage.open('', stage.member(0));
+  const { page } = window;
+  const download = async (key: string, words: string): Promise<readonly [string, Buffer]> => {
+    await goTo(page, `#/keys/letters/${key}`);
+    await page.getByTestId('editor-text').getByText(words).first().waitFor();
+    await page.getByTestId('editor-menu').click();
+    const [saved] = await Promise.all([page.waitForEvent('download'), page.getByTestId('menu-download').click()]);
+    return [saved.suggestedFilename(), readFileSync(await saved.path())];
+  };
+  assert.deepEqual((await download('Offer%20draft', 'Private')).map(String), [
+    'Offer draft.md',
+    'Private. See [[Offer]].',
+  ]);
+  const [name, zip] = await download('Offer', 'Prices');
+  const files = unzipSync(zip);
+  assert.equal(name, 'Offer.zip');
+  assert.deepEqual(Object.keys(files).sort(), ['art/logo.svg', 'letters/Offer.md', 'letters/Prices.csv']);
+  assert.match(new TextDecoder().decode(files['letters/Offer.md']), /art\/logo\.svg/);
   await close(window);
 });
