@@ -85,7 +85,8 @@
     const by = STEPS[key];
     const isInText = event.target instanceof Element && event.target.closest('[data-scrolls]') !== null;
     if (isTurn) history.isPage = !history.isPage;
-    else if (by !== undefined && !(isInText && key.length > 1)) history.choose(history.index + by);
+    else if (by !== undefined && !(isInText && key.length > 1)) history.step(by);
+    else if ((key === 'ArrowRight' || key === 'ArrowLeft') && !isInText) history.setExpanded(key === 'ArrowRight');
     else if (key === 'r' && !app.isReader) void restore();
     else return;
     event.preventDefault();

@@ -1,6 +1,9 @@
 <script lang="ts">
-  /** Lists the versions, newest first, with author, device and time. */
-  import { FolderInput, GitMerge, Trash2 } from '@lucide/svelte';
+  /** Lists the sittings, newest first. Each shows its newest version, and expands to the earlier ones. */
+  import { ChevronDown, ChevronRight, FolderInput, GitMerge, Trash2 } from '@lucide/svelte';
+  import type { Sibling } from '../../../main/contract/index.ts';
+  import { dateFormat } from '../../ui/format/date-format.ts';
+  import { sittingSave, type Sitting } from './sittings.ts';
   import Avatar from '../../ui/people/Avatar.svelte';
   import { formatTimestamp } from '../../client/timestamps.ts';
   import { getApp } from '../../context/app.svelte.ts';
@@ -16,6 +19,12 @@
   let { history }: Props = $props();
   const app = getApp();
   const saveNow = $derived(history.currentSaves.own.get(history.current?.dot ?? ''));
+  const formatSeconds = (at: string): string => dateFormat({ timeStyle: 'medium' }).format(new Date(at));
+
+  function onclick({ target }: MouseEvent, version: Sibling, isExpanded: boolean): void {
+    history.choose(history.versions.indexOf(version));
+    if (target instanceof Element && target.closest('.toggle') !== null) history.setExpanded(!isExpanded);
+  }
 </script>
 
 {#snippet move(dot: string)}
@@ -23,6 +32,53 @@
   {#if label !== undefined}<span class="moved fine-print" data-testid="history-moved">
       <FolderInput size={13} aria-hidden="true" />{label}
     </span>{/if}
+{/snippet}
+
+{#snippet row(sitting: Sitting, version: Sibling)}
+  {const isFirst = $derived(version === sitting[0])}
+  {const isExpanded = $derived(history.isExpanded(sitting))}
+  {const canExpand = $derived(isFirst && sitting.length > 1)}
+  {const isChosen = $derived(version.dot === history.chosen?.dot)}
+  {const save = $derived(isExpanded ? history.saves.get(version.dot) : sittingSave(sitting, history.saves))}
+  {const writer = $derived(writerOfSibling(version))}
+  <!-- The drawer handles the keyboard for this list. -->
+  <!-- svelte-ignore a11y_click_events_have_key_events -->
+  <div
+    class={['version', { chosen: isChosen, earlier: !isFirst }]}
+    id={`version-${history.versions.indexOf(version)}`}
+    role="treeitem"
+    tabindex="-1"
+    aria-level={isFirst ? 1 : 2}
+    aria-expanded={canExpand ? isExpanded : undefined}
+    aria-selected={isChosen}
+    data-testid="history-version"
+    onclick={(event) => onclick(event, version, isExpanded)}
+    {@attach (node) => {
+      if (isChosen) node.scrollIntoView({ block: 'nearest' });
+    }}
+  >
+    {#if isFirst}<Avatar name={writerShort(writer)} size="small" />{/if}
+    <span class="when" title={writerText(writer)}>
+      {isFirst ? formatTimestamp(version.writtenAt, app.clock.nowMs) : formatSeconds(version.writtenAt)}
+    </span>
+    {#if isFirst}
+      <span class="who truncate fine-print" title={writerText(writer)}>{writerText(writer)}</span>
+      {#if version.origin === 'merged'}<span class="merged fine-print">
+          <GitMerge size={13} aria-hidden="true" />{t('mergedByItself')}
+        </span>{/if}
+    {/if}
+    {@render move(version.dot)}
+    {#if version.deleted}<span class="deleted fine-print">
+        <Trash2 size={13} aria-hidden="true" />{t('deletion')}
+      </span>{/if}
+    {#if save !== undefined}<ChangedFields {save} />{/if}
+    {#if canExpand}<span class="toggle fine-print" data-testid="history-expand">
+        {#if isExpanded}<ChevronDown size={14} aria-hidden="true" />{:else}<ChevronRight
+            size={14}
+            aria-hidden="true"
+          />{/if}{t('earlierInSitting', { count: sitting.length - 1 })}
+      </span>{/if}
+  </div>
 {/snippet}
 
 <div class="versions">
@@ -49,43 +105,17 @@
   {/if}
   <div
     class="list"
-    role="listbox"
+    role="tree"
     tabindex="0"
     aria-label={t('earlierVersions')}
     aria-activedescendant={`version-${history.index}`}
     data-testid="history-versions"
     {@attach (node) => node.focus({ preventScroll: true })}
   >
-    {#each history.versions as version, index (version.dot)}
-      {const save = $derived(history.saves.get(version.dot))}
-      <!-- The drawer handles the keyboard for this list. -->
-      <!-- svelte-ignore a11y_click_events_have_key_events -->
-      <div
-        class={['version', { chosen: index === history.index }]}
-        id={`version-${index}`}
-        role="option"
-        tabindex="-1"
-        aria-selected={index === history.index}
-        data-testid="history-version"
-        onclick={() => history.choose(index)}
-        {@attach (node) => {
-          if (index === history.index) node.scrollIntoView({ block: 'nearest' });
-        }}
-      >
-        <Avatar name={writerShort(writerOfSibling(version))} size="small" />
-        <span class="when">{formatTimestamp(version.writtenAt, app.clock.nowMs)}</span>
-        <span class="who truncate fine-print" title={writerText(writerOfSibling(version))}>
-          {writerText(writerOfSibling(version))}
-        </span>
-        {#if version.origin === 'merged'}<span class="merged fine-print">
-            <GitMerge size={13} aria-hidden="true" />{t('mergedByItself')}
-          </span>{/if}
-        {@render move(version.dot)}
-        {#if version.deleted}<span class="deleted fine-print">
-            <Trash2 size={13} aria-hidden="true" />{t('deletion')}
-          </span>{/if}
-        {#if save !== undefined}<ChangedFields {save} />{/if}
-      </div>
+    {#each history.sittings as sitting (sitting[0].dot)}
+      {#each history.isExpanded(sitting) ? sitting : [sitting[0]] as version (version.dot)}
+        {@render row(sitting, version)}
+      {/each}
     {/each}
   </div>
 </div>
@@ -143,9 +173,25 @@
     font-weight: var(--weight-medium);
     font-variant-numeric: tabular-nums;
   }
+  .earlier {
+    grid-template-columns: 1.25rem minmax(0, 1fr);
+    padding-left: var(--space-6);
+  }
+  .earlier .when {
+    grid-column: 2;
+    font-weight: inherit;
+  }
   .who {
     grid-column: 2;
   }
+  .toggle {
+    min-height: 1.75rem;
+  }
+  .toggle:hover {
+    color: var(--text);
+    text-decoration: underline;
+  }
+  .toggle,
   .merged,
   .moved,
   .deleted {

@@ -13,6 +13,7 @@ import { LiveQuery, type QueryEvents } from '../../client/live-query.svelte.ts';
 import { compareWithCurrent } from './compare.ts';
 import { moveLabels } from './earlier-names.ts';
 import { currentSaves, recordSaves } from './record-saves.ts';
+import { sittingsOf, type Sitting } from './sittings.ts';
 import { formatTimestampInline } from '../../client/timestamps.ts';
 import { deleteAgain } from './undo.ts';
 import { runUndo, undoOf, type Undo, type WriteApi } from '../conflicts/model/saving.ts';
@@ -55,6 +56,8 @@ export class KeyHistory {
   /** True shows versions as rendered pages, false as source lines or fields. */
   isPage = $state(true);
   #chosen = $state.raw<Sibling | null>(null);
+  /** The dots of the versions in expanded sittings. */
+  #expanded = $state.raw<ReadonlySet<string>>(new Set());
 
   /** Newest first. The selected version stays in the list even after the store has dropped it. */
   readonly versions: readonly Sibling[] = $derived.by(() => {
@@ -92,6 +95,11 @@ export class KeyHistory {
   );
   readonly moves = $derived.by(() =>
     moveLabels(this.name, [...(this.current === null ? [] : [this.current]), ...this.versions]),
+  );
+  readonly sittings = $derived(sittingsOf(this.versions, this.moves));
+  /** The versions that have a row. A collapsed sitting stands for its newest version. */
+  readonly shown: readonly Sibling[] = $derived(
+    this.sittings.flatMap((sitting) => (this.isExpanded(sitting) ? sitting : sitting[0])),
   );
   readonly canRestore = $derived(
     // A write to a key that its note has left would create a second note.
@@ -163,9 +171,35 @@ export class KeyHistory {
     this.query.close();
   }
 
+  /** Selects one of `versions`. Expanded sittings stay expanded. */
   choose(index: number): void {
+    this.#expand(this.sittings.filter((sitting) => this.isExpanded(sitting)));
     const bounded = Math.max(0, Math.min(index, this.versions.length - 1));
     this.#chosen = this.versions[bounded] ?? null;
+  }
+
+  /** Moves the selection by this many rows. */
+  step(by: number): void {
+    const at = this.shown.findIndex(({ dot }) => dot === this.chosen?.dot) + by;
+    const version = this.shown[Math.max(0, Math.min(at, this.shown.length - 1))];
+    if (version !== undefined) this.choose(this.versions.indexOf(version));
+  }
+
+  /** The selected version is never hidden. */
+  isExpanded([, ...earlier]: Sitting): boolean {
+    return earlier.some(({ dot }) => dot === this.chosen?.dot || this.#expanded.has(dot));
+  }
+
+  /** Expands or collapses the sitting of the selected version. Collapsing selects its newest version. */
+  setExpanded(isExpanded: boolean): void {
+    const own = this.sittings.find((sitting) => sitting.some(({ dot }) => dot === this.chosen?.dot));
+    if (own === undefined) return;
+    this.#expand(this.sittings.filter((sitting) => (sitting === own ? isExpanded : this.isExpanded(sitting))));
+    if (!isExpanded) this.#chosen = own[0];
+  }
+
+  #expand(sittings: readonly Sitting[]): void {
+    this.#expanded = new Set(sittings.flat().map(({ dot }) => dot));
   }
 
   /** Undoes an automatic merge. The restored siblings must then be merged by hand. */

@@ -218,5 +218,9 @@ export default {
       '{ $name } wiederhergestellt. Es gibt auch eine neuere Version, daher bleiben beide als Konflikt erhalten.',
     restored: '{ $name } wiederhergestellt (Stand: { $time })',
     notRestored: 'Diese Version konnte nicht wiederhergestellt werden. { $reason }',
+    earlierInSitting: `{ $count ->
+    [one] 1 frühere Version
+   *[other] { $count } frühere Versionen
+  }`,
   },
 } satisfies Translation<typeof t>;

@@ -213,4 +213,8 @@ export const t = translator('history', {
   restoredBeside: 'Restored { $name }. A newer version also exists, so both are kept as a conflict.',
   restored: 'Restored { $name } to the version from { $time }',
   notRestored: 'Couldn’t restore this version. { $reason }',
+  earlierInSitting: `{ $count ->
+    [one] 1 earlier version
+   *[other] { $count } earlier versions
+  }`,
 });

@@ -11,7 +11,7 @@ import { until } from '../../cluster/harness/member-harness.ts';
 import { answered, writeToAll } from '../../cluster/harness/team-steps.ts';
 import { SLOW, TIMEOUT } from '../../patience.ts';
 import { writeInTurn } from '../harness/apart.ts';
-import { assertAccessible, close, goTo, type OpenWindow, runCommand } from '../harness/browser.ts';
+import { assertAccessible, close, expandHistory, goTo, runCommand, type OpenWindow } from '../harness/browser.ts';
 import { soon } from '../harness/polling.ts';
 import { setStage } from '../harness/stage.ts';
 import { screenshotThemes } from '../harness/story.ts';
@@ -256,6 +256,7 @@ test('an isolated device can import, export and restore', TIMEOUT, async () => {
   await goTo(page, '#/trash/drafts');
   await page.getByTestId('trash-row').filter({ hasText: 'letter' }).getByTestId('trash-history').click();
   await page.getByTestId('history-silent').filter({ hasText: 'Couldn’t reach' }).waitFor(SLOW);
+  await expandHistory(page);
   await soon(async () => assert.equal(await page.getByTestId('history-version').count(), 2));
   await screenshotThemes(page, 'history-alone');
   await page.keyboard.press('Escape');

@@ -8,7 +8,7 @@ import { samePlace } from '../../cluster/harness/member-harness.ts';
 import { answered } from '../../cluster/harness/team-steps.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { siblingsOf, writeInTurn } from '../harness/apart.ts';
-import { assertAccessible, close, goTo } from '../harness/browser.ts';
+import { assertAccessible, close, expandHistory, goTo } from '../harness/browser.ts';
 import { soon } from '../harness/polling.ts';
 import { setStage } from '../harness/stage.ts';
 import { screenshotThemes } from '../harness/story.ts';
@@ -96,6 +96,7 @@ test('history, Trash and Home know that a folder was renamed', TIMEOUT, async ()
   const { page } = opened;
   await page.getByTestId('editor-text').getByText('second').waitFor();
   await page.keyboard.press('Control+h');
+  await expandHistory(page);
   await page.getByTestId('history-version').nth(2).click();
   assert.deepEqual(
     (await page.getByTestId('history-moved').allInnerTexts()).map((text) => text.trim()),

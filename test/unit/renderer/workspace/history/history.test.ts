@@ -312,3 +312,17 @@ test('undeleting picks the newest version with a value', () => {
   assert.equal(lastValue([sibling('a:3', null), ...OLD])?.dot, 'ada:2');
   assert.equal(lastValue([sibling('a:3', null)]), null);
 });
+
+test('the keyboard skips a collapsed sitting, and a selected version is never hidden', async () => {
+  const { history } = await setUp([sibling('bo:2', 'now')], [...OLD, sibling('bo:1', 'first')]);
+  const state = () => [history.chosen?.value, history.shown.map(({ value }) => value).join()];
+  history.step(1);
+  assert.deepEqual(state(), ['first', 'two,first']);
+  history.choose(1);
+  assert.deepEqual(state(), ['one', 'two,one,first']);
+  history.step(-1);
+  assert.deepEqual(state(), ['two', 'two,one,first']);
+  history.step(1);
+  history.setExpanded(false);
+  assert.deepEqual(state(), ['two', 'two,first']);
+});
