@@ -43,6 +43,18 @@ export function writerText(writer: Writer): string {
   return `${who}${where}`;
 }
 
+/** The person's name. The device is added only if one of `others` has that name on another device. */
+export function writerName(writer: Writer, others: readonly Writer[] = []): string {
+  const { who } = writerParts(writer);
+  const hasNamesake = others.some((other) => other.memberId !== writer.memberId && writerParts(other).who === who);
+  return hasNamesake ? writerText(writer) : who;
+}
+
+/** The author of `version`, as `writerName` tells it apart from the authors of its `siblings`. */
+export function authorName(version: Sibling, siblings: readonly Sibling[] = []): string {
+  return writerName(writerOfSibling(version), siblings.map(writerOfSibling));
+}
+
 /** The two parts of `writerText`, for styling them separately. `who` is never empty. */
 export function writerParts(writer: Writer): { readonly who: string; readonly where: string } {
   if (writer.device === '') return { who: t('unknownDevice', { id: shortId(writer) }), where: '' };

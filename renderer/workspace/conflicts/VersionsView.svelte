@@ -10,7 +10,7 @@
   import { liveQuery } from '../../client/live-query.svelte.ts';
   import { asText } from '../../client/sibling.ts';
   import { formatTimestamp } from '../../client/timestamps.ts';
-  import { writerOfSibling, writerText } from '../../client/writer.ts';
+  import { authorName, writerOfSibling, writerText } from '../../client/writer.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import LoadingState from '../../context/LoadingState.svelte';
   import { hrefOf } from '../../context/router.svelte.ts';
@@ -61,7 +61,7 @@
         {#each read.siblings as version (version.dot)}
           {const { value } = $derived(asText(version))}
           <li class="outlined" data-testid="version">
-            <h2>{writerText(writerOfSibling(version))}</h2>
+            <h2 title={writerText(writerOfSibling(version))}>{authorName(version, read.siblings)}</h2>
             <p>{formatTimestamp(version.writtenAt, app.clock.nowMs)}</p>
             {#if version.deleted}
               <p>{t('deleted')}</p>

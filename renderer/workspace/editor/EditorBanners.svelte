@@ -9,7 +9,7 @@
   import Message from '../../ui/Message.svelte';
   import CharsetSelect from '../../client/CharsetSelect.svelte';
   import { fromBase64 } from '../../client/base64.ts';
-  import { writerOfSibling, writerText } from '../../client/writer.ts';
+  import { authorName, writerName, writerOfMember, writerOfSibling } from '../../client/writer.ts';
   import { displayMessageOf } from '../../client/client.ts';
   import type { Entry } from './entry/entry.svelte.ts';
   import { offerUndo } from './drafts/undo-discard.ts';
@@ -58,7 +58,7 @@
     // The device that wrote an automatic merge is not its author.
     const authored = others.filter(({ origin }) => origin !== 'merged');
     if (authored.length === 0) return t.rich('conflictWithMerge');
-    const writers = [...new Set(authored.map((one) => writerText(writerOfSibling(one))))].join(', ');
+    const writers = [...new Set(authored.map((version) => authorName(version, entry.read?.siblings)))].join(', ');
     return t.rich(others.every(({ deleted }) => deleted) ? 'conflictWithDeletion' : 'conflictWith', { writers });
   }
 
@@ -120,7 +120,9 @@
     <strong>
       {other === undefined
         ? t('changedByUnknown')
-        : t(other.deleted ? 'deletedRemotely' : 'changedRemotely', { writer: writerText(writerOfSibling(other)) })}
+        : t(other.deleted ? 'deletedRemotely' : 'changedRemotely', {
+            writer: writerName(writerOfSibling(other), app.self === null ? [] : [writerOfMember(app.self)]),
+          })}
     </strong>
     {entry.dirty ? t('bothChanged') : t('showingOlderVersion')}
     {#snippet actions()}

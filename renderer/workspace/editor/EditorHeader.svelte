@@ -5,7 +5,7 @@
   import IconButton from '../../ui/controls/IconButton.svelte';
   import RelativeTime from '../../context/RelativeTime.svelte';
   import { keyLocationText } from '../../client/key-place.ts';
-  import { writerOfSibling, writerShort, writerText } from '../../client/writer.ts';
+  import { authorName, writerOfSibling, writerShort, writerText } from '../../client/writer.ts';
   import type { Deletion } from '../history/deletion/deletion.svelte.ts';
   import type { Entry } from './entry/entry.svelte.ts';
   import { getApp } from '../../context/app.svelte.ts';
@@ -63,13 +63,14 @@
       </p>{/if}
     <p class="by inline-s small-print" data-testid="last-editor">
       {#if version !== null && writer !== null}
+        {const name = $derived(authorName(version, entry.read?.siblings))}
         {#if entry.current !== null}<Avatar name={writerShort(writer)} size="small" />{/if}
         <span class="truncate" title={writerText(writer)}>
           {version.expired === true
             ? deletionText('deletedByRule')
             : entry.current === null
-              ? t('deletedBy', { writer: writerText(writer) })
-              : writerText(writer)} · <RelativeTime at={version.writtenAt} />
+              ? t('deletedBy', { writer: name })
+              : name} · <RelativeTime at={version.writtenAt} />
         </span>
       {:else if entry.read !== null && !app.isReader}
         <span class="truncate">{t('notSavedYet')}</span>

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** Shows the changes since the selected version. */
   import type { KeyHistory } from './key-history.svelte.ts';
-  import { writerOfSibling, writerText } from '../../client/writer.ts';
+  import { authorName } from '../../client/writer.ts';
   import { formatTimestamp } from '../../client/timestamps.ts';
   import { pageThen } from './page-then.ts';
   import Kbd from '../../ui/keyboard/Kbd.svelte';
@@ -23,7 +23,7 @@
   const then = $derived(
     history.chosen === null
       ? ''
-      : `${writerText(writerOfSibling(history.chosen))}, ${formatTimestamp(history.chosen.writtenAt, app.clock.nowMs)}`,
+      : `${authorName(history.chosen)}, ${formatTimestamp(history.chosen.writtenAt, app.clock.nowMs)}`,
   );
 
   const heading = $derived.by(() => {

@@ -5,7 +5,7 @@
   import IconButton from '../../ui/controls/IconButton.svelte';
   import RelativeTime from '../../context/RelativeTime.svelte';
   import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
-  import { writerShort, writerText } from '../../client/writer.ts';
+  import { writerName, writerShort, writerText } from '../../client/writer.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import type { DeletedRow, TeamTrash } from './team-trash.svelte.ts';
   import { t as tSpace } from '../../status/space/messages.ts';
@@ -29,7 +29,7 @@
   const writer = $derived(row.writtenBy === undefined ? null : app.writerOf(row.writtenBy));
   const by = $derived.by(() => {
     if (writer === null) return t('titleReused');
-    return row.writtenBy === app.status?.memberId ? t('deletedByYou') : t('deletedBy', { name: writerText(writer) });
+    return row.writtenBy === app.status?.memberId ? t('deletedByYou') : t('deletedBy', { name: writerName(writer) });
   });
 </script>
 
@@ -44,7 +44,7 @@
   <Avatar name={writer === null ? '?' : writerShort(writer)} />
   <div class="words">
     <span class="name truncate">{visibleTitle(row.key)}</span>
-    <span class="by fine-print">
+    <span class="by fine-print" title={writer === null ? undefined : writerText(writer)}>
       {showsFolder ? `${visibleFolder(row.bucket)} · ` : ''}{row.expired === true ? deletionText('deletedByRule') : by} ·
       <RelativeTime at={row.writtenAt} />
     </span>

@@ -9,7 +9,7 @@
   import { getApp } from '../../context/app.svelte.ts';
   import type { KeyHistory } from './key-history.svelte.ts';
   import ChangedFields from './ChangedFields.svelte';
-  import { writerOfSibling, writerShort, writerText } from '../../client/writer.ts';
+  import { authorName, writerOfSibling, writerShort, writerText } from '../../client/writer.ts';
   import { t as deletionText } from './deletion/messages.ts';
   import { t } from './messages.ts';
 
@@ -18,6 +18,7 @@
   }
   let { history }: Props = $props();
   const app = getApp();
+  const siblings = $derived(history.loaded?.current.siblings);
   const saveNow = $derived(history.currentSaves.own.get(history.current?.dot ?? ''));
   const formatSeconds = (at: string): string => dateFormat({ timeStyle: 'medium' }).format(new Date(at));
 
@@ -61,8 +62,10 @@
     <span class="when" title={writerText(writer)}>
       {isFirst ? formatTimestamp(version.writtenAt, app.clock.nowMs) : formatSeconds(version.writtenAt)}
     </span>
-    {#if isFirst}
-      <span class="who truncate fine-print" title={writerText(writer)}>{writerText(writer)}</span>
+    {#if isFirst || sitting.some(({ writtenBy }) => writtenBy !== version.writtenBy)}
+      <span class="who truncate fine-print" title={writerText(writer)}>
+        {authorName(version, isExpanded ? sitting : [])}
+      </span>
       {#if version.origin === 'merged'}<span class="merged fine-print">
           <GitMerge size={13} aria-hidden="true" />{t('mergedByItself')}
         </span>{/if}
@@ -83,10 +86,10 @@
 
 <div class="versions">
   {#if history.current !== null}
-    {const name = $derived(writerText(writerOfSibling(history.current)))}
+    {const name = $derived(authorName(history.current, siblings))}
     <div class="now small-print" data-testid="history-now">
       <strong>{t('now')}</strong>
-      <span>
+      <span title={writerText(writerOfSibling(history.current))}>
         {history.current.expired === true
           ? deletionText('deletedByRule')
           : history.isDeleted
@@ -96,8 +99,8 @@
       {@render move(history.current.dot)}
       {#if saveNow !== undefined}<ChangedFields save={saveNow} />{/if}
       {#each history.currentSaves.later as { version, save } (version.dot)}
-        <span class="later">
-          {writerText(writerOfSibling(version))}, {formatTimestamp(version.writtenAt, app.clock.nowMs)}
+        <span class="later" title={writerText(writerOfSibling(version))}>
+          {authorName(version, siblings)}, {formatTimestamp(version.writtenAt, app.clock.nowMs)}
         </span>
         <ChangedFields {save} />
       {/each}

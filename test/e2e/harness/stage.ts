@@ -102,8 +102,7 @@ export class Stage {
 
 /** The member's author label, as windows display it. */
 export function writer(index: number): string {
-  const { person, device } = PEOPLE[index] ?? assert.fail(`there is no person ${index}`);
-  return `${person} on ${device}`;
+  return (PEOPLE[index] ?? assert.fail(`there is no person ${index}`)).person;
 }
 
 function named(index: number): readonly string[] {

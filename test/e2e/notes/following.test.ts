@@ -63,7 +63,7 @@ test('a sentence typed apart follows a rename, and the old title stays usable', 
   });
   await start(0);
   await page.getByTestId('title').filter({ hasText: 'Trip to Rome' }).waitFor();
-  await page.getByText('Anna Berg on Front desk renamed Trip').waitFor();
+  await page.getByText('Anna Berg renamed Trip').waitFor();
   await page.keyboard.insertText(' up.');
   await soon(async () =>
     assert.deepEqual(await siblingsOf(stage.member(), 'desk', 'Trip to Rome.md'), ['Pack. Lock up.\n']),

@@ -111,30 +111,21 @@ test('keys, versions and deletions name their writers with their devices', TIMEO
   await row.getByTitle(`Edited by ${BEN}`).waitFor();
   await page.locator('[data-testid=key-row][data-key="by-nas.md"]').getByTitle('Edited by NAS').waitFor();
   await row.click();
-  await page.getByTestId('last-editor').filter({ hasText: BEN }).waitFor();
+  await page.getByTestId('last-editor').getByTitle(BEN).filter({ hasText: 'Ben Ōtani ·' }).waitFor();
   await screenshotThemes(page, 'names-editor');
   await page.getByTestId('open-history').click();
-  await page.getByTestId('history-now').filter({ hasText: BEN }).waitFor();
-  await page.getByTestId('history-version').filter({ hasText: ANNA }).waitFor();
-  await page
-    .getByTestId('history-comparison')
-    .filter({ hasText: `This version (${ANNA}` })
-    .waitFor();
+  await page.getByTestId('history-now').getByTitle(BEN).filter({ hasText: 'Ben Ōtani,' }).waitFor();
+  await page.getByTestId('history-version').getByTitle(ANNA).getByText('Anna Berg', { exact: true }).waitFor();
+  await page.getByTestId('history-comparison').filter({ hasText: 'This version (Anna Berg,' }).waitFor();
   await screenshotThemes(page, 'names-history');
   await assertAccessible(page, 'history with persons');
   await page.keyboard.press('Escape');
   await goTo(page, '#/trash/notes');
-  await page
-    .getByTestId('trash-row')
-    .filter({ hasText: `Deleted by ${BEN}` })
-    .waitFor();
+  await page.getByTestId('trash-row').filter({ hasText: 'Deleted by Ben Ōtani ·' }).waitFor();
   await page.getByTestId('nav-activity').click();
   await page.getByTestId('activity-line').filter({ hasText: 'Ben Ōtani deleted gone in notes' }).waitFor();
   await goTo(page, '#/keys/notes/gone.md');
-  await page
-    .getByTestId('last-editor')
-    .filter({ hasText: `Deleted by ${BEN}` })
-    .waitFor();
+  await page.getByTestId('last-editor').filter({ hasText: 'Deleted by Ben Ōtani ·' }).waitFor();
   await goTo(page, '#/keys/notes/plan.md');
   const path = '/v1/buckets/notes/keys/plan.md';
   const seen = (await stage.member(1).ask('GET', path)).headers['x-causal-context'];
@@ -143,10 +134,7 @@ test('keys, versions and deletions name their writers with their devices', TIMEO
     (await stage.member(1).ask('DELETE', path, { headers: { 'x-causal-context': String(seen) } })).status,
     200,
   );
-  await page
-    .getByTestId('changed-elsewhere')
-    .filter({ hasText: `${BEN} deleted this item` })
-    .waitFor();
+  await page.getByTestId('changed-elsewhere').filter({ hasText: 'Ben Ōtani deleted this item' }).waitFor();
   await close(opened);
 });
 
@@ -178,10 +166,7 @@ test('merges and the inbox name people with their devices', TIMEOUT, async () =>
   await screenshotThemes(page, 'names-inbox');
   await assertAccessible(page, 'inbox with persons');
   await goTo(page, '#/conflicts/inventory/lamp');
-  await page
-    .getByTestId('merge-others')
-    .filter({ hasText: `${BEN} is also resolving this conflict` })
-    .waitFor();
+  await page.getByTestId('merge-others').filter({ hasText: 'Ben Ōtani is also resolving this conflict' }).waitFor();
   // A window that is closed during a merge is forgotten only after 35 s.
   await goTo(other.page, '#/conflicts');
   await page.getByTestId('merge-others').waitFor({ state: 'detached' });
@@ -230,7 +215,8 @@ test('Settings renames device and person for the whole team', TIMEOUT, async () 
   await goTo(watching.page, '#/trash/notes');
   await watching.page
     .locator('[data-testid=trash-row][data-key="gone.md"]')
-    .filter({ hasText: 'Deleted by Benjamin Ōtani on Lathe' })
+    .getByTitle('Benjamin Ōtani on Lathe')
+    .filter({ hasText: 'Deleted by Benjamin Ōtani ·' })
     .waitFor();
 
   await page.getByTestId('own-person').fill('');

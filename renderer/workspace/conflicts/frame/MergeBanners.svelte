@@ -3,7 +3,8 @@
   import Banner from '../../../ui/feedback/Banner.svelte';
   import Button from '../../../ui/controls/Button.svelte';
   import { UsersRound } from '@lucide/svelte';
-  import { writersText } from '../../../client/writer-lists.ts';
+  import { formatNames } from '../../../client/format-names.ts';
+  import { writerName, writerOfMember } from '../../../client/writer.ts';
   import { copySourceAndNotify } from '../../../ui/feedback/notices.ts';
   import { getApp } from '../../../context/app.svelte.ts';
   import { getCombine } from '../documents/combine.svelte.ts';
@@ -18,6 +19,7 @@
   const merge = getMerge();
   const combine = getCombine();
   const others = $derived(mergingNow.membersMerging(merge.name));
+  const self = $derived(app.self === null ? [] : [writerOfMember(app.self)]);
   const resolved = $derived(merge.newer !== null && merge.newer.siblings.length < 2);
 </script>
 
@@ -31,7 +33,10 @@
   {#if others.length > 0 && merge.phase === 'merging'}
     <Banner tone="info" testid="merge-others">
       {#snippet icon()}<UsersRound />{/snippet}
-      {t('othersMerging', { names: writersText(others.map((member) => app.writerOf(member))), count: others.length })}
+      {t('othersMerging', {
+        names: formatNames([...new Set(others.map((member) => writerName(app.writerOf(member), self)))], 3),
+        count: others.length,
+      })}
     </Banner>
   {/if}
   {#if merge.newer !== null && merge.phase === 'merging' && !merge.isNewerDismissed}

@@ -2,7 +2,7 @@
   /** Summarizes what the other versions of a conflict have changed, and shows their changes read-only. */
   import type { ReadResult, Sibling } from '../../../../main/contract/index.ts';
   import { asText, commonAncestorOf } from '../../../client/sibling.ts';
-  import { writerOfSibling, writerText } from '../../../client/writer.ts';
+  import { authorName } from '../../../client/writer.ts';
   import Dialog from '../../../ui/dialogs/Dialog.svelte';
   import { lineDiff } from '../../history/line-diff.ts';
   import LinesCompared from '../../history/LinesCompared.svelte';
@@ -25,7 +25,7 @@
   });
 
   function nameOf(version: Sibling): string {
-    return version.origin === 'merged' ? t('merge') : t('savedBy', { writer: writerText(writerOfSibling(version)) });
+    return version.origin === 'merged' ? t('merge') : t('savedBy', { writer: authorName(version, read.siblings) });
   }
 
   function summaryOf(version: Sibling): string {

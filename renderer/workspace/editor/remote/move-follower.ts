@@ -8,7 +8,7 @@ import type { Api, KeyName, ReadResult, Sibling } from '../../../../main/contrac
 import { readHistory, readKey } from '../../../../main/shared/reads.ts';
 import { isSameKey } from '../../../../main/shared/same-key.ts';
 import { merged } from '../../../client/reading.ts';
-import { writerOfSibling, writerText } from '../../../client/writer.ts';
+import { authorName } from '../../../client/writer.ts';
 import type { EntryContext } from '../entry/entry-context.ts';
 import { t } from '../messages.ts';
 
@@ -54,7 +54,7 @@ export class MoveFollower {
     const hasArrived = read !== null && read.siblings.length > 0 && read.movedTo === undefined;
     if (!hasArrived) return { to, by: '', read: null };
     const arrival = await findArrivalVersion(client, to, read);
-    return { to, by: arrival === undefined ? t('somebody') : writerText(writerOfSibling(arrival)), read };
+    return { to, by: arrival === undefined ? t('somebody') : authorName(arrival), read };
   }
 
   /** Switches to the new key. Edits that cannot be merged there keep the editor at the old key until they are saved. */

@@ -5,7 +5,7 @@
 import type { KeyName, ReadResult, Sibling } from '../../../../main/contract/index.ts';
 import type { Client } from '../../../client/client.ts';
 import { readKey } from '../../../../main/shared/reads.ts';
-import { writerOfSibling, writerText } from '../../../client/writer.ts';
+import { authorName } from '../../../client/writer.ts';
 import type { EntryContext } from '../entry/entry-context.ts';
 
 /**
@@ -51,7 +51,7 @@ export class UnmarkedRename {
     if (tombstone.origin === 'moved' || (release !== null && !UNMARKED_RELEASE.test(release))) return;
     const copy = await findCopy(app.client, candidates, current, tombstone);
     if (copy === undefined || isClosed() || saving.isRunning || text.remoteVersion !== remoteVersion) return;
-    if (app.moves.follow(name(), copy.name, writerText(writerOfSibling(tombstone)))) onRenamed(copy.name, copy.read);
+    if (app.moves.follow(name(), copy.name, authorName(tombstone))) onRenamed(copy.name, copy.read);
   }
 }
 

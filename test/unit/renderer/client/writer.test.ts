@@ -7,6 +7,7 @@ import {
   writerOfMember,
   writerOfAction,
   writerOfSibling,
+  writerName,
   writerShort,
   writerText,
   type Writer,
@@ -88,4 +89,10 @@ test('two writers never get the same name', () => {
     }),
     { numRuns: 500 },
   );
+});
+
+test('a name gets its device only beside the same name on another device', () => {
+  const laptop = { memberId: 'a', device: 'Laptop', person: 'Anna' };
+  assert.equal(writerName(laptop, [laptop, { memberId: 'b', device: 'Lathe', person: 'Ben' }]), 'Anna');
+  assert.equal(writerName(laptop, [{ ...laptop, memberId: 'b', device: 'Desk' }]), 'Anna on Laptop');
 });
