@@ -2,10 +2,11 @@
  * Exports a bucket or the whole team to a file. Each part becomes a blob at once, which the browser can move to disk,
  * so the page holds only the latest part in memory.
  */
-import type { Api, ExportPart, KeyName, Params } from '../../../main/contract/index.ts';
+import type { Api, ExportPart, Params } from '../../../main/contract/index.ts';
 import type { SaveOutcome } from '../../ui/platform/save-file.ts';
 import { transferErrorOf, exportName, fileWriteError, type TransferError } from '../../client/transfer-text.ts';
 import { CallError, displayMessageOf } from '../../client/client.ts';
+import { exportParts } from '../../client/export-parts.ts';
 import { t } from './messages.ts';
 
 /** In `saving`, the export is complete and the save dialog is open. In `unsaved`, it is complete but was not saved. */
@@ -57,11 +58,6 @@ export class FileExport {
       ...((format === 'jsonl' || format === 'zip') && { reachable: true }),
       ...(keys !== null && { keys }),
     });
-  }
-
-  /** Exports single notes and files as a zip. */
-  runItems(name: string, items: readonly KeyName[]): Promise<void> {
-    return this.#run(name, 'zip', { format: 'zip', items, reachable: true });
   }
 
   /** Exports the changes that this device kept after its demotion. */
@@ -125,22 +121,13 @@ export class FileExport {
 
   async #fetch(transferId: string, type: string): Promise<Blob | null> {
     const pieces: Blob[] = [];
-    for (let isDone = false; !isDone;) {
-      if (this.#isStopping) {
-        await this.#ports.api.stopExport({ transferId });
-        return null;
-      }
-      const part = await this.#ports.api.nextExport({ transferId });
-      const piece = new Blob([
-        part.isBase64 === true ? Uint8Array.from(atob(part.text), (byte) => byte.charCodeAt(0)) : part.text,
-      ]);
+    for await (const { part, piece } of exportParts(this.#ports.api, transferId, () => this.#isStopping)) {
       pieces.push(piece);
       [this.keys, this.total] = [part.keys, part.total ?? 0];
       this.bytes += piece.size;
       this.missed = part;
-      ({ isDone } = part);
     }
-    return new Blob(pieces, { type });
+    return this.missed.isDone === true ? new Blob(pieces, { type }) : null;
   }
 }
 

@@ -3,12 +3,19 @@ import type { KeyName } from '../../../main/contract/index.ts';
 import { isFile, languageOf } from '../../../main/shared/content-type.ts';
 import { plainFileName, visibleTitle, withSlashes } from '../../../main/shared/meaning/rows.ts';
 import { readKey } from '../../../main/shared/reads.ts';
-import { fileWriteError, type TransferError } from '../../client/transfer-text.ts';
+import { exportParts } from '../../client/export-parts.ts';
+import { fileWriteError } from '../../client/transfer-text.ts';
 import type { App } from '../../context/app.svelte.ts';
-import { FileExport } from '../../exchange/transfer/file-export.svelte.ts';
 import { notify } from '../../ui/feedback/notices.ts';
 import { saveFile } from '../../ui/platform/save-file.ts';
 import { t } from './messages.ts';
+
+interface Download {
+  readonly blob: Blob;
+  readonly ending: string;
+  /** False if the export has left something out. */
+  readonly isWhole: boolean;
+}
 
 export async function downloadNote({ client, moves }: App, note: KeyName): Promise<void> {
   const title = visibleTitle(note.key);
@@ -20,20 +27,30 @@ export async function downloadNote({ client, moves }: App, note: KeyName): Promi
   const { files, isComplete } = await filesOf(client, note);
   const name = withSlashes(plainFileName(note.key)).replaceAll('/', '-');
   const stem = name.replace(/\.(md|txt)$/i, '');
-  if (versions.length === 1 && files.length === 0 && version.encoding === 'utf8' && version.file === undefined) {
-    const saved = await saveFile(
-      stem + (isMarkdown ? '.md' : '.txt'),
-      new Blob([version.value ?? ''], { type: version.contentType }),
-    );
-    if (saved.outcome === 'failed') report(fileWriteError(saved.path));
-    else if (!isComplete) notify('info', t('downloadIncomplete', { title }));
-    return;
+  const isPlain =
+    versions.length === 1 && files.length === 0 && version.encoding === 'utf8' && version.file === undefined;
+  if (!isPlain) notify('info', t('downloading', { title }));
+  const { blob, ending, isWhole }: Download = isPlain
+    ? {
+        blob: new Blob([version.value ?? ''], { type: version.contentType }),
+        ending: isMarkdown ? 'md' : 'txt',
+        isWhole: true,
+      }
+    : await exportZip(client, [note, ...files]);
+  const saved = await saveFile(`${stem}.${ending}`, blob);
+  if (saved.outcome === 'failed') notify('error', fileWriteError(saved.path).text);
+  else if (!isComplete || !isWhole) notify('info', t('downloadIncomplete', { title }));
+}
+
+async function exportZip(client: App['client'], items: readonly KeyName[]): Promise<Download> {
+  const { transferId } = await client.startExport({ format: 'zip', items, reachable: true });
+  const pieces: Blob[] = [];
+  let isWhole = true;
+  for await (const { part, piece } of exportParts(client, transferId)) {
+    pieces.push(piece);
+    isWhole = part.keys === part.total && part.missing === undefined;
   }
-  notify('info', t('downloading', { title }));
-  const zip = new FileExport({ api: client, save: saveFile, now: () => new Date().toISOString() });
-  await zip.runItems(`${stem}.zip`, [note, ...files]);
-  if (zip.trouble !== null) report(zip.trouble);
-  else if (!isComplete || zip.keys < zip.total) notify('info', t('downloadIncomplete', { title }));
+  return { blob: new Blob(pieces, { type: 'application/zip' }), ending: 'zip', isWhole };
 }
 
 /** Finds everything that the note embeds, and the files that it links to. Linked notes stay with the team. */
@@ -51,8 +68,4 @@ async function filesOf(
 async function isStoredFile(client: App['client'], { bucket, key }: KeyName): Promise<boolean> {
   const [row] = (await client.keys({ bucket, prefix: key, limit: 1, here: true })).keys;
   return row?.key === key && isFile(row.contentType);
-}
-
-function report({ title, text }: TransferError): void {
-  notify('error', `${title}. ${text}`);
 }

@@ -226,7 +226,7 @@ test('the palette offers only the commands that the access allows', () => {
   assert.deepEqual(lost('editor', 'reader'), [
     'new-key',
     'new-checklist',
-    ...newCommands({ showNew: () => undefined }, '').map(({ id }) => id),
+    ...newCommands({ showNew: () => undefined }, '', '').map(({ id }) => id),
     'restore-to-time',
     'import',
     'restore-backup',

@@ -60,3 +60,18 @@ test('only expanded rows show their children', () => {
   );
   assert.equal(new Set(rows.map(({ id }) => id)).size, rows.length);
 });
+
+test('the open subfolder has a row before it has a key', () => {
+  const rows = treeRows({
+    favourites: [],
+    buckets: ['Notes'],
+    tables: { isTable: () => false, viewsOf: () => [] },
+    subfolders: new Map([[folderId(TOP), { paths: ['a/', 'c/'], hasMore: false, isPartial: false }]]),
+    expanded: new Set([folderId(TOP), folderId({ ...TOP, key: 'b/' })]),
+    place: { bucket: 'Notes', path: 'b/new/' },
+  });
+  assert.deepEqual(
+    rows.map(({ key }) => key),
+    ['', 'a/', 'b/', 'b/new/', 'c/'],
+  );
+});
