@@ -10,7 +10,7 @@ export function errorOfField(error: unknown, field: string): string | null {
   const shown = displayMessageOf(error);
   const english = (error instanceof CallError ? error.body?.message : undefined) ?? shown;
   if (!english.startsWith(prefix)) return null;
-  if (languageTag() !== 'en') return shown;
+  if (languageTag() !== 'en' || !shown.startsWith(prefix)) return shown;
   const reason = shown.slice(prefix.length);
   return `${reason.charAt(0).toUpperCase()}${reason.slice(1)}.`;
 }

@@ -11,9 +11,9 @@ const BYTES_MAX = { bucket: 128, key: 1024, team: 128 } as const;
 export function validateName(kind: keyof typeof BYTES_MAX, name: string): string | null {
   if (name.trim() === '') return t('nameMissing', { kind });
   if (name !== name.trim()) return t('nameHasSpace');
-  const bytes = new TextEncoder().encode(name).length;
-  if (bytes > BYTES_MAX[kind]) return t('nameTooLong', { bytes: String(bytes), max: String(BYTES_MAX[kind]) });
-  return null;
+  if (/[\p{Cc}\p{Cs}]/u.test(name)) return t('nameHasControl');
+  const { read } = new TextEncoder().encodeInto(name, new Uint8Array(BYTES_MAX[kind]));
+  return read < name.length ? t('nameTooLong', { count: Array.from(name.slice(read)).length }) : null;
 }
 
 /** A title field wraps, so it accepts pasted line breaks. They become spaces. */

@@ -59,7 +59,10 @@ export default {
     earlierFolder: '{ $name } (früher)',
     ambiguousFolder: 'Mehrere Ordner haben diesen Namen. Geben Sie einen davon ein: { $names }.',
     nameHasSpace: 'Namen dürfen nicht mit einem Leerzeichen beginnen oder enden.',
-    nameTooLong: 'Dieser Name ist zu lang ({ $bytes } Bytes, höchstens { $max }).',
+    nameTooLong: `{ $count ->
+    [one] Dieser Name ist 1 Zeichen zu lang.
+   *[other] Dieser Name ist { $count } Zeichen zu lang.
+  }`,
 
     layerProcess: 'Ringleaf',
     layerFolder: 'Datenordner',
@@ -212,5 +215,16 @@ export default {
     onDevices: 'auf { $devices }',
     unknownWriter: 'unbekannt',
     noFreeName: 'Für eine Kopie von { $key } wurde kein freier Name gefunden.',
+    nameHasControl:
+      'Dieser Name enthält einen Tabulator, einen Zeilenumbruch oder ein anderes unsichtbares Zeichen. Tippen Sie ihn neu ein.',
+    nameOutOfBounds: 'Geben Sie einen Namen mit höchstens { $max } Zeichen ein. Umlaute und Emojis zählen mehrfach.',
+    nameInvalid:
+      'Geben Sie einen Namen mit höchstens { $max } Zeichen ein, ohne Tabulatoren oder andere unsichtbare Zeichen. Umlaute und Emojis zählen mehrfach.',
+    itemTooLarge: 'Dieser Eintrag ist zu groß. Erlaubt sind höchstens { $size }.',
+    textDamaged: 'Dieser Eintrag enthält ein beschädigtes Zeichen. Entfernen Sie es und versuchen Sie es erneut.',
+    notARow: 'Dieser Eintrag ist keine Zeile. Seine Felder lassen sich daher nicht ändern.',
+    itemsOffline: 'Einige Einträge liegen auf Geräten, die offline sind. Versuchen Sie es später erneut.',
+    expiryNeedsConflicts:
+      'Ein Ordner kann nicht zugleich Einträge automatisch löschen und die letzte Änderung gewinnen lassen. Schalten Sie eines davon aus.',
   },
 } satisfies Translation<typeof t>;

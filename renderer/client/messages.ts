@@ -56,7 +56,10 @@ export const t = translator('client', {
   earlierFolder: '{ $name } (earlier)',
   ambiguousFolder: 'Several folders have this name. Enter one of these: { $names }.',
   nameHasSpace: 'Names can’t start or end with a space.',
-  nameTooLong: 'This name is too long ({ $bytes } bytes, maximum { $max }).',
+  nameTooLong: `{ $count ->
+    [one] This name is 1 character too long.
+   *[other] This name is { $count } characters too long.
+  }`,
 
   layerProcess: 'Ringleaf',
   layerFolder: 'Data folder',
@@ -206,4 +209,14 @@ export const t = translator('client', {
   onDevices: 'on { $devices }',
   unknownWriter: 'unknown',
   noFreeName: 'Couldn’t find an unused name for a copy of { $key }.',
+  nameHasControl: 'This name contains a tab, a line break or another hidden character. Type it again.',
+  nameOutOfBounds: 'Enter a name of up to { $max } characters. Accented letters and emoji count as several.',
+  nameInvalid:
+    'Enter a name of up to { $max } characters, without tabs or other hidden characters. Accented letters and emoji count as several.',
+  itemTooLarge: 'This item is too large. The limit is { $size }.',
+  textDamaged: 'This item contains a damaged character. Remove it and try again.',
+  notARow: 'This item isn’t a row, so its fields can’t be changed.',
+  itemsOffline: 'Some items are on devices that are offline. Try again later.',
+  expiryNeedsConflicts:
+    'A folder can’t both delete items automatically and let the last edit win. Turn one of them off.',
 });

@@ -20,6 +20,7 @@
     bind:value={() => essence, (contentType) => entry.setContentType(contentType)}
     disabled={entry.readOnly}
     aria-label={t('contentType')}
+    data-autofocus
     data-testid="content-type"
   >
     {#each CONTENT_KINDS as kind (kind.contentType)}

@@ -9,9 +9,7 @@
   import type { Deletion } from '../history/deletion/deletion.svelte.ts';
   import type { Entry } from './entry/entry.svelte.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import { languageOf } from '../../../main/shared/content-type.ts';
   import { hrefOf } from '../../context/router.svelte.ts';
-  import ContentTypeSelect from './ContentTypeSelect.svelte';
   import { getPanes } from '../../context/panes.svelte.ts';
   import { specsOf } from '../../../main/shared/merge/json-merge.ts';
   import EditorMenu from './EditorMenu.svelte';
@@ -77,11 +75,7 @@
       {/if}
     </p>
     <div class="tools inline-s">
-      {#if entry.read !== null && !app.isReader}
-        <CopiesBadge {entry} />
-        <!-- Notes and forms show the content type in their source view. -->
-        {#if !entry.binary && languageOf(entry.contentType) === 'text'}<ContentTypeSelect {entry} />{/if}
-      {/if}
+      {#if entry.read !== null && !app.isReader}<CopiesBadge {entry} />{/if}
       <IconButton
         label={t('sidePanel')}
         title={t('sidePanelHint', { mod: modifierKey() })}
@@ -153,10 +147,6 @@
     }
     .tools {
       gap: 0;
-    }
-    /* Phones do not offer a choice of content type. */
-    .tools > :global(select) {
-      display: none;
     }
     :global([data-keyboard]) :is(.place, .by, .tools) {
       display: none;

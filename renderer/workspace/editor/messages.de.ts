@@ -151,5 +151,8 @@ export default {
     sourceShown: 'Markdown-Quelltext',
     source: 'Quelltext',
     sourceHint: 'Markdown-Quelltext ein- oder ausblenden ({ $mod }+E)',
+    changeContentType: 'Inhaltstyp ändern …',
+    contentTypeHint: 'Der Typ bestimmt, wie dieser Eintrag angezeigt wird. Sein Text ändert sich nicht.',
+    done: 'Fertig',
   },
 } satisfies Translation<typeof t>;

@@ -141,4 +141,7 @@ export const t = translator('editor', {
   sourceShown: 'Markdown source',
   source: 'Source',
   sourceHint: 'Toggle Markdown source ({ $mod }+E)',
+  changeContentType: 'Change content type…',
+  contentTypeHint: 'The type decides how this item is shown. Its text doesn’t change.',
+  done: 'Done',
 });

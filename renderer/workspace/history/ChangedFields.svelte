@@ -5,7 +5,7 @@
   import { t as columnText } from '../../content/columns/messages.ts';
   import ComparedValue from '../conflicts/values/ComparedValue.svelte';
   import type { RecordSave } from './record-saves.ts';
-  import { visible } from '../../../main/shared/visible.ts';
+  import { changeLabel, itemSentence } from './change-text.ts';
   import { t } from './messages.ts';
   import Message from '../../ui/Message.svelte';
 
@@ -29,10 +29,16 @@
   {#if save.isRepeat === true || save.spansSeveralSaves}
     <li class="more">{t(save.isRepeat === true ? 'sameEdit' : 'upToThen')}</li>
   {/if}
-  {#each fields.slice(0, SHOWN_MAX) as { path, before, after, isMerged }, index (index)}
+  {#each fields.slice(0, SHOWN_MAX) as field, index (index)}
+    {const { path, before, after, isMerged } = $derived(field)}
+    {const sentence = $derived(itemSentence(field))}
     <li>
-      <span class="name">{path === '' ? t('allOfIt') : visible(labels.label(path))}</span>
-      {#if labels.isBody(path)}
+      {#if sentence === undefined}<span class="name">
+          {path === '' ? t('allOfIt') : changeLabel(field, labels)}
+        </span>{/if}
+      {#if sentence !== undefined}
+        {sentence}
+      {:else if labels.isBody(path)}
         <span>{columnText('edited')}</span>
       {:else if isMerged === true}
         <span>

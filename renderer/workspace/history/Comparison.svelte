@@ -38,7 +38,9 @@
       case 'text':
         return t('linesChanged', { removed: difference.removed, added: difference.added });
       case 'fields':
-        return t('fieldsChanged', { count: difference.fields.length + difference.cut });
+        return t(difference.fields.some(({ item }) => item !== undefined) ? 'changeCount' : 'fieldsChanged', {
+          count: difference.fields.length + difference.cut,
+        });
       case 'bytes':
         return t('contentsChanged');
     }

@@ -6,7 +6,7 @@
   import ComparedValue from '../conflicts/values/ComparedValue.svelte';
   import { lineDiff } from './line-diff.ts';
   import LinesCompared from './LinesCompared.svelte';
-  import { visible } from '../../../main/shared/visible.ts';
+  import { changeLabel, itemSentence } from './change-text.ts';
   import { t } from './messages.ts';
 
   interface Props {
@@ -25,13 +25,14 @@
 <ul data-testid="history-fields">
   <!-- Keyed by index, because a field's name can equal another field's path. -->
   {#each diff.fields as field, index (index)}
+    {const sentence = $derived(itemSentence(field))}
     <li data-testid="history-field" data-path={field.path}>
-      <p class="name form-label">{field.path === '' ? t('wholeValue') : visible(labels.label(field.path))}</p>
+      <p class="name form-label">{sentence ?? (field.path === '' ? t('wholeValue') : changeLabel(field, labels))}</p>
       {#if labels.isBody(field.path)}
         <LinesCompared
           diff={lineDiff(labels.view(field.path, field.before).text, labels.view(field.path, field.after).text)}
         />
-      {:else}
+      {:else if sentence === undefined}
         <div class="then">{@render shown(field.path, field.before, t('notThere'))}</div>
         <div class="now">{@render shown(field.path, field.after, t('removed'))}</div>
       {/if}

@@ -2,6 +2,7 @@
 import type { Sibling } from '../../../main/contract/index.ts';
 import { isArray, member, type Json } from '../../../main/shared/merge/json-value.ts';
 import type { FieldLabels } from '../../content/columns/field-labels.ts';
+import { changeLabel, itemSentence } from './change-text.ts';
 import { compareWithCurrent } from './compare.ts';
 import { t } from './messages.ts';
 
@@ -14,11 +15,12 @@ export function describeChange(then: Sibling, now: Sibling | null, labels?: Fiel
   const { difference, type } = compareWithCurrent(then, now);
   switch (difference.kind) {
     case 'fields': {
-      const shown = difference.fields
-        .slice(0, FIELDS_MAX)
-        .map(
-          ({ path, before, after }) => `${labels?.label(path) ?? path}: ${text(path, after)} → ${text(path, before)}`,
-        );
+      const shown = difference.fields.slice(0, FIELDS_MAX).map((field) => {
+        const { path, before, after } = field;
+        const change = itemSentence(field);
+        if (change !== undefined) return t('undoItemChange', { change });
+        return `${changeLabel(field, labels)}: ${text(path, after)} → ${text(path, before)}`;
+      });
       const more = difference.fields.length + difference.cut - shown.length;
       return (more > 0 ? [...shown, t('moreChanges', { count: more })] : shown).join(' · ');
     }

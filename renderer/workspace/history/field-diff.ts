@@ -1,6 +1,13 @@
 /** Lists the fields in which two JSON values differ. Array items that have ids are matched by id. */
-import { rowsById } from '../../../main/shared/merge/array-rows.ts';
-import { canonical, isArray, isObject, member, type Json } from '../../../main/shared/merge/json-value.ts';
+import { itemText, rowsById } from '../../../main/shared/merge/array-rows.ts';
+import {
+  canonical,
+  isArray,
+  isObject,
+  member,
+  type Json,
+  type JsonObject,
+} from '../../../main/shared/merge/json-value.ts';
 
 export interface FieldChange {
   /** For example `parts › Lamp › count`. Empty for the root value. */
@@ -8,7 +15,12 @@ export interface FieldChange {
   /** `undefined` if the field did not exist. */
   readonly before: Json | undefined;
   readonly after: Json | undefined;
+  /** Present for a change in a checklist's items. */
+  readonly item?: ItemPlace;
 }
+
+/** Without a `member`, the whole item was added or removed. `order` stands for the order of all items. */
+export type ItemPlace = { readonly text: string; readonly member?: string } | 'order';
 
 export interface FieldDiff {
   readonly fields: readonly FieldChange[];
@@ -26,12 +38,38 @@ export function fieldDiff(before: Json, after: Json): FieldDiff {
 
 function walk(path: readonly string[], before: Json | undefined, after: Json | undefined, found: FieldChange[]): void {
   if (before !== undefined && after !== undefined && canonical(before) === canonical(after)) return;
+  const isList = path.length === 0 || (path.length === 1 && path[0] === 'items');
+  const [oldItems, items] = isList ? [checklistItems(before), checklistItems(after)] : [];
+  if (oldItems !== undefined && items !== undefined) return walkItems(path, oldItems, items, found);
   const names = namesIn(before, after);
   if (names === undefined) {
     found.push({ path: path.join(' › '), before, after });
     return;
   }
   for (const { name, old, now } of names) walk([...path, name], old, now, found);
+}
+
+type Items = ReadonlyMap<string, JsonObject>;
+
+function checklistItems(value: Json | undefined): Items | undefined {
+  const rows = value === undefined ? undefined : rowsById(value);
+  const isItem = (row: JsonObject): boolean => itemText(row) !== undefined && typeof member(row, 'done') === 'boolean';
+  return rows !== undefined && [...rows.values()].every(isItem) ? rows : undefined;
+}
+
+/** Paths hold ids, because an item's text changes and need not be unique. */
+function walkItems(path: readonly string[], before: Items, after: Items, found: FieldChange[]): void {
+  for (const id of new Set([...before.keys(), ...after.keys()])) {
+    const [old, now] = [before.get(id), after.get(id)];
+    const text = itemText(now ?? old ?? {}) ?? '';
+    const place = [...path, `#${id}`].join(' › ');
+    if (old === undefined || now === undefined) found.push({ path: place, before: old, after: now, item: { text } });
+    for (const { name, old: was, now: is } of namesIn(old, now) ?? [])
+      if (was === undefined || is === undefined || canonical(was) !== canonical(is))
+        found.push({ path: `${place} › ${name}`, before: was, after: is, item: { text, member: name } });
+  }
+  const [oldIds, ids] = [[...before.keys()], [...after.keys()]];
+  if (isReordered(oldIds, ids)) found.push({ path: path.join(' › '), before: oldIds, after: ids, item: 'order' });
 }
 
 interface Pair {

@@ -222,5 +222,21 @@ export default {
     [one] 1 frühere Version
    *[other] { $count } frühere Versionen
   }`,
+    itemAdded: '{ $item } hinzugefügt',
+    itemRemoved: '{ $item } entfernt',
+    itemChecked: '{ $item } abgehakt',
+    itemUnchecked: '{ $item } wieder geöffnet',
+    itemRenamed: '{ $before } in { $item } geändert',
+    itemChosen: '{ $item } gewählt',
+    itemsReordered: 'Punkte umsortiert',
+    inMerge: '{ $change } (beim Zusammenführen)',
+    undoItemChange: 'Rückgängig: { $change }',
+    fieldOfItem: '{ $field } von { $item }',
+    quotedItem: '„{ $text }“',
+    emptyItem: '(leerer Punkt)',
+    changeCount: `{ $count ->
+    [one] { $count } Änderung seit dieser Version
+   *[other] { $count } Änderungen seit dieser Version
+  }`,
   },
 } satisfies Translation<typeof t>;

@@ -217,4 +217,20 @@ export const t = translator('history', {
     [one] 1 earlier version
    *[other] { $count } earlier versions
   }`,
+  itemAdded: 'Added { $item }',
+  itemRemoved: 'Removed { $item }',
+  itemChecked: 'Checked { $item }',
+  itemUnchecked: 'Unchecked { $item }',
+  itemRenamed: 'Changed { $before } to { $item }',
+  itemChosen: 'Chose { $item }',
+  itemsReordered: 'Reordered the items',
+  inMerge: '{ $change } in a merge',
+  undoItemChange: 'Undo: { $change }',
+  fieldOfItem: '{ $field } of { $item }',
+  quotedItem: '“{ $text }”',
+  emptyItem: 'an empty item',
+  changeCount: `{ $count ->
+    [one] { $count } change since this version
+   *[other] { $count } changes since this version
+  }`,
 });

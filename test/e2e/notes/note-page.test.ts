@@ -6,7 +6,15 @@ import { test } from 'node:test';
 import type { Locator } from 'playwright-core';
 import { TIMEOUT } from '../../patience.ts';
 import { pathOf, writeApart } from '../harness/apart.ts';
-import { assertAccessible, assertUsable, close, goTo, runCommand, chooseCompletion } from '../harness/browser.ts';
+import {
+  assertAccessible,
+  assertUsable,
+  chooseCompletion,
+  close,
+  goTo,
+  runCommand,
+  toggleSource,
+} from '../harness/browser.ts';
 import { soon } from '../harness/polling.ts';
 import { setStage } from '../harness/stage.ts';
 import { screenshotThemes } from '../harness/story.ts';
@@ -57,8 +65,8 @@ test('a checklist does not offer its JSON; a table draws ticks', TIMEOUT, async 
   const opened = await stage.open('#/keys/Lists/Shopping');
   const { page } = opened;
   await page.getByTestId('checklist-item').first().waitFor();
-  assert.equal(await page.getByTestId('view-source').count(), 0);
-  await page.keyboard.press('Control+e');
+  assert.equal(await page.getByTestId('view-form').count(), 0);
+  await toggleSource(page);
   await page.getByTestId('view-form').click();
 
   await goTo(page, '#/keys/Stock');

@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import type { Locator, Page } from 'playwright-core';
 import { answered, writeToAll } from '../../cluster/harness/team-steps.ts';
 import { TIMEOUT } from '../../patience.ts';
-import { assertAccessible, close, goTo, type OpenWindow, runCommand } from '../harness/browser.ts';
+import { assertAccessible, close, goTo, runCommand, toggleSource, type OpenWindow } from '../harness/browser.ts';
 import { soon } from '../harness/polling.ts';
 import { setStage } from '../harness/stage.ts';
 import { screenshotThemes } from '../harness/story.ts';
@@ -203,7 +203,7 @@ test('a record can be edited by keyboard; invalid input blocks saving', TIMEOUT,
     ),
   );
   await page.setViewportSize({ width: 1280, height: 800 });
-  await page.getByTestId('view-source').click();
+  await toggleSource(page);
   await soon(async () =>
     assert.equal(
       await page.getByTestId('saved-state').getAttribute('data-state'),
@@ -219,7 +219,7 @@ test('a record can be edited by keyboard; invalid input blocks saving', TIMEOUT,
   await soon(async () => assert.equal(await page.getByTestId('saved-state').getAttribute('data-state'), 'unsaved'));
   await page.keyboard.press('Control+s');
   await soon(async () => assert.equal(await focused(page), 'lenses'));
-  await page.getByTestId('view-source').click();
+  await toggleSource(page);
   await soon(async () =>
     assert.equal(
       await page.getByTestId('record').isVisible(),

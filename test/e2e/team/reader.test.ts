@@ -11,7 +11,7 @@ import { localDay } from '../../../main/base/formats/timestamp.ts';
 import { ALL_SCREENS, type Screen } from '../../../renderer/context/screens.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { pathOf, writeApart, writeInTurn } from '../harness/apart.ts';
-import { assertUsable, close, goTo, settled } from '../harness/browser.ts';
+import { assertUsable, close, goTo, settled, toggleSource } from '../harness/browser.ts';
 import { soon } from '../harness/polling.ts';
 import { setStage } from '../harness/stage.ts';
 import { screenshot, screenshotThemes } from '../harness/story.ts';
@@ -71,7 +71,7 @@ async function grant(access: Access): Promise<void> {
 const READING = new Set(
   [
     'key-search list-options editor-menu print-key bucket-menu toggle-wide toggle-side-panel open-history hide-done',
-    'view-form view-source save-file find-words history-source chosen-all chosen-clear choose-several sort-title sort-changed',
+    'view-form menu-source save-file find-words history-source chosen-all chosen-clear choose-several sort-title sort-changed',
     'menu-open menu-favourite menu-copy-link menu-download menu-copies menu-choose menu-open-trash menu-open-export menu-bucket-settings',
     'open-export open-trash bucket-settings reader-dismiss settings-quorums',
     'favourite-table copy-table-link print-table menu-favourite-table menu-copy-table-link menu-print-table',
@@ -338,7 +338,7 @@ test('a demotion loses no typing, and a promotion brings editing back', TIMEOUT,
   const opened = await stage.open('#/keys/Machines/Saw', stage.member(1));
   const { page } = opened;
   await waitForEditing(page);
-  await page.getByTestId('view-source').check();
+  await toggleSource(page);
   // Invalid JSON is never saved automatically, so it is still unsaved at the demotion.
   await page.getByTestId('editor-text').press('Control+a');
   await page.keyboard.press('Delete');

@@ -9,7 +9,7 @@ import { until } from '../../cluster/harness/member-harness.ts';
 import { allSeeAll } from '../../cluster/harness/team-steps.ts';
 import { SLOW, TIMEOUT } from '../../patience.ts';
 import { pathOf, writeApart, writeInTurn, type Version } from '../harness/apart.ts';
-import { goTo, newContext, teamMenu } from '../harness/browser.ts';
+import { goTo, newContext, teamMenu, toggleSource } from '../harness/browser.ts';
 import { HOSTILE_VALUES, IMPOSTOR, LONG_KEY, PAYLOADS, TURNED, watch, type Watch } from '../harness/hostile.ts';
 import { soon } from '../harness/polling.ts';
 import { setStage } from '../harness/stage.ts';
@@ -174,8 +174,7 @@ test('hostile keys and values stay text in every view', TIMEOUT, async () => {
       .locator('.cm-content, [data-testid=form]')
       .first()
       .waitFor();
-    if (index % 3 === 0 && (await page.getByTestId('view-source').isEnabled()))
-      await page.getByTestId('view-source').click({ force: true });
+    if (index % 3 === 0 && (await page.getByTestId('form').isVisible())) await toggleSource(page);
     await calm(`value ${index}`);
   }
   await go(page, 'keys', 'values', 'list');
@@ -222,7 +221,7 @@ test('history, copies and editor dialogs show payloads as text', TIMEOUT, async 
   await page.getByTestId('new-page').filter({ hasText: '⟨U+202E⟩' }).waitFor();
   await page.getByTestId('new-key-name').fill('typed <img src=x onerror=window.__ran=1>.json');
   await page.getByTestId('new-key-submit').click();
-  await page.getByTestId('view-source').check({ force: true });
+  await toggleSource(page);
   await page.getByTestId('editor-text').click();
   await page.keyboard.press('Control+a');
   await page.keyboard.press('Backspace');

@@ -3,11 +3,8 @@ import type { t } from './messages.ts';
 
 export default {
   formViews: {
-    showAs: 'Anzeigen als',
-    form: 'Formular',
     checklist: 'Checkliste',
     record: 'Felder',
-    source: 'Quelltext',
     invalidInput: 'Speichern noch nicht möglich',
     invalidJson: 'Korrigieren Sie das JSON, um das Formular zu verwenden.',
     goToError: 'Zum Fehler',
@@ -37,7 +34,8 @@ export default {
     removeItem: '{ $item } entfernen',
     removeItemTitle: 'Entfernen ({ $mod }+Umschalt+Rücktaste)',
     extraFields: 'weitere: { $names }',
-    extraFieldsTitle: 'Weitere Felder: { $names }. Sie können sie im Quelltext bearbeiten.',
+    extraFieldsTitle:
+      'Weitere Felder: { $names }. Sie lassen sich im Quelltext bearbeiten, den Sie über das Menü öffnen.',
 
     recordHint: 'Noch keine Felder. Fügen Sie eines hinzu, etwa „Zuständig“ oder „Raum“.',
     newField: 'Neues Feld',
@@ -81,5 +79,12 @@ export default {
     took: '{ $who } hat { $amount } entnommen',
     added: '{ $who } hat { $amount } hinzugefügt',
     moreMovements: 'Ältere anzeigen',
+    sourceShown: 'Sie sehen den Quelltext.',
+    backToForm: `{ $form ->
+    [checklist] Zurück zur Checkliste
+    [record] Zurück zu den Feldern
+   *[none] Zurück zum Formular
+  }`,
+    source: 'Quelltext',
   },
 } satisfies Translation<typeof t>;

@@ -1,11 +1,8 @@
 import { translator } from '../../../../main/shared/i18n/translator.ts';
 
 export const t = translator('formViews', {
-  showAs: 'Show as',
-  form: 'Form',
   checklist: 'Checklist',
   record: 'Fields',
-  source: 'Source',
   invalidInput: 'Can’t save yet',
   invalidJson: 'Fix the JSON to use the form.',
   goToError: 'Go to error',
@@ -36,7 +33,7 @@ export const t = translator('formViews', {
   removeItemTitle: 'Remove ({ $mod }+Shift+Backspace)',
   // Screen readers read this after the number of fields, as in "+2 more: owner, due".
   extraFields: 'more: { $names }',
-  extraFieldsTitle: 'Other fields: { $names }. Switch to Source to edit them.',
+  extraFieldsTitle: 'Other fields: { $names }. To edit them, choose “Toggle source view” in the menu.',
 
   recordHint: 'No fields yet. Add one, such as “Owner” or “Room”.',
   newField: 'New field',
@@ -79,4 +76,11 @@ export const t = translator('formViews', {
   took: '{ $who } subtracted { $amount }',
   added: '{ $who } added { $amount }',
   moreMovements: 'Show older',
+  sourceShown: 'You’re viewing the source.',
+  backToForm: `{ $form ->
+    [checklist] Back to checklist
+    [record] Back to fields
+   *[none] Back to form
+  }`,
+  source: 'Source',
 });
