@@ -187,6 +187,7 @@ export const shortcutGroups = (): readonly ShortcutGroup[] => [
       row('k', t('previous')),
       row('Home', t('first')),
       row('End', t('last')),
+      row('→ ←', t('treeExpand')),
       row('e', t('toggleVersionSource')),
       edit('r', t('restore'), 'restore-deleted'),
       row('Enter', t('deletedHistory'), 'deleted-history'),
