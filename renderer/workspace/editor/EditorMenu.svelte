@@ -11,6 +11,7 @@
   import MenuTrigger from '../../ui/MenuTrigger.svelte';
   import Button from '../../ui/controls/Button.svelte';
   import Dialog from '../../ui/dialogs/Dialog.svelte';
+  import { focusFirstOf } from '../../ui/keyboard/focus.ts';
   import ContentTypeSelect from './ContentTypeSelect.svelte';
   import type { Entry } from './entry/entry.svelte.ts';
   import { t } from './messages.ts';
@@ -41,11 +42,12 @@
   const sourceAction = () => app.actions.available.find(({ id }) => id === 'form-or-source');
   /** A boolean, because offering `items` to the palette changes the available actions. */
   const hasSource = $derived(sourceAction() !== undefined);
+  let togglesSource = false;
   let choosesType = $state(false);
   const items = $derived.by(() => {
     const extras = present([
       isText && { id: 'print', icon: Printer, label: t('print'), run: onPrint },
-      hasSource && { id: 'source', icon: CodeXml, label: t('formOrSource'), run: () => sourceAction()?.run() },
+      hasSource && { id: 'source', icon: CodeXml, label: t('formOrSource'), run: () => (togglesSource = true) },
       isText &&
         !entry.readOnly &&
         !app.isPhone && {
@@ -66,11 +68,20 @@
       items.filter(({ id }) => IN_PALETTE.includes(id)),
     ),
   );
+
+  /** The switch waits for the menu to close, because it may send the focus to an invalid input. */
+  function onCloseAutoFocus(event: Event): void {
+    if (!togglesSource) return;
+    togglesSource = false;
+    event.preventDefault();
+    focusFirstOf('[data-open-page]');
+    sourceAction()?.run();
+  }
 </script>
 
 <DropdownMenu.Root>
   <MenuTrigger label={t('more')} disabled={items.length === 0} data-testid="editor-menu" />
-  <MenuContent>
+  <MenuContent {onCloseAutoFocus}>
     <MenuItems {items} testidOf={(id) => TESTIDS[id]} />
   </MenuContent>
 </DropdownMenu.Root>

@@ -45,7 +45,7 @@ test('creating or joining a team asks for an optional name', TIMEOUT, async () =
   await page.getByTestId('welcome-submit').click();
   await page
     .getByRole('alert')
-    .filter({ hasText: /^1 to 128 bytes/ })
+    .filter({ hasText: /^Enter a name of up to 128 characters/ })
     .waitFor();
   await soon(async () => assert.equal(await page.getByTestId('welcome-person').getAttribute('aria-invalid'), 'true'));
   await soon(async () => assert.equal(await page.getByTestId('team-name').getAttribute('aria-invalid'), 'false'));
@@ -86,7 +86,7 @@ test('creating or joining a team asks for an optional name', TIMEOUT, async () =
   for (const one of [opened, second.opened, third.opened]) await close(one);
 });
 
-test('keys, versions and deletions name their writers with their devices', TIMEOUT, async () => {
+test('keys, versions and deletions name their writers, with devices in tooltips', TIMEOUT, async () => {
   await writeInTurn(stage.members, {
     bucket: 'notes',
     key: 'plan.md',
@@ -201,7 +201,7 @@ test('Settings renames device and person for the whole team', TIMEOUT, async () 
   await page
     .getByTestId('settings-names')
     .getByRole('alert')
-    .filter({ hasText: /^1 to 128 bytes/ })
+    .filter({ hasText: /^Enter a name of up to 128 characters/ })
     .waitFor();
   await page.getByTestId('own-person').fill('Benjamin Ōtani');
   await page.getByTestId('own-name').fill('Lathe');

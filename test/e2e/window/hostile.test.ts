@@ -221,7 +221,6 @@ test('history, copies and editor dialogs show payloads as text', TIMEOUT, async 
   await page.getByTestId('new-page').filter({ hasText: '⟨U+202E⟩' }).waitFor();
   await page.getByTestId('new-key-name').fill('typed <img src=x onerror=window.__ran=1>.json');
   await page.getByTestId('new-key-submit').click();
-  await toggleSource(page);
   await page.getByTestId('editor-text').click();
   await page.keyboard.press('Control+a');
   await page.keyboard.press('Backspace');
