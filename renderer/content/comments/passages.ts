@@ -39,6 +39,9 @@ const LINKS: ReadonlySet<string> = new Set(['Link', 'NoteLink', 'Autolink']);
 const LETTER = /[\p{L}\p{M}\p{N}]/u;
 /** These scripts have no spaces between words, so a quote may end at any letter. */
 const UNSPACED = /[\p{scx=Han}\p{scx=Hiragana}\p{scx=Katakana}\p{sc=Thai}\p{sc=Lao}\p{sc=Khmer}\p{sc=Myanmar}]/u;
+/** A sign that belongs to the letter before it: a combining mark, or the vowel AM of Thai and Lao. */
+const DEPENDENT = /[\p{M}\u0e33\u0eb3]/u;
+const ONLY_WORDS = /^[\p{L}\p{M}\p{N}\s]*$/u;
 
 /** A text without its markup, with a map back to the source. */
 export class ReadableText {
@@ -65,11 +68,11 @@ export class ReadableText {
     this.#text = text;
   }
 
-  /** The words that a selection touches. A selection of markup alone, such as an address, is quoted as it is. */
+  /** The words that a selection touches. A selection of markup alone, such as an address, quotes the source. */
   quote({ from, to }: Passage): string {
     const text = this.#text;
     let [start, end] = [this.#shownOffset(from), this.#shownOffset(to)];
-    if (text.slice(start, end).trim() === '') return this.#source.slice(from, to).trim();
+    if (text.slice(start, end).trim() === '') return this.#quoteSource({ from, to });
     while (isInWord(text, start)) start -= 1;
     while (isInWord(text, end)) end += 1;
     return text
@@ -78,11 +81,28 @@ export class ReadableText {
       .trim();
   }
 
-  /** Returns the first two occurrences. A quote that is not in the readable text may contain markup. */
+  /**
+   * Returns the first two occurrences. A quote that is not in the readable text may contain markup. Plain words are
+   * not searched in the source, where they would match an address or a list's number.
+   */
   find(quote: string): readonly Passage[] {
     const found = occurrences(this.#text, quote);
-    if (found.length === 0) return this.#text.length === this.#source.length ? [] : occurrences(this.#source, quote);
+    if (found.length === 0)
+      return this.#text.length === this.#source.length || ONLY_WORDS.test(quote)
+        ? []
+        : occurrences(this.#source, quote);
     return found.map(({ from, to }) => ({ from: this.#sourceOf(from).from, to: this.#sourceOf(to - 1).to }));
+  }
+
+  /** A selection that would not be found in its place grows to the surrounding whitespace. */
+  #quoteSource({ from, to }: Passage): string {
+    const source = this.#source;
+    const selected = source.slice(from, to).trim();
+    if (selected === '' || this.find(selected).some((found) => found.from < to && found.to > from)) return selected;
+    let [start, end] = [from, to];
+    while (/\S/.test(source.charAt(start - 1))) start -= 1;
+    while (/\S/.test(source.charAt(end))) end += 1;
+    return source.slice(start, end).trim();
   }
 
   #shownOffset(offset: number): number {
@@ -149,6 +169,13 @@ function occurrences(text: string, quote: string): readonly Passage[] {
   return found;
 }
 
+/** Whether an offset splits a word, a number such as `0.55`, or a letter and its marks. */
 function isInWord(text: string, offset: number): boolean {
-  return [text.charAt(offset - 1), text.charAt(offset)].every((sign) => LETTER.test(sign) && !UNSPACED.test(sign));
+  const [head, tail] = [text.slice(Math.max(0, offset - 2), offset), text.slice(offset, offset + 2)];
+  const [before = '', after = ''] = [Array.from(head).at(-1), Array.from(tail)[0]];
+  if (before.trim() === '') return false;
+  const isInPair = (text.codePointAt(offset - 1) ?? 0) > 0xffff;
+  const isInNumber = /^\d[.,]\d$/.test(before + tail) || /^\d[.,]\d$/.test(head + after);
+  if (isInPair || isInNumber || DEPENDENT.test(after)) return true;
+  return [before, after].every((sign) => LETTER.test(sign) && !UNSPACED.test(sign));
 }

@@ -39,6 +39,12 @@ test('a selection is quoted without its markup, and is found again', () => {
     ['Order by Fr|id|ay', 'Friday', 'Friday'],
     ['金曜|日に|注文', '日に', '日に'],
     ['[plan](|http://a.example|)', 'http://a.example', 'http://a.example'],
+    ['The [plan](|plan|.pdf) is new', '[plan](plan.pdf)', '[plan](plan.pdf)'],
+    ['A cat: ![|cat|](c.png)', '![cat](c.png)', '![cat](c.png)'],
+    ['ไป|ที|่นี่', 'ที่', 'ที่'],
+    ['Use 0.|55| ml, not 55', '0.55', '0.55'],
+    ['a 𞤀|𞤣|𞤤 b', '𞤀𞤣𞤤', '𞤀𞤣𞤤'],
+    ['Die Straßen|größe| zählt', 'Straßengröße', 'Straßengröße'],
   ] as const) {
     const state = noteState(marked, quotedPassages);
     assert.equal(readable(state).quote(state.selection.main), quote);
@@ -58,6 +64,20 @@ test('a passage that has gone, or is ambiguous, marks nothing', () => {
   const state = note('Heat **oil** to 155. Cool oil. Boil a a a [plan](plan.pdf)');
   assert.deepEqual(marks(located(state, 'water', '55', 'oil', 'a a', ' ', 'plan')), ['plan']);
   assert.deepEqual(locateQuotes(state, readable(state), [{ id: 'x', text: 'oil' }]).ambiguous, ['x']);
+});
+
+test('a quote whose words have gone marks neither hidden markup nor a part of a number or letter', () => {
+  for (const [text, quote] of [
+    ['See [this](plan.pdf)', 'plan'],
+    ['1. Stir', '1'],
+    ['- [x] Stir', 'x'],
+    ['![the cat](c.png)', 'the cat'],
+    ['Use 0.55 or 55,5 ml', '55'],
+    ['ไปที่นี่', 'ที'],
+    ['ทำงาน', 'ท'],
+    ['がき'.normalize('NFD'), 'か'],
+  ] as const)
+    assert.deepEqual(marks(located(note(text), quote)), [], text);
 });
 
 test('a mark follows edits, leaves with its passage, and returns with it', () => {
