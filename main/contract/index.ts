@@ -57,6 +57,7 @@ export type * from './error-code.ts';
 export type * from './data/expiry.ts';
 export type * from './exchange/exports.ts';
 export type * from './data/files.ts';
+export type * from './data/sheet-preview.ts';
 export type * from './data/workbook-comparison.ts';
 export type * from './data/document-blocks.ts';
 export type * from './data/folders.ts';

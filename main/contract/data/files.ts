@@ -1,6 +1,7 @@
 /** Large files, which are stored and transferred in parts. */
 import type { KeyName, TextReading, WriteOptions, WriteResult } from './records.ts';
 import type { DocumentBlock } from './document-blocks.ts';
+import type { SheetPage, SheetPageParams } from './sheet-preview.ts';
 import type { WorkbookComparison, WorkbookLimit } from './workbook-comparison.ts';
 
 export interface FileCalls {
@@ -80,6 +81,8 @@ export interface FileCalls {
       readonly into?: string;
     },
   ) => { readonly comparison: WorkbookComparison | null; readonly exceeded?: WorkbookLimit };
+  /** Returns some cells of an XLSX, ODS, CSV or TSV file, as a spreadsheet displays them. */
+  previewSheet: (params: SheetPageParams) => SheetPage;
 }
 
 export interface FileBegun {

@@ -2,19 +2,20 @@ import * as v from 'valibot';
 import { ApiError } from '../../contract/api-error.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { defineCalls, type EngineHost, engineOf } from '../../base/engine/call.ts';
-import { dot, keyName, list, optional } from '../../base/formats/schemas.ts';
+import { dot, integer, keyName, list, optional, text as textSchema } from '../../base/formats/schemas.ts';
 import { readVersion } from '../../data/files/calls.ts';
 import { t } from '../../shared/messages/errors.ts';
 import type { FileTexts } from './file-texts.ts';
 import { TEXT_BYTES_MAX } from './kinds.ts';
 
 export interface FileTextHost extends EngineHost {
-  readonly session: { readonly documents: Pick<FileTexts, 'read' | 'readBlocks' | 'compare'> };
+  readonly session: { readonly documents: Pick<FileTexts, 'read' | 'readBlocks' | 'compare' | 'previews'> };
 }
 
 /** A text is cut between characters, so it can end this far before the limit. */
 const CUT_SLACK_BYTES = 3;
 const VERSIONS_MAX = 100;
+const LOCALE_CHARS_MAX = 100;
 
 export const FILE_TEXT_CALLS = defineCalls<FileTextHost>()({
   fileText: {
@@ -44,6 +45,21 @@ export const FILE_TEXT_CALLS = defineCalls<FileTextHost>()({
       const index = dots.includes(into) ? dots.indexOf(into) : undefined;
       return host.session.documents.compare(name, versions, index);
     },
+  },
+  previewSheet: {
+    needs: 'reader',
+    params: v.strictObject({
+      ...keyName,
+      dot,
+      sheet: optional(integer(0)),
+      page: integer(0),
+      locale: textSchema(LOCALE_CHARS_MAX),
+    }),
+    phone: true,
+    handle: (host, params) =>
+      host.session.documents.previews.page(params, () =>
+        readValue(host, { bucket: params.bucket, key: params.key }, params.dot),
+      ),
   },
 });
 

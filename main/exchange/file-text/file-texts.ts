@@ -14,6 +14,7 @@ import { readStoredText, storeText } from '../../data/files/stored-texts.ts';
 import { decodeManifest, fileFactsOf, type Manifest } from '../../base/formats/manifest.ts';
 import type { TextSource } from '../../data/search/text-queue.ts';
 import { COMPARISON_LIMIT } from '../sheets/comparison/size.ts';
+import { SheetPreviews } from '../sheets/preview/previews.ts';
 import type { DocumentBlocks } from './document-blocks.ts';
 import { type Job, openExtractor } from './extractor.ts';
 import { documentKindOf, TEXT_BYTES_MAX, type DocumentKind } from './kinds.ts';
@@ -33,6 +34,7 @@ const FILE_BYTES_MAX = 256 * 1024 * 1024;
 const TURN_MS = 5 * 60_000;
 
 export class FileTexts implements TextSource {
+  readonly previews: SheetPreviews;
   readonly #init: FileTextsInit;
   readonly #extractor = openExtractor();
   readonly #parsing = new Semaphore(1);
@@ -45,6 +47,7 @@ export class FileTexts implements TextSource {
 
   constructor(scope: Scope, init: FileTextsInit) {
     this.#init = init;
+    this.previews = new SheetPreviews(scope, (version) => this.#bytesOf(version, 'workbook'));
     this.#log = scope.log;
     this.#stopped = scope.signal;
     scope.onStop(() => this.#extractor.close());

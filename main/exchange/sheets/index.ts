@@ -29,6 +29,7 @@ import { normalizedNamesForReport, normalizedNames, withMatchedKeys, type Normal
 import { KEY_COLUMN, REPORTED_ROWS_MAX, type Rows, type Sheet, type TableRow } from './sheet.ts';
 import type { Column, Table } from './table.ts';
 import { type Layout, type LayoutOptions, rangeWarnings, readLayout } from './layout.ts';
+import { isWorkbook } from './signature.ts';
 import { readWorkbookInWorker } from './workbook-thread.ts';
 import { writeCsv } from './write-csv.ts';
 import { writeWorkbook } from './xlsx/write-workbook.ts';
@@ -46,10 +47,6 @@ import { matchHeadings } from '../../shared/meaning/columns.ts';
 
 export const CSV_TYPE = 'text/csv; charset=utf-8';
 export const WORKBOOK_TYPE = 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet';
-
-const ZIP = [0x50, 0x4b, 0x03, 0x04];
-/** The first bytes of XLS and of a workbook with a password. */
-const COMPOUND = [0xd0, 0xcf, 0x11, 0xe0];
 
 export interface SheetImport extends LayoutOptions, ConflictOptions, EditedCellChoices {
   readonly bucket: string;
@@ -338,10 +335,7 @@ function readSheet(
   bytes: Uint8Array,
   { contentType, sheet, headerRow, hasHeadings, separator, quotedRows, ignoresMarkup }: SheetImport,
 ): Promise<Sheet> {
-  const begins = (mark: readonly number[]): boolean => mark.every((byte, at) => bytes[at] === byte);
-  if (begins(COMPOUND)) throw new ApiError('BAD_REQUEST', t.phrase('oldOrProtected'));
-  // The magic bytes decide, because the declared content type is often wrong.
-  if (begins(ZIP))
+  if (isWorkbook(bytes))
     return readWorkbookInWorker({ bytes, sheet }).then((read) => (ignoresMarkup === true ? withoutMarkup(read) : read));
   if (sheet !== undefined) throw new ApiError('BAD_REQUEST', t.phrase('noSheets', { sheet }));
   return readCsv(bytes, contentType, {

@@ -4,7 +4,7 @@ import { readText } from '../../base/formats/charset.ts';
 import { essenceOf } from '../../shared/content-type.ts';
 import { createYielder } from '../../base/engine/backoff.ts';
 import { csvRows, LINE_END } from '../../shared/csv/csv-rows.ts';
-import { unescapeFormula } from './formula-escape.ts';
+import { unescapeFormula } from '../../shared/csv/formula-escape.ts';
 import { asciiTableRows } from './ascii-table.ts';
 import { findQuotedRows } from './quoted-rows.ts';
 import {
@@ -38,6 +38,10 @@ export interface CsvOptions {
   /** Overrides the separator that the file or its content type declares. */
   readonly separator?: string | undefined;
   readonly splitsQuotedRows?: boolean;
+  /** Keeps the apostrophe that an export puts before a formula. */
+  readonly keepsEscapes?: boolean;
+  /** Reading stops after the row that exceeds this number of filled cells, or of filled rows. */
+  readonly limit?: { readonly cells: number; readonly rows: number };
 }
 
 /** @throws ApiError `BAD_REQUEST` if the file is binary, HTML, JSON, PDF or RTF. */
@@ -72,10 +76,16 @@ async function splitRows(
   const rows: (readonly string[])[] = [];
   const strayQuotes: number[] = [];
   const giveWay = createYielder();
+  const left = options.limit && { ...options.limit };
   for (const { cells, hasStrayQuote } of csvRows(text, separator, isSpaced(text, separator))) {
     await giveWay();
-    rows.push(cells.map(unescapeFormula));
+    rows.push(options.keepsEscapes === true ? cells : cells.map(unescapeFormula));
     if (hasStrayQuote) strayQuotes.push(rows.length);
+    if (left === undefined) continue;
+    const filled = cells.filter((cell) => cell !== '').length;
+    left.cells -= filled;
+    left.rows -= Math.sign(filled);
+    if (left.cells < 0 || left.rows < 0) break;
   }
   const quoted = await findQuotedRows(rows, separator, options.separator !== undefined);
   if (options.splitsQuotedRows === true) for (const [at, cells] of quoted) rows[at] = cells.map(unescapeFormula);

@@ -120,12 +120,6 @@ const FORMULA_ERROR =
 export const isFormulaError = (cell: Cell | undefined): cell is string =>
   typeof cell === 'string' && FORMULA_ERROR.test(cell.trim());
 
-/** The letters of a zero-based column: A to Z, then AA and so on. */
-export function columnLetters(index: number): string {
-  const last = String.fromCharCode(65 + (index % 26));
-  return index < 26 ? last : columnLetters(Math.floor(index / 26) - 1) + last;
-}
-
 /** Pads a number with zeros. It is never rounded. */
 export function withDecimals(number: number, decimals: number | undefined): string {
   const padded = decimals === undefined ? undefined : number.toFixed(decimals);

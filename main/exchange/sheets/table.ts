@@ -19,7 +19,8 @@ import {
   type DayOrder,
 } from '../../shared/fields/spellings.ts';
 import { isEmpty, cellToText } from '../../shared/fields/cell.ts';
-import { columnLetters, isFormulaError, KEY_COLUMN, type Sheet, type TableRow } from './sheet.ts';
+import { columnLetters } from '../../shared/csv/column-letters.ts';
+import { isFormulaError, KEY_COLUMN, type Sheet, type TableRow } from './sheet.ts';
 import type { CellNotation } from '../../shared/fields/kind.ts';
 import { COLUMN_KINDS, type ColumnKindName } from '../../shared/fields/kinds.ts';
 import { t } from '../../shared/messages/sheets.ts';

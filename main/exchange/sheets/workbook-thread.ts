@@ -3,6 +3,7 @@ import { deserialize } from 'node:v8';
 import { ApiError } from '../../contract/api-error.ts';
 import { createYielder } from '../../base/engine/backoff.ts';
 import { type Bounds, openThread, threadScript } from '../../base/runtime/thread.ts';
+import type { PreviewJob, PreviewPages } from './preview/read-preview.ts';
 import { revived, type Sheet, type TableRow } from './sheet.ts';
 import { t } from '../../shared/messages/sheets.ts';
 import { SerialQueue } from '../../shared/serial-queue.ts';
@@ -15,11 +16,13 @@ export interface ReadJob {
 export interface WorkbookCalls {
   /** Each batch is a serialized array of rows. */
   readonly read: (job: ReadJob) => Promise<{ readonly sheet: Omit<Sheet, 'rows'>; readonly batches: ArrayBuffer[] }>;
+  readonly preview: (job: PreviewJob) => Promise<PreviewPages>;
 }
 
 const SCRIPT = threadScript(import.meta.url, './workbook-worker.ts', 'workbook-worker');
 /** The reader streams the parts and limits cells and characters, so buffers need less than the heap. */
 const BOUNDS: Bounds = { heapMib: 1_024, rssMib: 2_048, totalMs: 300_000 };
+const PREVIEW_MS_MAX = 120_000;
 
 /** Workbooks are parsed one at a time, so their memory does not add up. */
 const parsing = new SerialQueue();
@@ -36,6 +39,12 @@ export async function readWorkbookInWorker(job: ReadJob, bounds?: Partial<Bounds
       rows.push({ ...row, cells: row.cells.map(revived) });
   }
   return { ...reply.sheet, rows };
+}
+
+/** The thread takes over the job's bytes. @throws ApiError `BAD_REQUEST`, `VALUE_TOO_LARGE`. */
+export function readPreviewInWorker(job: PreviewJob, signal: AbortSignal): Promise<PreviewPages> {
+  const thread = openThread<WorkbookCalls>(SCRIPT, { ...BOUNDS, totalMs: PREVIEW_MS_MAX, exceeded });
+  return thread.call('preview', [job], { signal, transfer: [job.bytes.buffer] }).finally(() => thread.close());
 }
 
 function exceeded(bound: 'memory' | 'time', limit: number): ApiError {

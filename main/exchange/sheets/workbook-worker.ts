@@ -2,6 +2,7 @@
 import { serialize } from 'node:v8';
 import { type Caller, serveThread } from '../../base/runtime/thread.ts';
 import type { WorkbookCalls } from './workbook-thread.ts';
+import { readPreview } from './preview/read-preview.ts';
 import { readWorkbook } from './read-workbook.ts';
 
 /** The member deserializes a batch in a few milliseconds, and serves requests in between. */
@@ -16,5 +17,10 @@ serveThread<WorkbookCalls>({
       batches.push(new Uint8Array(serialize(rows.slice(from, from + batchRows))).buffer);
     this.transfer.push(...batches);
     return { sheet, batches };
+  },
+  async preview(this: Caller, job) {
+    const preview = await readPreview(job);
+    this.transfer.push(...preview.pages);
+    return preview;
   },
 });

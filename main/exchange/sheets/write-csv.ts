@@ -1,6 +1,6 @@
 /** Writes CSV that Excel, LibreOffice and Google Sheets open correctly. */
 import { createYielder } from '../../base/engine/backoff.ts';
-import { escapeFormula } from './formula-escape.ts';
+import { escapeFormula } from '../../shared/csv/formula-escape.ts';
 import { cellToText, type Cell } from '../../shared/fields/cell.ts';
 import { withDecimals, type Rows } from './sheet.ts';
 

@@ -4,6 +4,8 @@ import type { t } from './sheets.ts';
 export default {
   sheets: {
     fileTooLarge: 'Diese Tabellendatei ist zu groß. Erlaubt sind höchstens { $bytes } Bytes.',
+    previewTooLarge: 'Diese Datei ist zu groß für die Tabellenansicht. Die Grenze liegt bei { $mib } MiB.',
+    previewsBusy: 'Zu viele große Tabellen werden gleichzeitig geladen. Versuchen Sie es erneut.',
     tableEmpty: 'Diese Tabelle ist leer.',
     notText: 'Dies ist keine Textdatei. Speichern Sie die Tabelle als CSV oder XLSX.',
     isWebPage:

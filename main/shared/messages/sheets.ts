@@ -3,6 +3,8 @@ import { translator } from '../i18n/translator.ts';
 
 export const t = translator('sheets', {
   fileTooLarge: 'This spreadsheet is too large. The limit is { $bytes } bytes.',
+  previewTooLarge: 'This file is too large to show as a table. The limit is { $mib } MiB.',
+  previewsBusy: 'Too many large spreadsheets are loading at once. Try again.',
   tableEmpty: 'This table is empty.',
   notText: 'This isn’t a text file. Save the table as CSV or XLSX.',
   isWebPage: 'This file is a web page, not a spreadsheet. Open it in a spreadsheet app and save it as XLSX or CSV.',

@@ -18,6 +18,8 @@
   import { openWorkingCopy } from './editing/working-copies.svelte.ts';
   import LocalLine from '../../status/local/LocalLine.svelte';
   import PdfPreview from './PdfPreview.svelte';
+  import CsvSwitch from '../sheets/CsvSwitch.svelte';
+  import SheetPreview from '../sheets/SheetPreview.svelte';
   import { t } from './messages.ts';
   import { pausableInterval } from '../../ui/pause.ts';
 
@@ -125,7 +127,9 @@
   {#if file.previewError !== ''}<p class="trouble" role="alert" data-testid="file-unseen">{file.previewError}</p>{/if}
   {#if file.status !== ''}<p class="said" role="status">{visible(file.status)}</p>{/if}
   <div class="preview" data-testid="file-preview">
-    {#if file.url !== '' && file.preview === 'picture'}
+    {#if file.showsGrid}
+      <SheetPreview {name} dot={version.dot} />
+    {:else if file.url !== '' && file.preview === 'picture'}
       <img src={file.url} alt={visible(file.title)} onerror={() => void file.onPreviewError()} />
     {:else if file.url !== '' && file.preview === 'pdf'}
       <iframe src={file.url} title={visible(file.title)}></iframe>
@@ -152,6 +156,9 @@
       <span class="none stack"><File size={48} aria-hidden="true" />{t('noPreview')}</span>
     {/if}
   </div>
+  {#if file.sheetKind === 'csv'}
+    <CsvSwitch showsGrid={file.showsGrid} onChoose={(showsGrid) => (file.showsGrid = showsGrid)} />
+  {/if}
 </div>
 
 <style>

@@ -4,6 +4,7 @@ import { plainFileName } from '../../../main/shared/meaning/rows.ts';
 import type { SaveOutcome, SaveOptions } from '../../ui/platform/save-file.ts';
 import { fromBase64 } from '../../client/base64.ts';
 import { previewUrl } from '../../ui/platform/blob-url.ts';
+import { sheetKindOf, type SheetKind } from '../sheets/sheet-kind.ts';
 import { fetchFile } from './fetch-file.ts';
 import { readRange, type ByteSource } from './file-ranges.ts';
 import { previewKindOf, type Preview } from './kinds.ts';
@@ -56,6 +57,9 @@ export class FileView {
   readonly contentType: string;
   readonly size: number;
   readonly preview: Preview | null;
+  readonly sheetKind: SheetKind | undefined;
+  /** A spreadsheet opens in the grid, which loads its own cells. */
+  showsGrid = $state(false);
   fetched = $state(0);
   isFetching = $state(false);
   transfer = $state.raw<Transfer | null>(null);
@@ -87,7 +91,10 @@ export class FileView {
     this.title = plainFileName(name.key);
     this.contentType = siblingContentType(version);
     this.size = siblingSizeOf(version);
-    this.preview = previewKindOf(this.contentType, ports.showsPdf && this.size <= WHOLE_BYTES_MAX);
+    this.sheetKind = sheetKindOf(name.key, this.contentType);
+    const showsPdf = ports.showsPdf && this.size <= WHOLE_BYTES_MAX;
+    this.preview = this.sheetKind === 'csv' ? 'text' : previewKindOf(this.contentType, showsPdf);
+    this.showsGrid = this.sheetKind !== undefined;
     if (this.preview !== null) void this.show(false);
   }
 

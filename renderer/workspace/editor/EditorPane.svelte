@@ -67,7 +67,11 @@
   function enter(event: KeyboardEvent): void {
     if (event.key !== 'Enter' || event.target !== event.currentTarget) return;
     event.preventDefault();
-    if (focusFirstOf('[data-open-page] :is([data-field], [data-item]) :is(textarea, input)') === undefined)
+    if (
+      focusFirstOf(
+        '[data-open-page] :is([data-field], [data-item]) :is(textarea, input), [data-open-page] [role="grid"][aria-readonly]',
+      ) === undefined
+    )
       body?.focus();
   }
 

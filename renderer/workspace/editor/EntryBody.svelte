@@ -1,7 +1,7 @@
 <script lang="ts">
   /** Shows the value of the open key as a form if it has one, and otherwise as text. */
   import type { Command } from '@codemirror/view';
-  import { onDestroy, untrack } from 'svelte';
+  import { onDestroy, tick, untrack } from 'svelte';
   import { getApp } from '../../context/app.svelte.ts';
   import type { Entry } from './entry/entry.svelte.ts';
   import { languageOf } from '../../../main/shared/content-type.ts';
@@ -12,8 +12,11 @@
   import { LiveTyping } from './remote/live-typing.svelte.ts';
   import { NoteView } from '../../content/notes/note-view.svelte.ts';
   import { picturesOf } from '../../content/notes/links.ts';
+  import { csvSwitch, sheetPreview } from '../../content/sheets/chunks.ts';
+  import { CsvView } from '../../content/sheets/csv-view.svelte.ts';
   import WithSidePanel from '../../content/outline/WithSidePanel.svelte';
   import Later from '../../ui/Lazy.svelte';
+  import { focusFirstOf } from '../../ui/keyboard/focus.ts';
   import { shortcutKey } from '../../ui/keyboard/shortcut-key.ts';
   import { formArea } from './chunks.ts';
   import { noteBar } from './text/text-chunks.ts';
@@ -32,6 +35,9 @@
   const live = untrack(() => new LiveTyping(app, entry));
   const form = untrack(() => new Form(entry, live));
   const note = new NoteView();
+  const csv = untrack(() => new CsvView(entry, app.overlays));
+  /** Ctrl+F in the grid searches the text, once that has opened. */
+  let findsInText = false;
   const isNote = $derived(languageOf(entry.contentType) === 'markdown');
   /** A checklist reaches its source only through the shortcut or the palette. */
   const hasFormBar = $derived(
@@ -50,28 +56,37 @@
       app.layers.wasCovered(event)
     )
       return;
-    if (letter !== 'e' || !(form.isJson || isNote)) return;
+    findsInText = letter === 'f' && csv.gridDot !== undefined;
+    if (!findsInText && (letter !== 'e' || !(form.isJson || isNote || csv.isCsv))) return;
     event.preventDefault();
     turn();
   }
 
+  function onReady(ready: TextEditor): void {
+    editor = ready;
+    if (findsInText) void tick().then(() => ready.find());
+    findsInText = false;
+  }
+
   export function focus(): void {
-    editor?.focus();
+    if (csv.gridDot === undefined) editor?.focus();
+    else focusFirstOf('[data-open-page] [role="grid"]');
   }
 
   function run(command: Command): void {
-    editor?.run(command);
+    if (csv.gridDot === undefined) editor?.run(command);
   }
 
   function turn(): void {
     if (isNote) return note.show(!note.isPage);
+    if (csv.isCsv) return csv.choose(csv.gridDot === undefined);
     if (!form.show(form.view === 'form' ? 'source' : 'form')) focusHeld();
   }
 
   $effect(() =>
     app.actions.offerGroup(t('commandGroup'), [
       { id: 'save', label: t('save'), can: () => !entry.isLocked(), run: () => void entry.save() },
-      { id: 'form-or-source', label: t('formOrSource'), can: () => form.hasForm || isNote, run: turn },
+      { id: 'form-or-source', label: t('formOrSource'), can: () => form.hasForm || isNote || csv.isCsv, run: turn },
       { id: 'print', label: t('print'), can: () => !entry.binary, run: () => void print() },
       {
         id: 'discard-draft',
@@ -97,6 +112,7 @@
 
   const pictures = untrack(() => picturesOf(app, entry));
   $effect(() => live.update());
+  $effect(() => csv.update());
 
   let paper: typeof Paper | undefined;
   const loadPaper = async () => (paper ??= await import('../../content/notes/print.ts'));
@@ -161,6 +177,12 @@
       <Later load={formArea}>
         {#snippet children(FormArea)}<FormArea {form} {entry} {live} {pictures} />{/snippet}
       </Later>
+    {:else if csv.gridDot !== undefined}
+      <Later load={sheetPreview}>
+        {#snippet children(SheetPreview)}
+          <SheetPreview name={entry} dot={csv.gridDot ?? ''} onFailed={() => csv.fallBack()} />
+        {/snippet}
+      </Later>
     {:else}
       <TextArea
         {entry}
@@ -170,13 +192,18 @@
         focus={entry.isNew}
         faultAt={fault?.at ?? null}
         onTyped={() => form.keepSource()}
-        onReady={(ready) => (editor = ready)}
+        {onReady}
       />
     {/if}
   </WithSidePanel>
   {#if fault !== null && form.view !== 'form'}
     {#await formArea() then { JsonErrorBar }}
       <JsonErrorBar text={entry.text} {fault} onGo={() => editor?.goTo(fault.at)} />
+    {/await}
+  {/if}
+  {#if csv.isCsv}
+    {#await csvSwitch() then { default: CsvSwitch }}
+      <CsvSwitch showsGrid={csv.gridDot !== undefined} hasGrid={csv.hasGrid} onChoose={(grid) => csv.choose(grid)} />
     {/await}
   {/if}
   <!-- A record's page contains its comments. -->

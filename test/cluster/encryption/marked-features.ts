@@ -321,7 +321,7 @@ export const FEATURES: Readonly<Record<string, (use: Use) => Promise<void>>> = {
 /** The calls without a GET route that no feature above makes, by reason. */
 export const UNMARKED_CALLS: Readonly<Record<string, string>> = {
   'only read': `rows summaries copies followRecord madeFolders everywhere fillDefaults rowTitles schema declaredTables
-    localExpiry history restoreChanges trashBuckets readFile linkFile fileText compareWorkbooks
+    localExpiry history restoreChanges trashBuckets readFile linkFile fileText compareWorkbooks previewSheet
     resolveIds linkingRows resolveLinks
     readInvite removalRisk commandLine sayMerging unsyncedChanges`,
   'stop or remove what another call has started': `removeExpiry stopJob stopMirror stopExport stopBackups

@@ -6,7 +6,7 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { after, before, test, type TestContext } from 'node:test';
 import type { Locator, Page } from 'playwright-core';
-import { columnLetters } from '../../../main/exchange/sheets/sheet.ts';
+import { columnLetters } from '../../../main/shared/csv/column-letters.ts';
 import { startCalc, type Calc, type CalcDocument } from '../../cluster/harness/calc.ts';
 import { untilConverged, useMirroredPair } from '../../cluster/harness/mirrored-pair.ts';
 import { TIMEOUT } from '../../patience.ts';

@@ -1,5 +1,6 @@
 /** Finds and rewrites the cell references in a formula, in the notations of Excel and of Calc. */
-import { columnAt, columnLetters } from '../sheet.ts';
+import { columnLetters } from '../../../shared/csv/column-letters.ts';
+import { columnAt } from '../sheet.ts';
 
 export type Axis = 'row' | 'column';
 

@@ -1,6 +1,6 @@
 /** The value of one cell (OpenDocument 1.3, part 3, 19.389). */
 import type { Cell } from '../../../shared/fields/cell.ts';
-import { unescapeFormula } from '../formula-escape.ts';
+import { unescapeFormula } from '../../../shared/csv/formula-escape.ts';
 import { isFormulaError } from '../sheet.ts';
 import { fromDuration, fromIso } from '../workbook/dates.ts';
 import { NOT_CALCULATED, type GridCell } from '../workbook/grid.ts';
@@ -21,6 +21,12 @@ export function cellValue(attributes: Attributes, shown: string | undefined, for
   const value =
     logicalResult(attributes, shown) ?? typedValue(attributes, stored, format) ?? textValue(attributes, shown);
   return { value, unpadded: undefined, ...describeNumber(value, format, shown) };
+}
+
+/** A date or a time counts as a number. */
+export function holdsNumber(attributes: Attributes): boolean {
+  const type = attributes['office:value-type'] ?? '';
+  return !isError(attributes) && (NUMBERS.has(type) || type === 'date' || type === 'time');
 }
 
 function isError(attributes: Attributes): boolean {

@@ -9,7 +9,7 @@ import { contentOfWidths, defaultSheet, sheetNamed, type Content } from '../work
 import { withUsualPrefixes } from './namespaces.ts';
 import { databaseRange } from './ranges.ts';
 import { Styles } from './styles.ts';
-import { TableReader, type OdsTable, type RowRun } from './tables.ts';
+import { TableReader, type OdsTable, type RowRun, type TableOptions } from './tables.ts';
 
 const MANIFEST = 'META-INF/manifest.xml';
 /** LibreOffice caches the cells that formulas use from another file in a hidden sheet: `'file:///…'#Sheet1`. */
@@ -39,7 +39,15 @@ export async function readOds(archive: Package, wanted: string | undefined): Pro
   };
 }
 
-export async function readTables(archive: Package, { keepsFormulas = false } = {}): Promise<readonly OdsSheet[]> {
+export function isCachedSheet({ name, isHidden }: OdsTable): boolean {
+  return isHidden && CACHED_SHEET.test(name);
+}
+
+/** Parsing stops soon after `isDone` returns `true`. */
+export async function readTables(
+  archive: Package,
+  options: TableOptions & { readonly isDone?: () => boolean } = {},
+): Promise<readonly OdsSheet[]> {
   if (archive.has(MANIFEST))
     await archive.parse(MANIFEST, {
       open(name) {
@@ -49,9 +57,8 @@ export async function readTables(archive: Package, { keepsFormulas = false } = {
   const styles = new Styles();
   if (archive.has('styles.xml')) await archive.parse('styles.xml', withUsualPrefixes(styles));
   const tables: OdsSheet[] = [];
-  const reader = new TableReader({ styles, keepsFormulas }, (table) => {
-    if (!(table.isHidden && CACHED_SHEET.test(table.name)))
-      tables.push({ ...table, content: contentOf(table.rows), ranges: [] });
+  const reader = new TableReader(styles, options, (table) => {
+    if (!isCachedSheet(table)) tables.push({ ...table, content: contentOf(table.rows), ranges: [] });
   });
   // The styles of the part precede its body.
   let visitor: Styles | TableReader = styles;
@@ -69,6 +76,7 @@ export async function readTables(archive: Package, { keepsFormulas = false } = {
       },
       text: (text) => reader.text(text),
       close: (name, text, parent) => visitor.close(name, text, parent),
+      isDone: () => options.isDone?.() === true,
     }),
   );
   return tables;

@@ -3,7 +3,7 @@ import { isEmpty } from '../../../shared/fields/cell.ts';
 import { checkCharacters, referenceOf, type Range } from '../workbook/grid.ts';
 import { hidesAddress, hidesLinkFormula, Omissions } from '../workbook/omissions.ts';
 import type { Attributes, XmlVisitor } from '../workbook/package.ts';
-import { cellValue, type CellValue } from './cells.ts';
+import { cellValue, holdsNumber, type CellValue } from './cells.ts';
 import type { Styles } from './styles.ts';
 
 /** `count` equal cells from the zero-based `column` on. */
@@ -12,6 +12,10 @@ interface CellRun extends CellValue {
   readonly count: number;
   /** Only with `keepsFormulas`, which also keeps the cells whose result is empty. */
   readonly formula: string | undefined;
+  /** Only with `onRow`: the text that the saving program displayed. */
+  readonly shown?: string | undefined;
+  /** Only with `onRow`: the cell holds a number, a date or a time. */
+  readonly isNumber?: boolean;
 }
 
 /** `count` equal rows from the one-based `row` on. */
@@ -30,6 +34,14 @@ export interface OdsTable {
   readonly omitted: Omissions;
 }
 
+export interface TableOptions {
+  readonly keepsFormulas?: boolean;
+  /** Called when a sheet begins. */
+  readonly onOpen?: (table: OdsTable) => void;
+  /** Receives each row with a value, which the sheet then does not keep. */
+  readonly onRow?: (row: RowRun, table: OdsTable) => void;
+}
+
 interface OpenCell {
   readonly attributes: Attributes;
   readonly addresses: string[];
@@ -43,7 +55,7 @@ const REPEATS_MAX = 2 ** 31;
 
 export class TableReader implements XmlVisitor {
   readonly #styles: Styles;
-  readonly #keepsFormulas: boolean;
+  readonly #options: TableOptions;
   readonly #onTable: (table: OdsTable) => void;
   #table: OdsTable | undefined;
   /** The default cell style of the columns before `end`, in ascending order. */
@@ -58,12 +70,9 @@ export class TableReader implements XmlVisitor {
   #skipped = 0;
   #spaces = 0;
 
-  constructor(
-    { styles, keepsFormulas }: { styles: Styles; keepsFormulas: boolean },
-    onTable: (table: OdsTable) => void,
-  ) {
+  constructor(styles: Styles, options: TableOptions, onTable: (table: OdsTable) => void) {
     this.#styles = styles;
-    this.#keepsFormulas = keepsFormulas;
+    this.#options = options;
     this.#onTable = onTable;
   }
 
@@ -85,7 +94,7 @@ export class TableReader implements XmlVisitor {
     else if (table === undefined) return;
     else if (this.#cell !== undefined) this.#closeCell(table, this.#cell);
     else if (name === 'table-row' && !this.#row.cells.every(({ value, formula }) => isEmpty(formula ?? value)))
-      table.rows.push(this.#row);
+      this.#closeRow(table);
     else if (name === 'table' && parent === 'spreadsheet') {
       this.#table = undefined;
       this.#onTable(table);
@@ -97,6 +106,12 @@ export class TableReader implements XmlVisitor {
     this.#table = { name, isHidden: this.#styles.hides(style), rows: [], merges: [], omitted: new Omissions() };
     this.#columns = [];
     this.#row = { row: 1, count: 0, cells: [] };
+    this.#options.onOpen?.(this.#table);
+  }
+
+  #closeRow(table: OdsTable): void {
+    if (this.#options.onRow === undefined) table.rows.push(this.#row);
+    else this.#options.onRow(this.#row, table);
   }
 
   #openInTable(name: string, attributes: Attributes): void {
@@ -140,9 +155,15 @@ export class TableReader implements XmlVisitor {
     const count = countOf(attributes['table:number-columns-repeated']);
     const style = attributes['table:style-name'] ?? this.#rowStyle ?? this.#columnStyle() ?? 'Default';
     const cell = cellValue(attributes, shown, this.#styles.formatOf(style, attributes['office:currency']));
-    const formula = this.#keepsFormulas ? attributes['table:formula'] : undefined;
+    const formula = this.#options.keepsFormulas === true ? attributes['table:formula'] : undefined;
     if (cell.value !== null || formula !== undefined) {
-      cells.push({ ...cell, column, count, formula });
+      cells.push({
+        ...cell,
+        column,
+        count,
+        formula,
+        ...(this.#options.onRow && { shown, isNumber: holdsNumber(attributes) }),
+      });
       const height = countOf(attributes['table:number-rows-spanned']);
       if (height > 1) merges.push({ first: { row, column }, last: { row: row + height - 1, column } });
       const isHidden = (address: string): boolean => !address.startsWith('#') && hidesAddress(address, cell.value);

@@ -2,7 +2,8 @@
 import { ApiError } from '../../../contract/api-error.ts';
 import { isEmpty, type Cell } from '../../../shared/fields/cell.ts';
 import { t } from '../../../shared/messages/sheets.ts';
-import { columnLetters, type AmountFormat, type NumberDisplay, type Sheet } from '../sheet.ts';
+import { columnLetters } from '../../../shared/csv/column-letters.ts';
+import { type AmountFormat, type NumberDisplay, type Sheet } from '../sheet.ts';
 import { damaged } from './package.ts';
 
 /** Rows times columns: each record gets a field for each column. */

@@ -1,10 +1,10 @@
 /** The cells of a worksheet and their values, in the order of the file (ECMA-376, part 1, 18.3.1.4 and 18.18.11). */
-import { unescapeFormula } from '../formula-escape.ts';
+import { unescapeFormula } from '../../../shared/csv/formula-escape.ts';
 import type { Cell } from '../../../shared/fields/cell.ts';
 import { columnAt } from '../sheet.ts';
 import { NOT_CALCULATED, referenceOf, type GridCell, type Position, type Range } from '../workbook/grid.ts';
 import { fromIso, fromSerial } from '../workbook/dates.ts';
-import { describeNumber, formatCode, type NumberFormat } from './number-formats.ts';
+import { describeNumber, formatCode, type DeclaredFormat, type NumberFormat } from './number-formats.ts';
 import { damaged, type Attributes, type XmlVisitor } from '../workbook/package.ts';
 import { decodeText, RichText } from './strings.ts';
 import { t } from '../../../shared/messages/sheets.ts';
@@ -13,6 +13,8 @@ import { t } from '../../../shared/messages/sheets.ts';
 export interface CellContext {
   readonly strings: readonly string[];
   readonly formats: readonly NumberFormat[];
+  /** The format of each cell style, as the file declares it. */
+  readonly declaredFormats: readonly DeclaredFormat[];
   readonly is1904: boolean;
   /** Also reports the formulas whose result is empty. */
   readonly keepsFormulas?: boolean;
@@ -20,7 +22,14 @@ export interface CellContext {
   readonly roundsIntegers?: boolean;
 }
 
-interface WorksheetCell extends GridCell {
+export interface WorksheetCell extends GridCell {
+  /** The cell's `t` attribute, such as `n` for a number. */
+  readonly type: string;
+  readonly style: number;
+  /** The content of its `v` element. */
+  readonly stored: string;
+  /** The text of a string cell, with any apostrophe that `value` drops. */
+  readonly text: string | undefined;
   readonly formula: string | undefined;
   /** Identifies a formula that several cells share. Only the first of them has its text. */
   readonly sharedId: string | undefined;
@@ -74,13 +83,18 @@ export class CellReader implements XmlVisitor {
     const format = this.#context.formats[Number(style ?? 0)];
     const stored = this.#stored?.trim() ?? '';
     const isCode = type === 'n' && format?.kind === 'code' && /^\d+$/.test(stored);
-    const value = isCode ? formatCode(stored, format) : this.#value(type, stored, format);
+    const text = this.#text(type, stored);
+    const value = isCode ? formatCode(stored, format) : this.#value(type, stored, format, text);
     const isKept = this.#context.keepsFormulas === true && this.#formula !== undefined;
     if ((value === null || value === '') && !isKept) return;
     this.#onCell({
       row: this.#row,
       column: this.#column,
       value,
+      type,
+      style: Number(style ?? 0),
+      stored,
+      text,
       unpadded: isCode ? stored : undefined,
       ...describeNumber(value, format),
       formula: this.#formula,
@@ -88,16 +102,18 @@ export class CellReader implements XmlVisitor {
     });
   }
 
-  #value(type: string, stored: string, format: NumberFormat): Cell {
+  #text(type: string, stored: string): string | undefined {
     const inline = this.#inline.take();
-    if (inline !== '') return unescapeFormula(inline);
-    if ((type === 'str' || type === 'inlineStr') && this.#stored !== undefined)
-      return unescapeFormula(decodeText(this.#stored));
+    if (inline !== '') return inline;
+    if ((type === 'str' || type === 'inlineStr') && this.#stored !== undefined) return decodeText(this.#stored);
+    return type === 's' && stored !== '' ? this.#sharedString(stored) : undefined;
+  }
+
+  #value(type: string, stored: string, format: NumberFormat, text: string | undefined): Cell {
+    if (text !== undefined) return unescapeFormula(text);
     if (stored === '') return this.#formula === undefined ? null : NOT_CALCULATED;
     const timeFormat = format?.kind === 'code' || format?.kind === 'amount' ? undefined : format;
     switch (type) {
-      case 's':
-        return unescapeFormula(this.#sharedString(stored));
       case 'b':
         return isTrue(stored);
       case 'd':

@@ -28,6 +28,12 @@ interface NumericFormat {
   readonly isScaled?: true;
 }
 
+export interface DeclaredFormat {
+  readonly id: number;
+  /** `undefined` for a built-in format. */
+  readonly customCode: string | undefined;
+}
+
 type Tokens = ReturnType<typeof numfmt.tokenize>;
 
 /** `undefined` for a plain number. */
@@ -60,7 +66,7 @@ const DIGITS: readonly string[] = [numfmt.TOKEN_ZERO, numfmt.TOKEN_HASH, numfmt.
 const DECIMALS_MAX = 15;
 
 /** The number format of each cell style, indexed by a cell's `s` attribute. */
-export async function readNumberFormats(archive: Package, part: string): Promise<readonly NumberFormat[]> {
+export async function readDeclaredFormats(archive: Package, part: string): Promise<readonly DeclaredFormat[]> {
   const codes = new Map<number, string>();
   const ids: number[] = [];
   await archive.parse(part, {
@@ -69,8 +75,20 @@ export async function readNumberFormats(archive: Package, part: string): Promise
       if (name === 'xf' && parent === 'cellXfs') ids.push(Number(numFmtId));
     },
   });
-  const formats = new Map([...new Set(ids)].map((id) => [id, formatOf(id, codes.get(id))]));
-  return ids.map((id) => formats.get(id));
+  return ids.map((id) => ({ id, customCode: codes.get(id) }));
+}
+
+/** Styles with the same format get the same object. */
+export function numberFormatsOf(declared: readonly DeclaredFormat[]): readonly NumberFormat[] {
+  const distinct = new Map(declared.map((format) => [format.id, format]));
+  const formats = new Map([...distinct].map(([id, format]) => [id, formatOf(format)]));
+  return declared.map(({ id }) => formats.get(id));
+}
+
+/** A code that is too long to parse counts as `General`. */
+export function codeOf({ id, customCode }: DeclaredFormat): string {
+  const code = customCode?.replace(LIBREOFFICE_MODIFIERS, '') ?? numfmt.getFormatFromId(id) ?? 'General';
+  return code.length > CODE_CHARS_MAX ? 'General' : code;
 }
 
 /** Digits fill the pattern from its end; surplus digits go to its first place. */
@@ -99,11 +117,10 @@ export function describeNumber(
   return { amountFormat: undefined, display: isPadded ? text.trim() : display };
 }
 
-function formatOf(id: number, customCode: string | undefined): NumberFormat {
+function formatOf({ id, customCode }: DeclaredFormat): NumberFormat {
   if (customCode === undefined && LOCALE_DATES.includes(id)) return { kind: 'date' };
   if (customCode === undefined && LOCALE_TIMES.includes(id)) return { kind: 'time' };
-  const code = customCode?.replace(LIBREOFFICE_MODIFIERS, '') ?? numfmt.getFormatFromId(id) ?? 'General';
-  return formatOfCode(code, customCode !== undefined);
+  return formatOfCode(codeOf({ id, customCode }), customCode !== undefined);
 }
 
 /** @param isCustom The workbook spells out the code, so its currency is known. */

@@ -3,7 +3,7 @@ import { ApiError } from '../../../contract/api-error.ts';
 import { isEmpty } from '../../../shared/fields/cell.ts';
 import type { Sheet } from '../sheet.ts';
 import { CellReader, isTrue, type CellContext } from './cells.ts';
-import { readNumberFormats } from './number-formats.ts';
+import { numberFormatsOf, readDeclaredFormats } from './number-formats.ts';
 import { contentOfWidths, defaultSheet, sheetNamed, type Content } from '../workbook/sheet-choice.ts';
 import { damaged, relationshipId, type Package, type Relationship } from '../workbook/package.ts';
 import { decodeText, readSharedStrings } from './strings.ts';
@@ -72,8 +72,8 @@ export async function readWorkbookPart(
   const stringsPart = partOf(relationships, 'sharedStrings', 'xl/sharedStrings.xml');
   const stylesPart = partOf(relationships, 'styles', 'xl/styles.xml');
   const strings = stringsPart === undefined ? [] : await readSharedStrings(archive, stringsPart);
-  const formats = stylesPart === undefined ? [] : await readNumberFormats(archive, stylesPart);
-  return { entries, context: { strings, formats, is1904 } };
+  const declaredFormats = stylesPart === undefined ? [] : await readDeclaredFormats(archive, stylesPart);
+  return { entries, context: { strings, formats: numberFormatsOf(declaredFormats), declaredFormats, is1904 } };
 }
 
 /** Classifies a sheet, and stops parsing as soon as it proves to be a list. */

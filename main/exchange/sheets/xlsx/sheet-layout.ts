@@ -6,7 +6,7 @@ import { CalendarDate, cellToText, type Cell } from '../../../shared/fields/cell
 import { baseOf } from '../../../shared/fields/column-types.ts';
 import { t } from '../../../shared/messages/sheets.ts';
 import { dateMs, timePart } from '../../../shared/time-of-day.ts';
-import { escapeInWorkbook } from '../formula-escape.ts';
+import { escapeInWorkbook } from '../../../shared/csv/formula-escape.ts';
 import { keyOfCode } from '../key-codes.ts';
 import { CELL_CHARS_MAX, type ExportFormat, type Rows } from '../sheet.ts';
 

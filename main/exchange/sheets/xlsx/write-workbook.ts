@@ -2,9 +2,10 @@
 import { constants } from 'node:zlib';
 import { writeZip, type ZipFile } from '../../../base/formats/zip-writer.ts';
 import { inChunks } from '../chunks.ts';
-import { escapeInWorkbook } from '../formula-escape.ts';
+import { escapeInWorkbook } from '../../../shared/csv/formula-escape.ts';
 import { CalendarDate, cellToText, type Cell } from '../../../shared/fields/cell.ts';
-import { columnLetters, type Rows } from '../sheet.ts';
+import { columnLetters } from '../../../shared/csv/column-letters.ts';
+import { type Rows } from '../sheet.ts';
 import { countLines, DATE_CODE, GENERAL_CODE, layOutSheet, type SheetLayout, TEXT_CODE } from './sheet-layout.ts';
 import { dateMs, DAY_MS, timePart } from '../../../shared/time-of-day.ts';
 

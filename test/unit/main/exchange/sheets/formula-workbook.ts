@@ -1,5 +1,5 @@
 /** Writes small XLSX files with formulas. */
-import { columnLetters } from '../../../../../main/exchange/sheets/sheet.ts';
+import { columnLetters } from '../../../../../main/shared/csv/column-letters.ts';
 import { zipWith } from '../file-text/documents.ts';
 
 /** Rows by sheet, with `|` between cells. `=A1→5` is a formula with its result, `'007` is text, and `<…` is a cell's XML. */

@@ -1,0 +1,91 @@
+// @tier full
+// @needs browser
+/** Tests the grid of workbooks and CSV files in Chromium. */
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { test } from 'node:test';
+import type { Page } from 'playwright-core';
+import { TIMEOUT } from '../../patience.ts';
+import { workbookWith } from '../../unit/main/exchange/sheets/formula-workbook.ts';
+import { assertUsable, close, goTo } from '../harness/browser.ts';
+import { soon } from '../harness/polling.ts';
+import { ALONE, setStage } from '../harness/stage.ts';
+import { screenshotThemes } from '../harness/story.ts';
+
+const stage = setStage(0, async () => void stage.members.push(await stage.start('alone', ALONE)));
+
+const XLSX = 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet';
+const pathOf = (key: string): string => `/v1/buckets/shop/keys/${key}`;
+const cell = (page: Page, name: string) => page.getByRole('gridcell', { name, exact: true });
+
+async function put(key: string, type: string, body: string | Uint8Array): Promise<void> {
+  await stage.member().ask('PUT', pathOf(key), { headers: { 'content-type': type }, body: Buffer.from(body) });
+}
+
+async function copied(page: Page): Promise<string> {
+  const text = page.evaluate(
+    () =>
+      new Promise<string>((resolve) =>
+        addEventListener('copy', (event) => resolve(event.clipboardData?.getData('text/plain') ?? ''), { once: true }),
+      ),
+  );
+  await page.evaluate(() => undefined);
+  await page.keyboard.press('ControlOrMeta+c');
+  return text;
+}
+
+// @tier ci
+test('a workbook and a CSV file open as grids that can be copied', TIMEOUT, async () => {
+  await put('Stock.xlsx', XLSX, workbookWith({ Tools: ['Tool|Count', 'Saw|2', 'Axe|=1+2→3'], Paint: ['Red'] }));
+  await put('Prices.csv', 'text/csv', 'Item;Price\n<b>Glue</b>;2,50\n');
+  const opened = await stage.open('#/keys/shop/Stock.xlsx');
+  const { page } = opened;
+  await cell(page, 'Saw').click();
+  await page.keyboard.press('Shift+ArrowDown');
+  await page.keyboard.press('Shift+ArrowRight');
+  assert.equal(await copied(page), 'Saw\t2\nAxe\t3');
+  await assertUsable(page, 'a workbook');
+  await page.getByRole('radio', { name: 'Paint' }).check();
+  await cell(page, 'Red').waitFor();
+
+  await goTo(page, '#/keys/shop/Prices.csv');
+  await cell(page, '<b>Glue</b>').waitFor();
+  await page.getByRole('radio', { name: 'Text' }).check();
+  await page.locator('.cm-content').click();
+  await page.keyboard.press('ControlOrMeta+End');
+  await page.keyboard.type('Tape;1');
+  await soon(async () => assert.match((await stage.member().ask('GET', pathOf('Prices.csv'))).text, /Tape;1$/));
+  await page.getByRole('radio', { name: 'Table' }).check();
+  await cell(page, 'Tape').click();
+  await page.keyboard.press('ControlOrMeta+f');
+  await page.locator('.cm-content').waitFor();
+  await close(opened);
+});
+
+test('a long file loads to its end, and a damaged one names the cause', TIMEOUT, async () => {
+  const office = readFileSync(new URL('../../fixtures/workbooks/office.xlsx', import.meta.url));
+  await put('Office.xlsx', XLSX, office);
+  await put('Cut.xlsx', XLSX, office.subarray(0, 2_000));
+  await put('Long.csv', 'text/csv', Array.from({ length: 200_001 }, (_, at) => `Item ${at + 1},7\n`).join(''));
+  const opened = await stage.open('#/keys/shop/Long.csv');
+  const { page } = opened;
+  await cell(page, 'Item 1').hover();
+  await page.mouse.down();
+  await cell(page, 'Item 2').hover();
+  await page.mouse.up();
+  assert.equal(await copied(page), 'Item 1\nItem 2');
+  await page.getByText('Showing only the first 200,000 rows.').waitFor();
+  await page.keyboard.press('ControlOrMeta+ArrowDown');
+  await cell(page, 'Item 200000').waitFor();
+  await screenshotThemes(page, 'sheet-long');
+  await page.getByRole('radio', { name: 'Text' }).check();
+  await page.locator('pre').getByText('Item 1,7').waitFor();
+  await goTo(page, '#/keys/shop/Cut.xlsx');
+  await page.getByText('This workbook is damaged').waitFor();
+  await screenshotThemes(page, 'sheet-damaged');
+  await assertUsable(page, 'a damaged workbook');
+  await goTo(page, '#/keys/shop/Office.xlsx');
+  await page.getByRole('gridcell').first().waitFor();
+  await screenshotThemes(page, 'sheet-workbook');
+  await close(opened);
+});

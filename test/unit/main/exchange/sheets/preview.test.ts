@@ -1,0 +1,151 @@
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { test } from 'node:test';
+import { deserialize } from 'node:v8';
+import { strToU8, unzipSync, zipSync } from 'fflate';
+import type { ShownCell } from '../../../../../main/contract/index.ts';
+import { PAGE_CELLS, Pager, ROWS_MAX } from '../../../../../main/exchange/sheets/preview/pager.ts';
+import { SheetPreviews } from '../../../../../main/exchange/sheets/preview/previews.ts';
+import { readPreview, type PreviewJob } from '../../../../../main/exchange/sheets/preview/read-preview.ts';
+import { testScope } from '../../../../virtual-time.ts';
+import { zipWith } from '../file-text/documents.ts';
+import { workbookWith } from './formula-workbook.ts';
+
+async function preview(file: Uint8Array | string, options: Partial<PreviewJob> = {}) {
+  const bytes = Uint8Array.from(Buffer.from(file));
+  const job = { bytes, contentType: 'text/csv', sheet: undefined, locale: 'en-US', isFirstOnly: false, ...options };
+  const read = await readPreview(job);
+  const cells = read.pages.flatMap((page) => deserialize(new Uint8Array(page)) as ShownCell[]);
+  return { ...read, cells, texts: cells.map(([, , text]) => text) };
+}
+
+/** @param formats A code or a built-in id for each style. */
+function formatted(rows: string, formats: readonly (string | number)[] = [], properties = ''): Uint8Array {
+  const parts = unzipSync(workbookWith({ One: [] }));
+  const codes = formats.map((code, at) =>
+    typeof code === 'string' ? `<numFmt numFmtId="${164 + at}" formatCode='${code}'/>` : '',
+  );
+  const styles = formats.map((code, at) => `<xf numFmtId="${typeof code === 'string' ? 164 + at : code}"/>`);
+  const book = Buffer.from(parts['xl/workbook.xml'] ?? '').toString();
+  return zipSync({
+    ...parts,
+    'xl/workbook.xml': strToU8(book.replace('<sheets>', `<workbookPr ${properties}/><sheets>`)),
+    'xl/sheet0.xml': strToU8(`<worksheet><sheetData>${rows}</sheetData></worksheet>`),
+    'xl/styles.xml': strToU8(
+      `<styleSheet><numFmts>${codes.join('')}</numFmts><cellXfs>${styles.join('')}</cellXfs></styleSheet>`,
+    ),
+  });
+}
+
+const ods = (tables: string): Uint8Array =>
+  zipWith({
+    'content.xml': `<office:document-content><office:automatic-styles><style:style style:name="h"><style:table-properties table:display="false"/></style:style></office:automatic-styles><office:body><office:spreadsheet>${tables}</office:spreadsheet></office:body></office:document-content>`,
+  });
+const odsRows = (text: string, rows = 1, columns = 1): string =>
+  `<table:table-row table:number-rows-repeated="${rows}"><table:table-cell table:number-columns-repeated="${columns}" office:value-type="float" office:value="1"><text:p>${text}</text:p></table:table-cell></table:table-row>`;
+
+test('an XLSX number is shown in its format and locale', async () => {
+  const cases = [
+    ['1234.5', '#,##0.00 "kg"', '1,234.50 kg', '1.234,50 kg'],
+    ['0.125', 10, '12.50%', '12,50%'],
+    ['46106', 14, '3/25/2026', '25.03.2026'],
+    ['1.25', '[h]:mm', '30:00', '30:00'],
+    ['7', '"D-"000', 'D-007', 'D-007'],
+    ['4006381333931', 0, '4006381333931', '4006381333931'],
+    ['0.30000000000000004', 0, '0.3', '0,3'],
+    ['2.5', '0.0"', '2.5', '2,5'],
+  ] as const;
+  const row = cases.map(([value], at) => `<c s="${at}"><v>${value}</v></c>`).join('');
+  const file = formatted(
+    `<row>${row}</row>`,
+    cases.map(([, format]) => format),
+  );
+  for (const [locale, at] of [['en-US', 2], ['de-DE', 3], ['no such locale', 2]] as const)
+    assert.deepEqual(
+      (await preview(file, { locale })).texts,
+      cases.map((expected) => expected[at]),
+    );
+});
+
+test('dates of the 1904 system and ISO dates keep their day', async () => {
+  const row = '<row><c><v>1</v></c><c t="d"><v>2026-03-25T10:30:00</v></c><c s="1"><v>1.5</v></c></row>';
+  const { texts } = await preview(formatted(row, ['d mmm yyyy hh:mm', '[h]'], 'date1904="1"'));
+  assert.deepEqual(texts, ['2 Jan 1904 00:00', '25 Mar 2026 10:30', '36']);
+});
+
+test('text is shown as it is stored', async () => {
+  assert.deepEqual((await preview(workbookWith({ One: ["'007|''=A1|=1+1→2"] }))).cells, [
+    [0, 0, '007', false],
+    [0, 1, "'=A1", false],
+    [0, 2, '2', true],
+  ]);
+  assert.deepEqual((await preview("a;b;c\n'=A1;-1,50;-1+2\n")).cells.slice(3), [
+    [1, 0, "'=A1", false],
+    [1, 1, '-1,50', true],
+    [1, 2, '-1+2', false],
+  ]);
+});
+
+test('a workbook opens at its first visible sheet', async () => {
+  const file = ods(
+    `<table:table table:name="Old" table:style-name="h">${odsRows('1 €')}</table:table><table:table table:name="New">${odsRows('100%')}</table:table>`,
+  );
+  assert.partialDeepStrictEqual(await preview(file), {
+    sheets: [
+      { name: 'Old', isHidden: true },
+      { name: 'New', isHidden: false },
+    ],
+    sheet: 1,
+    texts: ['100%'],
+  });
+  assert.deepEqual((await preview(file, { sheet: 0 })).texts, ['1 €']);
+});
+
+test('a cell in the last corner, and endless repeats, cost only what is shown', async () => {
+  const corner = await preview(formatted('<row><c r="XFD1048576"><v>1</v></c></row>'));
+  assert.deepEqual(corner.cells, [[1_048_575, 16_383, '1', true]]);
+  const rows = odsRows('', 2 ** 30, 2 ** 30) + odsRows('1', 2 ** 30, 1_000);
+  const repeated = await preview(ods(`<table:table>${rows}</table:table>`), { isFirstOnly: true });
+  assert.deepEqual([repeated.cells.length, repeated.isPartial], [PAGE_CELLS, true]);
+});
+
+test('a sheet beyond a limit ends after a whole row', () => {
+  const tall = new Pager(false);
+  for (let row = 0; row <= ROWS_MAX; row += 1) tall.add([row, 0, 'x', false]);
+  assert.deepEqual([tall.cutAfterRows, tall.pages.flat().length], [ROWS_MAX, ROWS_MAX]);
+  const wordy = new Pager(false);
+  const text = 'x'.repeat(7_000_000);
+  for (const row of [0, 1, 2]) for (const column of [0, 1]) wordy.add([row, column, text, false]);
+  assert.deepEqual([wordy.cutAfterRows, wordy.pages.flat().length], [2, 4]);
+});
+
+test('a damaged or protected workbook is refused with the cause', async () => {
+  const whole = readFileSync(new URL('../../../../fixtures/workbooks/office.xlsx', import.meta.url));
+  await assert.rejects(preview(whole.subarray(0, 2_000)), /damaged/);
+  await assert.rejects(preview(Uint8Array.of(0xd0, 0xcf, 0x11, 0xe0)), /password-protected/);
+});
+
+test('the pages hold each cell once, and later pages share one reading', async (t) => {
+  const scope = testScope();
+  t.after(() => scope.stop());
+  const lines = Array.from({ length: PAGE_CELLS + 1 }, (_, at) => [`a${at}`, `b${at}`]);
+  const version = { value: Buffer.from(lines.join('\n')), contentType: 'text/csv' };
+  const readBytes = t.mock.fn(() => Promise.resolve(Uint8Array.from(version.value)));
+  const previews = new SheetPreviews(scope, readBytes);
+  const params = { bucket: 'b', key: 'k', dot: 'd', locale: 'en' };
+  const pages = await Promise.all([0, 1, 2].map((page) => previews.page({ ...params, page }, async () => version)));
+  assert.deepEqual(
+    pages.map(({ hasMore }) => hasMore),
+    [true, true, false],
+  );
+  assert.deepEqual(
+    pages.flatMap(({ cells }) => cells.map(([, , text]) => text)),
+    lines.flat(),
+  );
+  assert.equal(readBytes.mock.callCount(), 2);
+  const large = { ...version, value: Buffer.alloc(32 * 1024 ** 2 + 1) };
+  await assert.rejects(
+    previews.page({ ...params, page: 0 }, async () => large),
+    /The limit is 32 MiB/,
+  );
+});
