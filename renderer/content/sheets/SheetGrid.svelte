@@ -176,12 +176,15 @@
 
 <div class="cell-bar inline">
   <span class="rem" bind:offsetWidth={remPx}></span>
-  <span class="address" data-testid="sheet-address">{address}</span>
+  <span class="address">{address}</span>
   <textarea
     readonly
     rows="1"
     aria-label={t('cellContent')}
     value={sheet.textAt(selection.head.row, selection.head.column)}></textarea>
+  <span class="small-print count" role="status" data-testid="sheet-rows">
+    {isLoading ? t('loadingRows') : t('rows', { count: (sheet.rows.at(-1) ?? 0) + 1 })}
+  </span>
   <Button onclick={copy}><Copy size={16} aria-hidden="true" />{t('copy')}</Button>
 </div>
 <div
@@ -270,9 +273,12 @@
     color: var(--text-muted);
     font-variant-numeric: tabular-nums;
   }
+  .count {
+    text-align: right;
+  }
   textarea {
     flex: 1;
-    min-width: 0;
+    min-width: 4rem;
     min-height: 0;
     padding: var(--space-1);
     border: 0;
@@ -292,7 +298,8 @@
     overflow: auto;
     overflow-anchor: none;
     isolation: isolate;
-    font-size: var(--size-s);
+    /* The widths of the columns assume this size. */
+    font-size: 0.8125rem;
     font-variant-numeric: tabular-nums;
     line-height: calc(var(--row) - 1px);
     cursor: cell;

@@ -77,14 +77,11 @@
       </div>
     {/if}
   {/if}
-  <div class="foot inline">
-    {#if choices.length > 0}
+  {#if choices.length > 0}
+    <div class="foot">
       <Choices legend={t('sheets')} {choices} chosen={loader.sheet} onChoose={(index) => (sheet = index)} />
-    {/if}
-    <p class="small-print" role="status" data-testid="sheet-rows">
-      {#if rowCount > 0}{loader.isLoading ? t('loadingRows') : t('rows', { count: rowCount })}{/if}
-    </p>
-  </div>
+    </div>
+  {/if}
 </div>
 
 <style>
@@ -99,7 +96,6 @@
     display: grid;
     flex: 1;
     place-items: center;
-    color: var(--text-muted);
   }
   .notice {
     justify-content: space-between;
@@ -109,12 +105,7 @@
   }
   .foot {
     flex: none;
-    padding: 0 var(--space-4) 0 var(--space-3);
+    padding: 0 var(--space-3);
     border-top: 1px solid var(--line);
-  }
-  .foot p {
-    flex: none;
-    margin-left: auto;
-    padding: var(--space-1) 0;
   }
 </style>

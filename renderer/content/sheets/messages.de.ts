@@ -12,7 +12,7 @@ export default {
     cellContent: 'Zellinhalt',
     rowNumbers: 'Zeile',
     loading: 'Tabelle wird geladen…',
-    loadingRows: 'Weitere Zeilen werden geladen…',
+    loadingRows: 'Zeilen werden geladen…',
     rows: `{ $count ->
       [one] { $count } Zeile
      *[other] { $count } Zeilen

@@ -10,7 +10,7 @@ export const t = translator('sheet-preview', {
   cellContent: 'Cell content',
   rowNumbers: 'Row',
   loading: 'Loading table…',
-  loadingRows: 'Loading more rows…',
+  loadingRows: 'Loading rows…',
   rows: `{ $count ->
     [one] { $count } row
    *[other] { $count } rows

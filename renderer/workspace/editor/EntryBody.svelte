@@ -112,7 +112,8 @@
 
   const pictures = untrack(() => picturesOf(app, entry));
   $effect(() => live.update());
-  $effect(() => csv.update());
+  // This must precede the text's own effect, which consumes a search hit.
+  $effect.pre(() => csv.update());
 
   let paper: typeof Paper | undefined;
   const loadPaper = async () => (paper ??= await import('../../content/notes/print.ts'));

@@ -59,6 +59,15 @@ test('a workbook and a CSV file open as grids that can be copied', TIMEOUT, asyn
   await cell(page, 'Tape').click();
   await page.keyboard.press('ControlOrMeta+f');
   await page.locator('.cm-content').waitFor();
+
+  await goTo(page, '#/keys/shop/Stock.xlsx');
+  await page.keyboard.press('ControlOrMeta+k');
+  await page.keyboard.type('Glue');
+  await page
+    .getByTestId('palette')
+    .getByRole('option', { name: /Prices.*Glue/ })
+    .click();
+  await page.locator('.cm-content').waitFor();
   await close(opened);
 });
 

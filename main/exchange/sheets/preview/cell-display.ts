@@ -9,8 +9,12 @@ const SHORT_DATE_ID = 14;
 const SHORT_DATE_TIME_ID = 22;
 /** The days from the start of the 1900 date system to that of the 1904 system. */
 const DAYS_TO_1904 = 1_462;
+const UNIX_EPOCH_SERIAL = 25_569;
+const DAY_MS = 86_400_000;
 /** The precision of spreadsheets. */
 const DIGITS = 15;
+/** A smaller number with many digits is shown with an exponent. */
+const TINY = 1e-4;
 
 interface Style {
   /** `undefined` for `General`, and for a code that is invalid. */
@@ -49,8 +53,12 @@ export class CellDisplay {
   /** Shows all digits. numfmt's `General` fits a number into 11 characters, so a copied barcode would lose digits. */
   #general(number: number): string {
     const rounded = Number.isSafeInteger(number) ? number : Number(number.toPrecision(DIGITS));
-    const isPlain = Number.isSafeInteger(rounded) || Math.abs(rounded) < 10 ** DIGITS;
-    return (isPlain ? String(rounded) : rounded.toExponential()).toUpperCase().replace('.', this.#decimalMark);
+    const size = Math.abs(rounded);
+    const isTiny = size < TINY && Number(rounded.toFixed(DIGITS)) !== rounded;
+    const isHuge = size >= 10 ** DIGITS && !Number.isSafeInteger(rounded);
+    return (isTiny || isHuge ? rounded.toExponential() : String(rounded))
+      .replace(/e([-+])(\d+)/, (_, sign: string, digits: string) => `E${sign}${digits.padStart(2, '0')}`)
+      .replace('.', this.#decimalMark);
   }
 
   #styleOf(index: number): Style {
@@ -75,7 +83,7 @@ export class CellDisplay {
 
 /** The serial number of an ISO 8601 date, if a format can display it. */
 function serialOf(iso: string, code: string | undefined): number {
-  return code === undefined ? NaN : 25_569 + Date.parse(/T[\d:.]+$/.test(iso) ? `${iso}Z` : iso) / 86_400_000;
+  return code === undefined ? NaN : UNIX_EPOCH_SERIAL + Date.parse(/T[\d:.]+$/.test(iso) ? `${iso}Z` : iso) / DAY_MS;
 }
 
 function shortDateCode(locale: string): string {

@@ -53,6 +53,7 @@ test('an XLSX number is shown in its format and locale', async () => {
     ['7', '"D-"000', 'D-007', 'D-007'],
     ['4006381333931', 0, '4006381333931', '4006381333931'],
     ['0.30000000000000004', 0, '0.3', '0,3'],
+    ['1.00000000001667e-5', 0, '1.00000000001667E-05', '1,00000000001667E-05'],
     ['2.5', '0.0"', '2.5', '2,5'],
   ] as const;
   const row = cases.map(([value], at) => `<c s="${at}"><v>${value}</v></c>`).join('');
@@ -60,7 +61,11 @@ test('an XLSX number is shown in its format and locale', async () => {
     `<row>${row}</row>`,
     cases.map(([, format]) => format),
   );
-  for (const [locale, at] of [['en-US', 2], ['de-DE', 3], ['no such locale', 2]] as const)
+  for (const [locale, at] of [
+    ['en-US', 2],
+    ['de-DE', 3],
+    ['no such locale', 2],
+  ] as const)
     assert.deepEqual(
       (await preview(file, { locale })).texts,
       cases.map((expected) => expected[at]),

@@ -14,7 +14,10 @@ function layoutOf(cells: readonly ShownCell[]): SheetLayout {
 
 function copyAll(cells: readonly ShownCell[]): string | undefined {
   const sheet = layoutOf(cells);
-  return copiedText(sheet, { anchor: clamped(sheet, { row: Infinity, column: Infinity }), head: { row: 0, column: 0 } });
+  return copiedText(sheet, {
+    anchor: clamped(sheet, { row: Infinity, column: Infinity }),
+    head: { row: 0, column: 0 },
+  });
 }
 
 test('short gaps stay, and long ones shrink to one line', () => {
