@@ -25,5 +25,6 @@ export function withUsualPrefixes(visitor: XmlVisitor): XmlVisitor {
     },
     text: (text) => visitor.text?.(text),
     close: (name, text, parent) => visitor.close?.(name, text, parent),
+    isDone: () => visitor.isDone?.() === true,
   };
 }

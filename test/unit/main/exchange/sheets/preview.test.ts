@@ -114,6 +114,12 @@ test('a cell in the last corner, and endless repeats, cost only what is shown', 
   assert.deepEqual([repeated.cells.length, repeated.isPartial], [PAGE_CELLS, true]);
 });
 
+test('the first page does not read the rest of the file', async () => {
+  const rows = odsRows('1', PAGE_CELLS + 1) + odsRows('2').repeat(20_000);
+  const file = ods(`<table:table>${rows}</table:table><table:table/>`);
+  assert.equal((await preview(file, { isFirstOnly: true })).sheets.length, 1);
+});
+
 test('a sheet beyond a limit ends after a whole row', () => {
   const tall = new Pager(false);
   for (let row = 0; row <= ROWS_MAX; row += 1) tall.add([row, 0, 'x', false]);
