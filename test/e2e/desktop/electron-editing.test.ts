@@ -52,7 +52,7 @@ test('Open hands a working copy to its program, and each save becomes a version'
 
     await goTo(page, '#/keys/files/stock.csv');
     writeFileSync((await handedBy('open-file'))[1], 'bolts,5');
-    await page.getByTestId('editor').getByText('bolts,5').waitFor();
+    await page.getByRole('gridcell', { name: '5', exact: true }).waitFor();
     await screenshotThemes(page, 'editing-text');
     await goTo(page, '#/keys/files/setup.exe');
     await page.getByTestId('file').waitFor();
