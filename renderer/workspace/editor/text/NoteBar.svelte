@@ -33,7 +33,6 @@
   import { getApp } from '../../../context/app.svelte.ts';
   import type { Entry } from '../entry/entry.svelte.ts';
   import type { NoteView } from '../../../content/notes/note-view.svelte.ts';
-  import ContentTypeSelect from '../ContentTypeSelect.svelte';
   import { t } from '../messages.ts';
   import { modifierKey } from '../../../ui/keyboard/modifier-key.ts';
 
@@ -155,7 +154,6 @@
     </div>
   {:else}
     <p class="small-print">{t('sourceShown')}</p>
-    {#if !app.isPhone}<ContentTypeSelect {entry} />{/if}
   {/if}
   {#if entry !== undefined}<button
       class="inline-s quiet-button"
