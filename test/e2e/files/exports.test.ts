@@ -92,5 +92,17 @@ test('a note is downloaded as Markdown, or as a zip with only its own files', TI
   assert.equal(name, 'Offer.zip');
   assert.deepEqual(Object.keys(files).sort(), ['art/logo.svg', 'letters/Offer.md', 'letters/Prices.csv']);
   assert.match(new TextDecoder().decode(files['letters/Offer.md']), /art\/logo\.svg/);
+
+  for (const name of ['east', 'west']) {
+    await write(`letters/keys/${name}.svg`, '<svg/>', 'image/svg+xml');
+    await write('letters/keys/Route', `Directions ![](${name}.svg)`);
+  }
+  const [, conflict] = await download('Route', 'Directions');
+  assert.deepEqual(Object.keys(unzipSync(conflict)).sort(), [
+    'Route (conflict).md',
+    'Route.md',
+    'east.svg',
+    'west.svg',
+  ]);
   await close(window);
 });

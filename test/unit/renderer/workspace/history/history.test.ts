@@ -65,8 +65,8 @@ async function setUp(
     onWritten: () => (world.written += 1),
     announce: (kind, words, undo) => said.push({ kind, words, undo }),
   };
-  const open = async () => {
-    const history = new KeyHistory(ports, NAME);
+  const open = async (wanted?: string) => {
+    const history = new KeyHistory(ports, NAME, undefined, wanted);
     await settle();
     return history;
   };
@@ -311,6 +311,12 @@ test('an empty history says why', () => {
 test('undeleting picks the newest version with a value', () => {
   assert.equal(lastValue([sibling('a:3', null), ...OLD])?.dot, 'ada:2');
   assert.equal(lastValue([sibling('a:3', null)]), null);
+});
+
+test('a link to an earlier version of a sitting expands it', async () => {
+  const { open } = await setUp([sibling('bo:2', 'now')], OLD);
+  const history = await open('ada:1');
+  assert.deepEqual([history.chosen?.value, history.shown.map(({ value }) => value)], ['one', ['two', 'one']]);
 });
 
 test('the keyboard skips a collapsed sitting, and a selected version is never hidden', async () => {
