@@ -12,10 +12,13 @@ export function followPlace(
   shown: () => string,
   show: (wanted: string) => void,
 ): void {
-  $effect.pre(() => {
+  const follow = (): void => {
     const wanted = router.place?.bucket === bucket ? router.place[part] : undefined;
     untrack(() => wanted !== undefined && wanted !== shown() && show(wanted));
-  });
+  };
+  untrack(follow);
+  // In a pre-effect, a list would shrink just before the pending updates of its old rows run.
+  $effect(follow);
   const value = $derived(shown());
   $effect(() => {
     const place = { bucket, [part]: value };
