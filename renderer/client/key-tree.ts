@@ -58,6 +58,25 @@ export function toFolderEntries(
   return [...folders.values(), ...keys];
 }
 
+/** Adds the subfolders of `folder` that have no keys, unless they are listed. */
+export function withEmptyFolders(
+  entries: readonly ListEntry[],
+  folder: string,
+  paths: readonly string[],
+): readonly ListEntry[] {
+  if (paths.length === 0) return entries;
+  return appendEntries(
+    entries,
+    paths.map((path) => ({
+      path,
+      name: withSlashes(path.slice(folder.length)),
+      keys: 0,
+      conflicts: 0,
+      isSkipped: false,
+    })),
+  );
+}
+
 /** Sorts by name, folders first. */
 export function sortEntries(entries: readonly ListEntry[]): readonly ListEntry[] {
   const nameOf = (entry: ListEntry): string => (isFolder(entry) ? entry.path : entry.key);

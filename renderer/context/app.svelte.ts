@@ -19,6 +19,7 @@ import { Layers } from '../ui/dialogs/layers.ts';
 import type { ConnectionState } from '../client/connection.ts';
 import { connectionLostText } from '../client/connection-text.ts';
 import { CreatedFolders } from './created-folders.svelte.ts';
+import { EmptySubfolders } from './empty-subfolders.svelte.ts';
 import { Moves } from './moves.svelte.ts';
 import { notify } from '../ui/feedback/notices.ts';
 import { oneAtATime } from '../ui/one-at-a-time.ts';
@@ -102,6 +103,7 @@ export class App {
   #withNotes = $state.raw<readonly string[] | null>(null);
   readonly people: PeopleState;
   readonly createdFolders: CreatedFolders;
+  readonly emptySubfolders: EmptySubfolders = new EmptySubfolders(windowStorage, () => this.status?.team?.teamId ?? '');
   #titles = $state.raw<FolderTitles>([]);
   readonly #listed = $derived.by(
     () => this.#withNotes && [...new Set([...this.#withNotes, ...this.createdFolders.all])],

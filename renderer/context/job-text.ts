@@ -76,7 +76,7 @@ function successOf(job: Job): string {
     : t('deletedMany', { count: job.done });
 }
 
-function movedText(items: readonly MoveItem[]): string {
+export function movedText(items: readonly MoveItem[]): string {
   const [first] = items;
   if (first === undefined) return '';
   const { from, to } = first;

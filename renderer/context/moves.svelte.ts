@@ -4,6 +4,7 @@
  */
 import type { ApiEvent, Job, JobSubject, KeyName, MoveItem } from '../../main/contract/index.ts';
 import { isMoveOrDeletion, isRunning } from '../../main/shared/jobs.ts';
+import { parentOf } from '../../main/shared/links/resolve.ts';
 import { hasCode, readKey } from '../../main/shared/reads.ts';
 import { isSameKey } from '../../main/shared/same-key.ts';
 import { visibleTitle } from '../../main/shared/meaning/rows.ts';
@@ -11,9 +12,10 @@ import { visible } from '../../main/shared/visible.ts';
 import { displayMessageOf, type Client } from '../client/client.ts';
 import { followJob, type JobEvents } from '../client/follow-job.ts';
 import type { CreatedFolders } from './created-folders.svelte.ts';
-import { firstFailureText, isComplete, jobTitle, jobOutcomeText, undoShortfall } from './job-text.ts';
+import type { EmptySubfolders } from './empty-subfolders.svelte.ts';
+import { firstFailureText, isComplete, jobTitle, jobOutcomeText, movedText, undoShortfall } from './job-text.ts';
 import { JobListModel } from './jobs.svelte.ts';
-import { movableContains, nameIn, type Movable } from './movable.ts';
+import { movableContains, movableTitleOf, nameIn, type Movable } from './movable.ts';
 import type { Router } from './router.svelte.ts';
 import { t } from './messages.ts';
 import { visibleFolder } from '../client/folder-names.ts';
@@ -32,10 +34,11 @@ export interface OpenText extends KeyName {
 interface MovePorts extends JobEvents {
   readonly client: Client;
   readonly undo: UndoStack;
-  readonly router: Pick<Router, 'route' | 'replace'>;
+  readonly router: Pick<Router, 'route' | 'replace' | 'place' | 'setPlace'>;
   readonly beginBucket: (bucket: string) => Promise<void>;
   readonly refreshBuckets: () => Promise<void>;
   readonly createdFolders: Pick<CreatedFolders, 'all' | 'create' | 'forget' | 'rename'>;
+  readonly emptySubfolders: EmptySubfolders;
 }
 
 interface MoveDialog {
@@ -64,6 +67,8 @@ export class Moves {
   readonly #deletedFolders = new Set<string>();
   /** The running jobs that this window has started, by id. Each settles after the window's part in it. */
   readonly #ownRuns = new Map<string, Promise<unknown>>();
+  /** By job id, the undo of the job's effect on empty subfolders. */
+  readonly #subfolderUndos = new Map<string, () => void>();
   #hasResumed = false;
 
   constructor(app: MovePorts, announce: typeof notify) {
@@ -156,13 +161,19 @@ export class Moves {
   delete(items: readonly Movable[]): Promise<boolean> {
     return this.#attempt(items, async () => {
       const job = await this.#startDeletion(items);
-      const bucket = items[0]?.bucket;
-      if (job === null && bucket !== undefined)
-        this.#app.undo.announce({
-          label: t('deletedOne', { title: visibleFolder(bucket) }),
-          undo: () => this.#afterUndeletion(bucket),
-        });
-      return job;
+      const [first] = items;
+      if (job !== null || first === undefined) return job;
+      const restore = this.#app.emptySubfolders.delete(items);
+      this.#leaveSubfolders(items);
+      const title = first.key === '' ? visibleFolder(first.bucket) : visibleTitle(movableTitleOf(first));
+      this.#app.undo.announce({
+        label: items.length === 1 ? t('deletedOne', { title }) : t('deletedMany', { count: items.length }),
+        undo: async () => {
+          if (first.key === '') await this.#afterUndeletion(first.bucket);
+          restore();
+        },
+      });
+      return null;
     });
   }
 
@@ -224,6 +235,7 @@ export class Moves {
         items: items.map(({ bucket, key, isFolder }) => ({ bucket, key, folder: isFolder })),
       });
     } catch (error) {
+      if (this.#areEmptySubfolders(items, error)) return null;
       const [first] = items;
       if (first?.key !== '' || !this.#isEmptyFolder(first.bucket, error)) throw error;
       await this.#afterDeletion(first.bucket);
@@ -254,8 +266,42 @@ export class Moves {
       await this.#saveBeforeMove(sources);
       if (from.key === '') return this.#moveBucket(first);
       if (from.bucket !== to.bucket) await this.#app.beginBucket(to.bucket);
-      return this.#app.client.startMove({ items });
+      try {
+        return await this.#app.client.startMove({ items });
+      } catch (error) {
+        if (!this.#areEmptySubfolders(sources, error)) throw error;
+      }
+      const { client, createdFolders, emptySubfolders, undo } = this.#app;
+      // A folder without keys is listed only if it was created explicitly.
+      if ((await client.keys({ bucket: to.bucket, limit: 1 })).keys.length === 0)
+        await createdFolders.create(to.bucket);
+      const moveBack = emptySubfolders.move(items);
+      this.#leaveSubfolders(sources);
+      undo.announce({ label: movedText(items), undo: async () => moveBack() });
+      return null;
     });
+  }
+
+  /** Whether the member refused a job because the items are subfolders without keys. */
+  #areEmptySubfolders(items: readonly Movable[], refusal: unknown): boolean {
+    const { emptySubfolders } = this.#app;
+    return hasCode(refusal, 'NOT_FOUND') && items.every((item) => item.key !== '' && emptySubfolders.isAnyIn(item));
+  }
+
+  /** If the open subfolder is within the items, the list returns to the item's parent. */
+  #leaveSubfolders(items: readonly Movable[]): void {
+    const { router } = this.#app;
+    const open = { bucket: router.place?.bucket ?? '', key: router.place?.path ?? '' };
+    const left = items.find((item) => item.isFolder && item.key !== '' && movableContains(item, open));
+    if (left !== undefined) router.setPlace({ bucket: left.bucket, path: parentOf(left.key) });
+  }
+
+  /** Empty subfolders move or go with the folder that contains them. */
+  #afterSubfolders(job: Job): void {
+    const { emptySubfolders } = this.#app;
+    if (job.undoes !== undefined) this.#subfolderUndos.get(job.undoes)?.();
+    else if (job.kind === 'move') this.#subfolderUndos.set(job.id, emptySubfolders.move(job.items));
+    else if (job.kind === 'deletion') this.#subfolderUndos.set(job.id, emptySubfolders.delete(sourcesOf(job)));
   }
 
   /** Returns `null` for an explicitly created folder that is empty, which needs no job. */
@@ -273,10 +319,14 @@ export class Moves {
       // A name that was used before still has settings, which only an administrator may replace.
       if (!hasCode(error, 'FORBIDDEN')) throw error;
     });
+    const moveBack = this.#app.emptySubfolders.move([item]);
     await this.#afterRename(from, to);
     this.#app.undo.announce({
       label: t('renamed', { from: visible(from), to: visible(to) }),
-      undo: () => this.#afterRename(to, from),
+      undo: async () => {
+        await this.#afterRename(to, from);
+        moveBack();
+      },
     });
     return null;
   }
@@ -365,8 +415,9 @@ export class Moves {
     if (to !== undefined && this.#isOpen({ bucket, key })) this.#app.router.replace({ screen: 'keys', ...to });
   }
 
-  /** Updates the explicitly created folders and the route after a job on a whole bucket. */
+  /** Updates the explicitly created folders and the route after a job on a folder. */
   async #afterBuckets(job: Job): Promise<void> {
+    this.#afterSubfolders(job);
     if (job.kind === 'move') {
       for (const { from, to } of job.items) if (from.key === '') await this.#afterRename(from.bucket, to.bucket);
       return;

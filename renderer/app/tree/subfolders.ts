@@ -51,7 +51,7 @@ export function changesSubfolders(event: ApiEvent, folder: KeyName, known: Subfo
   return path !== undefined && (event.type !== 'put' || known?.paths.includes(path) !== true);
 }
 
-export function subfolderOf(prefix: string, key: string): string | undefined {
+function subfolderOf(prefix: string, key: string): string | undefined {
   const slash = key.indexOf('/', prefix.length);
   return key.startsWith(prefix) && slash > prefix.length ? key.slice(0, slash + 1) : undefined;
 }

@@ -1,8 +1,7 @@
 /** Flattens favourites, folders, subfolders and saved views into the visible rows of the tree. */
 import type { KeyName, SavedView } from '../../../main/contract/index.ts';
-import type { Place } from '../../context/router.svelte.ts';
 import { compareNames } from '../../ui/format/name-order.ts';
-import { subfolderOf, type Subfolders } from './subfolders.ts';
+import type { Subfolders } from './subfolders.ts';
 
 /** `key` is a favourite's key, or a folder's prefix. */
 interface TreeNode extends KeyName {
@@ -29,8 +28,7 @@ export interface TreeSource {
   /** Both by `folderId`. */
   readonly subfolders: ReadonlyMap<string, Subfolders>;
   readonly expanded: ReadonlySet<string>;
-  /** The open subfolder has a row even if no listing has it, because a new one has no keys yet. */
-  readonly place?: Place | null;
+  readonly emptySubfolders?: { pathsIn(folder: KeyName): readonly string[] };
 }
 
 export function treeRows(source: TreeSource): readonly TreeRow[] {
@@ -68,12 +66,12 @@ function rowsOf(source: TreeSource, nodes: readonly TreeNode[], parent: TreeRow 
 }
 
 /** A table shows the rows of its subfolders itself, so only its views are children. */
-function childrenOf({ tables, subfolders, place }: TreeSource, folder: TreeNode): readonly TreeNode[] {
+function childrenOf({ tables, subfolders, emptySubfolders }: TreeSource, folder: TreeNode): readonly TreeNode[] {
   const { bucket, key } = folder;
   const found = folder.kind === 'folder' ? subfolders.get(folderId(folder)) : undefined;
   const listed = found?.paths ?? [];
-  const open = folder.kind === 'folder' && place?.bucket === bucket ? subfolderOf(key, place.path ?? '') : undefined;
-  const paths = open === undefined || listed.includes(open) ? listed : [...listed, open].sort(compareNames);
+  const empty = (folder.kind === 'folder' ? emptySubfolders?.pathsIn(folder) : undefined) ?? [];
+  const paths = empty.length === 0 ? listed : [...new Set([...listed, ...empty])].sort(compareNames);
   return [
     ...(key === '' ? tables.viewsOf(bucket) : []).map((view): TreeNode => ({ bucket, key, kind: 'view', view })),
     ...paths.map((path): TreeNode => ({ bucket, key: path, kind: 'folder' })),

@@ -66,7 +66,7 @@ export class FolderTreeState {
         tables,
         subfolders: this.#subfolders,
         expanded: this.#expanded,
-        place: app.router.place,
+        emptySubfolders: app.emptySubfolders,
       }),
     );
     $effect(() => {
@@ -110,11 +110,13 @@ export class FolderTreeState {
 
   /** If the open subfolder was moved or deleted, the list returns to its parent. */
   #update(folder: KeyName, found: Subfolders): void {
-    const { router } = this.#app;
+    const { router, emptySubfolders } = this.#app;
     const path = router.place?.bucket === folder.bucket ? router.place.path : undefined;
     const open = this.#subfolders.get(folderId(folder))?.paths.find((one) => path?.startsWith(one));
     this.#subfolders.set(folderId(folder), found);
-    if (open !== undefined && !found.hasMore && !found.isPartial && !found.paths.includes(open))
+    emptySubfolders.forgetFilled(folder.bucket, found.paths);
+    const paths = [...found.paths, ...emptySubfolders.pathsIn(folder)];
+    if (open !== undefined && !found.hasMore && !found.isPartial && !paths.includes(open))
       router.setPlace({ bucket: folder.bucket, path: folder.key });
   }
 

@@ -42,6 +42,11 @@
   const uploads = getUploads();
   const browser = untrack(() => new BucketBrowser(app, bucket, readListOrder(windowStorage)));
   onDestroy(() => browser.close());
+  const emptyPaths = $derived(JSON.stringify(app.emptySubfolders.pathsIn({ bucket, key: browser.folder })));
+  $effect(() => {
+    void emptyPaths;
+    untrack(() => browser.showEmptySubfolders());
+  });
   untrack(() =>
     followPlace(
       app.router,

@@ -22,7 +22,7 @@
     without: readonly Movable[];
   }
   let { bucket, path = $bindable(), without }: Props = $props();
-  const { client } = getApp();
+  const { client, emptySubfolders } = getApp();
   const PAGE_KEYS = 1_000;
   /** A subfolder beyond these pages can still be typed. */
   const PAGES_MAX = 20;
@@ -44,6 +44,7 @@
   });
 
   async function list(of: string, prefix: string): Promise<void> {
+    for (const empty of emptySubfolders.pathsIn({ bucket: of, key: prefix })) found.add(empty);
     let after: string | undefined;
     for (let pages = 0; pages < PAGES_MAX; pages += 1) {
       const page = await client.keys({

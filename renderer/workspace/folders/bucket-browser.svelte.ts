@@ -12,6 +12,7 @@ import {
   listEntryId,
   sortEntries,
   isFolder,
+  withEmptyFolders,
   withoutKey,
   withRow,
   type ListEntry,
@@ -37,6 +38,7 @@ const SEARCH_RETRY_MS = 3_000;
 
 type BrowserPorts = Pick<App, 'onEvent' | 'onReconnect' | 'firstPage'> & {
   readonly client: Pick<Api, 'keys' | 'search' | 'summaries' | 'titles'>;
+  readonly emptySubfolders?: Pick<App['emptySubfolders'], 'pathsIn'>;
 };
 
 export class BucketBrowser {
@@ -126,6 +128,11 @@ export class BucketBrowser {
     this.selectedId = null;
     this.#show();
     void this.reload();
+  }
+
+  /** Call it when the empty subfolders have changed, which causes no event. */
+  showEmptySubfolders(): void {
+    this.#show();
   }
 
   leave(): void {
@@ -346,7 +353,10 @@ export class BucketBrowser {
   }
 
   #show(): void {
-    this.#list(toFolderEntries(this.#read.rows, this.folder, this.#isSearching, this.#read.passed));
+    const { bucket, folder } = this;
+    const entries = toFolderEntries(this.#read.rows, folder, this.#isSearching, this.#read.passed);
+    const empty = this.#isSearching ? undefined : this.#app.emptySubfolders?.pathsIn({ bucket, key: folder });
+    this.#list(withEmptyFolders(entries, folder, empty ?? []));
   }
 
   #list(entries: readonly ListEntry[]): void {

@@ -161,6 +161,6 @@ export default {
     noSubfolder: 'Keiner',
     next: 'Weiter',
     emptySubfolder: 'Dieser Ordner ist leer',
-    emptySubfolderText: 'Fügen Sie eine Notiz oder Dateien hinzu, um den Ordner zu speichern.',
+    emptySubfolderText: 'Fügen Sie eine Notiz oder Dateien hinzu.',
   },
 } satisfies Translation<typeof t>;

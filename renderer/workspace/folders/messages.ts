@@ -157,5 +157,5 @@ export const t = translator('folders', {
   noSubfolder: 'None',
   next: 'Next',
   emptySubfolder: 'This folder is empty',
-  emptySubfolderText: 'Add a note or drop files here to save the folder.',
+  emptySubfolderText: 'Add a note or drop files here.',
 });

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Names a new folder. A subfolder exists only through its keys, so creating it only opens its place. */
+  /** Names a new folder. */
   import { storedTitle } from '../../../main/shared/meaning/rows.ts';
   import { bucketOfTyped } from '../../client/folder-names.ts';
   import { validateName } from '../../client/key-name.ts';
@@ -28,8 +28,11 @@
     tried = true;
     if (nameError !== null) return;
     if (where === 'inside') {
+      const key = `${path}${storedTitle(name.trim())}/`.normalize();
+      const { keys } = await app.client.keys({ bucket, prefix: key, limit: 1, here: true });
+      if (keys.length === 0) app.emptySubfolders.create({ bucket, key });
       app.overlays.close();
-      return app.router.enter({ bucket, path: `${path}${storedTitle(name.trim())}/`.normalize() });
+      return app.router.enter({ bucket, path: key });
     }
     const created = await bucketOfTyped(name.trim(), app.client.claimFolder);
     if (app.buckets?.includes(created) !== true) return createFolders(app, { bucket: created });
@@ -42,7 +45,7 @@
   label={t('name')}
   bind:value={name}
   error={tried ? nameError : null}
-  hint={t(where === 'inside' ? 'subfolderHint' : app.isAlone ? 'folderHintAlone' : 'folderHint')}
+  hint={t(app.isAlone ? 'folderHintAlone' : where === 'inside' ? 'subfolderHint' : 'folderHint')}
   data-testid="new-folder-name"
 />
 {#if canNest}

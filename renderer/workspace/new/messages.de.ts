@@ -39,7 +39,7 @@ export default {
     inside: 'In { $name }',
     folderHint: 'Für alle im Team sichtbar',
     folderHintAlone: 'Privat, bis Sie jemanden einladen',
-    subfolderHint: 'Der Ordner wird gespeichert, sobald Sie etwas hinzufügen.',
+    subfolderHint: 'Erscheint auf anderen Geräten, sobald Sie etwas hinzufügen',
     suppliersFrom: 'Lieferantentabelle',
     newSuppliers: 'Neue Tabelle „{ $name }“',
     back: 'Zurück',

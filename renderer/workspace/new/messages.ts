@@ -37,7 +37,7 @@ export const t = translator('new', {
   inside: 'Inside { $name }',
   folderHint: 'Visible to everyone in the team',
   folderHintAlone: 'Private until you invite someone',
-  subfolderHint: 'The folder is saved once you add something to it.',
+  subfolderHint: 'Appears on other devices once you add something',
   suppliersFrom: 'Suppliers table',
   newSuppliers: 'New table “{ $name }”',
   back: 'Back',

@@ -166,18 +166,31 @@ test('a typed slash stays in the title of a page or subfolder', TIMEOUT, async (
   await page.getByTestId('new-folder-name').fill('Q1/Q2');
   await page.keyboard.press('Enter');
   await page.getByText('This folder is empty').waitFor();
-  await page.getByRole('treeitem', { name: 'Q1/Q2' }).waitFor();
-  await page.getByTestId('key-list').getByRole('button', { name: 'New note' }).click();
-  await focused(page, 'new-key-name');
-  await page.keyboard.type('Plan\n');
-  await stored('Notes', `${storedTitle('Q1/Q2')}/Plan`);
   await click(page, 'folder-up');
+  await page.reload();
+  await page.getByRole('treeitem', { name: 'Q1/Q2' }).waitFor();
+  const subfolder = page.getByTestId('key-rows').getByText('Q1/Q2');
+  await subfolder.click({ button: 'right' });
+  await click(page, 'menu-delete', 'confirm-delete');
+  await subfolder.waitFor({ state: 'detached' });
+  await page.getByRole('listitem').filter({ hasText: 'Deleted Q1/Q2' }).getByRole('button', { name: 'Undo' }).click();
+  await subfolder.waitFor();
+  await screenshot(page, 'empty-subfolder');
   await page.getByTestId('key-search').fill('Salaries 2026/27');
   await row.click({ button: 'right' });
   await click(page, 'menu-rename');
   await page.getByTestId('move-path').selectOption({ label: 'Q1/Q2' });
   await click(page, 'confirm-rename');
   await stored('Notes', `${storedTitle('Q1/Q2')}/${storedTitle('Salaries 2026/27')}`);
+
+  await page.getByRole('treeitem', { name: 'Q1/Q2' }).click();
+  await click(page, 'new-key', 'new-choice-folder');
+  await page.getByTestId('new-folder-name').fill('Later');
+  await page.keyboard.press('Enter');
+  await page.getByTestId('key-list').getByRole('button', { name: 'New note' }).click();
+  await focused(page, 'new-key-name');
+  await page.keyboard.type('Plan\n');
+  await stored('Notes', `${storedTitle('Q1/Q2')}/Later/Plan`);
   await close(opened);
 });
 

@@ -61,14 +61,14 @@ test('only expanded rows show their children', () => {
   assert.equal(new Set(rows.map(({ id }) => id)).size, rows.length);
 });
 
-test('the open subfolder has a row before it has a key', () => {
+test('an empty subfolder has a row', () => {
   const rows = treeRows({
     favourites: [],
     buckets: ['Notes'],
     tables: { isTable: () => false, viewsOf: () => [] },
     subfolders: new Map([[folderId(TOP), { paths: ['a/', 'c/'], hasMore: false, isPartial: false }]]),
     expanded: new Set([folderId(TOP), folderId({ ...TOP, key: 'b/' })]),
-    place: { bucket: 'Notes', path: 'b/new/' },
+    emptySubfolders: { pathsIn: ({ key }) => ({ '': ['a/', 'b/'], 'b/': ['b/new/'] })[key] ?? [] },
   });
   assert.deepEqual(
     rows.map(({ key }) => key),

@@ -5,10 +5,12 @@ import { test } from 'node:test';
 import { setImmediate as settle } from 'node:timers/promises';
 import { jobEvents } from '../job-events.ts';
 import type { Job, JobRequest, KeyName, Params } from '../../../../main/contract/index.ts';
+import type { Place } from '../../../../renderer/context/router.svelte.ts';
 import type { Route } from '../../../../renderer/context/screens.ts';
 
 const { Moves } = await import('../../../../renderer/context/moves.svelte.ts');
 const { UndoStack } = await import('../../../../renderer/context/undo/undo-stack.svelte.ts');
+const { EmptySubfolders } = await import('../../../../renderer/context/empty-subfolders.svelte.ts');
 const { CreatedFolders } = await import('../../../../renderer/context/created-folders.svelte.ts');
 
 const name = (key: string, bucket = 'b'): KeyName => ({ bucket, key });
@@ -48,7 +50,16 @@ function setUp(route: Route = { screen: 'keys', bucket: 'b' }) {
     get: async ({ key }: KeyName) => ({ siblings: [{ deleted: true }], movedTo: member.movedTo.get(key) }),
     keepFolder: async () => ({}),
   };
-  const router = { route, replace: (next: Route) => void (router.route = next) };
+  const router = {
+    route,
+    replace: (next: Route) => void (router.route = next),
+    place: null as Place | null,
+    setPlace: (next: Place) => void (router.place = next),
+  };
+  const stored = new Map<string, string>();
+  const storage = { getItem: (item: string) => stored.get(item) ?? null, setItem: stored.set.bind(stored) };
+  const loadSubfolders = () => new EmptySubfolders(storage, () => 'team');
+  const emptySubfolders = loadSubfolders();
   const createdFolders = new CreatedFolders(client as never);
   const notices: { readonly text: string; readonly undo: (() => void) | undefined }[] = [];
   const done = (): Promise<void> => Promise.resolve();
@@ -59,7 +70,16 @@ function setUp(route: Route = { screen: 'keys', bucket: 'b' }) {
   const openWindow = (undo = new UndoStack(notify)) => {
     const events = jobEvents();
     const window = new Moves(
-      { ...events, undo, client: client as never, router, createdFolders, beginBucket: done, refreshBuckets: done },
+      {
+        ...events,
+        undo,
+        client: client as never,
+        router,
+        createdFolders,
+        emptySubfolders,
+        beginBucket: done,
+        refreshBuckets: done,
+      },
       notify,
     );
     events.onEvent((event) => window.onEvent(event));
@@ -78,7 +98,21 @@ function setUp(route: Route = { screen: 'keys', bucket: 'b' }) {
   };
   const texts = (): string[] => notices.map(({ text }) => text);
   const reconnect = (): void => eventsOf.get(moves)?.reconnect();
-  return { stack, reconnect, member, client, moves, router, createdFolders, notices, texts, end, openWindow };
+  return {
+    stack,
+    reconnect,
+    member,
+    client,
+    moves,
+    router,
+    createdFolders,
+    emptySubfolders,
+    loadSubfolders,
+    notices,
+    texts,
+    end,
+    openWindow,
+  };
 }
 
 test('the open note stays open through a rename and its undo', async () => {
@@ -186,6 +220,40 @@ test('deleting a folder closes its open note, and an undo lists the folder again
   notices[0]?.undo?.();
   await end();
   assert.deepEqual(createdFolders.all, ['b']);
+});
+
+test('an empty subfolder is renamed and deleted without a job, each with an undo', async () => {
+  const { client, moves, router, emptySubfolders, loadSubfolders, notices, texts } = setUp();
+  const refuse = () => Promise.reject(Object.assign(new Error('Nothing there.'), { code: 'NOT_FOUND' }));
+  Object.assign(client, { keys: async () => ({ keys: [] }), startMove: refuse, startDeletion: refuse });
+  const stored = () => loadSubfolders().pathsIn(name(''));
+  emptySubfolders.create(name('a/inner/'));
+  await moves.move(folder('a/'), name('c/'));
+  assert.deepEqual(loadSubfolders().pathsIn(name('c/')), ['c/inner/']);
+  router.place = { bucket: 'b', path: 'c/inner/' };
+  await moves.delete([folder('c/')]);
+  assert.deepEqual([stored(), router.place.path], [[], '']);
+  assert.deepEqual(texts(), ['success: Renamed a/ to c/', 'success: Deleted c']);
+  for (const { undo } of notices.toReversed()) {
+    undo?.();
+    await settle();
+  }
+  assert.deepEqual(stored(), ['a/']);
+  assert.equal(await moves.delete([folder('unknown/')]), false);
+});
+
+test('an empty subfolder follows its parent and the undo, until it has a key', async () => {
+  const { moves, emptySubfolders, notices, end } = setUp();
+  const paths = () => ['a/', 'c/'].flatMap((key) => emptySubfolders.pathsIn(name(key)));
+  for (const key of ['a/moved/', 'c/own/']) emptySubfolders.create(name(key));
+  void moves.move(folder('a/'), name('c/'));
+  await end();
+  assert.deepEqual(paths(), ['c/own/', 'c/moved/']);
+  notices[0]?.undo?.();
+  await end();
+  assert.deepEqual(paths(), ['a/moved/', 'c/own/']);
+  emptySubfolders.forgetFilled('b', ['a/', 'c/own/']);
+  assert.deepEqual(paths(), ['a/moved/']);
 });
 
 test('an editor renames an empty folder to a name that still has settings', async () => {
