@@ -9,7 +9,7 @@ import { until } from '../../cluster/harness/member-harness.ts';
 import { allSeeAll } from '../../cluster/harness/team-steps.ts';
 import { SLOW, TIMEOUT } from '../../patience.ts';
 import { pathOf, writeApart, writeInTurn, type Version } from '../harness/apart.ts';
-import { goTo, newContext, teamMenu, toggleSource } from '../harness/browser.ts';
+import { expandHistory, goTo, newContext, teamMenu, toggleSource } from '../harness/browser.ts';
 import { HOSTILE_VALUES, IMPOSTOR, LONG_KEY, PAYLOADS, TURNED, watch, type Watch } from '../harness/hostile.ts';
 import { soon } from '../harness/polling.ts';
 import { setStage } from '../harness/stage.ts';
@@ -191,7 +191,7 @@ test('history, copies and editor dialogs show payloads as text', TIMEOUT, async 
   for (const key of [`told ${TURNED}`, `record ${TURNED}`]) {
     await go(page, 'keys', BUCKET, key);
     await page.getByTestId('open-history').click();
-    await page.getByTestId('history-version').first().waitFor();
+    await expandHistory(page);
     for (let times = 0; times < 6; times += 1) {
       await page.getByTestId('history-comparison').waitFor();
       await calm(`history of ${key}`);
