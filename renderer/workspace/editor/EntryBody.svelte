@@ -39,7 +39,7 @@
   /** Ctrl+F in the grid searches the text, once that has opened. */
   let findsInText = false;
   const isNote = $derived(languageOf(entry.contentType) === 'markdown');
-  /** A checklist reaches its source only through the shortcut or the palette. */
+  /** The bar leads back from the source, and reports invalid input. */
   const hasFormBar = $derived(
     form.isJson && (form.view !== 'form' || form.shape?.form !== 'checklist' || entry.invalidReason !== null),
   );

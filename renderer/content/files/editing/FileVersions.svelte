@@ -6,7 +6,7 @@
   import { displayMessageOf } from '../../../client/client.ts';
   import { formatNames } from '../../../client/format-names.ts';
   import { formatTimestamp } from '../../../client/timestamps.ts';
-  import { writerOfSibling, writerText } from '../../../client/writer.ts';
+  import { authorName, writerOfSibling, writerText } from '../../../client/writer.ts';
   import { getApp } from '../../../context/app.svelte.ts';
   import Button from '../../../ui/controls/Button.svelte';
   import { notify } from '../../../ui/feedback/notices.ts';
@@ -52,7 +52,7 @@
     {#each versions as version, index (version.dot)}
       <li class="inline-s" data-testid="file-version">
         <p id="{id}-{index}">
-          <strong>{writerText(writerOfSibling(version))}</strong>
+          <strong title={writerText(writerOfSibling(version))}>{authorName(version, versions)}</strong>
           <span>{formatTimestamp(version.writtenAt, app.clock.nowMs)} · {formatSize(siblingSizeOf(version))}</span>
         </p>
         <OpenVersion {name} {version} describedBy="{id}-{index}" />
