@@ -98,3 +98,26 @@ test('a long file loads to its end, and a damaged one names the cause', TIMEOUT,
   await screenshotThemes(page, 'sheet-workbook');
   await close(opened);
 });
+
+test('a restored draft of a CSV file opens as text, and the grid shows it once it is saved', TIMEOUT, async () => {
+  await put('Draft.csv', 'text/csv', 'Nails,4\n');
+  const opened = await stage.open('#/keys/shop/Draft.csv');
+  const { page } = opened;
+  await cell(page, 'Nails').waitFor();
+  await page.getByRole('radio', { name: 'Text' }).check();
+  await page.locator('.cm-content').click();
+  await page.keyboard.press('ControlOrMeta+End');
+  await stage.member().stop();
+  await page.keyboard.type('Pins,9');
+  await page.waitForFunction(() => Object.values(localStorage).some((draft) => draft.includes('Pins,9')));
+  await page.goto('about:blank');
+  const again = (stage.members[0] = await stage.start('alone'));
+  await page.goto(`${again.url}/?token=${again.token}#/keys/shop/Draft.csv`);
+  await page.getByTestId('draft-restored').waitFor();
+  await page.getByTestId('editor-text').getByText('Pins,9').waitFor();
+  assert.ok(await page.getByRole('radio', { name: 'Table' }).isDisabled());
+  await page.getByTestId('save-draft').click();
+  await page.getByRole('radio', { name: 'Table' }).check();
+  await cell(page, 'Pins').waitFor();
+  await opened.context.close();
+});
