@@ -20,6 +20,8 @@ export interface SheetPage {
   readonly sheet: number;
   /** Only cells that display something, in the order of the file. */
   readonly cells: readonly ShownCell[];
+  /** The sheet has charts, images or shapes. For an ODS file, the first of several pages may not know yet. */
+  readonly hasDrawings: boolean;
   readonly hasMore: boolean;
   /** On the last page of a sheet that exceeds a limit: the number of rows that the pages cover. */
   readonly cutAfterRows?: number;

@@ -70,10 +70,15 @@
       <p class="notice" role="status">{t('firstRows', { count: loader.cutAfterRows })} {t('tooLong')}</p>
     {/if}
     {#if rowCount > 0}
+      {#if loader.hasDrawings}<p class="notice">{t('noDrawings')} {t('openForDrawings')}</p>{/if}
       <SheetGrid sheet={loader.layout} title={visibleTitle(name.key)} isLoading={loader.isLoading} />
     {:else if loader.cutAfterRows === undefined}
       <div class="instead">
-        <EmptyState title={t('empty')}>{#snippet icon()}<Table2 />{/snippet}</EmptyState>
+        <EmptyState
+          {...loader.hasDrawings ? { title: t('onlyDrawings'), text: t('openForDrawings') } : { title: t('empty') }}
+        >
+          {#snippet icon()}<Table2 />{/snippet}
+        </EmptyState>
       </div>
     {/if}
   {/if}

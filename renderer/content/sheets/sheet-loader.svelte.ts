@@ -11,6 +11,7 @@ export class SheetLoader {
   layout = $state.raw<SheetLayout | null>(null);
   sheets = $state.raw<SheetPage['sheets']>([]);
   sheet = $state(0);
+  hasDrawings = $state(false);
   isLoading = $state(false);
   cutAfterRows = $state<number | undefined>();
   error = $state('');
@@ -33,7 +34,7 @@ export class SheetLoader {
         const answer = await this.#client.previewSheet({ ...params, page });
         if (run !== this.#run) return;
         cells.add(answer.cells);
-        this.layout = cells.layOut();
+        [this.layout, this.hasDrawings] = [cells.layOut(), answer.hasDrawings];
         if (!answer.hasMore || answer.sheets.length > this.sheets.length) this.sheets = answer.sheets;
         [this.sheet, this.isLoading, this.cutAfterRows] = [answer.sheet, answer.hasMore, answer.cutAfterRows];
       }

@@ -40,6 +40,8 @@ export interface TableOptions {
   readonly onOpen?: (table: OdsTable) => void;
   /** Receives each row with a value, which the sheet then does not keep. */
   readonly onRow?: (row: RowRun, table: OdsTable) => void;
+  /** Called for each chart, image or shape. */
+  readonly onDrawing?: (table: OdsTable) => void;
 }
 
 interface OpenCell {
@@ -51,6 +53,7 @@ interface OpenCell {
 const CELLS = new Set(['table-cell', 'covered-table-cell']);
 /** The elements in a paragraph whose text is not part of the cell. */
 const ASIDES = new Set(['annotation', 'note', 'frame', 'ruby-text']);
+const DRAWINGS = new Set(['frame', 'custom-shape', 'g', 'line', 'connector', 'rect', 'ellipse', 'polygon', 'path']);
 const REPEATS_MAX = 2 ** 31;
 
 export class TableReader implements XmlVisitor {
@@ -77,6 +80,7 @@ export class TableReader implements XmlVisitor {
   }
 
   open(name: string, attributes: Attributes, parent: string): void {
+    if (this.#table !== undefined && DRAWINGS.has(name)) this.#options.onDrawing?.(this.#table);
     if (this.#skipped > 0) this.#skipped += 1;
     else if (this.#cell !== undefined) this.#openInCell(this.#cell, name, attributes);
     else if (name === 'table' && parent === 'spreadsheet') this.#openTable(attributes);

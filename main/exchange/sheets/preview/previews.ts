@@ -43,13 +43,20 @@ export class SheetPreviews {
 
   /** @throws ApiError `BAD_REQUEST` or `VALUE_TOO_LARGE` for the file, or another if its parts are unavailable. */
   async page(params: SheetPageParams, readVersion: () => Promise<Version>): Promise<SheetPage> {
-    const { sheets, sheet, pages, isPartial, cutAfterRows } = await (params.page === 0
+    const { sheets, sheet, hasDrawings, pages, isPartial, cutAfterRows } = await (params.page === 0
       ? this.#read(params, readVersion, this.#scope.signal)
       : this.#readWhole(params, readVersion));
     const page = pages[params.page];
     const hasMore = isPartial || params.page < pages.length - 1;
     const cells = page === undefined ? [] : (deserialize(new Uint8Array(page)) as readonly ShownCell[]);
-    return { sheets, sheet, cells, hasMore, ...(!hasMore && cutAfterRows !== undefined && { cutAfterRows }) };
+    return {
+      sheets,
+      sheet,
+      cells,
+      hasDrawings,
+      hasMore,
+      ...(!hasMore && cutAfterRows !== undefined && { cutAfterRows }),
+    };
   }
 
   async #readWhole(params: SheetPageParams, readVersion: () => Promise<Version>): Promise<PreviewPages> {

@@ -22,7 +22,7 @@ export interface PreviewJob {
   readonly isFirstOnly: boolean;
 }
 
-type Sheets = Pick<SheetPage, 'sheets' | 'sheet'>;
+type Sheets = Pick<SheetPage, 'sheets' | 'sheet' | 'hasDrawings'>;
 
 export interface PreviewPages extends Sheets {
   /** Each page is a serialized array of cells. */
@@ -39,12 +39,13 @@ const NUMERIC = /^[-+]?[^-+=@]{1,40}$/;
 export async function readPreview(job: PreviewJob): Promise<PreviewPages> {
   const pager = new Pager(job.isFirstOnly);
   const archive = isWorkbook(job.bytes) ? await Package.open(job.bytes) : undefined;
-  const { sheets, sheet } = await (archive === undefined
+  const { sheets, sheet, hasDrawings } = await (archive === undefined
     ? readText(job, pager)
     : (isOpenDocument(archive) ? readOds : readXlsx)(archive, job, pager));
   return {
     sheets: sheets.map(({ name, isHidden }) => ({ name, isHidden })),
     sheet,
+    hasDrawings,
     pages: pager.pages.map((page) => new Uint8Array(serialize(page)).buffer),
     isPartial: pager.isPartial,
     cutAfterRows: pager.cutAfterRows,
@@ -57,7 +58,7 @@ async function readText({ bytes, contentType, isFirstOnly }: PreviewJob, pager: 
   for (const { number, cells } of rows)
     for (const [column, text] of cells.map((cell) => cellToText(cell)).entries())
       pager.add([number - 1, column, text, isAmount(text)]);
-  return { sheets: [], sheet: 0 };
+  return { sheets: [], sheet: 0, hasDrawings: false };
 }
 
 function isAmount(text: string): boolean {
@@ -65,8 +66,8 @@ function isAmount(text: string): boolean {
 }
 
 async function readXlsx(archive: Package, job: PreviewJob, pager: Pager): Promise<Sheets> {
-  const { entries, context } = await readWorkbookPart(archive);
-  const firstVisible = entries.findIndex(({ isHidden }) => !isHidden);
+  const { entries, context } = await readWorkbookPart(archive, { listsCharts: true });
+  const firstVisible = entries.findIndex(({ isHidden, isChart }) => !isHidden && !isChart);
   const sheet = job.sheet ?? Math.max(0, firstVisible);
   const display = new CellDisplay(context, job.locale);
   const reader = new CellReader(context, (cell) => pager.add([cell.row - 1, cell.column, ...display.of(cell)]));
@@ -77,13 +78,26 @@ async function readXlsx(archive: Package, job: PreviewJob, pager: Pager): Promis
       close: reader.close.bind(reader),
       isDone: () => pager.isFull,
     });
-  return { sheets: entries, sheet };
+  return { sheets: entries, sheet, hasDrawings: part !== undefined && (await findDrawing(archive, part)) };
+}
+
+/** Some programs write an empty drawing part for every sheet, so the part's content decides. */
+async function findDrawing(archive: Package, sheetPart: string): Promise<boolean> {
+  const drawing = [...(await archive.relationships(sheetPart)).values()].find(({ type }) => type === 'drawing');
+  if (drawing === undefined || !archive.has(drawing.target)) return false;
+  let isFound = false;
+  await archive.parse(drawing.target, {
+    open: (name) => void (isFound ||= name.endsWith('Anchor')),
+    isDone: () => isFound,
+  });
+  return isFound;
 }
 
 /** All sheets are in one part, so only a reading to its end finds all their names. */
 async function readOds(archive: Package, job: PreviewJob, pager: Pager): Promise<Sheets> {
   const sheets: OdsTable[] = [];
   let { sheet } = job;
+  let hasDrawings = false;
   await readTables(archive, {
     onOpen(table) {
       if (isCachedSheet(table)) return;
@@ -93,9 +107,12 @@ async function readOds(archive: Package, job: PreviewJob, pager: Pager): Promise
     onRow(run, table) {
       if (table === sheets[sheet ?? -1]) addRun(run, pager);
     },
+    onDrawing(table) {
+      hasDrawings ||= table === sheets[sheet ?? -1];
+    },
     isDone: () => pager.isPartial,
   });
-  return { sheets, sheet: sheet ?? 0 };
+  return { sheets, sheet: sheet ?? 0, hasDrawings };
 }
 
 /** Each step adds a cell, so the pager's limits end the loops, however many repeats the file declares. */

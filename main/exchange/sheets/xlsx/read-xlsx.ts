@@ -14,6 +14,8 @@ interface SheetEntry {
   readonly name: string;
   readonly part: string;
   readonly isHidden: boolean;
+  /** The sheet is a single chart, and has no cells. */
+  readonly isChart: boolean;
 }
 
 /**
@@ -38,6 +40,7 @@ export async function readXlsx(archive: Package, wanted: string | undefined): Pr
 
 export async function readWorkbookPart(
   archive: Package,
+  { listsCharts = false } = {},
 ): Promise<{ readonly entries: readonly SheetEntry[]; readonly context: CellContext }> {
   const partOf = (
     relationships: ReadonlyMap<string, Relationship>,
@@ -65,8 +68,9 @@ export async function readWorkbookPart(
       const relationship = relationships.get(id);
       // Macro modules are listed as sheets without an id.
       if (relationship === undefined && id !== '') throw damaged(t.phrase('causeSheetMissing', { sheet: name }));
-      if (relationship?.type === 'worksheet')
-        entries.push({ name, part: relationship.target, isHidden: /hidden/i.test(attributes.state ?? '') });
+      const isChart = relationship?.type === 'chartsheet';
+      if (relationship?.type === 'worksheet' || (isChart && listsCharts))
+        entries.push({ name, part: relationship.target, isHidden: /hidden/i.test(attributes.state ?? ''), isChart });
     },
   });
   const stringsPart = partOf(relationships, 'sharedStrings', 'xl/sharedStrings.xml');

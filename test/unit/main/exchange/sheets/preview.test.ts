@@ -106,6 +106,37 @@ test('a workbook opens at its first visible sheet', async () => {
   assert.deepEqual((await preview(file, { sheet: 0 })).texts, ['1 €']);
 });
 
+test('a sheet reports its charts and images, and a chart sheet is listed', async () => {
+  const parts = unzipSync(workbookWith({ Chart: [], Plain: ['1'], Logo: ['2'] }));
+  const drawing = (target: string): Uint8Array =>
+    strToU8(`<Relationships><Relationship Id="d" Type="x/drawing" Target="${target}"/></Relationships>`);
+  const listed = Buffer.from(parts['xl/_rels/workbook.xml.rels'] ?? '').toString();
+  const xlsx = zipSync({
+    ...parts,
+    'xl/_rels/workbook.xml.rels': strToU8(listed.replace('/worksheet"', '/chartsheet"')),
+    'xl/_rels/sheet0.xml.rels': drawing('filled.xml'),
+    'xl/_rels/sheet1.xml.rels': drawing('blank.xml'),
+    'xl/_rels/sheet2.xml.rels': drawing('filled.xml'),
+    'xl/filled.xml': strToU8('<wsDr><absoluteAnchor/></wsDr>'),
+    'xl/blank.xml': strToU8('<wsDr/>'),
+  });
+  const inCell = (xml: string): string =>
+    `<table:table-row><table:table-cell>${xml}</table:table-cell></table:table-row>`;
+  const tables = [
+    '<table:shapes><draw:frame/></table:shapes>',
+    inCell('<office:annotation/>'),
+    inCell('<draw:frame/>'),
+  ];
+  for (const file of [xlsx, ods(tables.map((xml) => `<table:table>${xml}</table:table>`).join(''))]) {
+    const sheets = await Promise.all([0, 1, 2].map((sheet) => preview(file, { sheet })));
+    assert.deepEqual(
+      sheets.map(({ hasDrawings }) => hasDrawings),
+      [true, false, true],
+    );
+  }
+  assert.partialDeepStrictEqual(await preview(xlsx), { sheets: [{ name: 'Chart' }], sheet: 1, texts: ['1'] });
+});
+
 test('a cell in the last corner, and endless repeats, cost only what is shown', async () => {
   const corner = await preview(formatted('<row><c r="XFD1048576"><v>1</v></c></row>'));
   assert.deepEqual(corner.cells, [[1_048_575, 16_383, '1', true]]);
