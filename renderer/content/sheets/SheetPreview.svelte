@@ -1,3 +1,8 @@
+<script lang="ts" module>
+  /** The sheet that was chosen last. A new version of a file remounts the preview, which returns to that sheet. */
+  let lastChoice: { readonly file: string; readonly title: string | undefined } | undefined;
+</script>
+
 <script lang="ts">
   /** The read-only preview of a workbook or a CSV file: its grid, its sheets and the state of loading. */
   import { Table2, TriangleAlert } from '@lucide/svelte';
@@ -10,6 +15,7 @@
   import Button from '../../ui/controls/Button.svelte';
   import EmptyState from '../../ui/feedback/EmptyState.svelte';
   import Spinner from '../../ui/feedback/Spinner.svelte';
+  import { pausableInterval } from '../../ui/pause.ts';
   import Choices from './Choices.svelte';
   import { SheetLoader } from './sheet-loader.svelte.ts';
   import SheetGrid from './SheetGrid.svelte';
@@ -23,11 +29,13 @@
   }
   let { name, dot, onFailed }: Props = $props();
 
+  const RETRY_MS = 10_000;
   const loader = new SheetLoader(getApp().client);
   onDestroy(() => loader.close());
   let sheet = $state<number>();
+  const file = $derived(JSON.stringify([name.bucket, name.key]));
   /** A derived string changes only with its value, so a new read of the same version loads nothing. */
-  const wanted = $derived(JSON.stringify([name.bucket, name.key, dot, sheet]));
+  const wanted = $derived(JSON.stringify([file, dot, sheet]));
   const choices = $derived(
     loader.sheets.map(({ name: title, isHidden }, value) => ({
       value,
@@ -36,19 +44,35 @@
   );
   const rowCount = $derived((loader.layout?.rows.at(-1) ?? -1) + 1);
 
-  function load(): void {
+  function load({ keepsError = false } = {}): void {
     const { bucket, key } = name;
-    void loader.load({ bucket, key, dot, locale: systemLocale(), ...(sheet !== undefined && { sheet }) });
+    void loader.load(
+      { bucket, key, dot, locale: systemLocale(), ...(sheet !== undefined && { sheet }) },
+      { keepsError },
+    );
+  }
+
+  function choose(index: number): void {
+    sheet = index;
+    lastChoice = { file, title: loader.sheets[index]?.name };
   }
 
   $effect(() => void (wanted && untrack(load)));
+  $effect(() => {
+    const index = loader.sheets.findIndex(({ name: title }) => file === lastChoice?.file && title === lastChoice.title);
+    if (sheet === undefined && index >= 0 && index !== loader.sheet) sheet = index;
+  });
+  $effect(() => {
+    if (loader.layout !== null || loader.isLoading || !loader.canRetry) return;
+    return pausableInterval(() => load({ keepsError: true }), RETRY_MS);
+  });
   $effect(() => {
     if (loader.error !== '' && loader.layout === null) untrack(() => onFailed?.());
   });
 </script>
 
 {#snippet retry()}
-  {#if loader.canRetry}<Button onclick={load}>{t('retry')}</Button>{/if}
+  {#if loader.canRetry}<Button onclick={() => load()}>{t('retry')}</Button>{/if}
 {/snippet}
 
 <div class="sheet pane-column" data-testid="sheet-preview">
@@ -84,7 +108,7 @@
   {/if}
   {#if choices.length > 0}
     <div class="foot">
-      <Choices legend={t('sheets')} {choices} chosen={loader.sheet} onChoose={(index) => (sheet = index)} />
+      <Choices legend={t('sheets')} {choices} chosen={loader.sheet} onChoose={choose} />
     </div>
   {/if}
 </div>

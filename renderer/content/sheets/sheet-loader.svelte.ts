@@ -22,19 +22,22 @@ export class SheetLoader {
     this.#client = client;
   }
 
-  /** Never rejects. A newer version of the shown sheet replaces it once its first page has arrived. */
-  async load(params: Omit<SheetPageParams, 'page'>): Promise<void> {
+  /**
+   * Never rejects. A newer version of the shown sheet replaces it once its first page has arrived.
+   * @param options.keepsError The previous error stays until a page arrives, so an automatic retry does not flicker.
+   */
+  async load(params: Omit<SheetPageParams, 'page'>, { keepsError = false } = {}): Promise<void> {
     const run = (this.#run += 1);
     const cells = new ShownSheet();
     if (params.sheet !== undefined && params.sheet !== this.sheet) [this.layout, this.sheet] = [null, params.sheet];
-    [this.isLoading, this.error, this.cutAfterRows] = [true, '', undefined];
+    [this.isLoading, this.error, this.cutAfterRows] = [true, keepsError ? this.error : '', undefined];
     let page = 0;
     try {
       for (; this.isLoading; page += 1) {
         const answer = await this.#client.previewSheet({ ...params, page });
         if (run !== this.#run) return;
         cells.add(answer.cells);
-        [this.layout, this.hasDrawings] = [cells.layOut(), answer.hasDrawings];
+        [this.layout, this.hasDrawings, this.error] = [cells.layOut(), answer.hasDrawings, ''];
         if (!answer.hasMore || answer.sheets.length > this.sheets.length) this.sheets = answer.sheets;
         [this.sheet, this.isLoading, this.cutAfterRows] = [answer.sheet, answer.hasMore, answer.cutAfterRows];
       }

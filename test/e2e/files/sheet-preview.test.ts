@@ -47,6 +47,14 @@ test('a workbook and a CSV file open as grids that can be copied', TIMEOUT, asyn
   await assertUsable(page, 'a workbook');
   await page.getByRole('radio', { name: 'Paint' }).check();
   await cell(page, 'Red').waitFor();
+  const seen = String((await stage.member().ask('GET', pathOf('Stock.xlsx'))).headers['x-causal-context']);
+  await stage
+    .member()
+    .ask('PUT', pathOf('Stock.xlsx'), {
+      headers: { 'content-type': XLSX, 'x-causal-context': seen },
+      body: Buffer.from(workbookWith({ Tools: ['Saw'], Wood: ['Oak'], Paint: ['Blue'] })),
+    });
+  await cell(page, 'Blue').waitFor();
 
   await goTo(page, '#/keys/shop/Prices.csv');
   await cell(page, '<b>Glue</b>').waitFor();
