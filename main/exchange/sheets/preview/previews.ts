@@ -6,6 +6,7 @@ import { deserialize } from 'node:v8';
 import type { StoredValue } from '../../../../p2p/index.ts';
 import { ApiError } from '../../../contract/api-error.ts';
 import type { SheetPage, SheetPageParams, ShownCell } from '../../../contract/index.ts';
+import { concurrencyLimit } from '../../../base/engine/backoff.ts';
 import { fileFactsOf } from '../../../base/formats/manifest.ts';
 import type { Cancel } from '../../../base/runtime/clock.ts';
 import type { Scope } from '../../../base/runtime/scope.ts';
@@ -24,6 +25,8 @@ interface KeptSheet {
   cancelExpiry?: Cancel;
 }
 
+/** Each waiting read holds its file in memory. */
+export const FIRST_PAGES_MAX = 8;
 /** A further sheet evicts the one that was used longest ago, and ends its parsing. */
 const KEPT_SHEETS_MAX = 3;
 /** A window asks for one page after the other, unless it has closed the file. */
@@ -34,6 +37,7 @@ export class SheetPreviews {
   readonly #readBytes: ReadBytes;
   readonly #kept = new Map<string, KeptSheet>();
   readonly #firstPages = new SerialQueue();
+  readonly #limitFirstPages = concurrencyLimit(FIRST_PAGES_MAX, t.phrase('previewsBusy'));
   readonly #wholeSheets = new SerialQueue();
 
   constructor(scope: Scope, readBytes: ReadBytes) {
@@ -44,7 +48,7 @@ export class SheetPreviews {
   /** @throws ApiError `BAD_REQUEST` or `VALUE_TOO_LARGE` for the file, or another if its parts are unavailable. */
   async page(params: SheetPageParams, readVersion: () => Promise<Version>): Promise<SheetPage> {
     const { sheets, sheet, hasDrawings, pages, isPartial, cutAfterRows } = await (params.page === 0
-      ? this.#read(params, readVersion, this.#scope.signal)
+      ? this.#limitFirstPages(() => this.#read(params, readVersion, this.#scope.signal))
       : this.#readWhole(params, readVersion));
     const page = pages[params.page];
     const hasMore = isPartial || params.page < pages.length - 1;

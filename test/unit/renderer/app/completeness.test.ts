@@ -29,6 +29,7 @@ const GROUPS_BY_PATH: Readonly<Record<string, readonly string[]>> = {
   'app/LinkMenu.svelte': ['General'],
   'app/help/': ['General'],
   'app/tree/': ['Sidebar'],
+  'content/sheets/': ['Table'],
   'workspace/editor/': ['Editor'],
   'workspace/editor/text/typed-ahead.ts': [],
   'workspace/editor/forms/Checklist': ['Checklist'],

@@ -5,7 +5,7 @@ import { deserialize } from 'node:v8';
 import { strToU8, unzipSync, zipSync } from 'fflate';
 import type { ShownCell } from '../../../../../main/contract/index.ts';
 import { PAGE_CELLS, Pager, ROWS_MAX } from '../../../../../main/exchange/sheets/preview/pager.ts';
-import { SheetPreviews } from '../../../../../main/exchange/sheets/preview/previews.ts';
+import { FIRST_PAGES_MAX, SheetPreviews } from '../../../../../main/exchange/sheets/preview/previews.ts';
 import { readPreview, type PreviewJob } from '../../../../../main/exchange/sheets/preview/read-preview.ts';
 import { testScope } from '../../../../virtual-time.ts';
 import { zipWith } from '../file-text/documents.ts';
@@ -190,4 +190,16 @@ test('the pages hold each cell once, and later pages share one reading', async (
     previews.page({ ...params, page: 0 }, async () => large),
     /The limit is 32 MiB/,
   );
+});
+
+test('only a few files wait for their first page', async (t) => {
+  const scope = testScope();
+  t.after(() => scope.stop());
+  const version = { value: Buffer.from('a,b'), contentType: 'text/csv' };
+  const previews = new SheetPreviews(scope, async () => Uint8Array.from(version.value));
+  const open = () => previews.page({ bucket: 'b', key: 'k', dot: 'd', locale: 'en', page: 0 }, async () => version);
+  const waiting = Array.from({ length: FIRST_PAGES_MAX }, open);
+  await assert.rejects(open(), { code: 'OVERLOADED' });
+  await Promise.all(waiting);
+  assert.equal((await open()).cells.length, 2);
 });
