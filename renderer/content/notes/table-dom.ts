@@ -8,7 +8,6 @@ import { syntaxTree } from '@codemirror/language';
 import type { EditorView } from '@codemirror/view';
 import { apply, changesFromSplices, trimmed, type Splice } from '../../../main/shared/merge/changes.ts';
 import { definitionsOf, type Definitions } from '../../../main/shared/links/markdown-definitions.ts';
-import type { QuotedPassage } from '../comments/quoted-passages.ts';
 import { draw, type DrawParts } from './draw.ts';
 import { LineBeside } from './line-beside.ts';
 import {
@@ -255,7 +254,10 @@ export class TableDom {
   }
 
   /** Marks the cells that passages of the document reach into. */
-  showQuoted(passages: readonly QuotedPassage[], activeId: string | undefined): void {
+  showQuoted(
+    passages: readonly { readonly id: string; readonly from: number; readonly to: number }[],
+    activeId: string | undefined,
+  ): void {
     const [start, { length }] = [this.from, this.#table.text];
     const within = passages.filter(({ from, to }) => from < start + length && to > start);
     for (const cell of this.#grid.querySelectorAll('.cm-quoted'))
