@@ -70,7 +70,8 @@ export function withResults(page: string, results: Results): string {
   const machines = [...new Set([resultOf('peers'), ...results.values()].flatMap(({ machine }) => machine ?? []))];
   return filled(page, ([name = '']) => {
     if (name === 'machine') return [['machine', 'description'], ...machines.map((one, at) => [String(at + 1), one])];
-    if (name === 'summary') return summaryOf(resultOf('peers').rows, resultOf('faults').rows);
+    if (name === 'summary')
+      return summaryOf(resultOf('peers').rows, resultOf('scale-out').rows, resultOf('faults').rows);
     const result = resultOf(name);
     if (!isFromOtherMachine(result, results)) return result.rows;
     const label = `**Measured on machine ${machines.indexOf(result.machine ?? '') + 1}**`;

@@ -1,27 +1,34 @@
-/** The small table of the README's figures. It repeats medians of two larger ones. */
+/** The small table of the README's figures. It repeats medians of three larger ones. */
 import type { Cells } from '../results.ts';
 
-const LINES = ['put, 64 in flight', 'get, 64 in flight', 'put, 1 in flight', 'get, 1 in flight', 'put, batches of 64'];
+const SYSTEMS = ['plain HTTP', 'CouchDB', 'etcd'];
+const REQUESTS = ['put', 'get'];
 
-export function summaryOf(peers: readonly Cells[], faults: readonly Cells[]): Cells[] {
-  const rates = LINES.map((line) => [
-    `${line} (keys a second)`,
-    ...['plain HTTP', 'CouchDB', 'etcd'].map((through) =>
-      medianOf(peers.find((row) => row[0] === line && row[1] === through)?.[2]),
-    ),
+export function summaryOf(peers: readonly Cells[], scaleOut: readonly Cells[], faults: readonly Cells[]): Cells[] {
+  const rowsOf = (table: readonly Cells[], request: string, system: string): readonly Cells[] =>
+    table.filter(([title, through]) => title === `${request}, 64 in flight` && through === system);
+  const three = REQUESTS.map((request) => [
+    `3 devices: ${request}s a second`,
+    ...SYSTEMS.map((system) => medianOf(rowsOf(peers, request, system)[0]?.[2])),
   ]);
-  const failures = faults
-    .filter(([title = '']) => /^(?:frozen|restarting|memory)/.test(title))
-    .map(([title = '', ...cells]) => {
-      // A median of 0 could hide failed requests.
-      const [ringleaf = '', couchdb = '', follower = '', leader] = title.includes('failed')
-        ? cells
-        : cells.map(medianOf);
-      return title.startsWith('frozen')
-        ? [`one member ${title}`, ringleaf, couchdb, `${follower}; its leader: ${leader}`]
-        : [title, ringleaf, couchdb, follower];
-    });
-  return [['three members', 'Ringleaf', 'CouchDB', 'etcd'], ...rates, ...failures];
+  const eight = REQUESTS.map((request) => [
+    `8 devices: ${request}s a second`,
+    ...SYSTEMS.map((system) => rowsOf(scaleOut, request, system).find((row) => row[2] === '8')?.[3] ?? 'not measured'),
+  ]);
+  // A median of 0 could hide failed requests, so that row keeps its ranges.
+  const [failed = '', ringleaf = '', couchdb = '', follower = '', leader] = rowOf(faults, /^frozen: failed/);
+  const [memory = '', ...sizes] = rowOf(faults, /^memory at/);
+  return [
+    ['', 'Ringleaf', 'CouchDB', 'etcd'],
+    ...three,
+    ...eight,
+    [`1 of 3 devices ${failed}`, ringleaf, couchdb, `${follower}; its leader: ${leader}`],
+    [memory, ...sizes.slice(0, SYSTEMS.length).map(medianOf)],
+  ];
+}
+
+function rowOf(table: readonly Cells[], title: RegExp): Cells {
+  return table.find(([first = '']) => title.test(first)) ?? [];
 }
 
 function medianOf(cell = ''): string {

@@ -1,4 +1,4 @@
-/** Checks the table that names the tests of the README's guarantees. */
+/** Checks the page that names the tests of the README's guarantees. */
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -6,9 +6,15 @@ import { test } from 'node:test';
 import { parseDeclarations } from '../../runner/tiers.ts';
 import { pageAt, ROOT } from './documents.ts';
 
-const rows = [...pageAt('test/cluster/README.md').text.matchAll(/^\| (.+) \| \[(.+)\]\((.+)\) \|$/gm)].map(
-  ([, guarantee = '', title = '', file = '']) => ({ guarantee, title, file }),
-);
+const rows = pageAt('docs/guarantees.md')
+  .text.split(/^## /m)
+  .flatMap((section) =>
+    [...section.matchAll(/^- \[(.+)\]\((.+\.test\.ts)\)$/gm)].map(([, title = '', file = '']) => ({
+      guarantee: section.slice(0, section.indexOf('\n')),
+      title,
+      file,
+    })),
+  );
 
 test('every guarantee of the README has a test', () => {
   const sections = pageAt('README.md').text.split(/^## /m);
@@ -19,7 +25,7 @@ test('every guarantee of the README has a test', () => {
 
 test('every test of a guarantee exists and runs in CI', () => {
   for (const { title, file } of rows) {
-    const source = readFileSync(join(ROOT, 'test/cluster', file), 'utf8');
+    const source = readFileSync(join(ROOT, 'docs', file), 'utf8');
     assert.ok(source.includes(`'${title}',`), `${file} has no test "${title}"`);
     const declared = parseDeclarations(file, source);
     const { tier } = declared.tests.find((one) => one.title === title) ?? declared;
