@@ -7,14 +7,17 @@ import { leaveOutUnmet, needsOf } from './runner/needs.ts';
 import { ROOT } from './runner/project.ts';
 import { Report } from './runner/report.ts';
 import { runSelection, usesProcesses } from './runner/schedule.ts';
-import { findTests, selectChanged, selectFull, selectTier, withEveryTier } from './runner/selection.ts';
+import { findTests, selectChanged, selectShard, selectTier, withEveryTier } from './runner/selection.ts';
+import { commitTimings } from './runner/timings.ts';
 
 const HELP = `Usage: npm test -- [OPTION…] [FOLDER or FILE…]
 
 Runs the quick tier, and lists the tests that this machine cannot run. A named file runs whole.
 
-  --ci                       run the ci tier instead (npm run test:ci)
+  --ci                       also run the ci tier (npm run test:ci)
   --full                     run all tiers (npm run test:full)
+  --shard N/COUNT            run one of several parts of about equal duration
+  --save-timings             copy this machine's timings into test/runner/timings.json, and run nothing
   --changed                  run the tests most relevant to the changes since main
   --base REF                 with --changed, compare with REF
   --test-name-pattern REGEX  run only the matching tests of the selected files, in any tier; repeatable
@@ -35,6 +38,8 @@ async function main(): Promise<boolean> {
     options: {
       ci: { type: 'boolean' },
       full: { type: 'boolean' },
+      shard: { type: 'string' },
+      'save-timings': { type: 'boolean' },
       changed: { type: 'boolean' },
       base: { type: 'string', default: 'refs/heads/main' },
       'test-name-pattern': { type: 'string', multiple: true },
@@ -49,14 +54,17 @@ async function main(): Promise<boolean> {
     console.log(HELP);
     return true;
   }
+  if (values['save-timings']) {
+    commitTimings();
+    return true;
+  }
   const namePatterns = values['test-name-pattern']?.map(parsePattern);
   const tests = findTests(positionals);
   const byTier = values.changed
     ? selectChanged(tests, values.base)
-    : values.full
-      ? selectFull(tests)
-      : selectTier(tests, values.ci ? 'ci' : 'quick', positionals);
-  const selection = namePatterns === undefined ? byTier : withEveryTier(byTier);
+    : selectTier(tests, values.full ? 'full' : values.ci ? 'ci' : 'quick', positionals);
+  const widened = namePatterns === undefined ? byTier : withEveryTier(byTier);
+  const selection = values.shard === undefined ? widened : selectShard(widened, ...parseShard(values.shard));
 
   if (values['substitute-electron']) process.env[ALLOW_SUBSTITUTE] = '1';
   const needs = new Set([...selection.parts].flatMap(([file, part]) => needsOf(file, part)));
@@ -74,6 +82,12 @@ async function main(): Promise<boolean> {
   if (values.coverage) console.log(`\n${await measureCoverage(run)}`);
   else await run();
   return report.summarize({ unmet: omissions, unselected: selection.omissions, substitute, isStrict: values.provide });
+}
+
+function parseShard(text: string): [shard: number, count: number] {
+  const [shard = 0, count = 0] = /^\d{1,3}\/\d{1,3}$/.test(text) ? text.split('/').map(Number) : [];
+  if (shard < 1 || shard > count) throw new Error(`--shard takes a value such as 2/4, not "${text}"`);
+  return [shard, count];
 }
 
 /** Like Node, accepts both `source` and `/source/flags`. */

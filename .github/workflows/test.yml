@@ -18,11 +18,13 @@ concurrency:
 
 jobs:
   test:
+    strategy:
+      fail-fast: false
+      matrix:
+        # Nightly runs, manual runs and releases use the full suite, which takes about three hours on one machine.
+        suite: ${{ fromJSON((github.event_name == 'schedule' || github.event_name == 'workflow_dispatch' || github.ref_type == 'tag') && '["--full --shard 1/4", "--full --shard 2/4", "--full --shard 3/4", "--full --shard 4/4"]' || '["--ci"]') }}
     runs-on: ubuntu-24.04
     timeout-minutes: 90
-    env:
-      # Nightly runs, manual runs and releases use the full suite.
-      SUITE: ${{ (github.event_name == 'schedule' || github.event_name == 'workflow_dispatch' || github.ref_type == 'tag') && 'test:full' || 'test' }}
     steps:
       - uses: actions/checkout@v5
         with:
@@ -34,11 +36,10 @@ jobs:
           node-version: 24
           cache: npm
       - run: npm ci --no-audit --no-fund
-      - run: npm run check
+      - if: ${{ strategy.job-index == 0 }}
+        run: npm run check
       # One test of the full suite switches to another user, and Ubuntu restricts user namespaces, so these run as root.
-      - run: sudo --preserve-env env "PATH=$PATH" HOME=/root npm run "$SUITE" -- --provide
-      - if: ${{ !cancelled() && env.SUITE == 'test' }}
-        run: sudo --preserve-env env "PATH=$PATH" HOME=/root npm run test:ci -- --provide
+      - run: sudo --preserve-env env "PATH=$PATH" HOME=/root npm test -- ${{ matrix.suite }} --provide
 
   # The README's commands, as a contributor runs them.
   plain:

@@ -1,5 +1,4 @@
 // @tier ci
-// @slow
 /** Devices die, and nobody removes them. The others restore their copies, and report what is at risk. */
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';

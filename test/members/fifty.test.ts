@@ -1,5 +1,4 @@
 // @tier full
-// @slow
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { type Cost, measureActs } from '../bench/office/acts.ts';

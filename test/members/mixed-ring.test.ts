@@ -1,6 +1,5 @@
 // @tier ci
 // @needs history
-// @slow
 /** A team of this release and 0.6, with more members than copies, changes its ring and repairs under writes. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

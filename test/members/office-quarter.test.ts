@@ -1,5 +1,4 @@
 // @tier full: a long simulation
-// @slow
 /**
  * Twelve devices work for a quarter with the default settings. At most six are on, and none at night or on weekends.
  * Every morning and evening, each status is compared with what really happened. `TEST_SEED` draws another rota.

@@ -2,13 +2,9 @@
 import { FOLDERS } from './plan.ts';
 import { type Declarations, type Part, type Tier, TIERS, withPortableAsQuick } from './tiers.ts';
 
-/** A `@slow` file is assumed to take this many times as long as a typical file. */
-const SLOW_FACTOR = 2;
-
 export function estimateSeconds(file: string, declared: Declarations, part: Part): number {
   const folder = FOLDERS.find(({ name }) => file.startsWith(`test/${name}/`));
-  const seconds = folder?.typicalSeconds[lastTierOf(withPortableAsQuick(declared), part)] ?? 0;
-  return declared.flags.includes('slow') ? seconds * SLOW_FACTOR : seconds;
+  return folder?.typicalSeconds[lastTierOf(withPortableAsQuick(declared), part)] ?? 0;
 }
 
 /** The slowest tier among the tests in a part of a file. */

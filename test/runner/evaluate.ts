@@ -16,6 +16,8 @@ const COMMITS = 30;
 const STRIDE = 3;
 /** A larger commit is a sweeping rename or cleanup. */
 const COMMIT_FILES_MAX = 40;
+/** Declarations that only past commits have. */
+const FORMER_FLAG = /^\/\/ @(?:slow|ordered).*\n/gm;
 const SOURCE = /^(?:p2p|storage|main|renderer)\/.*(?<!\.md)$/;
 const MODULE_ENTRY = /blob (\w+)\t((?:p2p|storage|main|renderer|test)\/.*\.(?:ts|js|svelte))$/gm;
 
@@ -58,7 +60,8 @@ function replay(commit: Commit) {
   const files = [...paths].filter((path) => SOURCE.test(path));
   const lines = readChangedLines(parent, commit.id, '--', ...files);
   const ranked = [...rankTests(sources, { files, lines }, followRenames(readCommits(parent)))];
-  const declarationsOf = (file: string) => parseDeclarations(file, sources.get(file) ?? '');
+  const declarationsOf = (file: string) =>
+    parseDeclarations(file, (sources.get(file) ?? '').replaceAll(FORMER_FLAG, ''));
   const partOf = (file: string) => changedPartOf(declarationsOf(file));
   const secondsOf = (file: string): number => estimateSeconds(file, declarationsOf(file), partOf(file));
   const picked = pickWithinBudget(

@@ -5,7 +5,7 @@ import type { Tier } from './tiers.ts';
 export interface Folder {
   /** The folder below `test/`. */
   readonly name: string;
-  /** Assumed duration of a file that has never run here, by the slowest tier of its selected tests. Portable counts as quick. */
+  /** Assumed duration of a file without a timing, by the slowest tier of its selected tests. Portable counts as quick. */
   readonly typicalSeconds: Readonly<Record<Tier, number>>;
   /** Starts real members and browsers, and mostly waits for them. */
   readonly usesProcesses?: boolean;

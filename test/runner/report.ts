@@ -2,7 +2,8 @@
 import { groupBy } from '../../main/shared/group-by.ts';
 import { updateCache } from './project.ts';
 import type { FileResult, Timing } from './run-file.ts';
-import { type Omission, TIMINGS_FILE } from './selection.ts';
+import type { Omission } from './selection.ts';
+import { TIMINGS_CACHE } from './timings.ts';
 
 const SLOWEST_LISTED = 10;
 /** Without `--verbose`, an omission names this many files or tests. */
@@ -41,7 +42,7 @@ export class Report {
 
   saveTiming(key: string, timing: Timing): void {
     this.#timings.set(key, timing);
-    updateCache(TIMINGS_FILE, { [key]: timing });
+    updateCache(TIMINGS_CACHE, { [key]: timing });
   }
 
   add({ name, folder, files, result }: Entry): void {
@@ -88,7 +89,7 @@ export class Report {
   #printTimes(): void {
     if (this.#isVerbose)
       printList(
-        `Slowest files (all timings are in .cache/${TIMINGS_FILE}):`,
+        `Slowest files (all timings are in .cache/${TIMINGS_CACHE}):`,
         [...this.#timings]
           .sort(([, a], [, b]) => b.wallSeconds - a.wallSeconds)
           .slice(0, SLOWEST_LISTED)

@@ -6,8 +6,9 @@ import { CONCURRENCY, type Folder, FOLDERS } from './plan.ts';
 import { runPool } from './pool.ts';
 import type { Report } from './report.ts';
 import { runFile, runGroup, type RunOptions, type Timing } from './run-file.ts';
-import { declarationsOf, estimateTiming, type Selection, timingKey } from './selection.ts';
+import { declarationsOf, type Selection } from './selection.ts';
 import { WHOLE } from './tiers.ts';
+import { expectedTiming, timingKey } from './timings.ts';
 
 /** The files of one process. */
 interface Batch {
@@ -25,6 +26,8 @@ export async function runSelection(selection: Selection, report: Report, options
   const queueOf = (isWaiting: boolean) =>
     FOLDERS.filter((folder) => (folder.usesProcesses ?? false) === isWaiting)
       .flatMap((folder) => batchesOf(folder, selection, options.groupFilesMax))
+      // Longest first, so that no long batch runs alone at the end.
+      .sort((a, b) => secondsOf(b, selection) - secondsOf(a, selection))
       .values();
   // Folders with real processes mostly wait and the others mostly compute, so the two queues run side by side.
   const waiting = queueOf(true);
@@ -64,14 +67,15 @@ export function batchesOf(folder: Folder, selection: Selection, groupFilesMax = 
     (!folder.usesProcesses || usesSharedTeam(file));
   const shared = files.filter(canShare);
   const alone = files.filter((file) => !shared.includes(file));
-  const secondsOf = (group: readonly string[]): number =>
-    group.reduce((sum, file) => sum + estimateTiming(file, partOf(file)).wallSeconds, 0);
   // Files that compute form at least one group for each core.
   const filesPerCore = folder.usesProcesses ? Infinity : Math.ceil(shared.length / CONCURRENCY.computing);
-  // Longest first, so that no long group runs alone at the end.
-  return [...groupFiles(shared, Math.min(groupFilesMax, filesPerCore)), ...alone.map((file) => [file])]
-    .sort((a, b) => secondsOf(b) - secondsOf(a))
-    .map((group) => ({ folder, files: group }));
+  const groups = groupFiles(shared, Math.min(groupFilesMax, filesPerCore));
+  return [...groups, ...alone.map((file) => [file])].map((group) => ({ folder, files: group }));
+}
+
+function secondsOf({ files }: Batch, { parts }: Selection): number {
+  const timings = files.map((file) => expectedTiming(file, declarationsOf(file), parts.get(file) ?? WHOLE));
+  return timings.reduce((sum, { wallSeconds }) => sum + wallSeconds, 0);
 }
 
 async function runBatch(
@@ -83,7 +87,7 @@ async function runBatch(
   const partOf = (file: string) => parts.get(file) ?? WHOLE;
   const isTypical = options.namePatterns === undefined && options.coverageDir === undefined;
   const saveTiming = (file: string, timing: Timing): void => {
-    if (isTypical) report.saveTiming(timingKey(file, partOf(file)), timing);
+    if (isTypical) report.saveTiming(timingKey(file, declarationsOf(file), partOf(file)), timing);
   };
   const { lowPriority } = folder;
   const [first = ''] = files;

@@ -1,12 +1,11 @@
 /** Decides which test files a run includes, and describes what it leaves out. */
 import { readFileSync } from 'node:fs';
-import { estimateSeconds } from './estimates.ts';
 import { findMergeBase, followRenames, git, readChangedLines, readCommits } from './git.ts';
 import { CHANGED_BUDGET_SECONDS, FOLDERS } from './plan.ts';
-import { findFiles, readCache } from './project.ts';
+import { findFiles } from './project.ts';
 import { type Change, pickWithinBudget, rankTests } from './relevance.ts';
-import type { Timing } from './run-file.ts';
 import { type Declarations, parseDeclarations, type Part, partOf, type Tier, TIERS, WHOLE } from './tiers.ts';
+import { committedTiming, expectedTiming } from './timings.ts';
 
 export interface Selection {
   /** The selected tests of each file. */
@@ -22,9 +21,6 @@ export interface Omission {
   readonly advice?: string | undefined;
 }
 
-export const TIMINGS_FILE = 'test-times.json';
-
-const timings = readCache<Timing>(TIMINGS_FILE);
 const declarations = new Map<string, Declarations>();
 
 /**
@@ -49,15 +45,14 @@ export function declarationsOf(file: string): Declarations {
   return declared;
 }
 
-export function selectFull(tests: readonly string[]): Selection {
-  return { parts: new Map(tests.map((file) => [file, WHOLE])), omissions: [] };
-}
-
-/** @param named Files given on the command line, which run whole. */
+/**
+ * Selects the tiers up to `tier`.
+ * @param named Files given on the command line, which run whole.
+ */
 export function selectTier(tests: readonly string[], tier: Tier, named: readonly string[]): Selection {
   const parts = new Map<string, Part>();
   for (const file of tests) {
-    const part = named.includes(file) ? WHOLE : partOf(declarationsOf(file), [tier]);
+    const part = named.includes(file) ? WHOLE : partOf(declarationsOf(file), TIERS.slice(0, TIERS.indexOf(tier) + 1));
     if (part !== undefined) parts.set(file, part);
   }
   return { parts, omissions: describeLaterTiers(tests, parts, tier) };
@@ -103,20 +98,27 @@ export function withEveryTier({ parts, omissions }: Selection): Selection {
   };
 }
 
-/** Each part of a file has its own timing. */
-export function timingKey(file: string, { mode, titles }: Part): string {
-  return titles.length === 0 ? file : `${file} (${mode} ${titles.length})`;
-}
-
-/** The timing of the file's last successful run, or a guess. */
-export function estimateTiming(file: string, part: Part): Timing {
-  const wallSeconds = estimateSeconds(file, declarationsOf(file), part);
-  return timings[timingKey(file, part)] ?? { wallSeconds, cpuSeconds: undefined };
+/**
+ * Divides the files into `count` shards of about equal duration, in the same way on every machine.
+ * @param shard Counts from 1.
+ */
+export function selectShard({ parts, omissions }: Selection, shard: number, count: number): Selection {
+  const shards = Array.from({ length: count }, () => ({ seconds: 0, parts: new Map<string, Part>() }));
+  const longestFirst = [...parts]
+    .map(([file, part]) => ({ file, part, seconds: committedTiming(file, declarationsOf(file), part).wallSeconds }))
+    .toSorted((a, b) => b.seconds - a.seconds);
+  for (const { file, part, seconds } of longestFirst) {
+    const shortest = shards.reduce((best, next) => (next.seconds < best.seconds ? next : best));
+    // Loading a file takes time, even if its timing is rounded to 0.
+    shortest.seconds += Math.max(seconds, 1);
+    shortest.parts.set(file, part);
+  }
+  return { parts: shards[shard - 1]?.parts ?? new Map(), omissions };
 }
 
 /** CPU seconds. A file that mostly waits still occupies a slot, so it costs at least half of its wall time. */
 function estimateCost(file: string, part: Part): number {
-  const { wallSeconds, cpuSeconds = wallSeconds } = estimateTiming(file, part);
+  const { wallSeconds, cpuSeconds = wallSeconds } = expectedTiming(file, declarationsOf(file), part);
   return Math.max(cpuSeconds, wallSeconds / 2);
 }
 

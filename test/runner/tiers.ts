@@ -7,7 +7,7 @@ import { type Need, NEEDS } from '../provide/need.ts';
 export const TIERS = ['quick', 'ci', 'full'] as const;
 export type Tier = (typeof TIERS)[number];
 
-const FLAGS = ['ordered', 'serial', 'slow'] as const;
+const FLAGS = ['serial'] as const;
 
 interface Tiered {
   readonly tier: Tier;
@@ -85,7 +85,7 @@ function parseBlock(file: string, text: string): Block {
 /** The part of a file that a run of `tiers` needs, or `undefined` if the file has no test in them. */
 export function partOf(file: Declarations, tiers: readonly Tier[]): Part | undefined {
   if (![file, ...file.tests].some(({ tier }) => tiers.includes(tier))) return undefined;
-  const runs = (tier: Tier): boolean => tiers.includes(tier) || (tier === 'quick' && file.flags.includes('ordered'));
+  const runs = (tier: Tier): boolean => tiers.includes(tier);
   return {
     mode: runs(file.tier) ? 'except' : 'only',
     titles: file.tests.filter(({ tier }) => runs(tier) !== runs(file.tier)).map(({ title }) => title),

@@ -1,4 +1,3 @@
-// @slow
 /** Seeded simulations with random faults. `npm run sim -- seed N` replays a seed. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

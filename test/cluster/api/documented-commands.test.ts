@@ -1,5 +1,4 @@
 // @tier ci
-// @slow
 // @needs curl
 /**
  * Checks that every command in the README and under docs/ works as written. Each `sh` block runs in a copy of the

@@ -1,5 +1,4 @@
 // @tier full: waits in real time; the simulator covers the logic
-// @slow
 /** Tests a copied data folder: when both copies run, both are quarantined until one takes a new identity. */
 import assert from 'node:assert/strict';
 import { cp } from 'node:fs/promises';

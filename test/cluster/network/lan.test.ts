@@ -1,5 +1,4 @@
 // @tier full: unusual networks, load or rare administration
-// @slow
 // @needs namespaces
 /**
  * Three members on one LAN, each in its own network namespace. Covers rediscovery by mDNS after all addresses change, a

@@ -1,5 +1,4 @@
 // @tier ci
-// @slow
 /** Replays the scripts in `test/replay` and compares the answers with those that the releases gave. */
 import assert from 'node:assert/strict';
 import { join } from 'node:path';

@@ -1,5 +1,4 @@
 // @tier full: CI upgrades only from the latest release
-// @slow
 // @needs history
 /**
  * Updates a team of an earlier release one member at a time, while every member is given writes. From 0.4 on, the first

@@ -1,5 +1,4 @@
 // @tier full: installs the package
-// @slow
 // @needs namespaces, curl, root
 /** Follows the operator's page with the installed package. `compose-host.ts` replaces the container engine. */
 import assert from 'node:assert/strict';

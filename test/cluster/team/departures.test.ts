@@ -1,5 +1,4 @@
 // @tier full: waits in real time; the simulator covers the logic
-// @slow
 /** Tests leaving and removal with real processes, over HTTP and the CLI and across restarts. */
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';

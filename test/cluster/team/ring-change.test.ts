@@ -1,5 +1,4 @@
 // @tier full: waits in real time; the simulator covers the logic
-// @slow
 /** Tests ring changes under load with real processes: a short, untimed version of `npm run bench -- ringchange`. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

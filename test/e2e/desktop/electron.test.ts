@@ -1,5 +1,4 @@
 // @tier ci
-// @slow
 // @needs electron
 /** Tests the main workflow in a real Electron: the window, its member in a utilityProcess, and a teammate. */
 import assert from 'node:assert/strict';

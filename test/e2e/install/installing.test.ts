@@ -1,5 +1,4 @@
 // @tier full: installing, packaging or developer commands
-// @slow
 /**
  * Tests the ways to install Ringleaf, on each supported Node version: `npm ci` in a checkout, the tarball from `npm
  * pack`, and a git URL.

@@ -1,5 +1,4 @@
 // @tier full: installs Jest, Vitest and esbuild
-// @slow
 /** Uses the packed package from a project outside the checkout, with tools that have no configuration. */
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';

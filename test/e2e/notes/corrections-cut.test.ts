@@ -1,5 +1,4 @@
 // @tier full
-// @slow
 // @needs browser, namespaces
 /** Two people on two computers correct one number differently, while the network drops. */
 import assert from 'node:assert/strict';

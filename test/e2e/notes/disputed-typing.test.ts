@@ -1,5 +1,4 @@
 // @tier ci
-// @slow
 // @needs browser
 /** Two people type in one disputed note while a third resolves it. */
 import assert from 'node:assert/strict';

@@ -1,5 +1,4 @@
 // @tier full
-// @slow
 // @needs browser
 /** Two people on two devices edit the same keys: everything is saved automatically, without conflicts or losses. */
 import assert from 'node:assert/strict';

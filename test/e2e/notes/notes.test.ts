@@ -1,5 +1,4 @@
 // @tier ci
-// @slow
 // @needs browser
 /** Tests the note editor in Chromium with a real member. */
 import assert from 'node:assert/strict';

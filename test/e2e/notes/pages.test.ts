@@ -1,5 +1,4 @@
 // @tier full: a feature in depth; other browser tests walk its main path
-// @slow
 // @needs browser
 /** Tests new pages, empty folders and a note's attachments in Chromium. */
 import assert from 'node:assert/strict';

@@ -1,5 +1,4 @@
 // @tier full
-// @slow
 // @needs browser
 /** Tests the table view of a folder in Chromium with real members. */
 import assert from 'node:assert/strict';

@@ -1,4 +1,3 @@
-// @slow
 // @needs browser
 /**
  * Walks the main path of each feature in `docs/guide`. The subjects are modules of this one test file, so that they

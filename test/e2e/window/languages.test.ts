@@ -1,5 +1,4 @@
 // @tier full: visits every screen
-// @slow
 // @needs browser
 /** The window in German and in the pseudo-language, in a real Chromium. */
 import assert from 'node:assert/strict';

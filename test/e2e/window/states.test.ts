@@ -1,5 +1,4 @@
 // @tier full: a feature in depth; other browser tests walk its main path
-// @slow
 // @needs browser
 /** Tests every screen's loading, error, disconnected and empty states. */
 import assert from 'node:assert/strict';

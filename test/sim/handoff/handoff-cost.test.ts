@@ -1,5 +1,4 @@
 // @tier ci, portable
-// @slow
 /** TR-16 to TR-18: a handoff costs what the member holds, and ends while writes go on. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

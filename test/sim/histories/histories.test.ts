@@ -1,4 +1,3 @@
-// @slow
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { TIMEOUT } from '../../patience.ts';

@@ -1,5 +1,4 @@
 // @tier ci
-// @slow
 /** Tests the invariant checkers: each deliberate defect must be caught by a checker that is meant to catch it. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

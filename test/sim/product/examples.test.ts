@@ -1,4 +1,3 @@
-// @slow
 /** Runs the list of steps that shows each operation. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

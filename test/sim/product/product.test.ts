@@ -1,5 +1,4 @@
 // @tier ci, portable
-// @slow
 /** Whole members against the model. `npm run sim -- product --seed N --shrink` shortens a seed that fails. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

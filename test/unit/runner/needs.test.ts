@@ -29,7 +29,7 @@ const mixed = sample('mixed', [
   '// @needs history, curl',
   `test('release', () => {});`,
 ]);
-const desktop = sample('desktop', ['// @slow', '// @needs electron', `test('app', () => {});`]);
+const desktop = sample('desktop', ['// @serial', '// @needs electron', `test('app', () => {});`]);
 
 function select(tier: Tier, ...missing: readonly Need[]) {
   const unmet = new Map(missing.map((need) => [need, new Unavailable(`no ${need}`, `get ${need}`)]));
@@ -50,8 +50,8 @@ test('an unmet need leaves out only the tests that declare it', async () => {
   assert.deepEqual([...parts.keys()], [mixed]);
   const { output } = await runFile(mixed, { part: parts.get(mixed) });
   assert.deepEqual(output.match(/(?<=^✔ )\w+/gm), ['plain']);
-  assert.deepEqual([...select('ci', 'browser').parts], [[mixed, { mode: 'only', titles: ['release'] }]]);
-  assert.equal(select('ci', 'curl').parts.size, 0);
+  assert.deepEqual(select('ci', 'browser').parts.get(mixed), { mode: 'except', titles: ['window'] });
+  assert.deepEqual(select('ci', 'curl').parts.get(mixed), { mode: 'except', titles: ['release'] });
 });
 
 test('the summary names what was left out, why, and the remedy', async (t) => {

@@ -184,11 +184,11 @@ async function titlesRun(path: string, tier: Tier): Promise<readonly string[]> {
   return [...output.matchAll(/^✔ (.+) \(/gm)].map(([, title = '']) => title);
 }
 
-test('each test runs in exactly one tier', async () => {
+test('a tier runs its own tests and those of the earlier tiers', async () => {
   const path = sample('tiered', TIERED);
   assert.deepEqual(await titlesRun(path, 'quick'), ['plain', "it's (slow) too"]);
-  assert.deepEqual(await titlesRun(path, 'ci'), ["it's (slow)"]);
-  assert.deepEqual(await titlesRun(path, 'full'), ['seed 1', 'seed 2']);
+  assert.deepEqual(await titlesRun(path, 'ci'), ['plain', "it's (slow)", "it's (slow) too"]);
+  assert.deepEqual(await titlesRun(path, 'full'), ['plain', "it's (slow)", "it's (slow) too", 'seed 1', 'seed 2']);
 });
 
 test('a portable test belongs to the ci tier, and to the run on other systems', () => {
@@ -203,11 +203,6 @@ test('the first line sets the tier of the tests that declare none', async () => 
   const path = join(dir, 'headed.mjs');
   writeFileSync(path, `// @tier ci\nimport { test } from 'node:test';\n${TIERED}`);
   assert.deepEqual(await titlesRun(path, 'quick'), []);
-  assert.deepEqual(await titlesRun(path, 'ci'), ['plain', "it's (slow)", "it's (slow) too"]);
-});
-
-test('an ordered file repeats its quick tests', async () => {
-  const path = sample('ordered', `// @ordered\n${TIERED}`);
   assert.deepEqual(await titlesRun(path, 'ci'), ['plain', "it's (slow)", "it's (slow) too"]);
 });
 

@@ -3,14 +3,15 @@ import { test } from 'node:test';
 import { estimateSeconds } from '../../runner/estimates.ts';
 import { FOLDERS } from '../../runner/plan.ts';
 import { batchesOf } from '../../runner/schedule.ts';
-import { declarationsOf, findTests, selectFull } from '../../runner/selection.ts';
+import { declarationsOf, findTests, selectShard, selectTier } from '../../runner/selection.ts';
 import { type Declarations, partOf, TIERS } from '../../runner/tiers.ts';
+import { committedTiming } from '../../runner/timings.ts';
 
 const unit = FOLDERS.find(({ name }) => name === 'unit')!;
 
 test('a full run groups small files, and gives each file with long tests its own process', () => {
   const tests = findTests(['unit']).filter((file) => !declarationsOf(file).flags.includes('serial'));
-  const batches = batchesOf(unit, selectFull(tests)).map(({ files }) => files);
+  const batches = batchesOf(unit, selectTier(tests, 'full', [])).map(({ files }) => files);
   const grouped = batches.filter((files) => files.length > 1).flat();
   const isLong = (file: string): boolean => partOf(declarationsOf(file), ['full']) !== undefined;
   assert.deepEqual(batches.flat().sort(), tests);
@@ -27,4 +28,15 @@ test('without a saved timing, the slowest selected tier decides the estimate', (
       estimateSeconds('test/unit/a.test.ts', declared, partOf(declared, ['quick', tier])!),
       unit.typicalSeconds[tier],
     );
+});
+
+test('shards have every file once, and take about equally long', () => {
+  const all = selectTier(findTests([]), 'full', []);
+  const shards = [1, 2, 3, 4].map((shard) => [...selectShard(all, shard, 4).parts]);
+  assert.deepEqual(new Map(shards.flat()), all.parts);
+  assert.equal(shards.flat().length, all.parts.size);
+  const seconds = shards.map((parts) =>
+    parts.reduce((sum, [file, part]) => sum + committedTiming(file, declarationsOf(file), part).wallSeconds, 0),
+  );
+  assert.ok(Math.max(...seconds) < 1.1 * Math.min(...seconds), seconds.join());
 });

@@ -1,5 +1,4 @@
 // @tier ci
-// @slow
 /** Repeats the tests of purges, faults and damage with encrypted stores (`test/contract/tested-store.ts`). */
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';

@@ -1,4 +1,3 @@
-// @ordered: the tests share their members
 /** Columns and views at one real member. */
 import assert from 'node:assert/strict';
 import { Readable } from 'node:stream';

@@ -1,4 +1,3 @@
-// @ordered: the tests share their members
 /** Files in a team of one real member in this process, over HTTP and by its engine. */
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';

@@ -1,4 +1,3 @@
-// @ordered: the tests share their members
 /** Spreadsheets and declared columns, at one real member. */
 import assert from 'node:assert/strict';
 import { buffer } from 'node:stream/consumers';

@@ -1,4 +1,3 @@
-// @ordered: the tests share their members
 /** Spreadsheet import and export between the window and a member. */
 import '../../svelte-modules.ts';
 import assert from 'node:assert/strict';

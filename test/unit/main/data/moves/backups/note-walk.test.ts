@@ -1,4 +1,3 @@
-// @ordered: the tests share their members
 /** Exports during which keys move. Each move is made at a chosen command of the export. */
 import assert from 'node:assert/strict';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
