@@ -80,6 +80,24 @@ test('every page of the manual can be reached from the README', () => {
   );
 });
 
+/** A number such as 0.7 that is no part of a longer number, has no unit, and ends no table cell. */
+const EARLIER_RELEASE =
+  /(?<![\d.,–×$-])\b0\.[1-9](?:\.0)?\b(?![.,]\d|–| \|| ?(?:[%×]|(?:[mµ]?s|[kMG]i?B|seconds?|times|to 0\.\d+ m?s)\b))/;
+const EARLIER_RELEASES = /\b(?:older|earlier|previous|later|newer) releases?\b/i;
+
+test('only the changelog and Releases describe earlier releases, and other pages link there', () => {
+  const mentions = pages
+    .filter(({ path }) => path !== 'CHANGELOG.md' && path !== 'docs/releases.md')
+    .flatMap((page) =>
+      proseOf(page)
+        .replaceAll(/<!-- generated[^]*?<!-- end -->|`[^`\n]*`/g, '')
+        .split(/\n|(?<=\.) (?=[A-Z[])/)
+        .filter((text) => EARLIER_RELEASE.test(text) || (EARLIER_RELEASES.test(text) && !text.includes('releases.md')))
+        .map((sentence) => `${page.path}: ${sentence}`),
+    );
+  assert.deepEqual(mentions, []);
+});
+
 test('every picture is shown by a page', () => {
   const shown = new Set(links.map(({ to }) => to));
   const pictures = readdirSync(join(ROOT, 'docs/screens')).map((name) => `docs/screens/${name}`);
@@ -163,7 +181,7 @@ test('the reference has every start option and finding', () => {
   const findings = [...readAll('main/server/status/*.ts').matchAll(/\bid: '([a-z-]+)'/g)].map(
     ([, id = '']) => `\`${id}\``,
   );
-  assert.deepEqual(missingIn(pageAt('docs/reference/connection-help.md'), findings), []);
+  assert.deepEqual(missingIn(pageAt('docs/reference/network.md'), findings), []);
 });
 
 test('the reference explains every option', () => {
