@@ -2,28 +2,28 @@
 import type { Cells } from '../results.ts';
 
 const SYSTEMS = ['plain HTTP', 'CouchDB', 'etcd'];
-const REQUESTS = ['put', 'get'];
+const REQUESTS = Object.entries({ put: 'writes', get: 'reads' });
 
 export function summaryOf(peers: readonly Cells[], scaleOut: readonly Cells[], faults: readonly Cells[]): Cells[] {
   const rowsOf = (table: readonly Cells[], request: string, system: string): readonly Cells[] =>
     table.filter(([title, through]) => title === `${request}, 64 in flight` && through === system);
-  const three = REQUESTS.map((request) => [
-    `3 devices: ${request}s a second`,
+  const three = REQUESTS.map(([request, name]) => [
+    `3 devices: ${name} a second`,
     ...SYSTEMS.map((system) => medianOf(rowsOf(peers, request, system)[0]?.[2])),
   ]);
-  const eight = REQUESTS.map((request) => [
-    `8 devices: ${request}s a second`,
+  const eight = REQUESTS.map(([request, name]) => [
+    `8 devices: ${name} a second`,
     ...SYSTEMS.map((system) => rowsOf(scaleOut, request, system).find((row) => row[2] === '8')?.[3] ?? 'not measured'),
   ]);
-  // A median of 0 could hide failed requests, so that row keeps its ranges.
+  // A median of 0 could hide failed requests, so those cells keep their ranges.
   const [failed = '', ringleaf = '', couchdb = '', follower = '', leader] = rowOf(faults, /^frozen: failed/);
   const [memory = '', ...sizes] = rowOf(faults, /^memory at/);
   return [
     ['', 'Ringleaf', 'CouchDB', 'etcd'],
     ...three,
     ...eight,
-    [`1 of 3 devices ${failed}`, ringleaf, couchdb, `${follower}; its leader: ${leader}`],
-    [memory, ...sizes.slice(0, SYSTEMS.length).map(medianOf)],
+    [`3 devices, one ${failed}`, ringleaf, couchdb, `${follower}, or ${medianOf(leader)} if it is the leader`],
+    [`3 devices: ${memory}, each`, ...sizes.slice(0, SYSTEMS.length).map(medianOf)],
   ];
 }
 
