@@ -23,11 +23,11 @@ test('each limit has the value of its constant', () => {
   }
 });
 
-test('every other number of the limits is an HTTP status, a release, or marked as an estimate', () => {
+test('every other number of the limits is an HTTP status, a level, or marked as an estimate', () => {
   const prose = read('docs/limits.md')
     .replaceAll(LIMIT_LINK, '')
     .replaceAll(/\]\([^)]*\)|`[^`]*`|UTF-\d+|IPv6/g, '')
-    .replaceAll(/(?:\(|with |status )[45]\d\d\b|(?:about|level|release) [\d,.]+/g, '');
+    .replaceAll(/(?:\(|with |status )[45]\d\d\b|(?:about|level) [\d,.]+/g, '');
   assert.deepEqual(prose.match(/.{0,30}\d+/g), null);
 });
 
