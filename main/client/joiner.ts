@@ -35,6 +35,7 @@ const SINGLE_OPTIONS = ['ownCopy', 'contexts', 'keepApart'];
 const HOLD_MS = 5;
 /** This many running attempts indicate a busy member, and hold back others for longer. */
 const BUSY_ATTEMPTS = 4;
+/** Replaces `HOLD_MS` while `BUSY_ATTEMPTS` attempts are running. */
 const BUSY_HOLD_MS = 50;
 
 export class Joiner {

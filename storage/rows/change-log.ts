@@ -1,4 +1,7 @@
-/** Implements the `ChangeLog` port (main/data/changes/README.md). Its rows are written in the store's batches. */
+/**
+ * Implements the `ChangeLog` port (main/data/changes/README.md). Its rows are written in the store's batches. Release
+ * 0.4 ignores them, so they need no new version of the store.
+ */
 import { createHash } from 'node:crypto';
 import { isInternalBucket } from '../../p2p/buckets.ts';
 import type { ChangeLog, ChangesQuery, LoggedChange, LoggedChanges } from '../../p2p/ports.ts';

@@ -45,6 +45,7 @@ const LIMIT_DEFAULT = 50;
 /** Shorter than for reminders, because a colleague may be waiting for the answer. */
 const QUIET_MS = 10_000;
 const INDEX_WAIT_MS = 3_000;
+/** The delay before the read marks of deleted comments are deleted. */
 const CLEANUP_MS = 60_000;
 const FLAG = { schema: v.literal(true) };
 const NOTICE_LIFE_MS = 180 * 24 * 3_600_000;

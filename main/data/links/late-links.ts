@@ -58,6 +58,7 @@ interface LateLinksInit {
   readonly self: string;
 }
 
+/** A device corrects only the links that it remembers, within this age and `LINKS_MAX`. */
 const KEPT_MS = 180 * DAY_MS;
 const LINKS_MAX = 20_000;
 /** While more writes than this wait, further ones drop their earlier values, to bound memory. */

@@ -8,6 +8,7 @@ import type { OwnStore } from '../../base/engine/own-store.ts';
 
 type Row = IndexEntry & { readonly storedAt: number | undefined };
 
+/** `storedAt` costs a read of each key, so only a list within both limits has it by default. */
 const CHEAP_KEYS_MAX = 100;
 const CHEAP_BYTES_MAX = 256 * 1_024;
 

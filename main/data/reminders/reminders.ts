@@ -44,6 +44,7 @@ interface Derivation extends Pick<DueList, 'today' | 'hasReminders' | 'complete'
   readonly unindexed: readonly string[];
 }
 
+/** The least time between two notifications, and the longest wait for a pause in the changes. */
 const QUIET_MS = 60_000;
 const INDEX_WAIT_MS = 3_000;
 const DAYS_DEFAULT = 30;

@@ -29,6 +29,7 @@ const SETTLE_MS = 300;
  * bulk writes or other load it waits for a pause or a query.
  */
 const BUSY_CHANGES = 3;
+/** The longest that changes on a busy member wait for a pause before they are indexed. */
 const LATE_MS_MAX = 60_000;
 /** A key that changes again within this time is being edited. Continuous typing is saved every 5 s. */
 const EDITED_MS = 7_000;

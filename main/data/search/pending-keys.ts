@@ -11,6 +11,7 @@ export interface PendingKeysInit {
   readonly pendingMax?: number;
 }
 
+/** The most names in memory. Further ones spill into a table of the index. */
 export const PENDING_MAX = 20_000;
 /** The most keys on their way to the index's thread. Only a stalled thread lets as many accumulate. */
 const UNWRITTEN_MAX = 500_000;

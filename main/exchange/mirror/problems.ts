@@ -6,6 +6,7 @@ import { t } from '../../shared/messages/mirror.ts';
 import { type Backoff, backoff, type Clock } from '../../base/runtime/clock.ts';
 import { messageOf } from '../../shared/message-of.ts';
 
+/** For a change that cannot be stored or written. */
 const BACKOFF: Backoff = { firstMs: 2_000, maxMs: 5 * 60_000 };
 /** No event reports that a program has closed a file. */
 const LOCKED_BACKOFF: Backoff = { ...BACKOFF, maxMs: 10_000 };

@@ -22,6 +22,7 @@ import { describeUnstored } from './held-saves.ts';
 import { Watcher } from './watcher.ts';
 import { makeMarker } from './workspace.ts';
 
+/** The delay before a failed pass is repeated. */
 const RETRY_MS = 5_000;
 /** Network drives and unmounted disks cause no events. */
 const SCAN_MS = 5 * 60_000;

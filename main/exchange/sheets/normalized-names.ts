@@ -21,6 +21,7 @@ const NAMES_LISTED_MAX = 3;
 const NAMES_MAX = NAMES_LISTED_MAX + 1;
 /** An exported file has about as many rows as its bucket has records. */
 const SCANNED_KEYS_PER_ROW = 10;
+/** A bucket of up to this many keys is scanned however few rows the file has. */
 const SCANNED_KEYS_MIN = 5_000;
 
 export type NormalizedName = NonNullable<SheetReport['respelled']>[number];

@@ -1,6 +1,7 @@
 /**
  * Groups the versions in a cause's question into sides. The merge law accepts the changes of one side together, so
- * choosing a side drops only the versions that contradict it.
+ * choosing a side drops only the versions that contradict it. A *party* is a largest group of versions that agree. A
+ * *bystander* is a version in every party: no side names it, and every answer keeps its changes.
  *
  *   Ann renames a heading │ Ben edits below it │ Cy edits below it      →   Ann · Ben and Cy
  */

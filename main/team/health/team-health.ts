@@ -16,10 +16,12 @@ export interface HealthInit {
   readonly reports: Pick<DeviceReports, 'of' | 'publish'>;
 }
 
+/** No event reports a hung disk or a slow link, so both are sampled. */
 export const SAMPLE_MS = 2_000;
 export const HUNG_MS = HUNG_INTERVALS * SAMPLE_MS;
 /** The event loop counts as busy if a timer and the turn after it are this late. */
 const LAG_MS = 250;
+/** A link is slow if several round trips in a row take at least this long. */
 const SLOW_ROUND_TRIP_MS = 500;
 
 export class TeamHealth {

@@ -13,6 +13,7 @@ export interface Subfolders {
   readonly isPartial: boolean;
 }
 
+/** A collapsed folder reads one page to learn whether it has subfolders. */
 const PAGE_KEYS = 100;
 
 /** Reads at most `pages` pages, and skips the rest of a subfolder in which a page ends. */

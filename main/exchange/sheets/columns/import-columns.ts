@@ -15,6 +15,7 @@ import type { ColumnPlan, Folder } from './column-plan.ts';
 import { importedChoices } from './declared-cells.ts';
 import { withChoices } from './proposals.ts';
 
+/** The number of existing records that show what an undeclared field holds. */
 const SAMPLE_RECORDS = 20;
 /** Pages may hold only notes or deleted keys. */
 const SAMPLE_PAGES = 50;

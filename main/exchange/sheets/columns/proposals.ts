@@ -22,6 +22,7 @@ export interface Amounts extends AmountFormat {
 
 const PLAIN_DECIMAL = /^-?(?:0|[1-9]\d*)[.,]\d+$/;
 const DECIMALS_MAX = 15;
+/** A column with more distinct texts is not proposed as a choice. */
 const PROPOSED_CHOICES_MAX = 12;
 const CHOICE_CHARS_MAX = 40;
 /** On average, each choice occurs at least this often. */

@@ -13,6 +13,7 @@ import { parseQueryParameters } from '../query.ts';
 import type { Route } from '../router.ts';
 import type { JsonRoute } from '../../../../base/engine/call.ts';
 
+/** The largest body of these routes. A larger one is refused, even by a route that would not use it. */
 const JSON_BYTES_MAX = 64 * 1024;
 
 export function callRoutes(dispatch: Dispatch): readonly Route[] {
