@@ -1,6 +1,6 @@
 // @tier ci
 // @needs browser
-/** Tests the browser harness: its timeouts, its failure reports and the reuse of pages. */
+/** Tests the browser harness: its timeouts, its failure reports, the reuse of pages and the accessibility check. */
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { readFile, rm } from 'node:fs/promises';
@@ -8,7 +8,7 @@ import { dirname, join } from 'node:path';
 import { test } from 'node:test';
 import type { Page } from 'playwright-core';
 import { PATIENCE_MS, STEP_MS, TIMEOUT } from '../../patience.ts';
-import { close, newContext } from '../harness/browser.ts';
+import { assertAccessible, close, newContext } from '../harness/browser.ts';
 import { soon } from '../harness/polling.ts';
 import { ReusablePage } from '../harness/reusable-page.ts';
 import { setStage } from '../harness/stage.ts';
@@ -113,4 +113,19 @@ test('a page with a lasting change is not reused', TIMEOUT, async () => {
     assert.ok(!reusable.isUnaltered, String(change));
     await context.close();
   }
+});
+
+test('a screen that has passed axe fails once a style lowers its contrast', TIMEOUT, async () => {
+  const opened = await stage.open('#/home');
+  const { page } = opened;
+  await page.getByTestId('home').waitFor();
+  await assertAccessible(page, 'Home');
+  // An adopted style sheet changes no element or attribute.
+  await page.evaluate(() => {
+    const sheet = new CSSStyleSheet();
+    sheet.replaceSync('@media (prefers-color-scheme: dark) { * { color: #444 !important } }');
+    document.adoptedStyleSheets.push(sheet);
+  });
+  await assert.rejects(assertAccessible(page, 'Home'), { message: /^Home, dark.*color-contrast/s });
+  await close(opened);
 });
