@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The comments of the open key. They end a row's page, fold out below a note or a file, or stand beside a merge. */
   import { Check, ChevronDown, ChevronUp, MessageSquarePlus, X } from '@lucide/svelte';
-  import { tick, untrack } from 'svelte';
+  import { onMount, tick, untrack } from 'svelte';
   import type { KeyName } from '../../../../main/contract/index.ts';
   import { QUOTE_CHARS_MAX } from '../../../../main/shared/comment-limits.ts';
   import { keyId } from '../../../../main/shared/same-key.ts';
@@ -177,6 +177,9 @@
     else
       selected = (isField ? focused.value.slice(focused.selectionStart, focused.selectionEnd) : `${selection}`).trim();
   }
+
+  // This component loads late, so text may be selected already.
+  onMount(trackSelection);
 
   function onkeydown(event: KeyboardEvent): void {
     if (!(event.ctrlKey || event.metaKey) || !event.shiftKey || event.altKey || shortcutKey(event) !== 'm') return;
