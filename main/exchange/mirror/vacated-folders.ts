@@ -116,7 +116,7 @@ export class VacatedFolders {
       else if (paths.has(`${path}/`) || moving.has(prefix)) this.#attempts.delete(folder);
       // The team's folder lives on under another path, as when `Jobs (2)` loses its number.
       else if (staying.has(prefix) && this.#isGone(path)) done.add(path);
-      else {
+      else if (!this.#wentWithParent(path)) {
         const next = await this.#attempt(folder);
         if (next === 'done') done.add(path);
         else dueMs = Math.min(dueMs, next);
@@ -181,6 +181,12 @@ export class VacatedFolders {
     this.#tree.note(path, undefined);
     this.#unsaved.set(path, undefined);
     return true;
+  }
+
+  /** The parent's announcement covers the folder, even if the folder's files have left the ledger first. */
+  #wentWithParent(path: string): boolean {
+    const parent = parentPathOf(path);
+    return this.#byPath.has(parent) && this.#isGone(parent);
   }
 
   #isGone(path: string): boolean {
