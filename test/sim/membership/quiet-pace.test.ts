@@ -152,7 +152,9 @@ for (const absence of ['shutdown', 'sleep'])
       lab.until('ben is connected', () => lab.core('ben').team.detector.connectedMembers().size === 4);
       return lab.until('ben has caught up', () => lab.difference() === undefined);
     };
-    const [usual, quiet] = [true, false].map((is) => Math.max(...[1, 2, 3, 4].map((seed) => catchUpMs(is, seed))));
+    // At either pace, about one seed in four needs a further step of the poll.
+    const seeds = Array.from({ length: 12 }, (_, index) => index + 1);
+    const [usual, quiet] = [true, false].map((is) => Math.max(...seeds.map((seed) => catchUpMs(is, seed))));
     t.diagnostic(`${quiet} ms, and ${usual} ms at the usual pace`);
     assert.ok(quiet! <= usual!);
   });
