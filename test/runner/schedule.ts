@@ -86,21 +86,25 @@ async function runBatch(
 ): Promise<void> {
   const partOf = (file: string) => parts.get(file) ?? WHOLE;
   const isTypical = options.namePatterns === undefined && options.coverageDir === undefined;
-  const saveTiming = (file: string, timing: Timing): void => {
-    if (isTypical) report.saveTiming(timingKey(file, declarationsOf(file), partOf(file)), timing);
-  };
   const { lowPriority } = folder;
+  const saveTiming = (file: string, timing: Timing, { wallSeconds, cpuSeconds = wallSeconds }: Timing): void => {
+    // A process with a low priority mostly waits for the processor, which says nothing about its files.
+    const share = lowPriority === true && cpuSeconds < wallSeconds ? cpuSeconds / wallSeconds : 1;
+    const key = timingKey(file, declarationsOf(file), partOf(file));
+    if (isTypical) report.saveTiming(key, { ...timing, wallSeconds: timing.wallSeconds * share });
+  };
   const [first = ''] = files;
   if (files.length === 1) {
     const part = partOf(first);
     const result = await runFile(first, { ...options, part, lowPriority, needs: needsOf(first, part) });
     const { ok, wallSeconds, cpuSeconds } = result;
-    if (ok) saveTiming(first, { wallSeconds, cpuSeconds });
+    if (ok) saveTiming(first, { wallSeconds, cpuSeconds }, result);
     report.add({ name: first, folder: folder.name, files, result });
     return;
   }
   const result = await runGroup(files, { ...options, partOf, lowPriority });
-  for (const [file, wallSeconds] of result.secondsByFile) saveTiming(file, { wallSeconds, cpuSeconds: undefined });
+  for (const [file, wallSeconds] of result.secondsByFile)
+    saveTiming(file, { wallSeconds, cpuSeconds: undefined }, result);
   const broken = files.filter((file) => !result.secondsByFile.has(file));
   const group = `${first} and ${files.length - 1} more`;
   const name = broken.length === 0 ? group : `${broken.join(', ')}, in the group of ${group}`;
