@@ -11,12 +11,11 @@
  * and an image of an open store looks like a crash.
  */
 import { toHex } from '../bytes/bytes.ts';
-import { ByteReader } from '../bytes/byte-reader.ts';
 import { ByteWriter } from '../bytes/byte-writer.ts';
 import { shortHash } from '../bytes/short-hash.ts';
 import { utf8Encode } from '../bytes/utf8.ts';
 import type { Kernel } from '../kernel/kernel.ts';
-import { decodeEach } from '../membership/decode-each.ts';
+import { decodeRow } from '../membership/decode-each.ts';
 import { BOOTS_MARK } from '../membership/listen-addresses.ts';
 import { RecordPersister } from '../membership/record-persister.ts';
 import type { TeamState } from '../membership/team-state.ts';
@@ -45,8 +44,7 @@ export class IntactBoots {
 
   start(remembered: readonly { readonly name: string; readonly bytes: Uint8Array }[]): void {
     const { boots, bootNonce, wasClosed, restoredAt, hasLost, hasGaps } = this.#kernel.identity;
-    const rows = remembered.filter(({ name }) => name === ROW).map(({ bytes }) => bytes);
-    const [saved] = decodeEach(this.#kernel, this.#team.self, rows, (row) => SAVED.read(new ByteReader(row)));
+    const saved = decodeRow(this.#kernel, this.#team.self, remembered, ROW, SAVED);
     const isIntact = wasClosed === true && restoredAt < boots && hasLost !== true && hasGaps !== true;
     // A boot that has left no row, such as one of an earlier release, may have found a loss.
     const earlier = isIntact && saved?.boots === boots - 1 ? saved.tags : [];

@@ -5,18 +5,17 @@
  * A sign-off names an incarnation. Starting or waking signs a higher one, which voids the sign-off wherever it is known.
  */
 import { MEMBER_BYTES_MAX } from '../bounds.ts';
-import { ByteReader } from '../bytes/byte-reader.ts';
 import { ByteWriter } from '../bytes/byte-writer.ts';
 import type { Fencing } from '../fencing/fencing.ts';
 import type { Kernel } from '../kernel/kernel.ts';
-import { decodeEach } from '../membership/decode-each.ts';
+import { decodeRow } from '../membership/decode-each.ts';
 import type { TeamState } from '../membership/team-state.ts';
 import { toCopiesSetting } from '../ring/scope.ts';
 import type { LongAbsence } from '../tombstones/tombstone-collector.ts';
 import type { MemberId } from '../types.ts';
 import { MEMBERS_IN_LIST } from '../wire/limits.ts';
 import { lastContacts, type MessageOf } from '../wire/message.ts';
-import { type Schema, wireList, wireText } from '../wire/schema.ts';
+import { wireList, wireText } from '../wire/schema.ts';
 import { askEach } from '../kernel/ask-each.ts';
 
 const ROW = 'self/last-contacts/1';
@@ -61,12 +60,11 @@ export class Absences {
   }
 
   start(remembered: readonly { readonly name: string; readonly bytes: Uint8Array }[]): void {
-    const load = <T>(row: string, schema: Schema<readonly T[]>): readonly T[] => {
-      const rows = remembered.filter(({ name }) => name === row).map(({ bytes }) => bytes);
-      return decodeEach(this.#kernel, this.#team.self, rows, (bytes) => schema.read(new ByteReader(bytes))).flat();
-    };
-    for (const contact of load(ROW, lastContacts)) this.#contacts.set(contact.member, contact);
-    this.#team.keepers.absent = new Set(load(LONG_ABSENT_ROW, LONG_ABSENT));
+    const contacts = decodeRow(this.#kernel, this.#team.self, remembered, ROW, lastContacts) ?? [];
+    for (const contact of contacts) this.#contacts.set(contact.member, contact);
+    this.#team.keepers.absent = new Set(
+      decodeRow(this.#kernel, this.#team.self, remembered, LONG_ABSENT_ROW, LONG_ABSENT),
+    );
     this.#team.earlyKeepers.absent = this.#team.keepers.absent;
     this.#kernel.after(SAVE_EVERY_MS, () => this.#saveRegularly());
   }

@@ -6,19 +6,18 @@
  * intact (`fencing/intact-boots.ts`).
  */
 import { COPIES_MAX, INCARNATION_MAX, MEMBER_BYTES_MAX, PARTITIONS_MAX } from '../bounds.ts';
-import { ByteReader } from '../bytes/byte-reader.ts';
 import { ByteWriter } from '../bytes/byte-writer.ts';
 import { bytesEqual } from '../bytes/bytes.ts';
 import { BOOT_TAG, listsBoot, tagOf } from '../fencing/intact-boots.ts';
 import type { Kernel } from '../kernel/kernel.ts';
-import { decodeEach } from '../membership/decode-each.ts';
+import { decodeRow } from '../membership/decode-each.ts';
 import { RecordPersister } from '../membership/record-persister.ts';
 import type { TeamState } from '../membership/team-state.ts';
 import { EMPTY_ROOT } from '../repair/merkle-hash.ts';
 import type { Roots } from '../repair/merkle-trees.ts';
 import type { Scope } from '../ring/scope.ts';
 import type { MemberId, PartitionId } from '../types.ts';
-import { bytes, type Decoded, float, type Schema, struct, uint, wireList, wireText } from '../wire/schema.ts';
+import { bytes, type Decoded, float, struct, uint, wireList, wireText } from '../wire/schema.ts';
 
 const ROW = 'self/leave-confirmations/2';
 /** Version 1 has no boots. It is converted at the start. */
@@ -62,13 +61,10 @@ export class SavedConfirmations {
   }
 
   start(remembered: readonly { readonly name: string; readonly bytes: Uint8Array }[]): void {
-    const read = <T>(row: string, schema: Schema<readonly T[]>): readonly T[] => {
-      const rows = remembered.filter(({ name }) => name === row).map((found) => found.bytes);
-      return decodeEach(this.#kernel, this.#team.self, rows, (found) => schema.read(new ByteReader(found))).flat();
-    };
-    const converted = read(ROW_1, CONFIRMATIONS_1).map((saved) => ({ ...saved, boot: '' }));
-    for (const saved of [...read(ROW, CONFIRMATIONS), ...converted])
-      this.#saved.set(nameOf(saved.owner, saved, saved.partition), saved);
+    const earlier = decodeRow(this.#kernel, this.#team.self, remembered, ROW_1, CONFIRMATIONS_1) ?? [];
+    const current = decodeRow(this.#kernel, this.#team.self, remembered, ROW, CONFIRMATIONS) ?? [];
+    const converted = earlier.map((saved) => ({ ...saved, boot: '' }));
+    for (const saved of [...current, ...converted]) this.#saved.set(nameOf(saved.owner, saved, saved.partition), saved);
     if (converted.length === 0) return;
     this.#persist();
     this.#persister.keep(ROW_1, undefined);

@@ -3,10 +3,9 @@
  * a standby may outlive all owners, and because most peers are offline after a start.
  */
 import { COPIES_MAX, MEMBER_BYTES_MAX, PARTITIONS_MAX } from '../bounds.ts';
-import { ByteReader } from '../bytes/byte-reader.ts';
 import { ByteWriter } from '../bytes/byte-writer.ts';
 import type { Kernel } from '../kernel/kernel.ts';
-import { decodeEach } from '../membership/decode-each.ts';
+import { decodeRow } from '../membership/decode-each.ts';
 import type { MemberId, PartitionId } from '../types.ts';
 import { flag, struct, uint, wireList, wireText } from '../wire/schema.ts';
 
@@ -34,9 +33,8 @@ export class KnownCopies {
   }
 
   start(self: MemberId, remembered: readonly { readonly name: string; readonly bytes: Uint8Array }[]): void {
-    const rows = remembered.filter(({ name }) => name === ROW).map(({ bytes }) => bytes);
-    const stored = decodeEach(this.#kernel, self, rows, (bytes) => SHARES.read(new ByteReader(bytes)));
-    for (const { member, n, copies } of stored.flat())
+    const stored = decodeRow(this.#kernel, self, remembered, ROW, SHARES) ?? [];
+    for (const { member, n, copies } of stored)
       for (const { partition, isComplete } of copies) this.set(member, partition, n, isComplete);
     this.#isUnsaved = false;
   }
