@@ -11,29 +11,27 @@ import { commentTime, decodeComment, encodeComment } from './format.ts';
 
 type Values = readonly (Uint8Array | string | undefined)[];
 
-const KEY = /^([A-Z]{16})\/(([0-9a-f]{32})(?:\/(link|state))?)$/;
+const KEY = /^([A-Z]{16})\/([0-9a-f]{32}(?:\/(link|state))?)$/;
 const version = v.literal(1);
 const link = v.object({ version, to: v.string() });
 /** `seen` lists the replies that the resolver had seen. */
 const resolution = v.object({ by: v.string(), at: commentTime, seen: v.array(v.string()) });
 const state = v.object({ version, resolved: v.exactOptional(resolution) });
 
-export type Resolution = v.InferOutput<typeof resolution>;
 export type ThreadState = Pick<v.InferOutput<typeof state>, 'resolved'>;
 
 export interface ThreadKey {
   readonly record: string;
   /** The rest of the key, which is the same under each of the record's ids. */
   readonly id: string;
-  readonly comment: string;
   readonly kind: 'comment' | 'link' | 'state';
 }
 
 /** Parses the key of a comment, a link or a state. */
 export function parseThreadKey(key: string): ThreadKey | undefined {
-  const [, record, id, comment, kind] = KEY.exec(key) ?? [];
-  if (record === undefined || id === undefined || comment === undefined) return undefined;
-  return { record, id, comment, kind: kind === 'link' || kind === 'state' ? kind : 'comment' };
+  const [, record, id, kind] = KEY.exec(key) ?? [];
+  if (record === undefined || id === undefined) return undefined;
+  return { record, id, kind: kind === 'link' || kind === 'state' ? kind : 'comment' };
 }
 
 export const linkId = (reply: string): string => `${reply}/link`;
