@@ -8,6 +8,8 @@ import { TIMINGS_CACHE } from './timings.ts';
 const SLOWEST_LISTED = 10;
 /** Without `--verbose`, an omission names this many files or tests. */
 const NAMES_LISTED = 3;
+/** The summary repeats this much of a failed file's errors, because a CI service may keep only the end of a log. */
+const ERROR_LINES_REPEATED = 25;
 
 /** The outcome of one process. */
 export interface Entry {
@@ -69,8 +71,11 @@ export class Report {
       [...unmet, ...skipped, ...unselected].flatMap((omission) => this.#describe(omission)),
     );
     if (substitute !== undefined) console.log(`\nThe desktop tests used a substitute: ${substitute}.`);
-    const broken = [...this.#results].filter(([, { ok }]) => !ok).map(([name]) => `✖ ${name}`);
-    printList('Failed files:', broken);
+    const broken = [...this.#results].filter(([, { ok }]) => !ok);
+    printList(
+      'Failed files:',
+      broken.flatMap(([name, { errors }]) => [`✖ ${name}`, ...firstLinesOf(errors)]),
+    );
     const total = (kind: 'passed' | 'failed' | 'skipped'): number => results.reduce((sum, one) => sum + one[kind], 0);
     const isIncomplete = isStrict && unmet.length + total('skipped') > 0;
     if (isIncomplete) console.log('\n✖ With --provide, every selected test must run.');
@@ -100,6 +105,11 @@ export class Report {
     const shares = byFolder.map(([name, seconds]) => `${name} ${seconds.toFixed(0)}`).join(', ');
     if (byFolder.length > 0) console.log(`\nProcessor time: ${cpuSeconds.toFixed(0)} s (${shares})`);
   }
+}
+
+function firstLinesOf(errors: readonly string[]): readonly string[] {
+  const lines = errors.flatMap((error) => error.split('\n'));
+  return lines.slice(0, ERROR_LINES_REPEATED).map((line) => `  ${line}`);
 }
 
 function printList(heading: string, lines: readonly string[]): void {

@@ -24,6 +24,7 @@ export interface FileResult extends Timing {
   readonly ok: boolean;
   /** The tests with their output, followed by the errors. */
   readonly output: string;
+  readonly errors: readonly string[];
   readonly passed: number;
   readonly failed: number;
   readonly skipped: number;
@@ -175,10 +176,12 @@ async function run(
   const { outcomes } = transcript;
   const count = (type: Outcome['type']): number => outcomes.filter((one) => one.type === type && !one.isSuite).length;
   const gaps = findGaps(files, filter, transcript);
+  const errors = [...transcript.failures, ...gaps];
   const result = {
     // Node 24.2 reports success if only a suite fails, as it does when a file of a group cannot load.
     ok: code === 0 && transcript.ok === true && gaps.length === 0 && outcomes.every(({ type }) => type !== 'failed'),
-    output: [...transcript.lines, ...gaps].join('\n'),
+    output: [...transcript.lines, ...errors].join('\n'),
+    errors,
     passed: count('passed'),
     failed: count('failed'),
     skipped: count('skipped'),

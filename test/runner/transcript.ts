@@ -23,9 +23,14 @@ export class Transcript {
     this.#onFailure = onFailure;
   }
 
-  /** The tests with their output, followed by the errors. */
+  /** The tests with their output. */
   get lines(): readonly string[] {
-    return [...this.#lines, ...this.#failures];
+    return this.#lines;
+  }
+
+  /** The errors of the failed tests. */
+  get failures(): readonly string[] {
+    return this.#failures;
   }
 
   read(line: string): void {

@@ -68,6 +68,13 @@ test('the summary names what was left out, why, and the remedy', async (t) => {
   assert.equal(summaryOf(t, result, { isStrict: true }).ok, true);
 });
 
+test('the summary repeats the error of a failed file', async (t) => {
+  const file = sample('fails', [`test('a', () => { throw new Error('out of luck'); });`]);
+  const { ok, text } = summaryOf(t, await runFile(file, { onFailure() {} }), {});
+  assert.equal(ok, false);
+  assert.match(text, /Failed files:\n {2}✖ sample\n.*fails.*: a\n.*\n +Error: out of luck/);
+});
+
 test('a skipped test is listed with its reason, and fails a strict run', async (t) => {
   const result = await runFile(
     sample('skips', [`test('a', () => {});`, `test('b', { skip: 'needs luck' }, () => {});`]),
