@@ -95,12 +95,14 @@ test('a quoted draft survives a refusal, a rename and a reload', TIMEOUT, async 
   await goTo(page, '#/keys/Notes/Monday');
   await page.reload();
   await page.locator('.cm-content').getByText('Order by Friday').waitFor();
-  // The comments load separately, and the palette quotes only a selection that changed after that.
   await page.getByTestId('add-comment').waitFor();
+  // A busy browser reports a selection only after the palette has opened.
+  await page.evaluate(() => addEventListener('selectionchange', (event) => event.stopPropagation(), true));
   await page.locator('.cm-content').press('Control+Home');
   await page.keyboard.press('Shift+End');
-  await soon(async () => assert.equal(await page.evaluate(() => getSelection()?.toString()), 'Order by Friday'));
   await runCommand(page, 'Add comment');
+  await focused(page, 'comment-input').waitFor();
+  assert.deepEqual(await page.getByRole('blockquote').allTextContents(), ['Order by Friday']);
   await focused(page, 'comment-input').fill('x'.repeat(10_001));
   await page.getByText('Comments are limited to 10,000 characters. This one has 10,001.').waitFor();
   assert.ok(await page.getByTestId('comment-send').isDisabled());

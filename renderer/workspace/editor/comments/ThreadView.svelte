@@ -201,7 +201,8 @@
 </script>
 
 <svelte:window {onkeydown} />
-<svelte:document onselectionchange={trackSelection} />
+<!-- A busy browser fires `selectionchange` only after the next shortcut has moved the focus. -->
+<svelte:document onselectionchange={trackSelection} onkeydowncapture={trackSelection} />
 
 {#if !app.isReader || hasThreads || fresh !== undefined || query.error !== null}
   <section
