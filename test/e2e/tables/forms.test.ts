@@ -387,14 +387,13 @@ test('the palette runs page commands, and help lists every shortcut', TIMEOUT, a
   await run('toggle source view');
   await field(page, 'a').getByTestId('field-value').fill('2');
   await page.keyboard.press('Control+k');
-  await page
-    .getByTestId('palette-item')
-    .filter({ hasText: /^\s*Save\s*Editor\s*$/ })
-    .waitFor();
+  // The table has a command that begins with "Save" too, and either may come first.
+  const save = page.getByTestId('palette-item').filter({ hasText: /^\s*Save\s*Editor\s*$/ });
+  await save.waitFor();
   await screenshotThemes(page, 'palette');
   await assertAccessible(page, 'palette');
-  await page.keyboard.press('Escape');
-  await run('save');
+  await save.click();
+  await page.getByTestId('palette').waitFor({ state: 'hidden' });
   await page.locator('[data-testid=saved-state][data-state=safe]').waitFor();
   await soon(async () => assert.equal(await valueOf('palette'), '{"a": 2}'));
   await run('new checklist');

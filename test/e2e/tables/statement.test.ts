@@ -35,7 +35,7 @@ test('a folder shows that it is loading until its store has answered', TIMEOUT, 
 test('rows that repeat the account number can be added as new rows', TIMEOUT, async () => {
   const window = await stage.open('#/keys/Bank');
   const { page } = window;
-  await page.getByTestId('bucket-menu').click();
+  await page.getByTestId('record-table').getByTestId('bucket-menu').click();
   await page.getByTestId('open-import').click();
   const file = { name: 'Februar.csv', mimeType: 'text/csv', buffer: Buffer.from(FEBRUARY) };
   await page.getByTestId('import-file').setInputFiles(file);

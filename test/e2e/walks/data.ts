@@ -38,6 +38,8 @@ walk('a zip of notes from another app is previewed and imported', async (page) =
 walk('a spreadsheet is imported into a table', async (page) => {
   await seedTable('Seeds', [{ field: 'Bags', kind: 'number' }], {});
   await goTo(page, '#/keys/Seeds');
+  // The table replaces the list, and its menu, once the columns have loaded.
+  await page.getByTestId('record-table').waitFor();
   await click(page, 'bucket-menu', 'open-import');
   const buffer = Buffer.from('Name,Bags\nBeans,4\nPeas,2\n');
   await page.getByTestId('import-file').setInputFiles({ name: 'Seeds.csv', mimeType: 'text/csv', buffer });
