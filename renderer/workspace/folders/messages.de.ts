@@ -136,6 +136,7 @@ export default {
     deleteItemsTitle: 'Auswahl löschen?',
     counting: 'Wird gezählt…',
     deleteCount: `{ $count ->
+      [0] Es gibt keine Elemente, die in den Papierkorb verschoben werden.
       [one] 1 Element wird für das ganze Team in den Papierkorb verschoben.
      *[other] { $count } Elemente werden für das ganze Team in den Papierkorb verschoben.
     }`,

@@ -132,6 +132,7 @@ export const t = translator('folders', {
   deleteItemsTitle: 'Delete selected items?',
   counting: 'Counting…',
   deleteCount: `{ $count ->
+    [0] There are no items to move to the Trash.
     [one] 1 item will move to the Trash for the whole team.
    *[other] { $count } items will move to the Trash for the whole team.
   }`,
