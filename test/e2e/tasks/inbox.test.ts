@@ -67,7 +67,7 @@ test('a task, a mention and an overruled version reach a colleague who was off',
   await screenshotThemes(ben, 'inbox-list');
   await assertUsable(ben, 'notices in the Inbox');
   await link('View your version').press('Enter');
-  await ben.getByTestId('history').getByRole('option', { name: 'Ben Ito', selected: true }).waitFor();
+  await ben.getByTestId('history').getByRole('treeitem', { name: 'Ben Ito', selected: true }).waitFor();
   await screenshot(ben, 'inbox-version');
   await ben.keyboard.press('Escape');
   await badge.filter({ hasText: '3' }).waitFor();
