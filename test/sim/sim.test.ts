@@ -11,6 +11,8 @@ import { sweepInParallel } from './workers.ts';
 
 const WORKERS = 2;
 const SAMPLE_MIN = 50;
+/** So many seeds fit a test's timeout even while browser tests take most of the processor. */
+const BLOCK_SEEDS = 80;
 
 async function checkSeeds(first: number, last: number): Promise<void> {
   const count = last - first + 1;
@@ -32,8 +34,11 @@ test('seeds 2 to 10 keep every invariant', () => checkSeeds(2, 10));
 // @tier ci
 test('seeds 11 to 60 keep every invariant', () => checkSeeds(11, 60));
 
-// @tier full
-test('seeds 61 to 700 keep every invariant', () => checkSeeds(61, 700));
+for (let first = 61; first <= 700; first += BLOCK_SEEDS) {
+  const last = first + BLOCK_SEEDS - 1;
+  // @tier full
+  test(`the further seeds ${first} to ${last} keep every invariant`, () => checkSeeds(first, last));
+}
 
 for (const seed of [1, 2])
   // @tier full
