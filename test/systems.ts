@@ -6,6 +6,7 @@ export const SKIP = {
   withoutFileModes: isWindows && 'needs POSIX file modes',
   withoutShell: isWindows && 'needs a POSIX shell',
   withoutFolderSync: isWindows && 'needs fsync on a folder',
+  withoutOpenFiles: isWindows && 'needs a system that lists open files',
   withoutLinks: isWine && 'needs links, which Wine cannot create',
   withoutSecondLoopback: process.platform === 'darwin' && 'needs the address 127.0.0.2',
 } as const;

@@ -10,6 +10,7 @@ import { findRecordLocks } from '../../../../../main/exchange/mirror/open-files/
 import { listOpenFiles } from '../../../../../main/exchange/mirror/open-files/system.ts';
 import { systemClock, type Clock } from '../../../../../main/base/runtime/clock.ts';
 import { assertDeclared } from '../../../../provide/need.ts';
+import { SKIP } from '../../../../systems.ts';
 
 const FLAGS = { 'Müller 1.txt': 'r+', 'appended.txt': 'a', 'read.txt': 'r', 'closed.txt': undefined };
 const NAMES = Object.keys(FLAGS);
@@ -51,9 +52,12 @@ test('lsof tells writers from readers', async (t) => {
   assert.deepEqual(NAMES.map(accessTo), ACCESS);
 });
 
-test('a late answer counts as none, and a missing lsof fails', async (t) => {
+test('a late answer counts as none', { skip: SKIP.withoutOpenFiles }, async () => {
   const impatient: Clock = { ...systemClock, sleep: () => Promise.resolve() };
   assert.equal(await listOpenFiles(tmpdir(), new Set(), impatient), undefined);
+});
+
+test('a missing lsof fails', async (t) => {
   await assert.rejects(readLsofDescriptors(join(import.meta.dirname, 'missing'), t.signal), { code: 'ENOENT' });
 });
 
