@@ -12,7 +12,7 @@ import { mergeValues } from '../late/merge-base.ts';
 import { isDeletion, writeStep } from '../moving/writes.ts';
 import { type AwaitedDeletion, isFollowedIn, type MovePorts } from '../ports.ts';
 import { Acts, type VersionAt, writesOf } from '../record/acts.ts';
-import { counted } from '../record/counted.ts';
+import { counted, isSameRecord } from '../record/counted.ts';
 import type { KeyHistory } from '../record/lineage.ts';
 import { hasOpenDeletion, recoveredMark } from '../record/marks.ts';
 import { hasDeleted, sharesStay } from '../record/origin.ts';
@@ -123,7 +123,10 @@ async function recover(
   };
   const late = await counted(ports, name, version);
   for (const holder of survivors.filter((one) => one !== version)) {
-    const merged = await mergeValues(ports, acts, await counted(ports, name, holder), late);
+    const held = await counted(ports, name, holder);
+    // Siblings that moved together share one stay, so only their origins tell their records apart.
+    if (held.origins.length > 0 && late.origins.length > 0 && !isSameRecord(held, late)) continue;
+    const merged = await mergeValues(ports, acts, held, late);
     if (merged) return write({ ...holder, value: merged.value, contentType: merged.contentType }, [version, holder]);
   }
   return isDeleted && write(version, [version]);
