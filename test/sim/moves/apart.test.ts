@@ -4,6 +4,7 @@ import { test } from 'node:test';
 import { moveKey } from '../../../main/data/moves/moving/move-key.ts';
 import { keepTitle, movedTo, findRivalMoveTarget, loadHistoryTrail } from '../../../main/data/moves/lookup/trail.ts';
 import { Acts, writesOf } from '../../../main/data/moves/record/acts.ts';
+import { logOf } from '../../../main/data/moves/record/marks.ts';
 import { isLive } from '../../../main/base/formats/versions.ts';
 import { MOVES_BUCKET, type ReadOutcome } from '../../../p2p/index.ts';
 import { writeKind } from '../../../p2p/write-id.ts';
@@ -164,6 +165,28 @@ test('two moves to the same title ask nothing', async () => {
   });
   assert.deepEqual(titles, { b: '789', c: 'X23' });
   assert.equal(await team.finish(findRivalMoveTarget(ben.ports, nameOf('c'), await ben.read('c'))), undefined);
+});
+
+test('a repeated move makes no second copy while the log entry is still arriving', async () => {
+  const team = new MoveTeam({ members: 2 });
+  const [ada, ben] = [new Desk(team, 'ada'), new Desk(team, 'ben')];
+  await team.run(2_000);
+  await ada.write('a', '123');
+  const { keys } = ben.ports;
+  const source = await ben.read('a');
+  const log = await team.finish(keys.read({ bucket: MOVES_BUCKET, key: logOf(nameOf('a')) }));
+  await ada.move('ac cd');
+  const outdated = new Map([
+    ['a', source],
+    [logOf(nameOf('a')), log],
+  ]);
+  const read: typeof keys.read = async (name) => outdated.get(name.key) ?? keys.read(name);
+  // A device that never had the first copy does not recognize its write id either.
+  const write: typeof keys.write = (put) => keys.write({ ...put, writeId: `${put.writeId}-again` });
+  await team.finish(moveKey({ ...ben.ports, keys: { ...keys, read, write } }, nameOf('a'), nameOf('c')));
+  await team.run(40_000);
+  const letters = async (key: string) => (await ada.read(key)).siblings.filter(isLive).map(lettersOf);
+  assert.deepEqual([await letters('a'), await letters('c'), await letters('d')], [[], [], ['123']]);
 });
 
 test('in a last-writer-wins bucket, a write during the move reaches the new key', async () => {

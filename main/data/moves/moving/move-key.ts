@@ -90,6 +90,9 @@ async function moveSiblings(
     await addMove(ports, move);
     moves.set(move, record);
   }
+  // Another device has made the same move, and its log entry had not arrived. A second copy would outlive later moves.
+  const repeated = [...moves.keys()].find(({ arrival }) => hasMark(contextOf(target), arrivalMark(arrival)));
+  if (repeated !== undefined) return finish(ports, repeated, source, target);
   const all = inherit && (folder !== undefined || outranks === true) ? union(marks, inherit(context)) : marks;
   for (const [move, record] of moves) await arrive(ports, move, [record, target], all);
   await depart(ports, from, [...moves.keys()], source.context);
@@ -386,18 +389,17 @@ async function readEnds(
  * The result has a base only if its siblings are one record.
  */
 async function readFollowed(ports: MovePorts, name: KeyName): Promise<ReadOutcome> {
-  const read = await ports.keys.read(name);
-  if (!needsFollowing(read)) return hasAmendments(read) ? readAmended(ports, name, read) : read;
+  const first = await ports.keys.read(name);
+  // The marks of amendments stay behind, so the copies of the siblings and of their base must include them all.
+  const isAmended = !needsFollowing(first) && hasAmendments(first);
+  const { read, dispute } = isAmended ? await storeSides(ports, name, first, true) : { read: first };
+  // `storeSides` reads the key again, and a teammate's move may have arrived meanwhile.
+  if (!needsFollowing(read))
+    return dispute === undefined ? read : { ...read, base: sharedBaseOf(dispute), isBaseOld: false };
   if (!isFollowedIn(ports, name.bucket)) return { ...read, base: undefined };
   const followed = await followAndSeparate(ports, name, read);
   if (followed.state === 'waiting') throw stillArriving();
   return followed.state === 'one-note' ? followed.read : { ...followed.read, base: undefined };
-}
-
-/** The marks of amendments stay behind, so the copies of the siblings and of their base must include them all. */
-async function readAmended(ports: MovePorts, name: KeyName, first: ReadOutcome): Promise<ReadOutcome> {
-  const { read, dispute } = await storeSides(ports, name, first, true);
-  return dispute === undefined ? read : { ...read, base: sharedBaseOf(dispute), isBaseOld: false };
 }
 
 /** Finds an interrupted move: its copy is at the new key, but the old key has no departure mark. */
