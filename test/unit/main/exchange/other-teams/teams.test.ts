@@ -146,7 +146,7 @@ test('a title names a team that is not running, and never outranks a first name'
   await device.stop();
   for (const wanted of ['club', 'Clbu']) assert.equal(chosenTeamDir(device.dataDir, wanted), dataDir);
   const path = join(device.root, 'data-teams', 'titles.json');
-  assert.equal(readFileSync(path, 'utf8'), `{"version":1,"titles":{"first":"Clbu","${id}":"Club"}}\n`);
+  assert.deepEqual(JSON.parse(readFileSync(path, 'utf8')), { version: 1, titles: { first: 'Clbu', [id]: 'Club' } });
   renameSync(dataDir, `${dataDir}-away`);
   await device.restart();
   const { name, title, state } = (await office('teams', {})).teams[1]!;
