@@ -146,7 +146,9 @@ test('a title names a team that is not running, and never outranks a first name'
   await device.stop();
   for (const wanted of ['club', 'Clbu']) assert.equal(chosenTeamDir(device.dataDir, wanted), dataDir);
   const path = join(device.root, 'data-teams', 'titles.json');
-  assert.deepEqual(JSON.parse(readFileSync(path, 'utf8')), { version: 1, titles: { first: 'Clbu', [id]: 'Club' } });
+  // A random id of only digits comes first in an object.
+  const titles = JSON.stringify({ first: 'Clbu', [id]: 'Club' });
+  assert.equal(readFileSync(path, 'utf8'), `{"version":1,"titles":${titles}}\n`);
   renameSync(dataDir, `${dataDir}-away`);
   await device.restart();
   const { name, title, state } = (await office('teams', {})).teams[1]!;
