@@ -1,10 +1,12 @@
 /** Two members change notes while they cannot reach each other, and one of them moves notes. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { ApiError } from '../../../main/contract/api-error.ts';
 import { moveKey } from '../../../main/data/moves/moving/move-key.ts';
 import { keepTitle, movedTo, findRivalMoveTarget, loadHistoryTrail } from '../../../main/data/moves/lookup/trail.ts';
 import { Acts, writesOf } from '../../../main/data/moves/record/acts.ts';
 import { logOf } from '../../../main/data/moves/record/marks.ts';
+import { resolveRecordOrigin } from '../../../main/data/moves/record/origin.ts';
 import { isLive } from '../../../main/base/formats/versions.ts';
 import { MOVES_BUCKET, type ReadOutcome } from '../../../p2p/index.ts';
 import { writeKind } from '../../../p2p/write-id.ts';
@@ -187,6 +189,25 @@ test('a repeated move makes no second copy while the log entry is still arriving
   await team.run(40_000);
   const letters = async (key: string) => (await ada.read(key)).siblings.filter(isLive).map(lettersOf);
   assert.deepEqual([await letters('a'), await letters('c'), await letters('d')], [[], [], ['123']]);
+});
+
+test('a record keeps its origin if its move cannot read the log of an earlier move', async () => {
+  const team = new MoveTeam({ members: 2 });
+  const ada = new Desk(team, 'ada');
+  await team.run(2_000);
+  await ada.write('a', '123');
+  await ada.move('ac');
+  await ada.write('a', '456');
+  const originAt = async (key: string) =>
+    team.finish(resolveRecordOrigin(ada.ports, nameOf(key), (await ada.read(key)).siblings[0]!));
+  const origin = await originAt('a');
+  const { keys } = ada.ports;
+  const read: typeof keys.read = (name) =>
+    name.bucket === MOVES_BUCKET ? Promise.reject(new ApiError('QUORUM_UNREACHABLE', 'no reply')) : keys.read(name);
+  const move = moveKey({ ...ada.ports, keys: { ...keys, read } }, nameOf('a'), nameOf('d'));
+  await assert.rejects(team.finish(move), { code: 'QUORUM_UNREACHABLE' });
+  await ada.move('ad');
+  assert.equal(await originAt('d'), origin ?? assert.fail());
 });
 
 test('in a last-writer-wins bucket, a write during the move reaches the new key', async () => {

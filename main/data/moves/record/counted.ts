@@ -25,7 +25,7 @@ import { isCreation } from '../identity.ts';
 import { homeAfter, type KeyHistory, loadLineage, moveContextParts } from './lineage.ts';
 import { deletionsOf, expiryMarksIn, hasDeletion, originMark } from './marks.ts';
 import { isFollowedIn, type MovePorts } from '../ports.ts';
-import { lineageSeenBy, originsOf, staysOf } from './origin.ts';
+import { knownLineage, lineageSeenBy, originsOf, staysOf } from './origin.ts';
 import { type Content, writeStep } from '../moving/writes.ts';
 
 export interface Counted<V extends Content = ReadSibling> {
@@ -48,12 +48,10 @@ export async function counted(
   beside: readonly ReadSibling[] = [],
 ): Promise<Counted & { readonly name: KeyName }> {
   const { past } = version;
-  // A record without movements does not have to wait for the log.
-  const lineage = await lineageSeenBy(ports, name, past).catch((error: unknown) => {
-    if (hasMovements(past)) throw error;
-  });
+  // A record without movements does not have to wait for an entry of the log.
+  const lineage = await (hasMovements(past) ? lineageSeenBy : knownLineage)(ports, name, past);
   const kept = expiryMarksIn(past);
-  if (lineage === undefined) return { name, version, kept, movements: EMPTY_CONTEXT, origins: [] };
+  if (!lineage.isComplete) return { name, version, kept, movements: EMPTY_CONTEXT, origins: [] };
   const stays = staysOf(lineage, past);
   const own = { version, kept, movements: movementsIn(past, stays), origins: originsOf(name, past, stays) };
   const deleted = beside.map((other) => ({ ...own, movements: deletedMovements(other.past, stays) }));
