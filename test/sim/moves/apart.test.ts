@@ -2,16 +2,22 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { ApiError } from '../../../main/contract/api-error.ts';
+import type { KeyName } from '../../../main/contract/index.ts';
+import { followMoves } from '../../../main/data/moves/late/follow.ts';
 import { moveKey } from '../../../main/data/moves/moving/move-key.ts';
 import { keepTitle, movedTo, findRivalMoveTarget, loadHistoryTrail } from '../../../main/data/moves/lookup/trail.ts';
 import { Acts, writesOf } from '../../../main/data/moves/record/acts.ts';
-import { logOf } from '../../../main/data/moves/record/marks.ts';
-import { resolveRecordOrigin } from '../../../main/data/moves/record/origin.ts';
-import { isLive } from '../../../main/base/formats/versions.ts';
+import { departureMark, logOf } from '../../../main/data/moves/record/marks.ts';
+import { ABANDONED_MS } from '../../../main/data/moves/record/move-log.ts';
+import { counted } from '../../../main/data/moves/record/counted.ts';
+import { hashOfParts, isIn, isLive } from '../../../main/base/formats/versions.ts';
 import { MOVES_BUCKET, type ReadOutcome } from '../../../p2p/index.ts';
 import { writeKind } from '../../../p2p/write-id.ts';
-import { FOLDER, MoveTeam, textOf, type TeamOptions } from './team.ts';
+import { BUCKET, FOLDER, MoveTeam, textOf, type TeamOptions } from './team.ts';
 import { nameOf, TITLES } from './users.ts';
+
+/** Covers a periodic scan for conflicts. */
+const SCAN_MS = 12 * 60_000;
 
 /** Each letter of a text is a paragraph, so that edits of different letters can be merged. */
 const spread = (letters: string): string => letters.replaceAll(/./g, '$&\n\n');
@@ -37,7 +43,10 @@ class Desk {
 
   /** `undefined` deletes. */
   async write(key: string, letters: string | undefined, isBlind = false): Promise<void> {
-    const context = isBlind ? '' : (await this.read(key)).context;
+    await this.writeOver(key, letters, isBlind ? { context: '' } : await this.read(key));
+  }
+
+  async writeOver(key: string, letters: string | undefined, { context }: Pick<ReadOutcome, 'context'>): Promise<void> {
     const content =
       letters === undefined
         ? { value: undefined, contentType: '' }
@@ -49,6 +58,27 @@ class Desk {
   async move(path: string): Promise<void> {
     for (const [from = '', to = ''] of path.split(' '))
       await this.#team.finish(moveKey(this.ports, nameOf(from), nameOf(to)));
+  }
+
+  /** Moves like a device that has only these states of some keys. */
+  moveAfterReading(outdated: Readonly<Record<string, ReadOutcome>>, from: string, to: string): Promise<void> {
+    const { keys } = this.ports;
+    const read: typeof keys.read = async (name) => outdated[name.key] ?? keys.read(name);
+    return this.#team.finish(moveKey({ ...this.ports, keys: { ...keys, read } }, nameOf(from), nameOf(to)));
+  }
+
+  /** Follows the moves of a key, and stops after the first write. */
+  async followOneWrite(key: string): Promise<void> {
+    const { keys } = this.ports;
+    const write: typeof keys.write = (put) => keys.write(put).then(() => Promise.reject(new Error('stopped')));
+    const following = followMoves({ ...this.ports, keys: { ...keys, write } }, nameOf(key), await this.read(key));
+    await assert.rejects(this.#team.finish(following), /stopped/);
+  }
+
+  /** The origins of each sibling, joined. */
+  async originsAt(key: string): Promise<readonly string[]> {
+    const records = (await this.read(key)).siblings.map((version) => counted(this.ports, nameOf(key), version));
+    return (await this.#team.finish(Promise.all(records))).map(({ origins }) => [...new Set(origins)].join());
   }
 }
 
@@ -69,6 +99,12 @@ async function apart(work: (ada: Desk, ben: Desk) => Promise<void>, options: Tea
     if (siblings.some(isLive)) titles[title] = siblings.map(lettersOf).sort().join(' ');
   }
   return { team, ben, titles };
+}
+
+/** Leaves two rival copies of `a` at `c`. */
+async function moveBothToC(ada: Desk, ben: Desk): Promise<void> {
+  await ada.move('ac');
+  await ben.move('ad dc');
 }
 
 const FOLLOWED: readonly (readonly [title: string, path: string, expected: Record<string, string>])[] = [
@@ -191,24 +227,117 @@ test('a repeated move makes no second copy while the log entry is still arriving
   assert.deepEqual([await letters('a'), await letters('c'), await letters('d')], [[], [], ['123']]);
 });
 
-test('a record keeps its origin if its move cannot read the log of an earlier move', async () => {
+for (const isReadable of [false, true])
+  test(`a move waits for an earlier move's log ${isReadable ? 'entry' : 'to be readable'}, and keeps the origin`, async () => {
+    const team = new MoveTeam({ members: 2 });
+    const ada = new Desk(team, 'ada');
+    await team.run(2_000);
+    await ada.write('a', '123');
+    const { keys } = ada.ports;
+    const empty = await team.finish(keys.read({ bucket: MOVES_BUCKET, key: logOf(nameOf('a')) }));
+    await ada.move('ac');
+    await ada.write('a', '456');
+    const origins = await ada.originsAt('a');
+    const readLog = async () => (isReadable ? empty : Promise.reject(new ApiError('QUORUM_UNREACHABLE', 'no reply')));
+    const read: typeof keys.read = (name) => (name.bucket === MOVES_BUCKET ? readLog() : keys.read(name));
+    const move = moveKey({ ...ada.ports, keys: { ...keys, read } }, nameOf('a'), nameOf('d'));
+    await assert.rejects(team.finish(move), { code: 'QUORUM_UNREACHABLE' });
+    await ada.move('ad');
+    assert.deepEqual(await ada.originsAt('d'), origins);
+  });
+
+test('a move stops waiting for a log entry that no device has, or that is long overdue', async () => {
   const team = new MoveTeam({ members: 2 });
   const ada = new Desk(team, 'ada');
   await team.run(2_000);
-  await ada.write('a', '123');
+  const { keys, clock } = ada.ports;
+  const content = { value: Buffer.from(spread('123')), contentType: 'text/markdown' };
+  for (const key of ['a', 'b'])
+    await team.finish(keys.write({ ...nameOf(key), ...content, past: departureMark({ id: hashOfParts(key) }) }));
   await ada.move('ac');
-  await ada.write('a', '456');
-  const originAt = async (key: string) =>
-    team.finish(resolveRecordOrigin(ada.ports, nameOf(key), (await ada.read(key)).siblings[0]!));
-  const origin = await originAt('a');
-  const { keys } = ada.ports;
-  const read: typeof keys.read = (name) =>
-    name.bucket === MOVES_BUCKET ? Promise.reject(new ApiError('QUORUM_UNREACHABLE', 'no reply')) : keys.read(name);
-  const move = moveKey({ ...ada.ports, keys: { ...keys, read } }, nameOf('a'), nameOf('d'));
-  await assert.rejects(team.finish(move), { code: 'QUORUM_UNREACHABLE' });
-  await ada.move('ad');
-  assert.equal(await originAt('d'), origin ?? assert.fail());
+  team.sim.network.block([['ada', 'ben']]);
+  await assert.rejects(ada.move('bd'), { code: 'QUORUM_UNREACHABLE' });
+  const later = { ...clock, wallMs: () => clock.wallMs() + ABANDONED_MS };
+  await team.finish(moveKey({ ...ada.ports, clock: later }, nameOf('b'), nameOf('d')));
+  for (const key of ['c', 'd']) assert.deepEqual((await ada.read(key)).siblings.map(lettersOf), ['123']);
 });
+
+test('a retried edit follows a record that returns to the key of the edit without it', async () => {
+  const team = new MoveTeam({ members: 2, exchangeIntervalMs: 2_000 });
+  const [ada, ben] = [new Desk(team, 'ada'), new Desk(team, 'ben')];
+  await team.run(2_000);
+  await ada.write('a', '123');
+  const { context } = await ada.read('a');
+  await ada.move('ac');
+  await ada.write('c', 'X23');
+  const withoutEdit = await ada.read('c');
+  const edit = { ...nameOf('a'), value: Buffer.from(spread('12Y')), contentType: 'text/markdown', context };
+  const heal = team.sim.network.block([['ada', 'ben']]);
+  await team.finish(Promise.all([ada, ben].map(({ ports }) => ports.keys.write({ ...edit, writeId: 'edit' }))));
+  heal();
+  await team.run(40_000);
+  await ada.moveAfterReading({ c: withoutEdit }, 'c', 'a');
+  await team.run(40_000);
+  assert.deepEqual((await ben.read('a')).siblings.map(lettersOf), ['X2Y']);
+});
+
+test('a record stays distinct from another whose rival copies are joined at its key', async () => {
+  let isJoining = false;
+  const ignores = ({ bucket }: KeyName): boolean => bucket === MOVES_BUCKET && !isJoining;
+  const { team, ben } = await apart(moveBothToC, { defect: { ignores } });
+  const origins = [...(await ben.originsAt('b')), ...(await ben.originsAt('c'))];
+  await ben.moveAfterReading({ c: await ben.read('f') }, 'b', 'c');
+  isJoining = true;
+  await team.run(SCAN_MS);
+  assert.deepEqual((await ben.originsAt('c')).toSorted(), origins.toSorted());
+});
+
+// The result would be late too, and two members could then carry such results into each other without end.
+test('edits of rival copies at one key are not carried into each other', async () => {
+  let ignored: readonly string[] = [MOVES_BUCKET];
+  const { team, ben } = await apart(moveBothToC, { defect: { ignores: ({ bucket }) => ignored.includes(bucket) } });
+  const copies = await ben.read('c');
+  ignored = [BUCKET];
+  for (const letters of ['X23', '12Y']) await ben.writeOver('c', letters, copies);
+  await team.run(SCAN_MS);
+  const { siblings } = await ben.read('c');
+  await ben.followOneWrite('c');
+  const dots = (await ben.read('c')).siblings.map(({ dot }) => dot);
+  assert.deepEqual(siblings.filter(({ dot }) => !dots.includes(dot)).map(lettersOf), []);
+  ignored = [];
+  await team.run(SCAN_MS);
+  assert.deepEqual((await ben.read('c')).siblings.map(lettersOf), ['X2Y']);
+});
+
+// A version that replaces an edit without containing it would revert that edit in the next merge.
+for (const isOutdated of [false, true])
+  test(`an edit of joined copies is replaced only by its merge, ${isOutdated ? 'after an outdated read' : 'beside another edit'}`, async () => {
+    let ignored: string = MOVES_BUCKET;
+    const { team, ben } = await apart(moveBothToC, { defect: { ignores: ({ bucket }) => bucket === ignored } });
+    const [c, { keys }] = [nameOf('c'), ben.ports];
+    const follow = (first: ReadOutcome, changed: Partial<typeof keys> = {}) =>
+      team.finish(followMoves({ ...ben.ports, keys: { ...keys, ...changed } }, c, first));
+    const copies = await ben.read('c');
+    ignored = c.bucket;
+    await team.run(SCAN_MS);
+    await follow(await ben.read('c'));
+    const joined = await ben.read('c');
+    await ben.writeOver('c', 'X23', joined);
+    await ben.writeOver('c', '12Y', copies);
+    const uncarried = await ben.read('c');
+    const edit = uncarried.siblings.find((one) => lettersOf(one) === '12Y') ?? assert.fail();
+    await ben.followOneWrite('c');
+    if (isOutdated) {
+      const outdated = [uncarried];
+      await follow(uncarried, { read: async (name) => (name.key === 'c' && outdated.pop()) || keys.read(name) });
+    } else {
+      await ben.writeOver('c', '1Z3', joined);
+      const read = await ben.read('c');
+      await follow({ ...read, siblings: read.siblings.toSorted((a, b) => lettersOf(a).localeCompare(lettersOf(b))) });
+    }
+    const { siblings } = await ben.read('c');
+    assert.deepEqual(siblings.filter(({ past }) => isIn(past, edit)).map(lettersOf), ['X2Y']);
+  });
 
 test('in a last-writer-wins bucket, a write during the move reaches the new key', async () => {
   const team = new MoveTeam({ members: 2, settings: { ...FOLDER, resolution: 'lww' } });

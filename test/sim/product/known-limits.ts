@@ -47,6 +47,10 @@ const NEEDLESS_CONFLICTS: Limits = {
     description:
       'A record from before level 2 that was never moved or undeleted stays a sibling of a record that it meets at its key.',
   },
+  'opposite-joins': {
+    description:
+      'Two members that know different moves of a record can join its rival copies in opposite directions. Both keys then keep their versions, as conflicts.',
+  },
   'expiry-at-reused-title': {
     description:
       'An edit made apart from a record’s expiry ends as a conflict with a deletion if the record’s title was reused and its folder was moved.',
@@ -107,6 +111,10 @@ const REPLACED_RECORDS: Limits = {
   'twice-in-trash': {
     description:
       'The Trash can list a record twice if it was replaced, undeleted into its moved folder, and replaced again.',
+  },
+  'retried-creation-doubled': {
+    description:
+      'A record from before level 2 can appear twice if two members stored its creation, and one moved it before they met.',
   },
   'doubled-without-birth': {
     description:

@@ -15,8 +15,8 @@ import { keepDisplaced } from '../deleted/displaced.ts';
 import { hidesEdits, mergeDeleted } from '../deleted/survivors.ts';
 import { loadLineage, type Lineage } from '../record/lineage.ts';
 import { contextOf, covering, dotOf, isLive } from '../../../base/formats/versions.ts';
-import { arrivalsIn, closingMarks, departureMark, departuresIn } from '../record/marks.ts';
-import { folderMarksIn, hasOpenDeletion, isEnded } from '../record/marks.ts';
+import { arrivalsIn, carriedMark, closingMarks, departureMark, departuresIn } from '../record/marks.ts';
+import { folderMarksIn, hasMark, hasOpenDeletion, isEnded } from '../record/marks.ts';
 import type { Move } from '../record/move-log.ts';
 import type { MovePorts } from '../ports.ts';
 import { isDisplaced, isOtherDeletion, marksToKeep, sharesStay } from '../record/origin.ts';
@@ -84,8 +84,18 @@ function classifySiblings(name: KeyName, lineage: Lineage, siblings: readonly Re
   const others = siblings.filter((one) => !late.has(one) && !isDeparture(one));
   const staying = others.filter((one) => !isOtherDeletion(name, lineage, one, others.filter(isLive)));
   const displaced = others.find((one) => isDisplaced(lineage, one, siblings));
-  const obsolete = siblings.filter((one) => !staying.includes(one));
-  return { displaced, late, obsolete, keeper: staying.find(isLive) ?? staying[0] };
+  // An edit that was carried to this same key may share the stay of the values here. Only one that contains it may
+  // replace it: any other would revert the edit, or, as another record, inherit its arrival.
+  const values = staying.filter(isLive);
+  const carriersOf = (edit: ReadSibling): readonly ReadSibling[] => {
+    const move = late.get(edit);
+    return move === undefined ? [] : values.filter(({ past }) => hasMark(past, carriedMark(move, edit)));
+  };
+  const keeper = [...late.keys()].flatMap(carriersOf)[0] ?? values[0] ?? staying[0];
+  const mayReplace = (carriers: readonly ReadSibling[]): boolean =>
+    carriers.length === 0 || carriers.some((one) => one === keeper);
+  const obsolete = siblings.filter((one) => !staying.includes(one) && mayReplace(carriersOf(one)));
+  return { displaced, late, obsolete, keeper };
 }
 
 async function step(ports: MovePorts, name: KeyName, read: ReadOutcome): Promise<Followed['state'] | 'changed'> {
@@ -110,7 +120,7 @@ async function step(ports: MovePorts, name: KeyName, read: ReadOutcome): Promise
   for (const [edit, move] of late) if (isLive(edit)) results.add(await carryLateEdit(ports, move, edit, history));
   if (results.has('waiting')) return 'waiting';
   // If the record has moved back, its edits are carried to this same key, so `siblings` may be out of date.
-  if (results.has('written')) return 'changed';
+  if (results.has('changed')) return 'changed';
   if (obsolete.length === 0) {
     const settled = recovered === 'missing' ? undefined : await settleUnedited(ports, name, lineage, siblings);
     if (settled !== undefined || isOneNote(lineage, read)) return settled ?? 'one-note';

@@ -37,7 +37,15 @@ import {
 import { latestIn } from '../late/merge-base.ts';
 import { addMove, lastChangeOf, type Move, NO_JOB, readMoves } from '../record/move-log.ts';
 import { isFollowedIn, type MovePorts, stillArriving } from '../ports.ts';
-import { companionId, companionsOf, isOwnRecord, lineageSeenBy, originsOf, stayOf } from '../record/origin.ts';
+import {
+  companionId,
+  companionsOf,
+  isLogArriving,
+  isOwnRecord,
+  lineageSeenBy,
+  originsOf,
+  stayOf,
+} from '../record/origin.ts';
 import { markedSourcesOf } from '../record/rewrites.ts';
 import { unusedKey } from './unused-key.ts';
 import { DEPARTED, isDeletion, isDeparture, type Step, writeStep } from './writes.ts';
@@ -460,6 +468,9 @@ async function copy(
 ): Promise<string> {
   const others = await Promise.all(beside.filter((one) => !isLive(one)).map((one) => counted(ports, move.from, one)));
   const record = aligned(await counted(ports, move.from, version, beside), others);
+  // At a reused key, only the log tells a record's origin. A copy without it would be another record.
+  const lacksOrigin = record.origins.length === 0 && isFollowedIn(ports, move.from.bucket);
+  if (lacksOrigin && (await isLogArriving(ports, move.from, version))) throw stillArriving();
   const arrival = unionOf([over, arrivalMark(move.arrival), countedRecordMarks(stayOf(move), record)]);
   const past = move.versions.length > 1 ? union(arrival, carriedMark(move, version)) : arrival;
   return writeStep(ports, move.to, record.version, { id: [move.id, version.dot], context, past, kind: 'move' });

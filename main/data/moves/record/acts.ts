@@ -219,7 +219,7 @@ export class Acts {
 
   /** The writes that a value descends from. Omits the arrival mark if the value is only a sibling of the moved copy. */
   #sourcesOf({ name, version }: VersionAt): Writes {
-    const seen = difference(covering([version]), covering(this.#losersUnder({ name, version })));
+    const seen = difference(covering([version]), coveringAttempts(this.#losersUnder({ name, version })));
     const beside =
       this.#sites.get(keyId(name))?.values.filter(({ origin }) => origin !== 'moved' && origin !== 'apart') ?? [];
     const rest = difference(withoutMarks(seen), unionOf(beside.map(({ dot }) => only(dotOf(dot)))));
@@ -227,7 +227,7 @@ export class Acts {
   }
 
   /** The versions of a losing rival copy at the value's key. The value replaces them, but lacks their edits. */
-  #losersUnder({ name, version: { past } }: VersionAt): readonly ReadSibling[] {
+  #losersUnder({ name, version: { past } }: VersionAt): readonly EarlierVersion[] {
     const site = this.#sites.get(keyId(name));
     if (site === undefined) return [];
     const { lineage, values } = site;
@@ -259,7 +259,10 @@ export class Acts {
       if (site === undefined) continue;
       const { lineage, values } = site;
       const others = values.filter((one) => isIn(seen, one) && !lineage.isSameNote(covering([one]), seen));
-      const own = difference(seen, unionOf([covering(others), ...lineage.seenBy(seen).map(({ context }) => context)]));
+      const own = difference(
+        seen,
+        unionOf([coveringAttempts(others), ...lineage.seenBy(seen).map(({ context }) => context)]),
+      );
       const ancestors = values.filter((one) => isIn(own, one));
       const copies = ancestors.filter((one) => one.origin === 'moved' && isByMember(one));
       // A copy replaces the tombstones at its new key, but does not descend from them.
@@ -428,7 +431,7 @@ export class Acts {
       .seenBy(context)
       .filter((move) => this.#moves.has(move.id) && move.versions.length > 0 && isEarlier(move.context));
     const left = values.filter(({ past }) => isEarlier(past) && moves.some((move) => lineage.hasTaken(move, past)));
-    const earlier = unionOf([covering(left), ...moves.map((move) => move.context)]);
+    const earlier = unionOf([coveringAttempts(left), ...moves.map((move) => move.context)]);
     const later = unionOf(values.filter(({ past }) => !isEarlier(past)).map(({ dot }) => only(dotOf(dot))));
     return { name, context: difference(context, difference(earlier, later)) };
   }
@@ -470,6 +473,11 @@ export class Acts {
 
 export function arrivalOf({ to, arrival }: Pick<Move, 'to' | 'arrival'>): Writes {
   return { name: to, context: arrivalMark(arrival) };
+}
+
+/** Like `covering`, with every dot of a retried write. A context that keeps one of them still includes the version. */
+function coveringAttempts(versions: readonly EarlierVersion[]): CausalContext {
+  return unionOf([covering(versions), ...versions.flatMap(({ attempts = [] }) => attempts.map(only))]);
 }
 
 /** Drops the counters that the writer used for other keys. A token covers them, but they are not writes at this key. */

@@ -7,6 +7,7 @@ import * as v from 'valibot';
 import { asLastChanged, type CausalContext, MOVES_BUCKET, parseDot, type ReadSibling } from '../../../../p2p/index.ts';
 import { createWriteId, isMoveLogOverwrite } from '../../../../p2p/write-id.ts';
 import type { KeyName } from '../../../contract/index.ts';
+import { expectWithRetry } from '../../../base/engine/backoff.ts';
 import { unlessUnreachable } from '../../../base/engine/outcomes.ts';
 import { isSetUp } from '../../../base/engine/internal-buckets.ts';
 import { hashOfParts, storedContext, contextJsonReplacer } from '../../../base/formats/versions.ts';
@@ -137,6 +138,13 @@ export async function readLog({ keys, bucketSettings }: MovePorts, log: string):
   // Before the team's first move, the bucket has the default owners, which may all be offline.
   const read = await (isSetUp({ bucketSettings }, MOVES_BUCKET) ? reading : unlessUnreachable(reading));
   return read === undefined ? EMPTY_LOG : logIn(read);
+}
+
+/** Returns `undefined` unless every device replies. */
+export async function readLogEverywhere({ keys }: MovePorts, log: string): Promise<MoveLog | undefined> {
+  const command = { kind: 'get', bucket: MOVES_BUCKET, key: log, r: 'all', sloppy: false } as const;
+  const read = await unlessUnreachable(expectWithRetry(keys.engine, command, 'read'));
+  return read && logIn(read);
 }
 
 export async function readMoves(ports: MovePorts, log: string): Promise<readonly Move[]> {

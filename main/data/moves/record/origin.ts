@@ -28,7 +28,7 @@ import {
   resumedMark,
 } from './marks.ts';
 import type { Arrival, MoveRef } from './marks.ts';
-import { EMPTY_LOG, readLog } from './move-log.ts';
+import { ABANDONED_MS, EMPTY_LOG, readLog, readLogEverywhere } from './move-log.ts';
 import { isFollowedIn, type MovePorts, stillArriving } from '../ports.ts';
 import { isDeparture } from '../moving/writes.ts';
 
@@ -90,6 +90,16 @@ export async function lineageSeenBy(ports: MovePorts, name: KeyName, context: Ca
   const lineage = await knownLineage(ports, name, context);
   if (!lineage.isComplete) throw stillArriving();
   return lineage;
+}
+
+/**
+ * Whether the log entries that this device lacks for a version may still arrive. A backup of release 0.3 has none, and
+ * a lost device may have had the only copy.
+ */
+export async function isLogArriving(ports: MovePorts, name: KeyName, version: ReadSibling): Promise<boolean> {
+  const log = await readLogEverywhere(ports, logOf(name));
+  if (log === undefined) return ports.clock.wallMs() - version.writtenAt <= ABANDONED_MS;
+  return new Lineage(version.past, log).isComplete;
 }
 
 /** The marks of a birth. Equal seeds give the same stay. With `origin`, the birth continues that record. */
