@@ -18,7 +18,7 @@ import { setUp } from '../../base/engine/internal-buckets.ts';
 import { workerRankOf } from '../../base/engine/turns.ts';
 import { isReader } from '../../base/engine/access.ts';
 import { openKeys } from '../../base/engine/keys.ts';
-import { movementsOf, parseDecimal, SCALE_MAX } from '../../base/formats/movements.ts';
+import { hasMovements, movementsOf, parseDecimal, SCALE_MAX } from '../../base/formats/movements.ts';
 import { counted } from '../moves/record/counted.ts';
 import { isFollowedIn, movePortsOf } from '../moves/ports.ts';
 import { isLive } from '../../base/formats/versions.ts';
@@ -79,8 +79,11 @@ export class Counts {
     const { engine } = this.#init;
     const ports = this.#ports();
     const { siblings } = await ports.keys.read(name);
-    const records = await Promise.all(siblings.filter(isLive).map((one) => counted(ports, name, one)));
-    if (records.length === 0) throw new ApiError('NOT_FOUND', t.phrase('noSuchRecord'));
+    const values = siblings.filter(isLive);
+    if (values.length === 0) throw new ApiError('NOT_FOUND', t.phrase('noSuchRecord'));
+    // This answer needs no move log, which a joining device may be unable to read.
+    if (!values.some(({ past }) => hasMovements(past))) return [];
+    const records = await Promise.all(values.map((one) => counted(ports, name, one)));
     const included = unionOf(records.map(({ movements }) => movements));
     if (included.upper.size === 0) return [];
     const rows: IndexEntry[] = [];

@@ -8,7 +8,7 @@ import { moveKey } from '../../../main/data/moves/moving/move-key.ts';
 import { keepTitle, movedTo, findRivalMoveTarget, loadHistoryTrail } from '../../../main/data/moves/lookup/trail.ts';
 import { Acts, writesOf } from '../../../main/data/moves/record/acts.ts';
 import { departureMark, logOf } from '../../../main/data/moves/record/marks.ts';
-import { ABANDONED_MS } from '../../../main/data/moves/record/move-log.ts';
+import { ABANDONED_MS, readMoves } from '../../../main/data/moves/record/move-log.ts';
 import { counted } from '../../../main/data/moves/record/counted.ts';
 import { hashOfParts, isIn, isLive } from '../../../main/base/formats/versions.ts';
 import { MOVES_BUCKET, type ReadOutcome } from '../../../p2p/index.ts';
@@ -254,9 +254,14 @@ test('a move stops waiting for a log entry that no device has, or that is long o
   const content = { value: Buffer.from(spread('123')), contentType: 'text/markdown' };
   for (const key of ['a', 'b'])
     await team.finish(keys.write({ ...nameOf(key), ...content, past: departureMark({ id: hashOfParts(key) }) }));
+  const unmoved = await ada.read('a');
   await ada.move('ac');
+  await ada.writeOver('a', '123', unmoved);
+  await team.run(40_000);
+  assert.deepEqual((await ada.read('a')).siblings.map(lettersOf), ['-'], 'a late edit still follows');
   team.sim.network.block([['ada', 'ben']]);
   await assert.rejects(ada.move('bd'), { code: 'QUORUM_UNREACHABLE' });
+  assert.deepEqual(await team.finish(readMoves(ada.ports, logOf(nameOf('b')))), [], 'a refused move logs nothing');
   const later = { ...clock, wallMs: () => clock.wallMs() + ABANDONED_MS };
   await team.finish(moveKey({ ...ada.ports, clock: later }, nameOf('b'), nameOf('d')));
   for (const key of ['c', 'd']) assert.deepEqual((await ada.read(key)).siblings.map(lettersOf), ['123']);

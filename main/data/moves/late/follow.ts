@@ -84,8 +84,8 @@ function classifySiblings(name: KeyName, lineage: Lineage, siblings: readonly Re
   const others = siblings.filter((one) => !late.has(one) && !isDeparture(one));
   const staying = others.filter((one) => !isOtherDeletion(name, lineage, one, others.filter(isLive)));
   const displaced = others.find((one) => isDisplaced(lineage, one, siblings));
-  // An edit that was carried to this same key may share the stay of the values here. Only one that contains it may
-  // replace it: any other would revert the edit, or, as another record, inherit its arrival.
+  // If an edit was carried to this same key, only a value that contains the edit may replace it. Another value would
+  // revert the edit, and another record would inherit its arrival.
   const values = staying.filter(isLive);
   const carriersOf = (edit: ReadSibling): readonly ReadSibling[] => {
     const move = late.get(edit);

@@ -163,11 +163,18 @@ async function requireMovable(
   if (target.siblings.some(isLive)) throw new ApiError('KEY_EXISTS', t.phrase('moveTargetTaken'));
   if (live.length > 1 && ports.bucketSettings(to.bucket).resolution === 'lww')
     throw new ApiError('HAS_SIBLINGS', t.phrase('moveWouldDropSiblings'));
+  for (const version of live) await requireOrigin(ports, from, await counted(ports, from, version));
   if (
     folder !== undefined &&
     ((await awaitsJoin(ports, from, live, from, source)) || (await awaitsJoin(ports, from, live, to, target)))
   )
     throw stillArriving();
+}
+
+/** At a reused key, a record's origin depends on the move log. A copy without the origin would be another record. */
+async function requireOrigin(ports: MovePorts, name: KeyName, { origins, version }: Counted): Promise<void> {
+  const isUnknown = origins.length === 0 && isFollowedIn(ports, name.bucket);
+  if (isUnknown && (await isLogArriving(ports, name, version))) throw stillArriving();
 }
 
 /** Whether `name` has the deletion of a rival copy of these values. A forward over it would hide it from their join. */
@@ -468,9 +475,7 @@ async function copy(
 ): Promise<string> {
   const others = await Promise.all(beside.filter((one) => !isLive(one)).map((one) => counted(ports, move.from, one)));
   const record = aligned(await counted(ports, move.from, version, beside), others);
-  // At a reused key, only the log tells a record's origin. A copy without it would be another record.
-  const lacksOrigin = record.origins.length === 0 && isFollowedIn(ports, move.from.bucket);
-  if (lacksOrigin && (await isLogArriving(ports, move.from, version))) throw stillArriving();
+  await requireOrigin(ports, move.from, record);
   const arrival = unionOf([over, arrivalMark(move.arrival), countedRecordMarks(stayOf(move), record)]);
   const past = move.versions.length > 1 ? union(arrival, carriedMark(move, version)) : arrival;
   return writeStep(ports, move.to, record.version, { id: [move.id, version.dot], context, past, kind: 'move' });

@@ -93,8 +93,8 @@ export async function lineageSeenBy(ports: MovePorts, name: KeyName, context: Ca
 }
 
 /**
- * Whether the log entries that this device lacks for a version may still arrive. A backup of release 0.3 has none, and
- * a lost device may have had the only copy.
+ * Whether another device has the log entries that this one lacks for a version, or an offline device may have them.
+ * They may never arrive: a bucket's backup from release 0.3 has no log, and a lost device may have had the only copy.
  */
 export async function isLogArriving(ports: MovePorts, name: KeyName, version: ReadSibling): Promise<boolean> {
   const log = await readLogEverywhere(ports, logOf(name));
