@@ -54,6 +54,11 @@ export function isLive({ value }: Pick<ReadSibling, 'value'>): boolean {
   return value !== undefined;
 }
 
+/** A context with every dot of these versions, and none of their ancestors. */
+export function dotsOf(versions: readonly Pick<EarlierVersion, 'dot' | 'attempts'>[]): CausalContext {
+  return unionOf(versions.flatMap(({ dot, attempts = [dotOf(dot)] }) => attempts.map(only)));
+}
+
 /** Whether the context covers any of the version's dots. A retry or a restore stores one write under several. */
 export function isIn(
   context: CausalContext,

@@ -1,5 +1,5 @@
 /** Filters results for a scoped token, so that moves reveal no keys or values of buckets outside its grant. */
-import { covers, type EarlierVersion, only, type ReadSibling, unionOf } from '../../../p2p/index.ts';
+import { covers, type EarlierVersion, type ReadSibling } from '../../../p2p/index.ts';
 import { writeKind } from '../../../p2p/write-id.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import type { Grant } from '../../base/engine/grant.ts';
@@ -12,7 +12,7 @@ import { mapLimit } from '../../shared/each-limit.ts';
 import { keyId } from '../../shared/same-key.ts';
 import { movesUpTo } from './lookup/earlier.ts';
 import { homeAfter, type Lineage, loadLineage } from './record/lineage.ts';
-import { contextOf, covering, dotOf } from '../../base/formats/versions.ts';
+import { contextOf, covering, dotOf, dotsOf } from '../../base/formats/versions.ts';
 import { arrivalsIn, departureMark, departuresIn, hasCarried, hasMark, isBirth } from './record/marks.ts';
 import { type Move, readLog } from './record/move-log.ts';
 import { type MovePorts, movePortsOf } from './ports.ts';
@@ -96,7 +96,7 @@ async function shownAt(ports: MovePorts, { bucket, key }: KeyName, grant: Grant)
   const shown = all.filter(
     (one) => !hidden.has(one) && unlogged.every((id) => hasMark(one.past, departureMark({ id }))),
   );
-  const dots = unionOf(shown.flatMap(({ dot, attempts = [dotOf(dot)] }) => attempts.map(only)));
+  const dots = dotsOf(shown);
   return ({ dot }) => covers(dots, dotOf(dot));
 }
 

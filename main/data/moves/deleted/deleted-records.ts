@@ -2,7 +2,7 @@
  * Finds the deleted records of a key, and their versions at every key that they have had.
  * main/data/trash/README.md explains the design.
  */
-import { covers, difference, EMPTY_CONTEXT, intersection, only, unionOf } from '../../../../p2p/index.ts';
+import { covers, difference, EMPTY_CONTEXT, intersection, unionOf } from '../../../../p2p/index.ts';
 import type { CausalContext, EarlierVersion, HistoryOutcome, ReadSibling } from '../../../../p2p/index.ts';
 import { isByMember } from '../../../../p2p/write-id.ts';
 import type { KeyName } from '../../../contract/index.ts';
@@ -10,7 +10,7 @@ import { groupBy } from '../../../shared/group-by.ts';
 import { isSameKey, keyId } from '../../../shared/same-key.ts';
 import { HOPS_MAX, loadLineage, moveContextParts, type KeyHistory } from '../record/lineage.ts';
 import { endedStays, locate } from '../lookup/locate.ts';
-import { contextOf, covering, dotOf, isLive, latestVersions } from '../../../base/formats/versions.ts';
+import { contextOf, covering, dotOf, dotsOf, isLive, latestVersions } from '../../../base/formats/versions.ts';
 import { arrivalMark, arrivalsIn, deletionsOf, departureMark, departuresIn, hasMark } from '../record/marks.ts';
 import type { Arrival } from '../record/marks.ts';
 import type { Move } from '../record/move-log.ts';
@@ -322,7 +322,7 @@ function remainsIn(ports: MovePorts, stay: Stay, isLast: boolean): Remains {
   const others = values.filter((one) => !own.has(one) && hasSeen(seen, one) && !hasSeen(before, one));
   const context = unionOf([
     difference(seen, unionOf([gone, before, covering(others)])),
-    ...versions.flatMap(({ dot, attempts = [dotOf(dot)] }) => attempts.map(only)),
+    dotsOf(versions),
     ...stay.moves.map(departureMark),
     intersection(marksToDelete(lineage, stay.context), contextOf(history)),
   ]);

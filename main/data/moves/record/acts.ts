@@ -11,7 +11,7 @@ import type { KeyName } from '../../../contract/index.ts';
 import { keyId } from '../../../shared/same-key.ts';
 import { type Act, type Fate, fateOf } from './fate.ts';
 import { HOPS_MAX, type Lineage, readKeyHistory, moveContextParts } from './lineage.ts';
-import { covering, dotOf, isIn, isLive } from '../../../base/formats/versions.ts';
+import { covering, dotOf, dotsOf, isIn, isLive } from '../../../base/formats/versions.ts';
 import { arrivalMark, arrivalsIn, carriedMark, hasCarried, hasOpenDeletion, recoveredMark } from './marks.ts';
 import { hasMark, isBirth, hasBackupImportMark, rewrittenCounterIn } from './marks.ts';
 import { ABANDONED_MS, lastChangeOf, type Move, readMoves } from './move-log.ts';
@@ -267,7 +267,7 @@ export class Acts {
       const copies = ancestors.filter((one) => one.origin === 'moved' && isByMember(one));
       // A copy replaces the tombstones at its new key, but does not descend from them.
       const since = difference(own, unionOf(copies.map(({ past }) => past)));
-      add(name, [since, ...ancestors.flatMap(({ dot, attempts = [dotOf(dot)] }) => attempts.map(only))]);
+      add(name, [since, dotsOf(ancestors)]);
       const arrival = lineage.lastArrivalOf(seen);
       const isRoot = ({ past }: ReadSibling): boolean => withoutMarks(past).upper.size === 0;
       // The history may have dropped the copy. Only a carried version can be at this key without descending from it.
@@ -477,7 +477,7 @@ export function arrivalOf({ to, arrival }: Pick<Move, 'to' | 'arrival'>): Writes
 
 /** Like `covering`, with every dot of a retried write. A context that keeps one of them still includes the version. */
 function coveringAttempts(versions: readonly EarlierVersion[]): CausalContext {
-  return unionOf([covering(versions), ...versions.flatMap(({ attempts = [] }) => attempts.map(only))]);
+  return unionOf([covering(versions), dotsOf(versions)]);
 }
 
 /** Drops the counters that the writer used for other keys. A token covers them, but they are not writes at this key. */
