@@ -227,8 +227,8 @@ test('a repeated move makes no second copy while the log entry is still arriving
   assert.deepEqual([await letters('a'), await letters('c'), await letters('d')], [[], [], ['123']]);
 });
 
-for (const isReadable of [false, true])
-  test(`a move waits for an earlier move's log ${isReadable ? 'entry' : 'to be readable'}, and keeps the origin`, async () => {
+for (const fault of ['is unreadable', 'lacks its entry', 'lacks its entry after the first read'] as const)
+  test(`a move waits, and keeps the origin, if an earlier move's log ${fault}`, async () => {
     const team = new MoveTeam({ members: 2 });
     const ada = new Desk(team, 'ada');
     await team.run(2_000);
@@ -238,8 +238,13 @@ for (const isReadable of [false, true])
     await ada.move('ac');
     await ada.write('a', '456');
     const origins = await ada.originsAt('a');
-    const readLog = async () => (isReadable ? empty : Promise.reject(new ApiError('QUORUM_UNREACHABLE', 'no reply')));
-    const read: typeof keys.read = (name) => (name.bucket === MOVES_BUCKET ? readLog() : keys.read(name));
+    let logReads = 0;
+    const read: typeof keys.read = async (name) => {
+      if (name.bucket !== MOVES_BUCKET) return keys.read(name);
+      if (fault === 'is unreadable') throw new ApiError('QUORUM_UNREACHABLE', 'no reply');
+      logReads += 1;
+      return fault === 'lacks its entry' || logReads > 1 ? empty : keys.read(name);
+    };
     const move = moveKey({ ...ada.ports, keys: { ...keys, read } }, nameOf('a'), nameOf('d'));
     await assert.rejects(team.finish(move), { code: 'QUORUM_UNREACHABLE' });
     await ada.move('ad');
