@@ -24,7 +24,7 @@ const CORRECTIONS: Readonly<Record<string, Partial<Exchange>>> = {
 };
 
 /** The folders whose archive has a mirror. */
-const MIRRORED: readonly string[] = ['ef85be6e'];
+const MIRRORED: readonly string[] = ['ef85be6e', 'e0e8b487'];
 
 const sha256 = (bytes: Uint8Array): string => createHash('sha256').update(bytes).digest('hex');
 
@@ -38,6 +38,7 @@ for (const release of [
   'b900e349',
   '3da84f3d',
   'ef85be6e',
+  'e0e8b487',
 ]) {
   test(`ST-129 a data folder from release ${release} opens without loss`, (t) => opensWithoutLoss(t, release));
 
@@ -52,7 +53,7 @@ test('the contexts, write ids and undo of 0.4 work in an encrypted folder', (t) 
 test('an encrypted folder of 0.5 opens without loss by its passphrase, and by its unlock words', (t) =>
   opensWithoutLoss(t, 'b5f3b76e-encrypted', ['open', 'recover']));
 
-for (const name of ['b5f3b76e', 'b5f3b76e-encrypted', 'fcc70895', 'b900e349', '3da84f3d', 'ef85be6e'])
+for (const name of ['b5f3b76e', 'b5f3b76e-encrypted', 'fcc70895', 'b900e349', '3da84f3d', 'ef85be6e', 'e0e8b487'])
   test(`a cursor of the change feed stays valid when the folder ${name} is upgraded in place`, async (t) => {
     const folder = await ReleasedFolder.unpack(t, name);
     const { bucket, cursor, changes } = folder.expected.feed ?? assert.fail('the fixture has no cursor');
