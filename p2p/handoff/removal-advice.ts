@@ -4,6 +4,7 @@
  */
 import type { Command, Refusal } from '../kernel/commands.ts';
 import type { Kernel } from '../kernel/kernel.ts';
+import type { ReleaseGate } from '../membership/release-gate.ts';
 import type { TeamState } from '../membership/team-state.ts';
 import type { MemberId } from '../types.ts';
 
@@ -15,16 +16,26 @@ const CACHE_MS = 5_000;
 export class RemovalAdvice {
   readonly #kernel: Kernel;
   readonly #team: TeamState;
+  readonly #releases: ReleaseGate;
   readonly #lastOwned: (members: readonly MemberId[]) => number;
   #cached = { state: '', untilMs: 0, isSafe: false };
 
-  constructor(kernel: Kernel, team: TeamState, lastOwned: (members: readonly MemberId[]) => number) {
+  constructor(
+    kernel: Kernel,
+    team: TeamState,
+    releases: ReleaseGate,
+    lastOwned: (members: readonly MemberId[]) => number,
+  ) {
     this.#kernel = kernel;
     this.#team = team;
+    this.#releases = releases;
     this.#lastOwned = lastOwned;
   }
 
-  /** Names the key's offline owners, unless offline members may have the only copies of some data. Has no effects. */
+  /**
+   * Names the key's offline owners, unless one of them only needs an update, or offline members may have the only
+   * copies of some data. Has no effects.
+   */
   addTo(refusal: Unreachable, command: Command): Unreachable {
     const team = this.#team;
     if (command.kind !== 'put' && command.kind !== 'get') return refusal;
@@ -33,7 +44,8 @@ export class RemovalAdvice {
     const { primaries } = team.preferenceList(team.keyRef(command.bucket, command.key));
     const offline = primaries.filter((member) => team.liveness(member) !== 'alive');
     const isCause = offline.length > 0 && primaries.length - offline.length < refusal.needed;
-    if (!isCause || !this.#isSafe()) return refusal;
+    const needsUpdate = offline.some((member) => this.#releases.refusedRelease(member) !== undefined);
+    if (!isCause || needsUpdate || !this.#isSafe()) return refusal;
     return { ...refusal, removable: offline.map((member) => team.roster.get(member)?.name ?? member).sort() };
   }
 

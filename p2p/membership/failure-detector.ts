@@ -33,6 +33,8 @@ const PROBE_FAILED = 1;
 const REFUSED = 2;
 /** The connection closed, and no later heartbeat has been relayed. */
 const LOST = 4;
+/** The member's release is refused or not yet known, so its messages and heartbeats do not end its silence. */
+const EXCLUDED = 8;
 
 /** Timeout multiplier for a member that sends messages but does not reply. */
 const ONE_WAY_TIMEOUT_FACTOR = 2;
@@ -97,6 +99,7 @@ export class FailureDetector {
 
   /** Records a frame from the member. It is running, but may not be receiving our messages. */
   recordDirectContact(member: MemberId, nowMs: number): void {
+    if (this.#isExcluded(member)) return;
     this.#contactMs.set(this.#slots.of(member), nowMs);
     const outstanding = this.#outstanding.get(member);
     if (outstanding?.hasContact === false) this.#outstanding.set(member, { ...outstanding, hasContact: true });
@@ -125,6 +128,7 @@ export class FailureDetector {
 
   /** Records a newer heartbeat, which a peer may have relayed. The member may be unreachable from here. */
   heartbeatAdvanced(member: MemberId, nowMs: number): void {
+    if (this.#isExcluded(member)) return;
     if (this.#isFullMesh && !this.isConnected(member)) {
       const isFirst = !this.#indirectSinceMs.has(member) || this.liveness(member, nowMs) === 'down';
       if (isFirst) this.#indirectSinceMs.set(member, nowMs);
@@ -167,6 +171,20 @@ export class FailureDetector {
     this.#movingMs.delete(member);
     this.#outstanding.delete(member);
     this.#mark(member, LOST);
+  }
+
+  /** Treats an unconnected member as offline until `include`, whatever arrives from it or about it. */
+  exclude(member: MemberId): void {
+    this.#indirectSinceMs.delete(member);
+    this.#mark(member, EXCLUDED | LOST);
+  }
+
+  include(member: MemberId): void {
+    this.#unmark(member, EXCLUDED);
+  }
+
+  #isExcluded(member: MemberId): boolean {
+    return (this.#marks.get(this.#slots.find(member)) & EXCLUDED) !== 0;
   }
 
   dialFailed(member: MemberId): void {
@@ -225,9 +243,14 @@ export class FailureDetector {
     }
   }
 
+  /** Call before delayed messages of the member are handled. */
+  markLate(member: MemberId): void {
+    this.#withoutContact.add(member);
+  }
+
   /**
-   * Whether the member's messages may have been buffered while this machine slept. Connections are ordered, so a reply
-   * to a later request rules that out.
+   * Whether the member's messages may have been buffered, as while this machine slept. Connections are ordered, so a
+   * reply to a later request rules that out.
    */
   mayBeLate(member: MemberId): boolean {
     return this.#withoutContact.has(member);

@@ -10,6 +10,7 @@ import type { KernelInit } from '../kernel/kernel.ts';
 import { Kernel } from '../kernel/kernel.ts';
 import { BatchPeers } from '../membership/batch-peers.ts';
 import { PeerStats } from '../membership/peer-stats.ts';
+import { type GateEvents, ReleaseGate } from '../membership/release-gate.ts';
 import type { TeamInit } from '../membership/team-state.ts';
 import { TeamState } from '../membership/team-state.ts';
 import { isAcceptedFromReader } from '../read-only-members/reader-filter.ts';
@@ -24,18 +25,20 @@ export class Core {
   readonly kernel: Kernel;
   readonly team: TeamState;
   readonly fencing: Fencing;
+  readonly releases: ReleaseGate;
   readonly peerStats: PeerStats;
   readonly batchPeers: BatchPeers;
   readonly groupPeers: BatchPeers;
   readonly putGroupPeers: BatchPeers;
   readonly listPeers: BatchPeers;
 
-  constructor(init: CoreInit) {
+  constructor(init: CoreInit, gateEvents: GateEvents) {
     this.kernel = new Kernel(init, {
       maySend: (message) =>
         (!this.fencing.isQuarantined || isGossip(message)) &&
         (!this.team.isCopyOnly || message.kind === 'overloaded-reply' || isAcceptedFromReader(message)),
-      isConnected: (member) => this.team.detector.isConnected(member),
+      passes: (to, message) => this.releases.passes(to, message),
+      isConnected: (member) => this.team.detector.isConnected(member) || this.releases.isHeld(member),
       acceptsBatches: (member) => this.batchPeers.accepts(member),
       self: () => this.team.self,
       replied: (member, kind, tookMs) => {
@@ -47,6 +50,7 @@ export class Core {
     });
     this.team = new TeamState(this.kernel, init);
     this.fencing = new Fencing(this.kernel, this.team);
+    this.releases = new ReleaseGate(this.kernel, this.team, gateEvents);
     this.batchPeers = new BatchPeers(this.kernel, 'accepts-batches');
     this.groupPeers = new BatchPeers(this.kernel, 'accepts-read-group');
     this.putGroupPeers = new BatchPeers(this.kernel, 'accepts-replicate-group');

@@ -16,10 +16,10 @@ import { handleRequest, handleUncounted } from './message-handlers.ts';
 import type { Parts } from './parts.ts';
 
 export function receive(node: Parts, from: MemberId, received: Message): void {
-  const { kernel, team, fencing } = node.core;
-  if (!team.isPeer(from)) return;
+  const { kernel, team, fencing, releases } = node.core;
+  if (!team.isPeer(from) || !releases.receive(from, received)) return;
   if (fencing.isQuarantined && !isGossip(received)) return;
-  node.membership.absences.recordContact(from);
+  if (!releases.isHeld(from)) node.membership.absences.recordContact(from);
   // A heartbeat is a broadcast, which other peers may have relayed.
   if (received.kind !== 'heartbeat') team.detector.recordDirectContact(from, kernel.now.nowMs);
 

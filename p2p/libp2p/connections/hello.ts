@@ -6,7 +6,8 @@ import { ByteReader } from '../../bytes/byte-reader.ts';
 import { ByteWriter } from '../../bytes/byte-writer.ts';
 import { HELLO_MAX_BYTES } from '../limits.ts';
 
-export const HELLO_VERSION = 1;
+/** Releases up to 0.10 send version 1. Every release accepts a higher version than its own. */
+export const HELLO_VERSION = 2;
 /**
  * Marks a refusal, which is sent only to peers that passed the team proof. Its `credentials` contain the signed records
  * that prove the peer's removal; if they are empty, a clone of the peer is running.

@@ -68,6 +68,8 @@ export interface Link {
   readonly relay: MemberId | undefined;
   readonly lanes: Partial<Record<Lane, LaneStream>>;
   ready: boolean;
+  /** The peer's boot nonce, once its hello has been authenticated. */
+  bootNonce?: string;
   closed: boolean;
   /** When the link is closed, unless it is admitted by then. */
   deadlineMs: number;
@@ -84,6 +86,8 @@ export class PeerLinks {
   /** Ready links only, the one in use first. */
   readonly #byMember = new Map<MemberId, Link[]>();
   readonly #boots = new BootNonces();
+  /** For each member whose release is refused, the boot that reported it. */
+  readonly #refusedBoots = new Map<MemberId, string>();
   readonly #budget = new SendBudget();
   /** Inbound connections from non-members, until they are admitted. */
   readonly #strangers: PendingConnections;
@@ -200,6 +204,16 @@ export class PeerLinks {
     for (const link of [...(this.#byMember.get(member) ?? [])]) this.#close(link, reason);
   }
 
+  /** Accepts no further connection of the member's connected boot. An update starts another boot. */
+  refuseBoot(member: MemberId): void {
+    const bootNonce = this.#byMember.get(member)?.[0]?.bootNonce;
+    if (bootNonce !== undefined) this.#refusedBoots.set(member, bootNonce);
+  }
+
+  #isOfRefusedBoot({ member, bootNonce }: Link): boolean {
+    return bootNonce !== undefined && this.#refusedBoots.get(member) === bootNonce;
+  }
+
   #track(connection: Connection): Link | undefined {
     const known = this.#byConnection.get(connection.id);
     if (known !== undefined || connection.status !== 'open') return known;
@@ -279,11 +293,14 @@ export class PeerLinks {
 
   #verdict(link: Link, hello: Hello): Verdict {
     const { gate, nowMs } = this.#init;
-    if (hello.version < HELLO_VERSION) return 'no';
+    if (hello.version === REFUSAL_VERSION) return 'no';
     if (!gate.admit(link.member, hello.credentials) || !gate.isMember(link.member)) {
       const proof = gate.verdict(link.member).byteLength;
       return proof > 0 && proof <= VERDICT_MAX_BYTES ? 'removed' : 'no';
     }
+    link.bootNonce = hello.bootNonce;
+    // A refusal frame would tell the peer that it was removed or cloned.
+    if (this.#isOfRefusedBoot(link)) return 'no';
     if (!this.#boots.isRefused(link.member, hello.bootNonce, nowMs())) return 'yes';
     this.#init.onPeer({ kind: 'copied', member: link.member });
     return 'copy';
@@ -305,6 +322,7 @@ export class PeerLinks {
 
   #becomeReady(link: Link, hello: Hello): void {
     if (link.closed || link.lanes.quorum === undefined) return;
+    if (this.#isOfRefusedBoot(link)) return this.#close(link, 'the release is refused');
     const verdict = this.#boots.observe(link.member, hello.bootNonce, this.#init.nowMs());
     if (verdict !== 'same-run') {
       for (const old of [...(this.#byMember.get(link.member) ?? [])])
@@ -332,7 +350,8 @@ export class PeerLinks {
     this.#init.onReady(link.connection);
     if (links.length > 0) return;
     const address = link.connection.remoteAddr.toString();
-    this.#init.onPeer({ kind: 'connected', member: link.member, address });
+    const mayBeTooOld = hello.version < HELLO_VERSION;
+    this.#init.onPeer({ kind: 'connected', member: link.member, address, ...(mayBeTooOld && { mayBeTooOld }) });
   }
 
   #close(link: Link, reason: string, outcome = outcomeOfClosing(link)): void {
@@ -349,7 +368,7 @@ export class PeerLinks {
   /** Reports a failed outbound connection, unless the member is connected another way. */
   #reportFailed(link: Link, outcome: DialOutcome): void {
     if (!link.ready && link.connection.direction === 'outbound' && !this.isConnected(link.member))
-      this.#init.onClosedBeforeAdmission(link.member, outcome);
+      this.#init.onClosedBeforeAdmission(link.member, this.#isOfRefusedBoot(link) ? 'failed' : outcome);
   }
 
   #retire(link: Link): void {

@@ -42,15 +42,18 @@ export class GossipMember {
     const signer = fakeSigner(member);
     this.#init = init;
     this.member = member;
-    this.core = new Core({
-      team,
-      signer,
-      random,
-      identity: { actor: member, nextCounter: 1, boots: 1, bootNonce: nonceOf(member), restoredAt: 0, warnings: [] },
-      config: { ...DEFAULT_CONFIG, ...config },
-      roster: new Roster(team, signer, records),
-      ...(slots && { slots }),
-    });
+    this.core = new Core(
+      {
+        team,
+        signer,
+        random,
+        identity: { actor: member, nextCounter: 1, boots: 1, bootNonce: nonceOf(member), restoredAt: 0, warnings: [] },
+        config: { ...DEFAULT_CONFIG, ...config },
+        roster: new Roster(team, signer, records),
+        ...(slots && { slots }),
+      },
+      { contact: () => undefined, connected: () => undefined, deliver: () => undefined },
+    );
     const admission = admitMember(team, signer, member, 0);
     const profile = {
       name: member,
@@ -63,6 +66,7 @@ export class GossipMember {
     } as const;
     this.desk = new LocalMember(this.core.kernel, this.core.team, profile, {
       peerStats: this.core.peerStats,
+      releases: this.core.releases,
       firstIncarnation: () => this.core.fencing.clones.firstIncarnation,
       marks: () => [],
       recordSeen: (incarnation) => this.core.fencing.clones.recordSeen(incarnation),

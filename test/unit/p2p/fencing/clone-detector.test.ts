@@ -203,7 +203,7 @@ test("MB-28 one peer's report restricts a clone to gossip", () => {
   );
 });
 
-test('MB-28 a clone sends only gossip', () => {
+test('MB-28 a clone sends only gossip and the question for the release', () => {
   const node = testNode({ identity: { boots: 3 }, others: ['ben'] });
   node.start(at(1_000));
   node.step({ kind: 'peer', event: { kind: 'refused-as-copy', member: 'ben' } }, at(2_000));
@@ -226,7 +226,7 @@ test('MB-28 a clone sends only gossip', () => {
   }
   assert.deepEqual(
     [...kinds].filter((kind) => !kind.startsWith('gossip-')),
-    [],
+    ['about'],
   );
   assert.ok(kinds.has('gossip-beat'));
 });
