@@ -2,8 +2,9 @@
  * Candidate encodings for text that is not UTF-8. Detection is unreliable, but users recognize their own words, so each
  * candidate comes with a decoded sample of the first non-ASCII text.
  */
+import { decodeAs, decodeText } from '../../main/shared/decode-text.ts';
 
-/** WHATWG encoding labels, which every browser and member supports. */
+/** WHATWG encoding names. */
 const CHARSETS = [
   'windows-1252',
   'windows-1250',
@@ -26,39 +27,24 @@ const CHARSETS = [
 ] as const;
 const LINE_END = 0x0a;
 const BEFORE_BYTES = 16;
-const SAMPLE_BYTES = 40;
+/** More than `SAMPLE_CHARS` characters in any encoding, so a character that is cut in half lies beyond the sample. */
+const SAMPLE_BYTES = 100;
 const SAMPLE_CHARS = 24;
 const CONTROL = /[\0-\x08\x0e-\x1f\x7f-\x9f]/;
-/** Signatures of UTF-16 and ZIP files, whose encoding is already known. */
-const SIGNATURES: readonly (readonly number[])[] = [
-  [0xff, 0xfe],
-  [0xfe, 0xff],
-  [0x50, 0x4b, 0x03, 0x04],
-];
 
 export interface CharsetChoice {
   readonly charset: string;
   readonly sample: string;
 }
 
-/** Returns an empty list if the encoding is unambiguous. */
-export function charsetChoices(bytes: Uint8Array): readonly CharsetChoice[] {
-  if (SIGNATURES.some((mark) => mark.every((byte, at) => bytes[at] === byte)) || isUtf8(bytes)) return [];
+/** Returns an empty list unless the bytes are text in a code page. They may be the start of a longer file. */
+export function charsetChoices(bytes: Uint8Array, isPartial = false): readonly CharsetChoice[] {
+  if (decodeText(bytes, { isPartial })?.isGuess !== true) return [];
   const sampleBytes = sampleBytesOf(bytes);
   return CHARSETS.flatMap((charset) => {
-    // `stream` tolerates a last character that is cut in half.
-    const sample = new TextDecoder(charset).decode(sampleBytes, { stream: true }).trim().slice(0, SAMPLE_CHARS);
+    const sample = decodeAs(sampleBytes, charset).trim().slice(0, SAMPLE_CHARS);
     return sample === '' || sample.includes('\uFFFD') || CONTROL.test(sample) ? [] : [{ charset, sample }];
   });
-}
-
-function isUtf8(bytes: Uint8Array): boolean {
-  try {
-    new TextDecoder('utf-8', { fatal: true }).decode(bytes);
-    return true;
-  } catch {
-    return false;
-  }
 }
 
 /**

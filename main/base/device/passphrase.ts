@@ -32,7 +32,10 @@ export function takePassphrase(env: NodeJS.ProcessEnv): string | undefined {
   return passphrase === '' ? undefined : passphrase;
 }
 
-/** An unreadable file is reported and counts as empty, because teams without a passphrase can still start. */
+/**
+ * An unreadable file is reported and counts as empty, because teams without a passphrase can still start. The file is
+ * always decoded as UTF-8, whatever its encoding: keys are derived from this exact text, and open with no other.
+ */
 function readPassphrase(file: string): string {
   try {
     return new TextDecoder().decode(readFileSync(file)).replace(/\r?\n$/, '');

@@ -225,7 +225,7 @@ function isDerived(sibling: ReadSibling): boolean {
 
 function shownValue(bytes: Uint8Array, contentType: string): ShownValue {
   const shown = encodeValue(bytes);
-  // Latin text in UTF-16 is also valid UTF-8, with a zero byte beside each letter.
+  // Latin text in declared UTF-16 is also valid UTF-8, with a zero byte beside each letter.
   if (shown.encoding === 'utf8' && !shown.value.includes('\0')) return shown;
   const text = readText(bytes, contentType);
   return text === undefined || (shown.encoding === 'utf8' && text.charset === 'utf-8') ? shown : { ...shown, text };

@@ -2,6 +2,7 @@
  * Reads JSON Lines from untrusted input. Each line's size is limited while reading, and its structure before parsing,
  * because a megabyte of brackets parses into a gigabyte of arrays.
  */
+import { isUtf8 } from 'node:buffer';
 import { ApiError } from '../../contract/api-error.ts';
 import { messageOf } from '../../shared/message-of.ts';
 
@@ -72,15 +73,13 @@ export function parseLine({ bytes }: FileLine, structure: Structure): unknown {
   }
 }
 
+/** Refuses a code page, which could only be guessed, and UTF-16 without a byte order mark. */
 function textOf(bytes: Buffer): string {
-  try {
-    return new TextDecoder('utf-8', { fatal: true }).decode(bytes);
-  } catch {
-    throw new ApiError(
-      'BAD_REQUEST',
-      'The line is not in UTF-8. Save the file as UTF-8, or name its encoding: "text/plain; charset=windows-1252".',
-    );
-  }
+  if (isUtf8(bytes) && !bytes.includes(0)) return new TextDecoder().decode(bytes);
+  throw new ApiError(
+    'BAD_REQUEST',
+    'The line is not in UTF-8. Save the file as UTF-8, or name its encoding: "text/plain; charset=windows-1252".',
+  );
 }
 
 /**

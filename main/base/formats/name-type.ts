@@ -1,6 +1,5 @@
 /** Infers a content type from the extension of a key or file name. */
 import { isUtf8 } from 'node:buffer';
-import { detectUtf16 } from './charset.ts';
 
 /** The first extension of a type is its usual one. */
 const TYPES: Readonly<Record<string, string>> = {
@@ -55,7 +54,7 @@ const TYPES: Readonly<Record<string, string>> = {
 export function typeOfName(name: string, value: Uint8Array | undefined): string | undefined {
   const ending = /\.([a-z0-9]+)$/i.exec(name)?.[1]?.toLowerCase() ?? '';
   const type = Object.hasOwn(TYPES, ending) ? TYPES[ending] : undefined;
-  return value !== undefined && type?.startsWith('text/') === true && isUtf8(value) && detectUtf16(value) === undefined
+  return value !== undefined && type?.startsWith('text/') === true && isUtf8(value) && !value.includes(0)
     ? `${type}; charset=utf-8`
     : type;
 }

@@ -8,7 +8,7 @@ import type { KeyName, Sibling, WriteResult } from '../../contract/index.ts';
 import { expect, readKeyOutcome, toReadResult, toWriteResult, whoIn } from '../../base/engine/outcomes.ts';
 import { defineCalls, engineOf, type EngineHost } from '../../base/engine/call.ts';
 import type { Engine } from '../../base/engine/engine.ts';
-import { readBeginning, readText } from '../../base/formats/charset.ts';
+import { readText } from '../../base/formats/charset.ts';
 import { decodeManifest, FILE_BYTES_MAX, manifestOf, PART_BYTES, type Manifest } from '../../base/formats/manifest.ts';
 import {
   base64Bytes,
@@ -143,7 +143,7 @@ export const FILE_CALLS = defineCalls<FilesHost>()({
       const partEnd = (Math.floor(offset / PART_BYTES) + 1) * PART_BYTES;
       const end = Math.min(manifest.size, offset + length, partEnd);
       const bytes = offset < end ? await host.session.files.readRange(manifest, offset, end) : Buffer.alloc(0);
-      const text = asText ? (end < manifest.size ? readBeginning : readText)(bytes, manifest.contentType) : undefined;
+      const text = asText ? readText(bytes, manifest.contentType, { isPartial: end < manifest.size }) : undefined;
       return { bytes: bytes.toString('base64'), ...(text !== undefined && { text }) };
     },
   },

@@ -62,7 +62,7 @@ export function hasSameBytes({ value: a }: Content, { value: b }: Content): bool
 }
 
 function decode(bytes: Uint8Array, contentType: string): string | undefined {
-  return isUtf8(bytes) ? new TextDecoder().decode(bytes) : readText(bytes, contentType)?.value;
+  return readText(bytes, contentType)?.value ?? (isUtf8(bytes) ? new TextDecoder().decode(bytes) : undefined);
 }
 
 function allChanges({ base, mine }: Merge<Value>, body: string): readonly ChangePlace[] {

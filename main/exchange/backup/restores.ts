@@ -29,6 +29,7 @@ import { repairRestoredLinks } from './restored-links.ts';
 import { FOLDER_PROPERTIES } from '../../data/folder-properties/properties.ts';
 import { inBytes, type StoredRecords } from './stored-records.ts';
 import { type ImportChoice, importLines, noLines } from './transfer-import.ts';
+import { charsetOf } from '../../shared/type-essence.ts';
 
 export interface BackupSources {
   readonly archives: Pick<ArchivedStores, 'open' | 'settle'>;
@@ -216,7 +217,10 @@ export class BackupRestores {
       await syncFolder(job.scratch);
       if (total > 0 || source.isPartial === true) return;
       let lines = 0;
-      for await (const _ of splitLines(toUtf8(job.files.stream(uploadPath(job)), source.contentType), LINE_BYTES_MAX))
+      for await (const _ of splitLines(
+        toUtf8(job.files.stream(uploadPath(job)), charsetOf(source.contentType)),
+        LINE_BYTES_MAX,
+      ))
         lines += 1;
       job.report({ total: lines });
     });

@@ -49,6 +49,7 @@ import { GROUP_BYTES, GROUP_KEYS, groupsOf, UNSIZED_BYTES, UNSIZED_KEYS } from '
 import { openKeys } from '../../base/engine/keys.ts';
 import { t } from '../../shared/messages/teams.ts';
 import { keyId } from '../../shared/same-key.ts';
+import { charsetOf } from '../../shared/type-essence.ts';
 
 /** An edited line keeps its original timestamp, so it cannot win in a last-write-wins bucket. */
 const CHANGED =
@@ -116,7 +117,7 @@ export async function importLines(
     reportedMs = clock.nowMs();
   };
   try {
-    for await (const line of splitLines(toUtf8(body, contentType), LINE_BYTES_MAX)) {
+    for await (const line of splitLines(toUtf8(body, charsetOf(contentType)), LINE_BYTES_MAX)) {
       signal?.throwIfAborted();
       await run.take(line);
       taken = Math.max(taken, line.number);

@@ -1,7 +1,7 @@
 /** The thread that parses documents. It extracts their text, and compares workbooks. */
 import { ApiError } from '../../contract/api-error.ts';
 import { startOf } from '../../base/disk/paths.ts';
-import { readBeginning } from '../../base/formats/charset.ts';
+import { readText } from '../../base/formats/charset.ts';
 import { serveThread } from '../../base/runtime/thread.ts';
 import type { WorkbookComparison } from '../../contract/index.ts';
 import { compareWorkbooks } from '../sheets/comparison/compare.ts';
@@ -18,7 +18,7 @@ const READERS: Record<DocumentKind, (bytes: Uint8Array) => AsyncIterable<string>
   office: officeText,
   'open-document': openDocumentText,
   workbook: workbookText,
-  text: (bytes) => [readBeginning(bytes, 'text/csv')?.value ?? ''],
+  text: (bytes) => [readText(bytes, 'text/csv', { isPartial: true })?.value ?? ''],
 };
 /** The errors of pdf.js that describe the file. */
 const UNREADABLE = new Set(['InvalidPDFException', 'PasswordException', 'UnknownErrorException']);

@@ -129,11 +129,13 @@ export class MirrorTree {
   async #readRules(): Promise<boolean> {
     const stat = (await this.#disk.stat(IGNORE_FILE)) ?? (await this.#disk.stat(placeholderOf(IGNORE_FILE)));
     if (stat?.stamp === this.#rulesStamp) return false;
+    let bytes: Buffer | undefined;
     try {
-      this.#rules = parseIgnoreFile(stat && (await buffer(this.#disk.read(IGNORE_FILE))));
+      bytes = stat && (await buffer(this.#disk.read(IGNORE_FILE)));
     } catch {
       throw new ApiError('BAD_REQUEST', t.phrase('rulesUnreadable'));
     }
+    this.#rules = parseIgnoreFile(bytes);
     this.#rulesStamp = stat?.stamp;
     return true;
   }

@@ -128,10 +128,7 @@ export async function importSheet(engine: Engine, bytes: Uint8Array, request: Sh
     keepsText: request.keepsText,
     titles: request.titles,
   });
-  const keyed = {
-    ...(sheet.hasInvalidBytes === true ? failDamagedRows(displayed.table) : displayed.table),
-    columns: withEmptyCheckboxes(plan.columns, table, request),
-  };
+  const keyed = { ...displayed.table, columns: withEmptyCheckboxes(plan.columns, table, request) };
   const onColumns = (imported: readonly Column[]): void => {
     const known = new Map([...imported, ...plan.ignored].map((column) => [column.index, column]));
     const columns = table.columns.map((column) => ({ ...(known.get(column.index) ?? column), name: column.name }));
@@ -374,18 +371,6 @@ function fileNotes(
     ...(quotedRows !== undefined && { quotedRows: quotedRows.slice(0, REPORTED_ROWS_MAX) }),
     ...(total?.isSkipped === false && { keptTotalRow: total.row }),
     ...(Object.keys(leftOut).length > 0 && { leftOut }),
-  };
-}
-
-/** Fails the rows with undecodable characters. Written silently, they would go unnoticed among thousands. */
-function failDamagedRows(table: KeyedTable): KeyedTable {
-  const lost = new ApiError('BAD_REQUEST', t.phrase('damagedCharacter'));
-  const isWhole = (cell: unknown): boolean => typeof cell !== 'string' || !cell.includes('\uFFFD');
-  return {
-    ...table,
-    rows: table.rows.map((row) =>
-      row.cells.every(isWhole) ? row : { number: row.number, cells: row.cells, key: lost },
-    ),
   };
 }
 

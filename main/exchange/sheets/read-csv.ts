@@ -56,7 +56,7 @@ export async function readCsv(bytes: Uint8Array, contentType: string, options: C
   const declared = SEPARATOR_LINE.exec(content);
   const text = content.slice(declared?.[0].length ?? 0);
   const { charset, isGuess } = reading;
-  const encoding = charset === 'utf-8' ? { hasInvalidBytes: isGuess } : { encoding: { charset, isGuess } };
+  const encoding = charset === 'utf-8' ? {} : { encoding: { charset, isGuess } };
   const named = options.separator ?? declared?.[1] ?? (essenceOf(contentType) === TAB_TYPE ? TAB : undefined);
   const drawn = named === undefined ? asciiTableRows(text) : undefined;
   if (drawn !== undefined)

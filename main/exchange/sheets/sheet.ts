@@ -74,8 +74,6 @@ export interface Sheet {
    * True for a workbook, which declares the type of each cell. In a text file, types are inferred from the spelling.
    */
   readonly isTyped: boolean;
-  /** Some bytes could not be decoded and were replaced by U+FFFD. */
-  readonly hasInvalidBytes?: boolean;
   /** The numbers of the rows with an unclosed quote. */
   readonly strayQuotes?: readonly number[];
   /** The numbers of the rows that are quoted as a whole. */

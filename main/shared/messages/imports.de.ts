@@ -4,6 +4,7 @@ import type { t } from './imports.ts';
 export default {
   imports: {
     tooLargeToRead: '{ $name } ist größer als { $mib } MiB und lässt sich nicht umwandeln.',
+    notText: 'Der Text in { $name } konnte nicht gelesen werden. Speichern Sie die Datei als UTF-8.',
     notEnex: '{ $name } ist kein Evernote-Export.',
     enexTruncated:
       '{ $name } ist unvollständig, möglicherweise wegen eines abgebrochenen Downloads. Exportieren Sie die Datei erneut.',

@@ -3,6 +3,7 @@ import { translator } from '../i18n/translator.ts';
 
 export const t = translator('imports', {
   tooLargeToRead: 'Couldn’t convert { $name } because it’s larger than { $mib } MiB.',
+  notText: 'Couldn’t read the text in { $name }. Save the file as UTF-8.',
   notEnex: '{ $name } isn’t an Evernote export.',
   enexTruncated: '{ $name } is truncated, possibly due to an incomplete download. Export it again.',
   documentDamaged: '{ $name } is damaged or isn’t a Word document.',

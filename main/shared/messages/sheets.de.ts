@@ -7,7 +7,8 @@ export default {
     previewTooLarge: 'Diese Datei ist zu groß für die Tabellenansicht. Die Grenze liegt bei { $mib } MiB.',
     previewsBusy: 'Zu viele große Tabellen werden gleichzeitig geladen. Versuchen Sie es erneut.',
     tableEmpty: 'Diese Tabelle ist leer.',
-    notText: 'Dies ist keine Textdatei. Speichern Sie die Tabelle als CSV oder XLSX.',
+    notText:
+      'Dies ist keine Textdatei, oder ihre Kodierung ist nicht lesbar. Speichern Sie die Tabelle als CSV UTF-8 oder XLSX.',
     isWebPage:
       'Diese Datei ist eine Webseite und keine Tabellendatei. Öffnen Sie sie in einer Tabellenkalkulation und speichern Sie sie als XLSX oder CSV.',
     isPdf:
@@ -154,8 +155,6 @@ export default {
     strayQuote: 'Ein nicht geschlossenes Anführungszeichen wird als Text importiert.',
     tooManyCells:
       'Diese Zeile hat { $count } statt { $expected } Zellen. Ihre Werte stehen vielleicht in den falschen Spalten. Ein Wert mit dem Trennzeichen braucht Anführungszeichen.',
-    damagedCharacter:
-      'Diese Zeile enthält ein Zeichen, das kein gültiges UTF-8 ist. Speichern Sie die Datei als CSV UTF-8 oder XLSX.',
     keyMissing: 'Die Spalte „{ $column }“ ist in dieser Zeile leer.',
     duplicateKey: 'Zeile { $row } hat denselben Wert in „{ $column }“: { $key }',
     recordInConflict: '„{ $key }“ hat einen Konflikt mit { $count } Versionen. Lösen Sie zuerst den Konflikt.',

@@ -6,7 +6,7 @@ export const t = translator('sheets', {
   previewTooLarge: 'This file is too large to show as a table. The limit is { $mib } MiB.',
   previewsBusy: 'Too many large spreadsheets are loading at once. Try again.',
   tableEmpty: 'This table is empty.',
-  notText: 'This isn’t a text file. Save the table as CSV or XLSX.',
+  notText: 'This isn’t a text file, or its encoding can’t be read. Save the table as CSV UTF-8 or XLSX.',
   isWebPage: 'This file is a web page, not a spreadsheet. Open it in a spreadsheet app and save it as XLSX or CSV.',
   isPdf: 'This file is a PDF. Copy its data into a spreadsheet app and save it as XLSX or CSV.',
   isJson: 'This file is JSON, not a spreadsheet. Export the data from its app as CSV or XLSX.',
@@ -133,7 +133,6 @@ export const t = translator('sheets', {
   strayQuote: 'An unclosed quotation mark is imported as text.',
   tooManyCells:
     'This row has { $count } cells instead of { $expected }, so its values may be in the wrong columns. Put quotes around values that contain the separator.',
-  damagedCharacter: 'This row contains a character that isn’t valid UTF-8. Save the file as CSV UTF-8 or XLSX.',
   keyMissing: 'The column "{ $column }" is empty in this row.',
   duplicateKey: 'Row { $row } has the same "{ $column }": { $key }',
   recordInConflict: '"{ $key }" has { $count } conflicting versions. Resolve the conflict first.',

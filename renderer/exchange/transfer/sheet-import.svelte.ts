@@ -158,7 +158,8 @@ export class SheetImport {
     this.#isSeparatorChosen = false;
     this.#source = {};
     this.sheets = [];
-    const choices = charsetChoices(new Uint8Array(await file.slice(0, TEXT_BYTES_MAX).arrayBuffer()));
+    const start = new Uint8Array(await file.slice(0, TEXT_BYTES_MAX).arrayBuffer());
+    const choices = charsetChoices(start, start.length < file.size);
     if (this.#file !== file) return;
     this.charsets = choices;
     await this.checkAgain();

@@ -75,7 +75,6 @@
 {#if entry.readAs !== null}
   <Banner tone="info" testid="read-as">
     {t(entry.readAs.isGuess ? 'charsetGuessed' : 'charsetDeclared', { charset: entry.readAs.charset })}
-    {#if entry.readAs.value.includes('\uFFFD')}{t('unreadableCharacters')}{/if}
     {#if !app.isReader}{t('savedAsUtf8')}{/if}
     {#snippet actions()}
       {#if charsets.length > 0 && !entry.dirty && !app.isReader}<CharsetSelect

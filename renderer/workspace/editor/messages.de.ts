@@ -53,7 +53,6 @@ export default {
 
     charsetGuessed: 'Diese Datei ist vermutlich in { $charset } kodiert.',
     charsetDeclared: 'Diese Datei ist in { $charset } kodiert.',
-    unreadableCharacters: 'Nicht lesbare Zeichen erscheinen als \uFFFD.',
     savedAsUtf8: 'Beim Speichern von Änderungen wird sie in UTF-8 umgewandelt.',
     inConflict:
       '<strong>{ $count } Versionen stehen in Konflikt.</strong> Alle bleiben erhalten. Führen Sie sie zusammen, um weiterzuschreiben.',

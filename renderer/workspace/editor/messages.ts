@@ -50,7 +50,6 @@ export const t = translator('editor', {
 
   charsetGuessed: 'This file appears to be encoded as { $charset }.',
   charsetDeclared: 'This file is encoded as { $charset }.',
-  unreadableCharacters: 'Unreadable characters appear as \uFFFD.',
   savedAsUtf8: 'Saving changes converts it to UTF-8.',
   inConflict: '<strong>{ $count } versions are in conflict.</strong> Nothing is lost. Merge them to keep editing.',
   conflictWith: '<strong>This version conflicts with one last saved by { $writers }.</strong> You can keep editing.',

@@ -63,6 +63,8 @@ test('HTTP and the command line replace and list columns and views', TIMEOUT, as
   const views = [{ id: 'Größe', name: 'Größe', layout: 'table', groupBy: 'place' }];
   assert.deepEqual(JSON.parse(ringleaf(fromPowerShell, 'views', 'stock', '-', '--json').stdout), { views });
   assert.deepEqual((await at(1).ask('GET', '/v1/buckets/stock/views')).json(), { views });
+  const ansi = ringleaf(Buffer.from('[{"name": "Größe"}]', 'latin1'), 'views', 'stock', '-');
+  assert.deepEqual([ansi.status, /not UTF-8, but may be windows-1252/.test(ansi.stderr)], [1, true]);
   const refused = ringleaf('[{"field": "a", "kind": "colour"}]', 'columns', 'stock', '-');
   assert.deepEqual([refused.status, /columns\.0\.kind/.test(refused.stderr)], [1, true]);
 });

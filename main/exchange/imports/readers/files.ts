@@ -2,7 +2,7 @@
 import { impliedType } from '../../exports/manifest.ts';
 import type { Item, Reader, SourceFile } from '../reader.ts';
 import { leftOut } from './app-notes.ts';
-import { readSourceHead } from './notes.ts';
+import { peekSourceText } from './notes.ts';
 
 const HEAD_BYTES = 1024 ** 2;
 
@@ -22,7 +22,5 @@ export function itemOf(file: SourceFile): Item {
 
 /** Whether a JSON file has a list of objects, as the export of an app does. They do not become records. */
 async function holdsLists(file: SourceFile): Promise<boolean> {
-  return (
-    /\.json$/i.test(file.path) && /\[\s*\{\s*"/.test(String(await readSourceHead(file, HEAD_BYTES).catch(() => '')))
-  );
+  return /\.json$/i.test(file.path) && /\[\s*\{\s*"/.test(await peekSourceText(file, HEAD_BYTES));
 }

@@ -7,7 +7,7 @@ import { htmlToMarkdown } from '../../../shared/html/to-markdown.ts';
 import { folderOf } from '../../../shared/links/resolve.ts';
 import type { Item, Reader, Source, SourceFile } from '../reader.ts';
 import { claimFile, compareCodeUnits, toFileValueItem, leftOut, noteItem, leftOutAsUnreadable } from './app-notes.ts';
-import { formatRelativeLink, safeTag, readSourceText, Titles } from './notes.ts';
+import { formatRelativeLink, safeTag, peekSourceText, readSourceText, Titles } from './notes.ts';
 
 const NOTE_BYTES_MAX = 8 * 1024 ** 2;
 /** Recognition reads this many JSON files of each folder, so that a damaged note does not hide the export. */
@@ -76,7 +76,7 @@ async function findKeepFolder({ files }: Source): Promise<string | undefined> {
     const count = tried.get(folder) ?? 0;
     if (count === TRIED_NOTES || folder.split('/').length > 4) continue;
     if (tried.set(folder, count + 1).size > TRIED_FOLDERS) break;
-    const note = parseNote(await readSourceText(file, NOTE_BYTES_MAX).catch(() => ''));
+    const note = parseNote(await peekSourceText(file, NOTE_BYTES_MAX));
     if (note !== undefined && note.createdTimestampUsec + note.userEditedTimestampUsec > 0)
       return isTakeout(files, folder) ? folder : undefined;
   }

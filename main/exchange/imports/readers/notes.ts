@@ -2,7 +2,7 @@
 import { posix } from 'node:path';
 import { ApiError } from '../../../contract/api-error.ts';
 import { startOf } from '../../../base/disk/paths.ts';
-import { readText } from '../../../base/formats/charset.ts';
+import { decodeText } from '../../../shared/decode-text.ts';
 import { encodedPart, fromHere } from '../../../shared/links/targets.ts';
 import { t } from '../../../shared/messages/imports.ts';
 import type { SourceFile } from '../reader.ts';
@@ -23,20 +23,33 @@ export async function readSourceBytes(file: SourceFile, bytesMax = READ_BYTES_MA
   return Buffer.concat(chunks);
 }
 
-/** Reads the first `length` bytes of a file, or all of a shorter one. */
-export async function readSourceHead(file: SourceFile, length: number): Promise<Buffer> {
+/** Reads up to `length` bytes as text, to recognize a format. An unreadable file gives an empty string. */
+export async function peekSourceText(file: SourceFile, length: number): Promise<string> {
   let head = Buffer.alloc(0);
-  for await (const chunk of file.chunks()) {
-    head = Buffer.concat([head, chunk]);
-    if (head.length >= length) break;
+  try {
+    for await (const chunk of file.chunks()) {
+      head = Buffer.concat([head, chunk]);
+      if (head.length >= length) break;
+    }
+  } catch {
+    return '';
   }
-  return head.subarray(0, length);
+  return decodeText(head.subarray(0, length), { isPartial: true })?.value ?? '';
 }
 
-/** Reads a whole file as text in its own encoding, without a byte order mark. Line ends are unchanged. */
+/**
+ * Reads a whole file as text in its own encoding, without a byte order mark. Line ends are unchanged.
+ * @throws ApiError as `readSourceBytes` does, and `BAD_REQUEST` if the file is not text.
+ */
 export async function readSourceText(file: SourceFile, bytesMax = READ_BYTES_MAX): Promise<string> {
-  const bytes = await readSourceBytes(file, bytesMax);
-  return readText(bytes, 'text/plain')?.value ?? new TextDecoder().decode(bytes);
+  return sourceTextOf(file, await readSourceBytes(file, bytesMax));
+}
+
+/** Decodes a file or a part of it. @throws ApiError `BAD_REQUEST` if the bytes are not text. */
+export function sourceTextOf(file: SourceFile, bytes: Uint8Array): string {
+  const text = decodeText(bytes);
+  if (text === undefined) throw new ApiError('BAD_REQUEST', t.phrase('notText', { name: file.path }));
+  return text.value;
 }
 
 type Property = string | number | boolean | Date | readonly string[] | undefined;

@@ -25,6 +25,7 @@ import { ReturningLinks } from './ringleaf-links.ts';
 import { keyId } from '../../../shared/same-key.ts';
 import { replace } from '../../../shared/merge/json-edit.ts';
 import { parseSource } from '../../../shared/merge/json-source.ts';
+import { decodeText } from '../../../shared/decode-text.ts';
 
 /** Rewritten links may have made a note larger than a value. */
 const RELINKED_BYTES_MAX = 16 * VALUE_BYTES_MAX;
@@ -190,14 +191,15 @@ async function withBody(
   const body = listed?.body;
   if (body === undefined || Math.max(row.file.size, file.size) > VALUE_BYTES_MAX) return undefined;
   const [record, edited] = [await readSourceBytes(row.file), await readSourceBytes(file)];
-  if (!isUtf8(record) || !isUtf8(edited)) return undefined;
+  const reading = decodeText(edited);
+  if (!isUtf8(record) || reading?.isGuess !== false) return undefined;
   const json = record.toString();
   const parsed = parseSource(json);
   const members = 'root' in parsed && parsed.root.kind === 'object' ? parsed.root.parts : [];
   const stored = members.findLast(({ name }) => name === body.field)?.value;
   if (stored?.kind !== 'string' || hashOfBytes(Buffer.from(stored.text)) !== body.hash) return undefined;
   const withText = (text: string): string => replace(json, stored, JSON.stringify(text));
-  const text = new TextDecoder().decode(edited);
+  const text = reading.value;
   return Buffer.byteLength(withText(text)) > VALUE_BYTES_MAX ? undefined : withText(relink(text));
 }
 

@@ -4,6 +4,7 @@ import { MANIFEST_NAME } from '../../exports/manifest.ts';
 import { bufferSource, nameOfEntry, zipEntries, type ByteSource } from '../../../base/formats/zip.ts';
 import { openBytes } from '../../../base/disk/disk-bytes.ts';
 import type { DataFiles } from '../../../base/runtime/data-files.ts';
+import { decodeText } from '../../../shared/decode-text.ts';
 
 /** `other` includes spreadsheets, and office documents that are not Word's. */
 export type Format = 'zip' | 'tar' | 'tgz' | 'docx' | 'enex' | 'other';
@@ -25,7 +26,8 @@ export function formatOfHead(head: Buffer): Format {
   if (text.startsWith('PK\x03\x04') || text.startsWith('PK\x05\x06')) return 'zip';
   if (text.startsWith('\x1f\x8b\x08')) return isTar(gunzippedStart(head)) ? 'tgz' : 'other';
   if (isTar(text)) return 'tar';
-  return /^(?:\xef\xbb\xbf)?\s*(?:<[?!][^>]*>\s*)*<en-export[\s>]/.test(text) ? 'enex' : 'other';
+  const start = decodeText(head.subarray(0, FORMAT_SNIFF_BYTES), { isPartial: true })?.value ?? '';
+  return /^\s*(?:<[?!][^>]*>\s*)*<en-export[\s>]/.test(start) ? 'enex' : 'other';
 }
 
 function isTar(start: string): boolean {

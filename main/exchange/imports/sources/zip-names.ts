@@ -4,19 +4,12 @@ import { posix } from 'node:path';
 import { getFileNameLowLevel } from 'yauzl';
 import type { LegacyNames } from '../../../contract/index.ts';
 import { nameOfEntry, type ZipEntry } from '../../../base/formats/zip.ts';
+import { decodeAs } from '../../../shared/decode-text.ts';
 
 const EXAMPLES_MAX = 3;
 const UNICODE_PATH_FIELD = 0x7075;
-const LABELS: Readonly<Record<number, string>> = { 866: 'ibm866', 932: 'sjis', 936: 'gbk', 949: 'euc-kr', 950: 'big5' };
-/** The bytes from 128 on, for the code pages that `TextDecoder` lacks. */
-const UPPER_HALVES: Readonly<Record<number, string>> = {
-  850:
-    'ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜø£Ø×ƒáíóúñÑªº¿®¬½¼¡«»░▒▓│┤ÁÂÀ©╣║╗╝¢¥┐' +
-    '└┴┬├─┼ãÃ╚╔╩╦╠═╬¤ðÐÊËÈıÍÎÏ┘┌█▄¦Ì▀ÓßÔÒõÕµþÞÚÛÙýÝ¯´\u00AD±‗¾¶§÷¸°¨·¹³²■\u00A0',
-  852:
-    'ÇüéâäůćçłëŐőîŹÄĆÉĹĺôöĽľŚśÖÜŤťŁ×čáíóúĄąŽžĘę¬źČş«»░▒▓│┤ÁÂĚŞ╣║╗╝Żż┐' +
-    '└┴┬├─┼Ăă╚╔╩╦╠═╬¤đĐĎËďŇÍÎě┘┌█▄ŢŮ▀ÓßÔŃńňŠšŔÚŕŰýÝţ´\u00AD˝˛ˇ˘§÷¸°¨˙űŘř■\u00A0',
-};
+/** These supersets also have the letters that `cp936` and `cp950` lack. */
+const LABELS: Readonly<Record<number, string>> = { 936: 'gbk', 950: 'big5' };
 
 export class ZipNames {
   #codePage: number | undefined;
@@ -76,7 +69,5 @@ function defaultCodePage(entries: readonly ZipEntry[]): number {
 
 function decode(bytes: Buffer, codePage: number): string {
   if (codePage === 437) return getFileNameLowLevel(0, bytes, [], true);
-  const upper = UPPER_HALVES[codePage];
-  if (upper === undefined) return new TextDecoder(LABELS[codePage]).decode(bytes);
-  return Array.from(bytes, (byte) => upper[byte - 128] ?? String.fromCharCode(byte)).join('');
+  return decodeAs(bytes, LABELS[codePage] ?? `cp${codePage}`);
 }

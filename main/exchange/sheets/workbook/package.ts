@@ -11,6 +11,7 @@ import { BOMB, bufferSource, isBomb, unpack, zipEntries, ZipError } from '../../
 import type { ByteSource, ZipEntry } from '../../../base/formats/zip.ts';
 import { t } from '../../../shared/messages/sheets.ts';
 import type { Phrase } from '../../../contract/phrase.ts';
+import { toUtf8 } from '../../../base/formats/utf8-body.ts';
 
 const MIB = 1024 ** 2;
 const INFLATED_BYTES_MAX = 512 * MIB;
@@ -96,7 +97,7 @@ export class Package {
   /** @throws ApiError `BAD_REQUEST` if the part is missing or damaged, `VALUE_TOO_LARGE` if it inflates beyond the limits. */
   async parse(part: string, visitor: XmlVisitor): Promise<void> {
     const xml = new XmlStream(part, visitor);
-    for await (const chunk of this.inflate(part)) {
+    for await (const chunk of toUtf8(this.inflate(part))) {
       xml.write(chunk);
       if (visitor.isDone?.() === true) return;
     }
@@ -130,12 +131,12 @@ export class Package {
   }
 }
 
-/** Feeds the bytes of one part to a visitor. */
+/** Feeds the UTF-8 of one part to a visitor. */
 class XmlStream {
   readonly #part: string;
   readonly #parser: Parser;
   readonly #path: string[] = [];
-  #decoder: TextDecoder | undefined;
+  readonly #decoder = new TextDecoder();
   #text = '';
   #tokenBytes = 0;
   #hasRoot = false;
@@ -172,7 +173,6 @@ class XmlStream {
     this.#tokenBytes += chunk.length;
     if (this.#tokenBytes > TOKEN_BYTES_MAX)
       throw damaged(t.phrase('causeToken', { part: this.#part, mib: TOKEN_BYTES_MAX / MIB }));
-    this.#decoder ??= new TextDecoder(encodingOf(chunk));
     const text = this.#pending + this.#decoder.decode(chunk, { stream: true });
     this.#pending = text.endsWith('\r') ? '\r' : '';
     // XML reads CR LF as one line feed, before it resolves references such as `&#13;`.
@@ -189,12 +189,6 @@ class XmlStream {
     this.#text = '';
     this.#tokenBytes = 0;
   }
-}
-
-/** Parts are UTF-8 or UTF-16. The first character is a byte order mark or `<`. */
-function encodingOf([first, second]: Buffer): string {
-  if (first === 0xff || second === 0) return 'utf-16le';
-  return first === 0xfe || first === 0 ? 'utf-16be' : 'utf-8';
 }
 
 /** Part names are case-insensitive, and may be percent-encoded. */

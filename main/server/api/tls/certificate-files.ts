@@ -8,6 +8,7 @@ import type { Phrase } from '../../../contract/phrase.ts';
 import { messageOf } from '../../../shared/message-of.ts';
 import { t } from '../../../shared/messages/certificates.ts';
 import { loadTls } from '../http/node-http.ts';
+import { decodeText } from '../../../shared/decode-text.ts';
 
 /** Both paths may name the same file. */
 export interface CertificateFiles {
@@ -71,8 +72,8 @@ async function readBlocks(file: string): Promise<readonly Block[]> {
   const start = bytes.toString('hex', 0, 16);
   if (PFX.test(start)) throw refusal(t.phrase('pfx', { file }));
   if (PKCS7.test(start)) throw refusal(t.phrase('pkcs7', { file, form: 'DER' }));
-  // PEM is ASCII, so dropping zero bytes decodes the UTF-16 that Windows PowerShell writes.
-  const [, ...parts] = bytes.toString('latin1').replaceAll('\0', '').split('-----BEGIN ');
+  // PEM is ASCII, so a guessed code page affects only the text between the blocks.
+  const [, ...parts] = (decodeText(bytes)?.value ?? '').split('-----BEGIN ');
   if (parts.length === 0) return [{ label: 'DER', der: bytes }];
   return parts.map((part) => {
     const [label = '', body] = part.split('-----');

@@ -3,6 +3,7 @@ import { isLitter } from '../../../../main/shared/litter.ts';
 import { validateName } from '../../../client/key-name.ts';
 import type { Picked } from '../../../context/overlays.svelte.ts';
 import { sanitizeFileName } from '../../../content/files/file-title.ts';
+import { decodeText } from '../../../../main/shared/decode-text.ts';
 
 export interface SourceFile {
   /** Relative to the source, with `/` between segments. */
@@ -59,9 +60,9 @@ export async function isBackup(file: File): Promise<boolean> {
   if (/\.(?:jsonl|ndjson)$/i.test(file.name)) return true;
   const start = await file
     .slice(0, BACKUP_START_BYTES)
-    .text()
-    .catch(() => '');
-  return BACKUP_START.test(start);
+    .arrayBuffer()
+    .catch(() => new ArrayBuffer(0));
+  return BACKUP_START.test(decodeText(new Uint8Array(start), { isPartial: true })?.value ?? '');
 }
 
 /** Whether the folder holds daily backups. */

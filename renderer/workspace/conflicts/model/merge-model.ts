@@ -17,7 +17,7 @@ import { shapeOf } from '../../../content/forms/shape.ts';
 import { checklistModel, isChecklistMerge } from '../checklists/item-decisions.ts';
 import type { ChecklistDecision } from '../checklists/items.ts';
 import { NoteStructure, type Enclosure, type TextStructure } from '../passages/note-structure.ts';
-import { csvEncodingOf, type CsvEncoding } from '../tabular/csv-encoding.ts';
+import { fileEncodingOf, type FileEncoding } from './file-encoding.ts';
 import { isCsv } from '../tabular/csv-file.ts';
 import { csvStructure, mergeCsv, type CsvTable } from '../tabular/csv-merge.ts';
 import { hasGarbledCsv } from '../tabular/garbled-text.ts';
@@ -28,8 +28,8 @@ import { mergeInput, type Column } from './siblings.ts';
 export interface MergeModel extends Model<Column> {
   /** Present if the passages are the rows of a CSV file. */
   readonly table?: CsvTable;
-  /** Present for a CSV file that is not UTF-8. */
-  readonly csvEncoding?: CsvEncoding;
+  /** Present if the result is not saved as UTF-8. */
+  readonly fileEncoding?: FileEncoding;
 }
 
 export interface NamedDecision extends ChecklistDecision, RowDecision {
@@ -56,12 +56,12 @@ export function mergeModel(
     periods,
   };
   const model = modelByContent(input, fields);
-  const csvEncoding = input.kind === 'text' && csvEncodingOf([read.base ?? [], read.siblings].flat());
+  const fileEncoding = input.kind !== 'binary' && fileEncodingOf(read.siblings, read.base);
   const located = locatedPassages(model);
   return {
     ...model,
     decisions: model.decisions.map((one) => located.get(one.id) ?? one),
-    ...(csvEncoding && { csvEncoding }),
+    ...(fileEncoding && { fileEncoding }),
   };
 }
 

@@ -4,7 +4,7 @@ import { cellOf, type Cell, type Decision } from '../../../../main/shared/merge/
 import type { Json } from '../../../../main/shared/merge/json-value.ts';
 import { buildMergedText } from '../../../../main/shared/merge/merge-model.ts';
 import { isItemDecision, typedItem } from '../checklists/items.ts';
-import { encodeCsv } from '../tabular/csv-encoding.ts';
+import { encodeFile } from './file-encoding.ts';
 import type { MergeModel } from './merge-model.ts';
 import { chosenCell, needsReview, type Choices } from './resolution.ts';
 import type { Column } from './siblings.ts';
@@ -43,7 +43,7 @@ export function computeMergeOutcome(model: MergeModel, choices: Choices): Outcom
   const value = valueOf(model, (decision) => chosen(decision) ?? cellOf(markFor(decision)));
   if (open.length > 0) return { ready: false, open, preview: value?.value ?? '' };
   if (value === undefined) return { ready: true, plan: { do: 'delete' }, preview: '' };
-  const stored = model.csvEncoding === undefined ? value : encodeCsv(value, model.csvEncoding);
+  const stored = model.fileEncoding === undefined ? value : encodeFile(value, model.fileEncoding);
   return { ready: true, plan: { do: 'put', ...stored }, preview: value.value };
 }
 

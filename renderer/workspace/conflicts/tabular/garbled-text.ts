@@ -7,6 +7,7 @@ import type { Sibling } from '../../../../main/contract/index.ts';
 import { fromBase64 } from '../../../client/base64.ts';
 import { asText } from '../../../client/sibling.ts';
 import { isCsv } from './csv-file.ts';
+import { decodeAs } from '../../../../main/shared/decode-text.ts';
 
 const WORD = /[A-Za-z\P{ASCII}]+/gu;
 const NON_ASCII = /\P{ASCII}/u;
@@ -17,8 +18,6 @@ const REPLACEMENT = '\uFFFD';
 export function hasGarbledCsv(siblings: readonly Sibling[], base: Sibling | undefined): boolean {
   const living = siblings.filter(({ deleted }) => !deleted);
   if (!living.some(({ contentType }) => isCsv(contentType))) return false;
-  // A member reads a file with some invalid bytes as UTF-8, and replaces those bytes.
-  if (living.some(({ text }) => text?.charset === 'utf-8')) return true;
   const original = new Set(base && wordsOf(base));
   const words = living.flatMap(wordsOf);
   const misread = misreadings(
@@ -35,7 +34,7 @@ function wordsOf(version: Sibling): readonly string[] {
 
 function utf8WordsInCodePage({ encoding, text, value }: Sibling): readonly string[] {
   if (encoding !== 'base64' || text === undefined) return [];
-  return nonAsciiWords(new TextDecoder().decode(fromBase64(value ?? ''))).filter((word) => LATIN_WORD.test(word));
+  return nonAsciiWords(decodeAs(fromBase64(value ?? ''), 'utf-8')).filter((word) => LATIN_WORD.test(word));
 }
 
 function nonAsciiWords(text: string): readonly string[] {
@@ -47,6 +46,5 @@ function nonAsciiWords(text: string): readonly string[] {
 function misreadings(words: readonly string[], charsets: readonly string[]): ReadonlySet<string> {
   const bytes = new TextEncoder().encode(`${words.join('\n')}\n`);
   const codePages = new Set(['windows-1252', ...charsets.filter((charset) => !charset.startsWith('utf-'))]);
-  // Without `stream`, some releases of Node decode Windows-1252 as Latin-1.
-  return new Set([...codePages].flatMap((page) => new TextDecoder(page).decode(bytes, { stream: true }).split('\n')));
+  return new Set([...codePages].flatMap((page) => decodeAs(bytes, page).split('\n')));
 }

@@ -3,6 +3,7 @@ import { Parser } from 'htmlparser2';
 import type { SourceFile } from '../../reader.ts';
 import { streamed } from '../../sources/entry.ts';
 import { Truncated, XmlScanner, type Tag } from './xml-scanner.ts';
+import { peekSourceText } from '../notes.ts';
 
 /** The texts of an element's descendants by their names. */
 export type Fields = Map<string, string>;
@@ -24,6 +25,7 @@ type EnexPart<Data> =
 type Keep<Data> = (bytes: AsyncIterable<Buffer>) => Promise<Data>;
 
 const ROOT = 'en-export';
+const HEAD_BYTES = 4_096;
 const FIELD_BYTES_MAX = 16_384;
 /** Evernote allows 5 MiB. */
 const CONTENT_BYTES_MAX = 32 * 1024 ** 2;
@@ -38,9 +40,10 @@ const MARKUP = /&#?\w{1,8};|<!\[CDATA\[/g;
 const MARKUP_START = /(?:&#?\w{0,8}|<[![A-Z]{0,7})$/;
 
 /** True if the root element is that of an ENEX file. */
-export async function isEnex(head: Uint8Array): Promise<boolean> {
+export async function beginsAsEnex(file: SourceFile): Promise<boolean> {
+  const head = Buffer.from(await peekSourceText(file, HEAD_BYTES));
   try {
-    return (await new XmlScanner(streamed([head])).nextTag()).name === ROOT;
+    return (await new XmlScanner({ ...file, chunks: () => streamed([head]) }).nextTag()).name === ROOT;
   } catch (error) {
     if (error instanceof Truncated) return false;
     throw error;
@@ -52,7 +55,7 @@ export async function isEnex(head: Uint8Array): Promise<boolean> {
  * @throws Truncated after the last whole part, if the file ends before its root element does.
  */
 export async function* readEnexParts<Data>(file: SourceFile, keep?: Keep<Data>): AsyncGenerator<EnexPart<Data>, void> {
-  const scanner = new XmlScanner(file.chunks());
+  const scanner = new XmlScanner(file);
   try {
     for (let tag = await scanner.nextTag(); tag.name !== ROOT || tag.kind === 'open'; tag = await scanner.nextTag())
       if (tag.name === 'note' && tag.kind === 'open') yield* noteParts(scanner, keep);
@@ -100,12 +103,12 @@ async function readField(scanner: XmlScanner, name: string, fields: Fields): Pro
 }
 
 async function readText(scanner: XmlScanner, name: string): Promise<string> {
-  return decoded((await scanner.read(name, FIELD_BYTES_MAX))?.toString() ?? '').trim();
+  return decoded((await scanner.read(name, FIELD_BYTES_MAX)) ?? '').trim();
 }
 
 /** Evernote does not escape a CDATA section inside the content's own, so the outer section ends with the element. */
 async function readContent(scanner: XmlScanner): Promise<string | undefined> {
-  const raw = (await scanner.read('content', CONTENT_BYTES_MAX))?.toString().trim();
+  const raw = (await scanner.read('content', CONTENT_BYTES_MAX))?.trim();
   if (raw === undefined) return undefined;
   return raw.startsWith(CDATA.open) && raw.endsWith(CDATA.close)
     ? raw.slice(CDATA.open.length, -CDATA.close.length).replaceAll(CDATA.close + CDATA.open, '')

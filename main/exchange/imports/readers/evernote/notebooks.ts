@@ -1,8 +1,8 @@
 /** The first pass over ENEX files. It gives every note its key, so that a link can lead to a later note. */
 import { posix } from 'node:path';
 import type { SourceFile } from '../../reader.ts';
-import { readSourceHead, safeTitle, type Titles } from '../notes.ts';
-import { parseEnexDate, isEnex, readEnexParts } from './enex.ts';
+import { safeTitle, type Titles } from '../notes.ts';
+import { beginsAsEnex, parseEnexDate, readEnexParts } from './enex.ts';
 import { Truncated } from './xml-scanner.ts';
 
 export interface Notebook {
@@ -12,14 +12,9 @@ export interface Notebook {
   readonly defect: 'damaged' | 'truncated' | undefined;
 }
 
-const HEAD_BYTES = 4_096;
 /** The addresses that Evernote's apps give a note. */
 const NOTE_ADDRESS =
   /^(?:evernote:\/+view\/[^/]+\/[^/]+|https?:\/\/(?:[\w-]+\.)?(?:evernote|yinxiang)\.com\/(?:shard\/[^/]+\/nl\/[^/]+|note))\/([\w-]+)/i;
-
-export async function beginsAsEnex(file: SourceFile): Promise<boolean> {
-  return isEnex(await readSourceHead(file, HEAD_BYTES));
-}
 
 export class NoteIndex {
   readonly #titles: Titles;

@@ -5,9 +5,9 @@ import { t } from '../../../../shared/messages/imports.ts';
 import type { Item, ReadContext, Reader, Source, SourceFile } from '../../reader.ts';
 import { filesReader } from '../files.ts';
 import { Titles } from '../notes.ts';
-import { readEnexParts } from './enex.ts';
+import { beginsAsEnex, readEnexParts } from './enex.ts';
 import { NoteWriter, type Resource } from './note.ts';
-import { beginsAsEnex, NoteIndex, type Notebook } from './notebooks.ts';
+import { NoteIndex, type Notebook } from './notebooks.ts';
 
 /** A larger resource goes through a temporary file. */
 const HELD_BYTES_MAX = 256 * 1024;

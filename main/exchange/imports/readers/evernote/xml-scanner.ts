@@ -1,4 +1,7 @@
 /** Pulls tags and raw content from a stream of XML. It holds one chunk at a time, whatever the size of an element. */
+import { toUtf8 } from '../../../../base/formats/utf8-body.ts';
+import type { SourceFile } from '../../reader.ts';
+import { peekSourceText, sourceTextOf } from '../notes.ts';
 
 export interface Tag {
   readonly name: string;
@@ -17,11 +20,13 @@ const SPACE = 0x20;
 const HEAD_BYTES = 200;
 
 export class XmlScanner {
+  readonly #file: SourceFile;
   readonly #chunks: AsyncGenerator<Buffer, void>;
   #buffer: Buffer = Buffer.alloc(0);
 
-  constructor(chunks: AsyncIterable<Uint8Array>) {
-    this.#chunks = asUtf8(chunks);
+  constructor(file: SourceFile) {
+    this.#file = file;
+    this.#chunks = asUtf8(file);
   }
 
   /** Skips text, comments and declarations. @throws Truncated at the end of the stream. */
@@ -49,9 +54,10 @@ export class XmlScanner {
     await this.#take('>', 0);
   }
 
-  /** Collects `content`. @returns `undefined` if it is longer than `bytesMax`; it is consumed all the same. */
-  read(name: string, bytesMax: number): Promise<Buffer | undefined> {
-    return collected(this.content(name), bytesMax);
+  /** Decodes `content`. @returns `undefined` if it is longer than `bytesMax`; it is consumed all the same. */
+  async read(name: string, bytesMax: number): Promise<string | undefined> {
+    const bytes = await collected(this.content(name), bytesMax);
+    return bytes && sourceTextOf(this.#file, bytes);
   }
 
   async close(): Promise<void> {
@@ -93,38 +99,7 @@ async function collected(chunks: AsyncIterable<Buffer>, bytesMax: number): Promi
   return size > bytesMax ? undefined : Buffer.concat(kept);
 }
 
-async function* asUtf8(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Buffer, void> {
-  let head: Buffer | undefined = Buffer.alloc(0);
-  let decoder: TextDecoder | undefined;
-  const converted = (chunk: Uint8Array): Buffer =>
-    decoder === undefined
-      ? Buffer.from(chunk.buffer, chunk.byteOffset, chunk.length)
-      : Buffer.from(decoder.decode(chunk, { stream: true }));
-  for await (const chunk of chunks) {
-    if (head === undefined) {
-      yield converted(chunk);
-      continue;
-    }
-    const start: Buffer = Buffer.concat([head, chunk]);
-    head = start.length < HEAD_BYTES ? start : undefined;
-    if (head !== undefined) continue;
-    decoder = decoderOf(start);
-    yield converted(start);
-  }
-  if (head === undefined) return;
-  decoder = decoderOf(head);
-  yield converted(head);
-}
-
-/** Returns `undefined` for UTF-8 and for an unknown encoding. */
-function decoderOf(head: Buffer): TextDecoder | undefined {
-  const [first, second] = head;
-  if (first === 0xff || second === 0) return new TextDecoder('utf-16le');
-  if (first === 0xfe || first === 0) return new TextDecoder('utf-16be');
-  const declared = /^<\?xml[^>]*encoding=["']([\w-]+)/.exec(head.toString('latin1', 0, HEAD_BYTES))?.[1];
-  try {
-    return declared === undefined || /^utf/i.test(declared) ? undefined : new TextDecoder(declared);
-  } catch {
-    return undefined;
-  }
+async function* asUtf8(file: SourceFile): AsyncGenerator<Buffer, void> {
+  const head = await peekSourceText(file, HEAD_BYTES);
+  yield* toUtf8(file.chunks(), /^<\?xml[^>]*encoding=["']([\w-]+)/.exec(head)?.[1]);
 }

@@ -1,5 +1,4 @@
 /** Reads a Logseq graph. Paths become keys as in any folder, and the pages are converted. */
-import { isUtf8 } from 'node:buffer';
 import { VALUE_BYTES_MAX } from '../../../../../p2p/bounds.ts';
 import type { Reader, SourceFile } from '../../reader.ts';
 import { leftOut } from '../app-notes.ts';
@@ -9,6 +8,7 @@ import { Graph } from './graph.ts';
 import { Naming } from './names.ts';
 import { parseLogseqOutline, type Outline } from './outline.ts';
 import { PageConversion } from './page.ts';
+import { decodeText } from '../../../../shared/decode-text.ts';
 
 const CONFIG = 'logseq/config.edn';
 const ORG = /\.org$/i;
@@ -61,11 +61,12 @@ export const logseqReader: Reader = {
   },
 };
 
-/** Returns `undefined` if the file is unreadable, too large for a note, or not UTF-8. */
+/** Returns `undefined` if the file is unreadable, too large for a note, or in an uncertain encoding. */
 async function readOutlinePage(
   file: SourceFile,
 ): Promise<{ readonly bytes: Buffer; readonly outline: Outline } | undefined> {
   const bytes = await readSourceBytes(file, VALUE_BYTES_MAX).catch(() => undefined);
-  if (bytes === undefined || !isUtf8(bytes)) return undefined;
-  return { bytes, outline: parseLogseqOutline(new TextDecoder().decode(bytes), ORG.test(file.path)) };
+  const text = bytes && decodeText(bytes);
+  if (bytes === undefined || text?.isGuess !== false) return undefined;
+  return { bytes, outline: parseLogseqOutline(text.value, ORG.test(file.path)) };
 }

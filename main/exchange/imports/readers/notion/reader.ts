@@ -3,7 +3,7 @@ import { escaped } from '../../../../shared/html/escape.ts';
 import { folderOf } from '../../../../shared/links/resolve.ts';
 import type { Item, Reader, SourceFile } from '../../reader.ts';
 import { toFileValueItem, leftOut, noteItem } from '../app-notes.ts';
-import { readSourceHead, safeTag } from '../notes.ts';
+import { peekSourceText, safeTag } from '../notes.ts';
 import { foldersAbove, buildNotionLayout, type Block } from './layout.ts';
 import { tableItems } from './records.ts';
 import type { Row } from './rows.ts';
@@ -46,8 +46,8 @@ export const notionReader: Reader = {
 
 /** An unreadable page is no evidence. */
 async function isForeign(page: SourceFile): Promise<boolean> {
-  const head = (await readSourceHead(page, HEAD_BYTES).catch(() => '')).toString();
-  return head !== '' && !(page.path.endsWith('.md') ? /^\uFEFF?#(?:\s|$)/ : /class="page[ "]/).test(head);
+  const head = await peekSourceText(page, HEAD_BYTES);
+  return head !== '' && !(page.path.endsWith('.md') ? /^#(?:\s|$)/ : /class="page[ "]/).test(head);
 }
 
 async function convertBlockToNote(block: Block, workspace: Workspace): Promise<readonly Item[]> {

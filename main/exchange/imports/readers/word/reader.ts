@@ -9,7 +9,7 @@ import { t } from '../../../../shared/messages/imports.ts';
 import { Package } from '../../../sheets/workbook/package.ts';
 import type { Item, ReadContext, Reader, SourceFile } from '../../reader.ts';
 import { claimAttachment } from '../attachments.ts';
-import { addressFrom, readSourceBytes, readSourceHead, formatRelativeLink, safeTitle, Titles } from '../notes.ts';
+import { addressFrom, readSourceBytes, peekSourceText, formatRelativeLink, safeTitle, Titles } from '../notes.ts';
 import { explodes, readDocx, type Docx } from './docx.ts';
 import { markdownWithFootnotes } from './footnotes.ts';
 import { stripTickMarks, convertTickMarks } from './ticks.ts';
@@ -68,9 +68,7 @@ async function isOverview(page: SourceFile, documents: readonly SourceFile[]): P
   const top = folderOf(page.path);
   const isAbove = documents.every(({ path }) => path.startsWith(top) && folderOf(path) !== top);
   if (!isAbove || !page.path.endsWith('.html')) return false;
-  return /<title>[^<]*(?:Google|Takeout)|takeout\.google\./.test(
-    String(await readSourceHead(page, OVERVIEW_HEAD_BYTES).catch(() => '')),
-  );
+  return /<title>[^<]*(?:Google|Takeout)|takeout\.google\./.test(await peekSourceText(page, OVERVIEW_HEAD_BYTES));
 }
 
 async function open(file: SourceFile): Promise<Opened | Refusal> {

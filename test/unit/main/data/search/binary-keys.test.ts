@@ -83,7 +83,7 @@ test('packing keeps every text, and omits only bytes that the index does not rea
   const values: readonly Value[] = [
     BINARY,
     textOf(''),
-    { bytes: Buffer.from('wide', 'utf16le'), contentType: '' },
+    { bytes: Buffer.from('wide', 'utf16le'), contentType: 'text/plain; charset=utf-16le' },
     { bytes: Buffer.from('\ufeffmarked'), contentType: 'image/png' },
     { bytes: Uint8Array.of(0), contentType: 'application/pdf', text: 'extracted' },
   ];

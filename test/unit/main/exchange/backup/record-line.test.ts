@@ -101,6 +101,7 @@ test('an unusable line says what is wrong', async () => {
     ['{"bucket":"b","key":"k","value":"v","type":"x"}', /"type" is not a valid field/],
     ['{"key":"k","value":"v"}', /bucket is missing/],
     [Buffer.from('{"bucket":"b","key":"k","value":"Caf\xe9"}', 'latin1'), /not in UTF-8.*charset=windows-1252/],
+    [Buffer.from(LAMP, 'utf16le'), /not in UTF-8/],
   ];
   for (const [line, message] of cases) {
     const { failed } = await imported(await holding([]), line);
@@ -115,12 +116,13 @@ test('a file is read in its marked or declared encoding', async () => {
     [Buffer.from(`\ufeff${text}`)],
     [Buffer.from(`\ufeff${text}`, 'utf16le')],
     [Buffer.from(`\ufeff${text}`, 'utf16le').swap16()],
-    [Buffer.from(text, 'utf16le')],
+    [Buffer.from(text, 'utf16le'), 'text/plain; charset=utf-16le'],
+    [Buffer.from(`\ufeff${text}`), 'text/plain; charset=windows-1252'],
   ];
-  for (const [bytes] of saved) {
+  for (const [bytes, type = 'text/plain'] of saved) {
     for (const size of [1, 3, 1_000]) {
       const team = await holding([]);
-      assert.deepEqual(told(await imported(team, bytes, { size })), [1, 0, 0, 0]);
+      assert.deepEqual(told(await imported(team, bytes, { size, type })), [1, 0, 0, 0]);
       assert.equal(Buffer.from(team.puts[0]?.value ?? []).toString(), 'Überspannung, 3 € 🔌');
     }
   }

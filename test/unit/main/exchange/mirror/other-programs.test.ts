@@ -125,6 +125,25 @@ test('a git checkout has a warning until it has an ignore file, which holds in b
   assert.deepEqual(await keysAfterRun(mirrored), ['.env', '.env.sample'], 'unreadable rules stop the passes');
 });
 
+test('an ignore file in an uncertain encoding shares nothing', async () => {
+  const appended = Buffer.from('büro\r\n', 'utf16le');
+  for (const rules of [
+    Buffer.from('büro\r\n', 'latin1'),
+    Buffer.from('b\x81ro\r\n', 'latin1'),
+    Buffer.concat([Buffer.from('.env\r\n'), appended]),
+    Buffer.concat([Buffer.from('\uFEFF.env\r\n'), Buffer.from('buero\r\n', 'utf16le')]),
+  ]) {
+    const mirrored = await withFiles('a.md');
+    mirrored.disk.write(RULES, rules);
+    mirrored.disk.write('büro', 'mine');
+    assert.deepEqual(await keysAfterRun(mirrored), ['a.md']);
+    mirrored.disk.write(RULES, Buffer.from('\uFEFFbüro\r\n', 'utf16le').swap16());
+    mirrored.disk.write('b.md', 'mine');
+    await mirrored.run(600_000);
+    assert.deepEqual(await keysAfterRun(mirrored), ['a.md', 'b.md']);
+  }
+});
+
 test('a file that becomes ignored is deleted on neither side', async () => {
   const mirrored = await withFiles('d/a.md', 'd/b.md');
   const { disk } = mirrored;

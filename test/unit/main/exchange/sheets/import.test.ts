@@ -413,14 +413,14 @@ test('with a key column, a row named Total is a record', async () => {
   }
 });
 
-test('a row with an invalid byte fails, and the others are written', async () => {
+test('an invalid byte in UTF-8 is reported as a guessed code page', async () => {
   const bucket = await openBucket();
   const [before, after] = ['No,Name\n1,Müller\n2,Caf', '\n3,Löwe\n'].map((text) => Buffer.from(text));
-  const { written, failures } = await take(
+  const { charset, isGuess } = await take(
     bucket,
     Buffer.concat([before ?? Buffer.of(), Buffer.of(0xe9), after ?? Buffer.of()]),
   );
-  assert.deepEqual([written, failures.map(({ row }) => row)], [2, [3]]);
+  assert.deepEqual([charset, isGuess], ['windows-1252', true]);
 });
 
 test('the window imports locally while other devices are offline', async () => {

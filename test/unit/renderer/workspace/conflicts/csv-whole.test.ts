@@ -20,7 +20,7 @@ function stored(bytes: Buffer) {
 
 function modelOf(base: Buffer, ...versions: Buffer[]) {
   const [root, ...siblings] = [base, ...versions].map((bytes, at) => {
-    const text = isUtf8(bytes) ? undefined : readText(bytes, 'text/csv', 'en');
+    const text = isUtf8(bytes) ? undefined : readText(bytes, 'text/csv', { language: 'en' });
     return sibling(`d${at}:1`, '', { ...stored(bytes), ...(text && { text }) });
   });
   return mergeModel(reading(siblings, root));

@@ -128,3 +128,30 @@ for (const [charset, encode] of Object.entries({
     const outcome = computeMergeOutcome(mergeModel(read), {});
     assert.deepEqual(outcome.ready && outcome.plan, { do: 'put', ...stored('k;n ä;2 b;3') });
   });
+
+function mergedFile(contentType: string, base: Buffer, ...versions: Buffer[]) {
+  const [root, ...siblings] = [base, ...versions].map((bytes, at) => {
+    const text = readText(bytes, contentType, { language: 'de' }) ?? assert.fail();
+    if (text.charset === 'utf-8') return sibling(`d${at}:1`, text.value, { contentType });
+    return sibling(`d${at}:1`, bytes.toString('base64'), { encoding: 'base64', contentType, text });
+  });
+  const outcome = computeMergeOutcome(mergeModel(reading(siblings, root)), {});
+  if (!outcome.ready || outcome.plan.do !== 'put') assert.fail('the versions must merge');
+  return Buffer.from(outcome.plan.value, outcome.plan.encoding);
+}
+
+const ansi = (text: string): Buffer => Buffer.from(text, 'latin1');
+
+test('a merged CSV file becomes UTF-8 with a mark if its code page lacks a letter', () => {
+  const [base, mine] = [ansi('k,n\nä,1\nb,2\n'), ansi('k,n\nä,5\nb,2\n')];
+  const merged = mergedFile('text/csv', base, mine, Buffer.from('k,n\nä,1\nb,2\nŁ,3\n'));
+  assert.equal(merged.toString(), '\uFEFFk,n\nä,5\nb,2\nŁ,3\n');
+});
+
+test('a merge does not convert a note from a code page that is only guessed', () => {
+  // "Ключ" in Windows-1251, which a German device takes for Windows-1252.
+  const note = (first: string, last: string): string => `${first}\n\n\xca\xeb\xfe\xf7\n\n${last}\n`;
+  const [base, mine, theirs] = [ansi(note('a', 'b')), ansi(note('one', 'b')), note('a', 'two')];
+  assert.deepEqual(mergedFile('text/plain', base, mine, ansi(theirs)), ansi(note('one', 'two')));
+  assert.equal(mergedFile('text/plain', base, mine, Buffer.from(theirs)).toString(), note('one', 'two'));
+});

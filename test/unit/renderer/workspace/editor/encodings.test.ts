@@ -47,7 +47,7 @@ test('each charset choice previews its decoded text', () => {
     encoder.encode('Привет'),
     encoder.encode('plain'),
     Uint8Array.of(0xff, 0xfe, 0x61, 0),
-    Uint8Array.of(0x50, 0x4b, 3, 4, 0xff),
+    Uint8Array.of(0x50, 0x4b, 3, 4, 20, 0, 0xff),
   ])
     assert.deepEqual(charsetChoices(known), []);
   assert.deepEqual(declaredAs(cafe, 'windows-1250'), {

@@ -123,6 +123,11 @@ test('chunks of any size and other encodings give the same items', async () => {
   const { values } = await read({ 'a.enex': file });
   assert.deepEqual(values.get('attachments/Grüße/image.png')?.bytes, bytes);
   for (const size of [1, 3, 7]) assert.deepEqual((await read({ 'a.enex': file }, size)).values, values);
-  const encoded = [Buffer.from(`\uFEFF${file}`, 'utf16le'), Buffer.from(file.replace('UTF-8', 'ISO-8859-1'), 'latin1')];
+  const encoded = [
+    Buffer.from(`\uFEFF${file}`, 'utf16le'),
+    Buffer.from(file.replace('UTF-8', 'ISO-8859-1'), 'latin1'),
+    // Notepad saves as ANSI without changing the declaration.
+    Buffer.from(file, 'latin1'),
+  ];
   for (const other of encoded) assert.deepEqual((await read({ 'a.enex': other }, 33)).values, values);
 });
