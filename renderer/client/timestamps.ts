@@ -24,11 +24,6 @@ export function formatTimestamp(at: string, nowMs: number, formats = timestampFo
   return format(new Date(at), nowMs, formats, 'start');
 }
 
-/** Formats in full, to confirm a time that the user typed: "Monday, 14 December 2026 at 23:59". */
-export function formatFullTimestamp(ms: number): string {
-  return dateFormat({ dateStyle: 'full', timeStyle: 'short' }).format(ms);
-}
-
 /** Like `formatTimestamp`, for use inside a sentence: "as of yesterday, 16:40". */
 export function formatTimestampInline(at: string, nowMs: number): string {
   return format(new Date(at), nowMs, timestampFormats(), 'inside');

@@ -6,8 +6,7 @@
   import Dialog from '../../ui/dialogs/Dialog.svelte';
   import Field from '../../ui/controls/Field.svelte';
   import Progress from '../../ui/feedback/Progress.svelte';
-  import { formatTimestampInline, formatTimestamp, formatFullTimestamp } from '../../client/timestamps.ts';
-  import { parsePastTime } from './parse-time.ts';
+  import { formatTimestampInline, formatTimestamp } from '../../client/timestamps.ts';
   import { compareNames } from '../../ui/format/name-order.ts';
   import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
   import { visibleText } from '../../../main/shared/visible.ts';
@@ -63,11 +62,6 @@
     undoing: t('titleUndoing'),
     undone: t('titleUndone'),
   };
-  /** Shows how the typed text is interpreted, including the implied time of day. */
-  const hint = $derived.by(() => {
-    const at = parsePastTime(back.time, app.clock.nowMs);
-    return typeof at === 'number' ? formatFullTimestamp(at) : t('timeHint');
-  });
   const {
     restored = 0,
     unchanged = 0,
@@ -124,15 +118,16 @@
 
 <Dialog open title={TITLES[back.phase]} step={back.phase} testid="back-dialog" onClose={close}>
   {#if back.phase === 'choose'}
-    <form class="stack" id="back" onsubmit={preventDefault(() => back.preview())}>
+    <form class="stack" id="back" novalidate onsubmit={preventDefault(() => back.preview())}>
       <p>{t('restoreIntro', { what })}</p>
       <Field
         label={t('time')}
+        type="datetime-local"
+        step="1"
+        max="9999-12-31T23:59"
         bind:value={back.time}
         error={back.timeError}
-        {hint}
         data-testid="back-time"
-        onfocus={({ currentTarget }) => currentTarget.select()}
       />
       <div class="button-row">
         {#each AGO as [words, ms] (words)}<Button onclick={() => void back.preview(Date.now() - ms)}>

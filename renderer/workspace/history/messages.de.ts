@@ -56,8 +56,7 @@ export default {
     titleDone: 'Wiederhergestellt',
     titleUndoing: 'Wird rückgängig gemacht…',
     titleUndone: 'Wiederherstellung rückgängig gemacht',
-    timeHint: 'Zum Beispiel „vor 10 Minuten“, „gestern 16:40“ oder „letzten Montag“',
-    time: 'Zeitpunkt',
+    time: 'Datum und Uhrzeit',
     bulkEdits: 'Vor einer Massenänderung',
     stop: 'Anhalten',
     cancel: 'Abbrechen',
@@ -202,11 +201,8 @@ export default {
       [one] { $count } Zeile entfernt
      *[other] { $count } Zeilen entfernt
     }`,
-    timeUnknown:
-      'Geben Sie einen Zeitpunkt ein, etwa „vor 10 Minuten“, „gestern 16:40“, „letzten Montag“ oder „2026-12-20 16:40“.',
     timeInvalid: 'Geben Sie einen gültigen Zeitpunkt ein.',
     timeInFuture: 'Geben Sie einen Zeitpunkt in der Vergangenheit ein.',
-    todayNeedsTime: 'Geben Sie auch eine Uhrzeit an, etwa „heute 9:00“.',
     alreadyBack: '{ $name } wurde bereits wiederhergestellt oder neu erstellt',
     undeleted: '{ $name } wiederhergestellt',
     undeletedMaybeOld:

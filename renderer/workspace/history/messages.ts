@@ -54,8 +54,7 @@ export const t = translator('history', {
   titleDone: 'Restored',
   titleUndoing: 'Undoing restore…',
   titleUndone: 'Restore undone',
-  timeHint: 'For example, “10 minutes ago”, “yesterday 16:40” or “last Monday”',
-  time: 'Time',
+  time: 'Date and time',
   bulkEdits: 'Before a bulk edit',
   stop: 'Stop',
   cancel: 'Cancel',
@@ -200,10 +199,8 @@ export const t = translator('history', {
     [one] { $count } line removed
    *[other] { $count } lines removed
   }`,
-  timeUnknown: 'Enter a time such as “10 minutes ago”, “yesterday 16:40”, “last Monday” or “2026-12-20 16:40”.',
   timeInvalid: 'Enter a valid date and time.',
   timeInFuture: 'Enter a time in the past.',
-  todayNeedsTime: 'Include a time, such as “today 9:00”.',
   alreadyBack: 'Someone already restored or recreated { $name }',
   undeleted: 'Restored { $name }',
   undeletedMaybeOld: 'Restored { $name } from this device’s latest copy. { $devices } may have a newer version.',

@@ -10,8 +10,7 @@ import { mayBeFileDate } from '../../../main/shared/file-date.ts';
 import type { FieldLabels } from '../../content/columns/field-labels.ts';
 import { describeChange } from './describe-change.ts';
 import { findBulkEdits, timeBefore, writtenSince, type KeyWrite, type RestorePoint } from './bulk-edits.ts';
-import { formatTimestamp } from '../../client/timestamps.ts';
-import { parsePastTime } from './parse-time.ts';
+import { t } from './messages.ts';
 import { displayMessageOf } from '../../client/client.ts';
 import { errorText } from '../../client/error-text.ts';
 import type { FollowJob } from '../../client/follow-job.ts';
@@ -42,9 +41,9 @@ export class FolderRestore {
   #isStopped = false;
 
   phase = $state<RestorePhase>('choose');
-  /** The text of the time field. */
+  /** The value of the date and time field, in local time. It is empty while the field is incomplete. */
   time = $state('');
-  /** The previewed time in wall-clock milliseconds. It is stored because "10 minutes ago" changes its meaning. */
+  /** The previewed time in wall-clock milliseconds. */
   at = $state(0);
   /** The validation error of the time field, set on submit. */
   timeError = $state<string | null>(null);
@@ -62,7 +61,7 @@ export class FolderRestore {
     this.#follow = follow;
     this.bucket = bucket;
     this.keys = keys;
-    this.time = formatTimestamp(new Date(Date.now() - 3_600_000).toISOString(), Date.now());
+    this.time = toFieldValue(Date.now() - 3_600_000);
   }
 
   get details(): RestoreDetails | null {
@@ -73,7 +72,7 @@ export class FolderRestore {
     return this.phase === 'looking' || this.phase === 'running' || this.phase === 'undoing';
   }
 
-  /** Looks for bulk edits to suggest. Errors are ignored, since the user can still type a time. */
+  /** Looks for bulk edits to suggest. Errors are ignored, since the user can still enter a time. */
   async suggest(): Promise<void> {
     const rows: KeyRow[] = [];
     let isWhole = false;
@@ -150,9 +149,9 @@ export class FolderRestore {
 
   /**
    * Previews the restore without writing.
-   * @param at Wall-clock milliseconds, or a validation error. Defaults to the parsed time field.
+   * @param at Wall-clock milliseconds, or a validation error. Defaults to the time field.
    */
-  async preview(at: number | string = parsePastTime(this.time, Date.now())): Promise<void> {
+  async preview(at = this.#enteredTime()): Promise<void> {
     this.timeError = typeof at === 'string' ? at : null;
     if (typeof at === 'string') return;
     this.at = at;
@@ -172,6 +171,12 @@ export class FolderRestore {
         this.found = (await this.#api.restoreChanges({ id })).changes;
         return 'review';
       })) ?? 'choose';
+  }
+
+  #enteredTime(): number | string {
+    const at = new Date(this.time).getTime();
+    if (Number.isNaN(at)) return t('timeInvalid');
+    return at > Date.now() ? t('timeInFuture') : at;
   }
 
   async run(): Promise<void> {
@@ -230,6 +235,11 @@ export class FolderRestore {
     if (error !== undefined) this.error = errorText(error);
     return ended;
   }
+}
+
+/** Formats the start of a minute for a `datetime-local` field. */
+function toFieldValue(ms: number): string {
+  return new Date(ms - new Date(ms).getTimezoneOffset() * 60_000).toISOString().slice(0, 'YYYY-MM-DDTHH:mm'.length);
 }
 
 /** Imported files with similar dates of their own are no bulk edit. */

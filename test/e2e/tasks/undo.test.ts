@@ -10,6 +10,7 @@ import { pathOf, siblingsOf, writeApart } from '../harness/apart.ts';
 import { close, goTo } from '../harness/browser.ts';
 import { soon } from '../harness/polling.ts';
 import { setStage } from '../harness/stage.ts';
+import { timeFieldValue } from '../harness/time-field.ts';
 
 const stage = setStage(1);
 const toast = (page: Page, text: string) => page.locator('[data-sonner-toast]').getByText(text);
@@ -176,7 +177,7 @@ test('going back returns a deleted column, although no record changes', TIMEOUT,
   const opened = await stage.open('#/keys/parts');
   const { page } = opened;
   await folderMenu(page, 'open-back');
-  await page.getByTestId('back-time').fill(new Date(thenMs).toLocaleString('sv-SE'));
+  await page.getByTestId('back-time').fill(timeFieldValue(thenMs));
   await page.getByTestId('back-look').click();
   await page.getByText('Deleted columns to restore: Net price').waitFor();
   await page.getByTestId('back-run').click();
@@ -195,7 +196,7 @@ test('a restore is undone, and a deletion is stopped', TIMEOUT, async () => {
   const opened = await stage.open('#/keys/shelf');
   const { page } = opened;
   await folderMenu(page, 'open-back');
-  await page.getByTestId('back-time').fill(new Date(thenMs).toLocaleString('sv-SE'));
+  await page.getByTestId('back-time').fill(timeFieldValue(thenMs));
   for (const testid of ['back-look', 'back-run', 'back-done', 'back-close']) await page.getByTestId(testid).click();
   await holds('shelf', ['Old']);
   await undo(page, 'Undone: Restore to an earlier time');

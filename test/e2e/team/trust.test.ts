@@ -13,6 +13,7 @@ import { assertAccessible, close, goTo, keepNotice, type OpenWindow } from '../h
 import { soon } from '../harness/polling.ts';
 import { ALONE, setStage, writer } from '../harness/stage.ts';
 import { screenshotThemes } from '../harness/story.ts';
+import { timeFieldValue } from '../harness/time-field.ts';
 
 const stage = setStage(3);
 const member = (index: number): RunningMember => stage.member(index);
@@ -143,13 +144,11 @@ test('a folder can be restored to an earlier time, and the restore undone', TIME
   const { page } = opened;
   await page.getByTestId('bucket-menu').click();
   await page.getByTestId('open-back').click();
-  const then = new Date(thenMs);
-  const two = (number: number): string => String(number).padStart(2, '0');
-  await page
-    .getByTestId('back-time')
-    .fill(
-      `${then.getFullYear()}-${two(then.getMonth() + 1)}-${two(then.getDate())} ${two(then.getHours())}:${two(then.getMinutes())}:${two(then.getSeconds())}`,
-    );
+  await page.getByTestId('back-time').clear();
+  await page.getByTestId('back-look').click();
+  await page.getByText('Enter a valid date and time.').waitFor();
+  await page.getByTestId('back-time').fill(timeFieldValue(thenMs));
+  await screenshotThemes(page, 'go-back-time');
   await page.getByTestId('back-look').click();
   await page.getByTestId('back-preview').filter({ hasText: '3 items will change' }).waitFor();
   await screenshotThemes(page, 'go-back');

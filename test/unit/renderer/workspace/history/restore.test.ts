@@ -1,4 +1,4 @@
-/** Tests parsing typed times and restoring a folder to a time. */
+/** Tests restoring a folder to a time. */
 import '../../svelte-modules.ts';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -8,7 +8,6 @@ import { dateLocale } from '../../../../../renderer/ui/format/date-format.ts';
 import { describeChange } from '../../../../../renderer/workspace/history/describe-change.ts';
 import { findBulkEdits, timeBefore } from '../../../../../renderer/workspace/history/bulk-edits.ts';
 import { timestampFormats, formatTimestamp } from '../../../../../renderer/client/timestamps.ts';
-import { parsePastTime } from '../../../../../renderer/workspace/history/parse-time.ts';
 
 const READ = { context: 'c', replies: [], needed: 1, acks: 1 } as const;
 const { FolderRestore } = await import('../../../../../renderer/workspace/history/restore.svelte.ts');
@@ -46,99 +45,27 @@ test('a version is labelled with its day and time', () => {
   assert.equal(formatTimestamp('?', NOW), 'Unknown time');
 });
 
-test('a displayed time can be typed back in', () => {
-  for (const at of TIMES) {
-    for (const formats of [undefined, WHOLE_DAY, HALF_DAYS])
-      assert.equal(parsePastTime(formatTimestamp(at.toISOString(), NOW, formats), NOW), at.getTime());
-  }
+test('the time field starts an hour ago, and is read in local time', async (context) => {
+  context.mock.timers.enable({ apis: ['Date'], now: NOW + 5_000 });
+  const calls = api();
+  const back = new FolderRestore(calls, follow, 'b', null);
+  assert.equal(back.time, '2026-12-21T08:30');
+  back.time = '2026-07-02T16:40:07';
+  await back.preview();
+  assert.equal(calls.asked[0]?.at, new Date(2026, 6, 2, 16, 40, 7).toISOString());
 });
 
-/** The current time is Monday, 21 December 2026, 9:30. */
-const MEANT: readonly [
-  typed: string,
-  ...at: readonly [year: number, month: number, day: number, hour: number, minute: number],
-][] = [
-  ['10 minutes ago', 2026, 12, 21, 9, 20],
-  ['half an hour ago', 2026, 12, 21, 9, 0],
-  ['an hour and a half ago', 2026, 12, 21, 8, 0],
-  ['2h ago', 2026, 12, 21, 7, 30],
-  ['three days ago', 2026, 12, 18, 9, 30],
-  ['two days ago at 4pm', 2026, 12, 19, 16, 0],
-  ['a month ago', 2026, 11, 21, 9, 30],
-  ['half a day ago', 2026, 12, 20, 21, 30],
-  ['1.5 days ago', 2026, 12, 19, 21, 30],
-  ['half a month ago', 2026, 12, 6, 9, 30],
-  ['an hour and 10 minutes ago', 2026, 12, 21, 8, 20],
-  ['last week', 2026, 12, 14, 9, 30],
-  ['yesterday evening at 8', 2026, 12, 20, 20, 0],
-  ['last night at 2:15', 2026, 12, 21, 2, 15],
-  ['last night at 11pm', 2026, 12, 20, 23, 0],
-  ['this morning at 8', 2026, 12, 21, 8, 0],
-  ['16.40', 2026, 12, 20, 16, 40],
-  ['yesterday 4:40 pm', 2026, 12, 20, 16, 40],
-  ['Yesterday, 4.40 p.m.', 2026, 12, 20, 16, 40],
-  ['16:40 yesterday', 2026, 12, 20, 16, 40],
-  ['yesterday at noon', 2026, 12, 20, 12, 0],
-  ['yesterday 16', 2026, 12, 20, 16, 0],
-  ['4:40PM', 2026, 12, 20, 16, 40],
-  ['9:00', 2026, 12, 21, 9, 0],
-  ['sat 9:00', 2026, 12, 19, 9, 0],
-  ['last Monday at 9', 2026, 12, 14, 9, 0],
-  ['21.12. 9:00', 2026, 12, 21, 9, 0],
-  ['22.12. 16:40', 2025, 12, 22, 16, 40],
-  ['3.12.2025 16:40', 2025, 12, 3, 16, 40],
-  ['3/12 16:40', 2026, 12, 3, 16, 40],
-  ['12/13/25 4:40 pm', 2025, 12, 13, 16, 40],
-  ['Dec 3rd at 4pm', 2026, 12, 3, 16, 0],
-  ['3 march 14:02', 2026, 3, 3, 14, 2],
-  ['2026-12-20T16:40', 2026, 12, 20, 16, 40],
-  ['2026-3-2 16:40', 2026, 3, 2, 16, 40],
-];
-
-test('a time is read as people type it', () => {
-  for (const [typed, year, month, day, hour, minute] of MEANT) {
-    assert.equal(parsePastTime(typed, NOW, false), new Date(year, month - 1, day, hour, minute).getTime(), typed);
-  }
-  assert.equal(parsePastTime('3/12 16:40', NOW, true), new Date(2026, 2, 12, 16, 40).getTime(), 'the month is first');
-});
-
-test('a day without a time means the end of that day', () => {
-  for (const [typed, day] of [
-    ['yesterday', 20],
-    ['last Monday', 14],
-    ['monday', 14],
-    ['sunday', 20],
-    ['2026-12-20', 20],
-    ['Dec 20', 20],
-    ['20.12', 20],
-    ['last night', 20],
-    ['yesterday evening', 20],
+test('incomplete and future times are refused with a reason', async () => {
+  const calls = api();
+  const back = new FolderRestore(calls, follow, 'b', null);
+  for (const [time, reason] of [
+    ['', 'Enter a valid date and time.'],
+    ['2999-01-01T00:00', 'Enter a time in the past.'],
   ] as const) {
-    assert.equal(parsePastTime(typed, NOW), new Date(2026, 11, day + 1).getTime() - 1, typed);
+    back.time = time;
+    await back.preview();
+    assert.deepEqual([back.phase, back.timeError, calls.asked], ['choose', reason, []]);
   }
-  assert.equal(parsePastTime('yesterday morning', NOW), new Date(2026, 11, 20, 12).getTime() - 1);
-  assert.equal(
-    parsePastTime('a month ago', new Date(2026, 11, 31, 9, 30).getTime()),
-    new Date(2026, 10, 30, 9, 30).getTime(),
-    'November has no 31st',
-  );
-});
-
-test('invalid and future times are refused with a reason', () => {
-  for (const wrong of ['', 'soon', 'someday 16:40', 'next monday', '10 apples ago'])
-    assert.match(String(parsePastTime(wrong, NOW)), /Enter a time such as/, wrong);
-  for (const wrong of [
-    'yesterday 16:40 pm',
-    'yesterday 25:00',
-    '16:70',
-    '2026-02-30 10:00',
-    '2026-12-20 24:00',
-    '31.2. 10:00',
-  ])
-    assert.match(String(parsePastTime(wrong, NOW)), /valid date and time/, wrong);
-  for (const wrong of ['today 16:40', '21.12. 16:40', '2026-12-22 10:00'])
-    assert.match(String(parsePastTime(wrong, NOW)), /time in the past/, wrong);
-  assert.match(String(parsePastTime('today', NOW)), /Include a time/);
 });
 
 /** Records written one second apart. */
@@ -227,7 +154,7 @@ test('histories reveal the exact start of a hidden bulk edit', async () => {
   const { beforeMs } = back.bulkEdits.at(-1) ?? assert.fail();
   await back.preview(beforeMs);
   assert.deepEqual([back.at, calls.asked[0]?.at], [beforeMs, new Date(beforeMs).toISOString()]);
-  back.time = '2026-03-02 16:40';
+  back.time = '2026-03-02T16:40';
   assert.equal(back.at, beforeMs, 'typing another time must not change the current preview');
 });
 
@@ -311,10 +238,7 @@ function api() {
 test('a folder restore can be previewed, run and undone', async () => {
   const calls = api();
   const back = new FolderRestore(calls, follow, 'b', null);
-  back.time = 'soon';
-  await back.preview();
-  assert.deepEqual([back.phase, back.timeError === null, calls.asked.length], ['choose', false, 0]);
-  back.time = '2026-03-02 16:40';
+  back.time = '2026-03-02T16:40';
   await back.preview();
   assert.deepEqual([back.phase, back.found.length], ['review', 1]);
   await back.run();
