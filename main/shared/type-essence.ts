@@ -10,3 +10,7 @@ export function essenceOf(contentType: string): string {
 export function charsetOf(contentType = ''): string | undefined {
   return /;\s*charset\s*=\s*"?([^\s";]+)/i.exec(contentType)?.[1];
 }
+
+export function isJsonType(contentType: string): boolean {
+  return contentType === 'application/json' || /[/+]json$/.test(essenceOf(contentType));
+}

@@ -57,7 +57,3 @@ function hasControls(bytes: Uint8Array, limit: number): boolean {
 function isMostlyText(text: string): boolean {
   return !UNASSIGNED.test(text) && (text.match(TEXT_CHARACTERS)?.length ?? 0) >= TEXT_SHARE * text.length;
 }
-
-export function isJsonType(contentType: string): boolean {
-  return contentType === 'application/json' || /[/+]json$/.test(essenceOf(contentType));
-}

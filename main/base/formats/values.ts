@@ -5,7 +5,7 @@ import type { ReadSibling } from '../../../p2p/index.ts';
 import { writeTraits } from '../../../p2p/write-id.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { Encoding } from '../../contract/index.ts';
-import { isJsonType } from './charset.ts';
+import { isJsonType } from '../../shared/type-essence.ts';
 import { hashOfBytes } from './content-hash.ts';
 import { decodeManifest } from './manifest.ts';
 import { isWellFormed } from './names.ts';

@@ -1,6 +1,6 @@
 /** Reads the time of expiry from a record's field. Every device must find the same time, in any time zone. */
 import type { ReadSibling } from '../../../p2p/index.ts';
-import { isJsonType } from '../../base/formats/charset.ts';
+import { isJsonType } from '../../shared/type-essence.ts';
 import { parseJson } from '../../base/formats/parse.ts';
 import { parseTimestamp } from '../../base/formats/timestamp.ts';
 import { utf8TextOf } from '../moves/record/counted.ts';

@@ -1,7 +1,7 @@
 /** Reads from a record's history which value a merge chose over a person's. Notices store no values. */
 import { asLastChanged, covers, type HistoryOutcome, type ReadSibling } from '../../../p2p/index.ts';
 import { isByMember } from '../../../p2p/write-id.ts';
-import { isJsonType } from '../../base/formats/charset.ts';
+import { isJsonType } from '../../shared/type-essence.ts';
 import { dotOf, isLive } from '../../base/formats/versions.ts';
 import type { ColumnSpec, MergeChoice } from '../../contract/index.ts';
 import { hasTrait } from '../../shared/fields/column-types.ts';

@@ -37,7 +37,7 @@ import { UNSIZED_KEYS } from '../../base/engine/groups.ts';
 import { isSameKey, keyId } from '../../shared/same-key.ts';
 import { listTitles } from '../folders/titles.ts';
 import type { FolderTitles } from '../../shared/folder-titles.ts';
-import { isJsonType } from '../../base/formats/charset.ts';
+import { isJsonType } from '../../shared/type-essence.ts';
 import { bodyColumn, titleColumn } from '../../shared/columns/roles.ts';
 import { listSchemas, readSchema } from '../columns/schemas.ts';
 import type { Mode } from '../index-queries/question.ts';

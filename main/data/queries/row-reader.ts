@@ -8,7 +8,7 @@ import { createYielder, expectWithRetry } from '../../base/engine/backoff.ts';
 import { inBatches } from '../../base/engine/batches.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { groupsOf } from '../../base/engine/groups.ts';
-import { isJsonType } from '../../base/formats/charset.ts';
+import { isJsonType } from '../../shared/type-essence.ts';
 import { fileFactsOf } from '../../base/formats/manifest.ts';
 import { KEYS_LIMIT_MAX } from '../../base/formats/schemas.ts';
 import type { KeyName, RecordRow } from '../../contract/index.ts';

@@ -2,7 +2,8 @@
 import { isUtf8 } from 'node:buffer';
 import { isInternalBucket, type ReadOutcome, type ReadSibling } from '../../../p2p/index.ts';
 import { isByMember } from '../../../p2p/write-id.ts';
-import { isJsonType, readText } from '../../base/formats/charset.ts';
+import { readText } from '../../base/formats/charset.ts';
+import { isJsonType } from '../../shared/type-essence.ts';
 import { fileFactsOf } from '../../base/formats/manifest.ts';
 import { hasFileExtension } from '../../base/formats/name-type.ts';
 import { hasSameValue } from '../../base/formats/values.ts';

@@ -6,7 +6,7 @@ import { expectWithRetry } from '../../base/engine/backoff.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { asLastChanged, type GetPolicyName, type ListOutcome, type ReadOutcome } from '../../../p2p/index.ts';
 import { unlessUnreachable } from '../../base/engine/outcomes.ts';
-import { isJsonType } from '../../base/formats/charset.ts';
+import { isJsonType } from '../../shared/type-essence.ts';
 import type { KeyName, RecordPage, RecordRow } from '../../contract/index.ts';
 import { isLateEdit, withoutLateEdits } from '../moves/late/late-edits.ts';
 import { movePortsOf } from '../moves/ports.ts';

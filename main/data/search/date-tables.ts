@@ -7,7 +7,7 @@
  *
  * Each sibling of a key has its own rows.
  */
-import { isJsonType } from '../../base/formats/charset.ts';
+import { isJsonType } from '../../shared/type-essence.ts';
 import { parseJson } from '../../base/formats/parse.ts';
 import type { Share } from '../index-queries/question.ts';
 import type { Sql } from './link-tables.ts';

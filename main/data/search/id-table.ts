@@ -7,7 +7,7 @@
  *     unlisted_ids   the ids in cells that lack their entry, or their place in the list that the entry names
  */
 import { IDS_BUCKET } from '../../../p2p/index.ts';
-import { isJsonType } from '../../base/formats/charset.ts';
+import { isJsonType } from '../../shared/type-essence.ts';
 import { parseJson } from '../../base/formats/parse.ts';
 import { parseRecordId } from '../../shared/record-id.ts';
 import { idOfEntry, isListKey, listKeyOf, parseEntry, parseIdList } from '../ids/registry-format.ts';

@@ -1,6 +1,7 @@
 /** Extracts the searchable text of a value: the lines of a text, or the fields of a record. */
 import { parseSource, type SourceNode } from '../../shared/merge/json-source.ts';
-import { isJsonType, readText } from '../../base/formats/charset.ts';
+import { readText } from '../../base/formats/charset.ts';
+import { isJsonType } from '../../shared/type-essence.ts';
 import { looseMatchesIn, spellingInLine, type LooseQuery } from '../../shared/search/loose.ts';
 import { begunWords, foldingsOf, placeIn, type QueryWord } from '../../shared/search/words.ts';
 

@@ -10,7 +10,7 @@ import { contextOfToken, covers, difference, type ReadOutcome, type ReadSibling 
 import { asLastChanged, type CausalContext, union, unionOf, withLastChange, withoutMarks } from '../../../p2p/index.ts';
 import { createWriteId, hasWriteId } from '../../../p2p/write-id.ts';
 import type { Keys } from '../../base/engine/keys.ts';
-import { isJsonType } from '../../base/formats/charset.ts';
+import { isJsonType } from '../../shared/type-essence.ts';
 import { decodeValue } from '../../base/formats/values.ts';
 import { covering, dotOf, hashOfParts, isLive } from '../../base/formats/versions.ts';
 import { ApiError } from '../../contract/api-error.ts';

@@ -10,7 +10,7 @@ import { createYielder } from '../../base/engine/backoff.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { UNSIZED_KEYS } from '../../base/engine/groups.ts';
 import { type Keys, openKeys } from '../../base/engine/keys.ts';
-import { isJsonType } from '../../base/formats/charset.ts';
+import { isJsonType } from '../../shared/type-essence.ts';
 import { essenceOf } from '../../shared/content-type.ts';
 import { type JobProgress, type KeyFailure, NO_PROGRESS, withGroup } from '../../base/runtime/job-progress.ts';
 import type { Job } from '../../base/runtime/job.ts';

@@ -1,5 +1,5 @@
 /** Compares an imported file with stored versions and with its base. */
-import { isJsonType } from '../../base/formats/charset.ts';
+import { isJsonType } from '../../shared/type-essence.ts';
 import { hashOfBytes } from '../../base/formats/content-hash.ts';
 import { parseSoleRecord } from '../../data/records/patch.ts';
 import type { Version } from '../../data/undo/journal.ts';

@@ -7,7 +7,7 @@ import { ApiError } from '../../contract/api-error.ts';
 import type { ImportApp, ImportCounts, KeyName, LeftOutFile, LeftOutReason } from '../../contract/index.ts';
 import { syncFolder } from '../../base/disk/durable.ts';
 import { readFileState } from '../../base/disk/local-file.ts';
-import { isJsonType } from '../../base/formats/charset.ts';
+import { isJsonType } from '../../shared/type-essence.ts';
 import { essenceOf } from '../../shared/content-type.ts';
 import { hashOfBytes } from '../../base/formats/content-hash.ts';
 import { FILE_BYTES_MAX, isFileType } from '../../base/formats/manifest.ts';

@@ -4,7 +4,7 @@
  */
 import { buffer } from 'node:stream/consumers';
 import { VALUE_BYTES_MAX } from '../../../p2p/bounds.ts';
-import { isJsonType } from '../../base/formats/charset.ts';
+import { isJsonType } from '../../shared/type-essence.ts';
 import { hasMovementsOf, parseDecimal } from '../../base/formats/movements.ts';
 import { utf8TextOf } from '../../data/moves/record/counted.ts';
 import { isFollowedIn } from '../../data/moves/ports.ts';

@@ -9,7 +9,7 @@ import { ApiError } from '../../contract/api-error.ts';
 import { OfflineDeviceCollector } from '../../base/engine/away.ts';
 import { everyKey, listIndexPages, readKeysInGroups, type Walk } from '../../base/engine/every-key.ts';
 import { createYielder, expectWithRetry } from '../../base/engine/backoff.ts';
-import { isJsonType } from '../../base/formats/charset.ts';
+import { isJsonType } from '../../shared/type-essence.ts';
 import { encodeValue } from '../../base/formats/values.ts';
 import { resolveRecordOrigin } from '../../data/moves/identity.ts';
 import { movePortsOf } from '../../data/moves/ports.ts';

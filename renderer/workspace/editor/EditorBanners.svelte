@@ -15,7 +15,6 @@
   import { offerUndo } from './drafts/undo-discard.ts';
   import { notify } from '../../ui/feedback/notices.ts';
   import { hrefOf } from '../../context/router.svelte.ts';
-  import { charsetChoices } from '../../client/charsets.ts';
   import TitleQuestion from './title/TitleQuestion.svelte';
   import { t } from './messages.ts';
 
@@ -38,11 +37,6 @@
     const labels = disputed.map((field) => visible(declared.get(field)?.spec.label ?? field));
     return t.rich('fieldsInConflict', { fields: labels.join(', ') });
   });
-  const charsets = $derived(
-    entry.readAs !== null && entry.current?.encoding === 'base64'
-      ? charsetChoices(fromBase64(entry.current.value ?? ''))
-      : [],
-  );
 
   /** Edits that were unsaved when this device became a reader. */
   const isStranded = $derived(app.isReader && (entry.dirty || entry.invalidInputs.length > 0));
@@ -77,11 +71,17 @@
     {t(entry.readAs.isGuess ? 'charsetGuessed' : 'charsetDeclared', { charset: entry.readAs.charset })}
     {#if !app.isReader}{t('savedAsUtf8')}{/if}
     {#snippet actions()}
-      {#if charsets.length > 0 && !entry.dirty && !app.isReader}<CharsetSelect
-          choices={charsets}
-          chosen={entry.readAs?.charset ?? ''}
-          onChoose={choose}
-        />{/if}
+      {#if entry.current?.encoding === 'base64' && !entry.dirty && !app.isReader}
+        <!-- The tables of the code pages are large, and few files need them. -->
+        {#await import('../../client/charsets.ts') then { charsetChoices }}
+          {const choices = $derived(charsetChoices(fromBase64(entry.current.value ?? '')))}
+          {#if choices.length > 0}<CharsetSelect
+              {choices}
+              chosen={entry.readAs?.charset ?? ''}
+              onChoose={choose}
+            />{/if}
+        {/await}
+      {/if}
     {/snippet}
   </Banner>
 {/if}

@@ -4,7 +4,7 @@ import { asLastChanged, type CausalContext, EMPTY_CONTEXT, only, union, unionOf 
 import { type ReadOutcome, type ReadSibling, withLastChange } from '../../../../p2p/index.ts';
 import { createWriteId } from '../../../../p2p/write-id.ts';
 import { unlessRefused } from '../../../base/engine/outcomes.ts';
-import { isJsonType } from '../../../base/formats/charset.ts';
+import { isJsonType } from '../../../shared/type-essence.ts';
 import type { CountedRead } from '../../../base/formats/entity-tags.ts';
 import { contextOf, covering, dotOf, hashOfParts } from '../../../base/formats/versions.ts';
 import type { KeyName } from '../../../contract/index.ts';

@@ -5,7 +5,7 @@ import { readSchema } from '../../../data/columns/schemas.ts';
 import type { ColumnSpec, SchemaChange } from '../../../contract/index.ts';
 import type { Engine } from '../../../base/engine/engine.ts';
 import { openKeys } from '../../../base/engine/keys.ts';
-import { isJsonType } from '../../../base/formats/charset.ts';
+import { isJsonType } from '../../../shared/type-essence.ts';
 import { hasChoices } from '../../../shared/columns/choices.ts';
 import { cellToText, isEmpty, type Cell } from '../../../shared/fields/cell.ts';
 import { toExportedCell, recordIn } from '../record-row.ts';
