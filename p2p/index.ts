@@ -19,7 +19,6 @@ export {
   withWrite,
 } from './causality/causal-context.ts';
 export type { CausalContext } from './causality/causal-context.ts';
-export { EARLIER_TOKEN_CHARS_MAX } from './bounds.ts';
 export { copyWithHeadroom } from './bytes/headroom.ts';
 export { compareText } from './bytes/text-order.ts';
 export { dotName, parseDot } from './causality/dot.ts';
@@ -46,7 +45,7 @@ export { extendCover } from './listing/cover.ts';
 export { admitMember, isSignedIn } from './membership/admission.ts';
 export { decodeBucketRecord, HISTORY_DAYS_MAX, HISTORY_VERSIONS_MAX } from './membership/bucket-registry.ts';
 export { KEPT_SETTINGS_ROW, MEMBER_ROW } from './membership/local-member.ts';
-export { type Feature, FEATURE_LEVELS, LEVEL, levelOfOlderRelease } from './membership/level.ts';
+export { LEVEL } from './membership/level.ts';
 export { addressesToAdvertise, announcedAddresses, isRelayMark, relayMark } from './membership/listen-addresses.ts';
 export type { MemberSnapshot, OwnProfile, MembershipState } from './membership/local-member.ts';
 export { decodeRecord, isEarlyLeave } from './membership/member-record.ts';

@@ -1,5 +1,5 @@
 /** Admits devices to the team: writes invites, answers the devices that present one, and accepts pairing. */
-import { addressesToAdvertise, type MemberId, type Team } from '../../p2p/index.ts';
+import { addressesToAdvertise, LEVEL, type MemberId, type Team } from '../../p2p/index.ts';
 import { adapterCache } from '../../p2p/libp2p/adapters.ts';
 import type { Engine, JoinHandler, Membership, Parts } from '../base/engine/engine.ts';
 import { toIso } from '../base/engine/outcomes.ts';
@@ -21,7 +21,6 @@ export interface AdmissionInit {
   readonly team: Team;
   readonly self: MemberId;
   readonly invites: Invites;
-  readonly level: TeamLevel;
   readonly relay: RelaySetting;
   readonly network: TeamNetwork;
   readonly mdns: boolean;
@@ -36,7 +35,7 @@ const PAIRING_INVITE_MS = 2 * 60_000;
 
 /** @param access `undefined` while access is off. */
 export async function issueInvite(
-  { parts, engine, team, self, invites, level, relay, network }: AdmissionInit,
+  { parts, engine, team, self, invites, relay, network }: AdmissionInit,
   expiresInMs: number,
   access: Access | undefined,
   madeFor?: MemberId,
@@ -52,7 +51,7 @@ export async function issueInvite(
     ...relaysForInvite(engine, self),
   ];
   // An older device that pairs must get as far as joining, so that this side can show why it was refused.
-  const needed = madeFor === undefined ? level.current() : 0;
+  const needed = madeFor === undefined ? LEVEL : 0;
   const text = parts.encodeInvite({
     ...issued,
     teamId: team.id,
@@ -87,7 +86,8 @@ export function joinHandler(membership: Membership, invites: Invites, level: Tea
       const access = await invites.readInviteAccess(inviteId);
       const admitted = access && (await membership.engine.execute({ kind: 'admit', member: joiner, access }));
       if (admitted?.kind !== 'granted') return undefined;
-      await level.announceFor(joiner, understood);
+      // A reader cannot write its own marker.
+      await level.mark(joiner);
       log('info', 'A device was let in by an invite.', { joiner });
       return membership.admit(joiner);
     },

@@ -82,7 +82,7 @@ export async function openTeam(scope: Scope, init: TeamInit): Promise<OpenTeam> 
     bootNonce: store.identity.bootNonce,
     join: joinHandler(membership, invites, level, scope.log),
   });
-  const admission = { parts, engine, team, self, invites, level, relay, network, mdns: options.mdns };
+  const admission = { parts, engine, team, self, invites, relay, network, mdns: options.mdns };
   return {
     membership,
     network,

@@ -10,7 +10,7 @@ export function isSetUp(engine: Pick<Engine, 'bucketSettings'>, bucket: Internal
   return engine.bucketSettings(bucket) !== DEFAULT_SETTINGS;
 }
 
-/** Gives the bucket its first settings. Call this before a write, once the team has reached the feature's level. */
+/** Gives the bucket its first settings. Call this before a write. */
 export async function setUp(
   engine: Pick<Engine, 'execute' | 'clock' | 'bucketSettings'>,
   bucket: InternalBucketName,

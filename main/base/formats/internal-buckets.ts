@@ -8,7 +8,7 @@ import {
   PARTS_BUCKET,
   TRASH_BUCKET,
 } from '../../../p2p/buckets.ts';
-import type { BucketSettings, Feature } from '../../../p2p/index.ts';
+import type { BucketSettings } from '../../../p2p/index.ts';
 
 export interface InternalBucket {
   readonly holds: string;
@@ -16,11 +16,6 @@ export interface InternalBucket {
   readonly settings: BucketSettings;
   /** The access that the feature's own calls need for a change. With `null`, clients can neither read nor write. */
   readonly needs: 'editor' | 'admin' | null;
-  /** Below the level of the feature, a restore skips the bucket, and reports the failure if there is one. */
-  readonly level: {
-    readonly feature: Feature;
-    readonly failure: 'commentsNotImported' | 'peopleNotImported' | null;
-  } | null;
   /** The bucket's position in the backup of a team. */
   readonly teamBackup: 'first' | 'any' | 'last' | 'never';
   /** The backup of one bucket includes the keys that concern it. */
@@ -39,7 +34,7 @@ export const TITLES_BUCKET = '.ringleaf-titles';
 /** Every device has the bucket, so that its feature works offline. */
 const EVERYWHERE: BucketSettings = { ...DEFAULT_SETTINGS, n: 'all', w: 2 };
 const LOCAL_READS: BucketSettings = { ...EVERYWHERE, r: 1, historyVersions: 0 };
-/** With `merging: 'people'`, older releases leave siblings alone instead of merging them as text. */
+/** With `merging: 'people'`, members leave siblings alone instead of merging them as text. */
 const REGISTERS: BucketSettings = { ...EVERYWHERE, merging: 'people' };
 
 export const INTERNAL_BUCKETS = {
@@ -47,7 +42,6 @@ export const INTERNAL_BUCKETS = {
     holds: 'columns and views',
     settings: REGISTERS,
     needs: 'editor',
-    level: null,
     teamBackup: 'any',
     inBucketBackup: true,
   },
@@ -56,7 +50,6 @@ export const INTERNAL_BUCKETS = {
     holds: 'comments, and who has read them',
     settings: { ...LOCAL_READS, merging: 'people' },
     needs: 'editor',
-    level: { feature: 'comments', failure: 'commentsNotImported' },
     teamBackup: 'last',
     inBucketBackup: true,
   },
@@ -64,7 +57,6 @@ export const INTERNAL_BUCKETS = {
     holds: 'the movements of counts',
     settings: { ...EVERYWHERE, historyVersions: 0, merging: 'auto' },
     needs: 'editor',
-    level: null,
     teamBackup: 'any',
     inBucketBackup: false,
   },
@@ -72,7 +64,6 @@ export const INTERNAL_BUCKETS = {
     holds: 'automatic deletion rules',
     settings: REGISTERS,
     needs: 'admin',
-    level: null,
     teamBackup: 'any',
     inBucketBackup: false,
   },
@@ -81,7 +72,6 @@ export const INTERNAL_BUCKETS = {
     holds: 'where folders were moved to',
     settings: { ...LOCAL_READS, resolution: 'lww' },
     needs: 'editor',
-    level: null,
     teamBackup: 'never',
     inBucketBackup: false,
   },
@@ -89,7 +79,6 @@ export const INTERNAL_BUCKETS = {
     holds: 'where the records with permanent ids are',
     settings: { ...LOCAL_READS, resolution: 'lww' },
     needs: 'editor',
-    level: null,
     teamBackup: 'any',
     inBucketBackup: true,
   },
@@ -97,7 +86,6 @@ export const INTERNAL_BUCKETS = {
     holds: 'what imports have written',
     settings: { ...EVERYWHERE, resolution: 'lww', historyVersions: 0 },
     needs: 'editor',
-    level: null,
     teamBackup: 'any',
     inBucketBackup: false,
   },
@@ -106,7 +94,6 @@ export const INTERNAL_BUCKETS = {
     holds: 'where keys were moved to',
     settings: { ...LOCAL_READS, merging: 'auto' },
     needs: 'editor',
-    level: null,
     teamBackup: 'first',
     inBucketBackup: true,
   },
@@ -115,7 +102,6 @@ export const INTERNAL_BUCKETS = {
     holds: 'the parts of files',
     settings: { ...DEFAULT_SETTINGS, resolution: 'lww', historyVersions: 0 },
     needs: null,
-    level: null,
     teamBackup: 'any',
     inBucketBackup: true,
   },
@@ -123,25 +109,21 @@ export const INTERNAL_BUCKETS = {
     holds: 'former names of people',
     settings: REGISTERS,
     needs: 'editor',
-    level: { feature: 'people', failure: 'peopleNotImported' },
     teamBackup: 'any',
     inBucketBackup: true,
   },
-  // It needs no level, because older releases index every bucket, which does no harm.
   [SEARCH_BUCKET]: {
     holds: 'search settings',
     settings: REGISTERS,
     needs: 'admin',
-    level: null,
     teamBackup: 'any',
     inBucketBackup: true,
   },
-  // A restore renames no team. Older releases replicate the bucket and show the first name, so it needs no level.
+  // A restore renames no team.
   [TEAM_BUCKET]: {
     holds: 'the team’s title',
     settings: REGISTERS,
     needs: 'admin',
-    level: null,
     teamBackup: 'never',
     inBucketBackup: false,
   },
@@ -150,7 +132,6 @@ export const INTERNAL_BUCKETS = {
     holds: 'titles of top-level folders',
     settings: REGISTERS,
     needs: 'editor',
-    level: { feature: 'titles', failure: null },
     teamBackup: 'any',
     inBucketBackup: true,
   },
@@ -158,7 +139,6 @@ export const INTERNAL_BUCKETS = {
     holds: 'what was emptied from the Trash',
     settings: { ...LOCAL_READS, resolution: 'lww' },
     needs: null,
-    level: null,
     teamBackup: 'never',
     inBucketBackup: false,
   },

@@ -3,7 +3,7 @@ import { keyTexts } from '../connection/titled-rows.ts';
 import type { InviteInfo, KeyPage, MemberInfo, Result, Status } from '../../contract/index.ts';
 import { isStranded } from '../../shared/stranded.ts';
 import { formatAuthor } from '../../base/formats/author.ts';
-import { outdatedDevices } from '../../shared/outdated-devices.ts';
+import { isOutdated } from '../../shared/outdated-devices.ts';
 import { formatMemberNames, warnOfIndexGaps } from '../output/absent.ts';
 import type { MemberApi } from '../connection/api.ts';
 import { CliError, type ExitCode } from '../exit-codes.ts';
@@ -123,18 +123,20 @@ function safetyText({ closing, safety = closing }: Pick<Status, 'closing'> & Par
   return `${isSafe ? 'yes' : 'no'}: ${detail}`;
 }
 
+const UPDATE = 'update it to sync';
 const TURN_ON = 'turn it on to sync its data';
 
 /** Scripts rely on the piped wording, so only a terminal changes the advice. */
 async function absentRows(
   call: Invocation,
-  { reaping, copies }: Status,
+  { reaping, copies, level }: Status,
 ): Promise<readonly (readonly [string, string])[]> {
   if (reaping.absent === undefined) return [];
   const all = await call.api.members({});
   return reaping.absent.map(({ member, name, days }) => {
     const person = all.find(({ memberId }) => memberId === member)?.person ?? null;
     const device = showName(person === null ? name : `${name} (${person})`);
+    if (isOutdated(level, member)) return ['absent', `${device}, for ${days} days; ${UPDATE}`];
     if (process.stdout.isTTY && isStranded(copies)) return ['absent', `${device}, for ${days} days; ${TURN_ON}`];
     return [
       'absent',
@@ -144,13 +146,16 @@ async function absentRows(
 }
 
 /** Only a terminal shows these rows. Scripts have `--json`. */
-async function riskRows(call: Invocation, { copies, reaping, transfers, team }: Status): Promise<readonly string[][]> {
+async function riskRows(
+  call: Invocation,
+  { copies, reaping, transfers, team, level }: Status,
+): Promise<readonly string[][]> {
   if (!process.stdout.isTTY || team === null) return [];
   const rows = transfers.waitingFor ? [['sync waits for', await formatMemberNames(call, transfers.waitingFor)]] : [];
   if (copies === undefined) return rows;
   const { absent, partitions, fewest } = copies;
   const adviceFor = (member: string): string =>
-    isStranded(copies) ? TURN_ON : `if it is lost: ringleaf remove ${member}`;
+    isOutdated(level, member) ? UPDATE : isStranded(copies) ? TURN_ON : `if it is lost: ringleaf remove ${member}`;
   const short = `too few in ${partitions} of ${team.partitions} partitions`;
   return [
     ...rows,
@@ -173,25 +178,9 @@ function accessRows({ teamAccess }: Partial<Status>): readonly (readonly [string
 
 function levelRows({ level, version }: Status): readonly (readonly [string, string | number])[] {
   if (level === undefined) return [];
-  const tooOld = {
-    files: 'it cannot open newer large files',
-    identity: 'it can confuse records that have had one key',
-    acts: 'it can revert a move or a deletion that was made offline',
-    bases: 'it can misread exported spreadsheets, and cannot calculate KEY()',
-  };
-  const awaited = {
-    files: 'sending only the changes of files and emptying the Trash wait for it',
-    identity: 'titles of folders and origins of records wait for it',
-    acts: 'the newer rules for offline moves and deletions wait for it',
-    bases: 'bases in exported spreadsheets and KEY() in saved formulas wait for it',
-  };
   return [
     ['level', level.current],
-    ...outdatedDevices(level).flatMap(({ devices, isTooOld, lacks }) =>
-      devices.map(
-        ({ name }) => ['needs an update', `${name}, to ${version}: ${(isTooOld ? tooOld : awaited)[lacks]}`] as const,
-      ),
-    ),
+    ...level.behind.map(({ name }) => ['needs an update', `${name}, to ${version}: it cannot sync`] as const),
     ...(level.refusedAt === null ? [] : [['refused a device', `${level.refusedAt}: its release is too old`] as const]),
   ];
 }

@@ -8,7 +8,7 @@ export interface ExpiryCalls {
   localExpiry: (params: { readonly bucket: string }) => Expiry;
   /**
    * Sets the rule: either `field` or `afterS`. With `dryRun`, nothing is stored, and `preview` counts the keys. Fails in
-   * a last-writer-wins bucket, and with `NEEDS_UPDATE` below level 2.
+   * a last-writer-wins bucket.
    */
   setExpiry: (params: ExpiryRule & { readonly bucket: string; readonly dryRun?: boolean }) => ChangedExpiry;
   /** Removes the rule. Keys that have expired stay in the Trash. */

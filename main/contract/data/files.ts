@@ -9,34 +9,28 @@ export interface FileCalls {
   folderFiles: (params: { readonly bucket: string }) => FolderFiles;
   /** Sets a bucket's quota for files. */
   limitFiles: (params: { readonly bucket: string; readonly bytesMax: number | null }) => FolderFiles;
-  /** Starts or resumes the upload `uploadId` for this key. `cutsByContent` offers to cut the file by content. */
-  beginFile: (
-    params: KeyName & { readonly uploadId: string; readonly size: number; readonly cutsByContent?: boolean },
-  ) => FileBegun;
+  /** Starts or resumes the upload `uploadId` for this key. The caller cuts the file by content. */
+  beginFile: (params: KeyName & { readonly uploadId: string; readonly size: number }) => FileBegun;
   /** Uploads one part. Parts may be sent concurrently and in any order. */
   putPart: (
     params: KeyName & {
-      readonly uploadId: string;
-      readonly fileId?: string;
-      readonly generation?: string;
-      /** The part's number or, if the file is cut by content, its offset. */
-      readonly index: number;
+      readonly fileId: string;
+      readonly generation: string;
+      readonly offset: number;
       readonly bytes: string;
       readonly w?: 'any';
       readonly fallback?: boolean;
     },
   ) => { readonly hash: string };
-  /** Finishes an upload by writing the file under its key, like `put`. `hashes` has one hash per part. */
+  /** Finishes an upload by writing the file under its key, like `put`. `hashes` and `sizes` have one entry per part. */
   putFile: (
     params: KeyName &
       WriteOptions & {
-        readonly uploadId: string;
-        readonly fileId?: string;
-        readonly generation?: string;
+        readonly fileId: string;
+        readonly generation: string;
         readonly size: number;
         readonly hashes: readonly string[];
-        /** The size of each part, if the file is cut by content. */
-        readonly sizes?: readonly number[];
+        readonly sizes: readonly number[];
         readonly contentType: string;
         readonly context?: string;
       },
@@ -88,12 +82,10 @@ export interface FileCalls {
 export interface FileBegun {
   /** Pass to `putPart` and `putFile`. */
   readonly fileId: string;
-  /** Present if the file is to be cut by content. Pass it along with `fileId`. */
-  readonly generation?: string;
-  /** Size of each part but the last, if the file is not cut by content. */
-  readonly partBytes: number;
+  /** Pass along with `fileId`. */
+  readonly generation: string;
   /** Parts that are already stored and need not be sent, with their SHA-256 in base64url. */
-  readonly parts: readonly { readonly index: number; readonly hash: string }[];
+  readonly parts: readonly { readonly offset: number; readonly hash: string }[];
 }
 
 export interface FolderFiles {

@@ -2,7 +2,7 @@
 
 export interface FolderCalls {
   folderTitle: (params: { readonly bucket: string }) => FolderTitle;
-  /** Renames a folder with one write. No key moves. Fails with `NEEDS_UPDATE` below level 2. */
+  /** Renames a folder with one write. No key moves. */
   setFolderTitle: (params: FolderTitle) => FolderTitle;
   /** Lists the folders that were given a title, from this device's copy. */
   folderTitles: (params: Record<string, never>) => { readonly folders: readonly TitledFolder[] };

@@ -66,8 +66,6 @@ export interface ExportPart {
   readonly withoutContents?: number;
   /** For a spreadsheet: the number of rows without a base. */
   readonly withoutBase?: number;
-  /** No row has a base, because the team has not reached its level. */
-  readonly baseNeedsUpdate?: true;
   /** For CSV, also in a zip: the number of cells that may run as formulas if the file is opened with another separator. */
   readonly formulaRisks?: number;
 }

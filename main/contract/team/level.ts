@@ -1,15 +1,17 @@
-/** The formats that the team may write, and the devices that hold them back. */
+/** The level of the data formats, and the devices that are too old to sync. */
 export interface LevelInfo {
-  /** The team's level. It never falls, and releases below it cannot join. */
+  /** The level of the formats that this device writes. */
   readonly current: number;
   /** The level of this release. */
   readonly understood: number;
-  /** The members that are not known to understand this release's level, or were downgraded below the team's. */
+  /** The members that last ran a release before 0.10. They count as offline until they are updated. */
   readonly behind: readonly {
     readonly memberId: string;
     readonly name: string;
-    /** The level that the member is known to understand. Release 0.3 omits it, and lists only members of level 0. */
-    readonly understood?: number;
+    /** The level that the member is known to understand. */
+    readonly understood: number;
+    /** The release that it reported; `null` if only its level shows that it is older. */
+    readonly release: string | null;
   }[];
   /** ISO 8601. When this device refused a joiner with an older release; `null` after 15 minutes, or once it joins. */
   readonly refusedAt: string | null;

@@ -200,7 +200,7 @@ export interface InviteInfo {
     readonly byPerson: string | null;
     readonly at: string | null;
   } | null;
-  /** ISO 8601. When a device was last refused because its release is too old for the team's level. */
+  /** ISO 8601. When a device was last refused because its release is too old. */
   readonly tooOldAt?: string;
 }
 

@@ -18,7 +18,7 @@ import { JobRun, type RunInit } from './job-run.ts';
 import { BULK_STATE, type BulkPlan, type BulkState, EARLIER_ROW, EARLIER_ROWS, planFile, readPlan } from './plan.ts';
 import { type BucketPorts, deletionSteps, moveSteps, prepareBuckets } from './steps.ts';
 
-export interface BulkInit extends BucketPorts, Pick<RunInit, 'forwarder' | 'onUnrecorded'> {
+export interface BulkInit extends BucketPorts, Pick<RunInit, 'forwarder'> {
   readonly portsOf: (engine: Engine) => MovePorts;
   readonly store: Pick<Store, 'meta' | 'commit'>;
   readonly links: Pick<Links, 'planRelink' | 'findExclusiveAttachments'>;

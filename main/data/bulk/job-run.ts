@@ -37,8 +37,6 @@ export interface RunInit {
   readonly links: Pick<Links, 'planRelink'>;
   readonly folderMoves: FolderMoves;
   readonly forwarder: Pick<Forwarder, 'follow'>;
-  /** Receives the folders that have moved without an entry, because the team is below the level. */
-  readonly onUnrecorded: (folder: MoveItem) => Promise<void>;
 }
 
 const FAILURES_MAX = 1_000;
@@ -124,19 +122,17 @@ export class JobRun {
   }
 
   async #finishFolders(): Promise<void> {
-    const { folderMoves, forwarder, onUnrecorded } = this.#init;
+    const { folderMoves, forwarder } = this.#init;
     const {
       id,
       state: { request },
     } = this.#job;
-    const { steps, folders = [], stayed = [] } = this.#plan;
+    const { steps, stayed = [] } = this.#plan;
     if (request.kind === 'move') {
       await (stayed === 'all' ? folderMoves.end(id) : folderMoves.finish(id, stayed));
       // A mirror follows the move of its whole bucket.
       const sources = request.items.flatMap(({ from, folder }) => (folder === true && from.key !== '' ? from : []));
       if (stayed !== 'all') await this.#recordRemovals(sources);
-      if (folders.length > 0 || stayed === 'all' || stayed.length > 0) return;
-      for (const item of request.items) if (item.folder === true) await onUnrecorded(item);
     } else if (request.kind === 'undeletion') {
       const done = [...this.#done];
       const names = await forwarder.follow(done.map(([, { from }]) => from));

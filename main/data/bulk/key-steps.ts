@@ -93,12 +93,12 @@ export async function moveWithIds(
  * be taken, so this applies only where members give one of two records at a key a numbered key.
  */
 function acceptingUnfetched(ports: MovePorts, from: KeyName, to: KeyName): MovePorts {
-  const { keys, bucketSettings, level } = ports;
+  const { keys, bucketSettings } = ports;
   if (![from, to].every(({ bucket }) => isFollowedIn(ports, bucket) && bucketSettings(bucket).n === 'all'))
     return ports;
   const read: typeof keys.read = (name) =>
-    keys.read(name).catch(async (error: unknown) => {
-      if (!hasCode(error, 'QUORUM_UNREACHABLE') || (await level?.reach('acts')) !== true) throw error;
+    keys.read(name).catch((error: unknown) => {
+      if (!hasCode(error, 'QUORUM_UNREACHABLE')) throw error;
       return keys.read({ ...name, policy: 'unfetched' });
     });
   return { ...ports, keys: { ...keys, read } };

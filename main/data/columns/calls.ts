@@ -4,11 +4,11 @@ import type { TableSchema } from '../../contract/index.ts';
 import { defineCalls, engineOf, type EngineHost } from '../../base/engine/call.ts';
 import { userBucket as bucket } from '../../base/formats/schemas.ts';
 import { columnWithin, viewsWithin } from './hidden.ts';
-import { changeSchema, readSchema, type SchemaLevel, updateSchema } from './schemas.ts';
+import { changeSchema, readSchema, updateSchema } from './schemas.ts';
 import * as valid from './validation.ts';
 
 export interface ColumnsHost extends EngineHost {
-  readonly session: { localSchema(bucket: string): Promise<TableSchema>; readonly level: SchemaLevel };
+  readonly session: { localSchema(bucket: string): Promise<TableSchema> };
 }
 
 const QUORUM = { withQuorum: true };
@@ -24,8 +24,7 @@ export const COLUMN_CALLS = defineCalls<ColumnsHost>()({
     needs: 'editor',
     params: v.strictObject({ bucket, changes: valid.changes }),
     phone: true,
-    handle: (host, params) =>
-      changeSchema(engineOf(host), params.bucket, params.changes, { level: host.session.level }),
+    handle: (host, params) => changeSchema(engineOf(host), params.bucket, params.changes),
   },
   columns: {
     needs: 'reader',
@@ -44,8 +43,7 @@ export const COLUMN_CALLS = defineCalls<ColumnsHost>()({
       errors: ['NEEDS_UPDATE'],
     },
     async handle(host, { bucket: name, ...list }) {
-      const options = { ...QUORUM, level: host.session.level };
-      const { columns } = await updateSchema(engineOf(host), name, (draft) => draft.replace(list), options);
+      const { columns } = await updateSchema(engineOf(host), name, (draft) => draft.replace(list), QUORUM);
       return { columns };
     },
   },
@@ -69,8 +67,7 @@ export const COLUMN_CALLS = defineCalls<ColumnsHost>()({
       errors: ['NEEDS_UPDATE'],
     },
     async handle(host, { bucket: name, ...list }) {
-      const options = { ...QUORUM, level: host.session.level };
-      const { views } = await updateSchema(engineOf(host), name, (draft) => draft.replace(list), options);
+      const { views } = await updateSchema(engineOf(host), name, (draft) => draft.replace(list), QUORUM);
       return { views };
     },
   },

@@ -1,14 +1,11 @@
 /** Reads and writes the schemas in the bucket `.ringleaf-columns`, whose keys are the names of folders. */
 import { COLUMNS_BUCKET, type Store } from '../../../p2p/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
-import type { ColumnSpec, SchemaChange, TableSchema } from '../../contract/index.ts';
+import type { SchemaChange, TableSchema } from '../../contract/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { listPages } from '../../base/engine/every-key.ts';
 import { EMPTY_SCHEMA } from '../../shared/columns/changes.ts';
-import { conditionColumn, intervalColumn } from '../../shared/columns/reminder-rules.ts';
-import { isSymbol, tokenize } from '../../shared/formula/tokens.ts';
 import { type Period, periodsOf } from '../../shared/merge/periods.ts';
-import { colourRules } from '../../shared/table/colour-rules.ts';
 import type { Access } from '../../base/engine/register-bucket.ts';
 import { isSetUp } from '../../base/engine/internal-buckets.ts';
 import { unlessRefused } from '../../base/engine/outcomes.ts';
@@ -17,15 +14,6 @@ import { encode, type Registers } from '../../base/formats/registers.ts';
 import { SchemaDraft, tableSchemaOf } from './schema-draft.ts';
 import { COLUMNS_MAX, VIEWS_MAX } from './validation.ts';
 import { SCHEMAS, withoutRemoved } from './schema-registers.ts';
-
-export interface SchemaLevel {
-  require(feature: 'keyFormulas' | 'reminderRules'): Promise<void>;
-}
-
-interface UpdateOptions extends Access {
-  /** Checks the team's level. Moves and undos omit it, because they only write columns that the team already had. */
-  readonly level?: SchemaLevel;
-}
 
 interface DecodedSchema {
   /** The clock hash of the stored key. */
@@ -95,56 +83,29 @@ export async function changeSchema(
   engine: KeyEngine,
   bucket: string,
   changes: readonly SchemaChange[],
-  options: UpdateOptions = {},
+  access: Access = {},
 ): Promise<TableSchema & { readonly undo: SchemaChange[] }> {
   let undo: SchemaChange[] = [];
-  const schema = await updateSchema(engine, bucket, (draft) => void (undo = draft.change(changes)), options);
+  const schema = await updateSchema(engine, bucket, (draft) => void (undo = draft.change(changes)), access);
   return { ...schema, undo };
 }
 
 /**
  * Changes a schema in one write, or in none if nothing differs. Changes apply in the order of their calls.
- * @throws ApiError `BAD_REQUEST` if the result exceeds a bound, and `NEEDS_UPDATE` for the format of a later release,
- * for a reminder that release 0.3 would repeat wrongly or strip of its condition, or for a new formula with `KEY`, which
- * release 0.5 cannot evaluate.
+ * @throws ApiError `BAD_REQUEST` if the result exceeds a bound, and `NEEDS_UPDATE` for the format of a later release.
  */
 export async function updateSchema(
   engine: KeyEngine,
   bucket: string,
   update: (draft: SchemaDraft) => void,
-  { level, ...access }: UpdateOptions = {},
+  access: Access = {},
 ): Promise<TableSchema> {
-  const change = async (stored: Registers): Promise<Registers> => {
+  const change = (stored: Registers): Registers => {
     const draft = new SchemaDraft(stored, engine.clock.wallMs());
-    const before = draft.schema;
     update(draft);
-    if (!draft.isChanged) return stored;
-    const changed = withinBounds(draft, stored);
-    if (!hasReminderRules(before.columns) && hasReminderRules(draft.schema.columns))
-      await level?.require('reminderRules');
-    const known = new Set(formulasOf(before));
-    if (formulasOf(draft.schema).some((formula) => !known.has(formula) && callsKey(formula)))
-      await level?.require('keyFormulas');
-    return changed;
+    return draft.isChanged ? withinBounds(draft, stored) : stored;
   };
   return tableSchemaOf(await SCHEMAS.update(engine, bucket, change, access));
-}
-
-function hasReminderRules(columns: readonly ColumnSpec[]): boolean {
-  return columns.some(({ reminder }) => intervalColumn(columns, reminder) ?? conditionColumn(columns, reminder));
-}
-
-function formulasOf({ columns, views }: TableSchema): readonly string[] {
-  return [
-    ...columns.flatMap(({ formula }) => formula ?? []),
-    ...views.flatMap(colourRules).flatMap((rule) => ('filter' in rule ? [] : rule.formula)),
-  ];
-}
-
-function callsKey(formula: string): boolean {
-  return tokenize(formula).some(
-    ({ kind, text }, at, tokens) => kind === 'word' && text.toUpperCase() === 'KEY' && isSymbol(tokens[at + 1], '('),
-  );
 }
 
 /** A merge can exceed a bound, so only a change that grows the schema is refused. */

@@ -21,10 +21,7 @@ import { addComment, deleteComment, editComment, restoreComment, setThreadState 
 
 export interface CommentsHost extends EngineHost {
   readonly memberId: string;
-  readonly session: {
-    readonly level: { require(feature: 'comments'): Promise<void> };
-    readonly people: Pick<People, 'actor'>;
-  };
+  readonly session: { readonly people: Pick<People, 'actor'> };
 }
 
 /** The concurrent edits that a request may name. Each adds a text and its mentions. */
@@ -80,13 +77,10 @@ export const COMMENT_CALLS = defineCalls<CommentsHost>()({
       path: THREAD,
       summary: 'Comment on a record',
       takesWriteId: true,
-      errors: ['NOT_FOUND', 'NEEDS_UPDATE', 'VALUE_TOO_LARGE'],
+      errors: ['NOT_FOUND', 'VALUE_TOO_LARGE'],
     },
     phone: true,
-    async handle(host, params, phone) {
-      await host.session.level.require('comments');
-      return addComment(engineOf(host), params, authorOf(host, phone));
-    },
+    handle: (host, params, phone) => addComment(engineOf(host), params, authorOf(host, phone)),
   },
   editComment: {
     needs: 'editor',
@@ -120,13 +114,10 @@ export const COMMENT_CALLS = defineCalls<CommentsHost>()({
       method: 'POST',
       path: '/v1/comments/restore',
       summary: 'Restore a comment from the response to its deletion',
-      errors: ['NOT_FOUND', 'NEEDS_UPDATE', 'VALUE_TOO_LARGE'],
+      errors: ['NOT_FOUND', 'VALUE_TOO_LARGE'],
     },
     phone: true,
-    async handle(host, comment) {
-      await host.session.level.require('comments');
-      return restoreComment(engineOf(host), comment);
-    },
+    handle: (host, comment) => restoreComment(engineOf(host), comment),
   },
   resolveComment: {
     needs: 'editor',

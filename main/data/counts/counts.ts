@@ -20,7 +20,7 @@ import { isReader } from '../../base/engine/access.ts';
 import { openKeys } from '../../base/engine/keys.ts';
 import { hasMovements, movementsOf, parseDecimal, SCALE_MAX } from '../../base/formats/movements.ts';
 import { counted } from '../moves/record/counted.ts';
-import { isFollowedIn, movePortsOf } from '../moves/ports.ts';
+import { movePortsOf } from '../moves/ports.ts';
 import { isLive } from '../../base/formats/versions.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { repeat } from '../../base/runtime/work-queue.ts';
@@ -32,8 +32,6 @@ export interface CountsInit {
   readonly engine: Engine;
   readonly store: Store;
   readonly self: string;
-  /** @throws ApiError `NEEDS_UPDATE` if a member's release would merge counts wrongly. */
-  readonly requireLevel: () => Promise<void>;
 }
 
 /** A retry is recognized for this long. */
@@ -67,7 +65,7 @@ export class Counts {
     add: readonly FieldAddition[],
     read: ReadOutcome,
   ): Promise<{ readonly writes: readonly RecordPut[]; readonly result: PatchResult }> {
-    if (read.siblings.some(isLive)) await this.#prepare(bucket);
+    if (read.siblings.some(isLive)) await setUp(this.#init.engine, COUNTS_BUCKET);
     const ports = this.#ports(withTimeLimit(this.#init.engine, options));
     const put = await prepareAddition(ports, { bucket, key }, read, { additions: add.map(toAddition), writeId });
     const result = { applied: add.map(({ field }) => field), text: put.value.toString(), context: read.context };
@@ -141,12 +139,6 @@ export class Counts {
       yield* entries;
       after = next;
     } while (after !== undefined);
-  }
-
-  async #prepare(bucket: string): Promise<void> {
-    const { engine, requireLevel } = this.#init;
-    if (isFollowedIn(this.#ports(), bucket)) await requireLevel();
-    await setUp(engine, COUNTS_BUCKET);
   }
 
   #ports(engine = this.#init.engine): CountPorts {

@@ -12,7 +12,7 @@ import type { ExpiryPorts } from './scan.ts';
 import { describeExpiryRule, describeLocal, describeSampled } from './warnings.ts';
 
 export interface ExpiryHost {
-  readonly session: { readonly expiry: ExpiryPorts; readonly level: { require(feature: 'expiry'): Promise<void> } };
+  readonly session: { readonly expiry: ExpiryPorts };
 }
 
 const PATH = '/v1/buckets/:bucket/expiry';
@@ -50,7 +50,7 @@ export const EXPIRY_CALLS = defineCalls<ExpiryHost>()({
       isBulk: true,
       errors: ['NEEDS_UPDATE'],
     },
-    async handle({ session: { expiry, level } }, { bucket: name, dryRun = false, ...given }) {
+    async handle({ session: { expiry } }, { bucket: name, dryRun = false, ...given }) {
       const rule = await toRule(expiry, name, given);
       if (expiry.engine.bucketSettings(name).resolution === 'lww')
         throw new ApiError('BAD_REQUEST', t.phrase('expiryWithLww'));
@@ -58,7 +58,6 @@ export const EXPIRY_CALLS = defineCalls<ExpiryHost>()({
         const { counts, findings } = await scanTeam(expiry, name, rule, { dryRun });
         return { ...(await describeExpiryRule(expiry, name, rule, findings)), dryRun, preview: counts };
       }
-      await level.require('expiry');
       await writeRule(expiry.engine, name, rule);
       return { ...(await describeSampled(expiry, name, rule)), dryRun };
     },

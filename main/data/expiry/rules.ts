@@ -57,7 +57,7 @@ export async function readRule(engine: KeyEngine, bucket: string, access: Access
   return { ...rule, ...(isDate && { isDate }), ...(siblings && { siblings }) };
 }
 
-/** The team must have reached the level of expiry. @throws ApiError `NEEDS_UPDATE` for a later release's format. */
+/** @throws ApiError `NEEDS_UPDATE` for a later release's format. */
 export async function writeRule(engine: KeyEngine, bucket: string, rule: Rule | null): Promise<void> {
   const dateField = rule?.isDate === true && 'field' in rule ? rule.field : null;
   const value = rule && { ...('field' in rule ? { field: rule.field } : { afterS: rule.afterS }), team: rule.team };

@@ -55,7 +55,7 @@ const byteCount = integer(0);
 /** 16 bytes in base64url. The last character holds only two bits. */
 const fileId = v.pipe(v.string(), v.regex(/^[\w-]{21}[AQgw]$/, 'not the id of a file'));
 const partHash = v.pipe(v.string(), v.regex(/^[\w-]{43}$/, 'not a SHA-256'));
-const upload = { uploadId: writeId, fileId: optional(fileId), generation: optional(fileId) };
+const upload = { fileId, generation: fileId };
 
 export const FILE_CALLS = defineCalls<FilesHost>()({
   folderFiles: {
@@ -76,19 +76,12 @@ export const FILE_CALLS = defineCalls<FilesHost>()({
   },
   beginFile: {
     needs: 'editor',
-    params: v.strictObject({ ...keyName, uploadId: writeId, size: byteCount, cutsByContent: optionalFlag }),
+    params: v.strictObject({ ...keyName, uploadId: writeId, size: byteCount }),
     phone: true,
-    async handle(host, { uploadId, size, cutsByContent, ...name }) {
-      const { id, generation, stored } = await host.session.files.uploads.begin(name, uploadId, size, cutsByContent);
-      return {
-        fileId: id,
-        ...(generation !== undefined && { generation }),
-        partBytes: PART_BYTES,
-        parts: stored.map(({ offset, hash }) => ({
-          index: generation === undefined ? offset / PART_BYTES : offset,
-          hash: hash.toString('base64url'),
-        })),
-      };
+    async handle(host, { uploadId, size, ...name }) {
+      const { id, generation, stored } = await host.session.files.uploads.begin(name, uploadId, size);
+      const parts = stored.map(({ offset, hash }) => ({ offset, hash: hash.toString('base64url') }));
+      return { fileId: id, generation, parts };
     },
   },
   putPart: {
@@ -96,18 +89,15 @@ export const FILE_CALLS = defineCalls<FilesHost>()({
     params: v.strictObject({
       ...keyName,
       ...upload,
-      index: integer(0, FILE_BYTES_MAX - 1),
+      offset: integer(0, FILE_BYTES_MAX - 1),
       bytes: base64Bytes,
       w: optional(v.literal('any')),
       fallback: optionalFlag,
     }),
     phone: true,
-    async handle(host, { bucket, key, index, ...part }) {
-      const offset = part.generation === undefined ? index * PART_BYTES : index;
-      checkFileSize(offset + part.bytes.length);
-      const hash = await withFallback({ ...part, offset }, (options) =>
-        host.session.files.uploads.storePart({ bucket, key }, options),
-      );
+    async handle(host, part) {
+      checkFileSize(part.offset + part.bytes.length);
+      const hash = await withFallback(part, (options) => host.session.files.uploads.storePart(options));
       return { hash: hash.toString('base64url') };
     },
   },
@@ -119,14 +109,14 @@ export const FILE_CALLS = defineCalls<FilesHost>()({
       ...upload,
       size: byteCount,
       hashes: list(partHash, PARTS_MAX),
-      sizes: optional(list(integer(1, PART_BYTES_MAX), PARTS_MAX)),
+      sizes: list(integer(1, PART_BYTES_MAX), PARTS_MAX),
       contentType,
       context: optional(context),
     }),
     phone: true,
-    handle(host, { uploadId, fileId, generation, size, hashes, sizes, contentType, ...write }) {
+    handle(host, { fileId, generation, size, hashes, sizes, contentType, ...write }) {
       const parts = hashes.map((hash) => Buffer.from(hash, 'base64url'));
-      const sent = { uploadId, fileId, generation, size, sizes, contentType, hashes: parts };
+      const sent = { fileId, generation, size, sizes, contentType, hashes: parts };
       return withFallback(write, async (options) => {
         const record = await host.session.files.uploads.buildUploadManifest(options, sent);
         return writeKey(host, { ...options, contentType: record.contentType }, record.value);

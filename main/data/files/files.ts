@@ -21,7 +21,7 @@ import { Parts, type PartsEngine } from './parts.ts';
 import { RecentParts } from './recent-parts.ts';
 import { Uploads, type UploadsInit } from './uploads.ts';
 
-export interface FilesInit extends Pick<UploadsInit, 'roomBytes' | 'local' | 'unreplicated' | 'level'> {
+export interface FilesInit extends Pick<UploadsInit, 'roomBytes' | 'local' | 'unreplicated'> {
   readonly engine: PartsEngine;
   readonly team?: TeamCopies;
 }
@@ -52,7 +52,6 @@ export class Files {
       ...init,
       parts: this.parts,
       folders: this.folders,
-      equal: this.#equal,
       chunked: this.#chunked,
       copies: this.#copies,
       read: (manifest, start, end) => this.read(manifest, start, end),

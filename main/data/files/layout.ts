@@ -3,7 +3,6 @@ import type { KeyName, WriteResult } from '../../contract/index.ts';
 import {
   FILE_BYTES_MAX,
   type Manifest,
-  PART_BYTES,
   type Part,
   partKey,
   partNameOf,
@@ -13,8 +12,7 @@ import {
 /** Determines the keys of an upload's parts. */
 export interface UploadName {
   readonly id: string;
-  /** Only format 2 has generations. */
-  readonly generation?: string | undefined;
+  readonly generation: string;
 }
 
 /** A new or resumed upload. */
@@ -45,10 +43,6 @@ export interface Kept {
 }
 
 export interface Layout {
-  /** Protects an upload's parts from garbage collection. Call it before the first part. */
-  begin(name: KeyName, upload: UploadName): Promise<void>;
-  /** Releases the parts of an upload that cannot be resumed. Parts that a version refers to stay. */
-  abandon(name: KeyName, upload: UploadName): Promise<void>;
   /** @throws ApiError `NOT_FOUND` if parts are missing. */
   keep(keeping: Keeping): Promise<Kept>;
 }
@@ -79,10 +73,10 @@ export type Verdict = 'used' | 'waiting' | 'due';
 
 /** Returns the key of the part that an upload stores for the bytes at `offset`. */
 export function keyIn({ id, generation }: UploadName, offset: number, hash: Buffer): string {
-  return partKey({ id, generation, hash, place: generation === undefined ? offset / PART_BYTES : offset });
+  return partKey({ id, generation, hash, place: offset });
 }
 
-/** Returns the key for the bytes of a format 2 upload that did not make a whole part. No manifest refers to it. */
+/** Returns the key for the bytes of an upload that did not make a whole part. No manifest refers to it. */
 export function restKeyIn(upload: UploadName, offset: number, hash: Buffer): string {
   return keyIn(upload, FILE_BYTES_MAX + offset, hash);
 }
@@ -93,10 +87,7 @@ export function asUploaded(parts: readonly StoredPart[]): {
   readonly rests: readonly Part[];
 } {
   const placed = parts
-    .map((part) => {
-      const { generation, place = 0 } = partNameOf(part.key) ?? {};
-      return { ...part, offset: generation === undefined ? place * PART_BYTES : place };
-    })
+    .map((part) => ({ ...part, offset: partNameOf(part.key)?.place ?? 0 }))
     .toSorted((a, b) => a.offset - b.offset);
   return {
     stored: placed.filter(({ offset }) => offset < FILE_BYTES_MAX),

@@ -10,8 +10,7 @@
  * The new id's prefix is derived from the old id, and a key that already has the file keeps its id. Importing a backup
  * twice thus yields one file, even after the old id is gone.
  */
-import { PARTS_BUCKET, type Feature, type MemberId } from '../../../p2p/index.ts';
-import { ApiError } from '../../contract/api-error.ts';
+import { PARTS_BUCKET } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { executeWithRetry } from '../../base/engine/backoff.ts';
 import {
@@ -23,8 +22,6 @@ import {
   manifestsIn,
 } from '../../base/formats/manifest.ts';
 import { eachLimit } from '../../shared/each-limit.ts';
-import { t } from '../../shared/messages/errors.ts';
-import { nameList } from '../../shared/phrases.ts';
 import { newGeneration } from './chunked/home.ts';
 import { ImportedChunks } from './chunked/imported-chunks.ts';
 import { Claims } from './equal/claims.ts';
@@ -37,14 +34,6 @@ export interface ImportedFilesInit {
   readonly dryRun: boolean;
   /** Enables the offline fallback, and records the files written with it. */
   readonly fallback?: Pick<UnreplicatedFiles, 'note'>;
-  /** The team's level. Without it, files of format 2 are refused. */
-  readonly level?: ImportLevel;
-}
-
-export interface ImportLevel {
-  reach(feature: Feature): Promise<boolean>;
-  isWithinReach(feature: Feature): boolean;
-  behind(feature: 'chunkedFiles'): readonly MemberId[];
 }
 
 const FAMILIES = ['part', 'file'];
@@ -77,9 +66,7 @@ export class ImportedFiles {
     const { dryRun, fallback } = this.#init;
     const name = partNameOf(key);
     if (name?.generation !== undefined) {
-      // Below the level, the file's own line reports the refusal.
-      if (!dryRun && (await this.#mayCutByContent()))
-        await (await this.#openImportedChunks(name.id)).restore(name, value, contentType);
+      if (!dryRun) await this.#openImportedChunks(name.id).restore(name, value, contentType);
       return;
     }
     const [family = '', old = '', ...place] = key.split('/');
@@ -95,10 +82,7 @@ export class ImportedFiles {
       );
   }
 
-  /**
-   * Rewrites a manifest from a backup to the keys that its parts have in this team. Other values pass through.
-   * @throws ApiError `NEEDS_UPDATE` if some member could not open the file.
-   */
+  /** Rewrites a manifest from a backup to the keys that its parts have in this team. Other values pass through. */
   async renamed<V extends Value>(name: KeyName, version: V): Promise<V> {
     const manifest = version.value && decodeManifest(version.value, version.contentType);
     if (manifest === undefined) return version;
@@ -108,7 +92,7 @@ export class ImportedFiles {
 
   /** Protects a file's parts before its manifest is written. @throws ApiError `NOT_FOUND` if parts are missing. */
   async claim({ bucket, key }: KeyName, manifest: Manifest): Promise<void> {
-    if (manifest.format === 2) return (await this.#openImportedChunks(manifest.id)).claim({ bucket, key }, manifest);
+    if (manifest.format === 2) return this.#openImportedChunks(manifest.id).claim({ bucket, key }, manifest);
     await this.#claims.claim(manifest.id, { bucket, key }, 'kept');
     await this.#parts.mustBeThere(manifest);
   }
@@ -138,16 +122,9 @@ export class ImportedFiles {
 
   /** A sibling with the same content is taken as it is, so that a second import adds no version. */
   async #withChunks({ bucket, key }: KeyName, manifest: Manifest): Promise<Manifest> {
-    if (!(await this.#mayCutByContent())) {
-      const behind = this.#init.level?.behind('chunkedFiles') ?? [];
-      const names = nameList(behind.map((member) => this.#engine.nameOf(member)));
-      throw new ApiError('NEEDS_UPDATE', t.phrase('importNeedsUpdate', { key, names, count: behind.length }), {
-        behind,
-      });
-    }
     const equal = (await this.#filesUnder({ bucket, key })).filter((one) => isSameFile(one, manifest));
     const isIdentical = (one: Manifest): boolean => one.parts.every((part, at) => part.key === manifest.parts[at]?.key);
-    return equal.find(isIdentical) ?? equal[0] ?? (await this.#openImportedChunks(manifest.id)).renamed(manifest);
+    return equal.find(isIdentical) ?? equal[0] ?? this.#openImportedChunks(manifest.id).renamed(manifest);
   }
 
   async #filesUnder({ bucket, key }: KeyName): Promise<readonly Manifest[]> {
@@ -155,20 +132,11 @@ export class ImportedFiles {
     return manifestsIn(read.kind === 'read' ? read.siblings : []);
   }
 
-  async #mayCutByContent(): Promise<boolean> {
-    const { level, dryRun } = this.#init;
-    return level !== undefined && (dryRun ? level.isWithinReach('chunkedFiles') : await level.reach('chunkedFiles'));
-  }
-
-  async #openImportedChunks(id: string): Promise<ImportedChunks> {
-    const known = this.#chunked.get(id);
-    if (known !== undefined) return known;
-    const generation = await newGeneration(this.#init.dryRun ? undefined : this.#init.level);
+  #openImportedChunks(id: string): ImportedChunks {
     const fallback = this.#init.fallback && (() => this.#noted(id));
-    // A concurrent call for another part may have added the file in the meantime.
     const chunks =
       this.#chunked.get(id) ??
-      new ImportedChunks(id, { engine: this.#engine, parts: this.#parts, generation, fallback });
+      new ImportedChunks(id, { engine: this.#engine, parts: this.#parts, generation: newGeneration(), fallback });
     this.#chunked.set(id, chunks);
     return chunks;
   }

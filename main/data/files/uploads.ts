@@ -21,11 +21,10 @@ import {
 import { t } from '../../shared/messages/errors.ts';
 import { hasCode } from '../../shared/reads.ts';
 import type { ChunkedLayout } from './chunked/chunked-layout.ts';
-import { CONTENT_CUT, type Cut, cutInParts, EQUAL_CUT } from './cut.ts';
-import type { EqualLayout } from './equal/equal-layout.ts';
+import { CONTENT_CUT, cutInParts, EQUAL_CUT } from './cut.ts';
 import { startOfIds } from './file-ids.ts';
 import type { FolderQuota } from './folder-quota.ts';
-import { keyIn, type Layout, quiet, restKeyIn, type Upload, type UploadName } from './layout.ts';
+import { keyIn, quiet, restKeyIn, type Upload, type UploadName } from './layout.ts';
 import type { LocalParts } from './local/local-copies.ts';
 import type { PartCopies } from './part-copies.ts';
 import { type Parts, sha256, type Writing } from './parts.ts';
@@ -44,11 +43,10 @@ export interface Incoming extends KeyName {
   readonly w?: 'any';
 }
 
-/** Identifies the upload that a part belongs to. Pages loaded from an older release send no `fileId`. */
+/** Identifies the upload that a part belongs to. */
 interface OfUpload {
-  readonly uploadId: string;
-  readonly fileId?: string | undefined;
-  readonly generation?: string | undefined;
+  readonly fileId: string;
+  readonly generation: string;
 }
 
 interface SentPart extends OfUpload {
@@ -63,17 +61,7 @@ interface SentParts extends OfUpload {
   readonly size: number;
   readonly contentType: string;
   readonly hashes: readonly Buffer[];
-  readonly sizes?: readonly number[] | undefined;
-}
-
-interface Opening {
-  /** Absent for a query, which must not raise the level. */
-  readonly level?: UploadsInit['level'];
-  readonly uploadId: string | undefined;
-  /** The uploader can cut by content. Asked only if there is no upload of format 1 to resume. */
-  readonly mayCutByContent: () => Promise<boolean>;
-  /** The upload shares parts with the key's other versions. */
-  readonly shares: boolean;
+  readonly sizes: readonly number[];
 }
 
 /** The parts of a file so far, and the key of the bytes after them if the attempt was interrupted. */
@@ -90,7 +78,6 @@ export interface EncodedManifest {
 
 export interface UploadsInit {
   readonly parts: Parts;
-  readonly equal: EqualLayout;
   readonly chunked: ChunkedLayout;
   readonly copies: PartCopies;
   readonly folders: FolderQuota;
@@ -101,8 +88,6 @@ export interface UploadsInit {
   readonly local?: LocalParts;
   /** Tracks files whose parts may exist only on this device. */
   readonly unreplicated?: Pick<UnreplicatedFiles, 'note' | 'inherited'>;
-  /** Tells whether all members understand format 2. Without it, files are written in format 1. */
-  readonly level?: { readonly reach: (feature: 'chunkedFiles' | 'homeNotes') => Promise<boolean> };
 }
 
 const MEBIBYTE = 1024 * 1024;
@@ -118,10 +103,9 @@ export class Uploads {
 
   /** Returns the SHA-256 of each `PART_BYTES` that earlier attempts have stored from the start of the file. */
   async received(name: KeyName, uploadId: string): Promise<readonly Buffer[]> {
-    const upload = await this.#open(name, { uploadId, mayCutByContent: () => Promise.resolve(true), shares: true });
+    const upload = await this.#open(name, uploadId, true);
     const stored = manifestOfUpload(upload, '', fromStart(upload));
     const count = Math.floor(stored.size / PART_BYTES);
-    if (stored.format === 1) return stored.parts.slice(0, count).map(({ hash }) => hash);
     const hashes: Buffer[] = [];
     for await (const bytes of cutInParts(this.#init.read(stored, 0, count * PART_BYTES), EQUAL_CUT))
       hashes.push(sha256(bytes));
@@ -130,23 +114,21 @@ export class Uploads {
 
   /**
    * Starts or resumes the upload of a new file whose parts are sent separately.
-   * @param cutsByContent The uploader can cut by content. It must do so if the upload has a generation.
    * @throws ApiError `VALUE_TOO_LARGE`.
    */
-  async begin(name: KeyName, uploadId: string, size: number, cutsByContent = false): Promise<Upload> {
+  async begin(name: KeyName, uploadId: string, size: number): Promise<Upload> {
     checkFileSize(size);
     await this.#init.folders.mustFit(name, size);
-    const mayCutByContent = async (): Promise<boolean> => cutsByContent && this.#reachLevel();
-    const upload = await this.#open(name, { uploadId, mayCutByContent, shares: false, level: this.#init.level });
+    const upload = await this.#open(name, uploadId, false);
     await this.#mustFit(size - bytesOf(upload.stored));
-    await this.#layoutOf(upload).begin(name, upload);
+    await this.#init.chunked.begin(name, upload);
     return upload;
   }
 
-  /** @returns the part's hash. @throws ApiError `BAD_REQUEST`, `NOT_FOUND`, `QUORUM_UNREACHABLE`, `STORE_READ_ONLY`. */
-  async storePart(name: KeyName, { offset, bytes, w, writeId, ...of }: SentPart): Promise<Buffer> {
-    const upload = await this.#resolveUploadName(name, of);
-    const { bytesMax } = cutOf(upload);
+  /** @returns the part's hash. @throws ApiError `BAD_REQUEST`, `QUORUM_UNREACHABLE`, `STORE_READ_ONLY`. */
+  async storePart({ offset, bytes, w, writeId, fileId: id, generation }: SentPart): Promise<Buffer> {
+    const upload = { id, generation };
+    const { bytesMax } = CONTENT_CUT;
     if (bytes.length === 0 || bytes.length > bytesMax)
       throw new ApiError('BAD_REQUEST', `bytes: a part has 1 to ${bytesMax}`);
     const hash = sha256(bytes);
@@ -160,18 +142,18 @@ export class Uploads {
   }
 
   /**
-   * Builds the manifest of an upload whose parts were sent separately. `sizes` is needed if they were cut by content.
+   * Builds the manifest of an upload whose parts were sent separately.
    * @throws ApiError `BAD_REQUEST`, `NOT_FOUND`.
    */
   async buildUploadManifest(
     name: KeyName,
-    { size, contentType, hashes, sizes = [], ...of }: SentParts,
+    { size, contentType, hashes, sizes, fileId: id, generation }: SentParts,
   ): Promise<EncodedManifest> {
     checkFileSize(size);
-    const upload = await this.#resolveUploadName(name, of);
+    const upload = { id, generation };
     let end = 0;
     const parts = hashes.map((hash, index) => {
-      const bytes = upload.generation === undefined ? Math.min(PART_BYTES, size - end) : (sizes[index] ?? 0);
+      const bytes = sizes[index] ?? 0;
       return { key: keyIn(upload, (end += bytes) - bytes, hash), size: bytes, hash };
     });
     if (end !== size || parts.some((part) => part.size === 0))
@@ -184,17 +166,12 @@ export class Uploads {
     const { uploadId, from = 0, size: told } = incoming;
     const beganMs = this.#init.parts.clock.wallMs();
     const bytesMax = await this.#init.folders.mustFit(incoming, told ?? 0);
-    const upload = await this.#open(incoming, {
-      uploadId,
-      mayCutByContent: () => this.#reachLevel(),
-      shares: true,
-      level: this.#init.level,
-    });
+    const upload = await this.#open(incoming, uploadId, true);
     if (told !== undefined) await this.#mustFit(told - Math.max(bytesOf(upload.stored), bytesOf(upload.shared)));
     const earlier = manifestOfUpload(upload, '', partsUpTo(upload, from));
     const before = earlier.parts.filter(({ key, offset, size }) => offset + size <= from && key !== upload.rest?.key);
-    const layout = this.#layoutOf(upload);
-    await layout.begin(incoming, upload);
+    const { chunked } = this.#init;
+    await chunked.begin(incoming, upload);
     // The bytes after the last whole part are cut again, so that the parts do not depend on the interruption.
     const rest = joined(this.#init.read(earlier, bytesOf(before), from), sized(body, from, told));
     const progress: Progress = { parts: [...before] };
@@ -202,9 +179,9 @@ export class Uploads {
       await this.#write(upload, { incoming, progress, bytesMax }, rest);
     } catch (error) {
       // An upload cannot be resumed if it has no id or ran out of space.
-      if (uploadId === undefined || hasCode(error, 'VALUE_TOO_LARGE')) void quiet(layout.abandon(incoming, upload));
-      else if (upload.generation !== undefined)
-        await this.#init.chunked
+      if (uploadId === undefined || hasCode(error, 'VALUE_TOO_LARGE')) void quiet(chunked.abandon(incoming, upload));
+      else
+        await chunked
           .pause(upload, manifestOfUpload(upload, '', progress.parts).parts, progress.rest)
           .catch(() => undefined);
       throw error;
@@ -213,32 +190,14 @@ export class Uploads {
     return this.#finish(incoming, upload, manifest, this.#init.parts.clock.wallMs() - beganMs);
   }
 
-  async #open(name: KeyName, { uploadId, mayCutByContent, shares, level }: Opening): Promise<Upload> {
-    const start = uploadId === undefined ? undefined : startOfUpload(name, uploadId);
-    const resumed = start === undefined ? undefined : await this.#init.equal.resume(name, start);
-    if (resumed !== undefined) return resumed;
-    return (await mayCutByContent())
-      ? this.#init.chunked.open(name, start, shares, level)
-      : this.#init.equal.create(start);
-  }
-
-  async #reachLevel(): Promise<boolean> {
-    return (await this.#init.level?.reach('chunkedFiles')) ?? false;
-  }
-
-  #layoutOf({ generation }: UploadName): Layout {
-    return generation === undefined ? this.#init.equal : this.#init.chunked;
-  }
-
-  async #resolveUploadName(name: KeyName, { uploadId, fileId, generation }: OfUpload): Promise<UploadName> {
-    const id = fileId ?? (await this.#init.equal.claims.inUse(startOfUpload(name, uploadId), name));
-    if (id === undefined || (generation !== undefined && !(await this.#reachLevel())))
-      throw new ApiError('NOT_FOUND', t.phrase('uploadExpired'));
-    return { id, generation };
+  /** @param shares The upload shares parts with the key's other versions. */
+  #open(name: KeyName, uploadId: string | undefined, shares: boolean): Promise<Upload> {
+    const start = uploadId === undefined ? undefined : startOfIds(name.bucket, name.key, uploadId);
+    return this.#init.chunked.open(name, start, shares);
   }
 
   async #finish(name: KeyName, upload: UploadName, manifest: Manifest, tookMs: number): Promise<EncodedManifest> {
-    if (manifest.format === 2) await this.#init.chunked.finish(name, upload, manifest, tookMs);
+    await this.#init.chunked.finish(name, upload, manifest, tookMs);
     return { value: encodeManifest(manifest), contentType: storedTypeOf(manifest) };
   }
 
@@ -270,13 +229,13 @@ export class Uploads {
     let room = bytesMax;
     let added = 0;
     const keepRest = (bytes: Buffer): void => {
-      if (upload.generation === undefined || incoming.uploadId === undefined) return;
+      if (incoming.uploadId === undefined) return;
       const key = restKeyIn(upload, end, sha256(bytes));
       progress.rest = key;
       writes.add(() => this.#init.parts.write(key, bytes, { ...w, isAwaited: false }));
     };
     try {
-      for await (const bytes of cutInParts(body, cutOf(upload), keepRest)) {
+      for await (const bytes of cutInParts(body, CONTENT_CUT, keepRest)) {
         const hash = sha256(bytes);
         const own = { key: keyIn(upload, end, hash), size: bytes.length, hash };
         const there = stored.get(`${end} ${hash.toString('latin1')}`) ?? shared.get(hash.toString('latin1'));
@@ -327,12 +286,8 @@ function allocate(length: number): Buffer {
   return Buffer.allocUnsafeSlow(length);
 }
 
-function cutOf({ generation }: UploadName): Cut {
-  return generation === undefined ? EQUAL_CUT : CONTENT_CUT;
-}
-
-function manifestOfUpload({ id, generation }: UploadName, contentType: string, parts: readonly StoredPart[]): Manifest {
-  return manifestWith({ format: generation === undefined ? 1 : 2, id, contentType }, parts);
+function manifestOfUpload({ id }: UploadName, contentType: string, parts: readonly StoredPart[]): Manifest {
+  return manifestWith({ format: 2, id, contentType }, parts);
 }
 
 async function* joined(...bodies: readonly AsyncIterable<Buffer>[]): AsyncGenerator<Buffer, void> {
@@ -356,10 +311,6 @@ function tooLarge(): ApiError {
 
 function bytesOf(parts: readonly StoredPart[]): number {
   return parts.reduce((sum, { size }) => sum + size, 0);
-}
-
-function startOfUpload({ bucket, key }: KeyName, uploadId: string): string {
-  return startOfIds(bucket, key, uploadId);
 }
 
 /**

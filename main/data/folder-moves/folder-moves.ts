@@ -9,7 +9,6 @@ import type { KeyName, MoveItem } from '../../contract/index.ts';
 import { FOLDER_MOVES_BUCKET } from '../../base/formats/internal-buckets.ts';
 import { folderOf } from '../../shared/links/resolve.ts';
 import { isSameKey } from '../../shared/same-key.ts';
-import type { TeamLevel } from '../../team/level.ts';
 import { hasNoLiveKeys, isKnownEmpty } from '../columns/contents.ts';
 import { covering, hashOfParts, isLive } from '../../base/formats/versions.ts';
 import { numberedMark } from '../moves/record/marks.ts';
@@ -18,10 +17,6 @@ import { Entries, type EntriesInit, type FolderMove } from './entries.ts';
 import { asContext, CARRIED, decodeFolderMoveMarks } from './marks.ts';
 import { FolderRemovals } from './removals.ts';
 import { folderContainsKey, Routes } from './routes.ts';
-
-export interface FolderMovesInit extends EntriesInit {
-  readonly level: Pick<TeamLevel, 'reach' | 'isWithinReach'>;
-}
 
 export type KnownMoves = Pick<FolderMoves, 'routes' | 'onChange'>;
 
@@ -32,14 +27,14 @@ const STAYED_MAX = 400;
 
 export class FolderMoves {
   readonly removals: FolderRemovals;
-  readonly #init: FolderMovesInit;
+  readonly #init: EntriesInit;
   readonly #entries: Entries;
   readonly #handlers = new Set<() => void>();
   /** The jobs that this device has run since it started. */
   readonly #ownJobs = new Set<string>();
   #routes: Routes | undefined;
 
-  private constructor(init: FolderMovesInit) {
+  private constructor(init: EntriesInit) {
     this.#init = init;
     this.removals = new FolderRemovals(init);
     this.#entries = new Entries(init, () => {
@@ -49,7 +44,7 @@ export class FolderMoves {
   }
 
   /** Resolves when the stored entries are known, because every creation depends on them. */
-  static async open(scope: Scope, init: FolderMovesInit): Promise<FolderMoves> {
+  static async open(scope: Scope, init: EntriesInit): Promise<FolderMoves> {
     const moves = new FolderMoves(init);
     const loads = new WorkQueue(scope, {
       run: () => moves.#entries.load().then(() => 'done'),
@@ -71,16 +66,15 @@ export class FolderMoves {
     return () => void this.#handlers.delete(handler);
   }
 
-  /** Describes the folders among a job's items. Returns none while the team is below the level. */
+  /** Describes the folders among a job's items. */
   async plan(items: readonly MoveItem[], steps: Steps, undoes?: string): Promise<readonly FolderMove[]> {
-    const { engine, level } = this.#init;
+    const { engine } = this.#init;
     const folders = items.filter(({ folder }) => folder === true);
-    if (folders.length === 0 || !(await level.reach('folderMoves'))) return [];
+    if (folders.length === 0) return [];
     const seen = this.routes.latest(await this.#runningRivals(steps, undoes));
     const moves: FolderMove[] = [];
     for (const { from, to } of folders) {
       const forwards = isFollowedIn(engine, from.bucket);
-      if (forwards) await level.reach('loggedChanges');
       moves.push({
         from,
         to,
@@ -89,7 +83,7 @@ export class FolderMoves {
         forwards,
         settings: this.#settingsHash(from.bucket),
         ...(undoes !== undefined && { undoes }),
-        ...(forwards && (await level.reach('acts')) && { yields: true }),
+        ...(forwards && { yields: true }),
       });
     }
     return moves;

@@ -50,7 +50,7 @@ export interface ForwarderInit extends Pick<LinkPorts, 'links' | 'search'> {
   readonly portsOf: (engine: Engine) => MovePorts;
   readonly store: Pick<Store, 'meta' | 'commit'>;
   readonly moves: KnownMoves;
-  readonly level: Pick<TeamLevel, 'behind'>;
+  readonly level: Pick<TeamLevel, 'earlyWriters'>;
   readonly self: string;
 }
 
@@ -240,8 +240,8 @@ export class Forwarder {
     const folder = rules.at(-1)?.job;
     if (live.length === 0 || folder === undefined || isSameKey(wanted, from)) return undefined;
     if (Buffer.byteLength(wanted.key) > KEY_BYTES_MAX) return undefined;
-    const behind = level.behind('folderMoves');
-    const unmarked = live.find(({ writtenBy }) => behind.includes(writtenBy));
+    const early = level.earlyWriters();
+    const unmarked = live.find(({ writtenBy }) => early.includes(writtenBy));
     if (unmarked !== undefined) return this.#pin(from, unmarked).then(() => undefined);
     // A move onto a deleted record would take that record's row in the Trash.
     if (!mayNumber && !(await ports.keys.read(wanted)).siblings.every(isDeparture))
@@ -256,7 +256,7 @@ export class Forwarder {
   async #resolveRoute(name: KeyName, siblings: readonly ReadSibling[]): Promise<Route> {
     const { routes } = this.#init.moves;
     // `#pin` cannot give a record a mark that its key already has.
-    const mayPin = this.#init.level.behind('folderMoves').length > 0;
+    const mayPin = this.#init.level.earlyWriters().length > 0;
     const marks = decodeFolderMoveMarks(
       mayPin ? covering(siblings) : await ownFolderMarks(this.#ports, name, siblings),
     );
@@ -268,7 +268,7 @@ export class Forwarder {
     return routes.ofKey(name, { ...marks, [undone]: KNOWN });
   }
 
-  /** Older releases mark nothing, so their keys may be here on purpose. Later edits inherit this mark. */
+  /** Releases up to 0.3 marked nothing, so their keys may be here on purpose. Later edits inherit this mark. */
   #pin(name: KeyName, version: ReadSibling): Promise<unknown> {
     const past = union(covering([version]), asContext(this.#init.moves.routes.marksAt(name)));
     return writeStep(this.#ports, name, version, { id: ['pin', version.dot], past, kind: 'relink' });

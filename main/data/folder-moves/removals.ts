@@ -2,7 +2,7 @@
  * Records that a folder itself was deleted or moved, which the tombstones of its keys do not say. A record names the
  * tombstones that the folder had then. It may therefore arrive before or after them, and never applies to later ones.
  *
- * The records are the keys `removed/TEAM/FOLDER/HASH` of `.ringleaf-folder-moves`, which releases before 0.9 ignore.
+ * The records are the keys `removed/TEAM/FOLDER/HASH` of `.ringleaf-folder-moves`.
  */
 import * as v from 'valibot';
 import { asLastChanged, type ReadSibling } from '../../../p2p/index.ts';
@@ -15,12 +15,7 @@ import { parseJsonOrNull } from '../../base/formats/parse.ts';
 import { hashOfKey, hashOfParts, isLive } from '../../base/formats/versions.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { folderOf } from '../../shared/links/resolve.ts';
-import type { TeamLevel } from '../../team/level.ts';
 import type { EntriesInit } from './entries.ts';
-
-interface RemovalsInit extends EntriesInit {
-  readonly level: Pick<TeamLevel, 'isWithinReach'>;
-}
 
 const FORMAT = 1;
 const RECORD = v.object({ version: v.literal(FORMAT), tombstones: v.array(v.string()) });
@@ -38,9 +33,9 @@ function tombstoneId(key: string, writtenAt: number): string {
 }
 
 export class FolderRemovals {
-  readonly #init: RemovalsInit;
+  readonly #init: EntriesInit;
 
-  constructor(init: RemovalsInit) {
+  constructor(init: EntriesInit) {
     this.#init = init;
   }
 
@@ -49,9 +44,9 @@ export class FolderRemovals {
    * @returns false if some keys have no reachable owner.
    */
   async record(folder: KeyName): Promise<boolean> {
-    const { engine, level } = this.#init;
+    const { engine } = this.#init;
     const { bucket, key: prefix } = folder;
-    if (folderOf(prefix) !== prefix || !level.isWithinReach('folderMoves')) return true;
+    if (folderOf(prefix) !== prefix) return true;
     const known = await this.#read(folder);
     const access = openKeys(engine, { batched: true });
     let isWhole = true;

@@ -10,10 +10,7 @@ import { initializeTitle, listTitles, readTitle, setTitle } from './titles.ts';
 import { folderTitleSchema as title } from './validation.ts';
 
 export interface FoldersHost extends EngineHost {
-  readonly session: FindPorts & {
-    readonly level: { require(feature: 'titles'): Promise<void> };
-    readonly indexQueries: Pick<IndexQueries, 'notHeldWhole'>;
-  };
+  readonly session: FindPorts & { readonly indexQueries: Pick<IndexQueries, 'notHeldWhole'> };
 }
 
 const QUORUM = { withQuorum: true };
@@ -40,7 +37,6 @@ export const FOLDER_CALLS = defineCalls<FoldersHost>()({
     },
     phone: true,
     async handle(host, params) {
-      await host.session.level.require('titles');
       await setTitle(engineOf(host), params, QUORUM);
       return params;
     },
@@ -77,7 +73,6 @@ export const FOLDER_CALLS = defineCalls<FoldersHost>()({
     async handle(host, params) {
       const found = await lookUp(host, params.title);
       if (found.existing.length === 0 && found.bucket !== params.title) {
-        await host.session.level.require('titles');
         await initializeTitle(engineOf(host), { ...params, bucket: found.bucket, formerTitles: [] });
       }
       return found;

@@ -14,17 +14,13 @@ import { MADE_NAME_BYTES_MAX, madeFolders, removedFolders } from './made-folders
 import { listTitles } from './titles.ts';
 
 export interface FindPorts {
-  readonly level: { isWithinReach(feature: 'titles'): boolean };
   readonly folderMoves: { readonly routes: { readonly rules: readonly { readonly from: KeyName }[] } };
 }
 
-/**
- * Below the level of titles, a new folder takes over the bucket of its name.
- * @param notHeldWhole The known buckets that may have all their keys on other devices. Only they cause `partial`.
- */
+/** @param notHeldWhole The known buckets that may have all their keys on other devices. Only they cause `partial`. */
 export async function findFolder(
   engine: Engine,
-  { level, folderMoves }: FindPorts,
+  { folderMoves }: FindPorts,
   title: string,
   notHeldWhole: readonly string[] = [],
 ): Promise<FoundFolder> {
@@ -44,8 +40,7 @@ export async function findFolder(
     !buckets.includes(bucket) &&
     notHeldWhole.some((one) => one === bucket || one === UNKNOWN_BUCKETS);
   const gaps = partial.length > 0 && titled.some(mayBeUnseen) ? { partial } : {};
-  if (existing.length > 0 || !level.isWithinReach('titles'))
-    return { existing, bucket: existing[0] ?? title, isBucketName, ...gaps };
+  if (existing.length > 0) return { existing, bucket: existing[0] ?? title, isBucketName, ...gaps };
 
   const used = new Set([
     ...buckets,

@@ -38,7 +38,7 @@ export async function listTitles(engine: KeyEngine): Promise<FolderTitles> {
   return folders;
 }
 
-/** The team must have reached the level of titles. @throws ApiError `NEEDS_UPDATE` for a later release's format. */
+/** @throws ApiError `NEEDS_UPDATE` for a later release's format. */
 export async function setTitle(engine: KeyEngine, { bucket, title }: FolderTitle, access: Access): Promise<void> {
   const change: Change = (registers, stampAfter) => {
     const [current = { title: bucket, stamp: 0 }] = titlesIn(registers);

@@ -12,11 +12,6 @@ export interface MovePorts {
   readonly clock: Clock;
   /** The member that a move's log entry names. Ports that only read have none. */
   readonly self?: string;
-  /** If absent, writes behave as in a team below level 3. */
-  readonly level?: {
-    readonly reach: (feature: 'acts') => Promise<boolean>;
-    readonly isAt: (feature: 'loggedChanges') => boolean;
-  };
   /** Saves a deletion whose last version may be only on an offline device, so that the version is carried later. */
   readonly awaitDeleted?: (awaited: AwaitedDeletion) => Promise<void>;
 }

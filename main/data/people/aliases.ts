@@ -41,7 +41,7 @@ export async function readAliases(engine: KeyEngine): Promise<Aliases> {
   return hasAliases(engine) ? fromRegisters((await ALIASES.read(engine, ALIASES_KEY.key)).registers) : new Map();
 }
 
-/** The team must have reached the level of people. @throws ApiError `NEEDS_UPDATE`, `BAD_REQUEST` at the limit. */
+/** @throws ApiError `NEEDS_UPDATE`, `BAD_REQUEST` at the limit. */
 export async function writeAliases(engine: KeyEngine, added: readonly Alias[]): Promise<Aliases> {
   const changed = await ALIASES.update(engine, ALIASES_KEY.key, (registers) => {
     const joined = joinRegisters([registers, ...added.map(toRegisters)]);

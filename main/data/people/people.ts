@@ -1,6 +1,6 @@
 /**
- * The team's people, kept in memory. A device publishes a corrected name in its own report, which works at every
- * level. The aliases of writers are copied into the bucket, where merges are stored and backups find them.
+ * The team's people, kept in memory. A device publishes a corrected name in its own report, which a reader can do
+ * too. The aliases of writers are copied into the bucket, where merges are stored and backups find them.
  */
 import { isDeepStrictEqual } from 'node:util';
 import { isActive, type MemberId } from '../../../p2p/index.ts';
@@ -36,7 +36,6 @@ interface Report {
 interface PeopleInit {
   readonly engine: Engine;
   readonly self: MemberId;
-  readonly level: { reach(feature: 'people'): Promise<boolean>; require(feature: 'people'): Promise<void> };
   readonly phoneOrders: { pending(): readonly PhoneOrder[] };
   readonly reports: {
     of(member: MemberId): Report;
@@ -158,7 +157,6 @@ export class People {
   }
 
   async #point(names: readonly string[], to: string): Promise<void> {
-    await this.#init.level.require('people');
     const stamp = this.#nextStamp([...names, to]);
     const added = names.map((name) => ({ name, to, stamp }));
     this.#addStored(await writeAliases(this.#init.engine, added));
@@ -182,13 +180,12 @@ export class People {
 
   /** The reporting device and the key's first owner copy an alias, rather than the whole team at once. */
   async #copyReported(): Promise<Progress> {
-    const { engine, level, self } = this.#init;
+    const { engine, self } = this.#init;
     await this.#reads.idle();
     const missing = this.#unstored();
     if (missing.length === 0 || isReader(engine) || engine.standing().status !== 'up') return 'done';
     const isOwn = missing.some((alias) => this.#own.some((own) => isDeepStrictEqual(own, alias)));
     if (!isOwn && workerRankOf({ engine, self }, ALIASES_KEY) > 0) return 'done';
-    if (!(await level.reach('people'))) return 'retry';
     this.#addStored(await writeAliases(engine, missing));
     return 'done';
   }

@@ -7,7 +7,6 @@ import { OfflineDeviceCollector } from '../../base/engine/away.ts';
 import { defineCalls, engineOf, type EngineHost } from '../../base/engine/call.ts';
 import { dataBucket, dot, key, noParams, optional, pageLimit } from '../../base/formats/schemas.ts';
 import { t } from '../../shared/messages/errors.ts';
-import type { TeamLevel } from '../../team/level.ts';
 import type { LocalFiles } from '../files/local/local-files.ts';
 import type { FolderMoves } from '../folder-moves/folder-moves.ts';
 import type { IndexQueries } from '../index-queries/index-queries.ts';
@@ -25,7 +24,6 @@ export interface TrashHost extends EngineHost {
     readonly folderMoves: Pick<FolderMoves, 'formerBuckets' | 'routes'>;
     readonly indexQueries: Pick<IndexQueries, 'notHeldWhole'>;
     readonly local: Pick<LocalFiles, 'report'>;
-    readonly level: Pick<TeamLevel, 'require'>;
   };
 }
 
@@ -80,11 +78,10 @@ export const TRASH_CALLS = defineCalls<TrashHost>()({
       path: '/v1/trash',
       summary: 'Empty the Trash for good',
       isBulk: true,
-      errors: ['NOT_FOUND', 'CHANGED_MEANWHILE', 'NEEDS_UPDATE'],
+      errors: ['NOT_FOUND', 'CHANGED_MEANWHILE'],
       query: { bucket: 'text', key: 'text', version: 'text', ifUnchanged: 'text' },
     },
     async handle(host, { ifUnchanged, ...params }) {
-      await host.session.level.require('trash');
       const { items, gaps } = await listScopedTrashItems(host, params);
       const { token, ...emptied } = contentsOf(items);
       if (ifUnchanged !== undefined && ifUnchanged !== token)

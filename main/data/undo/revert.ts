@@ -49,8 +49,6 @@ export interface UndoPorts {
   readonly engine: Engine;
   readonly files: Pick<Files, 'keep'>;
   readonly links: Pick<Links, 'links' | 'planRelink'>;
-  /** Without it, an undo gives no record a birth, as below the level of origins. */
-  readonly level?: { reach(feature: 'origins'): Promise<boolean> };
   readonly log: Log;
 }
 
@@ -87,7 +85,7 @@ export async function revertJournal(ports: UndoPorts, job: Reverted, options: Un
   const journal = new UndoJournal(job);
   const keys = openKeys(ports.engine, { batched: true, files: ports.files, fallback });
   const moves = movePortsOf(keys);
-  const undo = { ports: moves, writeId, hasOrigins: async () => (await ports.level?.reach('origins')) ?? false };
+  const undo = { ports: moves, writeId };
   const moved: Move[] = [];
   const rewritten = new Set<string>();
   /** By origin, the keys to which the job had written records, and those to which records have returned. */
@@ -192,7 +190,7 @@ export async function revertJournal(ports: UndoPorts, job: Reverted, options: Un
   }
   await revertGroup(group);
   await eachLimit([...left], UNSIZED_KEYS, ([origin, from]) =>
-    logReturn(undo, origin, from, returned.get(origin) ?? from),
+    logReturn(moves, origin, from, returned.get(origin) ?? from),
   );
   if (!(await relinkRestored(moves, ports.links, moved, rewritten)))
     job.report({ ...progress, areLinksIncomplete: true });

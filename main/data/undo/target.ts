@@ -30,7 +30,6 @@ import { DELETION, hashOfVersion, versionsBefore, type WriteEntry } from './jour
 interface Undo {
   readonly ports: MovePorts;
   readonly writeId: string;
-  readonly hasOrigins: () => Promise<boolean>;
 }
 
 export interface Target {
@@ -118,7 +117,7 @@ async function createdOrigin(
  * @returns The record's key, or `undefined` if its title is taken and it cannot get another.
  */
 export async function writeBack(
-  { ports, writeId, hasOrigins }: Undo,
+  { ports, writeId }: Undo,
   entry: WriteEntry,
   target: Target,
   isHalfDone: boolean,
@@ -126,7 +125,7 @@ export async function writeBack(
   const { name, read, siblings, isShared, origin } = target;
   const versions = entry.before.length === 0 ? [DELETION] : versionsBefore(entry);
   const isDeleted = !siblings.some(isLive);
-  const keepsOrigin = origin !== undefined && isFollowedIn(ports, name.bucket) && (await hasOrigins());
+  const keepsOrigin = origin !== undefined && isFollowedIn(ports, name.bucket);
   if (isDeleted && isShared) return keepsOrigin ? revive(ports, name, origin, { contents: versions }) : undefined;
   const id = isDeleted ? createWriteId('revive', writeId) : writeId;
   const over = isShared ? covering(siblings) : contextOf(read);

@@ -44,7 +44,7 @@ export interface KeyImportInit {
   /** Reads a key with concurrent presses of a count added up, so that an undo does not return them as a conflict. */
   readonly readCounted: (name: KeyName) => Promise<KeyState>;
   /** Whether records in the bucket may be given origins. */
-  readonly hasOrigins: (bucket: string) => Promise<boolean>;
+  readonly hasOrigins: (bucket: string) => boolean;
   readonly onChange: (change: ImportedRecord) => void;
   /** Receives each record that has another key in the team than in the backup. */
   readonly onMoved: (from: KeyName, to: KeyName) => Promise<void>;
@@ -144,7 +144,7 @@ async function planHere(init: KeyImportInit, line: Line, version: BackedUp, foun
   const { name, origin, isForeign } = version;
   const entry = async (): Promise<WriteEntry> => ({
     ...(await entryFor(init, name, line.now, version)),
-    ...(origin !== undefined && (!isForeign || (await init.hasOrigins(name.bucket))) && { origin }),
+    ...(origin !== undefined && (!isForeign || init.hasOrigins(name.bucket)) && { origin }),
   });
   return { sibling: await adaptSiblingToTeam(init, line, version, found), entry };
 }
@@ -180,7 +180,7 @@ async function planElsewhere(
   const isImported = found.siblings.every((one) => originalOf(found.name, one) !== undefined);
   if (!isLive(sibling) || isImported) return undefined;
   if (!version.isForeign) return planLateEdit(init, line, version, found);
-  return (await init.hasOrigins(found.name.bucket)) ? joinEdits(init, line, version, found) : undefined;
+  return init.hasOrigins(found.name.bucket) ? joinEdits(init, line, version, found) : undefined;
 }
 
 /** Plans a version of this team whose record has moved. Returns `undefined` unless it is a late edit. */
@@ -193,7 +193,7 @@ async function planLateEdit(
   const { name, sibling } = version;
   const isLate = hasAnyLeft(contextOf(line.now), version.past);
   // Once the departure is collected, no member would carry the edit.
-  if (!isLate && (await init.records.movesMissedBy(version)).length > 0 && (await init.hasOrigins(found.name.bucket)))
+  if (!isLate && (await init.records.movesMissedBy(version)).length > 0 && init.hasOrigins(found.name.bucket))
     return init.restoresSuperseded ? 'superseded' : joinEdits(init, line, version, found);
   if (!isLate || !isFollowedIn(init.ports, name.bucket)) return undefined;
   // Members carry this late edit to the record, so an undo finds it there.
@@ -291,7 +291,7 @@ async function adaptSiblingToTeam(
     const { versions } = await ports.keys.history(name);
     over = union(over, covering(versions.filter((one) => isAncestor(one, version))));
   }
-  if (isForeign && (await init.hasOrigins(name.bucket))) {
+  if (isForeign && init.hasOrigins(name.bucket)) {
     const live = edits.filter((one) => isLive(one) && originalOf(name, one) === undefined);
     // Without a common ancestor, nothing says which of the backup's movements the team's version includes.
     if (over.upper.size === 0 && live.length > 0) over = identityMarks(covering(live));

@@ -87,7 +87,7 @@ async function undelete(init: RestoreSupersededInit, first: Wanted, group: reado
   if (found.state !== 'unknown' && found.siblings.some(({ writtenAt }) => writtenAt > keepsAfter)) return 0;
   let name = nameOf(first);
   const isTaken = (await ports.keys.read(name)).siblings.some(isLive);
-  if (version.origin !== undefined && (await init.hasOrigins(name.bucket))) {
+  if (version.origin !== undefined && init.hasOrigins(name.bucket)) {
     if (!dryRun) name = await reviveAt(init, { ...name, origin: version.origin }, isTaken, group);
     else if (isTaken) name = await unusedKey(ports, name);
   } else {

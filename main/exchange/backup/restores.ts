@@ -16,7 +16,6 @@ import type { JobRunner, Jobs } from '../../base/runtime/jobs.ts';
 import { savedFile, type SavedFile, savedValueOrUndefined } from '../../base/runtime/saved.ts';
 import type { ExpiryPorts } from '../../data/expiry/scan.ts';
 import type { Files } from '../../data/files/files.ts';
-import type { ImportLevel } from '../../data/files/returning-files.ts';
 import { UndoJournal } from '../../data/undo/journal.ts';
 import { revertJournal, type UndoPorts } from '../../data/undo/revert.ts';
 import { t } from '../../shared/messages/errors.ts';
@@ -40,7 +39,6 @@ export interface BackupRestorePorts extends UndoPorts, BackupSources {
   readonly teamId: string;
   readonly expiry?: ExpiryPorts;
   readonly files: Pick<Files, 'keep' | 'unreplicated'>;
-  readonly level: ImportLevel;
   /** The free space of the data folder's disk, without its reserve. */
   readonly roomBytes: () => Promise<number>;
 }
@@ -322,7 +320,7 @@ async function openRestoreSource(
 }
 
 function importChoice(
-  { files, level, expiry }: BackupRestorePorts,
+  { files, expiry }: BackupRestorePorts,
   { bringBack, fallback }: Pick<State, 'bringBack' | 'fallback'>,
   dryRun: boolean,
 ): ImportChoice {
@@ -330,7 +328,6 @@ function importChoice(
     ...(expiry && { expiry }),
     dryRun,
     bringBack,
-    level,
     files,
     ...(fallback && { fallback: files.unreplicated ?? { note: () => Promise.resolve() } }),
   };

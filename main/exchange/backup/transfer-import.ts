@@ -8,7 +8,6 @@
  */
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { isInternalBucket, PARTS_BUCKET, type Outcome } from '../../../p2p/index.ts';
-import type { Feature } from '../../../p2p/index.ts';
 import { type Manifest, manifestsIn } from '../../base/formats/manifest.ts';
 import type { ExpiryPorts } from '../../data/expiry/scan.ts';
 import { expiryWarnings } from '../../data/expiry/warnings.ts';
@@ -47,7 +46,6 @@ import type { UndoJournal } from '../../data/undo/journal.ts';
 import { journalWrites } from '../../data/undo/journaling.ts';
 import { GROUP_BYTES, GROUP_KEYS, groupsOf, UNSIZED_BYTES, UNSIZED_KEYS } from '../../base/engine/groups.ts';
 import { openKeys } from '../../base/engine/keys.ts';
-import { t } from '../../shared/messages/teams.ts';
 import { keyId } from '../../shared/same-key.ts';
 import { charsetOf } from '../../shared/type-essence.ts';
 
@@ -150,7 +148,6 @@ class ImportRun {
   /** Related keys are not counted in the report. */
   readonly #related = new WeakSet<ImportCommand>();
   readonly #relatedBuckets = new Set<string>();
-  readonly #skippedBuckets = new Set<string>();
   readonly #records: ImportedRecord[] = [];
   #recordCount = 0;
   readonly #dryRun: boolean;
@@ -220,7 +217,7 @@ class ImportRun {
     const { bucket, dryRun } = command;
     const internal = internalBucket(bucket);
     // A later release may add the keys of other buckets.
-    if (internal?.inBucketBackup !== true || (await this.#isAboveLevel(line, bucket)) || dryRun) return;
+    if (internal?.inBucketBackup !== true || dryRun) return;
     const { settings } = internal;
     const setUp = this.#relatedBuckets.has(bucket)
       ? []
@@ -230,16 +227,6 @@ class ImportRun {
       this.#related.add(one);
       await this.#takeCommand(line, one);
     }
-  }
-
-  async #isAboveLevel(line: FileLine, bucket: string): Promise<boolean> {
-    // The level may rise during the import, after the bucket's settings were skipped.
-    if (this.#skippedBuckets.has(bucket)) return true;
-    const level = internalBucket(bucket)?.level ?? null;
-    if (level === null || (await mayUse(this.#choice, level.feature))) return false;
-    this.#skippedBuckets.add(bucket);
-    if (level.failure !== null) this.#fail(line, new ApiError('NEEDS_UPDATE', t.phrase(level.failure)));
-    return true;
   }
 
   #isDone({ number }: FileLine): boolean {
@@ -258,7 +245,6 @@ class ImportRun {
 
   async #takeCommand(line: FileLine, command: ImportCommand): Promise<void> {
     if (!isBackedUp(command.bucket)) return this.#skipReserved(command);
-    if (await this.#isAboveLevel(line, command.bucket)) return;
     if (command.kind === 'import-bucket') {
       await this.#idle();
       await this.#importLine(line, command);
@@ -525,13 +511,9 @@ function keyPorts(engine: Engine, choice: ImportChoice): KeyPorts {
     reach: journal === undefined ? writer : openKeys(engine, { files, fallback, journal: journalWrites(journal) }),
     execute: (line) => expectWithRetry(engine, { ...line, ...(fallback && { acceptsStale: true }) }, 'imported'),
     readCounted: async (name) => withCounts(engine, name, await ports.keys.read(name)),
-    hasOrigins: async (bucket) => !isInternalBucket(bucket) && isFollowedIn(ports, bucket) && mayUse(choice, 'origins'),
+    hasOrigins: (bucket) => !isInternalBucket(bucket) && isFollowedIn(ports, bucket),
     onMoved: (from, to) => noteMove(journal, from, to),
   };
-}
-
-async function mayUse({ level, dryRun }: ImportChoice, feature: Feature): Promise<boolean> {
-  return level !== undefined && (dryRun ? level.isWithinReach(feature) : level.reach(feature));
 }
 
 async function importOne(

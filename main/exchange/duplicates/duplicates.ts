@@ -123,9 +123,8 @@ async function* readItems({ engine, files }: DuplicateTeam, job: Job<State>): As
 
 /** Repeating it after an interruption does no harm. */
 async function createFolder(team: DuplicateTeam, { source, bucket, title }: State): Promise<void> {
-  const { engine, level } = team;
-  if (title !== bucket && (await level.reach('titles')))
-    await initializeTitle(engine, { bucket, title, formerTitles: [] });
+  const { engine } = team;
+  if (title !== bucket) await initializeTitle(engine, { bucket, title, formerTitles: [] });
   if (await isNewBucket(engine, bucket)) await copyProperties(team, source, bucket, 'duplicate');
   await keepFolder(engine, bucket, true);
 }

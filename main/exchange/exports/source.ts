@@ -95,8 +95,6 @@ export interface ExportSource {
 export interface Team {
   readonly engine: Engine;
   readonly files: Pick<Files, 'read'>;
-  /** If present, spreadsheets have titles only from their level on. */
-  readonly level?: { reach(feature: 'sheetTitles'): Promise<boolean> };
 }
 
 export function isOneOffline(engine: Engine): boolean {
@@ -242,9 +240,8 @@ export class TeamSource implements ExportSource {
     yield* everyId(this.#team.engine);
   }
 
-  async table(bucket: string, only: readonly string[], wantsTitles: boolean): ReturnType<ExportSource['table']> {
+  async table(bucket: string, only: readonly string[], titles: boolean): ReturnType<ExportSource['table']> {
     const { countFormulaRisks, exportTable, writeTable } = await import('../sheets/index.ts');
-    const titles = wantsTitles && (await this.#team.level?.reach('sheetTitles')) !== false;
     const options = { only, titles, fallback: this.#isReachable, onRecord: () => !this.#signal.aborted };
     try {
       const table = await this.#orOffline(exportTable(this.#team.engine, bucket, options));

@@ -24,7 +24,6 @@ import { contextOf, hashOfParts, isLive } from '../../base/formats/versions.ts';
 import { hashOfVersion, type WriteEntry } from '../../data/undo/journal.ts';
 import { revertJournal, type UndoOptions, type UndoPorts } from '../../data/undo/revert.ts';
 import { isSameKey, keyId } from '../../shared/same-key.ts';
-import type { TeamLevel } from '../../team/level.ts';
 import { type Base, BasePages, type Page, readAll, type Source } from './base-pages.ts';
 import { type ExportedRecord, knownMoves, locateByValue, locateExported } from './exported-records.ts';
 
@@ -32,7 +31,6 @@ export type Hashes = Pick<Base, 'files' | 'fields'>;
 
 export interface BaseWriter {
   readonly job: string;
-  readonly level: Pick<TeamLevel, 'reach'>;
 }
 
 interface BasesOptions {
@@ -111,10 +109,10 @@ export class ImportBases {
     return this.#options.source.startsWith('exported');
   }
 
-  /** Whether this import stores bases. Ask before a creation, which gets its own origin only at the team's level. */
-  async areKeptIn(bucket: string): Promise<boolean> {
+  /** Whether this import stores bases. */
+  areKeptIn(bucket: string): boolean {
     const { writer } = this.#options;
-    return writer !== undefined && isFollowedIn(this.#ports, bucket) && writer.level.reach('origins');
+    return writer !== undefined && isFollowedIn(this.#ports, bucket);
   }
 
   /** Whether a bucket was imported into, and all its records have moved away or were deleted since. */
@@ -205,7 +203,7 @@ export class ImportBases {
       team === hashOfParts(this.#engine.teamId) ||
       (await this.#ids.listedAt(name)).length > 0 ||
       (await knownMoves(this.#ports, name)).length > 0;
-    if (!isKnown || !(await this.areKeptIn(bucket))) return undefined;
+    if (!isKnown || !this.areKeptIn(bucket)) return undefined;
     const read = await this.#ports.keys.read(name);
     return read.siblings.some(isLive) ? undefined : { state: 'returning', origin, name, read };
   }
@@ -264,7 +262,7 @@ export class ImportBases {
 
   /** Sets the base of the file or row `name`. `hashesOf` gets the record's present base, if it has one. */
   async set(name: KeyName, record: Sighting, hashesOf: (base: Hashes) => Hashes | Promise<Hashes>): Promise<void> {
-    if (!(await this.areKeptIn(name.bucket))) return;
+    if (!this.areKeptIn(name.bucket)) return;
     const { bucket, key } = record;
     const past = typeof record.past === 'string' ? contextOfToken(bucket, key, record.past) : record.past;
     const origin = await resolveRecordOrigin(this.#ports, record, { past });
@@ -284,7 +282,7 @@ export class ImportBases {
     { bucket, key, hash }: Pick<WriteEntry, 'bucket' | 'key' | 'hash'>,
     hashesOf: (base: Hashes) => Hashes | Promise<Hashes>,
   ): Promise<void> {
-    if (!(await this.areKeptIn(name.bucket))) return;
+    if (!this.areKeptIn(name.bucket)) return;
     const { siblings, versions } = await this.#ports.keys.history({ bucket, key });
     const written = [...siblings, ...versions].find((version) => hashOfVersion(version) === hash);
     if (written !== undefined) await this.set(name, { bucket, key, past: written.past }, hashesOf);

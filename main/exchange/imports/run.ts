@@ -131,7 +131,7 @@ class Run {
   constructor(options: RunOptions) {
     this.#options = options;
     const { team, job, fallback, dryRun, keepsExisting, isExport } = options;
-    const writer = dryRun ? undefined : { job: job.id, level: team.level };
+    const writer = dryRun ? undefined : { job: job.id };
     const source = isExport ? 'exported-files' : 'files';
     const names = () => options.plan.names();
     this.#bases = keepsExisting ? undefined : new ImportBases(team.engine, { source, fallback, names, writer });
@@ -203,7 +203,7 @@ class Run {
       ? (await readTitle(team.engine, chosen)).title + bucket.slice(chosen.length)
       : bucket;
     const [title = derived, ...formerTitles] = titles;
-    if ((title !== bucket || formerTitles.length > 0) && (await team.level.reach('titles')))
+    if (title !== bucket || formerTitles.length > 0)
       await initializeTitle(team.engine, { bucket, title, formerTitles });
   }
 
@@ -396,7 +396,7 @@ class Run {
     const writeId = this.#writeIdOf(file.step, entry);
     try {
       // A stop interrupts the hashing of a large file, which must not leave a write without its base.
-      if (await this.#bases?.areKeptIn(file.step.bucket)) await file.hash();
+      if (this.#bases?.areKeptIn(file.step.bucket) === true) await file.hash();
       await revival?.begin();
       const past = await this.#keys.write({
         bucket,

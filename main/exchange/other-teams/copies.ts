@@ -176,8 +176,7 @@ function infoOf({ id, status, error, isSaved, state: all }: CopyJob): TeamCopy {
 async function write(ports: CopyPorts, job: CopyJob): Promise<void> {
   const { target, imported } = await findTargetImport(ports, job);
   const { toBucket, toTitle: title = toBucket } = job.state;
-  if (title !== toBucket && (await target.level.reach('titles')))
-    await initializeTitle(target.engine, { bucket: toBucket, title, formerTitles: [] });
+  if (title !== toBucket) await initializeTitle(target.engine, { bucket: toBucket, title, formerTitles: [] });
   if (imported.job.status === 'preview') imported.run();
   const result = await follow(job, imported);
   if (!job.state.move) return;

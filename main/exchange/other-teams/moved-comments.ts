@@ -42,7 +42,7 @@ const THREAD = v.object({
   comments: v.array(v.object({ record: v.string(), id: v.string() })),
 });
 type Thread = v.InferOutput<typeof THREAD>;
-type Side = Pick<CopyTeam, 'engine' | 'level' | 'name'> & { readonly access: Keys };
+type Side = Pick<CopyTeam, 'engine'> & { readonly access: Keys };
 
 export class MovedComments {
   readonly #source: Side;
@@ -75,8 +75,6 @@ export class MovedComments {
     const sourceIds = [...((await new Ids(engine).identify(from))?.ids ?? [])];
     const comments = (await readThreads(engine, sourceIds)).comments.map(({ record, id }) => ({ record, id }));
     if (comments.length === 0) return;
-    if (!(await target.level.reach('comments')))
-      throw new ApiError('NEEDS_UPDATE', t.phrase('commentsNotMoved', { team: target.name }));
     const ids = new Ids(target.engine);
     const targetId = await ids.findOrIssueId(to);
     if (targetId === null) throw new ApiError('CHANGED_MEANWHILE', t.phrase('changed'));

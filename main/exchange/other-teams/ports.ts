@@ -5,7 +5,6 @@ import type { Files } from '../../data/files/files.ts';
 import type { KnownMoves } from '../../data/folder-moves/folder-moves.ts';
 import type { Imports } from '../imports/imports.ts';
 import type { Links } from '../../data/links/links.ts';
-import type { TeamLevel } from '../../team/level.ts';
 
 export interface CopyTeam {
   readonly teamId: string;
@@ -15,7 +14,6 @@ export interface CopyTeam {
   readonly engine: Engine;
   readonly files: Pick<Files, 'read' | 'keep'>;
   readonly links: Pick<Links, 'links' | 'linkedAmong'>;
-  readonly level: Pick<TeamLevel, 'reach' | 'isWithinReach'>;
   readonly folderMoves: KnownMoves;
   readonly imports: Imports;
   readonly expiry: ExpiryPorts;

@@ -99,12 +99,11 @@ export async function removeCopied(init: RemovalInit, keys: readonly CopiedKey[]
     const id = linked.has(keyId(name)) ? await sourceIds.findOrIssueId(name) : null;
     if (id !== null) await targetIds.adopt(id, copy, isWrittenByImport);
     await comments.copy(name, copy);
-    const hasOrigins = isFollowedIn(ports, name.bucket) && (await source.level.reach('origins'));
     return {
       ...name,
       entry: { ...entryOf(name, counted.siblings, DELETION), dots: dotsOf(read.siblings.filter(isLive)) },
       context: read.context,
-      past: hasOrigins ? await marksToDepart(ports, name, contextOf(read)) : EMPTY_CONTEXT,
+      past: isFollowedIn(ports, name.bucket) ? await marksToDepart(ports, name, contextOf(read)) : EMPTY_CONTEXT,
     };
   };
   const remove = async ({ bucket, key, context, past }: Deletion): Promise<Removal> => {

@@ -10,13 +10,11 @@ export interface SheetExportOptions {
   readonly format: 'csv' | 'xlsx';
   /** `undefined` exports all records. */
   readonly keys: readonly string[] | undefined;
-  /** Earlier releases misread a sheet with titles or a base: they take its codes for keys, or store them. */
-  readonly level: { reach(feature: 'sheetTitles' | 'exportBases'): Promise<boolean> };
 }
 
-export function sheetExport(engine: Engine, { bucket, format, keys: only, level }: SheetExportOptions): Export {
+export function sheetExport(engine: Engine, { bucket, format, keys: only }: SheetExportOptions): Export {
   let keys = 0;
-  let warnings: Pick<ExportPart, 'maybeStale' | 'away' | 'withoutBase' | 'baseNeedsUpdate' | 'formulaRisks'> = {};
+  let warnings: Pick<ExportPart, 'maybeStale' | 'away' | 'withoutBase' | 'formulaRisks'> = {};
   async function* open(signal: AbortSignal): AsyncGenerator<Uint8Array, void> {
     // Loaded on first use, so that the member starts faster.
     const { countFormulaRisks, exportTable, withoutKeys, writeTable } = await import('./index.ts');
@@ -24,22 +22,20 @@ export function sheetExport(engine: Engine, { bucket, format, keys: only, level 
       keys += 1;
       return !signal.aborted;
     };
-    const titles = await level.reach('sheetTitles');
-    const base = await level.reach('exportBases');
     const { away, isMaybeStale, ...table } = await exportTable(engine, bucket, {
       ...(only && { only }),
-      titles,
-      base,
+      titles: true,
+      base: true,
       fallback: true,
       onRecord,
     });
     signal.throwIfAborted();
     const rows = await withoutKeys(table.rows);
-    const withoutBase = base ? table.withoutBase : keys;
+    const { withoutBase } = table;
     const formulaRisks = format === 'csv' ? await countFormulaRisks(rows) : 0;
     warnings = {
       ...((away !== undefined || isMaybeStale === true) && { maybeStale: true, ...(away && { away }) }),
-      ...(withoutBase > 0 && { withoutBase, ...(!base && { baseNeedsUpdate: true }) }),
+      ...(withoutBase > 0 && { withoutBase }),
       ...(formulaRisks > 0 && { formulaRisks }),
     };
     yield* writeTable(rows, format, (await readTitle(engine, bucket)).title);

@@ -18,7 +18,7 @@ import { cellToText } from '../../shared/fields/cell.ts';
 import { STORED_KINDS } from '../../shared/fields/column-types.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { t as sheetText } from '../../shared/messages/sheets.ts';
-import { type BaseWriter, undoImport } from '../import-bases/bases.ts';
+import { undoImport } from '../import-bases/bases.ts';
 import { CONFLICT_OPTIONS, EDITED_CELL_OPTIONS } from './changes/conflict-options.ts';
 import { LAYOUT_OPTIONS } from './layout-options.ts';
 import type { SheetImport } from './index.ts';
@@ -89,9 +89,7 @@ const state = v.object({
 export type SheetState = v.InferOutput<typeof state>;
 type SheetPorts = Pick<UndoPorts, 'engine'> & { readonly rows?: RowCache };
 
-export function sheetImportKind(
-  ports: UndoPorts & RenamePorts & Required<SheetPorts> & Pick<BaseWriter, 'level'>,
-): JobKind<SheetState> {
+export function sheetImportKind(ports: UndoPorts & RenamePorts & Required<SheetPorts>): JobKind<SheetState> {
   return {
     name: 'sheet-import',
     // An earlier release would resume a job without its newer options, and overwrite what the user chose to keep.
@@ -109,10 +107,7 @@ export function sheetImportKind(
       },
     }) => ({ kind: 'sheet-import', items: [{ bucket, key: '', folder: true }], details }),
     run: (job) =>
-      runImport(ports, job, {
-        writer: { job: job.id, level: ports.level },
-        rename: (renames) => renameRows(ports, job, renames),
-      }),
+      runImport(ports, job, { writer: { job: job.id }, rename: (renames) => renameRows(ports, job, renames) }),
     hasChanged: ({ hasWritten }) => hasWritten,
     async undo(job) {
       const { id, files, folder, signal, startedAt } = job;

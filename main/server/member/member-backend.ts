@@ -116,10 +116,9 @@ class LocalBackend implements MemberBackend {
   readonly version: string;
   readonly dataDir: string;
   readonly setAside: ArchivedStores;
-  readonly exportSheet: Backend['exportSheet'] = (engine, selection) =>
-    sheetExport(engine, { ...selection, level: this.session.level });
+  readonly exportSheet: Backend['exportSheet'] = (engine, selection) => sheetExport(engine, selection);
   readonly exportZip: Backend['exportZip'] = (engine, selection) =>
-    zipExport({ engine, files: this.session.files, level: this.session.level }, selection);
+    zipExport({ engine, files: this.session.files }, selection);
   readonly #init: BackendInit;
   readonly #pairingGuest: PairingGuest;
   readonly #lifecycle: TeamLifecycle;

@@ -34,7 +34,6 @@ import { type KeepBothJobs, keepBothKind } from '../../exchange/working-copies/k
 import { Presence } from '../../exchange/working-copies/presence.ts';
 import { Mirrors } from '../../exchange/mirror/mirrors.ts';
 import { sharedFollowing } from '../../base/engine/shared-following.ts';
-import { delayPacking } from '../../team/level.ts';
 import { awaitDeletedVersions } from '../../data/moves/deleted/awaited.ts';
 import { followLateDeletions } from '../../data/moves/late/late-deletions.ts';
 import { type MovePorts, movePortsOf } from '../../data/moves/ports.ts';
@@ -157,7 +156,7 @@ type WithJobs = WithRecords & Awaited<ReturnType<typeof startJobs>>;
 
 /** Files, search, merging and links. */
 async function startRecords(scope: Scope, parts: WithEngines) {
-  const { device, plain, marking: engine, membership, level, local, folderMoves, linkWrites } = parts;
+  const { device, plain, marking: engine, membership, local, folderMoves, linkWrites } = parts;
   const { bucketNames, switches } = parts;
   const { store, self, dataDir } = device;
   const roomBytes = (): Promise<number> => roomForFiles(dataDir);
@@ -165,7 +164,7 @@ async function startRecords(scope: Scope, parts: WithEngines) {
   for (const registers of [SCHEMAS, TITLES, RULES, ALIASES, SWITCHES]) registers.keepJoined(scope, plain, self);
   reportComments(scope, engine);
   const unreplicated = await UnreplicatedFiles.open(scope, { store, parts: new FileParts(engine) });
-  const files = new Files({ engine, roomBytes, local: local.copies, team: local.team, unreplicated, level });
+  const files = new Files({ engine, roomBytes, local: local.copies, team: local.team, unreplicated });
   const documents = new FileTexts(scope, { engine, files, self });
   const { partitions } = engine;
   const search = openSearch(scope, { ...device, partitions, engine, comments: engine, switches, documents });
@@ -178,7 +177,7 @@ async function startRecords(scope: Scope, parts: WithEngines) {
     self,
     catchUp,
   });
-  const basicPortsOf = (one: Engine) => ({ ...movePortsOf(openKeys(one, { files })), self, level });
+  const basicPortsOf = (one: Engine) => ({ ...movePortsOf(openKeys(one, { files })), self });
   const awaitDeleted = await awaitDeletedVersions(scope, store, basicPortsOf(engine));
   const portsOf = (one: Engine) => ({ ...basicPortsOf(one), awaitDeleted });
   const moves = portsOf(engine);
@@ -215,7 +214,7 @@ async function startRecords(scope: Scope, parts: WithEngines) {
 
 /** The operations that continue after a restart. */
 async function startJobs(scope: Scope, parts: WithRecords, backups: BackupSources) {
-  const { device, marking: engine, withLocalCopies, network, level, local, folderMoves } = parts;
+  const { device, marking: engine, withLocalCopies, network, level, folderMoves } = parts;
   const { files, search, portsOf, moves, rows, links, roomBytes, switches } = parts;
   const jobs = new Jobs(scope, {
     ...device,
@@ -227,16 +226,9 @@ async function startJobs(scope: Scope, parts: WithRecords, backups: BackupSource
   const movePorts = { ...device, engine, portsOf, links };
   const forwarder = await Forwarder.open(scope, { ...movePorts, search, moves: folderMoves, level });
   const propertyPorts = { switches, quotas: files.folders };
-  const bulk = await startBulk(scope, {
-    ...movePorts,
-    jobs,
-    folderMoves,
-    forwarder,
-    ...propertyPorts,
-    onUnrecorded: (folder) => local.folderMoved(folder),
-  });
+  const bulk = await startBulk(scope, { ...movePorts, jobs, folderMoves, forwarder, ...propertyPorts });
   const expiry = { ...device, engine, links };
-  const undoPorts = { engine: withLocalCopies, files, links, level, log: scope.log };
+  const undoPorts = { engine: withLocalCopies, files, links, log: scope.log };
   const tableChanges = await jobs.open(tableChangeKind(undoPorts));
   const choiceRenames = await openChoiceRenames(jobs, undoPorts);
   const keepBothJobs = await jobs.open(keepBothKind({ ...undoPorts, moves }));
@@ -251,7 +243,7 @@ async function startJobs(scope: Scope, parts: WithRecords, backups: BackupSource
   });
   const imports = await startImports(jobs, { ...undoPorts, self: device.self });
   const duplicates = await openDuplicates(jobs, { ...undoPorts, ...propertyPorts, folderMoves, self: device.self });
-  const folderExports = await startFolderExports(jobs, { engine: withLocalCopies, files, level });
+  const folderExports = await startFolderExports(jobs, { engine: withLocalCopies, files });
   const exchange = { sheets, backupRestores, imports, duplicates, folderExports };
   return { ...exchange, jobs, forwarder, bulk, expiry, tableChanges, choiceRenames, keepBothJobs, restores };
 }
@@ -277,10 +269,10 @@ function startBackgroundWork(scope: Scope, parts: WithJobs) {
     engine,
     parts: files.parts,
     self,
-    hasOlderWriter: () => level.behind('homeNotes').length > 0,
+    hasOlderWriter: () => level.earlyWriters().length > 0,
     earliestMs: () => engine.earliestMs(),
   });
-  const counts = new Counts(scope, { engine, store, self, requireLevel: () => level.require('counts') });
+  const counts = new Counts(scope, { engine, store, self });
   updateIds(scope, { engine, isPaused: () => isReader(engine), self });
   repairReturnedRows(scope, engine, store);
   const { indexQueries, newFollower } = parts;
@@ -304,20 +296,20 @@ async function openEngines(scope: Scope, init: SessionInit, team: OpenTeam) {
   const { credentials, store } = init;
   const { dataDir } = init.options;
   const self = init.identity.signer.member;
-  const { membership, network, level } = team;
+  const { membership, network } = team;
   const bucketNames = new BucketNames(scope, { engine: membership.engine, ring: membership.indexRing, store });
   const plain: Engine = { ...membership.engine, hasReportedKeys: (bucket) => bucketNames.has(bucket) };
-  const folderMoves = await FolderMoves.open(scope, { engine: plain, store, team: credentials.team, level });
+  const folderMoves = await FolderMoves.open(scope, { engine: plain, store, team: credentials.team });
   const switches = await SearchSwitches.open(scope, { engine: plain, store });
   TEAM_SETTINGS.keepJoined(scope, plain, self, credentials.team.id);
   const teamTitle = await TeamTitle.open(scope, { engine: plain, store, team: credentials.team });
   const phoneOrders = new PhoneOrders(scope, { ...init, engine: plain, reports: team.reports, self });
-  const people = new People(scope, { engine: plain, reports: team.reports, phoneOrders, level, self });
+  const people = new People(scope, { engine: plain, reports: team.reports, phoneOrders, self });
   const linkWrites: WriteListeners = new Set();
   const notices = new NoticeSender(scope, { engine: plain, store, people, self });
   await notices.resume();
-  const steps = WRITE_STEPS.map((create) => create({ folderMoves, level, linkWrites, notices }));
-  const marking = withSteps(withPeople(plain, people), [delayPacking(level), ...steps]);
+  const steps = WRITE_STEPS.map((create) => create({ folderMoves, linkWrites, notices }));
+  const marking = withSteps(withPeople(plain, people), steps);
   const received = await ReceivedMarkers.open(marking, store, scope.files);
   network.start();
 

@@ -8,12 +8,10 @@ import { markMovedFolders } from '../../data/folder-moves/marking.ts';
 import type { NoticeSender } from '../../data/inbox/notice-sender.ts';
 import { reportLinkWrites, type WriteListeners } from '../../data/links/late-links.ts';
 import { markOrigins } from '../../data/moves/record/births.ts';
-import type { TeamLevel } from '../../team/level.ts';
 
 /** The parts of a session that the steps use. */
 export interface StepParts {
   readonly folderMoves: FolderMoves;
-  readonly level: TeamLevel;
   readonly linkWrites: WriteListeners;
   readonly notices: NoticeSender;
 }
@@ -26,7 +24,7 @@ export const WRITE_STEPS: readonly WriteStep[] = [
   ({ folderMoves }) => markMovedFolders(() => folderMoves.routes),
   // Marks the creation, deletion and restoration of a record (`@<`, `@x`, `@-`, `@=`).
   // Notices identify their record by these marks.
-  ({ level }) => markOrigins(level),
+  () => markOrigins,
   // Marks a record that is restored after it has expired (`@e`), so that it stays.
   // It adds the last mark. The later steps see the write as it is stored.
   () => markKeptTimes,

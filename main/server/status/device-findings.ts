@@ -3,15 +3,18 @@ import { RESERVE_BYTES } from '../../../p2p/bounds.ts';
 import type { DoctorFacts } from '../../contract/status/doctor-facts.ts';
 import type { Finding } from '../../contract/status/doctor-report.ts';
 import { t } from '../../shared/messages/findings.ts';
+import { isOutdated } from '../../shared/outdated-devices.ts';
 import { duration, plainCount } from '../../shared/phrases.ts';
-import { finding, SHOWN_MAX, subjectOf } from './finding.ts';
+import { finding, findingPhrasesOf, SHOWN_MAX, subjectOf } from './finding.ts';
 import { sharedMachines } from './machine-findings.ts';
 
 /** A larger clock offset makes displayed times misleading. */
 export const CLOCK_OFF_MS = 60_000;
 
 export function deviceFindings(facts: DoctorFacts): readonly Finding[] {
-  return [diskSpace, peerDiskSpace, damage, clocks, sharedMachines, releases].flatMap((check) => check(facts) ?? []);
+  return [diskSpace, peerDiskSpace, damage, clocks, sharedMachines, releases, outdated, refusedJoiner].flatMap(
+    (check) => check(facts) ?? [],
+  );
 }
 
 function diskSpace({ disk: { readOnly, freeBytes } }: DoctorFacts): Finding | undefined {
@@ -82,11 +85,27 @@ function clocks({ members }: DoctorFacts): Finding | undefined {
   return finding('clock-off', 'warning', 'clock', { title, seen, todo });
 }
 
-/** `level-findings.ts` reports the devices that need an update. */
+function outdated({ level, release: own }: DoctorFacts): Finding | undefined {
+  if (level === undefined || level.behind.length === 0) return undefined;
+  return finding('too-old', 'warning', 'release', {
+    title: t.phrase('updateNeeded', subjectOf(level.behind)),
+    seen: level.behind
+      .slice(0, SHOWN_MAX)
+      .map(({ name, release }) =>
+        release === null ? t.phrase('updateUnknownToSync', { name }) : t.phrase('updateToSync', { name, release }),
+      ),
+    todo: [t.phrase('updateNeededTodo', { release: own })],
+  });
+}
+
+function refusedJoiner({ level, release }: DoctorFacts): Finding | undefined {
+  if (level === undefined || level.refusedAt === null) return undefined;
+  return finding('joiner-too-old', 'note', 'release', findingPhrasesOf('joinerTooOld', { release }));
+}
+
 function releases({ members, level, release: own }: DoctorFacts): Finding | undefined {
-  if (level !== undefined && level.understood < level.current) return undefined;
   const seen = members
-    .filter(({ memberId }) => level?.behind.some((one) => one.memberId === memberId) !== true)
+    .filter(({ memberId }) => !isOutdated(level, memberId))
     .flatMap(({ self, name, release }) =>
       self || release === null || release === own ? [] : [t.phrase('otherReleaseSeen', { name, release, own })],
     )

@@ -2,6 +2,7 @@
 import type { DoctorFacts } from '../../contract/status/doctor-facts.ts';
 import { bySeverity, isFine, type Finding } from '../../contract/status/doctor-report.ts';
 import { describeCopies } from '../../shared/copies-text.ts';
+import { isOutdated } from '../../shared/outdated-devices.ts';
 import { isStranded } from '../../shared/stranded.ts';
 import { t } from '../../shared/messages/findings.ts';
 import { t as redundancyText } from '../../shared/messages/redundancy.ts';
@@ -9,7 +10,6 @@ import { plainCount } from '../../shared/phrases.ts';
 import { deviceFindings } from './device-findings.ts';
 import { finding, isInTeam, otherMembers, findingPhrasesOf, SHOWN_MAX, subjectOf } from './finding.ts';
 import { healthFindings } from './health-findings.ts';
-import { levelFindings } from './level-findings.ts';
 import { networkFindings } from './network-findings.ts';
 import { permissionFindings } from './permission-findings.ts';
 
@@ -29,7 +29,6 @@ export function diagnose(
     ...quarantineFindings(facts),
     ...health,
     ...deviceFindings(facts),
-    ...levelFindings(facts),
     ...networkFindings(facts),
     ...absenceFindings(facts),
     ...syncFindings(facts),
@@ -65,17 +64,18 @@ function quarantineFindings({ quarantine }: DoctorFacts): readonly Finding[] {
   return [finding('quarantined', 'problem', 'folder', { title: t.phrase('quarantined'), seen: [quarantine], todo })];
 }
 
-function absenceFindings({ copies }: DoctorFacts): readonly Finding[] {
+function absenceFindings({ copies, level }: DoctorFacts): readonly Finding[] {
   if (copies === undefined) return [];
   const { absent, isUrgent, total } = copies;
   const devices = absent
     .slice(0, SHOWN_MAX)
     .map(({ name, days }) => redundancyText.phrase('absentFor', { name, days: String(days) }));
+  const isNeeded = isStranded(copies) || absent.some(({ member }) => isOutdated(level, member));
   return [
     finding('long-absent', isUrgent ? 'warning' : 'note', 'sync', {
       title: redundancyText.phrase('absent', subjectOf(absent)),
       seen: [...devices, ...describeCopies(copies, total)],
-      todo: [redundancyText.phrase(isStranded(copies) ? 'turnOn' : 'absentTodo', { count: absent.length })],
+      todo: [redundancyText.phrase(isNeeded ? 'turnOn' : 'absentTodo', { count: absent.length })],
     }),
   ];
 }
@@ -90,9 +90,10 @@ function syncFindings(facts: DoctorFacts): readonly Finding[] {
   const awaited = facts.members
     .filter(({ memberId }) => sync.waitingFor?.includes(memberId))
     .sort((a, b) => a.name.localeCompare(b.name, 'en'));
-  const waiting = sync.mayHaveOnlyCopies
-    ? t.phrase('syncStartTodo', subjectOf(awaited))
-    : redundancyText.phrase('waitingFor', subjectOf(awaited));
+  const waiting =
+    sync.mayHaveOnlyCopies === true || awaited.some(({ memberId }) => isOutdated(facts.level, memberId))
+      ? t.phrase('syncStartTodo', subjectOf(awaited))
+      : redundancyText.phrase('waitingFor', subjectOf(awaited));
   const advice = awaited.length > 0 ? waiting : t.phrase('syncTodo');
   const todo = [isConnected ? advice : t.phrase('syncIsolatedTodo')];
   if (team.standing === 'joining')

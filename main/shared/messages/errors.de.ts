@@ -18,28 +18,10 @@ export default {
     notInTrash: 'Dieses Element liegt nicht im Papierkorb.',
     trashChanged:
       'Der Papierkorb hat sich geändert, daher wurde nichts gelöscht. Prüfen Sie ihn und versuchen Sie es erneut.',
-    accessNeedsUpdate: `{ $count ->
-    [0] Berechtigungen lassen sich nicht aktivieren, während ein Gerät mit einer älteren Ringleaf-Version beitritt.
-    [one] Berechtigungen lassen sich noch nicht aktivieren. Ringleaf muss auf { $names } aktualisiert werden, und das Gerät muss einmal online sein.
-   *[other] Berechtigungen lassen sich noch nicht aktivieren. Ringleaf muss auf { $names } aktualisiert werden, und die Geräte müssen einmal online sein.
-  }`,
-    peopleNeedUpdate: `{ $count ->
-    [0] Frühere Namen lassen sich nicht ändern, während ein Gerät mit einer älteren Ringleaf-Version beitritt.
-   *[other] Frühere Namen lassen sich noch nicht ändern. Aktualisieren Sie Ringleaf auf { $names }, und gehen Sie dort einmal online.
-  }`,
-    commentsNeedUpdate: `{ $count ->
-    [0] Kommentare sind nicht möglich, während ein Gerät mit einer älteren Ringleaf-Version beitritt.
-   *[other] Kommentare sind noch nicht möglich. Aktualisieren Sie Ringleaf auf { $names }, und gehen Sie dort einmal online.
-  }`,
     commentTooLong: 'Ein Kommentar kann bis zu { $max } Zeichen haben. Dieser hat { $length }.',
     quoteTooLong: 'Ein Zitat kann bis zu { $max } Zeichen haben. Dieses hat { $length }.',
     noSuchComment: 'Diesen Kommentar gibt es nicht. Vielleicht wurde er gelöscht.',
     noRecordToComment: 'Das Element wurde nicht gefunden. Vielleicht wurde es verschoben oder gelöscht.',
-    trashNeedsUpdate: `{ $count ->
-    [0] Der Papierkorb lässt sich nicht leeren, während ein Gerät mit einer älteren Ringleaf-Version beitritt.
-    [one] Der Papierkorb lässt sich noch nicht leeren. Ringleaf muss auf { $names } aktualisiert werden, und das Gerät muss einmal online sein.
-   *[other] Der Papierkorb lässt sich noch nicht leeren. Ringleaf muss auf { $names } aktualisiert werden, und die Geräte müssen einmal online sein.
-  }`,
     notAnArchive: '{ $folder } ist kein Archivordner von Ringleaf.',
     archiveInUse: 'Dieses Archiv wird bereits gelesen.',
     archiveEmpty: 'Das Archiv in { $folder } ist leer.',
@@ -49,11 +31,6 @@ export default {
     }`,
     exportLacksPart: 'Ein Teil der Datei „{ $key }“ liegt auf keinem der erreichbaren Geräte.',
     importedPartDamaged: 'Dieser Teil einer Datei ist beschädigt: Seine Bytes passen nicht zu seiner Prüfsumme.',
-    importNeedsUpdate: `{ $count ->
-      [0] Die Datei „{ $key }“ hat ein neueres Format. Sie lässt sich nicht importieren, solange ein Gerät mit einer älteren Ringleaf-Version beitritt.
-      [one] Die Datei „{ $key }“ hat ein neueres Format. Aktualisieren Sie Ringleaf auf { $names }, lassen Sie das Gerät einmal online sein, und importieren Sie erneut.
-     *[other] Die Datei „{ $key }“ hat ein neueres Format. Aktualisieren Sie Ringleaf auf { $names }, lassen Sie die Geräte einmal online sein, und importieren Sie erneut.
-    }`,
     ownersWentOffline: 'Geräte, die vielleicht als einzige bestimmte Daten haben, sind nicht mehr erreichbar.',
     partitionsUnreachable: 'Nicht erreichbare Partitionen: { $count }.',
     listMayBeIncomplete: 'Möglicherweise fehlen Elemente, weil zu wenige Geräte online sind.',
@@ -96,34 +73,10 @@ export default {
     noNextDate: 'Der nächste Termin läge nach dem Jahr 9999.',
     notACount: 'Das Feld „{ $field }“ ist keine Zahl, daher lässt sich nichts hinzuzählen.',
     badAmount: 'Die Menge für „{ $field }“ muss eine Zahl mit höchstens 15 Ziffern und 9 Nachkommastellen sein.',
-    basesNeedUpdate: `{ $count ->
-    [0] Den ersten Export mit Basis muss ein Gerät mit Schreibrecht erstellen, während kein Gerät mit einer älteren Ringleaf-Version beitritt.
-   *[other] Ein Export mit Basis erfordert eine neuere Ringleaf-Version auf { $names }. Aktualisieren Sie dort, und gehen Sie einmal online.
-  }`,
-    countsNeedUpdate: `{ $count ->
-    [0] Zähler lassen sich nicht ändern, während ein Gerät mit einer älteren Ringleaf-Version beitritt.
-   *[other] Zähler lassen sich noch nicht ändern. Aktualisieren Sie Ringleaf auf { $names }, und gehen Sie dort einmal online.
-  }`,
-    expiryNeedsUpdate: `{ $count ->
-    [0] Automatisches Löschen lässt sich nicht aktivieren, während ein Gerät mit einer älteren Ringleaf-Version beitritt.
-   *[other] Noch unterstützt nicht jedes Gerät automatisches Löschen. Aktualisieren Sie Ringleaf auf { $names }, und gehen Sie dort einmal online.
-  }`,
     expiryWithLww:
       'In einem Ordner, in dem die letzte Änderung gewinnt (resolution „lww“), ist automatisches Löschen nicht verfügbar.',
     lwwWithExpiry:
       'In diesem Ordner ist automatisches Löschen aktiviert, daher kann nicht die letzte Änderung gewinnen (resolution „lww“). Entfernen Sie zuerst diese Regel.',
-    titlesNeedUpdate: `{ $count ->
-    [0] Ordner können keinen Titel erhalten, während ein Gerät mit einer älteren Ringleaf-Version beitritt.
-   *[other] Noch kann nicht jedes Gerät die Titel von Ordnern anzeigen. Aktualisieren Sie Ringleaf auf { $names }, und gehen Sie dort einmal online.
-  }`,
-    keyFormulasNeedUpdate: `{ $count ->
-    [0] Eine Formel mit KEY() lässt sich nicht speichern, während ein Gerät mit einer älteren Ringleaf-Version beitritt.
-   *[other] Noch unterstützt nicht jedes Gerät KEY() in Formeln. Aktualisieren Sie Ringleaf auf { $names }, und gehen Sie dort einmal online.
-  }`,
-    reminderRulesNeedUpdate: `{ $count ->
-    [0] Eine Erinnerung kann nicht von anderen Spalten abhängen, während ein Gerät mit einer älteren Ringleaf-Version beitritt.
-   *[other] Noch unterstützt nicht jedes Gerät Erinnerungen, die von anderen Spalten abhängen. Aktualisieren Sie Ringleaf auf { $names }, und gehen Sie dort einmal online.
-  }`,
     noChoiceColumn: 'Es gibt keine Spalte „{ $field }“ mit Auswahlwerten.',
     noSuchChoice: 'Die Spalte hat keinen Auswahlwert „{ $name }“. Vielleicht wurde er umbenannt oder entfernt.',
     choiceTaken: 'Es gibt schon einen Auswahlwert „{ $name }“.',

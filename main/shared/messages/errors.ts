@@ -18,29 +18,10 @@ export const t = translator('memberErrors', {
   notOnPhones: 'This isn’t available on a phone. Use your computer instead.',
   notInTrash: 'This item isn’t in the Trash.',
   trashChanged: 'The Trash has changed, so nothing was deleted. Review it and try again.',
-  accessNeedsUpdate: `{ $count ->
-    [0] Permissions can’t be turned on while a device with an older version of Ringleaf is joining.
-    [one] Permissions can’t be turned on yet. Update Ringleaf on { $names } and bring that device online.
-   *[other] Permissions can’t be turned on yet. Update Ringleaf on { $names } and bring those devices online.
-  }`,
-  peopleNeedUpdate: `{ $count ->
-    [0] Former names can’t be changed while a device with an older version of Ringleaf is joining.
-   *[other] Former names can’t be changed yet. Update Ringleaf on { $names }, then reconnect.
-  }`,
-  commentsNeedUpdate: `{ $count ->
-    [0] Comments can’t be added while a device with an older version of Ringleaf is joining.
-    [one] Comments can’t be added yet. Update Ringleaf on { $names } and bring that device online.
-   *[other] Comments can’t be added yet. Update Ringleaf on { $names } and bring those devices online.
-  }`,
   commentTooLong: 'A comment can have up to { $max } characters. This one has { $length }.',
   quoteTooLong: 'A quote can have up to { $max } characters. This one has { $length }.',
   noSuchComment: 'Couldn’t find this comment. It may have been deleted.',
   noRecordToComment: 'Couldn’t find the item to comment on. It may have been moved or deleted.',
-  trashNeedsUpdate: `{ $count ->
-    [0] The Trash can’t be emptied while a device with an older version of Ringleaf is joining.
-    [one] The Trash can’t be emptied yet. Update Ringleaf on { $names } and bring that device online.
-   *[other] The Trash can’t be emptied yet. Update Ringleaf on { $names } and bring those devices online.
-  }`,
   notAnArchive: '{ $folder } isn’t a Ringleaf archive folder.',
   archiveInUse: 'This archive is already being read.',
   archiveEmpty: 'The archive in { $folder } is empty.',
@@ -50,11 +31,6 @@ export const t = translator('memberErrors', {
   }`,
   exportLacksPart: 'Part of the file "{ $key }" isn’t on any online device.',
   importedPartDamaged: 'Part of a file is damaged and doesn’t match its checksum.',
-  importNeedsUpdate: `{ $count ->
-    [0] The file "{ $key }" has a newer format. It can’t be imported while a device with an older version of Ringleaf is joining.
-    [one] The file "{ $key }" has a newer format. Update Ringleaf on { $names }, bring that device online and try again.
-   *[other] The file "{ $key }" has a newer format. Update Ringleaf on { $names }, bring those devices online and try again.
-  }`,
   ownersWentOffline: 'Some devices went offline and may have data that no other device has.',
   partitionsUnreachable: 'Some data is unavailable right now (unreachable partitions: { $count }).',
   listMayBeIncomplete: 'Some items may be missing because too few devices are online.',
@@ -93,32 +69,8 @@ export const t = translator('memberErrors', {
   noNextDate: 'The next date would be after the year 9999.',
   notACount: 'Can’t add to "{ $field }" because it isn’t a number.',
   badAmount: 'The amount for "{ $field }" must be a number with at most 15 digits and 9 decimal places.',
-  basesNeedUpdate: `{ $count ->
-    [0] An editor must create the team’s first export with a base, at a time when no device with an older version of Ringleaf is joining.
-   *[other] To export with a base, update Ringleaf on { $names }, then reconnect.
-  }`,
-  countsNeedUpdate: `{ $count ->
-    [0] Counts can’t be changed while a device with an older version of Ringleaf is joining.
-   *[other] Counts can’t be changed yet. Update Ringleaf on { $names }, then reconnect.
-  }`,
-  expiryNeedsUpdate: `{ $count ->
-    [0] Automatic deletion can’t be turned on while a device with an older version of Ringleaf is joining.
-   *[other] Not every device supports automatic deletion yet. Update Ringleaf on { $names }, then reconnect.
-  }`,
   expiryWithLww: 'Automatic deletion isn’t available in a folder where the last write wins (resolution "lww").',
   lwwWithExpiry: 'Turn off automatic deletion in this folder before switching to last write wins (resolution "lww").',
-  titlesNeedUpdate: `{ $count ->
-    [0] Folders can’t be given a title while a device with an older version of Ringleaf is joining.
-   *[other] Not every device supports folder titles yet. Update Ringleaf on { $names }, then reconnect.
-  }`,
-  keyFormulasNeedUpdate: `{ $count ->
-    [0] A formula with KEY() can’t be saved while a device with an older version of Ringleaf is joining.
-   *[other] Not every device supports KEY() in formulas yet. Update Ringleaf on { $names }, then reconnect.
-  }`,
-  reminderRulesNeedUpdate: `{ $count ->
-    [0] A reminder can’t depend on other columns while a device with an older version of Ringleaf is joining.
-   *[other] Not every device supports reminders that depend on other columns yet. Update Ringleaf on { $names }, then reconnect.
-  }`,
   noChoiceColumn: 'Couldn’t find a choice column named “{ $field }”.',
   noSuchChoice: 'Couldn’t find the choice “{ $name }”. It may have been renamed or removed.',
   choiceTaken: 'A choice named “{ $name }” already exists.',

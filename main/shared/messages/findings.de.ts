@@ -86,35 +86,10 @@ export default {
       [one] { $names } braucht ein Update
      *[other] { $names } brauchen ein Update
     }`,
-    updateAwaitedSeen:
-      'Bis dahin wird eine geänderte Datei ganz übertragen und gespeichert, und der Papierkorb lässt sich nicht leeren.',
-    tooOldSeen: `{ $count ->
-      [one] Das Team nutzt ein neueres Format für große Dateien, das dieses Gerät weder öffnen noch sichern kann.
-     *[other] Das Team nutzt ein neueres Format für große Dateien, das diese Geräte weder öffnen noch sichern können.
-    }`,
-    actsAwaited:
-      'Bis dahin kann ein offline verschobenes oder gelöschtes Element zurückkehren oder in einem anderen Ordner landen.',
-    tooOldForActs: `{ $count ->
-      [one] Dieses Gerät kann offline Verschobenes oder Gelöschtes zurückholen.
-     *[other] Diese Geräte können offline Verschobenes oder Gelöschtes zurückholen.
-    }`,
-    basesAwaited:
-      'Bis dahin kann der Import einer exportierten Tabelle neuere Änderungen überschreiben, und gespeicherte Formeln können KEY() nicht verwenden.',
-    tooOldForBases: `{ $count ->
-      [one] Dieses Gerät liest exportierte Tabellen womöglich falsch ein und kann Formeln mit KEY() nicht berechnen.
-     *[other] Diese Geräte lesen exportierte Tabellen womöglich falsch ein und können Formeln mit KEY() nicht berechnen.
-    }`,
-    identityAwaited:
-      'Bis dahin wird beim Umbenennen eines Ordners jedes Element verschoben, und ein neues Element mit dem Titel eines gelöschten setzt dieses fort.',
-    tooOldForIdentity: `{ $count ->
-      [one] Dieses Gerät zeigt umbenannte Ordner unter ihrem alten Namen und kann Elemente verwechseln, die denselben Titel hatten.
-     *[other] Diese Geräte zeigen umbenannte Ordner unter ihrem alten Namen und können Elemente verwechseln, die denselben Titel hatten.
-    }`,
+    updateToSync: '{ $name } verwendet { $release }. Zum Synchronisieren ist ein Update nötig.',
+    updateUnknownToSync: '{ $name } verwendet eine ältere Ringleaf-Version. Zum Synchronisieren ist ein Update nötig.',
     updateNeededTodo:
-      'Installieren Sie Ringleaf { $release } auf diesen Geräten und gehen Sie damit online. Entfernen Sie Geräte, die nicht mehr verwendet werden.',
-    ownTooOld: 'Dieses Gerät braucht ein Update',
-    ownTooOldSeen: 'Das Team verwendet neuere Datenformate, die diese Ringleaf-Version möglicherweise falsch liest.',
-    ownTooOldTodo: 'Installieren Sie die neueste Version von Ringleaf auf diesem Gerät.',
+      'Installieren Sie Ringleaf { $release } auf diesen Geräten. Die Änderungen dieser Geräte werden nach dem Update synchronisiert.',
     joinerTooOld: 'Ein Gerät konnte nicht beitreten',
     joinerTooOldSeen: 'Seine Ringleaf-Version ist zu alt für dieses Team.',
     joinerTooOldTodo:

@@ -85,33 +85,9 @@ export const t = translator('findings', {
     [one] { $names } needs an update
    *[other] { $names } need an update
   }`,
-  updateAwaitedSeen: 'Until then, changed files are synced and stored in full, and the Trash can’t be emptied.',
-  tooOldSeen: `{ $count ->
-    [one] The team uses a newer format for large files, which that device can’t open or back up.
-   *[other] The team uses a newer format for large files, which those devices can’t open or back up.
-  }`,
-  actsAwaited: 'Until then, items moved or deleted offline may reappear or end up in another folder.',
-  tooOldForActs: `{ $count ->
-    [one] That device may revert moves and deletions made offline.
-   *[other] Those devices may revert moves and deletions made offline.
-  }`,
-  basesAwaited:
-    'Until then, importing an exported spreadsheet can revert newer edits, and saved formulas can’t use KEY().',
-  tooOldForBases: `{ $count ->
-    [one] That device may misread exported spreadsheets and can’t calculate formulas with KEY().
-   *[other] Those devices may misread exported spreadsheets and can’t calculate formulas with KEY().
-  }`,
-  identityAwaited:
-    'Until then, renaming a folder moves its items one by one, and a new item with a deleted item’s title takes over its history.',
-  tooOldForIdentity: `{ $count ->
-    [one] That device shows renamed folders under their old names and may mix up items that once had the same title.
-   *[other] Those devices show renamed folders under their old names and may mix up items that once had the same title.
-  }`,
-  updateNeededTodo:
-    'Install Ringleaf { $release } on each of these devices and bring it online. Remove any that are no longer in use.',
-  ownTooOld: 'This device needs an update',
-  ownTooOldSeen: 'The team uses newer data formats, which this version of Ringleaf may misread.',
-  ownTooOldTodo: 'Install the latest version of Ringleaf on this device.',
+  updateToSync: '{ $name } runs { $release }. Update it to sync.',
+  updateUnknownToSync: '{ $name } runs an older version of Ringleaf. Update it to sync.',
+  updateNeededTodo: 'Install Ringleaf { $release } on each of these devices. Their changes will sync after the update.',
   joinerTooOld: 'A device couldn’t join',
   joinerTooOldSeen: 'Its version of Ringleaf is too old for this team.',
   joinerTooOldTodo: 'Install Ringleaf { $release } on that device and try again. You can use the same invite.',

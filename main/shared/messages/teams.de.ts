@@ -29,12 +29,6 @@ export default {
     movedMeanwhile: 'Dieses Element wurde übersprungen, weil es während des Kopierens verschoben wurde.',
     offline: 'Die Geräte, die dieses Element speichern, sind offline.',
     changed: 'Dieses Element wurde nach dem Kopieren geändert und bleibt deshalb auch in diesem Team.',
-    commentsNotImported:
-      'Die Kommentare wurden übersprungen. Ein erneuter Import bringt sie mit, sobald Ringleaf auf allen Geräten des Teams aktualisiert ist.',
-    peopleNotImported:
-      'Frühere Namen von Personen wurden übersprungen. Ein erneuter Import bringt sie mit, sobald Ringleaf auf allen Geräten des Teams aktualisiert ist.',
-    commentsNotMoved:
-      'Dieses Element hat Kommentare. Um es zu verschieben, aktualisieren Sie Ringleaf auf allen Geräten in „{ $team }“.',
     notRemoved: 'Dieses Element wurde kopiert, ließ sich aber nicht aus diesem Team entfernen. { $reason }',
     notRestored: '„{ $key }“ ließ sich nicht wiederherstellen, deshalb behält das andere Team alles. { $reason }',
   },

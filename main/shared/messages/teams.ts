@@ -25,11 +25,6 @@ export const t = translator('teams', {
   movedMeanwhile: 'This item was skipped because it was moved during copying.',
   offline: 'The devices that store this item are offline.',
   changed: 'This item changed after it was copied, so it was also kept in this team.',
-  commentsNotImported:
-    'Comments were skipped. Update Ringleaf on every device in the team, then import the backup again.',
-  peopleNotImported:
-    'People’s former names were skipped. Update Ringleaf on every device in the team, then import the backup again.',
-  commentsNotMoved: 'This item has comments. To move it, update Ringleaf on every device in “{ $team }”.',
   notRemoved: 'This item was copied but couldn’t be removed from this team. { $reason }',
   notRestored: 'Couldn’t restore “{ $key }”, so nothing was removed from the other team. { $reason }',
 });

@@ -62,20 +62,6 @@ export function suppliersTable(stock: string): TableSchema {
   };
 }
 
-/** The same table for a team with older devices, whose reminders have no condition and one interval. */
-export function withPlainReminders({ columns, views }: TableSchema): TableSchema {
-  const intervals = columns.map(({ reminder }) => reminder?.repeat?.field);
-  const fixed = columns.map((spec) => {
-    if (spec.reminder === undefined) return spec;
-    const { when: _when, repeat, ...reminder } = spec.reminder;
-    return {
-      ...spec,
-      reminder: { ...reminder, ...(repeat && { repeat: { every: repeat.every, unit: repeat.unit } }) },
-    };
-  });
-  return { columns: fixed.filter(({ field }) => !intervals.includes(field)), views };
-}
-
 /** A declared column makes a folder a table on every device. */
 function emptyTable(): TableSchema {
   return { columns: [column(t('remarks'), 'text')], views: [] };

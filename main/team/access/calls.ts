@@ -13,11 +13,7 @@ import { newRecoveryWords, recoverySigner } from './recovery-words.ts';
 import { teamAccessOf } from './team-access.ts';
 
 export interface AccessHost extends MembersHost {
-  readonly session: MembersHost['session'] & {
-    readonly credentials: TeamCredentials;
-    readonly kept: KeptWrites;
-    readonly level: { require(feature: 'access'): Promise<void> };
-  };
+  readonly session: MembersHost['session'] & { readonly credentials: TeamCredentials; readonly kept: KeptWrites };
 }
 
 export const ACCESS_CALLS = defineCalls<AccessHost>()({
@@ -37,9 +33,8 @@ export const ACCESS_CALLS = defineCalls<AccessHost>()({
         throw new ApiError('BAD_REQUEST', t.phrase('accessStaysOn'));
     },
     params: v.strictObject({ enabled: v.literal(true) }),
-    http: { method: 'PUT', path: '/v1/access', summary: 'Switch access on', errors: ['NEEDS_UPDATE'] },
+    http: { method: 'PUT', path: '/v1/access', summary: 'Switch access on' },
     async handle(host) {
-      await host.session.level.require('access');
       await execute(engineOf(host), { kind: 'enable-access' }, 'granted');
       return teamAccessOf(host);
     },

@@ -2,7 +2,7 @@
  * Uploads a file to a key: a small file as a value, a larger file in parts. Parts from an earlier attempt are not sent
  * again, even if that attempt came from another window or member, or preceded a restart.
  */
-import type { Api, FileBegun, KeyName, WriteResult } from '../../../main/contract/index.ts';
+import type { Api, KeyName, WriteResult } from '../../../main/contract/index.ts';
 import { newWriteId } from '../../../main/shared/write-id.ts';
 import { firstPartSize, PART_BYTES_MAX } from '../../../main/shared/content-cut.ts';
 import { readTarget } from '../../client/reading.ts';
@@ -49,24 +49,22 @@ export async function sendFile(
     return api.put({ ...value, fallback: true });
   }
   const uploadId = uploadIdOf(file);
-  const begun = await api.beginFile({ ...name, uploadId, size: file.size, cutsByContent: true });
-  const { fileId, generation, parts } = begun;
-  const upload = { uploadId, fileId, ...(generation !== undefined && { generation }) };
-  const there = new Set(parts.map(({ index, hash }) => `${index} ${hash}`));
-  const known = new Set(parts.map(({ index }) => index));
+  const { parts, ...upload } = await api.beginFile({ ...name, uploadId, size: file.size });
+  const there = new Set(parts.map(({ offset, hash }) => `${offset} ${hash}`));
+  const known = new Set(parts.map(({ offset }) => offset));
   const hashes: string[] = [];
   const sizes: number[] = [];
-  const unsent = splitFileIntoParts(file, begun);
+  const unsent = splitFileIntoParts(file);
   let sent = 0;
   const sendRest = async (): Promise<void> => {
-    for await (const { index, bytes } of unsent) {
+    for await (const { offset, bytes } of unsent) {
       signal?.throwIfAborted();
       const at = sizes.push(bytes.length) - 1;
-      const hash = known.has(index) ? await computePartHash(bytes) : undefined;
-      const isThere = hash !== undefined && there.has(`${index} ${hash}`);
+      const hash = known.has(offset) ? await computePartHash(bytes) : undefined;
+      const isThere = hash !== undefined && there.has(`${offset} ${hash}`);
       hashes[at] = isThere
         ? hash
-        : (await api.putPart({ ...name, ...upload, index, bytes: toBase64(bytes), fallback: true })).hash;
+        : (await api.putPart({ ...name, ...upload, offset, bytes: toBase64(bytes), fallback: true })).hash;
       onProgress((sent += bytes.length));
     }
   };
@@ -77,17 +75,14 @@ export async function sendFile(
   return api.putFile({ ...record, fallback: true });
 }
 
-/** Cuts a file as the member asks. `index` is the value for `putPart`. */
 async function* splitFileIntoParts(
   file: Blob,
-  { generation, partBytes }: FileBegun,
-): AsyncGenerator<{ readonly index: number; readonly bytes: Uint8Array<ArrayBuffer> }, void> {
-  const isEqual = generation === undefined;
+): AsyncGenerator<{ readonly offset: number; readonly bytes: Uint8Array<ArrayBuffer> }, void> {
   for (let offset = 0; offset < file.size;) {
-    const ahead = await readBlobBytes(file.slice(offset, offset + (isEqual ? partBytes : PART_BYTES_MAX)));
+    const ahead = await readBlobBytes(file.slice(offset, offset + PART_BYTES_MAX));
     if (ahead.length === 0) throw new Error(t('sourceUnreadable'));
-    const bytes = isEqual ? ahead : ahead.subarray(0, firstPartSize(ahead));
-    yield { index: isEqual ? offset / partBytes : offset, bytes };
+    const bytes = ahead.subarray(0, firstPartSize(ahead));
+    yield { offset, bytes };
     offset += bytes.length;
   }
 }

@@ -92,10 +92,9 @@ export class FileExport {
 
   /** Warnings that the user should read before opening or importing the exported spreadsheet. */
   get sheetWarnings(): readonly string[] {
-    const { withoutBase, baseNeedsUpdate, formulaRisks } = this.missed;
+    const { withoutBase, formulaRisks } = this.missed;
     const warnings: string[] = [];
-    if (baseNeedsUpdate === true) warnings.push(t('exportBaseNeedsUpdate'));
-    else if (withoutBase !== undefined) warnings.push(t('exportWithoutBase', { count: withoutBase }));
+    if (withoutBase !== undefined) warnings.push(t('exportWithoutBase', { count: withoutBase }));
     if (formulaRisks !== undefined) warnings.push(t('exportFormulaRisks', { count: formulaRisks }));
     return warnings;
   }

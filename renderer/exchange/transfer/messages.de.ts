@@ -264,8 +264,6 @@ export default {
     }`,
     showTable: 'Tabelle öffnen',
     undoImport: 'Import rückgängig machen',
-    exportBaseNeedsUpdate:
-      'Diese Datei enthält keine Originalwerte. Ein Import erkennt daher nicht, welche Zellen Sie bearbeitet haben. Aktualisieren Sie Ringleaf auf allen Geräten, und lassen Sie eine Person mit Schreibrecht einmal eine Tabelle exportieren.',
     exportWithoutBase: `{ $count ->
       [one] 1 Zeile ist
      *[other] { $count } Zeilen sind

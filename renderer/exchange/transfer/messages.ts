@@ -260,8 +260,6 @@ export const t = translator('transfer', {
   }`,
   showTable: 'Open table',
   undoImport: 'Undo import',
-  exportBaseNeedsUpdate:
-    'This file has no original values, so an import can’t tell which cells you edited. To include them, update Ringleaf on every device and have an editor export a table once.',
   exportWithoutBase: `{ $count ->
     [one] 1 row is too large to include its original values, so an import can’t tell which of its cells you edited.
    *[other] { $count } rows are too large to include their original values, so an import can’t tell which of their cells you edited.

@@ -8,7 +8,11 @@
   const text = $derived(
     app.status === null || app.members.length === 0
       ? ''
-      : awaitedText(app.status.transfers, (member) => app.nameOf(member), app.isAdmin && !app.isPhone),
+      : awaitedText(
+          { ...app.status.transfers, level: app.status.level },
+          (member) => app.nameOf(member),
+          app.isAdmin && !app.isPhone,
+        ),
   );
 </script>
 

@@ -18,15 +18,12 @@
     everyMs: POLL_MS,
   });
   const best = $derived(query.value?.keepers[0]);
-  /** Devices use teammates' local copies from release 0.4 on, which understands level 2. */
-  const hasOutdated = $derived(app.status?.level?.behind.some(({ understood = 0 }) => understood < 2) === true);
 </script>
 
 {#if query.value !== null}
   <p data-testid="file-availability">
     {#if best !== undefined}
       {t(TEXTS[best.state], { name: visible(best.name) })}
-      {#if best.state === 'complete' && hasOutdated && !query.value.isEverywhere}{t('filesNeedUpdate')}{/if}
     {:else if query.value.isEverywhere}
       {t('filesEverywhere')}
     {:else}

@@ -139,7 +139,7 @@
       <p class="fine-print" role="status" data-testid="invite-expiry">
         <TimeMessage parts={t.rich('inviteExpiry')} at={made.expiresAt} />
         {t('inviteReplaced')}
-        {#if app.status !== null && (app.status.level?.current ?? 0) > 0}
+        {#if app.status !== null}
           <span data-testid="invite-release">{t('inviteNeedsRelease', { release: app.status.version })}</span>
         {/if}
       </p>

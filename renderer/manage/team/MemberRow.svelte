@@ -18,7 +18,7 @@
 
   interface Props {
     member: MemberInfo;
-    /** Whether the member's release is below the level of this one. */
+    /** Whether the member must be updated before it can sync. */
     isBehind: boolean;
     /** Whether an invited person may be comparing this device's words now. The details then start unfolded. */
     isCompared: boolean;

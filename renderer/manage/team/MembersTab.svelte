@@ -1,5 +1,6 @@
 <script lang="ts">
   /** The team's people and devices, with its permissions and phones. */
+  import { isOutdated } from '../../../main/shared/outdated-devices.ts';
   import { UserPlus } from '@lucide/svelte';
   import type { MemberInfo } from '../../../main/contract/index.ts';
   import { liveQuery } from '../../client/live-query.svelte.ts';
@@ -13,7 +14,7 @@
   import FormerMembers from './FormerMembers.svelte';
   import PairingPanel from './PairingPanel.svelte';
   import { getPairingHost } from './pairing-host.svelte.ts';
-  import LevelNotices from './LevelNotices.svelte';
+  import UpdateNotice from './UpdateNotice.svelte';
   import MemberRow from './MemberRow.svelte';
   import { groupDevices } from './people/groups.ts';
   import MergeDialog from './people/MergeDialog.svelte';
@@ -49,7 +50,7 @@
 
 <div class="members">
   {#if app.canInvite && pairingHost.isActive && !isInviting}<div class="pairing outlined"><PairingPanel /></div>{/if}
-  <LevelNotices />
+  <UpdateNotice />
   {#if !isOut}<SharedMachine />{/if}
   <div class="absent"><AbsentDevices /></div>
   <!-- During a join, every screen has this note among its banners. -->
@@ -72,7 +73,7 @@
       >
         {#each group.members as member (member.memberId)}<MemberRow
             {member}
-            isBehind={app.status?.level?.behind.some(({ memberId }) => memberId === member.memberId) ?? false}
+            isBehind={isOutdated(app.status?.level, member.memberId)}
             isCompared={member.self && showsOwnWords}
             onRemove={app.canInvite ? () => departure.ask({ kind: 'remove', member }) : undefined}
           />{/each}

@@ -1,5 +1,6 @@
 /** Describes the progress of the first sync. */
 import type { Status } from '../../../main/contract/index.ts';
+import { isOutdated } from '../../../main/shared/outdated-devices.ts';
 import { nameList, translated } from '../../../main/shared/phrases.ts';
 import { compareNames } from '../../ui/format/name-order.ts';
 import type { FirstSync } from './first-sync.svelte.ts';
@@ -22,22 +23,24 @@ export function firstSyncText({
   return here === 0 && done > 0 ? rest : `${t('syncReceived', { count: here })} ${rest}`;
 }
 
-/** Names the awaited devices, or returns an empty string. Suggests a removal only if other devices have their data. */
+/** Names the awaited devices, or returns an empty string. Suggests a removal only if it would lose nothing. */
 export function awaitedText(
   {
     waitingFor = [],
     caughtUp,
     mayHaveOnlyCopies,
-  }: Pick<Status['transfers'], 'waitingFor' | 'caughtUp' | 'mayHaveOnlyCopies'>,
+    level,
+  }: Pick<Status['transfers'], 'waitingFor' | 'caughtUp' | 'mayHaveOnlyCopies'> & { readonly level?: Status['level'] },
   nameOf: (member: string) => string,
   canRemove: boolean,
 ): string {
   const count = waitingFor.length;
   if (count === 0) return '';
   const names = translated(nameList(waitingFor.map(nameOf).toSorted(compareNames)));
+  const isNeeded = mayHaveOnlyCopies === true || waitingFor.some((member) => isOutdated(level, member));
   return [
     ...(caughtUp ? [t('syncUsable')] : []),
     t('syncAwaits', { names, count }),
-    ...(mayHaveOnlyCopies ? [] : [t(canRemove ? 'syncRemoveIfLost' : 'syncAskAdminIfLost', { count })]),
+    ...(isNeeded ? [] : [t(canRemove ? 'syncRemoveIfLost' : 'syncAskAdminIfLost', { count })]),
   ].join(' ');
 }

@@ -150,7 +150,6 @@ export default {
     members: 'Personen und Geräte',
     filesKept:
       '{ $name } speichert alle Dateien. Solange das Gerät online ist, können Sie sie öffnen, auch wenn andere Geräte offline sind.',
-    filesNeedUpdate: 'Das gilt nicht für Geräte, die ein Update benötigen.',
     filesBeingKept:
       '{ $name } lädt noch die Dateien des Teams herunter. Lassen Sie die anderen Geräte so lange online.',
     filesKeeperFull:
@@ -194,38 +193,12 @@ export default {
     lastSeen: 'Zuletzt online: { $when }',
     hintsQueued: 'Synchronisierung ausstehend',
     needsUpdate: 'Update erforderlich',
-    updateAwaited: `{ $count ->
-      [one] Ein Gerät muss auf Ringleaf { $release } aktualisiert werden und online gehen. Bis dahin werden geänderte Dateien vollständig übertragen und gespeichert, und der Papierkorb lässt sich nicht leeren.
-     *[other] { $count } Geräte müssen auf Ringleaf { $release } aktualisiert werden und online gehen. Bis dahin werden geänderte Dateien vollständig übertragen und gespeichert, und der Papierkorb lässt sich nicht leeren.
-    }`,
-    devicesTooOld: `{ $count ->
-      [one] Ein Gerät braucht Ringleaf { $release }. Bis zum Update kann es die neueren großen Dateien des Teams weder öffnen noch sichern.
-     *[other] { $count } Geräte brauchen Ringleaf { $release }. Bis zum Update können sie die neueren großen Dateien des Teams weder öffnen noch sichern.
-    }`,
-    actsAwaited: `{ $count ->
-      [one] Ein Gerät muss auf Ringleaf { $release } aktualisiert werden und online gehen. Bis dahin kann ein offline verschobenes oder gelöschtes Element wieder auftauchen oder in einem anderen Ordner landen.
-     *[other] { $count } Geräte müssen auf Ringleaf { $release } aktualisiert werden und online gehen. Bis dahin kann ein offline verschobenes oder gelöschtes Element wieder auftauchen oder in einem anderen Ordner landen.
-    }`,
-    basesAwaited: `{ $count ->
-      [one] Ein Gerät muss auf Ringleaf { $release } aktualisiert werden und online gehen. Bis dahin kann der Import einer exportierten Tabelle neuere Änderungen überschreiben, und gespeicherte Formeln können KEY() nicht verwenden.
-     *[other] { $count } Geräte müssen auf Ringleaf { $release } aktualisiert werden und online gehen. Bis dahin kann der Import einer exportierten Tabelle neuere Änderungen überschreiben, und gespeicherte Formeln können KEY() nicht verwenden.
-    }`,
-    tooOldForBases: `{ $count ->
-      [one] Ein Gerät braucht Ringleaf { $release }. Es liest exportierte Tabellen womöglich falsch ein und kann Formeln mit KEY() nicht berechnen.
-     *[other] { $count } Geräte brauchen Ringleaf { $release }. Sie lesen exportierte Tabellen womöglich falsch ein und können Formeln mit KEY() nicht berechnen.
-    }`,
-    identityAwaited: `{ $count ->
-      [one] Ein Gerät muss auf Ringleaf { $release } aktualisiert werden und online gehen. Bis dahin wird beim Umbenennen eines Ordners jedes Element verschoben, und ein neues Element mit dem Titel eines gelöschten gilt als dasselbe Element.
-     *[other] { $count } Geräte müssen auf Ringleaf { $release } aktualisiert werden und online gehen. Bis dahin wird beim Umbenennen eines Ordners jedes Element verschoben, und ein neues Element mit dem Titel eines gelöschten gilt als dasselbe Element.
-    }`,
-    tooOldForIdentity: `{ $count ->
-      [one] Ein Gerät braucht Ringleaf { $release }. Es zeigt umbenannte Ordner unter ihrem alten Namen und kann Elemente verwechseln, die denselben Titel hatten.
-     *[other] { $count } Geräte brauchen Ringleaf { $release }. Sie zeigen umbenannte Ordner unter ihrem alten Namen und können Elemente verwechseln, die denselben Titel hatten.
-    }`,
+    updateToSync: '{ $name } verwendet { $release }. Zum Synchronisieren ist ein Update nötig.',
+    updateUnknownToSync: '{ $name } verwendet eine ältere Ringleaf-Version. Zum Synchronisieren ist ein Update nötig.',
     joinerTooOld:
       'Ein Gerät konnte nicht beitreten, weil seine Ringleaf-Version zu alt ist. Aktualisieren Sie es auf Ringleaf { $release } und versuchen Sie es erneut.',
     inviteNeedsRelease:
-      'Verwenden Sie auf dem anderen Gerät Ringleaf { $release }. Ältere Versionen können eventuell nicht beitreten.',
+      'Verwenden Sie auf dem anderen Gerät Ringleaf { $release }. Versionen vor 0.10 können nicht mit diesem Team synchronisieren.',
     invitationTooOld: 'Beitritt wegen veralteter Ringleaf-Version abgelehnt: <time/>',
     formerMembers: 'Ehemalige Geräte',
     formerLeft: 'ausgetreten',

@@ -145,7 +145,6 @@ export const t = translator('team', {
   membersUnknown: 'Couldn’t load the team',
   members: 'People and devices',
   filesKept: '{ $name } stores all files. While it’s online, you can open them even if other devices are offline.',
-  filesNeedUpdate: 'This doesn’t apply to devices that need an update.',
   filesBeingKept: '{ $name } is still downloading the team’s files. Keep the other devices online until it finishes.',
   filesKeeperFull:
     '{ $name } is low on disk space, so some files may be unavailable when other devices are offline. Free up space on that device.',
@@ -187,37 +186,11 @@ export const t = translator('team', {
   lastSeen: 'Last seen { $when }',
   hintsQueued: 'Sync pending',
   needsUpdate: 'Update needed',
-  updateAwaited: `{ $count ->
-    [one] 1 device needs to update to Ringleaf { $release } and go online. Until then, changed files are synced and stored in full, and the Trash can’t be emptied.
-   *[other] { $count } devices need to update to Ringleaf { $release } and go online. Until then, changed files are synced and stored in full, and the Trash can’t be emptied.
-  }`,
-  devicesTooOld: `{ $count ->
-    [one] 1 device needs to update to Ringleaf { $release }. Until then, it can’t open or back up the team’s newer large files.
-   *[other] { $count } devices need to update to Ringleaf { $release }. Until then, they can’t open or back up the team’s newer large files.
-  }`,
-  actsAwaited: `{ $count ->
-    [one] 1 device needs to update to Ringleaf { $release } and go online. Until then, items moved or deleted offline may reappear or end up in another folder.
-   *[other] { $count } devices need to update to Ringleaf { $release } and go online. Until then, items moved or deleted offline may reappear or end up in another folder.
-  }`,
-  basesAwaited: `{ $count ->
-    [one] 1 device needs to update to Ringleaf { $release } and go online. Until then, importing an exported spreadsheet can revert newer edits, and saved formulas can’t use KEY().
-   *[other] { $count } devices need to update to Ringleaf { $release } and go online. Until then, importing an exported spreadsheet can revert newer edits, and saved formulas can’t use KEY().
-  }`,
-  tooOldForBases: `{ $count ->
-    [one] 1 device needs to update to Ringleaf { $release }. Until then, it may misread exported spreadsheets and can’t calculate formulas with KEY().
-   *[other] { $count } devices need to update to Ringleaf { $release }. Until then, they may misread exported spreadsheets and can’t calculate formulas with KEY().
-  }`,
-  identityAwaited: `{ $count ->
-    [one] 1 device needs to update to Ringleaf { $release } and go online. Until then, renaming a folder moves its items one by one, and a new item with a deleted item’s title is treated as the same item.
-   *[other] { $count } devices need to update to Ringleaf { $release } and go online. Until then, renaming a folder moves its items one by one, and a new item with a deleted item’s title is treated as the same item.
-  }`,
-  tooOldForIdentity: `{ $count ->
-    [one] 1 device needs to update to Ringleaf { $release }. Until then, it shows renamed folders under their old names and may mix up items that have had the same title.
-   *[other] { $count } devices need to update to Ringleaf { $release }. Until then, they show renamed folders under their old names and may mix up items that have had the same title.
-  }`,
+  updateToSync: '{ $name } runs { $release }. Update it to sync.',
+  updateUnknownToSync: '{ $name } runs an older version of Ringleaf. Update it to sync.',
   joinerTooOld:
     'A device couldn’t join because its version of Ringleaf is too old. Update it to Ringleaf { $release } and try again.',
-  inviteNeedsRelease: 'Use Ringleaf { $release } on the other device. Older versions may not be able to join.',
+  inviteNeedsRelease: 'Use Ringleaf { $release } on the other device. Versions before 0.10 can’t sync with this team.',
   invitationTooOld: 'A device with an outdated version of Ringleaf couldn’t join <time/>',
   formerMembers: 'Former devices',
   formerLeft: 'left',

@@ -1,7 +1,6 @@
 <script lang="ts">
   /** Says what switching access on changes, and switches it on. */
   import { action } from '../../client/action.svelte.ts';
-  import { formatNames } from '../../client/format-names.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import Button from '../../ui/controls/Button.svelte';
   import ErrorText from '../../ui/feedback/ErrorText.svelte';
@@ -13,12 +12,6 @@
   let { onEnabled }: Props = $props();
 
   const app = getApp();
-  /** Access needs only level 1. */
-  const behind = $derived(
-    app.status?.level?.behind
-      .filter(({ understood }) => understood === 0)
-      .map(({ memberId }) => app.nameOf(memberId)) ?? [],
-  );
   const enable = action(async () => {
     const done = onEnabled;
     await app.client.enableAccess({ enabled: true });
@@ -34,9 +27,6 @@
     <li><strong>{t('enableFinal')}</strong></li>
   </ul>
   <ErrorText error={enable.error} />
-  {#if enable.error === null && behind.length > 0}
-    <p class="warning" data-testid="access-needs-update">{t('enableUpdate', { names: formatNames(behind, 10) })}</p>
-  {/if}
   <Button variant="primary" busy={enable.isBusy} data-testid="confirm-access" onclick={() => void enable.run()}>
     {t('enable')}
   </Button>
@@ -54,9 +44,5 @@
 
   .enable > :global(:is(ul, p)) {
     justify-self: stretch;
-  }
-
-  .warning {
-    color: var(--warn);
   }
 </style>

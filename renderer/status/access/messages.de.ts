@@ -11,7 +11,6 @@ export default {
       'Dieses Gerät wird Administrator. Nur Administratoren können Geräte einladen und entfernen sowie Berechtigungen und Ordnereinstellungen ändern.',
     enableOthers: 'Alle anderen Geräte werden Bearbeiter. Sie können sie später zu Lesern oder Administratoren machen.',
     enableFinal: 'Berechtigungen lassen sich später nicht deaktivieren.',
-    enableUpdate: 'Aktualisieren Sie Ringleaf zuerst auf diesen Geräten: { $names }.',
     enable: 'Aktivieren',
     enabled: 'Dieses Gerät ist jetzt Administrator',
     admin: 'Administrator',

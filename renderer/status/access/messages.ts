@@ -9,7 +9,6 @@ export const t = translator('access', {
     'This device becomes an admin. Only admins can invite and remove devices, and change permissions and folder settings.',
   enableOthers: 'All other devices become editors. You can change them to readers or admins later.',
   enableFinal: 'Permissions can’t be turned off later.',
-  enableUpdate: 'Update Ringleaf on these devices first: { $names }.',
   enable: 'Turn on',
   enabled: 'This device is now an admin',
   admin: 'Admin',

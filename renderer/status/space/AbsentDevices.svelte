@@ -1,6 +1,7 @@
 <script lang="ts">
   /** Names the long absent devices, and says which copies are missing and what to do. */
   import { describeCopies } from '../../../main/shared/copies-text.ts';
+  import { isOutdated } from '../../../main/shared/outdated-devices.ts';
   import { isStranded } from '../../../main/shared/stranded.ts';
   import { t as redundancyText } from '../../../main/shared/messages/redundancy.ts';
   import { translated } from '../../../main/shared/phrases.ts';
@@ -20,14 +21,16 @@
   const isShown = $derived(!app.isPhone && app.status?.membership?.status !== 'removed');
   const copies = $derived(app.status?.copies);
   const isUrgent = $derived(copies?.isUrgent !== false);
-  const offersRemoval = $derived(isUrgent && !isStranded(copies));
   const absent = $derived(
     (isShown ? (copies?.absent ?? app.status?.reaping.absent ?? []) : []).map(({ member, days }) => {
       // Several devices may have the same name.
       const [device, { person }] = [app.nameOf(member), app.writerOf(member)];
-      return { member, days, name: person === null ? device : `${device} (${person})` };
+      const name = person === null ? device : `${device} (${person})`;
+      return { member, days, name, needsUpdate: isOutdated(app.status?.level, member) };
     }),
   );
+  const outdated = $derived(absent.filter(({ needsUpdate }) => needsUpdate).length);
+  const offersRemoval = $derived(isUrgent && !isStranded(copies));
   let effects = $state<ReturnType<typeof RemovalEffects>>();
   const isBlocked = $derived(effects?.isAccepted() === false);
   let chosen = $state<string | null>(null);
@@ -51,10 +54,12 @@
 {#if absent.length > 0 && app.status?.team}
   <Banner tone={isUrgent ? 'warn' : 'neutral'} testid="absent-devices">
     <div class="stack-s">
-      {#each absent.slice(0, SHOWN_MAX) as { member, name, days } (member)}
+      {#each absent.slice(0, SHOWN_MAX) as { member, name, days, needsUpdate } (member)}
         <div class="device inline-s" data-testid="absent-device">
           <strong>{t('absentDevice', { name, days })}</strong>
-          {#if offersRemoval && app.isAdmin}
+          {#if needsUpdate}
+            {t('absentUpdate')}
+          {:else if offersRemoval && app.isAdmin}
             <Button
               aria-label={t('removeAbsentNamed', { name })}
               data-testid="remove-absent"
@@ -70,10 +75,10 @@
         {#if copies}{describeCopies(copies, app.status.team.partitions).map(translated).join(' ')}{/if}
         {#if isStranded(copies)}
           {redundancyText('turnOn', { count: absent.length })}
-        {:else}
+        {:else if outdated === 0}
           {t('absentAdvice', { count: absent.length })}
         {/if}
-        {#if offersRemoval && !app.isAdmin}{t('absentAskAdmin')}{/if}
+        {#if offersRemoval && outdated === 0 && !app.isAdmin}{t('absentAskAdmin')}{/if}
       </p>
     </div>
   </Banner>

@@ -59,6 +59,7 @@ export default {
       [one] Gelöschte Dateien belegen weiter Speicherplatz, bis Ringleaf dort wieder läuft oder das Gerät entfernt wird.
      *[other] Gelöschte Dateien belegen weiter Speicherplatz, bis Ringleaf dort wieder läuft oder die Geräte entfernt werden.
     }`,
+    absentUpdate: 'Aktualisieren Sie dort Ringleaf, um zu synchronisieren.',
     absentAskAdmin: 'Ein Administrator kann Geräte entfernen.',
     absentRemoved: '{ $name } aus dem Team entfernt',
     removeAbsentNamed: '{ $name } entfernen…',

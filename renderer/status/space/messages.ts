@@ -56,6 +56,7 @@ export const t = translator('space', {
     [one] Deleted files take up space until that device is back online or removed.
    *[other] Deleted files take up space until those devices are back online or removed.
   }`,
+  absentUpdate: 'Update Ringleaf on it to sync.',
   absentAskAdmin: 'Ask an admin to remove devices.',
   absentRemoved: '{ $name } removed from the team',
   removeAbsentNamed: 'Remove { $name }…',

@@ -1,10 +1,9 @@
 <script lang="ts">
   /** Changes the title of a top-level folder, or joins the folder with the one that has that title. */
   import { untrack } from 'svelte';
-  import { hasCode } from '../../../main/shared/reads.ts';
   import { visible } from '../../../main/shared/visible.ts';
   import { action } from '../../client/action.svelte.ts';
-  import { folderName, folderTitle, folderTitles, visibleFolder } from '../../client/folder-names.ts';
+  import { folderName, folderTitle, visibleFolder } from '../../client/folder-names.ts';
   import { validateName } from '../../client/key-name.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { t as common } from '../../context/messages.ts';
@@ -34,14 +33,7 @@
     const before = folderTitle(bucket);
     await refuseTaken(title);
     if (title === before) return moves.cancel();
-    try {
-      await setTitle(title);
-    } catch (error) {
-      // A team with older devices has no titles, and renames a folder by moving its keys.
-      if (!hasCode(error, 'NEEDS_UPDATE') || folderTitles().length > 0) throw error;
-      await moves.move(whole, { bucket: title, key: '' });
-      return;
-    }
+    await setTitle(title);
     moves.cancel();
     const stored = folderTitle(bucket);
     app.undo.announce({

@@ -1,11 +1,8 @@
 /** Creates top-level folders and tables, and offers their undo. */
 import type { TableSchema } from '../../../main/contract/index.ts';
-import { withPlainReminders } from '../../../main/shared/ready-tables/schemas.ts';
-import { hasCode } from '../../../main/shared/reads.ts';
 import { visibleFolder } from '../../client/folder-names.ts';
 import type { App } from '../../context/app.svelte.ts';
 import { saveViewSettings } from '../../context/view-settings.ts';
-import { notify } from '../../ui/feedback/notices.ts';
 import { t } from './messages.ts';
 import { windowStorage } from '../../client/window-storage.ts';
 
@@ -18,14 +15,7 @@ export interface NewFolder {
 export async function createFolders(app: App, first: NewFolder, ...linked: readonly NewFolder[]): Promise<void> {
   const all = [...linked, first];
   // The columns come first, so an interruption leaves no table without its columns.
-  for (const { bucket, schema } of all) {
-    if (schema === undefined) continue;
-    await declare(app, bucket, schema).catch(async (error: unknown) => {
-      if (!hasCode(error, 'NEEDS_UPDATE')) throw error;
-      await declare(app, bucket, withPlainReminders(schema));
-      notify('info', t('plainReminders'));
-    });
-  }
+  for (const { bucket, schema } of all) if (schema !== undefined) await declare(app, bucket, schema);
   for (const { bucket } of all) await app.createdFolders.create(bucket);
   await app.refreshTitles();
   const buckets = all.map(({ bucket }) => bucket);

@@ -49,7 +49,5 @@ export default {
     created: '{ $name } erstellt',
     stays: '{ $name } ist nicht mehr leer und wurde deshalb nicht entfernt.',
     suppliers: 'Lieferanten',
-    plainReminders:
-      'Die Erinnerungen dieser Tabelle ignorieren Status und Intervall der Zeilen. Um das zu ändern, aktualisieren Sie Ringleaf auf allen Geräten und bearbeiten Sie dann die Datumsspalte.',
   },
 } satisfies Translation<typeof t>;

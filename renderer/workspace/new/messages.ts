@@ -47,6 +47,4 @@ export const t = translator('new', {
   created: 'Created { $name }',
   stays: '{ $name } wasn’t removed because it’s no longer empty.',
   suppliers: 'Suppliers',
-  plainReminders:
-    'This table’s reminders ignore each row’s status and interval. To use them, update Ringleaf on all devices, then edit the date column.',
 });

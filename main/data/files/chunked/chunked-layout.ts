@@ -19,7 +19,7 @@ import { versionsUnder } from '../key-versions.ts';
 import { HOUR_MS } from '../../../shared/time-of-day.ts';
 import { asUploaded, type Keeping, type Kept, type Layout, type Upload, type UploadName } from '../layout.ts';
 import { partGone, type Parts, type PartsEngine, PROMPT, type Reach } from '../parts.ts';
-import { type HomeLevel, newGeneration } from './home.ts';
+import { newGeneration } from './home.ts';
 import {
   BROKE_NOTE,
   firstGoing,
@@ -53,16 +53,15 @@ export class ChunkedLayout implements Layout {
    * @param start The prefix of the upload's generations. Without it, the upload cannot be resumed.
    * @param shares Makes the upload a new version of the key's newest file of this format, if there is one. Otherwise
    * all of its parts have one generation.
-   * @param level Is raised for a new generation, if possible.
    */
-  async open(name: KeyName, start: string | undefined, shares: boolean, level?: HomeLevel): Promise<Upload> {
+  async open(name: KeyName, start: string | undefined, shares: boolean): Promise<Upload> {
     const versions = await this.#versions(name, PROMPT);
     const held = start === undefined ? undefined : await this.#findHold(start, shares ? versions : []);
     // A finished upload has no hold. If its client has missed the answer, a retry must produce the same manifest.
     const isOwn = (part: StoredPart): boolean => start !== undefined && generationOf(part).startsWith(start);
     const finished = versions.find(({ parts }) => (shares ? parts.some(isOwn) : parts.every(isOwn)));
     const [first] = shares ? [] : (finished?.parts ?? []);
-    const generation = held?.name ?? (first === undefined ? await newGeneration(level, start) : generationOf(first));
+    const generation = held?.name ?? (first === undefined ? newGeneration(start) : generationOf(first));
     const id = held?.id ?? (finished ?? (shares ? versions[0] : undefined))?.id;
     if (id === undefined) return { id: generation, generation, stored: [], shared: [] };
 

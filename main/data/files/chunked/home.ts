@@ -5,11 +5,7 @@
 import { partitionOfKey, PARTS_BUCKET } from '../../../../p2p/index.ts';
 import { newId } from '../file-ids.ts';
 
-export interface HomeLevel {
-  reach(feature: 'homeNotes'): Promise<boolean>;
-}
-
-/** Ends the name of a generation that began when all members wrote their notes at home. 26 bits of base64url. */
+/** Ends the name of every generation since level 2, whose notes are at home. 26 bits of base64url. */
 const HOME_MARK = 'homeA';
 /** Each try succeeds with a chance of one in the partition count, so all fail with a chance of e^-64. */
 const TRIES_PER_PARTITION = 64;
@@ -27,9 +23,8 @@ export function keyAtHome(key: string, id: string, partitions: number): string {
 }
 
 /** @param start The name's prefix. */
-export async function newGeneration(level: HomeLevel | undefined, start?: string): Promise<string> {
-  const name = newId(start);
-  return (await level?.reach('homeNotes')) === true ? name.slice(0, -HOME_MARK.length) + HOME_MARK : name;
+export function newGeneration(start?: string): string {
+  return newId(start).slice(0, -HOME_MARK.length) + HOME_MARK;
 }
 
 /** Whether the notes at home name every key that may refer to the generation's parts. */

@@ -1,10 +1,5 @@
-/**
- * Writes files of format 1: parts of equal size under a new id for each version. A team writes this format until all of
- * its members understand format 2.
- */
-import type { KeyName } from '../../../contract/index.ts';
-import { newId } from '../file-ids.ts';
-import { asUploaded, type Keeping, type Kept, type Layout, quiet, type Upload, type UploadName } from '../layout.ts';
+/** Keeps files of format 1, which have parts of equal size. Copies and moves write their manifests again. */
+import { type Keeping, type Kept, type Layout, quiet } from '../layout.ts';
 import type { Parts } from '../parts.ts';
 import { Claims } from './claims.ts';
 
@@ -17,37 +12,13 @@ export class EqualLayout implements Layout {
     this.#parts = parts;
   }
 
-  /**
-   * Finds an unfinished upload, or a finished one whose file is in use. Any other id must not be reused, because a
-   * collector that is unaware of this upload may be deleting its parts.
-   * @param start The prefix of the upload's ids.
-   */
-  async resume(name: KeyName, start: string): Promise<Upload | undefined> {
-    const id = await this.claims.inUse(start, name);
-    return id === undefined
-      ? undefined
-      : { id, stored: asUploaded((await this.#parts.known(id, 1)).parts).stored, shared: [] };
-  }
-
-  create(start: string | undefined): Upload {
-    return { id: newId(start), stored: [], shared: [] };
-  }
-
-  begin(name: KeyName, { id }: UploadName): Promise<void> {
-    return this.claims.claim(id, name, 'coming');
-  }
-
-  abandon(name: KeyName, { id }: UploadName): Promise<void> {
-    return this.claims.claim(id, name, 'unused');
-  }
-
   async keep({ name, manifest, put }: Keeping): Promise<Kept> {
     const owner = await this.claims.readFileClaim(manifest.id, name);
     if (owner === undefined || owner.state === 'unused') {
-      await this.begin(name, manifest);
+      await this.claims.claim(manifest.id, name, 'coming');
       await this.claims.awaitPendingDeletion(manifest.id);
       await this.#parts.mustBeThere(manifest).catch((error: unknown) => {
-        void quiet(this.abandon(name, manifest));
+        void quiet(this.claims.claim(manifest.id, name, 'unused'));
         throw error;
       });
     }

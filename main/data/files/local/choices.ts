@@ -2,11 +2,11 @@
 import * as v from 'valibot';
 import { StoreReadOnlyError, type Store } from '../../../../p2p/index.ts';
 import { ApiError } from '../../../contract/api-error.ts';
-import type { KeptPlace, KeyName, LocalFile, MoveItem } from '../../../contract/index.ts';
+import type { KeptPlace, KeyName, LocalFile } from '../../../contract/index.ts';
 import { t } from '../../../shared/messages/errors.ts';
 import { savedRows, type SavedRows, savedValueOrUndefined } from '../../../base/runtime/saved.ts';
 import type { KnownMoves } from '../../folder-moves/folder-moves.ts';
-import { folderContainsKey, type Marks, moved, type Routes, storedMarks } from '../../folder-moves/routes.ts';
+import { type Marks, type Routes, storedMarks } from '../../folder-moves/routes.ts';
 
 const ROWS = 'local-copies/';
 const LIMIT_ROW = 'limit';
@@ -94,12 +94,6 @@ export class Choices {
     this.#arriving = moves.flatMap(({ next }) => next ?? []);
     this.#followed = routes;
     return hasChanged || this.#arriving.length > 0;
-  }
-
-  /** Like `followMoves`, for a move that has no entry. */
-  follow(folder: MoveItem): Promise<boolean> {
-    const inside = this.#folders().filter((from) => folderContainsKey(folder.from, from));
-    return this.#move(inside.map((from) => ({ from, to: moved(from, folder), marks: {} })));
   }
 
   /** @throws ApiError `BAD_REQUEST` if too many places are kept, `STORE_READ_ONLY`. */

@@ -1,7 +1,7 @@
 /**
  * A value is *displaced* if its record was deleted concurrently, and another record has replaced that deletion: Ben
  * edits `Plan` offline, while Ada deletes it and creates a new `Plan`. The new record does not affect whether the value
- * survives. Below level 3, every displaced value goes to the Trash.
+ * survives.
  */
 import { covers, intersection, union, unionOf, type ReadSibling } from '../../../../p2p/index.ts';
 import { covering, dotOf } from '../../../base/formats/versions.ts';
@@ -60,7 +60,6 @@ async function outlivesAll(
   { name, version }: VersionAt,
   deletions: readonly Deletion[],
 ): Promise<boolean | undefined> {
-  if ((await ports.level?.reach('acts')) !== true) return false;
   const acts = await Acts.read(ports, [writesOf(name, version)]);
   return acts?.survives(name, version, deletions);
 }

@@ -107,7 +107,7 @@ async function freeKey(ports: MovePorts, name: KeyName, origin: string): Promise
   const deleted = await deletedAt(ports, name, origin);
   if (deleted === undefined) return undefined;
   const { source, record, context } = deleted;
-  // If the deletion has no mark, the team's level may be too low to move deleted records.
+  // A deletion of release 0.3 or earlier has no mark that a move could carry.
   if (!isFollowedIn(ports, name.bucket) || !hasDeletion(source)) return unusedKey(ports, name);
   const to = await moveDeleted(ports, { from: name, source }, record, context);
   await followMoves(ports, name, await ports.keys.read(name));
@@ -192,13 +192,8 @@ function marksOfStay(name: KeyName, context: CausalContext, origin: string): Cau
  * Logs that a record is back at `to` after a restore had moved it without a log entry, so that its permanent ids
  * resolve. The entry has no departure, so only `locate` follows it. Its time is 0, so members do not wait for one.
  */
-export async function logReturn(
-  { ports, hasOrigins }: { readonly ports: MovePorts; readonly hasOrigins: () => Promise<boolean> },
-  origin: string,
-  from: KeyName,
-  to: KeyName,
-): Promise<void> {
-  if (isSameKey(from, to) || !isFollowedIn(ports, to.bucket) || !(await hasOrigins())) return;
+export async function logReturn(ports: MovePorts, origin: string, from: KeyName, to: KeyName): Promise<void> {
+  if (isSameKey(from, to) || !isFollowedIn(ports, to.bucket)) return;
   const arrival = { log: logOf(from), id: hashOfParts(logOf(from), logOf(to), origin, 'undo'), depth: 1 };
   const context = birthMarks(from, '', origin);
   await addMove(ports, { id: arrival.id, from, to, arrival, context, versions: [], at: 0 });

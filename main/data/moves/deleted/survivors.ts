@@ -1,7 +1,5 @@
 /**
- * A deletion never changes content: a record that survives one *recovers* the edits that the deletion covered. The
- * recovered mark has the form of a carried mark, so it needs no level: release 0.7 takes the write for an edit, and
- * keeps it until a newer member decides.
+ * A deletion never changes content: a record that survives one *recovers* the edits that the deletion covered.
  */
 import { EMPTY_CONTEXT, isActive, type ReadSibling, union, unionOf } from '../../../../p2p/index.ts';
 import { isByMember } from '../../../../p2p/write-id.ts';

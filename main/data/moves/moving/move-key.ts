@@ -55,7 +55,7 @@ export interface MoveOptions {
   readonly folder?: string;
   /** Further marks for the copy. */
   readonly marks?: CausalContext;
-  /** Derives further marks from the source's context. For an own move, it is called only from level 3 on. */
+  /** Derives further marks from the source's context. */
   readonly inherit?: (source: CausalContext) => CausalContext;
 }
 
@@ -77,7 +77,8 @@ async function moveSiblings(
   const begun = await unfinished(ports, from, source, target);
   if (begun !== undefined) return finish(ports, begun, source, target);
   await requireMovable(ports, from, to, [source, target], folder);
-  const outranks = folder === undefined && isFollowedIn(ports, from.bucket) && (await ports.level?.reach('acts'));
+  // A move that a restore repeats names no member, so that every device makes the same one.
+  const outranks = folder === undefined && isFollowedIn(ports, from.bucket) && ports.self !== undefined;
   const context = covering(source.siblings);
   const log = logOf(from);
   const id = hashOfParts(
@@ -86,9 +87,9 @@ async function moveSiblings(
     ...source.siblings.map(({ dot }) => dot),
     ...(folder === undefined ? [] : [FOLDER_MOVE_MARK_PREFIX]),
     // Own moves get distinct ids: their depth differs, and a deletion may have seen only one of two equal moves.
-    ...(outranks === true ? ['move', ports.self] : []),
+    ...(outranks ? ['move', ports.self] : []),
   );
-  const depth = depthAfter(arrivalsIn(context), outranks === true ? 'move' : 'forward');
+  const depth = depthAfter(arrivalsIn(context), outranks ? 'move' : 'forward');
   const shared = { from, to, at: ports.clock.wallMs(), ...(ports.self && { by: ports.self }) };
   const moves = new Map<Move, Source>();
   for (const record of await splitByRecord(ports, from, to, source)) {
@@ -101,7 +102,7 @@ async function moveSiblings(
   // Another device has made the same move, and its log entry had not arrived. A second copy would outlive later moves.
   const repeated = [...moves.keys()].find(({ arrival }) => hasMark(contextOf(target), arrivalMark(arrival)));
   if (repeated !== undefined) return finish(ports, repeated, source, target);
-  const all = inherit && (folder !== undefined || outranks === true) ? union(marks, inherit(context)) : marks;
+  const all = inherit && (folder !== undefined || outranks) ? union(marks, inherit(context)) : marks;
   for (const [move, record] of moves) await arrive(ports, move, [record, target], all);
   await depart(ports, from, [...moves.keys()], source.context);
   if (ports.bucketSettings(from.bucket).resolution === 'lww')
@@ -137,7 +138,6 @@ async function describeLastChange(
 ): Promise<Pick<Move, 'lastChange' | 'lastEdit'>> {
   const [version, ...others] = siblings.filter(isLive);
   if (version === undefined || others.length > 0 || !isFollowedIn(ports, name.bucket)) return {};
-  if (ports.level?.isAt('loggedChanges') !== true) return {};
   const lastChange = lastChangeOf(version);
   const [source, ...further] = markedSourcesOf(version);
   const marked = { lastChange, ...(source && further.length === 0 && { lastEdit: dotName(source) }) };
@@ -268,7 +268,7 @@ export async function rejoinRecord(ports: MovePorts, { from, to, arrival }: Move
 
 /**
  * Moves the record of `version` to `wanted`, or to a numbered key beside it, if all its siblings are `movable`.
- * @returns `undefined` if the record is not known to differ from the key's other values, or the team is below level 3.
+ * @returns `undefined` if the record is not known to differ from the key's other values.
  */
 export async function separateRecord(
   ports: MovePorts,
@@ -303,7 +303,7 @@ export interface Separated {
   readonly siblings: readonly ReadSibling[];
 }
 
-/** The siblings of one record. `undefined` if they are related to the other values, or the team is below level 3. */
+/** The siblings of one record. `undefined` if they are related to the other values. */
 async function isolateRecord(
   ports: MovePorts,
   { name, read, lineage, records }: SharedKey,
@@ -318,7 +318,6 @@ async function isolateRecord(
   const isRelated = (other: Counted): boolean =>
     isSameRecord(other, { origins }) || lineage.isSameNote(other.version.past, context);
   if (origins.length === 0 || others.length === 0 || others.some(isRelated)) return undefined;
-  if ((await ports.level?.reach('acts')) !== true) return undefined;
   const shared = siblings.reduce((all, { past }) => intersection(all, past), context);
   const base = latestIn(shared, (await ports.keys.history(name)).versions);
   return { siblings, withHidden: contextOf(read), context: '', base };

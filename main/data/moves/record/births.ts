@@ -13,7 +13,6 @@ import { openKeys } from '../../../base/engine/keys.ts';
 import type { EngineStep, KeyEngine } from '../../../base/engine/steps.ts';
 import { hashOfCanonical, hasSameValue } from '../../../base/formats/values.ts';
 import { ApiError } from '../../../contract/api-error.ts';
-import type { TeamLevel } from '../../../team/level.ts';
 import { alignedDeleted } from './counted.ts';
 import type { Lineage } from './lineage.ts';
 import { contextOf, dotOf, isLive, latestVersions, writesSeenBy } from '../../../base/formats/versions.ts';
@@ -36,32 +35,28 @@ type Put = Extract<KeyCommand, { readonly kind: 'put' }>;
 /** Each birth and deletion adds about 60 bytes to the key's context. Beyond this, a creation continues the last record. */
 const BIRTHS_MAX = 4_096;
 
-export function markOrigins(level: Pick<TeamLevel, 'isAt' | 'reach'>): EngineStep {
-  async function marked(next: KeyEngine, put: Put, seen: CausalContext, marksOf: typeof deletionMarks) {
-    if (!isLive(put)) await level.reach('acts');
-    if (!(await level.reach('origins'))) return next.execute(put);
-    // A slow owner may have the only copy of the version that identifies an undeleted record.
-    const reads = isUndelete(put) ? 'first-reply' : 'prompt';
-    const keys = openKeys(next, { reads, timeoutMs: put.timeoutMs, batched: put.batch });
-    // If reads are refused, the write's own outcome tells the caller why.
-    const marks = await marksOf(movePortsOf(keys), put, seen).catch((error: unknown) => {
-      if (error instanceof ApiError) return EMPTY_CONTEXT;
-      throw error;
-    });
-    return next.execute({ ...put, past: union(put.past ?? EMPTY_CONTEXT, marks) });
-  }
+export const markOrigins: EngineStep = (put, next) => {
+  if (put.kind !== 'put') return next.execute(put);
+  const { bucket, key, context = '', past = EMPTY_CONTEXT } = put;
+  if (bucket === MOVES_BUCKET && !isSetUp(next, bucket)) return beginLog(next, put);
+  if (!isFollowedIn(next, bucket) || isInternalBucket(bucket)) return next.execute(put);
+  const seen = context === '' ? past : union(past, contextOfToken(bucket, key, context));
+  const isBlind = withoutMarks(seen).upper.size === 0 && arrivalsIn(seen).length === 0;
+  if (isBlind) return isLive(put) ? marked(next, put, seen, blindMarks) : next.execute(put);
+  if (!isLive(put)) return marked(next, put, seen, deletionMarks);
+  return hasOpenDeletion(seen) ? marked(next, put, seen, marksOverDeletion) : next.execute(put);
+};
 
-  return (put, next) => {
-    if (put.kind !== 'put') return next.execute(put);
-    const { bucket, key, context = '', past = EMPTY_CONTEXT } = put;
-    if (bucket === MOVES_BUCKET && !isSetUp(next, bucket)) return beginLog(next, put);
-    if (!isFollowedIn(next, bucket) || isInternalBucket(bucket)) return next.execute(put);
-    const seen = context === '' ? past : union(past, contextOfToken(bucket, key, context));
-    const isBlind = withoutMarks(seen).upper.size === 0 && arrivalsIn(seen).length === 0;
-    if (isBlind) return isLive(put) && level.isAt('origins') ? marked(next, put, seen, blindMarks) : next.execute(put);
-    if (!isLive(put)) return marked(next, put, seen, deletionMarks);
-    return hasOpenDeletion(seen) ? marked(next, put, seen, marksOverDeletion) : next.execute(put);
-  };
+async function marked(next: KeyEngine, put: Put, seen: CausalContext, marksOf: typeof deletionMarks): Promise<Outcome> {
+  // A slow owner may have the only copy of the version that identifies an undeleted record.
+  const reads = isUndelete(put) ? 'first-reply' : 'prompt';
+  const keys = openKeys(next, { reads, timeoutMs: put.timeoutMs, batched: put.batch });
+  // If reads are refused, the write's own outcome tells the caller why.
+  const marks = await marksOf(movePortsOf(keys), put, seen).catch((error: unknown) => {
+    if (error instanceof ApiError) return EMPTY_CONTEXT;
+    throw error;
+  });
+  return next.execute({ ...put, past: union(put.past ?? EMPTY_CONTEXT, marks) });
 }
 
 async function beginLog(engine: KeyEngine, put: Put): Promise<Outcome> {

@@ -227,7 +227,7 @@ export function sheetRoutes(dispatch: Dispatch, inTurn: Limit): readonly Route[]
             ],
           },
         },
-        errors: ['VALUE_TOO_LARGE', 'NEEDS_UPDATE'],
+        errors: ['VALUE_TOO_LARGE'],
       },
       async handle(exchange, { bucket = '' }) {
         const { query, response, grant } = exchange;
@@ -244,7 +244,6 @@ export function sheetRoutes(dispatch: Dispatch, inTurn: Limit): readonly Route[]
             }),
           );
         if (format !== 'csv' && format !== 'xlsx') throw new ApiError('BAD_REQUEST', 'format: csv, xlsx or zip');
-        if (base === true) await dispatch.session().level.require('exportBases');
         const { countFormulaRisks, CSV_TYPE, exportTable, WORKBOOK_TYPE, writeTable } = await sheets();
         const table = await exportTable(engine, toBucket(bucket), {
           fallback: exportsReachable(engine, reachable),

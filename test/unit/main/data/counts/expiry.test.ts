@@ -18,12 +18,7 @@ test('old movements expire, and the number stays', async () => {
 
   const listedAfter = async (days: number): Promise<number[]> => {
     const earliestMs = (): number => Date.now() + days * DAY_MS;
-    const counts = new Counts(testScope(new VirtualClock()), {
-      engine: { ...engine, earliestMs },
-      store,
-      self: '',
-      requireLevel: () => Promise.resolve(),
-    });
+    const counts = new Counts(testScope(new VirtualClock()), { engine: { ...engine, earliestMs }, store, self: '' });
     await counts.expire();
     const lists = ['Bolt', 'Nail'].map((key) => member.call('movements', { bucket: 'stock', key, limit: 1_000 }));
     return (await Promise.all(lists)).map(({ movements }) => movements.length);

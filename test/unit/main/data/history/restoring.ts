@@ -43,7 +43,6 @@ export async function restoresOn(engine: Engine) {
   const backups = await BackupRestores.open(jobs, {
     roomBytes: () => Promise.resolve(Infinity),
     ...ports,
-    level: { reach: unused, isWithinReach: unused, behind: unused },
     teamId: 'team',
     archives: { open: unused, settle: unused },
     daily: { open: unused },

@@ -24,7 +24,6 @@ export async function setUp(t: TestContext, key?: DataKey) {
       links: () => Promise.resolve({ links: [], backlinks: [], tags: [], complete: true }),
       planRelink: () => Promise.resolve({ sources: [], complete: true }),
     },
-    level: { reach: () => Promise.resolve(false) },
     log: assert.fail,
   };
   const open = async (dataDir = office.dataDir) => {

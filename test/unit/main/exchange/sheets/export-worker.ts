@@ -54,12 +54,7 @@ const engine = {
   members: () => [],
   standing: () => ({ status: 'up' }),
 } as unknown as Engine;
-const transfer = sheetExport(engine, {
-  bucket: 'b',
-  format: 'xlsx',
-  keys: undefined,
-  level: { reach: () => Promise.resolve(true) },
-});
+const transfer = sheetExport(engine, { bucket: 'b', format: 'xlsx', keys: undefined });
 const pieces: Buffer[] = [];
 for (let isDone = false; !isDone;) {
   const part = await transfer.next();

@@ -24,8 +24,7 @@ export function transferCalls(engine: () => Engine, clock = systemClock): Transf
       jobs: {} as never,
       kept: { keys: async function* () {}, settings: () => Promise.resolve([]) },
     },
-    exportSheet: (from, selection) =>
-      sheetExport(from, { ...selection, level: { reach: () => Promise.resolve(false) } }),
+    exportSheet: (from, selection) => sheetExport(from, selection),
     exportZip: () => assert.fail('A zip needs the member’s files.'),
   };
   const bound = Object.entries(CALLS).map(([name, { handle }]) => [

@@ -356,58 +356,18 @@ const CASES: readonly Case[] = [
     says: /BEN is running 0\.2\.0\. This device is running 0\.1\.0/,
   },
   {
-    facts: changed({
-      level: { current: 0, understood: 2, behind: [{ memberId: 'ben', name: 'BEN', understood: 0 }], refusedAt: null },
-    }),
-    id: 'update-awaited',
-    severity: 'note',
-    layer: 'release',
-    says: /Trash can’t be emptied/,
-  },
-  {
-    facts: changed({
-      level: { current: 1, understood: 2, behind: [{ memberId: 'ben', name: 'BEN', understood: 0 }], refusedAt: null },
-    }),
+    facts: changed({ level: outdatedBen('0.3.0') }),
     id: 'too-old',
     severity: 'warning',
     layer: 'release',
-    says: /can’t open/,
+    says: /BEN runs 0\.3\.0\. Update it to sync\./,
   },
   {
-    facts: changed({
-      level: { current: 1, understood: 2, behind: [{ memberId: 'ben', name: 'BEN', understood: 1 }], refusedAt: null },
-    }),
-    id: 'update-awaited',
-    severity: 'note',
-    layer: 'release',
-    says: /renaming a folder/,
-  },
-  {
-    facts: changed({
-      level: { current: 2, understood: 2, behind: [{ memberId: 'ben', name: 'BEN', understood: 1 }], refusedAt: null },
-    }),
+    facts: changed({ level: outdatedBen(null) }),
     id: 'too-old',
     severity: 'warning',
     layer: 'release',
-    says: /old names/,
-  },
-  {
-    facts: changed({
-      level: { current: 3, understood: 4, behind: [{ memberId: 'ben', name: 'BEN', understood: 3 }], refusedAt: null },
-    }),
-    id: 'update-awaited',
-    severity: 'note',
-    layer: 'release',
-    says: /can’t use KEY/,
-  },
-  {
-    facts: changed({
-      level: { current: 4, understood: 4, behind: [{ memberId: 'ben', name: 'BEN', understood: 3 }], refusedAt: null },
-    }),
-    id: 'too-old',
-    severity: 'warning',
-    layer: 'release',
-    says: /misread exported spreadsheets/,
+    says: /BEN runs an older version of Ringleaf\. Update it to sync\./,
   },
   {
     facts: changed({ level: { current: 1, understood: 1, behind: [], refusedAt: '2026-01-01T00:00:00.000Z' } }),
@@ -586,11 +546,20 @@ test('a blocked connection names the Local Network permission on macOS only', ()
   assert.deepEqual(adviceOn('darwin', 'refused'), [false, false, false]);
 });
 
-test('a device below its team’s level asks for its own update', () => {
-  const level = { current: 5, understood: 4, behind: [], refusedAt: null };
-  const findings = diagnose(changed({ level, release: '0.0.1' }));
-  assert.deepEqual(
-    findings.map(({ id, title }) => [id, title]),
-    [['too-old', 'This device needs an update']],
-  );
+test('MB-174 no advice suggests removing a device that needs an update', () => {
+  const copies = { absent: [{ member: 'ben', name: 'BEN', days: 40 }], partitions: 0, isUrgent: true, total: 1_024 };
+  const sync = { owed: 3, keysMoved: 0, waitingFor: ['ben'] };
+  const advisingRemoval = (facts: DoctorFacts): readonly string[] =>
+    diagnose(facts).flatMap(({ id, todo }) => (/remove/i.test(todo.join()) ? id : []));
+  assert.deepEqual(advisingRemoval(changed({ copies, sync })), ['long-absent', 'fetching']);
+  assert.deepEqual(advisingRemoval(changed({ copies, sync, level: outdatedBen('0.6.0') })), []);
 });
+
+function outdatedBen(release: string | null): NonNullable<DoctorFacts['level']> {
+  return {
+    current: 4,
+    understood: 4,
+    behind: [{ memberId: 'ben', name: 'BEN', understood: 1, release }],
+    refusedAt: null,
+  };
+}

@@ -1,22 +1,9 @@
 <script lang="ts">
   /** Names the devices that need an update, and reports a device that was too old to join. */
-  import { outdatedDevices } from '../../../main/shared/outdated-devices.ts';
+  import { visible } from '../../../main/shared/visible.ts';
   import Banner from '../../ui/feedback/Banner.svelte';
   import { getApp } from '../../context/app.svelte.ts';
   import { t } from './messages.ts';
-
-  const TOO_OLD = {
-    files: 'devicesTooOld',
-    identity: 'tooOldForIdentity',
-    acts: 'actsAwaited',
-    bases: 'tooOldForBases',
-  } as const;
-  const AWAITED = {
-    files: 'updateAwaited',
-    identity: 'identityAwaited',
-    acts: 'actsAwaited',
-    bases: 'basesAwaited',
-  } as const;
 
   const app = getApp();
   const level = $derived(app.status?.level);
@@ -26,13 +13,20 @@
 {#if level !== undefined && level.refusedAt !== null}
   <div><Banner tone="warn" testid="joiner-too-old">{t('joinerTooOld', { release })}</Banner></div>
 {/if}
-{#each level === undefined ? [] : outdatedDevices(level) as { devices, isTooOld, lacks } (isTooOld)}
+{#if level !== undefined && level.behind.length > 0}
   <div>
-    <Banner tone={isTooOld ? 'warn' : 'info'} testid="update-needed">
-      {t((isTooOld ? TOO_OLD : AWAITED)[lacks], { count: devices.length, release })}
+    <Banner tone="warn" testid="update-needed">
+      {#each level.behind as device (device.memberId)}
+        {const name = $derived(visible(device.name))}
+        <p>
+          {device.release === null
+            ? t('updateUnknownToSync', { name })
+            : t('updateToSync', { name, release: visible(device.release) })}
+        </p>
+      {/each}
     </Banner>
   </div>
-{/each}
+{/if}
 
 <style>
   div {
