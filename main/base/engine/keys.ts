@@ -59,7 +59,7 @@ export interface Keys<E extends KeyEngine = KeyEngine> {
   /** Like `put`, but returns only the context of the write. */
   readonly write: (put: KeyPut) => Promise<string>;
   /** Runs code that reads keys in order to write them, after the earlier updates of these keys. */
-  readonly update: KeyOrder['run'];
+  readonly inTurn: KeyOrder['run'];
 }
 
 /**
@@ -115,7 +115,7 @@ export function openKeys<E extends KeyEngine>(base: E, options: KeysOptions = {}
     },
     put,
     write: async (given) => (await put(given)).context,
-    update: (names, update) => engine.keyOrder.run(names, update),
+    inTurn: (names, work) => engine.keyOrder.run(names, work),
   };
 }
 

@@ -40,10 +40,10 @@ export async function runStep(
   const { keys } = context.ports;
   if (to !== undefined) {
     // The target is held too, because two moves onto one key would both find it free.
-    await keys.update([from, to], () => moveWithIds(context, from, to));
+    await keys.inTurn([from, to], () => moveWithIds(context, from, to));
     return { from: to, to: from };
   }
-  return keys.update(from, () =>
+  return keys.inTurn(from, () =>
     context.kind === 'deletion' ? remove(context, from, restored) : undeleteVersions(context, from, versions, origin),
   );
 }

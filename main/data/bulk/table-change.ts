@@ -131,7 +131,7 @@ export async function changeRecords(
     let { changed, hereOnly, conflicted } = progress;
     const attempts = group.map(async (input, index): Promise<'done' | KeyFailure> => {
       try {
-        const { isWritten, outcome, error } = await keys.update(input.name, () => apply(input, progress.done + index));
+        const { isWritten, outcome, error } = await keys.inTurn(input.name, () => apply(input, progress.done + index));
         changed += Number(isWritten);
         hereOnly += Number(outcome?.hereOnly === true);
         conflicted += Number(outcome !== undefined && outcome.siblings > 1);

@@ -247,7 +247,7 @@ export class Forwarder {
     if (!mayNumber && !(await ports.keys.read(wanted)).siblings.every(isDeparture))
       throw new ApiError('KEY_EXISTS', t.phrase('moveTargetTaken'));
     const to = mayNumber ? await this.#freeKey(from, live, wanted) : wanted;
-    await ports.keys.update([from, to], () => moveKey(ports, from, to, { folder, marks: asContext(marks) }));
+    await ports.keys.inTurn([from, to], () => moveKey(ports, from, to, { folder, marks: asContext(marks) }));
     // After a failure, `IdUpdater` makes the update.
     await updateIdsAt(engine, [to, from]).catch(() => undefined);
     return to;

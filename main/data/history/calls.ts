@@ -166,7 +166,7 @@ export const HISTORY_CALLS = defineCalls<WriteHost & LinksHost & RestoresHost>()
     async handle(host, request) {
       checkParams(v.object({ total: integer(request.from + request.versions.length, SIBLINGS_MAX) }), request);
       const keys = openKeys(engineOf(host), { files: host.session.files });
-      await keys.update(request, () => restoreConflict(keys, request));
+      await keys.inTurn(request, () => restoreConflict(keys, request));
       return {};
     },
   },

@@ -20,7 +20,7 @@ export function relink(
   rewrites: readonly Rewrite[],
   only?: LineFilter,
 ): Promise<Relinked> {
-  return ports.keys.update(name, () => relinkSiblings(ports, name, rewrites, only));
+  return ports.keys.inTurn(name, () => relinkSiblings(ports, name, rewrites, only));
 }
 
 async function relinkSiblings(

@@ -104,7 +104,7 @@ export async function revertJournal(ports: UndoPorts, job: Reverted, options: Un
   const revert = async (entry: WriteEntry, areFilesDue: boolean): Promise<Result | 'postponed'> => {
     let held: KeyName = entry;
     for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt += 1) {
-      const result: Attempt = await moves.keys.update(held, () => revertAt(held, entry, areFilesDue));
+      const result: Attempt = await moves.keys.inTurn(held, () => revertAt(held, entry, areFilesDue));
       if (typeof result === 'string' || !('movedTo' in result)) return result;
       held = result.movedTo;
     }

@@ -251,7 +251,7 @@ async function repeatMove(
   if (!source.siblings.some(isLive)) return;
   const marks = foreignContext(contextOfToken(bucket, key, context));
   if (new Set(origins).size > 1 || target.siblings.some(isLive)) await onMoved(to, found.name);
-  else await ports.keys.update([found.name, to], () => moveKey(ports, found.name, to, { marks }));
+  else await ports.keys.inTurn([found.name, to], () => moveKey(ports, found.name, to, { marks }));
 }
 
 /** The backup lacks the line of that key if its deletion was collected, or if it is in another bucket. */

@@ -53,7 +53,7 @@ export async function restoreSuperseded(
     const [first] = group;
     if (first === undefined) continue;
     const write = first.found.state === 'live' ? overwrite : undelete;
-    written += await ports.keys.update(nameOf(first), () => write(init, first, group));
+    written += await ports.keys.inTurn(nameOf(first), () => write(init, first, group));
   }
   return written;
 }

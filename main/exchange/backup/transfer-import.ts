@@ -433,7 +433,7 @@ class ImportRun {
       return outcome;
     const { bucket, key } = command;
     const brought = await (command.kind === 'record'
-      ? keys.ports.keys.update({ bucket, key }, () => overwriteFromBackup(keys.reach, { bucket, key }, [command], keys))
+      ? keys.ports.keys.inTurn({ bucket, key }, () => overwriteFromBackup(keys.reach, { bucket, key }, [command], keys))
       : restoreSuperseded(keys, command, outcome.isForeign === true));
     if (brought === 0) return outcome;
     if (command.kind === 'record') keys.onChange({ bucket, key, becomes: 'earlier' });

@@ -59,7 +59,7 @@ async function moveAll(ports: RenamePorts, { signal }: RenamingJob, renames: rea
   await eachLimit(renames, UNSIZED_KEYS, async (one) => {
     if (signal.aborted) return;
     try {
-      await ports.moves.keys.update([one.from, one.to], () => moveRecord(ports, one));
+      await ports.moves.keys.inTurn([one.from, one.to], () => moveRecord(ports, one));
       moved.push(one);
     } catch (error) {
       failed.push({ ...one, error });

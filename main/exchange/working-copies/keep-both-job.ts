@@ -44,7 +44,7 @@ export function keepBothKind(ports: Ports): JobKind<State> {
     // A request waits for each job, so the limits on requests apply.
     limits: { running: Infinity },
     describe: ({ state }) => ({ kind: 'keep-both', items: [nameOf(state)], details: { keys: state.keys } }),
-    run: (job) => ports.moves.keys.update(nameOf(job.state), () => run(ports, job)),
+    run: (job) => ports.moves.keys.inTurn(nameOf(job.state), () => run(ports, job)),
     hasChanged: ({ hasBegun }) => hasBegun,
     undo: (job) => undo(ports, job),
   };
@@ -90,13 +90,13 @@ async function undo(ports: Ports, job: Job<State>): Promise<void> {
   const { moves } = ports;
   const { others = [], keys } = job.state;
   const name = nameOf(job.state);
-  if ((await moves.keys.update(name, () => restoreCopied(moves, job))) === 'kept')
+  if ((await moves.keys.inTurn(name, () => restoreCopied(moves, job))) === 'kept')
     return job.report({ kept: keys.length + 1 });
   job.report({ kept: 0 });
   await revertJournal(ports, job);
   for (const move of await movesFrom(moves, name)) {
     if (move.folder !== NO_JOB || !move.versions.some((dot) => others.includes(dot))) continue;
-    const isBack = await moves.keys.update([name, move.to], () => rejoinRecord(moves, move));
+    const isBack = await moves.keys.inTurn([name, move.to], () => rejoinRecord(moves, move));
     const { done, total, kept = 0 } = job.state;
     job.report({ done: done + 1, total: total + 1, kept: kept + Number(!isBack) });
   }
