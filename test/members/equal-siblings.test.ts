@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Params } from '../../main/contract/index.ts';
+import { sendParts } from '../send-parts.ts';
 import { type Device, formTeam } from './virtual-team.ts';
 
 const bucket = 'lab';
@@ -11,21 +12,8 @@ const put = (device: Device, key: string, value: string, options: Partial<Params
 
 async function upload(device: Device, key: string, fill: string, context: string): Promise<void> {
   const file = { bucket, key, uploadId: `upload-of-${key}-by-${device.name}` };
-  const { fileId, partBytes } = await device.call('beginFile', { ...file, size: SIZE });
-  const hashes: string[] = [];
-  for (let at = 0; at < SIZE; at += partBytes) {
-    const bytes = Buffer.alloc(SIZE, fill).toString('base64', at, at + partBytes);
-    hashes.push((await device.call('putPart', { ...file, fileId, index: hashes.length, bytes, fallback: true })).hash);
-  }
-  await device.call('putFile', {
-    ...file,
-    fileId,
-    size: SIZE,
-    hashes,
-    contentType: 'video/mp4',
-    context,
-    fallback: true,
-  });
+  const sent = await sendParts(device, file, Buffer.alloc(SIZE, fill));
+  await device.call('putFile', { ...sent, contentType: 'video/mp4', context });
 }
 
 test('members join equal notes and files once, and nothing else', async (t) => {

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
 import { TIMEOUT } from '../patience.ts';
 import { loadRelease } from './releases.ts';
+import { sendParts } from '../send-parts.ts';
 import { type Device, formTeam, type Release } from './virtual-team.ts';
 
 const bucket = 'shop';
@@ -25,22 +26,9 @@ async function createAndTake(device: Device, row: object | string, amount: numbe
 
 async function upload(device: Device, filling: string): Promise<void> {
   const file = { ...NAME, uploadId: `upload-of-device-${device.name}` };
-  const { fileId, partBytes } = await device.call('beginFile', { ...file, size: FILE_BYTES });
-  const hashes: string[] = [];
-  for (let at = 0; at < FILE_BYTES; at += partBytes) {
-    const bytes = Buffer.alloc(FILE_BYTES, filling).toString('base64', at, at + partBytes);
-    hashes.push((await device.call('putPart', { ...file, fileId, index: hashes.length, bytes, fallback: true })).hash);
-  }
+  const sent = await sendParts(device, file, Buffer.alloc(FILE_BYTES, filling));
   const { context } = await read(device);
-  await device.call('putFile', {
-    ...file,
-    fileId,
-    size: FILE_BYTES,
-    hashes,
-    contentType: 'image/png',
-    context,
-    fallback: true,
-  });
+  await device.call('putFile', { ...sent, contentType: 'image/png', context });
 }
 
 /** @param release The release that Ben runs. */

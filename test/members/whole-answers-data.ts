@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { PART_BYTES } from '../../main/base/formats/manifest.ts';
 import { addDays, dayAt } from '../../main/shared/days.ts';
+import { sendParts } from '../send-parts.ts';
 import type { Device, VirtualTeam } from './virtual-team.ts';
 
 /** They begin without settings, as a program's buckets do. `solo` has one key, so most members have never stored it. */
@@ -99,9 +100,8 @@ export async function writeSample(team: VirtualTeam, writer: Device) {
   await writer.call('setExpiry', { bucket: 'tickets', field: 'until' });
   await writer.call('limitFiles', { bucket: 'notes', bytesMax: 5_000_000 });
 
-  const upload = { bucket: 'notes', key: 'Film.mp4', uploadId: 'film' };
-  await writer.call('beginFile', { ...upload, size: 3 * PART_BYTES });
-  await writer.call('putPart', { ...upload, index: 0, bytes: Buffer.alloc(PART_BYTES).toString('base64') });
+  // This upload stays unfinished.
+  await sendParts(writer, { bucket: 'notes', key: 'Film.mp4', uploadId: 'film' }, Buffer.alloc(PART_BYTES));
 
   const image = { bucket: 'notes', key: images[0] };
   const { dot } = (await writer.call('get', image)).siblings[0]!;

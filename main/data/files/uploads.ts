@@ -121,7 +121,7 @@ export class Uploads {
     await this.#init.folders.mustFit(name, size);
     const upload = await this.#open(name, uploadId, false);
     await this.#mustFit(size - bytesOf(upload.stored));
-    await this.#init.chunked.begin(name, upload);
+    await this.#init.chunked.begin(upload);
     return upload;
   }
 
@@ -143,7 +143,7 @@ export class Uploads {
 
   /**
    * Builds the manifest of an upload whose parts were sent separately.
-   * @throws ApiError `BAD_REQUEST`, `NOT_FOUND`.
+   * @throws ApiError `BAD_REQUEST`, `VALUE_TOO_LARGE`.
    */
   async buildUploadManifest(
     name: KeyName,
@@ -171,7 +171,7 @@ export class Uploads {
     const earlier = manifestOfUpload(upload, '', partsUpTo(upload, from));
     const before = earlier.parts.filter(({ key, offset, size }) => offset + size <= from && key !== upload.rest?.key);
     const { chunked } = this.#init;
-    await chunked.begin(incoming, upload);
+    await chunked.begin(upload);
     // The bytes after the last whole part are cut again, so that the parts do not depend on the interruption.
     const rest = joined(this.#init.read(earlier, bytesOf(before), from), sized(body, from, told));
     const progress: Progress = { parts: [...before] };

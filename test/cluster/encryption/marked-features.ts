@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { mkdir, readdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { CallName, Params, Result } from '../../../main/contract/index.ts';
+import { sendParts } from '../../send-parts.ts';
 import { type Answer, type RunningMember, soon, until } from '../harness/member-harness.ts';
 
 export interface Use {
@@ -163,22 +164,9 @@ export const FEATURES: Readonly<Record<string, (use: Use) => Promise<void>>> = {
       largeText(word),
       'application/octet-stream',
     );
-    const upload = { bucket: word, key: word, uploadId: word };
-    const bytes = Buffer.from(largeText(word));
-    const { partBytes } = await call('beginFile', { ...upload, size: bytes.length });
-    const hashes: string[] = [];
-    for (let at = 0; at < bytes.length; at += partBytes)
-      hashes.push(
-        (
-          await call('putPart', {
-            ...upload,
-            index: hashes.length,
-            bytes: bytes.toString('base64', at, at + partBytes),
-          })
-        ).hash,
-      );
+    const sent = await sendParts({ call }, { bucket: word, key: word, uploadId: word }, Buffer.from(largeText(word)));
     inspect();
-    await call('putFile', { ...upload, size: bytes.length, hashes, contentType: 'text/plain' });
+    await call('putFile', { ...sent, contentType: 'text/plain' });
   },
 
   async search(use) {

@@ -1,5 +1,7 @@
 /** Pictures that are stored in parts. A read returns the manifest, whose content type names the thing. */
 import { hasCode, readKey } from '../../../main/shared/reads.ts';
+import { storeFormat1 } from '../../old-files.ts';
+import { sendParts } from '../../send-parts.ts';
 import { thingIn } from './content.ts';
 import type { Operation } from './operation.ts';
 import type { Person } from './person.ts';
@@ -13,24 +15,19 @@ export const UPLOAD: Operation = {
   weight: 1,
   draw: (choose) => [choose.newPlace('picture')],
   async run(person, place) {
-    const { api, world, now } = person;
+    const { api, device, world, now } = person;
     const thing = `t${now.step}`;
     await person.create(place, async () => {
-      const upload = { ...nameOf(place), uploadId: `upload-of-step-${now.step}` };
-      const { fileId, partBytes } = await api.beginFile({ ...upload, size: SIZE });
-      const hashes: string[] = [];
-      for (let at = 0; at < SIZE; at += partBytes) {
-        const bytes = bytesOf(thing).toString('base64', at, at + partBytes);
-        hashes.push((await api.putPart({ ...upload, fileId, index: hashes.length, bytes, fallback: true })).hash);
+      const [name, contentType] = [nameOf(place), `image/png; thing="${thing}"`];
+      // Some pictures have format 1. Their writer bypasses the member's calls, so it survives no fault.
+      if (now.step % 2 === 1 && world.isWhole && person.crash === undefined) {
+        const { files } = device.member.backend.activeSession;
+        const old = await storeFormat1(files, { ...name, contentType }, bytesOf(thing));
+        return api.put({ ...name, ...old, value: old.value.toString('base64'), encoding: 'base64', fallback: true });
       }
-      await api.putFile({
-        ...upload,
-        fileId,
-        size: SIZE,
-        hashes,
-        contentType: `image/png; thing="${thing}"`,
-        fallback: true,
-      });
+      const upload = { ...name, uploadId: `upload-of-step-${now.step}` };
+      const sent = await sendParts(device.member.dispatch, upload, bytesOf(thing));
+      return api.putFile({ ...sent, contentType });
     });
     world.largeFiles.add(thing);
   },

@@ -5,7 +5,9 @@ import { CALLS } from '../../../main/server/api/calls.ts';
 import { UNMARKED_CALLS } from '../../cluster/encryption/marked-features.ts';
 
 test('the search for plain text in an encrypted folder accounts for every call that may write', () => {
-  const source = readFileSync(new URL('../../cluster/encryption/marked-features.ts', import.meta.url), 'utf8');
+  const source = ['../../cluster/encryption/marked-features.ts', '../../send-parts.ts']
+    .map((path) => readFileSync(new URL(path, import.meta.url), 'utf8'))
+    .join();
   const made = new Set(source.match(/(?<=\bcall\(\s*')\w+/g));
   assert.deepEqual(
     Object.entries(CALLS)

@@ -89,7 +89,7 @@ export class ChunkedLayout implements Layout {
     };
   }
 
-  begin(_name: KeyName, { id, generation }: UploadName): Promise<void> {
+  begin({ id, generation }: UploadName): Promise<void> {
     return this.#parts.note(homeKey(this.#parts, id, 'hold', generation), {});
   }
 

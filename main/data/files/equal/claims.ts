@@ -9,7 +9,7 @@ import type { KeyName } from '../../../contract/index.ts';
 import { hashOfName, type Note, type Parts } from '../parts.ts';
 
 /**
- * `coming`: an upload may still continue. `kept`: the file was written under the key. `unused`: the collector found no
+ * `coming`: an upload, an import or a copy is under way. `kept`: the file was written under the key. `unused`: the collector found no
  * version that refers to it.
  */
 export type OwnerState = 'coming' | 'kept' | 'unused';
@@ -62,12 +62,10 @@ export class Claims {
   /**
    * Finds the id of a file that is in use.
    * @param start The id or its prefix.
-   * @param user Counts only the claim of this key.
    */
-  async inUse(start: string, user?: KeyName): Promise<string | undefined> {
+  async inUse(start: string): Promise<string | undefined> {
     for (const { key } of (await this.#parts.list(`file/${start}`)).entries) {
       const [, id = ''] = key.split('/');
-      if (user !== undefined && key !== ownerKey(id, user)) continue;
       const owner = ownerIn(await this.#parts.reachableNote(key));
       if (owner !== undefined && owner.state !== 'unused') return id;
     }

@@ -10,9 +10,12 @@ import { Claims } from '../../../../../main/data/files/equal/claims.ts';
 import { Files } from '../../../../../main/data/files/files.ts';
 import type { EncodedManifest, Incoming } from '../../../../../main/data/files/uploads.ts';
 import { decodeManifest, PART_BYTES, type Manifest } from '../../../../../main/base/formats/manifest.ts';
+import { sha256 } from '../../../../../main/data/files/parts.ts';
+import { PART_BYTES_MAX } from '../../../../../main/shared/content-cut.ts';
 import { UnreplicatedFiles } from '../../../../../main/data/files/unreplicated-files.ts';
 import type { Engine } from '../../../../../main/base/engine/engine.ts';
 import { PARTS_BUCKET, type Command } from '../../../../../p2p/index.ts';
+import { storeFormat1 } from '../../../../old-files.ts';
 import { testScope, VirtualClock } from '../../../../virtual-time.ts';
 import { collectorAt } from './collector-at.ts';
 import { FileTeam } from './file-team.ts';
@@ -36,12 +39,15 @@ function filesOf(team: FileTeam, roomBytes = Infinity): Files {
 }
 
 /** A file with one part per letter, each filled with that letter. */
-function bodyOf(letters: string): Buffer {
-  return Buffer.concat([...letters].map((letter) => Buffer.alloc(PART_BYTES, letter)));
+function bodyOf(letters: string, partBytes = PART_BYTES_MAX): Buffer {
+  return Buffer.concat([...letters].map((letter) => Buffer.alloc(partBytes, letter)));
 }
 
 const store = (files: Files, letters: string, more: Partial<Incoming> = {}): Promise<EncodedManifest> =>
   files.uploads.store({ ...INCOMING, ...more }, Readable.from([bodyOf(letters)]));
+
+const storeOld = (files: Files, letters: string, name = NAME): Promise<EncodedManifest> =>
+  storeFormat1(files, { ...INCOMING, ...name }, bodyOf(letters, PART_BYTES));
 
 function manifestOf({ value, contentType }: EncodedManifest): Manifest {
   const manifest = decodeManifest(value, contentType);
@@ -56,12 +62,13 @@ async function storeHere(team: FileTeam, unreplicated: UnreplicatedFiles | undef
     ...(unreplicated && { unreplicated }),
   });
   const body = bodyOf('ab');
-  await files.uploads.begin(NAME, 'lift', body.length);
-  for (const from of [0, PART_BYTES])
-    await files.uploads.storePart(NAME, {
-      uploadId: 'lift',
+  const { id, generation } = await files.uploads.begin(NAME, 'lift', body.length);
+  for (const from of [0, PART_BYTES_MAX])
+    await files.uploads.storePart({
+      fileId: id,
+      generation,
       offset: from,
-      bytes: body.subarray(from, from + PART_BYTES),
+      bytes: body.subarray(from, from + PART_BYTES_MAX),
       w: 'any',
     });
 }
@@ -69,7 +76,7 @@ async function storeHere(team: FileTeam, unreplicated: UnreplicatedFiles | undef
 const onlineParts = (team: FileTeam): readonly string[] =>
   [...new Set(team.online.flatMap((name) => team.partsAt(name)))].toSorted();
 
-/** Backup lines for a file: its parts, then its manifest under a new key. */
+/** Backup lines for a file of format 1: its parts, then its manifest under a new key. */
 async function backupOf(team: FileTeam, { value, contentType }: EncodedManifest): Promise<readonly Buffer[]> {
   const lines: object[] = [];
   for (const key of onlineParts(team)) {
@@ -110,11 +117,11 @@ async function sweep(
 test('another file under a used upload id replaces nothing', async () => {
   const files = filesOf(await new FileTeam().start('a'));
   const first = manifestOf(await store(files, 'abc'));
-  await assert.rejects(store(files, 'ax', { size: 3 * PART_BYTES }), { code: 'BAD_REQUEST' });
+  await assert.rejects(store(files, 'ax', { size: 3 * PART_BYTES_MAX }), { code: 'BAD_REQUEST' });
   assert.ok((await buffer(files.read(first))).equals(bodyOf('abc')));
-  assert.equal(
-    (await files.uploads.received(NAME, 'lift')).length,
-    1,
+  assert.deepEqual(
+    await files.uploads.received(NAME, 'lift'),
+    [sha256(bodyOf('a', PART_BYTES))],
     'only the parts common to both files may count as received',
   );
   const second = manifestOf(await store(files, 'axc'));
@@ -148,9 +155,9 @@ test('each part is replicated before the manifest is written', async () => {
     { code: 'QUORUM_UNREACHABLE' },
   );
   await team.only('a', 'b');
-  assert.deepEqual(team.partsAt('b'), []);
+  assert.deepEqual(team.chunksAt('b'), []);
   assert.deepEqual(await files.keep(NAME, manifest, () => Promise.resolve(WRITTEN)), WRITTEN);
-  assert.equal(team.partsAt('b').length, 2);
+  assert.equal(team.chunksAt('b').length, 2);
 });
 
 test('local-only files are remembered across a restart', async () => {
@@ -182,10 +189,10 @@ test('a file written with w=all has each part on all its owners', async () => {
   await assert.rejects(keep(), { code: 'QUORUM_UNREACHABLE' });
   await team.only('a', 'b', 'c');
   await keep();
-  assert.equal(team.partsAt('c').length, 2);
+  assert.equal(team.chunksAt('c').length, 2);
 });
 
-test('a failed upload without an id is marked unused', async () => {
+test('a failed upload without an id leaves no parts', async () => {
   const team = await new FileTeam().start('a');
   const files = filesOf(team);
   const { uploadId: _, ...nameless } = INCOMING;
@@ -194,9 +201,10 @@ test('a failed upload without an id is marked unused', async () => {
     throw new Error('the line went dead');
   }
   await assert.rejects(files.uploads.store(nameless, broken()), /went dead/);
-  assert.ok(team.partsAt('a').length > 0);
-  await sweep(team, files, team.engine);
-  assert.deepEqual(team.partsAt('a'), []);
+  assert.ok(team.chunksAt('a').length > 0);
+  await team.idle();
+  for (let sweeps = 0; sweeps < 2; sweeps += 1) await sweep(team, files, team.engine);
+  assert.deepEqual(team.chunksAt('a'), []);
 });
 
 test('an upload outlives a clock that is ahead for a while', async () => {
@@ -204,21 +212,23 @@ test('an upload outlives a clock that is ahead for a while', async () => {
   const files = filesOf(team);
   const dateMs = team.wallMs;
   const look = (): Promise<void> => sweep(team, files, team.engine, undefined, dateMs);
-  const begin = (uploadId: string): Promise<unknown> =>
-    store(files, 'ab', { uploadId, size: 3 * PART_BYTES }).catch(() => undefined);
+  const begin = async (uploadId: string): Promise<void> => {
+    await assert.rejects(store(files, 'ab', { uploadId, size: 3 * PART_BYTES_MAX }), { code: 'BAD_REQUEST' });
+    await storeOld(files, 'ab');
+  };
   await begin('before');
   team.wallMs += 40 * 24 * HOUR_MS;
   await begin('meanwhile');
   for (let sweeps = 0; sweeps < 2; sweeps += 1) await look();
   team.wallMs = dateMs;
   for (let sweeps = 0; sweeps < 2; sweeps += 1) await look();
-  assert.equal(team.partsAt('a').length, 4);
+  assert.deepEqual([team.chunksAt('a').length, team.partsAt('a').length], [4, 4]);
 });
 
 test('a note dated years ahead does not delay freeing file parts', async () => {
   const team = await new FileTeam().start('a');
   const files = filesOf(team);
-  const { id } = manifestOf(await store(files, 'ab'));
+  const { id } = manifestOf(await storeOld(files, 'ab'));
   const rightMs = team.wallMs;
   team.wallMs += 9_000 * 24 * HOUR_MS;
   await new Claims(files.parts).claim(id, NAME, 'unused');
@@ -229,27 +239,27 @@ test('a note dated years ahead does not delay freeing file parts', async () => {
   assert.deepEqual(team.partsAt('a'), []);
 });
 
-test('a resumed upload needs space only for the remainder', async () => {
+test('an unfinished upload of format 1 is deleted after a month', async () => {
   const team = await new FileTeam().start('a');
-  const size = 3 * PART_BYTES;
-  await store(filesOf(team), 'ab');
-  await store(filesOf(team, PART_BYTES), 'abc', { size });
-  assert.equal((await filesOf(team, 0).uploads.begin(NAME, 'lift', size)).stored.length, 3);
-  await assert.rejects(filesOf(team, PART_BYTES).uploads.begin(NAME, 'other', size), { code: 'VALUE_TOO_LARGE' });
+  const files = filesOf(team);
+  await storeOld(files, 'ab');
+  for (const [days, parts] of [
+    [29, 2],
+    [31, 0],
+  ] as const) {
+    const dateMs = team.wallMs + days * 24 * HOUR_MS;
+    for (let sweeps = 0; sweeps < 2; sweeps += 1) await sweep(team, files, team.engine, undefined, dateMs);
+    assert.equal(team.partsAt('a').length, parts);
+  }
 });
 
-test('an upload continues without a file id', async () => {
-  const files = filesOf(await new FileTeam().start('a'));
-  const size = PART_BYTES;
-  const { id } = await files.uploads.begin(NAME, 'lift', size);
-  const hash = await files.uploads.storePart(NAME, { uploadId: 'lift', offset: 0, bytes: bodyOf('a') });
-  const record = { uploadId: 'lift', size, contentType: 'video/x', hashes: [hash] };
-  const manifest = manifestOf(await files.uploads.buildUploadManifest(NAME, record));
-  assert.equal(manifest.id, id);
-  assert.ok((await buffer(files.read(manifest))).equals(bodyOf('a')));
-  await assert.rejects(files.uploads.buildUploadManifest(NAME, { ...record, uploadId: 'other' }), {
-    code: 'NOT_FOUND',
-  });
+test('a resumed upload needs space only for the remainder', async () => {
+  const team = await new FileTeam().start('a');
+  const size = 3 * PART_BYTES_MAX;
+  await store(filesOf(team), 'ab');
+  await store(filesOf(team, PART_BYTES_MAX), 'abc', { size });
+  assert.equal((await filesOf(team, 0).uploads.begin(NAME, 'lift', size)).stored.length, 3);
+  await assert.rejects(filesOf(team, PART_BYTES_MAX).uploads.begin(NAME, 'other', size), { code: 'VALUE_TOO_LARGE' });
 });
 
 test('a read waiting for a device does not block other reads', async () => {
@@ -264,7 +274,7 @@ test('a read waiting for a device does not block other reads', async () => {
       : undefined;
   let waiting = 10;
   const readers = lost.parts.map((_, index) => files.parts.read(lost, index, true).finally(() => (waiting -= 1)));
-  assert.equal((await files.parts.read(there, 0, false)).length, PART_BYTES);
+  assert.equal((await files.parts.read(there, 0, false)).length, PART_BYTES_MAX);
   assert.equal(waiting, 10);
   isAway = false;
   await Promise.all(readers);
@@ -273,7 +283,7 @@ test('a read waiting for a device does not block other reads', async () => {
 test('a file that gains a reference during a sweep is kept', async () => {
   const team = await new FileTeam().start('a');
   const files = filesOf(team);
-  const record = await store(files, 'abc');
+  const record = await storeOld(files, 'abc');
   await new Claims(files.parts).claim(manifestOf(record).id, NAME, 'unused');
   team.before = async ({ kind }) => {
     if (kind === 'buckets') await team.engine.execute({ kind: 'put', ...NAME, ...record });
@@ -298,7 +308,7 @@ async function keptWhileFreed(
 ): Promise<{ readonly parts: number; readonly isThere: boolean }> {
   const team = await new FileTeam().start('a');
   const files = filesOf(team);
-  const manifest = manifestOf(await store(files, 'abc'));
+  const manifest = manifestOf(await storeOld(files, 'abc'));
   await new Claims(files.parts).claim(manifest.id, NAME, 'unused');
   let keeping: Promise<boolean> | undefined;
   const keep = (): Promise<boolean> =>
@@ -331,7 +341,7 @@ test('an unreadable file does not block the sweep', async () => {
   const files = filesOf(team);
   const names = ['one', 'two', 'three'].map((key) => ({ bucket: 'films', key }));
   for (const name of names)
-    await new Claims(files.parts).claim(manifestOf(await store(files, 'a', name)).id, name, 'unused');
+    await new Claims(files.parts).claim(manifestOf(await storeOld(files, 'a', name)).id, name, 'unused');
   const ids = [...new Set(team.partsAt('a').map((key) => key.split('/')[1]))];
   let refused: string | undefined;
   team.before = (command) => {
@@ -352,7 +362,7 @@ test('an unreadable file does not block the sweep', async () => {
 test('an interrupted deletion is resumed', async () => {
   const team = await new FileTeam().start('a');
   const files = filesOf(team);
-  const { id } = manifestOf(await store(files, 'abc'));
+  const { id } = manifestOf(await storeOld(files, 'abc'));
   await new Claims(files.parts).claim(id, NAME, 'unused');
   let deletions = 0;
   team.before = (command) => {
@@ -374,7 +384,7 @@ test('a deletion interrupted at its end leaves no note behind', async () => {
   const files = filesOf(team);
   // This key's claim sorts before the deletion note.
   const name = { ...NAME, key: 'door.mkv' };
-  const { id } = manifestOf(await store(files, 'x', name));
+  const { id } = manifestOf(await storeOld(files, 'x', name));
   await new Claims(files.parts).claim(id, name, 'unused');
   let deletions = 0;
   const notesLeft = async (breaksAt: number): Promise<readonly string[]> => {
@@ -398,7 +408,7 @@ test('a deletion interrupted at its end leaves no note behind', async () => {
 test('freeing file parts does not need all devices online at once', async () => {
   const team = await new FileTeam().start('a', 'b', 'c');
   const files = filesOf(team);
-  await new Claims(files.parts).claim(manifestOf(await store(files, 'ab')).id, NAME, 'kept');
+  await new Claims(files.parts).claim(manifestOf(await storeOld(files, 'ab')).id, NAME, 'kept');
   const sweepWithout = async (name: string): Promise<number> => {
     await team.only(...['a', 'b', 'c'].filter((other) => other !== name));
     await sweep(team, files, team.engine);
@@ -423,7 +433,7 @@ test('an offline leaving device still blocks freeing file parts', async () => {
   ] as const) {
     const team = await new FileTeam().start('a');
     const files = filesOf(team);
-    await new Claims(files.parts).claim(manifestOf(await store(files, 'ab')).id, NAME, 'kept');
+    await new Claims(files.parts).claim(manifestOf(await storeOld(files, 'ab')).id, NAME, 'kept');
     const self = team.engine.members()[0]!;
     const other = { ...self, record: { ...self.record, member: 'b', status }, liveness: 'down' } as const;
     const engine = { ...team.engine, members: () => [self, other] };
@@ -436,7 +446,7 @@ test('an offline leaving device still blocks freeing file parts', async () => {
 test('a file added again on an offline device is kept', async () => {
   const team = await new FileTeam().start('a', 'b', 'c');
   const files = filesOf(team);
-  const first = manifestOf(await store(files, 'ab'));
+  const first = manifestOf(await storeOld(files, 'ab'));
   await new Claims(files.parts).claim(first.id, NAME, 'kept');
   await sweep(team, files, team.engine);
   assert.deepEqual(
@@ -457,9 +467,9 @@ test('a file added again on an offline device is kept', async () => {
 test('an upload of unknown size stops when the disk is full', async () => {
   const team = await new FileTeam().start('a');
   const files = filesOf(team, 0);
-  const body = Readable.from(Array.from({ length: 200 }, (_, index) => Buffer.alloc(PART_BYTES, index)));
+  const body = Readable.from(Array.from({ length: 200 }, (_, index) => Buffer.alloc(PART_BYTES_MAX, index)));
   await assert.rejects(files.uploads.store(INCOMING, body), { code: 'VALUE_TOO_LARGE' });
-  assert.ok(team.partsAt('a').length < 128);
+  assert.ok(team.chunksAt('a').length < 128);
 });
 
 test('a device without the settings of the parts bucket reads the latest version of a note', async () => {
@@ -476,7 +486,7 @@ test('a device without the settings of the parts bucket reads the latest version
 test('a file imported offline survives when other devices free its parts', async () => {
   const team = await new FileTeam().start('a', 'b', 'c', 'd');
   const files = filesOf(team);
-  const record = await store(files, 'ab');
+  const record = await storeOld(files, 'ab');
   const first = manifestOf(record);
   const backup = await backupOf(team, record);
   await new Claims(files.parts).claim(first.id, NAME, 'kept');
@@ -505,7 +515,7 @@ test('a file imported offline survives when other devices free its parts', async
       team.engine.ownersOf(PARTS_BUCKET, key).every((owner) => team.partsAt(owner).includes(key)),
     ),
   );
-  assert.ok((await buffer(files.read(returned))).equals(bodyOf('ab')));
+  assert.ok((await buffer(files.read(returned))).equals(bodyOf('ab', PART_BYTES)));
   await sweep(team, files, team.engine);
   assert.deepEqual(await new Claims(files.parts).owners(first.id), [], 'no claim on the old id may remain');
   const rehearsed = await importLines(team.engine, Readable.from(backup), { dryRun: true });
@@ -517,7 +527,7 @@ test('a file imported offline survives when other devices free its parts', async
 
 test('a device alone imports a file, and notes that others lack it', async () => {
   const old = await new FileTeam().start('a');
-  const backup = await backupOf(old, await store(filesOf(old), 'ab'));
+  const backup = await backupOf(old, await storeOld(filesOf(old), 'ab'));
   const team = await new FileTeam().start('a', 'b', 'c');
   await team.only('a');
   const noted = new Set<string>();
@@ -532,24 +542,25 @@ test('a device alone imports a file, and notes that others lack it', async () =>
     value: Buffer.from(outcome.siblings[0].value),
     contentType: outcome.siblings[0].contentType,
   });
-  assert.ok((await buffer(filesOf(team).read(returned))).equals(bodyOf('ab')));
+  assert.ok((await buffer(filesOf(team).read(returned))).equals(bodyOf('ab', PART_BYTES)));
   assert.deepEqual([...noted], [returned.id]);
 });
 
 test('a resumable upload over the quota leaves no parts', async () => {
   const team = await new FileTeam().start('a');
   const files = filesOf(team);
-  await files.folders.limit(NAME.bucket, 2 * PART_BYTES);
+  await files.folders.limit(NAME.bucket, 2 * PART_BYTES_MAX);
   await assert.rejects(store(files, 'abc'), { code: 'VALUE_TOO_LARGE' });
-  assert.equal(team.partsAt('a').length, 2);
-  await sweep(team, files, team.engine);
-  assert.deepEqual(team.partsAt('a'), []);
+  assert.equal(team.chunksAt('a').length, 2);
+  await team.idle();
+  for (let sweeps = 0; sweeps < 2; sweeps += 1) await sweep(team, files, team.engine);
+  assert.deepEqual(team.chunksAt('a'), []);
 });
 
 test('a folder is counted once after its quota was raised', async () => {
   const team = await new FileTeam().start('a');
   const files = filesOf(team);
-  await files.folders.limit(NAME.bucket, PART_BYTES);
+  await files.folders.limit(NAME.bucket, PART_BYTES_MAX);
   let counts = 0;
   team.before = ({ kind, bucket }: { readonly kind: string; readonly bucket?: string }) => {
     if (kind === 'list' && bucket === NAME.bucket) counts += 1;
@@ -557,7 +568,7 @@ test('a folder is counted once after its quota was raised', async () => {
   };
   async function* body(): AsyncGenerator<Buffer, void> {
     yield bodyOf('a');
-    await files.folders.limit(NAME.bucket, 9 * PART_BYTES);
+    await files.folders.limit(NAME.bucket, 9 * PART_BYTES_MAX);
     yield bodyOf('bcdef');
   }
   await files.uploads.store(INCOMING, body());

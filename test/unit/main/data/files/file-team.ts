@@ -33,4 +33,9 @@ export class FileTeam extends EngineTeam {
   partsAt(name: string): readonly string[] {
     return this.keysAt(name, 'part/');
   }
+
+  /** The keys of a device's parts of format 2. */
+  chunksAt(name: string): readonly string[] {
+    return this.keysAt(name, 'chunk/');
+  }
 }

@@ -8,7 +8,6 @@ import { text } from 'node:stream/consumers';
 import { afterEach, test } from 'node:test';
 import { gunzipSync } from 'node:zlib';
 import { openStoredRecords } from '../../../../../main/exchange/backup/stored-records.ts';
-import { importLines } from '../../../../../main/exchange/backup/transfer-import.ts';
 import type { ImportReport } from '../../../../../main/contract/index.ts';
 import { parseStartOptions } from '../../../../../main/base/device/options.ts';
 import { startMember, type Member } from '../../../../../main/server/member/member.ts';
@@ -128,18 +127,12 @@ test('a new team gets the file once, and its export matches the original', async
   const { desk, backup } = await withFilm();
   const other = await newDesk();
   assert.deepEqual(outcomeOf(await other.import(backup, '?dryRun=true')), WRITTEN);
-  assert.deepEqual(
-    [await other.keys('chunk'), (await other.member.dispatch.call('status', {})).level?.current],
-    [[], 0],
-  );
+  assert.deepEqual(await other.keys('chunk'), []);
   assert.deepEqual(outcomeOf(await other.import(backup)), WRITTEN);
   const stored = await other.keys('chunk');
   assert.deepEqual(outcomeOf(await other.import(backup)), PRESENT);
   await other.collect();
-  assert.deepEqual(
-    [await other.keys('chunk'), (await other.member.dispatch.call('status', {})).level?.current],
-    [stored, 2],
-  );
+  assert.deepEqual(await other.keys('chunk'), stored);
   await other.assertHas(EDITED);
   await desk.import(await other.export());
   await desk.assertHas(EDITED);
@@ -205,23 +198,9 @@ test('a damaged part fails its line and its file', async () => {
   assert.deepEqual([written, failed.map(({ error }) => error.code)], [0, ['BAD_REQUEST', 'NOT_FOUND']]);
 });
 
-test('a team below the level refuses the file, names the devices and stores no part', async () => {
-  const { backup } = await withFilm();
-  const other = await newDesk();
-  const engine = { ...other.member.dispatch.engine(), nameOf: () => 'Old laptop' };
-  const level = { reach: () => Promise.resolve(false), isWithinReach: () => false, behind: () => ['old'] };
-  for (const dryRun of [true, false]) {
-    const { written, failed } = await importLines(engine, Readable.from([Buffer.from(backup)]), { dryRun, level });
-    assert.deepEqual([written, failed.map(({ error }) => error.code)], [0, ['NEEDS_UPDATE']]);
-    assert.match(failed[0]?.error.message ?? '', /"lift\.mkv".*Update Ringleaf on Old laptop/);
-  }
-  assert.deepEqual(await other.keys('chunk'), []);
-});
-
-test('an export of release 8983cfe2 is imported, and raises no level', async () => {
+test('an export of release 8983cfe2 is imported', async () => {
   const backup = gunzipSync(await readFile(new URL('../../../../fixtures/export-8983cfe2.jsonl.gz', import.meta.url)));
   const desk = await newDesk();
   assert.deepEqual(outcomeOf(await desk.import(backup)), { ...WRITTEN, written: 2 });
   await desk.assertHas(Buffer.alloc(1_200_000, Buffer.from([255, 1, 2])), '/v1/buckets/old/keys/film.bin');
-  assert.equal((await desk.member.dispatch.call('status', {})).level?.current, 0);
 });

@@ -113,11 +113,7 @@ export class Office {
   #member(name: string): EditingTeam & { readonly files: Files } {
     const around: EngineStep = async (command, next) => this.around(command, () => next.execute(command));
     const engine = withSteps<Engine>(this.engines.device(name).engine, name === 'ada' ? [around] : []);
-    const files = new Files({
-      engine,
-      roomBytes: () => Promise.resolve(Infinity),
-      level: { reach: () => Promise.resolve(true) },
-    });
+    const files = new Files({ engine, roomBytes: () => Promise.resolve(Infinity) });
     return {
       id: 'team',
       engine,

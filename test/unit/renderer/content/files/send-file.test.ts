@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { createHash, randomBytes } from 'node:crypto';
+import { createCipheriv, createHash } from 'node:crypto';
 import { test } from 'node:test';
 import type { KeyName, Params, Sibling, WriteResult } from '../../../../../main/contract/index.ts';
 import { attachFile } from '../../../../../renderer/content/files/attach.ts';
@@ -10,10 +10,12 @@ import { partsOf } from '../../../main/data/files/manifests.ts';
 
 Object.assign(globalThis, { isSecureContext: true });
 
-const PART_BYTES = 1_000_000;
+const READ_BYTES = 600_000;
 const NAME = { bucket: 'b', key: 'manual.pdf' };
 const WRITTEN: WriteResult = { context: 'c', acks: 1, needed: 1, copies: [], siblings: 1, hereOnly: false };
-const BYTES = Uint8Array.from({ length: 2_500_000 }, (_, at) => at % 251);
+const BYTES = createCipheriv('aes-128-ctr', Buffer.alloc(16, 1), Buffer.alloc(16)).update(Buffer.alloc(1_500_000));
+const PARTS = partsOf(BYTES);
+const OFFSETS = [0, 638_125, 1_101_574] as const;
 const hashOf = (bytes: Uint8Array): string => createHash('sha256').update(bytes).digest('base64url');
 
 /** A fake member that accepts parts and records the calls. */
@@ -22,7 +24,6 @@ class Member {
   readonly sent: number[] = [];
   readonly puts: Params<'put'>[] = [];
   isAlone = false;
-  generation: string | undefined;
   file: Params<'putFile'> | undefined;
 
   /** Tracks the deleted keys. */
@@ -38,15 +39,14 @@ class Member {
     beginFile: () =>
       Promise.resolve({
         fileId: 'f',
-        generation: this.generation,
-        partBytes: PART_BYTES,
-        parts: [...this.parts].map(([index, bytes]) => ({ index, hash: hashOf(bytes) })),
+        generation: 'g',
+        parts: [...this.parts].map(([offset, bytes]) => ({ offset, hash: hashOf(bytes) })),
       }),
-    putPart: ({ fileId, index, bytes, fallback }: Params<'putPart'>) => {
-      assert.equal(fileId, 'f');
+    putPart: ({ fileId, generation, offset, bytes, fallback }: Params<'putPart'>) => {
+      assert.deepEqual([fileId, generation], ['f', 'g']);
       if (this.isAlone && fallback !== true) return Promise.reject(new CallError('QUORUM_UNREACHABLE', 'alone'));
-      this.sent.push(index);
-      this.parts.set(index, Buffer.from(bytes, 'base64'));
+      this.sent.push(offset);
+      this.parts.set(offset, Buffer.from(bytes, 'base64'));
       return Promise.resolve({ hash: hashOf(Buffer.from(bytes, 'base64')) });
     },
     putFile: (file: Params<'putFile'>) => {
@@ -71,39 +71,37 @@ test('a window sends a file’s missing parts only', async () => {
     { name: NAME, file: fileOf(BYTES), contentType: 'application/pdf' },
     { onProgress: (bytes) => progress.push(bytes) },
   );
-  assert.deepEqual([member.sent.toSorted(), progress.at(-1)], [[0, 1, 2], BYTES.length]);
-  assert.equal(member.file?.fileId, 'f');
-  assert.deepEqual(
-    member.file?.hashes,
-    [0, 1, 2].map((index) => hashOf(BYTES.subarray(index * PART_BYTES, (index + 1) * PART_BYTES))),
-  );
+  assert.deepEqual([member.sent.toSorted((a, b) => a - b), progress.at(-1)], [OFFSETS, BYTES.length]);
   member.sent.length = 0;
-  member.parts.delete(1);
+  member.parts.delete(OFFSETS[1]);
   // The parts belong to another file with the same size and time.
-  member.parts.set(2, Buffer.from('other'));
+  member.parts.set(OFFSETS[2], Buffer.from('other'));
   await sendFile(member.api, { name: NAME, file: fileOf(BYTES), contentType: 'application/pdf' });
-  assert.deepEqual(member.sent.toSorted(), [1, 2]);
+  assert.deepEqual(
+    member.sent.toSorted((a, b) => a - b),
+    OFFSETS.slice(1),
+  );
+  assert.deepEqual(member.file?.hashes, PARTS.map(hashOf));
 });
 
-test('a window cuts by content if the member asks for it', async () => {
+test('a window cuts a file by content', async () => {
   const member = new Member();
-  member.generation = 'g';
-  const bytes = randomBytes(3_000_000);
-  const parts = partsOf(bytes);
-  await sendFile(member.api, { name: NAME, file: fileOf(bytes), contentType: 'application/pdf' });
-  const { generation, sizes, hashes } = member.file ?? {};
-  assert.deepEqual([generation, sizes, hashes], ['g', parts.map(({ length }) => length), parts.map(hashOf)]);
-  for (const [offset, part] of member.parts) assert.ok(part.equals(bytes.subarray(offset, offset + part.length)));
+  await sendFile(member.api, { name: NAME, file: fileOf(BYTES), contentType: 'application/pdf' });
+  const { fileId, generation, sizes, hashes } = member.file ?? {};
+  assert.deepEqual(
+    [fileId, generation, sizes, hashes],
+    ['f', 'g', PARTS.map(({ length }) => length), PARTS.map(hashOf)],
+  );
+  assert.ok(OFFSETS.every((offset, at) => member.parts.get(offset)?.equals(PARTS[at]!)));
 });
 
 test('a phone without crypto.subtle also sends only the missing parts', async (context) => {
   Object.assign(globalThis, { isSecureContext: false });
   context.after(() => Object.assign(globalThis, { isSecureContext: true }));
   const member = new Member();
-  for (const index of [0, 2])
-    member.parts.set(index, Buffer.from(BYTES.subarray(index * PART_BYTES, (index + 1) * PART_BYTES)));
+  for (const at of [0, 2] as const) member.parts.set(OFFSETS[at], PARTS[at]!);
   await sendFile(member.api, { name: NAME, file: fileOf(BYTES), contentType: 'video/mp4' });
-  assert.deepEqual(member.sent, [1]);
+  assert.deepEqual(member.sent, [OFFSETS[1]]);
 });
 
 test('a stopped upload keeps its parts and writes no key', async () => {
@@ -144,7 +142,7 @@ test('a file under the name of a deleted one replaces the deletion', async () =>
 test('a file is put together from its parts', async () => {
   const readFile = ({ offset }: Params<'readFile'>): Promise<{ bytes: string }> =>
     Promise.resolve({
-      bytes: Buffer.from(BYTES.subarray(offset, (Math.floor(offset / PART_BYTES) + 1) * PART_BYTES)).toString('base64'),
+      bytes: Buffer.from(BYTES.subarray(offset, (Math.floor(offset / READ_BYTES) + 1) * READ_BYTES)).toString('base64'),
     });
   const version = {
     dot: 'a:1',

@@ -9,7 +9,7 @@ import type { KeyName, WriteResult } from '../../../../../../main/contract/index
 import { expect, toWriteResult } from '../../../../../../main/base/engine/outcomes.ts';
 import type { Collector } from '../../../../../../main/data/files/collector.ts';
 import { Files } from '../../../../../../main/data/files/files.ts';
-import type { Incoming } from '../../../../../../main/data/files/uploads.ts';
+import type { EncodedManifest, Incoming } from '../../../../../../main/data/files/uploads.ts';
 import { sha256 } from '../../../../../../main/data/files/parts.ts';
 import {
   decodeManifest,
@@ -19,13 +19,13 @@ import {
   partKey,
   storedTypeOf,
 } from '../../../../../../main/base/formats/manifest.ts';
-import { FEATURE_LEVELS } from '../../../../../../p2p/index.ts';
 import { hashOfName } from '../../../../../../main/data/files/parts.ts';
 import { noteKey, noteUser } from '../../../../../../main/data/files/chunked/notes.ts';
 import { partsOf } from '../manifests.ts';
 import { FileTeam } from '../file-team.ts';
 import { collectorAt } from '../collector-at.ts';
 import { keyRef } from '../../../../../../p2p/ring/position.ts';
+import { storeFormat1, storeWithoutHomeMark } from '../../../../../old-files.ts';
 import { replaceKey } from '../../../../../members/engine-team.ts';
 
 const HOUR_MS = 3_600_000;
@@ -48,16 +48,15 @@ async function* brokenAfter(bytes: Buffer): AsyncGenerator<Buffer, void> {
   throw new Error('the line went dead');
 }
 
+function manifestOf({ value, contentType }: EncodedManifest): Manifest {
+  return decodeManifest(value, contentType) ?? assert.fail('no manifest');
+}
+
 class Office extends FileTeam {
-  level = 2;
   #files: Files | undefined;
 
   get files(): Files {
-    return (this.#files ??= new Files({
-      engine: this.engine,
-      roomBytes: () => Promise.resolve(Infinity),
-      level: { reach: (feature) => Promise.resolve(FEATURE_LEVELS[feature] <= this.level) },
-    }));
+    return (this.#files ??= new Files({ engine: this.engine, roomBytes: () => Promise.resolve(Infinity) }));
   }
 
   /** Lets listings report a partition without a quorum: the file's home, or some other. */
@@ -71,11 +70,7 @@ class Office extends FileTeam {
 
   async upload(body: Buffer | AsyncIterable<Buffer>, more: Partial<Incoming> = {}): Promise<Manifest> {
     const incoming = { ...NAME, contentType: 'video/x', ...more };
-    const { value, contentType } = await this.files.uploads.store(
-      incoming,
-      Buffer.isBuffer(body) ? Readable.from([body]) : body,
-    );
-    return decodeManifest(value, contentType) ?? assert.fail('no manifest');
+    return manifestOf(await this.files.uploads.store(incoming, Buffer.isBuffer(body) ? Readable.from([body]) : body));
   }
 
   keep(manifest: Manifest, name: KeyName & { readonly w?: 'any' } = NAME): Promise<WriteResult> {
@@ -123,7 +118,7 @@ class Office extends FileTeam {
   }
 
   get parts(): readonly string[] {
-    return this.keysAt('a', 'chunk/');
+    return this.chunksAt('a');
   }
 
   async mustRead(manifest: Manifest, bytes: Buffer): Promise<void> {
@@ -194,11 +189,10 @@ test('a part goes with the last version that has it, under any key', async () =>
 });
 
 // @tier ci, portable
-test("parts from level 2 need a quorum in the file's home, and earlier ones in all partitions", async () => {
+test("parts with the home mark need a quorum in the file's home, and earlier ones in all partitions", async () => {
   const office = await new Office().start('a', 'b');
-  office.level = 1;
-  const early = await office.save(FILM);
-  office.level = 2;
+  const early = manifestOf(await storeWithoutHomeMark(office.files, { ...NAME, contentType: 'video/x' }, FILM));
+  await office.keep(early);
   const late = await office.save(CHANGED);
   await office.expire(NAME, 0);
   for (const [where, left] of [
@@ -315,9 +309,7 @@ test('a version restored during a deletion is whole or refused', async () => {
 test('emptied files are freed at once, but only with all devices online', async () => {
   const office = await new Office().start('a', 'b', 'c');
   const { id } = await office.save(FILM);
-  const old = new Files({ engine: office.engine, roomBytes: () => Promise.resolve(Infinity) });
-  const { value, contentType } = await old.uploads.store({ ...COPY, contentType: 'a/b' }, Readable.from([FILM]));
-  const equal = decodeManifest(value, contentType) ?? assert.fail();
+  const equal = manifestOf(await storeFormat1(office.files, { ...COPY, contentType: 'a/b' }, FILM));
   await office.keep(equal, COPY);
   await office.idle();
   for (const name of [NAME, COPY]) await office.expire(name, 0);
@@ -391,18 +383,18 @@ test('shared parts that were written apart get their copies first', async () => 
   await office.save(FILM, { w: 'any' });
   await office.only('a', 'b');
   const second = await office.save(CHANGED);
-  assert.deepEqual(office.keysAt('b', 'chunk/'), keysOf(second));
+  assert.deepEqual(office.chunksAt('b'), keysOf(second));
 });
 
 test('a window’s upload is cut by content, and a retry has the same manifest', async () => {
   const office = await new Office().start('a');
   const send = async (): Promise<Manifest> => {
-    const { id, generation } = await office.files.uploads.begin(NAME, 'u', FILM.length, true);
-    const upload = { uploadId: 'u', fileId: id, generation };
+    const { id, generation } = await office.files.uploads.begin(NAME, 'u', FILM.length);
+    const upload = { fileId: id, generation };
     const parts = partsOf(FILM);
     let end = 0;
     for (const bytes of parts)
-      await office.files.uploads.storePart(NAME, { ...upload, bytes, offset: (end += bytes.length) - bytes.length });
+      await office.files.uploads.storePart({ ...upload, bytes, offset: (end += bytes.length) - bytes.length });
     const record = {
       ...upload,
       size: end,
@@ -410,8 +402,7 @@ test('a window’s upload is cut by content, and a retry has the same manifest',
       hashes: parts.map(sha256),
       sizes: parts.map(({ length }) => length),
     };
-    const { value, contentType } = await office.files.uploads.buildUploadManifest(NAME, record);
-    return decodeManifest(value, contentType) ?? assert.fail();
+    return manifestOf(await office.files.uploads.buildUploadManifest(NAME, record));
   };
   const first = await send();
   await office.keep(first);
@@ -486,7 +477,7 @@ test('parts that were written apart are verified until all have their copies', a
   await office.save(FILM.subarray(0, 2 * MIB));
   const again = await office.save(FILM);
   assert.deepEqual(
-    keysOf(again).filter((key) => !office.keysAt('b', 'chunk/').includes(key)),
+    keysOf(again).filter((key) => !office.chunksAt('b').includes(key)),
     [],
   );
 });
