@@ -63,10 +63,8 @@ test('an offline table export warns that it may be incomplete', async () => {
     part = await calls.nextExport({ transferId });
     pieces.push(Buffer.from(part.text, 'base64'));
   }
-  assert.deepEqual(
-    [Buffer.concat(pieces).toString(), part.maybeStale, part.away?.toSorted()],
-    ['\uFEFFkey,Room\r\nlamp,B12\r\n', true, AWAY],
-  );
+  assert.match(Buffer.concat(pieces).toString(), /^\uFEFFName,Room,.*\r\nlamp,B12,id:.*\r\n$/);
+  assert.deepEqual([part.maybeStale, part.away?.toSorted()], [true, AWAY]);
 });
 
 test('an offline restore covers the locally stored keys', async () => {
