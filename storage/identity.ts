@@ -40,10 +40,7 @@ export interface SavedIdentity {
   readonly clean: boolean;
   /** Set by `close` if no part file can be an orphan. */
   readonly isSwept?: boolean;
-  /**
-   * Set by `close`. Every release clears it on open. Release 0.5 has `hasLiveIndex` instead, which this release must
-   * not set, because it does not always maintain the two buckets that the flag stands for.
-   */
+  /** Set by `close` and cleared on open. */
   readonly indexes?: CompleteIndexes;
   /**
    * The nonce of the boot since which the change log can have missed nothing. Releases without the log clear it on
@@ -54,7 +51,7 @@ export interface SavedIdentity {
   readonly marker: string | undefined;
   /** The previous marker, which is still valid if a crash prevented the new one from being renamed into place. */
   readonly formerMarker?: string | undefined;
-  /** Set by a conversion, whose directory is renamed before the next open. Every release clears it on open. */
+  /** Set by a conversion, whose directory is renamed before the next open. That open clears it. */
   readonly isRenamed?: boolean;
   /** The value of `boots` when the directory was last detected as copied or restored. */
   readonly restoredAt?: number;

@@ -9,7 +9,7 @@ import { StoreKeyError } from './base/errors.ts';
 import { KEY_CHECK_KEY, SCHEMA_KEY } from './base/keyspace.ts';
 import type { DataKey } from './cipher/data-key.ts';
 import { repairFolders } from './recovery/archive.ts';
-import { ENCRYPTED_VERSION } from './rows/schema.ts';
+import { isPlainVersion } from './rows/schema.ts';
 import { FileReader } from './tables/file-reader.ts';
 
 const FILE_PREFIX = 'ringleaf-key-';
@@ -78,7 +78,7 @@ function findInRows(dir: string, batchesPerLog: number): Found | undefined {
       const value = reader.getSync(key);
       return value && unseal(key, value)?.toString();
     });
-    return check !== undefined || Number(version) < ENCRYPTED_VERSION ? { check } : undefined;
+    return check !== undefined || isPlainVersion(Number(version)) ? { check } : undefined;
   } catch {
     return undefined;
   }

@@ -1,6 +1,5 @@
 /**
- * Implements the `ChangeLog` port (main/data/changes/README.md). Its rows are written in the store's batches. Release
- * 0.4 ignores them, so they need no new version of the store.
+ * Implements the `ChangeLog` port (main/data/changes/README.md). Its rows are written in the store's batches.
  */
 import { createHash } from 'node:crypto';
 import { isInternalBucket } from '../../p2p/buckets.ts';

@@ -84,34 +84,18 @@ export class CountersDraft {
 
 interface Saved {
   readonly keys: number;
-  /** The total of all buckets. Only earlier releases read it. */
-  readonly conflicts: number;
   readonly hints: readonly (readonly [MemberId, number])[];
   /** Missing in rows saved by releases without a hint limit. */
   readonly hintBytes?: readonly (readonly [MemberId, number])[];
-  /** Only earlier releases read it. They recount the keys if it is missing. */
-  readonly withoutParts?: true;
   /** Missing in rows saved by releases that counted the keys of some internal buckets. */
   readonly withoutInternal?: true;
   /** Missing in rows saved by releases without part files. */
   readonly fileBytes?: number;
 }
 
-function totalConflicts({ conflicts }: Pick<Counters, 'conflicts'>): number {
-  return [...conflicts.values()].reduce((sum, count) => sum + count, 0);
-}
-
 export function encodeCounters(counters: Counters): Buffer {
   const { keys, hints, hintBytes, fileBytes } = counters;
-  const saved: Saved = {
-    keys,
-    conflicts: totalConflicts(counters),
-    hints: [...hints],
-    hintBytes: [...hintBytes],
-    withoutParts: true,
-    withoutInternal: true,
-    fileBytes,
-  };
+  const saved: Saved = { keys, hints: [...hints], hintBytes: [...hintBytes], withoutInternal: true, fileBytes };
   return Buffer.from(JSON.stringify(saved));
 }
 

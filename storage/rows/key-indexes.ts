@@ -11,7 +11,7 @@
  * Invariant: a complete index has a row for each of its keys. Further rows are harmless. A build first deletes the old
  * rows and then reads the keys, while writes maintain the index, so it needs no lock.
  *
- * Only a clean close records which indexes are complete. After a crash, damage, or a release that does not maintain
+ * Only a clean close records which indexes are complete. After a crash or damage, and in a store that has never had
  * them, listings scan, and the first long scan starts a build in the background.
  */
 import { performance } from 'node:perf_hooks';

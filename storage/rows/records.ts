@@ -7,7 +7,7 @@
  *   hint      partition:2 leaf:1 position:16, object; with 128 + leaf a chunk manifest instead, with 64 + leaf a pointer
  *   marks     count, then for each earlier version, oldest first: actor, counter, keptAt, slot
  *   deletion  the wall-clock time in milliseconds since which the key has only tombstones, and one more byte if the
- *             deletion was emptied from the Trash. Earlier releases ignore that byte.
+ *             deletion was emptied from the Trash.
  *   summary   the fields of KeySummary in order; see `encodeSummary`
  */
 import type { KeySummary } from '../../p2p/ports.ts';

@@ -5,7 +5,7 @@ import { TEST_KEY } from './store-formats.ts';
 
 const key = process.env['TEST_ENCRYPTED'] === undefined ? undefined : TEST_KEY;
 
-export const SCHEMA_VERSION = key === undefined ? '3' : '4';
+export const SCHEMA_VERSION = key === undefined ? '5' : '6';
 export const codec = rowCodec(key);
 export const openStore = (options: StoreOptions) => open({ ...options, key });
 export const stored = (plain: Buffer): Buffer => codec.storedKey(plain);

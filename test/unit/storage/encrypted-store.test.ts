@@ -81,7 +81,7 @@ test('ST-181 no name or value is readable, but every checksum and the schema are
   );
   const rows = await withLevel(dir, (level) => level.iterator().all());
   assert.ok(rows.every(([stored, value]) => unseal(stored, value) !== undefined));
-  assert.equal(rows.find(([stored]) => stored.equals(keyspace.SCHEMA_KEY))?.[1].toString('utf8', 4), '4');
+  assert.equal(rows.find(([stored]) => stored.equals(keyspace.SCHEMA_KEY))?.[1].toString('utf8', 4), '6');
 });
 
 test('ST-181 the stored format does not change', () => {

@@ -239,9 +239,9 @@ describe('one owner', () => {
     const level = createLevel(dir);
     await level.open();
     const database = new Database(dir, createLevel, level);
-    await database.write([putOperation(systemKey('schema'), Buffer.from('5'))]);
+    await database.write([putOperation(systemKey('schema'), Buffer.from('7'))]);
     await database.close();
-    await assert.rejects(openStore({ dir }), { code: 'STORE_SCHEMA_NEWER', message: /version 5.*up to 4/ });
+    await assert.rejects(openStore({ dir }), { code: 'STORE_SCHEMA_NEWER', message: /version 7.*up to 6/ });
   });
 });
 
