@@ -4,7 +4,6 @@
  *
  *     Ringleaf/                    the first team
  *     Ringleaf-teams/teams.json    the list
- *     Ringleaf-teams/titles.json   the titles of renamed teams, apart from the list, which release 0.7 also reads
  *     Ringleaf-teams/3fa9c2d1/     a further team
  */
 import { readFileSync } from 'node:fs';
@@ -20,7 +19,6 @@ export interface ListedTeam {
 
 export const FIRST_TEAM = 'first';
 const VERSION = 1;
-const TITLES_VERSION = 1;
 const SUFFIX = '-teams';
 const FURTHER_ID = /^[\da-f]{8}$/;
 
@@ -56,16 +54,12 @@ export function teamListPath(firstDir: string): string {
 }
 
 export function encodeTeamList(teams: readonly ListedTeam[]): string {
-  return `${JSON.stringify({ version: VERSION, teams: teams.map(({ id, name }) => ({ id, name })) })}\n`;
+  return `${JSON.stringify({ version: VERSION, teams: teams.map(({ id, name, title }) => ({ id, name, title })) })}\n`;
 }
 
-export function teamTitlesPath(firstDir: string): string {
+/** Releases 0.8 to 0.10 kept the titles in this file. It counts until the list is next saved. */
+export function oldTitlesPath(firstDir: string): string {
   return join(teamsDirOf(firstDir), 'titles.json');
-}
-
-export function encodeTeamTitles(teams: readonly ListedTeam[]): string {
-  const titles = Object.fromEntries(teams.map(({ id, title }) => [id, title]));
-  return `${JSON.stringify({ version: TITLES_VERSION, titles })}\n`;
 }
 
 /** Returns an empty list if no further team was ever added. @throws if the file is unreadable. */
@@ -75,11 +69,8 @@ export function readTeamList(firstDir: string): readonly ListedTeam[] {
     const { version, teams } = JSON.parse(readFileSync(path, 'utf8')) as { version?: unknown; teams?: unknown };
     if (version !== VERSION) throw new Error(`its version is not ${VERSION}`);
     if (!Array.isArray(teams) || !teams.every(isListed)) throw new Error('an entry is damaged');
-    const titles = readTitles(firstDir);
-    return teams.map(({ id, name }) => {
-      const title = titles[id];
-      return { id, name, ...(typeof title === 'string' && { title }) };
-    });
+    const titles = readOldTitles(firstDir);
+    return teams.map(({ id, name, title = titles[id] }) => ({ id, name, ...(typeof title === 'string' && { title }) }));
   } catch (error) {
     const { code = '', message } = error as NodeJS.ErrnoException;
     if (code === 'ENOENT' || code === 'ENOTDIR') return [];
@@ -88,10 +79,10 @@ export function readTeamList(firstDir: string): readonly ListedTeam[] {
 }
 
 /** An unreadable file counts as empty, because each team restores its title when it starts. */
-function readTitles(firstDir: string): Readonly<Record<string, unknown>> {
+function readOldTitles(firstDir: string): Readonly<Record<string, unknown>> {
   try {
-    const { version, titles } = JSON.parse(readFileSync(teamTitlesPath(firstDir), 'utf8')) as Record<string, unknown>;
-    return version === TITLES_VERSION ? (Object(titles) as Record<string, unknown>) : {};
+    const { titles } = JSON.parse(readFileSync(oldTitlesPath(firstDir), 'utf8')) as Record<string, unknown>;
+    return Object(titles) as Record<string, unknown>;
   } catch {
     return {};
   }
@@ -127,7 +118,7 @@ function folded(name: string): string {
   return name.normalize().trim().toLowerCase();
 }
 
-function isListed(entry: unknown): entry is ListedTeam {
+function isListed(entry: unknown): entry is Omit<ListedTeam, 'title'> & { readonly title?: unknown } {
   const { id, name } = Object(entry) as { id?: unknown; name?: unknown };
   return isTeamId(id) && (name === null || typeof name === 'string');
 }

@@ -16,15 +16,14 @@ import type { AskPassphrase, KeySources } from '../../base/device/key-secrets.ts
 import { furtherOptions, type StartOptions } from '../../base/device/options.ts';
 import {
   encodeTeamList,
-  encodeTeamTitles,
   FIRST_TEAM,
+  oldTitlesPath,
   parseTeamDir,
   readTeamList,
   teamDirOf,
   teamListPath,
   teamsDirOf,
   teamsNamed,
-  teamTitlesPath,
   type ListedTeam,
 } from '../../base/device/team-list.ts';
 import { writeDurably } from '../../base/disk/durable.ts';
@@ -58,7 +57,6 @@ export class MemberGroup implements TeamDispatches {
   readonly #listError: ApiError | undefined;
   /** The list as it is on disk; `undefined` while there is no file. */
   #saved: string | undefined;
-  #savedTitles: string;
   readonly #saving = new SerialQueue();
   readonly #changing = new SerialQueue();
   #isStopped = false;
@@ -76,7 +74,6 @@ export class MemberGroup implements TeamDispatches {
       this.#listError = new ApiError('TEAM_UNAVAILABLE', t.phrase('listUnreadable', { reason: messageOf(error) }));
     }
     if (listed.length > 0) this.#saved = encodeTeamList(listed);
-    this.#savedTitles = encodeTeamTitles(listed);
     // Starting with the folder of a team that was taken off the list puts it back.
     const ids = new Set([FIRST_TEAM, ...listed.map((one) => one.id), id]);
     const slotOf = (one: string): TeamSlot =>
@@ -320,12 +317,10 @@ export class MemberGroup implements TeamDispatches {
     return this.#saving.run(async () => {
       const text = encodeTeamList(this.#slots);
       const isUnneeded = this.#saved === undefined && this.#slots.length === 1;
-      if (this.#listError !== undefined || isUnneeded) return;
-      if (text !== this.#saved) await writeDurably(teamListPath(this.#firstDir), text);
+      if (this.#listError !== undefined || isUnneeded || text === this.#saved) return;
+      await writeDurably(teamListPath(this.#firstDir), text);
+      await rm(oldTitlesPath(this.#firstDir), { force: true });
       this.#saved = text;
-      const titles = encodeTeamTitles(this.#slots);
-      if (titles !== this.#savedTitles) await writeDurably(teamTitlesPath(this.#firstDir), titles);
-      this.#savedTitles = titles;
     });
   }
 }

@@ -2,7 +2,6 @@
 /** A member as an operator runs it: under a host name, probed and scraped. */
 import assert from 'node:assert/strict';
 import { execFile, spawn } from 'node:child_process';
-import { createHash } from 'node:crypto';
 import { once } from 'node:events';
 import { open, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -66,8 +65,6 @@ test('a metrics token opens only the metrics, until it is revoked', TIMEOUT, asy
   await assert.rejects(once(new WebSocket(`ws://127.0.0.1:${member.port}/v1/socket?token=${token}`), 'open'), /403/);
   assert.match(await ringleaf('tokens'), / Prometheus +metrics /);
 
-  const saved = await readFile(join(member.dataDir, 'tokens.json'), 'utf8');
-  assert.ok(!saved.includes(createHash('sha256').update(token).digest('hex')), 'release 0.4 would accept the token');
   await member.ask('DELETE', `/v1/tokens/${id}`);
   assert.equal((await member.ask('GET', '/metrics', { headers })).status, 401);
 });

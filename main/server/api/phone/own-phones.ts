@@ -71,9 +71,9 @@ const SEEN_KEPT_MS = 10 * 60_000;
  * How often a key's last use is saved while its page stays open, so that the key is still valid after a power failure.
  */
 const OPEN_KEPT_MS = 24 * 3_600_000;
-/** The file has a version only while HTTPS is on. Release 0.4 then ignores it, and serves none of its keys over HTTP. */
-const TLS_VERSION = 2;
+const VERSION = 2;
 const form = v.object({
+  /** Absent in version 1, which has no `tls`. */
   version: v.exactOptional(v.number()),
   tls: v.exactOptional(v.object({ name: v.string(), certFile: v.string(), keyFile: v.string() })),
   teamId: v.nullable(v.string()),
@@ -87,7 +87,7 @@ export type SavedPhones = v.InferOutput<typeof form>;
 
 /** Opens the list of authorized phones and their key hashes. */
 export function openPhonesFile(files: DataFiles): Promise<SettingsFile<SavedPhones>> {
-  return openSettings(files, 'phones.json', form, TLS_VERSION);
+  return openSettings(files, 'phones.json', form, VERSION);
 }
 
 /** Emits `phones` when a phone is added, removed, connected or disconnected. */
@@ -476,8 +476,8 @@ export class OwnPhones implements PhoneRegistry {
   }
 
   #write(tls: Tls['choice'] | undefined, phones: readonly Phone[]): Promise<void> {
-    const saved = { teamId: this.#teamId, place: this.#place, phones: [...phones] };
-    return this.#init.file.write(tls === undefined ? saved : { version: TLS_VERSION, tls, ...saved });
+    const saved = { version: VERSION, teamId: this.#teamId, place: this.#place, phones: [...phones] };
+    return this.#init.file.write({ ...saved, ...(tls && { tls }) });
   }
 
   #notify(): void {

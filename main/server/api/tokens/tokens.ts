@@ -73,7 +73,7 @@ export class Tokens {
 
   /** @throws ApiError `UNAUTHORIZED`. */
   authenticate(token: string): Bearer {
-    const entry = this.#entries.get(hashOf(token)) ?? this.#entries.get(metricsHashOf(token));
+    const entry = this.#entries.get(hashOf(token)) ?? this.#entries.get(oldMetricsHashOf(token));
     if (entry === undefined || entry.revocation.signal.aborted)
       throw new ApiError('UNAUTHORIZED', 'This scoped token is unknown or was revoked.');
     return { grant: entry.grant, signal: entry.revocation.signal };
@@ -100,8 +100,7 @@ export class Tokens {
       const id = randomBytes(ID_BYTES).toString('hex');
       const token = TOKEN_PREFIX + randomBytes(TOKEN_BYTES).toString('hex');
       const createdAt = this.#scope.clock.wallMs();
-      const hash = buckets.length === 0 ? metricsHashOf(token) : hashOf(token);
-      const saved = { id, name, buckets: [...new Set(buckets)], write, createdAt, issuer, hash };
+      const saved = { id, name, buckets: [...new Set(buckets)], write, createdAt, issuer, hash: hashOf(token) };
       await this.#save([...this.#entries.values(), entryOf(saved)]);
       return { id, token };
     });
@@ -149,11 +148,8 @@ function byHash(entries: readonly Entry[]): ReadonlyMap<string, Entry> {
   return new Map(entries.map((entry) => [entry.saved.hash, entry]));
 }
 
-/**
- * Release 0.4 would accept a token without buckets on the scoped routes. It cannot match this hash, because a bearer
- * token has no space, but it keeps the entry and can revoke it.
- */
-function metricsHashOf(token: string): string {
+/** The hash of a metrics token from before 0.11. It cannot be converted, because the token is not stored. */
+function oldMetricsHashOf(token: string): string {
   return hashOf(`metrics ${token}`);
 }
 

@@ -145,14 +145,25 @@ test('a title names a team that is not running, and never outranks a first name'
   await office('setTeamTitle', { title: 'Clbu' });
   await device.stop();
   for (const wanted of ['club', 'Clbu']) assert.equal(chosenTeamDir(device.dataDir, wanted), dataDir);
-  const path = join(device.root, 'data-teams', 'titles.json');
-  // A random id of only digits comes first in an object.
-  const titles = JSON.stringify({ first: 'Clbu', [id]: 'Club' });
-  assert.equal(readFileSync(path, 'utf8'), `{"version":1,"titles":${titles}}\n`);
   renameSync(dataDir, `${dataDir}-away`);
   await device.restart();
   const { name, title, state } = (await office('teams', {})).teams[1]!;
   assert.deepEqual([name, title, state], ['Clbu', 'Club', 'failed']);
+});
+
+test('the titles that 0.10 kept beside the list name a team, and move into the list', async (t) => {
+  const device = await Device.start(t);
+  const { id, dataDir } = await device.window()('addTeam', { name: 'Clbu' });
+  await device.stop();
+  const path = join(device.root, 'data-teams', 'titles.json');
   writeFileSync(path, '{');
   assert.equal(chosenTeamDir(device.dataDir, 'Clbu'), dataDir);
+  writeFileSync(path, `{"version":1,"titles":{"${id}":"Club"}}\n`);
+  assert.equal(chosenTeamDir(device.dataDir, 'Club'), dataDir);
+  renameSync(dataDir, `${dataDir}-away`);
+  await device.restart();
+  await device.window()('setTeamTitle', { title: 'Work' });
+  await device.stop();
+  assert.equal(existsSync(path), false);
+  assert.equal(chosenTeamDir(device.dataDir, 'Club'), dataDir);
 });

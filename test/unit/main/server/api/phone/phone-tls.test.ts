@@ -5,9 +5,7 @@ import { copyFileSync, renameSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { join } from 'node:path';
 import { test, type TestContext } from 'node:test';
-import * as v from 'valibot';
 import { WebSocket } from 'ws';
-import { openSettings } from '../../../../../../main/base/device/settings-file.ts';
 import { DataFiles } from '../../../../../../main/base/runtime/data-files.ts';
 import type { Dispatch } from '../../../../../../main/server/api/dispatch.ts';
 import { openPhonesFile, OwnPhones } from '../../../../../../main/server/api/phone/own-phones.ts';
@@ -79,8 +77,6 @@ async function accepts(phones: OwnPhones, key: string): Promise<boolean> {
 
 test('a key of release 0.4 works until HTTPS is switched on, and no key is valid in both modes', TIMEOUT, async (t) => {
   const { dir, disk, restart, choice } = await setUp(t, RELEASED_MS);
-  const opensAsVersion1 = async () =>
-    (await openSettings(new DataFiles(dir), 'phones.json', v.unknown())).value !== undefined;
   copyFileSync(new URL('../../../../../fixtures/phones-d6e6b334.json', import.meta.url), join(dir, 'phones.json'));
   let phones = await restart();
   await assert.rejects(phones.setTls({ ...choice, name: 'other.test' }), /isn’t valid for other.test/);
@@ -89,13 +85,11 @@ test('a key of release 0.4 works until HTTPS is switched on, and no key is valid
   disk.isFull = false;
   assert.equal((await phones.setTls(undefined)).revoked, 0);
   phones = await restart();
-  assert.ok(await opensAsVersion1());
   assert.ok(await accepts(phones, RELEASED_KEY));
 
   await phones.add({ name: 'Not scanned' });
   assert.equal((await phones.setTls(choice)).revoked, 1);
   assert.deepEqual(phones.list().phones, []);
-  assert.equal(await opensAsVersion1(), false);
   const key = await pair(phones);
   assert.equal(await accepts(phones, RELEASED_KEY), false);
   assert.equal((await phones.setTls(choice)).revoked, 0);
@@ -103,7 +97,6 @@ test('a key of release 0.4 works until HTTPS is switched on, and no key is valid
   assert.ok(await accepts(phones, key));
 
   assert.equal((await phones.setTls(undefined)).revoked, 1);
-  assert.ok(await opensAsVersion1());
   assert.match((await phones.add({ name: 'Plain' })).url, /^http:\/\/127/);
   assert.equal(await accepts(phones, key), false);
 });
