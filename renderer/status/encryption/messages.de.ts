@@ -23,7 +23,7 @@ export default {
      *[unknown] Exporte, andere Dateien und Reste älterer Daten können lesbar sein, falls das System die Festplatte nicht verschlüsselt.
     }`,
     dataPlain: 'Die Ringleaf-Verschlüsselung ist deaktiviert.',
-    dataAdvice: 'Aktivieren Sie sie in den Einstellungen des Computers. Ringleaf 0.4 muss zuvor aktualisiert werden.',
+    dataAdvice: 'Aktivieren Sie sie in den Einstellungen des Computers.',
     converting: `{ $to ->
       [encrypted] Die Daten auf { $name } werden verschlüsselt …
      *[plain] Die Daten auf { $name } werden entschlüsselt …
@@ -31,7 +31,7 @@ export default {
     convertingHint: 'Lassen Sie dieses Fenster geöffnet. Ihre Änderungen werden danach gespeichert.',
     dismiss: 'Schließen',
     reported: 'Zuletzt gemeldet am { $time }.',
-    notReported: 'Noch kein Status gemeldet. Auf dem Computer muss Ringleaf 0.4 oder neuer laufen.',
+    notReported: 'Noch kein Status gemeldet.',
     steps: `{ $system ->
       [windows] Oder unter Windows die ganze Festplatte verschlüsseln
       [macos] Oder unter macOS die ganze Festplatte verschlüsseln

@@ -21,7 +21,7 @@ export const t = translator('encryption', {
    *[unknown] Unless the disk is encrypted, exports, other files and traces of older data may be readable.
   }`,
   dataPlain: 'Ringleaf encryption is off.',
-  dataAdvice: 'Turn it on in Settings on that computer. If it runs Ringleaf 0.4, update it first.',
+  dataAdvice: 'Turn it on in Settings on that computer.',
   converting: `{ $to ->
     [encrypted] Encrypting data on { $name }…
    *[plain] Decrypting data on { $name }…
@@ -29,7 +29,7 @@ export const t = translator('encryption', {
   convertingHint: 'Keep this window open. Your edits will be saved when this finishes.',
   dismiss: 'Close',
   reported: 'Last reported on { $time }.',
-  notReported: 'No status reported yet. The computer must be running Ringleaf 0.4 or later.',
+  notReported: 'No status reported yet.',
   steps: `{ $system ->
     [windows] Or encrypt the whole disk in Windows
     [macos] Or encrypt the whole disk in macOS

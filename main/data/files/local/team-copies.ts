@@ -32,8 +32,6 @@ const CACHED_MAX = 512;
 const KEEPER_WAIT_MS = 1_000;
 /** A keeper that has not sent a key or a page of rows by then is skipped. */
 const ANSWER_WAIT_MS = 2_000;
-/** These releases drop the query, which would then wait for its timeout. */
-const SILENT_RELEASE = /^0\.[0-3]\./;
 
 export class TeamCopies {
   readonly #init: TeamCopiesInit;
@@ -161,8 +159,7 @@ export class TeamCopies {
     const { engine, self } = this.#init;
     return engine
       .members()
-      .filter(({ record, liveness }) => record.member !== self && isActive(record.status) && liveness === 'alive')
-      .filter(({ release }) => release !== undefined && !SILENT_RELEASE.test(release));
+      .filter(({ record, liveness }) => record.member !== self && isActive(record.status) && liveness === 'alive');
   }
 
   #cached<T>(cache: Map<string, Promise<T>>, name: string, ask: () => Promise<T>): Promise<T> {

@@ -18,7 +18,6 @@ interface RemoteContext extends EntryContext {
   readonly collaborators: () => Collaborators | null;
   /** Called when a remote version contains all local edits. */
   readonly onAllSaved: () => void;
-  readonly onNewVersion: () => void;
 }
 
 export class RemoteChanges {
@@ -29,7 +28,7 @@ export class RemoteChanges {
   }
 
   async refresh(): Promise<void> {
-    const { app, name, text, copies, saving, draft, follower, isClosed, collaborators, onNewVersion } = this.#context;
+    const { app, name, text, copies, saving, draft, follower, isClosed, collaborators } = this.#context;
     if (saving.deferRefresh()) return;
     const before = text.read;
     const read = await readKey(app.client, name())
@@ -49,7 +48,6 @@ export class RemoteChanges {
       return text.confirm(read);
     if (text.isStale(read)) return;
     this.apply(read);
-    onNewVersion();
     draft.restorePostponed(read);
     copies.refreshSoon();
   }

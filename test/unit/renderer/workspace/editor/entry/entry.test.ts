@@ -368,30 +368,6 @@ test('following a link to a missing note writes nothing', async (context) => {
   assert.deepEqual(api.values(), ['a']);
 });
 
-test('a note that an old release renamed stays open with its edits', async (context) => {
-  for (const isDeletedFirst of [true, false]) {
-    const { entry, api, drafts, router, told, after, tell } = await open(context);
-    entry.edit(`${TEXT}four\n`, 'source', true);
-    await after(300);
-    const copy = { bucket: NAME.bucket, key: 'new', value: TEXT, encoding: 'utf8', contentType: 'text/plain' } as const;
-    const renaming = [
-      () => api.put(copy).then(() => tell('new')),
-      () => api.delete({ ...NAME, context: api.read.context }).then(() => tell()),
-    ];
-    for (const step of isDeletedFirst ? renaming.toReversed() : renaming) await step();
-    assert.deepEqual([router.route, told], [{ screen: 'keys', bucket: 'b', key: 'new' }, ['me renamed k to new.']]);
-    assert.deepEqual([entry.key, entry.remoteVersion, drafts.size], ['new', null, 1]);
-    entry.edit(`${TEXT}four\nfive\n`, 'source', true);
-    await after(10_000);
-    assert.deepEqual(
-      [api.values(), api.others.get('new')?.map(({ value }) => value), drafts.size],
-      [[null], [entry.text], 0],
-    );
-    entry.close();
-    context.mock.timers.reset();
-  }
-});
-
 test('a stale read reverts nothing', async (context) => {
   const { entry, api, after, tell } = await open(context);
   const old = api.read;

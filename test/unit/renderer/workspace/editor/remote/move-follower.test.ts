@@ -80,20 +80,12 @@ test('an old key opens the new one, once the note has arrived there', async (con
   assert.equal(router.route.key, 'new');
 });
 
-test('an ordinary deletion is taken for a rename only if an old release wrote it', async (context) => {
-  for (const [release, key] of [
-    ['0.1.0', 'new'],
-    ['0.2.0', 'k'],
-  ]) {
-    const { entry, app, api, tell } = await open(context);
-    Object.assign(app, { members: [{ memberId: 'id-me', release }] });
-    await api.put({ ...TO, value: TEXT, encoding: 'utf8', contentType: 'text/plain' });
-    await tell(TO.key);
-    await api.delete({ ...NAME, context: api.read.context });
-    await tell();
-    await settle();
-    assert.equal(entry.key, key);
-    entry.close();
-    context.mock.timers.reset();
-  }
+test('an ordinary deletion is not taken for a rename to a key with the same text', async (context) => {
+  const { entry, api, tell } = await open(context);
+  await api.put({ ...TO, value: TEXT, encoding: 'utf8', contentType: 'text/plain' });
+  await tell(TO.key);
+  await api.delete({ ...NAME, context: api.read.context });
+  await tell();
+  await settle();
+  assert.equal(entry.key, NAME.key);
 });
