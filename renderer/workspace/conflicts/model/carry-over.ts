@@ -23,20 +23,19 @@ import { columnByDot } from './siblings.ts';
 
 const byDecision = v.array(v.tuple([v.string(), v.string()]));
 
-/** Drafts of earlier releases lack the optional entries. */
 export const snapshotSchema = v.object({
   /** The fingerprint of each decision. */
   questions: byDecision,
   /** Fingerprints of the values taken from versions. They find a version again after a rewrite has changed its dot. */
-  taken: v.optional(byDecision, []),
+  taken: byDecision,
   /** The labels of the decisions with a typed result. */
-  labels: v.optional(byDecision, []),
+  labels: byDecision,
   /** Fingerprints of the versions, if one of them is a deletion. */
-  versions: v.optional(v.array(v.string()), []),
+  versions: v.array(v.string()),
   /** If a passage was typed: the fingerprint of the text whose lines `passages` counts. */
-  original: v.optional(v.string(), ''),
+  original: v.string(),
   /** If a passage was typed: each decision's range of lines, and its result. */
-  passages: v.optional(v.array(v.object({ id: v.string(), start: v.number(), end: v.number(), text: v.string() })), []),
+  passages: v.array(v.object({ id: v.string(), start: v.number(), end: v.number(), text: v.string() })),
 });
 
 export type Snapshot = v.InferOutput<typeof snapshotSchema>;

@@ -4,31 +4,25 @@
  */
 import * as v from 'valibot';
 import type { KeyName } from '../../../../main/contract/index.ts';
+import { migrateMergeDraft } from '../../../client/draft-migrations.ts';
 import { carryOver, snapshotOf, snapshotSchema, versionsOf, type Carried } from './carry-over.ts';
 import type { MergeModel } from './merge-model.ts';
-import { choiceSchema, type Choice, type Choices, type Resolution } from './resolution.ts';
+import { choiceSchema, type Choices, type Resolution } from './resolution.ts';
 
-/** Version 3 adds choices: a side of a cause, and the tick of a typed checklist item. */
 const VERSION = 3;
 const CHARS_MAX = 2_000_000;
 
-/** Version 1 could remove a field's value. An empty value is typed instead. */
-const clearedSchema = v.pipe(
-  v.strictObject({ take: v.literal('absent') }),
-  v.transform((): Choice => ({ take: 'edit', text: '' })),
-);
 const choicesSchema = v.pipe(
-  v.array(v.tuple([v.string(), v.union([clearedSchema, choiceSchema])])),
+  v.array(v.tuple([v.string(), choiceSchema])),
   v.transform((entries): Choices => Object.fromEntries(entries)),
 );
 const draftSchema = v.strictObject({
-  /** Absent in version 1. */
-  version: v.optional(v.picklist([2, VERSION])),
+  version: v.literal(VERSION),
   /** The causal context of the versions that the choices refer to. */
   context: v.string(),
   choices: choicesSchema,
   past: v.pipe(v.array(choicesSchema), v.maxLength(100)),
-  unplaced: v.optional(v.array(v.strictObject({ label: v.string(), text: v.string() })), []),
+  unplaced: v.array(v.strictObject({ label: v.string(), text: v.string() })),
   ...snapshotSchema.entries,
 });
 
@@ -48,7 +42,7 @@ export function writeDraft(context: string, model: MergeModel, { choices, past, 
 
 /** Returns `undefined` if the text is not a valid draft. */
 export function readDraft(text: string): Draft | undefined {
-  const draft = v.safeParse(v.pipe(v.string(), v.parseJson(), draftSchema), text);
+  const draft = v.safeParse(v.pipe(v.string(), v.parseJson(), v.transform(migrateMergeDraft), draftSchema), text);
   return draft.success ? draft.output : undefined;
 }
 
@@ -58,7 +52,7 @@ export function readDraft(text: string): Draft | undefined {
  * @param model `null` if the conflict has been resolved elsewhere.
  */
 export function restoreMergeDraft(draft: Draft, context: string, model: MergeModel | null): Carried {
-  // Version 1 identifies the versions only by their context.
+  // The same context implies the same versions, even if a migrated draft does not list them.
   const versions = model !== null && draft.context === context ? versionsOf(model) : draft.versions;
   return carryOver({ ...draft, versions }, { ...draft, typing: null }, model);
 }

@@ -3,6 +3,7 @@
  * followed by its owner, which begins with a window id. Drafts of earlier releases have no owner.
  */
 import type { KeyName } from '../../../../main/contract/index.ts';
+import { migrateTextDraft } from '../../../client/draft-migrations.ts';
 import { namesIn, type ItemStorage } from '../../../client/storage-items.ts';
 
 /** Text typed into a form field that is not a valid value yet. */
@@ -21,7 +22,7 @@ export interface Draft {
   readonly context: string;
   /** The text of that version: the base for merging what others have written since. */
   readonly saved?: string;
-  readonly savedType?: string;
+  readonly savedType: string;
   /** The text of an unconfirmed save, which may have arrived although its reply did not. */
   readonly sent?: string;
   /** Invalid inputs. They may be the only unsaved part. */
@@ -58,7 +59,10 @@ export const TEXT_FORMAT: DraftFormat<Draft> = {
     const { saved: _saved, ...shortest } = shorter;
     for (const draft of [whole, shorter, shortest]) yield JSON.stringify(draft);
   },
-  decode: (json) => (isDraft(json) ? json : null),
+  decode(json) {
+    const draft = migrateTextDraft(json);
+    return isDraft(draft) ? draft : null;
+  },
 };
 
 export function textPrefix(team: string, { bucket, key }: KeyName): string {
@@ -114,7 +118,7 @@ export function hasStrings(
 }
 
 function isDraft(value: unknown): value is Draft {
-  if (!hasStrings(value, ['text', 'contentType', 'context'], ['saved', 'savedType', 'sent'])) return false;
+  if (!hasStrings(value, ['text', 'contentType', 'context', 'savedType'], ['saved', 'sent'])) return false;
   const held: unknown = Reflect.get(value, 'held') ?? [];
   return Array.isArray(held) && held.every((input) => hasStrings(input, ['field', 'part', 'typed', 'why']));
 }

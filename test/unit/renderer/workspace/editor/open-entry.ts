@@ -45,7 +45,7 @@ class Drafts {
 }
 
 /** A draft based on an older version that had only the first line. */
-export function draftOf(text: string): Draft {
+export function draftOf(text: string): Omit<Draft, 'savedType'> {
   return { text, contentType: 'text/plain', context: 'old', saved: 'one\n' };
 }
 
@@ -67,7 +67,7 @@ export async function open(
     begun?: NewKey | null;
     there?: readonly Sibling[];
     primaries?: readonly string[];
-    draft?: Draft;
+    draft?: Omit<Draft, 'savedType'>;
     earlier?: readonly string[];
     held?: { readonly text: string; readonly asked: Promise<void> };
   } = {},
