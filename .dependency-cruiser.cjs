@@ -27,6 +27,7 @@ const LAYERS = {
     ['team'],
     ['data'],
     ['exchange'],
+    ['migrations'],
     ['server'],
     ['cli', 'client'],
     ['desktop', 'embed'],

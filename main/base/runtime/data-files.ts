@@ -237,6 +237,11 @@ export class DataFiles {
     });
   }
 
+  /** Replaces a log at once or not at all, with `convert` applied to each of its lines. */
+  rewriteLines(path: string, convert: (line: Buffer) => string): Promise<void> {
+    return this.#run(path, 'log', (frames) => writeDurably(path, convertedLog(frames, path, convert)));
+  }
+
   #open(path: string, layout: Layout): Promise<{ file: FileHandle; frames: Frames | undefined }> {
     return this.#run(path, layout, async (frames) => ({ frames, file: await open(path) }));
   }
@@ -296,6 +301,25 @@ async function* logLines(frames: Frames | undefined, file: FileHandle): AsyncGen
   for await (const line of splitNonEmptyLines(plainChunks(file))) {
     const bytes = frames ? frames.decryptLine(line.start, line.bytes) : line.bytes;
     if (bytes !== undefined) yield { ...line, bytes };
+  }
+}
+
+async function* convertedLog(
+  frames: Frames | undefined,
+  path: string,
+  convert: (line: Buffer) => string,
+): AsyncGenerator<Buffer, void> {
+  const file = await open(path);
+  let size = 0;
+  try {
+    for await (const { bytes } of logLines(frames, file)) {
+      const line = convert(bytes);
+      const stored = Buffer.from(`\n${frames ? frames.encryptLine(size + 1, Buffer.from(line)) : line}`);
+      size += stored.length;
+      yield stored;
+    }
+  } finally {
+    await file.close();
   }
 }
 

@@ -25,12 +25,6 @@ export interface JobKind<State extends JobProgress> {
   /** The format of the state and of the files in the job's folder. */
   readonly version: number;
   readonly schema: v.GenericSchema<unknown, State>;
-  /** For a kind that an earlier release saved elsewhere: the place, and a schema that converts that release's record. */
-  readonly earlier?: {
-    readonly folder: string;
-    readonly file: string;
-    readonly schema: v.GenericSchema<unknown, JobRecord<State>>;
-  };
   readonly limits?: { readonly running: number; readonly refusal?: () => Phrase };
   /** The message for an id that is unknown. */
   readonly unknown?: () => Phrase;
@@ -50,8 +44,13 @@ export interface JobKind<State extends JobProgress> {
 
 type OptionalFacts = 'relinked' | 'attachmentsLeft' | 'unindexed' | 'undoes' | 'undoneBy';
 
+/** The format of what all kinds share: the record and the undo journal. `main/migrations` converts a job without it. */
+export const JOB_LAYOUT = 2;
+
 export interface JobRecord<State> {
   readonly format: number;
+  /** `JOB_LAYOUT`, in a record on disk. */
+  readonly layout?: number | undefined;
   /** A data folder may hold another team later. */
   readonly team: string;
   /** Wall times in ms. */
@@ -222,11 +221,8 @@ export class Job<State extends JobProgress = JobProgress> {
     });
   }
 
-  /**
-   * Like `run`, but resolves when the job is saved. If it cannot be saved, the job is forgotten.
-   * @param resumeAfter The job takes over one that was interrupted, and continues when this has settled.
-   */
-  async begin(prepare?: Work<State>, resumeAfter?: Promise<unknown>): Promise<this> {
+  /** Like `run`, but resolves when the job is saved. If it cannot be saved, the job is forgotten. */
+  async begin(prepare?: Work<State>): Promise<this> {
     try {
       this.#init.checkRoom();
       if (prepare !== undefined) await this.makeFolder();
@@ -236,8 +232,7 @@ export class Job<State extends JobProgress = JobProgress> {
       await this.forget();
       throw error;
     }
-    if (resumeAfter === undefined) this.#start('running', 'done', () => this.#init.kind.run(this));
-    else this.resume(resumeAfter);
+    this.#start('running', 'done', () => this.#init.kind.run(this));
     return this;
   }
 
@@ -370,7 +365,7 @@ export class Job<State extends JobProgress = JobProgress> {
       const { file, kind, scope } = this.#init;
       try {
         if (!this.#isSaved) await this.makeFolder();
-        await file.write({ ...changed(), format: kind.version });
+        await file.write({ ...changed(), format: kind.version, layout: JOB_LAYOUT });
         if (!this.#isSaved) await syncFolder(dirname(this.folder));
       } catch (error) {
         if (kind.hasChanged !== undefined) throw error;

@@ -1,4 +1,4 @@
-/** The jobs of a member in one team. Each has a folder `jobs/KIND/ID` in the data folder. */
+/** The jobs of a member in one team. Each has a folder in the data folder: see `placeOfJobs`. */
 import { randomBytes } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { readdir, rm } from 'node:fs/promises';
@@ -7,9 +7,10 @@ import * as v from 'valibot';
 import { ApiError } from '../../contract/api-error.ts';
 import type { Job as JobInfo } from '../../contract/index.ts';
 import { t } from '../../shared/messages/errors.ts';
+import { unlessMissing } from '../disk/local-file.ts';
 import { type JobProgress, savedError } from './job-progress.ts';
-import { Job, type JobKind, type JobRecord } from './job.ts';
-import { savedFile, type SavedFile } from './saved.ts';
+import { Job, JOB_LAYOUT, type JobKind, type JobRecord } from './job.ts';
+import { type Read, savedFile, type SavedFile } from './saved.ts';
 import type { Scope } from './scope.ts';
 
 export interface JobsInit {
@@ -23,9 +24,18 @@ export interface JobsInit {
   readonly hasLeft: () => boolean;
   /** The wall time to use for expiry, so that a clock that runs ahead deletes no undo journal. */
   readonly earliestMs: () => number;
+  /** The folders of the jobs whose journal is current, although a full disk has kept `layout` out of their record. */
+  readonly checked?: ReadonlySet<string>;
 }
 
-export const JOBS_DIR = 'jobs';
+export interface SavedJob {
+  readonly kind: string;
+  readonly folder: string;
+  /** The path of the record. */
+  readonly record: string;
+}
+
+const JOBS_DIR = 'jobs';
 export const UNDO_MS = 7 * 24 * 3_600_000;
 /** For each kind, the jobs that can be undone. The oldest give way. A start reads one small file for each. */
 const UNDOABLE_MAX = 1_000;
@@ -35,7 +45,35 @@ const OTHERS_MAX = 20;
 const IDLE_MS = 3_600_000;
 const SWEEP_MS = 10 * 60_000;
 const RUNNING_MAX = 4;
-const RECORD_FILE = 'job.json';
+/** These folders cannot be renamed: encryption binds a file to its path, and an import's plan holds paths. */
+const OWN_PLACES = new Map([
+  ['import', { folder: 'imports', fileName: 'import.json' }],
+  ['copy', { folder: 'team-copies', fileName: 'copy.json' }],
+]);
+
+/** The folder that has a subfolder for each job of a kind, and the name of the record in those. */
+export function placeOfJobs(dataDir: string, kind: string): { readonly root: string; readonly fileName: string } {
+  const { folder, fileName } = OWN_PLACES.get(kind) ?? { folder: join(JOBS_DIR, kind), fileName: 'job.json' };
+  return { root: join(dataDir, folder), fileName };
+}
+
+/**
+ * Lists the jobs of all kinds and teams in a data folder, without reading their records.
+ * @param onError Receives the error of a folder that cannot be listed. Without it, that error is thrown.
+ */
+export async function listSavedJobs(dataDir: string, onError?: (error: unknown) => undefined): Promise<SavedJob[]> {
+  const listSubfolders = async (folder: string): Promise<readonly string[]> => {
+    const entries = await unlessMissing(readdir(folder, { withFileTypes: true })).catch(onError);
+    return (entries ?? []).filter((entry) => entry.isDirectory()).map(({ name }) => name);
+  };
+  const jobs: SavedJob[] = [];
+  for (const kind of new Set([...OWN_PLACES.keys(), ...(await listSubfolders(join(dataDir, JOBS_DIR)))])) {
+    const { root, fileName } = placeOfJobs(dataDir, kind);
+    for (const id of await listSubfolders(root))
+      jobs.push({ kind, folder: join(root, id), record: join(root, id, fileName) });
+  }
+  return jobs;
+}
 
 export class Jobs {
   readonly #scope: Scope;
@@ -51,7 +89,7 @@ export class Jobs {
     return [...this.#runners.keys()];
   }
 
-  /** The folders whose record is damaged or has a later format. They are left as they are. */
+  /** The folders whose record is damaged, has a later format, or awaits its migration. They are left as they are. */
   get unreadable(): readonly { readonly kind: string; readonly folder: string }[] {
     return [...this.#runners].flatMap(([kind, { unreadable }]) => unreadable.map((folder) => ({ kind, folder })));
   }
@@ -96,10 +134,12 @@ export class JobRunner<State extends JobProgress> {
     this.#scope = scope;
     this.#init = init;
     this.#kind = kind;
-    this.#root = join(init.dataDir, kind.earlier?.folder ?? join(JOBS_DIR, kind.name));
-    this.#fileName = kind.earlier?.file ?? RECORD_FILE;
-    const current = v.object({
+    const { root, fileName } = placeOfJobs(init.dataDir, kind.name);
+    this.#root = root;
+    this.#fileName = fileName;
+    this.#schema = v.object({
       format: v.number(),
+      layout: v.optional(v.literal(JOB_LAYOUT)),
       team: v.string(),
       startedAt: v.number(),
       endedAt: v.optional(v.number()),
@@ -107,7 +147,6 @@ export class JobRunner<State extends JobProgress> {
       error: v.optional(savedError),
       state: kind.schema,
     }) as v.GenericSchema<unknown, JobRecord<State>>;
-    this.#schema = kind.earlier === undefined ? current : v.union([current, kind.earlier.schema]);
     scope.every(SWEEP_MS, () => this.#sweep());
     scope.onStop(async () => {
       await Promise.all(this.list().map((job) => job.close()));
@@ -126,7 +165,7 @@ export class JobRunner<State extends JobProgress> {
     for (const entry of entries) {
       const folder = join(this.#root, entry.name);
       const record = join(folder, this.#fileName);
-      const read = entry.isDirectory() ? await this.#fileOf(entry.name).read() : { problem: 'missing' };
+      const read = entry.isDirectory() ? await this.#read(entry.name) : { problem: 'missing' };
       if ('value' in read && read.value.team === this.#init.team) this.#add(entry.name, read.value);
       // Without its record, a job has changed nothing.
       else if ('value' in read || read.problem === 'missing')
@@ -178,6 +217,12 @@ export class JobRunner<State extends JobProgress> {
   /** Interrupts the jobs of this kind before the member stops. */
   close(): Promise<void> {
     return this.#scope.stop();
+  }
+
+  async #read(id: string): Promise<Read<JobRecord<State>>> {
+    const read = await this.#fileOf(id).read();
+    const isOld = 'value' in read && read.value.layout === undefined && !this.#init.checked?.has(join(this.#root, id));
+    return isOld ? { problem: 'unreadable' } : read;
   }
 
   #fileOf(id: string): SavedFile<JobRecord<State>> {

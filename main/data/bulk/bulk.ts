@@ -1,5 +1,4 @@
 /** Moves and deletions, as jobs. Each is reverted by a new job. */
-import type { Store } from '../../../p2p/index.ts';
 import { findEmptyTargets } from '../columns/carry.ts';
 import type { DeletionItem, Job as JobInfo, JobRequest, MoveItem } from '../../contract/index.ts';
 import { requireAccess } from '../../base/engine/access.ts';
@@ -8,19 +7,17 @@ import type { Engine } from '../../base/engine/engine.ts';
 import { NO_PROGRESS } from '../../base/runtime/job-progress.ts';
 import type { Job, JobKind } from '../../base/runtime/job.ts';
 import type { JobRunner, Jobs } from '../../base/runtime/jobs.ts';
-import { savedRows } from '../../base/runtime/saved.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import { SerialQueue } from '../../shared/serial-queue.ts';
 import type { Links } from '../links/links.ts';
 import type { MovePorts } from '../moves/ports.ts';
 import { isLive } from '../../base/formats/versions.ts';
 import { JobRun, type RunInit } from './job-run.ts';
-import { BULK_STATE, type BulkPlan, type BulkState, EARLIER_ROW, EARLIER_ROWS, planFile, readPlan } from './plan.ts';
+import { BULK_STATE, type BulkPlan, type BulkState, planFile, readPlan } from './plan.ts';
 import { type BucketPorts, deletionSteps, moveSteps, prepareBuckets } from './steps.ts';
 
 export interface BulkInit extends BucketPorts, Pick<RunInit, 'forwarder'> {
   readonly portsOf: (engine: Engine) => MovePorts;
-  readonly store: Pick<Store, 'meta' | 'commit'>;
   readonly links: Pick<Links, 'planRelink' | 'findExclusiveAttachments'>;
   readonly jobs: Jobs;
 }
@@ -38,7 +35,7 @@ type BulkJob = Job<BulkState>;
 type InitialState = Pick<BulkState, 'undoes' | 'areAttachmentsLeft'>;
 
 export async function startBulk(scope: Scope, init: BulkInit): Promise<Bulk> {
-  const { engine, portsOf, store, links, jobs, folderMoves } = init;
+  const { engine, portsOf, links, jobs, folderMoves } = init;
   const batched = inBatches(engine);
   const runInit: RunInit = { ...init, scope, engine: batched, ports: portsOf(batched) };
   const firstErrors = new WeakMap<BulkJob, unknown>();
@@ -68,18 +65,15 @@ export async function startBulk(scope: Scope, init: BulkInit): Promise<Bulk> {
   const deletions = await jobs.open(kindOf('deletion'));
   const runnerOf = ({ kind }: JobRequest): JobRunner<BulkState> => (kind === 'move' ? moves : deletions);
 
-  function create(
-    request: JobRequest,
-    { steps }: Pick<BulkPlan, 'steps'>,
-    initial: InitialState,
-    id?: string,
-  ): BulkJob {
-    const state = { ...NO_PROGRESS, total: steps.length, request, relinked: 0 };
-    return runnerOf(request).create({ ...state, ...initial }, id);
-  }
-
   function start(request: JobRequest, plan: Omit<BulkPlan, 'startedAt'>, initial: InitialState = {}): Promise<BulkJob> {
-    return create(request, plan, initial).begin((job) => planFile(job).write({ ...plan, startedAt: job.startedAt }));
+    const job = runnerOf(request).create({
+      ...NO_PROGRESS,
+      total: plan.steps.length,
+      request,
+      relinked: 0,
+      ...initial,
+    });
+    return job.begin(() => planFile(job).write({ ...plan, startedAt: job.startedAt }));
   }
 
   /** A second undo of a job returns the first. */
@@ -102,19 +96,6 @@ export async function startBulk(scope: Scope, init: BulkInit): Promise<Bulk> {
     return undo;
   }
 
-  const rows = savedRows(store, EARLIER_ROWS, { schema: EARLIER_ROW });
-  for (const [id, row] of await rows.all()) {
-    if (!('value' in row)) {
-      scope.log('warn', 'The record of a job cannot be read.', { id, problem: row.problem });
-      continue;
-    }
-    const { request, plan, undoes } = row.value;
-    if (runnerOf(request).find(id) === undefined) {
-      const job = create(request, plan, undoes === undefined ? {} : { undoes }, id);
-      await job.begin(() => planFile(job).write(plan), runnerOf(request).ready);
-    }
-    await rows.remove(id);
-  }
   for (const job of moves.list()) if (job.state.isUnfinished === true && !job.isRunning) job.resume(moves.ready);
 
   const ended = (id: string): Promise<JobInfo> => jobs.use(id, (job) => job.ended());

@@ -69,7 +69,7 @@ const request = v.variant('kind', [
   v.object({ kind: v.literal('move'), items: v.array(v.object({ from: name, to: name, folder })) }),
   v.object({ kind: v.picklist(['deletion', 'undeletion']), items: v.array(v.object({ ...name.entries, folder })) }),
 ]);
-const plan = v.object({
+export const BULK_PLAN = v.object({
   startedAt: v.number(),
   steps,
   folders: v.exactOptional(v.array(FOLDER_MOVE_SCHEMA)),
@@ -91,16 +91,8 @@ export const BULK_STATE = v.object({
   isUnfinished: v.exactOptional(v.boolean()),
 });
 
-/** Release 0.3.0 saved each running job as one row of the store. */
-export const EARLIER_ROWS = 'move-job/1/';
-export const EARLIER_ROW = v.pipe(
-  v.looseObject({}),
-  v.transform((row): unknown => ({ request: row, plan: row, undoes: row['undoes'] })),
-  v.object({ request, plan, undoes: v.optional(v.string()) }),
-);
-
 export function planFile(job: JobFolder): SavedFile<BulkPlan> {
-  return savedFile<BulkPlan>(job.files, join(job.folder, 'plan.json'), { schema: plan });
+  return savedFile<BulkPlan>(job.files, join(job.folder, 'plan.json'), { schema: BULK_PLAN });
 }
 
 export async function readPlan(job: JobFolder): Promise<BulkPlan> {

@@ -44,9 +44,7 @@ export const recordChange = v.union([
   }),
 ]);
 
-/** Version 1 lacks `hereOnly` and `conflicted`. */
-const count = v.optional(v.number(), 0);
-const tally = v.object({ ...PROGRESS, changed: count, hereOnly: count, conflicted: count });
+const tally = v.object({ ...PROGRESS, changed: v.number(), hereOnly: v.number(), conflicted: v.number() });
 export const TABLE_CHANGE_STATE = v.object({ ...tally.entries, bucket: v.string(), hasWritten: v.boolean() });
 const inputLine = v.pipe(v.string(), v.parseJson(), recordChange);
 

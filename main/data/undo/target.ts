@@ -63,7 +63,7 @@ export async function findUndoTarget(
     entry.marks && entry.before.length > 0 ? await resolveRecordOrigin(ports, name, { past: marks }) : undefined;
   const here = { name, read, siblings, isShared: false, origin };
   const isUndone = siblings.length > 0 && siblings.every((one) => isByUndo(one, writeId));
-  if (entry.marks === undefined || hasHeldOneRecord(read) || isUndone || written.includes(hashOfVersion(DEPARTED)))
+  if (entry.marks === null || hasHeldOneRecord(read) || isUndone || written.includes(hashOfVersion(DEPARTED)))
     return here;
   const own = entry.origin ?? origin ?? (await createdOrigin(ports, entry, written, read));
   if (own === undefined) return here;

@@ -3,12 +3,11 @@ import { createImportUndoId } from '../../../p2p/write-id.ts';
 import type { FileImport } from '../../contract/index.ts';
 import type { Job } from '../../base/runtime/job.ts';
 import type { Jobs } from '../../base/runtime/jobs.ts';
-import { IMPORTS_DIR } from '../../data/undo/journal.ts';
 import { t } from '../../shared/messages/imports.ts';
 import { undoImport } from '../import-bases/bases.ts';
 import { asFolder, ImportJob, type ImportSource } from './import-job.ts';
 import type { ImportTeam } from './ports.ts';
-import { LEGACY_IMPORT_RECORD, IMPORT_STATE, type ImportState } from './record.ts';
+import { IMPORT_STATE, type ImportState } from './record.ts';
 import { NO_IMPORT_TALLY } from './tally.ts';
 
 export interface NewImport extends ImportSource {
@@ -45,7 +44,6 @@ export async function startImports(jobs: Jobs, team: ImportTeam): Promise<Import
     name: 'import',
     version: 3,
     schema: IMPORT_STATE,
-    earlier: { folder: IMPORTS_DIR, file: 'import.json', schema: LEGACY_IMPORT_RECORD },
     limits: { running: RUNNING_MAX, refusal: () => t.phrase('tooMany', { max: RUNNING_MAX }) },
     unknown: () => t.phrase('unknown'),
     describe(job) {

@@ -1,8 +1,7 @@
 /** The saved state of an import that has begun to write. */
 import * as v from 'valibot';
 import type { FileImport, KeyName } from '../../contract/index.ts';
-import { PROGRESS, reported, savedError } from '../../base/runtime/job-progress.ts';
-import type { JobRecord } from '../../base/runtime/job.ts';
+import { PROGRESS, reported } from '../../base/runtime/job-progress.ts';
 
 export interface ImportState extends Omit<FileImport, 'id' | 'state' | 'error' | 'linksIncomplete'> {
   readonly areLinksIncomplete?: boolean;
@@ -14,41 +13,13 @@ export interface ImportState extends Omit<FileImport, 'id' | 'state' | 'error' |
   readonly keeps?: readonly KeyName[];
 }
 
-const options = {
+export const IMPORT_STATE = reported<ImportState>({
+  ...PROGRESS,
   fallback: v.boolean(),
   makesFolders: v.boolean(),
   isCopy: v.exactOptional(v.literal(true)),
   keeps: v.exactOptional(v.array(v.object({ bucket: v.string(), key: v.string() }))),
-};
-export const IMPORT_STATE = reported<ImportState>({
-  ...PROGRESS,
-  ...options,
   bucket: v.string(),
   prefix: v.string(),
   written: v.number(),
 });
-
-/** Converts the record of release 0.3.0. */
-export const LEGACY_IMPORT_RECORD = v.pipe(
-  v.object({
-    format: v.literal(1),
-    team: v.string(),
-    startedAt: v.number(),
-    ...options,
-    info: v.looseObject({
-      id: v.string(),
-      state: v.picklist(['importing', 'done', 'stopped', 'failed', 'undoing', 'undone']),
-      error: v.optional(savedError),
-    }),
-  }),
-  v.transform(({ format, team, startedAt, info: { id: _, state, error, ...info }, ...chosen }) => ({
-    format,
-    team,
-    startedAt,
-    status: state === 'importing' ? 'running' : state,
-    error,
-    state: { ...info, ...chosen },
-  })),
-  v.transform((record): unknown => record),
-  reported<JobRecord<ImportState>>({ state: IMPORT_STATE }),
-);

@@ -18,7 +18,8 @@ export function createSync(
   watcher: Watcher,
 ): Sync {
   const disk = nodeDisk(settings.dir, clock, signal);
-  const ports = { disk, team: createMirrorTeam(services, signal), store: services.store, signal, newId, clock };
+  const { store, migrateLedger } = services;
+  const ports = { disk, team: createMirrorTeam(services, signal), store, migrateLedger, signal, newId, clock };
   return new Sync(ports, settings, (folder, id) => watcher.add(folder, id));
 }
 

@@ -13,7 +13,7 @@ import { nodeDisk } from './node-disk.ts';
 import { createSync, DELAY_MS, newId, UNWATCHED_SCAN_MS } from './node-sync.ts';
 import { toMirrorError, toApiError } from './problems.ts';
 import { changeBucket } from './records.ts';
-import type { MirrorSettings } from './settings.ts';
+import { MIRROR_FORMAT, type MirrorSettings } from './settings.ts';
 import { StalledFolder } from './stalled-folder.ts';
 import type { Sync } from './sync.ts';
 import type { MirrorServices } from './team.ts';
@@ -26,7 +26,7 @@ import { makeMarker } from './workspace.ts';
 const RETRY_MS = 5_000;
 /** Network drives and unmounted disks cause no events. */
 const SCAN_MS = 5 * 60_000;
-/** Owners that run an earlier release report no changes. */
+/** Nobody acknowledges the owners' notices of changes, and a member follows a limited number of buckets. */
 const LIST_MS = 60 * 60_000;
 /** `syncNow` gives files that keep changing this many chances to settle. */
 const SETTLE_ROUNDS = 3;
@@ -38,7 +38,7 @@ export async function prepareMirrorFolder(
   clock: Clock,
   place: Pick<MirrorSettings, 'bucket' | 'dir' | 'team'>,
 ): Promise<MirrorSettings> {
-  const settings = { ...place, id: newId(), marker: newId(), deleted: [] };
+  const settings: MirrorSettings = { ...place, format: MIRROR_FORMAT, id: newId(), marker: newId(), deleted: [] };
   await makeMarker(nodeDisk(place.dir, clock), settings.marker).catch((error: unknown) => {
     throw new ApiError('BAD_REQUEST', toApiError(error).phrase ?? toApiError(error).message);
   });

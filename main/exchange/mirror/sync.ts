@@ -35,11 +35,11 @@ import type { MirrorSettings } from './settings.ts';
 import { recoverSwaps, removeStaged, removeUnlessLocked } from './swaps.ts';
 import { MirrorTree, type Found } from './tree.ts';
 import { UnstoredSurvey, type UnstoredFiles } from './unstored.ts';
-import { upgradeLedger } from './upgrade.ts';
 import { VacatedFolders } from './vacated-folders.ts';
 import { evictedFiles, findHidden, ignoredEntries, possibleData, trackPlaceholders, unlink } from './withheld.ts';
 import {
   advanceMarker,
+  type LedgerMigration,
   summarizeMirrorFailures,
   hasMarker,
   isStored,
@@ -84,7 +84,11 @@ export class Sync {
   #dueMs = Infinity;
   #isSettling = false;
 
-  constructor(ports: SyncPorts, settings: MirrorSettings, onFolder: (path: string, id: string) => void) {
+  constructor(
+    ports: SyncPorts & LedgerMigration,
+    settings: MirrorSettings,
+    onFolder: (path: string, id: string) => void,
+  ) {
     const ledger = new MirrorLedger(ports.store, settings);
     const tree = new MirrorTree(ports.disk, ports.clock, onFolder);
     this.#space = {
@@ -235,7 +239,7 @@ export class Sync {
     await recoverSwaps(space);
     await this.#removeStaged();
     await recoverWrites(space);
-    await upgradeLedger(space);
+    await space.migrateLedger(space);
     // A file that seems to be missing may be in a folder whose event has yet to arrive.
     if (!(await tree.scan()) && this.#missing().some((entry) => !this.#undeleted.has(entry))) {
       tree.touch();

@@ -14,8 +14,9 @@ import type { KnownMoves } from '../../data/folder-moves/folder-moves.ts';
 import type { FolderRemovals } from '../../data/folder-moves/removals.ts';
 import { folderContainsKey } from '../../data/folder-moves/routes.ts';
 import type { Team } from './ports.ts';
+import type { LedgerMigration } from './workspace.ts';
 
-export interface MirrorServices {
+export interface MirrorServices extends LedgerMigration {
   readonly engine: Engine;
   readonly portsOf: (engine: Engine) => MovePorts;
   readonly folderMoves: KnownMoves & { readonly removals: Pick<FolderRemovals, 'record' | 'includes'> };

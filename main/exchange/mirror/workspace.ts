@@ -28,7 +28,12 @@ export interface Plan {
   readonly kept: Entry[];
 }
 
-export interface Workspace extends SyncPorts {
+export interface LedgerMigration {
+  /** Converts a ledger of an earlier format. That needs the team's history, so each pass begins with it. */
+  readonly migrateLedger: (space: Workspace) => Promise<void>;
+}
+
+export interface Workspace extends SyncPorts, LedgerMigration {
   readonly bucket: string;
   readonly ledger: MirrorLedger;
   readonly tree: MirrorTree;

@@ -13,17 +13,9 @@ import type { Jobs } from '../../base/runtime/jobs.ts';
 import { expiryWarnings } from '../../data/expiry/warnings.ts';
 import { findFolder } from '../../data/folders/find-folder.ts';
 import { initializeTitle } from '../../data/folders/titles.ts';
-import { COPIES_DIR } from '../../data/undo/journal.ts';
 import type { ImportJob } from '../imports/import-job.ts';
 import { t } from '../../shared/messages/teams.ts';
-import {
-  COPY_STATE,
-  type CopyState,
-  LEGACY_COPY_RECORD,
-  keysFile,
-  readSavedKeys,
-  type SavedKeys,
-} from './copy-record.ts';
+import { COPY_STATE, type CopyState, keysFile, readSavedKeys, type SavedKeys } from './copy-record.ts';
 import { MovedComments } from './moved-comments.ts';
 import type { CopyPorts, CopyTeam } from './ports.ts';
 import { onlyInTarget, removeCopied, restoreRemoved, type Removal } from './removal.ts';
@@ -54,7 +46,6 @@ export async function startCopies(jobs: Jobs, ports: CopyPorts): Promise<Copies>
     name: 'copy',
     version: 3,
     schema: COPY_STATE,
-    earlier: { folder: COPIES_DIR, file: 'copy.json', schema: LEGACY_COPY_RECORD },
     limits: { running: RUNNING_MAX, refusal: () => t.phrase('tooManyCopies', { max: RUNNING_MAX }) },
     unknown: () => t.phrase('unknownCopy'),
     describe: (job) => ({

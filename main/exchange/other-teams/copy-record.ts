@@ -2,8 +2,7 @@
 import { join } from 'node:path';
 import * as v from 'valibot';
 import type { TeamCopy } from '../../contract/index.ts';
-import { type Failures, PROGRESS, reported, savedError } from '../../base/runtime/job-progress.ts';
-import type { JobRecord } from '../../base/runtime/job.ts';
+import { type Failures, PROGRESS, reported } from '../../base/runtime/job-progress.ts';
 import { savedFile, type SavedFile } from '../../base/runtime/saved.ts';
 import type { JobFolder } from '../../base/runtime/job.ts';
 import type { CopiedKey, Selected } from './selection.ts';
@@ -24,43 +23,16 @@ export interface SavedKeys {
   readonly copied: readonly CopiedKey[];
 }
 
-const references = {
+export const COPY_STATE = reported<CopyState>({
+  ...PROGRESS,
   targetTeamId: v.string(),
   importId: v.string(),
   unread: v.object({ failures: PROGRESS.failures, failed: v.number() }),
-};
-export const COPY_STATE = reported<CopyState>({
-  ...PROGRESS,
-  ...references,
   phase: v.picklist(['reading', 'copying', 'removing']),
   team: v.string(),
   bucket: v.string(),
   move: v.boolean(),
 });
-
-/** Converts the record of release 0.3.0. */
-export const LEGACY_COPY_RECORD = v.pipe(
-  v.object({
-    version: v.literal(1),
-    startedAt: v.number(),
-    sourceTeamId: v.string(),
-    ...references,
-    info: v.looseObject({
-      id: v.string(),
-      state: v.picklist(['copying', 'removing', 'done', 'stopped', 'failed', 'undoing', 'undone']),
-      error: v.optional(savedError),
-    }),
-  }),
-  v.transform(({ version, startedAt, sourceTeamId, info: { id: _, state, error, ...info }, ...rest }): unknown => ({
-    format: version,
-    team: sourceTeamId,
-    startedAt,
-    status: state === 'copying' || state === 'removing' ? 'running' : state,
-    error,
-    state: { ...info, ...rest, phase: state === 'removing' ? state : 'copying' },
-  })),
-  reported<JobRecord<CopyState>>({ state: COPY_STATE }),
-);
 
 const texts = v.array(v.string());
 const savedKeys = v.object({

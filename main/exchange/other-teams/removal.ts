@@ -2,9 +2,7 @@
  * The second half of a move. A key is deleted only if the other team holds the content that the key has now. The
  * deletion carries the context of that read, so a concurrent edit survives. A repeated pass deletes nothing more.
  */
-import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
-import * as v from 'valibot';
 import { VALUE_BYTES_MAX } from '../../../p2p/bounds.ts';
 import { EMPTY_CONTEXT, IDS_BUCKET, type CausalContext, type ReadOutcome } from '../../../p2p/index.ts';
 import { createWriteId, writeKind } from '../../../p2p/write-id.ts';
@@ -14,7 +12,6 @@ import { fetchMissed, setUpUsed } from '../../base/engine/fetch-missed.ts';
 import { COMMENTS_BUCKET } from '../../base/formats/internal-buckets.ts';
 import { groupsOf, UNSIZED_BYTES } from '../../base/engine/groups.ts';
 import { openKeys } from '../../base/engine/keys.ts';
-import { parseJsonOrNull } from '../../base/formats/parse.ts';
 import { isOneOffline } from '../exports/source.ts';
 import { decodeManifest } from '../../base/formats/manifest.ts';
 import { isWrittenByImport } from '../imports/run.ts';
@@ -244,16 +241,8 @@ async function isNeeded({ source, isSelected, isNamed }: RemovalInit, name: KeyN
   return backlinks.length > 0 || !isWhole(answer);
 }
 
-/** Release 0.3.0 listed the keys without their values, in a file of its own. */
-const earlierLine = v.object({ bucket: v.string(), key: v.string(), dots: v.array(v.string()) });
-
 async function removedKeys(job: JobFolder): Promise<readonly Removed[]> {
   const removed = new Map<string, Removed>();
-  for await (const { bytes } of job.files.lines(join(job.folder, 'removed.jsonl'))) {
-    const line = parseJsonOrNull(earlierLine, bytes.toString());
-    // The key of a torn line was never deleted.
-    if (line !== null) removed.set(keyId(line), line);
-  }
   for await (const entry of new UndoJournal(job).entries())
     if (entry.kind === 'write')
       removed.set(keyId(entry), { bucket: entry.bucket, key: entry.key, dots: entry.dots.split(',') });

@@ -79,10 +79,9 @@ const state = v.object({
   ...PROGRESS,
   request,
   hasWritten: v.boolean(),
-  /** Absent if a release before 0.8 began the job. Its progress counts the rows as that release read them. */
-  readsMarkup: optionalFlag,
-  /** Likewise absent before 0.9. */
-  checksRange: optionalFlag,
+  /** How the job reads its file. Its progress counts those rows, so a migrated job keeps the reading that it began with. */
+  readsMarkup: v.boolean(),
+  checksRange: v.boolean(),
   details: reported<SheetDetails>({ name: v.string(), written: v.number() }),
 });
 
@@ -92,10 +91,6 @@ type SheetPorts = Pick<UndoPorts, 'engine'> & { readonly rows?: RowCache };
 export function sheetImportKind(ports: UndoPorts & RenamePorts & Required<SheetPorts>): JobKind<SheetState> {
   return {
     name: 'sheet-import',
-    // An earlier release would resume a job without its newer options, and overwrite what the user chose to keep.
-    // Version 2 added `asNew` and `titles`, and version 3 `onConflict`.
-    // Version 4 added `linksIncomplete`, `editedNumbers` and `editedTexts`, and version 5 `readsMarkup`.
-    // Version 6 added `checksRange`.
     version: 6,
     schema: state,
     // The route has never refused an import because others were running.
@@ -210,8 +205,8 @@ async function runImport(
   if (options.makesFolder === true && !options.dryRun) await beginBucket(engine, options.bucket);
   const report = await importSheet(engine, bytes, {
     ...importOf(options),
-    ignoresMarkup: job.state.readsMarkup !== true,
-    trustsRange: job.state.checksRange !== true,
+    ignoresMarkup: !job.state.readsMarkup,
+    trustsRange: !job.state.checksRange,
     rows: cache,
     signal: job.signal,
     ...(!options.dryRun && { job, ...writing }),

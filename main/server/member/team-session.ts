@@ -29,7 +29,6 @@ import { type FolderExports, startFolderExports } from '../../exchange/exports/f
 import { type Duplicates, openDuplicates } from '../../exchange/duplicates/duplicates.ts';
 import { type Imports, startImports } from '../../exchange/imports/imports.ts';
 import { type Bulk, startBulk } from '../../data/bulk/bulk.ts';
-import { repairReturnedRows } from '../../exchange/import-bases/returned-rows.ts';
 import { type KeepBothJobs, keepBothKind } from '../../exchange/working-copies/keep-both-job.ts';
 import { Presence } from '../../exchange/working-copies/presence.ts';
 import { Mirrors } from '../../exchange/mirror/mirrors.ts';
@@ -49,7 +48,6 @@ import { NoticeSender } from '../../data/inbox/notice-sender.ts';
 import { followLateLinks, type WriteListeners } from '../../data/links/late-links.ts';
 import { readRowTitles } from '../../data/queries/row-titles.ts';
 import { Links } from '../../data/links/links.ts';
-import { separateRivalFiles } from '../../data/links/rival-files.ts';
 import type { Reminders } from '../../data/reminders/reminders.ts';
 import { startReminders } from '../../data/reminders/start.ts';
 import { type Listings, openListings } from '../../data/search/listings.ts';
@@ -70,6 +68,10 @@ import { EXPIRY_BUCKET, TITLES_BUCKET } from '../../base/formats/internal-bucket
 import { type OpenTeam, openTeam, type TeamInit } from '../../team/open-team.ts';
 import { PhoneOrders, type PhoneSource } from '../../team/reports/phone-orders.ts';
 import { TEAM_SETTINGS, TeamTitle } from '../../team/title.ts';
+import { migrateDataFolder } from '../../migrations/data-folder.ts';
+import { migrateLedger } from '../../migrations/mirror-ledger.ts';
+import { repairReturnedRows } from '../../migrations/returned-rows.ts';
+import { separateRivalFiles } from '../../migrations/rival-files.ts';
 import { WRITE_STEPS } from './write-steps.ts';
 
 export interface TeamSession extends OpenTeam {
@@ -130,12 +132,13 @@ export function startSession(parent: Scope, init: SessionInit): Promise<TeamSess
 /** Each group uses the earlier ones. The scope stops the parts in reverse order. */
 async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession> {
   const { credentials, store, identity, options } = init;
+  const checkedJobs = await migrateDataFolder(scope, store, credentials.team.id);
   const team = await openTeam(scope, init);
   const engines = await openEngines(scope, init, team);
   const device = { store, self: identity.signer.member, dataDir: options.dataDir, team: credentials.team.id };
   const base = { ...team, ...engines, device };
   const records = { ...base, ...(await startRecords(scope, base)) };
-  const work = { ...records, ...(await startJobs(scope, records, init.backups)) };
+  const work = { ...records, ...(await startJobs(scope, records, init.backups, checkedJobs)) };
   const parts = { ...work, ...startBackgroundWork(scope, work) };
   const { marking, withLocalCopies: engine } = engines;
   for (const source of [COLUMNS_BUCKET, EXPIRY_BUCKET])
@@ -213,11 +216,12 @@ async function startRecords(scope: Scope, parts: WithEngines) {
 }
 
 /** The operations that continue after a restart. */
-async function startJobs(scope: Scope, parts: WithRecords, backups: BackupSources) {
+async function startJobs(scope: Scope, parts: WithRecords, backups: BackupSources, checked: ReadonlySet<string>) {
   const { device, marking: engine, withLocalCopies, network, level, folderMoves } = parts;
   const { files, search, portsOf, moves, rows, links, roomBytes, switches } = parts;
   const jobs = new Jobs(scope, {
     ...device,
+    checked,
     online: network.online,
     writable: whenWritable(engine),
     hasLeft: () => engine.standing().status === 'left',
@@ -263,6 +267,7 @@ function startBackgroundWork(scope: Scope, parts: WithJobs) {
     portsOf,
     files,
     jobs: bulk,
+    migrateLedger,
     merge: (name) => merging.merge(name),
   });
   const collector = new Collector(scope, {

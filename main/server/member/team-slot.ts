@@ -1,6 +1,5 @@
 /** One entry of the list of teams, and its member, which may fail to start without affecting the others. */
 import { existsSync } from 'node:fs';
-import { join } from 'node:path';
 import { ApiError } from '../../contract/api-error.ts';
 import type { LocalTeam } from '../../contract/index.ts';
 import type { AskPassphrase } from '../../base/device/key-secrets.ts';
@@ -9,7 +8,7 @@ import { folderKeyCheck, FolderLockedError } from '../../base/device/folder-keys
 import type { Recovery } from '../../base/engine/engine.ts';
 import { StartError } from '../../base/engine/start-error.ts';
 import type { Jobs } from '../../base/runtime/jobs.ts';
-import { COPIES_DIR } from '../../data/undo/journal.ts';
+import { placeOfJobs } from '../../base/runtime/jobs.ts';
 import { t } from '../../shared/messages/teams.ts';
 import { ConflictCount } from '../../exchange/other-teams/conflict-count.ts';
 import type { Copies } from '../../exchange/other-teams/copies.ts';
@@ -136,7 +135,7 @@ export class TeamSlot implements ListedTeam {
    * copies reports a failure to load them.
    */
   async #resumeCopies(member: Member): Promise<Member> {
-    if (member.backend.team() && existsSync(join(this.dataDir, COPIES_DIR)))
+    if (member.backend.team() && existsSync(placeOfJobs(this.dataDir, 'copy').root))
       await this.#loadCopies(member).catch(() => undefined);
     return member;
   }

@@ -20,8 +20,6 @@ import { decodeHead, decodeKeyCopy, headLength, type KeyCopy, type KeyHead } fro
 import { renameWithRetry } from '../../../base/disk/rename.ts';
 
 export const LOCAL_DIR = 'local';
-/** Releases up to 8983cfe2 cached parts here. */
-const EARLIER_DIR = 'opened';
 export const UPLOAD_MARK = 'upload';
 const KEY_SUFFIX = '.key';
 const UNFINISHED_SUFFIX = '.tmp';
@@ -66,13 +64,13 @@ export class LocalCopyFolder {
     return join(this.#dir, ...path.map((name) => this.format.encodeName(name)));
   }
 
-  /** Deletes the copies of former teams, those in another format, and the cache of earlier releases. */
+  /** Deletes the copies of former teams, and those in another format. */
   async removeObsolete(): Promise<void> {
     const teams = await readdir(join(this.#dataDir, LOCAL_DIR)).catch(() => []);
     const paths = teams.filter((team) => team !== this.#team).map((team) => join(LOCAL_DIR, team));
     for (const name of await readdir(this.#dir).catch(() => []))
       if (this.format.decodeName(name) === undefined) paths.push(join(LOCAL_DIR, this.#team, name));
-    for (const path of [...paths, join(EARLIER_DIR, this.#team)])
+    for (const path of paths)
       await rm(join(this.#dataDir, path), { recursive: true, force: true }).catch(() => undefined);
   }
 

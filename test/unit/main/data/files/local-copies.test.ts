@@ -1,7 +1,6 @@
 /** The limit, eviction and pruning of local copies, and the fetching of kept files, on a real folder. */
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
-import { existsSync } from 'node:fs';
 import { mkdir, mkdtemp, rename, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -102,9 +101,8 @@ for (const [kind, dataKey] of Object.entries({ plain: undefined, encrypted: KEY 
     const file = fileOf('a');
     await ada.open(file);
     const { bytes } = ada.copies.ledger;
-    await mkdir(join(ada.dir, 'opened', 'team', 'old'), { recursive: true });
     await ada.restart();
-    assert.deepEqual([ada.copies.ledger.bytes, existsSync(join(ada.dir, 'opened', 'team'))], [bytes, false]);
+    assert.equal(ada.copies.ledger.bytes, bytes);
     const part = file.parts[0] ?? assert.fail();
     assert.deepEqual(await ada.copies.readPart(file.id, part), part.bytes);
     await writeFile(folder.pathOf(fileItemName(file.id), partName(part)), Buffer.alloc(PART));

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import type { Mirror, MirrorAnswer } from '../../../../../main/contract/index.ts';
 import { listFolderPages } from '../../../../../main/data/files/local/pages.ts';
+import { migrateLedger } from '../../../../../main/migrations/mirror-ledger.ts';
 import type { SyncPorts, Team } from '../../../../../main/exchange/mirror/ports.ts';
 import { savedSettings } from '../../../../../main/exchange/mirror/settings.ts';
 import { Sync } from '../../../../../main/exchange/mirror/sync.ts';
@@ -128,7 +129,10 @@ export class Mirrored {
       signal: new AbortController().signal,
     };
     for (const read of (await savedSettings(ports.store).all()).values())
-      this.#process = { sync: new Sync(ports, savedValueOrUndefined(read) ?? assert.fail(), () => undefined), life };
+      this.#process = {
+        sync: new Sync({ ...ports, migrateLedger }, savedValueOrUndefined(read) ?? assert.fail(), () => undefined),
+        life,
+      };
     this.#dueMs = 0;
   }
 

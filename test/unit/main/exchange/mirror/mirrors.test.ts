@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { test, type TestContext } from 'node:test';
 import { movePortsOf } from '../../../../../main/data/moves/ports.ts';
 import { Routes } from '../../../../../main/data/folder-moves/routes.ts';
+import { migrateLedger } from '../../../../../main/migrations/mirror-ledger.ts';
 import { Mirrors } from '../../../../../main/exchange/mirror/mirrors.ts';
 import { soon } from '../../../../cluster/harness/member-harness.ts';
 import { SKIP } from '../../../../systems.ts';
@@ -50,6 +51,7 @@ async function mirrored(t: TestContext, bucket: string) {
       ownership: { ownsAll: () => true, follow: () => undefined },
       jobs: { startMove: () => assert.fail(), ended: () => assert.fail() },
       merge: () => Promise.resolve(),
+      migrateLedger,
     });
     return { scope, mirrors };
   };

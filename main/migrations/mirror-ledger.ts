@@ -1,16 +1,16 @@
-/** Upgrades a ledger of format 1, which did not record whether the mirror or a program had written a file. */
-import { asLastChanged } from '../../../p2p/index.ts';
-import { isLockFile } from '../../base/disk/lock-names.ts';
-import { unlessUnreachable } from '../../base/engine/outcomes.ts';
-import { hashOfBytes } from '../../base/formats/content-hash.ts';
-import { databaseNameOf } from './databases/side-files.ts';
-import type { Entry } from './ledger.ts';
-import { MIRROR_FORMAT } from './settings.ts';
-import { isVersion } from './versions.ts';
-import type { Workspace } from './workspace.ts';
+/** Converts a mirror's ledger of format 1, which did not record whether the mirror or a program had written a file. */
+import { asLastChanged } from '../../p2p/index.ts';
+import { isLockFile } from '../base/disk/lock-names.ts';
+import { unlessUnreachable } from '../base/engine/outcomes.ts';
+import { hashOfBytes } from '../base/formats/content-hash.ts';
+import { databaseNameOf } from '../exchange/mirror/databases/side-files.ts';
+import type { Entry } from '../exchange/mirror/ledger.ts';
+import { MIRROR_FORMAT } from '../exchange/mirror/settings.ts';
+import { isVersion } from '../exchange/mirror/versions.ts';
+import type { Workspace } from '../exchange/mirror/workspace.ts';
 
 /** Only locks and side files need the answer. In doubt a program has written them, so that they protect their file. */
-export async function upgradeLedger({ bucket, ledger, team, changed }: Workspace): Promise<void> {
+export async function migrateLedger({ bucket, ledger, team, changed }: Workspace): Promise<void> {
   if (ledger.settings.format === MIRROR_FORMAT) return;
   const set: Entry[] = [];
   let isComplete = true;

@@ -1,38 +1,30 @@
-/** A spreadsheet row that returns under the key of a deleted record is that record, so links and labels find it. */
+/**
+ * Release 0.4 made a new record of a spreadsheet row that returned under the key of a deleted record. This pass gives
+ * that record the ids of the deleted one.
+ */
 import * as v from 'valibot';
-import { covers, type ReadSibling, type Store } from '../../../p2p/index.ts';
-import { isReader } from '../../base/engine/access.ts';
-import type { Engine } from '../../base/engine/engine.ts';
-import { UNSIZED_KEYS } from '../../base/engine/groups.ts';
-import { unlessUnreachable } from '../../base/engine/outcomes.ts';
-import { savedRows } from '../../base/runtime/saved.ts';
-import type { Scope } from '../../base/runtime/scope.ts';
-import { repeat } from '../../base/runtime/work-queue.ts';
-import type { KeyName } from '../../contract/index.ts';
-import { Registry } from '../../data/ids/registry.ts';
-import { isCreation, locate, resolveRecordOrigin, sightingOf } from '../../data/moves/identity.ts';
-import { dotOf, isLive } from '../../base/formats/versions.ts';
-import { eachLimit } from '../../shared/each-limit.ts';
-import { isSameKey, keyId } from '../../shared/same-key.ts';
-import { BasePages, type Page } from './base-pages.ts';
+import { covers, type ReadSibling, type Store } from '../../p2p/index.ts';
+import { isReader } from '../base/engine/access.ts';
+import type { Engine } from '../base/engine/engine.ts';
+import { UNSIZED_KEYS } from '../base/engine/groups.ts';
+import { unlessUnreachable } from '../base/engine/outcomes.ts';
+import { savedRows } from '../base/runtime/saved.ts';
+import type { Scope } from '../base/runtime/scope.ts';
+import { repeat } from '../base/runtime/work-queue.ts';
+import type { KeyName } from '../contract/index.ts';
+import { Registry } from '../data/ids/registry.ts';
+import { isCreation, locate, resolveRecordOrigin, sightingOf } from '../data/moves/identity.ts';
+import { dotOf, isLive } from '../base/formats/versions.ts';
+import { eachLimit } from '../shared/each-limit.ts';
+import { isSameKey, keyId } from '../shared/same-key.ts';
+import { BasePages, type Page } from '../exchange/import-bases/base-pages.ts';
+import { lostIds } from '../exchange/import-bases/lost-ids.ts';
 
 const REPAIR = { firstMs: 30_000, restMs: 24 * 3_600_000, failure: 'Links to imported rows could not be repaired.' };
 /** An import stores a page of bases within this time after it writes the page's rows. */
 const PAGE_DELAY_MS = 60_000;
 
-/** Gives a row that was written to a key without a tombstone the ids of the records that were deleted there. */
-export async function adoptLostIds(registry: Registry, name: KeyName): Promise<void> {
-  for (const { id } of await lostIds(registry, name)) {
-    const read = await registry.ports.keys.read(name);
-    const live = read.siblings.find(isLive);
-    if (live !== undefined) await registry.write(id, sightingOf(name, read, live));
-  }
-}
-
-/**
- * Release 0.4 makes a new record of a returning row. This pass gives that record the ids of the deleted one. Each page
- * of bases is checked once; the pass repeats because a teammate may still run 0.4.
- */
+/** Each page of bases is checked once. The pass repeats, because a laptop or a backup may bring further pages. */
 export function repairReturnedRows(scope: Scope, engine: Engine, store: Pick<Store, 'meta' | 'commit'>): void {
   const registry = new Registry(engine, { batched: true });
   const pages = new BasePages(engine);
@@ -93,17 +85,4 @@ async function repairRow(registry: Registry, { name, origin, at, hasPredecessor 
   for (const { id, dot } of lost)
     if (live !== undefined && (isSameKey(found.name, name) || own.some(({ past }) => covers(past, dotOf(dot)))))
       await registry.write(id, sightingOf(found.name, found.read, live));
-}
-
-/** The ids of the records that were deleted at this key, each with its sighted version. */
-async function lostIds(registry: Registry, name: KeyName): Promise<readonly { id: string; dot: string }[]> {
-  const lost = [];
-  for (const id of await registry.idsAt(name)) {
-    const sighting = await registry.read(id);
-    if (sighting === undefined || !isSameKey(sighting, name)) continue;
-    const found = await locate(registry.ports, sighting);
-    if (found.state === 'unknown' ? !found.isArriving : found.state === 'deleted' && isSameKey(found.name, name))
-      lost.push({ id, dot: sighting.dot });
-  }
-  return lost;
 }
