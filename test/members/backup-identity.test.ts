@@ -161,9 +161,9 @@ async function shopOnMonday(t: TestContext, age: (typeof AGES)[number] = 'with b
   const world = new VirtualTeam(t);
   const shop = await Office.open(world);
   if (age !== 'in a plain bucket') await shop.device.call('beginBucket', { bucket: 'shop' });
-  // Births share the level of titles.
-  if (age === 'with births') await world.run(shop.session.level.require('titles'));
+  world.writesBirths = age === 'with births';
   for (const [path, content] of Object.entries(MONDAY)) await shop.save(path, content);
+  world.writesBirths = true;
   return { world, shop, drill: await shop.label('shop/tools/Drill') };
 }
 
@@ -499,7 +499,6 @@ test('a merged record keeps the labels and comments of both records in a new tea
   const shop = new Office(team, ada);
   await ada.call('beginBucket', { bucket: 'shop' });
   await ada.call('setBucket', { bucket: 'shop', r: 1, w: 1 });
-  await team.until(() => shop.session.level.require('titles'));
   await team.pass(10_000);
   await team.separate([ada], [ben]);
   // Origins are random, so several records cover both orders.

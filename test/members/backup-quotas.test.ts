@@ -8,7 +8,6 @@ import type { ExportLine } from '../../main/exchange/backup/backup-line.ts';
 import { exportLines } from '../../main/exchange/backup/transfer-export.ts';
 import { PARTS_BUCKET } from '../../p2p/index.ts';
 import { TIMEOUT } from '../patience.ts';
-import { loadRelease } from './releases.ts';
 import { type Device, formTeam, type VirtualTeam } from './virtual-team.ts';
 
 const BUCKETS = ['Photos', 'Scans', 'logs'];
@@ -80,15 +79,4 @@ test('a backup warns if every owner of a quota is offline', TIMEOUT, async (t) =
     onStale.mock.calls.map((call) => call.arguments),
     [[{}]],
   );
-});
-
-// @tier full: runs an earlier release
-// @needs history
-test('0.6 imports a backup with quotas, and ignores them', TIMEOUT, async (t) => {
-  const { team } = await formTeam(t, ['ada'], { partitions: 8 });
-  const old = await team.add('old', await loadRelease('fcc70895'));
-  await old.call('createTeam', { name: 'Old', partitions: 8 });
-  await restore(team, await addSource(team), old);
-  assert.equal((await old.call('get', { bucket: 'logs', key: 'a' })).siblings[0]?.value, 'x');
-  assert.deepEqual(await quotasAt(old), [null, null, null]);
 });

@@ -5,7 +5,6 @@ import { Readable } from 'node:stream';
 import { test, type TestContext } from 'node:test';
 import { writeKey } from '../../main/data/files/calls.ts';
 import { TIMEOUT } from '../patience.ts';
-import { loadRelease } from './releases.ts';
 import { type Device, formTeam } from './virtual-team.ts';
 
 const BINARY = 'application/octet-stream';
@@ -79,23 +78,4 @@ test('expiry with two of four members off', TIMEOUT, async (t) => {
     assert.partialDeepStrictEqual(await expire('Desk'), { complete: false, filesKept: true });
     assert.deepEqual(await keysIn(ada, 'Desk'), ['scan']);
   });
-});
-
-// @tier full
-// @needs history
-test('beside members of 0.6, a binary value is due unless a note of theirs links to it', TIMEOUT, async (t) => {
-  const released = await loadRelease('fcc70895');
-  const { team, ada, ben, cy, di, write, writeLinked } = await setUp(t);
-  await writeLinked('wiki');
-  await write('cache', 'session');
-  for (const device of [ben, cy, di]) {
-    await device.stop();
-    device.release = released;
-    await device.start();
-  }
-  // The dry run goes by the times of the writes. The passes of 0.6 count from the rule, and delete nothing yet.
-  await team.skip(610_000);
-  await team.until(() => ada.call('setExpiry', { bucket: 'cache', afterS: 600 }));
-  const run = await ada.call('runExpiry', { bucket: 'cache', trustWriteTimes: true, dryRun: true });
-  assert.partialDeepStrictEqual(run, { deleted: 1, complete: true });
 });

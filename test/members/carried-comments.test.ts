@@ -208,18 +208,6 @@ test('a move takes comments along, and its undo returns them', TIMEOUT, async (t
   assert.equal((await thread(shop, 'Moved'))[0], 'Moved');
 });
 
-test('a team below the level takes no comments, and says so', TIMEOUT, async (t) => {
-  const team = new VirtualTeam(t);
-  const [shop, old] = [await office(team, 'shop'), await office(team, 'old')];
-  t.mock.method(old.member.backend.activeSession.level, 'reach', async () => false);
-  await save(shop, 'Plan');
-  await comment(shop, 'Plan', 'Why?');
-  for (const kind of ['full', 'one-bucket'])
-    assert.deepEqual(await restore(team, old, await backUp(team, shop, kind)), ['NEEDS_UPDATE']);
-  assert.deepEqual((await send(shop, old, 'Plan')).failures, ['NEEDS_UPDATE']);
-  assert.deepEqual([await thread(shop, 'Plan'), await stored(team, old)], [['Why?'], []]);
-});
-
 for (const move of [true, false])
   // @tier ci, portable
   test(`the undo of a ${move ? 'move' : 'copy'} keeps a record with new comments in the target`, TIMEOUT, async (t) => {

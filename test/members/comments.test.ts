@@ -78,15 +78,6 @@ test('a comment is by the user of the phone, or else of its computer', async (t)
   assert.equal((await ada.call('addComment', draft)).by, 'Ada');
 });
 
-test('below the level, a comment is refused with the device to update', async (t) => {
-  const { ada, ben } = await formTeam(t, ['ada', 'ben'], { partitions: 8 });
-  t.mock.method(ada.member.backend.activeSession.level, 'behind', () => [ben.member.backend.memberId]);
-  await write(ada, PLAN, 'plan');
-  await assert.rejects(ada.call('addComment', { ...PLAN, text: 'Done' }), { code: 'NEEDS_UPDATE', message: /on ben/ });
-  const { found, comments } = await ada.call('comments', PLAN);
-  assert.deepEqual([found, comments], [true, []]);
-});
-
 for (const name of [PLAN, GOAL])
   // @tier ci, portable
   test(`two first comments apart form one thread at once${name === GOAL ? ', also after a rename' : ''}`, async (t) => {

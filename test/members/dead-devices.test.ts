@@ -11,7 +11,6 @@ import { writeKey } from '../../main/data/files/calls.ts';
 import { PARTS_BUCKET } from '../../p2p/index.ts';
 import { keyRef } from '../../p2p/ring/position.ts';
 import { TIMEOUT } from '../patience.ts';
-import { loadRelease } from './releases.ts';
 import { type Device, formTeam, type VirtualTeam } from './virtual-team.ts';
 
 const HOUR_MS = 3_600_000;
@@ -215,27 +214,6 @@ test('an owner returns with an edit after the Trash was emptied', TIMEOUT, async
     for (const key of KEYS.slice(1))
       assert.ok(!valuesOf((await device.call('history', { bucket, key })).versions).includes(key));
   }
-});
-
-// @needs history
-test('members of 0.6 serve the pulls of a standby', TIMEOUT, async (t) => {
-  const released = await loadRelease('fcc70895');
-  const { team, holdersOf } = await office(t);
-  const [dead, ...owners] = await holdersOf(DRAFT);
-  for (const owner of owners) {
-    await owner.stop();
-    owner.release = released;
-    await owner.start();
-  }
-  await dead!.crash();
-  await skipDays(team, 8);
-  await inHours(team, async () => assert.equal((await holdersOf(DRAFT)).length, 3));
-  await team.pass(10_000);
-  for (const owner of owners) await owner.crash();
-  await skipDays(team, 8);
-  await inHours(team, async () => {
-    for (const device of living(team)) assert.deepEqual(await historyAt(device), ['second', 'first']);
-  });
 });
 
 // @tier quick

@@ -58,7 +58,6 @@ test('a change made apart arrives, and an idle team sends no reports', TIMEOUT, 
   sent.length = 0;
   await team.skip(2 * HOUR_MS);
   assert.deepEqual(sent, []);
-  assert.equal((await ada.call('status', {})).level?.current, 0);
 });
 
 test('an unreadable field of a report counts as absent, and the others stay', TIMEOUT, async (t) => {

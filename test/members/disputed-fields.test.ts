@@ -4,8 +4,8 @@ import { test, type TestContext } from 'node:test';
 import type { Params } from '../../main/contract/index.ts';
 import { disputedFieldsOf } from '../../main/shared/merge/disputed-fields.ts';
 import { TIMEOUT } from '../patience.ts';
-import { loadRelease } from './releases.ts';
-import { type Device, formTeam, type Release } from './virtual-team.ts';
+import { unpackTeam } from './released-devices.ts';
+import { type Device, formTeam } from './virtual-team.ts';
 
 const bucket = 'jobs';
 const NAME = { bucket, key: 'Bench' };
@@ -40,10 +40,10 @@ async function authorsOf(device: Device, field: string, name = NAME): Promise<st
     .toSorted();
 }
 
-/** Apart, Ada has set the price and the status, and Ben only the price. @param release Runs on Cleo's device. */
-async function setUp(t: TestContext, { release, isAuto = true }: { release?: Release; isAuto?: boolean } = {}) {
+/** Apart, Ada has set the price and the status, and Ben only the price. */
+async function setUp(t: TestContext, { isAuto = true } = {}) {
   const { team, ada, ben } = await formTeam(t, ['ada', 'ben']);
-  const cleo = await team.add('cleo', release);
+  const cleo = await team.add('cleo');
   await cleo.call('join', { invite: (await ada.call('invite', {})).invite });
   await team.until(async () => assert.equal((await cleo.call('status', {})).membership?.status, 'up'));
   if (isAuto) await ada.call('beginBucket', { bucket });
@@ -437,41 +437,15 @@ test('edits made apart join a resolution that followed a move', TIMEOUT, async (
   assert.deepEqual(rows, [{ ...MERGED, price: 460, hours: 4, stock: 9 }]);
 });
 
-// @tier full: runs an earlier release
-// @needs history
-test('0.5 shows the same authors, and its resolution keeps every edit', TIMEOUT, async (t) => {
-  const release = await loadRelease('b5f3b76e');
-  const { team, ada, ben, cleo, meet, expect, expectResolved } = await setUp(t, { release });
-  await team.separate([ada], [ben]);
-  await amend(ada, { status: 'Quoted', remarks: 'oak' });
-  await amend(ben, { hours: 4 });
-  await take(ben);
-  await meet();
-  const others = { status: 'Quoted', remarks: 'oak', hours: 4, stock: 9 };
-  await expect(others);
-  assert.deepEqual(await authorsOf(cleo, 'price'), ['ada 435', 'ben 460']);
-  const { siblings, baseIsOld } = await read(cleo);
-  assert.equal(baseIsOld, undefined);
-  for (const { value } of siblings) assert.deepEqual({ ...parse(value), price: 0 }, { ...others, price: 0 });
-
-  await team.separate([ada], [cleo]);
-  await amend(ada, { hours: 3 });
-  await choose(cleo, 460);
-  await meet();
-  await expectResolved({ ...others, price: 460, hours: 3 });
-});
-
-// @tier full: runs an earlier release
-// @needs history
-test('retries are recognized beside 0.6, whichever release made the first attempt', TIMEOUT, async (t) => {
-  const { ada, ben, cleo, meet, expectResolved } = await setUp(t, { release: await loadRelease('fcc70895') });
-  const attempt = (device: Device, hours: number) => amend(device, { hours }, { writeId: `hours-${hours}` });
-  await attempt(ada, 1);
-  await attempt(cleo, 2);
-  assert.equal(parse((await attempt(cleo, 1)).text)['hours'], 2);
-  for (let hours = 3; hours <= 8; hours += 1) await attempt(cleo, hours);
-  await choose(cleo, 460, { status: 'Confirmed' });
-  for (const hours of [1, 7]) await attempt(ben, hours);
-  await meet();
-  await expectResolved({ ...MERGED, price: 460, hours: 8 });
+test('a resolution that 0.5 has made offline keeps a later edit of another field', TIMEOUT, async (t) => {
+  // Ada had set the price to 435, and Ben to 460. Ben has chosen his.
+  const team = await unpackTeam(t, 'resolved-b5f3b76e', ['ada', 'ben']);
+  const name = { bucket: 'shop', key: 'Bench' };
+  await amend(await team.open('ada'), { hours: 4 }, name);
+  await team.open('ben');
+  await team.pass(60_000);
+  for (const device of team.devices) {
+    const rows = (await read(device, name)).siblings.map(({ value }) => parse(value));
+    assert.deepEqual([rows, device.errors], [[{ price: 460, hours: 4 }], []]);
+  }
 });

@@ -4,7 +4,6 @@ import { test, type TestContext } from 'node:test';
 import type { Params, SheetReport } from '../../main/contract/index.ts';
 import { importNow, type SheetState } from '../../main/exchange/sheets/sheet-job.ts';
 import { TIMEOUT } from '../patience.ts';
-import { loadRelease } from './releases.ts';
 import { type Device, formTeam } from './virtual-team.ts';
 
 type Options = Partial<Params<'openSheetImport'>>;
@@ -267,27 +266,11 @@ test('a heading means the exported column, although that has another label now',
 });
 
 // @tier ci
-test('a reader gets a base once an editor has raised the level, and is told so', TIMEOUT, async (t) => {
+test('a reader’s export has a base', TIMEOUT, async (t) => {
   const { ada, team } = await formTeam(t, ['ada']);
   await create(ada, 'Bolt', { n: 1 });
   await ada.call('enableAccess', { enabled: true });
-  const reader = await team.join('dee', ada, { access: 'reader' });
-  const refused = team.run(reader.member.dispatch.session().level.require('exportBases'));
-  await assert.rejects(refused, { code: 'NEEDS_UPDATE', message: /editor/ });
   await exportCsv(ada);
+  const reader = await team.join('dee', ada, { access: 'reader' });
   await team.until(async () => assert.match(await exportCsv(reader), /base1:/));
-});
-
-// @tier full: runs an earlier release
-// @needs history
-test('beside 0.5, the window omits the base, and a program is told to update', TIMEOUT, async (t) => {
-  const released = await loadRelease('b5f3b76e');
-  const { ada, team } = await formTeam(t, ['ada']);
-  const ben = await team.add('ben', released);
-  await ben.call('join', { invite: (await ada.call('invite', {})).invite });
-  await team.until(async () => assert.equal((await ada.call('status', {})).level?.behind[0]?.understood, 3));
-  await team.until(() => create(ada, 'Bolt', { n: 1 }));
-  assert.doesNotMatch(await exportCsv(ada), /base1:|Original values/);
-  const refused = team.run(ada.member.dispatch.session().level.require('exportBases'));
-  await assert.rejects(refused, { code: 'NEEDS_UPDATE', message: /ben/ });
 });

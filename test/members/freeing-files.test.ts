@@ -23,8 +23,6 @@ async function setUp(t: TestContext) {
   const { files, engine } = sessionOf(a);
   const bytes = randomBytes(1_600_000);
   const name = { bucket, key: 'site.zip' };
-  await team.run(files.uploads.received(name, 'unknown'));
-  assert.equal((await a.call('status', {})).level?.current, 0, 'a query raises no level');
   const stored = await team.run(
     files.uploads.store({ ...name, contentType: 'application/zip' }, Readable.from([bytes])),
   );

@@ -7,7 +7,6 @@ import { readinessOf, requireFitness } from '../../main/server/status/readiness.
 import type { Store } from '../../p2p/index.ts';
 import { GroupCommit } from '../../storage/level/group-commit.ts';
 import { TIMEOUT } from '../patience.ts';
-import { loadRelease } from './releases.ts';
 import { type Device, formTeam } from './virtual-team.ts';
 
 const HOUR_MS = 3_600_000;
@@ -174,24 +173,4 @@ test('one pause of a teammate is not a slow link', TIMEOUT, async (t) => {
     await team.pass(100);
     assert.equal(await adaAt(ben), undefined);
   }
-});
-
-// @tier full: runs an earlier release
-// @needs history
-test('0.5 relays the report of a hung disk, and still reads its other fields', TIMEOUT, async (t) => {
-  const released = await loadRelease('b5f3b76e');
-  const { team, ada, ben, cleo, hang } = await office(t);
-  await cleo.stop();
-  cleo.release = released;
-  await cleo.start();
-  await team.separate([ben]);
-  const resume = hang();
-  const reportAt = (device: Device) => device.member.backend.activeSession.membership.reports.reportOf(memberId);
-  const { memberId } = ada.member.backend;
-  await team.until(() => assert.match(new TextDecoder().decode(reportAt(cleo)), /"disk":"hung"/));
-  assert.ok((await cleo.call('members', {})).find(({ name }) => name === 'ada')?.encryption?.at);
-  await team.separate([ada]);
-  await team.until(() => assert.deepEqual(reportAt(ben), reportAt(cleo)));
-  assert.deepEqual(cleo.errors, []);
-  resume();
 });

@@ -10,7 +10,6 @@ const NAME = { bucket, key: 'Plan' };
 async function setUp(t: TestContext) {
   const { team, ada } = await formTeam(t, ['ada']);
   await ada.call('beginBucket', { bucket });
-  await team.until(async () => assert.ok(await team.run(ada.member.backend.activeSession.level.reach('origins'))));
   const put = (value: string, writeId: string, context?: string) =>
     ada.call('put', {
       ...NAME,

@@ -6,7 +6,6 @@ import type { Asked, AskOptions, Gathered } from '../../main/data/index-queries/
 import { keyRef } from '../../p2p/index.ts';
 import { INDEX_ANSWER_BYTES, INDEX_QUERY_BYTES } from '../../p2p/wire/limits.ts';
 import { TIMEOUT } from '../patience.ts';
-import { loadRelease } from './releases.ts';
 import { type Device, formTeam, type VirtualTeam } from './virtual-team.ts';
 
 const PARTITIONS = 16;
@@ -186,30 +185,4 @@ test('questions cover the ring', TIMEOUT, async (t) => {
     faults.set(reader, async () => ['from the reader']);
     assertCovers(await asks.get(ben)!({ buckets: ['plain'] }), 'plain');
   });
-});
-
-// @needs history
-test('other owners answer for members of 0.6, until these are upgraded', TIMEOUT, async (t) => {
-  const { team, ada, ben, cy, dan } = await formTeam(t, ['ada', 'ben', 'cy', 'dan']);
-  const restart = async (release: Device['release']): Promise<void> => {
-    for (const device of [cy, dan]) {
-      await device.stop();
-      device.release = release;
-      await device.start();
-    }
-    await settled(team);
-  };
-  await ada.call('setBucket', { bucket: 'single', n: 1 });
-  await restart(await loadRelease('fcc70895'));
-  await put(cy, 'plain');
-  const ask = register(team, ada);
-  register(team, ben);
-  assertCovers(await ask({ buckets: ['plain'] }), 'plain');
-  assert.deepEqual((await ask()).uncovered, ['single']);
-  assert.deepEqual((await ask({ mode: 'proof' })).uncovered, ['plain', 'single']);
-  assert.deepEqual([cy.errors, dan.errors], [[], []]);
-
-  await restart(undefined);
-  for (const device of [cy, dan]) register(team, device);
-  assertCovers(await ask(), 'plain', 'single');
 });

@@ -3,13 +3,12 @@
 import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
 import { TIMEOUT } from '../patience.ts';
-import { loadRelease } from './releases.ts';
 import { bytesOf } from './slow-laptop.ts';
-import { type Device, formTeam, type Release } from './virtual-team.ts';
+import { type Device, formTeam } from './virtual-team.ts';
 
 const KEYS = 1_000;
 
-async function slowJoin(t: TestContext, release?: Release) {
+async function slowJoin(t: TestContext) {
   const { team, ada, ben } = await formTeam(t, ['ada', 'ben', 'cleo', 'dan'], { partitions: 256 });
   const puts = Array.from({ length: KEYS }, (_, index) => ({
     key: `k${index}`,
@@ -17,7 +16,7 @@ async function slowJoin(t: TestContext, release?: Release) {
   }));
   await ada.call('batch', { bucket: 'stock', puts });
   await ada.call('beginBucket', { bucket: 'notes' });
-  const van = await team.add('van', release);
+  const van = await team.add('van');
   team.network.shape('van', { bytesPerSecond: 30_000, delayMs: 50, queueMs: 600 });
   await van.call('join', { invite: (await ada.call('invite', {})).invite });
 
@@ -53,11 +52,4 @@ test('the joiner and its teammate show a rising count, which ends with the join'
   for (const counts of await follow([van, ben])) assertRises(counts, 4);
   const { reports } = ben.member.backend.activeSession;
   await team.until(async () => assert.equal(reports.of(van.member.backend.memberId).join, undefined));
-});
-
-// @tier full: runs an earlier release
-// @needs history
-test('a teammate follows the join of release 0.6', TIMEOUT, async (t) => {
-  const { ben, follow } = await slowJoin(t, await loadRelease('fcc70895d'));
-  for (const counts of await follow([ben])) assertRises(counts, 2);
 });

@@ -40,7 +40,7 @@ async function rowAt(device: Device, key: string): Promise<string> {
 
 /**
  * Ada and Ben have each added the row and taken from its count, apart. Cleo's device is off.
- * @param deleted A key that is deleted first, which raises the team's level.
+ * @param deleted A key that is deleted first. Without one, the rows have no births.
  */
 async function setUp(t: TestContext, deleted?: string) {
   const hasOrigins = deleted !== undefined;
@@ -55,8 +55,10 @@ async function setUp(t: TestContext, deleted?: string) {
   const creation = { ...NAME, ...JSON_VALUE, ...(context !== '' && { context }) };
   await cleo.stop();
   await team.separate([ada], [ben]);
+  team.writesBirths = hasOrigins;
   await ada.call('put', { ...creation, value: '{"room":"A","n":10}' });
   await ben.call('put', { ...creation, value: '{"room":"B","n":50}' });
+  team.writesBirths = true;
   await take(ada, 1);
   await take(ben, 2);
   if (hasOrigins) await ben.call('addComment', { ...NAME, text: 'On loan' });
@@ -111,7 +113,7 @@ test('rows that are renamed as one key still conflict, and keep their ids', TIME
   await expect(['A 9', 'B 48']);
 });
 
-const DELETED = { 'below level 2': undefined, 'at level 3': 'Scrap', 'over a deletion': NAME.key };
+const DELETED = { 'without births': undefined, 'with births': 'Scrap', 'over a deletion': NAME.key };
 for (const [when, deleted] of Object.entries(DELETED))
   // @tier ci, portable
   test(`keeping both rows apart makes no third row ${when}`, TIMEOUT, async (t) => {

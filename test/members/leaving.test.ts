@@ -8,8 +8,7 @@ import { BOOTS_MARK } from '../../p2p/membership/listen-addresses.ts';
 import { TIMEOUT } from '../patience.ts';
 import { withDiskStores } from './disk-stores.ts';
 import { readLargeFile, storeLargeFile } from './large-files.ts';
-import { loadRelease } from './releases.ts';
-import { type Device, formTeam, type Release } from './virtual-team.ts';
+import { type Device, formTeam } from './virtual-team.ts';
 
 const bucket = 'notes';
 const DRAFT = { bucket, key: 'Draft.md' };
@@ -49,18 +48,13 @@ test('a leave names the devices that it waits for, and needs two of them for a f
   }, 60_000);
 });
 
-// @tier full: runs an earlier release
-// @needs history
-test('TR-34 a future owner of 0.7 that missed the leave fetches before it answers reads', TIMEOUT, async (t) => {
-  const released = await loadRelease('b900e3495');
+// @tier full
+test('TR-34 a future owner that missed the leave fetches before it answers reads', TIMEOUT, async (t) => {
   const { team, ada, ben, cleo, dan } = await formTeam(t, ['ada', 'ben', 'cleo', 'dan']);
   const { ownership } = cleo.member.backend.activeSession.membership;
   const key = Array.from({ length: 50 }, (_, index) => `k${index}`).find((one) => !ownership.owns(bucket, one))!;
   const read = () => cleo.call('get', { bucket, key, r: 2, sloppy: false });
-  for (const device of [ben, cleo]) {
-    await device.stop();
-    device.release = released;
-  }
+  for (const device of [ben, cleo]) await device.stop();
   const bytes = randomBytes(8_000_000);
   const manifest = await storeLargeFile(team, dan, { bucket, key: 'site.zip' }, bytes);
   await dan.call('put', { bucket, key, value: 'text', encoding: 'utf8', contentType: 'text/plain', sloppy: false });
@@ -78,15 +72,10 @@ test('TR-34 a future owner of 0.7 that missed the leave fetches before it answer
   assert.equal((await read()).siblings[0]?.value, 'text');
 });
 
-// @tier full: runs an earlier release
-// @needs history
-test('TR-38 a device hands a large file to two members of 0.8 that are never online together', TIMEOUT, async (t) => {
-  const released = await loadRelease('3da84f3d');
+// @tier full
+test('TR-38 a device hands a large file to two members that are never online together', TIMEOUT, async (t) => {
   const { team, ada, ben, cleo } = await formTeam(t, ['ada', 'ben', 'cleo']);
-  for (const device of [ada, ben]) {
-    await device.stop();
-    device.release = released;
-  }
+  for (const device of [ada, ben]) await device.stop();
   await ada.start();
   await team.pass(6_000);
   const bytes = randomBytes(2_000_000);
@@ -102,16 +91,9 @@ test('TR-38 a device hands a large file to two members of 0.8 that are never onl
 });
 
 /** Ada confirms Cleo's file. After Cleo has gone home, `evening` happens, and Ben learns of it. Returns Cleo's status. */
-async function leaveAfter(
-  t: TestContext,
-  evening: (ada: Device) => Promise<void>,
-  releases: Readonly<Record<string, Release>> = {},
-): Promise<string> {
+async function leaveAfter(t: TestContext, evening: (ada: Device) => Promise<void>): Promise<string> {
   const { team, ada, ben, cleo } = await formTeam(t, ['ada', 'ben', 'cleo'], { partitions: 8, adapt: withDiskStores });
-  for (const device of [ada, ben]) {
-    await device.stop();
-    device.release = releases[device.name];
-  }
+  for (const device of [ada, ben]) await device.stop();
   await ada.start();
   await team.pass(6_000);
   await storeLargeFile(team, cleo, { bucket, key: 'site.zip' }, randomBytes(1_100_000));
@@ -145,14 +127,4 @@ test('TR-39 a restored data folder voids its confirmation, also after a further 
     await restart(device);
   };
   assert.equal(await leaveAfter(t, restore), 'leaving');
-});
-
-// @tier full: runs an earlier release
-// @needs history
-test('TR-39 a member of 0.9 relays the proof of a store, and gives none', TIMEOUT, async (t) => {
-  const released = await loadRelease('ef85be6e4');
-  await t.test('it relays', async (inner) => assert.equal(await leaveAfter(inner, restart, { ben: released }), 'left'));
-  await t.test('it restarts', async (inner) =>
-    assert.equal(await leaveAfter(inner, restart, { ada: released }), 'leaving'),
-  );
 });

@@ -4,16 +4,13 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test, type TestContext } from 'node:test';
 import { OWN_MACHINE_FILE } from '../../main/base/device/data-dir.ts';
-import { TIMEOUT } from '../patience.ts';
-import { loadRelease } from './releases.ts';
-import { type Device, formTeam, type Release, type VirtualTeam } from './virtual-team.ts';
+import { type Device, formTeam, type VirtualTeam } from './virtual-team.ts';
 
 const IMAGE = ['--machine', 'ada'];
 const bucket = 'notes';
 const KEYS = Array.from({ length: 20 }, (_, at) => `Note ${at}`);
 
 const verdictOf = async (device: Device) => (await device.call('status', {})).safety.verdict;
-const ringOf = (device: Device) => device.member.backend.activeSession.engine.ring().version;
 
 async function restart(device: Device, args: readonly string[]): Promise<void> {
   await device.crash();
@@ -21,9 +18,9 @@ async function restart(device: Device, args: readonly string[]): Promise<void> {
 }
 
 /** Two members with the machine id `ada`, and notes that are each on one of them. */
-async function formClones(t: TestContext, release?: Release): Promise<{ team: VirtualTeam; ada: Device; ben: Device }> {
+async function formClones(t: TestContext): Promise<{ team: VirtualTeam; ada: Device; ben: Device }> {
   const { team, ada } = await formTeam(t, ['ada']);
-  const ben = await team.add('ben', release);
+  const ben = await team.add('ben');
   await restart(ben, IMAGE);
   await ben.call('join', { invite: (await ada.call('invite', {})).invite });
   await team.until(async () => assert.equal((await ben.call('status', {})).membership?.status, 'up'));
@@ -86,17 +83,4 @@ test('an own machine id ends with the id that it replaced, or with its file', as
   writeFileSync(join(ada.dataDir, OWN_MACHINE_FILE), '{"version":');
   await restart(ada, []);
   assert.deepEqual(await ada.call('machine', {}), { machine: 'ada', own: false });
-});
-
-// @tier full: runs an earlier release
-// @needs history
-test('a member of 0.5 follows an own machine id, and confirms the copies', TIMEOUT, async (t) => {
-  const { team, ada, ben } = await formClones(t, await loadRelease('b5f3b76e'));
-  await ada.call('setMachine', { own: true });
-  await team.until(async () => assert.equal(await verdictOf(ada), 'safe'));
-  assert.equal(await countHeld(ben), KEYS.length);
-  assert.equal(ringOf(ben), ringOf(ada));
-  await team.until(async () => assert.equal(await countHeld(ada), KEYS.length));
-  await restart(ada, []);
-  await team.until(async () => assert.equal(await verdictOf(ada), 'safe'));
 });

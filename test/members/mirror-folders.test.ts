@@ -5,7 +5,6 @@ import { basename, dirname, join, sep } from 'node:path';
 import { test, type TestContext } from 'node:test';
 import { TIMEOUT } from '../patience.ts';
 import { SeededRandom } from '../sim/world/random.ts';
-import { loadRelease } from './releases.ts';
 import { type Device, formTeam } from './virtual-team.ts';
 
 const [FIRST = 1, LAST = FIRST] = (process.env['MIRROR_SEEDS'] ?? '1-8').split('-').map(Number);
@@ -224,29 +223,6 @@ test('a key that the disk does not show stays where it is', TIMEOUT, async (t) =
   await sync(ben);
   await rename(ada, 'Old', 'X');
   await expect(tree('X'), [...tree('X'), 'Old', 'Old/run.log']);
-});
-
-// @tier full: runs an earlier release
-// @needs history
-test('a member of 0.8 follows a renamed folder, and passes on the record of a deleted one', TIMEOUT, async (t) => {
-  const release = await loadRelease('3da84f3d0');
-  const { team, ada, ben, sync, paths, rename, remove, expect } = await setUp(t);
-  const cy = await team.add('cy', release);
-  await cy.call('join', { invite: (await ada.call('invite', {})).invite });
-  await team.until(async () => assert.equal((await cy.call('status', {})).membership?.status, 'up'));
-  await sync(cy);
-  await rename(ada, 'Old', 'X');
-  await expect(tree('X'));
-  assert.deepEqual(paths(cy), tree('X'));
-  await cy.call('move', { from: { bucket, key: 'X/' }, to: { bucket, key: 'Y/' }, folder: true });
-  await expect(tree('Y'));
-  await ben.stop();
-  await remove(ada, 'Y');
-  await expect([], tree('Y'));
-  await ada.stop();
-  await ben.start();
-  await expect([]);
-  assert.deepEqual([paths(cy), cy.errors], [['Y', 'Y/sub'], []]);
 });
 
 for (let seed = FIRST; seed <= LAST; seed += 1) {

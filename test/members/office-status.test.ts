@@ -4,8 +4,6 @@ import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { Readable } from 'node:stream';
 import { test } from 'node:test';
-import { TIMEOUT } from '../patience.ts';
-import { loadRelease } from './releases.ts';
 import { type Device, formTeam, type VirtualTeam } from './virtual-team.ts';
 
 const MINUTE_MS = 60_000;
@@ -100,23 +98,4 @@ test('teammates read and write over a round trip that outlasts a probe', async (
     assert.deepEqual([acks, (await reader.call('get', name)).siblings[0]?.value], [2, 'Roof']);
     await untilSafe(team, writer);
   }
-});
-
-// @tier full: runs an earlier release
-// @needs history
-test('teammates name a device that was downgraded below the level', TIMEOUT, async (t) => {
-  const released = await loadRelease('b5f3b76e');
-  const { team, ada, ben } = await formTeam(t, ['ada', 'ben']);
-  const findingsWith = async (release: Device['release']): Promise<readonly string[]> => {
-    await ben.stop();
-    ben.release = release;
-    await ben.start();
-    await team.pass(10_000);
-    const { findings } = await ada.call('doctor', {});
-    return findings.filter(({ layer }) => layer === 'release').map(({ id, title }) => `${id}: ${title}`);
-  };
-  assert.match((await findingsWith(released)).join(), /^other-release/);
-  assert.ok(await team.run(ada.member.backend.activeSession.level.reach('exportBases')));
-  assert.deepEqual(await findingsWith(released), ['too-old: ben needs an update']);
-  assert.deepEqual(await findingsWith(undefined), []);
 });

@@ -41,16 +41,14 @@ async function stockAt(device: Device) {
   return stock;
 }
 
-for (const age of ['from before level 2', 'created at level 2', 'that was moved'] as const) {
+for (const age of ['without a birth', 'with a birth', 'that was moved'] as const) {
   /** A team with a labelled record "Drill" of 100. */
   async function setUp(t: TestContext) {
     const { team, ada, ben, cleo } = await formTeam(t, ['ada', 'ben', 'cleo']);
     await ada.call('beginBucket', { bucket });
-    if (age !== 'from before level 2') {
-      await save(ada, 'Scrap', 0);
-      await remove(ada, 'Scrap');
-    }
+    team.writesBirths = age !== 'without a birth';
     await save(ada, age === 'that was moved' ? 'Draft' : 'Drill', 100);
+    team.writesBirths = true;
     if (age === 'that was moved') await move(ada, 'Draft', 'Drill');
     const id = (await ada.call('recordIds', { bucket, keys: ['Drill'] })).ids[0]!;
     await team.pass(5_000);

@@ -160,20 +160,6 @@ test('the alias of a reader that started with another --person is stored after a
 });
 
 // @tier ci
-test('below the level an alias holds, and is stored later', async (t) => {
-  const { team, ada, agree, isStored } = await named(t);
-  const mocks = team.devices.map(({ member }) =>
-    t.mock.method(member.backend.activeSession.level, 'reach', async () => false),
-  );
-  await ada.call('rename', { person: 'Adah' });
-  await agree('Adah=Ada', 'Ben');
-  await assert.rejects(ada.call('mergePeople', { from: 'B.', to: 'Ben' }), { code: 'NEEDS_UPDATE' });
-  assert.equal(await isStored('ada'), false);
-  for (const { mock } of mocks) mock.restore();
-  await team.until(async () => assert.ok(await isStored('ada')), 30_000);
-});
-
-// @tier ci
 test('a phone has its own person, which the whole team sees', async (t) => {
   const { team, ada, ben, agree } = await named(t);
   await assign(ada, 'Cleo');

@@ -34,7 +34,6 @@ async function emptyWithoutCleo(t: TestContext) {
   const { team, ada, ben, cleo } = await formTeam(t, ['ada', 'ben', 'cleo'], { adapt: withDiskStores });
   const hits = async (device: Device, q: string) => (await device.call('search', { q })).hits.map(({ key }) => key);
   await ada.call('beginBucket', { bucket });
-  await team.until(async () => assert.ok(await team.run(ada.member.backend.activeSession.level.reach('origins'))));
   await cleo.stop();
   await team.pass(30_000);
   for (const [key, word] of [

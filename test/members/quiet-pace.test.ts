@@ -3,7 +3,6 @@
 import assert from 'node:assert/strict';
 import { EventEmitter } from 'node:events';
 import { test } from 'node:test';
-import { loadRelease } from './releases.ts';
 import { type Device, formTeam, type VirtualTeam } from './virtual-team.ts';
 
 const snapshotsOf = ({ member }: Device) => member.backend.activeSession.engine.members();
@@ -34,15 +33,4 @@ test('MB-194 a member is quiet only while its window is hidden and no program is
   assert.ok(pace < 15);
   attendance.setHidden(false);
   assert.ok((await paceOf(team, ada, 1)) >= 59);
-});
-
-// @needs history
-test('MB-195 quiet members and a member of release 0.8 do not suspect each other', async (t) => {
-  const release = await loadRelease('3da84f3d');
-  const { team, ada, ben } = await formTeam(t, ['ada', 'ben']);
-  const old = await team.add('old', release);
-  await old.call('join', { invite: (await ada.call('invite', {})).invite });
-  for (const { member } of [ada, ben]) member.backend.attendance.setHidden(true);
-  await team.pass(90_000);
-  assert.ok((await paceOf(team, ada, 3)) < 15);
 });

@@ -317,7 +317,6 @@ test('an export spares the successor of a collected record only if it names its 
   const { team, ada } = await formTeam(t, ['ada']);
   await ada.call('beginBucket', { bucket });
   await ada.call('setBucket', { bucket, historyDays: 1 });
-  await team.run(ada.member.backend.session.level.require('titles'));
   await save(ada, 'A.md', 'old');
   const dir = join(team.dir, 'export');
   await finish(ada, await ada.call('startFolderExport', { dir, bucket }));

@@ -6,6 +6,8 @@
 import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
 import { decodeManifest, type Manifest } from '../../main/base/formats/manifest.ts';
+import { listNotes } from '../../main/data/files/chunked/notes.ts';
+import { hashOfName } from '../../main/data/files/parts.ts';
 import { HOUR_MS } from '../../main/shared/time-of-day.ts';
 import { TIMEOUT } from '../patience.ts';
 import { readLargeFile } from './large-files.ts';
@@ -34,10 +36,10 @@ async function updateTeam(t: TestContext, fixture: string, names: readonly strin
   for (const name of names) await team.open(name);
   await team.pass(SETTLE_MS);
   const ada = team.devices[0]!;
-  const unused = await manifestAt(ada, 'Unused.zip');
+  const [survey, unused] = [await manifestAt(ada, 'Survey.zip'), await manifestAt(ada, 'Unused.zip')];
   for (const key of ['Survey.zip', 'Unused.zip']) await ada.call('deleteRecord', { bucket, key });
   for (const key of ['Site.zip', 'Survey.zip', 'Unused.zip']) await ada.call('emptyTrash', { bucket, key });
-  return { team, ada, unused };
+  return { team, ada, survey, unused };
 }
 
 async function assertOnlyUnusedFreed(team: VirtualTeam, ada: Device, unused: Manifest): Promise<void> {
@@ -111,7 +113,13 @@ for (const [release, commit] of [
 
 test('copies that 0.3 made of files with notes at home outlast sweeps with devices off', TIMEOUT, async (t) => {
   // A newer Ada has uploaded the files. The laptop's notes about its copies are outside the files' homes.
-  const { team, ada, unused } = await updateTeam(t, 'home-notes-b48c349a', ['ada', 'ben', 'cleo', 'dan', 'eve']);
+  const { team, ada, survey, unused } = await updateTeam(t, 'home-notes-b48c349a', [
+    'ada',
+    'ben',
+    'cleo',
+    'dan',
+    'eve',
+  ]);
   const [, ben, cleo, dan, eve] = team.devices as [Device, Device, Device, Device, Device];
   await team.skip(SWEEPS_MS);
   for (const device of [ada, ben]) await device.stop();
@@ -122,5 +130,9 @@ test('copies that 0.3 made of files with notes at home outlast sweeps with devic
     await team.pass(SETTLE_MS);
     await team.skip(SWEEPS_MS);
   }
+  // A sweep that reaches only the file's home must find the copy too.
+  const { notes } = await team.run(listNotes(ada.member.backend.activeSession.files.parts, `${survey.id}/key/`));
+  const ofCopy = notes.filter(({ name }) => name === hashOfName({ bucket, key: 'Survey copy.zip' }));
+  assert.deepEqual(new Set(ofCopy.map(({ isAtHome }) => isAtHome)), new Set([false, true]));
   await assertOnlyUnusedFreed(team, ada, unused);
 });

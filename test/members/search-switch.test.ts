@@ -7,7 +7,6 @@ import type { ExportLine } from '../../main/exchange/backup/backup-line.ts';
 import { exportLines } from '../../main/exchange/backup/transfer-export.ts';
 import type { Command } from '../../p2p/index.ts';
 import { TIMEOUT } from '../patience.ts';
-import { loadRelease } from './releases.ts';
 import { type Device, formTeam, type VirtualTeam } from './virtual-team.ts';
 
 const TYPES: Record<string, string> = { md: 'text/markdown', png: 'image/png' };
@@ -175,27 +174,4 @@ test('a bucket without search, with more members than copies', TIMEOUT, async (t
     for (const device of [ada, ben, cy])
       await untilFound(team, device, ['Home.md', 'deep/Draft.md', 'early.md'], { complete: true });
   });
-});
-
-// @needs history
-test('release 0.6 keeps the setting, and goes on searching', TIMEOUT, async (t) => {
-  const { team, ada, ben } = await formTeam(t, ['ada', 'ben'], { partitions: 8 });
-  const restart = async (release: Device['release']): Promise<void> => {
-    await ben.stop();
-    ben.release = release;
-    await ben.start();
-  };
-  await restart(await loadRelease('fcc70895'));
-  await team.until(() => ada.call('setBucket', { bucket: 'kv', search: false }));
-  await team.until(() => write(ada, 'kv/a.md', 'walnut'));
-  await untilFound(team, ben, ['a.md'], { complete: true });
-  await team.until(async () => {
-    await ben.call('setBucket', { bucket: 'kv', historyDays: 7 });
-    assert.partialDeepStrictEqual(await ada.call('getBucket', { bucket: 'kv' }), { historyDays: 7, search: false });
-  });
-  await team.until(() => ada.call('repair', {}));
-  assert.deepEqual([(await ben.call('buckets', {})).buckets, ben.errors], [['kv'], []]);
-  await ada.stop();
-  await restart(undefined);
-  await untilFound(team, ben, [], OMITTED);
 });

@@ -23,14 +23,11 @@ async function save(device: Device, value: string, key = KEY, contentType = 'tex
 async function setUp(t: TestContext, { hasBirths = true, create = (one: Device) => save(one, `${one.name}\n`) } = {}) {
   const { team, ada, ben } = await formTeam(t, ['ada', 'ben'], { partitions: 8 });
   await ada.call('beginBucket', { bucket });
-  if (hasBirths) {
-    // The first deletion raises the team's level.
-    await save(ada, '', 'First');
-    await ada.call('deleteRecord', { bucket, key: 'First' });
-  }
   await team.pass(5_000);
   await team.separate([ben]);
+  team.writesBirths = hasBirths;
   for (const device of [ada, ben]) await create(device);
+  team.writesBirths = true;
   await team.heal();
   await team.pass(20_000);
 

@@ -282,15 +282,6 @@ test('a job is saved in a format that 0.8 leaves alone, and format 1 is still re
   assert.deepEqual(await lines(ada), []);
 });
 
-test('the window exports keys until every device can read codes', TIMEOUT, async (t) => {
-  const { ada, exported } = await titled(t);
-  const { activeSession, memberId } = ada.member.backend;
-  const behind = t.mock.method(activeSession.level, 'behind', () => [memberId]);
-  assert.match(await exported(), new RegExp(`\n${BOLT},Bolt,`));
-  behind.mock.restore();
-  assert.match(await exported(), /\nid:[\w-]+,Bolt,/);
-});
-
 test('an emptied checkbox of an export is empty, even if its whole column is', TIMEOUT, async (t) => {
   const { ada } = await alone(t);
   await take(ada, 'key,Done\nBolt,true\nNut,false');

@@ -6,7 +6,6 @@ import { readRule } from '../../main/data/expiry/rules.ts';
 import { Scan } from '../../main/data/expiry/scan.ts';
 import { storedRows } from '../../main/base/engine/every-key.ts';
 import { TIMEOUT } from '../patience.ts';
-import { loadRelease } from './releases.ts';
 import { type Device, formTeam } from './virtual-team.ts';
 
 const bucket = 'sessions';
@@ -165,31 +164,6 @@ test('the option is in a backup, ends with its rule, and does not allow last-wri
   await eve.call('createTeam', { name: 'Other', ...SMALL });
   await eve.call('restoreBackup', { file });
   assert.deepEqual(await eve.call('expiry', { bucket }), { ...rule, paused: 'imported' });
-});
-
-// @tier ci
-// @needs history
-test('a member of 0.8 keeps the rule, and a rule that it sets lacks the option', TIMEOUT, async (t) => {
-  const released = await loadRelease('3da84f3d');
-  const { team, ada, ben } = await formTeam(t, ['ada', 'ben'], SMALL);
-  await ben.stop();
-  ben.release = released;
-  await ben.start();
-  const rule = { bucket, afterS: 10 };
-  const waitForPlainRule = (device: Device) =>
-    team.until(async () => assert.deepEqual(await device.call('expiry', { bucket }), rule));
-  for (const removesFirst of [false, true]) {
-    await team.until(() => ada.call('setExpiry', { ...rule, siblings: true }));
-    await waitForPlainRule(ben);
-    for (const until of [0, 1]) await put(ben, 'a', until);
-    await team.until(async () => assert.deepEqual(await keysOn(ben), []));
-    if (removesFirst) await ben.call('removeExpiry', { bucket });
-    await ben.call('setExpiry', rule);
-    await waitForPlainRule(ada);
-  }
-  for (const until of [0, 1]) await put(ben, 'b', until);
-  await team.pass(20_000);
-  assert.deepEqual(await keysOn(ada), ['b']);
 });
 
 // @tier ci

@@ -16,7 +16,7 @@ export const WIFI: LinkShape = { bytesPerSecond: MB / 4, delayMs: 50, queueMs: 6
 export async function formOffice(t: TestContext, others: readonly string[] = [], options: TeamOptions = {}) {
   const { team, ada, ben, laptop } = await formTeam(t, ['ada', 'ben', 'laptop', ...others] as const, options);
   await ada!.call('beginBucket', { bucket: BUCKET });
-  // The first file and the first move raise the team's level and set up their buckets.
+  // The first file and the first move set up their buckets.
   await upload(team, ada!, 'First.bin', 1.1 * MB);
   await ada!.call('move', { from: { bucket: BUCKET, key: 'First.bin' }, to: { bucket: BUCKET, key: 'Old.bin' } });
   await team.pass(35_000);

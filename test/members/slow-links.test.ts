@@ -11,7 +11,6 @@ import { freeKey } from '../../renderer/client/free-key.ts';
 import { readOrBegin } from '../../renderer/client/reading.ts';
 import { putWithFallback } from '../../renderer/client/writing.ts';
 import { TIMEOUT } from '../patience.ts';
-import { loadRelease } from './releases.ts';
 import { apiOf, BUCKET, bytesOf, formOffice, MB, startUpload, timeOf, upload, WIFI } from './slow-laptop.ts';
 import type { Device, VirtualTeam } from './virtual-team.ts';
 
@@ -297,24 +296,6 @@ test('a laptop whose connections are reset does not receive its own parts', TIME
   await team.pass(35_000);
   assert.ok(link.down.carriedBytes < 0.3 * MB, `${link.down.carriedBytes} bytes received`);
   await team.until(async () => assert.equal(await leastCopies(team, ada, 'Scan.bin'), 3));
-});
-
-// @needs history
-test('a slow laptop of release 0.5 delays no desk, and both get their files', TIMEOUT, async (t) => {
-  const released = await loadRelease('b5f3b76e');
-  const { team, ada, laptop } = await formOffice(t);
-  await laptop.stop();
-  laptop.release = released;
-  await laptop.start();
-  await team.pass(35_000);
-  const wiredMs = await timeOf(team, () => startUpload(ada, 'Wired.bin', 4 * MB));
-  team.network.shape('laptop', WIFI);
-  await team.pass(5_000);
-  assert.ok((await timeOf(team, () => startUpload(ada, 'Film.bin', 4 * MB))) <= 2 * wiredMs);
-  assert.ok((await timeOf(team, () => save(apiOf(ada), { bucket: BUCKET, key: 'New.md' }, 'new'))) < WIRED_MS);
-  await team.run(UPLOADS.stream(laptop, 'Scan.bin', 2 * MB));
-  for (const key of ['Film.bin', 'Scan.bin'])
-    await team.until(async () => assert.equal(await leastCopies(team, ada, key), 3));
 });
 
 test('a new page replaces no value that only a slow owner has, if the last writer wins', TIMEOUT, async (t) => {

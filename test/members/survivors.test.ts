@@ -3,8 +3,8 @@ import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
 import { DAY_MS } from '../../main/shared/time-of-day.ts';
 import { decodeMessage } from '../../p2p/wire/codec.ts';
-import { loadRelease } from './releases.ts';
-import { type Device, formTeam, type Release } from './virtual-team.ts';
+import { unpackTeam } from './released-devices.ts';
+import { type Device, formTeam } from './virtual-team.ts';
 
 const bucket = 'shop';
 const CONFIG = { gossipIntervalMs: 10_000, suspectAfterMs: 50_000, downAfterMs: 100_000 };
@@ -59,9 +59,8 @@ async function setUp(t: TestContext, merging: 'auto' | 'people' = 'auto') {
   return { team, ada, ben, cleo, meet, meetWithoutHistory };
 }
 
-async function restart(device: Device, release?: Release): Promise<void> {
+async function restart(device: Device): Promise<void> {
   await device.stop();
-  device.release = release;
   await device.start();
 }
 
@@ -251,33 +250,12 @@ test('a bucket that people merge recovers nothing', async (t) => {
 });
 
 // @tier ci
-// @needs history
 test('a note that 0.7 has settled is not reopened', async (t) => {
-  const released = await loadRelease('b900e349');
-  const { ada, ben, cleo, meet } = await setUp(t);
-  for (const device of [ada, ben]) await restart(device, released);
-  await save(ada, 'ash red');
-  await remove(ada);
-  await save(ada, 'new');
-  await rename(ben);
-  assert.deepEqual(await meet(ada, ben), { M: ['oak red'], N: ['new'] });
-  for (const device of [ada, ben]) await restart(device);
-  await save(cleo, 'oak blue');
-  assert.deepEqual(await meet(ada, ben, cleo), { M: ['oak blue'], N: ['new'] });
-});
-
-// @tier ci
-// @needs history
-test('a member of 0.7 keeps a recovered sibling, and nobody writes it again', async (t) => {
-  const released = await loadRelease('b900e349');
-  const { team, ada, ben, cleo, meet } = await setUp(t);
-  await restart(cleo, released);
-  await save(ada, 'ash red');
-  await remove(ada);
-  await save(ben, 'elm red');
-  assert.deepEqual(await meet(ada, ben, cleo), { N: ['-', 'ash red', 'elm red'] });
-  const { context } = await read(cleo, 'N');
-  team.clock.jump(DAY_MS);
-  await meet(ada, ben, cleo);
-  assert.equal((await read(cleo, 'N')).context, context);
+  // Ada changed "oak" to "ash", deleted N and created it again. Ben renamed N to M. They met, and M is "oak red".
+  const team = await unpackTeam(t, 'settled-b900e349', ['ada', 'ben', 'cleo']);
+  await save(await team.open('cleo'), 'oak blue');
+  for (const name of ['ada', 'ben']) await team.open(name);
+  await team.pass(60_000);
+  for (const device of team.devices)
+    assert.deepEqual([await notesAt(device), device.errors], [{ M: ['oak blue'], N: ['new'] }, []]);
 });

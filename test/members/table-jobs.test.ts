@@ -6,7 +6,7 @@ import { PLAIN_FILES } from '../../main/base/runtime/data-files.ts';
 import type { Job, KeyName, Params, RecordChange } from '../../main/contract/index.ts';
 import { Steps } from '../../main/data/undo/steps.ts';
 import { TIMEOUT } from '../patience.ts';
-import { loadRelease } from './releases.ts';
+import { unpackTeam } from './released-devices.ts';
 import { type Device, formTeam, type VirtualTeam } from './virtual-team.ts';
 import { openKeys } from '../../main/base/engine/keys.ts';
 
@@ -275,33 +275,11 @@ test('a killed bulk merge and its killed undo both continue, and the base return
 });
 
 // @tier ci
-// @needs history
 test('a bulk merge, kept rows and a restore that 0.6 has journalled can be undone', TIMEOUT, async (t) => {
-  const { ada } = await formTeam(t, ['ada']);
-  const current = ada.release;
-  async function restart(release: typeof current): Promise<void> {
-    await ada.stop();
-    ada.release = release;
-    await ada.start();
-  }
-  await restart(await loadRelease('fcc70895'));
-  const { record } = await conflictAt(ada, { bucket, key: 'merged' });
-  const merge = await ada.call('startTableChange', { bucket, records: [record] });
-  await ada.call('awaitJob', { id: merge.id });
-  const name = { bucket, key: 'kept' };
-  for (const value of APART) await ada.call('put', { ...name, ...JSON_VALUE, value });
-  const [dot = '', ...others] = (await ada.call('get', name)).siblings.map((sibling) => sibling.dot);
-  const { job } = await ada.call('keepBoth', { ...name, dot, others });
-  const restore = { id: (await ada.call('openBackupRestore', { name: 'backup.jsonl' })).id };
-  const line = `${JSON.stringify({ bucket, key: 'restored', value: 'text' })}\n`;
-  await ada.call('uploadBackup', { ...restore, bytes: Buffer.from(line).toString('base64') });
-  await ada.call('previewBackupRestore', { ...restore, bringBack: false });
-  await ada.call('awaitJob', restore);
-  await ada.call('runBackupRestore', restore);
-  await ada.call('awaitJob', restore);
-  assert.deepEqual(await versions(ada, 'restored'), ['text']);
-  await restart(current);
-  for (const id of [merge.id, job, restore.id]) {
+  const team = await unpackTeam(t, 'undoable-fcc70895', ['ada']);
+  const ada = await team.open('ada');
+  assert.deepEqual([await versions(ada, 'merged'), await versions(ada, 'restored')], [[MERGED], ['text']]);
+  for (const id of ['b887ec9281f58ff6', '0d4d7da115cb3033', '3aa23675a43b7a51']) {
     await ada.call('undoJob', { id });
     assert.partialDeepStrictEqual(await ada.call('awaitJob', { id }), { state: 'undone', failed: 0 });
   }

@@ -7,7 +7,6 @@ import { Database } from '../../storage/level/database.ts';
 import { soon } from '../cluster/harness/member-harness.ts';
 import { TIMEOUT } from '../patience.ts';
 import { withDiskStores } from './disk-stores.ts';
-import { loadRelease } from './releases.ts';
 import { type Device, formTeam } from './virtual-team.ts';
 
 const bucket = 'shop';
@@ -48,7 +47,6 @@ test('CQ-173 the Trash and a list read no live, deleted or emptied key that they
       await team.run(Promise.all(Array.from({ length: 20 }, (_, at) => write(`${prefix}${from + at}`))));
   };
   await ada.call('beginBucket', { bucket });
-  await team.until(async () => assert.ok(await team.run(ada.member.backend.activeSession.level.reach('origins'))));
   await cleo.stop();
   await team.pass(30_000);
   for (const prefix of ['kept/', 'old/']) await forAll(prefix, save);
@@ -104,32 +102,4 @@ test('Disk space reads no row beyond the first page of a folder', TIMEOUT, async
     assert.deepEqual(await filesOf(device), ['a.png', 'z.png']);
     assert.ok(rows.size < KEYS_LIMIT_MAX + KEYS / 2, `the request read ${rows.size} keys`);
   }
-});
-
-// @needs history
-test('CQ-172 lists, the Trash and Disk space are whole beside a member of 0.5', TIMEOUT, async (t) => {
-  const release = await loadRelease('b5f3b76e');
-  const { team, ada, ben } = await formTeam(t, ['ada', 'ben']);
-  await ben.stop();
-  ben.release = release;
-  await ben.start();
-  await team.pass(30_000);
-  const keys = Array.from({ length: 100 }, (_, index) => `k${100 + index}`);
-  for (const key of keys)
-    await ada.call('put', { bucket, key, value: 'text', encoding: 'utf8', contentType: 'text/plain' });
-  for (const key of keys.slice(0, -1)) await ada.call('deleteRecord', { bucket, key });
-  for (const key of [...keys, 'z.png']) {
-    const contentType = key === 'z.png' ? 'image/png' : 'text/plain';
-    await ada.call('put', { bucket: 'files', key, value: 'text', encoding: 'utf8', contentType });
-  }
-  for (const device of [ada, ben, ada]) {
-    assert.deepEqual(await filesOf(device), ['z.png']);
-    const page = await device.call('keys', { bucket, limit: 70 });
-    assert.deepEqual(
-      [page.keys.map(({ key }) => key), page.partial, page.maybeStale],
-      [['k199'], undefined, undefined],
-    );
-    assert.equal((await device.call('trashItems', { bucket })).items.length, 99);
-  }
-  assert.deepEqual(ben.errors, []);
 });

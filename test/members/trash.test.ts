@@ -23,8 +23,7 @@ async function save(device: Device, key: string, ...values: readonly string[]): 
 async function setUp(t: TestContext, { hasOrigins = true } = {}) {
   const { team, ada, ben } = await formTeam(t, ['ada', 'ben']);
   await ada.call('beginBucket', { bucket });
-  if (hasOrigins)
-    await team.until(async () => assert.ok(await team.run(ada.member.backend.activeSession.level.reach('origins'))));
+  team.writesBirths = hasOrigins;
 
   async function settle(): Promise<void> {
     await team.heal();
@@ -46,7 +45,7 @@ async function setUp(t: TestContext, { hasOrigins = true } = {}) {
 }
 
 for (const hasOrigins of [true, false]) {
-  const record = hasOrigins ? 'a record' : 'a record from before level 2';
+  const record = hasOrigins ? 'a record' : 'a record without a birth';
 
   test(`${record} whose title was reused is listed, and returns beside its successor`, TIMEOUT, async (t) => {
     const { ada, assertStored } = await setUp(t, { hasOrigins });
@@ -120,7 +119,6 @@ for (const hasOrigins of [true, false]) {
     const keys = ['Plan', 'Reused'];
     for (const key of keys) await save(ada, key, 'a1');
     await move(ada, 'Reused', 'Other');
-    // The first deletion takes the team to level 2.
     await remove(ada, 'Other');
     await save(ada, 'Reused', 'z1');
     await settle();
@@ -290,16 +288,13 @@ for (const first of [0, 1])
 for (const isUndeleted of [false, true])
   // @tier ci, portable
   test(
-    `a record that was put at a vacated key before level 2 is ${isUndeleted ? 'undeleted' : 'listed'} and erased`,
+    `a record that was put at a vacated key without a birth is ${isUndeleted ? 'undeleted' : 'listed'} and erased`,
     TIMEOUT,
     async (t) => {
       const { ada, settle, assertStored } = await setUp(t, { hasOrigins: false });
       await save(ada, 'Plan', 'a1');
       await move(ada, 'Plan', 'Goal');
-      // A move raises the team's level, unless a member has an older release.
-      const isAt = t.mock.method(ada.member.backend.activeSession.level, 'isAt', () => false);
       await ada.call('put', { ...PLAN, value: 'b1', ...TEXT });
-      isAt.mock.restore();
       await remove(ada, 'Plan');
       await save(ada, 'Plan', 'c1');
       await settle();
@@ -326,7 +321,6 @@ test('the Trash is marked while only an offline device has a bucket’s keys', T
   const [owner, other] = primaries[0] === (await ada.call('status', {})).memberId ? [ada, ben] : [ben, ada];
   await save(owner, 'Plan', 'text');
   await remove(owner, 'Plan');
-  await team.run(other.member.backend.activeSession.level.require('trash'));
   const whole = await other.call('trashContents', {});
   assert.deepEqual([whole.items, whole.partial, whole.maybeStale], [1, undefined, undefined]);
 

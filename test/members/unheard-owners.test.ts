@@ -17,8 +17,6 @@ import { CoveragePlan } from '../../p2p/listing/coverage-plan.ts';
 import { Replies } from '../../p2p/reads/replies.ts';
 import { decodeMessage } from '../../p2p/wire/codec.ts';
 import { TIMEOUT } from '../patience.ts';
-import { unpackTeam } from './released-devices.ts';
-import { loadRelease } from './releases.ts';
 import { type Device, formTeam, type VirtualTeam } from './virtual-team.ts';
 
 const NOTES = Array.from({ length: 10 }, (_, index) => `note-${index}`);
@@ -219,24 +217,4 @@ test('CQ-176 beside a dead joiner, expiry reads the notes and takes the unlinked
     assert.equal(await linkedPictures(team, ben), undefined);
   });
   await assertOnlyLooseExpires(ben);
-});
-
-// @tier full
-// @needs history
-test('CQ-174 members of 0.7 and 0.8 can list through a provisional owner', TIMEOUT, async (t) => {
-  const team = await unpackTeam(t, 'provisional-3da84f3d', ['ada', 'eve']);
-  team.network.loses = isRepair;
-  const [eve, ada] = [await team.open('eve'), await team.open('ada')];
-  const listOf = async (device: Device) => {
-    const { keys, partial } = await device.call('keys', { bucket: 'shop' });
-    return [keys.length, partial];
-  };
-  for (const commit of ['3da84f3d', 'b900e349']) {
-    await ada.stop();
-    ada.release = await loadRelease(commit);
-    await ada.start();
-    await team.pass(5_000);
-    for (const device of [ada, eve]) assert.deepEqual(await listOf(device), [20, undefined]);
-  }
-  assert.deepEqual([...ada.errors, ...eve.errors], []);
 });

@@ -16,15 +16,17 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 import { generateKeyPairFromSeed, privateKeyToProtobuf } from '@libp2p/crypto/keys';
 import { parseStartOptions } from '../../main/base/device/options.ts';
 import { isReader } from '../../main/base/engine/access.ts';
-import type { DeviceKey, Parts } from '../../main/base/engine/engine.ts';
+import type { DeviceKey, Engine, Parts } from '../../main/base/engine/engine.ts';
 import type { Log } from '../../main/base/runtime/scope.ts';
 import type { ApiEvent, CallName, Params, Result } from '../../main/contract/index.ts';
+import { arrivalMark, arrivalsIn, isBirth } from '../../main/data/moves/record/marks.ts';
 import type { Teams } from '../../main/exchange/other-teams/calls.ts';
 import { type Copies, startCopies } from '../../main/exchange/other-teams/copies.ts';
 import type { TeamDispatches } from '../../main/server/api/team-dispatch.ts';
 import { openMember } from '../../main/server/member/member.ts';
 import { partsWith } from '../../main/server/member/parts.ts';
-import { DEFAULT_CONFIG, type NodeConfig, type Store } from '../../p2p/index.ts';
+import { DEFAULT_CONFIG, difference, unionOf, withoutMarks } from '../../p2p/index.ts';
+import type { Command, NodeConfig, Store } from '../../p2p/index.ts';
 import { saveKeyCheck } from '../../storage/key-check.ts';
 import { PATIENCE_MS } from '../patience.ts';
 import { SeededRandom } from '../sim/world/random.ts';
@@ -67,6 +69,8 @@ export class VirtualTeam {
   readonly network = new MemoryNetwork(this.clock);
   readonly dir = mkdtempSync(join(tmpdir(), 'ringleaf-team-'));
   readonly devices: Device[] = [];
+  /** While this is false, a put without a context gets no birth, like the records that releases before 0.4 stored. */
+  writesBirths = true;
   readonly #disks = new MemoryDisks(() => this.clock.wallMs());
   readonly #testName: string;
   readonly #config: TeamOptions['config'];
@@ -137,6 +141,14 @@ export class VirtualTeam {
           cpSync(join(from, 'disk'), join(to, 'disk'));
           saveKeyCheck(to, toKey?.check);
         },
+      },
+      openMembership: async (init) => {
+        const membership = await real.openMembership(init);
+        const { execute } = membership.engine;
+        Object.assign<Engine, Partial<Engine>>(membership.engine, {
+          execute: (command) => execute(this.writesBirths ? command : withoutBirth(command)),
+        });
+        return membership;
       },
       probeEncryption: async () => ({ state: 'unknown', system: null }),
       openKey: (...args) => trackUnlisted(openKey(...args)).then((key) => this.#tracking(key)),
@@ -247,6 +259,13 @@ export class VirtualTeam {
       close: () => trackUnlisted(real.close()),
     });
   }
+}
+
+function withoutBirth(command: Command): Command {
+  if (command.kind !== 'put' || command.past === undefined) return command;
+  const { context = '', past } = command;
+  if (context !== '' || withoutMarks(past).upper.size > 0) return command;
+  return { ...command, past: difference(past, unionOf(arrivalsIn(past).filter(isBirth).map(arrivalMark))) };
 }
 
 /** Sleeps until the event loop has handled an event. An unreferenced immediate lets the loop block for I/O first. */

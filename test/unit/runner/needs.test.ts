@@ -97,13 +97,16 @@ test('a test that uses an undeclared need fails', async () => {
 
 // @tier ci, portable
 test('a machine without git passes, unless --provide is given', () => {
-  const file = 'test/members/view-settings.test.ts';
+  const file = 'test/cluster/releases/rolling-upgrade.test.ts';
   const env = { SystemRoot: process.env['SystemRoot'], PATH: dir };
   const run = (...options: readonly string[]) =>
     spawnSync(process.execPath, [join(ROOT, 'test/run.ts'), file, ...options], { env, encoding: 'utf8' });
   const plain = run();
   assert.equal(plain.status, 0, plain.stderr);
-  assert.match(plain.stdout, /Tests with earlier releases: git.* cannot be found\.\n {4}test\/members\/view-settings/);
+  assert.match(
+    plain.stdout,
+    /Tests with earlier releases: git.* cannot be found\.\n {4}test\/cluster\/releases\/rolling-upgrade/,
+  );
   const strict = run('--provide');
   assert.equal(strict.status, 1);
   assert.match(strict.stdout, /every selected test must run/);

@@ -73,10 +73,10 @@ export async function indexedStore(t: TestContext, open: (dir: string) => Promis
       });
       assert.deepEqual(missing, []);
     },
-    async reopen({ as = open, whileClosed = (): Promise<unknown> => Promise.resolve() } = {}): Promise<void> {
+    async reopen({ whileClosed = (): Promise<unknown> => Promise.resolve() } = {}): Promise<void> {
       await store.close();
       await whileClosed();
-      store = await as(dir);
+      store = await open(dir);
     },
   };
 }

@@ -1,11 +1,9 @@
-// @tier full: six whole members of two releases
-// @needs history
-/** Absences and returns in a team that is half upgraded. */
+// @tier full: six whole members
+/** Half of a team is away for a week, and returns. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { keyRef } from '../../p2p/ring/position.ts';
 import { TIMEOUT } from '../patience.ts';
-import { loadRelease } from './releases.ts';
 import { formTeam } from './virtual-team.ts';
 
 const PARTITIONS = 16;
@@ -13,16 +11,10 @@ const HOUR_MS = 3_600_000;
 const KEYS = Array.from({ length: 20 }, (_, index) => `k${index}`);
 const bucket = 'shared';
 
-test('SB-9 AE-46 beside 0.7, a holiday is calm and everybody catches up', TIMEOUT, async (t) => {
-  const released = await loadRelease('b900e349');
+test('SB-9 AE-46 a holiday is calm and everybody catches up', TIMEOUT, async (t) => {
   const names = ['ada', 'ben', 'cleo', 'dan', 'eve', 'fay'] as const;
-  const { team, ada, ben, cleo, dan, eve, fay } = await formTeam(t, names, { partitions: PARTITIONS });
+  const { team, ada, cleo, dan, eve, fay } = await formTeam(t, names, { partitions: PARTITIONS });
   await ada.call('beginBucket', { bucket });
-  for (const device of [ben, dan]) {
-    await device.stop();
-    device.release = released;
-    await device.start();
-  }
   await team.pass(5_000);
   for (const device of [dan, eve, fay]) await device.stop();
   await team.pass(5_000);

@@ -1,9 +1,7 @@
 // @tier ci
-// @needs history
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { TIMEOUT } from '../patience.ts';
-import { loadRelease } from './releases.ts';
 import { type Device, formTeam } from './virtual-team.ts';
 
 const bucket = 'workshop';
@@ -32,8 +30,7 @@ async function save(device: Device, side?: 0 | 1): Promise<void> {
   }
 }
 
-test('members ask about a doubled name or broken JSON, and converge on the merge of 0.8', TIMEOUT, async (t) => {
-  const released = await loadRelease('3da84f3d');
+test('members ask about a doubled name or broken JSON', TIMEOUT, async (t) => {
   const { team, ada, ben } = await formTeam(t, ['ada', 'ben']);
   await ada.call('beginBucket', { bucket });
   await save(ada);
@@ -44,21 +41,5 @@ test('members ask about a doubled name or broken JSON, and converge on the merge
   await team.heal();
   await team.pass(60_000);
   for (const { key } of FILES) assert.equal((await read(ada, key)).siblings.length, 2, key);
-
-  await ben.stop();
-  ben.release = released;
-  await ben.start();
-  await team.until(async () => {
-    for (const { key, lines } of FILES) {
-      const [own, other] = [await read(ada, key), await read(ben, key)].map(({ siblings }) =>
-        siblings.map(({ value }) => value),
-      );
-      assert.deepEqual(own, other);
-      assert.deepEqual(
-        own?.map((value) => lines.every((line) => value?.includes(line))),
-        [true],
-      );
-    }
-  });
   assert.deepEqual([ada.errors, ben.errors], [[], []]);
 });
