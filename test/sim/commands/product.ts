@@ -35,10 +35,6 @@ export async function main(args: readonly string[]): Promise<number> {
     console.error(`--mix takes ${Object.keys(MIXES).join(' or ')}`);
     return 1;
   }
-  if (partitioned && mix === 'older') {
-    console.error('--partitioned cannot be combined with --mix older');
-    return 1;
-  }
   const lists = steps?.map((text) => ({ steps: parseSteps(text) })) ?? [{}];
   const only = values.only?.split(',');
   const plans = seeds.flatMap((seed) =>

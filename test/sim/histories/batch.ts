@@ -46,7 +46,7 @@ export async function playBatch(batch: Batch): Promise<Report> {
   const world = new World(SEED_STEP * batch.seed, false);
   const logged = () => world.devices.flatMap(({ name, errors }) => errors.map((error) => `${name} logged: ${error}`));
   try {
-    await world.open(false);
+    await world.open();
     const outcomes = await world.team.run(play(world, batch), RUN_MS_MAX);
     return { batch, outcomes, errors: logged() };
   } catch (error) {

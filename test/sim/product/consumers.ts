@@ -16,7 +16,7 @@ export class Consumers {
 
   /** Applies the new changes, and demands that each copy equals its device's keys. The members must be idle. */
   async check(devices: readonly Device[]): Promise<void> {
-    for (const device of devices.filter(({ isRunning, release }) => isRunning && release === undefined)) {
+    for (const device of devices.filter(({ isRunning }) => isRunning)) {
       const stored = await hashesIn(device.store);
       try {
         const { hashes } = await this.#follow(device, stored);

@@ -1,4 +1,4 @@
-/** Operations that add, update and remove devices, or let time pass between them. */
+/** Operations that add and remove devices, or let time pass between them. */
 import { demandSame } from './laws.ts';
 import type { Operation } from './operation.ts';
 import { userOf } from './people.ts';
@@ -7,29 +7,16 @@ import { apiOf, describe, viewOf } from './view.ts';
 import { NAMES } from './world.ts';
 
 const HANDOVER_MS = 60_000;
-/** An older release settles rivalries by its own rules. Its team must still agree, and lose nothing. */
-const MIXED_LAWS = ['agreement', 'kept', 'once', 'counts', 'errors'];
 
 export const DEVICE_OPERATIONS: Readonly<Record<string, Operation>> = {
   /** The founder invites a device, which then has all that the founder has. */
-  join: { weight: 2, run: (person) => join(person, false) },
-  /** A device with the code of the previous release joins. That is possible only before the team's level rises. */
-  'join-older': { weight: 0, run: (person) => join(person, true) },
-  update: {
-    weight: 0,
-    async run({ world, device }) {
-      await (device.release === undefined ? skip() : device.stop());
-      device.release = undefined;
-      await device.start();
-      await world.settle();
-    },
-  },
+  join: { weight: 2, run: join },
   /** Encrypts or decrypts the data folder, which changes nothing that people see. */
   convert: {
     weight: 1,
     isForAll: true,
     async run({ world, device }) {
-      if (!device.isRunning || device.release !== undefined) skip();
+      if (!device.isRunning) skip();
       const { enabled, obstacle } = await device.call('dataEncryption', {});
       await (obstacle === null ? device.setEncryption(!enabled) : skip());
       await world.settle();
@@ -60,15 +47,14 @@ export const DEVICE_OPERATIONS: Readonly<Record<string, Operation>> = {
   },
 };
 
-async function join({ world }: Person, isOlder: boolean): Promise<void> {
+async function join({ world }: Person): Promise<void> {
   const names = world.isPartitioned ? [...NAMES, 'fay'] : NAMES;
   const name = names.find((one) => world.team.devices.every((device) => device.name !== one)) ?? skip();
   const founder = world.devices[0]!;
-  if (!founder.isRunning || (isOlder && founder.member.backend.activeSession.level.isAt('acts'))) skip();
-  const device = await world.add(name, isOlder);
+  if (!founder.isRunning) skip();
+  const device = await world.add(name);
   const { invite } = await apiOf(founder).invite({});
   await apiOf(device).join({ invite });
-  if (isOlder) world.laws = MIXED_LAWS;
   if (world.names.size > 0) {
     const person = world.names.get(userOf(device)) ?? userOf(device);
     await apiOf(device).rename({ person });

@@ -7,7 +7,6 @@ import { parseSteps } from './step.ts';
 import { replayOf, runPlans } from './workers.ts';
 
 // @tier ci
-// @needs history
 test('operations have their predicted outcomes', async (t) => {
   const plans = Object.values(EXAMPLES).map((steps) => ({ seed: 1, steps: parseSteps(steps) }));
   const runs: Run[] = [];

@@ -47,10 +47,6 @@ export const EXAMPLES: Readonly<Record<string, string>> = {
     '4 ada create shop/N4.md; 5 ben separate; 6 ada create shop/X.md; 7 ben create-at-same shop/X.md; 8 ada heal; 9 ada keep-one t7',
   'an edit follows the move of a removed device to a new one':
     '4 ada create shop/N4.md; 5 ben separate; 6 cleo move t4 shop/A.md; 7 ben edit t4; 8 ada join; 9 cleo remove-device; 10 dan edit t4',
-  'rival moves of two releases keep both edits':
-    '1 ada join-older; 4 ada create shop/N4.md; 5 cleo separate; 6 ada move t4 shop/A.md; 7 cleo move t4 shop/B.md; 8 cleo edit t4; 9 ada edit t4; 10 ada heal; 11 cleo update; 12 cleo move t4 shop/C.md',
-  'equal resolutions are joined beside an older release':
-    '1 ada join-older; 4 ada create shop/N4.md; 5 ben separate; 6 ada reword t4; 7 ben reword t4; 8 ada heal; 9 ben separate; 11 ada choose-first t4; 12 ben choose-first t4; 14 ada heal; 15 cleo edit t4',
   'a large file outlives the history of its former key':
     '4 ada upload shop/a/N4.png; 5 ben separate; 6 ada delete t4; 7 ben move t4 shop/A.png; 8 ada empty-trash; 9 ada collect',
   'an import is undone after its device was encrypted, and has crashed':

@@ -45,7 +45,7 @@ const NEEDLESS_CONFLICTS: Limits = {
   },
   'sibling-without-birth': {
     description:
-      'A record from before level 2 that was never moved or undeleted stays a sibling of a record that it meets at its key.',
+      'A record without a birth that was never moved or undeleted stays a sibling of a record that it meets at its key.',
   },
   'opposite-joins': {
     description:
@@ -114,11 +114,11 @@ const REPLACED_RECORDS: Limits = {
   },
   'retried-creation-doubled': {
     description:
-      'A record from before level 2 can appear twice if two members stored its creation, and one moved it before they met.',
+      'A record without a birth can appear twice if two members stored its creation, and one moved it before they met.',
   },
   'doubled-without-birth': {
     description:
-      'A record from before level 2 can appear twice if it is renamed while, apart, it is deleted, another record takes and leaves its key, and it is undeleted.',
+      'A record without a birth can appear twice if it is renamed while, apart, it is deleted, another record takes and leaves its key, and it is undeleted.',
     replay: {
       law: 'once',
       seed: 1,

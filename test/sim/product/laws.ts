@@ -65,11 +65,10 @@ export const LAWS: Readonly<Record<string, (state: State) => Iterable<string> | 
       yield* differences(device.name, (await viewOf(apiOf(device))).map(describe), view.map(describe));
   },
 
-  *kept({ model, view, trash }) {
+  *kept({ model, view }) {
     for (const thing of model.things.keys()) {
-      const fate = model.fate(thing);
-      if (fate !== 'live' && fate !== 'recoverable') continue;
-      const items = [...view, ...(fate === 'recoverable' ? trash : [])].filter((item) => item.thing === thing);
+      if (model.fate(thing) !== 'live') continue;
+      const items = view.filter((item) => item.thing === thing);
       if (items.length === 0) yield `${thing} is lost`;
       for (const token of model.requiredTokens(thing))
         if (!items.some(({ content }) => content.tokens.includes(token))) yield `${thing} has lost ${token}`;
@@ -361,7 +360,7 @@ export async function checkAtRest(world: World): Promise<void> {
     const api = apiOf(device);
     const state = { world, model: world.model, api, view, trash: await trashOf(api) };
     const names = at === 0 ? Object.keys(LAWS) : PER_DEVICE_LAWS;
-    for (const name of names.filter((one) => world.laws?.includes(one) ?? true))
+    for (const name of names)
       for await (const message of LAWS[name]!(state))
         demand(false, name, () => (at === 0 ? message : `on ${device.name}, ${message}`));
   }

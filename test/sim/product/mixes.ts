@@ -93,21 +93,6 @@ export const MIXES: Readonly<Record<string, Readonly<Record<string, number>>>> =
     separate: 8,
     heal: 4,
   },
-  /** One device runs the previous release until it is updated. */
-  older: {
-    create: 1,
-    move: 10,
-    'move-to-same': 2,
-    'move-folder': 5,
-    edit: 8,
-    take: 3,
-    link: 2,
-    delete: 3,
-    'reuse-title': 1,
-    separate: 7,
-    heal: 2,
-    update: 1,
-  },
 };
 
 /** Lists each operation as often as its weight says. */

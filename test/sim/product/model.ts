@@ -84,8 +84,6 @@ export class Model {
   readonly secrets = new Set<string>();
   /** The last step in which history expired and tombstones were collected. */
   expiredAt = 0;
-  /** An older release keeps the team below level 3. */
-  isBelowActs = false;
 
   record(thing: string, event: Event): void {
     this.things.set(thing, [...this.events(thing), event]);
@@ -102,8 +100,8 @@ export class Model {
     for (const [thing, events] of this.things)
       if (events.some(isKnown)) known.things.set(thing, events.filter(isKnown));
     known.folderMoves.push(...this.folderMoves.filter((move) => isKnown(move) || this.torn.has(move.step)));
-    const { undone, torn, expiredAt, isBelowActs } = this;
-    return Object.assign(known, { undone, torn, expiredAt, isBelowActs });
+    const { undone, torn, expiredAt } = this;
+    return Object.assign(known, { undone, torn, expiredAt });
   }
 
   /** Whether the device may have received a part of an interrupted job that changed the thing. */
@@ -119,10 +117,9 @@ export class Model {
 
   /**
    * A deletion removes what it has seen, and beats a move of the folder. A departure to another team also beats a move
-   * of the thing. Below level 3, a thing that was edited, deleted and replaced at the same time is only `recoverable`:
-   * live or in the Trash.
+   * of the thing.
    */
-  fate(thing: string): 'live' | 'recoverable' | 'gone' | 'either' {
+  fate(thing: string): 'live' | 'gone' | 'either' {
     const ends = this.events(thing, 'delete', 'depart');
     const survivors = this.#unseenByDeletions(thing).filter(
       (event) => event.kind !== 'move' || !ends.some((end) => end.kind === 'depart' && areConcurrent(end, event)),
@@ -130,14 +127,8 @@ export class Model {
     const certain = survivors.filter(
       (event) => event.kind !== 'rewrite' && !(this.torn.has(event.step) && ends.some(({ step }) => step > event.step)),
     );
-    if (certain.length === 0) return survivors.length === 0 ? 'gone' : 'either';
-    const isLateEdit = (event: Event): boolean =>
-      ['write', 'count'].includes(event.kind) &&
-      ends.some((end) => areConcurrent(end, event) && this.#isSucceeded(thing, end));
-    if (!this.isBelowActs || !certain.every(isLateEdit)) return 'live';
-    const isErased = (edit: Event): boolean =>
-      edit.step < this.expiredAt || this.events(thing, 'purge').some((purge) => saw(purge, edit));
-    return certain.some(isErased) ? 'either' : 'recoverable';
+    if (certain.length > 0) return 'live';
+    return survivors.length === 0 ? 'gone' : 'either';
   }
 
   /** Whether somebody who had seen all that people did to the thing has emptied it from the Trash. */
@@ -257,7 +248,7 @@ export class Model {
    */
   counts(thing: string, isConflict: boolean): number[] {
     const versions = this.events(thing, ...ACTS);
-    const survivors = this.isBelowActs ? this.#unseenByDeletions(thing) : this.#unerased(thing);
+    const survivors = this.#unerased(thing);
     const stocktakings = this.events(thing, 'create', 'write', 'revive').filter(
       ({ before, after }) => before?.count !== after?.count,
     );
@@ -437,13 +428,6 @@ export class Model {
     for (const { from, to } of missed)
       for (const place of Array.from(places)) if (place.startsWith(from)) places.add(to + place.slice(from.length));
     return places;
-  }
-
-  /** Whether somebody has put another thing over this deletion. */
-  #isSucceeded(thing: string, end: Event): boolean {
-    return this.contenders(thing)
-      .flatMap((other) => this.events(other, 'create', 'move', 'carry', 'revive'))
-      .some((one) => titleOf(one.place) === titleOf(end.place) && (one.step === end.step || saw(one, end)));
   }
 
   #unseenByDeletions(thing: string, ends = this.events(thing, 'delete', 'depart')): Event[] {

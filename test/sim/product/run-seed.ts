@@ -2,7 +2,7 @@
 import { ApiError } from '../../../main/contract/api-error.ts';
 import { replaceRandomness } from '../../members/randomness.ts';
 import { SeededRandom } from '../world/random.ts';
-import { demand, Violation } from '../checkers/violation.ts';
+import { Violation } from '../checkers/violation.ts';
 import { ALL_OPERATIONS, TEXT_OPERATIONS } from './all-operations.ts';
 import { Choices } from './choices.ts';
 import { Consumers } from './consumers.ts';
@@ -48,7 +48,7 @@ export interface Run {
   };
 }
 
-/** The steps up to this one create things, before the team reaches the current level. */
+/** The steps up to this one create things without births, as releases before 0.4 did. */
 const OLD_STEPS = 3;
 const STEPS = 40;
 const DRAWS_MAX = 50;
@@ -67,7 +67,7 @@ async function runOnce(plan: Plan): Promise<Run> {
   const world = new World(seed, hasOpening(plan, 'limit-copies'));
   const steps: Step[] = [];
   try {
-    await world.open(hasOpening(plan, 'join-older'));
+    await world.open();
     await world.team.run(play(world, plan, steps), RUN_MS_MAX);
     return { seed, steps, exemptions: world.exemptions.counts() };
   } catch (error) {
@@ -84,9 +84,8 @@ async function runOnce(plan: Plan): Promise<Run> {
 }
 
 /** The operation of the first drawn step. */
-function openingOf({ partitioned, mix }: Plan): string {
-  if (partitioned === true) return 'limit-copies';
-  return mix === 'older' ? 'join-older' : 'create';
+function openingOf({ partitioned }: Plan): string {
+  return partitioned === true ? 'limit-copies' : 'create';
 }
 
 function hasOpening(plan: Plan, name: string): boolean {
@@ -100,7 +99,8 @@ async function play(world: World, plan: Plan, done: Step[]): Promise<void> {
   const operations = operationsOf(ALL_OPERATIONS, seed, mix, only);
   const consumers = new Consumers();
   for (let number = 1; number <= (steps?.at(-1)?.number ?? STEPS); number += 1) {
-    if (number === OLD_STEPS + 1) await raiseLevel(world);
+    if (number === OLD_STEPS + 1) await beginLwwBucket(world);
+    world.team.writesBirths = number > OLD_STEPS;
     const given = steps?.find((step) => step.number === number);
     const device = steps ? world.devices.find(({ name }) => name === given?.device) : random.pick(world.devices);
     if (device === undefined) continue;
@@ -132,13 +132,14 @@ async function play(world: World, plan: Plan, done: Step[]): Promise<void> {
     await consumers.check(world.devices);
     world.times.set(number, new Date(world.team.clock.wallMs() - 1).toISOString());
   }
+  world.team.writesBirths = true;
   await checkAtRest(world);
   await consumers.check(world.devices);
   if (law === undefined || law === 'backup') await checkBackup(world);
 }
 
-/** The first deletion raises the team's level. All devices learn of it before any are separated. */
-async function raiseLevel(world: World): Promise<void> {
+/** All devices learn of the bucket, and have the things without births, before any are separated. */
+async function beginLwwBucket(world: World): Promise<void> {
   const api = apiOf(world.devices[0]!);
   const name = { bucket: 'lww', key: 'first' };
   await api.beginBucket({ bucket: name.bucket });
@@ -146,14 +147,6 @@ async function raiseLevel(world: World): Promise<void> {
   await api.deleteRecord(name);
   await api.setBucket({ bucket: name.bucket, resolution: 'lww' });
   await world.settle();
-  world.model.isBelowActs = world.devices.some(({ release }) => release);
-  const feature = world.model.isBelowActs ? 'origins' : 'acts';
-  for (const device of world.devices)
-    demand(
-      device.member.backend.activeSession.level.isAt(feature),
-      'level',
-      () => `${device.name} cannot write ${feature}`,
-    );
 }
 
 function drawStep(operation: string, person: Person, random: SeededRandom): Step {

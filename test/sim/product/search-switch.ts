@@ -18,7 +18,7 @@ export const TURN_OFF_SEARCH: Operation = {
 
 /** Demands that the devices at rest agree on the switches, and turns every search on again. */
 export async function restoreSearch(world: World): Promise<void> {
-  const devices = world.devices.filter(({ release }) => release === undefined);
+  const { devices } = world;
   const sessions = devices.map(({ member }) => member.backend.activeSession);
   const views = sessions.map(({ switches }) => [...switches.off].sort());
   demand(new Set(views.map(String)).size === 1, 'search', () => `search is off in ${views.join(' or in ')}`);

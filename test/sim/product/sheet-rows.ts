@@ -51,8 +51,7 @@ export const SHEET_ROW_OPERATIONS: Readonly<Record<string, Operation>> = {
       const { place } = person.open(thing);
       const { bucket, key } = nameOf(place);
       const [heading = '', row = ''] = (await exportRow(person, place)).split('\r\n');
-      // Below level 3, a sheet has no ids.
-      if (!heading.includes('(Ringleaf') || row === '') skip();
+      if (row === '') skip();
       const title = `S${person.now.step}`;
       await importCsv(person, `${heading}\n${row.replace(/^[^,]*/, title)}\n`, { bucket });
       await person.review(() => undefined, {
@@ -67,7 +66,6 @@ export const SHEET_ROW_OPERATIONS: Readonly<Record<string, Operation>> = {
     async run(person, thing) {
       const { place } = person.open(thing);
       const csv = await exportRow(person, place);
-      // Below level 4, a sheet has no base.
       if (!csv.includes(',base1:')) skip();
       person.world.sheets.set(person.now.step, { ...person.now, thing, place, csv });
     },

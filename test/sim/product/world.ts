@@ -3,8 +3,7 @@ import { createHash } from 'node:crypto';
 import { generateKeyPairFromSeed } from '@libp2p/crypto/keys';
 import type { DeviceKey, Parts } from '../../../main/base/engine/engine.ts';
 import { identityOf } from '../../../p2p/libp2p/keys/identity.ts';
-import { loadRelease } from '../../members/releases.ts';
-import { type Device, formTeam, type Release, type VirtualTeam } from '../../members/virtual-team.ts';
+import { type Device, formTeam, type VirtualTeam } from '../../members/virtual-team.ts';
 import { fakeSigner } from '../world/fake-signer.ts';
 import { demand } from '../checkers/violation.ts';
 import { Exemptions } from './exemptions.ts';
@@ -26,8 +25,6 @@ const QUIET_MS = 18_000;
 const ROUNDS_MAX = 20;
 const MINUTE_MS = 60_000;
 const RETENTION_MS = 32 * 24 * 60 * MINUTE_MS;
-/** The commit of release 0.4. */
-const OLDER_RELEASE = 'd6e6b334';
 
 export interface Register {
   readonly read: (device: Device) => Promise<unknown>;
@@ -94,15 +91,12 @@ export class World {
   readonly registers = new Map<string, Register>();
   /** The things that are stored in parts. */
   readonly largeFiles = new Set<string>();
-  /** The laws that apply. Default: all. */
-  laws: readonly string[] | undefined;
   /** Called before a device stores a change of a key. */
   onWrite: ((device: string) => void) | undefined;
   readonly #seed: number;
   readonly #seen = new Map<Device, ReadonlySet<number>>();
   #groups: readonly (readonly Device[])[] = [];
   #writes = 0;
-  #older: Release | undefined;
   #close: (() => unknown) | undefined;
 
   constructor(seed: number, isPartitioned: boolean) {
@@ -110,12 +104,10 @@ export class World {
     this.#seed = seed;
   }
 
-  /** @param hasOlder Leaves room for a device with the older release. */
-  async open(hasOlder: boolean): Promise<void> {
-    if (hasOlder) this.#older = await loadRelease(OLDER_RELEASE);
+  async open(): Promise<void> {
     const after = (close: unknown): void => void (this.#close = close as () => unknown);
     const size = this.isPartitioned ? NAMES.length : [3, 3, 4, 5][this.#seed % 4]!;
-    const names = ['ada', ...NAMES.slice(1, size - Number(hasOlder))] as const;
+    const names = ['ada', ...NAMES.slice(1, size)] as const;
     const adapt = (parts: Parts, name: string): Parts => this.#adapt(parts, name);
     this.team = (await formTeam({ after }, names, { partitions: PARTITIONS, config: CONFIG, adapt })).team;
     this.devices = [...this.team.devices];
@@ -166,8 +158,8 @@ export class World {
   }
 
   /** Starts a device that reaches the founder, and is about to join. */
-  async add(name: string, isOlder: boolean): Promise<Device> {
-    const device = await this.team.add(name, isOlder ? this.#older : undefined);
+  async add(name: string): Promise<Device> {
+    const device = await this.team.add(name);
     this.devices = [...this.devices, device];
     await this.regroup([...this.#groups.find((group) => group.includes(this.devices[0]!))!, device]);
     return device;
