@@ -1,21 +1,11 @@
-// @tier full: runs an earlier release, which needs the git history
-// @needs history
-/** Runs batches on two real members and one of release 8983cfe2, which takes only single messages. */
+// @tier full
+/** Runs batches on three real members. */
 import assert from 'node:assert/strict';
-import { join } from 'node:path';
 import { after, test } from 'node:test';
 import type { BatchParams, BatchResult } from '../../../main/contract/index.ts';
 import { TIMEOUT } from '../../patience.ts';
-import { provideRelease } from '../../provide/release.ts';
-import {
-  removeDir,
-  soon,
-  startMember,
-  startTeam,
-  temporaryDir,
-  type RunningMember,
-} from '../harness/member-harness.ts';
-import { allSeeAll, answered } from '../harness/team-steps.ts';
+import { removeDir, soon, startTeam, temporaryDir, type RunningMember } from '../harness/member-harness.ts';
+import { answered } from '../harness/team-steps.ts';
 
 const KEYS = Array.from({ length: 200 }, (_, index) => `key-${index}`);
 const dir = await temporaryDir();
@@ -50,27 +40,21 @@ async function assertValues(member: RunningMember, query: string, round: string)
   );
 }
 
-test('QP-128 batches work with an earlier release, and with a member stopped', TIMEOUT, async () => {
-  const released = join(await provideRelease('8983cfe2'), 'main/ringleaf.js');
-  running.push(...(await startTeam(dir, 2)));
-  const [ada, ben] = running;
-  assert.ok(ada !== undefined && ben !== undefined);
-  const { invite } = (await ada.ask('POST', '/v1/invites')).json();
-  const old = await startMember(join(dir, 'old'), 'old', ['--join', invite], released);
-  running.push(old);
-  await allSeeAll(running);
+test('QP-128 batches work with all members, and with some stopped', TIMEOUT, async () => {
+  running.push(...(await startTeam(dir, 3)));
+  const [ada, ben, cleo] = running;
+  assert.ok(ada !== undefined && ben !== undefined && cleo !== undefined);
 
   const first = await batch(ada, '?w=all', { puts: putsOf('first') });
   assert.ok(first.puts.every(({ acks }) => acks === 3));
   await assertValues(ben, '?r=all', 'first');
 
-  // The quorum now needs the earlier release.
   await ben.stop();
   const second = await batch(ada, '', { puts: putsOf('second', first.puts) });
   await assertValues(ada, '', 'second');
-  assert.equal((await answered(() => old.ask('GET', '/v1/buckets/b/keys/key-7'))).text, 'second key-7');
+  assert.equal((await answered(() => cleo.ask('GET', '/v1/buckets/b/keys/key-7'))).text, 'second key-7');
 
-  await old.stop();
+  await cleo.stop();
   const puts = putsOf('third', second.puts);
   const refused = await batch(ada, '?timeoutMs=500', { puts }, 503);
   assert.ok(refused.puts.every((item) => 'code' in item && item.code === 'QUORUM_UNREACHABLE'));

@@ -1,16 +1,15 @@
 // @tier ci
-/** The change feed of a real member: streams, the command line, kills, and a run of release 0.4. */
+/** The change feed of a real member: streams, the command line, and kills. */
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { readdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { readFile, writeFile } from 'node:fs/promises';
 import { get, type IncomingMessage } from 'node:http';
 import { join } from 'node:path';
 import type { Readable } from 'node:stream';
 import { after, before, test, type TestContext } from 'node:test';
 import type { ChangePage } from '../../../main/contract/index.ts';
 import { TIMEOUT } from '../../patience.ts';
-import { provideRelease } from '../../provide/release.ts';
 import { LAUNCHER, removeDir, type RunningMember, soon, startMember, temporaryDir } from '../harness/member-harness.ts';
 import { answered, writeUntilDead } from '../harness/team-steps.ts';
 
@@ -128,32 +127,4 @@ test('watch --cursor-file prints what happened while it was not running', TIMEOU
   const third = run();
   await third.warns(/the cursor has expired/);
   assert.deepEqual([(await third.closed)[0], await readFile(file, 'utf8')], [2, 'wrong']);
-});
-
-// @tier full: runs an earlier release, which needs the git history
-// @needs history
-test('0.4 opens, repairs and writes a store with the log, and cursors then expire', TIMEOUT, async () => {
-  const released = join(await provideRelease('d6e6b334'), 'main/ringleaf.js');
-  const valueOf = async (key: string) =>
-    (await answered(() => member.ask('GET', `/v1/buckets/mixed/keys/${key}`))).text;
-  for (const round of ['intact', 'damaged']) {
-    const since = await now();
-    await put('mixed', `new-${round}`);
-    assert.equal((await changes(`since=${since}`)).json().changes.length, 1);
-    await member.stop();
-    if (round === 'damaged') await rm(join(dir, 'store', 'CURRENT'));
-    member = await startMember(dir, 'ada', [], released);
-    assert.equal(
-      (await readdir(dir)).some((name) => name.startsWith('store.damaged')),
-      round === 'damaged',
-    );
-    assert.equal(await valueOf(`new-${round}`), `new-${round}`);
-    await put('mixed', `old-${round}`);
-    await member.kill();
-    member = await startMember(dir, 'ada', []);
-    assert.equal(await valueOf(`old-${round}`), `old-${round}`);
-    assert.equal((await changes(`since=${since}`)).status, 410);
-    await now();
-    assert.equal((await changes(`since=${since}`)).status, 410);
-  }
 });

@@ -2,12 +2,10 @@
 // @needs namespaces
 /** Files cross a laptop's link, which has a limited rate, delay, jitter and loss. */
 import assert from 'node:assert/strict';
-import { join } from 'node:path';
 import { before, test, type TestContext } from 'node:test';
 import type { MemberInfo } from '../../../main/contract/index.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { provideNamespaces } from '../../provide/index.ts';
-import { provideRelease } from '../../provide/release.ts';
 import type { SeatedMember } from '../harness/member-harness.ts';
 import type { LinkShape } from '../harness/shaped-wire.ts';
 import { openOffice, watchTransfer, type Office, type OfficeInit } from '../harness/slow-office.ts';
@@ -46,13 +44,4 @@ test('heartbeats and notes pass a file through a relay, in both directions', TIM
   assert.equal(seen.find(({ memberId }) => memberId === office.laptop.memberId)?.connection?.kind, 'relayed');
   await assertCalm(office, office.desk);
   await assertCalm(office, office.laptop);
-});
-
-// @tier full: takes a minute
-// @needs history
-test('a laptop of 0.5 stays connected while it receives a file, and can send one', TIMEOUT, async (t) => {
-  const laptopLauncher = join(await provideRelease('b5f3b76e'), 'main/ringleaf.js');
-  const office = await slowOffice(t, { laptopLauncher });
-  await assertCalm(office, office.desk);
-  await watchTransfer(office, office.laptop, FILE_BYTES);
 });

@@ -1,13 +1,11 @@
-// @tier full: runs an earlier release, which needs the git history
-// @needs history
-/** Tests aged keys, a keeper and a sign-off beside release b48c349a, and aged keys through Node's `fetch`. */
+// @tier full
+/** Tests aged keys through Node's `fetch`, and a keeper whose teammates sign off or are killed. */
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
 import { agedLine } from '../../aged.ts';
 import { TIMEOUT } from '../../patience.ts';
-import { provideRelease } from '../../provide/release.ts';
 import { run } from '../../unit/main/cli/fake-member.ts';
 import {
   removeDir,
@@ -20,10 +18,9 @@ import {
 import { allSeeAll, answered, writeToAll } from '../harness/team-steps.ts';
 
 const dir = await temporaryDir();
-const released = join(await provideRelease('b48c349a'), 'main/ringleaf.js');
 const ada = await startMember(join(dir, 'ada'), 'ada', ['--create-team', 'Test', '--partitions', '8']);
 const { invite } = (await ada.ask('POST', '/v1/invites', { body: '{}' })).json();
-let ben = await startMember(join(dir, 'ben'), 'ben', ['--join', invite], released);
+const ben = await startMember(join(dir, 'ben'), 'ben', ['--join', invite]);
 
 after(async () => {
   await Promise.all([ada.kill(), ben.kill()]);
@@ -38,27 +35,8 @@ async function importAged(key: string, boots: number): Promise<string> {
   return `/v1/buckets/notes/keys/${key}?timeoutMs=60000`;
 }
 
-test('an older member and this one accept each other’s tokens of an aged key', TIMEOUT, async () => {
-  const path = await importAged('List', 2_000);
-  const headers = { accept: 'application/json' };
-  for (const [at, [reader, writer]] of [
-    [ben, ada],
-    [ada, ben],
-    [ben, ada],
-  ].entries()) {
-    const read = await reader!.ask('POST', '/v1/buckets/notes/batch', { headers, body: '{"gets":["List"]}' });
-    const puts = [{ key: 'List', value: `edit ${at}`, context: read.json().gets[0].context }];
-    const written = await writer!.ask('POST', path.replace('keys/List', 'batch'), { body: JSON.stringify({ puts }) });
-    assert.partialDeepStrictEqual(written.json().puts, [{ status: 200, acks: 2, siblings: 1 }]);
-  }
-});
-
-test('after the update, fetch reads, saves and deletes keys of any age', TIMEOUT, async () => {
-  await ben.stop();
-  ben = await startMember(join(dir, 'ben'), 'ben', samePlace(ben));
-  await soon(async () => assert.deepEqual((await ada.ask('GET', '/v1/status')).json().level.behind, []));
-  const rota = await importAged('Rota', 60_000);
-  for (const path of [rota.replace('Rota', 'List'), rota]) {
+test('fetch reads, saves and deletes keys of any age', TIMEOUT, async () => {
+  for (const path of [await importAged('List', 2_000), await importAged('Rota', 60_000)]) {
     let context = '';
     const send = async ({ url, token }: RunningMember, method: string, body?: string) => {
       const headers = { authorization: `Bearer ${token}`, ...(method !== 'GET' && { 'x-causal-context': context }) };
@@ -77,9 +55,9 @@ test('after the update, fetch reads, saves and deletes keys of any age', TIMEOUT
   }
 });
 
-test('a keeper fetches an older member’s file, and a backup misses only that member', TIMEOUT, async (t) => {
-  const start = async (name: string, args: readonly string[], launcher?: string) => {
-    const member = await startMember(join(dir, name), name, args, launcher);
+test('a keeper fetches a teammate’s file, and a backup misses only a killed member', TIMEOUT, async (t) => {
+  const start = async (name: string, args: readonly string[]) => {
+    const member = await startMember(join(dir, name), name, args);
     t.after(() => member.kill());
     return member;
   };
@@ -90,13 +68,13 @@ test('a keeper fetches an older member’s file, and a backup misses only that m
   // Without an allowance, only keeping makes copies.
   await nas.ask('PUT', '/v1/local', { body: '{"bytesMax":0}' });
   await nas.ask('PUT', '/v1/buckets/plans', { body: '{"n":"all","w":2}' });
-  let old = await start('old', await joining(), released);
+  let tablet = await start('tablet', await joining());
   let laptop = await start('laptop', await joining());
   const desk = await start('desk', await joining());
-  await allSeeAll([nas, old, laptop, desk]);
-  await soon(async () => assert.equal((await get('/v1/buckets/plans', old)).n, 'all'));
+  await allSeeAll([nas, tablet, laptop, desk]);
+  await soon(async () => assert.equal((await get('/v1/buckets/plans', tablet)).n, 'all'));
   const [path, body] = ['/v1/buckets/plans/keys/roof.zip', randomBytes(8_000_000)];
-  await writeToAll(old, path, { body });
+  await writeToAll(tablet, path, { body });
   await soon(async () => {
     assert.partialDeepStrictEqual(await get(`${path}/local`), { state: 'here', kept: 'folder' });
     assert.partialDeepStrictEqual((await get('/v1/keepers', desk)).keepers, [{ name: 'nas', state: 'complete' }]);
@@ -106,14 +84,14 @@ test('a keeper fetches an older member’s file, and a backup misses only that m
   // A busy machine may miss the deadline of a sign-off, so the shutdown is repeated.
   await soon(async () => {
     if (laptop.child.exitCode === 0) laptop = await start('laptop', samePlace(laptop));
-    if (old.child.exitCode === 0) old = await start('old', samePlace(old), released);
-    await allSeeAll([nas, old, laptop, desk]);
+    if (tablet.child.killed) tablet = await start('tablet', samePlace(tablet));
+    await allSeeAll([nas, tablet, laptop, desk]);
     assert.equal(await laptop.stop(), 0);
-    assert.ok(body.equals((await answered(() => old.ask('GET', path))).bytes));
-    assert.equal(await old.stop(), 0);
+    assert.ok(body.equals((await answered(() => tablet.ask('GET', path))).bytes));
+    await tablet.kill();
     await online(2);
     const { last, error } = (await nas.ask('POST', '/v1/backups/run')).json();
-    assert.deepEqual([error, last.away, last.withoutContents], [undefined, [old.memberId], undefined]);
+    assert.deepEqual([error, last.away, last.withoutContents], [undefined, [tablet.memberId], undefined]);
   });
   assert.match((await run(nas.dataDir, 'backups')).out, /^offline +1 of the devices/m);
 

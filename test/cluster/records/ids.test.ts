@@ -1,11 +1,8 @@
-// @tier full: runs an earlier release, which needs the git history
-// @needs history
-/** Tests permanent ids on two real members and one of release 8983cfe2, over HTTP. */
+// @tier full
+/** Tests permanent ids on three real members, over HTTP. */
 import assert from 'node:assert/strict';
-import { join } from 'node:path';
 import { after, test } from 'node:test';
 import { TIMEOUT } from '../../patience.ts';
-import { provideRelease } from '../../provide/release.ts';
 import {
   removeDir,
   samePlace,
@@ -15,7 +12,7 @@ import {
   temporaryDir,
   type RunningMember,
 } from '../harness/member-harness.ts';
-import { allSeeAll, answered } from '../harness/team-steps.ts';
+import { answered } from '../harness/team-steps.ts';
 
 const headers = { 'content-type': 'application/json' };
 const dir = await temporaryDir();
@@ -33,12 +30,8 @@ async function send(index: number, method: string, path: string, body: object) {
   return answer;
 }
 
-test('an id that is issued offline follows a move made meanwhile, beside a member of 8983cfe2', TIMEOUT, async () => {
-  members.push(...(await startTeam(dir, 2)));
-  const { invite } = (await at(0).ask('POST', '/v1/invites')).json();
-  const released = join(await provideRelease('8983cfe2'), 'main/ringleaf.js');
-  members.push(await startMember(join(dir, 'old'), 'old', ['--join', invite], released));
-  await allSeeAll(members);
+test('an id that is issued offline follows a move made meanwhile', TIMEOUT, async () => {
+  members.push(...(await startTeam(dir, 3)));
   await send(0, 'PUT', '/v1/buckets/stock/keys/Drill?w=all', { count: 1 });
   await at(1).stop();
   await send(0, 'POST', '/v1/move', {
@@ -49,7 +42,7 @@ test('an id that is issued offline follows a move made meanwhile, beside a membe
   members[1] = await startMember(at(1).dataDir, 'm2', samePlace(at(1)));
   const [id] = (await send(1, 'POST', '/v1/buckets/stock/ids', { keys: ['Drill'] })).json().ids;
   assert.equal((await at(1).ask('GET', `/v1/ids/${id}`)).json().key, 'Drill');
-  members[2] = await startMember(at(2).dataDir, 'old', samePlace(at(2)), released);
+  members[2] = await startMember(at(2).dataDir, 'm3', samePlace(at(2)));
   members[0] = await startMember(at(0).dataDir, 'm1', samePlace(at(0)));
   await soon(async () => {
     const entry = await at(2).ask('GET', `/v1/buckets/.ringleaf-ids/keys/${encodeURIComponent(`id/${id}`)}?r=all`);

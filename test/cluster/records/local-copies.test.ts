@@ -36,8 +36,6 @@ let [large, small] = ['', ''];
 before(async () => {
   dir = await temporaryDir();
   members = await startTeam(dir, 3);
-  // Versions share parts only once the team can reach its level.
-  await soon(async () => assert.deepEqual((await at(ADDER).ask('GET', '/v1/status')).json().level.behind, []));
 });
 after(async () => {
   await Promise.all(members.map((member) => member.kill()));

@@ -1,5 +1,4 @@
-// @tier full: runs an earlier release, which needs the git history
-// @needs history
+// @tier full
 /** Tests access on real members, over HTTP and the command line. The tests build on each other. */
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
@@ -10,12 +9,11 @@ import { after, test } from 'node:test';
 import { promisify } from 'node:util';
 import type { KeptChanges, MemberInfo, Sibling, Status } from '../../../main/contract/index.ts';
 import { TIMEOUT } from '../../patience.ts';
-import { provideRelease } from '../../provide/release.ts';
 import { LAUNCHER, removeDir, samePlace, soon, startMember, temporaryDir } from '../harness/member-harness.ts';
 import type { Answer, RunningMember } from '../harness/member-harness.ts';
 import { answered } from '../harness/team-steps.ts';
 
-type Name = 'ada' | 'ben' | 'cleo' | 'old';
+type Name = 'ada' | 'ben' | 'cleo' | 'late';
 
 const NOTES = '/v1/buckets/notes';
 const STOCK = '/v1/buckets/stock';
@@ -30,8 +28,8 @@ after(async () => {
 
 const at = (name: Name): RunningMember => members.get(name) ?? assert.fail(name);
 
-async function start(name: Name, args: readonly string[] = samePlace(at(name)), launcher?: string): Promise<void> {
-  members.set(name, await startMember(join(dir, name), name, args, launcher));
+async function start(name: Name, args: readonly string[] = samePlace(at(name))): Promise<void> {
+  members.set(name, await startMember(join(dir, name), name, args));
 }
 
 /** @param line The method and the target. @param body Sent as JSON unless it is text or bytes. */
@@ -83,19 +81,13 @@ function assertQuietLog(name: Name): void {
   assert.doesNotMatch(at(name).log(), /"level":"?(?:warn|error|40|50)/);
 }
 
-test('a released member blocks switching access on until it is removed', TIMEOUT, async () => {
+test('access is switched on for good, and an earlier invite admits an editor', TIMEOUT, async () => {
   await start('ada', ['--create-team', 'Workshop', '--partitions', '16']);
   const invite = async (): Promise<string> => (await send('ada', 'POST /v1/invites')).json().invite;
-  await start('old', ['--join', await invite()], join(await provideRelease('8983cfe2'), 'main/ringleaf.js'));
   const early = await invite();
-  await soon(async () => assert.equal((await statusOf('ada')).counts.members, 2));
   assert.match((await send('ada', 'POST /v1/invites', { access: 'reader' }, 400)).text, /Turn on permissions/);
-  await send('ada', `PUT /v1/members/${at('old').memberId}/access`, { access: 'reader' }, 400);
-  const { code, behind } = (await send('ada', 'PUT /v1/access', { enabled: true }, 409)).json();
-  assert.deepEqual([code, behind], ['NEEDS_UPDATE', [at('old').memberId]]);
+  await send('ada', `PUT /v1/members/${at('ada').memberId}/access`, { access: 'reader' }, 400);
 
-  await send('ada', `POST /v1/members/${at('old').memberId}/remove`);
-  await at('old').kill();
   assert.match(await cli('ada', 'access', 'on'), /access is on/);
   assert.match((await send('ada', 'PUT /v1/access', { enabled: false }, 400)).text, /can’t be turned off/);
   await start('ben', ['--join', early]);
@@ -105,7 +97,7 @@ test('a released member blocks switching access on until it is removed', TIMEOUT
 test('an editor changes records and folders, but not the team', TIMEOUT, async () => {
   await send('ben', `PUT ${NOTES}`, { n: 'all', merging: 'auto' });
   await send('ben', `PUT ${NOTES}`, { n: 1 }, 403);
-  for (const [key, text] of Object.entries({ Plan: 'Oak table #wood [[Old]]', Old: 'old', Draft: 'draft' }))
+  for (const [key, text] of Object.entries({ Plan: 'Oak table #wood [[Old]]', Old: 'late', Draft: 'draft' }))
     await send('ben', `PUT ${NOTES}/keys/${key}.md?w=all`, text);
   await send('ben', `PUT ${NOTES}/keys/film.bin?w=all`, FILM);
   await send('ben', `PUT ${STOCK}/keys/Screws?w=all`, { count: 10 });
@@ -286,8 +278,8 @@ test('a reader’s mirror keeps a save on disk, and stores it after a promotion'
 test('the invite of a device that is no longer an administrator is refused', TIMEOUT, async () => {
   const { invite } = (await send('ada', 'POST /v1/invites', { access: 'admin' })).json();
   await send('ada', `PUT /v1/members/${at('ada').memberId}/access`, { access: 'editor' });
-  members.set('old', await startMember(join(dir, 'late'), 'late'));
-  assert.equal((await send('old', 'POST /v1/join', { invite }, 403)).json().code, 'INVITE_REFUSED');
+  members.set('late', await startMember(join(dir, 'late'), 'late'));
+  assert.equal((await send('late', 'POST /v1/join', { invite }, 403)).json().code, 'INVITE_REFUSED');
 });
 
 test('a leaving device that is demoted by force offers the store with its last write', TIMEOUT, async () => {

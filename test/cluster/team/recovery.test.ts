@@ -1,6 +1,5 @@
-// @tier full: runs an earlier release, which needs the git history
-// @needs history
-/** Recovery words over HTTP and the command line, beside a member of 0.3.0. */
+// @tier full
+/** Recovery words over HTTP and the command line. */
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { readdir, readFile } from 'node:fs/promises';
@@ -10,7 +9,6 @@ import { mnemonicToEntropy } from '@scure/bip39';
 import { wordlist } from '@scure/bip39/wordlists/english.js';
 import type { MemberInfo } from '../../../main/contract/index.ts';
 import { TIMEOUT } from '../../patience.ts';
-import { provideRelease } from '../../provide/release.ts';
 import { LAUNCHER, removeDir, type RunningMember, soon, startMember, temporaryDir } from '../harness/member-harness.ts';
 
 const HEADERS = { 'content-type': 'application/json', 'idempotency-key': 'recovery-0123456789' };
@@ -25,15 +23,15 @@ function recovery({ dataDir }: RunningMember, args: readonly string[], input = '
   });
 }
 
-test('a reader recovers, 0.3.0 agrees, and no file, log or error has the words', TIMEOUT, async (t) => {
+test('a reader recovers, an editor agrees, and no file, log or error has the words', TIMEOUT, async (t) => {
   const dir = await temporaryDir();
   const members: RunningMember[] = [];
   t.after(async () => {
     await Promise.all(members.map((member) => member.kill()));
     await removeDir(dir);
   });
-  const start = async (name: string, args: readonly string[], launcher?: string) => {
-    members.push(await startMember(join(dir, name), name, args, launcher));
+  const start = async (name: string, args: readonly string[]) => {
+    members.push(await startMember(join(dir, name), name, args));
     return members.at(-1)!;
   };
   const post = (member: RunningMember, path: string, body = {}) =>
@@ -45,16 +43,16 @@ test('a reader recovers, 0.3.0 agrees, and no file, log or error has the words',
   const words = (await recovery(ada, ['new'])).stdout.trim();
   const invited = async (access: string) => ['--join', (await post(ada, 'invites', { access })).json().invite];
   const ben = await start('ben', await invited('reader'));
-  const old = await start('old', await invited('editor'), join(await provideRelease('b48c349a'), 'main/ringleaf.js'));
+  const cleo = await start('cleo', await invited('editor'));
   const agree = (expected: string) =>
     soon(async () => {
-      for (const member of [ben, old]) {
+      for (const member of [ben, cleo]) {
         const all: MemberInfo[] = (await member.ask('GET', '/v1/members')).json();
         const shown = all.map(({ name, status, access }) => `${name} ${status === 'up' ? access : status}`);
         assert.equal(shown.sort().join(', '), expected);
       }
     });
-  await agree('ada admin, ben reader, old editor');
+  await agree('ada admin, ben reader, cleo editor');
   await ada.kill();
 
   const texts: string[] = [];
@@ -70,13 +68,13 @@ test('a reader recovers, 0.3.0 agrees, and no file, log or error has the words',
   const asArguments = await recovery(ben, ['use', ...words.split(' ')]);
   assert.equal(asArguments.code, 1);
   assert.match(asArguments.stderr, /^ringleaf: ACTION is "new" or "use"/);
-  await agree('ada admin, ben reader, old editor');
+  await agree('ada admin, ben reader, cleo editor');
   assert.equal((await recovery(ben, ['use'], words.replaceAll(' ', '\n'))).stdout, 'this device is an administrator\n');
   await post(ben, `members/${ada.memberId}/remove`);
-  await agree('ada removed, ben admin, old editor');
+  await agree('ada removed, ben admin, cleo editor');
   assert.match((await recovery(ben, [])).stdout, /has no recovery words/);
 
-  await Promise.all([ben.stop(), old.stop()]);
+  await Promise.all([ben.stop(), cleo.stop()]);
   texts.push(asArguments.stderr, ...members.map((member) => member.log()));
   for (const entry of await readdir(dir, { recursive: true, withFileTypes: true }))
     if (entry.isFile()) texts.push(await readFile(join(entry.parentPath, entry.name), 'latin1'));

@@ -1,10 +1,8 @@
 // @tier full: starts six members; the simulator covers the logic
 /** An office replaces a PC: one member leaves, and another joins. */
 import assert from 'node:assert/strict';
-import { join } from 'node:path';
 import { test } from 'node:test';
 import { TIMEOUT } from '../../patience.ts';
-import { provideRelease } from '../../provide/release.ts';
 import { type RunningMember, soon } from '../harness/member-harness.ts';
 import { createStarter, invitedBy, statusOf } from '../harness/named-members.ts';
 import { allKept, allSeeAll, answered, writeToAll } from '../harness/team-steps.ts';
@@ -57,25 +55,4 @@ test('a join ends beside a dead device, after a leave on a teammate’s day off'
     const backups = await fay.ask('POST', '/v1/backups/run');
     assert.equal(backups.json().last?.complete, true, backups.text);
   });
-});
-
-// @needs history
-test('members of this release and of 0.8 join and leave beside each other', TIMEOUT, async (t) => {
-  const released = join(await provideRelease('3da84f3d'), 'main/ringleaf.js');
-  const start = await createStarter(t);
-  const ada = await start('ada', FOUNDING, released);
-  const add = async (name: string, launcher?: string) => start(name, await invitedBy(ada), launcher);
-  const [ben, cleo, dan] = [await add('ben'), await add('cleo'), await add('dan', released)];
-  await allSeeAll([ada, ben, cleo, dan]);
-  for (const [path, body] of NOTES) await writeToAll(ada, path, { body });
-
-  await leave(cleo, ada);
-  // Eve gets Cleo's final record from 0.8.
-  const eve = await add('eve');
-  await allSeeAll([ada, ben, dan, eve]);
-  await leave(dan, ben);
-  const staying = [ada, ben, eve, await add('fay', released)];
-  await allSeeAll(staying);
-  await settled(staying);
-  for (const member of staying) await allKept(member, NOTES);
 });

@@ -1,11 +1,9 @@
 // @tier full: restarts real members under load; the simulator covers the logic
-// @needs history
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { type Client, connect, type Entry } from '../../../main/client/index.ts';
 import { PATIENCE_MS, TIMEOUT } from '../../patience.ts';
-import { provideRelease } from '../../provide/release.ts';
 import {
   removeDir,
   type RunningMember,
@@ -16,8 +14,7 @@ import {
 } from '../harness/member-harness.ts';
 import { allSeeAll } from '../harness/team-steps.ts';
 
-/** Requests form groups only for the keys that the old member does not own. */
-const NAMES = ['old', 'ada', 'ben', 'cleo'] as const;
+const NAMES = ['dan', 'ada', 'ben', 'cleo'] as const;
 type Name = (typeof NAMES)[number];
 
 const BUCKET = 'load';
@@ -95,22 +92,21 @@ async function assertNoneLost({ url, token }: RunningMember, { acknowledged }: L
   assert.deepEqual(lost, []);
 }
 
-test('killed members, one of them of 0.6, lose none of the concurrent writes', TIMEOUT, async (t) => {
+test('killed members lose none of the concurrent writes', TIMEOUT, async (t) => {
   const dir = await temporaryDir();
-  const released = join(await provideRelease('fcc70895'), 'main/ringleaf.js');
   const members = new Map<Name, RunningMember>();
   const at = (name: Name): RunningMember => members.get(name)!;
   const start = async (name: Name, args = samePlace(at(name))): Promise<void> =>
-    void members.set(name, await startMember(join(dir, name), name, args, name === 'old' ? released : undefined));
+    void members.set(name, await startMember(join(dir, name), name, args));
   const killAll = () => Promise.all([...members.values()].map((member) => member.kill()));
   t.after(() => killAll().then(() => removeDir(dir)));
 
-  await start('old', ['--create-team', 'Test', '--partitions', '32']);
+  await start('dan', ['--create-team', 'Test', '--partitions', '32']);
   // Without fallbacks, the last reads must find each write at once.
   const settings = { body: JSON.stringify({ sloppy: false }), headers: { 'content-type': 'application/json' } };
-  assert.equal((await at('old').ask('PUT', `/v1/buckets/${BUCKET}`, settings)).status, 200);
+  assert.equal((await at('dan').ask('PUT', `/v1/buckets/${BUCKET}`, settings)).status, 200);
   for (const name of NAMES.slice(1))
-    await start(name, ['--join', (await at('old').ask('POST', '/v1/invites')).json().invite]);
+    await start(name, ['--join', (await at('dan').ask('POST', '/v1/invites')).json().invite]);
   await allSeeAll(NAMES.map(at));
   const clients = new Map<Name, Client>();
   for (const name of NAMES) clients.set(name, await connect({ locate: () => at(name), retryForMs: PATIENCE_MS }));
@@ -128,8 +124,8 @@ test('killed members, one of them of 0.6, lose none of the concurrent writes', T
   await load.stop();
 
   // Ada stays off, so a write that she acknowledged without a second copy would be missing.
-  await Promise.all([start('old'), start('ben'), start('cleo')]);
+  await Promise.all([start('dan'), start('ben'), start('cleo')]);
   await assertNoneLost(at('ben'), load);
-  await assertNoneLost(at('old'), load);
+  await assertNoneLost(at('dan'), load);
   t.diagnostic(`${load.acknowledged.length} acknowledged writes`);
 });

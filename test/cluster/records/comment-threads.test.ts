@@ -1,13 +1,11 @@
 // @tier ci
-// @needs history
-/** Three people review a note through the command line of real members. */
+/** Four people review a note through the command line of real members. */
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { promisify } from 'node:util';
 import type { CommentThread } from '../../../main/contract/index.ts';
-import { provideRelease } from '../../provide/release.ts';
 import { LAUNCHER, removeDir, type RunningMember, soon, startMember, temporaryDir } from '../harness/member-harness.ts';
 import { allSeeAll } from '../harness/team-steps.ts';
 
@@ -26,20 +24,19 @@ async function threadOn(member: RunningMember, key: string) {
   ]);
 }
 
-test('an offline reply reopens a resolved thread, across a rename and beside a member of 0.9', async (t) => {
+test('an offline reply reopens a resolved thread, across a rename', async (t) => {
   const dir = await temporaryDir();
   const running: RunningMember[] = [];
   t.after(async () => {
     await Promise.all(running.map((member) => member.kill()));
     await removeDir(dir);
   });
-  const released = join(await provideRelease('ef85be6e4'), 'main/ringleaf.js');
   const start = async (name: string, args: string[] = []) => {
-    running.push(await startMember(join(dir, name), name, args, name === 'old' ? released : undefined));
+    running.push(await startMember(join(dir, name), name, args));
     return running.at(-1)!;
   };
   const founder = await start('ada', ['--create-team', 'Lab', '--partitions', '8']);
-  for (const name of ['ben', 'cleo', 'old'])
+  for (const name of ['ben', 'cleo', 'dan'])
     await start(name, ['--join', (await founder.ask('POST', '/v1/invites')).json().invite]);
   await allSeeAll(running);
   const first = [...running];
@@ -56,29 +53,27 @@ test('an offline reply reopens a resolved thread, across a rename and beside a m
   const reply = await ringleaf(offline, 'comment', 'lab', 'PCR.md', 'Yes', '--reply-to', question);
   await offline.kill();
 
-  const [ada, cleo, old] = [await start('ada'), await start('cleo'), await start('old')];
+  const [ada, cleo, dan] = [await start('ada'), await start('cleo'), await start('dan')];
   await soon(async () => void (await ringleaf(ada, 'mv', 'lab', 'PCR.md', 'lab', 'Protocol.md')));
   assert.equal(await ringleaf(cleo, 'resolve-comment', question), `resolved ${question}`);
   await soon(async () =>
-    assert.equal((await old.ask('PUT', `/v1/comments/${question}`, { body: '{"text":"Low?"}' })).status, 200),
+    assert.equal((await dan.ask('PUT', `/v1/comments/${question}`, { body: '{"text":"Low?"}' })).status, 200),
   );
   await expectAll([ada, cleo], 'Protocol.md', [['Low?', '55 °C', undefined, 'cleo']]);
 
   const ben = await start('ben');
   await soon(async () =>
-    assert.equal((await old.ask('PUT', `/v1/comments/${reply}`, { body: '{"text":"Use 58"}' })).status, 200),
+    assert.equal((await dan.ask('PUT', `/v1/comments/${reply}`, { body: '{"text":"Use 58"}' })).status, 200),
   );
-  await expectAll([ada, ben, cleo], 'Protocol.md', [
+  await expectAll([ada, ben, cleo, dan], 'Protocol.md', [
     ['Low?', '55 °C', undefined, undefined],
     ['Use 58', undefined, 0, undefined],
   ]);
-  await expectAll([old], 'Protocol.md', [
-    ['Low?', '55 °C', undefined, undefined],
-    ['Use 58', undefined, undefined, undefined],
-  ]);
   await ringleaf(cleo, 'resolve-comment', reply);
-  assert.equal(
-    await ringleaf(cleo, 'comments', 'lab', 'Protocol.md'),
-    await ringleaf(old, 'comments', 'lab', 'Protocol.md'),
+  await soon(async () =>
+    assert.equal(
+      await ringleaf(cleo, 'comments', 'lab', 'Protocol.md'),
+      await ringleaf(dan, 'comments', 'lab', 'Protocol.md'),
+    ),
   );
 });

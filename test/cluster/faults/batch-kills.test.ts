@@ -1,11 +1,9 @@
 // @tier full: restarts nine real members under load; the simulator covers the logic
-// @needs history
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import type { BatchPut, BatchResult } from '../../../main/contract/index.ts';
 import { TIMEOUT } from '../../patience.ts';
-import { provideRelease } from '../../provide/release.ts';
 import {
   removeDir,
   type RunningMember,
@@ -17,9 +15,7 @@ import {
 } from '../harness/member-harness.ts';
 import { allSeeAll } from '../harness/team-steps.ts';
 
-/** The last release that groups by set of owners, and coordinates forwarded puts singly. */
-const RELEASE = 'ef85be6e4';
-const NAMES = ['old1', 'new1', 'old2', 'new2', 'old3', 'new3', 'old4', 'new4'];
+const NAMES = ['m1', 'm2', 'm3', 'm4', 'm5', 'm6', 'm7', 'm8'];
 const PATH = '/v1/buckets/load/batch';
 const BATCH_KEYS = 300;
 const OVERWRITTEN_KEYS = 100;
@@ -97,20 +93,18 @@ async function assertOneVersionEach(member: RunningMember, { acknowledged }: Loa
   }
 }
 
-test('CV-11 QP-128 eight members of two releases lose and double no write of a batch', TIMEOUT, async (t) => {
+test('CV-11 QP-128 eight members lose and double no write of a batch', TIMEOUT, async (t) => {
   const dir = await temporaryDir();
-  const released = join(await provideRelease(RELEASE), 'main/ringleaf.js');
   const members = new Map<string, RunningMember>();
   const at = (name: string): RunningMember => members.get(name)!;
   const start = async (name: string, args = samePlace(at(name))): Promise<void> => {
-    const launcher = name.startsWith('old') ? released : undefined;
-    members.set(name, await startMember(join(dir, name), name, args, launcher));
+    members.set(name, await startMember(join(dir, name), name, args));
   };
   const invite = async (name: string): Promise<void> =>
-    start(name, ['--join', (await at('old1').ask('POST', '/v1/invites')).json().invite]);
+    start(name, ['--join', (await at('m1').ask('POST', '/v1/invites')).json().invite]);
   t.after(() => Promise.all([...members.values()].map((member) => member.kill())).then(() => removeDir(dir)));
 
-  await start('old1', ['--create-team', 'Test', '--partitions', '64']);
+  await start('m1', ['--create-team', 'Test', '--partitions', '64']);
   for (const name of NAMES.slice(1)) await invite(name);
   await allSeeAll([...members.values()]);
   const load = new Load(at);
@@ -118,21 +112,21 @@ test('CV-11 QP-128 eight members of two releases lose and double no write of a b
     Promise.all(names.map((name) => load.write(name, onAcknowledged)));
   await writeAt(NAMES);
 
-  for (const victim of ['new2', 'old3']) {
+  for (const victim of ['m4', 'm5']) {
     const failuresBefore = load.failures;
     let killed: Promise<unknown> | undefined;
     // The victim dies at the first acknowledgement, while the other batches are in flight.
-    await writeAt([victim, 'new1', 'old2', 'new4'], () => void (killed ??= at(victim).kill()));
+    await writeAt([victim, 'm2', 'm3', 'm8'], () => void (killed ??= at(victim).kill()));
     await killed;
     assert.ok(load.failures > failuresBefore, `no batch met the death of ${victim}`);
-    await Promise.all([start(victim), writeAt(['old1', 'new3'])]);
+    await Promise.all([start(victim), writeAt(['m1', 'm6'])]);
     await allSeeAll([...members.values()]);
   }
 
-  await invite('new5');
-  await Promise.all([writeAt(['new1', 'old2', 'new3', 'old4']), allSeeAll([...members.values()])]);
-  await writeAt(['old1', 'new2']);
+  await invite('m9');
+  await Promise.all([writeAt(['m2', 'm3', 'm6', 'm7']), allSeeAll([...members.values()])]);
+  await writeAt(['m1', 'm4']);
 
-  for (const name of ['old2', 'new5']) await assertOneVersionEach(at(name), load);
+  for (const name of ['m3', 'm9']) await assertOneVersionEach(at(name), load);
   t.diagnostic(`${load.acknowledged.size} keys; ${load.failures} batches failed and were repeated`);
 });
