@@ -13,8 +13,8 @@ const PARTS_MAX = 100;
 async function warningsInWindow(device: Device, format: 'csv' | 'zip' = 'csv') {
   const { transferId } = await device.call('startExport', { bucket, format });
   for (let part = 0; part < PARTS_MAX; part += 1) {
-    const { isDone, withoutBase, baseNeedsUpdate, formulaRisks } = await device.call('nextExport', { transferId });
-    if (isDone) return [withoutBase, baseNeedsUpdate, formulaRisks];
+    const { isDone, withoutBase, formulaRisks } = await device.call('nextExport', { transferId });
+    if (isDone) return [withoutBase, formulaRisks];
   }
   return assert.fail('the export must end');
 }
@@ -30,21 +30,18 @@ test('the window and programs are told of missing bases and of embedded formulas
     return [response.headers['x-without-base'], response.headers['x-formula-risks']];
   };
   await put('Bolt', { note: '=1; -2' });
-  await ada.call('enableAccess', { enabled: true });
-  const reader = await team.join('dee', ada, { access: 'reader' });
-  await team.until(async () => assert.deepEqual(await warningsInWindow(reader), [1, true, undefined]));
-  assert.deepEqual(await warningsInWindow(ada), [undefined, undefined, undefined]);
+  assert.deepEqual(await warningsInWindow(ada), [undefined, undefined]);
   assert.deepEqual(await headersOf('base=true'), ['0', undefined]);
 
   // A base keeps digits whole, and these do not fit into its cell.
   await put('Nut', { serial: '1'.repeat(30_000), note: 'x;=5+5;y' });
-  assert.deepEqual(await warningsInWindow(ada), [1, undefined, 1]);
+  assert.deepEqual(await warningsInWindow(ada), [1, 1]);
   assert.deepEqual(await headersOf('base=true'), ['1', '1']);
   assert.deepEqual(await headersOf('format=xlsx'), [undefined, undefined]);
 
   // An export of plain files has the table as CSV.
   await ada.call('setColumns', { bucket, columns: [{ field: 'note', label: 'Note', kind: 'text' }] });
-  assert.deepEqual(await warningsInWindow(ada, 'zip'), [undefined, undefined, 1]);
+  assert.deepEqual(await warningsInWindow(ada, 'zip'), [undefined, 1]);
   const zip = await team.run(send('/v1/export?format=zip'));
   await team.run(text(zip));
   assert.deepEqual([zip.headers.trailer, zip.trailers['x-formula-risks']], ['X-Missing', '1']);

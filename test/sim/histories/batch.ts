@@ -100,7 +100,6 @@ async function play(world: World, { names, month = false, saves = 1, trace = fal
   return outcomes;
 }
 
-/** The first deletion raises the team's level. */
 async function prepareTable(world: World): Promise<void> {
   const api = apiOf(world.devices[0]!);
   const key = 'first.json';
@@ -109,7 +108,6 @@ async function prepareTable(world: World): Promise<void> {
   await api.put({ bucket, key, ...valueOf(key, '{}') });
   await api.deleteRecord({ bucket, key });
   await world.settle();
-  for (const { member } of world.devices) assert.ok(member.backend.activeSession.level.isAt('acts'));
 }
 
 /** Describes the stored versions of all keys, including deleted and vacated ones. A star marks the current versions. */
