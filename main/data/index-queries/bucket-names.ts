@@ -22,7 +22,7 @@ export interface BucketNamesInit {
 const DEFAULT_BUCKET = '';
 /** The settings of such buckets record facts, such as an empty folder. The buckets count only if they have keys. */
 const MARKER_PREFIX = 'Ringleaf: ';
-/** A query refreshes older names in the background, because releases up to 0.6 announce nothing. */
+/** A query refreshes older names in the background: an announcement can be lost, and none reports an emptied bucket. */
 const FRESH_MS = 30_000;
 const SAVE_AFTER_MS = 2_000;
 const ROW = 'buckets';
