@@ -1,6 +1,17 @@
 /** Finds the differences between a recorded answer and today's. New fields are no differences. */
 import type { Json } from './normalize.ts';
 
+type Answers = Readonly<Record<string, Json>>;
+
+/** Returns the differences of all steps. A step that only one side has is a difference too. */
+export function scriptDifferences(recorded: Answers, today: Answers): string[] {
+  return Object.keys({ ...recorded, ...today }).flatMap((step) => {
+    const answer = recorded[step];
+    const lines = answer === undefined ? ['not recorded: run "npm run record"'] : differences(answer, today[step]);
+    return lines.map((line) => `${step} › ${line}`);
+  });
+}
+
 /** Returns one line for each difference, as `path: recorded → today`. */
 export function differences(recorded: Json, today: Json | undefined, path = ''): string[] {
   if (Array.isArray(recorded) && Array.isArray(today)) return listDifferences(recorded, today, path);

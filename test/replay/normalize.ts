@@ -4,11 +4,11 @@ import { strFromU8, unzipSync } from 'fflate';
 
 export type Json = string | number | boolean | null | Json[] | { [name: string]: Json };
 
-/** Fields whose values depend on chance, the machine or the moment. Only their types are kept. */
+/** Fields whose values depend on chance, the machine or the moment, and messages, which may change. Only their types are kept. */
 const RANDOM_FIELDS: ReadonlySet<string> = new Set(
   [
     'heartbeat lastHeardMs incarnation roundTripMs clockOffsetMs words release',
-    'partition position stamp writeId inviteId actor',
+    'partition position stamp writeId inviteId actor message',
   ].flatMap((line) => line.split(' ')),
 );
 /** This field describes the machine's disk, and appears only once a background check has ended. */
@@ -105,9 +105,7 @@ export const SUMMARIES: Readonly<Record<string, (bytes: Uint8Array) => Json>> = 
         .replace(/^EXAMPLES$.*/ms, '')
         .match(/--[a-z][a-z-]*/g) ?? [],
     ),
-  // Up to 0.5 the overview has usage lines; later releases list each name beside its summary.
-  commands: (bytes) =>
-    setOf(strFromU8(bytes).match(/(?<=^ringleaf )[a-z-]+|(?<=^ {2})[a-z][a-z-]*(?= {2,}[A-Z])/gm) ?? []),
+  commands: (bytes) => setOf(strFromU8(bytes).match(/(?<=^ {2})[a-z][a-z-]*(?= {2,}[A-Z])/gm) ?? []),
   fields: (bytes) => setOf([JSON.parse(strFromU8(bytes)) as object].flat().flatMap(Object.keys)),
   rows: (bytes) => setOf(strFromU8(bytes).match(/^\S.*?(?= {2})/gm) ?? []),
   metrics: (bytes) => setOf(strFromU8(bytes).match(/(?<=^# TYPE )ringleaf.*/gm) ?? []),

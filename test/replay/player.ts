@@ -15,7 +15,6 @@ import {
   type RunningMember,
 } from '../cluster/harness/member-harness.ts';
 import type { CommandRequest, CommandResult } from './command-host.ts';
-import { compileProgram } from './compile.ts';
 import { decode, normalize, SUMMARIES, type Json } from './normalize.ts';
 import { ClientProgram, RunningCommand, type ClientExports } from './programs.ts';
 import type { Script, Step } from './script.ts';
@@ -51,10 +50,6 @@ export class Product {
 
   client(): Promise<ClientExports> {
     return import(pathToFileURL(join(this.#root, 'main/client/index.ts')).href) as Promise<ClientExports>;
-  }
-
-  compile(project: string, name: string): Promise<Json> {
-    return compileProgram(this.#root, project, name);
   }
 
   command(request: CommandRequest): Promise<CommandResult> {
@@ -149,7 +144,6 @@ class Player {
   async run(step: Step): Promise<Json | undefined> {
     const [verb = '', ...words] = step.words.map((word) => this.#expand(word));
     const [first = '', ...others] = words;
-    if (verb === 'compile') return this.#product.compile(join(this.#dir, first), first);
     if (verb === 'start') await this.#start(first, others);
     else if (verb === 'mock') await this.#mock(first, JSON.parse(others.join(' ')) as Answers);
     else if (verb === 'on') this.#current = first;

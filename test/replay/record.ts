@@ -1,40 +1,33 @@
-/** `npm run record -- [RELEASE…] [SCRIPT…]` records what released code answers to the scripts. It needs the git history. */
+/** `npm run record -- [SCRIPT…]` records the release's answers to the steps that have none. It needs the git history. */
 import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { provideRelease } from '../provide/release.ts';
-import { differences } from './compare.ts';
+import { scriptDifferences } from './compare.ts';
 import type { Json } from './normalize.ts';
 import { play, Product } from './player.ts';
-import { answersPath, readScripts, RELEASES, type Script } from './script.ts';
+import { answersPath, readAnswers, readScripts, RELEASE, type Script } from './script.ts';
 
 const WIDTH = 160;
 const scripts = readScripts();
-const names = scripts.map(({ name }) => name);
 const given = process.argv.slice(2);
-const unknown = given.find((word) => !RELEASES.includes(word) && !names.includes(word));
-if (unknown !== undefined) throw new Error(`"${unknown}" is neither in RELEASES nor a script`);
+const unknown = given.find((word) => !scripts.some(({ name }) => name === word));
+if (unknown !== undefined) throw new Error(`there is no script "${unknown}"`);
 
-for (const release of chosen(RELEASES)) {
-  const root = await provideRelease(release);
-  installDroppedPackages(root);
-  const product = new Product(root);
-  const wanted = scripts.filter(({ name, releases }) => chosen(names).includes(name) && releases.includes(release));
-  for (const result of await Promise.allSettled(wanted.map((script) => record(product, release, script)))) {
-    if (result.status === 'fulfilled') continue;
-    console.error(release, result.reason);
-    process.exitCode = 1;
-  }
-  product.close();
+const root = await provideRelease(RELEASE);
+installDroppedPackages();
+const product = new Product(root);
+const wanted = scripts.filter(({ name }) => given.length === 0 || given.includes(name));
+for (const result of await Promise.allSettled(wanted.map(record))) {
+  if (result.status === 'fulfilled') continue;
+  console.error(result.reason);
+  process.exitCode = 1;
 }
-
-function chosen(all: readonly string[]): readonly string[] {
-  return all.some((one) => given.includes(one)) ? all.filter((one) => given.includes(one)) : all;
-}
+product.close();
 
 /** A release runs with this checkout's packages. Those that the checkout no longer has are installed beside its sources. */
-function installDroppedPackages(root: string): void {
+function installDroppedPackages(): void {
   const prefix = join(root, 'main');
   const { dependencies, devDependencies } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as Record<
     string,
@@ -52,17 +45,18 @@ function installDroppedPackages(root: string): void {
 }
 
 /** Plays the script twice, to find random values that the script does not declare. */
-async function record(product: Product, release: string, script: Script): Promise<void> {
+async function record(script: Script): Promise<void> {
   const answers = await play(product, script);
-  const path = answersPath(release, script.name);
+  const path = answersPath(script.name);
+  // An existing answer may have been edited on purpose.
+  const existing = existsSync(path) ? readAnswers(script.name) : {};
+  const merged = Object.fromEntries(Object.entries(answers).map(([step, answer]) => [step, existing[step] ?? answer]));
   await mkdir(dirname(path), { recursive: true });
-  await writeFile(path, `${format(answers, '')}\n`);
-  const again = await play(product, script);
-  for (const [step, answer] of Object.entries(answers))
-    for (const line of differences(answer, again[step])) {
-      console.error(`${release} is not repeatable: ${script.name} › ${step} › ${line}`);
-      process.exitCode = 1;
-    }
+  await writeFile(path, `${format(merged, '')}\n`);
+  for (const line of scriptDifferences(answers, await play(product, script))) {
+    console.error(`not repeatable: ${script.name} › ${line}`);
+    process.exitCode = 1;
+  }
 }
 
 /** Formats JSON with each value on one line if it fits. */

@@ -3,17 +3,8 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Json } from './normalize.ts';
 
-/** The recorded releases, oldest first. */
-export const RELEASES: readonly string[] = [
-  '8983cfe2',
-  'b48c349a',
-  'd6e6b334',
-  'b5f3b76e',
-  'fcc70895',
-  'b900e349',
-  '3da84f3d',
-  'ef85be6e',
-];
+/** The commit of the recorded release, 0.10.0. */
+export const RELEASE = 'e0e8b487';
 
 export interface Step {
   /** The line, with a number if the script repeats it. */
@@ -25,8 +16,6 @@ export interface Step {
 
 export interface Script {
   readonly name: string;
-  /** The releases whose answers are recorded. */
-  readonly releases: readonly string[];
   readonly steps: readonly Step[];
 }
 
@@ -35,12 +24,9 @@ const ESCAPES: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t', '
 
 export function readScripts(): readonly Script[] {
   return readdirSync(FOLDER).map((file) => {
-    const [since = '', ...lines] = readFileSync(join(FOLDER, file), 'utf8')
+    const lines = readFileSync(join(FOLDER, file), 'utf8')
       .split(/\r?\n/)
       .filter((line) => line !== '' && !line.startsWith('#'));
-    const [, oldest = '', excepted] = /^since (\w+)(?: except (\w+))?$/.exec(since) ?? [];
-    const first = RELEASES.indexOf(oldest);
-    if (first < 0) throw new Error(`${file} does not begin with "since" and a release`);
     const counts = new Map<string, number>();
     const steps = lines.map((line) => {
       const all: string[] = line.match(/'(?:\\.|[^'\\])*'|\S+/g) ?? [];
@@ -55,7 +41,7 @@ export function readScripts(): readonly Script[] {
         modifiers: words.slice(cut + 1),
       };
     });
-    return { name: file.replace('.txt', ''), releases: RELEASES.slice(first).filter((one) => one !== excepted), steps };
+    return { name: file.replace('.txt', ''), steps };
   });
 }
 
@@ -65,10 +51,10 @@ function unquote(word: string): string {
     : word;
 }
 
-export function readAnswers(release: string, script: string): Record<string, Json> {
-  return JSON.parse(readFileSync(answersPath(release, script), 'utf8')) as Record<string, Json>;
+export function readAnswers(script: string): Record<string, Json> {
+  return JSON.parse(readFileSync(answersPath(script), 'utf8')) as Record<string, Json>;
 }
 
-export function answersPath(release: string, script: string): string {
-  return join(import.meta.dirname, '../fixtures', `answers-${release}`, `${script}.json`);
+export function answersPath(script: string): string {
+  return join(import.meta.dirname, '../fixtures', `answers-${RELEASE}`, `${script}.json`);
 }

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { differences } from '../../replay/compare.ts';
+import { differences, scriptDifferences } from '../../replay/compare.ts';
 import { pipedCommands } from '../../replay/coverage.ts';
 import type { Answers } from '../../replay/player.ts';
-import { readAnswers, readScripts, RELEASES } from '../../replay/script.ts';
+import { readAnswers, readScripts } from '../../replay/script.ts';
 
 test('a new field is no difference, unlike a changed or missing field and a new item', () => {
   assert.deepEqual(differences({ keys: [{ key: 'a' }] }, { keys: [{ key: 'a', size: 1 }], next: 'a' }), []);
@@ -20,14 +20,18 @@ test('a new column of piped output is a difference, even at the end', () => {
   ]);
 });
 
+test('a step without a recorded answer is a difference, and so is an answer without a step', () => {
+  assert.deepEqual(scriptDifferences({ same: 1, gone: 2 }, { same: 1, added: 3 }), [
+    'gone › : 2 → missing',
+    'added › not recorded: run "npm run record"',
+  ]);
+});
+
 test('the replay has the piped output of every released command', () => {
-  const release = RELEASES.at(-1) ?? assert.fail();
-  const help = readAnswers(release, 'commands')['ringleaf help'] as { stdout: Answers };
+  const help = readAnswers('commands')['ringleaf --help'] as { stdout: Answers };
   const released = Object.keys(help.stdout);
   assert.ok(released.includes('duplicate-folder'), 'the summary of the help lacks commands');
-  const covered = readScripts()
-    .filter(({ releases }) => releases.includes(release))
-    .flatMap(({ name, steps }) => pipedCommands(steps, readAnswers(release, name)));
+  const covered = readScripts().flatMap(({ name, steps }) => pipedCommands(steps, readAnswers(name)));
   const missing = released.filter((name) => !covered.includes(name));
   assert.deepEqual(missing, [], `add a successful step without --json to a script for: ${missing.join(', ')}`);
 });
