@@ -11,7 +11,6 @@ import {
   isMemberFault,
   isTransient,
   keyFailure,
-  newError,
   staleReadError,
 } from './error-kinds.ts';
 import { RingleafError } from './error.ts';
@@ -23,7 +22,6 @@ import type { ReadOptions, WriteOptions, Written } from './types.ts';
 const LISTS = ['puts', 'deletes', 'gets'] as const;
 /** The route takes 16 MiB. The rest is for the names of the lists. */
 const BODY_BYTES_MAX = 16 * 1024 * 1024 - 64;
-const NO_ROUTE = 'The member runs a release without batches.';
 
 export interface Item {
   readonly list: (typeof LISTS)[number];
@@ -131,10 +129,8 @@ async function sendChunk<T>(
     const answers = await backoff.retry(attempt).catch(keyFailure);
     operation.signal.throwIfAborted();
     if (answers instanceof RingleafError) {
-      // This 404 is about the route. The gets must not report their keys as missing.
-      const error = answers.code === 'NOT_FOUND' ? newError('NEEDS_UPDATE', NO_ROUTE) : answers;
-      for (const { item } of pending) item.answer = error;
-      return error;
+      for (const { item } of pending) item.answer = answers;
+      return answers;
     }
     for (const { list, sent } of lists)
       for (const [index, { item }] of sent.entries()) {

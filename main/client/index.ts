@@ -12,19 +12,13 @@ import { Keys, type Transport } from './keys.ts';
 import { streamConflicts } from './list.ts';
 import { tokensOf } from './tokens.ts';
 import { Turns } from './turns.ts';
-import type { BucketOptions, Client, ConnectOptions, StoreClient, WarningOptions } from './types.ts';
+import type { BucketOptions, ConnectOptions, StoreClient, WarningOptions } from './types.ts';
 import { withListWarnings, withWarnings } from './warnings.ts';
 
 export { RingleafError, type RingleafErrorCode } from './error.ts';
 export type * from './types.ts';
 
 /** Connects to a running member. Fails at once if there is none, unless `retryForMs` is given. */
-export function connect<Connected extends StoreClient = StoreClient>(options?: ConnectOptions): Promise<Connected>;
-/**
- * The signature of release 0.6 keeps test doubles compiling: `ReturnType` takes the last overload, and an assignment to
- * `typeof connect` erases the type parameter of the first. Both declare it, or a double's argument would have no type.
- */
-export function connect<_Connected extends StoreClient = StoreClient>(options?: ConnectOptions): Promise<Client>;
 export async function connect(options: ConnectOptions = {}): Promise<StoreClient> {
   const connection = new Connection(locatorsOf(options), withWarnings(options, {}));
   try {

@@ -6,7 +6,7 @@ import { JOINED_CALLS_MAX, SEND_SINGLY } from '../shared/joined-calls.ts';
 import { onAbort } from './abort.ts';
 import type { CallSocket } from './call-socket.ts';
 import { searchOf, type Connection, type Request } from './connection.ts';
-import { copyOf, errorFromResponse, isRingleafErrorWithCode, isMemberFault, newError } from './error-kinds.ts';
+import { copyOf, errorFromResponse, isMemberFault, newError } from './error-kinds.ts';
 import { RingleafError } from './error.ts';
 
 export interface KeyRequest extends Request {
@@ -49,7 +49,6 @@ export class Joiner {
   readonly #clock: Clock;
   #cancelHold: Cancel | undefined;
   #isScheduled = false;
-  #hasRoute = true;
 
   constructor(connection: Connection, clock = systemClock) {
     this.#clock = clock;
@@ -78,8 +77,6 @@ export class Joiner {
           resolve(body as R);
         },
         reject: (error) => {
-          // The member may come back as a later release.
-          if (isRingleafErrorWithCode(error, 'NO_CONNECTION')) this.#hasRoute = true;
           end();
           reject(error);
         },
@@ -106,7 +103,7 @@ export class Joiner {
     let free = JOINED_CALLS_MAX - this.#running.size;
     for (const attempt of this.#waiting) {
       if (free-- === 0) break;
-      const group = (this.#hasRoute && attempt.group) || attempt;
+      const group = attempt.group ?? attempt;
       if (groups.has(group)) groups.get(group)?.push(attempt);
       else groups.set(group, [attempt]);
     }
@@ -179,7 +176,6 @@ export class Joiner {
       if (pending.size > 0) throw newError('NO_CONNECTION', 'The response ended before the answer to this call.');
     } catch (error) {
       const status = error instanceof RingleafError ? (error.status ?? 0) : 0;
-      if (status === 404) this.#hasRoute = false;
       // No call of a refused request has run. Each gets its own answer from a single request.
       const isRefused = status >= 400 && status < 500;
       for (const attempt of pending.values()) {

@@ -394,8 +394,7 @@ export interface BucketSettings {
   readonly merging: 'auto' | 'people';
   readonly historyVersions: number;
   readonly historyDays: number;
-  /** Absent if the member is older than 0.7. */
-  readonly search?: boolean;
+  readonly search: boolean;
 }
 
 /** A value in chunks, such as a Node stream or a web stream. A stored file is downloaded on each iteration. */

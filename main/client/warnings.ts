@@ -60,8 +60,8 @@ export function withWarnings<O extends object | undefined>(given: O, defaults: W
 }
 
 /**
- * `withWarnings` for lists, queries and watches. Their own handler does not get `UNKNOWN_OPTION`: programs written for
- * release 0.8 take its warnings for missing results, and throw.
+ * `withWarnings` for lists, queries and watches. Their own handler does not get `UNKNOWN_OPTION`, because it may take
+ * every warning for missing results, and throw.
  */
 export function withListWarnings<O extends object | undefined>(given: O, defaults: WarningOptions): O {
   return typeof (given as WarningOptions | undefined)?.onWarning === 'function' ? given : withWarnings(given, defaults);

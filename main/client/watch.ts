@@ -3,7 +3,7 @@ import type { IncomingMessage } from 'node:http';
 import { PARTIAL_COMMENT, PARTIAL_HEADER } from '../shared/partial-watch.ts';
 import { delay } from './abort.ts';
 import type { Connection } from './connection.ts';
-import { isRingleafErrorWithCode, newError } from './error-kinds.ts';
+import { isRingleafErrorWithCode } from './error-kinds.ts';
 import type { FeedEvent, FeedOptions, WatchEvent } from './types.ts';
 
 const EVENT = /^event: (put|delete|conflict|resolved|dropped|cursor)\ndata: ([^\n]*)/;
@@ -20,20 +20,10 @@ export async function* streamWatchEvents(
   const query = { bucket, prefix, since, partial };
   const warn = (): void =>
     onWarning?.({ code: 'PARTIAL_WATCH', message: 'The member stores only some keys, so the watch misses changes.' });
-  const open = async (): Promise<IncomingMessage> => {
-    // A member without this route would ignore `since`.
-    if (since !== undefined)
-      await connection.json({ path: ['changes'], query: { ...query, limit: 1 } }, signal).catch((error: unknown) => {
-        throw isRingleafErrorWithCode(error, 'NOT_FOUND')
-          ? newError('NEEDS_UPDATE', 'The member has no change feed.')
-          : error;
-      });
-    return connection.open({ path: ['watch'], query, isUnpooled: true }, signal);
-  };
   const openWithRetries = (): Promise<IncomingMessage> => {
     let hasWarned = false;
     return operation.backoff().retry(() =>
-      open().catch((error: unknown) => {
+      connection.open({ path: ['watch'], query, isUnpooled: true }, signal).catch((error: unknown) => {
         if (
           !hasWarned &&
           isRingleafErrorWithCode(error, 'NO_CONNECTION') &&

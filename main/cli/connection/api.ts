@@ -9,7 +9,7 @@ type Given<Fields> = {
   readonly [Name in keyof Fields]: Typed<Fields[Name]> | (undefined extends Fields[Name] ? undefined : never);
 };
 
-/** A result lacks the fields that the contract tags `@internal`, and those that the member's release does not have. */
+/** A result lacks the fields that the contract tags `@internal`. */
 export type MemberApi = {
   readonly [Name in keyof typeof ROUTES & CallName]: (
     params: Given<Params<Name>>,

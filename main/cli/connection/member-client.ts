@@ -3,8 +3,10 @@ import { request as httpRequest, type IncomingMessage } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { socketPath } from '../../base/device/data-dir-name.ts';
 import { codeOf } from '../../base/disk/local-file.ts';
+import type { Status } from '../../contract/index.ts';
+import { isTooOld, needsUpdate } from '../../shared/member-version.ts';
 import { toAscii } from '../output/ascii-json.ts';
-import { CliError, exitCodeOf } from '../exit-codes.ts';
+import { CliError, exitCodeOf, jobError } from '../exit-codes.ts';
 
 export interface MemberRequest {
   readonly method?: string;
@@ -50,19 +52,29 @@ export function memberClient(dataDir: string, scope?: RequestScope): MemberClien
     'x-scope': toAscii(JSON.stringify({ buckets: scope.buckets, write: scope.write })),
     authorization: scope.token === undefined ? undefined : `Bearer ${scope.token}`,
   };
-  const stream = async (ask: MemberRequest): Promise<IncomingMessage> => {
-    const answer = await send(path, dataDir, { ...ask, headers: { ...ask.headers, ...scopeHeaders } });
+  const open = async (ask: MemberRequest): Promise<IncomingMessage> => {
+    const answer = await send(path, dataDir, ask);
     if ((answer.statusCode ?? 500) >= 400) throw await readErrorResponse(answer);
-    if (scope !== undefined && answer.headers['x-scope'] !== 'applied') {
-      answer.destroy();
-      throw new CliError(5, `the member on ${dataDir} is too old to support scopes. Update and restart it`);
-    }
     return answer;
   };
-  return {
-    stream,
-    json: async <Body>(ask: MemberRequest) => JSON.parse(await whole(await stream(ask), dataDir)) as Body,
+  const parse = async <Body>(answer: IncomingMessage) => JSON.parse(await whole(answer, dataDir)) as Body;
+  let isSupported = false;
+  const stream = async (ask: MemberRequest): Promise<IncomingMessage> => {
+    // A plain read has nothing that an outdated member could ignore.
+    const isPlainRead = scope === undefined && (ask.method ?? 'GET') === 'GET' && searchOf(ask) === '';
+    if (!isSupported && !isPlainRead) {
+      const { timeoutMs } = ask;
+      checkVersion(await parse(await open({ path: at('status'), ...(timeoutMs && { timeoutMs }) })), dataDir);
+      isSupported = true;
+    }
+    return open({ ...ask, headers: { ...ask.headers, ...scopeHeaders } });
   };
+  return { stream, json: async (ask) => parse(await stream(ask)) };
+}
+
+/** @throws CliError `NEEDS_UPDATE`. */
+export function checkVersion({ version }: Pick<Status, 'version'>, dataDir: string): void {
+  if (isTooOld(version)) throw jobError(needsUpdate(dataDir));
 }
 
 /** Matches the member's limit, which fits a causal context. */
@@ -73,18 +85,22 @@ export function at(...parts: readonly string[]): string {
   return `/v1/${parts.map(encodeURIComponent).join('/')}`;
 }
 
-function send(socket: string, dataDir: string, ask: MemberRequest): Promise<IncomingMessage> {
-  const given = Object.entries(ask.query ?? {}).flatMap(([name, value]) =>
+/** The query string with its `?`, or `''`. */
+function searchOf({ query = {} }: MemberRequest): string {
+  const given = Object.entries(query).flatMap(([name, value]) =>
     value === undefined || value === false ? [] : [[name, typeof value === 'string' ? value : JSON.stringify(value)]],
   );
-  const query = given.length === 0 ? '' : `?${String(new URLSearchParams(given))}`;
+  return given.length === 0 ? '' : `?${String(new URLSearchParams(given))}`;
+}
+
+function send(socket: string, dataDir: string, ask: MemberRequest): Promise<IncomingMessage> {
   const headers = Object.fromEntries(Object.entries(ask.headers ?? {}).filter(([, value]) => value !== undefined));
   return new Promise((resolve, reject) => {
     const request = httpRequest(
       {
         socketPath: socket,
         maxHeaderSize: HEADER_BYTES_MAX,
-        path: ask.path + query,
+        path: ask.path + searchOf(ask),
         method: ask.method ?? 'GET',
         headers: { host: 'localhost', ...headers },
       },

@@ -1,6 +1,6 @@
 import type { FieldChanges } from '../../contract/index.ts';
 
-/** The body of a `PATCH`. A member of an earlier release refuses `add` and `labels`, so they are sent only if needed. */
+/** The body of a `PATCH`. */
 export function patchBody({ fields, add = [] }: FieldChanges, labels = false): string {
   const member = (name: string, json: string): string => `${JSON.stringify(name)}:${json}`;
   const set = fields.flatMap(({ field, to }) => (to === null ? [] : [member(field, to)]));

@@ -14,7 +14,7 @@ export async function withBucketNames(command: Command, call: Invocation): Promi
   const typed = new Set([...call.words.filter((_, at) => isBucket(at)), ...options]);
   // `--from` reads a data folder instead of the member.
   if (typed.size === 0 || (call.has('from') && command.options.includes('from'))) return call;
-  // An earlier release lacks the route. The command itself reports a member that is missing or has no team.
+  // The command itself reports a member that is missing or has no team.
   const { folders = [] }: { folders?: FolderTitles } = await call.api.folderTitles({}).catch(() => ({}));
   const buckets = new Map<string, string>();
   for (const word of typed) buckets.set(word, await resolveTitledBucket(call, folders, word));

@@ -15,14 +15,6 @@ interface Connection {
 /** So many of the longest keys fit into a request. */
 const KEYS_AT_ONCE = 24;
 
-/** Returns `undefined` if the member's release lacks the route. */
-export function unlessOlder<T>(request: Promise<T>): Promise<T | undefined> {
-  return request.catch((error: unknown) => {
-    if (hasCode(error, 'NOT_FOUND')) return undefined;
-    throw error;
-  });
-}
-
 /** Runs a request. If its key has never had a value, repeats it for the only row with that title. */
 export async function byKeyOrTitle<T>(
   member: Connection,
@@ -35,7 +27,7 @@ export async function byKeyOrTitle<T>(
     const mayBeMissing = hasCode(error, 'NOT_FOUND') || hasCode(error, 'PRECONDITION_FAILED');
     if (!mayBeMissing || !(await isUnused(member, name))) throw error;
     const { bucket, key: title } = name;
-    const { rows = [], complete = false } = (await unlessOlder(member.api.rowTitles({ bucket, title }))) ?? {};
+    const { rows, complete } = await member.api.rowTitles({ bucket, title });
     if (rows[0] === undefined) throw error;
     if (rows.length === 1 && complete) return run({ bucket, key: rows[0].key });
     const keys = [

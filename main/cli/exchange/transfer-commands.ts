@@ -30,8 +30,6 @@ const BACKUP_NAME = /\.(?:jsonl|ndjson|json)$/i;
 const EMPTY_TABLE_BYTES_MAX = 4_096;
 /** The name of the key field in backup lines. */
 const KEY_NAME = 'key';
-/** The level of 0.6, the first release that exports a base. */
-const BASE_LEVEL = 4;
 
 export async function exportAll(call: Invocation): Promise<ExitCode> {
   const format = call.option('format');
@@ -72,7 +70,6 @@ export async function exportAll(call: Invocation): Promise<ExitCode> {
   }
   await warnOfOther(call, bucket, file, bytes);
   await warnOfGaps(call, answer);
-  if (call.has('base')) await warnOfMissingBase(call, answer);
   return 0;
 }
 
@@ -115,22 +112,12 @@ async function warnOfGaps(call: Invocation, answer: IncomingMessage): Promise<vo
     call.warn(`${withoutContents} files were exported without their contents, which are on offline devices`);
   warnOfMissing(call, Number(answer.trailers['x-missing'] ?? 0));
   const [leftOut, inConflict] = ['x-left-out', 'x-in-conflict'].map((name) => Number(answer.headers[name] ?? 0));
+  const withoutBase = Number(answer.headers['x-without-base'] ?? 0);
   if (answer.headers['x-stored-names'] === 'true') call.warn(USE_TITLES);
   if (leftOut) call.warn(`${leftOut} keys were skipped because they aren't records`);
   if (inConflict) call.warn(`${inConflict} records have conflicts; the newest versions were exported`);
   warnOfFormulaRisks(call, Number(answer.headers['x-formula-risks'] ?? answer.trailers['x-formula-risks'] ?? 0));
-}
-
-/** Members before 0.7 send no count, and those before 0.6 ignore `base`. */
-async function warnOfMissingBase(call: Invocation, { headers }: IncomingMessage): Promise<void> {
-  const count = headers['x-without-base'];
-  if (Number(count) > 0)
-    call.warn(`${Number(count)} rows are too large for a base; importing them may revert later changes`);
-  if (count !== undefined) return;
-  // The export has already succeeded, so ignore a failure of this check.
-  const status = await call.api.status({}).catch(() => undefined);
-  if (status !== undefined && (status.level?.understood ?? 0) < BASE_LEVEL)
-    call.warn('this export has no base, so importing it may revert later changes; update the running member');
+  if (withoutBase) call.warn(`${withoutBase} rows are too large for a base; importing them may revert later changes`);
 }
 
 export async function importAll(call: Invocation): Promise<ExitCode> {
@@ -358,10 +345,7 @@ function remarksOn({
   const { above = [], totalRow, sheets = [], columns = [], links, comments } = leftOut;
   return [
     ...(sheet === undefined ? [] : [`sheet ${printable(sheet)} was read (--sheet chooses another)`]),
-    // A running member of an earlier release reports no heading row.
-    ...(Number.isInteger(headerRow)
-      ? [`${headerRow === 0 ? 'no row' : `row ${headerRow}`} has the headings (--header-row chooses another)`]
-      : []),
+    `${headerRow === 0 ? 'no row' : `row ${headerRow}`} has the headings (--header-row chooses another)`,
     ...above.map((row) => `row ${row} stands above the names of the columns and is left out`),
     ...(totalRow === undefined ? [] : [`row ${totalRow} adds up those above it and is left out`]),
     ...sheets.map((name) => `sheet ${printable(name)} is left out`),

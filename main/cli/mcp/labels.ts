@@ -2,7 +2,6 @@
 import type { FieldChanges, FieldPatch, FieldWarnings, KeyName } from '../../contract/index.ts';
 import { fieldsOfText, resolvedRecord } from '../../shared/fields/resolved-record.ts';
 import { hasCode } from '../../shared/reads.ts';
-import { unlessOlder } from '../connection/titled-rows.ts';
 import type { Member } from '../invocation.ts';
 
 /** A request has at most 64 KiB, so longer values, such as a row's body, are not sent. */
@@ -19,8 +18,7 @@ export async function resolveChanges(
     to: (to?.length ?? 0) > VALUE_CHARS_MAX ? null : to,
   }));
   try {
-    const resolved: FieldChanges & FieldWarnings =
-      (await unlessOlder(api.resolveFields({ ...name, ...changes, fields }))) ?? changes;
+    const resolved = await api.resolveFields({ ...name, ...changes, fields });
     const warnings = [...(resolved.warnings ?? [])];
     const meant = changes.fields.map((given, at): FieldPatch => {
       const { field, to } = resolved.fields[at] ?? given;

@@ -2,7 +2,6 @@ import { inChosenTeam } from '../connection/chosen-team.ts';
 import { bucketsNamed } from '../connection/titled-buckets.ts';
 import { type Invocation, type Member, memberAt } from '../invocation.ts';
 import { warnOfNoBucket } from '../output/no-bucket.ts';
-import { hasCode } from '../../shared/reads.ts';
 
 /** The chosen team's member, limited to the assistant's folders. */
 export interface Session extends Member {
@@ -26,15 +25,11 @@ export function sessionOpener(call: Invocation, folders: readonly string[]): () 
 
 async function openSession(given: Invocation, folders: readonly string[]): Promise<Session> {
   const call = await inChosenTeam(given);
-  const named = await bucketsNamed(call, folders).catch((error: unknown) => {
-    // An earlier release has no titles.
-    if (hasCode(error, 'NOT_FOUND')) return folders;
-    throw error;
-  });
+  const named = await bucketsNamed(call, folders);
   const buckets = [...new Set(named)];
   const token = process.env['RINGLEAF_MCP_TOKEN'] || undefined;
   const member = memberAt(call.dataDir, { buckets, write: call.has('write'), token });
-  // This fails for an invalid bucket name, and for a member that ignores scopes.
+  // This fails for an invalid bucket name, and for an outdated member.
   await member.api.buckets({});
   for (const bucket of buckets) await warnOfNoBucket(call, bucket);
   return { ...member, buckets, bucketOf: new Map(folders.map((folder, at) => [folder, named[at]])) };

@@ -43,7 +43,7 @@ export async function expiry(call: Invocation): Promise<ExitCode> {
 
 /** Call this before a command brings keys into a bucket. */
 export async function warnOfExpiry(call: Invocation, bucket: string, { isMirror = false } = {}): Promise<void> {
-  // An earlier release lacks the route, and the command itself reports any other failure.
+  // The command itself reports a failure.
   const warning = expiryWarning(await call.api.expiry({ bucket }).catch(() => ({ bucket })), isMirror);
   if (warning !== undefined) call.warn(show(warning));
 }

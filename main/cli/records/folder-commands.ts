@@ -1,4 +1,5 @@
 /** The commands that read and set a folder's title and its search setting. */
+import { checkVersion } from '../connection/member-client.ts';
 import { CliError, type ExitCode } from '../exit-codes.ts';
 import type { Invocation } from '../invocation.ts';
 import { showName } from '../output/table.ts';
@@ -17,9 +18,10 @@ export async function indexing(call: Invocation): Promise<ExitCode> {
   const action = call.words[1];
   if (action !== undefined && action !== 'on' && action !== 'off')
     throw new CliError(1, `"${action}" is not a valid action; use on or off`);
-  // Members up to release 0.6 index every bucket, and omit the field.
-  const settings: { readonly search?: boolean } = await (action === undefined
+  // The settings of an outdated member lack `search`, which would read as off.
+  if (action === undefined) checkVersion(await call.api.status({}), call.dataDir);
+  const settings = await (action === undefined
     ? call.api.getBucket({ bucket })
     : call.api.setBucket({ bucket, search: action === 'on' }));
-  return call.print(settings, ({ search = true }) => (search ? 'on\n' : 'off\n'));
+  return call.print(settings, ({ search }) => (search ? 'on\n' : 'off\n'));
 }

@@ -18,7 +18,7 @@ import { typeOfName } from '../../base/formats/name-type.ts';
 import { formatAuthor } from '../../base/formats/author.ts';
 import { refusedWithNames, warnOfAbsent } from '../output/absent.ts';
 import { decodeManifest, encodeManifest, storedTypeOf } from '../../base/formats/manifest.ts';
-import { CliError, type ExitCode, jobError } from '../exit-codes.ts';
+import { CliError, type ExitCode } from '../exit-codes.ts';
 import { saveTo } from '../input/files.ts';
 import { withProgress } from '../output/follow-job.ts';
 import { keyNamed, type Invocation } from '../invocation.ts';
@@ -28,7 +28,6 @@ import { patchBody } from '../connection/patch-body.ts';
 import { byKeyOrTitle } from '../connection/titled-rows.ts';
 import { warnOfNoBucket } from '../output/no-bucket.ts';
 import { shellWord } from '../../base/formats/shell-word.ts';
-import { NO_CONDITIONS, obeysConditions } from '../../shared/conditions.ts';
 import { type ReadChoice, readForWrite } from '../../shared/reads.ts';
 import { show, showName, formatTerminalTable, summaryTable, textOfLines } from '../output/table.ts';
 
@@ -340,7 +339,6 @@ async function sendWrite(
 ): Promise<ExitCode> {
   const id = call.option('write-id') ?? randomUUID();
   const headers = { ...ask.headers, ...conditionsOf(call), 'idempotency-key': id };
-  if (isConditional(call) && !obeysConditions(await call.api.status({}))) throw jobError(NO_CONDITIONS);
   try {
     return printWritten(call, await send({ ...ask, headers }));
   } catch (error) {

@@ -12,7 +12,7 @@ export async function where(call: Invocation): Promise<ExitCode> {
     call.out(`${JSON.stringify(placed)}\n`);
     return 0;
   }
-  const { holders, silent, actors, actorsOmitted = 0 } = placed;
+  const { holders, silent, actorsOmitted = 0 } = placed;
   const nameOf = await memberNames(call);
   const labels = new Map(nameActors(placed, nameOf).map(({ actor, name, tag }) => [actor, name + (tag && `#${tag}`)]));
   const entryText = (entry: VectorEntry): string =>
@@ -24,10 +24,9 @@ export async function where(call: Invocation): Promise<ExitCode> {
       const holder = holders.find((candidate) => candidate.member === member);
       const holds = silent.includes(member) ? 'did not answer' : holder?.dots.join(' ');
       const compared = [holder?.state, holder?.vector && vectorText(holder.vector)];
-      return [role, member, holds, holder?.durable, nameOf(member), ...(actors ? compared : [])];
+      return [role, member, holds, holder?.durable, nameOf(member), ...compared];
     });
-  // A member of an earlier release reports no vectors.
-  const head = ['role', 'member', 'holds', 'durable', 'name', ...(actors ? ['state', 'vector'] : [])];
+  const head = ['role', 'member', 'holds', 'durable', 'name', 'state', 'vector'];
   call.out(`partition ${placed.partition}, position ${placed.position}\n`);
   call.out(
     formatTerminalTable(head, [...rowsOf('primary', placed.primaries), ...rowsOf('fallback', placed.fallbacks)]),

@@ -34,10 +34,7 @@ export async function follow(call: Invocation, file: string, filter: object): Pr
   const page = (since: string): Promise<ChangePage> =>
     call.client.json<ChangePage>({ path: at('changes'), query: { ...query, since } });
   try {
-    const saved = await readCursor(file);
-    // An earlier release has no such route, while its stream would ignore the cursor.
-    const first = await page(saved || 'now');
-    let since = saved || first.cursor;
+    let since = (await readCursor(file)) || (await page('now')).cursor;
     await saveCursor(file, since);
     for await (const events of readEventBlocks(
       await call.client.stream({ path: at('watch'), query: { ...query, since } }),
@@ -56,7 +53,6 @@ export async function follow(call: Invocation, file: string, filter: object): Pr
 
 function withAdvice(error: CliError, file: string): CliError {
   const { code, exitCode, message, api } = error;
-  if (code === 'NOT_FOUND') return new CliError(5, 'the member is too old to support cursors. Update and restart it');
   if (code === 'PARTIAL_FEED') return new CliError(exitCode, message.replace('partial=true', '--partial'), api);
   if (code !== 'CURSOR_EXPIRED') return error;
   return new CliError(exitCode, `the cursor has expired: delete ${file}, watch again, and then list the keys`, api);

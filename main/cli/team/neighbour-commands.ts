@@ -48,7 +48,6 @@ export async function admitCommand(call: Invocation): Promise<ExitCode> {
         const isWelcome = isYes(said);
         if (await answer(call, asking.memberId, isWelcome)) {
           call.print(asking, () => `let in ${show(who)}\n`);
-          await warnOfLevel(call);
           return 0;
         }
       }
@@ -60,13 +59,6 @@ export async function admitCommand(call: Invocation): Promise<ExitCode> {
     terminal.close();
     await call.api.closeDoor({});
   }
-}
-
-/** A device reveals its release only when it joins, which is after pairing. */
-async function warnOfLevel(call: Invocation): Promise<void> {
-  const { level } = await call.api.status({});
-  if (level !== undefined && level.current > 0)
-    call.warn('the device can\'t join if its version is too old for this team. Check with "ringleaf status"');
 }
 
 async function search(call: Invocation, wanted: string | undefined): Promise<NeighboursInfo> {

@@ -6,6 +6,7 @@ import { formatAuthor } from '../../base/formats/author.ts';
 import { isOutdated } from '../../shared/outdated-devices.ts';
 import { formatMemberNames, warnOfIndexGaps } from '../output/absent.ts';
 import type { MemberApi } from '../connection/api.ts';
+import { checkVersion } from '../connection/member-client.ts';
 import { CliError, type ExitCode } from '../exit-codes.ts';
 import { pagingOptionsOf, type Invocation, nextPage } from '../invocation.ts';
 import { warnOfNoBucket } from '../output/no-bucket.ts';
@@ -81,6 +82,7 @@ function missing(partial: readonly number[] | undefined): string {
 
 export async function status(call: Invocation): Promise<ExitCode> {
   const now = await call.api.status({});
+  checkVersion(now, call.dataDir);
   const absent = call.json ? [] : [...(await absentRows(call, now)), ...(await riskRows(call, now))];
   return call.print(now, () =>
     formatTerminalTable(
@@ -117,8 +119,8 @@ export async function status(call: Invocation): Promise<ExitCode> {
   );
 }
 
-/** Scripts rely on `closing`, so only a terminal shows `safety`. A member of 0.5 or earlier reports only `closing`. */
-function safetyText({ closing, safety = closing }: Pick<Status, 'closing'> & Partial<Pick<Status, 'safety'>>): string {
+/** Scripts rely on `closing`, so only a terminal shows `safety`. */
+function safetyText({ closing, safety }: Status): string {
   const { isSafe, detail } = process.stdout.isTTY ? safety : closing;
   return `${isSafe ? 'yes' : 'no'}: ${detail}`;
 }
@@ -166,9 +168,8 @@ async function riskRows(
   ];
 }
 
-function accessRows({ teamAccess }: Partial<Status>): readonly (readonly [string, string])[] {
-  // A running member of an earlier release has no `teamAccess`.
-  if (teamAccess?.enabled !== true) return [];
+function accessRows({ teamAccess }: Status): readonly (readonly [string, string])[] {
+  if (!teamAccess.enabled) return [];
   const { own, hasCopy, kept } = teamAccess;
   return [
     ['access', hasCopy ? own : `${own}, still fetching its copy`],

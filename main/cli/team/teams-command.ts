@@ -91,9 +91,7 @@ function tableOf(all: readonly LocalTeam[]): string {
     String(conflicts),
     dataDir,
   ]);
-  // Scripts may rely on the released heading.
-  const conflictsHeading = process.stdout.isTTY ? 'CONFLICTS' : 'TO MERGE';
-  return formatTerminalTable(['ID', 'TEAM', 'STATE', conflictsHeading, 'DATA FOLDER'], rows);
+  return formatTerminalTable(['ID', 'TEAM', 'STATE', 'CONFLICTS', 'DATA FOLDER'], rows);
 }
 
 async function start(call: Invocation, move: boolean): Promise<ExitCode> {

@@ -1,4 +1,4 @@
-/** Checks of the client's settings, history, lists and streams, which members of this release and of 0.6 must pass. */
+/** Checks of the client's settings, history, lists and streams. */
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { Readable } from 'node:stream';

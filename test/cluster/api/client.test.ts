@@ -386,8 +386,6 @@ describe('the client', TIMEOUT, () => {
     await bucket.put('a', 3);
     await bucket.put('a', 4);
     assert.deepEqual(await stored('each', 'a'), [4]);
-    proxy.inject({ status: 404, code: 'NOT_FOUND' });
-    assert.deepEqual(outcomes((await bucket.batch({ gets: ['a'] })).gets), ['NEEDS_UPDATE']);
   });
 
   // @tier full

@@ -1,4 +1,4 @@
-/** The client's reads of siblings with and without their base. They must work with a member of any release. */
+/** The client's reads of siblings with and without their base. */
 import assert from 'node:assert/strict';
 import type { Client } from '../../../main/client/index.ts';
 

@@ -1,21 +1,10 @@
 // @tier full: unusual networks, load or rare administration
 /** Uses `ringleaf mcp` with the official client, against a real member. */
 import assert from 'node:assert/strict';
-import { spawn, spawnSync } from 'node:child_process';
-import { once } from 'node:events';
-import { createServer } from 'node:http';
+import { spawnSync } from 'node:child_process';
 import { after, before, test } from 'node:test';
-import { text as textOf } from 'node:stream/consumers';
 import { type Assistant, connectAssistant } from './assistant.ts';
-import {
-  LAUNCHER,
-  removeDir,
-  type RunningMember,
-  socketOf,
-  soon,
-  startMember,
-  temporaryDir,
-} from '../harness/member-harness.ts';
+import { LAUNCHER, removeDir, type RunningMember, soon, startMember, temporaryDir } from '../harness/member-harness.ts';
 
 /** Stands in the name, keys and values of a folder that the assistant may not read. */
 const MARKER = 'zebrafish';
@@ -166,22 +155,4 @@ test('the command needs a bucket, and ends with its input', () => {
   const ended = run('--bucket', 'stok');
   assert.deepEqual([ended.status, String(ended.stdout)], [0, '']);
   assert.match(String(ended.stderr), /bucket "stok" not found/);
-});
-
-test('the command refuses a member that ignores scopes', async (t) => {
-  const dataDir = await temporaryDir();
-  const older = createServer((_request, response) => response.end('{"buckets":[],"folders":[]}')).listen(
-    socketOf(dataDir),
-  );
-  t.after(async () => {
-    older.close();
-    await removeDir(dataDir);
-  });
-  await once(older, 'listening');
-  const child = spawn(process.execPath, commandOf(dataDir, '--bucket', 'stock'), {
-    stdio: ['ignore', 'ignore', 'pipe'],
-  });
-  const [message, [code]] = await Promise.all([textOf(child.stderr), once(child, 'exit')]);
-  assert.equal(code, 5);
-  assert.match(message, /Update and restart it/);
 });

@@ -394,6 +394,7 @@ test('a bucket is imported and exported as a spreadsheet', async () => {
     rows: 3,
     written: 2,
     unchanged: 0,
+    headerRow: 1,
     columns: [{ name: 'Due', kind: 'text', isEitherDate: true }],
     failures: [{ row: 4, code: 'BAD_REQUEST', message: 'm' }],
     failed: 1,
@@ -415,7 +416,10 @@ test('a bucket is imported and exported as a spreadsheet', async () => {
       assert.match(unnamed.err, /--bucket BUCKET/);
       const imported = await run(dir, 'import', file, '--bucket', 'tools', '--key', 'a');
       assert.equal(imported.code, 1);
-      assert.match(imported.out, /Due +text: day or month first\?[^]*3 +2 +0 +1\nrow 4: BAD_REQUEST m/);
+      assert.match(
+        imported.out,
+        /Due +text: day or month first\?[^]*3 +2 +0 +1\nrow 1 has the headings.*\nrow 4: BAD_REQUEST m/,
+      );
       const exported = await run(dir, 'export', 'tools', '--format', 'csv');
       assert.deepEqual([exported.code, exported.out], [0, 'key,a']);
       assert.match(exported.err, /2 keys were skipped because they aren't records/);
@@ -586,7 +590,6 @@ test('admit lets a device in after a yes, then stops pairing', async () => {
       said(false),
       'GET /v1/door',
       said(true),
-      'GET /v1/status',
       'DELETE /v1/door',
     ]);
     assert.equal((await run(dir, 'admit')).code, 4, 'pairing must fail without a user to compare the words');
@@ -599,21 +602,23 @@ test('near lists neighbours, and pairs with a unique match', async () => {
     { id: 'm1', team: 'Orchard', person: 'Anna' },
     { id: 'm3', team: 'Orchard', person: null },
   ];
-  const answer: RequestListener = ({ method, url }, response) => {
+  const answer: RequestListener = ({ method }, response) => {
     const asked = method === 'POST' ? { words: ['apple', 'river'] } : null;
-    response.end(
-      JSON.stringify(url === '/v1/status' ? { team: { name: 'Orchard' } } : { isLooking: true, neighbours, asked }),
-    );
+    response.end(JSON.stringify({ isLooking: true, neighbours, asked }));
   };
-  await withMember(answer, async (dir) => {
-    assert.match((await run(dir, 'near')).out, /^team .*\nOrchard +Anna +m1\nOrchard +- +m3\n$/);
-    const joined = await run(dir, 'near', 'Anna');
-    assert.deepEqual([joined.code, joined.out], [0, 'joined Orchard\n']);
-    assert.match(joined.err, /apple river/);
-    const two = await run(dir, 'near', 'Orchard');
-    assert.deepEqual([two.code, two.out], [1, '']);
-    assert.match(two.err, /Use an id instead/);
-  });
+  await withMember(
+    answer,
+    async (dir) => {
+      assert.match((await run(dir, 'near')).out, /^team .*\nOrchard +Anna +m1\nOrchard +- +m3\n$/);
+      const joined = await run(dir, 'near', 'Anna');
+      assert.deepEqual([joined.code, joined.out], [0, 'joined Orchard\n']);
+      assert.match(joined.err, /apple river/);
+      const two = await run(dir, 'near', 'Orchard');
+      assert.deepEqual([two.code, two.out], [1, '']);
+      assert.match(two.err, /Use an id instead/);
+    },
+    { team: { name: 'Orchard' } },
+  );
 });
 
 /** Accepts and records every write. */
@@ -662,7 +667,7 @@ test('the where command names the devices with copies', async () => {
     position: 'ff',
     primaries: ['m1', 'm2'],
     fallbacks: [],
-    holders: [{ member: 'm1', dots: ['a:1'], durable: true }],
+    holders: [{ member: 'm1', dots: ['a:1'], durable: true, state: 'current' }],
     dots: ['a:1'],
     silent: ['m2'],
   };
@@ -671,8 +676,8 @@ test('the where command names the devices with copies', async () => {
       void response.end(JSON.stringify(url === '/v1/members' ? [{ memberId: 'm1', name: 'Front desk' }] : placed)),
     async (dir) => {
       const { out } = await run(dir, 'where', 'notes', 'plan');
-      assert.match(out, /^primary +m1 +a:1 +true +Front desk$/m);
-      assert.match(out, /^primary +m2 +did not answer +- +m2$/m);
+      assert.match(out, /^primary +m1 +a:1 +true +Front desk +current +-$/m);
+      assert.match(out, /^primary +m2 +did not answer +- +m2 +- +-$/m);
     },
   );
 });

@@ -21,14 +21,18 @@ export async function run(dir: string, ...args: string[]): Promise<{ code: numbe
   return { code: await code, out, err };
 }
 
-export async function withMember(answer: RequestListener, use: (dir: string) => Promise<void>): Promise<void> {
+/** @param answer Gets all requests except those for the status and the folders' titles, which many commands send. */
+export async function withMember(
+  answer: RequestListener,
+  use: (dir: string) => Promise<void>,
+  status: object = {},
+): Promise<void> {
   const dir = await mkdtemp(join(tmpdir(), 'ringleaf-cli-'));
-  // Like a member of an earlier release, it has no route for titles.
-  const server = createServer((request, response) =>
-    request.url?.split('?')[0] === '/v1/folder-titles'
-      ? response.writeHead(404).end('{"code":"NOT_FOUND","message":"no route"}')
-      : answer(request, response),
-  );
+  const server = createServer((request, response) => {
+    if (request.url === '/v1/status') response.end(JSON.stringify({ version: '0.11.0', ...status }));
+    else if (request.url === '/v1/folder-titles') response.end('{"folders":[]}');
+    else answer(request, response);
+  });
   await new Promise<void>((resolve) => server.listen(socketOf(dir), resolve));
   try {
     await use(dir);

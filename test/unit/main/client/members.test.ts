@@ -18,7 +18,12 @@ async function serve(t: TestContext, token: string, teamId = 'ours') {
     const since = searchParams.get('since');
     if (member.isDown) send(502, {});
     else if (request.headers.authorization !== `Bearer ${token}`) send(401, { code: 'UNAUTHORIZED' });
-    else if (member.isOld && ['/v1/team-id', '/v1/changes'].includes(pathname)) send(404, { code: 'NOT_FOUND' });
+    else if (pathname === '/v1/status')
+      if (member.isScoped) send(403, { code: 'FORBIDDEN' });
+      else send(200, { version: member.isOld ? '0.9.0' : '0.10.0' });
+    else if (pathname.startsWith('/v1/comments/'))
+      if (member.isOld) send(404, { code: 'NOT_FOUND' });
+      else send(405, { code: 'METHOD_NOT_ALLOWED' });
     else if (![null, 'now', token].includes(since)) send(410, { code: 'CURSOR_EXPIRED' });
     else if (pathname === '/v1/watch')
       response.write(
@@ -29,7 +34,7 @@ async function serve(t: TestContext, token: string, teamId = 'ours') {
   await once(server.listen(0, '127.0.0.1'), 'listening');
   t.after(() => server.close().closeAllConnections());
   const url = `https://127.0.0.1:${(server.address() as AddressInfo).port}`;
-  const member = { url, token, isDown: false, isOld: false };
+  const member = { url, token, isDown: false, isOld: false, isScoped: false };
   return member;
 }
 
@@ -45,14 +50,31 @@ test('https needs a trusted root', TIMEOUT, async (t) => {
   await assert.rejects(connect(member), { code: 'NO_CONNECTION', message: /certificate/ });
 });
 
-test('connect refuses a wrong token, team or release among the members', TIMEOUT, async (t) => {
+test('connect refuses a wrong token or team among the members', TIMEOUT, async (t) => {
   const [a, b] = [await serve(t, 'a'), await serve(t, 'b')];
   await assert.rejects(bucketAt(t), TypeError);
   await assert.rejects(bucketAt(t, a, { ...b, token: 'a' }), { code: 'UNAUTHORIZED' });
   await assert.rejects(bucketAt(t, a, await serve(t, 'c', 'theirs')), { code: 'OTHER_TEAM' });
-  b.isOld = true;
-  await assert.rejects(bucketAt(t, a, b), { code: 'NEEDS_UPDATE' });
-  await assert.rejects((await bucketAt(t, b)).watch({ since: 'now' }).next(), { code: 'NEEDS_UPDATE' });
+});
+
+test('connect refuses a member before 0.10, also with a scoped token', TIMEOUT, async (t) => {
+  const [a, b] = [await serve(t, 'a'), await serve(t, 'b')];
+  const refusal = { code: 'NEEDS_UPDATE', message: new RegExp(`${b.url} is older than 0.10. Update`) };
+  for (const isScoped of [false, true])
+    for (const members of [[b], [a, b]]) {
+      Object.assign(b, { isScoped, isOld: true });
+      await assert.rejects(bucketAt(t, ...members), refusal);
+      b.isOld = false;
+      assert.equal((await (await bucketAt(t, ...members)).list().next()).done, false);
+    }
+});
+
+test('a switch skips a member before 0.10 that was down at connect', TIMEOUT, async (t) => {
+  const [a, old, c] = [await serve(t, 'a'), await serve(t, 'b'), await serve(t, 'c')];
+  Object.assign(old, { isDown: true, isOld: true });
+  const bucket = await bucketAt(t, a, old, c);
+  [a.isDown, old.isDown] = [true, false];
+  assert.equal((await bucket.list().next()).value?.key, 'c');
 });
 
 test('a switch skips another team, continues a list, and shows the gap to watches', TIMEOUT, async (t) => {

@@ -243,13 +243,11 @@ test('an import that the disk refuses may succeed later', async () => {
 
 // @tier ci
 test('an export warns of a missing base and of embedded formulas', async () => {
-  for (const [understood, headers, warning] of [
-    [3, {}, /has no base.*update/],
-    [4, {}, /^$/],
-    [4, { 'x-without-base': '2', 'x-formula-risks': '3' }, /3 cells .*--format xlsx.*2 rows .* base/s],
+  for (const [headers, warning] of [
+    [{ 'x-without-base': '0' }, /^$/],
+    [{ 'x-without-base': '2', 'x-formula-risks': '3' }, /3 cells .*--format xlsx.*2 rows .* base/s],
   ] as const) {
-    const answer: RequestListener = (_, response) =>
-      response.writeHead(200, headers).end(JSON.stringify({ level: { understood } }));
+    const answer: RequestListener = (_, response) => response.writeHead(200, headers).end('key\n');
     await withMember(answer, async (dir) => {
       const { code, err } = await run(
         dir,

@@ -39,19 +39,6 @@ test('the list of jobs says which ones failed, wholly or in part', async () => {
   );
 });
 
-// @tier ci, portable
-test('status works against a running member of a release without access levels', async () => {
-  const answers = await readFile(new URL('../../../../fixtures/answers-8983cfe2/team.json', import.meta.url), 'utf8');
-  await withMember(
-    (_, response) => response.end(JSON.stringify(JSON.parse(answers)['GET /v1/status'].body)),
-    async (dir) => {
-      const { code, out, err } = await run(dir, 'status');
-      assert.deepEqual({ code, err }, { code: 0, err: '' });
-      assert.match(out, /^team +Office$/m);
-    },
-  );
-});
-
 test('the ring’s summary gives each owner’s virtual nodes and share', async () => {
   const ring = {
     partitions: 3,
@@ -73,19 +60,20 @@ test('the ring’s summary gives each owner’s virtual nodes and share', async 
 });
 
 // @tier ci, portable
-test('in a pipe, status and teams report `closing`, as earlier releases do', async () => {
-  const answers = await readFile(new URL('../../../../fixtures/answers-b5f3b76e/team.json', import.meta.url), 'utf8');
+test('in a pipe, status and teams report `closing`', async () => {
+  const answers = await readFile(new URL('../../../../fixtures/answers-e0e8b487/team.json', import.meta.url), 'utf8');
   const verdicts = {
     closing: { isSafe: true, words: 'Safe to close', detail: 'Copied.' },
     safety: { isSafe: false, words: 'Waiting', detail: 'Unconfirmed.' },
   };
-  const status = { ...JSON.parse(answers)['GET /v1/status'].body, ...verdicts };
+  const status = { ...JSON.parse(answers)['GET /v1/status'].body, version: '0.11.0', ...verdicts };
   const teams = [{ id: 'a', name: 'Office', state: 'running', conflicts: 0, dataDir: 'office', ...verdicts }];
   await withMember(
-    ({ url }, response) => response.end(JSON.stringify(url?.startsWith('/v1/teams') ? { teams } : status)),
+    (_, response) => response.end(JSON.stringify({ teams })),
     async (dir) => {
       assert.match((await run(dir, 'status')).out, /^safe to close +yes: Copied\.$/m);
-      assert.match((await run(dir, 'teams')).out, /^a +Office +Safe to close /m);
+      assert.match((await run(dir, 'teams')).out, / CONFLICTS .*\na +Office +Safe to close /);
     },
+    status,
   );
 });
