@@ -34,8 +34,11 @@ export async function follow(call: Invocation, file: string, filter: object): Pr
   const page = (since: string): Promise<ChangePage> =>
     call.client.json<ChangePage>({ path: at('changes'), query: { ...query, since } });
   try {
-    let since = (await readCursor(file)) || (await page('now')).cursor;
-    await saveCursor(file, since);
+    let since = await readCursor(file);
+    if (since === '') {
+      since = (await page('now')).cursor;
+      await saveCursor(file, since);
+    }
     for await (const events of readEventBlocks(
       await call.client.stream({ path: at('watch'), query: { ...query, since } }),
     )) {
