@@ -53,6 +53,8 @@ export interface NodeConfig extends DetectorConfig {
    * new epoch rejects no request in flight.
    */
   readonly collectionQuietMs: number;
+  /** Most tombstones that a voter watches at once. Proposers divide it among themselves, so all members must agree. */
+  readonly collectionKeysMax: number;
   /** Timeout of requests that do not specify their own. */
   readonly requestTimeoutMs: number;
   /** Upper limit on any write's timeout. Fallbacks keep their copies at least this long after a write. */
@@ -124,6 +126,7 @@ export const DEFAULT_CONFIG: NodeConfig = {
   dateFollowsBy: 24,
   collectionIntervalMs: 600_000,
   collectionQuietMs: 900_000,
+  collectionKeysMax: 65_536,
   requestTimeoutMs: 5_000,
   requestTimeoutMaxMs: 60_000,
   hedgeAfterMs: 400,

@@ -19,7 +19,7 @@ import type { TeamState } from '../membership/team-state.ts';
 import type { BucketName, KeyRef, MemberId } from '../types.ts';
 import type { MessageOf } from '../wire/message.ts';
 
-/** A wildcard for all keys of a bucket. No real key is empty, so older releases ignore it. */
+/** A wildcard for all keys of a bucket. No real key is empty. */
 export const ALL_KEYS = '';
 /** How often a window reannounces an open key. */
 export const OPEN_ANNOUNCE_MS = 10_000;

@@ -7,7 +7,7 @@
  *     A ── report, for each that B lacks ──────────► B
  *
  * A repeats the offer until B lacks nothing, so members that agree send nothing. Reports are not gossiped facts, because
- * the fact tree of an earlier release would then differ for ever.
+ * the fact tree of 0.10 would then differ for ever.
  */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { ByteReader } from '../bytes/byte-reader.ts';
@@ -25,7 +25,7 @@ import { type MessageOf, signedReport } from '../wire/message.ts';
 type Report = MessageOf<'report'>['report'];
 
 export const REPORT_ROW = 'report/';
-/** The delay before each offer to a peer. The list ends because earlier releases never answer. */
+/** The delay before each offer to a peer. A quarantined peer answers none, and makes its own offer afterwards. */
 const OFFER_DELAYS_MS = [500, 2_000, 8_000, 30_000];
 
 export class ReportExchange {

@@ -68,7 +68,7 @@ export class ConfirmationCollector {
     const offers = new OfferResult();
     const ownersOf = ({ bucket, partition }: KeyRef): readonly MemberId[] =>
       due.has(partition) && isInScope(scope, bucket, this.#team.buckets.settings(bucket)) ? [owner] : [];
-    const hasFailed = (): boolean => offers.lacking.has(owner) || offers.unsupported.has(owner);
+    const hasFailed = (): boolean => offers.lacking.has(owner);
     if (!(yield* versions.offerAll({ ownersOf, first: new Set(), hasFailed }, offers))) return;
     if ((yield* successors.sharesPlacement(owner)) && isCurrent() && [...due.keys()].every(isComplete))
       saved.add(owner, scope, due);

@@ -36,7 +36,7 @@ export function joinProgressOf(team: TeamState, member: MemberId, missing: reado
 }
 
 /**
- * Asks a member of any release for its pending partitions. The count lags behind the member's own, because a partition
+ * Asks a member for its pending partitions. The count lags behind the member's own, because a partition
  * stays pending until a majority of its sources has confirmed it.
  */
 export function* askJoinProgress(kernel: Kernel, team: TeamState, member: MemberId): Task<JoinProgress | undefined> {

@@ -30,7 +30,7 @@ import {
 } from './pending-transfers.ts';
 import { allPartitions } from './store-check.ts';
 
-/** Has no keys. A reply to `tree-roots` for this bucket lists the provisional partitions as pending, from 0.8 on. */
+/** Has no keys. A reply to `tree-roots` for this bucket lists the provisional partitions as pending. */
 export const PROVISIONAL_BUCKET = `${INTERNAL_PREFIX}provisional`;
 /** The pause after a visit to a source. It doubles until the ring or the connection changes. */
 const PAUSE_MS = { first: 500, longest: 30_000 };

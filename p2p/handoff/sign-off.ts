@@ -4,7 +4,7 @@
  *
  *     anti-entropy with each peer ──► no difference left, no write only here ──► sign-off ──► probe
  *
- * The probe follows on the same lane, so its reply proves delivery. Older releases answer it too, and delay nothing.
+ * The probe follows on the same lane, so its reply proves delivery.
  */
 import type { Fencing } from '../fencing/fencing.ts';
 import { forEachLimit } from '../kernel/for-each-limit.ts';

@@ -110,7 +110,6 @@ export class Successors {
         const counts = (owner: MemberId): boolean =>
           hasConfirmed(owner) &&
           mayCount(owner) &&
-          !offers.unsupported.has(owner) &&
           this.isComplete(owner, scope, partition) &&
           (toCopiesSetting(scope) !== 'all' || team.placement.isPrimary(owner, partition, 'all'));
         const owners = this.of(scope, partition);

@@ -11,22 +11,16 @@ import type { Answer, Kernel } from '../kernel/kernel.ts';
 import { ask } from '../kernel/request-with-retry.ts';
 import { mapTasks, type Task, wait } from '../kernel/task.ts';
 import type { TeamState } from '../membership/team-state.ts';
-import { SupportProbe } from '../repair/support-probe.ts';
 import type { VersionTransfer } from '../repair/version-transfer.ts';
 import type { KeyRef, MemberId } from '../types.ts';
 import { KEYS_IN_FETCH, VERSIONS_IN_REPLY } from '../wire/limits.ts';
 import type { MessageOf } from '../wire/message.ts';
-
-/** Interval between probes for whether an owner supports offers. Four go unanswered before it is assumed not to. */
-const PROBE_EVERY_MS = 3_000;
 
 type OwnersOf = (ref: KeyRef) => readonly MemberId[];
 
 export class OfferResult {
   /** The owners that did not confirm, and this member if its store query failed. They get no further offers. */
   readonly lacking = new Set<MemberId>();
-  /** Online owners that run a release without offers. */
-  readonly unsupported = new Set<MemberId>();
 }
 
 interface OfferPlan {
@@ -41,22 +35,14 @@ export class VersionOffers {
   readonly #kernel: Kernel;
   readonly #team: TeamState;
   readonly #versions: VersionTransfer;
-  readonly #peers: SupportProbe;
 
   constructor(kernel: Kernel, team: TeamState, versions: VersionTransfer) {
     this.#kernel = kernel;
     this.#team = team;
     this.#versions = versions;
-    // Keep repeating the probe: mistaking a busy owner for an older release would lose the leaving member's versions.
-    this.#peers = new SupportProbe(kernel, { kind: 'versions-offer', keys: [] }, { repeatMs: PROBE_EVERY_MS });
   }
 
-  /** Call when a peer connects, since it may now run a different release. */
-  peerConnected(peer: MemberId): void {
-    this.#peers.forget(peer);
-  }
-
-  /** Offers the versions of the given keys, and returns whether every owner that supports offers has them. */
+  /** Offers the versions of the given keys, and returns whether every owner has them. */
   *offer(refs: readonly KeyRef[], owners: readonly MemberId[]): Task<boolean> {
     const result = new OfferResult();
     for (const page of batchesOf(refs, KEYS_IN_FETCH)) {
@@ -99,17 +85,13 @@ export class VersionOffers {
     });
   }
 
-  *#offerTo(owner: MemberId, keys: MessageOf<'versions-offer'>['keys'], { lacking, unsupported }: OfferResult): Task {
-    this.#peers.reconsider(owner);
-    const isSupported = yield* wait<boolean>((done) => this.#peers.whenProbed(owner, done));
-    if (!isSupported) (this.#team.liveness(owner) === 'alive' ? unsupported : lacking).add(owner);
-    else if ((yield* ask(this.#kernel, owner, { kind: 'versions-offer', keys })) === undefined) lacking.add(owner);
+  *#offerTo(owner: MemberId, keys: MessageOf<'versions-offer'>['keys'], { lacking }: OfferResult): Task {
+    if ((yield* ask(this.#kernel, owner, { kind: 'versions-offer', keys })) === undefined) lacking.add(owner);
   }
 
   /** Handles a peer's offer. If we do not reply, the peer keeps its versions and offers them again. */
   answer(from: MemberId, { id, keys }: MessageOf<'versions-offer'>, respond: Answer): void {
-    // An empty offer probes for support. Reply without querying the store, so that a stalled disk does not look like an
-    // older release.
+    // 0.10 probes with an empty offer, and offers nothing to a silent peer. The reply must not wait for the disk.
     if (keys.length === 0) return this.#versions.offered([], from, () => respond({ kind: 'versions-offer-reply', id }));
     const refs = keys.map(({ bucket, key }) => this.#team.keyRef(bucket, key));
     this.#kernel.query({ kind: 'version-dots', refs }, (answer) => {

@@ -28,14 +28,9 @@ export interface OpenCommit<Done> {
 export class Outbox<Done> {
   /** Cleared by any other commit, which must not be overtaken. */
   openCommit: OpenCommit<Done> | undefined;
-  readonly #acceptsBatches: (member: MemberId) => boolean;
   #effects: Effect[] = [];
   /** Made anew in each step that sends, since a long-lived `Map` retains its former values (`pending-map.ts`). */
   #open: Readonly<Record<Lane, Map<MemberId, OpenMessages>>> | undefined;
-
-  constructor(acceptsBatches: (member: MemberId) => boolean) {
-    this.#acceptsBatches = acceptsBatches;
-  }
 
   add(effect: Effect): void {
     if (effect.kind === 'commit') this.openCommit = undefined;
@@ -48,7 +43,7 @@ export class Outbox<Done> {
     if (isBatchable(message)) {
       const bytes = payloadBytes(message);
       const open = opened.get(to);
-      if (open !== undefined && hasCapacity(open, bytes) && (open.messages.length > 1 || this.#acceptsBatches(to))) {
+      if (open !== undefined && hasCapacity(open, bytes)) {
         if (open.messages.length === 1)
           this.#effects[open.index] = { kind: 'send', to, lane, message: { kind: 'batch', messages: open.messages } };
         open.messages.push(message);

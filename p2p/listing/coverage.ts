@@ -28,7 +28,7 @@ import type { CopiesReader } from './copies-reader.ts';
 import type { BucketClass } from './coverage-plan.ts';
 import type { ListingServer, ListingServerParts, Row } from './listing-server.ts';
 import { scanNarrowed } from './narrowed-scan.ts';
-import type { DivergentKey, ScanParts, ScanRequest } from './range-scan.ts';
+import type { DivergentKey, ScanRequest } from './range-scan.ts';
 import { OWN_STORE_WAIT_MS, RangeScan } from './range-scan.ts';
 
 export interface ListRequest {
@@ -57,7 +57,6 @@ export interface CoverageParts {
   readonly trees: DigestSource;
   readonly copies: CopiesReader;
   readonly listingServer: ListingServer;
-  readonly acceptsListSome: ScanParts['acceptsListSome'];
   readonly isPartitionPending: ListingServerParts['isPartitionPending'];
   readonly isProvisional: ListingServerParts['isProvisional'];
   readonly hasProvisional: ListingServerParts['hasProvisional'];
@@ -71,7 +70,6 @@ export class Coverage {
   readonly #digest: BucketDigest;
   readonly #copies: CopiesReader;
   readonly #listingServer: ListingServer;
-  readonly #acceptsListSome: ScanParts['acceptsListSome'];
   readonly #isPartitionPending: ListingServerParts['isPartitionPending'];
   readonly #isProvisional: CoverageParts['isProvisional'];
   readonly #hasProvisional: CoverageParts['hasProvisional'];
@@ -84,7 +82,6 @@ export class Coverage {
     this.#digest = new BucketDigest(kernel, team, parts.trees);
     this.#copies = parts.copies;
     this.#listingServer = parts.listingServer;
-    this.#acceptsListSome = parts.acceptsListSome;
     this.#isPartitionPending = parts.isPartitionPending;
     this.#isProvisional = parts.isProvisional;
     this.#hasProvisional = parts.hasProvisional;
@@ -233,10 +230,7 @@ export class Coverage {
 
   #scanList(narrowTo: Narrowing | undefined, request: ScanRequest): void {
     if (narrowTo === undefined) return this.#scan(request);
-    // `filter` asks all peers at once.
-    const isUnderstood = (): boolean =>
-      request.isOwn || this.#team.alivePeers().filter((peer) => !this.#acceptsListSome(peer)).length === 0;
-    scanNarrowed({ self: this.#team.self, scan: (one) => this.#scan(one), isUnderstood }, request, narrowTo);
+    scanNarrowed({ self: this.#team.self, scan: (one) => this.#scan(one) }, request, narrowTo);
   }
 
   #scan(request: ScanRequest): void {
@@ -251,11 +245,7 @@ export class Coverage {
       this.#kernel,
       this.#team,
       { ...request, respond },
-      {
-        listingServer: this.#listingServer,
-        acceptsListSome: this.#acceptsListSome,
-        read: (keys, timeoutMs, done) => this.#readAll(keys, timeoutMs, done),
-      },
+      { listingServer: this.#listingServer, read: (keys, timeoutMs, done) => this.#readAll(keys, timeoutMs, done) },
     ).start();
   }
 

@@ -17,20 +17,17 @@ import type { ScanPage, ScanRequest } from './range-scan.ts';
 export interface Narrower {
   readonly self: MemberId;
   readonly scan: (request: ScanRequest) => void;
-  /** Whether the members to be queried understand `list-some`. */
-  readonly isUnderstood: () => boolean;
 }
 
 /** Reading fewer unwanted keys costs less than the further scans. */
 const SKIPPED_MIN = 64;
 
 export function scanNarrowed(narrower: Narrower, request: ScanRequest, narrowTo: Narrowing): void {
-  const { scan, isUnderstood } = narrower;
-  if (narrowTo === 'trash') return isUnderstood() ? scanTwice(narrower, request, narrowTo) : scan(request);
+  if (narrowTo === 'trash') return scanTwice(narrower, request, narrowTo);
   let hasYielded = false;
-  scan({
+  narrower.scan({
     ...request,
-    yields: (skipped) => (hasYielded = skipped >= SKIPPED_MIN && isUnderstood()),
+    yields: (skipped) => (hasYielded = skipped >= SKIPPED_MIN),
     respond: (first) => {
       if (!hasYielded) return request.respond(first);
       const rest = { after: first.next, limit: request.limit - first.rows.length };

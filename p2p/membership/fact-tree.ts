@@ -41,7 +41,6 @@ export class FactTree {
   #members: Uint32Array | undefined;
   #ranges: Uint8Array = new Uint8Array(FACT_RANGES * FACT_HASH_BYTES);
   #root: Uint8Array = new Uint8Array(FACT_HASH_BYTES);
-  #rootWithoutMerging: Uint8Array = this.#root;
 
   constructor(roster: Roster, buckets: BucketRegistry) {
     this.#roster = roster;
@@ -61,12 +60,6 @@ export class FactTree {
   root(): Uint8Array {
     this.#refresh();
     return this.#root;
-  }
-
-  /** The root that a release without the `merging` setting would compute from the same facts. */
-  rootWithoutMerging(): Uint8Array {
-    this.#refresh();
-    return this.#rootWithoutMerging;
   }
 
   /** The concatenated hashes of all `FACT_RANGES` ranges. */
@@ -121,12 +114,6 @@ export class FactTree {
     if (this.#access !== undefined) fold(words, accessDigest(this.#access));
     this.#ranges = bytesOf(words);
     this.#root = rootOf(this.#ranges);
-    const merging = this.#buckets.all().filter(({ settings }) => settings.merging === 'auto');
-    for (const record of merging) {
-      fold(words, bucketDigest(record));
-      fold(words, bucketDigest(withoutMerging(record)));
-    }
-    this.#rootWithoutMerging = merging.length === 0 ? this.#root : rootOf(bytesOf(words));
   }
 
   #foldMembers(): Uint32Array {
@@ -158,17 +145,6 @@ function bucketDigest(record: BucketRecord): Digest {
 
 function accessDigest(record: AccessDigest): Digest {
   return digests.get(record) ?? digestOf('a', '', record, record.hash);
-}
-
-/** Caches the stripped records, so that their digests are cached too. */
-const withoutMergings = new WeakMap<BucketRecord, BucketRecord>();
-
-function withoutMerging(record: BucketRecord): BucketRecord {
-  const known = withoutMergings.get(record);
-  if (known !== undefined) return known;
-  const without: BucketRecord = { ...record, settings: { ...record.settings, merging: 'people' } };
-  withoutMergings.set(record, without);
-  return without;
 }
 
 function digestOf(kind: FactKind, name: string, record: Fact['record'], content: Uint8Array): Digest {

@@ -6,7 +6,7 @@ import { ADDRESS_BYTES_MAX, ADVERTISED_ADDRESSES_MAX } from '../bounds.ts';
 import { utf8Encode } from '../bytes/utf8.ts';
 import type { MemberId, MemberRecord } from '../types.ts';
 
-/** The entry among a member's addresses which says that it relays. It has no host, so no release dials it. */
+/** The entry among a member's addresses which says that it relays. It has no host, so nobody dials it. */
 export function relayMark(member: MemberId): string {
   return `/p2p/${member}/p2p-circuit`;
 }
@@ -16,14 +16,14 @@ export function isRelayMark(address: string): boolean {
 }
 
 /**
- * The last entry among the addresses of a member that has left after a complete handoff. Earlier releases reject a new
- * field in a record, but relay this entry. It has no host, so no release dials it.
+ * The last entry among the addresses of a member that has left after a complete handoff. It has no host, so nobody dials
+ * it.
  */
 export const HANDOVER_MARK = '/p2p-circuit';
 
 /**
- * The prefix of the entry that lists a member's intact boots (`fencing/intact-boots.ts`). No release can parse it as a
- * multiaddr, and releases from 0.3 on hide it like a relayed address.
+ * The prefix of the entry that lists a member's intact boots (`fencing/intact-boots.ts`). It is no valid multiaddr,
+ * and is hidden like a relayed address.
  */
 export const BOOTS_MARK = '/p2p-circuit/p2p/';
 

@@ -47,7 +47,7 @@ export type UnsignedRecord = Omit<MemberRecord, 'signature' | 'said' | 'removal'
 };
 
 /**
- * Whether the member leaves or has left from outside the ring. Every release puts a leaving member into the ring unless
+ * Whether the member leaves or has left from outside the ring. A leaving member is in the ring unless
  * its weight is 0, so a member that leaves before its join has ended declares that weight.
  */
 export function isEarlyLeave({ said, weight }: MemberRecord): boolean {

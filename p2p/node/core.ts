@@ -4,11 +4,12 @@
  *     kernel    time, timers, requests to peers and to the store
  *     team      membership, liveness and placement
  *     fencing   whether this store may take part in replication
+ *
+ * `releases` decides which peers may take part, and `peerStats` measures them.
  */
 import { Fencing } from '../fencing/fencing.ts';
 import type { KernelInit } from '../kernel/kernel.ts';
 import { Kernel } from '../kernel/kernel.ts';
-import { BatchPeers } from '../membership/batch-peers.ts';
 import { PeerStats } from '../membership/peer-stats.ts';
 import { type GateEvents, ReleaseGate } from '../membership/release-gate.ts';
 import type { TeamInit } from '../membership/team-state.ts';
@@ -27,10 +28,6 @@ export class Core {
   readonly fencing: Fencing;
   readonly releases: ReleaseGate;
   readonly peerStats: PeerStats;
-  readonly batchPeers: BatchPeers;
-  readonly groupPeers: BatchPeers;
-  readonly putGroupPeers: BatchPeers;
-  readonly listPeers: BatchPeers;
 
   constructor(init: CoreInit, gateEvents: GateEvents) {
     this.kernel = new Kernel(init, {
@@ -39,7 +36,6 @@ export class Core {
         (!this.team.isCopyOnly || message.kind === 'overloaded-reply' || isAcceptedFromReader(message)),
       passes: (to, message) => this.releases.passes(to, message),
       isConnected: (member) => this.team.detector.isConnected(member) || this.releases.isHeld(member),
-      acceptsBatches: (member) => this.batchPeers.accepts(member),
       self: () => this.team.self,
       replied: (member, kind, tookMs) => {
         const { nowMs } = this.kernel.now;
@@ -51,10 +47,6 @@ export class Core {
     this.team = new TeamState(this.kernel, init);
     this.fencing = new Fencing(this.kernel, this.team);
     this.releases = new ReleaseGate(this.kernel, this.team, gateEvents);
-    this.batchPeers = new BatchPeers(this.kernel, 'accepts-batches');
-    this.groupPeers = new BatchPeers(this.kernel, 'accepts-read-group');
-    this.putGroupPeers = new BatchPeers(this.kernel, 'accepts-replicate-group');
-    this.listPeers = new BatchPeers(this.kernel, 'accepts-list-some');
     this.peerStats = new PeerStats(this.kernel, this.team, init.release ?? '');
   }
 }

@@ -5,7 +5,6 @@
 import type { CommandOf, Outcome } from '../kernel/commands.ts';
 import type { Answer, Kernel } from '../kernel/kernel.ts';
 import type { TeamState } from '../membership/team-state.ts';
-import { SupportProbe } from '../repair/support-probe.ts';
 import type { MemberId } from '../types.ts';
 import { INDEX_ANSWER_BYTES, INDEX_QUERY_BYTES } from '../wire/limits.ts';
 import type { MessageOf } from '../wire/message.ts';
@@ -18,7 +17,6 @@ export interface OnlinePeer {
   readonly isSlow: boolean;
 }
 
-const PROBE = { withinMs: 3_000, repeatMs: 1_000 };
 /** One peer's queries that run or wait. Further ones are declined. */
 const PEER_QUERIES_MAX = 128;
 /** A query is declined after this time, or after its own timeout. */
@@ -27,7 +25,6 @@ const SERVE_MS_MAX = 15_000;
 export class IndexQueryRouter {
   readonly #kernel: Kernel;
   readonly #team: TeamState;
-  readonly #support: SupportProbe;
   /** Separate from the budget of reads, which must not wait for a busy index. */
   readonly #budget: ResponseBudget;
   readonly #serving = new Map<MemberId, number>();
@@ -35,7 +32,6 @@ export class IndexQueryRouter {
   constructor(kernel: Kernel, team: TeamState) {
     this.#kernel = kernel;
     this.#team = team;
-    this.#support = new SupportProbe(kernel, { kind: 'index-query', query: new Uint8Array(), timeoutMs: 0 }, PROBE);
     this.#budget = new ResponseBudget(kernel);
   }
 
@@ -47,44 +43,32 @@ export class IndexQueryRouter {
       .map((member) => ({ member, isSlow: team.slowPeers.has(member) || team.liveness(member) !== 'alive' }));
   }
 
-  connectionChanged(peer: MemberId): void {
-    this.#support.forget(peer);
-  }
-
   ask({ kind, member, query, timeoutMs }: CommandOf<'index-query'>, respond: (outcome: Outcome) => void): void {
     const kernel = this.#kernel;
-    // A peer must not be taken for an older release because this member could not send the probe.
-    if (query.length > INDEX_QUERY_BYTES || !kernel.maySend({ kind })) return respond({ kind, answer: undefined });
-    let id = 0;
-    let isFinished = false;
+    if (query.length > INDEX_QUERY_BYTES) return respond({ kind, answer: undefined });
     const finish = kernel.within<Uint8Array | undefined>(timeoutMs, undefined, (answer) => {
-      isFinished = true;
       kernel.forget(id);
       respond({ kind, answer });
     });
-    this.#support.whenProbed(member, (isSupported) => {
-      if (!isSupported) this.#support.probeLater(member);
-      if (!isSupported || isFinished) return finish(undefined);
-      id = kernel.request(member, 'quorum', { kind, query, timeoutMs }, (reply) =>
-        finish(reply?.kind === 'index-query-reply' ? reply.answer : undefined),
-      );
-    });
+    const id = kernel.request(member, 'quorum', { kind, query, timeoutMs }, (reply) =>
+      finish(reply?.kind === 'index-query-reply' ? reply.answer : undefined),
+    );
   }
 
-  /** Sends a query that gets no reply to all online peers. Nothing waits for it, so it needs no probe. */
+  /** Sends a query that gets no reply to all online peers. */
   announce(query: Uint8Array): void {
     for (const { member } of this.onlinePeers())
       this.#kernel.send(member, 'quorum', { kind: 'index-query', id: 0, query, timeoutMs: SERVE_MS_MAX });
   }
 
   serve(from: MemberId, { kind, id, query, timeoutMs }: MessageOf<'index-query'>, respond: Answer): void {
-    this.#support.learn(from);
     let isFinished = false;
     const reply = (answer: Uint8Array | undefined): void => {
       isFinished = true;
       const fits = answer !== undefined && answer.length <= INDEX_ANSWER_BYTES;
       respond({ kind: 'index-query-reply', id, answer: fits ? answer : undefined });
     };
+    // 0.10 probes with an empty query.
     if (query.length === 0 || (this.#serving.get(from) ?? 0) >= PEER_QUERIES_MAX) return reply(undefined);
     this.#count(from, 1);
     const finish = this.#kernel.within<Uint8Array | undefined>(Math.min(timeoutMs, SERVE_MS_MAX), undefined, reply);

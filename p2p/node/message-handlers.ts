@@ -25,7 +25,6 @@ const HANDLERS: Handlers = {
   // Gets and puts
   read: ({ local }, from, request, answer) => local.replicaServer.read(from, request, answer),
   'read-group': ({ local }, from, request, answer) => local.groupServer.readGroup(from, request, answer),
-  'read-hashes': ({ local }, from, request, answer) => local.groupServer.readHashes(from, request, answer),
   replicate: ({ local }, from, request, answer) => local.replicaServer.replicate(from, request, answer),
   'replicate-group': ({ local }, from, request, answer) => local.replicaServer.replicateGroup(from, request, answer),
   'forward-put': serveForwardedPut,
@@ -85,13 +84,12 @@ const HANDLERS: Handlers = {
   'new-segment': ({ peers }, from, message) => peers.packed.prefetchSegment(from, message),
   segments: ({ peers }, _, request, answer) => peers.segments.serve(request, answer),
 
-  // Negotiation of the messages that older releases lack
-  'accepts-batches': ({ core }, from, message) => core.batchPeers.receive(from, message),
-  'accepts-groups': confirmReadHashes,
-  'accepts-read-group': ({ core }, from, message) => core.groupPeers.receive(from, message),
-  'accepts-replicate-group': ({ core }, from, message) => core.putGroupPeers.receive(from, message),
-  'accepts-list-some': ({ core }, from, message) => core.listPeers.receive(from, message),
-  'accepts-packed': ({ peers }, from, message) => peers.packed.receiveSupport(from, message),
+  // 0.10 asks before it sends these kinds of message
+  'accepts-batches': confirmSupport,
+  'accepts-read-group': confirmSupport,
+  'accepts-replicate-group': confirmSupport,
+  'accepts-list-some': confirmSupport,
+  'accepts-packed': confirmSupport,
 };
 
 export function handleRequest(node: Parts, from: MemberId, request: CountedRequest, answer: Answer): void {
@@ -115,8 +113,11 @@ function serveForwardedPut(node: Parts, from: MemberId, request: MessageOf<'forw
   answer(replyOf(request.id, { kind: 'unreachable', needed: 1, acks: 0, durable: 0 }));
 }
 
-/** This release serves `read-hashes` but never sends it, so it need not remember who asked. */
-function confirmReadHashes({ core }: Parts, from: MemberId, { kind, isReply }: MessageOf<'accepts-groups'>): void {
+function confirmSupport(
+  { core }: Parts,
+  from: MemberId,
+  { kind, isReply }: Extract<Uncounted, { readonly isReply: boolean }>,
+): void {
   if (!isReply) core.kernel.send(from, 'quorum', { kind, isReply: true });
 }
 

@@ -11,7 +11,6 @@ import type { Message, MessageKind } from '../wire/message.ts';
 const FROM_READER: Readonly<Record<MessageKind, 'take' | 'drop'>> = {
   read: 'take',
   'read-group': 'take',
-  'read-hashes': 'take',
   list: 'take',
   'list-some': 'take',
   'accepts-list-some': 'take',
@@ -30,7 +29,6 @@ const FROM_READER: Readonly<Record<MessageKind, 'take' | 'drop'>> = {
   'hand-over': 'take',
   batch: 'take',
   'accepts-batches': 'take',
-  'accepts-groups': 'take',
   'accepts-read-group': 'take',
   'accepts-replicate-group': 'take',
   'accepts-packed': 'take',
@@ -72,7 +70,6 @@ const FROM_READER: Readonly<Record<MessageKind, 'take' | 'drop'>> = {
   merging: 'drop',
   'read-reply': 'drop',
   'read-group-reply': 'drop',
-  'read-hashes-reply': 'drop',
   'replicate-reply': 'drop',
   'overloaded-reply': 'drop',
   'hints-full-reply': 'drop',

@@ -4,7 +4,7 @@
  */
 import { PARTS_BUCKET } from '../buckets.ts';
 import { ownerSetName } from '../quorum/owner-sets.ts';
-import type { BucketName, KeyRef, MemberId } from '../types.ts';
+import type { BucketName, KeyRef } from '../types.ts';
 import { KEYS_IN_GROUP } from '../wire/limits.ts';
 import { GetGroup } from './get-group.ts';
 import { type GetRequest, NEEDS_SINGLE_GET } from './get-request.ts';
@@ -22,12 +22,10 @@ const run = (work: () => void): void => work();
 
 export class GetGroups {
   readonly #parts: GroupParts;
-  readonly #acceptsGroups: (peer: MemberId) => boolean;
   #waiting: GroupedGet[] = [];
 
-  constructor(parts: GroupParts, acceptsGroups: (peer: MemberId) => boolean) {
+  constructor(parts: GroupParts) {
     this.#parts = parts;
-    this.#acceptsGroups = acceptsGroups;
   }
 
   /** The get begins at the next `start`, within the current step. */
@@ -94,8 +92,6 @@ export class GetGroups {
   #mayGroup(ref: KeyRef): boolean {
     const { team, gets } = this.#parts;
     const { primaries } = team.preferenceList(ref);
-    if (team.isCopyOnly || primaries.length === 0 || !gets.planner.isStable(primaries)) return false;
-    // `filter` visits every peer, so that all unknown ones are queried at once.
-    return primaries.filter((member) => member !== team.self && !this.#acceptsGroups(member)).length === 0;
+    return !team.isCopyOnly && primaries.length > 0 && gets.planner.isStable(primaries);
   }
 }

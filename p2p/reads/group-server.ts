@@ -38,12 +38,6 @@ export class GroupServer {
     this.#compare(from, request, (copies) => answer({ kind: 'read-group-reply', id: request.id, copies, readEpoch }));
   }
 
-  readHashes(from: MemberId, { id, bucket, keys }: MessageOf<'read-hashes'>, answer: Answer): void {
-    const { readEpoch } = this.#parts.fencing.epoch;
-    const request = { bucket, keys: keys.map((key) => ({ key, hash: undefined })), bytesMax: 0 };
-    this.#compare(from, request, (copies) => answer({ kind: 'read-hashes-reply', id, copies, readEpoch }));
-  }
-
   /** Defers a key whose single read would wait or be provisional. Calls `done` at once if the key is cached. */
   read(ref: KeyRef, done: (copy: ServedCopy) => void): void {
     const { team, replica, replicaServer, cache, isTransferPending } = this.#parts;

@@ -5,9 +5,6 @@
  *     A ◄── history-dots-reply ─────────────── B      the dots of B's versions
  *     A ── history-pick ─────────────────────► B      those that A lacks and has not requested elsewhere
  *     A ◄── history-reply ──────────────────── B
- *
- * The empty context covers no version, so releases up to 0.3 answer the first request with an empty `history-reply`.
- * They are then asked for their whole history. A new kind of request would leave them silent until the timeout.
  */
 import { type CausalContext, EMPTY_CONTEXT } from '../causality/causal-context.ts';
 import { dotName } from '../causality/dot.ts';
@@ -81,10 +78,6 @@ export class HistoryGathering {
     const { bucket, key } = this.#init.ref;
     this.#request(peer, { kind: 'history', bucket, key, seen: [encodeContext(EMPTY_CONTEXT)] }, (reply) => {
       if (reply?.kind === 'history-dots-reply') this.#listings.set(peer, reply);
-      else if (reply?.kind === 'history-reply')
-        this.#request(peer, { kind: 'history', bucket, key, seen: [] }, (all) =>
-          this.#recordReply(peer, versionsIn(all)),
-        );
       else this.#recordReply(peer, undefined);
     });
   }

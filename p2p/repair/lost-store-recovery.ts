@@ -61,7 +61,7 @@ export class LostStoreRecovery {
     }
   }
 
-  /** If the peer has recovered, one more round with it replaces syncing with the offline owners. Older releases do not reply. */
+  /** If the peer has recovered, one more round with it replaces syncing with the offline owners. */
   *#askIfRecovered(peer: MemberId, revision: number): Task {
     const { lostStores } = this.#team;
     const removed = [...lostStores.lost];

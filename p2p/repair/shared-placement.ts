@@ -8,7 +8,7 @@ import type { MemberId } from '../types.ts';
 import { EMPTY_ROOT, hashOfAll, splitPartitionRuns } from './merkle-hash.ts';
 
 /**
- * Asks whether the peer has this member's placement. Every release checks the placement before it compares trees, here
+ * Asks whether the peer has this member's placement. A member checks the placement before it compares trees, here
  * those of an empty bucket.
  * @param n Any class that a bucket uses.
  */

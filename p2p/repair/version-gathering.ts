@@ -14,7 +14,7 @@ import type { AddedVersion } from '../ports.ts';
 import { decodeStored } from '../replica/object-summary.ts';
 import type { Dot, KeyRef, MemberId } from '../types.ts';
 import { HISTORY_REPLY_BYTES, OBJECTS_AT_ONCE, VERSIONS_IN_REPLY } from '../wire/limits.ts';
-import type { SupportProbe } from './support-probe.ts';
+import type { VersionSources } from './version-sources.ts';
 
 /** Most peers to query per key. More would mostly return duplicates. */
 const SOURCES_MAX = 3;
@@ -52,10 +52,10 @@ interface Gathering {
 export class VersionGathering {
   readonly #kernel: Kernel;
   readonly #team: TeamState;
-  readonly #peers: SupportProbe;
+  readonly #peers: VersionSources;
   readonly #miss: Missed;
 
-  constructor(kernel: Kernel, team: TeamState, peers: SupportProbe, miss: Missed) {
+  constructor(kernel: Kernel, team: TeamState, peers: VersionSources, miss: Missed) {
     this.#kernel = kernel;
     this.#team = team;
     this.#peers = peers;
@@ -81,7 +81,7 @@ export class VersionGathering {
       () => {
         const asked = new Map<MemberId, KeyRef[]>();
         const lacking = arrivals.filter(({ ref }) => all.known.has(ref.id));
-        if (from !== undefined && this.#peers.isSupportedBy(from) === false)
+        if (from !== undefined && this.#peers.isPaused(from))
           this.#miss(
             from,
             lacking.map(({ ref }) => ref),
@@ -93,8 +93,6 @@ export class VersionGathering {
           if (from === undefined && sources.length === 0)
             for (const owner of this.#otherHolders(arrival.ref).slice(0, SOURCES_MAX)) this.#miss(owner, [arrival.ref]);
         }
-        // Probe all sources in parallel, since each may run an older release.
-        for (const source of asked.keys()) this.#peers.probe(source);
         forEachLimit(
           [...asked],
           1,
@@ -141,7 +139,7 @@ export class VersionGathering {
   #sources({ ref, isNew }: Arrival, from: MemberId | undefined): readonly MemberId[] {
     const owners = this.#otherHolders(ref).filter((owner) => this.#team.liveness(owner) === 'alive');
     const sources = from === undefined ? owners : isNew ? [...new Set([from, ...owners])] : [from];
-    return sources.filter((source) => this.#peers.isSupportedBy(source) !== false).slice(0, SOURCES_MAX);
+    return sources.filter((source) => !this.#peers.isPaused(source)).slice(0, SOURCES_MAX);
   }
 
   #otherHolders({ bucket, partition }: KeyRef): readonly MemberId[] {
@@ -155,16 +153,6 @@ export class VersionGathering {
       done();
       return;
     }
-    this.#peers.whenProbed(source, (isKnown) => {
-      if (isKnown) this.#request(source, refs, all, done);
-      else {
-        this.#miss(source, refs);
-        done();
-      }
-    });
-  }
-
-  #request(source: MemberId, refs: readonly KeyRef[], all: Gathering, done: () => void): void {
     const keys = refs.map(({ bucket, key, id }) => ({
       bucket,
       key,
@@ -173,6 +161,7 @@ export class VersionGathering {
       ),
     }));
     requestWithRetry(this.#kernel, source, { kind: 'versions', keys }, (reply) => {
+      this.#peers.recordResult(source, reply?.kind === 'versions-reply');
       if (reply?.kind !== 'versions-reply') {
         this.#miss(source, refs);
         done();

@@ -6,8 +6,6 @@
  *     repair fetches a key ──► fetch its versions ──► commit both in one batch
  *     repair or a hint delivers a key ──► commit ──► fetch its versions ──► acknowledge
  *     a write delivers a key ──► its versions are fetched shortly afterwards
- *
- * Older releases drop these requests, so each peer is probed first and skipped if it stays silent.
  */
 import type { CausalContext } from '../causality/causal-context.ts';
 import { hasHistory } from '../causality/key-object.ts';
@@ -19,17 +17,15 @@ import type { TeamState } from '../membership/team-state.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { KeyRef, MemberId } from '../types.ts';
 import { KEYS_IN_FETCH, OBJECTS_AT_ONCE } from '../wire/limits.ts';
-import { SupportProbe } from './support-probe.ts';
 import { PendingVersions } from './pending-versions.ts';
 import { type Arrival, VersionGathering } from './version-gathering.ts';
+import { VersionSources } from './version-sources.ts';
 
 /**
  * How long to delay a source's acknowledgement while its versions make no progress. It is below the source's timeout,
  * or a source too busy to send them would never finish.
  */
 const SOURCE_WAIT_MS = 5_000;
-/** How long keys wait for a peer's probe. A busy peer is retried later. */
-const KNOWN_WITHIN_MS = 2_000;
 /** Delay for keys delivered by writes, which come in bursts. */
 const LATER_MS = 500;
 const WAITING_MAX = 10_000;
@@ -50,7 +46,7 @@ export class VersionTransfer {
   readonly #fencing: Fencing;
   readonly #replica: Replica;
   readonly #isTransferPending: (ref: KeyRef) => boolean;
-  readonly #peers: SupportProbe;
+  readonly #sources: VersionSources;
   readonly #pending: PendingVersions;
   /** By key and source. */
   readonly #waiting = new Map<string, Waiting>();
@@ -74,18 +70,8 @@ export class VersionTransfer {
     this.#replica = replica;
     this.#isTransferPending = isTransferPending;
     this.#pending = new PendingVersions(kernel, team);
-    this.#peers = new SupportProbe(
-      kernel,
-      { kind: 'versions', keys: [] },
-      {
-        withinMs: KNOWN_WITHIN_MS,
-        onResult: (peer, isKnown) => {
-          if (isKnown) this.#retryMissed(peer);
-          else this.#peers.probeLater(peer);
-        },
-      },
-    );
-    this.gathering = new VersionGathering(kernel, team, this.#peers, (source, refs) => this.#miss(source, refs));
+    this.#sources = new VersionSources(kernel, (peer) => this.#retryMissed(peer));
+    this.gathering = new VersionGathering(kernel, team, this.#sources, (source, refs) => this.#miss(source, refs));
   }
 
   /** Call after the roster is loaded and before any peer connects. */
@@ -94,14 +80,13 @@ export class VersionTransfer {
       this.#missed.set(nameOf(ref, from), { ref, seen: [], isNew: false, from, done: () => undefined });
   }
 
-  /** Call when a peer connects. It may now run a different release, so missed fetches trigger a new probe. */
   peerConnected(peer: MemberId): void {
-    this.#peers.forget(peer);
-    if ([...this.#missed.values()].some(({ from }) => from === peer)) this.#peers.probe(peer);
+    this.#sources.resume(peer);
   }
 
-  /** Requeues the fetches that failed for this peer. */
+  /** Requeues the fetches that failed for this peer. Those of an offline peer wait for its return. */
   #retryMissed(peer: MemberId): void {
+    if (!this.#team.detector.isConnected(peer)) return;
     for (const [name, one] of this.#missed) {
       if (one.from !== peer || this.#replica.reserve.wasRefused(name)) continue;
       this.#missed.delete(name);
@@ -138,7 +123,7 @@ export class VersionTransfer {
    * @param done Called once they are stored, or the attempt has failed.
    */
   offered(refs: readonly KeyRef[], from: MemberId, done: FetchDone): void {
-    this.#peers.learn(from);
+    if (this.#sources.isPaused(from)) this.#sources.resume(from);
     this.fetch(refs, from, done);
   }
 
@@ -200,7 +185,7 @@ export class VersionTransfer {
    * return.
    */
   #miss(source: MemberId, refs: readonly KeyRef[]): void {
-    if (refs.length > 0) this.#peers.probeLater(source);
+    if (refs.length > 0) this.#sources.retryLater(source);
     this.#pending.add(source, refs);
     for (const ref of refs) {
       const [oldest] = this.#missed.keys();

@@ -6,7 +6,7 @@
  *     96 MiB or more    low        objects of up to 64 KiB, such as notes
  *     less              critical   deletions of keys that are here, and the records with which the Trash is emptied
  *
- * A refusal is a failed commit, which no release counts as a copy. Peers are told the level, and leave out of repair and
+ * A refusal is a failed commit, which does not count as a copy. Peers are told the level, and leave out of repair and
  * handoff what would be refused. Writes made on this device are not limited here.
  */
 import { RESERVE_BYTES } from '../bounds.ts';
@@ -43,7 +43,7 @@ export class DiskReserve {
   #cleanupBytes = 0;
   #timer: ReturnType<Kernel['after']> | undefined;
   readonly #peers = new Map<MemberId, { readonly level: SpaceLevel; readonly contactMs: number }>();
-  /** Peers that acknowledged our free space level. Earlier releases ignore the announcement. */
+  /** Peers that acknowledged our free space level. */
   readonly #informed = new Set<MemberId>();
   readonly #refusals = new Set<string>();
 

@@ -2,8 +2,7 @@
  * Asks a peer for its roots, and whether its copies are whole. Roots alone cannot tell: under steady writes they always
  * differ, and two standbys that never reached an owner have equal ones.
  *
- * A standby reports its completed pulls as the roots of a reserved bucket, which has no keys. Releases up to 0.6 reply
- * with empty roots, which is correct, because they make no pulls.
+ * A standby reports its completed pulls as the roots of a reserved bucket, which has no keys.
  */
 import { INTERNAL_PREFIX } from '../buckets.ts';
 import { toHex } from '../bytes/bytes.ts';

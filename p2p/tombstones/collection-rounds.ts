@@ -20,7 +20,7 @@ import type { TeamState } from '../membership/team-state.ts';
 import type { MemberId } from '../types.ts';
 import { KEYS_IN_PROPOSAL } from '../wire/limits.ts';
 import type { CollectionProposal, CollectionVotes, Approval } from './collection-votes.ts';
-import { LARGE_ROUNDS, memberListHash } from './collection-votes.ts';
+import { memberListHash } from './collection-votes.ts';
 import type { Tombstone } from './tombstone-scan.ts';
 
 const HOLD_TRIES = 4;
@@ -71,12 +71,6 @@ export class CollectionRounds {
   /** The peers that must agree. */
   others(): readonly MemberId[] {
     return this.#team.peers();
-  }
-
-  /** Whether every peer keeps enough votes for large rounds. */
-  *probeLargeRounds(): Task<boolean> {
-    const replies = yield* this.#askEach(this.others(), 'drop', { epoch: 0, keys: [] });
-    return replies.every(({ agreed }) => agreed?.includes(LARGE_ROUNDS) === true);
   }
 
   /** Each phase skips its remaining pages once a member does not reply. */

@@ -2,11 +2,7 @@
 import { BUCKET_BYTES_MAX, KEY_BYTES_MAX } from '../bounds.ts';
 import { KEYS_IN_PROPOSAL } from '../wire/limits.ts';
 
-/** Most keys that a voter watches at once. */
-export const VOTES_MAX = 65_536;
-/** The same limit in release 0.6 and earlier. */
-export const OLDER_VOTES_MAX = 4_096;
-/** Most memory for the ids of those keys. The rest of a vote has a fixed size. */
+/** Most memory for the ids of the keys that a voter watches. The rest of a vote has a fixed size. */
 export const VOTE_BYTES_MAX = 16 * 1024 * 1024;
 
 const BYTES_PER_CHARACTER = 2;

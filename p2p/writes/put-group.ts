@@ -37,7 +37,6 @@ export interface GroupParts {
   readonly confirmations: Confirmations;
   /** Whether these owners are all alive, the ring is stable, and this member is not leaving. */
   readonly isStable: (primaries: readonly MemberId[]) => boolean;
-  readonly acceptsGroups: (peer: MemberId) => boolean;
 }
 
 export interface LockedPut {
@@ -136,12 +135,9 @@ export class PutGroup implements GroupWrite<GroupedPut> {
   }
 
   mayWrite(): boolean {
-    const { team, isStable, acceptsGroups } = this.#parts;
+    const { team, isStable } = this.#parts;
     const takesGroup = ({ primaries, placementHash }: Put): boolean =>
-      isStable(primaries) &&
-      bytesEqual(placementHash, team.placementHash()) &&
-      // `filter` visits every peer, so that all unknown ones are queried at once.
-      primaries.filter((member) => member !== team.self && !acceptsGroups(member)).length === 0;
+      isStable(primaries) && bytesEqual(placementHash, team.placementHash());
     for (const set of this.#sets.values()) if (set.state === 'open' && !takesGroup(set.shared)) set.state = 'alone';
     return this.#isOpen;
   }

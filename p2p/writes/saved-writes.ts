@@ -3,7 +3,7 @@
  * cannot tell: they name some of the owners that lack a write, but not the machines that have it.
  *
  * Neither replication nor safety depends on these rows, so a failed commit is not retried. `copy-check.ts` clears a
- * stale row after the next start. Releases before 0.9 ignore the rows.
+ * stale row after the next start.
  */
 import { ACTOR_BYTES_MAX, BUCKET_BYTES_MAX, KEY_BYTES_MAX } from '../bounds.ts';
 import { PARTS_BUCKET } from '../buckets.ts';

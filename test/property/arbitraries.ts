@@ -200,17 +200,6 @@ const fields: { readonly [K in MessageKind]: fc.Arbitrary<Omit<MessageOf<K>, 'ki
     },
     plain,
   ),
-  'read-hashes': fc.record({ id, bucket, keys: fc.array(key) }, plain),
-  'read-hashes-reply': fc.record(
-    {
-      id,
-      copies: fc.array(
-        fc.record({ state: fc.constantFrom('read', 'refused', 'deferred'), hash: optional(hash) }, plain),
-      ),
-      readEpoch: epoch,
-    },
-    plain,
-  ),
   replicate: fc.record(
     { id, bucket, key, object: bytes(), standsFor: optional(member), asPrimary: fc.boolean(), readEpoch: epoch },
     plain,
@@ -384,8 +373,6 @@ const fields: { readonly [K in MessageKind]: fc.Arbitrary<Omit<MessageOf<K>, 'ki
             'read-reply',
             'read-group',
             'read-group-reply',
-            'read-hashes',
-            'read-hashes-reply',
             'replicate',
             'replicate-reply',
             'forward-put',
@@ -407,7 +394,6 @@ const fields: { readonly [K in MessageKind]: fc.Arbitrary<Omit<MessageOf<K>, 'ki
   'accepts-batches': fc.record({ isReply: fc.boolean() }, plain),
   'accepts-read-group': fc.record({ isReply: fc.boolean() }, plain),
   'accepts-replicate-group': fc.record({ isReply: fc.boolean() }, plain),
-  'accepts-groups': fc.record({ isReply: fc.boolean() }, plain),
   'gossip-life': fc.record(
     { member, boot: text(8), number: fc.nat(4_000_000), isPassedOn: fc.boolean(), signature: optional(bytes()) },
     plain,

@@ -81,15 +81,10 @@ test('CQ-172 a stale owner or fallback changes nothing that a list of all rows s
   const changes = fc.uniqueArray(change, { selector: ({ index }) => index, minLength: 5, maxLength: 30 });
   const limit = fc.constantFrom(9, 30, 100);
   fc.assert(
-    fc.property(fc.integer({ min: 3, max: 6 }), changes, limit, fc.boolean(), (members, all, rows, hasOlder) => {
+    fc.property(fc.integer({ min: 3, max: 6 }), changes, limit, (members, all, rows) => {
       const team = teamWith(members, 300, 0);
       // All members are queried while one is offline.
       team.takeAway(`m${members}`);
-      if (hasOlder) {
-        const { listPeers } = team.node('m1').core;
-        let calls = 0;
-        listPeers.accepts = () => (calls += 1) % 7 !== 0;
-      }
       for (const { index, was, live, types, copies } of all) {
         const old = makeRow(BUCKET, nameOf(index), PARTITIONS, was, types[0]);
         const now = writtenOver(old, live, types[1]);

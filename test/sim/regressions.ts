@@ -249,13 +249,10 @@ const BEFORE_GROUPS: readonly Regression[] = [
 ];
 
 export const REGRESSIONS: readonly Regression[] = [
-  // Groups and rounds change the schedule in which these seeds found their defects, so each also runs without them.
-  ...BEFORE_GROUPS.flatMap(({ more, ...one }) =>
-    [false, true].map((release04) => ({
-      ...one,
-      more: { ...more, release04, slowLinks: false, deaths: false, quietPace: false },
-    })),
-  ),
+  ...BEFORE_GROUPS.map(({ more, ...one }) => ({
+    ...one,
+    more: { ...more, slowLinks: false, deaths: false, quietPace: false },
+  })),
   { seed: 748, more: { quietPace: false }, found: 'AE-40: comparisons of equal trees kept a turn for ever' },
   {
     seed: 750,

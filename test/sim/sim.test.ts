@@ -46,9 +46,8 @@ for (const seed of [1, 2])
     assert.equal(runSeed(seed, { large: true }).violation?.message, undefined));
 
 for (const { seed, more, found } of REGRESSIONS) {
-  const release = more?.release04 === true ? ' as release 0.4' : '';
   // @tier full
-  test(`seed ${seed} keeps every invariant${more?.access === true ? ' with access on' : ''}${release}`, () => {
+  test(`seed ${seed} keeps every invariant${more?.access === true ? ' with access on' : ''}`, () => {
     const { violation, tail } = runSeed(seed, more, {}, 'kept');
     assert.equal(violation, undefined, `${violation?.message}\nThis seed originally found: ${found}\n${tail}`);
   });

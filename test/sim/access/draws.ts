@@ -12,11 +12,11 @@ const GRANTED: readonly Access[] = ['reader', 'reader', 'reader', 'editor', 'adm
 /** Time for a statement to reach every member of a healthy team. */
 const SPREAD_MS = 1_500;
 
-/** Adds a joiner to some runs, and removes the members of older releases, with which access cannot be switched on. */
+/** Adds a joiner to some runs. */
 export function withAccess(swarm: Swarm): Swarm {
   const mayJoin = !swarm.losesWriter && swarm.members + swarm.joiners < NAMES.length;
   const joiners = swarm.joiners + Number(mayJoin && new SeededRandom(swarm.seed, 'guests').chance(0.35));
-  return { ...swarm, hasAccess: true, joiners, released: [], older: [], downgraded: [] };
+  return { ...swarm, hasAccess: true, joiners };
 }
 
 /** Replaces each join with an invite. */

@@ -59,8 +59,6 @@ const FORGERIES: Forgeries = {
       copies: [{ state: 'read', hash: HASH, object }],
       readEpoch: a.readEpoch,
     })),
-  'read-hashes': ({ id, ref: { bucket, key } }) => [{ id, bucket, keys: [key] }],
-  'read-hashes-reply': ({ id, readEpoch }) => [{ id, copies: [{ state: 'read', hash: HASH }], readEpoch }],
   replicate: (a) =>
     objectsOf(a).flatMap((object) =>
       [
@@ -127,7 +125,6 @@ const FORGERIES: Forgeries = {
   'accepts-batches': () => [{ isReply: true }],
   'accepts-read-group': () => [{ isReply: true }],
   'accepts-replicate-group': () => [{ isReply: true }],
-  'accepts-groups': () => [{ isReply: true }],
   'accepts-list-some': () => [{ isReply: true }],
   'list-some': ({ id, ref: { bucket, key } }) => [
     { id, view: HASH, bucket, prefix: '', after: undefined, limit: 10, narrowTo: 'live', keys: [key] },

@@ -37,7 +37,7 @@ const PER_LARGE_KEY: Readonly<Record<Bound, number>> = {
 };
 
 const LOOK_EVERY_MS = 250;
-/** Enough samples to outlast a series of requests to an unresponsive device, such as one running the first release. */
+/** Enough samples to outlast a series of requests to an unresponsive device. */
 const LOOKS_AT_REST = 400;
 /**
  * Queues that must drain in an idle team. Timers are excluded, because a heartbeat and an exchange are always
@@ -100,15 +100,11 @@ export class Bounds {
   }
 }
 
-/**
- * With no client traffic, work that is pending in every sample has leaked. First-release members are skipped: they are
- * emulated by the current code, and some of their requests are never delivered.
- */
+/** With no client traffic, work that is pending in every sample has leaked. */
 export function checkAtRest(sim: Simulator): void {
   const busy = new Map<string, number>();
-  const judged = [...sim.members].filter(([name]) => !sim.options.released.includes(name));
   for (let look = 0; look < LOOKS_AT_REST; look += 1) {
-    for (const [name, member] of judged) {
+    for (const [name, member] of sim.members) {
       for (const [bound, count] of loadOf(member)) {
         const key = `${name} ${bound}`;
         if (AT_REST.includes(bound)) busy.set(key, Math.min(count, busy.get(key) ?? count));

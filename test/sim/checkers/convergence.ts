@@ -85,11 +85,9 @@ function findDebt(sim: Simulator): string | undefined {
 
 function findOtherSettings(sim: Simulator, history: History): string | undefined {
   const [first, ...others] = sim.running();
-  // First-release members do not have the `merging` setting.
-  const hasReleased = sim.options.released.length > 0;
   const settingsAt = ({ node }: SimMember, bucket: string): string => {
     const { merging, ...settings } = node?.core.team.buckets.settings(bucket) ?? {};
-    return JSON.stringify(hasReleased ? settings : { ...settings, merging });
+    return JSON.stringify({ ...settings, merging });
   };
   for (const bucket of history.settings.keys()) {
     const settings = first && settingsAt(first, bucket);

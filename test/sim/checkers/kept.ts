@@ -12,11 +12,10 @@ import { showsWrite, type Shown } from './shown.ts';
 const DAY_MS = 86_400_000;
 
 /**
- * Describes a version that no member has, or returns `undefined`. Skips rows that disks lost, and runs with
- * first-release members, which do not transfer versions.
+ * Describes a version that no member has, or returns `undefined`. Skips rows that disks lost.
  */
 export function findForgotten(sim: Simulator, history: History, shown: Shown): string | undefined {
-  if (!history.knowsAll || sim.hadClones || sim.options.released.length > 0) return undefined;
+  if (!history.knowsAll || sim.hadClones) return undefined;
   for (const ref of history.keys.values()) {
     const earlier = earlierOf(history, shown, ref).filter(
       ({ dots }) => ![...dots.values()].every(({ dot }) => sim.lostVersions.has(versionName(ref.id, dot))),

@@ -38,13 +38,8 @@ export class Merging {
 
   /** Called when a process starts. Cancels the merges that its previous boot had scheduled. */
   started(process: string): void {
-    const { buckets, released } = this.#sim.options;
-    if (
-      !buckets.some(({ settings }) => settings.merging === 'auto') ||
-      released.includes(process) ||
-      identityOf(process) !== process
-    )
-      return;
+    const { buckets } = this.#sim.options;
+    if (!buckets.some(({ settings }) => settings.merging === 'auto') || identityOf(process) !== process) return;
     this.#merges.get(process)?.stop();
     this.#merges.set(process, new MergeScheduler(this.#portsOf(this.#sim.member(process))));
   }

@@ -31,11 +31,10 @@ const LOSES_HISTORY: readonly FaultKind[] = [
   'read-errors',
 ];
 
-export function drawPapers(seed: number, members: number, isOn: boolean | undefined): Papers | undefined {
+export function drawPapers(seed: number, isOn: boolean | undefined): Papers | undefined {
   const random = new SeededRandom(seed, 'papers');
   const isDrawn = random.chance(0.08);
   if (isOn === false || !(isDrawn || isOn === true)) return undefined;
-  const released = ALL_NAMES.slice(0, members).filter(() => random.chance(0.3));
   return {
     keys: random.between(1, 2),
     edits: random.between(2, EDITS_MAX),
@@ -49,7 +48,6 @@ export function drawPapers(seed: number, members: number, isOn: boolean | undefi
       historyDays: 30,
       merging: 'auto',
     },
-    released: released.length === members ? released.slice(1) : released,
   };
 }
 

@@ -8,7 +8,6 @@ export const MORE_OPTIONS = {
   'no-settings': { type: 'boolean', default: false },
   packing: { type: 'boolean', default: false },
   'no-batches': { type: 'boolean', default: false },
-  'release-0.4': { type: 'boolean', default: false },
   'no-slow-links': { type: 'boolean', default: false },
   devices: { type: 'boolean', default: false },
   deaths: { type: 'boolean', default: false },
@@ -23,7 +22,6 @@ export interface MoreValues {
   readonly 'no-settings': boolean;
   readonly packing: boolean;
   readonly 'no-batches': boolean;
-  readonly 'release-0.4': boolean;
   readonly 'no-slow-links': boolean;
   readonly devices: boolean;
   readonly deaths: boolean;
@@ -47,7 +45,6 @@ export function moreOf(values: MoreValues): DrawMore {
     settings: !values['no-settings'],
     ...(values.packing && { packing: true }),
     ...(values['no-batches'] && { batches: false }),
-    ...(values['release-0.4'] && { release04: true }),
     ...(values['no-slow-links'] && { slowLinks: false }),
     ...(values.devices && { devices: true }),
     ...(values.deaths && { deaths: true }),

@@ -164,7 +164,7 @@ test('CV-21 a connection that breaks during a transfer loses no version', () => 
   for (let key = 0; key < KEYS; key += 1) assert.deepEqual(earlierAt(lab, 'ben', `k${key}`), ['old'], `k${key}`);
 });
 
-test('CV-21 a device mistaken for an older release is asked for all versions later', () => {
+test('CV-21 the versions of a lost reply are fetched later', () => {
   const lab = new Lab({ up: ['ada'], buckets: { notes: 'all' } });
   // More keys than fit in one batch.
   const keys = Array.from({ length: 300 }, (_, number) => `k${number}`);
@@ -325,7 +325,7 @@ test('CV-21 a device that is busy for some seconds gets the versions of one that
   assert.deepEqual(earlierAt(lab, 'ben', 'k'), ['second', 'first']);
 });
 
-test('CV-21 a device that misses one request is not taken for an earlier release', () => {
+test('CV-21 a leaving device repeats an offer that was lost', () => {
   const lab = new Lab({ up: ['ada'], buckets: { notes: 'all' } });
   const { node } = joinWithoutPast(lab, 'ben');
   let offers = 0;
@@ -337,7 +337,7 @@ test('CV-21 a device that misses one request is not taken for an earlier release
   assert.deepEqual(earlierAt(lab, 'ben', 'k'), ['second', 'first']);
 });
 
-test('CV-21 a device whose disk hangs is not taken for an earlier release', () => {
+test('CV-21 a leaving device waits for an owner whose disk hangs', () => {
   const lab = new Lab({ up: ['ada'], buckets: { notes: 'all' } });
   const ben = joinWithoutPast(lab, 'ben');
   const { node } = ben;
@@ -493,42 +493,4 @@ test('CV-21 versions of deleted records are read about once, and not all in memo
   assert.equal(written(), keys * texts.length);
   assert.ok(looks <= 3 * keys * texts.length, `histories were read ${looks} times`);
   assert.ok(most < 200, `${most} versions were held in memory`);
-});
-
-test('CV-21 a team of the first release is joined without a wait for each key', () => {
-  const names = ['ada', 'ben', 'cleo'];
-  const lab = new Lab({ up: names, buckets: { notes: 'all' } });
-  for (let key = 0; key < 200; key += 1) writeOver(lab, `k${key}`, ['old', 'new']);
-  let asked = 0;
-  for (const name of names) {
-    const { node } = lab.member(name);
-    intercept(node, (event, step) => {
-      const isUnknown = event.kind === 'message' && event.message.kind === 'versions';
-      asked += Number(isUnknown);
-      return isUnknown ? [] : step(event);
-    });
-  }
-  lab.join('dan');
-  lab.until('dan is up', () => lab.status('dan') === 'up', 10_000);
-  assert.equal(asked, names.length);
-});
-
-test('CV-21 a returning first-release device causes no query per key', () => {
-  const lab = new Lab({ up: ['ada'], buckets: { notes: 'all' } });
-  for (let key = 0; key < 100; key += 1) writeOver(lab, `k${key}`, ['old', 'new']);
-  const [{ node: ada }, { node: ben }] = [lab.member('ada'), (lab.join('ben'), lab.member('ben'))];
-  intercept(ada, (event, step) => (event.kind === 'message' && event.message.kind === 'versions' ? [] : step(event)));
-  let looks = 0;
-  intercept(ben, (event, step) => {
-    looks += Number(event.kind === 'answered' && event.answer.kind === 'history');
-    return step(event);
-  });
-  lab.until('ben is up', () => lab.status('ben') === 'up');
-  lab.run(10_000);
-  looks = 0;
-  lab.network.drop('ada', 'ben');
-  lab.until('the members see each other as offline', () => lab.core('ben').team.liveness('ada') !== 'alive');
-  lab.until('the members are connected', () => lab.core('ben').team.liveness('ada') === 'alive');
-  lab.run(10_000);
-  assert.equal(looks, 0);
 });

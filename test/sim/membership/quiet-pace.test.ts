@@ -2,12 +2,8 @@
 /** Failure detection, requests and catching up at the quiet pace of gossip. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { pathToFileURL } from 'node:url';
 import { DEFAULT_CONFIG } from '../../../p2p/config.ts';
 import type { Command } from '../../../p2p/kernel/commands.ts';
-import type { Node } from '../../../p2p/node/node.ts';
-import { provideRelease } from '../../provide/release.ts';
-import type { Tamper } from '../mutants/tamper.ts';
 import { Lab } from '../world/lab.ts';
 import { SeededRandom } from '../world/random.ts';
 
@@ -40,13 +36,10 @@ for (const [cause, act] of Object.entries(ENDINGS))
     assert.ok(beats >= 5, `${beats} beats`);
   });
 
-/** Members change their pace at random, and finally a quarter of them freeze. Every third runs `older`, if given. */
-function checkSuspicions(size: number, older?: typeof Node): void {
+/** Members change their pace at random, and finally a quarter of them freeze. */
+function checkSuspicions(size: number): void {
   const up = namesOf(size);
-  const old = up.filter((_, at) => older !== undefined && at % 3 === 2);
-  const current = up.filter((name) => !old.includes(name));
-  const tampers = Object.fromEntries(old.map((name): [string, Tamper] => [name, { engine: older! }]));
-  const lab = new Lab({ up, config: DEFAULT_CONFIG, partitions: 8, tampers });
+  const lab = new Lab({ up, config: DEFAULT_CONFIG, partitions: 8 });
   const random = new SeededRandom(size, 'paces');
   const watch = (names: readonly string[], ms: number): void => {
     for (let atMs = 0; atMs < ms; atMs += 250) {
@@ -59,13 +52,13 @@ function checkSuspicions(size: number, older?: typeof Node): void {
     }
   };
   const calm = (): void => {
-    for (const name of current) lab.member(name).feed({ kind: 'attended', isAttended: false });
+    for (const name of up) lab.member(name).feed({ kind: 'attended', isAttended: false });
     watch(up, 70_000);
-    assert.ok(current.filter((name) => isQuiet(lab, name)).length > current.length * 0.8, 'the team is quiet');
+    assert.ok(up.filter((name) => isQuiet(lab, name)).length > up.length * 0.8, 'the team is quiet');
   };
   calm();
   for (let turn = 0; turn < 30; turn += 1) {
-    for (const name of current.filter(() => random.chance(0.15)))
+    for (const name of up.filter(() => random.chance(0.15)))
       lab.member(name).feed({ kind: 'attended', isAttended: random.chance(0.4) });
     if (random.chance(0.2)) assert.equal(lab.put('notes', `k${turn}`, 'text', random.pick(up))?.kind, 'written');
     watch(up, random.between(250, 7_000));
@@ -85,22 +78,10 @@ function checkSuspicions(size: number, older?: typeof Node): void {
   assert.deepEqual([...unnoticed], []);
 }
 
-async function engineOf08(): Promise<typeof Node> {
-  const { href } = pathToFileURL(`${await provideRelease('3da84f3d')}/p2p/node/node.ts`);
-  return ((await import(href)) as { readonly Node: typeof Node }).Node;
-}
-
 test('MB-195 among 12 with changing paces, only frozen members are suspected', () => checkSuspicions(12));
 
 // @tier full
 test('MB-195 among 50 with changing paces, only frozen members are suspected', () => checkSuspicions(50));
-
-for (const size of [12, 50]) {
-  // @tier full
-  // @needs history
-  test(`MB-195 among ${size} beside release 0.8, only frozen members are suspected`, async () =>
-    checkSuspicions(size, await engineOf08()));
-}
 
 test('MB-195 a member that only others reach is never down', () => {
   const lab = settledTeam(3);

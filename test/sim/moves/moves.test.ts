@@ -20,13 +20,6 @@ test(`seeds 1 to ${SEEDS} lose no edit, double no note and come to rest`, async 
   assert.ok(moves > SEEDS, 'the runs must move notes');
 });
 
-test('the regression seeds also hold as release 0.4', async () => {
-  for (const seed of REGRESSIONS) {
-    const run = await runMoves(seed, { emulatesRelease04: true });
-    assert.equal(run.violation?.message, undefined, `seed ${seed}`);
-  }
-});
-
 const DEFECTS: readonly (readonly [title: string, invariant: string, defect: Defect])[] = [
   [
     'a carried edit loses its text',

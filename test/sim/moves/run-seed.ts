@@ -21,10 +21,7 @@ export interface MoveRun {
 const WITHOUT = ['wipe', 'clone', 'backup', 'flip', 'lost-block'] as const;
 const START_MS = 2_000;
 
-export async function runMoves(
-  seed: number,
-  options: Pick<TeamOptions, 'defect' | 'print' | 'emulatesRelease04'> = {},
-): Promise<MoveRun> {
+export async function runMoves(seed: number, options: Pick<TeamOptions, 'defect' | 'print'> = {}): Promise<MoveRun> {
   const drawn = drawSwarm(seed, {
     without: WITHOUT,
     joins: false,

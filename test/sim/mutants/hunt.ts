@@ -13,11 +13,10 @@ export interface Caught {
 const SEEDS_MAX = 20_000;
 
 /**
- * All members run the current release, and batches make them form groups and rounds. The other settings leave out
+ * Batches make the members form groups and rounds. The other settings leave out
  * requests and faults that most mutants do not need. None may disable a part of the engine.
  */
 const HUNT: DrawMore = {
-  olderReleases: false,
   batches: true,
   exports: false,
   joinerCrashes: false,

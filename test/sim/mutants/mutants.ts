@@ -48,7 +48,6 @@ import {
   pruneContext,
   refuseAsDone,
   remembersOne,
-  remembersReleases,
   replacesNothing,
   sealsNothing,
   stopsBeingAlive,
@@ -668,15 +667,6 @@ export const MUTANTS: readonly Mutant[] = [
     caughtBy: ['I5', 'I1'],
     atSeed: 1,
     tamper: { effects: (effects) => effects.map(commitsFirstWrite) },
-  },
-  {
-    name: 'a peer is assumed to keep its release',
-    breaks: 'a member that restarts as an older release drops every batch',
-    caughtBy: ['I7'],
-    atSeed: 8,
-    tamper: { node: remembersReleases },
-    more: { olderReleases: true },
-    suits: ({ downgraded, members }) => downgraded.length > 0 && members > 1,
   },
   {
     name: 'a group of reads does not compare hashes',

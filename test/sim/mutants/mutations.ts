@@ -378,11 +378,6 @@ export function laterWritesIn(effect: Effect): readonly Mutation[] {
   return objects.filter((one) => one !== objects.find(({ ref }) => ref.id === one.ref.id));
 }
 
-/** Defect: a peer that once accepted batches is assumed to accept them on every later connection. */
-export function remembersReleases({ core }: Node): void {
-  core.batchPeers.forget = () => undefined;
-}
-
 /** Defect: a group of reads takes each hash of a peer for that of the local copy. */
 export function trustsOwnCopies({ core: { kernel } }: Node): void {
   const request = kernel.request.bind(kernel);

@@ -8,8 +8,6 @@ import type { DiskFlaws } from '../disk/disk-flaws.ts';
 export type PutCommand = Extract<Command, { readonly kind: 'put' }>;
 
 export interface Tamper {
-  /** Runs the engine of another release. */
-  readonly engine?: typeof Node;
   readonly disk?: DiskFlaws;
   /** Alters a received message. A `batch` is not passed, but each message in it is. */
   readonly message?: (message: Message) => Message | undefined;

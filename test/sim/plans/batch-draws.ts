@@ -4,7 +4,7 @@
  * generators, so the rest of the plan is unaffected.
  */
 import type { Swarm } from './options.ts';
-import { ALL_NAMES, QUIET } from './options.ts';
+import { QUIET } from './options.ts';
 import { SeededRandom } from '../world/random.ts';
 import type { FaultStep, Operation, Verb } from './step.ts';
 import { GROUP_KINDS } from './step.ts';
@@ -18,38 +18,18 @@ const WRITE_SERIES = 2;
 /** Draws one operation of a client. */
 export type DrawOperation = (random: SeededRandom, client: string, value: string) => Operation;
 
-type BatchOptions = Pick<Swarm, 'batches' | 'batchKeysAtOnce' | 'batchKeysMax' | 'older' | 'downgraded'>;
+type BatchOptions = Pick<Swarm, 'batches' | 'batchKeysAtOnce' | 'batchKeysMax'>;
 
-export function drawBatches(seed: number, members: number, isOn: boolean | undefined): BatchOptions {
+export function drawBatches(seed: number, isOn: boolean | undefined): BatchOptions {
   const random = new SeededRandom(seed, 'batches');
   const isDrawn = random.chance(0.75);
-  const { batchKeysAtOnce, batchKeysMax, older, downgraded } = QUIET;
-  if (isOn === false || !(isDrawn || isOn === true))
-    return { batches: undefined, batchKeysAtOnce, batchKeysMax, older, downgraded };
-  const some = (): readonly string[] =>
-    random.chance(0.25) ? ALL_NAMES.slice(0, members).filter(() => random.chance(0.4)) : [];
+  const { batchKeysAtOnce, batchKeysMax } = QUIET;
+  if (isOn === false || !(isDrawn || isOn === true)) return { batches: undefined, batchKeysAtOnce, batchKeysMax };
   return {
     batches: { count: random.between(2, 12), moreKeys: random.pick([0, 3, 10]), turnShare: random.pick([0, 0.3, 0.6]) },
     batchKeysAtOnce: random.chance(0.4) ? random.pick([1, 2, 5]) : batchKeysAtOnce,
     batchKeysMax: random.chance(0.2) ? random.pick([1, 10]) : batchKeysMax,
-    older: some(),
-    downgraded: some(),
   };
-}
-
-/** Restarts each member that changes its release, once or twice. */
-export function drawDowngrades({ seed, safetyMs, downgraded }: Swarm): readonly FaultStep[] {
-  const random = new SeededRandom(seed, 'downgrades');
-  return downgraded.flatMap((member) =>
-    Array.from({ length: random.between(1, 2) }, (): FaultStep => ({
-      type: 'fault',
-      atMs: random.between(1_000, safetyMs - 1),
-      kind: random.pick(['crash', 'stop'] as const),
-      who: [member],
-      forMs: random.between(1, 1_000),
-      amount: undefined,
-    })),
-  );
 }
 
 export function drawGroups(swarm: Swarm, names: readonly string[], draw: DrawOperation): readonly Operation[] {
@@ -77,8 +57,8 @@ export function drawGroups(swarm: Swarm, names: readonly string[], draw: DrawOpe
 }
 
 /**
- * Draws series of groups that only read, with one bucket and quorum, so that their keys share a coordinator. The first
- * group of a series makes the member ask its peers for support. The others surround the start or the end of a fault.
+ * Draws series of groups that only read, with one bucket and quorum, so that their keys share a coordinator. The groups
+ * of a series surround the start or the end of a fault.
  */
 export function drawReadGroups(
   swarm: Swarm,
@@ -86,7 +66,7 @@ export function drawReadGroups(
   faults: readonly FaultStep[],
   draw: DrawOperation,
 ): readonly Operation[] {
-  if (swarm.batches === undefined || swarm.emulatesRelease04) return [];
+  if (swarm.batches === undefined) return [];
   const random = new SeededRandom(swarm.seed, 'read groups');
   const edges = faultEdges(swarm, faults);
   const operations: Operation[] = [];
@@ -112,7 +92,7 @@ export function drawRounds(
   faults: readonly FaultStep[],
   draw: DrawOperation,
 ): readonly Operation[] {
-  if (swarm.batches === undefined || swarm.emulatesRelease04) return [];
+  if (swarm.batches === undefined) return [];
   const random = new SeededRandom(swarm.seed, 'rounds');
   const operations: Operation[] = [];
   for (let series = 1; series <= WRITE_SERIES; series += 1) {
@@ -131,14 +111,14 @@ export function drawRounds(
   return operations;
 }
 
-/** Draws puts of different keys that share a coordinator. The first group makes the member ask its peers for support. */
+/** Draws puts of different keys that share a coordinator. */
 export function drawPutGroups(
   swarm: Swarm,
   names: readonly string[],
   faults: readonly FaultStep[],
   draw: DrawOperation,
 ): readonly Operation[] {
-  if (swarm.batches === undefined || swarm.emulatesRelease04) return [];
+  if (swarm.batches === undefined) return [];
   const random = new SeededRandom(swarm.seed, 'put groups');
   const operations: Operation[] = [];
   for (let series = 1; series <= WRITE_SERIES; series += 1) {

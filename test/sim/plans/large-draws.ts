@@ -19,10 +19,6 @@ export function withLarge(swarm: Swarm): Swarm {
   const random = new SeededRandom(swarm.seed, 'large options');
   return {
     ...swarm,
-    // More members of older releases would own nearly every key.
-    released: swarm.released.slice(0, 1),
-    older: swarm.older.slice(0, 1),
-    downgraded: swarm.downgraded.slice(0, 1),
     largeKeys: random.between(200, 300),
     partitions: 32,
     // A put that waits for a lease joins no group.

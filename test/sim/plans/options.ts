@@ -37,6 +37,7 @@ export interface SimOptions {
   readonly hintBytesMax: number;
   readonly batchKeysAtOnce: number;
   readonly batchKeysMax: number;
+  readonly roundWritesMax: number;
   /** The number of keys that large batches use; see `large-draws.ts`. 0 in other runs. */
   readonly largeKeys: number;
   readonly foldBytes: number;
@@ -46,14 +47,6 @@ export interface SimOptions {
   readonly standbyAfterMs: number;
   /** A link, written `from to`, that loses all frames in that direction throughout the progress phase. */
   readonly lastingCut: string | undefined;
-  /** Members that emulate the first release, which has no auto-merge. */
-  readonly released: readonly string[];
-  /** Members that emulate a release without `batch` messages. */
-  readonly older: readonly string[];
-  /** Members that emulate that release at every second start. */
-  readonly downgraded: readonly string[];
-  /** True if all members emulate release 0.4: no groups of gets or puts, and no rounds. */
-  readonly emulatesRelease04: boolean;
   /** Most members start unattended, and take the quiet pace after this time. With 0, all are attended. */
   readonly quietAfterMs: number;
   /** Member weights other than the default of 1. */
@@ -72,8 +65,6 @@ export interface Papers {
   readonly keys: number;
   readonly edits: number;
   readonly settings: BucketSettings;
-  /** Members that emulate the first release, which has no auto-merge. */
-  readonly released: readonly string[];
 }
 
 /** Options for the batches of a run; see `batch-draws.ts`. */
@@ -155,14 +146,11 @@ export const QUIET: SimOptions = {
   batchKeysAtOnce: DEFAULT_CONFIG.batchKeysAtOnce,
   foldBytes: DEFAULT_CONFIG.foldBytes,
   batchKeysMax: DEFAULT_CONFIG.batchKeysMax,
+  roundWritesMax: DEFAULT_CONFIG.roundWritesMax,
   largeKeys: 0,
   steadyWriteMs: 0,
   standbyAfterMs: 0,
   lastingCut: undefined,
-  released: [],
-  older: [],
-  downgraded: [],
-  emulatesRelease04: false,
   quietAfterMs: 0,
   weights: {},
   zones: {},

@@ -4,14 +4,7 @@
  */
 import type { BucketSettings } from '../../../p2p/types.ts';
 import { asInvites, drawAccess } from '../access/draws.ts';
-import {
-  drawDowngrades,
-  drawGroups,
-  type DrawOperation,
-  drawPutGroups,
-  drawReadGroups,
-  drawRounds,
-} from './batch-draws.ts';
+import { drawGroups, type DrawOperation, drawPutGroups, drawReadGroups, drawRounds } from './batch-draws.ts';
 import { drawFaults } from './fault-draws.ts';
 import { drawLostWriter } from './folders.ts';
 import { drawLargeBatches } from './large-draws.ts';
@@ -45,7 +38,6 @@ export function drawPlan(swarm: Swarm): Plan {
     ...drawEdits(swarm, names),
     ...drawRingChanges(swarm, names),
     ...drawLostWriter(swarm, names),
-    ...drawDowngrades(swarm),
     ...drawGroups(swarm, names, drawGrouped),
     ...drawPutGroups(swarm, names, faults, drawGrouped),
     ...drawRounds(swarm, names, faults, drawGrouped),

@@ -5,7 +5,7 @@
  */
 import { performance } from 'node:perf_hooks';
 import type { SimOptions } from './options.ts';
-import { ALL_NAMES, QUIET } from './options.ts';
+import { QUIET } from './options.ts';
 import type { RunResult } from '../run-plan.ts';
 import { runPlan } from '../run-plan.ts';
 import type { Plan, Step } from './step.ts';
@@ -36,8 +36,6 @@ const NOISE: readonly (keyof SimOptions)[] = [
   'batchKeysAtOnce',
   'batchKeysMax',
   'foldBytes',
-  'older',
-  'downgraded',
   'weights',
   'zones',
 ];
@@ -105,9 +103,7 @@ function calm(current: () => Plan, attempt: (candidate: Plan) => boolean): void 
   );
   if (buckets.length < options.buckets.length) change({ buckets });
   while (current().options.members > 1) {
-    const { members, released } = current().options;
-    // Keep at least one current member: first-release members never auto-merge, which would be a different failure.
-    if (ALL_NAMES.slice(0, members - 1).every((name) => released.includes(name))) return;
+    const { members } = current().options;
     change({ members: members - 1 });
     if (current().options.members === members) return;
   }

@@ -75,6 +75,7 @@ const NUMBERS = {
   'keys-at-once': 'batchKeysAtOnce',
   'fold-bytes': 'foldBytes',
   'keys-max': 'batchKeysMax',
+  'round-writes': 'roundWritesMax',
   'large-keys': 'largeKeys',
 } as const;
 
@@ -174,11 +175,7 @@ export function parseTeam(words: Words): SimOptions {
     ...QUIET,
     members: Number(plain[1]),
     sharedMachine: plain.includes('shared-machine'),
-    emulatesRelease04: plain.includes('release-0.4'),
     lastingCut: named.get('cut')?.replace('>', ' '),
-    released: named.get('released')?.split(',') ?? [],
-    older: named.get('older')?.split(',') ?? [],
-    downgraded: named.get('downgraded')?.split(',') ?? [],
     weights: Object.fromEntries(pairsOf(named.get('weights')).map(([name, weight]) => [name, Number(weight)])),
     zones: Object.fromEntries(pairsOf(named.get('zones'))),
     buckets: [parseBucket({ plain: ['bucket', DEFAULT_BUCKET, ...plain], named })],
@@ -191,9 +188,6 @@ function teamText(options: SimOptions): string {
     options[name] === QUIET[name] && name !== 'seed' ? '' : `${word}=${options[name]}`,
   );
   const lists = [
-    ['released', options.released],
-    ['older', options.older],
-    ['downgraded', options.downgraded],
     ['weights', textsOf(options.weights)],
     ['zones', textsOf(options.zones)],
   ].map(([word, list = []]) => (list.length === 0 ? '' : `${word}=${list}`));
@@ -201,7 +195,6 @@ function teamText(options: SimOptions): string {
     'team',
     String(options.members),
     options.sharedMachine ? 'shared-machine' : '',
-    options.emulatesRelease04 ? 'release-0.4' : '',
     ...numbers,
     option('cut', options.lastingCut?.replace(' ', '>')),
     ...lists,

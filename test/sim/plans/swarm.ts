@@ -68,10 +68,6 @@ export interface DrawMore {
   readonly folders?: boolean;
   /** Adds batches. `true`: all runs; `false`: none; default: most. */
   readonly batches?: boolean;
-  /** All members emulate release 0.4, for replaying seeds that predate groups and rounds. Off by default. */
-  readonly release04?: boolean;
-  /** `false` draws no members of older releases. By default, some runs with batches or papers have them. */
-  readonly olderReleases?: boolean;
   /** `false` draws no `slow-link` faults, for replaying seeds that predate them. */
   readonly slowLinks?: boolean;
   /** `false` keeps all members at the usual pace of gossip, for replaying seeds that predate the quiet one. */
@@ -96,7 +92,7 @@ export function drawSwarm(seed: number, more: DrawMore = {}): Swarm {
   const reaping = drawCollection(new SeededRandom(seed, 'reaping'), more.reaping === true);
   const isCollecting = reaping.collectionDayMs < QUIET.collectionDayMs;
   const lastingCut = drawCut(new SeededRandom(seed, 'lasting cut'), members);
-  const papers = drawPapers(seed, members, more.papers);
+  const papers = drawPapers(seed, more.papers);
   const without = [...(more.without ?? []), ...(more.slowLinks === false ? (['slow-link'] as const) : [])];
   const faults = { ...drawRates(seed, without), ...more.faults };
   const hasFolder = drawFolder(seed, more.folders);
@@ -136,13 +132,11 @@ export function drawSwarm(seed: number, more: DrawMore = {}): Swarm {
     lastingCut,
     faults: papers === undefined ? faults : withoutLostHistory(faults),
     papers,
-    ...drawBatches(seed, members, more.batches),
+    ...drawBatches(seed, more.batches),
+    roundWritesMax: QUIET.roundWritesMax,
     largeKeys: 0,
     quietAfterMs: more.quietPace === false ? 0 : new SeededRandom(seed, 'quiet pace').pick([0, 0, 1, 2_000]),
-    emulatesRelease04: more.release04 === true,
     foldBytes: more.packing === true ? new SeededRandom(seed, 'packing').pick([8, 48]) : QUIET.foldBytes,
-    released: papers?.released ?? [],
-    ...(more.olderReleases === false && { released: [], older: [], downgraded: [] }),
     exports: more.exports === false ? 0 : drawExports(new SeededRandom(seed, 'exports')),
     histories: more.exports === false ? 0 : drawHistories(new SeededRandom(seed, 'histories')),
     idShare: 0.7,

@@ -7,7 +7,6 @@ import type { Message } from '../../../p2p/wire/message.ts';
 import { isBatchable } from '../../../p2p/wire/message.ts';
 import type { LabOptions } from '../world/lab.ts';
 import { Lab, PARTITIONS } from '../world/lab.ts';
-import { olderTamper } from '../world/older-release.ts';
 
 const NOTES = 'notes';
 const TEAM = ['ada', 'ben', 'cleo'];
@@ -127,33 +126,6 @@ test('SC-169 single requests of one turn share their messages and commits', () =
   assert.deepEqual(frames, { ben: [1], cleo: [1] });
   assert.deepEqual(commits, { ada: [KEYS], ben: [KEYS], cleo: [KEYS] });
 });
-
-for (const [title, olderFrom] of [
-  ['an older member', 1],
-  ['a member that restarts as an older release', 2],
-] as const) {
-  test(`SC-170 ${title} gets single messages and loses nothing`, () => {
-    const cleo = olderTamper(
-      {},
-      { name: 'cleo', isOlderAt: (start) => start >= olderFrom, mayBeMistaken: () => false },
-    );
-    const lab = team({ tampers: { cleo } });
-    if (olderFrom === 2) {
-      assert.ok(lab.core('ada').batchPeers.accepts('cleo'));
-      lab.member('cleo').crash();
-      lab.member('cleo').start();
-      lab.run(30_000);
-    }
-    const frames = watchFrames(lab, 'replicate');
-    const outcomes = batch(
-      lab,
-      keysOf('k').map((key) => ({ ...put(key), w: 'all', sloppy: false })),
-    );
-    assert.deepEqual(kindsOf(outcomes), times(KEYS, 'written'));
-    assert.deepEqual(frames, { ben: [KEYS], cleo: times(KEYS, 1) });
-    assert.ok(keysOf('k').every((key) => lab.member('cleo').disk.objects.has(idOf(key))));
-  });
-}
 
 test('SC-171 a bad context, a large value or an impossible quorum fails only its key', () => {
   const lab = team({ config: { valueBytesMax: 100 } });

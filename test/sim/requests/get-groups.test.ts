@@ -84,15 +84,6 @@ test('SC-178 each get of a turn keeps its quorum', () => {
   assert.deepEqual(sent.toSorted(), ['read-group ben', 'read-group cleo']);
 });
 
-test('SC-178 an owner that knows batches but no groups gets single reads', () => {
-  const cleo = {
-    message: (one: Message) => (['accepts-read-group', 'read-group'].includes(one.kind) ? undefined : one),
-  };
-  const { lab, sent } = team({ tampers: { cleo } });
-  assert.deepEqual(inOneTurn(lab, gets({ r: 'all' })).map(valueOf), KEYS);
-  assert.deepEqual(new Set(sent), new Set(['read ben', 'read cleo']));
-});
-
 for (const behind of ['ada', ...PEERS])
   test(`SC-179 groups return the latest write, and repair ${behind}'s outdated copy`, () => {
     const { lab } = team();
@@ -232,25 +223,6 @@ test('SC-190 a member reads keys that it does not own in one round trip', () => 
   sent.length = 0;
   assert.deepEqual(inOneTurn(lab, gets({}, keys)).map(valueOf), keys);
   assert.deepEqual(new Set(sent.map((one) => one.split(' ')[0])), new Set(['read-group']));
-});
-
-test('SC-190 the groups of releases 0.5 and 0.6 are served', () => {
-  const { lab } = team();
-  const ben = lab.member('ben');
-  const replies: Message[] = [];
-  lab.onMessage = (_, __, one) => void (/^(accepts-groups|read-hashes)/.test(one.kind) && replies.push(one));
-  ben.feed({ kind: 'message', from: 'ada', message: { kind: 'accepts-groups', isReply: false } });
-  ben.feed({
-    kind: 'message',
-    from: 'ada',
-    message: { kind: 'read-hashes', id: 7, bucket: NOTES, keys: ['k0', 'no'] },
-  });
-  lab.run(100);
-  const hashes = [clockHash(refOf('k0'), decodeObject(ben.disk.objects.get(idOf('k0'))!.bytes)), undefined];
-  assert.deepEqual(replies, [
-    { kind: 'accepts-groups', isReply: true },
-    { kind: 'read-hashes-reply', id: 7, copies: hashes.map((hash) => ({ state: 'read', hash })), readEpoch: 0 },
-  ]);
 });
 
 test('SC-191 cached gets read no disk, and see each write, drop and loss', () => {

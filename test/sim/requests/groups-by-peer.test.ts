@@ -5,7 +5,6 @@ import { decodeObject } from '../../../p2p/causality/object-codec.ts';
 import type { Outcome } from '../../../p2p/kernel/commands.ts';
 import { KEYS_IN_GROUP, MESSAGES_IN_BATCH } from '../../../p2p/wire/limits.ts';
 import { CoordinatorChoice } from '../../../p2p/writes/coordinator-choice.ts';
-import { olderTamper } from '../world/older-release.ts';
 import { gets, keysIn, keysOf, LargeTeam, puts, type Sent, shown } from './large-team.ts';
 
 const MIB = 1024 * 1024;
@@ -104,21 +103,6 @@ test("SC-200 a peer's refusal splits only the sets of owners that it is in", () 
   assert.deepEqual(adopted.toSorted(), ofBen);
   assert.deepEqual(keysIn(sent, 'replicate'), ofBen);
   assert.deepEqual(team.batch('ada', gets(keys)).map(shown), keys);
-});
-
-test('SC-178 SC-200 an owner of an older release ungroups only its own keys', () => {
-  const fay = olderTamper({}, { name: 'fay', isOlderAt: () => true, mayBeMistaken: () => false });
-  const team = new LargeTeam(6, { tampers: { fay } });
-  const keys = team.newKeys(120);
-  const ofFay = keys.filter((key) => team.owners(key).includes('fay'));
-  const others = keys.filter((key) => !ofFay.includes(key));
-  assert.ok(ofFay.length > 1 && others.length > 1);
-  const sent = team.record();
-  team.write('ada', puts(keys));
-  team.untilStored(keys);
-  assert.deepEqual(team.batch('ada', gets(keys)).map(shown), keys);
-  assert.deepEqual([keysIn(sent, 'replicate-group'), keysIn(sent, 'replicate')], [others, ofFay]);
-  assert.deepEqual([keysIn(sent, 'read-group'), keysIn(sent, 'read')], [others, ofFay]);
 });
 
 test('SC-201 CV-11 forwarded puts form a group, and keep their write ids', () => {

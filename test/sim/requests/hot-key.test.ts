@@ -15,7 +15,7 @@ test('I7 a long queue of writes to one key is no fault', () => {
   const last = `at ${CALM_AFTER_S + 0.1} put ben notes/k1 last w=all timeout=3000`;
   const played = playScenario(
     [
-      'team 3 sync=40 until=20000 release-0.4',
+      'team 3 sync=40 until=20000 round-writes=1',
       'bucket notes n=3 r=quorum w=quorum siblings',
       ...crowd,
       last,

@@ -55,8 +55,6 @@ export class LargeTeam extends Lab {
   constructor(size: number, options: Partial<LabOptions> = {}) {
     super({ up: ALL_NAMES.slice(0, size), partitions: 64, config: { exchangeIntervalMs: 3_600_000 }, ...options });
     for (const name of this.members.keys()) {
-      const { team, batchPeers, groupPeers, putGroupPeers } = this.core(name);
-      for (const peer of team.peers()) for (const known of [batchPeers, groupPeers, putGroupPeers]) known.accepts(peer);
       // A member's first write waits for a lease of dots, and joins no group.
       this.write(name, puts(this.newKeys(1, (owners) => owners.includes(name))));
     }

@@ -25,10 +25,7 @@ const QUIET_MS = 25_000;
 /** Covers two periodic scans for conflicts, and the work that they start. */
 const REST_WITHIN_MS = 23 * 60_000;
 
-export async function runStock(
-  seed: number,
-  options: Pick<TeamOptions, 'defect' | 'print' | 'emulatesRelease04'> = {},
-): Promise<StockRun> {
+export async function runStock(seed: number, options: Pick<TeamOptions, 'defect' | 'print'> = {}): Promise<StockRun> {
   const drawn = drawSwarm(seed, {
     without: WITHOUT,
     joins: false,

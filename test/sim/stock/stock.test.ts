@@ -19,13 +19,6 @@ test(`seeds 1 to ${SEEDS} count every change once`, async () => {
   assert.ok(retries > SEEDS, 'changes are retried');
 });
 
-test('the regression seeds also hold as release 0.4', async () => {
-  for (const seed of REGRESSIONS) {
-    const run = await runStock(seed, { emulatesRelease04: true });
-    assert.equal(run.violation?.message, undefined, `seed ${seed}`);
-  }
-});
-
 test('the checker notices when a second attempt is not cancelled', async () => {
   for (let seed = 1; seed <= 20; seed += 1) {
     const { violation } = await runStock(seed, { defect: { ignores: ({ bucket }) => bucket === COUNTS_BUCKET } });

@@ -2,27 +2,21 @@
 /** The size, order and frequency of the rounds of tombstone collection. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { DEFAULT_CONFIG, type NodeConfig } from '../../../p2p/config.ts';
 import { memberListHash } from '../../../p2p/tombstones/collection-votes.ts';
-import { fillsShare, idBytes, shareOf, VOTE_BYTES_MAX, VOTES_MAX } from '../../../p2p/tombstones/round-share.ts';
+import { fillsShare, idBytes, shareOf, VOTE_BYTES_MAX } from '../../../p2p/tombstones/round-share.ts';
 import type { MessageOf } from '../../../p2p/wire/message.ts';
-import type { Tamper } from '../mutants/tamper.ts';
 import { ALL, CONFIG, DAY_MS, CollectionLab, refOf } from './collection-lab.ts';
 
-/** A member's share in a team of three with an older voter. */
+/** Keeps full shares cheap. */
+const SMALL_ROUNDS = { collectionKeysMax: 4_096 };
+/** A member's share of such a round in a team of three. */
 const SMALL_SHARE = 1_365;
 const MINUTE_MS = 60_000;
 
-/** Answers the probe for large rounds as 0.6 does, which keeps full shares cheap. */
-const OLDER_VOTER: Tamper = {
-  node({ repair: { votes } }) {
-    const answer = votes.answer.bind(votes);
-    votes.answer = (from, proposal, done) => (proposal.keys.length === 0 ? done([]) : answer(from, proposal, done));
-  },
-};
-
 /** Records the proposals and purges at ben. */
-function setUp(cleo: Tamper = {}) {
-  const lab = new CollectionLab({ tampers: { cleo }, config: { ...CONFIG, exchangeIntervalMs: 10 * MINUTE_MS } });
+function setUp(config: Partial<NodeConfig> = {}) {
+  const lab = new CollectionLab({ config: { ...CONFIG, exchangeIntervalMs: 10 * MINUTE_MS, ...config } });
   // The first scan would run while a test seeds the disks.
   lab.run(100);
   const seen = { purges: 0, proposals: [] as MessageOf<'reap'>[] };
@@ -73,7 +67,7 @@ test('RP-21 a page is held again if its epoch was taken', () => {
 });
 
 test('RP-20 RP-22 a full share goes when due, the rest a day later', () => {
-  const { lab, untilLeft } = setUp(OLDER_VOTER);
+  const { lab, untilLeft } = setUp(SMALL_ROUNDS);
   lab.seedTombstones(lab.keysOf('ada', SMALL_SHARE + 10), 29.5);
   lab.run(MINUTE_MS);
   assert.equal(lab.progress('ada').reaped, 0);
@@ -87,7 +81,7 @@ test('RP-20 a share has at least a page, and fewer keys if they are long', () =>
   const keysIn = (members: number, idLength: number): number => {
     const bytes = idBytes('k'.repeat(idLength));
     let keys = 0;
-    while (!fillsShare({ keys, bytes: keys * bytes }, shareOf(members, VOTES_MAX))) keys += 1;
+    while (!fillsShare({ keys, bytes: keys * bytes }, shareOf(members, DEFAULT_CONFIG.collectionKeysMax))) keys += 1;
     return keys;
   };
   assert.deepEqual([keysIn(3, 100), keysIn(1_000, 100), keysIn(3, 1_024)], [21_845, 512, 2_730]);
@@ -133,7 +127,7 @@ for (const isRefused of [false, true]) {
 }
 
 test('RP-23 a full share of refused keys starves no others, and is retried less often', () => {
-  const { lab, seen, untilLeft, refuse } = setUp(OLDER_VOTER);
+  const { lab, seen, untilLeft, refuse } = setUp(SMALL_ROUNDS);
   const keys = lab.keysOf('ada', SMALL_SHARE + 10);
   lab.seedTombstones(keys, 31);
   refuse(keys.slice(0, SMALL_SHARE));
@@ -144,7 +138,7 @@ test('RP-23 a full share of refused keys starves no others, and is retried less 
 });
 
 test('RP-10 RP-23 held pages are repeated until a slow purge has ended', () => {
-  const { lab, seen, untilLeft } = setUp(OLDER_VOTER);
+  const { lab, seen, untilLeft } = setUp(SMALL_ROUNDS);
   lab.member('ben').disk.purgeMs = 1.5 * CONFIG.collectionQuietMs;
   lab.seedTombstones(lab.keysOf('ada', SMALL_SHARE + 10), 31);
   untilLeft(10);

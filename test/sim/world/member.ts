@@ -151,7 +151,7 @@ export class SimMember {
       ...(this.#statements !== undefined && { statements: this.#statements }),
       ...(this.weight !== undefined && { weight: this.weight }),
     };
-    const node = new (this.#init.tamper.engine ?? Node)({
+    const node = new Node({
       ...nodeInit,
       profile,
       identity,

@@ -22,11 +22,9 @@ import type { Dot, KeyRef, MemberRecord, OwnStatus, Team, WritesOfActor } from '
 import type { Message } from '../../../p2p/wire/message.ts';
 import { decoded } from '../checkers/decoded.ts';
 import { Disk } from '../disk/disk.ts';
-import { asReleased, releasedTamper } from './first-release.ts';
 import { fakeSigner } from './fake-signer.ts';
 import { SimMember } from './member.ts';
 import { cloneOf, identityOf, Network } from './network.ts';
-import { asRelease04, olderTamper } from './older-release.ts';
 import type { SimOptions } from '../plans/options.ts';
 import { ALL_NAMES } from '../plans/options.ts';
 import { EventQueue } from './queue.ts';
@@ -358,7 +356,6 @@ export class Simulator {
     // A returning member keeps its first admission, as in `admitJoiner`.
     const known = inviter?.team?.roster.get(name);
     const { machine, admission } = this.#record(name, known?.admission.by ?? inviter?.name);
-    const isReleased = options.released.includes(name);
     const paces = new SeededRandom(options.seed, `pace of ${diskName}`);
     this.network.add(process);
     return new SimMember({
@@ -367,7 +364,7 @@ export class Simulator {
       random,
       disk,
       trace: this.trace,
-      tamper: this.#tamperOf(name),
+      tamper: this.#tamper,
       wallOffsetMs: START_OF_TIME_MS + random.between(-options.clockSkewMs, options.clockSkewMs),
       nodeInit: {
         team: this.team,
@@ -381,6 +378,7 @@ export class Simulator {
           batchKeysAtOnce: options.batchKeysAtOnce,
           foldBytes: options.foldBytes,
           batchKeysMax: options.batchKeysMax,
+          roundWritesMax: options.roundWritesMax,
           requestTimeoutMaxMs: DEFAULT_CONFIG.requestTimeoutMs,
           ...SCRUB,
           ...collectionConfigOf(options),
@@ -397,7 +395,7 @@ export class Simulator {
           ...(inviter?.team !== undefined && { statements: inviter.team.access.encode() }),
         },
       },
-      remembered: [...this.#settings(isReleased), ...(firstStatus === 'up' ? [this.#wholeLedger()] : [])],
+      remembered: [...this.#settings(), ...(firstStatus === 'up' ? [this.#wholeLedger()] : [])],
       send: (to, frame) => this.network.send(process, to, frame),
       sent: (to, message) => this.#watch.sent(process, to, message),
       broadcast: (frame) => this.network.broadcast(process, frame),
@@ -418,23 +416,10 @@ export class Simulator {
     });
   }
 
-  /** Adds the emulation of the member's release to the test's own changes. */
-  #tamperOf(name: string): Tamper {
-    const { released, older, downgraded, emulatesRelease04 } = this.options;
-    const tamper = emulatesRelease04 ? asRelease04(this.#tamper) : this.#tamper;
-    const isOlder = released.includes(name) || older.includes(name);
-    if (!isOlder && !downgraded.includes(name)) return tamper;
-    return olderTamper(released.includes(name) ? releasedTamper(tamper) : tamper, {
-      name,
-      isOlderAt: (start) => isOlder || start % 2 === 0,
-      mayBeMistaken: () => this.hadClones,
-    });
-  }
-
-  #settings(isReleased: boolean): readonly MetaRow[] {
+  #settings(): readonly MetaRow[] {
     return this.options.buckets.map(({ name: bucket, settings }) => {
       const record = { bucket, version: 1, by: this.team.founder, settings };
-      return { name: `${BUCKET_ROW}${bucket}`, bytes: encodeBucketRecord(isReleased ? asReleased(record) : record) };
+      return { name: `${BUCKET_ROW}${bucket}`, bytes: encodeBucketRecord(record) };
     });
   }
 

@@ -30,7 +30,7 @@ test('MB-190 only a newer report signed by its device counts', () => {
   assert.equal(keptAfter('ada', 9), 0, "a lost store's report does not replace the current one");
 });
 
-test('MB-191 an earlier release receives four offers', () => {
+test('MB-191 a silent peer receives four offers', () => {
   const node = started();
   const effects = Array.from({ length: 200 }, (_, second) => node.step({ kind: 'wake' }, at(second * 1_000))).flat();
   assert.equal(effects.filter((effect) => effect.kind === 'send' && effect.message.kind === 'reports').length, 4);

@@ -21,15 +21,14 @@ function framesOf(outbox: Outbox<never>): readonly string[] {
 }
 
 test('WR-24 messages are merged by peer and lane, and never pass another message', () => {
-  const outbox = new Outbox<never>((member) => member !== 'old');
-  for (const id of [1, 2]) for (const to of ['ben', 'old']) outbox.send(to, 'quorum', replicate(id));
+  const outbox = new Outbox<never>();
+  for (const id of [1, 2]) for (const to of ['ben', 'cleo']) outbox.send(to, 'quorum', replicate(id));
   outbox.send('ben', 'bulk', replicate(3));
   outbox.send('ben', 'quorum', { kind: 'probe', id: 4 });
   for (const id of [5, 6]) outbox.send('ben', 'quorum', replicate(id));
   assert.deepEqual(framesOf(outbox), [
     'ben quorum 1,2',
-    'old quorum 1',
-    'old quorum 2',
+    'cleo quorum 1,2',
     'ben bulk 3',
     'ben quorum 4',
     'ben quorum 5,6',
@@ -39,7 +38,7 @@ test('WR-24 messages are merged by peer and lane, and never pass another message
 });
 
 test('WR-24 a batch message is bounded in messages and bytes, and holds no file part', () => {
-  const outbox = new Outbox<never>(() => true);
+  const outbox = new Outbox<never>();
   for (let id = 0; id <= MESSAGES_IN_BATCH; id += 1) outbox.send('ben', 'quorum', replicate(id));
   assert.deepEqual(framesOf(outbox).slice(1), [`ben quorum ${MESSAGES_IN_BATCH}`]);
   for (const id of [1, 2, 3]) outbox.send('ben', 'quorum', replicate(id, BATCH_BYTES / 2));

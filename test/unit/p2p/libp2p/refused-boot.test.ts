@@ -18,7 +18,7 @@ test('MB-198 a host sends hello version 2, and admits version 1 as possibly too 
   const ada = await startPeer(new Set([identity.peerId]));
   const node = await createGuestNode(identity);
   t.after(() => node.stop());
-  const connection = await node.dial(multiaddr(ada.host.addresses()[0]!));
+  const connection = await node.dial(multiaddr(ada.host.addresses()[0]));
   for (const name of ['quorum', 'bulk'] as const) {
     const lane = await openRawLane(connection, name, identity.peerId, teamSecret(teamOf('team-1')));
     lane.say(encodeHello({ version: 1, bootNonce: 'boot', credentials: new Uint8Array(3) }));

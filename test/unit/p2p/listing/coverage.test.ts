@@ -83,27 +83,6 @@ describe('pages of 100 of many keys', () => {
     });
 });
 
-test('CQ-2 beside an earlier release, deleted keys cost bounded rounds, and the page goes on', () => {
-  const team = new CoverageTeam({ members: 3, partitions: PARTITIONS });
-  team.node('m1').core.listPeers.accepts = () => false;
-  const all = names(2_000);
-  for (const [index, key] of all.entries()) team.put(makeRow('notes', key, PARTITIONS, Number(index === 1_999)));
-  const { outcome, cost } = team.ask('m1', { ...LIST, limit: 20 });
-  assert.equal(outcome.kind, 'listed');
-  assert.ok(cost.rowsMost <= 8 * 21, `one member read ${cost.rowsMost} rows`);
-  const page = outcome;
-  assert.deepEqual(page.entries, []);
-  assert.equal(page.next, all[159]);
-  let [next, shown, pages]: [string | undefined, string[], number] = [page.next, [], 1];
-  while (next !== undefined && pages < 100) {
-    const more = listed(team, 'm1', { ...LIST, limit: 20, after: next });
-    shown = [...shown, ...more.entries.map(({ key }) => key)];
-    next = more.next;
-    pages += 1;
-  }
-  assert.deepEqual(shown, ['k1999']);
-});
-
 test('CQ-3 a list shows a key that one owner has', () => {
   for (const without of ['m1', 'm2', 'm3']) {
     const team = teamWith(3, names(30));

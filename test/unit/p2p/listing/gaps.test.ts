@@ -63,7 +63,6 @@ test('CQ-5 a reply that arrives after the keys were settled does not count', () 
     },
     {
       listingServer: { page } as ListingServer,
-      acceptsListSome: () => false,
       read(keys, _, done) {
         replies[2]?.(reply('missed'));
         done(keys.map(({ row }) => row));

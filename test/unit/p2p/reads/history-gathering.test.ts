@@ -69,10 +69,3 @@ test('CV-15 replicas whose listed versions never arrive are silent', () => {
   const { values, silent } = readHistory('outsider', (one) => (one.kind === 'history-pick' ? undefined : one));
   assert.deepEqual([values, silent.length], [[], 3]);
 });
-
-test('CV-15 a release that lists no dots sends its whole history', () => {
-  const history = readHistory('outsider', (one) =>
-    one.kind === 'history-dots-reply' ? { kind: 'history-reply', id: one.id, versions: [], isWhole: true } : one,
-  );
-  assert.deepEqual(history, { ...WHOLE, transferred: 9 });
-});

@@ -10,15 +10,15 @@ import { Simulator, UNWATCHED } from '../../../sim/world/simulator.ts';
 
 /**
  * Three fully replicated members, and the messages between them.
- * @param isFirstRelease Drops version transfers, as the first release does.
+ * @param losesVersions Drops the transfers of versions.
  */
-function team(settings = DEFAULT_SETTINGS, isFirstRelease = false) {
+function team(settings = DEFAULT_SETTINGS, losesVersions = false) {
   const seen: Message[] = [];
   const options: SimOptions = { ...QUIET, buckets: [{ name: 'b', settings }] };
   const sim = new Simulator(options, UNWATCHED, {
     message: (message) => {
       seen.push(message);
-      return isFirstRelease && message.kind === 'versions' ? undefined : message;
+      return losesVersions && message.kind === 'versions' ? undefined : message;
     },
   });
   sim.startAll();
