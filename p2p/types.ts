@@ -109,6 +109,8 @@ export interface MemberRecord {
   /** Multiaddrs, `/p2p/…` included. */
   readonly addresses: readonly string[];
   readonly admission: Admission;
+  /** The encoded fields that a later release has appended. Never empty. */
+  readonly unknownFields?: Uint8Array;
   /** Signed by `member`, over all fields above except `status`. */
   readonly signature: Uint8Array;
   /** A removal is permanent. */

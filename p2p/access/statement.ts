@@ -71,8 +71,8 @@ export function decodeStatement(team: string, bytes: Uint8Array): Statement {
     throw new MalformedError('the statement belongs to another team or format');
   const by = reader.text(MEMBER_BYTES_MAX);
   const parents = readTexts(reader, PARENTS_MAX, ID_CHARS);
+  // The fields that a later release has appended stay in `body`.
   const claim = readClaim(reader);
-  reader.end();
   const isRooted = claim.kind === 'confirm' ? parents.includes(claim.of) : parents.length > 0;
   if (isRooted === (claim.kind === 'enable')) throw new MalformedError('a statement has the wrong parents');
   return { ...claim, id: idOf(body), by, parents, body, signature };

@@ -31,6 +31,9 @@ const SIBLINGS_MAX = 65_536;
 const STORED_VALUE_BYTES_MAX = 64 * 1024 * 1024;
 export const HAS_STAMP = 1;
 export const HAS_REPLACED = 2;
+/** A later release puts all its fields into one run of bytes, before the value. */
+export const HAS_UNKNOWN = 4;
+const UNKNOWN_BYTES_MAX = 64 * 1024;
 
 export function encodeObject(object: KeyObject): Uint8Array {
   const writer = new PieceWriter().u8(VERSION);
@@ -159,9 +162,14 @@ function writeClocks(writer: ByteWriter, object: KeyObject): void {
 function writeSibling(writer: ByteWriter, sibling: StoredSibling): void {
   writer.text(sibling.contentType).text(sibling.writtenBy).f64(sibling.writtenAt).text(sibling.writeId);
   writeContext(writer, sibling.seen);
-  writer.u8((sibling.stamp === undefined ? 0 : HAS_STAMP) | (sibling.replaced === undefined ? 0 : HAS_REPLACED));
+  writer.u8(
+    (sibling.stamp === undefined ? 0 : HAS_STAMP) |
+      (sibling.replaced === undefined ? 0 : HAS_REPLACED) |
+      (sibling.unknownFields === undefined ? 0 : HAS_UNKNOWN),
+  );
   if (sibling.stamp !== undefined) writer.varint(sibling.stamp, STAMP_MAX);
   if (sibling.replaced !== undefined) writeReplaced(writer, sibling.replaced);
+  if (sibling.unknownFields !== undefined) writer.bytes(sibling.unknownFields, UNKNOWN_BYTES_MAX);
   if (sibling.value === undefined) writer.u8(0);
   else writer.u8(1).bytes(sibling.value);
 }
@@ -173,9 +181,10 @@ function readSibling(reader: ByteReader, dot: Dot): StoredSibling {
   const writeId = reader.text(WRITE_ID_BYTES_MAX);
   const seen = readContext(reader);
   const extras = reader.u8();
-  if (extras > (HAS_STAMP | HAS_REPLACED)) throw new MalformedError('a sibling has unknown flags');
+  if (extras > (HAS_STAMP | HAS_REPLACED | HAS_UNKNOWN)) throw new MalformedError('a sibling has unknown flags');
   const stamp = (extras & HAS_STAMP) === 0 ? undefined : reader.varint(STAMP_MAX);
   const replaced = (extras & HAS_REPLACED) === 0 ? undefined : readReplaced(reader);
+  const unknownFields = (extras & HAS_UNKNOWN) === 0 ? undefined : reader.bytes(UNKNOWN_BYTES_MAX);
   const value = reader.flag() ? reader.bytes(STORED_VALUE_BYTES_MAX) : undefined;
   if (!Number.isFinite(writtenAt)) throw new MalformedError('invalid timestamp');
   const sibling: { -readonly [K in keyof StoredSibling]: StoredSibling[K] } = {
@@ -189,6 +198,7 @@ function readSibling(reader: ByteReader, dot: Dot): StoredSibling {
   };
   if (stamp !== undefined) sibling.stamp = stamp;
   if (replaced !== undefined) sibling.replaced = replaced;
+  if (unknownFields !== undefined) sibling.unknownFields = unknownFields;
   return sibling;
 }
 

@@ -10,7 +10,7 @@ import { ByteReader, MalformedError } from '../bytes/byte-reader.ts';
 import { ByteWriter } from '../bytes/byte-writer.ts';
 import { PACKED_BYTES } from './actor-codec.ts';
 import { CONTEXT_OFFSET } from './context-token.ts';
-import { HAS_REPLACED, HAS_STAMP, VERSION } from './object-codec.ts';
+import { HAS_REPLACED, HAS_STAMP, HAS_UNKNOWN, VERSION } from './object-codec.ts';
 import { WRITE_TAG_BYTES } from './replaced-writes.ts';
 
 export interface ObjectPieces {
@@ -99,6 +99,7 @@ function skipSibling(reader: ByteReader, skipSeen = skipContext): void {
       skipDot(reader);
     }
   }
+  if ((extras & HAS_UNKNOWN) !== 0) skipBytes(reader);
   if (reader.flag()) skipBytes(reader);
 }
 

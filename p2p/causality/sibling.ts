@@ -24,10 +24,12 @@ export interface StoredSibling {
   readonly stamp?: number;
   /** The writes this one replaced, for recognizing late retries (`replaced-writes.ts`). Never empty. */
   readonly replaced?: readonly ReplacedWrite[];
+  /** The encoded fields that a later release has added. */
+  readonly unknownFields?: Uint8Array;
 }
 
 /** A sibling before it is written; `write` fills in the omitted fields. */
-export type NewSibling = Omit<StoredSibling, 'seen' | 'replaced'>;
+export type NewSibling = Omit<StoredSibling, 'seen' | 'replaced' | 'unknownFields'>;
 
 export interface KeyObject {
   readonly context: CausalContext;

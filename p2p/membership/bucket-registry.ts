@@ -2,13 +2,14 @@
  * Bucket settings, replicated to all members. The highest (version, writer, settings) wins, regardless of arrival
  * order. They are gossiped with the member records, because placement depends on both.
  *
- * The first release does not know the `merging` field and drops it when writing. If a version directly follows one with
+ * The first release did not know the `merging` field and dropped it when writing. If a version directly follows one with
  * `merging: auto`, changes something else and lacks the field, the field is therefore restored. To avoid that, setting
  * `merging` to `people` skips more versions than peers could have created meanwhile.
  */
 import { BUCKET_BYTES_MAX, COPIES_MAX, MEMBER_BYTES_MAX, SETTINGS_VERSION_MAX } from '../bounds.ts';
 import { ByteReader, MalformedError } from '../bytes/byte-reader.ts';
 import { ByteWriter } from '../bytes/byte-writer.ts';
+import { utf8Encode } from '../bytes/utf8.ts';
 import type { BucketName, BucketSettings, MemberId } from '../types.ts';
 import { DEFAULT_SETTINGS, LEGACY_MAJORITY_BUCKETS } from '../buckets.ts';
 
@@ -21,6 +22,8 @@ export interface BucketRecord {
   readonly version: number;
   readonly by: MemberId;
   readonly settings: BucketSettings;
+  /** The settings that a later release has appended, as the text of JSON members: `"a":1,"b":2`. Never empty. */
+  readonly unknownFields?: string;
 }
 
 /** Versions skipped when `merging` is set to `people`. Far more than the concurrent changes to expect. */
@@ -28,6 +31,9 @@ const PEOPLE_MERGE_STEP = 100;
 /** Most buckets with their own settings, as a defence against hostile peers. */
 const BUCKETS_MAX = 10_000;
 const SETTINGS_BYTES_MAX = 1024;
+/** Leaves room for any change of the known settings. */
+const UNKNOWN_BYTES_MAX = 768;
+const KNOWN_FIELDS: ReadonlySet<string> = new Set(Object.keys(fieldsOf({ ...DEFAULT_SETTINGS, merging: 'auto' })));
 
 export class BucketRegistry {
   /** Incremented on every change, for invalidating derived data. */
@@ -96,18 +102,19 @@ export class BucketRegistry {
     const known = this.#records.get(bucket);
     const version = (known?.version ?? 0) + (change.merging === 'people' ? PEOPLE_MERGE_STEP : 1);
     if (version > SETTINGS_VERSION_MAX || (known === undefined && this.#records.size >= BUCKETS_MAX)) return undefined;
-    return { bucket, version, by, settings: fieldsOf({ ...this.settings(bucket), ...change }) };
+    return { ...known, bucket, version, by, settings: fieldsOf({ ...this.settings(bucket), ...change }) };
   }
 }
 
 /** @throws RangeError if a field exceeds its limit. */
 export function encodeBucketRecord(record: BucketRecord): Uint8Array {
   if (!isSettings(record.settings)) throw new RangeError(`invalid bucket settings: ${settingsText(record.settings)}`);
+  const known = settingsText(record.settings);
   return new ByteWriter()
     .text(record.bucket, BUCKET_BYTES_MAX)
     .varint(record.version, SETTINGS_VERSION_MAX)
     .text(record.by, MEMBER_BYTES_MAX)
-    .text(settingsText(record.settings))
+    .text(record.unknownFields === undefined ? known : `${known.slice(0, -1)},${record.unknownFields}}`)
     .finish();
 }
 
@@ -117,9 +124,9 @@ export function decodeBucketRecord(bytes: Uint8Array): BucketRecord {
   const bucket = reader.text(BUCKET_BYTES_MAX);
   const version = reader.varint(SETTINGS_VERSION_MAX);
   const by = reader.text(MEMBER_BYTES_MAX);
-  const settings = parseSettings(reader.text(SETTINGS_BYTES_MAX));
+  const parsed = parseSettings(reader.text(SETTINGS_BYTES_MAX));
   reader.end();
-  return { bucket, version, by, settings };
+  return { bucket, version, by, ...parsed };
 }
 
 /**
@@ -133,9 +140,11 @@ function hasMajorityByDefault({ bucket, version, settings }: BucketRecord): bool
 function isNewer(a: BucketRecord, b: BucketRecord): boolean {
   if (a.version !== b.version) return a.version > b.version;
   if (a.by !== b.by) return a.by > b.by;
-  // Prefer the record with `merging: auto`, because an older release relays the same record without that field.
+  // Prefer the record with `merging: auto`, because the first release stored the same record without that field.
   if (a.settings.merging !== b.settings.merging) return a.settings.merging === 'auto';
-  return settingsText(a.settings) > settingsText(b.settings);
+  const [first, second] = [settingsText(a.settings), settingsText(b.settings)];
+  // 0.10 relays a record without its unknown fields.
+  return first === second ? (a.unknownFields ?? '') > (b.unknownFields ?? '') : first > second;
 }
 
 /** Restores `merging` in `later` if its writer dropped the field. */
@@ -165,7 +174,7 @@ function fieldsOf({
   return { n, r, w, sloppy, resolution, historyVersions, historyDays, ...(merging === 'auto' && { merging }) };
 }
 
-function parseSettings(text: string): BucketSettings {
+function parseSettings(text: string): Pick<BucketRecord, 'settings' | 'unknownFields'> {
   let parsed: unknown;
   try {
     parsed = JSON.parse(text);
@@ -173,7 +182,12 @@ function parseSettings(text: string): BucketSettings {
     throw new MalformedError('bucket settings are not JSON');
   }
   if (!isSettings(parsed)) throw new MalformedError('bucket settings are incomplete');
-  return fieldsOf(parsed);
+  const unknownFields = Object.entries(parsed)
+    .filter(([name]) => !KNOWN_FIELDS.has(name))
+    .map(([name, value]) => `${JSON.stringify(name)}:${JSON.stringify(value)}`)
+    .join();
+  if (utf8Encode(unknownFields).length > UNKNOWN_BYTES_MAX) throw new MalformedError('bucket settings are too long');
+  return { settings: fieldsOf(parsed), ...(unknownFields !== '' && { unknownFields }) };
 }
 
 export function isSettings(value: unknown): value is BucketSettings {

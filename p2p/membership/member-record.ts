@@ -105,7 +105,9 @@ export function recordBody(record: Omit<MemberRecord, 'signature' | 'removal' | 
   writeStatement(writer, record.admission);
   // Optional and last, so that records without a user name keep their original encoding.
   if (record.person !== undefined) writer.text(personOf(record.person), PERSON_BYTES_MAX);
-  return writer.finish();
+  // Further fields follow the user name, which is then empty if there is none.
+  else if (record.unknownFields !== undefined) writer.text('');
+  return (record.unknownFields === undefined ? writer : writer.raw(record.unknownFields)).finish();
 }
 
 function personOf(person: string): string {
@@ -149,11 +151,9 @@ export function decodeRecord(bytes: Uint8Array): MemberRecord {
   for (let left = reader.varint(RECORD_ADDRESSES_MAX); left > 0; left -= 1)
     addresses.push(reader.text(ADDRESS_BYTES_MAX));
   const admission = readStatement(reader);
-  const person = reader.left === 0 ? undefined : reader.text(PERSON_BYTES_MAX);
-  if (person !== undefined && !isPersonName(person)) throw new MalformedError('invalid person name');
-  reader.end();
+  const appended = readAppended(reader);
   const status = removal === undefined ? said : 'removed';
-  const optional = { ...(person !== undefined && { person }), ...(seed > 0 && { seed }) };
+  const optional = { ...appended, ...(seed > 0 && { seed }) };
   return {
     member,
     incarnation,
@@ -169,6 +169,15 @@ export function decodeRecord(bytes: Uint8Array): MemberRecord {
     signature,
     removal,
   };
+}
+
+function readAppended(reader: ByteReader): Pick<MemberRecord, 'person' | 'unknownFields'> {
+  if (reader.left === 0) return {};
+  const person = reader.text(PERSON_BYTES_MAX);
+  const unknown = reader.left > 0 && { unknownFields: reader.raw(reader.left).slice() };
+  if (person === '' && unknown) return unknown;
+  if (!isPersonName(person)) throw new MalformedError('invalid person name');
+  return { person, ...unknown };
 }
 
 function writeRemoval(writer: ByteWriter, removal: Removal | undefined): ByteWriter {

@@ -9,7 +9,7 @@ import { forEachLimit } from '../kernel/for-each-limit.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { Lane } from '../ports.ts';
 import type { MemberId } from '../types.ts';
-import { decodeMessage, encodeMessage } from '../wire/codec.ts';
+import { decodeMessage, encodeMessage, hasUnknownKind } from '../wire/codec.ts';
 import { CONTEXTS_IN_MESSAGE, FRAME_BYTES, SEGMENT_ID_CHARS } from '../wire/limits.ts';
 import type { Message, MessageOf } from '../wire/message.ts';
 import { applied, parentSegmentIdOf, type Segment } from './delta.ts';
@@ -64,6 +64,7 @@ export class PackedMessages {
 
   /** @throws MalformedError */
   unpack(from: MemberId, { frame, deltas }: MessageOf<'packed'>): void {
+    if (hasUnknownKind(frame)) return;
     const message = decodeMessage(frame);
     if (message.kind === 'packed' || deltas.length === 0) throw new MalformedError('not a packed message');
     const parents = [...new Set(deltas.map(({ bytes }) => parentSegmentIdOf(bytes)))];

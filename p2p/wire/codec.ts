@@ -1,6 +1,6 @@
 /**
- * Encodes messages as frames: `u8 version · u8 kind · fields`. Kind numbers are permanent. An older release counts and
- * drops kinds that it does not know.
+ * Encodes messages as frames: `u8 version · u8 kind · fields`. Kind numbers are permanent. A receiver ignores the
+ * kinds that it does not know.
  */
 import { ByteReader, MalformedError } from '../bytes/byte-reader.ts';
 import { ByteWriter } from '../bytes/byte-writer.ts';
@@ -12,6 +12,7 @@ import { variant } from './schema.ts';
 export const WIRE_VERSION = 1;
 
 const MESSAGE = variant(messages);
+const KIND_NUMBERS: ReadonlySet<number> = new Set(Object.values(messages).map(({ number }) => number));
 
 export function encodeMessage(message: Message): Uint8Array {
   return write(new ByteWriter(), message).finish();
@@ -25,6 +26,12 @@ export function encodeInPieces(message: Message): Uint8Array | readonly Uint8Arr
 function write<Writer extends ByteWriter>(writer: Writer, message: Message): Writer {
   MESSAGE.write(writer.u8(WIRE_VERSION), message);
   return writer;
+}
+
+/** Whether the frame has a kind of message that a later release has added. */
+export function hasUnknownKind(frame: Uint8Array): boolean {
+  const kind = frame[1];
+  return frame[0] === WIRE_VERSION && kind !== undefined && !KIND_NUMBERS.has(kind);
 }
 
 /** @throws MalformedError for anything but a whole message of a known version and kind. */

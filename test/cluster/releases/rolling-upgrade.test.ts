@@ -1,9 +1,6 @@
-// @tier full: CI upgrades only from the latest release
+// @tier ci
 // @needs history
-/**
- * Updates a team of an earlier release one member at a time, while every member is given writes. From 0.4 on, the first
- * updated member also encrypts its data folder.
- */
+/** Updates a team of 0.10 one member at a time, while every member is given writes. */
 import assert from 'node:assert/strict';
 import { randomBytes, randomUUID } from 'node:crypto';
 import { join } from 'node:path';
@@ -12,7 +9,6 @@ import { setTimeout as delay } from 'node:timers/promises';
 import type { ReadResult } from '../../../main/contract/index.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { provideRelease } from '../../provide/release.ts';
-import { RELEASES } from '../../replay/script.ts';
 import { protectKey, setEncryption, UNLOCKING_NODE } from '../harness/encryption-steps.ts';
 import {
   type Answer,
@@ -46,6 +42,9 @@ class Writer {
   /** The number of rounds that the test waits for. */
   goal = 0;
   isRunning = true;
+  /** Large files and counts raise the level of a team of 0.10. */
+  mayRaiseLevel = true;
+  additions = 0;
   member: RunningMember;
 
   constructor(member: RunningMember) {
@@ -56,13 +55,16 @@ class Writer {
     for (let round = 0; this.isRunning && round < ROUNDS_MAX; round += 1) {
       const item = `${name}-${round}`;
       // Some values are files in parts.
-      const body = randomBytes(round % ROUNDS_PER_STATE === 0 ? 1_100_000 : 100);
+      const body = randomBytes(this.mayRaiseLevel && round % ROUNDS_PER_STATE === 0 ? 1_100_000 : 100);
       await this.#send('PUT', `${NOTES}/${item}`, { body });
       this.values.set(`${NOTES}/${item}`, body);
       const cart = await this.#send('GET', CART, { headers: AS_JSON });
       const headers = { 'x-causal-context': cart.json().context };
       await this.#send('PUT', CART, { headers, body: [...itemsOf(cart), item].join(' ') });
-      await this.#send('PATCH', BELLS, { body: '{"add":{"count":1}}' });
+      if (this.mayRaiseLevel) {
+        await this.#send('PATCH', BELLS, { body: '{"add":{"count":1}}' });
+        this.additions += 1;
+      }
       this.items.push(item);
       if (this.items.length > this.goal) await delay(PAUSE_MS);
     }
@@ -79,22 +81,26 @@ class Writer {
   }
 }
 
+async function levelAt(member: RunningMember): Promise<number> {
+  return (await member.ask('GET', '/v1/status')).json().level.current;
+}
+
 function itemsOf(answer: Answer): readonly string[] {
   const { siblings }: ReadResult = answer.json();
   return [...new Set(siblings.flatMap(({ value }) => value?.split(' ') ?? []))].toSorted();
 }
 
-// @tier ci
-test('a rolling upgrade from the latest release under writes loses nothing', TIMEOUT, (t) =>
-  upgradeFrom(t, RELEASES.at(-1)!),
+test('a rolling upgrade from 0.10 under writes loses nothing, also if a member encrypts its folder', TIMEOUT, (t) =>
+  upgrade(t, { isAtLevel0: false }),
 );
 
-for (const release of RELEASES.slice(1, -1))
-  test(`a rolling upgrade from ${release} under writes loses nothing`, TIMEOUT, (t) => upgradeFrom(t, release));
+test('a rolling upgrade of a team at level 0 under writes loses nothing', TIMEOUT, (t) =>
+  upgrade(t, { isAtLevel0: true }),
+);
 
-async function upgradeFrom(t: TestContext, release: string): Promise<void> {
+async function upgrade(t: TestContext, { isAtLevel0 }: { readonly isAtLevel0: boolean }): Promise<void> {
   const dir = await temporaryDir();
-  const released = join(await provideRelease(release), 'main/ringleaf.js');
+  const released = join(await provideRelease('e0e8b4878'), 'main/ringleaf.js');
   const writers = (await startTeam(dir, 3, 'Test', () => [], released)).map((member) => new Writer(member));
   const members = (): RunningMember[] => writers.map(({ member }) => member);
   t.after(async () => {
@@ -107,6 +113,7 @@ async function upgradeFrom(t: TestContext, release: string): Promise<void> {
   await writeToAll(first.member, BELLS, { body: '{"count":0}', headers: { 'content-type': 'application/json' } });
   await writeToAll(first.member, CART, { body: 'basket' });
 
+  for (const writer of writers) writer.mayRaiseLevel = !isAtLevel0;
   const writing = Promise.all(writers.map((writer, index) => writer.run(`m${index + 1}`)));
   const allHaveWritten = async (): Promise<void> => {
     for (const writer of writers) writer.goal = writer.items.length + ROUNDS_PER_STATE;
@@ -127,33 +134,31 @@ async function upgradeFrom(t: TestContext, release: string): Promise<void> {
     await allHaveWritten();
   };
   await allHaveWritten();
+  assert.equal((await levelAt(first.member)) === 0, isAtLevel0);
   for (const writer of writers) {
     await restart(writer);
-    if (writer !== first || release === 'b48c349a') continue;
+    if (writer !== first) continue;
+    for (const member of members()) await soon(async () => assert.equal(await levelAt(member), 4));
+    for (const one of writers) one.mayRaiseLevel = true;
+    await allHaveWritten();
+    if (isAtLevel0) continue;
     await protectKey(writer.member);
     await setEncryption(writer.member, true);
     await allSeeAll(members());
     await allHaveWritten();
     await restart(writer);
   }
-  // A title needs level 2, which changes how origins, contexts and parts are written. A team of 0.4 or
-  // later has reached that level with its first file.
-  await soon(async () => {
-    const titled = await first.member.ask('PUT', '/v1/buckets/stock/title', { body: '{"title":"Stock"}' });
-    assert.equal(titled.status, 200, titled.text);
-  });
-  await allHaveWritten();
   for (const writer of writers) writer.isRunning = false;
   await writing;
 
   const items = writers.flatMap((writer) => writer.items);
+  const additions = writers.reduce((sum, writer) => sum + writer.additions, 0);
   for (const member of members()) {
-    assert.equal((await member.ask('GET', '/v1/status')).json().level.current, 2);
     for (const [path, value] of writers.flatMap(({ values }) => [...values]))
       assert.ok((await answered(() => member.ask('GET', path))).bytes.equals(value), path);
     const cart = await answered(() => member.ask('GET', CART, { headers: AS_JSON }));
     assert.deepEqual(itemsOf(cart), ['basket', ...items].toSorted());
-    await soon(async () => assert.equal((await member.ask('GET', BELLS)).json().count, items.length));
+    await soon(async () => assert.equal((await member.ask('GET', BELLS)).json().count, additions));
   }
-  t.diagnostic(`${3 * items.length} acknowledged writes`);
+  t.diagnostic(`${2 * items.length + additions} acknowledged writes`);
 }

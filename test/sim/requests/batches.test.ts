@@ -39,7 +39,7 @@ function valuesOf(outcome: Outcome | undefined): string {
   return outcome.siblings.map(({ value }) => new TextDecoder().decode(value)).join();
 }
 
-/** A team in which ada has asked her peers whether they accept batches. Anti-entropy is off. */
+/** A team in which ada has leased her dots. Anti-entropy is off. */
 function team({ config, ...options }: Partial<LabOptions> = {}): Lab {
   const lab = new Lab({ up: TEAM, config: { exchangeIntervalMs: 3_600_000, ...config }, ...options });
   batch(lab, keysOf('first', 2).map(put));
@@ -105,13 +105,13 @@ test('SC-168 64 gets in one batch cost a replica at most one message, and each h
   const lab = team();
   batch(lab, keysOf('k').map(put));
   lab.run(1_000);
-  const frames = watchFrames(lab, 'read');
+  const frames = watchFrames(lab, 'read-group');
   const outcomes = batch(
     lab,
     keysOf('k').map((key) => ({ ...get(key), r: 'all' })),
   );
   assert.deepEqual(outcomes.map(valuesOf), keysOf('k'));
-  assert.deepEqual(frames, { ben: [KEYS], cleo: [KEYS] });
+  assert.deepEqual(frames, { ben: [1], cleo: [1] });
 });
 
 test('SC-169 single requests of one turn share their messages and commits', () => {
@@ -260,9 +260,8 @@ test('HH-3 SC-177 hinted handoff sends a page of hints in one message, which is 
   const [frames, commits] = [watchFrames(lab, 'replicate'), watchCommits(lab)];
   reconnect();
   lab.until('the hints are delivered', () => lab.member('ada').disk.hints.get('cleo')?.size === 0);
-  // The first page leaves before cleo has answered on the new connection that she accepts batches.
-  assert.deepEqual(frames['cleo'], [...times(page, 1), page, page]);
-  assert.deepEqual(commits['cleo']?.slice(-2), [page, page]);
+  assert.deepEqual(frames['cleo'], times(3, page));
+  assert.deepEqual(commits['cleo'], times(3, page));
 });
 
 test('AC-26 at most 16 reads of a batch wait for whole objects from one owner', () => {

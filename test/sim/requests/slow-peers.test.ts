@@ -93,8 +93,8 @@ test('QP-11 looking up a merge base on a hung disk does not time out the read', 
   assert.ok(slow?.kind === 'read' && slow.siblings.length === 2 && slow.base !== undefined, JSON.stringify(slow));
   assert.ok(lab.queue.nowMs - askedMs < 1_100);
   lab.onMessage = (_from, to, message) => {
-    // Silence the peers as soon as the values have arrived.
-    if (to === 'ada' && message.kind === 'read-reply' && message.object !== undefined)
+    // Silence the peers as soon as one has confirmed the values.
+    if (to === 'ada' && message.kind === 'read-group-reply')
       for (const name of ['ben', 'cleo']) lab.network.mute('ada', name);
   };
   const silent = lab.ask('ada', read);

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { ChangeFeed } from '../../../../p2p/gossip/change-feed.ts';
 import type { Effect } from '../../../../p2p/kernel/events.ts';
+import type { Message } from '../../../../p2p/wire/message.ts';
 import { testNode } from '../node/test-node.ts';
 
 const NOW = { nowMs: 0, wallMs: 0 };
@@ -20,8 +21,11 @@ function team() {
 function feedIn(effects: readonly Effect[]): readonly unknown[] {
   return effects.flatMap((effect): readonly unknown[] => {
     if (effect.kind === 'notify' && effect.notice.kind === 'elsewhere') return [effect.notice.name ?? 'gap'];
-    const isFeed = effect.kind === 'send' && ['follow', 'changed'].includes(effect.message.kind);
-    return isFeed ? [{ to: effect.to, ...effect.message }] : [];
+    if (effect.kind !== 'send') return [];
+    const messages: readonly Message[] = effect.message.kind === 'batch' ? effect.message.messages : [effect.message];
+    return messages
+      .filter(({ kind }) => ['follow', 'changed'].includes(kind))
+      .map((one) => ({ to: effect.to, ...one }));
   });
 }
 

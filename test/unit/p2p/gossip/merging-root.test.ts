@@ -1,4 +1,4 @@
-/** Gossip with members that do not know the setting `merging`. */
+/** Gossip between members whose facts differ only in the setting `merging`. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { bytesEqual } from '../../../../p2p/bytes/bytes.ts';
@@ -10,7 +10,7 @@ import { DEFAULT_SETTINGS } from '../../../../p2p/buckets.ts';
 import { SeededRandom } from '../../../sim/world/random.ts';
 import { trio } from '../node/trio.ts';
 
-const CONTACTS = 400;
+const CONTACTS = 40;
 const record = (version: number, merging?: 'auto'): BucketRecord => ({
   bucket: 'b',
   version,
@@ -57,17 +57,12 @@ function contacts(ours: BucketRecord, theirs: BucketRecord) {
   return { answered, begun };
 }
 
-test('facts are rarely compared with a peer that lacks the setting', () => {
-  const { answered, begun } = contacts(record(1, 'auto'), record(1));
-  for (const count of [answered, begun])
-    assert.ok(count > 0 && count < CONTACTS / 8, `${count} of ${CONTACTS} contacts compared facts`);
-});
-
 test('a changed setting alone spreads at the next contact', () => {
   for (const [ours, theirs] of [
     [record(2, 'auto'), record(1)],
     [record(2), record(1, 'auto')],
     [record(1), record(1, 'auto')],
+    [record(1, 'auto'), record(1)],
   ] as const) {
     assert.deepEqual(contacts(ours, theirs), { answered: CONTACTS, begun: CONTACTS });
   }

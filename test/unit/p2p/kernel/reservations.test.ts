@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { DEFAULT_CONFIG } from '../../../../p2p/config.ts';
 import { EMPTY_CONTEXT } from '../../../../p2p/causality/causal-context.ts';
 import { EMPTY_OBJECT, applyWrite } from '../../../../p2p/causality/key-object.ts';
-import { encodeObject } from '../../../../p2p/causality/object-codec.ts';
+import { clockHash, encodeObject } from '../../../../p2p/causality/object-codec.ts';
 import type { Command } from '../../../../p2p/kernel/commands.ts';
 import type { Effect } from '../../../../p2p/kernel/events.ts';
 import type { Message } from '../../../../p2p/wire/message.ts';
@@ -68,12 +68,28 @@ test('AC-20 an answered read holds its reservation until the disk responds', () 
     writtenAt: 1,
     writeId: '',
   };
-  const object = encodeObject(applyWrite(EMPTY_OBJECT, EMPTY_CONTEXT, sibling).object);
+  const { object } = applyWrite(EMPTY_OBJECT, EMPTY_CONTEXT, sibling);
+  const copy = { hash: clockHash(team.node.core.team.keyRef('b', 'k'), object), object: encodeObject(object) };
   // One peer is queried at first, and the second when the local disk is slow.
-  team.wait(DEFAULT_CONFIG.hedgeAfterMs);
-  const replies = [...sent(asking, 'read'), ...sent(team.step({ kind: 'wake' }), 'read')].flatMap(({ to, id }) =>
-    outcomes(team.answer(to, { kind: 'read-reply', id, refused: false, hash: undefined, object, readEpoch: 0 })),
-  );
+  const replyTo = (effects: readonly Effect[]): readonly string[] =>
+    effects.flatMap((effect) => {
+      if (effect.kind !== 'send') return outcomes([effect]);
+      const { to, message } = effect;
+      if (message.kind !== 'read' && message.kind !== 'read-group') return [];
+      const about = { id: message.id, readEpoch: 0 };
+      return replyTo(
+        team.answer(
+          to,
+          message.kind === 'read'
+            ? { kind: 'read-reply', ...about, refused: false, ...copy }
+            : { kind: 'read-group-reply', ...about, copies: [{ state: 'read', ...copy }] },
+        ),
+      );
+    });
+  const replies = [1, 2].flatMap(() => {
+    team.wait(DEFAULT_CONFIG.hedgeAfterMs);
+    return replyTo(team.step({ kind: 'wake' }));
+  });
   assert.deepEqual(replies, ['read']);
   assert.deepEqual(outcomes(team.ask({ kind: 'get', bucket: 'b', key: 'k' })), ['overloaded']);
   team.step({ kind: 'read', token: tokenOf(asking, 'read'), object: undefined });

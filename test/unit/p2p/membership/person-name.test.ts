@@ -123,9 +123,7 @@ test('MB-33 real-world names are accepted', () => {
   }
 });
 
-test('MB-33 a user name with trailing bytes or invalid text is refused', () => {
-  const anna = new ByteWriter().text('Anna').finish();
-  assert.throws(() => decodeRecord(withTail(new ByteWriter().raw(anna).u8(0).finish())), MalformedError);
+test('MB-33 a user name with invalid or truncated text is refused', () => {
   assert.throws(() => decodeRecord(withTail(Uint8Array.of(2, 0xc3, 0x28))), MalformedError);
   assert.throws(() => decodeRecord(withTail(Uint8Array.of(9, 0x41))), MalformedError);
 });

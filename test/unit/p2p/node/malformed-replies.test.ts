@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Command } from '../../../../p2p/kernel/commands.ts';
 import type { Effect, Now } from '../../../../p2p/kernel/events.ts';
+import type { Message } from '../../../../p2p/wire/message.ts';
 import { testNode } from './test-node.ts';
 
 const NOW: Now = { nowMs: 1_000, wallMs: 1_000 };
@@ -16,25 +17,21 @@ function asked(command: Command) {
   const reads = begun.flatMap((effect) => (effect.kind === 'read' ? [effect.token] : []));
   const effects = [...begun, ...reads.flatMap((token) => node.step({ kind: 'read', token, object: undefined }, NOW))];
   const answer = (from: string): readonly Effect[] => {
-    const read = effects.find(
-      (effect) => effect.kind === 'send' && effect.to === from && effect.message.kind === 'read',
+    const [read] = effects.flatMap((effect) =>
+      effect.kind === 'send' && effect.to === from && effect.message.kind.startsWith('read') ? [effect.message] : [],
     );
-    assert.ok(read?.kind === 'send' && read.message.kind === 'read');
-    return node.step(
-      {
-        kind: 'message',
-        from,
-        message: {
-          kind: 'read-reply',
-          id: read.message.id,
-          refused: false,
-          hash: undefined,
-          object: GARBAGE,
-          readEpoch: 0,
-        },
-      },
-      NOW,
-    );
+    assert.ok(read?.kind === 'read' || read?.kind === 'read-group');
+    const [about, copy] = [
+      { id: read.id, readEpoch: 0 },
+      { hash: undefined, object: GARBAGE },
+    ];
+    const message: Message =
+      read.kind === 'read'
+        ? { kind: 'read-reply', ...about, refused: false, ...copy }
+        : { kind: 'read-group-reply', ...about, copies: [{ state: 'read', ...copy }] };
+    const replied = node.step({ kind: 'message', from, message }, NOW);
+    effects.unshift(...replied);
+    return replied;
   };
   return { node, answer };
 }

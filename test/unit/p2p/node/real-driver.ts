@@ -1,6 +1,7 @@
 /** Ada's driver on a real store and clock, without a network. */
 import { engineClock, systemRandom } from '../../../../main/base/engine/system-ports.ts';
 import { DEFAULT_CONFIG, type NodeConfig } from '../../../../p2p/config.ts';
+import type { TraceEvent } from '../../../../p2p/kernel/trace.ts';
 import { admitMember, signRecord } from '../../../../p2p/membership/admission.ts';
 import { foundTeam } from '../../../../p2p/membership/team.ts';
 import { Driver } from '../../../../p2p/node/driver.ts';
@@ -11,6 +12,7 @@ import { systemClock } from '../../../../main/base/runtime/clock.ts';
 export const PARTITIONS = 32;
 
 export async function startDriver(store: Store, others: readonly string[], config: Partial<NodeConfig> = {}) {
+  const traced: TraceEvent[] = [];
   const team = foundTeam({ name: 'x', partitions: PARTITIONS, founder: 'ada', nonce: new Uint8Array(16) });
   const record = (member: string) =>
     signRecord(
@@ -35,6 +37,7 @@ export async function startDriver(store: Store, others: readonly string[], confi
     random: systemRandom(),
     signer: fakeSigner('ada'),
     config: { ...DEFAULT_CONFIG, ...config },
+    trace: (event) => traced.push(event),
     setAside: () => undefined,
     profile: {
       name: 'ada',
@@ -46,5 +49,5 @@ export async function startDriver(store: Store, others: readonly string[], confi
       introduced: ['ada', ...others].map(record),
     },
   });
-  return { driver, clock };
+  return { driver, clock, traced };
 }

@@ -1,0 +1,151 @@
+// @tier ci
+// @needs history
+/** A team of real members, half of which run 0.10. Each step runs in both directions. */
+import assert from 'node:assert/strict';
+import { randomBytes } from 'node:crypto';
+import { cp, rename } from 'node:fs/promises';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import type { BatchResult, CommentThread } from '../../../main/contract/index.ts';
+import { TIMEOUT } from '../../patience.ts';
+import { provideRelease } from '../../provide/release.ts';
+import {
+  otherPlace,
+  removeDir,
+  type RunningMember,
+  soon,
+  startMember,
+  temporaryDir,
+} from '../harness/member-harness.ts';
+import { allSeeAll, answered, copyAt, writeToAll } from '../harness/team-steps.ts';
+
+const BATCH_KEYS = 100;
+const DELETED_KEYS = 80;
+const NOTES = '/v1/buckets/notes/keys';
+
+async function send(member: RunningMember, method: string, path: string, body?: unknown) {
+  const answer = await answered(() =>
+    member.ask(method, path, body === undefined ? {} : { body: JSON.stringify(body) }),
+  );
+  assert.ok([200, 201].includes(answer.status), `${method} ${path}: ${answer.text}`);
+  return answer.json();
+}
+
+/** Writes a batch at one member, and deletes enough of it that the other member narrows its list. */
+async function batchAndList(writer: RunningMember, reader: RunningMember, bucket: string): Promise<void> {
+  const path = `/v1/buckets/${bucket}`;
+  const keys = Array.from({ length: BATCH_KEYS }, (_, index) => `k${100 + index}`);
+  await soon(async () => {
+    const puts = keys.map((key) => ({ key, value: key, writeId: key }));
+    const written: BatchResult = await send(writer, 'POST', `${path}/batch?w=all`, { puts });
+    assert.deepEqual(
+      written.puts.filter((item) => 'code' in item),
+      [],
+    );
+  });
+  const read: BatchResult = await send(reader, 'POST', `${path}/batch?r=all`, { gets: keys });
+  assert.deepEqual(
+    read.gets.map((item) => ('code' in item ? item.code : item.siblings.map(({ value }) => value))),
+    keys.map((key) => [key]),
+  );
+  const deletes = read.gets
+    .slice(0, DELETED_KEYS)
+    .map((item) => 'context' in item && { key: item.key, context: item.context });
+  await send(writer, 'POST', `${path}/batch?w=all`, { deletes });
+  await soon(async () => {
+    const page: { keys: { key: string }[] } = await send(reader, 'GET', `${path}/keys`);
+    assert.deepEqual(
+      page.keys.map(({ key }) => key),
+      keys.slice(DELETED_KEYS),
+    );
+  });
+}
+
+/** One member comments on a large file, and the other moves it and replies. */
+async function commentAndMove(writer: RunningMember, mover: RunningMember, key: string): Promise<void> {
+  const body = randomBytes(2_500_000);
+  await writeToAll(writer, `${NOTES}/${key}`, { body });
+  const { id } = await send(writer, 'POST', `${NOTES}/${key}/comments`, { text: 'Final?' });
+  const moved = `moved-${key}`;
+  await send(mover, 'POST', '/v1/move', { from: { bucket: 'notes', key }, to: { bucket: 'notes', key: moved } });
+  await soon(() => send(mover, 'POST', `${NOTES}/${moved}/comments`, { text: 'Yes', replyTo: id, writeId: key }));
+  for (const member of [writer, mover])
+    await soon(async () => {
+      assert.ok((await member.ask('GET', `${NOTES}/${moved}`)).bytes.equals(body));
+      assert.equal((await member.ask('GET', `${NOTES}/${key}`)).status, 404);
+      const { comments }: CommentThread = await send(member, 'GET', `${NOTES}/${moved}/comments`);
+      assert.deepEqual(
+        comments.map(({ text }) => text),
+        ['Final?', 'Yes'],
+      );
+    });
+}
+
+test('MB-198 QP-128 members of this release and of 0.10 work as one team', TIMEOUT, async (t) => {
+  const dir = await temporaryDir();
+  const released = join(await provideRelease('e0e8b4878'), 'main/ringleaf.js');
+  const running = new Map<string, RunningMember>();
+  const places = new Map<string, readonly string[]>();
+  const at = (name: string): RunningMember => running.get(name) ?? assert.fail(`${name} is not running`);
+  const start = async (name: string, ...args: string[]): Promise<void> => {
+    const place = places.get(name) ?? (await otherPlace());
+    places.set(name, place);
+    const launcher = name.startsWith('old') ? released : undefined;
+    running.set(name, await startMember(join(dir, name), name, [...place, ...args], launcher));
+  };
+  const stop = async (name: string): Promise<void> => {
+    await at(name).stop();
+    running.delete(name);
+  };
+  const invite = async (by: string, name: string): Promise<void> => {
+    await start(name, '--join', (await send(at(by), 'POST', '/v1/invites')).invite);
+    await allSeeAll([...running.values()]);
+  };
+  t.after(() => Promise.all([...running.values()].map((member) => member.kill())).then(() => removeDir(dir)));
+
+  await start('old1', '--create-team', 'Test', '--partitions', '16');
+  await send(at('old1'), 'PUT', '/v1/buckets/notes', { n: 'all', w: 2, merging: 'auto' });
+  await writeToAll(at('old1'), `${NOTES}/first`, { body: 'first' });
+  await invite('old1', 'new1');
+  assert.equal(await copyAt(at('new1'), at('new1').memberId, `${NOTES}/first`), 1);
+
+  // The only peer of each restored folder runs the other release, and has no hint of the write that the folder lacks.
+  for (const [name, peer] of [
+    ['old1', 'new1'],
+    ['new1', 'old1'],
+  ] as const) {
+    const [folder, backup, missed] = [join(dir, name), join(dir, 'backup'), `${NOTES}/missed-by-${name}`];
+    await stop(name);
+    await cp(folder, backup, { recursive: true, filter: (path) => !path.endsWith('.sock') });
+    await start(name);
+    await allSeeAll([...running.values()]);
+    await writeToAll(at(peer), missed, { body: 'missed' });
+    await stop(name);
+    await removeDir(folder);
+    await rename(backup, folder);
+    await start(name);
+    await allSeeAll([...running.values()]);
+    await soon(async () => assert.equal(await copyAt(at(peer), at(name).memberId, missed), 1));
+    await writeToAll(at(name), `${NOTES}/after-${name}`, { body: 'after' });
+  }
+
+  await invite('new1', 'old2');
+  await invite('old2', 'new2');
+  for (const name of ['old2', 'new2'])
+    assert.equal(await copyAt(at(name), at(name).memberId, `${NOTES}/first`), 1, name);
+
+  // With four members and three copies, some requests are forwarded.
+  for (const [one, other] of [
+    ['old1', 'new2'],
+    ['new1', 'old2'],
+  ] as const) {
+    await batchAndList(at(one), at(other), `of-${one}`);
+    await commentAndMove(at(one), at(other), `${one}.bin`);
+    await send(at(one), 'POST', '/v1/repair');
+  }
+  for (const [name, member] of running) {
+    const { text } = await member.ask('GET', '/metrics');
+    assert.match(text, /^ringleaf_events_total\{.*kind="liveness"/m, name);
+    assert.doesNotMatch(text, /^ringleaf_events_total\{.*kind="rejected"/m, name);
+  }
+});
