@@ -136,7 +136,7 @@ const dialFirst: Plugin = {
 
 /** The lazy parts that every window loads with its first screen. As separate chunks, they take about 40 requests. */
 const SHELL_PARTS =
-  /\/(?:UploadList|LinkMenu|PaletteDialog|TeamMenu|FolderTree|StatusPanel|ImportNotices|DiskBanners|DeleteDialog|SelectionBar)\.svelte$|\/in-lists\.ts$/;
+  /\/(?:UploadList|LinkMenu|PaletteDialog|TeamMenu|FolderTree|StatusPanel|ImportNotices|DiskBanners|DeleteDialog|folders\/SelectionBar)\.svelte$|\/in-lists\.ts$/;
 
 /** Builds the window as static files, which the member serves and Electron loads from `app://`. */
 export default defineConfig({
