@@ -38,6 +38,16 @@ test('PATCH and ringleaf patch change single fields', TIMEOUT, async () => {
   assert.equal((await read('scope')).text, expected);
 });
 
+test('PATCH reads a declared charset, and refuses to guess one', TIMEOUT, async () => {
+  await write('keyring', 'application/json', '{"room": "A"}');
+  const body = Buffer.from('{"set": {"room": "\xca\xeb\xfe\xf7"}}', 'latin1');
+  const path = `${KEYS}/keyring?fallback=true`;
+  const refused = await ada().ask('PATCH', path, { body });
+  assert.deepEqual([refused.status, /not in UTF-8/.test(refused.text)], [400, true]);
+  await ada().ask('PATCH', path, { body, headers: { 'content-type': 'application/json; charset=windows-1251' } });
+  assert.equal((await read('keyring')).text, '{"room": "Ключ"}');
+});
+
 test('a retried PATCH does not undo a later one', TIMEOUT, async () => {
   await write('drill', 'application/json', '{"room":"A"}');
   for (const room of ['B', 'C', 'B']) {

@@ -70,6 +70,8 @@ test('a note is read in the chosen encoding', TIMEOUT, async () => {
   const opened = await openKey('ansi.txt');
   const { page } = opened;
   await page.getByTestId('editor-text').getByText('Ïðèâåò').waitFor();
+  await page.getByTestId('charset').waitFor();
+  await screenshotThemes(page, 'encoding-picker');
   await assertAccessible(page, 'a note in another encoding');
   await page.getByTestId('charset').selectOption('windows-1251');
   await page.getByTestId('editor-text').getByText('Привет').waitFor();
