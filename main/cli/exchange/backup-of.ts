@@ -2,11 +2,14 @@
 import { toBucket } from '../../base/formats/names.ts';
 import { PARTS_BUCKET } from '../../../p2p/buckets.ts';
 import { CliError } from '../exit-codes.ts';
+import { toUtf8 } from '../../base/formats/utf8-body.ts';
+import { charsetOf } from '../../shared/type-essence.ts';
 
-/** Passes the bytes through. @throws CliError (exit 1) before yielding the end of a line for another bucket. */
+/** Yields the backup as UTF-8. @throws CliError (exit 1) before yielding the end of a line for another bucket. */
 export async function* requireBackupBucket(
   bucket: string,
   body: AsyncIterable<Uint8Array>,
+  contentType: string | undefined,
   ending: string,
 ): AsyncGenerator<Uint8Array> {
   const own = toBucket(bucket);
@@ -22,9 +25,8 @@ export async function* requireBackupBucket(
       `a backup is restored to its original buckets, but line ${number} names ${JSON.stringify(named)}, not ${JSON.stringify(own)}; ${ending}`,
     );
   };
-  for await (const piece of body) {
-    // Dropping zero bytes makes ASCII in UTF-16 readable.
-    const lines = (rest + decoder.decode(piece, { stream: true }).replaceAll('\0', '')).split('\n');
+  for await (const piece of toUtf8(body, charsetOf(contentType))) {
+    const lines = (rest + decoder.decode(piece, { stream: true })).split('\n');
     rest = lines.pop() ?? '';
     lines.forEach(check);
     yield piece;

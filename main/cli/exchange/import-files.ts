@@ -7,6 +7,7 @@ import { CliError, failureCode, type ExitCode, jobError } from '../exit-codes.ts
 import { followJobInTerminal, warnOfStaleLinks } from '../output/follow-job.ts';
 import type { Invocation } from '../invocation.ts';
 import { show, formatTerminalTable, textOfLines } from '../output/table.ts';
+import { decodeText } from '../../shared/decode-text.ts';
 
 const JSON_BYTES_MAX = 64 * 1024 ** 2;
 const REASONS: Readonly<Record<LeftOutReason, string>> = {
@@ -24,6 +25,13 @@ const REASONS: Readonly<Record<LeftOutReason, string>> = {
   view: 'a view, whose rows are in another table',
   text: 'kept as plain text',
   format: 'this format is not read, and the file is kept as it is',
+  encoding: 'if characters look wrong, save the file as UTF-8 and import it again',
+};
+/** The reasons for which a file is imported all the same. */
+const REMARKS: Readonly<Partial<Record<LeftOutReason, string>>> = {
+  text: 'not converted',
+  format: 'not converted',
+  encoding: 'guessed the encoding',
 };
 
 /** Whether the path is a folder, or a file that is neither a spreadsheet nor a backup. */
@@ -38,8 +46,8 @@ export async function holdsFiles(path: string): Promise<boolean> {
 export async function refuseForeignJson(path: string): Promise<void> {
   const found = /\.json$/i.test(path) ? await stat(path).catch(() => undefined) : undefined;
   if (found?.isFile() !== true || found.size > JSON_BYTES_MAX) return;
-  const document = await readFile(path, 'utf8')
-    .then((text): unknown => JSON.parse(text))
+  const document = await readFile(path)
+    .then((bytes): unknown => JSON.parse(decodeText(bytes)?.value ?? ''))
     .catch(() => undefined);
   if (typeof document !== 'object' || document === null || 'bucket' in document) return;
   if (Object.values(document).some((value) => Array.isArray(value)))
@@ -87,8 +95,7 @@ export function printReport(call: Invocation, report: FileImportReport): ExitCod
         ? [`${superseded} of the unchanged keys were edited since, and keep their edits (--bring-back overwrites them)`]
         : []),
       ...leftOut.files.map(
-        ({ name, reason }) =>
-          `${reason === 'text' || reason === 'format' ? 'not converted' : 'left out'}: ${show(name)} (${REASONS[reason]})`,
+        ({ name, reason }) => `${REMARKS[reason] ?? 'left out'}: ${show(name)} (${REASONS[reason]})`,
       ),
       ...(unnamed > 0 ? [`left out: ${unnamed} more`] : []),
       ...(legacyNames

@@ -20,6 +20,8 @@ import { at, type MemberRequest, orAdvice } from '../connection/member-client.ts
 import { warnOfNoBucket } from '../output/no-bucket.ts';
 import { shellWord } from '../../base/formats/shell-word.ts';
 import { show as printable, showName, formatTerminalTable, summaryTable, textOfLines } from '../output/table.ts';
+import { decodeText } from '../../shared/decode-text.ts';
+import { charsetOf } from '../../shared/type-essence.ts';
 
 const HALF_IMPORTED =
   'the member stopped during the import, which is incomplete. Start the member and import the same file again; this creates no duplicates';
@@ -145,10 +147,14 @@ export async function importAll(call: Invocation): Promise<ExitCode> {
     throw new CliError(1, `importing a table needs a bucket: import ${file} --bucket BUCKET`);
   const body = file === '-' ? standardInput() : await openInputFile(file);
   if (bucket === undefined) return importBackup(call, body);
-  if (!BACKUP_NAME.test(file) && !(await beginsAsJson(body))) return importSheet(call, body, bucket);
+  const type = call.option('type');
+  if (!BACKUP_NAME.test(file) && !(await beginsAsJson(body, type))) return importSheet(call, body, bucket);
   if (file === '-')
-    return importBackup(call, Readable.from(requireBackupBucket(bucket, body, 'earlier lines may have been imported')));
-  for await (const piece of requireBackupBucket(bucket, body, 'nothing was written')) void piece;
+    return importBackup(
+      call,
+      Readable.from(requireBackupBucket(bucket, body, type, 'earlier lines may have been imported')),
+    );
+  for await (const piece of requireBackupBucket(bucket, body, type, 'nothing was written')) void piece;
   return importBackup(call, await openInputFile(file));
 }
 
@@ -169,19 +175,14 @@ function refuseAsNew(call: Invocation): void {
 }
 
 /** Detects a backup by its leading brace, without consuming the stream. */
-async function beginsAsJson(body: Readable): Promise<boolean> {
+async function beginsAsJson(body: Readable, contentType: string | undefined): Promise<boolean> {
   await new Promise((resolve) => {
     body.once('readable', resolve).once('end', resolve).once('error', resolve);
   });
   const first: unknown = body.read();
   if (!(first instanceof Uint8Array)) return false;
   body.unshift(first);
-  return /^\s*\{/.test(
-    Buffer.from(first)
-      .toString('utf8')
-      .replaceAll('\0', '')
-      .replace(/^[^\s\x21-\x7e]+/, ''),
-  );
+  return /^\s*\{/.test(decodeText(first, { declared: charsetOf(contentType), isPartial: true })?.value ?? '');
 }
 
 async function importBackup(call: Invocation, body: Readable): Promise<ExitCode> {

@@ -193,6 +193,7 @@ export type ImportApp = 'files' | 'ringleaf' | 'notion' | 'evernote' | 'joplin' 
  * - `view`: a linked view, whose rows are in another table.
  * - `text`: imported as plain text, such as a query of Logseq.
  * - `format`: imported unchanged, because its format is not read.
+ * - `encoding`: converted from a guessed code page, which follows the name in parentheses.
  */
 export type LeftOutReason =
   | 'system'
@@ -208,4 +209,5 @@ export type LeftOutReason =
   | 'placeholder'
   | 'view'
   | 'text'
-  | 'format';
+  | 'format'
+  | 'encoding';

@@ -48,7 +48,14 @@ async function read(
   const zipNames = new ZipNames(codePage);
   const { files, leftOut } = await listSource(given, { files: scratch.files, spool, onProgress, zipNames });
   for (const one of leftOut) writer.leaveOut(one);
-  const source = { files: files.map((file): FileEntry => ({ ...file, chunks: () => watched(file.chunks()) })) };
+  const guesses = new Map<string, string>();
+  const source = {
+    files: files.map((file): FileEntry => ({
+      ...file,
+      chunks: () => watched(file.chunks()),
+      onGuess: (charset) => void guesses.set(file.path, charset),
+    })),
+  };
   const reader = await detectImportReader(source);
   for await (const item of reader.read(source, { bucket, prefix, spool, tables, bodies })) {
     if (damage !== undefined) break;
@@ -57,6 +64,7 @@ async function read(
     );
   }
   if (damage !== undefined) throw damage;
+  for (const [path, charset] of guesses) writer.leaveOut({ name: `${path} (${charset})`, reason: 'encoding' });
   return { ...(await writer.finish(reader.app)), ...(zipNames.legacy && { legacyNames: zipNames.legacy }) };
 }
 

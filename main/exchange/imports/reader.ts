@@ -9,6 +9,8 @@ export interface SourceFile {
   readonly modifiedMs: number | undefined;
   /** Reads the file from its start. It can be called again. */
   chunks(): AsyncIterable<Uint8Array>;
+  /** Reports that text of this file was converted from a guessed code page. */
+  onGuess?(charset: string): void;
 }
 
 /** The files that were given: those of a folder, of an archive, or a single one. */

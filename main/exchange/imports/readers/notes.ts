@@ -49,6 +49,7 @@ export async function readSourceText(file: SourceFile, bytesMax = READ_BYTES_MAX
 export function sourceTextOf(file: SourceFile, bytes: Uint8Array): string {
   const text = decodeText(bytes);
   if (text === undefined) throw new ApiError('BAD_REQUEST', t.phrase('notText', { name: file.path }));
+  if (text.isGuess) file.onGuess?.(text.charset);
   return text.value;
 }
 

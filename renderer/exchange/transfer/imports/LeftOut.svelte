@@ -16,12 +16,13 @@
     name: 5,
     unsupported: 6,
     placeholder: 7,
-    format: 8,
-    text: 9,
-    link: 10,
-    view: 11,
-    deleted: 12,
-    system: 13,
+    encoding: 8,
+    format: 9,
+    text: 10,
+    link: 11,
+    view: 12,
+    deleted: 13,
+    system: 14,
   };
 
   let { of }: { of: FileImport } = $props();

@@ -162,6 +162,10 @@ export default {
       [one] 1 Datei liegt nur in der Cloud. Laden Sie sie zuerst herunter.
      *[other] { $count } Dateien liegen nur in der Cloud. Laden Sie sie zuerst herunter.
     }`,
+    leftOut_encoding: `{ $count ->
+      [one] Bei 1 Datei wird die Kodierung vermutet. Falls Zeichen falsch aussehen, speichern Sie die Datei als UTF-8.
+     *[other] Bei { $count } Dateien wird die Kodierung vermutet. Falls Zeichen falsch aussehen, speichern Sie die Dateien als UTF-8.
+    }`,
     leftOut_format: `{ $count ->
       [one] 1 Datei lässt sich nicht umwandeln und bleibt im Originalformat
      *[other] { $count } Dateien lassen sich nicht umwandeln und bleiben im Originalformat

@@ -159,6 +159,10 @@ export const t = translator('importing', {
     [one] 1 file is only in the cloud. Download it first.
    *[other] { $count } files are only in the cloud. Download them first.
   }`,
+  leftOut_encoding: `{ $count ->
+    [one] 1 file is imported with a guessed encoding. If characters look wrong, save it as UTF-8.
+   *[other] { $count } files are imported with a guessed encoding. If characters look wrong, save them as UTF-8.
+  }`,
   leftOut_format: `{ $count ->
     [one] 1 file can’t be converted and is kept in its original format
    *[other] { $count } files can’t be converted and are kept in their original format

@@ -72,6 +72,9 @@ test('a backup is imported with the name of its own bucket', async () => {
     }
     await writeFile(join(dir, 'wide.jsonl'), Buffer.from(`\uFEFF${files[0] ?? ''}`, 'utf16le'));
     assert.equal((await run(dir, 'import', join(dir, 'wide.jsonl'), '--bucket', 'notes')).code, 0);
+    await writeFile(join(dir, 'unmarked.txt'), Buffer.from(line('other', 'a'), 'utf16le'));
+    const declared = ['--bucket', 'notes', '--type', 'text/plain; charset=utf-16le'];
+    assert.match((await run(dir, 'import', join(dir, 'unmarked.txt'), ...declared)).err, /line 1 names "other"/);
   });
   assert.ok(files.every((file, at) => came[2 * at] === file && came[2 * at + 1] === file));
 });
