@@ -9,6 +9,7 @@ import { FolderMoves } from '../../main/data/folder-moves/folder-moves.ts';
 import { writeStep } from '../../main/data/moves/moving/writes.ts';
 import type { ExportLine } from '../../main/exchange/backup/backup-line.ts';
 import { exportLines } from '../../main/exchange/backup/transfer-export.ts';
+import { TeamLevel } from '../../main/team/level.ts';
 import { difference, withoutMarks } from '../../p2p/index.ts';
 import { TIMEOUT } from '../patience.ts';
 import { type Device, formTeam } from './virtual-team.ts';
@@ -250,6 +251,20 @@ test('undoing a move, or deleting its destination, ends forwarding', TIMEOUT, as
   await deleteInJob(ada, 'a/4/');
   await save(ben, { 'a/1/late': 'l', 'a/3/late': 'l' });
   await expect({ 'a/1/x': 'x', 'a/1/late': 'l', 'a/3/late': 'l' });
+});
+
+// @tier full
+test('the unmarked keys of a device of 0.3 stay, also after its update', TIMEOUT, async (t) => {
+  const { ada, ben, expect, separate } = await setUp(t, { 'a/1/x': 'x' });
+  await separate();
+  await move(ada, 'a/1/', 'a/2/');
+  await save(ben, { 'a/1/old': 'o' });
+  const writers = (await read(ben, 'a/1/old')).siblings.map(({ writtenBy }) => writtenBy);
+  t.mock.method(TeamLevel.prototype, 'earlyWriters', () => writers);
+  await expect({ 'a/2/x': 'x', 'a/1/old': 'o' });
+  t.mock.restoreAll();
+  await save(ada, { 'a/1/old': 'edited' });
+  await expect({ 'a/2/x': 'x', 'a/1/old': 'edited' });
 });
 
 // @tier full

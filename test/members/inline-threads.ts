@@ -10,9 +10,7 @@ import { DataKey } from '../../storage/cipher/data-key.ts';
 
 type Listener = (message: { readonly id: unknown }) => void;
 
-const SEARCH = 'main/data/search/worker.ts';
-/** Each release opens its own format of the index. */
-const indexes = new Map([[new URL(`../../${SEARCH}`, import.meta.url).href, openIndex]]);
+const SEARCH = new URL('../../main/data/search/worker.ts', import.meta.url).href;
 const REAL = { Worker: threads.Worker, parentPort: threads.parentPort };
 const listeners = new Map<string, Listener>();
 let lastListener: Listener;
@@ -36,12 +34,12 @@ class InlineWorker extends EventEmitter {
   async terminate(): Promise<void> {}
 }
 
-function indexWorker(open: typeof openIndex, { file, secret }: IndexInit): InlineWorker {
+function indexWorker({ file, secret }: IndexInit): InlineWorker {
   const serve = (index: IndexCalls): Listener => {
     serveThread(index);
     return lastListener;
   };
-  if (secret === undefined) return new InlineWorker(serve(open(file)));
+  if (secret === undefined) return new InlineWorker(serve(openIndex(file)));
   const worker: InlineWorker = new InlineWorker((message) => void serving.then((listener) => listener?.(message)));
   const serving = DataKey.from(secret)
     .then((key) => serve(openEncryptedIndex(file, key)))
@@ -52,8 +50,7 @@ function indexWorker(open: typeof openIndex, { file, secret }: IndexInit): Inlin
 const INLINE = {
   Worker: new Proxy(REAL.Worker, {
     construct(Worker, [script, options]: [URL, WorkerOptions]) {
-      const open = indexes.get(script.href);
-      if (open !== undefined) return indexWorker(open, options.workerData as IndexInit);
+      if (script.href === SEARCH) return indexWorker(options.workerData as IndexInit);
       const listener = listeners.get(script.href);
       return listener === undefined ? new Worker(script, options) : new InlineWorker(listener);
     },
@@ -74,13 +71,6 @@ export function inlineSearch(): () => void {
   };
   count(1);
   return () => count(-1);
-}
-
-/** Also runs the search index of the release in the folder `root` on the main thread. */
-export async function inlineSearchOf(root: URL): Promise<void> {
-  const worker = new URL(SEARCH, root);
-  const module = (await import(new URL('index-file.ts', worker).href)) as { openIndex: typeof openIndex };
-  indexes.set(worker.href, module.openIndex);
 }
 
 /** Also runs a worker without state on the main thread, for the rest of the process. */

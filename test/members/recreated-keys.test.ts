@@ -2,9 +2,9 @@
 import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
 import { TIMEOUT } from '../patience.ts';
-import { loadRelease } from './releases.ts';
 import { sendParts } from '../send-parts.ts';
-import { type Device, formTeam, type Release } from './virtual-team.ts';
+import { unpackTeam } from './released-devices.ts';
+import { type Device, formTeam, type VirtualTeam } from './virtual-team.ts';
 
 const bucket = 'shop';
 const NAME = { bucket, key: 'New' };
@@ -17,11 +17,11 @@ const read = (device: Device, key = NAME.key) => device.call('get', { bucket, ke
 const keysAt = async (device: Device) => (await device.call('keys', { bucket })).keys.map(({ key }) => key);
 const rename = (device: Device, key: string) => device.call('move', { from: NAME, to: { bucket, key } });
 
-async function createAndTake(device: Device, row: object | string, amount: number): Promise<void> {
-  const { context } = await read(device);
+async function createAndTake(device: Device, row: object | string, amount: number, key = NAME.key): Promise<void> {
+  const { context } = await read(device, key);
   const value = typeof row === 'string' ? row : JSON.stringify(row);
-  await device.call('put', { ...NAME, ...JSON_VALUE, value, context });
-  await device.call('patch', { ...NAME, fields: [], add: [{ field: 'n', amount: `-${amount}` }], fallback: true });
+  await device.call('put', { bucket, key, ...JSON_VALUE, value, context });
+  await device.call('patch', { bucket, key, fields: [], add: [{ field: 'n', amount: `-${amount}` }], fallback: true });
 }
 
 async function upload(device: Device, filling: string): Promise<void> {
@@ -31,10 +31,9 @@ async function upload(device: Device, filling: string): Promise<void> {
   await device.call('putFile', { ...sent, contentType: 'image/png', context });
 }
 
-/** @param release The release that Ben runs. */
-async function setUp(t: TestContext, release?: Release) {
+async function setUp(t: TestContext) {
   const { team, ada } = await formTeam(t, ['ada']);
-  const ben = await team.add('ben', release);
+  const ben = await team.add('ben');
   await ben.call('join', { invite: (await ada.call('invite', {})).invite });
   await team.pass(30_000);
   await ada.call('beginBucket', { bucket });
@@ -42,17 +41,17 @@ async function setUp(t: TestContext, release?: Release) {
   await ada.call('deleteRecord', NAME);
   await team.pass(5_000);
   await team.separate([ada], [ben]);
+  return { ada, ben, meet: () => meetIn(team) };
+}
 
-  /** Returns the values of each key, which both devices must have, and must have stopped writing. */
-  async function meet() {
-    await team.heal();
-    await team.pass(60_000);
-    const settled = await versionsAt(ada);
-    await team.pass(60_000);
-    for (const device of [ada, ben]) assert.deepEqual([await versionsAt(device), device.errors], [settled, []]);
-    return Object.fromEntries(settled.map(({ key, values }) => [key, values]));
-  }
-  return { ada, ben, meet };
+/** Returns the values of each key, which all devices must have, and must have stopped writing. */
+async function meetIn(team: VirtualTeam) {
+  await team.heal();
+  await team.pass(60_000);
+  const settled = await versionsAt(team.devices[0]!);
+  await team.pass(60_000);
+  for (const device of team.devices) assert.deepEqual([await versionsAt(device), device.errors], [settled, []]);
+  return Object.fromEntries(settled.map(({ key, values }) => [key, values]));
 }
 
 async function versionsAt(device: Device) {
@@ -63,16 +62,14 @@ async function versionsAt(device: Device) {
   return Promise.all(versions);
 }
 
-async function checkDifferentRows(t: TestContext, release?: Release): Promise<void> {
-  const { ada, ben, meet } = await setUp(t, release);
+test('different rows keep their own titles and counts', TIMEOUT, async (t) => {
+  const { ada, ben, meet } = await setUp(t);
   await createAndTake(ada, { tool: 'drill', n: 10 }, 1);
   await createAndTake(ben, { tool: 'saw', n: 10 }, 3);
   await rename(ada, 'Drill');
   await rename(ben, 'Saw');
   assert.deepEqual(await meet(), { Drill: ['{"tool":"drill","n":9}'], Saw: ['{"tool":"saw","n":7}'] });
-}
-
-test('different rows keep their own titles and counts', TIMEOUT, (t) => checkDifferentRows(t));
+});
 
 // @tier ci, portable
 test('equal counters are one record with the additions of both', TIMEOUT, async (t) => {
@@ -82,23 +79,19 @@ test('equal counters are one record with the additions of both', TIMEOUT, async 
   assert.deepEqual(await meet(), { New: ['{"n":6}'] });
 });
 
-async function checkSpellings(t: TestContext, ofAda: string, ofBen: string, release?: Release): Promise<void> {
-  const { ada, ben, meet } = await setUp(t, release);
-  await createAndTake(ada, ofAda, 1);
-  await createAndTake(ben, ofBen, 3);
+// @tier ci, portable
+test('counters that differ only in their JSON formatting are one record', TIMEOUT, async (t) => {
+  const { ada, ben, meet } = await setUp(t);
+  await createAndTake(ada, COMPACT, 1);
+  await createAndTake(ben, SPACED, 3);
   // Records with one origin are joined even if they never meet at their first key.
-  if (release === undefined) await rename(ada, 'Stock');
+  await rename(ada, 'Stock');
   const values = Object.values(await meet()).flat();
   assert.deepEqual(
     values.map((value): unknown => JSON.parse(value)),
     [{ max: 20, n: 6 }],
   );
-}
-
-// @tier ci, portable
-test('counters that differ only in their JSON formatting are one record', TIMEOUT, (t) =>
-  checkSpellings(t, COMPACT, SPACED),
-);
+});
 
 // @tier ci, portable
 test('equal rows that are edited apart and both kept have their own counts', TIMEOUT, async (t) => {
@@ -138,29 +131,37 @@ for (const [filling, records] of [
     },
   );
 
-// @tier full: runs an earlier release
-// @needs history
-test('a row stays separate from one that 0.7 has created', TIMEOUT, async (t) =>
-  checkDifferentRows(t, await loadRelease('b900e349')),
+// @tier ci
+test(
+  'of the records that 0.7 has created, a different row stays separate, and an equal counter is joined',
+  TIMEOUT,
+  async (t) => {
+    // Over deletions, Ben has created Row as a saw and Counter, both with 10. He took 3 of each, and renamed Row to Saw.
+    const team = await unpackTeam(t, 'recreated-b900e349', ['ada', 'ben']);
+    const ada = await team.open('ada');
+    await createAndTake(ada, { tool: 'drill', n: 10 }, 1, 'Row');
+    await createAndTake(ada, { n: 10 }, 1, 'Counter');
+    await ada.call('move', { from: { bucket, key: 'Row' }, to: { bucket, key: 'Drill' } });
+    await team.open('ben');
+    const rows = { Drill: ['{"tool":"drill","n":9}'], Saw: ['{"tool":"saw","n":7}'] };
+    assert.deepEqual(await meetIn(team), { ...rows, Counter: ['{"n":6}'] });
+    for (const device of team.devices)
+      await device.call('patch', { bucket, key: 'Counter', fields: [], add: [{ field: 'n', amount: '-1' }] });
+    assert.deepEqual(await meetIn(team), { ...rows, Counter: ['{"n":4}'] });
+  },
 );
 
-// @tier full: runs an earlier release
-// @needs history
-test('a counter is one record with an equal one that 0.7 has created', TIMEOUT, async (t) => {
-  const { ada, ben, meet } = await setUp(t, await loadRelease('b900e349'));
-  await createAndTake(ada, { n: 10 }, 1);
-  await createAndTake(ben, { n: 10 }, 1);
-  assert.deepEqual(await meet(), { New: ['{"n":8}'] });
-  for (const device of [ada, ben])
-    await device.call('patch', { ...NAME, fields: [], add: [{ field: 'n', amount: '-1' }] });
-  assert.deepEqual(await meet(), { New: ['{"n":6}'] });
-});
-
-// @tier full: runs an earlier release
-// @needs history
+// @tier ci
 test('a counter is one record with an equal one that 0.8 has created, in any formatting', TIMEOUT, async (t) => {
-  const release = await loadRelease('3da84f3d0');
-  for (const ofAda of [COMPACT, SPACED])
-    for (const ofBen of [COMPACT, SPACED])
-      await t.test(`${ofAda} and ${ofBen}`, (sub) => checkSpellings(sub, ofAda, ofBen, release));
+  // Over deletions, Ben has created each counter in the formatting that its key names, and took 3.
+  const team = await unpackTeam(t, 'recreated-3da84f3d', ['ada', 'ben']);
+  const ada = await team.open('ada');
+  const counters = Object.entries({ compact1: COMPACT, compact2: SPACED, spaced1: COMPACT, spaced2: SPACED });
+  for (const [key, value] of counters) await createAndTake(ada, value, 1, key);
+  await team.open('ben');
+  const values = Object.values(await meetIn(team)).flat();
+  assert.deepEqual(
+    values.map((value): unknown => JSON.parse(value)),
+    counters.map(() => ({ max: 20, n: 6 })),
+  );
 });

@@ -44,10 +44,6 @@ export interface TeamOptions {
   readonly adapt?: (parts: Parts, device: string) => Parts;
 }
 
-const CURRENT = { DEFAULT_CONFIG, openMember, parseStartOptions, partsWith };
-/** The code that starts a member. */
-export type Release = typeof CURRENT;
-
 type Test = Pick<TestContext, 'after'> & { readonly name?: string };
 
 const SEED = Number(process.env['TEST_SEED'] ?? 1);
@@ -98,9 +94,8 @@ export class VirtualTeam {
   }
 
   /** Starts a device that is in no team. */
-  async add(name: string, release?: Release): Promise<Device> {
-    const device = new Device(this, name, (code) => this.#partsOf(name, code));
-    device.release = release;
+  async add(name: string): Promise<Device> {
+    const device = new Device(this, name, this.#partsOf(name));
     this.devices.push(device);
     await this.#writeKey(device);
     await device.start();
@@ -109,7 +104,7 @@ export class VirtualTeam {
 
   /** Starts a device on the existing data folder `name` in `dir`. */
   async open(name: string): Promise<Device> {
-    const device = new Device(this, name, (code) => this.#partsOf(name, code));
+    const device = new Device(this, name, this.#partsOf(name));
     this.devices.push(device);
     await device.start();
     return device;
@@ -123,8 +118,8 @@ export class VirtualTeam {
     writeFileSync(join(dataDir, 'identity.key'), key, { mode: 0o600 });
   }
 
-  #partsOf(name: string, release: Release): Parts {
-    const real = release.partsWith({ ...release.DEFAULT_CONFIG, ...this.#config }, this.clock);
+  #partsOf(name: string): Parts {
+    const real = partsWith({ ...DEFAULT_CONFIG, ...this.#config }, this.clock);
     const { openKey, newIdentity } = real;
     const parts: Parts = {
       ...real,
@@ -283,21 +278,18 @@ export class Device {
   readonly events: ApiEvent[] = [];
   /** The messages that were logged as errors. */
   readonly errors: string[] = [];
-  /** The earlier release that the next start runs. Default: this checkout. */
-  release: Release | undefined;
   readonly #team: VirtualTeam;
-  readonly #partsOf: (release: Release) => Parts;
-  readonly #parts = new Map<Release, Parts>();
+  readonly #parts: Parts;
   #member: Awaited<ReturnType<typeof openMember>> | undefined;
   #store: Store | undefined;
   #copies: Promise<Copies> | undefined;
   #isCrashing = false;
 
-  constructor(team: VirtualTeam, name: string, partsOf: (release: Release) => Parts) {
+  constructor(team: VirtualTeam, name: string, parts: Parts) {
     this.name = name;
     this.dataDir = join(team.dir, name);
     this.#team = team;
-    this.#partsOf = partsOf;
+    this.#parts = parts;
   }
 
   get isRunning(): boolean {
@@ -339,11 +331,9 @@ export class Device {
     assert.ok(!this.isRunning, `${this.name} is running already`);
     const machine = args.includes('--machine') ? [] : ['--machine', this.name];
     const argv = ['--data-dir', this.dataDir, '--name', this.name, ...machine, '--no-mdns', '--no-dht'];
-    const release = this.release ?? CURRENT;
-    const parts = this.#parts.get(release) ?? this.#partsOf(release);
-    this.#parts.set(release, parts);
+    const parts = this.#parts;
     const openStore: Parts['openStore'] = async (dir, key) => (this.#store = await parts.openStore(dir, key));
-    const options = { ...release.parseStartOptions([...argv, ...args], {}), listen: [] };
+    const options = { ...parseStartOptions([...argv, ...args], {}), listen: [] };
     const log: Log = (level, message) => void (level === 'error' && !this.#isCrashing && this.errors.push(message));
     const keys = { passphrase: () => assert.fail('the key has no passphrase'), keychain: KEYCHAIN };
     const teamsFor = (): Partial<Teams> => ({
@@ -357,7 +347,7 @@ export class Device {
     });
     const teams = { id: this.name, all: { teamsFor } as unknown as TeamDispatches };
     this.#copies = undefined;
-    this.#member = await this.#team.run(release.openMember(options, log, keys, { ...parts, openStore }, teams));
+    this.#member = await this.#team.run(openMember(options, log, keys, { ...parts, openStore }, teams));
     this.#member.dispatch.onEvent((event) => this.#isCrashing || this.events.push(event));
     // A conversion starts another session, which has its own jobs.
     this.#member.backend.onEvent(({ type }) => type === 'dataEncryption' && (this.#copies = undefined));

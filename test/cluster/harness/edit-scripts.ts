@@ -9,7 +9,7 @@ import { untilConnected, untilSettled } from '../../../main/embed/cluster-waits.
 import { PATIENCE_MS } from '../../patience.ts';
 import { removeDir, soon, temporaryDir, until } from './member-harness.ts';
 
-export type Trio = readonly [ClusterNode, ClusterNode, ClusterNode];
+type Trio = readonly [ClusterNode, ClusterNode, ClusterNode];
 type Script = (ada: Person, ben: Person, cleo: Person) => Promise<void>;
 
 const NOTE = 'one\n\ntwo\n\nthree\n\nfour\n';
@@ -56,25 +56,16 @@ export const SCRIPTS = {
   },
 } satisfies Record<string, Script>;
 
-/** @param LastNode The class of the release that the third member runs. */
-export async function startTrio(t: TestContext, LastNode = ClusterNode): Promise<Trio> {
+export async function startTrio(t: TestContext): Promise<Trio> {
   const dir = await temporaryDir();
   const optionsOf = (name: string) => ({ name, machine: name, dataDir: join(dir, name) });
   const founder = new ClusterNode({ ...optionsOf('m1'), createTeam: 'Test', partitions: 8 }, dir);
-  const nodes = [founder, new ClusterNode(optionsOf('m2'), dir), new LastNode(optionsOf('m3'), dir)] as const;
+  const nodes = [founder, new ClusterNode(optionsOf('m2'), dir), new ClusterNode(optionsOf('m3'), dir)] as const;
   t.after(async () => {
     await Promise.all(nodes.map((node) => node.close()));
     await removeDir(dir);
   });
   for (const node of nodes) await node.start([], () => founder.process.call('invite', {}));
-  // A folder's first move raises the team's level. Every member must know the level before it is separated.
-  await play(nodes, 'first', async (ada) => {
-    await ada.create('a/N.md', NOTE);
-    await ada.move('a/', 'b/');
-  });
-  await soon(async () => {
-    for (const node of nodes) assert.equal(JSON.parse(await send(node, 'GET', 'status')).level.current, 4);
-  });
   return nodes;
 }
 
@@ -106,7 +97,7 @@ export async function contentAt(node: ClusterNode, bucket: string): Promise<Reco
 }
 
 /** Returns the answer's text. Retries a 503, and accepts a conflict or a miss only for a read. */
-export async function send(
+async function send(
   { member }: ClusterNode,
   method: string,
   path: string,

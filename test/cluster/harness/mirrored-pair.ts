@@ -6,20 +6,11 @@ import { dirname, join, relative, sep } from 'node:path';
 import { after, before, type TestContext } from 'node:test';
 import type { Mirror, ReadResult } from '../../../main/contract/index.ts';
 import { TIMEOUT } from '../../patience.ts';
-import {
-  LAUNCHER,
-  removeDir,
-  type RunningMember,
-  samePlace,
-  soon,
-  startMember,
-  temporaryDir,
-} from './member-harness.ts';
+import { removeDir, type RunningMember, samePlace, soon, startMember, temporaryDir } from './member-harness.ts';
 import { allSeeAll, answered } from './team-steps.ts';
 
 interface Device {
   readonly name: string;
-  readonly launcher: string;
   member: RunningMember;
 }
 
@@ -83,9 +74,9 @@ export class MirroredDisk {
 
   /** Starts the member, unless it is running. */
   async startMember(): Promise<void> {
-    const { member, name, launcher } = this.#device;
+    const { member, name } = this.#device;
     if (member.child.exitCode === null && member.child.signalCode === null) return;
-    this.#device.member = await startMember(member.dataDir, name, samePlace(member), launcher);
+    this.#device.member = await startMember(member.dataDir, name, samePlace(member));
   }
 
   /** Saves an unrelated file and waits until it is stored, so that this mirror has seen the earlier saves. */
@@ -146,24 +137,21 @@ export class MirroredDisk {
 
 /**
  * Registers the hooks that start and stop Ada's and Ben's members.
- * @param bensLauncher Lets Ben run another release.
  * @returns a function that starts a test's mirrors.
  */
-export function useMirroredPair(
-  bensLauncher = LAUNCHER,
-): (t: TestContext) => Promise<readonly [ada: MirroredDisk, ben: MirroredDisk]> {
+export function useMirroredPair(): (t: TestContext) => Promise<readonly [ada: MirroredDisk, ben: MirroredDisk]> {
   const devices: Device[] = [];
   let dir = '';
   let buckets = 0;
-  const add = async (name: string, launcher: string, ...args: string[]): Promise<RunningMember> => {
-    const member = await startMember(join(dir, name), name, ['--person', name, ...args], launcher);
-    devices.push({ name, launcher, member });
+  const add = async (name: string, ...args: string[]): Promise<RunningMember> => {
+    const member = await startMember(join(dir, name), name, ['--person', name, ...args]);
+    devices.push({ name, member });
     return member;
   };
   before(async () => {
     dir = await temporaryDir();
-    const ada = await add('Ada', LAUNCHER, '--create-team', 'Test', '--partitions', '8');
-    await add('Ben', bensLauncher, '--join', (await ada.ask('POST', '/v1/invites')).json().invite);
+    const ada = await add('Ada', '--create-team', 'Test', '--partitions', '8');
+    await add('Ben', '--join', (await ada.ask('POST', '/v1/invites')).json().invite);
   }, TIMEOUT);
   after(async () => {
     await Promise.all(devices.map(({ member }) => member.kill()));

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import type { TestContext } from 'node:test';
 import { otherPlace, removeDir, type RunningMember, startMember, temporaryDir } from './member-harness.ts';
 
-type Start = (name: string, args?: string[], launcher?: string) => Promise<RunningMember>;
+type Start = (name: string, args?: string[]) => Promise<RunningMember>;
 
 /** @returns a function that starts the named member, always in the same folder and at the same address. */
 export async function createStarter(t: TestContext): Promise<Start> {
@@ -11,9 +11,9 @@ export async function createStarter(t: TestContext): Promise<Start> {
   const started: RunningMember[] = [];
   const places: Record<string, readonly string[]> = {};
   t.after(() => Promise.all(started.map((member) => member.kill())).then(() => removeDir(dir)));
-  return async (name, args = [], launcher) => {
+  return async (name, args = []) => {
     places[name] ??= await otherPlace();
-    const member = await startMember(join(dir, name), name, [...places[name], ...args], launcher);
+    const member = await startMember(join(dir, name), name, [...places[name], ...args]);
     started.push(member);
     return member;
   };

@@ -1,12 +1,10 @@
-// @tier full: runs an earlier release, which needs the git history
-// @needs history
-/** Tests columns and views on two real members and one of release 8983cfe2, over HTTP and from the command line. */
+// @tier full
+/** Tests columns and views on real members, over HTTP and from the command line. */
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { TIMEOUT } from '../../patience.ts';
-import { provideRelease } from '../../provide/release.ts';
 import {
   LAUNCHER,
   removeDir,
@@ -74,10 +72,9 @@ test('lists omit the bucket of the schemas', TIMEOUT, async () => {
     assert.doesNotMatch(JSON.stringify((await at(0).ask('GET', path)).json()), /ringleaf-columns|NOT_FOUND/, path);
 });
 
-test('changes made apart meet at a member of 8983cfe2, and then merge everywhere', TIMEOUT, async () => {
+test('changes made apart meet at a third member, and then merge everywhere', TIMEOUT, async () => {
   const { invite } = (await at(0).ask('POST', '/v1/invites')).json();
-  const released = join(await provideRelease('8983cfe2'), 'main/ringleaf.js');
-  members.push(await startMember(join(dir, 'old'), 'old', ['--join', invite], released));
+  members.push(await startMember(join(dir, 'm3'), 'm3', ['--join', invite]));
   await allSeeAll(members);
   await at(1).stop();
   await put(0, [{ ...PLACE, choices: ['Shed', 'Van'] }, NAME]);
@@ -86,7 +83,7 @@ test('changes made apart meet at a member of 8983cfe2, and then merge everywhere
   await restart(1);
   const price = { field: 'price', label: 'Price', kind: 'money', currency: 'EUR' };
   await put(1, [{ ...NAME, label: 'Name' }, { ...PLACE, choices: ['Attic', 'Shed'] }, price]);
-  members[2] = await startMember(at(2).dataDir, 'old', samePlace(at(2)), released);
+  await restart(2);
   // Each choice keeps the colour that its author saw.
   const choiceColours = Object.entries({ Attic: 2, Shed: 1, Van: 2 }).map(([choice, colour]) => ({ choice, colour }));
   const merged = [{ ...PLACE, choices: ['Attic', 'Shed', 'Van'], choiceColours }, { ...NAME, label: 'Name' }, price];
@@ -100,7 +97,6 @@ test('changes made apart meet at a member of 8983cfe2, and then merge everywhere
 });
 
 test('the command line takes a bucket name first, and then an unambiguous title', TIMEOUT, async (t) => {
-  // Titles need a team without the older release.
   const [ada = assert.fail()] = await startTeam(join(dir, 'titles'), 1);
   t.after(() => ada.kill());
   const cli = (...words: readonly string[]) =>
