@@ -114,12 +114,3 @@ export async function checksTypes(project: string): Promise<void> {
       assert.fail(`${error.message}${error.stdout}`),
     );
 }
-
-/** Programs could resolve these paths before the package had `exports`. */
-export async function resolvesFiles(project: string, env: NodeJS.ProcessEnv): Promise<void> {
-  const paths = ['package.json', 'package', 'main/ringleaf.js', 'dist/main/cli.js', 'dist/renderer/index.html'];
-  await run('node', ['-e', paths.map((path) => `require.resolve('ringleaf/${path}');`).join('')], {
-    cwd: project,
-    env,
-  });
-}

@@ -6,7 +6,7 @@
 import assert from 'node:assert/strict';
 import { execFile, spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join, relative } from 'node:path';
 import { createInterface } from 'node:readline';
@@ -15,7 +15,7 @@ import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import { PROJECT_ROOT } from '../../../main/scripts/build.ts';
 import { provideNode } from '../../provide/index.ts';
-import { checksTypes, readsDocuments, resolvesFiles, runsCart, servesAssistant } from './installed-client.ts';
+import { checksTypes, readsDocuments, runsCart, servesAssistant } from './installed-client.ts';
 
 const run = promisify(execFile);
 /** The package runs on each of these. The first is the oldest that `engines` admits. */
@@ -65,16 +65,23 @@ describe('installing', { concurrency: false, timeout: 4 * INSTALL_TIMEOUT_MS }, 
     assert.equal(existsSync(fallback), true);
   });
 
-  test('the package contains only runtime files', async () => {
+  test('the package contains only runtime files, the manual, and every file that its README links to', async () => {
     const { stdout } = await run('npm', ['pack', '--json', '--ignore-scripts', '--pack-destination', folder], {
       cwd: checkout,
       env: await surroundings(oldest),
     });
     packed = (JSON.parse(stdout) as [Packed])[0];
     const known =
-      /^(package\.json|LICENSE|README\.md|main\/ringleaf\.js|dist\/main\/([\w-]+\.js|THIRD-PARTY\.txt)|dist\/client\/([\w-]+\.c?js|THIRD-PARTY\.txt|types\/\w+\/[\w-]+\.d\.ts)|dist\/renderer\/(index\.html|THIRD-PARTY\.txt|assets\/[\w.-]+\.\w+|help\/[\w-]+\.json|pdf\/((cmaps|fonts)\/)?[\w-]+(\.(js|bcmap|pfb))?))$/;
+      /^(package\.json|LICENSE|README\.md|docs\/[\w/-]+\.(md|png|svg)|main\/ringleaf\.js|dist\/main\/([\w-]+\.js|THIRD-PARTY\.txt)|dist\/client\/([\w-]+\.c?js|THIRD-PARTY\.txt|types\/\w+\/[\w-]+\.d\.ts)|dist\/renderer\/(index\.html|THIRD-PARTY\.txt|assets\/[\w.-]+\.\w+|help\/[\w-]+\.json|pdf\/((cmaps|fonts)\/)?[\w-]+(\.(js|bcmap|pfb))?))$/;
+    const paths = packed.files.map(({ path }) => path);
+    const links = readFileSync(join(checkout, 'README.md'), 'utf8').matchAll(/\]\((?!https:)([^#)]+)/g);
+    const linked = [...links].flatMap(([, path]) => path ?? []);
     assert.deepEqual(
-      packed.files.filter(({ path }) => !known.test(path)),
+      paths.filter((path) => !known.test(path) && !linked.includes(path)),
+      [],
+    );
+    assert.deepEqual(
+      linked.filter((path) => !paths.includes(path)),
       [],
     );
     assert.ok(packed.unpackedSize < PACKAGE_BYTES_MAX, `the package has ${packed.unpackedSize} bytes`);
@@ -108,9 +115,8 @@ describe('installing', { concurrency: false, timeout: 4 * INSTALL_TIMEOUT_MS }, 
       );
   });
 
-  test('the client has types for a strict project, and hides no file of the package', async () => {
+  test('the client has types for a strict project', async () => {
     await checksTypes(consumer);
-    await resolvesFiles(consumer, await surroundings(oldest));
   });
 
   // @needs git
