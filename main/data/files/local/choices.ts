@@ -2,11 +2,11 @@
 import * as v from 'valibot';
 import { StoreReadOnlyError, type Store } from '../../../../p2p/index.ts';
 import { ApiError } from '../../../contract/api-error.ts';
-import type { KeptPlace, KeyName, LocalFile } from '../../../contract/index.ts';
+import type { KeptPlace, KeyName, LocalFile, MoveItem } from '../../../contract/index.ts';
 import { t } from '../../../shared/messages/errors.ts';
 import { savedRows, type SavedRows, savedValueOrUndefined } from '../../../base/runtime/saved.ts';
 import type { KnownMoves } from '../../folder-moves/folder-moves.ts';
-import { type Marks, type Routes, storedMarks } from '../../folder-moves/routes.ts';
+import { folderContainsKey, type Marks, type Routes, storedMarks } from '../../folder-moves/routes.ts';
 
 const ROWS = 'local-copies/';
 const LIMIT_ROW = 'limit';

@@ -93,7 +93,7 @@ test('the backup of one bucket has its schema and no other, and merges with that
   for await (const { text } of exportLines(member.engine(), 'saved')) lines.push(Buffer.from(text));
   assert.doesNotMatch(String(Buffer.concat(lines)), /unsaved/);
   await other.call('changeSchema', { bucket: 'saved', changes: [{ column: 'price', set: { label: 'Cost' } }] });
-  const body = Readable.from(requireBackupBucket('saved', Readable.from(lines), ''));
+  const body = Readable.from(requireBackupBucket('saved', Readable.from(lines), undefined, ''));
   assert.equal((await importLines(other.engine(), body, { dryRun: false })).failures, 0);
   assert.deepEqual(await schemaOf('saved', other), {
     columns: [{ field: 'price', label: 'Cost', kind: 'money' }],

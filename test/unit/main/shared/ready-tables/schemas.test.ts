@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { bookingsTable, readyTable } from '../../../../../main/shared/ready-tables/schemas.ts';
+import { bookingsTable } from '../../../../../main/shared/ready-tables/schemas.ts';
 
 test('bookings offer the given resources, and their calendar marks overlaps by resource', () => {
   const { columns, views } = bookingsTable(['Van', 'Room 2']);
