@@ -34,7 +34,10 @@ import { readWorkbookInWorker } from './workbook-thread.ts';
 import { writeCsv } from './write-csv.ts';
 import { writeWorkbook } from './xlsx/write-workbook.ts';
 import { type AutoContext, defaultsOf, type FieldValues } from '../../shared/columns/auto-values.ts';
+import { charsetNamed } from '../../shared/decode-text.ts';
+import { t as errorText } from '../../shared/messages/errors.ts';
 import { t } from '../../shared/messages/sheets.ts';
+import { charsetOf } from '../../shared/type-essence.ts';
 import type { Phrase } from '../../contract/phrase.ts';
 import type { EditedCellChoices, SheetWarning } from '../../contract/exchange/sheet-report.ts';
 import { keyId } from '../../shared/same-key.ts';
@@ -328,18 +331,22 @@ function findNormalizedNames(
   return findsRespelled === false ? Promise.resolve([]) : normalizedNamesForReport(engine, table, bucket);
 }
 
-function readSheet(
+async function readSheet(
   bytes: Uint8Array,
   { contentType, sheet, headerRow, hasHeadings, separator, quotedRows, ignoresMarkup }: SheetImport,
 ): Promise<Sheet> {
   if (isWorkbook(bytes))
     return readWorkbookInWorker({ bytes, sheet }).then((read) => (ignoresMarkup === true ? withoutMarkup(read) : read));
   if (sheet !== undefined) throw new ApiError('BAD_REQUEST', t.phrase('noSheets', { sheet }));
-  return readCsv(bytes, contentType, {
+  const read = await readCsv(bytes, contentType, {
     isHeadless: headerRow === 0 || hasHeadings === false,
     separator,
     splitsQuotedRows: quotedRows === 'split',
   });
+  const charset = charsetNamed(charsetOf(contentType));
+  if (charset !== undefined && read.encoding?.isGuess === true)
+    throw new ApiError('BAD_REQUEST', errorText.phrase('wrongCharset', { charset }));
+  return read;
 }
 
 function withoutMarkup(sheet: Sheet): Sheet {

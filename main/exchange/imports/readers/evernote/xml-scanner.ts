@@ -57,7 +57,14 @@ export class XmlScanner {
   /** Decodes `content`. @returns `undefined` if it is longer than `bytesMax`; it is consumed all the same. */
   async read(name: string, bytesMax: number): Promise<string | undefined> {
     const bytes = await collected(this.content(name), bytesMax);
-    return bytes && sourceTextOf(this.#file, bytes);
+    // The stream is UTF-8 by now, so a zero is a stray character of one note.
+    return (
+      bytes &&
+      sourceTextOf(
+        this.#file,
+        bytes.filter((byte) => byte !== 0),
+      )
+    );
   }
 
   async close(): Promise<void> {

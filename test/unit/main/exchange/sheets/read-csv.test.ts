@@ -79,6 +79,7 @@ test('the report names a guessed charset', async () => {
   assert.deepEqual(await take(Buffer.from(table, 'latin1'), 'text/csv; charset=macintosh'), ['macintosh', false]);
   assert.equal((await take(Buffer.from(table, 'latin1')))[1], true);
   assert.deepEqual(await take(Buffer.from(table)), [undefined, undefined]);
+  await assert.rejects(take(Buffer.from(table, 'latin1'), 'text/csv; charset=utf-8'), /isn’t valid utf-8/);
 });
 
 test('a quote that is never closed swallows no cells and no rows', async () => {

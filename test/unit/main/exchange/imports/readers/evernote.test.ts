@@ -22,6 +22,12 @@ test('a note keeps its properties, lines and code', async () => {
   assert.equal(await markdownOf('<![CDATA[a]]> <b>b</b>'), 'a **b**\n');
 });
 
+test('a zero character in one note does not stop the import', async () => {
+  const notes = [note('A', 'a'.repeat(5_000)), note('B', 'o\0ne'), note('C', 'two')];
+  const { text } = await read({ 'a.enex': enex(notes.join('')) });
+  assert.deepEqual([text('B.md'), text('C.md')], ['one\n', 'two\n']);
+});
+
 test('every form of a checkbox becomes a task item', async () => {
   const task = (title: string, status: string, weight: string, more = ''): string =>
     `<task><title>${title}</title><taskStatus>${status}</taskStatus><sortWeight>${weight}</sortWeight><taskGroupNoteLevelID>g</taskGroupNoteLevelID>${more}</task>`;
