@@ -2,8 +2,10 @@
  * Explains a missed quorum during a join. A new device does not replace a dead one until somebody removes that, and only
  * a person knows whether an offline device is dead.
  */
+import { LEVEL_BUCKETS } from '../buckets.ts';
 import type { Command, Refusal } from '../kernel/commands.ts';
 import type { Kernel } from '../kernel/kernel.ts';
+import { LEVEL } from '../membership/level.ts';
 import type { ReleaseGate } from '../membership/release-gate.ts';
 import type { TeamState } from '../membership/team-state.ts';
 import type { MemberId } from '../types.ts';
@@ -44,9 +46,15 @@ export class RemovalAdvice {
     const { primaries } = team.preferenceList(team.keyRef(command.bucket, command.key));
     const offline = primaries.filter((member) => team.liveness(member) !== 'alive');
     const isCause = offline.length > 0 && primaries.length - offline.length < refusal.needed;
-    const needsUpdate = offline.some((member) => this.#releases.refusedRelease(member) !== undefined);
-    if (!isCause || needsUpdate || !this.#isSafe()) return refusal;
+    if (!isCause || offline.some((member) => this.#needsUpdate(member)) || !this.#isSafe()) return refusal;
     return { ...refusal, removable: offline.map((member) => team.roster.get(member)?.name ?? member).sort() };
+  }
+
+  /** An old device that has stayed off since this one's update was never refused, but lacks the level's marker. */
+  #needsUpdate(member: MemberId): boolean {
+    if (this.#releases.refusedRelease(member) !== undefined) return true;
+    const markers = this.#team.buckets.all().filter(({ bucket }) => bucket.startsWith(`${LEVEL_BUCKETS}${LEVEL}-`));
+    return markers.length > 0 && !markers.some(({ bucket }) => bucket.endsWith(`-${member}`));
   }
 
   #isSafe(): boolean {

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { DEFAULT_SETTINGS } from '../../../../p2p/index.ts';
 import { RemovalAdvice } from '../../../../p2p/handoff/removal-advice.ts';
 import { DEFAULT_CONFIG, isReleaseTooOld } from '../../../../p2p/index.ts';
 import type { Effect, Event } from '../../../../p2p/kernel/events.ts';
@@ -104,7 +105,7 @@ test('MB-199 nothing passes after a report of 0.6, not even a relayed broadcast'
   assert.deepEqual(node.core.kernel.takeEffects(), []);
 });
 
-test('MB-199 a missed quorum during a join does not advise removing a refused device', () => {
+test('MB-199 a missed quorum during a join does not advise removing a device that needs an update', () => {
   const { node } = holding(['ben', 'cleo']);
   const { kernel, team, releases } = node.core;
   const joining = signRecord({ ...team.roster.get('cleo')!, incarnation: 2, status: 'joining' }, fakeSigner('cleo'));
@@ -114,6 +115,16 @@ test('MB-199 a missed quorum during a join does not advise removing a refused de
       { kind: 'unreachable', needed: 2, acks: 1, durable: 1 },
       { kind: 'put', bucket: 'b', key: 'k', value: undefined, contentType: '' },
     ).removable;
+  const mark = (member: string): boolean =>
+    team.buckets.merge({
+      bucket: `.ringleaf-level-4-ab12-${member}`,
+      version: 0,
+      by: member,
+      settings: DEFAULT_SETTINGS,
+    });
+  mark('ada');
+  assert.equal(advice(), undefined, 'ben has never run 0.6 or later');
+  mark('ben');
   assert.deepEqual(advice(), ['ben']);
   report(node, '0.6.0');
   assert.equal(advice(), undefined);
