@@ -1,6 +1,9 @@
 /** Converts the undo journal of a job. Each step can be repeated, and a current journal is only read. */
+import { readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import * as v from 'valibot';
+import { TEMPORARY_NAME } from '../base/disk/durable.ts';
+import { unlessMissing } from '../base/disk/local-file.ts';
 import { parseJsonOrNull } from '../base/formats/parse.ts';
 import type { JobFolder } from '../base/runtime/job.ts';
 import { DELETION, entryOf, JOURNAL_FILE, UndoJournal, type WriteEntry } from '../data/undo/journal.ts';
@@ -13,6 +16,9 @@ const ENTRY = v.looseObject({ kind: v.string() });
 const REMOVED_KEY = v.object({ bucket: v.string(), key: v.string(), dots: v.array(v.string()) });
 
 export async function migrateJournal(job: JobFolder, jobKind: string): Promise<void> {
+  // An interrupted rewrite leaves a copy of the replaced values, which emptying the Trash would not erase.
+  for (const name of (await unlessMissing(readdir(job.folder))) ?? [])
+    if (TEMPORARY_NAME.test(name)) await rm(join(job.folder, name), { force: true });
   const path = join(job.folder, JOURNAL_FILE);
   if (await hasOldLine(job, path, jobKind))
     await job.files.rewriteLines(path, (line) => convertLine(line, jobKind) ?? line.toString());

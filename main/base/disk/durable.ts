@@ -69,7 +69,10 @@ export async function syncFolder(path: string): Promise<void> {
   }
 }
 
-/** An unused path in a folder. Backups recognize their leftovers by this form of name. */
+/** Matches the names of `temporaryIn`. */
+export const TEMPORARY_NAME = /^\.ringleaf-[0-9a-f]{12}\.tmp$/;
+
+/** An unused path in a folder. */
 export function temporaryIn(folder: string): string {
   return join(folder, `.ringleaf-${randomBytes(6).toString('hex')}.tmp`);
 }

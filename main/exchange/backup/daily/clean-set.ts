@@ -2,12 +2,12 @@
 import { createReadStream } from 'node:fs';
 import { readdir, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { syncFolder } from '../../../base/disk/durable.ts';
+import { syncFolder, TEMPORARY_NAME } from '../../../base/disk/durable.ts';
 import { hashOfFile, unlessMissing } from '../../../base/disk/local-file.ts';
 import { splitLines } from '../../../base/formats/json-lines.ts';
 import { listStoredBackups, type StoredBackup } from './backup-set.ts';
 import type { Cipher } from './cipher.ts';
-import { backupNameOf, CONTENTS_DIR, BACKUP_INDEX_DIR, PART_NAME, partListPath, TEMPORARY_NAME } from './layout.ts';
+import { backupNameOf, CONTENTS_DIR, BACKUP_INDEX_DIR, PART_NAME, partListPath } from './layout.ts';
 import { readBackupLines } from './stored-parts.ts';
 import { surplusOf } from './thinning.ts';
 

@@ -21,7 +21,6 @@ export const BACKUP_INDEX_DIR = 'index';
 export const CONTENTS_DIR = 'contents';
 export const AGE_EXTENSION = '.age';
 export const PART_NAME = /^[0-9a-f]{64}(?:\.age)?$/;
-export const TEMPORARY_NAME = /^\.ringleaf-[0-9a-f]{12}\.tmp$/;
 
 const BACKUP_NAME = /^(ringleaf-(\d{4}-\d\d-\d\d)-(\d{4,9}))\.jsonl(?:\.age)?$/;
 

@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict';
-import { existsSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { Readable } from 'node:stream';
 import { test, type TestContext } from 'node:test';
+import { temporaryIn } from '../../../../main/base/disk/durable.ts';
 import { DataFiles } from '../../../../main/base/runtime/data-files.ts';
 import { dataFileLayoutOf } from '../../../../main/base/runtime/data-layout.ts';
 import { Jobs, listSavedJobs } from '../../../../main/base/runtime/jobs.ts';
@@ -150,6 +151,14 @@ test('emptying the Trash erases a value from a journal that awaits its migration
   const context = { upper: new Map([['ada', 1]]), except: [] };
   await eraseFromJournals(files, [{ bucket: 'imported', key: 'a.md', context }]);
   assert.ok(!hasValue());
+});
+
+test('the leftover of an interrupted conversion is deleted', async (t) => {
+  const { at, migrate } = await setUp(t, undefined, RELEASED.first);
+  const leftover = temporaryIn(at(IMPORT));
+  writeFileSync(leftover, btoa('old a.md'));
+  await migrate();
+  assert.ok(!existsSync(leftover));
 });
 
 test('the cache of file parts before 0.3 is deleted, and opened files stay', async (t) => {
