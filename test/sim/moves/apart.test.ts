@@ -299,7 +299,7 @@ test('a record stays distinct from another whose rival copies are joined at its 
   await ben.moveAfterReading({ c: await ben.read('f') }, 'b', 'c');
   isJoining = true;
   await team.run(SCAN_MS);
-  assert.deepEqual((await ben.originsAt('c')).toSorted(), origins.toSorted());
+  assert.deepEqual([await ben.originsAt('c 2'), await ben.originsAt('c')].flat(), origins);
 });
 
 // The result would be late too, and two members could then carry such results into each other without end.
