@@ -23,8 +23,6 @@ export const ACTOR_BYTES_MAX = 32;
 export const CONTEXT_ENTRIES_MAX = 1_024 * 1_024;
 /** Length of a token that is not packed. */
 export const TOKEN_CHARS_MAX = 16 * CONTEXT_ENTRIES_MAX;
-/** The longest token that releases up to 0.3 accept: about 4,400 boots. */
-export const EARLIER_TOKEN_CHARS_MAX = 64 * 1_024;
 /** Largest value that a user may write. Repair and transfer accept larger values. */
 export const VALUE_BYTES_MAX = 1_024 * 1_024;
 /** Most keys in one batch. */

@@ -78,7 +78,7 @@ export const WRITE_KINDS = {
       isByMember: true,
     },
   },
-  /** A user's edit of an `apart` version. Its id also has a form of `apart`, so release 0.7 does not merge it either. */
+  /** A user's edit of an `apart` version. Its id also has a form of `apart`. */
   apartEdit: { prefix: 'apart-edit-', forms: ['[\\w-]{9}'], traits: { ...EDIT, origin: 'apart' } },
   /** A version that the undo of a merge has restored, or a later copy. It is never merged automatically. */
   apart: {

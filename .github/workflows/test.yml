@@ -29,7 +29,7 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-          # Some tests run the code of earlier releases.
+          # Some tests run the code of 0.10.
           fetch-depth: 0
       - uses: actions/setup-node@v5
         with:

@@ -58,8 +58,6 @@ export interface ApiErrorBody {
   readonly context?: string;
   /** With `HAS_SIBLINGS` for a patch with `inConflict`: its fields that are disputed. Absent if the row is locked. */
   readonly disputed?: readonly string[];
-  /** With `NEEDS_UPDATE`: ids of the members that must be updated, or be online once. */
-  readonly behind?: readonly string[];
   /** Why the member does not meet the request's header `X-Require`. The request has not run. */
   readonly unfit?: 'no-team' | 'removed' | 'quarantined' | 'read-only' | 'converting' | 'leaving' | 'disk-hung';
   /** With `NOT_FOUND` or `PRECONDITION_FAILED` for a moved key: where its value is now. */

@@ -4,7 +4,7 @@ export const JOINED_CALLS_MAX = 64;
 /** The status of a call that has had no effect, and that the client must repeat as a single HTTP request. */
 export const SEND_SINGLY = 303;
 
-/** The client's WebSocket. A member before 0.7 answers 404 here, but would take a client at `/v1/socket` for a window. */
+/** The client's WebSocket. `/v1/socket` is for windows. */
 export const CLIENT_SOCKET_PATH = '/v1/socket/client';
 
 /** A larger request or answer uses HTTP, because it would delay the other calls on the socket. */

@@ -1,4 +1,4 @@
-/** Starts what makes this device a member: the engine, the team's level, invites and pairing. */
+/** Starts what makes this device a member: the engine, the level's markers, invites and pairing. */
 import { isActive, type MemberRecord } from '../../p2p/index.ts';
 import type { StartOptions } from '../base/device/options.ts';
 import { SavedAddresses } from '../base/device/saved-addresses.ts';

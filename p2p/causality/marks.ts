@@ -1,6 +1,6 @@
 /**
  * A mark is a context entry whose actor is a label, not a writer. Contexts are never pruned, so every write that has
- * seen a marked write carries its marks, even if an older release made it. `p2p/mark-kinds.ts` lists them.
+ * seen a marked write carries its marks. `p2p/mark-kinds.ts` lists them.
  */
 import type { ActorId } from '../types.ts';
 import type { CausalContext } from './causal-context.ts';

@@ -38,7 +38,7 @@ export default {
     INVITE_USED: 'Diese Einladung wurde schon verwendet. Bitten Sie um eine neue.',
     INVITER_UNREACHABLE:
       'Das einladende Gerät ist nicht erreichbar. Es muss eingeschaltet und im selben Netzwerk oder über einen Vermittler erreichbar sein.',
-    NEEDS_UPDATE: 'Aktualisieren Sie Ringleaf zuerst auf allen Geräten.',
+    NEEDS_UPDATE: 'Aktualisieren Sie Ringleaf auf diesem Gerät.',
     CURSOR_EXPIRED: 'Diese Änderungen sind nicht mehr verfügbar.',
     PARTIAL_FEED: 'Dieses Gerät speichert nur einen Teil der Daten.',
     MDNS_OFF: 'Die Suche nach Geräten in der Nähe ist deaktiviert. Verwenden Sie eine Einladung.',

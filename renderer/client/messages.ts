@@ -35,7 +35,7 @@ export const t = translator('client', {
   INVITE_USED: 'This invite has already been used. Ask for a new one.',
   INVITER_UNREACHABLE:
     'Couldn’t reach the device that invited you. Check that it’s online, on the same network or through a relay.',
-  NEEDS_UPDATE: 'Update Ringleaf on all devices first.',
+  NEEDS_UPDATE: 'Update Ringleaf on this device.',
   CURSOR_EXPIRED: 'These changes are no longer available.',
   PARTIAL_FEED: 'This device stores only part of the data.',
   MDNS_OFF: 'Nearby device discovery is turned off. Use an invite instead.',

@@ -1,6 +1,6 @@
 /**
  * The subfolders that were created on this device and have no keys yet. They are kept in the window's storage, because
- * a marker bucket is too short for a path, and older members would list it as a top-level folder.
+ * a marker bucket is too short for a path.
  */
 import type { KeyName, MoveItem } from '../../main/contract/index.ts';
 import { isSameKey } from '../../main/shared/same-key.ts';

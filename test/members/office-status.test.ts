@@ -1,5 +1,5 @@
 // @tier ci
-/** The status and the doctor report devices that are off, distant, isolated or downgraded. */
+/** The status and the doctor report devices that are off, distant or isolated. */
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { Readable } from 'node:stream';

@@ -84,8 +84,8 @@ export class RegisterBucket {
   }
 
   /**
-   * Joins siblings as soon as they meet, because older releases would ask their users to choose one. If one sibling has
-   * all registers already, members take turns. Otherwise their joins could conflict with each other without end.
+   * Joins siblings as soon as they meet. If one sibling has all registers already, members take turns.
+   * Otherwise their joins could conflict with each other without end.
    * @param onlyKey Leaves other keys alone, which a program may have written before the bucket was in use.
    */
   keepJoined(

@@ -173,7 +173,7 @@ export interface Sibling {
   readonly writtenByPerson: string | null;
   /** ISO 8601, by the writer's clock. Outside a history, a move or a rewritten link keeps the earlier time and author. */
   readonly writtenAt: string;
-  /** The time of the write that put this version under its key, which may be a move or an import. Since release 0.5. */
+  /** The time of the write that put this version under its key, which may be a move or an import. */
   readonly storedAt?: string;
   /**
    * `merged`: written by an automatic merge. `apart`: an automatic merge was undone, and people must merge by hand.

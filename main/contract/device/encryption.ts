@@ -4,7 +4,7 @@ export type EncryptionState = 'on' | 'off' | 'unknown';
 export interface DiskEncryption {
   /** Whether the system encrypts the disk of the data folder. */
   readonly state: EncryptionState;
-  /** Whether Ringleaf encrypts the data folder; `unknown` if no report has arrived. Release 0.4 omits it. */
+  /** Whether Ringleaf encrypts the data folder; `unknown` if no report has arrived. */
   readonly dataFolder?: EncryptionState;
   /** `null` for another system, and if no report has arrived. */
   readonly system: 'linux' | 'macos' | 'windows' | null;

@@ -100,9 +100,9 @@ export interface MemberInfo {
   readonly zone: string | null;
   readonly weight: number;
   readonly status: MemberStatus;
-  /** ISO 8601, by the inviter's clock. Absent in the answers of releases up to 0.6. */
+  /** ISO 8601, by the inviter's clock. */
   readonly admittedAt?: string;
-  /** The id of the member that admitted this one. Absent for the founder, and in the answers of releases up to 0.6. */
+  /** The id of the member that admitted this one. Absent for the founder. */
   readonly admittedBy?: string;
   /** Present in the list of members while this one is joining, if its progress is known. */
   readonly joinProgress?: JoinProgress;
@@ -128,7 +128,6 @@ export interface MemberInfo {
   readonly clockOffsetMs: number | null;
   /** The member's last known release; `null` if unknown. */
   readonly release: string | null;
-  /** Absent in the answers of releases up to 0.3. */
   readonly encryption?: DiskEncryption;
   /** What is slow or stuck, as this device sees it. Absent if nothing is. */
   readonly symptoms?: readonly Symptom[];

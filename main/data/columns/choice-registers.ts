@@ -1,5 +1,5 @@
 /**
- * Translates between a column's choices and their registers. Release 0.3 reads only the first kind, and keeps the others.
+ * Translates between a column's choices and their registers.
  *
  *     column FIELD choice NAME        the position of a choice on offer
  *     column FIELD colour NAME        its colour; it outlives a removal, which may be undone

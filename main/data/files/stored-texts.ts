@@ -27,7 +27,7 @@ export async function removeTexts(parts: Parts, id: string): Promise<void> {
   await parts.remove((await parts.list(`${PREFIX}${id}/`)).entries.map(({ key }) => key));
 }
 
-/** Deletes the texts of files that are gone. An older release collects a file without its texts. */
+/** Deletes the texts of files that are gone. */
 export class TextSweeper implements Sweeper {
   readonly #parts: Parts;
 

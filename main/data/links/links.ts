@@ -339,7 +339,7 @@ export class Links {
     const lagging = reachableOnly ? [] : await this.#laggingBuckets(ring);
     const partitioned = reachableOnly ? [] : await this.#owners.partitionedBuckets('proof', [...off, ...lagging]);
     const scanned: (readonly KnownKey[])[] = [];
-    // An uncovered bucket may have online owners whose index cannot answer, such as members of 0.6.
+    // An uncovered bucket may have online owners whose index cannot answer.
     for (const one of new Set([...off, bucket, ...graph.uncovered, ...lagging])) {
       const extent = one === bucket ? { keysMax: Infinity } : { keysMax: SCANNED_SOURCES_MAX, sourcesOnly: true };
       const keys = await this.#scans.scan({

@@ -10,9 +10,8 @@
  * write. `record` is the origin of the sibling's record. All three are optional on import.
  *
  * In the backup of one bucket, the first line of that bucket also has `"schema": {"settings", "merging", "context",
- * "siblings"}`, its key in the bucket of the columns. Earlier releases ignore the field, but refuse another bucket's line.
- * For the same reason, `related` has the lines of the folder's title and of people's aliases, and of a key's move logs,
- * permanent ids and comments. In every backup, it has a bucket's file quota, which releases up to 0.6 skip.
+ * "siblings"}`, its key in the bucket of the columns. `related` has the lines of the folder's title and of people's
+ * aliases, and of a key's move logs, permanent ids and comments. In every backup, it has a bucket's file quota.
  */
 import * as v from 'valibot';
 import { ACTOR_BYTES_MAX, MEMBER_BYTES_MAX, TOKEN_CHARS_MAX, WRITE_ID_BYTES_MAX } from '../../../p2p/bounds.ts';
@@ -28,7 +27,6 @@ import type { FileLine } from '../../base/formats/json-lines.ts';
 import { parseLine } from '../../base/formats/json-lines.ts';
 import { ASKED_BUCKET } from '../../data/folders/everywhere.ts';
 import type { KeyLine, LineSibling } from '../../data/moves/backups/backed-up.ts';
-import { decodeManifest } from '../../base/formats/manifest.ts';
 import { recordLine, type RecordLine } from './record-line.ts';
 import { decodeValue, encodeValue, MOVED_TYPE, toContentType } from '../../base/formats/values.ts';
 import { internalBucket } from '../../base/formats/internal-buckets.ts';
@@ -57,10 +55,7 @@ export const LINE_BYTES_MAX = 136 * 1024 * 1024;
 export const STORED_PART_FIELD = 'storedAs';
 /** Text that JSON escaping expands by more than this factor is written as base64. */
 const ESCAPED_MAX = 2;
-/**
- * Base64, for the manifest of a format 2 file. Earlier releases would import it without its parts. They reject this
- * encoding instead, and their error points to it.
- */
+/** Base64. Backups up to 0.10 name it for the manifest of a format 2 file. */
 const CHUNKED_ENCODING = 'base64-needs-ringleaf-0.3';
 const SIBLINGS_MAX = 10_000;
 /** A sibling has 11 fields; the rest is room for future ones. The depth allows for nested hand-written records. */
@@ -246,7 +241,6 @@ export function siblingJson({
 }: LineSibling): object {
   return {
     ...encoded(value),
-    ...(value && decodeManifest(value, contentType)?.format === 2 && { encoding: CHUNKED_ENCODING }),
     contentType,
     deleted: value === undefined,
     dot,

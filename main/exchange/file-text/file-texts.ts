@@ -83,7 +83,7 @@ export class FileTexts implements TextSource {
       return (await this.#extract(name, { kind, bytes: Uint8Array.from(value.value) }, signal)) ?? '';
     const { parts } = this.#init.files;
     const stored = await readStoredText(parts, manifest);
-    // The writer has the parts, so it goes first. The key's other owners follow, in case it is an older release.
+    // The writer has the parts, so it goes first. The key's other owners follow, in case it goes offline.
     if (stored !== undefined || waitedMs < workerRankOf(this.#init, name, value.writtenBy) * TURN_MS) return stored;
     const text = await this.#extract(
       name,

@@ -1,4 +1,4 @@
-/** The row that defines a mirror, in this device's store. Older releases ignore it. */
+/** The row that defines a mirror, in this device's store. */
 import * as v from 'valibot';
 import type { Store } from '../../../p2p/index.ts';
 import { savedRows, type SavedRows } from '../../base/runtime/saved.ts';

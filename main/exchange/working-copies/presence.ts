@@ -1,6 +1,6 @@
 /**
  * Announces the files that programs have open, in working copies and in mirrors. It uses live typing, with windows
- * that have no text. Older releases show nothing for a file.
+ * that have no text.
  */
 import type { Engine } from '../../base/engine/engine.ts';
 import { execute } from '../../base/engine/outcomes.ts';

@@ -163,7 +163,7 @@ export class ActivityLog {
 
   /**
    * @param after Only entries with a later revision are returned.
-   * @param all Includes the kinds that programs written for 0.3 do not know.
+   * @param all Includes the kinds `columns` and `access`.
    */
   page({ after, limit, all = false }: Readonly<{ after: number; limit: number; all?: boolean }>): ActivityPage {
     const entries = [...this.#writes.after(after), ...this.#events.after(after)]

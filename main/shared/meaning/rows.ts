@@ -2,7 +2,7 @@
  * Converts between rows and the titles that people type and read. A title comes from the title column, or else the key.
  *
  * A slash in a key separates folders, so a key stores the slash of a title as U+2215 DIVISION SLASH. That character is
- * valid in file names, and looks like a slash in mirrors, exports and older releases.
+ * valid in file names, and looks like a slash in mirrors and exports.
  */
 import type { ColumnSpec } from '../../contract/data/tables.ts';
 import { titleColumn } from '../columns/roles.ts';

@@ -242,7 +242,7 @@ function walkBody(path: Path, { base, cells }: Versions, verdict: Decision['verd
         : { ...passage, decision: { ...passage.decision, label: `${place} › ${passage.decision.label}` } },
   );
   const merged = cellOf(buildText(passages, (decision) => joinedOf(decision.verdict) ?? ABSENT));
-  // Passages cannot express a removal or new line endings. An undisputed change is taken whole, as release 0.3 takes it.
+  // Passages cannot express a removal or new line endings. An undisputed change is taken whole.
   return verdict.state === 'auto' && !sameCell(merged, verdict.take) ? undefined : { is: 'text', passages };
 }
 

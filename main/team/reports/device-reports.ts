@@ -15,7 +15,7 @@ import {
 
 const ENCRYPTION = v.object({
   state: v.picklist(['on', 'off', 'unknown']),
-  /** Absent if the data folder is plain. Release 0.4 ignores the field, and relays the report's signed bytes. */
+  /** Absent if the data folder is plain. */
   dataFolder: v.exactOptional(v.fallback(v.picklist(['on', 'unknown']), 'unknown')),
   system: v.fallback(v.nullable(v.picklist(['linux', 'macos', 'windows'])), null),
   at: v.pipe(
@@ -57,9 +57,9 @@ const JOIN = v.pipe(
 /** A field that this release cannot read counts as absent. */
 const REPORT = v.object({
   encryption: v.fallback(v.optional(ENCRYPTION), undefined),
-  /** Absent while the disk keeps up. Releases before 0.6 ignore the field, and relay the report's signed bytes. */
+  /** Absent while the disk keeps up. */
   disk: v.fallback(v.optional(v.picklist(['slow', 'hung'])), undefined),
-  /** Present while the device joins. Releases up to 0.6 ignore the field, and relay the report's signed bytes. */
+  /** Present while the device joins. */
   join: v.fallback(v.optional(JOIN), undefined),
   aliases: v.fallback(v.optional(v.pipe(v.array(ALIAS), v.maxLength(REPORTED_ALIASES_MAX), v.readonly())), undefined),
   phones: v.fallback(v.optional(PHONES), undefined),

@@ -1,6 +1,6 @@
 /**
- * A note embeds a table's view as `![label](view:BUCKET/VIEW-ID)`. Both names outlive a rename, and earlier releases
- * show the label. An empty id means all rows.
+ * A note embeds a table's view as `![label](view:BUCKET/VIEW-ID)`. Both names outlive a rename.
+ * An empty id means all rows.
  */
 import { percentDecode, encodedPart, type WrittenTarget } from '../../../main/shared/links/targets.ts';
 import type { Embed } from '../files/picture-store.ts';

@@ -241,7 +241,7 @@ export class ChunkedSweeper implements Sweeper {
       for (const member of versions.silent) absent.add(member);
       const parts = distinctFileParts(versions.manifests, id);
       for (const part of parts) used.add(part.key);
-      // A device that was downgraded to release 0.3 has written this note.
+      // Release 0.3 wrote this note outside the home.
       const isScattered = !keyNotes.some((note) => note.name === name && note.isAtHome);
       if (isScattered && parts.map(generationOf).some(hasNotesAtHome)) await noteUser(this.#parts, id, user);
     }

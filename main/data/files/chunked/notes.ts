@@ -1,5 +1,5 @@
 /**
- * The notes about a file of format 2, in the parts bucket. Earlier releases replicate them and never read them.
+ * The notes about a file of format 2, in the parts bucket.
  *
  *     chunked/ID/key/hash of a key   {"bucket", "key"}: versions of this key may refer to the file
  *     chunked/ID/hold/GENERATION     {"result"}: an upload, or the write of a manifest, is under way
@@ -11,7 +11,7 @@
  *     chunked/ID/going/RANDOM        {"parts"}: a member is deleting these parts
  *
  * The keys of `key`, `hold`, `unused/home` and `going` end with a number that places them (`home.ts`). Release 0.3
- * ignores that number, and writes keys without one.
+ * wrote keys without one.
  */
 import * as v from 'valibot';
 import type { KeyName } from '../../../contract/index.ts';

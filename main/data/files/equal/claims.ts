@@ -1,5 +1,5 @@
 /**
- * Records which keys use a file of format 1. Earlier releases read and write the same notes in the parts bucket:
+ * Records which keys use a file of format 1, by notes in the parts bucket:
  *
  *     file/ID/hash of a key   {"bucket", "key", "state"}, written before the first part
  *     file/ID/going           present while the parts are being deleted

@@ -10,7 +10,6 @@ import { folderContainsKey, type Marks, type Routes, storedMarks } from '../../f
 
 const ROWS = 'local-copies/';
 const LIMIT_ROW = 'limit';
-/** Releases up to 0.3 cannot read these two rows, and skip them. */
 const EVERYTHING_ROW = 'everything';
 const LISTED_ROW = 'listed';
 const BYTES_MAX_DEFAULT = 4 * 1024 ** 3;

@@ -135,10 +135,7 @@ export function carriedMark(
   return mark(CARRIED + hashOfParts(id, writeId === '' ? dot : writeId, value));
 }
 
-/**
- * Marks that a write contains this deleted version, whose edits keep no record alive. Release 0.7 finds no source for
- * the mark, so it counts the write as an edit and keeps it.
- */
+/** Marks that a write contains this deleted version, whose edits keep no record alive. */
 export function recoveredMark(version: ReadSibling): CausalContext {
   return carriedMark({ id: 'recovered' }, version);
 }
@@ -177,7 +174,7 @@ export function originMark(origin: string, stay: string): CausalContext {
   return mark(ORIGIN + origin + stay);
 }
 
-/** Marks a secondary origin of a merged record. Release 0.4 reads it as an `originMark`. */
+/** Marks a secondary origin of a merged record. */
 export function furtherOriginMark(origin: string, stay: string): CausalContext {
   return mark(ORIGIN + origin + stay, 2);
 }

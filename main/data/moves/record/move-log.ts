@@ -27,8 +27,8 @@ export interface Move {
   /** The context of each version, if there were several. They may be different records that met at the old key. */
   readonly parts?: readonly CausalContext[];
   /**
-   * From level 4 on: `lastChangeOf` the only version that a forward took. The log outlasts the history, so it still
-   * shows that nobody has edited the copy. Release 0.5 ignores the field.
+   * `lastChangeOf` the only version that a forward took. The log outlasts the history, so it still
+   * shows that nobody has edited the copy. Absent in logs from below level 4.
    */
   readonly lastChange?: string;
   /** With `lastChange`, if that version only rewrote links: the dot of the version that made the change. */
@@ -46,7 +46,7 @@ export interface Move {
     readonly context: CausalContext;
     /** The ids of the moves that took the two copies from the old key. */
     readonly rivals?: { readonly from: string; readonly to: string };
-    /** Whether each copy moved only with its folder. Release 0.4 needs this to resolve a concurrent deletion. */
+    /** Whether each copy moved only with its folder. */
     readonly withFolder?: { readonly from: boolean; readonly to: boolean };
   };
   /** The id of the folder move that this move is part of, or `NO_JOB`. Such a move asks no title question. */

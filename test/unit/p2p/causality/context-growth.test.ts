@@ -2,7 +2,6 @@
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { test } from 'node:test';
-import { EARLIER_TOKEN_CHARS_MAX } from '../../../../p2p/bounds.ts';
 import { contextToken, readToken, sealOf } from '../../../../p2p/causality/context-token.ts';
 import type { KeyObject } from '../../../../p2p/causality/sibling.ts';
 import { EMPTY_OBJECT, applyWrite } from '../../../../p2p/causality/key-object.ts';
@@ -45,7 +44,7 @@ test("CV-17 each boot adds 11 bytes to a written key's context", () => {
 test('CV-17 the token of a key written in 4,000 boots is readable', () => {
   const upper = new Map(Array.from({ length: 4_000 }, () => [randomBytes(8).toString('base64url'), 1_000]));
   const token = contextToken(REF, { upper, except: [] }, SEAL);
-  assert.ok(token.length <= EARLIER_TOKEN_CHARS_MAX);
+  assert.ok(token.length <= 64 * 1_024);
   const reading = readToken(REF, token, SEAL);
   assert.ok(reading.kind === 'context' && reading.context.upper.size === 4_000);
 });

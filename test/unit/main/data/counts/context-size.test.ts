@@ -3,7 +3,6 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { execute } from '../../../../../main/base/engine/outcomes.ts';
 import { covering } from '../../../../../main/base/formats/versions.ts';
-import { EARLIER_TOKEN_CHARS_MAX } from '../../../../../p2p/bounds.ts';
 import { contextToken } from '../../../../../p2p/causality/context-token.ts';
 import { type CausalContext, keyRef } from '../../../../../p2p/index.ts';
 import { openedMember, putRecord } from '../columns/lone-member.ts';
@@ -73,10 +72,10 @@ test('a record whose context has reached the limit can be changed again', async 
   const { upper } = covering(siblings);
   const gaps = Array.from({ length: 4_100 }, (_, at) => ({ actor, from: 20_000 + 2 * at, to: 20_000 + 2 * at }));
   const aged = { upper, except: gaps };
-  while (contextToken(keyRef(bucket, key, 1), aged, () => new Uint8Array(8)).length > EARLIER_TOKEN_CHARS_MAX)
-    gaps.pop();
+  const longestOldToken = 64 * 1_024;
+  while (contextToken(keyRef(bucket, key, 1), aged, () => new Uint8Array(8)).length > longestOldToken) gaps.pop();
   await put(aged);
-  assert.ok((await storedChars(key)) > EARLIER_TOKEN_CHARS_MAX - 32);
+  assert.ok((await storedChars(key)) > longestOldToken - 32);
 
   await take(key, 1);
   assert.deepEqual(await valuesOf(key), ['{"n":99}']);
