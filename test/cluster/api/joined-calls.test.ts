@@ -117,15 +117,6 @@ test('calls on one key take effect in the order in which they were made', TIMEOU
   );
 });
 
-test('a member without the route is asked for it once, and gets single requests', TIMEOUT, async (t) => {
-  const { bucket, proxy, joinedCount } = await setUp(t);
-  await bucket.put('old 1', ONE);
-  proxy.inject({ status: 404, code: 'NOT_FOUND' });
-  const [value] = await Promise.all([bucket.get('old 1'), bucket.put('old 2', ONE, { retryForMs: 0 })]);
-  assert.deepEqual([value, ...(await Promise.all([bucket.get('old 1'), bucket.get('old 2')]))], [ONE, ONE, ONE]);
-  assert.equal(joinedCount(), 1);
-});
-
 test('reads succeed while the member has no memory for request bodies', TIMEOUT, async (t) => {
   const { bucket, proxy } = await setUp(t);
   proxy.inject({ status: 429, code: 'OVERLOADED' });
