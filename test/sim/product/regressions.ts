@@ -898,7 +898,7 @@ export const REGRESSIONS: readonly (readonly [rule: string, seed: number, steps:
   [
     'the read mark of an erased comment is deleted after a crash',
     2,
-    '2 cleo create shop/N2.md; 22 ben comment t2; 25 cleo mention t2 Dora; 29 dan read 25; 37 ben move-to-team t2; 39 dan crash',
+    '2 cleo create shop/N2.md; 22 ben comment t2; 25 cleo mention t2 Dora; 26 ada separate; 27 ada heal; 29 dan read 25; 37 ben move-to-team t2; 39 dan crash',
   ],
   [
     'a late row keeps its columns if its bucket was moved and then deleted',

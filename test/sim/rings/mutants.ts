@@ -81,7 +81,7 @@ export const RING_MUTANTS: readonly RingMutant[] = [
   {
     name: 'two provisional owners wait for each other',
     caughtBy: 'settled',
-    at: '4 keys ac:La ad be:Je ce be:Db ac df:Jf ef eg:Jg',
+    at: '4 keys ac:La ad be:Je ce be:Db d ac df:Jf ef fg:Jg',
     tamper: withFetcher((fetcher) => (fetcher.awaitsDeliveries = (n, at) => fetcher.isProvisional(n, at))),
   },
   {
@@ -105,7 +105,7 @@ export const RING_MUTANTS: readonly RingMutant[] = [
   {
     name: 'a leaver vouches for a partition that it has not fetched',
     caughtBy: 'found',
-    at: '6 keys ab:La ad bd:Lb be cd:Fc bd',
+    at: '6 keys ab:La b bd:Lb be cd:Fc bd',
     tamper: withFetcher((fetcher) => (fetcher.lacksLostWrites = () => false)),
   },
   {
@@ -123,7 +123,7 @@ export const RING_MUTANTS: readonly RingMutant[] = [
   {
     name: 'only gets are marked',
     caughtBy: 'found',
-    at: '3 keys cd:Jd cd cde:Je bde',
+    at: '3 keys bd:Jd cd bde:Je bde',
     tamper: {
       effects: (effects) =>
         effects.map((effect) =>
