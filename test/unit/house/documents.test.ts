@@ -85,9 +85,9 @@ const EARLIER_RELEASE =
   /(?<![\d.,–×$-])\b0\.[1-9](?:\.0)?\b(?![.,]\d|–| \|| ?(?:[%×]|(?:[mµ]?s|[kMG]i?B|seconds?|times|to 0\.\d+ m?s)\b))/;
 const EARLIER_RELEASES = /\b(?:older|earlier|previous|later|newer) releases?\b/i;
 
-test('only the changelog and Releases describe earlier releases, and other pages link there', () => {
+test('only the changelog, Releases and Migrations describe earlier releases, and other pages link there', () => {
   const mentions = pages
-    .filter(({ path }) => path !== 'CHANGELOG.md' && path !== 'docs/releases.md')
+    .filter(({ path }) => !['CHANGELOG.md', 'docs/releases.md', 'main/migrations/README.md'].includes(path))
     .flatMap((page) =>
       proseOf(page)
         .replaceAll(/<!-- generated[^]*?<!-- end -->|`[^`\n]*`/g, '')
