@@ -68,7 +68,7 @@ async function commentAndMove(writer: RunningMember, mover: RunningMember, key: 
   const { id } = await send(writer, 'POST', `${NOTES}/${key}/comments`, { text: 'Final?' });
   const moved = `moved-${key}`;
   await send(mover, 'POST', '/v1/move', { from: { bucket: 'notes', key }, to: { bucket: 'notes', key: moved } });
-  await soon(() => send(mover, 'POST', `${NOTES}/${moved}/comments`, { text: 'Yes', replyTo: id, writeId: key }));
+  await soon(() => send(mover, 'POST', `${NOTES}/${moved}/comments`, { text: 'Yes', replyTo: id, writeId: 'reply' }));
   for (const member of [writer, mover])
     await soon(async () => {
       assert.ok((await member.ask('GET', `${NOTES}/${moved}`)).bytes.equals(body));

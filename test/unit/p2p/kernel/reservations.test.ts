@@ -90,7 +90,7 @@ test('AC-20 an answered read holds its reservation until the disk responds', () 
     team.wait(DEFAULT_CONFIG.hedgeAfterMs);
     return replyTo(team.step({ kind: 'wake' }));
   });
-  assert.deepEqual(replies, ['read']);
+  assert.deepEqual([...replies, ...replyTo(asking)], ['read']);
   assert.deepEqual(outcomes(team.ask({ kind: 'get', bucket: 'b', key: 'k' })), ['overloaded']);
   team.step({ kind: 'read', token: tokenOf(asking, 'read'), object: undefined });
   assert.equal(team.node.load().clientRequests, 0);

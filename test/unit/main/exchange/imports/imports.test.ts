@@ -141,7 +141,7 @@ test('only an import from a window gives a new bucket the settings of a folder',
   await start(folder, { bucket: 'window', makesFolders: true }).ended();
   await start(folder, { bucket: 'program' }).ended();
   const { configured } = expect(await team.engine.execute({ kind: 'buckets' }), 'buckets');
-  const made = configured.filter(({ bucket }) => bucket !== 'b');
+  const made = configured.filter(({ bucket }) => bucket === 'window' || bucket === 'program');
   assert.deepEqual(
     made.map(({ bucket, settings }) => [bucket, settings.n, settings.merging]),
     [['window', 'all', 'auto']],

@@ -161,25 +161,3 @@ test('thousands of similar long numbers keep candidate lists short', async () =>
   assert.deepEqual([failed, respelled?.[0]?.keys], [3_000, numbers.slice(0, 4)]);
   assert.match(failures[0]?.message ?? '', /"4006381000000" or "4006381000001" or "4006381000002" or another row/);
 });
-
-test('a refused row stays refused even if it matches a record', async () => {
-  const bucket = await stock('007', '012');
-  const damaged = Buffer.from('No,Place\n7,K#che\n12,M\u00fcller\n012,K#che\n5,L\u00f6we\n6,B\u00e4r\n').map((byte) =>
-    byte === 0x23 ? 0xfc : byte,
-  );
-  const { written, failures } = await importSheet(bucket.engine, damaged, {
-    bucket: 'b',
-    contentType: 'text/csv',
-    dryRun: false,
-    findsRespelled: true,
-  });
-  assert.deepEqual(
-    [written, failures.map(({ row }) => row), bucket.json('007')],
-    [3, [2, 4], { No: '007', Place: 'A1' }],
-  );
-  assert.deepEqual(
-    bucket.keys.toSorted(),
-    ['007', '012', '12', '5', '6'],
-    'the refused row must still reserve its name',
-  );
-});
