@@ -14,7 +14,7 @@ import { hashOfParts, isIn, isLive } from '../../../main/base/formats/versions.t
 import { MOVES_BUCKET, type ReadOutcome } from '../../../p2p/index.ts';
 import { writeKind } from '../../../p2p/write-id.ts';
 import { BUCKET, FOLDER, MoveTeam, textOf, type TeamOptions } from './team.ts';
-import { nameOf, TITLES } from './users.ts';
+import { nameOf } from './users.ts';
 
 /** Covers a periodic scan for conflicts. */
 const SCAN_MS = 12 * 60_000;
@@ -94,7 +94,7 @@ async function apart(work: (ada: Desk, ben: Desk) => Promise<void>, options: Tea
   heal();
   await team.run(40_000);
   const titles: Record<string, string> = {};
-  for (const title of TITLES) {
+  for (const title of team.titles) {
     const { siblings } = await ben.read(title);
     if (siblings.some(isLive)) titles[title] = siblings.map(lettersOf).sort().join(' ');
   }

@@ -5,7 +5,7 @@ import { isDeparture } from '../../../main/data/moves/moving/writes.ts';
 import { MOVES_BUCKET, type ReadSibling } from '../../../p2p/index.ts';
 import { demand } from '../checkers/violation.ts';
 import { textOf, type MoveTeam } from './team.ts';
-import { marksIn, nameOf, TITLES, type Users } from './users.ts';
+import { marksIn, nameOf, type Users } from './users.ts';
 
 type State = ReadonlyMap<string, readonly ReadSibling[]>;
 
@@ -33,7 +33,7 @@ export async function awaitRest(team: MoveTeam, users: Users): Promise<State> {
 /** Returns a description of any work that is left. */
 async function stateOf(team: MoveTeam): Promise<State | string> {
   const state = new Map<string, readonly ReadSibling[]>();
-  for (const title of TITLES) {
+  for (const title of team.titles) {
     const siblings = (await team.readAll(nameOf(title)))?.siblings;
     if (siblings === undefined) return `${title} cannot be read`;
     if (siblings.some(isLive) && siblings.some(isDeparture)) return `${title} is both moved and present`;
@@ -42,7 +42,7 @@ async function stateOf(team: MoveTeam): Promise<State | string> {
   const found = doubled(state);
   if (found === undefined) return state;
   // Two copies of a note may still be waiting for the next scan of the log.
-  for (const title of TITLES) {
+  for (const title of team.titles) {
     const log = await team.readAll({ bucket: MOVES_BUCKET, key: logOf(nameOf(title)) });
     if (log?.siblings.length !== 1 && log?.siblings.length !== 0)
       return `${found}, and the log of ${title} is in conflict`;

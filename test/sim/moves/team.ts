@@ -40,6 +40,8 @@ export class MoveTeam {
   readonly sim: Simulator;
   /** The virtual time of the last write by any member. */
   lastWriteMs = 0;
+  /** The keys that were written to. They include numbered ones, to which a repair moves one of two records. */
+  readonly titles = new Set<string>();
   readonly #options: TeamOptions;
   readonly #ports = new Map<string, CountPorts>();
   /** The durable rows of each member's lines. */
@@ -136,6 +138,7 @@ export class MoveTeam {
     const stopped = { kind: 'no-team', message: 'the member has stopped' } as const;
     if (!member.isRunning || member.boots !== boot) return Promise.resolve(stopped);
     if (command.kind === 'put') this.lastWriteMs = this.sim.queue.nowMs;
+    if (command.kind === 'put' && command.bucket === BUCKET) this.titles.add(command.key);
     return new Promise((resolve) =>
       member.execute(command, (outcome = stopped) => {
         if (command.kind === 'put')

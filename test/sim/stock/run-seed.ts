@@ -74,7 +74,7 @@ export async function runStock(seed: number, options: Pick<TeamOptions, 'defect'
 /** C1: a count includes each acknowledged change of its record once, each other one at most once, and nothing else. */
 async function wrongCount(team: MoveTeam, { changes, created }: StockUsers): Promise<string | undefined> {
   const records = new Map<string, Counted[]>();
-  for (const name of TITLES.map(nameOf)) {
+  for (const name of [...team.titles].map(nameOf)) {
     const siblings = (await team.readAll(name))?.siblings;
     if (siblings === undefined || (siblings.some(isLive) && siblings.some(isDeparture)))
       return `${name.key} has not converged`;
