@@ -25,6 +25,8 @@ export interface QueryPage {
   readonly next?: string;
   /** Partitions with no reachable owner. Records may be missing. */
   readonly partial?: readonly number[];
+  /** With `MAYBE_STALE`: the offline devices that may have newer writes. */
+  readonly away?: readonly string[];
   /** At most one of each code. */
   readonly warnings: readonly QueryWarning[];
 }
@@ -50,4 +52,6 @@ export interface QueryWarning {
     | 'CELLS_LEFT_OUT'
     | 'TOO_LARGE';
   readonly message: string;
+  /** The page lacks records or cells for this reason, whichever devices are online. */
+  readonly omits?: true;
 }

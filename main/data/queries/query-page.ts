@@ -1,6 +1,6 @@
 /** Answers a query with one page. It scans the bucket's rows, and keeps only the matches of that page. */
 import type { Engine } from '../../base/engine/engine.ts';
-import type { Params, QueriedRecord, QueryPage } from '../../contract/index.ts';
+import type { Params, QueriedRecord, QueryPage, QueryWarning } from '../../contract/index.ts';
 import { withCurrentChoices } from '../../shared/columns/choices.ts';
 import { FormulaError } from '../../shared/formula/formula-error.ts';
 import { t } from '../../shared/messages/queries.ts';
@@ -50,6 +50,7 @@ export async function queryRecords(
     records,
     ...(last && { next: encodeRankingCursor(orders, last) }),
     ...(reader.partial.size > 0 && { partial: [...reader.partial].sort((a, b) => a - b) }),
+    ...reader.offline.field,
     warnings: warningsOf(selection, reader),
   };
 }
@@ -83,12 +84,14 @@ class Page {
   }
 }
 
-function warningsOf({ warnings, sources }: QuerySelection, reader: RowReader): QueryPage['warnings'] {
+function warningsOf({ warnings, sources, hasSkippedRows }: QuerySelection, reader: RowReader): QueryPage['warnings'] {
   if (reader.unreadable !== undefined) warnings.set('UNREADABLE', t('unreadable', reader.unreadable));
   if (reader.tooLarge !== undefined) warnings.set('TOO_LARGE', t('tooLarge', reader.tooLarge));
   if (reader.offline.gaps.maybeStale) warnings.set('MAYBE_STALE', t('maybeStale'));
   if (sources.hasLeftOut) warnings.set('CELLS_LEFT_OUT', t('cellsLeftOut'));
-  return Array.from(warnings, ([code, message]) => ({ code, message }));
+  const omits = (code: QueryWarning['code']): boolean =>
+    code === 'TOO_LARGE' || code === 'CELLS_LEFT_OUT' || (code === 'FORMULA_ERROR' && hasSkippedRows);
+  return Array.from(warnings, ([code, message]) => ({ code, message, ...(omits(code) && { omits: true }) }));
 }
 
 /** Returns the leading records that fit into a page. */

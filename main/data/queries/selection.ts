@@ -59,6 +59,8 @@ export class QuerySelection {
   readonly sources: TableSources;
   /** The first message of each code. */
   readonly warnings = new Map<QueryWarning['code'], string>();
+  /** `where` has no result for some row, which is therefore not among the matches. */
+  hasSkippedRows = false;
   readonly #criteria: Criteria;
   readonly #readColumns: (bucket: string) => Promise<readonly ColumnSpec[]>;
   readonly #me: Caller['me'];
@@ -102,8 +104,10 @@ export class QuerySelection {
         const matches: Match[] = [];
         for (const [at, result] of results.entries()) {
           if (typeof result === 'boolean') continue;
-          if (result instanceof FormulaError) this.warnOfError(rows[at]?.row.key ?? '', result);
-          else matches.push(result);
+          if (result instanceof FormulaError) {
+            this.hasSkippedRows = true;
+            this.warnOfError(rows[at]?.row.key ?? '', result);
+          } else matches.push(result);
         }
         if (this.sources.hasReadKey) this.warnings.set('DOUBTFUL_FILTER', t('readsKeys'));
         yield matches;

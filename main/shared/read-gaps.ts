@@ -1,0 +1,84 @@
+/** Decides whether a read that may lack data fails. The client, the commands and MCP share these rules. */
+import type { HistoryResult, MemberInfo, QueryWarning } from '../contract/index.ts';
+
+const NAMED_MAX = 5;
+
+/** The fields by which the member marks an answer, or a `NOT_FOUND` error. */
+export interface ReadMarks {
+  readonly maybeStale?: boolean | undefined;
+  /** Partitions, a flag, or the silent replicas of a history. */
+  readonly partial?: true | readonly unknown[] | HistoryResult['partial'];
+  readonly gap?: true | undefined;
+  readonly away?: readonly string[] | undefined;
+  readonly owners?: number | undefined;
+  readonly warnings?: readonly QueryWarning[] | undefined;
+}
+
+/** The options of one call. A bucket's stored settings never accept a gap. */
+export interface GapOptions {
+  readonly allowStale?: boolean | undefined;
+  readonly allowPartial?: boolean | undefined;
+  readonly fallback?: boolean | undefined;
+  readonly sloppy?: boolean | undefined;
+  readonly here?: boolean | undefined;
+  readonly r?: number | string | undefined;
+  readonly w?: number | string | undefined;
+}
+
+export interface ReadGap {
+  /** `stale`: newer writes may exist. `partial`: the answer omits keys, records or versions. */
+  readonly kind: 'stale' | 'partial';
+  /** The ids of the missing devices. Empty if the answer names none. */
+  readonly devices: readonly string[];
+  /** Present if the cause is not an offline device, so that a retry does not help. */
+  readonly reason?: string;
+}
+
+/** Returns the gap that makes the read fail, or `undefined` if the answer is whole or the options accept it. */
+export function refusedGap(marks: ReadMarks, options: GapOptions): ReadGap | undefined {
+  const { partial = [], away = [], warnings = [] } = marks;
+  const history = partial !== true && 'silent' in partial ? partial : undefined;
+  const devices = [...new Set([...away, ...(history?.silent ?? [])])];
+  const warns = (code: QueryWarning['code']): boolean => warnings.some((warning) => warning.code === code);
+  if (options.allowPartial !== true) {
+    const reason = warnings.find((warning) => warning.omits)?.message;
+    if (reason !== undefined) return { kind: 'partial', devices, reason };
+    if (history?.cut === true) return { kind: 'partial', devices, reason: 'The history is too long for one answer.' };
+    if (partial === true || ('length' in partial && partial.length > 0) || warns('UNREADABLE'))
+      return { kind: 'partial', devices };
+  }
+  const isStale = marks.maybeStale === true || marks.gap === true || devices.length > 0 || warns('MAYBE_STALE');
+  return isStale && !acceptsStale(options, marks.owners) ? { kind: 'stale', devices } : undefined;
+}
+
+/** @param owners The number of the key's owners. Without it, only a quorum of one counts as less than a majority. */
+function acceptsStale({ allowStale, allowPartial, fallback, sloppy, here, r, w }: GapOptions, owners = 0): boolean {
+  const isMinority = (quorum: GapOptions['r']): boolean =>
+    quorum === 'one' || quorum === 'any' || Number(quorum) <= Math.max(1, owners / 2);
+  return allowStale ?? ([allowPartial, fallback, sloppy, here].includes(true) || [r, w].some(isMinority));
+}
+
+/**
+ * Returns the error message for a gap.
+ * @param members The team, or an empty list if the caller may not read it. Devices are then shown by id.
+ * @param option The option that accepts the gap, as the caller's interface spells it.
+ */
+export function describeGap(
+  { kind, devices, reason }: ReadGap,
+  members: readonly Pick<MemberInfo, 'memberId' | 'name' | 'status' | 'liveness' | 'self'>[],
+  option: string,
+): string {
+  if (reason !== undefined) return `The result is incomplete. ${reason} Use ${option} to accept it.`;
+  const offline = members.filter(({ status, liveness }) => liveness !== 'alive' && !hasDeparted(status));
+  const ids = devices.length > 0 ? devices : offline.map(({ memberId }) => memberId);
+  const names = ids.slice(0, NAMED_MAX).map((id) => members.find(({ memberId }) => memberId === id)?.name ?? id);
+  const more = ids.length > NAMED_MAX ? ` and ${ids.length - NAMED_MAX} more` : '';
+  const cause = members.some(({ self, status }) => self && hasDeparted(status))
+    ? 'this device is no longer in the team. Use another member'
+    : `${ids.length > 0 ? `couldn't reach ${names.join(', ')}${more}` : 'too few devices responded'}. Try again later`;
+  return `The result may be ${kind === 'stale' ? 'out of date' : 'incomplete'}: ${cause}, or use ${option} to accept it.`;
+}
+
+function hasDeparted(status: MemberInfo['status']): boolean {
+  return status === 'removed' || status === 'left';
+}
