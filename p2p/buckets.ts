@@ -8,11 +8,14 @@ export const DEFAULT_SETTINGS: BucketSettings = {
   n: 3,
   r: 'quorum',
   w: 'quorum',
-  sloppy: true,
+  sloppy: false,
   resolution: 'siblings',
   historyVersions: 10,
   historyDays: 30,
 };
+
+/** The product's own buckets are sloppy, so that its features work with whichever devices are online. */
+export const INTERNAL_SETTINGS: BucketSettings = { ...DEFAULT_SETTINGS, sloppy: true };
 
 /** The prefix of the product's own buckets, in this and every later release. */
 export const INTERNAL_PREFIX = '.ringleaf-';

@@ -11,7 +11,7 @@ import { ByteReader, MalformedError } from '../bytes/byte-reader.ts';
 import { ByteWriter } from '../bytes/byte-writer.ts';
 import { utf8Encode } from '../bytes/utf8.ts';
 import type { BucketName, BucketSettings, MemberId } from '../types.ts';
-import { DEFAULT_SETTINGS, LEGACY_MAJORITY_BUCKETS } from '../buckets.ts';
+import { DEFAULT_SETTINGS, INTERNAL_SETTINGS, isInternalBucket, LEGACY_MAJORITY_BUCKETS } from '../buckets.ts';
 
 /** Limits of the history settings. The version limit also bounds the storage per key. */
 export const HISTORY_VERSIONS_MAX = 100;
@@ -38,16 +38,18 @@ const KNOWN_FIELDS: ReadonlySet<string> = new Set(Object.keys(fieldsOf({ ...DEFA
 export class BucketRegistry {
   /** Incremented on every change, for invalidating derived data. */
   revision = 0;
+  /** The members that last ran 0.10, for which a bucket without settings is sloppy. `release-gate.ts` keeps the set. */
+  readonly sloppyByDefault = new Set<MemberId>();
   readonly #records = new Map<BucketName, BucketRecord>();
 
   get size(): number {
     return this.#records.size;
   }
 
-  /** Returns the object `DEFAULT_SETTINGS` itself if, and only if, the bucket has no settings. */
+  /** Returns the object `DEFAULT_SETTINGS` or `INTERNAL_SETTINGS` itself if, and only if, the bucket has no settings. */
   settings(bucket: BucketName): BucketSettings {
     const record = this.#records.get(bucket);
-    if (record === undefined) return DEFAULT_SETTINGS;
+    if (record === undefined) return isInternalBucket(bucket) ? INTERNAL_SETTINGS : DEFAULT_SETTINGS;
     return hasMajorityByDefault(record) ? { ...record.settings, w: 2 } : record.settings;
   }
 

@@ -23,6 +23,8 @@ import type { TeamState } from './team-state.ts';
 
 /** Prefix of the meta rows that remember each refused member's release. */
 const REFUSED_RELEASE_ROW = 'self/refused-release/';
+/** Prefix of the meta rows that remember the members with release 0.10. */
+const OLDER_RELEASE_ROW = 'self/older-release/';
 const ROW_VERSION = 1;
 const RELEASE = /^(\d+)\.(\d+)\./;
 const OLDEST_MINOR = 10;
@@ -46,6 +48,11 @@ export interface GateEvents {
   readonly deliver: (from: MemberId, message: Message) => void;
 }
 
+interface MemberRelease {
+  readonly member: MemberId;
+  readonly release: string;
+}
+
 interface Hold {
   address: string;
   heardMs: number;
@@ -63,18 +70,25 @@ export class ReleaseGate {
   readonly #holds = new Map<MemberId, Hold>();
   /** The release that each refused member last reported. */
   readonly #refused = new Map<MemberId, string>();
+  /** The admitted members whose last hello had version 1, also while they are off. They run 0.10. */
+  readonly #older: Set<MemberId>;
 
   constructor(kernel: Kernel, team: TeamState, on: GateEvents) {
     this.#kernel = kernel;
     this.#team = team;
     this.#on = on;
+    this.#older = team.buckets.sloppyByDefault;
     this.#persister = new RecordPersister(kernel, () => false);
   }
 
   /** Call once the roster is loaded. */
   start(remembered: readonly { readonly name: string; readonly bytes: Uint8Array }[]): void {
-    const rows = remembered.filter(({ name }) => name.startsWith(REFUSED_RELEASE_ROW)).map(({ bytes }) => bytes);
-    for (const { member, release } of decodeEach(this.#kernel, this.#team.self, rows, decodeRefusal)) {
+    const releasesIn = (prefix: string): readonly MemberRelease[] => {
+      const rows = remembered.filter(({ name }) => name.startsWith(prefix)).map(({ bytes }) => bytes);
+      return decodeEach(this.#kernel, this.#team.self, rows, decodeRelease);
+    };
+    for (const { member } of releasesIn(OLDER_RELEASE_ROW)) this.#older.add(member);
+    for (const { member, release } of releasesIn(REFUSED_RELEASE_ROW)) {
       this.#refused.set(member, release);
       this.#team.detector.exclude(member);
     }
@@ -97,7 +111,10 @@ export class ReleaseGate {
 
   /** Handles a peer's first connection. */
   opened(member: MemberId, address: string, mayBeTooOld: boolean): void {
-    if (!mayBeTooOld) return this.#admit(member, address);
+    if (!mayBeTooOld) {
+      this.#forgetOlder(member);
+      return this.#admit(member, address);
+    }
     const hold: Hold = { address, heardMs: this.#kernel.now.nowMs, bytes: 0, frames: [] };
     this.#holds.set(member, hold);
     this.#team.detector.exclude(member);
@@ -128,6 +145,7 @@ export class ReleaseGate {
   /** Call when the roster has changed. */
   forgetDeparted(): void {
     for (const member of this.#refused.keys()) if (!this.#team.roster.isMember(member)) this.#forget(member);
+    for (const member of this.#older) if (!this.#team.roster.isMember(member)) this.#forgetOlder(member);
   }
 
   /** The beat goes first on the lane, so a store that only waits for gossip answers the first question. */
@@ -154,6 +172,8 @@ export class ReleaseGate {
     if (!RELEASE.test(release)) return;
     this.#holds.delete(member);
     if (isReleaseTooOld(release)) return this.#refuse(member, release);
+    if (!this.#older.has(member)) this.#persister.keep(OLDER_RELEASE_ROW + member, encodeRelease({ member, release }));
+    this.#older.add(member);
     this.#admit(member, address);
     const { now, config } = this.#kernel;
     if (now.nowMs - (firstHeldMs ?? now.nowMs) > config.probeTimeoutMs) this.#team.detector.markLate(member);
@@ -170,9 +190,12 @@ export class ReleaseGate {
     this.#kernel.emit({ kind: 'drop', member, untilRestart: true });
     if (this.#refused.get(member) === release) return;
     this.#refused.set(member, release);
-    const row = new ByteWriter().u8(ROW_VERSION).text(member).text(release).finish();
-    this.#persister.keep(REFUSED_RELEASE_ROW + member, row);
+    this.#persister.keep(REFUSED_RELEASE_ROW + member, encodeRelease({ member, release }));
     this.#kernel.notify(() => ({ kind: 'members' }));
+  }
+
+  #forgetOlder(member: MemberId): void {
+    if (this.#older.delete(member)) this.#persister.keep(OLDER_RELEASE_ROW + member, undefined);
   }
 
   #forget(member: MemberId): void {
@@ -183,10 +206,14 @@ export class ReleaseGate {
   }
 }
 
+function encodeRelease({ member, release }: MemberRelease): Uint8Array {
+  return new ByteWriter().u8(ROW_VERSION).text(member).text(release).finish();
+}
+
 /** @throws MalformedError */
-function decodeRefusal(bytes: Uint8Array): { readonly member: MemberId; readonly release: string } {
+function decodeRelease(bytes: Uint8Array): MemberRelease {
   const reader = new ByteReader(bytes);
-  if (reader.u8() !== ROW_VERSION) throw new MalformedError('unsupported version of a refused release');
+  if (reader.u8() !== ROW_VERSION) throw new MalformedError('unsupported version of a member’s release');
   const [member, release] = [reader.text(MEMBER_BYTES_MAX), reader.text(RELEASE_BYTES)];
   reader.end();
   return { member, release };

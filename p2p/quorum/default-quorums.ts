@@ -1,4 +1,4 @@
-/** Predicts from liveness whether requests with the default settings meet their quorums. It sends no message. */
+/** Predicts from liveness whether requests with three copies can meet sloppy majority quorums. It sends no message. */
 import { DEFAULT_SETTINGS } from '../buckets.ts';
 import type { TeamState } from '../membership/team-state.ts';
 import { quorumSize } from './quorum-size.ts';
@@ -6,11 +6,11 @@ import { chooseTargets } from './targets.ts';
 
 /** Fallbacks count, but each partition also needs a primary, because a fallback lacks the earlier writes. */
 export function meetsDefaultQuorums(team: TeamState): boolean {
-  const { n, r, w, sloppy } = DEFAULT_SETTINGS;
+  const { n, r, w } = DEFAULT_SETTINGS;
   const alive = new Set([team.self, ...team.alivePeers()]);
   for (let partition = 0; partition < team.partitions; partition += 1) {
     const list = team.placement.preferenceList(partition, n);
-    const targets = chooseTargets(list, (member) => (alive.has(member) ? 'alive' : 'down'), sloppy);
+    const targets = chooseTargets(list, (member) => (alive.has(member) ? 'alive' : 'down'), true);
     const machines = new Set(targets.map(({ member }) => team.machineOf(member)));
     const needed = Math.max(quorumSize(r, list.primaries.length), quorumSize(w, list.primaries.length));
     if (machines.size < needed || !targets.some(({ role }) => role === 'primary')) return false;

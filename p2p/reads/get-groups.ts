@@ -71,13 +71,15 @@ export class GetGroups {
   #sort(gets: readonly GroupedGet[]): readonly Sorted[] {
     const all: Sorted[] = [];
     for (const get of gets) {
-      const { ref, r, bytesMax } = get.request;
+      const { ref, r, expectsSloppyWrites, bytesMax } = get.request;
       const isBounded = bytesMax !== undefined;
       let sorted = all.findLast((known) => known.bucket === ref.bucket && known.isBounded === isBounded);
       if (sorted === undefined) all.push((sorted = { bucket: ref.bucket, isBounded, sets: [], byOwners: new Map() }));
       const owners = ownerSetName(this.#parts.team.preferenceList(ref).primaries);
       const candidates = sorted.byOwners.get(owners) ?? [];
-      const set = candidates.findLast(([{ request }]) => request.r === r);
+      const set = candidates.findLast(
+        ([{ request }]) => request.r === r && request.expectsSloppyWrites === expectsSloppyWrites,
+      );
       if (set !== undefined && set.length < KEYS_IN_GROUP) set.push(get);
       else {
         const newSet: SimilarGets = [get];

@@ -14,7 +14,8 @@
  * Without 1, or on timeout, the get fails with `no-quorum`. `decideWithoutQuorum` has the exceptions for
  * `acceptsStale`. After that, a read-only member may still answer from its own copy (`own-copy.ts`).
  *
- * During a ring change, `decideAcrossRings` may ask further members. That never makes a get fail.
+ * During a ring change, and after sloppy writes, `decideBeyondOwners` may ask further members. That never makes a get
+ * fail.
  */
 import { isOneEnough } from '../quorum/quorum-size.ts';
 import type { Verdict } from '../quorum/tally.ts';
@@ -30,7 +31,7 @@ export type ReadDecision =
   | 'check-local'
   /** Look for stray copies on the members that have not replied. */
   | 'search-others'
-  /** Ask the remaining owners, because the ring is changing. */
+  /** Ask the remaining owners, because a quorum of another ring, or a sloppy one, may have a later write. */
   | 'check-rings'
   /** Return the merged replies. */
   | 'found'
@@ -43,18 +44,18 @@ export type ReadDecision =
   | 'no-quorum';
 
 export function decideRead(replies: ReadReplies, progress: ReadProgress, terms: ReadTerms): ReadDecision {
-  if (progress.isCheckingRings) return decideAcrossRings(replies, progress);
+  if (progress.isCheckingRings) return decideBeyondOwners(replies, progress);
   const decision = decideInRing(replies, progress, terms);
   // Searched members count as having replied, so their copies belong in the result.
   if (decision === 'found' && replies.searched.length > 0) return 'check-rings';
   const isAnswer = decision === 'found' || decision === 'found-with-strays' || decision === 'not-found';
-  return isAnswer && replies.mayMissOtherRing ? 'check-rings' : decision;
+  return isAnswer && (replies.mayMissOtherRing || progress.mayFindSloppyWrite) ? 'check-rings' : decision;
 }
 
-/** The get has an answer, but a quorum of another ring may have a later write (`quorum/ring-overlap.ts`). */
-function decideAcrossRings(replies: ReadReplies, progress: ReadProgress): ReadDecision {
-  if (replies.mayMissOtherRing && !progress.isTimedOut) {
-    if (progress.awaitsLiveOwner && !progress.isHedged) return 'wait';
+/** The get has an answer, but other members may have a later write (`quorum/ring-overlap.ts`, `quorum/sloppy.ts`). */
+function decideBeyondOwners(replies: ReadReplies, progress: ReadProgress): ReadDecision {
+  if ((replies.mayMissOtherRing || progress.mayFindSloppyWrite) && !progress.isTimedOut) {
+    if (replies.mayMissOtherRing && progress.awaitsLiveOwner && !progress.isHedged) return 'wait';
     if (progress.localCheck !== 'done') return 'check-local';
     if (progress.search !== 'done') return 'search-others';
   }
@@ -72,8 +73,8 @@ function decideInRing(replies: ReadReplies, progress: ReadProgress, terms: ReadT
     return decideWithoutQuorum(replies, progress, terms);
   }
   if (!progress.isHedged && progress.awaitsLiveOwner && !isConclusive(replies)) return 'wait';
-  if (replies.hasValue && terms.policy.isThorough !== true) return 'found';
-  return decideFromAllCopies(replies, progress, terms);
+  if (!replies.hasValue || terms.policy.isThorough === true) return decideFromAllCopies(replies, progress, terms);
+  return progress.mayMissOwnWrite ? 'check-local' : 'found';
 }
 
 /** R replicas have replied, but they hold no value or the read is thorough. Checks wherever else a write may be. */
@@ -101,16 +102,16 @@ function decideWithoutQuorum(replies: ReadReplies, progress: ReadProgress, terms
 }
 
 /**
- * Looks for a copy to return as maybe stale: a peer's reply, or the copy of a standby or of an owner that is still
- * fetching. Returns `undefined` if there is none.
+ * Looks for a copy to return as maybe stale: a peer's reply, or the copy of a standby, of an owner that is still
+ * fetching, or of a fallback that a strict get has not asked. Returns `undefined` if there is none.
  */
 function decideStale(replies: ReadReplies, progress: ReadProgress, terms: ReadTerms): ReadDecision | undefined {
   const { hasStandbys } = progress;
   const mayHaveStrays = hasStandbys || replies.hasRefusal;
   if (!mayHaveStrays && !replies.hasPeerReply) return undefined;
   if (!progress.isTimedOut) {
-    if (hasStandbys && progress.localCheck !== 'done') return 'check-local';
-    if (mayHaveStrays && progress.search !== 'done') return 'search-others';
+    if ((hasStandbys && progress.localCheck !== 'done') || progress.mayMissOwnWrite) return 'check-local';
+    if ((mayHaveStrays || !terms.sloppy) && progress.search !== 'done') return 'search-others';
   }
   const content = replies.contentWithStrays;
   if (content === 'value') return 'found-with-strays';
@@ -197,6 +198,10 @@ export interface ReadProgress {
   readonly allOwnersCaughtUp: boolean;
   /** An owner is long absent, so other members keep copies in its place. */
   readonly hasStandbys: boolean;
+  /** An owner is offline, so this device may hold its own offline write as a fallback, and has yet to look. */
+  readonly mayMissOwnWrite: boolean;
+  /** The members that have not replied may hold a sloppy write, and enough of them are online to rule that out. */
+  readonly mayFindSloppyWrite: boolean;
   /** The ring may have been outdated, and there is time for a second attempt. */
   readonly mayRetry: boolean;
 }

@@ -159,6 +159,7 @@ export class SharedGets {
       needed: decision.needed,
       evidence: decision.evidence,
       offlineOwners: decision.offlineOwners,
+      sloppyHolders: decision.sloppyHolders,
       memo: typeof local === 'object' && object === local.object ? local : undefined,
     });
   }

@@ -21,9 +21,12 @@ export interface StrayCopy {
 export interface StraySearch {
   readonly ref: KeyRef;
   readonly isExcluded: (member: MemberId) => boolean;
+  /** Lifts the limit on the number of members. */
+  readonly asksAll: boolean;
   readonly withinMs: number;
-  /** `replied` includes the members that have no copy. */
-  readonly done: (found: readonly StrayCopy[], replied: readonly MemberId[]) => void;
+  /** Called for each reply, with `undefined` if the member has no copy. */
+  readonly onReply: (member: MemberId, object: KeyObject | undefined) => void;
+  readonly done: () => void;
 }
 
 /** @returns A function that cancels the search without calling `done`. */
@@ -31,11 +34,9 @@ export function findStrayCopies(
   kernel: Kernel,
   team: TeamState,
   fencing: Fencing,
-  { ref, isExcluded, withinMs, done }: StraySearch,
+  { ref, isExcluded, asksAll, withinMs, onReply, done }: StraySearch,
 ): () => void {
-  const waiting = new Set(membersToAsk(team, ref, isExcluded));
-  const found: StrayCopy[] = [];
-  const replied: MemberId[] = [];
+  const waiting = new Set(membersToAsk(team, ref, isExcluded).slice(0, asksAll ? undefined : ASKED_MAX));
   const requestIds: number[] = [];
   const stop = (): void => {
     waiting.clear();
@@ -44,7 +45,7 @@ export function findStrayCopies(
   };
   const finish = (): void => {
     stop();
-    done(found, replied);
+    done();
   };
   const timer = kernel.after(waiting.size === 0 ? 0 : withinMs, finish);
   const query = { kind: 'read', bucket: ref.bucket, key: ref.key, digest: false, asPrimary: false } as const;
@@ -53,9 +54,9 @@ export function findStrayCopies(
       if (!waiting.delete(member)) return;
       // A copy read before tombstone collection may contain a deleted value.
       const isUsable = reply?.kind === 'read-reply' && !reply.refused && !fencing.epoch.isBefore(reply.readEpoch);
-      if (isUsable) replied.push(member);
-      if (isUsable && reply.object !== undefined) found.push({ member, object: decodeObject(reply.object) });
-      if (waiting.size === 0) finish();
+      const isLast = waiting.size === 0;
+      if (isUsable) onReply(member, reply.object && decodeObject(reply.object));
+      if (isLast) finish();
     });
     requestIds.push(id);
   }
@@ -66,7 +67,7 @@ function membersToAsk(team: TeamState, ref: KeyRef, isExcluded: (member: MemberI
   const { n } = team.buckets.settings(ref.bucket);
   const { fallbacks } = team.placement.preferenceList(ref.partition, n);
   const inOrder = new Set([...team.holdersOf(ref.partition, n), ...fallbacks, ...team.peers()]);
-  return [...inOrder]
-    .filter((member) => member !== team.self && !isExcluded(member) && team.liveness(member) === 'alive')
-    .slice(0, ASKED_MAX);
+  return [...inOrder].filter(
+    (member) => member !== team.self && !isExcluded(member) && team.liveness(member) === 'alive',
+  );
 }

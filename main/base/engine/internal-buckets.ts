@@ -1,5 +1,5 @@
 /** Sets up and guards the buckets of `INTERNAL_BUCKETS`. */
-import { type Command, DEFAULT_SETTINGS, type Outcome } from '../../../p2p/index.ts';
+import { type Command, INTERNAL_SETTINGS, type Outcome } from '../../../p2p/index.ts';
 import type { Access } from '../../contract/index.ts';
 import { INTERNAL_BUCKETS, internalBucket, type InternalBucketName } from '../formats/internal-buckets.ts';
 import { expectWithRetry } from './backoff.ts';
@@ -7,7 +7,7 @@ import type { Engine } from './engine.ts';
 
 /** Whether the bucket has settings, whatever they are. Until then, the team has not used its feature. */
 export function isSetUp(engine: Pick<Engine, 'bucketSettings'>, bucket: InternalBucketName): boolean {
-  return engine.bucketSettings(bucket) !== DEFAULT_SETTINGS;
+  return engine.bucketSettings(bucket) !== INTERNAL_SETTINGS;
 }
 
 /** Gives the bucket its first settings. Call this before a write. */

@@ -2,8 +2,8 @@
 import {
   COLUMNS_BUCKET,
   COUNTS_BUCKET,
-  DEFAULT_SETTINGS,
   IDS_BUCKET,
+  INTERNAL_SETTINGS,
   MOVES_BUCKET,
   PARTS_BUCKET,
   TRASH_BUCKET,
@@ -32,7 +32,7 @@ export const TEAM_BUCKET = '.ringleaf-team';
 export const TITLES_BUCKET = '.ringleaf-titles';
 
 /** Every device has the bucket, so that its feature works offline. */
-const EVERYWHERE: BucketSettings = { ...DEFAULT_SETTINGS, n: 'all', w: 2 };
+const EVERYWHERE: BucketSettings = { ...INTERNAL_SETTINGS, n: 'all', w: 2 };
 const LOCAL_READS: BucketSettings = { ...EVERYWHERE, r: 1, historyVersions: 0 };
 /** With `merging: 'people'`, members leave siblings alone instead of merging them as text. */
 const REGISTERS: BucketSettings = { ...EVERYWHERE, merging: 'people' };
@@ -100,7 +100,7 @@ export const INTERNAL_BUCKETS = {
   // A backup has the parts of each file before that file.
   [PARTS_BUCKET]: {
     holds: 'the parts of files',
-    settings: { ...DEFAULT_SETTINGS, resolution: 'lww', historyVersions: 0 },
+    settings: { ...INTERNAL_SETTINGS, resolution: 'lww', historyVersions: 0 },
     needs: null,
     teamBackup: 'any',
     inBucketBackup: true,
