@@ -8,6 +8,8 @@ import type { Clock } from '../../main/base/runtime/clock.ts';
 import { partsWith } from '../../main/server/member/parts.ts';
 import { DEFAULT_CONFIG } from '../../p2p/index.ts';
 import { EXPIRY_BUCKET } from '../../main/base/formats/internal-buckets.ts';
+import { pathKey } from '../../main/base/formats/registers.ts';
+import { RULES } from '../../main/data/expiry/rules.ts';
 import { TIMEOUT } from '../patience.ts';
 import { type Device, formTeam, type VirtualTeam } from './virtual-team.ts';
 
@@ -429,8 +431,8 @@ test('the activity tells an expiry from a deletion, also after a restart', TIMEO
 test('a rule that finds no times is accepted with a warning', TIMEOUT, async (t) => {
   const { ada } = await form(t, ['ada']);
   await ada.call('setColumns', { bucket, columns: [{ field, label: 'Valid until', kind: 'date' }] });
-  await write(ada, 'a', { until: FUTURE, ms: Date.parse(PAST), local: '01.06.2025', unset: 0 });
-  const codes = { 'Valid until': 'LABEL', ms: 'MILLISECONDS', local: 'NO_TIME', untill: 'NO_FIELD' };
+  await write(ada, 'a', { until: FUTURE, local: '01.06.2025', unset: 0 });
+  const codes = { local: 'NO_TIME', untill: 'NO_FIELD' };
   for (const [name, code] of Object.entries({ ...codes, until: undefined, unset: undefined }))
     for (const { warnings } of [
       await ada.call('setExpiry', { bucket, field: name, dryRun: true }),
@@ -440,9 +442,56 @@ test('a rule that finds no times is accepted with a warning', TIMEOUT, async (t)
     ])
       assert.equal(warnings?.map((one) => one.code).join(), code, name);
   assert.deepEqual(await keysOn(ada), ['a']);
-  await ada.call('setExpiry', { bucket, field: 'Valid until' });
-  await write(ada, 'b', { 'Valid until': FUTURE });
+});
+
+test('a rule on a label is refused, unless records have such a field', TIMEOUT, async (t) => {
+  const { ada } = await form(t, ['ada']);
+  const rule = { bucket, field: 'Valid until' };
+  await ada.call('setColumns', { bucket, columns: [{ field, label: rule.field, kind: 'date' }] });
+  for (const dryRun of [true, false])
+    await assert.rejects(ada.call('setExpiry', { ...rule, dryRun }), { code: 'BAD_REQUEST', message: /"until"/ });
+  assert.deepEqual(await ada.call('expiry', { bucket }), { bucket });
+  await write(ada, 'b', { [rule.field]: FUTURE });
+  await ada.call('setExpiry', rule);
   assert.equal((await ada.call('localExpiry', { bucket })).warnings, undefined);
+  await write(ada, 'b', { until: PAST });
+  assert.partialDeepStrictEqual(await run(ada), { deleted: 0, warnings: [{ code: 'LABEL' }] });
+});
+
+test('a time in milliseconds expires once, when it has passed', TIMEOUT, async (t) => {
+  const { team, ada } = await form(t, ['ada']);
+  await write(ada, 'past', { until: Date.parse(PAST) });
+  await write(ada, 'soon', { until: team.clock.wallMs() + 3 * MINUTE_MS });
+  await write(ada, 'never', { until: Number.MAX_SAFE_INTEGER });
+  assert.equal((await ada.call('setExpiry', { bucket, field })).warnings, undefined);
+  await team.until(async () => assert.deepEqual(await keysOn(ada), ['never', 'soon']));
+  await ada.call('undelete', { bucket, key: 'past' });
+  await team.pass(5 * MINUTE_MS);
+  assert.deepEqual(await keysOn(ada), ['never', 'past']);
+});
+
+test('a rule of release 0.10 reads only seconds, until it is removed', TIMEOUT, async (t) => {
+  const { team, ada } = await form(t, ['ada']);
+  const { engine, team: teamId } = ada.member.backend.activeSession.expiry;
+  await ada.call('setExpiry', { bucket, field });
+  // That release keeps the registers that it does not know.
+  const path = ['rule'];
+  await team.run(
+    RULES.update(engine, bucket, (registers, stampAfter) => {
+      const stamp = stampAfter(registers.get(pathKey(path))?.stamp);
+      return new Map(registers).set(pathKey(path), { path, stamp, value: { field, team: teamId } });
+    }),
+  );
+  await write(ada, 'ms', { until: Date.parse(PAST) });
+  await write(ada, 's', { until: Date.parse(PAST) / 1_000 });
+  await team.pass(2 * MINUTE_MS);
+  assert.deepEqual(await keysOn(ada), ['ms']);
+  // A program may set its rule at each start.
+  await ada.call('setExpiry', { bucket, field, siblings: true });
+  assert.partialDeepStrictEqual(await run(ada), { deleted: 0, warnings: [{ code: 'MILLISECONDS' }] });
+  await ada.call('removeExpiry', { bucket });
+  await ada.call('setExpiry', { bucket, field });
+  await team.until(async () => assert.deepEqual(await keysOn(ada), []));
 });
 
 // @tier ci, portable

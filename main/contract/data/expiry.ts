@@ -8,7 +8,7 @@ export interface ExpiryCalls {
   localExpiry: (params: { readonly bucket: string }) => Expiry;
   /**
    * Sets the rule: either `field` or `afterS`. With `dryRun`, nothing is stored, and `preview` counts the keys. Fails in
-   * a last-writer-wins bucket.
+   * a last-writer-wins bucket, and if `field` is only a column's label.
    */
   setExpiry: (params: ExpiryRule & { readonly bucket: string; readonly dryRun?: boolean }) => ChangedExpiry;
   /** Removes the rule. Keys that have expired stay in the Trash. */
@@ -23,7 +23,7 @@ export interface ExpiryCalls {
 }
 
 export interface ExpiryRule {
-  /** The field of a JSON record that holds its time of expiry: ISO 8601, or Unix time in seconds. */
+  /** The field of a JSON record that holds its time of expiry: ISO 8601, or Unix time in seconds or milliseconds. */
   readonly field?: string;
   /** The seconds for which a key must stay unchanged. */
   readonly afterS?: number;

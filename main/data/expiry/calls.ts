@@ -1,13 +1,13 @@
 /** The calls that read, change and run a bucket's rule of expiry. */
 import * as v from 'valibot';
 import { ApiError } from '../../contract/api-error.ts';
-import type { ExpiryRule } from '../../contract/index.ts';
+import type { Expiry, ExpiryRule } from '../../contract/index.ts';
 import { defineCalls } from '../../base/engine/call.ts';
 import { optionalFlag, optional, userBucket as bucket } from '../../base/formats/schemas.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { readSchema } from '../columns/schemas.ts';
 import { scanTeam } from './passes.ts';
-import { afterS, field, readRule, type Rule, writeRule } from './rules.ts';
+import { afterS, field, mayHaveRules, readRule, type Rule, writeRule } from './rules.ts';
 import type { ExpiryPorts } from './scan.ts';
 import { describeExpiryRule, describeLocal, describeSampled } from './warnings.ts';
 
@@ -56,10 +56,11 @@ export const EXPIRY_CALLS = defineCalls<ExpiryHost>()({
         throw new ApiError('BAD_REQUEST', t.phrase('expiryWithLww'));
       if (dryRun) {
         const { counts, findings } = await scanTeam(expiry, name, rule, { dryRun });
-        return { ...(await describeExpiryRule(expiry, name, rule, findings)), dryRun, preview: counts };
+        return { ...refuseLabel(await describeExpiryRule(expiry, name, rule, findings)), dryRun, preview: counts };
       }
+      const described = refuseLabel(await describeSampled(expiry, name, rule));
       await writeRule(expiry.engine, name, rule);
-      return { ...(await describeSampled(expiry, name, rule)), dryRun };
+      return { ...described, dryRun };
     },
   },
   removeExpiry: {
@@ -92,12 +93,22 @@ export const EXPIRY_CALLS = defineCalls<ExpiryHost>()({
   },
 });
 
+/** @throws ApiError `BAD_REQUEST` if the rule names a column's label, and so would never delete a record. */
+function refuseLabel(rule: Expiry): Expiry {
+  const found = rule.warnings?.find(({ code }) => code === 'LABEL');
+  if (found !== undefined) throw new ApiError('BAD_REQUEST', found.message);
+  return rule;
+}
+
 async function toRule({ engine, team }: ExpiryPorts, name: string, given: ExpiryRule): Promise<Rule> {
   const common = { team, ...(given.siblings === true && { siblings: given.siblings }) };
   if (given.field !== undefined && given.afterS === undefined) {
     const { columns } = await readSchema(engine, name, QUORUM);
     const isDate = columns.some((column) => column.field === given.field && column.kind === 'date');
-    return { field: given.field, ...common, ...(isDate && { isDate }) };
+    // A program may set its rule at each start, which must not make that rule delete more.
+    const old = mayHaveRules(engine) ? await readRule(engine, name, QUORUM) : null;
+    const secondsOnly = old?.secondsOnly === true && old.team === team && 'field' in old && old.field === given.field;
+    return { field: given.field, ...common, ...(isDate && { isDate }), ...(secondsOnly && { secondsOnly }) };
   }
   if (given.afterS !== undefined && given.field === undefined) return { afterS: given.afterS, ...common };
   throw new ApiError('BAD_REQUEST', 'An expiry rule needs either "field" or "afterS".');

@@ -26,7 +26,7 @@ async function markIfPassed(engine: Engine, put: Extract<Command, { readonly kin
 /** The time in the field that the bucket's rule names, if there is one. */
 export async function timeUnderRule(engine: Engine, bucket: string, content: Content): Promise<number | undefined> {
   const rule = await unlessRefused(readRule(engine, bucket));
-  return rule && 'field' in rule ? timeIn(content, rule.field) : undefined;
+  return rule && 'field' in rule ? timeIn(content, rule) : undefined;
 }
 
 /** The key's last values, newest first, if `siblings` show that only a rule has deleted it. */

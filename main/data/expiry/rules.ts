@@ -1,8 +1,8 @@
 /**
  * The rules of expiry, in the bucket `.ringleaf-expiry`, whose keys are bucket names. The register `rule` is `null`
  * once the rule has been removed. The register `dateField` names its field if that was a date column when the rule
- * was set. The register `siblings` repeats the rule if that also deletes keys with siblings. Both stand apart because
- * 0.10 ignores a rule with a further property.
+ * was set. The register `siblings` repeats the rule if that also deletes keys with siblings, and `units` does if it also
+ * reads times in units below a second. They stand apart because 0.10 ignores a rule with a further property.
  */
 import { isDeepStrictEqual } from 'node:util';
 import * as v from 'valibot';
@@ -26,6 +26,7 @@ const AFTER_S_MAX = 100 * 365 * 86_400;
 const PATH = ['rule'];
 const DATE_PATH = ['dateField'];
 const SIBLINGS_PATH = ['siblings'];
+const UNITS_PATH = ['units'];
 
 export const field = v.pipe(text(FIELD_CHARS_MAX), v.nonEmpty('the name of a field'));
 export const afterS = v.pipe(
@@ -35,7 +36,13 @@ export const afterS = v.pipe(
 /** Strict, so that a rule that a later release has narrowed deletes nothing here. `team` is the team that set it. */
 const stored = v.union([v.strictObject({ field, team: v.string() }), v.strictObject({ afterS, team: v.string() })]);
 
-export type Rule = v.InferOutput<typeof stored> & { readonly isDate?: true; readonly siblings?: true };
+export type Rule = v.InferOutput<typeof stored> & {
+  readonly isDate?: true;
+  readonly siblings?: true;
+  /** Release 0.10 or an earlier one set the rule, so a time in milliseconds never expires. */
+  readonly secondsOnly?: true;
+};
+export type FieldRule = Extract<Rule, { readonly field: string }>;
 
 /** A team that has never had a rule has not set up the bucket. */
 export function mayHaveRules(engine: Pick<Engine, 'bucketSettings'>): boolean {
@@ -54,7 +61,8 @@ export async function readRule(engine: KeyEngine, bucket: string, access: Access
   };
   const isDate = 'field' in rule && hasOption(DATE_PATH, rule.field);
   const siblings = hasOption(SIBLINGS_PATH, rule);
-  return { ...rule, ...(isDate && { isDate }), ...(siblings && { siblings }) };
+  const secondsOnly = 'field' in rule && !hasOption(UNITS_PATH, rule);
+  return { ...rule, ...(isDate && { isDate }), ...(siblings && { siblings }), ...(secondsOnly && { secondsOnly }) };
 }
 
 /** @throws ApiError `NEEDS_UPDATE` for a later release's format. */
@@ -67,6 +75,8 @@ export async function writeRule(engine: KeyEngine, bucket: string, rule: Rule | 
       .set(pathKey(PATH), { path: PATH, stamp, value })
       .set(pathKey(DATE_PATH), { path: DATE_PATH, stamp, value: dateField });
     if (rule?.siblings === true) changed.set(pathKey(SIBLINGS_PATH), { path: SIBLINGS_PATH, stamp, value });
+    if (rule !== null && 'field' in rule && rule.secondsOnly !== true)
+      changed.set(pathKey(UNITS_PATH), { path: UNITS_PATH, stamp, value });
     return changed;
   };
   await RULES.update(engine, bucket, change, { withQuorum: true });

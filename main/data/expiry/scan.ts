@@ -27,7 +27,7 @@ import { isDeparture } from '../moves/moving/writes.ts';
 import { movePortsOf } from '../moves/ports.ts';
 import { confirmedTime, type Interval } from './confirmed-time.ts';
 import { type Flaw, flawIn, FLAWS, latestExpiryMs } from './field-time.ts';
-import { readRule, type Rule } from './rules.ts';
+import { type FieldRule, readRule, type Rule } from './rules.ts';
 
 export interface ExpiryPorts {
   readonly engine: Engine;
@@ -44,7 +44,7 @@ export interface ScanOptions {
   readonly turnMs?: number;
 }
 
-/** `of` identifies the version and the rule's field. `ms` is the first sighting or the field's time, if there is one. */
+/** `of` identifies the version, and the rule's field and units. `ms` is the first sighting or the field's time, if there is one. */
 const schema = v.object({
   of: v.string(),
   ms: v.nullable(v.number()),
@@ -209,15 +209,16 @@ export class Scan {
 
   /** Returns the rows that have a time, and saves the new notes. */
   async #note(rows: readonly IndexEntry[], now: Interval): Promise<Timed[]> {
-    const field = 'field' in this.#rule ? this.#rule.field : undefined;
+    const rule = 'field' in this.#rule ? this.#rule : undefined;
+    // The separator outdates the notes of release 0.4, which lack `flaw`.
+    const reading = rule && `${rule.field}\0${rule.secondsOnly === true ? '' : 'units'}`;
     const found = await Promise.all(
       rows.map(async (row) => {
-        // The suffix outdates the notes of release 0.4, which lack `flaw`.
-        const [id, of] = [hashOfParts(row.key), hashOfParts(row.hash, field && `${field}\0`)];
+        const [id, of] = [hashOfParts(row.key), hashOfParts(row.hash, reading)];
         const saved = savedValueOrUndefined(this.unlisted.get(id) ?? { problem: 'missing' });
         this.unlisted.delete(id);
         if (saved?.of === of) return [{ row, id, note: saved, isNew: false }];
-        const read = await this.#inspect(row, field, now);
+        const read = await this.#inspect(row, rule, now);
         return read === undefined ? [] : [{ row, id, note: { of, ...read }, isNew: true }];
       }),
     );
@@ -230,9 +231,9 @@ export class Scan {
   }
 
   /** Returns `undefined` if the listed versions cannot be read, or are in conflict with a move. */
-  async #inspect(row: IndexEntry, field: string | undefined, now: Interval): Promise<Omit<Note, 'of'> | undefined> {
-    if (field === undefined && row.siblings === 1) return { ms: now.latestMs };
-    if (field !== undefined && !isJsonType(row.contentType)) return { ms: null, flaw: 'missing' };
+  async #inspect(row: IndexEntry, rule: FieldRule | undefined, now: Interval): Promise<Omit<Note, 'of'> | undefined> {
+    if (rule === undefined && row.siblings === 1) return { ms: now.latestMs };
+    if (rule !== undefined && !isJsonType(row.contentType)) return { ms: null, flaw: 'missing' };
     const found = await this.#reread(row, this.#options.turnMs !== undefined);
     if (found === undefined) return undefined;
     const { versions, values } = found;
@@ -243,10 +244,10 @@ export class Scan {
     }
     const types = [...new Set(values.map(({ contentType }) => contentType))];
     const several = versions.length > 1 && { siblings: { dots: hashOfDots(versions), types } };
-    if (field === undefined) return { ms: now.latestMs, ...several };
-    const flaws = values.map((one) => flawIn(one, field)).filter((one) => one !== 'missing');
+    if (rule === undefined) return { ms: now.latestMs, ...several };
+    const flaws = values.map((one) => flawIn(one, rule)).filter((one) => one !== 'missing');
     const flaw = flaws.length === 0 ? 'missing' : flaws.find((one) => one !== undefined);
-    return { ms: latestExpiryMs(values, field) ?? null, flaw, ...several };
+    return { ms: latestExpiryMs(values, rule) ?? null, flaw, ...several };
   }
 
   #isDue(row: IndexEntry, ms: number, { earliestMs }: Interval): boolean {
@@ -273,7 +274,7 @@ export class Scan {
     // The row of a moved key or of an imported file shows an earlier time than that of its write.
     const isDue =
       'field' in rule
-        ? latestExpiryMs(values, rule.field) === ms
+        ? latestExpiryMs(values, rule) === ms
         : versions.every(({ writtenAt }) => Math.min(ms, writtenAt) <= earliestMs - this.#periodMs);
     if (!isDue) return;
     await this.#access.write({

@@ -57,12 +57,12 @@ function* ruleWarnings(field: string, columns: readonly ColumnSpec[], findings: 
   if (findings.has('milliseconds'))
     yield {
       code: 'MILLISECONDS',
-      message: `Some times in "${field}" are too large for seconds, and never expire. Write seconds, not milliseconds.`,
+      message: `Some times in "${field}" are in milliseconds, which this older rule ignores. To expire them, remove the rule and set it again.`,
     };
   if (findings.has('no-time'))
     yield {
       code: 'NO_TIME',
-      message: `Some values of "${field}" aren’t valid times and never expire. Use ISO 8601, or Unix seconds as a number.`,
+      message: `Some values of "${field}" aren’t valid times and never expire. Use ISO 8601, or Unix time as a number.`,
     };
   if (columns.some((one) => one.field === field) || [...findings].some((one) => one !== 'missing')) return;
   const meant = columnsNamed(field, columns).map((column) => `"${column.field}"`);

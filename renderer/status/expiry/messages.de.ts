@@ -26,7 +26,8 @@ export default {
     leavesDisk: 'Die Dateien werden dann auch aus dem Ordner auf diesem Computer entfernt.',
     isLabel: 'Diese Regel findet ihre Datumsspalte nicht. Wählen Sie die Spalte in den Ordnereinstellungen erneut aus.',
     noField: 'Diese Regel findet kein Datum, weil keine der geprüften Zeilen eine solche Spalte hat.',
-    milliseconds: 'Manche Zeilen geben ihre Zeit in Millisekunden statt Sekunden an. Sie werden nie gelöscht.',
+    milliseconds:
+      'Einige Zeilen werden nicht gelöscht, weil diese ältere Regel Zeiten in Millisekunden ignoriert. Deaktivieren Sie die Regel und aktivieren Sie sie erneut, um die Zeilen einzubeziehen.',
     noTime: 'Einige Zeilen werden nicht gelöscht, weil sie kein gültiges Datum enthalten.',
   },
 } satisfies Translation<typeof t>;

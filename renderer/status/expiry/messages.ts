@@ -23,6 +23,7 @@ export const t = translator('expiryRule', {
   leavesDisk: 'The files are also removed from the folder on this computer.',
   isLabel: 'This rule can’t find its date column. Select the column again in the folder’s settings.',
   noField: 'This rule can’t find any dates. None of the rows checked has this column.',
-  milliseconds: 'Some rows won’t be deleted because their time is in milliseconds instead of seconds.',
+  milliseconds:
+    'Some rows won’t be deleted because this older rule ignores times in milliseconds. Turn it off and on again to include them.',
   noTime: 'Some rows won’t be deleted because they don’t have a valid date.',
 });
