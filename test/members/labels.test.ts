@@ -42,15 +42,37 @@ async function workshop(t: TestContext) {
     (await ada.call('queryRecords', { bucket })).records.map(({ values }) => ({ ...values }));
   const set = (values: object, labels = true) =>
     ada.call('patch', { ...BOLT, fields: fieldsOf(values), add: TAKE_TWO, labels });
-  return { ada, shown, set };
+  return { ada, put, shown, set };
 }
 
-test('a patch stores names and values as given, and warns of labels and misfits', TIMEOUT, async (t) => {
-  const { shown, set } = await workshop(t);
+test('a patch stores names and values as given, and warns of misfits', TIMEOUT, async (t) => {
+  const { ada, shown } = await workshop(t);
   const values = { shop: 'Acme A/S', ok: 'yes', net: 3, other: 1 };
-  assert.deepEqual(codesOf(await set(values, false)), ['MISFIT shop', 'MISFIT ok', 'LABEL In stock']);
-  assert.deepEqual(await shown(), [{ ...values, qty: 10, 'In stock': -2 }]);
-  await assert.rejects(set({}), /"qty", but the record also has a field of this name/);
+  const patched = await ada.call('patch', { ...BOLT, fields: fieldsOf(values), labels: false });
+  assert.deepEqual(codesOf(patched), ['MISFIT shop', 'MISFIT ok']);
+  assert.deepEqual(await shown(), [{ ...values, qty: 10 }]);
+});
+
+test('a patch by a label makes no second field', TIMEOUT, async (t) => {
+  const { ada, shown, set } = await workshop(t);
+  await assert.rejects(set({ ok: true }, false), { code: 'BAD_REQUEST', message: /Use the field "qty".*"labels"/ });
+  const patch = (values: object) => ada.call('patch', { ...BOLT, fields: fieldsOf(values), labels: false });
+  for (const name of ['In stock', 'in STOCK', 'Qty']) await assert.rejects(patch({ [name]: 1 }), /"qty"/);
+  await assert.rejects(patch({ Price: 1 }), /"net" or "gross"/);
+  assert.deepEqual(await shown(), [{ qty: 10 }]);
+});
+
+test('a field that is named like a label can be changed and removed in a record that has it', TIMEOUT, async (t) => {
+  const { ada, put, shown } = await workshop(t);
+  const nut = { bucket: 'parts', key: 'Nut' };
+  await put(nut.bucket, nut.key, { qty: 1, 'In stock': 5 });
+  const take = (labels: boolean) => ada.call('patch', { ...nut, fields: [], add: TAKE_TWO, labels });
+  assert.deepEqual(codesOf(await take(false)), ['LABEL In stock']);
+  await assert.rejects(take(true), /"qty", but the record also has a field of this name/);
+  assert.deepEqual(await shown(), [{ qty: 10 }, { qty: 1, 'In stock': 3 }]);
+  for (const name of [BOLT, nut])
+    await ada.call('patch', { ...name, fields: [{ field: 'In stock', to: null }], labels: false });
+  assert.deepEqual(await shown(), [{ qty: 10 }, { qty: 1 }]);
 });
 
 test('with labels, a patch resolves names, values and titles', TIMEOUT, async (t) => {
@@ -98,7 +120,9 @@ test('a table change reads labels as a patch does', TIMEOUT, async (t) => {
     { qty: 4, shop: ACME },
     { qty: 4, shop: ACME },
   ]);
-  assert.deepEqual(await change({ Checked: true }, false), ['LABEL Checked']);
+  await assert.rejects(change({ Checked: true }, false), /Use the field "ok"/);
+  const records = [{ key: 'Pin', create: '{"Checked":true}' }];
+  await assert.rejects(ada.call('startTableChange', { bucket: 'parts', records, labels: false }), /"ok"/);
 });
 
 test('a reminder and a choice rename take a label, unless two columns have it', TIMEOUT, async (t) => {
@@ -113,9 +137,9 @@ test('a reminder and a choice rename take a label, unless two columns have it', 
   assert.match(JSON.stringify(await rename('Tags')), /"field":"tags"/);
 });
 
-test('the warnings of a patch follow a change of the columns', TIMEOUT, async (t) => {
+test('the checks of a patch follow a change of the columns', TIMEOUT, async (t) => {
   const { ada, set } = await workshop(t);
-  assert.deepEqual(codesOf(await set({}, false)), ['LABEL In stock']);
+  await assert.rejects(set({}, false), /"qty"/);
   await ada.call('setColumns', { bucket: 'parts', columns: [{ field: 'qty', label: 'Left', kind: 'count' }] });
   assert.deepEqual(codesOf(await set({}, false)), []);
 });

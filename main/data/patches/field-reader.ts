@@ -51,8 +51,12 @@ export class FieldReader {
     return this.#warnings.size === 0 ? {} : { warnings: [...this.#warnings.values()].slice(0, WARNINGS_MAX) };
   }
 
-  /** Warns of changes that are stored as given. */
-  check({ fields, add = [] }: FieldChanges): void {
+  /**
+   * Checks changes that are stored as given.
+   * @throws ApiError `BAD_REQUEST` if a change would give the record a second field for a column.
+   */
+  async check(key: string, { fields, add = [] }: FieldChanges): Promise<void> {
+    const stored = this.#storedIn(key);
     for (const { field, to } of [
       ...fields,
       ...add.map((one) => ({ ...one, to: JSON.stringify(Number(one.amount)) })),
@@ -60,19 +64,19 @@ export class FieldReader {
       const named = columnsNamed(field, this.#columns);
       const column = named.find((one) => one.field === field);
       if (column !== undefined) this.#checkValue(column, to);
-      else if (named.length > 0)
-        this.#warn(
-          'LABEL',
-          field,
-          `is taken as a separate field. For the column, use ${fieldList(named)} or the option "labels".`,
-        );
+      if (column !== undefined || named.length === 0) continue;
+      if (to !== null && (await stored(field)) === undefined) throw secondField(field, named);
+      this.#warn(
+        'LABEL',
+        field,
+        `is taken as a separate field. For the column, use ${fieldList(named)} or the option "labels".`,
+      );
     }
   }
 
   /** Returns the changes with fields and stored values. What cannot be resolved stays as given, with a warning. */
   async resolve(key: string, changes: FieldChanges): Promise<Required<FieldChanges>> {
-    let reading: Promise<ReadonlyMap<string, unknown>> | undefined;
-    const stored: Stored = async (field) => (await (reading ??= this.#read(key))).get(field);
+    const stored = this.#storedIn(key);
     const taken = new Set([...changes.fields, ...(changes.add ?? [])].map(({ field }) => field));
     const fields: FieldPatch[] = [];
     for (const change of changes.fields) {
@@ -93,6 +97,11 @@ export class FieldReader {
   refuseAmbiguous(): void {
     const found = [...this.#warnings.values()].find(({ code }) => code === 'AMBIGUOUS');
     if (found !== undefined) throw new ApiError('BAD_REQUEST', `${found.message} Nothing was written.`);
+  }
+
+  #storedIn(key: string): Stored {
+    let reading: Promise<ReadonlyMap<string, unknown>> | undefined;
+    return async (field) => (await (reading ??= this.#read(key))).get(field);
   }
 
   async #read(key: string): Promise<ReadonlyMap<string, unknown>> {
@@ -188,6 +197,15 @@ export class FieldReader {
     const id = `${code} ${field}`;
     if (!this.#warnings.has(id)) this.#warnings.set(id, { code, field, message: `"${field}" ${predicate}` });
   }
+}
+
+function secondField(name: string, named: readonly ColumnSpec[]): ApiError {
+  const fields = named.map(({ field }) => `"${field}"`).join(' or ');
+  const option = named.length === 1 ? ', or the option "labels" (--labels)' : '';
+  return new ApiError(
+    'BAD_REQUEST',
+    `"${name}" names a column, but is not its field. Use the field ${fields}${option}. For a separate field, declare a column with that field. Nothing was written.`,
+  );
 }
 
 /** The reason why the column would not read a value as its own. */

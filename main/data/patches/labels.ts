@@ -13,7 +13,7 @@ import { FieldReader } from './field-reader.ts';
 
 export type LabelsHost = ColumnsHost & RowsHost;
 
-/** Without `labels`, the columns only serve warnings, so a failure to read them must not fail the write. */
+/** Without `labels`, a write must not wait for a quorum of the columns, or fail with their read. */
 export async function openReader(
   host: LabelsHost,
   bucket: string,
@@ -27,7 +27,7 @@ export async function openReader(
   return new FieldReader({ engine, rows: host.session.rows, bucket, columns: schema?.columns ?? [], grant });
 }
 
-/** @throws ApiError `BAD_REQUEST` if `labels` is true and something is ambiguous. */
+/** @throws ApiError `BAD_REQUEST` for a label without `labels`, and for anything ambiguous with it. */
 export async function readChanges(
   reader: FieldReader,
   key: string,
@@ -35,7 +35,7 @@ export async function readChanges(
   labels: boolean,
 ): Promise<FieldChanges> {
   if (!labels) {
-    reader.check(changes);
+    await reader.check(key, changes);
     return changes;
   }
   const resolved = await reader.resolve(key, changes);
