@@ -161,36 +161,36 @@ export const TEAM_CALLS = defineCalls<TeamHost>()({
   removalRisk: {
     needs: 'reader',
     params: v.strictObject({ members: memberIds }),
-    handle: (host, { members }) => ({ partitions: engineOf(host).lastOwned(members) }),
+    handle: (host, { members }) => ({ partitions: countAtRisk(host, members) }),
   },
   removeMember: {
     needs: 'admin',
-    params: v.strictObject({ member: memberId }),
+    params: v.strictObject({ member: memberId, force: optionalFlag }),
     http: {
       method: 'POST',
       path: '/v1/members/:member/remove',
       summary: 'Remove a member from the team',
       errors: ['NOT_FOUND'],
     },
-    async handle(host, { member }) {
-      const warning = removalWarning(host, [member]);
+    async handle(host, { member, force }) {
+      const warning = checkRemoval(host, [member], force);
       await execute(engineOf(host), { kind: 'remove-member', member }, 'removed');
       return { ...findMember(host, member), ...warning };
     },
   },
   removeMembers: {
     needs: 'admin',
-    params: v.strictObject(devices),
+    params: v.strictObject({ ...devices, force: optionalFlag }),
     http: {
       method: 'POST',
       path: '/v1/members/remove',
       summary: 'Remove several members and phones',
       errors: ['NOT_FOUND'],
     },
-    async handle(host, selection) {
+    async handle(host, { force, ...selection }) {
       if (selection.members?.includes(host.memberId) === true)
         throw new ApiError('BAD_REQUEST', peopleText.phrase('removesItself'));
-      const warning = removalWarning(host, selection.members ?? []);
+      const warning = checkRemoval(host, selection.members ?? [], force);
       const removed = await changeEach(host, selection, 'removed', (member) =>
         execute(engineOf(host), { kind: 'remove-member', member }, 'removed'),
       );
@@ -385,9 +385,22 @@ export const TEAM_CALLS = defineCalls<TeamHost>()({
   },
 });
 
-/** Call it before the removal, which changes the owners. */
-function removalWarning(host: TeamHost, members: readonly string[]): Pick<RemovedMember, 'warning'> {
-  return engineOf(host).lastOwned(members) === 0 ? {} : { warning: redundancyText.phrase('removedLastOwner').text };
+/** Counts the partitions whose last owners these members are. Repeating a removal risks nothing. */
+function countAtRisk(host: TeamHost, members: readonly string[]): number {
+  const changes = listMembers(host).some(
+    ({ memberId: id, self, status }) => members.includes(id) && !self && status !== 'removed' && status !== 'left',
+  );
+  return changes ? engineOf(host).lastOwned(members) : 0;
+}
+
+/**
+ * Call it before the removal, which changes the owners.
+ * @throws ApiError `BAD_REQUEST` if data could be lost, unless `force` is set.
+ */
+function checkRemoval(host: TeamHost, members: readonly string[], force = false): Pick<RemovedMember, 'warning'> {
+  if (countAtRisk(host, members) === 0) return {};
+  if (!force) throw new ApiError('BAD_REQUEST', redundancyText.phrase('lastOwner', { count: members.length }));
+  return { warning: redundancyText.phrase('removedLastOwner').text };
 }
 
 /** Checks all ids first. This device comes last, because it may lose the right to change the others. */

@@ -15,6 +15,7 @@ import { type Device, formTeam, type VirtualTeam } from './virtual-team.ts';
 
 const HOUR_MS = 3_600_000;
 const DAY_MS = 24 * HOUR_MS;
+const LAST_OWNER = { code: 'BAD_REQUEST', message: /only copies.*--force/ };
 const PARTITIONS = 8;
 const KEYS = Array.from({ length: 24 }, (_, index) => `k${index}`);
 /** Has the default settings. */
@@ -292,7 +293,7 @@ test('a join names the devices that it waits for', TIMEOUT, async (t) => {
   await team.until(async () => assert.equal((await dan.call('status', {})).transfers.waitingFor, undefined));
 });
 
-test('the removal of a last owner is accepted with a warning', TIMEOUT, async (t) => {
+test('the removal of a last owner needs force', TIMEOUT, async (t) => {
   const { team, idOf, holdersOf } = await office(t);
   const owners = await holdersOf(DRAFT);
   for (const owner of owners) await owner.crash();
@@ -306,8 +307,23 @@ test('the removal of a last owner is accepted with a warning', TIMEOUT, async (t
   assert.doesNotMatch(advice, /remove/i);
   // The ring names new owners after each removal, but they have nobody to fetch from.
   for (const member of members) {
-    const { status, warning = '' } = await admin.call('removeMember', { member });
+    await assert.rejects(admin.call('removeMember', { member }), LAST_OWNER);
+    assert.equal((await admin.call('members', {})).find(({ memberId }) => memberId === member)?.status, 'up');
+    const { status, warning = '' } = await admin.call('removeMember', { member, force: true });
     assert.equal(status, 'removed');
     assert.match(warning, /only copies/);
+    assert.equal((await admin.call('removeMember', { member })).status, 'removed');
   }
+});
+
+test('the owners of a partition are not all removed without force, together or one by one', TIMEOUT, async (t) => {
+  const { team, idOf, holdersOf } = await office(t);
+  const owners = await holdersOf(DRAFT);
+  for (const owner of owners) await owner.crash();
+  const [admin, members] = [living(team)[0]!, owners.map(idOf)];
+  await assert.rejects(admin.call('removeMembers', { members }), LAST_OWNER);
+  for (const member of members.slice(1)) await admin.call('removeMember', { member });
+  await assert.rejects(admin.call('removeMembers', { members }), LAST_OWNER);
+  const removed = await admin.call('removeMembers', { members, force: true });
+  assert.ok(removed.every(({ status }) => status === 'removed'));
 });

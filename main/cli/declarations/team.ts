@@ -58,7 +58,10 @@ a device is added, after ten minutes, or on Ctrl-C.`,
         words: '[ACTION] …',
         does: 'List and manage people and their devices',
         options: ['force'],
-        optionHelp: { force: "Don't wait for new readers to sync their teammates' writes" },
+        optionHelp: {
+          force:
+            "Don't wait for new readers to sync their teammates' writes, or remove a device that may have the only copies",
+        },
         actions: {
           'merge FROM TO': 'Make FROM a former name of TO',
           'separate NAME': 'Undo a merge',
@@ -103,6 +106,8 @@ a device is added, after ten minutes, or on Ctrl-C.`,
       defineCommand('remove', {
         words: 'MEMBER',
         does: 'Remove a member from the team',
+        options: ['force'],
+        optionHelp: { force: 'Remove the member even if it may have the only copies of some data' },
         more: "Use this for a device that won't return. MEMBER is its id or name.",
         examples: ['ringleaf remove Laptop'],
         isBulk: true,

@@ -23,7 +23,7 @@ export async function people(call: Invocation): Promise<ExitCode> {
 }
 
 async function remove(call: Invocation, devices: DeviceSelection): Promise<readonly MemberInfo[]> {
-  const removed = await call.api.removeMembers(devices);
+  const removed = await call.api.removeMembers({ ...devices, force: call.has('force') });
   if (removed[0]?.warning !== undefined) call.warn(removed[0].warning);
   return removed;
 }

@@ -352,7 +352,7 @@ export async function leave(call: Invocation): Promise<ExitCode> {
 
 export async function removeCommand(call: Invocation): Promise<ExitCode> {
   const member = await resolveMemberId(call, call.word(0, 'MEMBER (its id or name)'));
-  const removed = await call.api.removeMember({ member });
+  const removed = await call.api.removeMember({ member, force: call.has('force') });
   if (removed.warning !== undefined) call.warn(removed.warning);
   return call.print(removed, ({ name, memberId }) => `removed ${name} ${memberId}\n`);
 }

@@ -13,7 +13,7 @@ export interface PeopleCalls {
     params: DeviceSelection & { readonly access: Access; readonly force?: boolean },
   ) => readonly MemberInfo[];
   /** Like `removeMember` for each member. An unknown member id, or this device's, changes nothing. Idempotent. */
-  removeMembers: (params: DeviceSelection) => readonly RemovedMember[];
+  removeMembers: (params: DeviceSelection & { readonly force?: boolean }) => readonly RemovedMember[];
 }
 
 /** At least one member or phone. */

@@ -22,8 +22,8 @@ export interface TeamCalls {
   /** Hands off this device's data and leaves, waiting at most `timeoutMs`. `force` leaves without the handoff. */
   leave: (params: { readonly force?: boolean; readonly timeoutMs?: number }) => LeaveResult;
   members: (params: Record<string, never>) => readonly MemberInfo[];
-  /** Removes another member permanently. Idempotent. */
-  removeMember: (params: { readonly member: string }) => RemovedMember;
+  /** Removes another member permanently. Idempotent. The last owner of some data is removed only with `force`. */
+  removeMember: (params: { readonly member: string; readonly force?: boolean }) => RemovedMember;
   /** Counts the partitions whose only copies may be on these members, or on long absent ones. */
   removalRisk: (params: { readonly members: readonly string[] }) => { readonly partitions: number };
   ring: (params: Record<string, never>) => RingInfo;

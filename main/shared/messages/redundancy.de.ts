@@ -28,6 +28,10 @@ export default {
       [one] Die Synchronisierung wartet auf { $names }. Starten Sie dort Ringleaf, oder entfernen Sie das Gerät unter „Team“, falls es verloren ist.
      *[other] Die Synchronisierung wartet auf { $names }. Starten Sie dort Ringleaf, oder entfernen Sie verlorene Geräte unter „Team“.
     }`,
+    lastOwner: `{ $count ->
+      [one] Das Gerät wurde nicht entfernt, weil manche Daten vielleicht nur dort liegen. Starten Sie dort Ringleaf und verlassen Sie das Team, oder akzeptieren Sie den Verlust mit der Option „force“ (--force).
+     *[other] Die Geräte wurden nicht entfernt, weil manche Daten vielleicht nur dort liegen. Starten Sie dort Ringleaf und verlassen Sie das Team, oder akzeptieren Sie den Verlust mit der Option „force“ (--force).
+    }`,
     removedLastOwner:
       'Manche Daten liegen vielleicht nur auf einem entfernten Gerät. Bewahren Sie seinen Datenordner auf. Nach einem erneuten Beitritt können Sie die Daten wiederherstellen.',
   },

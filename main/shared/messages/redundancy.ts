@@ -26,6 +26,10 @@ export const t = translator('redundancy', {
     [one] Syncing can’t finish while { $names } is offline. Start Ringleaf on that device, or remove it in Team if it’s lost.
    *[other] Syncing can’t finish while { $names } are offline. Start Ringleaf on those devices, or remove lost ones in Team.
   }`,
+  lastOwner: `{ $count ->
+    [one] This device may have the only copies of some data, so it wasn’t removed. Start Ringleaf on it and leave the team there, or accept the loss with the option “force” (--force).
+   *[other] These devices may have the only copies of some data, so they weren’t removed. Start Ringleaf on them and leave the team there, or accept the loss with the option “force” (--force).
+  }`,
   removedLastOwner:
     'A removed device may have the only copies of some data. Keep its data folder: to recover the data, rejoin with a new invite and restore it.',
 });

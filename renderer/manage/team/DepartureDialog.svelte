@@ -50,7 +50,7 @@
     waiting={isBlocked}
     busy={departure.confirmation.isBusy}
     error={departure.confirmation.error}
-    onConfirm={() => isBlocked || departure.confirmation.run()}
+    onConfirm={() => isBlocked || departure.confirmation.run(effects?.isForced())}
     onClose={() => departure.cancel()}
   >
     {#if departure.asked.kind === 'person'}<AffectedDevices group={departure.asked.group} access="removed" />{/if}

@@ -25,11 +25,11 @@ export class Departure {
   readonly #app: DeparturePorts;
   readonly #announce: Announce;
   asked = $state.raw<Departing | null>(null);
-  readonly confirmation = action(async () => {
+  readonly confirmation = action(async (force: boolean = false) => {
     if (this.asked === null) return;
     if (this.asked.kind === 'leave') await this.#leave();
-    else if (this.asked.kind === 'remove') await this.#remove(this.asked.member);
-    else await this.#removePerson(this.asked.name, this.asked.group);
+    else if (this.asked.kind === 'remove') await this.#remove(this.asked.member, force);
+    else await this.#removePerson(this.asked.name, this.asked.group, force);
     this.asked = null;
     await this.#app.refresh();
   });
@@ -70,16 +70,16 @@ export class Departure {
   }
 
   /** Removes the devices that the dialog showed. A retry passes over those that are gone. */
-  async #removePerson(name: string, group: DeviceGroup): Promise<void> {
-    await this.#app.client.removeMembers(selectionOf(group));
+  async #removePerson(name: string, group: DeviceGroup, force: boolean): Promise<void> {
+    await this.#app.client.removeMembers({ ...selectionOf(group), force });
     const isPending = group.phones.some(
       ({ isLocal, memberId }) => !isLocal && !group.members.some((member) => member.memberId === memberId),
     );
     this.#announce(isPending ? t('personRemovalPending', { name }) : t('personRemoved', { name }));
   }
 
-  async #remove({ memberId, name }: MemberInfo): Promise<void> {
-    await this.#app.client.removeMember({ member: memberId });
+  async #remove({ memberId, name }: MemberInfo, force: boolean): Promise<void> {
+    await this.#app.client.removeMember({ member: memberId, force });
     this.#announce(t('memberRemoved', { name }));
   }
 }

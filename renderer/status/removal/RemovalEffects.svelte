@@ -23,6 +23,11 @@
   export function isAccepted(): boolean {
     return acceptsLoss || risk.value?.partitions === 0;
   }
+
+  /** Whether the user has accepted the risk. Otherwise the member refuses a removal that has become risky meanwhile. */
+  export function isForced(): boolean {
+    return acceptsLoss;
+  }
 </script>
 
 <!-- If the check fails, the user can still accept the risk. -->

@@ -39,7 +39,7 @@
   const removal = action(async () => {
     if (asked === undefined) return;
     const { member, name } = asked;
-    await app.client.removeMember({ member });
+    await app.client.removeMember({ member, force: effects?.isForced() === true });
     notify('success', t('absentRemoved', { name }));
     await app.refreshTeam();
     chosen = null;

@@ -27,8 +27,8 @@ test('a schema that refuses what the contract allows does not compile', () => {
 });
 
 test('schema and contract must have the same keys, at any depth', () => {
-  const extra = v.strictObject({ member, force: optionalFlag });
-  // @ts-expect-error The contract lacks `force`.
+  const extra = v.strictObject({ member, force: optionalFlag, dryRun: optionalFlag });
+  // @ts-expect-error The contract lacks `dryRun`.
   define({ removeMember: { ...call, params: extra } });
   const nested = v.strictObject({ items: v.array(v.strictObject({ from, to: from })) });
   // @ts-expect-error The items lack `folder`.
