@@ -66,7 +66,9 @@ export async function migrateJobs({ files, log }: Scope): Promise<ReadonlySet<st
       await migrateJournal({ files, folder }, kind);
       // The kind's schema still refuses a record that needs the write below.
       checked.add(folder);
-      await file.write({ ...record, layout: JOB_LAYOUT, state: { ...STATE_DEFAULTS.get(kind), ...record.state } });
+      // Every import now makes folders, and an unknown field would appear in its report.
+      const { makesFolders: _, ...state } = record.state;
+      await file.write({ ...record, layout: JOB_LAYOUT, state: { ...STATE_DEFAULTS.get(kind), ...state } });
       checked.delete(folder);
     } catch (error) {
       warn(error);

@@ -8,7 +8,10 @@ import { changeSchema, readSchema, updateSchema } from './schemas.ts';
 import * as valid from './validation.ts';
 
 export interface ColumnsHost extends EngineHost {
-  readonly session: { localSchema(bucket: string): Promise<TableSchema> };
+  readonly session: {
+    localSchema(bucket: string): Promise<TableSchema>;
+    beginTable(bucket: string, schema: TableSchema): Promise<void>;
+  };
 }
 
 const QUORUM = { withQuorum: true };
@@ -24,7 +27,11 @@ export const COLUMN_CALLS = defineCalls<ColumnsHost>()({
     needs: 'editor',
     params: v.strictObject({ bucket, changes: valid.changes }),
     phone: true,
-    handle: (host, params) => changeSchema(engineOf(host), params.bucket, params.changes),
+    async handle(host, params) {
+      const schema = await changeSchema(engineOf(host), params.bucket, params.changes);
+      await host.session.beginTable(params.bucket, schema);
+      return schema;
+    },
   },
   columns: {
     needs: 'reader',
@@ -43,8 +50,9 @@ export const COLUMN_CALLS = defineCalls<ColumnsHost>()({
       errors: ['NEEDS_UPDATE'],
     },
     async handle(host, { bucket: name, ...list }) {
-      const { columns } = await updateSchema(engineOf(host), name, (draft) => draft.replace(list), QUORUM);
-      return { columns };
+      const schema = await updateSchema(engineOf(host), name, (draft) => draft.replace(list), QUORUM);
+      await host.session.beginTable(name, schema);
+      return { columns: schema.columns };
     },
   },
   views: {

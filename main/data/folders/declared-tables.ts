@@ -1,6 +1,5 @@
 /**
- * Tables that a program has declared. Windows list them even without rows. They are derived from the columns, because
- * a marker would use up one of the team's bucket settings, and would be missing from the tables of earlier releases.
+ * Tables in buckets that are no folders, and so have no marker. Windows list them by their columns, even without rows.
  */
 import { COLUMNS_BUCKET } from '../../../p2p/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';

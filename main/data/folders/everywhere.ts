@@ -1,6 +1,6 @@
 /**
- * Folders that are replicated to every device. This applies to all folders created in a window, and to older folders
- * once the team agrees. Buckets created by programs keep their replica count.
+ * Folders that are replicated to every device. This applies to the buckets that a window, an import, a mirror or a
+ * change of columns creates, and to older folders once the team agrees. Other buckets keep their replica count.
  */
 import type { BucketSettings } from '../../../p2p/index.ts';
 import { DEFAULT_SETTINGS, isInternalBucket } from '../../../p2p/index.ts';
@@ -24,7 +24,7 @@ const COUNT_MS = 3_000;
  * Gives a new bucket the settings of a window's folder. A bucket that already has keys or settings is left unchanged.
  */
 export async function beginBucket(engine: KeyEngine, bucket: string): Promise<BucketSettings> {
-  if (await isNewBucket(engine, bucket)) {
+  if (!isInternalBucket(bucket) && (await isNewBucket(engine, bucket))) {
     const settings = { ...DEFAULT_SETTINGS, ...FOLDER_SETTINGS };
     expect(await engine.execute({ kind: 'import-bucket', bucket, settings, dryRun: false }), 'bucket-imported');
   }

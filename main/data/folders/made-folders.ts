@@ -7,8 +7,9 @@ import { BUCKET_BYTES_MAX } from '../../../p2p/bounds.ts';
 import { FOLDER_BUCKETS as MARK } from '../../../p2p/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import type { KeyEngine } from '../../base/engine/steps.ts';
-import { expect } from '../../base/engine/outcomes.ts';
+import { expect, unlessRefused } from '../../base/engine/outcomes.ts';
 import { ApiError } from '../../contract/api-error.ts';
+import type { TableSchema } from '../../contract/index.ts';
 import { beginBucket } from './everywhere.ts';
 
 export const MADE_NAME_BYTES_MAX = BUCKET_BYTES_MAX - MARK.length;
@@ -28,6 +29,15 @@ function markedFolders(engine: Pick<Engine, 'bucketsWithSettings'>, isKept: bool
     .flatMap(({ bucket, settings }) =>
       bucket.startsWith(MARK) && settings.sloppy === isKept ? [bucket.slice(MARK.length)] : [],
     );
+}
+
+/** Call this after a change of columns. It makes a new bucket a folder, which windows list before its first row. */
+export async function beginTable(engine: Engine, bucket: string, { columns }: TableSchema): Promise<void> {
+  // Only a bucket without settings needs the listing that asks every member.
+  if (columns.length === 0 || engine.bucketsWithSettings().some((one) => one.bucket === bucket)) return;
+  if ((await beginBucket(engine, bucket)).merging !== 'auto') return;
+  // The marker is refused for a very long name, and at the limit of buckets with settings.
+  await unlessRefused(keepFolder(engine, bucket, true));
 }
 
 /** @throws ApiError `BAD_REQUEST` if the name is too long for the marker's prefix, or `STORE_READ_ONLY`. */

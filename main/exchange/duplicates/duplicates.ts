@@ -79,7 +79,7 @@ export async function openDuplicates(jobs: Jobs, team: DuplicateTeam): Promise<D
   function begin(source: string, bucket: string, title: string): string {
     const counts = { notes: 0, records: 0, pictures: 0, files: 0, bytes: 0 };
     const found = { total: 0, counts, tables: [], leftOut: [], leftOutCounts: {} };
-    const options = { prefix: '', fallback: true, makesFolders: false, isCopy: true } as const;
+    const options = { prefix: '', fallback: true, isCopy: true } as const;
     const unread = { failures: [], failed: 0 };
     runner.checkRoom();
     const job = runner.create({ ...found, ...NO_IMPORT_TALLY, ...options, source, bucket, title, unread });

@@ -64,8 +64,7 @@ export const IMPORT_CALLS = defineCalls<ImportsHost>()({
   openFileImport: {
     needs: 'editor',
     params: v.strictObject({ ...target, paths: optional(paths) }),
-    handle: (host, params) =>
-      host.session.imports.create({ ...params, fallback: true, makesFolders: true, titles: true }).info,
+    handle: (host, params) => host.session.imports.create({ ...params, fallback: true, titles: true }).info,
   },
   startFileImport: {
     needs: 'editor',

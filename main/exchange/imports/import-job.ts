@@ -59,7 +59,7 @@ export class ImportJob {
 
   get info(): FileImport {
     const { id, status, error } = this.job;
-    const { fallback: _, makesFolders: __, isCopy: ___, keeps: ____, areLinksIncomplete, ...info } = this.job.state;
+    const { fallback: _, isCopy: __, keeps: ___, areLinksIncomplete, ...info } = this.job.state;
     const running = status === 'running' && this.#isRead ? 'importing' : 'reading';
     const state = status === 'running' || status === 'previewing' ? running : status;
     // A discarded preview has written nothing.
@@ -157,7 +157,6 @@ export class ImportJob {
       plan: new Plan(files, this.#planFolder),
       bucket: state.bucket,
       dryRun,
-      makesFolders: state.makesFolders,
       keepsExisting: state.isCopy === true,
       isExport: state.app === 'ringleaf',
       bringBack: state.bringBack === true,

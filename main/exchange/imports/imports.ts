@@ -15,8 +15,6 @@ export interface NewImport extends ImportSource {
   readonly prefix?: string;
   /** Uses the offline fallback. */
   readonly fallback?: boolean;
-  /** Gives new buckets the settings of a folder that was made in a window. */
-  readonly makesFolders?: boolean;
   readonly bringBack?: boolean;
 }
 
@@ -60,10 +58,10 @@ export async function startImports(jobs: Jobs, team: ImportTeam): Promise<Import
     },
   });
   return {
-    create({ bucket, prefix = '', paths, items, codePage, titles, fallback = false, makesFolders = false, bringBack }) {
+    create({ bucket, prefix = '', paths, items, codePage, titles, fallback = false, bringBack }) {
       const counts = { notes: 0, records: 0, pictures: 0, files: 0, bytes: 0 };
       const found = { total: 0, counts, tables: [], leftOut: [], leftOutCounts: {} };
-      const state = { bucket, prefix: asFolder(prefix), ...found, ...NO_IMPORT_TALLY, fallback, makesFolders };
+      const state = { bucket, prefix: asFolder(prefix), ...found, ...NO_IMPORT_TALLY, fallback };
       return importOf(runner.create({ ...state, ...(bringBack && { bringBack }), ...(items && { isCopy: true }) }), {
         paths,
         items,

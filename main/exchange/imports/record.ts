@@ -6,7 +6,6 @@ import { PROGRESS, reported } from '../../base/runtime/job-progress.ts';
 export interface ImportState extends Omit<FileImport, 'id' | 'state' | 'error' | 'linksIncomplete'> {
   readonly areLinksIncomplete?: boolean;
   readonly fallback: boolean;
-  readonly makesFolders: boolean;
   /** A copy from another team of this device. It overwrites nothing, and that team lists it. */
   readonly isCopy?: true;
   /** The keys that the latest undo must leave, because the source of the copy no longer has them. */
@@ -16,7 +15,6 @@ export interface ImportState extends Omit<FileImport, 'id' | 'state' | 'error' |
 export const IMPORT_STATE = reported<ImportState>({
   ...PROGRESS,
   fallback: v.boolean(),
-  makesFolders: v.boolean(),
   isCopy: v.exactOptional(v.literal(true)),
   keeps: v.exactOptional(v.array(v.object({ bucket: v.string(), key: v.string() }))),
   bucket: v.string(),

@@ -57,8 +57,6 @@ interface RunOptions {
   /** The bucket that the user chose. */
   readonly bucket: string;
   readonly dryRun: boolean;
-  /** Gives new buckets the settings of a folder that was made in a window. */
-  readonly makesFolders: boolean;
   /** A key with another value fails with `KEY_EXISTS`. */
   readonly keepsExisting?: boolean;
   /** The files are an export of Ringleaf. */
@@ -434,7 +432,7 @@ class Run {
     const table = this.#postponed.get(bucket);
     this.#postponed.delete(bucket);
     if (table !== undefined) await this.#declare(table);
-    if (!this.#options.makesFolders || this.#begunBuckets.has(bucket)) return;
+    if (this.#begunBuckets.has(bucket)) return;
     await beginBucket(this.#options.team.engine, bucket);
     this.#begunBuckets.add(bucket);
   }

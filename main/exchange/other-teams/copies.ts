@@ -89,7 +89,7 @@ export async function startCopies(jobs: Jobs, ports: CopyPorts): Promise<Copies>
       const selected = { bucket, toBucket, keys, folders };
       const reading = new AbortController();
       const selection = new CopySelection(source, selected, reading.signal);
-      const options = { bucket: toBucket, items: selection.items(), fallback: true, makesFolders: true };
+      const options = { bucket: toBucket, items: selection.items(), fallback: true };
       const imported = target.imports.create(options);
       const counts = { notes: 0, records: 0, pictures: 0, files: 0, bytes: 0 };
       const tally = { ...NO_PROGRESS, counts, written: 0, unchanged: 0, removed: 0, shared: 0, kept: 0 };

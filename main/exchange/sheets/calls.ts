@@ -74,7 +74,6 @@ export const SHEET_CALLS = defineCalls<SheetsHost>()({
         titles: true,
         readsAmounts: true,
         withPhrases: true,
-        makesFolder: true,
         defaults: await autoContext(host, engineOf(host)),
       });
       return session.jobs.use(job.id);

@@ -4,6 +4,7 @@ import { ApiError } from '../../contract/api-error.ts';
 import type { SchemaChange, SheetReport, SheetSource } from '../../contract/index.ts';
 import { savedFile, savedValueOrUndefined } from '../../base/runtime/saved.ts';
 import { changeSchema } from '../../data/columns/schemas.ts';
+import { beginBucket } from '../../data/folders/everywhere.ts';
 import type { RowCache } from '../../data/records/row-cache.ts';
 import { changeColumns } from '../../data/undo/journaling.ts';
 import { type SteppedJob, Steps } from '../../data/undo/steps.ts';
@@ -111,6 +112,7 @@ export async function importSheet(engine: Engine, bytes: Uint8Array, request: Sh
   const { table: withoutBases, exported } = await splitBases(layout.table, engine.teamId);
   const table = withRowIds(withoutBases);
   if (table.columns.length === 0) throw new ApiError('BAD_REQUEST', t.phrase('tableEmpty'));
+  if (job !== undefined) await beginBucket(engine, request.bucket);
   const source = sourceOf(sheet, table);
   const { named, bases, bucket, basis, keyWarnings } = await resolveImportTarget(
     engine,

@@ -11,7 +11,6 @@ import { optionalFlag, optional } from '../../base/formats/schemas.ts';
 import { NO_PROGRESS, type JobProgress, PROGRESS, reported, withGroup } from '../../base/runtime/job-progress.ts';
 import { type Job, type JobKind, STOPPED } from '../../base/runtime/job.ts';
 import type { JobRunner } from '../../base/runtime/jobs.ts';
-import { beginBucket } from '../../data/folders/everywhere.ts';
 import type { RowCache } from '../../data/records/row-cache.ts';
 import type { UndoPorts } from '../../data/undo/revert.ts';
 import { cellToText } from '../../shared/fields/cell.ts';
@@ -72,8 +71,6 @@ const request = v.object({
   readsAmounts: optionalFlag,
   keepsText: optionalFlag,
   withPhrases: optionalFlag,
-  /** Gives a new bucket the settings of a folder that the window makes. */
-  makesFolder: optionalFlag,
 });
 const state = v.object({
   ...PROGRESS,
@@ -202,7 +199,6 @@ async function runImport(
   const withDetails = (change: Partial<SheetDetails>): Pick<SheetState, 'details'> => ({
     details: { ...job.state.details, ...change },
   });
-  if (options.makesFolder === true && !options.dryRun) await beginBucket(engine, options.bucket);
   const report = await importSheet(engine, bytes, {
     ...importOf(options),
     ignoresMarkup: !job.state.readsMarkup,

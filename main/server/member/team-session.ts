@@ -10,6 +10,7 @@ import { Counts } from '../../data/counts/counts.ts';
 import { startExpiry } from '../../data/expiry/passes.ts';
 import type { ExpiryPorts } from '../../data/expiry/scan.ts';
 import { RULES } from '../../data/expiry/rules.ts';
+import { beginTable } from '../../data/folders/made-folders.ts';
 import { FileTexts } from '../../exchange/file-text/file-texts.ts';
 import { Collector } from '../../data/files/collector.ts';
 import { roomForFiles } from '../../data/files/disk-room.ts';
@@ -118,6 +119,7 @@ export interface TeamSession extends OpenTeam {
   readonly documents: FileTexts;
   readonly collector: Pick<Collector, 'free'>;
   localSchema(bucket: string): Promise<TableSchema>;
+  beginTable(bucket: string, schema: TableSchema): Promise<void>;
 }
 
 export interface SessionInit extends TeamInit, PhoneSource {
@@ -147,7 +149,7 @@ async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession>
   scope.onStop(parts.switches.onChange((bucket) => scope.emit({ type: 'schema', bucket })));
   const feed = new Feed(scope, { engine: marking, ownership: team.membership.ownership, log: store.changes });
   const localSchema = (bucket: string) => readLocalSchema(marking, store, bucket);
-  return { ...parts, scope, credentials, engine, feed, localSchema };
+  return { ...parts, scope, credentials, engine, feed, localSchema, beginTable: beginTable.bind(undefined, marking) };
 }
 
 type WithEngines = OpenTeam &

@@ -5,7 +5,6 @@ import { cpSync, existsSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { changeSchema, readSchema } from '../../../../../main/data/columns/schemas.ts';
-import { expect } from '../../../../../main/base/engine/outcomes.ts';
 import { PLAIN_FILES } from '../../../../../main/base/runtime/data-files.ts';
 import { UndoJournal } from '../../../../../main/data/undo/journal.ts';
 import { revertJournal } from '../../../../../main/data/undo/revert.ts';
@@ -134,20 +133,6 @@ test('a key in conflict and a file that changed after the preview fail alone', a
   assert.deepEqual(await texts('a.md', 'b.md', 'large.bin'), ['x,y', 'b', '']);
 });
 
-// @tier ci
-test('only an import from a window gives a new bucket the settings of a folder', async (t) => {
-  const { team, start } = await setUp(t);
-  const folder = folderWith(t, { 'a.md': 'a' });
-  await start(folder, { bucket: 'window', makesFolders: true }).ended();
-  await start(folder, { bucket: 'program' }).ended();
-  const { configured } = expect(await team.engine.execute({ kind: 'buckets' }), 'buckets');
-  const made = configured.filter(({ bucket }) => bucket === 'window' || bucket === 'program');
-  assert.deepEqual(
-    made.map(({ bucket, settings }) => [bucket, settings.n, settings.merging]),
-    [['window', 'all', 'auto']],
-  );
-});
-
 test('columns, views and further versions are imported and undone', async (t) => {
   const { team, texts } = await setUp(t);
   const column = (field: string) => ({ field, label: field, kind: 'text' }) as const;
@@ -172,7 +157,7 @@ test('columns, views and further versions are imported and undone', async (t) =>
     const schema = await readSchema(team.engine, 'b');
     return [schema.columns.map(({ field, kind }) => `${field} ${kind}`), schema.views.length, await texts('a.md')];
   };
-  await runPlan({ ...pass, plan: new Plan(PLAIN_FILES, folder), bucket: 'b', dryRun: false, makesFolders: false });
+  await runPlan({ ...pass, plan: new Plan(PLAIN_FILES, folder), bucket: 'b', dryRun: false });
   assert.deepEqual(await state(), [['own number', 'new text', 'edited text'], 1, ['x,y']]);
   await changeSchema(team.engine, 'b', [{ column: 'edited', set: { kind: 'date' } }]);
   await revertJournal(team, { ...job, files: PLAIN_FILES, folder, signal, report: () => undefined });
