@@ -239,6 +239,22 @@ export class Absences {
     });
   }
 
+  /** The incarnation with which each of these members has signed off to this device. */
+  signOffs(members: readonly MemberId[]): ReadonlyMap<MemberId, number> {
+    return incarnationsIn(this.#report(members));
+  }
+
+  /** Like `signOffs`, for the sign-offs that a peer has received. */
+  askSignOffs(
+    peer: MemberId,
+    members: readonly MemberId[],
+    done: (found: ReadonlyMap<MemberId, number>) => void,
+  ): void {
+    this.#gatherReports([peer], members.slice(0, MEMBERS_IN_LIST), (reports) =>
+      done(incarnationsIn(reports.get(peer))),
+    );
+  }
+
   #gatherReports(peers: readonly MemberId[], members: readonly MemberId[], done: (reports: Reports) => void): void {
     const timeoutMs = this.#kernel.config.requestTimeoutMs / 2;
     askEach(this.#kernel, peers, { message: { kind: 'roll-call', members }, timeoutMs }, (replies) => {
@@ -324,4 +340,8 @@ export class Absences {
     // If the commit fails, the next save rewrites the row.
     this.#kernel.commit([{ kind: 'meta', name: ROW, bytes: writer.finish() }], () => undefined);
   }
+}
+
+function incarnationsIn(contacts: readonly LastContact[] = []): ReadonlyMap<MemberId, number> {
+  return new Map(contacts.flatMap(({ member, signOff }) => (signOff ? [[member, signOff.incarnation] as const] : [])));
 }
