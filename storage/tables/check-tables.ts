@@ -49,13 +49,16 @@ export interface Access {
   /** Called before a file is changed. Throws if the store belongs to another process or is closing. */
   readonly claim: (dir: string) => Promise<void>;
 }
-/** @param isFinished Returns true once the database is closing. After that no file is read or changed. */
-export function whileOpen(isFinished: () => boolean = () => false): Access {
+/**
+ * @param isFinished Returns true once the database is closing. After that no file is read or changed.
+ * @param isAwaited Returns true while a read or a write waits for a check, which then runs at full speed.
+ */
+export function whileOpen(isFinished = (): boolean => false, isAwaited = (): boolean => false): Access {
   const throwIfClosing = (): void => {
     if (isFinished()) throw new StoreUnavailableError('the store is being closed');
   };
   return {
-    pause: () => rest(PAUSE_MS, undefined, { ref: false }).then(throwIfClosing),
+    pause: () => (isAwaited() ? turn() : rest(PAUSE_MS, undefined, { ref: false })).then(throwIfClosing),
     claim: () => Promise.resolve().then(throwIfClosing),
   };
 }

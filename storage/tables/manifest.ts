@@ -5,7 +5,7 @@
  *     log   32 KiB blocks of records: masked crc32c:4, length:2, type:1 (1 whole, 2 first, 3 middle, 4 last)
  *     edit  (tag, fields) …: added and deleted tables, and other fields that are skipped here
  */
-import { readFileSync } from 'node:fs';
+import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { crc32c, unmasked } from './crc32c.ts';
 import { KEY_TRAILER_BYTES, type RowSpan } from './table-format.ts';
@@ -56,7 +56,7 @@ export function readManifest(
 ): { readonly tables: readonly LiveTable[]; readonly logNumber: number } | undefined {
   let log: Buffer;
   try {
-    const current = readFileSync(join(dir, 'CURRENT'), 'utf8').trimEnd();
+    const current = manifestName(dir);
     if (!/^MANIFEST-\d+$/.test(current)) return undefined;
     log = readFileSync(join(dir, current));
   } catch {
@@ -66,6 +66,18 @@ export function readManifest(
   for (const record of logRecords(log)) if (record === undefined || !apply(state, record)) return undefined;
   return { ...state, tables: [...state.tables.values()].sort((a, b) => a.number - b.number) };
 }
+
+/** A text that changes whenever the live tables do. It is empty if the manifest is unreadable. */
+export function manifestVersion(dir: string): string {
+  try {
+    const name = manifestName(dir);
+    return `${name} ${statSync(join(dir, name)).size}`;
+  } catch {
+    return '';
+  }
+}
+
+const manifestName = (dir: string): string => readFileSync(join(dir, 'CURRENT'), 'utf8').trimEnd();
 
 /** Yields the complete records of a log. Yields `undefined` for a damaged block and skips the rest of that block. */
 export function* logRecords(log: Buffer): Generator<Buffer | undefined> {

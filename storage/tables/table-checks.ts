@@ -1,14 +1,15 @@
 /**
  * Schedules the table checks and keeps their state in a file next to the store.
  *
- *   on each open        a bounded share of the tables, continuing from the previous check, so that startup
- *                       stays fast
+ *   on each open        a bounded share of the tables, so that startup stays fast: the inputs of the compactions
+ *                       that are due, and then the tables that follow the previous check
  *   after a crash       that share of the newest tables, which the crash may have damaged
  *   after two in a row  all tables, since a damaged block or an unreadable sector may be the cause
  *   before a scrub      all tables, a share in each of its first pages, while LevelDB is open; it is reopened after
  *                       damage
  *   before a repair by  the tables that this run has not checked yet, in the same way, because a compaction
  *   the scrub, a purge  or a repair would make correctable damage permanent
+ *   on demand           the tables of a damaged row, and those that LevelDB may soon compact (`compaction-guard.ts`)
  *   on a reopen         all tables, if corruption made the database refuse writes
  *
  * Nothing is written until it is certain that no other process has the store open.
@@ -17,6 +18,7 @@ import { closeSync, fsyncSync, openSync, readFileSync, writeSync } from 'node:fs
 import { dirname } from 'node:path';
 import { mayHaveObjects } from '../base/keyspace.ts';
 import { type Access, WHILE_CLOSED, fenceTables, hollowTables, whileOpen } from './check-tables.ts';
+import { dueInputs, firstTables } from './compactions.ts';
 import { type LiveTable, liveTables, overlaps } from './manifest.ts';
 import type { ReadAt } from './read-table.ts';
 import { ALL_ROWS, type RowSpan } from './table-format.ts';
@@ -73,8 +75,10 @@ export class TableChecks {
   #state = NOTHING;
   /** The numbers of the tables checked since the open, or since the scrub began. */
   #checked = new Set<number>();
-  /** The newest table at the open, or when the scrub began. Later ones do not delay the scrub. */
-  #lastNumber = 0;
+  /** Those that existed at that time, and are still unchecked. Later tables have just been written. */
+  #unchecked = new Set<number>();
+  /** The number of checks that a read or a write is waiting for. */
+  #awaited = 0;
   /** The bytes that the scrub's next page may check. Negative after a table that exceeded its share. */
   #creditBytes = 0;
   /** The running check of the open database. Checks run one at a time. */
@@ -110,6 +114,14 @@ export class TableChecks {
     return this.#state.hasOneState;
   }
 
+  get hasUnchecked(): boolean {
+    return this.#unchecked.size > 0;
+  }
+
+  isUnchecked({ number }: LiveTable): boolean {
+    return this.#unchecked.has(number);
+  }
+
   /** No process may have the store open. */
   async beforeOpening(): Promise<void> {
     this.#state = loadState(this.#file);
@@ -118,10 +130,13 @@ export class TableChecks {
     const tables = liveTables(this.#dir) ?? [];
     const bytesMax = uncleanEnds >= UNCLEAN_ENDS_MAX ? Infinity : this.#openingBytes;
     const isRotating = uncleanEnds === 0;
-    const share = firstTables(isRotating ? rotated(tables, next) : tables.toReversed(), bytesMax);
-    this.#lastNumber = tables.at(-1)?.number ?? 0;
+    const inOrder = isRotating ? rotated(tables, next) : tables.toReversed();
+    // The first table keeps the rotation moving. The open writes the log to a new table.
+    const share = firstTables([...new Set([...inOrder.slice(0, 1), ...dueInputs(tables, 1), ...inOrder])], bytesMax);
+    this.#unchecked = new Set(tables.map(({ number }) => number));
+    const skipped = inOrder.find((table) => !share.includes(table));
     this.#save({
-      next: isRotating ? (share.at(-1)?.number ?? -1) + 1 : next,
+      next: isRotating ? (skipped?.number ?? (inOrder.at(-1)?.number ?? -1) + 1) : next,
       uncleanEnds: uncleanEnds + 1,
       hasOneState: hasOneState || tables.length === 0,
     });
@@ -138,12 +153,30 @@ export class TableChecks {
 
   /** @param isAnew Also check the tables that this run has checked before. */
   checkAll(isAnew: boolean): Promise<void> {
-    return this.#inTurn(async () => {
-      const tables = liveTables(this.#dir) ?? [];
-      const numbers = tables.map(({ number }) => number);
-      this.#checked = new Set(isAnew ? [] : numbers.filter((number) => this.#checked.has(number)));
-      await this.#fenceWhileOpen(tables.filter(({ number }) => !this.#checked.has(number)));
-    });
+    const tables = liveTables(this.#dir) ?? [];
+    const numbers = tables.map(({ number }) => number);
+    this.#checked = new Set(isAnew ? [] : numbers.filter((number) => this.#checked.has(number)));
+    this.#unchecked = new Set(numbers.filter((number) => this.#unchecked.has(number)));
+    return this.check(tables, false);
+  }
+
+  /**
+   * Checks those of the tables that have not been checked. Concurrent calls take turns after each table.
+   * @param isAwaited A read or a write is waiting.
+   */
+  async check(tables: readonly LiveTable[], isAwaited: boolean): Promise<void> {
+    this.#awaited += Number(isAwaited);
+    try {
+      for (const table of tables)
+        await this.#inTurn(() => this.#fenceWhileOpen(this.#checked.has(table.number) ? [] : [table]));
+    } finally {
+      this.#awaited -= Number(isAwaited);
+    }
+  }
+
+  /** Makes the next check of these tables read them again. */
+  distrust(tables: readonly LiveTable[]): void {
+    for (const { number } of tables) this.#checked.delete(number);
   }
 
   /**
@@ -154,11 +187,12 @@ export class TableChecks {
   beforeScrub(isFirst: boolean): Promise<boolean> {
     return this.#inTurn(async () => {
       const tables = liveTables(this.#dir) ?? [];
-      if (isFirst) [this.#checked, this.#lastNumber, this.#creditBytes] = [new Set(), tables.at(-1)?.number ?? 0, 0];
+      if (isFirst) {
+        [this.#checked, this.#creditBytes] = [new Set(), 0];
+        this.#unchecked = new Set(tables.map(({ number }) => number));
+      }
       const next = isFirst ? 0 : this.#state.next;
-      const left = tables.filter(
-        ({ number }) => number >= next && number <= this.#lastNumber && !this.#checked.has(number),
-      );
+      const left = tables.filter(({ number }) => number >= next && this.#unchecked.has(number));
       this.#creditBytes += Math.min(this.#openingBytes, isFirst ? Infinity : WITH_PAGE_BYTES);
       const share = this.#creditBytes > 0 ? firstTables(left, this.#creditBytes) : [];
       await this.#fenceWhileOpen(share);
@@ -239,7 +273,10 @@ export class TableChecks {
   }
 
   async #fenceWhileOpen(tables: readonly LiveTable[]): Promise<void> {
-    const access = whileOpen(() => this.#isStopped);
+    const access = whileOpen(
+      () => this.#isStopped,
+      () => this.#awaited > 0,
+    );
     // After the close, another process may own the store and its state file.
     await access.claim(this.#dir);
     // One table at a time, so that a close keeps the findings so far.
@@ -252,7 +289,10 @@ export class TableChecks {
   async #fence(tables: readonly LiveTable[], access: Access): Promise<readonly LiveTable[]> {
     const { lost, lostRows, warnings } = await fenceTables(this.#dir, tables, access, this.#readAt);
     this.warnings.push(...warnings.slice(0, Math.max(WARNINGS_MAX - this.warnings.length, 0)));
-    for (const { number } of tables) this.#checked.add(number);
+    for (const { number } of tables) {
+      this.#checked.add(number);
+      this.#unchecked.delete(number);
+    }
     if (lost.length === 0 && warnings.length === 0) return lost;
     if (access !== WHILE_CLOSED) this.#isPatched = true;
     this.onDamage();
@@ -314,16 +354,6 @@ function syncFolder(path: string): void {
 /** Orders the tables from number `next` onward, wrapping around. */
 function rotated(tables: readonly LiveTable[], next: number): readonly LiveTable[] {
   return [...tables.filter(({ number }) => number >= next), ...tables.filter(({ number }) => number < next)];
-}
-
-/** Selects up to `bytesMax` in total, but at least one table. */
-function firstTables(tables: readonly LiveTable[], bytesMax: number): readonly LiveTable[] {
-  let bytes = 0;
-  const end = tables.findIndex(({ size }, index) => {
-    bytes += size;
-    return index > 0 && bytes > bytesMax;
-  });
-  return end < 0 ? tables : tables.slice(0, end);
 }
 
 /** The state as it is saved, with keys in hex. */

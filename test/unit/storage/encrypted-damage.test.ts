@@ -24,6 +24,7 @@ const SUBJECTS = [
   'rows/change-log',
   'rows/chunked-objects',
   'scan',
+  'tables/compaction-guard',
   'tables/damaged',
   'tables/table-checks',
 ];
