@@ -54,6 +54,8 @@ export interface ApiErrorBody {
   /** With `NOT_FOUND`: the key is missing on the reachable devices, but those in `away` may have it. */
   readonly maybeStale?: true;
   readonly away?: readonly string[];
+  /** With `maybeStale`: how many devices own the key. */
+  readonly owners?: number;
   /** With `NOT_FOUND` for a deleted key, or `PRECONDITION_FAILED` for `widen`: the context for writing the key again. */
   readonly context?: string;
   /** With `HAS_SIBLINGS` for a patch with `inConflict`: its fields that are disputed. Absent if the row is locked. */

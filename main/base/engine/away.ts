@@ -3,6 +3,7 @@
  * those devices may be stale or incomplete.
  */
 import type { ServerResponse } from 'node:http';
+import type { Engine } from './engine.ts';
 
 /** The most member ids that are listed in a header. */
 const LISTED_MAX = 100;
@@ -17,6 +18,19 @@ interface MissesSome {
 /** Whether an answer needs the mark `maybeStale`. This includes `unheard`, so it must not decide a refusal. */
 export function mayLackWrites({ isMaybeStale, away, unheard }: MissesSome): boolean {
   return isMaybeStale === true || away !== undefined || unheard !== undefined;
+}
+
+/** Adds the number of a key's owners to a marked answer, so that a client can tell whether it asked for a majority. */
+export function withOwners<T extends { readonly maybeStale?: true; readonly partial?: unknown }>(
+  engine: Pick<Engine, 'members' | 'bucketSettings'>,
+  bucket: string,
+  answer: T,
+): T & { readonly owners?: number } {
+  if (answer.maybeStale === undefined && answer.partial === undefined) return answer;
+  const { n } = engine.bucketSettings(bucket);
+  const inRing = engine.members().filter(({ partitionsOwned }) => partitionsOwned > 0);
+  const machines = new Set(inRing.map(({ record }) => record.machine)).size;
+  return { ...answer, owners: n === 'all' ? machines : Math.min(n, machines) };
 }
 
 /** Collects the offline devices reported by several reads. */

@@ -117,6 +117,7 @@ export interface HistoryResult {
   /** Same meaning as in `ReadResult`. */
   readonly maybeStale?: true;
   readonly away?: readonly string[];
+  readonly owners?: number;
   /** The inputs of the automatic merge that produced the current version. `context` covers them, but not the merge. */
   readonly merge?: {
     readonly versions: readonly Sibling[];

@@ -284,6 +284,8 @@ export interface ReadResult {
   readonly maybeStale?: true;
   /** Offline devices, if there are enough of them to have acknowledged newer writes among themselves. */
   readonly away?: readonly string[];
+  /** With `maybeStale`: how many devices own the key. */
+  readonly owners?: number;
   /** The read has its quorum, and has `maybeStale` only because the key is changing owners. */
   readonly ownersChanging?: true;
 }

@@ -1,7 +1,10 @@
 /** `get` and `history` as clients see them: both follow moves. */
 import type { HistoryOutcome, ReadOutcome } from '../../../p2p/index.ts';
 import type { HistoryResult, KeyName, Params, ReadResult } from '../../contract/index.ts';
+import { markedIfRemoved } from '../../base/engine/access.ts';
+import { withOwners } from '../../base/engine/away.ts';
 import type { Engine } from '../../base/engine/engine.ts';
+import { excusingSignedOff } from '../../base/engine/signed-off.ts';
 import {
   execute,
   readKeyOutcome,
@@ -30,9 +33,12 @@ import { isDeparture } from './moving/writes.ts';
 
 type Merge = NonNullable<HistoryOutcome['merge']>;
 
-/** Reads a key after merging its expired and deleted edits. A write with the read's context would drop them unseen. */
-export async function readSettled(engine: Engine, params: Params<'get'>): Promise<ReadOutcome> {
-  const read = await readKeyOutcome(engine, params);
+/**
+ * Reads a key after merging its expired and deleted edits. A write with the read's context would drop them unseen.
+ * @param reader Reads the key itself.
+ */
+export async function readSettled(engine: Engine, params: Params<'get'>, reader = engine): Promise<ReadOutcome> {
+  const read = await readKeyOutcome(reader, params);
   if (params.here === true || params.ownCopy === true || !(read.expiries ?? hidesEdits(read.siblings))) return read;
   const name = { bucket: params.bucket, key: params.key };
   const ports = movePortsOf(openKeys(engine, { timeoutMs: params.timeoutMs }));
@@ -40,12 +46,18 @@ export async function readSettled(engine: Engine, params: Params<'get'>): Promis
   if (read.expiries !== undefined) await unlessRefused(mergeExpired(ports, name));
   for (let left = read.siblings.length; left > 1; left -= 1)
     if ((await unlessRefused(readKeyHistory(ports, name).then((key) => mergeDeleted(ports, key)))) !== 'changed') break;
-  return readKeyOutcome(engine, params);
+  return readKeyOutcome(reader, params);
+}
+
+/** `readSettled` for a client's get, which no condition rests on. */
+export function readForClient(engine: Engine, params: Params<'get'>): Promise<ReadOutcome> {
+  const mayExcuse = params.here !== true && params.ownCopy !== true && engine.bucketSettings(params.bucket).n === 'all';
+  return readSettled(engine, params, mayExcuse ? excusingSignedOff(engine) : engine);
 }
 
 /** Reads a key. Concurrent changes of counts are added up, before any member has merged them. */
 export async function readCounted(engine: Engine, params: Params<'get'>): Promise<CountedRead> {
-  const read = await readSettled(engine, params);
+  const read = await readForClient(engine, params);
   if (!needsAligning(read) && !hasAmendments(read)) return read;
   if (params.base !== false) return withCounts(withTimeLimit(engine, params), params, read);
   // Only the base tells equal stocktakings from counts that can be added up.
@@ -73,14 +85,14 @@ async function withMovements(ports: MovePorts, name: KeyName, read: ReadOutcome)
 
 /** Converts a read, and adds where the key's note went. A log that cannot be read does not fail the read. */
 export async function withMoves(engine: Engine, params: Params<'get'>, read: CountedRead): Promise<ReadResult> {
-  if (!read.siblings.some((one) => isDeparture(one) || hasQuestions(one.past)))
-    return toReadResult(read, whoIn(engine));
+  const result = withOwners(engine, params.bucket, toReadResult(read, whoIn(engine)));
+  if (!read.siblings.some((one) => isDeparture(one) || hasQuestions(one.past))) return result;
   const ports = movePortsOf(openKeys(engine, { timeoutMs: params.timeoutMs }));
   const name = { bucket: params.bucket, key: params.key };
   const [to, otherTitle] = await Promise.all(
     [movedTo, findRivalMoveTarget].map((find) => find(ports, name, read).catch(() => undefined)),
   );
-  return { ...toReadResult(read, whoIn(engine)), ...(to && { movedTo: to }), ...(otherTitle && { otherTitle }) };
+  return { ...result, ...(to && { movedTo: to }), ...(otherTitle && { otherTitle }) };
 }
 
 /** Converts a stored read to what a client's get returns. */
@@ -96,7 +108,7 @@ export async function readHistoryAcrossMoves(
   engine: Engine,
   { parents, ...params }: Params<'history'>,
 ): Promise<HistoryResult> {
-  const history = await execute(engine, { kind: 'history', ...params }, 'history');
+  const history = await execute(excusingSignedOff(engine), { kind: 'history', ...params }, 'history');
   const ports = movePortsOf(openKeys(engine, { timeoutMs: params.timeoutMs }));
   const name = { bucket: params.bucket, key: params.key };
   const trail = await loadHistoryTrail(ports, name, {
@@ -104,10 +116,11 @@ export async function readHistoryAcrossMoves(
     versions: await alignedDeleted(ports, name, history),
   });
   const merge = trail.merge && (await withAlignedInputs(ports, name, trail.merge));
-  return toHistoryResult(
+  const result = toHistoryResult(
     { ...trail, ...(merge && { merge }), ...(parents === true && listParents(trail)) },
     whoIn(engine),
   );
+  return withOwners(engine, params.bucket, markedIfRemoved(engine, result));
 }
 
 /** Aligns the inputs of a merge. Undoing the merge writes them again, which must not revert any movement. */

@@ -4,6 +4,7 @@
  */
 import type { IndexEntry } from '../../../p2p/index.ts';
 import { OfflineDeviceCollector } from '../../base/engine/away.ts';
+import { excusingSignedOff } from '../../base/engine/signed-off.ts';
 import { createYielder, expectWithRetry } from '../../base/engine/backoff.ts';
 import { inBatches } from '../../base/engine/batches.ts';
 import type { Engine } from '../../base/engine/engine.ts';
@@ -32,7 +33,12 @@ export class RowReader implements RecordReader {
 
   /** @param signal Makes the next read throw. */
   constructor(engine: Engine, cache: RowCache | undefined, person: RecordReader['person'], signal?: AbortSignal) {
-    [this.#engine, this.#cache, this.person, this.#signal] = [inBatches(engine), cache, person, signal];
+    [this.#engine, this.#cache, this.person, this.#signal] = [
+      inBatches(excusingSignedOff(engine)),
+      cache,
+      person,
+      signal,
+    ];
   }
 
   get isComplete(): boolean {

@@ -1,7 +1,7 @@
 /** Decides whether a read counts as "not found", and describes that error. */
 import type { ApiErrorBody, ReadResult } from '../../contract/index.ts';
 
-type Staleness = Pick<ReadResult, 'maybeStale' | 'away'>;
+type Staleness = Pick<ReadResult, 'maybeStale' | 'away' | 'owners'>;
 
 /** Returns `undefined` if the key has a value. For a deleted key, the error has the context needed to write it again. */
 export function missingKey(result: ReadResult): ApiErrorBody | undefined {
@@ -11,10 +11,17 @@ export function missingKey(result: ReadResult): ApiErrorBody | undefined {
 }
 
 export function noSuchKey(
-  { maybeStale, away }: Staleness,
+  { maybeStale, away, owners }: Staleness,
   facts: Pick<ApiErrorBody, 'context' | 'movedTo'> = {},
 ): ApiErrorBody {
   const message =
     maybeStale === true ? 'There is no such key on the devices that can be reached.' : 'There is no such key.';
-  return { code: 'NOT_FOUND', message, ...facts, ...(maybeStale && { maybeStale }), ...(away && { away }) };
+  return {
+    code: 'NOT_FOUND',
+    message,
+    ...facts,
+    ...(maybeStale && { maybeStale }),
+    ...(away && { away }),
+    ...(owners !== undefined && { owners }),
+  };
 }

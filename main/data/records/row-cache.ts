@@ -4,6 +4,7 @@
  */
 import type { BucketSettings, ListOutcome, Store } from '../../../p2p/index.ts';
 import { expectWithRetry } from '../../base/engine/backoff.ts';
+import { excusingSignedOff } from '../../base/engine/signed-off.ts';
 import type { Engine, Ownership } from '../../base/engine/engine.ts';
 import { jsonOf } from '../../base/formats/values.ts';
 import { within } from '../../base/runtime/clock.ts';
@@ -106,7 +107,7 @@ export class RowCache {
     if (index === undefined) return undefined;
     const probe = { kind: 'list', ...sources, prefix: '', limit: 1, withDeleted: true, withDigest: true } as const;
     const before = index.digest;
-    const { digest, ...marks } = await expectWithRetry(engine, probe, 'listed');
+    const { digest, ...marks } = await expectWithRetry(excusingSignedOff(engine), probe, 'listed');
     if (digest === undefined) return undefined;
     if (digest !== index.digest) {
       const isChanging = index.changed.size > 0 || table.refresh !== undefined || index.digest !== before;

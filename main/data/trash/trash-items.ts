@@ -3,6 +3,7 @@ import { contextOfToken, EXPIRED_TYPE, isInternalBucket } from '../../../p2p/ind
 import type { CausalContext, IndexEntry, ReadSibling } from '../../../p2p/index.ts';
 import type { KeyName, Params, TrashPage, TrashRow, TrashScope } from '../../contract/index.ts';
 import type { OfflineDeviceCollector } from '../../base/engine/away.ts';
+import { excusingSignedOff } from '../../base/engine/signed-off.ts';
 import { expectWithRetry } from '../../base/engine/backoff.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { listIndexPages } from '../../base/engine/every-key.ts';
@@ -75,7 +76,11 @@ export async function trashPage(
   const ports = movePortsOf(openKeys(engine, { batched: true }));
   // A key sorts first among the keys that have it as a prefix.
   const keys = key === undefined ? { prefix: '', limit, forTrash: true } : { prefix: key, limit: 1 };
-  const page = await expectWithRetry(engine, { kind: 'list', ...range, ...keys, withDeleted: true }, 'listed');
+  const page = await expectWithRetry(
+    excusingSignedOff(engine),
+    { kind: 'list', ...range, ...keys, withDeleted: true },
+    'listed',
+  );
   const entries = page.entries.filter((entry) => key === undefined || entry.key === key);
   const items = await readEach(await findTrashCandidates(engine, ports, isEmptied, range.bucket, entries), (one) =>
     rowsAt(ports, one),

@@ -9,6 +9,7 @@ import { PASSPHRASE_CHARS_MAX } from '../../../p2p/bounds.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import { exportsReachable } from '../../base/engine/access.ts';
+import { excusingSignedOff } from '../../base/engine/signed-off.ts';
 import { defineCalls, engineOf, type EngineHost } from '../../base/engine/call.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import type { Export, WindowTransfers } from '../../base/engine/open-transfers.ts';
@@ -96,7 +97,7 @@ export const BACKUP_CALLS = defineCalls<BackupHost>()({
       if (format === undefined)
         return exports.add(
           new ExportTransfer(clock, (onStale) =>
-            exportLines(engineOf(host), bucket, { isReachable: reachable, kept, onStale }),
+            exportLines(excusingSignedOff(engineOf(host)), bucket, { isReachable: reachable, kept, onStale }),
           ),
         );
       if (format === 'zip') return exports.add(host.exportZip(engineOf(host), { bucket, items, reachable }));

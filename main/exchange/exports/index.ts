@@ -1,6 +1,7 @@
 /** Exports a bucket or the whole team as plain files. The member loads this module on first use. */
 import { constants } from 'node:zlib';
 import { isInternalBucket } from '../../../p2p/index.ts';
+import { excusingSignedOff } from '../../base/engine/signed-off.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { writeZip, type ZipFile } from '../../base/formats/zip-writer.ts';
@@ -31,7 +32,8 @@ export function plainExport(
 ): PlainExport {
   if ((bucket !== undefined && isInternalBucket(bucket)) || items?.some((item) => isInternalBucket(item.bucket)))
     throw new ApiError('BAD_REQUEST', 'bucket: this bucket is reserved for Ringleaf itself');
-  return new PlainExport(new TeamSource(team, reachable, signal), items ?? bucket, signal, titles);
+  const source = new TeamSource({ ...team, engine: excusingSignedOff(team.engine) }, reachable, signal);
+  return new PlainExport(source, items ?? bucket, signal, titles);
 }
 
 /** @param start The archive's position in its file. */

@@ -7,6 +7,7 @@ import { deserialize, serialize } from 'node:v8';
 import { constants, deflateRawSync, inflateRawSync } from 'node:zlib';
 import { ApiError } from '../../contract/api-error.ts';
 import { OfflineDeviceCollector } from '../../base/engine/away.ts';
+import { excusingSignedOff } from '../../base/engine/signed-off.ts';
 import { everyKey, listIndexPages, readKeysInGroups, type Walk } from '../../base/engine/every-key.ts';
 import { createYielder, expectWithRetry } from '../../base/engine/backoff.ts';
 import { isJsonType } from '../../shared/type-essence.ts';
@@ -87,10 +88,11 @@ export interface TableExport extends Partial<Caller> {
 
 /** @throws ApiError if a key cannot be read, as a query does for a view, or `VALUE_TOO_LARGE` if the table exceeds the limits. */
 export async function exportTable(
-  engine: Engine,
+  team: Engine,
   bucket: string,
   { only, view, me = null, mayRead, titles, base, fallback = false, onRecord }: TableExport = {},
 ): Promise<ExportedTable> {
+  const engine = excusingSignedOff(team);
   const away = new OfflineDeviceCollector();
   const records = new PackedRows();
   const columns = new Set<string>();
