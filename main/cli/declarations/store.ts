@@ -104,7 +104,9 @@ Each key succeeds or fails separately. Use --json to print whole values.`,
         does: "Replace a key's siblings with one value",
         options: ['take', 'file', 'type', 'context', 'r', ...WRITING],
         optionHelp: { file: 'Read the value from a file' },
-        examples: ["ringleaf resolve notes motto 'Measure twice'"],
+        more: `Without --context, prints the siblings and their context. With it, replaces those siblings, and keeps
+any that have arrived since.`,
+        examples: ['ringleaf resolve notes motto --take "$DOT" --context "$CONTEXT"'],
         load: async () => (await import('../records/key-commands.ts')).resolveCommand,
       }),
       defineCommand('keep-both', {

@@ -154,21 +154,23 @@ async function seenContext(call: Invocation, severalAre: string): Promise<string
   return undefined;
 }
 
-/** Replaces the siblings that were just read, or those covered by `--context`, with one value. */
+/** Replaces the siblings that `--context` covers with one value. Only a context says which ones the user has seen. */
 export async function resolveCommand(call: Invocation): Promise<ExitCode> {
   const result = await beforeWrite(call, read);
-  const context = call.option('context') ?? result.context;
+  const context = call.option('context');
   const take = call.option('take');
   const taken = result.siblings.find(({ dot }) => dot === take);
   if (take !== undefined && taken === undefined) throw new CliError(2, `no sibling has the dot ${take}`);
   const value = await givenValue(call, 2);
   if (taken !== undefined && value !== undefined)
     throw new CliError(1, 'specify either a new value or --take, not both');
-  if (taken?.deleted === true) return remove(call, context);
-  if (taken !== undefined) return writeAgain(call, taken, context, call.option('type'));
-  if (value === undefined) {
+  if (context !== undefined && taken !== undefined)
+    return taken.deleted ? remove(call, context) : writeAgain(call, taken, context, call.option('type'));
+  if (context === undefined || value === undefined) {
     printSiblings(call, result);
-    call.warn('nothing was written. Specify a new value, or add --take DOT to keep a sibling');
+    call.warn(
+      'nothing was written. To replace the siblings above, pass their context with --context, and either a new value or --take DOT',
+    );
     return 3;
   }
   const replaced = result.siblings.find(({ deleted }) => !deleted);

@@ -120,6 +120,7 @@ async function keys(): Promise<void> {
 async function conflicts(): Promise<void> {
   for (const value of ['one', 'two']) await run(`ringleaf put notes motto ${value}`);
   await examples('conflicts', /notes +motto +2/);
+  await run('ringleaf resolve notes motto', /^--- (?<DOT>\S+)[^]*^context (?<CONTEXT>\S+)/m, 3);
   await examples('resolve', /durable\n/);
   await run('ringleaf put notes motto three');
   await run('ringleaf get notes motto', /^--- (?<DOT>\S+)/, 3);

@@ -50,7 +50,6 @@ test('resolve replaces what --context covers, and no more', async () => {
     for (const words of [['--take', 'a:1'], ['--take', 'c:1'], ['new']]) {
       assert.equal((await run(dir, 'resolve', 'b', 'k', ...words, '--context', 'seen')).code, 0);
     }
-    assert.equal((await run(dir, 'resolve', 'b', 'k', 'new')).code, 0);
   });
   assert.deepEqual(
     writes.map((write) => (write as string[]).slice(0, 2)),
@@ -58,9 +57,28 @@ test('resolve replaces what --context covers, and no more', async () => {
       ['PUT', 'seen'],
       ['DELETE', 'seen'],
       ['PUT', 'seen'],
-      ['PUT', 'all'],
     ],
   );
+});
+
+test('resolve without --context replaces no version, because it cannot know which were seen', async () => {
+  const [a, b] = [sibling('a:1', 'A'), sibling('b:1', 'B')];
+  for (const [there, words] of [
+    [
+      [a, b],
+      ['--take', 'a:1'],
+    ],
+    [[a, b], ['new']],
+    [[b], ['new']],
+  ] as const) {
+    const { answer, writes } = keyWith(there);
+    await withMember(answer, async (dir) => {
+      const { code, out, err } = await run(dir, 'resolve', 'b', 'k', ...words);
+      assert.deepEqual([code, writes], [3, []]);
+      assert.match(out, /b:1[^]*\ncontext all\n$/);
+      assert.match(err, /nothing was written.*--context/);
+    });
+  }
 });
 
 test('restore replaces a single value, but only lists several siblings', async () => {
@@ -202,7 +220,7 @@ test('a new value has the type of the file that it replaces', async () => {
   ]);
   await withMember(answer, async (dir) => {
     for (const words of [['new'], ['--take', 'a:1'], ['new', '--type', 'text/x']])
-      assert.equal((await run(dir, 'resolve', 'b', 'k', ...words)).code, 0);
+      assert.equal((await run(dir, 'resolve', 'b', 'k', ...words, '--context', 'c')).code, 0);
   });
   assert.deepEqual(
     writes.map((write) => (write as string[])[2]),
@@ -219,7 +237,10 @@ test('changing a file’s type keeps its parts', async () => {
   });
   const { answer, writes } = keyWith([version, sibling('b:1', 'B')], [version]);
   await withMember(answer, async (dir) => {
-    assert.equal((await run(dir, 'resolve', 'b', 'k', '--take', 'a:1', '--type', 'image/png')).code, 0);
+    assert.equal(
+      (await run(dir, 'resolve', 'b', 'k', '--take', 'a:1', '--context', 'c', '--type', 'image/png')).code,
+      0,
+    );
     assert.equal((await run(dir, 'restore', 'b', 'k', 'a:1', '--context', 'c', '--type', 'image/png')).code, 0);
     assert.deepEqual(
       [(await run(dir, 'resolve', 'b', 'k', 'new', '--take', 'a:1')).code, writes.length],
