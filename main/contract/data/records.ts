@@ -596,7 +596,7 @@ export interface FieldAddition {
 export interface LabelOption {
   /**
    * `true` reads names as labels, values as typed text and links as titles, and refuses what is ambiguous. `false`, the
-   * default over HTTP, stores them as given. Both give `warnings`.
+   * default over HTTP, stores them as given, and refuses a label that would become a new field. Both give `warnings`.
    */
   readonly labels?: boolean;
 }
