@@ -16,10 +16,19 @@ interface Description {
   readonly examples: readonly [string, ...string[]];
 }
 
+interface Form {
+  readonly options: readonly OptionName[];
+  /** Continues "--option only applies", as in "with --at". */
+  readonly applies: string;
+  readonly when: (call: Invocation) => boolean;
+}
+
 interface Declaration extends Description {
   readonly options?: readonly OptionName[];
   /** Replaces an option's general description in this command's help. */
   readonly optionHelp?: Readonly<Partial<Record<OptionName, string>>>;
+  /** The options that only one form of the command takes. Its other forms refuse them. */
+  readonly forms?: readonly Form[];
   /**
    * Whether the command changes, discloses or grants access to more than one key. It then refuses an option that it
    * does not have, which may have been meant to limit it.

@@ -28,10 +28,9 @@ async function main([name = '', ...rest]: readonly string[]): Promise<number> {
   const command = commandNamed(name);
   if (command === undefined) return noCommand(name);
   try {
-    const [run, { invocationOf }, { checkStrayOptions }, { withBucketNames }, { inChosenTeam }] = await Promise.all([
+    const [run, { invocationOf }, { withBucketNames }, { inChosenTeam }] = await Promise.all([
       command.load(),
       import('./input/arguments.ts'),
-      import('./input/stray-options.ts'),
       import('./connection/titled-buckets.ts'),
       import('./connection/chosen-team.ts'),
     ]);
@@ -42,7 +41,6 @@ async function main([name = '', ...rest]: readonly string[]): Promise<number> {
         1,
         `"${surplus}" is an unexpected argument. Put quotes around names and values that contain spaces`,
       );
-    checkStrayOptions(command, call);
     // `mcp` resolves its team and titles once the member runs.
     return await run(name === 'mcp' ? call : await withBucketNames(command, await inChosenTeam(call)));
   } catch (error) {

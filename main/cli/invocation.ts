@@ -5,7 +5,7 @@ import { memberClient, type MemberClient, type RequestScope } from './connection
 import type { ListOption, OptionName, ValueOption } from './options.ts';
 
 export interface Invocation {
-  /** All options that were given, including those that the command ignores. */
+  /** The options that were given. */
   readonly given: readonly OptionName[];
   readonly dataDir: string;
   readonly api: MemberApi;
@@ -20,7 +20,7 @@ export interface Invocation {
   all(name: ListOption | ValueOption): readonly string[];
   /** Returns a required positional argument. @throws CliError (exit 1) if it is missing. */
   word(index: number, what: string): string;
-  /** Picks the first given form of a value that may be positional or an option, and warns if the two differ. */
+  /** Picks the given form of a value that may be positional or an option. @throws CliError (exit 1) if the two differ. */
   either(first: string | undefined, second: string | undefined): string | undefined;
   out(text: string | Uint8Array): void;
   /** Prints the result as JSON with `--json`, otherwise as text. Returns the exit code of success. */

@@ -1,6 +1,6 @@
 import type { Api, Job, Params, RecordChange } from '../contract/index.ts';
 
-/** A window's call holds at most 8 MiB, and one character may take three bytes. */
+/** The JSON in one call of a long change. A larger call would delay the others on its socket. */
 export const CALL_CHARS = 1024 * 1024;
 
 /** Starts a table change whose records may not fit into one call. @param charsMax The JSON that one call takes. */

@@ -16,7 +16,7 @@ import {
 } from '../../../p2p/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import { isTitle, PERSON_ERROR, normalizeName, titleError, toBucket, toKey, toPrefix } from './names.ts';
-import { describeIssue } from './validation-messages.ts';
+import { describeIssue, describeUnknownField } from './validation-messages.ts';
 import { decodeValue, toContentType } from './values.ts';
 import { internalBucket } from './internal-buckets.ts';
 
@@ -27,7 +27,7 @@ const DOT_CHARS_MAX = ACTOR_BYTES_MAX + 17;
 /**
  * Validates and converts parameters.
  * @param name Names the input in the error if it is not an object.
- * @throws ApiError `BAD_REQUEST`, naming the first invalid parameter.
+ * @throws ApiError `BAD_REQUEST`, naming an unknown parameter, or else the first invalid one.
  */
 export function checkParams<S extends v.GenericSchema>(
   schema: S,
@@ -40,7 +40,8 @@ export function checkParams<S extends v.GenericSchema>(
   const where = v.getDotPath(issue) ?? name;
   throw new ApiError(
     'BAD_REQUEST',
-    issue.received === 'undefined' ? `${where} is missing` : `${where}: ${describeIssue(issue, schema)}`,
+    describeUnknownField(schema, params) ??
+      (issue.received === 'undefined' ? `${where} is missing` : `${where}: ${describeIssue(issue)}`),
   );
 }
 

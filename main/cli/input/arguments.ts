@@ -7,6 +7,7 @@ import { CliError } from '../exit-codes.ts';
 import { closestOption } from '../output/suggestions.ts';
 import { memberAt, type Invocation } from '../invocation.ts';
 import { OPTIONS, type Option, type OptionName, type ValueOption } from '../options.ts';
+import { refuseUnsupported } from './unsupported-options.ts';
 
 /** Marks values that start with a dash, such as -5 or a descending column. Process arguments cannot contain this character. */
 const VALUE_MARK = '\0';
@@ -25,7 +26,7 @@ export function invocationOf(command: Command, argv: readonly string[], env: Nod
   };
   const out = (text: string | Uint8Array): void => void process.stdout.write(text);
   const warn = (text: string): void => void process.stderr.write(`ringleaf: ${text}\n`);
-  return {
+  const call: Invocation = {
     ...memberAt(memberDataDir(option('data-dir'), env)),
     given: Object.keys(values) as OptionName[],
     words: positionals,
@@ -41,7 +42,7 @@ export function invocationOf(command: Command, argv: readonly string[], env: Nod
     },
     either(first, second) {
       if (first !== undefined && second !== undefined && first !== second)
-        warn(`"${first}" and "${second}" were both given; "${command.name}" uses only "${first}"`);
+        throw new CliError(1, `"${first}" and "${second}" conflict, so nothing was done. Remove one of them`);
       return first ?? second;
     },
     out,
@@ -51,9 +52,11 @@ export function invocationOf(command: Command, argv: readonly string[], env: Nod
     },
     warn,
   };
+  refuseUnsupported(command, call);
+  return call;
 }
 
-/** Accepts the options of all commands. `checkStrayOptions` deals with those that this command lacks. */
+/** Accepts the options of all commands. `refuseUnsupported` refuses those that this command lacks. */
 function parse(
   command: Command,
   argv: readonly string[],
@@ -74,7 +77,7 @@ function parse(
 }
 
 /** Returns a "did you mean" suffix, or an empty string. */
-export function hintOf(command: Command, typed: string): string {
+function hintOf(command: Command, typed: string): string {
   const close = closestOption(command, typed);
   return close === undefined ? '' : `; did you mean --${close}?`;
 }

@@ -121,6 +121,9 @@ type SchemaOf<Name extends CallName> = Pick<typeof DECLARED, CallName>[Name]['pa
 
 export const CALLS: { readonly [Name in CallName]: Call<Name, CallHost, SchemaOf<Name>> } = DECLARED;
 
+/** The JSON of one call's parameters, over HTTP or a WebSocket. It fits a move of 100,000 keys of 130 bytes each. */
+export const CALL_BYTES_MAX = 32 * 1024 * 1024;
+
 export function isCallName(name: unknown): name is CallName {
   return typeof name === 'string' && Object.hasOwn(CALLS, name);
 }

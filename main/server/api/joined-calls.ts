@@ -20,7 +20,8 @@ import { valueType } from './http/value-type.ts';
 
 /** Collected answers are written at once when they reach this size. */
 const CHUNK_CHARS = 256 * 1024;
-const { here: _, ...GET_QUERY } = READ_QUERY;
+const { here: _, ...REMOTE_QUERY } = READ_QUERY;
+const GET_QUERY = { ...REMOTE_QUERY, ownCopy: 'boolean' } as const;
 export const JOINED_QUERY = { ...WRITE_QUERY, ...GET_QUERY, ...WIDEN_QUERY };
 
 const text = optional(v.string());

@@ -19,12 +19,15 @@ export interface Exchange extends Target {
   readonly grant?: Grant;
 }
 
-const URL_CHARS_MAX = 8_192;
+/** Fits a query with several names of 1,024 characters, each of which may take nine in a URL. */
+const URL_CHARS_MAX = 64 * 1024;
 export const JSON_TYPE = 'application/json; charset=utf-8';
 const NO_QUERY = new URLSearchParams();
 const BODY_TIMEOUT_MS = 30_000;
 /** Total memory for request bodies across all listeners. Requests beyond it fail with `OVERLOADED`. */
 export const BODIES_BYTES_MAX = 64 * 1024 * 1024;
+/** A body without a length reserves this much of that memory at first, and more as it arrives. */
+const UNDECLARED_BYTES = 1024 * 1024;
 /** A rejected upload is drained until it is idle for this long, so that the client can read the response. */
 const SILENCE_MS = 2_000;
 
@@ -46,6 +49,10 @@ export function parseTarget(url: string): Target {
   }
 }
 
+export function hasBody({ headers }: IncomingMessage): boolean {
+  return Number(headers['content-length'] ?? 0) > 0 || headers['transfer-encoding'] !== undefined;
+}
+
 /**
  * Reads the whole body.
  * @throws ApiError `VALUE_TOO_LARGE` as soon as the limit is exceeded, or `BAD_REQUEST`.
@@ -64,18 +71,33 @@ export async function readBody(request: IncomingMessage, bytesMax: number): Prom
 export function readStart(request: IncomingMessage, bytesMax: number): Promise<Buffer | AsyncIterable<Buffer>> {
   const declared = Number(request.headers['content-length'] ?? 0);
   if (declared > bytesMax) return Promise.resolve(streamRequestBody(request, []));
-  const room = Number.isSafeInteger(declared) && declared > 0 ? declared : bytesMax;
-  if (bodiesBytes + room > BODIES_BYTES_MAX) {
+  let reserved = 0;
+  const reserve = (bytes: number): boolean => {
+    if (bytes <= reserved) return true;
+    if (bodiesBytes + bytes - reserved > BODIES_BYTES_MAX) return false;
+    bodiesBytes += bytes - reserved;
+    reserved = bytes;
+    return true;
+  };
+  if (!reserve(Number.isSafeInteger(declared) && declared > 0 ? declared : Math.min(bytesMax, UNDECLARED_BYTES))) {
     discard(request);
-    return Promise.reject(new ApiError('OVERLOADED', 'Too many large requests at once; try again.'));
+    return Promise.reject(overloaded());
   }
-  bodiesBytes += room;
-  return collect(request, bytesMax).finally(() => (bodiesBytes -= room));
+  return collect(request, bytesMax, reserve).finally(() => (bodiesBytes -= reserved));
 }
 
 let bodiesBytes = 0;
 
-function collect(request: IncomingMessage, bytesMax: number): Promise<Buffer | AsyncIterable<Buffer>> {
+function overloaded(): ApiError {
+  return new ApiError('OVERLOADED', 'Too many large requests at once; try again.');
+}
+
+/** @param reserve Returns false if there is no memory for a body of this size. */
+function collect(
+  request: IncomingMessage,
+  bytesMax: number,
+  reserve: (bytes: number) => boolean,
+): Promise<Buffer | AsyncIterable<Buffer>> {
   return new Promise((resolve, reject) => {
     const chunks: Buffer[] = [];
     let size = 0;
@@ -87,6 +109,7 @@ function collect(request: IncomingMessage, bytesMax: number): Promise<Buffer | A
     const take = (chunk: Buffer): void => {
       size += chunk.length;
       chunks.push(chunk);
+      if (!reserve(Math.min(size, bytesMax))) return fail(overloaded());
       if (size <= bytesMax) return;
       stop();
       request.pause();

@@ -2,7 +2,7 @@
 import type { CallName, HttpBodies } from '../../../contract/index.ts';
 import type { JsonRoute, QueryType } from '../../../base/engine/call.ts';
 
-export interface Operation extends Pick<JsonRoute<CallName>, 'summary' | 'errors' | 'isBulk' | 'isReading'> {
+export interface Operation extends Pick<JsonRoute<CallName>, 'summary' | 'errors'> {
   /** The `operationId`. Generated clients name their functions after it, so it must not change. */
   readonly id: string;
   readonly description?: string;
@@ -60,7 +60,6 @@ export type ResponseHeader =
   | 'X-Stored-Names'
   | 'X-Without-Base'
   | 'X-Formula-Risks'
-  | 'X-Warning'
   | 'X-Accel-Buffering'
   | 'ETag'
   | 'Content-Range'

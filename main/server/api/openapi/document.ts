@@ -167,9 +167,7 @@ function responsesOf({ responses, errors = [], body, call, isPublic }: Operation
 function responseOf({ description, content, headers = [] }: Answer, call?: string): object {
   return {
     description,
-    headers: Object.fromEntries(
-      [...headers, 'X-Warning'].map((name) => [name, { $ref: `#/components/headers/${name}` }]),
-    ),
+    headers: Object.fromEntries(headers.map((name) => [name, { $ref: `#/components/headers/${name}` }])),
     content: content && mapValues(content, (body) => ({ schema: bodySchemaOf(body, call) })),
   };
 }

@@ -47,7 +47,6 @@ export const RESPONSE_HEADERS: Readonly<Record<ResponseHeader, string>> = {
   'X-Cells-Left-Out': '`true` if cells are left out because they need a bucket that the token may not read.',
   'X-Without-Base': 'With `base`: the number of rows that have none.',
   'X-Formula-Risks': 'The number of CSV cells that may run as formulas if the file is opened with another separator.',
-  'X-Warning': 'Names the parameters of the request that the route has ignored.',
   'X-Accel-Buffering': '`no`, which makes nginx pass each part of the response on at once.',
   'Content-Range': 'The bytes sent and the size of the value, as in RFC 9110.',
   'Retry-After': 'The seconds to wait before a retry.',

@@ -16,7 +16,8 @@ import { ApiError, errorBody, statusOf } from '../../../contract/api-error.ts';
 import { SEND_SINGLY, SOCKET_MESSAGE_BYTES_MAX } from '../../../shared/joined-calls.ts';
 import type { Dispatch } from '../dispatch.ts';
 import { IDLE_TIMEOUT_MS } from '../http/listener.ts';
-import { AnswerLines, joinedCalls, runJoined } from '../joined-calls.ts';
+import { findUnknown } from '../http/parameters.ts';
+import { AnswerLines, JOINED_QUERY, joinedCalls, runJoined } from '../joined-calls.ts';
 import { refuseUpgrade, type SocketEndpoint } from './socket.ts';
 
 export interface ClientSocketsInit {
@@ -35,6 +36,7 @@ const BUSY_BYTES = 1024 * 1024;
 /** A socket with more unsent data is closed. */
 const UNSENT_BYTES_MAX = 4 * 1024 * 1024;
 
+const ACCEPTED = { query: Object.keys(JOINED_QUERY), body: [] };
 const socketRequest = v.strictObject({ first: integer(0), bucket: v.string(), query: v.string(), calls: joinedCalls });
 
 export function createClientSockets(init: ClientSocketsInit): SocketEndpoint {
@@ -114,9 +116,10 @@ class ClientSession {
     if (this.#client.readyState !== this.#client.OPEN) return;
     const parsed = v.safeParse(socketRequest, parseJson(message), { abortEarly: true });
     if (!parsed.success) return this.#client.close(1003, 'Joined calls only');
-    const { first, bucket, query, calls } = parsed.output;
-    if (this.#accepts(calls.length)) {
-      const request = { first, bucket, query: new URLSearchParams(query), calls, signal: this.#closed.signal };
+    const { first, bucket, calls } = parsed.output;
+    const query = new URLSearchParams(parsed.output.query);
+    if (findUnknown(query, ACCEPTED) === undefined && this.#accepts(calls.length)) {
+      const request = { first, bucket, query, calls, signal: this.#closed.signal };
       this.#runningCalls += calls.length;
       for (const error of await runJoined(this.#init.dispatch, request, this.#lines)) this.#init.onUnexpected(error);
       this.#runningCalls -= calls.length;

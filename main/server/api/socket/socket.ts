@@ -3,6 +3,7 @@ import type { IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { WebSocketServer, type WebSocket } from 'ws';
 import { errorBody, statusOf } from '../../../contract/api-error.ts';
+import { CALL_BYTES_MAX } from '../calls.ts';
 import { parseTarget } from '../http/exchange.ts';
 import { openSession, type SessionDispatch } from './frames.ts';
 
@@ -41,8 +42,10 @@ export interface Dismissal {
   readonly words: string;
 }
 
-/** Fits a 1 MiB value in which JSON escapes every character. */
-const FRAME_BYTES_MAX = 8 * 1024 * 1024;
+/** The parameters of a call, with room for its name and id. */
+const FRAME_BYTES_MAX = CALL_BYTES_MAX + 1024;
+/** A dismissed client is not authenticated, so it must not make the member buffer a whole call. */
+const DISMISSED_FRAME_BYTES_MAX = 64 * 1024;
 /** A socket with more unread data is closed. */
 const QUEUED_BYTES_MAX = 32 * 1024 * 1024;
 const SOCKETS_MAX = 64;
@@ -52,6 +55,11 @@ const FAREWELL_MS = 500;
 
 export function createSocketEndpoint({ admit, onUnexpected }: SocketEndpointInit): SocketEndpoint {
   const server = new WebSocketServer({ noServer: true, maxPayload: FRAME_BYTES_MAX, perMessageDeflate: false });
+  const dismissing = new WebSocketServer({
+    noServer: true,
+    maxPayload: DISMISSED_FRAME_BYTES_MAX,
+    perMessageDeflate: false,
+  });
   const answered = new WeakSet<WebSocket>();
   const ping = setInterval(() => {
     for (const client of server.clients) {
@@ -96,11 +104,10 @@ export function createSocketEndpoint({ admit, onUnexpected }: SocketEndpointInit
         const { segments, query } = parseTarget(request.url ?? '');
         if (segments.join('/') !== 'v1/socket') return refuseUpgrade(socket, 404);
         const admission = admit(request, query);
-        if (server.clients.size >= SOCKETS_MAX) return refuseUpgrade(socket, 429);
-        server.handleUpgrade(request, socket, head, (client) => {
-          if ('dismissal' in admission) dismiss(client, admission.dismissal);
-          else serve(client, admission);
-        });
+        if (server.clients.size + dismissing.clients.size >= SOCKETS_MAX) return refuseUpgrade(socket, 429);
+        if ('dismissal' in admission)
+          dismissing.handleUpgrade(request, socket, head, (client) => dismiss(client, admission.dismissal));
+        else server.handleUpgrade(request, socket, head, (client) => serve(client, admission));
       } catch (error) {
         refuseUpgrade(socket, statusOf(errorBody(error).code));
       }
@@ -112,6 +119,7 @@ export function createSocketEndpoint({ admit, onUnexpected }: SocketEndpointInit
         for (const client of server.clients) client.terminate();
       }, 500).unref();
       server.close();
+      dismissing.close();
     },
   };
 }

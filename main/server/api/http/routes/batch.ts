@@ -1,5 +1,6 @@
 /** The HTTP route for many keys at once. The lists are in the body, and the options in the query. */
-import { ApiError } from '../../../../contract/api-error.ts';
+import * as v from 'valibot';
+import { checkParams } from '../../../../base/formats/schemas.ts';
 import type { BatchResult } from '../../../../contract/index.ts';
 import { BATCH_BYTES_MAX, BATCH_LISTS } from '../../../../data/records/batch-params.ts';
 import type { Dispatch } from '../../dispatch.ts';
@@ -9,6 +10,8 @@ import { parseQueryParameters, READ_QUERY, WRITE_QUERY } from '../query.ts';
 import type { Route } from '../router.ts';
 
 const QUERY = { ...WRITE_QUERY, r: READ_QUERY.r, base: READ_QUERY.base };
+/** The call checks the lists themselves. */
+const bodySchema = v.strictObject(Object.fromEntries(BATCH_LISTS.map((name) => [name, v.optional(v.unknown())])));
 
 export function batchRoute(dispatch: Dispatch): Route {
   return {
@@ -27,10 +30,7 @@ export function batchRoute(dispatch: Dispatch): Route {
     },
     async handle({ request, query, response }, args) {
       const options = parseQueryParameters(query, QUERY);
-      const lists = await readJsonObject(request, BATCH_BYTES_MAX);
-      const stray = Object.keys(lists).find((name) => !BATCH_LISTS.some((known) => known === name));
-      if (stray !== undefined)
-        throw new ApiError('BAD_REQUEST', `${stray}: there is no such field; there are ${BATCH_LISTS.join(', ')}`);
+      const lists = checkParams(bodySchema, await readJsonObject(request, BATCH_BYTES_MAX));
       const { puts, deletes, gets } = await dispatch.call('batch', { ...lists, ...options, ...args });
       sendJson(response, 200, {
         puts: puts.map(withoutPhrase),

@@ -4,17 +4,14 @@ import type { IncomingMessage } from 'node:http';
 import * as v from 'valibot';
 import { writeId } from '../../../../base/formats/schemas.ts';
 import type { CallName } from '../../../../contract/index.ts';
-import { CALL_NAMES, CALLS } from '../../calls.ts';
+import { CALL_BYTES_MAX, CALL_NAMES, CALLS } from '../../calls.ts';
 import type { Dispatch } from '../../dispatch.ts';
 import { disconnectSignal, readJsonObject, sendJson } from '../exchange.ts';
-import { checkIgnored, refuseIgnored, undeclared, unusedFields } from '../narrowing.ts';
 import { json } from '../operation.ts';
+import { joinParameters } from '../parameters.ts';
 import { parseQueryParameters } from '../query.ts';
 import type { Route } from '../router.ts';
 import type { JsonRoute } from '../../../../base/engine/call.ts';
-
-/** The largest body of these routes. A larger one is refused, even by a route that would not use it. */
-const JSON_BYTES_MAX = 64 * 1024;
 
 export function callRoutes(dispatch: Dispatch): readonly Route[] {
   return CALL_NAMES.flatMap((name) => routeOf(dispatch, name) ?? []);
@@ -35,7 +32,7 @@ function routeOf<Name extends CallName>(dispatch: Dispatch, name: Name): Route |
     ...described
   } = http;
   const hasBody = hasBoth || (method !== 'GET' && queryTypes === undefined);
-  const route: Route = {
+  return {
     method,
     path,
     needs: 'call',
@@ -53,22 +50,16 @@ function routeOf<Name extends CallName>(dispatch: Dispatch, name: Name): Route |
       },
     },
     async handle({ request, query, response }, pathParams) {
-      const fields = hasBody ? await readJsonObject(request, JSON_BYTES_MAX) : {};
+      const fields = hasBody ? await readJsonObject(request, CALL_BYTES_MAX) : {};
       const params = {
         ...defaults,
         ...(takesWriteId && writeIdOf(request)),
-        ...fields,
-        ...parseQueryParameters(query, queryTypes ?? {}),
-        ...pathParams,
+        ...joinParameters(fields, { ...parseQueryParameters(query, queryTypes ?? {}), ...pathParams }),
       };
-      if (hasBoth) refuseIgnored(route, Object.entries(fields), params);
-      const unused = hasBody || method === 'GET' ? [] : await unusedFields(route, request, JSON_BYTES_MAX);
-      checkIgnored(route, [...undeclared(route, query), ...unused], params, response);
       const result = await dispatch.call(name, params, undefined, undefined, disconnectSignal(response));
       sendJson(response, accepted?.when(result) === true ? 202 : 200, body?.(result) ?? result);
     },
   };
-  return route;
 }
 
 /** These routes accept any text in the header, so a key that is no valid write id is hashed. */

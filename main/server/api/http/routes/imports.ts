@@ -20,8 +20,8 @@ interface BodyImport extends NewImport {
   /** The file's name, from which a document takes its title. */
   readonly name: string;
   readonly dryRun: boolean;
-  /** Only a spreadsheet can be imported as new rows, so any other body is refused. */
-  readonly asNew?: boolean;
+  /** A given parameter that only a spreadsheet takes. With it, any other body is refused. */
+  readonly sheetParameter?: string | undefined;
   readonly sheetBytesMax: number;
 }
 
@@ -29,7 +29,7 @@ interface BodyImport extends NewImport {
 export async function importBody(
   request: IncomingMessage,
   imports: Imports,
-  { name, dryRun, asNew, sheetBytesMax, ...target }: BodyImport,
+  { name, dryRun, sheetParameter, sheetBytesMax, ...target }: BodyImport,
 ): Promise<FileImportReport | Buffer> {
   if (target.codePage !== undefined) checkParams(codePage, target.codePage, 'codePage');
   const body = await readStart(request, sheetBytesMax);
@@ -37,9 +37,9 @@ export async function importBody(
   const notSheet = tooLarge('spreadsheet', sheetBytesMax);
   let job: ImportJob | undefined;
   try {
-    if (asNew === true)
+    if (sheetParameter !== undefined)
       throw Buffer.isBuffer(body)
-        ? new ApiError('BAD_REQUEST', 'asNew: only for spreadsheets; nothing was done')
+        ? new ApiError('BAD_REQUEST', `${sheetParameter}: only for spreadsheets. Remove it.`)
         : notSheet;
     job = imports.create(target);
     const { onDisk } = await job.upload(

@@ -12,7 +12,7 @@ import type { WindowTeams } from '../../team-dispatch.ts';
 import { checkBucket, scopedDispatch } from '../../tokens/scoped-dispatch.ts';
 import { linkRoute } from '../download-links.ts';
 import { fileLimit } from '../file-transfers.ts';
-import { checkIgnored, undeclared } from '../narrowing.ts';
+import { withParameterCheck } from '../parameters.ts';
 import { type Route, type RouteTable, buildRouteTable } from '../router.ts';
 import type { Watchers } from '../watch.ts';
 import { batchRoute } from './batch.ts';
@@ -71,12 +71,15 @@ export function allRoutes(
   { inTurn, files } = newLimits(),
 ): readonly Route[] {
   const gated = [
-    ...[...keyRoutes(dispatch, files), batchRoute(dispatch), joinedRoute(dispatch)].map(withQueryCheck),
+    ...keyRoutes(dispatch, files),
+    batchRoute(dispatch),
+    joinedRoute(dispatch),
     ...callRoutes(dispatch),
-    ...[...transferRoutes(dispatch, watchers, inTurn), ...sheetRoutes(dispatch, inTurn)].map(withQueryCheck),
-    withQueryCheck(linkRoute(dispatch, teams)),
-  ].map((route) => withConversionWait(withAccessCheck(route, dispatch), backend));
-  const routes: readonly Route[] = [...gated, ...memberRoutes(backend, () => routes).map(withQueryCheck)];
+    ...transferRoutes(dispatch, watchers, inTurn),
+    ...sheetRoutes(dispatch, inTurn),
+    linkRoute(dispatch, teams),
+  ].map((route) => withConversionWait(withAccessCheck(withParameterCheck(route), dispatch), backend));
+  const routes: readonly Route[] = [...gated, ...memberRoutes(backend, () => routes).map(withParameterCheck)];
   return routes;
 }
 
@@ -100,17 +103,6 @@ function withScopeCheck(route: Route, grant: Grant): Route {
         if (!(error instanceof ApiError)) throw error;
         throw new ApiError(error.code, error.phrase ?? error.message, withoutHiddenKeys(error.facts, grant));
       }
-    },
-  };
-}
-
-/** The routes of calls check for themselves, because their body may repeat a parameter of the query. */
-function withQueryCheck(route: Route): Route {
-  return {
-    ...route,
-    handle(exchange, args) {
-      if (exchange.query.size > 0) checkIgnored(route, undeclared(route, exchange.query), args, exchange.response);
-      return route.handle(exchange, args);
     },
   };
 }

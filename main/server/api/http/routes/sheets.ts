@@ -52,6 +52,16 @@ const IMPORT_QUERY = {
   codePage: 'number',
   fallback: 'boolean',
 } as const;
+/** An archive or a document takes only these. */
+const FILE_PARAMETERS: ReadonlySet<string> = new Set<keyof typeof IMPORT_QUERY>([
+  'titles',
+  'dryRun',
+  'bringBack',
+  'prefix',
+  'name',
+  'codePage',
+  'fallback',
+]);
 const EXPORT_QUERY = {
   format: 'text',
   view: 'text',
@@ -72,7 +82,6 @@ export function sheetRoutes(dispatch: Dispatch, inTurn: Limit): readonly Route[]
       needs: 'editor',
       operation: {
         id: 'importSheet',
-        isBulk: true,
         tag: 'sheets',
         summary: 'Import a spreadsheet, an archive or a document',
         description: 'The content decides how the body is read. Its `Content-Type` only names the charset of a text.',
@@ -124,6 +133,7 @@ export function sheetRoutes(dispatch: Dispatch, inTurn: Limit): readonly Route[]
         errors: ['NEEDS_UPDATE'],
       },
       async handle({ request, query, response }, { bucket = '' }) {
+        const given = parseQueryParameters(query, IMPORT_QUERY);
         const {
           key,
           sheet,
@@ -141,7 +151,7 @@ export function sheetRoutes(dispatch: Dispatch, inTurn: Limit): readonly Route[]
           asNew,
           defaults,
           ...choices
-        } = parseQueryParameters(query, IMPORT_QUERY);
+        } = given;
         const options = {
           bucket: toBucket(bucket),
           contentType: request.headers['content-type'] ?? '',
@@ -172,7 +182,7 @@ export function sheetRoutes(dispatch: Dispatch, inTurn: Limit): readonly Route[]
           titles: titles === true,
           bringBack: bringBack === true,
           ...(typeof codePage === 'number' && { codePage }),
-          asNew: asNew === true,
+          sheetParameter: Object.keys(given).find((one) => given[one] !== false && !FILE_PARAMETERS.has(one)),
           sheetBytesMax: SHEET_BYTES_MAX,
         });
         const others = Buffer.isBuffer(body) ? [] : [...body.tables, ...(body.otherBuckets ?? [])];
@@ -181,7 +191,9 @@ export function sheetRoutes(dispatch: Dispatch, inTurn: Limit): readonly Route[]
         refuseForm(options.contentType);
         refuseOneLine(options.contentType, body);
         if (prefix !== undefined && prefix !== '')
-          throw new ApiError('BAD_REQUEST', 'prefix: the rows of a spreadsheet name their own keys; nothing was done');
+          throw new ApiError('BAD_REQUEST', 'prefix: the rows of a spreadsheet name their own keys. Remove it.');
+        if (codePage !== undefined)
+          throw new ApiError('BAD_REQUEST', 'codePage: only for archives. Name the charset of a text in Content-Type.');
         const ports = { engine, rows: dispatch.session().rows, runner: dispatch.session().sheets };
         const report = await importNow(ports, body, typeof name === 'string' ? name : '', {
           ...options,

@@ -2,6 +2,7 @@
 import type { Limit } from '../../../../base/engine/backoff.ts';
 import { exportsReachable } from '../../../../base/engine/access.ts';
 import { markStale } from '../../../../base/engine/away.ts';
+import { ApiError } from '../../../../contract/api-error.ts';
 import type { Dispatch } from '../../dispatch.ts';
 import { drained, type Exchange, sendJson, setSafeHeaders } from '../exchange.ts';
 import { refuseForm } from '../form-body.ts';
@@ -102,7 +103,14 @@ export function transferRoutes(dispatch: Dispatch, watchers: Watchers, inTurn: L
       handle: (exchange) =>
         inTurn(async () => {
           const { query, response } = exchange;
-          const { bucket, format, reachable, titles } = parseQueryParameters(query, EXPORT_QUERY);
+          const { bucket, format = 'jsonl', reachable, titles } = parseQueryParameters(query, EXPORT_QUERY);
+          if (format !== 'jsonl' && format !== 'zip')
+            throw new ApiError(
+              'BAD_REQUEST',
+              'format: jsonl or zip. For csv or xlsx, use /v1/buckets/{bucket}/export.',
+            );
+          if (format === 'jsonl' && titles === true)
+            throw new ApiError('BAD_REQUEST', 'titles: a backup always uses keys. Remove it, or add format=zip.');
           const only = typeof bucket === 'string' ? toBucket(bucket) : undefined;
           const isReachable = exportsReachable(dispatch.engine(), reachable);
           if (format === 'zip')
@@ -135,7 +143,6 @@ export function transferRoutes(dispatch: Dispatch, watchers: Watchers, inTurn: L
       needs: 'editor',
       operation: {
         id: 'importBackup',
-        isBulk: true,
         tag: 'backup',
         summary: 'Merge a backup into the team’s data',
         query: IMPORT_QUERY,

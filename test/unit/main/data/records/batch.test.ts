@@ -106,8 +106,8 @@ test('QP-123 a body of the wrong shape is refused with its cause', async () => {
   const good = { key: 'unwritten', value: 'v' };
   for (const [body, message] of [
     [[], /JSON object/],
-    [{ put: [] }, /^put: there is no such field; there are puts, deletes, gets$/],
-    [{ puts: [good], w: 1 }, /^w: there is no such field/],
+    [{ put: [] }, /^put: unknown field. Remove it; the fields are puts, deletes, gets$/],
+    [{ puts: [good], w: 1 }, /^w: unknown field/],
     [{ puts: {} }, /^puts: a list/],
     [{ puts: [good, { key: 'k' }] }, /^puts.1.value is missing/],
     [{ puts: [good, { key: 'k', value: {} }] }, /^puts.1.value: a text/],

@@ -89,7 +89,7 @@ test('a validation error says what the parameter should be', () => {
     [
       CALLS.setBucket.params,
       { bucket: 'b', copies: 3 },
-      'copies: there is no such field; there are bucket, n, r, w, sloppy, resolution, historyVersions, historyDays, merging, search',
+      'copies: unknown field. Remove it; the fields are bucket, n, r, w, sloppy, resolution, historyVersions, historyDays, merging, search',
     ],
     [CALLS.join.params, { invite: ' ' }, 'invite: empty'],
     [CALLS.join.params, { invite: 'a'.repeat(5_000) }, 'invite: too long: at most 4,096'],

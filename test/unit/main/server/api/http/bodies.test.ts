@@ -32,7 +32,7 @@ test('QP-18 request bodies share one memory budget and release it', async () => 
   await assert.rejects(
     readBody(requestOf({}), MEBIBYTE),
     { code: 'OVERLOADED' },
-    'a body without a length must reserve the maximum',
+    'a body without a length must reserve memory too',
   );
   const [first, second, ...others] = open;
   first?.end('x');
@@ -45,6 +45,16 @@ test('QP-18 request bodies share one memory budget and release it', async () => 
     (await Promise.all([...more, ...read.slice(2)])).map(String),
     [...two, ...others].map(() => 'y'),
   );
+});
+
+test('QP-18 a body without a length reserves memory as it arrives', async () => {
+  const requests = [requestOf({}), requestOf({}), requestOf({})] as const;
+  const [first, second, small] = requests.map((request) => readBody(request, BODIES_BYTES_MAX));
+  requests[0].write(Buffer.alloc(BODIES_BYTES_MAX / 2));
+  requests[1].write(Buffer.alloc(BODIES_BYTES_MAX / 2));
+  await assert.rejects(async () => second, { code: 'OVERLOADED' });
+  for (const request of requests) request.end();
+  assert.deepEqual([(await first)?.length, (await small)?.length], [BODIES_BYTES_MAX / 2, 0]);
 });
 
 test('QP-18 concurrent exports and imports are limited', async () => {
